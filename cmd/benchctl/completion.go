@@ -149,6 +149,8 @@ func (a *app) flagCompletions() map[string]completion {
 		"duration": nothing, "warmup": words("auto"), "budget": nothing, "timeout": nothing, "ready-timeout": nothing, "older-than": nothing, "memory": nothing, "sha256": nothing, "title": nothing, "size": nothing, "y-range": nothing, "serve": nothing, "listen": nothing,
 		"hosts": words(experiment.Local), "node-hosts": nothing, "key-prefix": nothing, "distance": nothing, "require": nothing, "storage-limit": nothing,
 		"allow":        listed("allow", words("compaction", "defragmentation", "leader-transfer", "snapshot")),
+		"axis":         listed("axis", words("clients", "data", "keys", "kubernetes")),
+		"raise":        nothing,
 		"accept":       listed("accept", words("durability", "held-by", "reads", "transport")),
 		"kube-context": nothing, "kube-namespace": nothing, "kube-image": nothing, "kube-patience": nothing, "kube-patch": files("yaml", "yml", "json"),
 	}

@@ -17,13 +17,13 @@ import (
 )
 
 // hasReport reports whether an experiment ends with a one-page report.
-func hasReport(t experiment.Terms) bool { return t.Scorecard || t.Gate != nil }
+func hasReport(t experiment.Terms) bool { return t.Scorecard || t.Gate != nil || t.Capacity != nil }
 
 // checkReport checks that the report can be written, before the runs start.
 func (a *app) checkReport(terms experiment.Terms, f *runFlags) error {
 	switch {
 	case !hasReport(terms) && f.report != "":
-		return usagef("--report needs a suite, or an experiment file with `scorecard` or `fail_on`: otherwise use `benchctl report -o DIR`")
+		return usagef("--report needs a suite, or an experiment file with `scorecard`, `fail_on` or `raise`: otherwise use `benchctl report -o DIR`")
 	case f.report != "" && (f.report == a.archivePath || sameFile(f.report, a.archivePath)):
 		return usagef("--report %s is the archive: name another file", f.report)
 	}
@@ -42,21 +42,26 @@ func (f *runFlags) reportFlag() string {
 // conclude prints the results of an experiment. If the experiment has no runs left to execute,
 // it also writes the report of a gate or scorecard.
 func (a *app) conclude(ctx context.Context, from *archive.Archive, r *results.Result, finished bool, f *runFlags) (err error) {
-	if !hasReport(r.Plan.Terms) || !finished {
+	searched := r.Plan.Capacity != nil // its steps so far are a result too
+	if !hasReport(r.Plan.Terms) || !finished && !searched {
 		return a.printExperiment(ctx, from, r, f.asJSON)
 	}
 	page := a.onePagerOf(r)
-	if f.asJSON || r.Plan.Gate == nil && page.Scorecard == nil {
+	if f.asJSON || r.Plan.Gate == nil && page.Scorecard == nil && !searched {
 		err = a.printExperiment(ctx, from, r, f.asJSON)
 	} else if err = page.WriteText(a.stdout); err == nil {
 		err = report.PrintTargets(a.stdout, r.Targets)
 	}
-	return errors.Join(err, a.writeOnePager(page, a.reportFile(r.Plan, f)))
+	file := a.reportFile(r.Plan, f)
+	if err = errors.Join(err, a.writeOnePager(page, file)); searched {
+		err = errors.Join(err, a.drawCapacities(ctx, from, r, file))
+	}
+	return err
 }
 
 // reportFile returns the file for the report of a gate or scorecard.
 func (a *app) reportFile(plan *experiment.Plan, f *runFlags) string {
-	return cmp.Or(f.report, strings.TrimSuffix(a.archivePath, filepath.Ext(a.archivePath))+"-"+format.FileName(plan.Name)+".md")
+	return cmp.Or(f.report, strings.TrimSuffix(a.archivePath, filepath.Ext(a.archivePath))+"-"+format.FileName(cmp.Or(plan.Name, "capacity"))+".md")
 }
 
 func (a *app) writeOnePager(page report.OnePager, file string) error {
@@ -92,7 +97,10 @@ func (a *app) onePagerOf(r *results.Result) report.OnePager {
 	if gate := r.Plan.Gate; gate != nil {
 		page.Details = fmt.Sprintf("benchctl compare --explain --by %s --vs %s experiment:%d%s", results.SetupKey, gate.Baseline, r.Experiment, a.archiveFlag())
 	} else if r.Selected > 0 {
-		page.Scorecard, page.Details = r.Scorecard(), fmt.Sprintf("benchctl report experiment:%d -o review%s", r.Experiment, a.archiveFlag())
+		page.Details = fmt.Sprintf("benchctl report experiment:%d -o review%s", r.Experiment, a.archiveFlag())
+		if r.Plan.Capacity == nil {
+			page.Scorecard = r.Scorecard()
+		}
 	}
 	return page
 }

@@ -96,7 +96,7 @@ func (x *execution) finish(ctx context.Context, job *runner.Job, result *runner.
 	a.archivePath = result.Archive
 	reading := context.WithoutCancel(ctx) // print the results even after an interrupt
 	// The partial tables of all workloads of a suite would bury the command to resume.
-	if result.Result != nil && (job.Plan.Suite == nil || ctx.Err() == nil || f.asJSON) {
+	if result.Result != nil && (job.Plan.Suite == nil || job.Plan.Capacity != nil || ctx.Err() == nil || f.asJSON) {
 		err = a.conclude(reading, from, result.Result, result.Finished, f)
 	}
 	if result.Result != nil && !result.Finished {
@@ -109,14 +109,17 @@ func (x *execution) finish(ctx context.Context, job *runner.Job, result *runner.
 		err = errors.Join(err, a.plotExperiment(reading, from, outcome.Experiment, f.plot, f.preset))
 	}
 	err = errors.Join(err, a.writeHistories(reading, from, outcome.Experiment))
-	if outcome.Spared > 0 {
+	unfinished := outcome.Complete+outcome.Spared+outcome.Violated < len(job.Plan.Runs) || result.Result != nil && result.Attempts.Lost > 0
+	if job.Plan.Capacity != nil {
+		unfinished = result.Result == nil || result.Attempts.Missing > 0
+	} else if outcome.Spared > 0 {
 		why := "not needed: their comparisons are already decided"
 		if job.Plan.Adaptive() {
 			why = "not executed: their workloads were decided, or the budget had ended"
 		}
 		fmt.Fprintf(a.stderr, "%s of at most %d %s\n", format.Count(outcome.Spared, "run"), len(job.Plan.Runs), why)
 	}
-	if outcome.Complete+outcome.Spared+outcome.Violated < len(job.Plan.Runs) || result.Result != nil && result.Attempts.Lost > 0 {
+	if unfinished {
 		fmt.Fprintf(a.stderr, "to resume: %s%s\n", a.resumeCommand(outcome.Experiment), f.reportFlag())
 	}
 	return err

@@ -44,13 +44,20 @@ func (f *runFlags) applyParams(all []experiment.Workload, given func(flag string
 		f.given[name] = param{"--param " + name, swept}
 	}
 	for i := range all {
-		if err := f.checkParams(all[i].Definition); err != nil {
+		own := maps.Clone(f.given)
+		if all[i].Axis != nil { // the axes of a capacity search have different parameters
+			maps.DeleteFunc(own, func(name string, _ param) bool {
+				takes := func(w experiment.Workload) bool { return w.Definition.Takes(name) }
+				return !takes(all[i]) && slices.ContainsFunc(all, takes)
+			})
+		}
+		if err := checkParams(all[i].Definition, own); err != nil {
 			return err
 		}
 		if all[i].Params == nil {
 			all[i].Params = map[string][]string{}
 		}
-		for name, p := range f.given {
+		for name, p := range own {
 			all[i].Params[name] = p.values
 		}
 	}
@@ -58,9 +65,9 @@ func (f *runFlags) applyParams(all []experiment.Workload, given func(flag string
 }
 
 // checkParams rejects unknown parameters and values of the wrong type.
-func (f *runFlags) checkParams(d *workload.Definition) error {
-	for _, name := range slices.Sorted(maps.Keys(f.given)) {
-		p := f.given[name]
+func checkParams(d *workload.Definition, given map[string]param) error {
+	for _, name := range slices.Sorted(maps.Keys(given)) {
+		p := given[name]
 		for _, value := range p.values {
 			_, err := d.ParamValue(name, value)
 			var mistake *workload.Error

@@ -35,6 +35,8 @@ type runFlags struct {
 	budget       time.Duration
 	strict       bool // --fail-on-inconclusive
 	paired       bool
+	raise        string
+	axes         []string
 	require      []string
 	metrics      bool
 	profile      []string
@@ -176,8 +178,10 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	flags.StringSliceVar(&f.profile, "profile", nil, "capture these `KINDS` of profile from the servers in each measured phase: cpu, heap, mutex, block (see docs/results/profiles.md)")
 	flags.BoolVar(&f.paired, "paired", false, "deploy the compared stores or setups together and measure them in short alternating slices, which cancels most of the machine's noise (see docs/measuring/paired.md)")
 	requireFlag(flags, &f.require)
+	flags.StringVar(&f.raise, "raise", "", "run the values of the parameter `KEY` in ascending order until one misses a target (see docs/guides/capacity.md)")
+	flags.StringSliceVar(&f.axes, "axis", nil, "run only these `AXES` of a capacity search, such as data, keys, clients or kubernetes")
 	acceptFlag(flags, &f.accept)
-	flags.DurationVar(&f.budget, "budget", 0, "repeat each workload of a gate only until its results are decided, within `DURATION` in total; --repeat is then the maximum")
+	flags.DurationVar(&f.budget, "budget", 0, "repeat each workload of a gate only until its results are decided, within `DURATION` in total; --repeat is then the maximum. In a capacity search, the time limit for each store")
 	inconclusiveFlag(flags, &f.strict)
 	flags.Uint64Var(&f.seed, "seed", 0, "use `N` as the random seed for the order of runs and for the operations (default: the workload's seed)")
 	flags.StringArrayVar(&f.options, "option", nil, "set a driver option, as `STORE.KEY=VALUE,...`; several values are swept (repeatable)")

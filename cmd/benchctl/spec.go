@@ -46,6 +46,9 @@ func (f *runFlags) override(spec experiment.Spec, fromFile bool, given func(flag
 		store, _, _ := strings.Cut(option, ".")
 		spec.Required = append(slices.Clip(spec.Required), store)
 	}
+	if err := f.applyAxes(&spec, given); err != nil {
+		return spec, err
+	}
 	if err := f.applyGate(&spec, given); err != nil {
 		return spec, err
 	}
@@ -72,7 +75,7 @@ func (f *runFlags) override(spec experiment.Spec, fromFile bool, given func(flag
 	}
 	dropWorkloadSettings(spec.Workloads, given)
 	if given("endpoints") {
-		if err := f.applyEndpoints(&spec, fromFile, given("nodes")); err != nil {
+		if err := f.applyEndpoints(&spec, fromFile && spec.Suite == nil, given("nodes")); err != nil {
 			return spec, err
 		}
 	}
@@ -85,7 +88,7 @@ func (f *runFlags) override(spec experiment.Spec, fromFile bool, given func(flag
 // applyGate applies the flags that need thresholds.
 func (f *runFlags) applyGate(spec *experiment.Spec, given func(flag string) bool) error {
 	for _, name := range []string{"accept", "budget", "fail-on-inconclusive"} {
-		if given(name) && spec.Gate == nil {
+		if given(name) && spec.Gate == nil && (name != "budget" || spec.Capacity == nil) {
 			return usagef("--%s needs an experiment with `fail_on`", name)
 		}
 	}
@@ -96,7 +99,11 @@ func (f *runFlags) applyGate(spec *experiment.Spec, given func(flag string) bool
 		if f.budget <= 0 {
 			return usagef("--budget %v should be above 0", f.budget)
 		}
-		spec.SetBudget(f.budget)
+		if spec.Gate == nil {
+			spec.Capacity.Budget = f.budget
+		} else {
+			spec.SetBudget(f.budget)
+		}
 	}
 	if given("fail-on-inconclusive") {
 		spec.Gate.FailOnInconclusive = f.strict
@@ -111,7 +118,7 @@ func dropWorkloadSettings(all []experiment.Workload, given func(flag string) boo
 		if given("threads") {
 			w.Threads = nil
 		}
-		if given("nodes") {
+		if given("nodes") || given("endpoints") {
 			w.Nodes = nil
 		}
 		if given("repeat") || given("until-decided") {

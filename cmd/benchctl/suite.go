@@ -15,8 +15,9 @@ import (
 // These lists hold the flags of `run` that `suite run` accepts. The flags in
 // suiteOverrides change what the suite measures, so the report mentions their use.
 var (
-	suiteOverrides = []string{"repeat", "budget", "nodes", "threads", "duration", "warmup", "paired", "option", "env"}
-	suiteFlags     = []string{"store", "accept", "fail-on-inconclusive", "seed", "label", "node-hosts", "data-dir", "ready-timeout", "locked", "dry-run", "report", "serve", "json"}
+	suiteOverrides = []string{"repeat", "budget", "nodes", "threads", "duration", "warmup", "paired", "option", "env", "param", "require", "fault"}
+	suiteFlags     = []string{"store", "accept", "fail-on-inconclusive", "seed", "label", "node-hosts", "data-dir", "ready-timeout", "locked", "dry-run", "report", "serve", "json",
+		"axis", "hosts", "endpoints", "allow", "storage-limit", "key-prefix"}
 )
 
 func (a *app) suiteCommand() *cobra.Command {
@@ -58,12 +59,14 @@ func (a *app) suiteRunCommand() *cobra.Command {
 
 choose-a-store fills the scorecard for the installed stores, or those in --store.
 etcd-release compares two etcd binaries, and exits with code 6 on a regression.
+capacity finds how much data, how many clients and how many Kubernetes nodes a store carries.
 
 The expected duration is printed first. Continue an interrupted suite with the
 --resume flag of run. See docs/guides/suites.md.`,
 		Example: `  benchctl suite run choose-a-store
   benchctl suite run choose-a-store --store etcd,zookeeper --thorough
-  benchctl suite run etcd-release old/etcd new/etcd --report comment.md`,
+  benchctl suite run etcd-release old/etcd new/etcd --report comment.md
+  benchctl suite run capacity --store etcd,zookeeper --axis data`,
 		Args: cobra.MinimumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			given := cmd.Flags().Changed
@@ -73,6 +76,9 @@ The expected duration is printed first. Continue an interrupted suite with the
 			}
 			if given("store") && len(suite.Binaries) > 0 {
 				return usagef("--store cannot be used with suite %s, which measures %s", suite.Name, spec.Stores[0])
+			}
+			if given("endpoints") && spec.Capacity == nil {
+				return usagef("--endpoints cannot be used with suite %s, which deploys its clusters", suite.Name)
 			}
 			if spec, err = f.override(spec, true, given); err != nil {
 				return err

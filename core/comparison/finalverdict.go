@@ -44,6 +44,9 @@ type FinalVerdict struct {
 	// sides are two builds of one server. Its words in capitals are placeholders.
 	Bisect string `json:"bisect,omitempty"`
 
+	// Capacities holds the results of a capacity search.
+	Capacities []*Capacity `json:"capacities,omitempty"`
+
 	Gate *Gate `json:"-"` // nil if there are only targets
 }
 

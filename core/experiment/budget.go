@@ -25,7 +25,7 @@ type Scheduler interface {
 func (t Terms) Adaptive() bool { return t.Gate != nil && t.Gate.Budget > 0 }
 
 // StopsEarly reports whether the results decide how many of the planned runs are executed.
-func (t Terms) StopsEarly() bool { return t.UntilDecided > 0 || t.Adaptive() }
+func (t Terms) StopsEarly() bool { return t.UntilDecided > 0 || t.Adaptive() || t.Capacity != nil }
 
 // SetBudget makes the spec's gate adaptive, or gives it a fixed number of repeats if the budget is
 // 0. An adaptive gate's repeat count of 1 is raised to MostBlocks.
@@ -45,6 +45,10 @@ func (p *reading) gateSettings(top map[string]yamlfile.Entry) {
 				p.Fail(e.At, "%s needs a workload with `fail_on`", name)
 			}
 		})
+	}
+	if p.Capacity != nil {
+		p.Field(top, "budget", func(e yamlfile.Entry) { p.Capacity.Budget = p.duration(e) })
+		delete(top, "budget")
 	}
 	field("budget", func(e yamlfile.Entry) {
 		if _, given := top["repeat"]; given {

@@ -20,7 +20,7 @@ import (
 // ParseEffects parses the names of effects that the user allows. The name of a fault action
 // stands for its effect.
 func ParseEffects(names []string) (effects []load.Effect, err error) {
-	var known []string
+	known := []string{string(effectOverload)}
 	for _, needs := range load.Actions {
 		if needs.Effect != "" {
 			known = append(known, string(needs.Effect))
@@ -67,6 +67,10 @@ func (p *Plan) Admit(ctx context.Context, run Run, description protocol.Descript
 	a := Admission{Run: run, terms: p.Terms}
 	if err := run.CheckFaults(ctx, description, plugin.Nodes, setup, 0); err != nil {
 		return a, err // consent would not help
+	}
+	if refused := p.stepEffects(run); len(refused) > 0 {
+		reason := fmt.Sprintf("workload %s %s, and %s is an existing cluster", run.Workload, consequences(refused), run.where())
+		return a, hint.WithValue(hint.AllowEffects, joinEffects(refused), &Refused{reason})
 	}
 	if i, ok := plugin.Setups.(inspector); ok {
 		var err error

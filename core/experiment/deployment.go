@@ -24,6 +24,8 @@ type deployment struct {
 	links      *links  // the emulated network, or nil
 	// warmed holds the workloads whose automatic warm-up has run on this cluster.
 	warmed map[string]bool
+	// grown is set if the next step of a capacity search may add its keys to the cluster.
+	grown grown
 	// borrowed means that the cluster belongs to another deployment, which closes it.
 	borrowed bool
 
@@ -168,7 +170,7 @@ func (k *deployments) start(ctx context.Context, d *deployment, name string, p p
 // release closes a deployment after a run, or keeps it for reuse. A deployment is never
 // reused after a failed run.
 func (k *deployments) release(d *deployment, r Run, failed bool) error {
-	if k.terms.ReuseClusters && !failed {
+	if (k.terms.ReuseClusters || d.grown.keys > 0) && !failed {
 		k.kept[r.Deployment()] = d
 		return nil
 	}

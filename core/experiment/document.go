@@ -94,6 +94,9 @@ func ParsePlan(document []byte, archived func(ref string) (*workload.Definition,
 	if err := plan.checkKeyPrefix(plan.Runs); err != nil {
 		return nil, errkind.Errorf(ErrPlan, "read the plan: %w", err)
 	}
+	if err := plan.checkSearches(); err != nil {
+		return nil, err
+	}
 	plan.secrets, plan.unshuffled = read.Secrets, read.Unshuffled
 	plan.restoreSecrets()
 	plan.name()

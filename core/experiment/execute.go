@@ -22,7 +22,7 @@ type Executor struct {
 	Decider  Decider // needed for plans that run until decided
 	Command  string  // the command line, to be archived
 
-	// Scheduler is needed for gates with a budget.
+	// Scheduler is needed for gates with a budget. A capacity search needs a [StepScheduler].
 	Scheduler Scheduler
 
 	// Hosts connects to the named machines for nodes and load generators. It may be nil if
@@ -87,6 +87,10 @@ func (x *Executor) execute(ctx context.Context, plan *Plan, earlier Earlier) (ou
 	}
 	left := remaining{runs: earlier.Missing(plan)}
 	outcome.Complete = len(plan.Runs) - len(left.runs)
+	if plan.Capacity != nil {
+		err := e.executeSteps(ctx, &outcome, left.runs)
+		return outcome, err
+	}
 	if plan.UntilDecided > 0 && outcome.Complete > 0 {
 		if err := e.interimAnalysis(ctx, &outcome, &left); err != nil {
 			return outcome, err
@@ -139,7 +143,7 @@ func (e *execution) executeTogether(ctx context.Context, experiment int64, runs 
 	if e.plan.IsPaired(runs[0]) {
 		return e.executeRound(ctx, experiment, runs)
 	}
-	end, err := e.executeRun(ctx, experiment, runs[0])
+	end, err := e.executeRun(ctx, experiment, runs[0], nil)
 	return []runOutcome{end}, err
 }
 

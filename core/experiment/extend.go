@@ -90,6 +90,9 @@ func (p *Plan) Extend(document []byte, repeats int, earlier Earlier) ([]byte, er
 	if p.UntilDecided > 0 {
 		return nil, errkind.Errorf(ErrNumber, "an experiment that runs until it is decided cannot be extended, because its significance level depends on its maximum number of repeats: start a new experiment")
 	}
+	if p.Capacity != nil {
+		return nil, errkind.Errorf(ErrNumber, "a capacity search cannot be extended: start a new experiment with more repeats")
+	}
 	if p.Adaptive() {
 		return nil, errkind.Errorf(ErrNumber, "a gate with a budget cannot be extended, because its significance level depends on its maximum number of repeats: start a new experiment")
 	}

@@ -72,6 +72,8 @@ type Terms struct {
 	Scorecard bool `json:"scorecard,omitempty"`
 	// Gate ends the experiment with a verdict on its second setup. It may be nil.
 	Gate *Gate `json:"gate,omitempty"`
+	// Capacity makes the experiment a capacity search. It may be nil.
+	Capacity *Capacity `json:"capacity,omitempty"`
 	// Skipped lists the combinations that are omitted because they cannot run.
 	Skipped []Skip `json:"skipped,omitempty"`
 	// Suite is set if the experiment is a built-in suite.
@@ -128,6 +130,8 @@ type Workload struct {
 	// Unversioned means that the user gave only the workload's name, so the caller may
 	// substitute an earlier version that the plugins support.
 	Unversioned bool
+	// Axis is set by [Spec.Raise].
+	Axis *Axis
 
 	// Each of these fields, if it is not zero, overrides the corresponding setting of the
 	// Spec and its setups.
@@ -203,7 +207,11 @@ func newPlan(spec Spec) (*Plan, error) {
 	}
 	plan := &Plan{Terms: spec.masked()}
 	plan.Paired = spec.settlePairing(left)
-	plan.addRuns(left)
+	if spec.Capacity == nil {
+		plan.addRuns(left)
+	} else if err := plan.planSearches(spec, left); err != nil {
+		return nil, err
+	}
 	plan.name()
 	if _, err := plan.FitRounds(0, func(Run) Footprint { return Footprint{} }); err != nil {
 		return nil, err
@@ -247,6 +255,9 @@ func (s Spec) check() error {
 		return err
 	}
 	if err := s.checkGate(); err != nil {
+		return err
+	}
+	if err := s.checkCapacity(); err != nil {
 		return err
 	}
 	if err := s.checkValues(); err != nil {
@@ -353,6 +364,7 @@ func (b batch) expand(add func(Run)) {
 				for _, load := range b.loads {
 					run.Threads = cmp.Or(load.load.GroupThreads(), threads)
 					run.Workload, run.Params, run.definition, run.load = load.Workload, load.Params, load.definition, load.load
+					run.Axis = load.Axis
 					add(run.onNetwork())
 				}
 			}

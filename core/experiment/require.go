@@ -7,17 +7,22 @@ import (
 	"github.com/benchctl/benchctl/core/internal/yamlfile"
 )
 
-// checkTargets rejects a target that cannot be judged for every run.
+// checkTargets rejects a target that cannot be judged for every run. In a capacity search, a
+// target needs to apply to only one axis.
 func (t Terms) checkTargets(runs []Run) error {
 	for _, text := range t.Require {
 		parsed, err := target.Parse(text)
 		if err != nil {
 			return err
 		}
+		var misfits []error
 		for _, run := range runs {
 			if _, err := parsed.Resolve(target.ClientsOf(run.load, run.Threads)); err != nil {
-				return fmt.Errorf("%s: %w", run.Workload, err)
+				misfits = append(misfits, fmt.Errorf("%s: %w", run.Workload, err))
 			}
+		}
+		if len(misfits) > 0 && (t.Capacity == nil || len(misfits) == len(runs)) {
+			return misfits[0]
 		}
 	}
 	return nil

@@ -66,6 +66,7 @@ func (p *reading) workloadSettings(w *Workload, fields map[string]yamlfile.Entry
 	}
 	p.Field(fields, "repeat", func(e yamlfile.Entry) { w.Repeat = p.upTo(limits.Runs)(e) })
 	p.Field(fields, "paired", func(e yamlfile.Entry) { w.Paired = new(p.Boolean(e)) })
+	p.Field(fields, "raise", func(e yamlfile.Entry) { p.raise(w, e) })
 	if e, ok := fields["fail_on"]; ok {
 		if len(p.Setups) != 2 || p.Setups[0].Name == "" || p.Setups[1].Name == "" {
 			p.Fail(e.At, "fail_on needs two named setups: the baseline, then the candidate")

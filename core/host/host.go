@@ -55,6 +55,9 @@ type Machine struct {
 	record.Environment
 	Fsync        time.Duration `json:"fsync_ns"`      // median latency of a small write and fsync in the data directory
 	CountsWrites bool          `json:"counts_writes"` // the kernel accurately counts the bytes written to the data directory
+	// The bytes of memory, and of space in the data directory, that are available now. 0 if unknown.
+	FreeMemory int64 `json:"free_memory,omitempty"`
+	FreeDisk   int64 `json:"free_disk,omitempty"`
 }
 
 // ErrLost matches errors from a host that is no longer reachable.

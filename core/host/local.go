@@ -49,7 +49,8 @@ func (l *local) Machine(ctx context.Context, dir string) (m Machine, err error) 
 		m.Fsync, err = Fsync(dir)
 	}
 	if err == nil {
-		m.CountsWrites = machine.CountsWrites(dir)
+		m.CountsWrites, m.FreeMemory = machine.CountsWrites(dir), machine.FreeMemory(ctx)
+		m.FreeDisk, _ = machine.FreeDisk(dir)
 	}
 	return m, err
 }

@@ -34,7 +34,7 @@ func findingsOf(v *comparison.FinalVerdict) (groups []Group) {
 			groups = append(groups, g)
 		}
 	}
-	return groups
+	return append(groups, capacityFindings(v.Capacities)...)
 }
 
 func shortList(items []string) []string {
@@ -113,6 +113,9 @@ func VerdictSection(v *comparison.FinalVerdict) Section {
 	}
 	if v.Gate != nil && len(v.Gate.Results) > 0 {
 		s.Collapsed, s.Tables = "All gated results, and notes", []Named{{Name: ofGateTable, Table: gateTable(v), Folds: true}}
+	}
+	if tables := capacityTables(v.Capacities); len(tables) > 0 {
+		s.Collapsed, s.Tables, s.Text = "All steps", tables, []string{ofCapacityTables}
 	}
 	return s
 }

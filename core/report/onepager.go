@@ -12,7 +12,8 @@ import (
 	"github.com/benchctl/benchctl/internal/escape"
 )
 
-// OnePager is the short report that ends a suite: a scorecard, or the verdict of a gate.
+// OnePager is the short report that ends a suite: a scorecard, or the verdict of a gate or
+// a capacity search.
 type OnePager struct {
 	Title      string
 	Comparison *comparison.Comparison // nil if no run is complete
@@ -165,6 +166,8 @@ func (p OnePager) write(w io.Writer, l layout) error {
 			fmt.Fprintln(w)
 			err = l.table(gateTable(v), w)
 		}
+	case v != nil && v.Capacities != nil:
+		err = l.writeCapacityTables(w, v.Capacities)
 	case p.Scorecard != nil:
 		fmt.Fprintln(w)
 		err = l.scorecard(Scorecard{Scorecard: p.Scorecard, cautions: true}, w)

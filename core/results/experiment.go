@@ -42,6 +42,9 @@ func ofPlan(ctx context.Context, from *archive.Archive, id int64, plan *experime
 	if err := r.read(ctx, from, criteria); err != nil {
 		return nil, err
 	}
+	if plan.Capacity != nil {
+		return r, r.judgeCapacity(ctx, from)
+	}
 	if err := r.JudgeTargets(ctx, from, plan.Require); err != nil {
 		return nil, err
 	}
@@ -201,11 +204,11 @@ func evidenceFor(ctx context.Context, from *archive.Archive, gate *comparison.Ga
 	return lines, nil
 }
 
-// JudgeGates sets the verdict of each workload whose runs all belong to one gate, so that its
-// charts do not contradict that verdict. [Of] does this too.
+// JudgeGates sets the verdict of each workload whose runs all belong to one gate or capacity
+// search, so that its charts do not contradict that verdict. [Of] does this too.
 func JudgeGates(ctx context.Context, from *archive.Archive, c *comparison.Comparison) error {
 	verdicts := map[int64]*comparison.FinalVerdict{}
-	if c.Verdict != nil && c.Verdict.Gate != nil {
+	if c.Verdict != nil && (c.Verdict.Gate != nil || c.Verdict.Capacities != nil) {
 		verdicts[c.Verdict.Experiment] = c.Verdict
 	}
 	for _, l := range c.Workloads {
@@ -225,14 +228,15 @@ func JudgeGates(ctx context.Context, from *archive.Archive, c *comparison.Compar
 	return nil
 }
 
-// gateVerdict returns the verdict of an experiment, or nil if it has no gate.
+// gateVerdict returns the verdict of an experiment, or nil if it is neither a gate nor a capacity
+// search.
 func gateVerdict(ctx context.Context, from *archive.Archive, id int64) (*comparison.FinalVerdict, error) {
 	e, err := from.Experiment(ctx, id)
 	if err != nil || !hasCriteria(e.Plan) {
 		return nil, err
 	}
 	r, err := OfExperiment(ctx, from, id)
-	if err != nil || r.Plan.Gate == nil {
+	if err != nil || r.Plan.Gate == nil && r.Plan.Capacity == nil {
 		return nil, err
 	}
 	return r.Verdict, nil

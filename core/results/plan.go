@@ -93,12 +93,13 @@ func newestJudged(ctx context.Context, from *archive.Archive, c *comparison.Comp
 // hasCriteria reports whether an archived plan has a gate or targets. It decodes only the
 // plans that may, because an archive can hold thousands.
 func hasCriteria(document []byte) bool {
-	if !bytes.Contains(document, []byte(`"gate":`)) && !bytes.Contains(document, []byte(`"require":`)) {
+	mentions := func(field string) bool { return bytes.Contains(document, []byte(field)) }
+	if !mentions(`"gate":`) && !mentions(`"require":`) && !mentions(`"capacity":`) {
 		return false
 	}
 	var terms experiment.Terms
 	err := json.Unmarshal(document, &terms)
-	return err != nil || terms.Gate != nil || len(terms.Require) > 0 // ParsePlan reports the error
+	return err != nil || terms.Gate != nil || terms.Capacity != nil || len(terms.Require) > 0 // ParsePlan reports the error
 }
 
 // isWholePlan reports whether a document is a plan with runs. Imports and the experiments of

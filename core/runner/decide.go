@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 
+	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/results"
@@ -47,8 +48,11 @@ func (d *decider) Undecided(ctx context.Context, id int64) (undecided []experime
 }
 
 // missingRuns returns the runs that a resumed experiment still needs.
-func missingRuns(ctx context.Context, plan *experiment.Plan, earlier experiment.Earlier, from comparison.Source) ([]experiment.Run, error) {
+func missingRuns(ctx context.Context, plan *experiment.Plan, earlier experiment.Earlier, from *archive.Archive) ([]experiment.Run, error) {
 	missing := earlier.Missing(plan)
+	if plan.Capacity != nil {
+		return stepScheduler{plan, from}.Needed(ctx, earlier.Experiment, missing)
+	}
 	if plan.Adaptive() {
 		return (&scheduler{plan: plan, from: from}).Needed(ctx, earlier.Experiment, missing)
 	}

@@ -150,6 +150,9 @@ func (j *Job) execute(ctx context.Context) (none experiment.Outcome, err error) 
 		Scheduler: &scheduler{plan: j.Plan, from: j.archive},
 		Hosts:     j.hosts.Hosts, Network: j.reacher.StartNetwork, NetworkCost: j.reacher.NetworkCost,
 	}
+	if j.Plan.Capacity != nil {
+		executor.Scheduler = stepScheduler{j.Plan, j.archive}
+	}
 	if j.runner.Observe != nil {
 		if executor.Observer, err = j.runner.Observe(ctx, j); err != nil {
 			return none, err
@@ -196,6 +199,8 @@ func (j *Job) failure(ctx context.Context, outcome experiment.Outcome, err error
 		return fmt.Errorf("interrupted: %s, and the partial results of the last run are saved", complete)
 	case err != nil:
 		return launcher.AsUsage(err)
+	case j.Plan.Capacity != nil: // a failed run is a failed step, which the verdict reports
+		return nil
 	case outcome.Violated > 0 && !errors.Is(outcome.Failure, experiment.ErrViolated):
 		return fmt.Errorf("%d of %d runs failed (in %d of them, %w); first failure: %w", outcome.Failed, needed, outcome.Violated, experiment.ErrViolated, outcome.Failure)
 	case outcome.Failed > 0:

@@ -237,7 +237,9 @@ func Fitting(l *comparison.Workload) (Kind, Options) {
 	}
 	name, options := "answers", Options{}
 	perThread, byThreads := onlyPerThread(l), selection.Varies(l.Runs, "threads") && !l.Grouped()
-	switch {
+	switch searches := searchesOf(l, ""); {
+	case len(searches) > 0:
+		name, options.Over = "sweep", selection.ParamPrefix+searches[0].Param
 	case len(l.Faults) > 0 && metric.Of(l.Primary().Name).Actions == nil:
 		name = "outage"
 	case len(swept) == 1:

@@ -36,6 +36,7 @@ type Suite struct {
 
 // shipped lists the versions of each suite in ascending order.
 var shipped = []Suite{
+	{Name: "capacity", Version: 1},
 	{Name: "choose-a-store", Version: 1},
 	{Name: "choose-a-store", Version: 2},
 	{Name: "etcd-release", Version: 1, Binaries: []string{"BASELINE", "CANDIDATE"}},

@@ -1,0 +1,126 @@
+package kinds
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strconv"
+
+	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/core/workload"
+)
+
+const (
+	mostCapacityPanels = 6
+	mostFindings       = 3
+)
+
+// searchesOf returns the capacity searches over a key that the workload's runs belong to, or
+// those over the first such key if `over` is empty.
+func searchesOf(l *comparison.Workload, over string) (searches []*comparison.Capacity) {
+	if l.Verdict == nil {
+		return nil
+	}
+	selected := func(run comparison.CapacityRun) bool {
+		return slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.ID == run.ID })
+	}
+	for _, c := range l.Verdict.Capacities {
+		if (over == "" || over == c.Param || over == selection.ParamPrefix+c.Param) &&
+			slices.ContainsFunc(c.Steps, func(s comparison.CapacityStep) bool { return slices.ContainsFunc(s.Runs, selected) }) {
+			searches, over = append(searches, c), c.Param
+		}
+	}
+	return searches
+}
+
+// capacitySweep is the sweep of capacity searches. It draws the values that their steps were judged
+// by, with each target as a line.
+func capacitySweep(l *comparison.Workload, searches []*comparison.Capacity) chart.Figure {
+	first := searches[0]
+	f := figure("How much can it carry?", "Each value is the worst of a step's runs. Dashed lines are targets, and circled values miss them.", l)
+	f.XLabel = cmp.Or(first.Noun, keyLabel(l, selection.ParamPrefix+first.Param))
+	if first.Unit == workload.UnitBytes {
+		f.XLabel = "size " + f.XLabel
+	}
+	var sizes []float64
+	for _, c := range searches {
+		f.Series = append(f.Series, chart.Series{Words: []string{c.Store, c.Setup}, Store: c.Store})
+		if len(searches) <= mostFindings {
+			f.Findings = append(f.Findings, c.Sentence)
+		}
+		for _, s := range c.Steps {
+			if len(s.Runs) > 0 {
+				sizes = append(sizes, s.Size)
+			}
+		}
+	}
+	sizes = slices.Compact(slices.Sorted(slices.Values(sizes)))
+	values := make([]string, len(sizes))
+	for i, size := range sizes {
+		values[i] = strconv.FormatFloat(size, 'f', -1, 64)
+	}
+	axis := axisOf(values, first.Unit)
+	if first.Unit == workload.UnitDuration {
+		axis.Unit = chart.Time
+	}
+	for _, m := range shownMeasures(searches) {
+		f.Panels = append(f.Panels, capacityPanel(searches, m, axis, values))
+	}
+	if len(f.Panels) > mostPanels {
+		f.Columns = mostCapacityPanels / 2
+	}
+	return f
+}
+
+// shownMeasures returns the measures that missed a target, followed by the primary ones. If there
+// are none of those, it returns any.
+func shownMeasures(searches []*comparison.Capacity) []comparison.CapacityMeasure {
+	var missed, primary, others []comparison.CapacityMeasure
+	for _, c := range searches {
+		for _, m := range c.Measures {
+			positive := func(s comparison.CapacityStep) bool { value, _ := s.Worst(m); return value > 0 }
+			switch {
+			case !slices.ContainsFunc(c.Steps, positive):
+			case slices.ContainsFunc(c.Steps, func(s comparison.CapacityStep) bool { return s.Misses(m) }):
+				missed = append(missed, m)
+			case m.Primary:
+				primary = append(primary, m)
+			default:
+				others = append(others, m)
+			}
+		}
+	}
+	if len(missed)+len(primary) > 0 {
+		others = nil
+	}
+	var shown []comparison.CapacityMeasure
+	for _, m := range slices.Concat(missed, primary, others) {
+		if len(shown) < mostCapacityPanels && !slices.ContainsFunc(shown, func(other comparison.CapacityMeasure) bool { return other.Name == m.Name }) {
+			shown = append(shown, m)
+		}
+	}
+	return shown
+}
+
+func capacityPanel(searches []*comparison.Capacity, m comparison.CapacityMeasure, axis *chart.Axis, values []string) chart.Panel {
+	lines := chart.Lines{}
+	for _, c := range searches {
+		estimates, flags := make([]stats.Estimate, len(values)), make([]bool, len(values))
+		for _, s := range c.Steps {
+			if value, known := s.Worst(m); known {
+				at := slices.Index(axis.Places, s.Size)
+				estimates[at], flags[at] = stats.Estimate{Value: value, Low: math.Inf(-1), High: math.Inf(1), N: len(s.Runs)}, s.Misses(m)
+			}
+		}
+		lines.Estimates, lines.Flags = append(lines.Estimates, estimates), append(lines.Flags, flags)
+	}
+	panel := chart.Panel{YLabel: m.Name, Groups: values, X: axis, Y: scaleOf(metric.Unit(m.Unit)), Marks: []chart.Mark{lines}}
+	if m.Limit != nil {
+		panel.Marks = append(panel.Marks, chart.Rules{Y: []chart.Rule{{At: *m.Limit, Label: "target"}}})
+	}
+	return panel
+}

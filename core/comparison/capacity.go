@@ -1,0 +1,316 @@
+package comparison
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/internal/target"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/warning"
+)
+
+// Capacity is the result of raising one parameter in steps, for one store and setup.
+type Capacity struct {
+	Axis     string        `json:"axis"`
+	Workload string        `json:"workload"` // name@version
+	Store    string        `json:"store"`
+	Setup    string        `json:"setup"` // such as "3 nodes"
+	Param    string        `json:"param"`
+	Unit     workload.Unit `json:"unit,omitempty"` // of the steps' sizes
+	Noun     string        `json:"noun,omitempty"` // follows a size in a sentence
+	Where    string        `json:"-"`              // begins the sentence
+
+	// Carries is the size of the largest step that passed, or nil.
+	Carries  *float64          `json:"carries"`
+	Sentence string            `json:"sentence"`
+	Details  []string          `json:"details,omitempty"`
+	Measures []CapacityMeasure `json:"measures"`
+	Steps    []CapacityStep    `json:"steps"` // in ascending order
+}
+
+// CapacityMeasure is a metric that is reported for every step.
+type CapacityMeasure struct {
+	Name    string   `json:"name"`
+	Metric  string   `json:"metric"`
+	Unit    Unit     `json:"unit"`
+	Target  string   `json:"target,omitempty"`
+	Limit   *float64 `json:"limit,omitempty"`
+	Primary bool     `json:"primary,omitempty"` // the workload's `answers` name the metric
+
+	higher bool // is better
+}
+
+// CapacityStep is one value of the raised parameter.
+type CapacityStep struct {
+	Size   float64       `json:"size"`
+	Result StepResult    `json:"result"`
+	Runs   []CapacityRun `json:"runs,omitempty"`
+	// Stopped says why a run was not executed to its end, if time, memory or disk space ran out.
+	Stopped   string `json:"stopped,omitempty"`
+	Positions []int  `json:"-"` // in the plan, of the first run and those that confirm it
+}
+
+// CapacityRun is a run of a step that has completed or failed.
+type CapacityRun struct {
+	ID     int64      `json:"id"`
+	Result StepResult `json:"result"`
+	Cause  string     `json:"cause,omitempty"` // unless the run passed
+	// Values holds the worst value of each measure that has one, by name.
+	Values   map[string]float64 `json:"values,omitempty"`
+	Missed   []string           `json:"missed,omitempty"` // the names of the measures that missed their targets
+	position int
+}
+
+// StepResult is the result of a step, or of one of its runs.
+type StepResult string
+
+// The results.
+const (
+	StepPass      StepResult = TargetPass
+	StepFail      StepResult = TargetFail
+	StepMixed     StepResult = "mixed" // some runs passed, and others failed
+	StepNotJudged StepResult = TargetNotJudged
+	StepNotRun    StepResult = "not run"
+)
+
+// count returns the number of the step's runs with a result.
+func (s CapacityStep) count(result StepResult) (n int) {
+	for _, r := range s.Runs {
+		if r.Result == result {
+			n++
+		}
+	}
+	return n
+}
+
+func (s CapacityStep) result() StepResult {
+	switch passed, failed := s.count(StepPass), s.count(StepFail); {
+	case passed > 0 && failed > 0:
+		return StepMixed
+	case failed > 0:
+		return StepFail
+	case passed > 0:
+		return StepPass
+	case len(s.Runs) > 0:
+		return StepNotJudged
+	}
+	return StepNotRun
+}
+
+// unexecuted returns the positions of the step's runs that have no result.
+func (s CapacityStep) unexecuted() []int {
+	return slices.DeleteFunc(slices.Clone(s.Positions), func(position int) bool {
+		return slices.ContainsFunc(s.Runs, func(r CapacityRun) bool { return r.position == position })
+	})
+}
+
+// Worst returns the worst value of a measure in any run of the step.
+func (s CapacityStep) Worst(m CapacityMeasure) (worst float64, known bool) {
+	for _, r := range s.Runs {
+		if value, has := r.Values[m.Name]; has && (!known || value < worst == m.higher) {
+			worst, known = value, true
+		}
+	}
+	return worst, known
+}
+
+// Misses reports whether a run of the step missed the target of a measure.
+func (s CapacityStep) Misses(m CapacityMeasure) bool {
+	return slices.ContainsFunc(s.Runs, func(r CapacityRun) bool { return slices.Contains(r.Missed, m.Name) })
+}
+
+// best returns the index of the largest step that passed, or -1.
+func (c *Capacity) best() int {
+	for i, s := range slices.Backward(c.Steps) {
+		if s.Result == StepPass {
+			return i
+		}
+	}
+	return -1
+}
+
+// Needed returns the positions of the runs that the search needs if all of them pass, in the
+// order of execution. The ascent goes on past every step that has a passing run, and a step
+// without one is repeated before it ends the ascent. The largest step that passed is repeated last.
+func (c *Capacity) Needed() (positions []int) {
+	for _, s := range c.Steps {
+		if s.count(StepPass) > 0 {
+			continue
+		}
+		left := s.unexecuted()
+		if len(left) == 0 {
+			break
+		}
+		positions = append(positions, left[0])
+	}
+	if best := c.best(); best >= 0 {
+		positions = append(positions, c.Steps[best].unexecuted()...)
+	}
+	return positions
+}
+
+// JudgeCapacities judges the steps of the searches of one experiment, whose runs the comparison
+// holds. Each search must have its names and planned steps.
+func (c *Comparison) JudgeCapacities(ctx context.Context, from TargetSource, all []*Capacity, require []string) error {
+	given, err := parseTargets(require)
+	if err != nil {
+		return err
+	}
+	byPosition := map[int]*targetRun{}
+	for _, load := range selection.GroupBy(c.selected, workloadHash) {
+		runs, err := readTargetRuns(ctx, from, load.Rows, c.definitions[load.Values[0]])
+		if err == nil {
+			err = readTargetServers(ctx, from, runs, given)
+		}
+		if err != nil {
+			return err
+		}
+		for _, r := range runs {
+			byPosition[r.Position] = r
+		}
+	}
+	for _, search := range all {
+		var omitted []record.Warning
+		for i := range search.Steps {
+			step := &search.Steps[i]
+			for _, position := range step.Positions {
+				switch r := byPosition[position]; {
+				case r == nil:
+				case r.State == record.Complete || r.State == record.Failed:
+					judged, err := search.judge(ctx, from, r, c.definitions[r.WorkloadSHA256], given)
+					if err != nil {
+						return err
+					}
+					step.Runs, omitted = append(step.Runs, judged), r.omittedPhases()
+				default:
+					step.Stopped = cmp.Or(step.Stopped, r.warned(warning.StepStopped.Code).Strings["detail"])
+				}
+			}
+			step.Result = step.result()
+		}
+		search.describe(omitted)
+	}
+	return nil
+}
+
+// warned returns the run's first warning with one of the codes, or the zero Warning.
+func (r *Run) warned(codes ...string) record.Warning {
+	if i := slices.IndexFunc(r.WarningDetails, func(w record.Warning) bool { return slices.Contains(codes, w.Code) }); i >= 0 {
+		return r.WarningDetails[i]
+	}
+	return record.Warning{}
+}
+
+// judge judges one run by its own targets and by those of `given` that apply to its workload.
+func (c *Capacity) judge(ctx context.Context, from TargetSource, r *targetRun, d *workload.Definition, given []target.Target) (CapacityRun, error) {
+	run := CapacityRun{ID: r.ID, Values: map[string]float64{}, position: r.Position}
+	var primary []workload.Figure
+	if d != nil {
+		primary = d.Answers().Figures
+	}
+	targets := r.strictest(slices.Concat(r.own, given))
+	var missed, unjudged []string
+	for _, t := range targets {
+		result, err := judgeTarget(ctx, from, TargetResult{}, t, []*targetRun{r})
+		if err != nil {
+			return run, err
+		}
+		m := c.measure(CapacityMeasure{
+			Name: measureName(t, r), Metric: t.Metric.Name, Unit: result.Unit, Target: t.String(), Limit: &t.Limit,
+			higher:  t.Metric.Better == metric.Higher,
+			Primary: slices.Contains(primary, workload.Figure(t.Metric.Name)),
+		})
+		if result.Worst != nil {
+			run.Values[m.Name] = *result.Worst
+		}
+		switch failures := tooManyFailures(t, targets, []*targetRun{r}); {
+		case result.Result == TargetFail:
+			run.Missed, missed = append(run.Missed, m.Name), append(missed, missOf(m, t, result))
+		case result.Result == TargetNotJudged:
+			unjudged = append(unjudged, withoutRun(result.Reason))
+		case failures != "":
+			failures, _, _ = strings.Cut(failures, ";")
+			missed = append(missed, failures)
+		}
+	}
+	c.addUntargeted(&run, r, primary, targets)
+	run.Result, run.Cause = r.stepResult(missed, unjudged, len(targets))
+	return run, nil
+}
+
+// stepResult returns the result of a run, and its cause. `missed` and `unjudged` describe the
+// targets that did not pass.
+func (r *targetRun) stepResult(missed, unjudged []string, targets int) (StepResult, string) {
+	generator := r.warned(warning.GeneratorLimit.Code).Message
+	switch {
+	case r.Verified == record.Violated:
+		return StepFail, "verification failed"
+	case generator != "":
+		return StepNotJudged, generator
+	case r.State == record.Failed:
+		line, _, _ := strings.Cut(r.Error, "\n")
+		return StepFail, line
+	case r.LostNodes > 0:
+		return StepFail, cmp.Or(r.warned(warning.NodeExited.Code, warning.NodeUnresponsive.Code).Message, "a node was lost")
+	case r.unfilled() != "":
+		return StepFail, r.unfilled()
+	case len(missed) > 0:
+		return StepFail, missed[0] + otherMisses(len(missed)-1)
+	case len(unjudged) > 0:
+		return StepNotJudged, unjudged[0]
+	case targets == 0:
+		return StepNotJudged, "no target applies to it"
+	}
+	return StepPass, ""
+}
+
+// addUntargeted adds the values of the primary metrics of phases and faults that have no target.
+// The value of a phase's metric is that of the first measured phase.
+func (c *Capacity) addUntargeted(run *CapacityRun, r *targetRun, primary []workload.Figure, targets []target.Target) {
+	for _, name := range primary {
+		t, err := target.Parse(string(name) + "<=0")
+		limited := slices.ContainsFunc(targets, func(other target.Target) bool { return other.Metric.Name == string(name) })
+		if err != nil || limited || t.Metric.Scope == metric.Operation || t.Metric.Server != nil {
+			continue
+		}
+		if v := r.values(t)[0]; v.missing == "" {
+			m := c.measure(CapacityMeasure{Name: t.Metric.Short, Metric: t.Metric.Name, Unit: Unit(t.Metric.Unit), Primary: true})
+			run.Values[m.Name] = v.value
+		}
+	}
+}
+
+// measure adds a measure to the search. A target that differs between the steps is not listed.
+func (c *Capacity) measure(m CapacityMeasure) CapacityMeasure {
+	switch i := slices.IndexFunc(c.Measures, func(other CapacityMeasure) bool { return other.Name == m.Name }); {
+	case i < 0:
+		c.Measures = append(c.Measures, m)
+	case c.Measures[i].Target != m.Target:
+		c.Measures[i].Target, c.Measures[i].Limit = "", nil
+	}
+	return m
+}
+
+// strictest returns those of the targets that apply to the run. Of several that limit the same
+// measure, it keeps the strictest.
+func (r *targetRun) strictest(all []target.Target) (targets []target.Target) {
+	for _, t := range all {
+		if _, err := t.Resolve(r.clients); err != nil {
+			continue
+		}
+		same := func(other target.Target) bool {
+			return measureName(other, r) == measureName(t, r) && other.Metric.Better == t.Metric.Better
+		}
+		if i := slices.IndexFunc(targets, same); i < 0 {
+			targets = append(targets, t)
+		} else if !t.Meets(targets[i].Limit) {
+			targets[i] = t
+		}
+	}
+	return targets
+}

@@ -1,0 +1,239 @@
+package comparison
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"gonum.org/v1/gonum/stat"
+
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/internal/target"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/workload"
+)
+
+// CapacityVerdict returns the verdict on the searches of an experiment, in which verification
+// failed in `violated` runs. It is a pass if every search has ended and a step of each has passed.
+func CapacityVerdict(title string, all []*Capacity, violated int) *FinalVerdict {
+	v := &FinalVerdict{Status: StatusPass, Capacities: all, Obstacles: Attempts{Violated: violated}.Obstacles()}
+	lead := "Capacity"
+	switch {
+	case violated > 0:
+		v.Status, lead = StatusViolated, "Verification failed"
+	case slices.ContainsFunc(all, (*Capacity).interrupted):
+		v.Status, lead = StatusNotJudged, "Incomplete"
+	case slices.ContainsFunc(all, func(c *Capacity) bool { return c.Carries == nil && c.Steps[0].count(StepFail) > 0 }):
+		v.Status = StatusTargetMissed
+	case slices.ContainsFunc(all, func(c *Capacity) bool { return c.Carries == nil }):
+		v.Status = StatusNotJudged
+	}
+	v.Headline = lead + ": " + title
+	return v
+}
+
+// interrupted reports whether the search needs runs, and was not stopped for a known reason.
+func (c *Capacity) interrupted() bool {
+	return len(c.Needed()) > 0 && !slices.ContainsFunc(c.Steps, func(s CapacityStep) bool { return s.Stopped != "" })
+}
+
+// Name names the store and its setup.
+func (c *Capacity) Name() string { return c.Store + " (" + c.Setup + ")" }
+
+// Size formats the size of a step.
+func (c *Capacity) Size(size float64) string {
+	switch c.Unit {
+	case workload.UnitBytes:
+		return format.ExactSize(size)
+	case workload.UnitDuration:
+		return format.ExactDuration(time.Duration(size))
+	}
+	if size == math.Trunc(size) && size < 1<<62 {
+		return format.Integer(int64(size))
+	}
+	return format.Exact(size)
+}
+
+// Format formats a value of the measure.
+func (m CapacityMeasure) Format(value float64) string {
+	if m.Unit == PerSecond {
+		return format.Number(value) + "/s"
+	}
+	return metric.Unit(m.Unit).Format(value)
+}
+
+// FormatLimit formats the limit of the measure's target, without trailing zeros.
+func (m CapacityMeasure) FormatLimit() string {
+	switch {
+	case m.Limit == nil:
+		return ""
+	case metric.Unit(m.Unit) == metric.Nanoseconds:
+		return format.ExactDuration(time.Duration(*m.Limit))
+	case metric.Unit(m.Unit) == metric.Fraction:
+		return format.Exact(100**m.Limit) + " %"
+	}
+	return m.Format(*m.Limit)
+}
+
+// measureName names the metric of a target with the scope that the target gives it.
+func measureName(t target.Target, r *targetRun) string {
+	name := t.Metric.Short
+	if name == "achieved" {
+		name = "achieved rate"
+	}
+	scope, _, scoped := strings.Cut(t.String(), ":")
+	scope = strings.TrimSuffix(strings.TrimSuffix(scope, "/*"), "/*")
+	severalPhases := slices.ContainsFunc(r.clients, func(c target.Clients) bool { return c.Phase != r.clients[0].Phase })
+	switch {
+	case !scoped || scope == t.Metric.Name:
+		return name
+	case severalPhases && slices.ContainsFunc(r.clients, func(c target.Clients) bool { return c.Phase == scope }):
+		return name + " in phase " + scope
+	}
+	return name + " of " + scope
+}
+
+// missOf describes how a run missed a target.
+func missOf(m CapacityMeasure, t target.Target, result TargetResult) string {
+	if result.Worst == nil || t.Meets(*result.Worst) {
+		return withoutRun(result.Reason)
+	}
+	return fmt.Sprintf("%s is %s (target %s)", m.Name, m.Format(*result.Worst), m.FormatLimit())
+}
+
+// withoutRun removes the number of the run from the reason of a target's result.
+func withoutRun(reason string) string {
+	_, rest, _ := strings.Cut(reason, ": ")
+	return rest
+}
+
+func otherMisses(n int) string {
+	switch n {
+	case 0:
+		return ""
+	case 1:
+		return ", and another target is missed"
+	}
+	return fmt.Sprintf(", and %d other targets are missed", n)
+}
+
+// describe sets the conclusion of a search whose steps are judged.
+func (c *Capacity) describe(omitted []record.Warning) {
+	best := c.best()
+	c.Sentence = fmt.Sprintf("%s, %s passed no step", c.Where, c.Name())
+	if best >= 0 {
+		step := c.Steps[best]
+		c.Carries = &step.Size
+		amount := c.Param + "=" + c.Size(step.Size)
+		if c.Noun != "" {
+			amount = c.Size(step.Size) + " " + c.Noun
+		}
+		c.Sentence = fmt.Sprintf("%s, %s carries at least %s", c.Where, c.Name(), amount)
+		if step.count(StepPass) < 2 {
+			c.Sentence += " (one run, not confirmed)"
+		}
+	}
+	if best == len(c.Steps)-1 {
+		c.Sentence += ", the largest step."
+	} else {
+		c.Sentence += "; " + c.describeStep(c.Steps[best+1]) + "."
+	}
+	for i, s := range c.Steps {
+		switch {
+		case i != best+1 && s.count(StepPass) < len(s.Runs):
+			c.Details = append(c.Details, capitalized(c.describeStep(s))+".")
+		case s.Stopped != "" && (i != best+1 || len(s.Runs) > 0):
+			c.Details = append(c.Details, fmt.Sprintf("A run at %s was stopped: %s.", c.Size(s.Size), s.Stopped))
+		}
+	}
+	for _, m := range c.Measures {
+		if metric.Of(m.Metric).Scope == metric.Fault {
+			c.Details = append(c.Details, c.describeGrowth(m)...)
+		}
+	}
+	for _, w := range omitted {
+		c.Details = append(c.Details, fmt.Sprintf("Phase %s was omitted, because %s.", w.Phase, w.Strings["reason"]))
+	}
+}
+
+// describeStep returns a clause about a step that has a run that did not pass, or no run.
+func (c *Capacity) describeStep(s CapacityStep) string {
+	size := c.Size(s.Size)
+	if len(s.Runs) == 0 {
+		return size + " was not measured: " + cmp.Or(s.Stopped, "the experiment was interrupted")
+	}
+	result := StepFail
+	if s.count(StepFail) == 0 {
+		result = StepNotJudged
+	}
+	cause := s.Runs[slices.IndexFunc(s.Runs, func(r CapacityRun) bool { return r.Result == result })].Cause
+	runs := ""
+	if n := s.count(result); n < len(s.Runs) {
+		runs = fmt.Sprintf(" in %d of %d runs", n, len(s.Runs))
+	} else if n == 1 {
+		runs = " in one run, not confirmed"
+	}
+	if result == StepNotJudged {
+		return fmt.Sprintf("%s could not be judged%s: %s", size, runs, cause)
+	}
+	return fmt.Sprintf("at %s%s, %s", size, runs, cause)
+}
+
+// A growth rate is stated only if a line explains this much of the variance of at least
+// fewestForGrowth steps, and rises by this fraction of the last value.
+const (
+	leastFit        = 0.8
+	leastRise       = 0.25
+	fewestForGrowth = 3
+)
+
+// describeGrowth returns a sentence about a measure's value at the largest step that has one,
+// and about its growth up to there. The growth is fitted to all runs.
+func (c *Capacity) describeGrowth(m CapacityMeasure) []string {
+	var sizes, values, worst []float64
+	for _, s := range c.Steps {
+		for _, r := range s.Runs {
+			if value, known := r.Values[m.Name]; known {
+				sizes, values = append(sizes, s.Size), append(values, value)
+			}
+		}
+		if value, known := s.Worst(m); known {
+			worst = append(worst, value)
+		}
+	}
+	if len(worst) == 0 {
+		return nil
+	}
+	first, last, top := sizes[0], sizes[len(sizes)-1], worst[len(worst)-1]
+	text := fmt.Sprintf("%s is %s at %s", capitalized(m.Name), m.Format(top), c.Size(last))
+	if len(worst) < fewestForGrowth {
+		return []string{text + "."}
+	}
+	offset, slope := stat.LinearRegression(sizes, values, nil, false)
+	if stat.RSquared(sizes, values, nil, offset, slope) >= leastFit && slope*(last-first) >= leastRise*top {
+		per := c.roundSize(last)
+		return []string{fmt.Sprintf("%s, and grows by %s per %s from %s.", text, m.Format(slope*per), strings.TrimPrefix(c.Size(per), "1 "), c.Size(first))}
+	}
+	smaller := worst[:len(worst)-1]
+	return []string{fmt.Sprintf("%s, and %s to %s at the smaller steps.", text, m.Format(slices.Min(smaller)), m.Format(slices.Max(smaller)))}
+}
+
+// roundSize returns a round size that is no larger than the given one.
+func (c *Capacity) roundSize(size float64) float64 {
+	unit := 1.0
+	for c.Unit == workload.UnitBytes && unit*1024 <= size {
+		unit *= 1024
+	}
+	return unit * math.Pow10(int(math.Floor(math.Log10(size/unit)+1e-9)))
+}
+
+func capitalized(text string) string {
+	if len(text) > 1 && text[1] >= '0' && text[1] <= '9' { // a percentile
+		return text
+	}
+	return strings.ToUpper(text[:1]) + text[1:]
+}

@@ -1,0 +1,213 @@
+package experiment
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/host"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/warning"
+)
+
+// StepScheduler is the Scheduler of a capacity search. Its method Needed lists the runs of each
+// search together, starting with the one that must run next.
+type StepScheduler interface {
+	Scheduler
+	// Forecast estimates a run from the smaller steps of its search.
+	Forecast(ctx context.Context, experiment int64, run Run) (Forecast, error)
+}
+
+// Forecast is what a step is expected to need. Sizes are in bytes.
+type Forecast struct {
+	Took            time.Duration
+	NodeMemory      float64
+	NodeDisk        float64
+	GeneratorMemory float64
+}
+
+// GrownEvent is the kind of event that says how many keys a step found in its cluster.
+const GrownEvent = "cluster-grown"
+
+// stopMargin is the part of a budget that is reserved for stopping a step that overruns.
+const stopMargin = 0.02
+
+var errBudget = errors.New("the time budget has ended")
+
+// capacityStep is the state of a step of a capacity search.
+type capacityStep struct {
+	Forecast
+	left    time.Duration // of the store's budget
+	stopped bool          // by a lack of time, memory or disk space
+}
+
+// grown describes the keys that the earlier steps of a search have left in a cluster.
+type grown struct {
+	search string
+	keys   int
+	need   Forecast // of the latest step
+}
+
+// executeSteps executes a capacity search. A step that is stopped ends the ascent of its search.
+func (e *execution) executeSteps(ctx context.Context, outcome *Outcome, pending []Run) error {
+	scheduler, ok := e.executor.Scheduler.(StepScheduler)
+	if !ok {
+		return errors.New("the plan is a capacity search, but the executor has no scheduler for it: package runner supplies one")
+	}
+	spent := map[string]time.Duration{} // by store
+	for first := true; ; first = false {
+		began := time.Now()
+		needed, err := scheduler.Needed(ctx, outcome.Experiment, pending)
+		if err != nil {
+			return err
+		}
+		if outcome.Spared = len(pending) - len(needed); first {
+			e.executor.Observer.ExperimentStarted(outcome.Experiment, needed)
+		} else {
+			e.executor.Observer.Looked(needed)
+		}
+		if len(needed) == 0 {
+			return nil
+		}
+		run, step, err := e.nextStep(ctx, scheduler, outcome.Experiment, needed, spent)
+		if err == nil {
+			err = e.deployments.keepGrown(e.plan.searchOf(run), run)
+		}
+		if err != nil {
+			return err
+		}
+		end, err := e.executeRun(ctx, outcome.Experiment, run, step)
+		if err != nil {
+			return err
+		}
+		if outcome.count(end); ctx.Err() != nil {
+			return ctx.Err()
+		}
+		spent[run.Store] += time.Since(began)
+		pending = slices.DeleteFunc(pending, func(other Run) bool {
+			above := e.plan.searchOf(other) == e.plan.searchOf(run) && e.plan.sizeOf(other) >= e.plan.sizeOf(run)
+			return other.Position == run.Position || step.stopped && above
+		})
+	}
+}
+
+// nextStep chooses among the searches. Each leaves an equal part of its store's budget for every
+// later search, and may use the rest only after those have had their turn.
+func (e *execution) nextStep(ctx context.Context, scheduler StepScheduler, experiment int64, needed []Run, spent map[string]time.Duration) (Run, *capacityStep, error) {
+	budget, searches := e.plan.Capacity.Budget, groupBy(needed, e.plan.searchOf)
+	ofStore := func(searches [][]Run, store string) (n time.Duration) {
+		for _, runs := range searches {
+			if runs[0].Store == store {
+				n++
+			}
+		}
+		return n
+	}
+	steps, all := make([]*capacityStep, len(searches)), groupBy(e.plan.Runs, e.plan.searchOf)
+	for i, runs := range searches {
+		run := runs[0]
+		forecast, err := scheduler.Forecast(ctx, experiment, run)
+		if err != nil {
+			return run, nil, err
+		}
+		steps[i] = &capacityStep{Forecast: forecast, left: time.Duration(float64(budget)*(1-stopMargin)) - spent[run.Store]}
+		reserved := budget / ofStore(all, run.Store) * ofStore(searches[i+1:], run.Store)
+		if budget == 0 || forecast.Took <= steps[i].left-reserved {
+			return run, steps[i], nil
+		}
+	}
+	i := max(0, slices.IndexFunc(steps, func(s *capacityStep) bool { return s.Took <= s.left }))
+	return searches[i][0], steps[i], nil
+}
+
+// keepGrown closes the cluster of the previous step, unless a run can add its keys to it.
+func (k *deployments) keepGrown(search string, run Run) error {
+	if d := k.kept[run.Deployment()]; d != nil && d.grown.search == search && d.grown.keys < run.load.Keys.Count {
+		return nil
+	}
+	return k.close()
+}
+
+// loadStep executes the load of a step, if there is enough time, memory and disk space for it.
+func (r *running) loadStep(ctx context.Context, p prepared) error {
+	plan, d := r.execution.plan, r.deployment
+	stop := func(why string) error {
+		r.step.stopped = true
+		w := warning.StepStopped.New(warning.Detail(why))
+		warn(r.writer, r.run, w)
+		r.execution.executor.Observer.Left(r.run.String() + ": " + w.Message)
+		return nil
+	}
+	if budget := plan.Capacity.Budget; budget > 0 {
+		if r.step.Took > r.step.left {
+			return stop("it would not have ended within the time budget of " + format.ExactDuration(budget))
+		}
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeoutCause(ctx, r.step.left, errBudget)
+		defer cancel()
+	}
+	if lack := r.lacksRoom(ctx, p); lack != "" {
+		return stop(lack)
+	}
+	keys := p.run.load.Keys.Count
+	if d.grown.keys > 0 {
+		missing := *p.run.load
+		missing.Keys.Count -= d.grown.keys
+		p.run.load, r.run.load = &missing, &missing
+		detail := fmt.Sprintf("the cluster holds %s of earlier steps; this run adds, uses and verifies %s", count(d.grown.keys, "key"), format.Integer(missing.Keys.Count))
+		_ = r.writer.Event(record.Event{Kind: GrownEvent, Detail: detail}) // see RunWriter
+	}
+	err := r.load(ctx, p)
+	if errors.Is(context.Cause(ctx), errBudget) && !errors.Is(err, ErrViolated) {
+		_ = stop("the time budget of " + format.ExactDuration(plan.Capacity.Budget) + " ended during it")
+	}
+	if plan.axisOf(r.run).Grow && p.deployed() {
+		d.grown = grown{plan.searchOf(r.run), keys, r.step.Forecast}
+	}
+	return err
+}
+
+// lacksRoom returns why a step does not fit into the available memory or disk space, or "".
+func (r *running) lacksRoom(ctx context.Context, p prepared) string {
+	type need struct {
+		on           host.Host
+		name, dir    string
+		memory, disk float64
+	}
+	const here = "this machine"
+	step, held := r.step, r.deployment.grown.need
+	needs := []*need{{on: host.This, name: here, dir: r.execution.dataDir}}
+	if r.execution.plan.firstRemoteHost() == "" {
+		needs[0].memory = step.GeneratorMemory
+	}
+	for i := 0; p.deployed() && i < p.run.Nodes; i++ {
+		n := needs[0]
+		if hosts := p.site.hosts; len(hosts) > 0 && !hosts[i%len(hosts)].About().Here {
+			at := i % len(hosts)
+			known := slices.IndexFunc(needs, func(n *need) bool { return n.name == p.site.names[at] })
+			if known < 0 {
+				known, needs = len(needs), append(needs, &need{on: hosts[at], name: p.site.names[at], dir: p.site.dir})
+			}
+			n = needs[known]
+		}
+		// A grown cluster already occupies a part of what it needs. That forecast was generous.
+		n.memory, n.disk = n.memory+step.NodeMemory-held.NodeMemory/2, n.disk+step.NodeDisk-held.NodeDisk/2
+	}
+	for _, n := range needs {
+		m, err := n.on.Machine(ctx, n.dir)
+		switch {
+		case err != nil:
+			return fmt.Sprintf("the available memory and disk space of %s are unknown: %v", n.name, err)
+		case m.FreeMemory == 0 || m.FreeDisk == 0:
+			return "no memory or disk space is known to be available on " + n.name
+		case n.memory > float64(m.FreeMemory):
+			return fmt.Sprintf("it may need %s of memory, and %s has %s available", format.Size(int64(min(n.memory, 1<<62))), n.name, format.Size(m.FreeMemory))
+		case n.disk > float64(m.FreeDisk):
+			return fmt.Sprintf("it may need %s of disk space, and %s has %s free", format.Size(int64(min(n.disk, 1<<62))), n.name, format.Size(m.FreeDisk))
+		}
+	}
+	return ""
+}

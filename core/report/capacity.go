@@ -1,0 +1,72 @@
+package report
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+)
+
+const ofCapacityTables = "Each value is the worst of the step's runs, and ✗ marks a missed target."
+
+// capacityFindings returns the sentence and the details of each search.
+func capacityFindings(all []*comparison.Capacity) (groups []Group) {
+	for _, c := range all {
+		groups = append(groups, Group{c.Sentence, c.Details})
+	}
+	return groups
+}
+
+// capacityTables returns a table for each search that has runs, with a column for each step that ran.
+func capacityTables(all []*comparison.Capacity) (tables []Named) {
+	for _, c := range all {
+		steps := slices.DeleteFunc(slices.Clone(c.Steps), func(s comparison.CapacityStep) bool { return len(s.Runs) == 0 })
+		if len(steps) == 0 {
+			continue
+		}
+		t := Table{Columns: []Column{{c.Param, false}, {"target", true}}}
+		results := []string{"result", ""}
+		for _, s := range steps {
+			var each []string
+			for _, r := range s.Runs {
+				each = append(each, string(r.Result))
+			}
+			t.Columns, results = append(t.Columns, Column{c.Size(s.Size), true}), append(results, strings.Join(each, ", "))
+		}
+		t.Rows = [][]string{results}
+		for _, m := range c.Measures {
+			row := []string{m.Name, m.FormatLimit()}
+			for _, s := range steps {
+				cell := "–"
+				if value, known := s.Worst(m); known {
+					cell = m.Format(value)
+				}
+				if s.Misses(m) {
+					cell = "✗ " + cell
+				}
+				row = append(row, cell)
+			}
+			t.Rows = append(t.Rows, row)
+		}
+		tables = append(tables, Named{Name: c.Name() + ", " + c.Workload, Table: t})
+	}
+	return tables
+}
+
+// writeCapacityTables writes the steps of each search.
+func (l layout) writeCapacityTables(w io.Writer, all []*comparison.Capacity) error {
+	tables := capacityTables(all)
+	for _, t := range tables {
+		l.writeGroup(w, Group{Name: t.Name + ":"})
+		fmt.Fprintln(w)
+		if err := l.table(t.Table, w); err != nil {
+			return err
+		}
+	}
+	if len(tables) > 0 {
+		l.writeGroup(w, Group{Name: ofCapacityTables})
+	}
+	return nil
+}

@@ -1,0 +1,85 @@
+package results
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/core/workload"
+)
+
+// Capacities judges the searches of a plan on the runs that its experiment has so far.
+func Capacities(ctx context.Context, from *archive.Archive, id int64, plan *experiment.Plan) ([]*comparison.Capacity, error) {
+	c, err := comparison.Experiment(ctx, from, id, comparison.Needs{Latency: true, Lost: true})
+	if _, none := errors.AsType[*comparison.NoRuns](err); none {
+		c = &comparison.Comparison{}
+	} else if err != nil {
+		return nil, err
+	}
+	return capacitiesOf(ctx, from, c, plan)
+}
+
+func capacitiesOf(ctx context.Context, from *archive.Archive, c *comparison.Comparison, plan *experiment.Plan) (all []*comparison.Capacity, err error) {
+	for _, search := range plan.Searches() {
+		run := experiment.Masked([]experiment.Run{search.First()})[0]
+		capacity := &comparison.Capacity{
+			Axis: search.Name, Workload: run.Workload, Store: run.Store, Setup: search.Series, Param: search.Param, Noun: search.Noun, Where: placeOf(run),
+		}
+		if i := slices.IndexFunc(run.Definition().Params, func(p workload.Param) bool { return p.Name == search.Param }); i >= 0 {
+			capacity.Unit = run.Definition().Params[i].Unit
+		}
+		for _, step := range search.Steps {
+			planned := comparison.CapacityStep{Size: step.Size}
+			for _, run := range step.Runs {
+				planned.Positions = append(planned.Positions, run.Position)
+			}
+			capacity.Steps = append(capacity.Steps, planned)
+		}
+		all = append(all, capacity)
+	}
+	return all, c.JudgeCapacities(ctx, from, all, plan.Require)
+}
+
+// placeOf returns the words with which a sentence says where a run's nodes are.
+func placeOf(run experiment.Run) string {
+	switch {
+	case len(run.Endpoints) > 0:
+		return "At " + strings.Join(run.Endpoints, ", ")
+	case !run.Here() && !run.Networked():
+		return "On " + strings.Join(run.NodeHosts, ", ")
+	}
+	return "On this machine"
+}
+
+// judgeCapacity sets the verdict of a capacity search. Failed steps are its result, not an error.
+func (r *Result) judgeCapacity(ctx context.Context, from *archive.Archive) error {
+	all, err := capacitiesOf(ctx, from, r.Comparison, r.Plan)
+	if err != nil {
+		return err
+	}
+	r.Attempts = comparison.Attempts{Violated: r.Attempts.Violated}
+	var without []string
+	for _, c := range all {
+		r.Attempts.Missing += len(c.Needed())
+		if c.Carries == nil {
+			without = append(without, c.Store+" on the axis "+c.Axis)
+		}
+	}
+	r.Verdict = comparison.CapacityVerdict(Title(r.Plan), all, r.Attempts.Violated)
+	r.Verdict.Experiment = r.Experiment
+	if r.failure = violation(r.Attempts); r.failure == nil && len(without) > 0 {
+		r.failure = noStep{strings.Join(without, ", ")}
+	}
+	return nil
+}
+
+// noStep is the error for the searches in which no step passed.
+type noStep struct{ searches string }
+
+func (e noStep) Error() string { return "no step passed for " + e.searches }
+
+func (noStep) Unwrap() error { return ErrTargetMissed }
