@@ -13,6 +13,7 @@ import (
 func (m Measured) pipelining(l *Workload) string {
 	depths := map[string]map[int]bool{} // by group
 	known := map[string]bool{}          // many runs share the same parameters
+	var connections []string
 	for _, run := range onePerConfiguration(l.Runs) {
 		d, id := m.Definitions[run.WorkloadSHA256], fmt.Sprint(run.WorkloadSHA256, run.Params, run.Threads)
 		if d == nil || known[id] {
@@ -23,6 +24,7 @@ func (m Measured) pipelining(l *Workload) string {
 		if err != nil {
 			continue // the definition is for another version of the workload language
 		}
+		connections = append(connections, bound.Connections()...)
 		for _, g := range bound.Members(run.Threads) {
 			if depths[g.Name] == nil {
 				depths[g.Name] = map[int]bool{}
@@ -45,6 +47,9 @@ func (m Measured) pipelining(l *Workload) string {
 			text += " of group " + group
 		}
 		parts = append(parts, text)
+	}
+	if slices.Sort(connections); len(connections) > 0 {
+		parts = append(parts, "one shared session for each named connection ("+strings.Join(slices.Compact(connections), ", ")+")")
 	}
 	return strings.Join(parts, "; ")
 }
