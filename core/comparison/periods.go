@@ -81,6 +81,20 @@ func (f *Fault) Unmeasured(name string) string {
 	return ""
 }
 
+// recoveredIn reports whether a phase ended on purpose, once the store had recovered from its
+// faults. Such a phase may consist mostly of the outage.
+func (s *Series) recoveredIn(phase string) (recovered bool) {
+	for _, f := range s.Faults {
+		if f.Phase != phase {
+			continue
+		}
+		if recovered = f.Silent == 0 && f.All[0].EndsPhase; !recovered {
+			break
+		}
+	}
+	return recovered
+}
+
 // periodValue returns a fault's value for a target on one of the periods.
 func periodValue(m metric.Metric, f record.Fault) targetValue {
 	v := targetValue{where: f.Phase + "/" + FaultName(f)}

@@ -71,7 +71,7 @@ func TestDocsListRegistry(t *testing.T) {
 		if m.AnswerOnly {
 			compared = "never: only for `answers`"
 		}
-		if m.AnswerOnly || m.Scope == Fault {
+		if m.AnswerOnly || m.Scope == Fault && m.Actions == nil {
 			unit = "none"
 		}
 		row := fmt.Sprintf("%s | %s | %s | %s", m.Unit, cmp.Or(m.Better, "neither"), m.Scope, compared)
