@@ -114,6 +114,8 @@ func shippedDefinitionsRun(t *testing.T, definitions []*workload.Definition, sto
 				params = append(params, "warmup: 30ms")
 			case "keys":
 				params = append(params, "keys: 100") // keys created before the measured phase
+			case "clients":
+				params = append(params, "clients: 30")
 			case "tries":
 				params = append(params, "tries: 3")
 			}

@@ -109,7 +109,8 @@ func (e *engine) connectLiveClients(run context.Context) error {
 		}
 		if took := time.Since(began); took > limit {
 			err = fmt.Errorf("opening them took more than %v", limit)
-			if (cpuTime() - busy).Seconds() > 0.9*took.Seconds()*float64(runtime.GOMAXPROCS(0)) {
+			saturated := (cpuTime() - busy).Seconds() > 0.9*took.Seconds()*float64(runtime.GOMAXPROCS(0))
+			if c.monitor.stop(); saturated || c.monitor.delayed() > took/4 {
 				err = &limitError{protocol.ResourceCPU, err.Error()}
 			}
 		}

@@ -75,6 +75,14 @@ func (m *generatorMonitor) probe() {
 	}
 }
 
+// delayed returns the total time of all delays.
+func (m *generatorMonitor) delayed() (total time.Duration) {
+	for _, d := range m.delays {
+		total += d.long
+	}
+	return total
+}
+
 // stalledWithin returns the longest total time of the stalls that overlap one window.
 func (m *generatorMonitor) stalledWithin(window time.Duration) (most time.Duration) {
 	for i, first := range m.delays {
