@@ -119,9 +119,10 @@ func (d *Differences) withAllMetrics() *Differences {
 
 // beyondMargin reports whether the whole interval of a significant difference lies beyond the
 // margin. This keeps headlines from naming chance findings among the many secondary results.
-// The error rate is excluded, because failed operations have their own clause.
+// Fractions are excluded: the margin is relative and their baseline is usually zero. Failed
+// operations and lost leases have their own clause or warning.
 func (c Compared) beyondMargin() bool {
-	return c.Table.Name != errorRate && min(math.Abs(c.Difference.Low), math.Abs(c.Difference.High)) > c.Of.Margin
+	return c.Table.Unit != Fraction && min(math.Abs(c.Difference.Low), math.Abs(c.Difference.High)) > c.Of.Margin
 }
 
 // regression describes the first regression in a clause, which also names the other metrics in

@@ -53,7 +53,7 @@ func addLines(series []*HistorySeries, loads []*Workload) {
 	for _, subject := range historySubjects(loads, failing) {
 		for i, s := range series {
 			line := subject
-			if line.Series, line.rows = s, rows[i][subject.Part.key()]; line.rows != nil && line.fill() {
+			if line.Series, line.rows = s, rows[i][subject.Part.key()]; line.rows != nil && line.fill(slices.Contains(loads[0].requested, line.Metric.Name)) {
 				s.Lines = append(s.Lines, &line)
 			}
 		}
@@ -88,8 +88,8 @@ func historySubjects(loads []*Workload, failing bool) (all []HistoryLine) {
 }
 
 // fill computes the values from the rows, and reports whether the line is worth keeping. A
-// percentile without any value is kept, because a gate must not pass it.
-func (l *HistoryLine) fill() bool {
+// percentile or a requested metric without any value is kept, because a gate must not pass it.
+func (l *HistoryLine) fill(requested bool) bool {
 	l.Values = make([]float64, len(l.rows))
 	var values []float64
 	some := false
@@ -111,7 +111,7 @@ func (l *HistoryLine) fill() bool {
 	if l.Metric.server && !some { // a series that lacks the metric must not pass either
 		return l.Metric.whyNoServerValue(l.rows[len(l.rows)-1]) != metric.NothingToMeasure
 	}
-	return some || !l.Metric.phase
+	return some || !l.Metric.phase || requested && l.Metric.expectedIn(l.rows[len(l.rows)-1])
 }
 
 // fewestInLevel is the number of results that make a level.

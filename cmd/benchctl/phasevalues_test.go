@@ -1,0 +1,51 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"strconv"
+	"strings"
+	"testing"
+)
+
+// TestRecordedMetric follows disk-size from a planted archive through the commands that use metrics.
+func TestRecordedMetric(t *testing.T) {
+	t.Parallel()
+	s := historyShell(t)
+	s.importNights(t, "", []string{"store_version"}, func(night int) []string { return []string{"3.5." + strconv.Itoa(15+night/12)} })
+	// The new version needs 200 MiB instead of 100 MiB.
+	s.change(t, `insert into phase_values (run_id, phase, name, value)
+		select run_id, phase, 'disk-size', iif(store_version = '3.5.15', 100, 200) * 1048576 + run_id * 37 % 101 from summaries join runs on runs.id = run_id`)
+	expect := func(line string, want int, pattern string) {
+		t.Helper()
+		stdout, stderr, code, err := s.run("benchctl " + line)
+		if err != nil || code != want || !regexp.MustCompile(pattern).MatchString(stdout+stderr) {
+			t.Errorf("%s exits with %d, %v; want %d and %q:\n%s%s", line, code, err, want, pattern, stdout, stderr)
+		}
+	}
+	const sides = "compare store-version:3.5.15 store-version:3.5.16 "
+	const compare = sides + "--accept durability,held-by " // the guarantees of imported runs are unknown
+	expect("show 1", exitDone, `disk-size +100 MiB`)
+	expect(sides+"--metric disk-size", exitDone, `100 MiB.*200 MiB`)
+	expect("report --require 'disk-size<300MiB'", exitDone, `200 MiB`)
+	expect("report --require 'disk-size<150MiB'", exitThreshold, `FAIL`)
+	for _, command := range []string{compare, "history "} {
+		expect(command+"--fail-on 'disk-size>+50%'", exitThreshold, `disk-size`)
+		expect(command+"--fail-on 'disk-size>+150%'", exitDone, ``)
+	}
+	expect("plot sweep --metric disk-size --over threads -o sweep.svg", exitDone, ``)
+	if svg, err := os.ReadFile(filepath.Join(s.dir, "sweep.svg")); err != nil || !strings.Contains(string(svg), "size on disk") || !strings.Contains(string(svg), "MiB") {
+		t.Errorf("the chart does not show disk-size: %v", err)
+	}
+
+	// The series with one thread must not carry a gate or a target on its own.
+	for _, runs := range []string{"select max(id) from runs where threads = 10", "select id from runs where threads = 10"} {
+		s.change(t, "delete from phase_values where run_id in ("+runs+")")
+		expect(compare+"--fail-on 'disk-size>+150%'", exitFailed, `(?i)not judged`)
+		expect("history --fail-on 'disk-size>+150%'", exitFailed, `(?i)not judged`)
+		expect("report --require 'disk-size<300MiB'", exitThreshold, `NOT JUDGED`)
+	}
+	expect(compare+"--fail-on 'p99>+150%'", exitDone, ``)
+	expect("history --metric disk-size", exitDone, ``)
+}
