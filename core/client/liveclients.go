@@ -30,12 +30,12 @@ func (i *inspector) liveClients(e *driverpb.LiveClients) error {
 	return within("LiveClients", "text", e.Limit+e.Error, mostText)
 }
 
-// liveClientsTime returns the time that the plugin may need between two phases, to check or
-// close the live clients of the first and to open those of the second.
+// liveClientsTime returns the time that the plugin may need between two phases, to check and
+// close the live clients of the first, and to open those of the second and close them if that fails.
 func (i *inspector) liveClientsTime() (total time.Duration) {
 	for _, stage := range i.stages[max(i.next-1, 0):min(i.next+1, len(i.stages))] {
 		if stage.LiveClients > 0 {
-			total += protocol.LiveClientsTimeout(stage.LiveClients)
+			total += 2 * protocol.LiveClientsTimeout(stage.LiveClients)
 		}
 	}
 	return total

@@ -24,8 +24,7 @@ const (
 	liveOpenAtOnce  = 64
 	liveOpenEvery   = 500 * time.Microsecond // paces the opening, which also spreads the renewals
 	liveCloseAtOnce = 256
-	liveCloseEach   = time.Millisecond // time allowed per client before the rest are closed without waiting
-	liveMemoryEvery = 256              // clients that are opened between two checks of the free memory
+	liveMemoryEvery = 256 // clients that are opened between two checks of the free memory
 
 	// liveDirectory is the number of keys per directory. List has no paging, and stores limit
 	// the size of a reply.
@@ -255,18 +254,18 @@ func (e *engine) listLiveKeys(ctx context.Context, node int) (missing []int, err
 }
 
 // closeLiveClients closes the live clients, which releases their leases and keys. If the store
-// does not keep up, the remaining sessions are all closed together, without waiting for them.
+// stops responding, the remaining sessions are all closed together, without waiting for them.
 func (e *engine) closeLiveClients() {
 	c := e.live
 	if e.live = nil; c == nil {
 		return
 	}
 	c.monitor.stop()
-	var next atomic.Int64
+	var next, closed atomic.Int64
 	closeNext := func() (more bool) {
 		i := int(next.Add(1)) - 1
-		if i < len(c.sessions) && c.sessions[i] != nil {
-			_ = c.sessions[i].Close() // a lease that cannot be released expires
+		if i < len(c.sessions) && c.sessions[i] != nil && c.sessions[i].Close() == nil { // a lease that cannot be released expires
+			closed.Add(1)
 		}
 		return i < len(c.sessions)
 	}
@@ -280,11 +279,16 @@ func (e *engine) closeLiveClients() {
 	}
 	done := make(chan struct{})
 	go func() { closing.Wait(); close(done) }()
-	select {
-	case <-done:
-	case <-time.After(StopGrace + e.Setup.Timeout + time.Duration(len(c.sessions))*liveCloseEach):
-		for range len(c.sessions) - int(next.Load()) {
-			go closeNext()
+	giveUp := time.Now().Add(protocol.LiveClientsTimeout(len(c.sessions)))
+	for seen := int64(-1); closed.Load() > seen && time.Now().Before(giveUp); {
+		seen = closed.Load()
+		select {
+		case <-done:
+			return
+		case <-time.After(StopGrace + e.Setup.Timeout):
 		}
+	}
+	for range len(c.sessions) - int(next.Load()) {
+		go closeNext()
 	}
 }
