@@ -146,7 +146,11 @@ func faultsOf(runs []experiment.Run) (lines []string) {
 func omittedPhases(runs []experiment.Run) (lines []string) {
 	for _, run := range runs {
 		for _, w := range run.Omitted() {
-			if line := warning.Line(warning.Named(run.String(), w)); !slices.Contains(lines, line) {
+			name := run.String()
+			if run.Axis != "" { // the same for all steps
+				name = run.Store + ", axis " + run.Axis
+			}
+			if line := warning.Line(warning.Named(name, w)); !slices.Contains(lines, line) {
 				lines = append(lines, line)
 			}
 		}

@@ -89,7 +89,9 @@ func measureName(t target.Target, r *targetRun) string {
 	scope = strings.TrimSuffix(strings.TrimSuffix(scope, "/*"), "/*")
 	severalPhases := slices.ContainsFunc(r.clients, func(c target.Clients) bool { return c.Phase != r.clients[0].Phase })
 	switch {
-	case !scoped || scope == t.Metric.Name:
+	case !scoped || t.Metric.Scope == metric.Fault && !slices.ContainsFunc(r.own, func(other target.Target) bool {
+		return other.Metric.Name == t.Metric.Name && !strings.HasPrefix(other.String(), scope+":")
+	}):
 		return name
 	case severalPhases && slices.ContainsFunc(r.clients, func(c target.Clients) bool { return c.Phase == scope }):
 		return name + " in phase " + scope

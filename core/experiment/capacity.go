@@ -9,11 +9,13 @@ import (
 	"strings"
 	"time"
 
+	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/internal/yamlfile"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/spelling"
+	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
@@ -263,6 +265,31 @@ func (p *Plan) Searches() (searches []Search) {
 
 // First returns the first run of a search, which has the settings of all its runs.
 func (s Search) First() Run { return s.Steps[0].Runs[0] }
+
+// nameSteps names each run by its store, setup and step.
+func (p *Plan) nameSteps() {
+	for _, search := range p.Searches() {
+		for _, step := range search.Steps {
+			for _, run := range step.Runs {
+				value := run.Params[search.Param]
+				if search.Unit() == workload.UnitBytes {
+					value = format.ExactSize(step.Size)
+				}
+				p.Runs[run.Position].name = fmt.Sprintf("%s, %s, %s %s", run.Store, search.Series, search.Param, value)
+			}
+		}
+	}
+}
+
+// Unit returns the unit of the raised parameter.
+func (s Search) Unit() workload.Unit {
+	for _, param := range s.First().definition.Params {
+		if param.Name == s.Param {
+			return param.Unit
+		}
+	}
+	return workload.UnitNone
+}
 
 // nameSearches sets the Series of the searches of one axis.
 func (p *Plan) nameSearches(searches []Search) {

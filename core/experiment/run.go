@@ -139,6 +139,10 @@ func matchRuns(expressions []*selection.Expression, runs []Run, labels map[strin
 
 // name gives every run its name.
 func (p *Plan) name() {
+	if p.Capacity != nil {
+		p.nameSteps()
+		return
+	}
 	rows := make([]planned, len(p.Runs))
 	for i, run := range Masked(p.Runs) {
 		rows[i] = run.planned(p.Labels)

@@ -3,13 +3,11 @@ package results
 import (
 	"context"
 	"errors"
-	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
-	"github.com/benchctl/benchctl/core/workload"
 )
 
 // Capacities judges the searches of a plan on the runs that its experiment has so far.
@@ -27,10 +25,8 @@ func capacitiesOf(ctx context.Context, from *archive.Archive, c *comparison.Comp
 	for _, search := range plan.Searches() {
 		run := experiment.Masked([]experiment.Run{search.First()})[0]
 		capacity := &comparison.Capacity{
-			Axis: search.Name, Workload: run.Workload, Store: run.Store, Setup: search.Series, Param: search.Param, Noun: search.Noun, Where: placeOf(run),
-		}
-		if i := slices.IndexFunc(run.Definition().Params, func(p workload.Param) bool { return p.Name == search.Param }); i >= 0 {
-			capacity.Unit = run.Definition().Params[i].Unit
+			Axis: search.Name, Workload: run.Workload, Store: run.Store, Setup: search.Series, Param: search.Param,
+			Unit: search.Unit(), Noun: search.Noun, Where: placeOf(run),
 		}
 		for _, step := range search.Steps {
 			planned := comparison.CapacityStep{Size: step.Size}
