@@ -238,9 +238,9 @@ func (r *running) request(ctx context.Context, p prepared) (protocol.RunRequest,
 
 // end releases the deployment and archives the outcome of the run.
 func (r *running) end(ctx context.Context, began time.Time, failure error) (runOutcome, error) {
-	interrupted := ctx.Err() != nil || r.step != nil && r.step.stopped
-	released := r.execution.deployments.release(r.deployment, r.run, failure != nil || interrupted)
-	return r.finish(ctx, began, cmp.Or(failure, released), interrupted)
+	stopped := r.step != nil && r.step.stopped
+	released := r.execution.deployments.release(r.deployment, r.run, failure != nil || stopped || ctx.Err() != nil)
+	return r.finish(ctx, began, cmp.Or(failure, released), stopped || ctx.Err() != nil)
 }
 
 // finish archives the outcome of a run whose deployment has been released.
