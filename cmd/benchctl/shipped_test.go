@@ -48,6 +48,10 @@ func TestShippedDefinitionsRunOnEveryStore(t *testing.T) {
 	runs := make([][]*workload.Definition, len(stores))
 	for _, d := range definitions {
 		l, _, err := d.Bind(nil)
+		if err == nil && slices.ContainsFunc(l.Phases, func(p load.Phase) bool { return p.Optional }) {
+			runs[0] = append(runs[0], d) // etcd omits no phase
+			continue
+		}
 		if err == nil && slices.ContainsFunc(l.Phases, func(p load.Phase) bool { return len(p.Faults) > 0 }) {
 			for range stores {
 				if len(experiment.LackingFaults(l, protocol.Describe(stores[turn%len(stores)].Driver))) == 0 {
