@@ -24,9 +24,9 @@ values: {size: 10000}
 answers: {figures: [restart, catch-up, stall]}
 phases:
   - {name: fill, fill: true, mix: {create: 1}, warmup: true}
-  - {name: restart, mix: {set: 1}, rate: 100, for: %[2]s, until-recovered: 10m, faults: [{do: kill, to: all, at: 90%%, for: 300ms}]}
-  - {name: replace, mix: {set: 1}, rate: 100, for: %[2]s, until-recovered: 10m, faults: [{do: replace-member, to: follower, at: 90%%, for: 300ms}]}
-  - {name: defragment, optional: true, mix: {set: 1}, rate: 100, for: 100ms, until-recovered: 10m, faults: [{do: defragment, to: follower, at: 50%%}]}
+  - {name: restart, mix: {set: 1}, rate: 20, for: %[2]s, until-recovered: 10m, faults: [{do: kill, to: all, at: 90%%, for: 300ms}]}
+  - {name: replace, mix: {set: 1}, rate: 20, for: %[2]s, until-recovered: 10m, faults: [{do: replace-member, to: follower, at: 90%%, for: 300ms}]}
+  - {name: defragment, optional: true, mix: {set: 1}, rate: 20, for: 100ms, until-recovered: 10m, faults: [{do: defragment, to: follower, at: 50%%}]}
 `, keys, calm), 0o600))
 	return file
 }
