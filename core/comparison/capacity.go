@@ -61,9 +61,11 @@ type CapacityRun struct {
 	Result StepResult `json:"result"`
 	Cause  string     `json:"cause,omitempty"` // unless the run passed
 	// Values holds the worst value of each measure that has one, by name.
-	Values   map[string]float64 `json:"values,omitempty"`
-	Missed   []string           `json:"missed,omitempty"` // the names of the measures that missed their targets
-	position int
+	Values map[string]float64 `json:"values,omitempty"`
+	Missed []string           `json:"missed,omitempty"` // the names of the measures that missed their targets
+
+	position         int
+	generatorLimited bool
 }
 
 // StepResult is the result of a step, or of one of its runs.
@@ -136,14 +138,15 @@ func (c *Capacity) best() int {
 
 // Needed returns the positions of the runs that the search needs if all of them pass, in the
 // order of execution. The ascent goes on past every step that has a passing run, and a step
-// without one is repeated before it ends the ascent. The largest step that passed is repeated last.
+// without one is repeated before it ends the ascent, unless the load generator was the limit.
+// The largest step that passed is repeated last.
 func (c *Capacity) Needed() (positions []int) {
 	for _, s := range c.Steps {
 		if s.count(StepPass) > 0 {
 			continue
 		}
 		left := s.unexecuted()
-		if len(left) == 0 {
+		if len(left) == 0 || slices.ContainsFunc(s.Runs, func(r CapacityRun) bool { return r.generatorLimited }) {
 			break
 		}
 		positions = append(positions, left[0])
@@ -238,6 +241,7 @@ func (c *Capacity) judge(ctx context.Context, from TargetSource, r *targetRun, d
 			missed = append(missed, failures)
 		}
 	}
+	run.generatorLimited = r.warned(warning.GeneratorLimit.Code).Code != ""
 	c.addUntargeted(&run, r, primary, targets)
 	run.Result, run.Cause = r.stepResult(missed, unjudged, len(targets))
 	return run, nil

@@ -10,14 +10,15 @@ import (
 )
 
 // plantedSearch returns a search over 100, 200, 400 and so on, with two planned runs for each
-// step. Each word gives the runs of a step: p passed, f failed, u was not judged, and - is no run.
+// step. Each word gives the runs of a step: p passed, f failed, u was not judged, g was limited
+// by the load generator, and - is no run.
 func plantedSearch(steps string) *Capacity {
 	c := &Capacity{Store: "etcd", Setup: "1 node", Param: "n", Noun: "nodes", Where: "Here"}
 	for i, runs := range strings.Fields(steps) {
 		s := CapacityStep{Size: float64(int(100) << i), Positions: []int{2 * i, 2*i + 1}}
 		for repeat, letter := range strings.Trim(runs, "-") {
-			result := map[rune]StepResult{'p': StepPass, 'f': StepFail, 'u': StepNotJudged}[letter]
-			s.Runs = append(s.Runs, CapacityRun{Result: result, Cause: "CAUSE", Values: map[string]float64{}, position: 2*i + repeat})
+			result := map[rune]StepResult{'p': StepPass, 'f': StepFail, 'u': StepNotJudged, 'g': StepNotJudged}[letter]
+			s.Runs = append(s.Runs, CapacityRun{Result: result, Cause: "CAUSE", Values: map[string]float64{}, position: 2*i + repeat, generatorLimited: letter == 'g'})
 		}
 		s.Result = s.result()
 		c.Steps = append(c.Steps, s)
@@ -44,6 +45,7 @@ func TestCapacitySearch(t *testing.T) {
 		{"p pf ff", []int{1}, 100, StatusNotJudged, "at 200 in 1 of 2 runs, CAUSE"},
 		{"pp fp ff", nil, 100, StatusPass, "At 400, CAUSE"},
 		{"pp uu -", nil, 100, StatusPass, "200 could not be judged: CAUSE"},
+		{"p g -", []int{1}, 100, StatusNotJudged, "200 could not be judged"},
 		{"ff - -", nil, 0, StatusTargetMissed, "passed no step"},
 		{"uu - -", nil, 0, StatusNotJudged, "passed no step"},
 	} {

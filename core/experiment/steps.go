@@ -40,7 +40,7 @@ var errBudget = errors.New("the time budget has ended")
 // capacityStep is the state of a step of a capacity search.
 type capacityStep struct {
 	Forecast
-	left    time.Duration // of the store's budget
+	left    time.Duration // the part of the store's budget that the step may use
 	stopped bool          // by a lack of time, memory or disk space
 }
 
@@ -116,6 +116,7 @@ func (e *execution) nextStep(ctx context.Context, scheduler StepScheduler, exper
 		steps[i] = &capacityStep{Forecast: forecast, left: time.Duration(float64(budget)*(1-stopMargin)) - spent[run.Store]}
 		reserved := budget / ofStore(all, run.Store) * ofStore(searches[i+1:], run.Store)
 		if budget == 0 || forecast.Took <= steps[i].left-reserved {
+			steps[i].left -= reserved
 			return run, steps[i], nil
 		}
 	}
@@ -162,7 +163,7 @@ func (r *running) loadStep(ctx context.Context, p prepared) error {
 	}
 	err := r.load(ctx, p)
 	if errors.Is(context.Cause(ctx), errBudget) && !errors.Is(err, ErrViolated) {
-		_ = stop("the time budget of " + format.ExactDuration(plan.Capacity.Budget) + " ended during it")
+		_ = stop("it overran its part of the time budget of " + format.ExactDuration(plan.Capacity.Budget))
 	}
 	if plan.axisOf(r.run).Grow && p.deployed() {
 		d.grown = grown{plan.searchOf(r.run), keys, r.step.Forecast}

@@ -73,7 +73,7 @@ func (s stepScheduler) Forecast(ctx context.Context, id int64, run experiment.Ru
 	return f, nil
 }
 
-// nearestStep returns the ID of a complete run of the largest step that is no larger than the
+// nearestStep returns the ID of a complete or failed run of the largest step that is no larger than the
 // run's own, or 0. The ratio is that of their sizes.
 func (s stepScheduler) nearestStep(run experiment.Run, archived []record.Run) (id int64, ratio float64) {
 	has := func(position int) func(experiment.Run) bool {
@@ -83,7 +83,7 @@ func (s stepScheduler) nearestStep(run experiment.Run, archived []record.Run) (i
 		own := slices.IndexFunc(search.Steps, func(step experiment.Step) bool { return slices.ContainsFunc(step.Runs, has(run.Position)) })
 		for _, step := range search.Steps[:own+1] {
 			for _, r := range archived {
-				if r.State == record.Complete && slices.ContainsFunc(step.Runs, has(r.Position)) {
+				if (r.State == record.Complete || r.State == record.Failed) && slices.ContainsFunc(step.Runs, has(r.Position)) {
 					id, ratio = r.ID, search.Steps[own].Size/step.Size
 				}
 			}

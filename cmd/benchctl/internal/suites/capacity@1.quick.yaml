@@ -10,7 +10,7 @@ workloads:
   - workload: live-clients@1
     raise: {param: clients, axis: clients, noun: live clients}
     threads: 16
-    params: {clients: [1000, 2000, 4000, 8000], duration: 12s, warmup: 3s}
+    params: {clients: [500, 1000, 2000, 4000], duration: 12s, warmup: 3s}
   # One node, because kine has no more.
   - workload: kubernetes@2
     raise: {param: cluster, axis: kubernetes, noun: Kubernetes nodes}
@@ -19,7 +19,7 @@ workloads:
   # The data axes come last, so that they get the time that the others have left.
   - workload: data-size@1
     raise: {param: size, axis: data, noun: of values, grow: true}
-    params: {size: [128MiB, 256MiB, 512MiB, 1GiB]}
+    params: {size: [256MiB, 512MiB, 1GiB]}
   - workload: data-size@1
     raise: {param: keys, axis: keys, noun: keys, grow: true, on_request: true}
-    params: {keys: [125000, 250000, 500000, 1000000], value-size: 256}
+    params: {keys: [250000, 500000, 1000000], value-size: 256}
