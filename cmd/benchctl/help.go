@@ -19,7 +19,7 @@ var flagHeadings = map[string][]struct{ title, flags string }{
 	"benchctl run": {
 		{"Stores and clusters", "store nodes reads option env endpoints key-prefix allow storage-limit"},
 		{"Workload", "threads param duration warmup timeout verify seed"},
-		{"Repeats and statistics", "repeat until-decided budget paired require accept fail-on-inconclusive"},
+		{"Repeats and statistics", "repeat until-decided raise axis budget paired require accept fail-on-inconclusive"},
 		{"Fault injection and network emulation", "fault distance"},
 		{"Deployment", "data-dir keep-data reuse-clusters ready-timeout locked server-metrics"},
 		{"Profiling", "profile"},

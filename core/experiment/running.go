@@ -133,7 +133,8 @@ func (r *running) load(ctx context.Context, p prepared) error {
 	defer metrics.close()
 	disk := r.diskMeter(ctx)
 	// The load also waits while the nodes' directories are read, unless it has several generators.
-	request.Hold = metrics.holds() || disk != nil && !r.execution.plan.needsCoordinator()
+	canWait := p.description.Supports(protocol.FeatureFaults) && !r.execution.plan.needsCoordinator()
+	request.Hold = metrics.holds() || disk != nil && canWait
 	x.Observer.Doing("opening sessions")
 	loading, stop := context.WithCancel(ctx)
 	defer stop()

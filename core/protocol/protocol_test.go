@@ -90,9 +90,9 @@ func TestRunRequestRoundTrip(t *testing.T) {
 		t.Fatal(err)
 	}
 	for i := range want.Load.Phases {
-		want.Load.Phases[i].Faults = nil // faults are not sent to the plugin
+		want.Load.Phases[i].Faults, want.Load.Phases[i].Optional = nil, false // neither is sent to the plugin
 		for j := range want.Load.Phases[i].Groups {
-			want.Load.Phases[i].Groups[j].Faults = nil
+			want.Load.Phases[i].Groups[j].Faults, want.Load.Phases[i].Groups[j].Optional = nil, false
 		}
 	}
 	if diff := cmp.Diff(want, got, cmp.AllowUnexported(load.Load{})); diff != "" {

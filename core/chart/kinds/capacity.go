@@ -9,9 +9,11 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/internal/metric"
+	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 const (
@@ -76,6 +78,18 @@ func capacitySweep(l *comparison.Workload, searches []*comparison.Capacity) char
 	return f
 }
 
+// unrelatedToSteps returns the warnings that do not concern the values of a capacity search: notes,
+// and those about intervals, outages and percentiles that it does not show.
+func unrelatedToSteps(l *comparison.Workload) []string {
+	lines := slices.Clone(l.FewRepeats)
+	for _, c := range l.Caveats {
+		if c.Severity == measured.SeverityNote || c.Code == warning.OutageIsTimeout.Code {
+			lines = append(lines, c.String())
+		}
+	}
+	return lines
+}
+
 // shownMeasures returns the measures that missed a target, followed by the primary ones. If there
 // are none of those, it returns any.
 func shownMeasures(searches []*comparison.Capacity) []comparison.CapacityMeasure {
@@ -120,7 +134,8 @@ func capacityPanel(searches []*comparison.Capacity, m comparison.CapacityMeasure
 	}
 	panel := chart.Panel{YLabel: m.Name, Groups: values, X: axis, Y: scaleOf(metric.Unit(m.Unit)), Marks: []chart.Mark{lines}}
 	if m.Limit != nil {
-		panel.Marks = append(panel.Marks, chart.Rules{Y: []chart.Rule{{At: *m.Limit, Label: "target"}}})
+		panel.YLabel += " (target " + m.FormatLimit() + ")" // a label on the line would hide the values that cross it
+		panel.Marks = append(panel.Marks, chart.Rules{Y: []chart.Rule{{At: *m.Limit}}})
 	}
 	return panel
 }

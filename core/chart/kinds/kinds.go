@@ -37,7 +37,7 @@ type Kind struct {
 func (k Kind) Make(l *comparison.Workload, o Options) (chart.Figure, error) {
 	if searches := searchesOf(l, o.Over); k.Name == "sweep" && o.Metric == "" && len(searches) > 0 {
 		f := capacitySweep(l, searches)
-		k.omits, f.Provenance = ofIntervals, provenance(k.Name, l, o, l)
+		k.omits, f.Provenance = unrelatedToSteps, provenance(k.Name, l, o, l)
 		k.footer(&f, l)
 		return f, nil
 	}

@@ -263,6 +263,16 @@ func (mystore) Snapshot(ctx context.Context, setup driver.Setup, endpoint string
 	return errors.ErrUnsupported
 }
 
+// WriteAwaiter: return once a restarted node has acknowledged a write.
+func (mystore) AwaitWrite(ctx context.Context, setup driver.Setup, endpoint string) error {
+	return errors.ErrUnsupported
+}
+
+// CatchUpAwaiter: return once a new member serves everything that was committed before.
+func (mystore) AwaitCatchUp(ctx context.Context, setup driver.Setup, endpoint string) error {
+	return errors.ErrUnsupported
+}
+
 // MemberReplacer: prepare the cluster for a new, empty node that succeeds a lost one.
 func (mystore) ReplaceMember(ctx context.Context, setup driver.Setup, endpoint string) error {
 	return errors.ErrUnsupported
