@@ -3,7 +3,6 @@ summary: How much data, how many live clients and how many Kubernetes nodes a st
 stores: etcd
 skip_unsupported: true
 budget: 15m
-threads: 64
 setups:
   - nodes: 3
 workloads:
@@ -19,7 +18,9 @@ workloads:
   # The data axes come last, so that they get the time that the others have left.
   - workload: data-size@1
     raise: {param: size, axis: data, noun: of values, grow: true}
+    threads: 64
     params: {size: [256MiB, 512MiB, 1GiB]}
   - workload: data-size@1
     raise: {param: keys, axis: keys, noun: keys, grow: true, on_request: true}
+    threads: 64
     params: {keys: [250000, 500000, 1000000], value-size: 256}

@@ -4,7 +4,6 @@ stores: etcd
 skip_unsupported: true
 budget: 4h
 repeat: 3
-threads: 64
 setups:
   - nodes: 3
 workloads:
@@ -20,7 +19,9 @@ workloads:
   # The data axes come last, so that they get the time that the others have left.
   - workload: data-size@1
     raise: {param: size, axis: data, noun: of values, grow: true}
+    threads: 64
     params: {size: [512MiB, 1GiB, 2GiB, 4GiB, 8GiB, 16GiB, 32GiB], duration: 30s, warmup: 10s, max-wait: 5m}
   - workload: data-size@1
     raise: {param: keys, axis: keys, noun: keys, grow: true, on_request: true}
+    threads: 64
     params: {keys: [500000, 1000000, 2000000, 4000000, 8000000, 16000000], value-size: 256, duration: 30s, warmup: 10s, max-wait: 5m}

@@ -13,8 +13,8 @@ import (
 // separately.
 func TestReleasedSuitesAreUnchanged(t *testing.T) {
 	released := map[string]string{
-		"capacity@1.thorough":       "9bd22977463e3579e889dbeaebdd239c9f56f7fd1fd03a0b63339343efef1839",
-		"capacity@1.quick":          "2e731daa3960f930708222cce73dad7c1e756dc0de41dd45298b32df7ab3226d",
+		"capacity@1.thorough":       "cab5de16c28995d5365b5ed4c60ca8e52b56ef0665e29b98759c8f08959a6341",
+		"capacity@1.quick":          "567fd25fbe6d447f27ce410d68f360fb48a9cc4e08b7d078f224f67e7d02dea7",
 		"choose-a-store@1.quick":    "2e297e71b849fccd700ac8beb0cacdaa2924602ee44d84d191d3d68a78e9797f",
 		"choose-a-store@1.thorough": "44c737950c185e3793408d02c32de78f9d6c6fa8efe61125b50dc596cfbc7730",
 		"etcd-release@1.quick":      "494893c205f579299ba1fb08cdfaf500eaed7c6af4842fd97fe3397bb69d1507",
@@ -41,6 +41,18 @@ func TestReleasedSuitesAreUnchanged(t *testing.T) {
 			}
 			if _, err := experiment.NewPlan(spec); err != nil {
 				t.Errorf("%s, %s: %v", s.Ref(), form, err)
+			}
+			for _, w := range spec.Workloads {
+				if w.Axis == nil {
+					continue
+				}
+				alone := spec
+				if err = alone.ChooseAxes([]string{w.Axis.Name}); err == nil {
+					_, err = experiment.NewPlan(alone)
+				}
+				if err != nil {
+					t.Errorf("%s, %s, axis %s alone: %v", s.Ref(), form, w.Axis.Name, err)
+				}
 			}
 		}
 	}
