@@ -1,9 +1,12 @@
 package zookeeper
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"strings"
+	"sync/atomic"
+	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
 )
@@ -18,12 +21,8 @@ func (zookeeper) AwaitWrite(ctx context.Context, setup driver.Setup, endpoint st
 		return err
 	}
 	return driver.PollRecovery(ctx, func(ctx context.Context) error {
-		state, err := s.ask(ctx, endpoint, "srvr")
-		if err != nil {
+		if err := s.awaitServing(ctx, endpoint); err != nil {
 			return err
-		}
-		if !strings.Contains(state, "Mode: ") {
-			return errors.New("the server is not serving requests")
 		}
 		opened, err := s.session(ctx, 0)
 		if err != nil {
@@ -31,6 +30,33 @@ func (zookeeper) AwaitWrite(ctx context.Context, setup driver.Setup, endpoint st
 		}
 		defer opened.Close()
 		return opened.Sync(ctx)
+	})
+}
+
+// awaitServing waits until a server says that it serves requests. A starting server can accept a
+// connection and never answer it, so an attempt that is overdue does not hold up the next.
+func (s *store) awaitServing(ctx context.Context, endpoint string) error {
+	const overdue = 100 * time.Millisecond
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	var serving atomic.Bool
+	return driver.PollRecovery(ctx, func(ctx context.Context) (err error) {
+		answered := make(chan error, 1)
+		go func() {
+			state, err := s.ask(ctx, endpoint, "srvr")
+			if strings.Contains(state, "Mode: ") {
+				serving.Store(true)
+			}
+			answered <- err
+		}()
+		select {
+		case err = <-answered:
+		case <-time.After(overdue):
+		}
+		if serving.Load() {
+			return nil
+		}
+		return cmp.Or(err, errors.New("the server is not serving requests"))
 	})
 }
 
