@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/internal/target"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/warning"
@@ -258,6 +259,9 @@ func (r *targetRun) stepResult(missed, unjudged []string, targets int) (StepResu
 		return StepNotJudged, generator
 	case r.State == record.Failed:
 		line, _, _ := strings.Cut(r.Error, "\n")
+		if !r.storeFailed() {
+			return StepNotJudged, line
+		}
 		return StepFail, line
 	case r.LostNodes > 0:
 		return StepFail, cmp.Or(r.warned(warning.NodeExited.Code, warning.NodeUnresponsive.Code).Message, "a node was lost")
@@ -271,6 +275,17 @@ func (r *targetRun) stepResult(missed, unjudged []string, targets int) (StepResu
 		return StepNotJudged, "no target applies to it"
 	}
 	return StepPass, ""
+}
+
+// storeFailed reports whether a failed run has evidence against the store. Without any, the cause
+// may be a port in use or a plugin that crashed, which says nothing about capacity.
+func (r *targetRun) storeFailed() bool {
+	unexpected := func(f record.Failure) bool {
+		return f.Status == sample.Other.String() || !r.expectsFailures(rowName{phase: f.Phase}, nil)
+	}
+	exited := func(e record.Event) bool { return e.Kind == "node-exited" && len(r.account.Phases) > 0 } // also during a fault
+	return r.LostNodes > 0 || r.warned(warning.SessionsRefused.Code).Code != "" || slices.ContainsFunc(r.account.Failures, unexpected) ||
+		slices.ContainsFunc(r.account.Events, exited) || slices.ContainsFunc(r.account.Faults, func(f record.Fault) bool { return f.Unended })
 }
 
 // addUntargeted adds the values of the primary metrics of phases and faults that have no target.

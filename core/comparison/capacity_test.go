@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/workload"
 )
 
@@ -88,6 +89,26 @@ func TestGrowthIsStatedOnlyIfItIsClear(t *testing.T) {
 		text := search.describeGrowth(m)[0]
 		if strings.Contains(text, "grows") != (c.growth != "") || !strings.Contains(text, c.growth) {
 			t.Errorf("%v: %q, want the growth %q", c.seconds, text, c.growth)
+		}
+	}
+}
+
+func TestFailedRunFailsItsStepOnlyWithEvidence(t *testing.T) {
+	failed := []record.Failure{{Phase: "p", Count: 1}}
+	for name, c := range map[string]struct {
+		account record.Account
+		want    StepResult
+	}{
+		"port in use":           {record.Account{}, StepNotJudged},
+		"failures from a fault": {record.Account{Failures: failed, Faults: []record.Fault{{Phase: "p"}}}, StepNotJudged},
+		"failed operations":     {record.Account{Failures: failed}, StepFail},
+		"node exited":           {record.Account{Run: record.Run{LostNodes: 1}}, StepFail},
+		"no restart":            {record.Account{Faults: []record.Fault{{Phase: "p", Unended: true}}}, StepFail},
+	} {
+		c.account.State, c.account.Error = record.Failed, "cause\nlog"
+		r := targetRun{Run: &Run{Run: &c.account.Run}, account: &c.account}
+		if got, cause := r.stepResult(nil, nil, 1); got != c.want || cause != "cause" {
+			t.Errorf("%s: %s (%s), want %s", name, got, cause, c.want)
 		}
 	}
 }
