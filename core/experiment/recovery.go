@@ -143,23 +143,25 @@ func expired(ctx context.Context) bool {
 	return ctx.Err() != nil || bounded && time.Until(until) < slack
 }
 
-// watchStall measures the stalls of nodes that outlast the operation timeout. The samples show no
-// such stall, because a thread moves to another node when its write times out. A node gets 20
-// extra writes per timeout, so a brief operation causes none. Call the returned function when the
-// operation has ended: it returns the longest such stall, or 0.
+// watchStall measures the stalls of nodes with writes of its own. The samples can miss a stall,
+// because threads leave a node when a write times out, or have left it after an earlier fault. A
+// node gets 50 extra writes per timeout, so a brief operation causes none. Call the returned function
+// when the operation has ended: it returns the longest wait that exceeded that interval, or 0.
 func (f *faults) watchStall(nodes []string) (longest func(succeeded bool) time.Duration) {
 	timeout := f.store.setup.Timeout
+	interval := max(timeout/50, driver.RecoveryPoll)
 	operating, over := context.WithCancel(f.running)
 	awaiting, giveUp := context.WithCancel(f.running)
 	stalls := make([]time.Duration, len(nodes)+1)
 	var watchers sync.WaitGroup
 	for i, node := range nodes {
 		watchers.Go(func() {
-			for since := time.Now(); sleepUntil(operating, since.Add(max(timeout/20, driver.RecoveryPoll))); since = time.Now() {
+			for sleepUntil(operating, time.Now().Add(interval)) {
+				since := time.Now()
 				if f.store.await(awaiting, protocol.AwaitWrite, node) != nil {
 					return // the samples still show the wait up to the timeout
 				}
-				if waited := time.Since(since); waited > timeout {
+				if waited := time.Since(since); waited > interval {
 					stalls[i] = max(stalls[i], waited)
 				}
 			}

@@ -80,7 +80,8 @@ func TestPhasesThatWaitForRecovery(t *testing.T) {
 		"a ready member lags":      {replace, slowStore{operate: 5 * s, start: s, awaits: awaits{protocol.AwaitCatchUp: 70 * s}}, record.Fault{CatchUp: 70 * s}, 75 * s, nil},
 		"it never catches up":      {replace, slowStore{operate: 5 * s, start: s, awaits: awaits{protocol.AwaitCatchUp: never}}, record.Fault{CatchUp: 115 * s, Unended: true}, 120 * s, nil},
 		"its state is unknown":     {replace, slowStore{start: s}, record.Fault{}, s, warning.RecoveryUnmeasured},
-		"a node is blocked":        {defragment, slowStore{operate: 80 * s, awaits: awaits{protocol.AwaitWrite: 79750 * ms}}, record.Fault{Stall: 80 * s}, 80 * s, nil},
+		"a node is blocked":        {defragment, slowStore{operate: 80 * s, awaits: awaits{protocol.AwaitWrite: 79900 * ms}}, record.Fault{Stall: 79900 * ms}, 80 * s, nil},
+		"for less than a timeout":  {defragment, slowStore{operate: 4 * s, awaits: awaits{protocol.AwaitWrite: 3900 * ms}}, record.Fault{Stall: 3900 * ms}, 4 * s, nil},
 		"a node is not blocked":    {defragment, slowStore{operate: 80 * s, awaits: awaits{protocol.AwaitWrite: 0}}, record.Fault{}, 80 * s, nil},
 		"the operation never ends": {defragment, slowStore{operate: never}, record.Fault{Stall: 120 * s, Unended: true}, 120 * s, warning.FaultFailed},
 	} {
