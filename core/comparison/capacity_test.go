@@ -112,3 +112,15 @@ func TestFailedRunFailsItsStepOnlyWithEvidence(t *testing.T) {
 		}
 	}
 }
+
+func TestSentenceQuotesTheWorstRun(t *testing.T) {
+	search := plantedSearch("pp ff")
+	search.Measures = []CapacityMeasure{{Name: "p99", Metric: "p99"}}
+	for i, cause := range []string{"BAD", "WORSE"} {
+		r := &search.Steps[1].Runs[i]
+		r.Cause, r.Missed, r.Values["p99"] = cause, []string{"p99"}, float64(i+1)
+	}
+	if search.describe(nil); !strings.Contains(search.Sentence, "WORSE") {
+		t.Error(search.Sentence)
+	}
+}

@@ -172,7 +172,7 @@ func (c *Capacity) describeStep(s CapacityStep) string {
 	if s.count(StepFail) == 0 {
 		result = StepNotJudged
 	}
-	cause := s.Runs[slices.IndexFunc(s.Runs, func(r CapacityRun) bool { return r.Result == result })].Cause
+	cause := c.quotedRun(s, result).Cause
 	runs := ""
 	if n := s.count(result); n < len(s.Runs) {
 		runs = fmt.Sprintf(" in %d of %d runs", n, len(s.Runs))
@@ -183,6 +183,18 @@ func (c *Capacity) describeStep(s CapacityStep) string {
 		return fmt.Sprintf("%s could not be judged%s: %s", size, runs, cause)
 	}
 	return fmt.Sprintf("at %s%s, %s", size, runs, cause)
+}
+
+// quotedRun chooses among a step's runs with a result. It prefers one whose first missed target has
+// the step's worst value, which is the value in the table.
+func (c *Capacity) quotedRun(s CapacityStep, result StepResult) CapacityRun {
+	runs := slices.DeleteFunc(slices.Clone(s.Runs), func(r CapacityRun) bool { return r.Result != result })
+	return runs[max(0, slices.IndexFunc(runs, func(r CapacityRun) bool {
+		return len(r.Missed) == 0 || slices.ContainsFunc(c.Measures, func(m CapacityMeasure) bool {
+			worst, _ := s.Worst(m)
+			return m.Name == r.Missed[0] && r.Values[m.Name] == worst
+		})
+	}))]
 }
 
 // A growth rate is stated only if a line explains this much of the variance of at least
