@@ -242,6 +242,9 @@ func (p Panel) scale(ticks int) scale {
 		low = 1
 	}
 	s := newScale(low, max(high, low), p.Y.Log, ticks)
+	if p.Y.Unit == Bytes && !p.Y.Log {
+		s = sizeScale(low, max(high, low), ticks)
+	}
 	if p.Y.Unit == Percent && low >= -1 && s.low < -1 { // nothing can decrease by more than 100 %
 		s = fixedScale(-1, s.high, p.Y.Log, ticks)
 	}

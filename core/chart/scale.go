@@ -37,6 +37,22 @@ func newScale(low, high float64, log bool, ticks int) scale {
 	}
 }
 
+// sizeScale returns a linear scale of bytes whose ticks are round in a binary unit.
+func sizeScale(low, high float64, ticks int) scale {
+	unit := 1.0
+	for _, m := range multiplesOf[Bytes] {
+		if high >= 0.75*m.size {
+			unit = m.size
+		}
+	}
+	s := newScale(low/unit, high/unit, false, ticks)
+	s.low, s.high = s.low*unit, s.high*unit
+	for i := range s.ticks {
+		s.ticks[i] *= unit
+	}
+	return s
+}
+
 // fixedScale returns a scale that starts exactly at `low` and ends exactly at `high`, with
 // ticks at round values.
 func fixedScale(low, high float64, log bool, ticks int) scale {

@@ -43,9 +43,15 @@ func (u Unit) roundLabels(ticks []float64) func(float64) string {
 	if multiplesOf[u] == nil {
 		return u.round
 	}
-	// Ticks are round decimal numbers, so large sizes are rounded to a binary unit.
+	// Ticks that are round decimal numbers of bytes are rounded to a binary unit if they are large.
 	exact := u == Time || !slices.ContainsFunc(ticks, func(x float64) bool { return x >= 1e6 })
 	m := u.common(ticks, u == Bytes && exact)
+	for _, binary := range multiplesOf[u] { // see sizeScale
+		uneven := func(x float64) bool { return x != 0 && math.Abs(math.Remainder(100*x/binary.size, 1)) > 1e-9 }
+		if u == Bytes && binary.size > 1 && len(ticks) > 1 && ticks[0] == 0 && ticks[len(ticks)-1] >= 0.75*binary.size && !slices.ContainsFunc(ticks, uneven) {
+			m, exact = binary, true
+		}
+	}
 	return func(x float64) string {
 		switch {
 		case x == 0:
