@@ -83,7 +83,7 @@ linters:
             - {pkg: github.com/benchctl/benchctl, desc: "see the table in docs/development/architecture.md"}
             - {pkg: github.com/goccy/go-yaml, desc: "YAML stays out of plugins"}
             - {pkg: go.yaml.in/yaml, desc: "YAML stays out of plugins"}
-          allow: [github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/core/engine/internal/choice$, github.com/benchctl/benchctl/core/engine/internal/history$, github.com/benchctl/benchctl/core/engine/internal/journal$, github.com/benchctl/benchctl/core/engine/internal/ledger$, github.com/benchctl/benchctl/core/format$, github.com/benchctl/benchctl/core/load$, github.com/benchctl/benchctl/core/protocol$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/core/record$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/quota$, github.com/benchctl/benchctl/internal/warning$]
+          allow: [github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/core/engine/internal/choice$, github.com/benchctl/benchctl/core/engine/internal/freshness$, github.com/benchctl/benchctl/core/engine/internal/history$, github.com/benchctl/benchctl/core/engine/internal/journal$, github.com/benchctl/benchctl/core/engine/internal/ledger$, github.com/benchctl/benchctl/core/format$, github.com/benchctl/benchctl/core/load$, github.com/benchctl/benchctl/core/protocol$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/core/record$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/quota$, github.com/benchctl/benchctl/internal/warning$]
         plugin:
           list-mode: lax
           files: ["**/core/plugin/*.go", "!$test"]

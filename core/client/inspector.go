@@ -51,6 +51,7 @@ type inspector struct {
 	owed              error // a violation in the previous phase, reported unless the run is being stopped
 	notes, incidents  int64 // counts of non-sample events and of incidents
 	liveReported      int   // index after the last phase that had a LiveClients event
+	freshnessReported int   // likewise, for Freshness
 	phase             inspected
 }
 
@@ -149,6 +150,8 @@ func (i *inspector) inspect(event *driverpb.RunEvent) error {
 		return i.incident(e.Incident)
 	case *driverpb.RunEvent_Verdict:
 		return i.verdict(e.Verdict)
+	case *driverpb.RunEvent_Freshness:
+		return i.freshness(e.Freshness)
 	case *driverpb.RunEvent_LiveClients:
 		return i.liveClients(e.LiveClients)
 	case *driverpb.RunEvent_Finished:

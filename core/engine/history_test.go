@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/benchctl/benchctl/core/engine/internal/freshness"
 	"github.com/benchctl/benchctl/core/engine/internal/history"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/sample"
@@ -25,9 +26,10 @@ func TestHistoriesAllocateNothing(t *testing.T) {
 	}
 	w := &worker{
 		operations: load.NewGenerator(mixed, 1, 0, 1, "/t"),
-		memory:     memory{history: history.New(1, 1000, keyRoom)},
+		memory:     memory{history: history.New(1, 1000, keyRoom), freshness: freshness.New(1, 1000, 1000)},
 	}
 	w.operations.StartPhase(0)
+	w.freshness.Begin(0, true)
 	value := make([]byte, 100)
 	var now time.Duration
 	if n := testing.AllocsPerRun(10_000, func() {
@@ -37,6 +39,7 @@ func TestHistoriesAllocateNothing(t *testing.T) {
 		}
 		w.noteRead(value, nil)
 		w.noteAnswer(op, sample.OK, now, now+1)
+		w.noteFreshness(op, sample.OK, now, now+1)
 		now += 2
 	}); n > 0 {
 		t.Errorf("%v allocations an operation", n)

@@ -32,9 +32,9 @@ func (e *engine) recordsHistories() bool {
 
 func (e *engine) readsLate() bool { return e.guarantees.Reads != driver.Linearizable }
 
-// noteRead saves the result of a read for the history.
+// noteRead saves the result of a read for verification.
 func (w *worker) noteRead(value []byte, err error) {
-	if w.history == nil {
+	if w.history == nil && w.freshness == nil {
 		return
 	}
 	w.read = history.Nothing

@@ -41,6 +41,21 @@ type liveClients struct {
 	sessions []driver.Session // by client; nil unless the client has its key
 	opening  time.Duration
 	monitor  *generatorMonitor
+
+	threads  []*worker // set if the sessions are theirs: see markThreadLeases
+	unmarked error     // why the threads' sessions have no keys
+}
+
+func (e *engine) newLiveClients(stage, first, n int) *liveClients {
+	return &liveClients{first: first, prefix: fmt.Sprintf("%s/live%d/", e.KeyPrefix, stage), sessions: make([]driver.Session, n), monitor: startMonitor()}
+}
+
+// node returns the node to which a client first connected.
+func (c *liveClients) node(number, nodes int) int {
+	if c.threads != nil {
+		number = c.threads[number-c.first].opened
+	}
+	return number % nodes
 }
 
 func (c *liveClients) directory(number int) string {
@@ -55,13 +70,14 @@ func (e *engine) openLiveClients(ctx context.Context, index int, stage load.Stag
 		return nil
 	}
 	if e.closeLiveClients(); stage.LiveClients == 0 {
+		if stage.HoldsLeases() && ctx.Err() == nil {
+			e.markThreadLeases(ctx, index)
+		}
 		return nil
 	}
 	first, n := e.LiveClients(stage.LiveClients)
-	e.live = &liveClients{
-		all: stage.LiveClients, first: first, prefix: fmt.Sprintf("%s/live%d/", e.KeyPrefix, index),
-		sessions: make([]driver.Session, n), monitor: startMonitor(),
-	}
+	e.live = e.newLiveClients(index, first, n)
+	e.live.all = stage.LiveClients
 	err := checkConnections(e.connectionsOf(n), len(e.Setup.Endpoints))
 	if err == nil {
 		err = e.connectLiveClients(ctx)
@@ -167,7 +183,7 @@ func (e *engine) liveReport() protocol.LiveClientsReport {
 	r := protocol.LiveClientsReport{Opened: make([]int64, max(e.Setup.Nodes, 1)), Lease: e.Setup.Duration(driver.OptionSessionTimeout), Opening: c.opening}
 	for i, session := range c.sessions {
 		if session != nil {
-			r.Opened[(c.first+i)%len(r.Opened)]++
+			r.Opened[c.node(c.first+i, len(r.Opened))]++
 		}
 	}
 	opened, _ := r.Total()
@@ -197,10 +213,12 @@ func (e *engine) checkLiveClients(ctx context.Context, index int, stage load.Sta
 	default:
 		report.Missing = make([]int64, len(report.Opened))
 		for _, number := range missing {
-			report.Missing[number%len(report.Missing)]++
+			report.Missing[c.node(number, len(report.Missing))]++
 		}
 	}
-	e.warn(c.monitor.latencyWarnings(stage.Name, e.zero.Add(e.began), e.zero.Add(ended), still.tail())...)
+	if !stage.Faulty { // otherwise the faults explain the tail latency
+		e.warn(c.monitor.latencyWarnings(stage.Name, e.zero.Add(e.began), e.zero.Add(ended), still.tail())...)
+	}
 	if err := e.outbox.Put(protocol.LiveClients(index, report)); err != nil {
 		return err
 	}
@@ -212,6 +230,9 @@ func (e *engine) checkLiveClients(ctx context.Context, index int, stage load.Sta
 // a new session, because a client library may replace a lost session without telling anyone.
 // After a fault a node may not respond yet, so it tries the nodes in turn.
 func (e *engine) missingLiveKeys(ctx context.Context) ([]int, error) {
+	if e.live.unmarked != nil {
+		return nil, e.live.unmarked
+	}
 	giveUp := time.Now().Add(readBackGiveUp)
 	for node := 0; ; node++ {
 		missing, err := e.listLiveKeys(ctx, node)
@@ -246,7 +267,7 @@ func (e *engine) listLiveKeys(ctx context.Context, node int) (missing []int, err
 				return nil, fmt.Errorf("list %s: %w", c.directory(number), err)
 			}
 		}
-		if _, present := slices.BinarySearch(keys, c.key(number)); !present {
+		if _, present := slices.BinarySearch(keys, c.key(number)); !present && c.sessions[number-c.first] != nil {
 			missing = append(missing, number)
 		}
 	}
@@ -260,7 +281,9 @@ func (e *engine) closeLiveClients() {
 	if e.live = nil; c == nil {
 		return
 	}
-	c.monitor.stop()
+	if c.monitor.stop(); c.threads != nil {
+		return
+	}
 	var next, closed atomic.Int64
 	closeNext := func() (more bool) {
 		i := int(next.Add(1)) - 1

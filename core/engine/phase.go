@@ -43,6 +43,9 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 			if w.journal != nil {
 				w.journal.Begin(index)
 			}
+			if w.freshness != nil {
+				w.freshness.Begin(w.operations.LastWrite()+1, measuresFreshness(phase))
+			}
 			w.failed, w.worked, w.priming = w.failed[:0], 0, e.newPriming(phase, w.thread)
 			w.meeting, w.remembers = meeting, e.remembers(e.Load.Phases[stage.Of], w.group.Keys)
 			w.onFailure = e.stopWhenFull(phase)

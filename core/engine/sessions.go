@@ -96,6 +96,7 @@ func (e *engine) open(ctx context.Context) (driver.Store, error) {
 	if e.Verify != load.VerifyNone || e.Load.Watchers() > 0 {
 		e.remembering()
 	}
+	e.recordFreshness()
 	return store, nil
 }
 
@@ -115,7 +116,8 @@ func (e *engine) openThreads(ctx context.Context, store driver.Store, number, fi
 		return fmt.Errorf("open the session of thread %d: %w", first, err)
 	}
 	workers := e.workers[first-e.own.First:][:n]
-	if workers[0], err = e.newWorker(store, first, session); err != nil || n == 1 {
+	workers[0], err = e.newWorker(store, first, session)
+	if workers[0].opened = number; err != nil || n == 1 {
 		return err
 	}
 	if !slices.Contains(driver.CapabilitiesOf(session), driver.CapabilityShare) {

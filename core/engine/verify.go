@@ -21,6 +21,7 @@ const (
 	propertyReadBack     = "read-back"    // acknowledged writes are present
 	propertySequence     = "sequence"     // sequence numbers are unique and increasing
 	propertyLinearizable = "linearizable" // some sequential order of the operations explains all results
+	propertyFreshReads   = "fresh-reads"  // no linearizable read was stale; reported only if violated
 )
 
 // verifier checks between phases that the store has applied the writes that it
@@ -81,14 +82,24 @@ func (v *verifier) verified(ctx context.Context, index int, phase load.Phase) er
 			return err
 		}
 	}
-	if v.Verify != load.VerifyLinearizable || phase.Warmup {
+	return v.checkHistory(ctx, index, phase)
+}
+
+// checkHistory runs the checks that need only the recorded operations.
+func (v *verifier) checkHistory(ctx context.Context, index int, phase load.Phase) error {
+	if v.Verify == load.VerifyLinearizable && !phase.Warmup {
+		verdict := v.linearizable(ctx)
+		if ctx.Err() != nil {
+			return nil
+		}
+		if err := v.outbox.Put(protocol.Verdict(index, verdict)); err != nil {
+			return err
+		}
+	}
+	if !measuresFreshness(phase) {
 		return nil
 	}
-	verdict = v.linearizable(ctx)
-	if ctx.Err() != nil {
-		return nil
-	}
-	return v.outbox.Put(protocol.Verdict(index, verdict))
+	return v.checkFreshness(index)
 }
 
 // heartbeat sends Progress for as long as the read-back advances, because benchctl treats

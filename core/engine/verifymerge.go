@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/benchctl/benchctl/core/engine/internal/freshness"
 	"github.com/benchctl/benchctl/core/engine/internal/history"
 	"github.com/benchctl/benchctl/core/engine/internal/journal"
 	"github.com/benchctl/benchctl/core/load"
@@ -22,10 +23,11 @@ type verifyState struct {
 }
 
 type recalled struct {
-	Thread   int
-	Journal  *journal.Journal
-	History  *history.Recorder
-	Unfilled int64
+	Thread    int
+	Journal   *journal.Journal
+	History   *history.Recorder
+	Unfilled  int64
+	Freshness *freshness.Recorder
 }
 
 // encodeVerifyState encodes the verification state for the load generator that runs thread 0. It
@@ -36,7 +38,7 @@ func (e *engine) encodeVerifyState() ([]byte, error) {
 	}
 	r := verifyState{Expired: e.incidents.expired(), Heard: e.received}
 	for _, w := range e.workers {
-		r.Memories = append(r.Memories, recalled{w.thread, w.journal, w.history, w.unfilled})
+		r.Memories = append(r.Memories, recalled{w.thread, w.journal, w.history, w.unfilled, w.freshness})
 	}
 	var data bytes.Buffer
 	if err := gob.NewEncoder(&data).Encode(r); err != nil {
@@ -83,7 +85,10 @@ func (r recalled) memory(unsure time.Duration) *memory {
 	if r.History != nil {
 		r.History.Widen(unsure)
 	}
-	return &memory{thread: r.Thread, journal: r.Journal, history: r.History, unfilled: r.Unfilled}
+	if r.Freshness != nil {
+		r.Freshness.Widen(unsure)
+	}
+	return &memory{thread: r.Thread, journal: r.Journal, history: r.History, unfilled: r.Unfilled, freshness: r.Freshness}
 }
 
 // memories returns the verification state of all threads of the run, by thread number.

@@ -3,6 +3,7 @@ package engine
 import (
 	"time"
 
+	"github.com/benchctl/benchctl/core/engine/internal/freshness"
 	"github.com/benchctl/benchctl/core/engine/internal/history"
 	"github.com/benchctl/benchctl/core/engine/internal/journal"
 	"github.com/benchctl/benchctl/core/engine/internal/ledger"
@@ -26,6 +27,8 @@ type memory struct {
 	history  *history.Recorder // nil if linearizability is not checked
 	unfilled int64             // shared keys that the thread should have created, and that may be missing
 	numbered string            // the key that create-sequential returned last
+
+	freshness *freshness.Recorder // nil if stale reads are not measured
 }
 
 // journaled returns the description of the run that journals need.
@@ -64,6 +67,9 @@ func (e *engine) remembers(phase load.Phase, keys load.Keys) bool {
 func (w *worker) account(op sample.Op, status sample.Status, start, end time.Duration) {
 	if w.journal == nil {
 		return
+	}
+	if w.freshness != nil {
+		w.noteFreshness(op, status, start, end)
 	}
 	outcome := journal.Rejected
 	switch {

@@ -28,6 +28,7 @@ type worker struct {
 	able    abilities
 	group   load.Members
 	number  int // the number with which the thread opens sessions
+	opened  int // the number with which its own session was opened, unless it borrows one
 
 	operations *load.Generator
 	samples    *ring
@@ -62,7 +63,7 @@ type worker struct {
 
 	memory
 	remembers bool          // the current phase is recorded for verification
-	read      history.Value // the value that the current operation read, if a history is recorded
+	read      history.Value // the value that the current operation read, if verification needs it
 }
 
 // abilities holds a session's optional interfaces. Unsupported ones are nil.

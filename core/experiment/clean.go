@@ -12,7 +12,7 @@ import (
 // client gives up when the cleanup makes no progress.
 func (r *running) clean(ctx context.Context, p prepared, failure error) {
 	// Coordinated load generators open the first phase's live clients before the run starts.
-	wrote := r.journal.begun() || r.keys != "" && r.run.load.Phases[0].LiveClients > 0
+	wrote := r.journal.begun() || r.keys != "" && r.run.load.Phases[0].HoldsLeases()
 	if !p.setup.External || !wrote {
 		return
 	}

@@ -21,17 +21,17 @@ func pinsSessions(g driver.Guarantees) bool {
 type outOfReach struct {
 	node        string
 	from, until time.Duration
-	network     bool // the node was running, so its clients saw no error that told them to move
+	silent      bool // the node was partitioned or paused, so its clients saw no error that told them to move
 }
 
 // cutOffNodes returns a function that reports whether the clients that first connected to a node
 // were cut off from the store for over half of the lease time. They were if all nodes were out
-// of reach, or if a network fault separated them from a node that they may have been using.
+// of reach, or if a node that they may have been using was paused or separated from them.
 func cutOffNodes(phase load.Phase, faults []record.Fault, nodes []string, pinned bool, lease time.Duration) func(node int) bool {
 	faults = slices.DeleteFunc(slices.Clone(faults), func(f record.Fault) bool { return f.Phase != phase.Name })
 	periods := periodsOutOfReach(phase, faults, lease)
 	all := len(nodes) > 0 && longestOutOfReach(periods, nodes) > lease/2
-	periods = slices.DeleteFunc(periods, func(p outOfReach) bool { return !p.network })
+	periods = slices.DeleteFunc(periods, func(p outOfReach) bool { return !p.silent })
 	cut := map[string]bool{}
 	for _, name := range nodes {
 		if longestOutOfReach(periods, []string{name}) <= lease/2 {
@@ -53,14 +53,14 @@ func cutOffNodes(phase load.Phase, faults []record.Fault, nodes []string, pinned
 
 func periodsOutOfReach(phase load.Phase, faults []record.Fault, lease time.Duration) (periods []outOfReach) {
 	for _, f := range faults {
-		network := slices.ContainsFunc(phase.Faults, func(planned load.Fault) bool {
+		silent := load.Action(f.Action) == load.Pause || slices.ContainsFunc(phase.Faults, func(planned load.Fault) bool {
 			return string(planned.Do) == f.Action && planned.Whom() == f.Target && blocksClients(planned, lease)
 		})
-		if action := load.Action(f.Action); !network && !faultHandlers[action].takesDown && action != load.Pause {
+		if !silent && !faultHandlers[load.Action(f.Action)].takesDown {
 			continue
 		}
 		for _, node := range f.Nodes {
-			periods = append(periods, outOfReach{node, f.Injected, cmp.Or(f.Undone, math.MaxInt64), network})
+			periods = append(periods, outOfReach{node, f.Injected, cmp.Or(f.Undone, math.MaxInt64), silent})
 		}
 	}
 	return periods

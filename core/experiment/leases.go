@@ -14,14 +14,14 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// leases follows the phases of a run that have live clients.
+// leases follows the phases of a run that hold leases.
 type leases struct {
 	pinned bool                // see pinsSessions
 	phases map[int]*leasePhase // by index, because a load generator may report after another has begun the next phase
 }
 
 func (l *leases) begin(index int, phase load.Phase, at time.Duration) {
-	if phase.LiveClients == 0 {
+	if !phase.HoldsLeases() {
 		return
 	}
 	if l.phases == nil {
@@ -60,8 +60,7 @@ func (s *sink) LiveClients(phase int, r protocol.LiveClientsReport) error {
 	if p == nil || stage.Warmup {
 		return nil
 	}
-	p.reports = append(p.reports, r)
-	if all, _ := p.merged().Total(); all < int64(stage.LiveClients) || opened == 0 {
+	if p.reports = append(p.reports, r); len(p.reports) != len(s.faults.loaders) {
 		return nil
 	}
 	value, known, warnings := p.judge(cutOffNodes(stage.Phase, s.faults.all(), s.faults.store.names(), s.leases.pinned, r.Lease))
@@ -112,11 +111,15 @@ func (p *leasePhase) judge(cutOff func(node int) bool) (fraction float64, known 
 	warnings = append(warnings, warning.LiveClients.New(warning.Count("clients", opened, "live client"), warning.Duration("opening_ns", all.Opening),
 		warning.Count("connections", all.Connections, "connection").If(all.Connections >= 0), warning.Duration("lease_ns", all.Lease).If(all.Lease > 0)))
 	unmeasured := func(reason, detail string) (float64, bool, []record.Warning) {
-		return 0, false, append(warnings, warning.LeasesNotMeasured.New(warning.String("reason", reason), warning.Detail(detail)))
+		w := warning.LeasesNotMeasured.New(warning.String("reason", reason), warning.Detail(detail))
+		if p.phase.LiveClients == 0 { // the workload is about something else
+			w.Severity = record.SeverityNote
+		}
+		return 0, false, append(warnings, w)
 	}
 	switch {
-	case all.Error != "":
-		return unmeasured("unreadable", "the ephemeral keys could not be read: "+all.Error)
+	case all.Error != "" || opened == 0:
+		return unmeasured("unreadable", "the ephemeral keys could not be checked: "+cmp.Or(all.Error, "there were none"))
 	case all.Lease == 0:
 		return unmeasured("unknown-timeout", "the driver has no option "+driver.OptionSessionTimeout+", so the lease time is unknown")
 	}
@@ -125,9 +128,9 @@ func (p *leasePhase) judge(cutOff func(node int) bool) (fraction float64, known 
 			warning.Duration("stalled_ns", stalled), warning.Detail(fmt.Sprintf("it stalled for %s with a session timeout of %s, so the end of %s is not counted against the store",
 				format.Duration(stalled), format.Duration(all.Lease), format.Count(int(unrenewed), "lease")))))
 	}
-	if p.held() < all.Lease {
-		return unmeasured("short-phase", fmt.Sprintf("the phase lasted %s, and a lease that is not renewed lasts %s (%s of %s ended)",
-			format.Duration(p.held()), format.Duration(all.Lease), format.Integer(missing), format.Integer(opened)))
+	if p.held() < all.Lease && missing == 0 {
+		return unmeasured("short-phase", fmt.Sprintf("the phase lasted %s, and a lease that is not renewed lasts %s",
+			format.Duration(p.held()), format.Duration(all.Lease)))
 	}
 	var excused, ended int64
 	for node, n := range all.Missing {

@@ -45,6 +45,8 @@ func TestLostLeases(t *testing.T) {
 		"brief partition":    {reports: []report{missing(3, 0, 0)}, faults: []record.Fault{fault("partition", "1", 1, 2, "n1")}, want: 0.1, codes: []string{"leases-lost"}},
 		"only from nodes":    {reports: []report{missing(3, 0, 0)}, faults: []record.Fault{fault("partition", "1:nodes", 1, 9, "n1")}, want: 0.1, codes: []string{"leases-lost"}},
 		"hung disk":          {reports: []report{missing(10, 10, 10)}, faults: []record.Fault{fault("hang-disk", "all", 1, 9, nodes...)}, want: 1, codes: []string{"leases-lost"}},
+		"paused node":        {reports: []report{missing(10, 5, 0)}, faults: []record.Fault{fault("pause", "1", 1, 9, "n1")}, want: 0.25, codes: []string{"leases-cut-off", "leases-lost"}},
+		"lost early":         {reports: []report{missing(3, 0, 0)}, short: true, want: 0.1, codes: []string{"leases-lost"}},
 		"one node down":      {reports: []report{missing(3, 0, 0)}, faults: []record.Fault{fault("kill", "1", 1, 9, "n1")}, want: 0.1, codes: []string{"leases-lost"}},
 		"all nodes down":     {reports: []report{missing(3, 0, 0)}, faults: []record.Fault{fault("kill", "1", 1, 9, "n1"), fault("pause", "majority", 3, 8, "n2", "n3")}, want: none, codes: []string{"leases-cut-off", "leases-not-measured"}},
 	} {

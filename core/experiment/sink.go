@@ -39,6 +39,7 @@ type sink struct {
 	profiling   *profiling
 	trend       trend // throughput of the current phase
 	leases      leases
+	ended       time.Duration    // the end of the latest phase
 	violations  []error          // violated guarantees
 	failed      []record.Failure // failures in the current phase
 	empty       []error          // measured phases in which no operation succeeded
@@ -95,6 +96,7 @@ func (s *sink) Chunk(header sample.Header, data []byte) error {
 func (s *sink) PhaseEnded(phase int, at time.Duration, samples, unstarted int64) error {
 	p := s.stages[phase]
 	s.profiling.end()
+	s.ended = at
 	s.leases.end(phase, at)
 	s.metrics.phaseEnded(p, at)
 	interference, warnings := s.around.end(p.Phase, at)

@@ -219,6 +219,16 @@ func (s *stream) LiveClients(phase int, r protocol.LiveClientsReport) error {
 	return nil
 }
 
+// Freshness forwards the first member's report on the reads of all members.
+func (s *stream) Freshness(phase int, r protocol.FreshnessReport) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if sink, ok := s.sink.(protocol.FreshnessSink); ok {
+		return sink.Freshness(phase, r)
+	}
+	return nil
+}
+
 // Verdict forwards the verification result, which the first member computes on behalf of
 // all members.
 func (s *stream) Verdict(phase int, v record.Verdict) error {

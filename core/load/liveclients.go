@@ -1,6 +1,11 @@
 package load
 
-import "cmp"
+import (
+	"cmp"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/sample"
+)
 
 // LiveClientsLimit bounds the live clients of a phase.
 var LiveClientsLimit = Span[int64]{0, 1_000_000}
@@ -11,6 +16,14 @@ func (l *Load) LiveClients() (most int) {
 		most = max(most, p.LiveClients)
 	}
 	return most
+}
+
+// HoldsLeases reports whether lost leases are counted after the phase. Those are the leases of its
+// live clients or, if it has faults and no live clients, of threads that use ephemeral keys.
+func (p Phase) HoldsLeases() bool {
+	return p.LiveClients > 0 || p.Faulty && slices.ContainsFunc(p.Mix, func(s Share) bool {
+		return s.Op.Ephemeral() || s.Op == sample.OpLock || s.Op == sample.OpElection || s.Op == sample.OpBarrierEnter
+	})
 }
 
 // validateLiveClients checks the field `live-clients`.

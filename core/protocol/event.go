@@ -137,6 +137,10 @@ func Hand(event *driverpb.RunEvent, sink Sink) error {
 		if s, ok := sink.(StorageSink); ok {
 			s.StorageUsed(StorageUse{Bytes: e.StorageUse.Bytes, AtBudget: e.StorageUse.AtBudget})
 		}
+	case *driverpb.RunEvent_Freshness:
+		if s, ok := sink.(FreshnessSink); ok {
+			return s.Freshness(int(e.Freshness.Phase), readFreshness(e.Freshness))
+		}
 	case *driverpb.RunEvent_LiveClients:
 		if s, ok := sink.(LiveClientsSink); ok {
 			return s.LiveClients(int(e.LiveClients.Phase), readLiveClients(e.LiveClients))

@@ -161,6 +161,10 @@ func (c *calls) LiveClients(phase int, r protocol.LiveClientsReport) error {
 	return c.add("live", phase, r)
 }
 
+func (c *calls) Freshness(phase int, r protocol.FreshnessReport) error {
+	return c.add("freshness", phase, r)
+}
+
 // Every kind of event is tested, and reaches the sink with all of its fields.
 func TestEventsRoundTrip(t *testing.T) {
 	zero, header, incident, finished := time.Unix(1, 2), filled[sample.Header](), filled[driver.Incident](), filled[protocol.Finished]()
@@ -174,14 +178,14 @@ func TestEventsRoundTrip(t *testing.T) {
 		protocol.PhaseEnded(3, 4, 5, 6), protocol.Progress(7, 8, 9, 10), protocol.Incident(11, incident),
 		protocol.Verdict(12, verdict), protocol.Failure(13, sample.OpPut, sample.Timeout, failure), protocol.End(finished),
 		protocol.Offered(14, offered), protocol.Held(15, true), protocol.StorageUsed(filled[protocol.StorageUse]()),
-		protocol.LiveClients(16, filled[protocol.LiveClientsReport]()),
+		protocol.LiveClients(16, filled[protocol.LiveClientsReport]()), protocol.Freshness(17, filled[protocol.FreshnessReport]()),
 	}
 	want := calls{
 		[]any{"started", zero.UnixNano(), "v"}, []any{"phase", 1, time.Duration(2)}, []any{"chunk", header, "data"},
 		[]any{"ended", 3, time.Duration(4), int64(5), int64(6)}, []any{"progress", 7, time.Duration(8), int64(9), int64(10)},
 		[]any{"incident", time.Duration(11), incident}, []any{"verdict", 12, verdict}, []any{"failure", 13, failure}, []any{"finished", finished},
 		[]any{"offered", 14, offered}, []any{"held", 15, true}, []any{"storage", filled[protocol.StorageUse]()},
-		[]any{"live", 16, filled[protocol.LiveClientsReport]()},
+		[]any{"live", 16, filled[protocol.LiveClientsReport]()}, []any{"freshness", 17, filled[protocol.FreshnessReport]()},
 	}
 	var got calls
 	kinds := map[string]bool{}
@@ -200,7 +204,7 @@ func TestEventsRoundTrip(t *testing.T) {
 		t.Errorf("%d of %d kinds of events were tried", len(kinds), of)
 	}
 	if of := reflect.TypeFor[protocol.Sink]().NumMethod() + reflect.TypeFor[protocol.HoldSink]().NumMethod() + reflect.TypeFor[protocol.StorageSink]().NumMethod() +
-		reflect.TypeFor[protocol.LiveClientsSink]().NumMethod(); of != len(events) {
+		reflect.TypeFor[protocol.LiveClientsSink]().NumMethod() + reflect.TypeFor[protocol.FreshnessSink]().NumMethod(); of != len(events) {
 		t.Errorf("a sink has %d methods, and %d events were tried", of, len(events))
 	}
 }

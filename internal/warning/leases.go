@@ -5,7 +5,7 @@ var (
 	LiveClients = define(Kind{
 		Code: "live-clients", Scope: phase, Severity: note, Rank: "clients",
 		Template: "{clients} held one ephemeral key each[, on {connections}][, with a session timeout of {lease_ns}]; opening them took {opening_ns}",
-		Meaning:  "Each live client is one ordinary session of the driver. Stores differ in its connections, and in the session timeout, which sets how often it renews its lease.",
+		Meaning:  "Each live client is one ordinary session of the driver. In a phase with faults and without `live-clients`, they are the threads' sessions. Stores differ in its connections, and in the session timeout, which sets how often it renews its lease.",
 		Effect:   "With a shorter timeout, clients renew more often and lose their leases sooner.",
 		Remedy:   "To compare stores, give them the same `session-timeout` option.",
 	})
@@ -19,7 +19,7 @@ var (
 	LeasesCutOff = define(Kind{
 		Code: "leases-cut-off", Scope: phase, Severity: note, Rank: "ended",
 		Template: "a fault cut {clients} off from the store, and {ended} of their leases ended; these clients are not counted in lost-leases",
-		Meaning:  "For over half of the session timeout, a network fault separated these clients from their node, or all nodes were down.",
+		Meaning:  "For over half of the session timeout, their node was paused or separated from them, or all nodes were down.",
 		Effect:   "`lost-leases` covers only the other clients, and has no value if there are none.",
 		Remedy:   "Shorten the fault, or partition the node only from the other nodes.",
 	})

@@ -34,6 +34,7 @@ type Metric struct {
 	TargetOnly  bool // can only be used in an absolute target; see [OfTargets]
 	FromSamples bool // needs Input.Deviation
 	Recorded    bool // needs Input.Values
+	Anomaly     bool // measures lost leases or stale reads: often zero, and valid even if a fault made operations fail
 
 	// Needs explains a missing value of a Recorded metric. It completes "NAME needs ...".
 	Needs string
@@ -102,6 +103,8 @@ const (
 	Disk         Group = "size on disk"
 	Server       Group = "server metrics"
 	Leases       Group = "lost leases"
+	Stale        Group = "stale reads"
+	StaleAge     Group = "age of stale reads"
 	Errors       Group = "error rate"
 	ErrorLatency Group = "latency of failed operations"
 )

@@ -20,3 +20,17 @@ const LostLeases = "lost-leases"
 
 // DiskSize is the name of the metric for the disk space that the largest node's data occupies.
 const DiskSize = "disk-size"
+
+// The names of the metrics of stale reads.
+const (
+	StaleReads    = "stale-reads"
+	Staleness     = "staleness"
+	StalenessMax  = "staleness-max"
+	BackwardReads = "backward-reads"
+)
+
+// freshness completes a metric of stale reads.
+func freshness(name, label string, group Group, unit Unit, help string) Metric {
+	return recorded(Metric{Name: name, Label: label, Short: label, Help: help, Group: group, Unit: unit, Better: Lower, Anomaly: true},
+		"verification, and a phase that gets and overwrites the same keys: see the run's event reads-checked")
+}

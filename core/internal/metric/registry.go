@@ -65,7 +65,11 @@ var registry = []Metric{
 	recorded(Metric{Name: DiskSize, Label: "size on disk", Short: "size on disk", Heading: "on disk", Help: "disk space of the largest node's data at the end of the phase",
 		Group: Disk, Unit: Bytes, Better: Lower}, "a cluster that benchctl deployed, that no paired run shares, and whose nodes' directories can be read"),
 	recorded(Metric{Name: LostLeases, Label: "lost leases", Short: "lost leases", Help: "leases or sessions that the store ended although their client was renewing them",
-		Group: Leases, Unit: Fraction, Better: Lower}, "a phase with `live-clients` whose keys could be checked: see the run's warnings"),
+		Group: Leases, Unit: Fraction, Better: Lower, Anomaly: true}, "a phase whose leases could be checked: see the run's warnings"),
+	freshness(StaleReads, "stale reads", Stale, Fraction, "gets that certainly returned an overwritten value"),
+	freshness(BackwardReads, "backward reads", Stale, Fraction, "gets that returned an older value than their thread had read before"),
+	freshness(Staleness, "p99 staleness", StaleAge, Nanoseconds, "99th percentile of the time from the overwrite to a stale read"),
+	freshness(StalenessMax, "max staleness", StaleAge, Nanoseconds, "longest time from the overwrite to a stale read"),
 
 	{Name: "error-rate", Aliases: []string{"error_rate"}, Label: "error rate", Short: "error rate", Help: "failed operations as a percentage of all operations",
 		Group: Errors, Unit: Fraction, Better: Lower, Scope: Operation, Benchfmt: "failed/op", Columns: []string{"ops", "errors"},

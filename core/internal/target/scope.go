@@ -22,7 +22,7 @@ type Clients struct {
 	Offered      float64 // arrivals per second; 0 in a closed loop
 	Search       bool    // the phase searches for a rate
 	Faults       Faults
-	Leases       bool // the phase has live clients
+	Leases       bool // see load.Phase.HoldsLeases
 }
 
 // ClientsOf lists the groups of each measured phase of a load.
@@ -40,7 +40,7 @@ func ClientsOf(l *load.Load, threads int) []Clients {
 			}
 			all = append(all, Clients{
 				Phase: phase.Name, Group: m.Name, Ops: Recorded(mix, own.Watchers > 0), Threads: m.Threads,
-				Offered: own.Offered(m.Threads), Search: own.Searches(), Faults: Planned(phase), Leases: phase.LiveClients > 0,
+				Offered: own.Offered(m.Threads), Search: own.Searches(), Faults: Planned(phase), Leases: phase.HoldsLeases(),
 			})
 		}
 	}
@@ -156,8 +156,11 @@ func (s *Scope) narrow(m metric.Metric) error {
 		}
 		s.Clients = slices.DeleteFunc(s.Clients, func(c Clients) bool { return !slices.ContainsFunc(c.Faults, m.AppliesTo) })
 	case m.Group == metric.Leases:
-		needs = "a phase with `live-clients`"
+		needs = "a phase with `live-clients`, or with faults and ephemeral keys"
 		s.Clients = slices.DeleteFunc(s.Clients, func(c Clients) bool { return !c.Leases })
+	case m.Group == metric.Stale || m.Group == metric.StaleAge:
+		needs = "a phase with get"
+		s.Clients = slices.DeleteFunc(s.Clients, func(c Clients) bool { return !slices.Contains(c.Ops, sample.OpGet.String()) })
 	case m.Group == metric.Search:
 		needs = "a phase with a rate search (`until`)"
 		s.Clients = slices.DeleteFunc(s.Clients, func(c Clients) bool { return !c.Search })

@@ -193,7 +193,7 @@ func (x Instruction_Verb) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Instruction_Verb.Descriptor instead.
 func (Instruction_Verb) EnumDescriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{36, 0}
+	return file_driver_proto_rawDescGZIP(), []int{37, 0}
 }
 
 type InspectRequest struct {
@@ -1137,6 +1137,7 @@ type RunEvent struct {
 	//	*RunEvent_Held
 	//	*RunEvent_StorageUse
 	//	*RunEvent_LiveClients
+	//	*RunEvent_Freshness
 	Event         isRunEvent_Event `protobuf_oneof:"event"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1296,6 +1297,15 @@ func (x *RunEvent) GetLiveClients() *LiveClients {
 	return nil
 }
 
+func (x *RunEvent) GetFreshness() *Freshness {
+	if x != nil {
+		if x, ok := x.Event.(*RunEvent_Freshness); ok {
+			return x.Freshness
+		}
+	}
+	return nil
+}
+
 type isRunEvent_Event interface {
 	isRunEvent_Event()
 }
@@ -1352,6 +1362,10 @@ type RunEvent_LiveClients struct {
 	LiveClients *LiveClients `protobuf:"bytes,13,opt,name=live_clients,json=liveClients,proto3,oneof"`
 }
 
+type RunEvent_Freshness struct {
+	Freshness *Freshness `protobuf:"bytes,14,opt,name=freshness,proto3,oneof"`
+}
+
 func (*RunEvent_Started) isRunEvent_Event() {}
 
 func (*RunEvent_PhaseStarted) isRunEvent_Event() {}
@@ -1378,6 +1392,125 @@ func (*RunEvent_StorageUse) isRunEvent_Event() {}
 
 func (*RunEvent_LiveClients) isRunEvent_Event() {}
 
+func (*RunEvent_Freshness) isRunEvent_Event() {}
+
+// Freshness reports the stale reads of all load generators after a measured phase.
+type Freshness struct {
+	state            protoimpl.MessageState `protogen:"open.v1"`
+	Phase            int32                  `protobuf:"varint,1,opt,name=phase,proto3" json:"phase,omitempty"`
+	Reads            int64                  `protobuf:"varint,2,opt,name=reads,proto3" json:"reads,omitempty"`                                                // successful gets whose value identifies its write
+	Checked          int64                  `protobuf:"varint,3,opt,name=checked,proto3" json:"checked,omitempty"`                                            // a sample of those
+	Stale            int64                  `protobuf:"varint,4,opt,name=stale,proto3" json:"stale,omitempty"`                                                // checked reads that certainly returned an overwritten value
+	Backward         int64                  `protobuf:"varint,5,opt,name=backward,proto3" json:"backward,omitempty"`                                          // checked reads whose thread had already read a newer value
+	StaleFraction    float64                `protobuf:"fixed64,6,opt,name=stale_fraction,json=staleFraction,proto3" json:"stale_fraction,omitempty"`          // of all reads
+	BackwardFraction float64                `protobuf:"fixed64,7,opt,name=backward_fraction,json=backwardFraction,proto3" json:"backward_fraction,omitempty"` // of all reads
+	P99Ns            int64                  `protobuf:"varint,8,opt,name=p99_ns,json=p99Ns,proto3" json:"p99_ns,omitempty"`                                   // of the age of the stale reads
+	MaxNs            int64                  `protobuf:"varint,9,opt,name=max_ns,json=maxNs,proto3" json:"max_ns,omitempty"`                                   // of the age of the stale reads
+	Unmeasured       string                 `protobuf:"bytes,10,opt,name=unmeasured,proto3" json:"unmeasured,omitempty"`                                      // if set, why the numbers do not describe the phase
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
+}
+
+func (x *Freshness) Reset() {
+	*x = Freshness{}
+	mi := &file_driver_proto_msgTypes[19]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Freshness) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Freshness) ProtoMessage() {}
+
+func (x *Freshness) ProtoReflect() protoreflect.Message {
+	mi := &file_driver_proto_msgTypes[19]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Freshness.ProtoReflect.Descriptor instead.
+func (*Freshness) Descriptor() ([]byte, []int) {
+	return file_driver_proto_rawDescGZIP(), []int{19}
+}
+
+func (x *Freshness) GetPhase() int32 {
+	if x != nil {
+		return x.Phase
+	}
+	return 0
+}
+
+func (x *Freshness) GetReads() int64 {
+	if x != nil {
+		return x.Reads
+	}
+	return 0
+}
+
+func (x *Freshness) GetChecked() int64 {
+	if x != nil {
+		return x.Checked
+	}
+	return 0
+}
+
+func (x *Freshness) GetStale() int64 {
+	if x != nil {
+		return x.Stale
+	}
+	return 0
+}
+
+func (x *Freshness) GetBackward() int64 {
+	if x != nil {
+		return x.Backward
+	}
+	return 0
+}
+
+func (x *Freshness) GetStaleFraction() float64 {
+	if x != nil {
+		return x.StaleFraction
+	}
+	return 0
+}
+
+func (x *Freshness) GetBackwardFraction() float64 {
+	if x != nil {
+		return x.BackwardFraction
+	}
+	return 0
+}
+
+func (x *Freshness) GetP99Ns() int64 {
+	if x != nil {
+		return x.P99Ns
+	}
+	return 0
+}
+
+func (x *Freshness) GetMaxNs() int64 {
+	if x != nil {
+		return x.MaxNs
+	}
+	return 0
+}
+
+func (x *Freshness) GetUnmeasured() string {
+	if x != nil {
+		return x.Unmeasured
+	}
+	return ""
+}
+
 // LiveClients reports on a load generator's live clients after a measured phase. If they cannot
 // be opened, it precedes the phase, and possibly Started, and the run fails.
 type LiveClients struct {
@@ -1398,7 +1531,7 @@ type LiveClients struct {
 
 func (x *LiveClients) Reset() {
 	*x = LiveClients{}
-	mi := &file_driver_proto_msgTypes[19]
+	mi := &file_driver_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1410,7 +1543,7 @@ func (x *LiveClients) String() string {
 func (*LiveClients) ProtoMessage() {}
 
 func (x *LiveClients) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[19]
+	mi := &file_driver_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1423,7 +1556,7 @@ func (x *LiveClients) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LiveClients.ProtoReflect.Descriptor instead.
 func (*LiveClients) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{19}
+	return file_driver_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *LiveClients) GetPhase() int32 {
@@ -1507,7 +1640,7 @@ type Held struct {
 
 func (x *Held) Reset() {
 	*x = Held{}
-	mi := &file_driver_proto_msgTypes[20]
+	mi := &file_driver_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1519,7 +1652,7 @@ func (x *Held) String() string {
 func (*Held) ProtoMessage() {}
 
 func (x *Held) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[20]
+	mi := &file_driver_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1532,7 +1665,7 @@ func (x *Held) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Held.ProtoReflect.Descriptor instead.
 func (*Held) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{20}
+	return file_driver_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Held) GetPhase() int32 {
@@ -1561,7 +1694,7 @@ type Started struct {
 
 func (x *Started) Reset() {
 	*x = Started{}
-	mi := &file_driver_proto_msgTypes[21]
+	mi := &file_driver_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1573,7 +1706,7 @@ func (x *Started) String() string {
 func (*Started) ProtoMessage() {}
 
 func (x *Started) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[21]
+	mi := &file_driver_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1586,7 +1719,7 @@ func (x *Started) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Started.ProtoReflect.Descriptor instead.
 func (*Started) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{21}
+	return file_driver_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Started) GetWallUnixNs() int64 {
@@ -1618,7 +1751,7 @@ type Incident struct {
 
 func (x *Incident) Reset() {
 	*x = Incident{}
-	mi := &file_driver_proto_msgTypes[22]
+	mi := &file_driver_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1630,7 +1763,7 @@ func (x *Incident) String() string {
 func (*Incident) ProtoMessage() {}
 
 func (x *Incident) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[22]
+	mi := &file_driver_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1643,7 +1776,7 @@ func (x *Incident) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Incident.ProtoReflect.Descriptor instead.
 func (*Incident) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{22}
+	return file_driver_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Incident) GetAtNs() int64 {
@@ -1684,7 +1817,7 @@ type PhaseStarted struct {
 
 func (x *PhaseStarted) Reset() {
 	*x = PhaseStarted{}
-	mi := &file_driver_proto_msgTypes[23]
+	mi := &file_driver_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1696,7 +1829,7 @@ func (x *PhaseStarted) String() string {
 func (*PhaseStarted) ProtoMessage() {}
 
 func (x *PhaseStarted) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[23]
+	mi := &file_driver_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1709,7 +1842,7 @@ func (x *PhaseStarted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PhaseStarted.ProtoReflect.Descriptor instead.
 func (*PhaseStarted) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{23}
+	return file_driver_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *PhaseStarted) GetPhase() int32 {
@@ -1739,7 +1872,7 @@ type Offered struct {
 
 func (x *Offered) Reset() {
 	*x = Offered{}
-	mi := &file_driver_proto_msgTypes[24]
+	mi := &file_driver_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1751,7 +1884,7 @@ func (x *Offered) String() string {
 func (*Offered) ProtoMessage() {}
 
 func (x *Offered) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[24]
+	mi := &file_driver_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1764,7 +1897,7 @@ func (x *Offered) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offered.ProtoReflect.Descriptor instead.
 func (*Offered) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{24}
+	return file_driver_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Offered) GetPhase() int32 {
@@ -1803,7 +1936,7 @@ type Chunk struct {
 
 func (x *Chunk) Reset() {
 	*x = Chunk{}
-	mi := &file_driver_proto_msgTypes[25]
+	mi := &file_driver_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1815,7 +1948,7 @@ func (x *Chunk) String() string {
 func (*Chunk) ProtoMessage() {}
 
 func (x *Chunk) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[25]
+	mi := &file_driver_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1828,7 +1961,7 @@ func (x *Chunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chunk.ProtoReflect.Descriptor instead.
 func (*Chunk) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{25}
+	return file_driver_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Chunk) GetPhase() int32 {
@@ -1879,7 +2012,7 @@ type PhaseEnded struct {
 
 func (x *PhaseEnded) Reset() {
 	*x = PhaseEnded{}
-	mi := &file_driver_proto_msgTypes[26]
+	mi := &file_driver_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1891,7 +2024,7 @@ func (x *PhaseEnded) String() string {
 func (*PhaseEnded) ProtoMessage() {}
 
 func (x *PhaseEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[26]
+	mi := &file_driver_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1904,7 +2037,7 @@ func (x *PhaseEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PhaseEnded.ProtoReflect.Descriptor instead.
 func (*PhaseEnded) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{26}
+	return file_driver_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *PhaseEnded) GetPhase() int32 {
@@ -1952,7 +2085,7 @@ type Failure struct {
 
 func (x *Failure) Reset() {
 	*x = Failure{}
-	mi := &file_driver_proto_msgTypes[27]
+	mi := &file_driver_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1964,7 +2097,7 @@ func (x *Failure) String() string {
 func (*Failure) ProtoMessage() {}
 
 func (x *Failure) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[27]
+	mi := &file_driver_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1977,7 +2110,7 @@ func (x *Failure) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Failure.ProtoReflect.Descriptor instead.
 func (*Failure) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{27}
+	return file_driver_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Failure) GetPhase() int32 {
@@ -2038,7 +2171,7 @@ type Verdict struct {
 
 func (x *Verdict) Reset() {
 	*x = Verdict{}
-	mi := &file_driver_proto_msgTypes[28]
+	mi := &file_driver_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2050,7 +2183,7 @@ func (x *Verdict) String() string {
 func (*Verdict) ProtoMessage() {}
 
 func (x *Verdict) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[28]
+	mi := &file_driver_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2063,7 +2196,7 @@ func (x *Verdict) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Verdict.ProtoReflect.Descriptor instead.
 func (*Verdict) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{28}
+	return file_driver_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Verdict) GetPhase() int32 {
@@ -2121,7 +2254,7 @@ type Progress struct {
 
 func (x *Progress) Reset() {
 	*x = Progress{}
-	mi := &file_driver_proto_msgTypes[29]
+	mi := &file_driver_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2133,7 +2266,7 @@ func (x *Progress) String() string {
 func (*Progress) ProtoMessage() {}
 
 func (x *Progress) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[29]
+	mi := &file_driver_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2146,7 +2279,7 @@ func (x *Progress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Progress.ProtoReflect.Descriptor instead.
 func (*Progress) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{29}
+	return file_driver_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Progress) GetPhase() int32 {
@@ -2195,7 +2328,7 @@ type Finished struct {
 
 func (x *Finished) Reset() {
 	*x = Finished{}
-	mi := &file_driver_proto_msgTypes[30]
+	mi := &file_driver_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2207,7 +2340,7 @@ func (x *Finished) String() string {
 func (*Finished) ProtoMessage() {}
 
 func (x *Finished) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[30]
+	mi := &file_driver_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2220,7 +2353,7 @@ func (x *Finished) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Finished.ProtoReflect.Descriptor instead.
 func (*Finished) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{30}
+	return file_driver_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Finished) GetSamples() int64 {
@@ -2306,7 +2439,7 @@ type Warning struct {
 
 func (x *Warning) Reset() {
 	*x = Warning{}
-	mi := &file_driver_proto_msgTypes[31]
+	mi := &file_driver_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2318,7 +2451,7 @@ func (x *Warning) String() string {
 func (*Warning) ProtoMessage() {}
 
 func (x *Warning) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[31]
+	mi := &file_driver_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2331,7 +2464,7 @@ func (x *Warning) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Warning.ProtoReflect.Descriptor instead.
 func (*Warning) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{31}
+	return file_driver_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Warning) GetCode() string {
@@ -2419,7 +2552,7 @@ type ProceedRequest struct {
 
 func (x *ProceedRequest) Reset() {
 	*x = ProceedRequest{}
-	mi := &file_driver_proto_msgTypes[32]
+	mi := &file_driver_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2431,7 +2564,7 @@ func (x *ProceedRequest) String() string {
 func (*ProceedRequest) ProtoMessage() {}
 
 func (x *ProceedRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[32]
+	mi := &file_driver_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2444,7 +2577,7 @@ func (x *ProceedRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProceedRequest.ProtoReflect.Descriptor instead.
 func (*ProceedRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{32}
+	return file_driver_proto_rawDescGZIP(), []int{33}
 }
 
 type ProceedReply struct {
@@ -2455,7 +2588,7 @@ type ProceedReply struct {
 
 func (x *ProceedReply) Reset() {
 	*x = ProceedReply{}
-	mi := &file_driver_proto_msgTypes[33]
+	mi := &file_driver_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2467,7 +2600,7 @@ func (x *ProceedReply) String() string {
 func (*ProceedReply) ProtoMessage() {}
 
 func (x *ProceedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[33]
+	mi := &file_driver_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2480,7 +2613,7 @@ func (x *ProceedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProceedReply.ProtoReflect.Descriptor instead.
 func (*ProceedReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{33}
+	return file_driver_proto_rawDescGZIP(), []int{34}
 }
 
 type StopRequest struct {
@@ -2491,7 +2624,7 @@ type StopRequest struct {
 
 func (x *StopRequest) Reset() {
 	*x = StopRequest{}
-	mi := &file_driver_proto_msgTypes[34]
+	mi := &file_driver_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2503,7 +2636,7 @@ func (x *StopRequest) String() string {
 func (*StopRequest) ProtoMessage() {}
 
 func (x *StopRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[34]
+	mi := &file_driver_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2516,7 +2649,7 @@ func (x *StopRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StopRequest.ProtoReflect.Descriptor instead.
 func (*StopRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{34}
+	return file_driver_proto_rawDescGZIP(), []int{35}
 }
 
 type StopReply struct {
@@ -2527,7 +2660,7 @@ type StopReply struct {
 
 func (x *StopReply) Reset() {
 	*x = StopReply{}
-	mi := &file_driver_proto_msgTypes[35]
+	mi := &file_driver_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2539,7 +2672,7 @@ func (x *StopReply) String() string {
 func (*StopReply) ProtoMessage() {}
 
 func (x *StopReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[35]
+	mi := &file_driver_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2552,7 +2685,7 @@ func (x *StopReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StopReply.ProtoReflect.Descriptor instead.
 func (*StopReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{35}
+	return file_driver_proto_rawDescGZIP(), []int{36}
 }
 
 // Instruction is one request in a Converse call. The first must open the store, or
@@ -2584,7 +2717,7 @@ type Instruction struct {
 
 func (x *Instruction) Reset() {
 	*x = Instruction{}
-	mi := &file_driver_proto_msgTypes[36]
+	mi := &file_driver_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2596,7 +2729,7 @@ func (x *Instruction) String() string {
 func (*Instruction) ProtoMessage() {}
 
 func (x *Instruction) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[36]
+	mi := &file_driver_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2609,7 +2742,7 @@ func (x *Instruction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Instruction.ProtoReflect.Descriptor instead.
 func (*Instruction) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{36}
+	return file_driver_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *Instruction) GetId() int64 {
@@ -2751,7 +2884,7 @@ type Outcome struct {
 
 func (x *Outcome) Reset() {
 	*x = Outcome{}
-	mi := &file_driver_proto_msgTypes[37]
+	mi := &file_driver_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2763,7 +2896,7 @@ func (x *Outcome) String() string {
 func (*Outcome) ProtoMessage() {}
 
 func (x *Outcome) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[37]
+	mi := &file_driver_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2776,7 +2909,7 @@ func (x *Outcome) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Outcome.ProtoReflect.Descriptor instead.
 func (*Outcome) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{37}
+	return file_driver_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Outcome) GetId() int64 {
@@ -2869,7 +3002,7 @@ type Change struct {
 
 func (x *Change) Reset() {
 	*x = Change{}
-	mi := &file_driver_proto_msgTypes[38]
+	mi := &file_driver_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2881,7 +3014,7 @@ func (x *Change) String() string {
 func (*Change) ProtoMessage() {}
 
 func (x *Change) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[38]
+	mi := &file_driver_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2894,7 +3027,7 @@ func (x *Change) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Change.ProtoReflect.Descriptor instead.
 func (*Change) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{38}
+	return file_driver_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Change) GetType() string {
@@ -2933,7 +3066,7 @@ type ClockRequest struct {
 
 func (x *ClockRequest) Reset() {
 	*x = ClockRequest{}
-	mi := &file_driver_proto_msgTypes[39]
+	mi := &file_driver_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2945,7 +3078,7 @@ func (x *ClockRequest) String() string {
 func (*ClockRequest) ProtoMessage() {}
 
 func (x *ClockRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[39]
+	mi := &file_driver_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2958,7 +3091,7 @@ func (x *ClockRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ClockRequest.ProtoReflect.Descriptor instead.
 func (*ClockRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{39}
+	return file_driver_proto_rawDescGZIP(), []int{40}
 }
 
 type ClockReply struct {
@@ -2971,7 +3104,7 @@ type ClockReply struct {
 
 func (x *ClockReply) Reset() {
 	*x = ClockReply{}
-	mi := &file_driver_proto_msgTypes[40]
+	mi := &file_driver_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2983,7 +3116,7 @@ func (x *ClockReply) String() string {
 func (*ClockReply) ProtoMessage() {}
 
 func (x *ClockReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[40]
+	mi := &file_driver_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2996,7 +3129,7 @@ func (x *ClockReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ClockReply.ProtoReflect.Descriptor instead.
 func (*ClockReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{40}
+	return file_driver_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *ClockReply) GetAskedNs() int64 {
@@ -3023,7 +3156,7 @@ type ReadyRequest struct {
 
 func (x *ReadyRequest) Reset() {
 	*x = ReadyRequest{}
-	mi := &file_driver_proto_msgTypes[41]
+	mi := &file_driver_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3035,7 +3168,7 @@ func (x *ReadyRequest) String() string {
 func (*ReadyRequest) ProtoMessage() {}
 
 func (x *ReadyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[41]
+	mi := &file_driver_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3048,7 +3181,7 @@ func (x *ReadyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadyRequest.ProtoReflect.Descriptor instead.
 func (*ReadyRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{41}
+	return file_driver_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *ReadyRequest) GetPhase() int32 {
@@ -3074,7 +3207,7 @@ type ReadyReply struct {
 
 func (x *ReadyReply) Reset() {
 	*x = ReadyReply{}
-	mi := &file_driver_proto_msgTypes[42]
+	mi := &file_driver_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3086,7 +3219,7 @@ func (x *ReadyReply) String() string {
 func (*ReadyReply) ProtoMessage() {}
 
 func (x *ReadyReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[42]
+	mi := &file_driver_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3099,7 +3232,7 @@ func (x *ReadyReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadyReply.ProtoReflect.Descriptor instead.
 func (*ReadyReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{42}
+	return file_driver_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *ReadyReply) GetMemory() []byte {
@@ -3120,7 +3253,7 @@ type Memory struct {
 
 func (x *Memory) Reset() {
 	*x = Memory{}
-	mi := &file_driver_proto_msgTypes[43]
+	mi := &file_driver_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3132,7 +3265,7 @@ func (x *Memory) String() string {
 func (*Memory) ProtoMessage() {}
 
 func (x *Memory) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[43]
+	mi := &file_driver_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3145,7 +3278,7 @@ func (x *Memory) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Memory.ProtoReflect.Descriptor instead.
 func (*Memory) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{43}
+	return file_driver_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Memory) GetMemory() []byte {
@@ -3173,7 +3306,7 @@ type BeginRequest struct {
 
 func (x *BeginRequest) Reset() {
 	*x = BeginRequest{}
-	mi := &file_driver_proto_msgTypes[44]
+	mi := &file_driver_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3185,7 +3318,7 @@ func (x *BeginRequest) String() string {
 func (*BeginRequest) ProtoMessage() {}
 
 func (x *BeginRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[44]
+	mi := &file_driver_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3198,7 +3331,7 @@ func (x *BeginRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BeginRequest.ProtoReflect.Descriptor instead.
 func (*BeginRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{44}
+	return file_driver_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *BeginRequest) GetPhase() int32 {
@@ -3233,7 +3366,7 @@ type BeginReply struct {
 
 func (x *BeginReply) Reset() {
 	*x = BeginReply{}
-	mi := &file_driver_proto_msgTypes[45]
+	mi := &file_driver_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3245,7 +3378,7 @@ func (x *BeginReply) String() string {
 func (*BeginReply) ProtoMessage() {}
 
 func (x *BeginReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[45]
+	mi := &file_driver_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3258,7 +3391,7 @@ func (x *BeginReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BeginReply.ProtoReflect.Descriptor instead.
 func (*BeginReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{45}
+	return file_driver_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *BeginReply) GetBeganNs() int64 {
@@ -3292,7 +3425,7 @@ type EndRequest struct {
 
 func (x *EndRequest) Reset() {
 	*x = EndRequest{}
-	mi := &file_driver_proto_msgTypes[46]
+	mi := &file_driver_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3304,7 +3437,7 @@ func (x *EndRequest) String() string {
 func (*EndRequest) ProtoMessage() {}
 
 func (x *EndRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[46]
+	mi := &file_driver_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3317,7 +3450,7 @@ func (x *EndRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndRequest.ProtoReflect.Descriptor instead.
 func (*EndRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{46}
+	return file_driver_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *EndRequest) GetPhase() int32 {
@@ -3342,7 +3475,7 @@ type EndReply struct {
 
 func (x *EndReply) Reset() {
 	*x = EndReply{}
-	mi := &file_driver_proto_msgTypes[47]
+	mi := &file_driver_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3354,7 +3487,7 @@ func (x *EndReply) String() string {
 func (*EndReply) ProtoMessage() {}
 
 func (x *EndReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[47]
+	mi := &file_driver_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3367,7 +3500,7 @@ func (x *EndReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndReply.ProtoReflect.Descriptor instead.
 func (*EndReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{47}
+	return file_driver_proto_rawDescGZIP(), []int{48}
 }
 
 type AcknowledgedRequest struct {
@@ -3381,7 +3514,7 @@ type AcknowledgedRequest struct {
 
 func (x *AcknowledgedRequest) Reset() {
 	*x = AcknowledgedRequest{}
-	mi := &file_driver_proto_msgTypes[48]
+	mi := &file_driver_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3393,7 +3526,7 @@ func (x *AcknowledgedRequest) String() string {
 func (*AcknowledgedRequest) ProtoMessage() {}
 
 func (x *AcknowledgedRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[48]
+	mi := &file_driver_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3406,7 +3539,7 @@ func (x *AcknowledgedRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AcknowledgedRequest.ProtoReflect.Descriptor instead.
 func (*AcknowledgedRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{48}
+	return file_driver_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *AcknowledgedRequest) GetPhase() int32 {
@@ -3439,7 +3572,7 @@ type AcknowledgedReply struct {
 
 func (x *AcknowledgedReply) Reset() {
 	*x = AcknowledgedReply{}
-	mi := &file_driver_proto_msgTypes[49]
+	mi := &file_driver_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3451,7 +3584,7 @@ func (x *AcknowledgedReply) String() string {
 func (*AcknowledgedReply) ProtoMessage() {}
 
 func (x *AcknowledgedReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[49]
+	mi := &file_driver_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3464,7 +3597,7 @@ func (x *AcknowledgedReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AcknowledgedReply.ProtoReflect.Descriptor instead.
 func (*AcknowledgedReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{49}
+	return file_driver_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *AcknowledgedReply) GetMemory() []byte {
@@ -3485,7 +3618,7 @@ type TurnRequest struct {
 
 func (x *TurnRequest) Reset() {
 	*x = TurnRequest{}
-	mi := &file_driver_proto_msgTypes[50]
+	mi := &file_driver_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3497,7 +3630,7 @@ func (x *TurnRequest) String() string {
 func (*TurnRequest) ProtoMessage() {}
 
 func (x *TurnRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[50]
+	mi := &file_driver_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3510,7 +3643,7 @@ func (x *TurnRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TurnRequest.ProtoReflect.Descriptor instead.
 func (*TurnRequest) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{50}
+	return file_driver_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *TurnRequest) GetSliceNs() int64 {
@@ -3546,7 +3679,7 @@ type TurnReply struct {
 
 func (x *TurnReply) Reset() {
 	*x = TurnReply{}
-	mi := &file_driver_proto_msgTypes[51]
+	mi := &file_driver_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3558,7 +3691,7 @@ func (x *TurnReply) String() string {
 func (*TurnReply) ProtoMessage() {}
 
 func (x *TurnReply) ProtoReflect() protoreflect.Message {
-	mi := &file_driver_proto_msgTypes[51]
+	mi := &file_driver_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3571,7 +3704,7 @@ func (x *TurnReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TurnReply.ProtoReflect.Descriptor instead.
 func (*TurnReply) Descriptor() ([]byte, []int) {
-	return file_driver_proto_rawDescGZIP(), []int{51}
+	return file_driver_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *TurnReply) GetAtNs() int64 {
@@ -3680,7 +3813,7 @@ const file_driver_proto_rawDesc = "" +
 	"\n" +
 	"StorageUse\x12\x14\n" +
 	"\x05bytes\x18\x01 \x01(\x03R\x05bytes\x12\x1b\n" +
-	"\tat_budget\x18\x02 \x01(\bR\batBudget\"\xa3\x06\n" +
+	"\tat_budget\x18\x02 \x01(\bR\batBudget\"\xe2\x06\n" +
 	"\bRunEvent\x127\n" +
 	"\astarted\x18\x01 \x01(\v2\x1b.benchctl.driver.v1.StartedH\x00R\astarted\x12G\n" +
 	"\rphase_started\x18\x02 \x01(\v2 .benchctl.driver.v1.PhaseStartedH\x00R\fphaseStarted\x121\n" +
@@ -3697,8 +3830,23 @@ const file_driver_proto_rawDesc = "" +
 	"\x04held\x18\v \x01(\v2\x18.benchctl.driver.v1.HeldH\x00R\x04held\x12A\n" +
 	"\vstorage_use\x18\f \x01(\v2\x1e.benchctl.driver.v1.StorageUseH\x00R\n" +
 	"storageUse\x12D\n" +
-	"\flive_clients\x18\r \x01(\v2\x1f.benchctl.driver.v1.LiveClientsH\x00R\vliveClientsB\a\n" +
-	"\x05event\"\x96\x02\n" +
+	"\flive_clients\x18\r \x01(\v2\x1f.benchctl.driver.v1.LiveClientsH\x00R\vliveClients\x12=\n" +
+	"\tfreshness\x18\x0e \x01(\v2\x1d.benchctl.driver.v1.FreshnessH\x00R\tfreshnessB\a\n" +
+	"\x05event\"\xa5\x02\n" +
+	"\tFreshness\x12\x14\n" +
+	"\x05phase\x18\x01 \x01(\x05R\x05phase\x12\x14\n" +
+	"\x05reads\x18\x02 \x01(\x03R\x05reads\x12\x18\n" +
+	"\achecked\x18\x03 \x01(\x03R\achecked\x12\x14\n" +
+	"\x05stale\x18\x04 \x01(\x03R\x05stale\x12\x1a\n" +
+	"\bbackward\x18\x05 \x01(\x03R\bbackward\x12%\n" +
+	"\x0estale_fraction\x18\x06 \x01(\x01R\rstaleFraction\x12+\n" +
+	"\x11backward_fraction\x18\a \x01(\x01R\x10backwardFraction\x12\x15\n" +
+	"\x06p99_ns\x18\b \x01(\x03R\x05p99Ns\x12\x15\n" +
+	"\x06max_ns\x18\t \x01(\x03R\x05maxNs\x12\x1e\n" +
+	"\n" +
+	"unmeasured\x18\n" +
+	" \x01(\tR\n" +
+	"unmeasured\"\x96\x02\n" +
 	"\vLiveClients\x12\x14\n" +
 	"\x05phase\x18\x01 \x01(\x05R\x05phase\x12\x16\n" +
 	"\x06opened\x18\x02 \x03(\x03R\x06opened\x12\x18\n" +
@@ -3953,7 +4101,7 @@ func file_driver_proto_rawDescGZIP() []byte {
 }
 
 var file_driver_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
-var file_driver_proto_msgTypes = make([]protoimpl.MessageInfo, 54)
+var file_driver_proto_msgTypes = make([]protoimpl.MessageInfo, 55)
 var file_driver_proto_goTypes = []any{
 	(ControlNodeRequest_Action)(0), // 0: benchctl.driver.v1.ControlNodeRequest.Action
 	(Instruction_Verb)(0),          // 1: benchctl.driver.v1.Instruction.Verb
@@ -3976,105 +4124,107 @@ var file_driver_proto_goTypes = []any{
 	(*RunRequest)(nil),             // 18: benchctl.driver.v1.RunRequest
 	(*StorageUse)(nil),             // 19: benchctl.driver.v1.StorageUse
 	(*RunEvent)(nil),               // 20: benchctl.driver.v1.RunEvent
-	(*LiveClients)(nil),            // 21: benchctl.driver.v1.LiveClients
-	(*Held)(nil),                   // 22: benchctl.driver.v1.Held
-	(*Started)(nil),                // 23: benchctl.driver.v1.Started
-	(*Incident)(nil),               // 24: benchctl.driver.v1.Incident
-	(*PhaseStarted)(nil),           // 25: benchctl.driver.v1.PhaseStarted
-	(*Offered)(nil),                // 26: benchctl.driver.v1.Offered
-	(*Chunk)(nil),                  // 27: benchctl.driver.v1.Chunk
-	(*PhaseEnded)(nil),             // 28: benchctl.driver.v1.PhaseEnded
-	(*Failure)(nil),                // 29: benchctl.driver.v1.Failure
-	(*Verdict)(nil),                // 30: benchctl.driver.v1.Verdict
-	(*Progress)(nil),               // 31: benchctl.driver.v1.Progress
-	(*Finished)(nil),               // 32: benchctl.driver.v1.Finished
-	(*Warning)(nil),                // 33: benchctl.driver.v1.Warning
-	(*ProceedRequest)(nil),         // 34: benchctl.driver.v1.ProceedRequest
-	(*ProceedReply)(nil),           // 35: benchctl.driver.v1.ProceedReply
-	(*StopRequest)(nil),            // 36: benchctl.driver.v1.StopRequest
-	(*StopReply)(nil),              // 37: benchctl.driver.v1.StopReply
-	(*Instruction)(nil),            // 38: benchctl.driver.v1.Instruction
-	(*Outcome)(nil),                // 39: benchctl.driver.v1.Outcome
-	(*Change)(nil),                 // 40: benchctl.driver.v1.Change
-	(*ClockRequest)(nil),           // 41: benchctl.driver.v1.ClockRequest
-	(*ClockReply)(nil),             // 42: benchctl.driver.v1.ClockReply
-	(*ReadyRequest)(nil),           // 43: benchctl.driver.v1.ReadyRequest
-	(*ReadyReply)(nil),             // 44: benchctl.driver.v1.ReadyReply
-	(*Memory)(nil),                 // 45: benchctl.driver.v1.Memory
-	(*BeginRequest)(nil),           // 46: benchctl.driver.v1.BeginRequest
-	(*BeginReply)(nil),             // 47: benchctl.driver.v1.BeginReply
-	(*EndRequest)(nil),             // 48: benchctl.driver.v1.EndRequest
-	(*EndReply)(nil),               // 49: benchctl.driver.v1.EndReply
-	(*AcknowledgedRequest)(nil),    // 50: benchctl.driver.v1.AcknowledgedRequest
-	(*AcknowledgedReply)(nil),      // 51: benchctl.driver.v1.AcknowledgedReply
-	(*TurnRequest)(nil),            // 52: benchctl.driver.v1.TurnRequest
-	(*TurnReply)(nil),              // 53: benchctl.driver.v1.TurnReply
-	nil,                            // 54: benchctl.driver.v1.Warning.NumbersEntry
-	nil,                            // 55: benchctl.driver.v1.Warning.StringsEntry
+	(*Freshness)(nil),              // 21: benchctl.driver.v1.Freshness
+	(*LiveClients)(nil),            // 22: benchctl.driver.v1.LiveClients
+	(*Held)(nil),                   // 23: benchctl.driver.v1.Held
+	(*Started)(nil),                // 24: benchctl.driver.v1.Started
+	(*Incident)(nil),               // 25: benchctl.driver.v1.Incident
+	(*PhaseStarted)(nil),           // 26: benchctl.driver.v1.PhaseStarted
+	(*Offered)(nil),                // 27: benchctl.driver.v1.Offered
+	(*Chunk)(nil),                  // 28: benchctl.driver.v1.Chunk
+	(*PhaseEnded)(nil),             // 29: benchctl.driver.v1.PhaseEnded
+	(*Failure)(nil),                // 30: benchctl.driver.v1.Failure
+	(*Verdict)(nil),                // 31: benchctl.driver.v1.Verdict
+	(*Progress)(nil),               // 32: benchctl.driver.v1.Progress
+	(*Finished)(nil),               // 33: benchctl.driver.v1.Finished
+	(*Warning)(nil),                // 34: benchctl.driver.v1.Warning
+	(*ProceedRequest)(nil),         // 35: benchctl.driver.v1.ProceedRequest
+	(*ProceedReply)(nil),           // 36: benchctl.driver.v1.ProceedReply
+	(*StopRequest)(nil),            // 37: benchctl.driver.v1.StopRequest
+	(*StopReply)(nil),              // 38: benchctl.driver.v1.StopReply
+	(*Instruction)(nil),            // 39: benchctl.driver.v1.Instruction
+	(*Outcome)(nil),                // 40: benchctl.driver.v1.Outcome
+	(*Change)(nil),                 // 41: benchctl.driver.v1.Change
+	(*ClockRequest)(nil),           // 42: benchctl.driver.v1.ClockRequest
+	(*ClockReply)(nil),             // 43: benchctl.driver.v1.ClockReply
+	(*ReadyRequest)(nil),           // 44: benchctl.driver.v1.ReadyRequest
+	(*ReadyReply)(nil),             // 45: benchctl.driver.v1.ReadyReply
+	(*Memory)(nil),                 // 46: benchctl.driver.v1.Memory
+	(*BeginRequest)(nil),           // 47: benchctl.driver.v1.BeginRequest
+	(*BeginReply)(nil),             // 48: benchctl.driver.v1.BeginReply
+	(*EndRequest)(nil),             // 49: benchctl.driver.v1.EndRequest
+	(*EndReply)(nil),               // 50: benchctl.driver.v1.EndReply
+	(*AcknowledgedRequest)(nil),    // 51: benchctl.driver.v1.AcknowledgedRequest
+	(*AcknowledgedReply)(nil),      // 52: benchctl.driver.v1.AcknowledgedReply
+	(*TurnRequest)(nil),            // 53: benchctl.driver.v1.TurnRequest
+	(*TurnReply)(nil),              // 54: benchctl.driver.v1.TurnReply
+	nil,                            // 55: benchctl.driver.v1.Warning.NumbersEntry
+	nil,                            // 56: benchctl.driver.v1.Warning.StringsEntry
 }
 var file_driver_proto_depIdxs = []int32{
 	0,  // 0: benchctl.driver.v1.ControlNodeRequest.action:type_name -> benchctl.driver.v1.ControlNodeRequest.Action
-	23, // 1: benchctl.driver.v1.RunEvent.started:type_name -> benchctl.driver.v1.Started
-	25, // 2: benchctl.driver.v1.RunEvent.phase_started:type_name -> benchctl.driver.v1.PhaseStarted
-	27, // 3: benchctl.driver.v1.RunEvent.chunk:type_name -> benchctl.driver.v1.Chunk
-	28, // 4: benchctl.driver.v1.RunEvent.phase_ended:type_name -> benchctl.driver.v1.PhaseEnded
-	31, // 5: benchctl.driver.v1.RunEvent.progress:type_name -> benchctl.driver.v1.Progress
-	32, // 6: benchctl.driver.v1.RunEvent.finished:type_name -> benchctl.driver.v1.Finished
-	24, // 7: benchctl.driver.v1.RunEvent.incident:type_name -> benchctl.driver.v1.Incident
-	30, // 8: benchctl.driver.v1.RunEvent.verdict:type_name -> benchctl.driver.v1.Verdict
-	29, // 9: benchctl.driver.v1.RunEvent.failure:type_name -> benchctl.driver.v1.Failure
-	26, // 10: benchctl.driver.v1.RunEvent.offered:type_name -> benchctl.driver.v1.Offered
-	22, // 11: benchctl.driver.v1.RunEvent.held:type_name -> benchctl.driver.v1.Held
+	24, // 1: benchctl.driver.v1.RunEvent.started:type_name -> benchctl.driver.v1.Started
+	26, // 2: benchctl.driver.v1.RunEvent.phase_started:type_name -> benchctl.driver.v1.PhaseStarted
+	28, // 3: benchctl.driver.v1.RunEvent.chunk:type_name -> benchctl.driver.v1.Chunk
+	29, // 4: benchctl.driver.v1.RunEvent.phase_ended:type_name -> benchctl.driver.v1.PhaseEnded
+	32, // 5: benchctl.driver.v1.RunEvent.progress:type_name -> benchctl.driver.v1.Progress
+	33, // 6: benchctl.driver.v1.RunEvent.finished:type_name -> benchctl.driver.v1.Finished
+	25, // 7: benchctl.driver.v1.RunEvent.incident:type_name -> benchctl.driver.v1.Incident
+	31, // 8: benchctl.driver.v1.RunEvent.verdict:type_name -> benchctl.driver.v1.Verdict
+	30, // 9: benchctl.driver.v1.RunEvent.failure:type_name -> benchctl.driver.v1.Failure
+	27, // 10: benchctl.driver.v1.RunEvent.offered:type_name -> benchctl.driver.v1.Offered
+	23, // 11: benchctl.driver.v1.RunEvent.held:type_name -> benchctl.driver.v1.Held
 	19, // 12: benchctl.driver.v1.RunEvent.storage_use:type_name -> benchctl.driver.v1.StorageUse
-	21, // 13: benchctl.driver.v1.RunEvent.live_clients:type_name -> benchctl.driver.v1.LiveClients
-	33, // 14: benchctl.driver.v1.Finished.warning_details:type_name -> benchctl.driver.v1.Warning
-	54, // 15: benchctl.driver.v1.Warning.numbers:type_name -> benchctl.driver.v1.Warning.NumbersEntry
-	55, // 16: benchctl.driver.v1.Warning.strings:type_name -> benchctl.driver.v1.Warning.StringsEntry
-	1,  // 17: benchctl.driver.v1.Instruction.verb:type_name -> benchctl.driver.v1.Instruction.Verb
-	40, // 18: benchctl.driver.v1.Outcome.change:type_name -> benchctl.driver.v1.Change
-	45, // 19: benchctl.driver.v1.ReadyRequest.memories:type_name -> benchctl.driver.v1.Memory
-	45, // 20: benchctl.driver.v1.AcknowledgedRequest.memories:type_name -> benchctl.driver.v1.Memory
-	6,  // 21: benchctl.driver.v1.Driver.Describe:input_type -> benchctl.driver.v1.DescribeRequest
-	8,  // 22: benchctl.driver.v1.Driver.Prepare:input_type -> benchctl.driver.v1.PrepareRequest
-	10, // 23: benchctl.driver.v1.Driver.Provision:input_type -> benchctl.driver.v1.ProvisionRequest
-	12, // 24: benchctl.driver.v1.Driver.Initiate:input_type -> benchctl.driver.v1.InitiateRequest
-	14, // 25: benchctl.driver.v1.Driver.ControlNode:input_type -> benchctl.driver.v1.ControlNodeRequest
-	16, // 26: benchctl.driver.v1.Driver.Operate:input_type -> benchctl.driver.v1.OperateRequest
-	18, // 27: benchctl.driver.v1.Driver.Run:input_type -> benchctl.driver.v1.RunRequest
-	34, // 28: benchctl.driver.v1.Driver.Proceed:input_type -> benchctl.driver.v1.ProceedRequest
-	36, // 29: benchctl.driver.v1.Driver.Stop:input_type -> benchctl.driver.v1.StopRequest
-	38, // 30: benchctl.driver.v1.Driver.Converse:input_type -> benchctl.driver.v1.Instruction
-	41, // 31: benchctl.driver.v1.Driver.Clock:input_type -> benchctl.driver.v1.ClockRequest
-	43, // 32: benchctl.driver.v1.Driver.Ready:input_type -> benchctl.driver.v1.ReadyRequest
-	46, // 33: benchctl.driver.v1.Driver.Begin:input_type -> benchctl.driver.v1.BeginRequest
-	48, // 34: benchctl.driver.v1.Driver.End:input_type -> benchctl.driver.v1.EndRequest
-	50, // 35: benchctl.driver.v1.Driver.Acknowledged:input_type -> benchctl.driver.v1.AcknowledgedRequest
-	52, // 36: benchctl.driver.v1.Pairing.Turn:input_type -> benchctl.driver.v1.TurnRequest
-	4,  // 37: benchctl.driver.v1.Metrics.Locate:input_type -> benchctl.driver.v1.LocateRequest
-	2,  // 38: benchctl.driver.v1.Inspection.Inspect:input_type -> benchctl.driver.v1.InspectRequest
-	7,  // 39: benchctl.driver.v1.Driver.Describe:output_type -> benchctl.driver.v1.DescribeReply
-	9,  // 40: benchctl.driver.v1.Driver.Prepare:output_type -> benchctl.driver.v1.PrepareReply
-	11, // 41: benchctl.driver.v1.Driver.Provision:output_type -> benchctl.driver.v1.ProvisionReply
-	13, // 42: benchctl.driver.v1.Driver.Initiate:output_type -> benchctl.driver.v1.InitiateReply
-	15, // 43: benchctl.driver.v1.Driver.ControlNode:output_type -> benchctl.driver.v1.ControlNodeReply
-	17, // 44: benchctl.driver.v1.Driver.Operate:output_type -> benchctl.driver.v1.OperateReply
-	20, // 45: benchctl.driver.v1.Driver.Run:output_type -> benchctl.driver.v1.RunEvent
-	35, // 46: benchctl.driver.v1.Driver.Proceed:output_type -> benchctl.driver.v1.ProceedReply
-	37, // 47: benchctl.driver.v1.Driver.Stop:output_type -> benchctl.driver.v1.StopReply
-	39, // 48: benchctl.driver.v1.Driver.Converse:output_type -> benchctl.driver.v1.Outcome
-	42, // 49: benchctl.driver.v1.Driver.Clock:output_type -> benchctl.driver.v1.ClockReply
-	44, // 50: benchctl.driver.v1.Driver.Ready:output_type -> benchctl.driver.v1.ReadyReply
-	47, // 51: benchctl.driver.v1.Driver.Begin:output_type -> benchctl.driver.v1.BeginReply
-	49, // 52: benchctl.driver.v1.Driver.End:output_type -> benchctl.driver.v1.EndReply
-	51, // 53: benchctl.driver.v1.Driver.Acknowledged:output_type -> benchctl.driver.v1.AcknowledgedReply
-	53, // 54: benchctl.driver.v1.Pairing.Turn:output_type -> benchctl.driver.v1.TurnReply
-	5,  // 55: benchctl.driver.v1.Metrics.Locate:output_type -> benchctl.driver.v1.LocateReply
-	3,  // 56: benchctl.driver.v1.Inspection.Inspect:output_type -> benchctl.driver.v1.InspectReply
-	39, // [39:57] is the sub-list for method output_type
-	21, // [21:39] is the sub-list for method input_type
-	21, // [21:21] is the sub-list for extension type_name
-	21, // [21:21] is the sub-list for extension extendee
-	0,  // [0:21] is the sub-list for field type_name
+	22, // 13: benchctl.driver.v1.RunEvent.live_clients:type_name -> benchctl.driver.v1.LiveClients
+	21, // 14: benchctl.driver.v1.RunEvent.freshness:type_name -> benchctl.driver.v1.Freshness
+	34, // 15: benchctl.driver.v1.Finished.warning_details:type_name -> benchctl.driver.v1.Warning
+	55, // 16: benchctl.driver.v1.Warning.numbers:type_name -> benchctl.driver.v1.Warning.NumbersEntry
+	56, // 17: benchctl.driver.v1.Warning.strings:type_name -> benchctl.driver.v1.Warning.StringsEntry
+	1,  // 18: benchctl.driver.v1.Instruction.verb:type_name -> benchctl.driver.v1.Instruction.Verb
+	41, // 19: benchctl.driver.v1.Outcome.change:type_name -> benchctl.driver.v1.Change
+	46, // 20: benchctl.driver.v1.ReadyRequest.memories:type_name -> benchctl.driver.v1.Memory
+	46, // 21: benchctl.driver.v1.AcknowledgedRequest.memories:type_name -> benchctl.driver.v1.Memory
+	6,  // 22: benchctl.driver.v1.Driver.Describe:input_type -> benchctl.driver.v1.DescribeRequest
+	8,  // 23: benchctl.driver.v1.Driver.Prepare:input_type -> benchctl.driver.v1.PrepareRequest
+	10, // 24: benchctl.driver.v1.Driver.Provision:input_type -> benchctl.driver.v1.ProvisionRequest
+	12, // 25: benchctl.driver.v1.Driver.Initiate:input_type -> benchctl.driver.v1.InitiateRequest
+	14, // 26: benchctl.driver.v1.Driver.ControlNode:input_type -> benchctl.driver.v1.ControlNodeRequest
+	16, // 27: benchctl.driver.v1.Driver.Operate:input_type -> benchctl.driver.v1.OperateRequest
+	18, // 28: benchctl.driver.v1.Driver.Run:input_type -> benchctl.driver.v1.RunRequest
+	35, // 29: benchctl.driver.v1.Driver.Proceed:input_type -> benchctl.driver.v1.ProceedRequest
+	37, // 30: benchctl.driver.v1.Driver.Stop:input_type -> benchctl.driver.v1.StopRequest
+	39, // 31: benchctl.driver.v1.Driver.Converse:input_type -> benchctl.driver.v1.Instruction
+	42, // 32: benchctl.driver.v1.Driver.Clock:input_type -> benchctl.driver.v1.ClockRequest
+	44, // 33: benchctl.driver.v1.Driver.Ready:input_type -> benchctl.driver.v1.ReadyRequest
+	47, // 34: benchctl.driver.v1.Driver.Begin:input_type -> benchctl.driver.v1.BeginRequest
+	49, // 35: benchctl.driver.v1.Driver.End:input_type -> benchctl.driver.v1.EndRequest
+	51, // 36: benchctl.driver.v1.Driver.Acknowledged:input_type -> benchctl.driver.v1.AcknowledgedRequest
+	53, // 37: benchctl.driver.v1.Pairing.Turn:input_type -> benchctl.driver.v1.TurnRequest
+	4,  // 38: benchctl.driver.v1.Metrics.Locate:input_type -> benchctl.driver.v1.LocateRequest
+	2,  // 39: benchctl.driver.v1.Inspection.Inspect:input_type -> benchctl.driver.v1.InspectRequest
+	7,  // 40: benchctl.driver.v1.Driver.Describe:output_type -> benchctl.driver.v1.DescribeReply
+	9,  // 41: benchctl.driver.v1.Driver.Prepare:output_type -> benchctl.driver.v1.PrepareReply
+	11, // 42: benchctl.driver.v1.Driver.Provision:output_type -> benchctl.driver.v1.ProvisionReply
+	13, // 43: benchctl.driver.v1.Driver.Initiate:output_type -> benchctl.driver.v1.InitiateReply
+	15, // 44: benchctl.driver.v1.Driver.ControlNode:output_type -> benchctl.driver.v1.ControlNodeReply
+	17, // 45: benchctl.driver.v1.Driver.Operate:output_type -> benchctl.driver.v1.OperateReply
+	20, // 46: benchctl.driver.v1.Driver.Run:output_type -> benchctl.driver.v1.RunEvent
+	36, // 47: benchctl.driver.v1.Driver.Proceed:output_type -> benchctl.driver.v1.ProceedReply
+	38, // 48: benchctl.driver.v1.Driver.Stop:output_type -> benchctl.driver.v1.StopReply
+	40, // 49: benchctl.driver.v1.Driver.Converse:output_type -> benchctl.driver.v1.Outcome
+	43, // 50: benchctl.driver.v1.Driver.Clock:output_type -> benchctl.driver.v1.ClockReply
+	45, // 51: benchctl.driver.v1.Driver.Ready:output_type -> benchctl.driver.v1.ReadyReply
+	48, // 52: benchctl.driver.v1.Driver.Begin:output_type -> benchctl.driver.v1.BeginReply
+	50, // 53: benchctl.driver.v1.Driver.End:output_type -> benchctl.driver.v1.EndReply
+	52, // 54: benchctl.driver.v1.Driver.Acknowledged:output_type -> benchctl.driver.v1.AcknowledgedReply
+	54, // 55: benchctl.driver.v1.Pairing.Turn:output_type -> benchctl.driver.v1.TurnReply
+	5,  // 56: benchctl.driver.v1.Metrics.Locate:output_type -> benchctl.driver.v1.LocateReply
+	3,  // 57: benchctl.driver.v1.Inspection.Inspect:output_type -> benchctl.driver.v1.InspectReply
+	40, // [40:58] is the sub-list for method output_type
+	22, // [22:40] is the sub-list for method input_type
+	22, // [22:22] is the sub-list for extension type_name
+	22, // [22:22] is the sub-list for extension extendee
+	0,  // [0:22] is the sub-list for field type_name
 }
 
 func init() { file_driver_proto_init() }
@@ -4096,6 +4246,7 @@ func file_driver_proto_init() {
 		(*RunEvent_Held)(nil),
 		(*RunEvent_StorageUse)(nil),
 		(*RunEvent_LiveClients)(nil),
+		(*RunEvent_Freshness)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
@@ -4103,7 +4254,7 @@ func file_driver_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_driver_proto_rawDesc), len(file_driver_proto_rawDesc)),
 			NumEnums:      2,
-			NumMessages:   54,
+			NumMessages:   55,
 			NumExtensions: 0,
 			NumServices:   4,
 		},

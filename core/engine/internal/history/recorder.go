@@ -45,6 +45,11 @@ func Made(thread int, write int64) Value {
 	return min(Value(thread)<<writeBits|Value(write), anything-2) + 1
 }
 
+// Stamp returns the thread and the number of the write that produced the value, if it has one.
+func (v Value) Stamp() (thread int, write int64, ok bool) {
+	return int((v - 1) >> writeBits), int64((v - 1) & (1<<writeBits - 1)), v != Nothing && v != Unstamped
+}
+
 // String names the thread and the number of its write.
 func (v Value) String() string {
 	switch v {
@@ -53,7 +58,8 @@ func (v Value) String() string {
 	case Unstamped:
 		return "?"
 	}
-	return fmt.Sprintf("%d:%d", (v-1)>>writeBits, (v-1)&(1<<writeBits-1))
+	thread, write, _ := v.Stamp()
+	return fmt.Sprintf("%d:%d", thread, write)
 }
 
 // Operation is a request on one key, with its result.

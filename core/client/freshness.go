@@ -1,0 +1,20 @@
+package client
+
+import "github.com/benchctl/benchctl/core/protocol/driverpb"
+
+// freshness validates a report on stale reads.
+func (i *inspector) freshness(e *driverpb.Freshness) error {
+	phase := int(e.Phase)
+	if i.on || phase < i.freshnessReported || phase != i.next-1 || i.stages[phase].Warmup {
+		return violationf("Freshness of phase %d arrived twice, or not after that measured phase", phase)
+	}
+	i.freshnessReported = phase + 1
+	agree := func(count int64, fraction float64) bool {
+		return count == 0 && fraction == 0 || count > 0 && count <= e.Checked && fraction > 0 && fraction <= 1
+	}
+	if e.Checked <= 0 && e.Unmeasured == "" || e.Checked > e.Reads || !agree(e.Stale, e.StaleFraction) || !agree(e.Backward, e.BackwardFraction) ||
+		e.P99Ns < 0 || e.MaxNs < e.P99Ns || (e.Stale > 0) != (e.MaxNs > 0) {
+		return violationf("Freshness of phase %s has impossible counts or ages", i.stages[phase].Name)
+	}
+	return within("Freshness", "text", e.Unmeasured, mostText)
+}
