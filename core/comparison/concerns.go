@@ -7,16 +7,16 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// addConcerns adds to the headline what its finding would otherwise hide: failed operations, and
-// a side that is significantly worse in another result.
+// addConcerns adds to the headline what its finding would otherwise hide: lost leases, stale reads,
+// failed operations, and a side that is significantly worse in another result.
 func (s *Summary) addConcerns(l *Workload) {
-	failures := l.failuresClause(s.Differences)
+	facts := append(s.anomalyConcerns(l), l.failuresClause(s.Differences))
 	but := func(regression string) string {
-		clauses := slices.DeleteFunc([]string{failures, regression}, func(c string) bool { return c == "" })
+		clauses := slices.DeleteFunc(append(slices.Clone(facts), regression), func(c string) bool { return c == "" })
 		return nameIf(len(clauses) > 0, ", but "+strings.Join(clauses, ", and "))
 	}
 	hidden := s.hiddenRegressions(l)
@@ -31,7 +31,7 @@ func (s *Summary) addConcerns(l *Workload) {
 	// The sentences already cover all cases, and open with the impact of faults.
 	hidden = slices.DeleteFunc(hidden, func(r regression) bool { return r.Primary || r.Table.fault })
 	finding := &s.Sentences[0]
-	if len(s.Ranking) > 0 && s.lead(l) != "" {
+	if len(s.Ranking) > 0 && s.anomaly == "" && s.lead(l) != "" {
 		finding = &s.Sentences[1]
 	}
 	*finding = strings.TrimSuffix(*finding, ".") + but(writer{Summary: s}.regression(hidden)) + "."
@@ -85,7 +85,7 @@ func (s *Summary) hides(r regression) bool {
 		behind, news = s.Matrix.hides(r)
 	}
 	switch {
-	case !news:
+	case !news, metric.Of(r.Table.Name).Anomaly && !r.ratio.Known(): // anomalies have their own clause
 		return false
 	case r.Row.Op == "" && !r.Table.phase: // a total repeats its operations
 		return false
@@ -208,7 +208,7 @@ func (l *Workload) failures(d *Differences) (all []operationFailures) {
 				}
 				f := &sides[i]
 				f.failed, f.total = f.failed+r.Errors, f.total+r.Ops+r.Errors
-				f.expected = f.expected || slices.ContainsFunc(r.Faults, func(f record.Fault) bool { return f.Phase == r.Phase })
+				f.expected = f.expected || r.hasFaultsIn(r.Phase)
 			}
 			for _, f := range sides {
 				if f.shared = len(sides) > 1; f.failed > 0 {

@@ -10,10 +10,13 @@ import (
 )
 
 // Contrast returns the default key to compare by. This is the first key that varies, in
-// this order: store, nodes, other setup keys, parameters, threads. It returns "" if
-// nothing varies.
+// this order: store, nodes, other setup keys, parameters, threads. The read mode comes first
+// if stale reads are a primary metric. It returns "" if nothing varies.
 func (l *Workload) Contrast() string {
 	of := l.varying()
+	if l.aboutFreshness() && slices.Contains(of[bySetup], readMode) {
+		return readMode
+	}
 	if all := slices.Concat(of[:]...); len(all) > 0 {
 		return all[0]
 	}

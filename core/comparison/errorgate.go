@@ -65,12 +65,16 @@ func (t Threshold) hiddenFailures(c Compared) string {
 
 // excessFailures is like hiddenFailures, for the counts of the two sides.
 func (t Threshold) excessFailures(baseline, side failureCount) string {
-	limit := 2*baseline.rate() + t.share
-	if !t.points {
-		limit = (2+t.share)*baseline.rate() + defaultErrorRate.share
-	}
-	if t.metric != errorRate || math.Signbit(t.share) || side.rate() <= limit {
+	if t.metric != errorRate || math.Signbit(t.share) || side.rate() <= t.burstLimit(baseline.rate()) {
 		return ""
 	}
 	return fmt.Sprintf("%s of its operations failed, against %s of the baseline's, but too few runs show it to call it a regression", side, baseline)
+}
+
+// burstLimit returns the highest mean over all runs with which a result can pass.
+func (t Threshold) burstLimit(baseline float64) float64 {
+	if t.points {
+		return 2*baseline + t.share
+	}
+	return (2+t.share)*baseline + defaultErrorRate.share
 }

@@ -259,6 +259,8 @@ func (k Criteria) judgeCell(t thresholdTest, c Compared) (_ GateStatus, reason s
 		return "", "a rate search ended at its ceiling, so the rate is only a lower bound"
 	case hidden != "":
 		return "", hidden
+	case status == GatePassed && t.threshold.hiddenAnomalies(c) != "":
+		return "", t.threshold.hiddenAnomalies(c)
 	case c.Verdict == TooFew && t.implied:
 		return "", ""
 	case c.Verdict == TooFew:

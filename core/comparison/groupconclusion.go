@@ -73,6 +73,11 @@ func (s *Summary) concludeGroups(l *Workload) {
 			}
 		}
 	}
+	s.noteOmitted(l)
+}
+
+// noteOmitted adds a sentence about the primary results that could not be compared.
+func (s *Summary) noteOmitted(l *Workload) {
 	if gaps := s.primaryGaps(l); len(gaps) > 0 {
 		more := nameIf(len(gaps) > 1, " and "+format.Count(len(gaps)-1, "more result"))
 		s.Sentences = append(s.Sentences, fmt.Sprintf("The comparison omits %s%s: %s.", gaps[0].Name, more, gaps[0].Reason))

@@ -205,7 +205,9 @@ func groupTotals(parts []Part, rows []*Row) (all []Part, sums []*Row) {
 // withOffered adds the offered rate to the primary metrics if they show the throughput of
 // an open-loop group.
 func withOffered(answers workload.Answers, rows []*Row) workload.Answers {
-	open := func(r *Row) bool { return r.Group != "" && r.fixedRate(r.Phase, r.Group) > 0 }
+	open := func(r *Row) bool {
+		return r.Group != "" && answers.Of(r.Phase, r.Op) && r.fixedRate(r.Phase, r.Group) > 0
+	}
 	if i := slices.Index(answers.Figures, workload.FigureThroughput); i >= 0 && !answers.Has(workload.FigureOffered) && slices.ContainsFunc(rows, open) {
 		answers.Figures = slices.Insert(slices.Clone(answers.Figures), i, workload.FigureOffered)
 	}

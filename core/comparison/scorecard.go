@@ -118,6 +118,8 @@ func (c *Comparison) Scorecard() *Scorecard {
 
 // scoring builds a scorecard.
 type scoring struct {
+	ownReadMode func(*Run) bool // see hasOwnReadMode
+
 	card     *Scorecard
 	loads    []*scoredLoad
 	keys     []string       // the keys that distinguish the columns
@@ -232,6 +234,9 @@ func (l *scoredLoad) describe(run *Run, swept []string, nodes bool) {
 // conditions joins the conditions of a row, without those that the whole scorecard shares.
 func (b *scoring) conditions(l *scoredLoad, more ...string) string {
 	words := slices.Concat(more, l.settings)
+	if mode := l.ownReadMode(); mode != "" {
+		words = append(words, "read mode "+mode)
+	}
 	if b.card.Conditions == "" {
 		words = append(words, l.size)
 	}
@@ -239,11 +244,11 @@ func (b *scoring) conditions(l *scoredLoad, more ...string) string {
 }
 
 // invalidates reports whether a warning invalidates a result, and records the warning.
-func (b *scoring) invalidates(l *scoredLoad, s *Series, part Part) (invalid bool) {
+func (b *scoring) invalidates(l *scoredLoad, s *Series, m Metric, part Part) (invalid bool) {
 	violated := l.violated[b.column[s.Rows[0].Run]]
 	for _, c := range l.caveats {
 		lostWrites := violated && c.Code == warning.RunsIncomplete.Code // this warning names no series
-		if c.severityFor(l.Ref(), s.Name, part) != record.SeverityInvalid && !lostWrites {
+		if c.severityFor(l.Ref(), s.Name, part) != record.SeverityInvalid && !lostWrites || c.Code == warning.OperationsFailed.Code && underFault(s, m, part) {
 			continue
 		}
 		invalid = true
@@ -263,6 +268,9 @@ func scoreCaution(l *scoredLoad, s *Series, m Metric, part Part) string {
 		if slices.ContainsFunc(s.Faults, func(f Fault) bool { return f.OutageIsTimeout && f.Phase == part.Phase && f.Fault == part.Op }) {
 			return warning.OutageIsTimeout.Code
 		}
+		return ""
+	}
+	if underFault(s, m, part) {
 		return ""
 	}
 	code := ""

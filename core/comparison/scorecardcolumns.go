@@ -67,6 +67,7 @@ func (r *Run) matchesExactly(keys, values []string) bool {
 // make a column.
 func (b *scoring) addColumns(selected []*Run, loads []*Workload) {
 	omitted := uncounted(selected)
+	b.ownReadMode = hasOwnReadMode(loads)
 	b.nameColumns(slices.DeleteFunc(slices.Clone(selected), func(r *Run) bool { return omitted(r) && r.workload == nil }), loads)
 	for _, r := range selected {
 		if _, known := b.column[r]; !known {
@@ -162,7 +163,12 @@ func scoreSetupKeys(runs []*Run, stores []selection.Group[*Run], loads []*Worklo
 			strings.HasPrefix(key, selection.OptionPrefix) || strings.HasPrefix(key, selection.EnvPrefix)
 		// A label that only differs between workloads describes the experiment, not the setup.
 		ofSetup = ofSetup || strings.HasPrefix(key, selection.LabelPrefix) && slices.ContainsFunc(loads, func(l *Workload) bool { return slices.Contains(l.Keys, key) })
-		if ofSetup && slices.ContainsFunc(stores, func(g selection.Group[*Run]) bool { return setupVaries(g.Rows, key) }) {
+		if ofSetup && slices.ContainsFunc(stores, func(g selection.Group[*Run]) bool {
+			if key == readMode {
+				g.Rows = slices.DeleteFunc(slices.Clone(g.Rows), hasOwnReadMode(loads))
+			}
+			return setupVaries(g.Rows, key)
+		}) {
 			keys = append(keys, key)
 		}
 	}

@@ -78,7 +78,7 @@ func (b *scoring) addGuarantees() {
 			seen := map[declaration]bool{}
 			for _, r := range b.runs[column] {
 				if both := (declaration{r.Setup, r.Guarantees}); !seen[both] {
-					seen[both], all = true, append(all, words(r))
+					seen[both], all = !b.ownReadMode(r), append(all, words(r))
 				}
 			}
 			slices.Sort(all)
@@ -96,7 +96,9 @@ func (b *scoring) addGuarantees() {
 		writes, _ := r.Guarantees.PromiseParts()
 		return strings.TrimPrefix(writes, "writes acknowledged ")
 	})
-	declare("Reads", func(r *Run) string { return strings.TrimPrefix(string(r.reads()), driver.NotKnown) })
+	declare("Reads", func(r *Run) string {
+		return nameIf(slices.Contains(b.keys, readMode) || !b.ownReadMode(r), strings.TrimPrefix(string(r.reads()), driver.NotKnown))
+	})
 	if slices.ContainsFunc(b.loads, func(l *scoredLoad) bool { return len(l.Faults) > 0 }) {
 		declare("Failure detection", func(r *Run) string { return r.Guarantees.FailureDetection })
 	}

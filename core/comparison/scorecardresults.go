@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // scoreKind is the question that a workload answers. Rows are shown in this order.
@@ -38,8 +39,10 @@ func (l *scoredLoad) kind() scoreKind {
 	primary, parts := l.Primary(), l.Answering()
 	group := metric.Of(primary.Name).Group
 	switch {
-	case primary.fault:
+	case primary.fault, group == metric.Leases:
 		return scoreFault
+	case l.aboutFreshness():
+		return scoreOther
 	case group == metric.Search:
 		return scoreSearch
 	case group == metric.Throughput && slices.ContainsFunc(parts, func(p Part) bool { return scoreRecipes[p.Op] != "" }):
@@ -68,7 +71,10 @@ func (b *scoring) addResults() {
 			b.addTailLatency(typical[0], typical[0].firstWrite())
 		}
 		for _, l := range byKind[kind] {
-			b.addWorkload(l, kind)
+			if name := l.Primary().Name; name != metric.LostLeases && name != metric.StaleReads && name != metric.Staleness {
+				b.addWorkload(l, kind)
+			}
+			b.addAnomalies(l)
 		}
 	}
 	b.addResourceUsage(slices.Concat(typical, byKind[scoreWatch], byKind[scoreRecipe], byKind[scoreOther]))
@@ -238,7 +244,7 @@ func (b *scoring) addResult(group, name string, l *scoredLoad, m Metric, part Pa
 		rows[i] = scoreRows(s, m, part)
 		cell := scoreCell(s, m, part, rows[i])
 		if cell.State == ScorecardMeasured {
-			cell.Invalid, cell.Caution = b.invalidates(l, s, part), scoreCaution(l, s, m, part)
+			cell.Invalid, cell.Caution = b.invalidates(l, s, m, part), scoreCaution(l, s, m, part)
 		}
 		row.Cells[i] = cell
 	}
@@ -274,6 +280,7 @@ func scoreCell(s *Series, m Metric, part Part, rows []*Row) ScorecardCell {
 			cell.Text += "/s"
 		}
 	}
+	cell.Text += worstRun(m, cell.Estimate.Value, rows)
 	return cell
 }
 
@@ -285,6 +292,8 @@ func notMeasured(reason string, runs []*Run) ScorecardCell {
 // whyNoValue explains why complete runs have no value of a metric.
 func whyNoValue(m Metric, rows []*Row) string {
 	switch r := rows[0]; {
+	case m.Name == metric.LostLeases && r.warned(warning.LeasesNotMeasured.Code).Code != "":
+		return strings.ReplaceAll(r.warned(warning.LeasesNotMeasured.Code).Strings["reason"], "-", " ")
 	case metric.Of(m.Name).Group != metric.Resources || r.Origin != nil:
 	case r.Setup.External:
 		return "existing cluster"

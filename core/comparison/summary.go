@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
@@ -43,6 +44,7 @@ type Summary struct {
 
 	unlike    bool      // some sides differ in guarantees or transport
 	headlined []Ranking // the cases that the headline describes
+	anomaly   string    // lost-leases or stale-reads, if the main finding is about that metric
 
 	lengthens     bool // Command drops flags that made phases too short
 	extendTo      int  // the repeats to which Command extends the experiment, or 0
@@ -204,7 +206,9 @@ func (l *Workload) summary(d *Differences) *Summary {
 			s.Keys, s.Margin, s.Ranking = d.Keys, d.Margin, d.rankings(t)
 			s.addPerThread(l)
 			s.addGroupRankings(l)
-			s.Matrix = l.matrix(d)
+			if !metric.Of(s.Metric.Name).Anomaly { // a matrix consists of ratios, and these metrics are often zero
+				s.Matrix = l.matrix(d)
+			}
 		}
 	}
 	if len(s.Ranking) > 0 {
@@ -212,10 +216,13 @@ func (l *Workload) summary(d *Differences) *Summary {
 			s.conclude(l)
 			s.concludeGroups(l)
 		}
+		s.concludeAnomalies(l)
+		s.concludeReadModes(l)
 		s.noteStopping()
 		s.addNotes(l)
 	} else {
 		s.describe(l, lost)
+		s.concludeAnomalies(l)
 	}
 	s.addConcerns(l)
 	s.pickCaveats(l, caveats)

@@ -49,7 +49,7 @@ func (r *targetRun) values(t target.Target) (values []targetValue) {
 			n++
 		}
 		invalid := r.serverMetrics.withoutHarmless(t.Metric.Name, r.voiding(Part{Phase: phase, Op: scope.Op}))
-		if t.Metric.Scope == metric.Fault {
+		if t.Metric.Scope == metric.Fault || t.Metric.Anomaly && r.hasFaultsIn(phase) {
 			invalid = r.voidingFaultImpact(phase)
 		}
 		if len(invalid) > 0 {

@@ -3,6 +3,7 @@ package comparison
 import (
 	"slices"
 
+	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/warning"
 )
@@ -57,9 +58,13 @@ func (r *Run) voidingFaultImpact(phase string) []record.Warning {
 	return slices.DeleteFunc(r.voiding(Part{Phase: phase}), func(w record.Warning) bool { return w.Code == warning.OperationsFailed.Code })
 }
 
+func (r *Run) hasFaultsIn(phase string) bool {
+	return slices.ContainsFunc(r.Faults, func(f record.Fault) bool { return f.Phase == phase })
+}
+
 // voidingOf is like voiding, for one metric.
 func (r *Run) voidingOf(m Metric, part Part) []record.Warning {
-	if m.fault {
+	if m.fault || metric.Of(m.Name).Anomaly && r.hasFaultsIn(part.Phase) {
 		return r.voidingFaultImpact(part.Phase)
 	}
 	return r.servers.withoutHarmless(m.Name, r.voiding(part))

@@ -54,8 +54,9 @@ type Record struct {
 	Faults           []record.Fault // per run
 	Timeout          time.Duration  // the operation timeout
 	FailureDetection string
-	WarningDetails   []record.Warning // the structured forms of Warnings
-	Group            record.Group     // the client group that the record belongs to, if it has a name
+	WarningDetails   []record.Warning   // the structured forms of Warnings
+	Group            record.Group       // the client group that the record belongs to, if it has a name
+	Values           map[string]float64 // of the per-phase metrics that are archived, by name
 }
 
 // Measured converts records to the input of a comparison.
@@ -66,8 +67,12 @@ func Measured(t testing.TB, records []Record) comparison.Measured {
 		Definitions: map[string]*workload.Definition{}, Offered: map[int64]map[string]record.Offered{}, Costs: map[int64]map[string]record.Cost{},
 	}
 	m.Groups = map[int64]map[string][]record.Group{}
+	m.Values = map[int64][]record.PhaseValue{}
 	seen := map[int64]bool{}
 	for _, r := range records {
+		for name, value := range r.Values {
+			m.Values[r.Run] = append(m.Values[r.Run], record.PhaseValue{RunID: r.Run, Phase: r.Phase, Name: name, Value: value})
+		}
 		if r.Group.Name != "" && !slices.Contains(m.Groups[r.Run][r.Phase], r.Group) {
 			if m.Groups[r.Run] == nil {
 				m.Groups[r.Run] = map[string][]record.Group{}

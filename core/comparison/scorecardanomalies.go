@@ -1,0 +1,65 @@
+package comparison
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/warning"
+)
+
+// addAnomalies adds the rows of a workload's lost leases and stale reads, if they are among its
+// primary metrics. Leases that were lost always get a row.
+func (b *scoring) addAnomalies(l *scoredLoad) {
+	for _, name := range []workload.Figure{metric.LostLeases, metric.StaleReads, metric.Staleness} {
+		m, group, lost := metricOf(name), scorePerformance, false
+		if name == metric.LostLeases {
+			group, lost = scoreFaults, slices.ContainsFunc(l.Runs, func(r *Run) bool { return r.warned(warning.LeasesLost.Code).Code != "" })
+		}
+		if !lost && !l.Answers.Has(name) {
+			continue
+		}
+		for _, part := range m.Parts(l.Workload) {
+			condition := l.phaseName(part)
+			if faults := slices.DeleteFunc(slices.Clone(l.Faults), func(f Part) bool { return f.Phase != part.Phase }); len(faults) == 1 {
+				condition = faults[0].Op
+			}
+			b.addResult(group, scoreTitle(m.Label()), l, m, part, condition)
+		}
+	}
+}
+
+// ownReadMode returns the read mode of a workload that measures the freshness of a single mode, or
+// "". Such a mode is a condition of the workload's rows, and does not describe a column.
+func (l *Workload) ownReadMode() string {
+	if !l.aboutFreshness() || selection.Varies(l.selected, readMode) {
+		return ""
+	}
+	return l.Runs[0].Value(readMode)
+}
+
+// hasOwnReadMode returns a function that reports whether a run belongs to such a workload.
+func hasOwnReadMode(loads []*Workload) func(*Run) bool {
+	own := map[string]bool{}
+	for _, l := range loads {
+		own[l.SHA256] = l.ownReadMode() != ""
+	}
+	return func(r *Run) bool { return own[r.WorkloadSHA256] }
+}
+
+// worstRun returns the text that follows the median of an anomaly if that median is zero, but the
+// value of some run is not.
+func worstRun(m Metric, median float64, rows []*Row) string {
+	if !metric.Of(m.Name).Anomaly || median > 0 {
+		return ""
+	}
+	worst := anomalyCase{values: m.Values(rows)}.worst()
+	return nameIf(worst > 0, " (worst run: "+metric.Unit(m.Unit).Format(worst)+")")
+}
+
+// underFault reports whether a result is an anomaly in a phase with faults, where failed operations
+// and lost connections are expected.
+func underFault(s *Series, m Metric, part Part) bool {
+	return metric.Of(m.Name).Anomaly && s.Rows[0].hasFaultsIn(part.Phase)
+}
