@@ -29,7 +29,8 @@ func TestShippedDefinitions(t *testing.T) {
 					t.Errorf("no parameter %s, which the flag --%s sets", name, name)
 				}
 			}
-			if timed > 0 && !cold && !w.Bulk() && !w.WarmsUpUntilSteady() { // a bulk fill is a warm-up already
+			counts := d.Name == "lease-survival"                                       // it measures no speed
+			if timed > 0 && !cold && !counts && !w.Bulk() && !w.WarmsUpUntilSteady() { // a bulk fill is a warm-up already
 				t.Error("its warm-up is not automatic")
 			}
 			if d.Description == "" || d.Source == "" {
@@ -88,6 +89,7 @@ func TestReleasedDefinitionsAreUnchanged(t *testing.T) {
 		"leader-kill@2":        "9d2d568c14df4ffe51d9960f70d02470ef27e96e77de20301f8781ecbd451cf2",
 		"leader-pause@1":       "05043dcbb06a2f033ba45a60b111b4ae1ad88ad7f1bb6775b9616777d182850d",
 		"leader-pause@2":       "8a9b5f131210529f29a7f4e0e947d98aefcee93a0333185fbf3bff99d07557ce",
+		"lease-survival@1":     "1601d760a0885a424023b731dadcd9963f8123a898af56c6470509be55544b69",
 		"list-depth@1":         "8f7d9e53b1e526b11d5b1162ce65d25ab9ccdbfc86f8ba6c3547cc5ced71cf0c",
 		"list-depth@2":         "5cbfed9fe89957f6eef58638eabfbdd1e5d3aced91519068fa6f32a3e1967b59",
 		"list-interference@1":  "9f8f2942358be7e33dee0f0af0081a0da015f0208605ba161b7c27c1a4e52739",
@@ -103,6 +105,7 @@ func TestReleasedDefinitionsAreUnchanged(t *testing.T) {
 		"power-loss@1":         "903c565ffc73eac6cf25d4d512f66e5493b189bef11c470d14279de6e8c1de86",
 		"power-loss@2":         "e26bc1c77413b9c93e08282563d2605a20f21a142fcdbf6f59c52650c082f751",
 		"range-list@1":         "54e5ab3f0cd1164f2e65ed86dc7c4d5ce7a6d3e12453e7fbcf9ad5d5050dcf00",
+		"read-freshness@1":     "dae278e684de38974725f147a1b68c5b1509727880a986690ff2093ff3be066b",
 		"read-write@1":         "b9035d5a233b48bd93a23909b4762e12cb02e53424c61571f2454efe86a5cf13",
 		"read-write@2":         "65207189126bddf39282220344e5b3d4aa31c340d84be8d48d0d3de0ca377ea1",
 		"rolling-restart@1":    "b072bfaf5d279ba0df844a1bd1749bbced8deb62d97ac6708c6785808379ffba",
@@ -177,7 +180,7 @@ func TestUnits(t *testing.T) {
 		"by": workload.UnitNone, "down": workload.UnitNone, "lasts": workload.UnitNone, "pause": workload.UnitNone, "readers": workload.UnitNone, "watchers": workload.UnitNone,
 		"cluster": workload.UnitNone, "compaction": workload.UnitDuration, "in-flight": workload.UnitNone, "listers": workload.UnitNone,
 		"pod-size": workload.UnitBytes, "error-rate": workload.UnitNone, "achieved": workload.UnitNone, "latency": workload.UnitNone, "list-latency": workload.UnitNone, "watch-delay": workload.UnitNone,
-		"clients": workload.UnitNone, "p99": workload.UnitNone,
+		"clients": workload.UnitNone, "p99": workload.UnitNone, "fault": workload.UnitNone, "writers": workload.UnitNone, "delay": workload.UnitNone, "partition": workload.UnitNone,
 		"value-size": workload.UnitBytes, "max-wait": workload.UnitDuration, "restart": workload.UnitNone, "catch-up": workload.UnitNone, "stall": workload.UnitNone,
 		"history": workload.UnitNone, "load": workload.UnitNone, "depth": workload.UnitNone, "fan-out": workload.UnitNone,
 	}

@@ -41,6 +41,9 @@ func (b *binder) load() *load.Load {
 	}
 	b.groups(l)
 	for _, p := range d.phases {
+		if !b.included(p) {
+			continue
+		}
 		phase := b.phase(p, l)
 		if p.warmup && len(l.Groups) > 0 && len(phase.Groups) == 0 {
 			continue // all groups of the phase are turned off, so there is nothing to warm up
@@ -49,6 +52,10 @@ func (b *binder) load() *load.Load {
 		if !b.turnedOff(p) {
 			l.Phases = append(l.Phases, phase)
 		}
+	}
+	measured := slices.IndexFunc(d.phases, func(p phaseDefinition) bool { return !p.warmup })
+	if measured >= 0 && !slices.ContainsFunc(l.Phases, func(p load.Phase) bool { return !p.Warmup }) {
+		b.keep(d.phases[measured].place, d.phases[measured].fields, &load.Breach{Field: "when", Problem: "`when` omits every measured phase"})
 	}
 	if len(l.Groups) > 0 {
 		b.keep(d.groups[0].place, nil, l.GroupsBreach()) // validate again, now that the watchers are known

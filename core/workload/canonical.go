@@ -63,6 +63,7 @@ type canonicalPhase struct {
 	Bulk               bool             `json:"bulk,omitempty"`
 	Optional           bool             `json:"optional,omitempty"`
 	LiveClients        string           `json:"live_clients,omitempty"`
+	When               string           `json:"when,omitempty"`
 }
 
 type canonicalShare struct {
@@ -147,6 +148,7 @@ func (p phaseDefinition) canonical() canonicalPhase {
 		TimeLimit:          p.fields.text("time-limit", ""),
 		UntilRecovered:     p.fields.text("until-recovered", ""),
 		LiveClients:        p.fields.used("live-clients", "0"),
+		When:               p.fields.text("when", ""),
 	}
 	for _, own := range p.groups {
 		form.Groups = append(form.Groups, own.canonical())

@@ -36,7 +36,7 @@ type phaseDefinition struct {
 var phaseFields = slices.Concat([]fieldType{
 	{"for", ParamDuration, UnitDuration}, {"ops", ParamInt, UnitNone}, {"total-ops", ParamInt, UnitNone},
 	{"time-limit", ParamDuration, UnitDuration}, {"compact-every", ParamDuration, UnitDuration},
-	{"live-clients", ParamInt, UnitNone}, {"until-recovered", ParamDuration, UnitDuration},
+	{"live-clients", ParamInt, UnitNone}, {"until-recovered", ParamDuration, UnitDuration}, {"when", ParamString, UnitNone},
 }, clientFields)
 
 // endFields are the fields that end a phase, other than "fill".

@@ -76,12 +76,13 @@ func (d *Definition) clients() (all []target.Clients) {
 		}
 		for _, own := range groups {
 			var mix []sample.Op
+			possible := load.Phase{Faulty: len(phase.faults) > 0}
 			for _, share := range own.mix {
-				mix = append(mix, share.op)
+				mix, possible.Mix = append(mix, share.op), append(possible.Mix, load.Share{Op: share.op})
 			}
 			c := target.Clients{
 				Phase: phase.name, Group: own.name, Ops: target.Recorded(mix, own.fields["watchers"].given),
-				Search: own.fields["until"].given, Faults: phase.possibleFaults(), Leases: phase.fields["live-clients"].given,
+				Search: own.fields["until"].given, Faults: phase.possibleFaults(), Leases: phase.fields["live-clients"].given || possible.HoldsLeases(),
 			}
 			if own.fields["rate"].given {
 				c.Offered = 1 // only its presence matters
