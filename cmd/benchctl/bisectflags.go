@@ -25,6 +25,7 @@ var bisectRunFlags = []string{
 var bisectUsage = map[string]string{
 	"store":    "the store's `NAME`; its driver must have the option binary",
 	"nodes":    "the cluster `SIZE` (default 1)",
+	"reads":    "the read `MODE`: linearizable, sequential or stale",
 	"threads":  "the thread `COUNT` (default 10, or 64 for an open loop)",
 	"param":    "set a workload parameter, as `KEY=VALUE` (repeatable)",
 	"option":   "set a driver option, as `STORE.KEY=VALUE` (repeatable)",

@@ -142,7 +142,7 @@ func (a *app) flagCompletions() map[string]completion {
 		"archive": files("db"), "baseline": files("db"), "data-dir": completeDirs, "report": files("md"), "plot": files("svg", "png", "pdf"),
 		"store": listed("store", a.stores), "option": a.options, "param": a.params, "resume": a.experiments,
 		"profile": listed("profile", words(string(driver.ProfileCPU), string(driver.ProfileHeap), string(driver.ProfileMutex), string(driver.ProfileBlock))),
-		"reads":   words(string(driver.Linearizable), string(driver.Sequential), string(driver.Stale)), "verify": words(verifications()...),
+		"reads":   listed("reads", words(string(driver.Linearizable), string(driver.Sequential), string(driver.Stale))), "verify": words(verifications()...),
 		"preset": words(slices.Sorted(maps.Keys(presets))...),
 		"theme":  words(slices.Sorted(maps.Keys(themes))...), "over": a.completeOver, "by": listed("by", a.runKeys), "vs": a.sideNames, "fail-on": a.thresholds, "metric": listed("metric", words(metricNames()...)), "from": files("svg", "png", "pdf"),
 		"nodes": nothing, "threads": nothing, "repeat": nothing, "until-decided": nothing, "margin": nothing, "change": nothing, "seed": nothing, "label": nothing, "fault": nothing, "env": nothing, "endpoints": nothing,

@@ -193,7 +193,7 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	flags.DurationSliceVar(&f.distance, "distance", nil, "emulate these round-trip times (`RTTS`) between nodes, such as 0s,2ms,10ms; runs the nodes in local network namespaces")
 	flags.Lookup("distance").DefValue = "" // pflag would print []
 	registerEnv(flags, &f.env)
-	flags.StringVar(&f.reads, "reads", string(setup.Reads[0]), "read `CONSISTENCY`: linearizable, sequential or stale")
+	flags.StringVar(&f.reads, "reads", string(setup.Reads[0]), "read `MODES` to compare: linearizable, sequential or stale")
 	flags.StringArrayVar(&f.labels, "label", nil, "label the runs with `KEY=VALUE` (repeatable)")
 	flags.DurationVar(&f.duration, "duration", 0, "short for --param duration=`DURATION`")
 	flags.StringVar(&f.warmup, "warmup", "", "short for --param warmup=`DURATION`; auto or auto:MIN-MAX warms up until steady state")

@@ -124,6 +124,9 @@ func dropWorkloadSettings(all []experiment.Workload, given func(flag string) boo
 		if given("repeat") || given("until-decided") {
 			w.Repeat = 0
 		}
+		if given("reads") {
+			w.Reads = nil
+		}
 		if given("paired") {
 			w.Paired = nil
 		}
@@ -246,9 +249,9 @@ func (f *runFlags) applyEndpoints(spec *experiment.Spec, fromFile, nodes bool) e
 
 // applySetup applies the setup flags to every setup.
 func (f *runFlags) applySetup(setups []experiment.Setup, given func(flag string) bool) error {
-	reads := driver.Consistency(f.reads)
-	if !slices.Contains(driver.ReadConsistencies, reads) {
-		return usagef("invalid --reads %q: want linearizable, sequential or stale", f.reads)
+	reads, err := parseReads(f.reads)
+	if err != nil {
+		return err
 	}
 	options, err := parseOptions(f.options)
 	if err != nil {
@@ -272,7 +275,7 @@ func (f *runFlags) applySetup(setups []experiment.Setup, given func(flag string)
 			setup.Nodes, setup.DefaultNodes = f.nodes, false
 		}
 		if given("reads") {
-			setup.Reads = []driver.Consistency{reads}
+			setup.Reads = reads
 		}
 		if given("node-hosts") {
 			setup.NodeHosts = f.nodeHosts
@@ -329,4 +332,19 @@ func splitSweep(text string) []string {
 		values[i] = strings.ReplaceAll(values[i], kept, ",")
 	}
 	return values
+}
+
+// parseReads parses the read modes of --reads.
+func parseReads(list string) (modes []driver.Consistency, _ error) {
+	for word := range strings.SplitSeq(list, ",") {
+		mode := driver.Consistency(strings.TrimSpace(word))
+		switch {
+		case !slices.Contains(driver.ReadConsistencies, mode):
+			return nil, usagef("invalid --reads %q: want linearizable, sequential or stale", word)
+		case slices.Contains(modes, mode):
+			return nil, usagef("--reads lists %s twice", mode)
+		}
+		modes = append(modes, mode)
+	}
+	return modes, nil
 }

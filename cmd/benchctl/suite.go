@@ -1,13 +1,16 @@
 package main
 
 import (
+	"errors"
 	"fmt"
+	"os"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/benchctl/benchctl/cmd/benchctl/internal/suites"
+	"github.com/benchctl/benchctl/core/disk"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/report"
 )
@@ -70,7 +73,7 @@ The expected duration is printed first. Continue an interrupted suite with the
 		Args: cobra.MinimumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			given := cmd.Flags().Changed
-			suite, spec, err := findSuite(args[0], thorough)
+			suite, spec, err := findSuite(a.runnableSuite(args[0], f.nodeHosts), thorough)
 			if err != nil {
 				return err
 			}
@@ -100,6 +103,39 @@ The expected duration is printed first. Continue an interrupted suite with the
 	}
 	cmd.Flags().BoolVar(&thorough, "thorough", false, "run the thorough form instead of the quick one")
 	return cmd
+}
+
+// runnableSuite resolves a bare name to an earlier version if the newest needs disk faults that
+// are unavailable, because a gate cannot skip a workload.
+func (a *app) runnableSuite(ref string, nodeHosts []string) string {
+	suite, err := suites.Find(ref)
+	if err != nil || ref != suite.Name || suite.WithoutDiskFaults == 0 {
+		return ref
+	}
+	if err = checkDiskFaults(nodeHosts); err == nil {
+		return ref
+	}
+	newest := suite.Ref()
+	suite.Version = suite.WithoutDiskFaults
+	report.Notes(a.stderr, "!", []string{fmt.Sprintf("running %s, because %s needs disk faults: %v", suite.Ref(), newest, err)})
+	return suite.Ref()
+}
+
+// checkDiskFaults returns why disk faults cannot be injected into nodes on the given hosts.
+func checkDiskFaults(nodeHosts []string) error {
+	if !(experiment.Run{NodeHosts: nodeHosts}).Here() {
+		return errors.New("the nodes are on other hosts")
+	}
+	dir, err := os.MkdirTemp("", "benchctl-disk-")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(dir)
+	server, err := disk.Start("", disk.Options{Folder: dir})
+	if err != nil {
+		return err
+	}
+	return server.Close()
 }
 
 func findSuite(ref string, thorough bool) (suites.Suite, experiment.Spec, error) {

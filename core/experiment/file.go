@@ -26,7 +26,7 @@ var (
 	experimentFields = []string{"name", "summary", "seed", "repeat", "until_decided", "paired", "profile", "labels", "timeout", "verify",
 		"key_prefix", "hosts", "threads", "stores", "setups", "workloads", "exclude", "skip_unsupported", "scorecard", "require", "budget", "fail_on_inconclusive"}
 	setupFields    = []string{"name", "nodes", "reads", "options", "env", "endpoints", "node_hosts", "distance", "server_metrics"}
-	workloadFields = []string{"workload", "params", "threads", "nodes", "repeat", "paired", "fail_on", "raise"}
+	workloadFields = []string{"workload", "params", "threads", "nodes", "reads", "repeat", "paired", "fail_on", "raise"}
 )
 
 //go:embed schema.json

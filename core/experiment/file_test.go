@@ -161,7 +161,7 @@ var mistakes = map[string]struct{ old, new, want string }{
 	"nodes and endpoints":   {"  - endpoints:", "  - nodes: [1, 3]\n    endpoints:", "x.yaml:20:7: store etcd has 3 endpoints, so the number of nodes must be 3"},
 	"unequal endpoints":     {"workloads:", "      raftembed: [\"10.0.0.4:1\"]\nworkloads:", "x.yaml:20:7: store raftembed has 1 endpoint, so the number of nodes must be 1"},
 	"unknown workload":      {"create-set-delete@1", "create-set-delete@3", "x.yaml:21:5: no workload \"create-set-delete@3\" is shipped: `benchctl workload list` shows those that are; a file's name ends in .yaml"},
-	"workload of no name":   {"workload: read-write", "wrokload: read-write", `x.yaml:22:5: a workload has no field "wrokload" (did you mean workload?); it can have workload, params, threads, nodes, repeat, paired, fail_on, raise`},
+	"workload of no name":   {"workload: read-write", "wrokload: read-write", `x.yaml:22:5: a workload has no field "wrokload" (did you mean workload?); it can have workload, params, threads, nodes, reads, repeat, paired, fail_on, raise`},
 	"only parameters":       {"- workload: read-write\n    params", "- params", "x.yaml:22:5: the field \"workload\" is missing: give a workload name such as read-write, or a file path"},
 	"unknown parameter":     {"      size: 10", "      colour: 10", `x.yaml:25:7: workload read-write@2 has no parameter "colour"; it has reads, keys, size, duration, warmup`},
 	"bad parameter":         {"[0, 50, 100]", "[0, half, 100]", `x.yaml:24:18: parameter reads=half: "half" is not an integer`},

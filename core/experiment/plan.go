@@ -137,6 +137,7 @@ type Workload struct {
 	// Spec and its setups.
 	Threads []int
 	Nodes   []int
+	Reads   []driver.Consistency
 	Repeat  int
 	Paired  *bool
 }

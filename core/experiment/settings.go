@@ -64,6 +64,7 @@ func (p *reading) workloadSettings(w *Workload, fields map[string]yamlfile.Entry
 	if e, ok := fields["nodes"]; ok {
 		w.Nodes = list(p, e, p.upTo(limits.Nodes))
 	}
+	p.Field(fields, "reads", func(e yamlfile.Entry) { w.Reads = list(p, e, p.consistency) })
 	p.Field(fields, "repeat", func(e yamlfile.Entry) { w.Repeat = p.upTo(limits.Runs)(e) })
 	p.Field(fields, "paired", func(e yamlfile.Entry) { w.Paired = new(p.Boolean(e)) })
 	p.Field(fields, "raise", func(e yamlfile.Entry) { p.raise(w, e) })
@@ -83,7 +84,7 @@ func (p *reading) workloadSettings(w *Workload, fields map[string]yamlfile.Entry
 }
 
 func (w Workload) hasSettings() bool {
-	return len(w.Threads) > 0 || len(w.Nodes) > 0 || w.Repeat != 0 || w.Paired != nil
+	return len(w.Threads) > 0 || len(w.Nodes) > 0 || len(w.Reads) > 0 || w.Repeat != 0 || w.Paired != nil
 }
 
 // of returns the spec with the overrides of one of its workloads applied.
@@ -97,10 +98,13 @@ func (s Spec) of(w Workload) Spec {
 	if w.Paired != nil {
 		s.Paired = *w.Paired
 	}
-	if len(w.Nodes) > 0 {
-		s.Setups = slices.Clone(s.Setups)
-		for i := range s.Setups {
+	s.Setups = slices.Clone(s.Setups)
+	for i := range s.Setups {
+		if len(w.Nodes) > 0 {
 			s.Setups[i].Nodes = w.Nodes
+		}
+		if len(w.Reads) > 0 {
+			s.Setups[i].Reads = w.Reads
 		}
 	}
 	return s

@@ -32,6 +32,9 @@ type Suite struct {
 	// Binaries names the suite's command-line arguments. Each argument is the server
 	// binary of one setup, in the order of the setups.
 	Binaries []string
+	// WithoutDiskFaults, if set, is the version that the bare name means where disk faults
+	// cannot be injected.
+	WithoutDiskFaults int
 }
 
 // shipped lists the versions of each suite in ascending order.
@@ -39,9 +42,11 @@ var shipped = []Suite{
 	{Name: "capacity", Version: 1},
 	{Name: "choose-a-store", Version: 1},
 	{Name: "choose-a-store", Version: 2},
+	{Name: "choose-a-store", Version: 3},
 	{Name: "etcd-release", Version: 1, Binaries: []string{"BASELINE", "CANDIDATE"}},
 	{Name: "etcd-release", Version: 2, Binaries: []string{"BASELINE", "CANDIDATE"}},
 	{Name: "etcd-release", Version: 3, Binaries: []string{"BASELINE", "CANDIDATE"}},
+	{Name: "etcd-release", Version: 4, Binaries: []string{"BASELINE", "CANDIDATE"}, WithoutDiskFaults: 3},
 }
 
 // Ref returns name@version.

@@ -25,6 +25,10 @@ func TestReleasedSuitesAreUnchanged(t *testing.T) {
 		"etcd-release@2.thorough":   "374deb0c6e6b91586a1ecd7c7bff0b9c0494b529eb4c74dd0693798957a94734",
 		"etcd-release@3.quick":      "976640aadb142db8c01daf3fee30febefbeecac9e690df02c116b9ba8935a3d1",
 		"etcd-release@3.thorough":   "2797440081cd052359a92cf80e6f9b3d8e8b3aa8ae3386b09500159abbf2e38d",
+		"choose-a-store@3.quick":    "71aad6355b5ff2d2fac5df2ec6c442820e960199f0e306388404cb3131477775",
+		"choose-a-store@3.thorough": "f1be2bd6b1c82012922430c6db70ea3f68c9272ea0bfdf90f125916fb1568865",
+		"etcd-release@4.quick":      "f1315ef1672eab00cd29390b2975ea1a381c52630e020672c45af7e24d83918c",
+		"etcd-release@4.thorough":   "7584b0e7496631f4de710fe4ae9c60edb01ad1c35409fef11ed6b778956e3664",
 	}
 	unversioned := regexp.MustCompile(`workload: [a-z-]+[^a-z@-]`)
 	for _, s := range shipped {
