@@ -62,6 +62,7 @@ func (a *app) suiteRunCommand() *cobra.Command {
 
 choose-a-store fills the scorecard for the installed stores, or those in --store.
 etcd-release compares two etcd binaries, and exits with code 6 on a regression.
+Either can be "bundled", the server in the etcd plugin.
 capacity finds how much data, how many clients and how many Kubernetes nodes a store carries.
 
 The expected duration is printed first. Continue an interrupted suite with the

@@ -86,6 +86,9 @@ func (s Suite) Spec(form string) (experiment.Spec, error) {
 	return spec, nil
 }
 
+// bundled is the argument that stands for the plugin's own server.
+const bundled = "bundled"
+
 // SetBinaries gives each setup of the suite's experiment its server binary.
 func (s Suite) SetBinaries(spec *experiment.Spec, binaries []string) error {
 	switch {
@@ -107,7 +110,9 @@ func (s Suite) SetBinaries(spec *experiment.Spec, binaries []string) error {
 		if setup.Options[store]["binary"] != nil {
 			return fmt.Errorf("suite %s takes its binaries as arguments: omit the option %s.binary", s.Name, store)
 		}
-		setup.Options[store]["binary"] = []string{binary}
+		if binary != bundled {
+			setup.Options[store]["binary"] = []string{binary}
+		}
 	}
 	return nil
 }
