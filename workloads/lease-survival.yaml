@@ -1,6 +1,6 @@
 name: lease-survival
 version: 1
-summary: Whether live clients keep their leases when the leader is killed, paused or its disk hangs
+summary: Live clients hold leases through a leader kill, a pause and a hung disk
 source: 'etcd issue 15247, in which a leader whose disk had hung revoked the leases that its successor was renewing'
 description: |
   Idle clients each hold one ephemeral key and renew its lease, as lock holders do, while

@@ -49,3 +49,22 @@ func TestRecordedMetric(t *testing.T) {
 	expect(compare+"--fail-on 'p99>+150%'", exitDone, ``)
 	expect("history --metric disk-size", exitDone, ``)
 }
+
+// TestAnomaliesInHistory plants metrics that are exactly zero until a new version arrives.
+func TestAnomaliesInHistory(t *testing.T) {
+	t.Parallel()
+	s := historyShell(t)
+	s.importNights(t, "", []string{"store_version"}, func(night int) []string { return []string{"3.5." + strconv.Itoa(15+night/12)} })
+	for threshold, value := range map[string]string{"lost-leases>+5pp": "1", "stale-reads>+1pp": "0.1 + run_id * 37 % 101 / 1e4", "staleness>+50%": "1e8 + run_id * 37 % 101 * 1e4"} {
+		name, _, _ := strings.Cut(threshold, ">")
+		s.change(t, `insert into phase_values (run_id, phase, name, value)
+			select run_id, phase, '`+name+`', iif(store_version = '3.5.15', 0, `+value+`) from summaries join runs on runs.id = run_id`)
+		for selected, want := range map[string]int{"": exitThreshold, "store-version:3.5.15": exitDone} {
+			stdout, stderr, code, err := s.run("benchctl history " + selected + " --fail-on '" + threshold + "'")
+			t.Log(stdout, stderr)
+			if err != nil || code != want || strings.Contains(stdout, "NaN") || strings.Contains(stdout, "Inf") {
+				t.Errorf("%s on %q exits with %d, %v; want %d", threshold, selected, code, err, want)
+			}
+		}
+	}
+}

@@ -27,8 +27,8 @@ func hasAnomalies(r record.Run) bool {
 	})
 }
 
-// aboutAnomalies reports whether a workload injects faults only to provoke anomalies.
-func (l *Workload) aboutAnomalies() bool {
+// AboutAnomalies reports whether a workload injects faults only to provoke lost leases or stale reads.
+func (l *Workload) AboutAnomalies() bool {
 	return (l.Answers.Has(metric.LostLeases) || l.aboutFreshness()) && !slices.ContainsFunc(l.Answers.Figures, workload.Figure.OfFaults)
 }
 
@@ -134,6 +134,7 @@ func (s *Summary) concludeAnomalies(l *Workload) {
 	name := s.Metric.Name
 	none, is := map[string]string{metric.LostLeases: "No live lease was lost", metric.StaleReads: "No read was stale"}[name]
 	if !is {
+		s.noteFreshReads(l)
 		return
 	}
 	cases, unknown := s.anomalyCases(l, name), []string(nil)
@@ -155,8 +156,20 @@ func (s *Summary) concludeAnomalies(l *Workload) {
 	if len(l.Series) == 1 {
 		text = l.Series[0].Name + ": " + strings.ToLower(text[:1]) + text[1:]
 	}
-	s.anomaly, s.Headline, s.Brief = name, text, text+"."
+	s.anomaly, s.Headline, s.Brief, s.RepeatsNeeded = name, text, text+".", 0
 	s.Sentences = []string{fmt.Sprintf("%s (%s).", text, format.Count(l.Compared, "run"))}
+}
+
+// noteFreshReads adds a sentence if a workload looked for stale reads and has none to report.
+func (s *Summary) noteFreshReads(l *Workload) {
+	if !l.aboutFreshness() || s.anomalyClause(l, metric.StaleReads) != "" {
+		return
+	}
+	if len(metricOf(metric.StaleReads).Values(l.Rows)) > 0 {
+		s.Sentences = append(s.Sentences, "No read was stale.")
+	} else {
+		s.Sentences = append(s.Sentences, "Stale reads were not measured in every run and phase.")
+	}
 }
 
 // hiddenAnomalies is like hiddenFailures, for lost leases and stale reads.

@@ -5,10 +5,12 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/record"
 )
 
 const noValue = -1
@@ -115,6 +117,16 @@ func TestScorecardShowsAnomalies(t *testing.T) {
 		i := slices.IndexFunc(card.Rows, func(r comparison.ScorecardRow) bool { return r.Name == name })
 		if i < 0 || !strings.Contains(card.Rows[i].Cells[0].Text, want[0]) || !strings.Contains(card.Rows[i].Cells[1].Text, want[1]) {
 			t.Errorf("want a row %s with %q in %+v", name, want, card.Rows)
+		}
+	}
+}
+
+func TestFailuresUnderAFaultDoNotVoidLostLeases(t *testing.T) {
+	for _, faults := range [][]record.Fault{nil, {{Phase: "p", Action: "kill", Recovery: &record.Recovery{FirstAck: new(time.Second)}}}} {
+		records := anomalyRuns("lost-leases", "lost-leases", []float64{1})
+		records[0].Errors, records[0].Faults = 9000, faults
+		if invalid := comparisontest.Workload(t, records).Summarize().Invalid; len(invalid) > 0 != (faults == nil) {
+			t.Errorf("with the faults %v, the result is invalid because of %v", faults, invalid)
 		}
 	}
 }

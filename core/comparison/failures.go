@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/warning"
 )
@@ -47,6 +48,9 @@ func failed(l *Workload, why failureIndex) []Caveat {
 		// A phase with `until-recovered` consists mostly of its outage.
 		if f.op.Ops > 0 && slices.ContainsFunc(f.op.Rows[0].Faults, func(fault record.Fault) bool { return fault.Phase == f.op.Phase && fault.EndsPhase }) {
 			w.Severity = record.SeverityNote
+		}
+		if l.AboutAnomalies() && f.op.Rows[0].hasFaultsIn(f.op.Phase) && metric.Of(l.Answers.Figures[0]).Anomaly {
+			w.Severity = record.SeverityNote // the operations only keep the store busy
 		}
 		if w.Severity == record.SeverityInvalid && f.series.recoveredIn(f.op.Phase) {
 			w.Severity = record.SeverityCaution

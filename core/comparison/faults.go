@@ -299,14 +299,11 @@ func warnUnrecovered(l *Workload) (caveats []Caveat) {
 				cases = append(cases, Affected{Series: s.Name, Phase: f.Phase, Op: f.Fault})
 			}
 		}
-		if len(cases) == 0 {
+		if len(cases) == 0 || lack.kind == warning.NotRecovered && l.AboutAnomalies() { // such a workload leaves no time to recover
 			continue
 		}
 		w := lack.kind.New(warning.Phase(worst.Phase), warning.String("fault", worst.Fault), warning.Int("times", lack.of(worst)),
 			warning.Count("faults", worst.Faults, "time"), warning.Int("cases", len(cases)).If(len(cases) > 1))
-		if lack.kind == warning.NotRecovered && l.aboutAnomalies() { // such a workload leaves no time to recover
-			w.Severity = record.SeverityNote
-		}
 		caveats = append(caveats, caveat(warning.Named(name, w), cases...)...)
 	}
 	return caveats

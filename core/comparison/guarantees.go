@@ -186,6 +186,9 @@ func (w writer) conditionsSentence() string {
 			g, t := own.differ(row.samples[first].under)
 			unequal, transports, all.unknown = unequal || g, transports || t, all.unknown || own.unknown
 			all.promises, all.inProcess = append(all.promises, own.promises...), all.inProcess || own.inProcess
+			if g { // both sides must be described by the same case
+				under[first] = row.samples[first].under
+			}
 			if _, seen := under[side]; !seen || g {
 				under[side] = own
 			}
@@ -198,6 +201,8 @@ func (w writer) conditionsSentence() string {
 	switch {
 	case all.unknown:
 		reason = "some guarantees are unknown"
+	case unequal && slices.Contains(w.Keys, "store") && selection.Varies(w.Differences.Workload.Runs, "store"): // each store has its own
+		reason = "the guarantees differ"
 	case unequal:
 		reason = "the guarantees differ" + w.listGuarantees(under)
 	case transports && !all.inProcess:

@@ -173,7 +173,7 @@ func (s *Summary) lead(l *Workload) string {
 	if periods := s.periods(l); periods != "" {
 		return periods
 	}
-	if outages := s.results(l, workload.FigureOutage); len(outages) > 0 && !l.aboutAnomalies() {
+	if outages := s.results(l, workload.FigureOutage); len(outages) > 0 && !l.AboutAnomalies() {
 		fault := "a fault"
 		if !slices.ContainsFunc(l.Faults, func(p Part) bool { return p.Op != l.Faults[0].Op }) {
 			fault = faultWords(l.Faults[0].Op)

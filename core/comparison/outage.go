@@ -117,5 +117,9 @@ func timeoutOutages(l *Workload) []Caveat {
 	if len(cases) == 0 {
 		return nil
 	}
-	return caveat(warning.OutageIsTimeout.New(warning.String("outages", joinFew(cases, "; "))), affects...)
+	w := warning.OutageIsTimeout.New(warning.String("outages", joinFew(cases, "; ")))
+	if l.AboutAnomalies() {
+		w.Severity = record.SeverityNote
+	}
+	return caveat(w, affects...)
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/sample"
@@ -48,7 +49,11 @@ func (s *Summary) concludeReadModes(l *Workload) {
 // staleReads returns the stale reads of one side of a cell's row.
 func (c Compared) staleReads(side int) anomalyCase {
 	rows := c.Row.samples[side].rows
-	return anomalyCase{name: rows[0].Value(readMode), rows: rows, values: knownValues(metric.StaleReads, rows)}
+	name := rows[0].Value(readMode) + " reads"
+	if r := rows[0]; r.Setup.Reads == driver.Linearizable && r.reads() != driver.Linearizable {
+		name = "reads that were requested as linearizable"
+	}
+	return anomalyCase{name: name, rows: rows, values: knownValues(metric.StaleReads, rows)}
 }
 
 // readMode compares the read mode of a cell with that of the baseline.
@@ -58,9 +63,9 @@ func (w writer) readMode(l *Workload, c Compared) string {
 	if c.Outcome == Inconclusive {
 		verb = "measured"
 	}
-	text := fmt.Sprintf("%s reads %s %s as fast as %s reads%s, and %s", side.name, verb, factors(ratios), baseline.name, w.interval(ratios), side.staleAmong("them"))
+	text := fmt.Sprintf("%s %s %s as fast as %s%s, and %s", side.name, verb, factors(ratios), baseline.name, w.interval(ratios), side.staleAmong("them"))
 	if baseline.worst() > 0 {
-		text += "; " + baseline.staleAmong("the "+baseline.name+" reads")
+		text += "; " + baseline.staleAmong("the "+baseline.name)
 	}
 	series := selection.Name(w.Keys, c.Row.Values)
 	return capitalized(joinNames(nameIf(series != "", "on "+series), nameIf(len(l.Phases) > 1, "in phase "+c.Row.Phase), text))

@@ -90,10 +90,14 @@ func byOperation(l *comparison.Workload, notes *footnotes) Table {
 	ofPhase := slices.DeleteFunc(slices.Clone(l.Answers.Figures), func(f workload.Figure) bool { return !f.OfPhase() })
 	ofPart := slices.DeleteFunc(slices.Clone(l.Answers.Figures), func(f workload.Figure) bool { return f.OfPhase() || f.OfFaults() })
 	several := len(parts) > 1 && (len(ofPart) > 0 || len(l.Phases) > 1 || l.Grouped())
+	byPhase := several && len(ofPart) == 0 && !l.Grouped() && len(parts) == len(l.ResultsOf(workload.FigureThroughput)) // one row for each phase
+	if byPhase {
+		t.Columns = append(t.Columns, Column{"phase", false})
+	}
 	for _, f := range ofPhase {
 		t.Columns = append(t.Columns, metricColumns(l, f, "")...)
 	}
-	if several {
+	if several && !byPhase {
 		t.Columns = append(t.Columns, Column{"op", false})
 	}
 	for _, f := range ofPart {
@@ -112,6 +116,9 @@ func byOperation(l *comparison.Workload, notes *footnotes) Table {
 			if i > 0 {
 				row, runs = make([]string, len(s.Values)), ""
 			}
+			if byPhase {
+				row = append(row, part.Phase)
+			}
 			for _, f := range ofPhase {
 				cells := metricCells(f, s.Answer(f, part))
 				covered := comparison.Part{Phase: part.Phase}
@@ -126,7 +133,7 @@ func byOperation(l *comparison.Workload, notes *footnotes) Table {
 				row = append(row, cells...)
 			}
 			before = part
-			if several {
+			if several && !byPhase {
 				row = append(row, part.Name)
 			}
 			for _, f := range ofPart {

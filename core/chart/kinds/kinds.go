@@ -240,7 +240,7 @@ func Fitting(l *comparison.Workload) (Kind, Options) {
 	switch searches := searchesOf(l, ""); {
 	case len(searches) > 0:
 		name, options.Over = "sweep", selection.ParamPrefix+searches[0].Param
-	case len(l.Faults) > 0 && metric.Of(l.Primary().Name).Actions == nil:
+	case len(l.Faults) > 0 && metric.Of(l.Primary().Name).Actions == nil && !l.AboutAnomalies():
 		name = "outage"
 	case len(swept) == 1:
 		name, options.Over = "sweep", swept[0]
