@@ -133,6 +133,8 @@ func needs(ts *testscript.TestScript, _ bool, args []string) {
 		testenv.NeedFUSE(t)
 	case testenv.ZooKeeper:
 		drivertest.Needs(t, zookeeper.Driver())
+	case testenv.Redis:
+		drivertest.Needs(t, redis.Driver())
 	case testenv.Python:
 		testenv.NeedProgram(t, r, "python3")
 	case testenv.SSH:

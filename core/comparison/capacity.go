@@ -242,6 +242,9 @@ func (c *Capacity) judge(ctx context.Context, from TargetSource, r *targetRun, d
 			missed = append(missed, failures)
 		}
 	}
+	if err := r.readEvidence(ctx, from); err != nil {
+		return run, err
+	}
 	run.generatorLimited = r.warned(warning.GeneratorLimit.Code).Code != ""
 	c.addUntargeted(&run, r, primary, targets)
 	run.Result, run.Cause = r.stepResult(missed, unjudged, len(targets))
@@ -277,13 +280,25 @@ func (r *targetRun) stepResult(missed, unjudged []string, targets int) (StepResu
 	return StepPass, ""
 }
 
+// readEvidence adds the failures and events of a failed run to its account, for storeFailed.
+func (r *targetRun) readEvidence(ctx context.Context, from TargetSource) (err error) {
+	if r.State != record.Failed {
+		return nil
+	}
+	r.account.Failures, err = from.Failures(ctx, r.ID)
+	if detailed, ok := from.(Detailed); ok && err == nil {
+		r.account.Events, err = detailed.Events(ctx, r.ID)
+	}
+	return err
+}
+
 // storeFailed reports whether a failed run has evidence against the store. Without any, the cause
 // may be a port in use or a plugin that crashed, which says nothing about capacity.
 func (r *targetRun) storeFailed() bool {
 	unexpected := func(f record.Failure) bool {
 		return f.Status == sample.Other.String() || !r.expectsFailures(rowName{phase: f.Phase}, nil)
 	}
-	exited := func(e record.Event) bool { return e.Kind == "node-exited" && len(r.account.Phases) > 0 } // also during a fault
+	exited := func(e record.Event) bool { return e.Kind == "node-exited" && len(r.account.Summaries) > 0 } // also during a fault
 	return r.LostNodes > 0 || r.warned(warning.SessionsRefused.Code).Code != "" || slices.ContainsFunc(r.account.Failures, unexpected) ||
 		slices.ContainsFunc(r.account.Events, exited) || slices.ContainsFunc(r.account.Faults, func(f record.Fault) bool { return f.Unended })
 }

@@ -27,6 +27,8 @@ type Forecast struct {
 	NodeMemory      float64
 	NodeDisk        float64
 	GeneratorMemory float64
+	// NodeMemoryBefore is the peak of the previous step, which a grown cluster has already had.
+	NodeMemoryBefore float64
 }
 
 // GrownEvent is the kind of event that says how many keys a step found in its cluster.
@@ -179,7 +181,10 @@ func (r *running) lacksRoom(ctx context.Context, p prepared) string {
 		memory, disk float64
 	}
 	const here = "this machine"
-	step, held := r.step, r.deployment.grown.need
+	step, held := r.step.Forecast, r.deployment.grown.need
+	if r.deployment.grown.keys > 0 {
+		step.NodeMemory -= step.NodeMemoryBefore
+	}
 	needs := []*need{{on: host.This, name: here, dir: r.execution.dataDir}}
 	if r.execution.plan.firstRemoteHost() == "" {
 		needs[0].memory = step.GeneratorMemory
@@ -194,8 +199,8 @@ func (r *running) lacksRoom(ctx context.Context, p prepared) string {
 			}
 			n = needs[known]
 		}
-		// A grown cluster already occupies a part of what it needs. That forecast was generous.
-		n.memory, n.disk = n.memory+step.NodeMemory-held.NodeMemory/2, n.disk+step.NodeDisk-held.NodeDisk/2
+		// A grown cluster already occupies a part of its disk space. That forecast was generous.
+		n.memory, n.disk = n.memory+step.NodeMemory, n.disk+step.NodeDisk-held.NodeDisk/2
 	}
 	for _, n := range needs {
 		m, err := n.on.Machine(ctx, n.dir)

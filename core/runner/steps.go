@@ -36,11 +36,12 @@ func (s stepScheduler) Needed(ctx context.Context, id int64, pending []experimen
 // Factors of a forecast.
 const (
 	diskPerByte   = 3   // the database, its log, and a copy during a snapshot or defragmentation
-	memoryPerByte = 1.5 // only until a step has been measured
+	memoryPerByte = 1.5 // the least that is assumed
 	longerThan    = 1.5 // the most that a step is expected to take, relative to the one before
 )
 
-// Forecast assumes that memory and disk usage are proportional to the raised parameter.
+// Forecast assumes that disk usage is proportional to the raised parameter, and that memory usage
+// keeps growing as it did between the last two steps.
 func (s stepScheduler) Forecast(ctx context.Context, id int64, run experiment.Run) (experiment.Forecast, error) {
 	stored := storedBytes(run.Load(), run.Threads)
 	f := experiment.Forecast{Took: s.plan.Estimate([]experiment.Run{run}), NodeMemory: memoryPerByte * stored, NodeDisk: diskPerByte * stored}
@@ -48,46 +49,68 @@ func (s stepScheduler) Forecast(ctx context.Context, id int64, run experiment.Ru
 	if err != nil {
 		return f, err
 	}
-	before, ratio := s.nearestStep(run, archived)
-	if before == 0 {
+	steps := s.measuredSteps(run, archived)
+	if len(steps) == 0 {
 		return f, nil
 	}
-	accounts, err := s.from.Accounts(ctx, before)
-	if err != nil || len(accounts) == 0 {
-		return f, err
-	}
-	a := accounts[0]
-	f.Took = time.Duration(float64(a.EndedAt.Sub(a.StartedAt)) * max(longerThan, ratio*longerThan/2))
-	for _, p := range a.Processes {
-		if memory := ratio * float64(p.MaxRSSBytes); p.Name == record.ClientNode {
-			f.GeneratorMemory = memory
-		} else {
-			f.NodeMemory = max(f.NodeMemory, memory)
+	previous, last := steps[max(len(steps)-2, 0)], steps[len(steps)-1]
+	for _, step := range []*measuredStep{&previous, &last} {
+		if step.Account, err = s.from.Account(ctx, step.ID); err != nil {
+			return f, err
 		}
 	}
-	for _, v := range a.PhaseValues {
+	f.Took = time.Duration(float64(last.EndedAt.Sub(last.StartedAt)) * max(longerThan, longerThan/2/last.size))
+	f.NodeMemory, f.GeneratorMemory = max(f.NodeMemory, forecastMemory(previous, last, false)), forecastMemory(previous, last, true)
+	f.NodeMemoryBefore = last.peakMemory(false)
+	for _, v := range last.PhaseValues {
 		if v.Name == "disk-size" {
-			f.NodeDisk = max(f.NodeDisk, ratio*v.Value)
+			f.NodeDisk = max(f.NodeDisk, v.Value/last.size)
 		}
 	}
 	return f, nil
 }
 
-// nearestStep returns the ID of a complete or failed run of the largest step that is no larger than the
-// run's own, or 0. The ratio is that of their sizes.
-func (s stepScheduler) nearestStep(run experiment.Run, archived []record.Run) (id int64, ratio float64) {
+// measuredStep is a complete or failed run of a step.
+type measuredStep struct {
+	record.Account
+	size float64 // as a fraction of the step that is forecast
+}
+
+// peakMemory returns that of the largest node or load generator.
+func (s measuredStep) peakMemory(generator bool) (bytes float64) {
+	for _, p := range s.Processes {
+		if record.IsClient(p.Name) == generator {
+			bytes = max(bytes, float64(p.MaxRSSBytes))
+		}
+	}
+	return bytes
+}
+
+// forecastMemory extrapolates the peak memory of two steps, which may be the same.
+func forecastMemory(previous, last measuredStep, generator bool) float64 {
+	peak := last.peakMemory(generator)
+	if previous.size == last.size { // most of a small step's memory is fixed, so it is at most doubled
+		return peak * min(1/last.size, 2)
+	}
+	return peak + max(peak-previous.peakMemory(generator), 0)*(1-last.size)/(last.size-previous.size)
+}
+
+// measuredSteps returns the latest run of each measured step that is no larger than the run's own,
+// in ascending order. Their accounts have no details.
+func (s stepScheduler) measuredSteps(run experiment.Run, archived []record.Run) (steps []measuredStep) {
 	has := func(position int) func(experiment.Run) bool {
 		return func(r experiment.Run) bool { return r.Position == position }
 	}
 	for _, search := range s.plan.Searches() {
 		own := slices.IndexFunc(search.Steps, func(step experiment.Step) bool { return slices.ContainsFunc(step.Runs, has(run.Position)) })
 		for _, step := range search.Steps[:own+1] {
-			for _, r := range archived {
+			for _, r := range slices.Backward(archived) {
 				if (r.State == record.Complete || r.State == record.Failed) && slices.ContainsFunc(step.Runs, has(r.Position)) {
-					id, ratio = r.ID, search.Steps[own].Size/step.Size
+					steps = append(steps, measuredStep{record.Account{Run: r}, step.Size / search.Steps[own].Size})
+					break
 				}
 			}
 		}
 	}
-	return id, ratio
+	return steps
 }
