@@ -3,6 +3,7 @@ package experiment
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
@@ -41,6 +42,7 @@ type leasePhase struct {
 	phase        load.Phase
 	began, ended time.Duration
 	reports      []protocol.LiveClientsReport // one for each load generator
+	uninjected   bool                         // the phase has faults, but none was injected
 }
 
 // LiveClients archives the fate of a phase's live clients, once all load generators have
@@ -63,6 +65,7 @@ func (s *sink) LiveClients(phase int, r protocol.LiveClientsReport) error {
 	if p.reports = append(p.reports, r); len(p.reports) != len(s.faults.loaders) {
 		return nil
 	}
+	p.uninjected = stage.Faulty && !slices.ContainsFunc(s.faults.all(), func(f record.Fault) bool { return f.Phase == stage.Name })
 	value, known, warnings := p.judge(cutOffNodes(stage.Phase, s.faults.all(), s.faults.store.names(), s.leases.pinned, r.Lease))
 	s.warn(inPhase(stage.Name, warnings)...)
 	if known {
@@ -120,6 +123,8 @@ func (p *leasePhase) judge(cutOff func(node int) bool) (fraction float64, known 
 	switch {
 	case all.Error != "" || opened == 0:
 		return unmeasured("unreadable", "the ephemeral keys could not be checked: "+cmp.Or(all.Error, "there were none"))
+	case p.uninjected && missing == 0:
+		return unmeasured("no-fault", "none of the phase's faults was injected")
 	case all.Lease == 0:
 		return unmeasured("unknown-timeout", "the driver has no option "+driver.OptionSessionTimeout+", so the lease time is unknown")
 	}

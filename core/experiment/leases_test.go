@@ -27,6 +27,7 @@ func TestLostLeases(t *testing.T) {
 		reports      []report
 		faults       []record.Fault
 		short, moves bool
+		uninjected   bool
 		want         float64
 		codes        []string // after the note that describes the clients
 	}{
@@ -46,12 +47,13 @@ func TestLostLeases(t *testing.T) {
 		"only from nodes":    {reports: []report{missing(3, 0, 0)}, faults: []record.Fault{fault("partition", "1:nodes", 1, 9, "n1")}, want: 0.1, codes: []string{"leases-lost"}},
 		"hung disk":          {reports: []report{missing(10, 10, 10)}, faults: []record.Fault{fault("hang-disk", "all", 1, 9, nodes...)}, want: 1, codes: []string{"leases-lost"}},
 		"paused node":        {reports: []report{missing(10, 5, 0)}, faults: []record.Fault{fault("pause", "1", 1, 9, "n1")}, want: 0.25, codes: []string{"leases-cut-off", "leases-lost"}},
+		"skipped fault":      {reports: []report{missing(0, 0, 0)}, uninjected: true, want: none, codes: []string{"leases-not-measured"}},
 		"lost early":         {reports: []report{missing(3, 0, 0)}, short: true, want: 0.1, codes: []string{"leases-lost"}},
 		"one node down":      {reports: []report{missing(3, 0, 0)}, faults: []record.Fault{fault("kill", "1", 1, 9, "n1")}, want: 0.1, codes: []string{"leases-lost"}},
 		"all nodes down":     {reports: []report{missing(3, 0, 0)}, faults: []record.Fault{fault("kill", "1", 1, 9, "n1"), fault("pause", "majority", 3, 8, "n2", "n3")}, want: none, codes: []string{"leases-cut-off", "leases-not-measured"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			p := leasePhase{phase: phase, ended: 2 * lease, reports: c.reports}
+			p := leasePhase{phase: phase, ended: 2 * lease, reports: c.reports, uninjected: c.uninjected}
 			if c.short {
 				p.ended = lease - time.Second
 			}
