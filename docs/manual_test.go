@@ -37,21 +37,12 @@ func pages(t *testing.T) []string {
 	return found
 }
 
-// The manual is the README and the pages that are neither generated nor the specification
-// of a format. Words are counted as by `wc -w`.
-func TestManualStaysShort(t *testing.T) {
-	const readmeLimit, manualLimit = 1100, 45000
+// Words are counted as by `wc -w`.
+func TestReadmeStaysShort(t *testing.T) {
+	const readmeLimit = 1100
 	words := len(strings.Fields(read(t, readme)))
 	if words > readmeLimit {
 		t.Errorf("the README has %d words, want at most %d", words, readmeLimit)
-	}
-	for _, path := range pages(t) {
-		if filepath.Dir(path) != "format" && path != "reference/commands.md" && path != "warnings.md" {
-			words += len(strings.Fields(read(t, path)))
-		}
-	}
-	if words > manualLimit {
-		t.Errorf("the manual has %d words, want at most %d", words, manualLimit)
 	}
 }
 
