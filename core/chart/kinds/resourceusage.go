@@ -13,7 +13,7 @@ import (
 // resourceUsage shows the servers' resource usage by setup and phase: CPU time and bytes written per
 // successful operation, and total peak memory.
 func resourceUsage(l *comparison.Workload, _ Options) (chart.Figure, error) {
-	f := figure(questions[metric.Resources], "totals of all server nodes, by phase; less is better", l)
+	f := figure(metric.Resources.Question(), "totals of all server nodes, by phase; less is better", l)
 	f.Series = legend(l)
 	var unmeasured []string // the series that lack a bar
 	for _, m := range l.Metrics() {

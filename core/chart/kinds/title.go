@@ -10,23 +10,6 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// questions are the titles of charts that have no finding to state, by the group of their metric.
-var questions = map[metric.Group]string{
-	metric.Search:       "What request rate can be sustained?",
-	metric.Arrivals:     "What request rate was offered?",
-	metric.Throughput:   "How many operations complete per second?",
-	metric.PerThread:    "How many operations does each thread complete per second?",
-	metric.Latency:      "How long do operations take?",
-	metric.ServiceTime:  "How long do operations take once they have started?",
-	metric.Faults:       "How long does a fault interrupt service?",
-	metric.Resources:    "What resources do the servers use?",
-	metric.Disk:         "How much disk space does the data occupy?",
-	metric.Leases:       "How many leases does the store lose?",
-	metric.Server:       "What do the servers report?",
-	metric.Errors:       "How many operations fail?",
-	metric.ErrorLatency: "How long do failed operations take?",
-}
-
 // headline returns the title of a chart of the given metrics. It is the comparison's finding if
 // the chart shows the primary metric and no gate has failed, and otherwise a question.
 func headline(l *comparison.Workload, shown ...workload.Figure) string {
@@ -49,7 +32,7 @@ func failedGate(l *comparison.Workload) string {
 	return l.Verdict.Headline
 }
 
-func question(about workload.Figure) string { return questions[metric.Of(about).Group] }
+func question(about workload.Figure) string { return metric.Of(about).Phrasing().Question }
 
 // finding returns a summary's headline, which reports also show. It returns "" if nothing is
 // compared or the results are invalid.
@@ -66,15 +49,4 @@ func finding(s *comparison.Summary) string {
 }
 
 // nounOf names a metric within a sentence.
-func nounOf(name string) string {
-	switch m := metric.Of(name); {
-	case m.Group == metric.Throughput, m.Group == metric.Search:
-		return string(m.Group)
-	case name == string(workload.FigureOutage):
-		return "outage time"
-	case name == "memory":
-		return "peak memory"
-	default:
-		return m.Label
-	}
-}
+func nounOf(name string) string { return metric.Of(name).Phrasing().ChartNoun }

@@ -28,6 +28,14 @@ type Metric struct {
 	Scope   Scope
 	Percent float64 // 99 for p99; 0 unless the metric is a percentile
 
+	Aggregation Aggregation // defaults to Worst for an Anomaly, and to Median otherwise
+	Phrases     Phrases     // read them with [Metric.Phrasing]
+	// DetailOf names the anomaly that this metric describes further. A summary states that anomaly,
+	// and does not repeat its details.
+	DetailOf string
+	// Extent names the detail that completes a clause about this anomaly: "by up to 40 ms".
+	Extent string
+
 	Additive    bool // the values of a phase's operations can be summed, and a workload's `answers` show the sum
 	Default     bool // compared by default
 	AnswerOnly  bool // can be a workload's primary metric (`answers`), but is not compared on its own
@@ -75,6 +83,15 @@ type Deviation struct{ Latency, Service float64 }
 const (
 	Higher = "higher"
 	Lower  = "lower"
+)
+
+// Aggregation says which value of several runs a finding states and a gate judges.
+type Aggregation string
+
+// The aggregations.
+const (
+	Median Aggregation = "median"
+	Worst  Aggregation = "worst" // for rare events, which a median would hide
 )
 
 // Scope is the granularity of a metric: a run has one value per operation, phase or fault.
@@ -151,6 +168,16 @@ func (m Metric) Legend() string {
 // All returns the metrics in the order in which they are shown.
 func All() []Metric { return slices.Clone(all) }
 
+// Anomalies returns the metrics that a summary states whenever they are not zero.
+func Anomalies() (anomalies []Metric) {
+	for i := range all {
+		if m := &all[i]; m.Anomaly && m.DetailOf == "" {
+			anomalies = append(anomalies, *m)
+		}
+	}
+	return anomalies
+}
+
 // Find looks up a metric of the registry by name or alias.
 func Find(name string) (Metric, bool) {
 	for i := range all {
@@ -193,6 +220,10 @@ func withDefaults(metrics []Metric) []Metric {
 		m.Short = cmp.Or(m.Short, m.Name)
 		m.Heading = cmp.Or(m.Heading, m.Short)
 		m.Benchfmt = cmp.Or(m.Benchfmt, m.Name+"-"+string(m.Unit))
+		if m.Anomaly {
+			m.Aggregation = cmp.Or(m.Aggregation, Worst)
+		}
+		m.Aggregation = cmp.Or(m.Aggregation, Median)
 	}
 	return metrics
 }

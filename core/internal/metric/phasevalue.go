@@ -29,8 +29,10 @@ const (
 	BackwardReads = "backward-reads"
 )
 
-// freshness completes a metric of stale reads.
+// checkedReads is Metric.Needs for the metrics of stale reads.
+const checkedReads = "verification, and a phase that gets and overwrites the same keys: see the run's event reads-checked"
+
+// freshness completes a metric that describes stale reads further.
 func freshness(name, label string, group Group, unit Unit, help string) Metric {
-	return recorded(Metric{Name: name, Label: label, Short: label, Help: help, Group: group, Unit: unit, Better: Lower, Anomaly: true},
-		"verification, and a phase that gets and overwrites the same keys: see the run's event reads-checked")
+	return recorded(Metric{Name: name, Label: label, Short: label, Help: help, Group: group, Unit: unit, Better: Lower, Anomaly: true, DetailOf: StaleReads}, checkedReads)
 }

@@ -114,7 +114,7 @@ const ServerHint = "and server metrics such as allocations, or " + ServerPrefix 
 // OfServer defines the metric that is a statistic of a curated metric.
 func OfServer(c record.ServerMetric, statistic Statistic) Metric {
 	name := nameOf(c, statistic)
-	m := Metric{Name: name, Short: name, Heading: name, Group: Server, Scope: Phase, Server: &Derivation{c, statistic}}
+	m := Metric{Name: name, Short: name, Heading: name, Group: Server, Scope: Phase, Aggregation: Median, Server: &Derivation{c, statistic}}
 	m.Unit = cmp.Or(map[string]Unit{seconds: Nanoseconds, bytes: Bytes}[c.Unit], Count)
 	if bundled, better, known := bundledMetric(c.Name); known && bundled.Kind == c.Kind && bundled.Unit == c.Unit {
 		m.Better = better
