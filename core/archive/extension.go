@@ -6,26 +6,17 @@ import (
 	"database/sql"
 	"encoding/json"
 	"fmt"
-)
 
-// extension holds the planned runs that were added to an experiment. The original plan is part
-// of the checksum of every run, so it cannot change.
-type extension struct {
-	First   int               `json:"first"` // the position of the first added run
-	Runs    []json.RawMessage `json:"runs"`
-	Secrets json.RawMessage   `json:"secret_numbers,omitempty"` // of the whole plan
-}
+	"github.com/benchctl/benchctl/core/internal/design"
+)
 
 // plannedRunSQL selects the entry of a run in its experiment's extension, or null.
 const plannedRunSQL = `(select extension -> ('$.runs[' || (runs.position - (extension ->> 'first')) || ']') from experiments
 	where experiments.id = runs.experiment and extension is not null and runs.position >= extension ->> 'first')`
 
-// parseExtension parses an extension. A plan has the same fields, except for `first`.
-func parseExtension(document string) (x extension, err error) {
-	if document == "" {
-		return x, nil
-	}
-	if err := json.Unmarshal([]byte(document), &x); err != nil {
+func parseExtension(document string) (design.Extension, error) {
+	x, err := design.DecodeExtension([]byte(document))
+	if err != nil {
 		return x, unreadablef("read the planned runs of an experiment: %w", err)
 	}
 	return x, nil
@@ -40,19 +31,12 @@ func (e *archivedExperiment) includeExtension() error {
 	if err != nil {
 		return err
 	}
-	var fields map[string]json.RawMessage
-	var runs []json.RawMessage
-	if json.Unmarshal(e.Plan, &fields) != nil || json.Unmarshal(fields["runs"], &runs) != nil || len(runs) != added.First {
+	longer, err := added.AppendTo(e.Plan)
+	if err != nil {
 		return unreadablef("the extension of experiment %d does not fit its plan", e.ID)
 	}
-	if fields["runs"], err = json.Marshal(append(runs, added.Runs...)); err != nil {
-		return err
-	}
-	if added.Secrets != nil {
-		fields["secret_numbers"] = added.Secrets
-	}
-	e.Plan, err = json.Marshal(fields)
-	return err
+	e.Plan = longer
+	return nil
 }
 
 // ExtendExperiment archives the runs of a longer plan that follow the `planned` runs of the
@@ -77,7 +61,7 @@ func (a *Archive) ExtendExperiment(ctx context.Context, id int64, planned int, p
 		if original+len(current.Runs) != planned || len(longer.Runs) <= planned {
 			return archiveErrorf(ErrUnderWay, "the plan of experiment %d has changed in the meantime: run the command again", id)
 		}
-		text, err := json.Marshal(extension{original, append(current.Runs, longer.Runs[planned:]...), longer.Secrets})
+		text, err := json.Marshal(design.Extension{First: original, Runs: append(current.Runs, longer.Runs[planned:]...), Secrets: longer.Secrets})
 		if err != nil {
 			return err
 		}

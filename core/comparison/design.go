@@ -2,12 +2,12 @@ package comparison
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/core/internal/design"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
@@ -25,7 +25,7 @@ type DesignSource interface {
 type runDesign struct {
 	cluster int64        // the ID of the first run on the run's cluster; 0 unless clusters were reused
 	planned *plannedSide // nil unless the experiment ran until it was decided
-	looks   []int        // see plannedRun.EarlierLooks
+	looks   []int        // see design.Run.EarlierLooks
 	// adaptive is the most repeats that an adaptive gate allowed for the run's combination, or 0.
 	adaptive int
 }
@@ -45,36 +45,6 @@ type sequentialTest struct {
 	looks  stats.Looks // empty if the plan's workloads cannot be read
 	margin float64
 	most   int // the maximum number of blocks
-}
-
-// archivedPlan is the part of a plan that the statistics depend on: see docs/format/archive.md.
-type archivedPlan struct {
-	ReuseClusters bool             `json:"reuse_clusters"`
-	UntilDecided  float64          `json:"until_decided"`
-	Runs          []plannedRun     `json:"runs"`
-	Secrets       map[string][]int `json:"secret_numbers"`
-	Gate          struct {
-		Budget int64 `json:"budget_ns"`
-	} `json:"gate"`
-}
-
-type plannedRun struct {
-	Repeat          int               `json:"repeat"`
-	Store           string            `json:"store"`
-	Setup           string            `json:"setup"`
-	Nodes           int               `json:"nodes"`
-	Reads           string            `json:"reads"`
-	Options         map[string]string `json:"options"`
-	Env             map[string]string `json:"env"`
-	Endpoints       []string          `json:"endpoints"`
-	NodeHosts       []string          `json:"node_hosts"`
-	Distance        string            `json:"distance"`
-	Threads         int               `json:"threads"`
-	Workload        string            `json:"workload"`
-	Params          map[string]string `json:"params"`
-	Paired          bool              `json:"paired"`
-	NoServerMetrics bool              `json:"no_server_metrics"`
-	EarlierLooks    []int             `json:"earlier_looks"` // the complete repeats at each extension before the run
 }
 
 // readDesigns learns the design of the selected runs' experiments. It also reads their other
@@ -140,14 +110,14 @@ type boundLoad struct {
 	load       *load.Load
 }
 
-func (d designReader) read(design record.Design) error {
-	var plan archivedPlan
-	if err := json.Unmarshal(design.Plan, &plan); err != nil {
-		return fmt.Errorf("%w: the plan of experiment %d: %w", ErrDocument, design.Experiment, err)
+func (d designReader) read(archived record.Design) error {
+	plan, err := design.Decode(archived.Plan)
+	if err != nil {
+		return fmt.Errorf("%w: the plan of experiment %d: %w", ErrDocument, archived.Experiment, err)
 	}
 	var runs []*record.Run
 	used := map[string]bool{}
-	for _, id := range design.Runs {
+	for _, id := range archived.Runs {
 		if r := d.runs[id]; r != nil && r.Position >= 0 && r.Position < len(plan.Runs) {
 			runs, used[r.WorkloadSHA256] = append(runs, r), true
 		}
@@ -165,11 +135,11 @@ func (d designReader) read(design record.Design) error {
 				delete(clusters, side.deployment)
 			}
 		}
-		if plan.UntilDecided > 0 {
+		if plan.Mode() == design.UntilDecided {
 			of.planned = side
 			side.partial = side.partial || d.omitted[r.ID] && r.State == record.Complete && r.LostNodes == 0
 		}
-		if plan.Gate.Budget > 0 {
+		if plan.Mode() == design.Budget {
 			of.adaptive = side.repeats
 		}
 		d.into[r.ID] = of
@@ -184,21 +154,21 @@ func replacedCluster(r *record.Run) bool {
 
 // sidesOf returns the side of each position of a plan. `used` holds the hashes of the
 // experiment's workloads.
-func (d designReader) sidesOf(plan archivedPlan, used map[string]bool) []*plannedSide {
+func (d designReader) sidesOf(plan *design.Plan, used map[string]bool) []*plannedSide {
 	test := &sequentialTest{margin: plan.UntilDecided}
 	sides, known, rivals := make([]*plannedSide, len(plan.Runs)), map[string]*plannedSide{}, map[string]int{}
 	tests, countable := 0, true
 	for position, r := range plan.Runs {
 		test.most = max(test.most, r.Repeat+1)
-		deployment, comparison := plan.deployment(position), fmt.Sprintf("%q %q %d %d %t", r.Workload, r.Params, r.Threads, r.Nodes, r.Paired)
-		id := fmt.Sprintf("%s %s %q", deployment, comparison, r.Setup)
+		id := plan.SeriesKey(position)
 		if known[id] == nil {
-			bound := d.bind(r, used)
+			bound, comparison := d.bind(r, used), r.ComparisonKey()
 			known[id] = &plannedSide{test: test, comparison: comparison}
 			if plan.ReuseClusters && len(r.Endpoints) == 0 {
-				known[id].deployment = fmt.Sprint(deployment, bound.needsDisks())
+				known[id].deployment = plan.ClusterKey(position, bound.load)
 			}
-			if countable = countable && bound.load != nil; countable {
+			countable = countable && bound.load != nil
+			if countable {
 				tests += rivals[comparison] * TestsPerPair(bound.definition, bound.load, r.Threads)
 			}
 			rivals[comparison]++
@@ -206,28 +176,14 @@ func (d designReader) sidesOf(plan archivedPlan, used map[string]bool) []*planne
 		sides[position] = known[id]
 		sides[position].repeats++
 	}
-	if plan.UntilDecided > 0 && countable {
+	if plan.Mode() == design.UntilDecided && countable {
 		test.looks, _ = stats.PlanLooksFor(test.most, tests) // without looks, the results get a warning
 	}
 	return sides
 }
 
-// deployment returns a key that is equal for the positions that can share a cluster, unless
-// their workloads differ in disk faults.
-func (p archivedPlan) deployment(position int) string {
-	r := p.Runs[position]
-	var key strings.Builder
-	fmt.Fprintf(&key, "%q %d %q %q %q %q %q %q %t", r.Store, r.Nodes, r.Reads, r.Options, r.Env, r.Endpoints, r.NodeHosts, r.Distance, r.NoServerMetrics)
-	for _, variable := range slices.Sorted(maps.Keys(p.Secrets)) { // masked secrets look alike
-		if numbers := p.Secrets[variable]; position < len(numbers) {
-			fmt.Fprintf(&key, " %d", numbers[position])
-		}
-	}
-	return key.String()
-}
-
 // bind finds the workload of a planned run. After a merge, several workloads can have its name.
-func (d designReader) bind(r plannedRun, used map[string]bool) boundLoad {
+func (d designReader) bind(r design.Run, used map[string]bool) boundLoad {
 	var found record.Workload
 	for _, w := range d.workloads {
 		if !used[found.SHA256] && strings.HasPrefix(r.Workload, w.Name) && r.Workload == fmt.Sprintf("%s@%d", w.Name, w.Version) {
@@ -248,13 +204,10 @@ func (d designReader) bind(r plannedRun, used map[string]bool) boundLoad {
 	return bound
 }
 
-func (b boundLoad) needsDisks() bool {
-	return b.load != nil && slices.ContainsFunc(b.load.Phases, func(p load.Phase) bool { return slices.ContainsFunc(p.Faults, load.Fault.NeedsDisk) })
-}
-
 // noteDesign attaches the design of its experiment to a run.
 func (r *Run) noteDesign(d runDesign) {
-	if r.runDesign = d; d.planned != nil {
+	r.runDesign = d
+	if d.planned != nil {
 		d.planned.runs = append(d.planned.runs, r)
 	}
 }

@@ -2,11 +2,11 @@ package experiment
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"time"
 
+	"github.com/benchctl/benchctl/core/internal/design"
 	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/internal/yamlfile"
 	"github.com/benchctl/benchctl/core/record"
@@ -22,15 +22,16 @@ type Scheduler interface {
 }
 
 // Adaptive reports whether the experiment is a gate with a time budget.
-func (t Terms) Adaptive() bool { return t.Gate != nil && t.Gate.Budget > 0 }
+func (t Terms) Adaptive() bool { return t.mode() == design.Budget }
 
 // StopsEarly reports whether the results decide how many of the planned runs are executed.
-func (t Terms) StopsEarly() bool { return t.UntilDecided > 0 || t.Adaptive() || t.Capacity != nil }
+func (t Terms) StopsEarly() bool { return t.mode() != design.Fixed }
 
 // SetBudget makes the spec's gate adaptive, or gives it a fixed number of repeats if the budget is
 // 0. An adaptive gate's repeat count of 1 is raised to MostBlocks.
 func (s *Spec) SetBudget(budget time.Duration) {
-	if s.Gate.Budget = budget; budget > 0 && s.Repeat == 1 {
+	s.Gate.Budget = budget
+	if budget > 0 && s.Repeat == 1 {
 		s.Repeat = MostBlocks
 	}
 }
@@ -134,16 +135,17 @@ func (p *Plan) WithinBudget(pending []Run, archived []record.Run, undecided func
 	return needed
 }
 
-var errNoScheduler = errors.New("the plan is a gate with a budget, but the executor has no scheduler: package runner supplies one")
+// budgetScheduler chooses the runs of a gate with a budget again after every round.
+type budgetScheduler struct{ fixedScheduler }
 
-// schedule lets the scheduler of an adaptive gate choose from all runs that have not been executed.
-func (e *execution) schedule(ctx context.Context, outcome *Outcome, left *remaining, executed []Run) (err error) {
-	left.pending = slices.DeleteFunc(left.pending, func(run Run) bool {
-		return slices.ContainsFunc(executed, func(done Run) bool { return done.Position == run.Position })
-	})
-	if left.runs, err = e.executor.Scheduler.Needed(ctx, outcome.Experiment, left.pending); err != nil {
+func (s budgetScheduler) start(ctx context.Context, q *queue) error {
+	return q.choose(ctx, s.executor.Scheduler)
+}
+
+func (s budgetScheduler) update(ctx context.Context, q *queue, _ scheduledRound) error {
+	if err := q.choose(ctx, s.executor.Scheduler); err != nil {
 		return err
 	}
-	outcome.Spared = len(left.pending) - len(left.runs)
+	s.executor.Observer.Looked(q.needed)
 	return nil
 }

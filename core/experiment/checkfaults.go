@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/internal/design"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/protocol"
@@ -59,14 +60,7 @@ func (r Run) CheckFaults(ctx context.Context, plugin protocol.Description, nodes
 }
 
 // needsDisks reports whether nodes need disks that can lose power and fail.
-func (r Run) needsDisks() bool {
-	for _, phase := range r.load.Phases {
-		if slices.ContainsFunc(phase.Faults, load.Fault.NeedsDisk) {
-			return true
-		}
-	}
-	return false
-}
+func (r Run) needsDisks() bool { return design.NeedsDisks(r.load) }
 
 // whyNotInjectable returns why a fault cannot be injected into a setup, however the nodes are
 // provisioned. It returns "" if there is no such reason.

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/internal/errkind"
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/hint"
@@ -188,23 +189,46 @@ func (p *Plan) Needed(runs []Run, pairs []Pair) []Run {
 	return p.wholeRounds(runs, func(run Run) bool { return wanted[run.combination()] })
 }
 
-// remaining holds an experiment's incomplete runs.
-type remaining struct {
-	runs   []Run // to be executed, in the plan's order
-	failed []Run
-	// pending holds the runs of an adaptive gate that have not been executed, needed or not.
-	pending []Run
+// sequentialScheduler performs an interim analysis after every block.
+type sequentialScheduler struct {
+	fixedScheduler
+	failed []Run // did not complete, and an undecided pair needs them
 }
 
-// interimAnalysis runs an interim analysis, and skips all runs except those that an undecided pair
-// still needs.
-func (e *execution) interimAnalysis(ctx context.Context, outcome *Outcome, left *remaining) error {
-	undecided, err := e.executor.Decider.Undecided(ctx, outcome.Experiment)
+func (s *sequentialScheduler) start(ctx context.Context, q *queue) error {
+	q.needed = q.pending
+	if len(q.pending) == len(s.plan.Runs) {
+		return nil // there are no results yet
+	}
+	return s.analyze(ctx, q)
+}
+
+func (s *sequentialScheduler) update(ctx context.Context, q *queue, done scheduledRound) error {
+	for i, end := range done.ends {
+		if end.state != record.Complete {
+			s.failed = append(s.failed, done.runs[i])
+		}
+	}
+	if len(q.needed) > 0 && q.needed[0].Repeat == done.runs[0].Repeat {
+		return nil
+	}
+	if err := s.analyze(ctx, q); err != nil {
+		return err
+	}
+	s.executor.Observer.Looked(q.needed)
+	return nil
+}
+
+// analyze skips all runs except those that an undecided pair still needs. Decisions are final, so
+// the skipped runs are no longer pending.
+func (s *sequentialScheduler) analyze(ctx context.Context, q *queue) error {
+	undecided, err := s.executor.Decider.Undecided(ctx, q.experiment)
 	if err != nil {
 		return err
 	}
-	before := len(left.runs) + len(left.failed)
-	left.runs, left.failed = e.plan.Needed(left.runs, undecided), e.plan.Needed(left.failed, undecided)
-	outcome.Spared += before - len(left.runs) - len(left.failed)
-	return e.deployments.keepFor(left.runs)
+	before := len(q.needed) + len(s.failed)
+	q.needed, s.failed = s.plan.Needed(q.needed, undecided), s.plan.Needed(s.failed, undecided)
+	q.pending = q.needed
+	q.spared += before - len(q.needed) - len(s.failed)
+	return s.deployments.keepFor(q.needed)
 }

@@ -1,8 +1,6 @@
 package experiment
 
 import (
-	"bytes"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"maps"
@@ -12,37 +10,21 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/design"
 	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/secret"
 )
 
-// The versions of the archived plan format. Only a plan with masked secrets has the newer
-// version, so that an older benchctl cannot resume it with the mask as a password.
-const (
-	planVersion       = 1
-	maskedPlanVersion = 2
-)
-
-// planDocument is a plan as it is archived; docs/format/archive.md describes it.
-type planDocument struct {
-	Version int `json:"version"`
-	Plan
-	Secrets secretNumbers `json:"secret_numbers,omitempty"`
-	// Unshuffled lists the positions of the first repeat in the order of the spec's lists, from
-	// which an extension shuffles further repeats.
-	Unshuffled []int `json:"unshuffled,omitempty"`
-}
-
 // Document returns the plan as JSON for the archive. It contains everything needed to
 // execute the runs except the workload definitions and the secrets.
 func (p *Plan) Document() ([]byte, error) {
 	cache := &secret.Cache{Set: secret.Input}
-	document := planDocument{Version: planVersion, Plan: *p, Unshuffled: p.unshuffledPositions()}
+	document := p.toDocument()
 	if numbers, found := p.numberSecrets(cache); found {
-		document.Version, document.Secrets = maskedPlanVersion, numbers
+		document.Version, document.Secrets = design.MaskedVersion, numbers
 	}
-	text, err := json.Marshal(document)
+	text, err := document.Encode()
 	return cache.JSON(text), err
 }
 
@@ -57,17 +39,16 @@ var ErrPlan = errors.New("the archived plan cannot be read")
 // definition that was archived as name@version. Masked secrets are read from the
 // environment: see [Plan.CheckSecrets].
 func ParsePlan(document []byte, archived func(ref string) (*workload.Definition, error)) (*Plan, error) {
-	if bytes.HasPrefix(bytes.TrimSpace(document), []byte("[")) {
+	read, err := design.Decode(document)
+	if errors.Is(err, design.ErrBareRuns) {
 		return nil, ErrOldPlan
-	}
-	var read planDocument
-	if err := json.Unmarshal(document, &read); err != nil {
+	} else if err != nil {
 		return nil, errkind.Errorf(ErrPlan, "read the plan: %w", err)
 	}
-	if read.Version != planVersion && read.Version != maskedPlanVersion {
-		return nil, fmt.Errorf("read the plan: unsupported version %d (this benchctl supports version %d): upgrade benchctl", read.Version, maskedPlanVersion)
+	if read.Version != design.PlainVersion && read.Version != design.MaskedVersion {
+		return nil, fmt.Errorf("read the plan: unsupported version %d (this benchctl supports version %d): upgrade benchctl", read.Version, design.MaskedVersion)
 	}
-	plan := &read.Plan
+	plan := planFromDocument(read)
 	if plan.Timeout <= 0 || len(plan.Runs) == 0 {
 		return nil, errkind.Errorf(ErrPlan, "read the plan: the runs or the timeout are missing")
 	}
@@ -97,7 +78,6 @@ func ParsePlan(document []byte, archived func(ref string) (*workload.Definition,
 	if err := plan.checkSearches(); err != nil {
 		return nil, err
 	}
-	plan.secrets, plan.unshuffled = read.Secrets, read.Unshuffled
 	plan.restoreSecrets()
 	plan.name()
 	plan.Terms = plan.masked()

@@ -74,76 +74,60 @@ func (x *Executor) execute(ctx context.Context, plan *Plan, earlier Earlier) (ou
 	if err := plan.CheckSecrets(earlier.Missing(plan)); err != nil {
 		return Outcome{}, err
 	}
-	if plan.UntilDecided > 0 && x.Decider == nil {
-		return Outcome{}, errors.New("the plan runs until it is decided, but the executor has no decider: package runner supplies one")
-	}
-	if plan.Adaptive() && x.Scheduler == nil {
-		return Outcome{}, errNoScheduler
-	}
 	e := x.execution(plan, earlier)
+	s, err := e.newScheduler()
+	if err != nil {
+		return Outcome{}, err
+	}
 	defer func() { err = secret.Input.Error(errors.Join(err, e.deployments.close())) }()
 	if outcome.Experiment, err = e.begin(ctx); err != nil {
 		return Outcome{}, err
 	}
-	left := remaining{runs: earlier.Missing(plan)}
-	outcome.Complete = len(plan.Runs) - len(left.runs)
-	if plan.Capacity != nil {
-		err := e.executeSteps(ctx, &outcome, left.runs)
-		return outcome, err
+	q := &queue{experiment: outcome.Experiment, pending: earlier.Missing(plan)}
+	outcome.Complete = len(plan.Runs) - len(q.pending)
+	err = e.executeQueue(ctx, s, q, &outcome)
+	outcome.Spared = q.spared
+	return outcome, err
+}
+
+// executeQueue executes rounds until the scheduler needs no more, and counts their runs.
+func (e *execution) executeQueue(ctx context.Context, s scheduler, q *queue, outcome *Outcome) error {
+	if err := s.start(ctx, q); err != nil {
+		return err
 	}
-	if plan.UntilDecided > 0 && outcome.Complete > 0 {
-		if err := e.interimAnalysis(ctx, &outcome, &left); err != nil {
-			return outcome, err
+	e.executor.Observer.ExperimentStarted(q.experiment, q.needed)
+	for len(q.needed) > 0 {
+		if err := ctx.Err(); err != nil {
+			return err
 		}
-	}
-	if plan.Adaptive() {
-		left.pending = left.runs
-		if err := e.schedule(ctx, &outcome, &left, nil); err != nil {
-			return outcome, err
-		}
-	}
-	x.Observer.ExperimentStarted(outcome.Experiment, left.runs)
-	for len(left.runs) > 0 {
-		if ctx.Err() != nil {
-			return outcome, ctx.Err()
-		}
-		runs := plan.firstRound(left.runs)
-		left.runs = left.runs[len(runs):]
-		ends, err := e.executeTogether(ctx, outcome.Experiment, runs)
+		next, err := s.next(ctx, q)
 		if err != nil {
-			return outcome, err
+			return err
 		}
-		for i, end := range ends {
+		next.ends, err = e.executeTogether(ctx, q.experiment, next)
+		if err != nil {
+			return err
+		}
+		for _, end := range next.ends {
 			outcome.count(end)
-			if end.state != record.Complete {
-				left.failed = append(left.failed, runs[i])
-			}
 		}
-		if ends[0].state == record.Interrupted && ctx.Err() != nil {
-			return outcome, ctx.Err()
+		if next.ends[0].state == record.Interrupted && ctx.Err() != nil {
+			return ctx.Err()
 		}
-		if blockEnds := len(left.runs) == 0 || left.runs[0].Repeat != runs[0].Repeat; blockEnds && plan.UntilDecided > 0 {
-			if err := e.interimAnalysis(ctx, &outcome, &left); err != nil {
-				return outcome, err
-			}
-			x.Observer.Looked(left.runs)
-		}
-		if plan.Adaptive() {
-			if err := e.schedule(ctx, &outcome, &left, runs); err != nil {
-				return outcome, err
-			}
-			x.Observer.Looked(left.runs)
+		q.remove(next.runs)
+		if err := s.update(ctx, q, next); err != nil {
+			return err
 		}
 	}
-	return outcome, nil
+	return nil
 }
 
 // executeTogether executes one round of a paired plan, or a single run otherwise.
-func (e *execution) executeTogether(ctx context.Context, experiment int64, runs []Run) ([]runOutcome, error) {
-	if e.plan.IsPaired(runs[0]) {
-		return e.executeRound(ctx, experiment, runs)
+func (e *execution) executeTogether(ctx context.Context, experiment int64, r scheduledRound) ([]runOutcome, error) {
+	if e.plan.IsPaired(r.runs[0]) {
+		return e.executeRound(ctx, experiment, r.runs)
 	}
-	end, err := e.executeRun(ctx, experiment, runs[0], nil)
+	end, err := e.executeRun(ctx, experiment, r.runs[0], r.step)
 	return []runOutcome{end}, err
 }
 

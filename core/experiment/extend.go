@@ -1,10 +1,10 @@
 package experiment
 
 import (
-	"encoding/json"
 	"math/rand/v2"
 	"slices"
 
+	"github.com/benchctl/benchctl/core/internal/design"
 	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/internal/hint"
 	"github.com/benchctl/benchctl/internal/limits"
@@ -37,7 +37,7 @@ func (p *Plan) addRuns(combinations []Run) {
 	}
 }
 
-// unshuffledPositions returns the value of planDocument.Unshuffled.
+// unshuffledPositions returns the value of design.Plan.Unshuffled.
 func (p *Plan) unshuffledPositions() []int {
 	if !slices.ContainsFunc(p.Runs, func(r Run) bool { return r.listed > 0 }) {
 		return p.unshuffled
@@ -87,13 +87,12 @@ func (p *Plan) Extend(document []byte, repeats int, earlier Earlier) ([]byte, er
 	if err := checkNumber("repeats", hint.ChangeRepeat, repeats, limits.Runs.Int()); err != nil {
 		return nil, err
 	}
-	if p.UntilDecided > 0 {
+	switch p.mode() {
+	case design.UntilDecided:
 		return nil, errkind.Errorf(ErrNumber, "an experiment that runs until it is decided cannot be extended, because its significance level depends on its maximum number of repeats: start a new experiment")
-	}
-	if p.Capacity != nil {
+	case design.Capacity:
 		return nil, errkind.Errorf(ErrNumber, "a capacity search cannot be extended: start a new experiment with more repeats")
-	}
-	if p.Adaptive() {
+	case design.Budget:
 		return nil, errkind.Errorf(ErrNumber, "a gate with a budget cannot be extended, because its significance level depends on its maximum number of repeats: start a new experiment")
 	}
 	if err := p.CheckSecrets(p.Runs); err != nil { // combinations may differ only in a secret
@@ -124,8 +123,8 @@ func (p *Plan) Extend(document []byte, repeats int, earlier Earlier) ([]byte, er
 		return nil, err
 	}
 	// The added runs are copied from the document, in which secrets are still masked.
-	var longer planDocument
-	if err := json.Unmarshal(document, &longer); err != nil || len(longer.Runs) != len(p.Runs) {
+	longer, err := design.Decode(document)
+	if err != nil || len(longer.Runs) != len(p.Runs) {
 		return nil, errkind.Errorf(ErrPlan, "the document is not that of the plan")
 	}
 	looks := p.looksAfter(earlier)
@@ -144,7 +143,7 @@ func (p *Plan) Extend(document []byte, repeats int, earlier Earlier) ([]byte, er
 			longer.Secrets[variable] = append(numbers, numbers[side])
 		}
 	}
-	return json.Marshal(longer)
+	return longer.Encode()
 }
 
 // looksAfter returns the value of Run.EarlierLooks for runs that are added now, by the position of

@@ -14,9 +14,7 @@ import (
 var maxSides = limits.PairedSides.Int()
 
 // comparison returns a key that is equal for runs that are compared with each other.
-func (r Run) comparison() string {
-	return fmt.Sprintf("%q %q %d %d %t", r.Workload, r.Params, r.Threads, r.Nodes, r.Paired)
-}
+func (r Run) comparison() string { return r.toDesign().ComparisonKey() }
 
 // IsPaired reports whether a run of the plan is measured in slices.
 func (p *Plan) IsPaired(run Run) bool { return p.Paired || run.Paired }

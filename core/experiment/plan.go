@@ -161,7 +161,7 @@ type Plan struct {
 	archived   map[[2]string][]archivedRun     // by store and workload hash; see NoteArchived
 	hashes     map[string]string               // of the workloads, by name@version; see NoteArchived
 	secrets    secretNumbers                   // of an archived plan
-	unshuffled []int                           // of an archived plan: see planDocument
+	unshuffled []int                           // of an archived plan: see design.Plan
 }
 
 // NewPlan expands a spec into runs. Each repeat executes every combination once, in an

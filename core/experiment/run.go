@@ -72,14 +72,10 @@ func (r Run) Definition() *workload.Definition { return r.definition }
 func (r Run) Load() *load.Load { return r.load }
 
 // Deployment returns a key that is equal for runs that can share a cluster.
-func (r Run) Deployment() string {
-	return fmt.Sprintf("%q %d %q %q %q %q %q %q %t %t %t", r.Store, r.Nodes, r.Reads, r.Options, r.Env, r.Endpoints, r.NodeHosts, r.Distance, r.needsDisks(), r.NoServerMetrics, r.load.Bulk())
-}
+func (r Run) Deployment() string { return r.toDesign().ClusterKey(r.load) }
 
 // combination returns a key that is unique among the runs of one repeat.
-func (r Run) combination() string {
-	return fmt.Sprintf("%s %q %d %q %q %t", r.Deployment(), r.Setup, r.Threads, r.Workload, r.Params, r.Paired) + r.Axis
-}
+func (r Run) combination() string { return r.toDesign().SeriesKey(r.load) }
 
 // labels returns the experiment's labels plus the name of the run's setup.
 func (r Run) labels(common map[string]string) map[string]string {

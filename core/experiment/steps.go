@@ -53,53 +53,50 @@ type grown struct {
 	need   Forecast // of the latest step
 }
 
-// executeSteps executes a capacity search. A step that is stopped ends the ascent of its search.
-func (e *execution) executeSteps(ctx context.Context, outcome *Outcome, pending []Run) error {
-	scheduler, ok := e.executor.Scheduler.(StepScheduler)
-	if !ok {
-		return errors.New("the plan is a capacity search, but the executor has no scheduler for it: package runner supplies one")
+// capacityScheduler chooses the steps of a capacity search.
+type capacityScheduler struct {
+	*execution
+	steps     StepScheduler
+	timeSpent map[string]time.Duration // by store
+	began     time.Time                // of the current step, including the analysis that chose it
+}
+
+func (s *capacityScheduler) start(ctx context.Context, q *queue) error {
+	s.began = time.Now()
+	return q.choose(ctx, s.steps)
+}
+
+func (s *capacityScheduler) next(ctx context.Context, q *queue) (scheduledRound, error) {
+	run, step, err := s.nextStep(ctx, q)
+	if err != nil {
+		return scheduledRound{}, err
 	}
-	spent := map[string]time.Duration{} // by store
-	for first := true; ; first = false {
-		began := time.Now()
-		needed, err := scheduler.Needed(ctx, outcome.Experiment, pending)
-		if err != nil {
-			return err
-		}
-		if outcome.Spared = len(pending) - len(needed); first {
-			e.executor.Observer.ExperimentStarted(outcome.Experiment, needed)
-		} else {
-			e.executor.Observer.Looked(needed)
-		}
-		if len(needed) == 0 {
-			return nil
-		}
-		run, step, err := e.nextStep(ctx, scheduler, outcome.Experiment, needed, spent)
-		if err == nil {
-			err = e.deployments.keepGrown(e.plan.searchOf(run), run)
-		}
-		if err != nil {
-			return err
-		}
-		end, err := e.executeRun(ctx, outcome.Experiment, run, step)
-		if err != nil {
-			return err
-		}
-		if outcome.count(end); ctx.Err() != nil {
-			return ctx.Err()
-		}
-		spent[run.Store] += time.Since(began)
-		pending = slices.DeleteFunc(pending, func(other Run) bool {
-			above := e.plan.searchOf(other) == e.plan.searchOf(run) && e.plan.sizeOf(other) >= e.plan.sizeOf(run)
-			return other.Position == run.Position || step.stopped && above
+	return scheduledRound{runs: []Run{run}, step: step}, s.deployments.keepGrown(s.plan.searchOf(run), run)
+}
+
+// update ends the ascent of a search whose step was stopped.
+func (s *capacityScheduler) update(ctx context.Context, q *queue, done scheduledRound) error {
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+	run := done.runs[0]
+	s.timeSpent[run.Store] += time.Since(s.began)
+	if done.step.stopped {
+		q.pending = slices.DeleteFunc(slices.Clone(q.pending), func(other Run) bool {
+			return s.plan.searchOf(other) == s.plan.searchOf(run) && s.plan.sizeOf(other) >= s.plan.sizeOf(run)
 		})
 	}
+	if err := s.start(ctx, q); err != nil {
+		return err
+	}
+	s.executor.Observer.Looked(q.needed)
+	return nil
 }
 
 // nextStep chooses among the searches. Each leaves an equal part of its store's budget for every
 // later search, and may use the rest only after those have had their turn.
-func (e *execution) nextStep(ctx context.Context, scheduler StepScheduler, experiment int64, needed []Run, spent map[string]time.Duration) (Run, *capacityStep, error) {
-	budget, searches := e.plan.Capacity.Budget, groupBy(needed, e.plan.searchOf)
+func (s *capacityScheduler) nextStep(ctx context.Context, q *queue) (Run, *capacityStep, error) {
+	budget, searches := s.plan.Capacity.Budget, groupBy(q.needed, s.plan.searchOf)
 	ofStore := func(searches [][]Run, store string) (n time.Duration) {
 		for _, runs := range searches {
 			if runs[0].Store == store {
@@ -108,21 +105,21 @@ func (e *execution) nextStep(ctx context.Context, scheduler StepScheduler, exper
 		}
 		return n
 	}
-	steps, all := make([]*capacityStep, len(searches)), groupBy(e.plan.Runs, e.plan.searchOf)
+	steps, all := make([]*capacityStep, len(searches)), groupBy(s.plan.Runs, s.plan.searchOf)
 	for i, runs := range searches {
 		run := runs[0]
-		forecast, err := scheduler.Forecast(ctx, experiment, run)
+		forecast, err := s.steps.Forecast(ctx, q.experiment, run)
 		if err != nil {
 			return run, nil, err
 		}
-		steps[i] = &capacityStep{Forecast: forecast, left: time.Duration(float64(budget)*(1-stopMargin)) - spent[run.Store]}
+		steps[i] = &capacityStep{Forecast: forecast, left: time.Duration(float64(budget)*(1-stopMargin)) - s.timeSpent[run.Store]}
 		reserved := budget / ofStore(all, run.Store) * ofStore(searches[i+1:], run.Store)
 		if budget == 0 || forecast.Took <= steps[i].left-reserved {
 			steps[i].left -= reserved
 			return run, steps[i], nil
 		}
 	}
-	i := max(0, slices.IndexFunc(steps, func(s *capacityStep) bool { return s.Took <= s.left }))
+	i := max(0, slices.IndexFunc(steps, func(step *capacityStep) bool { return step.Took <= step.left }))
 	return searches[i][0], steps[i], nil
 }
 

@@ -2,7 +2,6 @@ package pages
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"math"
 	"slices"
@@ -10,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/design"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/stats"
@@ -131,9 +131,8 @@ func (f *follower) begin(ctx context.Context, id int64) error {
 	}
 	f.place = fmt.Sprintf("Run %d", id)
 	e, err := f.archive.Experiment(ctx, run.Experiment)
-	var plan struct{ Runs []json.RawMessage }
-	if err == nil && json.Unmarshal(e.Plan, &plan) == nil && run.Position >= 0 && len(plan.Runs) > 1 {
-		f.place += fmt.Sprintf(" (%d of %d in experiment %d)", run.Position+1, len(plan.Runs), run.Experiment)
+	if planned := design.CountRuns(e.Plan); err == nil && run.Position >= 0 && planned > 1 {
+		f.place += fmt.Sprintf(" (%d of %d in experiment %d)", run.Position+1, planned, run.Experiment)
 	}
 	return nil
 }

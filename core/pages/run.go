@@ -11,6 +11,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/internal/design"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/review"
@@ -161,11 +162,8 @@ func (s *Server) repeatSection(r *http.Request, a record.Account) report.Section
 	if err != nil {
 		return section // omit the plan
 	}
-	var plan struct {
-		Name, Source string
-		Runs         []json.RawMessage
-	}
-	if json.Unmarshal(e.Plan, &plan) != nil {
+	plan, err := design.Decode(e.Plan)
+	if err != nil {
 		return section // an older plan format
 	}
 	if a.Position >= 0 && a.Position < len(plan.Runs) {

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/core/internal/design"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 )
@@ -232,7 +233,7 @@ func JudgeGates(ctx context.Context, from *archive.Archive, c *comparison.Compar
 // search.
 func gateVerdict(ctx context.Context, from *archive.Archive, id int64) (*comparison.FinalVerdict, error) {
 	e, err := from.Experiment(ctx, id)
-	if err != nil || !hasCriteria(e.Plan) {
+	if err != nil || !design.MayHaveCriteria(e.Plan) {
 		return nil, err
 	}
 	r, err := OfExperiment(ctx, from, id)

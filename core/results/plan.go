@@ -1,15 +1,14 @@
 package results
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
 	"fmt"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/core/internal/design"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/workload"
 )
@@ -75,7 +74,7 @@ func newestJudged(ctx context.Context, from *archive.Archive, c *comparison.Comp
 	for _, e := range slices.Backward(experiments) {
 		// The targets of a workload are not in the plan, so they count only in a selection of
 		// one experiment.
-		if !hasCriteria(e.Plan) && (len(selected) > 1 || len(c.Targets) == 0 || !isWholePlan(e.Plan)) {
+		if !design.MayHaveCriteria(e.Plan) && (len(selected) > 1 || len(c.Targets) == 0 || design.CountRuns(e.Plan) == 0) {
 			continue
 		}
 		runs, err := from.RunsOf(ctx, e.ID)
@@ -88,23 +87,4 @@ func newestJudged(ctx context.Context, from *archive.Archive, c *comparison.Comp
 		}
 	}
 	return 0, nil, nil
-}
-
-// hasCriteria reports whether an archived plan has a gate or targets. It decodes only the
-// plans that may, because an archive can hold thousands.
-func hasCriteria(document []byte) bool {
-	mentions := func(field string) bool { return bytes.Contains(document, []byte(field)) }
-	if !mentions(`"gate":`) && !mentions(`"require":`) && !mentions(`"capacity":`) {
-		return false
-	}
-	var terms experiment.Terms
-	err := json.Unmarshal(document, &terms)
-	return err != nil || terms.Gate != nil || terms.Capacity != nil || len(terms.Require) > 0 // ParsePlan reports the error
-}
-
-// isWholePlan reports whether a document is a plan with runs. Imports and the experiments of
-// the first release have none.
-func isWholePlan(document []byte) bool {
-	var plan struct{ Runs []json.RawMessage }
-	return json.Unmarshal(document, &plan) == nil && len(plan.Runs) > 0
 }

@@ -4,12 +4,12 @@ package review
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/internal/design"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/workloads"
@@ -50,8 +50,8 @@ func Page(ctx context.Context, from *archive.Archive, c *comparison.Comparison, 
 func filesOf(ctx context.Context, from *archive.Archive, c *comparison.Comparison, experiments []record.Experiment) ([]report.File, error) {
 	var files []report.File
 	for _, e := range experiments {
-		var plan struct{ Name, Source string }
-		if err := json.Unmarshal(e.Plan, &plan); err != nil || plan.Source == "" {
+		plan, err := design.Decode(e.Plan)
+		if err != nil || plan.Source == "" {
 			continue // an old plan, or one that came only from flags
 		}
 		if !slices.ContainsFunc(files, func(f report.File) bool { return f.Text == plan.Source }) {

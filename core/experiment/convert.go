@@ -1,0 +1,85 @@
+package experiment
+
+import "github.com/benchctl/benchctl/core/internal/design"
+
+// The exported types of this package cannot be aliases of internal types, so they are converted
+// to and from the plan document. A test checks that no field is lost.
+
+func (p *Plan) toDocument() *design.Plan {
+	d := &design.Plan{Version: design.PlainVersion, Terms: p.toDesign(), Unshuffled: p.unshuffledPositions()}
+	for _, run := range p.Runs {
+		d.Runs = append(d.Runs, run.toDesign())
+	}
+	return d
+}
+
+// planFromDocument returns a plan whose runs have no workload definitions yet.
+func planFromDocument(d *design.Plan) *Plan {
+	p := &Plan{Terms: termsFromDesign(d.Terms), secrets: d.Secrets, unshuffled: d.Unshuffled}
+	for _, run := range d.Runs {
+		p.Runs = append(p.Runs, runFromDesign(run))
+	}
+	return p
+}
+
+func (t Terms) mode() design.Mode { return t.toDesign().Mode() }
+
+func (t Terms) toDesign() design.Terms {
+	terms := design.Terms{
+		Name: t.Name, Summary: t.Summary, Source: t.Source, Seed: t.Seed, Labels: t.Labels,
+		Timeout: t.Timeout, ReadyTimeout: t.ReadyTimeout, Verify: t.Verify, KeyPrefix: t.KeyPrefix, Allow: t.Allow,
+		StorageLimit: t.StorageLimit, DataDir: t.DataDir, Hosts: t.Hosts, KeepData: t.KeepData, ReuseClusters: t.ReuseClusters,
+		UntilDecided: t.UntilDecided, Paired: t.Paired, Require: t.Require, Scorecard: t.Scorecard, Gate: (*design.Gate)(t.Gate),
+		Suite: (*design.Suite)(t.Suite), Profile: t.Profile,
+	}
+	for _, skip := range t.Skipped {
+		terms.Skipped = append(terms.Skipped, design.Skip(skip))
+	}
+	if t.Capacity != nil {
+		terms.Capacity = &design.Search{Budget: t.Capacity.Budget}
+		for _, axis := range t.Capacity.Axes {
+			terms.Capacity.Axes = append(terms.Capacity.Axes, design.Axis(axis))
+		}
+	}
+	return terms
+}
+
+func termsFromDesign(t design.Terms) Terms {
+	terms := Terms{
+		Name: t.Name, Summary: t.Summary, Source: t.Source, Seed: t.Seed, Labels: t.Labels,
+		Timeout: t.Timeout, ReadyTimeout: t.ReadyTimeout, Verify: t.Verify, KeyPrefix: t.KeyPrefix, Allow: t.Allow,
+		StorageLimit: t.StorageLimit, DataDir: t.DataDir, Hosts: t.Hosts, KeepData: t.KeepData, ReuseClusters: t.ReuseClusters,
+		UntilDecided: t.UntilDecided, Paired: t.Paired, Require: t.Require, Scorecard: t.Scorecard, Gate: (*Gate)(t.Gate),
+		Suite: (*Suite)(t.Suite), Profile: t.Profile,
+	}
+	for _, skip := range t.Skipped {
+		terms.Skipped = append(terms.Skipped, Skip(skip))
+	}
+	if t.Capacity != nil {
+		terms.Capacity = &Capacity{Budget: t.Capacity.Budget}
+		for _, axis := range t.Capacity.Axes {
+			terms.Capacity.Axes = append(terms.Capacity.Axes, Axis(axis))
+		}
+	}
+	return terms
+}
+
+func (r Run) toDesign() design.Run {
+	return design.Run{
+		Position: r.Position, Repeat: r.Repeat, Store: r.Store, Setup: r.Setup, Nodes: r.Nodes,
+		Reads: r.Reads, Options: r.Options, Env: r.Env, Endpoints: r.Endpoints, NodeHosts: r.NodeHosts,
+		Distance: r.Distance, Threads: r.Threads, Workload: r.Workload, Params: r.Params, Seed: r.Seed,
+		Paired: r.Paired, Span: string(r.Span), Guest: r.Guest, NoServerMetrics: r.NoServerMetrics, Axis: r.Axis,
+		EarlierLooks: r.EarlierLooks,
+	}
+}
+
+func runFromDesign(r design.Run) Run {
+	return Run{
+		Position: r.Position, Repeat: r.Repeat, Store: r.Store, Setup: r.Setup, Nodes: r.Nodes,
+		Reads: r.Reads, Options: r.Options, Env: r.Env, Endpoints: r.Endpoints, NodeHosts: r.NodeHosts,
+		Distance: r.Distance, Threads: r.Threads, Workload: r.Workload, Params: r.Params, Seed: r.Seed,
+		Paired: r.Paired, Span: Span(r.Span), Guest: r.Guest, NoServerMetrics: r.NoServerMetrics, Axis: r.Axis,
+		EarlierLooks: r.EarlierLooks,
+	}
+}

@@ -1,0 +1,25 @@
+package design
+
+// Mode is the rule that decides which of the planned runs are executed.
+type Mode int
+
+// The modes. In all but Fixed, the planned runs are a maximum.
+const (
+	Fixed        Mode = iota // every run
+	UntilDecided             // repeats until a sequential test has decided each pair
+	Budget                   // a gate's repeats, until its results are decided or its time has ended
+	Capacity                 // ascending steps, until one fails
+)
+
+// Mode returns the mode of the experiment.
+func (t Terms) Mode() Mode {
+	switch {
+	case t.Capacity != nil:
+		return Capacity
+	case t.Gate != nil && t.Gate.Budget > 0:
+		return Budget
+	case t.UntilDecided > 0:
+		return UntilDecided
+	}
+	return Fixed
+}
