@@ -17,6 +17,7 @@ import (
 	"github.com/rogpeppe/go-internal/txtar"
 
 	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/bisect"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/report"
@@ -32,6 +33,7 @@ func TestCompatJSONCommands(t *testing.T) {
 	for name, content := range map[string][]byte{
 		"other.db":        releaseFile(t, "9202f77", "archive.db"),
 		"e1024905.db":     releaseFile(t, "e1024905", "archive.db"),
+		"fe603a43.db":     releaseFile(t, "fe603a43", "archive.db"),
 		"experiment.yaml": []byte("name: e\nstores: memory\nsetups: [{nodes: 1}]\nworkloads: [lock]\n"),
 	} {
 		if err := os.WriteFile(filepath.Join(dir, name), content, 0o600); err != nil {
@@ -68,6 +70,9 @@ func TestCompatJSONCommands(t *testing.T) {
 		"show 9 --archive e1024905.db",
 		"report --archive e1024905.db",
 		"compare experiment:1 --by label.setup --vs default --explain --archive e1024905.db",
+		"show 36 --archive fe603a43.db",
+		"report experiment:14 --archive fe603a43.db",
+		"history store:ledger --archive fe603a43.db",
 	} {
 		documents[line] = []byte(s.must(t, "benchctl "+line+" --json"))
 	}
@@ -98,6 +103,10 @@ func TestCompatJSONTypes(t *testing.T) {
 		"explain":                              new([]explanation),
 		"report, .scorecard":                   new(comparison.Scorecard),
 		"suite list":                           new([]suiteDocument),
+		"report":                               new(report.Results),
+		"history":                              new(report.History),
+		"bisect":                               new(bisect.Result),
+		"bisect --dry-run":                     new(bisect.Plan),
 	} {
 		populate(reflect.ValueOf(document).Elem(), nil)
 		encoded, err := json.Marshal(document)
