@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/benchctl/benchctl/core/internal/gate"
 	"github.com/benchctl/benchctl/core/stats"
 )
 
@@ -44,13 +45,14 @@ func (c Compared) concludeGated(t Threshold, level float64) (tested float64) {
 	// passes only if all results do, which needs no correction (Berger 1982). The other end
 	// therefore gets the rest of a 95 % interval's error rate.
 	strict, lenient := c.levelPerLook(level), c.levelPerLook(2*Significance-level)
-	look := func(n int) GateStatus {
+	look := func(n int) gate.Position {
 		return c.lookAt(t, &[2][]stats.Value{blocks[0][:n], blocks[1][:n]}, c.cautious(strict, n), lenient)
 	}
 	first, last := min(stats.FirstLookEach, c.adaptive), len(blocks[0])
-	decisive := decidingLook(first, last, look, func() bool { return t.beyond(t.difference(c).Effect) })
+	decisive := decidingLook(first, last, look, func() bool { return t.limit().ExceededBy(t.difference(c).Effect) })
 	look(decisive)
-	if c.Confidence = stats.Confidence; last < first {
+	c.Confidence = stats.Confidence
+	if last < first {
 		for _, d := range []*stats.Difference{c.Difference, t.difference(c)} {
 			d.Low, d.High, d.Enough, d.Needed = math.Inf(-1), math.Inf(1), false, max(d.Needed, first)
 		}
@@ -72,13 +74,13 @@ func (c Compared) cautious(level float64, blocks int) float64 {
 // decidingLook returns the number of blocks at the look that decides a result, or else `last`. A
 // regression at any look is final. A pass stands unless the estimate has since moved beyond the
 // threshold, which `beyond` reports for the most recent call of `look`.
-func decidingLook(first, last int, look func(blocks int) GateStatus, beyond func() bool) int {
+func decidingLook(first, last int, look func(blocks int) gate.Position, beyond func() bool) int {
 	passed, revoked := 0, false
 	for n := last; n >= first; n-- {
-		switch status := look(n); {
-		case status == GateRegressed:
+		switch position := look(n); {
+		case position == gate.Beyond:
 			return n
-		case status == GatePassed:
+		case position == gate.Within:
 			passed = max(passed, n)
 		case n == last:
 			revoked = beyond()
@@ -90,10 +92,10 @@ func decidingLook(first, last int, look func(blocks int) GateStatus, beyond func
 	return passed
 }
 
-// lookAt sets the cell's difference to that of some blocks, and returns its status. The end of the
+// lookAt sets the cell's difference to that of some blocks, and returns its position. The end of the
 // interval that can show a regression has the strict level. The other end has the lenient level,
 // but excludes zero only if the strict interval does, so it claims no uncorrected improvement.
-func (c Compared) lookAt(t Threshold, values *[2][]stats.Value, strict, lenient float64) GateStatus {
+func (c Compared) lookAt(t Threshold, values *[2][]stats.Value, strict, lenient float64) gate.Position {
 	narrow := Cell{Difference: &stats.Difference{}, values: values}
 	wide := Cell{Difference: c.Difference, values: values}
 	narrow.compare(c.Table.Unit, lenient)
@@ -112,7 +114,7 @@ func (c Compared) lookAt(t Threshold, values *[2][]stats.Value, strict, lenient 
 		}
 	}
 	d := t.difference(c)
-	return t.statusOf(d.Low, d.High, d.Low > 0 || d.High < 0)
+	return t.limit().Locate(d.Low, d.High, d.Low > 0 || d.High < 0)
 }
 
 // sharedBlocks returns the values of the blocks that both sides of an adaptive gate have, in the

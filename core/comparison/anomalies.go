@@ -3,11 +3,8 @@ package comparison
 import (
 	"cmp"
 	"fmt"
-	"math"
 	"slices"
 	"strings"
-
-	"gonum.org/v1/gonum/stat"
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/metric"
@@ -170,17 +167,4 @@ func (s *Summary) noteFreshReads(l *Workload) {
 	} else {
 		s.Sentences = append(s.Sentences, "Stale reads were not measured in every run and phase.")
 	}
-}
-
-// hiddenAnomalies is like hiddenFailures, for lost leases and stale reads.
-func (t Threshold) hiddenAnomalies(c Compared) string {
-	if !metric.Of(t.metric).Anomaly || c.values == nil || math.Signbit(t.share) {
-		return ""
-	}
-	baseline, side := stat.Mean(numbers(c.values[0]), nil), stat.Mean(numbers(c.values[1]), nil)
-	if side <= t.burstLimit(baseline) {
-		return ""
-	}
-	unit := metric.Unit(c.Table.Unit)
-	return fmt.Sprintf("the mean of its runs is %s, against %s of the baseline's, but too few runs show it to call it a regression", unit.Format(side), unit.Format(baseline))
 }

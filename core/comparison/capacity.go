@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/core/internal/gate"
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/internal/target"
 	"github.com/benchctl/benchctl/core/record"
@@ -220,7 +221,8 @@ func (c *Capacity) judge(ctx context.Context, from TargetSource, r *targetRun, d
 	targets := r.strictest(slices.Concat(r.own, given))
 	var missed, unjudged []string
 	for _, t := range targets {
-		result, err := judgeTarget(ctx, from, TargetResult{}, t, []*targetRun{r})
+		runs := []*targetRun{r}
+		result, decision, err := judgeTarget(ctx, from, TargetResult{}, t, runs, unexpectedFailures(t, targets, runs))
 		if err != nil {
 			return run, err
 		}
@@ -232,14 +234,13 @@ func (c *Capacity) judge(ctx context.Context, from TargetSource, r *targetRun, d
 		if result.Worst != nil {
 			run.Values[m.Name] = *result.Worst
 		}
-		switch failures := tooManyFailures(t, targets, []*targetRun{r}); {
-		case result.Result == TargetFail:
-			run.Missed, missed = append(run.Missed, m.Name), append(missed, missOf(m, t, result))
-		case result.Result == TargetNotJudged:
-			unjudged = append(unjudged, withoutRun(result.Reason))
-		case failures != "":
-			failures, _, _ = strings.Cut(failures, ";")
-			missed = append(missed, failures)
+		switch {
+		case decision.Status == gate.TargetMissed:
+			run.Missed, missed = append(run.Missed, m.Name), append(missed, cmp.Or(missOf(m, t, result), decision.Reason))
+		case decision.Rule == gate.TooManyFailures: // a store that fails requests does not carry the step
+			missed = append(missed, decision.Reason)
+		case decision.Status != gate.Passed:
+			unjudged = append(unjudged, decision.Reason)
 		}
 	}
 	if err := r.readEvidence(ctx, from); err != nil {
@@ -254,30 +255,41 @@ func (c *Capacity) judge(ctx context.Context, from TargetSource, r *targetRun, d
 // stepResult returns the result of a run, and its cause. `missed` and `unjudged` describe the
 // targets that did not pass.
 func (r *targetRun) stepResult(missed, unjudged []string, targets int) (StepResult, string) {
-	generator := r.warned(warning.GeneratorLimit.Code).Message
+	e := gate.Evidence{Absolute: true, Position: gate.Within}
+	if r.Verified != record.Violated { // a load generator cannot cause data loss
+		e.Confounder.Reason = r.warned(warning.GeneratorLimit.Code).Message
+	}
+	failure := r.describeFailure(missed)
+	switch {
+	case r.State == record.Failed && r.Verified != record.Violated && !r.storeFailed():
+		e.Missing = cmp.Or(failure, "the run failed")
+	case r.State == record.Failed || failure != "":
+		e.Position = gate.Beyond
+	case len(unjudged) > 0:
+		e.Missing = unjudged[0]
+	case targets == 0:
+		e.Missing = "no target applies to it"
+	}
+	d := gate.Judge(e)
+	return StepResult(targetResults[d.Status]), cmp.Or(d.Reason, failure)
+}
+
+// describeFailure returns the most basic thing that went wrong in a run, or "".
+func (r *targetRun) describeFailure(missed []string) string {
 	switch {
 	case r.Verified == record.Violated:
-		return StepFail, "verification failed"
-	case generator != "":
-		return StepNotJudged, generator
+		return "verification failed"
 	case r.State == record.Failed:
 		line, _, _ := strings.Cut(r.Error, "\n")
-		if !r.storeFailed() {
-			return StepNotJudged, line
-		}
-		return StepFail, line
+		return line
 	case r.LostNodes > 0:
-		return StepFail, cmp.Or(r.warned(warning.NodeExited.Code, warning.NodeUnresponsive.Code).Message, "a node was lost")
+		return cmp.Or(r.warned(warning.NodeExited.Code, warning.NodeUnresponsive.Code).Message, "a node was lost")
 	case r.unfilled() != "":
-		return StepFail, r.unfilled()
+		return r.unfilled()
 	case len(missed) > 0:
-		return StepFail, missed[0] + otherMisses(len(missed)-1)
-	case len(unjudged) > 0:
-		return StepNotJudged, unjudged[0]
-	case targets == 0:
-		return StepNotJudged, "no target applies to it"
+		return missed[0] + otherMisses(len(missed)-1)
 	}
-	return StepPass, ""
+	return ""
 }
 
 // readEvidence adds the failures and events of a failed run to its account, for storeFailed.
@@ -312,7 +324,7 @@ func (c *Capacity) addUntargeted(run *CapacityRun, r *targetRun, primary []workl
 		if err != nil || limited || t.Metric.Scope == metric.Operation || t.Metric.Server != nil {
 			continue
 		}
-		if v := r.values(t)[0]; v.missing == "" {
+		if v := r.values(t)[0]; v.known() {
 			m := c.measure(CapacityMeasure{Name: t.Metric.Short, Metric: t.Metric.Name, Unit: Unit(t.Metric.Unit), Primary: true})
 			run.Values[m.Name] = v.value
 		}

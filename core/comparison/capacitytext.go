@@ -11,6 +11,8 @@ import (
 	"gonum.org/v1/gonum/stat"
 
 	"github.com/benchctl/benchctl/core/format"
+	findings "github.com/benchctl/benchctl/core/internal/finding"
+	"github.com/benchctl/benchctl/core/internal/gate"
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/internal/target"
 	"github.com/benchctl/benchctl/core/record"
@@ -20,20 +22,25 @@ import (
 // CapacityVerdict returns the verdict on the searches of an experiment, in which verification
 // failed in `violated` runs. It is a pass if every search has ended and a step of each has passed.
 func CapacityVerdict(title string, all []*Capacity, violated int) *FinalVerdict {
-	v := &FinalVerdict{Status: StatusPass, Capacities: all, Obstacles: Attempts{Violated: violated}.Obstacles()}
-	lead := "Capacity"
-	switch {
-	case violated > 0:
-		v.Status, lead = StatusViolated, "Verification failed"
-	case slices.ContainsFunc(all, (*Capacity).interrupted):
-		v.Status, lead = StatusNotJudged, "Incomplete"
-	case slices.ContainsFunc(all, func(c *Capacity) bool { return c.Carries == nil && c.Steps[0].count(StepFail) > 0 }):
-		v.Status = StatusTargetMissed
-	case slices.ContainsFunc(all, func(c *Capacity) bool { return c.Carries == nil }):
-		v.Status = StatusNotJudged
+	attempts := Attempts{Violated: violated}
+	v, tally := &FinalVerdict{Capacities: all, Obstacles: attempts.Obstacles()}, attempts.tally()
+	for _, c := range all {
+		tally.Results = append(tally.Results, gate.Decision{Status: c.status()})
 	}
-	v.Headline = lead + ": " + title
+	v.conclude(tally, findings.Verdict{Criterion: findings.ByCapacity, Title: title})
 	return v
+}
+
+func (c *Capacity) status() gate.Status {
+	switch {
+	case c.interrupted():
+		return gate.Incomplete
+	case c.Carries != nil:
+		return gate.Passed
+	case c.Steps[0].count(StepFail) > 0:
+		return gate.TargetMissed
+	}
+	return gate.TargetNotJudged
 }
 
 // interrupted reports whether the search needs runs, and was not stopped for a known reason.
@@ -99,18 +106,12 @@ func measureName(t target.Target, r *targetRun) string {
 	return name + " of " + scope
 }
 
-// missOf describes how a run missed a target.
+// missOf describes the value with which a run missed a target, or returns "" if it has none.
 func missOf(m CapacityMeasure, t target.Target, result TargetResult) string {
 	if result.Worst == nil || t.Meets(*result.Worst) {
-		return withoutRun(result.Reason)
+		return ""
 	}
 	return fmt.Sprintf("%s is %s (target %s)", m.Name, m.Format(*result.Worst), m.FormatLimit())
-}
-
-// withoutRun removes the number of the run from the reason of a target's result.
-func withoutRun(reason string) string {
-	_, rest, _ := strings.Cut(reason, ": ")
-	return rest
 }
 
 func otherMisses(n int) string {

@@ -1,10 +1,10 @@
 package comparison
 
 import (
-	"fmt"
 	"math"
 	"slices"
 
+	"github.com/benchctl/benchctl/core/internal/gate"
 	"github.com/benchctl/benchctl/core/internal/metric"
 )
 
@@ -12,7 +12,7 @@ const errorRate = "error-rate"
 
 // defaultErrorRate applies to every operation for which a gate has no threshold on the error
 // rate, because latency and resource usage look better when requests fail.
-var defaultErrorRate = Threshold{text: errorRate + ">+0.1pp", metric: errorRate, share: 0.001, points: true}
+var defaultErrorRate = Threshold{text: errorRate + ">+0.1pp", metric: errorRate, share: gate.DefaultErrorIncrease, points: true}
 
 // defaultErrorTest returns the test of [defaultErrorRate] for a workload. It covers the
 // operations that failed on a side other than the baseline, unless one of the given
@@ -43,12 +43,7 @@ func (f failureCount) rate() float64 { return float64(f.failed) / float64(max(f.
 func (f failureCount) String() string { return metric.Fraction.Format(f.rate()) }
 
 // failures counts the operations of one side of the cell's row.
-func (c Compared) failures(side int) (f failureCount) {
-	if side >= len(c.Row.samples) { // the caller built the row
-		return f
-	}
-	return countFailures(c.Row.samples[side].rows)
-}
+func (c Compared) failures(side int) failureCount { return countFailures(c.rowsOf(side)) }
 
 func countFailures(rows []*Row) (f failureCount) {
 	for _, r := range rows {
@@ -57,24 +52,28 @@ func countFailures(rows []*Row) (f failureCount) {
 	return f
 }
 
-// hiddenFailures returns why an error rate must not pass although it has not regressed
-// significantly, or "". A rank test disregards failures that come in a burst in a few runs.
-func (t Threshold) hiddenFailures(c Compared) string {
-	return t.excessFailures(c.failures(0), c.failures(c.Side))
+// countsRareEvents reports whether a few runs can hold all that matters about the metric.
+func (m Metric) countsRareEvents() bool { return m.Name == errorRate || metric.Of(m.Name).Anomaly }
+
+// weightedSum accumulates the mean of a metric over runs.
+type weightedSum struct{ sum, weight float64 }
+
+func (s weightedSum) mean() float64 { return s.sum / max(s.weight, 1) }
+
+// sum adds up the known values of some rows. Error rates are weighted by their operations.
+func (m Metric) sum(rows []*Row) (s weightedSum) {
+	if m.Name == errorRate {
+		f := countFailures(rows)
+		return weightedSum{float64(f.failed), float64(f.total)}
+	}
+	m.each(rows, func(_ int, value float64) {
+		s.sum += value
+		s.weight++
+	})
+	return s
 }
 
-// excessFailures is like hiddenFailures, for the counts of the two sides.
-func (t Threshold) excessFailures(baseline, side failureCount) string {
-	if t.metric != errorRate || math.Signbit(t.share) || side.rate() <= t.burstLimit(baseline.rate()) {
-		return ""
-	}
-	return fmt.Sprintf("%s of its operations failed, against %s of the baseline's, but too few runs show it to call it a regression", side, baseline)
-}
-
-// burstLimit returns the highest mean over all runs with which a result can pass.
-func (t Threshold) burstLimit(baseline float64) float64 {
-	if t.points {
-		return 2*baseline + t.share
-	}
-	return (2+t.share)*baseline + defaultErrorRate.share
+// pool returns the evidence about the means of two sides.
+func (t Threshold) pool(m Metric, baseline, candidate weightedSum) gate.Pooled {
+	return gate.Pooled{Limit: t.limit(), Unit: metric.Unit(m.Unit), Failures: m.Name == errorRate, Baseline: baseline.mean(), Candidate: candidate.mean()}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/gate"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/rerun"
 	"github.com/benchctl/benchctl/internal/warning"
@@ -79,9 +80,6 @@ func (c *Cell) followsVerdict() bool {
 // earlierRegression describes the look at which a result regressed, or returns "". Otherwise a
 // short extension would pass a failed gate, only because its intervals are wider.
 func (t thresholdTest) earlierRegression(c Compared, level float64) string {
-	if !t.shares(c) {
-		level = Significance
-	}
 	for i, look := range c.looks() {
 		var values [2][]stats.Value
 		for side, n := range [2]int{look.A, look.B} {
@@ -90,7 +88,8 @@ func (t thresholdTest) earlierRegression(c Compared, level float64) string {
 		cell, then := *c.Cell, c
 		cell.Difference, cell.values, cell.extended, cell.Confidence = &stats.Difference{Paired: c.Difference.Paired}, &values, new(c.looks()[:i]), 0
 		then.Cell = &cell
-		if then.conclude(level); t.threshold.status(then) == GateRegressed {
+		then.conclude(level)
+		if t.threshold.locate(then) == gate.Beyond {
 			return fmt.Sprintf("it was a regression at %s, and the added repeats have not settled it", format.Count(min(look.A, look.B), "repeat"))
 		}
 	}

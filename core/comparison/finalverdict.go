@@ -1,11 +1,14 @@
 package comparison
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
+	findings "github.com/benchctl/benchctl/core/internal/finding"
+	"github.com/benchctl/benchctl/core/internal/gate"
 	"github.com/benchctl/benchctl/core/record"
 )
 
@@ -21,6 +24,19 @@ const (
 	StatusInconclusive Status = "inconclusive" // only with Criteria.FailOnInconclusive
 	StatusPass         Status = "pass"
 )
+
+// statuses holds the released name of each status of a verdict.
+var statuses = map[gate.Status]Status{
+	gate.Regressed:          StatusRegression,
+	gate.Violated:           StatusViolated,
+	gate.Incomplete:         StatusNotJudged,
+	gate.NotJudged:          StatusNotJudged,
+	gate.TargetMissed:       StatusTargetMissed,
+	gate.FailedInconclusive: StatusInconclusive,
+	gate.TargetNotJudged:    StatusNotJudged,
+	gate.Inconclusive:       StatusInconclusive,
+	gate.Passed:             StatusPass,
+}
 
 // FinalVerdict says whether runs have passed their thresholds and targets. Every command,
 // document and page shows these sentences, and writes none of its own.
@@ -117,63 +133,49 @@ func (j Judgement) Verdict() *FinalVerdict {
 			v.Missed = append(v.Missed, r.Target)
 		}
 	}
-	var concerns []string // for the headline
+	found := findings.Verdict{Criterion: findings.ByTargets, Title: j.Title}
 	if j.Gate != nil {
 		v.describeGate(j.Gate)
-		concerns = v.noteUngated(j.Differences, j.Gate)
-		if len(j.Gate.Accepted) > 0 {
-			concerns = append(concerns, "the sides differ in "+strings.Join(j.Gate.Accepted, " and "))
-		}
+		found.Criterion, found.Accepted = findings.ByThresholds, j.Gate.Accepted
+		found.Ungated = v.noteUngated(j.Differences, j.Gate)
 	}
 	if j.Comparison != nil {
-		concerns = append(v.noteFailures(j.Comparison, j.Differences), concerns...)
+		found.Failures = v.noteFailures(j.Comparison, j.Differences)
 	}
-	concerns = append(v.farBeyondClause(), concerns...)
-	var lead string
-	if v.Status, lead = j.status(v); j.Gate != nil {
+	v.conclude(j.tally(), found)
+	if j.Gate != nil {
 		v.summarizeGate(j.Gate)
-	}
-	if v.Headline = v.withConcerns(lead, concerns); j.Title != "" {
-		v.Headline += ": " + j.Title
 	}
 	return v
 }
 
-// withConcerns appends clauses to the first words of the headline. The verdict must have its status.
-func (v *FinalVerdict) withConcerns(lead string, concerns []string) string {
-	switch {
-	case len(concerns) == 0:
-		return lead
-	case v.Status == StatusPass:
-		return lead + ", but " + strings.Join(concerns, ", and ")
-	}
-	return lead + ", and " + strings.Join(concerns, ", and ")
+// conclude sets the status and the headline.
+func (v *FinalVerdict) conclude(t gate.Tally, found findings.Verdict) {
+	found.Status, found.FarBeyond = t.Status(), v.FarBeyond
+	v.Status, v.Headline = statuses[found.Status], found.Headline()
 }
 
-// status returns the status and the first words of the headline.
-func (j Judgement) status(v *FinalVerdict) (Status, string) {
-	failed := func(r TargetResult) bool { return r.Result == TargetFail }
-	switch {
-	case len(v.Regressions) > 0:
-		return StatusRegression, "Regression"
-	case j.Attempts.Violated > 0:
-		return StatusViolated, "Verification failed"
-	case j.Attempts.Missing+j.Attempts.Lost > 0:
-		return StatusNotJudged, "Incomplete"
-	case len(v.Obstacles) > 0:
-		return StatusNotJudged, "Not judged"
-	case slices.ContainsFunc(j.Targets, failed):
-		return StatusTargetMissed, "Target missed"
-	case j.Gate != nil && j.Gate.FailOnInconclusive && len(j.Gate.With(GateInconclusive)) > 0:
-		return StatusInconclusive, "Inconclusive"
-	case len(v.Missed) > 0:
-		return StatusNotJudged, "Target not judged"
-	case j.Gate == nil:
-		return StatusPass, "Targets met"
-	case len(v.Ungated) > 0:
-		return StatusPass, "No regression found in the gated results"
+// tally collects the decisions on all thresholds and targets.
+func (j Judgement) tally() gate.Tally {
+	t := j.Attempts.tally()
+	for _, r := range j.Targets {
+		t.Results = append(t.Results, gate.Decision{Status: targetStatus(r.Result)})
 	}
-	return StatusPass, "No regression found"
+	if j.Gate == nil {
+		return t
+	}
+	t.FailOnInconclusive = j.Gate.FailOnInconclusive
+	for _, r := range j.Gate.Results {
+		t.Results = append(t.Results, r.decision())
+	}
+	if len(j.Gate.Unjudged) > 0 {
+		t.Results = append(t.Results, gate.Decision{Status: gate.NotJudged})
+	}
+	return t
+}
+
+func (a Attempts) tally() gate.Tally {
+	return gate.Tally{Violated: a.Violated, Unusable: a.Missing + a.Lost}
 }
 
 // Obstacles describes the runs that prevent a pass.
@@ -249,26 +251,24 @@ func (v *FinalVerdict) summarizeGate(g *Gate) {
 }
 
 // noteUngated lists the results without a threshold that are worse by more than the margin.
-// It returns a clause about the first for the headline.
-func (v *FinalVerdict) noteUngated(all []*Differences, g *Gate) (clause []string) {
+// It names the first for the headline.
+func (v *FinalVerdict) noteUngated(all []*Differences, g *Gate) (first string) {
 	for _, d := range all {
 		for _, c := range d.Compared() {
 			gated := func(t thresholdTest) bool { return t.covers(d) && t.threshold.names(c) }
 			if c.Verdict != Worse || !c.beyondMargin() || slices.ContainsFunc(g.tests, gated) {
 				continue
 			}
-			r := GateResult{Compared: c}
-			if v.Ungated = append(v.Ungated, r.String()); clause == nil && len(v.Regressions) == 0 {
-				clause = []string{c.subject() + " is worse"}
-			}
+			v.Ungated = append(v.Ungated, GateResult{Compared: c}.String())
+			first = cmp.Or(first, c.subject())
 		}
 	}
-	return clause
+	return first
 }
 
 // noteFailures lists the operations that failed. It returns a clause about the worst for the
 // headline, unless the failures are rare. The clause names their side if no other has any.
-func (v *FinalVerdict) noteFailures(c *Comparison, judged []*Differences) (clause []string) {
+func (v *FinalVerdict) noteFailures(c *Comparison, judged []*Differences) (clause string) {
 	var all []operationFailures
 	for _, l := range c.Workloads {
 		var d *Differences
@@ -283,10 +283,10 @@ func (v *FinalVerdict) noteFailures(c *Comparison, judged []*Differences) (claus
 	}
 	worst, found := worstFailures(all)
 	if !found {
-		return nil
+		return ""
 	}
 	_, elsewhere := worstFailures(slices.DeleteFunc(all, func(f operationFailures) bool { return f.side == worst.side }))
-	return []string{worst.clause() + nameIf(worst.side != "" && !elsewhere, " on "+worst.side)}
+	return worst.clause() + nameIf(worst.side != "" && !elsewhere, " on "+worst.side)
 }
 
 // inRole returns a clause that says which side has a role, and what it runs.

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/gate"
 	"github.com/benchctl/benchctl/core/stats"
 )
 
@@ -46,6 +47,21 @@ const (
 	GatePassed       GateStatus = "pass"         // entirely within the threshold
 )
 
+// gateStatuses holds the released names of the statuses of a judged result.
+var gateStatuses = map[gate.Status]GateStatus{gate.Regressed: GateRegressed, gate.Inconclusive: GateInconclusive, gate.Passed: GatePassed}
+
+// decision returns the decision that the result stands for. Callers can build results, so it is
+// not stored.
+func (r GateResult) decision() gate.Decision {
+	d := gate.Decision{Status: gate.NotJudged}
+	for status, name := range gateStatuses {
+		if name == r.Status {
+			d.Status = status
+		}
+	}
+	return d
+}
+
 // Name names the workload, the metric and the operation or phase of a result.
 func (r GateResult) Name() string { return r.Of.Workload.Name + ": " + r.subject() }
 
@@ -63,6 +79,12 @@ func (c Compared) subject() string {
 // threshold, so that only the size of the change is in doubt.
 func (r GateResult) Suspect() bool {
 	return r.Status == GateInconclusive && r.Outcome == Differs && math.Signbit(r.Difference.Effect) == math.Signbit(r.Threshold.share)
+}
+
+// FarBeyond reports whether a result is inconclusive although its estimate is far beyond its
+// threshold.
+func (r GateResult) FarBeyond() bool {
+	return r.Status == GateInconclusive && r.Threshold.limit().FarExceededBy(r.Threshold.difference(r.Compared).Effect)
 }
 
 // String names a result and gives its change.
@@ -99,66 +121,69 @@ func CheckGate(all []*Differences, thresholds map[string][]Threshold) *Gate {
 	return Criteria{ByWorkload: thresholds}.Gate(all)
 }
 
-// Gate checks the thresholds as one decision, and leaves the tables unchanged. This is the
-// only threshold check.
+// Gate checks the thresholds as one decision, and leaves the tables unchanged.
 //
 // A single result can fail a gate, so it controls the familywise error rate: each of the m
 // one-sided tests has the level Significance/m (Bonferroni). It also judges the error rate of
 // every operation that has no threshold on it. A result that is missing, invalid or not
 // comparable never passes.
 func (k Criteria) Gate(all []*Differences) *Gate {
-	gate := &Gate{FailOnInconclusive: k.FailOnInconclusive, tests: k.tests(all), undecided: map[string]bool{}}
-	level := gateLevel(gate.tests)
-	gate.Confidence = 1 - level
+	g := &Gate{FailOnInconclusive: k.FailOnInconclusive, tests: k.tests(all), undecided: map[string]bool{}}
+	level := gateLevel(g.tests)
+	g.Confidence = 1 - level
 	extended := 1.0 // the lowest confidence level of the results that allow for earlier looks
-	for _, t := range gate.tests {
+	for _, t := range g.tests {
 		checked := Checked{Threshold: t.threshold}
 		var unjudged []string
 		for _, c := range t.cells {
 			cell, difference := *c.Cell, *c.Difference
 			cell.Difference, c.Cell = &difference, &cell
-			if t.shares(c) {
-				if c.concludeGated(t.threshold, level); c.followsVerdict() || c.adaptive > 0 {
-					extended = min(extended, c.Confidence)
-					gate.Confidence = extended
-				}
-			} else {
-				c.concludeGated(t.threshold, Significance)
+			c.concludeGated(t.threshold, t.levelOf(c, level))
+			if t.shares(c) && (c.followsVerdict() || c.adaptive > 0) {
+				extended = min(extended, c.Confidence)
+				g.Confidence = extended
 			}
-			if t.threshold.status(c) == GateInconclusive && !c.AtCeiling {
-				gate.undecided[c.Of.Ref] = true
+			e := k.evidence(t, c, level)
+			if e.Position == gate.Across && !c.AtCeiling {
+				g.undecided[c.Of.Ref] = true
 			}
-			status, reason := k.judgeCell(t, c)
-			if status == GateInconclusive {
-				reason = t.earlierRegression(c, level)
-			}
-			switch {
-			case reason != "":
-				unjudged = append(unjudged, t.prefix(c.Of)+c.where()+": "+reason)
-				gate.Unaccepted = append(gate.Unaccepted, k.unaccepted(c.unlike())...)
-			case status != "":
-				result := GateResult{c, t.threshold, status}
-				gate.Results = append(gate.Results, result)
-				gate.Accepted = append(gate.Accepted, c.unlike()...)
+			switch d := gate.Judge(e); d.Status {
+			case gate.Skipped:
+			case gate.NotJudged:
+				unjudged = append(unjudged, t.prefix(c.Of)+c.where()+": "+d.Reason)
+				g.Unaccepted = append(g.Unaccepted, e.Unlike...)
+			default:
+				result := GateResult{c, t.threshold, gateStatuses[d.Status]}
+				g.Results = append(g.Results, result)
+				g.Accepted = append(g.Accepted, c.unlike()...)
 				checked.add(result)
 			}
 		}
-		checked.Unjudged = joinFew(append(unjudged, t.gaps()...), "; ")
-		switch {
-		case checked.Unjudged != "" || checked.Judged > 0:
-		case t.implied:
-			continue
-		default:
-			checked.Unjudged = "no comparison has this metric on both sides"
-		}
-		gate.Checked = append(gate.Checked, checked)
-		if checked.Unjudged != "" {
-			gate.Unjudged = append(gate.Unjudged, strings.TrimPrefix(fmt.Sprintf("%s, %s: %s", t.ref, t.threshold, checked.Unjudged), ", "))
-		}
+		g.addChecked(t, checked, unjudged)
 	}
-	gate.Accepted = slices.Compact(slices.Sorted(slices.Values(gate.Accepted)))
-	gate.Unaccepted = slices.Compact(slices.Sorted(slices.Values(gate.Unaccepted)))
-	return gate
+	g.Accepted = slices.Compact(slices.Sorted(slices.Values(g.Accepted)))
+	g.Unaccepted = slices.Compact(slices.Sorted(slices.Values(g.Unaccepted)))
+	return g
+}
+
+// addChecked adds a threshold whose cells are judged, with the results that have no cell.
+func (g *Gate) addChecked(t thresholdTest, checked Checked, unjudged []string) {
+	missing := t.gaps()
+	if len(missing)+len(unjudged)+checked.Judged == 0 {
+		missing = []string{"no comparison has this metric on both sides"}
+	}
+	for _, why := range missing {
+		d := gate.Judge(gate.Evidence{Missing: why, Implied: t.implied})
+		if d.Status == gate.Skipped {
+			return
+		}
+		unjudged = append(unjudged, d.Reason)
+	}
+	checked.Unjudged = joinFew(unjudged, "; ")
+	g.Checked = append(g.Checked, checked)
+	if checked.Unjudged != "" {
+		g.Unjudged = append(g.Unjudged, strings.TrimPrefix(fmt.Sprintf("%s, %s: %s", t.ref, t.threshold, checked.Unjudged), ", "))
+	}
 }
 
 // thresholdTest is a threshold with the differences that it applies to.
@@ -205,6 +230,14 @@ func (t thresholdTest) covers(d *Differences) bool { return t.ref == "" || t.ref
 // and the correction could leave too few repeats to judge them.
 func (t thresholdTest) shares(c Compared) bool { return !t.implied || c.failures(0).failed > 0 }
 
+// levelOf returns the significance level of a cell in a gate with the given level.
+func (t thresholdTest) levelOf(c Compared, level float64) float64 {
+	if t.shares(c) {
+		return level
+	}
+	return Significance
+}
+
 // gateLevel returns the significance level of the two-sided intervals of a gate.
 func gateLevel(tests []thresholdTest) float64 {
 	count := 0
@@ -215,12 +248,7 @@ func gateLevel(tests []thresholdTest) float64 {
 			}
 		}
 	}
-	return bonferroniLevel(count)
-}
-
-// bonferroniLevel returns the level of the two-sided intervals for a number of one-sided tests.
-func bonferroniLevel(tests int) float64 {
-	return min(Significance, 2*Significance/float64(max(tests, 1)))
+	return gate.Level(count)
 }
 
 // prefix names the workload of a result if the test covers several.
@@ -246,30 +274,20 @@ func (t thresholdTest) gaps() (gaps []string) {
 	return gaps
 }
 
-// judgeCell returns the status of a result, or why it cannot be judged. Both are empty for a
-// default threshold that has nothing to say.
-func (k Criteria) judgeCell(t thresholdTest, c Compared) (_ GateStatus, reason string) {
-	status, unlike := t.threshold.status(c), k.unaccepted(c.unlike())
-	switch hidden := t.threshold.hiddenFailures(c); {
-	case len(unlike) > 0:
-		return "", "the sides differ in " + strings.Join(unlike, " and ") + ", or that is not known"
-	case status == GateRegressed:
-		return status, ""
-	case c.AtCeiling:
-		return "", "a rate search ended at its ceiling, so the rate is only a lower bound"
-	case hidden != "":
-		return "", hidden
-	case status == GatePassed && t.threshold.hiddenAnomalies(c) != "":
-		return "", t.threshold.hiddenAnomalies(c)
-	case c.Verdict == TooFew && t.implied:
-		return "", ""
-	case c.Verdict == TooFew:
-		return "", c.TooFew()
+// evidence collects what is known about a cell that has the gate's interval.
+func (k Criteria) evidence(t thresholdTest, c Compared, level float64) gate.Evidence {
+	e := gate.Evidence{Position: t.threshold.locate(c), Implied: t.implied, Unlike: k.unaccepted(c.unlike()), AtCeiling: c.AtCeiling}
+	e.Invalid, e.SharedLoad = c.invalidWarnings()
+	if m := c.Table.Metric; m.countsRareEvents() {
+		e.Pooled = []gate.Pooled{t.threshold.pool(m, m.sum(c.rowsOf(0)), m.sum(c.rowsOf(c.Side)))}
 	}
-	if invalid := c.voided(status == GatePassed); invalid != "" {
-		return "", "the measurement is invalid: " + invalid
+	if c.Verdict == TooFew {
+		e.TooFew = c.TooFew()
 	}
-	return status, ""
+	if e.Position == gate.Across {
+		e.Unsettled = t.earlierRegression(c, t.levelOf(c, level))
+	}
+	return e
 }
 
 // unlike names the aspects that keep the cell's sides from being like for like.
@@ -294,7 +312,7 @@ func (c *Checked) add(r GateResult) {
 	switch {
 	case r.Status == GateRegressed:
 		c.Exceeded = append(c.Exceeded, said)
-	case c.Threshold.beyond(d.Effect):
+	case c.Threshold.limit().ExceededBy(d.Effect):
 		c.Unsure = append(c.Unsure, said)
 	}
 }
@@ -307,22 +325,10 @@ func (t Threshold) difference(c Compared) *stats.Difference {
 	return c.Difference
 }
 
-func (t Threshold) status(c Compared) GateStatus {
+// locate returns the position of a cell's interval.
+func (t Threshold) locate(c Compared) gate.Position {
 	d := t.difference(c)
-	return t.statusOf(d.Low, d.High, c.Outcome == Differs)
-}
-
-// statusOf places an interval relative to the threshold. `differs` says whether the change is
-// significant.
-func (t Threshold) statusOf(from, to float64, differs bool) GateStatus {
-	low, high := t.beyond(from), t.beyond(to)
-	switch {
-	case low && high && differs:
-		return GateRegressed
-	case low || high || math.IsNaN(from) || math.IsNaN(to):
-		return GateInconclusive
-	}
-	return GatePassed
+	return t.limit().Locate(d.Low, d.High, c.Outcome == Differs)
 }
 
 // StoreVersion returns the product and version of a side's servers.

@@ -8,12 +8,14 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/format"
+	findings "github.com/benchctl/benchctl/core/internal/finding"
+	"github.com/benchctl/benchctl/core/internal/gate"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// historyGate checks thresholds on the newest level of each line, by the rules of [Criteria.Gate].
+// historyGate collects the evidence about the newest level of each line that has a threshold.
 type historyGate struct {
 	*History
 	criteria Criteria
@@ -82,7 +84,8 @@ func (g *historyGate) outstanding(r *Run) bool {
 		if r.Workload != s.Workload || r.Store != s.Store || !s.admits(r) {
 			continue
 		}
-		if matched = true; !r.StartedAt.Before(last.Time) || r.Experiment == last.setup.Experiment {
+		matched = true
+		if !r.StartedAt.Before(last.Time) || r.Experiment == last.setup.Experiment {
 			return true
 		}
 	}
@@ -145,24 +148,28 @@ func (g *historyGate) verdict(newest *Comparison, corrupt []corruptRun) *FinalVe
 	h.Attempts = g.attempts(newest, corrupt)
 	v := &FinalVerdict{Obstacles: h.Attempts.Obstacles()}
 	tests, idle := g.tests()
-	level := bonferroniLevel(len(tests))
-	counts, unjudged := map[GateStatus]int{}, map[string][]string{}
+	level := gate.Level(len(tests))
+	tally, unjudged := h.Attempts.tally(), map[string][]string{}
+	tally.FailOnInconclusive = g.criteria.FailOnInconclusive
 	var reasons []string
 	for _, t := range tests {
-		status, shift, reason := g.judge(t, level)
-		switch counts[status]++; {
-		case reason != "":
-			if reason = t.threshold.String() + ": " + reason; unjudged[reason] == nil {
+		evidence, shift := g.evidence(t, level)
+		d := gate.Judge(evidence)
+		tally.Results = append(tally.Results, d)
+		switch d.Status {
+		case gate.NotJudged:
+			reason := t.threshold.String() + ": " + d.Reason
+			if unjudged[reason] == nil {
 				reasons = append(reasons, reason)
 			}
 			unjudged[reason] = append(unjudged[reason], g.resultOf(t.line))
-		case status == GateRegressed:
+		case gate.Regressed:
 			v.Regressions = append(v.Regressions, g.describe(t, shift, level))
-		case status == GateInconclusive:
+		case gate.Inconclusive:
 			if shift.step.P <= level && t.towards(shift) {
 				v.Suspects = append(v.Suspects, g.describe(t, shift, level))
 			}
-			if t.threshold.farBeyond(t.change(shift)) {
+			if t.threshold.limit().FarExceededBy(t.change(shift)) {
 				v.FarBeyond = append(v.FarBeyond, g.describe(t, shift, level))
 			}
 		}
@@ -171,21 +178,16 @@ func (g *historyGate) verdict(newest *Comparison, corrupt []corruptRun) *FinalVe
 		v.Obstacles = append(v.Obstacles, fmt.Sprintf("not judged: %s: %s", reason, joinFew(unjudged[reason], "; ")))
 	}
 	for _, t := range idle {
-		v.Obstacles = append(v.Obstacles, fmt.Sprintf("not judged: %s: no current series has this result", t))
+		d := gate.Judge(gate.Evidence{Missing: "no current series has this result"})
+		tally.Results = append(tally.Results, d)
+		v.Obstacles = append(v.Obstacles, fmt.Sprintf("not judged: %s: %s", t, d.Reason))
 	}
-	v.Status, v.Headline = Judgement{Gate: &Gate{}, Attempts: h.Attempts}.status(v)
-	if v.Status == StatusPass && g.criteria.FailOnInconclusive && counts[GateInconclusive] > 0 {
-		v.Status, v.Headline = StatusInconclusive, "Inconclusive"
-	}
-	var concerns []string
-	if v.Status == StatusPass && len(v.Suspects) > 0 {
-		concerns = []string{format.Count(len(v.Suspects), "result") + " may have regressed"}
-	}
-	v.Headline = v.withConcerns(v.Headline, append(concerns, v.farBeyondClause()...))
+	v.conclude(tally, findings.Verdict{Suspects: len(v.Suspects)})
 	v.Summary = "No result could be judged."
-	if judged := len(tests) - counts[""]; judged > 0 {
+	regressed, passed, inconclusive := tally.Count(gate.Regressed), tally.Count(gate.Passed), tally.Count(gate.Inconclusive)
+	if judged := regressed + passed + inconclusive; judged > 0 {
 		v.Summary = fmt.Sprintf("Of %s, %d regressed, %d stayed within the threshold and %d had an interval that includes it.",
-			format.Count(judged, "gated result"), counts[GateRegressed], counts[GatePassed], counts[GateInconclusive])
+			format.Count(judged, "gated result"), regressed, passed, inconclusive)
 	}
 	v.Notes = slices.Compact(slices.Sorted(slices.Values(g.notes)))
 	h.Unaccepted = slices.Compact(slices.Sorted(slices.Values(h.Unaccepted)))
@@ -236,13 +238,13 @@ func (g *historyGate) describe(t lineTest, s *HistoryShift, level float64) strin
 		format.Count(s.Until-s.At, "result"), g.Date(s.Line.Series.Points[s.At].Time), cause, t.threshold)
 }
 
-// status places a shift relative to the threshold.
-func (t lineTest) status(s *HistoryShift, level float64) GateStatus {
+// locate places a shift relative to the threshold.
+func (t lineTest) locate(s *HistoryShift, level float64) gate.Position {
 	low, high := s.step.Interval(level)
 	if t.threshold.points {
 		low, high = s.step.AbsoluteInterval(level)
 	}
-	return t.threshold.statusOf(low, high, s.step.P <= level)
+	return t.threshold.limit().Locate(low, high, s.step.P <= level)
 }
 
 // change returns the size of a shift in the threshold's unit.
@@ -258,70 +260,61 @@ func (t lineTest) towards(s *HistoryShift) bool {
 	return s.After < s.Before == math.Signbit(t.threshold.share)
 }
 
-// judge returns the status of a line and the shift to name with it, or why the line cannot be
-// judged. All are empty for a default threshold that has nothing to say.
-func (g *historyGate) judge(t lineTest, level float64) (status GateStatus, shift *HistoryShift, reason string) {
+// evidence collects what is known about a line, and returns the shift to name with it.
+func (g *historyGate) evidence(t lineTest, level float64) (e gate.Evidence, shift *HistoryShift) {
 	l, n, start := t.line, len(t.line.Values), t.line.Series.lastBreak()
-	known := l.segments.Known(start, n)
-	if known >= stats.FewestForChanges {
-		status, shift = t.judgeLevel(start, level)
+	e = g.newestEvidence(t, start)
+	if known := l.segments.Known(start, n); known >= stats.FewestForChanges {
+		e.Position, shift = t.locateLevel(start, level)
+	} else {
+		e.TooFew = fmt.Sprintf("too few results%s: %d of %d needed", nameIf(start > 0, " since the machine or workload changed"), known, stats.FewestForChanges)
 	}
 	significant := shift
 	if shift != nil && (shift.step.P > level || !t.towards(shift)) {
 		significant = nil
 	}
-	if unlike := g.unlike(l, significant); len(unlike) > 0 {
-		return "", nil, "the results differ in " + strings.Join(unlike, " and ")
+	e.Unlike = g.unlike(l, significant)
+	if e.Position == gate.Unknown || e.Position == gate.Beyond {
+		return e, shift
 	}
-	if status == GateRegressed {
-		return status, shift, ""
-	}
-	if reason = g.obstacle(t, start); reason != "" {
-		return "", nil, reason
-	}
-	if known < stats.FewestForChanges {
-		return "", nil, nameIf(!t.implied, fmt.Sprintf("too few results%s: %d of %d needed",
-			nameIf(start > 0, " since the machine or workload changed"), known, stats.FewestForChanges))
-	}
-	if reason = g.acrossBreak(t, start, level); reason != "" {
-		return "", nil, reason
-	}
+	e.Confounder.Reason = g.acrossBreak(t, start, level)
 	if recent := l.departure(level, 0); recent != nil && t.towards(recent) {
-		switch beyond := t.status(recent, level); {
-		case beyond == GateRegressed && n-recent.At > 1:
-			return "", nil, fmt.Sprintf("the newest %d results are beyond the threshold, but a level needs %d", n-recent.At, fewestInLevel)
-		case beyond != GatePassed:
-			return GateInconclusive, recent, ""
+		position := t.locate(recent, level)
+		if position == gate.Beyond && n-recent.At > 1 {
+			e.Unsettled = fmt.Sprintf("the newest %d results are beyond the threshold, but a level needs %d", n-recent.At, fewestInLevel)
+		}
+		if position != gate.Within {
+			e.Position, shift = gate.Across, recent
 		}
 	}
-	return status, shift, ""
+	return e, shift
 }
 
-// judgeLevel compares the newest level with the one before it. Shifts that are smaller than both
+// locateLevel compares the newest level with the one before it. Shifts that are smaller than both
 // the threshold and the default margin do not begin a level, so that they cannot hide a regression.
-func (t lineTest) judgeLevel(start int, level float64) (GateStatus, *HistoryShift) {
+func (t lineTest) locateLevel(start int, level float64) (gate.Position, *HistoryShift) {
 	l, n := t.line, len(t.line.Values)
-	status, from := GatePassed, start
+	position, from := gate.Within, start
 	var shift *HistoryShift
 	for _, s := range slices.Backward(l.Shifts) {
 		if s.At > start && s.exceeds(min(stats.DefaultMargin, math.Abs(t.threshold.share))) {
 			shift, from = l.between(s.From, s.At, n), s.At
-			shift.Change, status = s.Change, t.status(shift, level)
+			shift.Change, position = s.Change, t.locate(shift, level)
 			break
 		}
 	}
 	// The search may have missed a step in a noisy line, so the newest results are tested as well.
 	at := n - fewestInLevel
-	if status != GateRegressed && l.segments.Known(from, at) >= fewestInLevel && l.segments.Known(at, n) == fewestInLevel {
+	if position != gate.Beyond && l.segments.Known(from, at) >= fewestInLevel && l.segments.Known(at, n) == fewestInLevel {
 		newest := l.between(from, at, n)
-		if late := t.status(newest, level); late == GateRegressed || late == GateInconclusive && status == GatePassed {
-			status, shift = late, newest
+		if late := t.locate(newest, level); late == gate.Beyond || late == gate.Across && position == gate.Within {
+			position, shift = late, newest
 		}
 	}
-	if status == GatePassed {
+	if position == gate.Within {
 		shift = nil
 	}
-	return status, shift
+	return position, shift
 }
 
 // unlike returns the unaccepted guarantees that changed at a shift, or within the newest results.
@@ -346,30 +339,21 @@ func (g *historyGate) unlike(l *HistoryLine, shift *HistoryShift) (differing []s
 	return unaccepted
 }
 
-// obstacle returns why the newest point of a line cannot pass, or "".
-func (g *historyGate) obstacle(t lineTest, start int) string {
-	l := t.line
-	last := len(l.Values) - 1
+// newestEvidence collects what is known about the newest point of a line.
+func (g *historyGate) newestEvidence(t lineTest, start int) gate.Evidence {
+	l, last := t.line, len(t.line.Values)-1
+	e := gate.Evidence{Implied: t.implied, OverTime: true, AtCeiling: ceilingOf(l.Metric, l.rows[last]).reached}
 	if math.IsNaN(l.Values[last]) {
-		return nameIf(!t.implied, "the newest result has no value, or too few samples for it")
-	}
-	if ceilingOf(l.Metric, l.rows[last]).reached {
-		return "a rate search ended at its ceiling, so the rate is only a lower bound"
+		e.Missing = "the newest result has no value, or too few samples for it"
 	}
 	if l.Metric.Name == errorRate && last > start {
 		earlier := slices.Concat(l.rows[max(start, last-mostCompared):last]...)
-		if excess := t.threshold.excessFailures(countFailures(earlier), countFailures(l.rows[last])); excess != "" {
-			return excess
-		}
+		e.Pooled = []gate.Pooled{t.threshold.pool(l.Metric, l.Metric.sum(earlier), l.Metric.sum(l.rows[last]))}
 	}
-	for _, row := range l.rows[last] {
-		r := g.newest[row.ID]
-		invalid := r.voidingOf(l.Metric, l.Part)
-		if len(invalid) > 0 { // pairing does not help, because the levels were not measured together
-			return "the measurement is invalid: " + invalid[0].Message
-		}
+	for _, row := range l.rows[last] { // pairing does not help, because the levels were not measured together
+		e.Invalid = append(e.Invalid, g.newest[row.ID].voidingOf(l.Metric, l.Part)...)
 	}
-	return ""
+	return e
 }
 
 // acrossBreak handles a line that got worse when the machine or the workload last changed. That is
@@ -377,7 +361,7 @@ func (g *historyGate) obstacle(t lineTest, start int) string {
 func (g *historyGate) acrossBreak(t lineTest, start int, level float64) string {
 	l := t.line
 	i, shifted := l.find(start)
-	if !shifted || l.Shifts[i].Undone > 0 || t.status(l.Shifts[i], level) != GateRegressed {
+	if !shifted || l.Shifts[i].Undone > 0 || t.locate(l.Shifts[i], level) != gate.Beyond {
 		return ""
 	}
 	events, date := l.Series.causesIn(start, start), g.Date(l.Series.Points[start].Time)

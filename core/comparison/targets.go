@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/benchctl/benchctl/core/internal/gate"
 	"github.com/benchctl/benchctl/core/internal/target"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
@@ -37,6 +38,18 @@ const (
 	TargetFail      = "fail"
 	TargetNotJudged = "not judged"
 )
+
+// targetResults holds the released names of the statuses of a target.
+var targetResults = map[gate.Status]string{gate.Passed: TargetPass, gate.TargetMissed: TargetFail, gate.TargetNotJudged: TargetNotJudged}
+
+func targetStatus(result string) gate.Status {
+	for status, name := range targetResults {
+		if name == result {
+			return status
+		}
+	}
+	return gate.TargetNotJudged
+}
 
 // TargetSource is the part of the archive that targets are judged from.
 type TargetSource interface {
@@ -81,14 +94,9 @@ func (c *Comparison) JudgeTargets(ctx context.Context, from TargetSource, requir
 					continue
 				}
 				judged = append(judged, t.String())
-				result, err := judgeTarget(ctx, from, named, t, series.Rows)
+				result, _, err := judgeTarget(ctx, from, named, t, series.Rows, unexpectedFailures(t, targets, series.Rows))
 				if err != nil {
 					return err
-				}
-				if result.Result == TargetPass {
-					if result.Reason = tooManyFailures(t, targets, series.Rows); result.Reason != "" {
-						result.Result = TargetNotJudged
-					}
 				}
 				c.Targets = append(c.Targets, result)
 			}
@@ -128,47 +136,59 @@ func checkApplies(targets []target.Target, runs []*targetRun) error {
 	return nil
 }
 
-func judgeTarget(ctx context.Context, from TargetSource, result TargetResult, t target.Target, runs []*targetRun) (TargetResult, error) {
+// judgeTarget fills in the result of a target. It also returns the decision, whose obstacle is
+// that of the first value that has one.
+func judgeTarget(ctx context.Context, from TargetSource, result TargetResult, t target.Target, runs []*targetRun, failures []gate.Failures) (TargetResult, gate.Decision, error) {
 	result.Target, result.Metric, result.Unit, result.Limit, result.Runs = t.String(), t.Metric.Name, Unit(t.Metric.Unit), t.Limit, len(runs)
 	if t.Metric.Server != nil && t.Limit == 0 { // zero has no unit
 		result.Unit = Unit(runs[0].serverMetrics.defined[t.Metric.Name].Unit)
 	}
-	failed := false
+	overall := gate.Decision{Status: gate.Passed}
 	for _, r := range runs {
 		if t.Metric.FromSamples {
 			if err := r.readDeviations(ctx, from); err != nil {
-				return result, err
+				return result, gate.Decision{}, err
 			}
 		}
-		met := true
+		ofRun := gate.Passed
 		for _, v := range r.values(t) {
-			if v.missing != "" {
-				met, failed = false, failed || v.endless
-				result.Reason = cmp.Or(result.Reason, fmt.Sprintf("run %d: %s", r.ID, v.missing))
-				continue
-			}
-			if result.Worst == nil || t.Worse(v.value, *result.Worst) {
+			if v.known() && (result.Worst == nil || t.Worse(v.value, *result.Worst)) {
 				result.Worst, result.Where, result.AtLeast = &v.value, v.where, v.atLeast
 			}
-			switch {
-			case t.Meets(v.value):
-			case v.atLeast:
-				met, result.Reason = false, cmp.Or(result.Reason, fmt.Sprintf("run %d: the rate search ended at its ceiling, below the target", r.ID))
-			default:
-				met, failed = false, true
+			d := gate.Judge(r.evidence(t, v))
+			ofRun = gate.Worst(ofRun, d.Status)
+			d.Reason = cmp.Or(d.Reason, v.missing) // a period without an end is a miss that has no value
+			if overall.Reason == "" && d.Reason != "" {
+				overall.Rule, overall.Obstacle = d.Rule, d.Obstacle
+				result.Reason = fmt.Sprintf("run %d: %s", r.ID, d.Reason)
 			}
 		}
-		if met {
+		if ofRun == gate.Passed {
 			result.Met++
 		}
+		overall.Status = gate.Worst(overall.Status, ofRun)
 	}
+	if overall.Status == gate.Passed { // failures are pooled over the runs
+		overall = gate.Judge(gate.Evidence{Position: gate.Within, Absolute: true, Failures: failures})
+		result.Reason = nameIf(overall.Reason != "", overall.Reason+"; to accept that, add a target on the error rate")
+	}
+	result.Result = targetResults[overall.Status]
+	return result, overall, nil
+}
+
+// evidence collects what is known about one of the run's values for a target.
+func (r *targetRun) evidence(t target.Target, v targetValue) gate.Evidence {
+	e := gate.Evidence{Absolute: true, Missing: v.missing, Invalid: v.invalid}
 	switch {
-	case failed:
-		result.Result = TargetFail
-	case result.Met < result.Runs:
-		result.Result = TargetNotJudged
+	case v.endless:
+		e.Position = gate.Beyond
+	case !v.known():
+	case t.Meets(v.value):
+		e.Position = gate.Within
+	case v.atLeast:
+		e.AtCeiling = true
 	default:
-		result.Result = TargetPass
+		e.Position = gate.Beyond
 	}
-	return result, nil
+	return e
 }

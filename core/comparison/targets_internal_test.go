@@ -60,7 +60,7 @@ phases: [{name: p, for: 1s, groups: [{name: a, threads: 1, mix: {create: 1}, rat
 		if err != nil {
 			t.Fatal(err)
 		}
-		got, err := judgeTarget(t.Context(), nil, TargetResult{}, parsed, []*targetRun{run(nil), run(c.second)})
+		got, _, err := judgeTarget(t.Context(), nil, TargetResult{}, parsed, []*targetRun{run(nil), run(c.second)}, nil)
 		if err != nil || got.Result != c.result || got.Worst == nil || *got.Worst != c.worst || got.Met != c.met {
 			t.Errorf("%s: got %+v, %v; want %s, %v, %d met", c.target, got, err, c.result, c.worst, c.met)
 		}

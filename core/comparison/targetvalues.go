@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/gate"
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/internal/target"
 	"github.com/benchctl/benchctl/core/record"
@@ -17,10 +18,13 @@ import (
 type targetValue struct {
 	where   string
 	value   float64
-	missing string // why there is no value
-	atLeast bool   // the value is a lower bound
-	endless bool   // the measured period never ended, which misses any limit
+	missing string           // why there is no value
+	atLeast bool             // the value is a lower bound
+	endless bool             // the measured period never ended, which misses any limit
+	invalid []record.Warning // the warnings that leave no value
 }
+
+func (v targetValue) known() bool { return v.missing == "" && len(v.invalid) == 0 }
 
 func (n rowName) String() string {
 	return strings.Join(slices.DeleteFunc([]string{n.phase, n.group, n.op}, func(name string) bool { return name == "" }), "/")
@@ -53,7 +57,7 @@ func (r *targetRun) values(t target.Target) (values []targetValue) {
 			invalid = r.voidingFaultImpact(phase)
 		}
 		if len(invalid) > 0 {
-			values = append(values, targetValue{missing: "the measurement is invalid: " + invalid[0].Message})
+			values = append(values, targetValue{invalid: invalid})
 		}
 		switch {
 		case slices.ContainsFunc(invalid, func(w record.Warning) bool { return !aboutFailures(w) }):
@@ -79,13 +83,9 @@ func aboutFailures(w record.Warning) bool {
 	return w.Code == warning.OperationsFailed.Code || w.Code == warning.OperationNeverSucceeded.Code
 }
 
-// toleratedFailures is the highest error rate at which a target passes, unless another target
-// limits the error rate.
-const toleratedFailures = 0.01
-
-// tooManyFailures returns why a target must not pass although its values meet it, or "". Most
-// metrics cover only successful operations. Failures are expected in a phase with faults.
-func tooManyFailures(t target.Target, all []target.Target, runs []*targetRun) string {
+// unexpectedFailures returns the error rates of the operations in a target's scope, except those
+// that are expected to fail.
+func unexpectedFailures(t target.Target, all []target.Target, runs []*targetRun) (failures []gate.Failures) {
 	counts := map[rowName]failureCount{}
 	var names []rowName
 	for _, r := range runs {
@@ -104,11 +104,9 @@ func tooManyFailures(t target.Target, all []target.Target, runs []*targetRun) st
 		}
 	}
 	for _, name := range names {
-		if counts[name].rate() > toleratedFailures {
-			return fmt.Sprintf("%s of the operations of %s failed; to accept that, add a target on the error rate", counts[name], name)
-		}
+		failures = append(failures, gate.Failures{Operation: name.String(), Rate: counts[name].rate()})
 	}
-	return ""
+	return failures
 }
 
 // expectsFailures reports whether a phase has faults, or a target limits an operation's

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/gate"
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/internal/target"
 	"github.com/benchctl/benchctl/core/load"
@@ -67,13 +68,7 @@ func ParseThreshold(text string) (Threshold, error) {
 // String returns the threshold as it was written.
 func (t Threshold) String() string { return t.text }
 
-// beyond reports whether a change exceeds the threshold.
-func (t Threshold) beyond(share float64) bool {
-	if t.share < 0 || math.Signbit(t.share) {
-		return share < t.share
-	}
-	return share > t.share
-}
+func (t Threshold) limit() gate.Limit { return gate.Limit{Change: t.share, Points: t.points} }
 
 // names reports whether the threshold applies to a cell.
 func (t Threshold) names(c Compared) bool {

@@ -70,25 +70,29 @@ func (r *Run) voidingOf(m Metric, part Part) []record.Warning {
 	return r.servers.withoutHarmless(m.Name, r.voiding(part))
 }
 
-// voided returns the message of a warning that voids the difference, or "". `decided` says
-// whether the difference's interval answers the question that is asked of it.
-func (c Compared) voided(decided bool) string {
+// invalidWarnings returns the warnings that void the difference, and separately those that would
+// if the runs were not paired.
+func (c Compared) invalidWarnings() (invalid, sharedLoad []record.Warning) {
 	for _, r := range c.runs() {
 		for _, w := range r.voidingOf(c.Table.Metric, c.Row.part()) {
-			if !decided || r.inComparison(w).Severity == record.SeverityInvalid {
-				return w.Message
+			if r.inComparison(w).Severity == record.SeverityInvalid {
+				invalid = append(invalid, w)
+			} else {
+				sharedLoad = append(sharedLoad, w)
 			}
 		}
 	}
-	return ""
+	return invalid, sharedLoad
 }
 
 // runs returns the runs of the baseline and of the cell's side.
 func (c Compared) runs() []*Run { return slices.Concat(c.runsOf(0), c.runsOf(c.Side)) }
 
-func (c Compared) runsOf(side int) []*Run {
+func (c Compared) runsOf(side int) []*Run { return runsOf(c.rowsOf(side)) }
+
+func (c Compared) rowsOf(side int) []*Row {
 	if side >= len(c.Row.samples) { // the caller built the row
 		return nil
 	}
-	return runsOf(c.Row.samples[side].rows)
+	return c.Row.samples[side].rows
 }

@@ -1,0 +1,62 @@
+package gate
+
+import (
+	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/record"
+)
+
+// Evidence is what is known about one result. The zero value is not judged. A field that holds
+// text describes an observation for the reader, and is empty if there was none.
+type Evidence struct {
+	Position Position
+	Absolute bool // the limit is an absolute target, not a threshold on a change
+	Implied  bool // the limit is a default that the user did not set
+
+	Unlike     []string // the guarantees that differ from the baseline's, unless the user accepted that
+	OverTime   bool     // the baseline is an earlier level of the same series
+	Confounder Obstacle // a cause other than the store that could have made the result bad
+	Missing    string   // why a value is missing
+	AtCeiling  bool     // a rate search ended at its ceiling
+	Pooled     []Pooled
+	Failures   []Failures
+	TooFew     string // how many more repeats or results the test needs
+	// Invalid holds the warnings that invalidate the measurement, except those in SharedLoad.
+	Invalid []record.Warning
+	// SharedLoad holds those about outside load that hit both sides of paired runs alike.
+	SharedLoad []record.Warning
+	Unsettled  string // a sign of a regression that is neither confirmed nor refuted
+}
+
+// Obstacle is the reason why a result cannot be judged.
+type Obstacle struct {
+	Reason string
+}
+
+// Pooled compares the means over all runs of a metric that counts rare events, such as failures or
+// lost leases. A rank test disregards events that come in a burst in a few runs.
+type Pooled struct {
+	Limit               Limit
+	Unit                metric.Unit
+	Failures            bool // the events are failed operations
+	Baseline, Candidate float64
+}
+
+// Excessive reports whether the candidate's mean is too high to pass. The limit is widened by the
+// baseline's own mean, which allows for the noise of rare events.
+func (p Pooled) Excessive() bool {
+	if p.Limit.OnDecrease() {
+		return false
+	}
+	allowed := p.Baseline + p.Limit.Change
+	if !p.Limit.Points {
+		allowed = p.Baseline*(1+p.Limit.Change) + DefaultErrorIncrease
+	}
+	return p.Candidate > allowed+p.Baseline
+}
+
+// Failures is the error rate of an operation for which neither a baseline nor a target says what
+// to expect.
+type Failures struct {
+	Operation string
+	Rate      float64
+}
