@@ -2,11 +2,9 @@ package comparison
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
-	"strings"
 
-	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/workload"
@@ -26,15 +24,15 @@ func hasAnomalies(r record.Run) bool {
 
 // AboutAnomalies reports whether a workload injects faults only to provoke lost leases or stale reads.
 func (l *Workload) AboutAnomalies() bool {
-	return (l.Answers.Has(metric.LostLeases) || l.aboutFreshness()) && !slices.ContainsFunc(l.Answers.Figures, workload.Figure.OfFaults)
+	asked := func(m metric.Metric) bool { return l.Answers.Has(workload.Figure(m.Name)) }
+	return slices.ContainsFunc(metric.Anomalies(), asked) && !slices.ContainsFunc(l.Answers.Figures, workload.Figure.OfFaults)
 }
 
 // anomalyCase is one phase of one series, on one side.
 type anomalyCase struct {
-	name   string // empty if the workload has a single series and side
-	phase  string
-	rows   []*Row
-	values []float64 // of the runs that have one
+	name  string // empty if the workload has a single series and side
+	phase string
+	rows  []*Row
 }
 
 // knownValues returns the values of a per-phase metric in the runs that have one.
@@ -44,15 +42,8 @@ func knownValues(name string, rows []*Row) (values []float64) {
 	return values
 }
 
-func (c anomalyCase) worst() float64 { return slices.Max(append([]float64{0}, c.values...)) }
-
-func byWorst(a, b anomalyCase) int { return cmp.Compare(a.worst(), b.worst()) }
-
-// anomalyCases returns the cases of a metric, the worst first.
-func (s *Summary) anomalyCases(l *Workload, name string) (cases []anomalyCase) {
-	if !slices.ContainsFunc(l.Runs, func(r *Run) bool { return r.phaseValues != nil }) {
-		return nil
-	}
+// anomalyCases groups the workload's rows by series, phase and side.
+func (s *Summary) anomalyCases(l *Workload) (cases []anomalyCase) {
 	d, shortName := s.Differences, l.shortNames()
 	bySide := d != nil && d.index != nil && s.splitsSeries()
 	for _, series := range l.Series {
@@ -73,98 +64,58 @@ func (s *Summary) anomalyCases(l *Workload, name string) (cases []anomalyCase) {
 			}
 		}
 	}
-	for i, c := range cases {
-		cases[i].values = knownValues(name, c.rows)
-	}
-	slices.SortStableFunc(cases, func(a, b anomalyCase) int { return byWorst(b, a) })
 	return cases
 }
 
-// fraction formats the worst value of a case that has values.
-func (c anomalyCase) fraction() string {
-	return nameIf(slices.Min(c.values) < c.worst(), "up to ") + metric.Fraction.Format(c.worst())
+// anomalyValues returns the values of an anomaly in the rows of one phase.
+func anomalyValues(m metric.Metric, rows []*Row) finding.AnomalyCase {
+	c := finding.AnomalyCase{Values: knownValues(m.Name, rows)}
+	c.Incomplete = len(c.Values) < len(runsOf(rows))
+	if m.Extent != "" {
+		c.Extents = knownValues(m.Extent, rows)
+	}
+	return c
 }
 
-func (c anomalyCase) where(l *Workload) string {
-	return nameIf(c.name != "", " on "+c.name) + nameIf(len(l.Phases) > 1, " in phase "+c.phase)
+// anomaly returns the finding about a metric whose worst run counts.
+func (s *Summary) anomaly(l *Workload, m metric.Metric) finding.Anomaly {
+	a, compared := finding.Anomaly{Metric: m}, fromRegistry(m)
+	if m.Recorded && !slices.ContainsFunc(l.Runs, func(r *Run) bool { return r.phaseValues != nil }) {
+		return a
+	}
+	measured := map[string]bool{} // by phase
+	compared.each(l.Rows, func(row int, _ float64) { measured[l.Rows[row].Phase] = true })
+	if len(measured) == 0 {
+		return a
+	}
+	for _, of := range s.anomalyCases(l) {
+		c := anomalyValues(m, of.rows)
+		c.Name, c.Phase = of.name, nameIf(len(l.Phases) > 1, of.phase)
+		c.Incomplete = c.Incomplete && (measured[of.phase] || compared.expectedIn(of.rows))
+		a.Cases = append(a.Cases, c)
+	}
+	slices.SortStableFunc(a.Cases, func(a, b finding.AnomalyCase) int { return cmp.Compare(b.Worst(), a.Worst()) })
+	return a
 }
 
-// oldest returns a clause with the age of the oldest stale read of some rows.
-func oldest(rows []*Row) string {
-	if ages := knownValues(metric.StalenessMax, rows); len(ages) > 0 {
-		return ", by up to " + metric.Nanoseconds.Format(slices.Max(ages))
+// addAnomalies replaces the claim if the workload is about an anomaly. Any other anomaly that
+// occurred becomes a concern.
+func (s *Summary) addAnomalies(l *Workload, found *finding.Summary) {
+	var claimed string
+	if modes := s.readModes(l); len(modes.Cases) > 0 {
+		found.Claim, claimed = modes, modes.Metric.Name
+	} else if m := found.Metric; m.Aggregation == metric.Worst && m.DetailOf == "" {
+		found.Claim, claimed = s.anomaly(l, m), m.Name
+		s.RepeatsNeeded = 0
 	}
-	return ""
-}
-
-// anomalyClause describes the worst case of lost leases or stale reads, or returns "" if there were
-// none.
-func (s *Summary) anomalyClause(l *Workload, name string) string {
-	cases := slices.DeleteFunc(s.anomalyCases(l, name), func(c anomalyCase) bool { return c.worst() == 0 })
-	if len(cases) == 0 {
-		return ""
-	}
-	c := cases[0]
-	text := c.fraction() + " of the live leases were lost" + c.where(l)
-	if name == metric.StaleReads {
-		text = c.fraction() + " of the reads were stale" + c.where(l) + oldest(c.rows)
-	}
-	if len(cases) == 2 {
-		return text + " (and " + cases[1].fraction() + cases[1].where(l) + ")"
-	}
-	return text + nameIf(len(cases) > 2, " (and some in "+format.Count(len(cases)-1, "other case")+")")
-}
-
-// anomalyConcerns returns the clauses about anomalies that the summary does not state yet.
-func (s *Summary) anomalyConcerns(l *Workload) (clauses []string) {
-	for _, name := range []string{metric.LostLeases, metric.StaleReads} {
-		if s.anomaly != name {
-			clauses = append(clauses, s.anomalyClause(l, name))
+	for _, m := range metric.Anomalies() {
+		if m.Name == claimed {
+			continue
 		}
-	}
-	return clauses
-}
-
-// concludeAnomalies rewrites the conclusion of a workload whose primary metric is lost leases or
-// stale reads. A ratio would mean little, because the better value is usually zero.
-func (s *Summary) concludeAnomalies(l *Workload) {
-	name := s.Metric.Name
-	none, is := map[string]string{metric.LostLeases: "No live lease was lost", metric.StaleReads: "No read was stale"}[name]
-	if !is {
-		s.noteFreshReads(l)
-		return
-	}
-	cases, unknown := s.anomalyCases(l, name), []string(nil)
-	for _, c := range cases {
-		elsewhere := func(other anomalyCase) bool { return other.phase == c.phase && len(other.values) > 0 }
-		if len(c.values) < len(runsOf(c.rows)) && (s.Metric.expectedIn(c.rows) || slices.ContainsFunc(cases, elsewhere)) {
-			unknown = append(unknown, strings.TrimSpace(nameIf(len(c.values) > 0, "in some runs")+c.where(l)))
+		if a := s.anomaly(l, m); a.Occurred() {
+			found.Concerns.Anomalies = append(found.Concerns.Anomalies, a)
+		} else if claimed == "" && m.Group == metric.Stale && l.Answers.Has(workload.Figure(m.Name)) {
+			found.Absent = append(found.Absent, finding.Absence{Metric: m, Measured: len(fromRegistry(m).Values(l.Rows)) > 0})
 		}
-	}
-	text := capitalized(cmp.Or(s.anomalyClause(l, name), none))
-	switch {
-	case !slices.ContainsFunc(cases, func(c anomalyCase) bool { return len(c.values) > 0 }):
-		text = capitalized(s.Metric.noun()) + " could not be measured"
-	case len(unknown) > 2:
-		text += "; the result is unknown in " + format.Count(len(unknown), "case")
-	case len(unknown) > 0:
-		text += "; the result is unknown " + list(unknown)
-	}
-	if len(l.Series) == 1 {
-		text = l.Series[0].Name + ": " + strings.ToLower(text[:1]) + text[1:]
-	}
-	s.anomaly, s.Headline, s.Brief, s.RepeatsNeeded = name, text, text+".", 0
-	s.Sentences = []string{fmt.Sprintf("%s (%s).", text, format.Count(l.Compared, "run"))}
-}
-
-// noteFreshReads adds a sentence if a workload looked for stale reads and has none to report.
-func (s *Summary) noteFreshReads(l *Workload) {
-	if !l.aboutFreshness() || s.anomalyClause(l, metric.StaleReads) != "" {
-		return
-	}
-	if len(metricOf(metric.StaleReads).Values(l.Rows)) > 0 {
-		s.Sentences = append(s.Sentences, "No read was stale.")
-	} else {
-		s.Sentences = append(s.Sentences, "Stale reads were not measured in every run and phase.")
 	}
 }

@@ -2,40 +2,13 @@ package comparison
 
 import (
 	"cmp"
-	"fmt"
 	"math"
 	"slices"
-	"strings"
 
+	"github.com/benchctl/benchctl/core/internal/finding"
+	"github.com/benchctl/benchctl/core/internal/matrix"
 	"github.com/benchctl/benchctl/core/internal/metric"
-	"github.com/benchctl/benchctl/core/workload"
 )
-
-// addConcerns adds to the headline what its finding would otherwise hide: lost leases, stale reads,
-// failed operations, and a side that is significantly worse in another result.
-func (s *Summary) addConcerns(l *Workload) {
-	facts := append(s.anomalyConcerns(l), l.failuresClause(s.Differences))
-	but := func(regression string) string {
-		clauses := slices.DeleteFunc(append(slices.Clone(facts), regression), func(c string) bool { return c == "" })
-		return nameIf(len(clauses) > 0, ", but "+strings.Join(clauses, ", and "))
-	}
-	hidden := s.hiddenRegressions(l)
-	s.Headline += but(writer{Summary: s, bare: true}.regression(hidden))
-	s.Brief = strings.TrimSuffix(s.Brief, ".") + but(writer{Summary: s}.regression(hidden)) + "."
-	if s.Matrix.HasFindings() {
-		if concerns := but(writer{Summary: s}.regression(hidden)); concerns != "" {
-			s.Sentences = slices.Insert(s.Sentences, 1, "But"+strings.TrimPrefix(concerns, ", but")+".")
-		}
-		return
-	}
-	// The sentences already cover all cases, and open with the impact of faults.
-	hidden = slices.DeleteFunc(hidden, func(r regression) bool { return r.Primary || r.Table.fault })
-	finding := &s.Sentences[0]
-	if len(s.Ranking) > 0 && s.anomaly == "" && s.lead(l) != "" {
-		finding = &s.Sentences[1]
-	}
-	*finding = strings.TrimSuffix(*finding, ".") + but(writer{Summary: s}.regression(hidden)) + "."
-}
 
 // regression is a result in which a side is significantly worse than another. Either of them
 // may be the baseline, because the default baseline is just the side that measured best.
@@ -48,10 +21,8 @@ type regression struct {
 
 // hiddenRegressions returns the regressions that the headline's finding does not imply, the most
 // important first.
-func (s *Summary) hiddenRegressions(l *Workload) (all []regression) {
-	if len(s.Ranking) == 0 {
-		return nil
-	}
+func (s *Summary) hiddenRegressions(l *Workload, claim finding.Claim, main finding.Finding) (hidden []finding.Regression) {
+	var all []regression
 	for _, c := range s.Differences.withAllMetrics().Compared() {
 		r := regression{c, c.Side, 0, ratioOf(c.Cell, c.Table.Metric), !c.Primary && slices.Contains(l.requested, c.Table.Name)}
 		// A requested result is stated even if the sides are unlike, which the summary says too.
@@ -59,7 +30,7 @@ func (s *Summary) hiddenRegressions(l *Workload) (all []regression) {
 		if c.Verdict == Better || unlike && r.ratio.Value < 1 {
 			r.worse, r.better, r.ratio = 0, c.Side, r.ratio.Inverse()
 		}
-		if (c.Verdict == Worse || c.Verdict == Better || unlike) && s.hides(r) {
+		if (c.Verdict == Worse || c.Verdict == Better || unlike) && s.hides(r, claim, main) {
 			all = append(all, r)
 		}
 	}
@@ -67,22 +38,19 @@ func (s *Summary) hiddenRegressions(l *Workload) (all []regression) {
 		return slices.Index([]bool{r.requested && r.Verdict == Worse, r.requested, r.Verdict == Worse, true}, true)
 	}
 	slices.SortStableFunc(all, func(a, b regression) int { return cmp.Or(weight(a)-weight(b), cmp.Compare(b.ratio.Low, a.ratio.Low)) })
-	return all
+	for _, r := range all {
+		hidden = append(hidden, finding.Regression{Result: r.result(), Noun: r.Table.noun(), Worse: r.worse, Better: r.better,
+			Ratio: r.ratio.plain(), Covered: r.Primary || r.Table.fault})
+	}
+	return hidden
 }
 
-// hides reports whether the headline's finding needs to be qualified by a regression.
-func (s *Summary) hides(r regression) bool {
-	behind := 0.0 // the largest ratio by which the headline puts the worse side behind
-	for _, ranking := range s.headlined {
-		for _, e := range ranking.Entries {
-			if e.side == r.worse && e.Ratio != nil && e.Ratio.Behind() {
-				behind = max(behind, e.Ratio.High)
-			}
-		}
-	}
-	news := true
-	if s.Matrix.HasFindings() {
-		behind, news = s.Matrix.hides(r)
+// hides reports whether a claim needs to be qualified by a regression. Unless the claim is about a
+// matrix, its headline states the finding `main`.
+func (s *Summary) hides(r regression, claim finding.Claim, main finding.Finding) bool {
+	behind, news := main.LeadOver(r.worse), true
+	if m, is := claim.(finding.Matrix); is {
+		behind, news = r.relateTo(m)
 	}
 	switch {
 	case !news, metric.Of(r.Table.Name).Anomaly && !r.ratio.Known(): // anomalies have their own clause
@@ -93,7 +61,7 @@ func (s *Summary) hides(r regression) bool {
 		return true
 	case !r.beyondMargin():
 		return false
-	case s.Metric.Name == string(workload.FigureRate) && !r.Primary: // each side ran at its own rate
+	case s.Metric.definition().Group == metric.Search && !r.Primary: // each side ran at its own rate
 		return false
 	case behind == 0:
 		return true
@@ -101,6 +69,26 @@ func (s *Summary) hides(r regression) bool {
 	// A slower store is usually worse in other metrics too. For a change to one store, only a
 	// still larger regression is news.
 	return !r.Primary && !slices.Contains(r.Of.By, "store") && r.ratio.Low > behind*(1+s.Margin)
+}
+
+// relateTo returns the largest ratio by which the findings of a matrix put the worse side behind,
+// and whether the regression can be news at all.
+func (r regression) relateTo(m finding.Matrix) (behind float64, news bool) {
+	f := m.Effects[0] // about the key of the sides
+	worse, better := positionOf(r.Of.Sides[r.worse].runs[0])[f.Dimension], positionOf(r.Of.Sides[r.better].runs[0])[f.Dimension]
+	same := func(o finding.Pair) bool { return o.Ratio.Behind() && o.Behind == worse && o.Ahead == better }
+	if i := slices.IndexFunc(f.Pairs, same); i >= 0 {
+		behind = f.Pairs[i].Ratio.High
+	}
+	if runs := r.runsOf(r.worse); len(runs) > 0 && !r.requested {
+		named := func(o finding.Pair) bool { return same(o) && o.At.Contains(positionOf(runs[0])) }
+		if slices.ContainsFunc(m.Qualifiers(f), named) {
+			return behind, false
+		}
+	}
+	// A matrix has hundreds of results, so chance findings need a stricter level.
+	differ := slices.ContainsFunc(f.Pairs, func(o finding.Pair) bool { return o.Ratio.Behind() })
+	return behind, differ || r.requested || r.Adjusted <= matrix.DetailLevel
 }
 
 // withAllMetrics returns judged differences in every metric that was read, so that a summary is
@@ -125,33 +113,6 @@ func (c Compared) beyondMargin() bool {
 	return c.Table.Unit != Fraction && min(math.Abs(c.Difference.Low), math.Abs(c.Difference.High)) > c.Of.Margin
 }
 
-// regression describes the first regression in a clause, which also names the other metrics in
-// which the same side is worse. It returns "" if there is no regression.
-func (w writer) regression(all []regression) string {
-	if len(all) == 0 {
-		return ""
-	}
-	r := all[0]
-	text := fmt.Sprintf("%s is %sworse on %s", r.result(), nameIf(r.ratio.Known(), r.ratio.Factor()+" "), w.name(r.worse))
-	if len(r.Of.Sides) > 2 {
-		text += " than on " + w.name(r.better)
-	}
-	text += w.interval([]Ratio{r.ratio})
-	var others []string
-	for _, o := range all[1:] {
-		if noun := o.Table.noun(); o.worse == r.worse && o.Table != r.Table && !slices.Contains(others, noun) {
-			others = append(others, noun)
-		}
-	}
-	switch len(others) {
-	case 0:
-		return text
-	case 1:
-		return text + ", as is " + others[0]
-	}
-	return text + ", as are " + list(others)
-}
-
 // operationFailures counts the failures of one operation in one series, on one side.
 type operationFailures struct {
 	failureCount
@@ -163,24 +124,25 @@ type operationFailures struct {
 }
 
 func (f operationFailures) clause() string {
-	return fmt.Sprintf("%s of %s operations failed", f.failureCount, f.op)
+	return finding.Failures{Rate: f.String(), Op: f.op}.String()
 }
 
-// failuresClause describes the worst failures for a headline, or returns "". It names their
-// series if no other series has such failures.
-func (l *Workload) failuresClause(d *Differences) string {
+// unexpectedFailures returns the worst failures for a headline, or nil.
+func (l *Workload) unexpectedFailures(d *Differences) *finding.Failures {
 	all := l.failures(d)
 	worst, found := worstFailures(all)
 	if !found {
-		return ""
+		return nil
 	}
-	if _, others := worstFailures(slices.DeleteFunc(all, func(f operationFailures) bool { return f.series == worst.series && f.side == worst.side })); others {
-		return "up to " + worst.clause()
-	}
+	others := slices.DeleteFunc(all, func(f operationFailures) bool { return f.series == worst.series && f.side == worst.side })
+	f := &finding.Failures{Rate: worst.String(), Op: worst.op}
+	_, f.Several = worstFailures(others)
 	if worst.shared {
-		return worst.clause() + " on " + worst.side
+		f.On = worst.side
+	} else if len(l.Series) > 1 {
+		f.On = l.shortNames()(worst.series)
 	}
-	return worst.clause() + nameIf(len(l.Series) > 1, " on "+l.shortNames()(worst.series))
+	return f
 }
 
 // failures lists the operations that failed, separately for each side of d, which may be nil.
@@ -211,7 +173,8 @@ func (l *Workload) failures(d *Differences) (all []operationFailures) {
 				f.expected = f.expected || r.hasFaultsIn(r.Phase)
 			}
 			for _, f := range sides {
-				if f.shared = len(sides) > 1; f.failed > 0 {
+				f.shared = len(sides) > 1
+				if f.failed > 0 {
 					all = append(all, f)
 				}
 			}

@@ -2,158 +2,114 @@ package comparison
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
-	"strings"
 
-	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// phrasing holds the words that compare two sides in a metric.
-type phrasing struct {
-	verb, than    string // "A" verb "1.4×" than "B"
-	leads         string // "A" leads
-	worse, better string // "1.4×" worse
-	short         string // "A is 1.4×" short
-}
+// This file gathers the findings of a summary. Package finding writes their sentences.
 
-func (m Metric) phrasing() phrasing {
-	switch name := m.noun(); {
-	case m.Name == string(workload.FigureThroughput):
-		return phrasing{"is", "as fast as", "is fastest", "slower", "faster", "as fast"}
-	case m.Name == string(workload.FigureRate):
-		return phrasing{"sustains", "the rate of", "sustains the highest rate", "lower", "higher", "higher"}
-	case m.Name == string(workload.FigureOutage):
-		return phrasing{"resumes writes", "as fast as", "resumes writes first", "longer", "shorter", "as fast"}
-	case m.fault:
-		return phrasing{"has", "less " + name + " than", "has the shortest " + name, "longer", "shorter", "shorter"}
-	case m.Better == metric.Higher:
-		return phrasing{"has", "higher " + name + " than", "has the highest " + name, "lower", "higher", "higher"}
-	default:
-		return phrasing{"has", "lower " + name + " than", "has the lowest " + name, "higher", "lower", "lower"}
-	}
-}
+// carrier gives the charts a summary's typed findings: see [finding.Of].
+type carrier = finding.Carrier
 
-// noun names the metric in a sentence.
-func (m Metric) noun() string {
-	if m.called != "" {
-		return m.called
-	}
-	if of := metric.Of(m.Name); of.Group != metric.Throughput && of.Group != metric.Search {
-		return m.Label()
-	}
-	return m.Name
-}
-
-// Gap describes a ratio in the metric's terms, such as "1.38× slower". It also returns the
-// ratio in the direction of those words, which is at least 1.
-//
-// Deprecated: use [Metric.Lead], which has the same direction as a summary.
-func (m Metric) Gap(r Ratio) (string, Ratio) {
-	word := m.phrasing().worse
-	if r.Value < 1 {
-		r, word = r.Inverse(), m.phrasing().better
-	}
-	if !r.Known() {
-		return word, r
-	}
-	return atLeast(r) + r.Factor() + " " + word, r
-}
-
-// finding is a set of cases that have the same outcome and, if it is [Differs], the same leader.
-type finding struct {
-	outcome Outcome
-	cases   []Ranking
-}
-
-// findings groups the cases. The finding with the most cases comes first, and a decided
-// finding precedes an undecided one of the same size.
-func (s *Summary) findings() []finding {
-	type kind struct {
-		outcome Outcome
-		leader  int
-	}
-	var all []finding
-	known := map[kind]int{}
-	for _, r := range s.Ranking {
-		k := kind{outcome: r.outcome()}
-		if k.outcome == Differs {
-			k.leader = r.Entries[0].side
-		}
-		if _, is := known[k]; !is {
-			known[k], all = len(all), append(all, finding{outcome: k.outcome})
-		}
-		all[known[k]].cases = append(all[known[k]].cases, r)
-	}
-	order := []Outcome{Differs, Equivalent, Inconclusive, NotTested}
-	slices.SortStableFunc(all, func(a, b finding) int {
-		return cmp.Or(len(b.cases)-len(a.cases), slices.Index(order, a.outcome)-slices.Index(order, b.outcome))
-	})
-	return all
-}
-
-// conclude writes the sentences about the rankings. The first gives the main finding in
-// full, and the second gives the other findings briefly.
+// conclude determines the summary's findings, and sets its texts.
 func (s *Summary) conclude(l *Workload) {
-	stated := *s
-	stated.Ranking = s.statedCases(l)
-	findings := stated.findings()
-	w := writer{Summary: &stated, words: s.Metric.phrasing()}
-	lead, scope := s.lead(l), w.scope(findings[0].cases)
-	if lead == "" {
-		scope = withSize(scope, l)
-	} else if size := withSize("", l); size != "" {
-		lead = capitalize(size) + ", " + strings.ToLower(lead[:1]) + lead[1:]
+	found := &finding.Summary{Metric: s.Metric.definition(), Margin: s.Margin, Keys: s.Keys, Size: l.sharedSize(), Runs: l.Compared}
+	if len(l.Series) == 1 {
+		found.Series = l.Series[0].Name
 	}
-	main, rest := joinNames(scope, w.full(findings[0])), w.others(findings[1:])
-	switch {
-	case lead != "" && rest != "":
-		s.Sentences = []string{lead + ".", capitalize(main) + "; " + rest + "."}
-	case lead != "":
-		s.Sentences = []string{lead + ".", capitalize(main) + "."}
-	case rest != "":
-		s.Sentences = []string{capitalize(main) + ".", capitalize(rest) + "."}
-	default:
-		s.Sentences = []string{capitalize(main) + "."}
+	if len(s.Ranking) > 0 {
+		s.claimRanking(l, found)
+		s.addNotes(l)
+	} else {
+		found.Claim = s.unranked(l)
+		s.Guarantees = finding.StateGuarantees(selection.ValuesOf(l.Runs, promiseWords))
 	}
-	s.Guarantees = w.guarantees()
-	s.unlike, s.headlined = w.unlike, findings[0].cases
-	s.Brief = capitalize(w.scoped(findings[0], w.brief(findings[0]))) + s.unrecovered(l) + "."
-	w.bare = true
-	s.Headline = capitalize(w.scoped(findings[0], w.brief(findings[0]))) + s.unrecovered(l)
-	for _, r := range s.Ranking {
-		for _, e := range r.rivals() {
-			if e.Ratio.repeats > 0 {
-				s.RepeatsNeeded = max(s.RepeatsNeeded, e.Ratio.repeats, stats.Enough) // enough for the medians' intervals too
-			}
+	found.Concerns.Failures = l.unexpectedFailures(s.Differences)
+	s.addAnomalies(l, found)
+	s.carrier = finding.Carry(found)
+	s.Headline, s.Brief, s.Sentences = found.Headline(), found.Brief(), found.Sentences()
+}
+
+// claimRanking makes the ranking the claim, and adds its conditions and the regressions it hides.
+func (s *Summary) claimRanking(l *Workload, found *finding.Summary) {
+	d, all := s.Differences, plainCases(s.Ranking)
+	for side := range d.Sides {
+		found.Sides = append(found.Sides, d.subject(side))
+	}
+	found.Incomparable = slices.ContainsFunc(all, func(c finding.Case) bool { return c.Incomparable })
+	found.Stopping = d.stopping()
+
+	var stated []finding.Case
+	var main finding.Finding
+	if m, is := s.analyzeMatrix(l, found); is {
+		found.Claim = m
+		if m.Stores != nil {
+			stated = []finding.Case{*m.Stores}
+		}
+	} else {
+		stated, s.RepeatsNeeded = plainCases(s.statedCases(l)), finding.RepeatsNeeded(all)
+		if all[0].Group != "" {
+			claim := finding.Grouped{Opening: s.opening(l), Cases: all, Omitted: s.primaryGaps(l)}
+			found.Claim, main = claim, claim.Findings(found)[0]
+		} else {
+			claim := s.ranked(l, stated)
+			found.Claim, main = claim, claim.Main()
 		}
 	}
+	found.Concerns.Regressions = s.hiddenRegressions(l, found.Claim, main)
+	under := d.primaryConditions()
+	s.Guarantees, s.unlike = found.StateConditions(under, stated), under.Unequal || under.Transports
 }
 
-// capitalize capitalizes a clause if it starts with an ordinary word such as "in" or "the".
-// The names of stores and setups keep their case.
-func capitalize(clause string) string {
-	if word, _, _ := strings.Cut(clause, " "); slices.Contains([]string{"in", "on", "for", "with", "the", "too", "others"}, word) {
-		return strings.ToUpper(clause[:1]) + clause[1:]
+// ranked returns the claim that goes case by case.
+func (s *Summary) ranked(l *Workload, cases []finding.Case) finding.Ranked {
+	claim := finding.Ranked{Opening: s.opening(l), Cases: cases}
+	if s.Metric.fault {
+		claim.Unrecovered = s.medians(l, workload.FigureOutage).Unmeasured()
+		return claim
 	}
-	return clause
+	for _, g := range s.Differences.Gaps {
+		if g.Metric == s.Metric.Name && (len(l.Answers.Phases) == 0 || slices.Contains(l.Answers.Phases, g.Phase)) {
+			claim.Omitted = append(claim.Omitted, finding.Omission{Name: g.Name, Reason: g.Reason})
+		}
+	}
+	return claim
 }
 
-// writer puts the findings of a summary into words.
-type writer struct {
-	*Summary
-	words phrasing
-	bare  bool // omit confidence intervals
+// unranked returns the claim of a summary that ranks nothing.
+func (s *Summary) unranked(l *Workload) finding.Unranked {
+	claim := finding.Unranked{Opening: s.opening(l), Reason: finding.NoCommonCase}
+	if claim.Opening == nil {
+		claim.Opening = finding.Quantities{s.medians(l, l.primaryFigure())}
+	}
+	switch {
+	case s.Differences == nil:
+		claim.Reason = finding.NoSides
+	case l.lostNodes():
+		claim.Reason = finding.LostNodes
+	case s.Differences.betweenLoads():
+		claim.Reason = finding.DifferentLoads
+	}
+	return claim
 }
 
-// name returns a side's name as the subject of a sentence. A setting such as "3 nodes"
+// sharedSize returns the node and thread counts that all runs share.
+func (l *Workload) sharedSize() (size finding.Position) {
+	for _, dim := range []finding.Dimension{finding.Nodes, finding.Threads} {
+		key := finding.MatrixKeys[dim]
+		if value := l.Runs[0].Value(key); value != "0" && !selection.Varies(l.Runs, key) {
+			size[dim] = value
+		}
+	}
+	return size
+}
+
+// subject returns a side's name as the subject of a sentence. A setting such as "3 nodes"
 // cannot be a subject, so the store's name precedes it.
-func (w writer) name(side int) string {
-	d := w.Differences
+func (d *Differences) subject(side int) string {
 	key, s := d.By, d.Sides[side]
 	if s.label == "" || len(key) != 1 || key[0] == "store" || key[0] == "workload" || selection.Varies(s.runs, "store") {
 		return d.Label(side)
@@ -164,262 +120,76 @@ func (w writer) name(side int) string {
 	return s.runs[0].Store + " with " + s.label
 }
 
-// standing is how one side compares with the first entry in the cases of a finding.
-type standing struct {
-	side   int
-	ratios []Ratio
-}
-
-// standings collects the ratios of the rivals that satisfy `keep`, the closest rival first.
-func (f finding) standings(keep func(Ratio) bool) []standing {
-	var all []standing
-	known := map[int]int{}
-	for _, r := range f.cases {
-		for _, e := range r.rivals() {
-			if !keep(*e.Ratio) {
-				continue
+// primaryGaps returns the results that could not be compared in their primary metric.
+func (s *Summary) primaryGaps(l *Workload) (gaps []finding.Omission) {
+	for _, m := range l.primaries() {
+		primary := l.primaryFor(m)
+		for _, g := range s.Differences.Gaps {
+			if g.Metric == m.Name && primary(Part{Phase: g.Phase, Group: g.Group, Op: g.Op}) {
+				gaps = append(gaps, finding.Omission{Name: g.Name, Reason: g.Reason})
 			}
-			if _, is := known[e.side]; !is {
-				known[e.side], all = len(all), append(all, standing{side: e.side})
-			}
-			all[known[e.side]].ratios = append(all[known[e.side]].ratios, *e.Ratio)
 		}
 	}
-	slices.SortStableFunc(all, func(a, b standing) int {
-		return cmp.Compare(slices.MinFunc(a.ratios, byValue).Value, slices.MinFunc(b.ratios, byValue).Value)
+	return gaps
+}
+
+// statedCases returns the cases that the sentences describe. The operations of a mixed
+// phase share one throughput, so only the most frequent operation is described. Its ratio
+// is the most precise.
+func (s *Summary) statedCases(l *Workload) []Ranking {
+	if !s.Metric.definition().Additive || !l.Mixed() {
+		return s.Ranking
+	}
+	var cases []Ranking
+	for rest := s.Ranking; len(rest) > 0; {
+		n := 1
+		for n < len(rest) && slices.Equal(rest[n].Values, rest[0].Values) {
+			n++
+		}
+		mix := rest[:n]
+		rest = rest[n:]
+		most := mostFrequent(mix)
+		if n == 1 || slices.ContainsFunc(mix, func(r Ranking) bool { return !r.agrees(most) }) {
+			return s.Ranking
+		}
+		most.Name = "the mixed load"
+		cases = append(cases, most)
+	}
+	return cases
+}
+
+// mostFrequent returns the throughput ranking of the most frequent operation of a mixed phase.
+func mostFrequent(mix []Ranking) Ranking {
+	return slices.MaxFunc(mix, func(a, b Ranking) int { return cmp.Compare(a.Entries[0].Estimate.Value, b.Entries[0].Estimate.Value) })
+}
+
+// agrees reports whether two rankings have the same order and outcome, and whether their
+// ratios differ by no more than a random mix of operations would explain. The rankings can
+// disagree if separate clients run the operations.
+func (r Ranking) agrees(other Ranking) bool {
+	const apart = 1.15
+	return r.plain().Outcome() == other.plain().Outcome() && slices.EqualFunc(r.Entries, other.Entries, func(a, b Entry) bool {
+		if a.Ratio == nil || b.Ratio == nil {
+			return a.side == b.side && a.Ratio == b.Ratio
+		}
+		return a.side == b.side && max(a.Ratio.Value/b.Ratio.Value, b.Ratio.Value/a.Ratio.Value) <= apart
 	})
-	return all
 }
 
-func byValue(a, b Ratio) int { return cmp.Compare(a.Value, b.Value) }
-
-func notBehind(r Ratio) bool { return !r.Behind() }
-
-func anyRatio(Ratio) bool { return true }
-
-// leader returns the side that comes first in all cases of the finding, if there is one.
-func (f finding) leader() (side int, ok bool) {
-	side = f.cases[0].Entries[0].side
-	return side, !slices.ContainsFunc(f.cases, func(r Ranking) bool { return r.Entries[0].side != side })
-}
-
-// contenders returns the sides that come first, or are not behind, in some case of the finding.
-func (f finding) contenders() []int {
-	var sides []int
-	for _, r := range f.cases {
-		sides = append(sides, r.Entries[0].side)
-	}
-	for _, s := range f.standings(notBehind) {
-		sides = append(sides, s.side)
-	}
-	slices.Sort(sides)
-	return slices.Compact(sides)
-}
-
-// full states a finding with its ratios, including those of the sides that are behind.
-func (w writer) full(f finding) string {
-	leader, steady := f.leader()
-	switch {
-	case f.outcome == Differs:
-		return w.ahead(leader, f.standings(anyRatio))
-	case f.outcome == Inconclusive && f.atCeiling():
-	case f.outcome == Inconclusive && steady:
-		measured := strings.ReplaceAll(w.ahead(leader, f.standings(notBehind)), noInterval, "")
-		return f.obstacle() + " to decide; as measured, " + measured + w.trailing(f)
-	case f.outcome == Inconclusive:
-		text := w.brief(f)
-		if ratios := pooled(f.standings(notBehind)); len(ratios) > 0 && known(ratios) {
-			text += ": they measured up to " + slices.MaxFunc(ratios, byValue).Factor() + " apart, and the order varies"
-		}
-		return text + w.trailing(f)
-	}
-	return w.brief(f) + w.trailing(f)
-}
-
-// brief states a finding about the leading sides only.
-func (w writer) brief(f finding) string {
-	leader, _ := f.leader()
-	switch f.outcome {
-	case Differs:
-		rivals := f.standings(anyRatio)
-		if len(rivals) == 1 {
-			return w.ahead(leader, rivals)
-		}
-		var next []Ratio
-		for _, r := range f.cases {
-			next = append(next, *r.rivals()[0].Ratio)
-		}
-		if !known(next) {
-			return w.name(leader) + " " + w.words.leads
-		}
-		return fmt.Sprintf("%s %s %s", w.name(leader), w.words.verb, w.than(next, "the runner-up"))
-	case Equivalent:
-		if len(f.contenders()) > 2 { // each contender was compared only with the best side
-			return fmt.Sprintf("the leaders are tied, within %s %% of the best %s", format.Exact(100*w.Margin), w.Metric.noun())
-		}
-		return fmt.Sprintf("%s are within %s %% of each other in %s", w.names(f.contenders()), format.Exact(100*w.Margin), w.Metric.noun())
-	case NotTested:
-		return w.names(f.contenders()) + " keep up with the fixed request rate"
-	}
-	return f.obstacle() + " to decide between " + w.names(f.contenders())
-}
-
-// atCeiling reports whether the ceiling of a rate search keeps the finding from being decided.
-func (f finding) atCeiling() bool {
-	return slices.ContainsFunc(pooled(f.standings(Ratio.undecided)), func(r Ratio) bool { return r.atCeiling })
-}
-
-// obstacle gives the reason why a finding is inconclusive.
-func (f finding) obstacle() string {
-	if f.atCeiling() {
-		return "the search's ceiling is too low"
-	}
-	var runs []int // of the sides whose ratio has no confidence interval
-	for _, r := range f.cases {
-		for _, e := range r.rivals() {
-			if e.Ratio.undecided() && !e.Ratio.Bounded() {
-				runs = append(runs, r.Entries[0].Estimate.N, e.Estimate.N)
-			}
+// Overall returns one sentence that counts the workloads by their conclusion. A side leads
+// in a workload only if it is significantly ahead in every case, or overall in a matrix without a
+// reversed order, and the results are valid.
+func (c *Comparison) Overall() string {
+	var all []finding.Standing
+	for _, l := range c.Workloads {
+		if s := l.Summarize(); len(s.Invalid) > 0 {
+			all = append(all, finding.Standing{State: finding.StateInvalid})
+		} else {
+			all = append(all, finding.Of(s).Standing(plainCases(s.Ranking)))
 		}
 	}
-	if len(runs) == 0 {
-		return "too much noise"
+	for range c.failed {
+		all = append(all, finding.Standing{State: finding.StateFailed})
 	}
-	least, most := slices.Min(runs), slices.Max(runs)
-	noun := "runs"
-	if slices.ContainsFunc(f.cases[0].row.Cells, func(c Cell) bool { return c.merged }) {
-		noun = "clusters"
-	}
-	return fmt.Sprintf("too few %s (%s%d each)", noun, nameIf(least < most, fmt.Sprintf("%d to ", least)), most)
-}
-
-// others states the remaining findings in one clause each. If several of these findings
-// have a leader, they share the single clause "others lead".
-func (w writer) others(findings []finding) string {
-	var clauses []string
-	var led []Ranking
-	leaders := 0
-	for _, f := range findings {
-		if f.outcome == Differs {
-			leaders, led = leaders+1, append(led, f.cases...)
-		}
-	}
-	if leaders > 1 {
-		clauses = append(clauses, w.scoped(finding{cases: led}, "others lead"))
-	}
-	for _, f := range findings {
-		if f.outcome != Differs || leaders == 1 {
-			clauses = append(clauses, w.scoped(f, w.brief(f)))
-		}
-	}
-	return strings.Join(append(clauses, w.gaps()...), "; ")
-}
-
-// gaps returns a clause that names the primary metric's results that could not be
-// compared, if there are any. Outages that never ended are reported by [Summary.lead]
-// instead.
-func (w writer) gaps() []string {
-	gaps := slices.DeleteFunc(slices.Clone(w.Differences.Gaps), func(g Gap) bool {
-		phases := w.Differences.Workload.Answers.Phases
-		return g.Metric != w.Metric.Name || len(phases) > 0 && !slices.Contains(phases, g.Phase)
-	})
-	if len(gaps) == 0 || w.Metric.fault {
-		return nil
-	}
-	more := nameIf(len(gaps) > 1, " and "+format.Count(len(gaps)-1, "more result"))
-	return []string{fmt.Sprintf("the comparison omits %s (%s)%s", gaps[0].Name, gaps[0].Reason, more)}
-}
-
-// ahead compares a side with its rivals. If there are more than two rivals, it names only
-// the closest.
-func (w writer) ahead(side int, rivals []standing) string {
-	if !known(pooled(rivals)) { // a side measured zero
-		return w.name(side) + " " + w.words.leads
-	}
-	first, last := rivals[0], rivals[len(rivals)-1]
-	text := fmt.Sprintf("%s %s %s", w.name(side), w.words.verb, w.than(first.ratios, w.name(first.side)))
-	switch {
-	case len(rivals) == 2:
-		text += " and " + w.than(last.ratios, w.name(last.side))
-	case len(rivals) > 2:
-		text += " and " + w.than(pooled(rivals[1:]), fmt.Sprintf("the other %d", len(rivals)-1))
-	}
-	if strings.Count(text, noInterval) > 1 {
-		text = strings.Replace(text, noInterval, "", 1)
-	}
-	return text
-}
-
-// trailing returns a clause that names the sides that are behind in every case of the
-// finding, or "". The finding is undecided or tied.
-func (w writer) trailing(f finding) string {
-	contenders := f.contenders()
-	behind := slices.DeleteFunc(f.standings(Ratio.Behind), func(s standing) bool { return slices.Contains(contenders, s.side) })
-	ratios := pooled(behind)
-	if len(behind) == 0 || !known(ratios) {
-		return ""
-	}
-	subject := w.name(behind[0].side) + " is"
-	if len(behind) > 1 {
-		subject = fmt.Sprintf("the other %d are", len(behind))
-	}
-	return fmt.Sprintf("; %s %s behind%s", subject, factors(ratios), w.interval(ratios))
-}
-
-// than formats a comparison such as "1.38× as fast as b (95 % CI 1.13 to 1.68)".
-func (w writer) than(ratios []Ratio, other string) string {
-	return fmt.Sprintf("%s %s %s%s", factors(ratios), w.words.than, other, w.interval(ratios))
-}
-
-// factors formats the range of some ratios.
-func factors(ratios []Ratio) string {
-	first := slices.MinFunc(ratios, byValue) // this ratio sets the precision of both ends of the range
-	least, most := first.Factor(), first.format(slices.MaxFunc(ratios, byValue).Value)+"×"
-	if least == most {
-		return atLeast(ratios...) + least
-	}
-	return atLeast(ratios...) + least + " to " + most
-}
-
-// atLeast returns the words that precede the ratios if a higher ceiling could widen the lead.
-func atLeast(ratios ...Ratio) string {
-	return nameIf(slices.ContainsFunc(ratios, func(r Ratio) bool { return r.atCeiling && r.Outcome == Differs }), "at least ")
-}
-
-const noInterval = " (too few repeats for a confidence interval)"
-
-// interval formats, in parentheses, the range that holds the ratios' confidence intervals.
-func (w writer) interval(ratios []Ratio) string {
-	all := ratios[0]
-	for _, r := range ratios {
-		all.Low, all.High, all.Confidence = min(all.Low, r.Low), max(all.High, r.High), min(all.Confidence, r.Confidence)
-	}
-	switch {
-	case w.bare, all.atCeiling:
-		return ""
-	case !all.Bounded() && all.Outcome == Inconclusive:
-		return noInterval
-	case !all.Bounded():
-		return ""
-	case all.TooWide():
-		return " (" + format.NotEnoughData + ")"
-	case len(ratios) > 1 && all.Low > 1, all.onlyLowerBound():
-		return fmt.Sprintf(" (at least %s× with %s confidence)", lowerBound(all.Low), format.Confidence(all.Confidence))
-	case len(ratios) > 1:
-		return fmt.Sprintf(" (the %s CIs span %s)", format.Confidence(all.Confidence), all.Interval())
-	}
-	return fmt.Sprintf(" (%s CI %s)", format.Confidence(all.Confidence), all.Interval())
-}
-
-func pooled(standings []standing) []Ratio {
-	var all []Ratio
-	for _, s := range standings {
-		all = append(all, s.ratios...)
-	}
-	return all
-}
-
-// known reports whether there are ratios, and all of them are numbers.
-func known(ratios []Ratio) bool {
-	return len(ratios) > 0 && !slices.ContainsFunc(ratios, func(r Ratio) bool { return !r.Known() })
+	return finding.Overall(all)
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/gate"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/rerun"
@@ -108,7 +109,7 @@ func (d *Differences) extendedAfterVerdict() []Caveat {
 	if len(repeats) == 0 {
 		return nil
 	}
-	return caveat(warning.Extended.New(warning.String("repeats", countRange(repeats))))
+	return caveat(warning.Extended.New(warning.String("repeats", finding.CountRange(repeats))))
 }
 
 // Extension says how to add repeats to the experiment that measured all runs of a workload.

@@ -1,13 +1,12 @@
 package comparison
 
 import (
-	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/warning"
 )
@@ -154,29 +153,13 @@ func nodes(numbers []string) string {
 	return strings.Join(numbers, " or ") + " nodes"
 }
 
-// guarantees returns the summary's sentences on whether the sides are like for like.
-func (w writer) guarantees() string {
-	text := w.conditionsSentence()
-	var unlike []string
-	for _, c := range w.Differences.Caveats {
-		if warning.UnlikeWork(c.Code) {
-			unlike = append(unlike, c.Message)
-		}
-	}
-	if len(unlike) > 0 {
-		text += " The work differs: " + strings.Join(unlike, "; ") + "."
-	}
-	return text
-}
-
-// conditionsSentence returns the sentence on guarantees and transports. If the conclusion
-// leaves out a side because of them, the sentence gives that side's ratio.
-func (w writer) conditionsSentence() string {
+// primaryConditions compares the guarantees and transports of the sides in their primary results.
+func (d *Differences) primaryConditions() finding.Conditions {
 	var all conditions
 	var unequal, transports bool
 	under := map[int]conditions{} // by side
 	// Sides without a value count too, because the conclusion names them.
-	for _, row := range w.Differences.table(w.Differences.Primary).Rows {
+	for _, row := range d.table(d.Primary).Rows {
 		first := slices.IndexFunc(row.Cells, func(c Cell) bool { return c.ran })
 		for side, cell := range row.Cells {
 			if !cell.ran || !row.Cells[len(row.Cells)-1].Primary {
@@ -195,91 +178,21 @@ func (w writer) conditionsSentence() string {
 		}
 	}
 	slices.Sort(all.promises)
-	all.promises = slices.Compact(all.promises)
-	w.unlike = unequal || transports
-	var reason string
-	switch {
-	case all.unknown:
-		reason = "some guarantees are unknown"
-	case unequal && slices.Contains(w.Keys, "store") && selection.Varies(w.Differences.Workload.Runs, "store"): // each store has its own
-		reason = "the guarantees differ"
-	case unequal:
-		reason = "the guarantees differ" + w.listGuarantees(under)
-	case transports && !all.inProcess:
-		reason = "only some connections use TLS"
-	case transports:
-		reason = "a store that is called in-process saves a network round trip"
-		if sides := slices.DeleteFunc(slices.Sorted(maps.Keys(under)), func(side int) bool { return !under[side].inProcess }); len(sides) > 0 {
-			reason += " (" + w.names(sides) + ")"
-		}
-	case len(all.promises) > 1:
-		return "In each case the guarantees are the same."
-	case len(w.Differences.Sides) == 2:
-		return "Both have the same guarantees: " + all.promises[0] + "."
-	default:
-		return "All have the same guarantees: " + all.promises[0] + "."
-	}
-	if measured, name := w.outsider(); name != "" {
-		return "As measured, " + measured + ", but " + name + " is ranked separately because " + reason + "."
-	}
-	return "This is not like for like: " + reason + "."
-}
-
-// listGuarantees lists, in parentheses, which sides give which guarantees. It omits the
-// guarantees that all sides share, and returns "" if there are too many combinations for a
-// sentence.
-func (w writer) listGuarantees(under map[int]conditions) string {
-	var kinds []string
-	sides := map[string][]int{}
+	c := finding.Conditions{Guarantees: slices.Compact(all.promises), BySide: map[int]string{},
+		Unknown: all.unknown, Unequal: unequal, Transports: transports, AnyInProcess: all.inProcess}
 	for _, side := range slices.Sorted(maps.Keys(under)) {
-		kind := strings.Join(under[side].promises, " or ")
-		if sides[kind] == nil {
-			kinds = append(kinds, kind)
-		}
-		sides[kind] = append(sides[kind], side)
-	}
-	if len(kinds) < 2 || len(kinds) > mostNamed {
-		return ""
-	}
-	texts := make([]string, len(kinds))
-	for i, kind := range kinds {
-		own := slices.DeleteFunc(strings.Split(kind, ", "), func(part string) bool {
-			return !slices.ContainsFunc(kinds, func(other string) bool { return !slices.Contains(strings.Split(other, ", "), part) })
-		})
-		texts[i] = w.names(sides[kind]) + ": " + cmp.Or(strings.Join(own, ", "), kind)
-	}
-	return " (" + strings.Join(texts, "; ") + ")"
-}
-
-// outsider compares the best side outside the first group with the best side in it, and returns
-// the outsider's name. The name is empty if the conclusion already covers all sides.
-func (w writer) outsider() (measured, outsider string) {
-	var ratios []Ratio
-	side, versus := -1, ""
-	for _, r := range w.Ranking {
-		i := slices.IndexFunc(r.Entries, func(e Entry) bool { return e.Group > 0 && e.Ratio != nil && (side < 0 || e.side == side) })
-		if r.Metric != "" || r.Entries[0].Rank == 0 || i < 0 || r.Entries[i].Versus != r.Entries[0].Side {
-			continue
-		}
-		if name := w.name(r.Entries[0].side); side < 0 {
-			versus = name
-		} else if name != versus {
-			versus = "the best of the others"
-		}
-		side, ratios = r.Entries[i].side, append(ratios, *r.Entries[i].Ratio)
-	}
-	if !known(ratios) {
-		return "", ""
-	}
-	ahead, behind := versus, w.name(side)
-	if slices.MaxFunc(ratios, byValue).Value < 1 {
-		ahead, behind = behind, ahead
-		for i, r := range ratios {
-			ratios[i] = r.Inverse()
+		c.BySide[side] = strings.Join(under[side].promises, " or ")
+		if under[side].inProcess {
+			c.InProcess = append(c.InProcess, side)
 		}
 	}
-	if slices.MinFunc(ratios, byValue).Value < 1 {
-		return fmt.Sprintf("%s is ahead of %s in some cases and behind in others", behind, ahead), w.name(side)
+	if slices.Contains(d.Keys, "store") && selection.Varies(d.Workload.Runs, "store") {
+		c.BySide = nil
 	}
-	return fmt.Sprintf("%s %s %s", ahead, w.words.verb, w.than(ratios, behind)), w.name(side)
+	for _, w := range d.Caveats {
+		if warning.UnlikeWork(w.Code) {
+			c.UnlikeWork = append(c.UnlikeWork, w.Message)
+		}
+	}
+	return c
 }

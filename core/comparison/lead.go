@@ -2,11 +2,9 @@ package comparison
 
 import (
 	"cmp"
-	"math"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/workload"
 )
 
@@ -14,23 +12,8 @@ import (
 // fast": the better of the two is the subject, and the factor is at least 1. It also returns the
 // ratio in that direction.
 func (m Metric) Lead(r Ratio, side, versus string) (string, Ratio) {
-	if r.Value < 1 {
-		r, side, versus = r.Inverse(), versus, side
-	}
-	switch {
-	case math.IsNaN(r.Value):
-		return "no ratio", r
-	case r.Known():
-	case m.Better == metric.Higher:
-		return side + " measured 0", r
-	default:
-		return versus + " measured 0", r
-	}
-	verb := " is "
-	if strings.HasSuffix(versus, " nodes") || strings.HasSuffix(versus, " threads") {
-		verb = " are "
-	}
-	return versus + verb + atLeast(r) + r.Factor() + " " + m.phrasing().short, r
+	text, ahead := finding.StateRatio(m.definition(), r.plain(), side, versus)
+	return text, publicRatio(ahead)
 }
 
 // Ratio returns how many times worse the cell's side is than the baseline.
@@ -66,7 +49,16 @@ func (c Cell) lead(m Metric, side, baseline string) (effect, interval string) {
 	case !r.Known() || !c.Difference.Known():
 		return effect, ""
 	case !r.Bounded() && r.Low > 1: // the interval of one side reaches zero
-		return effect, "at least " + lowerBound(r.Low)
+		return effect, "at least " + finding.LowerBound(r.Low)
 	}
 	return effect, cmp.Or(r.Interval(), format.NotEnoughData)
+}
+
+// Gap describes a ratio in the metric's terms, such as "1.38× slower". It also returns the
+// ratio in the direction of those words, which is at least 1.
+//
+// Deprecated: use [Metric.Lead], which has the same direction as a summary.
+func (m Metric) Gap(r Ratio) (string, Ratio) {
+	text, gap := finding.StateGap(m.definition(), r.plain())
+	return text, publicRatio(gap)
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
@@ -26,8 +27,7 @@ type Matrix struct {
 	// Omissions is a sentence on the results that the findings leave out, or empty.
 	Omissions string `json:"-"`
 
-	extendTo  int           // see Summary.repeatsToExtendTo
-	headlined []MatrixRatio // the departures that the headline names
+	extendTo int // see Summary.repeatsToExtendTo
 }
 
 // MatrixCell is one combination of store, nodes and threads.
@@ -49,9 +49,6 @@ type MatrixFinding struct {
 
 	// Headline states the finding without intervals or a full stop.
 	Headline string `json:"-"`
-
-	dim  dimension
-	over []position // the cells that are averaged
 }
 
 // MatrixRatio compares two stores, node counts or thread counts.
@@ -67,9 +64,6 @@ type MatrixRatio struct {
 
 	// Text states the ratio as measured, such as "1 node is 2.9× as fast as 3 nodes".
 	Text string `json:"-"`
-
-	values [2]string // of the key, for Ahead and Behind
-	at     position  // see Where
 }
 
 // OverOperations summarizes a series in one value, with its confidence interval. Each run gives the
@@ -92,7 +86,7 @@ func (l *Workload) overOperations(s *Series, f workload.Figure) (runs []*Run, va
 	if m.of == nil || m.fault {
 		return nil, nil
 	}
-	summed := m.Name == string(workload.FigureThroughput)
+	summed := m.definition().Additive
 	unit := func(p Part) Part {
 		if summed || m.phase {
 			return Part{Phase: p.Phase}
@@ -141,21 +135,18 @@ func (l *Workload) overOperations(s *Series, f workload.Figure) (runs []*Run, va
 	return runs, values
 }
 
-// matrixKeys are the dimensions of a matrix.
-var matrixKeys = [...]string{"store", "nodes", "threads"}
-
 // matrix returns the cells of a workload that is a matrix, or nil. The differences must be by
 // the default key, because any other comparison asks a different question.
 func (l *Workload) matrix(d *Differences) *Matrix {
 	m := l.Primary()
-	if m.fault || m.phase || len(l.Faults) > 0 || l.Grouped() || !slices.Equal(d.By, []string{l.Contrast()}) || !slices.Contains(matrixKeys[:], d.By[0]) {
+	if m.fault || m.phase || len(l.Faults) > 0 || l.Grouped() || !slices.Equal(d.By, []string{l.Contrast()}) || !slices.Contains(finding.MatrixKeys[:], d.By[0]) {
 		return nil
 	}
 	runs := onePerConfiguration(l.Runs)
-	if len(selection.GroupBy(runs, matrixKeys[:]...)) != len(l.Series) || slices.ContainsFunc(runs, func(r *Run) bool { return r.Nodes == 0 || r.Threads == 0 }) {
+	if len(selection.GroupBy(runs, finding.MatrixKeys[:]...)) != len(l.Series) || slices.ContainsFunc(runs, func(r *Run) bool { return r.Nodes == 0 || r.Threads == 0 }) {
 		return nil
 	}
-	for _, key := range matrixKeys {
+	for _, key := range finding.MatrixKeys {
 		if len(selection.ValuesOf(runs, key)) == len(l.Series) { // the other keys only follow this one
 			return nil
 		}
@@ -163,15 +154,15 @@ func (l *Workload) matrix(d *Differences) *Matrix {
 	followsNodes := []string{selection.NodeHosts, "endpoints", selection.Distance, "held-by", selection.LabelPrefix + selection.SetupLabel}
 	for _, store := range selection.GroupBy(runs, "store") {
 		for _, key := range l.Keys {
-			if !slices.Contains(matrixKeys[:], key) && !slices.Contains(followsNodes, key) && selection.Varies(store.Rows, key) {
+			if !slices.Contains(finding.MatrixKeys[:], key) && !slices.Contains(followsNodes, key) && selection.Varies(store.Rows, key) {
 				return nil
 			}
 		}
 	}
-	matrix := &Matrix{}
+	result := &Matrix{}
 	for _, s := range l.Series {
 		first := s.Rows[0]
-		matrix.Cells = append(matrix.Cells, MatrixCell{s.Store, first.Nodes, first.Threads, l.OverOperations(s, workload.Figure(m.Name)), s})
+		result.Cells = append(result.Cells, MatrixCell{s.Store, first.Nodes, first.Threads, l.OverOperations(s, workload.Figure(m.Name)), s})
 	}
-	return matrix
+	return result
 }

@@ -24,7 +24,6 @@ type Metric struct {
 	server bool   // the metric derives from a curated server metric
 	label  string // see Label
 	always bool   // the metric is compared without being requested
-	called string // replaces the metric's noun in a sentence
 	of     func(*Row) (float64, bool)
 }
 
@@ -70,16 +69,22 @@ func fromRegistry(m metric.Metric) Metric {
 // Label names the metric on a chart's axis, such as "allocations per operation".
 func (m Metric) Label() string { return cmp.Or(m.label, metric.Of(m.Name).Label) }
 
+// definition returns the metric's registry entry. For a plugin's own server metric, the registry
+// knows neither the label nor the direction.
+func (m Metric) definition() metric.Metric {
+	d := metric.Of(m.Name)
+	d.Label, d.Better = cmp.Or(m.label, d.Label), m.Better
+	return d
+}
+
+// noun names the metric in a sentence.
+func (m Metric) noun() string { return m.definition().Phrasing().Noun }
+
 // OfFaults reports whether the metric measures the impact of faults.
 func (m Metric) OfFaults() bool { return m.fault }
 
 // order compares two values of the metric, for sorting the better one first.
-func (m Metric) order(a, b float64) int {
-	if m.Better == metric.Higher {
-		return cmp.Compare(b, a)
-	}
-	return cmp.Compare(a, b)
-}
+func (m Metric) order(a, b float64) int { return metric.Order(m.Better, a, b) }
 
 // Metrics returns the metrics by which runs of the workload are compared: the default ones,
 // its `answers`, and those requested in Needs.Metrics.

@@ -3,13 +3,11 @@ package comparison
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/internal/target"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/core/workload"
 )
 
 // This file handles the metrics that only some faults have: see [metric.Periods].
@@ -118,24 +116,4 @@ func (r *targetRun) unended(m metric.Metric, scope target.Scope) (values []targe
 		}
 	}
 	return values
-}
-
-// periods returns a sentence with the periods among a workload's primary metrics, without its full
-// stop. It returns "" if there are none, or if the outage is the primary metric.
-func (s *Summary) periods(l *Workload) string {
-	if s.Metric.Name == string(workload.FigureOutage) {
-		return ""
-	}
-	var clauses []string
-	for _, m := range metric.Periods() {
-		if f := workload.Figure(m.Name); l.Answers.Has(f) {
-			if results := s.results(l, f); len(results) > 0 {
-				clauses = append(clauses, fmt.Sprintf("the %s is %s", m.Short, quote(results, f)))
-			}
-		}
-	}
-	if len(clauses) == 0 {
-		return ""
-	}
-	return "T" + strings.Join(clauses, "; ")[1:]
 }

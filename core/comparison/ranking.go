@@ -7,6 +7,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 )
@@ -165,7 +166,8 @@ func (d *Differences) ratios(t *Table, pairs []pairing) map[pairing]Ratio {
 	judgeUngated(family)
 	ratios := make(map[pairing]Ratio, len(cells))
 	for p, cell := range cells {
-		if ratios[p] = ratioOf(cell, t.Metric); p.side == 0 {
+		ratios[p] = ratioOf(cell, t.Metric)
+		if p.side == 0 {
 			ratios[p] = ratios[p].Inverse()
 		}
 	}
@@ -222,30 +224,67 @@ func (r *Ranking) assignRanks(ratios map[pairing]Ratio) {
 			step = ratio
 		}
 		if !step.Behind() {
-			e.Rank, e.Tied, before.Tied, e.Undecided = before.Rank, true, true, step.undecided()
+			e.Rank, e.Tied, before.Tied, e.Undecided = before.Rank, true, true, step.plain().Undecided()
 		}
 	}
 }
 
-// rivals returns the entries that the conclusion compares with the first entry. These are
-// the other entries of its group or, if no two sides are comparable, all other entries
-// that have a value.
-func (r Ranking) rivals() []Entry {
-	alone := r.Entries[0].Rank == 0
-	return slices.DeleteFunc(slices.Clone(r.Entries), func(e Entry) bool { return e.Ratio == nil || !alone && e.Group > 0 })
-}
-
-// outcome is [Differs] if the first entry is ahead of all its rivals. Otherwise it is the
-// least conclusive outcome among the rivals that are not behind.
-func (r Ranking) outcome() Outcome {
-	outcome := Differs
-	for _, e := range r.rivals() {
-		if e.Ratio.undecided() {
-			return Inconclusive
+// plain converts the ranking for package finding. It omits the sides that have no value.
+func (r Ranking) plain() finding.Case {
+	first := r.Entries[0]
+	c := finding.Case{Name: r.Name, Group: r.Group, Values: r.Values, Metric: r.Metric, Leader: first.side, Runs: first.Estimate.N, Incomparable: first.Rank == 0}
+	c.Clusters = r.row != nil && slices.ContainsFunc(r.row.Cells, func(c Cell) bool { return c.merged })
+	for _, e := range r.Entries {
+		if e.Ratio == nil {
+			continue
 		}
-		if !e.Ratio.Behind() {
-			outcome = e.Ratio.Outcome
+		rival := finding.Rival{Side: e.side, Runs: e.Estimate.N, Ratio: e.Ratio.plain(), Indirect: e.Versus != first.Side}
+		if e.Group == 0 || c.Incomparable {
+			c.Rivals = append(c.Rivals, rival)
+		} else {
+			c.Outsiders = append(c.Outsiders, rival)
 		}
 	}
-	return outcome
+	return c
+}
+
+func plainCases(rankings []Ranking) []finding.Case {
+	cases := make([]finding.Case, len(rankings))
+	for i, r := range rankings {
+		cases[i] = r.plain()
+	}
+	return cases
+}
+
+// MetricOf returns the metric by which a case is ranked.
+func (s *Summary) MetricOf(r Ranking) Metric {
+	if m, own := FindMetric(r.Metric); own {
+		return m
+	}
+	return s.Metric
+}
+
+// addGroupRankings adds the cases whose primary metric differs from the summary's metric.
+// It then sorts all cases by client group.
+func (s *Summary) addGroupRankings(l *Workload) {
+	if !l.Grouped() || s.Metric.fault || s.Metric.phase {
+		return
+	}
+	for _, m := range l.primaries()[1:] {
+		if t := s.Differences.table(m.Name); t != nil {
+			for _, r := range s.Differences.rankings(t) {
+				r.Metric, r.Case = m.Name, fmt.Sprintf("%s (%s)", r.Case, m.Name)
+				s.Ranking = append(s.Ranking, r)
+			}
+		}
+	}
+	place := func(r Ranking) int {
+		return slices.IndexFunc(l.Parts, func(p Part) bool { return p.key() == r.row.part() })
+	}
+	slices.SortStableFunc(s.Ranking, func(a, b Ranking) int {
+		if order := selection.Order(s.Keys, a.Values, b.Values); order != 0 {
+			return order
+		}
+		return place(a) - place(b)
+	})
 }

@@ -3,6 +3,7 @@ package comparison
 import (
 	"slices"
 
+	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
@@ -54,7 +55,7 @@ func worstRun(m Metric, median float64, rows []*Row) string {
 	if !metric.Of(m.Name).Anomaly || median > 0 {
 		return ""
 	}
-	worst := anomalyCase{values: m.Values(rows)}.worst()
+	worst := finding.AnomalyCase{Values: m.Values(rows)}.Worst()
 	return nameIf(worst > 0, " (worst run: "+metric.Unit(m.Unit).Format(worst)+")")
 }
 

@@ -1,6 +1,10 @@
 package comparison
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/core/internal/finding"
+)
 
 // rank marks the best cells within each group of comparable columns. rows holds the rows of
 // each column.
@@ -58,7 +62,7 @@ func (l *scoredLoad) summaryRanking(m Metric, part Part, rows [][]*Row, columns 
 		total := part.Op == "" && r.Phase == part.Phase // the operations of a mixed phase stand for its total, if they agree
 		return r.row.part() != part.key() && !total || s.MetricOf(r).Name != m.Name || !slices.Equal(r.Values, values)
 	})
-	if len((&Summary{Ranking: cases}).findings()) != 1 {
+	if len(finding.Group(plainCases(cases))) != 1 {
 		return nil, nil
 	}
 	entries := slices.DeleteFunc(slices.Clone(mostFrequent(cases).Entries), func(e Entry) bool { return e.Estimate.N == 0 })

@@ -1,12 +1,11 @@
 package comparison
 
 import (
-	"fmt"
 	"maps"
 	"math"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/target"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/stats"
@@ -161,13 +160,7 @@ func stoppedEarly(l *Workload) []Caveat {
 	for side := range blocks {
 		most = max(most, side.test.most)
 	}
-	return caveat(warning.StoppedEarly.New(warning.String("repeats", countRange(slices.Collect(maps.Values(blocks)))), warning.Int("most", most)))
-}
-
-// countRange formats the range of some counts.
-func countRange(counts []int) string {
-	least, most := slices.Min(counts), slices.Max(counts)
-	return nameIf(least < most, format.Integer(least)+" to ") + format.Integer(most)
+	return caveat(warning.StoppedEarly.New(warning.String("repeats", finding.CountRange(slices.Collect(maps.Values(blocks)))), warning.Int("most", most)))
 }
 
 // uncorrectedStopping warns of primary results that rest on runs of a sequential experiment, but
@@ -189,27 +182,23 @@ func (d *Differences) uncorrectedStopping() []Caveat {
 	return caveat(warning.UncorrectedStopping.New(warning.String("baseline", d.Label(0)), warning.String("sides", joinFew(names, ", "))), everything)
 }
 
-// noteStopping adds a sentence to a summary whose conclusion comes from one sequential test.
-func (s *Summary) noteStopping() {
+// stopping returns the sequential test from which all primary results come, or nil.
+func (d *Differences) stopping() *finding.Stopping {
 	var test *sequentialTest
 	var blocks []int
 	decided := true
-	for _, c := range s.Differences.Compared() {
+	for _, c := range d.Compared() {
 		if !c.Primary {
 			continue
 		}
 		if c.sequential == nil || test != nil && test != c.sequential.test {
-			return
+			return nil
 		}
 		test, blocks = c.sequential.test, append(blocks, c.sequential.blocks)
 		decided = decided && c.sequential.decision != stats.Undecided
 	}
 	if test == nil {
-		return
+		return nil
 	}
-	text := "The experiment was to repeat until decided, and has %s of at most %d repeats; the verdict allows for its interim analyses."
-	if decided && slices.Min(blocks) < test.most {
-		text = "The experiment stopped early, after %s of at most %d repeats; the verdict allows for that."
-	}
-	s.Sentences = append(s.Sentences, fmt.Sprintf(text, countRange(blocks), test.most))
+	return &finding.Stopping{Repeats: blocks, Limit: test.most, Decided: decided}
 }

@@ -42,9 +42,8 @@ type Summary struct {
 	// Brief is the main finding in one short sentence, for a list of workloads.
 	Brief string `json:"-"`
 
-	unlike    bool      // some sides differ in guarantees or transport
-	headlined []Ranking // the cases that the headline describes
-	anomaly   string    // lost-leases or stale-reads, if the main finding is about that metric
+	carrier
+	unlike bool // some sides differ in guarantees or transport
 
 	lengthens     bool // Command drops flags that made phases too short
 	extendTo      int  // the repeats to which Command extends the experiment, or 0
@@ -199,10 +198,9 @@ func (d *Differences) table(metric string) *Table {
 func (l *Workload) summary(d *Differences) *Summary {
 	s := &Summary{Workload: l.Ref(), Metric: l.Primary(), Differences: d}
 	caveats := l.Caveats
-	lost := l.lostNodes()
 	if d != nil {
 		caveats = d.Caveats
-		if t := d.table(d.Primary); t != nil && !lost && !d.betweenLoads() {
+		if t := d.table(d.Primary); t != nil && !l.lostNodes() && !d.betweenLoads() {
 			s.Keys, s.Margin, s.Ranking = d.Keys, d.Margin, d.rankings(t)
 			s.addPerThread(l)
 			s.addGroupRankings(l)
@@ -211,20 +209,7 @@ func (l *Workload) summary(d *Differences) *Summary {
 			}
 		}
 	}
-	if len(s.Ranking) > 0 {
-		if !s.concludeMatrix(l) {
-			s.conclude(l)
-			s.concludeGroups(l)
-		}
-		s.concludeAnomalies(l)
-		s.concludeReadModes(l)
-		s.noteStopping()
-		s.addNotes(l)
-	} else {
-		s.describe(l, lost)
-		s.concludeAnomalies(l)
-	}
-	s.addConcerns(l)
+	s.conclude(l)
 	s.pickCaveats(l, caveats)
 	return s
 }

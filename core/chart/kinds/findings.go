@@ -62,7 +62,7 @@ func noteOmissions(f *chart.Figure, m *comparison.Matrix) {
 // each count of nodes and threads against the lowest.
 func findingsForest(l *comparison.Workload, s *comparison.Summary) chart.Figure {
 	m, noun := s.Matrix, nounOf(s.Metric.Name)
-	title := cmp.Or(failedGate(l), finding(s), fmt.Sprintf("How does %s compare?", noun))
+	title := cmp.Or(failedGate(l), summaryTitle(s), fmt.Sprintf("How does %s compare?", noun))
 	f := figure(title, fmt.Sprintf("ratios of %s, as geometric means over the operations and setups of %s", noun, format.Count(m.Rounds, "repeat")), l)
 	f.Series = []chart.Series{{Words: []string{"findings"}, Hue: chart.Grey}}
 	panel := chart.Panel{XLabel: "lead in " + noun}

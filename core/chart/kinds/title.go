@@ -3,9 +3,9 @@ package kinds
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/workload"
 )
@@ -20,7 +20,7 @@ func headline(l *comparison.Workload, shown ...workload.Figure) string {
 	if i < 0 || failedGate(l) != "" {
 		return question(shown[max(i, 0)])
 	}
-	return cmp.Or(finding(l.Summarize()), question(shown[i]))
+	return cmp.Or(summaryTitle(l.Summarize()), question(shown[i]))
 }
 
 // failedGate returns the headline of the workload's gate if it has not passed, or else "". A
@@ -34,18 +34,13 @@ func failedGate(l *comparison.Workload) string {
 
 func question(about workload.Figure) string { return metric.Of(about).Phrasing().Question }
 
-// finding returns a summary's headline, which reports also show. It returns "" if nothing is
+// summaryTitle returns a summary's headline, which reports also show. It returns "" if nothing is
 // compared or the results are invalid.
-func finding(s *comparison.Summary) string {
-	switch {
-	case len(s.Ranking) == 0 || len(s.Invalid) > 0:
+func summaryTitle(s *comparison.Summary) string {
+	if len(s.Ranking) == 0 || len(s.Invalid) > 0 {
 		return ""
-	case strings.Contains(s.Headline, " to decide"): // an inconclusive headline does not name the metric
-		return capital(nounOf(s.Metric.Name)) + ": " + strings.ToLower(s.Headline[:1]) + s.Headline[1:]
-	case slices.ContainsFunc(s.Ranking, func(r comparison.Ranking) bool { return r.Entries[0].Rank == 0 }):
-		return s.Headline + " (not like for like)" // no two sides have the same guarantees and transport
 	}
-	return s.Headline
+	return finding.Of(s).Title(s.Headline)
 }
 
 // nounOf names a metric within a sentence.

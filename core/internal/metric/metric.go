@@ -85,6 +85,14 @@ const (
 	Lower  = "lower"
 )
 
+// Order compares two values for sorting the better one first. `better` is [Higher] or [Lower].
+func Order(better string, a, b float64) int {
+	if better == Higher {
+		return cmp.Compare(b, a)
+	}
+	return cmp.Compare(a, b)
+}
+
 // Aggregation says which value of several runs a finding states and a gate judges.
 type Aggregation string
 

@@ -1,0 +1,79 @@
+package finding
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// Concerns are the findings that a claim would otherwise hide.
+type Concerns struct {
+	Anomalies   []Anomaly // those that occurred
+	Failures    *Failures
+	Regressions []Regression // the most important first
+}
+
+// Failures is the highest error rate that no fault explains.
+type Failures struct {
+	Rate    string // formatted
+	Op      string
+	On      string // the side or series, if there are several
+	Several bool   // other series have such failures too
+}
+
+func (f Failures) String() string {
+	text := fmt.Sprintf("%s of %s operations failed", f.Rate, f.Op)
+	if f.Several {
+		return "up to " + text
+	}
+	return text + prefix(" on ", f.On)
+}
+
+// Regression is a result in which one side is significantly worse than another.
+type Regression struct {
+	Result        string // such as "p99 latency of get"
+	Noun          string // of the metric
+	Worse, Better int    // sides
+	Ratio         Ratio
+	// Covered is set if a claim that goes case by case states the result in its sentences.
+	Covered bool
+}
+
+// qualify adds the concerns to the main sentence of a claim that covers all cases.
+func (w writer) qualify(sentence string) string {
+	regressions := slices.DeleteFunc(slices.Clone(w.Concerns.Regressions), func(r Regression) bool { return r.Covered })
+	return sentence + prefix(", but ", w.describeConcerns(regressions))
+}
+
+// describeConcerns describes the anomalies, the failures and the given regressions, or returns "".
+func (w writer) describeConcerns(regressions []Regression) string {
+	var clauses []string
+	for _, a := range w.Concerns.Anomalies {
+		clauses = append(clauses, a.clause())
+	}
+	if f := w.Concerns.Failures; f != nil {
+		clauses = append(clauses, f.String())
+	}
+	if len(regressions) > 0 {
+		clauses = append(clauses, w.describeRegressions(regressions))
+	}
+	return strings.Join(clauses, ", and ")
+}
+
+// describeRegressions describes the first regression, and names the other metrics in which the same
+// side is worse.
+func (w writer) describeRegressions(all []Regression) string {
+	r := all[0]
+	text := fmt.Sprintf("%s is %sworse on %s", r.Result, textIf(r.Ratio.Known(), r.Ratio.Factor()+" "), w.Sides[r.Worse])
+	text += textIf(len(w.Sides) > 2, " than on "+w.Sides[r.Better]) + w.formatInterval(r.Ratio)
+	var others []string
+	for _, o := range all[1:] {
+		if o.Worse == r.Worse && o.Noun != r.Noun && !slices.Contains(others, o.Noun) {
+			others = append(others, o.Noun)
+		}
+	}
+	if len(others) == 1 {
+		return text + ", as is " + others[0]
+	}
+	return text + prefix(", as are ", List(others))
+}

@@ -1,0 +1,118 @@
+package finding
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+)
+
+// Conditions says whether ranked sides are like for like.
+type Conditions struct {
+	Guarantees []string       // each distinct set of guarantees
+	BySide     map[int]string // the guarantees of each side; nil if they depend on the store of each case
+	InProcess  []int          // the sides that are called in-process
+	UnlikeWork []string       // the warnings about sides that send different requests
+
+	Unknown, Unequal bool // guarantees
+	Transports       bool // the transports differ
+	AnyInProcess     bool
+}
+
+// StateGuarantees returns the sentence on the distinct guarantees of setups that are not ranked.
+func StateGuarantees(distinct []string) string {
+	if len(distinct) == 1 {
+		return "Guarantees: " + distinct[0] + "."
+	}
+	return "The setups have different guarantees."
+}
+
+// StateConditions returns the sentences on guarantees, transports and requests. If the cases rank a
+// side separately because of them, it gives that side's ratio.
+func (s *Summary) StateConditions(c Conditions, cases []Case) string {
+	return s.writer().stateConditions(c, cases) + prefix(". The work differs: ", strings.Join(c.UnlikeWork, "; ")) + "."
+}
+
+func (w writer) stateConditions(c Conditions, cases []Case) string {
+	var reason string
+	switch {
+	case c.Unknown:
+		reason = "some guarantees are unknown"
+	case c.Unequal:
+		reason = "the guarantees differ" + w.listGuarantees(c.BySide)
+	case c.Transports && !c.AnyInProcess:
+		reason = "only some connections use TLS"
+	case c.Transports:
+		reason = "a store that is called in-process saves a network round trip" + textIf(len(c.InProcess) > 0, " ("+w.nameSides(c.InProcess)+")")
+	case len(c.Guarantees) > 1:
+		return "In each case the guarantees are the same"
+	case len(w.Sides) == 2:
+		return "Both have the same guarantees: " + c.Guarantees[0]
+	default:
+		return "All have the same guarantees: " + c.Guarantees[0]
+	}
+	if measured, name := w.compareOutsider(cases); name != "" {
+		return "As measured, " + measured + ", but " + name + " is ranked separately because " + reason
+	}
+	return "This is not like for like: " + reason
+}
+
+// listGuarantees lists, in parentheses, which sides give which guarantees. It omits the
+// guarantees that all sides share, and returns "" if there are too many combinations for a
+// sentence.
+func (w writer) listGuarantees(bySide map[int]string) string {
+	var kinds []string
+	sides := map[string][]int{}
+	for _, side := range slices.Sorted(maps.Keys(bySide)) {
+		kind := bySide[side]
+		if sides[kind] == nil {
+			kinds = append(kinds, kind)
+		}
+		sides[kind] = append(sides[kind], side)
+	}
+	if len(kinds) < 2 || len(kinds) > mostNamed {
+		return ""
+	}
+	texts := make([]string, len(kinds))
+	for i, kind := range kinds {
+		own := slices.DeleteFunc(strings.Split(kind, ", "), func(part string) bool {
+			return !slices.ContainsFunc(kinds, func(other string) bool { return !slices.Contains(strings.Split(other, ", "), part) })
+		})
+		texts[i] = w.nameSides(sides[kind]) + ": " + cmp.Or(strings.Join(own, ", "), kind)
+	}
+	return " (" + strings.Join(texts, "; ") + ")"
+}
+
+// compareOutsider compares the best outsider with the leader, and returns
+// the outsider's name. The name is empty if the conclusion already covers all sides.
+func (w writer) compareOutsider(cases []Case) (measured, outsider string) {
+	var ratios []Ratio
+	side, versus := -1, ""
+	for _, r := range cases {
+		i := slices.IndexFunc(r.Outsiders, func(e Rival) bool { return side < 0 || e.Side == side })
+		if r.Metric != "" || i < 0 || r.Outsiders[i].Indirect {
+			continue
+		}
+		if name := w.Sides[r.Leader]; side < 0 {
+			versus = name
+		} else if name != versus {
+			versus = "the best of the others"
+		}
+		side, ratios = r.Outsiders[i].Side, append(ratios, r.Outsiders[i].Ratio)
+	}
+	if !allKnown(ratios) {
+		return "", ""
+	}
+	ahead, behind := versus, w.Sides[side]
+	if slices.MaxFunc(ratios, byValue).Value < 1 {
+		ahead, behind = behind, ahead
+		for i, r := range ratios {
+			ratios[i] = r.Inverse()
+		}
+	}
+	if slices.MinFunc(ratios, byValue).Value < 1 {
+		return fmt.Sprintf("%s is ahead of %s in some cases and behind in others", behind, ahead), w.Sides[side]
+	}
+	return fmt.Sprintf("%s %s %s", ahead, w.words.Verb, w.compareWith(behind, ratios...)), w.Sides[side]
+}

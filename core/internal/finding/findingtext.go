@@ -1,0 +1,123 @@
+package finding
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/format"
+)
+
+// open starts a sentence with the finding's scope, which may be empty, and a clause that states it.
+func (f Finding) open(scope, clause string) string {
+	if scope == "" && f.Outcome != Inconclusive && !f.manyTied() {
+		return clause // it starts with the name of a side, which keeps its case
+	}
+	return Capitalize(join(", ", scope, clause))
+}
+
+func (f Finding) manyTied() bool { return f.Outcome == Equivalent && len(f.contenders()) > 2 }
+
+// stateFully states a finding with its ratios, including those of the sides that are behind.
+func (w writer) stateFully(f Finding) string {
+	leader, steady := f.leader()
+	switch {
+	case f.Outcome == Differs:
+		return w.stateLead(leader, f.standings(anyRatio))
+	case f.Outcome == Inconclusive && f.atCeiling():
+	case f.Outcome == Inconclusive && steady:
+		measured := w.withoutExplanation().stateLead(leader, f.standings(notBehind))
+		return f.obstacle() + " to decide; as measured, " + measured + w.stateTrailing(f)
+	case f.Outcome == Inconclusive:
+		text := w.stateBriefly(f)
+		if ratios := pool(f.standings(notBehind)); len(ratios) > 0 && allKnown(ratios) {
+			text += ": they measured up to " + slices.MaxFunc(ratios, byValue).Factor() + " apart, and the order varies"
+		}
+		return text + w.stateTrailing(f)
+	}
+	return w.stateBriefly(f) + w.stateTrailing(f)
+}
+
+// stateBriefly states a finding about the leading sides only.
+func (w writer) stateBriefly(f Finding) string {
+	leader, _ := f.leader()
+	switch f.Outcome {
+	case Differs:
+		rivals := f.standings(anyRatio)
+		if len(rivals) == 1 {
+			return w.stateLead(leader, rivals)
+		}
+		var next []Ratio
+		for _, r := range f.Cases {
+			next = append(next, r.Rivals[0].Ratio)
+		}
+		if !allKnown(next) {
+			return w.Sides[leader] + " " + w.words.Leads
+		}
+		return fmt.Sprintf("%s %s %s", w.Sides[leader], w.words.Verb, w.compareWith("the runner-up", next...))
+	case Equivalent:
+		if f.manyTied() { // each contender was compared only with the best side
+			return fmt.Sprintf("the leaders are tied, within %s %% of the best %s", format.Exact(100*w.Margin), w.words.Noun)
+		}
+		return fmt.Sprintf("%s are within %s %% of each other in %s", w.nameSides(f.contenders()), format.Exact(100*w.Margin), w.words.Noun)
+	case NotTested:
+		return w.nameSides(f.contenders()) + " keep up with the fixed request rate"
+	}
+	return f.obstacle() + " to decide between " + w.nameSides(f.contenders())
+}
+
+// obstacle gives the reason why a finding is inconclusive.
+func (f Finding) obstacle() string {
+	if f.atCeiling() {
+		return "the search's ceiling is too low"
+	}
+	var runs []int // of the sides whose ratio has no confidence interval
+	for _, r := range f.Cases {
+		for _, e := range r.Rivals {
+			if e.Ratio.Undecided() && !e.Ratio.Bounded() {
+				runs = append(runs, r.Runs, e.Runs)
+			}
+		}
+	}
+	if len(runs) == 0 {
+		return "too much noise"
+	}
+	noun := "runs"
+	if f.Cases[0].Clusters {
+		noun = "clusters"
+	}
+	return fmt.Sprintf("too few %s (%s each)", noun, CountRange(runs))
+}
+
+// stateTrailing returns a clause that names the sides that are behind in every case of the
+// finding, or "". The finding is undecided or tied.
+func (w writer) stateTrailing(f Finding) string {
+	contenders := f.contenders()
+	behind := slices.DeleteFunc(f.standings(Ratio.Behind), func(s standing) bool { return slices.Contains(contenders, s.side) })
+	ratios := pool(behind)
+	if len(behind) == 0 || !allKnown(ratios) {
+		return ""
+	}
+	subject := w.Sides[behind[0].side] + " is"
+	if len(behind) > 1 {
+		subject = fmt.Sprintf("the other %d are", len(behind))
+	}
+	return fmt.Sprintf("; %s %s behind%s", subject, formatFactors(ratios...), w.formatInterval(ratios...))
+}
+
+// stateLead compares a side with its rivals. If there are more than two rivals, it names only
+// the closest.
+func (w writer) stateLead(side int, rivals []standing) string {
+	if !allKnown(pool(rivals)) { // a side measured zero
+		return w.Sides[side] + " " + w.words.Leads
+	}
+	var rest string
+	if others := rivals[1:]; len(others) > 0 {
+		name, ratios := w.Sides[others[0].side], pool(others)
+		if len(others) > 1 {
+			name = fmt.Sprintf("the other %d", len(others))
+		}
+		rest = " and " + w.compareWith(name, ratios...)
+		w.explained = w.explained || span(ratios).lacksRepeats()
+	}
+	return fmt.Sprintf("%s %s %s%s", w.Sides[side], w.words.Verb, w.compareWith(w.Sides[rivals[0].side], rivals[0].ratios...), rest)
+}

@@ -1,0 +1,87 @@
+package finding
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/selection"
+)
+
+// MatrixKeys are the keys of the dimensions of a matrix.
+var MatrixKeys = [...]string{"store", "nodes", "threads"}
+
+// Dimension is an index in [MatrixKeys].
+type Dimension int
+
+// The dimensions.
+const (
+	Stores Dimension = iota
+	Nodes
+	Threads
+)
+
+// Position holds a value for each dimension. An empty value matches all.
+type Position [len(MatrixKeys)]string
+
+// With returns the position with another value in one dimension.
+func (p Position) With(dim Dimension, value string) Position {
+	p[dim] = value
+	return p
+}
+
+// Contains reports whether the position matches another.
+func (p Position) Contains(other Position) bool {
+	for i, value := range p {
+		if value != "" && value != other[i] {
+			return false
+		}
+	}
+	return true
+}
+
+// Name returns a value of the dimension in words, such as "3 nodes".
+func (dim Dimension) Name(value string) string {
+	return selection.Name(MatrixKeys[dim:dim+1], []string{value})
+}
+
+// place returns a phrase such as "on 1 node and 3 nodes".
+func (dim Dimension) place(values ...string) string {
+	names := make([]string, len(values))
+	for i, value := range values {
+		names[i] = dim.Name(value)
+	}
+	return [...]string{"for ", "on ", "with "}[dim] + List(names)
+}
+
+// String returns a phrase such as "on 3 nodes with 16 threads".
+func (p Position) String() (text string) {
+	for i, value := range p {
+		if value != "" {
+			text += textIf(text != "", " ") + Dimension(i).place(value)
+		}
+	}
+	return text
+}
+
+// Scope describes the cells that the effect averages, or returns "" if these are all.
+func (e Effect) Scope() string {
+	some, all := e.Over, e.All
+	if len(some) == len(all) {
+		return ""
+	}
+	for other := range MatrixKeys {
+		var values []string
+		for _, at := range some {
+			if !slices.Contains(values, at[other]) {
+				values = append(values, at[other])
+			}
+		}
+		if !slices.ContainsFunc(all, func(at Position) bool { return slices.Contains(values, at[other]) != slices.Contains(some, at) }) {
+			return Dimension(other).place(values...)
+		}
+	}
+	if len(some) == 1 {
+		return some[0].String()
+	}
+	return fmt.Sprintf("in %d of %d cases", len(some), len(all))
+}

@@ -1,0 +1,38 @@
+package finding
+
+import "github.com/benchctl/benchctl/core/format"
+
+// Unranked is the claim that only quotes results.
+type Unranked struct {
+	Opening Opening
+	Reason  Reason
+}
+
+// Reason says why nothing is ranked.
+type Reason int
+
+// The reasons.
+const (
+	NoSides Reason = iota
+	LostNodes
+	DifferentLoads
+	NoCommonCase
+)
+
+func (u Unranked) headline(w writer) string { return w.nameSeries(u.Opening.clause()) }
+
+func (u Unranked) sentences(w writer) []string {
+	text := u.headline(w)
+	var reason string
+	switch u.Reason {
+	case NoSides:
+		text += " (" + textIf(w.Runs > 1, "median of ") + format.Count(w.Runs, "run") + ")"
+	case LostNodes:
+		reason = "some runs lost a node"
+	case DifferentLoads:
+		reason = "the series have different offered loads"
+	case NoCommonCase:
+		reason = "no two setups have a comparable " + w.words.Noun
+	}
+	return nonEmpty(w.qualify(text), prefix("Nothing is ranked, because ", reason))
+}
