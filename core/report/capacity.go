@@ -1,12 +1,11 @@
 package report
 
 import (
-	"fmt"
-	"io"
 	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/internal/document"
 )
 
 const ofCapacityTables = "Each value is the worst of the step's runs, and ✗ marks a missed target."
@@ -55,18 +54,13 @@ func capacityTables(all []*comparison.Capacity) (tables []Named) {
 	return tables
 }
 
-// writeCapacityTables writes the steps of each search.
-func (l layout) writeCapacityTables(w io.Writer, all []*comparison.Capacity) error {
-	tables := capacityTables(all)
-	for _, t := range tables {
-		l.writeGroup(w, Group{Name: t.Name + ":"})
-		fmt.Fprintln(w)
-		if err := l.table(t.Table, w); err != nil {
-			return err
-		}
+// capacitySteps returns the steps of each search.
+func capacitySteps(all []*comparison.Capacity) (doc document.Document) {
+	for _, t := range capacityTables(all) {
+		doc.Add(document.Paragraph(t.Name+":"), t.block())
 	}
-	if len(tables) > 0 {
-		l.writeGroup(w, Group{Name: ofCapacityTables})
+	if len(doc) > 0 {
+		doc.Add(document.Paragraph(ofCapacityTables))
 	}
-	return nil
+	return doc
 }

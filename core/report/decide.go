@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/document"
 )
 
 // Decisions holds the results of an experiment that runs until it is decided (a sequential
@@ -70,11 +71,10 @@ func (d *Decisions) Foretell(w io.Writer) {
 // Print prints how each pair was decided.
 func (d *Decisions) Print(w io.Writer) error {
 	names, both := NamesOf(d.Pairs)
-	fmt.Fprintf(w, "\ndecided with a margin of %s", Margin(d.Margin))
+	title := "decided with a margin of " + Margin(d.Margin)
 	if both != "" {
-		fmt.Fprintf(w, ": %s", both)
+		title += ": " + both
 	}
-	fmt.Fprint(w, "\n\n")
 	t := Table{Columns: []Column{{"pair", false}, {"", false}, {"metric", false}, {"difference", false}, {"", false}, {"blocks", true}, {"", false}}}
 	for i, pair := range d.Pairs {
 		if len(pair.Parts) == 0 {
@@ -84,13 +84,7 @@ func (d *Decisions) Print(w io.Writer) error {
 			t.Rows = append(t.Rows, append([]string{names[i], look.Name, look.Metric}, d.decision(pair, look)...))
 		}
 	}
-	if err := t.Write(w); err != nil {
-		return err
-	}
-	fmt.Fprintln(w)
-	Notes(w, "·", d.notes())
-	Notes(w, "!", d.caveats(names))
-	return nil
+	return writeText(w, document.Margin{}, document.Paragraph(title), t.block(), document.Notes(d.notes(), d.caveats(names)))
 }
 
 // notes describes the interim analyses, and what would decide the undecided results.

@@ -9,10 +9,10 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/document"
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/escape"
 )
 
 // Difference returns the table of one metric, with each side's result and its difference
@@ -158,6 +158,11 @@ func cellVerdict(c comparison.Cell, margin float64) string {
 
 // MarkdownThresholds prints the results of threshold checks, if any, as Markdown.
 func MarkdownThresholds(w io.Writer, checked []comparison.Checked) error {
+	return document.Document{thresholdsTable(checked), document.Margin{}}.Write(w, document.Markdown)
+}
+
+// thresholdsTable returns a row for each threshold, or nil if there is none.
+func thresholdsTable(checked []comparison.Checked) document.Block {
 	if len(checked) == 0 {
 		return nil
 	}
@@ -179,39 +184,13 @@ func MarkdownThresholds(w io.Writer, checked []comparison.Checked) error {
 		}
 		t.Rows = append(t.Rows, []string{c.Threshold.String(), result, why})
 	}
-	if err := t.WriteMarkdown(w); err != nil {
-		return err
-	}
-	_, err := fmt.Fprintln(w)
-	return err
+	return t.block()
 }
 
 // MarkdownDifferences is like PrintDifferences but prints Markdown, for example for a pull
 // request.
 func MarkdownDifferences(w io.Writer, all []*comparison.Differences, c *comparison.Comparison) error {
-	markdownLayout.openWithVerdict(w, c)
-	if v := c.Verdict; v != nil && v.Gate != nil && v.Experiment == 0 {
-		if err := MarkdownThresholds(w, v.Gate.Checked); err != nil {
-			return err
-		}
-	}
-	for _, d := range all {
-		fmt.Fprintf(w, "## %s\n", escape.MarkdownBlock(heading(d)))
-		conclusionOf(summaryOf(d)).markdown(w)
-		fmt.Fprintln(w)
-		printExplanations(w, d, true)
-		for _, t := range d.Tables {
-			fmt.Fprintf(w, "**%s**: %s\n\n", t.Name, t.Help)
-			if err := differenceTable(d, t, nil, isGate(c)).WriteMarkdown(w); err != nil {
-				return err
-			}
-			fmt.Fprintln(w)
-		}
-	}
-	for _, note := range slices.Concat(allNotes(all, c)) {
-		fmt.Fprintf(w, "- %s\n", escape.MarkdownProse(note))
-	}
-	return nil
+	return Terminal{}.differences(all, c).Write(w, document.Markdown)
 }
 
 // heading names a workload and its sides.
@@ -289,15 +268,10 @@ func rate(r stats.Rate) []string {
 
 // PrintSelf prints the false positive rates from A/A tests.
 func PrintSelf(w io.Writer, all []comparison.Alarms, c *comparison.Comparison) error {
-	fmt.Fprintf(w, "false positive rate (A/A test): how often two halves of one series differ at significance level %s, with the 95 %% interval\n\n", format.Exact(comparison.Significance))
-	if err := SelfTable(all).Write(w); err != nil {
-		return err
-	}
-	fmt.Fprintln(w)
-	Notes(w, "·", slices.Concat([]string{
+	title := fmt.Sprintf("false positive rate (A/A test): how often two halves of one series differ at significance level %s, with the 95 %% interval", format.Exact(comparison.Significance))
+	facts := slices.Concat([]string{
 		`"in blocks" imitates a single experiment: consecutive runs are randomly assigned to the two groups`,
 		`"apart in time" imitates two separate experiments: six runs are compared with the next six`,
-	}, c.Machines))
-	Notes(w, "!", slices.Concat(c.Absent, c.RunWarnings))
-	return nil
+	}, c.Machines)
+	return writeText(w, document.Paragraph(title), SelfTable(all).block(), document.Notes(facts, slices.Concat(c.Absent, c.RunWarnings)))
 }

@@ -1,13 +1,10 @@
 package report
 
 import (
-	"fmt"
-	"io"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/internal/escape"
+	"github.com/benchctl/benchctl/core/internal/document"
 )
 
 const (
@@ -24,27 +21,24 @@ func explanationHeading(d *comparison.Differences, x comparison.Explanation) str
 	return explanationTitle + " of " + x.Side
 }
 
-// printExplanations prints the explanations, if any, as text or as Markdown.
-func printExplanations(w io.Writer, d *comparison.Differences, markdown bool) {
-	text, title := format.Plain, "%s"
-	if markdown {
-		text, title = escape.MarkdownProse, "**%s**"
-	}
+// explanations returns the evidence about each side, if any.
+func explanations(d *comparison.Differences) (doc document.Document) {
 	for _, x := range d.Explanations {
-		fmt.Fprintf(w, title, text(explanationHeading(d, x)))
+		title := explanationHeading(d, x)
 		if len(x.Evidence) == 0 {
-			fmt.Fprintf(w, ": %s.\n\n", text(x.Note))
+			doc.Add(document.Caption{Title: title, Rest: ": " + x.Note + "."})
 			continue
 		}
-		fmt.Fprintf(w, " (%s):\n\n", notProof)
-		for i, e := range x.Evidence {
-			fmt.Fprintf(w, "%d. %s\n", i+1, text(e.String()))
+		var evidence document.Numbered
+		for _, e := range x.Evidence {
+			evidence = append(evidence, e.String())
 		}
+		doc.Add(document.Caption{Title: title, Rest: " (" + notProof + "):"}, evidence)
 		if x.Note != "" {
-			fmt.Fprintf(w, "\n%s.\n", text(sentence(x.Note)))
+			doc.Add(document.Paragraph(sentence(x.Note) + "."))
 		}
-		fmt.Fprintln(w)
 	}
+	return doc
 }
 
 // addExplanations adds the section of a workload's explanations. If nothing could be

@@ -2,12 +2,10 @@ package report
 
 import (
 	"fmt"
-	"io"
 	"slices"
-	"strings"
-	"unicode/utf8"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/internal/document"
 )
 
 // mostFindings limits a list of findings in a verdict. The tables have all of them.
@@ -44,41 +42,20 @@ func shortList(items []string) []string {
 	return items
 }
 
-// writeVerdict writes a verdict's headline and findings.
-func (l layout) writeVerdict(w io.Writer, v *comparison.FinalVerdict) {
-	fmt.Fprintln(w, l.verdict(v.Headline))
-	for _, g := range findingsOf(v) {
-		l.writeGroup(w, g)
+// verdictBlock returns a verdict's headline and findings.
+func verdictBlock(v *comparison.FinalVerdict) document.Block {
+	return document.Document{document.Headline(v.Headline), panelOf(v).document()}
+}
+
+// verdictWithNotes returns the verdict that precedes results, or nil if there is none.
+func verdictWithNotes(v *comparison.FinalVerdict) document.Block {
+	if v == nil {
+		return nil
 	}
-	l.writeBisect(w, v.Bisect)
+	return document.Document{verdictBlock(v), document.Facts(v.Notes...).Titled("Notes:")}
 }
 
 const toBisect = "To find the commit, replace the words in capitals and run:"
-
-// writeBisect writes a verdict's bisect command, if it has one.
-func (l layout) writeBisect(w io.Writer, command string) {
-	if command != "" {
-		fmt.Fprintf(w, "\n%s\n\n%s", toBisect, l.command(command))
-	}
-}
-
-// openWithVerdict writes the verdict of a comparison, if it has one, ahead of its results.
-func (l layout) openWithVerdict(w io.Writer, c *comparison.Comparison) {
-	if c.Verdict != nil {
-		l.writeVerdict(w, c.Verdict)
-		if len(c.Verdict.Notes) > 0 {
-			l.writeGroup(w, Group{"Notes:", c.Verdict.Notes})
-		}
-		fmt.Fprintln(w)
-	}
-}
-
-// underlined sets a verdict's headline apart in a terminal.
-func underlined(text string) string {
-	const widest = 100
-	text = plainCell(text)
-	return text + "\n" + strings.Repeat("=", min(utf8.RuneCountInString(text), widest))
-}
 
 const verdictID = "verdict"
 
@@ -102,12 +79,26 @@ type verdictPanel struct {
 	Bisect   string
 }
 
+func panelOf(v *comparison.FinalVerdict) *verdictPanel {
+	return &verdictPanel{Tone: toneOf(v), Findings: findingsOf(v), Bisect: v.Bisect}
+}
+
+func (p verdictPanel) document() (doc document.Document) {
+	for _, g := range p.Findings {
+		doc.Add(document.Paragraph(g.Name), document.Facts(g.Notes...))
+	}
+	if p.Bisect != "" {
+		doc.Add(document.Paragraph(toBisect), document.Command(p.Bisect))
+	}
+	return doc
+}
+
 // BisectHeading introduces the bisect command.
 func (verdictPanel) BisectHeading() string { return toBisect }
 
 // VerdictSection returns the section with which a page opens if thresholds or targets apply.
 func VerdictSection(v *comparison.FinalVerdict) Section {
-	s := Section{ID: verdictID, Title: v.Headline, verdict: &verdictPanel{Tone: toneOf(v), Findings: findingsOf(v), Bisect: v.Bisect}}
+	s := Section{ID: verdictID, Title: v.Headline, verdict: panelOf(v)}
 	if len(v.Notes) > 0 {
 		s.Groups = []Group{{"Notes", v.Notes}}
 	}

@@ -1,13 +1,10 @@
 package report
 
 import (
-	"bufio"
-	"fmt"
 	"io"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/internal/escape"
+	"github.com/benchctl/benchctl/core/internal/document"
 )
 
 // History is the JSON document of a history, and prints it as text or Markdown.
@@ -21,41 +18,26 @@ func NewHistory(h *comparison.History) History { return History{DocumentVersion,
 
 // WriteText prints the history for a terminal.
 func (h History) WriteText(w io.Writer) error {
-	return h.write(w, textLayout, func(w io.Writer, c *comparison.HistoryChange) {
-		fmt.Fprintf(w, "\n%s\n", plainCell(c.Sentence))
-		for _, line := range detailsOfChange(c) {
-			fmt.Fprintf(w, "  · %s\n", plainCell(line))
-		}
-		fmt.Fprintf(w, "  %s\n", c.Command)
-	})
+	return h.document().Write(w, document.Text)
 }
 
 // WriteMarkdown prints the history as Markdown.
 func (h History) WriteMarkdown(w io.Writer) error {
-	return h.write(w, markdownLayout, func(w io.Writer, c *comparison.HistoryChange) {
-		fmt.Fprintf(w, "\n### %s\n\n", escape.MarkdownBlock(c.Sentence))
-		markdownLayout.list(w, detailsOfChange(c))
-		fmt.Fprintf(w, "\n%s\n", strings.TrimRight(escape.MarkdownFence("sh", c.Command), "\n"))
-	})
+	return h.document().Write(w, document.Markdown)
 }
 
-func (h History) write(to io.Writer, l layout, change func(io.Writer, *comparison.HistoryChange)) error {
-	w := bufio.NewWriter(to)
+func (h History) document() (doc document.Document) {
 	if h.Verdict != nil {
 		v := *h.Verdict
 		v.Regressions, v.Suspects, v.Obstacles = shortList(v.Regressions), shortList(v.Suspects), shortList(v.Obstacles)
-		l.openWithVerdict(w, &comparison.Comparison{Verdict: &v})
+		doc.Add(verdictWithNotes(&v))
 	}
-	fmt.Fprintln(w, l.heading(h.Headline))
+	doc.Add(document.Heading(2, h.Headline))
 	for _, c := range h.Changes {
-		change(w, c)
+		doc.Add(document.Compact{document.Heading(3, c.Sentence), document.Bullets("  ·", detailsOfChange(c)...), document.Command(c.Command)})
 	}
-	for _, g := range []Group{{"Too recent to tell from an outlier:", shortList(h.Unconfirmed)}, {"Notes:", h.Notes}} {
-		if len(g.Notes) > 0 {
-			l.writeGroup(w, g)
-		}
-	}
-	return w.Flush()
+	doc.Add(document.Facts(shortList(h.Unconfirmed)...).Titled("Too recent to tell from an outlier:"), document.Facts(h.Notes...).Titled("Notes:"))
+	return doc
 }
 
 // detailsOfChange lists the most important effects of a change, and its notes.

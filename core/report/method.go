@@ -23,7 +23,7 @@ func (r Review) method() []string {
 		}
 		notes = append(notes, sentence(of+repeated(l)), sentence(of+describeDurations(l)))
 		if l.Pipelining != "" {
-			notes = append(notes, sentence(of+pipelined(l)))
+			notes = append(notes, sentence(of+pipeliningNote(l)))
 		}
 	}
 	if measured := r.measured(); len(measured) > 0 {

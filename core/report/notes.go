@@ -2,12 +2,12 @@ package report
 
 import (
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/document"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/warning"
 )
@@ -168,22 +168,23 @@ func (f *footnotes) marked(cells []string, l *comparison.Workload, part comparis
 	return cells
 }
 
-// write prints the notes. The last line tells the reader to use the option `more` to see
+// list returns the notes. The last item tells the reader to use the option `more` to see
 // all notes.
-func (f *footnotes) write(w io.Writer, more string) {
+func (f *footnotes) list(more string) document.List {
+	var warnings, facts []string
 	for _, n := range f.warnings {
 		worst := n.caveats[0].Warning
 		worst.Text = strings.TrimSpace(n.mark + " " + shortened(n.text(f.several)))
-		Notes(w, "!", []string{warning.Line(worst)})
+		warnings = append(warnings, warning.Line(worst))
 	}
 	for _, fact := range f.facts {
-		Notes(w, "·", []string{shortened(fact)})
+		facts = append(facts, shortened(fact))
 	}
+	last := fmt.Sprintf("add %s to see the notes in full", more)
 	if f.hidden > 0 {
-		fmt.Fprintf(w, "· %s: add %s to see all in full\n", format.Count(f.hidden, "more note"), more)
-	} else {
-		fmt.Fprintf(w, "· add %s to see the notes in full\n", more)
+		last = fmt.Sprintf("%s: add %s to see all in full", format.Count(f.hidden, "more note"), more)
 	}
+	return slices.Concat(document.Warnings(warnings...), document.Facts(facts...), document.Facts(last))
 }
 
 // shortened returns text as one line. It drops whole clauses from the end of a long text,

@@ -1,15 +1,14 @@
 package report
 
 import (
-	"fmt"
 	"io"
 	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/document"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/escape"
 )
 
 // OnePager is the short report that ends a suite: a scorecard, or the verdict of a gate or
@@ -105,81 +104,30 @@ func (p OnePager) invalidating() (notes []string) {
 	return notes
 }
 
-// layout holds what differs between the formats of a verdict and a OnePager.
-type layout struct {
-	verdict, heading func(string) string
-	paragraph, code  func(string) string
-	command          func(string) string // on lines of its own, to be copied
-	list             func(io.Writer, []string)
-	table            func(Table, io.Writer) error
-	scorecard        func(Scorecard, io.Writer) error
-}
-
-var textLayout = layout{underlined, plainCell, plainCell, plainCell, textCommand, func(w io.Writer, items []string) { Notes(w, "·", items) }, Table.Write, Scorecard.WriteText}
-
-func textCommand(line string) string { return "  " + format.Plain(line) + "\n" }
-
-func markdownHeading(text string) string { return "## " + escape.MarkdownBlock(text) }
-
-var markdownLayout = layout{
-	verdict:   markdownHeading,
-	heading:   markdownHeading,
-	paragraph: escape.MarkdownProse,
-	code:      func(text string) string { return escape.MarkdownProse("`" + text + "`") },
-	command:   func(line string) string { return escape.MarkdownFence("sh", line) },
-	list: func(w io.Writer, items []string) {
-		for _, item := range items {
-			fmt.Fprintf(w, "- %s\n", escape.MarkdownProse(item))
-		}
-	},
-	table:     Table.WriteMarkdown,
-	scorecard: Scorecard.WriteMarkdown,
-}
-
-// writeGroup writes a paragraph and its list.
-func (l layout) writeGroup(w io.Writer, g Group) {
-	fmt.Fprintf(w, "\n%s\n", l.paragraph(g.Name))
-	if len(g.Notes) > 0 {
-		fmt.Fprintln(w)
-		l.list(w, g.Notes)
-	}
-}
-
 // WriteText prints the report for a terminal.
-func (p OnePager) WriteText(w io.Writer) error { return p.write(w, textLayout) }
+func (p OnePager) WriteText(w io.Writer) error { return p.document().Write(w, document.Text) }
 
 // WriteMarkdown prints the report as Markdown, for example for a pull request.
-func (p OnePager) WriteMarkdown(w io.Writer) error { return p.write(w, markdownLayout) }
+func (p OnePager) WriteMarkdown(w io.Writer) error { return p.document().Write(w, document.Markdown) }
 
-func (p OnePager) write(w io.Writer, l layout) error {
+func (p OnePager) document() (doc document.Document) {
 	v := p.verdict()
 	if v == nil {
-		fmt.Fprintln(w, l.heading(p.Title))
+		doc.Add(document.Heading(2, p.Title))
 	} else {
-		l.writeVerdict(w, v)
+		doc.Add(verdictBlock(v))
 	}
-	var err error
 	switch {
 	case v != nil && v.Gate != nil:
 		if len(v.Gate.Results) > 0 {
-			l.writeGroup(w, Group{Name: ofGateTable})
-			fmt.Fprintln(w)
-			err = l.table(gateTable(v), w)
+			doc.Add(document.Paragraph(ofGateTable), gateTable(v).block())
 		}
 	case v != nil && v.Capacities != nil:
-		err = l.writeCapacityTables(w, v.Capacities)
+		doc.Add(capacitySteps(v.Capacities))
 	case p.Scorecard != nil:
-		fmt.Fprintln(w)
-		err = l.scorecard(Scorecard{Scorecard: p.Scorecard, cautions: true}, w)
+		doc.Add(Scorecard{Scorecard: p.Scorecard, cautions: true}.document())
 	default:
-		l.writeGroup(w, Group{Name: "There is no scorecard: it needs results of several workloads, and of several stores or setups."})
+		doc.Add(document.Paragraph("There is no scorecard: it needs results of several workloads, and of several stores or setups."))
 	}
-	if err != nil {
-		return err
-	}
-	l.writeGroup(w, Group{"Notes:", p.notes(v)})
-	if p.Details != "" {
-		_, err = fmt.Fprintf(w, "\nDetails: %s\n", l.code(p.Details))
-	}
-	return err
+	return append(doc, document.Paragraph("Notes:"), document.Facts(p.notes(v)...), document.InlineCommand{Label: "Details:", Command: p.Details})
 }

@@ -12,6 +12,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/document"
 	"github.com/benchctl/benchctl/internal/escape"
 )
 
@@ -206,80 +207,57 @@ func (p Page) WriteHTML(w io.Writer) error {
 
 // WriteMarkdown writes the page as Markdown that references the charts' SVG files.
 func (p Page) WriteMarkdown(w io.Writer) error {
-	var page strings.Builder
-	if err := p.markdown(&page); err != nil {
-		return err
+	doc := document.Document{document.Heading(1, p.Title), document.Literal(p.Lead)}
+	for _, s := range p.Sections {
+		doc.Add(s.document())
 	}
-	_, err := io.WriteString(w, page.String())
-	return err
+	return doc.Write(w, document.Markdown)
 }
 
-func (p Page) markdown(w io.Writer) error {
-	fmt.Fprintf(w, "# %s\n\n%s\n", escape.MarkdownBlock(p.Title), escape.MarkdownBlock(p.Lead))
-	for _, s := range p.Sections {
-		mark := "##"
-		if s.Under {
-			mark = "###"
-		}
-		if s.linked {
-			fmt.Fprintf(w, "\n<a id=%q></a>\n", s.ID)
-		}
-		fmt.Fprintf(w, "\n%s %s\n", mark, escape.MarkdownBlock(s.Title))
-		if s.verdict != nil {
-			for _, g := range s.verdict.Findings {
-				markdownLayout.writeGroup(w, g)
-			}
-			markdownLayout.writeBisect(w, s.verdict.Bisect)
-		}
-		tables := s.Tables
-		if s.Conclusion != nil {
-			s.Conclusion.markdown(w)
-			tables = append([]Named{s.Conclusion.Ranking}, tables...)
-		}
-		if s.scorecard != nil {
-			fmt.Fprint(w, "\n### Scorecard\n\n")
-			if err := s.scorecard.WriteMarkdown(w); err != nil {
-				return err
-			}
-		}
-		for _, text := range s.Text {
-			fmt.Fprintf(w, "\n%s\n", escape.MarkdownProse(text))
-		}
-		if s.Figure != nil {
-			fmt.Fprintf(w, "\n![%s](%s)\n", escape.Markdown(s.Figure.Alt), s.Figure.File)
-		}
-		for _, t := range tables {
-			if len(t.Rows) == 0 {
-				continue
-			}
-			if t.Name != "" {
-				fmt.Fprintf(w, "\n**%s**\n", escape.MarkdownBlock(t.Name))
-			}
-			fmt.Fprintln(w)
-			if err := t.WriteMarkdown(w); err != nil {
-				return err
-			}
-		}
-		for _, g := range s.Groups {
-			if g.Name != "" {
-				fmt.Fprintf(w, "\n%s:\n", escape.MarkdownBlock(g.Name))
-			}
-			fmt.Fprintln(w)
-			for _, note := range g.Notes {
-				fmt.Fprintln(w, "-", escape.MarkdownProse(note))
-			}
-		}
-		if len(s.Code) > 0 {
-			lines := make([]string, len(s.Code))
-			for i, command := range s.Code {
-				lines[i] = escape.ShellLine(command)
-			}
-			fmt.Fprintf(w, "\n%s", escape.MarkdownFence("sh", strings.Join(lines, "\n")))
-		}
-		for _, f := range s.Files {
-			fmt.Fprintf(w, "\n%s:\n", escape.MarkdownBlock(f.Name))
-			fmt.Fprintf(w, "\n%s", escape.MarkdownFence("yaml", strings.TrimRight(f.Text, "\n")))
+func (s Section) document() (doc document.Document) {
+	if s.linked {
+		doc.Add(document.Anchor(s.ID))
+	}
+	level := 2
+	if s.Under {
+		level = 3
+	}
+	doc.Add(document.Heading(level, s.Title))
+	if s.verdict != nil {
+		doc.Add(s.verdict.document())
+	}
+	tables := s.Tables
+	if s.Conclusion != nil {
+		doc.Add(s.Conclusion.document())
+		tables = append([]Named{s.Conclusion.Ranking}, tables...)
+	}
+	if s.scorecard != nil {
+		doc.Add(document.Heading(3, "Scorecard"), s.scorecard.document())
+	}
+	for _, text := range s.Text {
+		doc.Add(document.Paragraph(text))
+	}
+	if s.Figure != nil {
+		doc.Add(document.Image{Alt: s.Figure.Alt, File: s.Figure.File})
+	}
+	for _, t := range tables {
+		if len(t.Rows) > 0 {
+			doc.Add(document.Caption{Title: t.Name}, t.block())
 		}
 	}
-	return nil
+	for _, g := range s.Groups {
+		if g.Name != "" {
+			doc.Add(document.Literal(g.Name + ":"))
+		}
+		doc.Add(document.Facts(g.Notes...))
+	}
+	commands := make([]string, len(s.Code))
+	for i, command := range s.Code {
+		commands[i] = escape.ShellLine(command)
+	}
+	doc.Add(document.Command(strings.Join(commands, "\n")))
+	for _, f := range s.Files {
+		doc.Add(document.Literal(f.Name+":"), document.Code{Language: "yaml", Text: strings.TrimRight(f.Text, "\n")})
+	}
+	return doc
 }

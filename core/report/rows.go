@@ -13,6 +13,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"github.com/benchctl/benchctl/core/internal/document"
 	"github.com/benchctl/benchctl/internal/escape"
 )
 
@@ -227,20 +228,20 @@ const (
 // writeTable prints a table page by page. Columns never shrink from one page to the next.
 func writeTable(w io.Writer, rows Rows, names []string) error {
 	out := bufio.NewWriter(w)
-	var t Table
+	var t document.Table
 	for _, name := range names {
-		t.Columns = append(t.Columns, Column{Name: name, Right: true})
+		t.Columns = append(t.Columns, document.Column{Name: name, Right: true})
 	}
 	var widths []int
 	size := 0
 	write := func() {
 		first := widths == nil
-		widths = t.widths(widths)
+		widths = t.Widths(widths)
 		if first {
-			t.writeNames(out, widths)
+			t.WriteHeader(out, widths)
 		}
 		for _, row := range t.Rows {
-			t.writeRow(out, row, widths)
+			t.WriteRow(out, row, widths)
 		}
 		t.Rows, size = t.Rows[:0], 0
 	}
@@ -279,7 +280,7 @@ func numeral(v any) bool {
 // right-aligned.
 func writeMarkdown(w io.Writer, rows Rows, names []string) error {
 	out := bufio.NewWriter(w)
-	columns := make([]Column, len(names))
+	columns := make([]document.Column, len(names))
 	for i, name := range names {
 		columns[i].Name = name
 	}
@@ -292,12 +293,12 @@ func writeMarkdown(w io.Writer, rows Rows, names []string) error {
 		}
 		if !begun {
 			begun = true
-			writeMarkdownNames(out, columns)
+			document.WriteMarkdownHeader(out, columns)
 		}
-		return writeMarkdownRow(out, cells)
+		return document.WriteMarkdownRow(out, cells)
 	})
 	if err == nil && !begun {
-		writeMarkdownNames(out, columns)
+		document.WriteMarkdownHeader(out, columns)
 	}
 	if flushed := out.Flush(); err == nil {
 		err = flushed

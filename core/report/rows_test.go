@@ -12,6 +12,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/benchctl/benchctl/core/internal/document"
 )
 
 // answer is a fake query result.
@@ -187,8 +189,8 @@ func TestColumnsOnlyGetWider(t *testing.T) {
 		pageRows:       "abcdef  1000",
 		pageRows + 1:   "        1001",
 		2 * pageRows:   strings.Repeat("l", 1000) + "  2000",
-		2*pageRows + 1: strings.Repeat(" ", widest) + "  2001",
-		3 * pageRows:   strings.Repeat(" ", widest) + "  3000",
+		2*pageRows + 1: strings.Repeat(" ", document.MaxColumnWidth) + "  2001",
+		3 * pageRows:   strings.Repeat(" ", document.MaxColumnWidth) + "  3000",
 	} {
 		if lines[at] != want {
 			t.Errorf("row %d: %q, want %q", at, lines[at], want)

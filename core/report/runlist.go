@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/document"
 	"github.com/benchctl/benchctl/core/record"
 )
 
@@ -27,18 +28,19 @@ func Runs(lines []record.Line) Table {
 // WriteRuns prints the table that [Runs] returns, without holding its rows in memory. It reads the
 // sequence several times.
 func WriteRuns(w io.Writer, lines iter.Seq[record.Line]) error {
-	t, fill := runList(lines)
-	widths := t.widths(nil)
+	list, fill := runList(lines)
+	t := list.block()
+	widths := t.Widths(nil)
 	var row []string
 	for l := range lines {
 		row = fill(row[:0], l)
-		widen(widths, row)
+		document.Widen(widths, row)
 	}
 	out := bufio.NewWriterSize(w, 64<<10)
-	t.writeNames(out, widths)
+	t.WriteHeader(out, widths)
 	for l := range lines {
 		row = fill(row[:0], l)
-		t.writeRow(out, row, widths)
+		t.WriteRow(out, row, widths)
 	}
 	return out.Flush()
 }

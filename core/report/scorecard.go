@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/internal/document"
 	"github.com/benchctl/benchctl/core/internal/metric"
-	"github.com/benchctl/benchctl/internal/escape"
 )
 
 // Scorecard prints a scorecard as HTML, Markdown or text.
@@ -85,112 +85,67 @@ func (s Scorecard) starts(i int) bool { return i == 0 || s.Rows[i-1].Group != s.
 
 // WriteText prints the scorecard for a terminal.
 func (s Scorecard) WriteText(w io.Writer) error {
-	t := Table{Columns: []Column{{}}}
-	for _, c := range s.Columns {
-		t.Columns = append(t.Columns, Column{Name: c.Name})
+	return s.document().Write(w, document.Text)
+}
+
+// WriteMarkdown prints the scorecard as a table and its legend, without a heading.
+func (s Scorecard) WriteMarkdown(w io.Writer) error {
+	return s.document().Write(w, document.Markdown)
+}
+
+func (s Scorecard) document() document.Document {
+	table, sources := s.table()
+	notes := document.Compact{document.Sentences(s.marks().legend())}
+	for _, text := range s.warnings() {
+		notes = append(notes, document.Alert{Text: text})
 	}
-	t.Columns = append(t.Columns, Column{Name: "workload"})
-	// Cells wrap, so that a long guarantee does not widen its column. With many columns,
-	// they wrap sooner, and the workloads are listed below the table.
+	lead := document.Alternative{Text: document.Literal("Scorecard. " + s.lead()), Markdown: document.Literal(s.lead())}
+	return document.Document{lead, table, append(notes, document.Alternative{Text: sources})}
+}
+
+// table returns the scorecard's table. In a terminal, cells wrap, so that a long guarantee does not
+// widen its column. With many columns, they wrap sooner, and the workloads become footnotes.
+func (s Scorecard) table() (t document.GroupedTable, sources document.Sentences) {
+	for _, c := range s.Columns {
+		t.Columns = append(t.Columns, c.Name)
+	}
+	t.Columns = append(t.Columns, "workload")
 	width, crowded := 21, len(s.Columns) > 3
 	if crowded {
 		width = 12
 	}
 	marks := s.marks()
-	var sources []string
-	for i, r := range s.Rows {
-		if i > 0 && s.starts(i) {
-			t.Rows = append(t.Rows, make([]string, len(t.Columns)))
-		}
-		row := []string{r.Name}
+	for _, r := range s.Rows {
+		var cells []document.Cell
 		for _, c := range r.Cells {
-			row = append(row, scoreWrap(c.Text, width)+marks.of(c).symbols())
+			span := document.Span{Text: c.Text, Address: s.address(r, c), Style: scoreStyle(c)}
+			cells = append(cells, document.Cell{Span: span, Narrow: document.Wrap(c.Text, width), Marks: marks.of(c).symbols()})
 		}
-		source := s.source(r)
-		if crowded && source != "" {
-			if !slices.Contains(sources, source) {
-				sources = append(sources, source)
+		source := document.Cell{Span: document.Span{Text: s.source(r)}}
+		if crowded && source.Text != "" {
+			if !slices.Contains(sources, source.Text) {
+				sources = append(sources, source.Text)
 			}
-			source = fmt.Sprintf("[%d]", 1+slices.Index(sources, source))
+			source.Narrow = fmt.Sprintf("[%d]", 1+slices.Index(sources, source.Text))
 		}
-		t.Rows = append(t.Rows, append(row, source))
+		t.Rows = append(t.Rows, document.GroupedRow{Group: r.Group, Name: r.Name, Cells: append(cells, source)})
 	}
 	for i, source := range sources {
 		sources[i] = fmt.Sprintf("[%d] %s", i+1, source)
 	}
-	if _, err := fmt.Fprintf(w, "Scorecard. %s\n\n", plainCell(s.lead())); err != nil {
-		return err
-	}
-	if err := t.Write(w); err != nil {
-		return err
-	}
-	notes := slices.Concat(marks.legend(), s.warnings(), sources)
-	if len(notes) == 0 {
-		return nil
-	}
-	_, err := fmt.Fprintf(w, "\n%s\n", plainCell(strings.Join(notes, "\n")))
-	return err
+	return t, sources
 }
 
-// scoreWrap breaks text at spaces into lines of about the given width.
-func scoreWrap(text string, width int) string {
-	if widthOf(text) <= width+3 {
-		return text
-	}
-	var lines []string
-	for _, word := range strings.Fields(text) {
-		if last := len(lines) - 1; last >= 0 && widthOf(lines[last]+word) < width {
-			lines[last] += " " + word
-		} else {
-			lines = append(lines, word)
-		}
-	}
-	return strings.Join(lines, "\n")
-}
-
-// WriteMarkdown prints the scorecard as a table and its legend, without a heading.
-func (s Scorecard) WriteMarkdown(w io.Writer) error {
-	var b strings.Builder
-	marks := s.marks()
-	fmt.Fprintf(&b, "%s\n\n| |", escape.MarkdownBlock(s.lead()))
-	for _, c := range s.Columns {
-		fmt.Fprintf(&b, " %s |", escape.Markdown(c.Name))
-	}
-	fmt.Fprintf(&b, " workload |\n|%s\n", strings.Repeat(" --- |", len(s.Columns)+2))
-	for i, r := range s.Rows {
-		if s.starts(i) {
-			fmt.Fprintf(&b, "| **%s** |%s\n", escape.Markdown(r.Group), strings.Repeat(" |", len(s.Columns)+1))
-		}
-		fmt.Fprintf(&b, "| %s |", escape.Markdown(r.Name))
-		for _, c := range r.Cells {
-			fmt.Fprintf(&b, " %s%s |", s.markdownCell(r, c), marks.of(c).symbols())
-		}
-		fmt.Fprintf(&b, " %s |\n", escape.Markdown(s.source(r)))
-	}
-	if legend := marks.legend(); len(legend) > 0 {
-		fmt.Fprintf(&b, "\n%s\n", strings.Join(legend, " "))
-	}
-	for _, warning := range s.warnings() {
-		fmt.Fprintf(&b, "\n> %s\n", escape.MarkdownProse(warning))
-	}
-	_, err := io.WriteString(w, b.String())
-	return err
-}
-
-func (s Scorecard) markdownCell(r comparison.ScorecardRow, c comparison.ScorecardCell) string {
-	text := escape.Markdown(c.Text)
-	if address := s.address(r, c); address != "" {
-		text = "[" + text + "](" + address + ")"
-	}
+func scoreStyle(c comparison.ScorecardCell) document.Style {
 	switch {
 	case c.Invalid:
-		return "~~" + text + "~~"
+		return document.Struck
 	case c.Best && !c.Tied:
-		return "**" + text + "**"
+		return document.Bold
 	case c.State == comparison.ScorecardNotMeasured:
-		return "*" + text + "*"
+		return document.Italic
 	}
-	return text
+	return ""
 }
 
 var (

@@ -11,6 +11,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/document"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/stats"
@@ -29,37 +30,31 @@ func known[T ~int | ~int64](n T, of record.OriginKind) string {
 
 // Show prints everything about a run.
 func Show(w io.Writer, r record.Account) error {
-	fmt.Fprintf(w, "run %d of experiment %d, %s\n\n", r.ID, r.Experiment, r.State)
-	if err := facts(r).Write(w); err != nil {
-		return err
-	}
+	doc := document.Document{document.Heading(2, fmt.Sprintf("run %d of experiment %d, %s", r.ID, r.Experiment, r.State)), facts(r).block()}
 	for _, p := range partsOf(r) {
-		fmt.Fprintln(w)
-		if err := p.table.Write(w); err != nil {
-			return err
-		}
+		doc.Add(p.table.block())
 	}
-	if len(r.Warnings) > 0 || r.Error != "" {
-		fmt.Fprintln(w)
-	}
-	Notes(w, "!", warning.Lines(warning.OfRun(&r.Run)))
+	problems := document.Warnings(warning.Lines(warning.OfRun(&r.Run))...)
 	if r.Error != "" {
-		Notes(w, "✗", []string{r.Error})
+		problems = append(problems, document.Item{Bullet: "✗", Text: r.Error})
 	}
+	doc.Add(problems)
 	for _, v := range r.Verdicts {
 		if v.History != "" {
-			fmt.Fprintf(w, "\nevidence that %s was violated in phase %s:\n  %s\n", v.Property, v.Phase, strings.ReplaceAll(strings.TrimSpace(v.History), "\n", "\n  "))
+			title := fmt.Sprintf("evidence that %s was violated in phase %s:", v.Property, v.Phase)
+			doc.Add(document.Compact{document.Paragraph(title), document.Code{Text: strings.TrimSpace(v.History)}})
 		}
 	}
 	for _, e := range r.Events {
 		if e.Kind == logKept && strings.TrimSpace(e.Detail) == "" {
-			fmt.Fprintf(w, "\n%s has logged nothing\n", e.Node)
+			doc.Add(document.Paragraph(e.Node + " has logged nothing"))
 		} else if e.Kind == logKept {
 			lines := strings.Split(e.Detail, "\n")
-			fmt.Fprintf(w, "\nlast lines of the log of %s:\n  %s\n", e.Node, strings.Join(lines[max(0, len(lines)-logShown):], "\n  "))
+			tail := strings.Join(lines[max(0, len(lines)-logShown):], "\n")
+			doc.Add(document.Compact{document.Paragraph("last lines of the log of " + e.Node + ":"), document.Code{Text: tail}})
 		}
 	}
-	return nil
+	return doc.Write(w, document.Text)
 }
 
 // accountPart is one table of a run's details.

@@ -2,13 +2,13 @@ package report
 
 import (
 	"fmt"
-	"io"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/document"
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
@@ -293,36 +293,22 @@ func gapOf(s *comparison.Summary, m comparison.Metric, e comparison.Entry) (gap,
 	return gap, r.Interval()
 }
 
-// markdown writes everything but the ranking, which follows the section's figure.
-func (c *Conclusion) markdown(w io.Writer) {
-	if c.Overall != "" {
-		fmt.Fprintf(w, "\n%s\n", escape.MarkdownProse(c.Overall))
-	}
-	for i, f := range c.Findings {
-		text := escape.MarkdownProse(strings.TrimSpace(f.Text + " " + f.Aside))
+// document returns everything but the ranking, which follows the section's figure.
+func (c *Conclusion) document() document.Document {
+	doc := document.Document{document.Paragraph(c.Overall)}
+	var workloads document.List
+	for _, f := range c.Findings {
+		text := strings.TrimSpace(f.Text + " " + f.Aside)
 		if f.Workload.Name == "" {
-			fmt.Fprintf(w, "\n%s\n", text)
+			doc.Add(document.Paragraph(text))
 			continue
 		}
-		if i == 0 {
-			fmt.Fprintln(w)
-		}
-		name := escape.Markdown(f.Workload.Name)
-		if f.Workload.Address != "" {
-			name = "[" + name + "](" + f.Workload.Address + ")"
-		}
-		fmt.Fprintf(w, "- **%s**: %s\n", name, text)
+		name := document.Span{Text: f.Workload.Name, Address: f.Workload.Address, Style: document.Bold}
+		workloads = append(workloads, document.Item{Term: name, Text: text})
 	}
-	if c.Notes != "" {
-		fmt.Fprintf(w, "\n%s\n", escape.MarkdownProse(c.Notes))
-	}
+	doc.Add(workloads, document.Paragraph(c.Notes))
 	for _, a := range c.Alerts {
-		fmt.Fprintf(w, "\n> **%s:** %s\n", escape.Markdown(a.Label()), escape.MarkdownProse(a.Text))
+		doc.Add(document.Alert{Label: a.Label(), Text: a.Text})
 	}
-	if c.Advice != "" {
-		fmt.Fprintf(w, "\n%s\n", escape.MarkdownProse(c.Advice))
-	}
-	if c.Command != "" {
-		fmt.Fprintf(w, "\n%s", escape.MarkdownFence("sh", escape.ShellLine(c.Command)))
-	}
+	return append(doc, document.Paragraph(c.Advice), document.Command(escape.ShellLine(c.Command)))
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/document"
 	"github.com/benchctl/benchctl/core/internal/metric"
 )
 
@@ -48,10 +49,7 @@ func PrintTargets(w io.Writer, results []comparison.TargetResult) error {
 		return nil
 	}
 	t, reasons := targetsTable(results)
-	fmt.Fprintf(w, "\n%s\n\n", ofTargets)
-	err := t.Write(w)
-	Notes(w, "!", reasons)
-	return err
+	return writeText(w, document.Margin{}, document.Paragraph(ofTargets), document.Compact{t.block(), document.Warnings(reasons...)})
 }
 
 // addTargets adds the results of absolute targets to a page, if there are any.

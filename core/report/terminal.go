@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/internal/document"
 	"github.com/benchctl/benchctl/internal/escape"
 	"github.com/benchctl/benchctl/internal/warning"
 )
@@ -23,14 +23,13 @@ func Print(w io.Writer, c *comparison.Comparison) error { return Terminal{}.Prin
 
 // Print prints the conclusion and the tables of each workload, followed by the notes.
 func (t Terminal) Print(w io.Writer, c *comparison.Comparison) error {
-	textLayout.openWithVerdict(w, c)
 	caveats := slices.Clone(c.Caveats)
 	summaries := make([]*comparison.Summary, len(c.Workloads))
 	for i, l := range c.Workloads {
 		summaries[i] = l.Summarize()
 		caveats = append(caveats, sideCaveats(l, summaries[i])...)
 	}
-	return t.print(w, c, summaries, t.footnotes(c, caveats, 0, mostNotes))
+	return writeText(w, verdictWithNotes(c.Verdict), t.workloads(c, summaries, t.footnotes(c, caveats, 0, mostNotes)))
 }
 
 // PrintDecided prints the results of an experiment that ran until it was decided, followed by
@@ -42,85 +41,63 @@ func (t Terminal) PrintDecided(w io.Writer, c *comparison.Comparison, d *Decisio
 	return d.Print(w)
 }
 
-// print prints the workloads. `summaries` has one entry per workload.
-func (t Terminal) print(w io.Writer, c *comparison.Comparison, summaries []*comparison.Summary, notes *footnotes) error {
+// workloads returns the results of all workloads. `summaries` has one entry per workload.
+func (t Terminal) workloads(c *comparison.Comparison, summaries []*comparison.Summary, notes *footnotes) document.Block {
 	if len(c.Workloads) == 0 {
-		printExclusions(w, c)
-		return nil
+		return exclusions(c)
 	}
 	several := len(c.Workloads) > 1
+	var doc document.Document
 	var said []string
 	if several {
 		said = commonNotes(c)
-		fmt.Fprintf(w, "%s\n\n", strings.Join(append([]string{plainCell(c.Overall())}, said...), "\n"))
+		doc.Add(append(document.Sentences{c.Overall()}, said...))
 	}
 	warnings := slices.Concat(c.Absent, c.RunWarnings)
 	for i, l := range c.Workloads {
 		if several {
-			fmt.Fprintf(w, "%s\n\n", l.Ref())
+			doc.Add(document.Heading(2, l.Ref()))
+		}
+		doc.Add(compactConclusion(summaries[i], said), document.Paragraph(pipeliningNote(l)))
+		for _, table := range tablesOf(l) {
+			doc.Add(document.Paragraph(table.lead+" (median and "+l.Interval+")"), table.table(l, notes).block())
 		}
 		own := slices.Clone(l.Warnings)
-		printConclusion(w, summaries[i], said)
 		for _, caveat := range sideCaveats(l, summaries[i]) {
 			own = append(own, caveat.String())
 		}
-		printPipelining(w, l)
-		for _, table := range tablesOf(l) {
-			fmt.Fprintf(w, "%s (median and %s)\n\n", table.lead, l.Interval)
-			if err := table.table(l, notes).Write(w); err != nil {
-				return err
-			}
-			fmt.Fprintln(w)
-		}
 		if !several {
 			warnings = slices.Concat(own, warnings)
-		} else if notes == nil && len(own) > 0 {
-			Notes(w, "!", own)
-			fmt.Fprintln(w)
+		} else if notes == nil {
+			doc.Add(document.Warnings(own...))
 		}
 	}
-	if err := printScorecard(w, c); err != nil {
-		return err
+	if card := c.Scorecard(); card != nil {
+		card.Caveats = nil // the notes already show the caveats
+		doc.Add(Scorecard{Scorecard: card}.document())
 	}
 	if notes != nil {
-		notes.write(w, t.More)
-		return nil
+		return append(doc, notes.list(t.More))
 	}
-	Notes(w, "·", slices.Concat(c.Guarantees, c.Verified, c.Machines))
-	Notes(w, "!", warnings)
-	return nil
+	return append(doc, document.Notes(slices.Concat(c.Guarantees, c.Verified, c.Machines), warnings))
 }
 
-// printScorecard prints the scorecard, if the comparison has one, and an empty line.
-func printScorecard(w io.Writer, c *comparison.Comparison) error {
-	card := c.Scorecard()
-	if card == nil {
-		return nil
-	}
-	card.Caveats = nil // the notes already show the caveats
-	if err := (Scorecard{Scorecard: card}).WriteText(w); err != nil {
-		return err
-	}
-	_, err := fmt.Fprintln(w)
-	return err
-}
-
-// printExclusions explains why a comparison has no workloads.
-func printExclusions(w io.Writer, c *comparison.Comparison) {
+// exclusions explains why a comparison has no workloads.
+func exclusions(c *comparison.Comparison) document.List {
 	if c.LeftOut == "" {
-		return
+		return nil
 	}
+	var lost []string
 	for _, caveat := range c.Caveats {
 		if caveat.Code == warning.RunsLostNodes.Code {
-			Notes(w, "!", []string{caveat.String()})
+			lost = append(lost, caveat.String())
 		}
 	}
-	Notes(w, "!", c.RunWarnings)
+	return document.Warnings(append(lost, c.RunWarnings...)...)
 }
 
-// printConclusion prints a summary with one sentence per line, and an empty line. It omits the
-// notes in `said`.
-func printConclusion(w io.Writer, s *comparison.Summary, said []string) {
+// compactConclusion returns a summary with one sentence per line. It omits the notes in `said`.
+func compactConclusion(s *comparison.Summary, said []string) document.Block {
 	lines := append(slices.Clone(s.Sentences), s.Guarantees)
 	for _, note := range s.Notes {
 		if !slices.Contains(said, note) {
@@ -131,16 +108,7 @@ func printConclusion(w io.Writer, s *comparison.Summary, said []string) {
 		worst := merged(s.Invalid)[0]
 		lines = slices.Insert(lines, 0, fmt.Sprintf("Invalid result: %s.%s", shortened(worst.text(false)), worst.remedy()), "For reference only:")
 	}
-	if advice := s.Advice(); advice != "" {
-		lines = append(lines, advice)
-	}
-	if s.Command != "" {
-		lines = append(lines, "  "+escape.ShellLine(s.Command))
-	}
-	for _, line := range lines {
-		fmt.Fprintln(w, line)
-	}
-	fmt.Fprintln(w)
+	return document.Compact{document.Sentences(lines), document.Paragraph(s.Advice()), document.Command(escape.ShellLine(s.Command))}
 }
 
 // sideCaveats returns the warnings about a summary's sides, except for run warnings and
@@ -176,7 +144,15 @@ func PrintDifferences(w io.Writer, all []*comparison.Differences, c *comparison.
 // PrintDifferences prints the conclusion and the tables of judged differences, followed by
 // the notes.
 func (t Terminal) PrintDifferences(w io.Writer, all []*comparison.Differences, c *comparison.Comparison) error {
-	textLayout.openWithVerdict(w, c)
+	return t.differences(all, c).Write(w, document.Text)
+}
+
+// differences returns the document of a comparison of sides.
+func (t Terminal) differences(all []*comparison.Differences, c *comparison.Comparison) document.Document {
+	doc := document.Document{verdictWithNotes(c.Verdict)}
+	if v := c.Verdict; v != nil && v.Gate != nil && v.Experiment == 0 {
+		doc.Add(document.Alternative{Markdown: thresholdsTable(v.Gate.Checked)})
+	}
 	// The workloads' own caveats come from the differences, which omit those that do not
 	// apply to their sides.
 	caveats := slices.DeleteFunc(slices.Clone(c.Caveats), func(caveat comparison.Caveat) bool { return caveat.Runs == 0 && caveat.Workload != "" })
@@ -184,28 +160,18 @@ func (t Terminal) PrintDifferences(w io.Writer, all []*comparison.Differences, c
 	notes := t.footnotes(c, caveats, len(methodNotes(all)), mostNotes)
 	var said []string
 	for _, d := range all {
-		fmt.Fprintf(w, "%s\n\n", heading(d))
 		summary := summaryOf(d)
-		printConclusion(w, summary, said)
+		doc.Add(document.Heading(2, heading(d)), document.Alternative{Text: compactConclusion(summary, said), Markdown: conclusionOf(summary).document()})
 		said = append(said, summary.Notes...)
-		printPipelining(w, d.Workload)
-		printExplanations(w, d, false)
+		doc.Add(document.Alternative{Text: document.Paragraph(pipeliningNote(d.Workload))}, explanations(d))
 		for _, table := range d.Tables {
-			fmt.Fprintf(w, "%s: %s\n\n", table.Name, table.Help)
-			if err := differenceTable(d, table, notes, isGate(c)).Write(w); err != nil {
-				return err
-			}
-			fmt.Fprintln(w)
+			doc.Add(document.Caption{Title: table.Name, Rest: ": " + table.Help}, differenceTable(d, table, notes, isGate(c)).block())
 		}
 	}
 	if notes != nil {
-		notes.write(w, t.More)
-		return nil
+		return append(doc, notes.list(t.More))
 	}
-	facts, warnings := allNotes(all, c)
-	Notes(w, "·", facts)
-	Notes(w, "!", warnings)
-	return nil
+	return append(doc, document.Notes(allNotes(all, c)))
 }
 
 // hasIntervals reports whether all ratios in a workload's conclusion have confidence intervals.

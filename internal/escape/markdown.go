@@ -101,7 +101,10 @@ func MarkdownBlock(text string) string { return block(Markdown(text)) }
 
 // MarkdownProse is like MarkdownBlock, but for sentences that may suggest a command. The
 // commands that [Commands] finds become code spans.
-func MarkdownProse(text string) string {
+func MarkdownProse(text string) string { return block(MarkdownInline(text)) }
+
+// MarkdownInline is like MarkdownProse, for text that continues a line.
+func MarkdownInline(text string) string {
 	parts := Commands(text)
 	for i, part := range parts {
 		if i%2 == 0 {
@@ -115,7 +118,7 @@ func MarkdownProse(text string) string {
 			parts[i-1] += " " // adjacent code spans would merge
 		}
 	}
-	return block(strings.Join(parts, ""))
+	return strings.Join(parts, "")
 }
 
 func block(line string) string {

@@ -28,11 +28,11 @@ type Document struct {
 }
 
 // WriteJSON prints a document.
-func WriteJSON(w io.Writer, document any) error {
+func WriteJSON(w io.Writer, value any) error {
 	encoder := json.NewEncoder(w)
 	encoder.SetIndent("", "  ")
 	encoder.SetEscapeHTML(false)
-	return encoder.Encode(document)
+	return encoder.Encode(value)
 }
 
 // Differences is the JSON document of a comparison of sides.
