@@ -28,8 +28,12 @@ func defaultErrorTest(d *Differences, given []Threshold) thresholdTest {
 	}
 	m, _ := FindMetric(errorRate)
 	for _, c := range tabulate(d.Workload, []Metric{m}, sides, d.By).Compared() {
-		if c.failures(c.Side).failed > 0 && !slices.ContainsFunc(given, func(t Threshold) bool { return t.names(c) && !math.Signbit(t.share) }) {
+		switch {
+		case slices.ContainsFunc(given, func(t Threshold) bool { return t.names(c) && !math.Signbit(t.share) }):
+		case c.failures(c.Side).failed > 0:
 			t.cells = append(t.cells, c)
+		case t.shares(c):
+			t.unneeded++
 		}
 	}
 	return t
@@ -53,12 +57,22 @@ func countFailures(rows []*Row) (f failureCount) {
 }
 
 // countsRareEvents reports whether a few runs can hold all that matters about the metric.
-func (m Metric) countsRareEvents() bool { return m.Name == errorRate || metric.Of(m.Name).Anomaly }
+func (m Metric) countsRareEvents() bool {
+	return m.Name == errorRate || metric.Of(m.Name).Aggregation == metric.Worst
+}
 
 // weightedSum accumulates the mean of a metric over runs.
 type weightedSum struct{ sum, weight float64 }
 
 func (s weightedSum) mean() float64 { return s.sum / max(s.weight, 1) }
+
+func combined(sums []weightedSum) (all weightedSum) {
+	for _, s := range sums {
+		all.sum += s.sum
+		all.weight += s.weight
+	}
+	return all
+}
 
 // sum adds up the known values of some rows. Error rates are weighted by their operations.
 func (m Metric) sum(rows []*Row) (s weightedSum) {

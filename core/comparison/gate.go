@@ -193,6 +193,9 @@ type thresholdTest struct {
 	implied   bool   // the user did not set the threshold
 	of        []*Differences
 	cells     []Compared
+	// unneeded counts the cells in which only the baseline had failures. They count towards the
+	// correction, or else one failure on the candidate would make every other test less sensitive.
+	unneeded int
 }
 
 // tests returns a test for each threshold, followed by the default tests of the error rate.
@@ -242,6 +245,7 @@ func (t thresholdTest) levelOf(c Compared, level float64) float64 {
 func gateLevel(tests []thresholdTest) float64 {
 	count := 0
 	for _, t := range tests {
+		count += t.unneeded
 		for _, c := range t.cells {
 			if t.shares(c) {
 				count++

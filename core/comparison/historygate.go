@@ -1,6 +1,7 @@
 package comparison
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -132,6 +133,18 @@ func (g *historyGate) tests() (tests []lineTest, idle []Threshold) {
 	return tests, slices.DeleteFunc(slices.Clone(g.criteria.Thresholds), func(t Threshold) bool { return named[t] })
 }
 
+// countShared counts the tests that share the gate's error rate. New failures do not: see
+// [thresholdTest.shares].
+func countShared(tests []lineTest) (n int) {
+	for _, t := range tests {
+		rows := t.line.rows[t.line.Series.lastBreak():]
+		if !t.implied || slices.ContainsFunc(rows[:min(len(rows), fewestInLevel)], anyFailed) {
+			n++
+		}
+	}
+	return n
+}
+
 // lastBreak returns the first point on the current machine and workload version.
 func (s *HistorySeries) lastBreak() int {
 	if len(s.breaks) == 0 {
@@ -148,7 +161,7 @@ func (g *historyGate) verdict(newest *Comparison, corrupt []corruptRun) *FinalVe
 	h.Attempts = g.attempts(newest, corrupt)
 	v := &FinalVerdict{Obstacles: h.Attempts.Obstacles()}
 	tests, idle := g.tests()
-	level := gate.Level(len(tests))
+	level := gate.Level(countShared(tests))
 	tally, unjudged := h.Attempts.tally(), map[string][]string{}
 	tally.FailOnInconclusive = g.criteria.FailOnInconclusive
 	var reasons []string
@@ -346,14 +359,41 @@ func (g *historyGate) newestEvidence(t lineTest, start int) gate.Evidence {
 	if math.IsNaN(l.Values[last]) {
 		e.Missing = "the newest result has no value, or too few samples for it"
 	}
-	if l.Metric.Name == errorRate && last > start {
-		earlier := slices.Concat(l.rows[max(start, last-mostCompared):last]...)
-		e.Pooled = []gate.Pooled{t.threshold.pool(l.Metric, l.Metric.sum(earlier), l.Metric.sum(l.rows[last]))}
+	if l.Metric.countsRareEvents() && last > start {
+		e.Pooled = t.pool(start)
 	}
 	for _, row := range l.rows[last] { // pairing does not help, because the levels were not measured together
 		e.Invalid = append(e.Invalid, g.newest[row.ID].voidingOf(l.Metric, l.Part)...)
 	}
 	return e
+}
+
+// pool compares the mean of the newest point with that of the points before it. Bad points must not
+// become their own baseline, so it does the same for the points since each earlier time, if the
+// excess over that time recurs in the newest level.
+func (t lineTest) pool(start int) []gate.Pooled {
+	m := t.line.Metric
+	var sums []weightedSum
+	for _, rows := range t.line.rows[start:] {
+		sums = append(sums, m.sum(rows))
+	}
+	last := len(sums) - 1
+	before := func(at int) weightedSum { return combined(sums[max(0, at-mostCompared):at]) }
+	pooled := []gate.Pooled{t.threshold.pool(m, before(last), sums[last])}
+	for at := fewestInLevel; at < last; at++ {
+		baseline, recurrences := before(at), 0
+		for _, point := range sums[len(sums)-fewestInLevel:] {
+			if t.threshold.pool(m, baseline, point).Excessive() {
+				recurrences++
+			}
+		}
+		if recurrences > 1 && baseline.weight > 0 {
+			pooled = append(pooled, t.threshold.pool(m, baseline, combined(sums[at:])))
+		}
+	}
+	excess := func(p gate.Pooled) float64 { return p.Candidate - p.Baseline }
+	slices.SortStableFunc(pooled, func(a, b gate.Pooled) int { return cmp.Compare(excess(b), excess(a)) })
+	return pooled
 }
 
 // acrossBreak handles a line that got worse when the machine or the workload last changed. That is

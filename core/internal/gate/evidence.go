@@ -42,7 +42,8 @@ type Pooled struct {
 }
 
 // Excessive reports whether the candidate's mean is too high to pass. The limit is widened by the
-// baseline's own mean, which allows for the noise of rare events.
+// baseline's own mean, which allows for the noise of rare events. For a fraction, that allowance
+// shrinks towards 100 %, so that the limit can always be exceeded.
 func (p Pooled) Excessive() bool {
 	if p.Limit.OnDecrease() {
 		return false
@@ -51,7 +52,11 @@ func (p Pooled) Excessive() bool {
 	if !p.Limit.Points {
 		allowed = p.Baseline*(1+p.Limit.Change) + DefaultErrorIncrease
 	}
-	return p.Candidate > allowed+p.Baseline
+	noise := p.Baseline
+	if p.Unit == metric.Fraction {
+		noise *= max(1-allowed, 0)
+	}
+	return p.Candidate > allowed+noise
 }
 
 // Failures is the error rate of an operation for which neither a baseline nor a target says what

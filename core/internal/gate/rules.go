@@ -109,7 +109,7 @@ func checkCeiling(e Evidence) (Obstacle, bool) {
 
 func checkPooled(e Evidence) (Obstacle, bool) {
 	for _, p := range e.Pooled {
-		if !p.Excessive() || !p.Failures && e.Position != Within {
+		if !p.Excessive() {
 			continue
 		}
 		observed := "the mean of its runs is " + p.Unit.Format(p.Candidate)
