@@ -54,7 +54,7 @@ func (c Compared) concludeGated(t Threshold, level float64) (tested float64) {
 	c.Confidence = stats.Confidence
 	if last < first {
 		for _, d := range []*stats.Difference{c.Difference, t.difference(c)} {
-			d.Low, d.High, d.Enough, d.Needed = math.Inf(-1), math.Inf(1), false, max(d.Needed, first)
+			withdrawInterval(d, first)
 		}
 	}
 	c.drawVerdict()
@@ -101,6 +101,7 @@ func (c Compared) lookAt(t Threshold, values *[2][]stats.Value, strict, lenient 
 	narrow.compare(c.Table.Unit, lenient)
 	wide.compare(c.Table.Unit, strict)
 	c.Absolute = wide.Absolute
+	couldRegress, needed := wide.Difference.Enough, wide.Difference.Needed
 	for _, d := range [][2]*stats.Difference{{wide.Difference, narrow.Difference}, {wide.Absolute, narrow.Absolute}} {
 		switch {
 		case d[0] == nil:
@@ -114,7 +115,20 @@ func (c Compared) lookAt(t Threshold, values *[2][]stats.Value, strict, lenient 
 		}
 	}
 	d := t.difference(c)
-	return t.limit().Locate(d.Low, d.High, d.Low > 0 || d.High < 0)
+	position := t.limit().Locate(d.Low, d.High, d.Low > 0 || d.High < 0)
+	// A fraction has no t-test at the early looks, so no look so far could have shown a regression.
+	// Unless the result has passed, it has too few repeats.
+	if c.Absolute != nil && !couldRegress && position != gate.Within {
+		for _, d := range []*stats.Difference{c.Difference, c.Absolute} {
+			withdrawInterval(d, needed)
+		}
+	}
+	return position
+}
+
+// withdrawInterval marks a difference as having fewer repeats than it needs.
+func withdrawInterval(d *stats.Difference, needed int) {
+	d.Low, d.High, d.Enough, d.Needed = math.Inf(-1), math.Inf(1), false, max(d.Needed, needed)
 }
 
 // sharedBlocks returns the values of the blocks that both sides of an adaptive gate have, in the
