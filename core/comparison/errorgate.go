@@ -12,13 +12,13 @@ const errorRate = "error-rate"
 
 // defaultErrorRate applies to every operation for which a gate has no threshold on the error
 // rate, because latency and resource usage look better when requests fail.
-var defaultErrorRate = Threshold{text: errorRate + ">+0.1pp", metric: errorRate, share: gate.DefaultErrorIncrease, points: true}
+var defaultErrorRate = Threshold{text: errorRate + ">+0.1pp", metric: errorRate, share: gate.DefaultErrorIncrease, points: true, implied: true}
 
 // defaultErrorTest returns the test of [defaultErrorRate] for a workload. It covers the
 // operations that failed on a side other than the baseline, unless one of the given
 // thresholds limits an increase of their error rate.
 func defaultErrorTest(d *Differences, given []Threshold) thresholdTest {
-	t := thresholdTest{threshold: defaultErrorRate, ref: d.Ref, implied: true}
+	t := thresholdTest{threshold: defaultErrorRate, ref: d.Ref}
 	if d.Workload == nil || !slices.ContainsFunc(d.Workload.Rows, func(r *Row) bool { return r.Errors > 0 }) {
 		return t
 	}

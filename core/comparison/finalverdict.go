@@ -21,7 +21,7 @@ const (
 	StatusViolated     Status = "verification failed"
 	StatusNotJudged    Status = "not judged" // a result is missing or invalid
 	StatusTargetMissed Status = "target missed"
-	StatusInconclusive Status = "inconclusive" // only with Criteria.FailOnInconclusive
+	StatusInconclusive Status = "inconclusive" // fails only with Criteria.FailOnInconclusive
 	StatusPass         Status = "pass"
 )
 
@@ -129,6 +129,7 @@ func (j Judgement) Verdict() *FinalVerdict {
 		v.Notes = append(v.Notes, format.Count(j.Attempts.Repeated, "earlier attempt")+" failed or lost a node, and had to be repeated")
 	}
 	for _, r := range j.Targets {
+		v.noteRemedies(r.remedy)
 		if r.Result != TargetPass && !slices.Contains(v.Missed, r.Target) {
 			v.Missed = append(v.Missed, r.Target)
 		}
@@ -153,6 +154,18 @@ func (j Judgement) Verdict() *FinalVerdict {
 func (v *FinalVerdict) conclude(t gate.Tally, found findings.Verdict) {
 	found.Status, found.FarBeyond = t.Status(), v.FarBeyond
 	v.Status, v.Headline = statuses[found.Status], found.Headline()
+	if t.Unusable > 0 {
+		v.noteRemedies("resume the experiment, which repeats the runs that have no result")
+	}
+}
+
+// noteRemedies adds a note for each new remedy.
+func (v *FinalVerdict) noteRemedies(remedies ...string) {
+	for _, remedy := range remedies {
+		if note := "to get a verdict, " + remedy; remedy != "" && !slices.Contains(v.Notes, note) {
+			v.Notes = append(v.Notes, note)
+		}
+	}
 }
 
 // tally collects the decisions on all thresholds and targets.
@@ -207,6 +220,7 @@ func (v *FinalVerdict) describeGate(g *Gate) {
 	for _, why := range g.Unjudged {
 		v.Obstacles = append(v.Obstacles, "not judged: "+why)
 	}
+	v.noteRemedies(g.remedies...)
 	if len(g.Accepted) > 0 {
 		v.Notes = append(v.Notes, "not like for like: you accepted that the sides differ in "+strings.Join(g.Accepted, " and "))
 	}

@@ -28,6 +28,7 @@ type Gate struct {
 
 	tests     []thresholdTest
 	undecided map[string]bool // by workload
+	remedies  []string        // for the results that were not judged
 }
 
 // GateResult is one difference that a threshold applies to.
@@ -53,7 +54,8 @@ var gateStatuses = map[gate.Status]GateStatus{gate.Regressed: GateRegressed, gat
 // decision returns the decision that the result stands for. Callers can build results, so it is
 // not stored.
 func (r GateResult) decision() gate.Decision {
-	d := gate.Decision{Status: gate.NotJudged}
+	d := gate.Decision{Status: gate.NotJudged, Implied: r.Threshold.implied}
+	d.EstimateBeyond = r.Status == GateInconclusive && r.Threshold.limit().ExceededBy(r.Threshold.difference(r.Compared).Effect)
 	for status, name := range gateStatuses {
 		if name == r.Status {
 			d.Status = status
@@ -151,6 +153,7 @@ func (k Criteria) Gate(all []*Differences) *Gate {
 			case gate.Skipped:
 			case gate.NotJudged:
 				unjudged = append(unjudged, t.prefix(c.Of)+c.where()+": "+d.Reason)
+				g.remedies = append(g.remedies, d.Remedy)
 				g.Unaccepted = append(g.Unaccepted, e.Unlike...)
 			default:
 				result := GateResult{c, t.threshold, gateStatuses[d.Status]}
@@ -173,11 +176,12 @@ func (g *Gate) addChecked(t thresholdTest, checked Checked, unjudged []string) {
 		missing = []string{"no comparison has this metric on both sides"}
 	}
 	for _, why := range missing {
-		d := gate.Judge(gate.Evidence{Missing: why, Implied: t.implied})
+		d := gate.Judge(gate.Evidence{Missing: why, Implied: t.threshold.implied})
 		if d.Status == gate.Skipped {
 			return
 		}
 		unjudged = append(unjudged, d.Reason)
+		g.remedies = append(g.remedies, d.Remedy)
 	}
 	checked.Unjudged = joinFew(unjudged, "; ")
 	g.Checked = append(g.Checked, checked)
@@ -190,7 +194,6 @@ func (g *Gate) addChecked(t thresholdTest, checked Checked, unjudged []string) {
 type thresholdTest struct {
 	threshold Threshold
 	ref       string // the workload; empty for all
-	implied   bool   // the user did not set the threshold
 	of        []*Differences
 	cells     []Compared
 	// unneeded counts the cells in which only the baseline had failures. They count towards the
@@ -231,7 +234,9 @@ func (t thresholdTest) covers(d *Differences) bool { return t.ref == "" || t.ref
 // shares reports whether a cell counts towards the gate's correction. New failures of an
 // operation that never failed on the baseline do not: identical sides hardly ever show them,
 // and the correction could leave too few repeats to judge them.
-func (t thresholdTest) shares(c Compared) bool { return !t.implied || c.failures(0).failed > 0 }
+func (t thresholdTest) shares(c Compared) bool {
+	return !t.threshold.implied || c.failures(0).failed > 0
+}
 
 // levelOf returns the significance level of a cell in a gate with the given level.
 func (t thresholdTest) levelOf(c Compared, level float64) float64 {
@@ -280,7 +285,7 @@ func (t thresholdTest) gaps() (gaps []string) {
 
 // evidence collects what is known about a cell that has the gate's interval.
 func (k Criteria) evidence(t thresholdTest, c Compared, level float64) gate.Evidence {
-	e := gate.Evidence{Position: t.threshold.locate(c), Implied: t.implied, Unlike: k.unaccepted(c.unlike()), AtCeiling: c.AtCeiling}
+	e := gate.Evidence{Position: t.threshold.locate(c), Implied: t.threshold.implied, Unlike: k.unaccepted(c.unlike()), AtCeiling: c.AtCeiling}
 	e.Invalid, e.SharedLoad = c.invalidWarnings()
 	if m := c.Table.Metric; m.countsRareEvents() {
 		e.Pooled = []gate.Pooled{t.threshold.pool(m, m.sum(c.rowsOf(0)), m.sum(c.rowsOf(c.Side)))}

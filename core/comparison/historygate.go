@@ -107,7 +107,6 @@ func (s *HistorySeries) admits(r *Run) bool {
 type lineTest struct {
 	line      *HistoryLine
 	threshold Threshold
-	implied   bool // the user did not set the threshold
 }
 
 // tests returns the tests of all thresholds, and the thresholds that name no line.
@@ -121,12 +120,12 @@ func (g *historyGate) tests() (tests []lineTest, idle []Threshold) {
 			implied := l.Metric.Name == errorRate && slices.ContainsFunc(l.rows[max(0, len(l.rows)-fewestInLevel):], anyFailed)
 			for _, t := range g.criteria.Thresholds {
 				if t.metric == l.Metric.Name && t.covers(l.Part) {
-					tests, named[t] = append(tests, lineTest{l, t, false}), true
+					tests, named[t] = append(tests, lineTest{l, t}), true
 					implied = implied && math.Signbit(t.share)
 				}
 			}
 			if implied {
-				tests = append(tests, lineTest{l, defaultErrorRate, true})
+				tests = append(tests, lineTest{l, defaultErrorRate})
 			}
 		}
 	}
@@ -138,7 +137,7 @@ func (g *historyGate) tests() (tests []lineTest, idle []Threshold) {
 func countShared(tests []lineTest) (n int) {
 	for _, t := range tests {
 		rows := t.line.rows[t.line.Series.lastBreak():]
-		if !t.implied || slices.ContainsFunc(rows[:min(len(rows), fewestInLevel)], anyFailed) {
+		if !t.threshold.implied || slices.ContainsFunc(rows[:min(len(rows), fewestInLevel)], anyFailed) {
 			n++
 		}
 	}
@@ -179,6 +178,9 @@ func (g *historyGate) verdict(newest *Comparison, corrupt []corruptRun) *FinalVe
 		case gate.Regressed:
 			v.Regressions = append(v.Regressions, g.describe(t, shift, level))
 		case gate.Inconclusive:
+			if shift == nil {
+				continue
+			}
 			if shift.step.P <= level && t.towards(shift) {
 				v.Suspects = append(v.Suspects, g.describe(t, shift, level))
 			}
@@ -202,7 +204,10 @@ func (g *historyGate) verdict(newest *Comparison, corrupt []corruptRun) *FinalVe
 		v.Summary = fmt.Sprintf("Of %s, %d regressed, %d stayed within the threshold and %d had an interval that includes it.",
 			format.Count(judged, "gated result"), regressed, passed, inconclusive)
 	}
-	v.Notes = slices.Compact(slices.Sorted(slices.Values(g.notes)))
+	for _, d := range tally.Results {
+		v.noteRemedies(d.Remedy)
+	}
+	v.Notes = append(v.Notes, slices.Compact(slices.Sorted(slices.Values(g.notes)))...)
 	h.Unaccepted = slices.Compact(slices.Sorted(slices.Values(h.Unaccepted)))
 	return v
 }
@@ -290,7 +295,7 @@ func (g *historyGate) evidence(t lineTest, level float64) (e gate.Evidence, shif
 	if e.Position == gate.Unknown || e.Position == gate.Beyond {
 		return e, shift
 	}
-	e.Confounder.Reason = g.acrossBreak(t, start, level)
+	e.Confounder = gate.Obstacle{Reason: g.acrossBreak(t, start, level), Remedy: "compare both versions in one experiment, or select the results since the change"}
 	if recent := l.departure(level, 0); recent != nil && t.towards(recent) {
 		position := t.locate(recent, level)
 		if position == gate.Beyond && n-recent.At > 1 {
@@ -300,7 +305,24 @@ func (g *historyGate) evidence(t lineTest, level float64) (e gate.Evidence, shif
 			e.Position, shift = gate.Across, recent
 		}
 	}
+	e.EstimateBeyond = shift != nil && t.threshold.limit().ExceededBy(t.change(shift))
+	if !e.EstimateBeyond && t.leftFirstLevel(start) {
+		e.Position, e.EstimateBeyond, shift = gate.Across, true, nil
+		g.notes = append(g.notes, fmt.Sprintf("%s is beyond %s relative to its first results, though not by its last step", g.resultOf(l), t.threshold))
+	}
 	return e, shift
+}
+
+// leftFirstLevel reports whether all results of the newest level are beyond the threshold, relative
+// to the median of the first results. Worse results in between would hide that from a test of the
+// last step.
+func (t lineTest) leftFirstLevel(start int) bool {
+	values := slices.DeleteFunc(slices.Clone(t.line.Values[start:]), math.IsNaN)
+	newest := len(values) - fewestInLevel
+	first := stats.Summarize(values[:min(newest, stats.FewestForChanges)]).Value
+	return !slices.ContainsFunc(values[newest:], func(value float64) bool {
+		return !t.threshold.limit().ExceededBy(t.change(&HistoryShift{Before: first, After: value}))
+	})
 }
 
 // locateLevel compares the newest level with the one before it. Shifts that are smaller than both
@@ -355,7 +377,7 @@ func (g *historyGate) unlike(l *HistoryLine, shift *HistoryShift) (differing []s
 // newestEvidence collects what is known about the newest point of a line.
 func (g *historyGate) newestEvidence(t lineTest, start int) gate.Evidence {
 	l, last := t.line, len(t.line.Values)-1
-	e := gate.Evidence{Implied: t.implied, OverTime: true, AtCeiling: ceilingOf(l.Metric, l.rows[last]).reached}
+	e := gate.Evidence{Implied: t.threshold.implied, OverTime: true, AtCeiling: ceilingOf(l.Metric, l.rows[last]).reached}
 	if math.IsNaN(l.Values[last]) {
 		e.Missing = "the newest result has no value, or too few samples for it"
 	}

@@ -119,7 +119,8 @@ func (k Criteria) Judge(all []*Differences) (tests int) {
 	level := gateLevel(thresholds)
 	for _, t := range thresholds {
 		for _, c := range t.cells {
-			if c.Table.limitedBy(t.threshold); t.implied || gated[c.Cell] {
+			c.Table.limitedBy(t.threshold)
+			if t.threshold.implied || gated[c.Cell] {
 				continue
 			}
 			gated[c.Cell], c.Adjusted = true, math.NaN()

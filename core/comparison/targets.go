@@ -30,6 +30,8 @@ type TargetResult struct {
 	Runs     int      `json:"runs"`
 	Met      int      `json:"met"`              // the number of runs that met the target
 	Reason   string   `json:"reason,omitempty"` // why a run has no value
+
+	remedy string // if the target was not judged
 }
 
 // The values of TargetResult.Result.
@@ -170,9 +172,12 @@ func judgeTarget(ctx context.Context, from TargetSource, result TargetResult, t 
 	}
 	if overall.Status == gate.Passed { // failures are pooled over the runs
 		overall = gate.Judge(gate.Evidence{Position: gate.Within, Absolute: true, Failures: failures})
-		result.Reason = nameIf(overall.Reason != "", overall.Reason+"; to accept that, add a target on the error rate")
+		result.Reason = overall.Reason
 	}
 	result.Result = targetResults[overall.Status]
+	if overall.Status == gate.TargetNotJudged {
+		result.remedy = overall.Remedy
+	}
 	return result, overall, nil
 }
 

@@ -18,11 +18,12 @@ import (
 
 // Threshold is a limit on a side's difference from the baseline, such as p99>+10%.
 type Threshold struct {
-	text   string
-	metric string
-	op     string // an operation, phase, client group or GROUP/OP; empty matches all
-	share  float64
-	points bool // the `share` field is an absolute difference of fractions, not a change relative to the baseline
+	text    string
+	metric  string
+	op      string // an operation, phase, client group or GROUP/OP; empty matches all
+	share   float64
+	points  bool // the `share` field is an absolute difference of fractions, not a change relative to the baseline
+	implied bool // the user did not set the threshold
 }
 
 // ErrThreshold is the error for a threshold that cannot be parsed or judged.

@@ -62,7 +62,7 @@ const verdictID = "verdict"
 // toneOf returns the CSS class that colours a verdict. A pass with reservations is not green.
 func toneOf(v *comparison.FinalVerdict) string {
 	switch {
-	case v.Status == comparison.StatusNotJudged:
+	case v.Status == comparison.StatusNotJudged, v.Status == comparison.StatusInconclusive:
 		return "doubtful"
 	case v.Status != comparison.StatusPass:
 		return "bad"

@@ -74,14 +74,14 @@ func ofPlan(ctx context.Context, from *archive.Archive, id int64, plan *experime
 	if _, err := r.summarize(ctx, from, true); err != nil {
 		return nil, err
 	}
-	judged := j.Gate != nil || len(j.Targets)+len(plan.Require) > 0
-	if judged || plan.Scorecard {
-		r.failure = cmp.Or(errors.Join(gateFailure(j), violation(j.Attempts)), missedTargets(j.Targets))
+	if plan.Scorecard {
+		r.failure = violation(j.Attempts)
 	}
-	if !judged {
+	if j.Gate == nil && len(j.Targets)+len(plan.Require) == 0 {
 		return r, nil
 	}
 	r.Verdict = j.Verdict()
+	r.failure = failureOf(r.Verdict.Status, j)
 	r.Verdict.Experiment = id
 	if j.Gate != nil {
 		if r.Verdict.Notes = append(r.Verdict.Notes, spending...); !plan.Adaptive() {

@@ -1,6 +1,7 @@
 package results
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -25,35 +26,48 @@ var (
 // is no error.
 func (r *Result) Err() error { return r.failure }
 
-// gateFailure returns the error for a gate that has not passed. The gate may be nil.
-func gateFailure(j comparison.Judgement) error {
-	if j.Gate == nil {
+// failureOf returns the error that corresponds to the status of a judgement's verdict.
+func failureOf(status comparison.Status, j comparison.Judgement) error {
+	switch status {
+	case comparison.StatusPass:
 		return nil
+	case comparison.StatusRegression:
+		return errors.Join(resultsError(ErrRegression, j.Gate.With(comparison.GateRegressed)), violation(j.Attempts))
+	case comparison.StatusInconclusive:
+		if !j.Gate.FailOnInconclusive {
+			return nil
+		}
+		return resultsError(ErrInconclusive, j.Gate.With(comparison.GateInconclusive))
 	}
-	var exceeded []string
-	for _, result := range j.Gate.With(comparison.GateRegressed) {
-		exceeded = append(exceeded, fmt.Sprintf("%s (%s)", result, result.Threshold))
+	return cmp.Or(errors.Join(gateObstacle(j), violation(j.Attempts)), missedTargets(j.Targets), missingRuns(j.Attempts), ErrNotJudged)
+}
+
+func resultsError(kind error, results []comparison.GateResult) error {
+	var described []string
+	for _, r := range results {
+		described = append(described, fmt.Sprintf("%s (%s)", r, r.Threshold))
 	}
+	return fmt.Errorf("%w: %s", kind, strings.Join(described, "; "))
+}
+
+// gateObstacle returns the reason why a gate, which may be nil, could not be judged.
+func gateObstacle(j comparison.Judgement) error {
 	switch {
-	case len(exceeded) > 0:
-		return fmt.Errorf("%w: %s", ErrRegression, strings.Join(exceeded, "; "))
+	case j.Gate == nil:
+		return nil
 	case len(j.Gate.Unaccepted) > 0:
 		return hint.WithValue(hint.AcceptDifference, strings.Join(j.Gate.Unaccepted, ","), notJudged{j.Gate.Err()})
 	case len(j.Gate.Unjudged) > 0:
 		return notJudged{j.Gate.Err()}
-	case j.Attempts.Missing+j.Attempts.Lost > 0:
-		return fmt.Errorf("%w: %s", ErrNotJudged, strings.Join(j.Attempts.Obstacles(), "; "))
-	case !j.Gate.FailOnInconclusive || j.Attempts.Violated > 0:
+	}
+	return missingRuns(j.Attempts)
+}
+
+func missingRuns(a comparison.Attempts) error {
+	if a.Missing+a.Lost == 0 {
 		return nil
 	}
-	var open []string
-	for _, result := range j.Gate.With(comparison.GateInconclusive) {
-		open = append(open, fmt.Sprintf("%s (%s)", result, result.Threshold))
-	}
-	if len(open) == 0 {
-		return nil
-	}
-	return fmt.Errorf("%w: %s", ErrInconclusive, strings.Join(open, "; "))
+	return fmt.Errorf("%w: %s", ErrNotJudged, strings.Join(a.Obstacles(), "; "))
 }
 
 func violation(a comparison.Attempts) error {

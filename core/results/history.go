@@ -17,6 +17,8 @@ import (
 type History struct {
 	*comparison.History
 	Missing []selection.Missing // selection terms that no run matches
+
+	acceptsInconclusive bool
 }
 
 // HistoryOf finds the changes in the selected runs, and judges their newest levels by the
@@ -26,7 +28,7 @@ func HistoryOf(ctx context.Context, from *archive.Archive, e *selection.Expressi
 	if err != nil {
 		return nil, err
 	}
-	return &History{h, missing}, nil
+	return &History{h, missing, !k.FailOnInconclusive}, nil
 }
 
 // Err is like [Result.Err].
@@ -40,9 +42,11 @@ func (h *History) Err() error {
 	case comparison.StatusRegression:
 		err = fmt.Errorf("%w by the newest level of %s", ErrRegression, format.Count(len(v.Regressions), "result"))
 	case comparison.StatusInconclusive:
-		err = ErrInconclusive
+		if !h.acceptsInconclusive {
+			err = ErrInconclusive
+		}
 	case comparison.StatusNotJudged:
-		err = notJudged{errors.New("the history cannot be judged: " + strings.TrimPrefix(v.Obstacles[0], "not judged: "))}
+		err = notJudged{errors.New("the history cannot pass: " + v.Obstacles[0])}
 		if len(h.Unaccepted) > 0 {
 			err = hint.WithValue(hint.AcceptDifference, strings.Join(h.Unaccepted, ","), err)
 		}

@@ -5,7 +5,6 @@ package results
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -188,15 +187,15 @@ func (r *Result) judgeThresholds(ctx context.Context, from *archive.Archive, cri
 	}
 	r.Verdict = j.Verdict()
 	r.Verdict.Bisect = bisectCommand(ctx, from, j.Gate)
-	r.failure = errors.Join(gateFailure(j), violation(j.Attempts))
+	r.failure = failureOf(r.Verdict.Status, j)
 	return nil
 }
 
 // judgeRequired sets the verdict on a query's targets, unless the selection includes an
 // experiment that has not passed.
 func (r *Result) judgeRequired() {
-	if r.Verdict == nil || r.Verdict.Status == comparison.StatusPass {
+	r.failure = missedTargets(r.Targets)
+	if v := r.Verdict; v == nil || v.Status == comparison.StatusPass || v.Status == comparison.StatusInconclusive && r.failure != nil {
 		r.Verdict = comparison.Judgement{Title: r.Refs(), Comparison: r.Comparison, Targets: r.Targets}.Verdict()
 	}
-	r.failure = missedTargets(r.Targets)
 }

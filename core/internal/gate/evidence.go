@@ -8,9 +8,10 @@ import (
 // Evidence is what is known about one result. The zero value is not judged. A field that holds
 // text describes an observation for the reader, and is empty if there was none.
 type Evidence struct {
-	Position Position
-	Absolute bool // the limit is an absolute target, not a threshold on a change
-	Implied  bool // the limit is a default that the user did not set
+	Position       Position
+	EstimateBeyond bool // the point estimate is beyond the limit
+	Absolute       bool // the limit is an absolute target, not a threshold on a change
+	Implied        bool // the limit is a default that the user did not set
 
 	Unlike     []string // the guarantees that differ from the baseline's, unless the user accepted that
 	OverTime   bool     // the baseline is an earlier level of the same series
@@ -27,9 +28,9 @@ type Evidence struct {
 	Unsettled  string // a sign of a regression that is neither confirmed nor refuted
 }
 
-// Obstacle is the reason why a result cannot be judged.
+// Obstacle says why a result cannot be judged, and what the user can do about that.
 type Obstacle struct {
-	Reason string
+	Reason, Remedy string
 }
 
 // Pooled compares the means over all runs of a metric that counts rare events, such as failures or

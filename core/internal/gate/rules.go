@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // Decision is the judgement of one result.
@@ -13,6 +14,8 @@ type Decision struct {
 	Status Status
 	Rule   Rule // the rule that decided
 	Obstacle
+
+	Implied, EstimateBeyond bool // as in the evidence
 }
 
 // Rule names a rule.
@@ -62,16 +65,17 @@ var rules = []rule{
 func Judge(e Evidence) Decision { return judgeBy(rules, e) }
 
 func judgeBy(rules []rule, e Evidence) Decision {
-	d := Decision{Status: NotJudged, Obstacle: Obstacle{Reason: "it has no value"}}
+	d := Decision{Status: NotJudged, Obstacle: Obstacle{"it has no value", remedyForMissing}}
 	for _, r := range rules {
 		if obstacle, applies := r.check(e); applies {
 			d = Decision{Status: r.status, Rule: r.name, Obstacle: obstacle}
 			break
 		}
 	}
+	d.Implied, d.EstimateBeyond = e.Implied, e.EstimateBeyond
 	switch {
 	case e.Implied && (d.Rule == MissingValue || d.Rule == TooFewRepeats):
-		return Decision{Status: Skipped, Rule: d.Rule}
+		d.Status, d.Obstacle = Skipped, Obstacle{}
 	case e.Absolute && d.Status == Regressed:
 		d.Status = TargetMissed
 	case e.Absolute && d.Status != Passed:
@@ -90,13 +94,15 @@ func checkAlike(e Evidence) (Obstacle, bool) {
 	if e.OverTime {
 		reason = "the results differ in " + aspects
 	}
-	return Obstacle{reason}, len(e.Unlike) > 0
+	return Obstacle{reason, "use setups with the same guarantees, or accept the difference"}, len(e.Unlike) > 0
 }
 
 func checkConfounder(e Evidence) (Obstacle, bool) { return e.Confounder, e.Confounder.Reason != "" }
 
+const remedyForMissing = "repeat the runs that lack a value, with longer phases if they had too few samples, or narrow the threshold or target"
+
 func checkMissing(e Evidence) (Obstacle, bool) {
-	return Obstacle{e.Missing}, e.Missing != ""
+	return Obstacle{e.Missing, remedyForMissing}, e.Missing != ""
 }
 
 func checkCeiling(e Evidence) (Obstacle, bool) {
@@ -104,7 +110,7 @@ func checkCeiling(e Evidence) (Obstacle, bool) {
 	if e.Absolute {
 		reason = "the rate search ended at its ceiling, below the target"
 	}
-	return Obstacle{reason}, e.AtCeiling
+	return Obstacle{reason, "raise the highest rate of the search"}, e.AtCeiling
 }
 
 func checkPooled(e Evidence) (Obstacle, bool) {
@@ -117,13 +123,20 @@ func checkPooled(e Evidence) (Obstacle, bool) {
 			observed = p.Unit.Format(p.Candidate) + " of its operations failed"
 		}
 		reason := fmt.Sprintf("%s, against %s of the baseline's, but too few runs show it to call it a regression", observed, p.Unit.Format(p.Baseline))
-		return Obstacle{reason}, true
+		return Obstacle{reason, "find the cause in the warnings of the bad runs, or " + collectMore(e)}, true
 	}
 	return Obstacle{}, false
 }
 
+func collectMore(e Evidence) string {
+	if e.OverTime {
+		return "wait for more results"
+	}
+	return "run more repeats"
+}
+
 func checkRepeats(e Evidence) (Obstacle, bool) {
-	return Obstacle{e.TooFew}, e.TooFew != ""
+	return Obstacle{e.TooFew, collectMore(e)}, e.TooFew != ""
 }
 
 // checkValidity lets shared load through if the interval decides nevertheless, because such load
@@ -140,7 +153,16 @@ func checkValidity(e Evidence) (Obstacle, bool) {
 
 // Invalidity describes a warning that invalidates a measurement.
 func Invalidity(w record.Warning) Obstacle {
-	return Obstacle{"the measurement is invalid: " + w.Message}
+	return Obstacle{"the measurement is invalid: " + w.Message, remedyOf(w)}
+}
+
+// remedyOf returns the remedy that the catalogue gives for a warning, as a clause.
+func remedyOf(w record.Warning) string {
+	kind := warning.Lookup(w.Code)
+	if kind == nil || kind.Remedy == "" {
+		return "remove the cause, and repeat the run"
+	}
+	return strings.ToLower(kind.Remedy[:1]) + strings.TrimSuffix(kind.Remedy[1:], ".")
 }
 
 // toleratedFailures is the highest error rate at which a target passes, unless another target
@@ -151,12 +173,12 @@ func checkFailures(e Evidence) (Obstacle, bool) {
 	for _, f := range e.Failures {
 		if f.Rate > toleratedFailures {
 			reason := fmt.Sprintf("%s of the operations of %s failed", metric.Fraction.Format(f.Rate), f.Operation)
-			return Obstacle{reason}, true
+			return Obstacle{reason, "find the cause of the failures, or add a target on the error rate"}, true
 		}
 	}
 	return Obstacle{}, false
 }
 
 func checkSettled(e Evidence) (Obstacle, bool) {
-	return Obstacle{e.Unsettled}, e.Unsettled != ""
+	return Obstacle{e.Unsettled, collectMore(e)}, e.Unsettled != ""
 }

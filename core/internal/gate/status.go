@@ -43,21 +43,25 @@ type Tally struct {
 	FailOnInconclusive bool
 }
 
-// Status returns the status of the verdict.
+// Status returns the status of the verdict. It is a pass only if a result has passed a limit that
+// the user set, and no estimate is beyond such a limit.
 func (t Tally) Status() Status {
-	statuses := []Status{Passed}
+	var statuses []Status
 	if t.Violated > 0 {
 		statuses = append(statuses, Violated)
 	}
 	if t.Unusable > 0 {
 		statuses = append(statuses, Incomplete)
 	}
+	somePassed := slices.ContainsFunc(t.Results, func(d Decision) bool { return d.Status == Passed && !d.Implied })
 	for _, d := range t.Results {
 		switch {
-		case d.Status != Inconclusive:
-			statuses = append(statuses, d.Status)
-		case t.FailOnInconclusive:
+		case d.Status == Inconclusive && t.FailOnInconclusive:
 			statuses = append(statuses, FailedInconclusive)
+		case d.Implied && !d.Status.Fails():
+		case d.Status == Inconclusive && somePassed && !d.EstimateBeyond:
+		default:
+			statuses = append(statuses, d.Status)
 		}
 	}
 	return Worst(statuses...)
