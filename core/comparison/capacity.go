@@ -98,7 +98,7 @@ func (s CapacityStep) result() StepResult {
 		return StepMixed
 	case failed > 0:
 		return StepFail
-	case passed > 0:
+	case passed > 0 && passed == len(s.Runs):
 		return StepPass
 	case len(s.Runs) > 0:
 		return StepNotJudged

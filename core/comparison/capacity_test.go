@@ -48,7 +48,8 @@ func TestCapacitySearch(t *testing.T) {
 		{"pp uu -", nil, 100, StatusPass, "200 could not be judged: CAUSE"},
 		{"p g -", []int{1}, 100, StatusNotJudged, "200 could not be judged"},
 		{"ff - -", nil, 0, StatusTargetMissed, "passed no step"},
-		{"uu - -", nil, 0, StatusNotJudged, "passed no step"},
+		{"uu - -", nil, 0, StatusNotJudged, "is unknown"},
+		{"pp pu ff", nil, 100, StatusPass, "200 could not be judged in 1 of 2 runs"},
 	} {
 		search := plantedSearch(c.steps)
 		search.describe(nil)

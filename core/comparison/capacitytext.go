@@ -128,6 +128,9 @@ func otherMisses(n int) string {
 func (c *Capacity) describe(omitted []record.Warning) {
 	best := c.best()
 	c.Sentence = fmt.Sprintf("%s, %s passed no step", c.Where, c.Name())
+	if c.Steps[0].count(StepFail) == 0 {
+		c.Sentence = fmt.Sprintf("%s, the capacity of %s is unknown", c.Where, c.Name())
+	}
 	if best >= 0 {
 		step := c.Steps[best]
 		c.Carries = &step.Size

@@ -293,6 +293,9 @@ func (k Criteria) evidence(t thresholdTest, c Compared, level float64) gate.Evid
 	if c.Verdict == TooFew {
 		e.TooFew = c.TooFew()
 	}
+	if e.Position == gate.Beyond {
+		e.Confounder = generatorLimitOf(c.runsOf(c.Side), c.Table.Metric, c.Row.part())
+	}
 	if e.Position == gate.Across {
 		e.Unsettled = t.earlierRegression(c, t.levelOf(c, level))
 	}

@@ -292,6 +292,9 @@ func (g *historyGate) evidence(t lineTest, level float64) (e gate.Evidence, shif
 		significant = nil
 	}
 	e.Unlike = g.unlike(l, significant)
+	if e.Position == gate.Beyond {
+		e.Confounder = generatorLimitOf(runsOf(slices.Concat(l.rows[shift.At:]...)), l.Metric, l.Part)
+	}
 	if e.Position == gate.Unknown || e.Position == gate.Beyond {
 		return e, shift
 	}

@@ -193,7 +193,7 @@ func (r *targetRun) evidence(t target.Target, v targetValue) gate.Evidence {
 	case v.atLeast:
 		e.AtCeiling = true
 	default:
-		e.Position = gate.Beyond
+		e.Position, e.Confounder = gate.Beyond, r.generatorLimit(t, v)
 	}
 	return e
 }

@@ -16,6 +16,7 @@ import (
 
 // targetValue is one value that must meet a target.
 type targetValue struct {
+	phase   string // set for the values of operations
 	where   string
 	value   float64
 	missing string           // why there is no value
@@ -146,7 +147,7 @@ func (r *targetRun) groupValues(m metric.Metric, c target.Clients, op string) (v
 		if d := r.deviations[name]; d != nil {
 			in.Deviation = &metric.Deviation{Latency: d.latency.value(), Service: d.service.value()}
 		}
-		v := targetValue{where: name.String()}
+		v := targetValue{phase: name.phase, where: name.String()}
 		var known bool
 		switch v.value, known = m.Value(in); {
 		case known:
@@ -192,7 +193,7 @@ func (r *targetRun) total(m metric.Metric, clients []target.Clients, op string) 
 	value, known := m.Value(in)
 	switch {
 	case known:
-		return targetValue{where: name.String(), value: value, atLeast: m.Group == metric.Search && slices.Contains(r.ceilings, name.phase)}
+		return targetValue{phase: name.phase, where: name.String(), value: value, atLeast: m.Group == metric.Search && slices.Contains(r.ceilings, name.phase)}
 	case m.Recorded:
 		return targetValue{missing: fmt.Sprintf("%s has no %s, which needs %s", name, m.Name, m.Needs)}
 	case m.Group == metric.Resources:

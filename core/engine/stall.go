@@ -22,6 +22,14 @@ const (
 	stallMaxSteps    = 1 << 23 // most steps tracked, about 23 hours
 )
 
+// A CPU quota suspends the load generator briefly but often. Such stalls count from
+// [briefStall] on, if together they take [briefStallsTotal] and 1 % of the phase, which is
+// enough to move the p99 of an open loop.
+const (
+	briefStall       = 50 * time.Millisecond
+	briefStallsTotal = 200 * time.Millisecond
+)
+
 // stallTracker detects stalls in a phase. It uses the samples, and also late wake-ups of
 // the encoder, which show that the whole process was suspended. It adds no work to the
 // threads. Only the encoder's goroutine uses it.
@@ -58,7 +66,7 @@ func newStallTracker(zero time.Time, began time.Duration) *stallTracker {
 // look records that the encoder has polled the rings. The argument `slept` is how long the
 // encoder intended to sleep before this poll.
 func (s *stallTracker) look(now, slept time.Duration) {
-	if g := (gap{s.looked, now}); g.long() >= stallMinDuration+slept {
+	if g := (gap{s.looked, now}); g.long() >= briefStall+slept {
 		s.late = append(s.late, g)
 	}
 	s.looked = now
@@ -87,8 +95,8 @@ func (s *stallTracker) step(at int64) int {
 	return max(0, int((time.Duration(at)-s.began)/stallStep))
 }
 
-// usual returns the median latency, rounded up to a power of two.
-func (s *stallTracker) usual() time.Duration { return s.percentile(50) }
+// median returns the median latency, rounded up to a power of two.
+func (s *stallTracker) median() time.Duration { return s.percentile(50) }
 
 // tail returns the 99th percentile of the latency, rounded down to a power of two.
 func (s *stallTracker) tail() time.Duration { return s.percentile(99) / 2 }
@@ -109,11 +117,10 @@ func (s *stallTracker) percentile(percent int64) time.Duration {
 
 // find returns the stalls of the load generator, and those of the store or the network.
 func (s *stallTracker) find() (client, store []gap) {
-	least := max(stallMinDuration, stallFactor*s.usual())
-	for _, g := range s.runs(func(word int) uint64 { return ^s.ended[word] }, stallMinDuration) {
-		if slices.ContainsFunc(s.late, func(late gap) bool { return min(late.until, g.until)-max(late.from, g.from) > g.long()/2 }) {
-			client = append(client, g)
-		}
+	least := max(stallMinDuration, stallFactor*s.median())
+	if len(s.late) > 0 {
+		idle := s.runs(func(word int) uint64 { return ^s.ended[word] }, briefStall)
+		client = slices.DeleteFunc(idle, func(g gap) bool { return s.overslept(g) <= g.long()/2 })
 	}
 	for _, g := range s.runs(func(word int) uint64 { return s.due[word] &^ s.ended[word] }, least) {
 		if !slices.ContainsFunc(client, func(c gap) bool { return c.from <= g.from && g.until <= c.until }) {
@@ -121,6 +128,15 @@ func (s *stallTracker) find() (client, store []gap) {
 		}
 	}
 	return client, store
+}
+
+// overslept returns for how much of a period the encoder overslept.
+func (s *stallTracker) overslept(g gap) (total time.Duration) {
+	i, _ := slices.BinarySearchFunc(s.late, g.from, func(late gap, from time.Duration) int { return cmp.Compare(late.until, from) })
+	for ; i < len(s.late) && s.late[i].from < g.until; i++ {
+		total += min(s.late[i].until, g.until) - max(s.late[i].from, g.from)
+	}
+	return total
 }
 
 // runs returns the periods in which every step has its bit set. It omits periods shorter
@@ -146,11 +162,11 @@ func (s *stallTracker) runs(bit func(word int) uint64, least time.Duration) (gap
 // warnings reports the stalls of a phase, which ended at the given time.
 func (s *stallTracker) warnings(phase string, ended time.Duration) (warnings []record.Warning) {
 	client, store := s.find()
-	if len(client) > 0 {
-		var total time.Duration
-		for _, g := range client {
-			total += g.long()
-		}
+	var total time.Duration
+	for _, g := range client {
+		total += g.long()
+	}
+	if total >= briefStallsTotal && (total >= (ended-s.began)/100 || longest(client).long() >= stallMinDuration) {
 		g := longest(client)
 		warnings = append(warnings, warning.GeneratorStalled.New(warning.Phase(phase), warning.Duration("duration_ns", g.long()), warning.Duration("at_ns", g.from),
 			warning.Int("stalls", len(client)).If(len(client) > 1), warning.Fraction(float64(total)/float64(max(ended-s.began, total)))))

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/warning"
 )
@@ -77,6 +78,37 @@ func TestStallIsDetectedWithoutOtherWarnings(t *testing.T) {
 		got := strings.Join(warning.Texts(still.warnings("measure", 60*s)), "; ")
 		if !strings.Contains(got, c.want) || (got == "") != (c.want == "") || strings.Contains(got, "; phase measure: ") {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestBriefStallsOfTheGeneratorAddUp(t *testing.T) {
+	const ms = time.Millisecond
+	for name, c := range map[string]struct {
+		stall, every, phase time.Duration
+		suspended           bool
+		want                record.Severity
+	}{
+		"a CPU quota":         {250 * ms, 500 * ms, 1000 * ms, true, record.SeverityInvalid},
+		"enough for the p99":  {100 * ms, 2000 * ms, 10000 * ms, true, record.SeverityCaution},
+		"one brief stall":     {100 * ms, 300 * ms, 300 * ms, true, ""},
+		"rare stalls":         {100 * ms, 20000 * ms, 80000 * ms, true, ""},
+		"pauses of the store": {250 * ms, 500 * ms, 1000 * ms, false, ""},
+	} {
+		still := newStallTracker(time.Now(), 0)
+		for at := time.Duration(0); at < c.phase; at += c.every {
+			still.observe(going(at+c.stall, at+c.every, 5*ms, 5*ms))
+			if c.suspended {
+				still.look(at, c.every)
+				still.look(at+c.stall, 2*ms)
+			}
+		}
+		var got record.Severity
+		for _, w := range still.warnings("measure", c.phase) {
+			got = w.Severity
+		}
+		if got != c.want {
+			t.Errorf("%s: got the severity %q, want %q", name, got, c.want)
 		}
 	}
 }

@@ -5,7 +5,7 @@ var (
 	GeneratorStalled = define(Kind{
 		Code: "generator-stalled", Scope: phase, Severity: caution, Grade: Grade{By: "fraction", Invalid: 0.25}, Rank: "duration_ns",
 		Template: "the load generator stalled for {duration_ns} at t={at_ns}[, the longest of {stalls} stalls] (suspended or starved of CPU)",
-		Meaning:  "For at least 1 s of a measured phase, no operation finished and the load generator's own timers did not fire. `fraction` is the part of the phase that all stalls took.",
+		Meaning:  "No operation finished and the load generator's own timers did not fire, either for 1 s, or for periods of at least 50 ms that add up to 200 ms and to 1 % of a measured phase. `fraction` is the part of the phase that all stalls took.",
 		Effect:   "Nothing was measured in that time. The measured throughput is too low, and the latency of the operations in flight includes the stall.",
 		Remedy:   "Find out why the process was suspended (swapping, a paused VM, a CPU limit), and repeat the run.",
 	})

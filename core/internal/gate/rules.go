@@ -144,15 +144,18 @@ func checkRepeats(e Evidence) (Obstacle, bool) {
 func checkValidity(e Evidence) (Obstacle, bool) {
 	switch {
 	case len(e.Invalid) > 0:
-		return Invalidity(e.Invalid[0]), true
+		return describeInvalid(e.Invalid[0]), true
 	case len(e.SharedLoad) > 0 && e.Position != Within:
-		return Invalidity(e.SharedLoad[0]), true
+		return describeInvalid(e.SharedLoad[0]), true
 	}
 	return Obstacle{}, false
 }
 
-// Invalidity describes a warning that invalidates a measurement.
-func Invalidity(w record.Warning) Obstacle {
+// describeInvalid describes a warning that invalidates a measurement.
+func describeInvalid(w record.Warning) Obstacle {
+	if AboutGenerator(w) {
+		w.Message = GeneratorLimit(w).Reason
+	}
 	return Obstacle{"the measurement is invalid: " + w.Message, remedyOf(w)}
 }
 
