@@ -11,7 +11,7 @@ import (
 	"gonum.org/v1/gonum/stat"
 
 	"github.com/benchctl/benchctl/core/format"
-	findings "github.com/benchctl/benchctl/core/internal/finding"
+	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/gate"
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/internal/target"
@@ -27,7 +27,7 @@ func CapacityVerdict(title string, all []*Capacity, violated int) *FinalVerdict 
 	for _, c := range all {
 		tally.Results = append(tally.Results, gate.Decision{Status: c.status()})
 	}
-	v.conclude(tally, findings.Verdict{Criterion: findings.ByCapacity, Title: title})
+	v.conclude(tally, finding.Verdict{Criterion: finding.ByCapacity, Title: title})
 	return v
 }
 

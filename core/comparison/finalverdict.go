@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
-	findings "github.com/benchctl/benchctl/core/internal/finding"
+	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/gate"
 	"github.com/benchctl/benchctl/core/record"
 )
@@ -134,10 +134,10 @@ func (j Judgement) Verdict() *FinalVerdict {
 			v.Missed = append(v.Missed, r.Target)
 		}
 	}
-	found := findings.Verdict{Criterion: findings.ByTargets, Title: j.Title}
+	found := finding.Verdict{Criterion: finding.ByTargets, Title: j.Title}
 	if j.Gate != nil {
 		v.describeGate(j.Gate)
-		found.Criterion, found.Accepted = findings.ByThresholds, j.Gate.Accepted
+		found.Criterion, found.Accepted = finding.ByThresholds, j.Gate.Accepted
 		found.Ungated = v.noteUngated(j.Differences, j.Gate)
 	}
 	if j.Comparison != nil {
@@ -151,7 +151,7 @@ func (j Judgement) Verdict() *FinalVerdict {
 }
 
 // conclude sets the status and the headline.
-func (v *FinalVerdict) conclude(t gate.Tally, found findings.Verdict) {
+func (v *FinalVerdict) conclude(t gate.Tally, found finding.Verdict) {
 	found.Status, found.FarBeyond = t.Status(), v.FarBeyond
 	v.Status, v.Headline = statuses[found.Status], found.Headline()
 	if t.Unusable > 0 {

@@ -54,6 +54,32 @@ func (d *Differences) noteGaps(m Metric, row *Cells) {
 	}
 }
 
+// countWithoutRow counts the runs of the cell's series on a side that never executed its operation.
+func (c Compared) countWithoutRow(side int) int {
+	rows := c.rowsOf(side)
+	if len(rows) == 0 || c.Of.index == nil {
+		return 0
+	}
+	places := c.Of.index.places
+	series := places[rows[0].Run].series
+	return countWithoutRow(slices.DeleteFunc(slices.Clone(c.Of.Sides[side].runs), func(r *Run) bool { return places[r].series != series }), rows)
+}
+
+// countWithoutRow counts the runs that have none of the rows. Imported runs do not count, because
+// each may hold a single operation.
+func countWithoutRow(runs []*Run, rows []*Row) (n int) {
+	measured := make(map[*Run]bool, len(rows))
+	for _, r := range rows {
+		measured[r.Run] = true
+	}
+	for _, r := range runs {
+		if !measured[r] && r.Origin == nil {
+			n++
+		}
+	}
+	return n
+}
+
 // expectedIn reports whether rows that have no value of a per-phase metric should have had one.
 // Otherwise the metric does not apply to their phase.
 func (m Metric) expectedIn(rows []*Row) bool {

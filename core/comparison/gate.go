@@ -290,6 +290,9 @@ func (k Criteria) evidence(t thresholdTest, c Compared, level float64) gate.Evid
 	if m := c.Table.Metric; m.countsRareEvents() {
 		e.Pooled = []gate.Pooled{t.threshold.pool(m, m.sum(c.rowsOf(0)), m.sum(c.rowsOf(c.Side)))}
 	}
+	if n := c.countWithoutRow(c.Side); n > 0 && c.countWithoutRow(0) == 0 { // otherwise the operation is just rare
+		e.Missing = "it was not measured in " + format.Count(n, "run") + " of " + c.Of.Sides[c.Side].Name
+	}
 	if c.Verdict == TooFew {
 		e.TooFew = c.TooFew()
 	}

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/format"
-	findings "github.com/benchctl/benchctl/core/internal/finding"
+	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/gate"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
@@ -197,7 +197,7 @@ func (g *historyGate) verdict(newest *Comparison, corrupt []corruptRun) *FinalVe
 		tally.Results = append(tally.Results, d)
 		v.Obstacles = append(v.Obstacles, fmt.Sprintf("not judged: %s: %s", t, d.Reason))
 	}
-	v.conclude(tally, findings.Verdict{Suspects: len(v.Suspects)})
+	v.conclude(tally, finding.Verdict{Suspects: len(v.Suspects)})
 	v.Summary = "No result could be judged."
 	regressed, passed, inconclusive := tally.Count(gate.Regressed), tally.Count(gate.Passed), tally.Count(gate.Inconclusive)
 	if judged := regressed + passed + inconclusive; judged > 0 {
@@ -258,6 +258,10 @@ func (g *historyGate) describe(t lineTest, s *HistoryShift, level float64) strin
 
 // locate places a shift relative to the threshold.
 func (t lineTest) locate(s *HistoryShift, level float64) gate.Position {
+	// The interval allows for rounded values, but a count of zero is exact.
+	if t.line.Metric.countsRareEvents() && !slices.ContainsFunc(t.line.Values[s.From:s.Until], func(v float64) bool { return v > 0 }) {
+		return gate.Within
+	}
 	low, high := s.step.Interval(level)
 	if t.threshold.points {
 		low, high = s.step.AbsoluteInterval(level)
@@ -381,7 +385,8 @@ func (g *historyGate) unlike(l *HistoryLine, shift *HistoryShift) (differing []s
 func (g *historyGate) newestEvidence(t lineTest, start int) gate.Evidence {
 	l, last := t.line, len(t.line.Values)-1
 	e := gate.Evidence{Implied: t.threshold.implied, OverTime: true, AtCeiling: ceilingOf(l.Metric, l.rows[last]).reached}
-	if math.IsNaN(l.Values[last]) {
+	lacksRows := func(point int) bool { return countWithoutRow(l.Series.Points[point].Runs, l.rows[point]) > 0 }
+	if math.IsNaN(l.Values[last]) || lacksRows(last) && !lacksRows(start) {
 		e.Missing = "the newest result has no value, or too few samples for it"
 	}
 	if l.Metric.countsRareEvents() && last > start {

@@ -16,16 +16,16 @@ func TestInconclusiveResultsInTheVerdict(t *testing.T) {
 		threshold string
 		quiet     bool
 		far       int
-		strict    comparison.Status // with FailOnInconclusive
+		status    comparison.Status // with and without FailOnInconclusive
 	}{
-		"a drop of 75 %":          {factor: 0.25, threshold: "throughput<-5%", far: 1, strict: comparison.StatusInconclusive},
-		"beyond a large drop":     {factor: 0.1, threshold: "throughput<-60%", far: 1, strict: comparison.StatusInconclusive},
-		"four times the latency":  {factor: 0.25, threshold: "p99>+25%", far: 1, strict: comparison.StatusInconclusive},
-		"just beyond":             {factor: 0.93, threshold: "throughput<-5%", strict: comparison.StatusInconclusive},
-		"just beyond zero":        {factor: 0.99, threshold: "throughput<-0%", strict: comparison.StatusInconclusive},
-		"far the other way":       {factor: 2, threshold: "throughput<-5%", strict: comparison.StatusInconclusive},
-		"a regression":            {factor: 0.25, threshold: "throughput<-5%", quiet: true, strict: comparison.StatusRegression},
-		"nothing is inconclusive": {factor: 1, threshold: "throughput<-5%", quiet: true, strict: comparison.StatusPass},
+		"a drop of 75 %":          {factor: 0.25, threshold: "throughput<-5%", far: 1, status: comparison.StatusInconclusive},
+		"beyond a large drop":     {factor: 0.1, threshold: "throughput<-60%", far: 1, status: comparison.StatusInconclusive},
+		"four times the latency":  {factor: 0.25, threshold: "p99>+25%", far: 1, status: comparison.StatusInconclusive},
+		"just beyond":             {factor: 0.93, threshold: "throughput<-5%", status: comparison.StatusInconclusive},
+		"just beyond zero":        {factor: 0.99, threshold: "throughput<-0%", status: comparison.StatusInconclusive},
+		"far the other way":       {factor: 2, threshold: "throughput<-5%", status: comparison.StatusInconclusive},
+		"a regression":            {factor: 0.25, threshold: "throughput<-5%", quiet: true, status: comparison.StatusRegression},
+		"nothing is inconclusive": {factor: 1, threshold: "throughput<-5%", quiet: true, status: comparison.StatusPass},
 	} {
 		t.Run(name, func(t *testing.T) {
 			gate := gateOf(t, blocks(6, c.factor, func(r *made) {
@@ -34,12 +34,12 @@ func TestInconclusiveResultsInTheVerdict(t *testing.T) {
 				}
 			}), c.threshold)
 			v := comparison.Judgement{Gate: gate}.Verdict()
-			if len(v.FarBeyond) != c.far || strings.Contains(v.Headline, gate.Results[0].String()) != (c.far > 0) || v.Status == comparison.StatusInconclusive {
+			if len(v.FarBeyond) != c.far || strings.Contains(v.Headline, gate.Results[0].String()) != (c.far > 0) || v.Status != c.status {
 				t.Errorf("got %+v", v)
 			}
 			gate.FailOnInconclusive = true
-			if v := (comparison.Judgement{Gate: gate}).Verdict(); v.Status != c.strict || len(v.FarBeyond) != c.far {
-				t.Errorf("failing on inconclusive results: got %+v, want %s", v, c.strict)
+			if v := (comparison.Judgement{Gate: gate}).Verdict(); v.Status != c.status || len(v.FarBeyond) != c.far {
+				t.Errorf("failing on inconclusive results: got %+v, want %s", v, c.status)
 			}
 		})
 	}
@@ -49,10 +49,10 @@ func TestInconclusiveResultsInAHistory(t *testing.T) {
 	for name, c := range map[string]struct {
 		plant  func(int, *comparisontest.Record)
 		far    bool
-		strict comparison.Status
+		status comparison.Status
 	}{
-		"constant": {strict: comparison.StatusPass},
-		"noisy and much slower": {far: true, strict: comparison.StatusInconclusive, plant: func(night int, r *comparisontest.Record) {
+		"constant": {status: comparison.StatusPass},
+		"noisy and much slower": {far: true, status: comparison.StatusInconclusive, plant: func(night int, r *comparisontest.Record) {
 			if slowTail(r, []float64{1, 6, 1.5, 4}[night%4]); night >= 20 {
 				slowTail(r, 2)
 			}
@@ -60,11 +60,11 @@ func TestInconclusiveResultsInAHistory(t *testing.T) {
 	} {
 		m := comparisontest.Measured(t, nightly{nights: 24, repeats: 3, series: 1, plant: c.plant}.records())
 		v := historyOf(t, m, comparison.Criteria{}, "p99>+20%").Verdict
-		if v.Status != comparison.StatusPass || len(v.FarBeyond) > 0 != c.far || c.far && !strings.Contains(v.Headline, v.FarBeyond[0]) {
+		if v.Status != c.status || len(v.FarBeyond) > 0 != c.far || c.far && !strings.Contains(v.Headline, v.FarBeyond[0]) {
 			t.Errorf("%s: got %+v", name, v)
 		}
-		if v := historyOf(t, m, comparison.Criteria{FailOnInconclusive: true}, "p99>+20%").Verdict; v.Status != c.strict {
-			t.Errorf("%s, failing on inconclusive results: got %+v, want %s", name, v, c.strict)
+		if v := historyOf(t, m, comparison.Criteria{FailOnInconclusive: true}, "p99>+20%").Verdict; v.Status != c.status {
+			t.Errorf("%s, failing on inconclusive results: got %+v, want %s", name, v, c.status)
 		}
 	}
 }

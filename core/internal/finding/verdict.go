@@ -73,7 +73,7 @@ func (v Verdict) opening() string {
 }
 
 func (v Verdict) concerns() (clauses []string) {
-	if v.Suspects > 0 && !v.Status.Fails() {
+	if v.Suspects > len(v.FarBeyond) && !v.Status.Fails() {
 		clauses = append(clauses, format.Count(v.Suspects, "result")+" may have regressed")
 	}
 	switch n := len(v.FarBeyond); {
