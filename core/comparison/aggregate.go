@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/benchctl/benchctl/core/internal/history"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
@@ -54,9 +55,10 @@ func Of(m Measured) (*Comparison, error) {
 	runs := make([]*Run, len(m.Runs))
 	at := make(map[int64]*Run, len(runs))
 	decoder, machines, configured := newDecoder(), machineNumbers(m.Environments), configurations{}
-	hosts := make(map[int64]*hostWords, len(m.Environments))
+	unknownHost := &history.Host{}
+	hosts := make(map[int64]*history.Host, len(m.Environments))
 	for id, e := range m.Environments {
-		hosts[id] = hostWordsOf(e)
+		hosts[id] = history.HostOf(e)
 	}
 	servers := defineServerMetrics(m.Metrics, m.servers)
 	for i := range m.Runs {
@@ -68,7 +70,7 @@ func Of(m Measured) (*Comparison, error) {
 		run.machine, run.offered, run.costs = machines[r.Environment], m.Offered[r.ID], m.Costs[r.ID]
 		run.unsettled, run.groups, run.servers = m.Unsettled[r.ID], m.Groups[r.ID], servers
 		run.phaseValues = m.Values[r.ID]
-		run.host = cmp.Or(hosts[r.Environment], &unknownHost)
+		run.host = cmp.Or(hosts[r.Environment], unknownHost)
 		run.noteDesign(m.designs[r.ID])
 		if coverage, ok := m.Sampled[r.ID]; ok {
 			run.sample = &coverage

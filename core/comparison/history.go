@@ -1,10 +1,10 @@
 package comparison
 
 import (
-	"cmp"
 	"time"
 
-	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/core/internal/history"
+	"github.com/benchctl/benchctl/core/internal/metric"
 )
 
 // History holds the changes of the selected runs over time, and what else changed then.
@@ -31,8 +31,7 @@ type History struct {
 	Unaccepted []string `json:"-"`
 
 	selected []*Run
-	level    float64 // significance level for one test of each line, at a given position
-	calendar calendar
+	analysis history.History
 }
 
 // HistorySeries is one configuration of a workload over time. It continues across versions,
@@ -49,9 +48,7 @@ type HistorySeries struct {
 	Events []HistoryEvent `json:"-"` // in time order
 	Lines  []*HistoryLine `json:"-"`
 
-	keys       []string // the keys whose values are the same at all points, but not in all series
-	concurrent []string // the event keys whose values were measured side by side
-	breaks     []int    // the points at which the machine or the workload changed
+	analysis *history.Series
 }
 
 // HistoryPoint is one result of a series: its runs in one experiment or, for imported runs, in
@@ -60,7 +57,7 @@ type HistoryPoint struct {
 	Time time.Time
 	Runs []*Run
 
-	setup *historySetup
+	setup *Run // the first run
 }
 
 // HistoryEvent is a recorded difference between a point and the one before it.
@@ -90,7 +87,7 @@ const (
 )
 
 // Breaks reports whether results before and after the event say nothing about the store.
-func (e HistoryEvent) Breaks() bool { return e.Kind == EventWorkload || e.Kind == EventMachine }
+func (e HistoryEvent) Breaks() bool { return history.Event{Kind: history.EventKind(e.Kind)}.Breaks() }
 
 // HistoryLine is one metric of one part of a series.
 type HistoryLine struct {
@@ -105,8 +102,7 @@ type HistoryLine struct {
 
 	answer   bool     // one of the workload's primary metrics
 	rows     [][]*Row // by point
-	segments stats.Segments
-	recent   *HistoryShift // see History.Unconfirmed
+	analysis *history.Line
 }
 
 // HistoryShift is a change of level in one line. The level before it covers the points [From, At),
@@ -121,9 +117,11 @@ type HistoryShift struct {
 	Worse             bool
 	Undone            int            // the point from which the line is back at the old level, or 0
 	Change            *HistoryChange // nil if the shift is below the margin
+}
 
-	earliest, latest int // the points at which the new level may have begun
-	step             stats.Step
+// Label gives the size of a shift with a sign, as in "+60 %". It is rounded as in sentences.
+func (s *HistoryShift) Label() string {
+	return history.Label(metric.Unit(s.Line.Metric.Unit), s.Effect, s.After < s.Before)
 }
 
 // HistoryChange is a set of shifts that have the same cause, or that happened together without a
@@ -190,26 +188,5 @@ func (l *Workload) History(margin float64) *History {
 	return h
 }
 
-func (h *History) analyze(loads []*Workload, margin float64) {
-	h.Margin, h.Changes, h.Series = cmp.Or(margin, stats.DefaultMargin), []*HistoryChange{}, []*HistorySeries{}
-	h.calendar = calendarOf(h.From, h.Until)
-	for len(loads) > 0 { // the versions of a workload are adjacent
-		n := 1
-		for n < len(loads) && loads[n].Name == loads[0].Name {
-			n++
-		}
-		series := historySeriesOf(loads[:n])
-		addLines(series, loads[:n])
-		h.Series, loads = append(h.Series, series...), loads[n:]
-	}
-	h.group(h.detect())
-	h.describe()
-}
-
-// lines returns the lines of all series.
-func (h *History) lines() (all []*HistoryLine) {
-	for _, s := range h.Series {
-		all = append(all, s.Lines...)
-	}
-	return all
-}
+// Date formats a time in UTC, as precisely as the history's length requires.
+func (h *History) Date(t time.Time) string { return h.analysis.Date(t) }

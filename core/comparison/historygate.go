@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/gate"
+	"github.com/benchctl/benchctl/core/internal/history"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
@@ -30,8 +31,8 @@ type historyGate struct {
 func newHistoryGate(h *History, k Criteria) *historyGate {
 	g := &historyGate{History: h, criteria: k, newest: map[int64]*Run{}}
 	for _, s := range h.Series {
-		if n := len(s.Points); n >= fewestInLevel && s.Points[n-fewestInLevel].Time.After(g.settled) {
-			g.settled = s.Points[n-fewestInLevel].Time
+		if n := len(s.Points); n >= history.FewestInLevel && s.Points[n-history.FewestInLevel].Time.After(g.settled) {
+			g.settled = s.Points[n-history.FewestInLevel].Time
 		}
 	}
 	var retired []string
@@ -96,10 +97,10 @@ func (g *historyGate) outstanding(r *Run) bool {
 // admits reports whether a run without a result may have been meant for the series. Such a run may
 // not know its version.
 func (s *HistorySeries) admits(r *Run) bool {
-	last := s.Points[len(s.Points)-1].setup.Run
+	last := s.Points[len(s.Points)-1].setup
 	differs := func(key string) bool { return r.Value(key) != last.Value(key) }
-	return !slices.ContainsFunc(s.keys, differs) && !slices.ContainsFunc(s.concurrent, func(key string) bool {
-		return (key == setupLabel || strings.HasPrefix(key, selection.OptionPrefix)) && differs(key)
+	return !slices.ContainsFunc(s.analysis.Keys, differs) && !slices.ContainsFunc(s.analysis.Concurrent, func(key string) bool {
+		return (key == selection.LabelPrefix+selection.SetupLabel || strings.HasPrefix(key, selection.OptionPrefix)) && differs(key)
 	})
 }
 
@@ -117,7 +118,7 @@ func (g *historyGate) tests() (tests []lineTest, idle []Threshold) {
 			if !slices.ContainsFunc(l.rows[s.lastBreak():], func(rows []*Row) bool { return len(rows) > 0 }) {
 				continue // only an earlier version of the workload has this part
 			}
-			implied := l.Metric.Name == errorRate && slices.ContainsFunc(l.rows[max(0, len(l.rows)-fewestInLevel):], anyFailed)
+			implied := l.Metric.Name == errorRate && slices.ContainsFunc(l.rows[max(0, len(l.rows)-history.FewestInLevel):], anyFailed)
 			for _, t := range g.criteria.Thresholds {
 				if t.metric == l.Metric.Name && t.covers(l.Part) {
 					tests, named[t] = append(tests, lineTest{l, t}), true
@@ -137,7 +138,7 @@ func (g *historyGate) tests() (tests []lineTest, idle []Threshold) {
 func countShared(tests []lineTest) (n int) {
 	for _, t := range tests {
 		rows := t.line.rows[t.line.Series.lastBreak():]
-		if !t.threshold.implied || slices.ContainsFunc(rows[:min(len(rows), fewestInLevel)], anyFailed) {
+		if !t.threshold.implied || slices.ContainsFunc(rows[:min(len(rows), history.FewestInLevel)], anyFailed) {
 			n++
 		}
 	}
@@ -146,10 +147,10 @@ func countShared(tests []lineTest) (n int) {
 
 // lastBreak returns the first point on the current machine and workload version.
 func (s *HistorySeries) lastBreak() int {
-	if len(s.breaks) == 0 {
+	if len(s.analysis.Breaks) == 0 {
 		return 0
 	}
-	return s.breaks[len(s.breaks)-1]
+	return s.analysis.Breaks[len(s.analysis.Breaks)-1]
 }
 
 func anyFailed(rows []*Row) bool { return countFailures(rows).failed > 0 }
@@ -181,7 +182,7 @@ func (g *historyGate) verdict(newest *Comparison, corrupt []corruptRun) *FinalVe
 			if shift == nil {
 				continue
 			}
-			if shift.step.P <= level && t.towards(shift) {
+			if shift.Step.P <= level && t.towards(shift) {
 				v.Suspects = append(v.Suspects, g.describe(t, shift, level))
 			}
 			if t.threshold.limit().FarExceededBy(t.change(shift)) {
@@ -241,36 +242,36 @@ func (g *historyGate) attempts(newest *Comparison, corrupt []corruptRun) Attempt
 }
 
 func (g *historyGate) resultOf(l *HistoryLine) string {
-	return g.subject(l) + nameIf(len(g.Series) > 1, " in ["+l.Series.Name+"]")
+	return g.analysis.Subject(l.analysis) + nameIf(len(g.Series) > 1, " in ["+l.Series.Name+"]")
 }
 
 // describe states a gated shift with the gate's interval and the cause.
-func (g *historyGate) describe(t lineTest, s *HistoryShift, level float64) string {
+func (g *historyGate) describe(t lineTest, s *history.Shift, level float64) string {
 	corrected := *s
-	corrected.Low, corrected.High = s.interval(level)
-	cause := causeOf(s.Line.Series.causesIn(s.At, s.At))
+	corrected.Low, corrected.High = s.Interval(level)
+	cause := history.CauseOf(s.Line.Series.CausesIn(s.At, s.At))
 	if s.Change != nil && s.Change.Effects[0].Typical.Line.Series == s.Line.Series {
 		cause = s.Change.Cause
 	}
-	return fmt.Sprintf("%s %s (%s) in %s since %s; %s (%s)", g.resultOf(s.Line), s.movement(), corrected.confidence(1-level),
+	return fmt.Sprintf("%s %s (%s) in %s since %s; %s (%s)", g.resultOf(t.line), s.Movement(), corrected.Confidence(1-level),
 		format.Count(s.Until-s.At, "result"), g.Date(s.Line.Series.Points[s.At].Time), cause, t.threshold)
 }
 
 // locate places a shift relative to the threshold.
-func (t lineTest) locate(s *HistoryShift, level float64) gate.Position {
+func (t lineTest) locate(s *history.Shift, level float64) gate.Position {
 	// The interval allows for rounded values, but a count of zero is exact.
 	if t.line.Metric.countsRareEvents() && !slices.ContainsFunc(t.line.Values[s.From:s.Until], func(v float64) bool { return v > 0 }) {
 		return gate.Within
 	}
-	low, high := s.step.Interval(level)
+	low, high := s.Step.Interval(level)
 	if t.threshold.points {
-		low, high = s.step.AbsoluteInterval(level)
+		low, high = s.Step.AbsoluteInterval(level)
 	}
-	return t.threshold.limit().Locate(low, high, s.step.P <= level)
+	return t.threshold.limit().Locate(low, high, s.Step.P <= level)
 }
 
 // change returns the size of a shift in the threshold's unit.
-func (t lineTest) change(s *HistoryShift) float64 {
+func (t lineTest) change(s *history.Shift) float64 {
 	if t.threshold.points {
 		return s.After - s.Before
 	}
@@ -278,21 +279,21 @@ func (t lineTest) change(s *HistoryShift) float64 {
 }
 
 // towards reports whether a shift has the direction that the threshold limits.
-func (t lineTest) towards(s *HistoryShift) bool {
+func (t lineTest) towards(s *history.Shift) bool {
 	return s.After < s.Before == math.Signbit(t.threshold.share)
 }
 
 // evidence collects what is known about a line, and returns the shift to name with it.
-func (g *historyGate) evidence(t lineTest, level float64) (e gate.Evidence, shift *HistoryShift) {
+func (g *historyGate) evidence(t lineTest, level float64) (e gate.Evidence, shift *history.Shift) {
 	l, n, start := t.line, len(t.line.Values), t.line.Series.lastBreak()
 	e = g.newestEvidence(t, start)
-	if known := l.segments.Known(start, n); known >= stats.FewestForChanges {
+	if known := l.analysis.Segments.Known(start, n); known >= stats.FewestForChanges {
 		e.Position, shift = t.locateLevel(start, level)
 	} else {
 		e.TooFew = fmt.Sprintf("too few results%s: %d of %d needed", nameIf(start > 0, " since the machine or workload changed"), known, stats.FewestForChanges)
 	}
 	significant := shift
-	if shift != nil && (shift.step.P > level || !t.towards(shift)) {
+	if shift != nil && (shift.Step.P > level || !t.towards(shift)) {
 		significant = nil
 	}
 	e.Unlike = g.unlike(l, significant)
@@ -303,10 +304,10 @@ func (g *historyGate) evidence(t lineTest, level float64) (e gate.Evidence, shif
 		return e, shift
 	}
 	e.Confounder = gate.Obstacle{Reason: g.acrossBreak(t, start, level), Remedy: "compare both versions in one experiment, or select the results since the change"}
-	if recent := l.departure(level, 0); recent != nil && t.towards(recent) {
+	if recent := l.analysis.Departure(level, 0); recent != nil && t.towards(recent) {
 		position := t.locate(recent, level)
 		if position == gate.Beyond && n-recent.At > 1 {
-			e.Unsettled = fmt.Sprintf("the newest %d results are beyond the threshold, but a level needs %d", n-recent.At, fewestInLevel)
+			e.Unsettled = fmt.Sprintf("the newest %d results are beyond the threshold, but a level needs %d", n-recent.At, history.FewestInLevel)
 		}
 		if position != gate.Within {
 			e.Position, shift = gate.Across, recent
@@ -325,30 +326,30 @@ func (g *historyGate) evidence(t lineTest, level float64) (e gate.Evidence, shif
 // last step.
 func (t lineTest) leftFirstLevel(start int) bool {
 	values := slices.DeleteFunc(slices.Clone(t.line.Values[start:]), math.IsNaN)
-	newest := len(values) - fewestInLevel
+	newest := len(values) - history.FewestInLevel
 	first := stats.Summarize(values[:min(newest, stats.FewestForChanges)]).Value
 	return !slices.ContainsFunc(values[newest:], func(value float64) bool {
-		return !t.threshold.limit().ExceededBy(t.change(&HistoryShift{Before: first, After: value}))
+		return !t.threshold.limit().ExceededBy(t.change(&history.Shift{Before: first, After: value}))
 	})
 }
 
 // locateLevel compares the newest level with the one before it. Shifts that are smaller than both
 // the threshold and the default margin do not begin a level, so that they cannot hide a regression.
-func (t lineTest) locateLevel(start int, level float64) (gate.Position, *HistoryShift) {
+func (t lineTest) locateLevel(start int, level float64) (gate.Position, *history.Shift) {
 	l, n := t.line, len(t.line.Values)
 	position, from := gate.Within, start
-	var shift *HistoryShift
-	for _, s := range slices.Backward(l.Shifts) {
-		if s.At > start && s.exceeds(min(stats.DefaultMargin, math.Abs(t.threshold.share))) {
-			shift, from = l.between(s.From, s.At, n), s.At
+	var shift *history.Shift
+	for _, s := range slices.Backward(l.analysis.Shifts) {
+		if s.At > start && s.Exceeds(min(stats.DefaultMargin, math.Abs(t.threshold.share))) {
+			shift, from = l.analysis.Between(s.From, s.At, n), s.At
 			shift.Change, position = s.Change, t.locate(shift, level)
 			break
 		}
 	}
 	// The search may have missed a step in a noisy line, so the newest results are tested as well.
-	at := n - fewestInLevel
-	if position != gate.Beyond && l.segments.Known(from, at) >= fewestInLevel && l.segments.Known(at, n) == fewestInLevel {
-		newest := l.between(from, at, n)
+	at := n - history.FewestInLevel
+	if position != gate.Beyond && l.analysis.Segments.Known(from, at) >= history.FewestInLevel && l.analysis.Segments.Known(at, n) == history.FewestInLevel {
+		newest := l.analysis.Between(from, at, n)
 		if late := t.locate(newest, level); late == gate.Beyond || late == gate.Across && position == gate.Within {
 			position, shift = late, newest
 		}
@@ -361,7 +362,7 @@ func (t lineTest) locateLevel(start int, level float64) (gate.Position, *History
 
 // unlike returns the unaccepted guarantees that changed at a shift, or within the newest results.
 // A guarantee that is unknown throughout a series has not changed.
-func (g *historyGate) unlike(l *HistoryLine, shift *HistoryShift) (differing []string) {
+func (g *historyGate) unlike(l *HistoryLine, shift *history.Shift) (differing []string) {
 	points := l.Series.Points
 	first := max(0, len(points)-stats.FewestForChanges)
 	if shift != nil {
@@ -408,11 +409,11 @@ func (t lineTest) pool(start int) []gate.Pooled {
 		sums = append(sums, m.sum(rows))
 	}
 	last := len(sums) - 1
-	before := func(at int) weightedSum { return combined(sums[max(0, at-mostCompared):at]) }
+	before := func(at int) weightedSum { return combined(sums[max(0, at-history.MostCompared):at]) }
 	pooled := []gate.Pooled{t.threshold.pool(m, before(last), sums[last])}
-	for at := fewestInLevel; at < last; at++ {
+	for at := history.FewestInLevel; at < last; at++ {
 		baseline, recurrences := before(at), 0
-		for _, point := range sums[len(sums)-fewestInLevel:] {
+		for _, point := range sums[len(sums)-history.FewestInLevel:] {
 			if t.threshold.pool(m, baseline, point).Excessive() {
 				recurrences++
 			}
@@ -430,14 +431,14 @@ func (t lineTest) pool(start int) []gate.Pooled {
 // not the store's regression, unless its version changed too, which leaves the question open.
 func (g *historyGate) acrossBreak(t lineTest, start int, level float64) string {
 	l := t.line
-	i, shifted := l.find(start)
-	if !shifted || l.Shifts[i].Undone > 0 || t.locate(l.Shifts[i], level) != gate.Beyond {
+	i, shifted := l.analysis.Find(start)
+	if !shifted || l.analysis.Shifts[i].Undone > 0 || t.locate(l.analysis.Shifts[i], level) != gate.Beyond {
 		return ""
 	}
-	events, date := l.Series.causesIn(start, start), g.Date(l.Series.Points[start].Time)
-	if slices.ContainsFunc(events, func(e HistoryEvent) bool { return e.Kind == EventVersion && !e.Routine }) {
-		return fmt.Sprintf("the level is beyond the threshold since %s, %s, and these causes cannot be told apart", date, causeOf(events))
+	events, date := l.Series.analysis.CausesIn(start, start), g.Date(l.Series.Points[start].Time)
+	if slices.ContainsFunc(events, func(e history.Event) bool { return e.Kind == history.EventVersion && !e.Routine }) {
+		return fmt.Sprintf("the level is beyond the threshold since %s, %s, and these causes cannot be told apart", date, history.CauseOf(events))
 	}
-	g.notes = append(g.notes, fmt.Sprintf("the gate covers only the results since %s, %s", date, causeOf(events[:1])))
+	g.notes = append(g.notes, fmt.Sprintf("the gate covers only the results since %s, %s", date, history.CauseOf(events[:1])))
 	return ""
 }

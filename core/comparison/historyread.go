@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // History reads the selected runs and returns their history, with a verdict if the criteria have
@@ -64,4 +65,16 @@ func (k Criteria) HistoryOf(m Measured, selected string) (*History, error) {
 	}
 	h.Verdict = g.verdict(newest, m.corrupt)
 	return h, nil
+}
+
+// HistoryIn returns the history that [Criteria.History] would, without a verdict, for a comparison
+// that was read with the criteria's Needs. A chart needs the comparison's caveats too.
+func (k Criteria) HistoryIn(c *Comparison) *History {
+	h := c.History(k.Margin)
+	for _, caveat := range c.Caveats {
+		if caveat.Code == warning.RunCorrupt.Code {
+			h.Notes = append(h.Notes, caveat.Message)
+		}
+	}
+	return h
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/history"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 )
@@ -34,7 +35,7 @@ type Run struct {
 	promise    string                 // the guarantees that the workload uses
 	known      bool                   // whether those guarantees are known
 	machine    int64                  // the lowest ID among environments that differ only in the filesystem
-	host       *hostWords             // describes the machine
+	host       *history.Host          // describes the machine
 	filesystem string                 // the filesystem of the nodes' data; empty if no node stores any
 	group      int                    // scratch index of the run's current group
 	sample     *record.Coverage       // nil unless read-back checked only a sample

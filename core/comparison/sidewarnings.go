@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/phrase"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
@@ -68,11 +68,7 @@ func (d *Differences) warnPartlyMissing() []Caveat {
 
 // joinFew joins names, truncating a long list.
 func joinFew(names []string, between string) string {
-	const most = 6
-	if more := len(names) - most; more > 1 {
-		names = append(slices.Clone(names[:most]), fmt.Sprintf("and %s more", format.Integer(more)))
-	}
-	return strings.Join(names, between)
+	return phrase.JoinFew(names, between)
 }
 
 // warnConfounders warns of confounders: keys that differ between the sides, other than those being

@@ -1,4 +1,4 @@
-package comparison
+package history
 
 import (
 	"cmp"
@@ -8,9 +8,39 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/phrase"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 )
+
+// Event is a recorded difference between a point and the one before it.
+type Event struct {
+	At   int // the first point with the new value
+	Kind EventKind
+	Key  string // a selection key, or "kernel"
+	From string // empty if unset
+	To   string
+	Text string // a clause, such as "etcd went from 3.5.15 to 3.5.16"
+	// Routine is set if the key changes at most points, as a nightly build number does.
+	Routine bool
+}
+
+// EventKind classifies events.
+type EventKind string
+
+// The kinds of event.
+const (
+	EventWorkload EventKind = "workload" // its version or parameters
+	EventMachine  EventKind = "machine"  // hardware, filesystem or hosts
+	EventVersion  EventKind = "version"  // of the store
+	EventSetup    EventKind = "setup"    // an option, a variable, a guarantee or the endpoints
+	EventKernel   EventKind = "kernel"
+	EventLabel    EventKind = "label"
+	EventPlugin   EventKind = "plugin"
+)
+
+// Breaks reports whether results before and after the event say nothing about the store.
+func (e Event) Breaks() bool { return e.Kind == EventWorkload || e.Kind == EventMachine }
 
 // A history treats the kernel apart from the hardware, although the selection key `machine`
 // covers both.
@@ -50,36 +80,35 @@ func eventKindOf(key string) EventKind {
 
 // Value returns the setup's value of a key. Unlike a run, it describes the machine's hardware
 // instead of numbering it, and tells workloads with the same version number apart.
-func (s *historySetup) Value(key string) string {
+func (s *Setup) Value(key string) string {
 	switch key {
 	case machineKey:
-		return s.host.hardware
+		return s.Host.hardware
 	case kernelKey:
-		return s.host.kernel
+		return s.Host.kernel
 	case "workload-version":
 		return s.WorkloadSHA256
 	}
 	return s.Run.Value(key)
 }
 
-// shown returns the setup's value of a key, for a reader.
-func (s *historySetup) shown(key string) string {
+// displayValue returns the setup's value of a key, for a reader.
+func (s *Setup) displayValue(key string) string {
 	switch key {
 	case "workload-version":
-		return s.workload.Ref()
+		return s.WorkloadRef
 	case "store-version":
 		return strings.TrimPrefix(s.StoreVersion, s.Store+" ")
 	}
 	return s.Value(key)
 }
 
-// hostWords describes an environment. Its fields are empty if they are not known.
-type hostWords struct{ hardware, kernel string }
+// Host describes an environment. Its fields are empty if they are not known.
+type Host struct{ hardware, kernel string }
 
-var unknownHost hostWords
-
-func hostWordsOf(e record.Environment) *hostWords {
-	w := &hostWords{kernel: e.Kernel}
+// HostOf describes an environment.
+func HostOf(e record.Environment) *Host {
+	w := &Host{kernel: e.Kernel}
 	if e.Known() {
 		// The usable memory differs by a few megabytes between kernels, and even between boots.
 		const gibibyte = 1 << 30
@@ -87,29 +116,29 @@ func hostWordsOf(e record.Environment) *hostWords {
 		if memory > gibibyte {
 			memory = int64(math.Round(float64(memory)/gibibyte)) * gibibyte
 		}
-		w.hardware = joinNames(format.Machine(e.CPU, e.Cores, memory), format.Limits(e.CPULimit, e.MemoryLimitBytes), e.Virtualization)
+		w.hardware = phrase.JoinNames(format.Machine(e.CPU, e.Cores, memory), format.Limits(e.CPULimit, e.MemoryLimitBytes), e.Virtualization)
 	}
 	if e.OS != "" && e.Kernel != "" {
-		w.kernel += " (" + joinNames(e.OS, e.ClockSource) + ")"
+		w.kernel += " (" + phrase.JoinNames(e.OS, e.ClockSource) + ")"
 	}
 	return w
 }
 
 // eventsBetween returns the differences between two setups in some keys. `at` is the point of the
 // second setup.
-func eventsBetween(a, b *historySetup, keys []string, at int) (events []HistoryEvent) {
+func eventsBetween(a, b *Setup, keys []string, at int) (events []Event) {
 	for _, key := range keys {
 		// A store that writes nothing to disk has no filesystem, on any machine.
 		if from, to := a.Value(key), b.Value(key); from != to && (key != "filesystem" || from != "" && to != "") {
-			e := HistoryEvent{At: at, Kind: eventKindOf(key), Key: key, From: a.shown(key), To: b.shown(key)}
-			events = append(events, e.described(b.Store))
+			e := Event{At: at, Kind: eventKindOf(key), Key: key, From: a.displayValue(key), To: b.displayValue(key)}
+			events = append(events, e.withText(b.Store))
 		}
 	}
 	return events
 }
 
-// described returns the event with its text.
-func (e HistoryEvent) described(store string) HistoryEvent {
+// withText returns the event with its text.
+func (e Event) withText(store string) Event {
 	subject, unset, from, to := selection.Short(e.Key), "none", e.From, e.To
 	switch e.Key {
 	case "store-version":
@@ -129,14 +158,15 @@ func (e HistoryEvent) described(store string) HistoryEvent {
 	if strings.HasPrefix(e.Key, selection.OptionPrefix) {
 		subject, unset = "the option "+subject, "its default"
 	}
-	if e.Text = subject + " went from " + cmp.Or(from, unset) + " to " + cmp.Or(to, unset); e.From == e.To {
+	e.Text = subject + " went from " + cmp.Or(from, unset) + " to " + cmp.Or(to, unset)
+	if e.From == e.To {
 		e.Text = fmt.Sprintf("%s changed and returned to %s", subject, cmp.Or(to, unset))
 	}
 	return e
 }
 
 // classifyEvents marks the routine events, and sets the breaks.
-func (s *HistorySeries) classifyEvents() {
+func (s *Series) classifyEvents() {
 	const fewestRoutine = 3
 	counts := map[string]int{}
 	for _, e := range s.Events {
@@ -149,51 +179,52 @@ func (s *HistorySeries) classifyEvents() {
 			e.Kind = EventSetup
 		}
 		if e.Breaks() {
-			s.breaks = append(s.breaks, e.At)
+			s.Breaks = append(s.Breaks, e.At)
 		}
 	}
-	s.breaks = slices.Compact(s.breaks)
+	s.Breaks = slices.Compact(s.Breaks)
 }
 
 // eventsIn returns the events at the points from first to last.
-func (s *HistorySeries) eventsIn(first, last int) []HistoryEvent {
+func (s *Series) eventsIn(first, last int) []Event {
 	index := func(at int) int {
-		i, _ := slices.BinarySearchFunc(s.Events, at, func(e HistoryEvent, at int) int { return cmp.Compare(e.At, at) })
+		i, _ := slices.BinarySearchFunc(s.Events, at, func(e Event, at int) int { return cmp.Compare(e.At, at) })
 		return i
 	}
 	return s.Events[index(first):index(last+1)]
 }
 
-// causesIn returns one event for each key that changed at the points from first to last, the
+// CausesIn returns one event for each key that changed at the points from first to last, the
 // likeliest cause first.
-func (s *HistorySeries) causesIn(first, last int) (causes []HistoryEvent) {
+func (s *Series) CausesIn(first, last int) (causes []Event) {
 	for _, e := range s.eventsIn(first, last) {
-		if i := slices.IndexFunc(causes, func(c HistoryEvent) bool { return c.Key == e.Key }); i >= 0 {
+		if i := slices.IndexFunc(causes, func(c Event) bool { return c.Key == e.Key }); i >= 0 {
 			causes[i].To = e.To
-			causes[i] = causes[i].described(s.Store)
+			causes[i] = causes[i].withText(s.Store)
 		} else {
 			causes = append(causes, e)
 		}
 	}
-	rank := func(e HistoryEvent) int {
+	rank := func(e Event) int {
 		if e.Routine && !e.Breaks() {
 			return len(eventKinds) + slices.Index(eventKinds, e.Kind)
 		}
 		return slices.Index(eventKinds, e.Kind)
 	}
-	slices.SortStableFunc(causes, func(a, b HistoryEvent) int { return cmp.Compare(rank(a), rank(b)) })
+	slices.SortStableFunc(causes, func(a, b Event) int { return cmp.Compare(rank(a), rank(b)) })
 	return causes
 }
 
 // causeAt identifies the likeliest cause of a change at a point, so that it can be matched with
 // that in other series. `rare` says whether the identity includes the values.
-func (s *HistorySeries) causeAt(at int) (id string, rare bool) {
-	causes := s.causesIn(at, at)
+func (s *Series) causeAt(at int) (id string, rare bool) {
+	causes := s.CausesIn(at, at)
 	if len(causes) == 0 {
 		return "", false
 	}
 	e := causes[0]
-	if id = e.Key; e.Kind == EventVersion || e.Kind == EventPlugin || e.Kind == EventSetup {
+	id = e.Key
+	if e.Kind == EventVersion || e.Kind == EventPlugin || e.Kind == EventSetup {
 		id += "\x00" + s.Store
 	}
 	if e.Routine {

@@ -1,4 +1,4 @@
-package comparison
+package history
 
 import (
 	"cmp"
@@ -11,34 +11,35 @@ import (
 
 // shiftGroup collects the shifts of one change.
 type shiftGroup struct {
-	shifts       []*HistoryShift
-	cause        string // see HistorySeries.causeAt
+	shifts       []*Shift
+	cause        string // see Series.causeAt
 	rare         bool
-	after, until time.Time              // the change happened between these results of the first shift's series
-	points       map[*HistorySeries]int // where it happened in each series
-	support      int                    // number of shifts that were found at that time
+	after, until time.Time       // the change happened between these results of the first shift's series
+	points       map[*Series]int // where it happened in each series
+	support      int             // number of shifts that were found at that time
 }
 
 // group sets the changes. Noise misplaces the shift of one line now and then, so the times at which
 // many lines shifted come first, and attract the shifts nearby.
-func (h *History) group(shifts []*HistoryShift) {
+func (h *History) group(shifts []*Shift) {
 	support := map[int64]int{}
-	timeOf := func(s *HistoryShift) int64 { return s.Line.Series.Points[s.At].Time.UnixMilli() }
+	timeOf := func(s *Shift) int64 { return s.Line.Series.Points[s.At].Time.UnixMilli() }
 	for _, s := range shifts {
 		support[timeOf(s)]++
 	}
-	own := make(map[*HistoryShift]int, len(shifts))
+	own := make(map[*Shift]int, len(shifts))
 	for _, s := range shifts {
 		own[s] = support[timeOf(s)]
 	}
-	slices.SortStableFunc(shifts, func(a, b *HistoryShift) int {
-		return cmp.Or(cmp.Compare(own[b], own[a]), cmp.Compare(a.step.P, b.step.P))
+	slices.SortStableFunc(shifts, func(a, b *Shift) int {
+		return cmp.Or(cmp.Compare(own[b], own[a]), cmp.Compare(a.Step.P, b.Step.P))
 	})
 	var groups []*shiftGroup
 	for _, s := range shifts {
-		if !s.join(groups, own[s]) {
+		joined := s.join(groups, own[s])
+		if !joined {
 			series := s.Line.Series
-			g := &shiftGroup{after: series.Points[s.At-1].Time, until: series.Points[s.At].Time, points: map[*HistorySeries]int{}, support: own[s]}
+			g := &shiftGroup{after: series.Points[s.At-1].Time, until: series.Points[s.At].Time, points: map[*Series]int{}, support: own[s]}
 			g.cause, g.rare = series.causeAt(s.At)
 			g.add(s)
 			groups = append(groups, g)
@@ -51,27 +52,27 @@ func (h *History) group(shifts []*HistoryShift) {
 		l.finish(h.level, h.Margin)
 	}
 	for _, g := range groups {
-		listed := slices.DeleteFunc(g.shifts, func(s *HistoryShift) bool { return !s.exceeds(h.Margin) })
+		listed := slices.DeleteFunc(g.shifts, func(s *Shift) bool { return !s.Exceeds(h.Margin) })
 		if len(listed) == 0 {
 			h.Small++
 			continue
 		}
 		h.Changes = append(h.Changes, changeOf(listed))
 	}
-	slices.SortStableFunc(h.Changes, func(a, b *HistoryChange) int {
+	slices.SortStableFunc(h.Changes, func(a, b *Change) int {
 		return cmp.Or(cmp.Compare(a.rank(), b.rank()), cmp.Compare(b.Effects[0].weight(), a.Effects[0].weight()), b.Time.Compare(a.Time))
 	})
 }
 
-func (g *shiftGroup) add(s *HistoryShift) {
+func (g *shiftGroup) add(s *Shift) {
 	g.shifts, g.points[s.Line.Series] = append(g.shifts, s), s.At
 }
 
 // join adds the shift to the first group that fits it, and reports whether there is one.
-func (s *HistoryShift) join(groups []*shiftGroup, support int) bool {
+func (s *Shift) join(groups []*shiftGroup, support int) bool {
 	series := s.Line.Series
 	cause, rare := series.causeAt(s.At)
-	fixed := slices.Contains(series.breaks, s.At)
+	fixed := slices.Contains(series.Breaks, s.At)
 	after, until := series.Points[max(s.earliest-2, 0)].Time, series.Points[min(s.latest+1, len(series.Points)-1)].Time
 	for _, g := range groups {
 		if g.until.Before(after) || g.after.After(until) {
@@ -82,7 +83,8 @@ func (s *HistoryShift) join(groups []*shiftGroup, support int) bool {
 			slack = 1
 		}
 		at, found := g.pointIn(series)
-		if found && (at == s.At || !fixed && at >= s.earliest-slack && at <= s.latest+slack && (!rare || g.rare) && s.moveTo(at)) {
+		if found && (at == s.At || !fixed && at >= s.earliest-slack && at <= s.latest+slack && (!rare || g.rare) && s.canMoveTo(at)) {
+			s.moveTo(at)
 			g.add(s)
 			return true
 		}
@@ -97,12 +99,12 @@ func (s *HistoryShift) join(groups []*shiftGroup, support int) bool {
 }
 
 // pointIn returns the first point of a series after the change, if the same cause applies there.
-func (g *shiftGroup) pointIn(s *HistorySeries) (at int, found bool) {
-	if at, found = g.points[s]; found {
-		return at, true
+func (g *shiftGroup) pointIn(s *Series) (at int, found bool) {
+	if known, has := g.points[s]; has {
+		return known, true
 	}
 	middle := g.after.Add(g.until.Sub(g.after) / 2)
-	at, _ = slices.BinarySearchFunc(s.Points, middle, func(p HistoryPoint, t time.Time) int { return p.Time.Compare(t) })
+	at, _ = slices.BinarySearchFunc(s.Points, middle, func(p Point, t time.Time) int { return p.Time.Compare(t) })
 	if at == 0 || at == len(s.Points) {
 		return 0, false
 	}
@@ -113,20 +115,20 @@ func (g *shiftGroup) pointIn(s *HistorySeries) (at int, found bool) {
 // complete adds the lines that shifted too little to be found on their own. Once the change is
 // established, they need no correction for its position.
 func (h *History) complete(g *shiftGroup) {
-	if !slices.ContainsFunc(g.shifts, func(s *HistoryShift) bool { return s.exceeds(h.Margin) }) {
+	if !slices.ContainsFunc(g.shifts, func(s *Shift) bool { return s.Exceeds(h.Margin) }) {
 		return
 	}
 	type subject struct {
 		workload, metric string
 		part             Part
 	}
-	subjectOf := func(l *HistoryLine) subject { return subject{l.Series.Workload, l.Metric.Name, l.Part} }
-	shifted, has := map[subject]bool{}, map[*HistoryLine]bool{}
+	subjectOf := func(l *Line) subject { return subject{l.Series.Workload, l.Metric.Name, l.Part} }
+	shifted, has := map[subject]bool{}, map[*Line]bool{}
 	for _, s := range g.shifts {
 		shifted[subjectOf(s.Line)], has[s.Line] = true, true
 	}
 	type candidate struct {
-		line *HistoryLine
+		line *Line
 		at   int
 	}
 	var candidates []candidate
@@ -141,30 +143,31 @@ func (h *History) complete(g *shiftGroup) {
 	}
 	const level = 0.01 // the chance that any unchanged line is added
 	for _, c := range candidates {
-		if s := c.line.try(c.at, level/float64(len(candidates))); s != nil {
+		s := c.line.addShift(c.at, level/float64(len(candidates)))
+		if s != nil {
 			g.add(s)
 		}
 	}
 }
 
 // changeOf summarizes shifts that have one cause.
-func changeOf(shifts []*HistoryShift) *HistoryChange {
-	c := &HistoryChange{Shifts: shifts, Effects: effectsOf(shifts)}
+func changeOf(shifts []*Shift) *Change {
+	c := &Change{Shifts: shifts, Effects: effectsOf(shifts)}
 	for _, s := range shifts {
 		s.Change = c
 	}
 	lead := c.Effects[0].Typical
 	series := lead.Line.Series
 	first, last := c.window()
-	c.Time, c.Events = series.Points[lead.At].Time, append([]HistoryEvent{}, series.causesIn(first, last)...)
-	c.Conditions = slices.ContainsFunc(c.Events, HistoryEvent.Breaks)
+	c.Time, c.Events = series.Points[lead.At].Time, series.CausesIn(first, last)
+	c.Conditions = slices.ContainsFunc(c.Events, Event.Breaks)
 	c.Regression = lead.Worse && !c.Conditions
 	return c
 }
 
 // window returns the points of the typical shift's series at which the change may have happened,
 // according to all shifts at that time. A rare event within that range settles the question.
-func (c *HistoryChange) window() (first, last int) {
+func (c *Change) window() (first, last int) {
 	lead := c.Effects[0].Typical
 	series := lead.Line.Series
 	before, after := lead.At-lead.earliest, lead.latest-lead.At
@@ -186,7 +189,7 @@ func (c *HistoryChange) window() (first, last int) {
 }
 
 // effectsOf groups shifts by metric, part and direction, the most important first.
-func effectsOf(shifts []*HistoryShift) (effects []HistoryEffect) {
+func effectsOf(shifts []*Shift) (effects []Effect) {
 	type subject struct {
 		workload, metric string
 		part             Part
@@ -199,21 +202,15 @@ func effectsOf(shifts []*HistoryShift) (effects []HistoryEffect) {
 		i, known := index[id]
 		if !known {
 			i, index[id] = len(effects), len(effects)
-			effects = append(effects, HistoryEffect{Workload: l.Series.Workload, Metric: l.Metric, Part: l.Part, Worse: s.Worse})
+			effects = append(effects, Effect{})
 		}
 		effects[i].Shifts = append(effects[i].Shifts, s)
 	}
-	finite := func(v float64) *float64 {
-		if math.IsInf(v, 0) || math.IsNaN(v) {
-			return nil
-		}
-		return &v
-	}
 	for i := range effects {
 		e := &effects[i]
-		slices.SortStableFunc(e.Shifts, func(a, b *HistoryShift) int { return cmp.Compare(b.size(), a.size()) })
+		slices.SortStableFunc(e.Shifts, func(a, b *Shift) int { return cmp.Compare(b.size(), a.size()) })
 		s := e.Shifts[(len(e.Shifts)-1)/2]
-		e.Typical, e.Before, e.After, e.Effect, e.Low, e.High = s, s.Before, s.After, finite(s.Effect), finite(s.Low), finite(s.High)
+		e.Typical = s
 		e.Series = []string{s.Line.Series.Name}
 		for _, other := range e.Shifts {
 			if other != s {
@@ -221,15 +218,15 @@ func effectsOf(shifts []*HistoryShift) (effects []HistoryEffect) {
 			}
 		}
 	}
-	slices.SortStableFunc(effects, func(a, b HistoryEffect) int { return cmp.Compare(b.weight(), a.weight()) })
+	slices.SortStableFunc(effects, func(a, b Effect) int { return cmp.Compare(b.weight(), a.weight()) })
 	return effects
 }
 
 // size is the magnitude of a shift, on a scale on which doubling and halving are equal. One
 // percentage point of a fraction counts as a doubling.
-func (s *HistoryShift) size() float64 {
+func (s *Shift) size() float64 {
 	const largest = 5
-	if s.Line.Metric.Unit == Fraction {
+	if s.Line.Metric.Unit == metric.Fraction {
 		return math.Log1p(100 * math.Abs(s.Effect))
 	}
 	return min(largest, math.Abs(math.Log1p(max(s.Effect, -1))))
@@ -237,21 +234,21 @@ func (s *HistoryShift) size() float64 {
 
 // weight is the importance of an effect. It grows with the size and the number of series.
 // Regressions and primary metrics count double, and resource usage half.
-func (e HistoryEffect) weight() float64 {
+func (e Effect) weight() float64 {
 	w := e.Typical.size() * math.Sqrt(float64(len(e.Shifts)))
-	if e.Worse {
+	if e.Typical.Worse {
 		w *= 2
 	}
-	if e.Typical.Line.answer {
+	if e.Typical.Line.Primary {
 		w *= 2
-	} else if metric.Of(e.Name).Group == metric.Resources {
+	} else if metric.Of(e.Typical.Line.Metric.Name).Group == metric.Resources {
 		w /= 2
 	}
 	return w
 }
 
 // rank puts lasting regressions first, and changes of the conditions last.
-func (c *HistoryChange) rank() int {
+func (c *Change) rank() int {
 	switch {
 	case c.Conditions:
 		return 2
@@ -262,6 +259,6 @@ func (c *HistoryChange) rank() int {
 }
 
 // undone reports whether the most important effect was undone in all its series.
-func (c *HistoryChange) undone() bool {
-	return !slices.ContainsFunc(c.Effects[0].Shifts, func(s *HistoryShift) bool { return s.Undone == 0 })
+func (c *Change) undone() bool {
+	return !slices.ContainsFunc(c.Effects[0].Shifts, func(s *Shift) bool { return s.Undone == 0 })
 }

@@ -1,4 +1,4 @@
-package comparison
+package history
 
 import (
 	"maps"
@@ -11,17 +11,17 @@ import (
 	"github.com/benchctl/benchctl/internal/escape"
 )
 
-// mostCompared limits the points on each side of a change that its command compares.
-const mostCompared = 12
+// MostCompared limits the points on each side of a change that its command compares.
+const MostCompared = 12
 
 // setCommand sets the selections around a change, and the command that compares them. They cover
 // one series, because a comparison pools the values of every key that its selections name.
-func (h *History) setCommand(c *HistoryChange) {
+func (h *History) setCommand(c *Change) {
 	s := c.Effects[0].Typical
 	l := s.Line
-	var sides [2][]HistoryPoint
-	for at := max(s.From, s.At-mostCompared); at < min(s.Until, s.At+mostCompared); at++ {
-		if l.segments.Known(at, at+1) == 0 { // one missing value would hide the metric
+	var sides [2][]Point
+	for at := max(s.From, s.At-MostCompared); at < min(s.Until, s.At+MostCompared); at++ {
+		if l.Segments.Known(at, at+1) == 0 { // one missing value would hide the metric
 			continue
 		}
 		if at < s.At {
@@ -31,31 +31,31 @@ func (h *History) setCommand(c *HistoryChange) {
 		}
 	}
 	if len(sides[0]) == 0 || len(sides[1]) == 0 {
-		sides = [2][]HistoryPoint{l.Series.Points[s.From:s.At], l.Series.Points[s.At:s.Until]}
+		sides = [2][]Point{l.Series.Points[s.From:s.At], l.Series.Points[s.At:s.Until]}
 	}
 	c.Before, c.After = h.selectionOf(l.Series, sides[0]), h.selectionOf(l.Series, sides[1])
-	c.Comparable = sides[0][0].setup.WorkloadSHA256 == sides[1][0].setup.WorkloadSHA256
+	c.Comparable = sides[0][0].Runs[0].WorkloadSHA256 == sides[1][0].Runs[0].WorkloadSHA256
 	if !c.Comparable {
 		c.Command = "benchctl report " + escape.Shell("("+c.Before+") OR ("+c.After+")")
 		return
 	}
 	c.Command = "benchctl compare " + escape.Shell(c.Before) + " " + escape.Shell(c.After)
-	if !l.answer {
+	if !l.Primary {
 		c.ExtraMetric = l.Metric.Name
 	}
 }
 
 // selectionOf returns a selection for the runs of some points of a series.
-func (h *History) selectionOf(s *HistorySeries, points []HistoryPoint) string {
-	var runs []*Run
+func (h *History) selectionOf(s *Series, points []Point) string {
+	var runs []Run
 	for _, p := range points {
 		runs = append(runs, p.Runs...)
 	}
 	// A comparison prints its selections as column headings, so they omit what all series share.
-	keys := slices.DeleteFunc(slices.Concat([]string{"workload"}, s.keys), func(key string) bool {
-		return !slices.ContainsFunc(h.Series, func(other *HistorySeries) bool { return other.Points[0].Runs[0].Value(key) != runs[0].Value(key) })
+	keys := slices.DeleteFunc(slices.Concat([]string{"workload"}, s.Keys), func(key string) bool {
+		return !slices.ContainsFunc(h.Series, func(other *Series) bool { return other.Points[0].Runs[0].Value(key) != runs[0].Value(key) })
 	})
-	keys = append(keys, s.concurrent...)
+	keys = append(keys, s.Concurrent...)
 	exact := runs[0].Origin != nil // an import is one experiment
 	if e, err := selection.Parse(h.Selection); err == nil {
 		for _, name := range e.Keys() {
@@ -78,7 +78,7 @@ func (h *History) selectionOf(s *HistorySeries, points []HistoryPoint) string {
 			terms = append(terms, term)
 		}
 	}
-	if slices.ContainsFunc(runs, func(r *Run) bool { return r.LostNodes > 0 }) {
+	if slices.ContainsFunc(runs, func(r Run) bool { return r.LostNodes > 0 }) {
 		terms = append(terms, selection.Lost+":0..")
 	}
 	key, ids := "experiment", map[int64]bool{}
@@ -98,7 +98,7 @@ var plainValue = regexp.MustCompile(`^\w[\w.+-]*$`)
 
 // termOf returns a selection term for the runs' values of a key, or "" if none is needed or
 // possible. Many values are abbreviated to a pattern that matches any value.
-func termOf(runs []*Run, key string) string {
+func termOf(runs []Run, key string) string {
 	const most = 3
 	values := selection.ValuesOf(runs, key)
 	unset := slices.Contains(values, "") && (key == "nodes" || selection.ValuesOfKey(key) != nil) // these keys reject ""

@@ -1,4 +1,4 @@
-package comparison
+package history
 
 import (
 	"fmt"
@@ -9,13 +9,12 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/internal/phrase"
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// calendar is the layout in which a history writes its times.
-type calendar string
-
-func calendarOf(from, until time.Time) calendar {
+// dateLayout returns the layout for the times in a period.
+func dateLayout(from, until time.Time) string {
 	const fewDays = 72 * time.Hour
 	switch span := until.Sub(from); {
 	case span < time.Hour:
@@ -29,17 +28,18 @@ func calendarOf(from, until time.Time) calendar {
 }
 
 // Date formats a time in UTC, as precisely as the history's length requires.
-func (h *History) Date(t time.Time) string { return t.UTC().Format(string(h.calendar)) }
+func (h *History) Date(t time.Time) string { return t.UTC().Format(dateLayout(h.From, h.Until)) }
 
 // describe writes the sentences of a history.
 func (h *History) describe() {
 	for _, c := range h.Changes {
 		h.describeChange(c)
 	}
-	var recent []*HistoryShift
+	var recent []*Shift
 	searched, unsearched, longest := 0, 0, 0
 	for _, s := range h.Series {
-		if longest = max(longest, s.Results); slices.ContainsFunc(s.Lines, func(l *HistoryLine) bool { return l.Searched }) {
+		longest = max(longest, len(s.Points))
+		if slices.ContainsFunc(s.Lines, func(l *Line) bool { return l.Searched }) {
 			searched++
 		} else {
 			unsearched++
@@ -62,8 +62,8 @@ func (h *History) describe() {
 	case searched == 0:
 		h.Headline = fmt.Sprintf("Too few results to find a change: a series needs %d experiments on one machine and workload version, and the longest has %d in all", stats.FewestForChanges, longest)
 	default:
-		h.Headline = fmt.Sprintf("No change%s was detected in %s, %s", nameIf(h.Small > 0, " of "+percent(h.Margin)+" or more"), countSeries(searched), span)
-		h.Headline += nameIf(len(recent) > 0, ", but the newest results differ")
+		h.Headline = fmt.Sprintf("No change%s was detected in %s, %s", phrase.If(h.Small > 0, " of "+percent(h.Margin)+" or more"), countSeries(searched), span)
+		h.Headline += phrase.If(len(recent) > 0, ", but the newest results differ")
 	}
 	if h.Small > 0 {
 		h.Notes = append(h.Notes, fmt.Sprintf("not listed: %s below the margin of %s", format.Count(h.Small, "change"), percent(h.Margin)))
@@ -79,19 +79,19 @@ func countSeries(n int) string { return format.Integer(n) + " series" }
 
 func percent(share float64) string { return format.Exact(100*share) + " %" }
 
-func (h *History) describeChange(c *HistoryChange) {
+func (h *History) describeChange(c *Change) {
 	for i := range c.Effects {
 		e := &c.Effects[i]
 		s := e.Typical
-		e.Text = fmt.Sprintf("%s %s (%s), %s to %s, in %s", h.subject(s.Line), s.movement(), s.confidence(stats.Confidence), s.format(s.Before), s.format(s.After), e.where())
+		e.Text = fmt.Sprintf("%s %s (%s), %s to %s, in %s", h.Subject(s.Line), s.Movement(), s.Confidence(stats.Confidence), s.format(s.Before), s.format(s.After), e.seriesNames())
 	}
 	lead := c.Effects[0].Typical
 	points := lead.Line.Series.Points
 	named := c.Events
-	if i := slices.IndexFunc(named, func(e HistoryEvent) bool { return e.Routine && !e.Breaks() }); i > 0 {
-		named, c.Notes = named[:i], append(c.Notes, strings.TrimPrefix(causeOf(named[i:]), "when ")+" too, but such a change happens in most experiments")
+	if i := slices.IndexFunc(named, func(e Event) bool { return e.Routine && !e.Breaks() }); i > 0 {
+		named, c.Notes = named[:i], append(c.Notes, joinEvents(named[i:])+" too, but such a change happens in most experiments")
 	}
-	c.Cause = causeOf(named)
+	c.Cause = CauseOf(named)
 	where := countSeries(len(c.Effects[0].Shifts))
 	if len(c.Effects[0].Shifts) == 1 {
 		where = "[" + lead.Line.Series.Name + "]"
@@ -100,11 +100,11 @@ func (h *History) describeChange(c *HistoryChange) {
 	if len(c.Events) == 0 {
 		pause = "; "
 	}
-	c.Sentence = fmt.Sprintf("%s: %s %s (%s to %s)%s%s%s", h.Date(c.Time), h.subject(lead.Line), lead.movement(), lead.format(lead.Before), lead.format(lead.After),
-		nameIf(len(h.Series) > 1, " in "+where), pause, c.Cause)
+	c.Sentence = fmt.Sprintf("%s: %s %s (%s to %s)%s%s%s", h.Date(c.Time), h.Subject(lead.Line), lead.Movement(), lead.format(lead.Before), lead.format(lead.After),
+		phrase.If(len(h.Series) > 1, " in "+where), pause, c.Cause)
 	if c.Conditions {
 		note := "the conditions changed, so this says nothing about the store"
-		if slices.ContainsFunc(c.Events, func(e HistoryEvent) bool { return e.Kind == EventVersion }) {
+		if slices.ContainsFunc(c.Events, func(e Event) bool { return e.Kind == EventVersion }) {
 			note = "the conditions changed together with the store, so their effects cannot be told apart"
 		}
 		c.Notes = append(c.Notes, note)
@@ -115,81 +115,88 @@ func (h *History) describeChange(c *HistoryChange) {
 	if c.undone() {
 		c.Notes = append(c.Notes, "back at the earlier level since "+h.Date(points[lead.Undone].Time))
 	}
-	if why := lead.invalid(); why != "" {
+	if why := lead.invalidNote(); why != "" {
 		c.Notes = append(c.Notes, why)
 	}
 	h.setCommand(c)
 }
 
-// causeOf writes the clause about the events of a change.
-func causeOf(events []HistoryEvent) string {
+// CauseOf writes the clause about the events of a change.
+func CauseOf(events []Event) string {
 	if len(events) == 0 {
 		return "nothing recorded changed"
 	}
+	return "when " + joinEvents(events)
+}
+
+func joinEvents(events []Event) string {
 	texts := make([]string, len(events))
 	for i, e := range events {
 		texts[i] = e.Text
 	}
-	return "when " + strings.Join(texts, ", and ")
+	return strings.Join(texts, ", and ")
 }
 
-func (h *History) describeRecent(e HistoryEffect) string {
+func (h *History) describeRecent(e Effect) string {
 	s := e.Typical
 	results := "result"
 	if n := s.Until - s.At; n > 1 {
 		results = format.Count(n, "result")
 	}
-	text := fmt.Sprintf("%s %s (%s to %s) in the newest %s of %s, since %s", h.subject(s.Line), s.movement(), s.format(s.Before), s.format(s.After),
-		results, e.where(), h.Date(s.Line.Series.Points[s.At].Time))
-	if events := s.Line.Series.causesIn(s.At, s.At); len(events) > 0 {
-		text += ", " + causeOf(events)
+	text := fmt.Sprintf("%s %s (%s to %s) in the newest %s of %s, since %s", h.Subject(s.Line), s.Movement(), s.format(s.Before), s.format(s.After),
+		results, e.seriesNames(), h.Date(s.Line.Series.Points[s.At].Time))
+	if events := s.Line.Series.CausesIn(s.At, s.At); len(events) > 0 {
+		text += ", " + CauseOf(events)
 	}
 	return text
 }
 
-// where names the series of an effect.
-func (e HistoryEffect) where() string {
+// seriesNames names the series of an effect.
+func (e Effect) seriesNames() string {
 	if len(e.Series) == 1 {
 		return "[" + e.Series[0] + "]"
 	}
 	return fmt.Sprintf("[%s] and %s more series", e.Series[0], format.Integer(len(e.Series)-1))
 }
 
-// Subject names the metric and the part of a line, as in "p99 of set".
-func (l *HistoryLine) Subject() string {
-	m := metric.Of(l.Metric.Name)
-	if m.Group == metric.Resources || m.Group == metric.Server {
-		return l.Metric.Label() + " in phase " + l.Part.Name
-	}
-	return m.Short + " of " + l.Part.Name
+// Subject names a line's metric and part, and its workload if there are several.
+func (h *History) Subject(l *Line) string {
+	return l.Subject + phrase.If(h.Series[0].Workload != h.Series[len(h.Series)-1].Workload, " ("+l.Series.Workload+")")
 }
 
-// subject is like [HistoryLine.Subject], but names the workload if there are several.
-func (h *History) subject(l *HistoryLine) string {
-	return l.Subject() + nameIf(h.Series[0].Workload != h.Series[len(h.Series)-1].Workload, " ("+l.Series.Workload+")")
-}
-
-// movement gives the direction and the size of a shift, as in "rose 60 %".
-func (s *HistoryShift) movement() string {
-	verb, size := "rose", math.Abs(s.Effect)
+// Movement gives the direction and the size of a shift, as in "rose 60 %".
+func (s *Shift) Movement() string {
 	if s.After < s.Before {
-		verb = "fell"
+		return "fell " + formatSize(s.Line.Metric.Unit, s.Effect)
 	}
-	switch {
-	case s.Line.Metric.Unit == Fraction:
-		return verb + " " + format.Number(100*size) + " pp"
-	case math.IsInf(size, 0):
-		return verb + " from zero"
-	case size < 0.095:
-		return fmt.Sprintf("%s %.1f %%", verb, 100*size)
-	}
-	return verb + " " + format.Share(size)
+	return "rose " + formatSize(s.Line.Metric.Unit, s.Effect)
 }
 
-// confidence formats the interval of a shift, which has the given confidence level.
-func (s *HistoryShift) confidence(level float64) string {
+// Label is like [Shift.Movement], with a sign instead of the verb, as in "+60 %".
+func Label(unit metric.Unit, effect float64, fell bool) string {
+	if fell {
+		return "-" + formatSize(unit, effect)
+	}
+	return phrase.If(!math.IsInf(effect, 0), "+") + formatSize(unit, effect)
+}
+
+func formatSize(unit metric.Unit, effect float64) string {
+	size := math.Abs(effect)
 	switch {
-	case s.Line.Metric.Unit == Fraction:
+	case unit == metric.Fraction:
+		return format.Number(100*size) + " pp"
+	case math.IsInf(size, 0):
+		return "from zero"
+	case size < 0.095:
+		return fmt.Sprintf("%.1f %%", 100*size)
+	}
+	return format.Share(size)
+}
+
+// Confidence formats the interval of a shift, which has the given confidence level.
+func (s *Shift) Confidence(level float64) string {
+	switch {
+	case s.Line.Metric.Unit == metric.Fraction:
 		return format.Confidence(level) + " CI " + format.Points(s.Low) + " to " + format.Points(s.High)
 	case math.IsInf(s.Effect, 0):
 		return "no relative interval"
@@ -197,25 +204,21 @@ func (s *HistoryShift) confidence(level float64) string {
 	return format.Confidence(level) + " CI " + format.Change(s.Low) + " to " + format.Change(s.High)
 }
 
-func (s *HistoryShift) format(value float64) string {
+func (s *Shift) format(value float64) string {
 	unit := s.Line.Metric.Unit
-	return metric.Unit(unit).Format(value) + nameIf(unit == PerSecond, "/s")
+	return unit.Format(value) + phrase.If(unit == metric.PerSecond, "/s")
 }
 
-// invalid returns a caveat if most results next to the shift, on either side, are invalid.
-func (s *HistoryShift) invalid() string {
-	l := s.Line
-	for _, side := range [][][]*Row{l.rows[s.At:min(s.Until, s.At+fewestInLevel)], l.rows[max(s.From, s.At-fewestInLevel):s.At]} {
+// invalidNote returns a caveat if most results next to the shift, on either side, are invalid.
+func (s *Shift) invalidNote() string {
+	for _, side := range []struct{ from, until int }{{s.At, min(s.Until, s.At+FewestInLevel)}, {max(s.From, s.At-FewestInLevel), s.At}} {
 		count, why := 0, ""
-		for _, rows := range side {
-			for _, r := range rows {
-				if invalid := r.archivedVoiding(l.Part); len(invalid) > 0 {
-					count, why = count+1, invalid[0].Message
-					break
-				}
+		for at := side.from; at < side.until; at++ {
+			if reason := s.Line.WhyInvalid(at); reason != "" {
+				count, why = count+1, reason
 			}
 		}
-		if 2*count >= len(side) {
+		if 2*count >= side.until-side.from {
 			return "for reference only, because results next to the change are invalid: " + why
 		}
 	}
@@ -225,23 +228,17 @@ func (s *HistoryShift) invalid() string {
 // noteGaps notes the runs without a result, and the lines whose newest value is missing. A series
 // must not look unchanged because it became too slow to estimate a percentile.
 func (h *History) noteGaps() {
-	unused := 0
-	for _, r := range h.selected {
-		if r.workload == nil {
-			unused++
-		}
-	}
-	if unused > 0 {
-		h.Notes = append(h.Notes, "omitted: "+format.Count(unused, "run")+" that failed, lost a node or did not finish")
+	if h.Omitted > 0 {
+		h.Notes = append(h.Notes, "omitted: "+format.Count(h.Omitted, "run")+" that failed, lost a node or did not finish")
 	}
 	var unknown []string
 	for _, l := range h.lines() {
-		if last := len(l.Values) - 1; math.IsNaN(l.Values[last]) && len(l.rows[last]) > 0 && l.segments.Known(0, last) > 0 {
-			unknown = append(unknown, fmt.Sprintf("%s in [%s]", h.subject(l), l.Series.Name))
+		if last := len(l.Values) - 1; math.IsNaN(l.Values[last]) && l.Current && l.Segments.Known(0, last) > 0 {
+			unknown = append(unknown, fmt.Sprintf("%s in [%s]", h.Subject(l), l.Series.Name))
 		}
 	}
 	if len(unknown) > 0 {
-		h.Notes = append(h.Notes, "unknown in the newest result: "+joinFew(unknown, "; "))
+		h.Notes = append(h.Notes, "unknown in the newest result: "+phrase.JoinFew(unknown, "; "))
 	}
 }
 
@@ -256,7 +253,7 @@ func (h *History) noteConditions() {
 	}
 	var marks, keys []string
 	for _, s := range h.Series {
-		keys = append(keys, s.concurrent...)
+		keys = append(keys, s.Concurrent...)
 		for _, e := range s.Events {
 			if e.Breaks() && !seen[e.Text] {
 				seen[e.Text], marks = true, append(marks, h.Date(s.Points[e.At].Time)+": "+e.Text)
@@ -264,7 +261,7 @@ func (h *History) noteConditions() {
 		}
 	}
 	if len(marks) > 0 {
-		h.Notes = append(h.Notes, "the search starts again at "+joinFew(marks, "; "))
+		h.Notes = append(h.Notes, "the search starts again at "+phrase.JoinFew(marks, "; "))
 	}
 	if keys = slices.Compact(slices.Sorted(slices.Values(keys))); len(keys) > 0 {
 		h.Notes = append(h.Notes, "measured side by side, and therefore separate series: the values of "+strings.Join(keys, ", "))

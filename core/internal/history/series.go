@@ -1,83 +1,48 @@
-package comparison
+package history
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/internal/phrase"
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// historySetup is the runs of one occasion that agree in every key. A history works on setups,
+// Setup is the runs of one occasion that agree in every key. A history works on setups,
 // because there are several times fewer of them than runs.
-type historySetup struct {
-	*Run // the first run
-	runs []*Run
-	time time.Time // the start of the occasion
+type Setup struct {
+	Run         // the first run
+	Runs        []Run
+	Time        time.Time // the start of the occasion
+	WorkloadRef string
+	Host        *Host
 }
 
-// historySetupsOf groups the runs of workloads into setups, in time order.
-func historySetupsOf(loads []*Workload) (all []*historySetup) {
-	type occasion struct{ experiment, started int64 }
-	type deployed struct {
-		occasion
-		workload                        *Workload
-		store, version, plugin, release string
-		nodes, threads, generators      int
-		environment                     int64
-		setup                           *driver.Setup
-		guarantees                      *driver.Guarantees
-	}
-	occasionOf := func(r *Run) occasion {
-		if r.Origin != nil {
-			return occasion{started: r.StartedAt.UnixMilli()}
-		}
-		return occasion{experiment: r.Experiment}
-	}
-	began, known := map[occasion]time.Time{}, map[deployed][]*historySetup{}
-	for _, l := range loads {
-		for _, r := range l.Runs {
-			id := deployed{occasionOf(r), l, r.Store, r.StoreVersion, r.PluginSHA256, r.PluginVersion, r.Nodes, r.Threads, r.Generators, r.Environment, r.Setup, r.Guarantees}
-			similar := known[id]
-			if i := slices.IndexFunc(similar, func(s *historySetup) bool { return maps.Equal(s.Labels, r.Labels) && maps.Equal(s.Params, r.Params) }); i >= 0 {
-				similar[i].runs = append(similar[i].runs, r)
-				continue
-			}
-			all = append(all, &historySetup{Run: r, runs: []*Run{r}})
-			known[id] = append(similar, all[len(all)-1])
-			if first, seen := began[id.occasion]; !seen || r.StartedAt.Before(first) {
-				began[id.occasion] = r.StartedAt
-			}
-		}
-	}
-	for _, s := range all {
-		s.time = began[occasionOf(s.Run)]
-	}
-	slices.SortStableFunc(all, func(a, b *historySetup) int {
-		return cmp.Or(a.time.Compare(b.time), cmp.Compare(a.Experiment, b.Experiment))
-	})
-	return all
+// Run is an archived run with its values of the selection keys.
+type Run struct {
+	selection.Row
+	*record.Run
 }
 
 // sameOccasion reports whether two setups were measured together.
-func (s *historySetup) sameOccasion(other *historySetup) bool {
-	return s.time.Equal(other.time) && (s.Origin != nil || s.Experiment == other.Experiment)
+func (s *Setup) sameOccasion(other *Setup) bool {
+	return s.Time.Equal(other.Time) && (s.Origin != nil || s.Experiment == other.Experiment)
 }
 
-// historySeriesOf divides the runs of the versions of one workload into series.
-func historySeriesOf(loads []*Workload) (all []*HistorySeries) {
-	setups := historySetupsOf(loads)
-	fixed, changing := historyKeys(setups, loads)
+// SeriesOf divides the setups of the versions of one workload into series. The setups must be in
+// time order. `grouped` says whether the workload has client groups.
+func SeriesOf(setups []*Setup, grouped bool) (all []*Series) {
+	fixed, changing := classifyKeys(setups, grouped)
 	for _, g := range selection.GroupBy(setups, fixed...) {
 		first := g.Rows[0]
-		for _, lane := range separate(historyLane{setups: g.Rows}, changing) {
-			s := &HistorySeries{
-				Name:     joinNames(append([]string{selection.Name(fixed, g.Values)}, lane.names...)...),
-				Workload: first.Workload, Store: first.Store, Nodes: first.Nodes, Threads: first.Threads, keys: fixed, concurrent: lane.keys,
+		for _, lane := range separate(setupLane{setups: g.Rows}, changing) {
+			s := &Series{
+				Name:     phrase.JoinNames(append([]string{selection.Name(fixed, g.Values)}, lane.names...)...),
+				Workload: first.Workload, Store: first.Store, Keys: fixed, Concurrent: lane.keys,
 			}
 			s.addPoints(lane.setups, varying(lane.setups, changing))
 			all = append(all, s)
@@ -86,22 +51,22 @@ func historySeriesOf(loads []*Workload) (all []*HistorySeries) {
 	return all
 }
 
-// historyKeys returns the keys that always separate series, and the other keys that vary. A change
+// classifyKeys returns the keys that always separate series, and the other keys that vary. A change
 // of the latter is an event, unless their values were measured side by side.
-func historyKeys(setups []*historySetup, loads []*Workload) (fixed, changing []string) {
-	var versions []selection.Group[*historySetup]
+func classifyKeys(setups []*Setup, grouped bool) (fixed, changing []string) {
+	var versions []selection.Group[*Setup]
 	for _, name := range append(selection.KeysOf(setups), kernelKey) {
 		key, known := selection.Lookup(name)
 		switch {
-		case name == "threads" && slices.ContainsFunc(loads, (*Workload).Grouped): // follows from the parameters
+		case name == "threads" && grouped: // follows from the parameters
 		case known && key.Role == selection.Always:
 			fixed = append(fixed, name)
 		case key.Role == selection.Single, !selection.Varies(setups, name):
 		case strings.HasPrefix(name, selection.ParamPrefix): // it may come and go with a version
 			if versions == nil {
-				versions = selection.GroupBy(setups, workloadHash)
+				versions = selection.GroupBy(setups, "workload-version") // see Setup.Value
 			}
-			if slices.ContainsFunc(versions, func(g selection.Group[*historySetup]) bool { return selection.Varies(g.Rows, name) }) {
+			if slices.ContainsFunc(versions, func(g selection.Group[*Setup]) bool { return selection.Varies(g.Rows, name) }) {
 				fixed = append(fixed, name)
 			}
 		case eventKindOf(name) == "":
@@ -113,19 +78,19 @@ func historyKeys(setups []*historySetup, loads []*Workload) (fixed, changing []s
 	return fixed, changing
 }
 
-func varying(setups []*historySetup, keys []string) []string {
+func varying(setups []*Setup, keys []string) []string {
 	return slices.DeleteFunc(slices.Clone(keys), func(key string) bool { return !selection.Varies(setups, key) })
 }
 
-// historyLane is setups in time order that may form one series.
-type historyLane struct {
-	setups      []*historySetup
+// setupLane is setups in time order that may form one series.
+type setupLane struct {
+	setups      []*Setup
 	keys, names []string // the keys by which the lane was separated from others, and its values in words
 }
 
 // separate splits a lane until no values are measured side by side within it. It splits by the key
 // with the fewest values first, so that the name of a setup wins over the version that it runs.
-func separate(lane historyLane, keys []string) (lanes []historyLane) {
+func separate(lane setupLane, keys []string) (lanes []setupLane) {
 	keys = varying(lane.setups, keys)
 	best, fewest := "", 0
 	for _, key := range keys {
@@ -135,10 +100,10 @@ func separate(lane historyLane, keys []string) (lanes []historyLane) {
 		}
 	}
 	if best == "" {
-		return []historyLane{lane}
+		return []setupLane{lane}
 	}
 	for _, setups := range lanesBy(lane.setups, best) {
-		next := historyLane{setups, append(slices.Clip(lane.keys), best), append(slices.Clip(lane.names), laneName(setups, best))}
+		next := setupLane{setups, append(slices.Clip(lane.keys), best), append(slices.Clip(lane.names), laneName(setups, best))}
 		lanes = append(lanes, separate(next, keys)...)
 	}
 	return lanes
@@ -148,7 +113,7 @@ const setupLabel = selection.LabelPrefix + selection.SetupLabel
 
 // sideBySide counts the values of a key, and reports whether they were measured concurrently: on
 // one occasion, or in turns that are too short to be levels. An occasional rollback is not a turn.
-func sideBySide(setups []*historySetup, key string) (values int, concurrent bool) {
+func sideBySide(setups []*Setup, key string) (values int, concurrent bool) {
 	const fewestTurns = 3
 	previous, length := setups[0].Value(key), 1
 	seen := map[string]bool{previous: true}
@@ -160,7 +125,8 @@ func sideBySide(setups []*historySetup, key string) (values int, concurrent bool
 			continue
 		}
 		concurrent = concurrent || s.sameOccasion(setups[i])
-		if switches++; seen[value] && length < stats.FewestForChanges/2 {
+		switches++
+		if seen[value] && length < stats.FewestForChanges/2 {
 			turns++
 		}
 		seen[value], previous, length = true, value, 1
@@ -170,16 +136,16 @@ func sideBySide(setups []*historySetup, key string) (values int, concurrent bool
 
 // lanesBy splits setups by the values of a key. A version or a build continues the lane of an
 // earlier one that is no longer measured, preferably the lane with the most similar value.
-func lanesBy(setups []*historySetup, key string) (lanes [][]*historySetup) {
+func lanesBy(setups []*Setup, key string) (lanes [][]*Setup) {
 	groups := selection.GroupBy(setups, key)
-	slices.SortStableFunc(groups, func(a, b selection.Group[*historySetup]) int { return a.Rows[0].time.Compare(b.Rows[0].time) })
+	slices.SortStableFunc(groups, func(a, b selection.Group[*Setup]) int { return a.Rows[0].Time.Compare(b.Rows[0].Time) })
 	kind := eventKindOf(key)
 	succeeds := key != setupLabel && (kind == EventVersion || kind == EventLabel || kind == EventPlugin || kind == EventKernel)
 	for i, g := range groups {
 		best, longest := -1, -1
 		for j := 0; succeeds && j < len(lanes); j++ {
 			last := lanes[j][len(lanes[j])-1]
-			if !last.time.Before(g.Rows[0].time) {
+			if !last.Time.Before(g.Rows[0].Time) {
 				continue
 			}
 			value := last.Value(key)
@@ -198,7 +164,7 @@ func lanesBy(setups []*historySetup, key string) (lanes [][]*historySetup) {
 
 // hasCloserSuccessor reports whether a value shares more than n bytes with a value that first
 // appears together with next[0].
-func hasCloserSuccessor(value string, n int, next []selection.Group[*historySetup]) bool {
+func hasCloserSuccessor(value string, n int, next []selection.Group[*Setup]) bool {
 	for _, g := range next[1:] {
 		if !g.Rows[0].sameOccasion(next[0].Rows[0]) {
 			break
@@ -218,8 +184,8 @@ func commonPrefix(a, b string) (n int) {
 }
 
 // laneName names a lane by its values of a key.
-func laneName(setups []*historySetup, key string) string {
-	first, last := setups[0].shown(key), setups[len(setups)-1].shown(key)
+func laneName(setups []*Setup, key string) string {
+	first, last := setups[0].displayValue(key), setups[len(setups)-1].displayValue(key)
 	switch {
 	case key == machineKey:
 		return "machine " + setups[0].Run.Value(key)
@@ -236,25 +202,24 @@ func laneName(setups []*historySetup, key string) string {
 const sessionGap = time.Hour
 
 // addPoints sets the points and events of a series. `keys` are the keys that vary among the setups.
-func (s *HistorySeries) addPoints(setups []*historySetup, keys []string) {
+func (s *Series) addPoints(setups []*Setup, keys []string) {
 	// If all runs were imported from one session, each timestamp is a point.
 	sessions := false
 	for i := 1; i < len(setups) && !sessions; i++ {
-		sessions = setups[i].time.Sub(setups[i-1].time) >= sessionGap
+		sessions = setups[i].Time.Sub(setups[i-1].Time) >= sessionGap
 	}
 	for i, setup := range setups {
 		if i > 0 {
 			previous := setups[i-1]
 			events := eventsBetween(previous, setup, keys, len(s.Points))
-			repeat := setup.sameOccasion(previous) || setup.Origin != nil && sessions && setup.time.Sub(previous.time) < sessionGap
+			repeat := setup.sameOccasion(previous) || setup.Origin != nil && sessions && setup.Time.Sub(previous.Time) < sessionGap
 			if last := &s.Points[len(s.Points)-1]; repeat && len(events) == 0 {
-				last.Runs = append(last.Runs, setup.runs...)
+				last.Runs = append(last.Runs, setup.Runs...)
 				continue
 			}
 			s.Events = append(s.Events, events...)
 		}
-		s.Points = append(s.Points, HistoryPoint{Time: setup.time, Runs: setup.runs, setup: setup})
+		s.Points = append(s.Points, Point{Time: setup.Time, Runs: setup.Runs})
 	}
-	s.Results = len(s.Points)
 	s.classifyEvents()
 }

@@ -1,0 +1,31 @@
+// Package phrase joins the parts of sentences.
+package phrase
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/format"
+)
+
+// If returns the text if it is needed, or else "".
+func If(needed bool, text string) string {
+	if !needed {
+		return ""
+	}
+	return text
+}
+
+// JoinNames joins the names that are not empty with commas.
+func JoinNames(names ...string) string {
+	return strings.Join(slices.DeleteFunc(slices.Clone(names), func(name string) bool { return name == "" }), ", ")
+}
+
+// JoinFew joins the first few names, and counts the others.
+func JoinFew(names []string, between string) string {
+	const most = 6
+	if more := len(names) - most; more > 1 {
+		names = append(slices.Clone(names[:most]), "and "+format.Integer(more)+" more")
+	}
+	return strings.Join(names, between)
+}
