@@ -2,9 +2,11 @@ package comparison
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/core/internal/scorecard"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
@@ -83,10 +85,6 @@ const (
 	ScorecardNotSupported ScorecardState = "not supported"
 )
 
-func scoreWithout(state ScorecardState) ScorecardCell {
-	return ScorecardCell{State: state, Text: string(state)}
-}
-
 // Scorecard computes the scorecard. It returns nil unless there are several workloads and
 // several stores or setups. The comparison should be read with [Sided], or else rows for
 // latency and resource usage are missing. Call it after [Comparison.Summarize], whose
@@ -101,11 +99,13 @@ func (c *Comparison) Scorecard() *Scorecard {
 	}
 	b.addResults()
 	for _, runs := range c.failed {
-		b.addFailed(runs)
+		ref := fmt.Sprintf("%s@%d", runs[0].Workload, runs[0].WorkloadVersion)
+		b.addProperties(ScorecardRow{Group: scorePerformance, Ref: ref}, b.columns.FailedWorkload(ref, b.convertRuns(runs)))
 	}
-	b.addVerification()
-	b.addGuarantees()
-	b.addCapabilities()
+	faults := slices.ContainsFunc(c.Workloads, func(l *Workload) bool { return len(l.Faults) > 0 })
+	b.addProperties(ScorecardRow{Group: scoreVerification, Conditions: "all workloads above"}, b.columns.Verification()...)
+	b.addProperties(ScorecardRow{Group: scoreVerification}, b.columns.Guarantees(faults)...)
+	b.addProperties(ScorecardRow{Group: scoreCapabilities}, b.columns.Capabilities(b.usedOperations())...)
 	groups := []string{scorePerformance, scoreFaults, scoreResources, scoreVerification, scoreCapabilities}
 	slices.SortStableFunc(b.card.Rows, func(x, y ScorecardRow) int { return slices.Index(groups, x.Group) - slices.Index(groups, y.Group) })
 	for _, caveat := range c.Caveats {
@@ -118,134 +118,125 @@ func (c *Comparison) Scorecard() *Scorecard {
 
 // scoring builds a scorecard.
 type scoring struct {
-	ownReadMode func(*Run) bool // see hasOwnReadMode
-
-	card     *Scorecard
-	loads    []*scoredLoad
-	keys     []string       // the keys that distinguish the columns
-	values   [][]string     // of the keys, by column
-	byValues map[string]int // the column of each valuesID
-	column   map[*Run]int   // of every selected run; -1 if it belongs to none
-	runs     [][]*Run       // the runs that count, by column; see countedRuns
-	invalid  map[string]bool
+	card        *Scorecard
+	columns     *scorecard.Columns
+	loads       []*scoredLoad
+	runs        map[*Run]*scorecard.Run
+	ownReadMode map[string]bool // by workload hash; see Workload.ownReadMode
+	invalid     map[string]bool
 }
 
 // scoredLoad is a workload at the one setting that the scorecard shows.
 type scoredLoad struct {
 	*Workload
 	summarized *Summary
-	series     []*Series       // by column; nil where the setting was not measured
-	shown      func(*Run) bool // reports whether a run has that setting
-	size       string          // nodes and threads
-	settings   []string        // the other settings worth naming
-	attempts   [][]*Run        // the selected runs, by column
-	violated   []bool          // by column: a selected run violated a guarantee
-	caveats    []seriesCaveat  // Workload.Caveats, indexed
+	series     []*Series // by column; nil where the setting was not measured
+	setting    scorecard.Setting
+	attempts   [][]*scorecard.Run // the selected runs, by column
+	violated   []bool             // by column: a selected run violated a guarantee
+	caveats    []seriesCaveat     // Workload.Caveats, indexed
 }
 
 func newScoring(c *Comparison) *scoring {
-	b := &scoring{card: &Scorecard{}, column: make(map[*Run]int, c.Selected), byValues: map[string]int{}, invalid: map[string]bool{}}
+	b := &scoring{card: &Scorecard{}, runs: make(map[*Run]*scorecard.Run, c.Selected), ownReadMode: map[string]bool{}, invalid: map[string]bool{}}
 	runs := make([]*Run, 0, c.Selected)
+	var seriesKeys []string
 	for _, l := range c.Workloads {
-		runs = append(runs, l.selected...)
+		runs, seriesKeys = append(runs, l.selected...), append(seriesKeys, l.Keys...)
+		b.ownReadMode[l.SHA256] = l.ownReadMode() != ""
 	}
-	b.addColumns(runs, c.Workloads)
+	b.columns = scorecard.NewColumns(b.convertRuns(runs), selection.KeysOf(onePerConfiguration(runs)), seriesKeys)
+	for _, column := range b.columns.List {
+		b.card.Columns = append(b.card.Columns, ScorecardColumn(column))
+	}
 	for _, l := range c.Workloads {
-		b.loads = append(b.loads, b.choose(l))
+		load := b.newLoad(l)
+		b.loads = append(b.loads, load)
+		b.card.Swept = b.card.Swept || load.setting.Swept
 	}
-	if !slices.ContainsFunc(b.loads, func(l *scoredLoad) bool { return l.size != b.loads[0].size }) {
-		b.card.Conditions = b.loads[0].size
+	if !slices.ContainsFunc(b.loads, func(l *scoredLoad) bool { return l.setting.Size != b.loads[0].setting.Size }) {
+		b.card.Conditions = b.loads[0].setting.Size
 	}
 	return b
 }
 
-// choose picks the setting at which a workload is shown. It considers the settings that
-// are shared by the largest number of columns. Among these, it takes the middle value of
-// each swept key, or the higher of two middle values. The choice never depends on the
-// results.
-func (b *scoring) choose(l *Workload) *scoredLoad {
-	keys := b.settingKeys(l)
-	columns := func(g selection.Group[*Run]) int {
-		seen := map[int]bool{}
-		for _, r := range g.Rows {
-			seen[b.column[r]] = true
-		}
-		return len(seen)
+// newLoad finds a workload's series at the setting that is shown.
+func (b *scoring) newLoad(l *Workload) *scoredLoad {
+	chosen := &scoredLoad{
+		Workload: l, summarized: l.Summarize(), series: make([]*Series, len(b.card.Columns)), caveats: bySeries(l.Caveats),
+		setting: b.columns.ChooseSetting(b.convertRuns(onePerConfiguration(l.Runs)), l.Keys), attempts: b.columns.Split(b.convertRuns(l.selected)),
 	}
-	settings, most := selection.GroupBy(onePerConfiguration(l.Runs), keys...), 0
-	b.card.Swept = b.card.Swept || len(settings) > 1
-	for _, g := range settings {
-		most = max(most, columns(g))
-	}
-	settings = slices.DeleteFunc(settings, func(g selection.Group[*Run]) bool { return columns(g) < most })
-	for k := range keys {
-		values := slices.CompactFunc(slices.Clone(settings), func(x, y selection.Group[*Run]) bool { return x.Values[k] == y.Values[k] })
-		middle := values[len(values)/2].Values[k]
-		settings = slices.DeleteFunc(settings, func(g selection.Group[*Run]) bool { return g.Values[k] != middle })
-	}
-	chosen := &scoredLoad{Workload: l, summarized: l.Summarize(), series: make([]*Series, len(b.runs))}
-	chosen.shown = func(r *Run) bool { return r.matches(keys, settings[0].Values) }
 	for _, s := range l.Series {
-		if len(s.Rows) > 0 && s.Rows[0].matchesExactly(keys, settings[0].Values) {
-			chosen.series[b.column[s.Rows[0].Run]] = s
+		if len(s.Rows) > 0 && chosen.setting.Includes(s.Rows[0].Run) {
+			chosen.series[b.runs[s.Rows[0].Run].Column] = s
 		}
 	}
-	chosen.attempts, chosen.violated = b.byColumn(l.selected), make([]bool, len(b.runs))
-	for i, runs := range chosen.attempts {
-		chosen.violated[i] = slices.ContainsFunc(runs, func(r *Run) bool { return r.Verified == record.Violated })
+	for _, runs := range chosen.attempts {
+		chosen.violated = append(chosen.violated, slices.ContainsFunc(runs, func(r *scorecard.Run) bool { return r.Verified == record.Violated }))
 	}
-	chosen.caveats = bySeries(l.Caveats)
-	chosen.describe(settings[0].Rows[0], keys, !slices.Contains(b.keys, "nodes"))
 	return chosen
 }
 
-// settingKeys returns the keys that must be equal in all cells of a workload's rows.
-func (b *scoring) settingKeys(l *Workload) []string {
-	runs := onePerConfiguration(l.Runs)
-	columns := selection.GroupBy(runs, b.keys...)
-	return slices.DeleteFunc(slices.Clone(l.Keys), func(key string) bool {
-		ofLoad := key == "nodes" || key == "threads" || key == selection.Distance || strings.HasPrefix(key, selection.ParamPrefix)
-		swept := slices.ContainsFunc(columns, func(g selection.Group[*Run]) bool { return selection.Varies(g.Rows, key) })
-		return slices.Contains(b.keys, key) || !swept && (!ofLoad || !selection.Differs(runs, key))
-	})
+// convertRuns converts runs, each only once.
+func (b *scoring) convertRuns(runs []*Run) []*scorecard.Run {
+	all := make([]*scorecard.Run, len(runs))
+	for i, r := range runs {
+		if b.runs[r] == nil {
+			b.runs[r] = &scorecard.Run{
+				Row: r, Run: r.Run, Setup: r.Setup, Guarantees: r.Guarantees, Reads: string(r.reads()), Faults: r.Faults, Verified: r.Verified,
+				Sampled: r.sample != nil, Compared: r.workload != nil, OwnReadMode: b.ownReadMode[r.WorkloadSHA256],
+			}
+		}
+		all[i] = b.runs[r]
+	}
+	return all
 }
 
-// describe names the setting of a run: its size, the swept keys, and the parameters
-// without which a result cannot be interpreted.
-func (l *scoredLoad) describe(run *Run, swept []string, nodes bool) {
-	size := []string{"", run.Value("threads")}
-	if nodes {
-		size[0] = run.Value("nodes")
+func convertCell(c scorecard.Cell) ScorecardCell {
+	return ScorecardCell{State: ScorecardState(c.State), Text: c.Text, Runs: c.Runs}
+}
+
+// addProperties adds rows of words. `base` supplies all fields but the name and the cells.
+func (b *scoring) addProperties(base ScorecardRow, properties ...scorecard.Property) {
+	for _, p := range properties {
+		row := base
+		row.Name = p.Name
+		for _, cell := range p.Cells {
+			row.Cells = append(row.Cells, convertCell(cell))
+		}
+		b.card.Rows = append(b.card.Rows, row)
 	}
-	l.size = selection.Name([]string{"nodes", "threads"}, size)
-	keys := []string{selection.ParamPrefix + "rate", selection.ParamPrefix + "reads", selection.ParamPrefix + "watchers", selection.Distance}
-	for _, key := range swept {
-		if key != "nodes" && key != "threads" && !slices.Contains(keys, key) {
-			keys = append(keys, key)
+}
+
+// usedOperations returns the operations that succeeded in each series.
+func (b *scoring) usedOperations() (used []scorecard.Use) {
+	for _, l := range b.loads {
+		for _, s := range l.Series {
+			for _, o := range s.Operations {
+				if o.Succeeded() {
+					used = append(used, scorecard.Use{Op: o.Op, Runs: b.convertRuns(runsOf(o.Rows))})
+				}
+			}
 		}
 	}
-	for _, key := range keys {
-		if value := run.Value(key); value != "" {
-			l.settings = append(l.settings, selection.Short(key)+"="+value)
-		}
-	}
+	return used
 }
 
 // conditions joins the conditions of a row, without those that the whole scorecard shares.
 func (b *scoring) conditions(l *scoredLoad, more ...string) string {
-	words := slices.Concat(more, l.settings)
+	words := slices.Concat(more, l.setting.Conditions)
 	if mode := l.ownReadMode(); mode != "" {
 		words = append(words, "read mode "+mode)
 	}
 	if b.card.Conditions == "" {
-		words = append(words, l.size)
+		words = append(words, l.setting.Size)
 	}
 	return strings.Join(slices.DeleteFunc(words, func(w string) bool { return w == "" }), ", ")
 }
 
 // invalidates reports whether a warning invalidates a result, and records the warning.
 func (b *scoring) invalidates(l *scoredLoad, s *Series, m Metric, part Part) (invalid bool) {
-	violated := l.violated[b.column[s.Rows[0].Run]]
+	violated := l.violated[b.runs[s.Rows[0].Run].Column]
 	for _, c := range l.caveats {
 		lostWrites := violated && c.Code == warning.RunsIncomplete.Code // this warning names no series
 		if c.severityFor(l.Ref(), s.Name, part) != record.SeverityInvalid && !lostWrites || c.Code == warning.OperationsFailed.Code && underFault(s, m, part) {

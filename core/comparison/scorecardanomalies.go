@@ -40,15 +40,6 @@ func (l *Workload) ownReadMode() string {
 	return l.Runs[0].Value(readMode)
 }
 
-// hasOwnReadMode returns a function that reports whether a run belongs to such a workload.
-func hasOwnReadMode(loads []*Workload) func(*Run) bool {
-	own := map[string]bool{}
-	for _, l := range loads {
-		own[l.SHA256] = l.ownReadMode() != ""
-	}
-	return func(r *Run) bool { return own[r.WorkloadSHA256] }
-}
-
 // worstRun returns the text that follows the median of an anomaly if that median is zero, but the
 // value of some run is not.
 func worstRun(m Metric, median float64, rows []*Row) string {

@@ -2,12 +2,11 @@ package comparison
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/internal/metric"
-	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/internal/scorecard"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
@@ -261,15 +260,15 @@ func scoreCell(s *Series, m Metric, part Part, rows []*Row) ScorecardCell {
 	}
 	switch {
 	case len(rows) == 0:
-		return scoreWithout(ScorecardNotMeasured)
+		return convertCell(scorecard.Empty(scorecard.NotMeasured))
 	case cell.Estimate.N == 0 && m.fault && s.Fault(part).Unmeasured(m.Name) != "":
-		return scoreWithout(ScorecardNotMeasured)
+		return convertCell(scorecard.Empty(scorecard.NotMeasured))
 	case cell.Estimate.N == 0 && m.fault:
 		cell.State, cell.Text = ScorecardFailed, "no recovery within the run"
 	case cell.Estimate.N == 0 && metric.Of(m.Name).Group == metric.Latency && rows[0].MaxNS > 0:
 		cell.State, cell.Text = ScorecardNotMeasured, "too few samples"
 	case cell.Estimate.N == 0:
-		return notMeasured(whyNoValue(m, rows), runsOf(rows))
+		return convertCell(scorecard.NoResult(whyNoValue(m, rows), cell.Runs))
 	case cell.Estimate.Value == 0 && m.Name == string(workload.FigureRate):
 		cell.State, cell.Text, cell.Estimate = ScorecardFailed, "no rate found", stats.Estimate{}
 	case cell.Estimate.Value == 0 && m.Unit == Nanoseconds: // a watch event can arrive before the write's acknowledgement
@@ -282,11 +281,6 @@ func scoreCell(s *Series, m Metric, part Part, rows []*Row) ScorecardCell {
 	}
 	cell.Text += worstRun(m, cell.Estimate.Value, rows)
 	return cell
-}
-
-// notMeasured returns a cell that says why some runs gave no result.
-func notMeasured(reason string, runs []*Run) ScorecardCell {
-	return ScorecardCell{State: ScorecardNotMeasured, Text: string(ScorecardNotMeasured) + ": " + reason, Runs: scoreRunIDs(runs)}
 }
 
 // whyNoValue explains why complete runs have no value of a metric.
@@ -305,58 +299,19 @@ func whyNoValue(m Metric, rows []*Row) string {
 
 // missing explains why a column has no result for a workload.
 func (b *scoring) missing(l *scoredLoad, column int) ScorecardCell {
-	attempts := l.attempts[column]
-	if len(attempts) == 0 {
-		for _, part := range l.Parts {
-			if op, err := sample.ParseOp(part.Op); err == nil && slices.ContainsFunc(op.Needs(), b.lacks(column)) {
-				return scoreWithout(ScorecardNotSupported)
-			}
-		}
-		return scoreWithout(ScorecardNotMeasured)
+	ops := make([]string, len(l.Parts))
+	for i, part := range l.Parts {
+		ops[i] = part.Op
 	}
-	if slices.ContainsFunc(attempts, l.shown) {
-		attempts = slices.DeleteFunc(slices.Clone(attempts), func(r *Run) bool { return !l.shown(r) })
-	}
-	runs := countedRuns(attempts)
-	switch {
-	case slices.ContainsFunc(runs, func(r *Run) bool { return r.workload != nil }):
-		return notMeasured("other settings", runs)
-	case slices.ContainsFunc(runs, func(r *Run) bool { return r.State == record.Complete && r.LostNodes > 0 }):
-		return notMeasured("lost a node", runs)
-	case slices.ContainsFunc(runs, func(r *Run) bool { return r.State == record.Complete }):
-		return notMeasured("not recorded", runs)
-	case len(runs) > 0:
-		return ScorecardCell{State: ScorecardFailed, Text: "all runs failed", Runs: scoreRunIDs(runs)}
-	}
-	return notMeasured(string(attempts[len(attempts)-1].State), attempts)
+	return convertCell(b.columns.Missing(column, ops, l.setting, l.attempts[column]))
 }
 
-// byColumn splits selected runs by their columns.
-func (b *scoring) byColumn(runs []*Run) [][]*Run {
-	return splitRuns(runs, len(b.runs), func(r *Run) int { return b.column[r] })
-}
-
-// splitRuns sorts runs into n lists. It omits the runs whose list is -1.
-func splitRuns(runs []*Run, n int, list func(*Run) int) [][]*Run {
-	lists := make([][]*Run, n)
-	for _, r := range runs {
-		if i := list(r); i >= 0 {
-			lists[i] = append(lists[i], r)
-		}
+// addDataLoss adds a row for a write-only workload that cuts the power. In such a workload,
+// verification fails if an acknowledged write is lost.
+func (b *scoring) addDataLoss(l *scoredLoad) {
+	if slices.ContainsFunc(l.Parts, func(p Part) bool { return usageOf(p.Op) != usesWrites || watched(p.Op) }) {
+		return
 	}
-	return lists
-}
-
-// addFailed adds a row for a workload in which every run failed.
-func (b *scoring) addFailed(runs []*Run) {
-	ref := fmt.Sprintf("%s@%d", runs[0].Workload, runs[0].WorkloadVersion)
-	row := ScorecardRow{Group: scorePerformance, Name: "Workload " + ref, Ref: ref}
-	for _, own := range splitRuns(runs, len(b.runs), b.columnOf) {
-		cell := scoreWithout(ScorecardNotMeasured)
-		if len(own) > 0 {
-			cell = ScorecardCell{State: ScorecardFailed, Text: "all runs failed", Runs: scoreRunIDs(own)}
-		}
-		row.Cells = append(row.Cells, cell)
-	}
-	b.card.Rows = append(b.card.Rows, row)
+	row := ScorecardRow{Group: scoreFaults, Workload: l.Workload, Ref: l.Ref(), Conditions: "all runs"}
+	b.addProperties(row, b.columns.DataLoss(b.convertRuns(l.selected))...)
 }
