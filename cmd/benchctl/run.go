@@ -81,7 +81,8 @@ exclusions (see docs/measuring/experiments.md). Flags override the file's lists.
 
 To continue an experiment that was interrupted or has failed runs, pass its number
 to --resume. Only the missing runs are executed. With --repeat, the experiment
-is first extended to that many repeats in total.`,
+is first extended to that many repeats in total. A lower number ends an
+unfinished extension early.`,
 		Example: `  benchctl run
   benchctl run --nodes 1,3,5 --threads 1,10,50 --repeat 6
   benchctl run read-write --param reads=0,50,100 --duration 10s

@@ -40,7 +40,8 @@ func (e *archivedExperiment) includeExtension() error {
 }
 
 // ExtendExperiment archives the runs of a longer plan that follow the `planned` runs of the
-// experiment's current plan. Readers then get the longer plan. The caller must own the
+// experiment's current plan. Readers then get the longer plan. The plan may instead end an earlier
+// extension, after its last run with a result. The caller must own the
 // experiment: see [Archive.ResumeExperiment].
 func (a *Archive) ExtendExperiment(ctx context.Context, id int64, planned int, plan json.RawMessage) error {
 	return a.commitDurably(ctx, fmt.Sprintf("extend experiment %d", id), func(tx *sql.Tx) error {
@@ -58,15 +59,30 @@ func (a *Archive) ExtendExperiment(ctx context.Context, id int64, planned int, p
 		if err != nil {
 			return err
 		}
-		if original+len(current.Runs) != planned || len(longer.Runs) <= planned {
+		current.First = original
+		listed := original + len(current.Runs)
+		if current.Len() != planned || len(longer.Runs) < listed || longer.Len() == planned {
 			return archiveErrorf(ErrUnderWay, "the plan of experiment %d has changed in the meantime: run the command again", id)
 		}
-		text, err := json.Marshal(design.Extension{First: original, Runs: append(current.Runs, longer.Runs[planned:]...), Secrets: longer.Secrets})
+		if err := checkNoResultFrom(ctx, tx, id, longer.Len()); err != nil {
+			return err
+		}
+		text, err := json.Marshal(design.Extension{First: original, Runs: append(current.Runs, longer.Runs[listed:]...), Secrets: longer.Secrets, End: longer.End})
 		if err != nil {
 			return err
 		}
 		return setExtension(ctx, tx, id, string(text))
 	})
+}
+
+// checkNoResultFrom fails if a run at or after a position has completed or failed.
+func checkNoResultFrom(ctx context.Context, tx *sql.Tx, experiment int64, position int) error {
+	const query = "select coalesce(max(repeat) + 1, 0) from runs where experiment = ? and position >= ? and state in ('complete', 'failed')"
+	var repeats int
+	if err := tx.QueryRowContext(ctx, query, experiment, position).Scan(&repeats); err != nil || repeats == 0 {
+		return err
+	}
+	return archiveErrorf(ErrArchive, "experiment %d has a complete or failed run in repeat %d, so its extension cannot end earlier", experiment, repeats)
 }
 
 func setExtension(ctx context.Context, tx *sql.Tx, id int64, document string) error {
@@ -100,9 +116,12 @@ func (m *merger) mergeExtensions(ctx context.Context, here *index, tx *sql.Tx) (
 		for shared < min(len(own.Runs), len(source.Runs)) && bytes.Equal(own.Runs[shared], source.Runs[shared]) {
 			shared++
 		}
-		switch shared {
-		case len(source.Runs):
-		case len(own.Runs):
+		switch {
+		case shared == len(source.Runs) && source.Len() <= own.Len():
+		case shared == len(source.Runs), shared == len(own.Runs):
+			if e.extension, err = joinExtensions(own, source); err != nil {
+				return nil, err
+			}
 			here.extensions[e.UID] = e.extension
 			if id, present := here.experiments[e.UID]; present && tx != nil {
 				if err := setExtension(ctx, tx, id, e.extension); err != nil {
@@ -114,4 +133,17 @@ func (m *merger) mergeExtensions(ctx context.Context, here *index, tx *sql.Tx) (
 		}
 	}
 	return diverged, nil
+}
+
+// joinExtensions returns the longer of two extensions with the later of their ends, because the
+// runs up to either end may have results.
+func joinExtensions(a, b design.Extension) (string, error) {
+	if len(a.Runs) < len(b.Runs) {
+		a, b = b, a
+	}
+	if a.End > 0 {
+		a.End = max(a.End, b.Len())
+	}
+	text, err := json.Marshal(a)
+	return string(text), err
 }

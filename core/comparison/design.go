@@ -28,6 +28,8 @@ type runDesign struct {
 	looks   []int        // see design.Run.EarlierLooks
 	// adaptive is the most repeats that an adaptive gate allowed for the run's combination, or 0.
 	adaptive int
+	// unreached is the planned repeats of the unfinished extension that added the run, or 0.
+	unreached int
 }
 
 // plannedSide is one combination of an experiment that ran until it was decided.
@@ -122,10 +124,16 @@ func (d designReader) read(archived record.Design) error {
 			runs, used[r.WorkloadSHA256] = append(runs, r), true
 		}
 	}
-	sides := d.sidesOf(plan, used)
+	reached := -1
+	for _, r := range runs {
+		if design.HasResult(r.State) {
+			reached = max(reached, r.Position)
+		}
+	}
+	sides, unreached := d.sidesOf(plan, used), plan.UnreachedRepeats(reached)
 	clusters := map[string]int64{} // the current cluster, by deployment
 	for _, r := range runs {
-		side, of := sides[r.Position], runDesign{looks: plan.Runs[r.Position].EarlierLooks}
+		side, of := sides[r.Position], runDesign{looks: plan.Runs[r.Position].EarlierLooks, unreached: unreached[r.Position]}
 		if side.deployment != "" {
 			if clusters[side.deployment] == 0 || replacedCluster(r) {
 				clusters[side.deployment] = r.ID

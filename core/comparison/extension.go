@@ -32,7 +32,7 @@ func looksAt(a, b []*Row, now stats.Sizes) (looks earlierLooks) {
 		}
 		looks = append(looks, look)
 	}
-	return looks
+	return reserveLooks(looks, a, b, now)
 }
 
 // valuesAtLooks returns how many repeats the rows had at each earlier look. If they come from
@@ -81,7 +81,7 @@ func (c *Cell) followsVerdict() bool {
 // earlierRegression describes the look at which a result regressed, or returns "". Otherwise a
 // short extension would pass a failed gate, only because its intervals are wider.
 func (t thresholdTest) earlierRegression(c Compared, level float64) string {
-	for i, look := range c.looks() {
+	for i, look := range c.pastLooks() {
 		var values [2][]stats.Value
 		for side, n := range [2]int{look.A, look.B} {
 			values[side] = slices.SortedStableFunc(slices.Values(c.values[side]), func(a, b stats.Value) int { return a.Block - b.Block })[:n]
@@ -101,7 +101,7 @@ func (t thresholdTest) earlierRegression(c Compared, level float64) string {
 func (d *Differences) extendedAfterVerdict() []Caveat {
 	var repeats []int
 	for _, c := range d.Compared() {
-		if c.followsVerdict() {
+		if c.followsVerdict() && !c.endsEarly() {
 			last := c.looks()[len(c.looks())-1]
 			repeats = append(repeats, min(last.A, last.B))
 		}
@@ -150,7 +150,7 @@ func (s *Summary) repeatsToExtendTo() int {
 	primary := slices.DeleteFunc(all, func(c Compared) bool { return !c.Primary || !c.Difference.Enough || c.Confidence == 0 })
 	for _, c := range primary {
 		if c.Outcome == Inconclusive {
-			looks := append(slices.Clone(c.looks()), stats.Sizes{A: c.Difference.A, B: c.Difference.B})
+			looks := append(slices.Clone(c.pastLooks()), stats.Sizes{A: c.Difference.A, B: c.Difference.B})
 			return max(n, stats.RepeatsAt(s.RepeatsNeeded, 1-c.Confidence, looks.level(c.Difference, Significance/float64(len(primary)))))
 		}
 	}

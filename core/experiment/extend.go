@@ -82,7 +82,10 @@ func (p *Plan) combinations() ([]Run, error) {
 
 // Extend returns a longer version of the plan's archived document, in which every combination has
 // at least the given number of repeats. The added runs have the order and seeds that they would
-// have in a new plan. The result is nil if there is nothing to add.
+// have in a new plan. The result is nil if there is nothing to change.
+//
+// Fewer repeats than an earlier extension has planned end that extension there, unless a later
+// run is complete.
 func (p *Plan) Extend(document []byte, repeats int, earlier Earlier) ([]byte, error) {
 	if err := checkNumber("repeats", hint.ChangeRepeat, repeats, limits.Runs.Int()); err != nil {
 		return nil, err
@@ -95,12 +98,52 @@ func (p *Plan) Extend(document []byte, repeats int, earlier Earlier) ([]byte, er
 	case design.Budget:
 		return nil, errkind.Errorf(ErrNumber, "a gate with a budget cannot be extended, because its significance level depends on its maximum number of repeats: start a new experiment")
 	}
-	if err := p.CheckSecrets(p.Runs); err != nil { // combinations may differ only in a secret
+	archived, err := design.Decode(document)
+	if err != nil || len(archived.Runs) != len(p.Runs)+len(p.cancelled) {
+		return nil, errkind.Errorf(ErrPlan, "the document is not that of the plan")
+	}
+	end, endsEarly := archived.EndAfter(repeats)
+	if endsEarly {
+		err = checkEnd(archived, end, earlier)
+	} else {
+		whole := *p
+		whole.Runs = slices.Concat(p.Runs, p.cancelled)
+		err = whole.addRepeats(archived, repeats, earlier)
+	}
+	archived.End = end
+	if err != nil || archived.Len() == len(p.Runs) {
 		return nil, err
+	}
+	return archived.Encode()
+}
+
+// checkEnd rejects an end of an extension that would discard results.
+func checkEnd(archived *design.Plan, end int, earlier Earlier) error {
+	measured := 0
+	for _, c := range earlier.Complete {
+		if c.Position >= end && c.Position < len(archived.Runs) {
+			measured = max(measured, archived.Runs[c.Position].Repeat+1)
+		}
+	}
+	if measured > 0 {
+		return errShortened(measured, archived.Runs[end].Repeat)
+	}
+	return nil
+}
+
+func errShortened(from, to int) error {
+	return hint.With(hint.ChangeRepeat, errkind.Errorf(ErrNumber, "the experiment already has %s, and cannot be shortened to %d", count(from, "repeat"), to))
+}
+
+// addRepeats adds runs to the plan's document. They are copied from the document, in which secrets
+// are still masked.
+func (p *Plan) addRepeats(longer *design.Plan, repeats int, earlier Earlier) error {
+	if err := p.CheckSecrets(p.Runs); err != nil { // combinations may differ only in a secret
+		return err
 	}
 	combinations, err := p.combinations()
 	if err != nil {
-		return nil, err
+		return err
 	}
 	sides, planned, fewest, total := p.Sides(), make([]int, len(p.Runs)), len(p.Runs), 0.0
 	for _, side := range sides {
@@ -112,20 +155,15 @@ func (p *Plan) Extend(document []byte, repeats int, earlier Earlier) ([]byte, er
 	}
 	switch {
 	case repeats < fewest:
-		return nil, hint.With(hint.ChangeRepeat, errkind.Errorf(ErrNumber, "the experiment already has %s, and cannot be shortened to %d", count(fewest, "repeat"), repeats))
+		return errShortened(fewest, repeats)
 	case repeats == fewest:
-		return nil, nil
+		return nil
 	}
 	if err := checkRunCount(total); err != nil {
-		return nil, err
+		return err
 	}
 	if err := checkTotalDuration(combinations); err != nil {
-		return nil, err
-	}
-	// The added runs are copied from the document, in which secrets are still masked.
-	longer, err := design.Decode(document)
-	if err != nil || len(longer.Runs) != len(p.Runs) {
-		return nil, errkind.Errorf(ErrPlan, "the document is not that of the plan")
+		return err
 	}
 	looks := p.looksAfter(earlier)
 	for _, next := range p.repeated(combinations) {
@@ -138,12 +176,12 @@ func (p *Plan) Extend(document []byte, repeats int, earlier Earlier) ([]byte, er
 		longer.Runs = append(longer.Runs, run)
 		for variable, numbers := range longer.Secrets {
 			if len(numbers) != run.Position {
-				return nil, errkind.Errorf(ErrPlan, "read the plan: `secret_numbers` does not list every run")
+				return errkind.Errorf(ErrPlan, "read the plan: `secret_numbers` does not list every run")
 			}
 			longer.Secrets[variable] = append(numbers, numbers[side])
 		}
 	}
-	return longer.Encode()
+	return nil
 }
 
 // looksAfter returns the value of Run.EarlierLooks for runs that are added now, by the position of

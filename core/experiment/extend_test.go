@@ -9,6 +9,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/benchctl/benchctl/core/internal/design"
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -152,6 +154,37 @@ func TestCouldBePaired(t *testing.T) {
 		c.change(&s)
 		if got := parsedPlan(t, archivedPlanOf(t, s)).CouldBePaired(); got != c.want {
 			t.Errorf("%s: %t", name, got)
+		}
+	}
+}
+
+func TestEndAnExtension(t *testing.T) {
+	s := spec(t)
+	s.Repeat = 2
+	document := extendedTo(t, archivedPlanOf(t, s), 2, 6)
+	block := len(parsedPlan(t, document).Runs) / 6
+	archived, err := design.Decode(document)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for last, want := range map[int]int{0: 2, 2*block - 1: 2, 2 * block: 3, 5 * block: 0} {
+		runs := []record.Run{{Position: last, State: record.Failed}, {Position: last + 1, State: record.Interrupted}}
+		if got := archived.EarliestEnd(runs); got != want {
+			t.Errorf("after position %d the earliest end is %d, want %d", last, got, want)
+		}
+	}
+	for repeats, complete := range map[int]int{1: 0, 3: 3 * block} {
+		if _, err := parsedPlan(t, document).Extend(document, repeats, Earlier{Complete: []Completed{{Position: complete}}}); !errors.Is(err, ErrNumber) {
+			t.Errorf("end at %d repeats with position %d complete: %v", repeats, complete, err)
+		}
+	}
+	for _, repeats := range []int{2, 4, 6, 3, 8} {
+		document, s.Repeat = extendedTo(t, document, 2, repeats), repeats
+		if diff := cmp.Diff(runOrder(parsedPlan(t, archivedPlanOf(t, s))), runOrder(parsedPlan(t, document))); diff != "" {
+			t.Errorf("%d repeats: %s", repeats, diff)
+		}
+		if extendedTo(t, document, 2, repeats) != nil {
+			t.Errorf("%d repeats changed the plan twice", repeats)
 		}
 	}
 }

@@ -162,6 +162,7 @@ type Plan struct {
 	hashes     map[string]string               // of the workloads, by name@version; see NoteArchived
 	secrets    secretNumbers                   // of an archived plan
 	unshuffled []int                           // of an archived plan: see design.Plan
+	cancelled  []Run                           // follow Runs, if an extension was ended
 }
 
 // NewPlan expands a spec into runs. Each repeat executes every combination once, in an

@@ -105,3 +105,60 @@ func TestAShortExtensionDoesNotPassAFailedGate(t *testing.T) {
 		t.Errorf("before: %+v, after: %+v", before, after)
 	}
 }
+
+// The user sees the result after every repeat, and ends the extension at the first false verdict.
+func TestFalseVerdictsOfExtensionsThatEndEarly(t *testing.T) {
+	for name, repeats := range map[string][]int{"from too few": {2, trials(8, 24)}, "after a verdict": {6, trials(10, 30)}} {
+		t.Run(name, func(t *testing.T) {
+			s := extended(t, repeats...)
+			noise, n, different, refused := rand.New(rand.NewPCG(4, 5)), trials(5, 1000), 0, 0
+			for range n {
+				s.execute(func(experiment.Run) float64 { return 1000 * math.Exp(0.05*noise.NormFloat64()) })
+				all, wrong, alarm := s.measured.Runs, false, false
+				for seen := repeats[0]; seen <= repeats[1]; seen++ {
+					s.measured.Runs = all[:2*seen]
+					_, cells, gate := s.look(seen)
+					wrong, alarm = wrong || slices.ContainsFunc(cells, differs), alarm || len(gate.With(comparison.GateRegressed)) > 0
+				}
+				if wrong {
+					different++
+				}
+				if alarm {
+					refused++
+				}
+			}
+			checkRate(t, different, n)
+			checkRate(t, refused, n)
+		})
+	}
+}
+
+func TestEarlyEndsShareTheLevelThatThePlannedEndLeaves(t *testing.T) {
+	s, noise := extended(t, 6, 11), rand.New(rand.NewPCG(4, 4))
+	s.execute(func(r experiment.Run) float64 {
+		return map[string]float64{"a": 200, "b": 100}[r.Store] + noise.Float64()
+	})
+	all := s.measured.Runs
+	_, _, whole := s.look(11)
+	for seen, divisor := range map[int]float64{7: 3, 8: 6, 10: 15, 11: 1} {
+		s.measured.Runs = all[:2*seen]
+		d, _, gate := s.look(seen)
+		if got := (1 - whole.Confidence) / (1 - gate.Confidence); math.Abs(got-divisor) > 1e-6 {
+			t.Errorf("%d repeats have 1/%v of the level of the planned end, want 1/%v", seen, got, divisor)
+		}
+		if len(gate.With(comparison.GateRegressed)) != 3 || warns(d.Caveats, warning.ExtensionCutShort) != (seen < 11) {
+			t.Errorf("%d repeats: the gate %+v and the warnings %v", seen, gate, d.Caveats)
+		}
+	}
+}
+
+func TestEndingAnExtensionDoesNotPassAFailedGate(t *testing.T) {
+	s := extended(t, 6, 8)
+	s.execute(func(r experiment.Run) float64 {
+		return map[string]float64{"a": 100, "b": []float64{90, 98, 93, 95, 91, 97, 100, 100}[r.Repeat]}[r.Store]
+	})
+	s.measured.Runs = s.measured.Runs[:14]
+	if _, _, gate := s.look(7); gate.Err() == nil {
+		t.Errorf("the gate passed: %+v", gate)
+	}
+}

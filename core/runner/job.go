@@ -80,6 +80,9 @@ func (j *Job) Execute(ctx context.Context) (*Result, error) {
 		}
 	}
 	if len(j.Runs) == 0 {
+		if err := j.archiveEnd(ctx); err != nil {
+			return nil, err
+		}
 		result.Outcome.Complete = len(j.Earlier.Complete)
 	} else {
 		j.noteArchived(ctx)
@@ -169,13 +172,8 @@ func (j *Job) execute(ctx context.Context) (none experiment.Outcome, err error) 
 	if j.Earlier.Experiment == 0 {
 		return executor.Execute(ctx, j.Plan)
 	}
-	if err := j.archive.ResumeExperiment(ctx, j.Earlier.Experiment); err != nil {
+	if err := j.claimExperiment(ctx); err != nil {
 		return none, err
-	}
-	if added := j.extension; added.document != nil {
-		if err := j.archive.ExtendExperiment(ctx, j.Earlier.Experiment, added.planned, added.document); err != nil {
-			return none, err
-		}
 	}
 	// Another process may have completed runs since the checks. This process now owns the
 	// experiment, so that cannot happen again.
@@ -196,7 +194,7 @@ func (j *Job) failure(ctx context.Context, outcome experiment.Outcome, err error
 	case ctx.Err() != nil && errors.Is(err, archive.ErrArchive):
 		return fmt.Errorf("interrupted: %s: %w", complete, err)
 	case ctx.Err() != nil:
-		return fmt.Errorf("interrupted: %s, and the partial results of the last run are saved", complete)
+		return fmt.Errorf("interrupted: %s, and the partial results of the last run are saved%s", complete, j.adviseEnd(context.WithoutCancel(ctx), outcome.Experiment))
 	case err != nil:
 		return launcher.AsUsage(err)
 	case j.Plan.Capacity != nil: // a failed run is a failed step, which the verdict reports

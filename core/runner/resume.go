@@ -20,7 +20,7 @@ type Resumption struct {
 	Experiment int64
 	// Repeat, if it is not 0, extends the experiment to this many repeats in total. Later
 	// verdicts allow for the verdict that could be seen before. An experiment that runs until it
-	// is decided cannot be extended.
+	// is decided cannot be extended. Fewer repeats than an unfinished extension has planned end it.
 	Repeat int
 	// TrustPlan accepts a plan that names files, programs or endpoints, although it last ran
 	// on another machine or before the last reboot.
@@ -50,7 +50,8 @@ func (r Runner) PrepareResume(ctx context.Context, what Resumption) (*Job, error
 	if err != nil {
 		return nil, errors.Join(err, from.Close())
 	}
-	if j.archive = from; len(j.Runs) == 0 {
+	j.archive = from
+	if len(j.Runs) == 0 {
 		return j, nil
 	}
 	if err = j.checkDecidable(); err == nil {
@@ -104,12 +105,6 @@ func (r Runner) resumedJob(ctx context.Context, from *archive.Archive, what Resu
 	j, err := r.newJob(plan, missing)
 	j.Earlier, j.extension = earlier, added
 	return j, err
-}
-
-// extension is a longer plan that is archived when the job is executed.
-type extension struct {
-	planned  int    // the number of runs before
-	document []byte // nil unless the job extends its experiment
 }
 
 // checkTrust rejects a plan that names files, programs or endpoints, because the archive may be

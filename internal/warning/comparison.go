@@ -23,6 +23,13 @@ var (
 		Effect:   "That verdict spent most of the 5 % error rate. Later verdicts share the rest, so their confidence level is higher.",
 		Remedy:   "None is needed. An experiment that is planned with all its repeats has narrower intervals.",
 	})
+	ExtensionCutShort = define(Kind{
+		Code: "extension-cut-short", Scope: run, Severity: note,
+		Template: "the extension has not reached its {planned} planned repeats, so the intervals of differences are wider",
+		Meaning:  "An extension was interrupted or ended early, or is in progress.",
+		Effect:   "The results could have influenced when it stopped, so every added repeat counts as an interim analysis.",
+		Remedy:   "If a result is inconclusive, resume the experiment with the planned number of repeats.",
+	})
 	NotSteady = define(Kind{
 		Code: "not-steady", Scope: run, Severity: caution,
 		Template: "not at steady state, so results and verdicts may change with a longer warm-up: {series}",

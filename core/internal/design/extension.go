@@ -3,6 +3,7 @@ package design
 import (
 	"encoding/json"
 	"errors"
+	"fmt"
 )
 
 // Extension holds the planned runs that were added to an experiment. The original plan and each
@@ -11,6 +12,7 @@ type Extension struct {
 	First   int               `json:"first"` // the position of the first added run
 	Runs    []json.RawMessage `json:"runs"`
 	Secrets json.RawMessage   `json:"secret_numbers,omitempty"` // of the whole plan
+	End     int               `json:"end,omitempty"`            // see Plan.End
 }
 
 // DecodeExtension decodes an extension, which may be empty. A plan is an extension that begins at
@@ -34,6 +36,9 @@ func (x Extension) AppendTo(plan []byte) (_ []byte, err error) {
 	}
 	if x.Secrets != nil {
 		fields["secret_numbers"] = x.Secrets
+	}
+	if x.End > 0 {
+		fields["end"] = fmt.Append(nil, x.End)
 	}
 	return json.Marshal(fields)
 }

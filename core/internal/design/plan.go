@@ -32,6 +32,9 @@ type Plan struct {
 	// Unshuffled lists the positions of the first repeat in the order of the spec's lists, from
 	// which an extension shuffles further repeats.
 	Unshuffled []int `json:"unshuffled,omitempty"`
+	// End, unless it is 0, is the position at which an extension was ended. The runs from there on
+	// are cancelled, but stay in the plan because the statistics depend on them.
+	End int `json:"end,omitempty"`
 }
 
 // Terms are the settings shared by all runs. Package experiment explains their fields, and those
@@ -163,5 +166,5 @@ func CountRuns(document []byte) int {
 	if err != nil {
 		return 0
 	}
-	return len(p.Runs)
+	return p.Len()
 }
