@@ -18,8 +18,8 @@ import (
 )
 
 // round is one repeat of one or more paired comparisons: its sides are deployed together and take
-// turns. The runs of a round either all complete or all count as incomplete, so a complete
-// run can always be compared with the other sides.
+// turns. A failure withdraws the sides on its cluster, and the others go on while at least two
+// remain, so a complete run can always be compared with another side.
 type round struct {
 	execution *execution
 	sides     []*side
@@ -40,6 +40,9 @@ type side struct {
 	closing atomic.Bool               // set once the side is given its last turn
 
 	inSlices slicedCPU
+
+	loading     context.Context // canceled when the side is withdrawn, or the round is aborted
+	stopLoading context.CancelFunc
 
 	waiting chan struct{}   // closed when the load is about to wait for its first turn
 	alive   context.Context // canceled when the load returns; nil if it was not started
@@ -62,16 +65,17 @@ func (e *execution) executeRound(ctx context.Context, experiment int64, runs []R
 	defer abort()
 	r := &round{execution: e, abort: abort}
 	err := r.begin(ctx, experiment, runs)
-	measured := err == nil && r.failed() == nil && r.load(loading)
+	measured := err == nil && r.load(loading)
 	for _, s := range r.sides {
 		s.clean(ctx, s.prepared, s.failure)
 	}
 	for _, s := range r.sides {
 		s.failure = cmp.Or(s.failure, e.deployments.release(s.deployment, s.run, true))
 	}
-	interrupted, failed := ctx.Err() != nil, r.failed()
+	interrupted := ctx.Err() != nil
 	var ends []runOutcome
 	for _, s := range r.sides {
+		failed := r.abandonedFor(s)
 		stopped := interrupted || s.failure == nil && (failed != nil || !measured)
 		if stopped && !interrupted && failed != nil {
 			warn(s.writer, s.run, warning.RoundAbandoned.New(warning.ID("run", failed.writer.ID()), warning.Detail(failed.name)))
@@ -99,23 +103,23 @@ func (r *round) begin(ctx context.Context, experiment int64, runs []Run) (err er
 	return nil
 }
 
-// failed returns the first side that has failed, or nil. No load may be running.
-func (r *round) failed() *side {
-	if i := slices.IndexFunc(r.sides, func(s *side) bool { return s.failure != nil }); i >= 0 {
-		return r.sides[i]
-	}
-	return nil
-}
-
 // load deploys the sides one after the other and lets them take turns. It waits for all
-// loads to return, and reports whether all sides took all their turns.
+// loads to return, and reports whether the remaining sides took all their turns.
 func (r *round) load(ctx context.Context) bool {
 	r.shareClusters()
-	for _, s := range ownersFirst(r.sides) {
-		if ctx.Err() == nil {
-			s.start(ctx)
+	for _, s := range r.sides {
+		s.loading, s.stopLoading = context.WithCancel(ctx)
+	}
+	for _, s := range r.sides {
+		if s.failure != nil {
+			s.withdraw()
 		}
-		if ctx.Err() == nil && s.sharesCluster() && !s.isGuest() {
+	}
+	for _, s := range ownersFirst(r.sides) {
+		if !s.withdrawn() {
+			s.start(s.loading)
+		}
+		if !s.withdrawn() && s.sharesCluster() && !s.isGuest() {
 			s.shared.admitGuests()
 		}
 	}
@@ -124,18 +128,11 @@ func (r *round) load(ctx context.Context) bool {
 		err = newSchedule(r).run(ctx)
 	}
 	r.abort()
-	for _, s := range r.sides {
-		if s.alive != nil {
-			<-s.alive.Done()
-		}
-	}
+	r.awaitWithdrawn()
 	for _, s := range r.sides {
 		if s.sharesCluster() && !s.isGuest() && s.journal.begun() {
 			s.shared.archive()
 		}
-	}
-	if turn, ok := errors.AsType[*turnError](err); ok {
-		turn.side.failure = cmp.Or(turn.side.failure, turn.error)
 	}
 	return err == nil
 }
@@ -153,7 +150,7 @@ func (s *side) start(ctx context.Context) {
 		}
 		s.failure = err
 		if !s.closing.Load() { // after the last turn, let the other sides finish: they may have violations to report
-			s.round.abort()
+			s.withdraw()
 		}
 	}()
 	select {
@@ -162,17 +159,28 @@ func (s *side) start(ctx context.Context) {
 	}
 }
 
-// turnError is an error from one side's turn.
-type turnError struct {
-	error
-	side *side
-}
+// turnError is an error from a side's own turn.
+type turnError struct{ error }
 
 // failureGrace is how long a load may take to report why a turn has failed.
 const failureGrace = 5 * time.Second
 
-// take gives the side a turn. ctx is the round's context.
+// take gives the side a turn. ctx is the round's context. The result is empty if the side is
+// withdrawn, which is an error only if the round cannot go on.
 func (s *side) take(ctx context.Context, turn protocol.Turn) (protocol.TurnResult, error) {
+	result, err := s.executeTurn(s.loading, turn)
+	if err == nil {
+		return result, nil
+	}
+	s.withdraw()
+	s.round.awaitWithdrawn()
+	if own, ok := errors.AsType[*turnError](err); ok {
+		s.failure = cmp.Or(s.failure, own.error)
+	}
+	return protocol.TurnResult{}, ctx.Err()
+}
+
+func (s *side) executeTurn(ctx context.Context, turn protocol.Turn) (protocol.TurnResult, error) {
 	if err := ctx.Err(); err != nil {
 		return protocol.TurnResult{}, err
 	}
@@ -187,7 +195,7 @@ func (s *side) take(ctx context.Context, turn protocol.Turn) (protocol.TurnResul
 	case err == nil && result.Finished:
 		<-s.alive.Done()
 	case err == nil:
-		return result, &turnError{fmt.Errorf("plugin %s did not end the run in its last turn", s.run.Store), s}
+		return result, &turnError{fmt.Errorf("plugin %s did not end the run in its last turn", s.run.Store)}
 	default:
 		select {
 		case <-s.alive.Done():
@@ -200,7 +208,7 @@ func (s *side) take(ctx context.Context, turn protocol.Turn) (protocol.TurnResul
 	case ctx.Err() != nil:
 		return result, ctx.Err()
 	}
-	return result, &turnError{cmp.Or(err, fmt.Errorf("plugin %s ended the run before its last turn", s.run.Store)), s}
+	return result, &turnError{cmp.Or(err, fmt.Errorf("plugin %s ended the run before its last turn", s.run.Store))}
 }
 
 // onClock sets the time of a new event from the side's clock. s may be nil.

@@ -121,7 +121,7 @@ type tally struct {
 func (c *schedule) measure(ctx context.Context, phase load.Phase) error {
 	p := &slicedPhase{schedule: c, phase: phase, latest: map[*side]*tally{}}
 	for _, s := range c.sides {
-		p.tallies = append(p.tallies, &tally{side: s})
+		p.tallies = append(p.tallies, &tally{side: s, over: s.withdrawn()})
 	}
 	groups := p.groups()
 	for cycle := 0; slices.ContainsFunc(p.tallies, func(t *tally) bool { return !t.over }); cycle++ {
@@ -145,7 +145,9 @@ func (c *schedule) measure(ctx context.Context, phase load.Phase) error {
 		c.show(phase, p.granted, p.tallies)
 	}
 	for _, t := range p.tallies {
-		t.archive(phase)
+		if !t.withdrawn() {
+			t.archive(phase)
+		}
 	}
 	return nil
 }
@@ -203,7 +205,7 @@ func (p *slicedPhase) nextTurns(until time.Duration) (turns []protocol.Turn) {
 // endsEarly reports whether one of the sides has run out of keys in a timed phase. Further
 // slices of the others could not be compared with that side.
 func (p *slicedPhase) endsEarly(sides []*tally) bool {
-	return p.phase.For > 0 && slices.ContainsFunc(sides, func(t *tally) bool { return t.over })
+	return p.phase.For > 0 && slices.ContainsFunc(sides, func(t *tally) bool { return t.over && !t.withdrawn() })
 }
 
 // alternate gives each turn to every side of a group, in a new random order each time.
@@ -246,7 +248,9 @@ func nextSlice(latency, previous, length, granted time.Duration) protocol.Turn {
 
 func slowest(tallies []*tally) (latency time.Duration) {
 	for _, t := range tallies {
-		latency = max(latency, t.latency())
+		if !t.withdrawn() {
+			latency = max(latency, t.latency())
+		}
 	}
 	return latency
 }
@@ -259,7 +263,7 @@ func (t *tally) latency() time.Duration {
 func (t *tally) slice(ctx context.Context, turn protocol.Turn) error {
 	before := t.clock.Elapsed()
 	cpuBefore, known := 0.0, false
-	if turn.Slice > 0 && t.run.Here() && ctx.Err() == nil {
+	if turn.Slice > 0 && t.run.Here() && !t.withdrawn() {
 		t.useCluster(ctx) // may scrape the cluster, which is not part of the slice
 		cpuBefore, known = t.cpuSeconds(ctx)
 	}

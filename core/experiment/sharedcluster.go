@@ -70,7 +70,8 @@ func onlyWarmsUp(l *load.Load, phase load.Phase) bool {
 // shareClusters makes each planned guest use its owner's cluster, if other processes can reach
 // that cluster. Otherwise the guest deploys its own.
 func (r *round) shareClusters() {
-	for _, sides := range groupBy(r.sides, func(s *side) string { return s.run.cluster() }) {
+	launched := slices.DeleteFunc(slices.Clone(r.sides), func(s *side) bool { return s.failure != nil })
+	for _, sides := range groupBy(launched, func(s *side) string { return s.run.cluster() }) {
 		c := &sharedCluster{owner: slices.MaxFunc(sides, func(a, b *side) int { return cmp.Compare(a.run.Threads, b.run.Threads) })}
 		if p := c.owner.prepared; !p.deployed() || p.run.Networked() || p.guarantees.Connections == 0 && p.guarantees.SharedConnections == 0 {
 			continue

@@ -226,14 +226,31 @@ func TestALostNodeCountsInEveryRunOnItsCluster(t *testing.T) {
 	}
 }
 
-func TestAFailureEndsTheWholeMatrixRound(t *testing.T) {
-	for _, call := range []string{"deploy cluster 1", "deploy cluster 4", "turn a/3/16 warm", "turn b/1/1 slice 50ms", "close cluster 2"} {
+func TestAFailureEndsOnlyTheRunsOnItsCluster(t *testing.T) {
+	for call, want := range map[string]struct{ complete, failed int }{
+		"launch a":              {6, 6},
+		"deploy cluster 1":      {9, 1},
+		"deploy cluster 4":      {9, 1},
+		"turn a/3/4 open":       {9, 1},
+		"turn a/3/16 warm":      {9, 1},
+		"turn b/1/1 slice 50ms": {9, 1},
+		"turn b/1/1 close":      {9, 1},
+		"close cluster 2":       {9, 1},
+	} {
 		t.Run(call, func(t *testing.T) {
 			w := newMatrixWorld(t)
 			broken := w.fails(call)
 			outcome, err := w.Execute(t.Context(), matrixPlan(t, repeated(1)))
-			if err != nil || outcome.Failed != 1 || strings.Count(w.ended(), "interrupted") != 11 || !errors.Is(outcome.Failure, broken) {
+			if err != nil || outcome.Failed != want.failed || outcome.Complete != want.complete || !errors.Is(outcome.Failure, broken) {
 				t.Errorf("%+v, %v: %s", outcome, err, w.ended())
+			}
+			for _, run := range w.runs {
+				if run.state == record.Complete && !strings.Contains(run.history(), "create: 5 slices") {
+					t.Errorf("a complete run lacks slices: %s", run.history())
+				}
+				if abandoned := strings.Contains(strings.Join(run.warnings, " "), "abandoned"); abandoned != (run.state == record.Interrupted) {
+					t.Errorf("a run is %s, with the warnings %q", run.state, run.warnings)
+				}
 			}
 		})
 	}

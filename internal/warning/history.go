@@ -19,7 +19,7 @@ var (
 	RoundAbandoned = define(Kind{
 		Code: "round-abandoned", Scope: run, Severity: invalid,
 		Template: "the round was abandoned because run {run} ({detail}) failed",
-		Meaning:  "Another side of a paired round failed, so this run was interrupted.",
+		Meaning:  "Another run of a paired round failed. This run was interrupted because it used the same cluster, or had no other side left.",
 		Effect:   "The run is incomplete and is not compared.",
 		Remedy:   "Fix the failure of the other run, then resume the experiment.",
 	})
