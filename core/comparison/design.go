@@ -30,6 +30,8 @@ type runDesign struct {
 	adaptive int
 	// unreached is the planned repeats of the unfinished extension that added the run, or 0.
 	unreached int
+	// replaced means that a later attempt at the same planned run is selected too.
+	replaced bool
 }
 
 // plannedSide is one combination of an experiment that ran until it was decided.
@@ -97,6 +99,24 @@ func (m *Measured) readDesigns(ctx context.Context, from Source, ids []int64, wo
 	return nil
 }
 
+// markReplaced marks the runs that a later attempt replaces. It must follow readDesigns.
+func (m *Measured) markReplaced() {
+	var attempts design.Attempts
+	for i := range m.Runs {
+		attempts.Add(&m.Runs[i])
+	}
+	if m.designs == nil {
+		m.designs = map[int64]runDesign{}
+	}
+	for i := range m.Runs {
+		if id := m.Runs[i].ID; attempts.Replaced(id) {
+			d := m.designs[id]
+			d.replaced = true
+			m.designs[id] = d
+		}
+	}
+}
+
 // designReader applies archived plans to their runs.
 type designReader struct {
 	runs      map[int64]*record.Run // lacks corrupt runs
@@ -131,6 +151,10 @@ func (d designReader) read(archived record.Design) error {
 		}
 	}
 	sides, unreached := d.sidesOf(plan, used), plan.UnreachedRepeats(reached)
+	var attempts design.Attempts
+	for _, r := range runs {
+		attempts.Add(r)
+	}
 	clusters := map[string]int64{} // the current cluster, by deployment
 	for _, r := range runs {
 		side, of := sides[r.Position], runDesign{looks: plan.Runs[r.Position].EarlierLooks, unreached: unreached[r.Position]}
@@ -145,7 +169,7 @@ func (d designReader) read(archived record.Design) error {
 		}
 		if plan.Mode() == design.UntilDecided {
 			of.planned = side
-			side.partial = side.partial || d.omitted[r.ID] && r.State == record.Complete && r.LostNodes == 0
+			side.partial = side.partial || d.omitted[r.ID] && r.State == record.Complete && r.LostNodes == 0 && !attempts.Replaced(r.ID)
 		}
 		if plan.Mode() == design.Budget {
 			of.adaptive = side.repeats
@@ -215,7 +239,7 @@ func (d designReader) bind(r design.Run, used map[string]bool) boundLoad {
 // noteDesign attaches the design of its experiment to a run.
 func (r *Run) noteDesign(d runDesign) {
 	r.runDesign = d
-	if d.planned != nil {
+	if d.planned != nil && !d.replaced {
 		d.planned.runs = append(d.planned.runs, r)
 	}
 }

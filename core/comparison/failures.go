@@ -110,7 +110,7 @@ func (r failureIndex) total(row *Row) (n int64) {
 
 // compares reports whether a run is compared.
 func (m *Measured) compares(run *Run) bool {
-	return m.Whatever || run.State == record.Complete && (run.LostNodes == 0 || m.Lost)
+	return m.Whatever || run.State == record.Complete && !run.replaced && (run.LostNodes == 0 || m.Lost)
 }
 
 // incomplete warns of runs that are excluded because they did not complete.
@@ -146,7 +146,7 @@ func (m *Measured) incomplete(runs []*Run) []Caveat {
 func (m *Measured) warnLostNodes(runs []*Run) []Caveat {
 	lost := 0
 	for _, run := range runs {
-		if run.State == record.Complete && !m.compares(run) {
+		if run.State == record.Complete && run.LostNodes > 0 && !m.compares(run) {
 			lost++
 		}
 	}

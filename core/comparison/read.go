@@ -215,6 +215,7 @@ func (m *Measured) read(ctx context.Context, from Source, needs Needs, ids []int
 	if l, ok := from.(Lenient); ok {
 		m.dropCorrupt(l.LeftOut(), ids)
 	}
+	m.markReplaced()
 	return nil
 }
 

@@ -46,6 +46,10 @@ func Lay(ctx context.Context, from *archive.Archive, ids []int64, of Of, dir str
 		return laid, fmt.Errorf("write into %s: %w", dir, cause(err))
 	}
 	defer func() { err = errors.Join(err, begun.Remove()) }()
+	ids, err = omitReplaced(ctx, from, ids)
+	if err != nil {
+		return laid, err
+	}
 	m := newMeter(progress, len(ids), 1)
 	err = eachRun(ctx, from, ids, m, func(r *run) error {
 		file := fileOf(r.Run, of, dir)

@@ -137,6 +137,10 @@ func Write(ctx context.Context, from *archive.Archive, ids []int64, of Of, forma
 	if err := format.Check(of); err != nil {
 		return 0, err
 	}
+	ids, err := omitReplaced(ctx, from, ids)
+	if err != nil {
+		return 0, err
+	}
 	if format == OpenMetrics {
 		m := newMeter(progress, len(ids), familiesOf(of))
 		err := writeOpenMetrics(ctx, from, ids, of, to, m)
