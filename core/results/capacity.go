@@ -12,7 +12,7 @@ import (
 
 // Capacities judges the searches of a plan on the runs that its experiment has so far.
 func Capacities(ctx context.Context, from *archive.Archive, id int64, plan *experiment.Plan) ([]*comparison.Capacity, error) {
-	c, err := comparison.Experiment(ctx, from, id, comparison.Needs{Latency: true, Lost: true})
+	c, err := comparison.Experiment(ctx, stepAttempts{from}, id, comparison.Needs{Latency: true, Lost: true})
 	if _, none := errors.AsType[*comparison.NoRuns](err); none {
 		c = &comparison.Comparison{}
 	} else if err != nil {

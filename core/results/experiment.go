@@ -123,6 +123,8 @@ func (r *Result) read(ctx context.Context, from *archive.Archive, criteria compa
 		r.Comparison = every
 	case r.Plan.Gate != nil:
 		r.Comparison, err = comparison.Experiment(ctx, from, r.Experiment, criteria.Needs(SetupKey))
+	case r.Plan.Capacity != nil:
+		r.Comparison, err = comparison.Experiment(ctx, stepAttempts{from}, r.Experiment, comparison.Needs{Latency: true, Lost: true})
 	default:
 		r.Comparison, err = comparison.Experiment(ctx, from, r.Experiment, comparison.Needs{Latency: true, Lost: true})
 	}

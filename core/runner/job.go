@@ -177,7 +177,7 @@ func (j *Job) execute(ctx context.Context) (none experiment.Outcome, err error) 
 	}
 	// Another process may have completed runs since the checks. This process now owns the
 	// experiment, so that cannot happen again.
-	if j.Earlier.Complete, err = completeRuns(ctx, j.archive, j.Earlier.Experiment); err != nil {
+	if j.Earlier.Complete, err = usableRuns(ctx, j.archive, j.Earlier.Experiment, j.Plan); err != nil {
 		return none, err
 	}
 	return executor.Resume(ctx, j.Plan, j.Earlier)

@@ -79,7 +79,7 @@ func (r Runner) resumedJob(ctx context.Context, from *archive.Archive, what Resu
 		return nil, err
 	}
 	earlier := experiment.Earlier{Experiment: what.Experiment, AllowChangedPlugin: what.AllowChangedPlugin}
-	if earlier.Complete, err = completeRuns(ctx, from, what.Experiment); err != nil {
+	if earlier.Complete, err = usableRuns(ctx, from, what.Experiment, plan); err != nil {
 		return nil, err
 	}
 	added := extension{planned: len(plan.Runs)}

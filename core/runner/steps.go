@@ -23,6 +23,9 @@ func (s stepScheduler) Needed(ctx context.Context, id int64, pending []experimen
 	if err != nil {
 		return nil, err
 	}
+	if _, err := dropUnjudged(ctx, s.from, id, searches, pending); err != nil {
+		return nil, err
+	}
 	for _, search := range searches {
 		for _, position := range search.Needed() {
 			if i := slices.IndexFunc(pending, func(run experiment.Run) bool { return run.Position == position }); i >= 0 {
