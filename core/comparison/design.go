@@ -32,6 +32,8 @@ type runDesign struct {
 	unreached int
 	// replaced means that a later attempt at the same planned run is selected too.
 	replaced bool
+	// cancelled means that the run has no result, and its extension was ended before it.
+	cancelled bool
 }
 
 // plannedSide is one combination of an experiment that ran until it was decided.
@@ -174,6 +176,7 @@ func (d designReader) read(archived record.Design) error {
 		if plan.Mode() == design.Budget {
 			of.adaptive = side.repeats
 		}
+		of.cancelled = r.Position >= plan.Len() && !design.HasResult(r.State)
 		d.into[r.ID] = of
 	}
 	return nil

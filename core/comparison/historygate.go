@@ -228,7 +228,7 @@ func (g *historyGate) attempts(newest *Comparison, corrupt []corruptRun) Attempt
 		}
 	}
 	for _, r := range newest.selected {
-		if at := (slot{r.Experiment, r.Position}); !ended[at] {
+		if at := (slot{r.Experiment, r.Position}); !ended[at] && !r.cancelled {
 			ended[at] = true
 			a.Missing++
 		}

@@ -64,7 +64,7 @@ func readTargetRuns(ctx context.Context, from TargetSource, runs []*Run, d *work
 		if byID[run.ID] == nil {
 			return nil, fmt.Errorf("%w: cannot read the results of run %d", ErrDocument, run.ID)
 		}
-		if !counts[run.ID] {
+		if !counts[run.ID] || run.cancelled {
 			continue
 		}
 		r := &targetRun{Run: run, account: byID[run.ID], input: metric.Input{Run: run.Run, Offered: offered[run.ID], Costs: usage[run.ID]}}
