@@ -245,7 +245,7 @@ func TestAFailureEndsOnlyTheRunsOnItsCluster(t *testing.T) {
 				t.Errorf("%+v, %v: %s", outcome, err, w.ended())
 			}
 			for _, run := range w.runs {
-				if run.state == record.Complete && !strings.Contains(run.history(), "create: 5 slices") {
+				if run.state == record.Complete && !strings.Contains(run.history(), "260ms slices") {
 					t.Errorf("a complete run lacks slices: %s", run.history())
 				}
 				if abandoned := strings.Contains(strings.Join(run.warnings, " "), "abandoned"); abandoned != (run.state == record.Interrupted) {
