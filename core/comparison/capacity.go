@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/core/internal/capacity"
 	"github.com/benchctl/benchctl/core/internal/gate"
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/internal/target"
@@ -93,24 +94,23 @@ func (s CapacityStep) count(result StepResult) (n int) {
 }
 
 func (s CapacityStep) result() StepResult {
-	switch passed, failed := s.count(StepPass), s.count(StepFail); {
-	case passed > 0 && failed > 0:
+	switch {
+	case len(s.Runs) == 0:
+		return StepNotRun
+	case s.count(StepPass) > 0 && s.count(StepFail) > 0:
 		return StepMixed
-	case failed > 0:
-		return StepFail
-	case passed > 0 && passed == len(s.Runs):
-		return StepPass
-	case len(s.Runs) > 0:
-		return StepNotJudged
 	}
-	return StepNotRun
+	return StepResult(targetResults[s.plain().Status()])
 }
 
-// unexecuted returns the positions of the step's runs that have no result.
-func (s CapacityStep) unexecuted() []int {
-	return slices.DeleteFunc(slices.Clone(s.Positions), func(position int) bool {
-		return slices.ContainsFunc(s.Runs, func(r CapacityRun) bool { return r.position == position })
-	})
+func (s CapacityStep) plain() capacity.Step {
+	step := capacity.Step{Pending: slices.Clone(s.Positions), Stopped: s.Stopped != ""}
+	for _, r := range s.Runs {
+		step.Runs = append(step.Runs, targetStatus(string(r.Result)))
+		step.Pending = slices.DeleteFunc(step.Pending, func(position int) bool { return position == r.position })
+		step.GeneratorLimited = step.GeneratorLimited || r.generatorLimited
+	}
+	return step
 }
 
 // Worst returns the worst value of a measure in any run of the step.
@@ -128,36 +128,18 @@ func (s CapacityStep) Misses(m CapacityMeasure) bool {
 	return slices.ContainsFunc(s.Runs, func(r CapacityRun) bool { return slices.Contains(r.Missed, m.Name) })
 }
 
-// best returns the index of the largest step that passed, or -1.
-func (c *Capacity) best() int {
-	for i, s := range slices.Backward(c.Steps) {
-		if s.Result == StepPass {
-			return i
-		}
+func (c *Capacity) search() (steps capacity.Search) {
+	for _, s := range c.Steps {
+		steps = append(steps, s.plain())
 	}
-	return -1
+	return steps
 }
 
 // Needed returns the positions of the runs that the search needs if all of them pass, in the
 // order of execution. The ascent goes on past every step that has a passing run, and a step
 // without one is repeated before it ends the ascent, unless the load generator was the limit.
 // The largest step that passed is repeated last.
-func (c *Capacity) Needed() (positions []int) {
-	for _, s := range c.Steps {
-		if s.count(StepPass) > 0 {
-			continue
-		}
-		left := s.unexecuted()
-		if len(left) == 0 || slices.ContainsFunc(s.Runs, func(r CapacityRun) bool { return r.generatorLimited }) {
-			break
-		}
-		positions = append(positions, left[0])
-	}
-	if best := c.best(); best >= 0 {
-		positions = append(positions, c.Steps[best].unexecuted()...)
-	}
-	return positions
-}
+func (c *Capacity) Needed() (positions []int) { return c.search().Needed() }
 
 // JudgeCapacities judges the steps of the searches of one experiment, whose runs the comparison
 // holds. Each search must have its names and planned steps.

@@ -8,9 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"gonum.org/v1/gonum/stat"
-
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/capacity"
 	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/gate"
 	"github.com/benchctl/benchctl/core/internal/metric"
@@ -25,27 +24,10 @@ func CapacityVerdict(title string, all []*Capacity, violated int) *FinalVerdict 
 	attempts := Attempts{Violated: violated}
 	v, tally := &FinalVerdict{Capacities: all, Obstacles: attempts.Obstacles()}, attempts.tally()
 	for _, c := range all {
-		tally.Results = append(tally.Results, gate.Decision{Status: c.status()})
+		tally.Results = append(tally.Results, gate.Decision{Status: c.search().Status()})
 	}
 	v.conclude(tally, finding.Verdict{Criterion: finding.ByCapacity, Title: title})
 	return v
-}
-
-func (c *Capacity) status() gate.Status {
-	switch {
-	case c.interrupted():
-		return gate.Incomplete
-	case c.Carries != nil:
-		return gate.Passed
-	case c.Steps[0].count(StepFail) > 0:
-		return gate.TargetMissed
-	}
-	return gate.TargetNotJudged
-}
-
-// interrupted reports whether the search needs runs, and was not stopped for a known reason.
-func (c *Capacity) interrupted() bool {
-	return len(c.Needed()) > 0 && !slices.ContainsFunc(c.Steps, func(s CapacityStep) bool { return s.Stopped != "" })
 }
 
 // Name names the store and its setup.
@@ -126,7 +108,7 @@ func otherMisses(n int) string {
 
 // describe sets the conclusion of a search whose steps are judged.
 func (c *Capacity) describe(omitted []record.Warning) {
-	best := c.best()
+	best := c.search().Best()
 	c.Sentence = fmt.Sprintf("%s, %s passed no step", c.Where, c.Name())
 	if c.Steps[0].count(StepFail) == 0 {
 		c.Sentence = fmt.Sprintf("%s, the capacity of %s is unknown", c.Where, c.Name())
@@ -201,14 +183,6 @@ func (c *Capacity) quotedRun(s CapacityStep, result StepResult) CapacityRun {
 	}))]
 }
 
-// A growth rate is stated only if a line explains this much of the variance of at least
-// fewestForGrowth steps, and rises by this fraction of the last value.
-const (
-	leastFit        = 0.8
-	leastRise       = 0.25
-	fewestForGrowth = 3
-)
-
 // describeGrowth returns a sentence about a measure's value at the largest step that has one,
 // and about its growth up to there. The growth is fitted to all runs.
 func (c *Capacity) describeGrowth(m CapacityMeasure) []string {
@@ -228,25 +202,15 @@ func (c *Capacity) describeGrowth(m CapacityMeasure) []string {
 	}
 	first, last, top := sizes[0], sizes[len(sizes)-1], worst[len(worst)-1]
 	text := fmt.Sprintf("%s is %s at %s", capitalized(m.Name), m.Format(top), c.Size(last))
-	if len(worst) < fewestForGrowth {
+	if len(worst) < capacity.FewestForGrowth {
 		return []string{text + "."}
 	}
-	offset, slope := stat.LinearRegression(sizes, values, nil, false)
-	if stat.RSquared(sizes, values, nil, offset, slope) >= leastFit && slope*(last-first) >= leastRise*top {
-		per := c.roundSize(last)
+	if slope, isClear := capacity.Growth(sizes, values, top); isClear {
+		per := capacity.RoundSize(last, c.Unit == workload.UnitBytes)
 		return []string{fmt.Sprintf("%s, and grows by %s per %s from %s.", text, m.Format(slope*per), strings.TrimPrefix(c.Size(per), "1 "), c.Size(first))}
 	}
 	smaller := worst[:len(worst)-1]
 	return []string{fmt.Sprintf("%s, and %s to %s at the smaller steps.", text, m.Format(slices.Min(smaller)), m.Format(slices.Max(smaller)))}
-}
-
-// roundSize returns a round size that is no larger than the given one.
-func (c *Capacity) roundSize(size float64) float64 {
-	unit := 1.0
-	for c.Unit == workload.UnitBytes && unit*1024 <= size {
-		unit *= 1024
-	}
-	return unit * math.Pow10(int(math.Floor(math.Log10(size/unit)+1e-9)))
 }
 
 func capitalized(text string) string {

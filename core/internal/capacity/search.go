@@ -1,0 +1,65 @@
+// Package capacity computes the course and the result of a capacity search from the statuses of its
+// runs.
+package capacity
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/core/internal/gate"
+)
+
+// Step is one value of the raised parameter.
+type Step struct {
+	Runs []gate.Status
+	// Pending holds the positions in the plan of the runs that have no result.
+	Pending          []int
+	GeneratorLimited bool // the load generator ran out of a resource
+	Stopped          bool // time, memory or disk space ran out
+}
+
+// Status returns the status of the step's worst run.
+func (s Step) Status() gate.Status { return gate.Worst(s.Runs...) }
+
+// Search holds steps in ascending order.
+type Search []Step
+
+// Best returns the index of the largest step that passed, or -1.
+func (s Search) Best() int {
+	for i, step := range slices.Backward(s) {
+		if step.Status() == gate.Passed {
+			return i
+		}
+	}
+	return -1
+}
+
+// Needed returns the positions of the runs that the search needs if all of them pass, in the
+// order of execution.
+func (s Search) Needed() (positions []int) {
+	for _, step := range s {
+		if slices.Contains(step.Runs, gate.Passed) {
+			continue
+		}
+		if len(step.Pending) == 0 || step.GeneratorLimited {
+			break
+		}
+		positions = append(positions, step.Pending[0])
+	}
+	if best := s.Best(); best >= 0 {
+		positions = append(positions, s[best].Pending...)
+	}
+	return positions
+}
+
+// Status returns the status of the search. It has passed if it has ended and a step has passed.
+func (s Search) Status() gate.Status {
+	switch {
+	case len(s.Needed()) > 0 && !slices.ContainsFunc(s, func(step Step) bool { return step.Stopped }):
+		return gate.Incomplete
+	case s.Best() >= 0:
+		return gate.Passed
+	case len(s) > 0 && s[0].Status() == gate.TargetMissed:
+		return gate.TargetMissed
+	}
+	return gate.TargetNotJudged
+}
