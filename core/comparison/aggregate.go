@@ -114,6 +114,7 @@ func Of(m Measured) (*Comparison, error) {
 		}
 		s = run.noteGroup(s)
 		used[run.group] |= ops.of(s.Op) // includes unselected operations, because operations affect each other
+		run.measured = true
 		run.noteThroughput(s)
 		run.notePhase(s.Phase)
 		if all = append(all, Row{run, s}); m.Keep == nil || m.Keep(&all[len(all)-1]) {

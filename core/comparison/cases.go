@@ -1,6 +1,7 @@
 package comparison
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/selection"
@@ -83,13 +84,22 @@ func (r *Run) block() block {
 	return block{experiment: r.Experiment, repeat: r.Repeat}
 }
 
+func inRunOrder(runs []*Run) []*Run {
+	byID := func(a, b *Run) int { return cmp.Compare(a.ID, b.ID) }
+	if slices.IsSortedFunc(runs, byID) {
+		return runs
+	}
+	return slices.SortedFunc(slices.Values(runs), byID)
+}
+
 // placesOf assigns a side and a block number to each run, and sets Side.Blocks.
 func placesOf(sides []*Side) map[*Run]runPlace {
 	numbers, places := map[block]int32{}, make(map[*Run]runPlace, countRuns(sides))
 	var lastSide []int // by block of the baseline
 	for i, s := range sides {
 		s.Blocks = 0
-		for _, r := range s.runs {
+		// A gate with a budget replays its looks in the order of the blocks.
+		for _, r := range inRunOrder(s.runs) {
 			of := r.block()
 			block, known := numbers[of]
 			if !known {

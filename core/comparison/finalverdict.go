@@ -85,11 +85,10 @@ func (c *Comparison) Attempts(planned int) (a Attempts) {
 		experiment int64
 		position   int
 	}
-	usable := func(r *Run) bool { return r.State == record.Complete && (r.LostNodes == 0 || r.workload != nil) }
 	settled := map[slot]bool{}
 	for _, r := range c.selected {
 		if r.State == record.Complete { // the last complete attempt counts
-			settled[slot{r.Experiment, r.Position}] = usable(r)
+			settled[slot{r.Experiment, r.Position}] = r.usable()
 		}
 	}
 	for _, r := range slices.Backward(c.selected) {
@@ -97,11 +96,11 @@ func (c *Comparison) Attempts(planned int) (a Attempts) {
 		switch {
 		case r.Verified == record.Violated:
 			a.Violated++
-		case usable(r), r.State != record.Failed && r.State != record.Complete:
+		case r.usable(), r.State != record.Failed && r.State != record.Complete:
 			continue
 		case settled[at] && r.Position >= 0:
 			a.Repeated++
-		case r.State == record.Complete:
+		case r.State == record.Complete && r.LostNodes > 0:
 			a.Lost++
 		default:
 			a.Missing++
@@ -110,6 +109,15 @@ func (c *Comparison) Attempts(planned int) (a Attempts) {
 	}
 	a.Missing += max(0, planned-len(settled))
 	return a
+}
+
+// usable reports whether a run has a result. One that measured nothing has none, unless its phases
+// were omitted on purpose.
+func (r *Run) usable() bool {
+	if r.LostNodes > 0 && r.workload == nil {
+		return false
+	}
+	return r.State == record.Complete && (r.measured || len(r.omittedPhases()) > 0)
 }
 
 // Judgement holds everything that a verdict depends on.

@@ -46,6 +46,7 @@ type Run struct {
 	grouped    bool                      // the rows have client groups
 	achieved   map[Part]float64          // throughput of all operations, by fixed-rate phase or client group
 	unsettled  bool                      // the run was not measured at steady state
+	measured   bool                      // the run is compared, and has an operation in a measured phase
 	phases     map[string]bool           // the measured phases; nil unless the run has warnings
 	ceilings   []string                  // the phases whose rate search ended at its ceiling
 	timedOut   []string                  // the phases in which operations timed out
