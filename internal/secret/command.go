@@ -27,6 +27,9 @@ func (s *Set) Args(args []string) []string {
 }
 
 func (s *Set) argument(previous, arg string) string {
+	if previous == scriptFlag {
+		return s.script(arg)
+	}
 	if strings.HasPrefix(previous, "-") && !strings.Contains(previous, "=") && !strings.HasPrefix(arg, "-") {
 		if _, ok := start(previous, arg); ok {
 			return s.Value(previous, arg)
@@ -34,7 +37,7 @@ func (s *Set) argument(previous, arg string) string {
 	}
 	prefix := settingPattern.FindString(arg)
 	name, value := strings.TrimSuffix(prefix, "="), arg[len(prefix):]
-	if slices.Contains(settingFlags, name) {
+	if slices.Contains(settingFlags, name) || name == scriptFlag {
 		return prefix + s.argument(name, value)
 	}
 	if _, option, ok := strings.Cut(name, "."); ok && previous == "--option" {

@@ -33,6 +33,8 @@ type Set struct {
 	mu       sync.RWMutex
 	literals []literal // the longest first, because one secret may contain another
 	known    map[string]bool
+
+	anyLength bool // replace even a very short secret wherever it is a whole word
 }
 
 // literal is a text that reveals a secret.
@@ -107,7 +109,7 @@ func (s *Set) remember(before, secret string) {
 		if before != "" && weak {
 			s.add(literal{text: before + form, masked: before + Mask, word: true})
 		}
-		if alone {
+		if alone || s.anyLength {
 			s.add(literal{text: form, masked: Mask, word: weak, ambiguous: weak})
 		}
 	}
@@ -155,6 +157,9 @@ func (s *Set) size() int {
 
 // Hide masks free text: the remembered secrets, and any others that it recognizes.
 func (s *Set) Hide(text string) string { return (*Set)(nil).nested(s.replace(text, true), true) }
+
+// HideKnown masks only the remembered secrets. It suits text that quotes source code.
+func (s *Set) HideKnown(text string) string { return s.replace(text, true) }
 
 // HideExact masks only those remembered secrets that cannot be mistaken for anything else.
 // It suits output that programs parse.
