@@ -41,8 +41,9 @@ var gitSettings = []string{
 
 // git runs git commands in one directory.
 type git struct {
-	dir      string
-	readOnly bool // a partial clone must not fetch missing objects
+	dir         string
+	readOnly    bool // a partial clone must not fetch missing objects
+	localClones bool // submodules may be cloned from local paths
 }
 
 // run returns the output of a git command without the final newline.
@@ -51,7 +52,11 @@ func (g git) run(ctx context.Context, args ...string) (string, error) {
 }
 
 func (g git) runWithInput(ctx context.Context, input string, args ...string) (string, error) {
-	cmd := command(ctx, g.dir, "git", slices.Concat(gitSettings, args)...)
+	settings := gitSettings
+	if g.localClones {
+		settings = slices.Concat(settings, []string{"-c", "protocol.file.allow=always"})
+	}
+	cmd := command(ctx, g.dir, "git", slices.Concat(settings, args)...)
 	cmd.Env = append(cmd.Env, "GIT_NO_REPLACE_OBJECTS=1", "GIT_TERMINAL_PROMPT=0")
 	if g.readOnly {
 		cmd.Env = append(cmd.Env, "GIT_NO_LAZY_FETCH=1")

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
 	"os/exec"
@@ -13,6 +12,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/internal/owned"
+	"github.com/benchctl/benchctl/internal/secret"
 	"github.com/benchctl/benchctl/internal/usage"
 )
 
@@ -139,7 +139,8 @@ func (c *commits) buildIntoCache(ctx context.Context, r Revision, key string) (b
 // buildCheckout builds the commit that is checked out. `failure` says why the commit does not
 // build, and `err` why the build could not be attempted.
 func (c *commits) buildCheckout(ctx context.Context, log *os.File) (failure, err error) {
-	if failure := c.tree.updateSubmodules(ctx); failure != nil {
+	secrets := secret.OfScript(c.build, os.Environ())
+	if failure := secrets.Error(c.tree.updateSubmodules(ctx, c.origin.gitDir)); failure != nil {
 		_, err := fmt.Fprintln(log, failure)
 		return failure, err
 	}
@@ -150,7 +151,15 @@ func (c *commits) buildCheckout(ctx context.Context, log *os.File) (failure, err
 		stale = info
 	}
 
-	err = runBuild(ctx, c.tree.dir, c.build, log, c.tree.lock)
+	output, err := createUnlinked(filepath.Dir(log.Name()))
+	if err != nil {
+		return nil, err
+	}
+	defer output.Close()
+	err = runBuild(ctx, c.tree.dir, c.build, output, c.tree.lock)
+	if err := copyMasked(log, output, secrets); err != nil {
+		return nil, err
+	}
 	if _, ok := errors.AsType[*exec.ExitError](err); ok {
 		if line := lastLogLine(log); line != "" {
 			return fmt.Errorf("%w: %s", err, line), nil
@@ -164,15 +173,4 @@ func (c *commits) buildCheckout(ctx context.Context, log *os.File) (failure, err
 		return fmt.Errorf("the build command succeeded but did not produce %s", c.binary), nil
 	}
 	return checkExecutable(path), nil
-}
-
-// lastLogLine returns the end of a build's output, which usually names the cause of a failure.
-func lastLogLine(log *os.File) string {
-	const limit = 300
-	info, err := log.Stat()
-	if err != nil {
-		return ""
-	}
-	tail, _ := io.ReadAll(io.NewSectionReader(log, max(0, info.Size()-limit), limit))
-	return lastLine(string(tail))
 }

@@ -207,6 +207,59 @@ func TestSubmodules(t *testing.T) {
 	}
 }
 
+func TestSubmodulesComeFromTheUsersCopy(t *testing.T) {
+	for _, source := range []string{"configured URL", "relative URL", "clone"} {
+		t.Run(source, func(t *testing.T) {
+			inner, library, repo := gittest.New(t), gittest.New(t), gittest.New(t)
+			gone := filepath.Join(t.TempDir(), "gone")
+			link := func(dir string, git func(...string) string, id string) string {
+				git("update-index", "--add", "--cacheinfo", "160000,"+id+",lib")
+				write(t, filepath.Join(dir, ".gitmodules"), "[submodule \"a.b\"]\npath = lib\nurl = "+gone+"\n")
+				git("add", ".gitmodules")
+				git("commit", "-m", id)
+				return strings.TrimSpace(git("rev-parse", "HEAD"))
+			}
+			for _, version := range []string{"0", "1"} {
+				id := inner.Commit(version, map[string]string{"version": version})
+				if source == "clone" {
+					id = link(library.Dir, library.Git, id)
+				}
+				link(repo.Dir, repo.Git, id)
+			}
+			file := "lib/version"
+			switch source {
+			case "configured URL":
+				repo.Git("config", "submodule.a.b.url", inner.Dir)
+			case "relative URL":
+				repo.Git("config", "submodule.a.b.url", "../"+filepath.Base(inner.Dir))
+			default:
+				repo.Git("clone", "--bare", library.Dir, ".git/modules/a.b")
+				repo.Git("clone", "--bare", inner.Dir, ".git/modules/a.b/modules/a.b")
+				file = "lib/lib/version"
+			}
+			s := open(t, Repository{Dir: repo.Dir, Good: "HEAD~", Bad: "HEAD", Build: "cp " + file + " server; chmod +x server"})
+			if got := content(t, s, 0) + content(t, s, 1); got != "01" {
+				t.Errorf("built the versions %q", got)
+			}
+		})
+	}
+}
+
+func TestBuildLogHasNoSecrets(t *testing.T) {
+	t.Setenv("DEPLOY_PASSWORD", "inherited-4711")
+	r := twoCommits(t)
+	r.Build = `export NPM_TOKEN=PW; echo "failed for $NPM_TOKEN and $DEPLOY_PASSWORD in PWD"; exit 1`
+	_, err := open(t, r).Binary(t.Context(), 0)
+	failed, ok := errors.AsType[*BuildError](err)
+	const want = "failed for (secret) and (secret) in PWD"
+	if !ok || !strings.Contains(err.Error(), want) {
+		t.Fatal(err)
+	}
+	if got := read(t, failed.Log); got != want+"\n" {
+		t.Errorf("the log is %q", got)
+	}
+}
+
 func TestCache(t *testing.T) {
 	r := twoCommits(t)
 	r.Build = "pwd > server; chmod +x server; cp server other"

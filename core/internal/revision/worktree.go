@@ -127,18 +127,6 @@ func (w *workTree) checkOut(ctx context.Context, commit string) error {
 	return err
 }
 
-// updateSubmodules checks out the submodules of the current commit from their recorded URLs.
-func (w *workTree) updateSubmodules(ctx context.Context) error {
-	if _, err := os.Lstat(filepath.Join(w.dir, ".gitmodules")); errors.Is(err, fs.ErrNotExist) {
-		return nil
-	}
-	if _, err := w.run(ctx, "submodule", "--quiet", "sync", "--recursive"); err != nil {
-		return err
-	}
-	_, err := w.run(ctx, "submodule", "--quiet", "update", "--init", "--recursive", "--checkout", "--force")
-	return err
-}
-
 // contains reports whether an existing path is inside the work tree after resolving symbolic links.
 func (w *workTree) contains(path string) bool {
 	root, rootErr := filepath.EvalSymlinks(w.dir)
