@@ -20,6 +20,7 @@ var (
 
 const (
 	probeRounds     = 2 // the smallest step
+	revertRounds    = 6 // to believe that a change was undone, which is rarer than noise
 	mostProbeRounds = 32
 	probeOdds       = 100  // the likelihood ratio that decides between the ends
 	probeLevel      = 0.01 // the significance level for a difference from both ends
@@ -121,10 +122,16 @@ func (a *analysis) pooledOffset(revision int) estimate {
 
 func (a *analysis) classify(probed []int) {
 	a.states = map[int]State{0: LikeGood, a.last: LikeBad}
+	afterBad := false
 	for _, i := range probed {
-		if _, isEnd := a.states[i]; !isEnd {
-			a.states[i] = a.stateOfProbe(i)
+		if _, isEnd := a.states[i]; isEnd {
+			continue
 		}
+		state := a.stateOfProbe(i)
+		if afterBad && state != LikeBad && !a.undoesChange(i) {
+			state = Unknown
+		}
+		a.states[i], afterBad = state, afterBad || state == LikeBad
 	}
 }
 
@@ -134,15 +141,14 @@ func (a *analysis) stateOfProbe(revision int) State {
 	if len(a.probes[revision]) < max(probeRounds, a.owed[revision]) || a.change.mean == 0 || a.change.mean > 0 != a.increased {
 		return Unknown
 	}
-	e := a.pooledOffset(revision)
-	position := 0.5 + e.mean/a.change.mean // 0 at the good end and 1 at the bad end
-	standardError := max(e.standardError()/math.Abs(a.change.mean), 1e-6)
+	position, standardError := a.position(revision)
+	df := a.noise.df
 	state, near, far := LikeGood, position, 1-position
 	if position > 0.5 {
 		state, near, far = LikeBad, far, near
 	}
-	differsFromBoth := near > standardError*critical(e.df, probeLevel)
-	if differsFromBoth && (near > likeShare || a.spread && near > likeShareIfSpread) {
+	farFromBoth := near > likeShare || a.spread && near > likeShareIfSpread
+	if farFromBoth && near > standardError*critical(df, probeLevel) {
 		return Between
 	}
 	if a.spread { // the alternative to an end is then a level between the ends
@@ -152,7 +158,7 @@ func (a *analysis) stateOfProbe(revision int) State {
 	near = max(near, 0)
 	deviance := func(distance float64) float64 {
 		t := distance / standardError
-		return (e.df + 1) / 2 * math.Log1p(t*t/e.df)
+		return (df + 1) / 2 * math.Log1p(t*t/df)
 	}
 	if near <= likeShare && deviance(far)-deviance(near) >= math.Log(probeOdds) {
 		return state
@@ -175,18 +181,27 @@ func (a *analysis) state(revision int) State {
 
 // level returns a revision's number of rounds, and its level in the unit of the metric.
 func (a *analysis) level(revision int) Revision {
+	if revision != 0 && revision != a.last && len(a.probes[revision]) == 0 {
+		return Revision{}
+	}
 	rounds, e := a.roundsOfEnds(), a.change
+	column := 2 // of the revision's values in a round
 	middle := estimateOf(a.each(rounds, func(v [3]float64) float64 { return (v[0] + v[1]) / 2 })).mean
 	switch revision {
 	case 0:
-		e.mean, e.variance = -e.mean/2, e.variance/4
+		column, e.mean, e.variance = 0, -e.mean/2, e.variance/4
 	case a.last:
-		e.mean, e.variance = e.mean/2, e.variance/4
+		column, e.mean, e.variance = 1, e.mean/2, e.variance/4
 	default:
 		rounds, e = a.probes[revision], a.pooledOffset(revision)
 	}
 	if len(rounds) == 0 {
 		return Revision{}
+	}
+	if !a.logs {
+		// Drift is a factor, so it does not move a value of zero. A correction would add the other
+		// end's noise, and could make the level negative.
+		middle, e = 0, estimateOf(a.each(rounds, func(v [3]float64) float64 { return v[column] }))
 	}
 	half := math.Inf(1)
 	if e.df > 0 {

@@ -51,12 +51,14 @@ func (a *analysis) narrow(r *Result) Step {
 	r.Good, r.Bad = p.good, p.bad
 	exhausted := len(a.refuted) >= mostRefuted
 	if i, found := a.nextProbe(p); found && !exhausted {
-		rounds := len(a.probes[a.original[i]])
-		return Step{Kind: Probe, Revision: i, Against: []int{0, a.last}, Rounds: max(probeRounds, rounds/3, a.owed[a.original[i]]-rounds)}
+		return a.probe(i)
+	}
+	if i, found := a.nextCheck(p); found && !exhausted {
+		return a.probe(i)
 	}
 	for i := p.good + 1; i < p.bad; i++ {
 		switch a.state(i) {
-		case Between:
+		case Between, LikeGood, LikeBad:
 			r.Reason = Spread
 			return Step{}
 		case Unknown:
@@ -82,20 +84,14 @@ func (a *analysis) narrow(r *Result) Step {
 	case p.bad == p.good+1:
 		r.Outcome = Culprit
 	}
-	r.Effect = c.difference
+	r.Effect, r.Unexplained = c.difference, a.unexplained(p)
 	return Step{}
 }
 
-// bounds returns the first revision like the bad end, and the last one before it like the good
-// end.
-func (a *analysis) bounds() pair {
-	var p pair
-	for p.bad = 1; p.bad < a.last && a.state(p.bad) != LikeBad; p.bad++ {
-		if a.state(p.bad) == LikeGood {
-			p.good = p.bad
-		}
-	}
-	return p
+func (a *analysis) probe(revision int) Step {
+	i := a.original[revision]
+	rounds := len(a.probes[i])
+	return Step{Kind: Probe, Revision: revision, Against: []int{0, a.last}, Rounds: max(probeRounds, rounds/3, a.owed[i]-rounds)}
 }
 
 // nearest returns the closest revision in one direction that has the state and another binary,
@@ -112,12 +108,12 @@ func (a *analysis) nearest(from, direction int, state State) int {
 
 // nextProbe chooses among the unknown revisions in a range. It stays with one that has been
 // measured, and otherwise takes the middle of the longest untried stretch, which leads away from
-// revisions that do not build. It leaves out what lies between two revisions that differ from both
-// ends, because that is part of the range in any case.
+// revisions that do not build. It leaves out what lies between two decided revisions inside the
+// range, because that is part of the range in any case.
 func (a *analysis) nextProbe(p pair) (revision int, found bool) {
 	firstBetween, lastBetween := p.bad, p.good
 	for i := p.good + 1; i < p.bad; i++ {
-		if a.state(i) == Between {
+		if state := a.state(i); state != Unknown && state != Skipped {
 			firstBetween, lastBetween = min(firstBetween, i), i
 		}
 	}

@@ -3,6 +3,7 @@ package culprit
 import (
 	"math"
 	"slices"
+	"sync"
 
 	"gonum.org/v1/gonum/stat/distuv"
 )
@@ -34,7 +35,16 @@ func estimateOf(values []float64) estimate {
 
 func (e estimate) standardError() float64 { return math.Sqrt(e.variance / e.n) }
 
+// criticalValues caches critical, because each step repeats the analysis of all earlier steps.
+var criticalValues sync.Map
+
 // critical returns Student's two-sided critical value.
 func critical(df, level float64) float64 {
-	return distuv.StudentsT{Sigma: 1, Nu: df}.Quantile(1 - level/2)
+	key := [2]float64{df, level}
+	if value, cached := criticalValues.Load(key); cached {
+		return value.(float64)
+	}
+	value := distuv.StudentsT{Sigma: 1, Nu: df}.Quantile(1 - level/2)
+	criticalValues.Store(key, value)
+	return value
 }

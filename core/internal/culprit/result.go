@@ -20,6 +20,7 @@ type Reason string
 const (
 	DoesNotBuild Reason = "does-not-build"
 	NotMeasured  Reason = "not-measured"  // its runs failed, were invalid or lacked the metric
+	Invalid      Reason = "invalid"       // the caller has rejected the runs; a search never gives this reason
 	Unfinished   Reason = "unfinished"    // the search has further steps
 	Spread       Reason = "spread"        // several revisions contribute to the change
 	TooNoisy     Reason = "too-noisy"     // the greatest number of rounds did not decide
@@ -53,6 +54,10 @@ type Result struct {
 	Increased    bool // the bad end has the larger value
 	Identical    bool // the ends have the same binary
 
+	// Unexplained is the fraction of the ends' difference that lies outside a confirmed range, or 0 if
+	// that is not significant. It is negative if other revisions undo a part of the effect.
+	Unexplained float64
+
 	Revisions []Revision // one for each revision
 }
 
@@ -64,7 +69,8 @@ type Revision struct {
 	Rounds  int    // 0 if the revision has no level
 
 	// Level is the metric's value, corrected for drift by the ends that were measured in the same
-	// rounds. Low and High are its 95% confidence interval, and infinite after a single round.
+	// rounds, unless some values are zero.
+	// Low and High are its 95% confidence interval, and infinite after a single round.
 	Level, Low, High float64
 }
 

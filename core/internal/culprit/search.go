@@ -2,7 +2,8 @@
 // next and what the measurements prove, and performs no I/O.
 //
 // The search compares the two ends, narrows the range by comparing single revisions with
-// both ends, and finally compares the suspect with its parent in new measurements. Only that
+// both ends, checks that the change lasts, and finally
+// compares the suspect with its parent in new measurements. Only that
 // last comparison can name a culprit, so a wrong turn costs time, or leaves a range.
 package culprit
 

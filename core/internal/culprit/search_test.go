@@ -182,6 +182,13 @@ func TestAnswers(t *testing.T) {
 		{"a long history", history{revisions: 2400, factors: map[int]float64{1234: 2}}, answer{Culprit, "", 1233, 1234}},
 		{"a small change elsewhere", history{revisions: 32, factors: map[int]float64{5: 1.03, 20: 1.5}}, answer{Culprit, "", 19, 20}},
 		{"a larger change that was partly undone", history{revisions: 32, factors: map[int]float64{7: 3, 25: 0.5}}, answer{Culprit, "", 6, 7}},
+		{"a larger change that was reverted", history{revisions: 7, factors: map[int]float64{3: 8, 4: 0.125, 5: 2}}, answer{Culprit, "", 4, 5}},
+		{"the same in a long history", history{revisions: 200, factors: map[int]float64{90: 8, 131: 0.125, 132: 2}}, answer{Culprit, "", 131, 132}},
+		{"an equal change that was reverted", history{revisions: 7, factors: map[int]float64{3: 2, 4: 0.5, 5: 2}}, answer{Culprit, "", 4, 5}},
+		{"reverted for an eighth of the history", history{revisions: 32, factors: map[int]float64{10: 2, 24: 0.5, 28: 2}}, answer{Culprit, "", 27, 28}},
+		{"a reverted decrease", history{revisions: 7, factors: map[int]float64{3: 0.125, 4: 8, 5: 0.5}}, answer{Culprit, "", 4, 5}},
+		{"only half of a change lasts", history{revisions: 7, factors: map[int]float64{3: 8, 4: 0.25, 5: 2}}, answer{Range, Spread, 2, 5}},
+		{"a change that was hidden for a while", history{revisions: 7, factors: map[int]float64{1: 2, 3: 0.125, 4: 8}}, answer{Range, Spread, 0, 4}},
 		{"the culprit does not build", history{revisions: 32, factors: slower, broken: []int{20}}, answer{Range, DoesNotBuild, 19, 21}},
 		{"its ancestors do not build", history{revisions: 32, factors: slower, broken: []int{15, 16, 17, 18, 19}}, answer{Range, DoesNotBuild, 14, 20}},
 		{"an end does not build", history{revisions: 32, broken: []int{31}}, answer{EndsUndecided, DoesNotBuild, 0, 31}},
@@ -219,6 +226,26 @@ func TestEffectAndLevels(t *testing.T) {
 	}
 }
 
+func TestUnexplainedChange(t *testing.T) {
+	t.Parallel()
+	for other, want := range map[float64]float64{1: 0, 2: 0.2, 0.25: -1} {
+		r, _ := history{revisions: 32, factors: map[int]float64{7: 16, 25: other}, noise: 0.001}.bisect(t, seeded())
+		if r.Outcome != Culprit || r.Bad != 7 || math.Abs(r.Unexplained-want) > 0.01 {
+			t.Errorf("with another factor of %v: %s %d leaves %v", other, r.Outcome, r.Bad, r.Unexplained)
+		}
+	}
+}
+
+func TestLevelOfZeroIsZero(t *testing.T) {
+	t.Parallel()
+	r, _ := history{revisions: 8, factors: map[int]float64{3: 0}, noise: 0.02}.bisect(t, seeded())
+	for _, known := range r.Revisions[3:] {
+		if known.Rounds == 0 || known.Level != 0 || known.Low != 0 {
+			t.Errorf("%+v", known)
+		}
+	}
+}
+
 func TestMissingValuesProveNothing(t *testing.T) {
 	t.Parallel()
 	s := New(8)
@@ -232,7 +259,7 @@ func TestMissingValuesProveNothing(t *testing.T) {
 // A revision that looks bad in its first rounds leads to a suspect that is like its parent.
 func TestWrongTurnIsCorrected(t *testing.T) {
 	t.Parallel()
-	h, r := history{factors: map[int]float64{25: 1.5}, noise: 0.01}, seeded()
+	h, r := history{factors: map[int]float64{16: 1.5}, noise: 0.01}, seeded()
 	s := New(32)
 	for step, ok := s.Next(); ok; step, ok = s.Next() {
 		rounds := make([][]float64, step.Rounds)
@@ -246,7 +273,7 @@ func TestWrongTurnIsCorrected(t *testing.T) {
 		}
 		s.Record(step, rounds)
 	}
-	if got := s.Result(); got.Outcome != Culprit || got.Bad != 25 || len(s.refuted) != 1 {
+	if got := s.Result(); got.Outcome != Culprit || got.Bad != 16 || len(s.refuted) != 1 {
 		t.Errorf("%s %s from %d to %d, after refuting %v", got.Outcome, got.Reason, got.Good, got.Bad, s.refuted)
 	}
 }
