@@ -142,6 +142,7 @@ func TestBisectRepository(t *testing.T) {
 	if chart, err := os.ReadFile(b.path("a-bisect-" + found.Bisection + ".svg")); err != nil || !strings.Contains(string(chart), found.Culprit.Name) || strings.Contains(string(chart), "<b>") {
 		t.Errorf("the chart does not name the culprit safely: %v", err)
 	}
+	expectMentions(t, found.Details, "--metric error-rate")
 	shell{b.dir, os.Environ()}.must(t, found.Details)
 
 	runs := s.ask("select count(*) from runs")
@@ -154,8 +155,11 @@ func TestBisectRepository(t *testing.T) {
 	expectMentions(t, b.exitsOnResume(found.Experiments[0]), found.Bisection)
 
 	// On a busy machine, the runs are invalid and cannot show that the ends are alike.
-	alike := bisectionOf(b.run(exitDone, between(gittest.Good, repo.Commits[10], "--json")...))
-	if alike.Outcome != "no-difference" && alike.Reason != "invalid" || alike.Direction != "" {
+	s = b.start(between(gittest.Good, repo.Commits[10], "--json")...)
+	code := s.waitWithin(20 * time.Minute)
+	alike := bisectionOf(s)
+	passed, invalid := alike.Outcome == "no-difference" && code == exitDone, alike.Reason == "invalid" && code == exitFailed
+	if !passed && !invalid || alike.Direction != "" {
 		t.Errorf("without a slowdown: %+v", alike)
 	}
 	expectMentions(t, b.run(exitFailed, between(gittest.Good, repo.Commits[gittest.Broken])...).stderr.String(), "syntax error")

@@ -32,6 +32,10 @@ var remedies = [hint.Count]string{
 	hint.AcceptDifference:   "to judge the thresholds anyway, pass --accept ",
 	hint.MatchStore:         "change the endpoints, or use --store ",
 
+	hint.LongerRuns:     "lengthen the runs with --duration, or follow a metric that needs fewer operations, as with --metric throughput",
+	hint.InspectRun:     "`benchctl show RUN` gives the cause; to find where operations began to fail, pass --metric error-rate",
+	hint.FreshBisection: "remove the cause and pass --fresh, or choose another --metric",
+
 	hint.CreateArchive:        "run `benchctl run` first, or choose an archive with --archive",
 	hint.CreateArchiveDir:     "create the directory, or choose another path with --archive",
 	hint.OtherArchive:         "choose another path with --archive",

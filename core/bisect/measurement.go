@@ -33,6 +33,17 @@ func (m *measurement) String() string {
 	return text + " in " + format.Duration(m.took)
 }
 
+// completeRuns returns the IDs of the step's complete runs.
+func (m *measurement) completeRuns() (ids []int64) {
+	for _, run := range slices.Concat(m.rounds...) {
+		if run.State == record.Complete {
+			ids = append(ids, run.ID)
+		}
+	}
+	slices.Sort(ids)
+	return ids
+}
+
 // values is what a step says about one result.
 type values struct {
 	rounds  [][]float64 // the rounds in which every side has a value

@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/culprit"
 	"github.com/benchctl/benchctl/core/internal/errkind"
@@ -23,6 +24,8 @@ import (
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/escape"
+	"github.com/benchctl/benchctl/internal/hint"
 	"github.com/benchctl/benchctl/internal/rerun"
 )
 
@@ -62,6 +65,9 @@ type Result struct {
 	name      string // of the result that was followed
 	good, bad int
 	strict    bool
+
+	unexplained float64 // see culprit.Result
+	rejection   verdict // the gate's verdict, if it has overruled the search
 }
 
 // Revision is a commit or a ready binary.
@@ -87,7 +93,6 @@ func revisionOf(r revision.Revision) Revision {
 const (
 	reasonBudget      = "budget"
 	reasonInterrupted = "interrupted"
-	reasonInvalid     = "invalid" // the ends look alike, but a warning invalidates their runs
 )
 
 const (
@@ -128,24 +133,31 @@ func (b *Bisection) Run(ctx context.Context) (*Result, error) {
 // result concludes a search.
 func (s *search) result(interrupted bool) *Result {
 	t, found := s.conclusion()
+	overruled := s.verdict.rejects() && !s.foundRegression()
+	if overruled {
+		found = s.overrule(t, found)
+	}
 	r := &Result{
 		Version: report.DocumentVersion, Outcome: string(found.Outcome), Reason: string(found.Reason), Ends: found.Ends,
 		Metric: t.metric.Name, Unit: t.metric.Unit, Phase: t.part.Phase, Group: t.part.Group, Op: t.part.Op,
 		Experiments: slices.Sorted(slices.Values(s.experiments)), metric: t.metric, name: t.name, good: found.Good, bad: found.Bad, strict: s.request.FailOnInconclusive,
+		unexplained: found.Unexplained,
+	}
+	if overruled {
+		r.rejection = s.verdict
 	}
 	switch {
 	case found.Reason == culprit.Unfinished && interrupted:
 		r.Reason = reasonInterrupted
 	case found.Reason == culprit.Unfinished:
 		r.Reason = reasonBudget
-	case found.Outcome == culprit.NoDifference && t.invalid != "":
-		r.Outcome, r.Reason = string(culprit.EndsUndecided), reasonInvalid
 	}
 	for i, known := range found.Revisions {
-		r.Revisions = append(r.Revisions, s.revisionAt(i, known))
+		r.Revisions = append(r.Revisions, s.revisionAt(i, known, t.metric.Unit))
 	}
 	if found.Outcome == culprit.Culprit || found.Outcome == culprit.Range {
-		if r.Direction = improvement; t.regressed() {
+		r.Direction = improvement
+		if t.regressed() || overruled {
 			r.Direction = regression
 		}
 		if found.Reason != culprit.Unfinished { // or the confirmation has not ended
@@ -158,12 +170,48 @@ func (s *search) result(interrupted bool) *Result {
 		}
 	}
 	s.noteScope(t, r)
-	if t.invalid != "" {
+	s.noteVerdict(t, r)
+	if t.invalid != "" && !overruled {
 		s.note("a warning invalidates some runs, so they can show a difference but not its absence: %s", t.invalid)
 	}
 	r.Notes, r.Headline = s.notes, r.headline(found.Identical)
 	return r
 }
+
+// overrule replaces the answer of a search that has found no regression in runs that the gate rejects.
+func (s *search) overrule(t *track, found culprit.Result) culprit.Result {
+	if found.Outcome == culprit.Culprit {
+		s.note("%s changed in %s, but these runs cannot show an improvement", t.name, s.revisions[found.Bad].Short)
+	}
+	r := culprit.Result{Outcome: culprit.EndsUndecided, Reason: culprit.Invalid, Bad: s.last, Ends: found.Ends, Revisions: found.Revisions}
+	if i := slices.IndexFunc(s.verdict.regressions, t.follows); i >= 0 {
+		r.Outcome, r.Reason, r.Ends = culprit.Range, culprit.TooNoisy, s.verdict.regressions[i].Difference
+	}
+	if found.Reason == culprit.Unfinished || t.missing {
+		r.Reason = found.Reason
+	}
+	return r
+}
+
+// noteVerdict adds the gate's objections that the headline omits, and the remedy for an open answer.
+func (s *search) noteVerdict(t *track, r *Result) {
+	for i, cause := range s.verdict.causes {
+		followed := i < len(s.verdict.regressions) && t.follows(s.verdict.regressions[i])
+		switch {
+		case followed, i == 0 && r.unjudged():
+		case i < len(s.verdict.regressions):
+			s.note("also regressed between the ends: %s", cause)
+		case r.unjudged(), s.verdict.status != comparison.StatusNotJudged:
+			s.note("not judged: %s", cause)
+		}
+	}
+	if remedy := remedies[r.Reason]; remedy != "" {
+		s.note("%s", remedy)
+	}
+}
+
+// unjudged reports whether the gate has rejected the runs, although no regression is known.
+func (r *Result) unjudged() bool { return r.rejection.rejects() && r.Direction == "" }
 
 // conclusion returns the result that the bisection followed. If there is none, it returns the one
 // whose ends are furthest from being shown alike.
@@ -184,10 +232,8 @@ func (s *search) conclusion() (*track, culprit.Result) {
 			}
 			switch {
 			case r.Reason == culprit.Unfinished:
-				return 3, effect
-			case r.Outcome != culprit.NoDifference:
 				return 2, effect
-			case t.invalid != "":
+			case r.Outcome != culprit.NoDifference:
 				return 1, effect
 			}
 			return 0, effect
@@ -210,6 +256,8 @@ func (s *search) noteScope(t *track, r *Result) {
 		}
 	}
 	switch list := strings.Join(others, ", "); {
+	case s.followsGate():
+		s.note("followed %s because the bad end has regressed in it", t.name)
 	case len(others) == 0:
 	case t.chosen && s.followed != nil:
 		s.note("followed %s because it differed most clearly in the first runs, which count for nothing else; not followed: %s", t.name, list)
@@ -220,7 +268,7 @@ func (s *search) noteScope(t *track, r *Result) {
 	}
 }
 
-func (s *search) revisionAt(i int, known culprit.Revision) Revision {
+func (s *search) revisionAt(i int, known culprit.Revision, unit comparison.Unit) Revision {
 	r := revisionOf(s.revisions[i])
 	if r.State = string(known.State); known.State == culprit.Skipped {
 		r.Skipped, r.Cause = string(known.Skipped), cmp.Or(s.skipped[i], s.skipped[known.SameAs])
@@ -229,9 +277,20 @@ func (s *search) revisionAt(i int, known culprit.Revision) Revision {
 		r.SameAs = s.revisions[known.SameAs].Short
 	}
 	if known.Rounds > 0 {
-		r.Level = &stats.Estimate{N: known.Rounds, Value: known.Level, Low: known.Low, High: known.High}
+		r.Level = &stats.Estimate{N: known.Rounds, Value: clamp(known.Level, unit), Low: known.Low, High: known.High}
+		if r.Level.Known() && known.Level >= 0 {
+			r.Level.Low, r.Level.High = clamp(max(known.Low, 0), unit), clamp(known.High, unit)
+		}
 	}
 	return r
+}
+
+// clamp limits an estimate of a fraction to its possible values.
+func clamp(value float64, unit comparison.Unit) float64 {
+	if unit == comparison.Fraction {
+		return min(max(value, 0), 1)
+	}
+	return value
 }
 
 // explain ranks the server metrics that differ in the experiments of a confirmation.
@@ -261,7 +320,7 @@ func (b *Bisection) explain(ctx context.Context, r *Result, experiments []int64)
 			}
 		}
 	}
-	r.Details = rerun.Explain(results.SetupKey, baseline, selected)
+	r.Details = rerun.Explain(results.SetupKey, baseline, selected) + " --metric " + escape.Shell(r.Metric)
 	return nil
 }
 
@@ -269,9 +328,12 @@ func (b *Bisection) explain(ctx context.Context, r *Result, experiments []int64)
 func (r *Result) Resumable() bool { return r.Reason == reasonBudget || r.Reason == reasonInterrupted }
 
 // Err returns an error that matches [results.ErrRegression] if the bad end is worse than the good
-// end. With [Request.FailOnInconclusive], undecided ends give [results.ErrInconclusive].
+// end. With [Request.FailOnInconclusive], undecided ends give [results.ErrInconclusive]. If a gate
+// would reject the runs as failing, invalid or too few, the error matches [results.ErrNotJudged].
 func (r *Result) Err() error {
 	switch {
+	case r.unjudged():
+		return r.notJudged()
 	case r.Direction == regression && r.Culprit != nil:
 		return errkind.Errorf(results.ErrRegression, "%s regressed in %s", r.name, r.Culprit.Name)
 	case r.Direction == regression:
@@ -280,6 +342,24 @@ func (r *Result) Err() error {
 		return errkind.Errorf(results.ErrInconclusive, "it is not known whether the ends differ in %s", r.name)
 	}
 	return nil
+}
+
+func (r *Result) notJudged() error {
+	kind := results.ErrNotJudged
+	switch {
+	case r.rejection.status == comparison.StatusViolated:
+		kind = errors.Join(kind, experiment.ErrViolated)
+	case r.strict:
+		kind = errors.Join(kind, results.ErrInconclusive)
+	}
+	err := errkind.Errorf(kind, "%s cannot be judged: %s", r.name, r.rejection.firstCause())
+	switch {
+	case r.Resumable():
+		return err
+	case r.Reason == string(culprit.NotMeasured):
+		return hint.With(hint.LongerRuns, err)
+	}
+	return hint.With(hint.FreshBisection, err)
 }
 
 // Figure draws the metric over the measured revisions. It returns [chart.ErrEmpty] if there are none.
@@ -291,6 +371,9 @@ func (r *Result) Figure() (chart.Figure, error) {
 	}
 	if r.Resumable() {
 		b.Reason = string(culprit.Unfinished)
+	}
+	if r.unjudged() {
+		b.Reason = string(culprit.Invalid)
 	}
 	for _, known := range r.Revisions {
 		drawn := kinds.BisectionRevision{Name: known.Name, Subject: known.Subject, State: known.State, Skipped: known.Skipped}

@@ -33,6 +33,12 @@ func (t *track) regressed() bool {
 	return ends != nil && (t.metric.Better == "" || ends.Effect > 0 != (t.metric.Better == "higher"))
 }
 
+// differs reports whether the search has shown that the ends differ.
+func (t *track) differs() bool {
+	outcome := t.Result().Outcome
+	return outcome == culprit.Range || outcome == culprit.Culprit
+}
+
 // followResults bisects the only result in the metric's scope, or the clearest of several.
 //
 // The runs that choose among several results are biased towards a difference, so the search for
@@ -76,8 +82,8 @@ func (s *search) followResults(ctx context.Context) error {
 func (s *search) try(ctx context.Context, t *track) (differs bool, err error) {
 	s.followed = t
 	err = s.follow(ctx, t)
-	outcome := t.Result().Outcome
-	if differs = outcome == culprit.Range || outcome == culprit.Culprit; !differs && err == nil {
+	differs = t.differs()
+	if !differs && err == nil {
 		s.followed = nil
 	}
 	return differs, err
@@ -127,6 +133,7 @@ func (s *search) compareEnds(ctx context.Context, open []*track) error {
 		return err
 	}
 	if first {
+		s.scope = m.results
 		for _, r := range m.results {
 			open = append(open, s.newTrack(r.Metric, r.Part, r.Name))
 		}
@@ -144,6 +151,7 @@ func (s *search) compareEnds(ctx context.Context, open []*track) error {
 	if first {
 		s.tracks = open
 	}
+	s.addEvidence(m, positions(next))
 	for i, t := range open {
 		if usable(all[i]) {
 			s.record(t, next, m, all[i])

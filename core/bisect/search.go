@@ -11,10 +11,12 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/culprit"
 	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/internal/revision"
+	"github.com/benchctl/benchctl/internal/hint"
 )
 
 // search builds and measures the revisions that a culprit.Search asks for.
@@ -32,6 +34,11 @@ type search struct {
 
 	tracks   []*track // one for each result in the metric's scope
 	followed *track   // nil until a result is chosen
+
+	scope      []comparison.RunValues // the results that the metric names
+	evidence   map[[2]int][]int64     // the runs for the gate, by the positions that they compare
+	verdict    verdict
+	redirected *track // the search for a result that the gate has rejected; may be nil
 }
 
 func newSearch(request Request, source revision.Source, m measurer) *search {
@@ -39,6 +46,7 @@ func newSearch(request Request, source revision.Source, m measurer) *search {
 	return &search{
 		request: request, source: source, measurer: m, revisions: revisions, last: len(revisions) - 1,
 		binaries: map[int]revision.Binary{}, skipped: map[int]string{}, notes: slices.Clone(source.Notes()),
+		evidence: map[[2]int][]int64{},
 	}
 }
 
@@ -53,9 +61,20 @@ func (s *search) run(ctx context.Context) error {
 	if err == nil {
 		err = s.buildEnd(ctx, s.last)
 	}
-	if err == nil && !s.endsIdentical() {
+	if s.endsIdentical() {
+		return nil
+	}
+	if err == nil {
 		err = s.followResults(ctx)
 	}
+	if unlessStopped(ctx, err) != nil && !errors.Is(err, errOtherResult) {
+		return err
+	}
+	return s.applyGate(ctx)
+}
+
+// unlessStopped drops an error that the end of ctx explains.
+func unlessStopped(ctx context.Context, err error) error {
 	if ctx.Err() != nil && !errors.Is(err, archive.ErrArchive) {
 		return nil
 	}
@@ -170,7 +189,14 @@ func (s *search) skip(t *track, i int, why culprit.Reason, cause string) {
 
 // follow performs the steps of one result's search until that search ends.
 func (s *search) follow(ctx context.Context, t *track) error {
+	checked := false
 	for next, ok := t.Next(); ok; next, ok = t.Next() {
+		if next.Kind != culprit.Ends && !checked { // an improvement may not be worth locating
+			checked = true
+			if err := s.checkOtherResults(ctx, s.evidence[s.ends()]); err != nil {
+				return err
+			}
+		}
 		distinct, err := s.buildCandidate(ctx, t, next.Revision)
 		if err == nil && distinct {
 			err = s.perform(ctx, t, next)
@@ -186,6 +212,9 @@ func positions(next culprit.Step) []int { return append(slices.Clone(next.Agains
 
 func (s *search) stepOf(name string, rounds int, positions ...int) step {
 	planned := step{name: name, rounds: rounds}
+	if s.followsGate() {
+		planned.name += " by " + s.redirected.metric.Name
+	}
 	for _, i := range positions {
 		planned.sides = append(planned.sides, side{s.revisions[i].Short, s.binaries[i]})
 	}
@@ -207,10 +236,23 @@ func (s *search) obtain(ctx context.Context, next culprit.Step) (*measurement, e
 // replay ignores the end of the budget, because the archived steps cost no time.
 func (s *search) replay(ctx context.Context, planned step) (*measurement, error) {
 	m, err := s.measurer.replay(context.WithoutCancel(ctx), planned)
-	if m != nil {
-		m.replayed, s.experiments = true, append(s.experiments, m.experiment)
+	if m == nil {
+		return nil, err
 	}
-	return m, err
+	m.replayed = true
+	return m, s.addStep(ctx, m)
+}
+
+// followsGate reports whether the gate, instead of the request, has chosen the followed result.
+func (s *search) followsGate() bool { return s.redirected != nil && s.followed == s.redirected }
+
+// addStep lists a step's experiment, and reads the followed result if the request does not name it.
+func (s *search) addStep(ctx context.Context, m *measurement) (err error) {
+	s.experiments = append(s.experiments, m.experiment)
+	if s.followsGate() {
+		m.results, err = s.readResults(ctx, s.redirected.metric.Name, m.completeRuns())
+	}
+	return err
 }
 
 func (s *search) measure(ctx context.Context, planned step) (*measurement, error) {
@@ -219,10 +261,11 @@ func (s *search) measure(ctx context.Context, planned step) (*measurement, error
 	}
 	began := time.Now()
 	m, err := s.measurer.measure(ctx, planned)
-	if m != nil {
-		m.took, s.experiments = time.Since(began), append(s.experiments, m.experiment)
+	if m == nil {
+		return nil, err
 	}
-	return m, err
+	m.took = time.Since(began)
+	return m, s.addStep(ctx, m)
 }
 
 // perform records a step, or skips the revision that cannot be measured. It does neither for an
@@ -246,6 +289,7 @@ func (s *search) perform(ctx context.Context, t *track, next culprit.Step) error
 	switch i := v.lacking(); {
 	case i < 0:
 	case next.Kind == culprit.Ends && len(s.judged()) > 1:
+		s.addEvidence(m, sides)
 		s.giveUp(t, v.sides[i].cause)
 		return nil
 	case next.Kind == culprit.Ends, !s.isEnd(sides[i]) && v.sides[i].runs >= failuresToSkip:
@@ -268,6 +312,7 @@ func (s *search) perform(ctx context.Context, t *track, next culprit.Step) error
 
 func (s *search) record(t *track, next culprit.Step, m *measurement, v values) {
 	t.Record(next, v.rounds)
+	s.addEvidence(m, positions(next))
 	t.invalid = cmp.Or(t.invalid, v.invalid)
 	if next.Kind == culprit.Confirm {
 		pair := [2]int{next.Against[0], next.Revision}
@@ -280,6 +325,11 @@ func (s *search) record(t *track, next culprit.Step, m *measurement, v values) {
 
 // unusable returns the error for a step without a usable round, or nil if the step was replayed.
 func (s *search) unusable(ctx context.Context, m *measurement, v values, sides []int, failing int) error {
+	if failing >= 0 && [2]int(sides) == s.ends() { // failed operations may be why there is no value
+		if err := s.checkOtherResults(ctx, withRuns(s.evidence[s.ends()], m)); err != nil {
+			return err
+		}
+	}
 	switch {
 	case m.replayed:
 		return nil
@@ -289,8 +339,11 @@ func (s *search) unusable(ctx context.Context, m *measurement, v values, sides [
 		return fmt.Errorf("experiment %d has no complete round", m.experiment)
 	}
 	text := fmt.Sprintf("cannot measure %s: %s", s.describe(sides[failing]), v.sides[failing].cause)
+	if m.failure == nil && v.sides[failing].lacking {
+		return hint.With(hint.LongerRuns, errors.New(text))
+	}
 	if m.failure == nil {
-		return errors.New(text)
+		return hint.With(hint.InspectRun, errors.New(text))
 	}
 	if cause := m.failure.Error(); strings.HasSuffix(text, firstLine(cause)) {
 		return fmt.Errorf("%s%w", strings.TrimSuffix(text, firstLine(cause)), m.failure) // with the node's log and the remedy
@@ -307,7 +360,7 @@ func (s *search) control(ctx context.Context, t *track, failed *measurement) (he
 		obtain = s.replay
 	}
 	m, err := obtain(ctx, planned)
-	if m == nil {
+	if m == nil || err != nil {
 		return false, err
 	}
 	v := m.valuesOf(t.part, t.name, 2)

@@ -10,12 +10,15 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/internal/revision"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/internal/gittest"
+	"github.com/benchctl/benchctl/internal/hint"
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
@@ -34,6 +37,7 @@ type world struct {
 	fullDisk  int64       // every run from this one on fails
 	interrupt int64       // the run that is interrupted
 
+	t        *testing.T
 	random   *rand.Rand
 	cancel   func()
 	runs     int64
@@ -44,6 +48,7 @@ type world struct {
 type archivedStep struct {
 	key
 	measurement
+	sides []side
 }
 
 func (w *world) Revisions() (all []revision.Revision) {
@@ -98,7 +103,7 @@ func (w *world) measure(ctx context.Context, s step) (*measurement, error) {
 		if op := []string{"get", "set"}[i]; f != nil {
 			p99, _ := comparison.FindMetric("p99")
 			factors = append(factors, f)
-			m.results = append(m.results, comparison.RunValues{Metric: p99, Part: comparison.Part{Op: op}, Name: op, Runs: map[int64]comparison.RunValue{}})
+			m.results = append(m.results, comparison.RunValues{Metric: p99, Part: comparison.Part{Phase: "load", Op: op}, Name: op, Runs: map[int64]comparison.RunValue{}})
 		}
 	}
 	for len(m.rounds) < s.rounds && ctx.Err() == nil {
@@ -108,7 +113,7 @@ func (w *world) measure(ctx context.Context, s step) (*measurement, error) {
 		}
 		m.rounds = append(m.rounds, round)
 	}
-	w.replayed[len(w.archive)], w.archive = true, append(w.archive, archivedStep{s.key(), m})
+	w.replayed[len(w.archive)], w.archive = true, append(w.archive, archivedStep{s.key(), m, s.sides})
 	return &m, nil
 }
 
@@ -140,9 +145,34 @@ func (w *world) execute(commit int, factors []map[int]float64, into []comparison
 	return record.Run{ID: w.runs, State: record.Complete}
 }
 
+func (w *world) compare(_ context.Context, runs []int64, _ comparison.Needs) (*comparison.Comparison, error) {
+	var records []comparisontest.Record
+	for _, step := range w.archive {
+		for i, run := range slices.Concat(step.rounds...) {
+			if !slices.Contains(runs, run.ID) {
+				continue
+			}
+			for _, result := range step.results {
+				r := recordOf(run.ID, step.experiment, i, step.sides)
+				value, known := result.Runs[run.ID]
+				r.State, r.Op, r.P99 = run.State, result.Name, time.Duration(value.Value)
+				if !known {
+					r.Ops = 5
+				}
+				if w.invalid {
+					invalidate(&r)
+				}
+				records = append(records, r)
+			}
+		}
+	}
+	return comparisontest.Compare(w.t, records), nil
+}
+
 func (w *world) bisect(t *testing.T, request Request) (*Result, error) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
+	w.t = t
 	if w.cancel, w.replayed = cancel, map[int]bool{}; w.random == nil {
 		w.random = rand.New(rand.NewPCG(1, 2))
 	}
@@ -189,6 +219,7 @@ func TestAnswers(t *testing.T) {
 		"one run of a commit fails":     {world{set: slower, flakyRun: 11}, found},
 		"invalid runs that differ":      {world{set: slower, invalid: true}, found},
 		"invalid runs that are alike":   {world{set: unchanged, invalid: true}, "ends-undecided invalid"},
+		"invalid runs that improve":     {world{set: map[int]float64{7: 0.5}, invalid: true}, "ends-undecided invalid"},
 		"one of two results changed":    {world{get: unchanged, set: slower}, found},
 		"the clearer of two results":    {world{get: map[int]float64{9: 4}, set: slower}, "culprit regression get 8..9"},
 		"an improvement hides nothing":  {world{get: map[int]float64{9: 0.1}, set: slower}, found},
@@ -228,6 +259,25 @@ func TestEndsMustBeMeasurable(t *testing.T) {
 	} {
 		if r, err := w.bisect(t, Request{}); err == nil {
 			t.Errorf("an end %s, but the answer is %s", name, answer(r))
+		}
+	}
+}
+
+func TestUnjudgedResultNamesTheRemedy(t *testing.T) {
+	for name, c := range map[string]struct {
+		world
+		want hint.Remedy
+	}{
+		"the bad end is too slow":       {world{set: slower, lacking: []int{31}}, hint.LongerRuns},
+		"it is too slow for one result": {world{get: unchanged, set: slower, lacking: []int{31}}, hint.LongerRuns},
+		"invalid runs":                  {world{set: unchanged, invalid: true}, hint.FreshBisection},
+	} {
+		r, err := c.bisect(t, Request{})
+		if err == nil {
+			err = r.Err()
+		}
+		if !slices.Contains(hint.Of(err), hint.Hint{Remedy: c.want}) {
+			t.Errorf("%s: %v has the hints %v", name, err, hint.Of(err))
 		}
 	}
 }

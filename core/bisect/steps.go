@@ -55,6 +55,8 @@ type measurer interface {
 	// measure executes a step. If ctx ends, it returns the runs so far. It returns a *rejection if
 	// check would fail.
 	measure(ctx context.Context, s step) (*measurement, error)
+	// compare reads runs of earlier steps.
+	compare(ctx context.Context, runs []int64, needs comparison.Needs) (*comparison.Comparison, error)
 }
 
 // rejection is the error for a step whose experiment could not be prepared.
@@ -207,6 +209,30 @@ func (x *experiments) read(ctx context.Context, id int64, s step) (*measurement,
 		m.results = x.metric.ByRun(l, results.SetupKey)
 	}
 	return m, nil
+}
+
+func (x *experiments) compare(ctx context.Context, runs []int64, needs comparison.Needs) (*comparison.Comparison, error) {
+	own, err := selection.Parse(selection.LabelPrefix + Label + ":" + x.id)
+	if err != nil {
+		return nil, err
+	}
+	from, err := archive.OpenReadOnly(ctx, x.runner.Archive)
+	if err != nil {
+		return nil, err
+	}
+	defer from.Close()
+	return comparison.Again(ctx, pooledSteps{from}, runs, own, needs)
+}
+
+// pooledSteps hides the labels that would make each step a series of its own.
+type pooledSteps struct{ *archive.Archive }
+
+func (p pooledSteps) Compared(ctx context.Context, ids ...int64) ([]record.Run, error) {
+	runs, err := p.Archive.Compared(ctx, ids...)
+	for i := range runs {
+		runs[i].Labels = map[string]string{selection.SetupLabel: runs[i].Labels[selection.SetupLabel]}
+	}
+	return runs, err
 }
 
 // failureWatcher stops a step once a revision has only failed, because each further attempt may

@@ -29,8 +29,19 @@ var reasons = map[string]string{
 	string(culprit.NotConfirmed): "the suspect was not confirmed against its parent",
 	reasonBudget:                 "the time budget ended",
 	reasonInterrupted:            "the bisection was interrupted",
-	reasonInvalid:                "they look alike, but some runs are invalid",
 }
+
+// remedies says what to do about each reason.
+var remedies = map[string]string{
+	string(culprit.DoesNotBuild): "to narrow the range, use a build command that also works for the skipped commits",
+	string(culprit.NotMeasured):  "to decide, fix the failed runs, or lengthen the runs that lack the metric",
+	string(culprit.TooNoisy):     lessNoise,
+	string(culprit.NotConfirmed): lessNoise,
+	string(culprit.Invalid):      "to decide, remove the cause, or bisect the metric that it names, and start a fresh bisection",
+	reasonBudget:                 "to continue, run the same command again; raise the budget if it is too short for one round",
+}
+
+const lessNoise = "to decide, use longer runs, a steadier metric or a quieter machine"
 
 // change formats a difference with its interval.
 func change(d *stats.Difference) string {
@@ -52,6 +63,15 @@ func changed(name string, d *stats.Difference) string {
 	return ": " + name + " changed by " + change(d)
 }
 
+// changedUpTo is like changed, for a difference that ends at a revision. It gives the revision's level
+// if the change began at zero, and so has no ratio.
+func (r *Result) changedUpTo(revision int, d *stats.Difference) string {
+	if level := r.Revisions[revision].Level; d != nil && math.IsInf(d.Effect, 1) && level != nil {
+		return ": " + r.name + " rose from zero to " + metric.Unit(r.Unit).Format(level.Value)
+	}
+	return changed(r.name, d)
+}
+
 func (r *Result) headline(identical bool) string {
 	ends := r.Revisions[0].Name + " and " + r.Revisions[len(r.Revisions)-1].Name
 	direction := "Improvement"
@@ -61,8 +81,12 @@ func (r *Result) headline(identical bool) string {
 	switch {
 	case identical:
 		return "No difference: " + ends + " have the same binary"
+	case r.unjudged() && r.Resumable():
+		return fmt.Sprintf("Not judged whether %s differ, because %s: %s", ends, reasons[r.Reason], r.rejection.firstCause())
+	case r.unjudged():
+		return fmt.Sprintf("Not judged whether %s differ: %s", ends, r.rejection.firstCause())
 	case r.Culprit != nil:
-		return direction + " in " + r.Culprit.Name + changed(r.name, r.Effect)
+		return direction + " in " + r.Culprit.Name + r.changedUpTo(r.bad, r.Effect)
 	case r.Suspects != nil:
 		return fmt.Sprintf("%s in %s after %s, up to %s; no culprit is named, because %s",
 			direction, count(len(r.Suspects), r.Suspects[0]), r.Revisions[r.good].Name, r.Revisions[r.bad].Name, reasons[r.Reason])
@@ -80,10 +104,21 @@ func (r *Result) findings() (lines []string) {
 		lines = append(lines, "subject: "+c.Subject, fmt.Sprintf("commit: %s, of %s", c.ID, c.Date.Format("2006-01-02")))
 	}
 	if r.Effect != nil {
-		lines = append(lines, fmt.Sprintf("from %s to %s%s, in %s of new runs", r.Revisions[r.good].Name, r.Revisions[r.bad].Name, changed(r.name, r.Effect), format.Count(r.Effect.A, "round")))
+		lines = append(lines, fmt.Sprintf("from %s to %s%s, in %s of new runs", r.Revisions[r.good].Name, r.Revisions[r.bad].Name, r.changedUpTo(r.bad, r.Effect), format.Count(r.Effect.A, "round")))
 	}
 	if r.Direction != "" {
-		lines = append(lines, "between the ends"+changed(r.name, r.Ends))
+		lines = append(lines, "between the ends"+r.changedUpTo(len(r.Revisions)-1, r.Ends))
+	}
+	switch {
+	case r.unexplained > 0:
+		lines = append(lines, "other revisions cause about "+format.Share(r.unexplained)+" of the difference between the ends")
+	case r.unexplained < 0:
+		lines = append(lines, "other revisions offset a part of this change, so the ends differ by less")
+	}
+	for i := r.good - 1; i > 0; i-- {
+		if r.Revisions[i].State == string(culprit.LikeBad) {
+			return append(lines, fmt.Sprintf("%s also differs from the good end, but that change is gone in %s", r.Revisions[i].Name, r.Revisions[r.good].Name))
+		}
 	}
 	return lines
 }

@@ -35,6 +35,12 @@ const (
 	AcceptDifference // the value lists the differences
 	MatchStore       // the value is the store that answers at the endpoints
 
+	// Remedies for a bisection.
+
+	LongerRuns
+	InspectRun
+	FreshBisection
+
 	// Remedies for an archive.
 
 	CreateArchive

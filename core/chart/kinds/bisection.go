@@ -73,6 +73,9 @@ func (b Bisection) Figure() (chart.Figure, error) {
 		Notes:      []string{"whiskers: 95 % confidence intervals; values are corrected for drift by the ends' runs"},
 		Provenance: chart.Provenance{Kind: "bisect", Workload: b.Workload},
 	}
+	if slices.ContainsFunc(measured, func(p chart.Point) bool { return p.Y <= 0 }) { // such levels are not corrected
+		f.Notes = []string{"whiskers: 95 % confidence intervals"}
+	}
 	if !f.Intervals() {
 		f.Notes = []string{"each point is a single run"}
 	}
@@ -120,6 +123,8 @@ func (b Bisection) title() string {
 	case b.is(culprit.Range):
 		title = fmt.Sprintf("%s changed%s in the %s after %s, up to %s",
 			subject, effectAfter(" by ", b.Effect), b.count(b.Bad-b.Good), b.Revisions[b.Good].Name, b.Revisions[b.Bad].Name)
+	case b.Reason == string(culprit.Invalid):
+		return "Not judged whether the ends differ in " + subject + "; the runs are failing, invalid or too few"
 	default:
 		title = "Inconclusive whether the ends differ in " + subject + effectAfter(": ", b.Ends)
 	}
