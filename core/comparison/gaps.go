@@ -1,6 +1,7 @@
 package comparison
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -46,9 +47,9 @@ func (d *Differences) noteGaps(m Metric, row *Cells) {
 				continue
 			}
 		case cell.Estimate.N == 0:
-			reason = m.whyMissingOn(name)
+			reason = cmp.Or(whyUntested(m.Name, row.samples[side].rows), m.whyMissingOn(name))
 		default:
-			reason = m.whyMissingOn(d.Sides[0].Name)
+			reason = cmp.Or(whyUntested(m.Name, row.samples[0].rows), m.whyMissingOn(d.Sides[0].Name))
 		}
 		d.Gaps = append(d.Gaps, Gap{m.Name, row.Values, row.Phase, row.Group, row.Op, name, reason, d.rowName(row)})
 	}

@@ -57,6 +57,9 @@ func (r *targetRun) values(t target.Target) (values []targetValue) {
 		if t.Metric.Scope == metric.Fault || t.Metric.Anomaly && r.hasFaultsIn(phase) {
 			invalid = r.voidingFaultImpact(phase)
 		}
+		for _, w := range r.untested(t.Metric.Name, phase) { // a miss is still certain
+			values = append(values, targetValue{missing: "phase " + phase + ": " + w.Message})
+		}
 		if len(invalid) > 0 {
 			values = append(values, targetValue{invalid: invalid})
 		}

@@ -65,9 +65,9 @@ func (r *Run) hasFaultsIn(phase string) bool {
 // voidingOf is like voiding, for one metric.
 func (r *Run) voidingOf(m Metric, part Part) []record.Warning {
 	if m.fault || metric.Of(m.Name).Anomaly && r.hasFaultsIn(part.Phase) {
-		return r.voidingFaultImpact(part.Phase)
+		return append(r.voidingFaultImpact(part.Phase), r.untested(m.Name, part.Phase)...)
 	}
-	return r.servers.withoutHarmless(m.Name, r.voiding(part))
+	return append(r.servers.withoutHarmless(m.Name, r.voiding(part)), r.untested(m.Name, part.Phase)...)
 }
 
 // invalidWarnings returns the warnings that void the difference, and separately those that would

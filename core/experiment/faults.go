@@ -37,6 +37,7 @@ type faults struct {
 
 	mu          sync.Mutex
 	recorded    []record.Fault   // all faults so far, as they began
+	injections  []injection      // the faults that are over
 	faulted     map[string]bool  // nodes with an active fault
 	downFaults  int              // number of active faults that take nodes down
 	warnings    []record.Warning // for the current phase
@@ -218,21 +219,33 @@ func (f *faults) injectInto(stage load.Stage, fault load.Fault, nodes []string) 
 		r.Nodes, r.Stall = nodes, done-r.Injected
 		f.record(r)
 	case err != nil && len(affected) == 0:
+		return
 	case f.running.Err() != nil: // the nodes are about to be shut down anyway
 		f.record(r)
 	case end == nil:
 		r.Undone = done
 		f.record(r)
 	default:
-		f.lift(stage, fault, f.record(r), end)
+		r = f.lift(stage, fault, f.record(r), end)
 	}
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.injections = append(f.injections, injection{r, fault})
 }
 
-// lift waits for the duration of a fault, and removes it by calling `end`.
-func (f *faults) lift(stage load.Stage, fault load.Fault, r record.Fault, end func(context.Context) error) {
+// injectedIn returns the faults of a phase that has ended.
+func (f *faults) injectedIn(phase string) []injection {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return slices.DeleteFunc(slices.Clone(f.injections), func(i injection) bool { return i.Phase != phase })
+}
+
+// lift waits for the duration of a fault, and removes it by calling `end`. It returns the
+// completed record.
+func (f *faults) lift(stage load.Stage, fault load.Fault, r record.Fault, end func(context.Context) error) record.Fault {
 	early := !sleepUntil(f.coming, time.Now().Add(fault.For))
 	if f.running.Err() != nil {
-		return
+		return r
 	}
 	ending, cancel := f.within(stage, r)
 	defer cancel()
@@ -249,7 +262,7 @@ func (f *faults) lift(stage load.Stage, fault load.Fault, r record.Fault, end fu
 	}
 	switch {
 	case f.running.Err() != nil:
-		return
+		return r
 	case err != nil:
 		f.warn(warning.FaultNodesLost.New(warning.String("fault", fault.String()), warning.Detail(err.Error())))
 	case early:
@@ -259,6 +272,7 @@ func (f *faults) lift(stage load.Stage, fault load.Fault, r record.Fault, end fu
 	}
 	f.warnUnmeasured(fault, r)
 	_ = f.writer.Fault(r) // see RunWriter
+	return r
 }
 
 // record archives a fault that has begun, and returns it with its number.

@@ -1,12 +1,16 @@
 package experiment
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
@@ -16,8 +20,13 @@ const readsChecked = "reads-checked"
 
 // Freshness archives the stale reads of a phase.
 func (s *sink) Freshness(phase int, r protocol.FreshnessReport) error {
-	name, detail := s.stages[phase].Name, "stale reads were not measured: "+r.Unmeasured
-	if r.Unmeasured == "" {
+	name := s.stages[phase].Name
+	unmeasured, warnings := s.readers.judge(s.stages[phase].Phase, s.faults.injectedIn(name), r)
+	if unmeasured == "" || asksForFreshness(s.run.Definition()) { // or the event is enough
+		s.warn(inPhase(name, warnings)...)
+	}
+	detail := "stale reads were not measured: " + unmeasured
+	if unmeasured == "" {
 		detail = fmt.Sprintf("checked %s of %s: %s stale, %s backwards",
 			format.Integer(r.Checked), format.Count(int(r.Reads), "read"), format.Integer(r.Stale), format.Integer(r.Backward))
 		for of, value := range map[string]float64{
@@ -31,4 +40,25 @@ func (s *sink) Freshness(phase int, r protocol.FreshnessReport) error {
 			warning.Duration("age_ns", r.Max).If(r.Stale > 0), warning.Int("backward", r.Backward).If(r.Backward > 0)))
 	}
 	return s.writer.Event(record.Event{At: s.ended, Kind: readsChecked, Detail: "phase " + name + ": " + detail})
+}
+
+// judge returns why a report gives its phase no values, or "", and the warnings about its coverage.
+func (p readerPlacement) judge(phase load.Phase, injected []injection, r protocol.FreshnessReport) (unmeasured string, _ []record.Warning) {
+	untested := cmp.Or(skippedFault(phase.Faults, injected), p.unreadNodes(phase, injected))
+	switch {
+	case r.Unmeasured != "":
+		untested = shortfall{"unchecked", r.Unmeasured}
+	case !untested.exists():
+		return "", nil
+	case r.Stale+r.Backward > 0:
+		return "", []record.Warning{untested.asWarning(warning.PartlyTested, metric.StaleReads)}
+	}
+	return untested.detail, []record.Warning{untested.asWarning(warning.ReadsNotMeasured, metric.StaleReads)}
+}
+
+// asksForFreshness reports whether stale reads are among a workload's primary metrics.
+func asksForFreshness(d *workload.Definition) bool {
+	return slices.ContainsFunc(d.Answers().Figures, func(f workload.Figure) bool {
+		return f == metric.StaleReads || metric.Of(f).DetailOf == metric.StaleReads
+	})
 }

@@ -3,7 +3,6 @@ package experiment
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
@@ -42,7 +41,7 @@ type leasePhase struct {
 	phase        load.Phase
 	began, ended time.Duration
 	reports      []protocol.LiveClientsReport // one for each load generator
-	uninjected   bool                         // the phase has faults, but none was injected
+	injected     []injection
 }
 
 // LiveClients archives the fate of a phase's live clients, once all load generators have
@@ -62,11 +61,16 @@ func (s *sink) LiveClients(phase int, r protocol.LiveClientsReport) error {
 	if p == nil || stage.Warmup {
 		return nil
 	}
-	if p.reports = append(p.reports, r); len(p.reports) != len(s.faults.loaders) {
+	p.reports = append(p.reports, r)
+	if len(p.reports) != len(s.faults.loaders) {
 		return nil
 	}
-	p.uninjected = stage.Faulty && !slices.ContainsFunc(s.faults.all(), func(f record.Fault) bool { return f.Phase == stage.Name })
-	value, known, warnings := p.judge(cutOffNodes(stage.Phase, s.faults.all(), s.faults.store.names(), s.leases.pinned, r.Lease))
+	p.injected = s.faults.injectedIn(stage.Name)
+	var faults []record.Fault
+	for _, i := range p.injected {
+		faults = append(faults, i.Fault)
+	}
+	value, known, warnings := p.judge(cutOffNodes(stage.Phase, faults, s.faults.store.names(), s.leases.pinned, r.Lease))
 	s.warn(inPhase(stage.Name, warnings)...)
 	if known {
 		writePhaseValue(s.writer, record.PhaseValue{Phase: stage.Name, Name: metric.LostLeases, Value: value})
@@ -114,7 +118,7 @@ func (p *leasePhase) judge(cutOff func(node int) bool) (fraction float64, known 
 	warnings = append(warnings, warning.LiveClients.New(warning.Count("clients", opened, "live client"), warning.Duration("opening_ns", all.Opening),
 		warning.Count("connections", all.Connections, "connection").If(all.Connections >= 0), warning.Duration("lease_ns", all.Lease).If(all.Lease > 0)))
 	unmeasured := func(reason, detail string) (float64, bool, []record.Warning) {
-		w := warning.LeasesNotMeasured.New(warning.String("reason", reason), warning.Detail(detail))
+		w := shortfall{reason, detail}.asWarning(warning.LeasesNotMeasured, metric.LostLeases)
 		if p.phase.LiveClients == 0 { // the workload is about something else
 			w.Severity = record.SeverityNote
 		}
@@ -123,8 +127,6 @@ func (p *leasePhase) judge(cutOff func(node int) bool) (fraction float64, known 
 	switch {
 	case all.Error != "" || opened == 0:
 		return unmeasured("unreadable", "the ephemeral keys could not be checked: "+cmp.Or(all.Error, "there were none"))
-	case p.uninjected && missing == 0:
-		return unmeasured("no-fault", "none of the phase's faults was injected")
 	case all.Lease == 0:
 		return unmeasured("unknown-timeout", "the driver has no option "+driver.OptionSessionTimeout+", so the lease time is unknown")
 	}
@@ -132,10 +134,6 @@ func (p *leasePhase) judge(cutOff func(node int) bool) (fraction float64, known 
 		return 0, false, append(warnings, warning.GeneratorLimit.New(warning.String("resource", string(protocol.ResourceCPU)), warning.Int("unrenewed", unrenewed),
 			warning.Duration("stalled_ns", stalled), warning.Detail(fmt.Sprintf("it stalled for %s with a session timeout of %s, so the end of %s is not counted against the store",
 				format.Duration(stalled), format.Duration(all.Lease), format.Count(int(unrenewed), "lease")))))
-	}
-	if p.held() < all.Lease && missing == 0 {
-		return unmeasured("short-phase", fmt.Sprintf("the phase lasted %s, and a lease that is not renewed lasts %s",
-			format.Duration(p.held()), format.Duration(all.Lease)))
 	}
 	var excused, ended int64
 	for node, n := range all.Missing {
@@ -154,11 +152,25 @@ func (p *leasePhase) judge(cutOff func(node int) bool) (fraction float64, known 
 		return unmeasured("cut-off", "faults cut all live clients off from the store")
 	}
 	lost, leases := missing-ended, opened-excused
+	untested := cmp.Or(skippedFault(p.phase.Faults, p.injected), p.shortPhase(all.Lease), shortFault(p.phase.Faults, p.injected, all.Lease, p.began+p.held()))
+	if untested.exists() && lost == 0 {
+		return unmeasured(untested.reason, untested.detail)
+	}
 	fraction = float64(lost) / float64(leases)
 	if lost > 0 {
 		warnings = append(warnings, warning.LeasesLost.New(warning.Int("lost", lost), warning.Count("leases", leases, "lease"), warning.Fraction(fraction)))
 	}
+	if untested.exists() {
+		warnings = append(warnings, untested.asWarning(warning.PartlyTested, metric.LostLeases))
+	}
 	return fraction, true, warnings
+}
+
+func (p *leasePhase) shortPhase(lease time.Duration) shortfall {
+	if p.held() >= lease {
+		return shortfall{}
+	}
+	return shortfall{"short-phase", fmt.Sprintf("the phase lasted %s, and a lease that is not renewed lasts %s; lengthen the phase", format.Duration(p.held()), format.Duration(lease))}
 }
 
 // unrenewed counts the ended leases of load generators that stalled for a third of the session

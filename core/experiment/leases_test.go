@@ -48,12 +48,15 @@ func TestLostLeases(t *testing.T) {
 		"hung disk":          {reports: []report{missing(10, 10, 10)}, faults: []record.Fault{fault("hang-disk", "all", 1, 9, nodes...)}, want: 1, codes: []string{"leases-lost"}},
 		"paused node":        {reports: []report{missing(10, 5, 0)}, faults: []record.Fault{fault("pause", "1", 1, 9, "n1")}, want: 0.25, codes: []string{"leases-cut-off", "leases-lost"}},
 		"skipped fault":      {reports: []report{missing(0, 0, 0)}, uninjected: true, want: none, codes: []string{"leases-not-measured"}},
-		"lost early":         {reports: []report{missing(3, 0, 0)}, short: true, want: 0.1, codes: []string{"leases-lost"}},
+		"lost early":         {reports: []report{missing(3, 0, 0)}, short: true, want: 0.1, codes: []string{"leases-lost", "partly-tested"}},
 		"one node down":      {reports: []report{missing(3, 0, 0)}, faults: []record.Fault{fault("kill", "1", 1, 9, "n1")}, want: 0.1, codes: []string{"leases-lost"}},
 		"all nodes down":     {reports: []report{missing(3, 0, 0)}, faults: []record.Fault{fault("kill", "1", 1, 9, "n1"), fault("pause", "majority", 3, 8, "n2", "n3")}, want: none, codes: []string{"leases-cut-off", "leases-not-measured"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			p := leasePhase{phase: phase, ended: 2 * lease, reports: c.reports, uninjected: c.uninjected}
+			p := leasePhase{ended: 2 * lease, reports: c.reports}
+			if c.uninjected {
+				p.phase = phase
+			}
 			if c.short {
 				p.ended = lease - time.Second
 			}

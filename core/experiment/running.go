@@ -153,6 +153,7 @@ func (r *running) load(ctx context.Context, p prepared) error {
 		},
 	}
 	s.leases.pinned = pinsSessions(p.guarantees)
+	s.readers = readerPlacement{load: request.Load, threads: r.run.Threads, nodes: injector.store.names(), members: p.cluster.Voters(), shared: p.guarantees.SharedConnections}
 	s.disk = disk
 	if r.side != nil {
 		s.observer = sideObserver{x.Observer, r.side.name}

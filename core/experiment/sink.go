@@ -39,6 +39,7 @@ type sink struct {
 	profiling   *profiling
 	trend       trend // throughput of the current phase
 	leases      leases
+	readers     readerPlacement
 	ended       time.Duration    // the end of the latest phase
 	violations  []error          // violated guarantees
 	failed      []record.Failure // failures in the current phase

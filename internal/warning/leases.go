@@ -26,7 +26,7 @@ var (
 	LeasesNotMeasured = define(Kind{
 		Code: "leases-not-measured", Scope: phase, Severity: caution,
 		Template: "lost-leases has no value: {detail}",
-		Meaning:  "The phase was shorter than the session timeout, the timeout is unknown, the keys could not be read, faults cut off all clients, or none of its faults was injected. `reason` is short-phase, unknown-timeout, unreadable, cut-off or no-fault.",
+		Meaning:  "The phase or one of its faults was shorter than the session timeout, the timeout is unknown, the keys could not be read, faults cut off all clients, or a fault was not injected. `reason` is short-phase, short-fault, unknown-timeout, unreadable, cut-off or no-fault.",
 		Effect:   "A target or threshold for `lost-leases` cannot pass.",
 		Remedy:   "Remove the cause that the message names. A phase should last two session timeouts.",
 	})
