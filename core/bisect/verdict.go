@@ -28,7 +28,7 @@ type verdict struct {
 
 // rejects reports whether the verdict rules out an improvement and the absence of a difference.
 func (v verdict) rejects() bool {
-	return v.status != "" && v.status != comparison.StatusPass
+	return v.status != "" && v.status != comparison.StatusPass && v.status != comparison.StatusInconclusive
 }
 
 func (v verdict) firstCause() string { return cmp.Or(cmp.Or(v.causes...), string(v.status)) }
