@@ -50,11 +50,19 @@ func (a *analysis) narrow(r *Result) Step {
 	p := a.bounds()
 	r.Good, r.Bad = p.good, p.bad
 	exhausted := len(a.refuted) >= mostRefuted
-	if i, found := a.nextProbe(p); found && !exhausted {
-		return a.probe(i)
+	next, found := a.nextProbe(p)
+	if !found {
+		next, found = a.nextCheck(p)
 	}
-	if i, found := a.nextCheck(p); found && !exhausted {
-		return a.probe(i)
+	if found && !exhausted {
+		// An overshoot may yet prove temporary, so it does not bound the range so far.
+		for a.overshoots(r.Good) {
+			r.Good = a.nearest(r.Good, -1, LikeGood)
+		}
+		for a.overshoots(r.Bad) {
+			r.Bad = a.nearest(r.Bad, +1, LikeBad)
+		}
+		return a.probe(next)
 	}
 	for i := p.good + 1; i < p.bad; i++ {
 		switch a.state(i) {

@@ -183,6 +183,7 @@ func TestAnswers(t *testing.T) {
 		{"a small change elsewhere", history{revisions: 32, factors: map[int]float64{5: 1.03, 20: 1.5}}, answer{Culprit, "", 19, 20}},
 		{"a larger change that was partly undone", history{revisions: 32, factors: map[int]float64{7: 3, 25: 0.5}}, answer{Culprit, "", 6, 7}},
 		{"a larger change that was reverted", history{revisions: 7, factors: map[int]float64{3: 8, 4: 0.125, 5: 2}}, answer{Culprit, "", 4, 5}},
+		{"the same when the budget ends", history{revisions: 7, factors: map[int]float64{3: 8, 4: 0.125, 5: 2}, steps: 2}, answer{Range, Unfinished, 0, 6}},
 		{"the same in a long history", history{revisions: 200, factors: map[int]float64{90: 8, 131: 0.125, 132: 2}}, answer{Culprit, "", 131, 132}},
 		{"an equal change that was reverted", history{revisions: 7, factors: map[int]float64{3: 2, 4: 0.5, 5: 2}}, answer{Culprit, "", 4, 5}},
 		{"reverted for an eighth of the history", history{revisions: 32, factors: map[int]float64{10: 2, 24: 0.5, 28: 2}}, answer{Culprit, "", 27, 28}},
