@@ -189,10 +189,10 @@ func jsonMembers(t *testing.T, document []byte) []string {
 	return slices.Compact(members)
 }
 
-// correctedMembers matches the optional members that the archive of e1024905 no longer has a
-// value for. Background load does not invalidate its paired experiment, and has become the main
-// caveat instead. json-types.txtar still covers their types.
-var correctedMembers = regexp.MustCompile(`\.summary\.(invalid\[\]|caveat\.(numbers|strings)\.)`)
+// correctedMembers matches the values of the main caveat in the archive of e1024905. Which warning
+// that is depends on the severity of background load in paired runs, which has been corrected.
+// json-types.txtar still covers their types.
+var correctedMembers = regexp.MustCompile(`\.summary\.caveat\.(numbers|strings)\.`)
 
 // expectReleasedMembers compares documents with the baseline file of that name in every release.
 func expectReleasedMembers(t *testing.T, name string, documents map[string][]byte) {

@@ -114,6 +114,7 @@ func (c *Comparison) addCaveats(runs []*Run, corrupt []Caveat) {
 		l.Caveats = ranked(l.computed, own)
 		c.Caveats = append(c.Caveats, l.computed...)
 	}
+	c.corrupt = corrupt
 	c.RunWarnings = slices.Concat(lines(corrupt), runWarningLines(all))
 	c.Caveats = ranked(c.Caveats, corrupt, all)
 }

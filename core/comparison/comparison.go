@@ -45,7 +45,9 @@ type Comparison struct {
 	// Verdict is set by package results if thresholds or targets apply to the runs.
 	Verdict *FinalVerdict `json:"verdict,omitempty"`
 
-	selected    []*Run // complete or not
+	selected    []*Run   // complete or not
+	rejected    []*Run   // by targets; see Comparison.restoreSeverities
+	corrupt     []Caveat // about the selected runs that could not be read
 	definitions map[string]*workload.Definition
 	failed      [][]*Run // the runs of each workload in which every run failed
 }

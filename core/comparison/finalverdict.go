@@ -64,6 +64,8 @@ type FinalVerdict struct {
 	Capacities []*Capacity `json:"capacities,omitempty"`
 
 	Gate *Gate `json:"-"` // nil if there are only targets
+
+	rejected []*Run // by targets; see Comparison.restoreSeverities
 }
 
 // String returns the headline.
@@ -149,6 +151,7 @@ func (j Judgement) Verdict() *FinalVerdict {
 		found.Ungated = v.noteUngated(j.Differences, j.Gate)
 	}
 	if j.Comparison != nil {
+		v.rejected = j.Comparison.rejected
 		found.Failures = v.noteFailures(j.Comparison, j.Differences)
 	}
 	v.conclude(j.tally(), found)

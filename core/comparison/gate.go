@@ -27,6 +27,7 @@ type Gate struct {
 	FailOnInconclusive bool
 
 	tests     []thresholdTest
+	rejected  []*Run          // see Comparison.restoreSeverities
 	undecided map[string]bool // by workload
 	remedies  []string        // for the results that were not judged
 }
@@ -155,6 +156,9 @@ func (k Criteria) Gate(all []*Differences) *Gate {
 				unjudged = append(unjudged, t.prefix(c.Of)+c.where()+": "+d.Reason)
 				g.remedies = append(g.remedies, d.Remedy)
 				g.Unaccepted = append(g.Unaccepted, e.Unlike...)
+				if d.Rule == gate.InvalidRun && len(e.Invalid) == 0 {
+					g.rejected = append(g.rejected, c.runs()...)
+				}
 			default:
 				result := GateResult{c, t.threshold, gateStatuses[d.Status]}
 				g.Results = append(g.Results, result)

@@ -45,6 +45,7 @@ type Run struct {
 	groups     map[string][]record.Group // the client groups, by phase
 	grouped    bool                      // the rows have client groups
 	achieved   map[Part]float64          // throughput of all operations, by fixed-rate phase or client group
+	rejected   bool                      // see Comparison.restoreSeverities
 	unsettled  bool                      // the run was not measured at steady state
 	measured   bool                      // the run is compared, and has an operation in a measured phase
 	phases     map[string]bool           // the measured phases; nil unless the run has warnings

@@ -33,7 +33,7 @@ func runCaveats(runs []*Run, of ...*Workload) []Caveat {
 					known[id] = &warningGroup{runs: map[*Run]bool{}, affects: map[Affected]int{}, seen: map[string]bool{}}
 					groups = append(groups, known[id])
 				}
-				known[id].add(run, Affected{Workload: ref, Series: series, Phase: run.measuredPhase(w.Phase)}, run.inComparison(w))
+				known[id].add(run, Affected{Workload: ref, Series: series, Phase: run.measuredPhase(w.Phase)}, run.asListed(w))
 			}
 		}
 	}
@@ -164,4 +164,66 @@ func (r *Run) name(keys []string) string {
 		values[i] = r.Value(key)
 	}
 	return selection.Name(keys, values)
+}
+
+// asListed returns a warning of the run with the severity that all views show.
+func (r *Run) asListed(w record.Warning) record.Warning {
+	if r.rejected {
+		return w
+	}
+	return r.inComparison(w)
+}
+
+// restoreSeverities lists warnings as invalid if a gate or a target rejected runs because of them.
+// Interference in paired runs is otherwise a caution, which would contradict the verdict.
+func (c *Comparison) restoreSeverities(judged []*Differences) {
+	rejected, changed := c.rejectedIDs(), false
+	if len(rejected) == 0 {
+		return
+	}
+	var compared []*Run
+	for _, l := range c.Workloads {
+		compared = append(compared, l.Runs...)
+		for _, r := range l.Runs {
+			if rejected[r.ID] && r.Setup.Paired && !r.rejected {
+				r.rejected, changed, l.Summary = true, true, nil
+			}
+		}
+	}
+	if !changed {
+		return
+	}
+	for _, l := range c.Workloads {
+		own := runCaveats(l.Runs, l)
+		l.Caveats, l.RunWarnings = withRunCaveats(l.Caveats, own), runWarningLines(own)
+		for _, d := range judged {
+			if d.Workload == l {
+				d.Caveats = withRunCaveats(d.Caveats, own)
+			}
+		}
+	}
+	all := runCaveats(compared, c.Workloads...)
+	c.Caveats, c.RunWarnings = withRunCaveats(c.Caveats, all), slices.Concat(lines(c.corrupt), runWarningLines(all))
+}
+
+// rejectedIDs returns the runs that were not judged because they are invalid. It returns IDs,
+// because the verdict of an experiment comes from another reading of its runs.
+func (c *Comparison) rejectedIDs() map[int64]bool {
+	runs := c.rejected
+	if v := c.Verdict; v != nil {
+		runs = slices.Concat(runs, v.rejected)
+		if v.Gate != nil {
+			runs = append(runs, v.Gate.rejected...)
+		}
+	}
+	ids := map[int64]bool{}
+	for _, r := range runs {
+		ids[r.ID] = true
+	}
+	return ids
+}
+
+// withRunCaveats replaces the groups of run warnings in a list of caveats.
+func withRunCaveats(caveats, groups []Caveat) []Caveat {
+	return ranked(slices.DeleteFunc(slices.Clone(caveats), func(c Caveat) bool { return c.Runs > 0 }), groups)
 }

@@ -86,8 +86,10 @@ func (s *Summary) Advice() string {
 
 // Summarize sets the Summary of every workload. If `judged` has the workload's
 // differences, the summary is computed from them. Otherwise it comes from
-// [Workload.Summarize]. `experiments` supplies Summary.Command and may be nil.
+// [Workload.Summarize]. `experiments` supplies Summary.Command and may be nil. Call it again
+// after setting a Verdict that is not a pass, which can make a warning more severe.
 func (c *Comparison) Summarize(judged []*Differences, experiments []record.Experiment) {
+	c.restoreSeverities(judged)
 	commands := map[int64]string{}
 	for _, e := range experiments {
 		commands[e.ID] = e.Command

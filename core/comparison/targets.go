@@ -71,7 +71,7 @@ func (c *Comparison) JudgeTargets(ctx context.Context, from TargetSource, requir
 	if err != nil {
 		return err
 	}
-	c.Targets = nil
+	c.Targets, c.rejected = nil, nil
 	var all []*targetRun
 	for _, load := range selection.GroupBy(c.selected, "workload", "workload-version", workloadHash) {
 		d := c.definitions[load.Rows[0].WorkloadSHA256]
@@ -96,11 +96,16 @@ func (c *Comparison) JudgeTargets(ctx context.Context, from TargetSource, requir
 					continue
 				}
 				judged = append(judged, t.String())
-				result, _, err := judgeTarget(ctx, from, named, t, series.Rows, unexpectedFailures(t, targets, series.Rows))
+				result, d, err := judgeTarget(ctx, from, named, t, series.Rows, unexpectedFailures(t, targets, series.Rows))
 				if err != nil {
 					return err
 				}
 				c.Targets = append(c.Targets, result)
+				if d.Rule == gate.InvalidRun {
+					for _, r := range series.Rows {
+						c.rejected = append(c.rejected, r.Run)
+					}
+				}
 			}
 		}
 	}

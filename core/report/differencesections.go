@@ -21,6 +21,9 @@ func DifferenceSections(all []*comparison.Differences, c *comparison.Comparison,
 	for i, d := range all {
 		labels := renameSides(d.Label(0), d.Label(1))
 		s := Section{ID: "difference-" + strconv.Itoa(i+1), Title: d.Ref + ": after against before", Text: []string{"Before: " + before, "After: " + after}}
+		if note := pipeliningNote(d.Workload); note != "" {
+			s.Text = append(s.Text, note)
+		}
 		for _, t := range d.Tables {
 			table := Verdict(d, t)
 			side := len(d.Keys) + 1 // the column that names the side

@@ -163,7 +163,7 @@ func (t Terminal) differences(all []*comparison.Differences, c *comparison.Compa
 		summary := summaryOf(d)
 		doc.Add(document.Heading(2, heading(d)), document.Alternative{Text: compactConclusion(summary, said), Markdown: conclusionOf(summary).document()})
 		said = append(said, summary.Notes...)
-		doc.Add(document.Alternative{Text: document.Paragraph(pipeliningNote(d.Workload))}, explanations(d))
+		doc.Add(document.Paragraph(pipeliningNote(d.Workload)), explanations(d))
 		for _, table := range d.Tables {
 			doc.Add(document.Caption{Title: table.Name, Rest: ": " + table.Help}, differenceTable(d, table, notes, isGate(c)).block())
 		}

@@ -71,7 +71,8 @@ func ofPlan(ctx context.Context, from *archive.Archive, id int64, plan *experime
 		spending = countUnfinished(plan, j.Gate, runs, &r.Attempts)
 		j.Attempts = r.Attempts
 	}
-	if _, err := r.summarize(ctx, from, true); err != nil {
+	experiments, err := r.summarize(ctx, from, true)
+	if err != nil {
 		return nil, err
 	}
 	if plan.Scorecard {
@@ -83,6 +84,7 @@ func ofPlan(ctx context.Context, from *archive.Archive, id int64, plan *experime
 	r.Verdict = j.Verdict()
 	r.failure = failureOf(r.Verdict.Status, j)
 	r.Verdict.Experiment = id
+	r.reviseSummaries(experiments)
 	if j.Gate != nil {
 		if r.Verdict.Notes = append(r.Verdict.Notes, spending...); !plan.Adaptive() {
 			r.adviseGateExtension(from, j.Gate)

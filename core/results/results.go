@@ -90,6 +90,7 @@ func Of(ctx context.Context, from *archive.Archive, q Query) (*Result, error) {
 		if err := r.judgeThresholds(ctx, from, q.Criteria, id, plan); err != nil {
 			return nil, err
 		}
+		r.reviseSummaries(experiments)
 		return r, nil
 	}
 	if plan != nil {
@@ -109,6 +110,7 @@ func Of(ctx context.Context, from *archive.Archive, q Query) (*Result, error) {
 	if len(q.Require) > 0 {
 		r.judgeRequired()
 	}
+	r.reviseSummaries(experiments)
 	return r, nil
 }
 
@@ -166,6 +168,13 @@ func (r *Result) summarize(ctx context.Context, from *archive.Archive, extendabl
 		r.adviseExtensions(ctx, from, experiments)
 	}
 	return experiments, err
+}
+
+// reviseSummaries makes the summaries and warnings agree with a verdict that rejected runs.
+func (r *Result) reviseSummaries(experiments []record.Experiment) {
+	if r.Verdict != nil && r.Verdict.Status != comparison.StatusPass {
+		r.Summarize(r.Differences, experiments)
+	}
 }
 
 // judgeThresholds sets the verdict on a query's thresholds. If the selection is one experiment
