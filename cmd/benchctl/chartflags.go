@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/limits"
 )
 
@@ -123,9 +124,12 @@ func program() string { return "benchctl " + buildVersion() }
 
 // addProvenance adds the program version, the selection and the appearance flags to a figure's
 // provenance.
-func addProvenance(figure *chart.Figure, selection string, look map[string]string) {
+func addProvenance(figure *chart.Figure, selected string, look map[string]string) {
+	if expression, err := selection.Parse(selected); err == nil {
+		selected = expression.String() // without the secrets in labels
+	}
 	p := &figure.Provenance
-	p.Program, p.Selection = program(), selection
+	p.Program, p.Selection = program(), selected
 	for name, value := range look {
 		if p.Options == nil {
 			p.Options = map[string]string{}

@@ -185,7 +185,7 @@ func (a *Archive) Names(ctx context.Context, take func(kind, name string)) error
 			return explain(a.path, doing, err)
 		}
 		if label, ok := strings.CutPrefix(kind, "label."); ok {
-			name = secret.Value(label, name)
+			name = secret.Label(label, name)
 		}
 		take(kind, name)
 	}

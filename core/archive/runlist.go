@@ -108,7 +108,7 @@ type commonFields struct {
 	origin                            record.OriginKind
 	store, workload                   string
 	nodes, threads, version, warnings int
-	params, labels                    *settings
+	params, labels                    *labelSet
 	setup                             *struct{ Options, Env *settings }
 	uncounted                         bool
 }
@@ -182,6 +182,18 @@ func (s *settings) UnmarshalJSON(document []byte) error {
 	*s = (*secret.Set)(nil).Values(object)
 	return err
 }
+
+// labelSet is like settings for labels and parameters.
+type labelSet settings
+
+func (s *labelSet) UnmarshalJSON(document []byte) error {
+	var object map[string]string
+	err := json.Unmarshal(document, &object)
+	*s = (*secret.Set)(nil).Labels(object)
+	return err
+}
+
+func (s *labelSet) orEmpty() map[string]string { return (*settings)(s).orEmpty() }
 
 func (s *settings) orEmpty() map[string]string {
 	if s == nil {

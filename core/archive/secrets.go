@@ -43,7 +43,7 @@ func (m *masker) document(document json.RawMessage) json.RawMessage {
 
 // run masks a run without modifying the values that it shares with other runs.
 func (m *masker) run(r *record.Run) {
-	r.Setup, r.Labels = m.document(r.Setup), m.cache.Values(r.Labels)
+	r.Setup, r.Labels = m.document(r.Setup), m.cache.Labels(r.Labels)
 	r.Guarantees = m.document(r.Guarantees)
 	secrets := m.cache.Set
 	if r.Error != "" {

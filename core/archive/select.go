@@ -169,7 +169,11 @@ func (a *Archive) valuesOf(ctx context.Context, keys []string, ids []int64, take
 			found[run] += operations
 		}
 		for i, name := range settings {
-			if name != "" {
+			switch {
+			case name == "":
+			case strings.HasPrefix(keys[i], "label."):
+				row[i] = mask.Label(name, row[i])
+			default:
 				row[i] = mask.Value(name, row[i])
 			}
 		}

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/secret"
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
@@ -135,6 +136,7 @@ func (c *Comparison) workloadsOf(side func(run int64) int) string {
 // By groups the runs by the values of the keys. It compares each group with the group
 // named `base`, or with the first group if `base` is empty.
 func (c *Comparison) By(keys []string, base string) ([]*Differences, error) {
+	masked := secret.GroupName(keys, base)
 	var all []*Differences
 	known, naming := map[string]bool{}, namesBy(keys, c.Workloads...)
 	for _, l := range c.Workloads {
@@ -142,7 +144,7 @@ func (c *Comparison) By(keys []string, base string) ([]*Differences, error) {
 		for _, s := range sides {
 			known[s.Name] = true
 		}
-		if base != "" && !moveToFront(sides, base) {
+		if base != "" && !moveToFront(sides, base) && !moveToFront(sides, masked) {
 			c.noteExcluded(l.Ref(), l.LeftOut)
 			continue
 		}
@@ -165,8 +167,8 @@ func (c *Comparison) By(keys []string, base string) ([]*Differences, error) {
 	}
 	slices.Sort(names)
 	by := strings.Join(keys, ",")
-	if base != "" && !known[base] {
-		return nil, fmt.Errorf("%w: no complete run has %s %s; available values: %s", ErrSides, by, base, strings.Join(names, ", "))
+	if base != "" && !known[base] && !known[masked] {
+		return nil, fmt.Errorf("%w: no complete run has %s %s; available values: %s", ErrSides, by, masked, strings.Join(names, ", "))
 	}
 	return nil, fmt.Errorf("%w: the complete runs of each workload have only one %s: %s", ErrSides, by, strings.Join(names, ", "))
 }

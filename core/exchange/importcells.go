@@ -170,7 +170,7 @@ func (r *cellReader) pairs(column string) map[string]string {
 		}
 		pairs[key] = norm.NFC.String(written[raw])
 		r.checkLookAlike(kind, key)
-		r.checkLookAlike(kind+"."+key, pairs[key])
+		r.checkLookAlike(kind+"."+key, r.masker.Label(key, pairs[key]))
 	}
 	return pairs
 }

@@ -19,6 +19,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/input"
 	"github.com/benchctl/benchctl/internal/limits"
+	"github.com/benchctl/benchctl/internal/secret"
 )
 
 // collector groups the rows of one file into runs.
@@ -30,6 +31,7 @@ type collector struct {
 	commaSeparated bool
 	once           map[string]bool // kinds of warnings given for this file
 
+	masker    secret.Cache
 	workloads map[string]record.Workload // keyed by the workload reference as written in the rows
 	runs      []*importedRun
 	groups    map[groupKey]*repeats
@@ -190,6 +192,7 @@ func (c *collector) all(origin record.Origin) ([]archive.External, error) {
 			r.Copied, r.UID = r.UID, uidOf(content, seen[digest])
 		}
 		addImportWarnings(&r.Run, origin)
+		r.Labels = c.masker.Labels(r.Labels)
 		if r.unknownVersion != "" {
 			if r.Labels == nil {
 				r.Labels = map[string]string{}
@@ -250,6 +253,9 @@ func (in *cellReader) run() (*importedRun, error) {
 	r.LostNodes, r.Fsync = int(in.limited("lost_nodes", limits.Nodes)), time.Duration(in.integer("fsync_ns"))
 	r.Params, r.Labels, r.StartedAt = in.pairs("params"), in.pairs("labels"), in.date("started_at")
 	in.fail("labels", limits.Labels.Check(int64(len(r.Labels))))
+	for _, notice := range secret.LabelNotices(r.Labels) {
+		in.warnOnce(notice, "%s", notice)
+	}
 	if r.StartedAt.IsZero() {
 		lenient := cellReader{collector: in.collector, row: in.row}
 		if r.date = lenient.date(dateLabel); lenient.err != nil {

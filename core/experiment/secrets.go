@@ -33,7 +33,7 @@ func (r Run) masked(cache *secret.Cache) Run {
 // rememberSecrets notes the spec's secrets, so that errors and logs cannot repeat them.
 func (s Spec) rememberSecrets() {
 	secret.Input.Environment(os.Environ())
-	secret.Input.Values(s.Labels)
+	secret.Input.Labels(s.Labels)
 	for _, setup := range s.Setups {
 		secret.Input.Values(setup.Env)
 		for _, options := range setup.Options {
@@ -53,7 +53,7 @@ func (s Spec) rememberSecrets() {
 
 // masked masks the terms. No plugin or server needs their secrets.
 func (t Terms) masked() Terms {
-	t.Labels, t.Source, t.Skipped = secret.Input.Values(t.Labels), secret.Input.YAML(t.Source), slices.Clone(t.Skipped)
+	t.Labels, t.Source, t.Skipped = secret.Input.Labels(t.Labels), secret.Input.YAML(t.Source), slices.Clone(t.Skipped)
 	for i := range t.Skipped {
 		t.Skipped[i].Reason = secret.Input.Hide(t.Skipped[i].Reason)
 	}

@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/core/launch"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/internal/launcher"
+	"github.com/benchctl/benchctl/internal/secret"
 	"github.com/benchctl/benchctl/internal/usage"
 )
 
@@ -115,7 +116,7 @@ func (r Runner) Prepare(ctx context.Context, spec experiment.Spec) (*Job, error)
 		err = j.checkServerMetrics(ctx)
 	}
 	if err == nil {
-		for _, warning := range warnings {
+		for _, warning := range append(warnings, secret.LabelNotices(spec.Labels)...) {
 			r.warn(warning)
 		}
 		return j, nil

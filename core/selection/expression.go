@@ -66,7 +66,7 @@ func Parse(text string) (*Expression, error) {
 	return e, nil
 }
 
-// String returns the expression as it was written.
+// String returns the expression as it was written, with the secrets in labels masked.
 func (e *Expression) String() string { return e.text }
 
 // Keys returns the distinct keys that the expression uses.

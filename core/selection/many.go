@@ -20,7 +20,7 @@ func (t *translation) require(key string, values []value) {
 	for _, v := range values {
 		s, ranged, err := v.meaning(key)
 		switch {
-		case v.regexp || err != nil:
+		case v.regexp || v.unmasked != "" || err != nil:
 			return
 		case ranged:
 			r.spans = append(r.spans, s)

@@ -95,6 +95,10 @@ func (t *translation) term() error {
 	if key == Last {
 		return t.lastRuns(text, values)
 	}
+	if maskLabels(key, values) { // reports and charts quote the selection
+		text = formatTerm(key, values)
+		t.text = strings.TrimSuffix(t.text, before) + text + t.rest
+	}
 	parts, err := t.parts(key, values)
 	if err != nil {
 		return err
@@ -185,6 +189,9 @@ func (t *translation) parts(key string, values []value) ([]string, error) {
 			parts = append(parts, strconv.Quote(key)+":/"+v.text+"/")
 			t.choices = append(t.choices, c)
 			continue
+		}
+		if v.unmasked != "" {
+			parts = append(parts, strconv.Quote(key)+":"+strconv.Quote(v.unmasked))
 		}
 		group, op, grouped := strings.Cut(v.text, "/")
 		if grouped = grouped && key == "op"; grouped {

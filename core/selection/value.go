@@ -10,6 +10,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/spelling"
+	"github.com/benchctl/benchctl/internal/secret"
 )
 
 // numbers are the keys whose values are whole numbers.
@@ -47,6 +48,39 @@ type value struct {
 	text   string
 	plain  bool // unquoted
 	regexp bool
+	// unmasked is the value as written, if `text` is its masked form. It matches rows that were
+	// not archived yet.
+	unmasked string
+}
+
+// maskLabels converts the values of a label to their archived form, and reports whether any
+// of them is a secret.
+func maskLabels(key string, values []value) (masked bool) {
+	name, isLabel := strings.CutPrefix(key, LabelPrefix)
+	if !isLabel {
+		return false
+	}
+	for i, v := range values {
+		if _, ranged, _ := v.meaning(key); ranged || v.regexp {
+			continue
+		}
+		if text := secret.Label(name, v.text); text != v.text {
+			values[i], masked = value{text: text, unmasked: v.text}, true
+		}
+	}
+	return masked
+}
+
+// formatTerm formats a term with several values.
+func formatTerm(key string, values []value) string {
+	texts := make([]string, len(values))
+	for i, v := range values {
+		texts[i] = strings.TrimPrefix(v.term(key), key+":")
+	}
+	if strings.ContainsAny(key, ` :,()"`) {
+		key = strconv.Quote(key)
+	}
+	return key + ":" + strings.Join(texts, ",")
 }
 
 // term formats the value as a single key:value term.

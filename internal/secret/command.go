@@ -48,6 +48,9 @@ func (s *Set) argument(previous, arg string) string {
 			prefix, name, value = arg[:at+1], arg[:at], arg[at+1:]
 		}
 	}
+	if previous == "--label" || previous == "--param" {
+		return prefix + s.maskLabel(name, value)
+	}
 	return prefix + s.Value(name, value)
 }
 

@@ -11,19 +11,28 @@ import (
 type Cache struct {
 	Set     *Set // remembers the secrets; may be nil
 	values  map[[2]string]string
+	labels  map[[2]string]string
 	texts   map[string]string
 	secrets int // the size of Set for which the texts were masked
 }
 
 // Value is like [Set.Value].
-func (c *Cache) Value(name, value string) string {
-	masked, ok := c.values[[2]string{name, value}]
+func (c *Cache) Value(name, value string) string { return cached(&c.values, c.Set.Value, name, value) }
+
+// Label is like [Set.Label].
+func (c *Cache) Label(name, value string) string { return cached(&c.labels, c.Set.Label, name, value) }
+
+// Labels is like [Set.Labels].
+func (c *Cache) Labels(labels map[string]string) map[string]string { return replaced(labels, c.Label) }
+
+func cached(results *map[[2]string]string, mask func(name, value string) string, name, value string) string {
+	masked, ok := (*results)[[2]string{name, value}]
 	if !ok {
-		if c.values == nil {
-			c.values = map[[2]string]string{}
+		if *results == nil {
+			*results = map[[2]string]string{}
 		}
-		masked = c.Set.Value(name, value)
-		c.values[[2]string{name, value}] = masked
+		masked = mask(name, value)
+		(*results)[[2]string{name, value}] = masked
 	}
 	return masked
 }
@@ -58,11 +67,16 @@ func (c *Cache) Texts(texts []string) []string {
 func (c *Cache) JSON(document json.RawMessage) json.RawMessage {
 	text := rewrite(string(document), func(parent, name string) bool {
 		return parent == "options" || parent == "env" || parent == "labels" || name == "endpoints"
-	}, c.Value)
+	}, func(parent, name, value string) string {
+		if parent == "labels" {
+			return c.Set.maskLabel(name, value)
+		}
+		return c.Value(name, value)
+	})
 	// Free text comes second, because it may repeat the secrets of the settings.
 	text = rewrite(text, func(parent, name string) bool {
 		return parent == "" && (name == "source" || name == "summary") || parent == "notes" || parent == "skipped" && name == "reason"
-	}, func(name, value string) string {
+	}, func(_, name, value string) string {
 		if name == "source" {
 			return c.Set.YAML(value)
 		}
@@ -77,7 +91,7 @@ func (c *Cache) JSON(document json.RawMessage) json.RawMessage {
 // rewrite applies `mask` to the strings that `selects` chooses by the names of their member
 // and of the enclosing object or array. An array's elements have the array's name. It scans
 // the text instead of decoding it, because a plan can have 100,000 runs.
-func rewrite(text string, selects func(parent, name string) bool, mask func(name, value string) string) string {
+func rewrite(text string, selects func(parent, name string) bool, mask func(parent, name, value string) string) string {
 	var out strings.Builder
 	parents, name, copied := []string{""}, "", 0
 	for i := 0; i < len(text); i++ {
@@ -103,7 +117,7 @@ func rewrite(text string, selects func(parent, name string) bool, mask func(name
 				name = decoded(quoted)
 			} else if selects(parents[len(parents)-1], name) {
 				value := decoded(quoted)
-				if masked := mask(name, value); masked != value {
+				if masked := mask(parents[len(parents)-1], name, value); masked != value {
 					out.WriteString(text[copied:begin] + inJSON(masked))
 					copied = i + 1
 				}

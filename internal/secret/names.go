@@ -27,7 +27,7 @@ var (
 	keyQualifiers   = strings.Fields("api access private priv encrypt encryption signing master license auth account app shared gossip hmac")
 	booleans        = strings.Fields("true false yes no on off")
 	methods         = strings.Fields(`none simple jwt basic password token tls mtls cert sasl digest kerberos scram md5 trust
-		need want optional required enabled disabled`)
+		need want optional required enabled disabled anonymous rbac acl oidc oauth oauth2 ldap x509 aescbc aesgcm secretbox kms`)
 )
 
 // kindOf classifies the name of a variable, option, label, flag or URL parameter.
@@ -64,6 +64,9 @@ var (
 	filePattern  = regexp.MustCompile(`^(\.{0,2}|~)/|\.(pem|key|crt|json)$`)
 	smallPattern = regexp.MustCompile(`^\d{1,2}$`)
 )
+
+// A rule finds the secret in a setting's value, as [start] does.
+type rule func(name, value string) (offset int, ok bool)
 
 // start returns the offset at which the secret in a setting's value begins. The secret
 // extends to the end of the value. `ok` is false if the name does not make the value secret.

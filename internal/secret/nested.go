@@ -22,7 +22,9 @@ const spaces = " \t\r\n"
 
 // nested masks the secrets inside a text, such as a list of flags or a connection string. In
 // prose, punctuation after a secret is not part of it.
-func (s *Set) nested(text string, prose bool) string {
+func (s *Set) nested(text string, prose bool) string { return s.nestedBy(start, text, prose) }
+
+func (s *Set) nestedBy(find rule, text string, prose bool) string {
 	if strings.Contains(text, "@") {
 		text = s.addresses(s.urls(text))
 	}
@@ -47,7 +49,11 @@ func (s *Set) nested(text string, prose bool) string {
 		case separator[0] == '"' && begin == from: // not a JSON string
 			continue
 		}
-		if at, ok := start(name, value); ok && (!prose || !strings.HasPrefix(value[at:], Mask)) {
+		at, ok := find(name, value)
+		if before := strings.TrimRight(text[:nameAt], `'"= `); strings.HasSuffix(before, "label.") || strings.HasSuffix(before, "--label") {
+			at, ok = labelStart(name, value)
+		}
+		if ok && (!prose || !strings.HasPrefix(value[at:], Mask)) {
 			if at > 0 {
 				nameAt = begin
 			}

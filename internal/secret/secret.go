@@ -44,14 +44,16 @@ type literal struct {
 	ambiguous    bool // it may also be an ordinary word or number
 }
 
-// Value returns the value of a variable, option or label with its secrets masked.
+// Value returns the value of a variable or option with its secrets masked.
 func Value(name, value string) string { return (*Set)(nil).Value(name, value) }
 
 // Value is like the function [Value], and remembers the secrets.
-func (s *Set) Value(name, value string) string {
-	at, ok := start(name, value)
+func (s *Set) Value(name, value string) string { return s.valueBy(start, name, value) }
+
+func (s *Set) valueBy(find rule, name, value string) string {
+	at, ok := find(name, value)
 	if !ok {
-		return s.nested(value, false)
+		return s.nestedBy(find, value, false)
 	}
 	s.remember(cmp.Or(value[:at], name+"="), value[at:])
 	for _, part := range strings.FieldsFunc(value[at:], func(r rune) bool { return r == ',' || r == '\n' }) {
@@ -60,7 +62,7 @@ func (s *Set) Value(name, value string) string {
 	return value[:at] + Mask
 }
 
-// Values masks a map of variables, options or labels. It returns the same map if there is no
+// Values masks a map of variables or options. It returns the same map if there is no
 // secret, and otherwise a copy.
 func (s *Set) Values(values map[string]string) map[string]string { return replaced(values, s.Value) }
 

@@ -10,6 +10,8 @@ var (
 	// headerPattern matches a value that continues on the following lines.
 	headerPattern = regexp.MustCompile(`^([|>][-+0-9]*)?$`)
 	itemPattern   = regexp.MustCompile(`^\s*(- +)?`)
+	// labelsPattern matches the first line of labels or parameters that continue on further lines.
+	labelsPattern = regexp.MustCompile(`^["']?(labels|params)["']?\s*:[^}]*$`)
 )
 
 // YAML masks the text of an experiment file, including its comments. It works on lines,
@@ -20,9 +22,16 @@ func (s *Set) YAML(text string) string {
 	var column int  // of that field's name
 	depth := 0      // of brackets and braces
 	var wrapped wrappedValue
+	labelsColumn := -1 // of the enclosing field `labels` or `params`, if any
 	for i, line := range lines {
 		indent := len(line) - len(strings.TrimLeft(line, " \t"))
 		item := itemPattern.FindString(line)
+		if text := strings.TrimSpace(line); text != "" && text[0] != '#' && indent <= labelsColumn {
+			labelsColumn = -1
+		}
+		if labelsPattern.MatchString(line[len(item):]) {
+			labelsColumn = len(item)
+		}
 		continues := open != "" && (indent > column || indent == column && len(item) > indent)
 		switch {
 		case strings.TrimSpace(line) == "":
@@ -30,13 +39,13 @@ func (s *Set) YAML(text string) string {
 			name, end := wrapped.name, wrapped.end(line, indent)
 			rest := ""
 			if end < len(line) {
-				rest, open, column, wrapped = s.fields(line[end:], depth)
+				rest, open, column, wrapped = s.fields(line[end:], depth, false)
 			}
 			lines[i], line, continues = line[:indent]+s.Value(name, line[indent:end])+rest, line[end:], false
 		case continues:
 			lines[i] = item + s.scalar(open, line[len(item):])
 		default:
-			lines[i], open, column, wrapped = s.fields(line, depth)
+			lines[i], open, column, wrapped = s.fields(line, depth, labelsColumn >= 0)
 		}
 		if code, _, _ := strings.Cut(" "+line, " #"); !continues {
 			depth = max(depth+nesting(code), 0)
@@ -69,7 +78,7 @@ func nesting(text string) int {
 
 // fields masks the secret fields in one line. It also returns the name and the column of a
 // secret field whose value may continue on the next line.
-func (s *Set) fields(line string, depth int) (masked, open string, column int, wrapped wrappedValue) {
+func (s *Set) fields(line string, depth int, inLabels bool) (masked, open string, column int, wrapped wrappedValue) {
 	var out strings.Builder
 	copied := 0
 	for _, match := range fieldPattern.FindAllStringSubmatchIndex(line, -1) {
@@ -89,6 +98,12 @@ func (s *Set) fields(line string, depth int) (masked, open string, column int, w
 			}
 		}
 		value := line[from:end]
+		if !headerPattern.MatchString(value) && isLabel(line[:match[0]], inLabels) {
+			if _, ok := labelStart(name, strings.Trim(value, `"'`)); !ok {
+				wrapped = wrappedValue{}
+				continue
+			}
+		}
 		if !flow && !strings.Contains(line[:from], "#") || value == "" {
 			open, column = name, len(strings.TrimRight(line[:match[0]], `"'`))
 		}
@@ -98,6 +113,17 @@ func (s *Set) fields(line string, depth int) (masked, open string, column int, w
 		}
 	}
 	return out.String() + line[copied:], open, column, wrapped
+}
+
+// isLabel reports whether the field after the given start of a line is a label or parameter.
+// `inLabels` is the answer if no brace precedes the field.
+func isLabel(before string, inLabels bool) bool {
+	brace := strings.LastIndexAny(before, "{}")
+	if brace < 0 {
+		return inLabels
+	}
+	parent := strings.TrimRight(before[:brace], spaces+`:"'`)
+	return before[brace] == '{' && (strings.HasSuffix(parent, "labels") || strings.HasSuffix(parent, "params"))
 }
 
 // startsField reports whether a field's name can follow the given start of a line.

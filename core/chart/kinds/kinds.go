@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/secret"
 )
 
 // Kind is a kind of chart.
@@ -136,6 +137,7 @@ type Options struct {
 
 // given returns the options that are set, by name.
 func (o Options) given() map[string]string {
+	o.Versus = secret.GroupName(strings.Split(o.By, ","), o.Versus)
 	given := map[string]string{"over": o.Over, "by": o.By, "vs": o.Versus, "margin": o.Margin, "metric": o.Metric, "server-metric": o.ServerMetric}
 	if o.Published {
 		given["published"] = "true"

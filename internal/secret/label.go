@@ -1,0 +1,102 @@
+package secret
+
+import (
+	"crypto/pbkdf2"
+	"crypto/sha256"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+var (
+	fingerprintPattern = regexp.MustCompile(`#[0-9a-f]{12}$`)
+	// termPattern matches a word, a quantity, or a technical term such as oauth2 or AES256GCM.
+	termPattern  = regexp.MustCompile(`^(\pL?(\p{Ll}{1,15}|\p{Lu}{1,15})|\p{Lo}{1,8}|(?i:\d{1,9}[a-z]{0,3}|([a-z]{1,5}|x?chacha)\d{1,4}[a-z]{0,3}))$`)
+	countPattern = regexp.MustCompile(`^\d{1,4}$`)
+	// These names often describe a benchmark, as in pass=cold or secrets=1000.
+	topics = strings.Fields("auth authorization encrypt secrets passwords")
+)
+
+// Label returns the value of a label with its secrets masked. Labels identify series, so a
+// masked value ends in a fingerprint of the original, which is the same in every archive.
+func Label(name, value string) string { return (*Set)(nil).Label(name, value) }
+
+// Label is like the function [Label], and remembers the secrets.
+func (s *Set) Label(name, value string) string {
+	masked := s.maskLabel(name, value)
+	if masked == value {
+		return value
+	}
+	// The iterations slow down guessing. Archives store the result, so it must never change.
+	digest, _ := pbkdf2.Key(sha256.New, value, []byte("benchctl masked label "+name), 2048, sha256.Size) // the parameters are valid
+	return fmt.Sprintf("%s#%x", masked, digest[:6])
+}
+
+// Labels is like [Set.Values] for labels.
+func (s *Set) Labels(labels map[string]string) map[string]string { return replaced(labels, s.Label) }
+
+// GroupName masks the labels in the name of a group of runs, which lists the group's values of
+// the selection keys, separated by commas.
+func GroupName(keys []string, name string) string {
+	values := strings.SplitN(name, ",", max(len(keys), 1))
+	for i, key := range keys {
+		if label, ok := strings.CutPrefix(key, "label."); ok && i < len(values) {
+			values[i] = Label(label, values[i])
+		}
+	}
+	return strings.Join(values, ",")
+}
+
+// LabelNotices returns a notice for each label that will be masked.
+func LabelNotices(labels map[string]string) (notices []string) {
+	for _, name := range slices.Sorted(maps.Keys(labels)) {
+		if (*Set)(nil).maskLabel(name, labels[name]) != labels[name] {
+			notices = append(notices, fmt.Sprintf("label %q seems to hold a secret, so it is archived as %s with a fingerprint that keeps different values apart", name, Mask))
+		}
+	}
+	return notices
+}
+
+// maskLabel masks a label without adding a fingerprint, for texts that only quote the label.
+func (s *Set) maskLabel(name, value string) string {
+	if strings.Contains(value, Mask) && fingerprintPattern.MatchString(value) {
+		return value
+	}
+	return s.valueBy(labelStart, name, value)
+}
+
+// labelStart is the [rule] for labels and workload parameters. No server needs a password from
+// them, so it asks for more evidence than [start] does.
+func labelStart(name, value string) (offset int, ok bool) {
+	offset, ok = start(name, value)
+	switch {
+	case !ok, slices.Contains(methods, strings.ToLower(value)):
+		return 0, false
+	case namesCredential(name):
+		return offset, kindOf(name) == password || !countPattern.MatchString(value)
+	}
+	return offset, !isDescriptive(value)
+}
+
+// namesCredential distinguishes the name of a credential, such as deploy-token, from a name
+// that is merely about credentials, such as token-bucket or auth.
+func namesCredential(name string) bool {
+	words := wordPattern.FindAllString(name, -1)
+	last := strings.ToLower(words[len(words)-1])
+	switch {
+	case slices.Contains(topics, last):
+		return false
+	case last == "pass":
+		return len(words) > 1
+	}
+	return meansPassword(last) || strings.HasSuffix(last, "token") || kindOf(name) == key || kindOf(name) == credentials
+}
+
+// isDescriptive reports whether a value is a few words or numbers, unlike a generated secret.
+func isDescriptive(value string) bool {
+	const longest = 48
+	terms := strings.FieldsFunc(value, func(r rune) bool { return strings.ContainsRune("-_.,+/% ", r) })
+	return len(value) <= longest && !slices.ContainsFunc(terms, func(term string) bool { return !termPattern.MatchString(term) })
+}
