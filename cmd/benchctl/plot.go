@@ -2,9 +2,7 @@ package main
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 
@@ -37,8 +35,9 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 ` + "`plot all`" + ` draws every chart that applies to the runs into the directory DIR, and
 explains why it skipped the others.
 
-A chart with more than six panels, or six lines in a panel, continues in further
-files: the second part of cdf.svg is cdf-part2.svg.
+A chart with more than six panels, or six lines in a panel, has several parts.
+FILE holds them all, below each other, or with --preset slide only the first.
+The second part of cdf.svg is also written to cdf-part2.svg, and so on.
 
 Every chart file records the runs that it was drawn from. --from CHART replaces
 KIND and SELECT: it redraws that chart from the same runs in the archive, with any
@@ -316,43 +315,4 @@ func onlyWorkload(c *comparison.Comparison) (*comparison.Workload, error) {
 		return c.Workloads[0], nil
 	}
 	return nil, usagef("the selected runs are of different workloads, %s: add workload:NAME to the selection", c.Refs())
-}
-
-// emptyError is the error for a chart with no data.
-type emptyError struct{ why string }
-
-func (e *emptyError) Error() string { return "there is nothing to draw: " + e.why }
-
-// drawPictures renders a figure to a file, and to further files if it needs several pictures.
-func (a *app) drawPictures(figure chart.Figure, file string, format chart.Format, look chart.Theme) error {
-	for _, picture := range figure.Pictures() {
-		if err := a.draw(picture, picture.FileName(file), format, look); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// redrawPicture renders one of a figure's pictures, counting from 1.
-func (a *app) redrawPicture(figure chart.Figure, number int, file string, format chart.Format, look chart.Theme) error {
-	pictures := figure.Pictures()
-	if number < 1 || number > len(pictures) {
-		return usagef("the file is part %d of a chart that now ends with part %d: plot the chart without --from", number, len(pictures))
-	}
-	return a.draw(pictures[number-1], file, format, look)
-}
-
-// draw renders one picture to a file.
-func (a *app) draw(figure chart.Figure, file string, picture chart.Format, look chart.Theme) error {
-	err := create(file, func(w io.Writer) error { return figure.Render(w, picture, look) })
-	if errors.Is(err, chart.ErrEmpty) {
-		if len(figure.Missing) > 0 {
-			return &emptyError{strings.Join(figure.Missing, "; ")}
-		}
-		return &emptyError{"no operation of the selected runs succeeded: `benchctl runs` shows the error counts"}
-	}
-	if err == nil {
-		fmt.Fprintln(a.stderr, "wrote", file)
-	}
-	return err
 }

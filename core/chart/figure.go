@@ -53,7 +53,8 @@ type Figure struct {
 
 	Provenance Provenance
 
-	limited bool // the figure is a result of Pictures, and must stay within its limits
+	limited bool   // the figure is a result of Pictures, and must stay within its limits
+	heading string // names the figure's series in a stack
 }
 
 // Series is one entry of the legend.
@@ -100,7 +101,8 @@ func ParseFormat(file string) (Format, error) {
 var ErrEmpty = errors.New("nothing to draw")
 
 // Render draws the figure. The same figure gives the same SVG and PNG, except that text
-// beyond the bundled font depends on the installed fonts.
+// beyond the bundled font depends on the installed fonts. If the theme has no fixed size, a figure
+// that has several [Figure.Pictures] is drawn as a tall stack of them.
 func (f Figure) Render(w io.Writer, format Format, theme Theme) error {
 	if !f.drawable() {
 		return ErrEmpty
@@ -108,23 +110,28 @@ func (f Figure) Render(w io.Writer, format Format, theme Theme) error {
 	if format != SVG {
 		theme = theme.escaping()
 	}
-	theme = f.grown(theme)
+	sections := f.stacked(theme)
+	theme = sections[0].theme
+	theme.Height = sections.height()
+	if len(sections) > 1 && format != SVG && theme.Height > tallestStack {
+		return errkind.Errorf(ErrSmall, "a %s file is too small for %d parts: use SVG", strings.ToUpper(string(format)), len(sections))
+	}
 	switch format {
 	case SVG:
 		canvas := newSVG(theme)
-		if err := f.paint(canvas, theme); err != nil {
+		if err := sections.paint(canvas); err != nil {
 			return err
 		}
 		return canvas.write(w, f)
 	case PNG:
 		canvas := vgimg.PngCanvas{Canvas: vgimg.NewWith(vgimg.UseWH(theme.Width, theme.Height), vgimg.UseDPI(theme.DPI))}
-		if err := f.paint(shapingCanvas{canvas}, theme); err != nil {
+		if err := sections.paint(shapingCanvas{canvas}); err != nil {
 			return err
 		}
 		return writePNG(w, canvas, f)
 	case PDF:
 		canvas := newPDF(theme)
-		if err := f.paint(canvas, theme); err != nil {
+		if err := sections.paint(canvas); err != nil {
 			return err
 		}
 		return canvas.write(w, f)
@@ -142,8 +149,7 @@ const (
 var ErrSmall = errors.New("too small")
 
 // paint draws the figure, or fails if it does not fit.
-func (f Figure) paint(c vg.CanvasSizer, theme Theme) error {
-	canvas := draw.New(c)
+func (f Figure) paint(canvas draw.Canvas, theme Theme) error {
 	a := f.arranged(canvas, theme)
 	// Drawing hundreds of panels is slow, so check the size of the tiles before drawing.
 	tiles := make([]vg.Rectangle, len(a.tiles))

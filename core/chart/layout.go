@@ -101,7 +101,15 @@ func (a *arrangement) keyTop() vg.Length {
 	if len(a.said) > 0 {
 		y -= 2 + lineHigh*a.theme.Subtitle.Font.Size*vg.Length(len(a.said))
 	}
-	return y - 10*a.theme.scale
+	return y - 10*a.theme.scale - a.headingHeight()
+}
+
+// headingHeight returns the height of the heading above the legend, with a gap below it.
+func (a *arrangement) headingHeight() vg.Length {
+	if a.heading == "" {
+		return 0
+	}
+	return 26 * a.theme.scale
 }
 
 // foundHeight returns the height of the findings, with a gap below them.
@@ -115,6 +123,10 @@ func (a *arrangement) draw() []vg.Rectangle {
 	y := theme.lines(area, area.Max.Y, theme.Title, a.title)
 	theme.lines(area, y, a.foundStyle, a.found)
 	theme.lines(area, y-a.foundHeight()-2, theme.Subtitle, a.said)
+	if a.heading != "" {
+		style := sized(theme.Panel, 1.25)
+		theme.lines(area, a.keyTop()+a.headingHeight(), style, wrapped(style, a.heading, area.Size().X, 1))
+	}
 	looks := theme.palette.looks(a.Series)
 	a.key.draw(area, a.keyTop(), theme, looks, a.keys())
 	a.foot.draw(area, theme)

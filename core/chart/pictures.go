@@ -17,17 +17,7 @@ const (
 // the provenance number the pictures, and the first picture has the figure's Tables.
 func (f Figure) Pictures() []Figure {
 	f.limited = true
-	var pictures []Figure
-	var names []string
-	for _, part := range f.withThinnedPanels().bySeries() {
-		for _, panels := range part.byPanels() {
-			picture := part.Figure
-			picture.Panels = panels
-			if picture.drawable() {
-				pictures, names = append(pictures, picture), append(names, part.name)
-			}
-		}
-	}
+	pictures, names := f.parts()
 	switch len(pictures) {
 	case 0:
 		return []Figure{f} // Render reports that it is empty
@@ -43,6 +33,22 @@ func (f Figure) Pictures() []Figure {
 		}
 	}
 	return pictures
+}
+
+// parts returns the figure's pictures without numbering them, and the words that select the
+// series of each.
+func (f Figure) parts() (pictures []Figure, names []string) {
+	f.limited = true
+	for _, part := range f.withThinnedPanels().bySeries() {
+		for _, panels := range part.byPanels() {
+			picture := part.Figure
+			picture.Panels = panels
+			if picture.drawable() {
+				pictures, names = append(pictures, picture), append(names, part.name)
+			}
+		}
+	}
+	return pictures, names
 }
 
 // ownHues reports whether the series are not setups, but the operations and nodes of one run.

@@ -1,0 +1,49 @@
+package chart
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/core/stats"
+)
+
+// storesFigure returns a figure with one bar for each of n stores.
+func storesFigure(n int) Figure {
+	f := Figure{Title: "title", Notes: []string{"footnote"}}
+	var bars Bars
+	for i := range n {
+		store := fmt.Sprint("store", i)
+		f.Series = append(f.Series, Series{Words: []string{store}, Store: store})
+		bars.Estimates = append(bars.Estimates, []stats.Estimate{{Value: 2, Low: 1, High: 3, N: 6}})
+	}
+	f.Panels = []Panel{{Groups: []string{"place"}, YLabel: "axis", Marks: []Mark{bars}}}
+	return f
+}
+
+func TestStackShowsEverySeries(t *testing.T) {
+	f := storesFigure(18)
+	want := map[string]int{"title": 1, "footnote": 1, "axis": 3}
+	for _, s := range f.Series {
+		want[s.Name()] = 1
+	}
+	for _, theme := range []Theme{Slide, Page, ColumnPreset} {
+		var svg strings.Builder
+		if err := f.Render(&svg, SVG, theme); err != nil {
+			t.Fatal(err)
+		}
+		for text, n := range want {
+			if got := strings.Count(svg.String(), ">"+text+"</text>"); got != n {
+				t.Errorf("width %g: %q is drawn %d times, want %d", theme.Width, text, got, n)
+			}
+		}
+	}
+}
+
+func TestStackHasABoundedBitmap(t *testing.T) {
+	if err := storesFigure(240).Render(io.Discard, PNG, Slide); !errors.Is(err, ErrSmall) {
+		t.Errorf("got %v, want ErrSmall", err)
+	}
+}
