@@ -80,6 +80,7 @@ func (x *execution) observe(ctx context.Context, job *runner.Job) (experiment.Ob
 	into := job.Archive()
 	x.reportUpgrade(into.Changes().From)
 	x.warnOfLostLog(into)
+	x.warnOfLookAlikeLabels(ctx, into, job.Plan.Labels)
 	stop, err := x.serveDuringRun(ctx, x.flags.serve)
 	if err != nil {
 		return nil, err

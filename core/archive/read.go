@@ -87,6 +87,7 @@ func (a *Archive) runs(ctx context.Context, doing, rest string, args []any) ([]r
 			}
 		}
 		mask.run(&r.Run)
+		clearUnknownThreads(&r.Run)
 		found.add(r.Run)
 		return nil
 	})

@@ -48,7 +48,7 @@ var runColumns = []runColumn{
 		field: func(r *archivedRun) any { return &r.PluginSHA256 }},
 	{name: "nodes", compared: true, key: "nodes", keyValue: "nullif(r.nodes, 0)",
 		field: func(r *archivedRun) any { return &r.Nodes }},
-	{name: "threads", compared: true, key: "threads", field: func(r *archivedRun) any { return &r.Threads }},
+	{name: "threads", compared: true, key: "threads", keyValue: knownThreads, field: func(r *archivedRun) any { return &r.Threads }},
 	{name: "generators", compared: true, key: "generators", keyValue: "coalesce(r.generators, 1)", schema: 9,
 		field: func(r *archivedRun) any { return optional[int]{at: &r.Generators} }},
 	{name: "watchers", compared: true, schema: 3, before: "0", field: func(r *archivedRun) any { return &r.Watchers }},

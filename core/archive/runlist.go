@@ -74,7 +74,7 @@ func (a *Archive) readEntries(ctx context.Context, ids ...int64) ([]listEntry, e
 
 // entriesWithoutResults reads the fields of the runs table.
 func (a *Archive) entriesWithoutResults(ctx context.Context, ids []int64, expected int) ([]listEntry, error) {
-	const columns = `id, experiment, started_at, case state when 'running' then owner else '' end, state, store, nodes, threads,
+	columns := `id, experiment, started_at, case state when 'running' then owner else '' end, state, store, nodes, coalesce(` + knownThreads + `, 0),
 		workload, workload_version, coalesce(origin ->> '$.kind', ''), warnings, params, labels, setup`
 	var common commonFields
 	var e listEntry
@@ -84,7 +84,7 @@ func (a *Archive) entriesWithoutResults(ctx context.Context, ids []int64, expect
 	fields := []any{&e.id, &e.experiment, moment{&started}, &owner, &common.state, &common.store, &common.nodes, &common.threads,
 		&common.workload, &common.version, &common.origin, sharedIn(&warnings), sharedIn(&common.params), sharedIn(&common.labels), sharedIn(&common.setup)}
 	found, shared := listWithCapacity[listEntry](expected), map[commonFields]*record.Line{}
-	err := eachRow(ctx, a.reader, "select "+columns+" from runs"+whereIn("id", ids)+" order by id", values(ids), fields, func() error {
+	err := eachRow(ctx, a.reader, "select "+columns+" from runs r"+whereIn("id", ids)+" order by id", values(ids), fields, func() error {
 		if common.uncounted = owner != ""; common.uncounted {
 			if err := a.settled(ctx, e.id, owner, &common.state); err != nil {
 				return err

@@ -218,6 +218,7 @@ func (a *Archive) readCompared(ctx context.Context, ids ...int64) ([]record.Run,
 	mask := newMasker(new(secret.Set))
 	err = comparedTable.eachOfMany(ctx, a.reader, whereIn("id", ids)+" order by id", values(ids), func(r *archivedRun) error {
 		mask.run(&r.Run)
+		clearUnknownThreads(&r.Run)
 		found.add(r.Run)
 		return nil
 	})

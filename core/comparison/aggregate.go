@@ -246,7 +246,7 @@ func (m Measured) loadOf(rows []*Row, failures failureIndex) (*Workload, repeats
 	l.From, l.Until = span(runs)
 	l.Parts = partsOf(rows, l.Phases)
 	l.Faults = faultsOf(runs, l.Phases)
-	l.Answers = m.answers(l)
+	l.Answers = withKnownThroughput(m.answers(l), l.Rows)
 	if m.unaggregated {
 		for _, run := range runs {
 			run.workload = l

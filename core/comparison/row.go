@@ -100,6 +100,9 @@ func (r *Run) Value(key string) string {
 		}
 		return strconv.Itoa(r.Nodes)
 	case "threads":
+		if r.Threads == 0 {
+			return ""
+		}
 		return strconv.Itoa(r.Threads)
 	case "generators":
 		return strconv.Itoa(max(1, r.Generators))

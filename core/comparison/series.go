@@ -97,7 +97,7 @@ func (s *Series) Operation(of Part) *Operation {
 }
 
 func operation(of Part, rows []*Row, latency bool) Operation {
-	o := Operation{Phase: of.Phase, Group: of.Group, Op: of.Op, Throughput: Estimate(rows, Throughput), PerThread: Estimate(rows, (*Row).PerThread), Rows: rows}
+	o := Operation{Phase: of.Phase, Group: of.Group, Op: of.Op, Throughput: Estimate(rows, Throughput), PerThread: estimatePerThread(rows), Rows: rows}
 	for _, r := range rows {
 		o.Ops, o.Errors = o.Ops+r.Ops, o.Errors+r.Errors
 	}

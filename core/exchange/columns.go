@@ -146,7 +146,7 @@ var runColumns = table[run]{
 	{described{"state", text}, func(r *run) value { return textOf(r.State) }},
 	{described{"store", text}, func(r *run) value { return textOf(r.Store) }},
 	{described{"nodes", integer}, func(r *run) value { return given(integerOf(r.Nodes), r.Nodes > 0) }},
-	{described{"threads", integer}, func(r *run) value { return integerOf(r.Threads) }},
+	{described{"threads", integer}, func(r *run) value { return given(integerOf(r.Threads), r.Threads > 0) }},
 	{described{"workload", text}, func(r *run) value { return textOf(r.Workload) }},
 	{described{"workload_version", integer}, func(r *run) value { return integerOf(r.WorkloadVersion) }},
 	{described{"params", text}, func(r *run) value { return document(orEmpty(r.Params)) }},
@@ -205,7 +205,9 @@ var summaryColumns = table[summary]{
 	{described{"errors", integer}, func(s *summary) value { return given(integerOf(s.Errors), s.errorsKnown()) }},
 	{described{"seconds", float}, func(s *summary) value { return given(floatOf(s.Seconds), s.Seconds > 0) }},
 	{described{"throughput", float}, func(s *summary) value { return floatOf(s.Throughput) }},
-	{described{"throughput_per_thread", float}, func(s *summary) value { return floatOf(s.ThroughputPerThread) }},
+	{described{"throughput_per_thread", float}, func(s *summary) value {
+		return given(floatOf(s.ThroughputPerThread), s.ThroughputPerThread > 0 || s.Throughput == 0 || !s.isImported)
+	}},
 	{described{"mean_ns", integer}, func(s *summary) value { return s.latency(s.MeanNS) }},
 	{described{"p50_ns", integer}, func(s *summary) value { return s.latency(s.P50NS) }},
 	{described{"p90_ns", integer}, func(s *summary) value { return s.latency(s.P90NS) }},

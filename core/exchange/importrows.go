@@ -74,6 +74,7 @@ type importedRun struct {
 	date           time.Time // from a benchfmt "date" line
 	unknownVersion string    // the version of a workload whose definition is not known
 	unversioned    bool      // the rows name the workload without a version
+	threadsUnknown bool      // the rows have an empty thread count, so Threads is a placeholder
 }
 
 func (im *Importer) newCollector(file string) *collector {
@@ -191,7 +192,12 @@ func (c *collector) all(origin record.Origin) ([]archive.External, error) {
 			}
 			r.Copied, r.UID = r.UID, uidOf(content, seen[digest])
 		}
-		addImportWarnings(&r.Run, origin)
+		addImportWarnings(&r.Run, origin, r.threadsUnknown)
+		if r.threadsUnknown {
+			for i := range r.Summaries {
+				r.Summaries[i].ThroughputPerThread = 0
+			}
+		}
 		r.Labels = c.masker.Labels(r.Labels)
 		if r.unknownVersion != "" {
 			if r.Labels == nil {
@@ -269,6 +275,10 @@ func (in *cellReader) run() (*importedRun, error) {
 	}
 	r.keepsUID = r.Origin != nil && r.UID != ""
 	if r.Threads == 0 {
+		_, r.threadsUnknown = in.row["threads"]
+		if r.threadsUnknown && in.float("throughput") == 0 && in.float("throughput_per_thread") > 0 {
+			in.reject("throughput_per_thread", "needs a thread count: fill in threads or throughput")
+		}
 		r.Threads = 1
 		r.Warnings = append(r.Warnings, threadsAssumedMark)
 	}

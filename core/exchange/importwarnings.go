@@ -13,10 +13,16 @@ const threadsAssumedMark = "the number of threads is not given, and taken for 1"
 
 // addImportWarnings must be called after the UID is derived. It also sets the origin of a
 // run that has no origin.
-func addImportWarnings(r *record.Run, origin record.Origin) {
+func addImportWarnings(r *record.Run, origin record.Origin, threadsUnknown bool) {
 	if i := slices.Index(r.Warnings, threadsAssumedMark); i >= 0 {
 		r.Warnings = slices.Concat(r.Warnings[:i], r.Warnings[i+1:])
-		warning.Add(r, warning.ThreadsAssumed.New())
+		w := warning.ThreadsAssumed.New()
+		if threadsUnknown {
+			w = warning.ThreadsUnknown.New()
+		}
+		// An exported run has the warning's text, but not its code.
+		r.Warnings = slices.DeleteFunc(r.Warnings, func(text string) bool { return text == w.Text })
+		warning.Add(r, w)
 	}
 	if r.Origin != nil {
 		return

@@ -156,7 +156,10 @@ func labelsOf(r *run) string {
 	if r.Nodes > 0 {
 		all += label("nodes", strconv.Itoa(r.Nodes))
 	}
-	all += label("threads", strconv.Itoa(r.Threads)) + label("workload", fmt.Sprintf("%s@%d", r.Workload, r.WorkloadVersion)) +
+	if r.Threads > 0 {
+		all += label("threads", strconv.Itoa(r.Threads))
+	}
+	all += label("workload", fmt.Sprintf("%s@%d", r.Workload, r.WorkloadVersion)) +
 		label("params", format.Pairs(r.Params)) + label("labels", format.Pairs(r.Labels))
 	if r.Origin != nil {
 		all += label("origin", string(r.Origin.Kind))

@@ -1,9 +1,7 @@
 package exchange
 
 import (
-	"bufio"
 	"bytes"
-	"encoding/csv"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -12,6 +10,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/benchctl/benchctl/core/spelling"
 	"github.com/benchctl/benchctl/internal/escape"
@@ -50,7 +49,6 @@ type csvScanner struct {
 	separator rune
 	line      int // line number of the last row returned
 	spanned   int // number of additional lines that the last row spans
-	buffer    *bufio.Reader
 }
 
 // next returns the next row that is not empty, or io.EOF.
@@ -82,24 +80,61 @@ func (s *csvScanner) next() ([]string, error) {
 	return nil, io.EOF
 }
 
-func (s *csvScanner) quotedRow() ([]string, error) {
-	window := s.rest[:min(len(s.rest), limits.ImportLineLength.Int()+2)]
-	if s.buffer == nil {
-		s.buffer = bufio.NewReader(nil)
+var errQuote = errors.New(`misplaced or unclosed quote: put the whole cell in quotes, and write a quote inside it as ""`)
+
+// quotedRow reads a row that has a quotation mark. As in spreadsheets, the mark is special only
+// at the start of a cell. The LazyQuotes of encoding/csv would also let an unclosed quote
+// swallow the following rows.
+func (s *csvScanner) quotedRow() (row []string, err error) {
+	longest := limits.ImportLineLength.Int() + 1
+	window := s.rest[:min(len(s.rest), longest+1)]
+	rest := window
+	for more := true; more && err == nil; {
+		var cell []byte
+		cell, rest, err = s.cutCell(rest)
+		row = append(row, string(cell))
+		more = len(rest) > 0 && rest[0] != '\n'
+		rest = rest[min(len(rest), 1):]
 	}
-	s.buffer.Reset(bytes.NewReader(window))
-	in := csv.NewReader(s.buffer)
-	in.Comma, in.TrimLeadingSpace = s.separator, s.separator != '\t'
-	row, err := in.Read()
-	end := int(in.InputOffset())
+	end := len(window) - len(rest)
 	switch {
-	case end > limits.ImportLineLength.Int()+1:
+	case end > longest:
 		return nil, fmt.Errorf("%w; check for an unclosed quote", limits.ImportLineLength.Exceeded())
 	case err != nil:
-		return nil, errors.New(`misplaced or unclosed quote: put the whole cell in quotes, and write a quote inside it as ""`)
+		return nil, err
 	}
 	s.spanned, s.rest = bytes.Count(s.rest[:end-1], []byte("\n")), s.rest[end:]
 	return row, nil
+}
+
+// cutCell returns the first cell of a text, and the rest from the cell's separator or line end.
+func (s *csvScanner) cutCell(text []byte) (cell, rest []byte, err error) {
+	ends := func(r rune) bool { return r == s.separator || r == '\n' }
+	pads := func(r rune) bool { return unicode.IsSpace(r) && !ends(r) }
+	quote := []byte(`"`)
+	rest, quoted := bytes.CutPrefix(bytes.TrimLeftFunc(text, pads), quote)
+	if !quoted {
+		if end := bytes.IndexFunc(text, ends); end >= 0 {
+			return text[:end], text[end:], nil
+		}
+		return text, nil, nil
+	}
+	for {
+		part, after, closed := bytes.Cut(rest, quote)
+		if !closed {
+			return nil, nil, errQuote
+		}
+		cell, rest = append(cell, part...), after
+		if !bytes.HasPrefix(rest, quote) {
+			break
+		}
+		cell, rest = append(cell, '"'), rest[1:]
+	}
+	rest = bytes.TrimLeftFunc(rest, pads)
+	if len(rest) > 0 && !ends(rune(rest[0])) {
+		return nil, rest, errQuote
+	}
+	return cell, rest, nil
 }
 
 // csvHeader is the header row of a file.
@@ -209,6 +244,11 @@ func (c *collector) readCSV(text []byte) error {
 	for _, column := range columns {
 		if column.name == "" {
 			c.warn("ignored columns", "%s: ignored the unknown column %s; to keep it, name it label.NAME or param.NAME", c.file, input.Quote(column.title))
+		}
+		// Other column names ignore case, and results in another archive may use the usual spelling.
+		kind := strings.TrimSuffix(column.name, "s")
+		if lower := strings.ToLower(column.key); lower != column.key && !c.archived[[2]string{kind, column.key}] {
+			c.warn("upper-case names", "%s: %s names are case-sensitive, so %s is a different %[2]s from %[4]s", c.file, kind, input.Quote(column.key), input.Quote(lower))
 		}
 	}
 	// The first pass finds the decimal mark, which decides how to read numbers such as 1.234.

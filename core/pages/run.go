@@ -64,7 +64,11 @@ func (s *Server) run(w http.ResponseWriter, r *http.Request) error {
 // relatedLinks returns links to related runs: the run's experiment and the run's history.
 func relatedLinks(a record.Account) []report.Link {
 	of := fmt.Sprintf("experiment:%d", a.Experiment)
-	series := fmt.Sprintf("%s threads:%d %s", term("store", a.Store), a.Threads, term("workload", a.Workload))
+	series := term("store", a.Store)
+	if a.Threads > 0 {
+		series += fmt.Sprintf(" threads:%d", a.Threads)
+	}
+	series += " " + term("workload", a.Workload)
 	if a.Nodes > 0 {
 		series += fmt.Sprintf(" nodes:%d", a.Nodes)
 	}

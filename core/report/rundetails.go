@@ -12,7 +12,7 @@ import (
 // NewAccount builds a run's details page, with the same content as Show.
 func NewAccount(r record.Account) Page {
 	p := Page{Title: fmt.Sprintf("Run %d", r.ID), Lead: fmt.Sprintf("%s@%d on %s with %s and %s; %s, in experiment %d.",
-		r.Workload, r.WorkloadVersion, r.Store, format.Count(r.Nodes, "node"), format.Count(r.Threads, "thread"), r.State, r.Experiment)}
+		r.Workload, r.WorkloadVersion, r.Store, countIfKnown(r.Nodes, "node"), countIfKnown(r.Threads, "thread"), r.State, r.Experiment)}
 	add := func(id, title string, s Section) {
 		s.ID, s.Title = id, title
 		p.Sections = append(p.Sections, s)
@@ -69,4 +69,12 @@ func logs(r record.Account) []File {
 		}
 	}
 	return files
+}
+
+// countIfKnown formats a count that is 0 if an imported file omitted it.
+func countIfKnown(n int, noun string) string {
+	if n == 0 {
+		return "an unknown number of " + noun + "s"
+	}
+	return format.Count(n, noun)
 }

@@ -72,7 +72,7 @@ func runList(lines iter.Seq[record.Line]) (Table, func(row []string, l record.Li
 			ops, failed = "–", "–"
 		}
 		row = append(row, format.Integer(l.ID), experiment, l.StartedAt.Local().Format(time.DateTime), string(l.State),
-			l.Store, known(l.Nodes, l.Origin), format.Integer(l.Threads), ref, ops, failed, cmp.Or(string(l.Verified), "–"), format.Integer(l.Warnings))
+			l.Store, known(l.Nodes, l.Origin), known(l.Threads, l.Origin), ref, ops, failed, cmp.Or(string(l.Verified), "–"), format.Integer(l.Warnings))
 		if imported {
 			row = append(row, cmp.Or(string(l.Origin), "measured"))
 		}

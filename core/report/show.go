@@ -118,7 +118,7 @@ func facts(r record.Account) Table {
 	if r.Watchers > 0 {
 		add("nodes, threads, watchers", "%d, %d, %d", r.Nodes, r.Threads, r.Watchers)
 	} else {
-		add("nodes, threads", "%s, %d", known(r.Nodes, kindOf(r)), r.Threads)
+		add("nodes, threads", "%s, %s", known(r.Nodes, kindOf(r)), known(r.Threads, kindOf(r)))
 	}
 	if off, trip := clocks(r); off > 0 {
 		add("clocks", "load generator clocks are aligned within %s; round-trip time %s", format.Duration(off), format.Duration(trip))
@@ -187,6 +187,9 @@ func summaries(r record.Account) Table {
 			phase += " (warm-up)"
 		}
 		perThread := format.Number(s.ThroughputPerThread)
+		if r.Threads == 0 {
+			perThread = "–"
+		}
 		if s.Op == sample.OpWatch.String() {
 			perThread = "–" // no thread executes watch deliveries
 			if r.Generators > 1 {

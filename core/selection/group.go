@@ -267,7 +267,11 @@ func Name(keys, values []string) string {
 				parts = append(parts, "unpaired")
 			}
 		case "nodes", "threads":
-			n, _ := strconv.Atoi(values[i])
+			n, err := strconv.Atoi(values[i])
+			if err != nil { // the name of a group of imported runs without this count
+				parts = append(parts, "an unknown "+strings.TrimSuffix(key, "s")+" count")
+				continue
+			}
 			parts = append(parts, format.Count(n, strings.TrimSuffix(key, "s")))
 		default:
 			parts = append(parts, Short(key)+" "+values[i])

@@ -44,6 +44,13 @@ var (
 		Effect:   "Throughput per thread is wrong if there were more threads.",
 		Remedy:   "Add a `threads` column, and import the file again.",
 	})
+	ThreadsUnknown = define(Kind{
+		Code: "threads-unknown", Scope: run, Severity: note,
+		Template: "the number of threads is not known",
+		Meaning:  "The imported row has an empty thread count, or 0.",
+		Effect:   "The run has no throughput per thread, and shares no series with runs whose thread count is known.",
+		Remedy:   "Fill in the `threads` column, and import the file again.",
+	})
 	SamplesCorrupt = define(Kind{
 		Code: "samples-corrupt", Scope: run, Severity: invalid,
 		Template: "no summaries: {detail}",

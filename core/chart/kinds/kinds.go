@@ -282,6 +282,9 @@ func (k Kind) Duplicates(l *comparison.Workload) string {
 
 // throughput draws throughput per thread as bars, by operation and setup.
 func throughput(l *comparison.Workload, o Options) (chart.Figure, error) {
+	if slices.Contains(selection.ValuesOf(l.Runs, "threads"), "") {
+		return totalThroughput(l), nil
+	}
 	f := figure(headline(l, workload.FigurePerThread), "successful operations per second per thread", l)
 	f.Series = legend(l)
 	panel, _ := bars(l, workload.FigurePerThread, l.Executed(), nil)
@@ -290,6 +293,14 @@ func throughput(l *comparison.Workload, o Options) (chart.Figure, error) {
 		return withPublished(f, l)
 	}
 	return f, nil
+}
+
+// totalThroughput replaces throughput if an imported run has no thread count.
+func totalThroughput(l *comparison.Workload) chart.Figure {
+	f := figure(headline(l, workload.FigureThroughput), "successful operations per second, all threads together", l)
+	panel, _ := bars(l, workload.FigureThroughput, l.ResultsOf(workload.FigureThroughput), nil)
+	f.Series, f.Panels = legend(l), []chart.Panel{panel}
+	return f
 }
 
 // threads shows how each operation's throughput scales with the thread count. The upper
