@@ -36,13 +36,13 @@ func (a *app) newExecution(f *runFlags) *execution {
 	return x
 }
 
-// run executes a new experiment.
-func (a *app) run(ctx context.Context, f *runFlags, spec experiment.Spec) error {
+// run executes a new experiment. `earlier` holds the versions that a suite may fall back to.
+func (a *app) run(ctx context.Context, f *runFlags, spec experiment.Spec, earlier ...experiment.Spec) error {
 	if err := a.checkReport(spec.Terms, f); err != nil {
 		return err
 	}
 	x := a.newExecution(f)
-	job, err := x.runner.Prepare(ctx, spec)
+	job, err := x.prepareNewest(ctx, spec, earlier)
 	if errors.Is(err, runner.ErrRejected) {
 		return &usageError{f.attributeToFlag(spec, err)}
 	} else if err != nil {

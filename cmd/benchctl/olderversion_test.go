@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	goplugin "github.com/hashicorp/go-plugin"
@@ -14,12 +15,14 @@ import (
 	"google.golang.org/grpc"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/plugin"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/protocol/driverpb"
+	"github.com/benchctl/benchctl/plugins/etcd"
 )
 
-// olderVariable makes the test binary serve as the plugin "older".
+// olderVariable makes the test binary serve as the plugin "older", or as an older etcd plugin.
 const olderVariable = "BENCHCTL_TEST_OLDER_PLUGIN"
 
 func init() {
@@ -50,8 +53,11 @@ func TestOlderWorkloadVersion(t *testing.T) {
 		Setup: func(e *testscript.Env) error {
 			dir := filepath.Join(e.WorkDir, "plugins")
 			e.Setenv("BENCHCTL_PLUGIN_PATH", dir)
-			script := fmt.Sprintf("#!/bin/sh\n%s=1 exec '%s'\n", olderVariable, binary)
-			return errors.Join(os.Mkdir(dir, 0o700), os.WriteFile(filepath.Join(dir, protocol.BinaryPrefix+"older"), []byte(script), 0o700))
+			install := func(store string) error {
+				script := fmt.Sprintf("#!/bin/sh\n%s=%s exec '%s'\n", olderVariable, store, binary)
+				return os.WriteFile(filepath.Join(dir, protocol.BinaryPrefix+store), []byte(script), 0o700)
+			}
+			return errors.Join(os.Mkdir(dir, 0o700), install("older"), install("etcd"))
 		},
 	})
 }
@@ -59,6 +65,10 @@ func TestOlderWorkloadVersion(t *testing.T) {
 type olderPlugin struct{ legacyPlugin }
 
 func (olderPlugin) GRPCServer(_ *goplugin.GRPCBroker, s *grpc.Server) error {
+	if os.Getenv(olderVariable) == "etcd" {
+		driverpb.RegisterDriverServer(s, olderEtcd{plugin.NewServer(etcd.Driver())})
+		return nil
+	}
 	d := newFaulty("older", func(*faultySession) {})
 	driverpb.RegisterDriverServer(s, olderServer{plugin.NewServer(d), d})
 	return nil
@@ -76,5 +86,15 @@ func (s olderServer) Describe(context.Context, *driverpb.DescribeRequest) (*driv
 		Name: d.Name, Version: d.Version, StoreVersion: d.StoreVersion, Summary: d.Summary, SDKVersion: d.SDKVersion,
 		ProtocolVersion: d.ProtocolVersion, Ops: d.Ops, Capabilities: d.Capabilities, Options: d.Options,
 	})
+	return &driverpb.DescribeReply{DescriptionJson: document}, err
+}
+
+// olderEtcd is the etcd plugin without live clients, as in release e1024905.
+type olderEtcd struct{ driverpb.DriverServer }
+
+func (olderEtcd) Describe(context.Context, *driverpb.DescribeRequest) (*driverpb.DescribeReply, error) {
+	d := protocol.Describe(etcd.Driver())
+	d.LoadFeatures = slices.DeleteFunc(slices.Clone(d.LoadFeatures), func(f load.Feature) bool { return f == load.FeatureLiveClients })
+	document, err := json.Marshal(d)
 	return &driverpb.DescribeReply{DescriptionJson: document}, err
 }

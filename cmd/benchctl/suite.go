@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -13,6 +14,8 @@ import (
 	"github.com/benchctl/benchctl/core/disk"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/core/runner"
+	"github.com/benchctl/benchctl/internal/launcher"
 )
 
 // These lists hold the flags of `run` that `suite run` accepts. The flags in
@@ -73,25 +76,16 @@ The expected duration is printed first. Continue an interrupted suite with the
   benchctl suite run capacity --store etcd,zookeeper --axis data`,
 		Args: cobra.MinimumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			given := cmd.Flags().Changed
-			suite, spec, err := findSuite(a.runnableSuite(args[0], f.nodeHosts), thorough)
-			if err != nil {
-				return err
+			var specs []experiment.Spec
+			for _, ref := range a.suiteVersions(args[0], f.nodeHosts) {
+				spec, err := f.suiteSpec(ref, thorough, args[1:], cmd.Flags().Changed)
+				if err == nil {
+					specs = append(specs, spec)
+				} else if len(specs) == 0 { // the flags need not suit an earlier version
+					return err
+				}
 			}
-			if given("store") && len(suite.Binaries) > 0 {
-				return usagef("--store cannot be used with suite %s, which measures %s", suite.Name, spec.Stores[0])
-			}
-			if given("endpoints") && spec.Capacity == nil {
-				return usagef("--endpoints cannot be used with suite %s, which deploys its clusters", suite.Name)
-			}
-			if spec, err = f.override(spec, true, given); err != nil {
-				return err
-			}
-			if err := suite.SetBinaries(&spec, args[1:]); err != nil {
-				return &usageError{err}
-			}
-			spec.Suite.Overridden = slices.DeleteFunc(slices.Clone(suiteOverrides), func(name string) bool { return !given(name) })
-			return a.run(cmd.Context(), f, spec)
+			return a.run(cmd.Context(), f, specs[0], specs[1:]...)
 		},
 	}
 	run := &cobra.Command{}
@@ -104,6 +98,61 @@ The expected duration is printed first. Continue an interrupted suite with the
 	}
 	cmd.Flags().BoolVar(&thorough, "thorough", false, "run the thorough form instead of the quick one")
 	return cmd
+}
+
+// suiteSpec returns the experiment of a suite with the flags and the server binaries applied.
+func (f *runFlags) suiteSpec(ref string, thorough bool, binaries []string, given func(flag string) bool) (experiment.Spec, error) {
+	suite, spec, err := findSuite(ref, thorough)
+	switch {
+	case err != nil:
+		return spec, err
+	case given("store") && len(suite.Binaries) > 0:
+		return spec, usagef("--store cannot be used with suite %s, which measures %s", suite.Name, spec.Stores[0])
+	case given("endpoints") && spec.Capacity == nil:
+		return spec, usagef("--endpoints cannot be used with suite %s, which deploys its clusters", suite.Name)
+	}
+	spec, err = f.override(spec, true, given)
+	if err != nil {
+		return spec, err
+	}
+	if err := suite.SetBinaries(&spec, binaries); err != nil {
+		return spec, &usageError{err}
+	}
+	spec.Suite.Overridden = slices.DeleteFunc(slices.Clone(suiteOverrides), func(name string) bool { return !given(name) })
+	return spec, nil
+}
+
+// suiteVersions returns the versions that a suite's name may mean, newest first.
+func (a *app) suiteVersions(ref string, nodeHosts []string) (refs []string) {
+	suite, err := suites.Find(a.runnableSuite(ref, nodeHosts))
+	if err != nil || ref != suite.Name {
+		return []string{ref}
+	}
+	for ; suite.Version > 0; suite.Version-- {
+		refs = append(refs, suite.Ref())
+	}
+	return refs
+}
+
+// prepareNewest prepares an experiment. If it is a suite that a plugin cannot run, the first of
+// the earlier versions that can run replaces it, with a warning.
+func (x *execution) prepareNewest(ctx context.Context, spec experiment.Spec, earlier []experiment.Spec) (*runner.Job, error) {
+	job, rejection := x.runner.Prepare(ctx, spec)
+	if !launcher.IsRejection(rejection) {
+		return job, rejection
+	}
+	quiet := x.runner
+	quiet.Warn = nil
+	for _, older := range earlier {
+		trial, err := quiet.Prepare(ctx, older)
+		if err != nil {
+			continue
+		}
+		trial.Close()
+		x.runner.Warn(fmt.Sprintf("using %s instead of %s: %v", older.Suite.Ref, spec.Suite.Ref, rejection))
+		return x.runner.Prepare(ctx, older)
+	}
+	return nil, rejection
 }
 
 // runnableSuite resolves a bare name to an earlier version if the newest needs disk faults that

@@ -63,7 +63,7 @@ func (j *Job) CheckServerMetrics(ctx context.Context, wanted func(experiment.Run
 		}
 		for _, name := range names {
 			if err := comparison.CheckServerMetric(name, curated); err != nil {
-				return usage.Errorf("%s has %w", run.Store, err)
+				return usage.Mark(&experiment.Refused{Reason: fmt.Sprintf("%s has %v", run.Store, err)})
 			}
 		}
 	}
