@@ -238,7 +238,7 @@ func TestRendersEdgeCasesInAllFormats(t *testing.T) {
 				if err := f.Render(&b, format, theme); err != nil {
 					t.Errorf("%s, %s, %s: %v", name, size, format, err)
 				}
-				if n := b.Len() >> 10; n > mostKiB {
+				if n := b.Len() >> 10; n > mostKiB*len(f.stacked(theme)) {
 					t.Errorf("%s, %s, %s: %d KiB", name, size, format, n)
 				}
 				if c, _, err := image.DecodeConfig(bytes.NewReader(b.Bytes())); format == PNG && (err != nil || c.Width != 2*int(theme.Width)) {

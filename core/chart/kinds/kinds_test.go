@@ -117,7 +117,7 @@ func TestGolden(t *testing.T) {
 			}
 			var first, second bytes.Buffer
 			for _, b := range []*bytes.Buffer{&first, &second} {
-				if err := f.Render(b, chart.SVG, chart.Slide); err != nil {
+				if err := f.Render(b, chart.SVG, chart.Slide.Sized(960, 540)); err != nil {
 					t.Fatal(err)
 				}
 			}
