@@ -66,7 +66,10 @@ type olderPlugin struct{ legacyPlugin }
 
 func (olderPlugin) GRPCServer(_ *goplugin.GRPCBroker, s *grpc.Server) error {
 	if os.Getenv(olderVariable) == "etcd" {
-		driverpb.RegisterDriverServer(s, olderEtcd{plugin.NewServer(etcd.Driver())})
+		server := plugin.NewServer(etcd.Driver())
+		driverpb.RegisterDriverServer(s, olderEtcd{server})
+		driverpb.RegisterPairingServer(s, server.(driverpb.PairingServer))
+		driverpb.RegisterMetricsServer(s, server.(driverpb.MetricsServer))
 		return nil
 	}
 	d := newFaulty("older", func(*faultySession) {})
