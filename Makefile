@@ -7,7 +7,7 @@ GOLANGCI_LINT    = github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.
 TOOLS = $(CURDIR)/.tools
 DEMO  = demo
 
-.PHONY: build dist demo test test-all test-rest test-hosts test-pods cover stress endure check bench verdicts generate clean
+.PHONY: build dist demo test test-all test-rest test-new test-hosts test-pods cover stress endure check bench verdicts generate clean
 
 # benchctl and all plugins, into bin/.
 build:
@@ -44,6 +44,13 @@ test-all: test
 test-rest:
 	$(TESTRUN) rest
 
+# Repeats the test functions and scripts that changed since a commit, with two busy loops in every
+# second round. SHORT=1 skips those of the full tier.
+ROUNDS = 10
+test-new:
+	$(if $(SINCE),,$(error name a commit, as in `make test-new SINCE=main`))
+	$(TESTRUN) -rounds $(ROUNDS) $(if $(SHORT),-short) new '$(SINCE)' $(PACKAGES)
+
 # Deprecated: test-all includes the tests that these targets ran.
 test-hosts test-pods: test-all
 
@@ -55,7 +62,6 @@ cover:
 	go tool cover -func $(TOOLS)/cover.out | tail -n 1
 
 # Repeats the tests on a busy machine, to find those that fail by chance.
-ROUNDS = 10
 stress:
 	exec .ci/stress $(ROUNDS) $(MAKE) test-all RACE=1 PACKAGES='$(PACKAGES)'
 

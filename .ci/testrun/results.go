@@ -9,6 +9,7 @@ import (
 	"io"
 	"maps"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"time"
@@ -97,6 +98,9 @@ func save(file string, results []result) error {
 	if err != nil {
 		return err
 	}
+	if err := os.MkdirAll(filepath.Dir(file), 0o777); err != nil {
+		return err
+	}
 	return os.WriteFile(file, data, 0o600)
 }
 
@@ -129,14 +133,7 @@ func summarize(w io.Writer, results []result, took time.Duration, short, strict 
 			}
 		}
 	}
-	slowest := slices.DeleteFunc(slices.Clone(results), func(r result) bool { return r.Action != "pass" || r.Seconds < 10 })
-	slices.SortFunc(slowest, func(a, b result) int { return cmp.Compare(b.Seconds, a.Seconds) })
-	if len(slowest) > 0 {
-		fmt.Fprintln(w, "\nSlowest tests:")
-	}
-	for _, r := range slowest[:min(len(slowest), 5)] {
-		fmt.Fprintf(w, "%6.0fs  %s\n", r.Seconds, r.Test)
-	}
+	printSlowest(w, results)
 	switch {
 	case skips > 0 && short:
 		fmt.Fprintln(w, "\nSkipped tests. `make test-all` runs them if their requirement is met:")
@@ -157,4 +154,24 @@ func summarize(w io.Writer, results []result, took time.Duration, short, strict 
 		return fmt.Errorf("%d tests were skipped that must run here", unexpected)
 	}
 	return nil
+}
+
+// printSlowest prints the ten tests that took longest. A test is listed once, and not together
+// with its parent or its subtests.
+func printSlowest(w io.Writer, results []result) {
+	var listed []string
+	for _, r := range slices.SortedStableFunc(slices.Values(results), func(a, b result) int { return cmp.Compare(b.Seconds, a.Seconds) }) {
+		name := r.Package.Dir + " " + r.Test
+		related := func(other string) bool {
+			return strings.HasPrefix(name+"/", other+"/") || strings.HasPrefix(other, name+"/")
+		}
+		if len(listed) == 10 || r.Action == "skip" || slices.ContainsFunc(listed, related) {
+			continue
+		}
+		if len(listed) == 0 {
+			fmt.Fprintln(w, "\nSlowest tests, by elapsed time:")
+		}
+		listed = append(listed, name)
+		fmt.Fprintf(w, "%6.1fs  %s\n", r.Seconds, name)
+	}
 }

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
@@ -31,25 +30,37 @@ type pkg struct {
 	TestGoFiles, XTestGoFiles []string
 }
 
-func (p pkg) files() int { return len(p.TestGoFiles) + len(p.XTestGoFiles) }
+func (p pkg) files() []string { return slices.Concat(p.TestGoFiles, p.XTestGoFiles) }
 
-// list returns the packages with tests that match the patterns.
-func list(ctx context.Context, patterns []string) ([]pkg, error) {
-	if len(patterns) == 0 {
-		return nil, nil
-	}
-	cmd := exec.CommandContext(ctx, "go", append([]string{"list", "-json=ImportPath,Dir,TestGoFiles,XTestGoFiles"}, patterns...)...)
+// shortTag omits the test files that are constrained by `//go:build !short`.
+const shortTag = "-tags=short"
+
+// output runs a program and returns its standard output.
+func output(ctx context.Context, program string, args ...string) (string, error) {
+	cmd := exec.CommandContext(ctx, program, args...)
 	cmd.Stderr = os.Stderr
 	out, err := cmd.Output()
 	if err != nil {
-		return nil, fmt.Errorf("go list: %w", err)
+		return "", fmt.Errorf("%s %s: %w", program, args[0], err)
+	}
+	return string(out), nil
+}
+
+// list returns the packages with tests that match the patterns.
+func list(ctx context.Context, patterns []string, flags ...string) ([]pkg, error) {
+	if len(patterns) == 0 {
+		return nil, nil
+	}
+	out, err := output(ctx, "go", slices.Concat([]string{"list", "-find", "-json=ImportPath,Dir,TestGoFiles,XTestGoFiles"}, flags, patterns)...)
+	if err != nil {
+		return nil, err
 	}
 	root, err := os.Getwd()
 	if err != nil {
 		return nil, err
 	}
 	var all []pkg
-	for d := json.NewDecoder(bytes.NewReader(out)); d.More(); {
+	for d := json.NewDecoder(strings.NewReader(out)); d.More(); {
 		var p pkg
 		if err := d.Decode(&p); err != nil {
 			return nil, fmt.Errorf("go list: %w", err)
@@ -57,7 +68,7 @@ func list(ctx context.Context, patterns []string) ([]pkg, error) {
 		if p.Dir, err = filepath.Rel(root, p.Dir); err != nil {
 			return nil, err
 		}
-		if p.files() > 0 {
+		if len(p.files()) > 0 {
 			all = append(all, p)
 		}
 	}
@@ -79,6 +90,11 @@ type runner struct {
 	atOnce int
 	racing []pkg
 
+	rounds    int  // how often changed tests run
+	onlyShort bool // whether changed tests of the full tier are skipped
+
+	test2json string // the path of that tool
+
 	mu  sync.Mutex
 	out io.Writer
 }
@@ -89,7 +105,15 @@ func (r *runner) races(p pkg) bool {
 
 // short runs the short tier of some packages.
 func (r *runner) short(ctx context.Context, patterns []string) ([]result, error) {
-	pkgs, err := list(ctx, patterns)
+	all, err := list(ctx, patterns)
+	if err != nil {
+		return nil, err
+	}
+	pkgs, err := list(ctx, patterns, shortTag)
+	if err != nil {
+		return nil, err
+	}
+	omitted, err := omittedTests(all, pkgs)
 	if err != nil {
 		return nil, err
 	}
@@ -97,7 +121,32 @@ func (r *runner) short(ctx context.Context, patterns []string) ([]result, error)
 	for _, p := range pkgs {
 		jobs = append(jobs, job{pkg: p, race: r.races(p), short: true})
 	}
-	return r.runAll(ctx, jobs)
+	ran, err := r.buildAndRun(ctx, jobs)
+	return append(ran, omitted...), err
+}
+
+// omittedTests returns a skip for each test that is in all, but not in the compiled packages.
+func omittedTests(all, compiled []pkg) ([]result, error) {
+	files := map[string][]string{}
+	for _, p := range compiled {
+		files[p.ImportPath] = p.files()
+	}
+	var skips []result
+	for _, p := range all {
+		for _, file := range p.files() {
+			if slices.Contains(files[p.ImportPath], file) {
+				continue
+			}
+			tests, err := readTests(filepath.Join(p.Dir, file))
+			if err != nil {
+				return nil, err
+			}
+			for _, test := range tests {
+				skips = append(skips, result{Package: p, Test: test.name, Action: "skip", Needs: testenv.FullBuild})
+			}
+		}
+	}
+	return skips, nil
 }
 
 // rest runs the tests that the short tier skipped.
@@ -112,7 +161,7 @@ func (r *runner) rest(ctx context.Context, skipped []result) ([]result, error) {
 		}
 		jobs = addTest(jobs, job{pkg: s.Package, race: r.races(s.Package), cluster: s.Needs == testenv.Kubernetes}, s.Test)
 	}
-	ran, err := r.runAll(ctx, jobs)
+	ran, err := r.buildAndRun(ctx, jobs)
 	return append(results, ran...), err
 }
 
@@ -126,13 +175,25 @@ func addTest(jobs []job, j job, test string) []job {
 	return jobs
 }
 
-// runAll builds and runs the jobs. Tests that decline the race detector then run without it.
-func (r *runner) runAll(ctx context.Context, jobs []job) ([]result, error) {
-	if err := errors.Join(r.build(ctx, jobs, false), r.build(ctx, jobs, true)); err != nil {
+func (r *runner) buildAndRun(ctx context.Context, jobs []job) ([]result, error) {
+	if err := r.buildAll(ctx, jobs); err != nil {
 		return nil, err
 	}
+	return r.runAll(ctx, jobs)
+}
+
+// buildAll builds the test binaries of jobs that belong to one tier, and test2json.
+func (r *runner) buildAll(ctx context.Context, jobs []job) error {
+	// Starting it through `go tool` would check its sources again for every job.
+	tool, err := output(ctx, "go", "tool", "-n", "test2json")
+	r.test2json = strings.TrimSpace(tool)
+	return errors.Join(err, r.build(ctx, jobs, false), r.build(ctx, jobs, true))
+}
+
+// runAll runs jobs that have been built. Tests that decline the race detector then run without it.
+func (r *runner) runAll(ctx context.Context, jobs []job) ([]result, error) {
 	// The largest packages start first, so that no core is idle at the end.
-	slices.SortStableFunc(jobs, func(a, b job) int { return cmp.Compare(b.files(), a.files()) })
+	slices.SortStableFunc(jobs, func(a, b job) int { return cmp.Compare(len(b.files()), len(a.files())) })
 	byJob := make([][]result, len(jobs))
 	var group errgroup.Group
 	group.SetLimit(r.atOnce)
@@ -191,7 +252,13 @@ func (r *runner) build(ctx context.Context, jobs []job, race bool) error {
 	if r.cover != "" {
 		args = append(args, "-coverpkg=./...")
 	}
-	if out, err := exec.CommandContext(ctx, "go", append(args, pkgs...)...).CombinedOutput(); err != nil {
+	if jobs[0].short {
+		args = append(args, shortTag)
+	}
+	cmd := exec.CommandContext(ctx, "go", append(args, pkgs...)...)
+	// The compiler and the linker free little memory, so collecting garbage early only costs CPU time.
+	cmd.Env = append([]string{"GOGC=off", "GOMEMLIMIT=1GiB"}, os.Environ()...)
+	if out, err := cmd.CombinedOutput(); err != nil {
 		return fmt.Errorf("build the tests: %w\n%s", err, out)
 	}
 	return nil
@@ -216,7 +283,7 @@ func (r *runner) command(ctx context.Context, j job) (*exec.Cmd, error) {
 		return nil, err
 	}
 	binary := filepath.Join(root, r.binaries(j.race), path.Base(j.ImportPath)+".test")
-	args := []string{"go", "tool", "test2json", "-t", binary, "-test.v=test2json", "-test.paniconexit0", "-test.parallel=8", "-test.timeout=50m"}
+	args := []string{r.test2json, "-t", binary, "-test.v=test2json", "-test.paniconexit0", "-test.parallel=8", "-test.timeout=50m"}
 	if j.short {
 		args = append(args, "-test.short")
 	}

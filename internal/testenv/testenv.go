@@ -43,6 +43,9 @@ const (
 
 	// Time is needed by tests that would make the short tier slow.
 	Time Requirement = "time"
+	// FullBuild is needed by the tests in a file with the constraint `//go:build !short`, which
+	// .ci/testrun does not compile for the short tier.
+	FullBuild Requirement = "full-build"
 	// NoRace is needed by tests that are too slow under the race detector.
 	NoRace Requirement = "no-race"
 	// Capability is needed by a conformance case for an optional interface. Such a case
@@ -69,6 +72,7 @@ var remedies = map[Requirement]string{
 	Python:     "apt-get install python3 python3-prometheus-client",
 	DuckDB:     "put duckdb on PATH, from duckdb.org or conda-forge",
 	Time:       "too slow for the short tier; needs nothing else",
+	FullBuild:  "not compiled for the short tier; may have other requirements",
 	Kubernetes: "run as root with the programs listed in .ci/kubernetes",
 }
 

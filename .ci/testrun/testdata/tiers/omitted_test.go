@@ -1,0 +1,7 @@
+//go:build !short
+
+package tiers
+
+import "testing"
+
+func TestOmitted(t *testing.T) { record(t) }
