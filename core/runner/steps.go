@@ -43,6 +43,16 @@ const (
 	longerThan    = 1.5 // the most that a step is expected to take, relative to the one before
 )
 
+// Peak memory varies between equal runs, mostly with the timing of garbage collection. Growth is a
+// trend only if it exceeds both limits.
+const (
+	memoryNoiseBytes    = 32 << 20
+	memoryNoiseFraction = 0.1
+)
+
+// longestForecast exceeds any budget, and keeps durations and their sums from overflowing.
+const longestForecast = 365 * 24 * time.Hour
+
 // Forecast assumes that disk usage is proportional to the raised parameter, and that memory usage
 // keeps growing as it did between the last two steps.
 func (s stepScheduler) Forecast(ctx context.Context, id int64, run experiment.Run) (experiment.Forecast, error) {
@@ -62,7 +72,7 @@ func (s stepScheduler) Forecast(ctx context.Context, id int64, run experiment.Ru
 			return f, err
 		}
 	}
-	f.Took = time.Duration(float64(last.EndedAt.Sub(last.StartedAt)) * max(longerThan, longerThan/2/last.size))
+	f.Took = forecastDuration(last)
 	f.NodeMemory, f.GeneratorMemory = max(f.NodeMemory, forecastMemory(previous, last, false)), forecastMemory(previous, last, true)
 	f.NodeMemoryBefore = last.peakMemory(false)
 	for _, v := range last.PhaseValues {
@@ -89,13 +99,25 @@ func (s measuredStep) peakMemory(generator bool) (bytes float64) {
 	return bytes
 }
 
-// forecastMemory extrapolates the peak memory of two steps, which may be the same.
+// forecastDuration extrapolates the duration of a step.
+func forecastDuration(last measuredStep) time.Duration {
+	took := float64(last.EndedAt.Sub(last.StartedAt)) * max(longerThan, longerThan/2/last.size)
+	return time.Duration(min(took, float64(longestForecast)))
+}
+
+// forecastMemory extrapolates the peak memory of two steps, which may be the same. Without a trend
+// the peak is at most doubled, because most of a small step's memory is fixed.
 func forecastMemory(previous, last measuredStep, generator bool) float64 {
-	peak := last.peakMemory(generator)
-	if previous.size == last.size { // most of a small step's memory is fixed, so it is at most doubled
-		return peak * min(1/last.size, 2)
+	before, peak := previous.peakMemory(generator), last.peakMemory(generator)
+	if previous.size == last.size || before == 0 || peak == 0 { // a peak of 0 was not measured
+		return max(before, peak) * min(1/last.size, 2)
 	}
-	return peak + max(peak-previous.peakMemory(generator), 0)*(1-last.size)/(last.size-previous.size)
+	growth := max(peak-before, 0)
+	linear := peak + growth*(1-last.size)/(last.size-previous.size)
+	if growth <= max(memoryNoiseBytes, memoryNoiseFraction*peak) {
+		return min(linear, 2*peak)
+	}
+	return linear
 }
 
 // measuredSteps returns the latest run of each measured step that is no larger than the run's own,
