@@ -105,6 +105,15 @@ func drawAny(t *rapid.T) scenario {
 	return s
 }
 
+// drawRegression draws a scenario whose candidate is only a little beyond the threshold, so that
+// added variance can hide it.
+func drawRegression(t *rapid.T) scenario {
+	s := drawNoisy(t)
+	_, others := gatedMetrics()
+	s.Metric, s.Percent = rapid.SampledFrom(others).Draw(t, "slower metric"), 5
+	return s.with(len(s.Candidate), func(tr *trial) { tr.Slowdown *= 1.1 })
+}
+
 // forEachJudge checks a law, which receives the function that gives the judge's verdicts.
 func forEachJudge(t *testing.T, law func(*rapid.T, func(scenario) *comparison.FinalVerdict)) {
 	for _, j := range judges {
@@ -156,7 +165,7 @@ func TestLawMoreHarmNeverLiftsARefusal(t *testing.T) {
 
 func TestLawSlowerRunsNeverTurnARefusalIntoAPass(t *testing.T) {
 	forEachJudge(t, func(t *rapid.T, verdict func(scenario) *comparison.FinalVerdict) {
-		s := drawAny(t)
+		s := rapid.OneOf(rapid.Custom(drawRegression), rapid.Custom(drawAny)).Draw(t, "scenario")
 		slower := s.withSome(t, drawSlowdown(t))
 		if before := verdict(s); refuses(before) {
 			checkNoPass(t, before, verdict(slower))
@@ -172,7 +181,7 @@ func checkNoPass(t *rapid.T, before, after *comparison.FinalVerdict) {
 
 func TestLawWorseNightsNeverTurnARefusalIntoAPass(t *testing.T) {
 	lawtest.Check(t, lawInputs, func(r *rapid.T) {
-		s := drawAny(r)
+		s := drawRegression(r)
 		nights := slices.Concat(slices.Repeat([][]trial{s.Baseline}, 8), slices.Repeat([][]trial{s.Candidate}, 8))
 		before := s.judgeNights(t, nights)
 		worse := s.with(len(s.Candidate), drawSlowdown(r)).Candidate
