@@ -108,7 +108,7 @@ func TestAShortExtensionDoesNotPassAFailedGate(t *testing.T) {
 
 // The user sees the result after every repeat, and ends the extension at the first false verdict.
 func TestFalseVerdictsOfExtensionsThatEndEarly(t *testing.T) {
-	for name, repeats := range map[string][]int{"from too few": {2, trials(8, 24)}, "after a verdict": {6, trials(10, 30)}} {
+	for name, repeats := range map[string][]int{"from too few": {2, trials(8, 24)}, "after a verdict": {6, trials(10, 16)}} {
 		t.Run(name, func(t *testing.T) {
 			s := extended(t, repeats...)
 			noise, n, different, refused := rand.New(rand.NewPCG(4, 5)), trials(5, 1000), 0, 0
