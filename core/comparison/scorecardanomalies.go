@@ -10,14 +10,23 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// addAnomalies adds the rows of a workload's lost leases and stale reads, if they are among its
-// primary metrics. Leases that were lost always get a row.
+// scoredAnomalies returns the anomalies of the registry, and the one detail that gets its own row.
+func scoredAnomalies() (names []workload.Figure) {
+	for _, m := range metric.Anomalies() {
+		names = append(names, workload.Figure(m.Name))
+	}
+	return append(names, metric.Staleness)
+}
+
+// addAnomalies adds the rows of a workload's anomalies, if they are among its primary metrics.
+// Leases that were lost always get a row.
 func (b *scoring) addAnomalies(l *scoredLoad) {
-	for _, name := range []workload.Figure{metric.LostLeases, metric.StaleReads, metric.Staleness} {
-		m, group, lost := metricOf(name), scorePerformance, false
-		if name == metric.LostLeases {
-			group, lost = scoreFaults, slices.ContainsFunc(l.Runs, func(r *Run) bool { return r.warned(warning.LeasesLost.Code).Code != "" })
+	for _, name := range scoredAnomalies() {
+		m, group := metricOf(name), scorePerformance
+		if metric.Of(name).Group == metric.Leases {
+			group = scoreFaults
 		}
+		lost := name == metric.LostLeases && slices.ContainsFunc(l.Runs, func(r *Run) bool { return r.warned(warning.LeasesLost.Code).Code != "" })
 		if !lost && !l.Answers.Has(name) {
 			continue
 		}

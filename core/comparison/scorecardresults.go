@@ -70,7 +70,7 @@ func (b *scoring) addResults() {
 			b.addTailLatency(typical[0], typical[0].firstWrite())
 		}
 		for _, l := range byKind[kind] {
-			if name := l.Primary().Name; name != metric.LostLeases && name != metric.StaleReads && name != metric.Staleness {
+			if !slices.Contains(scoredAnomalies(), workload.Figure(l.Primary().Name)) {
 				b.addWorkload(l, kind)
 			}
 			b.addAnomalies(l)
