@@ -2,10 +2,10 @@ package comparison
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/internal/phrase"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
 )
@@ -116,12 +116,9 @@ func (s *Summary) resultsOfSides(f workload.Figure) []finding.Result {
 func list(words []string) string { return finding.List(words) }
 
 func nameIf(needed bool, name string) string {
-	if !needed {
-		return ""
-	}
-	return name
+	return phrase.If(needed, name)
 }
 
 func joinNames(names ...string) string {
-	return strings.Join(slices.DeleteFunc(names, func(name string) bool { return name == "" }), ", ")
+	return phrase.JoinNames(names...)
 }

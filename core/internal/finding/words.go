@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/phrase"
 )
 
 // mostNamed is the maximum number of items that a sentence names. For a longer list, the
@@ -41,10 +42,7 @@ func lowerFirst(text string) string {
 }
 
 func textIf(needed bool, text string) string {
-	if !needed {
-		return ""
-	}
-	return text
+	return phrase.If(needed, text)
 }
 
 // prefix puts words before a text, unless the text is empty.
