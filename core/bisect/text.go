@@ -6,14 +6,12 @@ import (
 	"io"
 	"math"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/culprit"
+	"github.com/benchctl/benchctl/core/internal/document"
 	"github.com/benchctl/benchctl/core/internal/metric"
-	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/escape"
 )
 
 var stateNames = map[culprit.State]string{
@@ -127,12 +125,12 @@ func (r *Result) findings() (lines []string) {
 const mostSuspects = 30
 
 // table lists the revisions that were built or are suspects.
-func (r *Result) table() report.Table {
+func (r *Result) table() document.Table {
 	first := "commit"
 	if r.Revisions[0].isBinary() {
 		first = "binary"
 	}
-	t := report.Table{Columns: []report.Column{{}, {Name: first}, {Name: "state"}, {Name: r.name, Right: true}, {Name: "95 % CI"}, {Name: "rounds", Right: true}, {Name: "subject"}}}
+	t := document.Table{Columns: []document.Column{{}, {Name: first}, {Name: "state"}, {Name: r.name, Right: true}, {Name: "95 % CI"}, {Name: "rounds", Right: true}, {Name: "subject"}}}
 	number := metric.Unit(r.Unit).Format
 	for i, known := range r.Revisions {
 		suspect, mark := r.Direction != "" && r.good < i && i <= r.bad, ""
@@ -171,66 +169,45 @@ func shortened(subject string) string {
 	return subject
 }
 
-// layout holds what differs between text and Markdown. Nothing is treated as markup, because
-// subjects and logs are untrusted.
-type layout struct {
-	heading, item, command func(string) string
-	table                  func(report.Table, io.Writer) error
-}
-
 // WriteText prints the result for a terminal.
 func (r *Result) WriteText(w io.Writer) error {
-	return r.write(w, layout{
-		heading: func(text string) string {
-			return format.Plain(text) + "\n" + strings.Repeat("=", min(utf8.RuneCountInString(text), 100))
-		},
-		item:    func(text string) string { return "· " + format.Plain(text) },
-		command: func(text string) string { return " " + format.Plain(text) + "\n" },
-		table:   report.Table.Write,
-	})
+	return r.document().Write(w, document.Text)
 }
 
 // WriteMarkdown prints the result as Markdown, for example for an issue.
 func (r *Result) WriteMarkdown(w io.Writer) error {
-	return r.write(w, layout{
-		heading: func(text string) string { return "## " + escape.MarkdownBlock(text) },
-		item:    func(text string) string { return "- " + escape.MarkdownBlock(text) },
-		command: func(text string) string { return "\n\n" + escape.MarkdownFence("", text) },
-		table:   report.Table.WriteMarkdown,
-	})
+	return r.document().Write(w, document.Markdown)
 }
 
-func (r *Result) write(w io.Writer, l layout) error {
-	list := func(title string, items []string) {
-		if len(items) > 0 {
-			fmt.Fprintf(w, "%s\n", title)
-		}
-		for _, item := range items {
-			fmt.Fprintln(w, l.item(item))
-		}
-	}
-	fmt.Fprintln(w, l.heading(r.Headline))
-	list("", r.findings())
+func (r *Result) document() document.Document {
 	var evidence, skipped []string
 	for _, e := range r.Evidence {
 		evidence = append(evidence, e.String())
 	}
-	list("\nEvidence:\n", evidence)
+	doc := document.Document{document.Headline(r.Headline), literalList(r.findings()), literalList(evidence).Titled("Evidence:")}
 	if t := r.table(); len(r.Experiments) > 0 && len(t.Rows) > 0 {
-		fmt.Fprintln(w)
-		if err := l.table(t, w); err != nil {
-			return err
-		}
+		doc.Add(t)
 	}
 	for _, known := range r.Revisions {
 		if known.Skipped != "" && known.SameAs == "" {
 			skipped = append(skipped, "skipped "+known.Name+": "+cmp.Or(known.Cause, known.Skipped))
 		}
 	}
-	list("\nNotes:\n", append(skipped, r.Notes...))
-	if r.Details == "" {
-		return nil
+	doc.Add(literalList(append(skipped, r.Notes...)).Titled("Notes:"))
+	if r.Details != "" {
+		doc.Add(document.Alternative{
+			Text:     document.InlineCommand{Label: "Details:", Command: r.Details},
+			Markdown: document.Document{document.Paragraph("Details:"), document.Code{Text: r.Details}},
+		})
 	}
-	_, err := fmt.Fprint(w, "\nDetails:", l.command(r.Details))
-	return err
+	return doc
+}
+
+// literalList returns a list in which nothing is markup, because subjects and logs are untrusted.
+func literalList(items []string) document.List {
+	list := document.Facts(items...)
+	for i := range list {
+		list[i].Literal = true
+	}
+	return list
 }
