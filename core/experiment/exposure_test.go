@@ -1,8 +1,6 @@
 package experiment
 
 import (
-	"errors"
-	"flag"
 	"slices"
 	"testing"
 	"time"
@@ -14,14 +12,9 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/lawtest"
 	"github.com/benchctl/benchctl/internal/warning"
 )
-
-func init() {
-	if err := errors.Join(flag.Set("rapid.seed", "1"), flag.Set("rapid.checks", "500"), flag.Set("rapid.nofailfile", "true")); err != nil {
-		panic(err)
-	}
-}
 
 var onlyGets = []load.Share{{Op: sample.OpGet}}
 
@@ -29,7 +22,7 @@ var onlyGets = []load.Share{{Op: sample.OpGet}}
 func TestLawAPassCouldHaveFailed(t *testing.T) {
 	const lease = 5 * time.Second
 	nodes := []string{"n1", "n2", "n3"}
-	rapid.Check(t, func(t *rapid.T) {
+	lawtest.Check(t, 500, func(t *rapid.T) {
 		phase := load.Phase{Name: "p", Mix: onlyGets, LiveClients: 30}
 		var injected []injection
 		var skipped, short bool

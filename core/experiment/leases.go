@@ -170,7 +170,7 @@ func (p *leasePhase) shortPhase(lease time.Duration) shortfall {
 	if p.held() >= lease {
 		return shortfall{}
 	}
-	return shortfall{"short-phase", fmt.Sprintf("the phase lasted %s, and a lease that is not renewed lasts %s; lengthen the phase", format.Duration(p.held()), format.Duration(lease))}
+	return shortfall{"short-phase", fmt.Sprintf("the phase lasted %s, and a lease that is not renewed lasts %s, so lengthen the phase", format.Duration(p.held()), format.Duration(lease))}
 }
 
 // unrenewed counts the ended leases of load generators that stalled for a third of the session
