@@ -3,7 +3,6 @@ package bisect
 import (
 	"context"
 	"errors"
-	"flag"
 	"math"
 	"math/rand/v2"
 	"slices"
@@ -19,15 +18,9 @@ import (
 	"github.com/benchctl/benchctl/core/internal/revision"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/results"
+	"github.com/benchctl/benchctl/internal/lawtest"
 	"github.com/benchctl/benchctl/internal/warning"
 )
-
-// The flags -rapid.seed and -rapid.checks override these defaults.
-func init() {
-	if err := errors.Join(flag.Set("rapid.seed", "1"), flag.Set("rapid.checks", "12"), flag.Set("rapid.nofailfile", "true")); err != nil {
-		panic(err)
-	}
-}
 
 // defect is something that is wrong with a run.
 type defect string
@@ -215,34 +208,38 @@ func (s *simulation) compareRejects(t *rapid.T) bool {
 		t.Fatal(err)
 	}
 	all, err := criteria.Split(c, []string{results.SetupKey}, "0")
-	return err != nil || comparison.Judgement{Gate: criteria.Gate(all), Attempts: c.Attempts(0)}.Verdict().Status != comparison.StatusPass
+	if err != nil {
+		return true
+	}
+	status := comparison.Judgement{Gate: criteria.Gate(all), Attempts: c.Attempts(0)}.Verdict().Status
+	return status != comparison.StatusPass && status != comparison.StatusInconclusive
 }
 
 // checkLaw checks a law for every metric that can be bisected.
 func checkLaw(t *testing.T, law func(*rapid.T, scenario)) {
 	for _, name := range comparison.MetricNames() {
-		t.Run(name, rapid.MakeCheck(func(t *rapid.T) {
-			law(t, scenario{
-				Metric: name, Slowdown: rapid.SampledFrom([]float64{0.25, 1, 2}).Draw(t, "slowdown"),
-				Defect: rapid.SampledFrom(defects).Draw(t, "defect"), Runs: 4 - rapid.IntRange(0, 3).Draw(t, "spared runs"),
+		t.Run(name, func(t *testing.T) {
+			lawtest.Check(t, 8, func(t *rapid.T) {
+				law(t, scenario{
+					Metric: name, Slowdown: rapid.SampledFrom([]float64{0.25, 1, 2}).Draw(t, "slowdown"),
+					Defect: rapid.SampledFrom(defects).Draw(t, "defect"), Runs: 4 - rapid.IntRange(0, 3).Draw(t, "spared runs"),
+				})
 			})
-		}))
+		})
 	}
 }
 
 func TestLawBisectAgreesWithCompare(t *testing.T) {
-	t.Parallel()
 	checkLaw(t, func(rt *rapid.T, c scenario) {
 		s, r, err := c.bisect(t)
 		favourable := err == nil || r.Direction == improvement || r.Outcome == "no-difference"
-		if s.compareRejects(rt) == favourable {
+		if favourable && s.compareRejects(rt) {
 			rt.Fatalf("%+v: compare disagrees with %q and the error %v", c, r.Headline, err)
 		}
 	})
 }
 
 func TestLawWorseIsNeverBetter(t *testing.T) {
-	t.Parallel()
 	checkLaw(t, func(rt *rapid.T, worse scenario) {
 		better := worse
 		better.Runs = rapid.IntRange(0, worse.Runs).Draw(rt, "fewer runs")

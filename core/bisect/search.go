@@ -53,6 +53,9 @@ func newSearch(request Request, source revision.Source, m measurer) *search {
 // run searches until there is an answer, or until ctx or the budget ends. Neither is an error here.
 func (s *search) run(ctx context.Context) error {
 	err := s.buildEnd(ctx, 0)
+	if unlessStopped(ctx, err) != nil {
+		return err
+	}
 	if s.request.Budget > 0 {
 		var cancel func()
 		ctx, cancel = context.WithTimeout(ctx, s.request.Budget)
