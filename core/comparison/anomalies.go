@@ -8,18 +8,23 @@ import (
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // This file puts lost leases and stale reads into summaries. Both can be rare, so sentences use
 // every run, where a median would hide those that had any.
 
-// hasAnomalies reports whether a run lost leases or had stale reads. A summary states those even if
-// nobody asked for the metrics.
-func hasAnomalies(r record.Run) bool {
-	return slices.ContainsFunc(r.WarningDetails, func(w record.Warning) bool {
-		return w.Code == warning.LeasesLost.Code || w.Code == warning.ReadsStale.Code
-	})
+// mayHaveAnomalies reports whether the runs' per-phase values must be read for a summary, which
+// states anomalies even if nobody asked for the metrics.
+func mayHaveAnomalies(runs []record.Run) bool {
+	for _, m := range metric.Anomalies() {
+		warned := func(r record.Run) bool {
+			return slices.ContainsFunc(r.WarningDetails, func(w record.Warning) bool { return w.Code == m.Warning })
+		}
+		if m.Warning == "" || slices.ContainsFunc(runs, warned) {
+			return true
+		}
+	}
+	return false
 }
 
 // AboutAnomalies reports whether a workload injects faults only to provoke lost leases or stale reads.

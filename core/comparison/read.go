@@ -345,7 +345,7 @@ func (m *Measured) complete(ctx context.Context, from Source, needs Needs, ids [
 	if err := m.readUnsettled(ctx, from, ids); err != nil {
 		return err
 	}
-	if want.values || slices.ContainsFunc(m.Runs, hasAnomalies) {
+	if want.values || mayHaveAnomalies(m.Runs) {
 		if err := m.readPhaseValues(ctx, from, ids); err != nil {
 			return err
 		}

@@ -12,7 +12,6 @@ import (
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/escape"
 	"github.com/benchctl/benchctl/internal/warning"
 )
@@ -227,7 +226,7 @@ func rankedBy(s *comparison.Summary) string {
 	if len(s.Ranking) > 0 && s.Ranking[0].Entries[0].PerThread.N > 0 {
 		return "ops/s per thread"
 	}
-	if m.Name == string(workload.FigureThroughput) {
+	if metric.Of(m.Name).Group == metric.Throughput {
 		return "total ops/s"
 	}
 	if slices.ContainsFunc(s.Ranking, func(r comparison.Ranking) bool { return r.Metric != "" }) {

@@ -24,7 +24,7 @@ func answers(l *comparison.Workload, o Options) (chart.Figure, error) {
 	f.Series = legend(l)
 	var without missing
 	for _, figure := range l.Answers.Figures {
-		if figure == workload.FigureOffered {
+		if groupOf(figure) == metric.Arrivals {
 			continue // the offered rate is configured, not measured
 		}
 		parts := partsOf(l, figure)
@@ -65,7 +65,7 @@ func topicOf(figures []workload.Figure) string {
 	var all []string
 	for _, figure := range figures {
 		of := string(metric.Of(figure).Group)
-		if (figure != workload.FigureOffered || len(figures) == 1) && !slices.Contains(all, of) {
+		if (groupOf(figure) != metric.Arrivals || len(figures) == 1) && !slices.Contains(all, of) {
 			all = append(all, of)
 		}
 	}
@@ -120,6 +120,8 @@ func definitionOf(l *comparison.Workload, f workload.Figure) metric.Metric {
 	return of
 }
 
+func groupOf(f workload.Figure) metric.Group { return metric.Of(f).Group }
+
 // scaleOf returns the y axis for a unit. Durations get a logarithmic axis.
 func scaleOf(unit metric.Unit) chart.Scale {
 	switch unit {
@@ -137,7 +139,7 @@ func scaleOf(unit metric.Unit) chart.Scale {
 // deliveries have no per-thread throughput.
 func partsOf(l *comparison.Workload, of workload.Figure) []comparison.Part {
 	parts := l.ResultsOf(of)
-	if of == workload.FigurePerThread {
+	if groupOf(of) == metric.PerThread {
 		executed := map[comparison.Part]bool{}
 		for _, p := range l.Executed() {
 			executed[p] = true
@@ -151,7 +153,7 @@ func partsOf(l *comparison.Workload, of workload.Figure) []comparison.Part {
 // such as a percentile with too few samples or a search that found no rate.
 func answer(s *comparison.Series, f workload.Figure, of comparison.Part) stats.Estimate {
 	e := s.Answer(f, of)
-	if f == workload.FigureRate && e.Value == 0 {
+	if groupOf(f) == metric.Search && e.Value == 0 {
 		return stats.Estimate{}
 	}
 	return e
@@ -161,11 +163,11 @@ func answer(s *comparison.Series, f workload.Figure, of comparison.Part) stats.E
 // target. In an open loop, throughput is labelled "achieved".
 func label(l *comparison.Workload, of workload.Figure) string {
 	switch {
-	case of == workload.FigureThroughput && l.Answers.Has(workload.FigureOffered):
+	case groupOf(of) == metric.Throughput && l.Answers.Has(workload.FigureOffered):
 		return "ops/s achieved in total"
-	case of == workload.FigureRate && l.Bound != "":
+	case groupOf(of) == metric.Search && l.Bound != "":
 		return "highest requests/s with " + l.Bound
-	case of == workload.FigureRate:
+	case groupOf(of) == metric.Search:
 		return "highest sustainable requests/s"
 	}
 	return definitionOf(l, of).Label

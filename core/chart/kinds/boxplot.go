@@ -5,6 +5,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 )
@@ -14,7 +15,7 @@ import (
 func boxplot(l *comparison.Workload, o Options) (chart.Figure, error) {
 	f := figure("How much do repeated runs vary?", "each point is one run", l)
 	f.Series = legend(l)
-	figures := slices.DeleteFunc(slices.Clone(l.Answers.Figures), func(of workload.Figure) bool { return of == workload.FigureOffered })
+	figures := slices.DeleteFunc(slices.Clone(l.Answers.Figures), func(of workload.Figure) bool { return groupOf(of) == metric.Arrivals })
 	switch {
 	case slices.Equal(figures, []workload.Figure{workload.FigurePerThread}):
 		figures = append(figures, workload.FigureP99)

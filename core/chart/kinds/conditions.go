@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/warning"
 )
@@ -48,7 +49,7 @@ func dropUnshownTail(f *chart.Figure, l *comparison.Workload) {
 func (k Kind) subtitle(f chart.Figure, l *comparison.Workload) string {
 	combined := k.says
 	switch {
-	case slices.ContainsFunc(f.Notes, func(note string) bool { return strings.HasPrefix(note, noIntervals) }):
+	case k.Name == "verdict" && !forestHasIntervals(f):
 		combined = "the points are estimates without confidence intervals"
 	case combined != "":
 	case f.Single() || l.Compared == len(l.Series):
@@ -144,13 +145,7 @@ func keyLabel(l *comparison.Workload, key string) string {
 	return strings.TrimPrefix(keyPhrase(key), "the ")
 }
 
-// capital capitalises text that starts with an ordinary word. Percentiles keep their spelling.
-func capital(text string) string {
-	if len(text) < 2 || text[0] < 'a' || text[0] > 'z' || text[1] >= '0' && text[1] <= '9' {
-		return text
-	}
-	return strings.ToUpper(text[:1]) + text[1:]
-}
+func capital(text string) string { return finding.Capitalize(text) }
 
 // sources lists the sources of imported results.
 func sources(l *comparison.Workload) []string {

@@ -17,6 +17,19 @@ import (
 // the figure's data table is [forestTable] instead of the points' coordinates.
 type forest struct{ chart.Points }
 
+// forestHasIntervals reports whether any point of a forest plot has a confidence interval.
+func forestHasIntervals(f chart.Figure) bool {
+	for _, panel := range f.Panels {
+		for _, mark := range panel.Marks {
+			points, is := mark.(forest)
+			if is && slices.ContainsFunc(slices.Concat(points.Series...), func(p chart.Point) bool { return p.Across.Known() }) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 // drawable reports whether a difference has a position on the axis.
 func drawable(c comparison.Compared) bool {
 	e := plotted(c).Value

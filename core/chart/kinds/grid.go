@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/errkind"
+	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/hint"
@@ -254,7 +255,7 @@ func (g plane) covers(row *comparison.Cells, part comparison.Part) bool {
 	if row.Group != part.Group {
 		return false
 	}
-	if g.of == workload.FigureThroughput && slices.ContainsFunc(g.l.Executed(), other) {
+	if groupOf(g.of) == metric.Throughput && slices.ContainsFunc(g.l.Executed(), other) {
 		return row.Op == ""
 	}
 	return row.Op == "" || row.Op == part.Op

@@ -171,7 +171,7 @@ func matrixSubtitle(l *comparison.Workload, figures []workload.Figure) string {
 	}
 	listed := strings.Join(names, ", ")
 	summed := func(of workload.Figure) bool {
-		return of == workload.FigureThroughput || of == workload.FigurePerThread
+		return groupOf(of) == metric.Throughput || groupOf(of) == metric.PerThread
 	}
 	switch {
 	case len(parts) == 0:

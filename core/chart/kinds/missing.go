@@ -24,10 +24,10 @@ type missing struct {
 // add records that a metric is absent from every series for one part. It skips searches
 // that found no rate, which have their own warning.
 func (m *missing) add(l *comparison.Workload, f workload.Figure, of comparison.Part) {
-	name, group := shortLabel(f)+" of "+of.Name, metric.Of(f).Group
+	name, group := shortLabel(f)+" of "+of.Name, groupOf(f)
 	searched := func(s *comparison.Series) bool { return s.Phase(of.Phase).Searches > 0 }
 	switch {
-	case f == workload.FigureRate && slices.ContainsFunc(l.Series, searched):
+	case group == metric.Search && slices.ContainsFunc(l.Series, searched):
 	case f.OfFaults() && !slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return s.Fault(of).Unmeasured(string(f)) != "" }):
 		m.endless = append(m.endless, name)
 	case group == metric.Throughput, group == metric.PerThread:

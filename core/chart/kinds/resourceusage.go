@@ -24,8 +24,8 @@ func resourceUsage(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		switch {
 		case m.Unit == comparison.Nanoseconds:
 			panel.Y.Unit = chart.Time
-		case m.Name == "memory":
-			panel.YLabel, per = "peak memory, MiB", 1<<20
+		case m.Unit == comparison.Bytes && metric.Of(m.Name).Peak:
+			panel.YLabel, per = nounOf(m.Name)+", MiB", 1<<20
 		}
 		bars := make(chart.Estimates, len(l.Series))
 		for _, part := range m.Parts(l) {

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/internal/errkind"
+	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
@@ -119,7 +120,7 @@ func shownOf(l *comparison.Workload, o Options) shown {
 	var latencies []workload.Figure
 	for _, of := range l.Answers.Figures {
 		switch {
-		case of == workload.FigureOffered:
+		case groupOf(of) == metric.Arrivals:
 			continue // the offered rate is configured, not measured
 		case of.OfLatency():
 			latencies = append(latencies, of)
@@ -127,7 +128,7 @@ func shownOf(l *comparison.Workload, o Options) shown {
 		case of.OfFaults():
 			s.topic, s.subtitle = "fault impact", withoutWrites
 		case s.subtitle == withoutWrites: // keep the topic about faults
-		case of == workload.FigureRate:
+		case groupOf(of) == metric.Search:
 			s.topic = "the sustainable rate"
 		case !l.Answers.Has(workload.FigureOffered) && !l.Answers.Has(workload.FigureRate):
 			s.topic = "throughput"

@@ -15,7 +15,7 @@ import (
 func headline(l *comparison.Workload, shown ...workload.Figure) string {
 	primary := l.Primary().Name
 	i := slices.IndexFunc(shown, func(f workload.Figure) bool {
-		return string(f) == primary || f == workload.FigurePerThread && primary == string(workload.FigureThroughput)
+		return string(f) == primary || groupOf(f) == metric.PerThread && metric.Of(primary).Group == metric.Throughput
 	})
 	if i < 0 || failedGate(l) != "" {
 		return question(shown[max(i, 0)])

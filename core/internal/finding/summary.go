@@ -38,6 +38,9 @@ type Claim interface {
 	sentences(writer) []string
 }
 
+// ranking is a [Claim] that orders the sides.
+type ranking interface{ undecided(*Summary) bool }
+
 // writer puts the findings of a summary into words.
 type writer struct {
 	*Summary
@@ -85,7 +88,7 @@ func (s *Summary) Sentences() []string {
 
 // Undecided reports whether the claim is that the best side could not be determined.
 func (s *Summary) Undecided() bool {
-	claim, ranks := s.Claim.(interface{ undecided(*Summary) bool })
+	claim, ranks := s.Claim.(ranking)
 	return ranks && claim.undecided(s)
 }
 

@@ -33,10 +33,14 @@ type Metric struct {
 	// DetailOf names the anomaly that this metric describes further. A summary states that anomaly,
 	// and does not repeat its details.
 	DetailOf string
+	// Warning is the code of a warning that every run with this anomaly has. It is optional, and lets
+	// a summary skip reading the per-phase values of a large archive.
+	Warning string
 	// Extent names the detail that completes a clause about this anomaly: "by up to 40 ms".
 	Extent string
 
 	Additive    bool // the values of a phase's operations can be summed, and a workload's `answers` show the sum
+	Peak        bool // the highest level during a phase, as opposed to an amount per operation
 	Default     bool // compared by default
 	AnswerOnly  bool // can be a workload's primary metric (`answers`), but is not compared on its own
 	TargetOnly  bool // can only be used in an absolute target; see [OfTargets]

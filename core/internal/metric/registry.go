@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // registry defines every metric, in the order in which they are shown.
@@ -64,7 +65,7 @@ var registry = []Metric{
 		Value: perOperation(func(c record.Cost) (float64, bool) { return c.CPUSeconds * 1e9, true })},
 	{Name: "memory", Label: "memory", Help: "sum of each server's peak memory",
 		Phrases: Phrases{ChartNoun: "peak memory"},
-		Group:   Resources, Unit: Bytes, Better: Lower, Scope: Phase, Default: true, Exported: true,
+		Group:   Resources, Unit: Bytes, Better: Lower, Scope: Phase, Peak: true, Default: true, Exported: true,
 		Value: func(in Input) (float64, bool) { c, known := in.Costs[in.Phase]; return float64(c.RSSBytes), known }},
 	{Name: "written", Label: "bytes written per operation", Heading: "written/op", Help: "bytes that the servers wrote to storage per operation",
 		Group: Resources, Unit: Bytes, Better: Lower, Scope: Phase, Default: true, Benchfmt: "written-B/op", Exported: true,
@@ -74,10 +75,10 @@ var registry = []Metric{
 		Group: Disk, Unit: Bytes, Better: Lower}, "a cluster that benchctl deployed, that no paired run shares, and whose nodes' directories can be read"),
 	recorded(Metric{Name: LostLeases, Label: "lost leases", Short: "lost leases", Help: "leases or sessions that the store ended although their client was renewing them",
 		Phrases: Phrases{Occurred: "%s of the live leases were lost", None: "no live lease was lost"},
-		Group:   Leases, Unit: Fraction, Better: Lower, Anomaly: true}, "a phase whose leases could be checked: see the run's warnings"),
+		Group:   Leases, Unit: Fraction, Better: Lower, Anomaly: true, Warning: warning.LeasesLost.Code}, "a phase whose leases could be checked: see the run's warnings"),
 	recorded(Metric{Name: StaleReads, Label: "stale reads", Short: "stale reads", Help: "gets that certainly returned an overwritten value",
 		Phrases: Phrases{Occurred: "%s of the reads were stale", None: "no read was stale"},
-		Group:   Stale, Unit: Fraction, Better: Lower, Anomaly: true, Extent: StalenessMax}, checkedReads),
+		Group:   Stale, Unit: Fraction, Better: Lower, Anomaly: true, Warning: warning.ReadsStale.Code, Extent: StalenessMax}, checkedReads),
 	freshness(BackwardReads, "backward reads", Stale, Fraction, "gets that returned an older value than their thread had read before"),
 	freshness(Staleness, "p99 staleness", StaleAge, Nanoseconds, "99th percentile of the time from the overwrite to a stale read"),
 	freshness(StalenessMax, "max staleness", StaleAge, Nanoseconds, "longest time from the overwrite to a stale read"),
