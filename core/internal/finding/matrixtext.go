@@ -33,8 +33,6 @@ func (m Matrix) Title(s *Summary, e Effect) string { return m.title(s.writer().w
 
 func (m Matrix) title(w writer, e Effect) string {
 	switch {
-	case e.Dimension != Stores && e.Scope() == "":
-		return m.stateCounts(w, e)
 	case e.Dimension != Stores:
 		return Capitalize(m.stateCounts(w, e))
 	case m.dependsOnSetup():

@@ -30,7 +30,7 @@ func (m Metric) Phrasing() Phrases {
 	p := m.Phrases
 	p.Noun = cmp.Or(p.Noun, m.Label)
 	p.ChartNoun, p.Quantity = cmp.Or(p.ChartNoun, p.Noun), cmp.Or(p.Quantity, p.Noun)
-	p.Question = cmp.Or(p.Question, m.Group.Question())
+	p.Question = cmp.Or(p.Question, m.Group.Question(), "How do the setups compare in "+p.ChartNoun+"?")
 
 	than, best, worse, better := "lower", "lowest", "higher", "lower"
 	switch {
@@ -61,6 +61,8 @@ var questions = map[Group]string{
 	Resources:    "What resources do the servers use?",
 	Disk:         "How much disk space does the data occupy?",
 	Leases:       "How many leases does the store lose?",
+	Stale:        "How many reads are stale?",
+	StaleAge:     "How old are stale reads?",
 	Server:       "What do the servers report?",
 	Errors:       "How many operations fail?",
 	ErrorLatency: "How long do failed operations take?",
