@@ -109,7 +109,7 @@ func (s *Summary) addAnomalies(l *Workload, found *finding.Summary) {
 	var claimed string
 	if modes := s.readModes(l); len(modes.Cases) > 0 {
 		found.Claim, claimed = modes, modes.Metric.Name
-	} else if m := found.Metric; m.Aggregation == metric.Worst && m.DetailOf == "" {
+	} else if m := found.Metric; m.Aggregation == metric.Worst {
 		found.Claim, claimed = s.anomaly(l, m), m.Name
 		s.RepeatsNeeded = 0
 	}

@@ -44,6 +44,7 @@ func (m Metric) Phrasing() Phrases {
 	p.Leads = cmp.Or(p.Leads, "has the "+best+" "+p.Noun)
 	p.Worse, p.Better, p.Ahead = cmp.Or(p.Worse, worse), cmp.Or(p.Better, better), cmp.Or(p.Ahead, better)
 	p.Missing = cmp.Or(p.Missing, "unknown")
+	p.Occurred, p.None = cmp.Or(p.Occurred, p.Noun+" reached %s"), cmp.Or(p.None, "every run had zero "+p.Noun)
 	return p
 }
 
