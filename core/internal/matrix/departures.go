@@ -19,6 +19,13 @@ type departure struct {
 	own     finding.Pair
 }
 
+// size returns the magnitude of the shift without its rounding error. The two halves of a matrix
+// always depart equally far, and that error must not decide which of them is named.
+func (d departure) size() float64 {
+	const precision = 1e-9
+	return math.Round(math.Abs(d.shift) / precision)
+}
+
 // candidates tests each value of the other keys, and each single cell, against an overall ratio.
 // This includes the cells that only these two values have in common.
 func (g *grid) candidates(f finding.Effect, overall finding.Pair) (all []departure) {
@@ -87,7 +94,7 @@ func (g *grid) departures(f finding.Effect) (named []finding.Pair) {
 	}
 	rank := func(d departure) int { return slices.Index([]bool{d.own.Reversed, true}, true) }
 	slices.SortStableFunc(all, func(a, b departure) int {
-		return cmp.Or(rank(a)-rank(b), cmp.Compare(math.Abs(b.shift), math.Abs(a.shift)))
+		return cmp.Or(rank(a)-rank(b), cmp.Compare(b.size(), a.size()), cmp.Compare(b.own.Ratio.Value, a.own.Ratio.Value))
 	})
 	for _, d := range all {
 		implies := func(wider departure) bool {
