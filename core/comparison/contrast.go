@@ -3,6 +3,7 @@ package comparison
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -121,7 +122,7 @@ func (l *Workload) sidesBy(key string) []*Side {
 
 // leadingStore returns the store that most often has the best median in the primary
 // metric. Only the stores with the most results are candidates, because a result that the
-// baseline lacks is not compared.
+// baseline lacks is not compared. The geometric mean breaks a tie, so that names do not.
 func (l *Workload) leadingStore() string {
 	type result struct {
 		settings string
@@ -134,6 +135,7 @@ func (l *Workload) leadingStore() string {
 	m, f := l.Primary(), l.primaryFigure()
 	parts := l.AnsweringOf(f)
 	bests, results, wins := map[result]best{}, map[string]int{}, map[string]int{}
+	logs := map[string]float64{}
 	for _, s := range l.Series {
 		settings := fmt.Sprintf("%q", s.Values[1:])
 		for _, part := range parts {
@@ -142,6 +144,7 @@ func (l *Workload) leadingStore() string {
 				continue
 			}
 			results[s.Store]++
+			logs[s.Store] += math.Log(e.Value)
 			if b, known := bests[result{settings, part}]; !known || m.order(e.Value, b.value) < 0 {
 				bests[result{settings, part}] = best{s.Store, e.Value}
 			}
@@ -151,6 +154,6 @@ func (l *Workload) leadingStore() string {
 		wins[b.store]++
 	}
 	return slices.MaxFunc(l.Series, func(a, b *Series) int {
-		return cmp.Or(results[a.Store]-results[b.Store], wins[a.Store]-wins[b.Store])
+		return cmp.Or(results[a.Store]-results[b.Store], wins[a.Store]-wins[b.Store], m.order(logs[b.Store], logs[a.Store]))
 	}).Store
 }
