@@ -1,0 +1,285 @@
+package results_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"html"
+	"math"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"github.com/benchctl/benchctl/core/chart/kinds"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/internal/finding"
+	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/internal/lawtest"
+)
+
+// The laws in this file hold for the findings about every metric of the registry.
+
+// contest is an experiment that compares stores.
+type contest struct {
+	Metric    string
+	Secondary bool        // the workload does not list the metric in its `answers`
+	Slowdowns [][]float64 // by store and thread count
+	Repeats   int
+	Noise     float64
+	Seed      uint64
+	Events    int // the runs of the last store that have rare events, at each thread count
+
+	// These fields must not matter.
+	Names      []string
+	Label      string
+	Shuffle    uint64
+	Unselected int
+}
+
+var storeNames = []string{"s0", "s1", "s2", "s3"}
+
+// clearContest returns a contest that the first of two stores wins.
+func clearContest(name string) contest {
+	return contest{Metric: name, Slowdowns: [][]float64{{1}, {2}}, Repeats: 8, Noise: 0.01, Events: 8, Names: storeNames}
+}
+
+func drawContest(r *rapid.T, mostStores int) contest {
+	// Only some metrics form a matrix, so throughput is drawn more often.
+	c := clearContest(rapid.OneOf(rapid.SampledFrom(comparison.MetricNames()), rapid.Just("throughput")).Draw(r, "metric"))
+	threads := rapid.IntRange(1, 2).Draw(r, "thread counts")
+	c.Slowdowns = rapid.SliceOfN(rapid.SliceOfN(rapid.SampledFrom([]float64{1, 1.1, 2}), threads, threads), 2, mostStores).Draw(r, "slowdowns")
+	c.Repeats = rapid.SampledFrom([]int{8, 6, 3, 1}).Draw(r, "repeats")
+	c.Noise = rapid.SampledFrom([]float64{0.02, 0.3}).Draw(r, "noise")
+	c.Seed, c.Events = rapid.Uint64().Draw(r, "seed"), rapid.IntRange(0, c.Repeats).Draw(r, "events")
+	return c
+}
+
+// answeringArchive makes the archive's metric the primary metric of its workload.
+type answeringArchive struct{ *lawArchive }
+
+func (a answeringArchive) Workloads(ctx context.Context) ([]record.Workload, error) {
+	all, err := a.lawArchive.Workloads(ctx)
+	all[0].Source = strings.TrimSuffix(all[0].Source, "}") + ", answers: {figures: [" + a.metric.Name + "]}}"
+	return all, err
+}
+
+func (c contest) compare(t *testing.T) *comparison.Comparison {
+	const scale = 1000 // makes it unlikely that two rounded values are tied
+	a, random := newLawArchive(t, metric.Of(c.Metric), ""), rand.New(rand.NewPCG(c.Seed, 0))
+	for repeat := range c.Repeats {
+		for store, slowdowns := range c.Slowdowns {
+			for i, slowdown := range slowdowns {
+				slowdown *= 1 + c.Noise*random.Float64()
+				tr := trial{Slowdown: scale * slowdown}
+				if a.metric.Group == metric.Errors {
+					tr.Failed = slowdown / 100
+				}
+				a.template.WarningDetails = nil
+				if store == len(c.Slowdowns)-1 && repeat < c.Events {
+					tr.Anomalies = 0.25
+					if code := a.metric.Warning; code != "" {
+						a.template.WarningDetails = []record.Warning{{Code: code, Severity: record.SeverityNote}}
+					}
+				}
+				a.template.Store, a.template.Threads = c.Names[store], 1+i
+				a.add(1, len(a.accounts), repeat, c.Label, tr)
+			}
+		}
+	}
+	var ids []int64
+	for _, run := range a.accounts {
+		ids = append(ids, run.ID)
+	}
+	for i := range c.Unselected {
+		a.add(2, i, i, c.Label, trial{Slowdown: 1, Anomalies: 1, Failed: 0.5})
+	}
+	scenario{Shuffle: c.Shuffle}.shuffle(a)
+	var from comparison.Source = answeringArchive{a}
+	if c.Secondary {
+		from = a
+	}
+	compared, err := comparison.Again(t.Context(), from, ids, everything(t), comparison.Needs{Latency: true})
+	check(t, err)
+	compared.Summarize(nil, nil)
+	return compared
+}
+
+func (c contest) summarize(t *testing.T) *comparison.Summary {
+	return c.compare(t).Workloads[0].Summary
+}
+
+// digest lists the claim of a summary, with the stores' numbers in place of their names.
+func (c contest) digest(s *comparison.Summary) []string {
+	found := finding.Of(s)
+	lines := []string{fmt.Sprintf("%T, undecided: %t", found.Claim, found.Undecided())}
+	rankings := s.Ranking
+	switch claim := found.Claim.(type) {
+	case finding.Anomaly:
+		return append(lines, fmt.Sprint(claim.Cases[0].Worst()))
+	case finding.Matrix:
+		rankings = []comparison.Ranking{*s.Matrix.Stores}
+	}
+	for _, r := range rankings {
+		for _, e := range r.Entries {
+			line := fmt.Sprintf("%s: store %d has rank %d", r.Case, slices.Index(c.Names, e.Side), e.Rank)
+			if e.Ratio != nil {
+				line += fmt.Sprintf(", %.4f, %s", e.Ratio.Value, e.Ratio.Outcome)
+			}
+			lines = append(lines, line)
+		}
+	}
+	return lines
+}
+
+// This also shows that a contest has every metric, so that no law holds vacuously.
+func TestLawEveryMetricHasAFinding(t *testing.T) {
+	for _, name := range comparison.MetricNames() {
+		c := clearContest(name).compare(t)
+		l := c.Workloads[0]
+		s := l.Summary
+		if s.Metric.Name != name || len(s.Ranking) != 1 || s.Ranking[0].Entries[0].Side != "s0" || finding.Of(s).Undecided() {
+			t.Errorf("%s: s0 does not lead: %s", name, s.Headline)
+		}
+		if err := checkViews(c); err != nil {
+			t.Errorf("%s: %v", name, err)
+		}
+		kind, _ := kinds.Find("answers")
+		if figure, err := kind.Make(l, kinds.Options{Metric: name}); err != nil || figure.Title == "" || len(figure.Panels) == 0 {
+			t.Errorf("%s: its chart has the title %q and %d panels: %v", name, figure.Title, len(figure.Panels), err)
+		}
+	}
+}
+
+func TestLawHeadlineStatesTheWorstRun(t *testing.T) {
+	for _, m := range metric.All() {
+		if m.Aggregation != metric.Worst {
+			continue
+		}
+		worst := m.Unit.Format(newLawArchive(t, m, "").recorded(trial{Anomalies: 0.25}))
+		for _, secondary := range slices.Compact([]bool{false, m.DetailOf == ""}) {
+			for events := range 2 {
+				c := clearContest(m.Name)
+				c.Secondary, c.Events = secondary, events
+				if got := c.summarize(t).Headline; got == "" || strings.Contains(got, worst) != (events > 0) {
+					t.Errorf("%s is %s in %d runs (secondary: %t): %s", m.Name, worst, events, secondary, got)
+				}
+			}
+		}
+	}
+}
+
+func TestLawFindingsIgnoreOrderLabelsAndUnselectedRuns(t *testing.T) {
+	lawtest.Check(t, lawInputs, func(r *rapid.T) {
+		c := drawContest(r, len(storeNames))
+		want := c.summarize(t)
+		c.Shuffle, c.Unselected = rapid.Uint64().Draw(r, "shuffle"), rapid.IntRange(0, 3).Draw(r, "unselected")
+		c.Label = rapid.SampledFrom([]string{"", "with a, b", "baseline"}).Draw(r, "label")
+		if got := c.summarize(t); got.Text() != want.Text() || got.Brief != want.Brief {
+			r.Fatalf("got\n%s\n%s\nwant\n%s\n%s", got.Brief, got.Text(), want.Brief, want.Text())
+		}
+	})
+}
+
+func TestLawFindingsIgnoreNames(t *testing.T) {
+	lawtest.Check(t, lawInputs, func(r *rapid.T) {
+		c := drawContest(r, len(storeNames))
+		want := c.digest(c.summarize(t))
+		c.Names = rapid.Permutation([]string{"yet to decide", "too", "etcd", "Z"}).Draw(r, "names")
+		if got := c.digest(c.summarize(t)); !slices.Equal(got, want) {
+			r.Fatalf("got\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
+		}
+	})
+}
+
+func TestLawSwappingSidesInvertsTheRatio(t *testing.T) {
+	lawtest.Check(t, lawInputs, func(r *rapid.T) {
+		c := drawContest(r, 2)
+		against := func(baseline string) *comparison.Differences {
+			all, err := c.compare(t).Contrasts(baseline)
+			check(t, err)
+			return all[0]
+		}
+		forward, backward := against("s0"), against("s1")
+		near := func(a, b float64) bool { return a == b || math.Abs(a/b-1) < 1e-6 }
+		for i, cell := range forward.Compared() {
+			swapped := backward.Compared()[i]
+			got, want := swapped.Ratio().Inverse(), cell.Ratio()
+			if a, b := swapped.Absolute, cell.Absolute; b != nil { // fractions are tested in percentage points
+				got.Low, got.High, want.Low, want.High = -a.High, -a.Low, b.Low, b.High
+			}
+			if want.Known() && (!near(got.Value, want.Value) || !near(got.Low, want.Low) || !near(got.High, want.High)) {
+				r.Fatalf("%s: the inverse is %+v, want %+v", cell.Table.Name, got, want)
+			}
+			// Equivalence is not symmetric, because the margin is a fraction of the baseline.
+			if (got.Outcome == comparison.Differs) != (want.Outcome == comparison.Differs) {
+				r.Fatalf("%s is %s, but %s after the swap", cell.Table.Name, want.Outcome, got.Outcome)
+			}
+		}
+	})
+}
+
+func TestLawEveryViewStatesTheFindings(t *testing.T) {
+	lawtest.Check(t, lawInputs/2, func(r *rapid.T) {
+		if err := checkViews(drawContest(r, 3).compare(t)); err != nil {
+			r.Fatal(err)
+		}
+	})
+}
+
+// checkViews returns an error unless every view has the sentences or the headline of the summary.
+func checkViews(c *comparison.Comparison) error {
+	l := c.Workloads[0]
+	s := l.Summary
+	page, err := report.NewPage(report.Review{Comparison: c, Draw: func(*comparison.Workload, string) ([]report.Figure, error) { return nil, nil }})
+	if err != nil {
+		return err
+	}
+	var text, markdown, web, document strings.Builder
+	if err := errors.Join(report.Print(&text, c), page.WriteMarkdown(&markdown), page.WriteHTML(&web), report.WriteJSON(&document, c)); err != nil {
+		return err
+	}
+	unescape := strings.NewReplacer(`\u003c`, "<", `\`, "")
+	for name, view := range map[string]string{"text": text.String(), "Markdown": markdown.String(), "HTML": web.String(), "JSON": document.String()} {
+		view = unescape.Replace(html.UnescapeString(view))
+		for _, sentence := range s.Sentences {
+			if !strings.Contains(view, sentence) {
+				return fmt.Errorf("%s lacks %q", name, sentence)
+			}
+		}
+	}
+	for _, name := range []string{"answers", "verdict"} {
+		kind, _ := kinds.Find(name)
+		figure, err := kind.Make(l, kinds.Options{})
+		if err != nil {
+			return fmt.Errorf("chart %s: %w", name, err)
+		}
+		if stated := strings.Contains(strings.ToLower(figure.Title), strings.ToLower(s.Headline)); stated != (len(s.Invalid) == 0) {
+			return fmt.Errorf("chart %s has the title %q, but the headline is %q", name, figure.Title, s.Headline)
+		}
+	}
+	return nil
+}
+
+// Generated contests seldom have these ties.
+func TestLawTiesAreBrokenByResults(t *testing.T) {
+	for name, c := range map[string]contest{
+		"equally many wins": {Metric: "rate", Slowdowns: [][]float64{{2, 1}, {1, 1.1}}, Repeats: 8, Noise: 0.02},
+		"equal departures":  {Metric: "throughput", Slowdowns: [][]float64{{3, 1.5}, {1, 1}}, Repeats: 8, Noise: 0.02},
+	} {
+		for seed := range uint64(8) {
+			c.Names, c.Seed = storeNames, seed
+			s := c.summarize(t)
+			if got := s.Differences.Label(0); got != "s1" {
+				t.Errorf("%s: the baseline is %s, want s1", name, got)
+			}
+			if s.Matrix != nil && s.Matrix.Findings[0].Departures[0].Where != "with 1 thread" {
+				t.Errorf("%s: the smaller ratio comes first: %s", name, s.Headline)
+			}
+		}
+	}
+}
