@@ -155,7 +155,7 @@ func TestLawEveryMetricHasAFinding(t *testing.T) {
 	}
 }
 
-func TestLawHeadlineStatesTheWorstRun(t *testing.T) {
+func TestLawTheWorstRunIsStated(t *testing.T) {
 	for _, m := range metric.All() {
 		if m.Aggregation != metric.Worst {
 			continue
@@ -169,6 +169,13 @@ func TestLawHeadlineStatesTheWorstRun(t *testing.T) {
 					t.Errorf("%s is %s in %d runs (secondary: %t): %s", m.Name, worst, events, secondary, got)
 				}
 			}
+		}
+		c := clearContest(m.Name)
+		c.Events = 1
+		kind, _ := kinds.Find("answers")
+		figure, err := kind.Make(c.compare(t).Workloads[0], kinds.Options{Metric: m.Name})
+		if err != nil || !strings.Contains(figure.Subtitle, worst) {
+			t.Errorf("the chart of %s hides the worst run: %q, %v", m.Name, figure.Subtitle, err)
 		}
 	}
 }

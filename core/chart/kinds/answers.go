@@ -1,6 +1,7 @@
 package kinds
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -32,6 +33,7 @@ func answers(l *comparison.Workload, o Options) (chart.Figure, error) {
 		if panel, measured := bars(l, figure, parts, flags); measured {
 			addRingNote(&f, flags)
 			f.Panels = append(f.Panels, panel)
+			noteWorstRun(&f, l, figure, parts)
 		}
 		for _, p := range parts {
 			if !slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return answer(s, figure, p).N > 0 }) {
@@ -44,6 +46,27 @@ func answers(l *comparison.Workload, o Options) (chart.Figure, error) {
 		return withPublished(f, l)
 	}
 	return f, nil
+}
+
+// noteWorstRun names the worst run that a bar of zero hides, if the metric's worst run counts.
+func noteWorstRun(f *chart.Figure, l *comparison.Workload, of workload.Figure, parts []comparison.Part) {
+	definition := metric.Of(of)
+	m, known := comparison.FindMetric(definition.Name)
+	if !known || definition.Aggregation != metric.Worst {
+		return
+	}
+	worst, where := 0.0, ""
+	for _, s := range l.Series {
+		for _, p := range parts {
+			values := m.Values(inPhase(s, p.Phase))
+			if len(values) > 0 && slices.Max(values) > worst && answer(s, of, p).Value == 0 {
+				worst, where = slices.Max(values), s.Name+", phase "+p.Phase
+			}
+		}
+	}
+	if worst > 0 {
+		f.Subtitle += fmt.Sprintf(". A median of zero hides a run with %s %s (%s)", definition.Unit.Format(worst), definition.Label, where)
+	}
 }
 
 // meaningOf says what a workload's primary metrics measure.
