@@ -292,6 +292,7 @@ func (r *runner) command(ctx context.Context, j job) (*exec.Cmd, error) {
 	}
 	// By default every process built with the race detector sleeps for a second at exit.
 	env := append(os.Environ(), "GORACE=atexit_sleep_ms=0", "PWD="+filepath.Join(root, j.Dir))
+	env = append(env, "GOGC="+cmp.Or(os.Getenv("GOGC"), "400")) // most heaps are small, and would be collected constantly
 	if r.cover != "" {
 		args, env = append(args, "-test.gocoverdir="+r.cover), append(env, "GOCOVERDIR="+r.cover)
 	}
