@@ -201,7 +201,7 @@ func change(ts *testscript.TestScript, _ bool, args []string) {
 
 func TestPluginKilledMidRun(t *testing.T) {
 	t.Parallel()
-	s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", "--store", "memory", "--nodes", "1", "--threads", "2", "--duration", "20s", "--warmup", "100ms")
+	s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", "--store", "memory", "--nodes", "1", "--threads", "2", "--duration", "2m", "--warmup", "100ms")
 	s.measuring()
 	if err := syscall.Kill(s.pidOf("benchctl-plugin-memory"), syscall.SIGKILL); err != nil {
 		t.Fatal(err)
@@ -221,7 +221,7 @@ func TestPluginKilledMidRun(t *testing.T) {
 
 func TestControllerKilledMidRun(t *testing.T) {
 	t.Parallel()
-	s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", "--option", "raftembed.placement=processes", "--nodes", "3", "--threads", "2", "--duration", "20s", "--warmup", "100ms")
+	s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", "--option", "raftembed.placement=processes", "--nodes", "3", "--threads", "2", "--duration", "2m", "--warmup", "100ms")
 	s.measuring()
 	if running := s.processes(); len(running) != 6 { // benchctl, the plugin, three nodes and the janitor that cleans up their directory
 		t.Errorf("processes: %v", running)
@@ -288,7 +288,7 @@ func TestInterruptKeepsSamples(t *testing.T) {
 	t.Parallel()
 	for name, signal := range map[string]syscall.Signal{"INT": syscall.SIGINT, "TERM": syscall.SIGTERM, "HUP": syscall.SIGHUP} {
 		t.Run(name, func(t *testing.T) {
-			s := start(t, filepath.Join(t.TempDir(), "the archive.db"), "run", "--nodes", "3", "--threads", "2", "--duration", "20s", "--warmup", "100ms", "--repeat", "3")
+			s := start(t, filepath.Join(t.TempDir(), "the archive.db"), "run", "--nodes", "3", "--threads", "2", "--duration", "2m", "--warmup", "100ms", "--repeat", "3")
 			s.measuring()
 			if err := s.cmd.Process.Signal(signal); err != nil {
 				t.Fatal(err)

@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 
@@ -69,7 +70,7 @@ func TestPasswords(t *testing.T) {
 	testenv.Slow(t)
 	testenv.WithoutRace(t)
 	t.Parallel()
-	deployed := drivertest.Deploy(t, Driver(), driver.Setup{})
+	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Timeout: time.Minute}) // a login hashes the password, which is slow on a busy machine
 	etcdtest.RequirePassword(t, deployed.Endpoints(), nil, "right")
 	file := filepath.Join(t.TempDir(), "credentials")
 	write := func(text string) {

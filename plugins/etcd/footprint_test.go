@@ -172,7 +172,7 @@ func TestExternalServers(t *testing.T) {
 		}
 	})
 	t.Run("a run stops before the quota", func(t *testing.T) {
-		filling := load.Phase{Name: "put", Mix: only(sample.OpPut), For: time.Minute, Think: 20 * time.Millisecond} // up to 13 MB/s
+		filling := load.Phase{Name: "put", Mix: only(sample.OpPut), For: 10 * time.Minute, Think: 20 * time.Millisecond} // up to 13 MB/s
 		err := drivertest.Serve(t, Driver()).Run(t.Context(), protocol.RunRequest{
 			Setup: at(small.Endpoints()...), Threads: 4, Seed: 1, KeyPrefix: "/benchctl/1", SpillDir: t.TempDir(), StartTimeout: time.Minute,
 			Load: &load.Load{
