@@ -18,6 +18,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
+
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // releaseReadings is the content of expected.json: the data that a release read from its
@@ -41,6 +43,7 @@ type releaseReadings struct {
 
 func TestCompatArchives(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	for _, release := range releases {
 		var want releaseReadings
 		decodeExact(t, releaseFile(t, release, "expected.json"), &want)

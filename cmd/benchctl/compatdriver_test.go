@@ -8,10 +8,13 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 func TestCompatDriverSource(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	for _, release := range releasesSince("2ea75c2") {
 		t.Run(release, func(t *testing.T) {
 			s := expectWorkingPlugin(t, string(releaseFile(t, release, "driver/main.go")))
@@ -26,6 +29,7 @@ func TestCompatDriverSource(t *testing.T) {
 // written for the SDK of 9202f77.
 func TestCompatDriverUpgradeSteps(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	source := string(releaseFile(t, "9202f77", "driver/main.go"))
 	for _, diff := range regexp.MustCompile("(?s)```diff\n(.*?)```").FindAllStringSubmatch(page(t, "development/upgrading.md"), -1) {
 		var before, after string

@@ -21,6 +21,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 var recordRelease = flag.String("record-release", "", "write the JSON baselines of a new `RELEASE` to "+compatDir)
@@ -29,6 +30,7 @@ var recordRelease = flag.String("record-release", "", "write the JSON baselines 
 // that it printed in the release, with the same JSON types.
 func TestCompatJSONCommands(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	dir := filepath.Dir(releaseArchive(t, "2ea75c2"))
 	for name, content := range map[string][]byte{
 		"other.db":        releaseFile(t, "9202f77", "archive.db"),

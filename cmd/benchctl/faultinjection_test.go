@@ -35,6 +35,7 @@ func state(pid int) string {
 // TestInterruptStopsPausedNode checks that no process is left behind.
 func TestInterruptStopsPausedNode(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", creating(t), "--store", "etcd", "--nodes", "3", "--threads", "1", "--duration", "2m",
 		"--fault", "pause:any@100ms+1m")
 	eventually(t, "a process is stopped", func() bool {

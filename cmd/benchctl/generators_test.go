@@ -5,6 +5,8 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // divided starts a run whose threads are divided among three load generators.
@@ -15,6 +17,7 @@ func divided(t *testing.T) *started {
 
 func TestOneLoadGeneratorIsKilled(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	s := divided(t)
 	s.measuring()
 	if err := syscall.Kill(s.pidOf("benchctl-plugin-raftembed"), syscall.SIGKILL); err != nil { // any one of the load generators
@@ -35,6 +38,7 @@ func TestOneLoadGeneratorIsKilled(t *testing.T) {
 
 func TestSeveralLoadGeneratorsAreInterrupted(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	s := divided(t)
 	s.measuring()
 	if err := s.cmd.Process.Signal(syscall.SIGINT); err != nil {

@@ -20,6 +20,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/protocol/driverpb"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // legacyVariable makes the test binary serve as the plugin "legacy".
@@ -41,6 +42,7 @@ func init() {
 // TestLegacyPlugin runs benchctl with a plugin that speaks the protocol of release 9202f77.
 func TestLegacyPlugin(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	binary, err := os.Executable()
 	if err != nil {
 		t.Fatal(err)

@@ -7,12 +7,15 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // TestLockedArchiveLosesNoData locks the archive from a run's warm-up until the load has
 // ended and benchctl has reported the lock.
 func TestLockedArchiveLosesNoData(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	s := prepared(t, "", nil, filepath.Join(t.TempDir(), "a.db"), "run", "--store", "memory", "--nodes", "1", "--threads", "2", "--duration", "500ms", "--warmup", "5s")
 	log, err := os.Create(filepath.Join(t.TempDir(), "stderr"))
 	if err != nil {

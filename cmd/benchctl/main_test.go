@@ -267,6 +267,7 @@ func TestNodeKilledMidRun(t *testing.T) {
 
 func TestAllNodesKilledMidRun(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", creating(t), "--option", "raftembed.placement=processes", "--nodes", "3", "--threads", "3", "--duration", "20s", "--timeout", "500ms")
 	s.measuring()
 	for pid, name := range s.processes() {
@@ -313,6 +314,7 @@ func TestInterruptKeepsSamples(t *testing.T) {
 // TestAnIgnoredHangUpStaysIgnored runs benchctl as nohup does.
 func TestAnIgnoredHangUpStaysIgnored(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	dir := t.TempDir()
 	s := shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=a.db", "TMPDIR="+dir)}
 	s.must(t, `trap '' HUP
@@ -326,6 +328,7 @@ func TestAnIgnoredHangUpStaysIgnored(t *testing.T) {
 
 func TestTwoControllersOnOneArchive(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	archive := filepath.Join(t.TempDir(), "a.db")
 	args := []string{"run", "--store", "memory", "--nodes", "1", "--threads", "2", "--duration", "100ms", "--warmup", "20ms", "--repeat", "3"}
 	a, b := start(t, archive, args...), start(t, archive, args...)

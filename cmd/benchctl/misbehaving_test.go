@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/plugin"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/protocol/driverpb"
+	"github.com/benchctl/benchctl/internal/testenv"
 	"github.com/benchctl/benchctl/plugins/memory"
 )
 
@@ -120,6 +121,7 @@ func serveMisbehaving() {
 // each run.
 func TestMisbehavingPluginFailsOnlyItsRun(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	faults := map[string]string{ // the archived outcome of each run, with * as a wildcard
 		"not":      "",
 		"prepare":  "plugin misbehaving exited when it was asked to prepare the setup (exit status 4)",

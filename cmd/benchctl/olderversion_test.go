@@ -19,6 +19,7 @@ import (
 	"github.com/benchctl/benchctl/core/plugin"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/protocol/driverpb"
+	"github.com/benchctl/benchctl/internal/testenv"
 	"github.com/benchctl/benchctl/plugins/etcd"
 )
 
@@ -42,6 +43,7 @@ func init() {
 // release 2ea75c2 does.
 func TestOlderWorkloadVersion(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	binary, err := os.Executable()
 	if err != nil {
 		t.Fatal(err)

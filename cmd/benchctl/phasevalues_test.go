@@ -7,11 +7,14 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // TestRecordedMetric follows disk-size from a planted archive through the commands that use metrics.
 func TestRecordedMetric(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	s := historyShell(t)
 	s.importNights(t, "", []string{"store_version"}, func(night int) []string { return []string{"3.5." + strconv.Itoa(15+night/12)} })
 	// The new version needs 200 MiB instead of 100 MiB.

@@ -150,6 +150,7 @@ func TestResumeAfterBenchctlWasKilled(t *testing.T) {
 
 func TestRunningExperimentIsNotResumed(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	s := startedExperiment(t)
 	other := start(t, s.archive, "run", "--resume", "1")
 	if code := other.wait(); code != exitFailed {

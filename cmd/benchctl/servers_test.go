@@ -38,6 +38,7 @@ var hostile = []string{
 
 func TestServersDoNotInheritEnvironment(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	for _, store := range []string{"etcd", "zookeeper", "raftembed"} {
 		t.Run(store, func(t *testing.T) {
 			t.Parallel()
@@ -85,6 +86,7 @@ func TestServersDoNotInheritEnvironment(t *testing.T) {
 
 func TestOrphanedDataIsRemoved(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	archive, data := filepath.Join(t.TempDir(), "a.db"), t.TempDir()
 	s := start(t, archive, "run", "--option", "raftembed.placement=processes", "--nodes", "3", "--threads", "2", "--duration", "20s", "--warmup", "100ms", "--data-dir", data)
 	s.measuring()

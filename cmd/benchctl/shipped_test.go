@@ -151,6 +151,7 @@ func shippedDefinitionsRun(t *testing.T, definitions []*workload.Definition, sto
 // that supports all features.
 func TestDocumentedWorkloadsRun(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	blocks := regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllStringSubmatch(page(t, "guides/writing-workloads.md"), -1)
 	if len(blocks) < 6 {
 		t.Fatalf("the page has only %d examples", len(blocks))

@@ -55,6 +55,7 @@ func TestStallsAreReported(t *testing.T) {
 // TestHostUsageIsArchived needs a kernel that reports these statistics.
 func TestHostUsageIsArchived(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", "--nodes", "1", "--threads", "1", "--duration", "1200ms", "--warmup", "100ms")
 	if code := s.wait(); code != exitDone {
 		t.Fatalf("exit code %d:\n%s", code, s.stderr.String())

@@ -5,10 +5,13 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 func TestInterruptedSuitePrintsOnlyHowToResume(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	archive := filepath.Join(t.TempDir(), "a.db")
 	s := start(t, archive, "suite", "run", "choose-a-store", "--store", "memory", "--nodes", "1", "--warmup", "1ms", "--duration", "1m")
 	s.measuring()

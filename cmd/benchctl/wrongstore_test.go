@@ -46,6 +46,7 @@ func TestTheStoreAtAnEndpointIsRecognized(t *testing.T) {
 
 func TestAnErrorNamesTheStoreAtTheEndpoint(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	endpoint := strings.TrimPrefix(drivertest.Deploy(t, nats.Driver(), driver.Setup{}).Endpoints()[0], "nats://")
 	for _, command := range []string{"run --store zookeeper", "run --store zookeeper --dry-run", "plugin check zookeeper"} {
 		s := start(t, filepath.Join(t.TempDir(), "a.db"), append(strings.Fields(command), "--endpoints", endpoint)...)

@@ -195,6 +195,7 @@ var damages = []struct {
 // original result or report corruption. If the corruption turned a valid value into
 // another valid value, Verify must detect the change.
 func TestRandomCorruption(t *testing.T) {
+	testenv.Slow(t)
 	testenv.WithoutRace(t)
 	path := fewRows(t, 2, testPhases...)
 	whole, err := os.ReadFile(path)

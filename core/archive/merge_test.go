@@ -116,6 +116,7 @@ func toldBy(t *testing.T, a *Archive) map[string]content {
 }
 
 func TestArchivesOfEverySchemaMerge(t *testing.T) {
+	testenv.Slow(t)
 	testenv.WithoutRace(t)
 	into := open(t)
 	finished(t, into, 1, 2, 50)
@@ -284,6 +285,7 @@ func TestMergeSkipsCorruptRuns(t *testing.T) {
 // TestNothingDamagedComes merges archives with flipped bits, lost pages or a truncated
 // end. Copied samples must be unchanged, and skipped runs must be reported.
 func TestNothingDamagedComes(t *testing.T) {
+	testenv.Slow(t)
 	testenv.WithoutRace(t)
 	path := eventful(t)
 	whole := toldBy(t, openReadOnly(t, path))

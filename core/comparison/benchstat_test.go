@@ -13,11 +13,13 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // TestUnpairedResultsMatchBenchstat feeds the same runs to benchstat, built from the
 // golang.org/x/perf version in go.mod.
 func TestUnpairedResultsMatchBenchstat(t *testing.T) {
+	testenv.Slow(t)
 	benchstat := filepath.Join(t.TempDir(), "benchstat")
 	if out, err := exec.Command("go", "build", "-o", benchstat, "golang.org/x/perf/cmd/benchstat").CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)

@@ -328,6 +328,7 @@ func TestConstantHistoriesRarelyListAChange(t *testing.T) {
 }
 
 func TestHistoryFindsAStepInNoise(t *testing.T) {
+	testenv.Slow(t)
 	for _, nights := range []int{12, 24} {
 		exact := 0
 		for seed := range 100 {

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/testenv"
 	"github.com/benchctl/benchctl/plugins/memory"
 )
 
@@ -97,6 +98,7 @@ func freshnessOf(t *testing.T, d driver.Driver, l *load.Load, reads driver.Consi
 }
 
 func TestCopyOfKnownAgeGivesThatAge(t *testing.T) {
+	testenv.Slow(t)
 	const age = 100 * time.Millisecond
 	l := mixed(2, 500, map[sample.Op]float64{sample.OpGet: 3, sample.OpSet: 1})
 	l.Phases[1].Think = time.Millisecond

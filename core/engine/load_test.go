@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/testenv"
 	"github.com/benchctl/benchctl/plugins/memory"
 )
 
@@ -93,6 +94,7 @@ func measured(t *testing.T, a *archive.Archive) record.Summary {
 // wait, although only four operations, one per thread, are slow.
 func TestAStallShowsInLatencies(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	var calls atomic.Int64
 	var until atomic.Pointer[time.Time]
 	d := slowed{memory.Driver(), func() {
@@ -196,6 +198,7 @@ func TestThreadRampUp(t *testing.T) {
 // The store serves 500 operations a second, so a higher rate builds up a queue.
 func TestSearchEndsAtStoreCapacity(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	d := slowed{memory.Driver(), func() { time.Sleep(2 * time.Millisecond) }}
 	w := gets(load.Phase{
 		For: 400 * time.Millisecond, Rate: 50, RateTo: 10_000, Steps: 12,

@@ -8,11 +8,13 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/exchange"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // The benchstat from this module's golang.org/x/perf must recognize the repeats, put the
 // stores side by side, and compute the same medians as benchctl.
 func TestBenchstatReadsTheExport(t *testing.T) {
+	testenv.Slow(t)
 	c := compared(t, measured(t, 6), "")
 	var out bytes.Buffer
 	if _, err := exchange.WriteBenchfmt(&out, c); err != nil {

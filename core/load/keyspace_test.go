@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // only returns a phase with a single operation.
@@ -81,6 +82,7 @@ var choosing = map[string]struct {
 // TestChoices samples each distribution in a shared and a per-thread space, with a fixed
 // seed.
 func TestChoices(t *testing.T) {
+	testenv.Slow(t)
 	const n = 400_000
 	for name, c := range choosing {
 		for _, space := range Spaces {

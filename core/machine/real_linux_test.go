@@ -144,6 +144,7 @@ func TestRealCgroupLimit(t *testing.T) {
 // this process's tree.
 
 func TestUnrelatedProcessCountsAsBackgroundLoad(t *testing.T) {
+	testenv.Slow(t)
 	tells := machine.Watch()
 	time.Sleep(100 * time.Millisecond) // the kernel counts in ticks of 10 ms
 	if tells() == nil {

@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 func eventually(t *testing.T, what string, ok func() bool) {
@@ -236,6 +237,7 @@ func TestSamplingContinuesWhileNodeIsStopped(t *testing.T) {
 const busy = "i=0; while [ $i -lt 300000 ]; do i=$((i+1)); done; echo busy; exec sleep 60"
 
 func TestRestartedNodeIsSampledFromStart(t *testing.T) {
+	testenv.Slow(t)
 	c, _, dir := one(t, "/bin/sh", "-c", "/bin/sh -c '"+busy+"' & wait") // a wrapper whose child does the work
 	c.nodes[0].Ready = driver.Probe{}
 	if err := c.Start(t.Context()); err != nil {

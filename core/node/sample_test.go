@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // sampled samples a cluster while work runs. It returns the seconds covered and the rows
@@ -67,6 +68,7 @@ func TestWallClockJumpAddsNoRows(t *testing.T) {
 // TestRestartedProcessIsCoveredFromStart restarts a node within one second. The downtime
 // must not count as covered.
 func TestRestartedProcessIsCoveredFromStart(t *testing.T) {
+	testenv.Slow(t)
 	c, _, _ := one(t)
 	c.nodes[0].Ready = driver.Probe{}
 	if err := c.Start(t.Context()); err != nil {

@@ -73,6 +73,7 @@ func kindOf(link *url.URL) string {
 
 // TestEveryLink crawls the web UI of archives of different shapes. No link may lead to an error.
 func TestEveryLink(t *testing.T) {
+	testenv.Slow(t)
 	testenv.WithoutRace(t)
 	for name, file := range map[string]func(*testing.T) string{
 		"complete, failed and interrupted runs": func(t *testing.T) string { return copied(t, "schema7.db") },

@@ -14,6 +14,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/benchctl/benchctl/core/internal/document"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // answer is a fake query result.
@@ -138,6 +139,7 @@ func (f *full) Write(b []byte) (int, error) {
 }
 
 func TestRowsAreStreamed(t *testing.T) {
+	testenv.Slow(t)
 	const n = 300_000
 	text := strings.Repeat("x", 100)
 	for _, format := range Formats {

@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/testenv"
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
@@ -212,6 +213,7 @@ func (s *simulation) checkAgreement(decided []comparison.Decided, reversed bool)
 }
 
 func TestFalseVerdictsUntilDecided(t *testing.T) {
+	testenv.Slow(t)
 	for name, c := range map[string]struct {
 		stores      []string
 		noise, lead float64 // lead is the true advantage of store b
@@ -302,6 +304,7 @@ func (s *simulation) replaceClusters(n int) {
 }
 
 func TestFalseVerdictsOnReusedClusters(t *testing.T) {
+	testenv.Slow(t)
 	for name, c := range map[string]struct {
 		repeats, perCluster int
 		key, baseline       string

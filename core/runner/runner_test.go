@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/runner"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // dir holds the memory plugin and the example's archive.
@@ -40,6 +41,7 @@ func gateSpec(t *testing.T) experiment.Spec {
 }
 
 func TestRunUntilDecidedNeedsNoSetup(t *testing.T) {
+	testenv.Slow(t)
 	spec := gateSpec(t)
 	spec.Gate, spec.Repeat, spec.Workloads[0].Params = nil, 1, nil
 	spec.DecideWithin(0.05)

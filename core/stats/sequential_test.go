@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 func TestPlanLooks(t *testing.T) {
@@ -119,6 +121,7 @@ func TestLooksDecide(t *testing.T) {
 // Computes the exact false positive rate of two looks by enumerating all orders and signs
 // of seven shifts. By symmetry, the last shift can be taken as positive.
 func TestSimulatedLooksMatchExhaustiveEnumeration(t *testing.T) {
+	testenv.Slow(t)
 	const at, then, level = 6, 7, 0.05
 	found, all := 0, 0
 	shifts := []float64{1, 2, 3, 4, 5, 6, 7}

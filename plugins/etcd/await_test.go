@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // openAll opens a store and the given number of sessions.
@@ -32,6 +33,7 @@ func openAll(t *testing.T, setup driver.Setup, sessions int) []*session {
 
 func TestAwaitSurvivesFailover(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Nodes: 3, Options: steady()})
 	all := openAll(t, deployed.Setup, 2)
 	drivertest.OutlivesNode(t, all[0], all[1], func(ctx context.Context) error {
@@ -43,6 +45,7 @@ func TestAwaitSurvivesFailover(t *testing.T) {
 // goroutines.
 func TestAbandonLeavesOnlyTheLease(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Options: map[string]string{"session-timeout": "5m"}})
 	all := openAll(t, deployed.Setup, 2)
 	dying, observer := all[0], all[1]

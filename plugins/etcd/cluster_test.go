@@ -140,6 +140,7 @@ func TestOnlyTheLeasesOfTheRunAreRevoked(t *testing.T) {
 }
 
 func TestFullClusterIsRejectedButCleaned(t *testing.T) {
+	testenv.Slow(t)
 	onBothServers(t, []string{"--quota-backend-bytes=500000"}, func(t *testing.T, setup driver.Setup, admin *clientv3.Client) {
 		ctx, s := t.Context(), openSession(t, openStore(t, setup))
 		must(s.CreateLeased(ctx, []byte(runDirectory+"event"), nil, time.Hour))(t)

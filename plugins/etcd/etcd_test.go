@@ -48,6 +48,9 @@ func TestConformance(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
+			if setup.Nodes > 1 {
+				testenv.Slow(t)
+			}
 			drivertest.Run(t, Driver(), setup)
 		})
 	}
@@ -76,6 +79,7 @@ func TestReportsServerVersion(t *testing.T) {
 
 func TestSessionSurvivesLeaderFailure(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Nodes: 3, Options: steady("session-timeout", "20s")})
 	store, err := Driver().Open(t.Context(), deployed.Setup)
 	if err != nil {
@@ -150,6 +154,7 @@ func TestSessionSurvivesLeaderFailure(t *testing.T) {
 
 func TestOperationsTimeOutWithoutMajority(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Nodes: 3, Timeout: time.Second})
 	store, err := Driver().Open(t.Context(), deployed.Setup)
 	if err != nil {
@@ -182,6 +187,7 @@ func TestOperationsTimeOutWithoutMajority(t *testing.T) {
 
 func TestReportsExpiredLease(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Options: longLease})
 	store, err := Driver().Open(t.Context(), deployed.Setup)
 	if err != nil {

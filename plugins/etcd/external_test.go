@@ -40,6 +40,7 @@ func checkDurability(t *testing.T, setup driver.Setup, want driver.Durability, n
 }
 
 func TestTLS(t *testing.T) {
+	testenv.Slow(t)
 	testenv.WithoutRace(t)
 	t.Parallel()
 	files, others := drivertest.NewCertificates(t), drivertest.NewCertificates(t)
@@ -96,6 +97,7 @@ func TestPasswords(t *testing.T) {
 }
 
 func TestPasswordsInTheEnvironment(t *testing.T) {
+	testenv.Slow(t)
 	testenv.WithoutRace(t)
 	deployed := drivertest.Deploy(t, Driver(), driver.Setup{})
 	etcdtest.RequirePassword(t, deployed.Endpoints(), nil, "right")

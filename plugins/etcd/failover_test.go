@@ -13,6 +13,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // blackHole is a TCP proxy that can stop forwarding without closing its connections, as a
@@ -67,6 +68,7 @@ func (b *blackHole) forward(to io.WriteCloser, from io.Reader) {
 
 func TestSessionFailsOverFromUnresponsiveNode(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Options: map[string]string{"sync": "false", "session-timeout": "30s"}})
 	first, second := newBlackHole(t, deployed.Endpoints()[0]), newBlackHole(t, deployed.Endpoints()[0])
 	setup := deployed.Setup

@@ -147,6 +147,7 @@ func leastPrivilegedRun(t *testing.T, options map[string]string) {
 }
 
 func TestExternalServers(t *testing.T) {
+	testenv.Slow(t)
 	testenv.WithoutRace(t)
 	t.Parallel()
 	unsynced := driver.Setup{Timeout: time.Minute, Options: map[string]string{"sync": "false", "heartbeat": "10ms", "election": "100ms"}}

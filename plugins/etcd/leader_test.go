@@ -15,10 +15,12 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // The servers' own metrics show which of them received the puts of each group.
 func TestGroupsReachTheLeaderOrFollowersOfAnExistingCluster(t *testing.T) {
+	testenv.Slow(t)
 	setup := asExternal(t, drivertest.Deploy(t, Driver(), driver.Setup{Nodes: 3, Options: steady()}), nil)
 	l := &load.Load{Name: "test", Version: 1}
 	keys, values := load.Keys{Space: load.SpaceShared, Choose: load.ChooseUniform, Count: 10}, load.Values{Size: 16}

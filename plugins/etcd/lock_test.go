@@ -16,6 +16,7 @@ import (
 )
 
 func TestNativeLockAndElection(t *testing.T) {
+	testenv.Slow(t)
 	testenv.WithoutRace(t)
 	t.Parallel()
 	setup := drivertest.Deploy(t, Driver(), driver.Setup{Timeout: time.Minute, Options: map[string]string{"sync": "false", "session-timeout": "60s"}}).Setup

@@ -12,12 +12,14 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // The test verifies each operation on the servers, by checking the leader's identity, the
 // available revisions and the database size.
 func TestMaintenanceOperations(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Nodes: 3, Options: steady()})
 	setup, ctx := deployed.Setup, t.Context()
 	operate := func(what driver.Capability, endpoint string) {
@@ -94,6 +96,7 @@ func TestListsMaintenanceOperations(t *testing.T) {
 
 func TestReplaceMember(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	drivertest.ReplacesMembers(t, Driver(), driver.Setup{})
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/internal/testenv"
 	"github.com/benchctl/benchctl/plugins/internal/kubeshape"
 )
 
@@ -17,6 +18,7 @@ import (
 // kube-apiserver's compaction key on an external cluster.
 func TestKubernetesWatchAndCompaction(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	must := func(err error) {
 		t.Helper()
 		if err != nil {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/conformance"
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 func TestDebugEndpoints(t *testing.T) {
@@ -50,6 +51,7 @@ func TestDebugEndpoints(t *testing.T) {
 
 func TestProfileEndsWithItsPhase(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	setup := driver.Setup{Profile: []driver.ProfileKind{driver.ProfileCPU}, Options: map[string]string{"heartbeat": "10ms", "election": "50ms"}}
 	d, err := conformance.Deploy(t.Context(), t.TempDir(), Driver(), setup, nil, func(conformance.NodeEvent) {}, false)
 	if err != nil {

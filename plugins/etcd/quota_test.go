@@ -17,6 +17,7 @@ import (
 )
 
 func TestARunStopsBeforeTheQuota(t *testing.T) {
+	testenv.Slow(t)
 	testenv.WithoutRace(t)
 	t.Parallel()
 	ctx := t.Context()

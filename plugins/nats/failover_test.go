@@ -9,11 +9,13 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 	"github.com/benchctl/benchctl/internal/enginetest"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // The test reaches one server through two endpoints, and makes the first unresponsive.
 func TestSessionFailsOverFromUnresponsiveEndpoint(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	setup := drivertest.Deploy(t, Driver(), driver.Setup{Options: map[string]string{"sync-interval": "2m"}}).Setup
 	opened, _ := open(t, setup)
 	proxy, silence := enginetest.Proxy(t, setup.Endpoints[0])

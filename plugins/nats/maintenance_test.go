@@ -5,10 +5,12 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 func TestMoveLeader(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	drivertest.Needs(t, Driver())
 	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Nodes: 3})
 	store, err := Driver().Open(t.Context(), deployed.Setup) // creates the bucket

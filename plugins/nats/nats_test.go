@@ -31,6 +31,7 @@ func TestConformance(t *testing.T) {
 // is lost. It also checks that every server accepts writes as soon as Open returns.
 func TestSessionSurvivesLeaderFailure(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	const sessions = 3
 	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Nodes: 3})
 	store, err := Driver().Open(t.Context(), deployed.Setup)

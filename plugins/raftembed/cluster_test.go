@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 	servers "github.com/benchctl/benchctl/core/node"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // TestMain lets the test binary run a node, like the plugin binary.
@@ -183,6 +184,7 @@ func TestDurabilityOfExternalCluster(t *testing.T) {
 }
 
 func TestReportsNewLeader(t *testing.T) {
+	testenv.Slow(t)
 	for _, placement := range []string{embedded, processes} {
 		t.Run(placement, func(t *testing.T) {
 			r := deploy(t, 3, "placement", placement)

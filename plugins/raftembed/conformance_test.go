@@ -16,12 +16,16 @@ func TestConformance(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
+			if setup.Nodes > 1 {
+				testenv.Slow(t)
+			}
 			setup.Options = steady(setup.Nodes, embedded)
 			drivertest.Run(t, Driver(), setup)
 		})
 	}
 	t.Run("processes, three nodes", func(t *testing.T) {
 		t.Parallel()
+		testenv.Slow(t)
 		setup := drivertest.Deploy(t, Driver(), driver.Setup{Nodes: 3, Options: steady(3, processes)}).Setup
 		drivertest.Run(t, Driver(), setup)
 		t.Run("sequential reads", func(t *testing.T) {

@@ -10,10 +10,12 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 func TestSessionFailsOverFromUnresponsiveNode(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	r := deploy(t, 1, "placement", processes, "sync", "false", "heartbeat", "50ms", "election", "50ms")
 	// The kernel accepts connections for a listener that never calls Accept, as it does
 	// for a paused process.

@@ -7,10 +7,12 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 func TestReplaceMember(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	drivertest.ReplacesMembers(t, Driver(), driver.Setup{Options: steady(3, processes)})
 }
 
@@ -18,6 +20,7 @@ func TestReplaceMember(t *testing.T) {
 // snapshot file.
 func TestMaintenanceOperations(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	for _, placement := range []string{embedded, processes} {
 		t.Run(placement, func(t *testing.T) {
 			t.Parallel()

@@ -7,9 +7,11 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 func TestAwaitSurvivesFailover(t *testing.T) {
+	testenv.Slow(t)
 	for _, placement := range []string{embedded, processes} {
 		t.Run(placement, func(t *testing.T) {
 			t.Parallel()

@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 var (
@@ -116,6 +117,7 @@ func TestMatrixChartHasAPanelPerNodeCountAndALinePerStore(t *testing.T) {
 }
 
 func TestEveryKindKeepsTheLimitsForAMatrix(t *testing.T) {
+	testenv.Slow(t)
 	inapplicable := []string{"outage", "recovery", "timeline"} // they need faults, or a single run
 	for _, stores := range [][]string{threeStores, sixStores} {
 		details, all := matrixOf(stores)

@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // load describes synthetic runs for the charts that need more than summaries.
@@ -255,6 +256,7 @@ func TestJainsIndex(t *testing.T) {
 }
 
 func TestSingleRunEdgeCases(t *testing.T) {
+	testenv.Slow(t)
 	of := func(change func(*load)) load {
 		d := ofTwo
 		change(&d)

@@ -73,6 +73,7 @@ func (h history) bisect(t *testing.T, r *rand.Rand) (result Result, runs int) {
 func seeded() *rand.Rand { return rand.New(rand.NewPCG(1, 2)) }
 
 func TestPlantedSlowdownIsFound(t *testing.T) {
+	testenv.Slow(t)
 	testenv.WithoutRace(t)
 	t.Parallel()
 	const trials = 100

@@ -310,6 +310,7 @@ func TestBadHistories(t *testing.T) {
 }
 
 func TestUndecidableHistories(t *testing.T) {
+	testenv.Slow(t)
 	testenv.WithoutRace(t)
 	// Any write may explain a conflict.
 	conflict := "0 1-2 create 0:8 ok\n0 3-4 set 0:9 ok\n0 5-6 compare-and-set 0:8>0:10 conflict\n"

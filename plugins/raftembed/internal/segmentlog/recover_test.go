@@ -53,6 +53,7 @@ func (s saved) restore(t testing.TB, name string, content []byte) string {
 }
 
 func TestATornTailIsCut(t *testing.T) {
+	testenv.Slow(t)
 	testenv.WithoutRace(t)
 	l := open(t, t.TempDir(), small)
 	store(t, l, entries(1, 5, 1))
