@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/conformance"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // networked is the fake driver, except that an echo server must confirm each set.
@@ -113,6 +114,7 @@ func echoServer(t *testing.T) string {
 
 func TestFailoverCase(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	setup := driver.Setup{Nodes: 3, Endpoints: []string{echoServer(t), echoServer(t), echoServer(t)}}
 	var group sync.WaitGroup
 	for flaw, want := range map[string]struct {
