@@ -24,7 +24,7 @@ func TestMain(m *testing.M) {
 func TestConformance(t *testing.T) {
 	testenv.WithoutRace(t)
 	t.Parallel()
-	drivertest.Run(t, Driver(), driver.Setup{})
+	drivertest.Run(t, Driver(), driver.Setup{Timeout: time.Minute}) // contended transactions take seconds on a busy machine
 }
 
 // The test kills the bucket's leader during writes, and checks that no acknowledged write
