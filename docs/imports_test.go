@@ -12,6 +12,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 const module = "github.com/benchctl/benchctl/"
@@ -102,6 +104,7 @@ func TestTheTableOfImports(t *testing.T) {
 
 // Packages that each kind of binary must not link.
 func TestWhatIsNotLinked(t *testing.T) {
+	testenv.Slow(t)
 	for of, never := range map[string][]string{
 		"./plugins/...":      {"github.com/goccy/go-yaml", "go.yaml.in/yaml/v4", "github.com/mattn/go-sqlite3", module + "core/archive", module + "core/launch", module + "core/experiment"},
 		"./core/driver":      {"google.golang.org/grpc", "github.com/hashicorp/go-plugin", "github.com/anishathalye/porcupine", module + "core/load"},

@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // TestCommandsOnCorruptArchives checks that each command either works on a corrupt archive
@@ -13,6 +15,7 @@ import (
 // archives.
 func TestCommandsOnCorruptArchives(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	dir := t.TempDir()
 	s := shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=a.db", "TMPDIR="+dir)}
 	s.must(t, "benchctl run --store memory --nodes 1 --threads 1 --repeat 2 --duration 20ms --warmup 20ms")

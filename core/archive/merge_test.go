@@ -260,6 +260,7 @@ func TestMergeWorkloadsWithSameName(t *testing.T) {
 }
 
 func TestMergeSkipsCorruptRuns(t *testing.T) {
+	testenv.Slow(t)
 	testenv.WithoutRace(t)
 	whole := eventful(t) // three runs
 	for name, c := range map[string]struct{ change, why string }{

@@ -54,6 +54,7 @@ func TestRepairSetsCorruptRunsAside(t *testing.T) {
 // TestRepairOfCorruptPages checks that a repair either produces an archive that passes
 // Verify or changes nothing.
 func TestRepairOfCorruptPages(t *testing.T) {
+	testenv.Slow(t)
 	testenv.WithoutRace(t)
 	whole, err := os.ReadFile(eventful(t))
 	if err != nil {

@@ -48,6 +48,7 @@ func tampered(t *testing.T, whole, change string) string {
 }
 
 func TestTamperedArchives(t *testing.T) {
+	testenv.Slow(t)
 	testenv.WithoutRace(t)
 	whole := eventful(t)
 	t.Chdir(t.TempDir())

@@ -170,6 +170,7 @@ func contentsOf(t *testing.T, a *Archive) contents {
 }
 
 func TestOldArchiveIsReadWithoutUpgrade(t *testing.T) {
+	testenv.Slow(t)
 	testenv.WithoutRace(t)
 	for version := int64(1); version < Schema; version++ {
 		t.Run(fmt.Sprint(version), func(t *testing.T) {

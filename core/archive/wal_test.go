@@ -12,6 +12,7 @@ import (
 // TestCorruptWALIsReported changes a byte in a write-ahead log that holds committed runs.
 // SQLite silently ignores everything after that byte.
 func TestCorruptWALIsReported(t *testing.T) {
+	testenv.Slow(t)
 	testenv.WithoutRace(t)
 	path := filepath.Join(t.TempDir(), "a.db")
 	a := openAt(t, path)

@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/testenv"
 	"github.com/benchctl/benchctl/plugins/memory"
 )
 
@@ -270,6 +271,7 @@ func TestLinearizableWritesWithStaleReads(t *testing.T) {
 // TestPartialLinearizabilityCheck overflows the recorders, so that fewer keys or a shorter
 // part of the run are checked.
 func TestPartialLinearizabilityCheck(t *testing.T) {
+	testenv.Slow(t)
 	verdicts, _ := verified(t, memory.Driver(), mixed(5000, 100_000, plain), 2, driver.Linearizable, load.VerifyLinearizable)
 	v := verdicts[1]["linearizable"]
 	if v.Result != record.Held || v.Checked < 10_000 || v.Checked > 64<<10 || !strings.Contains(v.Detail, "(a 25 % sample of all keys)") && !strings.Contains(v.Detail, "(a 12.5 % sample of all keys)") {

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // written returns the values of a thread's first n writes.
@@ -54,6 +55,7 @@ func TestSizes(t *testing.T) {
 
 // TestCompressible compresses a thousand consecutive values, as in a store's page or log.
 func TestCompressible(t *testing.T) {
+	testenv.Slow(t)
 	for _, size := range []int{200, 1000, 5000} {
 		for _, percent := range []float64{0, 25, 50, 90, 100} {
 			t.Run(fmt.Sprintf("%d bytes, %v", size, percent), func(t *testing.T) {

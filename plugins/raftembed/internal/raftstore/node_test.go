@@ -3,10 +3,13 @@ package raftstore
 import (
 	"fmt"
 	"testing"
+
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 func TestNodeCatchesUpFromSnapshot(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	r := deploy(t, 3, called, func(c *Config) { c.SnapshotThreshold = 50 })
 	s := r.session(0)
 	lagging := "node-1"

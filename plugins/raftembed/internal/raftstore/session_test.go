@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 func TestOperations(t *testing.T) {
@@ -66,6 +68,7 @@ func TestOperations(t *testing.T) {
 }
 
 func TestEphemeralKeysLiveAsLongAsTheirSession(t *testing.T) {
+	testenv.Slow(t)
 	each(t, func(t *testing.T, r *rig) {
 		ctx := t.Context()
 		observer, closing, dying, living := r.session(0), r.session(1), r.session(2), r.session(3)
