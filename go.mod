@@ -62,7 +62,7 @@ require (
 	google.golang.org/protobuf v1.36.12
 )
 
-require pgregory.net/rapid v1.3.0 // indirect
+require pgregory.net/rapid v1.3.0
 
 require (
 	codeberg.org/go-fonts/liberation v0.5.0 // indirect

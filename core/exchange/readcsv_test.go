@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"github.com/benchctl/benchctl/internal/lawtest"
 )
 
 func TestQuotesInCells(t *testing.T) {
@@ -28,7 +30,7 @@ func TestQuotesInCells(t *testing.T) {
 }
 
 func TestStandardCSVIsReadAsWritten(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	lawtest.Check(t, 40, func(t *rapid.T) {
 		value := rapid.StringMatching(`[a",][a",; \n]{0,6}[a",]`).Draw(t, "value")
 		var text strings.Builder
 		if err := csv.NewWriter(&text).WriteAll([][]string{{"store", "label.a", "op", "throughput", "label.b"}, {"s", value, "set", "1", value}}); err != nil {

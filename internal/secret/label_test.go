@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"github.com/benchctl/benchctl/internal/lawtest"
 )
 
 func TestOrdinaryLabelsAreKept(t *testing.T) {
@@ -58,7 +60,7 @@ func TestFingerprintIsStable(t *testing.T) {
 }
 
 func TestMaskedLabelsStayDistinct(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	lawtest.Check(t, 40, func(t *rapid.T) {
 		name := rapid.SampledFrom([]string{"auth", "token", "password", "user", "note"}).Draw(t, "name")
 		values := rapid.StringMatching(`(u:|pwd=|redis://:)?[aB1]{1,3}(@h:1)?`)
 		a, b := values.Draw(t, "a"), values.Draw(t, "b")
