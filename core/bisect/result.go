@@ -24,7 +24,6 @@ import (
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/escape"
 	"github.com/benchctl/benchctl/internal/hint"
 	"github.com/benchctl/benchctl/internal/rerun"
 )
@@ -320,7 +319,7 @@ func (b *Bisection) explain(ctx context.Context, r *Result, experiments []int64)
 			}
 		}
 	}
-	r.Details = rerun.Explain(results.SetupKey, baseline, selected) + " --metric " + escape.Shell(r.Metric)
+	r.Details = rerun.Explain(results.SetupKey, baseline, selected, r.Metric)
 	return nil
 }
 
