@@ -21,6 +21,9 @@ type Summary struct {
 	Headline   string   `json:"headline"`   // the main finding without intervals or a full stop, for a title
 	Sentences  []string `json:"sentences"`  // the conclusion, in one or two sentences, or one per finding about a matrix or client groups
 	Guarantees string   `json:"guarantees"` // one sentence on the guarantees that the workload uses
+	// Basis names the runs that the conclusion rests on, the selected runs that it omits, and
+	// how to see those. It is empty if the conclusion rests on all compared runs.
+	Basis string `json:"basis,omitempty"`
 	// Notes are sentences of background: how the results were measured and summarized.
 	Notes []string `json:"notes,omitempty"`
 	// RepeatsNeeded estimates the number of repeats needed to decide the cases that are

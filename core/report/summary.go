@@ -20,6 +20,7 @@ import (
 type Conclusion struct {
 	Overall  string // one sentence on several workloads
 	Findings []Finding
+	Basis    string // the runs that the findings rest on, unless they are all selected runs
 	Notes    string // background on the findings
 	Alerts   []Alert
 	Advice   string // how to settle an inconclusive result
@@ -29,7 +30,8 @@ type Conclusion struct {
 
 // Finding is the conclusion about one workload.
 type Finding struct {
-	Workload Link // empty if the section is about one workload
+	Workload Link   // empty if the section is about one workload
+	Topic    string // the subject of a finding about a matrix, such as "Stores"
 	Text     string
 	Aside    string // qualifies the text
 }
@@ -106,7 +108,7 @@ func commonNotes(c *comparison.Comparison) (common []string) {
 const mostRanked = 12
 
 func conclusionOf(s *comparison.Summary) *Conclusion {
-	c := &Conclusion{Findings: []Finding{{Text: strings.Join(s.Sentences, " "), Aside: s.Guarantees}}, Advice: s.Advice(), Command: s.Command}
+	c := &Conclusion{Findings: []Finding{{Text: strings.Join(s.Sentences, " "), Aside: s.Guarantees}}, Basis: s.Basis, Advice: s.Advice(), Command: s.Command}
 	if len(s.Invalid) > 0 {
 		c.Findings[0].Text = asInvalid(c.Findings[0].Text)
 	}
@@ -305,7 +307,7 @@ func (c *Conclusion) document() document.Document {
 		name := document.Span{Text: f.Workload.Name, Address: f.Workload.Address, Style: document.Bold}
 		workloads = append(workloads, document.Item{Term: name, Text: text})
 	}
-	doc.Add(workloads, document.Paragraph(c.Notes))
+	doc.Add(workloads, document.Paragraph(c.Basis), document.Paragraph(c.Notes))
 	for _, a := range c.Alerts {
 		doc.Add(document.Alert{Label: a.Label(), Text: a.Text})
 	}
