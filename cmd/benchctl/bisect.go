@@ -58,7 +58,9 @@ func (a *app) bisect(ctx context.Context, f *bisectFlags, request bisect.Request
 	x.runner.Warn = func(text string) { shown.once(text, warn) }
 	x.runner.Observe = func(ctx context.Context, job *runner.Job) (experiment.Observer, error) {
 		_, err := x.observe(ctx, job)
-		return stepProgress{newProgress(x.console, job.Plan, a.archivePath), shown, a.verbose}, err
+		p := newProgress(x.console, job.Plan, a.archivePath)
+		p.verbose = a.verbose
+		return stepProgress{p, shown}, err
 	}
 	request.Progress = func(line string) { fmt.Fprintln(x.console, line) }
 	request.Status = func(text string) { x.console.status("%s", text) }
@@ -140,8 +142,7 @@ func (a *app) plotBisection(result *bisect.Result, f *bisectFlags) error {
 // stepProgress shows the runs of a bisection's step only in the status line, unless it is verbose.
 type stepProgress struct {
 	*progress
-	shown   *lineSet
-	verbose bool
+	shown *lineSet
 }
 
 func (p stepProgress) ExperimentStarted(id int64, runs []experiment.Run) {

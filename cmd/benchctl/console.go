@@ -7,6 +7,8 @@ import (
 	"io"
 	"os"
 	"slices"
+	"strconv"
+	"strings"
 	"sync"
 	"time"
 
@@ -96,12 +98,20 @@ type progress struct {
 	*console
 	plan    *experiment.Plan
 	archive string // the archive's path
+	verbose bool   // print a line for each run of a round
 
 	mu       sync.Mutex
 	timeLeft timeLeft
 	number   string    // of the current run, such as "run 2 of 6"
 	name     string    // of the current run, after a colon; empty for a round
 	at       time.Time // when the phase began
+	round    roundProgress
+}
+
+// roundProgress collects the complete runs of a round of paired runs, which share one line.
+type roundProgress struct {
+	size     int     // 0 if the current run is not paired
+	complete []int64 // the IDs in the archive
 }
 
 func newProgress(c *console, plan *experiment.Plan, archive string) *progress {
@@ -123,6 +133,7 @@ func (p *progress) RunStarted(run experiment.Run) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.timeLeft.start(time.Now(), run)
+	p.round = roundProgress{}
 	p.number, p.name = fmt.Sprintf("run %d of %s%d", run.Position+1, atMost(p.plan), len(p.plan.Runs)), ": "+run.String()
 	p.status("%s", p.head())
 }
@@ -131,6 +142,7 @@ func (p *progress) RoundStarted(runs []experiment.Run) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.timeLeft.start(time.Now(), runs...)
+	p.round = roundProgress{size: len(runs)}
 	p.number, p.name = fmt.Sprintf("runs %d-%d of %s%d", runs[0].Position+1, runs[len(runs)-1].Position+1, atMost(p.plan), len(p.plan.Runs)), ""
 	p.status("%s", p.head())
 }
@@ -205,13 +217,38 @@ func (p *progress) RunEnded(run experiment.Run, id int64, state record.State, to
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	now, left := time.Now(), ""
-	if p.timeLeft.end(now, state == record.Complete) && state == record.Complete && p.timeLeft.at(now) >= longExperiment {
+	last := p.timeLeft.end(now, state == record.Complete)
+	if last && state == record.Complete && p.timeLeft.at(now) >= longExperiment {
 		left = fmt.Sprintf("; %s%s left", cmp.Or(atMost(p.plan), "about "), roughly(p.timeLeft.at(now)))
 	}
-	fmt.Fprintf(p, "run %d of %s%d (archived as %d): %s: %s in %s%s\n", run.Position+1, atMost(p.plan), len(p.plan.Runs), id, run, state, format.Duration(took), left)
+	if p.round.size > 1 && !p.verbose && state == record.Complete {
+		p.round.complete = append(p.round.complete, id)
+	} else {
+		fmt.Fprintf(p, "run %d of %s%d (archived as %d): %s: %s in %s%s\n", run.Position+1, atMost(p.plan), len(p.plan.Runs), id, run, state, format.Duration(took), left)
+	}
 	if failure != nil && state == record.Failed && len(p.plan.Runs) > 1 { // a single run's failure is printed on exit
 		fmt.Fprintf(p, "  %s\n", hinted(failure))
 	}
+	if done := p.round.complete; last && len(done) > 0 {
+		outcome := "complete"
+		if len(done) < p.round.size {
+			outcome = fmt.Sprintf("%d of %d complete", len(done), p.round.size)
+		}
+		fmt.Fprintf(p, "%s (archived as %s): %s in %s%s\n", p.number, formatIDs(done), outcome, format.Duration(took), left)
+	}
+}
+
+// formatIDs formats run IDs as a range if they are consecutive, and otherwise as a list.
+func formatIDs(ids []int64) string {
+	ids = slices.Sorted(slices.Values(ids))
+	if n := len(ids); n > 1 && ids[n-1]-ids[0] == int64(n-1) {
+		return fmt.Sprintf("%d-%d", ids[0], ids[n-1])
+	}
+	texts := make([]string, len(ids))
+	for i, id := range ids {
+		texts[i] = strconv.FormatInt(id, 10)
+	}
+	return strings.Join(texts, ", ")
 }
 
 // printAnalyses returns a function that prints the results of an interim analysis that differ

@@ -87,6 +87,7 @@ func (x *execution) observe(ctx context.Context, job *runner.Job) (experiment.Ob
 	}
 	x.stopServing = stop
 	observer := newProgress(x.console, job.Plan, x.archivePath)
+	observer.verbose = x.verbose
 	into.OnLock(observer.locked)
 	return observer, nil
 }

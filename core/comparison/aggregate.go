@@ -71,6 +71,7 @@ func Of(m Measured) (*Comparison, error) {
 		run.unsettled, run.groups, run.servers = m.Unsettled[r.ID], m.Groups[r.ID], servers
 		run.phaseValues = m.Values[r.ID]
 		run.host = cmp.Or(hosts[r.Environment], unknownHost)
+		run.cores = usableCores(m.Environments[r.Environment])
 		run.noteDesign(m.designs[r.ID])
 		if coverage, ok := m.Sampled[r.ID]; ok {
 			run.sample = &coverage

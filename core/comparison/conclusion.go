@@ -30,7 +30,8 @@ func (s *Summary) conclude(l *Workload) {
 	found.Concerns.Failures = l.unexpectedFailures(s.Differences)
 	s.addAnomalies(l, found)
 	s.carrier = finding.Carry(found)
-	s.Headline, s.Brief, s.Sentences = found.Headline(), found.Brief(), found.Sentences()
+	s.Headline, s.Sentences = found.Headline(), found.Sentences()
+	s.Brief = s.Headline + "."
 }
 
 // claimRanking makes the ranking the claim, and adds its conditions and the regressions it hides.

@@ -2,11 +2,13 @@ package comparison
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/matrix"
 	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
 )
@@ -74,6 +76,7 @@ func (s *Summary) analyzeMatrix(l *Workload, found *finding.Summary) (finding.Ma
 		return finding.Matrix{}, false
 	}
 	claim := result.Matrix
+	claim.SharedCores = sharedCores(l.Runs)
 	if len(result.Groups) > 0 {
 		m.Stores = s.Differences.rankStores(result)
 		claim.Stores = new(m.Stores.plain())
@@ -85,6 +88,26 @@ func (s *Summary) analyzeMatrix(l *Workload, found *finding.Summary) (finding.Ma
 	s.RepeatsNeeded, m.extendTo = matrix.RepeatsNeeded(claim, in.Looks)
 	s.Notes = append(s.Notes, claim.Method(found))
 	return claim, true
+}
+
+// sharedCores returns the cores of the machine on which benchctl started all nodes of all runs. It
+// returns 0 if some nodes ran elsewhere, or if the machine is unknown.
+func sharedCores(runs []*Run) int {
+	elsewhere := func(r *Run) bool {
+		return r.Origin != nil || r.Setup.External || len(r.Setup.NodeHosts) > 0 || len(r.Setup.Hosts) > 0 || r.cores != runs[0].cores
+	}
+	if slices.ContainsFunc(runs, elsewhere) {
+		return 0
+	}
+	return runs[0].cores
+}
+
+// usableCores returns a machine's cores, or fewer if benchctl had a CPU limit.
+func usableCores(e record.Environment) int {
+	if e.CPULimit > 0 {
+		return min(e.Cores, int(math.Ceil(e.CPULimit)))
+	}
+	return e.Cores
 }
 
 func publicEffect(found *finding.Summary, claim finding.Matrix, e finding.Effect) MatrixFinding {

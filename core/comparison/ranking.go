@@ -45,8 +45,17 @@ type Entry struct {
 	// The first entry has no ratio.
 	Ratio  *Ratio `json:"ratio,omitempty"`
 	Versus string `json:"versus,omitempty"`
+	// Others compares the side with the sides of its group between Versus and itself. It is empty if
+	// the ranking has more than four sides.
+	Others []Rivalry `json:"others,omitempty"`
 
 	side int // index in Differences.Sides
+}
+
+// Rivalry compares an entry with a side that is listed before it.
+type Rivalry struct {
+	Versus string `json:"versus"`
+	Ratio  Ratio  `json:"ratio"`
 }
 
 // pairing is two sides of a row: `side` is compared with `versus`.
@@ -87,6 +96,18 @@ func (d *Differences) rankings(t *Table) []Ranking {
 		neighbours = append(neighbours, r.promoteContenders(ratios)...)
 	}
 	maps.Copy(ratios, d.ratios(t, neighbours))
+	var further []pairing // a family of their own, so that they never change a rank
+	for _, r := range all {
+		for i := range r.Entries {
+			for _, before := range r.between(i) {
+				p := pairing{r.row, before.side, r.Entries[i].side}
+				if _, known := ratios[p]; !known {
+					further = append(further, p)
+				}
+			}
+		}
+	}
+	maps.Copy(ratios, d.ratios(t, further))
 	for i := range all {
 		r := &all[i]
 		r.assignRanks(ratios)
@@ -203,6 +224,16 @@ func (r Ranking) promoteContenders(ratios map[pairing]Ratio) (missing []pairing)
 	return missing
 }
 
+// between returns the entries between the best of a group and its entry i, if the ranking is short
+// enough to show every pair.
+func (r Ranking) between(i int) []Entry {
+	first := slices.IndexFunc(r.Entries, func(e Entry) bool { return e.Group == r.Entries[i].Group })
+	if len(r.Entries) > finding.MostPaired || first == i {
+		return nil
+	}
+	return r.Entries[first+1 : i]
+}
+
 // assignRanks sets the ratios and ranks of the entries. A side shares first place unless it is
 // significantly behind the best. Any other side shares the rank of the side before it unless it
 // is significantly behind that side.
@@ -217,6 +248,9 @@ func (r *Ranking) assignRanks(ratios map[pairing]Ratio) {
 		e.Ratio, e.Versus = &ratio, versus.Side
 		if i == first {
 			continue
+		}
+		for _, other := range r.between(i) {
+			e.Others = append(e.Others, Rivalry{other.Side, ratios[pairing{r.row, other.side, e.side}]})
 		}
 		versus.Rank, e.Rank = 1, i-first+1
 		step := ratios[pairing{r.row, before.side, e.side}]

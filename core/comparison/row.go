@@ -36,6 +36,7 @@ type Run struct {
 	known      bool                   // whether those guarantees are known
 	machine    int64                  // the lowest ID among environments that differ only in the filesystem
 	host       *history.Host          // describes the machine
+	cores      int                    // that the machine lets benchctl use; 0 if unknown
 	filesystem string                 // the filesystem of the nodes' data; empty if no node stores any
 	group      int                    // scratch index of the run's current group
 	sample     *record.Coverage       // nil unless read-back checked only a sample

@@ -5,10 +5,10 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/rerun"
 	"github.com/benchctl/benchctl/internal/warning"
@@ -19,7 +19,7 @@ import (
 type Summary struct {
 	Workload   string   `json:"workload"`   // name@version
 	Headline   string   `json:"headline"`   // the main finding without intervals or a full stop, for a title
-	Sentences  []string `json:"sentences"`  // the conclusion, in one or two sentences, or one per finding about a matrix or client groups
+	Sentences  []string `json:"sentences"`  // the conclusion, with one sentence for each finding
 	Guarantees string   `json:"guarantees"` // one sentence on the guarantees that the workload uses
 	// Basis names the runs that the conclusion rests on, the selected runs that it omits, and
 	// how to see those. It is empty if the conclusion rests on all compared runs.
@@ -51,6 +51,7 @@ type Summary struct {
 	lengthens     bool // Command drops flags that made phases too short
 	extendTo      int  // the repeats to which Command extends the experiment, or 0
 	couldBePaired bool
+	paired        bool // all sides were measured in alternating slices
 }
 
 // Text returns the conclusion and the guarantees as one paragraph.
@@ -70,21 +71,29 @@ const practicalRepeats = 100
 // Advice returns a sentence on how to settle an inconclusive result, or "". If there is a
 // Command, the sentence ends with a colon and the caller shows the command after it.
 func (s *Summary) Advice() string {
-	const instead = ": use paired runs, a quieter machine or a wider margin."
 	switch {
 	case s.RepeatsNeeded == 0 && s.lacksClusters():
 		return "To settle it, run the experiment without reusing clusters."
-	case s.RepeatsNeeded == 0:
+	case !s.needsAdvice():
 		return ""
-	case s.RepeatsNeeded > stats.MostRepeats:
-		return "Settling it would take over " + format.Count(stats.MostRepeats, "repeat") + instead
 	case s.RepeatsNeeded > practicalRepeats:
-		return "Settling it would take about " + format.Count(s.RepeatsNeeded, "repeat") + instead
+		return "More repeats are unlikely to settle it: use " + nameIf(!s.paired, "paired runs, ") + "a quieter machine or a wider margin."
 	}
 	if s.Command == "" {
 		return "A new experiment with about " + format.Count(s.RepeatsNeeded, "repeat") + " in total should settle it, if it includes all setups."
 	}
 	return s.adviceToRepeat()
+}
+
+// needsAdvice reports whether an inconclusive result is worth settling. Once the main claim is
+// decided, that holds only if few repeats would settle another finding about the same question:
+// an effect of a matrix, or a case of two sides.
+func (s *Summary) needsAdvice() bool {
+	found := finding.Of(s)
+	if s.RepeatsNeeded == 0 || !found.Decided() {
+		return s.RepeatsNeeded > 0
+	}
+	return s.RepeatsNeeded <= practicalRepeats && (s.Matrix.HasFindings() || len(found.Sides) == 2)
 }
 
 // Summarize sets the Summary of every workload. If `judged` has the workload's
@@ -105,7 +114,7 @@ func (c *Comparison) Summarize(judged []*Differences, experiments []record.Exper
 		}
 		command := commands[l.Runs[0].Experiment]
 		other := func(r *Run) bool { return commands[r.Experiment] != command || r.Origin != nil }
-		if n := l.Summary.RepeatsNeeded; n > 0 && n <= practicalRepeats && !slices.ContainsFunc(l.Runs, other) {
+		if n := l.Summary.RepeatsNeeded; l.Summary.needsAdvice() && n <= practicalRepeats && !slices.ContainsFunc(l.Runs, other) {
 			l.Summary.Command = rerun.WithRepeats(rerun.WithoutShort(command, l.tooShort()...), n)
 			l.Summary.lengthens = l.Summary.Command != rerun.WithRepeats(command, n)
 			l.adviseExtension()

@@ -8,10 +8,10 @@ import (
 // addNotes adds the background that a new reader needs to understand a ranking.
 func (s *Summary) addNotes(l *Workload) {
 	d := s.Differences
-	paired := !slices.ContainsFunc(l.Runs, func(r *Run) bool { return !r.Setup.Paired }) &&
+	s.paired = !slices.ContainsFunc(l.Runs, func(r *Run) bool { return !r.Setup.Paired }) &&
 		!slices.ContainsFunc(d.Sides[1:], func(side *Side) bool { return side.Blocks == 0 })
 	stores := slices.Contains(d.By, "store")
-	if paired && (stores || slices.ContainsFunc(l.varying()[bySetup], func(key string) bool { return slices.Contains(d.By, key) })) {
+	if s.paired && (stores || slices.ContainsFunc(l.varying()[bySetup], func(key string) bool { return slices.Contains(d.By, key) })) {
 		subject := "setups"
 		if stores {
 			subject = "stores"

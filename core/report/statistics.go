@@ -21,6 +21,9 @@ func statistics(d *comparison.Differences) Section {
 	s := Section{Title: "Statistical details", Under: true, Collapsed: "Differences, p-values and repeats needed",
 		Text: []string{fmt.Sprintf("Each %s against %s.", contrast(d), d.Sides[0].Name)}}
 	summary := summaryOf(d)
+	if summary.Matrix.HasFindings() && summary.Matrix.Stores != nil {
+		s.Tables = append(s.Tables, storesTable(summary))
+	}
 	if t := departuresTable(summary); len(t.Rows) > 0 {
 		s.Tables = append(s.Tables, t)
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/document"
+	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
@@ -117,22 +118,31 @@ func conclusionOf(s *comparison.Summary) *Conclusion {
 		main = append(main, *s.Caveat)
 	}
 	c.Alerts = alerts(s.Invalid, main, false)
-	if c.Notes = strings.Join(s.Notes, " "); s.Matrix.HasFindings() {
+	c.Notes, c.Ranking = strings.Join(s.Notes, " "), supportingTable(s)
+	if s.Matrix.HasFindings() {
 		c.addMatrix(s)
-		return c
-	}
-	cases := casesShown(s)
-	c.Ranking = rankingTable(s, s.Ranking[:cases])
-	if cases < len(s.Ranking) {
-		c.Ranking.Name += fmt.Sprintf(". Showing %s of %s (all are under Statistical details)", format.Integer(cases), format.Count(len(s.Ranking), "case"))
 	}
 	return c
 }
 
+// supportingTable returns the table below the findings, which has their confidence intervals and
+// the pairs that they do not name.
+func supportingTable(s *comparison.Summary) Named {
+	if m, is := finding.Of(s).Claim.(finding.Matrix); is {
+		return detailsTable(s, m)
+	}
+	cases := casesShown(s)
+	t := rankingTable(s, s.Ranking[:cases])
+	if cases < len(s.Ranking) {
+		t.Name += fmt.Sprintf(". Showing %s of %s (the report has all under Statistical details)", format.Integer(cases), format.Count(len(s.Ranking), "case"))
+	}
+	return t
+}
+
 // asInvalid prefixes a finding with a notice that it is invalid, so that the reader sees
 // the notice before the numbers.
-func asInvalid(finding string) string {
-	return "Invalid result (see the warning below). For reference only: " + finding
+func asInvalid(text string) string {
+	return "Invalid result (see the warning below). For reference only: " + text
 }
 
 // casesShown returns the number of cases whose rankings are shown with the conclusion.
@@ -192,7 +202,7 @@ func rankingTable(s *comparison.Summary, rankings []comparison.Ranking) Named {
 	if by := s.Differences.By; len(slices.Compact(slices.Clone(by))) == 1 {
 		side = selection.Short(by[0])
 	}
-	t.Columns = []Column{{"case", false}, {"rank", false}, {side, false}, {"median", true}, {"against the best", false}, {"CI", false}}
+	t.Columns = []Column{{"case", false}, {"rank", false}, {side, false}, {"median", true}, {"against those above", false}, {"CI", false}}
 	for _, r := range rankings {
 		name := r.Case
 		for _, e := range r.Entries {
@@ -203,6 +213,11 @@ func rankingTable(s *comparison.Summary, rankings []comparison.Ranking) Named {
 			}
 			t.Rows = append(t.Rows, []string{name, rankOf(r, e), e.Side, estimateCells(s.MetricOf(r).Unit, median)[0], gap, interval})
 			name = "" // do not repeat the case
+			for _, other := range e.Others {
+				e.Ratio, e.Versus = &other.Ratio, other.Versus
+				gap, interval = gapOf(s, s.MetricOf(r), e)
+				t.Rows = append(t.Rows, []string{"", "", "", "", gap, interval})
+			}
 		}
 	}
 	return t
@@ -277,7 +292,7 @@ func gapOf(s *comparison.Summary, m comparison.Metric, e comparison.Entry) (gap,
 	switch r.Outcome {
 	case comparison.Equivalent:
 		gap = "within " + Margin(s.Margin)
-		if e.Group > 0 {
+		if e.Group > 0 || len(e.Others) > 0 {
 			gap += " of " + e.Versus
 		}
 	case comparison.Inconclusive:
@@ -298,8 +313,13 @@ func gapOf(s *comparison.Summary, m comparison.Metric, e comparison.Entry) (gap,
 func (c *Conclusion) document() document.Document {
 	doc := document.Document{document.Paragraph(c.Overall)}
 	var workloads document.List
+	var topics document.Topics
 	for _, f := range c.Findings {
 		text := strings.TrimSpace(f.Text + " " + f.Aside)
+		if f.Topic != "" || len(topics) > 0 {
+			topics = append(topics, document.Topic{Name: f.Topic, Text: text})
+			continue
+		}
 		if f.Workload.Name == "" {
 			doc.Add(document.Paragraph(text))
 			continue
@@ -307,7 +327,7 @@ func (c *Conclusion) document() document.Document {
 		name := document.Span{Text: f.Workload.Name, Address: f.Workload.Address, Style: document.Bold}
 		workloads = append(workloads, document.Item{Term: name, Text: text})
 	}
-	doc.Add(workloads, document.Paragraph(c.Basis), document.Paragraph(c.Notes))
+	doc.Add(topics, workloads, document.Paragraph(c.Basis), document.Paragraph(c.Notes))
 	for _, a := range c.Alerts {
 		doc.Add(document.Alert{Label: a.Label(), Text: a.Text})
 	}

@@ -58,7 +58,8 @@ func (t Terminal) workloads(c *comparison.Comparison, summaries []*comparison.Su
 		if several {
 			doc.Add(document.Heading(2, l.Ref()))
 		}
-		doc.Add(compactConclusion(summaries[i], said), document.Paragraph(pipeliningNote(l)))
+		doc.Add(compactConclusion(summaries[i], supportingBlock(summaries[i]), said), document.Paragraph(pipeliningNote(l)))
+		said = append(said, summaries[i].Basis)
 		for _, table := range tablesOf(l) {
 			doc.Add(document.Paragraph(table.lead+" (median and "+l.Interval+")"), table.table(l, notes).block())
 		}
@@ -96,19 +97,28 @@ func exclusions(c *comparison.Comparison) document.List {
 	return document.Warnings(append(lost, c.RunWarnings...)...)
 }
 
-// compactConclusion returns a summary with one sentence per line. It omits the notes in `said`.
-func compactConclusion(s *comparison.Summary, said []string) document.Block {
-	lines := append(slices.Clone(s.Sentences), s.Guarantees)
-	for _, note := range s.Notes {
-		if !slices.Contains(said, note) {
-			lines = append(lines, note)
-		}
+// compactConclusion returns a summary with one finding per line, followed by a table and the
+// background. It omits the notes and the basis if they are in `said`.
+func compactConclusion(s *comparison.Summary, table document.Block, said []string) document.Block {
+	unsaid := func(texts ...string) document.Sentences {
+		return slices.DeleteFunc(slices.Clone(texts), func(text string) bool { return text == "" || slices.Contains(said, text) })
 	}
+	var invalid document.Sentences
 	if len(s.Invalid) > 0 {
 		worst := merged(s.Invalid)[0]
-		lines = slices.Insert(lines, 0, fmt.Sprintf("Invalid result: %s.%s", shortened(worst.text(false)), worst.remedy()), "For reference only:")
+		invalid = document.Sentences{fmt.Sprintf("Invalid result: %s.%s", shortened(worst.text(false)), worst.remedy()), "For reference only:"}
 	}
-	return document.Compact{document.Sentences(lines), document.Paragraph(s.Advice()), document.Command(escape.ShellLine(s.Command))}
+	findings := document.Compact{invalid, topicsOf(s), unsaid(s.Basis), document.Paragraph(s.Advice()), document.Command(escape.ShellLine(s.Command))}
+	return document.Document{findings, table, unsaid(s.Notes...)}
+}
+
+// supportingBlock returns the table below a summary's findings, or nil.
+func supportingBlock(s *comparison.Summary) document.Block {
+	t := supportingTable(s)
+	if len(t.Rows) == 0 {
+		return nil
+	}
+	return document.Document{document.Paragraph(t.Name), t.block()}
 }
 
 // sideCaveats returns the warnings about a summary's sides, except for run warnings and
@@ -161,8 +171,13 @@ func (t Terminal) differences(all []*comparison.Differences, c *comparison.Compa
 	var said []string
 	for _, d := range all {
 		summary := summaryOf(d)
-		doc.Add(document.Heading(2, heading(d)), document.Alternative{Text: compactConclusion(summary, said), Markdown: conclusionOf(summary).document()})
-		said = append(said, summary.Notes...)
+		var table document.Block
+		if len(d.Sides) > 2 || summary.Matrix.HasFindings() { // otherwise the tables below have the same ratios
+			table = supportingBlock(summary)
+		}
+		doc.Add(document.Heading(2, heading(d)), document.Alternative{
+			Text: compactConclusion(summary, table, said), Markdown: document.Document{conclusionOf(summary).document(), table}})
+		said = append(append(said, summary.Notes...), summary.Basis)
 		doc.Add(document.Paragraph(pipeliningNote(d.Workload)), explanations(d))
 		for _, table := range d.Tables {
 			doc.Add(document.Caption{Title: table.Name, Rest: ": " + table.Help}, differenceTable(d, table, notes, isGate(c)).block())

@@ -64,7 +64,9 @@ func (a Anomaly) clause() string {
 	return text + textIf(len(cases) > 2, " (and some in "+format.Count(len(cases)-1, "other case")+")")
 }
 
-func (a Anomaly) headline(w writer) string {
+func (a Anomaly) headline(w writer) string { return w.qualifyHeadline(a.state(w)) }
+
+func (a Anomaly) state(w writer) string {
 	var unknown []string
 	for _, c := range a.Cases {
 		if c.Incomplete {
@@ -83,8 +85,8 @@ func (a Anomaly) headline(w writer) string {
 	return w.nameSeries(text)
 }
 
-func (a Anomaly) sentences(w writer) []string {
-	return []string{w.qualify(fmt.Sprintf("%s (%s)", a.headline(w), format.Count(w.Runs, "run")))}
+func (a Anomaly) statements(w writer) []Statement {
+	return withoutTopics(fmt.Sprintf("%s (%s)", a.state(w), format.Count(w.Runs, "run")), w.stateUncovered())
 }
 
 // Absence is an anomaly that a workload looked for and did not find.

@@ -39,14 +39,35 @@ type Regression struct {
 	Covered bool
 }
 
-// qualify adds the concerns to the main sentence of a claim that covers all cases.
-func (w writer) qualify(sentence string) string {
-	regressions := slices.DeleteFunc(slices.Clone(w.Concerns.Regressions), func(r Regression) bool { return r.Covered })
-	return sentence + prefix(", but ", w.describeConcerns(regressions))
+// opposes reports whether two regressions are of the same kind, and have the sides exchanged.
+func (r Regression) opposes(other Regression) bool {
+	return r.Worse == other.Better && r.Better == other.Worse && r.Covered == other.Covered
+}
+
+// qualifyHeadline adds the concerns to a headline that has at most one ratio.
+func (w writer) qualifyHeadline(headline string) string {
+	return headline + prefix(", but ", w.describeConcerns(w.Concerns.Regressions, false))
+}
+
+// forHeadline returns a writer that leaves room for the ratio of a regression.
+func (w writer) forHeadline() writer {
+	w.terse = len(w.Concerns.Regressions) > 0
+	return w
+}
+
+// stateUncovered returns the sentence that follows the main finding of a claim that covers all
+// cases, or "".
+func (w writer) stateUncovered() string {
+	return w.stateConcerns(slices.DeleteFunc(slices.Clone(w.Concerns.Regressions), func(r Regression) bool { return r.Covered }))
+}
+
+func (w writer) stateConcerns(regressions []Regression) string {
+	return prefix("But ", w.describeConcerns(regressions, true))
 }
 
 // describeConcerns describes the anomalies, the failures and the given regressions, or returns "".
-func (w writer) describeConcerns(regressions []Regression) string {
+// If `bothSides` is set, it may use a second ratio for a regression of the other side.
+func (w writer) describeConcerns(regressions []Regression, bothSides bool) string {
 	var clauses []string
 	for _, a := range w.Concerns.Anomalies {
 		clauses = append(clauses, a.clause())
@@ -55,7 +76,12 @@ func (w writer) describeConcerns(regressions []Regression) string {
 		clauses = append(clauses, f.String())
 	}
 	if len(regressions) > 0 {
-		clauses = append(clauses, w.describeRegressions(regressions))
+		text := w.describeRegressions(regressions)
+		if i := slices.IndexFunc(regressions, regressions[0].opposes); i >= 0 && bothSides {
+			bare := w.withoutIntervals()
+			text = bare.describeRegressions(regressions) + ", while " + bare.describeRegressions(regressions[i:])
+		}
+		clauses = append(clauses, text)
 	}
 	return strings.Join(clauses, ", and ")
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/metric"
 )
 
 // open starts a sentence with the finding's scope, which may be empty, and a clause that states it.
@@ -17,24 +18,26 @@ func (f Finding) open(scope, clause string) string {
 
 func (f Finding) manyTied() bool { return f.Outcome == Equivalent && len(f.contenders()) > 2 }
 
-// stateFully states a finding with its ratios, including those of the sides that are behind.
+// stateFully states a finding with at most two ratios, and names the sides that are behind.
 func (w writer) stateFully(f Finding) string {
 	leader, steady := f.leader()
 	switch {
 	case f.Outcome == Differs:
-		return w.stateLead(leader, f.standings(anyRatio))
+		return w.stateWin(f)
 	case f.Outcome == Inconclusive && f.atCeiling():
 	case f.Outcome == Inconclusive && steady:
-		measured := w.withoutExplanation().stateLead(leader, f.standings(notBehind))
-		return f.obstacle() + " to decide; as measured, " + measured + w.stateTrailing(f)
+		contenders := f.standings(notBehind)
+		trailing := w.tersely().stateTrailing(f, len(contenders) == 1)
+		w.terse = trailing != ""
+		return f.obstacle() + " to decide; as measured, " + w.stateLead(leader, contenders) + trailing
 	case f.Outcome == Inconclusive:
 		text := w.stateBriefly(f)
 		if ratios := pool(f.standings(notBehind)); len(ratios) > 0 && allKnown(ratios) {
 			text += ": they measured up to " + slices.MaxFunc(ratios, byValue).Factor() + " apart, and the order varies"
 		}
-		return text + w.stateTrailing(f)
+		return text + w.tersely().stateTrailing(f, true)
 	}
-	return w.stateBriefly(f) + w.stateTrailing(f)
+	return w.stateBriefly(f) + w.stateTrailing(f, true)
 }
 
 // stateBriefly states a finding about the leading sides only.
@@ -90,7 +93,7 @@ func (f Finding) obstacle() string {
 
 // stateTrailing returns a clause that names the sides that are behind in every case of the
 // finding, or "". The finding is undecided or tied.
-func (w writer) stateTrailing(f Finding) string {
+func (w writer) stateTrailing(f Finding, withRatio bool) string {
 	contenders := f.contenders()
 	behind := slices.DeleteFunc(f.standings(Ratio.Behind), func(s standing) bool { return slices.Contains(contenders, s.side) })
 	ratios := pool(behind)
@@ -101,7 +104,23 @@ func (w writer) stateTrailing(f Finding) string {
 	if len(behind) > 1 {
 		subject = fmt.Sprintf("the other %d are", len(behind))
 	}
-	return fmt.Sprintf("; %s %s behind%s", subject, formatFactors(ratios...), w.formatInterval(ratios...))
+	return "; " + join(" ", subject, textIf(withRatio, w.factors(ratios...)), "behind")
+}
+
+// stateWin states a finding that has a leader. It calls the leader the best only if no side was
+// set apart from the ranking, because that side may be better.
+func (w writer) stateWin(f Finding) string {
+	leader, _ := f.leader()
+	rivals := f.standings(anyRatio)
+	setApart := slices.ContainsFunc(f.Cases, func(c Case) bool { return c.Incomparable || len(c.Outsiders) > 0 })
+	if len(rivals) == 1 || setApart || !allKnown(pool(rivals)) {
+		return w.stateLead(leader, rivals)
+	}
+	ahead := textIf(w.metricOf(f.Cases[0]).Better != metric.Higher, "ahead of")
+	name, ratios := w.poolOthers(rivals[1:])
+	w = w.tersely()
+	return fmt.Sprintf("%s %s: %s and %s", w.Sides[leader], w.words.Leads,
+		join(" ", w.factors(rivals[0].ratios...), ahead, w.Sides[rivals[0].side]), join(" ", w.factors(ratios...), ahead, name))
 }
 
 // stateLead compares a side with its rivals. If there are more than two rivals, it names only
@@ -111,13 +130,18 @@ func (w writer) stateLead(side int, rivals []standing) string {
 		return w.Sides[side] + " " + w.words.Leads
 	}
 	var rest string
-	if others := rivals[1:]; len(others) > 0 {
-		name, ratios := w.Sides[others[0].side], pool(others)
-		if len(others) > 1 {
-			name = fmt.Sprintf("the other %d", len(others))
-		}
+	if len(rivals) > 1 {
+		w = w.tersely()
+		name, ratios := w.poolOthers(rivals[1:])
 		rest = " and " + w.compareWith(name, ratios...)
-		w.explained = w.explained || span(ratios).lacksRepeats()
 	}
 	return fmt.Sprintf("%s %s %s%s", w.Sides[side], w.words.Verb, w.compareWith(w.Sides[rivals[0].side], rivals[0].ratios...), rest)
+}
+
+// poolOthers names one rival or counts several, and returns their ratios.
+func (w writer) poolOthers(others []standing) (name string, ratios []Ratio) {
+	if len(others) == 1 {
+		return w.Sides[others[0].side], others[0].ratios
+	}
+	return fmt.Sprintf("the other %d", len(others)), pool(others)
 }

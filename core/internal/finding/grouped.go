@@ -37,18 +37,19 @@ func (g Grouped) undecided(s *Summary) bool { return g.Findings(s)[0].Outcome ==
 
 func (g Grouped) headline(w writer) string {
 	f := g.Findings(w.Summary)[0]
-	return f.open(w.groupScope(f.Cases, g.Cases), w.forCases(f.Cases).stateBriefly(f))
+	return w.qualifyHeadline(f.open(w.groupScope(f.Cases, g.Cases), w.forHeadline().forCases(f.Cases).stateBriefly(f)))
 }
 
-func (g Grouped) sentences(w writer) (all []string) {
+func (g Grouped) statements(w writer) []Statement {
+	var all []string
 	for _, f := range g.Findings(w.Summary) {
-		all = append(all, f.open(w.groupScope(f.Cases, g.Cases), w.forCases(f.Cases).stateFully(f)))
+		all = append(all, f.open(w.groupScope(f.Cases, g.Cases), w.withoutIntervals().forCases(f.Cases).stateFully(f)))
 	}
-	all[0] = w.qualify(all[0])
+	all = slices.Insert(all, 1, w.stateUncovered())
 	if g.Opening != nil {
 		all = slices.Insert(all, 0, Capitalize(g.Opening.clause()))
 	}
-	return append(all, stateOmitted(g.Omitted)...)
+	return withoutTopics(append(all, stateOmitted(g.Omitted)...)...)
 }
 
 // metricOf returns the metric by which a case is ranked.

@@ -1,6 +1,9 @@
 package finding
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // Matrix is the claim about a workload in which at least two of store, nodes and threads vary.
 type Matrix struct {
@@ -8,6 +11,7 @@ type Matrix struct {
 	Stores        *Case    // the overall ranking, if the first effect is that of the stores
 	Best          string   // the store that comes first
 	Cells, Rounds int
+	SharedCores   int // of the one machine that ran all nodes; 0 if there were several, or it is unknown
 
 	// The effects omit these.
 	Missing     []Position  // the cells without a complete run
@@ -102,12 +106,71 @@ func (m Matrix) StatedRatios(e Effect) []Ratio {
 
 func (m Matrix) overall() Finding { return Finding{m.Stores.Outcome(), []Case{*m.Stores}} }
 
-// dependsOnSetup reports whether each of two stores leads in some cells, and neither overall.
-func (m Matrix) dependsOnSetup() bool {
-	e := m.Effects[0]
-	return len(e.Reversals()) > 1 && len(e.Pairs) == 1 && m.Stores.Outcome() != Differs
+// Contradictions returns the departures that reverse the claim about an effect: one that opposes
+// the claimed order or tie, or two that oppose each other where there is no overall order. A
+// departure among the stores that do not lead contradicts nothing that was claimed.
+func (m Matrix) Contradictions(e Effect) []Pair {
+	claimed := []Pair{e.Widest()}
+	if e.Dimension == Stores {
+		claimed = slices.DeleteFunc(slices.Clone(e.Pairs), func(p Pair) bool {
+			return p.Ahead != m.Best && p.Behind != m.Best || p.Incomparable != "" && !m.Stores.Incomparable
+		})
+	}
+	decided := e.Dimension != Stores || m.Stores.Outcome() == Differs
+	var brokenTie []Pair
+	for _, d := range e.Departures {
+		i := slices.IndexFunc(claimed, func(p Pair) bool { return d.Matches(p) || d.Mirrors(p) })
+		if i < 0 || !d.Ratio.Behind() {
+			continue
+		}
+		opposite := slices.IndexFunc(e.Departures, func(o Pair) bool { return o.Reversed && o.Mirrors(d) })
+		switch overall := claimed[i].Ratio; {
+		case overall.Behind():
+			if d.Reversed && decided {
+				return []Pair{d}
+			}
+		case opposite >= 0:
+			return []Pair{d, e.Departures[opposite]}
+		case e.Dimension == Stores && m.Stores.Outcome() == Equivalent && brokenTie == nil:
+			brokenTie = []Pair{d}
+		}
+	}
+	return brokenTie
+}
+
+// shownPairs returns the pairs that a table shows. The pairs of the best store come first.
+func (m Matrix) shownPairs(e Effect) []Pair {
+	if e.Dimension != Stores {
+		return e.Pairs
+	}
+	var withBest, others []Pair
+	for _, p := range e.Pairs {
+		if p.Ahead == m.Best || p.Behind == m.Best {
+			withBest = append(withBest, p)
+		} else if len(e.Values) <= MostPaired {
+			others = append(others, p)
+		}
+	}
+	for _, pairs := range [][]Pair{withBest, others} {
+		slices.SortStableFunc(pairs, func(a, b Pair) int { return cmp.Compare(a.Ratio.Value, b.Ratio.Value) })
+	}
+	return append(withBest, others...)
+}
+
+// mainExceptions returns the departures that a table shows: those that qualify the effect, or
+// else the largest.
+func (m Matrix) mainExceptions(e Effect) (shown []Pair) {
+	for _, p := range slices.Concat(m.Contradictions(e), m.Qualifiers(e)) {
+		if !slices.Contains(shown, p) {
+			shown = append(shown, p)
+		}
+	}
+	if len(shown) == 0 && len(e.Departures) > 0 {
+		return e.Departures[:1]
+	}
+	return shown
 }
 
 func (m Matrix) undecided(*Summary) bool {
-	return m.Stores != nil && m.Stores.Outcome() == Inconclusive && !m.dependsOnSetup()
+	return m.Stores != nil && m.Stores.Outcome() == Inconclusive && len(m.Contradictions(m.Effects[0])) < 2
 }

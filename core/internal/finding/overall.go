@@ -31,7 +31,7 @@ const (
 // in a matrix without a reversed order.
 func (s *Summary) Standing(cases []Case) Standing {
 	if m, is := s.Claim.(Matrix); is {
-		if len(m.Effects[0].Reversals()) > 0 {
+		if len(m.Contradictions(m.Effects[0])) > 0 {
 			return Standing{State: StateSplit}
 		}
 		if m.Stores != nil {

@@ -2,7 +2,7 @@ package finding
 
 import (
 	"fmt"
-	"strings"
+	"slices"
 
 	"github.com/benchctl/benchctl/core/format"
 )
@@ -24,55 +24,63 @@ func (r Ranked) Main() Finding { return Group(r.Cases)[0] }
 func (r Ranked) undecided(*Summary) bool { return r.Main().Outcome == Inconclusive }
 
 func (r Ranked) headline(w writer) string {
-	f := r.Main()
-	text := f.open(w.scope(f.Cases, r.Cases).text, w.stateBriefly(f))
+	findings := Group(r.Cases)
+	main := findings[0]
+	scope := w.scope(main.Cases, r.Cases).text
+	reversal := slices.IndexFunc(findings[1:], func(f Finding) bool { return f.Outcome == Differs })
+	if main.Outcome != Differs || reversal < 0 {
+		return w.qualifyHeadline(main.open(scope, w.forHeadline().stateBriefly(main)) + r.stateUnrecovered())
+	}
+	// Another side leads in other cases. Each side gets one ratio, which leaves none for regressions.
+	other, terse := findings[1+reversal], w.tersely()
+	text := main.open(scope, terse.stateBriefly(main)) + "; " + w.scope(other.Cases, r.Cases).text + ", " + terse.stateBriefly(other)
+	return text + r.stateUnrecovered() + prefix(", but ", w.describeConcerns(nil, false))
+}
+
+func (r Ranked) stateUnrecovered() string {
 	switch names := r.Unrecovered; {
 	case len(names) == 0:
-		return text
+		return ""
 	case listable(len(names), names[0]):
-		return text + "; " + List(names) + " did not recover within the run"
+		return "; " + List(names) + " did not recover within the run"
 	default:
-		return text + "; no recovery within the run in " + format.Count(len(names), "case")
+		return "; no recovery within the run in " + format.Count(len(names), "case")
 	}
 }
 
-// sentences gives the main finding in full, and the other findings briefly.
-func (r Ranked) sentences(w writer) []string {
-	findings := Group(r.Cases)
-	main, rest := findings[0], r.stateOthers(w, findings[1:])
+// statements gives the main finding in full, and the other findings briefly.
+func (r Ranked) statements(w writer) []Statement {
+	findings, bare := Group(r.Cases), w.withoutIntervals()
+	main := findings[0]
 	where := w.scope(main.Cases, r.Cases)
-	if r.Opening == nil {
-		return nonEmpty(w.qualify(main.open(where.withSize(w.Size), w.stateFully(main))), Capitalize(rest))
+	opening, scope := "", where.withSize(w.Size)
+	if r.Opening != nil {
+		opening, scope = Capitalize(join(", ", w.Size.String(), r.Opening.clause())), where.text
 	}
-	return []string{
-		Capitalize(join(", ", w.Size.String(), r.Opening.clause())),
-		w.qualify(join("; ", main.open(where.text, w.stateFully(main)), rest)),
-	}
+	all := append([]string{opening, main.open(scope, bare.stateFully(main))}, r.stateOthers(bare, findings[1:])...)
+	return withoutTopics(slices.Concat(all, []string{w.stateUncovered()}, stateOmitted(r.Omitted))...)
 }
 
-// stateOthers states the remaining findings in one clause each. If several of these findings
-// have a leader, they share the single clause "others lead".
-func (r Ranked) stateOthers(w writer, findings []Finding) string {
-	var clauses []string
+// stateOthers states the remaining findings in one sentence each. If many of them have a leader,
+// these share one sentence.
+func (r Ranked) stateOthers(w writer, findings []Finding) (sentences []string) {
 	var led []Case
-	leaders := 0
+	var leaders []int
 	for _, f := range findings {
 		if f.Outcome == Differs {
-			leaders, led = leaders+1, append(led, f.Cases...)
+			leaders, led = append(leaders, f.Cases[0].Leader), append(led, f.Cases...)
 		}
 	}
-	if leaders > 1 {
-		clauses = append(clauses, w.scope(led, r.Cases).text+", others lead")
+	many := len(leaders) > mostNamed
+	if many {
+		sentences = append(sentences, Capitalize(w.scope(led, r.Cases).text+", the lead goes to "+w.nameSides(leaders)))
 	}
 	for _, f := range findings {
-		if f.Outcome != Differs || leaders == 1 {
-			clauses = append(clauses, w.scope(f.Cases, r.Cases).text+", "+w.stateBriefly(f))
+		if f.Outcome != Differs || !many {
+			sentences = append(sentences, Capitalize(w.scope(f.Cases, r.Cases).text+", "+w.stateBriefly(f)))
 		}
 	}
-	if len(r.Omitted) > 0 {
-		clauses = append(clauses, fmt.Sprintf("the comparison omits %s (%s)%s", r.Omitted[0].Name, r.Omitted[0].Reason, countOthers(r.Omitted)))
-	}
-	return strings.Join(clauses, "; ")
+	return sentences
 }
 
 // stateOmitted returns a sentence about the omissions, if there are any.

@@ -73,6 +73,15 @@ func formatFactors(ratios ...Ratio) string {
 	return atLeast(ratios...) + least + " to " + most
 }
 
+// factors is like formatFactors, but a terse writer gives only the lower end of a range.
+func (w writer) factors(ratios ...Ratio) string {
+	least := slices.MinFunc(ratios, byValue)
+	if text := formatFactors(ratios...); !w.terse || text == formatFactors(least) {
+		return text
+	}
+	return "at least " + least.Factor()
+}
+
 // atLeast returns the words that precede the ratios if a higher ceiling could widen the lead.
 func atLeast(ratios ...Ratio) string {
 	return textIf(slices.ContainsFunc(ratios, func(r Ratio) bool { return r.AtCeiling && r.Outcome == Differs }), "at least ")
@@ -80,7 +89,7 @@ func atLeast(ratios ...Ratio) string {
 
 // compareWith formats a comparison such as "1.38× as fast as b (95 % CI 1.13 to 1.68)".
 func (w writer) compareWith(other string, ratios ...Ratio) string {
-	return fmt.Sprintf("%s %s %s%s", formatFactors(ratios...), w.words.Than, other, w.formatInterval(ratios...))
+	return fmt.Sprintf("%s %s %s%s", w.factors(ratios...), w.words.Than, other, w.formatInterval(ratios...))
 }
 
 // formatInterval formats, in parentheses, the range that holds the ratios' confidence intervals.
@@ -89,7 +98,7 @@ func (w writer) formatInterval(ratios ...Ratio) string {
 	switch {
 	case w.bare, all.AtCeiling:
 		return ""
-	case all.lacksRepeats() && !w.explained:
+	case all.lacksRepeats():
 		return " (too few repeats for a confidence interval)"
 	case !all.Bounded():
 		return ""

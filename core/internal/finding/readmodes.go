@@ -39,19 +39,21 @@ func (m ReadMode) name() string {
 }
 
 func (r ReadModes) headline(w writer) string {
-	return r.stateCase(w, slices.MaxFunc(r.Cases, func(a, b ReadModeCase) int { return cmp.Compare(a.Side.Stale.Worst(), b.Side.Stale.Worst()) }))
+	stalest := slices.MaxFunc(r.Cases, func(a, b ReadModeCase) int { return cmp.Compare(a.Side.Stale.Worst(), b.Side.Stale.Worst()) })
+	return w.qualifyHeadline(r.stateCase(w, stalest))
 }
 
-func (r ReadModes) sentences(w writer) (all []string) {
+func (r ReadModes) statements(w writer) []Statement {
+	var all []string
 	const mostSentences = 6
 	for _, c := range r.Cases[:min(len(r.Cases), mostSentences)] {
 		all = append(all, r.stateCase(w, c))
 	}
-	all[0] = w.qualify(all[0])
+	all = slices.Insert(all, 1, w.stateUncovered())
 	if more := len(r.Cases) - mostSentences; more > 0 {
 		all = append(all, "The tables have "+format.Count(more, "more case"))
 	}
-	return append(all, stateOmitted(r.Omitted)...)
+	return withoutTopics(append(all, stateOmitted(r.Omitted)...)...)
 }
 
 func (r ReadModes) stateCase(w writer, c ReadModeCase) string {

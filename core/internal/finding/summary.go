@@ -32,10 +32,26 @@ type Summary struct {
 
 // Claim is the main finding: [Ranked], [Grouped], [Matrix], [Anomaly], [ReadModes] or [Unranked].
 type Claim interface {
-	// headline states the claim briefly, without a full stop.
+	// headline states the claim briefly, with the concerns that contradict it and without a full stop.
 	headline(writer) string
-	// sentences states the claim in full, with the summary's concerns and without full stops.
-	sentences(writer) []string
+	// statements states the claim in full, with the summary's concerns and without full stops. It may
+	// return empty statements.
+	statements(writer) []Statement
+}
+
+// Statement is a finding in one sentence, which has one claim and at most two ratios.
+type Statement struct {
+	Topic string // empty unless the claim is about a matrix
+	Text  string
+}
+
+// withoutTopics turns sentences into statements.
+func withoutTopics(sentences ...string) []Statement {
+	all := make([]Statement, len(sentences))
+	for i, text := range sentences {
+		all[i].Text = text
+	}
+	return all
 }
 
 // ranking is a [Claim] that orders the sides.
@@ -44,9 +60,9 @@ type ranking interface{ undecided(*Summary) bool }
 // writer puts the findings of a summary into words.
 type writer struct {
 	*Summary
-	words     metric.Phrases
-	bare      bool // omit confidence intervals
-	explained bool // the sentence already says why there is no confidence interval
+	words metric.Phrases
+	bare  bool // omit confidence intervals
+	terse bool // give one ratio in place of a range, because the sentence has another ratio
 }
 
 func (s *Summary) writer() writer { return writer{Summary: s, words: s.Metric.Phrasing()} }
@@ -56,34 +72,44 @@ func (w writer) withoutIntervals() writer {
 	return w
 }
 
-func (w writer) withoutExplanation() writer {
-	w.explained = true
+func (w writer) tersely() writer {
+	w.terse = true
 	return w
 }
 
 // Headline states the claim and its concerns without confidence intervals or a full stop.
-func (s *Summary) Headline() string { return s.writer().withoutIntervals().headline() }
+func (s *Summary) Headline() string { return s.Claim.headline(s.writer().withoutIntervals()) }
 
-// Brief is the headline as a sentence, with confidence intervals.
-func (s *Summary) Brief() string { return s.writer().headline() + "." }
-
-func (w writer) headline() string {
-	return w.Claim.headline(w) + prefix(", but ", w.describeConcerns(w.Concerns.Regressions))
-}
-
-// Sentences states all findings in full.
-func (s *Summary) Sentences() []string {
-	sentences := s.Claim.sentences(s.writer())
+// Statements states all findings in full. It returns nil if there is no claim.
+func (s *Summary) Statements() []Statement {
+	if s.Claim == nil {
+		return nil
+	}
+	all := slices.DeleteFunc(s.Claim.statements(s.writer()), func(st Statement) bool { return st.Text == "" })
 	for _, a := range s.Absent {
-		sentences = append(sentences, a.sentence())
+		all = append(all, Statement{Text: a.sentence()})
 	}
 	if s.Stopping != nil {
-		sentences = append(sentences, s.Stopping.sentence())
+		all = append(all, Statement{Text: s.Stopping.sentence()})
 	}
-	for i := range sentences {
-		sentences[i] += "."
+	for i := range all {
+		all[i].Text += "."
+	}
+	return all
+}
+
+// Sentences returns the texts of the statements.
+func (s *Summary) Sentences() (sentences []string) {
+	for _, st := range s.Statements() {
+		sentences = append(sentences, st.Text)
 	}
 	return sentences
+}
+
+// Decided reports whether the claim orders the sides, or shows that the best are tied.
+func (s *Summary) Decided() bool {
+	claim, ranks := s.Claim.(ranking)
+	return ranks && !claim.undecided(s)
 }
 
 // Undecided reports whether the claim is that the best side could not be determined.

@@ -19,10 +19,12 @@ const (
 	NoCommonCase
 )
 
-func (u Unranked) headline(w writer) string { return w.nameSeries(u.Opening.clause()) }
+func (u Unranked) headline(w writer) string {
+	return w.qualifyHeadline(w.nameSeries(u.Opening.clause()))
+}
 
-func (u Unranked) sentences(w writer) []string {
-	text := u.headline(w)
+func (u Unranked) statements(w writer) []Statement {
+	text := w.nameSeries(u.Opening.clause())
 	var reason string
 	switch u.Reason {
 	case NoSides:
@@ -34,5 +36,5 @@ func (u Unranked) sentences(w writer) []string {
 	case NoCommonCase:
 		reason = "no two setups have a comparable " + w.words.Noun
 	}
-	return nonEmpty(w.qualify(text), prefix("Nothing is ranked, because ", reason))
+	return withoutTopics(text, w.stateUncovered(), prefix("Nothing is ranked, because ", reason))
 }
