@@ -24,7 +24,7 @@ dist:
 demo: build
 	rm -rf $(DEMO) && mkdir -p $(DEMO)
 	bin/benchctl run create-set-delete --store etcd,nats,raftembed --option raftembed.placement=processes \
-		--nodes 1,3 --threads 1,4,16 --paired --repeat 5 --warmup 2s --duration 300ms --archive $(DEMO)/benchctl.db
+		--nodes 1,3 --threads 1,16 --paired --repeat 5 --warmup 2s --duration 1s --archive $(DEMO)/benchctl.db
 	bin/benchctl report --archive $(DEMO)/benchctl.db -o $(DEMO)/report
 
 # The tests that need only Go and a C compiler. PACKAGES narrows them, and RACE=1 tests the
