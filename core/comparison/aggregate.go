@@ -47,6 +47,7 @@ type Measured struct {
 	designs map[int64]runDesign // by run
 	// unaggregated omits series, estimates and caveats. A history forms its own series.
 	unaggregated bool
+	listed       bool // the selection names experiments or runs
 }
 
 // Of computes a comparison.
@@ -54,10 +55,11 @@ func Of(m Measured) (*Comparison, error) {
 	m.Runs = alignPublished(m.Runs)
 	runs := make([]*Run, len(m.Runs))
 	at := make(map[int64]*Run, len(runs))
-	decoder, machines, configured := newDecoder(), machineNumbers(m.Environments), configurations{}
+	environments := withoutBootNoise(m.Environments)
+	decoder, machines, configured := newDecoder(), machineNumbers(environments), configurations{}
 	unknownHost := &history.Host{}
-	hosts := make(map[int64]*history.Host, len(m.Environments))
-	for id, e := range m.Environments {
+	hosts := make(map[int64]*history.Host, len(environments))
+	for id, e := range environments {
 		hosts[id] = history.HostOf(e)
 	}
 	servers := defineServerMetrics(m.Metrics, m.servers)
@@ -153,6 +155,9 @@ func Of(m Measured) (*Comparison, error) {
 		}
 		load := loads[i]
 		load.selected = g.Rows
+		if load.united == "" && selection.Varies(load.Runs, "experiment") {
+			load.mixture = &mixture{input: &m, subsets: map[string]*Workload{}}
+		}
 		load.LeftOut, load.computed = messages(left), ranked(unsettled(load), load.computed, left)
 		intervals = intervals.and(counted[i])
 		if n := len(c.Workloads); n > 0 && c.Workloads[n-1].Name == load.Name && c.Workloads[n-1].Version == load.Version {

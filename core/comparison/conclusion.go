@@ -176,21 +176,3 @@ func (r Ranking) agrees(other Ranking) bool {
 		return a.side == b.side && max(a.Ratio.Value/b.Ratio.Value, b.Ratio.Value/a.Ratio.Value) <= apart
 	})
 }
-
-// Overall returns one sentence that counts the workloads by their conclusion. A side leads
-// in a workload only if it is significantly ahead in every case, or overall in a matrix without a
-// reversed order, and the results are valid.
-func (c *Comparison) Overall() string {
-	var all []finding.Standing
-	for _, l := range c.Workloads {
-		if s := l.Summarize(); len(s.Invalid) > 0 {
-			all = append(all, finding.Standing{State: finding.StateInvalid})
-		} else {
-			all = append(all, finding.Of(s).Standing(plainCases(s.Ranking)))
-		}
-	}
-	for range c.failed {
-		all = append(all, finding.Standing{State: finding.StateFailed})
-	}
-	return finding.Overall(all)
-}

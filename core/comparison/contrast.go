@@ -100,8 +100,11 @@ func (c *Comparison) contrasts(base string) ([]*Differences, error) {
 		for _, s := range sides {
 			names = append(names, s.Name)
 		}
-		found = moveToFront(sides, base) || found
-		all = append(all, compareSides(l, sides, []string{key}))
+		baseline := ""
+		if moveToFront(sides, base) {
+			found, baseline = true, base
+		}
+		all = append(all, compareSides(l, sides, []string{key}).splitAs(splitByDefault, baseline))
 	}
 	if !found {
 		slices.Sort(names)

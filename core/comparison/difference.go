@@ -35,6 +35,9 @@ type Differences struct {
 	absent []*Differences // see noteAbsent
 
 	primaryOnly bool // see Workload.judgePrimary
+	split       split
+	gated       bool    // Judge was given thresholds
+	askedMargin float64 // the margin that Judge was given, or 0
 	index       *caseIndex
 }
 

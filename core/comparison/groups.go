@@ -71,7 +71,7 @@ func (r *Run) clients(phase, name string) (record.Group, bool) {
 // seriesKeysOf returns the keys that distinguish the series among runs. The thread count of
 // a run with groups follows from its parameters, so it distinguishes nothing.
 func seriesKeysOf(runs []*Run) []string {
-	keys := selection.Series(onePerConfiguration(runs))
+	keys := slices.DeleteFunc(selection.Series(onePerConfiguration(runs)), func(key string) bool { return key == pluginKey })
 	if slices.ContainsFunc(runs, (*Run).Grouped) && selection.Varies(runs, "threads") {
 		return slices.DeleteFunc(keys, func(key string) bool { return key == "threads" })
 	}

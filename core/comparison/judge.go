@@ -114,6 +114,10 @@ func Judge(all []*Differences) int { return Criteria{}.Judge(all) }
 func (k Criteria) Judge(all []*Differences) (tests int) {
 	for _, d := range all {
 		d.Margin = cmp.Or(k.Margin, d.plannedMargin(), stats.DefaultMargin)
+		d.askedMargin, d.gated = k.Margin, len(k.Thresholds) > 0
+		if l := d.Workload; l != nil && l.Summary != nil && l.Summary.asked == d {
+			l.Summary.asked = nil // it is outdated
+		}
 	}
 	thresholds, gated := k.tests(all), map[*Cell]bool{}
 	level := gateLevel(thresholds)

@@ -216,8 +216,8 @@ func TestMatrixSafeguards(t *testing.T) {
 		}), func(s *comparison.Summary) bool { return len(s.Invalid) > 0 }},
 		"whole experiments add their rounds": {changed(base, func(r *record) { r.Experiment, r.Repeat = int64(1+r.Repeat/3), r.Repeat%3 }),
 			func(s *comparison.Summary) bool { return s.Matrix.Rounds == 6 && s.Matrix.Omissions == "" }},
-		"an experiment on one store adds no round": {slices.Concat(base, changed(without(func(r record) bool { return r.Store != "s0" }), func(r *record) {
-			r.Run, r.Experiment, r.Throughput = r.Run+1000, 2, 9*r.Throughput
+		"more repeats of one store add no round": {slices.Concat(base, changed(without(func(r record) bool { return r.Store != "s0" }), func(r *record) {
+			r.Run, r.Repeat, r.Throughput = r.Run+1000, r.Repeat+100, 9*r.Throughput
 		})), func(s *comparison.Summary) bool {
 			return s.Matrix.Rounds == 6 && s.Matrix.Omissions != "" && math.Abs(s.Matrix.Findings[0].Ratios[0].Ratio.Value-2) < 0.1
 		}},
@@ -227,7 +227,7 @@ func TestMatrixSafeguards(t *testing.T) {
 				return caseByCase(s) && !slices.ContainsFunc(s.Differences.Compared(), func(c comparison.Compared) bool { return c.Difference.Paired })
 			}},
 		"a missing operation": {without(func(r record) bool { return r.Store == "s0" && r.Op == "set" }), caseByCase},
-		"no shared rounds":    {changed(base, func(r *record) { r.Experiment = int64(r.Nodes) }), caseByCase},
+		"no shared rounds":    {changed(base, func(r *record) { r.Repeat += 100 * r.Nodes }), caseByCase},
 		"a parameter varies":  {changed(base, func(r *record) { r.Params = map[string]string{"size": fmt.Sprint(r.Threads)} }), caseByCase},
 	} {
 		t.Run(name, func(t *testing.T) {

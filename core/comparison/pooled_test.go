@@ -21,7 +21,7 @@ func TestDifferentSetupsGetSeparateRows(t *testing.T) {
 	}{
 		"nothing":             {func(*made) {}, []string{"etcd, 1 node, 10 threads"}},
 		"the data's folder":   {func(r *made) { r.Folder = "tmpfs" }, []string{"etcd, 1 node, 10 threads, filesystem ext4", "etcd, 1 node, 10 threads, filesystem tmpfs"}},
-		"the binary":          {func(r *made) { r.Plugin = "fedcba98765432" }, []string{"etcd, 1 node, 10 threads, plugin 0123456789ab", "etcd, 1 node, 10 threads, plugin fedcba987654"}},
+		"the binary":          {func(r *made) { r.Plugin = "fedcba98765432" }, []string{"etcd, 1 node, 10 threads"}},
 		"the machine":         {func(r *made) { r.Machine = "Baker" }, []string{"etcd, 1 node, 10 threads, machine 1", "etcd, 1 node, 10 threads, machine 2"}},
 		"the store's version": {func(r *made) { r.StoreVersion = "3.4" }, []string{"etcd, 1 node, 10 threads, store-version 3.6", "etcd, 1 node, 10 threads, store-version 3.4"}},
 		"an option":           {func(r *made) { r.Options = map[string]string{"sync": "no"} }, []string{"etcd, 1 node, 10 threads", "etcd, 1 node, 10 threads, sync no"}},

@@ -160,6 +160,7 @@ func Select(ctx context.Context, from Source, e *selection.Expression, needs Nee
 // only to filter their operations.
 func Again(ctx context.Context, from Source, ids []int64, e *selection.Expression, needs Needs) (*Comparison, error) {
 	of := Measured{Latency: needs.Latency, Lost: slices.Contains(e.Keys(), selection.Lost), Alike: needs.Alike}
+	of.listed = slices.Contains(e.Keys(), "experiment") || slices.Contains(e.Keys(), "run")
 	if e.OfOperations() {
 		of.Keep = rowsOf(e)
 	}

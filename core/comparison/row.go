@@ -71,6 +71,10 @@ const workloadHash = "workload-sha256"
 // hold results from many dates.
 const Occasion = "occasion"
 
+// pluginKey identifies a build of a plugin. It can be selected and compared, but a rebuilt plugin
+// does not start a new series.
+const pluginKey = "plugin"
+
 // loadKey is an internal key that identifies a workload without its faults.
 const loadKey = "load"
 
@@ -132,7 +136,7 @@ func (r *Run) Value(key string) string {
 		return strings.Join(r.Setup.Without, "+")
 	case "promised":
 		return string(r.reads())
-	case "plugin":
+	case pluginKey:
 		return r.PluginSHA256[:min(12, len(r.PluginSHA256))]
 	case "machine":
 		return strconv.FormatInt(r.machine, 10)

@@ -81,6 +81,9 @@ func (k Criteria) Versus(ctx context.Context, from Source, a, b *selection.Expre
 	}
 	c.Selection, c.Missing = fmt.Sprintf("(%s) and (%s)", a, b), missing
 	all, err := c.between(a.String(), b.String(), asked, side)
+	for _, d := range all {
+		d.split = splitBySelections
+	}
 	return all, c, err
 }
 
@@ -149,7 +152,7 @@ func (c *Comparison) By(keys []string, base string) ([]*Differences, error) {
 			continue
 		}
 		if len(sides) > 1 {
-			all = append(all, compareSides(l, sides, keys))
+			all = append(all, compareSides(l, sides, keys).splitAs(splitByKeys, base))
 		} else {
 			c.noteExcluded(l.Ref(), l.LeftOut)
 		}

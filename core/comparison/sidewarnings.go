@@ -85,7 +85,7 @@ func warnConfounders(sides []*Side, keys, asked []string) []Caveat {
 		var of []string
 		for _, name := range selection.KeysOf(pair) {
 			key, _ := selection.Lookup(name)
-			if key.Role == selection.Single || slices.Contains(keys, name) || slices.Contains(asked, name) {
+			if !isSetting(name) || slices.Contains(keys, name) || slices.Contains(asked, name) {
 				continue
 			}
 			if baselineValues[name] == nil {
@@ -95,7 +95,7 @@ func warnConfounders(sides []*Side, keys, asked []string) []Caveat {
 			switch {
 			case slices.Equal(a, b):
 				continue
-			case stores && (name == "store" || name == "plugin" || name == "endpoints" || key.Role == selection.Property || slices.Contains(slices.Concat(a, b), "")):
+			case stores && (name == "store" || name == "endpoints" || key.Role == selection.Property || slices.Contains(slices.Concat(a, b), "")):
 				continue // expected to differ between stores
 			case workloads && strings.HasPrefix(name, selection.ParamPrefix) && slices.Contains(slices.Concat(a, b), ""):
 				continue // expected to differ between workloads

@@ -1,6 +1,7 @@
 package comparison
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -46,7 +47,9 @@ type Summary struct {
 	Brief string `json:"-"`
 
 	carrier
-	unlike bool // some sides differ in guarantees or transport
+	of     *Workload    // the basis
+	asked  *Differences // over all selected runs; nil for a default summary
+	unlike bool         // some sides differ in guarantees or transport
 
 	lengthens     bool // Command drops flags that made phases too short
 	extendTo      int  // the repeats to which Command extends the experiment, or 0
@@ -108,14 +111,16 @@ func (c *Comparison) Summarize(judged []*Differences, experiments []record.Exper
 	}
 	for _, l := range c.Workloads {
 		if i := slices.IndexFunc(judged, func(d *Differences) bool { return d.Workload == l }); i >= 0 {
+			l.Summary = nil
 			l.Summary = judged[i].Summarize()
 		} else {
 			l.Summary = l.Summarize()
 		}
-		command := commands[l.Runs[0].Experiment]
+		used := cmp.Or(l.Summary.of, l)
+		command := commands[used.Runs[0].Experiment]
 		other := func(r *Run) bool { return commands[r.Experiment] != command || r.Origin != nil }
-		if n := l.Summary.RepeatsNeeded; l.Summary.needsAdvice() && n <= practicalRepeats && !slices.ContainsFunc(l.Runs, other) {
-			l.Summary.Command = rerun.WithRepeats(rerun.WithoutShort(command, l.tooShort()...), n)
+		if n := l.Summary.RepeatsNeeded; l.Summary.needsAdvice() && n <= practicalRepeats && !slices.ContainsFunc(used.Runs, other) {
+			l.Summary.Command = rerun.WithRepeats(rerun.WithoutShort(command, used.tooShort()...), n)
 			l.Summary.lengthens = l.Summary.Command != rerun.WithRepeats(command, n)
 			l.adviseExtension()
 		}
@@ -162,6 +167,9 @@ func (l *Workload) Summarize() *Summary {
 	if l.Summary != nil {
 		return l.Summary
 	}
+	if part := l.Basis(); part != l {
+		return part.Summarize()
+	}
 	key := l.Contrast()
 	if key == "" {
 		return l.summary(nil)
@@ -183,8 +191,17 @@ func (l *Workload) judgePrimary(sides []*Side, by []string, margin float64) *Dif
 	return d
 }
 
-// Summarize computes the summary of judged differences.
+// Summarize computes the summary of judged differences, from the runs of their [Workload.Basis].
 func (d *Differences) Summarize() *Summary {
+	if s := d.Workload.Summary; s != nil && s.asked == d {
+		return s // it has the advice that Comparison.Summarize added
+	}
+	s := d.judgedOnBasis().summarize()
+	s.asked = d
+	return s
+}
+
+func (d *Differences) summarize() *Summary {
 	l := d.Workload
 	s := l.summary(d)
 	if setup := l.varying()[bySetup]; len(s.Ranking) == 0 && len(setup) > 0 && slices.Equal(d.By, []string{"store"}) {
@@ -210,7 +227,7 @@ func (d *Differences) table(metric string) *Table {
 
 // summary summarizes judged differences, or the workload's series if d is nil.
 func (l *Workload) summary(d *Differences) *Summary {
-	s := &Summary{Workload: l.Ref(), Metric: l.Primary(), Differences: d}
+	s := &Summary{Workload: l.Ref(), Metric: l.Primary(), Differences: d, Basis: l.describeBasis().String(), of: l}
 	caveats := l.Caveats
 	if d != nil {
 		caveats = d.Caveats

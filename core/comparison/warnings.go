@@ -2,15 +2,10 @@ package comparison
 
 import (
 	"fmt"
-	"maps"
 	"math"
-	"slices"
-	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/warning"
 )
@@ -134,78 +129,4 @@ func (m Measured) plannedDurations() func(*Row) time.Duration {
 		}
 		return durations[r.Phase]
 	}
-}
-
-// machineNumbers maps each environment to a machine number. Environments that differ only
-// in their filesystem are the same machine. `known` must hold all environments of the
-// archive.
-func machineNumbers(known map[int64]record.Environment) map[int64]int64 {
-	first, numbers := map[record.Environment]int64{}, map[int64]int64{}
-	for _, id := range slices.Sorted(maps.Keys(known)) {
-		machine := known[id]
-		machine.ID, machine.Filesystem = 0, ""
-		if _, seen := first[machine]; !seen {
-			first[machine] = id
-		}
-		numbers[id] = first[machine]
-	}
-	return numbers
-}
-
-// machineNotes describes each machine that the runs used, including the filesystem of the nodes'
-// data. Machines are numbered if there are several.
-func machineNotes(runs []*Run, known map[int64]record.Environment) []string {
-	machines := selection.GroupBy(runs, "machine")
-	var notes []string
-	for _, machine := range machines {
-		e := known[machine.Rows[0].Environment]
-		note := machineNote(e)
-		switch {
-		case len(machines) > 1:
-			note = "machine " + machine.Values[0] + ": " + note
-		case !e.Known():
-			note = "the machine is " + note
-		}
-		for _, byFilesystem := range selection.GroupBy(machine.Rows, "filesystem") {
-			var times []time.Duration
-			for _, run := range byFilesystem.Rows {
-				if run.Fsync > 0 {
-					times = append(times, run.Fsync)
-				}
-			}
-			if len(times) > 0 {
-				note += fmt.Sprintf("; data directory on %s, where an fsync takes %s", byFilesystem.Values[0], spread(times))
-			}
-		}
-		notes = append(notes, note)
-	}
-	if counts := selection.ValuesOf(onePerConfiguration(runs), "generators"); !slices.Equal(counts, []string{"1"}) && len(runs) > 0 {
-		notes = append(notes, fmt.Sprintf("number of load generators: %s", strings.Join(counts, ", ")))
-	}
-	return notes
-}
-
-// machineNote describes a machine's hardware, limits and kernel.
-func machineNote(e record.Environment) string {
-	if !e.Known() {
-		return "not known"
-	}
-	note := format.Machine(e.CPU, e.Cores, e.MemoryBytes)
-	if limits := format.Limits(e.CPULimit, e.MemoryLimitBytes); limits != "" {
-		note += " (" + limits + ")"
-	}
-	if e.Kernel != "" {
-		note += ", kernel " + e.Kernel
-	}
-	return note
-}
-
-// spread formats the median of some durations, and their range if it is wide.
-func spread(times []time.Duration) string {
-	slices.Sort(times)
-	least, middle, greatest := times[0], times[len(times)/2], times[len(times)-1]
-	if greatest < 2*least {
-		return format.Duration(middle)
-	}
-	return fmt.Sprintf("%s (%s to %s)", format.Duration(middle), format.Duration(least), format.Duration(greatest))
 }

@@ -56,6 +56,9 @@ type Workload struct {
 
 	definition *workload.Definition // nil if it cannot be parsed
 
+	mixture *mixture  // nil unless the runs belong to several experiments; see Workload.Basis
+	whole   *Workload // the workload that this one is a part of, or nil
+
 	extension *Extension // see AdviseExtension
 	totals    []*Row     // see Workload.phaseTotals
 }

@@ -216,7 +216,11 @@ func JudgeGates(ctx context.Context, from *archive.Archive, c *comparison.Compar
 	if c.Verdict != nil && (c.Verdict.Gate != nil || c.Verdict.Capacities != nil) {
 		verdicts[c.Verdict.Experiment] = c.Verdict
 	}
+	workloads := slices.Clone(c.Workloads)
 	for _, l := range c.Workloads {
+		workloads = append(workloads, l.Basis())
+	}
+	for _, l := range workloads {
 		id := l.Runs[0].Experiment
 		if slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Experiment != id }) {
 			continue

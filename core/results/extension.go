@@ -16,9 +16,13 @@ import (
 // experiment that can be extended.
 func (r *Result) adviseExtensions(ctx context.Context, from *archive.Archive, experiments []record.Experiment) {
 	for _, l := range r.Workloads {
-		id := l.Runs[0].Experiment
+		runs := l.Runs
+		if d := l.Summary.Differences; d != nil {
+			runs = d.Workload.Runs
+		}
+		id := runs[0].Experiment
 		at := slices.IndexFunc(experiments, func(e record.Experiment) bool { return e.ID == id })
-		if at < 0 || l.Summary.Command == "" || slices.ContainsFunc(l.Runs, func(run *comparison.Run) bool { return run.Experiment != id }) {
+		if at < 0 || l.Summary.Command == "" || slices.ContainsFunc(runs, func(run *comparison.Run) bool { return run.Experiment != id }) {
 			continue
 		}
 		plan, err := ParsePlan(ctx, from, id, experiments[at].Plan)

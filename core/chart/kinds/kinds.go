@@ -36,6 +36,7 @@ type Kind struct {
 // Make builds the figure for a workload. It fills in the provenance except for Program and
 // Selection.
 func (k Kind) Make(l *comparison.Workload, o Options) (chart.Figure, error) {
+	l = k.charted(l, o)
 	if searches := searchesOf(l, o.Over); k.Name == "sweep" && o.Metric == "" && len(searches) > 0 {
 		f := capacitySweep(l, searches)
 		k.omits, f.Provenance = unrelatedToSteps, provenance(k.Name, l, o, l)
@@ -91,7 +92,7 @@ func (k Kind) Fits(l *comparison.Workload) error {
 // Read reads the per-run data that the kind needs in addition to the comparison.
 func (k Kind) Read(ctx context.Context, from comparison.Detailed, l *comparison.Workload) error {
 	wants := func(i Input) bool { return slices.Contains(k.Needs, i) }
-	return l.Detail(ctx, from, comparison.Wanted{Quantiles: wants(Quantiles), Seconds: wants(Seconds), Moments: wants(Moments), Threads: wants(Threads)})
+	return k.charted(l, Options{}).Detail(ctx, from, comparison.Wanted{Quantiles: wants(Quantiles), Seconds: wants(Seconds), Moments: wants(Moments), Threads: wants(Threads)})
 }
 
 // Input is a type of data that a kind needs. Only the inputs that a kind lists are read.
@@ -231,6 +232,7 @@ func NeedsOf(some ...Kind) comparison.Needs {
 // of these that applies: the steps of a capacity search, fault impact, a sweep of the only parameter that varies, scaling
 // with the thread count, or bars of the primary metrics.
 func Fitting(l *comparison.Workload) (Kind, Options) {
+	l = l.Charted()
 	var swept []string
 	for _, key := range l.Keys {
 		if strings.HasPrefix(key, selection.ParamPrefix) || key == selection.Distance {

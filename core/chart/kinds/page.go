@@ -23,10 +23,11 @@ const (
 // ForPage chooses the charts for a workload's report page, based on what varies between its
 // runs.
 func ForPage(l *comparison.Workload) []Chosen {
+	experiments, setups := len(selection.ValuesOf(l.Runs, "experiment")), len(selection.GroupBy(l.Runs, "store", "nodes", "threads"))
+	l = l.Charted()
 	fitting, options := Fitting(l)
 	varies := func(key string) bool { return selection.Differs(l.Runs, key) }
 	lines := func(key string) int { return len(linesOver(l, key).series) }
-	experiments := len(selection.ValuesOf(l.Runs, "experiment"))
 	matrix := fitting.Name == "threads" && isMatrix(l)
 	findings := matrix && l.Summarize().Matrix.HasFindings()
 	var chosen []Chosen
@@ -44,7 +45,7 @@ func ForPage(l *comparison.Workload) []Chosen {
 		{"tradeoff", fitting.Name == "threads" && lines("threads") <= mostOnPage, Options{Over: "threads"}},
 		{"cdf", len(l.Series) <= mostOnPage, Options{}},
 		{"cost", countWithUsage(l) > 1 && len(l.Series) <= mostOnPage, Options{}},
-		{"history", experiments >= stats.FewestForChanges && experiments <= mostPoints && experiments*len(selection.GroupBy(l.Runs, "store", "nodes", "threads")) <= mostPoints, Options{}},
+		{"history", experiments >= stats.FewestForChanges && experiments <= mostPoints && experiments*setups <= mostPoints, Options{}},
 		{"timeline", len(l.Runs) == 1, Options{}},
 	} {
 		if c.answers {
