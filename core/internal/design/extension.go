@@ -28,10 +28,15 @@ func DecodeExtension(document []byte) (x Extension, err error) {
 func (x Extension) AppendTo(plan []byte) (_ []byte, err error) {
 	var fields map[string]json.RawMessage
 	var runs []json.RawMessage
-	if json.Unmarshal(plan, &fields) != nil || json.Unmarshal(fields["runs"], &runs) != nil || len(runs) != x.First {
+	err = json.Unmarshal(plan, &fields)
+	if err == nil {
+		err = json.Unmarshal(fields["runs"], &runs)
+	}
+	if err != nil || len(runs) != x.First {
 		return nil, errors.New("the extension does not continue the plan's runs")
 	}
-	if fields["runs"], err = json.Marshal(append(runs, x.Runs...)); err != nil {
+	fields["runs"], err = json.Marshal(append(runs, x.Runs...))
+	if err != nil {
 		return nil, err
 	}
 	if x.Secrets != nil {

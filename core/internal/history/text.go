@@ -263,7 +263,8 @@ func (h *History) noteConditions() {
 	if len(marks) > 0 {
 		h.Notes = append(h.Notes, "the search starts again at "+phrase.JoinFew(marks, "; "))
 	}
-	if keys = slices.Compact(slices.Sorted(slices.Values(keys))); len(keys) > 0 {
+	keys = slices.Compact(slices.Sorted(slices.Values(keys)))
+	if len(keys) > 0 {
 		h.Notes = append(h.Notes, "measured side by side, and therefore separate series: the values of "+strings.Join(keys, ", "))
 	}
 }
