@@ -71,7 +71,7 @@ func TestTheHeadlineNamesRegressionsAndFailures(t *testing.T) {
 					c.candidate(r)
 				}
 			})
-			for _, text := range []string{s.Headline, s.Brief, s.Sentences[0]} {
+			for _, text := range []string{s.Headline, s.Brief, strings.Replace(strings.Join(s.Sentences, " "), ". But ", ", but ", 1)} {
 				_, clause, found := strings.Cut(text, ", but ")
 				if found != (c.want != nil) {
 					t.Errorf("got %q", text)
@@ -98,7 +98,7 @@ func TestTheHeadlineNamesARegressionInAMinorityOfCases(t *testing.T) {
 			})
 		}
 	}
-	if s := comparisontest.Workload(t, runs).Summarize(); !strings.Contains(s.Headline, "with 100 threads a is 2.0") {
+	if s := comparisontest.Workload(t, runs).Summarize(); !strings.Contains(s.Headline, "× with 100 threads") {
 		t.Errorf("got %q", s.Headline)
 	}
 }

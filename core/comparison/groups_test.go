@@ -2,7 +2,6 @@ package comparison_test
 
 import (
 	"math"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -66,8 +65,8 @@ func groupedRuns(t *testing.T, sides ...groupedSide) *comparison.Comparison {
 func TestGroupsAreJudgedSeparately(t *testing.T) {
 	c := groupedRuns(t, groupedSide{"a", 2, 1, 6, 100}, groupedSide{"b", 2, 2, 2, 400})
 	l := c.Workloads[0]
-	got := regexp.MustCompile(` \([0-9.]+ % CI[^)]*\)`).ReplaceAllString(strings.Join(l.Summarize().Sentences, " "), " (CI)")
-	want := "For leases, a has 2.00× lower p99 latency than b (CI). For pods, b has 3.00× lower p99 latency than a (CI). For lists, b is 4.00× as fast as a (CI)."
+	got := strings.Join(l.Summarize().Sentences, " ")
+	want := "For leases, a has 2.00× lower p99 latency than b. For pods, b has 3.00× lower p99 latency than a. For lists, b is 4.00× as fast as a."
 	if got != want {
 		t.Errorf("got  %s\nwant %s", got, want)
 	}

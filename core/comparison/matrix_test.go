@@ -126,7 +126,7 @@ func TestMatrixReportsReversedOrder(t *testing.T) {
 			}
 			wantRatio(t, reversed[i], "s0", "s1", 1.3)
 			for _, r := range reversed {
-				if !strings.Contains(s.Headline, r.Where+" "+r.Ahead) || !strings.Contains(s.Sentences[0], r.Where+" "+r.Ahead) {
+				if !strings.Contains(strings.ToLower(s.Headline), r.Where+" "+r.Ahead) || s.Sentences[0] != s.Headline+"." {
 					t.Errorf("the summary omits %+v", r)
 				}
 			}
@@ -134,6 +134,32 @@ func TestMatrixReportsReversedOrder(t *testing.T) {
 				t.Error(overall)
 			}
 		})
+	}
+}
+
+func TestMatrixHeadlineIgnoresAReversalBehindTheLeader(t *testing.T) {
+	records := matrixOf(rand.New(rand.NewPCG(1, 2)), 3, 0.01, func(store, nodes, threads int) float64 {
+		if store == 0 && threads == 16 {
+			return 3 * typical(store, nodes, threads)
+		}
+		return typical(store, nodes, threads)
+	})
+	s := summarizeMatrix(t, records)
+	if f := s.Matrix.Findings[0]; !f.Departures[0].Reversed || strings.Contains(s.Headline, "threads") || s.Headline != f.Headline || len(s.Headline) > 80 {
+		t.Errorf("%q, with %+v", s.Headline, f.Departures)
+	}
+	if overall := comparisontest.Compare(t, records).Overall(); !strings.Contains(overall, "s2 leads") {
+		t.Error(overall)
+	}
+}
+
+func TestMatrixNamesSharedCores(t *testing.T) {
+	local := matrixOf(rand.New(rand.NewPCG(1, 2)), 2, 0.01, typical)
+	external := changed(local, func(r *comparisontest.Record) { r.Endpoints = []string{"a:1", "b:1", "c:1"}[:r.Nodes] })
+	for shared, records := range map[bool][]comparisontest.Record{true: local, false: external} {
+		if got := summarizeMatrix(t, records).Matrix.Findings[1].Headline; !strings.Contains(got, "33 %") || strings.Contains(got, "2 shared cores") != shared {
+			t.Errorf("shared: %t, but the finding is %q", shared, got)
+		}
 	}
 }
 

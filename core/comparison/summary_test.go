@@ -59,16 +59,16 @@ func TestSummarySentences(t *testing.T) {
 		sweep
 		want string
 	}{
-		"two stores":   {sweep{2, 6, one, set, 1e-4, growing, 0}, "On 1 node with 1 thread, s1 is 2.00× as fast as s0 (CI). Both" + same},
-		"eight stores": {sweep{8, 6, []int{1, 3}, []string{"set", "delete"}, 1e-4, growing, 0}, "In all 4 cases with 1 thread, s7 is 1.14× as fast as s6 (CI) and 1.33× to 8.00× as fast as the other 6 (CI). All" + same},
+		"two stores":   {sweep{2, 6, one, set, 1e-4, growing, 0}, "On 1 node with 1 thread, s1 is 2.00× as fast as s0. Both" + same},
+		"eight stores": {sweep{8, 6, []int{1, 3}, []string{"set", "delete"}, 1e-4, growing, 0}, "In all 4 cases with 1 thread, s7 is fastest: 1.14× s6 and at least 1.33× the other 6. All" + same},
 		"tied at one setting": {sweep{2, 6, []int{1, 3}, set, 1e-4, func(store, nodes int) float64 { return 1 + float64(store*(nodes-1))/5 }, 0},
-			"With 3 nodes and 1 thread, s1 is 1.40× as fast as s0 (CI). With 1 node, s1 and s0 are within 5 % of each other in throughput. Both" + same},
+			"With 3 nodes and 1 thread, s1 is 1.40× as fast as s0. With 1 node, s1 and s0 are within 5 % of each other in throughput. Both" + same},
 		"one repeat": {sweep{2, 1, one, set, 0, growing, 0},
 			"On 1 node with 1 thread, too few runs (1 each) to decide; as measured, s1 is 2.0× as fast as s0. Both" + same},
-		"weaker guarantees": {sweep{3, 6, one, set, 1e-4, growing, 1}, "On 1 node with 1 thread, s1 is 2.00× as fast as s0 (CI). As measured, s2 is 1.50× as fast as s1 (CI), but s2 is ranked separately because " +
+		"weaker guarantees": {sweep{3, 6, one, set, 1e-4, growing, 1}, "On 1 node with 1 thread, s1 is 2.00× as fast as s0. As measured, s2 is 1.50× as fast as s1 (CI), but s2 is ranked separately because " +
 			"the guarantees differ (s2: writes acknowledged in memory of a majority; s0 and s1: writes acknowledged after fsync on a majority)."},
 		"only nodes vary": {sweep{1, 6, []int{1, 3}, set, 1e-4, func(_, nodes int) float64 { return 3 / float64(nodes) }, 0},
-			"With 1 thread, s0 with 1 node is 3.00× as fast as s0 with 3 nodes (CI). Both" + same},
+			"With 1 thread, s0 with 1 node is 3.00× as fast as s0 with 3 nodes. Both" + same},
 		"one series": {sweep{1, 6, one, set, 0, growing, 0},
 			"s0, 1 node, 1 thread: the throughput per thread is 1,000/s for set (median of 6 runs). Guarantees: writes acknowledged after fsync on a majority."},
 	} {
@@ -102,7 +102,8 @@ func TestSummaryAgreesWithTables(t *testing.T) {
 		if quick := c.Workloads[0].Summarize(); quick.Text() != summary.Text() {
 			t.Fatalf("the terminal and the report disagree:\n%s\n%s", quick.Text(), summary.Text())
 		}
-		if _, err := json.Marshal(summary); err != nil || len(summary.Sentences) > 2 || len(text) > 450 {
+		if _, err := json.Marshal(summary); err != nil || len(text) > 450 ||
+			slices.ContainsFunc(append(summary.Sentences, summary.Headline), func(s string) bool { return strings.Count(s, "×") > 2 }) {
 			t.Fatalf("%v: %s", err, text)
 		}
 		if same := s.inMemory == 0 || s.inMemory >= s.stores; strings.Contains(summary.Guarantees, "the same") != same || summary.LikeForLike() != same {
@@ -189,7 +190,7 @@ func TestMixedPhaseHasOneRatio(t *testing.T) {
 	for i := range records {
 		records[i].Phase = "mix"
 	}
-	const want = "On 3 nodes with 1 thread, s1 is 2.00× as fast as s0 (9"
+	const want = "On 3 nodes with 1 thread, s1 is 2.00× as fast as s0."
 	if got := comparisontest.Workload(t, records).Summarize().Text(); !strings.HasPrefix(got, want) {
 		t.Errorf("got %s, want %s", got, want)
 	}
@@ -198,10 +199,44 @@ func TestMixedPhaseHasOneRatio(t *testing.T) {
 func TestAdvisesOnlyPracticalNumbersOfRepeats(t *testing.T) {
 	for repeats, want := range map[int]string{
 		100: "A new experiment with about 100 repeats",
-		897: "Settling it would take about 897 repeats: use paired runs",
+		897: "More repeats are unlikely to settle it: use paired runs",
 	} {
 		if got := (&comparison.Summary{RepeatsNeeded: repeats}).Advice(); !strings.HasPrefix(got, want) {
 			t.Errorf("got %q, want %q", got, want)
 		}
+	}
+}
+
+func TestAdviceFitsTheExperiment(t *testing.T) {
+	same := func(int, int) float64 { return 1 }
+	for _, paired := range []bool{false, true} {
+		records := sweep{2, 6, []int{1}, []string{"set"}, 0.5, same, 0}.records(rand.New(rand.NewPCG(1, 2)))
+		s := comparisontest.Workload(t, changed(records, func(r *comparisontest.Record) { r.Paired = paired })).Summarize()
+		s.RepeatsNeeded = 1368
+		if got := s.Advice(); got == "" || strings.Contains(got, "paired") == paired || strings.Contains(got, "368") {
+			t.Errorf("paired: %t: %q", paired, got)
+		}
+	}
+	// One of three stores leads, except in one noisy case.
+	records := sweep{3, 6, []int{1}, []string{"create", "set", "delete"}, 0.2, same, 0}.records(rand.New(rand.NewPCG(1, 2)))
+	s := comparisontest.Workload(t, changed(records, func(r *comparisontest.Record) {
+		if r.Store == "s0" && r.Op != "delete" {
+			r.Throughput *= 5
+		}
+	})).Summarize()
+	if s.RepeatsNeeded == 0 || s.Advice() != "" {
+		t.Errorf("%d repeats are needed, and the advice is %q", s.RepeatsNeeded, s.Advice())
+	}
+}
+
+func TestHeadlineTellsBothSidesOfAReversal(t *testing.T) {
+	records := sweep{2, 6, []int{1}, []string{"create", "set"}, 1e-4, func(int, int) float64 { return 1 }, 0}.records(rand.New(rand.NewPCG(1, 2)))
+	got := comparisontest.Workload(t, changed(records, func(r *comparisontest.Record) {
+		if (r.Store == "s0") == (r.Op == "create") {
+			r.Throughput *= 3
+		}
+	})).Summarize().Headline
+	if !strings.Contains(got, "create, s0 is 3.00×") || !strings.Contains(got, "set, s1 is 3.00×") {
+		t.Error(got)
 	}
 }

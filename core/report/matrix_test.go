@@ -1,12 +1,14 @@
 package report
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
+	"github.com/benchctl/benchctl/core/driver"
 )
 
 func TestPageShowsOneFactorForOneResult(t *testing.T) {
@@ -27,8 +29,8 @@ func TestPageShowsOneFactorForOneResult(t *testing.T) {
 		}
 		conclusion := conclusionOf(all[0].Summarize())
 		details := Verdict(all[0], primaryTable(all[0]))
-		if !strings.Contains(conclusion.Findings[0].Text, "2.40×") || len(conclusion.Findings) != len(threads) || len(conclusion.Ranking.Rows) != 2 ||
-			!slices.Contains(conclusion.Ranking.Rows[1], "fast is 2.40× as fast") || !slices.Contains(details.Rows[0], "fast is 2.40× as fast") {
+		if !strings.Contains(conclusion.Findings[0].Text, "2.40×") || (conclusion.Findings[0].Topic == "Stores") != (len(threads) > 1) ||
+			!strings.Contains(fmt.Sprint(conclusion.Ranking.Rows), "fast is 2.40× as fast") || !slices.Contains(details.Rows[0], "fast is 2.40× as fast") {
 			t.Errorf("%s: %+v\n%+v", name, conclusion, details)
 		}
 		for baseline, gate := range map[string]*comparison.Gate{"fast": nil, "slow": nil, "": {}} {
@@ -46,5 +48,16 @@ func TestPageShowsOneFactorForOneResult(t *testing.T) {
 				t.Errorf("%s, against %q:\n%s", name, baseline, text)
 			}
 		}
+	}
+}
+
+func TestTerminalPrintsTheBasisOnce(t *testing.T) {
+	const basis = "The findings rest on experiment 7."
+	c := comparisontest.Compare(t, measured(6, side{"a", 1, driver.DurableFsync, []int{1}}, side{"b", 2, driver.DurableFsync, []int{1}}))
+	c.Summarize(nil, nil)
+	c.Workloads[0].Summary.Basis = basis
+	var out strings.Builder
+	if err := Print(&out, c); err != nil || strings.Count(out.String(), basis) != 1 {
+		t.Errorf("%v:\n%s", err, &out)
 	}
 }

@@ -91,7 +91,7 @@ func TestReportStartsWithConclusion(t *testing.T) {
 		want    []string // in this order
 	}{
 		"decided": {measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}, side{"c", 1, driver.DurableFsync, one}),
-			[]string{"On 1 node with 10 threads, b is 1.99× as fast as ", "All have the same guarantees", "| set | 1 | b | ", "|  | 2 (tie) | ", "| b is 1.99× as fast | 1.9"}},
+			[]string{"b is fastest: 1.99× ", "All have the same guarantees", "| set | 1 | b | ", "|  | 2 (tie) | ", "| b is 1.99× as fast | 1.9"}},
 		"invalid": {changed(measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}), busy),
 			[]string{"Invalid result", "as fast as a", "> **Do not rely on this result:** other processes used 1.74 of 2 cores (87 %) (in the worst run; 20 runs were affected). Stop the other processes", "| set | 1 | b | "}},
 		"inconclusive": {measured(3, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}),

@@ -225,7 +225,23 @@ func rankingTable(s *comparison.Summary, rankings []comparison.Ranking) Named {
 
 // rankingLegend explains the columns of a ranking.
 func rankingLegend(s *comparison.Summary) string {
-	text := "CI is the confidence interval (95 % or higher)"
+	var levels []float64
+	for _, r := range s.Ranking {
+		for _, e := range r.Entries {
+			if e.Ratio != nil && e.Ratio.Bounded() {
+				levels = append(levels, e.Ratio.Confidence)
+			}
+			for _, other := range e.Others {
+				if other.Ratio.Bounded() {
+					levels = append(levels, other.Ratio.Confidence)
+				}
+			}
+		}
+	}
+	text := "CI is the confidence interval"
+	if len(levels) > 0 {
+		text += " (" + format.Confidence(slices.Min(levels)) + " or higher)"
+	}
 	if s.Matrix.HasFindings() { // the summary's notes are about other ratios
 		text = "Ratios compare individual runs, not the medians. " + text
 	}

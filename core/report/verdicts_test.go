@@ -30,7 +30,7 @@ func TestVerdictsOfAnExperiment(t *testing.T) {
 	} {
 		var got strings.Builder
 		compared := comparisontest.Compare(t, c.records)
-		if err := PrintVerdicts(&got, compared.BetweenSetups(), compared); err != nil || strings.Contains(got.String(), "95 % CI") != c.want || (got.Len() > 0) != c.want { //nolint:staticcheck // the deprecated API must keep working
+		if err := PrintVerdicts(&got, compared.BetweenSetups(), compared); err != nil || strings.Contains(got.String(), "1.4×") != c.want || (got.Len() > 0) != c.want { //nolint:staticcheck // the deprecated API must keep working
 			t.Errorf("%s: %q, %v; want %t", name, got.String(), err, c.want)
 		}
 	}

@@ -138,6 +138,12 @@ func (m Matrix) Contradictions(e Effect) []Pair {
 	return brokenTie
 }
 
+// leadVanishes reports whether the better of two stores leads in some cells, and is tied in others.
+func (m Matrix) leadVanishes(e Effect) bool {
+	named := m.Qualifiers(e)
+	return len(e.Pairs) == 1 && len(named) == 2 && named[0].Ahead == m.Best && named[1].Ratio.Outcome == Equivalent
+}
+
 // shownPairs returns the pairs that a table shows. The pairs of the best store come first.
 func (m Matrix) shownPairs(e Effect) []Pair {
 	if e.Dimension != Stores {

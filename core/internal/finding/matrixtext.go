@@ -85,6 +85,9 @@ func (m Matrix) title(w writer, e Effect) string {
 		return overall.open(e.Scope(), w.stateMeasured(Stores, p)) + " overall, but " + w.stateReversal(Stores, against[0])
 	case len(against) == 1:
 		return overall.open(e.Scope(), w.stateBriefly(overall)) + ", but " + against[0].At.String() + " " + w.stateMeasured(Stores, against[0])
+	case overall.Outcome == Differs && !w.terse && m.leadVanishes(e):
+		lead, tie := m.Qualifiers(e)[0], m.Qualifiers(e)[1]
+		return fmt.Sprintf("%s overall: %s %s, but tied %s", overall.open(e.Scope(), w.stateFully(overall)), lead.Ratio.Factor(), lead.At, tie.At)
 	case overall.Outcome == Differs && (!w.terse || len(m.Stores.Rivals) == 1):
 		return overall.open(e.Scope(), w.stateFully(overall))
 	}

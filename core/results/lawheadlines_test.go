@@ -1,0 +1,134 @@
+package results_test
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/internal/lawtest"
+)
+
+// These laws read the findings as a person would, and check them against the table below them.
+
+var (
+	anyRatio = regexp.MustCompile(`[0-9]×|reach [0-9.]+ %`)
+	// statedPair matches "s0 is 2.0× as fast as s1", also with other verbs, a range or a lower bound.
+	statedPair = regexp.MustCompile(`(s\d) (?:is|has|sustains|resumes writes) (?:at least )?([0-9.,]+×)(?: to [0-9.,]+×)? [^×,;:]*?(s\d|runner-up|,|;|$)`)
+	// statedWin matches "s0 is fastest: 2.0× s1 and 2.1× s2", also with other verbs.
+	statedWin      = regexp.MustCompile(`(s\d) [^:,;×]+: [a-z ]*([0-9.,]+×) [a-z ]*(s\d) and [a-z ]*([0-9.,]+×) [a-z ]*(s\d|\d)`)
+	statedGain     = regexp.MustCompile(`2 threads give ([0-9.,]+×)`)
+	statedFraction = regexp.MustCompile(`2 threads reach ([0-9.]+) %`)
+)
+
+// tableRatio is a row of the table below the findings.
+type tableRatio struct {
+	ahead, behind, factor string
+	value                 float64
+	significant           bool
+}
+
+// tableOf returns the ratios of a summary, and the text of the table that a report shows for them.
+func tableOf(c *comparison.Comparison) (ratios []tableRatio, text string) {
+	s := c.Workloads[0].Summary
+	add := func(ahead, behind string, r comparison.Ratio) {
+		ratios = append(ratios, tableRatio{ahead, behind, r.Factor(), r.Value, r.Behind()})
+	}
+	if s.Matrix.HasFindings() {
+		for _, f := range s.Matrix.Findings {
+			for _, r := range slices.Concat(f.Ratios, f.Departures) {
+				add(r.Ahead, r.Behind, r.Ratio)
+			}
+		}
+	} else {
+		for _, r := range s.Ranking {
+			for _, e := range r.Entries {
+				if e.Ratio != nil {
+					add(e.Versus, e.Side, *e.Ratio)
+				}
+				for _, other := range e.Others {
+					add(other.Versus, e.Side, other.Ratio)
+				}
+			}
+		}
+	}
+	return ratios, fmt.Sprint(report.SummarySection(c).Conclusion.Ranking.Rows)
+}
+
+// checkClaims returns the number of ratios that a finding claims, and an error if the table
+// does not support one of them.
+func checkClaims(text string, ratios []tableRatio, table string) (claims int, err error) {
+	expect := func(ahead, behind string, significant bool, matches func(tableRatio) bool) {
+		claims++
+		supports := func(r tableRatio) bool {
+			named := strings.HasPrefix(behind, "s") || strings.Contains(behind, "thread")
+			return r.ahead == ahead && (r.behind == behind || !named) && (r.significant || !significant) && matches(r)
+		}
+		if !slices.ContainsFunc(ratios, supports) {
+			err = fmt.Errorf("no ratio supports the lead of %s over %s", ahead, behind)
+		}
+	}
+	shown := func(factor string) func(tableRatio) bool {
+		// A ratio that is within the margin has a row without its factor.
+		return func(r tableRatio) bool {
+			return r.factor == factor && (strings.Contains(table, factor) || !r.significant)
+		}
+	}
+	measured := strings.Contains(text, "as measured")
+	for _, m := range statedWin.FindAllStringSubmatch(text, -1) {
+		expect(m[1], m[3], true, shown(m[2]))
+		expect(m[1], m[5], true, shown(m[4]))
+	}
+	for _, m := range statedPair.FindAllStringSubmatch(statedWin.ReplaceAllString(text, ""), -1) {
+		if !strings.Contains(m[0], "× behind") && !strings.Contains(m[0], "× worse") {
+			expect(m[1], m[3], !measured, shown(m[2]))
+		}
+	}
+	for _, m := range statedGain.FindAllStringSubmatch(text, -1) {
+		expect("2 threads", "1 thread", !measured, shown(m[1]))
+	}
+	for _, m := range statedFraction.FindAllStringSubmatch(text, -1) {
+		percent, _ := strconv.ParseFloat(m[1], 64) // a malformed number is 0, which no ratio supports
+		expect("1 thread", "2 threads", !measured, func(r tableRatio) bool { return percent-0.51 < 100/r.value && 100/r.value < percent+0.51 })
+	}
+	return claims, err
+}
+
+func TestLawFindingsAgreeWithTheirTable(t *testing.T) {
+	checked := 0
+	lawtest.Check(t, lawInputs, func(r *rapid.T) {
+		drawn := drawContest(r, len(storeNames))
+		c := drawn.compare(t)
+		s := c.Workloads[0].Summary
+		ratios, table := tableOf(c)
+		for _, text := range append([]string{s.Headline}, s.Sentences...) {
+			if n := len(anyRatio.FindAllString(text, -1)); n > 2 {
+				r.Fatalf("%d ratios in %q", n, text)
+			}
+			claims, err := checkClaims(strings.TrimSuffix(text, "."), ratios, table)
+			if err != nil {
+				r.Fatalf("%q: %v\n%v\n%s", text, err, ratios, table)
+			}
+			checked += claims
+		}
+		for a := range drawn.Slowdowns {
+			for b := range a {
+				paired := func(r tableRatio) bool {
+					return r.ahead == storeNames[a] && r.behind == storeNames[b] || r.ahead == storeNames[b] && r.behind == storeNames[a]
+				}
+				if len(ratios) > 0 && !slices.ContainsFunc(ratios, paired) {
+					r.Fatalf("the table lacks %s against %s: %s", storeNames[a], storeNames[b], table)
+				}
+			}
+		}
+	})
+	if checked == 0 {
+		t.Error("no claim was recognized, so the patterns are out of date")
+	}
+}
