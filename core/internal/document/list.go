@@ -40,7 +40,8 @@ func Notes(facts, warnings []string) List { return append(Facts(facts...), Warni
 func (l List) render(f Format) string {
 	var b strings.Builder
 	for _, item := range l {
-		bullet, text := "-", ""
+		var text string
+		bullet := "-"
 		switch {
 		case f == Text:
 			bullet, text = item.Bullet, indentRest(format.Plain(item.Text))
