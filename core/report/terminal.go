@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/internal/document"
+	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/internal/escape"
 	"github.com/benchctl/benchctl/internal/warning"
 )
@@ -115,7 +116,11 @@ func compactConclusion(s *comparison.Summary, table document.Block, said []strin
 // supportingBlock returns the table below a summary's findings, or nil.
 func supportingBlock(s *comparison.Summary) document.Block {
 	t := supportingTable(s)
-	if len(t.Rows) == 0 {
+	hasInterval := slices.ContainsFunc(s.Ranking, func(r comparison.Ranking) bool {
+		return slices.ContainsFunc(r.Entries, func(e comparison.Entry) bool { return e.Ratio != nil && e.Ratio.Bounded() })
+	})
+	// Without intervals, a ranking of two sides would only repeat the findings.
+	if len(t.Rows) == 0 || !hasInterval && !s.Matrix.HasFindings() && len(finding.Of(s).Sides) == 2 {
 		return nil
 	}
 	return document.Document{document.Paragraph(t.Name), t.block()}
