@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -41,7 +42,8 @@ func (a *app) compareCommand() *cobra.Command {
 		Short: "Compare runs, with confidence intervals and significance tests",
 		Long: `Compare the runs of two selections, or group the runs of one selection by a key.
 A and B are selections, as in ` + "`benchctl runs`" + `. Each is one argument, so quote a
-selection that contains spaces.
+selection that contains spaces. A name alone is a store, workload or setup, and
+a number is an experiment. More than two names are grouped as with --by.
 
 After the conclusion, each metric gets a table with the median of each group,
 its difference from the baseline (the first group) with a confidence interval,
@@ -66,6 +68,7 @@ error-rate>+0.1pp, which also applies unless you set another. The exit code is
 
 ` + metricsHelp(),
 		Example: `  benchctl compare store:etcd store:zookeeper
+  benchctl compare previous last
   benchctl compare 'store:etcd nodes:1' 'store:etcd nodes:3'
   benchctl compare --by store --vs etcd workload:create-set-delete
   benchctl compare label.build:a label.build:b --fail-on 'p99>+10%' --fail-on 'throughput<-5%'
@@ -84,8 +87,6 @@ error-rate>+0.1pp, which also applies unless you set another. The exit code is
 				return usagef("--vs chooses the baseline among the values of --by: add --by KEY")
 			case by == "" && baseline == "" && len(args) == 2 && areFiles(args):
 				return usagef("%s and %s are files: compare them with --baseline %s --archive %s", args[0], args[1], escape.Shell(args[0]), escape.Shell(args[1]))
-			case by == "" && baseline == "" && len(args) != 2:
-				return usagef("name two selections (quote any that has several words), or use --by KEY or --baseline FILE")
 			}
 			if err := checkGateFlags(failOn, accept, strict, layout, asJSON); err != nil {
 				return err
@@ -95,8 +96,12 @@ error-rate>+0.1pp, which also applies unless you set another. The exit code is
 				return err
 			}
 			criteria.FailOnInconclusive = strict
+			args, listed, err := a.expandSides(cmd.Context(), args, by != "" || baseline != "", baseline != "")
+			if err != nil {
+				return err
+			}
 			q := results.Query{Versus: versus, Criteria: criteria, Explain: explain}
-			return a.compare(cmd.Context(), q, args, compareFlags{by, baseline, layout, asJSON})
+			return a.compare(cmd.Context(), q, args, compareFlags{cmp.Or(by, listed), baseline, layout, asJSON})
 		},
 	}
 	cmd.Flags().StringVar(&by, "by", "", "group the runs by `KEY`, or by several keys separated by commas")
@@ -282,6 +287,10 @@ func (a *app) warnOfThresholds(v *comparison.FinalVerdict) {
 
 // compareSelf runs an A/A test, which compares identical runs with each other.
 func (a *app) compareSelf(ctx context.Context, words []string, asJSON bool) error {
+	words, _, err := a.expandSides(ctx, words, true, false)
+	if err != nil {
+		return err
+	}
 	from, err := a.readArchive(ctx)
 	if err != nil {
 		return err

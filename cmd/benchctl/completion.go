@@ -194,7 +194,7 @@ func (a *app) argumentCompletions() map[string]completion {
 	definitions := orFiles(completeFirstArg(shippedWorkloads), completeFirstArg(files("yaml", "yml")))
 	return map[string]completion{
 		"benchctl run": definitions, "benchctl bisect": definitions, "benchctl workload show": definitions, "benchctl workload check": definitions,
-		"benchctl runs": a.selectWords, "benchctl report": a.selectWords, "benchctl compare": a.selectWords, "benchctl history": a.selectWords, "benchctl plot": a.plotWords, "benchctl export": a.selectWords,
+		"benchctl experiments": a.selectWords, "benchctl runs": a.selectWords, "benchctl report": a.selectWords, "benchctl compare": a.selectWords, "benchctl history": a.selectWords, "benchctl plot": a.plotWords, "benchctl export": a.selectWords,
 		"benchctl show": completeFirstArg(a.runNumbers), "benchctl plugin describe": completeFirstArg(a.stores), "benchctl plugin check": completeUnused(a.stores),
 		"benchctl plugin lock": completeUnused(a.stores), "benchctl plugin install": completeFirstArg(files()), "benchctl import": files(),
 		"benchctl suite run": suiteArguments, "benchctl suite show": completeFirstArg(words(suites.Names()...)),

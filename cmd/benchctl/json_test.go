@@ -24,6 +24,7 @@ func TestEveryCommandThatPrintsResultsPrintsJSON(t *testing.T) {
 	lines := map[string]string{ // text expected in each command's JSON
 		"run":             "run --store memory --nodes 1 --duration 20ms --warmup 20ms",
 		"runs":            "runs threads:2",
+		"experiments":     "experiments",
 		"show":            "show last",
 		"report":          "report last:2",
 		"compare":         "compare --by threads",

@@ -13,8 +13,9 @@ import (
 // commandGroups lists the top-level commands by purpose. Every command belongs to one group.
 var commandGroups = []struct{ title, commands string }{
 	{"Run benchmarks", "run suite bisect workload"},
-	{"Query results", "runs show compare history explain profile sql"},
+	{"Query results", "experiments runs show compare history sql"},
 	{"Make charts and reports", "plot report serve"},
+	{"Investigate a result", "explain profile"},
 	{"Add a store", "plugin"},
 	{"Move and maintain data", "import export archive hosts"},
 	{"About benchctl", "help man completion version"},

@@ -3,9 +3,6 @@ package main
 import (
 	"context"
 	"fmt"
-	"math"
-	"strconv"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -14,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/core/selection"
 )
 
 func (a *app) pruneCommand() *cobra.Command {
@@ -35,9 +33,9 @@ selects the runs.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			before := time.Now()
 			if olderThan != "" {
-				age, err := parseAge(olderThan)
+				age, err := selection.ParseAge(olderThan)
 				if err != nil {
-					return err
+					return usagef("invalid --older-than %q: %w", olderThan, err)
 				}
 				before = before.Add(-age)
 			} else if len(args) == 0 {
@@ -68,19 +66,6 @@ selects the runs.`,
 	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "report how much would be deleted, and change nothing")
 	jsonFlag(cmd, &asJSON)
 	return cmd
-}
-
-// parseAge parses a number of hours, days or weeks. It rejects minutes, because a user who
-// writes 6m probably means months.
-func parseAge(text string) (time.Duration, error) {
-	const day = 24 * time.Hour
-	for unit, each := range map[string]time.Duration{"h": time.Hour, "d": day, "w": 7 * day} {
-		number, has := strings.CutSuffix(text, unit)
-		if n, err := strconv.ParseUint(number, 10, 63); has && err == nil && n <= uint64(math.MaxInt64/each) {
-			return time.Duration(n) * each, nil
-		}
-	}
-	return 0, usagef("invalid --older-than %q: want hours, days or weeks, such as 36h, 90d or 26w (six months)", text)
 }
 
 func (a *app) prunable(ctx context.Context, from *archive.Archive, words []string, before time.Time) (archive.Pruned, error) {

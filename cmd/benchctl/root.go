@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -24,6 +25,7 @@ type app struct {
 	archivePath    string
 	verbose        bool
 	allNotes       bool
+	now            func() time.Time
 	kube           kube.Options // for Kubernetes hosts
 }
 
@@ -48,8 +50,8 @@ func (a *app) printed() error {
 // newRoot returns the root command and the state that its subcommands share.
 func newRoot(env environment) (*cobra.Command, *app) {
 	a := &app{
-		environment: env,
-		stdout:      newText(env.stdout), stderr: newText(env.stderr),
+		environment: env, now: time.Now,
+		stdout: newText(env.stdout), stderr: newText(env.stderr),
 		json: newJSON(env.stdout), data: newData(env.stdout),
 	}
 	a.stderr.hide, a.stdout.hide, a.json.hide = hideAndShorten, secret.Input.HideExact, secret.Input.HideExact
@@ -72,7 +74,7 @@ func newRoot(env environment) (*cobra.Command, *app) {
 	root.SetHelpFunc(withShortHelp(root.HelpFunc()))
 	root.SetHelpCommand(helpCommand())
 	root.AddCommand(
-		a.runCommand(), a.suiteCommand(), a.bisectCommand(), a.runsCommand(), a.showCommand(), a.explainCommand(), a.compareCommand(), a.historyCommand(), a.plotCommand(), a.reportCommand(), a.serveCommand(), a.sqlCommand(),
+		a.runCommand(), a.suiteCommand(), a.bisectCommand(), a.experimentsCommand(), a.runsCommand(), a.showCommand(), a.explainCommand(), a.compareCommand(), a.historyCommand(), a.plotCommand(), a.reportCommand(), a.serveCommand(), a.sqlCommand(),
 		a.profileCommand(), a.exportCommand(), a.importCommand(),
 		a.workloadCommand(), a.pluginCommand(), a.hostsCommand(), a.archiveCommand(), a.versionCommand(), a.manCommand(),
 	)
@@ -88,6 +90,7 @@ func newRoot(env environment) (*cobra.Command, *app) {
 		return usagef("unknown command %q for %q%s: see `%s --help`", args[0], cmd.CommandPath(), spelling.Meant(args[0], subcommands(cmd)), cmd.CommandPath())
 	}
 	a.complete(root)
+	a.acceptShorthand(root)
 	acceptWrittenDurations(root)
 	return root, a
 }

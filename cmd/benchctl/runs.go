@@ -57,9 +57,17 @@ func (a *app) runsCommand() *cobra.Command {
 Commas separate alternatives. FROM..TO is an inclusive range, and either end may
 be omitted. NOT before a term excludes the runs that match it. since:DATE and
 until:DATE filter by start time, and last:N keeps the N newest matches.
-docs/reference/command.md lists the keys.`,
+docs/reference/command.md lists the keys.
+
+A store, workload or setup needs no key. A number alone is an experiment, and
+"last" and "previous" are the two newest experiments. DATE may be an age in
+hours, days or weeks, such as since:30d.
+
+For a complete run, "ops/s" is the throughput over all measured phases, and
+"worst p99" is the highest p99 latency of any operation. A dash means unknown.`,
 		Example: `  benchctl runs store:raftembed state:complete
-  benchctl runs since:2026-01-01 last:5`,
+  benchctl runs since:2026-01-01 last:5
+  benchctl runs raftembed since:30d`,
 		Args:        cobra.ArbitraryArgs,
 		Annotations: map[string]string{selects: "yes"},
 		RunE: func(cmd *cobra.Command, args []string) error {

@@ -41,6 +41,20 @@ func (a *Archive) NewestRuns(ctx context.Context, skip, n int) ([]int64, error) 
 	return ids, a.indexIntactIfSmall(ctx, doing, "runs", "runs_started")
 }
 
+// NewestExperiments returns the ids of all experiments, including imports, the newest first.
+func (a *Archive) NewestExperiments(ctx context.Context) ([]int64, error) {
+	const doing = "read the newest experiments"
+	rows, err := a.reader.QueryContext(ctx, "select id from experiments order by created_at desc, id desc")
+	if err != nil {
+		return nil, explain(a.path, doing, err)
+	}
+	ids, err := collect(rows, func(id *int64) error { return readRow(rows, id) })
+	if err != nil {
+		return nil, explain(a.path, doing, err)
+	}
+	return ids, a.indexIntactIfSmall(ctx, doing, "experiments", "experiments_created")
+}
+
 // CountRuns returns the number of runs.
 func (a *Archive) CountRuns(ctx context.Context) (n int, err error) {
 	err = a.reader.QueryRowContext(ctx, countRuns).Scan(&n)

@@ -65,6 +65,18 @@ func (o owner) gone(ctx context.Context, directory string) (bool, error) {
 	return err == nil && (!alive || started != o.Started), err
 }
 
+// InProgress reports whether the process that last ran an experiment is still alive.
+func (a *Archive) InProgress(ctx context.Context, experiment int64) (bool, error) {
+	const doing = "read the owner of an experiment"
+	var document string
+	err := a.reader.QueryRowContext(ctx, "select coalesce(owner, '') from experiments where id = ?", experiment).Scan(&document)
+	if err != nil || document == "" {
+		return false, explain(a.path, doing, err)
+	}
+	dead, err := a.gone(ctx, document)
+	return err == nil && !dead, explain(a.path, doing, err)
+}
+
 // BegunHere reports whether an experiment was last run on this machine or container, and
 // after the last boot. The boot ID cannot be guessed, so an archive from elsewhere cannot
 // forge the answer.

@@ -1,6 +1,7 @@
 package archive
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"errors"
@@ -38,7 +39,7 @@ func (a *Archive) Query(ctx context.Context, query string, args ...any) (*Rows, 
 		}
 	}
 	if err != nil {
-		return nil, explainQuery(a.path, err)
+		return nil, cmp.Or(a.explainNames(ctx, query, err), explainQuery(a.path, err))
 	}
 	return &Rows{Rows: rows, path: a.path}, nil
 }

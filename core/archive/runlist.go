@@ -32,7 +32,11 @@ func (a *Archive) RunList(ctx context.Context, ids ...int64) (iter.Seq[record.Li
 			e := &entries[i]
 			l := *e.shared
 			l.ID, l.Experiment, l.StartedAt, l.Ops, l.Errors = e.id, e.experiment, time.UnixMilli(e.started).UTC(), e.ops, e.errors
-			if l.Verified = verdictOrder[e.verdict].InAll(l.State); !yield(l) {
+			l.Verified = verdictOrder[e.verdict].InAll(l.State)
+			if l.State == record.Complete {
+				l.Throughput, l.WorstP99 = e.throughput, time.Duration(e.p99)
+			}
+			if !yield(l) {
 				return
 			}
 		}
@@ -42,7 +46,8 @@ func (a *Archive) RunList(ctx context.Context, ids ...int64) (iter.Seq[record.Li
 // listEntry is a compact record.Line.
 type listEntry struct {
 	id, experiment, started int64
-	ops, errors             int64
+	ops, errors, p99        int64
+	throughput              float64
 	shared                  *record.Line // the other fields
 	verdict                 int          // an index in verdictOrder
 }
@@ -127,13 +132,25 @@ func (c commonFields) line() *record.Line {
 // addOperations adds up the summaries of each entry, and checks the sums against the phases.
 func (a *Archive) addOperations(ctx context.Context, doing string, entries []listEntry, ids []int64) error {
 	find := entryFinder(entries)
-	var run, ops, failed int64
-	err := eachRow(ctx, a.reader, "select run_id, ops, errors"+measuredSummaries(ids), values(ids), []any{&run, &ops, &failed}, func() error {
-		if i := find(run); i >= 0 {
-			entries[i].ops += ops
-			entries[i].errors += failed
+	var s record.Summary
+	var totals runTotals
+	var previous int64
+	p99 := figureTable.only("p99_ns")
+	fields := append([]any{&s.RunID, &s.Phase, &s.Ops, &s.Errors, &s.Seconds, &s.Throughput}, p99.fields(&s)...)
+	query := "select run_id, phase, ops, errors, seconds, throughput, " + p99.names() + measuredSummaries(ids) + " order by run_id"
+	err := eachRow(ctx, a.reader, query, values(ids), fields, func() error {
+		if s.RunID != previous {
+			previous = s.RunID
+			totals.reset()
 		}
-		return nil
+		totals.add(&s)
+		if i := find(s.RunID); i >= 0 {
+			e := &entries[i]
+			e.ops += s.Ops
+			e.errors += s.Errors
+			e.throughput, e.p99 = totals.throughput(), totals.worstP99()
+		}
+		return plausible(&s)
 	})
 	if err != nil {
 		return explain(a.path, doing, err)

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
@@ -98,12 +99,17 @@ func TestRunListSummarizesMeasuredPhasesAndWorstVerdict(t *testing.T) {
 				Verified: map[int64]record.Result{ids[0]: record.Undecided, ids[1]: record.Violated}[account.ID],
 				Params:   account.Params, Options: map[string]string{}, Env: map[string]string{}, Labels: account.Labels,
 			}
+			var totals runTotals
 			for _, s := range account.Summaries {
 				if !s.Warmup {
 					want.Ops, want.Errors = want.Ops+s.Ops, want.Errors+s.Errors
+					totals.add(&s)
 				}
 			}
-			if diff := cmp.Diff(want, lines[i]); diff != "" {
+			if account.State == record.Complete {
+				want.Throughput = totals.throughput() // the fixture has too few samples for a p99
+			}
+			if diff := cmp.Diff(want, lines[i], cmpopts.EquateApprox(1e-12, 0)); diff != "" {
 				t.Error(diff)
 			}
 			if verified[account.ID] != want.Verified {

@@ -40,11 +40,13 @@ func (s *Server) definitions(r *http.Request) ([]definition, error) {
 		if by[w.SHA256] != nil {
 			continue
 		}
-		// If this version of benchctl cannot parse a workload, list only its name and
-		// version.
+		// A workload without a definition that this release can parse is listed by its name.
 		d, err := workload.ParseArchived(w.Name, w.Source, w.SHA256)
 		if err != nil {
-			d = &workload.Definition{Name: w.Name, Version: w.Version, Summary: "unreadable by this version"}
+			d = &workload.Definition{Name: w.Name, Version: w.Version, Summary: "defined in a format that this version of benchctl does not support"}
+			if w.Version == 0 {
+				d.Summary = "imported from another tool, so only its results are archived"
+			}
 		}
 		by[w.SHA256] = &definition{Definition: d, sha256: w.SHA256}
 	}
@@ -119,7 +121,9 @@ func (s *Server) workload(w http.ResponseWriter, r *http.Request) error {
 		}
 		sections = append(sections, report.Section{ID: "parameters", Title: "Parameters", Tables: []report.Named{{Table: t, Folds: true}}})
 	}
-	sections = append(sections, report.Section{ID: "text", Title: "Text", Code: []string{string(d.Text())}})
+	if text := d.Text(); len(text) > 0 {
+		sections = append(sections, report.Section{ID: "text", Title: "Text", Code: []string{string(text)}})
+	}
 	parts := []part{{"sections", sections}}
 	if d.runs > 0 {
 		parts = append([]part{{"links", []report.Link{{Name: "Its " + format.Count(d.runs, "run"), Address: to("/", of(d))}, {Name: "Compare them", Address: to("/compare", of(d))}}}}, parts...)

@@ -20,6 +20,12 @@ type Line struct {
 	Warnings        int        // number of warnings
 	Origin          OriginKind // empty unless the run was imported
 
+	// Throughput is the successful operations per second over all measured phases, and WorstP99
+	// is the highest p99 latency of any operation in them. Each is 0 if it is unknown or the run
+	// is not complete.
+	Throughput float64
+	WorstP99   time.Duration
+
 	// Runs with equal settings share these maps.
 	Params, Options, Env, Labels map[string]string
 }

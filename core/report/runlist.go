@@ -49,7 +49,7 @@ func WriteRuns(w io.Writer, lines iter.Seq[record.Line]) error {
 func runList(lines iter.Seq[record.Line]) (Table, func(row []string, l record.Line) []string) {
 	t := Table{Columns: []Column{
 		{"run", true}, {"experiment", true}, {"started", false}, {"state", false}, {"store", false}, {"nodes", true}, {"threads", true},
-		{"workload", false}, {"ops", true}, {"failed", true}, {"verified", false}, {"warnings", true},
+		{"workload", false}, {"ops/s", true}, {"worst p99", true}, {"ops", true}, {"failed", true}, {"verified", false}, {"warnings", true},
 	}}
 	imported := false
 	for l := range lines {
@@ -72,7 +72,7 @@ func runList(lines iter.Seq[record.Line]) (Table, func(row []string, l record.Li
 			ops, failed = "–", "–"
 		}
 		row = append(row, format.Integer(l.ID), experiment, l.StartedAt.Local().Format(time.DateTime), string(l.State),
-			l.Store, known(l.Nodes, l.Origin), known(l.Threads, l.Origin), ref, ops, failed, cmp.Or(string(l.Verified), "–"), format.Integer(l.Warnings))
+			l.Store, known(l.Nodes, l.Origin), known(l.Threads, l.Origin), ref, throughputCell(l), p99Cell(l), ops, failed, cmp.Or(string(l.Verified), "–"), format.Integer(l.Warnings))
 		if imported {
 			row = append(row, cmp.Or(string(l.Origin), "measured"))
 		}
@@ -81,6 +81,23 @@ func runList(lines iter.Seq[record.Line]) (Table, func(row []string, l record.Li
 		}
 		return row
 	}
+}
+
+func throughputCell(l record.Line) string {
+	switch {
+	case l.Throughput > 0:
+		return format.Number(l.Throughput)
+	case l.State == record.Complete && l.Ops == 0 && l.Errors > 0:
+		return "0" // every operation failed
+	}
+	return "–"
+}
+
+func p99Cell(l record.Line) string {
+	if l.WorstP99 <= 0 {
+		return "–"
+	}
+	return format.Duration(l.WorstP99)
 }
 
 // settingColumn is a column for a named setting. The cell for a run is `of(line)[key]`.

@@ -28,6 +28,9 @@ func Complete(before []string, begun string, known Known, plain func(string) boo
 	for _, value := range ValuesOfKey(key) {
 		seen[value] = true
 	}
+	for _, value := range relativeValues[key] {
+		seen[value] = true
+	}
 	if _, is := Lookup(key); is && key != Started {
 		for _, value := range known.Values(key) {
 			if inList(value) && plain(value) {
@@ -44,6 +47,13 @@ func Complete(before []string, begun string, known Known, plain func(string) boo
 		}
 	}
 	return found
+}
+
+// relativeValues holds the short forms that are offered for a key. See [Shorthand].
+var relativeValues = map[string][]string{
+	experimentKey: {Last, "previous"},
+	Since:         {"today", "yesterday", "7d", "30d"},
+	Until:         {"yesterday", "7d", "30d"},
 }
 
 // inList reports whether a value can appear unquoted in an expression, where a comma ends
@@ -78,6 +88,15 @@ func completeKey(before []string, begun string, known Known, plain func(string) 
 	}
 	for _, word := range []string{Since, Until, Last} {
 		add(word+":", "")
+	}
+	if len(found) == 0 { // a name alone is also a term, but only keys are offered while any matches
+		for _, key := range namedBy[0] {
+			for _, name := range known.Values(key) {
+				if inList(name) && plain(name) && !strings.Contains(name, ":") {
+					add(name, key)
+				}
+			}
+		}
 	}
 	if len(before) == 0 || before[len(before)-1] != "NOT" {
 		add("NOT", "")

@@ -134,6 +134,9 @@ const (
 // SetupLabel is the label that holds the name of a run's setup.
 const SetupLabel = "setup"
 
+// BisectionLabel is the label whose value identifies the bisection that a run belongs to.
+const BisectionLabel = "bisection"
+
 // Lookup finds a key by its name.
 func Lookup(name string) (Key, bool) {
 	if i := slices.IndexFunc(Keys, func(k Key) bool { return k.Name == name }); i >= 0 {

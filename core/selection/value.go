@@ -198,7 +198,7 @@ func dates(key, text string) (s span, err error) {
 		}
 		first, next, ok := dateOf(end.text)
 		if !ok {
-			return s, fmt.Errorf("%s:%s: invalid date %q: want a value such as 2026-01-31 or 2026-01-31T15:04", key, text, end.text)
+			return s, fmt.Errorf("%s:%s: invalid date %q: want a value such as 2026-01-31, 2026-01-31T15:04 or 30d", key, text, end.text)
 		}
 		*end.q = momentOf(first)
 		if end.last {

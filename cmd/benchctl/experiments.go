@@ -1,0 +1,225 @@
+package main
+
+import (
+	"fmt"
+	"os"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"golang.org/x/term"
+
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/core/results"
+)
+
+// listedExperiments is the number of experiments that are listed without last:N.
+const listedExperiments = 20
+
+// experimentsDocument is the JSON output of `experiments`.
+type experimentsDocument struct {
+	Version int    `json:"version"`
+	Archive string `json:"archive"`
+	*results.Listing
+}
+
+func (a *app) experimentsCommand() *cobra.Command {
+	var asJSON bool
+	cmd := &cobra.Command{
+		Use:   "experiments [SELECT]",
+		Short: "List experiments with their findings",
+		Long: `List experiments with their start, state, complete runs, subject and finding.
+An experiment holds the runs of one benchmark, suite, gate, capacity search,
+bisection step or import. Its state is complete, failed, interrupted, running or
+imported, or unknown if it cannot be read.
+
+SELECT is a selection, as in ` + "`benchctl runs`" + `. An experiment is listed if any of its
+runs matches, and its finding is about all of its runs. The list ends with the
+newest experiment. It has at most 20, or N with last:N.`,
+		Example: `  benchctl experiments
+  benchctl experiments raftembed since:30d
+  benchctl experiments last:100`,
+		Args:        cobra.ArbitraryArgs,
+		Annotations: map[string]string{selects: "yes"},
+		RunE: func(cmd *cobra.Command, args []string) error {
+			from, err := a.readArchive(cmd.Context())
+			if err != nil {
+				return err
+			}
+			defer from.Close()
+			expression, err := selected(cmd.Context(), from, args)
+			if err != nil {
+				return err
+			}
+			list, err := results.List(cmd.Context(), from, expression, listedExperiments)
+			if err != nil {
+				return a.explainNoRuns(cmd.Context(), from, err)
+			}
+			a.warnOfUnmatched(cmd.Context(), from, list.Missing)
+			if asJSON {
+				err = report.WriteJSON(a.json, experimentsDocument{report.DocumentVersion, a.archivePath, list})
+			} else {
+				err = experimentTable(list.Experiments, a.terminalWidth()).Write(a.stdout)
+			}
+			if shown := len(list.Experiments); shown < list.Total && expression.Last() == 0 {
+				report.Notes(a.stderr, "·", []string{fmt.Sprintf("these are the newest %d of %s; add last:%d to list all", shown, format.Count(list.Total, "experiment"), list.Total)})
+			}
+			return err
+		},
+	}
+	jsonFlag(cmd, &asJSON)
+	return cmd
+}
+
+// terminalWidth returns the width of standard output, or 0 if it is not a terminal.
+func (a *app) terminalWidth() int {
+	f, isFile := a.environment.stdout.(*os.File)
+	if !isFile {
+		return 0
+	}
+	width, _, err := term.GetSize(int(f.Fd()))
+	if err != nil {
+		return 0
+	}
+	return width
+}
+
+// experimentTable returns the list as a table. If `width` is above 0, its last column wraps to fit.
+func experimentTable(list []results.Listed, width int) report.Table {
+	t := report.Table{Columns: []report.Column{{Name: "id", Right: true}, {Name: "started"}, {Name: "state"}, {Name: "runs", Right: true}, {Name: "subject and finding"}}}
+	for _, e := range list {
+		started, runs := "–", "–"
+		if !e.CreatedAt.IsZero() {
+			started = e.CreatedAt.Local().Format("2006-01-02 15:04")
+		}
+		if expected := max(e.Planned, e.Complete); e.Complete < expected {
+			runs = fmt.Sprintf("%d/%d", e.Complete, expected)
+		} else if e.Kind != "" || e.Runs > 0 {
+			runs = format.Integer(e.Complete)
+		}
+		t.Rows = append(t.Rows, []string{strconv.FormatInt(e.ID, 10), started, e.State, runs, ""})
+	}
+	const gap, narrowest, unwrapped = 2, 24, 160
+	last := len(t.Columns) - 1
+	room := width - gap
+	for i, column := range t.Columns[:last] {
+		widest := len(column.Name)
+		for _, row := range t.Rows {
+			widest = max(widest, len(row[i]))
+		}
+		room -= widest + gap
+	}
+	if width <= 0 {
+		room = unwrapped
+	}
+	for i, e := range list {
+		var lines []string
+		for _, text := range describeExperiment(e) {
+			lines = append(lines, wrapHanging(text, max(room, narrowest))...)
+		}
+		t.Rows[i][last] = strings.Join(lines, "\n")
+	}
+	return t
+}
+
+// describeExperiment returns the subject of an experiment, followed by its findings and its error.
+func describeExperiment(e results.Listed) (lines []string) {
+	const mostFindings, longestError = 3, 200
+	if subject := subjectOf(e); subject != "" {
+		lines = append(lines, subject)
+	}
+	details := fmt.Sprintf("`benchctl report %d`", e.ID)
+	for i, f := range e.Findings {
+		if i == mostFindings && len(e.Findings) > mostFindings+1 {
+			lines = append(lines, fmt.Sprintf("→ %s has %d more findings", details, len(e.Findings)-i))
+			break
+		}
+		if f.Workload != "" && len(e.Workloads) > 1 {
+			f.Headline = f.Workload + ": " + f.Headline
+		}
+		lines = append(lines, "→ "+f.Headline)
+	}
+	if e.Error != "" {
+		firstLine, _, _ := strings.Cut(e.Error, "\n")
+		if runes := []rune(firstLine); len(runes) > longestError {
+			firstLine = string(runes[:longestError]) + "…"
+		}
+		lines = append(lines, "! "+firstLine)
+	} else if len(e.Findings) == 0 && e.Complete > 0 {
+		lines = append(lines, "→ see "+details)
+	}
+	return lines
+}
+
+// subjectOf says what an experiment compared, such as "lock on etcd, nats; 1, 3 nodes; 10 threads".
+func subjectOf(e results.Listed) string {
+	var parts []string
+	if len(e.Stores) > 0 {
+		parts = append(parts, abridge(e.Workloads)+" on "+abridge(e.Stores))
+	}
+	if len(e.Setups) > 1 {
+		parts = append(parts, "setups "+abridge(e.Setups))
+	}
+	for _, sizes := range []struct {
+		values []int
+		noun   string
+	}{{e.Nodes, "node"}, {e.Threads, "thread"}} {
+		if n := len(sizes.values); n > 0 {
+			parts = append(parts, formatSizes(sizes.values[:n-1])+format.Count(sizes.values[n-1], sizes.noun))
+		}
+	}
+	if len(e.Varied) > 0 {
+		parts = append(parts, "by "+abridge(e.Varied))
+	}
+	subject, title := strings.Join(parts, "; "), e.Name
+	switch e.Kind {
+	case "benchmark", "import":
+	case "bisection":
+		title = "bisection (" + strings.TrimPrefix(e.Name, "bisect: ") + ")"
+	default:
+		title = strings.TrimSpace(e.Kind + " " + e.Name)
+	}
+	if title == "" || subject == "" {
+		return title + subject
+	}
+	return title + ": " + subject
+}
+
+// formatSizes formats the sizes before the largest, as the start of a list or of a range.
+func formatSizes(smaller []int) string {
+	const most = 3
+	if len(smaller) > most {
+		return format.Integer(smaller[0]) + " to "
+	}
+	var b strings.Builder
+	for _, n := range smaller {
+		b.WriteString(format.Integer(n) + ", ")
+	}
+	return b.String()
+}
+
+// abridge joins the first few names, and counts the others.
+func abridge(names []string) string {
+	const most = 4
+	if len(names) <= most+1 {
+		return strings.Join(names, ", ")
+	}
+	return fmt.Sprintf("%s and %d more", strings.Join(names[:most], ", "), len(names)-most)
+}
+
+// wrapHanging wraps text at spaces, and indents the lines after the first.
+func wrapHanging(text string, width int) (lines []string) {
+	line := ""
+	for word := range strings.FieldsSeq(text) {
+		switch {
+		case line == "":
+			line = word
+		case len([]rune(line+" "+word)) > width:
+			lines, line = append(lines, line), "  "+word
+		default:
+			line += " " + word
+		}
+	}
+	return append(lines, line)
+}

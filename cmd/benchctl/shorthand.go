@@ -1,0 +1,120 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/spf13/cobra"
+
+	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/core/results"
+	"github.com/benchctl/benchctl/core/selection"
+)
+
+// selectionArguments describes the commands whose arguments end with one selection. `compare`
+// can take two, and expands them itself.
+var selectionArguments = map[string]struct {
+	first        int  // the index of the selection's first word
+	keyedNumbers bool // see selection.Shorthand
+}{
+	"runs": {}, "experiments": {}, "report": {}, "history": {}, "export": {}, "profile": {},
+	"plot": {first: 1}, "archive prune": {keyedNumbers: true},
+}
+
+// acceptShorthand expands the short forms in a selection before its command runs. The command
+// then prints and records a selection that will mean the same later.
+func (a *app) acceptShorthand(cmd *cobra.Command) {
+	for _, sub := range cmd.Commands() {
+		a.acceptShorthand(sub)
+	}
+	arguments, takesSelection := selectionArguments[strings.TrimPrefix(cmd.CommandPath(), cmd.Root().Name()+" ")]
+	if !takesSelection {
+		return
+	}
+	run := cmd.RunE
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if len(args) <= arguments.first {
+			return run(cmd, args)
+		}
+		expanded, err := a.expand(cmd.Context(), arguments.keyedNumbers, strings.Join(args[arguments.first:], " "))
+		if err != nil {
+			return err
+		}
+		return run(cmd, append(slices.Clone(args[:arguments.first]), expanded[0].Text))
+	}
+}
+
+// expand expands the short forms in selections, and prints what numbers and `last` stood for.
+func (a *app) expand(ctx context.Context, keyedNumbers bool, selections ...string) ([]selection.Expansion, error) {
+	var opened *archive.Archive
+	defer func() {
+		if opened != nil {
+			_ = opened.Close() // read-only, so the error does not matter
+		}
+	}()
+	open := sync.OnceValues(func() (*archive.Archive, error) {
+		from, err := a.openQuietly(ctx)
+		if err == nil {
+			opened = from
+			from.OnDamage(func(archive.Problem) {}) // the command itself reports corrupt runs
+		}
+		return from, err
+	})
+	shorthand := results.Shorthand(ctx, open, a.now())
+	shorthand.KeyedNumbers = keyedNumbers
+	var all []selection.Expansion
+	var notes []string
+	for _, text := range selections {
+		expanded, err := shorthand.Expand(text)
+		if _, mistyped := errors.AsType[*selection.ShorthandError](err); mistyped {
+			return nil, usagef("selection %q: %w", text, err)
+		}
+		if err != nil {
+			return nil, err
+		}
+		all, notes = append(all, expanded), append(notes, expanded.Notes...)
+	}
+	if len(notes) > 0 {
+		report.Notes(a.stderr, "·", []string{strings.Join(slices.Compact(notes), "; ")})
+	}
+	return all, nil
+}
+
+// expandSides expands the arguments of `compare`, which are two selections unless a flag chooses
+// the sides. Other arguments that list several stores, experiments or the like, as in
+// `etcd nats redis nodes:3`, become one selection, and the key of that list is returned as `by`.
+func (a *app) expandSides(ctx context.Context, args []string, sidesChosen, twoArchives bool) (selections []string, by string, err error) {
+	if !sidesChosen && len(args) == 3 && slices.Contains([]string{"vs", "vs.", "versus"}, args[1]) {
+		args = []string{args[0], args[2]}
+	}
+	if sidesChosen || len(args) != 2 {
+		args = []string{strings.Join(args, " ")}
+	}
+	expanded, err := a.expand(ctx, twoArchives, args...)
+	if err != nil {
+		return nil, "", err
+	}
+	for _, e := range expanded {
+		selections = append(selections, e.Text)
+	}
+	switch {
+	case sidesChosen:
+		return selections, "", nil
+	case len(expanded) == 2 && (len(expanded[0].Lists) != 1 || !restricts(expanded[1].Text, expanded[0].Lists[0])):
+		return selections, "", nil
+	case len(expanded[0].Lists) == 1:
+		return selections, expanded[0].Lists[0], nil
+	}
+	return nil, "", usagef("name two selections (quote any that has several words), or use --by KEY or --baseline FILE")
+}
+
+// restricts reports whether a selection narrows a list of values of a key, instead of being the
+// other side of a comparison, as nodes:3 does in `etcd,nats nodes:3`.
+func restricts(text, key string) bool {
+	expression, err := selection.Parse(text)
+	return err == nil && !slices.Contains(expression.Keys(), key)
+}

@@ -1,0 +1,301 @@
+package results
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/selection"
+)
+
+// Listing is a list of experiments, the oldest first.
+type Listing struct {
+	Total       int      `json:"total"` // the experiments that match, including those beyond the limit
+	Experiments []Listed `json:"experiments"`
+
+	Missing []selection.Missing `json:"-"` // the terms that match no run
+}
+
+// Listed describes one experiment of a [Listing].
+type Listed struct {
+	ID        int64     `json:"id"`
+	UID       string    `json:"uid,omitempty"`
+	CreatedAt time.Time `json:"created_at,omitzero"`
+	Command   string    `json:"command,omitempty"`
+	// Kind is benchmark, suite, gate, capacity search, bisection or import.
+	Kind string `json:"kind,omitempty"`
+	Name string `json:"name,omitempty"`
+	// State is that of a run, imported, or unknown if the experiment cannot be read.
+	State    string `json:"state"`
+	Runs     int    `json:"runs"`
+	Complete int    `json:"complete"`
+	Planned  int    `json:"planned,omitempty"` // 0 if the results decide the number of runs
+
+	Workloads []string `json:"workloads,omitempty"`
+	Stores    []string `json:"stores,omitempty"`
+	Setups    []string `json:"setups,omitempty"`
+	Nodes     []int    `json:"nodes,omitempty"`
+	Threads   []int    `json:"threads,omitempty"`
+	// Varied holds the other keys whose values differ between runs, such as param.size.
+	Varied []string `json:"varied,omitempty"`
+
+	Verdict  comparison.Status `json:"verdict,omitempty"`
+	Findings []ListedFinding   `json:"findings,omitempty"`
+	// Error says why the experiment failed, or why it could not be read or judged.
+	Error string `json:"error,omitempty"`
+}
+
+// ListedFinding is the headline of an experiment's verdict, or of one workload's summary.
+type ListedFinding struct {
+	Workload string `json:"workload,omitempty"` // empty for a verdict
+	Headline string `json:"headline"`
+}
+
+const (
+	stateImported = "imported"
+	stateUnknown  = "unknown"
+
+	// mostJudgedRuns keeps a list quick, even if one import holds years of runs.
+	mostJudgedRuns = 5000
+)
+
+// List describes the newest experiments that have a selected run. It lists `limit` of them, or N
+// if the selection has last:N. Each is judged as a whole, as at the end of its runs. An experiment
+// that cannot be read is listed with its error.
+func List(ctx context.Context, from *archive.Archive, selected *selection.Expression, limit int) (*Listing, error) {
+	ids, err := from.NewestExperiments(ctx)
+	if err != nil {
+		return nil, err
+	}
+	list := &Listing{}
+	if len(selected.Keys()) > 0 {
+		if ids, list.Missing, err = keepSelected(ctx, from, selected, ids); err != nil {
+			return nil, err
+		}
+	}
+	if len(ids) == 0 {
+		_, _, err := comparison.Find(ctx, from, selected) // its error says which terms match nothing
+		return nil, cmp.Or(err, error(&comparison.NoRuns{}))
+	}
+	list.Total = len(ids)
+	for _, id := range slices.Backward(ids[:min(len(ids), cmp.Or(selected.Last(), limit))]) {
+		e := Listed{ID: id, State: stateUnknown}
+		if err := e.read(ctx, from); err != nil {
+			e.Error = err.Error()
+		}
+		if err := ctx.Err(); err != nil {
+			return nil, err
+		}
+		list.Experiments = append(list.Experiments, e)
+	}
+	return list, nil
+}
+
+// keepSelected removes the experiments that have no selected run.
+func keepSelected(ctx context.Context, from *archive.Archive, selected *selection.Expression, ids []int64) ([]int64, []selection.Missing, error) {
+	keys, match, seen := selected.Keys(), selected.Matcher(), selected.Seen()
+	matches := map[int64]bool{}
+	err := from.Values(ctx, append(keys, "experiment"), func(_ int64, values []string) {
+		seen.Add(values)
+		if match(values[:len(keys)]) {
+			id, _ := strconv.ParseInt(values[len(keys)], 10, 64) // an invalid number matches no experiment
+			matches[id] = true
+		}
+	})
+	return slices.DeleteFunc(ids, func(id int64) bool { return !matches[id] }), seen.Missing(), err
+}
+
+// read fills in as much as can be read.
+func (e *Listed) read(ctx context.Context, from *archive.Archive) error {
+	archived, err := from.Experiment(ctx, e.ID)
+	if err != nil {
+		return err
+	}
+	e.UID, e.CreatedAt, e.Command = archived.UID, archived.CreatedAt, archived.Command
+	runs, err := from.RunsOf(ctx, e.ID)
+	if err != nil {
+		return err
+	}
+	e.describeRuns(runs)
+	if slices.ContainsFunc(runs, func(r record.Run) bool { return r.Origin != nil }) {
+		return e.readImport(ctx, from, runs)
+	}
+	plan, err := ParsePlan(ctx, from, e.ID, archived.Plan)
+	if err != nil {
+		return err
+	}
+	e.describePlan(plan)
+	r := &Result{Comparison: &comparison.Comparison{}, Plan: plan, Attempts: comparison.Attempts{Missing: max(0, e.Planned-e.Complete)}}
+	if e.Runs <= mostJudgedRuns {
+		judged, err := ofPlan(ctx, from, e.ID, plan)
+		if _, none := errors.AsType[*comparison.NoRuns](err); err != nil && !none {
+			return err
+		}
+		r = cmp.Or(judged, r)
+	}
+	e.takeFindings(r)
+	return e.readState(ctx, from, r, runs)
+}
+
+func (e *Listed) readImport(ctx context.Context, from *archive.Archive, runs []record.Run) error {
+	e.Kind, e.State = "import", stateImported
+	if e.Runs > mostJudgedRuns || e.Complete == 0 {
+		return nil
+	}
+	own, err := selection.Parse(fmt.Sprintf("experiment:%d", e.ID))
+	if err != nil {
+		return err
+	}
+	q := Query{Selection: own}
+	for _, run := range runs {
+		q.IDs = append(q.IDs, run.ID)
+	}
+	r, err := Of(ctx, from, q)
+	if err == nil {
+		e.takeFindings(r)
+	}
+	return err
+}
+
+func (e *Listed) describeRuns(runs []record.Run) {
+	e.Runs = len(runs)
+	firstOf := map[string]map[string]string{} // the parameters of each workload's first run
+	for _, r := range runs {
+		if r.State == record.Complete {
+			e.Complete++
+		}
+		e.addConfiguration(r.Workload, r.Store, r.Labels[selection.SetupLabel], r.Nodes, r.Threads)
+		if firstOf[r.Workload] == nil {
+			firstOf[r.Workload] = r.Params
+		}
+		e.addVaried(selection.ParamPrefix, firstOf[r.Workload], r.Params)
+	}
+}
+
+// describePlan adds the planned configurations, which an unfinished experiment has not all run.
+func (e *Listed) describePlan(plan *experiment.Plan) {
+	e.Kind, e.Name = kindOf(plan), plan.Name
+	if plan.Suite != nil {
+		e.Name = Title(plan)
+	}
+	if !plan.StopsEarly() {
+		e.Planned = len(plan.Runs)
+	}
+	firstOf := map[string]experiment.Run{} // by store
+	for _, r := range plan.Runs {
+		if plan.Capacity == nil { // a search plans sizes that it never reaches
+			e.addConfiguration(r.Definition().Name, r.Store, "", r.Nodes, r.Threads)
+		}
+		if _, seen := firstOf[r.Store]; !seen {
+			firstOf[r.Store] = r
+		}
+		first := firstOf[r.Store]
+		e.addVaried(selection.OptionPrefix, first.Options, r.Options)
+		e.addVaried(selection.EnvPrefix, first.Env, r.Env)
+		e.addVaried("", map[string]string{"reads": string(first.Reads), selection.Distance: fmt.Sprint(first.Distance)},
+			map[string]string{"reads": string(r.Reads), selection.Distance: fmt.Sprint(r.Distance)})
+	}
+}
+
+func kindOf(plan *experiment.Plan) string {
+	switch {
+	case plan.Labels[selection.BisectionLabel] != "":
+		return "bisection"
+	case plan.Capacity != nil:
+		return "capacity search"
+	case plan.Gate != nil:
+		return "gate"
+	case plan.Suite != nil:
+		return "suite"
+	}
+	return "benchmark"
+}
+
+func (e *Listed) addConfiguration(workload, store, setup string, nodes, threads int) {
+	e.Workloads, e.Stores, e.Setups = insertSorted(e.Workloads, workload), insertSorted(e.Stores, store), insertSorted(e.Setups, setup)
+	e.Nodes, e.Threads = insertSorted(e.Nodes, nodes), insertSorted(e.Threads, threads)
+}
+
+func (e *Listed) addVaried(prefix string, a, b map[string]string) {
+	for _, settings := range []map[string]string{a, b} {
+		for name := range settings {
+			if a[name] != b[name] {
+				e.Varied = insertSorted(e.Varied, prefix+name)
+			}
+		}
+	}
+}
+
+// insertSorted adds a value to a sorted set. It skips the zero value, which means unknown.
+func insertSorted[T cmp.Ordered](set []T, value T) []T {
+	var zero T
+	i, found := slices.BinarySearch(set, value)
+	if found || value == zero {
+		return set
+	}
+	return slices.Insert(set, i, value)
+}
+
+func (e *Listed) takeFindings(r *Result) {
+	if r.Verdict != nil {
+		e.Verdict, e.Findings = r.Verdict.Status, []ListedFinding{{Headline: r.Verdict.Headline}}
+		return
+	}
+	for _, l := range r.Workloads {
+		e.Findings = append(e.Findings, ListedFinding{Workload: l.Ref(), Headline: l.Summarize().Headline})
+	}
+}
+
+// readState sets the state of a measured experiment. A failed or interrupted run does not count
+// once a resumed experiment has repeated it.
+func (e *Listed) readState(ctx context.Context, from *archive.Archive, r *Result, runs []record.Run) error {
+	lastAttempt := map[int]record.Run{}
+	for i, run := range runs {
+		if run.Position < 0 { // early releases recorded no position
+			run.Position = -1 - i
+		}
+		lastAttempt[run.Position] = run
+	}
+	count, failure := map[record.State]int{}, record.Run{}
+	for _, run := range lastAttempt {
+		count[run.State]++
+		if run.State == record.Failed && run.ID > failure.ID {
+			failure = run
+		}
+	}
+	if r.Plan.Capacity != nil { // a step that fails is a result of the search
+		count[record.Failed] = 0
+	}
+	undecided := len(lastAttempt) < len(r.Plan.Runs) && slices.ContainsFunc(r.Decided, func(d comparison.Decided) bool { return !d.Decided })
+	unstarted := len(runs) == 0 || undecided || r.Attempts.Missing > count[record.Failed]
+	betweenRuns := false
+	if unstarted && count[record.Interrupted] == 0 {
+		var err error
+		if betweenRuns, err = from.InProgress(ctx, e.ID); err != nil {
+			return err
+		}
+	}
+	state := record.Complete
+	switch {
+	case count[record.Running] > 0 || betweenRuns:
+		state = record.Running
+	case count[record.Interrupted] > 0:
+		state = record.Interrupted
+	case count[record.Failed] > 0:
+		state, e.Error = record.Failed, fmt.Sprintf("run %d: %s", failure.ID, failure.Error)
+	case r.Attempts.Violated > 0:
+		state, e.Error = record.Failed, violation(r.Attempts).Error()
+	case unstarted:
+		state = record.Interrupted
+	}
+	e.State = string(state)
+	return nil
+}

@@ -1,0 +1,34 @@
+package results
+
+import (
+	"context"
+	"time"
+
+	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/selection"
+)
+
+// Shorthand returns the expander of short selections, such as `etcd` or `last`, for an archive.
+// It calls `open` whenever a short form needs the archive.
+func Shorthand(ctx context.Context, open func() (*archive.Archive, error), now time.Time) selection.Shorthand {
+	return selection.Shorthand{
+		Now: now,
+		Newest: func(key string) ([]int64, error) {
+			from, err := open()
+			if err != nil {
+				return nil, err
+			}
+			if key == "run" {
+				return from.NewestRuns(ctx, 0, 2)
+			}
+			return from.NewestExperiments(ctx)
+		},
+		Values: func(keys []string, take func([]string)) error {
+			from, err := open()
+			if err != nil {
+				return err
+			}
+			return from.Values(ctx, keys, func(_ int64, values []string) { take(values) })
+		},
+	}
+}

@@ -1,0 +1,350 @@
+package selection
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+	"unicode"
+
+	"github.com/benchctl/benchctl/core/spelling"
+	"github.com/benchctl/benchctl/internal/limits"
+)
+
+// Shorthand expands the short forms that people type into terms that [Parse] accepts:
+//
+//	etcd nats       store:etcd,nats
+//	3               experiment:3
+//	last, previous  experiment:N, also as values of experiment and run
+//	since:30d       since:TIMESTAMP
+//
+// The expansion keeps its meaning as time passes and the archive grows, so it can be recorded.
+// The functions are called only if a short form needs them.
+type Shorthand struct {
+	Now time.Time
+	// Newest returns the numbers of all experiments, or of at least the two newest runs, the
+	// newest first. The key is "experiment" or "run".
+	Newest func(key string) ([]int64, error)
+	// Values calls `take` with each run's values for the keys.
+	Values func(keys []string, take func(values []string)) error
+	// KeyedNumbers rejects a number, `last` and `previous` without a key. It is for commands
+	// in which mistaking a run for an experiment would do damage.
+	KeyedNumbers bool
+}
+
+// Expansion is a selection without short forms.
+type Expansion struct {
+	Text string
+	// Notes say which runs or experiments numbers and relative words stood for.
+	Notes []string
+	// Lists holds the keys that got several values from words without a key.
+	Lists []string
+}
+
+// ShorthandError is the error for a word that has no meaning or several.
+type ShorthandError struct{ text string }
+
+func (e *ShorthandError) Error() string { return e.text }
+
+func shorthandErrorf(format string, args ...any) error {
+	return &ShorthandError{fmt.Sprintf(format, args...)}
+}
+
+const (
+	experimentKey = "experiment"
+	runKey        = "run"
+)
+
+// fromNewest maps a relative word to its index in a list that starts with the newest.
+var fromNewest = map[string]int{Last: 0, "latest": 0, "previous": 1}
+
+// namedBy lists the keys whose values may be written alone. A word belongs to the first group
+// that has it, so the workload `lock` hides the operation, and a store hides a setup named after it.
+var namedBy = [][]string{{"store", "workload"}, {LabelPrefix + SetupLabel}, {"state", "op"}}
+
+// expander is the state of one expansion.
+type expander struct {
+	Shorthand
+	Expansion
+	scan   translation
+	names  map[string]map[string]bool // by key; nil until a name is looked up
+	newest map[string][]int64
+}
+
+// Expand returns the selection with its short forms expanded. It leaves syntax errors to [Parse].
+func (s Shorthand) Expand(text string) (Expansion, error) {
+	if limits.SelectionLength.Check(int64(len(text))) != nil {
+		return Expansion{Text: text}, nil
+	}
+	x := &expander{Shorthand: s, scan: translation{rest: text}, newest: map[string][]int64{}}
+	var out strings.Builder
+	open := "" // the key of the preceding term, if the next word may join its values
+	negated := false
+	for x.scan.rest != "" {
+		gap := x.skipSigns()
+		if strings.TrimSpace(gap) != "" {
+			open, negated = "", strings.HasSuffix(strings.TrimSpace(gap), "-")
+		}
+		before := x.scan.rest
+		key, values, keyed, ok := x.scanTerm()
+		written := before[:len(before)-len(x.scan.rest)]
+		if !ok {
+			out.WriteString(gap + before)
+			break
+		}
+		term, err := written, error(nil)
+		switch {
+		case keyed:
+			term, err = x.expandValues(key, values, written)
+			key = ""
+		case !isOperator(written):
+			key, term, err = x.expandWords(values, written)
+		}
+		if err != nil {
+			return Expansion{}, err
+		}
+		joined := key != "" && key == open
+		if joined {
+			gap, term = ",", strings.TrimPrefix(term, key+":")
+		}
+		if key != "" && !negated && (joined || len(values) > 1) && !slices.Contains(x.Lists, key) {
+			x.Lists = append(x.Lists, key)
+		}
+		out.WriteString(gap + term)
+		open = key
+		if negated {
+			open = ""
+		}
+		negated = written == "NOT"
+	}
+	x.Text = out.String()
+	return x.Expansion, nil
+}
+
+// skipSigns consumes and returns the spaces and signs before the next term.
+func (x *expander) skipSigns() string {
+	before := x.scan.rest
+	x.scan.rest = strings.TrimLeftFunc(before, func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune("()-*", r) })
+	return before[:len(before)-len(x.scan.rest)]
+}
+
+// scanTerm consumes key:values or values alone. `ok` is false at the end and at a syntax error.
+func (x *expander) scanTerm() (key string, values []value, keyed, ok bool) {
+	before := x.scan.rest
+	key, _, err := x.scan.word(":,()")
+	if err != nil || key == "" {
+		return "", nil, false, false
+	}
+	if rest, found := strings.CutPrefix(x.scan.rest, ":"); found {
+		x.scan.rest = rest
+		values, err = x.scan.values()
+		return key, values, true, err == nil
+	}
+	x.scan.rest = before
+	values, err = x.scan.alternatives()
+	return "", values, false, err == nil && !slices.ContainsFunc(values, func(v value) bool { return v.regexp })
+}
+
+// isOperator reports whether Parse reads a word as an operator, or as a mistaken one.
+func isOperator(word string) bool {
+	_, _, compares := cutComparison(word)
+	return compares || slices.Contains([]string{"AND", "OR", "NOT"}, strings.ToUpper(word))
+}
+
+// expandValues replaces the relative numbers and times in the values of a term.
+func (x *expander) expandValues(key string, values []value, written string) (string, error) {
+	changed := false
+	for i, v := range values {
+		if !v.plain {
+			continue
+		}
+		ends := strings.SplitN(v.text, "..", 2)
+		for j, end := range ends {
+			var err error
+			switch key {
+			case experimentKey, runKey:
+				ends[j], err = x.resolveNumber(key, end)
+			case Since, Until, Started:
+				ends[j], err = x.resolveTime(key, end, key != Started || len(ends) == 2)
+			}
+			if err != nil {
+				return "", err
+			}
+		}
+		values[i].text = strings.Join(ends, "..")
+		changed = changed || values[i].text != v.text
+	}
+	if !changed {
+		return written, nil
+	}
+	return formatTerm(key, values), nil
+}
+
+// resolveNumber returns the number that a relative word stands for. It returns other words unchanged.
+func (x *expander) resolveNumber(key, word string) (string, error) {
+	index, relative := fromNewest[word]
+	if !relative {
+		return word, nil
+	}
+	numbers, err := x.numbers(key)
+	if err != nil {
+		return "", err
+	}
+	if index >= len(numbers) {
+		return "", shorthandErrorf("the archive has no %s %s", word, key)
+	}
+	x.note(fmt.Sprintf("%s is %s %d", word, key, numbers[index]))
+	return strconv.FormatInt(numbers[index], 10), nil
+}
+
+func (x *expander) numbers(key string) ([]int64, error) {
+	if numbers, read := x.newest[key]; read {
+		return numbers, nil
+	}
+	numbers, err := x.Newest(key)
+	x.newest[key] = numbers
+	return numbers, err
+}
+
+func (x *expander) note(text string) {
+	if !slices.Contains(x.Notes, text) {
+		x.Notes = append(x.Notes, text)
+	}
+}
+
+var (
+	agePattern     = regexp.MustCompile(`^[\d.]+[a-zA-Z]+$`)
+	numbersPattern = regexp.MustCompile(`^(\d+|last|latest|previous)(\.\.(\d+|last|latest|previous)?)?$`)
+)
+
+// resolveTime returns the date or timestamp that a relative time stands for. It returns other
+// words unchanged. An age is an instant, so it is valid only as a bound.
+func (x *expander) resolveTime(key, word string, bound bool) (string, error) {
+	switch {
+	case word == "today":
+		return x.Now.Format(time.DateOnly), nil
+	case word == "yesterday":
+		return x.Now.AddDate(0, 0, -1).Format(time.DateOnly), nil
+	case !agePattern.MatchString(word):
+		return word, nil
+	case !bound:
+		return "", shorthandErrorf("%s:%s: write since:%[2]s for newer runs, or until:%[2]s for older runs", key, word)
+	}
+	age, err := ParseAge(word)
+	if err != nil {
+		return "", shorthandErrorf("%s:%s: %v", key, word, err)
+	}
+	return x.Now.Add(-age).Format(time.RFC3339), nil
+}
+
+// expandWords returns the key and the term for values that were written without a key.
+func (x *expander) expandWords(values []value, written string) (key, term string, err error) {
+	for _, v := range values {
+		own, err := x.keyOf(v)
+		if err != nil {
+			return "", "", err
+		}
+		if key != "" && own != key {
+			return "", "", shorthandErrorf("%q mixes values of %s and %s: separate them with a space", written, key, own)
+		}
+		key = own
+	}
+	term, err = x.expandValues(key, values, formatTerm(key, values))
+	return key, term, err
+}
+
+// keyOf returns the key that a word is a value of.
+func (x *expander) keyOf(v value) (string, error) {
+	if v.plain && numbersPattern.MatchString(v.text) {
+		return experimentKey, x.checkExperiment(v.text)
+	}
+	if err := x.readNames(); err != nil {
+		return "", err
+	}
+	var all []string
+	for _, group := range namedBy {
+		var found, terms []string
+		for _, key := range group {
+			name := v.text
+			if unversioned, _, versioned := cutVersion(key, name); versioned {
+				name = unversioned
+			}
+			if x.names[key][name] {
+				found, terms = append(found, key), append(terms, v.term(key))
+			}
+			for name := range x.names[key] {
+				all = append(all, name)
+			}
+		}
+		if len(found) > 1 {
+			return "", shorthandErrorf("%q is ambiguous: write %s", v.text, strings.Join(terms, " or "))
+		}
+		if len(found) == 1 {
+			return found[0], nil
+		}
+	}
+	slices.Sort(all)
+	return "", shorthandErrorf("invalid term %q: the archive has no store, workload or setup of that name%s; write key:value, such as nodes:3, and quote a value that contains a space, such as 'label.host:\"a b\"'",
+		v.text, spelling.Meant(v.text, append(all, Last)))
+}
+
+// checkExperiment checks that a word without a key can be read as an experiment or a range of them.
+func (x *expander) checkExperiment(word string) error {
+	_, relative := fromNewest[word]
+	switch {
+	case x.KeyedNumbers:
+		return shorthandErrorf("%q is ambiguous here: write experiment:%[1]s or run:%[1]s", word)
+	case relative:
+		return x.checkNoCount(word)
+	}
+	if n, err := strconv.ParseInt(word, 10, 64); err == nil {
+		numbers, err := x.numbers(experimentKey)
+		if err != nil {
+			return err
+		}
+		if !slices.Contains(numbers, n) {
+			return shorthandErrorf("the archive has no experiment %s: a number alone names an experiment, so write run:%[1]s for a run", word)
+		}
+	}
+	x.note(fmt.Sprintf("%s means experiment:%[1]s, not run:%[1]s", word))
+	return nil
+}
+
+// checkNoCount rejects "last 5", which could be a count or two experiments.
+func (x *expander) checkNoCount(word string) error {
+	next := strings.Fields(x.scan.rest)
+	if len(next) == 0 || word == "previous" {
+		return nil
+	}
+	if _, err := strconv.Atoi(next[0]); err == nil {
+		return shorthandErrorf("\"%s %s\" is ambiguous: write last:%[2]s for a count, or experiment:last,%[2]s for two experiments", word, next[0])
+	}
+	return nil
+}
+
+// readNames reads the values that may be written alone, in one pass over the runs.
+func (x *expander) readNames() error {
+	if x.names != nil {
+		return nil
+	}
+	x.names = map[string]map[string]bool{}
+	var archived []string
+	for _, key := range slices.Concat(namedBy...) {
+		x.names[key] = map[string]bool{}
+		for _, name := range ValuesOfKey(key) {
+			x.names[key][name] = true
+		}
+		if len(x.names[key]) == 0 {
+			archived = append(archived, key)
+		}
+	}
+	return x.Values(archived, func(values []string) {
+		for i, name := range values {
+			if names := x.names[archived[i]]; name != "" && !names[name] {
+				names[strings.Clone(name)] = true
+			}
+		}
+	})
+}
