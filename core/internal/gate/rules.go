@@ -99,7 +99,7 @@ func checkAlike(e Evidence) (Obstacle, bool) {
 
 func checkConfounder(e Evidence) (Obstacle, bool) { return e.Confounder, e.Confounder.Reason != "" }
 
-const remedyForMissing = "repeat the runs that lack a value, with longer phases if they had too few samples, or narrow the threshold or target"
+const remedyForMissing = "remove the cause of each missing value and repeat those runs, with longer phases if they had too few samples, or narrow the threshold or target"
 
 func checkMissing(e Evidence) (Obstacle, bool) {
 	return Obstacle{e.Missing, remedyForMissing}, e.Missing != ""

@@ -1,0 +1,42 @@
+package main
+
+import (
+	"database/sql"
+	"errors"
+	"testing"
+
+	"github.com/benchctl/benchctl/internal/testenv"
+)
+
+func TestCompatInterruptedPlansResume(t *testing.T) {
+	t.Parallel()
+	testenv.Slow(t)
+	interrupted := map[string]struct{ experiment, planned string }{
+		"9202f77": {"6", "3"}, "2ea75c2": {"7", "3"}, "e1024905": {"9", "4"}, "fe603a43": {"15", "6"},
+	}
+	for _, release := range releases {
+		t.Run(release, func(t *testing.T) {
+			t.Parallel()
+			want, ok := interrupted[release]
+			if !ok {
+				t.Fatal("list the release's interrupted experiment in this test")
+			}
+			// The plan names a data directory of the machine that made the archive.
+			file, dir := releaseArchive(t, release), t.TempDir()
+			db, err := sql.Open("sqlite3", file)
+			if err != nil {
+				t.Fatal(err)
+			}
+			_, err = db.ExecContext(t.Context(), "update experiments set plan = json_set(plan, '$.data_dir', ?) where id = ?", dir, want.experiment)
+			if err := errors.Join(err, db.Close()); err != nil {
+				t.Fatal(err)
+			}
+			s := prepared(t, dir, nil, file, "run", "--resume", want.experiment, "--trust-plan", "--allow-changed-plugin")
+			s.begin()
+			if code := s.wait(); code != 0 {
+				t.Fatalf("exit code %d\n%s", code, &s.stderr)
+			}
+			s.expect("select count(distinct position) from runs where state = 'complete' and experiment = "+want.experiment, want.planned)
+		})
+	}
+}
