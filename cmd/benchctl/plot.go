@@ -204,6 +204,11 @@ func figureOfRuns(ctx context.Context, from *archive.Archive, kind kinds.Kind, c
 	if err != nil {
 		return chart.Figure{}, err
 	}
+	for _, load := range c.Workloads {
+		if err := kind.Read(ctx, from, load); err != nil {
+			return chart.Figure{}, err
+		}
+	}
 	figure, err := kinds.History(c, criteria.HistoryIn(c), options)
 	if err != nil {
 		return figure, &usageError{err}

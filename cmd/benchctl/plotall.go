@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -67,7 +68,7 @@ func (a *app) plotAll(cmd *cobra.Command, selection, dir, format string, look *c
 		return fmt.Errorf("create the chart directory: %w", err)
 	}
 	var warnings []string
-	drawn := 0
+	drawn := map[string]string{} // the file of each kind
 	for _, kind := range kinds.All {
 		of := load
 		if errors.Is(kind.Fits(load), kinds.ErrSeveralRuns) {
@@ -88,18 +89,34 @@ func (a *app) plotAll(cmd *cobra.Command, selection, dir, format string, look *c
 		if err != nil {
 			return err
 		}
-		drawn++
+		drawn[kind.Name] = file
 		for _, warning := range figure.Warnings {
 			if !slices.Contains(warnings, warning) {
 				warnings = append(warnings, warning)
 			}
 		}
 	}
-	if drawn == 0 {
+	if len(drawn) == 0 {
 		return errors.New("there is nothing to draw: no chart kind applies to the selected runs")
 	}
 	report.Notes(a.stderr, "!", warnings)
+	if first := firstToShow(load, drawn); len(first) > 0 {
+		fmt.Fprintln(a.stderr, "show first:", strings.Join(first, ", "))
+	}
 	return nil
+}
+
+// firstToShow returns the few files that summarize a workload: its default chart, and then the
+// first charts of its report.
+func firstToShow(load *comparison.Workload, drawn map[string]string) (files []string) {
+	const most = 4
+	fitting, _ := kinds.Fitting(load)
+	for _, chosen := range append([]kinds.Chosen{{Kind: fitting}}, kinds.ForPage(load)...) {
+		if file := drawn[chosen.Name]; file != "" && len(files) < most && !slices.Contains(files, file) {
+			files = append(files, file)
+		}
+	}
+	return files
 }
 
 // isInapplicable reports whether err means that a chart does not apply to the runs.

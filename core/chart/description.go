@@ -20,6 +20,7 @@ func (f Figure) description() string {
 	}
 	add("", f.Findings...)
 	add("", f.Subtitle)
+	add("", f.Conditions...)
 	var panels, names []string
 	labels := numbering{}
 	for _, p := range f.Panels {

@@ -31,25 +31,32 @@ import (
 
 // Figure describes a chart: a title, panels that share a legend, and a footer. The footer
 // is one line. It shows the first warning, and as much of Missing, Notes and
-// Caption as fits, in that order. The description embedded in the chart file has all these
+// Caption as fits, in that order. The rest of Missing stands above it. The description embedded in the chart file has all these
 // texts in full.
 type Figure struct {
 	Title    string
 	Findings []string // sentences that are shown prominently below the title
 	Subtitle string
-	Series   []Series // in legend order
-	Panels   []Panel
-	Tables   []Values // condensed tables for marks that have too many values to list
-	Columns  int      // panels per row; 0 means automatic
-	XLabel   string   // shared by all panels
-	Notes    []string // explanations of the marks
-	Caption  []string // describes the underlying data
-	Missing  []string // the data that could not be shown, and why
-	Warnings []string // caveats about the data, the most severe first
+	// Conditions are lines above the footer that are always shown, such as the testbed.
+	Conditions []string
+	Series     []Series // in legend order
+	Panels     []Panel
+	Tables     []Values // condensed tables for marks that have too many values to list
+	Columns    int      // panels per row; 0 means automatic
+	XLabel     string   // shared by all panels
+	Notes      []string // explanations of the marks
+	Caption    []string // describes the underlying data
+	Missing    []string // the data that could not be shown, and why
+	Warnings   []string // caveats about the data, the most severe first
 
 	// OnePerStore asks [Figure.Pictures] to separate the series of a store even if all would fit
 	// one panel, so that every line has its own colour.
 	OnePerStore bool
+
+	// Finding, if set, returns the title for a figure with some of the series and panels. `part` has
+	// the words that select these series, if any. [Figure.Pictures] uses it, unless Title has been
+	// replaced and no longer equals the finding of the whole figure.
+	Finding func(shown Figure, part string) string
 
 	Provenance Provenance
 

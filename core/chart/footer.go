@@ -14,11 +14,16 @@ import (
 // description but not in the footer.
 var warningCode = regexp.MustCompile(` \[[a-z: 0-9-]+\]$`)
 
-// footer is the line at the bottom of a figure: a warning, and then notes.
+// footer is the line at the bottom of a figure: a warning, and then notes. The conditions stand
+// above it.
 type footer struct {
+	above          []string
 	warning, notes string
 	warningStyle   draw.TextStyle
 }
+
+// mostConditionLines limits the lines into which one of the conditions wraps.
+const mostConditionLines = 4
 
 // separator stands between the texts of a footer.
 const separator = " · "
@@ -28,19 +33,33 @@ const separator = " · "
 func (f Figure) footer(theme Theme, width vg.Length) footer {
 	var c footer
 	c.warning, c.warningStyle = f.warning(theme.Warning, width)
+	for _, text := range f.Conditions {
+		c.above = append(c.above, wrapped(theme.Caption, text, width, mostConditionLines)...)
+	}
+	full := width
 	width -= c.indent()
-	add := func(alternatives []string) {
+	add := func(alternatives []string) bool {
 		for _, text := range alternatives {
 			if c.notes != "" {
 				text = c.notes + separator + text
 			}
 			if line, fits := oneLine(theme.Caption, text, width); fits {
 				c.notes = line
-				return
+				return true
 			}
 		}
+		return false
 	}
-	for _, text := range slices.Concat(f.Missing, f.Notes) {
+	var unexplained []string
+	for _, text := range f.Missing {
+		if !add(clauses(text)) {
+			unexplained = append(unexplained, text)
+		}
+	}
+	if len(unexplained) > 0 {
+		c.above = append(c.above, wrapped(theme.Caption, strings.Join(unexplained, separator), full, 2)...)
+	}
+	for _, text := range f.Notes {
 		add(clauses(text))
 	}
 	if len(f.Caption) > 0 {
@@ -121,15 +140,25 @@ func (c footer) indent() vg.Length {
 }
 
 func (c footer) height(theme Theme) vg.Length {
-	if c.warning == "" && c.notes == "" {
-		return 0
+	lines := len(c.above)
+	if c.warning != "" || c.notes != "" {
+		lines++
 	}
-	return theme.Caption.Font.Size * 1.35
+	return theme.Caption.Font.Size * footerLine * vg.Length(lines)
 }
+
+// footerLine is the height of a footer's line as a multiple of the font size.
+const footerLine = 1.35
 
 // draw draws the line at the bottom of an area.
 func (c footer) draw(area draw.Canvas, theme Theme) {
 	y := area.Min.Y + c.height(theme)
+	style := theme.Caption
+	style.Color = theme.Label.Color
+	for _, line := range c.above {
+		theme.text(area, style, area.Min.X, y, draw.XLeft, draw.YTop, line)
+		y -= style.Font.Size * footerLine
+	}
 	if c.warning != "" {
 		theme.text(area, c.warningStyle, area.Min.X, y, draw.XLeft, draw.YTop, c.warning)
 	}

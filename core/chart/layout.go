@@ -37,7 +37,7 @@ func (f Figure) arranged(c draw.Canvas, theme Theme) arrangement {
 	width := area.Size().X
 	f = f.multiplied(theme, width)
 	a := arrangement{Figure: f, theme: theme, area: area}
-	a.theme.Title, a.title = fitted(theme.Title, f.Title, width)
+	a.theme.Title, a.title = fittedTitle(theme.Title, f.Title, width)
 	if len(f.Findings) > 0 {
 		style := theme.Label
 		style.Font.Size = theme.Title.Font.Size * 0.78

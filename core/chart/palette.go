@@ -31,19 +31,20 @@ type shades [3]color.RGBA
 // The hues are based on Okabe and Ito ("Color Universal Design", 2008), without yellow. A
 // search adjusted each hue until, for every type of colour vision, it was distinct from
 // the background, from its own shades and from the other hues. The hues therefore differ
-// in lightness too.
+// in lightness too. The stores that are compared most often (etcd, nats, raftembed and
+// zookeeper) are the furthest apart.
 var (
 	onLight = palette{
 		stores: map[string]shades{
-			"etcd":      {rgb(0x002a47), rgb(0x0053b1), rgb(0x008dde)},
-			"zookeeper": {rgb(0x37160d), rgb(0x792e00), rgb(0xd54d00)},
-			"raftembed": {rgb(0x004532), rgb(0x207b47), rgb(0x659e7c)},
-			"memory":    {rgb(0x221f20), rgb(0x5c595a), rgb(0x8e8d8d)},
+			"etcd":      {rgb(0x16274b), rgb(0x2d36cc), rgb(0x837fcb)},
+			"zookeeper": {rgb(0x391504), rgb(0x9b1602), rgb(0xd8491c)},
+			"raftembed": {rgb(0x1d432e), rgb(0x108060), rgb(0x02a966)},
+			"memory":    {rgb(0x1e2021), rgb(0x525559), rgb(0x898e90)},
 		},
 		others: []shades{
-			{rgb(0x34132f), rgb(0x6d3f70), rgb(0xa887a3)},
-			{rgb(0x543c00), rgb(0xc08424), rgb(0x846c3c)},
-			{rgb(0x903054), rgb(0xfc5478), rgb(0xb40030)},
+			{rgb(0x350f39), rgb(0x940c7b), rgb(0xd558fd)},
+			{rgb(0x4e3e09), rgb(0xb98d00), rgb(0x836d2c)},
+			{rgb(0x704852), rgb(0xfe517c), rgb(0xae1a2d)},
 		},
 		heat:   []color.RGBA{rgb(0xd6e6f5), rgb(0x6fa8dc), rgb(0x1f5fa8), rgb(0x061a33)},
 		ratios: []color.RGBA{rgb(0xb35806), rgb(0xfdb863), rgb(0xf2f2f2), rgb(0xb2abd2), rgb(0x542788)},
@@ -53,15 +54,15 @@ var (
 	}
 	onDark = palette{
 		stores: map[string]shades{
-			"etcd":      {rgb(0x5fccff), rgb(0x0090f2), rgb(0x006db1)},
-			"zookeeper": {rgb(0xffccb0), rgb(0xdf915f), rgb(0x9b7066)},
-			"raftembed": {rgb(0xd7fadb), rgb(0x94c0a1), rgb(0x22947f)},
-			"memory":    {rgb(0xd6d5d5), rgb(0x949292), rgb(0x6f6c6c)},
+			"etcd":      {rgb(0xa3c4e4), rgb(0x6378c7), rgb(0x646883)},
+			"zookeeper": {rgb(0xf6cec2), rgb(0xffa725), rgb(0xd54d17)},
+			"raftembed": {rgb(0xd7ffee), rgb(0x4dd5aa), rgb(0x279740)},
+			"memory":    {rgb(0xd4d5d8), rgb(0x939294), rgb(0x6c6d6f)},
 		},
 		others: []shades{
-			{rgb(0xffecf4), rgb(0xd6aecf), rgb(0xc370ba)},
-			{rgb(0xd8be66), rgb(0xa48500), rgb(0x7c6248)},
-			{rgb(0xe090a8), rgb(0xd85870), rgb(0xd00830)},
+			{rgb(0xffe5ff), rgb(0xf899f0), rgb(0xcf55fc)},
+			{rgb(0xcfbe9b), rgb(0x937937), rgb(0xc89600)},
+			{rgb(0xe98ba8), rgb(0xf43273), rgb(0xa34e4b)},
 		},
 		heat:   []color.RGBA{rgb(0x24384f), rgb(0x2f6fb0), rgb(0x7fb8ea), rgb(0xeaf5ff)},
 		ratios: []color.RGBA{rgb(0xfdb863), rgb(0x9a5a1c), rgb(0x30343a), rgb(0x65559c), rgb(0xc9c0f0)},
@@ -76,7 +77,7 @@ func rgb(hex uint32) color.RGBA {
 }
 
 // named maps further stores to a fixed index in palette.others.
-var named = map[string]int{"nats": 0, "consul": 1, "redis": 2, "kine": 2}
+var named = map[string]int{"consul": 0, "nats": 1, "redis": 2, "kine": 2}
 
 // yieldsTo maps a store to the store whose hue it shares. If a chart has both stores, the
 // map's key is treated as an unknown store.

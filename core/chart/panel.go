@@ -249,7 +249,7 @@ func (p Panel) scale(ticks int) scale {
 		s = fixedScale(-1, s.high, p.Y.Log, ticks)
 	}
 	if p.Y.From == nil && p.Y.To == nil {
-		return s
+		return s.trimmed(high)
 	}
 	low, high = s.low, s.high
 	if p.Y.From != nil {

@@ -13,11 +13,11 @@ const (
 )
 
 // Pictures divides a figure into figures that have at most six panels, with at most six series
-// in each. A figure within these limits is returned as the only element. Otherwise the titles and
+// in each. A figure within these limits is returned as the only element. Otherwise the texts and
 // the provenance number the pictures, and the first picture has the figure's Tables.
 func (f Figure) Pictures() []Figure {
 	f.limited = true
-	pictures, names := f.parts()
+	pictures, names, titles := f.parts()
 	switch len(pictures) {
 	case 0:
 		return []Figure{f} // Render reports that it is empty
@@ -26,7 +26,11 @@ func (f Figure) Pictures() []Figure {
 	}
 	for i := range pictures {
 		p := &pictures[i]
-		p.Title = fmt.Sprintf("%s (%s)", f.Title, joined([]string{names[i], fmt.Sprintf("part %d of %d", i+1, len(pictures))}))
+		number := fmt.Sprintf("part %d of %d", i+1, len(pictures))
+		p.Title = fmt.Sprintf("%s (%s)", f.Title, joined([]string{names[i], number}))
+		if titles != nil {
+			p.Title, p.Subtitle = titles[i], strings.TrimSpace(p.Subtitle+" This is "+number+".")
+		}
 		p.Provenance.Picture = i + 1
 		if i > 0 {
 			p.Tables = nil
@@ -35,20 +39,28 @@ func (f Figure) Pictures() []Figure {
 	return pictures
 }
 
-// parts returns the figure's pictures without numbering them, and the words that select the
-// series of each.
-func (f Figure) parts() (pictures []Figure, names []string) {
+// parts returns the figure's pictures without numbering them, the words that select the series of
+// each, and their own titles if the figure has a Finding.
+func (f Figure) parts() (pictures []Figure, names, titles []string) {
 	f.limited = true
+	titled := f.Finding != nil && f.Finding(f, "") == f.Title
 	for _, part := range f.withThinnedPanels().bySeries() {
 		for _, panels := range part.byPanels() {
 			picture := part.Figure
 			picture.Panels = panels
-			if picture.drawable() {
-				pictures, names = append(pictures, picture), append(names, part.name)
+			if !picture.drawable() {
+				continue
+			}
+			pictures, names = append(pictures, picture), append(names, part.name)
+			if part.undivided != nil {
+				picture = *part.undivided
+			}
+			if titled {
+				titles = append(titles, f.Finding(picture, part.name))
 			}
 		}
 	}
-	return pictures, names
+	return pictures, names, titles
 }
 
 // ownHues reports whether the series are not setups, but the operations and nodes of one run.
@@ -100,6 +112,8 @@ func (p Panel) linesOf(series int) (n int) {
 type subfigure struct {
 	Figure
 	name string // the words that select the series, if any
+	// undivided is the figure before it was split into small multiples, if it was.
+	undivided *Figure
 }
 
 // bySeries divides a figure that has too many series. Groups of series share a picture as small
@@ -121,8 +135,11 @@ func (f Figure) bySeries() []subfigure {
 		if len(some) == 1 {
 			part.name, _ = part.Series[0].split(by)
 			part.rescale()
+			part.trimXAxes()
 		} else {
-			part.Columns = 0
+			undivided := part.Figure
+			part.undivided, part.Columns = &undivided, 0
+			part.name = part.commonWords(by)
 			part.Figure = part.multiples(by)
 			part.unflatten()
 		}
@@ -143,6 +160,40 @@ func (f *Figure) rescale() {
 	for i, p := range f.Panels {
 		if s := ranges[p.Y]; !s.empty && p.Y.Unit != Share {
 			f.Panels[i].Y.Low, f.Panels[i].Y.High = s.within(p.Y.Log)
+		}
+	}
+}
+
+// commonWords returns those of the words at the given indexes that all series share.
+func (f Figure) commonWords(indexes []int) string {
+	common, _ := f.Series[0].split(slices.DeleteFunc(slices.Clone(indexes), func(word int) bool {
+		return slices.ContainsFunc(f.Series, func(s Series) bool { return s.Words[word] != f.Series[0].Words[word] })
+	}))
+	return common
+}
+
+// trimXAxes shortens numeric x axes whose upper part only other pictures use.
+func (f *Figure) trimXAxes() {
+	const leastFilled, margin = 0.7, 1.1
+	highest := map[*Axis]float64{}
+	for _, p := range f.Panels {
+		for _, m := range p.Marks {
+			if points, ok := m.(Points); ok && p.X != nil && !p.X.Log && p.X.Names == nil {
+				for _, point := range slices.Concat(points.Series...) {
+					highest[p.X] = max(highest[p.X], point.X)
+					if point.Across.Known() {
+						highest[p.X] = max(highest[p.X], point.Across.High)
+					}
+				}
+			}
+		}
+	}
+	for i, p := range f.Panels {
+		if high := highest[p.X]; high > 0 && high < leastFilled*p.X.High {
+			axis := *p.X
+			axis.High = margin * high
+			axis.Places = slices.DeleteFunc(slices.Clone(axis.Places), func(x float64) bool { return x > axis.High })
+			f.Panels[i].X = &axis
 		}
 	}
 }

@@ -37,6 +37,16 @@ func newScale(low, high float64, log bool, ticks int) scale {
 	}
 }
 
+// trimmed ends a linear scale just above the highest value if its last tick is far above it.
+func (s scale) trimmed(high float64) scale {
+	const leastFilled, margin, fewestTicks = 0.8, 1.1, 2
+	if s.log || s.low != 0 || high <= 0 || high >= leastFilled*s.high || len(s.ticks) <= fewestTicks {
+		return s
+	}
+	s.high, s.ticks = margin*high, s.ticks[:len(s.ticks)-1]
+	return s
+}
+
 // sizeScale returns a linear scale of bytes whose ticks are round in a binary unit.
 func sizeScale(low, high float64, ticks int) scale {
 	unit := 1.0

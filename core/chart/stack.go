@@ -26,7 +26,7 @@ func (f Figure) stacked(theme Theme) stack {
 	var pictures []Figure
 	var names []string
 	if !f.limited && !theme.sized && !theme.Live {
-		pictures, names = f.parts()
+		pictures, names, _ = f.parts()
 	}
 	if len(pictures) < 2 {
 		return stack{{f, f.grown(theme)}}
@@ -39,7 +39,7 @@ func (f Figure) stacked(theme Theme) stack {
 			p.Subtitle = strings.TrimSpace(strings.TrimPrefix(p.Subtitle, f.Subtitle))
 		}
 		if i < len(pictures)-1 {
-			p.Notes, p.Caption, p.Missing, p.Warnings = nil, nil, nil, nil
+			p.Notes, p.Caption, p.Missing, p.Warnings, p.Conditions = nil, nil, nil, nil, nil
 		}
 		// A section's panels get the height that they have in a picture with a title and a footer.
 		own := pictures[i].grown(theme)

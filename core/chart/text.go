@@ -85,6 +85,16 @@ func fitted(full draw.TextStyle, text string, width vg.Length) (style draw.TextS
 	return style, lines
 }
 
+// fittedTitle is like fitted, but shrinks a figure's title further to keep it on one line.
+func fittedTitle(full draw.TextStyle, text string, width vg.Length) (draw.TextStyle, []string) {
+	for _, scale := range []vg.Length{1, 0.92, 0.84, 0.77, 0.7} {
+		if line, fits := oneLine(sized(full, scale), text, width); fits {
+			return sized(full, scale), []string{line}
+		}
+	}
+	return fitted(full, text, width)
+}
+
 const ellipsis = "…"
 
 // elided shortens text to a width by eliding its middle, because names tend to differ at their

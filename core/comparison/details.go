@@ -43,6 +43,10 @@ type Details struct {
 	Quantiles map[*Row][]int64       // latencies at Percentiles
 	Courses   map[*Series]*Course    // timelines, each merged from all runs of a series
 	Threads   map[*Row][]ThreadTotal // indexed by thread, counted from the first thread of the row's client group
+
+	// Environments and GivenOptions describe the testbed. Package chart/kinds reads them.
+	Environments []record.Environment
+	GivenOptions map[string][]string // the names of the options that the user set, by store and option values
 }
 
 // Course is a timeline of one or more runs, in equally wide time columns measured from each

@@ -15,12 +15,9 @@ import (
 // answers draws a workload's primary metrics: a bar panel for each metric, by operation and
 // setup.
 func answers(l *comparison.Workload, o Options) (chart.Figure, error) {
-	f := figure(question(l.Answers.Figures[0]), meaningOf(l), l)
+	f := figure(topic(l, l.Answers.Figures[0]), meaningOf(l), l)
 	if slices.ContainsFunc(l.Answers.Figures, workload.Figure.OfLatency) {
 		f.Subtitle += "; latency is " + measuredFrom(l, l.Answering())
-	}
-	if o.Metric == "" { // a requested metric never counts as the primary metric, even if it is listed first
-		f.Title = headline(l, l.Answers.Figures...)
 	}
 	f.Series = legend(l)
 	var without missing
@@ -42,6 +39,11 @@ func answers(l *comparison.Workload, o Options) (chart.Figure, error) {
 		}
 	}
 	f.Missing = without.lines()
+	if o.Metric == "" { // a requested metric never counts as the primary metric, even if it is listed first
+		stateHeadline(&f, l, l.Answers.Figures...)
+	} else {
+		observe(&f, l, rangeOf(l, l.Answers.Figures...))
+	}
 	if o.Published {
 		return withPublished(f, l)
 	}

@@ -86,13 +86,13 @@ func TestSweepShowsPrimaryMetrics(t *testing.T) {
 		title  string
 		labels string
 	}{
-		"closed":     {[]string{"get", "set"}, "How does throughput depend on the rate parameter?", "ops/s in total; set, p99 latency; get, p99 latency"},
-		"open":       {[]string{"get", "set"}, "How does latency depend on the rate parameter?", "ops/s achieved in total; set, p50 latency; set, p99 latency; get, p50 latency; get, p99 latency"},
-		"search":     {[]string{"set"}, "How does the sustainable rate depend on the rate parameter?", "highest sustainable requests/s; set, p50 latency; set, p99 latency; set, p99.9 latency"},
-		"watchers":   {[]string{"set", "watch"}, "How does latency depend on the rate parameter?", "watch, p50 latency; watch, p99 latency; watch, maximum latency"},
-		"expiry":     {[]string{"expire"}, "How does latency depend on the rate parameter?", "expire, p50 latency; expire, maximum latency"},
-		"throughput": {[]string{"get", "set"}, "How does throughput depend on the rate parameter?", "ops/s in total; get, p99 latency"},
-		"per thread": {[]string{"set", "watch"}, "How does throughput depend on the rate parameter?", "set, ops/s per thread; set, maximum latency; watch, maximum latency"},
+		"closed":     {[]string{"get", "set"}, "throughput", "ops/s in total; set, p99 latency; get, p99 latency"},
+		"open":       {[]string{"get", "set"}, "latency", "ops/s achieved in total; set, p50 latency; set, p99 latency; get, p50 latency; get, p99 latency"},
+		"search":     {[]string{"set"}, "sustainable rate", "highest sustainable requests/s; set, p50 latency; set, p99 latency; set, p99.9 latency"},
+		"watchers":   {[]string{"set", "watch"}, "latency", "watch, p50 latency; watch, p99 latency; watch, maximum latency"},
+		"expiry":     {[]string{"expire"}, "latency", "expire, p50 latency; expire, maximum latency"},
+		"throughput": {[]string{"get", "set"}, "throughput", "ops/s in total; get, p99 latency"},
+		"per thread": {[]string{"set", "watch"}, "throughput", "set, ops/s per thread; set, maximum latency; watch, maximum latency"},
 	}
 	for load := range loads {
 		c, ok := cases[load]
@@ -108,7 +108,7 @@ func TestSweepShowsPrimaryMetrics(t *testing.T) {
 		for _, p := range f.Panels {
 			labels = append(labels, p.YLabel)
 		}
-		if got := strings.Join(labels, "; "); f.Title != c.title || got != c.labels || len(f.Missing) > 0 {
+		if got := strings.Join(labels, "; "); !strings.Contains(strings.ToLower(f.Title), c.title) || got != c.labels || len(f.Missing) > 0 {
 			t.Errorf("%s: %q with %s, missing %q; want %q with %s", load, f.Title, got, f.Missing, c.title, c.labels)
 		}
 	}

@@ -13,7 +13,7 @@ import (
 // boxplot shows the spread of each series' repeats in the workload's primary metrics. If
 // the only primary metric is throughput per thread, it also shows p99 latency.
 func boxplot(l *comparison.Workload, o Options) (chart.Figure, error) {
-	f := figure("How much do repeated runs vary?", "each point is one run", l)
+	f := figure("variation between repeated runs", "each point is one run", l)
 	f.Series = legend(l)
 	figures := slices.DeleteFunc(slices.Clone(l.Answers.Figures), func(of workload.Figure) bool { return groupOf(of) == metric.Arrivals })
 	switch {
@@ -48,6 +48,7 @@ func boxplot(l *comparison.Workload, o Options) (chart.Figure, error) {
 		}
 	}
 	f.Missing = without.lines()
+	observe(&f, l, spreadOf(l, figures))
 	return f, nil
 }
 

@@ -43,7 +43,7 @@ func searchesOf(l *comparison.Workload, over string) (searches []*comparison.Cap
 // by, with each target as a line.
 func capacitySweep(l *comparison.Workload, searches []*comparison.Capacity) chart.Figure {
 	first := searches[0]
-	f := figure("How much can it carry?", "Each value is the worst of a step's runs. Dashed lines are targets, and circled values miss them.", l)
+	f := figure("Capacity: the steps of the search against their targets", "Each value is the worst of a step's runs. Dashed lines are targets, and circled values miss them.", l)
 	f.XLabel = cmp.Or(first.Noun, keyLabel(l, selection.ParamPrefix+first.Param))
 	if first.Unit == workload.UnitBytes {
 		f.XLabel = "size " + f.XLabel

@@ -38,9 +38,10 @@ func cdf(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		beyond = append(beyond, chart.Panel{YLabel: part.Name + ", share that took longer", X: axis, Y: chart.Scale{Unit: chart.Share, Log: true}, Marks: []chart.Mark{slower}})
 	}
 	chart.Align(beyond)
-	f := figure("How is latency distributed, and how long is its tail?", "latency of successful operations, "+measuredFrom(l, drawn), l)
+	f := figure("latency distributions", "latency of successful operations, "+measuredFrom(l, drawn), l)
 	f.Series, f.XLabel, f.Missing = legend(l), "latency", without.lines()
 	f.Panels, f.Columns = arrangeInRows(within, beyond)
+	observe(&f, l, medianOfCurves("median latency", func(p chart.Panel) bool { return !p.Y.Log }))
 	return f, nil
 }
 

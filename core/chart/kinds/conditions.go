@@ -24,10 +24,11 @@ func figure(title, shows string, l *comparison.Workload) chart.Figure {
 		dates += " to " + day
 	}
 	return chart.Figure{
-		Title:    title,
-		Subtitle: shows,
-		Caption:  slices.Concat([]string{fmt.Sprintf("%s · %s · %s (UTC)", l.Ref(), format.Count(l.Compared, "run"), dates)}, sources(l), l.Guarantees, l.Verified),
-		Warnings: l.Warnings,
+		Title:      title,
+		Subtitle:   shows,
+		Conditions: []string{describeTestbed(l)},
+		Caption:    slices.Concat([]string{fmt.Sprintf("%s · %s · %s (UTC)", l.Ref(), format.Count(l.Compared, "run"), dates)}, sources(l), l.Guarantees, l.Verified),
+		Warnings:   l.Warnings,
 	}
 }
 
@@ -63,7 +64,7 @@ func (k Kind) subtitle(f chart.Figure, l *comparison.Workload) string {
 	default:
 		combined = "medians of " + runsPerSeries(l)
 	}
-	if k.Name != "verdict" && !hasBands(f) && strings.Contains(f.Title, "×") {
+	if k.Name != "verdict" && !hasBands(f) && f.Finding == nil && strings.Contains(f.Title, "×") {
 		combined += ". The title's ratio compares individual runs, not these medians"
 	}
 	return fmt.Sprintf("%s. %s. %s.", conditions(l), capital(f.Subtitle), capital(combined))

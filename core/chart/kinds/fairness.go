@@ -32,6 +32,9 @@ func fairness(l *comparison.Workload, _ Options) (chart.Figure, error) {
 			axis.High = max(axis.High, float64(len(threads.share))-0.5)
 			share.Series, p99.Series = append(share.Series, threads.share), append(p99.Series, threads.p99)
 			empty = empty && len(threads.share) == 0
+			if len(threads.p99) < len(threads.share) {
+				without.sparse = []string{"the p99 of some threads"}
+			}
 		}
 		if empty {
 			without.latency(l, "threads of "+part.Name, part)
@@ -49,13 +52,14 @@ func fairness(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	chart.Align(shares)
 	chart.Align(slowest)
 	if !slices.ContainsFunc(slowest, hasThreadP99) {
-		slowest = nil
+		slowest, without.sparse = nil, nil
 		without.few = append(without.few, "per-thread p99")
 	}
-	f := figure("Is every client thread served equally?", "each thread's share of the operations, and its latency "+measuredFrom(l, drawn), l)
+	f := figure("operations and latency of each client thread", "each thread's share of the operations, and its latency "+measuredFrom(l, drawn), l)
 	f.Series, f.XLabel, f.Missing = legend(l), "client thread number", without.lines()
 	f.Panels, f.Columns = arrangeInRows(shares, slowest)
 	f.Notes = jainOf(l, drawn)
+	observe(&f, l, sharesOfThreads)
 	if alone > 0 {
 		f.Notes = append(f.Notes, format.Count(alone, "setup")+" with one thread omitted: nothing to compare")
 	}

@@ -57,7 +57,12 @@ var spans = [...]struct {
 // outage shows the impact of faults on each series. It has a panel for each kind of fault, or a
 // single panel if each series had only one kind.
 func outage(l *comparison.Workload, _ Options) (chart.Figure, error) {
-	f := figure(headline(l, workload.FigureOutage), withoutWrites, l)
+	f := figure("", withoutWrites, l)
+	stateHeadline(&f, l, workload.FigureOutage)
+	if f.Finding != nil { // the first bar of each panel is the outage
+		f.Title = "outage and recovery time"
+		observe(&f, l, rangeAt(0, "the outage"))
+	}
 	f.Series = legend(l)
 	var endless, partly bool
 	var timeouts []string // the values that reflect the operation timeout
@@ -120,7 +125,8 @@ func circleLegend(timeouts []string, partly bool) string {
 // recovery shows the CDF of outage and recovery times for each kind of fault, in the style of
 // Figure 16 of the Raft paper.
 func recovery(l *comparison.Workload, o Options) (chart.Figure, error) {
-	f := figure("How soon does service return after a fault?", withoutWrites, l)
+	f := figure("distribution of outage and recovery times", withoutWrites, l)
+	observe(&f, l, medianOfCurves("the median outage", func(p chart.Panel) bool { return strings.HasSuffix(p.YLabel, spans[0].ended) }))
 	f.Series, f.XLabel = legend(l), "time since the fault"
 	var rows [len(spans)][]chart.Panel
 	var some [len(spans)]bool // whether any panel in the row has a curve

@@ -46,7 +46,7 @@ func stateFinding(f *chart.Figure, l *comparison.Workload, key string) {
 		return
 	}
 	if i := slices.IndexFunc(m.Findings, func(found comparison.MatrixFinding) bool { return found.Key == key }); i >= 0 {
-		f.Title = m.Findings[i].Headline
+		f.Title, f.Finding = m.Findings[i].Headline, nil
 		noteOmissions(f, m)
 	}
 }
@@ -62,7 +62,7 @@ func noteOmissions(f *chart.Figure, m *comparison.Matrix) {
 // each count of nodes and threads against the lowest.
 func findingsForest(l *comparison.Workload, s *comparison.Summary) chart.Figure {
 	m, noun := s.Matrix, nounOf(s.Metric.Name)
-	title := cmp.Or(failedGate(l), summaryTitle(s), fmt.Sprintf("How does %s compare?", noun))
+	title := cmp.Or(failedGate(l), summaryTitle(s), "Ratios of "+noun+", as measured")
 	f := figure(title, fmt.Sprintf("ratios of %s, as geometric means over the operations and setups of %s", noun, format.Count(m.Rounds, "repeat")), l)
 	f.Series = []chart.Series{{Words: []string{"findings"}, Hue: chart.Grey}}
 	panel := chart.Panel{XLabel: "lead in " + noun}

@@ -1,6 +1,7 @@
 package kinds
 
 import (
+	"fmt"
 	"math"
 	"slices"
 	"strings"
@@ -15,10 +16,10 @@ func TestMatrixChartsStateTheFindings(t *testing.T) {
 	_, all := matrixOf(sixStores)
 	found := comparisontest.Workload(t, all).Summarize().Matrix.Findings
 	nodes, threads := found[1].Ratios[0].Ratio, found[2].Ratios[1].Ratio
-	if f := mustMake(t, "threads", all, Options{}); len(f.Findings) != 2 || !strings.Contains(f.Findings[0], nodes.Factor()) || !strings.Contains(f.Findings[1], threads.Factor()) {
+	if f := mustMake(t, "threads", all, Options{}); len(f.Findings) != 2 || !strings.Contains(f.Findings[0], fmt.Sprintf("%.0f %%", 100/nodes.Value)) || !strings.Contains(f.Findings[1], threads.Factor()) {
 		t.Errorf("threads: %q", f.Findings)
 	}
-	if f := mustMake(t, "replication", all, Options{}); !strings.Contains(f.Title, nodes.Factor()) {
+	if f := mustMake(t, "replication", all, Options{}); !strings.Contains(f.Title, fmt.Sprintf("%.0f %%", 100/nodes.Value)) {
 		t.Errorf("replication: %q", f.Title)
 	}
 	f := mustMake(t, "verdict", all, Options{})

@@ -40,7 +40,7 @@ func grid(l *comparison.Workload, o Options) (chart.Figure, error) {
 	if m.Better != "" {
 		m.Help += " (" + m.Better + " is better)"
 	}
-	f := figure(fmt.Sprintf("How does %s depend on %s and %s?", noun, selection.Short(x), selection.Short(y)), m.Help, l)
+	f := figure(fmt.Sprintf("%s by %s and %s", noun, selection.Short(x), selection.Short(y)), m.Help, l)
 	f.XLabel = keyLabel(l, x)
 	parts := partsOf(l, of)
 	var without missing
@@ -65,6 +65,7 @@ func grid(l *comparison.Workload, o Options) (chart.Figure, error) {
 		f.Panels, f.Columns = append(f.Panels, row...), min(len(row), mostGrids)
 	}
 	f.Missing = without.lines()
+	observe(&f, l, rangeOfGrids(l, of))
 	if d != nil {
 		f.Subtitle += fmt.Sprintf("; a lead compares individual runs, is inconclusive in parentheses, and ≈ means equivalent within %s %%", format.Exact(100*d.Margin))
 		f.Warnings = append(slices.Clone(f.Warnings), sideWarnings(d, string(of))...)

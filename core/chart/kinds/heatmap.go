@@ -13,7 +13,7 @@ import (
 // heatmap shows latency over time. Each series, or each of its client groups, has one panel,
 // which counts the operations of all the series' runs by end time and latency.
 func heatmap(l *comparison.Workload, _ Options) (chart.Figure, error) {
-	f := figure("How does latency change during a run?", "colour counts successful operations; latency is "+measuredFrom(l, l.Parts), l)
+	f := figure("latency over time", "colour counts successful operations; latency is "+measuredFrom(l, l.Parts), l)
 	f.XLabel = "time since the measurement started"
 	edges := rowsOf(l)
 	most := 0.0
@@ -48,6 +48,7 @@ func heatmap(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		p.Marks[0] = counts
 	}
 	chart.Align(f.Panels)
+	observe(&f, l, tailOfCells)
 	if len(all) == 1 { // the chart already names the only series
 		table.Columns = table.Columns[1:]
 		for i, row := range table.Rows {

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/errkind"
+	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
@@ -104,6 +105,10 @@ func drawHistory(l *comparison.Workload, h *comparison.History, o Options) (char
 	}
 	f.Subtitle = conditions(l) + ". " + v.subtitle()
 	f.Missing, f.Notes = v.missing(), marked.notes()
+	if len(v.Changes) == 0 && !v.searched() { // the headline then explains why there is no finding
+		f.Title, f.Missing = "results over time", slices.Insert(f.Missing, 0, v.Headline)
+		observe(&f, l, rangeOf(l, v.metrics...), rangeOf(l, workload.Figure(l.Primary().Name)))
+	}
 	for _, c := range v.changes {
 		f.Caption = append(f.Caption, c.Sentence)
 	}
@@ -150,13 +155,20 @@ func (v *historyView) title() string {
 		if len(v.Changes) == 0 {
 			return v.Headline
 		}
-		return "Has " + topicOf(v.metrics) + " changed over time?" // only other metrics have changed
+		return "No change is listed for " + topicOf(v.metrics) // only other metrics have changed
 	}
 	c := v.changes[0]
 	if e := v.effects(c)[0]; e.Typical != c.Effects[0].Typical { // the sentence is about a metric that is not shown
 		return v.Date(c.Time) + ": " + e.Text + "; " + c.Cause
 	}
 	return c.Sentence
+}
+
+// searched reports whether any series has enough results to search for changes.
+func (v *historyView) searched() bool {
+	return slices.ContainsFunc(v.History.Series, func(s *comparison.HistorySeries) bool {
+		return slices.ContainsFunc(s.Lines, func(l *comparison.HistoryLine) bool { return l.Searched })
+	})
 }
 
 // subtitle says what a point is, and which series are not shown.

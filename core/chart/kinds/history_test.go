@@ -183,6 +183,9 @@ func TestHistoryChartShowsTheHistory(t *testing.T) {
 				t.Errorf("%d lines in a panel, %d pictures", len(f.Series), len(f.Pictures()))
 			}
 			title := h.Headline
+			if name == "one-experiment" && slices.Contains(f.Missing, h.Headline) { // the reason is a note, not the title
+				title = f.Finding(f, "")
+			}
 			var listed []string
 			for i, c := range h.Changes {
 				if i == 0 {

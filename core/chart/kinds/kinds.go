@@ -36,7 +36,13 @@ type Kind struct {
 // Make builds the figure for a workload. It fills in the provenance except for Program and
 // Selection.
 func (k Kind) Make(l *comparison.Workload, o Options) (chart.Figure, error) {
+	selected, details := l, l.Details
 	l = k.charted(l, o)
+	if l.Details.Environments == nil && details.Environments != nil { // Read describes the testbed of all selected runs
+		narrowed := *l
+		narrowed.Details.Environments, narrowed.Details.GivenOptions = details.Environments, details.GivenOptions
+		l = &narrowed
+	}
 	if searches := searchesOf(l, o.Over); k.Name == "sweep" && o.Metric == "" && len(searches) > 0 {
 		f := capacitySweep(l, searches)
 		k.omits, f.Provenance = unrelatedToSteps, provenance(k.Name, l, o, l)
@@ -59,11 +65,17 @@ func (k Kind) Make(l *comparison.Workload, o Options) (chart.Figure, error) {
 		if f, empty = f.WithoutEmpty(); len(f.Series) > 0 { // otherwise f.Missing already covers all series
 			f.Missing = append(f.Missing, emptySeriesNotes(l, all, empty)...)
 		}
+		if f.Finding != nil { // the panels may have changed since the finding was stated
+			f.Title = f.Finding(f, "")
+		}
 		f.Subtitle = k.subtitle(f, l)
+		if basis := l.Summarize().Basis; basis != "" && k.Name != "timeline" {
+			f.Conditions = append(f.Conditions, basis)
+		}
 		dropUnshownTail(&f, l)
 		k.footer(&f, l)
 	}
-	f.Provenance = provenance(k.Name, l, o, l)
+	f.Provenance = provenance(k.Name, l, o, selected) // a redrawn chart must omit the same runs, and say so
 	return f, nil
 }
 
@@ -91,6 +103,9 @@ func (k Kind) Fits(l *comparison.Workload) error {
 
 // Read reads the per-run data that the kind needs in addition to the comparison.
 func (k Kind) Read(ctx context.Context, from comparison.Detailed, l *comparison.Workload) error {
+	if err := readTestbed(ctx, from, l); err != nil {
+		return err
+	}
 	wants := func(i Input) bool { return slices.Contains(k.Needs, i) }
 	return k.charted(l, Options{}).Detail(ctx, from, comparison.Wanted{Quantiles: wants(Quantiles), Seconds: wants(Seconds), Moments: wants(Moments), Threads: wants(Threads)})
 }
@@ -287,10 +302,11 @@ func throughput(l *comparison.Workload, o Options) (chart.Figure, error) {
 	if slices.Contains(selection.ValuesOf(l.Runs, "threads"), "") {
 		return totalThroughput(l), nil
 	}
-	f := figure(headline(l, workload.FigurePerThread), "successful operations per second per thread", l)
+	f := figure("", "successful operations per second per thread", l)
 	f.Series = legend(l)
 	panel, _ := bars(l, workload.FigurePerThread, l.Executed(), nil)
 	f.Panels = []chart.Panel{panel}
+	stateHeadline(&f, l, workload.FigurePerThread)
 	if o.Published {
 		return withPublished(f, l)
 	}
@@ -299,9 +315,10 @@ func throughput(l *comparison.Workload, o Options) (chart.Figure, error) {
 
 // totalThroughput replaces throughput if an imported run has no thread count.
 func totalThroughput(l *comparison.Workload) chart.Figure {
-	f := figure(headline(l, workload.FigureThroughput), "successful operations per second, all threads together", l)
+	f := figure("", "successful operations per second, all threads together", l)
 	panel, _ := bars(l, workload.FigureThroughput, l.ResultsOf(workload.FigureThroughput), nil)
 	f.Series, f.Panels = legend(l), []chart.Panel{panel}
+	stateHeadline(&f, l, workload.FigureThroughput)
 	return f
 }
 
@@ -312,7 +329,7 @@ func threads(l *comparison.Workload, o Options) (chart.Figure, error) {
 	if o.Metric != "" || isMatrix(l) {
 		return threadsMatrix(l, o.Metric)
 	}
-	f := figure("How does throughput scale with the number of client threads?", "successful operations per second, per thread and in total", l)
+	f := figure("throughput by the number of client threads", "successful operations per second, per thread and in total", l)
 	over := linesOver(l, "threads")
 	axis := axisOf(over.values, "")
 	f.Series, f.XLabel, f.Columns = over.legend(), keyLabel(l, "threads"), min(len(l.Executed()), mostPanels)
@@ -344,8 +361,9 @@ func threads(l *comparison.Workload, o Options) (chart.Figure, error) {
 	}
 	f.Notes = []string{"thin lines: ideal linear scaling from the lowest thread count"}
 	if len(over.values) == 1 {
-		f.Title, f.Notes = "What is the throughput with "+formatCounts(l, "threads", "client thread")+"?", []string{"only one thread count was measured, so scaling is unknown"}
+		f.Title, f.Notes = "throughput with "+formatCounts(l, "threads", "client thread"), []string{"only one thread count was measured, so scaling is unknown"}
 	}
+	observe(&f, l, trendOf(l, over, workload.FigureThroughput, workload.FigurePerThread), rangeOf(l, workload.FigureThroughput, workload.FigurePerThread))
 	return f, nil
 }
 

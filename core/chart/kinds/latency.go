@@ -17,9 +17,10 @@ var percentiles = []workload.Figure{workload.FigureP50, workload.FigureP90, work
 // latency shows the latency percentiles of successful operations, with a panel for each
 // operation. For a matrix, it shows p50 and p99 against the thread count instead.
 func latency(l *comparison.Workload, o Options) (chart.Figure, error) {
-	const title = "How long do typical and slow operations take?"
 	if !o.Floor && isMatrix(l) {
-		if f := matrix(l, title, "threads", "nodes", workload.FigureP50, workload.FigureP99); len(f.Panels) > 0 {
+		if f := matrix(l, "threads", "nodes", workload.FigureP50, workload.FigureP99); len(f.Panels) > 0 {
+			f.Title = "latency by the number of client threads"
+			observe(&f, l, rangeOf(l, workload.FigureP99, workload.FigureP50))
 			return f, nil
 		}
 	}
@@ -55,8 +56,9 @@ func latency(l *comparison.Workload, o Options) (chart.Figure, error) {
 		}
 	}
 	chart.Align(panels)
-	f := figure(title, "latency percentiles of successful operations, "+measuredFrom(l, drawn), l)
+	f := figure("latency percentiles", "latency percentiles of successful operations, "+measuredFrom(l, drawn), l)
 	f.Series, f.Panels, f.Missing = legend(l), panels, without.lines()
+	observe(&f, l, rangeAt(slices.Index(percentiles, workload.FigureP99), "p99 latency"), rangeAt(0, "median latency"))
 	if o.Floor {
 		return withFloor(f, l, drawn)
 	}

@@ -40,7 +40,8 @@ func isPerThread(name string) bool {
 func threadsMatrix(l *comparison.Workload, list string) (chart.Figure, error) {
 	if list == "" {
 		primary := workload.Figure(l.Primary().Name)
-		f := matrix(l, headline(l, primary), "threads", "nodes", primary)
+		f := matrix(l, "threads", "nodes", primary)
+		stateHeadline(&f, l, primary)
 		addFindings(&f, l)
 		return f, nil
 	}
@@ -67,13 +68,13 @@ func threadsMatrix(l *comparison.Workload, list string) (chart.Figure, error) {
 	if len(figures) == 0 {
 		return threadsMatrix(l, "")
 	}
-	return matrix(l, question(figures[0]), "threads", "nodes", figures...), nil
+	return matrix(l, "threads", "nodes", figures...), nil
 }
 
 // matrix plots metrics against the key x, summarized over the operations. Each metric has a panel
 // for each value of the key `panels`, and each store has a line.
-func matrix(l *comparison.Workload, title, x, panels string, figures ...workload.Figure) chart.Figure {
-	f := figure(title, matrixSubtitle(l, figures), l)
+func matrix(l *comparison.Workload, x, panels string, figures ...workload.Figure) chart.Figure {
+	f := figure(topic(l, figures[0]), matrixSubtitle(l, figures), l)
 	over := linesOver(l, x)
 	over.keys = slices.DeleteFunc(over.keys, func(key string) bool { return key == panels })
 	if isMatrix(l) { // the store determines the other keys
@@ -123,8 +124,9 @@ func matrix(l *comparison.Workload, title, x, panels string, figures ...workload
 			f.Missing = append(f.Missing, missingFromMatrix(of, drawn))
 		}
 		if drawn > 0 {
+			flattened := flattens(row)
 			for i := range row { // equal costs of replication then have equal slopes at every load
-				row[i].Y.Log = row[i].Y.Log || x == "nodes"
+				row[i].Y.Log = row[i].Y.Log || x == "nodes" || flattened
 			}
 			chart.Match(row)
 			f.Panels = append(f.Panels, row...)
@@ -136,7 +138,26 @@ func matrix(l *comparison.Workload, title, x, panels string, figures ...workload
 	case n > 1:
 		f.Columns = min(n, 3)
 	}
+	observe(&f, l, trendOf(l, over, figures...), rangeOf(l, figures...))
 	return f
+}
+
+// flattens reports whether a shared linear axis would leave most of some panel empty.
+func flattens(panels []chart.Panel) bool {
+	const mostFactor = 3
+	var peaks extremes
+	for _, p := range panels {
+		var values extremes
+		for _, e := range slices.Concat(valuesIn(p)...) {
+			if e.N > 0 {
+				values.add(e.Value, "")
+			}
+		}
+		if values.found {
+			peaks.add(values.high, "")
+		}
+	}
+	return peaks.low > 0 && peaks.high > mostFactor*peaks.low
 }
 
 // missingFromMatrix explains why a metric lacks some points, or all if none is drawn.

@@ -23,7 +23,7 @@ func TestMetricOptionReplacesPrimaryMetrics(t *testing.T) {
 			t.Errorf("%s: the provenance has the metrics %q", kind, got)
 		}
 	}
-	if f := mustMake(t, "answers", costed(), Options{Metric: "cpu,memory"}); len(f.Panels) != 2 || f.Title != "What resources do the servers use?" {
+	if f := mustMake(t, "answers", costed(), Options{Metric: "cpu,memory"}); len(f.Panels) != 2 || !strings.HasPrefix(f.Title, "CPU time") {
 		t.Errorf("%q has %d panels", f.Title, len(f.Panels))
 	}
 	for _, list := range []string{"p98", "outage"} {

@@ -22,15 +22,14 @@ func replication(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	if !selection.Differs(l.Runs, "nodes") {
 		return chart.Figure{}, hint.With(hint.RunNodeCounts, errkind.Errorf(ErrOneNumber, "all selected runs have %s, but this chart needs several cluster sizes", format.Count(l.Runs[0].Nodes, "node")))
 	}
-	const title = "How does cluster size affect throughput and latency?"
 	if isMatrix(l) {
-		f := matrix(l, title, "nodes", "threads", workload.FigureThroughput, workload.FigureP99)
+		f := matrix(l, "nodes", "threads", workload.FigureThroughput, workload.FigureP99)
 		if primary := workload.Figure(l.Primary().Name); primary == workload.FigureThroughput || primary == workload.FigureP99 {
 			stateFinding(&f, l, "nodes")
 		}
 		return f, nil
 	}
-	f := figure(title, "total throughput, and latency "+measuredFrom(l, l.Executed()), l)
+	f := figure("throughput and latency by cluster size", "total throughput, and latency "+measuredFrom(l, l.Executed()), l)
 	over := linesOver(l, "nodes")
 	f.Series, f.XLabel = over.legend(), keyLabel(l, "nodes")
 	axis := axisOf(over.values, "")
@@ -79,5 +78,6 @@ func replication(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		f.Panels = append(f.Panels, row...)
 	}
 	f.Missing = without.lines()
+	observe(&f, l, trendOf(l, over, figures...), rangeOf(l, figures...))
 	return f, nil
 }

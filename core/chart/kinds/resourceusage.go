@@ -8,13 +8,15 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/core/workload"
 )
 
 // resourceUsage shows the servers' resource usage by setup and phase: CPU time and bytes written per
 // successful operation, and total peak memory.
 func resourceUsage(l *comparison.Workload, _ Options) (chart.Figure, error) {
-	f := figure(metric.Resources.Question(), "totals of all server nodes, by phase; less is better", l)
+	f := figure("resource usage of the servers", "totals of all server nodes, by phase; less is better", l)
 	f.Series = legend(l)
+	var shown []workload.Figure
 	var unmeasured []string // the series that lack a bar
 	for _, m := range l.Metrics() {
 		if metric.Of(m.Name).Group != metric.Resources {
@@ -47,8 +49,9 @@ func resourceUsage(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		}
 		panel.Y.Log = spansMagnitudes(bars)
 		panel.Marks = []chart.Mark{chart.Bars{Estimates: bars}}
-		f.Panels = append(f.Panels, panel)
+		f.Panels, shown = append(f.Panels, panel), append(shown, workload.Figure(m.Name))
 	}
+	observe(&f, l, rangeOf(l, shown...))
 	if len(unmeasured) > 0 {
 		f.Missing = append(f.Missing, "a missing bar means not measured, not zero: "+strings.Join(unmeasured, "; "))
 	}

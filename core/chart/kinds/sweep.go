@@ -31,7 +31,7 @@ func sweep(l *comparison.Workload, o Options) (chart.Figure, error) {
 		return chart.Figure{}, err
 	}
 	shown := shownOf(l, o)
-	f := figure("How does "+shown.topic+" depend on "+keyPhrase(key)+"?", shown.subtitle, l)
+	f := figure(shown.topic+" by "+keyPhrase(key), shown.subtitle, l)
 	f.XLabel = keyLabel(l, key)
 	over := linesOver(l, key)
 	f.Series, f.OnePerStore = over.legend(), isMatrix(l)
@@ -59,6 +59,12 @@ func sweep(l *comparison.Workload, o Options) (chart.Figure, error) {
 		f.Panels[0].Wide = axis != nil
 	}
 	f.Missing = without.lines()
+	// The first panel of an open loop shows the achieved rate, which is not the topic.
+	about := slices.Clone(of)
+	if shown.topic == string(metric.Latency) {
+		about = slices.DeleteFunc(about, func(of workload.Figure) bool { return !of.OfLatency() })
+	}
+	observe(&f, l, trendOf(l, over, about...), rangeOf(l, about...))
 	return f, nil
 }
 

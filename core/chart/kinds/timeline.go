@@ -38,8 +38,9 @@ func timeline(l *comparison.Workload, o Options) (chart.Figure, error) {
 	if c.Width != time.Second {
 		width = format.ExactDuration(c.Width)
 	}
-	f := figure(fmt.Sprintf("What happened during run %d?", run.ID), fmt.Sprintf("run %d has one point every %s; latency is %s", run.ID, width, measuredFrom(l, l.Parts)), l)
+	f := figure(fmt.Sprintf("timeline of run %d", run.ID), fmt.Sprintf("run %d has one point every %s; latency is %s", run.ID, width, measuredFrom(l, l.Parts)), l)
 	f.XLabel = "time since the load started"
+	observe(&f, l, totalsOfRun(run, c))
 	t := timed{runTimeline: c, ops: operationsOf(c), nodes: nodesOf(c), faults: run.Faults}
 	var serverMetrics []measured.ServerMetric
 	if o.ServerMetric != "" {

@@ -1,26 +1,30 @@
 package kinds
 
 import (
-	"cmp"
 	"slices"
 
+	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// headline returns the title of a chart of the given metrics. It is the comparison's finding if
-// the chart shows the primary metric and no gate has failed, and otherwise a question.
-func headline(l *comparison.Workload, shown ...workload.Figure) string {
+// stateHeadline titles a chart of the given metrics with the comparison's finding, if the chart
+// shows the primary metric and no gate has failed. Otherwise the title gives the range of the values.
+func stateHeadline(f *chart.Figure, l *comparison.Workload, shown ...workload.Figure) {
 	primary := l.Primary().Name
 	i := slices.IndexFunc(shown, func(f workload.Figure) bool {
 		return string(f) == primary || groupOf(f) == metric.PerThread && metric.Of(primary).Group == metric.Throughput
 	})
-	if i < 0 || failedGate(l) != "" {
-		return question(shown[max(i, 0)])
+	if i >= 0 && failedGate(l) == "" {
+		if title := summaryTitle(l.Summarize()); title != "" {
+			f.Title, f.Finding = title, nil
+			return
+		}
 	}
-	return cmp.Or(summaryTitle(l.Summarize()), question(shown[i]))
+	f.Title = topic(l, shown[max(i, 0)])
+	observe(f, l, rangeOf(l, shown...))
 }
 
 // failedGate returns the headline of the workload's gate if it has not passed, or else "". A
@@ -32,7 +36,10 @@ func failedGate(l *comparison.Workload) string {
 	return l.Verdict.Headline
 }
 
-func question(about workload.Figure) string { return metric.Of(about).Phrasing().Question }
+// topic is the title of a chart that may not state a finding.
+func topic(l *comparison.Workload, of workload.Figure) string {
+	return quantityOf(l, of) + ", as measured"
+}
 
 // summaryTitle returns a summary's headline, which reports also show. It returns "" if nothing is
 // compared or the results are invalid.

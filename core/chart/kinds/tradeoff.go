@@ -28,7 +28,7 @@ func tradeoff(l *comparison.Workload, o Options) (chart.Figure, error) {
 	if len(parts) > mostPanels {
 		figures = figures[1:]
 	}
-	f := figure("What latency comes with what throughput?", "lower right is better; latency is "+measuredFrom(l, parts), l)
+	f := figure("latency against throughput", "lower right is better; latency is "+measuredFrom(l, parts), l)
 	f.Series, f.XLabel = over.legend(), label(l, workload.FigureThroughput)
 	f.OnePerStore = isMatrix(l)
 	if len(parts) > 1 {
@@ -62,6 +62,7 @@ func tradeoff(l *comparison.Workload, o Options) (chart.Figure, error) {
 		f.Panels[i].X = axis
 	}
 	f.Missing = without.lines()
+	observe(&f, l, tradeoffOf(l, over, figures[0]), rangeOf(l, workload.FigureP99, workload.FigureP50))
 	return f, nil
 }
 

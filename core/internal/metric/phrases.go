@@ -7,7 +7,6 @@ import "cmp"
 type Phrases struct {
 	Noun      string // names the metric in a sentence
 	ChartNoun string // names the metric in a chart, which has less context
-	Question  string // the title of a chart that has no finding to state
 
 	Verb, Than    string // "A" Verb "1.4×" Than "B"
 	PluralVerb    string // "3 nodes" PluralVerb "1.4×" Than "1 node"
@@ -30,7 +29,6 @@ func (m Metric) Phrasing() Phrases {
 	p := m.Phrases
 	p.Noun = cmp.Or(p.Noun, m.Label)
 	p.ChartNoun, p.Quantity = cmp.Or(p.ChartNoun, p.Noun), cmp.Or(p.Quantity, p.Noun)
-	p.Question = cmp.Or(p.Question, m.Group.Question(), "How do the setups compare in "+p.ChartNoun+"?")
 
 	than, best, worse, better := "lower", "lowest", "higher", "lower"
 	switch {
@@ -46,25 +44,4 @@ func (m Metric) Phrasing() Phrases {
 	p.Missing = cmp.Or(p.Missing, "unknown")
 	p.Occurred, p.None = cmp.Or(p.Occurred, p.Noun+" reached %s"), cmp.Or(p.None, "every run had zero "+p.Noun)
 	return p
-}
-
-// Question returns the title of a chart of the group's metrics that has no finding to state.
-func (g Group) Question() string { return questions[g] }
-
-var questions = map[Group]string{
-	Search:       "What request rate can be sustained?",
-	Arrivals:     "What request rate was offered?",
-	Throughput:   "How many operations complete per second?",
-	PerThread:    "How many operations does each thread complete per second?",
-	Latency:      "How long do operations take?",
-	ServiceTime:  "How long do operations take once they have started?",
-	Faults:       "How long does a fault interrupt service?",
-	Resources:    "What resources do the servers use?",
-	Disk:         "How much disk space does the data occupy?",
-	Leases:       "How many leases does the store lose?",
-	Stale:        "How many reads are stale?",
-	StaleAge:     "How old are stale reads?",
-	Server:       "What do the servers report?",
-	Errors:       "How many operations fail?",
-	ErrorLatency: "How long do failed operations take?",
 }

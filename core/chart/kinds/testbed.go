@@ -1,0 +1,187 @@
+package kinds
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/design"
+	"github.com/benchctl/benchctl/core/internal/phrase"
+	measured "github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/secret"
+)
+
+// testbedSource is a source that knows the plans and the machines of its runs.
+type testbedSource interface {
+	Experiments(ctx context.Context, ids ...int64) ([]measured.Experiment, error)
+	Environments(ctx context.Context, ids ...int64) ([]measured.Environment, error)
+}
+
+// readTestbed reads the machines of a workload's runs and the options that were set. A run's setup
+// includes the defaults, so only its plan can tell them apart.
+func readTestbed(ctx context.Context, from comparison.Detailed, l *comparison.Workload) error {
+	source, ok := from.(testbedSource)
+	if !ok || l.Details.Environments != nil {
+		return nil
+	}
+	environments, err := source.Environments(ctx)
+	if err != nil {
+		return err
+	}
+	// One plan is enough for all runs with the same options.
+	given, plans := map[string][]string{}, map[int64][]design.Run{}
+	for _, r := range l.Runs {
+		if _, known := given[optionsID(r)]; known || len(r.Setup.Options) == 0 || r.Origin != nil {
+			continue
+		}
+		if _, read := plans[r.Experiment]; !read {
+			if plans[r.Experiment], err = readPlannedRuns(ctx, source, r.Experiment); err != nil {
+				return err
+			}
+		}
+		if planned := plans[r.Experiment]; r.Position >= 0 && r.Position < len(planned) {
+			given[optionsID(r)] = slices.Collect(maps.Keys(planned[r.Position].Options))
+		}
+	}
+	l.Details.Environments, l.Details.GivenOptions = environments, given
+	return nil
+}
+
+func readPlannedRuns(ctx context.Context, from testbedSource, experiment int64) ([]design.Run, error) {
+	found, err := from.Experiments(ctx, experiment)
+	if err != nil || len(found) == 0 {
+		return nil, err
+	}
+	plan, err := design.Decode(found[0].Plan)
+	if err != nil {
+		return nil, fmt.Errorf("read the plan of experiment %d: %w", experiment, err)
+	}
+	return plan.Runs, nil
+}
+
+func optionsID(r *comparison.Run) string { return r.Store + " " + format.Pairs(r.Setup.Options) }
+
+// describeTestbed returns one line with each store's version and settings, and the hardware.
+func describeTestbed(l *comparison.Workload) string {
+	var parts []string
+	for _, g := range selection.GroupBy(l.Runs, "store") {
+		parts = append(parts, describeStore(g.Rows, l.Details.GivenOptions))
+	}
+	if hardware := describeHardware(l); hardware != "" {
+		parts = append(parts, hardware)
+	}
+	return strings.Join(parts, " · ")
+}
+
+// describeStore describes the runs of one store, as in "etcd 3.7.4 with sync=false".
+func describeStore(runs []*comparison.Run, given map[string][]string) string {
+	text := runs[0].Store
+	versions := distinctValues(runs, func(r *comparison.Run) string { return r.StoreVersion })
+	switch {
+	case len(versions) == 0:
+	case strings.HasPrefix(strings.ToLower(versions[0]), text):
+		text = alternatives(versions, "versions of "+text)
+	default:
+		text += " (" + alternatives(versions, "versions") + ")"
+	}
+	options, variables := map[string]bool{}, map[string]bool{}
+	for _, r := range runs {
+		for _, name := range given[optionsID(r)] {
+			options[name] = true
+		}
+		for name := range r.Setup.Env {
+			variables[name] = true
+		}
+	}
+	var settings []string
+	add := func(name string, of func(*comparison.Run) string) {
+		values := distinctValues(runs, func(r *comparison.Run) string { return shortSetting(name, of(r)) })
+		if len(values) > 0 && slices.ContainsFunc(runs, func(r *comparison.Run) bool { return of(r) == "" }) {
+			values = append(values, "default")
+		}
+		if len(values) > 0 {
+			settings = append(settings, name+"="+alternatives(values, "values"))
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(options)) {
+		add(name, func(r *comparison.Run) string { return r.Setup.Options[name] })
+	}
+	for _, name := range slices.Sorted(maps.Keys(variables)) {
+		add(name, func(r *comparison.Run) string { return r.Setup.Env[name] })
+	}
+	add(selection.Distance, func(r *comparison.Run) string { return r.Setup.Distance })
+	if slices.ContainsFunc(runs, func(r *comparison.Run) bool { return r.Setup.Reads != "" && r.Setup.Reads != driver.Linearizable }) {
+		add("reads", func(r *comparison.Run) string { return string(r.Setup.Reads) })
+	}
+	// Some stores skip the fsync by default, which no option would reveal.
+	if !slices.ContainsFunc(runs, func(r *comparison.Run) bool {
+		return r.Guarantees.Durability != driver.DurableMemory && r.Guarantees.Durability != driver.DurableInterval
+	}) {
+		settings = append(settings, "no fsync per write")
+	}
+	return text + phrase.If(len(settings) > 0, " with "+strings.Join(settings, ", "))
+}
+
+// shortSetting masks a secret, and omits the directory of a file.
+func shortSetting(name, value string) string {
+	if filepath.IsAbs(value) {
+		value = filepath.Base(value)
+	}
+	return secret.Value(name, value)
+}
+
+// describeHardware describes the machine of the runs, or returns "" if it is unknown.
+func describeHardware(l *comparison.Workload) string {
+	byID := map[int64]measured.Environment{}
+	for _, e := range l.Details.Environments {
+		byID[e.ID] = e
+	}
+	machines := distinctValues(l.Runs, func(r *comparison.Run) string {
+		e := byID[r.Environment]
+		return phrase.JoinNames(format.Machine(e.CPU, e.Cores, e.MemoryBytes), format.Limits(e.CPULimit, e.MemoryLimitBytes))
+	})
+	if len(machines) == 0 {
+		return ""
+	}
+	text := alternatives(machines, "kinds of machine")
+	var fsyncs []float64
+	for _, r := range l.Runs {
+		if r.Setup.External || len(r.Setup.Hosts)+len(r.Setup.NodeHosts) > 0 {
+			return "benchctl on " + text + "; not every server was started on that machine"
+		}
+		if r.Fsync > 0 {
+			fsyncs = append(fsyncs, float64(r.Fsync))
+		}
+	}
+	if len(fsyncs) > 0 && len(machines) == 1 {
+		text += ", fsync " + formatNanoseconds(stats.Summarize(fsyncs).Value)
+	}
+	return text
+}
+
+// distinctValues returns the sorted values of some runs, except "".
+func distinctValues(runs []*comparison.Run, of func(*comparison.Run) string) []string {
+	values := map[string]bool{}
+	for _, r := range runs {
+		values[of(r)] = true
+	}
+	delete(values, "")
+	return slices.Sorted(maps.Keys(values))
+}
+
+// alternatives lists a few values, or counts many.
+func alternatives(values []string, plural string) string {
+	const mostListed = 3
+	if len(values) > mostListed {
+		return format.Integer(len(values)) + " " + plural
+	}
+	return strings.Join(values, " or ")
+}
