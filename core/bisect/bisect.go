@@ -32,7 +32,7 @@ import (
 // The labels of a bisection's runs. The label "setup" names a run's commit.
 const (
 	// Label is the label whose value identifies the bisection.
-	Label         = "bisection"
+	Label         = selection.BisectionLabel
 	stepLabel     = "bisection-step"     // the step's purpose and commit
 	binariesLabel = "bisection-binaries" // a hash of the step's binaries
 )

@@ -189,6 +189,8 @@ func TestErrorPages(t *testing.T) {
 		"/compare?select=state:failed":          "200 There is nothing to compare",
 		"/experiments/x":                        "404 Invalid experiment ID",
 		"/experiments/999":                      "404 ",
+		"/?select=last+999":                     "400 last:999",
+		"/?select=999":                          "400 no experiment 999",
 		"/compare?by=op":                        "400 unknown run key",
 		"/charts/pie":                           "404 Unknown chart",
 		"/files/throughput.gif":                 "400 the chart file name must end in",

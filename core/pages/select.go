@@ -9,9 +9,12 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"time"
 
+	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/limits"
 )
@@ -29,7 +32,15 @@ func (s *Server) parseSelection(r *http.Request, text string) (*selection.Expres
 	if text = strings.TrimSpace(text); len(text) > longest {
 		return nil, badRequestf("The selection is longer than %d characters.", longest)
 	}
-	expression, err := selection.Parse(text)
+	open := func() (*archive.Archive, error) { return s.Archive, nil }
+	expanded, err := results.Shorthand(r.Context(), open, time.Now()).Expand(text)
+	if _, mistyped := errors.AsType[*selection.ShorthandError](err); mistyped {
+		return nil, badRequestf("Selection %q: %v", text, err)
+	}
+	if err != nil {
+		return nil, err
+	}
+	expression, err := selection.Parse(expanded.Text)
 	var unknown *selection.UnknownKey
 	if errors.As(err, &unknown) {
 		if keys, err := s.Archive.GivenKeys(r.Context()); err == nil { // on error, omit the spelling suggestion
