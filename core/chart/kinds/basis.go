@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 )
 
@@ -15,6 +16,10 @@ func (k Kind) charted(l *comparison.Workload, o Options) *comparison.Workload {
 	switch k.Name {
 	case "history", "timeline":
 		return l
+	case "throughput", "answers":
+		if omitsOnlyPublished(l, usual) {
+			return l // they are imported to be drawn beside measured results
+		}
 	case "verdict":
 		if o.By != "" {
 			return l.Charted(strings.Split(o.By, ",")...)
@@ -32,6 +37,19 @@ func (k Kind) charted(l *comparison.Workload, o Options) *comparison.Workload {
 		}
 	}
 	return usual
+}
+
+// omitsOnlyPublished reports whether a part of a workload has all its runs but the published ones.
+func omitsOnlyPublished(l, part *comparison.Workload) bool {
+	count := func(runs []*comparison.Run) (n int) {
+		for _, r := range runs {
+			if r.Origin == nil || r.Origin.Kind != record.Published {
+				n++
+			}
+		}
+		return n
+	}
+	return count(l.Runs) == count(part.Runs)
 }
 
 // axisKeys returns the keys of a chart's axes. If none is requested, and the usual basis has no
