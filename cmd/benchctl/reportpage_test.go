@@ -36,11 +36,18 @@ var axe string
 // URL. One store has a long name without spaces and an equally long option.
 func reviewed(t *testing.T, moreWorkloads ...string) string {
 	t.Helper()
+	return reportOfStores(t, []string{"etcd", "zookeeper", longName}, moreWorkloads...)
+}
+
+var longName = strings.Repeat("a-very-long-name-", 6)
+
+// reportOfStores writes the report for a synthetic matrix of the stores and returns its URL.
+func reportOfStores(t *testing.T, stores []string, moreWorkloads ...string) string {
+	t.Helper()
 	var records []comparisontest.Record
-	long := strings.Repeat("a-very-long-name-", 6)
 	id := int64(0)
 	for repeat := range 8 {
-		for s, store := range []string{"etcd", "zookeeper", long} {
+		for s, store := range stores {
 			for _, nodes := range []int{1, 3} {
 				for _, threads := range []int{1, 10} {
 					id++
@@ -193,7 +200,9 @@ func TestReportInABrowser(t *testing.T) {
 			}
 			// axe skips collapsed tables.
 			evaluated[bool](ctx, t, `document.querySelectorAll("details").forEach(d => d.open = true), true`)
-			if c.name != "desktop" { // charts are the same in every case, and take most of axe's time
+			if c.name == "desktop" {
+				expectTablesFit(ctx, t)
+			} else { // charts are the same in every case, and take most of axe's time
 				evaluated[bool](ctx, t, `document.querySelectorAll("svg").forEach(s => s.replaceChildren()), true`)
 			}
 			expectAccessible(ctx, t)
@@ -290,6 +299,48 @@ func TestReportInABrowser(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
+	})
+}
+
+// expectTablesFit fails if a table must be scrolled sideways, including a collapsed table.
+func expectTablesFit(ctx context.Context, t *testing.T) {
+	t.Helper()
+	for _, table := range evaluated[[]string](ctx, t, `document.querySelectorAll("details").forEach(d => d.open = true),
+		[...document.querySelectorAll("table")].map(e => e.parentElement).filter(e => e.scrollWidth > e.clientWidth).map(e => e.scrollWidth + " px: " + e.querySelector("tr").innerText)`) {
+		t.Errorf("a table overflows with %s", table)
+	}
+}
+
+func TestReportLayoutInABrowser(t *testing.T) {
+	t.Parallel()
+	ctx := browser(t)
+	open := func(t *testing.T, name, address string) {
+		t.Helper()
+		if err := chromedp.Do(ctx, chromedp.EmulateViewport(1280, 800), chromedp.Navigate(address)); err != nil {
+			t.Fatal(err)
+		}
+		keepPicture(ctx, t, "layout-"+name)
+	}
+	six := []string{"consul", "etcd", "nats", "raftembed", "redis", "zookeeper"}
+	t.Run("first screen", func(t *testing.T) {
+		open(t, "first-screen", reportOfStores(t, []string{"etcd", "nats", "zookeeper"}))
+		for _, part := range []string{".on-topic", ".ranking table", ".evidence .light circle"} {
+			if !evaluated[bool](ctx, t, `(all => all.length > 0 && all.every(e => e.getBoundingClientRect().bottom <= innerHeight))([...document.querySelectorAll("#summary `+part+`")])`) {
+				t.Errorf("%s is not on the first screen", part)
+			}
+		}
+		if spare := evaluated[float64](ctx, t, `document.querySelector("main").clientWidth - document.querySelector(".evidence .light svg").getBoundingClientRect().width`); spare > 1 {
+			t.Errorf("the chart is %.0f px narrower than the page", spare)
+		}
+		expectTablesFit(ctx, t)
+	})
+	t.Run("six stores", func(t *testing.T) {
+		open(t, "six-stores", reportOfStores(t, six))
+		expectTablesFit(ctx, t)
+	})
+	t.Run("several workloads and a long name", func(t *testing.T) {
+		open(t, "several-workloads", reportOfStores(t, append(six[1:], longName), "second"))
+		expectTablesFit(ctx, t)
 	})
 }
 

@@ -48,10 +48,10 @@ func TestFaultsOfSeries(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := `
-fault        store      nodes  threads  outage            usual  thread outage          recovery time          time lost          faults  runs
-────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
-kill:leader  etcd           3       10  1.25 s  ± 20 %  20.0 ms         1.25 s  ± 20 %         1.26 s  ± 20 %     1.25 s  ± 20 %      12     6
-kill:leader  zookeeper      3       10  1.00 s          20.0 ms         1.00 s                 1.01 s             1.00 s  ± 0 %       12     6
+fault        store      nodes  threads  outage           usual  thread outage         recovery time         time lost         faults  runs
+────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
+kill:leader  etcd           3       10  1.25 s ± 20 %  20.0 ms         1.25 s ± 20 %         1.26 s ± 20 %     1.25 s ± 20 %      12     6
+kill:leader  zookeeper      3       10  1.00 s         20.0 ms         1.00 s                1.01 s            1.00 s ± 0 %       12     6
 `
 	if diff := cmp.Diff(want, "\n"+b.String()); diff != "" {
 		t.Error(diff)

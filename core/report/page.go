@@ -151,6 +151,9 @@ var pageTemplate = template.Must(template.New("page").Funcs(template.FuncMap{
 	"class":   class,
 	"shown":   shownCell,
 	"verdict": func(s Section) *verdictPanel { return s.verdict },
+
+	"columnClasses": columnClasses,
+	"rankingBeside": rankingBeside,
 }).Parse(pageHTML))
 
 // Template returns the templates for use in another page layout. "contents" and "sections" take
@@ -169,17 +172,35 @@ func shownCell(show func(row, column int) template.HTML, row, column int, text s
 	return template.HTML(template.HTMLEscapeString(text))
 }
 
-// class returns a cell's CSS classes. The class "long" lets long words wrap in print.
-func class(c Column, cell string) string {
+// columnClasses returns the CSS classes of each column's cells.
+func columnClasses(t Table) []string {
+	classes := make([]string, len(t.Columns))
+	for i, c := range t.Columns {
+		switch {
+		case t.isInterval(i):
+			classes[i-1], classes[i] = "right estimate", "interval"
+		case c.Right:
+			classes[i] = "right"
+		}
+	}
+	return classes
+}
+
+// class returns a cell's CSS classes, given those of its column. The class "long" lets long
+// words wrap.
+func class(ofColumn, cell string) string {
 	const long = 24 // characters
-	var classes []string
-	if c.Right {
-		classes = append(classes, "right")
-	}
 	if slices.ContainsFunc(strings.Fields(cell), func(word string) bool { return utf8.RuneCountInString(word) > long }) {
-		classes = append(classes, "long")
+		return strings.TrimSpace(ofColumn + " long")
 	}
-	return strings.Join(classes, " ")
+	return ofColumn
+}
+
+// rankingBeside reports whether a conclusion's table is shown next to its findings. A longer
+// table follows the chart, which it would otherwise push off the first screen.
+func rankingBeside(c *Conclusion) bool {
+	const mostRows = 12
+	return len(c.Ranking.Rows) > 0 && len(c.Ranking.Rows) <= mostRows
 }
 
 // coded escapes a sentence for HTML and marks up its benchctl commands as code.
@@ -227,8 +248,11 @@ func (s Section) document() (doc document.Document) {
 		doc.Add(s.verdict.document())
 	}
 	tables := s.Tables
+	background := ""
 	if s.Conclusion != nil {
-		doc.Add(s.Conclusion.document())
+		findings := *s.Conclusion
+		background, findings.Notes = findings.Notes, "" // the background follows the chart and the table
+		doc.Add(findings.document())
 		tables = append([]Named{s.Conclusion.Ranking}, tables...)
 	}
 	if s.scorecard != nil {
@@ -245,6 +269,7 @@ func (s Section) document() (doc document.Document) {
 			doc.Add(document.Caption{Title: t.Name}, t.block())
 		}
 	}
+	doc.Add(document.Paragraph(background))
 	for _, g := range s.Groups {
 		if g.Name != "" {
 			doc.Add(document.Literal(g.Name + ":"))

@@ -39,10 +39,10 @@ func TestThroughput(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := `
-store  nodes  threads  create/s         set/s         runs
-────────────────────────────────────────────────────────────
-etcd       1       10     1,005  ± 2 %      –            6
-etcd       3       10       335  ± 2 %    335  ± 2 %     6
+store  nodes  threads  create/s        set/s        runs
+──────────────────────────────────────────────────────────
+etcd       1       10     1,005 ± 2 %      –           6
+etcd       3       10       335 ± 2 %    335 ± 2 %     6
 `
 	if diff := cmp.Diff(want, "\n"+b.String()); diff != "" {
 		t.Error(diff)
@@ -68,11 +68,11 @@ func TestThroughputOfASweep(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := `
-store  nodes  threads  choose   reads  set/s         get/s         all/s         runs
-───────────────────────────────────────────────────────────────────────────────────────
-etcd       3       10  latest       0    400  ± 0 %      –           400  ± 0 %     6
-etcd       3       10  uniform    100      –           200  ± 0 %    200  ± 0 %     6
-etcd       3       10  zipfian     20    200  ± 0 %    100  ± 0 %    300  ± 0 %     6
+store  nodes  threads  choose   reads  set/s        get/s        all/s        runs
+────────────────────────────────────────────────────────────────────────────────────
+etcd       3       10  latest       0    400 ± 0 %      –          400 ± 0 %     6
+etcd       3       10  uniform    100      –          200 ± 0 %    200 ± 0 %     6
+etcd       3       10  zipfian     20    200 ± 0 %    100 ± 0 %    300 ± 0 %     6
 `
 	if diff := cmp.Diff(want, "\n"+b.String()); diff != "" {
 		t.Error(diff)
@@ -233,7 +233,7 @@ set    ssh:n2  10.0 s             0          2.00 s          0              0   
 
 // TestTableLayoutMatchesGoPretty compares Write with the library's layout.
 func TestTableLayoutMatchesGoPretty(t *testing.T) {
-	cells := []string{"", "a", "1,234", "± 2 %", "two\nlines of text", "a\ttab", "wide 世界", "back\r\nto\r\nback", "end  ", "\nsecond", "–"}
+	cells := []string{"", "a", "1,234", "≈ 2 %", "two\nlines of text", "a\ttab", "wide 世界", "back\r\nto\r\nback", "end  ", "\nsecond", "–"}
 	rng := rand.New(rand.NewPCG(1, 2))
 	for range 300 {
 		var table Table
@@ -310,35 +310,35 @@ func TestAnswers(t *testing.T) {
 		want   string
 	}{
 		"open loop": {"{name: load, mix: {get: 1, set: 1}, rate: 1000, for: 1s}]}", []string{"set", "get"}, record.Offered{Rate: 1000}, `
-store  nodes  threads  offered/s  achieved/s         op       p50             p99           p99.9         runs
-────────────────────────────────────────────────────────────────────────────────────────────────────────────────
-etcd       3       10      1,000       2,000  ± 0 %  set  2.00 ms  ± 0 %  5.00 ms  ± 0 %  6.00 ms  ± 0 %     6
-                                                     get  2.00 ms  ± 0 %  5.00 ms  ± 0 %  6.00 ms  ± 0 %
+store  nodes  threads  offered/s  achieved/s        op       p50            p99          p99.9        runs
+────────────────────────────────────────────────────────────────────────────────────────────────────────────
+etcd       3       10      1,000       2,000 ± 0 %  set  2.00 ms ± 0 %  5.00 ms ± 0 %  6.00 ms ± 0 %     6
+                                                    get  2.00 ms ± 0 %  5.00 ms ± 0 %  6.00 ms ± 0 %
 `},
 		"search that finds": {"{name: load, mix: {set: 1}, rate: 100, rate-to: 900, for: 1s, until: p99 < 5ms}]}", []string{"set"}, record.Offered{Rate: 707, Bound: record.BoundKept}, `
-store  nodes  threads  sustained/s         set p50         set p99         set p99.9         runs
-───────────────────────────────────────────────────────────────────────────────────────────────────
-etcd       3       10          707  ± 0 %  2.00 ms  ± 0 %  5.00 ms  ± 0 %    6.00 ms  ± 0 %     6
+store  nodes  threads  sustained/s        set p50        set p99        set p99.9        runs
+───────────────────────────────────────────────────────────────────────────────────────────────
+etcd       3       10          707 ± 0 %  2.00 ms ± 0 %  5.00 ms ± 0 %    6.00 ms ± 0 %     6
 `},
 		"search that does not": {"{name: load, mix: {set: 1}, rate: 100, rate-to: 900, for: 1s, until: p99 < 5ms}]}", []string{"set"}, record.Offered{Rate: 100, Bound: record.BoundBroken}, `
-store  nodes  threads  sustained/s    set p50         set p99         set p99.9         runs
-──────────────────────────────────────────────────────────────────────────────────────────────
-etcd       3       10         none    2.00 ms  ± 0 %  5.00 ms  ± 0 %    6.00 ms  ± 0 %     6
+store  nodes  threads  sustained/s    set p50        set p99        set p99.9        runs
+───────────────────────────────────────────────────────────────────────────────────────────
+etcd       3       10         none    2.00 ms ± 0 %  5.00 ms ± 0 %    6.00 ms ± 0 %     6
 `},
 		"watchers": {"{name: load, mix: {set: 1}, rate: 100, for: 1s, watchers: 5}]}", []string{"set", "watch"}, record.Offered{Rate: 100}, `
-store  nodes  threads  watch p50         watch p99         watch max         runs
-───────────────────────────────────────────────────────────────────────────────────
-etcd       3       10    2.00 ms  ± 0 %    5.00 ms  ± 0 %    7.00 ms  ± 0 %     6
+store  nodes  threads  watch p50        watch p99        watch max        runs
+────────────────────────────────────────────────────────────────────────────────
+etcd       3       10    2.00 ms ± 0 %    5.00 ms ± 0 %    7.00 ms ± 0 %     6
 `},
 		"expiry": {"{name: load, mix: {expire: 1}, ops: 1}]}", []string{"expire"}, record.Offered{}, `
-store  nodes  threads  expire p50         expire max         runs
-───────────────────────────────────────────────────────────────────
-etcd       3       10     2.00 ms  ± 0 %     7.00 ms  ± 0 %     6
+store  nodes  threads  expire p50        expire max        runs
+─────────────────────────────────────────────────────────────────
+etcd       3       10     2.00 ms ± 0 %     7.00 ms ± 0 %     6
 `},
 		"declared": {"{name: load, mix: {get: 1, set: 1}, for: 1s}], answers: {figures: [throughput, p99], ops: [get]}}", []string{"set", "get"}, record.Offered{}, `
-store  nodes  threads  all/s         get p99         runs
-───────────────────────────────────────────────────────────
-etcd       3       10  2,000  ± 0 %  5.00 ms  ± 0 %     6
+store  nodes  threads  all/s        get p99        runs
+─────────────────────────────────────────────────────────
+etcd       3       10  2,000 ± 0 %  5.00 ms ± 0 %     6
 `},
 	}
 	for name, c := range cases {

@@ -139,23 +139,17 @@ func (r Review) results(page *Page, l *comparison.Workload, evidence map[evidenc
 			evidence[evidenceOf{l, metric.Faults}] = address
 		}
 	}
-	for i := range figures {
-		if why := figures[i].Missing; why != "" {
-			page.add(Section{Title: figures[i].Title, Under: true, Text: []string{sentence(why) + "."}})
-			continue
-		}
-		page.add(Section{Title: figures[i].Title, Under: true, Figure: &figures[i]})
-	}
-	if t := latencies(l); len(t.Rows) > 0 {
-		evidence[evidenceOf{l, metric.Latency}] = page.addLinked(Section{Title: "Latency in numbers", Under: true, Tables: []Named{{Table: t}}, Text: []string{
-			"Latency of successful operations: the median of the per-run percentiles, with its " + l.Interval + ". A percentile is omitted if any run has too few samples for it."}})
-	}
-	if t := usageTable(l); len(t.Rows) > 0 {
-		evidence[evidenceOf{l, metric.Resources}] = page.addLinked(Section{Title: "Resource usage in numbers", Under: true, Tables: []Named{{Table: t}}, Text: []string{
-			"Resource usage of the servers over the whole seconds of the phase: CPU time and bytes written to storage per completed operation, and the sum of each server's peak memory."}})
-	}
+	ofLatency := func(f Figure) bool { return f.Kind == "latency" || f.Kind == "cdf" || f.Kind == "tradeoff" }
+	ofUsage := func(f Figure) bool { return f.Kind == "cost" }
+	page.addFigures(figures, func(f Figure) bool { return !ofLatency(f) && !ofUsage(f) })
+	several := len(r.Workloads) > 1 // each workload is then a section, and these are its subsections
+	evidence[evidenceOf{l, metric.Latency}] = page.addMetrics(Section{Title: "Latency", Under: several}, figures, ofLatency, latencies(l),
+		"Latency of successful operations: the median of the per-run percentiles, with its "+l.Interval+". A percentile is omitted if any run has too few samples for it.")
+	evidence[evidenceOf{l, metric.Resources}] = page.addMetrics(Section{Title: "Resource usage", Under: several}, figures, ofUsage, usageTable(l),
+		"Resource usage of the servers over the whole seconds of the phase: CPU time and bytes written to storage per completed operation, and the sum of each server's peak memory.")
 	if d := r.differences(l); d != nil && len(d.Tables) > 0 {
 		s := statistics(d)
+		s.Under = several
 		if len(verdicts) > 0 {
 			s.Figure, verdicts = verdicts[0], verdicts[1:]
 			s.Figure.Values = nil // the section's tables show the values
@@ -167,6 +161,38 @@ func (r Review) results(page *Page, l *comparison.Workload, evidence map[evidenc
 		page.addExplanations(d)
 	}
 	return nil
+}
+
+// addFigures adds a subsection for each wanted figure.
+func (p *Page) addFigures(figures []Figure, wanted func(Figure) bool) {
+	for i, f := range figures {
+		switch {
+		case !wanted(f):
+		case f.Missing != "":
+			p.add(Section{Title: f.Title, Under: true, Text: []string{sentence(f.Missing) + "."}})
+		default:
+			p.add(Section{Title: f.Title, Under: true, Figure: &figures[i]})
+		}
+	}
+}
+
+// addMetrics adds the section on a group of metrics, with the wanted figures and then the table.
+// It returns the section's address, or "" if there is nothing to show.
+func (p *Page) addMetrics(s Section, figures []Figure, wanted func(Figure) bool, t Table, legend string) string {
+	numbers := Section{Title: s.Title + " in numbers", Under: true, Text: []string{legend}, Tables: []Named{{Table: t}}}
+	if !slices.ContainsFunc(figures, wanted) {
+		if len(t.Rows) == 0 {
+			return ""
+		}
+		s.Text, s.Tables = numbers.Text, numbers.Tables
+		return p.addLinked(s)
+	}
+	address := p.addLinked(s)
+	p.addFigures(figures, wanted)
+	if len(t.Rows) > 0 {
+		p.add(numbers)
+	}
+	return address
 }
 
 // differences returns the differences of a workload, or nil.

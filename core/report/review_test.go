@@ -163,7 +163,7 @@ func TestReportDoesNotRepeatItself(t *testing.T) {
 	for _, m := range regexp.MustCompile(`(?m)^##+ (.*)$`).FindAllStringSubmatch(page, -1) {
 		titles = append(titles, m[1])
 	}
-	want := []string{"Summary", "Throughput", "Latency in numbers", "Resource usage in numbers", "Statistical details", "Guarantees", "Limits and warnings", "Failures", "Method", "Environment", "How to reproduce"}
+	want := []string{"Summary", "Throughput", "Latency", "Resource usage", "Statistical details", "Guarantees", "Limits and warnings", "Failures", "Method", "Environment", "How to reproduce"}
 	if !slices.Equal(titles, want) {
 		t.Errorf("sections %q, want %q", titles, want)
 	}

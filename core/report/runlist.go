@@ -29,7 +29,7 @@ func Runs(lines []record.Line) Table {
 // sequence several times.
 func WriteRuns(w io.Writer, lines iter.Seq[record.Line]) error {
 	list, fill := runList(lines)
-	t := list.block()
+	t := list.withIntervalsJoined(true)
 	widths := t.Widths(nil)
 	var row []string
 	for l := range lines {

@@ -1,7 +1,11 @@
 package report
 
 import (
+	"fmt"
 	"io"
+	"slices"
+	"strings"
+	"unicode/utf8"
 
 	"github.com/benchctl/benchctl/core/internal/document"
 )
@@ -26,12 +30,56 @@ func (t Table) WriteMarkdown(w io.Writer) error {
 	return document.Document{t.block()}.Write(w, document.Markdown)
 }
 
-func (t Table) block() document.Table {
-	columns := make([]document.Column, len(t.Columns))
-	for i, c := range t.Columns {
-		columns[i] = document.Column(c)
+func (t Table) block() document.Block {
+	return document.Alternative{Text: t.withIntervalsJoined(true), Markdown: t.withIntervalsJoined(false)}
+}
+
+// isInterval reports whether a column holds the confidence intervals of the values in the
+// column before it. Such a column has no name.
+func (t Table) isInterval(column int) bool {
+	if column == 0 || t.Columns[column] != (Column{}) || !t.Columns[column-1].Right {
+		return false
 	}
-	return document.Table{Columns: columns, Rows: t.Rows}
+	return slices.ContainsFunc(t.Rows, func(row []string) bool {
+		return column < len(row) && (strings.HasPrefix(row[column], "±") || strings.HasPrefix(row[column], "["))
+	})
+}
+
+// withIntervalsJoined moves each interval into the cell of its value, so that it cannot be read
+// as part of the next column. If `aligned` is set, padding keeps the values below one another.
+func (t Table) withIntervalsJoined(aligned bool) document.Table {
+	out := document.Table{Rows: make([][]string, len(t.Rows))}
+	for i, c := range t.Columns {
+		isInterval, width := t.isInterval(i), 0
+		if isInterval && aligned {
+			width = t.widthOf(i)
+			out.Columns[len(out.Columns)-1].Name += strings.Repeat(" ", 1+width)
+		}
+		if !isInterval {
+			out.Columns = append(out.Columns, document.Column(c))
+		}
+		for r, row := range t.Rows {
+			last := len(out.Rows[r]) - 1
+			switch {
+			case i >= len(row):
+			case !isInterval:
+				out.Rows[r] = append(out.Rows[r], row[i])
+			case aligned || row[i] != "":
+				out.Rows[r][last] += fmt.Sprintf(" %-*s", width, row[i])
+			}
+		}
+	}
+	return out
+}
+
+// widthOf returns the number of characters in a column's longest cell.
+func (t Table) widthOf(column int) (width int) {
+	for _, row := range t.Rows {
+		if column < len(row) {
+			width = max(width, utf8.RuneCountInString(row[column]))
+		}
+	}
+	return width
 }
 
 // Notes prints notes below a table, each prefixed with `sign`.

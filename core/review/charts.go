@@ -42,13 +42,28 @@ func (d *Drawing) errorText(err error) string {
 // Workload draws a page's charts for one workload. suffix is appended to the base name of
 // each file.
 func (d *Drawing) Workload(ctx context.Context, l *comparison.Workload, suffix string) ([]report.Figure, error) {
-	return d.Kinds(ctx, l, suffix, kinds.ForPage(l)...)
+	return d.drawKinds(ctx, l, suffix, openingTheme(), kinds.ForPage(l))
+}
+
+// openingTheme returns the theme of the chart below the findings. That chart spans the page, so
+// it must be wide and low to fit on the first screen.
+func openingTheme() chart.Theme {
+	theme := chart.Page
+	theme.Width, theme.Height = 1000, 350
+	return theme
 }
 
 // Kinds draws the given charts of a workload. It skips charts that do not apply to the
 // runs.
 func (d *Drawing) Kinds(ctx context.Context, l *comparison.Workload, suffix string, some ...kinds.Chosen) ([]report.Figure, error) {
+	return d.drawKinds(ctx, l, suffix, chart.Page, some)
+}
+
+// drawKinds draws charts. The first one that is not a verdict chart is embedded with the theme
+// `opening`, because [report.NewPage] puts it below the findings.
+func (d *Drawing) drawKinds(ctx context.Context, l *comparison.Workload, suffix string, opening chart.Theme, some []kinds.Chosen) ([]report.Figure, error) {
 	var figures []report.Figure
+	opens := func(f report.Figure) bool { return f.Kind != "verdict" && f.Missing == "" }
 	for _, chosen := range some {
 		if chosen.Fits(l) != nil {
 			continue
@@ -72,7 +87,11 @@ func (d *Drawing) Kinds(ctx context.Context, l *comparison.Workload, suffix stri
 			return nil, err
 		}
 		for _, picture := range figure.Pictures() {
-			shown, err := d.Draw(picture, l)
+			theme := chart.Page
+			if chosen.Name != "verdict" && !slices.ContainsFunc(figures, opens) {
+				theme = opening
+			}
+			shown, err := d.draw(picture, l, theme)
 			if errors.Is(err, chart.ErrEmpty) {
 				continue
 			}
@@ -103,12 +122,16 @@ func (d *Drawing) stamp(figure *chart.Figure) {
 
 // Draw renders a figure of a workload and the tables of its values.
 func (d *Drawing) Draw(figure chart.Figure, l *comparison.Workload) (report.Figure, error) {
+	return d.draw(figure, l, chart.Page)
+}
+
+// draw renders a figure. The theme applies to the embedded picture, and not to the file.
+func (d *Drawing) draw(figure chart.Figure, l *comparison.Workload, theme chart.Theme) (report.Figure, error) {
 	d.stamp(&figure)
 	shown := report.Figure{Title: figure.Title, Alt: figure.Title + ": " + figure.Subtitle}
-	theme := chart.Page
 	if !d.Inline {
 		var err error
-		if shown.SVG, theme, err = renderToFit(figure, theme); err != nil {
+		if shown.SVG, _, err = renderToFit(figure, chart.Page); err != nil {
 			return shown, err
 		}
 	}
