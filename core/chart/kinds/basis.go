@@ -1,9 +1,11 @@
 package kinds
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/internal/basis"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 )
@@ -29,6 +31,9 @@ func (k Kind) charted(l *comparison.Workload, o Options) *comparison.Workload {
 	case "replication":
 		keys = []string{"nodes"}
 	case "sweep", "tradeoff", "grid":
+		if !slices.ContainsFunc(l.Keys, func(key string) bool { return !basis.IsSubject(key) }) {
+			return l // a sweep may be built from several commands, if their conditions agree
+		}
 		keys = axisKeys(l, usual, o.Over)
 	}
 	for _, key := range keys {
