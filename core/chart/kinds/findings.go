@@ -27,7 +27,7 @@ func addFindings(f *chart.Figure, l *comparison.Workload) {
 		return
 	}
 	noteOmissions(f, m)
-	f.Subtitle += ". The title averages over all setups"
+	f.Subtitle += ". The findings average over all setups"
 	if slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return s.Store == "raftembed" }) {
 		f.Subtitle += ". raftembed is a minimal store on hashicorp/raft"
 	}
