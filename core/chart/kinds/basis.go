@@ -6,7 +6,6 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/internal/basis"
-	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 )
 
@@ -48,7 +47,7 @@ func (k Kind) charted(l *comparison.Workload, o Options) *comparison.Workload {
 func omitsOnlyPublished(l, part *comparison.Workload) bool {
 	count := func(runs []*comparison.Run) (n int) {
 		for _, r := range runs {
-			if r.Origin == nil || r.Origin.Kind != record.Published {
+			if r.Value(selection.Origin) != "published" {
 				n++
 			}
 		}
