@@ -24,6 +24,9 @@ type Ranking struct {
 	// Entries are ordered by group, and by rank within each group. Sides without a value come
 	// last.
 	Entries []Entry `json:"entries"`
+	// Pairs compares the sides of a group of which neither is the best. It is empty if the ranking
+	// has more than four sides.
+	Pairs []Rivalry `json:"pairs,omitempty"`
 
 	row *Cells
 }
@@ -45,15 +48,13 @@ type Entry struct {
 	// The first entry has no ratio.
 	Ratio  *Ratio `json:"ratio,omitempty"`
 	Versus string `json:"versus,omitempty"`
-	// Others compares the side with the sides of its group between Versus and itself. It is empty if
-	// the ranking has more than four sides.
-	Others []Rivalry `json:"others,omitempty"`
 
 	side int // index in Differences.Sides
 }
 
-// Rivalry compares an entry with a side that is listed before it.
+// Rivalry compares a side of a ranking with a side that is listed before it.
 type Rivalry struct {
+	Side   string `json:"side"`
 	Versus string `json:"versus"`
 	Ratio  Ratio  `json:"ratio"`
 }
@@ -250,7 +251,7 @@ func (r *Ranking) assignRanks(ratios map[pairing]Ratio) {
 			continue
 		}
 		for _, other := range r.between(i) {
-			e.Others = append(e.Others, Rivalry{other.Side, ratios[pairing{r.row, other.side, e.side}]})
+			r.Pairs = append(r.Pairs, Rivalry{e.Side, other.Side, ratios[pairing{r.row, other.side, e.side}]})
 		}
 		versus.Rank, e.Rank = 1, i-first+1
 		step := ratios[pairing{r.row, before.side, e.side}]

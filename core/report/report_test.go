@@ -291,7 +291,7 @@ func TestRunListShowsVaryingKeys(t *testing.T) {
 	} {
 		table := Runs(c.lines)
 		var names []string
-		for _, column := range table.Columns[12:] {
+		for _, column := range table.Columns[14:] {
 			names = append(names, column.Name)
 		}
 		if got := strings.Join(names, " "); got != c.want || len(table.Rows[0]) != len(table.Columns) {

@@ -206,16 +206,17 @@ func rankingTable(s *comparison.Summary, rankings []comparison.Ranking) Named {
 	for _, r := range rankings {
 		name := r.Case
 		for _, e := range r.Entries {
-			gap, interval := gapOf(s, s.MetricOf(r), e)
+			others := slices.DeleteFunc(slices.Clone(r.Pairs), func(p comparison.Rivalry) bool { return p.Side != e.Side })
+			gap, interval := gapOf(s, s.MetricOf(r), e, len(others) > 0)
 			median := e.Estimate
 			if e.PerThread.N > 0 {
 				median = e.PerThread
 			}
 			t.Rows = append(t.Rows, []string{name, rankOf(r, e), e.Side, estimateCells(s.MetricOf(r).Unit, median)[0], gap, interval})
 			name = "" // do not repeat the case
-			for _, other := range e.Others {
+			for _, other := range others {
 				e.Ratio, e.Versus = &other.Ratio, other.Versus
-				gap, interval = gapOf(s, s.MetricOf(r), e)
+				gap, interval = gapOf(s, s.MetricOf(r), e, true)
 				t.Rows = append(t.Rows, []string{"", "", "", "", gap, interval})
 			}
 		}
@@ -231,10 +232,10 @@ func rankingLegend(s *comparison.Summary) string {
 			if e.Ratio != nil && e.Ratio.Bounded() {
 				levels = append(levels, e.Ratio.Confidence)
 			}
-			for _, other := range e.Others {
-				if other.Ratio.Bounded() {
-					levels = append(levels, other.Ratio.Confidence)
-				}
+		}
+		for _, p := range r.Pairs {
+			if p.Ratio.Bounded() {
+				levels = append(levels, p.Ratio.Confidence)
 			}
 		}
 	}
@@ -293,8 +294,8 @@ func rankOf(r comparison.Ranking, e comparison.Entry) string {
 	return rank
 }
 
-// gapOf describes an entry's ratio and its interval.
-func gapOf(s *comparison.Summary, m comparison.Metric, e comparison.Entry) (gap, interval string) {
+// gapOf describes an entry's ratio and its interval. `several` says that the entry has further ratios.
+func gapOf(s *comparison.Summary, m comparison.Metric, e comparison.Entry, several bool) (gap, interval string) {
 	switch {
 	case e.Estimate.N == 0:
 		return "no value", ""
@@ -308,7 +309,7 @@ func gapOf(s *comparison.Summary, m comparison.Metric, e comparison.Entry) (gap,
 	switch r.Outcome {
 	case comparison.Equivalent:
 		gap = "within " + Margin(s.Margin)
-		if e.Group > 0 || len(e.Others) > 0 {
+		if e.Group > 0 || several {
 			gap += " of " + e.Versus
 		}
 	case comparison.Inconclusive:

@@ -52,7 +52,7 @@ func tableOf(c *comparison.Comparison) (ratios []tableRatio, text string) {
 				if e.Ratio != nil {
 					add(e.Versus, e.Side, *e.Ratio)
 				}
-				for _, other := range e.Others {
+				for _, other := range slices.DeleteFunc(slices.Clone(r.Pairs), func(p comparison.Rivalry) bool { return p.Side != e.Side }) {
 					add(other.Versus, e.Side, other.Ratio)
 				}
 			}

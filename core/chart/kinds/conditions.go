@@ -64,7 +64,7 @@ func (k Kind) subtitle(f chart.Figure, l *comparison.Workload) string {
 	default:
 		combined = "medians of " + runsPerSeries(l)
 	}
-	if k.Name != "verdict" && !hasBands(f) && f.Finding == nil && strings.Contains(f.Title, "×") {
+	if k.Name != "verdict" && !hasBands(f) && f.Finding == nil && isRatioTitle(f, l) {
 		combined += ". The title's ratio compares individual runs, not these medians"
 	}
 	return fmt.Sprintf("%s. %s. %s.", conditions(l), capital(f.Subtitle), capital(combined))

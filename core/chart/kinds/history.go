@@ -166,7 +166,7 @@ func (v *historyView) title() string {
 
 // searched reports whether any series has enough results to search for changes.
 func (v *historyView) searched() bool {
-	return slices.ContainsFunc(v.History.Series, func(s *comparison.HistorySeries) bool {
+	return slices.ContainsFunc(v.Series, func(s *comparison.HistorySeries) bool {
 		return slices.ContainsFunc(s.Lines, func(l *comparison.HistoryLine) bool { return l.Searched })
 	})
 }

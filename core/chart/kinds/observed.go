@@ -164,7 +164,7 @@ func rangeOf(l *comparison.Workload, figures ...workload.Figure) observation {
 
 // trendIn reports whether all lines move clearly in one direction, from the first of `places` x
 // positions to the last. A line that lacks an end, or has a clear peak between them, has no trend.
-func trendIn(quantity string, lines chart.Estimates, places int) (t finding.Trend, clear bool) {
+func trendIn(quantity string, lines chart.Estimates, places int) (t finding.Trend, found bool) {
 	const leastFactor = 1.1
 	t = finding.Trend{Quantity: quantity, Least: math.Inf(1)}
 	for i, line := range lines {
@@ -208,7 +208,7 @@ func trendOf(l *comparison.Workload, over lines, figures ...workload.Figure) obs
 			for _, p := range panelsOf(f, l, of) {
 				all = append(all, valuesIn(p)...)
 			}
-			if t, clear := trendIn(quantityOf(l, of), all, len(over.values)); clear {
+			if t, found := trendIn(quantityOf(l, of), all, len(over.values)); found {
 				return finding.StateTrends(spanOf(over), t)
 			}
 			if len(all) > 0 {
@@ -369,7 +369,7 @@ func totalsOfRun(run *comparison.Run, c *comparison.Course) observation {
 	var succeeded, failed int64
 	for _, p := range c.Parts {
 		for i := range p.Columns {
-			succeeded += int64(p.Columns[i].Latency.N())
+			succeeded += p.Columns[i].Latency.N()
 			failed += p.Columns[i].Errors
 		}
 	}

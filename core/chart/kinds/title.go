@@ -52,3 +52,14 @@ func summaryTitle(s *comparison.Summary) string {
 
 // nounOf names a metric within a sentence.
 func nounOf(name string) string { return metric.Of(name).Phrasing().ChartNoun }
+
+// isRatioTitle reports whether a figure's title is a finding of the summary that one side is ahead.
+func isRatioTitle(f chart.Figure, l *comparison.Workload) bool {
+	s := l.Summarize()
+	if m := matrixFindings(l); m != nil && slices.ContainsFunc(m.Findings, func(found comparison.MatrixFinding) bool { return found.Headline == f.Title }) {
+		return true
+	}
+	return f.Title == summaryTitle(s) && slices.ContainsFunc(s.Ranking, func(r comparison.Ranking) bool {
+		return slices.ContainsFunc(r.Entries, func(e comparison.Entry) bool { return e.Ratio != nil && e.Ratio.Behind() })
+	})
+}
