@@ -82,6 +82,10 @@ type extremes struct {
 	low, high     float64
 	lowOf, highOf string
 	found         bool
+	owners        []string // without repetitions
+	// repeated means that an owner has several values. The extremes may then belong to different
+	// setups or operations, and naming their owners would suggest a comparison.
+	repeated bool
 }
 
 func (e *extremes) add(value float64, of string) {
@@ -95,6 +99,11 @@ func (e *extremes) add(value float64, of string) {
 		e.high, e.highOf = value, of
 	}
 	e.found = true
+	if slices.Contains(e.owners, of) {
+		e.repeated = true
+	} else {
+		e.owners = append(e.owners, of)
+	}
 }
 
 // state returns "" if there is no value, or if one is unbounded.
@@ -102,7 +111,11 @@ func (e *extremes) state(quantity string, text func(float64) string) string {
 	if !e.found || math.IsInf(e.high, 0) {
 		return ""
 	}
-	return finding.StateRange(quantity, finding.Extreme{Value: text(e.low), Of: e.lowOf}, finding.Extreme{Value: text(e.high), Of: e.highOf})
+	low, high := finding.Extreme{Value: text(e.low)}, finding.Extreme{Value: text(e.high)}
+	if !e.repeated {
+		low.Of, high.Of = e.lowOf, e.highOf
+	}
+	return finding.StateRange(quantity, low, high)
 }
 
 func formatNanoseconds(x float64) string { return format.Duration(time.Duration(x)) }
