@@ -310,16 +310,18 @@ func TestConstantHistoriesRarelyListAChange(t *testing.T) {
 	shapes := []nightly{{nights: 8}, {nights: 24, repeats: 2}}
 	for name, noise := range historyNoises() {
 		for _, n := range shapes {
-			listed, failed := 0, 0
+			listed, failed, inconclusive := 0, 0, 0
 			for seed := range 100 {
 				n.series, n.seed, n.noise = 18, uint64(seed), noise()
 				h := n.history(t, "p99>+20%")
 				listed += min(1, len(h.Changes))
-				if h.Verdict.Status != comparison.StatusPass {
+				if status := h.Verdict.Status; status == comparison.StatusInconclusive { // no alarm: it exits with 0
+					inconclusive++
+				} else if status != comparison.StatusPass {
 					failed++
 				}
 			}
-			t.Logf("%s, %d nights of %d repeats: %d of 100 list a change, %d do not pass", name, n.nights, max(1, n.repeats), listed, failed)
+			t.Logf("%s, %d nights of %d repeats: %d of 100 list a change, %d fail, %d are inconclusive", name, n.nights, max(1, n.repeats), listed, failed, inconclusive)
 			if listed > 5 || failed > 5 {
 				t.Errorf("%s, %d nights: too many false alarms", name, n.nights)
 			}
