@@ -32,7 +32,15 @@ func WriteRuns(w io.Writer, lines iter.Seq[record.Line]) error {
 	t := list.withIntervalsJoined(true)
 	widths := t.Widths(nil)
 	var row []string
+	highest := 0.0
 	for l := range lines {
+		// Skip the formatting of cells that cannot widen their column. All dates are equally wide,
+		// a p99 is narrower than its heading, and a whole number is no wider than a higher one.
+		l.StartedAt, l.WorstP99 = time.Time{}, 0
+		if l.Throughput >= 100 && l.Throughput <= highest {
+			l.Throughput = 0
+		}
+		highest = max(highest, l.Throughput)
 		row = fill(row[:0], l)
 		document.Widen(widths, row)
 	}
@@ -63,7 +71,11 @@ func runList(lines iter.Seq[record.Line]) (Table, func(row []string, l record.Li
 		t.Columns = append(t.Columns, Column{Name: s.name})
 	}
 	previous, ref, experiment := record.Line{}, "@0", "0" // consecutive runs mostly share these cells
+	start, started := time.Time{}, time.Time{}.Local().Format(time.DateTime)
 	return t, func(row []string, l record.Line) []string {
+		if !l.StartedAt.Equal(start) {
+			start, started = l.StartedAt, l.StartedAt.Local().Format(time.DateTime)
+		}
 		if l.Workload != previous.Workload || l.WorkloadVersion != previous.WorkloadVersion || l.Experiment != previous.Experiment {
 			previous, ref, experiment = l, l.Workload+"@"+strconv.Itoa(l.WorkloadVersion), format.Integer(l.Experiment)
 		}
@@ -71,7 +83,7 @@ func runList(lines iter.Seq[record.Line]) (Table, func(row []string, l record.Li
 		if l.Uncounted {
 			ops, failed = "–", "–"
 		}
-		row = append(row, format.Integer(l.ID), experiment, l.StartedAt.Local().Format(time.DateTime), string(l.State),
+		row = append(row, format.Integer(l.ID), experiment, started, string(l.State),
 			l.Store, known(l.Nodes, l.Origin), known(l.Threads, l.Origin), ref, throughputCell(l), p99Cell(l), ops, failed, cmp.Or(string(l.Verified), "–"), format.Integer(l.Warnings))
 		if imported {
 			row = append(row, cmp.Or(string(l.Origin), "measured"))
