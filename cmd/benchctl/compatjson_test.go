@@ -196,6 +196,11 @@ func jsonMembers(t *testing.T, document []byte) []string {
 // json-types.txtar still covers their types.
 var correctedMembers = regexp.MustCompile(`\.summary\.caveat\.(numbers|strings)\.`)
 
+// importedCaseMembers matches the keys that told an imported run from the measured ones in the
+// archive of 2ea75c2. The conclusion now leaves that run out, so it has one case and no keys.
+// json-types.txtar still covers their types.
+var importedCaseMembers = regexp.MustCompile(`\.summary\.(keys\[\] |ranking\[\]\.values\[\] string)`)
+
 // expectReleasedMembers compares documents with the baseline file of that name in every release.
 func expectReleasedMembers(t *testing.T, name string, documents map[string][]byte) {
 	t.Helper()
@@ -211,7 +216,8 @@ func expectReleasedMembers(t *testing.T, name string, documents map[string][]byt
 			}
 			have := jsonMembers(t, document)
 			for line := range strings.Lines(string(section.Data)) {
-				if strings.HasSuffix(section.Name, "e1024905.db") && correctedMembers.MatchString(line) {
+				if strings.HasSuffix(section.Name, "e1024905.db") && correctedMembers.MatchString(line) ||
+					name == "json-commands.txtar" && section.Name == "report" && importedCaseMembers.MatchString(line) {
 					continue
 				}
 				if member := strings.TrimSpace(line); !slices.Contains(have, member) {

@@ -297,7 +297,8 @@ func (s shell) try(t *testing.T, line string) {
 	case strings.Contains(line, "--fail-on"):
 		// The only acceptable error is that the archive has too few runs for a verdict.
 		_, stderr, code, err := s.run(line)
-		if err != nil || code != exitFailed || !strings.Contains(stderr, "cannot be judged") {
+		unjudged := strings.Contains(stderr, "cannot be judged") || strings.Contains(stderr, "too few results")
+		if err != nil || code != exitFailed || !unjudged {
 			t.Errorf("exits with %d, %v:\n%s", code, err, stderr)
 		}
 	default:

@@ -202,7 +202,8 @@ func TestUsedArchive(t *testing.T) {
 		wants(line, s.must(t, line), headline, basis)
 	}
 	wants("the latency chart", s.must(t, "benchctl plot latency workload:create-set-delete nodes:3 -o latency.svg && cat latency.svg"), "raftembed", "60 runs of experiments")
-	wants("the list", s.must(t, "benchctl experiments --json"), headline)
+	wants("the list", s.must(t, fmt.Sprintf("benchctl experiments %d", matrix[0])), "raftembed is fastest")
+	wants("the list of all", s.must(t, "benchctl experiments last:100"), "bisection", "capacity search", "failed", "interrupted", "imported")
 	s.must(t, "benchctl history store:etcd")
 	if parts, err := filepath.Glob(filepath.Join(s.dir, "matrix-part*")); err != nil || len(parts) > 0 {
 		t.Errorf("the matrix chart has the parts %q, %v", parts, err)

@@ -68,7 +68,7 @@ func (a *Archive) Run(ctx context.Context, id int64) (record.Run, error) {
 		return record.Run{}, err
 	}
 	if len(found) == 0 {
-		return record.Run{}, &archiveError{text: fmt.Sprintf("no run %d in archive %s; `benchctl experiments` lists the available ones", id, a.path), kinds: []error{ErrNoRun}}
+		return record.Run{}, &archiveError{text: fmt.Sprintf("no run %d in archive %s; `benchctl runs` lists the available ones", id, a.path), kinds: []error{ErrNoRun}}
 	}
 	return found[0], nil
 }
@@ -124,7 +124,7 @@ func (a *Archive) Experiments(ctx context.Context, ids ...int64) ([]record.Exper
 
 func (a *Archive) noExperiment(id int64) error {
 	return &archiveError{
-		text:  fmt.Sprintf("no experiment %d in archive %s; `benchctl runs` lists the available ones", id, a.path),
+		text:  fmt.Sprintf("no experiment %d in archive %s; `benchctl experiments` lists the available ones", id, a.path),
 		kinds: []error{ErrNoExperiment},
 	}
 }

@@ -247,6 +247,9 @@ func insertSorted[T cmp.Ordered](set []T, value T) []T {
 func (e *Listed) takeFindings(r *Result) {
 	if r.Verdict != nil {
 		e.Verdict, e.Findings = r.Verdict.Status, []ListedFinding{{Headline: r.Verdict.Headline}}
+		for _, c := range r.Verdict.Capacities { // the headline only names the search
+			e.Findings = append(e.Findings, ListedFinding{Headline: c.Sentence})
+		}
 		return
 	}
 	for _, l := range r.Workloads {
