@@ -50,34 +50,58 @@ func (p pastWork) archiveInto(t *testing.T, into *archive.Archive) int64 {
 	orFatal(t, into.Workload(ctx, record.Workload{Name: d.Name, Version: d.Version, SHA256: d.SHA256(), Definition: d.Canonical(), Source: string(d.Text())}))
 	machine, err := into.Environment(ctx, record.Environment{CPU: "a processor", Cores: 2, MemoryBytes: 8<<30 - p.lessMemory, Kernel: "6.1.0", OS: "debian 12 amd64", Filesystem: "ext4"})
 	orFatal(t, err)
-	id, err := into.BeginExperiment(ctx, record.Experiment{Seed: 1, Plan: json.RawMessage(`{"version":1,"runs":[]}`), Command: "benchctl run"})
+	planned := p.plan()
+	plan, err := json.Marshal(struct {
+		Version int           `json:"version"`
+		Timeout time.Duration `json:"timeout_ns"`
+		Runs    []plannedRun  `json:"runs"`
+	}{1, time.Second, planned})
 	orFatal(t, err)
-	position := 0
+	id, err := into.BeginExperiment(ctx, record.Experiment{Seed: 1, Plan: plan, Command: "benchctl run"})
+	orFatal(t, err)
+	for i, run := range planned {
+		setup, err := json.Marshal(driver.Setup{Nodes: run.Nodes, Reads: run.Reads, Paired: p.paired, Timeout: time.Second})
+		orFatal(t, err)
+		r := record.Run{
+			Experiment: id, Position: i, Repeat: run.Repeat, Store: run.Store, StoreVersion: run.Store + " 1.0", PluginVersion: "0.1.0",
+			PluginSHA256: strings.Repeat(cmp.Or(p.plugin, "a"), 64), Nodes: run.Nodes, Threads: run.Threads, Setup: setup, Labels: p.labels,
+			Guarantees: json.RawMessage(`{"durability":"fsync","held_by":"majority","reads":"linearizable","connections":1}`),
+			Workload:   d.Name, WorkloadVersion: d.Version, WorkloadSHA256: d.SHA256(), Environment: machine, Params: run.Params,
+		}
+		latency := 0.1 * math.Sqrt(float64(run.Nodes*run.Threads)) / p.speeds[run.Store] * (1 + 0.02*math.Sin(float64(i+1)*float64(id)))
+		if i+1 == p.stopAfter {
+			archiveRun(t, into, r, latency, record.Interrupted)
+			break
+		}
+		archiveRun(t, into, r, latency, cmp.Or(p.state, record.Complete))
+	}
+	return id
+}
+
+// plannedRun is a run in an archived plan.
+type plannedRun struct {
+	Position int                `json:"position"`
+	Repeat   int                `json:"repeat"`
+	Store    string             `json:"store"`
+	Nodes    int                `json:"nodes"`
+	Reads    driver.Consistency `json:"reads"`
+	Threads  int                `json:"threads"`
+	Workload string             `json:"workload"`
+	Params   map[string]string  `json:"params"`
+}
+
+func (p pastWork) plan() (runs []plannedRun) {
+	params := map[string]string{"duration": p.duration, "size": "100", "warmup": "2s"}
 	for repeat := range p.repeats {
 		for _, store := range slices.Sorted(maps.Keys(p.speeds)) {
 			for _, nodes := range p.nodes {
 				for _, threads := range p.threads {
-					setup, err := json.Marshal(driver.Setup{Nodes: nodes, Reads: driver.Linearizable, Paired: p.paired, Timeout: time.Second})
-					orFatal(t, err)
-					r := record.Run{
-						Experiment: id, Position: position, Repeat: repeat, Store: store, StoreVersion: store + " 1.0", PluginVersion: "0.1.0",
-						PluginSHA256: strings.Repeat(cmp.Or(p.plugin, "a"), 64), Nodes: nodes, Threads: threads, Setup: setup, Labels: p.labels,
-						Guarantees: json.RawMessage(`{"durability":"fsync","held_by":"majority","reads":"linearizable","connections":1}`),
-						Workload:   d.Name, WorkloadVersion: d.Version, WorkloadSHA256: d.SHA256(), Environment: machine,
-						Params: map[string]string{"duration": p.duration, "size": "100", "warmup": "2s"},
-					}
-					position++
-					latency := 0.1 * math.Sqrt(float64(nodes*threads)) / p.speeds[store] * (1 + 0.02*math.Sin(float64(position)*float64(id)))
-					if position == p.stopAfter {
-						archiveRun(t, into, r, latency, record.Interrupted)
-						return id
-					}
-					archiveRun(t, into, r, latency, cmp.Or(p.state, record.Complete))
+					runs = append(runs, plannedRun{len(runs), repeat, store, nodes, driver.Linearizable, threads, "create-set-delete@2", params})
 				}
 			}
 		}
 	}
-	return id
+	return runs
 }
 
 // archiveRun writes a run whose operations all take the same number of seconds.
