@@ -1,6 +1,7 @@
 package consul
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -27,7 +28,7 @@ func openStore(t *testing.T, setup driver.Setup) *store {
 }
 
 // startClientAgent starts an agent in client mode that joins the cluster of a server, and
-// returns its endpoint.
+// returns its endpoint once the agent is in the catalog. Until then it cannot create sessions.
 func startClientAgent(t *testing.T, s *store) string {
 	t.Helper()
 	var self struct {
@@ -58,6 +59,18 @@ func startClientAgent(t *testing.T, s *store) string {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = agent.Wait() }) // the test's context kills the agent
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	err = s.setup.Await(ctx, name, "client agent", func(ctx context.Context) error {
+		var entry struct{ Node *struct{} }
+		if err := s.get(ctx, "/v1/catalog/node/client?consistent", &entry); err != nil || entry.Node != nil {
+			return err
+		}
+		return errors.New("the agent is not in the catalog")
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
 	return fmt.Sprint("127.0.0.1:", ports[0])
 }
 
