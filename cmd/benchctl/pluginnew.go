@@ -61,7 +61,7 @@ benchmarked as it is. Then replace the placeholder with your store.`,
 		},
 	}
 	cmd.Flags().StringVar(&p.Module, "module", "", "the Go module `PATH`, such as example.com/kv")
-	cmd.Flags().StringVar(&p.Source, "source", "", "depend on benchctl's source in `DIR` (default: the directory in which this benchctl was built, unless it is a published version)")
+	cmd.Flags().StringVar(&p.Source, "source", "", "depend on benchctl's source in `DIR` (default: the published version, or else the source that was installed with this benchctl or that it was built from)")
 	cmd.Flags().StringVarP(&output, "output", "o", "", "write the module to `DIR`, which must be new or empty (default: NAME)")
 	return cmd
 }
@@ -79,21 +79,34 @@ func required(source string) (version, directory string, err error) {
 	if version = buildVersion(); source == "" && release.MatchString(version) {
 		return version, "", nil
 	}
-	named := source != ""
-	if !named {
-		_, file, _, _ := runtime.Caller(0)
-		source = filepath.Dir(filepath.Dir(filepath.Dir(file)))
+	if source == "" {
+		executable, err := os.Executable()
+		if err != nil {
+			return "", "", err
+		}
+		directory, err = findSource(executable)
+		return unpublished, directory, err
 	}
-	directory, err = filepath.Abs(source)
-	if err != nil {
-		return "", "", err
-	}
-	text, err := os.ReadFile(filepath.Join(directory, "go.mod"))
-	switch {
-	case err == nil && ofModule.Match(text):
-		return unpublished, directory, nil
-	case named:
+	if !isSource(source) {
 		return "", "", fmt.Errorf("%s is not benchctl's source directory: name the directory that contains its go.mod", source)
 	}
-	return "", "", errors.New("this benchctl is not a published version, and its source is no longer where it was built: name the source directory with --source")
+	directory, err = filepath.Abs(source)
+	return unpublished, directory, err
+}
+
+// findSource returns the source that a package has installed with the executable, or else the
+// directory in which the executable was built.
+func findSource(executable string) (string, error) {
+	_, file, _, _ := runtime.Caller(0)
+	for _, dir := range []string{filepath.Join(executable, "../../share/benchctl/source"), filepath.Join(file, "../../..")} {
+		if isSource(dir) {
+			return filepath.Abs(dir)
+		}
+	}
+	return "", errors.New("this benchctl is not a published version, and its source is no longer where it was built: name the source directory with --source")
+}
+
+func isSource(dir string) bool {
+	text, err := os.ReadFile(filepath.Join(dir, "go.mod"))
+	return err == nil && ofModule.Match(text)
 }

@@ -21,7 +21,7 @@ func TestNewPluginWorkflow(t *testing.T) {
 	began := time.Now()
 	s.must(t, "benchctl plugin new my-kv --module example.com/kv --output .")
 	s.must(t, "make build")
-	s.must(t, "BENCHCTL_PLUGIN_PATH=$PWD/bin benchctl run my-kv.yaml --store my-kv --nodes 1 --threads 2 --param keys=10 --param duration=50ms")
+	s.must(t, "BENCHCTL_PLUGIN_PATH=$PWD/bin benchctl run my-kv.yaml --store my-kv --nodes 1 --threads 2 --param keys=10 --param duration=50ms --warmup 50ms")
 	t.Logf("%.1f s from `plugin new` to the first archived run", time.Since(began).Seconds())
 	if runs := s.must(t, "benchctl sql 'select store, workload, state from runs' --format csv"); !strings.HasSuffix(runs, "\nmy-kv,my-kv,complete\n") {
 		t.Errorf("the archive has %q", runs)
@@ -43,5 +43,21 @@ func TestNewPluginWorkflow(t *testing.T) {
 		if _, stderr, code, err := s.run(line); err != nil || code != exitUsage || strings.TrimSpace(stderr) != "benchctl: "+want {
 			t.Errorf("%s\nexits with %d, %v:\n%s\nwant %s", line, code, err, stderr, want)
 		}
+	}
+}
+
+func TestNewPluginPrefersTheInstalledSource(t *testing.T) {
+	t.Parallel()
+	prefix := t.TempDir()
+	executable, installed := filepath.Join(prefix, "bin/benchctl"), filepath.Join(prefix, "share/benchctl/source")
+	checkout, err := filepath.Abs("../..")
+	orFatal(t, err)
+	if found, err := findSource(executable); found != checkout {
+		t.Errorf("without an installed source: %q, %v", found, err)
+	}
+	orFatal(t, os.MkdirAll(installed, 0o700))
+	orFatal(t, os.WriteFile(filepath.Join(installed, "go.mod"), []byte("module github.com/benchctl/benchctl\n"), 0o600))
+	if found, err := findSource(executable); found != installed {
+		t.Errorf("with an installed source: %q, %v", found, err)
 	}
 }
