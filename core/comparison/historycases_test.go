@@ -180,6 +180,12 @@ func TestHistoryNamesRecurringResultsAndShortSeries(t *testing.T) {
 	if h := (nightly{nights: 3}).history(t); len(h.Values) == 0 || strings.Count(h.Values[0][strings.LastIndex(h.Values[0], ": "):], ", ") != 2 {
 		t.Errorf("%q", h.Values)
 	}
+	for _, named := range [][]string{nil, {"p99"}} {
+		h := historyOf(t, comparisontest.Measured(t, nightly{nights: 3}.records()), comparison.Criteria{Metrics: named})
+		if listed := strings.Contains(strings.Join(h.Values, "\n"), "p99 of"); listed != (named != nil) {
+			t.Errorf("with the metrics %q: %q", named, h.Values)
+		}
+	}
 }
 
 func TestAStepDuringADriftKeepsItsCause(t *testing.T) {
@@ -191,6 +197,29 @@ func TestAStepDuringADriftKeepsItsCause(t *testing.T) {
 		return digest(c) == "night 45 p99×1 store-version: regression"
 	}) {
 		t.Error(h.Headline)
+	}
+}
+
+// With 3 % noise, a step of 18 % is always found. One of 8 % needs the wide windows, and is often missed.
+func TestAStepDuringANoisyDriftKeepsItsCause(t *testing.T) {
+	const histories = 40
+	for step, least := range map[float64]int{1.18: histories, 1.08: histories / 3} {
+		found := 0
+		for seed := range uint64(histories) {
+			h := nightly{nights: 90, repeats: 1, seed: seed, plant: func(night int, r *comparisontest.Record) {
+				slowTail(r, math.Pow(1.005, float64(night)))
+				if night >= 45 {
+					slowTail(r, step)
+					upgraded(r)
+				}
+			}}.history(t)
+			if slices.ContainsFunc(h.Changes, func(c *comparison.HistoryChange) bool { return strings.Contains(digest(c), "store-version") }) {
+				found++
+			}
+		}
+		if found < least {
+			t.Errorf("a step of %v: %d of %d histories name the upgrade, want at least %d", step, found, histories, least)
+		}
 	}
 }
 

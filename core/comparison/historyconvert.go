@@ -50,7 +50,7 @@ func (h *History) addSeries(loads []*Workload) {
 	for _, s := range series {
 		for _, l := range s.Lines {
 			l.analysis = &history.Line{
-				Series: s.analysis, Subject: l.Subject(), Part: history.Part(l.Part), Primary: l.answer,
+				Series: s.analysis, Subject: l.Subject(), Part: history.Part(l.Part), Primary: l.answer, Named: slices.Contains(loads[0].requested, l.Metric.Name),
 				Metric: history.Metric{Name: l.Metric.Name, Unit: metric.Unit(l.Metric.Unit), Better: l.Metric.Better, AbsoluteMargin: defaultErrorRate.share},
 				Values: l.Values, Current: len(l.rows[len(l.rows)-1]) > 0, WhyInvalid: l.whyInvalid,
 			}

@@ -85,6 +85,7 @@ type Line struct {
 	Part     Part
 	Subject  string    // names the metric and the part
 	Primary  bool      // one of the workload's primary metrics
+	Named    bool      // the user asked for the metric
 	Values   []float64 // by point; NaN if unknown
 	Current  bool      // the newest point has the part, even if its value is unknown
 	Relative bool      // the values are ratios to the series' baseline, times its median

@@ -92,7 +92,7 @@ func (h *History) listValues(s *Series) {
 	anyPrimary := slices.ContainsFunc(s.Lines, func(l *Line) bool { return l.Primary })
 	first := max(0, len(s.Points)-stats.FewestForChanges)
 	for _, l := range s.Lines {
-		if anyPrimary && !l.Primary || l.Segments.Known(first, len(l.Values)) == 0 {
+		if anyPrimary && !l.Primary && !l.Named || l.Segments.Known(first, len(l.Values)) == 0 {
 			continue
 		}
 		var values []string
