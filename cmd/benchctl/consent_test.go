@@ -170,6 +170,8 @@ func TestMaintenanceIsRefusedWithoutConsent(t *testing.T) {
 		expectMentions(t, refused.stderr.String(), "--allow compaction")
 		refused.expectNoRun()
 	}
+	// Consent to the compaction also lets the run write its history.
+	expectMentions(t, c.run(exitUsage, "compact-under-load", "--threads", "64").stderr.String(), "--allow compaction", "MiB of values")
 	orFatal(t, os.WriteFile(file, []byte(text+"allow: [compaction]\n"), 0o600))
 	c.exits(exitWorkload, "run", file).expectNoRun()
 	c.run(exitUsage, append(compactUnderLoad, "--allow", "everything")...).expectNoRun()

@@ -26,7 +26,7 @@ var remedies = [hint.Count]string{
 	hint.AllowChangedPlugin:  "restore that binary, or pass --allow-changed-plugin to continue with a warning on each new run",
 	hint.GiveFreeSpace:       "to write more, look up how much memory or disk space is free on the fullest server, and pass --free-space SIZE",
 	hint.GiveConnectionLimit: "if the servers accept more, pass their setting as --connection-limit N",
-	hint.AllowEffects:        "use a cluster of your own, or pass --allow ",
+	hint.AllowEffects:        "use a cluster without other clients, or pass --allow ",
 	hint.TrustPlan:           "review the plan, then pass --trust-plan",
 	hint.NameImage:           "add --kube-image with an image that contains benchctl-agent (see docs/measuring/hosts.md)",
 	hint.OtherStores:         "install one, or name others with --store",

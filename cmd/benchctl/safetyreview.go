@@ -11,7 +11,7 @@ import (
 // printSafetyReviews prints what an experiment will do to each existing cluster.
 func printSafetyReviews(w io.Writer, reviews []experiment.SafetyReview) {
 	for _, r := range reviews {
-		fmt.Fprintf(w, "\n%s accepts the connection and the credentials.\n", r.Cluster)
+		fmt.Fprintf(w, "\n%s accepts benchctl's connection.\n", r.Cluster)
 		line := func(label, text string) { fmt.Fprintf(w, "  %-15s %s\n", label, text) }
 		line("members:", r.Members)
 		line("writes:", r.Writes)

@@ -95,6 +95,10 @@ func (p *Plan) Admit(ctx context.Context, run Run, description protocol.Descript
 	essential, optional := run.load.Effects()
 	if refused := a.cluster.Forbidden(essential, p.Allow); len(refused) > 0 {
 		reason := fmt.Sprintf("workload %s %s, and %s", run.Workload, consequences(refused), a.shared())
+		var v writeVolume
+		if v.add(run.load, run.Threads); v.bytes >= notableWrites {
+			reason += "; each run also makes " + v.known()
+		}
 		return a, hint.WithValue(hint.AllowEffects, joinEffects(refused), &Refused{reason})
 	}
 	if description.Has(driver.CapabilityCompactHistory) { // otherwise the store cannot run the workload at all
@@ -103,6 +107,9 @@ func (p *Plan) Admit(ctx context.Context, run Run, description protocol.Descript
 	}
 	return a, nil
 }
+
+// notableWrites is the volume in bytes that a user should know about before consenting to a run.
+const notableWrites = 1 << 20
 
 // withoutForbiddenPhases returns the run without the optional phases whose faults lack consent. A
 // capacity search needs consent even if the cluster holds no other data.

@@ -12,6 +12,7 @@ import (
 
 	"github.com/hashicorp/go-hclog"
 
+	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/internal/secret"
 )
 
@@ -19,9 +20,15 @@ import (
 // as warnings and errors, and it also returns every important failure as a Go error.
 type quiet struct{ hclog.Logger }
 
-func (q quiet) Info(text string, args ...any)  { q.Debug(text, args...) }
-func (q quiet) Warn(text string, args ...any)  { q.Debug(text, args...) }
-func (q quiet) Error(text string, args ...any) { q.Debug(text, args...) }
+func (q quiet) Info(text string, args ...any) { q.Debug(text, args...) }
+func (q quiet) Warn(text string, args ...any) { q.Debug(text, args...) }
+
+// Error omits the complaint that go-plugin makes whenever it stops a plugin that uses frames.
+func (q quiet) Error(text string, args ...any) {
+	if !strings.Contains(fmt.Sprint(args...), "unknown server protocol: "+string(protocol.Frames)) {
+		q.Debug(text, args...)
+	}
+}
 
 func (q quiet) Log(level hclog.Level, text string, args ...any) {
 	q.Logger.Log(min(level, hclog.Debug), text, args...)

@@ -79,7 +79,7 @@ func (s *store) Space(ctx context.Context) (driver.Space, error) {
 		return driver.Space{}, fmt.Errorf("get the database size: %w", failure)
 	}
 	fullest.Setting = "quota-backend-bytes"
-	fullest.Reclaim = "etcd keeps deleted keys until `etcdctl compact REVISION` and `etcdctl defrag --cluster`"
+	fullest.Reclaim = "etcd keeps deleted keys until `etcdctl compact REVISION` and `etcdctl defrag --cluster`, which both affect other clients"
 	fullest.Recover = "run `etcdctl alarm disarm` once there is free space, or the cluster keeps rejecting all writes"
 	return *fullest, nil
 }
