@@ -96,8 +96,8 @@ func (p *Plan) Admit(ctx context.Context, run Run, description protocol.Descript
 	if refused := a.cluster.Forbidden(essential, p.Allow); len(refused) > 0 {
 		reason := fmt.Sprintf("workload %s %s, and %s", run.Workload, consequences(refused), a.shared())
 		var v writeVolume
-		if v.add(run.load, run.Threads); v.bytes >= notableWrites {
-			reason += "; each run also makes " + v.known()
+		if v.add(run.load, run.Threads); v.bytes >= notableWrites || v.unlimited > 0 {
+			reason += "; the writes of each run: " + v.String()
 		}
 		return a, hint.WithValue(hint.AllowEffects, joinEffects(refused), &Refused{reason})
 	}

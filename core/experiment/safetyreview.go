@@ -51,7 +51,7 @@ func ReviewSafety(admitted []Admission) SafetyReview {
 		timed, others := a.Run.load.Duration()
 		sessions, duration, untimed = max(sessions, a.Run.Threads+a.Run.load.Watchers()+a.Run.load.LiveClients()), duration+timed, untimed || others
 	}
-	lasts := "for up to " + format.ExactDuration(duration)
+	lasts := "for about " + format.ExactDuration(duration)
 	switch {
 	case duration == 0:
 		lasts = "until the workload is done"
@@ -111,17 +111,7 @@ func plannedWrites(admitted []Admission) string {
 	for _, a := range admitted {
 		v.add(a.Run.load, a.Run.Threads)
 	}
-	var amounts []string
-	if v.writes > 0 {
-		amounts = append(amounts, v.known())
-	}
-	if v.unlimited > 0 {
-		amounts = append(amounts, fmt.Sprintf("as many values of up to %s as the cluster accepts in %s", format.Size(int64(v.largest)), format.ExactDuration(v.unlimited)))
-	}
-	if amounts == nil {
-		amounts = []string{"no values"}
-	}
-	return "only below " + driver.Setup{KeyPrefix: admitted[0].terms.KeyPrefix}.Root() + "/: " + strings.Join(amounts, ", plus ")
+	return "only below " + driver.Setup{KeyPrefix: admitted[0].terms.KeyPrefix}.Root() + "/: " + v.String()
 }
 
 // writeVolume estimates the writes of loads.
@@ -131,9 +121,18 @@ type writeVolume struct {
 	largest       int           // value in a closed loop
 }
 
-// known describes the writes of the phases with a fixed count or rate.
-func (v *writeVolume) known() string {
-	return fmt.Sprintf("about %s with %s of values", format.Count(int(min(v.writes, 1<<62)), "write"), format.Size(int64(min(v.bytes, 1<<62))))
+func (v *writeVolume) String() string {
+	var amounts []string
+	if v.writes > 0 {
+		amounts = append(amounts, fmt.Sprintf("about %s with %s of values", format.Count(int(min(v.writes, 1<<62)), "write"), format.Size(int64(min(v.bytes, 1<<62)))))
+	}
+	if v.unlimited > 0 {
+		amounts = append(amounts, fmt.Sprintf("as many values of up to %s as the cluster accepts in %s", format.Size(int64(v.largest)), format.ExactDuration(v.unlimited)))
+	}
+	if amounts == nil {
+		amounts = []string{"no values"}
+	}
+	return strings.Join(amounts, ", plus ")
 }
 
 func (v *writeVolume) add(l *load.Load, threads int) {
