@@ -78,8 +78,9 @@ func (c *connection) move(moves int64) {
 	}
 	c.first++
 	abandoned, order := c.at.take(), c.store.from(c.first)
-	// gRPC keeps a connection whose address is anywhere in the list.
-	c.client.SetEndpoints(order[0])
+	// gRPC keeps a connection whose address is anywhere in the list, so it must first get a list
+	// without that address. If it could not connect to that list, requests would fail at once.
+	c.client.SetEndpoints(pendingAddress)
 	c.client.SetEndpoints(order...)
 	// gRPC also waits for a connection's streams to end, which never happens on an
 	// unresponsive node.
@@ -88,6 +89,9 @@ func (c *connection) move(moves int64) {
 	}
 	c.moves.Add(1)
 }
+
+// pendingAddress is an address that the dialer neither connects to nor fails on.
+const pendingAddress = "pending.invalid:0"
 
 // dialer dials for gRPC. It records the sockets and the address of the last server that
 // responded.
@@ -98,6 +102,10 @@ type dialer struct {
 }
 
 func (p *dialer) dial(ctx context.Context, address string) (net.Conn, error) {
+	if address == pendingAddress {
+		<-ctx.Done()
+		return nil, ctx.Err()
+	}
 	network, to := "tcp", address
 	if socket, ok := strings.CutPrefix(address, "unix:"); ok {
 		network, to = "unix", strings.TrimPrefix(socket, "//")

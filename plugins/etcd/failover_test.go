@@ -6,6 +6,7 @@ import (
 	"net"
 	"net/http"
 	"net/http/httptest"
+	"path/filepath"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -108,6 +109,20 @@ func TestSessionFailsOverFromUnresponsiveNode(t *testing.T) {
 	second.silent.Store(true)
 	if err := s.AwaitPresent(t.Context(), []byte("/e")); err != nil || s.at.String() != first.address {
 		t.Errorf("wait: %v, at %s; want success at %s", err, s.at, first.address)
+	}
+}
+
+func TestSwitchingEndpointsSkipsDeadNodesWithoutErrors(t *testing.T) {
+	t.Parallel()
+	testenv.Slow(t)
+	setup := drivertest.Deploy(t, Driver(), driver.Setup{Options: longLease}).Setup
+	setup.Endpoints = append(setup.Endpoints, "unix://"+filepath.Join(t.TempDir(), "dead"))
+	s := openAll(t, setup, 1)[0]
+	for i := range 2000 {
+		if _, err := s.Get(t.Context(), []byte("/absent")); !errors.Is(err, driver.ErrNotFound) {
+			t.Fatalf("the get after %d switches: %v, want the live node's answer", i, err)
+		}
+		s.connection.move(s.moves)
 	}
 }
 
