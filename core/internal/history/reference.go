@@ -330,7 +330,7 @@ func (r *replay) standing() Standing {
 		}
 		level, uncertainty := median(r.scores[from:])-r.reference, r.uncertainty(from, n)
 		s.Significant = level > uncertainty
-		if level+uncertainty <= r.limit {
+		if level+uncertainty <= r.limit && !r.beyond(n-1) {
 			s.Position = gate.Within
 		}
 	case Streak:

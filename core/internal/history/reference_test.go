@@ -51,6 +51,29 @@ func TestLawAnAlarmOutlastsResultsThatAreNoBetter(t *testing.T) {
 	}
 }
 
+// A line is never called within the threshold while its newest result is beyond it.
+func TestLawANewestResultBeyondTheThresholdIsNotWithinIt(t *testing.T) {
+	within := 0
+	for seed := range uint64(300) {
+		rng := rand.New(rand.NewPCG(seed, 58))
+		values := make([]float64, lasting+1+rng.IntN(30))
+		for i := range values {
+			values[i] = math.Exp(0.02 * rng.NormFloat64())
+		}
+		newest := &values[len(values)-1]
+		*newest = 0.8 + 0.2*rng.Float64()
+		if s := standingAfter(values, len(values), -0.1); s.Position == gate.Within {
+			within++
+			if *newest < 0.9*s.Reference.Value-1e-4 {
+				t.Errorf("seed %d: the newest result is %.3f, but %+v", seed, *newest, s)
+			}
+		}
+	}
+	if within < 100 {
+		t.Errorf("only %d histories were within the threshold", within)
+	}
+}
+
 // noiseModels return the logarithm of a factor for each night, with a scale of 3 %.
 func noiseModels(rng *rand.Rand) map[string]func() float64 {
 	const scale = 0.03
