@@ -245,7 +245,7 @@ func (s shell) try(t *testing.T, line string) {
 	case readersCluster.MatchString(line): // never executed, because a real cluster may answer there
 		s.synopsis(t, line)
 	case strings.Contains(line, "history accept"), strings.Contains(line, "history withdraw"): // need a failing gate
-		_, stderr, code, err := s.run(line)
+		_, stderr, code, err := s.run(strings.Replace(line, "--reason "+reasonPlaceholder, "--reason intended", 1))
 		if err != nil || code != exitDone && !strings.Contains(stderr, "nothing to ") && !strings.Contains(stderr, "there is no acceptance") {
 			t.Errorf("exits with %d, %v:\n%s", code, err, stderr)
 		}
