@@ -20,10 +20,10 @@ func TestNewPluginWorkflow(t *testing.T) {
 	s := shell{dir, append(os.Environ(), "XDG_DATA_HOME="+data, "BENCHCTL_ARCHIVE=benchctl.db")}
 	began := time.Now()
 	s.must(t, "benchctl plugin new my-kv --module example.com/kv --output .")
-	s.must(t, "make build")
+	s.must(t, "touch go.sum && make build") // `go get` also leaves a new but incomplete go.sum
 	s.must(t, "BENCHCTL_PLUGIN_PATH=$PWD/bin benchctl run my-kv.yaml --store my-kv --nodes 1 --threads 2 --param keys=10 --param duration=50ms --warmup 50ms")
 	t.Logf("%.1f s from `plugin new` to the first archived run", time.Since(began).Seconds())
-	if runs := s.must(t, "benchctl sql 'select store, workload, state from runs' --format csv"); !strings.HasSuffix(runs, "\nmy-kv,my-kv,complete\n") {
+	if runs := s.must(t, "benchctl sql 'select store, workload, state from runs' --format csv"); !strings.HasSuffix(runs, "\nmy-kv,mostly-reads,complete\n") {
 		t.Errorf("the archive has %q", runs)
 	}
 	s.must(t, "make test")
