@@ -20,7 +20,7 @@ suggests:
 contents:
   - {src: bin/*, dst: /usr/bin/}
   - {src: share/man/man1/*, dst: /usr/share/man/man1/}
-  - {src: share/doc/benchctl/*, dst: /usr/share/doc/benchctl/}
+  - {src: share/doc/benchctl, dst: /usr/share/doc/benchctl, type: tree}
   - {src: share/benchctl, dst: /usr/share/benchctl, type: tree}
   - {src: share/bash-completion/completions/benchctl, dst: /usr/share/bash-completion/completions/benchctl}
   - {src: share/zsh/site-functions/_benchctl, dst: /usr/share/zsh/vendor-completions/_benchctl}
