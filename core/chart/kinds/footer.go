@@ -22,6 +22,7 @@ func (k Kind) footer(f *chart.Figure, l *comparison.Workload) {
 			first = append(first, c.String())
 		}
 	}
+	invalid := len(first)
 	for _, c := range l.Caveats {
 		if line := c.String(); slices.Contains(f.Warnings, line) && c.Severity != measured.SeverityNote && !slices.Contains(first, line) &&
 			!slices.Contains(l.FewRepeats, line) { // the subtitle gives the number of runs, so other warnings matter more
@@ -30,6 +31,9 @@ func (k Kind) footer(f *chart.Figure, l *comparison.Workload) {
 	}
 	rest := slices.DeleteFunc(slices.Clone(f.Warnings), func(w string) bool { return slices.Contains(first, w) })
 	f.Warnings = slices.Concat(first, rest)
+	for i := range invalid {
+		f.Warnings[i] = "Invalid result: " + f.Warnings[i]
+	}
 	if hasBands(*f) && f.Intervals() { // the bands need fewer repeats than intervals of medians do
 		k.omits = ofIntervals
 	}

@@ -70,7 +70,7 @@ func (k Kind) Make(l *comparison.Workload, o Options) (chart.Figure, error) {
 		}
 		f.Subtitle = k.subtitle(f, l)
 		if basis := l.Summarize().Basis; basis != "" && k.Name != "timeline" {
-			f.Conditions = append(f.Conditions, basis)
+			f.Conditions = append(f.Conditions, strings.ReplaceAll(basis, "`", ""))
 		}
 		dropUnshownTail(&f, l)
 		k.footer(&f, l)

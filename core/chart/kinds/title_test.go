@@ -52,7 +52,7 @@ func TestInvalidatingWarningComesFirstAndWithholdsTheFinding(t *testing.T) {
 	for _, name := range []string{"verdict", "throughput", "latency"} {
 		kind, _ := Find(name)
 		f, err := kind.Make(l, Options{})
-		if err != nil || len(f.Warnings) == 0 || f.Warnings[0] != busy.String() || f.Finding != nil || strings.Contains(f.Title, "×") {
+		if err != nil || len(f.Warnings) == 0 || f.Warnings[0] != "Invalid result: "+busy.String() || f.Finding != nil || strings.Contains(f.Title, "×") {
 			t.Errorf("%s: %v, title %q, warnings %q", name, err, f.Title, f.Warnings)
 		}
 	}
