@@ -223,7 +223,20 @@ func (a *app) checkOne(ctx context.Context, console *console, plugins launcher.P
 			return crash
 		}
 	}
+	if err == nil && f.format == "table" {
+		fmt.Fprintf(a.stdout, "  %s\n", countVerdicts(c.Results))
+	}
 	return err
+}
+
+// countVerdicts returns a line such as "13 passed, 0 failed, 34 not offered, 0 skipped".
+func countVerdicts(results []conformance.Result) string {
+	counts := map[conformance.Verdict]int{}
+	for _, r := range results {
+		counts[r.Verdict]++
+	}
+	return fmt.Sprintf("%d passed, %d failed, %d not offered, %d skipped",
+		counts[conformance.Passed], counts[conformance.Failed], counts[conformance.Lacking], counts[conformance.Skipped])
 }
 
 // printResult prints the result of one case. Unless the format is table, it prints to
