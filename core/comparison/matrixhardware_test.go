@@ -76,6 +76,21 @@ func TestWhetherTheWinnerDependsOnTheHardware(t *testing.T) {
 	}
 }
 
+func TestALeaderIsNamedOnceDespiteAnException(t *testing.T) {
+	records := overDisks(rand.New(rand.NewPCG(1, 2)), 0.003, []int{1, 3}, waiting{0.3, 5}, waiting{0.9, 1})
+	for _, fsync := range []string{"1ms", "3ms"} {
+		reversed := changed(records, func(r *comparisontest.Record) {
+			if r.Store == "s0" && r.Nodes == 1 && r.Fsync == fsync {
+				r.Throughput *= map[string]float64{"1ms": 3.1, "3ms": 4.4}[fsync]
+			}
+		})
+		const want = "s0 leads on this disk; with emulated 1 ms and 3 ms fsyncs, s1 does overall"
+		if got := summarizeMatrix(t, reversed).Headline; got != want {
+			t.Errorf("with an exception at %s: got %q, want %q", fsync, got, want)
+		}
+	}
+}
+
 func TestEqualStoresDoNotDependOnTheHardware(t *testing.T) {
 	const trials = 200
 	for name, stores := range map[string][]waiting{"equal": {{1, 2}, {1, 2}}, "equal on fast disks": {{1, 1}, {1, 2}}} {

@@ -118,19 +118,26 @@ func (a Axes) Label(l hardware.Latencies) string {
 	return join(" + ", textIf(l.Fsync > 0, format.ExactDuration(l.Fsync)+" fsyncs"), textIf(l.Distance > 0, format.ExactDuration(l.Distance)+" round trips"))
 }
 
-// stretch is a sequence of conditions with the same outcome.
+// stretch is a sequence of conditions with the same outcome. If it has a leader, it has exceptions
+// as soon as one of its conditions has.
 type stretch struct {
 	lead
 	under []hardware.Latencies
 	cases []Case
 }
 
+func (s stretch) continuedBy(next lead) bool {
+	return s.lead == next || s.outcome == Differs && next.outcome == Differs && s.leader == next.leader
+}
+
 func (h *Hardware) stretches() (all []stretch) {
 	for _, c := range h.Conditions {
-		if last := len(all) - 1; last < 0 || all[last].lead != c.lead() {
-			all = append(all, stretch{lead: c.lead()})
+		l := c.lead()
+		if last := len(all) - 1; last < 0 || !all[last].continuedBy(l) {
+			all = append(all, stretch{lead: l})
 		}
 		s := &all[len(all)-1]
+		s.exceptions = s.exceptions || l.exceptions
 		s.under, s.cases = append(s.under, c.Latencies), append(s.cases, *c.Stores)
 	}
 	return all
