@@ -172,6 +172,10 @@ func TestMaintenanceIsRefusedWithoutConsent(t *testing.T) {
 	}
 	// Consent to the compaction also lets the run write its history.
 	expectMentions(t, c.run(exitUsage, "compact-under-load", "--threads", "64").stderr.String(), "--allow compaction", "MiB of values")
+	closedLoop := filepath.Join(t.TempDir(), "closed.yaml")
+	orFatal(t, os.WriteFile(closedLoop, []byte("name: closed\nversion: 1\nsummary: s\nsource: s\nkeys: {space: thread}\nvalues: {size: 300}\n"+
+		"params: {warmup: {default: 1s, help: h}}\nphases: [{name: w, warmup: true, mix: {create: 1}, for: $warmup}, {name: p, mix: {create: 1}, for: 1s, faults: [{do: compact, at: 10%}]}]\n"), 0o600))
+	expectMentions(t, c.run(exitUsage, closedLoop).stderr.String(), "--allow compaction", "as many values of up to 300 B")
 	orFatal(t, os.WriteFile(file, []byte(text+"allow: [compaction]\n"), 0o600))
 	c.exits(exitWorkload, "run", file).expectNoRun()
 	c.run(exitUsage, append(compactUnderLoad, "--allow", "everything")...).expectNoRun()
