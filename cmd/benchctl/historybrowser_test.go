@@ -37,11 +37,11 @@ func TestTheHistoryInABrowser(t *testing.T) {
 		t.Fatalf("the page lists %q, and the command %q", listed, sentences)
 	}
 	inspect("history")
-	evaluated[bool](ctx, t, `document.querySelector(".changes > li:nth-child(2) .links a:first-child").click(), true`)
+	followLink(ctx, t, `document.querySelector(".changes > li:nth-child(2) .links a:first-child")`)
 	eventually(t, "the chart of the second change", func() bool {
 		return evaluated[string](ctx, t, `document.readyState === "complete" && document.querySelector("#chart svg") ? document.querySelector("#chart h2").textContent : ""`) == sentences[1]
 	})
-	evaluated[bool](ctx, t, `document.querySelector(".changes > li:first-child .links a:last-child").click(), true`)
+	followLink(ctx, t, `document.querySelector(".changes > li:first-child .links a:last-child")`)
 	eventually(t, "the comparison of the first change", func() bool {
 		return evaluated[bool](ctx, t, `document.readyState === "complete" && /^before is 1\.(59|6)/.test(document.querySelector("#difference-1 td[data-of=difference]")?.textContent)`)
 	})

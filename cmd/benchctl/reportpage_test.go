@@ -124,6 +124,21 @@ func evaluated[T any](ctx context.Context, t *testing.T, expression string) T {
 	return value
 }
 
+// navigateBy performs an action that leaves the page, and waits for the next page. A script that is
+// evaluated during the navigation would fail.
+func navigateBy(ctx context.Context, t *testing.T, action chromedp.Action[chromedp.Void]) {
+	t.Helper()
+	if _, err := chromedp.RunResponse(ctx, action); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// followLink clicks the link that an expression returns, and waits for its page.
+func followLink(ctx context.Context, t *testing.T, link string) {
+	t.Helper()
+	navigateBy(ctx, t, chromedp.Evaluate[chromedp.Void](link+".click()"))
+}
+
 // media emulates a CSS media type and a preferred colour scheme.
 func media(medium, scheme string) chromedp.Action[chromedp.Void] {
 	return chromedp.Func(func(ctx context.Context, t *chromedp.Target) error {

@@ -65,7 +65,8 @@ func TestTheArchiveInABrowser(t *testing.T) {
 		eventually(t, "the store's whole name", func() bool {
 			return evaluated[bool](ctx, t, `[...document.querySelectorAll("datalist option")].some(o => o.value === "store:memory")`)
 		})
-		do(t, chromedp.KeyEvent("ory threads:2"), chromedp.KeyEvent(kb.Enter))
+		do(t, chromedp.KeyEvent("ory threads:2"))
+		navigateBy(ctx, t, chromedp.KeyEvent(kb.Enter))
 		eventually(t, "two runs", func() bool { return evaluated[int](ctx, t, rows) == 2 })
 		if command := evaluated[string](ctx, t, `document.querySelector("pre.command").textContent`); !strings.Contains(command, "benchctl runs 'store:memory threads:2' --archive") {
 			t.Errorf("the command is %q", command)
@@ -73,7 +74,7 @@ func TestTheArchiveInABrowser(t *testing.T) {
 	})
 	t.Run("a comparison", func(t *testing.T) {
 		do(t, chromedp.Navigate(address+"compare"))
-		evaluated[bool](ctx, t, `[...document.querySelectorAll(".choice a")].find(a => a.textContent === "threads").click(), true`)
+		followLink(ctx, t, `[...document.querySelectorAll(".choice a")].find(a => a.textContent === "threads")`)
 		eventually(t, "a comparison by threads", func() bool {
 			return evaluated[bool](ctx, t, `location.search.includes("by=threads") && !!document.querySelector("#main")?.textContent.includes("Each threads against 2")`)
 		})
