@@ -23,7 +23,7 @@ dist:
 # Compares the bundled stores by disk, cluster size and threads, prints the findings and writes a
 # report. It omits the emulated disk if this machine does not permit that.
 DEMO_RUN = bin/benchctl run create-set-delete --store etcd,nats,raftembed --option raftembed.placement=processes \
-	--nodes 1,3 --threads 1,16 --paired --repeat 4 --warmup 1s --duration 500ms --archive $(DEMO)/benchctl.db
+	--nodes 1,3 --threads 1,16 --paired --repeat 4 --warmup 1s --duration 400ms --archive $(DEMO)/benchctl.db
 demo: build
 	rm -rf $(DEMO) && mkdir -p $(DEMO)
 	disks='--fsync 0s,3ms'; \
