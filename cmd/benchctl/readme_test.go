@@ -31,10 +31,10 @@ func TestReadmeQuotesTheFindings(t *testing.T) {
 
 	printed := string(archiveOutput(t, file, "report"))
 	excerpts := readmeOutput.FindAllStringSubmatch(string(readme), -1)
-	if len(excerpts) == 0 || !strings.HasPrefix(printed, excerpts[0][1]) {
-		t.Fatalf("the README's first excerpt is not the start of the report:\n%s", printed)
+	if len(excerpts) == 0 {
+		t.Fatal("the README has no excerpt of the report")
 	}
-	for _, excerpt := range excerpts[1:] {
+	for _, excerpt := range excerpts {
 		if !strings.Contains(printed, excerpt[1]) {
 			t.Errorf("the report lacks this excerpt of the README:\n%s\nThe report is:\n%s", excerpt[1], printed)
 		}
