@@ -189,7 +189,7 @@ func (k *deployments) prepareHardware(ctx context.Context, d *deployment, p prep
 		if disk.dir, err = host.This.MakeFolder(ctx, host.Folder{Name: "fsync"}); err != nil {
 			return nil, err
 		}
-		if disk.Supervisor, err = syncdelay.Start(disk.dir, disk.least, p.site.fsync); err != nil {
+		if disk.Supervisor, err = syncdelay.Start(disk.dir, syncdelay.Delay{Fixed: disk.least}, p.site.fsync); err != nil {
 			return nil, errors.Join(err, host.This.RemoveFolder(ctx, disk.dir))
 		}
 		d.disk = disk
@@ -230,7 +230,7 @@ func (r *running) pinGenerator(ctx context.Context) error {
 // emulate changes the latencies of a running cluster. No load may be running on it.
 func (d *deployment) emulate(ctx context.Context, l hardware.Latencies) error {
 	if d.disk != nil && d.disk.least != l.Fsync {
-		if err := d.disk.SetLeast(l.Fsync); err != nil {
+		if err := d.disk.SetDelay(syncdelay.Delay{Fixed: l.Fsync}); err != nil {
 			return err
 		}
 		d.disk.least = l.Fsync

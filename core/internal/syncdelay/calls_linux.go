@@ -28,7 +28,7 @@ func (c *call) proc(entry string) string { return fmt.Sprintf("/proc/%d/%s", c.t
 func (c *call) descriptor(fd int32) string { return c.proc(fmt.Sprint("fd/", fd)) }
 
 // syncFile executes an fsync or fdatasync. These apply to the file, whichever descriptor names it.
-func syncFile(c *call) (reply, outcome) {
+func syncFile(c *call, pending *pendingSync) (reply, outcome) {
 	path := c.descriptor(int32(c.args[0]))
 	var stat unix.Stat_t
 	switch err := unix.Stat(path, &stat); {
@@ -42,10 +42,12 @@ func syncFile(c *call) (reply, outcome) {
 		return proceed, leftToKernel
 	}
 	defer unix.Close(fd)
+	flush := unix.Fsync
 	if c.number == unix.SYS_FDATASYNC {
-		return result(0, unix.Fdatasync(fd)), executed
+		flush = unix.Fdatasync
 	}
-	return result(0, unix.Fsync(fd)), executed
+	pending.run(fd, syncKind{timestamps: c.number == unix.SYS_FSYNC}, func() { err = flush(fd) })
+	return result(0, err), executed
 }
 
 // addDescriptor is the kernel's struct seccomp_notif_addfd.
@@ -137,7 +139,7 @@ const (
 )
 
 // writeFile executes a write if it is synchronous.
-func writeFile(c *call) (reply, outcome) {
+func writeFile(c *call, pending *pendingSync) (reply, outcome) {
 	fd, err := c.borrow(int(int32(c.args[0])))
 	if errors.Is(err, unix.EBADF) {
 		return proceed, noSync
@@ -152,7 +154,8 @@ func writeFile(c *call) (reply, outcome) {
 	case unix.SYS_PWRITEV2:
 		flags = int(c.args[5])
 	}
-	if opened, err := unix.FcntlInt(uintptr(fd), unix.F_GETFL, 0); err != nil || opened&unix.O_DSYNC == 0 && flags&syncWriteFlags == 0 {
+	opened, err := unix.FcntlInt(uintptr(fd), unix.F_GETFL, 0)
+	if err != nil || opened&unix.O_DSYNC == 0 && flags&syncWriteFlags == 0 {
 		return proceed, noSync
 	}
 	parts, size := c.parts()
@@ -167,7 +170,9 @@ func writeFile(c *call) (reply, outcome) {
 	if c.read(data, parts) != size {
 		return proceed, leftToKernel
 	}
-	return result(unix.Pwritev2(fd, [][]byte{data}, offset, flags)), executed
+	r := result(unix.Pwritev2(fd, [][]byte{data}, offset, flags))
+	pending.wrote(fd, opened&unix.O_SYNC == unix.O_SYNC || flags&unix.RWF_SYNC != 0)
+	return r, executed
 }
 
 // unborrowed classifies a write to a descriptor that the supervisor may not use. A busy server can

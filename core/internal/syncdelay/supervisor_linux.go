@@ -21,7 +21,7 @@ const handOver = 40 * time.Microsecond
 
 // supervisor is the state of the supervisor process.
 type supervisor struct {
-	least    atomic.Int64
+	delay    atomic.Pointer[Delay]
 	typical  time.Duration
 	reserved uint32
 	opening  sync.Mutex // held while a reserved descriptor is chosen
@@ -34,6 +34,7 @@ type supervisor struct {
 func supervise(typical string) (err error) {
 	runtime.GOMAXPROCS(32) // a thread that wakes up must never wait for the Go scheduler
 	s := &supervisor{}
+	s.delay.Store(&Delay{})
 	if s.typical, err = time.ParseDuration(typical); err != nil {
 		return err
 	}
@@ -53,9 +54,9 @@ func supervise(typical string) (err error) {
 	return nil
 }
 
-// SetLeast implements [Supervisor.SetLeast].
-func (s *supervisor) SetLeast(least time.Duration, _ *bool) error {
-	s.least.Store(int64(least))
+// SetDelay implements [Supervisor.SetDelay].
+func (s *supervisor) SetDelay(delay Delay, _ *bool) error {
+	s.delay.Store(&delay)
 	return nil
 }
 
@@ -115,6 +116,7 @@ func receiveDescriptor(conn *net.UnixConn) (int, error) {
 type listener struct {
 	*supervisor
 	fd        int
+	volume    volume
 	idle      atomic.Int32 // threads that wait for a call
 	undelayed atomic.Int64 // syncs
 }
@@ -169,7 +171,7 @@ const timeEvery = 31
 // passes reports whether a call is a sync that needs neither a delay nor a measurement. The caller's
 // own thread then executes it, which costs the least CPU time.
 func (l *listener) passes(c *call) bool {
-	return l.least.Load() == 0 && (c.number == unix.SYS_FSYNC || c.number == unix.SYS_FDATASYNC) && l.undelayed.Add(1)%timeEvery != 1
+	return *l.delay.Load() == Delay{} && (c.number == unix.SYS_FSYNC || c.number == unix.SYS_FDATASYNC) && l.undelayed.Add(1)%timeEvery != 1
 }
 
 // serve handles calls on a thread of its own. While it executes one, another thread is waiting, so
@@ -219,8 +221,8 @@ func (l *listener) abandoned() bool {
 
 // handle returns the reply to a call once it is due.
 func (l *listener) handle(c *call, began time.Duration) reply {
-	least := time.Duration(l.least.Load())
-	var execute func(*call) (reply, outcome)
+	pending := l.volume.begin(began, *l.delay.Load())
+	var execute func(*call, *pendingSync) (reply, outcome)
 	switch {
 	case c.number == unix.SYS_OPENAT || isLegacyOpen(c.number):
 		return l.open(c)
@@ -230,18 +232,18 @@ func (l *listener) handle(c *call, began time.Duration) reply {
 	case c.number == unix.SYS_FSYNC || c.number == unix.SYS_FDATASYNC:
 		execute = syncFile
 	case c.number == unix.SYS_MSYNC || c.number == unix.SYS_SYNC || c.number == unix.SYS_SYNCFS:
-		execute = func(*call) (reply, outcome) { return proceed, leftToKernel }
+		execute = func(*call, *pendingSync) (reply, outcome) { return proceed, leftToKernel }
 	default:
 		execute = writeFile
 	}
-	r, how := execute(c)
+	r, how := execute(c, &pending)
 	switch how {
 	case executed:
 		synced := now()
-		sleepUntil(began + least - handOver)
-		l.count(Counters{Syncs: 1, Timed: 1, Took: now() - began, Real: synced - began})
+		sleepUntil(pending.due - handOver)
+		l.count(Counters{Syncs: 1, Timed: 1, Took: now() - began, Real: synced - began, Requested: pending.due - began})
 	case leftToKernel:
-		sleepUntil(began + least - handOver - l.typical)
+		sleepUntil(pending.due - handOver - l.typical)
 		l.count(Counters{Syncs: 1})
 	case noSync:
 	}

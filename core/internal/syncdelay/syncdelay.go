@@ -1,9 +1,9 @@
-// Package syncdelay emulates a slower disk by giving every sync of some processes a minimum
-// duration. It needs no privileges, and leaves all other system calls at full speed.
+// Package syncdelay emulates a slower disk by delaying the syncs of some processes: see [Delay].
+// It needs no privileges, and leaves all other system calls at full speed.
 //
 // A launcher installs a seccomp filter and then executes the server. The filter passes the server's
 // syncs to a supervisor process, which executes each on the real disk, waits for the rest of the
-// minimum, and returns the result. Both are this program under another name.
+// delay, and returns the result. Both are this program under another name.
 package syncdelay
 
 import (
@@ -40,6 +40,8 @@ type Counters struct {
 	Timed int64
 	Took  time.Duration // by the timed syncs, including the delay
 	Real  time.Duration // by the real disk, for the timed syncs
+	// Requested is the time that the timed syncs should have taken, according to their [Delay].
+	Requested time.Duration
 	// Missed counts the files and asynchronous I/O queues whose syncs cannot be delayed.
 	Missed int64
 	CPU    time.Duration // used by the supervisor
@@ -51,6 +53,7 @@ func (c *Counters) AddGrowth(from, to Counters) {
 	c.Timed += to.Timed - from.Timed
 	c.Took += to.Took - from.Took
 	c.Real += to.Real - from.Real
+	c.Requested += to.Requested - from.Requested
 	c.Missed += to.Missed - from.Missed
 	c.CPU += to.CPU - from.CPU
 }
@@ -65,7 +68,7 @@ type Supervisor struct {
 
 // Start starts a supervisor that keeps two files in a private directory. `typical` is the usual
 // duration of a sync on the real disk. The supervisor exits when this process does.
-func Start(dir string, least, typical time.Duration) (_ *Supervisor, err error) {
+func Start(dir string, delay Delay, typical time.Duration) (_ *Supervisor, err error) {
 	if err := supported(); err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrUnavailable, err)
 	}
@@ -88,7 +91,7 @@ func Start(dir string, least, typical time.Duration) (_ *Supervisor, err error) 
 		return nil, errors.Join(err, os.Remove(s.program()))
 	}
 	s.client = rpc.NewClient(pipes{out, in})
-	if err := s.SetLeast(least); err != nil {
+	if err := s.SetDelay(delay); err != nil {
 		return nil, errors.Join(err, s.Close())
 	}
 	return s, nil
@@ -102,14 +105,14 @@ type pipes struct {
 func (s *Supervisor) program() string { return filepath.Join(s.dir, programName) }
 
 // Command wraps a command line, so that the syncs of its process and all descendants are delayed.
-// The process keeps its ID.
+// The process keeps its ID, and has an emulated disk of its own.
 func (s *Supervisor) Command(command ...string) []string {
 	return append([]string{s.program(), launchRole}, command...)
 }
 
-// SetLeast sets the minimum duration of the syncs that begin from now on.
-func (s *Supervisor) SetLeast(least time.Duration) error {
-	return lost(s.client.Call(service+".SetLeast", least, new(bool)))
+// SetDelay sets the delay of the syncs that begin from now on.
+func (s *Supervisor) SetDelay(delay Delay) error {
+	return lost(s.client.Call(service+".SetDelay", delay, new(bool)))
 }
 
 // Counters reads the totals.
@@ -136,7 +139,7 @@ func (s *Supervisor) Close() error {
 // Check delays a real sync in an empty directory. Its error matches [ErrUnavailable] if the kernel
 // or a sandbox does not allow that.
 func Check(dir string) (err error) {
-	s, err := Start(dir, 0, 0)
+	s, err := Start(dir, Delay{}, 0)
 	if err != nil {
 		return err
 	}

@@ -75,6 +75,13 @@ func afterWriting(sync func(fd int) error) func() (int, error) {
 const wayVariable = "SYNCDELAY_TEST_WAY"
 
 func TestMain(m *testing.M) {
+	if text := os.Getenv(patternVariable); text != "" {
+		if err := writePattern(text); err != nil {
+			fmt.Println(err)
+			os.Exit(1)
+		}
+		return
+	}
 	way := os.Getenv(wayVariable)
 	if way == "" {
 		os.Exit(m.Run())
@@ -92,14 +99,14 @@ func TestMain(m *testing.M) {
 	fmt.Println(syncs, int64(time.Since(began)))
 }
 
-func start(t testing.TB, least time.Duration) *Supervisor {
+func start(t testing.TB, delay Delay) *Supervisor {
 	t.Helper()
 	testenv.Need(t, testenv.Seccomp, func() error { return Check(t.TempDir()) })
 	dir := filepath.Join(t.TempDir(), strings.Repeat("long", 40)) // too long for a socket's address
 	if err := os.Mkdir(dir, 0o700); err != nil {
 		t.Fatal(err)
 	}
-	s, err := Start(dir, least, 0)
+	s, err := Start(dir, delay, 0)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -130,8 +137,8 @@ func TestEveryKindOfSyncIsDelayed(t *testing.T) {
 	const least = 30 * time.Millisecond
 	for way := range ways {
 		t.Run(way, func(t *testing.T) {
-			s := start(t, 0)
-			if err := s.SetLeast(least); err != nil {
+			s := start(t, Delay{})
+			if err := s.SetDelay(Delay{Fixed: least}); err != nil {
 				t.Fatal(err)
 			}
 			dir, said, err := execute(t, s, way)
@@ -156,7 +163,7 @@ func TestEveryKindOfSyncIsDelayed(t *testing.T) {
 
 // Without a delay, the supervisor counts every sync, but executes only a sample.
 func TestSyncsWithoutADelayAreSampled(t *testing.T) {
-	s := start(t, 0)
+	s := start(t, Delay{})
 	_, said, err := execute(t, s, "several fsyncs")
 	var syncs int64
 	if _, scanned := fmt.Sscan(said, &syncs); err != nil || scanned != nil || syncs < 2 {
@@ -168,7 +175,7 @@ func TestSyncsWithoutADelayAreSampled(t *testing.T) {
 }
 
 func TestAsynchronousIOIsReported(t *testing.T) {
-	s := start(t, 0)
+	s := start(t, Delay{})
 	if _, said, err := execute(t, s, "io_uring"); err != nil {
 		t.Fatal(said, err)
 	}
@@ -178,7 +185,7 @@ func TestAsynchronousIOIsReported(t *testing.T) {
 }
 
 func TestALostSupervisorIsAnError(t *testing.T) {
-	s := start(t, 0)
+	s := start(t, Delay{})
 	if err := s.cmd.Process.Kill(); err != nil {
 		t.Fatal(err)
 	}
@@ -202,7 +209,7 @@ func BenchmarkFio(b *testing.B) {
 	for _, option := range []string{"fdatasync=1", "fsync=1", "sync=dsync"} {
 		for _, least := range []time.Duration{0, 500 * time.Microsecond, time.Millisecond, 3 * time.Millisecond, 10 * time.Millisecond} {
 			b.Run(fmt.Sprintf("%s/%v", option, least), func(b *testing.B) {
-				command := start(b, least).Command(fio, "--name=sync", "--rw=write", "--ioengine=psync", "--bs=2300", "--size=22m", "--runtime=1", "--output-format=json",
+				command := start(b, Delay{Fixed: least}).Command(fio, "--name=sync", "--rw=write", "--ioengine=psync", "--bs=2300", "--size=22m", "--runtime=1", "--output-format=json",
 					"--"+option, "--directory="+b.TempDir())
 				output, err := exec.CommandContext(b.Context(), command[0], command[1:]...).Output()
 				type latency struct{ Percentile map[string]float64 }
