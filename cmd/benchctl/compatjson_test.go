@@ -36,6 +36,7 @@ func TestCompatJSONCommands(t *testing.T) {
 		"other.db":        releaseFile(t, "9202f77", "archive.db"),
 		"e1024905.db":     releaseFile(t, "e1024905", "archive.db"),
 		"fe603a43.db":     releaseFile(t, "fe603a43", "archive.db"),
+		"2021348d.db":     releaseFile(t, "2021348d", "archive.db"),
 		"experiment.yaml": []byte("name: e\nstores: memory\nsetups: [{nodes: 1}]\nworkloads: [lock]\n"),
 	} {
 		if err := os.WriteFile(filepath.Join(dir, name), content, 0o600); err != nil {
@@ -75,6 +76,11 @@ func TestCompatJSONCommands(t *testing.T) {
 		"show 36 --archive fe603a43.db",
 		"report experiment:14 --archive fe603a43.db",
 		"history store:ledger --archive fe603a43.db",
+		"experiments --archive 2021348d.db",
+		"show 19 --archive 2021348d.db",
+		"report experiment:1 --archive 2021348d.db",
+		"history experiment:4 --archive 2021348d.db",
+		"history store:register --archive 2021348d.db",
 	} {
 		documents[line] = []byte(s.must(t, "benchctl "+line+" --json"))
 	}
@@ -109,6 +115,8 @@ func TestCompatJSONTypes(t *testing.T) {
 		"history":                              new(report.History),
 		"bisect":                               new(bisect.Result),
 		"bisect --dry-run":                     new(bisect.Plan),
+		"experiments":                          new(experimentsDocument),
+		"clean, .runs":                         new([]cleanedRun),
 	} {
 		populate(reflect.ValueOf(document).Elem(), nil)
 		encoded, err := json.Marshal(document)
