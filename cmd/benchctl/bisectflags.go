@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -13,28 +14,26 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/runner"
+	"github.com/benchctl/benchctl/internal/dimension"
 )
 
 // bisectRunFlags lists the flags of `run` that `bisect` accepts.
-var bisectRunFlags = []string{
-	"store", "nodes", "threads", "param", "duration", "warmup", "fault", "option", "env", "reads", "paired", "profile", "hosts", "node-hosts", "distance", "fsync", "node-cores",
+var bisectRunFlags = append(dimension.Keys(),
+	"store", "nodes", "threads", "param", "duration", "warmup", "fault", "option", "env", "paired", "profile", "hosts",
 	"label", "seed", "timeout", "ready-timeout", "verify", "data-dir", "locked", "dry-run", "plot", "preset", "json",
-}
+)
 
 // bisectUsage replaces the help of the flags that differ from those of `run`.
 var bisectUsage = map[string]string{
-	"store":    "the store's `NAME`; its driver must have an option named binary, which selects the server's executable",
-	"nodes":    "the cluster `SIZE` (default 1)",
-	"reads":    "the read `MODE`: linearizable, sequential or stale",
-	"threads":  "the thread `COUNT` (default 10, or 64 for an open loop)",
-	"param":    "set a workload parameter, as `KEY=VALUE` (repeatable)",
-	"option":   "set a driver option, as `STORE.KEY=VALUE` (repeatable)",
-	"warmup":   "short for --param warmup=`DURATION` (default " + bisectWarmup + " if the workload's warm-up is automatic)",
-	"paired":   "measure the commits that are being compared in alternating slices (default: on if the workload allows it)",
-	"distance": "emulate this round-trip time (`RTT`) between nodes",
-	"fsync":    "emulate a disk on which a sync takes at least `DURATION`",
-	"dry-run":  "print the plan, and build and run nothing",
-	"plot":     "write the chart to `FILE` (default: named after the archive and the search's ID, as in benchctl-bisect-ID.svg)",
+	"store":   "the store's `NAME`; its driver must have an option named binary, which selects the server's executable",
+	"nodes":   "the cluster `SIZE` (default 1)",
+	"threads": "the thread `COUNT` (default 10, or 64 for an open loop)",
+	"param":   "set a workload parameter, as `KEY=VALUE` (repeatable)",
+	"option":  "set a driver option, as `STORE.KEY=VALUE` (repeatable)",
+	"warmup":  "short for --param warmup=`DURATION` (default " + bisectWarmup + " if the workload's warm-up is automatic)",
+	"paired":  "measure the commits that are being compared in alternating slices (default: on if the workload allows it)",
+	"dry-run": "print the plan, and build and run nothing",
+	"plot":    "write the chart to `FILE` (default: named after the archive and the search's ID, as in benchctl-bisect-ID.svg)",
 }
 
 // The defaults in which a bisection differs from `run`.
@@ -61,6 +60,9 @@ func (f *bisectFlags) registerBisect(cmd *cobra.Command) {
 		flag := run.Flags().Lookup(name)
 		if usage, own := bisectUsage[name]; own {
 			flag.Usage = usage
+		}
+		if d := dimension.Find(name); d != nil {
+			flag.Usage = cmp.Or(d.UsageOfOne, d.Usage)
 		}
 		flags.AddFlag(flag)
 	}

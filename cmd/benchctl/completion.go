@@ -138,23 +138,23 @@ func completeFirstArg(complete completion) completion {
 // flagCompletions returns the completions of flags that mean the same in every command, by
 // flag name.
 func (a *app) flagCompletions() map[string]completion {
-	return map[string]completion{
+	return withDimensions(map[string]completion{
 		"archive": files("db"), "baseline": files("db"), "data-dir": completeDirs, "report": files("md"), "plot": files("svg", "png", "pdf"),
 		"store": listed("store", a.stores), "option": a.options, "param": a.params, "resume": a.experiments,
 		"profile": listed("profile", words(string(driver.ProfileCPU), string(driver.ProfileHeap), string(driver.ProfileMutex), string(driver.ProfileBlock))),
-		"reads":   listed("reads", words(string(driver.Linearizable), string(driver.Sequential), string(driver.Stale))), "verify": words(verifications()...),
-		"preset": words(slices.Sorted(maps.Keys(presets))...),
-		"theme":  words(slices.Sorted(maps.Keys(themes))...), "over": a.completeOver, "by": listed("by", a.runKeys), "vs": a.sideNames, "fail-on": a.thresholds, "metric": listed("metric", words(metricNames()...)), "from": files("svg", "png", "pdf"),
+		"verify":  words(verifications()...),
+		"preset":  words(slices.Sorted(maps.Keys(presets))...),
+		"theme":   words(slices.Sorted(maps.Keys(themes))...), "over": a.completeOver, "by": listed("by", a.runKeys), "vs": a.sideNames, "fail-on": a.thresholds, "metric": listed("metric", words(metricNames()...)), "from": files("svg", "png", "pdf"),
 		"nodes": nothing, "threads": nothing, "repeat": nothing, "until-decided": nothing, "margin": nothing, "change": nothing, "seed": nothing, "label": nothing, "fault": nothing, "env": nothing, "endpoints": nothing,
 		"duration": nothing, "warmup": words("auto"), "budget": nothing, "timeout": nothing, "ready-timeout": nothing, "older-than": nothing, "memory": nothing, "sha256": nothing, "title": nothing, "size": nothing, "y-range": nothing, "serve": nothing, "listen": nothing,
-		"hosts": words(experiment.Local), "node-hosts": nothing, "key-prefix": nothing, "distance": nothing, "fsync": nothing, "node-cores": nothing, "hardware": words("local", "cloud", "slow-cloud", "three-zones"), "reason": nothing,
+		"hosts": words(experiment.Local), "key-prefix": nothing, "hardware": words("local", "cloud", "slow-cloud", "three-zones"), "reason": nothing,
 		"require": nothing, "storage-limit": nothing, "free-space": nothing, "connection-limit": nothing,
 		"allow":        listed("allow", words("compaction", "defragmentation", "leader-transfer", "snapshot")),
 		"axis":         listed("axis", words("clients", "data", "keys", "kubernetes")),
 		"raise":        nothing,
 		"accept":       listed("accept", words("durability", "held-by", "reads", "transport")),
 		"kube-context": nothing, "kube-namespace": nothing, "kube-image": nothing, "kube-patience": nothing, "kube-patch": files("yaml", "yml", "json"),
-	}
+	})
 }
 
 // ownCompletions holds the completions of flags whose meaning depends on the command.

@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/core/runner"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/dimension"
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
@@ -239,9 +240,13 @@ func matchesArchived(p experiment.Run, r *comparison.Run) bool {
 			return false
 		}
 	}
-	return p.Store == r.Store && p.Nodes == r.Nodes && p.Threads == r.Threads && p.Reads == r.Setup.Reads && p.Definition().SHA256() == r.WorkloadSHA256 &&
-		maps.Equal(p.Params, r.Params) && maps.Equal(p.Env, r.Setup.Env) && slices.Equal(p.NodeHosts, r.Setup.NodeHosts) && p.Distance == r.Setup.Distance &&
-		p.Fsync == r.Setup.Fsync && p.NodeCores == r.Setup.NodeCores
+	for _, d := range dimension.All {
+		if runDimensions.Value(&p, d) != d.Of(r.Setup) {
+			return false
+		}
+	}
+	return p.Store == r.Store && p.Nodes == r.Nodes && p.Threads == r.Threads && p.Definition().SHA256() == r.WorkloadSHA256 &&
+		maps.Equal(p.Params, r.Params) && maps.Equal(p.Env, r.Setup.Env)
 }
 
 // formatRunCount formats the number of runs to execute, out of the plan's total.

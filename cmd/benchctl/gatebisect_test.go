@@ -31,7 +31,8 @@ func TestSuggestedBisectCommandParses(t *testing.T) {
 		Good: rerun.Server{Version: "etcd 3.5.15"}, Bad: rerun.Server{Commit: "-" + odd},
 		Params:  map[string]string{"duration": "7s", "faults": "kill:leader@1s pause:any@2s+1s"},
 		Options: map[string]string{"flag.x": odd}, Env: map[string]string{"GOGC": odd, "PGPASSWORD": secret.Mask},
-		Reads: "stale", Verify: "none", Distance: "2ms", DataDir: "/my data", Hosts: []string{"local", "network"}, NodeHosts: []string{"network"},
+		Dimensions: map[string]string{"reads": "stale", "distance": "2ms", "node-hosts": "network"},
+		Verify:     "none", DataDir: "/my data", Hosts: []string{"local", "network"},
 		Timeout: time.Second, ReadyTimeout: time.Minute,
 	}
 	root, _ := newRoot(environment{getenv: func(string) string { return "" }})

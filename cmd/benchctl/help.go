@@ -8,6 +8,8 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"github.com/benchctl/benchctl/internal/dimension"
 )
 
 // helpWidth is the column at which flag descriptions wrap.
@@ -17,13 +19,13 @@ const helpWidth = 100
 // list. The key is the command path.
 var flagHeadings = map[string][]struct{ title, flags string }{
 	"benchctl run": {
-		{"Stores and clusters", "store nodes reads option env endpoints key-prefix allow free-space storage-limit connection-limit"},
+		{dimension.ClusterHeading, "store nodes" + dimensionsUnder(dimension.ClusterHeading) + "option env endpoints key-prefix allow free-space storage-limit connection-limit"},
 		{"Workload", "threads param duration warmup timeout verify seed"},
 		{"Repeats and statistics", "repeat until-decided raise axis budget paired require accept fail-on-inconclusive"},
-		{"Emulated hardware and fault injection", "hardware fsync distance node-cores fault"},
+		{dimension.HardwareHeading, "hardware" + dimensionsUnder(dimension.HardwareHeading) + "fault"},
 		{"Deployment", "data-dir keep-data reuse-clusters ready-timeout locked server-metrics"},
 		{"Profiling", "profile"},
-		{"Remote hosts and Kubernetes", "hosts node-hosts kube-context kube-namespace kube-image kube-patch kube-patience"},
+		{dimension.HostsHeading, "hosts" + dimensionsUnder(dimension.HostsHeading) + "kube-context kube-namespace kube-image kube-patch kube-patience"},
 		{"Resuming", "resume trust-plan allow-changed-plugin"},
 		{"Output", "dry-run label report plot preset serve json notes"},
 	},

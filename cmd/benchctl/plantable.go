@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/dimension"
 )
 
 const (
@@ -29,23 +30,30 @@ type planColumn struct {
 // perRunColumns names the columns in which the repeats of a combination differ.
 var perRunColumns = []string{"run", "repeat", "seed"}
 
-var planColumns = []planColumn{
+var planColumns = slices.Concat([]planColumn{
 	{report.Column{Name: "run", Right: true}, true, func(r experiment.Run) string { return fmt.Sprint(r.Position + 1) }},
 	{report.Column{Name: "repeat", Right: true}, true, func(r experiment.Run) string { return fmt.Sprint(r.Repeat + 1) }},
 	{report.Column{Name: "workload"}, false, func(r experiment.Run) string { return r.Workload }},
 	{report.Column{Name: "store"}, true, func(r experiment.Run) string { return r.Store }},
 	{report.Column{Name: "setup"}, false, func(r experiment.Run) string { return r.Setup }},
 	{report.Column{Name: "nodes", Right: true}, true, func(r experiment.Run) string { return fmt.Sprint(r.Nodes) }},
-	{report.Column{Name: "reads"}, false, func(r experiment.Run) string { return string(r.Reads) }},
+}, dimensionColumns(), []planColumn{
 	{report.Column{Name: "options"}, false, func(r experiment.Run) string { return format.Pairs(r.Options) }},
 	{report.Column{Name: "env"}, false, func(r experiment.Run) string { return format.Pairs(r.Env) }},
 	{report.Column{Name: "endpoints"}, false, func(r experiment.Run) string { return strings.Join(r.Endpoints, " ") }},
-	{report.Column{Name: "node hosts"}, false, func(r experiment.Run) string { return strings.Join(r.NodeHosts, " ") }},
-	{report.Column{Name: "distance", Right: true}, false, func(r experiment.Run) string { return r.Distance }},
-	{report.Column{Name: "fsync", Right: true}, false, func(r experiment.Run) string { return r.Fsync }},
 	{report.Column{Name: "threads", Right: true}, true, func(r experiment.Run) string { return fmt.Sprint(r.Threads) }},
 	{report.Column{Name: "seed", Right: true}, true, func(r experiment.Run) string { return fmt.Sprint(r.Seed) }},
 	{report.Column{Name: "parameters"}, true, func(r experiment.Run) string { return format.Pairs(r.Params) }},
+})
+
+func dimensionColumns() (columns []planColumn) {
+	for _, d := range dimension.All {
+		columns = append(columns, planColumn{
+			Column: report.Column{Name: strings.ReplaceAll(d.Key, "-", " "), Right: d.Numeric},
+			cell:   func(r experiment.Run) string { return strings.Join(runDimensions.List(&r, d), " ") },
+		})
+	}
+	return columns
 }
 
 func (c planColumn) shown(runs []experiment.Run) bool {

@@ -43,17 +43,13 @@ type runFlags struct {
 	metrics      bool
 	profile      []string
 	seed         uint64
-	reads        string
 	duration     time.Duration
 	warmup       string
 	timeout      time.Duration
 	ready        time.Duration
 	verify       string
-	nodeHosts    []string
-	distance     []time.Duration
-	fsync        []time.Duration
+	dimensions   dimensionFlags
 	hardware     []string
-	nodeCores    int
 	dataDir      string
 	keepData     bool
 	reuse        bool
@@ -198,15 +194,9 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	flags.StringVar(&f.storageLimit, "storage-limit", "", "take `SIZE`, such as 2GiB, as the storage limit of an existing cluster; if the cluster's usage is unknown, all of SIZE must be free (default: the cluster's own limit; if there is none or it is unknown, benchctl writes only a small, fixed amount)")
 	flags.StringVar(&f.freeSpace, "free-space", "", "state that `SIZE`, such as 2GiB, is free on the fullest server of an existing cluster; benchctl uses at most half of it")
 	flags.IntVar(&f.connections, "connection-limit", 0, "state that each server of an existing cluster accepts `N` connections, if it does not publish its limit; benchctl uses at most three quarters of N (default: the store's default limit)")
-	flags.StringSliceVar(&f.nodeHosts, "node-hosts", nil, "place the nodes round-robin on these `HOSTS`, such as ssh:n1, kube:3 for three pods, or network for one local network namespace per node (default: this machine; see docs/measuring/hosts.md)")
-	flags.DurationSliceVar(&f.distance, "distance", nil, "emulate these round-trip times (`RTTS`) between nodes, such as 0s,2ms,10ms; runs the nodes in local network namespaces")
-	flags.Lookup("distance").DefValue = "" // pflag would print []
-	flags.DurationSliceVar(&f.fsync, "fsync", nil, "emulate disks on which a sync takes at least these `DURATIONS`, such as 0s,1ms,3ms (see docs/measuring/hardware.md)")
-	flags.Lookup("fsync").DefValue = ""
+	f.dimensions = registerDimensions(flags)
 	flags.StringSliceVar(&f.hardware, "hardware", nil, "set --fsync and --distance together, from the presets with these `NAMES`: local, cloud, slow-cloud, three-zones (see docs/measuring/hardware.md)")
-	flags.IntVar(&f.nodeCores, "node-cores", 0, "pin each node to `N` cores of its own, and the load generator to the cores that are left over by the experiment's largest cluster")
 	registerEnv(flags, &f.env)
-	flags.StringVar(&f.reads, "reads", string(setup.Reads[0]), "read `MODES` to compare: linearizable, sequential or stale")
 	flags.StringArrayVar(&f.labels, "label", nil, "label the runs with `KEY=VALUE` (repeatable)")
 	flags.DurationVar(&f.duration, "duration", 0, "short for --param duration=`DURATION`")
 	flags.StringVar(&f.warmup, "warmup", "", "short for --param warmup=`DURATION`; auto warms up until performance is steady, and auto:10s-5m does so for at least 10 s and at most 5 min")

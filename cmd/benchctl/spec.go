@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/runner"
@@ -262,10 +261,6 @@ func (f *runFlags) applyEndpoints(spec *experiment.Spec, fromFile, nodes bool) e
 
 // applySetup applies the setup flags to every setup.
 func (f *runFlags) applySetup(setups []experiment.Setup, given func(flag string) bool) error {
-	reads, err := parseReads(f.reads)
-	if err != nil {
-		return err
-	}
 	options, err := parseOptions(f.options)
 	if err != nil {
 		return err
@@ -274,12 +269,12 @@ func (f *runFlags) applySetup(setups []experiment.Setup, given func(flag string)
 	if err != nil {
 		return err
 	}
-	for _, name := range f.nodeHosts {
+	for _, name := range f.nodeHosts() {
 		if _, err := hosts.Parse(name); err != nil {
 			return err
 		}
 	}
-	if len(f.nodeHosts) > 0 && given("endpoints") {
+	if len(f.nodeHosts()) > 0 && given("endpoints") {
 		return usagef("--node-hosts cannot be used with --endpoints: benchctl does not place the nodes of an existing cluster")
 	}
 	for i := range setups {
@@ -287,28 +282,11 @@ func (f *runFlags) applySetup(setups []experiment.Setup, given func(flag string)
 		if given("nodes") {
 			setup.Nodes, setup.DefaultNodes = f.nodes, false
 		}
-		if given("reads") {
-			setup.Reads = reads
-		}
-		if given("node-hosts") {
-			setup.NodeHosts = f.nodeHosts
-		}
 		if given("server-metrics") {
 			setup.NoServerMetrics = !f.metrics
 		}
-		if given("hardware") {
-			setup.Hardware, setup.Fsync, setup.Distance = f.hardware, nil, nil
-		} else if given("fsync") || given("distance") {
-			setup.Hardware = nil
-		}
-		if given("distance") {
-			setup.Distance = f.distance
-		}
-		if given("fsync") {
-			setup.Fsync = f.fsync
-		}
-		if given("node-cores") {
-			setup.NodeCores = f.nodeCores
+		if err := f.applyDimensions(setup, given); err != nil {
+			return err
 		}
 		if len(env) > 0 {
 			setup.Env = maps.Clone(setup.Env)
@@ -356,19 +334,4 @@ func splitSweep(text string) []string {
 		values[i] = strings.ReplaceAll(values[i], kept, ",")
 	}
 	return values
-}
-
-// parseReads parses the read modes of --reads.
-func parseReads(list string) (modes []driver.Consistency, _ error) {
-	for word := range strings.SplitSeq(list, ",") {
-		mode := driver.Consistency(strings.TrimSpace(word))
-		switch {
-		case !slices.Contains(driver.ReadConsistencies, mode):
-			return nil, usagef("invalid --reads %q: want linearizable, sequential or stale", word)
-		case slices.Contains(modes, mode):
-			return nil, usagef("--reads lists %s twice", mode)
-		}
-		modes = append(modes, mode)
-	}
-	return modes, nil
 }

@@ -79,7 +79,7 @@ The expected duration is printed first. Continue an interrupted suite with the
 		Args: cobra.MinimumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			var specs []experiment.Spec
-			for _, ref := range a.suiteVersions(args[0], f.nodeHosts) {
+			for _, ref := range a.suiteVersions(args[0], f.nodeHosts()) {
 				spec, err := f.suiteSpec(ref, thorough, args[1:], cmd.Flags().Changed)
 				if err == nil {
 					specs = append(specs, spec)

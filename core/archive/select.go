@@ -11,6 +11,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/dimension"
 	"github.com/benchctl/benchctl/internal/secret"
 	"github.com/benchctl/benchctl/internal/warning"
 )
@@ -18,22 +19,17 @@ import (
 // keyColumns maps selection keys to SQL expressions. Keys for a single column of the runs
 // table are defined in runColumns. Keys for parameters, options, variables and labels are
 // defined in keyDocuments.
-var keyColumns = withRunKeys(map[string]string{
-	"reads": "r.setup ->> '$.reads'",
+var keyColumns = withRunKeys(withDimensions(map[string]string{
 	"durability": `case when ` + warned(warning.DurabilityContradicted) + ` or instr(r.guarantees, '` + unchecked + `') and r.guarantees ->> '$.durability' = 'fsync' then 'not-known'
 		else coalesce(r.guarantees ->> '$.durability', 'not-known') end`,
 	"held-by": `case when ` + warned(warning.ReplicationContradicted) + ` then 'not-known'
 		else coalesce(r.guarantees ->> '$.held_by', iif(r.guarantees ->> '$.durability' is null, 'not-known', 'majority')) end`,
-	"node-hosts": "(select group_concat(value, ',') from json_each(r.setup, '$.node_hosts'))",
-	"hosts":      "(select group_concat(value, ',') from json_each(r.setup, '$.hosts'))",
-	"endpoints":  "(select group_concat(value, ',' order by value) from json_each(r.setup, '$.endpoints') where r.setup ->> '$.external')",
-	"distance":   "r.setup ->> '$.distance'",
-	"fsync":      "r.setup ->> '$.fsync'",
-	"node-cores": "r.setup ->> '$.node_cores'",
-	"paired":     "iif(r.setup ->> '$.paired', 'true', 'false')",
-	"profile":    "coalesce((select group_concat(value, '+') from json_each(r.setup, '$.profile')), 'none')",
-	"without":    "(select group_concat(value, '+') from json_each(r.setup, '$.without'))",
-	"promised":   "coalesce(nullif(r.guarantees ->> '$.reads', ''), r.setup ->> '$.reads')",
+	"hosts":     "(select group_concat(value, ',') from json_each(r.setup, '$.hosts'))",
+	"endpoints": "(select group_concat(value, ',' order by value) from json_each(r.setup, '$.endpoints') where r.setup ->> '$.external')",
+	"paired":    "iif(r.setup ->> '$.paired', 'true', 'false')",
+	"profile":   "coalesce((select group_concat(value, '+') from json_each(r.setup, '$.profile')), 'none')",
+	"without":   "(select group_concat(value, '+') from json_each(r.setup, '$.without'))",
+	"promised":  "coalesce(nullif(r.guarantees ->> '$.reads', ''), r.setup ->> '$.reads')",
 	"machine": `(select min(same.id) from environments e join environments same
 		using (cpu, cores, memory_bytes, kernel, os, virtualization, clock_source, cpu_limit, memory_limit_bytes) where e.id = r.environment)`,
 	"filesystem": "case when r.fsync_ns > 0 then (select e.filesystem from environments e where e.id = r.environment) end",
@@ -42,7 +38,19 @@ var keyColumns = withRunKeys(map[string]string{
 	"group":      "g.client_group",
 	"fault": `(select group_concat(kind, ' ') from
 		(select distinct coalesce(action || ':' || target, action) as kind from faults where run_id = r.id order by kind))`,
-})
+}))
+
+// withDimensions adds the expressions that read each dimension from a run's setup.
+func withDimensions(columns map[string]string) map[string]string {
+	for _, d := range dimension.All {
+		path := "'$." + d.Field() + "'"
+		columns[d.Key] = "r.setup ->> " + path
+		if d.Arity == dimension.Joined {
+			columns[d.Key] = "(select group_concat(value, ',') from json_each(r.setup, " + path + "))"
+		}
+	}
+	return columns
+}
 
 // warned returns the SQL condition that a run has a warning of a kind.
 func warned(k *warning.Kind) string {

@@ -25,6 +25,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/runner"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/dimension"
 	"github.com/benchctl/benchctl/internal/launcher"
 	"github.com/benchctl/benchctl/internal/usage"
 )
@@ -146,14 +147,21 @@ func (b *Bisection) planRound() (err error) {
 	return err
 }
 
+var setupDimensions = dimension.FieldsOf[experiment.Setup]()
+
 func checkSpec(spec experiment.Spec) error {
 	counts := map[string]int{"stores": len(spec.Stores), "workloads": len(spec.Workloads), "setups": len(spec.Setups), "thread counts": len(spec.Threads)}
 	for _, setup := range spec.Setups {
 		if len(setup.Endpoints) > 0 {
 			return errors.New("a bisection deploys each binary, so it cannot use an existing cluster")
 		}
-		counts["cluster sizes"], counts["read consistencies"], counts["round-trip times"] = len(setup.Nodes), len(setup.Reads), max(len(setup.Distance), 1)
-		counts["fsync latencies"] = max(len(setup.Fsync), len(setup.Hardware), 1)
+		counts["cluster sizes"] = len(setup.Nodes)
+		counts["kinds of hardware"] = max(len(setup.Hardware), 1)
+		for _, d := range dimension.All {
+			if d.Arity == dimension.Swept {
+				counts["values of the "+d.Noun] = max(len(setupDimensions.List(&setup, d)), 1)
+			}
+		}
 		for store, options := range setup.Options {
 			if options[binaryOption] != nil {
 				return fmt.Errorf("a bisection chooses the server binary: omit the option %s.%s", store, binaryOption)

@@ -6,6 +6,8 @@ import (
 	"math"
 	"slices"
 	"strings"
+
+	"github.com/benchctl/benchctl/internal/dimension"
 )
 
 // BuildRegression is a regression between two builds of one server.
@@ -63,8 +65,13 @@ func oneBuild(runs []*Run) *Run {
 // sameSettings reports whether two runs have the same configuration, apart from the server binary.
 func sameSettings(a, b *Run) bool {
 	x, y := a.Setup, b.Setup
+	for _, d := range dimension.All {
+		if !d.Location && d.Of(x) != d.Of(y) {
+			return false
+		}
+	}
 	return a.Store == b.Store && a.Nodes == b.Nodes && a.Threads == b.Threads && maps.Equal(a.Params, b.Params) &&
-		x.Reads == y.Reads && x.Distance == y.Distance && x.Fsync == y.Fsync && x.NodeCores == y.NodeCores && maps.Equal(x.Env, y.Env) &&
+		maps.Equal(x.Env, y.Env) &&
 		hasOptions(x.Options, y.Options) && hasOptions(y.Options, x.Options)
 }
 

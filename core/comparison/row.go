@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/internal/history"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/dimension"
 )
 
 // Run is a run with its JSON documents decoded. Runs with identical documents share the decoded
@@ -118,10 +119,6 @@ func (r *Run) Value(key string) string {
 		return r.Workload
 	case "workload-version":
 		return strconv.Itoa(r.WorkloadVersion)
-	case "reads":
-		return string(r.Setup.Reads)
-	case selection.NodeHosts:
-		return strings.Join(r.Setup.NodeHosts, ",")
 	case "hosts":
 		return strings.Join(r.Setup.Hosts, ",")
 	case "endpoints":
@@ -129,12 +126,6 @@ func (r *Run) Value(key string) string {
 			return ""
 		}
 		return strings.Join(slices.Sorted(slices.Values(r.Setup.Endpoints)), ",")
-	case selection.Distance:
-		return r.Setup.Distance
-	case selection.Fsync:
-		return r.Setup.Fsync
-	case selection.NodeCores:
-		return nameIf(r.Setup.NodeCores > 0, strconv.Itoa(r.Setup.NodeCores))
 	case selection.Paired:
 		return strconv.FormatBool(r.Setup.Paired)
 	case selection.Profile:
@@ -185,6 +176,9 @@ func (r *Run) Value(key string) string {
 		return r.Value("experiment")
 	case workloadHash:
 		return r.WorkloadSHA256
+	}
+	if d := dimension.Find(key); d != nil {
+		return d.Of(r.Setup)
 	}
 	return r.Given().Value(key)
 }
@@ -270,21 +264,14 @@ func Declared(r record.Run) (setup, guarantees string) {
 	if err != nil {
 		return string(r.Setup), string(r.Guarantees)
 	}
-	words := []string{string(run.Setup.Reads) + " reads"}
+	var words []string
+	for _, d := range dimension.All {
+		if value := d.Of(run.Setup); value != "" {
+			words = append(words, d.Describe(value))
+		}
+	}
 	if run.Setup.External {
 		words = append(words, "external cluster at "+strings.Join(run.Setup.Endpoints, ", "))
-	}
-	if len(run.Setup.NodeHosts) > 0 {
-		words = append(words, "nodes on "+strings.Join(run.Setup.NodeHosts, ", "))
-	}
-	if run.Setup.Distance != "" {
-		words = append(words, run.Setup.Distance+" RTT between nodes")
-	}
-	if run.Setup.Fsync != "" {
-		words = append(words, "emulated fsync of at least "+run.Setup.Fsync)
-	}
-	if n := run.Setup.NodeCores; n > 0 {
-		words = append(words, format.Count(n, "core")+" for each node")
 	}
 	options := maps.Clone(run.Setup.Options)
 	maps.DeleteFunc(options, func(_, value string) bool { return value == "" })

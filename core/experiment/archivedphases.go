@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/dimension"
 )
 
 // maxArchivedRuns is the number of runs of one store and workload that estimates consider.
@@ -96,8 +97,11 @@ func (a archivedRun) similarity(run Run) int {
 	for name, value := range run.Options {
 		sameOptions = sameOptions && a.setup.Options[name] == value
 	}
+	sameHardware := !slices.ContainsFunc(dimension.All, func(d *dimension.Dimension) bool {
+		return d.Preset && d.Of(&a.setup) != runDimensions.Value(&run, d)
+	})
 	rank := 1
-	for _, same := range []bool{a.setup.Distance == run.Distance && a.setup.Fsync == run.Fsync, a.setup.Nodes == run.Nodes, sameOptions, a.Threads == run.Threads} {
+	for _, same := range []bool{sameHardware, a.setup.Nodes == run.Nodes, sameOptions, a.Threads == run.Threads} {
 		if rank *= 2; same {
 			rank++
 		}

@@ -65,21 +65,25 @@ func termsFromDesign(t design.Terms) Terms {
 }
 
 func (r Run) toDesign() design.Run {
-	return design.Run{
+	run := design.Run{
 		Position: r.Position, Repeat: r.Repeat, Store: r.Store, Setup: r.Setup, Nodes: r.Nodes,
-		Reads: r.Reads, Options: r.Options, Env: r.Env, Endpoints: r.Endpoints, NodeHosts: r.NodeHosts,
-		Distance: r.Distance, Fsync: r.Fsync, NodeCores: r.NodeCores, Threads: r.Threads, Workload: r.Workload, Params: r.Params, Seed: r.Seed,
+		Options: r.Options, Env: r.Env, Endpoints: r.Endpoints,
+		Threads: r.Threads, Workload: r.Workload, Params: r.Params, Seed: r.Seed,
 		Paired: r.Paired, Span: string(r.Span), Guest: r.Guest, NoServerMetrics: r.NoServerMetrics, Axis: r.Axis,
 		EarlierLooks: r.EarlierLooks,
 	}
+	copyToDesign(&run, &r)
+	return run
 }
 
 func runFromDesign(r design.Run) Run {
-	return Run{
+	run := Run{
 		Position: r.Position, Repeat: r.Repeat, Store: r.Store, Setup: r.Setup, Nodes: r.Nodes,
-		Reads: r.Reads, Options: r.Options, Env: r.Env, Endpoints: r.Endpoints, NodeHosts: r.NodeHosts,
-		Distance: r.Distance, Fsync: r.Fsync, NodeCores: r.NodeCores, Threads: r.Threads, Workload: r.Workload, Params: r.Params, Seed: r.Seed,
+		Options: r.Options, Env: r.Env, Endpoints: r.Endpoints,
+		Threads: r.Threads, Workload: r.Workload, Params: r.Params, Seed: r.Seed,
 		Paired: r.Paired, Span: Span(r.Span), Guest: r.Guest, NoServerMetrics: r.NoServerMetrics, Axis: r.Axis,
 		EarlierLooks: r.EarlierLooks,
 	}
+	copyFromDesign(&run, &r)
+	return run
 }

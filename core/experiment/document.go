@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/design"
 	"github.com/benchctl/benchctl/core/internal/errkind"
@@ -24,9 +23,7 @@ func (p *Plan) Document() ([]byte, error) {
 	if numbers, found := p.numberSecrets(cache); found {
 		document.Version, document.Secrets = design.MaskedVersion, numbers
 	}
-	if slices.ContainsFunc(p.Runs, Run.wrapsNodes) {
-		document.Version = design.HardwareVersion
-	}
+	document.RaiseVersion()
 	text, err := document.Encode()
 	return cache.JSON(text), err
 }
@@ -48,8 +45,8 @@ func ParsePlan(document []byte, archived func(ref string) (*workload.Definition,
 	} else if err != nil {
 		return nil, errkind.Errorf(ErrPlan, "read the plan: %w", err)
 	}
-	if read.Version < design.PlainVersion || read.Version > design.HardwareVersion {
-		return nil, fmt.Errorf("read the plan: unsupported version %d (this benchctl supports version %d): upgrade benchctl", read.Version, design.HardwareVersion)
+	if read.Version < design.PlainVersion || read.Version > design.LatestVersion() {
+		return nil, fmt.Errorf("read the plan: unsupported version %d (this benchctl supports version %d): upgrade benchctl", read.Version, design.LatestVersion())
 	}
 	plan := planFromDocument(read)
 	if plan.Timeout <= 0 || len(plan.Runs) == 0 {
@@ -152,10 +149,11 @@ func (r *Run) restore(position int, find func(ref string) (*workload.Definition,
 		return errkind.Errorf(ErrPlan, "invalid number of nodes, threads or repeats")
 	case r.Span != "" && r.Span != SpanThreads && r.Span != SpanMatrix:
 		return errkind.Errorf(ErrPlan, "invalid round span %.40q", r.Span)
-	case r.NodeCores < 0 || r.Fsync != "" && r.latencies().Fsync.String() != r.Fsync:
-		return errkind.Errorf(ErrPlan, "invalid fsync latency or number of cores")
-	case !slices.Contains(driver.ReadConsistencies, r.Reads):
-		return errkind.Errorf(ErrPlan, "invalid read consistency %q", r.Reads)
+	case r.Reads == "":
+		return errkind.Errorf(ErrPlan, "the read consistency is missing")
+	}
+	if err := r.checkDimensions(); err != nil {
+		return err
 	}
 	if r.definition, err = find(r.Workload); err != nil {
 		return err

@@ -26,7 +26,7 @@ var (
 var (
 	experimentFields = []string{"name", "summary", "seed", "repeat", "until_decided", "paired", "profile", "labels", "timeout", "verify",
 		"key_prefix", "hosts", "threads", "stores", "setups", "workloads", "exclude", "skip_unsupported", "scorecard", "require", "budget", "fail_on_inconclusive"}
-	setupFields    = []string{"name", "nodes", "reads", "options", "env", "endpoints", "node_hosts", "distance", "fsync", "hardware", "node_cores", "server_metrics"}
+	setupFields    = slices.Concat([]string{"name", "nodes"}, dimensionFields(), []string{"hardware", "options", "env", "endpoints", "server_metrics"})
 	workloadFields = []string{"workload", "params", "threads", "nodes", "reads", "repeat", "paired", "fail_on", "raise"}
 )
 
@@ -214,15 +214,6 @@ func (p *reading) duration(e yamlfile.Entry) time.Duration {
 		p.Fail(at, "%s: invalid duration %q: want a value such as 500ms, 10s or 2m", e.Name, text)
 	case d <= 0:
 		p.Fail(at, "%s: invalid duration %v: want a positive value", e.Name, d)
-	}
-	return d
-}
-
-func (p *reading) latency(e yamlfile.Entry) time.Duration {
-	text, at := p.Scalar(e)
-	d, err := input.Duration(text)
-	if err != nil {
-		p.Fail(at, "%s: invalid duration %q: want a value such as 500us or 2ms", e.Name, text)
 	}
 	return d
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/internal/yamlfile"
+	"github.com/benchctl/benchctl/internal/dimension"
 	"github.com/benchctl/benchctl/internal/limits"
 )
 
@@ -25,7 +26,9 @@ func (p *reading) setup(node yamlfile.Node) Setup {
 	fields := p.Fields(node, "a setup", setupFields...)
 	yamlfile.OmitEmpty(fields, "options", "env")
 	p.Field(fields, "name", func(e yamlfile.Entry) { setup.Name = p.name(e) })
-	p.Field(fields, "reads", func(e yamlfile.Entry) { setup.Reads = list(p, e, p.consistency) })
+	for _, d := range dimension.All {
+		p.Field(fields, d.Field(), func(e yamlfile.Entry) { setupDimensions.SetList(&setup, d, p.dimensionValues(d, e)) })
+	}
 	p.Field(fields, "options", func(e yamlfile.Entry) { setup.Options = p.options(e) })
 	p.Field(fields, "env", func(e yamlfile.Entry) {
 		setup.Env = map[string]string{}
@@ -38,11 +41,7 @@ func (p *reading) setup(node yamlfile.Node) Setup {
 			})
 		}
 	})
-	p.Field(fields, "node_hosts", func(e yamlfile.Entry) { setup.NodeHosts = list(p, e, p.value) })
-	p.Field(fields, "distance", func(e yamlfile.Entry) { setup.Distance = list(p, e, p.latency) })
-	p.Field(fields, "fsync", func(e yamlfile.Entry) { setup.Fsync = list(p, e, p.latency) })
 	p.Field(fields, "hardware", func(e yamlfile.Entry) { setup.Hardware = list(p, e, p.hardware) })
-	p.Field(fields, "node_cores", func(e yamlfile.Entry) { setup.NodeCores = p.upTo(limits.Nodes)(e) })
 	p.Field(fields, "server_metrics", func(e yamlfile.Entry) { setup.NoServerMetrics = !p.Boolean(e) })
 	before := p.Errors()
 	nodes, given := fields["nodes"]
@@ -67,12 +66,34 @@ func (p *reading) setup(node yamlfile.Node) Setup {
 	return setup
 }
 
-func (p *reading) consistency(e yamlfile.Entry) driver.Consistency {
-	c := driver.Consistency(p.value(e))
-	if !slices.Contains(driver.ReadConsistencies, c) {
-		p.Fail(p.At(e.Value), "%s: invalid value %q: want one of linearizable, sequential, stale", e.Name, c)
+func dimensionFields() (names []string) {
+	for _, d := range dimension.All {
+		names = append(names, d.Field())
 	}
-	return c
+	return names
+}
+
+func (p *reading) dimensionValues(d *dimension.Dimension, e yamlfile.Entry) []string {
+	if d.Arity == dimension.Single {
+		return []string{p.dimensionValue(d, e)}
+	}
+	return list(p, e, func(item yamlfile.Entry) string { return p.dimensionValue(d, item) })
+}
+
+func (p *reading) dimensionValue(d *dimension.Dimension, e yamlfile.Entry) string {
+	text, at := p.Scalar(e)
+	value, err := d.Parse(text)
+	if err != nil {
+		p.Fail(at, "%s: %v", e.Name, err)
+	}
+	if value == "" {
+		p.Fail(at, "%s: invalid %s %s: omit the field to leave it unset", e.Name, d.Noun, text)
+	}
+	return value
+}
+
+func (p *reading) consistency(e yamlfile.Entry) driver.Consistency {
+	return driver.Consistency(p.dimensionValue(dimension.Reads, e))
 }
 
 func (p *reading) options(options yamlfile.Entry) map[string]map[string][]string {

@@ -42,13 +42,11 @@ func (s Setup) emulates() (disk, distance bool) {
 	return len(s.Fsync)+len(s.Hardware) > 0, len(s.Distance) > 0 || slices.ContainsFunc(s.named(), func(l hardware.Latencies) bool { return l.Distance > 0 })
 }
 
-// conditionCount returns how many runs [Setup.underConditions] returns.
-func (s Setup) conditionCount() float64 {
-	return float64(max(len(s.Hardware), 1)) * float64(max(len(s.Fsync), 1)) * float64(max(len(s.Distance), 1))
-}
-
-// underConditions returns a copy of a run for each combination of the setup's emulated latencies.
-func (s Setup) underConditions(run Run) (runs []Run) {
+// onNamedHardware returns a copy of a run for each named condition, or the run itself if there is none.
+func (s Setup) onNamedHardware(run Run) (runs []Run) {
+	if len(s.Hardware) == 0 {
+		return []Run{run}
+	}
 	_, delayed := s.emulates()
 	for _, l := range s.named() {
 		if run.Fsync = l.Fsync.String(); delayed { // all conditions then have the network's overhead
@@ -56,25 +54,10 @@ func (s Setup) underConditions(run Run) (runs []Run) {
 		}
 		runs = append(runs, run)
 	}
-	if len(runs) > 0 {
-		return runs
-	}
-	texts := func(list []time.Duration) []string {
-		all := make([]string, max(len(list), 1))
-		for i, d := range list {
-			all[i] = d.String()
-		}
-		return all
-	}
-	for _, run.Fsync = range texts(s.Fsync) {
-		for _, run.Distance = range texts(s.Distance) {
-			runs = append(runs, run)
-		}
-	}
 	return runs
 }
 
-// checkHardware rejects invalid latencies, and emulation or pinning of nodes on other machines.
+// checkHardware rejects unknown names, and emulation or pinning of nodes on other machines.
 func (s Setup) checkHardware() error {
 	for _, name := range s.Hardware {
 		if _, err := hardware.Find(name); err != nil {
@@ -89,10 +72,6 @@ func (s Setup) checkHardware() error {
 	switch {
 	case len(s.Hardware) > 0 && len(s.Fsync)+len(s.Distance) > 0:
 		return errors.New("named hardware sets the fsync latency and the distance: give either its name or those values")
-	case len(s.Fsync) > 0 && slices.Min(s.Fsync) < 0:
-		return fmt.Errorf("invalid fsync latency %v: it cannot be negative", slices.Min(s.Fsync))
-	case s.NodeCores < 0:
-		return fmt.Errorf("invalid number of cores for each node %d: want at least 1", s.NodeCores)
 	case !disk && s.NodeCores == 0:
 	case len(s.Endpoints) > 0:
 		return fmt.Errorf("cannot %s in an existing cluster: let benchctl deploy the store", what)

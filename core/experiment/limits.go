@@ -60,8 +60,6 @@ func (s Spec) checkValues() error {
 		add("label", name, name, value)
 	}
 	for _, setup := range s.Setups {
-		durations["distance"] = append(durations["distance"], setup.Distance...)
-		durations["fsync"] = append(durations["fsync"], setup.Fsync...)
 		texts["node hosts"] = append(texts["node hosts"], setup.NodeHosts...)
 		for name, value := range setup.Env {
 			add("environment variable", name, value)

@@ -58,11 +58,6 @@ func (s Setup) checkNetwork() error {
 	case (networked || delayed) && slices.Max(s.Nodes) >= network.Most:
 		return errkind.Errorf(ErrNetwork, "an emulated network supports at most %d nodes, not %d: use fewer nodes, or run without the emulated network", network.Most-1, slices.Max(s.Nodes))
 	}
-	for _, distance := range s.Distance {
-		if distance < 0 {
-			return errkind.Errorf(ErrNetwork, "invalid distance %v: the round-trip time cannot be negative", distance)
-		}
-	}
 	return nil
 }
 

@@ -305,6 +305,9 @@ func (s Spec) checkSetup(setup Setup) error {
 			return hint.With(hint.ChangeNodes, errkind.Errorf(ErrEndpoints, "store %s has %s, so the number of nodes must be %d", store, count(len(endpoints), "endpoint"), len(endpoints)))
 		}
 	}
+	if err := setup.checkDimensions(); err != nil {
+		return err
+	}
 	if err := setup.checkHardware(); err != nil {
 		return err
 	}
@@ -329,7 +332,7 @@ func (s Spec) size() (runs float64) {
 		own, deployed := s.of(w), 0.0
 		for _, setup := range own.Setups {
 			for _, store := range s.Stores {
-				deployed += float64(len(setup.Nodes)) * float64(len(setup.Reads)) * choices(setup.Options[store]) * setup.conditionCount()
+				deployed += float64(len(setup.Nodes)) * choices(setup.Options[store]) * setup.sweepSize()
 			}
 		}
 		runs += deployed * float64(len(own.Threads)) * choices(w.Params) * float64(own.Repeat)
@@ -399,23 +402,15 @@ func (s Spec) deployed(store string) []Run {
 				for _, options := range products(setup.Options[store]) {
 					run := Run{
 						Store: store, Setup: setup.Name, Nodes: nodes, Reads: reads,
-						Options: options, Env: setup.Env, Endpoints: setup.Endpoints[store], NodeHosts: setup.hostsOf(store),
-						NoServerMetrics: setup.NoServerMetrics, NodeCores: setup.NodeCores,
+						Options: options, Env: setup.Env, Endpoints: setup.Endpoints[store],
+						NoServerMetrics: setup.NoServerMetrics,
 					}
-					runs = append(runs, setup.underConditions(run)...)
+					runs = append(runs, setup.sweep(run)...)
 				}
 			}
 		}
 	}
 	return runs
-}
-
-// hostsOf returns the machines that a store is deployed on.
-func (s Setup) hostsOf(store string) []string {
-	if len(s.Endpoints[store]) > 0 {
-		return nil
-	}
-	return s.NodeHosts
 }
 
 // included returns the combinations that are neither excluded nor skipped.

@@ -9,13 +9,13 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/internal/phrase"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/dimension"
 	"github.com/benchctl/benchctl/internal/secret"
 )
 
@@ -116,16 +116,9 @@ func (p planned) Value(key string) string {
 		return p.definition.Name
 	case "workload-version":
 		return strconv.Itoa(p.definition.Version)
-	case "reads":
-		return string(p.Reads)
-	case selection.NodeHosts:
-		return strings.Join(p.NodeHosts, ",")
-	case selection.Distance:
-		return p.Distance
-	case selection.Fsync:
-		return p.Fsync
-	case selection.NodeCores:
-		return phrase.If(p.NodeCores > 0, strconv.Itoa(p.NodeCores))
+	}
+	if d := dimension.Find(key); d != nil {
+		return runDimensions.Value(&p.Run, d)
 	}
 	return p.Given().Value(key)
 }
@@ -260,26 +253,23 @@ func (p *Plan) SetupOf(description protocol.Description, run Run) (driver.Setup,
 	if p.firstRemoteHost() != "" {
 		hosts = p.Hosts
 	}
-	return driver.Setup{
+	setup := driver.Setup{
 		Nodes:     run.Nodes,
-		Reads:     run.Reads,
 		Options:   options,
 		Env:       run.Env,
 		Endpoints: run.Endpoints,
 		External:  len(run.Endpoints) > 0,
 		KeyPrefix: p.KeyPrefix,
-		NodeHosts: run.NodeHosts,
 		Hosts:     hosts,
-		Distance:  run.Distance,
-		Fsync:     run.Fsync,
-		NodeCores: run.NodeCores,
 		Paired:    p.IsPaired(run),
 		Profile:   p.Profile,
 		Timeout:   p.Timeout,
 		Bulk:      run.load.Bulk(),
 
 		NoServerMetrics: run.NoServerMetrics,
-	}, nil
+	}
+	copyToDriver(&setup, &run)
+	return setup, nil
 }
 
 // CheckGuarantees rejects a run whose load needs an operation or size that the setup does

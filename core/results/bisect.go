@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/internal/dimension"
 	"github.com/benchctl/benchctl/internal/rerun"
 	"github.com/benchctl/benchctl/workloads"
 )
@@ -44,14 +45,16 @@ func serverOf(r *comparison.Run) rerun.Server {
 	return rerun.Server{Version: r.StoreVersion, Commit: r.Labels["commit"]}
 }
 
+var runDimensions = dimension.FieldsOf[experiment.Run]()
+
 // bisectionOf returns the settings that repeat a planned run with another server binary.
 func bisectionOf(plan *experiment.Plan, run experiment.Run) rerun.Bisection {
 	defaults, definition := experiment.Defaults(), run.Definition()
 	b := rerun.Bisection{
 		Store: run.Store, Nodes: run.Nodes, Threads: run.Threads, Paired: plan.IsPaired(run),
 		Params: maps.Clone(run.Params), Options: maps.Clone(run.Options), Env: run.Env,
-		Distance: run.Distance, Fsync: run.Fsync, NodeCores: run.NodeCores, DataDir: plan.DataDir, Hosts: plan.Hosts, NodeHosts: run.NodeHosts,
-		Reads: string(unless(defaults.Setups[0].Reads[0], run.Reads)), Verify: string(unless(defaults.Verify, plan.Verify)),
+		Dimensions: runDimensions.Values(&run), DataDir: plan.DataDir, Hosts: plan.Hosts,
+		Verify:  string(unless(defaults.Verify, plan.Verify)),
 		Timeout: unless(defaults.Timeout, plan.Timeout), ReadyTimeout: unless(defaults.ReadyTimeout, plan.ReadyTimeout),
 	}
 	delete(b.Options, "binary")

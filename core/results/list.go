@@ -200,8 +200,7 @@ func (e *Listed) describePlan(plan *experiment.Plan) {
 		first := firstOf[r.Store]
 		e.addVaried(selection.OptionPrefix, first.Options, r.Options)
 		e.addVaried(selection.EnvPrefix, first.Env, r.Env)
-		e.addVaried("", map[string]string{"reads": string(first.Reads), selection.Distance: first.Distance, selection.Fsync: first.Fsync},
-			map[string]string{"reads": string(r.Reads), selection.Distance: r.Distance, selection.Fsync: r.Fsync})
+		e.addVaried("", runDimensions.Values(&first), runDimensions.Values(&r))
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/dimension"
 )
 
 // Row is an item that can be grouped.
@@ -100,6 +101,9 @@ func Order(keys, a, b []string) int {
 func compare(key, a, b string) int {
 	if a == b {
 		return 0
+	}
+	if d := dimension.Find(key); d != nil && d.Compare(a, b) != 0 {
+		return d.Compare(a, b)
 	}
 	if key == "op" {
 		x, errX := sample.ParseOp(a)

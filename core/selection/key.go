@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/spelling"
+	"github.com/benchctl/benchctl/internal/dimension"
 )
 
 // Key is an attribute by which runs and operations are selected and grouped.
@@ -43,17 +44,13 @@ const (
 // Keys lists the fixed keys, in the order used for sorting groups and building names.
 // Parameters, options, environment variables and labels have additional keys that start
 // with ParamPrefix, OptionPrefix, EnvPrefix and LabelPrefix.
-var Keys = []Key{
+var Keys = slices.Concat([]Key{
 	{"store", Runs, true, Always, "the store"},
 	{"nodes", Runs, true, Always, "number of nodes"},
 	{"threads", Runs, true, Always, "number of load threads"},
 	{"workload", Runs, true, Choice, "the workload's name"},
 	{"workload-version", Runs, true, Choice, "the workload's version"},
-	{"reads", Runs, true, Choice, "requested read consistency: linearizable, sequential or stale"},
-	{NodeHosts, Runs, true, Choice, "remote hosts of the nodes, such as ssh:n1,ssh:n2"},
-	{Distance, Runs, true, Choice, "emulated round-trip time between nodes, such as 2ms"},
-	{Fsync, Runs, true, Choice, "emulated minimum duration of an fsync, such as 3ms"},
-	{NodeCores, Runs, true, Choice, "number of cores that each node had to itself"},
+}, dimensionKeys(), []Key{
 	{"durability", Runs, false, Decides, "durability of an acknowledged write: fsync, interval (synced periodically), memory or not-known"},
 	{"held-by", Runs, false, Decides, "the nodes that hold an acknowledged write: all, majority, primary, one or not-known"},
 	{"promised", Runs, false, Decides, "read consistency that the driver guarantees: linearizable, sequential, stale or not-known"},
@@ -78,6 +75,13 @@ var Keys = []Key{
 	{"run", Runs, false, Single, "a run's number"},
 	{"experiment", Runs, false, Single, "an experiment's number"},
 	{Started, Runs, false, Single, "start time: a date such as 2026-01-31, or a range of them"},
+})
+
+func dimensionKeys() (keys []Key) {
+	for _, d := range dimension.All {
+		keys = append(keys, Key{Name: d.Key, Of: Runs, Planned: true, Role: Choice, Help: d.Help})
+	}
+	return keys
 }
 
 // Origin is the key for the source of a run's results. Its value is Measured if benchctl

@@ -10,6 +10,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/spelling"
+	"github.com/benchctl/benchctl/internal/dimension"
 	"github.com/benchctl/benchctl/internal/secret"
 )
 
@@ -18,11 +19,12 @@ var numbers = []string{"nodes", "threads", "workload-version", "run", "experimen
 
 // ValuesOfKey returns the allowed values of an enumerated key, and nil for other keys.
 func ValuesOfKey(key string) []string {
+	if d := dimension.Find(key); d != nil {
+		return slices.Clone(d.Choices)
+	}
 	switch key {
 	case "state":
 		return []string{"running", "complete", "failed", "interrupted"}
-	case "reads":
-		return []string{"linearizable", "sequential", "stale"}
 	case "durability":
 		return []string{"fsync", "interval", "memory", "not-known"}
 	case "held-by":

@@ -20,7 +20,10 @@ const (
 	Nanoseconds
 )
 
-const day = int64(24 * time.Hour)
+const (
+	second = int64(time.Second)
+	day    = int64(24 * time.Hour)
+)
 
 // Limit is the largest accepted value of one quantity.
 type Limit struct {

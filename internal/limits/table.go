@@ -47,6 +47,12 @@ var (
 	ExperimentDuration = define("total duration of the experiment", 36_500*day, Nanoseconds)
 )
 
+// Limits on emulated latencies. A longer one has the wrong unit, such as 3m for 3ms.
+var (
+	RoundTrip    = define("round-trip time", 10*second, Nanoseconds)
+	SyncDuration = define("sync duration", 10*second, Nanoseconds)
+)
+
 // Experiments.
 var (
 	Runs            = define("number of runs", 100_000, Count)

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/benchctl/benchctl/internal/dimension"
 	"github.com/benchctl/benchctl/internal/escape"
 	"github.com/benchctl/benchctl/internal/secret"
 )
@@ -22,11 +23,9 @@ type Bisection struct {
 	Nodes, Threads        int
 	Params, Options, Env  map[string]string
 	Paired                bool
-	Reads, Verify         string
-	Distance, DataDir     string
-	Fsync                 string
-	NodeCores             int
-	Hosts, NodeHosts      []string
+	Dimensions            map[string]string // by key
+	Verify, DataDir       string
+	Hosts                 []string
 	Timeout, ReadyTimeout time.Duration
 }
 
@@ -69,16 +68,14 @@ func (b Bisection) Command() string {
 			add("env", name+"="+b.Env[name])
 		}
 	}
-	add("reads", b.Reads)
-	add("verify", b.Verify)
-	add("distance", b.Distance)
-	add("fsync", b.Fsync)
-	if b.NodeCores > 0 {
-		add("node-cores", strconv.Itoa(b.NodeCores))
+	for _, d := range dimension.All {
+		if value := b.Dimensions[d.Key]; value != d.Default {
+			add(d.Key, value)
+		}
 	}
+	add("verify", b.Verify)
 	add("data-dir", b.DataDir)
 	add("hosts", strings.Join(b.Hosts, ","))
-	add("node-hosts", strings.Join(b.NodeHosts, ","))
 	if b.Timeout > 0 {
 		add("timeout", b.Timeout.String())
 	}

@@ -46,6 +46,8 @@ case $1 in
 "group name length") phases="{name: g, for: 1s, groups: [{name: $(repeat "$n" x), threads: 1, mix: {list: 1}}]}" && grouped ;;
 "key length") keys=", length: $n" && workload ;;
 "duration") plan --duration "${n}ns" ;;
+"round-trip time") plan --distance "${n}ns" ;;
+"sync duration") plan --fsync "${n}ns" ;;
 "total duration of the experiment") plan --repeat 100 --warmup 1s --duration "$((n / 100))ns" ;;
 "number of runs") plan --repeat "$n" ;;
 "number of threads") plan --threads "$n" ;;

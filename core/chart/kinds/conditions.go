@@ -12,8 +12,8 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/finding"
-	"github.com/benchctl/benchctl/core/internal/hardware"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/dimension"
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
@@ -100,8 +100,13 @@ func conditions(l *comparison.Workload) string {
 	if threads := formatCounts(l, "threads", "client thread"); threads != "" {
 		text += " with " + threads
 	}
-	if fsync := hardware.Parse(l.Runs[0].Setup.Fsync, "").Fsync; fsync > 0 && !selection.Varies(l.Runs, selection.Fsync) {
-		text += ", on a disk with emulated " + format.ExactDuration(fsync) + " fsyncs"
+	for _, d := range dimension.All {
+		if d.Condition == nil || selection.Varies(l.Runs, d.Key) {
+			continue
+		}
+		if condition := d.Condition(d.Of(l.Runs[0].Setup)); condition != "" {
+			text += ", " + condition
+		}
 	}
 	return text
 }
@@ -135,8 +140,10 @@ func formatCounts(l *comparison.Workload, key, noun string) string {
 
 // keyPhrase names a swept key within a sentence.
 func keyPhrase(key string) string {
-	phrases := map[string]string{"threads": "the number of client threads", "nodes": "the number of nodes", selection.Distance: "the round-trip time between nodes",
-		selection.Fsync: "the emulated duration of an fsync"}
+	phrases := map[string]string{"threads": "the number of client threads", "nodes": "the number of nodes"}
+	if d := dimension.Find(key); d != nil && d.Axis != "" {
+		return d.Axis
+	}
 	if isSetting(key) {
 		return "the setting " + selection.Short(key)
 	}

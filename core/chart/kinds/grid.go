@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/dimension"
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
@@ -95,7 +96,7 @@ func gridAxes(runs []*comparison.Run, over string) (x, y string, err error) {
 		return keys[0], keys[1], nil
 	}
 	keys = slices.DeleteFunc(selection.KeysOf(runs), func(key string) bool { return !strings.HasPrefix(key, selection.ParamPrefix) })
-	keys = slices.DeleteFunc(append(keys, selection.Distance, selection.Fsync, "threads"), func(key string) bool { return !isSwept(runs, key) })
+	keys = slices.DeleteFunc(slices.Concat(keys, dimension.AxisKeys(), []string{"threads"}), func(key string) bool { return !isSwept(runs, key) })
 	if len(keys) < 2 && selection.Differs(runs, "nodes") {
 		keys = append(keys, "nodes")
 	}

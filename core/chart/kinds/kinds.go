@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/dimension"
 	"github.com/benchctl/benchctl/internal/secret"
 )
 
@@ -252,7 +253,7 @@ func Fitting(l *comparison.Workload) (Kind, Options) {
 	l = l.Charted()
 	var swept []string
 	for _, key := range l.Keys {
-		if strings.HasPrefix(key, selection.ParamPrefix) || key == selection.Distance || key == selection.Fsync {
+		if strings.HasPrefix(key, selection.ParamPrefix) || slices.Contains(dimension.AxisKeys(), key) {
 			swept = append(swept, key)
 		}
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/dimension"
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
@@ -183,7 +184,7 @@ func swept(runs []*comparison.Run, over string) (string, error) {
 		}
 	}
 	vary := func(key string) bool { return selection.Differs(runs, key) }
-	for _, key := range []string{selection.Distance, selection.Fsync} {
+	for _, key := range dimension.AxisKeys() {
 		if vary(key) {
 			keys = append(keys, key)
 		}

@@ -16,6 +16,7 @@ import (
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/dimension"
 	"github.com/benchctl/benchctl/internal/secret"
 )
 
@@ -117,10 +118,11 @@ func describeStore(runs []*comparison.Run, given map[string][]string) string {
 	for _, name := range slices.Sorted(maps.Keys(variables)) {
 		add(name, func(r *comparison.Run) string { return r.Setup.Env[name] })
 	}
-	add(selection.Distance, func(r *comparison.Run) string { return r.Setup.Distance })
-	add(selection.NodeCores, func(r *comparison.Run) string { return r.Value(selection.NodeCores) })
-	if slices.ContainsFunc(runs, func(r *comparison.Run) bool { return r.Setup.Reads != "" && r.Setup.Reads != driver.Linearizable }) {
-		add("reads", func(r *comparison.Run) string { return string(r.Setup.Reads) })
+	for _, d := range dimension.All {
+		chosen := func(r *comparison.Run) bool { return d.Of(r.Setup) != "" && d.Of(r.Setup) != d.Default }
+		if d.Condition == nil && !d.Location && slices.ContainsFunc(runs, chosen) {
+			add(d.Key, func(r *comparison.Run) string { return d.Of(r.Setup) })
+		}
 	}
 	// Some stores skip the fsync by default, which no option would reveal.
 	if !slices.ContainsFunc(runs, func(r *comparison.Run) bool {

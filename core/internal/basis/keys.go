@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/dimension"
 )
 
 const (
@@ -31,8 +32,11 @@ func IsSubject(key string) bool {
 // isContinuable reports whether experiments that differ only in this key can be parts of one
 // comparison or sweep.
 func isContinuable(key string) bool {
+	if d := dimension.Find(key); d != nil {
+		return !d.Location
+	}
 	switch key {
-	case storeKey, "nodes", "threads", "reads", selection.Distance, selection.Fsync, selection.NodeCores:
+	case storeKey, "nodes", "threads":
 		return true
 	case selection.ParamPrefix + "duration", selection.ParamPrefix + "warmup":
 		return false

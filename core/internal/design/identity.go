@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/internal/dimension"
 )
 
 // NeedsDisks reports whether a load needs a cluster on fault-injecting disks. The load may be nil.
@@ -16,8 +17,12 @@ func NeedsDisks(l *load.Load) bool {
 // ClusterKey returns a key that is equal for runs that can share a cluster. The run's load is nil
 // if its workload cannot be read.
 func (r Run) ClusterKey(l *load.Load) string {
-	return fmt.Sprintf("%q %d %q %q %q %q %q %q %q %d %t %t %t",
-		r.Store, r.Nodes, r.Reads, r.Options, r.Env, r.Endpoints, r.NodeHosts, r.Distance, r.Fsync, r.NodeCores, NeedsDisks(l), r.NoServerMetrics, l != nil && l.Bulk())
+	values := make([]string, len(dimension.All))
+	for i, d := range dimension.All {
+		values[i] = runDimensions.Value(&r, d)
+	}
+	return fmt.Sprintf("%q %d %q %q %q %q %t %t %t",
+		r.Store, r.Nodes, values, r.Options, r.Env, r.Endpoints, NeedsDisks(l), r.NoServerMetrics, l != nil && l.Bulk())
 }
 
 // SeriesKey returns a key that is equal for the repeats of one combination of settings.

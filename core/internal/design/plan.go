@@ -11,15 +11,38 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/internal/dimension"
 )
 
 // The versions of the plan format. A plan has the lowest version that describes it, so that an
 // older benchctl refuses to resume it only if it would do so wrongly.
 const (
-	PlainVersion    = 1
-	MaskedVersion   = 2 // has masked secrets
-	HardwareVersion = 3 // has emulated syncs or pinned cores, and may have masked secrets
+	PlainVersion  = 1
+	MaskedVersion = 2 // has masked secrets
 )
+
+var runDimensions = dimension.FieldsOf[Run]()
+
+// LatestVersion returns the highest version of the plan format. Each version after MaskedVersion
+// adds dimensions, and may have masked secrets.
+func LatestVersion() int {
+	latest := MaskedVersion
+	for _, d := range dimension.All {
+		latest = max(latest, d.PlanVersion)
+	}
+	return latest
+}
+
+// RaiseVersion raises the plan's version to the lowest that has the dimensions of its runs.
+func (p *Plan) RaiseVersion() {
+	for i := range p.Runs {
+		for _, d := range dimension.All {
+			if d.PlanVersion > p.Version && runDimensions.Value(&p.Runs[i], d) != "" {
+				p.Version = d.PlanVersion
+			}
+		}
+	}
+}
 
 // Plan is the archived plan of an experiment, which docs/format/archive.md describes. The plan of
 // an import has no version and no runs.

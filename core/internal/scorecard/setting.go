@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/dimension"
 )
 
 // Setting is the one combination of swept values at which a workload is shown.
@@ -54,7 +55,7 @@ func (c *Columns) ChooseSetting(runs []*Run, seriesKeys []string) Setting {
 func (c *Columns) settingKeys(runs []*Run, seriesKeys []string) []string {
 	columns := selection.GroupBy(runs, c.keys...)
 	return slices.DeleteFunc(slices.Clone(seriesKeys), func(key string) bool {
-		ofLoad := key == "nodes" || key == "threads" || key == selection.Distance || key == selection.Fsync || strings.HasPrefix(key, selection.ParamPrefix)
+		ofLoad := key == "nodes" || key == "threads" || slices.Contains(dimension.AxisKeys(), key) || strings.HasPrefix(key, selection.ParamPrefix)
 		swept := slices.ContainsFunc(columns, func(g selection.Group[*Run]) bool { return selection.Varies(g.Rows, key) })
 		return slices.Contains(c.keys, key) || !swept && (!ofLoad || !selection.Differs(runs, key))
 	})
@@ -68,7 +69,8 @@ func (s *Setting) describe(run *Run, swept []string, nodes bool) {
 		size[0] = run.Value("nodes")
 	}
 	s.Size = selection.Name([]string{"nodes", "threads"}, size)
-	keys := []string{selection.ParamPrefix + "rate", selection.ParamPrefix + "reads", selection.ParamPrefix + "watchers", selection.Distance, selection.Fsync}
+	keys := []string{selection.ParamPrefix + "rate", selection.ParamPrefix + "reads", selection.ParamPrefix + "watchers"}
+	keys = append(keys, dimension.AxisKeys()...)
 	for _, key := range swept {
 		if key != "nodes" && key != "threads" && !slices.Contains(keys, key) {
 			keys = append(keys, key)
