@@ -21,8 +21,9 @@ import (
 	"github.com/benchctl/benchctl/plugins/raftembed/internal/raftstore"
 )
 
-// version is the driver's version.
-const version = "0.1.0"
+// version is the version of both the driver and the store. Raise it with every change that affects
+// the store's speed, so that results from before and after the change are not pooled.
+const version = "0.2.0"
 
 // The values of the "placement" option.
 const (
@@ -39,7 +40,7 @@ func (*raftembed) Info() driver.Info {
 	return driver.Info{
 		Name:         "raftembed",
 		Version:      version,
-		StoreVersion: "hashicorp/raft 1.8.0",
+		StoreVersion: "raftembed " + version + " (hashicorp/raft 1.8.0)",
 		Summary:      "a key-value store on hashicorp/raft, embedded or as processes",
 		Options: []driver.Option{
 			{Name: "placement", Type: driver.String, Default: embedded, Allowed: []string{embedded, processes}, Help: "where nodes run: in the plugin's process, or each in a separate process"},
