@@ -277,7 +277,8 @@ func (s *started) expectClocks(at map[int][]time.Duration) {
 			if is := off[of][phase]; is > most || is < least-glance {
 				s.t.Errorf("phase %d: times of load generator %d are off by %v, which is not within %v and %v", phase, of+1, is, least, most)
 			}
-			// How much later it begins depends on the machine's load, and has the warning start-skew.
+			// How much later it begins depends on the machine's load. The packages generators and engine
+			// test that with an injected clock.
 			if early := time.Duration(starts[phase][0]) - began[of][phase]; early > most {
 				s.t.Errorf("phase %d: load generator %d began %v before the common start, but its clock is at most %v ahead", phase, of+1, early, most)
 			}

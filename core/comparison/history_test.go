@@ -307,6 +307,8 @@ func historyNoises() map[string]func() func(*rand.Rand, int, int) float64 {
 func TestConstantHistoriesRarelyListAChange(t *testing.T) {
 	testenv.Slow(t)
 	testenv.WithoutRace(t)
+	// These models often put a newest result beyond the threshold, which is rightly inconclusive.
+	extraInconclusive := map[string]int{"heavy tails": 25, "outliers": 55, "shared by all series": 25}
 	shapes := []nightly{{nights: 8}, {nights: 24, repeats: 2}}
 	for name, noise := range historyNoises() {
 		for _, n := range shapes {
@@ -322,8 +324,32 @@ func TestConstantHistoriesRarelyListAChange(t *testing.T) {
 				}
 			}
 			t.Logf("%s, %d nights of %d repeats: %d of 100 list a change, %d fail, %d are inconclusive", name, n.nights, max(1, n.repeats), listed, failed, inconclusive)
-			if listed > 5 || failed > 5 {
+			if listed > 5 || failed > 5 || failed+inconclusive > 5+extraInconclusive[name] {
 				t.Errorf("%s, %d nights: too many false alarms", name, n.nights)
+			}
+		}
+	}
+}
+
+// A gate that called every history inconclusive would have no false alarms either. With noise of
+// about 2 %, a healthy history must pass a threshold of 20 %.
+func TestQuietConstantHistoriesPass(t *testing.T) {
+	testenv.Slow(t)
+	testenv.WithoutRace(t)
+	for name, newNoise := range historyNoises() {
+		for _, n := range []nightly{{nights: 8, series: 18}, {nights: 24, repeats: 2, series: 18}} {
+			passed := 0
+			for seed := range uint64(100) {
+				noise := newNoise()
+				n.seed = seed
+				n.noise = func(rng *rand.Rand, night, series int) float64 { return noise(rng, night, series) / 5 }
+				if n.history(t, "p99>+20%").Verdict.Status == comparison.StatusPass {
+					passed++
+				}
+			}
+			t.Logf("%s, %d nights: %d of 100 pass", name, n.nights, passed)
+			if passed < 95 {
+				t.Errorf("%s, %d nights: too few healthy histories pass", name, n.nights)
 			}
 		}
 	}

@@ -247,12 +247,12 @@ func (e *engine) watchWithOthers(ctx context.Context, stage int) error {
 // onTheMoment sleeps until the start time that benchctl has set for a stage. It returns
 // immediately if there is only one load generator. Call the returned function when the
 // stage is over, and say whether it ended because the threads had recovered from its faults.
-func (e *engine) onTheMoment(ctx context.Context, stage int, stop *atomic.Bool) (over func(at time.Duration, recovered bool)) {
+func (e *engine) onTheMoment(ctx context.Context, stage int, stop *atomic.Bool, sleepUntil func(time.Duration)) (over func(at time.Duration, recovered bool)) {
 	if e.Lead == nil {
 		return func(time.Duration, bool) {}
 	}
 	for time.Since(e.zero) < e.began {
-		e.starter.sleepUntil(e.began)
+		sleepUntil(e.began)
 	}
 	began := time.Since(e.zero)
 	told := e.Lead.listen(stage, stop)

@@ -77,7 +77,7 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 	warming := e.watchWarmUp(phase, encoder, func() { meeting.end(phase, &stop) })
 	stopProgress := e.progress(index)
 	defer stopProgress()
-	tell := e.onTheMoment(ctx, index, &stop)
+	tell := e.onTheMoment(ctx, index, &stop, e.starter.sleepUntil)
 	stopCompacting := e.compactDuring(ctx, phase)
 	recovered := e.endWhenRecovered(index, phase, &stop)
 	settleAllowance := e.allot(stage, func() { meeting.end(phase, &stop) })
