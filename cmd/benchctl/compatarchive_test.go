@@ -67,6 +67,33 @@ func TestCompatArchives(t *testing.T) {
 	}
 }
 
+// TestCompatArchivesSurviveADump uses the system's sqlite3, which is older than benchctl's SQLite.
+func TestCompatArchivesSurviveADump(t *testing.T) {
+	t.Parallel()
+	testenv.NeedProgram(t, testenv.SQLite, "sqlite3")
+	for _, release := range releases {
+		t.Run(release, func(t *testing.T) {
+			t.Parallel()
+			file := releaseArchive(t, release)
+			archiveOutput(t, file, "archive", "upgrade")
+			s := shell{filepath.Dir(file), os.Environ()}
+			if got := s.must(t, "sqlite3 benchctl.db 'pragma integrity_check; pragma foreign_key_check'"); got != "ok\n" {
+				t.Errorf("integrity check: %s", got)
+			}
+			s.must(t, "sqlite3 benchctl.db .dump | sqlite3 -bail copy.db")
+			restored := filepath.Join(filepath.Dir(file), "copy.db")
+			var want releaseReadings
+			decodeExact(t, releaseFile(t, release, "expected.json"), &want)
+			want.check(t, restored)
+
+			archiveOutput(t, restored, "import", "--published", "zookeeper-vs-etcd")
+			if got := s.must(t, "sqlite3 copy.db 'pragma integrity_check; pragma journal_mode; pragma application_id'"); got != "ok\nwal\n1651401576\n" {
+				t.Errorf("after a write to the restored archive: %s", got)
+			}
+		})
+	}
+}
+
 // correctedExitCodes lists the commands whose exit code was wrong in a release. The changelog
 // lists them too.
 var correctedExitCodes = map[string]int{

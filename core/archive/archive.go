@@ -95,7 +95,7 @@ func openWriter(ctx context.Context, path string) (*Archive, error) {
 	if err != nil {
 		return nil, explain(path, "open", err)
 	}
-	reader, err := connectReaders(path, "mode=ro")
+	reader, err := connectReaders(path)
 	if err != nil {
 		return nil, errors.Join(explain(path, "open", err), writer.Close())
 	}
@@ -146,12 +146,12 @@ func OpenReadOnly(ctx context.Context, path string) (*Archive, error) {
 	} else if err != nil {
 		return nil, err
 	}
-	mode, alone := "mode=ro", !beside(path, "-wal")
-	if alone && !writable(filepath.Dir(path)) {
-		// No writer can exist, and SQLite cannot create its -wal and -shm files here.
-		mode += "&immutable=1"
+	alone := !beside(path, "-wal")
+	connectPool := connectReaders
+	if isGuest(resolveLinks(path)) {
+		connectPool = connectGuests
 	}
-	reader, err := connectReaders(path, mode)
+	reader, err := connectPool(path)
 	if err != nil {
 		return nil, unopened(path, err)
 	}

@@ -1,6 +1,7 @@
 package archive
 
 import (
+	"cmp"
 	"context"
 	"database/sql/driver"
 	"errors"
@@ -132,6 +133,10 @@ func (a *Archive) copyTo(ctx context.Context, path string, progress func(done, t
 	defer func() { err = errors.Join(err, source.Close()) }()
 	return source.Raw(func(from any) error {
 		return target.Raw(func(to any) error {
+			if unlocked, ok := from.(*unlockedConn); ok {
+				err := copyPages(ctx, unlocked.SQLiteConn, to.(*sqlite3.SQLiteConn), progress)
+				return cmp.Or(unlocked.checkUnchanged(), err)
+			}
 			return copyPages(ctx, from.(*sqlite3.SQLiteConn), to.(*sqlite3.SQLiteConn), progress)
 		})
 	})

@@ -37,10 +37,23 @@ func connect(path, settings string, connections int) (*sql.DB, error) {
 	return connectWith(&sqlite3.SQLiteDriver{ConnectHook: distrust}, path, settings, connections)
 }
 
-// connectReaders opens a pool of read-only connections. The connections make an older
-// schema look like the current schema.
-func connectReaders(path, settings string) (*sql.DB, error) {
-	lite := &sqlite3.SQLiteDriver{ConnectHook: func(c *sqlite3.SQLiteConn) error {
+// connectReaders opens a pool of read-only connections.
+func connectReaders(path string) (*sql.DB, error) {
+	return connectWith(readerDriver(), path, "mode=ro", readers)
+}
+
+// connectGuests is like connectReaders, but creates no side files.
+func connectGuests(path string) (*sql.DB, error) {
+	absolute, err := filepath.Abs(resolveLinks(path))
+	if err != nil {
+		return nil, err
+	}
+	return newPool(guestConnector{connector{readerDriver(), sourceName(absolute, "mode=ro")}, absolute}, readers), nil
+}
+
+// readerDriver returns a driver whose connections make an older schema look like the current schema.
+func readerDriver() *sqlite3.SQLiteDriver {
+	return &sqlite3.SQLiteDriver{ConnectHook: func(c *sqlite3.SQLiteConn) error {
 		for _, step := range []func(*sqlite3.SQLiteConn) error{distrust, showCurrent, addFunctions, confine} {
 			if err := step(c); err != nil {
 				return err
@@ -48,7 +61,6 @@ func connectReaders(path, settings string) (*sql.DB, error) {
 		}
 		return nil
 	}}
-	return connectWith(lite, path, settings, readers)
 }
 
 // connectWith opens a pool of connections. The archive's SQLite settings have these reasons:
@@ -66,18 +78,24 @@ func connectReaders(path, settings string) (*sql.DB, error) {
 //   - Readers use mode=ro, query_only and an authorizer, so user queries cannot change anything.
 //   - trusted_schema is off, so views and triggers in someone else's archive cannot call
 //     unsafe functions.
-//   - Readers use immutable in a read-only directory without a -wal file, because SQLite
-//     cannot create its shared files there.
 func connectWith(lite *sqlite3.SQLiteDriver, path, settings string, connections int) (*sql.DB, error) {
 	absolute, err := filepath.Abs(path)
 	if err != nil {
 		return nil, err
 	}
-	db := sql.OpenDB(connector{lite, fmt.Sprintf("file:%s?%s&_busy_timeout=%d&_synchronous=normal&_stmt_cache_size=32&_cache_size=-%d&_mutex=no", // database/sql already serializes each connection
-		(&url.URL{Path: absolute}).EscapedPath(), settings, busyTimeout.Milliseconds(), cacheKiB)})
+	return newPool(connector{lite, sourceName(absolute, settings)}, connections), nil
+}
+
+func sourceName(absolute, settings string) string {
+	return fmt.Sprintf("file:%s?%s&_busy_timeout=%d&_synchronous=normal&_stmt_cache_size=32&_cache_size=-%d&_mutex=no", // database/sql already serializes each connection
+		(&url.URL{Path: absolute}).EscapedPath(), settings, busyTimeout.Milliseconds(), cacheKiB)
+}
+
+func newPool(c driver.Connector, connections int) *sql.DB {
+	db := sql.OpenDB(c)
 	db.SetMaxOpenConns(connections)
 	db.SetMaxIdleConns(connections)
-	return db, nil
+	return db
 }
 
 // addition describes the changes in one schema version. It defines each new column as an

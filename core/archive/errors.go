@@ -180,7 +180,7 @@ func checkWritable(path string) error {
 	case !writable(path):
 		return hint.With(hint.WritableArchive, archiveErrorf(ErrReadOnly, "archive %s is read-only", path))
 	}
-	return nil
+	return checkSideFiles(resolveLinks(path))
 }
 
 // checkFile returns an error if path is inaccessible or is a directory.

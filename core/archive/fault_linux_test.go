@@ -93,7 +93,7 @@ func TestOpenErrors(t *testing.T) {
 			"PATH is not a benchctl archive: it is not an SQLite database"},
 		{"another program's", func(t *testing.T) string { return changed(t, "pragma application_id = 17") }, Open, ErrNotArchive,
 			"PATH is not a benchctl archive: it is the database of another program"},
-		{"another program's, to read", func(t *testing.T) string { return changed(t, "pragma application_id = 0") }, OpenReadOnly, ErrNotArchive,
+		{"another program's, to read", func(t *testing.T) string { return changed(t, "pragma application_id = 0; drop table thread_seconds") }, OpenReadOnly, ErrNotArchive,
 			"PATH is not a benchctl archive: it is the database of another program"},
 		{"directory", func(t *testing.T) string { return t.TempDir() }, Open, ErrNotArchive,
 			"PATH is not a benchctl archive: it is a directory"},

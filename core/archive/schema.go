@@ -53,7 +53,13 @@ func prepare(ctx context.Context, path string) (from int64, err error) {
 	}
 	defer func() { err = errors.Join(err, db.Close()) }()
 	from, err = identify(ctx, path, db)
-	if err != nil || from == Schema {
+	if err != nil {
+		return from, err
+	}
+	// A restored dump has neither the application id nor the journal mode.
+	var application int64
+	err = db.QueryRowContext(ctx, "pragma application_id").Scan(&application)
+	if err != nil || from == Schema && application == applicationID {
 		return from, err
 	}
 	return from, migrate(ctx, path, db)
@@ -62,17 +68,19 @@ func prepare(ctx context.Context, path string) (from int64, err error) {
 // identify returns the schema version of a database: 0 if it is empty.
 func identify(ctx context.Context, path string, db *sql.DB) (int64, error) {
 	var application, tables, versioned int64
+	var recognized bool // by its tables, because a dump omits the application id
 	err := db.QueryRowContext(ctx, `
 		select (select application_id from pragma_application_id),
 		       (select count(*) from sqlite_schema where name not in ('goose_db_version', 'sqlite_sequence')),
-		       (select count(*) from sqlite_schema where name = 'goose_db_version')`).
-		Scan(&application, &tables, &versioned)
+		       (select count(*) from sqlite_schema where name = 'goose_db_version'),
+		       (select count(*) = 4 from sqlite_schema where name in ('runs', 'chunks', 'thread_seconds', 'node_seconds'))`).
+		Scan(&application, &tables, &versioned, &recognized)
 	switch {
 	case err != nil:
 		return 0, err
 	case application == 0 && tables == 0:
 		return 0, nil
-	case application != applicationID || versioned == 0:
+	case versioned == 0, application == 0 && !recognized, application != 0 && application != applicationID:
 		return 0, hint.With(hint.OtherArchive, archiveErrorf(ErrNotArchive, "%s is not a benchctl archive: it is the database of another program", path))
 	}
 	version, err := appliedSchema(ctx, db)
@@ -198,8 +206,11 @@ func applyMigrations(ctx context.Context, tx *sql.Tx) error {
 			return err
 		}
 	}
+	if _, err := tx.ExecContext(ctx, fmt.Sprint("pragma application_id = ", applicationID)); err != nil {
+		return err
+	}
 	from, err := appliedSchema(ctx, tx)
-	if err != nil || from >= Schema { // another process has migrated the archive
+	if err != nil || from >= Schema { // a restored dump, or another process has migrated the archive
 		return err
 	}
 	saved, err := saveUserObjects(ctx, tx, from)

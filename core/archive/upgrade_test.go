@@ -25,7 +25,7 @@ import (
 // ofSchema returns the path of an archive with an older schema. The archives for schemas 3
 // to 10 were written by real builds. Each has complete runs of two stores, an interrupted
 // run, and a run that failed or lost its node. The archive for schema 11 is the schema 10
-// archive after a real build upgraded it. The archives for schemas 12 to 16 are
+// archive after a real build upgraded it. The archives for schemas 12 and later are
 // their predecessors with one migration applied. The archive for schema 3 also has a run whose process
 // was killed.
 func ofSchema(t *testing.T, version int64) string {

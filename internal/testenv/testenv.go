@@ -41,6 +41,7 @@ const (
 	Chromium   Requirement = "chromium"
 	Python     Requirement = "python"
 	DuckDB     Requirement = "duckdb"
+	SQLite     Requirement = "sqlite3"
 	Kubernetes Requirement = "kubernetes"
 
 	// Time is needed by tests that would make the short tier slow.
@@ -75,6 +76,7 @@ var remedies = map[Requirement]string{
 	Chromium:   "apt-get install chromium",
 	Python:     "apt-get install python3 python3-prometheus-client",
 	DuckDB:     "put duckdb on PATH, from duckdb.org or conda-forge",
+	SQLite:     "apt-get install sqlite3",
 	Time:       "too slow for the short tier; needs nothing else",
 	FullBuild:  "not compiled for the short tier; may have other requirements",
 	Kubernetes: "run as root with the programs listed in .ci/kubernetes",
