@@ -106,6 +106,16 @@ func (l *HistoryLine) sinceAcceptance(points []int) (_ []int, accepted int) {
 	return points, 0
 }
 
+// lastAccepted returns the newest point at which the line's level was accepted, or 0.
+func (l *HistoryLine) lastAccepted() int {
+	for _, a := range slices.Backward(l.Series.Acceptances) {
+		if l.acceptedBy(a) {
+			return a.At
+		}
+	}
+	return 0
+}
+
 // proposal returns an acceptance of the newest point of a series.
 func (s *HistorySeries) proposal(subject string) HistoryAcceptance {
 	last := len(s.Points) - 1

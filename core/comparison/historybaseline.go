@@ -40,6 +40,8 @@ func (l *HistoryLine) divideBy(baseline *HistoryLine) {
 		}
 	}
 	l.baseline, l.analysis.Values, l.analysis.Relative, baseline.analysis.Fixed = baseline, values, true, true
+	joined, _ := l.Series.analysis.PointAt(baseline.Series.Points[0].Time)
+	l.analysis.Unpaired = l.Values[:joined]
 	l.analysis.WhyInvalid = func(int) string { return "" } // interference, the usual reason, cancels
 }
 

@@ -50,6 +50,9 @@ func readNights(t *testing.T, name string) (all []comparisontest.Record) {
 			Run: int64(i + 1), Experiment: int64(started.YearDay()), Position: i, Started: started, Store: text("store"), StoreVersion: text("store_version"), Nodes: 3, Threads: 10,
 			Phase: "load", Op: "set", Ops: int64(number("ops")), Errors: int64(number("errors")), Throughput: number("throughput"), P50: time.Millisecond, P99: time.Duration(number("p99_ns")),
 		})
+		if setup := text("label.setup"); setup != "" {
+			all[i].Labels = map[string]string{"setup": setup}
+		}
 	}
 	return all
 }
@@ -69,6 +72,7 @@ func TestHistoryCasesNightByNight(t *testing.T) {
 		"drift-1":             {45, 62, comparison.StatusRegression, "drifted", 1, 1},
 		"drift-with-upgrades": {18, 36, comparison.StatusRegression, "drifted", 1, 1},
 		"old-spike-newest-2":  {32, 32, comparison.StatusNotJudged, "in 2 results since 31 Jan 2026", 0, 0},
+		"paired-new-baseline": {22, 22, comparison.StatusRegression, "3.5.0 to 3.5.1", 1, 0},
 		"absent-3":            {31, 31, comparison.StatusNotJudged, "missing from the newest job", 0, 0},
 		"errors-1":            {31, 31, comparison.StatusNotJudged, "23.1 % of its operations failed", 0, 0},
 	} {
@@ -143,7 +147,7 @@ func TestHistoryGateChoosesItsSeriesAndReference(t *testing.T) {
 		want  comparison.Status
 	}{
 		"a short lucky stretch":        {during(15, 21, 0.6), pass},
-		"a lucky start":                {during(0, 4, 0.6), pass},
+		"a lucky start":                {during(0, 4, 0.6), comparison.StatusInconclusive},
 		"an improvement that was lost": {during(15, 30, 0.6), regression},
 		"a partial fix":                {func(n int, r *run) { during(15, 40, 1.5)(n, r); during(15, 25, 2)(n, r) }, regression},
 		"every third night":            {scale(func(n int) float64 { return 1 + 2*float64(min(n/16, 1)*(n%3/2)) }), regression},

@@ -39,21 +39,26 @@ func (t lineTest) change(s history.Standing) float64 {
 // lineStanding is the standing of a line after the replay of some points.
 type lineStanding struct {
 	history.Standing
-	points     []int
-	confounded bool // see historyGate.acrossBreak
+	points      []int
+	acceptable  bool   // an acceptance would settle the doubt about the line
+	description string // replaces that of the Standing
 }
 
 // evidence collects what is known about a line.
 func (g *historyGate) evidence(t lineTest, level float64) (e gate.Evidence, s lineStanding) {
+	if t.dormant {
+		return g.dormantEvidence(t)
+	}
 	l, start := t.line, t.line.Series.lastBreak()
-	points, accepted := l.sinceAcceptance(slices.DeleteFunc(l.Series.analysis.ComparablePoints(), func(at int) bool { return math.IsNaN(l.analysis.Values[at]) }))
+	points, accepted := l.sinceAcceptance(l.analysis.Known(len(l.Values) - 1))
 	if accepted > 0 {
 		start = max(start, points[0])
 	}
 	e, s.points = g.newestEvidence(t, start), points
 	if accepted == 0 && len(points) < stats.FewestForChanges {
-		e.TooFew = fmt.Sprintf("too few results%s: %d of %d needed", nameIf(start > 0, " on this machine and workload version"), len(points), stats.FewestForChanges)
+		e.TooFew = fmt.Sprintf("too few results%s: %d of %d needed", nameIf(start > 0, " on this machine and workload version"+nameIf(l.baseline != nil, ", and with this baseline")), len(points), stats.FewestForChanges)
 		e.Unlike = g.unlike(l, s.Standing)
+		g.carry(t, &e, &s)
 		return e, s
 	}
 	s.Standing = l.analysis.Stand(points, accepted, t.threshold.limit())
@@ -62,16 +67,19 @@ func (g *historyGate) evidence(t lineTest, level float64) (e gate.Evidence, s li
 		e.Confounder = generatorLimitOf(runsOf(slices.Concat(l.rows[s.Newest.First:]...)), l.Metric, l.Part)
 		return e, s
 	}
+	carried := g.carry(t, &e, &s)
+	if carried {
+		return e, s
+	}
 	if s.Alarm == history.Streak {
 		e.Unsettled = fmt.Sprintf("it %s; a level needs %d results that are clearly beyond it", g.analysis.DescribeStanding(l.analysis, s.Standing, points), history.FewestInLevel)
 	}
 	if s.Fixed > 0 && s.Fixed >= len(l.Values)-history.MostCompared {
 		g.notes = append(g.notes, fmt.Sprintf("the regression of %s was fixed on %s", g.resultOf(l), g.Date(l.Series.Points[s.Fixed].Time)))
 	}
-	if accepted == 0 && points[0] >= start {
-		e.Confounder = gate.Obstacle{Reason: g.acrossBreak(t, start, level), Remedy: "compare both versions in one experiment, or accept the level"}
-		s.confounded = e.Confounder.Reason != ""
-	}
+	e.Confounder = gate.Obstacle{Reason: g.acrossBreaks(t, points, level), Remedy: remedyForConfounded}
+	s.acceptable = e.Confounder.Reason != ""
+	g.doubt(t, &e, &s)
 	return e, s
 }
 
@@ -160,8 +168,8 @@ func (t lineTest) pool(start int) []gate.Pooled {
 	return pooled
 }
 
-// acrossBreak handles a line that got worse when the machine or the workload last changed. That is
-// not the store's regression, unless its version changed too, which leaves the question open.
+// acrossBreak handles a line that got worse when the conditions changed. That is not the store's
+// regression, unless its version changed too or its baseline was spared, which leaves the question open.
 func (g *historyGate) acrossBreak(t lineTest, start int, level float64) string {
 	l := t.line
 	i, shifted := l.analysis.Find(start)
@@ -172,6 +180,11 @@ func (g *historyGate) acrossBreak(t lineTest, start int, level float64) string {
 	if slices.ContainsFunc(events, func(e history.Event) bool { return e.Kind == history.EventVersion && !e.Routine }) {
 		return fmt.Sprintf("the level is beyond the threshold since %s, %s, and these causes cannot be told apart", date, history.CauseOf(events))
 	}
-	g.notes = append(g.notes, fmt.Sprintf("the gate covers only the results since %s, %s", date, history.CauseOf(events[:1])))
+	if t.worsenedItself(l.analysis.Shifts[i]) {
+		return fmt.Sprintf("the level and its ratio to the baseline are both beyond the threshold since %s, %s", date, history.CauseOf(events))
+	}
+	if start == l.Series.lastBreak() {
+		g.notes = append(g.notes, fmt.Sprintf("the gate covers only the results since %s, %s", date, history.CauseOf(events[:1])))
+	}
 	return ""
 }

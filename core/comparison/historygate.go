@@ -19,9 +19,10 @@ import (
 // historyGate chooses the lines and runs that thresholds apply to, and reports the decisions on them.
 type historyGate struct {
 	*History
-	criteria Criteria
-	current  []*HistorySeries // the series of the newest job
-	regular  bool             // some series has enough results to be a regular one
+	criteria      Criteria
+	current       []*HistorySeries // the series of the newest job
+	otherMachines []*HistorySeries // the same configurations on other machines
+	regular       bool             // some series has enough results to be a regular one
 	// settled is the latest time after which some series has a whole level of results.
 	settled  time.Time
 	newest   map[int64]*Run // the newest runs, with the warnings computed for them
@@ -50,6 +51,7 @@ func newHistoryGate(h *History, k Criteria) *historyGate {
 			h.Absent = append(h.Absent, s.proposal(h.nameOf(s)))
 			g.absences = append(g.absences, fmt.Sprintf("%s is missing from the newest job, and was last measured on %s", h.nameOf(s), h.Date(s.Points[len(s.Points)-1].Time)))
 		case roles[i] == history.OtherMachine:
+			g.otherMachines = append(g.otherMachines, s)
 			why = "the newest job ran on another machine"
 		default:
 			why = fmt.Sprintf("they have fewer than %d results", stats.FewestForChanges)
@@ -125,6 +127,12 @@ func (s *HistorySeries) admits(r *Run) bool {
 type lineTest struct {
 	line      *HistoryLine
 	threshold Threshold
+	dormant   bool // see historyGate.dormantTests
+}
+
+// gated reports whether the line is no baseline, and the current version of the workload has its part.
+func (l *HistoryLine) gated() bool {
+	return !l.analysis.Fixed && slices.ContainsFunc(l.rows[l.Series.lastBreak():], func(rows []*Row) bool { return len(rows) > 0 })
 }
 
 // tests returns the tests of all thresholds, and the thresholds that name no line.
@@ -132,21 +140,19 @@ func (g *historyGate) tests() (tests []lineTest, idle []Threshold) {
 	named := map[Threshold]bool{}
 	for _, s := range g.current {
 		for _, l := range s.Lines {
-			if !slices.ContainsFunc(l.rows[s.lastBreak():], func(rows []*Row) bool { return len(rows) > 0 }) {
-				continue // only an earlier version of the workload has this part
-			}
-			if l.analysis.Fixed {
+			if !l.gated() {
 				continue
 			}
 			implied := l.Metric.Name == errorRate && slices.ContainsFunc(l.rows[max(0, len(l.rows)-history.FewestInLevel):], anyFailed)
 			for _, t := range g.criteria.Thresholds {
 				if t.metric == l.Metric.Name && t.covers(l.Part) {
-					tests, named[t] = append(tests, lineTest{l, t}), true
+					tests = append(tests, lineTest{line: l, threshold: t})
+					named[t] = true
 					implied = implied && math.Signbit(t.share)
 				}
 			}
 			if implied {
-				tests = append(tests, lineTest{l, defaultErrorRate})
+				tests = append(tests, lineTest{line: l, threshold: defaultErrorRate})
 			}
 		}
 	}
@@ -185,11 +191,11 @@ func (g *historyGate) verdict(newest *Comparison, corrupt []corruptRun) *FinalVe
 	tally, unjudged := h.Attempts.tally(), map[string][]string{}
 	tally.FailOnInconclusive = g.criteria.FailOnInconclusive
 	var reasons []string
-	for _, t := range tests {
+	for _, t := range slices.Concat(tests, g.dormantTests()) {
 		evidence, standing := g.evidence(t, level)
 		d := gate.Judge(evidence)
 		tally.Results = append(tally.Results, d)
-		if d.Rule == gate.BeyondLimit || d.Rule == gate.UnsettledAlarm || standing.confounded {
+		if len(standing.points) > 0 && (d.Rule == gate.BeyondLimit || d.Rule == gate.UnsettledAlarm || standing.acceptable) {
 			h.propose(t.line, standing.ToAccept, standing.points[len(standing.points)-1])
 		}
 		switch d.Status {
@@ -273,5 +279,8 @@ func (h *History) resultOf(l *HistoryLine) string {
 
 // describe compares a gated result with its reference level.
 func (g *historyGate) describe(t lineTest, s lineStanding) string {
-	return fmt.Sprintf("%s %s (%s)", g.resultOf(t.line), g.analysis.DescribeStanding(t.line.analysis, s.Standing, s.points), t.threshold)
+	if s.description == "" {
+		s.description = g.analysis.DescribeStanding(t.line.analysis, s.Standing, s.points)
+	}
+	return fmt.Sprintf("%s %s (%s)", g.resultOf(t.line), s.description, t.threshold)
 }

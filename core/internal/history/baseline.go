@@ -13,20 +13,26 @@ const BaselineKey = "baseline"
 
 // FindBaselines sets the baseline of each series of one workload that is measured together with
 // one. That is the setup named "baseline" or, in paired runs, the only side that never changed.
+// Next to a side that changes at most points, a side that rarely changes will do too.
 func FindBaselines(all []*Series) {
 	for _, s := range all {
 		if !slices.Contains(s.Concurrent, setupLabel) && !s.paired() || s.namedBaseline() {
 			continue
 		}
-		var named, unchanged []*Series
+		var named, unchanged, rarelyChanged []*Series
 		for _, other := range all {
 			switch {
 			case other == s || !s.accompaniedBy(other):
-			case other.namedBaseline() && !slices.ContainsFunc(other.storeEvents(), func(e Event) bool { return e.Routine }):
+			case other.namedBaseline() && !other.changesRoutinely():
 				named = append(named, other)
-			case s.paired() && len(other.storeEvents()) == 0 && len(s.storeEvents()) > 0:
+			case s.paired() && len(other.storeEvents()) == 0 && (s.changedEarly() || s.changesRoutinely()):
 				unchanged = append(unchanged, other)
+			case s.paired() && s.changesRoutinely() && !other.changesRoutinely():
+				rarelyChanged = append(rarelyChanged, other)
 			}
+		}
+		if len(unchanged) == 0 {
+			unchanged = rarelyChanged
 		}
 		if len(named) == 1 {
 			s.Baseline = named[0]
@@ -45,6 +51,17 @@ func (s *Series) paired() bool { return s.Points[0].Runs[0].Value(selection.Pair
 
 func (s *Series) namedBaseline() bool {
 	return s.Points[len(s.Points)-1].Runs[0].Value(setupLabel) == BaselineKey
+}
+
+// changedEarly reports whether the store changed before a gate could judge it. A later first change
+// may as well be a patch of the baseline, and must not take the other side out of the gate.
+func (s *Series) changedEarly() bool {
+	events := s.storeEvents()
+	return len(events) > 0 && events[0].At < lasting
+}
+
+func (s *Series) changesRoutinely() bool {
+	return slices.ContainsFunc(s.storeEvents(), func(e Event) bool { return e.Routine })
 }
 
 // storeEvents returns the changes of the store's version and setup.

@@ -89,6 +89,7 @@ type Line struct {
 	Values   []float64 // by point; NaN if unknown
 	Current  bool      // the newest point has the part, even if its value is unknown
 	Relative bool      // the values are ratios to the series' baseline, times its median
+	Unpaired []float64 // if Relative, the values at the points before the baseline was first measured
 	Fixed    bool      // the line is the baseline of another, so its changes are the machine's
 	// WhyInvalid returns why the value at a point must not be used, or "".
 	WhyInvalid func(point int) string

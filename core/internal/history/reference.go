@@ -75,19 +75,20 @@ type replay struct {
 // The first `accepted` of them are the first reference; if there are none, at least
 // [stats.FewestForChanges] points are needed.
 func (l *Line) Stand(points []int, accepted int, limit gate.Limit) Standing {
-	r := replay{points: points, accepted: accepted > 0, limit: math.Abs(limit.Change)}
-	if !limit.Points {
-		r.limit = math.Abs(math.Log1p(max(limit.Change, -1)))
+	return l.replay(points, accepted, limit).standing()
+}
+
+func (l *Line) replay(points []int, accepted int, limit gate.Limit) *replay {
+	r := &replay{
+		points:   slices.Clip(points),
+		values:   make([]float64, len(points)),
+		scores:   make([]float64, len(points)),
+		limit:    scoreLimit(limit),
+		accepted: accepted > 0,
 	}
-	r.values, r.scores = make([]float64, len(points)), make([]float64, len(points))
 	for i, at := range points {
-		r.values[i], r.scores[i] = l.Values[at], l.Values[at]
-		if !limit.Points {
-			r.scores[i] = logarithm(r.values[i])
-		}
-		if limit.OnDecrease() {
-			r.scores[i] = -r.scores[i]
-		}
+		r.values[i] = l.Values[at]
+		r.scores[i] = score(l.Values[at], limit)
 	}
 	if accepted == 0 {
 		accepted = lasting
@@ -96,7 +97,25 @@ func (l *Line) Stand(points []int, accepted int, limit gate.Limit) Standing {
 	for n := accepted; n <= len(points); n++ {
 		r.judge(n)
 	}
-	return r.standing()
+	return r
+}
+
+// score converts a value to the scale of [replay.scores].
+func score(value float64, limit gate.Limit) float64 {
+	if !limit.Points {
+		value = logarithm(value)
+	}
+	if limit.OnDecrease() {
+		return -value
+	}
+	return value
+}
+
+func scoreLimit(limit gate.Limit) float64 {
+	if limit.Points {
+		return math.Abs(limit.Change)
+	}
+	return math.Abs(math.Log1p(max(limit.Change, -1)))
 }
 
 // logarithm is finite for zero, which is then far below every measured value.

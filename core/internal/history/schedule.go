@@ -97,10 +97,12 @@ func (h *History) Roles() (roles []Role, anyRegular bool) {
 	return roles, anyRegular
 }
 
-// ComparablePoints returns the points with the machine and workload version of the newest point.
-func (s *Series) ComparablePoints() (points []int) {
-	newest, differing, next := map[string]string{}, map[string]bool{}, len(s.Events)-1
-	for at := len(s.Points) - 1; at >= 0; at-- {
+// comparablePoints returns the points up to `last` that have its machine, workload version and baseline.
+func (s *Series) comparablePoints(last int) (points []int) {
+	newest := map[string]string{}
+	differing := map[string]bool{}
+	next := len(s.eventsIn(0, last)) - 1
+	for at := last; at >= 0; at-- {
 		if len(differing) == 0 {
 			points = append(points, at)
 		}

@@ -1,0 +1,133 @@
+package comparison
+
+import (
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/internal/gate"
+	"github.com/benchctl/benchctl/core/internal/history"
+	"github.com/benchctl/benchctl/core/stats"
+)
+
+// This file keeps a history gate from forgetting a regression when the conditions change.
+
+const remedyForConfounded = "compare both versions in one experiment, or accept the level"
+
+// carry adds an alarm from before a change of the conditions to the evidence, and reports whether
+// there is one.
+func (g *historyGate) carry(t lineTest, e *gate.Evidence, s *lineStanding) bool {
+	l := t.line
+	carried := l.analysis.Carry(l.lastAccepted(), l.sinceAcceptance, t.threshold.limit())
+	if carried == nil {
+		return false
+	}
+	cause := "when the baseline was added"
+	if events := l.Series.analysis.CausesIn(carried.At, carried.At); len(events) > 0 && events[0].Breaks() {
+		cause = history.CauseOf(events[:1])
+	}
+	date := g.Date(l.Series.Points[carried.At].Time)
+	before := g.analysis.DescribeCarried(l.analysis, carried)
+	e.Position = gate.Beyond
+	s.acceptable = true
+	s.ToAccept = min(len(s.points), max(carried.ToAccept, history.FewestInLevel))
+	s.description = fmt.Sprintf("%s, and has stayed beyond the threshold after %s, %s", before, date, cause)
+	if carried.Unchanged {
+		e.Confounder = generatorLimitOf(runsOf(l.rows[len(l.rows)-1]), l.Metric, l.Part)
+	} else {
+		e.Confounder = gate.Obstacle{Reason: fmt.Sprintf("it %s, and no fix has been measured since %s, %s", before, date, cause), Remedy: remedyForConfounded}
+	}
+	return true
+}
+
+// dormantTests returns the tests of the lines that the gate no longer covers, but that were failing
+// when it last did.
+func (g *historyGate) dormantTests() (tests []lineTest) {
+	for _, s := range slices.Concat(g.current, g.otherMachines) {
+		elsewhere := slices.Contains(g.otherMachines, s)
+		for _, l := range s.Lines {
+			if l.analysis.Fixed || !elsewhere && l.gated() {
+				continue
+			}
+			for _, threshold := range g.criteria.Thresholds {
+				t := lineTest{line: l, threshold: threshold, dormant: true}
+				if threshold.metric != l.Metric.Name || !threshold.covers(l.Part) {
+					continue
+				}
+				if e, _ := g.dormantEvidence(t); e.Position == gate.Beyond {
+					tests = append(tests, t)
+				}
+			}
+		}
+	}
+	return tests
+}
+
+// dormantEvidence has the position Beyond if the last results of a line left an alarm open.
+func (g *historyGate) dormantEvidence(t lineTest) (e gate.Evidence, s lineStanding) {
+	l := t.line
+	last := len(l.Values) - 1
+	for last > 0 && math.IsNaN(l.analysis.Values[last]) {
+		last--
+	}
+	points, accepted := l.sinceAcceptance(l.analysis.Known(last))
+	s.points = points
+	if accepted > 0 || len(points) >= stats.FewestForChanges {
+		s.Standing = l.analysis.Stand(points, accepted, t.threshold.limit())
+	}
+	if s.Alarm == history.NoAlarm {
+		g.carry(t, &e, &s)
+	} else {
+		e.Position = gate.Beyond
+		s.acceptable = true
+		e.Confounder = gate.Obstacle{
+			Reason: fmt.Sprintf("it %s; the newest job cannot show a fix", g.analysis.DescribeStanding(l.analysis, s.Standing, points)),
+			Remedy: "measure the result again under its earlier conditions, or accept the level",
+		}
+	}
+	return e, s
+}
+
+// acrossBreaks returns why a line's jump at a change of the conditions may be the store's regression,
+// or "". The points are those with the newest conditions.
+func (g *historyGate) acrossBreaks(t lineTest, points []int, level float64) string {
+	l := t.line
+	for _, at := range slices.Backward(l.Series.analysis.Breaks) {
+		if at <= l.lastAccepted() {
+			break
+		}
+		if len(points) > 0 && points[0] < at { // the conditions returned, so the results are compared directly
+			continue
+		}
+		if reason := g.acrossBreak(t, at, level); reason != "" {
+			return reason
+		}
+		points = l.analysis.Known(at - 1)
+	}
+	return ""
+}
+
+// worsenedItself reports whether a shift of the ratio to the baseline is also in the line's own values.
+func (t lineTest) worsenedItself(s *history.Shift) bool {
+	level := func(from, until int) history.Level {
+		known := slices.DeleteFunc(slices.Clone(t.line.Values[from:until]), math.IsNaN)
+		return history.Level{Value: stats.Summarize(known).Value}
+	}
+	own := history.Standing{Reference: level(s.From, s.At), Newest: level(s.At, s.Until)}
+	return t.line.baseline != nil && t.threshold.limit().ExceededBy(t.change(own))
+}
+
+// doubt keeps a line from passing while the list of changes has a lasting regression of it. That
+// happens if the level before the change was too short to become the reference.
+func (g *historyGate) doubt(t lineTest, e *gate.Evidence, s *lineStanding) {
+	l := t.line
+	shift := l.analysis.Unreversed(l.lastAccepted(), t.threshold.limit())
+	if shift == nil || s.Alarm != history.NoAlarm || e.EstimateBeyond {
+		return
+	}
+	e.Position = gate.Across
+	e.EstimateBeyond = true
+	s.Significant = true
+	s.acceptable = true
+	s.description = g.analysis.DescribeUnreversed(shift)
+}
