@@ -44,11 +44,11 @@ keys and leases of the dead ones.
 Each run keeps its keys under its own prefix, called its directory, and updates a
 heartbeat key there. It counts as dead if that key stays unchanged for 15 seconds.
 The keys of live runs are never removed, whichever machine they run on. A
-directory without a heartbeat, such as one from an earlier benchctl release, has
+directory whose heartbeat is missing, or was not written by benchctl, has
 the state unknown. It is removed only if you name it as DIRECTORY.`,
 		Example: `  benchctl clean --store etcd --endpoints etcd.example:2379
   benchctl clean --store etcd --endpoints etcd.example:2379 --remove
-  benchctl clean --store etcd --endpoints etcd.example:2379 --remove /benchctl/17-6953a1b2`,
+  benchctl clean --store etcd --endpoints etcd.example:2379 --remove /benchctl/17-6953a1b20c4e77d1`,
 		Args:              cobra.ArbitraryArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -173,7 +173,7 @@ func (a *app) printLeftovers(runs []cleanedRun, root string) error {
 		fmt.Fprintf(a.stdout, "\nTo remove the keys and leases of %s, add --remove.\n", format.Count(n, "dead run"))
 	}
 	if left[leftover.Unknown] > 0 {
-		fmt.Fprintln(a.stdout, "\nA directory in the state unknown has no heartbeat. If you are sure that a dead run wrote it, add --remove DIRECTORY.")
+		fmt.Fprintln(a.stdout, "\nA directory in the state unknown has no heartbeat from benchctl, and may belong to another application. If you are sure that a dead run wrote it, add --remove DIRECTORY.")
 	}
 	return nil
 }

@@ -8,8 +8,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -229,7 +229,7 @@ func (s *Suite) Try(ctx context.Context, name string) (result Result) {
 	defer cancel()
 	t := &trial{
 		plugin: s.subject.Plugin, claims: s.claims, ctx: ctx,
-		prefix: fmt.Sprintf("%s/check-%s-%s", s.subject.Setup.Root(), strconv.FormatInt(began.UnixNano(), 36), c.name),
+		prefix: fmt.Sprintf("%s/check-%012x-%s", s.subject.Setup.Root(), rand.Uint64N(1<<48), c.name),
 	}
 	defer func() {
 		result.Took = time.Since(began)

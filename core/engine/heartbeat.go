@@ -3,11 +3,11 @@ package engine
 import (
 	"context"
 	"errors"
-	"strconv"
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/internal/beat"
 )
 
 var errKeysRemoved = errors.New("the run's keys were removed from the cluster while it was in progress")
@@ -17,6 +17,7 @@ var errKeysRemoved = errors.New("the run's keys were removed from the cluster wh
 type heartbeat struct {
 	store   driver.Store
 	session driver.Session
+	prefix  string
 	key     []byte
 	created bool
 	beats   int64
@@ -25,7 +26,7 @@ type heartbeat struct {
 // startHeartbeat writes the first beat. The returned function writes the others until `done` is
 // closed.
 func (e *engine) startHeartbeat(ctx context.Context, done <-chan struct{}, store driver.Store) (keep func()) {
-	h := &heartbeat{store: store, key: []byte(e.KeyPrefix + protocol.HeartbeatKey)}
+	h := &heartbeat{store: store, prefix: e.KeyPrefix, key: []byte(e.KeyPrefix + protocol.HeartbeatKey)}
 	h.beat(ctx)
 	return func() {
 		for {
@@ -54,7 +55,7 @@ func (h *heartbeat) beat(ctx context.Context) (removed bool) {
 		h.session = session
 	}
 	h.beats++
-	value := strconv.AppendInt(nil, h.beats, 10)
+	value := beat.Value(h.prefix, h.beats)
 	if h.created {
 		return errors.Is(h.session.Set(ctx, h.key, value), driver.ErrNotFound)
 	}

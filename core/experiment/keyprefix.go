@@ -2,6 +2,7 @@ package experiment
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"regexp"
 	"strings"
 	"time"
@@ -68,11 +69,12 @@ func (t Terms) checkKeyPrefix(runs []Run) error {
 }
 
 // keyPrefix returns the prefix of a run's keys. On an external cluster the prefix includes
-// the current time, because a run with the same number in another archive may have left
-// keys on that cluster.
+// the current time and a random number, because runs of other archives have the same numbers
+// and may start in the same second. Plugins of earlier releases recognize only hexadecimal
+// digits after the hyphen.
 func keyPrefix(setup driver.Setup, run int64) string {
 	if setup.External {
-		return fmt.Sprintf("%s/%d-%x", setup.Root(), run, time.Now().Unix())
+		return fmt.Sprintf("%s/%d-%08x%08x", setup.Root(), run, time.Now().Unix(), rand.Uint32())
 	}
 	return fmt.Sprintf("%s/%d", setup.Root(), run)
 }

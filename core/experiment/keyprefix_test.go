@@ -5,6 +5,7 @@ import (
 	"math"
 	"strings"
 	"testing"
+	"testing/synctest"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
@@ -24,6 +25,19 @@ func TestParseKeyPrefix(t *testing.T) {
 			t.Errorf("ParseKeyPrefix(%q) = %q, %v; want %q", text, got, err, want)
 		}
 	}
+}
+
+func TestSimultaneousRunsHaveTheirOwnDirectories(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) { // the clock does not advance
+		setup := driver.Setup{External: true}
+		first, second := keyPrefix(setup, 1), keyPrefix(setup, 1)
+		if first == second {
+			t.Errorf("both runs use %s", first)
+		}
+		if got, _ := setup.RunPrefix(first + "/k/1"); got != first {
+			t.Errorf("the directory %s is recognized as %q", first, got)
+		}
+	})
 }
 
 func TestKeysFitBelowTheLongestPrefix(t *testing.T) {

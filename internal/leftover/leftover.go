@@ -1,5 +1,5 @@
 // Package leftover finds the keys that runs have left on an existing cluster, and tells dead runs
-// from live ones by their heartbeat. It needs no archive, and compares no clocks.
+// from live ones by their heartbeat. It needs no archive and no synchronized clocks.
 package leftover
 
 import (
@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/client"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/internal/beat"
 )
 
 // Silence is how long a heartbeat must stay unchanged before its run counts as dead.
@@ -26,7 +27,7 @@ type State string
 const (
 	Live    State = "live"
 	Dead    State = "dead"
-	Unknown State = "unknown" // there is no heartbeat, so the keys may not even be benchctl's
+	Unknown State = "unknown" // there is no valid heartbeat, so the keys may not even be benchctl's
 )
 
 // Run is the directory of one run.
@@ -81,16 +82,17 @@ func List(ctx context.Context, from Reader, setup driver.Setup) ([]Run, error) {
 }
 
 // Watch sets the state of each run that has a heartbeat. That takes [Silence] if any is dead. A
-// heartbeat that disappears belongs to a live run, which is removing its keys.
+// heartbeat that disappears belongs to a live run, which is removing its keys. A value that
+// benchctl did not write can show that a directory is in use, but never that it is dead.
 func Watch(ctx context.Context, from Reader, runs []Run) error {
 	silent := map[*Run]string{}
 	for i := range runs {
-		beat, found, err := heartbeat(ctx, from, runs[i])
+		value, found, err := heartbeat(ctx, from, runs[i])
 		if err != nil {
 			return err
 		}
 		if found {
-			silent[&runs[i]] = beat
+			silent[&runs[i]] = value
 		}
 	}
 	for waited := time.Duration(0); len(silent) > 0 && waited < Silence; waited += time.Second {
@@ -100,23 +102,25 @@ func Watch(ctx context.Context, from Reader, runs []Run) error {
 		case <-time.After(time.Second):
 		}
 		for run, first := range silent {
-			beat, found, err := heartbeat(ctx, from, *run)
+			value, found, err := heartbeat(ctx, from, *run)
 			if err != nil {
 				return err
 			}
-			if !found || beat != first {
+			if !found || value != first {
 				run.State = Live
 				delete(silent, run)
 			}
 		}
 	}
-	for run := range silent {
-		run.State = Dead
+	for run, value := range silent {
+		if beat.Valid(run.Prefix, value, time.Now()) {
+			run.State = Dead
+		}
 	}
 	return nil
 }
 
-func heartbeat(ctx context.Context, from Reader, run Run) (beat string, found bool, err error) {
+func heartbeat(ctx context.Context, from Reader, run Run) (_ string, found bool, err error) {
 	value, err := from.Get(ctx, []byte(run.Prefix+protocol.HeartbeatKey))
 	if err != nil && !errors.Is(err, driver.ErrNotFound) {
 		return "", false, fmt.Errorf("read the heartbeat of %s: %w", run.Prefix, err)
