@@ -237,12 +237,14 @@ func TestLiveClientsWithPasswords(t *testing.T) {
 func TestZooKeeperThatRequiresSASL(t *testing.T) {
 	t.Parallel()
 	c := defaultZooKeeper.start(t, "sessionRequireClientSASLAuth=true", "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider")
-	expectMentions(t, c.exits(exitFailed, "run", "--dry-run").stderr.String(), "requires SASL", "zookeeper.credentials")
-
-	// The remedy works.
-	c = defaultZooKeeper.start(t, "enforce.auth.enabled=true", "enforce.auth.schemes=sasl,digest", "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider")
-	credentials := (&usersEtcd{t: t}).file("credentials", "bench:password")
-	c.exits(exitDone, strings.Fields("run --threads 1 --option zookeeper.credentials="+credentials+briefly)...).expectResult()
+	message := c.exits(exitFailed, "run", "--dry-run").stderr.String()
+	expectMentions(t, message, "requires SASL", "does not support")
+	// The digest scheme accepts any password, so advice to allow it would let everyone log in.
+	for _, setting := range []string{"digest", "sessionRequireClientSASLAuth", "enforce.auth"} {
+		if strings.Contains(message, setting) {
+			t.Errorf("the advice names %s: %s", setting, message)
+		}
+	}
 }
 
 func TestAnotherStoreAtAUnixSocket(t *testing.T) {

@@ -162,7 +162,7 @@ func TestCheckReportsMissingRequirement(t *testing.T) {
 	ids := []syscall.SysProcIDMap{{ContainerID: 0, HostID: 0, Size: 1}, {ContainerID: 1, HostID: 65534, Size: 1}}
 	cmd.SysProcAttr = &syscall.SysProcAttr{Cloneflags: syscall.CLONE_NEWUSER, UidMappings: ids, GidMappings: ids, GidMappingsEnableSetgroups: true}
 	out, err := cmd.CombinedOutput()
-	const want = "true create a virtual network: virtual hosts need root or user namespaces, which are disabled on this machine: as root, run sysctl user.max_user_namespaces=10000\n"
+	const want = "true create a virtual network: virtual hosts need root or user namespaces, which are disabled on this machine: on a disposable test machine only, lift that protection for all users with sysctl user.max_user_namespaces=10000\n"
 	if err != nil || string(out) != want {
 		t.Errorf("%v: %s", err, out)
 	}

@@ -40,16 +40,19 @@ var settings = []struct{ name, refuses, permits string }{
 	{"user.max_net_namespaces", "0", "10000"},
 }
 
+const containerAdvice = "use a disposable test machine; a container there needs --privileged, which gives it control of its host"
+
 // permit returns advice on getting permission to create namespaces.
 func permit() string {
 	if mayMakeNamespaces() {
-		return "this environment does not allow namespaces, even for root: start the container with --privileged"
+		return "this environment does not allow namespaces, even for root: " + containerAdvice
 	}
 	for _, s := range settings {
 		value, err := os.ReadFile("/proc/sys/" + strings.ReplaceAll(s.name, ".", "/"))
 		if err == nil && strings.TrimSpace(string(value)) == s.refuses {
-			return "virtual hosts need root or user namespaces, which are disabled on this machine: as root, run sysctl " + s.name + "=" + s.permits
+			return "virtual hosts need root or user namespaces, which are disabled on this machine: " +
+				"on a disposable test machine only, lift that protection for all users with sysctl " + s.name + "=" + s.permits
 		}
 	}
-	return "virtual hosts need root or user namespaces, which are disabled on this machine: in a container, start it with --privileged"
+	return "virtual hosts need root or user namespaces, which are disabled on this machine: " + containerAdvice
 }

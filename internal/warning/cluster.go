@@ -126,7 +126,7 @@ var (
 		Template: "the cluster did not report its members[ ({detail})], so its size is assumed from {endpoints}",
 		Meaning:  "The driver could not ask an existing cluster for its members.",
 		Effect:   "The node count is wrong if an endpoint is a proxy, or a member has no endpoint.",
-		Remedy:   "Grant the permission to list the members, or give one endpoint for each member.",
+		Remedy:   "Give one endpoint for each member, or grant only benchctl's user read access to the list of members.",
 	})
 	MembersWithoutEndpoint = define(Kind{
 		Code: "members-without-endpoint", Scope: run, Severity: note,

@@ -46,7 +46,7 @@ func simplify(err error) error {
 	case strings.Contains(text, "x509:"), strings.Contains(text, "tls: "):
 		return driver.Refused(fmt.Errorf("%s: %s", text, clustertls.Advice(name, text)))
 	case strings.Contains(text, "authentication handshake failed") && closedByPeer(text):
-		return driver.Refused(errors.New("the server closed the connection during the TLS handshake: if it does not use TLS, use http:// and omit the etcd.tls-* options"))
+		return driver.Refused(errors.New("the server closed the connection during the TLS handshake: if it does not use TLS, use http:// and omit the etcd.tls-* options; without TLS, a password is sent in clear text"))
 	case status.Code(err) == codes.Unimplemented, strings.Contains(text, "http2: frame too large"), strings.Contains(text, "unexpected HTTP status code"):
 		return driver.Refused(fmt.Errorf("the server does not speak etcd's gRPC API (%s): use the client port of an etcd server", text))
 	case closedByPeer(text):

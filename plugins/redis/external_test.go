@@ -69,7 +69,7 @@ func TestTLSAndPassword(t *testing.T) {
 		t.Error(err)
 	}
 	drivertest.CheckMetrics(t, Driver(), &drivertest.Deployment{Cluster: deployed.Cluster, Setup: setup})
-	if _, err := s.Watch(t.Context(), []byte("/a/")); err == nil || !strings.Contains(err.Error(), "set its notify-keyspace-events to K$gxen") {
+	if _, err := s.Watch(t.Context(), []byte("/a/")); err == nil || !strings.Contains(err.Error(), "add K$gxen to its notify-keyspace-events") {
 		t.Errorf("watch without keyspace notifications: %v", err)
 	}
 }

@@ -106,12 +106,12 @@ func TestMissingPermissionsAndNotifications(t *testing.T) {
 		lacks         driver.Capability
 		want          string
 	}{
-		{"~* &* +@all", "K$gxe", driver.CapabilityAwait, "set its notify-keyspace-events to " + events},
-		{"~* &* +@all", "Kgxen", driver.CapabilityWatch, "set its notify-keyspace-events to " + events},
+		{"~* &* +@all", "K$gxe", driver.CapabilityAwait, "add " + events + " to its notify-keyspace-events"},
+		{"~* &* +@all", "Kgxen", driver.CapabilityWatch, "add " + events + " to its notify-keyspace-events"},
 		{"~* +@all", events, driver.CapabilityAwait, "no watches and waits: NOPERM"},
 		{"~* &__keyspace@0__:* +@all", events, driver.CapabilityWatch, "no watches: NOPERM"},
 		{"~* &* +@all -eval", events, driver.CapabilityCreateEphemeral, "no scripts: NOPERM"},
-		{"~* &* +@all -config", "K$gxe", driver.CapabilityAwait, "set its notify-keyspace-events to " + events},
+		{"~* &* +@all -config", "K$gxe", driver.CapabilityAwait, "add " + events + " to its notify-keyspace-events"},
 		{"~/benchctl/* &* +@all", events, "", "cannot use keys below /team/bench/: NOPERM"},
 	} {
 		call(t, server, "ACL SETUSER u reset on >pw "+c.rules)

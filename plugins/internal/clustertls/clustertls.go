@@ -50,7 +50,7 @@ func ProbeFiles(setup driver.Setup) driver.Files {
 func Advice(store, failure string) string {
 	for _, wrongName := range []string{"certificate is valid for", "doesn't contain any IP SANs", "not valid for any names"} {
 		if strings.Contains(failure, wrongName) {
-			return "set the option " + store + ".tls-server-name to a name in the certificate"
+			return "if this is the server that you meant, set the option " + store + ".tls-server-name to a name in the certificate"
 		}
 	}
 	return fmt.Sprintf("see the options %[1]s.tls-ca, %[1]s.tls-cert and %[1]s.tls-key", store)
