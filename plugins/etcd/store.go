@@ -107,6 +107,8 @@ func (s *store) checkReady(ctx context.Context, index int) error {
 	case needsUser(err):
 	case err != nil:
 		return s.diagnose(ctx, index, err)
+	case resp.Leader == 0 && resp.GetHeader().GetMemberId() == 0: // a member has an ID even without a leader
+		return driver.Refused(describeEmulation(ctx, anonymous.ActiveConnection()))
 	case resp.Leader == 0:
 		return errors.New("the member has no leader")
 	}
@@ -120,6 +122,15 @@ func (s *store) checkReady(ctx context.Context, index int) error {
 		return nil
 	}
 	return s.explain(err)
+}
+
+// describeEmulation returns the error for a server that offers etcd's API but is not a Raft member.
+func describeEmulation(ctx context.Context, conn *grpc.ClientConn) error {
+	list, err := pb.NewClusterClient(conn).MemberList(ctx, &pb.MemberListRequest{})
+	if err == nil && len(list.Members) == 1 && list.Members[0].Name == "kine" {
+		return errors.New("the server is kine, not etcd: use --store kine")
+	}
+	return errors.New("the server has no member ID, so it only emulates etcd: if it is kine, use --store kine")
 }
 
 // noopWrite returns a conditional write whose condition is never true. It changes nothing,
