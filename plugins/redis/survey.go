@@ -113,7 +113,7 @@ func (s *store) inspect(ctx context.Context, endpoint string) *node {
 	if s.tls != nil { // a plaintext server treats the TLS handshake as an unfinished command, and never replies
 		defer time.AfterFunc(min(plaintextAfter, s.setup.Timeout/2), func() {
 			if answersPlaintext(ctx, endpoint) {
-				cancel(driver.Refused(errors.New("the server does not use TLS: omit the options redis.tls-ca, redis.tls-cert and redis.tls-key")))
+				cancel(driver.Refused(errors.New("the server does not use TLS: omit the options redis.tls-ca, redis.tls-cert and redis.tls-key, or use its tls-port; without TLS, a password is sent in clear text")))
 			}
 		}).Stop()
 	}
