@@ -12,6 +12,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/culprit"
 	"github.com/benchctl/benchctl/core/internal/errkind"
@@ -348,10 +349,14 @@ func (s *search) unusable(ctx context.Context, m *measurement, v values, sides [
 	if m.failure == nil {
 		return hint.With(hint.InspectRun, errors.New(text))
 	}
+	err := errkind.Errorf(m.failure, "%s", text)
 	if cause := m.failure.Error(); strings.HasSuffix(text, firstLine(cause)) {
-		return fmt.Errorf("%s%w", strings.TrimSuffix(text, firstLine(cause)), m.failure) // with the node's log and the remedy
+		err = fmt.Errorf("%s%w", strings.TrimSuffix(text, firstLine(cause)), m.failure) // with the node's log and the remedy
 	}
-	return errkind.Errorf(m.failure, "%s", text)
+	if len(hint.Of(err)) > 0 || errors.Is(err, experiment.ErrViolated) {
+		return err
+	}
+	return hint.With(hint.WorkingEnd, err)
 }
 
 // control reports whether the ends could still be measured directly after a revision's runs had

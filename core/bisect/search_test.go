@@ -28,6 +28,7 @@ type world struct {
 	noise     float64
 	broken    []int // do not build
 	crashing  []int
+	failure   error // of the runs that crash
 	rejected  []int
 	lacking   []int       // have no value for set
 	sameAs    map[int]int // the binaries
@@ -97,7 +98,7 @@ func (w *world) measure(ctx context.Context, s step) (*measurement, error) {
 	if err := w.check(ctx, s); err != nil {
 		return nil, err
 	}
-	m := measurement{experiment: int64(len(w.archive) + 1)}
+	m := measurement{experiment: int64(len(w.archive) + 1), failure: w.failure}
 	var factors []map[int]float64
 	for i, f := range []map[int]float64{w.get, w.set} {
 		if op := []string{"get", "set"}[i]; f != nil {
@@ -270,6 +271,8 @@ func TestUnjudgedResultNamesTheRemedy(t *testing.T) {
 	}{
 		"the bad end is too slow":       {world{set: slower, lacking: []int{31}}, hint.LongerRuns},
 		"it is too slow for one result": {world{get: unchanged, set: slower, lacking: []int{31}}, hint.LongerRuns},
+		"its operations time out":       {world{set: slower, crashing: []int{31}, failure: errors.New("planted failure")}, hint.WorkingEnd},
+		"its start times out":           {world{set: slower, crashing: []int{31}, failure: hint.With(hint.LongerReadyTimeout, errors.New("planted failure"))}, hint.LongerReadyTimeout},
 		"invalid runs":                  {world{set: unchanged, invalid: true}, hint.FreshBisection},
 	} {
 		r, err := c.bisect(t, Request{})

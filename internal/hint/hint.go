@@ -40,6 +40,7 @@ const (
 
 	LongerRuns
 	InspectRun
+	WorkingEnd
 	FreshBisection
 
 	// Remedies for an archive.
