@@ -31,6 +31,9 @@ type Guarantees struct {
 	SharedConnections int `json:"shared_connections,omitempty"`
 	// TLS means that the sessions' connections are encrypted.
 	TLS bool `json:"tls,omitempty"`
+	// Heap is set if the driver deploys servers with a fixed heap. It is not archived, because
+	// the setup's options determine it.
+	Heap *Heap `json:"heap,omitempty"`
 
 	// Lacks lists the session capabilities that the driver has but this setup does not
 	// support, for example because the servers are too old.
@@ -252,3 +255,14 @@ func (g *Guarantees) UnmarshalJSON(document []byte) error {
 
 // unchecked is the note that old SDKs added for external clusters.
 const unchecked = "whether the servers sync their logs is as they were started, not checked"
+
+// Heap is the memory in which each deployed server must hold all values. benchctl rejects a
+// workload that cannot fit, and names the setting if a server runs out of memory.
+type Heap struct {
+	Bytes int64 `json:"bytes"`
+	// A server also holds RecentCopies more copies of the values of its last Recent writes.
+	Recent       int     `json:"recent,omitempty"`
+	RecentCopies float64 `json:"recent_copies,omitempty"`
+	// Advice is a clause that names the setting and says how to raise it.
+	Advice string `json:"advice"`
+}

@@ -1,10 +1,13 @@
 package experiment
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
+	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/warning"
@@ -74,6 +77,25 @@ func (l *losses) noteUnresponsive(names []string) (n int, counts bool) {
 		}
 	}
 	return len(l.nodes), counts
+}
+
+// explain adds to a run's failure the first cause that a lost node has logged, and the driver's
+// advice if that cause is a full heap. Both arguments may be nil.
+func (l *losses) explain(failure error, heap *driver.Heap) error {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	i := slices.IndexFunc(l.nodes, func(e node.Event) bool { return e.Cause != "" })
+	if failure == nil || i < 0 {
+		return failure
+	}
+	lost := l.nodes[i]
+	if !strings.Contains(failure.Error(), lost.Cause) {
+		failure = fmt.Errorf("%w; %s exited: %s", failure, lost.Node, lost.Cause)
+	}
+	if heap != nil && strings.Contains(lost.Cause, "heap") {
+		failure = fmt.Errorf("%w; %s", failure, heap.Advice)
+	}
+	return failure
 }
 
 // warnings reports each lost node.

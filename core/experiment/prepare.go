@@ -154,6 +154,7 @@ func (e *execution) beginRun(ctx context.Context, experiment int64, p prepared, 
 	if err != nil {
 		return nil, err
 	}
+	p.guarantees.Heap = nil // not archived
 	guarantees, err := json.Marshal(p.guarantees)
 	if err != nil {
 		return nil, err

@@ -192,12 +192,13 @@ func (r *running) load(ctx context.Context, p prepared) error {
 	}
 	err = r.exitFailure(err, s.violations)
 	if err == nil && len(s.violations) == 0 && r.noneRuns() {
-		return fmt.Errorf("all nodes exited during the run: `benchctl show %d` prints their logs", r.writer.ID())
+		err = fmt.Errorf("all nodes exited during the run: `benchctl show %d` prints their logs", r.writer.ID())
+		return r.losses.explain(err, p.guarantees.Heap)
 	}
 	if err == nil {
 		err = s.failure()
 	}
-	return cmp.Or(err, r.archiveLimits(p, metrics))
+	return cmp.Or(r.losses.explain(err, p.guarantees.Heap), r.archiveLimits(p, metrics))
 }
 
 // startNodes starts the run's cluster unless it is already running.

@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
+	"syscall"
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
@@ -150,8 +152,15 @@ func (s *sink) Failure(phase int, f record.Failure) error {
 
 // succeeded checks that at least one operation of a phase succeeded. If no operation of a
 // measured phase succeeded, there is no result and the run fails. Steps of a rate search
-// are exempt, because the search reports such steps itself.
+// are exempt, because the search reports such steps itself. The run also fails if the load
+// generator could not open its connections.
 func (s *sink) succeeded(p load.Stage, samples int64) {
+	if slices.ContainsFunc(s.failed, lackedDescriptor) {
+		const remedy = "use fewer threads or watchers, or raise its hard limit (`ulimit -Hn`)"
+		s.warn(warning.GeneratorLimit.New(warning.Phase(p.Name), warning.String("resource", string(protocol.ResourceDescriptors)), warning.Detail(remedy)))
+		s.empty = append(s.empty, fmt.Errorf("%s, phase %s: the load generator, not the store, ran out of %s: %s", s.run, p.Name, protocol.ResourceDescriptors, remedy))
+		return
+	}
 	failed := int64(0)
 	for _, f := range s.failed {
 		failed += f.Count
@@ -168,6 +177,12 @@ func (s *sink) succeeded(p load.Stage, samples int64) {
 		text = fmt.Sprintf("%s, phase %s: %s failed and none succeeded; first error: %s", s.run, p.Name, format.Count(int(failed), "operation"), firstOf(s.failed))
 	}
 	s.empty = append(s.empty, errors.New(text))
+}
+
+// lackedDescriptor reports whether an operation failed at the limit on open files. Only the text
+// of an error crosses the plugin protocol.
+func lackedDescriptor(f record.Failure) bool {
+	return strings.Contains(f.Error, "socket: "+syscall.EMFILE.Error())
 }
 
 // firstOf returns the message of the earliest failure.

@@ -1,6 +1,7 @@
 package experiment
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -170,11 +171,12 @@ func (r *running) loadStep(ctx context.Context, p prepared) error {
 	return err
 }
 
-// lacksRoom returns why a step does not fit into the available memory or disk space, or into the
-// storage or connections of an existing cluster. It returns "" if the step fits.
+// lacksRoom returns why a step does not fit into the available memory, disk space or open files, or
+// into the storage or connections of an existing cluster. It returns "" if the step fits.
 func (r *running) lacksRoom(ctx context.Context, p prepared) string {
-	if p.tooLarge != nil {
-		return p.tooLarge.Error()
+	tooLarge := cmp.Or(p.tooLarge, r.execution.plan.CheckOpenFiles(p.run, p.deployed(), p.guarantees))
+	if tooLarge != nil {
+		return tooLarge.Error()
 	}
 	type need struct {
 		on           host.Host

@@ -1,6 +1,7 @@
 package runner
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -115,15 +116,23 @@ func (j *Job) checkPlugin(ctx context.Context, runs []experiment.Run) error {
 			return err
 		}
 		if j.Plan.Capacity != nil {
-			continue // memory and disk space are checked before each step
+			continue // this machine's limits are checked before each step
 		}
 		if err := here.checkGenerator(j.Plan.Hosts, run); err != nil {
+			return err
+		}
+		if err := j.Plan.CheckOpenFiles(run, description.Has(driver.CapabilityProvision), of.guarantees); err != nil {
 			return err
 		}
 		tight, err := here.checkData(run, description.Has(driver.CapabilityProvision), of.guarantees)
 		if err != nil {
 			return err
 		}
+		smallHeap, err := checkHeap(run, of.guarantees.Heap)
+		if err != nil {
+			return err
+		}
+		tight = cmp.Or(tight, smallHeap)
 		if tight != "" && !warned {
 			warned = true
 			j.runner.warn(tight)

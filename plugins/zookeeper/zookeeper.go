@@ -101,6 +101,7 @@ func (zookeeper) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gua
 		}
 	} else {
 		g.Durability, g.Notes = deployedDurability(setup)
+		g.Heap = deployedHeap(setup)
 	}
 	if !setup.External && !alone {
 		g.FailureDetection = failureDetection(configInt(setup, "syncLimit", syncLimit), tick)

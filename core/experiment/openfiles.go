@@ -1,0 +1,92 @@
+package experiment
+
+import (
+	"fmt"
+	"math"
+	"runtime"
+	"slices"
+	"syscall"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/internal/quota"
+)
+
+// The file descriptors that a process needs in addition to those for the sessions.
+const (
+	generatorFiles = 32
+	nodeFiles      = 160 // etcd reserves 150, and silently stops accepting connections
+)
+
+// openFileLimit returns the limit on open files that plugins and servers can reach.
+func openFileLimit() int {
+	var limit syscall.Rlimit
+	err := syscall.Getrlimit(syscall.RLIMIT_NOFILE, &limit)
+	if err != nil {
+		return math.MaxInt32 // a run that exhausts the limit still fails with that cause
+	}
+	// Go has raised the soft limit to one below the hard limit, or as far as the system allows.
+	return int(min(min(limit.Cur, math.MaxInt32-1)+1, limit.Max))
+}
+
+// CheckOpenFiles rejects a run for which a load generator or a node on this machine needs more
+// file descriptors than it may open. The resulting errors would look like failures of the store.
+// `deployed` says whether the plugin can deploy nodes.
+func (p *Plan) CheckOpenFiles(run Run, deployed bool, g driver.Guarantees) error {
+	return checkOpenFiles(openFileLimit(), p.Hosts, run, deployed, g)
+}
+
+func checkOpenFiles(limit int, hosts []string, run Run, deployed bool, g driver.Guarantees) error {
+	l := run.Load()
+	connections := connectionsOf(l, run.Threads, g)
+	who, need := "the load generator", 0
+	files := connections + timersOf(l, run.Threads)
+	if files > 0 && (len(hosts) == 0 || slices.Contains(hosts, Local)) {
+		need = files/max(len(hosts), 1) + generatorFiles
+	}
+	if connections > 0 && deployed && len(run.Endpoints) == 0 && run.Here() {
+		perNode := connections/servingNodes(run) + nodeFiles
+		if perNode > need {
+			who, need = "a node", perNode
+		}
+	}
+	if need <= limit {
+		return nil
+	}
+	return &Refused{fmt.Sprintf("workload %s on %s with %s: %s needs about %s open files, and the hard limit on this machine is %s (`ulimit -Hn`): "+
+		"use fewer threads or watchers, or raise that limit, which needs root",
+		run.Workload, run.Store, format.Count(run.Threads, "thread"), who, format.Integer(need), format.Integer(limit))}
+}
+
+// connectionsOf returns the connections of a load's threads and watchers, or 0 if the driver does
+// not declare them. The engine checks live clients itself, before each phase that opens them.
+func connectionsOf(l *load.Load, threads int, g driver.Guarantees) int {
+	sessions := quota.Connections(driver.ConnectionLimit{}, l, threads, 1, 1) - l.LiveClients()
+	if g.SharedConnections > 0 {
+		return min(sessions, g.SharedConnections)
+	}
+	return sessions * max(g.Connections, 0)
+}
+
+// timersOf returns the number of threads that wait on a timer file descriptor.
+func timersOf(l *load.Load, threads int) (timers int) {
+	paced := func(p load.Phase) bool { return p.Think > 0 || p.Rate > 0 || p.Active > 0 }
+	for _, m := range l.Members(threads) {
+		if runtime.GOOS == "linux" && slices.ContainsFunc(l.Of(m.Group).Phases, paced) {
+			timers += m.Threads
+		}
+	}
+	return timers
+}
+
+// servingNodes returns the fewest nodes that share a run's connections. Client groups can target
+// one node, and a failover can move all sessions to one.
+func servingNodes(run Run) int {
+	l := run.Load()
+	hasFaults := slices.ContainsFunc(l.Phases, func(p load.Phase) bool { return len(p.Faults) > 0 })
+	if hasFaults || slices.ContainsFunc(l.Groups, load.Group.Aimed) {
+		return 1
+	}
+	return run.Nodes
+}

@@ -1,0 +1,38 @@
+package zookeeper
+
+import (
+	"fmt"
+	"regexp"
+	"strconv"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/driver"
+)
+
+var (
+	// jvmSize matches the value of -Xmx, in lower case.
+	jvmSize  = regexp.MustCompile(`^([0-9]+)([kmgt]?)$`)
+	jvmUnits = map[string]int64{"": 1, "k": 1 << 10, "m": 1 << 20, "g": 1 << 30, "t": 1 << 40}
+	// heapOverride matches the JVM flags that may change the heap or its use, and files of flags.
+	heapOverride = regexp.MustCompile(`-Xmx|MaxHeapSize|commitLogCount|VMOptionsFile|(^|\s)@`)
+)
+
+// deployedHeap returns the heap of deployed servers, or nil unless the option `heap` fixes it.
+func deployedHeap(setup driver.Setup) *driver.Heap {
+	option := setup.Option("heap")
+	size := jvmSize.FindStringSubmatch(strings.ToLower(option))
+	if size == nil || heapOverride.MatchString(setup.Option("jvm-flags")+" "+setup.Env["_JAVA_OPTIONS"]) {
+		return nil
+	}
+	number, err := strconv.ParseInt(size[1], 10, 64)
+	unit := jvmUnits[size[2]]
+	if err != nil || number > largestSize/unit {
+		return nil // the JVM rejects it
+	}
+	return &driver.Heap{
+		Bytes:        number * unit,
+		Recent:       configInt(setup, "commitLogCount", committedLogLength-1) + 1,
+		RecentCopies: committedLogCopies - 1, // the data tree shares the value of the decoded transaction
+		Advice:       fmt.Sprintf("benchctl starts the servers with zookeeper.heap=%s: pass --option zookeeper.heap=auto, or a larger size", option),
+	}
+}
