@@ -19,7 +19,7 @@ import (
 
 // bisectRunFlags lists the flags of `run` that `bisect` accepts.
 var bisectRunFlags = append(dimension.Keys(),
-	"store", "nodes", "threads", "param", "duration", "warmup", "fault", "option", "env", "paired", "profile", "hosts",
+	"store", "nodes", "threads", "param", "duration", "warmup", "fault", "option", "env", "paired", "profile", "hosts", "hardware",
 	"label", "seed", "timeout", "ready-timeout", "verify", "data-dir", "locked", "dry-run", "plot", "preset", "json",
 )
 
@@ -124,12 +124,10 @@ func (f *bisectFlags) checkSource(given func(flag string) bool) error {
 		return usagef("name the store with --store")
 	}
 	var missing []string
-	for _, flag := range [][2]string{{"repo", f.repo}, {"good", f.good}, {"bad", f.bad}, {"build", f.build}, {"binary", f.binary}} {
-		switch name := flag[0]; {
+	for _, name := range []string{"repo", "good", "bad", "build", "binary"} {
+		switch {
 		case given(name) && given("binaries"):
 			return usagef("--%s cannot be used with --binaries: bisect either a repository or ready binaries", name)
-		case given(name) && flag[1] == "":
-			return emptyFlagError(name)
 		case !given(name):
 			missing = append(missing, "--"+name)
 		}

@@ -2,6 +2,8 @@ package main
 
 import (
 	"errors"
+	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -12,13 +14,33 @@ func emptyFlagError(name string) error {
 	return usagef("--%s is empty: give it a value or omit it, and check for an unset shell variable", name)
 }
 
-// checkEmptyFlags rejects the list flags that must not be empty. Without endpoints, for example,
-// benchctl would deploy a cluster instead of using the intended one.
-func checkEmptyFlags(cmd *cobra.Command, _ []string) error {
-	for _, name := range []string{"endpoints", "store"} {
-		if values, err := cmd.Flags().GetStringSlice(name); err == nil && len(values) == 0 && cmd.Flags().Changed(name) {
-			return emptyFlagError(name)
+// layoutFlags change only how output looks, so an empty value can safely mean their default.
+var layoutFlags = []string{"title", "preset", "theme", "size", "y-range", "format"}
+
+// checkEmptyFlags rejects empty values, which mostly come from unset shell variables. Without
+// endpoints, for example, benchctl would deploy a cluster instead of using the intended one.
+func checkEmptyFlags(cmd *cobra.Command, _ []string) (err error) {
+	cmd.Flags().Visit(func(flag *pflag.Flag) {
+		if err == nil && !slices.Contains(layoutFlags, flag.Name) {
+			err = checkNotEmpty(flag)
 		}
+	})
+	return err
+}
+
+func checkNotEmpty(flag *pflag.Flag) error {
+	items := []string{flag.Value.String()}
+	if list, isList := flag.Value.(pflag.SliceValue); isList {
+		items = list.GetSlice()
+	} else if flag.Value.Type() != "string" { // its parser has rejected an empty value
+		return nil
+	}
+	isBlank := func(item string) bool { return strings.TrimSpace(item) == "" }
+	switch {
+	case isBlank(strings.Join(items, "")):
+		return emptyFlagError(flag.Name)
+	case slices.ContainsFunc(items, isBlank):
+		return usagef("--%s has an empty item: remove it, and check for an unset shell variable", flag.Name)
 	}
 	return nil
 }

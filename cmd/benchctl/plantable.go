@@ -57,6 +57,9 @@ func dimensionColumns() (columns []planColumn) {
 }
 
 func (c planColumn) shown(runs []experiment.Run) bool {
+	if d := dimension.Find(c.Name); d != nil && d.Preset { // an emulated latency is shown even if all runs have it
+		return slices.ContainsFunc(runs, func(r experiment.Run) bool { return c.cell(r) != "" })
+	}
 	return c.always || slices.ContainsFunc(runs, func(r experiment.Run) bool { return c.cell(r) != c.cell(runs[0]) })
 }
 

@@ -61,6 +61,9 @@ func (p *reading) setup(node yamlfile.Node) Setup {
 				p.Fail(store.At, "store %s has %s, so the number of nodes must be %d", store.Name, count(len(urls), "endpoint"), len(urls))
 			}
 		}
+		if len(setup.Endpoints) == 0 {
+			p.Fail(p.At(e.Value), "endpoints is empty: name a store and its endpoints, or omit the field to deploy the stores")
+		}
 	})
 	setup.DefaultNodes = !given
 	return setup

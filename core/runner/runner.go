@@ -9,6 +9,7 @@ import (
 	"cmp"
 	"context"
 	"os"
+	"slices"
 
 	"github.com/hashicorp/go-hclog"
 
@@ -116,7 +117,7 @@ func (r Runner) Prepare(ctx context.Context, spec experiment.Spec) (*Job, error)
 		err = j.checkServerMetrics(ctx)
 	}
 	if err == nil {
-		for _, warning := range append(warnings, secret.LabelNotices(spec.Labels)...) {
+		for _, warning := range slices.Concat(warnings, implausibleDurations(plan), secret.LabelNotices(spec.Labels)) {
 			r.warn(warning)
 		}
 		return j, nil
