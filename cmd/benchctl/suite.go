@@ -15,15 +15,18 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/runner"
+	"github.com/benchctl/benchctl/internal/dimension"
 	"github.com/benchctl/benchctl/internal/launcher"
 )
 
 // These lists hold the flags of `run` that `suite run` accepts. The flags in
 // suiteOverrides change what the suite measures, so the report mentions their use.
 var (
-	suiteOverrides = []string{"repeat", "budget", "nodes", "threads", "duration", "warmup", "paired", "option", "env", "param", "require", "fault"}
-	suiteFlags     = []string{"store", "accept", "fail-on-inconclusive", "seed", "label", "node-hosts", "data-dir", "ready-timeout", "locked", "dry-run", "report", "serve", "json",
-		"axis", "hosts", "endpoints", "allow", "storage-limit", "free-space", "connection-limit", "key-prefix"}
+	suiteOverrides = append([]string{"repeat", "budget", "nodes", "threads", "duration", "warmup", "paired", "option", "env", "param", "require", "fault", "hardware"},
+		dimension.KeysWhere(func(d *dimension.Dimension) bool { return !d.Location })...)
+	suiteFlags = append([]string{"store", "accept", "fail-on-inconclusive", "seed", "label", "data-dir", "ready-timeout", "locked", "dry-run", "report", "serve", "json",
+		"axis", "hosts", "endpoints", "allow", "storage-limit", "free-space", "connection-limit", "key-prefix"},
+		dimension.KeysWhere(func(d *dimension.Dimension) bool { return d.Location })...)
 )
 
 func (a *app) suiteCommand() *cobra.Command {
@@ -95,7 +98,7 @@ The expected duration is printed first. Continue an interrupted suite with the
 	for _, name := range slices.Concat(suiteOverrides, suiteFlags) {
 		cmd.Flags().AddFlag(run.Flags().Lookup(name))
 	}
-	for name, zero := range map[string]string{"store": "", "nodes": "", "threads": "", "repeat": "0"} {
+	for name, zero := range map[string]string{"store": "", "nodes": "", "threads": "", "reads": "", "repeat": "0"} {
 		cmd.Flags().Lookup(name).DefValue = zero // the suite has its own defaults
 	}
 	cmd.Flags().BoolVar(&thorough, "thorough", false, "run the suite's longer, thorough form instead of the quick one")

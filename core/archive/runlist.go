@@ -8,7 +8,9 @@ import (
 	"slices"
 	"time"
 
+	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/dimension"
 	"github.com/benchctl/benchctl/internal/secret"
 )
 
@@ -114,8 +116,25 @@ type commonFields struct {
 	store, workload                   string
 	nodes, threads, version, warnings int
 	params, labels                    *labelSet
-	setup                             *struct{ Options, Env *settings }
+	setup                             *listedSetup
 	uncounted                         bool
+}
+
+// listedSetup is the part of a run's setup that the run list shows.
+type listedSetup struct {
+	Options, Env *settings
+	dimensions   map[string]string
+}
+
+func (s *listedSetup) UnmarshalJSON(document []byte) error {
+	var setup struct {
+		driver.Setup
+		Options *settings `json:"options"`
+		Env     *settings `json:"env"`
+	}
+	err := json.Unmarshal(document, &setup)
+	*s = listedSetup{Options: setup.Options, Env: setup.Env, dimensions: dimension.Values(&setup.Setup)}
+	return err
 }
 
 func (c commonFields) line() *record.Line {
@@ -125,6 +144,7 @@ func (c commonFields) line() *record.Line {
 	}
 	if c.setup != nil {
 		l.Options, l.Env = c.setup.Options.orEmpty(), c.setup.Env.orEmpty()
+		l.Dimensions = c.setup.dimensions
 	}
 	return l
 }

@@ -139,6 +139,7 @@ func (c *Comparison) workloadsOf(side func(run int64) int) string {
 // By groups the runs by the values of the keys. It compares each group with the group
 // named `base`, or with the first group if `base` is empty.
 func (c *Comparison) By(keys []string, base string) ([]*Differences, error) {
+	base = c.sideName(keys, base)
 	masked := secret.GroupName(keys, base)
 	var all []*Differences
 	known, naming := map[string]bool{}, namesBy(keys, c.Workloads...)
@@ -174,6 +175,18 @@ func (c *Comparison) By(keys []string, base string) ([]*Differences, error) {
 		return nil, fmt.Errorf("%w: no complete run has %s %s; available values: %s", ErrSides, by, masked, strings.Join(names, ", "))
 	}
 	return nil, fmt.Errorf("%w: the complete runs of each workload have only one %s: %s", ErrSides, by, strings.Join(names, ", "))
+}
+
+// sideName returns the normal form of a side's name, unless a side has the name as it was written.
+func (c *Comparison) sideName(keys []string, written string) string {
+	normal := selection.NormalName(keys, written)
+	if normal == written {
+		return written
+	}
+	if _, exists := namesBy(keys, c.Workloads...).ambiguous[written]; exists {
+		return written
+	}
+	return normal
 }
 
 // moveToFront moves the named side to the front, and reports whether it exists.

@@ -28,6 +28,8 @@ type Line struct {
 
 	// Runs with equal settings share these maps.
 	Params, Options, Env, Labels map[string]string
+	// Dimensions holds the other settings of the setup by their selection keys, such as fsync.
+	Dimensions map[string]string
 }
 
 // Account holds all details of a run except its samples.

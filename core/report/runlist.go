@@ -14,9 +14,11 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/document"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/dimension"
 )
 
-// Runs returns the run list, with a column for each parameter, option and label that varies.
+// Runs returns the run list, with a column for each dimension, parameter, option and label that varies.
 func Runs(lines []record.Line) Table {
 	t, fill := runList(slices.Values(lines))
 	for _, l := range lines {
@@ -60,13 +62,15 @@ func runList(lines iter.Seq[record.Line]) (Table, func(row []string, l record.Li
 		{"workload", false}, {"ops/s", true}, {"worst p99", true}, {"ops", true}, {"failed", true}, {"verified", false}, {"warnings", true},
 	}}
 	imported := false
+	var dimensions dimensionColumns
 	for l := range lines {
 		imported = imported || l.Origin != ""
+		dimensions.add(l.Dimensions)
 	}
 	if imported {
 		t.Columns = append(t.Columns, Column{Name: "origin"})
 	}
-	settings := varying(lines)
+	settings := dimensions.before(varying(lines))
 	for _, s := range settings {
 		t.Columns = append(t.Columns, Column{Name: s.name})
 	}
@@ -116,6 +120,41 @@ func p99Cell(l record.Line) string {
 type settingColumn struct {
 	name, key string
 	of        func(record.Line) map[string]string
+}
+
+// dimensionColumns finds the dimensions in which runs differ.
+type dimensionColumns struct {
+	seen   map[uintptr]bool // runs with equal setups share a map
+	setups []map[string]string
+}
+
+func (c *dimensionColumns) add(setup map[string]string) {
+	if c.seen == nil {
+		c.seen = map[uintptr]bool{}
+	}
+	if address := reflect.ValueOf(setup).Pointer(); !c.seen[address] {
+		c.seen[address] = true
+		c.setups = append(c.setups, setup)
+	}
+}
+
+// before returns a column for each dimension that varies, followed by the other columns.
+func (c *dimensionColumns) before(others []settingColumn) (all []settingColumn) {
+	for _, d := range dimension.All {
+		differs := func(setup map[string]string) bool {
+			return cmp.Or(setup[d.Key], d.Default) != cmp.Or(c.setups[0][d.Key], d.Default) // an import may not say
+		}
+		if !slices.ContainsFunc(c.setups, differs) {
+			continue
+		}
+		all = append(all, settingColumn{d.Key, d.Key, func(l record.Line) map[string]string { return l.Dimensions }})
+		for i := range others {
+			if others[i].name == d.Key { // such as the parameter `reads`
+				others[i].name = selection.ParamPrefix + d.Key
+			}
+		}
+	}
+	return append(all, others...)
 }
 
 // varying returns the settings that vary: parameters within a workload, options within a store,

@@ -99,6 +99,7 @@ func (t *translation) term() error {
 		text = formatTerm(key, values)
 		t.text = strings.TrimSuffix(t.text, before) + text + t.rest
 	}
+	addAliases(key, values)
 	parts, err := t.parts(key, values)
 	if err != nil {
 		return err
@@ -174,6 +175,9 @@ func (t *translation) lastRuns(text string, values []value) error {
 
 // parts translates a term into benchproc alternatives, to be joined with OR.
 func (t *translation) parts(key string, values []value) ([]string, error) {
+	if key == hardwareWord {
+		return t.hardwareParts(values)
+	}
 	named := key
 	if key == Since || key == Until {
 		key = Started
@@ -183,8 +187,9 @@ func (t *translation) parts(key string, values []value) ([]string, error) {
 	}
 	index := t.index(key)
 	var parts []string
+	added := map[string]bool{}
 	for _, v := range values {
-		c := choice{text: v.term(named), keys: []int{index}, value: v.text, listed: ValuesOfKey(key) != nil}
+		c := choice{text: v.term(named), keys: []int{index}, value: v.text, aliases: v.aliases, listed: ValuesOfKey(key) != nil}
 		if v.regexp {
 			parts = append(parts, strconv.Quote(key)+":/"+v.text+"/")
 			t.choices = append(t.choices, c)
@@ -192,6 +197,12 @@ func (t *translation) parts(key string, values []value) ([]string, error) {
 		}
 		if v.unmasked != "" {
 			parts = append(parts, strconv.Quote(key)+":"+strconv.Quote(v.unmasked))
+		}
+		for _, alias := range v.aliases {
+			if !added[alias] {
+				added[alias] = true
+				parts = append(parts, strconv.Quote(key)+":"+strconv.Quote(alias))
+			}
 		}
 		group, op, grouped := strings.Cut(v.text, "/")
 		if grouped = grouped && key == "op"; grouped {
@@ -243,7 +254,7 @@ func cutVersion(key, text string) (name, version string, ok bool) {
 
 // words returns the fixed keys and keywords that may precede a colon.
 func words() []string {
-	all := []string{Since, Until, Last}
+	all := []string{Since, Until, Last, hardwareWord}
 	for _, key := range Keys {
 		all = append(all, key.Name)
 	}

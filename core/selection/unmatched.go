@@ -12,11 +12,12 @@ import (
 // choice is one value of a term, with the information needed to check whether any item has
 // that value.
 type choice struct {
-	text   string // such as store:etcd
-	keys   []int  // indexes into the expression's keys; an item matches if its values for these keys, joined, equal `value`
-	value  string
-	listed bool // already validated against ValuesOfKey, so it cannot be a typo
-	exact  bool // a literal, not a range or regular expression
+	text    string // such as store:etcd
+	keys    []int  // indexes into the expression's keys; an item matches if its values for these keys, joined, equal `value`
+	value   string
+	aliases []string // match like `value`
+	listed  bool     // already validated against ValuesOfKey, so it cannot be a typo
+	exact   bool     // a literal, not a range or regular expression
 }
 
 // Missing is a term of an expression that matches nothing.
@@ -68,7 +69,7 @@ func (s *Seen) Missing() []Missing {
 		key := s.keys[c.keys[0]]
 		m := Missing{Text: c.text}
 		switch _, given := Lookup(key); {
-		case len(seen) == 0 || c.exact && seen[c.value]:
+		case len(seen) == 0 || c.exact && seen[c.value], slices.ContainsFunc(c.aliases, func(alias string) bool { return seen[alias] }):
 			continue
 		case given && strings.Contains(key, ".") && len(seen) == 1 && seen[""]:
 			m.Key = key

@@ -53,6 +53,8 @@ type value struct {
 	// unmasked is the value as written, if `text` is its masked form. It matches rows that were
 	// not archived yet.
 	unmasked string
+	// aliases are other archived values that the value matches: see addAliases.
+	aliases []string
 }
 
 // maskLabels converts the values of a label to their archived form, and reports whether any
@@ -117,7 +119,8 @@ func (v value) meaning(key string) (s span, ranged bool, err error) {
 		}
 		return s, false, nil
 	}
-	if s.from, s.to = quantityOf(from), quantityOf(to); from == "" && to == "" || from != "" && !s.from.known() || to != "" && !s.to.known() || from != "" && to != "" && s.from.unit != s.to.unit {
+	s.from, s.to = quantityOf(normalForm(key, from)), quantityOf(normalForm(key, to))
+	if from == "" && to == "" || from != "" && !s.from.known() || to != "" && !s.to.known() || from != "" && to != "" && s.from.unit != s.to.unit {
 		if slices.Contains(numbers, key) {
 			return s, false, fmt.Errorf("invalid range %s:%s: write %s:10..50, %s:10.. or %s:..50", key, v.text, key, key, key)
 		}

@@ -2,6 +2,7 @@ package workload
 
 import (
 	"regexp"
+	"slices"
 	"strconv"
 )
 
@@ -36,3 +37,22 @@ func (u Unit) strip(text string) string {
 
 // joinSymbol removes the space in a value such as "50 ms".
 func joinSymbol(text string) string { return withSymbol.ReplaceAllString(text, "$1$2") }
+
+// CanonicalValues returns the results that [Definition.ParamValue] can give for a value, whatever the
+// parameter's type and unit. It returns none for a value that is valid only as a string.
+func CanonicalValues(name, text string) (values []string) {
+	if name == ParamFaults {
+		if faults, err := parseFaults(text); err == nil {
+			return []string{spell(faults)}
+		}
+	}
+	for unit := range symbols { // no two units share a symbol
+		text = unit.strip(text)
+	}
+	for _, t := range []ParamType{ParamInt, ParamFloat, ParamDuration} {
+		if value, err := t.canonical(text); err == nil {
+			values = append(values, value)
+		}
+	}
+	return slices.Compact(values)
+}

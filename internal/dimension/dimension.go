@@ -93,8 +93,8 @@ var setupFields = FieldsOf[driver.Setup]()
 // Of returns the dimension's value in the setup of a run.
 func (d *Dimension) Of(setup *driver.Setup) string { return setupFields.Value(setup, d) }
 
-// Set sets the dimension in the setup of a run. The value must be in normal form.
-func (d *Dimension) Set(setup *driver.Setup, value string) { setupFields.SetValue(setup, d, value) }
+// Values returns the value of each dimension that is set in the setup of a run, by key.
+func Values(setup *driver.Setup) map[string]string { return setupFields.Values(setup) }
 
 // Normalize returns the normal form of a value, or of one item if the dimension is [Joined]. Unlike
 // [Dimension.Parse], it accepts values beyond the limits, which archived runs may have.

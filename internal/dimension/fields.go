@@ -69,11 +69,6 @@ func (f Fields[T]) List(holder *T, d *Dimension) (items []string) {
 	return items
 }
 
-// SetValue is the inverse of [Fields.Value].
-func (f Fields[T]) SetValue(holder *T, d *Dimension, value string) {
-	f.SetList(holder, d, strings.FieldsFunc(value, func(r rune) bool { return r == ',' }))
-}
-
 // SetList is the inverse of [Fields.List]. The items must be in normal form.
 func (f Fields[T]) SetList(holder *T, d *Dimension, items []string) {
 	field := f.field(holder, d)

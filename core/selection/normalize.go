@@ -1,0 +1,122 @@
+package selection
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/internal/hardware"
+	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/dimension"
+)
+
+// Runs are archived with the normal forms of their settings. This file lets a selection use any
+// spelling that a new run accepts.
+
+// hardwareWord selects by the latencies of named hardware, because runs do not record the name.
+const hardwareWord = "hardware"
+
+// NormalName returns the name of a group of runs as the runs spell it. The name has a value for each
+// key, with commas between them.
+func NormalName(keys []string, name string) string {
+	values := strings.Split(name, ",")
+	if len(values) != len(keys) {
+		return name
+	}
+	for i, key := range keys {
+		values[i] = normalForm(key, values[i])
+	}
+	return strings.Join(values, ",")
+}
+
+// normalForm returns the likeliest archived form of a value.
+func normalForm(key, text string) string {
+	if forms := normalForms(key, text); len(forms) > 0 && forms[0] != "" {
+		return forms[0]
+	}
+	return text
+}
+
+// normalForms returns the forms in which a value may have been archived, if the key has a normal form.
+func normalForms(key, text string) []string {
+	if d := dimension.Find(key); d != nil {
+		if normal, err := d.Normalize(text); err == nil {
+			return []string{normal}
+		}
+	}
+	if name, isParam := strings.CutPrefix(key, ParamPrefix); isParam {
+		return workload.CanonicalValues(name, text)
+	}
+	if n, err := strconv.Atoi(text); err == nil && slices.Contains(numbers, key) {
+		return []string{strconv.Itoa(n)}
+	}
+	return nil
+}
+
+// addAliases gives each value of a term the other archived values that it matches.
+func addAliases(key string, values []value) {
+	whole := wholeList(key, values)
+	for i, v := range values {
+		if v.regexp {
+			continue
+		}
+		forms := normalForms(key, v.text)
+		if whole != "" {
+			forms = append(forms, whole)
+		}
+		values[i].aliases = slices.DeleteFunc(forms, func(form string) bool { return form == v.text })
+	}
+}
+
+// wholeList returns the value of a run that has all of a term's values together, as a run on several
+// hosts does. It returns "" if the key's values are not lists.
+func wholeList(key string, values []value) string {
+	if len(values) < 2 {
+		return ""
+	}
+	items := make([]string, len(values))
+	for i, v := range values {
+		items[i] = v.text
+	}
+	d := dimension.Find(key)
+	switch {
+	case key == "hosts", d != nil && d.Arity == dimension.Joined:
+		return strings.Join(items, ",")
+	case key == "endpoints":
+		slices.Sort(items)
+		return strings.Join(items, ",")
+	case key == Profile:
+		order := []string{string(driver.ProfileCPU), string(driver.ProfileHeap), string(driver.ProfileMutex), string(driver.ProfileBlock)}
+		slices.SortFunc(items, func(a, b string) int { return slices.Index(order, a) - slices.Index(order, b) })
+		return strings.Join(items, "+")
+	}
+	return ""
+}
+
+// hardwareParts translates the names of hardware into alternatives. A latency of 0 also matches the
+// runs that do not emulate it.
+func (t *translation) hardwareParts(names []value) (parts []string, _ error) {
+	for _, name := range names {
+		latencies, err := hardware.Find(name.text)
+		if err != nil {
+			return nil, err
+		}
+		var conditions []string
+		for _, d := range dimension.All {
+			if !d.Preset {
+				continue
+			}
+			t.index(d.Key)
+			latency := latencies.Dimensions()[d]
+			condition := fmt.Sprintf("%q:%q", d.Key, latency)
+			if latency == 0 {
+				condition = fmt.Sprintf(`(%s OR %q:"")`, condition, d.Key)
+			}
+			conditions = append(conditions, condition)
+		}
+		parts = append(parts, "("+strings.Join(conditions, " AND ")+")")
+	}
+	return parts, nil
+}
