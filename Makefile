@@ -26,7 +26,7 @@ DEMO_RUN = bin/benchctl run create-set-delete --store etcd,nats,raftembed --opti
 	--nodes 1,3 --threads 1,16 --paired --repeat 4 --warmup 1s --duration 400ms --archive $(DEMO)/benchctl.db
 demo: build
 	rm -rf $(DEMO) && mkdir -p $(DEMO)
-	disks='--fsync 0s,3ms'; \
+	disks='--disk 0s,3ms'; \
 	$(DEMO_RUN) $$disks --dry-run >/dev/null || { disks=; echo 'The demo measures only the real disk.' >&2; }; \
 	$(DEMO_RUN) $$disks
 	bin/benchctl report --archive $(DEMO)/benchctl.db -o $(DEMO)/report

@@ -195,7 +195,7 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	flags.StringVar(&f.freeSpace, "free-space", "", "state that `SIZE`, such as 2GiB, is free on the fullest server of an existing cluster; benchctl uses at most half of it")
 	flags.IntVar(&f.connections, "connection-limit", 0, "state that each server of an existing cluster accepts `N` connections, if it does not publish its limit; benchctl uses at most three quarters of N (default: the store's default limit)")
 	f.dimensions = registerDimensions(flags)
-	flags.StringSliceVar(&f.hardware, "hardware", nil, "set --fsync and --distance together, from the presets with these `NAMES`: local, cloud, slow-cloud, three-zones (see docs/measuring/hardware.md)")
+	flags.StringSliceVar(&f.hardware, "hardware", nil, "set --disk and --distance together, from the presets with these `NAMES`: local, cloud, slow-cloud, three-zones (see docs/measuring/hardware.md)")
 	registerEnv(flags, &f.env)
 	flags.StringArrayVar(&f.labels, "label", nil, "label the runs with `KEY=VALUE` (repeatable)")
 	flags.DurationVar(&f.duration, "duration", 0, "short for --param duration=`DURATION`")

@@ -165,7 +165,9 @@ func (s *Summary) suggest(l *Workload, command string) {
 	if command == "" || len(s.Ranking) == 0 || len(s.Invalid) > 0 || len(l.Faults) > 0 || slices.ContainsFunc(l.Runs, unsuited) {
 		return
 	}
-	syncs := !slices.ContainsFunc(l.Runs, func(r *Run) bool { return r.Setup.Fsync != "" || r.Guarantees.Durability != driver.DurableFsync })
+	syncs := !slices.ContainsFunc(l.Runs, func(r *Run) bool {
+		return r.Setup.Disk != "" || r.Setup.Fsync != "" || r.Guarantees.Durability != driver.DurableFsync
+	})
 	took := time.Duration(medianOf(l.Runs, func(r *Run) float64 { return float64(r.Fsync) }))
 	if syncs && l.writes() && selection.Varies(l.Runs, "store") && took < hardware.FastestCloudDisk/2 {
 		add(fmt.Sprintf("An fsync takes only %s here, and the order may change on a cloud disk. To test that:", format.Duration(took)), rerun.OnSlowerDisks(command))
@@ -205,22 +207,22 @@ func (l *Workload) resembling() (text, command string) {
 	if slices.ContainsFunc(l.Runs, func(r *Run) bool { return !elsewhere(r) }) || len(selection.GroupBy(onePerConfiguration(l.Runs), "endpoints", selection.NodeHosts)) > 1 {
 		return "", ""
 	}
-	fsync := time.Duration(medianOf(l.Runs, func(r *Run) float64 {
-		if took := r.meanEvidence(metric.FsyncTime); took > 0 || r.Setup.External {
-			return took
+	disk := time.Duration(medianOf(l.Runs, func(r *Run) float64 {
+		if latency := r.meanEvidence(metric.DiskLatency); latency > 0 || r.Setup.External {
+			return latency
 		}
-		return float64(r.Fsync)
+		return hardware.DiskFromAppend(float64(r.Fsync))
 	}))
-	if fsync == 0 {
+	if disk == 0 {
 		return "", ""
 	}
 	roundTrip := time.Duration(medianOf(l.Runs, func(r *Run) float64 { return r.meanEvidence(metric.RoundTrip) }))
-	text = "An fsync took " + format.Duration(fsync) + " on these nodes"
+	text = "These nodes have an estimated disk latency of " + format.Duration(disk)
 	switch {
 	case roundTrip > 0:
-		text += ", and a round trip between them " + format.Duration(roundTrip)
+		text += ", and a round trip between them took " + format.Duration(roundTrip)
 	case l.mostNodes() > 1:
 		text += ", and their round-trip time is unknown"
 	}
-	return text + ". To emulate that locally:", rerun.Resembling(selection.ValuesOf(l.Runs, "store"), l.mostNodes(), fsync, roundTrip)
+	return text + ". To emulate that locally:", rerun.Resembling(selection.ValuesOf(l.Runs, "store"), l.mostNodes(), disk, roundTrip)
 }

@@ -40,6 +40,7 @@ type MatrixCell struct {
 	Series   *Series        `json:"-"`
 
 	// The emulated latencies, if any.
+	Disk     string `json:"disk,omitempty"`
 	Fsync    string `json:"fsync,omitempty"`
 	Distance string `json:"distance,omitempty"`
 }
@@ -172,7 +173,7 @@ func (l *Workload) matrix(d *Differences) *Matrix {
 	result := &Matrix{}
 	for _, s := range l.Series {
 		first := s.Rows[0]
-		result.Cells = append(result.Cells, MatrixCell{s.Store, first.Nodes, first.Threads, l.OverOperations(s, workload.Figure(m.Name)), s, first.Setup.Fsync, first.Setup.Distance})
+		result.Cells = append(result.Cells, MatrixCell{s.Store, first.Nodes, first.Threads, l.OverOperations(s, workload.Figure(m.Name)), s, first.Setup.Disk, first.Setup.Fsync, first.Setup.Distance})
 	}
 	return result
 }

@@ -15,11 +15,13 @@ import (
 
 // This file relates results to the emulated latencies.
 
-func (r *Run) latencies() hardware.Latencies { return hardware.Parse(r.Setup.Fsync, r.Setup.Distance) }
+func (r *Run) latencies() hardware.Latencies {
+	return hardware.Parse(r.Setup.Disk, r.Setup.Fsync, r.Setup.Distance)
+}
 
 // emulatedKeys returns the latencies that all runs emulate, and that vary within a cell of a matrix.
 func (l *Workload) emulatedKeys() (keys []string) {
-	for _, key := range []string{selection.Fsync, selection.Distance} {
+	for _, key := range []string{selection.Disk, selection.Fsync, selection.Distance} {
 		if !slices.Contains(l.Keys, key) {
 			continue
 		}
@@ -60,7 +62,7 @@ func (l *Workload) withHardware(conditions []finding.Condition) finding.Matrix {
 		return claim
 	}
 	keys := l.emulatedKeys()
-	claim.Hardware = &finding.Hardware{Conditions: conditions, Axes: finding.Axes{Disk: slices.Contains(keys, selection.Fsync), Network: slices.Contains(keys, selection.Distance)}}
+	claim.Hardware = &finding.Hardware{Conditions: conditions, Axes: finding.Axes{Disk: slices.Contains(keys, selection.Disk) || slices.Contains(keys, selection.Fsync), Network: slices.Contains(keys, selection.Distance)}}
 	for _, c := range conditions {
 		for i := range c.Effects { // the claim shares those of the first
 			c.Effects[i].Under = claim.Hardware.Name(c.Latencies)
@@ -87,7 +89,7 @@ type Wait struct {
 	Store   string `json:"store"`
 	Nodes   int    `json:"nodes"`
 	Threads int    `json:"threads"`
-	Key     string `json:"key"` // fsync or distance
+	Key     string `json:"key"` // disk (which counts device writes), fsync or distance
 
 	From time.Duration `json:"from_ns"`
 	To   time.Duration `json:"to_ns"`
@@ -133,7 +135,10 @@ func (l *Workload) waits() (all []Wait) {
 	}
 	for _, key := range keys {
 		slopes := hardware.SyncWaits
-		if key == selection.Distance {
+		switch key {
+		case selection.Disk:
+			slopes = hardware.DeviceWriteWaits
+		case selection.Distance:
 			slopes = hardware.RoundTripWaits
 		}
 		for _, r := range cells {

@@ -159,6 +159,30 @@ func TestLimitsQualifyTheConclusion(t *testing.T) {
 	}
 }
 
+func TestTheTwoModelsOfADisk(t *testing.T) {
+	fixed := overDisks(rand.New(rand.NewPCG(1, 2)), 0.003, []int{1}, waiting{0.3, 5}, waiting{0.9, 1})
+	modelled := changed(fixed, func(r *comparisontest.Record) {
+		r.Run += int64(len(fixed))
+		r.Disk = r.Fsync
+		r.Fsync = ""
+	})
+	s := summarizeMatrix(t, modelled)
+	if want := strings.ReplaceAll(summarizeMatrix(t, fixed).Headline, "fsyncs", "disks"); s.Headline != want || !hardwareOf(s).Depends() {
+		t.Errorf("got %q, want %q", s.Headline, want)
+	}
+	// s1 waits for one of fio's syncs.
+	if w := s.Waits[1]; w.Key != "disk" || math.Abs(w.Count-2.12) > 0.1 {
+		t.Errorf("%+v, want 2.12 device writes", w)
+	}
+	both, err := comparison.Of(comparisontest.Measured(t, slices.Concat(fixed, modelled)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if l := both.Workloads[0]; len(l.Series) != 12 || hardwareOf(l.Summarize()) != nil {
+		t.Errorf("the models are mixed in %d series: %s", len(l.Series), l.Summarize().Headline)
+	}
+}
+
 func TestSuggestedDisks(t *testing.T) {
 	native := slices.DeleteFunc(overDisks(rand.New(rand.NewPCG(1, 2)), 0.01, []int{3}, waiting{0.3, 5}, waiting{0.9, 1}), func(r comparisontest.Record) bool { return r.Fsync != "0s" })
 	for name, c := range map[string]struct {
@@ -166,14 +190,14 @@ func TestSuggestedDisks(t *testing.T) {
 		change func(*comparisontest.Record)
 		want   string
 	}{
-		"fast disk":    {100 * time.Microsecond, func(*comparisontest.Record) {}, "benchctl run x --fsync 0s,1ms,3ms"},
+		"fast disk":    {100 * time.Microsecond, func(*comparisontest.Record) {}, "benchctl run x --disk 0s,1ms,3ms"},
 		"cloud disk":   {time.Millisecond, func(*comparisontest.Record) {}, ""},
 		"only reads":   {100 * time.Microsecond, func(r *comparisontest.Record) { r.Op = "get" }, ""},
 		"in-process":   {100 * time.Microsecond, func(r *comparisontest.Record) { r.Connections = 0 }, ""},
 		"unknown disk": {0, func(r *comparisontest.Record) { r.Store, r.Endpoints = "etcd", []string{"a:1"} }, ""},
 		"existing cluster": {0, func(r *comparisontest.Record) {
-			r.Store, r.Endpoints, r.Values = "etcd", []string{"a:1"}, map[string]float64{metric.FsyncTime: 1.432e6, metric.RoundTrip: 0.826e6}
-		}, "benchctl run --store etcd --nodes 3 --fsync 1.4ms --distance 830us"},
+			r.Store, r.Endpoints, r.Values = "etcd", []string{"a:1"}, map[string]float64{metric.FsyncTime: 0.7e6, metric.DiskLatency: 1.432e6, metric.RoundTrip: 0.826e6}
+		}, "benchctl run --store etcd --nodes 3 --disk 1.4ms --distance 830us"},
 	} {
 		m := comparisontest.Measured(t, changed(native, func(r *comparisontest.Record) { r.Fsync = ""; c.change(r) }))
 		for i := range m.Runs {

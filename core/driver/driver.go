@@ -173,8 +173,11 @@ type Setup struct {
 	// Distance is the emulated round-trip time between nodes, such as 2ms, which is added
 	// to the network's real latency. It is empty if none was requested.
 	Distance string `json:"distance,omitempty"`
-	// Fsync is the emulated minimum duration of the nodes' syncs, such as 3ms. It is empty if the
-	// disk is not emulated. A driver may ignore this field.
+	// Disk is the mean sync time of etcd's fio test on the nodes' emulated disks, such as 3ms. It is
+	// empty if none was requested. A driver may ignore this field.
+	Disk string `json:"disk,omitempty"`
+	// Fsync is the emulated minimum duration of the nodes' syncs, such as 3ms. It is empty if none
+	// was requested. A driver may ignore this field.
 	Fsync string `json:"fsync,omitempty"`
 	// NodeCores is the number of cores that each node has to itself, or 0 if all processes share
 	// the machine's cores. A driver may ignore this field.

@@ -7,7 +7,6 @@ import (
 	"os"
 	"slices"
 	"sync"
-	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/host"
@@ -22,10 +21,17 @@ import (
 // This file gives the nodes of a run their emulated latencies and their cores.
 
 // latencies returns the run's emulated latencies. Those that are not emulated are 0.
-func (r Run) latencies() hardware.Latencies { return hardware.Parse(r.Fsync, r.Distance) }
+func (r Run) latencies() hardware.Latencies { return hardware.Parse(r.Disk, r.Fsync, r.Distance) }
+
+// delaysSyncs reports whether the syncs of the run's nodes pass through a supervisor.
+func (r Run) delaysSyncs() bool { return r.Disk != "" || r.Fsync != "" }
+
+func syncDelay(l hardware.Latencies) syncdelay.Delay {
+	return syncdelay.Delay{Fixed: l.Fsync, Disk: l.Disk}
+}
 
 // wrapsNodes reports whether the run's nodes must be started through another program.
-func (r Run) wrapsNodes() bool { return r.Fsync != "" || r.NodeCores > 0 }
+func (r Run) wrapsNodes() bool { return r.delaysSyncs() || r.NodeCores > 0 }
 
 // named returns the latencies of the setup's named conditions, without the unknown ones.
 func (s Setup) named() (all []hardware.Latencies) {
@@ -39,7 +45,7 @@ func (s Setup) named() (all []hardware.Latencies) {
 
 // emulates reports whether the setup has an emulated disk, and emulated round trips.
 func (s Setup) emulates() (disk, distance bool) {
-	return len(s.Fsync)+len(s.Hardware) > 0, len(s.Distance) > 0 || slices.ContainsFunc(s.named(), func(l hardware.Latencies) bool { return l.Distance > 0 })
+	return len(s.Disk)+len(s.Fsync)+len(s.Hardware) > 0, len(s.Distance) > 0 || slices.ContainsFunc(s.named(), func(l hardware.Latencies) bool { return l.Distance > 0 })
 }
 
 // onNamedHardware returns a copy of a run for each named condition, or the run itself if there is none.
@@ -49,7 +55,8 @@ func (s Setup) onNamedHardware(run Run) (runs []Run) {
 	}
 	_, delayed := s.emulates()
 	for _, l := range s.named() {
-		if run.Fsync = l.Fsync.String(); delayed { // all conditions then have the network's overhead
+		run.Disk = l.Disk.String()
+		if delayed { // all conditions then have the network's overhead
 			run.Distance = l.Distance.String()
 		}
 		runs = append(runs, run)
@@ -67,11 +74,13 @@ func (s Setup) checkHardware() error {
 	what := "pin the nodes to cores"
 	disk, _ := s.emulates()
 	if disk {
-		what = "emulate fsync latency"
+		what = "emulate a disk"
 	}
 	switch {
-	case len(s.Hardware) > 0 && len(s.Fsync)+len(s.Distance) > 0:
-		return errors.New("named hardware sets the fsync latency and the distance: give either its name or those values")
+	case len(s.Hardware) > 0 && len(s.Disk)+len(s.Fsync)+len(s.Distance) > 0:
+		return errors.New("named hardware sets the disk and the distance: give either its name or those values")
+	case len(s.Disk) > 0 && len(s.Fsync) > 0:
+		return errors.New("`disk` and `fsync` both set how long a sync takes: give only `disk` to emulate a real disk, or only `fsync` to delay every sync alike")
 	case !disk && s.NodeCores == 0:
 	case len(s.Endpoints) > 0:
 		return fmt.Errorf("cannot %s in an existing cluster: let benchctl deploy the store", what)
@@ -96,14 +105,14 @@ func (p *Plan) checkWrapping(ctx context.Context, r Run, plugin protocol.Descrip
 		return nil
 	}
 	what := "pin the nodes of "
-	if r.Fsync != "" {
-		what = "emulate fsync latency for "
+	if r.delaysSyncs() {
+		what = "emulate a disk for "
 	}
 	refuse := func(why string) error { return &Refused{"cannot " + what + r.where() + ": " + why} }
 	switch {
 	case setup.External || !r.Here() || !plugin.Has(driver.CapabilityProvision):
 		return refuse("benchctl does not start its nodes on this machine")
-	case r.Fsync != "" && r.needsDisks():
+	case r.delaysSyncs() && r.needsDisks():
 		return refuse("the workload has disk faults, whose disks have delays of their own")
 	case r.NodeCores > 0 && p.needsCoordinator():
 		return refuse("the load must come from one load generator on this machine")
@@ -125,7 +134,7 @@ func (p *Plan) checkWrapping(ctx context.Context, r Run, plugin protocol.Descrip
 			return &Refused{err.Error()}
 		}
 	}
-	if r.Fsync == "" {
+	if !r.delaysSyncs() {
 		return nil
 	}
 	if err = checkSyncDelay(); errors.Is(err, syncdelay.ErrUnavailable) {
@@ -147,7 +156,7 @@ func (p *Plan) mostPinnedNodes() (most int) {
 type emulatedDisk struct {
 	*syncdelay.Supervisor
 	dir   string
-	least time.Duration
+	delay syncdelay.Delay
 }
 
 func (d *emulatedDisk) close() error {
@@ -163,12 +172,12 @@ func (k *deployments) prepareHardware(ctx context.Context, d *deployment, p prep
 			return nil, err
 		}
 	}
-	if p.run.Fsync != "" {
-		disk := &emulatedDisk{least: p.run.latencies().Fsync}
+	if p.run.delaysSyncs() {
+		disk := &emulatedDisk{delay: syncDelay(p.run.latencies())}
 		if disk.dir, err = host.This.MakeFolder(ctx, host.Folder{Name: "fsync"}); err != nil {
 			return nil, err
 		}
-		if disk.Supervisor, err = syncdelay.Start(disk.dir, syncdelay.Delay{Fixed: disk.least}, p.site.fsync); err != nil {
+		if disk.Supervisor, err = syncdelay.Start(disk.dir, disk.delay, p.site.fsync); err != nil {
 			return nil, errors.Join(err, host.This.RemoveFolder(ctx, disk.dir))
 		}
 		d.disk = disk
@@ -208,11 +217,11 @@ func (r *running) pinGenerator(ctx context.Context) error {
 
 // emulate changes the latencies of a running cluster. No load may be running on it.
 func (d *deployment) emulate(ctx context.Context, l hardware.Latencies) error {
-	if d.disk != nil && d.disk.least != l.Fsync {
-		if err := d.disk.SetDelay(syncdelay.Delay{Fixed: l.Fsync}); err != nil {
+	if delay := syncDelay(l); d.disk != nil && d.disk.delay != delay {
+		if err := d.disk.SetDelay(delay); err != nil {
 			return err
 		}
-		d.disk.least = l.Fsync
+		d.disk.delay = delay
 	}
 	if d.links == nil {
 		return nil

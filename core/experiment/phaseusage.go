@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/internal/hardware"
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/internal/syncdelay"
 	"github.com/benchctl/benchctl/core/load"
@@ -141,6 +142,9 @@ func (r *running) archiveLimits(p prepared, servers *serverMetrics) error {
 		}
 		values := r.cpuValues(p, used)
 		values[metric.FsyncTime], values[metric.DiskBusy] = diskValues(used, r.run.Nodes, servers, stage.Name)
+		if r.deployment.disk == nil {
+			values[metric.DiskLatency] = servers.diskLatency(stage.Name)
+		}
 		values[metric.RoundTrip] = r.roundTrip(servers, stage.Name)
 		for name, value := range values {
 			if used.wall > 0 && value >= 0 && !math.IsInf(value, 0) {
@@ -150,7 +154,7 @@ func (r *running) archiveLimits(p prepared, servers *serverMetrics) error {
 		unsynced = unsynced || used.wall >= shortestUsage && used.syncs.Syncs == 0 && len(stage.Faults) == 0 && mustSync(stage.Phase, p.guarantees)
 	}
 	if d := r.deployment.disk; d != nil {
-		warn(r.writer, r.run, syncWarnings(r.run.latencies().Fsync, syncs, r.used.missed, unsynced)...)
+		warn(r.writer, r.run, syncWarnings(r.run.latencies(), syncs, r.used.missed, unsynced)...)
 	}
 	return nil
 }
@@ -160,22 +164,28 @@ func mustSync(phase load.Phase, g driver.Guarantees) bool {
 	return g.Durability == driver.DurableFsync && len(phase.Mix) > 0 && !slices.ContainsFunc(phase.Mix, func(s load.Share) bool { return !s.Op.Writes() })
 }
 
-func syncWarnings(least time.Duration, syncs syncdelay.Counters, missed int64, unsynced bool) (warnings []record.Warning) {
+func syncWarnings(l hardware.Latencies, syncs syncdelay.Counters, missed int64, unsynced bool) (warnings []record.Warning) {
 	if unsynced {
 		warnings = append(warnings, warning.FsyncNotSeen.New())
 	}
 	if missed > 0 {
 		warnings = append(warnings, warning.FsyncBypassed.New())
 	}
-	if least == 0 || syncs.Timed == 0 {
+	if l.Storage() == 0 || syncs.Requested == 0 {
 		return warnings
 	}
-	took, kind := syncs.Took/time.Duration(syncs.Timed), warning.EmulatedDisk
-	if float64(took-least-syncSlack) > syncSlackShare*float64(least) {
+	took := syncs.Took / time.Duration(syncs.Timed)
+	requested := syncs.Requested / time.Duration(syncs.Timed)
+	fraction := warning.Fraction(float64(syncs.Took) / float64(syncs.Requested))
+	kind := warning.EmulatedDisk
+	switch {
+	case float64(took-requested-syncSlack) > syncSlackShare*float64(requested):
 		kind = warning.FsyncSlower
+	case l.Disk > 0:
+		return append(warnings, warning.DiskModel.New(warning.Duration("fsync_ns", took), warning.Duration("disk_ns", l.Disk), fraction))
 	}
-	return append(warnings, kind.New(warning.Duration("fsync_ns", took), warning.Duration("requested_ns", least),
-		warning.Duration("native_fsync_ns", syncs.Real/time.Duration(syncs.Timed)), warning.Fraction(float64(took)/float64(least))))
+	return append(warnings, kind.New(warning.Duration("fsync_ns", took), warning.Duration("requested_ns", requested),
+		warning.Duration("native_fsync_ns", syncs.Real/time.Duration(syncs.Timed)), fraction))
 }
 
 // cpuValues returns the metrics of CPU usage. Unknown values are NaN or absent.
@@ -246,6 +256,24 @@ func diskValues(used phaseUsage, nodes int, servers *serverMetrics, phase string
 		seconds += r.Value
 	}
 	return meanNanoseconds(wal), min(1, seconds/used.wall.Seconds()/float64(len(logs)))
+}
+
+// diskLatency estimates the latency of the servers' disks from the syncs of their write-ahead logs, in
+// nanoseconds. It returns NaN unless they report both the time and the bytes of those syncs.
+func (m *serverMetrics) diskLatency(phase string) float64 {
+	if m == nil {
+		return math.NaN()
+	}
+	var seconds, syncs float64
+	for _, readings := range m.collector.Complete(phase) {
+		wal := readings["wal_fsync"]
+		bytes := readings["wal_bytes"].Value
+		if wal.Count > 0 && bytes > 0 {
+			seconds += hardware.DiskFromLog(wal.Value, bytes/wal.Count)
+			syncs += wal.Count
+		}
+	}
+	return seconds / syncs * float64(time.Second)
 }
 
 // roundTrip returns the round-trip time between the nodes in nanoseconds, or NaN.

@@ -122,9 +122,12 @@ type Setup struct {
 	// Distance lists emulated round-trip times between nodes, in addition to the network's
 	// own latency. It may be empty.
 	Distance []time.Duration
+	// Disk lists emulated disks, by the mean sync time of etcd's fio test on each. It may be empty,
+	// and cannot be combined with Fsync.
+	Disk []time.Duration
 	// Fsync lists emulated minimum durations of the nodes' syncs. It may be empty.
 	Fsync []time.Duration
-	// Hardware lists named combinations of Fsync and Distance, such as "cloud", in place of those
+	// Hardware lists named combinations of Disk and Distance, such as "cloud", in place of those
 	// lists. It may be empty.
 	Hardware []string
 	// NodeCores pins each node to this many cores of its own, and the load generator to the cores

@@ -32,6 +32,7 @@ type Run struct {
 	Endpoints []string           `json:"endpoints,omitempty"`  // external cluster; if empty, one is deployed
 	NodeHosts []string           `json:"node_hosts,omitempty"` // hosts for the nodes, assigned round-robin; empty means this machine
 	Distance  string             `json:"distance,omitempty"`   // emulated round-trip time between nodes, such as 2ms; optional
+	Disk      string             `json:"disk,omitempty"`       // latency of the emulated disks, such as 3ms; optional
 	Fsync     string             `json:"fsync,omitempty"`      // emulated minimum duration of a sync, such as 3ms; optional
 	NodeCores int                `json:"node_cores,omitempty"` // cores that each node is pinned to; optional
 	Threads   int                `json:"threads"`

@@ -59,7 +59,9 @@ func (r Run) round() string {
 // cluster returns a key that is equal for the runs of a round that differ only in threads and in
 // the values of emulated latencies.
 func (r Run) cluster() string {
-	r.Fsync, r.Distance = phrase.If(r.Fsync != "", "any"), ""
+	r.Disk = phrase.If(r.Disk != "", "any")
+	r.Fsync = phrase.If(r.Fsync != "", "any")
+	r.Distance = ""
 	return fmt.Sprintf("%s %q", r.Deployment(), r.Setup)
 }
 

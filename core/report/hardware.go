@@ -16,7 +16,7 @@ import (
 // waitsTables say how many syncs and round trips an operation waits for, with the fewest and the
 // most threads.
 func waitsTables(s *comparison.Summary) (tables []Named) {
-	for _, key := range []string{selection.Fsync, selection.Distance} {
+	for _, key := range []string{selection.Disk, selection.Fsync, selection.Distance} {
 		waits := slices.DeleteFunc(slices.Clone(s.Waits), func(w comparison.Wait) bool { return w.Key != key })
 		if len(waits) == 0 {
 			continue
@@ -24,7 +24,7 @@ func waitsTables(s *comparison.Summary) (tables []Named) {
 		byThreads := func(a, b comparison.Wait) int { return a.Threads - b.Threads }
 		threads := slices.Compact([]int{slices.MinFunc(waits, byThreads).Threads, slices.MaxFunc(waits, byThreads).Threads})
 		t := Named{Name: fmt.Sprintf("%s that an operation waits for, from its latency at %s and %s (median and range of the repeats)",
-			map[string]string{selection.Fsync: "Fsyncs", selection.Distance: "Round trips"}[key], format.ExactDuration(waits[0].From), format.ExactDuration(waits[0].To))}
+			map[string]string{selection.Disk: "Device writes", selection.Fsync: "Fsyncs", selection.Distance: "Round trips"}[key], format.ExactDuration(waits[0].From), format.ExactDuration(waits[0].To))}
 		t.Columns = []Column{{"store", false}, {"nodes", true}}
 		for _, n := range threads {
 			t.Columns = append(t.Columns, Column{format.Count(n, "thread"), false})

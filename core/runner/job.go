@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/internal/hosts"
@@ -36,6 +37,9 @@ type Job struct {
 	extension extension
 
 	leftoversNoted bool
+
+	// deploy is nil, except in the benchmark that puts nodes on block devices.
+	deploy func(context.Context, node.Deployment) (experiment.Cluster, error)
 }
 
 // newJob checks the plugins against the lock file, if the runner asks for that, before any of
@@ -154,6 +158,7 @@ func (j *Job) execute(ctx context.Context) (none experiment.Outcome, err error) 
 		Launcher: j.plugins, Archive: runArchive{j.archive}, Observer: silent{}, Command: j.runner.Command,
 		Scheduler: &scheduler{plan: j.Plan, from: j.archive},
 		Hosts:     j.hosts.Hosts, Network: j.reacher.StartNetwork, NetworkCost: j.reacher.NetworkCost,
+		Deploy: j.deploy,
 	}
 	if j.Plan.Capacity != nil {
 		executor.Scheduler = stepScheduler{j.Plan, j.archive}

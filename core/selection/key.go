@@ -111,6 +111,9 @@ const (
 // Distance is the key for the emulated round-trip time between nodes.
 const Distance = "distance"
 
+// Disk is the key for the latency of an emulated disk. Its value is empty for a run without one.
+const Disk = "disk"
+
 // Fsync is the key for the emulated minimum duration of a sync. Its value is empty for a run
 // without that emulation, so such a run never shares a series with an emulated one.
 const Fsync = "fsync"

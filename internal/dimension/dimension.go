@@ -30,7 +30,7 @@ type Dimension struct {
 	Arity   Arity
 	Default string // the value if the user gives none; optional
 
-	// Preset means that named hardware sets the dimension.
+	// Preset means that named hardware sets or excludes the dimension.
 	Preset bool
 	// Location means that the dimension says where a store ran, and not what was measured. Its
 	// values are not compared by default.

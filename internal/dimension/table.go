@@ -13,6 +13,7 @@ var All = numbered(
 	Reads,
 	NodeHosts,
 	Distance,
+	Disk,
 	Fsync,
 	NodeCores,
 )
@@ -71,13 +72,34 @@ var Distance = &Dimension{
 	Axis:       "the round-trip time between nodes",
 }
 
+// Disk is the latency of an emulated disk, on which a sync takes as long as its device writes.
+var Disk = &Dimension{
+	Key:         "disk",
+	Noun:        "disk latency",
+	Help:        "emulated disk, by the mean sync time of etcd's fio test on it, such as 3ms",
+	Usage:       "emulate disks on which etcd's fio test has these mean sync times (`DURATIONS`), such as 0s,1ms,3ms; 0s is the real disk (see docs/measuring/hardware.md)",
+	UsageOfOne:  "emulate a disk on which etcd's fio test has this mean sync time (`DURATION`)",
+	Heading:     HardwareHeading,
+	Syntax:      latency(limits.SyncDuration),
+	Preset:      true,
+	PlanVersion: 4,
+	Describe:    func(value string) string { return "emulated " + value + " disks" },
+	Condition: func(value string) string {
+		if durationOf(value) <= 0 {
+			return ""
+		}
+		return "on emulated " + format.ExactDuration(durationOf(value)) + " disks"
+	},
+	Axis: "the emulated disk's mean sync time in fio",
+}
+
 // Fsync is the emulated minimum duration of a sync.
 var Fsync = &Dimension{
 	Key:         "fsync",
 	Noun:        "fsync latency",
 	Help:        "emulated minimum duration of an fsync, such as 3ms",
-	Usage:       "emulate disks on which a sync takes at least these `DURATIONS`, such as 0s,1ms,3ms (see docs/measuring/hardware.md)",
-	UsageOfOne:  "emulate a disk on which a sync takes at least `DURATION`",
+	Usage:       "make every sync take at least these `DURATIONS`, whatever it writes; to emulate a real disk, use --disk",
+	UsageOfOne:  "make every sync take at least `DURATION`, whatever it writes",
 	Heading:     HardwareHeading,
 	Syntax:      latency(limits.SyncDuration),
 	Preset:      true,

@@ -10,7 +10,7 @@ import (
 
 // OnSlowerDisks returns a command line that runs the same experiment on this disk and on emulated
 // cloud disks, or "" if the command cannot do that.
-func OnSlowerDisks(command string) string { return withFlag(command, "--fsync 0s,1ms,3ms") }
+func OnSlowerDisks(command string) string { return withFlag(command, "--disk 0s,1ms,3ms") }
 
 // WithNodeCores is like [OnSlowerDisks], but pins each node to n cores.
 func WithNodeCores(command string, n int) string {
@@ -27,8 +27,8 @@ func withFlag(command, flag string) string {
 }
 
 // Resembling returns a command line that emulates a disk and a round-trip time, which may be 0.
-func Resembling(stores []string, nodes int, fsync, roundTrip time.Duration) string {
-	command := fmt.Sprintf("benchctl run --store %s --nodes %d --fsync %s", strings.Join(stores, ","), nodes, twoDigits(fsync))
+func Resembling(stores []string, nodes int, disk, roundTrip time.Duration) string {
+	command := fmt.Sprintf("benchctl run --store %s --nodes %d --disk %s", strings.Join(stores, ","), nodes, twoDigits(disk))
 	if slices.Contains(stores, "raftembed") {
 		command += " --option raftembed.placement=processes"
 	}

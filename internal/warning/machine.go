@@ -72,12 +72,19 @@ var (
 		Effect:   "Each round trip is longer than requested, which matters for very short RTTs.",
 		Remedy:   "Allow for the overhead, or use real hosts.",
 	})
+	DiskModel = define(Kind{
+		Code: "disk-model", Scope: run, Severity: note, Rank: "fraction",
+		Template: "the {disk_ns} disk is emulated: a sync took {fsync_ns} on average",
+		Meaning:  "benchctl delayed each sync of the nodes by the device writes that ext4 would need for it. The disk is named after the mean sync time of etcd's fio test. A store's syncs are shorter than that if they overwrite, and longer if they allocate blocks.",
+		Effect:   "A real disk with the same result in fio may give worse results, because its slowest syncs take longer and its throughput is limited.",
+		Remedy:   "Confirm a close decision on the real disk.",
+	})
 	EmulatedDisk = define(Kind{
 		Code: "emulated-disk", Scope: run, Severity: note, Rank: "fraction",
 		Template: "the disk is emulated: a sync took {fsync_ns} on average, for a request of {requested_ns}",
 		Meaning:  "benchctl delayed every disk sync of the nodes, such as an fsync, so that it took at least the requested time. The average covers the measured phases.",
-		Effect:   "A real disk with the same mean sync time may give worse results, because its slowest syncs take longer and its throughput is limited.",
-		Remedy:   "Confirm a close decision on the real disk.",
+		Effect:   "The result describes no real disk, on which a sync that overwrites is faster than one that allocates blocks. Stores may rank differently there.",
+		Remedy:   "To predict results on a cloud disk, emulate it with the setting `disk` instead of `fsync`.",
 	})
 	FsyncSlower = define(Kind{
 		Code: "fsync-slower", Scope: run, Severity: caution, Rank: "fraction",

@@ -17,7 +17,7 @@ import (
 
 // hardwareOf returns a workload's finding about the hardware, or nil.
 func hardwareOf(l *comparison.Workload) *finding.Hardware {
-	if !slices.Contains(l.Keys, selection.Fsync) && !slices.Contains(l.Keys, selection.Distance) {
+	if !slices.Contains(l.Keys, selection.Disk) && !slices.Contains(l.Keys, selection.Fsync) && !slices.Contains(l.Keys, selection.Distance) {
 		return nil
 	}
 	m, _ := finding.Of(l.Summarize()).Claim.(finding.Matrix)
@@ -26,7 +26,7 @@ func hardwareOf(l *comparison.Workload) *finding.Hardware {
 
 func withHardware(l *comparison.Workload) error {
 	if hardwareOf(l.Charted()) == nil {
-		return errors.New("this chart needs several stores that were each measured with the same emulated fsync latencies or distances; plot a sweep for one store")
+		return errors.New("this chart needs several stores that were each measured with the same emulated disks, fsync latencies or distances; plot a sweep for one store")
 	}
 	return nil
 }
@@ -53,7 +53,7 @@ func overHardware(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	panel := chart.Panel{YLabel: label(l, primary), Y: scaleOf(definitionOf(l, primary).Unit), Marks: []chart.Mark{chart.Lines{Estimates: values, Bands: true}}}
 	axis := chart.Axis{Unit: chart.Time}
 	for _, c := range h.Conditions {
-		at := c.Fsync
+		at := c.Storage()
 		if !h.Disk {
 			at = c.Distance
 		}
@@ -61,6 +61,9 @@ func overHardware(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	}
 	panel.Groups, f.XLabel = axis.Names, "emulated disk and network"
 	switch {
+	case !h.Network && l.Runs[0].Setup.Disk != "":
+		panel.X = &axis
+		f.XLabel = keyLabel(l, selection.Disk)
 	case !h.Network:
 		panel.X, f.XLabel = &axis, keyLabel(l, selection.Fsync)
 	case !h.Disk:
@@ -93,7 +96,7 @@ func underLowest(l *comparison.Workload) (series []*comparison.Series, only stri
 	}
 	lowest := h.Conditions[0].Latencies
 	return slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool {
-		own := hardware.Parse(s.Rows[0].Setup.Fsync, s.Rows[0].Setup.Distance)
-		return h.Disk && own.Fsync != lowest.Fsync || h.Network && own.Distance != lowest.Distance
+		own := hardware.Parse(s.Rows[0].Setup.Disk, s.Rows[0].Setup.Fsync, s.Rows[0].Setup.Distance)
+		return h.Disk && own.Storage() != lowest.Storage() || h.Network && own.Distance != lowest.Distance
 	}), ", " + h.Name(lowest)
 }

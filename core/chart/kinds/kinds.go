@@ -187,7 +187,7 @@ var All = []Kind{
 	{Name: "fairness", Help: "each thread's fraction of the operations and its p99 latency,\nwith Jain's fairness index", Needs: []Input{Threads}, omits: ofIntervals, fits: severalThreads, make: fairness},
 	{Name: "grid", Help: "one metric against two swept parameters, as a grid of coloured\ncells for each store or setup, and their ratio to the baseline",
 		Flags: []string{"over", "vs", "margin", "metric"}, Needs: []Input{Latency, Params, Costs}, omits: ofIntervals, make: grid},
-	{Name: "hardware", Help: "each store's primary metric against the emulated fsync latency\nor round-trip time", Needs: []Input{Latency}, fits: withHardware, make: overHardware},
+	{Name: "hardware", Help: "each store's primary metric against the emulated disk,\nfsync latency or round-trip time", Needs: []Input{Latency}, fits: withHardware, make: overHardware},
 	{Name: "heatmap", Help: "latency over time, as counts of operations by end time and latency",
 		Needs: []Input{Moments}, omits: ofIntervals, says: "each panel combines all runs of its setup", make: heatmap},
 	{Name: "history", Help: "the series and metrics that changed over time, with markers\nfor versions, builds and machines",

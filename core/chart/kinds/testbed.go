@@ -165,7 +165,7 @@ func describeHardware(l *comparison.Workload) string {
 		}
 	}
 	if len(fsyncs) > 0 && len(machines) == 1 {
-		text += ", " + phrase.If(slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Setup.Fsync != "" }), "real ") + "fsync " + formatNanoseconds(stats.Summarize(fsyncs).Value)
+		text += ", " + phrase.If(slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Setup.Disk != "" || r.Setup.Fsync != "" }), "real ") + "fsync " + formatNanoseconds(stats.Summarize(fsyncs).Value)
 	}
 	return text
 }

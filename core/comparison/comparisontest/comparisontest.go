@@ -45,6 +45,7 @@ type Record struct {
 	Repeat, Position int
 	Paired           bool
 	Imported         bool
+	Disk             string      // emulated
 	Fsync, Distance  string      // emulated
 	Cost             record.Cost // the phase's resource usage
 	Plugin           string      // the SHA-256 of the plugin binary
@@ -140,7 +141,7 @@ func environment(known map[int64]record.Environment, r Record) int64 {
 
 func run(t testing.TB, r Record) record.Run {
 	t.Helper()
-	setup, err := json.Marshal(driver.Setup{Nodes: r.Nodes, Timeout: r.Timeout, Paired: r.Paired, Fsync: r.Fsync, Distance: r.Distance,
+	setup, err := json.Marshal(driver.Setup{Nodes: r.Nodes, Timeout: r.Timeout, Paired: r.Paired, Disk: r.Disk, Fsync: r.Fsync, Distance: r.Distance,
 		Reads: r.Reads, Options: r.Options, Without: r.Without, Hosts: r.Hosts, Endpoints: r.Endpoints, External: len(r.Endpoints) > 0})
 	if err != nil {
 		t.Fatal(err)

@@ -105,6 +105,7 @@ type Run struct {
 	Endpoints       []string           `json:"endpoints,omitempty"`
 	NodeHosts       []string           `json:"node_hosts,omitempty"`
 	Distance        string             `json:"distance,omitempty"`
+	Disk            string             `json:"disk,omitempty"`
 	Fsync           string             `json:"fsync,omitempty"`
 	NodeCores       int                `json:"node_cores,omitempty"`
 	Threads         int                `json:"threads"`

@@ -85,7 +85,7 @@ func (a Axes) name(all []hardware.Latencies) string {
 	var emulated string
 	switch {
 	case !a.Network:
-		emulated = values(func(l hardware.Latencies) time.Duration { return l.Fsync }) + " fsyncs"
+		emulated = values(hardware.Latencies.Storage) + storageNoun(all[0])
 	case !a.Disk:
 		emulated = values(func(l hardware.Latencies) time.Duration { return l.Distance }) + " round trips"
 	case len(all) > 2:
@@ -100,9 +100,17 @@ func (a Axes) name(all []hardware.Latencies) string {
 	return join(" and ", here, "with emulated "+emulated)
 }
 
+// storageNoun follows a latency. Only the model of a disk is called a disk.
+func storageNoun(l hardware.Latencies) string {
+	if l.Disk > 0 {
+		return " disks"
+	}
+	return " fsyncs"
+}
+
 // isNative reports whether none of the varying latencies is added.
 func (a Axes) isNative(l hardware.Latencies) bool {
-	return (!a.Disk || l.Fsync == 0) && (!a.Network || l.Distance == 0)
+	return (!a.Disk || l.Storage() == 0) && (!a.Network || l.Distance == 0)
 }
 
 // Label names a condition on the axis of a chart.
@@ -111,11 +119,11 @@ func (a Axes) Label(l hardware.Latencies) string {
 	case a.isNative(l):
 		return strings.TrimPrefix(a.Name(l), "on ")
 	case !a.Network:
-		return format.ExactDuration(l.Fsync)
+		return format.ExactDuration(l.Storage())
 	case !a.Disk:
 		return format.ExactDuration(l.Distance)
 	}
-	return join(" + ", textIf(l.Fsync > 0, format.ExactDuration(l.Fsync)+" fsyncs"), textIf(l.Distance > 0, format.ExactDuration(l.Distance)+" round trips"))
+	return join(" + ", textIf(l.Storage() > 0, format.ExactDuration(l.Storage())+storageNoun(l)), textIf(l.Distance > 0, format.ExactDuration(l.Distance)+" round trips"))
 }
 
 // stretch is a sequence of conditions with the same outcome. If it has a leader, it has exceptions

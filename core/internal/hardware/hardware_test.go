@@ -56,7 +56,7 @@ func TestCoresAreDisjoint(t *testing.T) {
 }
 
 func TestNames(t *testing.T) {
-	if l, err := Find("three-zones"); err != nil || l.Fsync == 0 || l.Distance == 0 {
+	if l, err := Find("three-zones"); err != nil || l.Disk == 0 || l.Fsync != 0 || l.Distance == 0 {
 		t.Error(l, err)
 	}
 	if _, err := Find("clod"); err == nil || !strings.Contains(err.Error(), "slow-cloud") {

@@ -13,28 +13,31 @@ import (
 
 // Latencies are the emulated latencies of a run. 0 means that nothing is added.
 type Latencies struct {
-	Fsync    time.Duration // the minimum duration of a sync
+	Disk     time.Duration // the mean sync time of etcd's fio test
+	Fsync    time.Duration // the minimum duration of every sync; never set together with Disk
 	Distance time.Duration // added to a round trip between nodes
 }
 
+// Storage returns whichever of Disk and Fsync is set.
+func (l Latencies) Storage() time.Duration { return cmp.Or(l.Disk, l.Fsync) }
+
 // Parse reads archived latencies. A value that is empty or invalid is 0.
-func Parse(fsync, distance string) Latencies {
+func Parse(disk, fsync, distance string) Latencies {
 	parse := func(text string) time.Duration {
 		if d, err := time.ParseDuration(text); err == nil && d > 0 {
 			return d
 		}
 		return 0
 	}
-	return Latencies{parse(fsync), parse(distance)}
+	return Latencies{parse(disk), parse(fsync), parse(distance)}
 }
 
 // Compare orders latencies, the lowest first.
 func Compare(a, b Latencies) int {
-	return cmp.Or(cmp.Compare(a.Fsync+a.Distance, b.Fsync+b.Distance), cmp.Compare(a.Fsync, b.Fsync))
+	return cmp.Or(cmp.Compare(a.Storage()+a.Distance, b.Storage()+b.Distance), cmp.Compare(a.Storage(), b.Storage()))
 }
 
-// The mean durations of a sync that were published for cloud disks. docs/measuring/hardware.md has
-// the sources.
+// The published results of etcd's fio test on cloud disks. docs/measuring/hardware.md has the sources.
 const (
 	FastestCloudDisk = 700 * time.Microsecond
 	cloudDisk        = 1400 * time.Microsecond
@@ -46,9 +49,9 @@ var named = []struct {
 	Latencies
 }{
 	{"local", Latencies{}},
-	{"cloud", Latencies{Fsync: cloudDisk}},
-	{"slow-cloud", Latencies{Fsync: SlowCloudDisk}},
-	{"three-zones", Latencies{Fsync: cloudDisk, Distance: time.Millisecond}},
+	{"cloud", Latencies{Disk: cloudDisk}},
+	{"slow-cloud", Latencies{Disk: SlowCloudDisk}},
+	{"three-zones", Latencies{Disk: cloudDisk, Distance: time.Millisecond}},
 }
 
 // Find returns the latencies of a named condition.

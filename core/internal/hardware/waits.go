@@ -18,18 +18,45 @@ type Sample struct {
 // slowest disks. `from` and `to` are those disks.
 func SyncWaits(samples []Sample) (waits []float64, from, to time.Duration) {
 	return slopes(samples, func(s Sample) (x, other time.Duration) { return s.Fsync, s.Distance },
-		func(s Sample) float64 { return cmp.Or(s.Sync, float64(s.Fsync)) })
+		func(low, high Sample) float64 { return syncGrowth(low, high, low.Fsync, high.Fsync) })
+}
+
+// syncGrowth returns how much longer the syncs of one sample took than those of another. It returns 0
+// if the real disk is slower than both requests, because the samples then differ only by noise.
+func syncGrowth(low, high Sample, from, to time.Duration) float64 {
+	growth := cmp.Or(high.Sync, float64(to)) - cmp.Or(low.Sync, float64(from))
+	if growth < float64(to-from)/2 {
+		return 0
+	}
+	return growth
+}
+
+// DeviceWriteWaits is like [SyncWaits] for emulated disks, whose syncs differ in cost. It counts
+// device writes instead.
+func DeviceWriteWaits(samples []Sample) (waits []float64, from, to time.Duration) {
+	return slopes(samples, func(s Sample) (x, other time.Duration) { return s.Disk, s.Distance }, deviceWriteGrowth)
+}
+
+func deviceWriteGrowth(low, high Sample) float64 {
+	from, to := DeviceWrite(low.Disk), DeviceWrite(high.Disk)
+	switch {
+	case syncGrowth(low, high, from, to) == 0:
+		return 0
+	case from == 0 && high.Sync > 0: // the real disk's writes are shorter by the same factor as its syncs
+		return float64(to) * (1 - low.Sync/high.Sync)
+	}
+	return float64(to - from)
 }
 
 // RoundTripWaits is like [SyncWaits], for the two longest distances.
 func RoundTripWaits(samples []Sample) (waits []float64, from, to time.Duration) {
-	return slopes(samples, func(s Sample) (x, other time.Duration) { return s.Distance, s.Fsync },
-		func(s Sample) float64 { return float64(s.Distance) })
+	return slopes(samples, func(s Sample) (x, other time.Duration) { return s.Distance, s.Storage() },
+		func(low, high Sample) float64 { return float64(high.Distance - low.Distance) })
 }
 
 // slopes uses the highest latencies, because at low ones the cores hide some of the waits. The
 // other latency is held at its lowest value that allows a slope.
-func slopes(samples []Sample, requested func(Sample) (x, other time.Duration), achieved func(Sample) float64) (waits []float64, from, to time.Duration) {
+func slopes(samples []Sample, requested func(Sample) (x, other time.Duration), growth func(low, high Sample) float64) (waits []float64, from, to time.Duration) {
 	values := map[time.Duration][]time.Duration{}
 	for _, s := range samples {
 		if x, other := requested(s); !slices.Contains(values[other], x) {
@@ -50,9 +77,8 @@ func slopes(samples []Sample, requested func(Sample) (x, other time.Duration), a
 	at := func(s Sample, want time.Duration) bool { x, other := requested(s); return x == want && other == held }
 	for _, high := range samples {
 		i := slices.IndexFunc(samples, func(low Sample) bool { return low.Round == high.Round && at(low, from) })
-		// If the real disk is slower than both requests, the two runs differ only by noise.
-		if i >= 0 && at(high, to) && achieved(high)-achieved(samples[i]) >= float64(to-from)/2 {
-			waits = append(waits, (high.Latency-samples[i].Latency)/(achieved(high)-achieved(samples[i])))
+		if i >= 0 && at(high, to) && growth(samples[i], high) > 0 {
+			waits = append(waits, (high.Latency-samples[i].Latency)/growth(samples[i], high))
 		}
 	}
 	return waits, from, to

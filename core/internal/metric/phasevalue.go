@@ -27,6 +27,7 @@ const (
 	GeneratorBusy = "generator-busy"
 	DiskBusy      = "disk-busy"
 	FsyncTime     = "fsync-time"
+	DiskLatency   = "disk-latency"
 	RoundTrip     = "round-trip"
 )
 
@@ -36,7 +37,7 @@ func UnitOfValue(name string) Unit {
 	switch name {
 	case CPUBusy, GeneratorBusy, DiskBusy:
 		return Fraction
-	case FsyncTime, RoundTrip:
+	case FsyncTime, DiskLatency, RoundTrip:
 		return Nanoseconds
 	}
 	return Of(name).Unit

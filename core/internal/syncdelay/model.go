@@ -3,6 +3,8 @@ package syncdelay
 import (
 	"sync"
 	"time"
+
+	"github.com/benchctl/benchctl/core/internal/hardware"
 )
 
 // Delay says how long syncs take. At most one field is set, and the zero value adds no delay.
@@ -13,25 +15,6 @@ type Delay struct {
 	// as long as ext4 would need on that disk: one device write for the data, and a journal commit if
 	// metadata must become durable too.
 	Disk time.Duration
-}
-
-const (
-	blockSize = 4096
-	// fioRecord is the size of the records that the fio test writes to a preallocated file.
-	fioRecord = 2300
-	// A journal commit writes the metadata, waits for that, and then writes a commit record.
-	writesPerCommit = 2
-)
-
-// writesPerSync returns the mean number of consecutive device writes of a sync, in a preallocated
-// log with records of a size. Only a record that reaches a new block needs a commit.
-func writesPerSync(recordBytes float64) float64 {
-	return 1 + writesPerCommit*min(1, recordBytes/blockSize)
-}
-
-// deviceWrite returns the latency of one write to the emulated device.
-func (d Delay) deviceWrite() time.Duration {
-	return time.Duration(float64(d.Disk) / writesPerSync(fioRecord))
 }
 
 // work is what a sync has to write.
@@ -68,7 +51,7 @@ func (s *schedule) add(began time.Duration, w work, write time.Duration, journal
 		end = s.writeback.join(end, write)
 	}
 	if w.metadata {
-		end = journal.join(end, writesPerCommit*write)
+		end = journal.join(end, hardware.WritesPerCommit*write)
 	}
 	s.durable = max(s.durable, end)
 	return s.durable

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/benchctl/benchctl/core/internal/hardware"
 )
 
 // volume is the emulated file system of one server. It infers what a sync has to write from how the
@@ -156,7 +158,7 @@ func (p *pendingSync) run(fd int, kind syncKind, execute func()) {
 	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	p.due = f.add(p.began, w, p.delay.deviceWrite(), &p.volume.journal)
+	p.due = f.add(p.began, w, hardware.DeviceWrite(p.delay.Disk), &p.volume.journal)
 }
 
 // wrote sets when a synchronous write is due, which has been executed with the caller's descriptor.

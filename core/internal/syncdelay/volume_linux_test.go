@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/benchctl/benchctl/core/internal/hardware"
 )
 
 func must(t *testing.T, err error) {
@@ -45,7 +47,7 @@ func TestOnlyNewBlocksAndSizesNeedACommit(t *testing.T) {
 			random := rand.New(rand.NewPCG(1, 2))
 			written := map[int64]bool{}
 			for range 80 { // leaves more extents than one request returns
-				at := random.Int64N(96)*2*blockSize + random.Int64N(blockSize)
+				at := random.Int64N(96)*2*hardware.BlockSize + random.Int64N(hardware.BlockSize)
 				_, err := f.WriteAt([]byte{1}, at)
 				must(t, err)
 				block := at / int64(stat.Blksize) //nolint:unconvert // its type depends on the architecture
@@ -96,13 +98,13 @@ func TestWorkOfOtherChanges(t *testing.T) {
 
 // The supervisor is switched from another delay, as it is between slices.
 func TestASyncTakesAsLongAsItsWrites(t *testing.T) {
-	const creation = 1 + writesPerCommit
+	const creation = 3 // device writes, or 2 for an empty file
 	delay := Delay{Disk: time.Millisecond}
 	for p, writes := range map[pattern]time.Duration{
 		{"overwrite", "fdatasync", 2300, 1}:  creation + records,
 		{"overwrite", "O_DSYNC", 2300, 1}:    creation + records,
-		{"append", "fdatasync", 100, 1}:      writesPerCommit + 3*records,
-		{"append", "O_SYNC", 100, 1}:         writesPerCommit + 3*records,
+		{"append", "fdatasync", 100, 1}:      2 + 3*records,
+		{"append", "O_SYNC", 100, 1}:         2 + 3*records,
 		{"fallocated", "fdatasync", 2300, 1}: creation + records + 2*36,
 		{"sparse", "O_DSYNC", 100, 1}:        creation + records + 2*2,
 	} {
@@ -114,7 +116,7 @@ func TestASyncTakesAsLongAsItsWrites(t *testing.T) {
 			must(t, err)
 			// A reply is sent early, so the next sync may still find the device busy.
 			slack := time.Duration(c.Timed) * handOver
-			want := writes * delay.deviceWrite()
+			want := writes * hardware.DeviceWrite(delay.Disk)
 			if c.Requested < want || c.Requested > want+slack || c.Took < c.Requested-slack {
 				t.Errorf("%+v, want %v", c, want)
 			}
