@@ -115,6 +115,8 @@ changes that other flags make. Without -o, it overwrites CHART.`,
 			defer archive.Close()
 			needs := kinds.NeedsOf(kind)
 			needs.Metrics = toRead
+			needs.Listed = from != "" && !listsOmittedRuns(from, drawn)
+			options.Basis = drawn.Basis
 			needs.Alike = needs.Alike || comparison.SidedBy(strings.Split(options.By, ",")...).Alike
 			c, err := a.selectChartRuns(cmd.Context(), archive, drawn, from, needs)
 			if err != nil {
@@ -136,6 +138,7 @@ changes that other flags make. Without -o, it overwrites CHART.`,
 			if err != nil {
 				return err
 			}
+			report.Notes(a.stderr, "·", omissionsOf(figure))
 			report.Notes(a.stderr, "!", figure.Warnings)
 			return nil
 		},

@@ -67,8 +67,9 @@ func (a *app) plotAll(cmd *cobra.Command, selection, dir, format string, look *c
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return fmt.Errorf("create the chart directory: %w", err)
 	}
-	var warnings []string
-	drawn := map[string]string{} // the file of each kind
+	var warnings, omissions []string
+	omitting := map[string][]string{} // the kinds that each omission applies to
+	drawn := map[string]string{}      // the file of each kind
 	for _, kind := range kinds.All {
 		of := load
 		if errors.Is(kind.Fits(load), kinds.ErrSeveralRuns) {
@@ -90,6 +91,12 @@ func (a *app) plotAll(cmd *cobra.Command, selection, dir, format string, look *c
 			return err
 		}
 		drawn[kind.Name] = file
+		for _, text := range omissionsOf(figure) {
+			if omitting[text] == nil {
+				omissions = append(omissions, text)
+			}
+			omitting[text] = append(omitting[text], kind.Name)
+		}
 		for _, warning := range figure.Warnings {
 			if !slices.Contains(warnings, warning) {
 				warnings = append(warnings, warning)
@@ -98,6 +105,9 @@ func (a *app) plotAll(cmd *cobra.Command, selection, dir, format string, look *c
 	}
 	if len(drawn) == 0 {
 		return errors.New("there is nothing to draw: no chart kind applies to the selected runs")
+	}
+	for _, text := range omissions {
+		report.Notes(a.stderr, "·", []string{strings.Join(omitting[text], ", ") + ": " + text})
 	}
 	report.Notes(a.stderr, "!", warnings)
 	if first := firstToShow(load, drawn); len(first) > 0 {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -48,6 +49,21 @@ func (a *app) drawPictures(figure chart.Figure, file string, format chart.Format
 	}
 	report.Notes(a.stderr, "!", notes)
 	return nil
+}
+
+// omissionsOf returns a figure's notes on the runs and results that it does not show.
+func omissionsOf(figure chart.Figure) []string {
+	if figure.Provenance.Basis == "" {
+		return figure.Missing
+	}
+	return append([]string{figure.Provenance.Basis}, figure.Missing...)
+}
+
+// listsOmittedRuns reports whether a chart's provenance includes runs that it did not draw. One
+// release wrote such charts, and said so only in their text.
+func listsOmittedRuns(file string, p chart.Provenance) bool {
+	content, err := os.ReadFile(file)
+	return err == nil && p.Basis == "" && bytes.Contains(content, []byte(". Left out: "))
 }
 
 // isSlideSized reports whether a theme has the size and the large text of the slide preset.

@@ -25,6 +25,7 @@ type Provenance struct {
 	SHA256    string            `json:"workload_sha256"`   // the hash of the workload definition
 	Runs      []string          `json:"runs"`              // the UIDs of the compared runs
 	Picture   int               `json:"picture,omitempty"` // from 1, if the chart has several pictures
+	Basis     string            `json:"basis,omitempty"`   // says which selected runs the chart omits
 }
 
 // namespace is the XML namespace of the provenance element.

@@ -50,7 +50,8 @@ type Measured struct {
 	designs  map[int64]runDesign // by run
 	// unaggregated omits series, estimates and caveats. A history forms its own series.
 	unaggregated bool
-	listed       bool // the selection names experiments or runs
+	listed       bool     // the selection names experiments or runs
+	named        []string // the keys whose values the selection names
 }
 
 // Of computes a comparison.
@@ -167,7 +168,7 @@ func Of(m Measured) (*Comparison, error) {
 		load := loads[i]
 		load.selected = g.Rows
 		if load.united == "" && selection.Varies(load.Runs, "experiment") {
-			load.mixture = &mixture{input: &m, subsets: map[string]*Workload{}}
+			load.mixture = newMixture(&m, load)
 		}
 		load.LeftOut, load.computed = messages(left), ranked(unsettled(load), load.computed, left)
 		intervals = intervals.and(counted[i])

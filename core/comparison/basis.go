@@ -1,72 +1,151 @@
 package comparison
 
 import (
-	"fmt"
+	"iter"
 	"maps"
+	"math"
 	"slices"
 	"strings"
 	"sync"
 
 	"github.com/benchctl/benchctl/core/internal/basis"
-	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // mixture holds what a workload with runs of several experiments needs to aggregate some of those
-// experiments again. Package basis chooses them.
+// runs again. Package basis chooses them.
 type mixture struct {
-	input *Measured
+	input  *Measured
+	all    *Workload // with every selected run
+	survey func() *survey
 
-	mutex      sync.Mutex
-	candidates *basis.Candidates
-	subsets    map[string]*Workload // by their experiments
+	mutex   sync.Mutex
+	subsets map[string]*Workload
 }
 
-// Basis returns the part of the workload that a conclusion rests on: the newest runs that form a
-// sound comparison by the keys, or without keys by the first key that allows one. It returns the
-// workload itself if those are all of its runs, or if no runs form a comparison.
-func (l *Workload) Basis(keys ...string) *Workload {
-	return l.basisFor(basis.Question{Keys: keys})
+// survey describes the experiments of a workload.
+type survey struct {
+	*basis.Candidates
+	metric Metric
+	setups []*surveyedSetup
 }
 
-// Charted returns the part of the workload that a chart shows. This is its [Workload.Basis],
-// unless the selection lists the experiments or runs to draw.
-func (l *Workload) Charted(keys ...string) *Workload {
-	if l.mixture == nil || !l.mixture.input.listed || l.Basis(keys...) == l {
-		return l.Basis(keys...)
+type surveyedSetup struct {
+	number  int
+	series  *Series
+	parts   []Part // of basis.Cell.Results
+	indexes map[Part]int
+}
+
+func newMixture(input *Measured, l *Workload) *mixture {
+	return &mixture{input: input, all: l, subsets: map[string]*Workload{}, survey: sync.OnceValue(func() *survey { return l.surveyExperiments(input.listed) })}
+}
+
+// noteNamed records the keys whose values a selection names.
+func (m *Measured) noteNamed(e *selection.Expression) {
+	for _, term := range e.Terms() {
+		if strings.HasPrefix(term.String(), "NOT ") {
+			continue
+		}
+		for _, key := range term.Keys() {
+			m.listed = m.listed || key == "experiment" || key == "run"
+			m.named = append(m.named, key)
+		}
 	}
-	l.mixture.mutex.Lock()
-	defer l.mixture.mutex.Unlock()
-	return l.subset(experimentsOf(l.Runs))
+}
+
+// Basis returns the part of the workload that a conclusion rests on: the largest comparison by the
+// keys, or by any key if there are none, with every value that the selection names. It returns the
+// workload itself if those are all of its runs. docs/results/basis.md has the rule.
+func (l *Workload) Basis(keys ...string) *Workload {
+	return l.basisFor(basis.Question{By: keys})
+}
+
+// Charted returns the part of the workload that a chart shows by default, which is its [Workload.Basis].
+func (l *Workload) Charted(keys ...string) *Workload { return l.Basis(keys...) }
+
+// Selected returns the workload with all selected runs, including those that a newer experiment has
+// superseded. A history needs these.
+func (l *Workload) Selected() *Workload {
+	if l.mixture == nil {
+		return l
+	}
+	return l.mixture.all
+}
+
+// Current returns the workload with all runs that no newer experiment has superseded. Its summary
+// covers all of them.
+func (l *Workload) Current() *Workload {
+	if l.mixture == nil {
+		return l
+	}
+	return l.mixture.chosen(l.mixture.survey().Current())
+}
+
+// Alternatives yields the parts of the workload that a chart can try to draw: its basis for the keys,
+// then its other comparisons, and last [Workload.Current]. `base` names a side that the basis must
+// have, or is empty.
+func (l *Workload) Alternatives(keys []string, base string) iter.Seq[*Workload] {
+	const most = 20
+	return func(yield func(*Workload) bool) {
+		first := l.basisFor(basis.Question{By: keys, Base: l.valuesOfSide(keys, base)})
+		if !yield(first.undivided()) || l.mixture == nil {
+			return
+		}
+		tried := 0
+		for choice := range l.mixture.survey().Alternatives(keys) {
+			if !yield(l.mixture.chosen(choice)) {
+				return
+			}
+			tried++
+			if tried == most {
+				break
+			}
+		}
+		yield(l.Current())
+	}
+}
+
+// undivided returns the workload such that its default summary covers all of its runs.
+func (l *Workload) undivided() *Workload {
+	if l.Basis() == l {
+		return l
+	}
+	whole := *l
+	whole.mixture = nil
+	whole.Summary = nil
+	return &whole
+}
+
+// valuesOfSide returns the settings of the side with a name, or nil.
+func (l *Workload) valuesOfSide(keys []string, name string) map[string]string {
+	if name == "" {
+		return nil
+	}
+	if len(keys) == 0 {
+		keys = []string{l.Contrast()}
+	}
+	sides := namesBy(keys, l).sides(l)
+	if !moveToFront(sides, name) {
+		return nil
+	}
+	return valuesOf(sides[0].runs[0], keys)
 }
 
 func (l *Workload) basisFor(q basis.Question) *Workload {
-	chosen, found := l.chooseBasis(q)
-	if !found || len(chosen.Experiments) == len(experimentsOf(l.Runs)) {
+	if l.mixture == nil || !areSettings(q.By) { // sides such as two experiments name their runs themselves
+		return l.Selected()
+	}
+	found := l.mixture.survey()
+	q.Named = l.mixture.input.named
+	choice := found.Choose(q)
+	reconciled := l.source != nil || len(found.Changes()) == 0
+	if reconciled && choice.Count() == len(l.Runs) {
 		return l
 	}
-	l.mixture.mutex.Lock()
-	defer l.mixture.mutex.Unlock()
-	return l.subset(chosen.Experiments)
-}
-
-// chooseBasis answers a question, or the default questions if it has no keys.
-func (l *Workload) chooseBasis(q basis.Question) (basis.Choice, bool) {
-	// Sides such as two experiments name their runs themselves.
-	if l.mixture == nil || slices.ContainsFunc(q.Keys, func(key string) bool { return !isSetting(key) }) {
-		return basis.Choice{}, false
-	}
-	l.mixture.mutex.Lock()
-	defer l.mixture.mutex.Unlock()
-	if l.mixture.candidates == nil {
-		l.mixture.candidates = l.candidates()
-	}
-	if len(q.Keys) > 0 {
-		return l.mixture.candidates.Choose(q)
-	}
-	return l.mixture.candidates.Choose(l.defaultQuestions()...)
+	return l.mixture.chosen(choice)
 }
 
 // isSetting reports whether runs that differ in a key have different designs.
@@ -75,46 +154,114 @@ func isSetting(name string) bool {
 	return known && key.Role != selection.Single && name != pluginKey
 }
 
-// defaultQuestions returns a question for each key that could be the workload's contrast.
-func (l *Workload) defaultQuestions() (questions []basis.Question) {
-	varying := l.varying()
-	keys := slices.Concat([]string{l.Contrast()}, varying[byStore], varying[byNodes], varying[bySetup], varying[byParam], varying[byThreads], l.Keys)
-	for i, key := range keys {
-		if slices.Index(keys, key) == i && basis.IsSubject(key) {
-			questions = append(questions, basis.Question{Keys: []string{key}})
-		}
-	}
-	return questions
+func areSettings(keys []string) bool {
+	return !slices.ContainsFunc(keys, func(key string) bool { return !isSetting(key) })
 }
 
-// candidates describes the experiments of the workload's runs.
-func (l *Workload) candidates() *basis.Candidates {
+// weight returns the precedence of the workload's runs among those of other workloads.
+func (l *Workload) weight() basis.Weight {
+	switch {
+	case l.choice != nil:
+		return l.choice.Weight()
+	case l.mixture != nil:
+		return l.mixture.survey().Current().Weight()
+	}
+	return l.surveyExperiments(true).Current().Weight()
+}
+
+// surveyExperiments describes the workload's runs to package basis.
+func (l *Workload) surveyExperiments(listed bool) *survey {
 	distinct := onePerConfiguration(l.Runs)
-	keys := slices.DeleteFunc(selection.KeysOf(distinct), func(key string) bool { return !isSetting(key) || !selection.Varies(distinct, key) })
-	values, cellOf := map[*Run][]string{}, map[*Run]string{}
-	for _, r := range distinct {
-		of := r.configured()
-		for _, key := range keys {
-			values[of] = append(values[of], r.Value(key))
-		}
-		cellOf[of] = strings.Join(values[of], "\x00")
-	}
-	var experiments []basis.Experiment
-	for _, g := range selection.GroupBy(l.Runs, "experiment") {
-		first := g.Rows[0]
-		e := basis.Experiment{ID: first.Experiment, Imported: first.Origin != nil, Paired: first.Setup.Paired, Invalid: slices.ContainsFunc(g.Rows, (*Run).isInvalid)}
-		_, e.Newest = span(g.Rows)
-		positions := map[string]int{}
+	var setups basis.Setups
+	setups.Keys = slices.DeleteFunc(selection.KeysOf(distinct), func(key string) bool { return !isSetting(key) || !selection.Varies(distinct, key) })
+	found, setupOf := &survey{metric: l.Primary()}, map[*Run]*surveyedSetup{}
+	for i, g := range selection.GroupBy(distinct, setups.Keys...) {
+		setups.Values = append(setups.Values, g.Values)
+		found.setups = append(found.setups, &surveyedSetup{number: i, series: l.Series[g.Rows[0].group], indexes: map[Part]int{}})
 		for _, r := range g.Rows {
-			of := r.configured()
-			if _, known := positions[cellOf[of]]; !known {
-				positions[cellOf[of]], e.Cells = len(e.Cells), append(e.Cells, basis.Cell{Values: values[of]})
-			}
-			e.Cells[positions[cellOf[of]]].Runs++
+			setupOf[r.configured()] = found.setups[i]
 		}
-		experiments = append(experiments, e)
 	}
-	return basis.New(keys, experiments)
+	type place struct {
+		experiment int64
+		setup      *surveyedSetup
+	}
+	experiments, cells := map[int64]*basis.Experiment{}, map[place]*basis.Cell{}
+	runs := make(map[*Run]*surveyedRun, len(l.Runs))
+	for _, r := range l.Runs {
+		e := experiments[r.Experiment]
+		if e == nil {
+			e = &basis.Experiment{ID: r.Experiment, Imported: r.Origin != nil, Paired: r.Setup.Paired}
+			experiments[e.ID] = e
+		}
+		e.Invalid = e.Invalid || r.isInvalid()
+		if r.StartedAt.After(e.Newest) {
+			e.Newest = r.StartedAt
+		}
+		at := place{e.ID, setupOf[r.configured()]}
+		cell := cells[at]
+		if cell == nil {
+			cell = &basis.Cell{Setup: at.setup.number}
+			cells[at] = cell
+			e.Cells = append(e.Cells, cell)
+		}
+		run := &surveyedRun{basis.Run{ID: r.ID, Round: r.Repeat}, cell, at.setup}
+		cell.Runs = append(cell.Runs, &run.Run)
+		runs[r] = run
+	}
+	l.surveyResults(found.metric, runs)
+	found.Candidates = basis.New(setups, slices.Collect(maps.Values(experiments)), listed)
+	return found
+}
+
+type surveyedRun struct {
+	basis.Run
+	cell  *basis.Cell
+	setup *surveyedSetup
+}
+
+// surveyResults adds the values of the primary metric to the runs and their cells.
+func (l *Workload) surveyResults(m Metric, runs map[*Run]*surveyedRun) {
+	rows := l.Rows
+	switch {
+	case m.of == nil:
+		return
+	case m.fault:
+		_, rows = ofFaults(l, []*Side{{runs: l.Runs}})
+	}
+	var run *surveyedRun
+	var previous Part
+	for _, r := range rows {
+		value, known := m.of(r)
+		if !known || value <= 0 || !m.fault && !l.Answers.Of(r.Phase, r.Op) {
+			continue
+		}
+		part := r.part()
+		if m.phase {
+			part = Part{Phase: r.Phase}
+		}
+		if run == nil || run.ID != r.ID {
+			run = runs[r.Run]
+		} else if part == previous { // the operations of a phase share its value
+			continue
+		}
+		previous = part
+		run.add(part, math.Log(value))
+	}
+}
+
+func (r *surveyedRun) add(part Part, value float64) {
+	i, known := r.setup.indexes[part]
+	if !known {
+		i = len(r.setup.parts)
+		r.setup.indexes[part] = i
+		r.setup.parts = append(r.setup.parts, part)
+	}
+	if i >= len(r.cell.Results) {
+		r.cell.Results = append(r.cell.Results, make([]basis.Moments, len(r.setup.parts)-len(r.cell.Results))...)
+	}
+	r.cell.Results[i].Add(value)
+	r.Results.Add(value)
 }
 
 // isInvalid reports whether one of the run's warnings invalidates comparisons with it.
@@ -130,86 +277,4 @@ func experimentsOf(runs []*Run) []int64 {
 		found[r.Experiment] = true
 	}
 	return slices.Sorted(maps.Keys(found))
-}
-
-// subset aggregates the runs of some experiments, as if nothing else were selected. The caller
-// holds the mixture's mutex.
-func (l *Workload) subset(experiments []int64) *Workload {
-	id := fmt.Sprint(experiments)
-	if known := l.mixture.subsets[id]; known != nil {
-		return known
-	}
-	runs := map[int64]bool{}
-	for _, r := range l.selected {
-		_, runs[r.ID] = slices.BinarySearch(experiments, r.Experiment)
-	}
-	c, err := Of(l.mixture.input.only(runs))
-	if err != nil { // impossible, because Of has decoded these runs before
-		return l
-	}
-	part := c.Workloads[0]
-	part.mixture, part.whole, part.namesake, part.Params, part.Verdict = nil, l, l.namesake, l.Params, l.Verdict
-	part.inheritRejections(c)
-	l.mixture.subsets[id] = part
-	return part
-}
-
-// inheritRejections repeats [Comparison.restoreSeverities] for a subset, which c consists of.
-func (l *Workload) inheritRejections(c *Comparison) {
-	for _, r := range l.whole.Runs {
-		if r.rejected {
-			c.rejected = append(c.rejected, r)
-		}
-	}
-	c.restoreSeverities(nil)
-}
-
-// only returns the input for some of the runs.
-func (m Measured) only(runs map[int64]bool) Measured {
-	all, summaries, designs := m.Runs, m.Summaries, m.designs
-	m.Runs, m.Summaries, m.designs, m.corrupt, m.Damaged = nil, nil, map[int64]runDesign{}, nil, nil
-	sides := map[*plannedSide]*plannedSide{} // Of adds its runs to them, so they cannot be shared
-	for _, r := range all {
-		if !runs[r.ID] {
-			continue
-		}
-		d := designs[r.ID]
-		if d.planned != nil && sides[d.planned] == nil {
-			side := *d.planned
-			side.runs, sides[d.planned] = nil, &side
-		}
-		d.planned = sides[d.planned]
-		m.Runs, m.designs[r.ID] = append(m.Runs, r), d
-	}
-	for _, s := range summaries {
-		if runs[s.RunID] {
-			m.Summaries = append(m.Summaries, s)
-		}
-	}
-	m.Failures = slices.DeleteFunc(slices.Clone(m.Failures), func(f record.Failure) bool { return !runs[f.RunID] })
-	return m
-}
-
-// describeBasis says which of the selected runs the workload consists of.
-func (l *Workload) describeBasis() finding.Basis {
-	b := finding.Basis{Used: finding.ExperimentRuns{Experiments: experimentsOf(l.Runs), Runs: len(l.Runs)}, From: l.From, Until: l.Until}
-	for _, store := range selection.GroupBy(onePerConfiguration(l.Runs), "store") {
-		if slices.ContainsFunc(selection.GroupBy(store.Rows, l.Keys...), func(series selection.Group[*Run]) bool { return selection.Varies(series.Rows, pluginKey) }) {
-			b.Rebuilt = append(b.Rebuilt, store.Values[0])
-		}
-	}
-	if l.whole == nil || len(l.whole.Runs) == len(l.Runs) {
-		return b
-	}
-	b.Omitted.Runs = len(l.whole.Runs) - len(l.Runs)
-	for _, id := range experimentsOf(l.whole.Runs) {
-		if _, used := slices.BinarySearch(b.Used.Experiments, id); !used {
-			b.Omitted.Experiments = append(b.Omitted.Experiments, id)
-		}
-	}
-	grades := l.whole.mixture.candidates.Grades(b.Omitted.Experiments)
-	b.Invalid, b.FewRepeats, b.OtherSettings = grades[basis.Invalid], grades[basis.FewRepeats], grades[basis.Pooled] || grades[basis.Sound]
-	stores := selection.ValuesOf(onePerConfiguration(l.Runs), "store")
-	b.Stores = slices.DeleteFunc(selection.ValuesOf(onePerConfiguration(l.whole.Runs), "store"), func(store string) bool { return slices.Contains(stores, store) })
-	return b
 }

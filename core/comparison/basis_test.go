@@ -101,7 +101,7 @@ func TestBasisOfAConclusion(t *testing.T) {
 		"a try-out with all stores":       {plans: []plan{matrixPlan("abc"), simplePlan("abc", 3)}, want: []int64{1}},
 		"try-outs that add up":            {plans: []plan{matrixPlan("abc"), simplePlan("abc", 3), simplePlan("abc", 3)}, want: []int64{1}},
 		"a trial of two of the stores":    {plans: []plan{matrixPlan("abc"), simplePlan("ab", 6)}, want: []int64{1}},
-		"that trial on another machine":   {plans: []plan{matrixPlan("abc"), simplePlan("ab", 6).with(func(r *comparisontest.Record) { r.Machine = "Baker" })}, want: []int64{2}},
+		"that trial on another machine":   {plans: []plan{matrixPlan("abc"), simplePlan("ab", 6).with(func(r *comparisontest.Record) { r.Machine = "Baker" })}, want: []int64{1}},
 		"a newer matrix of other stores":  {plans: []plan{matrixPlan("abc"), matrixPlan("abd")}, want: []int64{2}},
 		"a newer matrix with a parameter": {plans: []plan{matrixPlan("abc"), matrixPlan("abc").withParam("size", "4096")}, want: []int64{2}},
 		"a sweep over that parameter":     {plans: []plan{matrixPlan("abc").withParam("size", "1"), simplePlan("c", 1), matrixPlan("abc").withParam("size", "2")}, by: []string{"param.size"}, want: []int64{1, 3}},
@@ -139,7 +139,7 @@ func TestBasisOfAConclusion(t *testing.T) {
 
 func TestBasisNamesWhatItLeavesOut(t *testing.T) {
 	line := comparisontest.Workload(t, inOrder(matrixPlan("ab"), simplePlan("zed", 1))).Summarize().Basis
-	for _, fact := range []string{"40 runs of experiment 1", "2026-01-0", "3 runs of experiment 2", "too few repeats", "d, e and z", "report experiment:2"} {
+	for _, fact := range []string{"40 runs of experiment 1", "2026-01-0", "3 runs of experiment 2", "d, e and z", "report experiment:2"} {
 		if !strings.Contains(line, fact) {
 			t.Errorf("%q lacks %q", line, fact)
 		}
@@ -193,10 +193,10 @@ func TestOverallCoversWorkloadsThatBelongTogether(t *testing.T) {
 	}
 }
 
-// drawIncomparable draws an experiment that differs from every matrixPlan in a setting.
+// drawIncomparable draws an experiment that contradicts every matrixPlan, usually with another setting.
 func drawIncomparable(t *rapid.T) plan {
 	p := plan{
-		stores:  rapid.SampledFrom([]string{"a", "c", "ab", "abc", "bz"}).Draw(t, "stores"),
+		stores:  rapid.SampledFrom([]string{"a", "b", "ab", "abc", "bz"}).Draw(t, "stores"),
 		nodes:   rapid.SampledFrom([][]int{{1}, {3}, {1, 3}}).Draw(t, "nodes"),
 		threads: rapid.SampledFrom([][]int{{1}, {10}, {1, 4}}).Draw(t, "threads"),
 		repeats: rapid.IntRange(1, 6).Draw(t, "repeats"), paired: rapid.Bool().Draw(t, "paired"),
@@ -212,6 +212,7 @@ func drawIncomparable(t *rapid.T) plan {
 		func(r *comparisontest.Record) { r.State = archived.Failed },
 		func(r *comparisontest.Record) { r.Paired = false },
 		invalidate,
+		func(*comparisontest.Record) {},
 	}
 	differ := differences[rapid.IntRange(0, len(differences)-1).Draw(t, "difference")]
 	return p.with(func(r *comparisontest.Record) {
@@ -220,7 +221,7 @@ func drawIncomparable(t *rapid.T) plan {
 	})
 }
 
-func TestLawIncomparableRunsNeverChangeFindings(t *testing.T) {
+func TestLawSmallerExperimentsNeverChangeFindings(t *testing.T) {
 	findings := func(s *comparison.Summary) []string {
 		return slices.Concat([]string{s.Headline, s.Guarantees, fmt.Sprint(len(s.Invalid), s.RepeatsNeeded)}, s.Sentences, s.Notes)
 	}
@@ -228,13 +229,15 @@ func TestLawIncomparableRunsNeverChangeFindings(t *testing.T) {
 		const today = 10
 		own := matrixPlan(rapid.SampledFrom([]string{"ab", "abc"}).Draw(r, "matrix")).records(1, today)
 		all := slices.Clone(own)
+		room := len(own) / matrixPlan("").repeats
 		for i := range rapid.IntRange(1, 4).Draw(r, "others") {
-			// A newer experiment becomes the basis if it is a sound comparison of stores itself.
 			p, day := drawIncomparable(r), rapid.IntRange(0, 2*today).Draw(r, "day")
-			if p.repeats >= 4 && len(p.stores) > 1 || p.repeats >= 4 && day >= today {
-				day = min(day, today-1)
-				p.stores = p.stores[:min(len(p.stores), 2)]
+			// Experiments that are together as large as the matrix may take its place.
+			size := len(p.stores) * len(p.nodes) * len(p.threads)
+			if size >= room {
+				continue
 			}
+			room -= size
 			all = append(all, p.records(int64(i+2), day)...)
 		}
 		want := findings(comparisontest.Workload(t, own).Summarize())

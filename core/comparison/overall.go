@@ -10,7 +10,7 @@ import (
 
 // Overall returns one sentence that counts the workloads by their conclusion. A side leads
 // in a workload only if it is significantly ahead in every case, or overall in a matrix without a
-// reversed order, and the results are valid. It covers the workload with the newest sound
+// reversed order, and the results are valid. It covers the workload with the largest
 // comparison, and the workloads that were measured with it or compare the same sides.
 func (c *Comparison) Overall() string {
 	var all []finding.Standing
@@ -40,18 +40,17 @@ func (c *Comparison) Overall() string {
 	return finding.WithOthers(finding.Overall(all), others)
 }
 
-// mainSummary returns the summary with the soundest basis, and of those the newest. It returns nil
+// mainSummary returns the summary whose basis takes precedence. It returns nil
 // if no summary ranks anything.
 func (c *Comparison) mainSummary() (main *Summary) {
-	var best basis.Choice
+	var best basis.Weight
 	for _, l := range c.Workloads {
 		s := l.Summarize()
 		if len(s.Ranking) == 0 || s.of == nil {
 			continue
 		}
-		choice, _ := s.of.candidates().Choose(basis.Question{Keys: s.Differences.By}) // the zero value is the least sound
-		if main == nil || cmp.Or(cmp.Compare(choice.Soundness, best.Soundness), choice.Newest.Compare(best.Newest)) > 0 {
-			main, best = s, choice
+		if weight := s.of.weight(); main == nil || weight.Compare(best) > 0 {
+			main, best = s, weight
 		}
 	}
 	return main

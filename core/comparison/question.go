@@ -1,6 +1,7 @@
 package comparison
 
 import (
+	"maps"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/internal/basis"
@@ -28,29 +29,32 @@ func (d *Differences) splitAs(how split, base string) *Differences {
 }
 
 // judgedOnBasis returns the differences that the summary of d is computed from. They compare the
-// same sides, within the runs of the basis. A gate judges all selected runs, and so does its summary.
+// same sides, within the runs of the basis. A gate judges all of its runs, and so does its summary.
 func (d *Differences) judgedOnBasis() *Differences {
-	q, keyed := d.question()
-	if d.gated || !keyed {
+	if !d.hasBasis() {
 		return d
 	}
+	q, _ := d.question()
 	l := d.Workload.basisFor(q)
-	if l == d.Workload && (len(q.Keys) == 0 || slices.Equal(q.Keys, d.By) && d.Sides[0].label != "") {
+	if l == d.Workload && (len(q.By) == 0 || slices.Equal(q.By, d.By) && d.Sides[0].label != "") {
 		return d
 	}
-	by := q.Keys
+	by := q.By
 	if len(by) == 0 {
 		by = []string{l.Contrast()}
 	}
 	sides := namesBy(by, l).sides(l)
-	if len(q.Keys) == 0 {
+	if len(q.By) == 0 {
 		sides = l.sidesBy(by[0])
 	}
-	if q.Baseline != nil || d.split == splitBySelections {
+	if q.Base != nil || d.split == splitBySelections {
 		baseline := valuesOf(d.Sides[0].runs[0], by)
-		if i := slices.IndexFunc(sides, func(s *Side) bool { return slices.Equal(valuesOf(s.runs[0], by), baseline) }); i >= 0 {
+		if i := slices.IndexFunc(sides, func(s *Side) bool { return maps.Equal(valuesOf(s.runs[0], by), baseline) }); i >= 0 {
 			moveToFront(sides, sides[i].Name)
 		}
+	}
+	if len(sides) < 2 {
+		return d
 	}
 	if d.primaryOnly {
 		return l.judgePrimary(sides, by, d.askedMargin)
@@ -67,9 +71,9 @@ func (d *Differences) question() (q basis.Question, keyed bool) {
 	case splitByDefault:
 		return q, true
 	case splitByKeys:
-		return basis.Question{Keys: d.By}, true
+		return basis.Question{By: d.By}, true
 	case splitWithBaseline:
-		return basis.Question{Keys: d.By, Baseline: valuesOf(d.Sides[0].runs[0], d.By)}, true
+		return basis.Question{By: d.By, Base: valuesOf(d.Sides[0].runs[0], d.By)}, true
 	case splitBySelections:
 		for _, key := range selection.KeysOf(slices.Concat(onePerConfiguration(d.Sides[0].runs), onePerConfiguration(d.Sides[1].runs))) {
 			a, b := d.Sides[0].runs, d.Sides[1].runs
@@ -78,18 +82,46 @@ func (d *Differences) question() (q basis.Question, keyed bool) {
 			case !isSetting(key) || selection.Varies(a, key) || selection.Varies(b, key):
 				return q, false
 			default:
-				q.Keys = append(q.Keys, key)
+				q.By = append(q.By, key)
 			}
 		}
-		return q, len(q.Keys) > 0
+		return q, len(q.By) > 0
 	}
 	return q, false
 }
 
-func valuesOf(r *Run, keys []string) []string {
-	values := make([]string, len(keys))
-	for i, key := range keys {
-		values[i] = r.Value(key)
+// hasBasis reports whether the summary of d may use only some of its runs.
+func (d *Differences) hasBasis() bool {
+	q, keyed := d.question()
+	return keyed && !d.gated && areSettings(q.By)
+}
+
+// nameSidesAsAsked gives the sides of the rankings the names of the two selections, so that they
+// match the differences. The sentences keep the plain names.
+func (s *Summary) nameSidesAsAsked() {
+	if s.asked.split != splitBySelections || s.Differences == s.asked || len(s.Differences.Sides) != len(s.asked.Sides) {
+		return
+	}
+	names := map[string]string{}
+	for i, side := range s.Differences.Sides {
+		for _, asked := range s.asked.Sides {
+			if slices.ContainsFunc(asked.runs, func(r *Run) bool { return r.ID == side.runs[0].ID }) {
+				names[s.Differences.Label(i)] = asked.Name
+			}
+		}
+	}
+	for _, r := range s.Ranking {
+		for i := range r.Entries {
+			e := &r.Entries[i]
+			e.Side, e.Versus = names[e.Side], names[e.Versus]
+		}
+	}
+}
+
+func valuesOf(r *Run, keys []string) map[string]string {
+	values := make(map[string]string, len(keys))
+	for _, key := range keys {
+		values[key] = r.Value(key)
 	}
 	return values
 }

@@ -53,6 +53,7 @@ type Needs struct {
 	Lost    bool // include runs that lost a node if the experiment has no intact run
 	Alike   bool // merge workloads that differ only in their faults
 	Alone   bool // if only one run is selected, include it in any state
+	Listed  bool // use every run, as if the selection listed their numbers
 	// Metrics is a comma-separated list of metrics to read and compare in addition to the
 	// default ones. It is not a slice, so that Needs stays comparable.
 	Metrics string
@@ -160,7 +161,8 @@ func Select(ctx context.Context, from Source, e *selection.Expression, needs Nee
 // only to filter their operations.
 func Again(ctx context.Context, from Source, ids []int64, e *selection.Expression, needs Needs) (*Comparison, error) {
 	of := Measured{Latency: needs.Latency, Lost: slices.Contains(e.Keys(), selection.Lost), Alike: needs.Alike}
-	of.listed = slices.Contains(e.Keys(), "experiment") || slices.Contains(e.Keys(), "run")
+	of.listed = needs.Listed
+	of.noteNamed(e)
 	if e.OfOperations() {
 		of.Keep = rowsOf(e)
 	}

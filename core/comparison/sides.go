@@ -69,6 +69,8 @@ func (k Criteria) Versus(ctx context.Context, from Source, a, b *selection.Expre
 	}
 	asked := slices.Concat(a.Keys(), b.Keys())
 	of := Measured{Latency: true, Lost: slices.Contains(asked, selection.Lost), Alike: SidedBy(asked...).Alike}
+	of.noteNamed(a)
+	of.noteNamed(b)
 	if a.OfOperations() || b.OfOperations() {
 		of.Keep = func(r *Row) bool { return keep[side(r.RunID)](r) }
 	}
@@ -80,11 +82,26 @@ func (k Criteria) Versus(ctx context.Context, from Source, a, b *selection.Expre
 		return nil, nil, err
 	}
 	c.Selection, c.Missing = fmt.Sprintf("(%s) and (%s)", a, b), missing
+	if !c.sharesSeries(side) { // otherwise the sides ask how that series changed
+		c = c.Reconciled()
+	}
 	all, err := c.between(a.String(), b.String(), asked, side)
 	for _, d := range all {
 		d.split = splitBySelections
 	}
 	return all, c, err
+}
+
+// sharesSeries reports whether a series has runs on both sides.
+func (c *Comparison) sharesSeries(side func(run int64) int) bool {
+	for _, l := range c.Workloads {
+		for _, r := range l.Runs {
+			if side(r.ID) != side(l.Series[r.group].Rows[0].ID) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // between compares the runs of two sides. `asked` lists the keys that are meant to differ

@@ -25,6 +25,11 @@ type Summary struct {
 	// Basis names the runs that the conclusion rests on, the selected runs that it omits, and
 	// how to see those. It is empty if the conclusion rests on all compared runs.
 	Basis string `json:"basis,omitempty"`
+	// Changes lists the experiments that contradict each other, the newest first.
+	Changes []Contradiction `json:"changes,omitempty"`
+	// Experiments holds the findings of the selected experiments that the conclusion does not speak
+	// for, the newest first. It is set by Comparison.Summarize.
+	Experiments []ExperimentFinding `json:"experiments,omitempty"`
 	// Notes are sentences of background: how the results were measured and summarized.
 	Notes []string `json:"notes,omitempty"`
 	// RepeatsNeeded estimates the number of repeats needed to decide the cases that are
@@ -120,6 +125,7 @@ func (c *Comparison) Summarize(judged []*Differences, experiments []record.Exper
 		} else {
 			l.Summary = l.Summarize()
 		}
+		l.Summary.addExperiments()
 		used := cmp.Or(l.Summary.of, l)
 		command := commands[used.Runs[0].Experiment]
 		other := func(r *Run) bool { return commands[r.Experiment] != command || r.Origin != nil }
@@ -203,6 +209,7 @@ func (d *Differences) Summarize() *Summary {
 	}
 	s := d.judgedOnBasis().summarize()
 	s.asked = d
+	s.nameSidesAsAsked()
 	return s
 }
 
@@ -233,6 +240,7 @@ func (d *Differences) table(metric string) *Table {
 // summary summarizes judged differences, or the workload's series if d is nil.
 func (l *Workload) summary(d *Differences) *Summary {
 	s := &Summary{Workload: l.Ref(), Metric: l.Primary(), Differences: d, Basis: l.describeBasis().String(), of: l}
+	s.Changes = l.contradictions()
 	caveats := l.Caveats
 	if d != nil {
 		caveats = d.Caveats

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/basis"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/workload"
 )
@@ -56,8 +57,9 @@ type Workload struct {
 
 	definition *workload.Definition // nil if it cannot be parsed
 
-	mixture *mixture  // nil unless the runs belong to several experiments; see Workload.Basis
-	whole   *Workload // the workload that this one is a part of, or nil
+	mixture *mixture     // nil unless the runs belong to several experiments; see Workload.Basis
+	source  *mixture     // set if the workload has only some of the selected runs, or is reconciled
+	choice  basis.Choice // those runs, if package basis chose them
 
 	extension *Extension // see AdviseExtension
 	totals    []*Row     // see Workload.phaseTotals

@@ -21,8 +21,9 @@ import (
 type Conclusion struct {
 	Overall  string // one sentence on several workloads
 	Findings []Finding
-	Basis    string // the runs that the findings rest on, unless they are all selected runs
-	Notes    string // background on the findings
+	Basis    string   // the runs that the findings rest on, unless they are all selected runs
+	Others   []string // the findings of other selected experiments
+	Notes    string   // background on the findings
 	Alerts   []Alert
 	Advice   string // how to settle an inconclusive result
 	Command  string // the command that the advice refers to
@@ -112,6 +113,7 @@ const mostRanked = 12
 
 func conclusionOf(s *comparison.Summary) *Conclusion {
 	c := &Conclusion{Findings: []Finding{{Text: strings.Join(s.Sentences, " "), Aside: s.Guarantees}}, Basis: s.Basis, Advice: s.Advice(), Command: s.Command, Suggestions: s.Suggestions}
+	c.Others = s.OtherFindings()
 	if len(s.Invalid) > 0 {
 		c.Findings[0].Text = asInvalid(c.Findings[0].Text)
 	}
@@ -346,7 +348,11 @@ func (c *Conclusion) document() document.Document {
 		name := document.Span{Text: f.Workload.Name, Address: f.Workload.Address, Style: document.Bold}
 		workloads = append(workloads, document.Item{Term: name, Text: text})
 	}
-	doc.Add(topics, workloads, document.Paragraph(c.Basis), document.Paragraph(c.Notes))
+	doc.Add(topics, workloads, document.Paragraph(c.Basis))
+	for _, other := range c.Others {
+		doc.Add(document.Paragraph(other))
+	}
+	doc.Add(document.Paragraph(c.Notes))
 	for _, a := range c.Alerts {
 		doc.Add(document.Alert{Label: a.Label(), Text: a.Text})
 	}

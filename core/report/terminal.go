@@ -112,7 +112,7 @@ func compactConclusion(s *comparison.Summary, table document.Block, said []strin
 		worst := merged(s.Invalid)[0]
 		invalid = document.Sentences{fmt.Sprintf("Invalid result: %s.%s", shortened(worst.text(false)), worst.remedy()), "For reference only:"}
 	}
-	findings := document.Compact{invalid, topicsOf(s), unsaid(s.Basis), document.Paragraph(s.Advice()), document.Command(escape.ShellLine(s.Command))}
+	findings := document.Compact{invalid, topicsOf(s), unsaid(s.Basis), unsaid(s.OtherFindings()...), document.Paragraph(s.Advice()), document.Command(escape.ShellLine(s.Command))}
 	return document.Document{findings, table, tablesDocument(waitsTables(s)), document.Compact{unsaid(s.Notes...), suggestionsDocument(s.Suggestions)}}
 }
 

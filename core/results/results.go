@@ -4,6 +4,7 @@
 package results
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -58,7 +59,7 @@ type Query struct {
 
 // Of compares and judges the selected runs. If the query has thresholds, the verdict is about
 // them. Otherwise it is the verdict of the newest experiment that is selected whole and has a
-// gate or targets.
+// gate or targets, if the conclusions are about that experiment. Other verdicts are in the summaries.
 func Of(ctx context.Context, from *archive.Archive, q Query) (*Result, error) {
 	r := &Result{}
 	var err error
@@ -93,7 +94,7 @@ func Of(ctx context.Context, from *archive.Archive, q Query) (*Result, error) {
 		r.reviseSummaries(experiments)
 		return r, nil
 	}
-	if plan != nil {
+	if plan != nil && r.isAbout(id) {
 		whole, err := ofPlan(ctx, from, id, plan)
 		if err != nil {
 			return nil, err
@@ -111,7 +112,62 @@ func Of(ctx context.Context, from *archive.Archive, q Query) (*Result, error) {
 		r.judgeRequired()
 	}
 	r.reviseSummaries(experiments)
-	return r, nil
+	if plan != nil {
+		err = r.addVerdicts(ctx, from, id, experiments)
+	}
+	return r, err
+}
+
+// isAbout reports whether an experiment may speak for the whole selection: it is the newest to have
+// measured every series that a conclusion rests on. So may the last experiment if all its runs
+// failed, because no finding could show that verdict.
+func (r *Result) isAbout(experiment int64) bool {
+	if !slices.Contains(r.Experiments(), experiment) {
+		return len(r.Workloads) == 0 || experiment == slices.Max(slices.Collect(maps.Keys(r.SelectedOf())))
+	}
+	for _, l := range r.Workloads {
+		for _, s := range l.Basis().Series {
+			newest := slices.MaxFunc(s.Rows, func(a, b *comparison.Row) int {
+				return cmp.Or(a.StartedAt.Compare(b.StartedAt), cmp.Compare(a.ID, b.ID))
+			})
+			if newest.Experiment != experiment {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+// addVerdicts adds verdicts to the findings of single experiments. The newest verdict is always shown.
+func (r *Result) addVerdicts(ctx context.Context, from *archive.Archive, newest int64, experiments []record.Experiment) error {
+	shown := map[int64]bool{newest: !r.isAbout(newest)}
+	for _, l := range r.Workloads {
+		for _, f := range l.Summary.Experiments {
+			shown[f.Experiment] = true
+		}
+	}
+	for _, e := range experiments {
+		if !shown[e.ID] {
+			continue
+		}
+		id, plan, err := newestJudged(ctx, from, r.Comparison, []record.Experiment{e})
+		if err != nil {
+			return err
+		}
+		if plan == nil {
+			continue
+		}
+		own, err := ofPlan(ctx, from, id, plan)
+		if err != nil {
+			return err
+		}
+		for _, l := range r.Workloads {
+			if own.Verdict != nil {
+				l.Summary.AddVerdict(id, own.Verdict)
+			}
+		}
+	}
+	return nil
 }
 
 // compare reads the runs, splits them into sides and judges their differences.
@@ -141,8 +197,12 @@ func (q Query) split(ctx context.Context, from *archive.Archive) (all []*compari
 	} else {
 		c, err = comparison.Select(ctx, from, q.Selection, needs)
 	}
-	if err != nil || !sided || q.Contrast && len(c.Workloads) == 0 {
-		return nil, c, err
+	if err != nil {
+		return nil, nil, err
+	}
+	c = c.Reconciled(q.By...)
+	if !sided || q.Contrast && len(c.Workloads) == 0 {
+		return nil, c, nil
 	}
 	all, err = q.Criteria.Split(c, q.By, q.Versus)
 	return all, c, err

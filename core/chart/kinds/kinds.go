@@ -3,6 +3,7 @@
 package kinds
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -34,11 +35,8 @@ type Kind struct {
 	described bool // make writes the subtitle and the footer itself
 }
 
-// Make builds the figure for a workload. It fills in the provenance except for Program and
-// Selection.
-func (k Kind) Make(l *comparison.Workload, o Options) (chart.Figure, error) {
-	selected, details := l, l.Details
-	l = k.charted(l, o)
+// makeOf builds the figure of all runs of a workload.
+func (k Kind) makeOf(l *comparison.Workload, details comparison.Details, o Options) (chart.Figure, error) {
 	if l.Details.Environments == nil && details.Environments != nil { // Read describes the testbed of all selected runs
 		narrowed := *l
 		narrowed.Details.Environments, narrowed.Details.GivenOptions = details.Environments, details.GivenOptions
@@ -47,6 +45,7 @@ func (k Kind) Make(l *comparison.Workload, o Options) (chart.Figure, error) {
 	if searches := searchesOf(l, o.Over); k.Name == "sweep" && o.Metric == "" && len(searches) > 0 {
 		f := capacitySweep(l, searches)
 		k.omits, f.Provenance = unrelatedToSteps, provenance(k.Name, l, o, l)
+		f.Provenance.Basis = cmp.Or(o.Basis, l.Summarize().Basis)
 		k.footer(&f, l)
 		return f, nil
 	}
@@ -60,6 +59,7 @@ func (k Kind) Make(l *comparison.Workload, o Options) (chart.Figure, error) {
 	if err != nil {
 		return f, err
 	}
+	basis := ""
 	if !k.described {
 		all := f.Series
 		var empty []chart.Series
@@ -70,13 +70,12 @@ func (k Kind) Make(l *comparison.Workload, o Options) (chart.Figure, error) {
 			f.Title = f.Finding(f, "")
 		}
 		f.Subtitle = k.subtitle(f, l)
-		if basis := l.Summarize().Basis; basis != "" && k.Name != "timeline" {
-			f.Conditions = append(f.Conditions, strings.ReplaceAll(basis, "`", ""))
-		}
+		basis = noteBasis(&f, l, o)
 		dropUnshownTail(&f, l)
 		k.footer(&f, l)
 	}
-	f.Provenance = provenance(k.Name, l, o, selected) // a redrawn chart must omit the same runs, and say so
+	f.Provenance = provenance(k.Name, l, o, l)
+	f.Provenance.Basis = basis
 	return f, nil
 }
 
@@ -99,7 +98,7 @@ func (k Kind) Fits(l *comparison.Workload) error {
 	if k.fits == nil {
 		return nil
 	}
-	return k.fits(l)
+	return k.fits(k.charted(l))
 }
 
 // Read reads the per-run data that the kind needs in addition to the comparison.
@@ -107,8 +106,11 @@ func (k Kind) Read(ctx context.Context, from comparison.Detailed, l *comparison.
 	if err := readTestbed(ctx, from, l); err != nil {
 		return err
 	}
+	if !k.needsRunData() {
+		return nil
+	}
 	wants := func(i Input) bool { return slices.Contains(k.Needs, i) }
-	return k.charted(l, Options{}).Detail(ctx, from, comparison.Wanted{Quantiles: wants(Quantiles), Seconds: wants(Seconds), Moments: wants(Moments), Threads: wants(Threads)})
+	return k.charted(l).Detail(ctx, from, comparison.Wanted{Quantiles: wants(Quantiles), Seconds: wants(Seconds), Moments: wants(Moments), Threads: wants(Threads)})
 }
 
 // Input is a type of data that a kind needs. Only the inputs that a kind lists are read.
@@ -148,6 +150,8 @@ type Options struct {
 	Picture int
 	// Change selects one of the changes that a history lists, counting from 1. 0 means all.
 	Change int
+	// Basis repeats [chart.Provenance.Basis] in a chart that is redrawn from its own runs.
+	Basis string
 
 	servers *servers // set by Read
 }
@@ -173,7 +177,7 @@ func (o Options) given() map[string]string {
 func OptionsOf(p chart.Provenance) Options {
 	o := p.Options
 	change, _ := strconv.Atoi(o["change"]) // 0 if it is not set
-	return Options{Change: change, Over: o["over"], By: o["by"], Versus: o["vs"], Margin: o["margin"], Metric: o["metric"], ServerMetric: o["server-metric"], Published: o["published"] == "true", Floor: o["floor"] == "true"}
+	return Options{Basis: p.Basis, Change: change, Over: o["over"], By: o["by"], Versus: o["vs"], Margin: o["margin"], Metric: o["metric"], ServerMetric: o["server-metric"], Published: o["published"] == "true", Floor: o["floor"] == "true"}
 }
 
 // All lists the kinds, sorted by name.

@@ -23,7 +23,7 @@ const (
 // ForPage chooses the charts for a workload's report page, based on what varies between its
 // runs.
 func ForPage(l *comparison.Workload) []Chosen {
-	experiments, setups := len(selection.ValuesOf(l.Runs, "experiment")), len(selection.GroupBy(l.Runs, "store", "nodes", "threads"))
+	experiments, setups := len(selection.ValuesOf(l.Selected().Runs, "experiment")), len(selection.GroupBy(l.Runs, "store", "nodes", "threads"))
 	l = l.Charted()
 	fitting, options := Fitting(l)
 	varies := func(key string) bool { return selection.Differs(l.Runs, key) }

@@ -1,14 +1,14 @@
-// Package basis chooses the experiments that a conclusion rests on. An archive holds try-outs,
-// imports and experiments with other settings, and a ranking of all their runs would compare
-// results that were never measured together.
+// Package basis decides which runs of several experiments make up a comparison. It implements the
+// rule in docs/results/basis.md.
 //
-// A group is a set of experiments that can be analyzed together: repeats of one design, and
-// simple designs that continue each other along one key. The basis is the newest of the soundest
-// groups that answer the question.
+// A setup is one combination of settings, and a cell holds the runs that one experiment has of one
+// setup. Experiments with the same setups and consistent results form a pool. Pools that were
+// measured under the same conditions form a comparison.
 package basis
 
 import (
 	"cmp"
+	"iter"
 	"slices"
 	"time"
 )
@@ -20,147 +20,141 @@ type Experiment struct {
 	Imported bool
 	Paired   bool
 	Invalid  bool // a warning invalidates one of its runs
-	Cells    []Cell
+	Cells    []*Cell
 }
 
-// Cell is one combination of settings.
+// Cell holds an experiment's runs of one setup.
 type Cell struct {
-	Values []string // one for each key
-	Runs   int
+	Setup int // an index in Setups.Values
+	Runs  []*Run
+	// Results summarizes the logarithms of the primary metric, for each operation. All cells of a
+	// setup have the operations in the same order.
+	Results []Moments
+
+	relative Moments // see Experiment.relateToRounds
 }
 
-// Question says what a conclusion compares.
+// Run is one repeat of a cell.
+type Run struct {
+	ID      int64
+	Round   int
+	Results Moments // over its operations
+}
+
+// Question says what the user asked to see.
 type Question struct {
-	Keys []string // their values define the sides
-	// Baseline, if set, holds the values of a side that the basis must have.
-	Baseline []string
+	By    []string          // the keys to compare by; empty if any will do
+	Named []string          // the keys of which every selected value must be included
+	Base  map[string]string // the values of a baseline, which must be included
 }
 
-// Soundness grades the evidence of a group.
-type Soundness int
-
-// The grades, from the worst to the best.
-const (
-	Invalid    Soundness = iota
-	FewRepeats           // too few for a significance test
-	Pooled               // enough repeats, but from imports or from several experiments
-	Sound                // one experiment has enough repeats
-)
-
-// enoughRepeats is the fewest repeats with which two sides can differ significantly.
-const enoughRepeats = 4
-
-// Candidates holds the groups of a workload's experiments.
+// Candidates holds the comparisons that a workload's experiments allow.
 type Candidates struct {
-	keys   keys
-	groups []*group // the soundest first, and then the newest
+	setups      Setups
+	listed      bool
+	pools       []*pool // in order of precedence, without those that are superseded
+	comparisons []Choice
+	changes     []Change
 }
 
-// Choice is the basis of a conclusion.
-type Choice struct {
-	Experiments []int64 // in ascending order
-	Soundness   Soundness
-	Newest      time.Time
-}
-
-// New groups experiments whose cells have values for the named keys.
-func New(names []string, experiments []Experiment) *Candidates {
-	c := &Candidates{keys: names}
-	c.groups = pool(experiments)
-	for key, name := range c.keys {
-		if isContinuable(name) {
-			c.groups = c.keys.joinAlong(key, c.groups)
-		}
+// New groups experiments. If `listed` is set, the user named them, so none is left out.
+func New(setups Setups, experiments []*Experiment, listed bool) *Candidates {
+	c := &Candidates{setups: setups, listed: listed}
+	for _, repeats := range byDesign(experiments) {
+		c.addPools(repeats)
 	}
-	slices.SortFunc(c.groups, func(a, b *group) int { return cmp.Or(cmp.Compare(b.soundness, a.soundness), newerFirst(a, b)) })
+	slices.SortFunc(c.pools, func(a, b *pool) int { return b.weight.Compare(a.weight) })
+	c.separateOverlaps()
+	slices.SortStableFunc(c.changes, func(a, b Change) int { return newerFirst(a.After, b.After) })
+	c.combine()
 	return c
 }
 
-// Choose returns the basis for the first of the questions that has an answer with enough repeats,
-// or else for the first that has any answer. It reports false if no runs answer any question.
-func (c *Candidates) Choose(questions ...Question) (Choice, bool) {
-	for _, least := range []Soundness{Pooled, FewRepeats, Invalid} {
-		groups := slices.DeleteFunc(slices.Clone(c.groups), func(g *group) bool {
-			return g.soundness < least || g.imported && g.soundness < Pooled // such as published results
-		})
-		for _, q := range questions {
-			sides := c.keys.sidesOf(q)
-			chosen := c.measuredTogether(groups, sides)
-			if chosen == nil {
-				chosen = c.measuredApart(groups, sides)
-			}
-			if chosen != nil {
-				return Choice{slices.Sorted(slices.Values(chosen.experiments)), chosen.soundness, chosen.newest}, true
+// Changes returns the contradictions between the experiments, the newest first.
+func (c *Candidates) Changes() []Change { return c.changes }
+
+// Current returns all runs that no newer experiment has superseded.
+func (c *Candidates) Current() Choice { return choiceOf(c.pools...) }
+
+// Choose returns the runs that answer a question: the first comparison that has everything that the
+// question names, or else the first comparison together with the values that it lacks.
+func (c *Candidates) Choose(q Question) Choice {
+	if c.listed {
+		return c.Current()
+	}
+	wanted := c.wantedBy(q)
+	answering := slices.DeleteFunc(slices.Clone(c.comparisons), func(choice Choice) bool { return !c.compares(choice, q.By) })
+	for _, choice := range answering {
+		lacks := func(w wish) bool { return !w.isMetBy(c.setups, choice) }
+		if choice.Weight().valid == answering[0].Weight().valid && !slices.ContainsFunc(wanted, lacks) {
+			return choice
+		}
+	}
+	switch {
+	case len(answering) > 0:
+		return c.complete(answering[0], wanted)
+	case len(q.By) > 0:
+		sides := c.everyValueOf(q.By...)
+		sides.optional = true
+		return c.complete(c.firstWithRival(sides.keys), append([]wish{sides}, wanted...))
+	}
+	return c.Current()
+}
+
+// Alternatives yields the comparisons by some keys, and then the pools in them.
+func (c *Candidates) Alternatives(by []string) iter.Seq[Choice] {
+	return func(yield func(Choice) bool) {
+		all := slices.Clone(c.comparisons)
+		for _, p := range c.pools {
+			all = append(all, choiceOf(p))
+		}
+		for _, choice := range all {
+			if (len(by) == 0 || c.compares(choice, by)) && !yield(choice) {
+				return
 			}
 		}
 	}
-	return Choice{}, false
 }
 
-// Grades returns the grades of some experiments, which must be in ascending order.
-func (c *Candidates) Grades(experiments []int64) map[Soundness]bool {
-	grades := map[Soundness]bool{}
-	for _, g := range c.groups {
-		for _, id := range g.experiments {
-			if _, listed := slices.BinarySearch(experiments, id); listed {
-				grades[g.soundness] = true
-			}
-		}
-	}
-	return grades
-}
-
-// measuredTogether returns the first group that has several sides in one case, or nil. A trial
-// with some of the sides does not displace a larger experiment with all of them.
-func (c *Candidates) measuredTogether(groups []*group, sides sides) *group {
-	var best *group
-	for _, g := range groups {
-		if sides.compared(g) && (best == nil || c.covers(g, best, sides)) {
-			best = g
-		}
-	}
-	return best
-}
-
-// covers reports whether an older group has more runs than a newer one, and further sides, of
-// the same store versions on the same machine.
-func (c *Candidates) covers(older, newer *group, sides sides) bool {
-	if older.soundness < newer.soundness || older.runs() <= newer.runs() {
+// compares reports whether some runs differ in the keys, or in any key if there are none.
+// Published results have no repeats, and are only ever a reference for measured ones.
+func (c *Candidates) compares(choice Choice, by []string) bool {
+	weight := choice.Weight()
+	if !weight.measured && !weight.repeated {
 		return false
 	}
-	subjects := slices.Concat(sides.keys, c.keys.indexes(storeKey, versionKey, machineKey))
-	has, wanted := older.distinct(subjects), newer.distinct(subjects)
-	for subject := range wanted {
-		if !has[subject] {
-			return false
-		}
+	if len(by) == 0 {
+		return weight.setups > 1
 	}
-	return len(older.distinct(sides.keys)) > len(newer.distinct(sides.keys))
+	return len(c.setups.distinct(choice, c.setups.indexes(by...))) > 1
 }
 
-// measuredApart assembles a comparison of sides that were never measured together. It starts with
-// the first group that shares a case with another side, and adds the first such group of each
-// missing side. It returns nil if no two sides share a case.
-func (c *Candidates) measuredApart(groups []*group, sides sides) *group {
-	casesOf, sidesIn := make([]map[string]bool, len(groups)), map[string]map[string]bool{}
-	for i, g := range groups {
-		casesOf[i] = g.distinct(sides.cases)
-		sides.addByCase(g, sidesIn)
+// Separate is an experiment that gets a finding of its own.
+type Separate struct {
+	*Experiment
+	Largest bool // it has more setups than the experiments of any other pool
+}
+
+// Separately returns the experiments whose findings a conclusion from the chosen runs does not state:
+// the most recent ones and the largest. The newest experiment of a pool stands for that pool.
+func (c *Candidates) Separately(chosen Choice) (separate []Separate) {
+	const mostRecent = 3
+	if len(c.pools) == 1 {
+		return nil
 	}
-	for first, anchor := range groups {
-		opposed := slices.ContainsFunc(anchor.cells, func(cell Cell) bool { return len(sidesIn[project(cell, sides.cases)]) > 1 })
-		if !opposed || !sides.hasBaseline(anchor) {
-			continue
-		}
-		joined, have := anchor, anchor.distinct(sides.keys)
-		for i, g := range groups {
-			if own := g.distinct(sides.keys); overlap(casesOf[i], casesOf[first]) && !overlap(own, have) {
-				joined, have = join(joined, g), union(have, own)
-			}
-		}
-		if joined != anchor {
-			return joined
+	used := map[*pool]bool{}
+	for _, m := range chosen {
+		used[m.pool] = true
+	}
+	pools := slices.Clone(c.pools)
+	slices.SortStableFunc(pools, func(a, b *pool) int { return cmp.Compare(len(b.setups), len(a.setups)) })
+	largest, unique := pools[0], len(pools[0].setups) > len(pools[1].setups)
+	slices.SortFunc(pools, func(a, b *pool) int { return newerFirst(a.experiments[0], b.experiments[0]) })
+	for _, p := range pools {
+		stated := used[p] && (len(used) == 1 || len(p.setups) == 1 || !p.weight.repeated)
+		if !stated && (len(separate) < mostRecent || p == largest) {
+			separate = append(separate, Separate{p.experiments[0], p == largest && unique})
 		}
 	}
-	return nil
+	return separate
 }

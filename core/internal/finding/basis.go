@@ -12,10 +12,9 @@ import (
 // Basis names the runs that a conclusion rests on, and the compared runs that it leaves out.
 type Basis struct {
 	Used, Omitted ExperimentRuns
-	From, Until   time.Time // the starts of the first and last runs that are used
-	Stores        []string  // the stores that only the omitted runs have
-	// These are the reasons for which experiments are omitted.
-	OtherSettings, FewRepeats, Invalid bool
+	From, Until   time.Time       // the starts of the first and last runs that are used
+	Stores        []string        // the stores that only the omitted runs have
+	Changes       []Contradiction // the newest first
 	// Rebuilt names the stores whose runs are pooled over several builds of their plugin.
 	Rebuilt []string
 }
@@ -39,8 +38,27 @@ func (e ExperimentRuns) String() string {
 	return runs + " of experiment" + textIf(len(ids) > 1, "s") + " " + List(ids)
 }
 
-// String returns one line, or nothing if no run is omitted and no builds are pooled.
-func (b Basis) String() string {
+// Contradiction is a result that differs between two experiments with the same setup.
+type Contradiction struct {
+	Before, After  int64
+	Series, Result string
+	Ratio          float64
+}
+
+// String returns one line, or nothing if all runs are used, agree and come from one build.
+func (b Basis) String() string { return join(" ", b.describeChanges(), b.describeRuns()) }
+
+func (b Basis) describeChanges() string {
+	if len(b.Changes) == 0 {
+		return ""
+	}
+	c := b.Changes[0]
+	more := textIf(len(b.Changes) > 1, ", after "+format.Count(len(b.Changes)-1, "earlier change"))
+	return fmt.Sprintf("The results changed between experiments %d and %d (%s: %s %s)%s, so these are not pooled.",
+		c.Before, c.After, c.Series, c.Result, format.Change(c.Ratio-1), more)
+}
+
+func (b Basis) describeRuns() string {
 	if b.Omitted.Runs == 0 && len(b.Rebuilt) == 0 {
 		return ""
 	}
@@ -53,9 +71,23 @@ func (b Basis) String() string {
 	if b.Omitted.Runs == 0 {
 		return used
 	}
-	reasons := join(" or ", textIf(b.OtherSettings, "other settings"), textIf(b.FewRepeats, "too few repeats"), textIf(b.Invalid, "invalid results"))
 	stores := textIf(len(b.Stores) > 0, ", including all runs of "+listOrCount(b.Stores, "store"))
-	return fmt.Sprintf("%s Left out: %s (%s)%s; see `%s`.", used, b.Omitted, reasons, stores, rerun.Look(b.Omitted.Experiments))
+	return fmt.Sprintf("%s Left out: %s%s; see `%s`.", used, b.Omitted, stores, rerun.Look(b.Omitted.Experiments))
+}
+
+// OfExperiment is the finding of one experiment among several.
+type OfExperiment struct {
+	ID        int64
+	Started   time.Time
+	Runs      int
+	Invalid   bool
+	Verdict   string // the headline of its verdict, if any
+	Sentences []string
+}
+
+func (e OfExperiment) String() string {
+	about := join(", ", e.Started.Local().Format(time.DateOnly), format.Count(e.Runs, "run"), textIf(e.Invalid, "invalid result"))
+	return fmt.Sprintf("Experiment %d (%s): %s", e.ID, about, join(" ", textIf(e.Verdict != "", e.Verdict+"."), join(" ", e.Sentences...)))
 }
 
 func listOrCount(names []string, noun string) string {

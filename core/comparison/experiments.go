@@ -1,0 +1,150 @@
+package comparison
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/benchctl/benchctl/core/internal/finding"
+	"github.com/benchctl/benchctl/core/selection"
+)
+
+// ExperimentFinding is the conclusion from the selected runs of one experiment.
+type ExperimentFinding struct {
+	Experiment int64     `json:"experiment"`
+	Started    time.Time `json:"started"`
+	Runs       int       `json:"runs"`
+	Headline   string    `json:"headline"`
+	Sentences  []string  `json:"sentences,omitempty"`
+	Invalid    bool      `json:"invalid,omitempty"`
+	// Verdict is set by package results if the experiment has a gate or targets.
+	Verdict *FinalVerdict `json:"verdict,omitempty"`
+
+	largest bool
+}
+
+// Contradiction is the largest difference between two experiments that measured the same setup, and
+// that disagree too much to be pooled.
+type Contradiction struct {
+	Before int64   `json:"before"` // the older experiment
+	After  int64   `json:"after"`
+	Series string  `json:"series"`
+	Phase  string  `json:"phase"`
+	Group  string  `json:"group,omitempty"` // the client group
+	Op     string  `json:"op,omitempty"`
+	Ratio  float64 `json:"ratio"` // of the primary metric, after to before
+}
+
+// OtherFindings returns a line for each of the summary's Experiments.
+func (s *Summary) OtherFindings() (lines []string) {
+	for _, e := range s.Experiments {
+		f := finding.OfExperiment{ID: e.Experiment, Started: e.Started, Runs: e.Runs, Invalid: e.Invalid, Sentences: []string{e.Headline + "."}}
+		switch {
+		case e.Verdict != nil && e.Verdict.Gate != nil:
+			f.Sentences = nil // it would not be about the gate's thresholds
+		case e.largest:
+			f.Sentences = e.Sentences
+		}
+		if e.Verdict != nil {
+			f.Verdict = e.Verdict.Headline
+		}
+		lines = append(lines, f.String())
+	}
+	return lines
+}
+
+// AddVerdict shows the verdict of an experiment with that experiment's finding, which it adds if
+// necessary. It does nothing if the summary's workload has no selected run of the experiment.
+func (s *Summary) AddVerdict(experiment int64, v *FinalVerdict) {
+	i := slices.IndexFunc(s.Experiments, func(e ExperimentFinding) bool { return e.Experiment == experiment })
+	if i >= 0 {
+		s.Experiments[i].Verdict = v
+		return
+	}
+	own := s.of
+	if m := cmp.Or(own.source, own.mixture); m != nil {
+		own = m.experiment(experiment)
+	}
+	if own != nil && own.Runs[0].Experiment == experiment {
+		f := own.experimentFinding()
+		f.Verdict = v
+		s.Experiments = append(s.Experiments, f)
+	}
+}
+
+// addExperiments gives the experiments that the conclusion does not speak for their own findings.
+func (s *Summary) addExperiments() {
+	if s.of == nil || s.asked != nil && !s.asked.hasBasis() {
+		return
+	}
+	m, chosen := cmp.Or(s.of.source, s.of.mixture), s.of.choice
+	if m == nil {
+		return
+	}
+	if chosen == nil {
+		chosen = m.survey().Current()
+	}
+	s.Experiments = nil
+	for _, e := range m.survey().Separately(chosen) {
+		f := m.experiment(e.ID).experimentFinding()
+		f.largest = e.Largest
+		s.Experiments = append(s.Experiments, f)
+	}
+}
+
+// experimentFinding summarizes a workload whose runs belong to one experiment.
+func (l *Workload) experimentFinding() ExperimentFinding {
+	s := l.Summarize()
+	return ExperimentFinding{
+		Experiment: l.Runs[0].Experiment,
+		Started:    l.From,
+		Runs:       len(l.Runs),
+		Headline:   finding.Of(s).Title(s.Headline),
+		Sentences:  s.Sentences,
+		Invalid:    len(s.Invalid) > 0,
+	}
+}
+
+// contradictions returns the contradictions among the selected runs that the workload is a part of.
+func (l *Workload) contradictions() (all []Contradiction) {
+	if l.source == nil {
+		return nil
+	}
+	found := l.source.survey()
+	name := l.source.all.shortNames()
+	for _, c := range found.Changes() {
+		setup := found.setups[c.Setup]
+		part := setup.parts[c.Result]
+		all = append(all, Contradiction{c.Before.ID, c.After.ID, cmp.Or(name(setup.series), setup.series.Store), part.Phase, part.Group, part.Op, c.Ratio})
+	}
+	return all
+}
+
+// describeBasis says which of the selected runs the workload consists of.
+func (l *Workload) describeBasis() finding.Basis {
+	b := finding.Basis{Used: finding.ExperimentRuns{Experiments: experimentsOf(l.Runs), Runs: len(l.Runs)}, From: l.From, Until: l.Until}
+	for _, store := range selection.GroupBy(onePerConfiguration(l.Runs), "store") {
+		if slices.ContainsFunc(selection.GroupBy(store.Rows, l.Keys...), func(series selection.Group[*Run]) bool { return selection.Varies(series.Rows, pluginKey) }) {
+			b.Rebuilt = append(b.Rebuilt, store.Values[0])
+		}
+	}
+	if l.source == nil {
+		return b
+	}
+	for _, c := range l.contradictions() {
+		result := l.source.survey().metric.noun() + " of " + cmp.Or(Part{Group: c.Group, Op: c.Op}.Label(), c.Phase)
+		b.Changes = append(b.Changes, finding.Contradiction{Before: c.Before, After: c.After, Series: c.Series, Result: result, Ratio: c.Ratio})
+	}
+	used := make(map[int64]bool, len(l.Runs))
+	for _, r := range l.Runs {
+		used[r.ID] = true
+	}
+	all := l.source.all
+	omitted := slices.DeleteFunc(slices.Clone(all.Runs), func(r *Run) bool { return used[r.ID] })
+	b.Omitted = finding.ExperimentRuns{Experiments: experimentsOf(omitted), Runs: len(omitted)}
+	stores := l.stores()
+	b.Stores = slices.DeleteFunc(all.stores(), func(store string) bool { return slices.Contains(stores, store) })
+	return b
+}
+
+func (l *Workload) stores() []string { return (&Comparison{Workloads: []*Workload{l}}).Stores() }

@@ -1,0 +1,97 @@
+package comparison_test
+
+import (
+	"math"
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/comparison/comparisontest"
+)
+
+// withFasterA makes store a four times as fast, which puts it ahead of b.
+func (p plan) withFasterA() plan {
+	return p.with(func(r *comparisontest.Record) {
+		if r.Store == "a" {
+			r.Throughput *= 4
+		}
+	})
+}
+
+func TestContradictingExperimentsAreNotPooled(t *testing.T) {
+	ab, once := simplePlan("ab", 5), simplePlan("ab", 1)
+	for name, c := range map[string]struct {
+		plans       []plan
+		basis, own  []int64
+		series      int
+		changedWith int64
+	}{
+		"the last of four":      {[]plan{ab, ab, ab, ab.withFasterA()}, []int64{4}, nil, 2, 4},
+		"confirmed since":       {[]plan{ab, ab.withFasterA(), ab.withFasterA()}, []int64{2, 3}, nil, 2, 2},
+		"undone":                {[]plan{ab, ab.withFasterA(), ab}, []int64{3}, nil, 2, 3},
+		"single runs":           {[]plan{once, once, once, once.withFasterA()}, []int64{4}, nil, 2, 4},
+		"a command for each":    {[]plan{simplePlan("a", 5), simplePlan("b", 5), simplePlan("a", 5).withFasterA()}, []int64{2, 3}, nil, 2, 3},
+		"a larger newer one":    {[]plan{ab, simplePlan("abc", 5).withFasterA()}, []int64{2}, nil, 3, 2},
+		"a smaller newer one":   {[]plan{ab, simplePlan("a", 5).withFasterA()}, []int64{1}, []int64{2}, 3, 2},
+		"too few newer repeats": {[]plan{ab, once.withFasterA()}, []int64{1}, []int64{2}, 4, 2},
+	} {
+		t.Run(name, func(t *testing.T) {
+			records := inOrder(c.plans...)
+			compared := comparisontest.Compare(t, records).Reconciled()
+			compared.Summarize(nil, nil)
+			l := compared.Workloads[0]
+			var own []int64
+			for _, e := range l.Summary.Experiments {
+				own = append(own, e.Experiment)
+			}
+			if got := experimentsIn(l.Basis()); !slices.Equal(got, c.basis) || !slices.Equal(own, c.own) || len(l.Series) != c.series {
+				t.Errorf("basis %v, own findings %v and %d series; want %v, %v and %d", got, own, len(l.Series), c.basis, c.own, c.series)
+			}
+			if changes := l.Summary.Changes; len(changes) != 1 || changes[0].After != c.changedWith || changes[0].Series != "a" {
+				t.Errorf("the changes are %+v", changes)
+			}
+			for _, s := range l.Series {
+				if slices.ContainsFunc(s.Rows, func(r *comparison.Row) bool { return math.Abs(r.Throughput/s.Rows[0].Throughput-1) > 0.1 }) {
+					t.Errorf("%s pools runs from before and after the change", s.Name)
+				}
+			}
+			if n := len(l.Selected().Runs); n != len(records) {
+				t.Errorf("a history would have %d of %d runs", n, len(records))
+			}
+		})
+	}
+}
+
+func TestLawOnlyRealChangesEndPooling(t *testing.T) {
+	const archives, experiments, repeats = 100, 4, 6
+	for name, c := range map[string]struct {
+		factor, runNoise, roundNoise float64
+		least, most                  int
+	}{
+		"no change":                   {1, 0.05, 0, 0, 5},
+		"no change and much noise":    {1, 0.25, 0.2, 0, 5},
+		"a change":                    {1.3, 0.05, 0, 95, archives},
+		"a change on a noisy machine": {1.3, 0.03, 0.3, 95, archives},
+	} {
+		random, found := rand.New(rand.NewPCG(1, 2)), 0
+		for range archives {
+			round := 0.0
+			p := simplePlan("ab", repeats).with(func(r *comparisontest.Record) {
+				if r.Store == "a" {
+					round = c.roundNoise * random.NormFloat64()
+				} else if r.Experiment == experiments {
+					r.Throughput *= c.factor
+				}
+				r.Throughput *= math.Exp(round + c.runNoise*random.NormFloat64())
+			})
+			if l := comparisontest.Workload(t, inOrder(slices.Repeat([]plan{p}, experiments)...)); l.Basis() != l {
+				found++
+			}
+		}
+		t.Logf("%s: %d of %d archives are not pooled", name, found, archives)
+		if found < c.least || found > c.most {
+			t.Errorf("%s: want %d to %d", name, c.least, c.most)
+		}
+	}
+}

@@ -1,0 +1,167 @@
+package comparison
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+
+	"github.com/benchctl/benchctl/core/internal/basis"
+	"github.com/benchctl/benchctl/core/record"
+)
+
+// Reconciled returns the comparison without the runs that a newer experiment has superseded. Other
+// experiments that contradict each other get separate series. It returns c itself if there is no
+// contradiction, or if one of the keys to compare by, such as the experiment, is not a setting.
+func (c *Comparison) Reconciled(by ...string) *Comparison {
+	changed := func(l *Workload) bool {
+		return l.mixture != nil && l.source == nil && len(l.mixture.survey().Changes()) > 0
+	}
+	if !areSettings(by) || !slices.ContainsFunc(c.Workloads, changed) {
+		return c
+	}
+	runs := make(map[int64]string, len(c.selected))
+	for _, r := range c.selected {
+		if r.workload == nil || !changed(r.workload) {
+			runs[r.ID] = ""
+		}
+	}
+	var all *Measured
+	for _, l := range c.Workloads {
+		if changed(l) {
+			all = l.mixture.input
+			maps.Copy(runs, l.mixture.survey().Current().Runs())
+		}
+	}
+	current, err := Of(all.only(runs))
+	if err != nil { // impossible, because Of has decoded these runs before
+		return c
+	}
+	for i, l := range current.Workloads {
+		l.mixture = c.Workloads[i].mixture
+		l.source = l.mixture
+		l.Params = c.Workloads[i].Params
+	}
+	current.Selection = c.Selection
+	current.Missing = c.Missing
+	current.Selected = c.Selected
+	current.selected = c.selected // targets and verification concern every run
+	current.From, current.Until = c.From, c.Until
+	return current
+}
+
+// chosen aggregates a choice of runs.
+func (m *mixture) chosen(choice basis.Choice) *Workload {
+	return m.subset(choice.Key(), choice, choice.Runs)
+}
+
+// experiment aggregates the selected runs of one experiment. It returns nil if there are none.
+func (m *mixture) experiment(id int64) *Workload {
+	runs := map[int64]string{}
+	for _, r := range m.all.Runs {
+		if r.Experiment == id {
+			runs[r.ID] = ""
+		}
+	}
+	if len(runs) == 0 {
+		return nil
+	}
+	return m.subset(strconv.FormatInt(id, 10), nil, func() map[int64]string { return runs })
+}
+
+// subset aggregates some runs as if nothing else were selected, and caches the result under a key.
+func (m *mixture) subset(key string, choice basis.Choice, list func() map[int64]string) *Workload {
+	m.mutex.Lock()
+	defer m.mutex.Unlock()
+	if known := m.subsets[key]; known != nil {
+		return known
+	}
+	runs, experiments := list(), map[int64]bool{}
+	var rejected []*Run
+	for _, r := range m.all.Runs {
+		if _, used := runs[r.ID]; used {
+			experiments[r.Experiment] = true
+		}
+		if r.rejected {
+			rejected = append(rejected, r)
+		}
+	}
+	for _, r := range m.all.selected {
+		if r.workload == nil && experiments[r.Experiment] { // a failed run causes a warning
+			runs[r.ID] = ""
+		}
+	}
+	input := m.input.only(runs)
+	input.corrupt = nil
+	input.Damaged = nil
+	c, err := Of(input)
+	if err != nil { // impossible, because Of has decoded these runs before
+		return m.all
+	}
+	c.rejected = rejected
+	c.restoreSeverities(nil)
+	part := c.Workloads[0]
+	part.mixture = nil
+	part.source = m
+	part.choice = choice
+	part.namesake = m.all.namesake
+	part.Params = m.all.Params
+	m.subsets[key] = part
+	return part
+}
+
+// only returns the input for some of the runs: see [basis.Choice.Runs].
+func (m *Measured) only(runs map[int64]string) Measured {
+	some := *m
+	some.Runs = make([]record.Run, 0, len(runs))
+	some.Summaries = make([]record.Summary, 0, len(runs)*len(m.Summaries)/len(m.Runs))
+	some.designs = map[int64]runDesign{}
+	sides := map[*plannedSide]*plannedSide{} // Of adds its runs to them, so they cannot be shared
+	for i := range m.Runs {
+		experiments, used := runs[m.Runs[i].ID]
+		if !used {
+			continue
+		}
+		r := m.Runs[i]
+		if experiments != "" {
+			r.Labels = withExperimentLabel(r.Labels, experiments)
+		}
+		some.Runs = append(some.Runs, r)
+		d, known := m.designs[r.ID]
+		if !known {
+			continue
+		}
+		if d.planned != nil && sides[d.planned] == nil {
+			side := *d.planned
+			side.runs = nil
+			sides[d.planned] = &side
+		}
+		d.planned = sides[d.planned]
+		some.designs[r.ID] = d
+	}
+	used := false
+	for i := range m.Summaries {
+		if id := m.Summaries[i].RunID; i == 0 || id != m.Summaries[i-1].RunID {
+			_, used = runs[id]
+		}
+		if used {
+			some.Summaries = append(some.Summaries, m.Summaries[i])
+		}
+	}
+	some.Failures = slices.DeleteFunc(slices.Clone(m.Failures), func(f record.Failure) bool {
+		_, used := runs[f.RunID]
+		return !used
+	})
+	return some
+}
+
+// withExperimentLabel adds a label that gives a run a series of its own in every table and chart.
+func withExperimentLabel(labels map[string]string, experiments string) map[string]string {
+	const name = "experiment"
+	if given := labels[name]; given != "" {
+		experiments = given + " (" + experiments + ")"
+	}
+	all := map[string]string{}
+	maps.Copy(all, labels)
+	all[name] = experiments
+	return all
+}
