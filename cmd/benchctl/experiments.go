@@ -90,16 +90,11 @@ func (a *app) terminalWidth() int {
 func experimentTable(list []results.Listed, width int) report.Table {
 	t := report.Table{Columns: []report.Column{{Name: "id", Right: true}, {Name: "started"}, {Name: "state"}, {Name: "runs", Right: true}, {Name: "subject and finding"}}}
 	for _, e := range list {
-		started, runs := "–", "–"
+		started := "–"
 		if !e.CreatedAt.IsZero() {
 			started = e.CreatedAt.Local().Format("2006-01-02 15:04")
 		}
-		if expected := max(e.Planned, e.Complete); e.Complete < expected {
-			runs = fmt.Sprintf("%d/%d", e.Complete, expected)
-		} else if e.Kind != "" || e.Runs > 0 {
-			runs = format.Integer(e.Complete)
-		}
-		t.Rows = append(t.Rows, []string{strconv.FormatInt(e.ID, 10), started, e.State, runs, ""})
+		t.Rows = append(t.Rows, []string{strconv.FormatInt(e.ID, 10), started, e.State, e.Progress(), ""})
 	}
 	const gap, narrowest, unwrapped = 2, 24, 160
 	last := len(t.Columns) - 1
@@ -126,87 +121,16 @@ func experimentTable(list []results.Listed, width int) report.Table {
 
 // describeExperiment returns the subject of an experiment, followed by its findings and its error.
 func describeExperiment(e results.Listed) (lines []string) {
-	const mostFindings, longestError = 3, 200
-	if subject := subjectOf(e); subject != "" {
+	if subject := e.Subject(); subject != "" {
 		lines = append(lines, subject)
 	}
-	details := fmt.Sprintf("`benchctl report %d`", e.ID)
-	for i, f := range e.Findings {
-		if i == mostFindings && len(e.Findings) > mostFindings+1 {
-			lines = append(lines, fmt.Sprintf("→ %s has %d more findings", details, len(e.Findings)-i))
-			break
-		}
-		if f.Workload != "" && len(e.Workloads) > 1 {
-			f.Headline = f.Workload + ": " + f.Headline
-		}
-		lines = append(lines, "→ "+f.Headline)
+	for _, headline := range e.Headlines() {
+		lines = append(lines, "→ "+headline)
 	}
 	if e.Error != "" {
-		firstLine, _, _ := strings.Cut(e.Error, "\n")
-		if runes := []rune(firstLine); len(runes) > longestError {
-			firstLine = string(runes[:longestError]) + "…"
-		}
-		lines = append(lines, "! "+firstLine)
-	} else if len(e.Findings) == 0 && e.Complete > 0 {
-		lines = append(lines, "→ see "+details)
+		lines = append(lines, "! "+e.ShortError())
 	}
 	return lines
-}
-
-// subjectOf says what an experiment compared, such as "lock on etcd, nats; 1, 3 nodes; 10 threads".
-func subjectOf(e results.Listed) string {
-	var parts []string
-	if len(e.Stores) > 0 {
-		parts = append(parts, abridge(e.Workloads)+" on "+abridge(e.Stores))
-	}
-	if len(e.Setups) > 1 {
-		parts = append(parts, "setups "+abridge(e.Setups))
-	}
-	for _, sizes := range []struct {
-		values []int
-		noun   string
-	}{{e.Nodes, "node"}, {e.Threads, "thread"}} {
-		if n := len(sizes.values); n > 0 {
-			parts = append(parts, formatSizes(sizes.values[:n-1])+format.Count(sizes.values[n-1], sizes.noun))
-		}
-	}
-	if len(e.Varied) > 0 {
-		parts = append(parts, "by "+abridge(e.Varied))
-	}
-	subject, title := strings.Join(parts, "; "), e.Name
-	switch e.Kind {
-	case "benchmark", "import":
-	case "bisection":
-		title = "bisection (" + strings.TrimPrefix(e.Name, "bisect: ") + ")"
-	default:
-		title = strings.TrimSpace(e.Kind + " " + e.Name)
-	}
-	if title == "" || subject == "" {
-		return title + subject
-	}
-	return title + ": " + subject
-}
-
-// formatSizes formats the sizes before the largest, as the start of a list or of a range.
-func formatSizes(smaller []int) string {
-	const most = 3
-	if len(smaller) > most {
-		return format.Integer(smaller[0]) + " to "
-	}
-	var b strings.Builder
-	for _, n := range smaller {
-		b.WriteString(format.Integer(n) + ", ")
-	}
-	return b.String()
-}
-
-// abridge joins the first few names, and counts the others.
-func abridge(names []string) string {
-	const most = 4
-	if len(names) <= most+1 {
-		return strings.Join(names, ", ")
-	}
-	return fmt.Sprintf("%s and %d more", strings.Join(names[:most], ", "), len(names)-most)
 }
 
 // wrapHanging wraps text at spaces, and indents the lines after the first.

@@ -49,6 +49,10 @@ func TestTheArchiveInABrowser(t *testing.T) {
 				if wide := evaluated[int64](ctx, t, `document.documentElement.scrollWidth`); wide > c.width {
 					t.Errorf("on a %s screen the page is %d wide", c.name, wide)
 				}
+				const scrolls = `[...document.querySelectorAll(".scroll")].some(e => e.scrollWidth > e.clientWidth)`
+				if c.name == "wide" && name != "serve-sql" && evaluated[bool](ctx, t, scrolls) {
+					t.Error("a table does not fit a wide screen")
+				}
 			}
 			if title := evaluated[string](ctx, t, `document.title`); !strings.Contains(title, "a.db") {
 				t.Errorf("the title is %q", title)

@@ -9,13 +9,10 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
-	"strings"
 
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/escape"
 )
 
 // perPage is the number of runs or experiments on one page.
@@ -84,7 +81,7 @@ func link(to, text string) template.HTML {
 	return template.HTML(fmt.Sprintf(`<a href="%s">%s</a>`, template.HTMLEscapeString(to), template.HTMLEscapeString(text)))
 }
 
-// runs lists runs, the newest first.
+// runs lists runs, the newest first. The first page begins with the findings of the newest experiments.
 func (s *Server) runs(w http.ResponseWriter, r *http.Request) error {
 	expression, err := s.selected(r)
 	if err != nil {
@@ -105,9 +102,19 @@ func (s *Server) runs(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	slices.SortFunc(lines, func(a, b record.Line) int { return cmp.Compare(slices.Index(ids, a.ID), slices.Index(ids, b.ID)) })
-	return s.page(w, title, form,
+	var parts []part
+	if text == "" && pager.skipped() == 0 {
+		recent, err := s.recentExperiments(r.Context())
+		if err != nil {
+			return err
+		}
+		title.Title = "Results"
+		parts = append(parts, recent)
+	}
+	parts = append(parts, form,
 		part{"links", []report.Link{{Name: "Compare these runs", Address: to("/compare", text)}, {Name: "History", Address: to("/charts/history", text)}, {Name: "All charts", Address: to("/charts/throughput", text)}}},
 		part{"table", listed(lines)}, part{"pager", pager})
+	return s.page(w, title, parts...)
 }
 
 // runsOnPage returns the selected runs on the requested page, most recently started first.
@@ -244,71 +251,4 @@ func (s *Server) numbered(r *http.Request) (int64, error) {
 		return 0, &notFound{fmt.Sprintf("Invalid run ID %q.", text)}
 	}
 	return run, nil
-}
-
-// experiments lists experiments, the newest first, with their run counts by state.
-func (s *Server) experiments(w http.ResponseWriter, r *http.Request) error {
-	all, err := s.Archive.Experiments(r.Context())
-	if err != nil {
-		return err
-	}
-	if len(all) == 0 {
-		return s.page(w, frame{Title: "Experiments", Here: "Experiments"}, part{"nothing", "The archive has no experiments yet: start one with `benchctl run`."})
-	}
-	type made struct {
-		states            map[string]int
-		workloads, stores []string
-	}
-	of := map[string]*made{}
-	add := func(to *[]string, value string) {
-		if !slices.Contains(*to, value) {
-			*to = append(*to, strings.Clone(value))
-		}
-	}
-	err = s.Archive.Values(r.Context(), []string{"experiment", "state", "workload", "store"}, func(_ int64, values []string) {
-		m := of[values[0]]
-		if m == nil {
-			m = &made{states: map[string]int{}}
-			of[strings.Clone(values[0])] = m
-		}
-		m.states[strings.Clone(values[1])]++
-		add(&m.workloads, values[2])
-		add(&m.stores, values[3])
-	})
-	if err != nil {
-		return err
-	}
-	slices.SortStableFunc(all, func(a, b record.Experiment) int {
-		return cmp.Or(b.CreatedAt.Compare(a.CreatedAt), cmp.Compare(b.ID, a.ID))
-	})
-	some, pager := paged(r, all, "experiments")
-	t := report.Named{Folds: true, Table: report.Table{Columns: []report.Column{
-		{Name: "experiment", Right: true}, {Name: "start"}, {Name: "workloads"}, {Name: "stores"}, {Name: "runs", Right: true}, {Name: "complete", Right: true},
-		{Name: "failed", Right: true}, {Name: "interrupted", Right: true}, {Name: "running", Right: true}, {Name: "command"},
-	}}}
-	for _, e := range some {
-		m := of[strconv.FormatInt(e.ID, 10)]
-		if m == nil {
-			m = &made{}
-		}
-		runs := 0
-		for _, n := range m.states {
-			runs += n
-		}
-		row := []string{format.Integer(e.ID), "", strings.Join(m.workloads, ", "), strings.Join(m.stores, ", "), format.Integer(runs)}
-		for _, of := range []record.State{record.Complete, record.Failed, record.Interrupted, record.Running} {
-			row = append(row, format.Integer(m.states[string(of)]))
-		}
-		t.Rows = append(t.Rows, append(row, escape.ShellLine(e.Command)))
-	}
-	t.Show = func(row, column int) template.HTML {
-		switch t.Columns[column].Name {
-		case "experiment":
-			return link(experimentAddress(some[row].ID), t.Rows[row][column])
-		case "start":
-			return timeOf(some[row].CreatedAt)
-		}
-		return ""
-	}
-	return s.page(w, frame{Title: "Experiments", Here: "Experiments"}, part{"table", t}, part{"pager", pager})
 }

@@ -57,6 +57,7 @@ type Listed struct {
 type ListedFinding struct {
 	Workload string `json:"workload,omitempty"` // empty for a verdict
 	Headline string `json:"headline"`
+	Invalid  string `json:"invalid,omitempty"` // the code of a warning that invalidates the finding
 }
 
 const (
@@ -87,16 +88,22 @@ func List(ctx context.Context, from *archive.Archive, selected *selection.Expres
 	}
 	list.Total = len(ids)
 	for _, id := range slices.Backward(ids[:min(len(ids), cmp.Or(selected.Last(), limit))]) {
-		e := Listed{ID: id, State: stateUnknown}
-		if err := e.read(ctx, from); err != nil {
-			e.Error = err.Error()
-		}
+		e := Describe(ctx, from, id)
 		if err := ctx.Err(); err != nil {
 			return nil, err
 		}
 		list.Experiments = append(list.Experiments, e)
 	}
 	return list, nil
+}
+
+// Describe returns the entry of one experiment in a [Listing].
+func Describe(ctx context.Context, from *archive.Archive, id int64) Listed {
+	e := Listed{ID: id, State: stateUnknown}
+	if err := e.read(ctx, from); err != nil {
+		e.Error = err.Error()
+	}
+	return e
 }
 
 // keepSelected removes the experiments that have no selected run.
@@ -159,10 +166,41 @@ func (e *Listed) readImport(ctx context.Context, from *archive.Archive, runs []r
 		q.IDs = append(q.IDs, run.ID)
 	}
 	r, err := Of(ctx, from, q)
-	if err == nil {
-		e.takeFindings(r)
+	if err != nil {
+		return err
 	}
-	return err
+	for _, l := range r.Workloads {
+		e.Findings = append(e.Findings, importedFindings(l)...)
+	}
+	return nil
+}
+
+// importedFindings returns the changes over time within an import, or else its summary. An import can
+// hold months of results, and a summary would pool those before and after a change.
+func importedFindings(l *comparison.Workload) (findings []ListedFinding) {
+	h := l.History(0)
+	for _, c := range h.Changes {
+		findings = append(findings, ListedFinding{Workload: l.Ref(), Headline: c.Sentence})
+	}
+	for _, text := range h.Recurring {
+		findings = append(findings, ListedFinding{Workload: l.Ref(), Headline: "Bad results recur: " + text})
+	}
+	for _, text := range h.Unconfirmed {
+		findings = append(findings, ListedFinding{Workload: l.Ref(), Headline: "Too recent to tell from an outlier: " + text})
+	}
+	if summary := findingOf(l); len(h.Changes) == 0 || summary.Invalid != "" {
+		findings = append(findings, summary)
+	}
+	return findings
+}
+
+func findingOf(l *comparison.Workload) ListedFinding {
+	s := l.Summarize()
+	f := ListedFinding{Workload: l.Ref(), Headline: s.Headline}
+	if len(s.Invalid) > 0 {
+		f.Invalid = s.Invalid[0].Code
+	}
+	return f
 }
 
 func (e *Listed) describeRuns(runs []record.Run) {
@@ -249,10 +287,13 @@ func (e *Listed) takeFindings(r *Result) {
 		for _, c := range r.Verdict.Capacities { // the headline only names the search
 			e.Findings = append(e.Findings, ListedFinding{Headline: c.Sentence})
 		}
+		for _, worse := range r.Verdict.Ungated {
+			e.Findings = append(e.Findings, ListedFinding{Headline: "Worse, without a threshold: " + worse})
+		}
 		return
 	}
 	for _, l := range r.Workloads {
-		e.Findings = append(e.Findings, ListedFinding{Workload: l.Ref(), Headline: l.Summarize().Headline})
+		e.Findings = append(e.Findings, findingOf(l))
 	}
 }
 

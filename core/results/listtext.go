@@ -1,0 +1,111 @@
+package results
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/format"
+)
+
+// Headlines returns the first few findings of an experiment, as every list shows them.
+func (e *Listed) Headlines() (lines []string) {
+	const most = 3
+	details := fmt.Sprintf("`benchctl report %d`", e.ID)
+	if len(e.Findings) == 0 && e.Complete > 0 && e.Error == "" {
+		return []string{"see " + details}
+	}
+	for i, f := range e.Findings {
+		if i >= most && len(e.Findings) > most+1 && f.Invalid == "" {
+			continue
+		}
+		text := f.Headline
+		if f.Invalid != "" {
+			text = "Invalid result [" + f.Invalid + "]. For reference only: " + text
+		}
+		if f.Workload != "" && len(e.Workloads) > 1 {
+			text = f.Workload + ": " + text
+		}
+		lines = append(lines, text)
+	}
+	if more := len(e.Findings) - len(lines); more > 0 {
+		lines = append(lines, details+" has "+format.Count(more, "more finding"))
+	}
+	return lines
+}
+
+// ShortError returns the start of the experiment's error.
+func (e *Listed) ShortError() string {
+	const longest = 200
+	firstLine, _, _ := strings.Cut(e.Error, "\n")
+	if runes := []rune(firstLine); len(runes) > longest {
+		return string(runes[:longest]) + "…"
+	}
+	return firstLine
+}
+
+// Progress returns the number of complete runs, and the planned number if that is higher.
+func (e *Listed) Progress() string {
+	switch {
+	case e.Complete < e.Planned:
+		return fmt.Sprintf("%d/%d", e.Complete, e.Planned)
+	case e.Kind != "" || e.Runs > 0:
+		return format.Integer(e.Complete)
+	}
+	return "–"
+}
+
+// Subject says what an experiment compared, such as "lock on etcd, nats; 1, 3 nodes; 10 threads".
+func (e *Listed) Subject() string {
+	var parts []string
+	if len(e.Stores) > 0 {
+		parts = append(parts, abridge(e.Workloads)+" on "+abridge(e.Stores))
+	}
+	if len(e.Setups) > 1 {
+		parts = append(parts, "setups "+abridge(e.Setups))
+	}
+	for _, sizes := range []struct {
+		values []int
+		noun   string
+	}{{e.Nodes, "node"}, {e.Threads, "thread"}} {
+		if n := len(sizes.values); n > 0 {
+			parts = append(parts, formatSizes(sizes.values[:n-1])+format.Count(sizes.values[n-1], sizes.noun))
+		}
+	}
+	if len(e.Varied) > 0 {
+		parts = append(parts, "by "+abridge(e.Varied))
+	}
+	subject, title := strings.Join(parts, "; "), e.Name
+	switch e.Kind {
+	case "benchmark", "import":
+	case "bisection":
+		title = "bisection (" + strings.TrimPrefix(e.Name, "bisect: ") + ")"
+	default:
+		title = strings.TrimSpace(e.Kind + " " + e.Name)
+	}
+	if title == "" || subject == "" {
+		return title + subject
+	}
+	return title + ": " + subject
+}
+
+// formatSizes formats the sizes before the largest, as the start of a list or of a range.
+func formatSizes(smaller []int) string {
+	const most = 3
+	if len(smaller) > most {
+		return format.Integer(smaller[0]) + " to "
+	}
+	var b strings.Builder
+	for _, n := range smaller {
+		b.WriteString(format.Integer(n) + ", ")
+	}
+	return b.String()
+}
+
+// abridge joins the first few names, and counts the others.
+func abridge(names []string) string {
+	const most = 4
+	if len(names) <= most+1 {
+		return strings.Join(names, ", ")
+	}
+	return fmt.Sprintf("%s and %d more", strings.Join(names[:most], ", "), len(names)-most)
+}
