@@ -23,6 +23,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/dimension"
 	"github.com/benchctl/benchctl/internal/testenv"
 	"github.com/benchctl/benchctl/workloads"
 )
@@ -35,10 +36,13 @@ type pastWork struct {
 	paired         bool
 	duration       string
 	labels         map[string]string
-	plugin         string       // one hexadecimal digit, which fills the hash
-	lessMemory     int64        // as after a reboot
-	state          record.State // of every run; complete by default
-	stopAfter      int          // if set, the run with this number is interrupted, and is the last
+	plugin         string              // one hexadecimal digit, which fills the hash
+	lessMemory     int64               // as after a reboot
+	state          record.State        // of every run; complete by default
+	stopAfter      int                 // if set, the run with this number is interrupted, and is the last
+	settings       []map[string]string // the swept values of dimensions
+	require        []string
+	warnings       []record.Warning // of every run
 }
 
 // archiveInto writes the experiment, and returns its number.
@@ -55,12 +59,17 @@ func (p pastWork) archiveInto(t *testing.T, into *archive.Archive) int64 {
 		Version int           `json:"version"`
 		Timeout time.Duration `json:"timeout_ns"`
 		Runs    []plannedRun  `json:"runs"`
-	}{1, time.Second, planned})
+		Require []string      `json:"require,omitempty"`
+	}{1, time.Second, planned, p.require})
 	orFatal(t, err)
 	id, err := into.BeginExperiment(ctx, record.Experiment{Seed: 1, Plan: plan, Command: "benchctl run"})
 	orFatal(t, err)
 	for i, run := range planned {
-		setup, err := json.Marshal(driver.Setup{Nodes: run.Nodes, Reads: run.Reads, Paired: p.paired, Timeout: time.Second})
+		given := driver.Setup{Nodes: run.Nodes, Reads: run.Reads, Paired: p.paired, Timeout: time.Second}
+		for key, value := range run.settings {
+			dimension.Find(key).Set(&given, value)
+		}
+		setup, err := json.Marshal(given)
 		orFatal(t, err)
 		r := record.Run{
 			Experiment: id, Position: i, Repeat: run.Repeat, Store: run.Store, StoreVersion: run.Store + " 1.0", PluginVersion: "0.1.0",
@@ -73,7 +82,7 @@ func (p pastWork) archiveInto(t *testing.T, into *archive.Archive) int64 {
 			archiveRun(t, into, r, latency, record.Interrupted)
 			break
 		}
-		archiveRun(t, into, r, latency, cmp.Or(p.state, record.Complete))
+		archiveRun(t, into, r, latency, cmp.Or(p.state, record.Complete), p.warnings...)
 	}
 	return id
 }
@@ -88,15 +97,22 @@ type plannedRun struct {
 	Threads  int                `json:"threads"`
 	Workload string             `json:"workload"`
 	Params   map[string]string  `json:"params"`
+
+	settings map[string]string
 }
 
 func (p pastWork) plan() (runs []plannedRun) {
 	params := map[string]string{"duration": p.duration, "size": "100", "warmup": "2s"}
+	if p.settings == nil {
+		p.settings = []map[string]string{nil}
+	}
 	for repeat := range p.repeats {
 		for _, store := range slices.Sorted(maps.Keys(p.speeds)) {
 			for _, nodes := range p.nodes {
 				for _, threads := range p.threads {
-					runs = append(runs, plannedRun{len(runs), repeat, store, nodes, driver.Linearizable, threads, "create-set-delete@2", params})
+					for _, settings := range p.settings {
+						runs = append(runs, plannedRun{len(runs), repeat, store, nodes, driver.Linearizable, threads, "create-set-delete@2", params, settings})
+					}
 				}
 			}
 		}
@@ -105,7 +121,7 @@ func (p pastWork) plan() (runs []plannedRun) {
 }
 
 // archiveRun writes a run whose operations all take the same number of seconds.
-func archiveRun(t *testing.T, into *archive.Archive, r record.Run, seconds float64, state record.State) {
+func archiveRun(t *testing.T, into *archive.Archive, r record.Run, seconds float64, state record.State, warnings ...record.Warning) {
 	t.Helper()
 	const each = 40
 	ops, latency := []sample.Op{sample.OpCreate, sample.OpSet, sample.OpDelete}, int64(seconds*1e9)
@@ -126,6 +142,9 @@ func archiveRun(t *testing.T, into *archive.Archive, r record.Run, seconds float
 		orFatal(t, w.PhaseEnded(phase, time.Duration(start+each*latency), int64(each*r.Threads), 0))
 	}
 	orFatal(t, w.Client(record.Client{CPUSeconds: 0.1}))
+	if len(warnings) > 0 {
+		orFatal(t, w.AddWarnings(warnings...))
+	}
 	failure := ""
 	if state == record.Failed {
 		failure = "node-1 exited"
@@ -168,6 +187,17 @@ func usedArchive(t *testing.T) (s shell, matrix []int64) {
 	orFatal(t, into.Close())
 	s.importNights(t, "", nil, func(int) []string { return nil })
 	return s, matrix
+}
+
+func fetchPage(t *testing.T, address string) string {
+	t.Helper()
+	request, err := http.NewRequestWithContext(t.Context(), http.MethodGet, address, nil)
+	orFatal(t, err)
+	response, err := http.DefaultClient.Do(request)
+	orFatal(t, err)
+	page, err := io.ReadAll(response.Body)
+	orFatal(t, errors.Join(err, response.Body.Close()))
+	return string(page)
 }
 
 var tags = regexp.MustCompile(`<[^>]*>`)
@@ -248,12 +278,6 @@ func TestUsedArchive(t *testing.T) {
 		"/charts/threads?select=workload:create-set-delete":   headline,
 		fmt.Sprint("/experiments/", matrix[0]):                "raftembed is",
 	} {
-		request, err := http.NewRequestWithContext(t.Context(), http.MethodGet, address+path, nil)
-		orFatal(t, err)
-		response, err := http.DefaultClient.Do(request)
-		orFatal(t, err)
-		page, err := io.ReadAll(response.Body)
-		orFatal(t, errors.Join(err, response.Body.Close()))
-		wants(path, string(page), fact)
+		wants(path, fetchPage(t, address+path), fact)
 	}
 }

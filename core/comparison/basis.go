@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"time"
 
 	"github.com/benchctl/benchctl/core/internal/basis"
 	"github.com/benchctl/benchctl/core/record"
@@ -191,7 +192,7 @@ func (l *Workload) surveyExperiments(listed bool) *survey {
 	for _, r := range l.Runs {
 		e := experiments[r.Experiment]
 		if e == nil {
-			e = &basis.Experiment{ID: r.Experiment, Imported: r.Origin != nil, Paired: r.Setup.Paired}
+			e = r.describeExperiment()
 			experiments[e.ID] = e
 		}
 		e.Invalid = e.Invalid || r.isInvalid()
@@ -212,6 +213,16 @@ func (l *Workload) surveyExperiments(listed bool) *survey {
 	l.surveyResults(found.metric, runs)
 	found.Candidates = basis.New(setups, slices.Collect(maps.Values(experiments)), listed)
 	return found
+}
+
+// describeExperiment returns the properties that a run shares with the others of its experiment.
+func (r *Run) describeExperiment() *basis.Experiment {
+	e := &basis.Experiment{ID: r.Experiment, Imported: r.Origin != nil, Paired: r.Setup.Paired, MostRepeats: r.adaptive}
+	if r.planned != nil {
+		e.MostRepeats = r.planned.repeats
+	}
+	e.Duration, _ = time.ParseDuration(r.Params["duration"]) // not every workload has this parameter
+	return e
 }
 
 type surveyedRun struct {

@@ -98,6 +98,7 @@ func TestBasisOfAConclusion(t *testing.T) {
 		want  []int64
 	}{
 		"a try-out":                       {plans: []plan{matrixPlan("abc"), simplePlan("c", 1)}, want: []int64{1}},
+		"a shorter copy":                  {plans: []plan{matrixPlan("ab").withParam("duration", "2s"), matrixPlan("ab").withParam("duration", "100ms")}, want: []int64{1}},
 		"a try-out with all stores":       {plans: []plan{matrixPlan("abc"), simplePlan("abc", 3)}, want: []int64{1}},
 		"try-outs that add up":            {plans: []plan{matrixPlan("abc"), simplePlan("abc", 3), simplePlan("abc", 3)}, want: []int64{1}},
 		"a trial of two of the stores":    {plans: []plan{matrixPlan("abc"), simplePlan("ab", 6)}, want: []int64{1}},

@@ -42,6 +42,11 @@ func (s *Summary) OtherFindings() (lines []string) {
 		switch {
 		case e.Verdict != nil && e.Verdict.Gate != nil:
 			f.Sentences = nil // it would not be about the gate's thresholds
+		case e.Verdict != nil && e.Verdict.Capacities != nil:
+			f.Sentences = nil
+			for _, c := range e.Verdict.Capacities {
+				f.Sentences = append(f.Sentences, c.Sentence)
+			}
 		case e.largest:
 			f.Sentences = e.Sentences
 		}
@@ -74,7 +79,7 @@ func (s *Summary) AddVerdict(experiment int64, v *FinalVerdict) {
 
 // addExperiments gives the experiments that the conclusion does not speak for their own findings.
 func (s *Summary) addExperiments() {
-	if s.of == nil || s.asked != nil && !s.asked.hasBasis() {
+	if s.of == nil || s.asked != nil && !s.asked.primaryOnly && !s.asked.hasBasis() {
 		return
 	}
 	m, chosen := cmp.Or(s.of.source, s.of.mixture), s.of.choice

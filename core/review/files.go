@@ -10,6 +10,27 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 )
 
+// expectedCharts returns the charts that get a file even if the page does not show them. If the page is
+// about only some of the selected runs, these include the charts over settings that vary in all runs.
+func expectedCharts(l *comparison.Workload) (charts []kinds.Chosen) {
+	partial := l.Basis() != l
+	if kind, options := kinds.Fitting(l); partial || kind.Name != "sweep" || options.Over == "threads" {
+		for _, name := range []string{"throughput", "latency"} {
+			kind, _ := kinds.Find(name)
+			charts = append(charts, kinds.Chosen{Kind: kind})
+		}
+	}
+	if !partial {
+		return charts
+	}
+	for _, chosen := range kinds.ForPage(l.Current()) {
+		if slices.Contains([]string{"answers", "replication", "sweep", "threads", "tradeoff"}, chosen.Name) {
+			charts = append(charts, chosen)
+		}
+	}
+	return charts
+}
+
 // Files returns the charts to write as files next to a page. These are the charts that the
 // page shows, plus the throughput and latency charts of each workload, because scripts
 // rely on those file names. A parameter sweep shows both metrics in its own chart instead.
@@ -21,16 +42,13 @@ func (d *Drawing) Files(c *comparison.Comparison, page report.Page) ([]report.Fi
 		}
 	}
 	for _, l := range c.Workloads {
-		if kind, options := kinds.Fitting(l); kind.Name == "sweep" && options.Over != "threads" {
-			continue
-		}
-		for _, name := range []string{"throughput", "latency"} {
+		for _, chosen := range expectedCharts(l) {
+			name := chosen.Name
 			file := name + report.FileSuffix(c, l) + ".svg"
 			if slices.ContainsFunc(files, func(f report.Figure) bool { return f.File == file }) {
 				continue
 			}
-			kind, _ := kinds.Find(name)
-			figure, err := kind.Make(l, kinds.Options{})
+			figure, err := chosen.Make(l, chosen.Options)
 			if err != nil {
 				return nil, err
 			}

@@ -21,6 +21,9 @@ type Experiment struct {
 	Paired   bool
 	Invalid  bool // a warning invalidates one of its runs
 	Cells    []*Cell
+
+	Duration    time.Duration // of a measured phase; 0 if unknown
+	MostRepeats int           // the limit of an experiment that can stop early, or 0
 }
 
 // Cell holds an experiment's runs of one setup.
@@ -151,7 +154,7 @@ func (c *Candidates) Separately(chosen Choice) (separate []Separate) {
 	largest, unique := pools[0], len(pools[0].setups) > len(pools[1].setups)
 	slices.SortFunc(pools, func(a, b *pool) int { return newerFirst(a.experiments[0], b.experiments[0]) })
 	for _, p := range pools {
-		stated := used[p] && (len(used) == 1 || len(p.setups) == 1 || !p.weight.repeated)
+		stated := used[p] && (len(used) == 1 || len(p.setups) == 1 || p.experiments[0].repeats() == 1)
 		if !stated && (len(separate) < mostRecent || p == largest) {
 			separate = append(separate, Separate{p.experiments[0], p == largest && unique})
 		}

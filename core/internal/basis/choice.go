@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/dimension"
 )
 
 // Choice is a set of runs.
@@ -128,10 +128,10 @@ func (c *Candidates) isSelfContained(p *pool) bool {
 		}
 		return n
 	}
-	if !p.weight.repeated || !p.weight.measured || len(p.setups) == 1 {
+	if p.experiments[0].repeats() == 1 || !p.weight.measured || len(p.setups) == 1 {
 		return false
 	}
-	return p.experiments[0].Paired || varying(setupKey) > 0 || varying(storeKey, "nodes", "threads", selection.Fsync, selection.Distance) > 1
+	return p.experiments[0].Paired || varying(setupKey) > 0 || varying(storeKey, "nodes", "threads")+varying(dimension.AxisKeys()...) > 1
 }
 
 // wish is a set of values that a choice must have for some keys.

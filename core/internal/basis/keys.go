@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/dimension"
 )
 
 const (
@@ -26,12 +27,17 @@ func IsCondition(key string) bool {
 	case "machine", "generators", "hosts", selection.Origin, selection.Without:
 		return true
 	}
-	return false
+	d := dimension.Find(key)
+	return d != nil && d.Location
 }
 
 // conditions returns the keys in which the pools of a comparison must agree.
 func (s Setups) conditions() (keys []int) {
 	for key, name := range s.Keys {
+		remote := func(values []string) bool { return values[key] != "" && values[key] != selection.OnNetwork }
+		if name == selection.NodeHosts && !slices.ContainsFunc(s.Values, remote) {
+			continue // an emulated network only follows from the distance
+		}
 		if IsCondition(name) || s.numbersBuilds(key) {
 			keys = append(keys, key)
 		}

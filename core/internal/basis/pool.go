@@ -28,7 +28,7 @@ type Weight struct {
 	repeated   bool // often enough for a significance test
 	measured   bool // not imported
 	setups     int
-	repeats    int // the most in one experiment
+	length     time.Duration // the longest that one experiment planned to measure a setup
 	newest     time.Time
 	experiment int64
 }
@@ -38,7 +38,7 @@ func (w Weight) Compare(other Weight) int {
 	return cmp.Or(
 		cmp.Compare(w.grade(), other.grade()),
 		cmp.Compare(w.setups, other.setups),
-		cmp.Compare(w.repeats, other.repeats),
+		cmp.Compare(w.length, other.length),
 		w.newest.Compare(other.newest),
 		cmp.Compare(w.experiment, other.experiment),
 	)
@@ -128,7 +128,8 @@ func (p *pool) add(e *Experiment) {
 	for i, cell := range e.Cells {
 		p.totals[i].add(cell)
 	}
-	p.weight.repeats = max(p.weight.repeats, e.repeats())
+	repeats := cmp.Or(e.MostRepeats, e.repeats())
+	p.weight.length = max(p.weight.length, time.Duration(repeats)*cmp.Or(e.Duration, time.Second))
 	p.weight.repeated = p.weight.repeated || median(p.totals, func(t total) int { return t.runs }) >= enoughRepeats
 }
 
