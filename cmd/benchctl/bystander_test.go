@@ -161,7 +161,7 @@ func (s sharedStore) startBriefly(t *testing.T, endpoints []string, definitions 
 	}
 	dir := t.TempDir()
 	orFatal(t, os.WriteFile(filepath.Join(dir, "all.yaml"), []byte(plan.String()), 0o600))
-	return start(t, filepath.Join(dir, "a.db"), "run", filepath.Join(dir, "all.yaml"), "--reuse-clusters", "--storage-limit", "1GiB")
+	return start(t, filepath.Join(dir, "a.db"), "run", filepath.Join(dir, "all.yaml"), "--reuse-clusters", "--storage-limit", ampleStorage)
 }
 
 // expectNoRun checks that benchctl has not even created the archive.

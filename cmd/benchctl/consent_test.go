@@ -62,7 +62,7 @@ func (c *consentCluster) exits(want int, args ...string) *started {
 // run runs a workload through the first endpoint only.
 func (c *consentCluster) run(want int, args ...string) *started {
 	c.t.Helper()
-	return c.exits(want, append([]string{"run", "--store", c.store, "--endpoints", c.endpoints[0], "--storage-limit", "1GiB", "--warmup", "30ms"}, args...)...)
+	return c.exits(want, append([]string{"run", "--store", c.store, "--endpoints", c.endpoints[0], "--storage-limit", ampleStorage, "--warmup", "30ms"}, args...)...)
 }
 
 func (c *consentCluster) runKubernetes(args ...string) *started {

@@ -100,9 +100,12 @@ ports { http = %d, server = %d, serf_lan = %d, serf_wan = -1, dns = -1 }`, ports
 	return []string{"consul", "agent", "-server", "-bootstrap", "-bind", "127.0.0.1", "-data-dir", dir, "-hcl", config}, loopback(ports[0])
 }
 
-func natsCommand(t *testing.T, dir string, _ []string) ([]string, string) {
+// natsCommand takes the settings of JetStream first in `extra`, and then those of the server.
+func natsCommand(t *testing.T, dir string, extra []string) ([]string, string) {
 	address, file := loopback(freePorts(t, 1)[0]), filepath.Join(dir, "nats.conf")
-	orFatal(t, os.WriteFile(file, fmt.Appendf(nil, "listen: %q\njetstream { store_dir: %q }\n", address, dir), 0o600))
+	var settings [2]string
+	copy(settings[:], extra)
+	orFatal(t, os.WriteFile(file, fmt.Appendf(nil, "listen: %q\njetstream { store_dir: %q\n%s }\n%s\n", address, dir, settings[0], settings[1]), 0o600))
 	return []string{"benchctl-plugin-nats", "nats-server", "-c", file}, address
 }
 
@@ -219,7 +222,7 @@ func (c *ownCluster) refuses(args string, words ...string) {
 	for _, more := range []string{"", " --dry-run"} {
 		s := c.exits(exitUsage, strings.Fields("run "+args+more)...)
 		expectMentions(c.t, s.stderr.String(), words...)
-		if strings.Contains(s.stderr.String(), "--storage-limit") || s.is("exists (select 1 from runs)") {
+		if strings.Contains(s.stderr.String(), "--free-space") || s.is("exists (select 1 from runs)") {
 			c.t.Errorf("%s: a run began, or the advice is unsafe:\n%s", args, &s.stderr)
 		}
 	}

@@ -182,9 +182,9 @@ func TestEtcdBehindNginxIsNotFilled(t *testing.T) {
 	}
 
 	// 6 MB fit only with the limit, and 40 MB never do.
-	given := c.run(0, address, c.workload(100_000, "mix: {create: 1}, ops: 30"), "--threads", "2", "--storage-limit", "28MiB")
+	given := c.run(0, address, c.workload(100_000, "mix: {create: 1}, ops: 30"), "--threads", "2", "--storage-limit", "quota-backend-bytes=28MiB")
 	given.expectWarning("storage-budget", false)
-	c.run(exitUsage, address, fill, "--threads", "2", "--storage-limit", "28MiB")
+	c.run(exitUsage, address, fill, "--threads", "2", "--storage-limit", "quota-backend-bytes=28MiB")
 	c.expectUnharmed()
 }
 
@@ -192,8 +192,8 @@ func TestFirstOutOfSpaceErrorStopsTheRun(t *testing.T) {
 	t.Parallel()
 	c := startUsersEtcd(t, 1, 5_000_000)
 	address, fill := c.behindNginx(), c.workload(100_000, createsOf100kB)
-	s := c.run(exitFailed, address, fill, "--threads", "2", "--storage-limit", "1GiB") // the limit is wrong
-	s.expect("select sum(errors) between 1 and 2 from summaries", "1")                 // at most one for each thread
+	s := c.run(exitFailed, address, fill, "--threads", "2", "--storage-limit", "quota-backend-bytes=1GiB") // the limit is wrong
+	s.expect("select sum(errors) between 1 and 2 from summaries", "1")                                     // at most one for each thread
 	if state := c.state(); state.alarms != 1 || state.keys > 0 {
 		t.Errorf("%+v, want an alarm and no keys", state)
 	}

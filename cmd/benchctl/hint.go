@@ -24,7 +24,7 @@ var remedies = [hint.Count]string{
 	hint.FewerHosts:          "use more --threads or fewer --hosts",
 	hint.ReachableNodes:      "place the nodes with --node-hosts, or use an existing cluster with --endpoints",
 	hint.AllowChangedPlugin:  "restore that binary, or pass --allow-changed-plugin to continue with a warning on each new run",
-	hint.GiveFreeSpace:       "to write more, look up how much memory or disk space is free on the fullest server, and pass --free-space SIZE",
+	hint.GiveStorageLimit:    "to write more, look up each SIZE on the fullest server (a guess can take it down), and pass --storage-limit ",
 	hint.GiveConnectionLimit: "if the servers accept more, pass their setting as --connection-limit N",
 	hint.AllowEffects:        "use a cluster without other clients, or pass --allow ",
 	hint.TrustPlan:           "review the plan, then pass --trust-plan",

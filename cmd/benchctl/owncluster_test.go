@@ -113,7 +113,8 @@ func TestBareCommandBehindNginx(t *testing.T) {
 	s := proxied.exits(exitDone, "run", "--duration", "4m", "--param", "size=1000") // no machine is slow enough for that to fit
 	s.expectResult()
 	s.expectWarning("phase-shortened", true)
-	expectMentions(t, s.stderr.String(), "shortened", "±")
+	expectMentions(t, s.stderr.String(), "shortened")
+	s.expect("select count(*) from runs where warnings like '%shortened%counting error%'", "0")
 	status, err := bystanderEtcdClient(t, []string{c.address}).Status(t.Context(), c.address)
 	if orFatal(t, err); status.DbSize > 4<<20 {
 		t.Errorf("the database has %d bytes, with a budget of 4 MiB", status.DbSize)
@@ -148,12 +149,12 @@ func TestAdviceIsSafeOnASmallZooKeeper(t *testing.T) {
 	other.expectUndisturbed(t)
 
 	fillZooKeeper(t, c.address, 148)
-	c.refuses("data-size", "--free-space SIZE")
-	c.refuses("data-size --free-space 108MB", "storage")
-	c.refuses("data-size --free-space 256MiB", "storage") // the user has forgotten the other data
-	s := c.exits(exitDone, strings.Fields("run data-size --free-space 108MB --param size=2MB --threads 4"+briefly)...)
+	c.refuses("data-size", "--storage-limit heap=SIZE,used-heap=SIZE")
+	c.refuses("data-size --storage-limit heap=256m", "incomplete") // the user has forgotten the other data
+	c.refuses("data-size --storage-limit heap=256m,used-heap=150m", "storage")
+	s := c.exits(exitDone, strings.Fields("run read-write --storage-limit heap=256m,used-heap=150m --threads 4"+briefly)...)
 	s.expectResult()
-	s = c.exits(exitDone, strings.Fields("run --storage-limit 16MiB --threads 1"+briefly)...)
+	s = c.exits(exitDone, strings.Fields("run --storage-limit 8MiB --threads 1"+briefly)...)
 	s.expectWarning("storage-assumed-free", true)
 	expectMentions(t, s.stderr.String(), "must be free")
 	other.write("still there")
@@ -170,8 +171,7 @@ func TestZooKeeperWithAThirdOfItsHeapInUse(t *testing.T) {
 	c.refuses("live-clients --param clients=100 --connection-limit 1000", "of 60 (maxClientCnxns)")
 
 	const large = "data-size --param size=5MB --threads 4" + briefly
-	c.refuses(large, "--free-space SIZE")
-	c.exits(exitDone, strings.Fields("run --free-space 170MB "+large)...).expectResult()
+	c.refuses(large+" --free-space 20GiB --storage-limit heap=20GiB", "-Xmx")
 	orFatal(t, c.greet())
 }
 

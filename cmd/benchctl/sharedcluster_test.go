@@ -48,9 +48,9 @@ func TestThreadCountsShareTheBudgetOfAnExistingCluster(t *testing.T) {
 	address := c.behindNginx()
 	c.run(exitUsage, address, c.workload(1, "mix: {create: 1}, ops: 1"), "--threads", "1,2", "--paired").expectNoRun()
 
-	// The runs need 0.75, 1.5 and 2.25 MB, and more in flight, so each alone would fit into the budget of 4 MiB.
+	// The runs need 3, 6 and 9 MB, and more in flight, so each alone would fit into the budget of 16 MiB.
 	file := c.file("two.yaml", fmt.Sprintf(`{name: two, paired: true, stores: etcd, threads: [1, 2, 3], timeout: 1m, workloads: [%q],
-  setups: [{name: existing, endpoints: {etcd: [%q]}}, {name: deployed, nodes: 1}]}`, c.workload(10_000, "mix: {create: 1}, ops: 30"), address))
+  setups: [{name: existing, endpoints: {etcd: [%q]}}, {name: deployed, nodes: 1}]}`, c.workload(40_000, "mix: {create: 1}, ops: 30"), address))
 	s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", file)
 	s.ends("the experiment", exitUsage)
 	if written := c.state().revision - 1; written > 0 || !strings.Contains(s.stderr.String(), "3 runs need") || !strings.Contains(s.stderr.String(), "rounds of its own") {

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/runner"
 	"github.com/benchctl/benchctl/internal/hosts"
 	"github.com/benchctl/benchctl/internal/input"
+	"github.com/benchctl/benchctl/internal/quota"
 )
 
 // spec builds an experiment specification from the argument and the flags.
@@ -198,7 +199,13 @@ func (f *runFlags) applyTerms(spec *experiment.Spec, given func(flag string) boo
 // applies the stated limits. An experiment file cannot give consent, because someone else may
 // have written it.
 func (f *runFlags) applyConsent(terms *experiment.Terms) error {
-	if f.storageLimit != "" {
+	if strings.Contains(f.storageLimit, "=") {
+		named, err := quota.ParseNamed(f.storageLimit)
+		if err != nil {
+			return usagef("--storage-limit: %w", err)
+		}
+		terms.NamedLimits = named
+	} else if f.storageLimit != "" {
 		limit, err := experiment.ParseStorageLimit(f.storageLimit)
 		if err != nil {
 			return usagef("--storage-limit: %w", err)

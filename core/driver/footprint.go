@@ -35,7 +35,7 @@ type Space struct {
 	Unlimited bool   `json:"unlimited,omitempty"`
 	Setting   string `json:"setting,omitempty"` // the name of the limit, such as "quota-backend-bytes"
 	// Estimated means that Used and Limit are the driver's cautious estimates, and not what the
-	// servers enforce. A user who knows the free space may then override them.
+	// servers enforce.
 	Estimated bool `json:"estimated,omitempty"`
 	// Unknown says why the limit could not be read.
 	Unknown string `json:"unknown,omitempty"`

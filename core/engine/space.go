@@ -98,7 +98,6 @@ func (g *spaceGuard) begin(ctx context.Context, terms *protocol.StorageTerms) (*
 		g.terms = *terms
 	}
 	g.stated = quota.Decide(g.terms.Space, g.terms.Limit)
-	g.stated.Free = g.terms.Free
 	g.policy = g.stated
 	g.ceiling.Store(g.budget())
 	if space == nil {
@@ -193,11 +192,10 @@ func (g *spaceGuard) add(space driver.Space, began time.Time, held int64) (full 
 	}
 	g.last, g.failing = &space, nil
 	given := g.terms.Limit
-	if g.terms.Free > 0 {
+	if g.stated.Budget > 0 {
 		given = 0 // it is a budget
 	}
-	overridden := g.terms.Free > 0 && space.Estimated
-	if policy := quota.Decide(&space, given); policy.Limit > 0 && (g.stated.Limit > 0 || !policy.Given) && !overridden {
+	if policy := quota.Decide(&space, given); policy.Limit > 0 {
 		g.policy = policy
 	}
 	reserve := g.headroom.add(spaceReading{

@@ -105,6 +105,9 @@ func (p *Plan) Outside() []string {
 	if len(p.Allow) > 0 {
 		seen["consent to "+strings.Join(effectNames(p.Allow), " and ")] = true
 	}
+	for name, size := range p.NamedLimits {
+		seen[fmt.Sprintf("a size of %s for %.40q", format.Size(size), name)] = true
+	}
 	if p.FreeSpace > 0 {
 		seen["a free space of "+format.Size(p.FreeSpace)] = true
 	}

@@ -43,11 +43,15 @@ type Terms struct {
 	// Allow lists the effects outside the key prefix that the user allows on an existing
 	// cluster: see [Plan.Admit].
 	Allow []load.Effect `json:"allow,omitempty"`
-	// StorageLimit is the storage limit of the existing clusters in bytes, or 0. A cluster's own
-	// limit still holds if it is lower. If a cluster's usage is unknown, StorageLimit is the
-	// space that benchctl may use.
+	// NamedLimits holds the limits that existing clusters do not publish, and their usage, in
+	// bytes by names such as "quota-backend-bytes". Only these sizes can raise the storage budget.
+	// docs/guides/own-cluster.md lists the names.
+	NamedLimits map[string]int64 `json:"named_limits_bytes,omitempty"`
+	// StorageLimit limits the usage of the existing clusters in bytes, unless it is 0. If the usage
+	// is unknown, it limits benchctl's writes. It never raises the storage budget.
 	StorageLimit int64 `json:"storage_limit_bytes,omitempty"`
-	// FreeSpace is the free space of the existing clusters in bytes, or 0. benchctl uses half of it.
+	// FreeSpace is the free space of the existing clusters in bytes, or 0. benchctl uses at most
+	// half of it. It never raises the storage budget.
 	FreeSpace int64 `json:"free_space_bytes,omitempty"`
 	// ConnectionLimit is the number of connections that each server of an existing cluster
 	// accepts, or 0. It replaces a limit that the servers do not publish.

@@ -43,7 +43,7 @@ func allowance(admitted []Admission) (int64, error) {
 	policy, space := first.policy(), first.cluster.Space
 	if policy.Full(space) {
 		reason := first.Run.where() + " is nearly full: " + policy.Usage(*space)
-		return 0, first.suggestFreeSpace(&Refused{reason + first.reclaim()})
+		return 0, &Refused{reason + first.reclaim()}
 	}
 	var lasting, peak, least, flexible float64
 	for _, a := range admitted {
@@ -59,20 +59,22 @@ func allowance(admitted []Admission) (int64, error) {
 	flexible = max(flexible, 1)
 	room := float64(policy.Room(space))
 	if need := lasting + peak + flexible*least; need > room {
-		return 0, first.suggestFreeSpace(&Refused{first.tooLittleRoom(len(admitted), need, lasting > 0)})
+		return 0, first.suggestLimit(&Refused{first.tooLittleRoom(len(admitted), need, lasting > 0)})
 	}
 	if least == 0 {
 		return 0, nil
 	}
-	spare := room - lasting - peak
-	if policy.Limit > 0 { // a budget already leaves room for other clients
-		spare *= quota.FreeShare
-	}
+	spare := policy.Spare(space, lasting+peak)
 	return int64(max(spare/flexible, least)), nil
 }
 
 func (a Admission) policy() quota.Policy {
-	return quota.Decide(a.cluster.Space, a.terms.StorageLimit).WithFree(a.cluster.Space, a.terms.FreeSpace)
+	stated := quota.Statement{Named: a.terms.NamedLimits, Limit: a.terms.StorageLimit, Free: a.terms.FreeSpace}
+	return quota.Plan(a.Run.Store, a.cluster.Space, stated)
+}
+
+func (a Admission) resource() quota.Resource {
+	return quota.ResourceOf(a.Run.Store, a.cluster.Space)
 }
 
 // writer describes the run's writes. A run that compacts reuses the space of its history, as
@@ -110,12 +112,12 @@ func (a Admission) tooLittleRoom(runs int, need float64, adds bool) string {
 	return fmt.Sprintf("%s up to %s of storage on %s, but %s: use less data, or fewer or shorter runs", who, format.Size(int64(min(need, 1<<62))), a.Run.where(), bound)
 }
 
-// suggestFreeSpace adds that hint to an error, if the free space would replace the bound.
-func (a Admission) suggestFreeSpace(err error) error {
-	if policy := a.policy(); policy.Given || policy.Limit > 0 && !a.cluster.Space.Estimated {
+// suggestLimit tells the user how to state the cluster's limit, if a default budget applies.
+func (a Admission) suggestLimit(err error) error {
+	if policy := a.policy(); policy.Given || policy.Limit > 0 {
 		return err
 	}
-	return hint.With(hint.GiveFreeSpace, err)
+	return hint.WithValue(hint.GiveStorageLimit, a.resource().Advice(a.cluster.Space), err)
 }
 
 // connections returns the cluster's connection limit, and what the run needs of it.

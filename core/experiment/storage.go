@@ -56,14 +56,20 @@ func (a Admission) storage() string {
 func (a Admission) budget(policy quota.Policy) string {
 	var why, detail string
 	switch space := a.cluster.Space; {
+	case policy.Free == 1: // the least that a policy can hold
+		why = "by the sizes that you gave, " + a.resource().Title + " is nearly full"
 	case policy.Free > 0:
-		why = "you gave " + format.Size(policy.Free) + " as the free space"
+		why = "by the sizes that you gave, " + format.Size(policy.Free) + " is free for data"
+	case policy.Given:
+		why = "you gave a limit"
 	case space == nil:
-		why, detail = "the cluster's storage limit and usage are unknown", a.cluster.SpaceError
+		why = "benchctl cannot see how full " + a.resource().Title + " is"
+		detail = a.cluster.SpaceError
 	case space.Unlimited:
-		why = "the store has no storage limit of its own"
+		why = "the store has no limit of its own, and benchctl cannot see how full " + a.resource().Title + " is"
 	default:
-		why, detail = "the cluster's storage limit is unknown", protocol.Line(space.Unknown)
+		why = "benchctl cannot see the size of " + a.resource().Title
+		detail = protocol.Line(space.Unknown)
 	}
 	if detail != "" {
 		why += " (" + detail + ")"
@@ -73,8 +79,12 @@ func (a Admission) budget(policy quota.Policy) string {
 		who = "the whole experiment"
 	}
 	text := fmt.Sprintf("%s, so %s keeps to a budget of %s", why, who, format.Size(policy.Budget))
-	if policy.Given && policy.Free == 0 {
-		text += ", the limit that you gave, which must all be free"
+	switch {
+	case policy.Given:
+	case len(a.terms.NamedLimits) > 0:
+		text += ", because the sizes that you gave are incomplete or belong to another limit"
+	case a.terms.FreeSpace > 0 || a.terms.StorageLimit > 0:
+		text += ", which only a size with the name of its resource can raise"
 	}
 	if unguarded(a.cluster) {
 		text += "; this plugin can be stopped only after its writes, so it may exceed the budget"
@@ -94,7 +104,7 @@ func (e *execution) announceBudget(p *prepared, a Admission) {
 		w = warning.StorageAssumedFree.New(warning.Size("limit_bytes", policy.Budget))
 		p.warn(w)
 	}
-	e.advise(a.suggestFreeSpace(errors.New(warning.Line(w))))
+	e.advise(a.suggestLimit(errors.New(warning.Line(w))))
 }
 
 // spending holds how much of its budget an experiment has spent on each existing cluster.
@@ -125,9 +135,14 @@ func (r *running) executeWithinStorage(ctx context.Context, p prepared, request 
 	}
 	a := Admission{Run: r.run, cluster: p.cluster, terms: r.execution.plan.Terms}
 	policy, sides := a.policy(), r.sidesOnCluster()
-	terms := protocol.StorageTerms{Space: p.cluster.Space, Limit: a.terms.StorageLimit, Allowance: p.allowance, Heartbeat: true}
-	if policy.Free > 0 {
-		terms.Space, terms.Limit, terms.Free = nil, policy.Budget, policy.Free
+	terms := protocol.StorageTerms{Space: p.cluster.Space, Free: policy.Free, Allowance: p.allowance, Heartbeat: true}
+	// A plugin gets only the resulting bound, because it would trust any size from the user.
+	switch {
+	case policy.Budget > 0:
+		terms.Space = nil
+		terms.Limit = policy.Budget
+	case policy.Given:
+		terms.Limit = policy.Limit
 	}
 	if !keepsHistory(p.cluster) { // otherwise the allowance is already each run's own
 		terms.Allowance /= sides
@@ -144,7 +159,7 @@ func (r *running) executeWithinStorage(ctx context.Context, p prepared, request 
 		s.counted = w.Counted(terms.Allowance, slices.Contains(p.description.LoadFeatures, load.FeatureTimeLimit))
 		request.Load = s.counted
 	}
-	exceeded := guardStop{a.suggestFreeSpace(fmt.Errorf("its writes exceed %s", policy.DescribeBudget()))}
+	exceeded := guardStop{a.suggestLimit(fmt.Errorf("its writes exceed %s", policy.DescribeBudget()))}
 	if unguarded(p.cluster) {
 		if !fits(r.run, allowed) {
 			return fmt.Errorf("the run was not started: %w", exceeded)
@@ -161,7 +176,7 @@ func (r *running) executeWithinStorage(ctx context.Context, p prepared, request 
 	case err != nil && s.reports < max(p.generators, 1) && r.journal.begun():
 		s.used.Bytes = allowed // a load generator died, so its writes are unknown
 	case err != nil && (s.used.AtBudget || s.stopped):
-		err = guardStop{a.suggestFreeSpace(err)}
+		err = guardStop{a.suggestLimit(err)}
 	}
 	if keepsHistory(p.cluster) {
 		r.execution.spent.add(r.run, s.used.Bytes)
@@ -203,11 +218,14 @@ func (s *storageSink) Incident(at time.Duration, i driver.Incident) error {
 
 // Finished shows which phases the plugin has shortened, and archives its final report.
 func (s *storageSink) Finished(f protocol.Finished) error {
-	for _, w := range f.WarningDetails {
+	f.WarningDetails = warning.Join(f.Warnings, f.WarningDetails)
+	for i, w := range f.WarningDetails {
 		if w.Code == warning.PhaseShortened.Code {
-			s.showShortened(w)
+			f.WarningDetails[i] = quota.WithoutCountingError(w)
+			s.showShortened(f.WarningDetails[i])
 		}
 	}
+	f.Warnings = warning.Texts(f.WarningDetails)
 	return s.sink.Finished(f)
 }
 

@@ -52,7 +52,7 @@ func onStorage(t *testing.T, w *world, found protocol.Inspection, limit int64) O
 }
 
 func suggestsLimit(err error) bool {
-	return slices.Contains(hint.Of(err), hint.Hint{Remedy: hint.GiveFreeSpace})
+	return slices.ContainsFunc(hint.Of(err), func(h hint.Hint) bool { return h.Remedy == hint.GiveStorageLimit })
 }
 
 func TestStoragePolicyIsStated(t *testing.T) {
@@ -62,15 +62,16 @@ func TestStoragePolicyIsStated(t *testing.T) {
 		limit int64
 		size  string // the last one that is stated
 		warns bool
+		sent  int64 // the limit that the plugin gets
 	}{
 		"known":                  {space: &driver.Space{Used: mib, Limit: 100 * mib}, size: "90.0 MiB"},
-		"lower given limit":      {space: &driver.Space{Used: mib, Limit: 100 * mib}, limit: 50 * mib, size: "45.0 MiB"},
+		"lower given limit":      {space: &driver.Space{Used: mib, Limit: 100 * mib}, limit: 50 * mib, size: "45.0 MiB", sent: 50 * mib},
 		"higher given limit":     {space: &driver.Space{Used: mib, Limit: 100 * mib}, limit: 500 * mib, size: "90.0 MiB"},
-		"unknown limit":          {space: &driver.Space{Used: mib}, size: "4.00 MiB", warns: true},
-		"given limit":            {space: &driver.Space{Used: mib}, limit: 50 * mib, size: "45.0 MiB"},
-		"no limit":               {space: &driver.Space{Unlimited: true}, size: "256 MiB", warns: true},
-		"unknown usage":          {size: "4.00 MiB", warns: true},
-		"limit of unknown usage": {limit: 50 * mib, size: "50.0 MiB", warns: true},
+		"unknown limit":          {space: &driver.Space{Used: mib}, size: "16.0 MiB", warns: true, sent: 16 * mib},
+		"unnamed limit":          {space: &driver.Space{Used: mib}, limit: 50 * mib, size: "16.0 MiB", warns: true, sent: 16 * mib},
+		"no limit":               {space: &driver.Space{Unlimited: true}, size: "256 MiB", warns: true, sent: 256 * mib},
+		"unknown usage":          {size: "16.0 MiB", warns: true, sent: 16 * mib},
+		"limit of unknown usage": {limit: 10 * mib, size: "10.0 MiB", warns: true, sent: 10 * mib},
 	} {
 		t.Run(name, func(t *testing.T) {
 			found := protocol.Inspection{Space: c.space, WriteCost: driver.WriteCost{Copies: 1}}
@@ -83,7 +84,7 @@ func TestStoragePolicyIsStated(t *testing.T) {
 				if told := strings.Count(w.asked("show what is left"), "show"); (told == 1) != c.warns {
 					t.Errorf("%d announcements before the load", told)
 				}
-				if r.Storage.Limit != c.limit || r.Storage.Space != c.space {
+				if r.Storage.Limit != c.sent || (r.Storage.Space == nil) != c.warns {
 					t.Errorf("terms: %+v", r.Storage)
 				}
 				return steady(ctx, r, sink)
@@ -111,7 +112,7 @@ func TestBudgetSpansTheExperiment(t *testing.T) {
 		"no history":      {use: &protocol.StorageUse{Bytes: 100}, spent: []int64{0, 0, 0}},
 		"at the budget":   {history: true, use: &protocol.StorageUse{Bytes: 3 << 20, AtBudget: true}, err: failed, spent: []int64{0}, hinted: true},
 		"another failure": {history: true, use: &protocol.StorageUse{Bytes: 100}, err: failed, spent: []int64{0, 100, 200}},
-		"the plugin died": {history: true, err: failed, spent: []int64{0, 4 << 20, 4 << 20}},
+		"the plugin died": {history: true, err: failed, spent: []int64{0, 16 << 20, 16 << 20}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
@@ -150,7 +151,7 @@ func TestOlderPluginIsHeldToTheBudget(t *testing.T) {
 			outcome := onStorage(t, w, protocol.Inspection{}, 0)
 			expect(t, "states", w.ended(), "failed")
 			expect(t, "loads", w.asked("load"), "load a")
-			if written := (ops - 100) * (size + 256); written > 4<<20 || written < 3<<20 || !suggestsLimit(outcome.Failure) {
+			if written := (ops - 100) * (size + 256); written > 16<<20 || written < 12<<20 || !suggestsLimit(outcome.Failure) {
 				t.Errorf("%d bytes before the last report; failure: %v", written, outcome.Failure)
 			}
 		})

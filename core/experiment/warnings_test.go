@@ -111,7 +111,7 @@ func TestMeasurementWarnings(t *testing.T) {
 				plan := planOf(t, func(s *Spec) { s.Workloads = []Workload{{Definition: definition}} })
 				if w.external {
 					plan.Runs[0].Endpoints = []string{"a:1", "b:1", "c:1"}
-					plan.FreeSpace = 1 << 40 // the phases keep their durations
+					plan.NamedLimits = map[string]int64{"quota": 1 << 40, "used-quota": 1} // the phases keep their durations
 				}
 				w.description.Ops = plan.Runs[0].Load().Ops()
 				outcome, err := w.Execute(t.Context(), plan)

@@ -10,9 +10,9 @@ import (
 // StorageTerms bound the storage that a run may use on an existing cluster.
 type StorageTerms struct {
 	// Space is the reading from which benchctl derived the policy that it stated to the user.
-	// It is nil if the usage was unknown.
+	// It is nil if the usage was unknown, or if Limit is a budget.
 	Space *driver.Space `json:"space,omitempty"`
-	Limit int64         `json:"limit,omitempty"` // the user's limit in bytes, or 0
+	Limit int64         `json:"limit,omitempty"` // the user's limit or the budget in bytes, or 0
 	Spent int64         `json:"spent,omitempty"` // bytes of a budget that belong to other runs
 	// Free is the free space that the user stated, or 0. If it is set, Limit is the budget that
 	// follows from it and Space is nil, which has the same effect in an earlier engine.

@@ -27,8 +27,8 @@ const (
 	FewerHosts     // use fewer hosts or more threads
 	ReachableNodes // put the nodes where remote load generators can connect to them
 	AllowChangedPlugin
-	AllowEffects // the value lists the effects
-	GiveFreeSpace
+	AllowEffects     // the value lists the effects
+	GiveStorageLimit // the value names the sizes, and says how to look them up
 	GiveConnectionLimit
 	TrustPlan
 	NameImage

@@ -9,8 +9,17 @@ import (
 
 // The budgets that apply unless the user gives a limit.
 const (
-	UnknownBudget   = 4 << 20   // the limit or the usage is unknown
-	UnlimitedBudget = 256 << 20 // the store has no limit of its own
+	// HiddenBudget applies if the limit or the usage is unknown. It holds a thousand values of
+	// 1 KiB in every store, as in the workload read-write.
+	HiddenBudget = 16 << 20
+	// UnknownBudget is the part of HiddenBudget for phases that can be shortened. It is also the
+	// budget of a load generator that was told nothing about the cluster.
+	UnknownBudget = 4 << 20
+	// MachineBudget applies if only the servers' memory or disk limits a store that [ResourceOf]
+	// knows. It holds six repeats of read-write.
+	MachineBudget = 48 << 20
+	// UnlimitedBudget applies if another store reports that it has no limit.
+	UnlimitedBudget = 256 << 20
 )
 
 // Fractions of a limit.
@@ -30,11 +39,13 @@ type Policy struct {
 	Given  bool  // the bound is the user's
 	Free   int64 // the free space that the user stated, if the budget follows from it
 
-	unlimited bool
+	mostSpare int64 // bounds the result of Spare, unless it is 0
+	shared    bool  // the budget has replaced a limit, whose room other clients need too
 }
 
-// Decide returns the policy for a cluster. `space` is nil if the usage is unknown, and `given`
-// is the user's limit or 0.
+// Decide returns the policy that a load generator enforces. `space` is nil if the usage is
+// unknown, and `given` is the bound from [Plan] or 0. Released plugins contain this function,
+// so its results are part of the protocol.
 func Decide(space *driver.Space, given int64) Policy {
 	switch {
 	case space != nil && space.Limit > 0 && (given <= 0 || space.Limit <= given):
@@ -44,23 +55,9 @@ func Decide(space *driver.Space, given int64) Policy {
 	case given > 0:
 		return Policy{Limit: given, Given: true}
 	case space != nil && space.Unlimited:
-		return Policy{Budget: UnlimitedBudget, unlimited: true}
+		return Policy{Budget: UnlimitedBudget}
 	}
 	return Policy{Budget: UnknownBudget}
-}
-
-// WithFree returns the policy for a user who has stated the free space, unless that is 0. The
-// statement replaces a default budget and an estimated limit. Any other bound still holds.
-func (p Policy) WithFree(space *driver.Space, free int64) Policy {
-	if free <= 0 {
-		return p
-	}
-	budget := max(int64(FreeShare*float64(free)), 1)
-	binding := p.Given || p.Limit > 0 && !space.Estimated
-	if binding && p.Room(space) <= budget {
-		return p
-	}
-	return Policy{Budget: budget, Given: true, Free: free}
 }
 
 // Full reports whether too little of the limit is free to start a run. An estimate already has
@@ -86,19 +83,20 @@ func (p Policy) Room(space *driver.Space) int64 {
 	return int64(StopAt*float64(p.Limit)) - space.Used
 }
 
-// DescribeBudget names the budget and the reason for it.
-func (p Policy) DescribeBudget() string {
-	why := "applies while the cluster's limit or usage is unknown"
-	switch {
-	case p.Free > 0:
-		why = "is half of the free space that you gave"
-	case p.Given:
-		why = "you gave"
-	case p.unlimited:
-		why = "applies to a store without a limit of its own"
+// Spare returns the space for the phases that can be shortened, if the others need `fixed` bytes.
+func (p Policy) Spare(space *driver.Space, fixed float64) float64 {
+	spare := float64(p.Room(space)) - fixed
+	if p.Limit > 0 || p.shared { // any other budget already leaves room for other clients
+		spare *= FreeShare
 	}
-	return "the storage budget of " + format.Size(p.Budget) + " that " + why
+	if p.mostSpare > 0 {
+		return min(spare, float64(p.mostSpare))
+	}
+	return spare
 }
+
+// DescribeBudget names the budget.
+func (p Policy) DescribeBudget() string { return "the storage budget of " + format.Size(p.Budget) }
 
 // Usage describes a reading, with the limit of the policy.
 func (p Policy) Usage(space driver.Space) string {
@@ -106,7 +104,7 @@ func (p Policy) Usage(space driver.Space) string {
 	switch {
 	case p.Limit == 0:
 	case p.Given:
-		text += " of " + format.Size(p.Limit) + " (the limit that you gave)"
+		text += " of " + format.Size(p.Limit) + " (from the limit that you gave)"
 	case space.Setting != "":
 		text += " of " + format.Size(p.Limit) + " (" + space.Setting + ")"
 	default:

@@ -1,7 +1,8 @@
 package quota
 
 import (
-	"math"
+	"maps"
+	"strings"
 	"time"
 
 	"github.com/benchctl/benchctl/core/load"
@@ -11,6 +12,23 @@ import (
 
 // Shortened returns the warning for a measured phase that ended early to save storage.
 func Shortened(phase load.Phase, ops int64, took time.Duration) record.Warning {
-	return warning.PhaseShortened.New(warning.Phase(phase.Name), warning.Count("operations", ops, "operation"),
-		warning.Duration("duration_ns", took), warning.Duration("planned_ns", max(phase.For, phase.TimeLimit)), warning.Fraction(2/math.Sqrt(float64(max(ops, 4)))))
+	planned := max(phase.For, phase.TimeLimit)
+	return warning.PhaseShortened.New(
+		warning.Phase(phase.Name),
+		warning.Count("operations", ops, "operation"),
+		warning.Duration("duration_ns", took),
+		warning.Duration("planned_ns", planned),
+		warning.Duration("omitted_ns", max(planned-took, 0)),
+	)
+}
+
+// WithoutCountingError removes the precision that plugins of an earlier release state for a
+// shortened phase. It assumes independent operations, and real repeats differ by more.
+func WithoutCountingError(w record.Warning) record.Warning {
+	const claim = ", so counting error"
+	w.Message, _, _ = strings.Cut(w.Message, claim)
+	w.Text, _, _ = strings.Cut(w.Text, claim)
+	w.Numbers = maps.Clone(w.Numbers)
+	delete(w.Numbers, "fraction")
+	return w
 }

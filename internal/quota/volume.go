@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	keyName = 40 // a generous length of a key without its root: the run, the key space and the name
+	keyName = 48 // a generous length of a key without its root: the run, the key space and the name
 	// fewestOps is the number of operations per thread below which a phase is not shortened.
 	fewestOps = 10
 )

@@ -140,21 +140,21 @@ var (
 		Template: "{detail}",
 		Meaning:  "An existing cluster has no storage limit, or its limit or usage could not be read, so benchctl writes no more than a fixed number of bytes, its budget.",
 		Effect:   "Phases are shortened to fit the budget, and a plan that cannot fit is rejected. A cluster with less free space than the budget can still fill up.",
-		Remedy:   "Give the free space of the fullest server with `--free-space`.",
+		Remedy:   "State the store's own limit with `--storage-limit NAME=SIZE`. benchctl prints the name, and how to look up the size.",
 	})
 	StorageAssumedFree = define(Kind{
 		Code: "storage-assumed-free", Scope: run, Severity: note,
 		Template: "the cluster's usage is unknown, so benchctl may write the whole limit of {limit_bytes} that you gave: that much must be free, or the servers may fail",
-		Meaning:  "`--storage-limit` was given, but benchctl cannot subtract the data that the cluster already holds.",
+		Meaning:  "`--storage-limit` was given without a name, and benchctl cannot subtract the data that the cluster already holds.",
 		Effect:   "None on the results. The run can fill the cluster.",
-		Remedy:   "Use `--free-space` instead. benchctl then uses at most half of the space that you give.",
+		Remedy:   "State the limit and its usage by name, with `--storage-limit NAME=SIZE,used-NAME=SIZE`.",
 	})
 	PhaseShortened = define(Kind{
-		Code: "phase-shortened", Scope: phase, Severity: caution, Rank: "fraction",
-		Template: "the run was shortened to save the cluster's storage: {operations} in {duration_ns} instead of {planned_ns}, so counting error alone is about ± {fraction}",
-		Meaning:  "benchctl limits how much it writes to an existing cluster, and the phase ended early because it had used its share. The counting error is the uncertainty of the throughput at 95 % confidence: 2/√n for n independent operations.",
-		Effect:   "The results are less precise than planned, and may miss periodic work such as snapshots.",
-		Remedy:   "Give the free space with `--free-space`, or use fewer repeats or smaller values.",
+		Code: "phase-shortened", Scope: phase, Severity: caution, Rank: "omitted_ns",
+		Template: "the run was shortened to save the cluster's storage: {operations} in {duration_ns} instead of {planned_ns}",
+		Meaning:  "benchctl limits how much it writes to an existing cluster, and the phase ended early because it had used its share.",
+		Effect:   "The results are less precise than planned, and may miss periodic work such as snapshots. Only repeats show how much the results vary.",
+		Remedy:   "Use smaller values. If the cluster does not publish its limit, state it with `--storage-limit NAME=SIZE`.",
 	})
 	TLSUnverified = define(Kind{
 		Code: "tls-unverified", Scope: run, Severity: note,

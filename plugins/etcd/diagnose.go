@@ -40,7 +40,7 @@ func simplify(err error) error {
 	case errors.Is(known, rpctypes.ErrUserEmpty):
 		return driver.Refused(errors.New("the server requires a user and password: see the option etcd.credentials"))
 	case errors.Is(known, rpctypes.ErrNoSpace):
-		return driver.Refused(errors.New("the server's database is full: compact and defragment it or raise the quota, and then run `etcdctl alarm disarm`"))
+		return driver.Refused(errors.New("the server's database is full: compact and defragment it or raise the quota, and then run `etcdctl alarm disarm` if `etcdctl alarm list` shows nothing but NOSPACE"))
 	case isLearner(err):
 		return driver.Refused(errors.New("the member is a learner, which accepts no writes: list only voting members"))
 	case strings.Contains(text, "x509:"), strings.Contains(text, "tls: "):

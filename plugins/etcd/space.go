@@ -26,7 +26,7 @@ const (
 	// assumedFree is the free space that ranks a member with an unknown quota. It exceeds
 	// what a run may write without a limit, so such a member never hides one that the run
 	// could fill.
-	assumedFree = 16 << 20
+	assumedFree = 32 << 20
 )
 
 // connectTo opens a connection to one endpoint, without failover.
@@ -79,8 +79,8 @@ func (s *store) Space(ctx context.Context) (driver.Space, error) {
 		return driver.Space{}, fmt.Errorf("get the database size: %w", failure)
 	}
 	fullest.Setting = "quota-backend-bytes"
-	fullest.Reclaim = "etcd keeps deleted keys until `etcdctl compact REVISION` and `etcdctl defrag --cluster`, which both affect other clients"
-	fullest.Recover = "run `etcdctl alarm disarm` once there is free space, or the cluster keeps rejecting all writes"
+	fullest.Reclaim = "etcd keeps deleted keys until `etcdctl compact REVISION`, which cancels other clients' watches that are behind REVISION, and `etcdctl defrag`, which blocks the member while it runs"
+	fullest.Recover = "the cluster rejects all writes until `etcdctl alarm disarm`: run that once the database is below its quota, and only if `etcdctl alarm list` shows nothing but NOSPACE"
 	return *fullest, nil
 }
 

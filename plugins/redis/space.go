@@ -65,7 +65,7 @@ func (n *node) space(replica memoryLimit) (driver.Space, error) {
 	if buffers, err := n.number("mem_not_counted_for_evict"); err == nil && buffers < used { // otherwise usage errs on the high side
 		used -= buffers
 	}
-	space := driver.Space{Used: used, Setting: "maxmemory", Recover: "raise maxmemory if Redis still rejects writes"}
+	space := driver.Space{Used: used, Setting: "maxmemory", Recover: "if Redis still rejects writes, raise maxmemory, but only as far as its container or machine has memory to spare"}
 	if n.evicts() {
 		space.Recover = "check evicted_keys in INFO stats, because Redis may have evicted the keys of other clients"
 	}

@@ -74,6 +74,7 @@ type Terms struct {
 	Verify        load.Verify          `json:"verify,omitempty"`
 	KeyPrefix     string               `json:"key_prefix,omitempty"`
 	Allow         []load.Effect        `json:"allow,omitempty"`
+	NamedLimits   map[string]int64     `json:"named_limits_bytes,omitempty"`
 	StorageLimit  int64                `json:"storage_limit_bytes,omitempty"`
 	FreeSpace     int64                `json:"free_space_bytes,omitempty"`
 	MaxClients    int                  `json:"connection_limit,omitempty"`
