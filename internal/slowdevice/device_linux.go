@@ -7,6 +7,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"syscall"
@@ -102,8 +103,20 @@ func serveImage(b *testing.B) (file *image, path string) {
 	return file, filepath.Join(dir, "image")
 }
 
-// FioMean returns the mean fdatasync time of a short version of etcd's usual fio test in a directory.
+// FioMean returns the mean fdatasync time of etcd's usual fio test in a directory. It takes the median
+// of several short tests, because one stall of this machine would otherwise bias a whole comparison.
 func FioMean(b *testing.B, dir string) time.Duration {
+	b.Helper()
+	means := make([]time.Duration, 5)
+	for i := range means {
+		means[i] = runFio(b, dir)
+	}
+	b.Log("fio's means:", means)
+	slices.Sort(means)
+	return means[len(means)/2]
+}
+
+func runFio(b *testing.B, dir string) time.Duration {
 	b.Helper()
 	var report struct {
 		Jobs [1]struct {
@@ -113,7 +126,7 @@ func FioMean(b *testing.B, dir string) time.Duration {
 		}
 	}
 	check(b, json.Unmarshal(output(b, "fio", "--name=probe", "--directory="+dir, "--rw=write", "--ioengine=sync", "--fdatasync=1",
-		"--bs=2300", "--size=22m", "--runtime=2", "--unlink=1", "--output-format=json"), &report))
+		"--bs=2300", "--size=460000", "--unlink=1", "--output-format=json"), &report))
 	return time.Duration(report.Jobs[0].Sync.Latency.Mean).Round(time.Microsecond)
 }
 
