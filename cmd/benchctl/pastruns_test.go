@@ -193,6 +193,12 @@ func TestLawNamedValuesOfEveryDimensionAreDrawn(t *testing.T) {
 			s := shellAfter(t, larger, smaller)
 			s.expectDrawn(t, fmt.Sprintf("throughput '%s:%q,%q'", d.Key, values[0], values[1]), 24)
 			s.expectDrawn(t, "verdict --by "+d.Key, 24)
+			page := fetchPage(t, served(t, filepath.Join(s.dir, "benchctl.db")))
+			for _, value := range values {
+				if !strings.Contains(page, d.Key+"="+value) {
+					t.Errorf("the web UI's run list lacks %s", value)
+				}
+			}
 			r := s.pastReport(t, "")
 			if summary := r.Workloads[0].Summary; r.ranked()[0] != "redis" || len(summary.Changes) != 0 || len(summary.Experiments) != 1 {
 				t.Errorf("the smaller experiment does not stand apart: %+v", summary)

@@ -4,6 +4,7 @@ package main
 
 import (
 	"context"
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -19,6 +20,21 @@ import (
 
 // hostileLabel runs a script if a page does not escape it.
 const hostileLabel = `<img src=x onerror="document.title='hacked'"><script>document.title='hacked'</script>`
+
+const tableScrolls = `[...document.querySelectorAll(".scroll")].some(e => e.scrollWidth > e.clientWidth)`
+
+func TestListsOfAUsedArchiveFitTheScreen(t *testing.T) {
+	t.Parallel()
+	ctx := browser(t)
+	address := served(t, releaseArchive(t, "fe603a43"))
+	for i, page := range []string{"", "?page=2", "experiments", "experiments/1", "workloads", "plugins"} {
+		orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(1280, 800), chromedp.Navigate(address+page)))
+		keepPicture(ctx, t, fmt.Sprint("used-", i))
+		if evaluated[bool](ctx, t, tableScrolls+" || document.documentElement.scrollWidth > innerWidth") {
+			t.Errorf("/%s is too wide", page)
+		}
+	}
+}
 
 func TestTheArchiveInABrowser(t *testing.T) {
 	t.Parallel()
@@ -49,8 +65,7 @@ func TestTheArchiveInABrowser(t *testing.T) {
 				if wide := evaluated[int64](ctx, t, `document.documentElement.scrollWidth`); wide > c.width {
 					t.Errorf("on a %s screen the page is %d wide", c.name, wide)
 				}
-				const scrolls = `[...document.querySelectorAll(".scroll")].some(e => e.scrollWidth > e.clientWidth)`
-				if c.name == "wide" && name != "serve-sql" && evaluated[bool](ctx, t, scrolls) {
+				if c.name == "wide" && name != "serve-sql" && evaluated[bool](ctx, t, tableScrolls) {
 					t.Error("a table does not fit a wide screen")
 				}
 			}

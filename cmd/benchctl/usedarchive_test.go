@@ -67,7 +67,7 @@ func (p pastWork) archiveInto(t *testing.T, into *archive.Archive) int64 {
 	for i, run := range planned {
 		given := driver.Setup{Nodes: run.Nodes, Reads: run.Reads, Paired: p.paired, Timeout: time.Second}
 		for key, value := range run.settings {
-			dimension.Find(key).Set(&given, value)
+			dimension.FieldsOf[driver.Setup]().SetList(&given, dimension.Find(key), strings.Split(value, ","))
 		}
 		setup, err := json.Marshal(given)
 		orFatal(t, err)

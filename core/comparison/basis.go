@@ -129,7 +129,7 @@ func (l *Workload) valuesOfSide(keys []string, name string) map[string]string {
 		keys = []string{l.Contrast()}
 	}
 	sides := namesBy(keys, l).sides(l)
-	if !moveToFront(sides, name) {
+	if !moveToFront(sides, name) && !moveToFront(sides, selection.NormalName(keys, name)) {
 		return nil
 	}
 	return valuesOf(sides[0].runs[0], keys)

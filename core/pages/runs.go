@@ -9,7 +9,9 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
+	"strings"
 
+	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/selection"
@@ -165,6 +167,7 @@ func (s *Server) newest(ctx context.Context, chosen []int64) ([]int64, error) {
 // listed returns the terminal's run list with links, timestamps and throughput sparklines.
 func listed(lines []record.Line) report.Named {
 	t := report.Named{Table: report.Runs(lines), Folds: true}
+	settings := takeSettings(&t.Table, lines)
 	const timelineData = "over time"
 	at := slices.IndexFunc(t.Columns, func(c report.Column) bool { return c.Name == "ops" }) + 1
 	t.Columns = slices.Insert(t.Columns, at, report.Column{Name: timelineData})
@@ -180,6 +183,8 @@ func listed(lines []record.Line) report.Named {
 			return link(experimentAddress(l.Experiment), cell)
 		case "started":
 			return timeOf(l.StartedAt)
+		case "setup":
+			return template.HTML(fmt.Sprintf(`%s <span class="settings">%s</span>`, template.HTMLEscapeString(cell), template.HTMLEscapeString(settings[row])))
 		case "state":
 			return state(l.State)
 		case timelineData:
@@ -191,6 +196,36 @@ func listed(lines []record.Line) report.Named {
 		return ""
 	}
 	return t
+}
+
+// takeSettings replaces the columns of a run list that describe the setup by one column, so that the
+// table fits the page however many settings vary. That column names the store and its size. The
+// workload and the other settings are returned for each row.
+func takeSettings(t *report.Table, lines []record.Line) (settings []string) {
+	column := func(name string) int {
+		return slices.IndexFunc(t.Columns, func(c report.Column) bool { return c.Name == name })
+	}
+	store, workload := column("store"), column("workload")
+	varying := column("warnings") + 1
+	for i, row := range t.Rows {
+		words := []string{row[workload]}
+		for j := varying; j < len(row); j++ {
+			if row[j] != "" && row[j] != selection.Measured {
+				words = append(words, t.Columns[j].Name+"="+row[j])
+			}
+		}
+		settings = append(settings, strings.Join(words, ", "))
+		name := lines[i].Store
+		if lines[i].Nodes > 0 {
+			name += ", " + format.Count(lines[i].Nodes, "node")
+		}
+		if lines[i].Threads > 0 {
+			name += ", " + format.Count(lines[i].Threads, "thread")
+		}
+		t.Rows[i] = slices.Replace(row[:varying], store, workload+1, name)
+	}
+	t.Columns = slices.Replace(t.Columns[:varying], store, workload+1, report.Column{Name: "setup"})
+	return settings
 }
 
 // state renders a run state, highlighted if it needs attention.

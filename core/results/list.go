@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"time"
@@ -14,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/dimension"
 )
 
 // Listing is a list of experiments, the oldest first.
@@ -46,6 +48,8 @@ type Listed struct {
 	Threads   []int    `json:"threads,omitempty"`
 	// Varied holds the other keys whose values differ between runs, such as param.size.
 	Varied []string `json:"varied,omitempty"`
+	// Dimensions holds the values of settings such as the emulated disk, unless all are the default.
+	Dimensions map[string][]string `json:"dimensions,omitempty"`
 
 	Verdict  comparison.Status `json:"verdict,omitempty"`
 	Findings []ListedFinding   `json:"findings,omitempty"`
@@ -239,6 +243,23 @@ func (e *Listed) describePlan(plan *experiment.Plan) {
 		e.addVaried(selection.OptionPrefix, first.Options, r.Options)
 		e.addVaried(selection.EnvPrefix, first.Env, r.Env)
 		e.addVaried("", runDimensions.Values(&first), runDimensions.Values(&r))
+		e.addDimensions(runDimensions.Values(&r))
+	}
+	maps.DeleteFunc(e.Dimensions, func(key string, values []string) bool {
+		return len(values) == 1 && values[0] == dimension.Find(key).Default
+	})
+}
+
+func (e *Listed) addDimensions(setup map[string]string) {
+	if e.Dimensions == nil {
+		e.Dimensions = map[string][]string{}
+	}
+	for key, value := range setup {
+		if slices.Contains(e.Dimensions[key], value) {
+			continue
+		}
+		e.Dimensions[key] = append(e.Dimensions[key], value)
+		slices.SortFunc(e.Dimensions[key], func(a, b string) int { return selection.Order([]string{key}, []string{a}, []string{b}) })
 	}
 }
 

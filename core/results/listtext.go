@@ -2,9 +2,11 @@ package results
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/dimension"
 )
 
 // Headlines returns the first few findings of an experiment, as every list shows them.
@@ -71,8 +73,14 @@ func (e *Listed) Subject() string {
 			parts = append(parts, formatSizes(sizes.values[:n-1])+format.Count(sizes.values[n-1], sizes.noun))
 		}
 	}
-	if len(e.Varied) > 0 {
-		parts = append(parts, "by "+abridge(e.Varied))
+	for _, d := range dimension.All {
+		if values := e.Dimensions[d.Key]; len(values) > 0 {
+			parts = append(parts, d.Key+" "+strings.Join(values, ", "))
+		}
+	}
+	varied := slices.DeleteFunc(slices.Clone(e.Varied), func(key string) bool { return len(e.Dimensions[key]) > 1 })
+	if len(varied) > 0 {
+		parts = append(parts, "by "+abridge(varied))
 	}
 	subject, title := strings.Join(parts, "; "), e.Name
 	switch e.Kind {
