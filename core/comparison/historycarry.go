@@ -122,6 +122,9 @@ func (t lineTest) worsenedItself(s *history.Shift) bool {
 func (g *historyGate) doubt(t lineTest, e *gate.Evidence, s *lineStanding) {
 	l := t.line
 	shift := l.analysis.Unreversed(l.lastAccepted(), t.threshold.limit())
+	if shift == nil && e.Position == gate.Within {
+		g.noteReturns(t)
+	}
 	if shift == nil || s.Alarm != history.NoAlarm || e.EstimateBeyond {
 		return
 	}
@@ -130,4 +133,14 @@ func (g *historyGate) doubt(t lineTest, e *gate.Evidence, s *lineStanding) {
 	s.Significant = true
 	s.acceptable = true
 	s.description = g.analysis.DescribeUnreversed(shift)
+}
+
+// noteReturns explains the listed changes for the worse that pass because they undo an improvement.
+func (g *historyGate) noteReturns(t lineTest) {
+	l := t.line
+	for _, s := range l.Shifts {
+		if s.Change != nil && !s.Worse && s.Undone > l.lastAccepted() && s.Undone-s.At < stats.FewestForChanges {
+			g.notes = append(g.notes, fmt.Sprintf("the change of %s only ended an improvement that was too short to be a reference", g.Date(l.Series.Points[s.Undone].Time)))
+		}
+	}
 }

@@ -2,6 +2,7 @@ package comparison_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/benchctl/benchctl/core/comparison"
@@ -158,5 +159,15 @@ func TestLawAHistoryThatListsALastingRegressionDoesNotPass(t *testing.T) {
 	}
 	if listed < 15 {
 		t.Errorf("only %d histories list the change", listed)
+	}
+}
+
+func TestAPassExplainsTheEndOfALuckyStretch(t *testing.T) {
+	v := nightly{nights: 40, plant: func(night int, r *comparisontest.Record) {
+		slowNights(0, 15, nil)(night, r)
+		slowNights(21, 40, nil)(night, r)
+	}}.history(t, "p99>+20%").Verdict
+	if v.Status != comparison.StatusPass || !strings.Contains(strings.Join(v.Notes, "\n"), "22 Nov") {
+		t.Errorf("%#v", v)
 	}
 }
