@@ -39,8 +39,8 @@ func (a *app) sqlCommand() *cobra.Command {
 The samples table has a row for every operation, decoded on demand. In addition to
 SQLite's functions, you can use median(x), percentile(x, p), stddev(x) and math
 functions such as sqrt, pow, exp, ln and log.`,
-		Example: `  benchctl sql "select store, nodes, threads, op, throughput_per_thread, p99_ns
-                from runs join summaries on run_id = runs.id order by 1, 2, 3, 4"`,
+		Example: `  benchctl sql "select series, store, nodes, threads, conditions, median(p99_ns)
+                from results group by series"`,
 		Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if !slices.Contains(report.Formats, format) {

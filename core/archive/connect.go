@@ -54,7 +54,7 @@ func connectGuests(path string) (*sql.DB, error) {
 // readerDriver returns a driver whose connections make an older schema look like the current schema.
 func readerDriver() *sqlite3.SQLiteDriver {
 	return &sqlite3.SQLiteDriver{ConnectHook: func(c *sqlite3.SQLiteConn) error {
-		for _, step := range []func(*sqlite3.SQLiteConn) error{distrust, showCurrent, addFunctions, confine} {
+		for _, step := range []func(*sqlite3.SQLiteConn) error{distrust, showCurrent, showResultsView, addFunctions, confine} {
 			if err := step(c); err != nil {
 				return err
 			}

@@ -58,8 +58,9 @@ func prepare(ctx context.Context, path string) (from int64, err error) {
 	}
 	// A restored dump has neither the application id nor the journal mode.
 	var application int64
-	err = db.QueryRowContext(ctx, "pragma application_id").Scan(&application)
-	if err != nil || from == Schema && application == applicationID {
+	var view string
+	err = db.QueryRowContext(ctx, "select application_id, ("+storedResults+") from pragma_application_id").Scan(&application, &view)
+	if err != nil || from == Schema && application == applicationID && !needsResultsView(view) {
 		return from, err
 	}
 	return from, migrate(ctx, path, db)
@@ -176,7 +177,11 @@ func migrate(ctx context.Context, path string, db *sql.DB) (err error) {
 	if err != nil {
 		return err
 	}
-	if err = applyMigrations(ctx, tx); err == nil {
+	err = applyMigrations(ctx, tx)
+	if err == nil {
+		err = storeResultsView(ctx, tx)
+	}
+	if err == nil {
 		err = tx.Commit()
 	}
 	if err == nil {
@@ -210,7 +215,7 @@ func applyMigrations(ctx context.Context, tx *sql.Tx) error {
 		return err
 	}
 	from, err := appliedSchema(ctx, tx)
-	if err != nil || from >= Schema { // a restored dump, or another process has migrated the archive
+	if err != nil || from >= Schema { // no migration is missing, or another process has applied them
 		return err
 	}
 	saved, err := saveUserObjects(ctx, tx, from)

@@ -32,7 +32,7 @@ type example struct{ Name, Address string }
 
 // examples are the sample queries on the SQL page.
 var examples = []struct{ name, query string }{
-	{"Throughput and p99 of each run", "select store, nodes, threads, op, throughput_per_thread, p99_ns\nfrom runs join summaries on run_id = runs.id\nwhere not warmup order by 1, 2, 3, 4"},
+	{"Throughput and p99 of each run", "select run_id, series, store, nodes, threads, conditions, throughput_per_thread, p99_ns\nfrom results order by store, nodes, threads, series"},
 	{"Failures by cause", "select store, op, status, sum(count) as failed, min(failures.error) as first\nfrom failures join runs on run_id = runs.id\ngroup by 1, 2, 3 order by 4 desc"},
 	{"Warnings by frequency", "select value as warning, count(*) as runs\nfrom runs, json_each(warnings) group by 1 order by 2 desc"},
 	{"The slowest operations of the last run", "select phase, thread, op, status, start_ns / 1e9 as at_s, latency_ns / 1e6 as latency_ms\nfrom samples where run_id = (select max(id) from runs)\norder by latency_ns desc limit 20"},

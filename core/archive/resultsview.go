@@ -1,0 +1,83 @@
+package archive
+
+import (
+	"context"
+	"database/sql"
+	"database/sql/driver"
+	_ "embed" // for the view's query
+	"fmt"
+	"strings"
+	"sync"
+
+	"github.com/mattn/go-sqlite3"
+
+	"github.com/benchctl/benchctl/internal/dimension"
+	"github.com/benchctl/benchctl/internal/warning"
+)
+
+// The view `results` holds no data, and its columns follow the table of dimensions, so no migration
+// defines it. Writers store it for other SQLite clients, which means that it may use only the
+// functions of SQLite 3.38. Readers create a temporary one if the stored view is missing or outdated.
+
+//go:embed resultsview.sql
+var resultsTemplate string
+
+const (
+	createView = "CREATE VIEW " // as SQLite spells it in sqlite_schema
+	// resultsHeader tells the view from a user's object of the same name, which is left alone.
+	resultsHeader = "results as /* maintained by benchctl */\n"
+	storedResults = "select coalesce(max(sql), '') from main.sqlite_schema where lower(name) = 'results' and type != 'trigger'"
+)
+
+// resultsView returns the view's definition, from its name on.
+var resultsView = sync.OnceValue(func() string {
+	var dimensions, conditions, metrics []string
+	for _, d := range dimension.All {
+		value := keyColumns[d.Key]
+		dimensions = append(dimensions, value+" as "+quoteName(d.Field()))
+		conditions = append(conditions, fmt.Sprintf("coalesce(' %s:' || nullif(nullif(%s, ''), '%s'), '')", d.Key, value, d.Default))
+	}
+	for _, name := range strings.Fields("throughput ops errors seconds mean_ns p50_ns p90_ns p95_ns p99_ns p999_ns max_ns hdr") {
+		metrics = append(metrics, fmt.Sprintf("iif(g.run_id is null, s.%[1]s, g.%[1]s) as %[1]s", name))
+	}
+	const newLine = "\n       "
+	return resultsHeader + strings.NewReplacer(
+		"{dimensions}", strings.Join(dimensions, ","+newLine),
+		"{conditions}", strings.Join(conditions, newLine+"|| "),
+		"{metrics}", strings.Join(metrics, ","+newLine),
+		"{threads unknown}", warned(warning.ThreadsUnknown),
+	).Replace(strings.TrimSpace(resultsTemplate))
+})
+
+// needsResultsView reports whether the view is missing or outdated, given its stored definition.
+func needsResultsView(stored string) bool {
+	return stored == "" || strings.HasPrefix(stored, createView+resultsHeader) && stored != createView+resultsView()
+}
+
+// storeResultsView creates or replaces the stored view, if necessary.
+func storeResultsView(ctx context.Context, tx *sql.Tx) error {
+	var stored string
+	err := tx.QueryRowContext(ctx, storedResults).Scan(&stored)
+	if err != nil || !needsResultsView(stored) {
+		return err
+	}
+	_, err = tx.ExecContext(ctx, "drop view if exists results; "+createView+resultsView())
+	return err
+}
+
+// showResultsView gives a reader the current view.
+func showResultsView(c *sqlite3.SQLiteConn) error {
+	rows, err := c.Query(storedResults, nil)
+	if err != nil {
+		return err
+	}
+	row := make([]driver.Value, 1)
+	err = rows.Next(row)
+	rows.Close()
+	stored, _ := row[0].(string)
+	if err != nil || !needsResultsView(stored) {
+		return err
+	}
+	_, err = c.Exec("create temp view "+resultsView(), nil)
+	return err
+}
