@@ -38,7 +38,11 @@ var resultsView = sync.OnceValue(func() string {
 		conditions = append(conditions, fmt.Sprintf("coalesce(' %s:' || nullif(nullif(%s, ''), '%s'), '')", d.Key, value, d.Default))
 	}
 	for _, name := range strings.Fields("throughput ops errors seconds mean_ns p50_ns p90_ns p95_ns p99_ns p999_ns max_ns hdr") {
-		metrics = append(metrics, fmt.Sprintf("iif(g.run_id is null, s.%[1]s, g.%[1]s) as %[1]s", name))
+		value := fmt.Sprintf("iif(g.run_id is null, s.%[1]s, g.%[1]s)", name)
+		if name == "ops" || name == "errors" { // an import without counts stores zeros
+			value = "iif(r.origin is not null and s.ops + s.errors = 0, null, " + value + ")"
+		}
+		metrics = append(metrics, value+" as "+name)
 	}
 	const newLine = "\n       "
 	return resultsHeader + strings.NewReplacer(

@@ -22,7 +22,7 @@ func mustExec(t *testing.T, a *Archive, statement string, args ...any) {
 
 func setupWith(t *testing.T, d *dimension.Dimension, value string) string {
 	var setup driver.Setup
-	d.Set(&setup, value)
+	dimension.FieldsOf[driver.Setup]().SetList(&setup, d, strings.Split(value, ","))
 	document, err := json.Marshal(setup)
 	if err != nil {
 		t.Fatal(err)
