@@ -26,7 +26,7 @@ func TestReusedClusterIsReplacedAfterNodeLoss(t *testing.T) {
 	const next = "from runs, events exited where exited.kind = 'node-exited' and runs.id = exited.run_id + 1 and "
 	s.expect("select count(*) "+next+"warnings like '%"+warning+"%, so a new one was deployed%'", "1")
 	s.expect("select count(*) from runs where warnings like '%"+warning+"%'", "1")
-	s.expect("select (select group_concat(distinct kind) from events where run_id = runs.id and at_ns < 0) "+next+"true", `"node-log,node-started,node-ready"`)
+	s.expect("select (select group_concat(distinct kind) from events where run_id = runs.id and at_ns < 0) "+next+"true", `"node-log,node-started,node-ready,clients-placed"`)
 	if !strings.Contains(s.stdout.String(), ": "+warning) {
 		t.Errorf("standard output:\n%s", s.stdout.String())
 	}

@@ -45,6 +45,9 @@ func withDimensions(columns map[string]string) map[string]string {
 	for _, d := range dimension.All {
 		path := "'$." + d.Field() + "'"
 		columns[d.Key] = "r.setup ->> " + path
+		if d.Implied {
+			columns[d.Key] = "coalesce(" + columns[d.Key] + ", '" + d.Default + "')"
+		}
 		if d.Arity == dimension.Joined {
 			columns[d.Key] = "(select group_concat(value, ',') from json_each(r.setup, " + path + "))"
 		}

@@ -98,6 +98,7 @@ func TestRunListSummarizesMeasuredPhasesAndWorstVerdict(t *testing.T) {
 				Workload: "create-set-delete", WorkloadVersion: 1, Warnings: len(account.Warnings),
 				Verified: map[int64]record.Result{ids[0]: record.Undecided, ids[1]: record.Violated}[account.ID],
 				Params:   account.Params, Options: map[string]string{}, Env: map[string]string{}, Labels: account.Labels,
+				Dimensions: map[string]string{"clients": "spread"},
 			}
 			var totals runTotals
 			for _, s := range account.Summaries {

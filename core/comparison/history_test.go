@@ -441,3 +441,26 @@ func TestRoundedValuesAreNotANewLevel(t *testing.T) {
 		t.Error(h.Changes[0].Sentence)
 	}
 }
+
+func TestPlacementByRoleKeepsSeriesAndGate(t *testing.T) {
+	const upgrade = 14
+	for name, slowFrom := range map[string]int{"healthy": 24, "regressed before": 8, "regressed at the upgrade": upgrade} {
+		t.Run(name, func(t *testing.T) {
+			job := nightly{nights: 24, repeats: 3, plant: slowNights(slowFrom, 24, nil)}
+			m := comparisontest.Measured(t, job.records())
+			for i := upgrade * job.repeats; i < len(m.Runs); i++ {
+				m.Runs[i].Setup = append([]byte(`{"by_role":true,`), m.Runs[i].Setup[1:]...)
+			}
+			h := historyOf(t, m, comparison.Criteria{}, "p99>+20%")
+			if len(h.Series) != 1 || h.Verdict.Status != job.history(t, "p99>+20%").Verdict.Status {
+				t.Fatalf("%d series, verdict %+v", len(h.Series), h.Verdict)
+			}
+			if events := h.Series[0].Events; len(events) != 1 || events[0].Key != "client-placement" {
+				t.Errorf("events: %+v", events)
+			}
+			if slowFrom == upgrade && digest(h.Changes[0]) != "night 14 p99×1 client-placement: regression" {
+				t.Error(digest(h.Changes[0]))
+			}
+		})
+	}
+}

@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/dimension"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // Run is a run with its JSON documents decoded. Runs with identical documents share the decoded
@@ -126,6 +127,8 @@ func (r *Run) Value(key string) string {
 			return ""
 		}
 		return strings.Join(slices.Sorted(slices.Values(r.Setup.Endpoints)), ",")
+	case history.PlacementKey:
+		return r.placement()
 	case selection.Paired:
 		return strconv.FormatBool(r.Setup.Paired)
 	case selection.Profile:
@@ -181,6 +184,15 @@ func (r *Run) Value(key string) string {
 		return d.Of(r.Setup)
 	}
 	return r.Given().Value(key)
+}
+
+// placement says how the run's clients were assigned to its nodes.
+func (r *Run) placement() string {
+	unknown := func(w record.Warning) bool { return w.Code == warning.LeaderUnknown.Code }
+	if r.Setup.ByRole && !slices.ContainsFunc(r.WarningDetails, unknown) {
+		return "leader first"
+	}
+	return "node-1 first"
 }
 
 // reads returns the read consistency that the driver declared, or else the requested
@@ -266,7 +278,7 @@ func Declared(r record.Run) (setup, guarantees string) {
 	}
 	var words []string
 	for _, d := range dimension.All {
-		if value := d.Of(run.Setup); value != "" {
+		if value := d.Of(run.Setup); value != "" && d.Describe(value) != "" {
 			words = append(words, d.Describe(value))
 		}
 	}

@@ -182,6 +182,13 @@ type Setup struct {
 	// NodeCores is the number of cores that each node has to itself, or 0 if all processes share
 	// the machine's cores. A driver may ignore this field.
 	NodeCores int `json:"node_cores,omitempty"`
+	// Clients is "leader" or "followers" if the sessions connect only to those nodes, and otherwise
+	// "spread" or empty. The load generator chooses session numbers accordingly, so a driver may
+	// ignore this field.
+	Clients string `json:"clients,omitempty"`
+	// ByRole means that sessions are placed relative to the leader, if it can be identified. During
+	// the load, Endpoints may then start with the leader. A driver may ignore this field.
+	ByRole bool `json:"by_role,omitempty"`
 	// Paired means that the run alternates with other runs in short slices. The run's
 	// sessions are idle between slices, for minutes if another run is warming up. A driver
 	// may ignore this field.

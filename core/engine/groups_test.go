@@ -2,6 +2,7 @@ package engine_test
 
 import (
 	"context"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -97,6 +98,42 @@ func TestGroupsAreAimedAndVerified(t *testing.T) {
 		}
 		if v := s.verdicts[2]["read-back"]; v.Result != want || v.Checked != 7+10+20 || want == record.Violated && !strings.Contains(v.Detail, "/bench/k-a/") {
 			t.Errorf("dropping values of %d bytes: %+v, want %s for 37 keys", drops, v, want)
+		}
+	}
+}
+
+func TestClientsArePlacedByRole(t *testing.T) {
+	// Each list counts the threads on the leader, and then on the nodes after it.
+	for clients, want := range map[string][3]int{"": {2, 1, 1}, "spread": {2, 1, 1}, "leader": {4, 0, 0}, "followers": {0, 2, 2}} {
+		for leader := range 4 { // 0 means unknown
+			l := &load.Load{
+				Name: "placed", Version: 1, Leader: leader, Values: load.Values{Size: 1},
+				Keys: load.Keys{Space: load.SpaceThread, Choose: load.ChooseSequential},
+				Phases: []load.Phase{
+					{Name: "create", Ops: 1, Mix: []load.Share{{Op: sample.OpCreate, Weight: 1}}},
+					{Name: "set", Ops: 1, Mix: []load.Share{{Op: sample.OpSet, Weight: 1}}},
+				},
+			}
+			d := &threeNodes{Driver: memory.Driver(), sets: map[[3]int]int{}}
+			s := new(sink)
+			err := drivertest.Serve(t, d).Run(t.Context(), protocol.RunRequest{
+				Setup: driver.Setup{Nodes: 3, Clients: clients, ByRole: true, Timeout: time.Minute}, Load: l, Threads: 4,
+				KeyPrefix: "/bench", SpillDir: t.TempDir(), StartTimeout: time.Minute,
+			}, s)
+			if leader == 0 && (clients == "leader" || clients == "followers") {
+				if err == nil {
+					t.Errorf("clients %q ran without a known leader", clients)
+				}
+				continue
+			}
+			var got [3]int
+			for set, n := range d.sets {
+				got[(set[0]+3-max(leader-1, 0))%3] += n
+			}
+			noted := strings.Contains(fmt.Sprint(s.finished), "by node number")
+			if err != nil || got != want || noted != (leader == 0) {
+				t.Errorf("clients %q, leader %d: got %v, want %v; note: %t, %v", clients, leader, got, want, noted, err)
+			}
 		}
 	}
 }

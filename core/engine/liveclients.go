@@ -50,12 +50,12 @@ func (e *engine) newLiveClients(stage, first, n int) *liveClients {
 	return &liveClients{first: first, prefix: fmt.Sprintf("%s/live%d/", e.KeyPrefix, stage), sessions: make([]driver.Session, n), monitor: startMonitor()}
 }
 
-// node returns the node to which a client first connected.
-func (c *liveClients) node(number, nodes int) int {
+// nodeOf returns the node to which a live client first connected.
+func (e *engine) nodeOf(c *liveClients, number, nodes int) int {
 	if c.threads != nil {
-		number = c.threads[number-c.first].opened
+		return c.threads[number-c.first].opened % nodes
 	}
-	return number % nodes
+	return e.sessionNumber(load.AimAny, number) % nodes
 }
 
 func (c *liveClients) directory(number int) string {
@@ -148,7 +148,7 @@ func (e *engine) connectLiveClients(run context.Context) error {
 func (e *engine) connectLiveClient(run, opening context.Context, number int) (driver.Session, error) {
 	opening, cancel := context.WithTimeout(opening, StopGrace+e.Setup.Timeout)
 	defer cancel()
-	session, err := e.store.Session(opening, number)
+	session, err := e.store.Session(opening, e.sessionNumber(load.AimAny, number))
 	if err != nil {
 		e.live.monitor.probe()
 		return nil, fmt.Errorf("open a session: %w", err)
@@ -185,7 +185,7 @@ func (e *engine) liveReport() protocol.LiveClientsReport {
 	r := protocol.LiveClientsReport{Opened: make([]int64, max(e.Setup.Nodes, 1)), Lease: e.Setup.Duration(driver.OptionSessionTimeout), Opening: c.opening}
 	for i, session := range c.sessions {
 		if session != nil {
-			r.Opened[c.node(c.first+i, len(r.Opened))]++
+			r.Opened[e.nodeOf(c, c.first+i, len(r.Opened))]++
 		}
 	}
 	opened, _ := r.Total()
@@ -215,7 +215,7 @@ func (e *engine) checkLiveClients(ctx context.Context, index int, stage load.Sta
 	default:
 		report.Missing = make([]int64, len(report.Opened))
 		for _, number := range missing {
-			report.Missing[c.node(number, len(report.Missing))]++
+			report.Missing[e.nodeOf(c, number, len(report.Missing))]++
 		}
 	}
 	if !stage.Faulty { // otherwise the faults explain the tail latency

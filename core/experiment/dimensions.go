@@ -67,7 +67,7 @@ func (s Setup) sweep(run Run) []Run {
 	runs := s.onNamedHardware(run)
 	for _, d := range slices.Backward(dimension.All) {
 		values := setupDimensions.List(&s, d)
-		if len(values) == 0 || runDimensions.Value(&run, d) != "" {
+		if len(values) == 0 || len(runDimensions.List(&run, d)) > 0 {
 			continue
 		}
 		if d.Location && len(run.Endpoints) > 0 { // benchctl does not place an existing cluster

@@ -49,7 +49,7 @@ func TestRunFromLaunchToArchive(t *testing.T) {
 	}
 	expect(t, "calls", w.asked("machine", "archive e", "archive w", "begin", "launch", "describe", "prepare", "deploy", "load", "close"),
 		"machine, archive environment, archive workload create-set-delete, begin experiment of benchctl run, "+
-			"launch a, describe a, prepare a, begin run, deploy cluster 1, load a, archive event, archive event, archive event, "+
+			"launch a, describe a, prepare a, begin run, deploy cluster 1, load a, archive event, archive event, archive event, archive event, "+
 			"close cluster 1, close plugin a, archive end")
 }
 
@@ -88,7 +88,7 @@ func TestRunMetadataIsArchived(t *testing.T) {
 	run.Zero = time.Time{}
 	want := record.Run{
 		ID: 1, Experiment: 5, Store: "a", StoreVersion: "1.2", PluginVersion: "0.9", PluginSHA256: w.sha256, Nodes: 3, Threads: 1,
-		Setup:      []byte(`{"nodes":3,"reads":"linearizable","timeout_ns":1000000000}`),
+		Setup:      []byte(`{"nodes":3,"reads":"linearizable","by_role":true,"timeout_ns":1000000000}`),
 		Guarantees: run.Guarantees, Capabilities: []string{"provision"}, Workload: "create-set-delete", WorkloadVersion: 1, WorkloadSHA256: definition.SHA256(),
 		Params: plan.Runs[0].Params, Seed: plan.Seed, Environment: 7, Fsync: time.Millisecond, Labels: map[string]string{"purpose": "review", "setup": "durable"},
 	}

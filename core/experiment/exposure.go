@@ -69,9 +69,10 @@ func shortFault(planned []load.Fault, injected []injection, lease, phaseEnd time
 
 // readerPlacement says which nodes the threads of a run connect to.
 type readerPlacement struct {
-	load    *load.Load // with its leader, if a group has a target
+	load    *load.Load // with its leader, if that is known
+	target  load.Aim   // of the groups that have none
 	threads int
-	nodes   []string // those that have an endpoint
+	nodes   []string // those that have an endpoint, in the order that the load generator got
 	members int      // of an existing cluster; 0 if unknown
 	shared  int      // the connections that all sessions share, if above 0
 }
@@ -113,13 +114,16 @@ func (p readerPlacement) unreadNodes(phase load.Phase, injected []injection) sho
 // nodesOf returns the nodes to which the load generator assigns the sessions of a group in turn.
 func (p readerPlacement) nodesOf(target load.Aim) []string {
 	leader := max(p.load.Leader-1, 0)
+	if target == "" || target == load.AimAny {
+		target = p.target
+	}
 	switch target {
 	case load.AimLeader:
 		return p.nodes[leader : leader+1]
 	case load.AimFollowers:
 		return slices.Concat(p.nodes[leader+1:], p.nodes[:leader])
 	}
-	return p.nodes
+	return slices.Concat(p.nodes[leader:], p.nodes[:leader])
 }
 
 // sessionsOf returns the numbers that select the nodes of a group's sessions.

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/dimension"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -168,8 +169,8 @@ var mistakes = map[string]struct{ old, new, want string }{
 	"parameter twice":       {"[0, 50, 100]", "[0, 50, 050]", "x.yaml:24:22: reads lists 50 twice"},
 	"parameter that is out": {"[0, 50, 100]", "[0, 50, 101]", "x.yaml:23:5: phase warm-up: no weight is left for set: the other operations already have 101 of 100"},
 	"no selection":          {"nodes:1\n", "nodes:(1\n", `x.yaml:27:5: selection "store:etcd nodes:(1": nodes: invalid value list: want OR inside parentheses, such as (10 OR 50), or commas without parentheses, such as 10,50`},
-	"unknown key":           {"nodes:1\n", "node:1\n", `x.yaml:27:5: selection "store:etcd node:1": there is no key "node" (did you mean nodes?); the keys are store, nodes, threads, workload, workload-version, reads, node-hosts, distance, fsync, node-cores, durability, held-by, promised, store-version, plugin-version, plugin, machine, filesystem, generators, hosts, endpoints, paired, profile, without, origin, phase, group, op, state, lost, fault, run, experiment, started, param.NAME, option.NAME, env.NAME and label.NAME`},
-	"key of a result":       {"nodes:1\n", "op:set\n", `x.yaml:27:5: selection "store:etcd op:set": op is not known before a run is executed; use one of store, nodes, threads, workload, workload-version, reads, node-hosts, distance, fsync, node-cores, param.NAME, option.NAME, env.NAME and label.NAME`},
+	"unknown key":           {"nodes:1\n", "node:1\n", `x.yaml:27:5: selection "store:etcd node:1": there is no key "node" (did you mean nodes?); the keys are store, nodes, threads, workload, workload-version, ` + strings.Join(dimension.Keys(), ", ") + `, durability, held-by, promised, store-version, plugin-version, plugin, machine, filesystem, generators, hosts, endpoints, paired, profile, without, origin, phase, group, op, state, lost, fault, run, experiment, started, param.NAME, option.NAME, env.NAME and label.NAME`},
+	"key of a result":       {"nodes:1\n", "op:set\n", `x.yaml:27:5: selection "store:etcd op:set": op is not known before a run is executed; use one of store, nodes, threads, workload, workload-version, ` + strings.Join(dimension.Keys(), ", ") + `, param.NAME, option.NAME, env.NAME and label.NAME`},
 	"excludes nothing":      {"nodes:1\n", "nodes:5\n", `x.yaml:27:5: "store:etcd nodes:5" excludes nothing: it matches no run of this experiment`},
 	"excludes all":          {"  - store:etcd nodes:1\n", "  - store:(etcd OR raftembed)\n", "x.yaml:26:1: every run is excluded: nothing is left to run"},
 	"empty selection":       {"  - store:etcd nodes:1\n", "  - ''\n", "x.yaml:27:5: an empty selection would exclude every run"},

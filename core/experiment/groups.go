@@ -19,6 +19,9 @@ import (
 // set their own thread counts.
 func (s Spec) checkGroups(runs []Run) error {
 	for _, r := range runs {
+		if load.Aim(r.Clients) == load.AimFollowers && r.Nodes == 1 {
+			return hint.With(hint.ChangeNodes, errkind.Errorf(ErrNumber, "cannot place the clients on the followers: a cluster of 1 node has none"))
+		}
 		for _, g := range r.load.Groups {
 			if g.Aimed() && g.Target == load.AimFollowers && r.Nodes == 1 {
 				return hint.With(hint.ChangeNodes, errkind.Errorf(ErrNumber, "workload %s aims group %s at the followers, but a cluster of 1 node has none", r.Workload, g.Name))
@@ -37,9 +40,12 @@ func (s Spec) checkGroups(runs []Run) error {
 	return nil
 }
 
-// refuseTarget returns an error for the first client group that targets only part of a
-// multi-node cluster. It returns nil if there is no such group.
+// refuseTarget returns an error if the run or one of its client groups targets only part of a
+// multi-node cluster.
 func (r Run) refuseTarget(why string) error {
+	if r.target() != load.AimAny {
+		return &Refused{fmt.Sprintf("cannot place the clients on the %s, because %s %s: spread them instead", r.Clients, r.where(), why)}
+	}
 	i := slices.IndexFunc(r.load.Groups, load.Group.Aimed)
 	if i < 0 || r.Nodes < 2 {
 		return nil
@@ -48,12 +54,15 @@ func (r Run) refuseTarget(why string) error {
 	return &Refused{fmt.Sprintf("group %s of workload %s has `target: %s`, but %s %s: use `target: any`", g.Name, r.Workload, g.Target, r.where(), why)}
 }
 
-// checkLeader rejects a client group that targets specific nodes if the cluster's leader
+// checkLeader rejects a run or client group that targets specific nodes if the cluster's leader
 // cannot be identified. It does not start any node.
 func (r Run) checkLeader(ctx context.Context, plugin protocol.Description, nodes Provisioner, setup driver.Setup, ports int) error {
 	refusal := r.refuseTarget("cannot identify its leader")
 	if refusal == nil {
 		return nil
+	}
+	if r.target() != load.AimAny && !plugin.PlacesClients {
+		return r.refuseOldPlugin("clients on the " + r.Clients)
 	}
 	identifies := plugin.FindsLeader
 	if !setup.External && plugin.Has(driver.CapabilityProvision) {
@@ -69,22 +78,4 @@ func (r Run) checkLeader(ctx context.Context, plugin protocol.Description, nodes
 		return nil
 	}
 	return refusal
-}
-
-// aimedLoad returns the run's load. If a client group targets specific nodes and benchctl
-// has deployed the cluster, the returned load names the current leader.
-func (r *running) aimedLoad(ctx context.Context, setup driver.Setup) (*load.Load, error) {
-	l, cluster := *r.run.load, r.deployment.cluster
-	i := slices.IndexFunc(l.Groups, load.Group.Aimed)
-	if i < 0 || cluster == nil || setup.Nodes == 1 {
-		return r.run.load, nil
-	}
-	ctx, cancel := context.WithTimeout(ctx, node.ReadyWithin)
-	defer cancel()
-	leader, err := cluster.Leader(ctx)
-	if err != nil {
-		return nil, fmt.Errorf("group %s has `target: %s`: %w", l.Groups[i].Name, l.Groups[i].Target, err)
-	}
-	l.Leader = slices.Index(cluster.Names(), leader) + 1
-	return &l, nil
 }

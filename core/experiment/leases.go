@@ -70,7 +70,7 @@ func (s *sink) LiveClients(phase int, r protocol.LiveClientsReport) error {
 	for _, i := range p.injected {
 		faults = append(faults, i.Fault)
 	}
-	value, known, warnings := p.judge(cutOffNodes(stage.Phase, faults, s.faults.store.names(), s.leases.pinned, r.Lease))
+	value, known, warnings := p.judge(cutOffNodes(stage.Phase, faults, s.readers.nodes, s.leases.pinned, r.Lease))
 	s.warn(inPhase(stage.Name, warnings)...)
 	if known {
 		writePhaseValue(s.writer, record.PhaseValue{Phase: stage.Name, Name: metric.LostLeases, Value: value})

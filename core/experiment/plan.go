@@ -137,6 +137,8 @@ type Setup struct {
 	// NodeCores pins each node to this many cores of its own, and the load generator to the cores
 	// that the largest cluster leaves. It may be 0.
 	NodeCores int
+	// Clients lists placements of the clients: spread, leader or followers. Empty means spread.
+	Clients []string
 	// NoServerMetrics turns the collection of server metrics off.
 	NoServerMetrics bool
 	// DefaultNodes is like [Spec.DefaultNodes], for this setup only.

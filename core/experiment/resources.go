@@ -124,7 +124,7 @@ func (a Admission) suggestLimit(err error) error {
 func (a Admission) connections() (limit driver.ConnectionLimit, need int) {
 	limit = quota.ConnectionLimit(a.cluster.Connections, a.terms.ConnectionLimit)
 	hosts := len(slices.Compact(slices.Sorted(slices.Values(a.terms.Hosts))))
-	return limit, quota.Connections(limit, a.Run.load, a.Run.Threads, len(a.Run.Endpoints), hosts)
+	return limit, quota.Connections(limit, a.Run.load, a.Run.Threads, a.Run.usedEndpoints(), hosts)
 }
 
 func describeConnectionLimit(limit driver.ConnectionLimit) string {

@@ -35,6 +35,7 @@ type Run struct {
 	Disk      string             `json:"disk,omitempty"`       // latency of the emulated disks, such as 3ms; optional
 	Fsync     string             `json:"fsync,omitempty"`      // emulated minimum duration of a sync, such as 3ms; optional
 	NodeCores int                `json:"node_cores,omitempty"` // cores that each node is pinned to; optional
+	Clients   string             `json:"clients,omitempty"`    // spread, leader or followers; empty means spread
 	Threads   int                `json:"threads"`
 	Workload  string             `json:"workload"` // name@version
 	Params    map[string]string  `json:"params"`   // every parameter, defaults included
@@ -262,6 +263,7 @@ func (p *Plan) SetupOf(description protocol.Description, run Run) (driver.Setup,
 		External:  len(run.Endpoints) > 0,
 		KeyPrefix: p.KeyPrefix,
 		Hosts:     hosts,
+		ByRole:    run.Nodes > 1,
 		Paired:    p.IsPaired(run),
 		Profile:   p.Profile,
 		Timeout:   p.Timeout,

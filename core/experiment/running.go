@@ -130,7 +130,8 @@ func (r *running) load(ctx context.Context, p prepared) error {
 		return err
 	}
 	r.keys = keyPrefix(p.setup, r.writer.ID())
-	request, err := r.request(ctx, p)
+	request := r.request(p)
+	nodes, err := r.placeClients(ctx, p, &request)
 	if err != nil {
 		return err
 	}
@@ -159,7 +160,7 @@ func (r *running) load(ctx context.Context, p prepared) error {
 		},
 	}
 	s.leases.pinned = pinsSessions(p.guarantees)
-	s.readers = readerPlacement{load: request.Load, threads: r.run.Threads, nodes: injector.store.names(), members: p.cluster.Voters(), shared: p.guarantees.SharedConnections}
+	s.readers = readerPlacement{load: request.Load, threads: r.run.Threads, target: r.run.target(), nodes: nodes, members: p.cluster.Voters(), shared: p.guarantees.SharedConnections}
 	s.disk, s.meter = disk, r.phaseMeter(ctx)
 	if r.side != nil {
 		s.observer = sideObserver{r.side}
@@ -237,17 +238,16 @@ func (r *running) nodesLost(ctx context.Context, failure error) {
 }
 
 // request builds the run request for the plugin.
-func (r *running) request(ctx context.Context, p prepared) (protocol.RunRequest, error) {
-	aimed, err := r.aimedLoad(ctx, p.setup)
+func (r *running) request(p prepared) protocol.RunRequest {
 	return protocol.RunRequest{
 		Setup:        p.setup,
-		Load:         aimed.WithThreads(r.run.Threads),
+		Load:         r.run.load.WithThreads(r.run.Threads),
 		Threads:      r.run.Threads,
 		Seed:         r.run.Seed,
 		KeyPrefix:    r.keys,
 		StartTimeout: startTimeout,
 		Verify:       cmp.Or(r.execution.plan.Verify, load.VerifyReadBack),
-	}, err
+	}
 }
 
 // end releases the deployment and archives the outcome of the run.

@@ -24,8 +24,7 @@ type Load struct {
 	// values replace those of the load.
 	Groups []Group `json:"groups,omitempty"`
 	// Leader is the 1-based number of the endpoint that is the leader at the run start.
-	// benchctl sets it if it deployed the cluster and a group targets the leader or the
-	// followers.
+	// benchctl sets it if it deployed the cluster and has identified the leader.
 	Leader int `json:"leader,omitempty"`
 }
 

@@ -42,6 +42,9 @@ type Description struct {
 	LoadFeatures []load.Feature `json:"load_features,omitempty"`
 	// FindsLeader means that the driver is a driver.LeaderFinder.
 	FindsLeader bool `json:"finds_leader,omitempty"`
+	// PlacesClients means that the plugin's engine implements the fields Clients and ByRole of
+	// driver.Setup. Plugins of earlier releases omit it.
+	PlacesClients bool `json:"places_clients,omitempty"`
 	// ServerMetrics means that the driver is a driver.MetricsProvider.
 	ServerMetrics bool `json:"server_metrics,omitempty"`
 	// Profiles means that the driver is a driver.Profiler.
@@ -85,6 +88,7 @@ func Describe(d driver.Driver) Description {
 		WatchCoalesces:  info.WatchCoalesces,
 		KeyChoices:      load.Choices,
 		AutoWarmUp:      true,
+		PlacesClients:   true,
 		LoadFeatures:    load.Features,
 		MinWarmUp:       info.MinWarmUp,
 		MaxNodes:        info.MaxNodes,

@@ -29,6 +29,8 @@ type Dimension struct {
 	Syntax
 	Arity   Arity
 	Default string // the value if the user gives none; optional
+	// Implied means that a run without a value has the default, as do the runs of earlier releases.
+	Implied bool
 
 	// Preset means that named hardware sets or excludes the dimension.
 	Preset bool
@@ -38,7 +40,7 @@ type Dimension struct {
 	// PlanVersion is the first version of the plan format that has the dimension, or 0 if all do.
 	PlanVersion int
 
-	// Describe puts a value into words, for the details of a run.
+	// Describe puts a value into words, for the details of a run. It may return "" for the default.
 	Describe func(value string) string
 	// Condition returns the words that a chart's subtitle gets if all its runs have the value. If
 	// Condition is nil, the chart's footer lists the value instead.

@@ -40,6 +40,9 @@ func (f Fields[T]) Value(holder *T, d *Dimension) string {
 	if field.Kind() == reflect.Slice {
 		return strings.Join(f.List(holder, d), ",")
 	}
+	if d.Implied && field.IsZero() {
+		return d.Default
+	}
 	return textOf(field)
 }
 

@@ -16,6 +16,7 @@ var All = numbered(
 	Disk,
 	Fsync,
 	NodeCores,
+	Clients,
 )
 
 func numbered(all ...*Dimension) []*Dimension {
@@ -126,3 +127,25 @@ var NodeCores = &Dimension{
 	PlanVersion: 3,
 	Describe:    func(value string) string { return format.Count(numberOf(value), "core") + " for each node" },
 }
+
+// Clients is the role of the nodes that the clients connect to.
+var Clients = &Dimension{
+	Key:         "clients",
+	Noun:        "client placement",
+	Help:        "the nodes that the clients connected to: spread (all, in turn), leader or followers",
+	Usage:       "client `PLACEMENTS` to compare: spread (over all nodes, starting with the leader), leader or followers (see docs/measuring/clients.md)",
+	UsageOfOne:  "the client `PLACEMENT`: spread, leader or followers",
+	Heading:     ClusterHeading,
+	Syntax:      oneOf(spread, "leader", "followers"),
+	Default:     spread,
+	Implied:     true,
+	PlanVersion: 4,
+	Describe: func(value string) string {
+		if value == spread {
+			return ""
+		}
+		return "clients on the " + value
+	},
+}
+
+const spread = "spread"

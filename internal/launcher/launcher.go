@@ -8,6 +8,7 @@ import (
 	"github.com/hashicorp/go-hclog"
 
 	"github.com/benchctl/benchctl/core/client"
+	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/launch"
@@ -47,8 +48,20 @@ func (l Plugins) LaunchOn(ctx context.Context, on host.Host, store string, env m
 	}
 	return experiment.Plugin{
 		Identity: experiment.Identity{Path: p.Path(), SHA256: p.SHA256(), PIDs: p.PIDs()},
-		Setups:   p, Nodes: p, Loads: p, Own: p.Own(), Close: p.Close,
+		Setups:   p, Nodes: provisioner{p}, Loads: p, Own: p.Own(), Close: p.Close,
 	}, nil
+}
+
+type provisioner struct{ *launch.Plugin }
+
+// OpenOnce opens the store and closes it again.
+func (p provisioner) OpenOnce(ctx context.Context, setup driver.Setup) error {
+	store, err := p.Open(ctx, setup)
+	if err != nil {
+		return err
+	}
+	defer store.HangUp()
+	return store.Close()
 }
 
 // Lock restricts plugins to those in the working directory's lock file. It fails early if

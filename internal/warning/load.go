@@ -170,6 +170,13 @@ var (
 		Effect:   "The results are not affected. The counts in other warnings include all events.",
 		Remedy:   "See the run's other warnings for the cause.",
 	})
+	LeaderUnknown = define(Kind{
+		Code: "leader-unknown", Scope: run, Severity: note,
+		Template: "the clients were placed by node number and not by role, because {detail}",
+		Meaning:  "benchctl spreads the clients over the nodes, starting with the leader. It did not know the leader in this run, so it started with the first node.",
+		Effect:   "If the store has a leader, a result with few threads depends on which node won the election.",
+		Remedy:   "Use a thread count that is a multiple of the number of nodes. For an existing cluster, you can list the leader's endpoint first.",
+	})
 	EndpointsNotReady = define(Kind{
 		Code: "endpoints-not-ready", Scope: run, Severity: caution, Rank: "not_ready",
 		Template: "{not_ready} of {endpoints} endpoints were not ready at the start, so the load went to the others: {detail}",

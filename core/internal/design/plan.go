@@ -37,7 +37,7 @@ func LatestVersion() int {
 func (p *Plan) RaiseVersion() {
 	for i := range p.Runs {
 		for _, d := range dimension.All {
-			if d.PlanVersion > p.Version && runDimensions.Value(&p.Runs[i], d) != "" {
+			if d.PlanVersion > p.Version && runDimensions.Value(&p.Runs[i], d) != d.Default {
 				p.Version = d.PlanVersion
 			}
 		}
@@ -109,6 +109,7 @@ type Run struct {
 	Disk            string             `json:"disk,omitempty"`
 	Fsync           string             `json:"fsync,omitempty"`
 	NodeCores       int                `json:"node_cores,omitempty"`
+	Clients         string             `json:"clients,omitempty"`
 	Threads         int                `json:"threads"`
 	Workload        string             `json:"workload"`
 	Params          map[string]string  `json:"params"`

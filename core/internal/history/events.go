@@ -17,7 +17,7 @@ import (
 type Event struct {
 	At   int // the first point with the new value
 	Kind EventKind
-	Key  string // a selection key, or "kernel"
+	Key  string // a selection key, "kernel" or PlacementKey
 	From string // empty if unset
 	To   string
 	Text string // a clause, such as "etcd went from 3.5.15 to 3.5.16"
@@ -49,6 +49,10 @@ const (
 	kernelKey  = "kernel"
 )
 
+// PlacementKey says whether clients were placed by role or by node number. It changes when benchctl is
+// upgraded, and a nightly job must keep its series then, so it is not a selection key.
+const PlacementKey = "client-placement"
+
 // eventKinds lists the kinds of event in the order in which a sentence names them.
 var eventKinds = []EventKind{EventWorkload, EventMachine, EventVersion, EventSetup, EventKernel, EventLabel, EventPlugin}
 
@@ -62,7 +66,7 @@ func eventKindOf(key string) EventKind {
 		return EventMachine
 	case "store-version":
 		return EventVersion
-	case "durability", "held-by", "promised", "endpoints":
+	case "durability", "held-by", "promised", "endpoints", PlacementKey:
 		return EventSetup
 	case kernelKey:
 		return EventKernel
@@ -145,6 +149,8 @@ func (e Event) withText(store string) Event {
 		subject, unset = store, "an unknown version"
 	case "workload-version":
 		subject = "the workload"
+	case PlacementKey:
+		subject = "client placement"
 	case "plugin":
 		subject = "the plugin's binary"
 	case "plugin-version":

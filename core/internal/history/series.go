@@ -55,7 +55,7 @@ func SeriesOf(setups []*Setup, grouped bool) (all []*Series) {
 // of the latter is an event, unless their values were measured side by side.
 func classifyKeys(setups []*Setup, grouped bool) (fixed, changing []string) {
 	var versions []selection.Group[*Setup]
-	for _, name := range append(selection.KeysOf(setups), kernelKey) {
+	for _, name := range append(selection.KeysOf(setups), kernelKey, PlacementKey) {
 		key, known := selection.Lookup(name)
 		switch {
 		case name == "threads" && grouped: // follows from the parameters
@@ -95,7 +95,7 @@ func separate(lane setupLane, keys []string) (lanes []setupLane) {
 	best, fewest := "", 0
 	for _, key := range keys {
 		count, concurrent := sideBySide(lane.setups, key)
-		if concurrent && (best == "" || count < fewest || count == fewest && key == setupLabel) {
+		if concurrent && key != PlacementKey && (best == "" || count < fewest || count == fewest && key == setupLabel) {
 			best, fewest = key, count
 		}
 	}
