@@ -2,12 +2,10 @@ package main
 
 import (
 	"fmt"
-	"os"
 	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
-	"golang.org/x/term"
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/report"
@@ -71,19 +69,6 @@ experiments, oldest first. With the term last:N, it has the N newest.`,
 	}
 	jsonFlag(cmd, &asJSON)
 	return cmd
-}
-
-// terminalWidth returns the width of standard output, or 0 if it is not a terminal.
-func (a *app) terminalWidth() int {
-	f, isFile := a.environment.stdout.(*os.File)
-	if !isFile {
-		return 0
-	}
-	width, _, err := term.GetSize(int(f.Fd()))
-	if err != nil {
-		return 0
-	}
-	return width
 }
 
 // experimentTable returns the list as a table. If `width` is above 0, its last column wraps to fit.

@@ -114,10 +114,10 @@ func (a *app) printReport(c *comparison.Comparison, asJSON bool) error {
 	if asJSON {
 		return report.WriteJSON(a.json, report.Results{Comparison: c, Scorecard: c.Scorecard()})
 	}
-	if err := a.terminal().Print(a.stdout, c); err != nil {
+	if err := a.terminal().Print(a.screen(), c); err != nil {
 		return err
 	}
-	return report.PrintTargets(a.stdout, c.Targets)
+	return report.PrintTargets(a.screen(), c.Targets)
 }
 
 // writeReport writes the report and its charts to a directory.

@@ -55,6 +55,7 @@ func newRoot(env environment) (*cobra.Command, *app) {
 		json: newJSON(env.stdout), data: newData(env.stdout),
 	}
 	a.stderr.hide, a.stdout.hide, a.json.hide = hideAndShorten, secret.Input.HideExact, secret.Input.HideExact
+	a.stdout.width = a.terminalWidth()
 	root := &cobra.Command{
 		Use:               "benchctl",
 		Short:             "Benchmark coordination stores and archive every operation",

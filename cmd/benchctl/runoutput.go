@@ -30,19 +30,19 @@ func (a *app) printExperiment(ctx context.Context, from *archive.Archive, r *res
 	case asJSON:
 		return a.writeExperiment(ctx, from, r.Experiment, r.Comparison, decisions)
 	case decisions != nil:
-		err = a.terminal().PrintDecided(a.stdout, r.Comparison, decisions)
+		err = a.terminal().PrintDecided(a.screen(), r.Comparison, decisions)
 	default:
-		err = a.terminal().Print(a.stdout, r.Comparison)
+		err = a.terminal().Print(a.screen(), r.Comparison)
 	}
 	if err != nil {
 		return err
 	}
-	return report.PrintTargets(a.stdout, r.Targets)
+	return report.PrintTargets(a.screen(), r.Targets)
 }
 
 // notesFlag adds the --notes flag.
 func (a *app) notesFlag(cmd *cobra.Command) {
-	cmd.Flags().BoolVar(&a.allNotes, "notes", false, "print all warnings, guarantees and other notes in full, instead of the most severe ones")
+	cmd.Flags().BoolVar(&a.allNotes, "notes", false, "print all tables, warnings and other notes in full, instead of the main ones")
 }
 
 // terminal returns the printer that --notes selects.

@@ -29,7 +29,11 @@ type output struct {
 	hide    func(string) string // masks secrets; may be nil
 	pending []byte              // an incomplete UTF-8 sequence
 	err     error
+	width   int // see Width
 }
+
+// Width returns the columns to which tables and sentences are fitted, or 0 if there is no limit.
+func (o *output) Width() int { return o.width }
 
 // newText returns an output for human-readable text.
 func newText(out io.Writer) *output { return &output{out: out, escape: format.Escape} }

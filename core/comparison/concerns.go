@@ -45,11 +45,11 @@ func (s *Summary) hiddenRegressions(l *Workload, claim finding.Claim, main findi
 	return hidden
 }
 
-// hides reports whether a claim needs to be qualified by a regression. Unless the claim is about a
-// matrix, its headline states the finding `main`.
+// hides reports whether a claim needs to be qualified by a regression. Unless the claim compares
+// setups, its headline states the finding `main`.
 func (s *Summary) hides(r regression, claim finding.Claim, main finding.Finding) bool {
 	behind, news := main.LeadOver(r.worse), true
-	if m, is := claim.(finding.Matrix); is {
+	if m, is := claim.(finding.Setups); is {
 		behind, news = r.relateTo(m)
 	}
 	switch {
@@ -71,34 +71,28 @@ func (s *Summary) hides(r regression, claim finding.Claim, main finding.Finding)
 	return !r.Primary && !slices.Contains(r.Of.By, "store") && r.ratio.Low > behind*(1+s.Margin)
 }
 
-// relateTo returns the largest ratio by which the findings of a matrix put the worse side behind,
-// and whether the regression can be news at all.
-func (r regression) relateTo(m finding.Matrix) (behind float64, news bool) {
-	f := m.Effects[0] // about the key of the sides
-	if runs := r.runsOf(r.worse); m.Hardware != nil && len(runs) > 0 {
-		if i := slices.IndexFunc(m.Hardware.Conditions, func(c finding.Condition) bool { return c.Latencies == runs[0].latencies() }); i >= 0 {
-			m = m.Hardware.Conditions[i].Matrix
-			f = m.Effects[0]
-		}
-		// Single cells often differ under some condition. Only the leader's other metrics are news.
-		if leads := m.Stores.Outcome() == finding.Differs && m.Stores.Leader == r.worse; !r.requested && (r.Primary || !leads) {
-			return 0, false
-		}
-	}
-	worse, better := positionOf(r.Of.Sides[r.worse].runs[0])[f.Dimension], positionOf(r.Of.Sides[r.better].runs[0])[f.Dimension]
-	same := func(o finding.Pair) bool { return o.Ratio.Behind() && o.Behind == worse && o.Ahead == better }
-	if i := slices.IndexFunc(f.Pairs, same); i >= 0 {
-		behind = f.Pairs[i].Ratio.High
-	}
-	if runs := r.runsOf(r.worse); len(runs) > 0 && !r.requested {
-		named := func(o finding.Pair) bool { return same(o) && o.At.Contains(positionOf(runs[0])) }
-		if slices.ContainsFunc(m.Qualifiers(f), named) {
-			return behind, false
+// relateTo returns the largest ratio by which the headline puts the worse side behind, and whether
+// the regression can be news at all. Unless its metric was requested, it must concern the main
+// setup, and a result that the claim does not rank.
+func (r regression) relateTo(m finding.Setups) (behind float64, news bool) {
+	key := r.Of.By[0]
+	worse := r.Of.Sides[r.worse].runs[0].Value(key)
+	differ := false
+	for _, p := range m.MainPairs() {
+		differ = differ || p.Ratio.Behind()
+		if p.Ratio.Behind() && p.Behind == worse {
+			behind = max(behind, p.Ratio.High)
 		}
 	}
-	// A matrix has hundreds of results, so chance findings need a stricter level.
-	differ := slices.ContainsFunc(f.Pairs, func(o finding.Pair) bool { return o.Ratio.Behind() })
-	return behind, differ || r.requested || r.Adjusted <= matrix.DetailLevel
+	if r.requested {
+		return behind, true
+	}
+	inMain := func(series string) bool { return slices.Contains(m.MainSetup().Series, series) }
+	main := slices.ContainsFunc(r.Of.SeriesOf(r.Row, r.worse), inMain) || slices.ContainsFunc(r.Of.SeriesOf(r.Row, r.better), inMain)
+	// The total of a mixed phase can hide an operation that separate clients run.
+	ranked := r.Primary && (!r.Table.definition().Additive || !r.Of.Workload.Mixed())
+	// Several setups have hundreds of results, so chance findings need a stricter level.
+	return behind, main && !ranked && (differ || len(m.All) == 1 || r.Adjusted <= matrix.DetailLevel)
 }
 
 // withAllMetrics returns judged differences in every metric that was read, so that a summary is

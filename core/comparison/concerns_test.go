@@ -92,13 +92,13 @@ func TestTheHeadlineNamesARegressionInAMinorityOfCases(t *testing.T) {
 	for _, threads := range []int{1, 10, 100} {
 		for _, store := range []string{"a", "b"} {
 			runs.add("w", store, 1000, func(r *comparisontest.Record) {
-				if r.Threads = threads; store == "b" && threads == 100 {
+				if r.Threads = threads; store == "b" && threads == 10 {
 					r.Throughput /= 2
 				}
 			})
 		}
 	}
-	if s := comparisontest.Workload(t, runs).Summarize(); !strings.Contains(s.Headline, "× with 100 threads") {
+	if s := comparisontest.Workload(t, runs).Summarize(); !strings.Contains(s.Headline, "a leads with 10 threads") {
 		t.Errorf("got %q", s.Headline)
 	}
 }

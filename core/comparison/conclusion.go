@@ -32,6 +32,7 @@ func (s *Summary) conclude(l *Workload) {
 	s.carrier = finding.Carry(found)
 	s.Headline, s.Sentences = found.Headline(), found.Sentences()
 	s.Brief = s.Headline + "."
+	s.averageMatrix(l, found)
 }
 
 // claimRanking makes the ranking the claim, and adds its conditions and the regressions it hides.
@@ -45,13 +46,16 @@ func (s *Summary) claimRanking(l *Workload, found *finding.Summary) {
 
 	var stated []finding.Case
 	var main finding.Finding
-	if m, is := s.analyzeMatrix(l, found); is {
-		found.Claim = m
-		if m.Stores != nil {
-			stated = []finding.Case{*m.Stores}
-		}
+	setups, bySetup := s.claimSetups(l)
+	if bySetup {
+		found.Claim = setups
+		found.Opposed = len(setups.Reversals()) > 0
+		stated = setups.MainSetup().Cases()
+		s.RepeatsNeeded = setups.RepeatsNeeded()
 	} else {
-		stated, s.RepeatsNeeded = plainCases(s.statedCases(l)), finding.RepeatsNeeded(all)
+		stated = plainCases(s.statedCases(l))
+		found.Opposed = finding.Opposed(stated)
+		s.RepeatsNeeded = finding.RepeatsNeeded(all)
 		if all[0].Group != "" {
 			claim := finding.Grouped{Opening: s.opening(l), Cases: all, Omitted: s.primaryGaps(l)}
 			found.Claim, main = claim, claim.Findings(found)[0]
@@ -84,7 +88,7 @@ func (s *Summary) ranked(l *Workload, cases []finding.Case) finding.Ranked {
 func (s *Summary) unranked(l *Workload) finding.Unranked {
 	claim := finding.Unranked{Opening: s.opening(l), Reason: finding.NoCommonCase}
 	if claim.Opening == nil {
-		claim.Opening = finding.Quantities{s.medians(l, l.primaryFigure())}
+		claim.Opening = finding.Quantities{s.medians(l, workload.Figure(s.Metric.Name))}
 	}
 	switch {
 	case s.Differences == nil:

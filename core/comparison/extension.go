@@ -140,14 +140,17 @@ func (l *Workload) adviseExtension() {
 // repeatsToExtendTo is like RepeatsNeeded, but allows for the present look.
 func (s *Summary) repeatsToExtendTo() int {
 	n := max(s.RepeatsNeeded, stats.FewestBlocks)
-	if s.Matrix.HasFindings() {
-		return max(n, s.Matrix.extendTo)
-	}
 	if s.Differences == nil {
 		return n
 	}
-	all := s.Differences.Compared()
-	primary := slices.DeleteFunc(all, func(c Compared) bool { return !c.Primary || !c.Difference.Enough || c.Confidence == 0 })
+	var primary []Compared
+	for _, t := range s.mainTests {
+		primary = append(primary, t.Compared)
+	}
+	if primary == nil {
+		primary = slices.DeleteFunc(s.Differences.Compared(), func(c Compared) bool { return !c.Primary })
+	}
+	primary = slices.DeleteFunc(primary, func(c Compared) bool { return !c.Difference.Enough || c.Confidence == 0 })
 	for _, c := range primary {
 		if c.Outcome == Inconclusive {
 			looks := append(slices.Clone(c.pastLooks()), stats.Sizes{A: c.Difference.A, B: c.Difference.B})

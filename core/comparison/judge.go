@@ -161,7 +161,7 @@ func judgeUngated(cells []Compared) (tests int) {
 			others = append(others, c)
 		}
 	}
-	return judgeFamily(primary) + judgeFamily(others)
+	return judgeFamily(primary, Significance) + judgeFamily(others, Significance)
 }
 
 // Split splits each workload into sides by the given keys, as [Comparison.By] does, or else by
@@ -184,17 +184,18 @@ func (c *Cell) leaveUntested() {
 
 // judgeFamily computes the intervals of all cells at one significance level, and derives
 // each verdict from the cell's interval. Cells with too few repeats even for a single test
-// do not count towards the correction.
-func judgeFamily(cells []Compared) (tests int) {
+// do not count towards the correction. `rate` is the family's false discovery rate.
+func judgeFamily(cells []Compared, rate float64) (tests int) {
+	scale := rate / Significance
 	ps := make([]float64, len(cells))
 	for i, c := range cells {
 		ps[i] = math.NaN()
 		if alone := c.Difference.At(Significance); alone.Enough {
-			ps[i] = alone.P
+			ps[i] = min(1, alone.P/scale)
 			tests++
 		}
 	}
-	shared := stats.FamilyLevel(ps)
+	shared := scale * stats.FamilyLevel(ps)
 	for i, p := range stats.Adjust(ps) {
 		level := shared
 		if math.IsNaN(p) {
@@ -202,7 +203,7 @@ func judgeFamily(cells []Compared) (tests int) {
 		}
 		c, extended := cells[i], !math.IsNaN(p) && (cells[i].followsVerdict() || cells[i].adaptive > 0)
 		if extended {
-			level = Significance / float64(tests) // what the first look spent is known only for a fixed level
+			level = rate / float64(tests) // what the first look spent is known only for a fixed level
 		}
 		c.Adjusted = p
 		if c.conclude(level); extended {

@@ -135,8 +135,14 @@ func (s *Summary) addLimits(l *Workload) {
 		}
 		all = append(all, finding.Limited{Name: name(series), Limit: limit})
 	}
-	if len(known) > 0 {
-		s.Limits, s.Notes = known, append(s.Notes, finding.StateLimits(all, sharedCores(l.Runs) > 0))
+	if len(known) == 0 {
+		return
+	}
+	sentence := finding.StateLimits(all, sharedCores(l.Runs) > 0)
+	s.Limits = known
+	s.Notes = append(s.Notes, sentence)
+	if slices.ContainsFunc(all, func(one finding.Limited) bool { return one.Limit != hardware.Unknown }) {
+		finding.Of(s).Limits = sentence
 	}
 }
 

@@ -13,22 +13,20 @@ import (
 
 // Matrix summarizes a workload in which at least two of store, nodes and threads vary, or the store
 // and the emulated latencies. Nothing else varies within a store. Workloads with faults, rate searches, client groups or lost
-// nodes have no Matrix.
+// nodes have no Matrix. Its ratios are averages, which may describe none of the setups: prefer Summary.Setups.
 type Matrix struct {
 	Cells []MatrixCell `json:"cells"` // one per series, in the order of Workload.Series
 	// Findings has one element for each of store, nodes and threads that varies. If emulated latencies
 	// vary, these describe the lowest, and a last one describes the others. Findings is empty if
-	// the runs do not form independent, complete rounds. The summary then goes case by case.
+	// the runs do not form independent, complete rounds.
 	Findings []MatrixFinding `json:"findings,omitempty"`
 	Rounds   int             `json:"rounds,omitempty"` // the repeats behind the findings
 	// Stores ranks the stores by their geometric means over operations, cells and rounds. It is
 	// nil without a finding about stores.
 	Stores *Ranking `json:"stores,omitempty"`
 
-	// Omissions is a sentence on the results that the findings leave out, or empty.
+	// Omissions is a sentence on the results that are missing, or empty.
 	Omissions string `json:"-"`
-
-	extendTo int // see Summary.repeatsToExtendTo
 }
 
 // MatrixCell is one combination of store, nodes and threads.
@@ -53,7 +51,7 @@ type MatrixFinding struct {
 	PerThread  *MatrixRatio  `json:"per_thread,omitempty"` // the last ratio of thread counts, in throughput per thread
 	Departures []MatrixRatio `json:"departures,omitempty"` // reversed orders first, then the largest
 
-	// Headline states the finding without intervals or a full stop.
+	// Headline states the effect of the key in the main setup, without intervals or a full stop.
 	Headline string `json:"-"`
 }
 
@@ -162,7 +160,6 @@ func (l *Workload) matrix(d *Differences) *Matrix {
 			return nil
 		}
 	}
-	followsNodes := []string{selection.NodeHosts, "endpoints", selection.Distance, "held-by", selection.LabelPrefix + selection.SetupLabel}
 	for _, store := range selection.GroupBy(runs, "store") {
 		for _, key := range l.Keys {
 			if !slices.Contains(keys, key) && !slices.Contains(followsNodes, key) && selection.Varies(store.Rows, key) {

@@ -81,7 +81,7 @@ func TestMatrixHasThreeFindings(t *testing.T) {
 	records := matrixOf(rand.New(rand.NewPCG(1, 2)), 3, 0.01, typical)
 	s := summarizeMatrix(t, records)
 	m := s.Matrix
-	if len(m.Cells) != 18 || m.Rounds != 6 || len(m.Findings) != 3 || len(s.Sentences) != 3 || s.RepeatsNeeded != 0 {
+	if len(m.Cells) != 18 || m.Rounds != 6 || len(m.Findings) != 3 || len(s.Setups) != 6 || s.RepeatsNeeded != 0 {
 		t.Fatalf("%+v", m)
 	}
 	wantRatio(t, m.Findings[0].Ratios[1], "s2", "s0", 4)
@@ -92,7 +92,7 @@ func TestMatrixHasThreeFindings(t *testing.T) {
 		if e.Rank != i+1 || e.Side != fmt.Sprint("s", 2-i) || i > 0 && math.Abs(m.Stores.Entries[0].Estimate.Value/e.Estimate.Value-e.Ratio.Value) > 1e-9 {
 			t.Errorf("entry %d has the wrong rank, or a ratio that is not that of the values: %+v", i, e)
 		}
-		if i > 0 && !strings.Contains(s.Headline, e.Ratio.Factor()) || len(m.Findings[i].Departures) > 0 {
+		if i > 0 && !strings.Contains(s.Headline, s.Setups[5].Entries[i].Ratio.Factor()) || len(m.Findings[i].Departures) > 0 {
 			t.Errorf("%s: %+v", s.Headline, m.Findings[i])
 		}
 	}
@@ -125,10 +125,8 @@ func TestMatrixReportsReversedOrder(t *testing.T) {
 				t.Fatalf("%+v", reversed)
 			}
 			wantRatio(t, reversed[i], "s0", "s1", 1.3)
-			for _, r := range reversed {
-				if !strings.Contains(strings.ToLower(s.Headline), r.Where+" "+r.Ahead) || s.Sentences[0] != s.Headline+"." {
-					t.Errorf("the summary omits %+v", r)
-				}
+			if !strings.Contains(s.Headline, "with 16 threads, s0 is 1.3") || !strings.Contains(s.Headline, "s1 leads with 1 thread") {
+				t.Errorf("%q omits one of the leaders", s.Headline)
 			}
 			if overall := comparisontest.Compare(t, records).Overall(); strings.Contains(overall, "leads") {
 				t.Error(overall)
@@ -145,7 +143,7 @@ func TestMatrixHeadlineIgnoresAReversalBehindTheLeader(t *testing.T) {
 		return typical(store, nodes, threads)
 	})
 	s := summarizeMatrix(t, records)
-	if f := s.Matrix.Findings[0]; !f.Departures[0].Reversed || strings.Contains(s.Headline, "threads") || s.Headline != f.Headline || len(s.Headline) > 80 {
+	if f := s.Matrix.Findings[0]; !f.Departures[0].Reversed || strings.Contains(s.Headline, "1 thread") || !strings.Contains(s.Text(), "s1 is ahead of s0") || s.Headline != f.Headline || len(s.Headline) > 80 {
 		t.Errorf("%q, with %+v", s.Headline, f.Departures)
 	}
 	if overall := comparisontest.Compare(t, records).Overall(); !strings.Contains(overall, "s2 leads") {
@@ -163,6 +161,63 @@ func TestMatrixNamesSharedCores(t *testing.T) {
 	}
 }
 
+// runsIn counts the runs behind one ranking of setups.
+func runsIn(s *comparison.Summary, setup int) (n int) {
+	for _, e := range s.Setups[setup].Entries {
+		n += e.Estimate.N
+	}
+	return n
+}
+
+func TestTheMainSetupComesFromThePlan(t *testing.T) {
+	for name, c := range map[string]struct {
+		nodes  []int
+		failed int // the node count at which s1 has no complete run
+		want   []string
+	}{
+		"three nodes":           {[]int{1, 3, 5}, 0, []string{"On 3 nodes"}},
+		"the nearest size":      {[]int{1, 5, 7}, 0, []string{"On 5 nodes"}},
+		"the larger of two":     {[]int{2, 4}, 0, []string{"On 4 nodes"}},
+		"a failure is reported": {[]int{1, 3}, 3, []string{"On 1 node", "too few results on 3 nodes"}},
+	} {
+		records := sweep{2, 4, c.nodes, []string{"set"}, 0.01, func(store, nodes int) float64 { return float64(1 + store*nodes) }, 0}.records(rand.New(rand.NewPCG(1, 2)))
+		s := summarizeMatrix(t, changed(records, func(r *comparisontest.Record) {
+			r.Experiment = 1
+			if r.Store == "s1" && r.Nodes == c.failed {
+				r.State = archived.Failed
+			}
+		}))
+		for _, want := range c.want {
+			if !strings.Contains(s.Text(), want) {
+				t.Errorf("%s: %q lacks %q", name, s.Text(), want)
+			}
+		}
+	}
+}
+
+func TestAStoreThatFailedInTheMainSetupMayBeTheFastest(t *testing.T) {
+	s := summarizeMatrix(t, changed(matrixOf(rand.New(rand.NewPCG(1, 2)), 4, 0.01, typical), func(r *comparisontest.Record) {
+		if r.Store == "s3" && r.Nodes == 3 {
+			r.State = archived.Failed
+		}
+	}))
+	if !strings.HasPrefix(s.Headline, "On 3 nodes with 16 threads") || strings.Contains(s.Headline, "fastest") || !strings.Contains(s.Headline, "no result for s3") {
+		t.Error(s.Headline)
+	}
+}
+
+func TestAPeakIsNamed(t *testing.T) {
+	s := summarizeMatrix(t, matrixOf(rand.New(rand.NewPCG(1, 2)), 2, 0.01, func(store, nodes, threads int) float64 {
+		if store == 0 && threads == 16 {
+			threads = 2
+		}
+		return typical(store, nodes, threads)
+	}))
+	if !strings.Contains(s.Text(), "s0 peaks at 4 threads") || strings.Contains(s.Text(), "s1 peaks") {
+		t.Error(s.Text())
+	}
+}
+
 func TestMatrixSafeguards(t *testing.T) {
 	type record = comparisontest.Record
 	base := matrixOf(rand.New(rand.NewPCG(1, 2)), 3, 0.01, typical)
@@ -177,7 +232,7 @@ func TestMatrixSafeguards(t *testing.T) {
 			return f[0].Scope == "on 1 node" && f[1].Scope == "for s0 and s2" && math.Abs(f[0].Ratios[0].Ratio.Value-2) < 0.1 && strings.Contains(s.Headline, "1 node")
 		}},
 		"an incomplete round is left out": {without(func(r record) bool { return r.Run == 1 }), func(s *comparison.Summary) bool {
-			return s.Matrix.Rounds == 5 && strings.Contains(s.Text(), "17 runs")
+			return s.Matrix.Rounds == 5 && runsIn(s, 0) == 17 && runsIn(s, 5) == 18
 		}},
 		"one round decides nothing": {without(func(r record) bool { return r.Repeat > 0 }), func(s *comparison.Summary) bool {
 			return s.RepeatsNeeded == 6 && !s.Matrix.Findings[1].Ratios[0].Ratio.Behind() && s.Matrix.Stores.Entries[2].Rank == 1
@@ -190,7 +245,7 @@ func TestMatrixSafeguards(t *testing.T) {
 				r.Durability = driver.DurableMemory
 			}
 		}), func(s *comparison.Summary) bool {
-			return !s.LikeForLike() && !strings.Contains(s.Headline, "s2") && s.Matrix.Stores.Entries[2].Rank == 0 && s.Matrix.Findings[1].Ratios[0].Incomparable != ""
+			return !s.LikeForLike() && !strings.Contains(s.Sentences[0], "s2") && s.Matrix.Stores.Entries[2].Rank == 0 && s.Matrix.Findings[1].Ratios[0].Incomparable != ""
 		}},
 		"failed operations": {changed(base, func(r *record) {
 			if r.Store == "s2" && r.Op == "set" {
@@ -216,19 +271,21 @@ func TestMatrixSafeguards(t *testing.T) {
 				return 0.6
 			}
 			return 1
-		}), func(s *comparison.Summary) bool { return strings.Contains(s.Headline, "on 3 nodes with 16 threads") }},
+		}), func(s *comparison.Summary) bool {
+			return strings.Contains(s.Headline, "On 3 nodes with 16 threads, s0 is 1.6")
+		}},
 		"a failed run takes its round out": {changed(base, func(r *record) {
 			if r.Run == 20 {
 				r.State, r.Throughput = archived.Failed, 1e9
 			}
 		}), func(s *comparison.Summary) bool {
-			return s.Matrix.Rounds == 5 && s.Matrix.Omissions != "" && math.Abs(s.Matrix.Findings[0].Ratios[0].Ratio.Value-2) < 0.1
+			return s.Matrix.Rounds == 5 && runsIn(s, 1) == 17 && math.Abs(s.Matrix.Findings[0].Ratios[0].Ratio.Value-2) < 0.1
 		}},
 		"an interrupted round is left out": {changed(base, func(r *record) {
 			if r.Repeat == 5 && r.Threads > 1 {
 				r.State = archived.Interrupted
 			}
-		}), func(s *comparison.Summary) bool { return s.Matrix.Rounds == 5 && s.Matrix.Omissions != "" }},
+		}), func(s *comparison.Summary) bool { return s.Matrix.Rounds == 5 && runsIn(s, 5) == 15 }},
 		"a cell fails in most rounds": {changed(base, func(r *record) {
 			if r.Store == "s2" && r.Nodes == 3 && r.Threads == 16 && r.Repeat > 1 {
 				r.State = archived.Failed
@@ -245,7 +302,7 @@ func TestMatrixSafeguards(t *testing.T) {
 		"more repeats of one store add no round": {slices.Concat(base, changed(without(func(r record) bool { return r.Store != "s0" }), func(r *record) {
 			r.Run, r.Repeat, r.Throughput = r.Run+1000, r.Repeat+100, 9*r.Throughput
 		})), func(s *comparison.Summary) bool {
-			return s.Matrix.Rounds == 6 && s.Matrix.Omissions != "" && math.Abs(s.Matrix.Findings[0].Ratios[0].Ratio.Value-2) < 0.1
+			return s.Matrix.Rounds == 6 && s.Setups[5].Entries[0].Side == "s2" && math.Abs(s.Matrix.Findings[0].Ratios[0].Ratio.Value-2) < 0.1
 		}},
 		"one import is no round": {changed(base, func(r *record) { r.Imported, r.Paired, r.Repeat = true, false, 0 }), caseByCase},
 		"six imports are no rounds": {changed(base, func(r *record) { r.Imported, r.Paired, r.Experiment, r.Repeat = true, false, int64(1+r.Repeat), 0 }),

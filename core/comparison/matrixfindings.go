@@ -4,17 +4,17 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/matrix"
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// HasFindings reports whether the summary of a matrix states its findings. The matrix may be nil.
+// HasFindings reports whether a matrix has its averages. The matrix may be nil.
 func (m *Matrix) HasFindings() bool { return m != nil && len(m.Findings) > 0 }
 
 func positionOf(r *Run) (p finding.Position) {
@@ -62,61 +62,47 @@ func (l *Workload) matrixInput(m metric.Metric, margin float64) (matrix.Input, b
 	return in, true
 }
 
-// analyzeMatrix fills in the findings of the summary's matrix, and reports whether it has any.
-func (s *Summary) analyzeMatrix(l *Workload, found *finding.Summary) (finding.Matrix, bool) {
+// averageMatrix fills in the averages of the summary's matrix, if it has one.
+func (s *Summary) averageMatrix(l *Workload, found *finding.Summary) {
 	m := s.Matrix
 	if m == nil {
-		return finding.Matrix{}, false
+		return
 	}
 	parts := l.byCondition()
-	var conditions []finding.Condition
+	results := make([]matrix.Result, len(parts))
+	under := make([]string, len(parts))
 	for i, part := range parts {
-		c, stores, valid := s.analyzeCondition(part, found)
-		if !valid || len(parts) > 1 && (stores == nil || i > 0 && !c.SameCells(conditions[0])) {
-			m.Stores = nil
-			if len(parts) > 1 { // the conditions cannot be compared, and cells would mix them
-				s.Matrix = nil
-			}
-			return finding.Matrix{}, false
+		in, valid := part.matrixInput(found.Metric, s.Margin)
+		if valid {
+			results[i], valid = matrix.Analyze(in)
 		}
-		if conditions = append(conditions, c); i == 0 {
-			m.Stores = stores
+		switch {
+		case len(parts) == 1 && !valid:
+			return
+		case len(parts) == 1:
+		case !valid || len(results[i].Groups) == 0 || !results[i].SameCells(results[0]):
+			s.Matrix = nil // the conditions cannot be compared, and cells would mix them
+			return
+		default:
+			under[i] = axesOf(l.emulatedKeys()).Name(part.Runs[0].latencies())
 		}
 	}
-	claim := l.withHardware(conditions)
-	for _, e := range claim.Effects {
-		m.Findings = append(m.Findings, publicEffect(found, claim, e))
+	m.Rounds = results[0].Rounds
+	for _, e := range results[0].Effects {
+		m.Findings = append(m.Findings, publicEffect(found, e, under[0]))
 	}
-	if claim.Hardware != nil {
-		m.Findings = append(m.Findings, publicHardware(found, claim.Hardware))
+	if len(results[0].Groups) > 0 {
+		m.Stores = s.Differences.rankStores(results[0])
 	}
-	m.Rounds, m.Omissions = claim.Rounds, claim.Omissions()
-	s.RepeatsNeeded, m.extendTo = matrix.RepeatsNeeded(claim, valuesAtLooks(l.Rows))
-	s.Notes = append(s.Notes, claim.Method(found))
-	return claim, true
-}
-
-// analyzeCondition analyzes a part of a workload in which no emulated latency varies on its own.
-// The ranking is nil if there is only one store.
-func (s *Summary) analyzeCondition(l *Workload, found *finding.Summary) (c finding.Condition, stores *Ranking, valid bool) {
-	in, valid := l.matrixInput(found.Metric, s.Margin)
-	if !valid {
-		return c, nil, false
+	if len(parts) > 1 {
+		m.Findings = append(m.Findings, publicHardware(found, results[1:], under[1:]))
 	}
-	result, valid := matrix.Analyze(in)
-	if !valid {
-		return c, nil, false
+	for i, f := range m.Findings {
+		m.Findings[i].Headline = cmp.Or(found.TitleOf(f.Key), s.Headline)
 	}
-	c = finding.Condition{Latencies: l.Runs[0].latencies(), Matrix: result.Matrix, Results: map[string]stats.Estimate{}}
-	c.SharedCores, c.Saturated = sharedCores(l.Runs), l.saturatesCores()
-	for _, store := range slices.Concat(result.Groups...) {
-		c.Results[store.Name] = store.Estimate
+	if claim, is := found.Claim.(finding.Setups); is {
+		m.Omissions = claim.Omissions()
 	}
-	if len(result.Groups) > 0 {
-		stores = s.Differences.rankStores(result)
-		c.Stores = new(stores.plain())
-	}
-	return c, stores, true
 }
 
 // sharedCores returns the cores of the machine on which benchctl started all nodes of all runs. It
@@ -139,19 +125,21 @@ func usableCores(e record.Environment) int {
 	return e.Cores
 }
 
-func publicEffect(found *finding.Summary, claim finding.Matrix, e finding.Effect) MatrixFinding {
+func publicEffect(found *finding.Summary, e matrix.Effect, under string) MatrixFinding {
 	convert := func(p finding.Pair) MatrixRatio {
 		return MatrixRatio{Ahead: e.Dimension.Name(p.Ahead), Behind: e.Dimension.Name(p.Behind), Ratio: publicRatio(p.Ratio),
-			Incomparable: p.Incomparable, Where: p.At.String(), Reversed: p.Reversed}
+			Incomparable: p.Incomparable, Where: p.At.String()}
 	}
-	f := MatrixFinding{Key: finding.MatrixKeys[e.Dimension], Scope: e.Scope(), Headline: claim.Title(found, e)}
+	f := MatrixFinding{Key: finding.MatrixKeys[e.Dimension], Scope: strings.TrimSpace(under + " " + e.Scope())}
 	for _, p := range e.Pairs {
 		r := convert(p)
 		r.Text = found.StateMeasured(e.Dimension, p)
 		f.Ratios = append(f.Ratios, r)
 	}
 	for _, p := range e.Departures {
-		f.Departures = append(f.Departures, convert(p))
+		r := convert(p.Pair)
+		r.Reversed = p.Reversed
+		f.Departures = append(f.Departures, r)
 	}
 	if e.PerThread != nil {
 		f.PerThread = new(convert(*e.PerThread))

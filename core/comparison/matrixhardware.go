@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/hardware"
+	"github.com/benchctl/benchctl/core/internal/matrix"
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
@@ -19,9 +20,12 @@ func (r *Run) latencies() hardware.Latencies {
 	return hardware.Parse(r.Setup.Disk, r.Setup.Fsync, r.Setup.Distance)
 }
 
+// latencyKeys are the keys of the emulated latencies.
+var latencyKeys = []string{selection.Disk, selection.Fsync, selection.Distance}
+
 // emulatedKeys returns the latencies that all runs emulate, and that vary within a cell of a matrix.
 func (l *Workload) emulatedKeys() (keys []string) {
-	for _, key := range []string{selection.Disk, selection.Fsync, selection.Distance} {
+	for _, key := range latencyKeys {
 		if !slices.Contains(l.Keys, key) {
 			continue
 		}
@@ -55,28 +59,21 @@ func (l *Workload) byCondition() (parts []*Workload) {
 	return parts
 }
 
-// withHardware returns the findings under the first condition, with those about the others.
-func (l *Workload) withHardware(conditions []finding.Condition) finding.Matrix {
-	claim := conditions[0].Matrix
-	if len(conditions) == 1 {
-		return claim
+// axesOf says which latencies the keys of [Workload.emulatedKeys] stand for.
+func axesOf(keys []string) finding.Axes {
+	return finding.Axes{
+		Disk:    slices.Contains(keys, selection.Disk) || slices.Contains(keys, selection.Fsync),
+		Network: slices.Contains(keys, selection.Distance),
 	}
-	keys := l.emulatedKeys()
-	claim.Hardware = &finding.Hardware{Conditions: conditions, Axes: finding.Axes{Disk: slices.Contains(keys, selection.Disk) || slices.Contains(keys, selection.Fsync), Network: slices.Contains(keys, selection.Distance)}}
-	for _, c := range conditions {
-		for i := range c.Effects { // the claim shares those of the first
-			c.Effects[i].Under = claim.Hardware.Name(c.Latencies)
-		}
-	}
-	return claim
 }
 
-// publicHardware returns the ratios of the stores under all conditions but the first.
-func publicHardware(found *finding.Summary, h *finding.Hardware) MatrixFinding {
-	f := MatrixFinding{Key: "hardware", Headline: found.StateHardware(h)}
-	for _, c := range h.Conditions[1:] {
-		for _, r := range publicEffect(found, c.Matrix, c.Effects[0]).Ratios {
-			r.Where = c.Effects[0].Scope()
+// publicHardware returns the average ratios of the stores under some named conditions.
+func publicHardware(found *finding.Summary, conditions []matrix.Result, names []string) MatrixFinding {
+	f := MatrixFinding{Key: "hardware"}
+	for i, c := range conditions {
+		stores := publicEffect(found, c.Effects[0], names[i])
+		for _, r := range stores.Ratios {
+			r.Where = stores.Scope
 			f.Ratios = append(f.Ratios, r)
 		}
 	}

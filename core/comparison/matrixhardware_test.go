@@ -40,7 +40,7 @@ func overDisks(random *rand.Rand, noise float64, nodes []int, stores ...waiting)
 }
 
 func hardwareOf(s *comparison.Summary) *finding.Hardware {
-	m, _ := finding.Of(s).Claim.(finding.Matrix)
+	m, _ := finding.Of(s).Claim.(finding.Setups)
 	return m.Hardware
 }
 
@@ -49,14 +49,15 @@ func TestWhetherTheWinnerDependsOnTheHardware(t *testing.T) {
 		"s0 leads on this disk; with emulated 1 ms and 3 ms fsyncs, s1 does":                                               {{0.3, 5}, {0.9, 1}, {2, 3}},
 		"s0 leads on this disk and with emulated 1 ms and 3 ms fsyncs":                                                     {{0.3, 1}, {0.9, 2}},
 		"s0 leads on this disk; with emulated 3 ms fsyncs, s1 does":                                                        {{1, 3}, {3, 1}},
-		"On this disk, s1 and s0 are within 5 % of each other in throughput; with emulated 1 ms and 3 ms fsyncs, s1 leads": {{1, 3}, {1, 1}},
+		"on this disk, s1 and s0 are within 5 % of each other in throughput; with emulated 1 ms and 3 ms fsyncs, s1 leads": {{1, 3}, {1, 1}},
 	} {
 		records := overDisks(rand.New(rand.NewPCG(1, 2)), 0.003, []int{1}, stores...)
 		s := summarizeMatrix(t, records)
-		if s.Headline != want || s.Sentences[0] != want+"." {
+		want = "On 1 node with 4 threads, " + want
+		if s.Headline != want || s.Sentences[1] != want+"." {
 			t.Errorf("got %q, want %q", s.Headline, want)
 		}
-		for _, sentence := range s.Sentences[1:] {
+		for _, sentence := range s.Sentences {
 			if !strings.Contains(sentence, "this disk") && !strings.Contains(sentence, "emulated") {
 				t.Errorf("%q does not name its disk", sentence)
 			}
@@ -84,9 +85,10 @@ func TestALeaderIsNamedOnceDespiteAnException(t *testing.T) {
 				r.Throughput *= map[string]float64{"1ms": 3.1, "3ms": 4.4}[fsync]
 			}
 		})
-		const want = "s0 leads on this disk; with emulated 1 ms and 3 ms fsyncs, s1 does overall"
-		if got := summarizeMatrix(t, reversed).Headline; got != want {
-			t.Errorf("with an exception at %s: got %q, want %q", fsync, got, want)
+		const want = "On 3 nodes with 4 threads, s0 leads on this disk; with emulated 1 ms and 3 ms fsyncs, s1 does"
+		s := summarizeMatrix(t, reversed)
+		if s.Headline != want || !strings.Contains(s.Text(), "s0 leads on 1 node with emulated "+fsync[:1]+" ms") {
+			t.Errorf("with an exception at %s: got %q and %q", fsync, s.Headline, s.Text())
 		}
 	}
 }
@@ -106,14 +108,14 @@ func TestEqualStoresDoNotDependOnTheHardware(t *testing.T) {
 	}
 }
 
-func TestUnlikeConditionsGiveNoFindingAboutTheHardware(t *testing.T) {
+func TestTheHardwareFindingOmitsUnlikeConditions(t *testing.T) {
 	records := overDisks(rand.New(rand.NewPCG(1, 2)), 0.01, []int{1, 3}, waiting{0.3, 5}, waiting{0.9, 1})
 	for name, records := range map[string][]comparisontest.Record{
 		"a store lacks a disk": slices.DeleteFunc(slices.Clone(records), func(r comparisontest.Record) bool { return r.Store == "s1" && r.Fsync == "3ms" }),
 		"a cell lacks a disk":  slices.DeleteFunc(slices.Clone(records), func(r comparisontest.Record) bool { return r.Store == "s1" && r.Nodes == 3 && r.Fsync == "3ms" }),
 		"one disk is real":     changed(records, func(r *comparisontest.Record) { r.Fsync = strings.TrimPrefix(r.Fsync, "0s") }),
 	} {
-		if s := summarizeMatrix(t, records); hardwareOf(s) != nil || s.Matrix != nil {
+		if s := summarizeMatrix(t, records); strings.Contains(s.Headline, "3 ms") || s.Matrix != nil {
 			t.Errorf("%s: %s", name, s.Headline)
 		}
 	}
@@ -151,7 +153,7 @@ func TestLimitsQualifyTheConclusion(t *testing.T) {
 	c.Summarize(nil, []archived.Experiment{{ID: 1, Command: "benchctl run x"}})
 	s := c.Workloads[0].Summary
 	if text := s.Text() + strings.Join(s.Notes, " "); !strings.Contains(text, "saturation of 8 shared cores") ||
-		!strings.Contains(text, "the shared cores in 2 of 12 setups, the disk in 8 and unknown in 2") || len(s.Limits) != 10 {
+		!strings.Contains(text, "the shared cores in 2 of 12 series, the disk in 8 and unknown in 2") || len(s.Limits) != 10 {
 		t.Error(text, s.Limits)
 	}
 	if len(s.Suggestions) != 1 || s.Suggestions[0].Command != "benchctl run x --node-cores 2" {

@@ -21,6 +21,7 @@ type Ranking struct {
 	Group  string   `json:"group,omitempty"` // the client group
 	Op     string   `json:"op,omitempty"`
 	Metric string   `json:"metric,omitempty"` // set if the case is not ranked by Summary.Metric
+	Main   bool     `json:"main,omitempty"`   // in Summary.Setups, the headline describes this setup
 	// Entries are ordered by group, and by rank within each group. Sides without a value come
 	// last.
 	Entries []Entry `json:"entries"`

@@ -151,7 +151,7 @@ func TestScorecardAgreesWithTheRanking(t *testing.T) {
 		c := comparisontest.Compare(t, runs)
 		card := c.Scorecard()
 		_, row := scoredRow(t, card, "Throughput, set")
-		for _, e := range row.Workload.Summarize().Ranking[1].Entries {
+		for _, e := range row.Workload.Summarize().Setups[1].Entries {
 			cell := row.Cells[slices.IndexFunc(card.Columns, func(c comparison.ScorecardColumn) bool { return c.Name == e.Side })]
 			if first := e.Rank == 1; cell.Best != first || cell.Tied != (first && e.Tied) || cell.Estimate != e.Estimate {
 				t.Fatalf("the cell is %+v, but the ranking has %+v", cell, e)

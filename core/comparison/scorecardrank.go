@@ -58,10 +58,14 @@ func (l *scoredLoad) summaryRanking(m Metric, part Part, rows [][]*Row, columns 
 	for i, key := range s.Keys {
 		values[i] = run.Value(key)
 	}
-	cases := slices.DeleteFunc(slices.Clone(s.Ranking), func(r Ranking) bool {
+	other := func(r Ranking) bool {
 		total := part.Op == "" && r.Phase == part.Phase // the operations of a mixed phase stand for its total, if they agree
 		return r.row.part() != part.key() && !total || s.MetricOf(r).Name != m.Name || !slices.Equal(r.Values, values)
-	})
+	}
+	cases := slices.DeleteFunc(slices.Clone(s.Setups), other)
+	if len(cases) == 0 {
+		cases = slices.DeleteFunc(slices.Clone(s.Ranking), other)
+	}
 	if len(finding.Group(plainCases(cases))) != 1 {
 		return nil, nil
 	}

@@ -87,8 +87,9 @@ func TestTheTotalOfAMixedLoadIsRankedAsInTheSummary(t *testing.T) {
 			runs = append(runs, r)
 		}
 	}
-	if cells, _ := scoredRow(t, comparisontest.Compare(t, runs).Scorecard(), "Throughput, mixed"); cells != "inconclusive | inconclusive" {
-		t.Errorf("got %q", cells)
+	cells, row := scoredRow(t, comparisontest.Compare(t, runs).Scorecard(), "Throughput, mixed")
+	if headline := row.Workload.Summarize().Headline; cells != "best | number" || !strings.Contains(headline, "a is 1.10×") {
+		t.Errorf("got %q below %q", cells, headline)
 	}
 }
 

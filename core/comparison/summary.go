@@ -45,6 +45,9 @@ type Summary struct {
 	Keys    []string  `json:"keys,omitempty"`    // the keys that distinguish the rankings
 	Ranking []Ranking `json:"ranking,omitempty"` // one per case; empty if nothing is compared
 	Matrix  *Matrix   `json:"matrix,omitempty"`  // set if at least two of store, nodes and threads vary
+	// Setups ranks the stores in each setup, over all operations where these agree. If it is set, the
+	// sentences state these rankings.
+	Setups []Ranking `json:"setups,omitempty"`
 	// Limits holds the known values of [Series.Limit], by the series' name.
 	Limits      map[string]string `json:"limits,omitempty"`
 	Waits       []Wait            `json:"waits,omitempty"`       // set if emulated latencies vary
@@ -59,6 +62,8 @@ type Summary struct {
 	of     *Workload    // the basis
 	asked  *Differences // over all selected runs; nil for a default summary
 	unlike bool         // some sides differ in guarantees or transport
+
+	mainTests []pairTest // behind the headline, if it describes the main setup
 
 	lengthens     bool // Command drops flags that made phases too short
 	extendTo      int  // the repeats to which Command extends the experiment, or 0
@@ -98,14 +103,13 @@ func (s *Summary) Advice() string {
 }
 
 // needsAdvice reports whether an inconclusive result is worth settling. Once the main claim is
-// decided, that holds only if few repeats would settle another finding about the same question:
-// an effect of a matrix, or a case of two sides.
+// decided, that holds only if few repeats would settle another case of two sides.
 func (s *Summary) needsAdvice() bool {
 	found := finding.Of(s)
 	if s.RepeatsNeeded == 0 || !found.Decided() {
 		return s.RepeatsNeeded > 0
 	}
-	return s.RepeatsNeeded <= practicalRepeats && (s.Matrix.HasFindings() || len(found.Sides) == 2)
+	return s.RepeatsNeeded <= practicalRepeats && len(found.Sides) == 2
 }
 
 // Summarize sets the Summary of every workload. If `judged` has the workload's

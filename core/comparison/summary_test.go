@@ -59,18 +59,21 @@ func TestSummarySentences(t *testing.T) {
 		sweep
 		want string
 	}{
-		"two stores":   {sweep{2, 6, one, set, 1e-4, growing, 0}, "On 1 node with 1 thread, s1 is 2.00× as fast as s0. Both" + same},
-		"eight stores": {sweep{8, 6, []int{1, 3}, []string{"set", "delete"}, 1e-4, growing, 0}, "In all 4 cases with 1 thread, s7 is fastest: 1.14× s6 and at least 1.33× the other 6. All" + same},
+		"two stores": {sweep{2, 6, one, set, 1e-4, growing, 0}, "On 1 node with 1 thread, s1 is 2.00× as fast as s0 (CI). Both" + same},
+		"eight stores": {sweep{8, 6, []int{1, 3}, []string{"set", "delete"}, 1e-4, growing, 0},
+			"On 3 nodes with 1 thread, s7 is fastest: 1.14× s6 and at least 1.33× the other 6. s7 leads in every setup. " +
+				"With 1 thread, 3 nodes give 1.00× the throughput of one, on 2 shared cores. All" + same},
 		"tied at one setting": {sweep{2, 6, []int{1, 3}, set, 1e-4, func(store, nodes int) float64 { return 1 + float64(store*(nodes-1))/5 }, 0},
-			"With 3 nodes and 1 thread, s1 is 1.40× as fast as s0. With 1 node, s1 and s0 are within 5 % of each other in throughput. Both" + same},
+			"On 3 nodes with 1 thread, s1 is 1.40× as fast as s0 (CI). s1 leads in 1 of 2 setups. " +
+				"With 1 thread, 3 nodes give 1.00× (s0) to 1.40× (s1) the throughput of one, on 2 shared cores. Both" + same},
 		"one repeat": {sweep{2, 1, one, set, 0, growing, 0},
 			"On 1 node with 1 thread, too few runs (1 each) to decide; as measured, s1 is 2.0× as fast as s0. Both" + same},
-		"weaker guarantees": {sweep{3, 6, one, set, 1e-4, growing, 1}, "On 1 node with 1 thread, s1 is 2.00× as fast as s0. As measured, s2 is 1.50× as fast as s1 (CI), but s2 is ranked separately because " +
+		"weaker guarantees": {sweep{3, 6, one, set, 1e-4, growing, 1}, "On 1 node with 1 thread, s1 is 2.00× as fast as s0 (CI). As measured, s2 is 1.50× as fast as s1 (CI), but s2 is ranked separately because " +
 			"the guarantees differ (s2: writes acknowledged in memory of a majority; s0 and s1: writes acknowledged after fsync on a majority)."},
 		"only nodes vary": {sweep{1, 6, []int{1, 3}, set, 1e-4, func(_, nodes int) float64 { return 3 / float64(nodes) }, 0},
 			"With 1 thread, s0 with 1 node is 3.00× as fast as s0 with 3 nodes. Both" + same},
 		"one series": {sweep{1, 6, one, set, 0, growing, 0},
-			"s0, 1 node, 1 thread: the throughput per thread is 1,000/s for set (median of 6 runs). Guarantees: writes acknowledged after fsync on a majority."},
+			"s0, 1 node, 1 thread: the total throughput is 1,000/s (median of 6 runs). Guarantees: writes acknowledged after fsync on a majority."},
 	} {
 		got := comparisontest.Workload(t, c.records(rand.New(rand.NewPCG(1, 2)))).Summarize().Text()
 		if got = interval.ReplaceAllString(got, " (CI)"); got != c.want {
@@ -102,15 +105,17 @@ func TestSummaryAgreesWithTables(t *testing.T) {
 		if quick := c.Workloads[0].Summarize(); quick.Text() != summary.Text() {
 			t.Fatalf("the terminal and the report disagree:\n%s\n%s", quick.Text(), summary.Text())
 		}
-		if _, err := json.Marshal(summary); err != nil || len(text) > 450 ||
+		if _, err := json.Marshal(summary); err != nil || len(text) > 600 ||
 			slices.ContainsFunc(append(summary.Sentences, summary.Headline), func(s string) bool { return strings.Count(s, "×") > 2 }) {
 			t.Fatalf("%v: %s", err, text)
 		}
 		if same := s.inMemory == 0 || s.inMemory >= s.stores; strings.Contains(summary.Guarantees, "the same") != same || summary.LikeForLike() != same {
 			t.Fatalf("%d of %d stores are in memory, but: %s", s.inMemory, s.stores, summary.Guarantees)
 		}
-		leaders, factors, undecided := checkRankings(t, all[0], summary)
-		if strings.Contains(text, " to decide") != undecided || undecided != (summary.RepeatsNeeded > 0) {
+		checkRankings(t, all[0], summary)
+		leaders, factors, undecided := readMainSetup(summary)
+		open := strings.Contains(text, " to decide") || strings.Contains(text, "no clear leader")
+		if open != undecided || undecided != (summary.RepeatsNeeded > 0) {
 			t.Fatalf("undecided: %t, but %d repeats are needed and the text is %s", undecided, summary.RepeatsNeeded, text)
 		}
 		for _, m := range claim.FindAllStringSubmatch(text, -1) {
@@ -122,23 +127,18 @@ func TestSummaryAgreesWithTables(t *testing.T) {
 	}
 }
 
-// checkRankings compares the rankings with the table of differences. It returns the sides
-// that win a case, all ratios, and whether the winner of some case is undecided.
-func checkRankings(t *testing.T, d *comparison.Differences, s *comparison.Summary) (leaders, factors []string, undecided bool) {
+// checkRankings checks the rankings of the single operations against the table of differences.
+func checkRankings(t *testing.T, d *comparison.Differences, s *comparison.Summary) {
 	t.Helper()
 	sideOf := func(name string) int {
 		return slices.IndexFunc(d.Sides, func(s *comparison.Side) bool { return s.Name == name })
 	}
 	for i, r := range s.Ranking {
-		row, wins := d.Tables[0].Rows[i], true
+		row := d.Tables[0].Rows[i]
 		for _, e := range r.Entries[1:] {
 			side, versus := sideOf(e.Side), sideOf(e.Versus)
 			if e.Estimate.Value != row.Cells[side].Estimate.Value || e.Rank == 1 && e.Group == 0 && e.Ratio.Behind() {
 				t.Fatalf("%s: %+v contradicts %+v or its ratio", r.Case, e, row.Cells[side])
-			}
-			factors = append(factors, e.Ratio.Factor())
-			if e.Group == 0 || r.Entries[0].Rank == 0 {
-				wins, undecided = wins && e.Ratio.Behind(), undecided || e.Ratio.Outcome == comparison.Inconclusive
 			}
 			if side != 0 && versus != 0 {
 				continue
@@ -150,6 +150,24 @@ func checkRankings(t *testing.T, d *comparison.Differences, s *comparison.Summar
 			}
 			if cell.Outcome != e.Ratio.Outcome || math.Abs(e.Ratio.Value/want-1) > 1e-9 || cell.Unequal != (e.Group > 0 && e.Rank <= 1 && e.Versus == r.Entries[0].Side) {
 				t.Fatalf("%s: %+v with %+v contradicts %+v", r.Case, e, e.Ratio, cell)
+			}
+		}
+	}
+}
+
+// readMainSetup returns the clear leaders and the factors of the main setup, and whether one of its
+// rankings is undecided.
+func readMainSetup(s *comparison.Summary) (leaders, factors []string, undecided bool) {
+	for _, r := range s.Setups {
+		if !r.Main {
+			continue
+		}
+		wins := true
+		for _, e := range r.Entries[1:] {
+			factors = append(factors, e.Ratio.Factor())
+			if e.Group == 0 || r.Entries[0].Rank == 0 {
+				wins = wins && e.Ratio.Behind()
+				undecided = undecided || e.Ratio.Outcome == comparison.Inconclusive
 			}
 		}
 		if wins {
@@ -190,7 +208,7 @@ func TestMixedPhaseHasOneRatio(t *testing.T) {
 	for i := range records {
 		records[i].Phase = "mix"
 	}
-	const want = "On 3 nodes with 1 thread, s1 is 2.00× as fast as s0."
+	const want = "On 3 nodes with 1 thread, s1 is 2.00× as fast as s0 ("
 	if got := comparisontest.Workload(t, records).Summarize().Text(); !strings.HasPrefix(got, want) {
 		t.Errorf("got %s, want %s", got, want)
 	}

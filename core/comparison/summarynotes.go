@@ -16,9 +16,9 @@ func (s *Summary) addNotes(l *Workload) {
 		if stores {
 			subject = "stores"
 		}
-		s.Notes = append(s.Notes, "The "+subject+" were measured in short alternating slices, so that noise affects them alike.")
+		s.Notes = append(s.Notes, "The "+subject+" were measured in short alternating slices, so that the machine's drift affects them alike.")
 	}
-	if !s.Matrix.HasFindings() && slices.ContainsFunc(s.Ranking, Ranking.departsFromMedians) {
+	if slices.ContainsFunc(s.Ranking, Ranking.departsFromMedians) {
 		s.Notes = append(s.Notes, "Ratios compare the individual runs, so they differ from the ratios of the medians in the tables.")
 	}
 	// Unlike the other stores, it is no product that a reader could look up.

@@ -30,7 +30,7 @@ func TestPageShowsOneFactorForOneResult(t *testing.T) {
 		conclusion := conclusionOf(all[0].Summarize())
 		details := Verdict(all[0], primaryTable(all[0]))
 		if !strings.Contains(conclusion.Findings[0].Text, "2.40×") || (conclusion.Findings[0].Topic == "Stores") != (len(threads) > 1) ||
-			!strings.Contains(fmt.Sprint(conclusion.Ranking.Rows), "fast is 2.40× as fast") || !slices.Contains(details.Rows[0], "fast is 2.40× as fast") {
+			!strings.Contains(fmt.Sprint(conclusion.Ranking.Rows), " 2.40× ") || !slices.Contains(details.Rows[0], "fast is 2.40× as fast") {
 			t.Errorf("%s: %+v\n%+v", name, conclusion, details)
 		}
 		for baseline, gate := range map[string]*comparison.Gate{"fast": nil, "slow": nil, "": {}} {
@@ -44,7 +44,8 @@ func TestPageShowsOneFactorForOneResult(t *testing.T) {
 			if err := PrintDifferences(&out, all, c); err != nil {
 				t.Fatal(err)
 			}
-			if text := out.String(); strings.Contains(text, "fast is 2.40× as fast  ") != (gate == nil) || strings.Contains(text, "-58.3 %") != (gate != nil) {
+			_, text, _ := strings.Cut(out.String(), "\nthroughput:")
+			if strings.Contains(text, "fast is 2.40× as fast  ") != (gate == nil) || strings.Contains(text, "-58.3 %") != (gate != nil) {
 				t.Errorf("%s, against %q:\n%s", name, baseline, text)
 			}
 		}

@@ -84,6 +84,9 @@ type footnotes struct {
 	warnings []footnote
 	facts    []string
 	hidden   int
+	unshown  int  // the hidden notes that are warnings
+	brief    bool // the limits and further experiments are left to the full output
+	minimal  bool // so are the findings other than the headline
 	several  bool // there are several workloads
 }
 
@@ -102,6 +105,7 @@ func newFootnotes(c *comparison.Comparison, caveats []comparison.Caveat, facts [
 	for _, n := range merged(caveats) {
 		if len(f.warnings) == room {
 			f.hidden++
+			f.unshown++
 			continue
 		}
 		one := footnote{note: n, bySeries: map[string]comparison.Caveat{}}
@@ -157,15 +161,53 @@ func (f *footnotes) marked(cells []string, l *comparison.Workload, part comparis
 	if f == nil || cells[0] == "" || cells[0] == "–" {
 		return cells
 	}
-	marks := ""
-	for _, w := range f.warnings {
-		if w.mark != "" && slices.ContainsFunc(series, func(name string) bool { return w.affects(l, name, part) }) {
-			marks += w.mark
-		}
-	}
+	marks := f.marksOf(l, []comparison.Part{part}, series...)
 	last := len(cells) - 1
 	cells[last] = strings.TrimSpace(cells[last] + " " + marks)
 	return cells
+}
+
+// marksOf returns the marks of the notes that affect any of the parts in any of the series. The
+// receiver may be nil.
+func (f *footnotes) marksOf(l *comparison.Workload, parts []comparison.Part, series ...string) (marks string) {
+	if f == nil {
+		return ""
+	}
+	for _, w := range f.warnings {
+		affected := func(name string) bool {
+			return slices.ContainsFunc(parts, func(part comparison.Part) bool { return w.affects(l, name, part) })
+		}
+		if w.mark != "" && slices.ContainsFunc(series, affected) {
+			marks += w.mark
+		}
+	}
+	return marks
+}
+
+// shorten leaves the least important note to the full output, and reports whether there was one. It
+// keeps the most severe warning, and all that invalidate a result.
+func (f *footnotes) shorten() bool {
+	last := len(f.warnings) - 1
+	below := func(severity record.Severity) bool {
+		return last > 0 && warning.Weight(f.warnings[last].caveats[0].Severity) < warning.Weight(severity)
+	}
+	switch {
+	case len(f.facts) > 0:
+		f.facts = f.facts[:len(f.facts)-1]
+	case below(record.SeverityCaution), f.brief && below(record.SeverityInvalid):
+		f.warnings = f.warnings[:last]
+		f.unshown++
+	case !f.brief:
+		f.brief = true
+		return true
+	case !f.minimal:
+		f.minimal = true
+		return true
+	default:
+		return false
+	}
+	f.hidden++
+	return true
 }
 
 // list returns the notes. The last item tells the reader to use the option `more` to see
@@ -180,9 +222,12 @@ func (f *footnotes) list(more string) document.List {
 	for _, fact := range f.facts {
 		facts = append(facts, shortened(fact))
 	}
-	last := fmt.Sprintf("add %s to see the notes in full", more)
-	if f.hidden > 0 {
-		last = fmt.Sprintf("%s: add %s to see all in full", format.Count(f.hidden, "more note"), more)
+	last := fmt.Sprintf("add %s to see all tables and notes", more)
+	switch {
+	case f.unshown > 0:
+		last = format.Count(f.unshown, "more warning") + ": " + last
+	case f.hidden > 0:
+		last = format.Count(f.hidden, "more note") + ": " + last
 	}
 	return slices.Concat(document.Warnings(warnings...), document.Facts(facts...), document.Facts(last))
 }

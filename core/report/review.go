@@ -130,8 +130,9 @@ func (r Review) results(page *Page, l *comparison.Workload, evidence map[evidenc
 	}
 	page.Sections[len(page.Sections)-1].Figure = take(func(f Figure) bool { return f.Missing == "" })
 	for i, t := range tablesOf(l) {
-		s := Section{Title: t.title, Under: i > 0 || len(r.Workloads) > 1, Tables: []Named{{Table: t.table(l, nil)}},
-			Text: []string{sentence(t.lead) + " (median and " + l.Interval + ")."}}
+		table := t.table(l, nil)
+		s := Section{Title: t.title, Under: i > 0 || len(r.Workloads) > 1, Tables: []Named{{Table: table}},
+			Text: []string{sentence(t.lead) + table.describeMedians(l) + "."}}
 		if i == 0 && l.Question != "" {
 			s.Text = slices.Insert(s.Text, 0, fmt.Sprintf("%s: %s.", l.Ref(), strings.TrimSuffix(l.Question, ".")))
 		}
@@ -143,8 +144,9 @@ func (r Review) results(page *Page, l *comparison.Workload, evidence map[evidenc
 	ofUsage := func(f Figure) bool { return f.Kind == "cost" }
 	page.addFigures(figures, func(f Figure) bool { return !ofLatency(f) && !ofUsage(f) })
 	several := len(r.Workloads) > 1 // each workload is then a section, and these are its subsections
-	evidence[evidenceOf{l, metric.Latency}] = page.addMetrics(Section{Title: "Latency", Under: several}, figures, ofLatency, latencies(l),
-		"Latency of successful operations: the median of the per-run percentiles, with its "+l.Interval+". A percentile is omitted if any run has too few samples for it.")
+	percentiles := latencies(l)
+	evidence[evidenceOf{l, metric.Latency}] = page.addMetrics(Section{Title: "Latency", Under: several}, figures, ofLatency, percentiles,
+		"The percentiles of the latency of each run's successful operations"+percentiles.describeMedians(l)+". A percentile is omitted if any run has too few samples for it.")
 	evidence[evidenceOf{l, metric.Resources}] = page.addMetrics(Section{Title: "Resource usage", Under: several}, figures, ofUsage, usageTable(l),
 		"Resource usage of the servers over the whole seconds of the phase: CPU time and bytes written to storage per completed operation, and the sum of each server's peak memory.")
 	if d := r.differences(l); d != nil && len(d.Tables) > 0 {
@@ -180,11 +182,16 @@ func (p *Page) addFigures(figures []Figure, wanted func(Figure) bool) {
 // It returns the section's address, or "" if there is nothing to show.
 func (p *Page) addMetrics(s Section, figures []Figure, wanted func(Figure) bool, t Table, legend string) string {
 	numbers := Section{Title: s.Title + " in numbers", Under: true, Text: []string{legend}, Tables: []Named{{Table: t}}}
+	if len(t.Rows) > mostRanked {
+		numbers.Collapsed = "Show " + format.Count(len(t.Rows), "row")
+	}
 	if !slices.ContainsFunc(figures, wanted) {
 		if len(t.Rows) == 0 {
 			return ""
 		}
-		s.Text, s.Tables = numbers.Text, numbers.Tables
+		s.Text = numbers.Text
+		s.Tables = numbers.Tables
+		s.Collapsed = numbers.Collapsed
 		return p.addLinked(s)
 	}
 	address := p.addLinked(s)

@@ -91,20 +91,20 @@ func TestReportStartsWithConclusion(t *testing.T) {
 		want    []string // in this order
 	}{
 		"decided": {measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}, side{"c", 1, driver.DurableFsync, one}),
-			[]string{"b is fastest: 1.99× ", "All have the same guarantees", "| set | 1 | b | ", "|  | 2 (tie) | ", "| b is 1.99× as fast | 1.9"}},
+			[]string{"b is fastest: 1.99× ", "All have the same guarantees", "| b | ", "| b is 1.99× as fast (1.9"}},
 		"invalid": {changed(measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}), busy),
-			[]string{"Invalid result", "as fast as a", "> **Do not rely on this result:** other processes used 1.74 of 2 cores (87 %) (in the worst run; 20 runs were affected). Stop the other processes", "| set | 1 | b | "}},
+			[]string{"Invalid result", "as fast as a", "> **Do not rely on this result:** other processes used 1.74 of 2 cores (87 %) (in the worst run; 20 runs were affected). Stop the other processes", "| b | "}},
 		"inconclusive": {measured(3, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}),
-			[]string{"too few runs (3 each) to decide; as measured, b is ", "6 repeats in total", "\nbenchctl run --store a,b --repeat 6\n", "| set | 1–2 | b | ", "as fast, inconclusive |"}},
+			[]string{"too few runs (3 each) to decide; as measured, b is ", "6 repeats in total", "\nbenchctl run --store a,b --repeat 6\n", "| b | ", "| too few runs |"}},
 		"a series is missing": {measured(10, side{"a", 1, driver.DurableFsync, []int{1, 3}}, side{"b", 2, driver.DurableFsync, one}),
-			[]string{"as fast as a", "no complete run for b on 3 nodes"}},
+			[]string{"as fast as a", "no result for b on 3 nodes"}},
 		"in-process": {changed(measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}), func(r *comparisontest.Record) {
 			if r.Store == "a" {
 				r.Connections = 1
 			}
-		}), []string{"as fast as a", "This is not like for like: ", "in-process", "round trip (", "not comparable"}},
+		}), []string{"as fast as a", "This is not like for like: ", "in-process", "round trip (", "not like for like"}},
 		"unequal guarantees": {measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableMemory, one}),
-			[]string{"b is 1.99× as fast as a", "This is not like for like: the guarantees differ", "| set | – | b | ", "b is 1.99× as fast, not comparable"}},
+			[]string{"b is 1.99× as fast as a", "This is not like for like: the guarantees differ", "not like for like", "| b | ", "b is 1.99× as fast"}},
 	} {
 		got := section(pageOf(t, c.records), "Summary")
 		rest := got
@@ -123,7 +123,7 @@ func TestSummaryOfSeveralWorkloadsLinksToEvidence(t *testing.T) {
 	second := changed(measured(6, sides...), func(r *comparisontest.Record) { r.Run, r.Workload = r.Run+10_000, "x" })
 	page := pageOf(t, append(measured(6, sides...), second...))
 	summary := section(page, "Summary")
-	if n := len(regexp.MustCompile(`(?m)^- \*\*\[[wx]@1\]\(#s\d+\)\*\*: b is `).FindAllString(summary, -1)); n != 2 || !strings.Contains(summary, "### Scorecard") || !strings.Contains(summary, "b leads in 2 of 2 workloads.\n") {
+	if n := len(regexp.MustCompile(`(?m)^- \*\*\[[wx]@1\]\(#s\d+\)\*\*: On .*, b is `).FindAllString(summary, -1)); n != 2 || !strings.Contains(summary, "### Scorecard") || !strings.Contains(summary, "b leads in 2 of 2 workloads.\n") {
 		t.Errorf("want a line for each workload and a scorecard:\n%s", summary)
 	}
 	for _, link := range regexp.MustCompile(`\]\(#(\w+)\)`).FindAllStringSubmatch(summary, -1) {
@@ -140,7 +140,7 @@ func TestInvalidWorkloadIsNamed(t *testing.T) {
 		r.Run, r.Workload, r.Warnings, r.WarningDetails = r.Run+10_000, "x", []string{w.Text}, []record.Warning{w}
 	})
 	summary := section(pageOf(t, append(measured(6, sides...), busy...)), "Summary")
-	if !regexp.MustCompile(`(?s)\[w@1\]\S+ b is .*\[x@1\]\S+ Invalid result.*Do not rely on x@1:\*\* other processes`).MatchString(summary) {
+	if !regexp.MustCompile(`(?s)\[w@1\]\S+ On 1 node .*\[x@1\]\S+ Invalid result.*Do not rely on x@1:\*\* other processes`).MatchString(summary) {
 		t.Errorf("want only x@1 to be called invalid:\n%s", summary)
 	}
 }

@@ -21,14 +21,8 @@ func statistics(d *comparison.Differences) Section {
 	s := Section{Title: "Statistical details", Under: true, Collapsed: "Differences, p-values and repeats needed",
 		Text: []string{fmt.Sprintf("Each %s against %s.", contrast(d), d.Sides[0].Name)}}
 	summary := summaryOf(d)
-	if summary.Matrix.HasFindings() && summary.Matrix.Stores != nil {
-		s.Tables = append(s.Tables, storesTable(summary))
-	}
-	s.Tables = slices.Concat(s.Tables, waitsTables(summary), limitsTable(summary))
-	if t := departuresTable(summary); len(t.Rows) > 0 {
-		s.Tables = append(s.Tables, t)
-	}
-	if summary.Matrix.HasFindings() || casesShown(summary) < len(summary.Ranking) {
+	s.Tables = slices.Concat(setupDetails(summary), waitsTables(summary), limitsTable(summary))
+	if !bySetup(summary) && casesShown(summary) < len(summary.Ranking) {
 		s.Tables = append(s.Tables, rankingTable(summary, summary.Ranking))
 	}
 	for _, t := range append([]comparison.Table{first}, slices.DeleteFunc(slices.Clone(d.Tables), func(t comparison.Table) bool { return t.Name == first.Name })...) {

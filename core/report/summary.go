@@ -35,7 +35,7 @@ type Conclusion struct {
 // Finding is the conclusion about one workload.
 type Finding struct {
 	Workload Link   // empty if the section is about one workload
-	Topic    string // the subject of a finding about a matrix, such as "Stores"
+	Topic    string // the subject of a finding about several setups, such as "Stores"
 	Text     string
 	Aside    string // qualifies the text
 }
@@ -123,8 +123,8 @@ func conclusionOf(s *comparison.Summary) *Conclusion {
 	}
 	c.Alerts = alerts(s.Invalid, main, false)
 	c.Notes, c.Ranking = strings.Join(s.Notes, " "), supportingTable(s)
-	if s.Matrix.HasFindings() {
-		c.addMatrix(s)
+	if claim, _ := finding.Of(s).Claim.(finding.Setups); len(claim.All) > 1 {
+		c.addTopics(s)
 	}
 	return c
 }
@@ -132,8 +132,8 @@ func conclusionOf(s *comparison.Summary) *Conclusion {
 // supportingTable returns the table below the findings, which has their confidence intervals and
 // the pairs that they do not name.
 func supportingTable(s *comparison.Summary) Named {
-	if m, is := finding.Of(s).Claim.(finding.Matrix); is {
-		return detailsTable(s, m)
+	if values := setupValuesOf(s, nil); values != nil {
+		return values.named()
 	}
 	cases := casesShown(s)
 	t := rankingTable(s, s.Ranking[:cases])
@@ -198,7 +198,7 @@ func (n note) remedy() string {
 
 // rankingTable returns the table of some of a summary's rankings.
 func rankingTable(s *comparison.Summary, rankings []comparison.Ranking) Named {
-	t := Named{Name: "Ranking by " + rankedBy(s) + ". " + rankingLegend(s), Folds: true}
+	t := Named{Name: "Ranking by " + rankedBy(s) + rankingLegend(s), Folds: true}
 	if len(rankings) == 0 {
 		return t
 	}
@@ -225,12 +225,12 @@ func rankingTable(s *comparison.Summary, rankings []comparison.Ranking) Named {
 			}
 		}
 	}
+	t.dropEmptyIntervals()
 	return t
 }
 
-// rankingLegend explains the columns of a ranking.
-func rankingLegend(s *comparison.Summary) string {
-	var levels []float64
+// confidenceLevels returns the level of each confidence interval in a summary's rankings.
+func confidenceLevels(s *comparison.Summary) (levels []float64) {
 	for _, r := range s.Ranking {
 		for _, e := range r.Entries {
 			if e.Ratio != nil && e.Ratio.Bounded() {
@@ -243,12 +243,13 @@ func rankingLegend(s *comparison.Summary) string {
 			}
 		}
 	}
-	text := "CI is the confidence interval"
-	if len(levels) > 0 {
-		text += " (" + format.Confidence(slices.Min(levels)) + " or higher)"
-	}
-	if s.Matrix.HasFindings() { // the summary's notes are about other ratios
-		text = "Ratios compare individual runs, not the medians. " + text
+	return levels
+}
+
+// rankingLegend continues the name of a ranking with sentences that explain its columns.
+func rankingLegend(s *comparison.Summary) (text string) {
+	if levels := confidenceLevels(s); len(levels) > 0 {
+		text = ". CI is the confidence interval (" + format.Confidence(slices.Min(levels)) + " or higher)"
 	}
 	if len(s.Ranking) > 0 && s.Ranking[0].Op == sample.OpWatch.String() {
 		text += ". " + sentence(watchDelay)

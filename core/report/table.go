@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/internal/document"
 )
 
@@ -30,8 +31,26 @@ func (t Table) WriteMarkdown(w io.Writer) error {
 	return document.Document{t.block()}.Write(w, document.Markdown)
 }
 
-func (t Table) block() document.Block {
-	return document.Alternative{Text: t.withIntervalsJoined(true), Markdown: t.withIntervalsJoined(false)}
+func (t Table) block() document.Block { return t.keyedBlock(1) }
+
+// keyedBlock is like block, for a table whose rows are identified by its first columns.
+func (t Table) keyedBlock(keys int) document.Block {
+	text := t.withIntervalsJoined(true)
+	text.Keys = keys
+	return document.Alternative{Text: text, Markdown: t.withIntervalsJoined(false)}
+}
+
+// describeMedians says in parentheses, after a space, what the table's values are. It mentions an
+// interval only if the table has one.
+func (t Table) describeMedians(l *comparison.Workload) string {
+	hasInterval := func(cell string) bool { return strings.Contains(cell, "± ") || strings.Contains(cell, "[") }
+	switch {
+	case slices.ContainsFunc(t.Rows, func(row []string) bool { return slices.ContainsFunc(row[min(len(row), len(l.Keys)):], hasInterval) }):
+		return " (median and " + l.Interval + ")"
+	case l.Compared > len(l.Series):
+		return " (median)"
+	}
+	return ""
 }
 
 // isInterval reports whether a column holds the confidence intervals of the values in the

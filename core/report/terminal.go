@@ -1,21 +1,18 @@
 package report
 
 import (
-	"fmt"
 	"io"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/internal/document"
-	"github.com/benchctl/benchctl/core/internal/finding"
-	"github.com/benchctl/benchctl/internal/escape"
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // Terminal prints results as text: the conclusion, the tables, and then the notes.
 type Terminal struct {
-	// More names the option that shows all notes. If it is set, only the most severe notes
-	// are printed, and the cells that they affect are marked.
+	// More names the option that shows all tables and notes. If it is set, only the main tables and
+	// the most severe notes are printed, and the cells that the notes affect are marked.
 	More string
 }
 
@@ -30,7 +27,23 @@ func (t Terminal) Print(w io.Writer, c *comparison.Comparison) error {
 		summaries[i] = l.Summarize()
 		caveats = append(caveats, sideCaveats(l, summaries[i])...)
 	}
-	return writeText(w, verdictWithNotes(c.Verdict), t.workloads(c, summaries, t.footnotes(c, caveats, 0, mostNotes)))
+	notes := t.footnotes(c, caveats, 0, mostNotes)
+	if notes != nil && len(summaries) == 1 && bySetup(summaries[0]) {
+		notes = t.fitNotes(c, summaries, notes)
+	}
+	return writeText(w, verdictWithNotes(c.Verdict), t.workloads(c, summaries, notes))
+}
+
+// fitNotes returns as many of the notes as let the result fit on one screen. If the table is too
+// long for that anyway, it returns all of them.
+func (t Terminal) fitNotes(c *comparison.Comparison, summaries []*comparison.Summary, notes *footnotes) *footnotes {
+	fewer := *notes
+	for document.Lines(t.workloads(c, summaries, &fewer), screenColumns) > screenLines {
+		if !fewer.shorten() {
+			return notes
+		}
+	}
+	return &fewer
 }
 
 // PrintDecided prints the results of an experiment that ran until it was decided, followed by
@@ -59,11 +72,9 @@ func (t Terminal) workloads(c *comparison.Comparison, summaries []*comparison.Su
 		if several {
 			doc.Add(document.Heading(2, l.Ref()))
 		}
-		doc.Add(compactConclusion(summaries[i], supportingBlock(summaries[i]), said), document.Paragraph(pipeliningNote(l)))
+		doc.Add(compactConclusion(summaries[i], supportingBlock(summaries[i], notes), notes, said), document.Paragraph(pipeliningNote(l)))
 		said = append(said, summaries[i].Basis)
-		for _, table := range tablesOf(l) {
-			doc.Add(document.Paragraph(table.lead+" (median and "+l.Interval+")"), table.table(l, notes).block())
-		}
+		doc.Add(resultsBlock(l, summaries[i], notes))
 		if notes == nil {
 			doc.Add(tablesDocument(limitsTable(summaries[i])))
 		}
@@ -82,9 +93,9 @@ func (t Terminal) workloads(c *comparison.Comparison, summaries []*comparison.Su
 		doc.Add(Scorecard{Scorecard: card}.document())
 	}
 	if notes != nil {
-		return append(doc, notes.list(t.More))
+		return append(doc, document.Compact{notes.list(t.More), nextSteps(summaries, notes)})
 	}
-	return append(doc, document.Notes(slices.Concat(c.Guarantees, c.Verified, c.Machines), warnings))
+	return append(doc, document.Notes(slices.Concat(c.Guarantees, c.Verified, c.Machines), warnings), nextSteps(summaries, nil))
 }
 
 // exclusions explains why a comparison has no workloads.
@@ -99,34 +110,6 @@ func exclusions(c *comparison.Comparison) document.List {
 		}
 	}
 	return document.Warnings(append(lost, c.RunWarnings...)...)
-}
-
-// compactConclusion returns a summary with one finding per line, followed by a table and the
-// background. It omits the notes and the basis if they are in `said`.
-func compactConclusion(s *comparison.Summary, table document.Block, said []string) document.Block {
-	unsaid := func(texts ...string) document.Sentences {
-		return slices.DeleteFunc(slices.Clone(texts), func(text string) bool { return text == "" || slices.Contains(said, text) })
-	}
-	var invalid document.Sentences
-	if len(s.Invalid) > 0 {
-		worst := merged(s.Invalid)[0]
-		invalid = document.Sentences{fmt.Sprintf("Invalid result: %s.%s", shortened(worst.text(false)), worst.remedy()), "For reference only:"}
-	}
-	findings := document.Compact{invalid, topicsOf(s), unsaid(s.Basis), unsaid(s.OtherFindings()...), document.Paragraph(s.Advice()), document.Command(escape.ShellLine(s.Command))}
-	return document.Document{findings, table, tablesDocument(waitsTables(s)), document.Compact{unsaid(s.Notes...), suggestionsDocument(s.Suggestions)}}
-}
-
-// supportingBlock returns the table below a summary's findings, or nil.
-func supportingBlock(s *comparison.Summary) document.Block {
-	t := supportingTable(s)
-	hasInterval := slices.ContainsFunc(s.Ranking, func(r comparison.Ranking) bool {
-		return slices.ContainsFunc(r.Entries, func(e comparison.Entry) bool { return e.Ratio != nil && e.Ratio.Bounded() })
-	})
-	// Without intervals, a ranking of two sides would only repeat the findings.
-	if len(t.Rows) == 0 || !hasInterval && !s.Matrix.HasFindings() && len(finding.Of(s).Sides) == 2 {
-		return nil
-	}
-	return document.Document{document.Paragraph(t.Name), t.block()}
 }
 
 // sideCaveats returns the warnings about a summary's sides, except for run warnings and
@@ -177,24 +160,26 @@ func (t Terminal) differences(all []*comparison.Differences, c *comparison.Compa
 	caveats = append(computedCaveats(all), caveats...)
 	notes := t.footnotes(c, caveats, len(methodNotes(all)), mostNotes)
 	var said []string
+	var summaries []*comparison.Summary
 	for _, d := range all {
 		summary := summaryOf(d)
+		summaries = append(summaries, summary)
 		var table document.Block
-		if len(d.Sides) > 2 || summary.Matrix.HasFindings() { // otherwise the tables below have the same ratios
-			table = supportingBlock(summary)
+		if len(d.Sides) > 2 || bySetup(summary) { // otherwise the tables below have the same ratios
+			table = supportingBlock(summary, notes)
 		}
 		doc.Add(document.Heading(2, heading(d)), document.Alternative{
-			Text: compactConclusion(summary, table, said), Markdown: document.Document{conclusionOf(summary).document(), table, tablesDocument(waitsTables(summary))}})
+			Text: compactConclusion(summary, table, notes, said), Markdown: document.Document{conclusionOf(summary).document(), table, tablesDocument(waitsTables(summary))}})
 		said = append(append(said, summary.Notes...), summary.Basis)
 		doc.Add(document.Paragraph(pipeliningNote(d.Workload)), explanations(d))
 		for _, table := range d.Tables {
-			doc.Add(document.Caption{Title: table.Name, Rest: ": " + table.Help}, differenceTable(d, table, notes, isGate(c)).block())
+			doc.Add(document.Caption{Title: table.Name, Rest: ": " + table.Help}, differenceTable(d, table, notes, isGate(c)).keyedBlock(len(d.Keys)+1))
 		}
 	}
 	if notes != nil {
-		return append(doc, notes.list(t.More))
+		return append(doc, document.Compact{notes.list(t.More), nextSteps(summaries, notes)})
 	}
-	return append(doc, document.Notes(allNotes(all, c)))
+	return append(doc, document.Notes(allNotes(all, c)), document.Alternative{Text: nextSteps(summaries, nil)})
 }
 
 // hasIntervals reports whether all ratios in a workload's conclusion have confidence intervals.

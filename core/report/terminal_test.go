@@ -36,14 +36,14 @@ func TestTerminalShowsTheMostSevereNotes(t *testing.T) {
 	}
 	for _, text := range []string{report.String(), compare.String()} {
 		notes := regexp.MustCompile(`(?m)^[!·] .*`).FindAllString(text, -1)
-		if len(notes) != mostNotes || !strings.HasPrefix(notes[0], "! ¹ other processes used") || len(notes[1]) > 180 || strings.Contains(notes[1], "…") || !strings.Contains(notes[4], "more notes: add MORE") {
+		if len(notes) != mostNotes || !strings.HasPrefix(notes[0], "! ¹ other processes used") || len(notes[1]) > 180 || strings.Contains(notes[1], "…") || !strings.Contains(notes[4], "more warnings: add MORE") {
 			t.Errorf("notes:\n%s", text)
 		}
 		if !strings.Contains(text, "machine.\nFor reference only:\n"+c.Workloads[0].Summarize().Sentences[0]+"\n") || !strings.Contains(text, "Invalid result: other processes") {
 			t.Errorf("conclusion:\n%s", text)
 		}
 	}
-	if marked := regexp.MustCompile(`(?m)^(\w) .* % ¹`).FindAllStringSubmatch(report.String(), -1); len(marked) != 1 || marked[0][1] != "b" {
+	if marked := regexp.MustCompile(`(?m)^(\w) .*¹`).FindAllStringSubmatch(report.String(), -1); len(marked) != 1 || marked[0][1] != "b" {
 		t.Errorf("only b must be marked:\n%s", &report)
 	}
 	if n := strings.Count(full.String(), "remark "); n != 6 {
@@ -73,6 +73,28 @@ func TestConclusionLeadsWithOutageOrRate(t *testing.T) {
 		records := changed(measured(6, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}), change)
 		if err := Print(&b, comparisontest.Compare(t, records)); err != nil || !strings.HasPrefix(b.String(), want) {
 			t.Errorf("%v:\n%s\nwant\n%s", err, &b, want)
+		}
+	}
+}
+
+func TestAMixedLoadHasOneThroughputAndALatencyForEachOperation(t *testing.T) {
+	var records []comparisontest.Record
+	for run := range 16 {
+		r := comparisontest.Record{Run: int64(run + 1), Experiment: 1, Repeat: run / 4, Store: "ab"[run%2:][:1], Nodes: 1 + run&2, Threads: 4, Phase: "mix", Ops: 10_000}
+		for i, op := range []string{"get", "set"} {
+			r.Op = op
+			r.Throughput = []float64{900, 100}[i] * float64(1+run%2)
+			r.P99 = time.Duration(1+i) * time.Millisecond
+			records = append(records, r)
+		}
+	}
+	for want, records := range map[string][]comparisontest.Record{
+		`3 +all +1,000 +2,000 +b 2.00×.*\n +3 +set +2.00 ms +2.00 ms\n +3 +get +1.00 ms +1.00 ms\n`: records,
+		`a +1 +4 +1,000 +set .*2.00 ms +1\n +get .*1.00 ms\n`:                                       records[:2],
+	} {
+		_, screen := printScreen(t, records, 80)
+		if !regexp.MustCompile(want).MatchString(screen) {
+			t.Errorf("no match for %s in:\n%s", want, screen)
 		}
 	}
 }

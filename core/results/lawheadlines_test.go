@@ -11,6 +11,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/internal/lawtest"
 )
@@ -34,31 +35,41 @@ type tableRatio struct {
 	significant           bool
 }
 
-// tableOf returns the ratios of a summary, and the text of the table that a report shows for them.
+// tableOf returns the ratios of a summary, and the text of the tables that a report shows for them.
 func tableOf(c *comparison.Comparison) (ratios []tableRatio, text string) {
 	s := c.Workloads[0].Summary
 	add := func(ahead, behind string, r comparison.Ratio) {
 		ratios = append(ratios, tableRatio{ahead, behind, r.Factor(), r.Value, r.Behind()})
 	}
-	if s.Matrix.HasFindings() {
-		for _, f := range s.Matrix.Findings {
-			for _, r := range slices.Concat(f.Ratios, f.Departures) {
-				add(r.Ahead, r.Behind, r.Ratio)
-			}
-		}
-	} else {
-		for _, r := range s.Ranking {
-			for _, e := range r.Entries {
-				if e.Ratio != nil {
-					add(e.Versus, e.Side, *e.Ratio)
-				}
-				for _, other := range slices.DeleteFunc(slices.Clone(r.Pairs), func(p comparison.Rivalry) bool { return p.Side != e.Side }) {
-					add(other.Versus, e.Side, other.Ratio)
-				}
+	rankings := s.Ranking
+	if claim, bySetup := finding.Of(s).Claim.(finding.Setups); bySetup {
+		rankings = slices.DeleteFunc(slices.Clone(s.Setups), func(r comparison.Ranking) bool { return !r.Main })
+		for _, scaling := range claim.Scalings {
+			for _, p := range scaling.Pairs {
+				name := scaling.Dimension.Name
+				inverse := p.Ratio.Inverse()
+				ratios = append(ratios, tableRatio{name(p.Ahead), name(p.Behind), p.Ratio.Factor(), p.Ratio.Value, p.Ratio.Behind()})
+				ratios = append(ratios, tableRatio{name(p.Behind), name(p.Ahead), inverse.Factor(), inverse.Value, false})
 			}
 		}
 	}
-	return ratios, fmt.Sprint(report.SummarySection(c).Conclusion.Ranking.Rows)
+	for _, r := range rankings {
+		for _, e := range r.Entries {
+			if e.Ratio != nil {
+				add(e.Versus, e.Side, *e.Ratio)
+			}
+		}
+		for _, p := range r.Pairs {
+			add(p.Versus, p.Side, p.Ratio)
+		}
+	}
+	var out strings.Builder
+	_ = report.Print(&out, c) // a Builder never fails
+	text = out.String()
+	for _, sentence := range s.Sentences {
+		text = strings.ReplaceAll(text, sentence, "")
+	}
+	return ratios, text
 }
 
 // checkClaims returns the number of ratios that a finding claims, and an error if the table
@@ -90,12 +101,13 @@ func checkClaims(text string, ratios []tableRatio, table string) (claims int, er
 			expect(m[1], m[3], !measured, shown(m[2]))
 		}
 	}
+	// The finding on threads gives the range of the measured ratios, significant or not.
 	for _, m := range statedGain.FindAllStringSubmatch(text, -1) {
-		expect("2 threads", "1 thread", !measured, shown(m[1]))
+		expect("2 threads", "1 thread", false, shown(m[1]))
 	}
 	for _, m := range statedFraction.FindAllStringSubmatch(text, -1) {
 		percent, _ := strconv.ParseFloat(m[1], 64) // a malformed number is 0, which no ratio supports
-		expect("1 thread", "2 threads", !measured, func(r tableRatio) bool { return percent-0.51 < 100/r.value && 100/r.value < percent+0.51 })
+		expect("1 thread", "2 threads", false, func(r tableRatio) bool { return percent-0.51 < 100/r.value && 100/r.value < percent+0.51 })
 	}
 	return claims, err
 }

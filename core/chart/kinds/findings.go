@@ -27,7 +27,6 @@ func addFindings(f *chart.Figure, l *comparison.Workload) {
 		return
 	}
 	noteOmissions(f, m)
-	f.Subtitle += ". The findings average over all setups"
 	noteRaftembed(f, l)
 	if m.Stores == nil { // the title has all findings
 		return

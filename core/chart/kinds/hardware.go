@@ -2,12 +2,10 @@ package kinds
 
 import (
 	"errors"
-	"math"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/hardware"
 	"github.com/benchctl/benchctl/core/selection"
@@ -20,7 +18,7 @@ func hardwareOf(l *comparison.Workload) *finding.Hardware {
 	if !slices.Contains(l.Keys, selection.Disk) && !slices.Contains(l.Keys, selection.Fsync) && !slices.Contains(l.Keys, selection.Distance) {
 		return nil
 	}
-	m, _ := finding.Of(l.Summarize()).Claim.(finding.Matrix)
+	m, _ := finding.Of(l.Summarize()).Claim.(finding.Setups)
 	return m.Hardware
 }
 
@@ -39,15 +37,18 @@ func overHardware(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	}
 	primary := workload.Figure(l.Primary().Name)
 	f := figure(topic(l, primary), matrixSubtitle(l, []workload.Figure{primary}), l)
-	first := h.Conditions[0].Effects[0]
-	if len(first.Over) > 1 {
-		f.Subtitle += ", averaged over the node and thread counts"
-	}
-	values := make(chart.Estimates, len(first.Values))
-	for i, store := range first.Values {
+	claim, _ := finding.Of(l.Summarize()).Claim.(finding.Setups)
+	f.Subtitle += ", " + h.Where
+	values := make(chart.Estimates, len(claim.Stores))
+	for i, store := range slices.Sorted(slices.Values(claim.Stores)) {
 		f.Series = append(f.Series, chart.Series{Words: []string{store}, Store: store})
-		for _, c := range h.Conditions {
-			values[i] = append(values[i], withoutWideInterval(c.Results[store]))
+		values[i] = make([]stats.Estimate, len(h.Conditions))
+		for at, c := range h.Conditions {
+			for _, s := range l.Series {
+				if s.Store == store && slices.Contains(c.Setup.Series, s.Name) {
+					values[i][at] = l.OverOperations(s, primary)
+				}
+			}
 		}
 	}
 	panel := chart.Panel{YLabel: label(l, primary), Y: scaleOf(definitionOf(l, primary).Unit), Marks: []chart.Mark{chart.Lines{Estimates: values, Bands: true}}}
@@ -73,18 +74,11 @@ func overHardware(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	stateHeadline(&f, l, primary)
 	if m := matrixFindings(l); m != nil {
 		last := h.Conditions[len(h.Conditions)-1]
-		f.Findings = []string{last.Title(finding.Of(l.Summarize()), last.Effects[0]) + "."}
+		f.Findings = []string{last.Setup.Title(finding.Of(l.Summarize())) + "."}
 		noteOmissions(&f, m)
 	}
 	noteRaftembed(&f, l)
 	return f, nil
-}
-
-func withoutWideInterval(e stats.Estimate) stats.Estimate {
-	if format.TooWide(e.Low/e.Value, e.High/e.Value) {
-		e.Low, e.High = math.Inf(-1), math.Inf(1)
-	}
-	return e
 }
 
 // underLowest returns the series with the lowest emulated latencies, and words that say so. These are

@@ -31,8 +31,11 @@ type Document []Block
 // Add appends blocks.
 func (d *Document) Add(blocks ...Block) { *d = append(*d, blocks...) }
 
-// Write writes the document in a format.
+// Write writes the document in a format. It fits text to a [Screen].
 func (d Document) Write(w io.Writer, f Format) error {
+	if f == Text {
+		d = fitEach(d, WidthOf(w))
+	}
 	_, err := io.WriteString(w, d.render(f))
 	return err
 }

@@ -18,12 +18,41 @@ import (
 type Table struct {
 	Columns []Column
 	Rows    [][]string
+	Keys    int            // the number of leading columns that identify a row, if it is more than 1
+	Titles  map[int]string // lines that a terminal shows above some rows
+
+	screen int // the width to which the table was fitted, or 0
 }
 
 // Column is a column's name and alignment.
 type Column struct {
 	Name  string
 	Right bool // right-aligned, for numbers
+}
+
+// Spanned merges some adjacent columns of numbers, so that a terminal shows one name above their
+// headings.
+func (t Table) Spanned(from int, name string, headings []string) Table {
+	to := from + len(headings)
+	widths := make([]int, len(headings))
+	Widen(widths, headings)
+	for _, row := range t.Rows {
+		Widen(widths, row[from:to])
+	}
+	merge := func(cells []string) string {
+		padded := make([]string, len(cells))
+		for i, cell := range cells {
+			padded[i] = fmt.Sprintf("%*s", widths[i], cell)
+		}
+		return strings.Join(padded, strings.Repeat(" ", gap))
+	}
+	centering := strings.Repeat(" ", max(0, totalWidth(widths)-widthOf(name))/2)
+	t.Columns = slices.Replace(slices.Clone(t.Columns), from, to, Column{name + centering + "\n" + merge(headings), true})
+	t.Rows = slices.Clone(t.Rows)
+	for i, row := range t.Rows {
+		t.Rows[i] = slices.Replace(slices.Clone(row), from, to, merge(row[from:to]))
+	}
+	return t
 }
 
 // gap is the number of spaces between columns.
@@ -42,7 +71,8 @@ func (t Table) render(f Format) string {
 	}
 	out, widths := bufio.NewWriter(&b), t.Widths(nil)
 	t.WriteHeader(out, widths)
-	for _, row := range t.Rows {
+	for i, row := range t.Rows {
+		out.WriteString(line(plain(t.Titles[i])))
 		t.WriteRow(out, row, widths)
 	}
 	_ = out.Flush()
@@ -59,7 +89,7 @@ func (t Table) Widths(before []int) []int {
 	widths := make([]int, len(t.Columns))
 	copy(widths, before)
 	for i, c := range t.Columns {
-		widths[i] = max(widths[i], min(widthOf(c.Name), MaxColumnWidth))
+		widths[i] = max(widths[i], min(longestLine(c.Name), MaxColumnWidth))
 	}
 	for _, row := range t.Rows {
 		Widen(widths, row)
@@ -86,13 +116,19 @@ func (t Table) WriteHeader(out *bufio.Writer, widths []int) {
 		return
 	}
 	names := make([]string, len(t.Columns))
-	total := 0
+	breaks := 0
+	for _, c := range t.Columns {
+		breaks = max(breaks, strings.Count(c.Name, "\n"))
+	}
 	for i, c := range t.Columns {
-		names[i] = c.Name
-		total += widths[i] + gap
+		names[i] = strings.Repeat("\n", breaks-strings.Count(c.Name, "\n")) + c.Name
 	}
 	t.WriteRow(out, names, widths)
-	fmt.Fprintln(out, strings.Repeat("─", total))
+	rule := totalWidth(widths) + gap
+	if t.screen > 0 {
+		rule = min(rule, t.screen)
+	}
+	fmt.Fprintln(out, strings.Repeat("─", rule))
 }
 
 // WriteRow prints a row, whose cells may span several lines.

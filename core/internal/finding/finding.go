@@ -21,6 +21,7 @@ type Case struct {
 	Outsiders []Rival // the sides that have other guarantees or another transport
 	// Incomparable is set if no two sides are like for like. All other sides are then rivals.
 	Incomparable bool
+	Incomplete   bool // some side has no value
 }
 
 // Rival is a side that does not come first in a case.
@@ -75,6 +76,25 @@ func Group(cases []Case) []Finding {
 		return cmp.Or(len(b.Cases)-len(a.Cases), slices.Index(order, a.Outcome)-slices.Index(order, b.Outcome))
 	})
 	return all
+}
+
+// leadersFirst is like [Group], but puts the findings that name a leader first.
+func leadersFirst(cases []Case) []Finding {
+	var led, leaderless []Finding
+	for _, f := range Group(cases) {
+		if f.Outcome == Differs {
+			led = append(led, f)
+		} else {
+			leaderless = append(leaderless, f)
+		}
+	}
+	return append(led, leaderless...)
+}
+
+// Opposed reports whether different sides lead in different cases.
+func Opposed(cases []Case) bool {
+	findings := leadersFirst(cases)
+	return len(findings) > 1 && findings[1].Outcome == Differs
 }
 
 // standing is how one side compares with the leader in the cases of a finding.

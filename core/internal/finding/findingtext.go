@@ -29,7 +29,7 @@ func (w writer) stateFully(f Finding) string {
 		contenders := f.standings(notBehind)
 		trailing := w.tersely().stateTrailing(f, len(contenders) == 1)
 		w.terse = trailing != ""
-		return f.obstacle() + " to decide; as measured, " + w.stateLead(leader, contenders) + trailing
+		return w.obstacle(f) + "; as measured, " + w.stateLead(leader, contenders) + trailing
 	case f.Outcome == Inconclusive:
 		text := w.stateBriefly(f)
 		if ratios := pool(f.standings(notBehind)); len(ratios) > 0 && allKnown(ratios) {
@@ -58,6 +58,9 @@ func (w writer) stateBriefly(f Finding) string {
 		}
 		return fmt.Sprintf("%s %s %s", w.Sides[leader], w.words.Verb, w.compareWith("the runner-up", next...))
 	case Equivalent:
+		if w.Opposed {
+			return w.nameSides(f.contenders()) + " are tied"
+		}
 		if f.manyTied() { // each contender was compared only with the best side
 			return fmt.Sprintf("the leaders are tied, within %s %% of the best %s", format.Exact(100*w.Margin), w.words.Noun)
 		}
@@ -65,13 +68,13 @@ func (w writer) stateBriefly(f Finding) string {
 	case NotTested:
 		return w.nameSides(f.contenders()) + " keep up with the fixed request rate"
 	}
-	return f.obstacle() + " to decide between " + w.nameSides(f.contenders())
+	return w.obstacle(f) + " between " + w.nameSides(f.contenders())
 }
 
-// obstacle gives the reason why a finding is inconclusive.
-func (f Finding) obstacle() string {
+// obstacle says that a finding is inconclusive, and why.
+func (w writer) obstacle(f Finding) string {
 	if f.atCeiling() {
-		return "the search's ceiling is too low"
+		return "the search's ceiling is too low to decide"
 	}
 	var runs []int // of the sides whose ratio has no confidence interval
 	for _, r := range f.Cases {
@@ -82,13 +85,17 @@ func (f Finding) obstacle() string {
 		}
 	}
 	if len(runs) == 0 {
-		return "too much noise"
+		// A lead within the margin is inconclusive too if setups are compared, however precise it is.
+		if _, bySetup := w.Claim.(Setups); bySetup || w.Opposed {
+			return "there is no clear leader"
+		}
+		return "too much noise to decide"
 	}
 	noun := "runs"
 	if f.Cases[0].Clusters {
 		noun = "clusters"
 	}
-	return fmt.Sprintf("too few %s (%s each)", noun, CountRange(runs))
+	return fmt.Sprintf("too few %s (%s each) to decide", noun, CountRange(runs))
 }
 
 // stateTrailing returns a clause that names the sides that are behind in every case of the
@@ -112,7 +119,7 @@ func (w writer) stateTrailing(f Finding, withRatio bool) string {
 func (w writer) stateWin(f Finding) string {
 	leader, _ := f.leader()
 	rivals := f.standings(anyRatio)
-	setApart := slices.ContainsFunc(f.Cases, func(c Case) bool { return c.Incomparable || len(c.Outsiders) > 0 })
+	setApart := slices.ContainsFunc(f.Cases, func(c Case) bool { return c.Incomparable || c.Incomplete || len(c.Outsiders) > 0 })
 	if len(rivals) == 1 || setApart || !allKnown(pool(rivals)) {
 		return w.stateLead(leader, rivals)
 	}

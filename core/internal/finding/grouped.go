@@ -19,16 +19,8 @@ type Grouped struct {
 // findings that name a leader come first.
 func (g Grouped) Findings(s *Summary) (all []Finding) {
 	for _, additive := range []bool{false, true} {
-		findings := Group(slices.DeleteFunc(slices.Clone(g.Cases), func(c Case) bool { return s.metricOf(c).Additive != additive }))
-		var leaderless []Finding
-		for _, f := range findings {
-			if f.Outcome == Differs {
-				all = append(all, f)
-			} else {
-				leaderless = append(leaderless, f)
-			}
-		}
-		all = append(all, leaderless...)
+		cases := slices.DeleteFunc(slices.Clone(g.Cases), func(c Case) bool { return s.metricOf(c).Additive != additive })
+		all = append(all, leadersFirst(cases)...)
 	}
 	return all
 }

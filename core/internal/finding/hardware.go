@@ -7,45 +7,44 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/hardware"
-	"github.com/benchctl/benchctl/core/stats"
 )
 
-// Hardware says whether the best store depends on the emulated latencies.
+// Hardware says whether the best store of the main setup depends on the emulated latencies.
 type Hardware struct {
 	Axes
+	Where      string      // the settings that the conditions share
 	Conditions []Condition // at least two, the lowest latencies first
 }
 
 // Axes says which of the emulated latencies vary.
 type Axes struct{ Disk, Network bool }
 
-// Condition holds the findings under one combination of latencies. Its first effect is that of the
-// stores.
+// Condition is the main setup under one combination of latencies.
 type Condition struct {
 	hardware.Latencies
-	Matrix
-	Results map[string]stats.Estimate // the geometric mean of each store
-}
-
-// SameCells reports whether two conditions compare the same stores over the same cells.
-func (c Condition) SameCells(other Condition) bool {
-	a, b := c.Effects[0], other.Effects[0]
-	return slices.Equal(a.Values, b.Values) && len(a.Over) == len(b.Over) && !slices.ContainsFunc(a.Over, func(at Position) bool { return !slices.Contains(b.Over, at) })
+	Setup Setup
 }
 
 // lead is the outcome of a condition, as far as a sentence about the hardware states it.
 type lead struct {
 	outcome    Outcome
-	leader     int  // unless the outcome is undecided or a tie
-	exceptions bool // some cells contradict the outcome
+	leader     int    // unless the outcome is undecided or a tie
+	operations string // those that the leader leads in, unless they are all
+	opposed    bool   // the operations have different leaders
 }
 
 func (c Condition) lead() lead {
-	l := lead{outcome: c.Stores.Outcome(), exceptions: len(c.Contradictions(c.Effects[0])) > 0}
-	if l.outcome == Differs {
-		l.leader = c.Stores.Leader
+	findings := leadersFirst(c.Setup.Cases())
+	switch first := findings[0]; {
+	case Opposed(c.Setup.Cases()):
+		return lead{outcome: Inconclusive, opposed: true}
+	case first.Outcome == Differs:
+		return lead{outcome: Differs, leader: first.Cases[0].Leader, operations: c.Setup.nameOperations(first)}
+	case len(findings) > 1:
+		return lead{outcome: Inconclusive}
+	default:
+		return lead{outcome: first.Outcome}
 	}
-	return l
 }
 
 // Depends reports whether different stores lead under different conditions. Each of them is then
@@ -126,33 +125,25 @@ func (a Axes) Label(l hardware.Latencies) string {
 	return join(" + ", textIf(l.Storage() > 0, format.ExactDuration(l.Storage())+storageNoun(l)), textIf(l.Distance > 0, format.ExactDuration(l.Distance)+" round trips"))
 }
 
-// stretch is a sequence of conditions with the same outcome. If it has a leader, it has exceptions
-// as soon as one of its conditions has.
+// stretch is a sequence of conditions with the same outcome.
 type stretch struct {
 	lead
 	under []hardware.Latencies
 	cases []Case
 }
 
-func (s stretch) continuedBy(next lead) bool {
-	return s.lead == next || s.outcome == Differs && next.outcome == Differs && s.leader == next.leader
-}
-
 func (h *Hardware) stretches() (all []stretch) {
 	for _, c := range h.Conditions {
 		l := c.lead()
-		if last := len(all) - 1; last < 0 || !all[last].continuedBy(l) {
+		if last := len(all) - 1; last < 0 || all[last].lead != l {
 			all = append(all, stretch{lead: l})
 		}
 		s := &all[len(all)-1]
-		s.exceptions = s.exceptions || l.exceptions
-		s.under, s.cases = append(s.under, c.Latencies), append(s.cases, *c.Stores)
+		s.under = append(s.under, c.Latencies)
+		s.cases = append(s.cases, c.Setup.Cases()...)
 	}
 	return all
 }
-
-// StateHardware states the finding about the hardware without a full stop.
-func (s *Summary) StateHardware(h *Hardware) string { return h.state(s.writer().withoutIntervals()) }
 
 // state names the leader of each stretch. A stretch without one is left out between two leaders.
 func (h *Hardware) state(w writer) string {
@@ -171,42 +162,29 @@ func (h *Hardware) state(w writer) string {
 	}
 	var clauses []string
 	for i, s := range all {
-		where, overall := h.name(s.under), textIf(s.exceptions, " overall")
+		where := h.name(s.under)
+		operations := prefix(" ", s.operations)
 		// A store that was set apart from the ranking may be better than the leader.
 		apart := slices.ContainsFunc(s.cases, func(c Case) bool { return len(c.Outsiders) > 0 })
 		leads := "leads" + textIf(apart, " the comparable stores")
 		switch {
-		case s.outcome != Differs && i == 0:
-			clauses = append(clauses, Capitalize(where)+", "+s.stateOpen(w))
 		case s.outcome != Differs:
 			clauses = append(clauses, where+", "+s.stateOpen(w))
 		case i == 0:
-			clauses = append(clauses, w.Sides[s.leader]+" "+leads+overall+" "+where)
+			clauses = append(clauses, w.Sides[s.leader]+" "+leads+operations+" "+where)
 		case all[i-1].outcome == Differs && all[i-1].leader != s.leader:
-			clauses = append(clauses, where+", "+w.Sides[s.leader]+" does"+overall)
+			clauses = append(clauses, where+", "+w.Sides[s.leader]+" does"+operations)
 		default:
-			clauses = append(clauses, where+", "+w.Sides[s.leader]+" "+leads+overall)
+			clauses = append(clauses, where+", "+w.Sides[s.leader]+" "+leads+operations)
 		}
 	}
-	return strings.Join(clauses, "; ")
+	return Finding{all[0].outcome, all[0].cases}.open(h.Where, strings.Join(clauses, "; "))
 }
 
 // stateOpen states a stretch without a leader.
 func (s stretch) stateOpen(w writer) string {
-	if s.exceptions {
-		return "the leader depends on the nodes or threads"
+	if s.opposed {
+		return "the leader depends on the operation"
 	}
 	return w.stateBriefly(Finding{s.outcome, s.cases})
-}
-
-// details returns the ratios of the stores under all conditions but the first. h may be nil.
-func (h *Hardware) details(s *Summary) (all []Detail) {
-	if h == nil {
-		return nil
-	}
-	for _, c := range h.Conditions[1:] {
-		c.Effects = c.Effects[:1]
-		all = append(all, c.Details(s)...)
-	}
-	return all
 }

@@ -45,7 +45,7 @@ func StateLimits(all []Limited, shared bool) string {
 		case listable(len(all), all[0].Name):
 			clauses = append(clauses, name+" for "+List(names))
 		case len(clauses) == 0:
-			clauses = append(clauses, fmt.Sprintf("%s in %s of %s", name, format.Integer(len(names)), format.Count(len(all), "setup")))
+			clauses = append(clauses, fmt.Sprintf("%s in %s of %s series", name, format.Integer(len(names)), format.Integer(len(all))))
 		default:
 			clauses = append(clauses, name+" in "+format.Integer(len(names)))
 		}

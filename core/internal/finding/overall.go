@@ -27,16 +27,14 @@ const (
 	StateTied         State = "tied"
 )
 
-// Standing returns the side that is significantly ahead in all of the workload's cases, or overall
-// in a matrix without a reversed order.
+// Standing returns the side that is significantly ahead in all of the workload's cases, or in
+// the main setup if it is behind in no other.
 func (s *Summary) Standing(cases []Case) Standing {
-	if m, is := s.Claim.(Matrix); is {
-		if len(m.Contradictions(m.Effects[0])) > 0 {
+	if m, is := s.Claim.(Setups); is && len(m.Stores) > 1 {
+		if m.leaderVaries() {
 			return Standing{State: StateSplit}
 		}
-		if m.Stores != nil {
-			cases = []Case{*m.Stores}
-		}
+		cases = m.MainSetup().Cases()
 	}
 	outranked := func(c Case) bool {
 		return c.Incomparable || slices.ContainsFunc(c.Outsiders, func(r Rival) bool { return !r.Ratio.Behind() })

@@ -1,9 +1,6 @@
 package finding
 
 import (
-	"fmt"
-	"slices"
-
 	"github.com/benchctl/benchctl/core/selection"
 )
 
@@ -44,8 +41,8 @@ func (dim Dimension) Name(value string) string {
 	return selection.Name(MatrixKeys[dim:dim+1], []string{value})
 }
 
-// place returns a phrase such as "on 1 node and 3 nodes".
-func (dim Dimension) place(values ...string) string {
+// Place returns a phrase such as "on 1 node and 3 nodes".
+func (dim Dimension) Place(values ...string) string {
 	names := make([]string, len(values))
 	for i, value := range values {
 		names[i] = dim.Name(value)
@@ -57,33 +54,8 @@ func (dim Dimension) place(values ...string) string {
 func (p Position) String() (text string) {
 	for i, value := range p {
 		if value != "" {
-			text += textIf(text != "", " ") + Dimension(i).place(value)
+			text += textIf(text != "", " ") + Dimension(i).Place(value)
 		}
 	}
 	return text
-}
-
-// Scope describes the cells that the effect averages, or returns "" if these are all.
-func (e Effect) Scope() string { return join(" ", e.Under, e.cells()) }
-
-func (e Effect) cells() string {
-	some, all := e.Over, e.All
-	if len(some) == len(all) {
-		return ""
-	}
-	for other := range MatrixKeys {
-		var values []string
-		for _, at := range some {
-			if !slices.Contains(values, at[other]) {
-				values = append(values, at[other])
-			}
-		}
-		if !slices.ContainsFunc(all, func(at Position) bool { return slices.Contains(values, at[other]) != slices.Contains(some, at) }) {
-			return Dimension(other).place(values...)
-		}
-	}
-	if len(some) == 1 {
-		return some[0].String()
-	}
-	return fmt.Sprintf("in %d of %d cases", len(some), len(all))
 }

@@ -18,13 +18,21 @@ type Ranked struct {
 // Omission is a primary result that could not be compared.
 type Omission struct{ Name, Reason string }
 
+// findings puts the finding with the most cases first, unless that would hide opposite leads.
+func (r Ranked) findings() []Finding {
+	if Opposed(r.Cases) {
+		return leadersFirst(r.Cases)
+	}
+	return Group(r.Cases)
+}
+
 // Main returns the finding that the headline states.
-func (r Ranked) Main() Finding { return Group(r.Cases)[0] }
+func (r Ranked) Main() Finding { return r.findings()[0] }
 
 func (r Ranked) undecided(*Summary) bool { return r.Main().Outcome == Inconclusive }
 
 func (r Ranked) headline(w writer) string {
-	findings := Group(r.Cases)
+	findings := r.findings()
 	main := findings[0]
 	scope := w.scope(main.Cases, r.Cases).text
 	reversal := slices.IndexFunc(findings[1:], func(f Finding) bool { return f.Outcome == Differs })
@@ -50,7 +58,7 @@ func (r Ranked) stateUnrecovered() string {
 
 // statements gives the main finding in full, and the other findings briefly.
 func (r Ranked) statements(w writer) []Statement {
-	findings, bare := Group(r.Cases), w.withoutIntervals()
+	findings, bare := r.findings(), w.withoutIntervals()
 	main := findings[0]
 	where := w.scope(main.Cases, r.Cases)
 	opening, scope := "", where.withSize(w.Size)

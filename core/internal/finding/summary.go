@@ -23,14 +23,18 @@ type Summary struct {
 	Runs   int
 	// Incomparable is set if some case has no two sides with the same guarantees and transport.
 	Incomparable bool
+	// Opposed is set if two sides clearly differ in opposite directions, in different setups or
+	// operations. No sentence then blames noise or calls the sides equal.
+	Opposed bool
 
 	Claim    Claim
 	Concerns Concerns
 	Absent   []Absence
 	Stopping *Stopping
+	Limits   string // the result of [StateLimits], unless all limits are unknown
 }
 
-// Claim is the main finding: [Ranked], [Grouped], [Matrix], [Anomaly], [ReadModes] or [Unranked].
+// Claim is the main finding: [Ranked], [Grouped], [Setups], [Anomaly], [ReadModes] or [Unranked].
 type Claim interface {
 	// headline states the claim briefly, with the concerns that contradict it and without a full stop.
 	headline(writer) string
@@ -41,7 +45,7 @@ type Claim interface {
 
 // Statement is a finding in one sentence, which has one claim and at most two ratios.
 type Statement struct {
-	Topic string // empty unless the claim is about a matrix
+	Topic string // empty unless the claim is [Setups]
 	Text  string
 }
 

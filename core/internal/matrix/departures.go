@@ -9,6 +9,14 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
+// Departure is the ratio of the cells Pair.At, which differs from the overall ratio.
+type Departure struct {
+	finding.Pair
+	// Reversed is set if the order is significantly the opposite of the overall order or, if there is
+	// none, of another departure's.
+	Reversed bool
+}
+
 // departure is a set of cells whose ratio may differ from the overall ratio.
 type departure struct {
 	overall finding.Pair
@@ -16,7 +24,7 @@ type departure struct {
 	over    []finding.Position
 	shift   float64 // the mean log-ratio minus the overall one
 	p       float64
-	own     finding.Pair
+	own     Departure
 }
 
 // size returns the magnitude of the shift without its rounding error. The two halves of a matrix
@@ -28,7 +36,7 @@ func (d departure) size() float64 {
 
 // candidates tests each value of the other keys, and each single cell, against an overall ratio.
 // This includes the cells that only these two values have in common.
-func (g *grid) candidates(f finding.Effect, overall finding.Pair) (all []departure) {
+func (g *grid) candidates(f Effect, overall finding.Pair) (all []departure) {
 	a, b := overall.Ahead, overall.Behind
 	cells := g.commonCells(f.Dimension, a, b)
 	if overall.Incomparable == "" {
@@ -59,7 +67,7 @@ func (g *grid) candidates(f finding.Effect, overall finding.Pair) (all []departu
 
 // departures returns the cells whose ratio differs from the overall one, significantly and by more
 // than the margin.
-func (g *grid) departures(f finding.Effect) (named []finding.Pair) {
+func (g *grid) departures(f Effect) (named []Departure) {
 	var all []departure
 	if f.Dimension == finding.Stores {
 		for _, r := range f.Pairs {
@@ -68,7 +76,7 @@ func (g *grid) departures(f finding.Effect) (named []finding.Pair) {
 			}
 		}
 	} else {
-		all = g.candidates(f, f.Widest())
+		all = g.candidates(f, f.widest())
 	}
 	// Nodes and threads interact even if the stores are identical. With Benjamini-Hochberg, those
 	// true departures would raise the level at which single stores are named.
@@ -84,13 +92,13 @@ func (g *grid) departures(f finding.Effect) (named []finding.Pair) {
 		return math.IsNaN(d.p) || d.p > level || math.Abs(d.shift) <= math.Log1p(g.Margin)
 	})
 	for i, d := range all {
-		all[i].own = g.compare(f.Dimension, d.overall.Ahead, d.overall.Behind, d.over, DetailLevel)
+		all[i].own.Pair = g.compare(f.Dimension, d.overall.Ahead, d.overall.Behind, d.over, DetailLevel)
 		all[i].own.At = d.at
 	}
 	for i, d := range all {
-		opposes := func(r finding.Pair) bool { return r.Ratio.Behind() && r.Mirrors(d.own) }
+		opposes := func(r finding.Pair) bool { return r.Ratio.Behind() && r.Mirrors(d.own.Pair) }
 		all[i].own.Reversed = d.own.Ratio.Behind() && (opposes(d.overall) ||
-			!d.overall.Ratio.Behind() && slices.ContainsFunc(all, func(o departure) bool { return opposes(o.own) }))
+			!d.overall.Ratio.Behind() && slices.ContainsFunc(all, func(o departure) bool { return opposes(o.own.Pair) }))
 	}
 	rank := func(d departure) int { return slices.Index([]bool{d.own.Reversed, true}, true) }
 	slices.SortStableFunc(all, func(a, b departure) int {

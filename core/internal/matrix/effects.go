@@ -1,12 +1,52 @@
 package matrix
 
 import (
+	"fmt"
 	"math"
+	"slices"
 	"strconv"
 
 	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/stats"
 )
+
+// Effect compares the values of one dimension, averaged over the other two.
+type Effect struct {
+	Dimension finding.Dimension
+	Values    []string // in ascending order
+	// Over holds the combinations of the other dimensions that are averaged, and All holds those
+	// that were measured.
+	Over, All  []finding.Position
+	Pairs      []finding.Pair // all pairs of stores, or each count with the lowest
+	PerThread  *finding.Pair  // the widest pair of thread counts, in throughput per thread
+	Departures []Departure    // reversed orders first, then the largest
+}
+
+// widest returns the pair of the lowest and the highest count.
+func (e Effect) widest() finding.Pair { return e.Pairs[len(e.Pairs)-1] }
+
+// Scope describes the cells that the effect averages, or returns "" if these are all.
+func (e Effect) Scope() string {
+	some, all := e.Over, e.All
+	if len(some) == len(all) {
+		return ""
+	}
+	for other := range finding.MatrixKeys {
+		var values []string
+		for _, at := range some {
+			if !slices.Contains(values, at[other]) {
+				values = append(values, at[other])
+			}
+		}
+		if !slices.ContainsFunc(all, func(at finding.Position) bool { return slices.Contains(values, at[other]) != slices.Contains(some, at) }) {
+			return finding.Dimension(other).Place(values...)
+		}
+	}
+	if len(some) == 1 {
+		return some[0].String()
+	}
+	return fmt.Sprintf("in %d of %d cases", len(some), len(all))
+}
 
 // significance is the level to which stats.FamilyLevel holds a family of tests.
 const significance = 1 - stats.Confidence
@@ -59,8 +99,8 @@ func (g *grid) compare(dim finding.Dimension, a, b string, over []finding.Positi
 }
 
 // effect compares the values of a dimension. All ratios average over the same cells.
-func (g *grid) effect(dim finding.Dimension, over []finding.Position) finding.Effect {
-	f := finding.Effect{Dimension: dim, Values: g.Values[dim], Over: over, All: g.commonCells(dim)}
+func (g *grid) effect(dim finding.Dimension, over []finding.Position) Effect {
+	f := Effect{Dimension: dim, Values: g.Values[dim], Over: over, All: g.commonCells(dim)}
 	var pairs [][2]string
 	var ps []float64
 	for i, a := range g.Values[dim] {
@@ -75,7 +115,7 @@ func (g *grid) effect(dim finding.Dimension, over []finding.Position) finding.Ef
 		f.Pairs = append(f.Pairs, g.compare(dim, p[0], p[1], over, level))
 	}
 	if dim == finding.Threads && g.sign > 0 {
-		f.PerThread = g.perThread(f.Widest(), over)
+		f.PerThread = g.perThread(f.widest(), over)
 	}
 	f.Departures = g.departures(f)
 	return f

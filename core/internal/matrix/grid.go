@@ -64,20 +64,6 @@ func (g *grid) commonCells(dim finding.Dimension, values ...string) (all []findi
 	return all
 }
 
-// missing returns the combinations that were not measured.
-func (g *grid) missing() (all []finding.Position) {
-	for _, store := range g.Values[finding.Stores] {
-		for _, nodes := range g.Values[finding.Nodes] {
-			for _, threads := range g.Values[finding.Threads] {
-				if at := (finding.Position{store, nodes, threads}); g.cells[at] == nil {
-					all = append(all, at)
-				}
-			}
-		}
-	}
-	return all
-}
-
 // means returns the mean logarithm of each round, for one value of a dimension.
 func (g *grid) means(dim finding.Dimension, value string, over []finding.Position) []float64 {
 	means := make([]float64, g.rounds)

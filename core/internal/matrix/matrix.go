@@ -1,6 +1,7 @@
-// Package matrix estimates the effects of store, nodes and threads from runs that vary at least two
-// of them. It tests the log-ratios of rounds, in which every cell was measured once, so that
-// performance drift between rounds cancels.
+// Package matrix has the statistics of experiments that vary the store, the nodes and the threads.
+//
+// Findings compare the stores in each setup separately, by the rules in setups.go. [Analyze]
+// averages over the setups instead, which only the JSON member `matrix` still shows.
 package matrix
 
 import (
@@ -31,12 +32,20 @@ type Run struct {
 	Value float64 // positive and finite
 }
 
-// Result holds the findings about a matrix. The caller ranks the stores in Matrix.Stores.
+// Result holds the averages of a matrix.
 type Result struct {
-	finding.Matrix
+	Effects []Effect // at least one, in the order of the dimensions
+	Rounds  int
 	// Groups holds the stores that are like for like, the largest group first and the best store
 	// first in each. It is empty if there is only one store.
 	Groups [][]Store
+}
+
+// SameCells reports whether two results compare the same values over the same cells.
+func (r Result) SameCells(other Result) bool {
+	a, b := r.Effects[0], other.Effects[0]
+	lacks := func(at finding.Position) bool { return !slices.Contains(b.Over, at) }
+	return slices.Equal(a.Values, b.Values) && len(a.Over) == len(b.Over) && !slices.ContainsFunc(a.Over, lacks)
 }
 
 // Store is the geometric mean of one store over cells and rounds.
@@ -52,7 +61,7 @@ func Analyze(in Input) (Result, bool) {
 	if 2*g.omitted >= len(in.Runs) {
 		return Result{}, false
 	}
-	r := Result{Matrix: finding.Matrix{Best: in.Values[finding.Stores][0], Cells: len(g.order), Rounds: g.rounds, Missing: g.missing(), OmittedRuns: g.omitted}}
+	r := Result{Rounds: g.rounds}
 	for i, values := range in.Values {
 		dim := finding.Dimension(i)
 		switch over := g.commonCells(dim, values...); {
@@ -61,13 +70,10 @@ func Analyze(in Input) (Result, bool) {
 			r.Effects = append(r.Effects, g.effect(dim, over))
 		case len(r.Effects) == 0:
 			return Result{}, false
-		default:
-			r.Unmatched = append(r.Unmatched, dim)
 		}
 	}
 	if len(in.Values[finding.Stores]) > 1 {
 		r.Groups = g.groupStores(r.Effects[0].Over)
-		r.Best = r.Groups[0][0].Name
 	}
 	return r, len(r.Effects) > 0
 }
@@ -92,32 +98,4 @@ func (g *grid) groupStores(over []finding.Position) (groups [][]Store) {
 	}
 	slices.SortStableFunc(groups, func(a, b []Store) int { return len(b) - len(a) })
 	return groups
-}
-
-// RepeatsNeeded estimates the repeats that would decide the inconclusive headlines: in a new
-// experiment, and if this one is extended. Both are 0 if there is nothing to decide.
-func RepeatsNeeded(m finding.Matrix, looks []int) (fresh, extended int) {
-	if h := m.Hardware; h != nil && !h.Depends() { // between two leaders, some condition is always close
-		for _, c := range h.Conditions[1:] {
-			c.Effects = c.Effects[:1]
-			a, b := RepeatsNeeded(c.Matrix, looks)
-			fresh, extended = max(fresh, a), max(extended, b)
-		}
-	}
-	for _, e := range m.Effects {
-		if len(e.Reversals()) > 0 { // an overall winner would not answer anything
-			continue
-		}
-		next := stats.LogRatiosLevelAfter(append(slices.Clone(looks), m.Rounds), findingLevels[e.Dimension]/float64(len(e.Pairs)))
-		for _, r := range m.StatedRatios(e) {
-			if r.Repeats == 0 {
-				continue
-			}
-			fresh = max(fresh, r.Repeats, stats.Enough)
-			if r.Bounded() {
-				extended = max(extended, stats.RepeatsAt(r.Repeats, 1-r.Confidence, next))
-			}
-		}
-	}
-	return fresh, extended
 }

@@ -1,0 +1,253 @@
+package comparison
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"github.com/benchctl/benchctl/core/internal/finding"
+	"github.com/benchctl/benchctl/core/internal/hardware"
+	"github.com/benchctl/benchctl/core/internal/matrix"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/stats"
+)
+
+// This file arranges the series of a workload by setup and store, and chooses the main setup.
+
+// followsNodes lists the keys that may differ between setups only because their sizes do.
+var followsNodes = []string{selection.NodeHosts, "endpoints", selection.Distance, "held-by", selection.LabelPrefix + selection.SetupLabel}
+
+// setupGrid holds one series for each store in each setup.
+type setupGrid struct {
+	*Differences
+	table    *Table // of the primary metric
+	units    []resultUnit
+	stores   []string // by side, unless there is only one store
+	settings []string // the keys that distinguish the setups, except for nodes and threads
+	setups   []*setupRow
+	main     *setupRow
+}
+
+// setupRow is one setup of a grid.
+type setupRow struct {
+	run     *Run      // any run of the setup
+	series  []*Series // by store; nil if the store has no complete run
+	results []*unitResult
+}
+
+// comparesSetups reports whether the sides are stores, or one store's sizes, whose results allow a
+// new test for each setup. A gate and a sequential test allow only for their own tests.
+func (s *Summary) comparesSetups(l *Workload) bool {
+	d, m := s.Differences, s.Metric
+	if m.fault || m.phase || m.definition().Anomaly || len(l.Faults) > 0 || l.Grouped() || d.gated || d.index == nil {
+		return false
+	}
+	if !slices.Equal(d.By, []string{"store"}) && s.Matrix == nil || countRuns(d.Sides) != len(l.Runs) {
+		return false
+	}
+	sequential := func(r *Run) bool { return r.planned != nil || r.adaptive > 0 }
+	fixed := func(r *Row) bool { return r.fixedRate(r.Phase, r.Group) > 0 && l.Answers.Of(r.Phase, r.Op) }
+	return !slices.ContainsFunc(l.Runs, sequential) && (!m.definition().Additive || !slices.ContainsFunc(l.Rows, fixed))
+}
+
+// newSetupGrid returns nil if a store has several series in one setup, or if the table of setups
+// would be too large to read.
+func newSetupGrid(d *Differences) *setupGrid {
+	const mostUnits, mostStores, mostSetups = 12, 20, 64
+	l := d.Workload
+	g := &setupGrid{Differences: d, table: d.table(d.Primary)}
+	if len(l.Answering()) > mostUnits || len(d.Sides) > mostStores {
+		return nil
+	}
+	g.units = l.resultUnits(g.table.Metric)
+	for _, side := range d.Sides {
+		g.stores = append(g.stores, side.runs[0].Store)
+	}
+	g.stores = slices.Compact(g.stores)
+	runs := make([]*Run, len(l.Series))
+	for i, s := range l.Series {
+		runs[i] = s.Rows[0].Run
+	}
+	identify := func(keys []string) bool {
+		return len(selection.GroupBy(runs, slices.Concat(finding.MatrixKeys[:], keys)...)) == len(runs)
+	}
+	g.settings = withoutKeys(d.Keys, finding.MatrixKeys[:]...)
+	for _, key := range followsNodes {
+		if fewer := withoutKeys(g.settings, key); identify(fewer) {
+			g.settings = fewer
+		}
+	}
+	groups := selection.GroupBy(runs, slices.Concat(g.settings, []string{"nodes", "threads"})...)
+	if !identify(g.settings) || len(groups) > mostSetups {
+		return nil
+	}
+	for _, group := range groups {
+		row := &setupRow{run: group.Rows[0], series: make([]*Series, len(g.stores))}
+		for _, r := range group.Rows {
+			store := slices.Index(g.stores, r.Store)
+			if store < 0 {
+				return nil
+			}
+			row.series[store] = l.Series[slices.Index(runs, r)]
+		}
+		row.results = g.compare(row.series)
+		g.setups = append(g.setups, row)
+	}
+	return g
+}
+
+func withoutKeys(keys []string, omitted ...string) []string {
+	return slices.DeleteFunc(slices.Clone(keys), func(key string) bool { return slices.Contains(omitted, key) })
+}
+
+// chooseMain sets the main setup, unless no setup has the results for a finding. It returns the size
+// that would be the main one if all runs had completed.
+func (g *setupGrid) chooseMain() (planned finding.Position) {
+	type size struct{ nodes, threads int }
+	stores := map[size][]string{}
+	for _, runs := range [][]*Run{g.Workload.selected, g.Workload.Runs} {
+		for _, r := range runs {
+			at := size{r.Nodes, r.Threads}
+			if !slices.Contains(stores[at], r.Store) {
+				stores[at] = append(stores[at], r.Store)
+			}
+		}
+	}
+	describe := func(at size) matrix.Size {
+		return matrix.Size{Nodes: at.nodes, Threads: at.threads, Stores: len(stores[at])}
+	}
+	candidates := slices.DeleteFunc(slices.Clone(g.setups), func(s *setupRow) bool { return len(g.stores) > 1 && len(testsOf(s.results)) == 0 })
+	if len(candidates) == 0 {
+		return planned
+	}
+	g.main = slices.MinFunc(candidates, func(a, b *setupRow) int {
+		order := matrix.MainFirst(describe(size{a.run.Nodes, a.run.Threads}), describe(size{b.run.Nodes, b.run.Threads}))
+		return cmp.Or(order, hardware.Compare(a.run.latencies(), b.run.latencies()))
+	})
+	var sizes []matrix.Size
+	for at := range stores {
+		sizes = append(sizes, describe(at))
+	}
+	first := slices.MinFunc(sizes, matrix.MainFirst)
+	return sizeOf(first.Nodes, first.Threads)
+}
+
+// sizeOf omits a count of zero, which stands for an unknown count.
+func sizeOf(nodes, threads int) finding.Position {
+	return finding.Position{finding.Nodes: nameIf(nodes > 0, strconv.Itoa(nodes)), finding.Threads: nameIf(threads > 0, strconv.Itoa(threads))}
+}
+
+// alongside returns the setups that differ from the main one in no other keys than the given ones.
+func (g *setupGrid) alongside(keys ...string) []*setupRow {
+	fixed := withoutKeys(slices.Concat(g.settings, []string{"nodes", "threads"}), keys...)
+	return slices.DeleteFunc(slices.Clone(g.setups), func(s *setupRow) bool {
+		return slices.ContainsFunc(fixed, func(key string) bool { return s.run.Value(key) != g.main.run.Value(key) })
+	})
+}
+
+// claimSetups compares the stores in each setup, and reports whether the workload allows that.
+func (s *Summary) claimSetups(l *Workload) (claim finding.Setups, made bool) {
+	if !s.comparesSetups(l) {
+		return claim, false
+	}
+	g := newSetupGrid(s.Differences)
+	if g == nil {
+		return claim, false
+	}
+	planned := g.chooseMain()
+	if g.main == nil {
+		return claim, false
+	}
+	g.judgeStores()
+	claim = finding.Setups{Stores: g.stores, Main: slices.Index(g.setups, g.main)}
+	emulated := l.emulatedKeys()
+	for _, row := range g.setups {
+		setup, rankings := g.describe(row, emulated)
+		claim.All = append(claim.All, setup)
+		s.Setups = append(s.Setups, rankings...)
+	}
+	if planned != claim.MainSetup().Size {
+		claim.Planned = planned
+	}
+	s.mainTests = testsOf(g.main.results)
+	for _, dim := range []finding.Dimension{finding.Nodes, finding.Threads} {
+		scaling, tests := g.scaling(dim, claim.MainSetup())
+		if len(scaling.Pairs) > 0 {
+			claim.Scalings = append(claim.Scalings, scaling)
+		}
+		if s.mainTests == nil { // there is only one store
+			s.mainTests = tests
+		}
+	}
+	claim.Hardware = g.overHardware(claim.All, emulated)
+	return claim, len(claim.MainPairs()) > 0
+}
+
+// describe converts a judged setup for package finding, and for JSON.
+func (g *setupGrid) describe(row *setupRow, emulated []string) (setup finding.Setup, rankings []Ranking) {
+	setup.Size = sizeOf(row.run.Nodes, row.run.Threads)
+	if others := withoutKeys(g.settings, emulated...); len(others) > 0 {
+		setup.Settings = "with " + cmp.Or(selection.Name(others, row.values(others)), "the default settings")
+	}
+	if len(emulated) > 0 {
+		setup.Settings = joinNames(setup.Settings, axesOf(emulated).Name(row.run.latencies()))
+	}
+	setup.Shared = g.sharedEmulation(row.run)
+	setup.Series = make([]string, len(row.series))
+	for store, series := range row.series {
+		if series != nil {
+			setup.Series[store] = series.Name
+		}
+	}
+	for _, r := range row.results {
+		result := finding.SetupResult{Name: nameIf(len(row.results) > 1, r.Name), Operations: r.operations, Combined: r.combined, Pairs: r.pairs(g.stores)}
+		for _, cell := range r.Cells.Cells {
+			result.Estimates = append(result.Estimates, cell.Estimate)
+		}
+		if len(result.Pairs) > 0 {
+			ranking := r.rank(g.Differences, row.values(g.Keys))
+			ranking.Main = row == g.main
+			rankings = append(rankings, ranking)
+			result.Case = new(ranking.plain())
+			result.Case.Incomplete = slices.ContainsFunc(result.Estimates, func(e stats.Estimate) bool { return e.N == 0 })
+		}
+		setup.Results = append(setup.Results, result)
+	}
+	return setup, rankings
+}
+
+// sharedEmulation names the emulated latencies of a run that all setups have.
+func (g *setupGrid) sharedEmulation(r *Run) string {
+	keys := slices.DeleteFunc(withoutKeys(latencyKeys, g.Workload.Keys...), func(key string) bool { return r.Value(key) == "" || r.Value(key) == "0s" })
+	if len(keys) == 0 {
+		return ""
+	}
+	return axesOf(keys).Name(r.latencies())
+}
+
+func (s *setupRow) values(keys []string) []string {
+	values := make([]string, len(keys))
+	for i, key := range keys {
+		values[i] = s.run.Value(key)
+	}
+	return values
+}
+
+// overHardware returns the main setup under each emulated latency at which it has the same stores,
+// or nil if there is only one.
+func (g *setupGrid) overHardware(described []finding.Setup, emulated []string) *finding.Hardware {
+	h := &finding.Hardware{Axes: axesOf(emulated)}
+	others := withoutKeys(g.settings, emulated...)
+	h.Where = joinNames(sizeOf(g.main.run.Nodes, g.main.run.Threads).String(), selection.Name(others, g.main.values(others)))
+	for _, row := range g.alongside(emulated...) {
+		sameStores := slices.EqualFunc(row.series, g.main.series, func(a, b *Series) bool { return (a == nil) == (b == nil) })
+		if sameStores && len(testsOf(row.results)) > 0 {
+			h.Conditions = append(h.Conditions, finding.Condition{Latencies: row.run.latencies(), Setup: described[slices.Index(g.setups, row)]})
+		}
+	}
+	if len(h.Conditions) < 2 {
+		return nil
+	}
+	slices.SortStableFunc(h.Conditions, func(a, b finding.Condition) int { return hardware.Compare(a.Latencies, b.Latencies) })
+	return h
+}

@@ -1,0 +1,183 @@
+package finding
+
+import (
+	"fmt"
+	"math/bits"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/format"
+)
+
+// This file says where the order of the stores differs from that of the main setup.
+
+// place is one result of one setup.
+type place struct {
+	setup  *Setup
+	result SetupResult
+}
+
+func (m Setups) places() (all []place) {
+	for i, s := range m.All {
+		for _, r := range s.Results {
+			all = append(all, place{&m.All[i], r})
+		}
+	}
+	return all
+}
+
+// orderChange is a clause on an order that the finding about the main setup does not imply.
+type orderChange struct {
+	text     string
+	ofLeader bool
+}
+
+// changesOfOrder returns the other leaders, and then the reversed pairs that these do not explain.
+func (m Setups) changesOfOrder() (all []orderChange) {
+	places := m.places()
+	for store, name := range m.Stores {
+		leads := func(r SetupResult) bool { return r.ledBy(store) }
+		holds := func(p place) bool { return leads(p.result) }
+		news := func(p place) bool { return holds(p) && !m.states(p, leads) }
+		if slices.ContainsFunc(places, news) {
+			all = append(all, orderChange{name + " leads " + m.describe(news, holds), true})
+		}
+	}
+	var minor []orderChange
+	for _, order := range m.Reversals() {
+		shows := func(r SetupResult) bool { return r.shows(order) }
+		holds := func(p place) bool { return shows(p.result) }
+		news := func(p place) bool {
+			return holds(p) && !m.states(p, shows) && !p.result.ledBy(slices.Index(m.Stores, order.Ahead))
+		}
+		if !slices.ContainsFunc(places, news) {
+			continue
+		}
+		text := order.Ahead + " is ahead of " + order.Behind + " " + m.describe(news, holds)
+		beaten := slices.Index(m.Stores, order.Behind)
+		if slices.ContainsFunc(m.MainSetup().Results, func(r SetupResult) bool { return r.ledBy(beaten) }) {
+			all = append(all, orderChange{text, true})
+		} else {
+			minor = append(minor, orderChange{text, false})
+		}
+	}
+	return append(all, minor...)
+}
+
+// states reports whether the main setup has a property for the operation of a place. If the
+// hardware varies, it takes the main setup on the hardware of that place.
+func (m Setups) states(p place, has func(SetupResult) bool) bool {
+	main := m.MainSetup()
+	if m.Hardware != nil {
+		for _, c := range m.Hardware.Conditions {
+			if c.Setup.Settings == p.setup.Settings {
+				main = c.Setup
+			}
+		}
+	}
+	return slices.ContainsFunc(main.Results, func(r SetupResult) bool {
+		return has(r) && (r.Name == p.result.Name || r.Name == "" || p.result.Name == "")
+	})
+}
+
+// stateOrder says how far the finding about the main setup holds in the others.
+func (m Setups) stateOrder() string {
+	var clauses []string
+	for _, c := range m.changesOfOrder() {
+		clauses = append(clauses, c.text)
+	}
+	switch {
+	case len(clauses) > 0 && len(m.Reversals()) > 0:
+		return "The order depends on the setup: " + joinClauses(clauses)
+	case len(clauses) > 0:
+		return joinClauses(clauses)
+	case len(m.All) == 1 || m.Hardware != nil:
+		return ""
+	}
+	for store, name := range m.Stores {
+		notLed := func(s Setup) bool {
+			return slices.ContainsFunc(s.Results, func(r SetupResult) bool { return !r.ledBy(store) })
+		}
+		if notLed(m.MainSetup()) {
+			continue
+		}
+		leads := name + " leads" + textIf(m.anywhere(func(r SetupResult) bool { return r.Case != nil && len(r.Case.Outsiders) > 0 }), " the comparable stores")
+		led := len(slices.DeleteFunc(slices.Clone(m.All), notLed))
+		if led == len(m.All) {
+			return leads + " in every setup"
+		}
+		return fmt.Sprintf("%s in %d of %s", leads, led, format.Count(len(m.All), "setup"))
+	}
+	return ""
+}
+
+// pattern matches places by their nodes, threads, other settings and operation. Each element is a
+// phrase, and an empty one matches all.
+type pattern [4]string
+
+const patternOperation = 3
+
+func (p place) pattern() pattern {
+	size := p.setup.Size
+	return pattern{size.With(Threads, "").String(), size.With(Nodes, "").String(), p.setup.Settings, prefix("for ", p.result.Name)}
+}
+
+// matches treats a result that covers all operations as a result of each.
+func (p pattern) matches(other pattern) bool {
+	for i, words := range p {
+		if words != "" && words != other[i] && (i != patternOperation || other[i] != "") {
+			return false
+		}
+	}
+	return true
+}
+
+// generalizations returns the patterns that omit some phrases, the shortest first.
+func (p pattern) generalizations() (all []pattern) {
+	for length := range len(p) + 1 {
+		for kept := range uint(1) << len(p) {
+			if bits.OnesCount(kept) != length {
+				continue
+			}
+			var wider pattern
+			for i, words := range p {
+				wider[i] = textIf(kept>>i&1 == 1, words)
+			}
+			all = append(all, wider)
+		}
+	}
+	return all
+}
+
+// describe names the wanted places in few words, such as "with 1 thread". The words may cover
+// further places, but only those where the statement holds.
+func (m Setups) describe(wanted, holds func(place) bool) string {
+	const mostPhrases = 2
+	var left, excluded []pattern
+	for _, p := range m.places() {
+		switch {
+		case wanted(p):
+			left = append(left, p.pattern())
+		case !holds(p):
+			excluded = append(excluded, p.pattern())
+		}
+	}
+	var phrases []string
+	for len(left) > 0 && len(phrases) < mostPhrases {
+		best := left[0]
+		rest := left[1:]
+		for _, p := range slices.Backward(best.generalizations()) {
+			unmatched := slices.DeleteFunc(slices.Clone(left), p.matches)
+			if len(unmatched) <= len(rest) && !slices.ContainsFunc(excluded, p.matches) {
+				best = p
+				rest = unmatched
+			}
+		}
+		phrases = append(phrases, join(" ", best[:]...))
+		left = rest
+	}
+	if len(left) > 0 {
+		return strings.Join(phrases, ", ") + ", and in " + format.Count(len(left), "more case")
+	}
+	return strings.Join(phrases, ", and ")
+}

@@ -1,0 +1,145 @@
+package finding
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/core/stats"
+)
+
+// Setups is the claim that compares the stores in each setup separately. It leads with the main
+// setup, and never averages over setups.
+type Setups struct {
+	// Stores has the same order as Summary.Sides, unless there is only one store.
+	Stores   []string
+	All      []Setup
+	Main     int       // an index in All
+	Planned  Position  // the size of the main setup in the plan, if that size lacks the results for a comparison
+	Scalings []Scaling // of nodes and then of threads, as far as they vary
+	Hardware *Hardware // set if emulated latencies vary
+}
+
+// Setup is one combination of all settings but the store.
+type Setup struct {
+	Size     Position // the node and thread counts, as far as they are known
+	Settings string   // the other settings that vary, such as "with size 1KB" or "on this disk"
+	Shared   string   // the conditions of all setups that a finding must carry, such as an emulated disk
+	Series   []string // the name of each store's series, or "" if the store has no complete run
+	Results  []SetupResult
+}
+
+// SetupResult compares the stores in one operation or mixed phase, or in all operations if they agree.
+type SetupResult struct {
+	Name       string // empty if the setup has no other result
+	Operations []Operation
+	Combined   bool             // each run gives the geometric mean over the operations
+	Estimates  []stats.Estimate // each store's median of the primary metric
+	Case       *Case            // nil unless two stores have a value
+	Pairs      []Pair
+}
+
+// Operation identifies an operation of a phase.
+type Operation struct{ Phase, Op, Name string }
+
+// Pair compares two values of a dimension.
+type Pair struct {
+	Ahead, Behind string   // as measured
+	Ratio         Ratio    // at least 1
+	Incomparable  string   // the reason why neither can be called better, or ""
+	At            Position // the values of the other dimensions, if the context does not give them
+	Operation     string   // set if the operations were compared separately
+}
+
+// Matches reports whether two pairs have the same values in the same order.
+func (p Pair) Matches(other Pair) bool { return p.Ahead == other.Ahead && p.Behind == other.Behind }
+
+// Mirrors reports whether two pairs have the same values in the opposite order.
+func (p Pair) Mirrors(other Pair) bool { return p.Ahead == other.Behind && p.Behind == other.Ahead }
+
+// MostPaired is the largest number of sides of which a table shows every pair.
+const MostPaired = 4
+
+// String returns a phrase such as "on 3 nodes with 16 threads, on this disk".
+func (s Setup) String() string { return join(", ", s.Size.String(), s.Settings, s.Shared) }
+
+// Cases returns the rankings of the setup's results.
+func (s Setup) Cases() (cases []Case) {
+	for _, r := range s.Results {
+		if r.Case != nil {
+			cases = append(cases, *r.Case)
+		}
+	}
+	return cases
+}
+
+// MainSetup returns the setup that the headline describes.
+func (m Setups) MainSetup() Setup { return m.All[m.Main] }
+
+// ledBy reports whether a store is clearly ahead of all its rivals.
+func (r SetupResult) ledBy(store int) bool {
+	return r.Case != nil && r.Case.Outcome() == Differs && r.Case.Leader == store
+}
+
+// shows reports whether one store is clearly ahead of another that it is ranked against.
+func (r SetupResult) shows(order Pair) bool {
+	return slices.ContainsFunc(r.Pairs, func(p Pair) bool {
+		return p.Matches(order) && p.Ratio.Behind() && (p.Incomparable == "" || r.Case.Incomparable)
+	})
+}
+
+// anywhere reports whether some result of some setup has a property.
+func (m Setups) anywhere(has func(SetupResult) bool) bool {
+	return slices.ContainsFunc(m.All, func(s Setup) bool { return slices.ContainsFunc(s.Results, has) })
+}
+
+// Reversals returns the orders of two stores that hold in one result and are reversed in another.
+func (m Setups) Reversals() (orders []Pair) {
+	shown := func(ahead, behind string) bool {
+		return m.anywhere(func(r SetupResult) bool { return r.shows(Pair{Ahead: ahead, Behind: behind}) })
+	}
+	for _, a := range m.Stores {
+		for _, b := range m.Stores {
+			if a != b && shown(a, b) && shown(b, a) {
+				orders = append(orders, Pair{Ahead: a, Behind: b})
+			}
+		}
+	}
+	return orders
+}
+
+// leaderVaries reports whether a store leads in some result, and is clearly behind in another.
+func (m Setups) leaderVaries() bool {
+	return slices.ContainsFunc(m.Reversals(), func(p Pair) bool {
+		store := slices.Index(m.Stores, p.Behind)
+		return m.anywhere(func(r SetupResult) bool { return r.ledBy(store) })
+	})
+}
+
+// MainPairs returns the pairs on which the headline rests.
+func (m Setups) MainPairs() (pairs []Pair) {
+	for _, r := range m.MainSetup().Results {
+		pairs = append(pairs, r.Pairs...)
+	}
+	if len(m.Stores) == 1 && len(m.Scalings) > 0 {
+		return m.Scalings[0].Pairs
+	}
+	return pairs
+}
+
+// RepeatsNeeded estimates the repeats that would decide the headline, or returns 0.
+func (m Setups) RepeatsNeeded() int {
+	if len(m.Stores) > 1 {
+		return RepeatsNeeded(m.MainSetup().Cases())
+	}
+	var counts Case
+	for _, p := range m.MainPairs() {
+		counts.Rivals = append(counts.Rivals, Rival{Ratio: p.Ratio})
+	}
+	return RepeatsNeeded([]Case{counts})
+}
+
+func (m Setups) undecided(*Summary) bool {
+	if len(m.Stores) == 1 {
+		return !slices.ContainsFunc(m.MainPairs(), func(p Pair) bool { return !p.Ratio.Undecided() })
+	}
+	return leadersFirst(m.MainSetup().Cases())[0].Outcome == Inconclusive
+}

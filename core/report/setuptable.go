@@ -1,0 +1,360 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/document"
+	"github.com/benchctl/benchctl/core/internal/finding"
+	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/internal/phrase"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/core/workload"
+)
+
+// setupLayout is one arrangement of the table that shows every setup.
+type setupLayout struct {
+	*setupValues
+	stacked     bool // each store has a row, instead of columns
+	compact     bool // nodes and threads share a column, and latencies are in milliseconds
+	noIntervals bool
+	titled      bool // the other settings are titles between the rows, instead of a column
+}
+
+// mostSideBySide is the largest number of stores that get columns of their own.
+const mostSideBySide = 4
+
+// stacks reports whether the stores have rows even where there is space for columns.
+func (v *setupValues) stacks() bool {
+	return len(v.All) == 1 || len(v.stores) == 1 || len(v.stores) > mostSideBySide
+}
+
+// named returns the table for a page.
+func (v *setupValues) named() Named {
+	y := setupLayout{setupValues: v, stacked: v.stacks()}
+	t, _ := y.table()
+	return Named{Name: y.caption(), Table: t, Folds: true}
+}
+
+// block returns the table with its caption. A terminal gets the widest layout that fits.
+func (v *setupValues) block() document.Block {
+	y := setupLayout{setupValues: v, titled: v.varies(func(l setupLine) string { return l.setup.Size.String() })}
+	var layouts document.Layouts
+	for _, y.stacked = range slices.Compact([]bool{v.stacks(), true}) {
+		for narrowing := range 3 {
+			y.compact = narrowing > 0
+			y.noIntervals = narrowing > 1
+			layouts = append(layouts, document.Compact{y.text(), document.Paragraph(y.caption() + ".")})
+		}
+	}
+	return document.Alternative{Text: layouts, Markdown: tablesDocument([]Named{v.named()})}
+}
+
+func (v *setupValues) varies(property func(setupLine) string) bool {
+	return slices.ContainsFunc(v.lines, func(l setupLine) bool { return property(l) != property(v.lines[0]) })
+}
+
+// keyColumn is a column that names the rows.
+type keyColumn struct {
+	Column
+	of func(setupLine) string
+}
+
+func (y setupLayout) keyColumns() []keyColumn {
+	settings := func(l setupLine) string { return phrase.If(!y.titled, strings.TrimPrefix(l.setup.Settings, "with ")) }
+	nodes := func(l setupLine) string { return cmp.Or(l.setup.Size[finding.Nodes], "?") }
+	threads := func(l setupLine) string { return cmp.Or(l.setup.Size[finding.Threads], "?") }
+	size := []keyColumn{{Column{"nodes", true}, nodes}, {Column{"threads", true}, threads}}
+	if y.compact && y.varies(nodes) && y.varies(threads) {
+		size = []keyColumn{{Column{"nodes ×\nthreads", false}, func(l setupLine) string { return nodes(l) + " × " + threads(l) }}}
+	}
+	all := append([]keyColumn{{Column{Name: "settings"}, settings}}, size...)
+	all = append(all, keyColumn{Column{Name: "op"}, func(l setupLine) string { return l.name }})
+	return slices.DeleteFunc(all, func(c keyColumn) bool { return !y.varies(c.of) })
+}
+
+func (y setupLayout) shownFigures() []workload.Figure {
+	if y.stacked && !y.compact {
+		return y.figures
+	}
+	return y.mainFigures()
+}
+
+// table returns a table with one column for each number, and the titles between its rows.
+func (y setupLayout) table() (t Table, titles map[int]string) {
+	keys := y.keyColumns()
+	for _, c := range keys {
+		t.Columns = append(t.Columns, c.Column)
+	}
+	t.Columns = append(t.Columns, y.valueColumns()...)
+	titles = map[int]string{}
+	for i, line := range y.lines {
+		if y.titled && line.setup.Settings != "" && (i == 0 || line.setup.Settings != y.lines[i-1].setup.Settings) {
+			titles[len(t.Rows)] = line.setup.Settings + ":"
+		}
+		var names []string
+		for _, c := range keys {
+			names = append(names, c.of(line))
+		}
+		for _, cells := range y.rowsOf(line) {
+			t.Rows = append(t.Rows, slices.Concat(names, cells))
+		}
+	}
+	return t, titles
+}
+
+func figureHeading(f workload.Figure) string {
+	if f == workload.FigureThroughput {
+		return "ops/s"
+	}
+	return metric.Of(f).Heading
+}
+
+func (y setupLayout) valueColumns() (all []Column) {
+	stores := []string{""}
+	if y.stacked {
+		all = append(all, Column{Name: "store"})
+	} else {
+		stores = slices.Sorted(slices.Values(y.Stores))
+	}
+	for _, store := range stores {
+		for _, f := range y.shownFigures() {
+			all = append(all, Column{strings.TrimSpace(store + " " + figureHeading(f)), true})
+		}
+	}
+	switch {
+	case len(y.stores) == 1:
+		return all
+	case y.stacked:
+		return append(all, Column{Name: "against the first"})
+	}
+	return append(all, Column{Name: "lead in " + figureHeading(y.primary())})
+}
+
+// rowsOf returns the cells that follow the key columns.
+func (y setupLayout) rowsOf(line setupLine) (rows [][]string) {
+	if !y.stacked {
+		var row []string
+		for _, store := range y.stores {
+			row = append(row, y.cells(line, store)...)
+		}
+		return [][]string{append(row, y.lead(line.ranking()))}
+	}
+	for _, store := range y.byRank(line.ranking()) {
+		row := append([]string{y.Stores[store]}, y.cells(line, store)...)
+		if len(y.stores) > 1 {
+			row = append(row, y.gap(line.ranking(), store))
+		}
+		rows = append(rows, row)
+	}
+	return rows
+}
+
+func (l setupLine) ranking() *finding.Case {
+	if l.result == nil {
+		return nil
+	}
+	return l.result.Case
+}
+
+// byRank returns all stores, those of a ranking first. The ranking may be nil.
+func (v *setupValues) byRank(c *finding.Case) []int {
+	if c == nil {
+		return v.stores
+	}
+	ranked := []int{c.Leader}
+	for _, r := range slices.Concat(c.Rivals, c.Outsiders) {
+		ranked = append(ranked, r.Side)
+	}
+	return append(ranked, slices.DeleteFunc(slices.Clone(v.stores), func(store int) bool { return slices.Contains(ranked, store) })...)
+}
+
+// cells formats a store's numbers. The marks of footnotes follow the last.
+func (y setupLayout) cells(line setupLine, store int) (cells []string) {
+	for _, f := range y.shownFigures() {
+		e, applies := line.values[store][f]
+		unit := metric.Of(f).Unit
+		switch {
+		case e.N == 0:
+			cells = append(cells, phrase.If(applies, "–"))
+		case y.compact && unit == metric.Nanoseconds:
+			cells = append(cells, milliseconds(e.Value))
+		default:
+			cells = append(cells, estimateCells(comparison.Unit(unit), e)[0])
+		}
+	}
+	cells[len(cells)-1] += fmt.Sprintf("%-*s", y.marksWidth(store), line.marks[store])
+	return cells
+}
+
+// marksWidth returns the space for the marks in a store's column, which keeps its digits aligned.
+func (y setupLayout) marksWidth(store int) (width int) {
+	for _, line := range y.lines {
+		for of, marks := range line.marks {
+			if of == store || y.stacked {
+				width = max(width, utf8.RuneCountInString(marks))
+			}
+		}
+	}
+	return width
+}
+
+func milliseconds(ns float64) string {
+	ms := ns / float64(time.Millisecond)
+	if ms >= 0.1 && ms < 1 {
+		return strconv.FormatFloat(ms, 'f', 2, 64)
+	}
+	return format.Number(ms)
+}
+
+// interval formats a ratio's confidence interval in parentheses, after a space.
+func (y setupLayout) interval(r finding.Ratio) string {
+	text := r.Interval()
+	return phrase.If(text != "" && !r.TooWide() && !y.noIntervals, " ("+strings.Replace(text, " to ", "–", 1)+")")
+}
+
+// lead names the leader of a ranking with its lead over the runner-up, or else the contenders.
+func (y setupLayout) lead(c *finding.Case) string {
+	if c == nil {
+		return ""
+	}
+	contenders := []string{y.Stores[c.Leader]}
+	for _, r := range c.Rivals {
+		if !r.Ratio.Behind() {
+			contenders = append(contenders, y.Stores[r.Side])
+		}
+	}
+	next := c.Rivals[0].Ratio
+	switch open := len(contenders) > len(c.Rivals); {
+	case c.Outcome() == finding.Differs && next.Known():
+		return contenders[0] + " " + next.Factor() + y.interval(next)
+	case !open && (!y.noIntervals || len(contenders) == 1):
+		return strings.Join(contenders, " or ")
+	case c.Outcome() == finding.Equivalent:
+		return "tied"
+	case !next.Bounded():
+		return "too few runs"
+	}
+	return "no clear leader"
+}
+
+// gap compares a store with the first of a ranking.
+func (y setupLayout) gap(c *finding.Case, store int) string {
+	if c == nil {
+		return ""
+	}
+	is := func(r finding.Rival) bool { return r.Side == store }
+	i := slices.IndexFunc(c.Rivals, is)
+	if i < 0 {
+		return phrase.If(slices.ContainsFunc(c.Outsiders, is), "not comparable")
+	}
+	text, r := finding.StateRatio(finding.Of(y.summary).Metric, c.Rivals[i].Ratio, y.Stores[store], y.Stores[c.Leader])
+	switch {
+	case r.Outcome == finding.Equivalent:
+		return "tied"
+	case r.Outcome == finding.Differs:
+		return text + y.interval(r)
+	case !r.Bounded():
+		return "too few runs"
+	}
+	return "no clear difference" + y.interval(r)
+}
+
+// text returns the table for a terminal, where each store's name stands above its columns.
+func (y setupLayout) text() document.Table {
+	t, titles := y.table()
+	out := t.withIntervalsJoined(true)
+	out.Titles = titles
+	out.Keys = len(y.keyColumns())
+	if y.stacked {
+		out.Keys++
+		return out
+	}
+	figures := y.shownFigures()
+	for i, store := range y.stores {
+		var headings []string
+		for _, f := range figures {
+			headings = append(headings, figureHeading(f))
+		}
+		headings[len(headings)-1] += strings.Repeat(" ", y.marksWidth(store))
+		out = out.Spanned(out.Keys+i, y.Stores[store], headings)
+	}
+	return out
+}
+
+// caption explains the table. It mentions only what the table has.
+func (y setupLayout) caption() string {
+	text := "Medians of " + finding.CountRange(y.runs) + " runs"
+	if slices.Max(y.runs) == 1 {
+		text = "Results of one run"
+	}
+	latency := slices.ContainsFunc(y.shownFigures(), workload.Figure.OfLatency)
+	text += phrase.If(y.compact && latency, ", latency in ms")
+	combined := slices.IndexFunc(y.lines, func(l setupLine) bool { return l.result != nil && l.result.Combined })
+	byName := y.varies(func(l setupLine) string { return l.name })
+	switch {
+	case combined >= 0:
+		var names []string
+		for _, op := range y.lines[combined].result.Operations {
+			names = append(names, op.Name)
+		}
+		text += fmt.Sprintf("; %sthe mean ops/s%s of %s", phrase.If(byName, `"all" has `), phrase.If(latency, " and the worst latency"), finding.List(names))
+	case !byName && y.lines[0].name != "all":
+		text += " (" + y.lines[0].name + ")"
+	}
+	text += phrase.If(y.lacksLatency(), ". A latency of – had too few samples")
+	return text + y.explainLeads() + phrase.If(y.showsWatches(), ". "+sentence(watchDelay))
+}
+
+// lacksLatency reports whether a measured store has a throughput, but not each of the latencies.
+func (y setupLayout) lacksLatency() bool {
+	if slices.ContainsFunc(y.summary.Differences.Workload.Runs, func(r *comparison.Run) bool { return r.Origin != nil }) {
+		return false // an import may simply omit a percentile
+	}
+	lacks := func(values lineValues) bool {
+		return values[workload.FigureThroughput].N > 0 && slices.ContainsFunc(y.shownFigures(), func(f workload.Figure) bool {
+			e, applies := values[f]
+			return applies && e.N == 0
+		})
+	}
+	return slices.ContainsFunc(y.lines, func(l setupLine) bool { return slices.ContainsFunc(l.values, lacks) })
+}
+
+func (y setupLayout) explainLeads() (text string) {
+	var leads, intervals, unlike bool
+	var apart []string
+	for _, line := range y.lines {
+		c := line.ranking()
+		if c == nil {
+			continue
+		}
+		unlike = unlike || c.Incomparable
+		leads = leads || c.Outcome() == finding.Differs
+		for _, row := range y.rowsOf(line) {
+			intervals = intervals || strings.HasSuffix(row[len(row)-1], ")")
+		}
+		for _, r := range c.Outsiders {
+			apart = append(apart, y.Stores[r.Side])
+		}
+	}
+	switch runnerUp := leads && !y.stacked && len(y.stores) > 2; {
+	case runnerUp:
+		text = ". Leads are over the runner-up" + phrase.If(intervals, ", with confidence intervals")
+	case intervals:
+		text = ". Confidence intervals are in parentheses"
+	}
+	slices.Sort(apart)
+	text += phrase.If(len(apart) > 0 && !y.stacked, ". The ranking omits "+finding.List(slices.Compact(apart))+" where it is not like for like")
+	return text + phrase.If(unlike, ". The stores are not like for like")
+}
+
+func (v *setupValues) showsWatches() bool {
+	return slices.ContainsFunc(v.MainSetup().Results, func(r finding.SetupResult) bool { return r.Operations[0].Op == sample.OpWatch.String() })
+}
