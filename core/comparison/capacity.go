@@ -69,6 +69,7 @@ type CapacityRun struct {
 
 	position         int
 	generatorLimited bool
+	remedy           string // if the test bed kept a target from being judged
 }
 
 // StepResult is the result of a step, or of one of its runs.
@@ -163,12 +164,15 @@ func (c *Comparison) JudgeCapacities(ctx context.Context, from TargetSource, all
 	}
 	for _, search := range all {
 		var omitted []record.Warning
+		var first *targetRun
 		for i := range search.Steps {
 			step := &search.Steps[i]
 			for _, position := range step.Positions {
 				switch r := byPosition[position]; {
 				case r == nil:
 				case r.State == record.Complete || r.State == record.Failed:
+					first = cmp.Or(first, r)
+					r.firstStep = first
 					judged, err := search.judge(ctx, from, r, c.definitions[r.WorkloadSHA256], given)
 					if err != nil {
 						return err
@@ -179,6 +183,9 @@ func (c *Comparison) JudgeCapacities(ctx context.Context, from TargetSource, all
 				}
 			}
 			step.Result = step.result()
+		}
+		if first != nil && first.dataInMemory() {
+			search.Where += ", with data in memory"
 		}
 		search.describe(omitted)
 	}
@@ -216,11 +223,17 @@ func (c *Capacity) judge(ctx context.Context, from TargetSource, r *targetRun, d
 		if result.Worst != nil {
 			run.Values[m.Name] = *result.Worst
 		}
+		if limit := r.timeoutLimit(); decision.Rule == gate.TooManyFailures && limit.Reason != "" {
+			decision = gate.Judge(gate.Evidence{Absolute: true, Confounder: limit})
+		}
 		switch {
 		case decision.Status == gate.TargetMissed:
 			run.Missed, missed = append(run.Missed, m.Name), append(missed, cmp.Or(missOf(m, t, result), decision.Reason))
 		case decision.Rule == gate.TooManyFailures: // a store that fails requests does not carry the step
 			missed = append(missed, decision.Reason)
+		case decision.Rule == gate.Confounded:
+			unjudged = append(unjudged, decision.Reason)
+			run.remedy = cmp.Or(run.remedy, decision.Remedy)
 		case decision.Status != gate.Passed:
 			unjudged = append(unjudged, decision.Reason)
 		}

@@ -129,6 +129,7 @@ func (c *Capacity) describe(omitted []record.Warning) {
 		c.Sentence += ", the largest step."
 	} else {
 		c.Sentence += "; " + c.describeStep(c.Steps[best+1]) + "."
+		c.Details = append(c.Details, c.describeRemedy(c.Steps[best+1])...)
 	}
 	for i, s := range c.Steps {
 		switch {
@@ -169,6 +170,15 @@ func (c *Capacity) describeStep(s CapacityStep) string {
 		return fmt.Sprintf("%s could not be judged%s: %s", size, runs, cause)
 	}
 	return fmt.Sprintf("at %s%s, %s", size, runs, cause)
+}
+
+// describeRemedy returns a sentence on how to judge a step at which the test bed was the limit.
+func (c *Capacity) describeRemedy(s CapacityStep) []string {
+	i := slices.IndexFunc(s.Runs, func(r CapacityRun) bool { return r.remedy != "" })
+	if i < 0 || s.count(StepFail) > 0 {
+		return nil
+	}
+	return []string{fmt.Sprintf("To judge %s, %s.", c.Size(s.Size), s.Runs[i].remedy)}
 }
 
 // quotedRun chooses among a step's runs with a result. It prefers one whose first missed target has

@@ -68,7 +68,7 @@ func (r *Run) meanEvidence(name string) float64 {
 
 // Limit names the resource that limited most phases of the series: "cores", "disk", "network",
 // "load generator" or "unknown". It returns "" if no phase has the measurements that could tell, or
-// if the workload fixes the rate.
+// if the series kept up with a fixed rate on cores that had time to spare.
 func (s *Series) Limit() string {
 	type phase struct {
 		run  *Run
@@ -76,7 +76,7 @@ func (s *Series) Limit() string {
 	}
 	throughput, measured := map[phase]float64{}, false
 	for _, r := range s.Rows {
-		if !watched(r.Op) && r.fixedRate(r.Phase, r.Group) == 0 && !r.hasFaultsIn(r.Phase) {
+		if !watched(r.Op) && (r.fixedRate(r.Phase, r.Group) == 0 || r.overloadedIn(r.Phase)) && !r.hasFaultsIn(r.Phase) {
 			throughput[phase{r.Run, r.Phase}] += r.Throughput
 		}
 	}
@@ -90,10 +90,25 @@ func (s *Series) Limit() string {
 			e.Generator = 1
 		}
 		measured = measured || e.CPU >= 0 || e.Generator >= 0 || e.Disk >= 0
-		limits = append(limits, e.Limit())
+		limit := e.Limit()
+		if limit == hardware.Network && p.run.Setup.External { // its round trip is only an upper bound
+			limit = hardware.Unknown
+		}
+		limits = append(limits, limit)
 	}
 	return nameIf(measured, string(hardware.Prevailing(limits)))
 }
+
+// overloadedIn reports whether a phase fell behind its fixed rate, or saturated the cores.
+func (r *Run) overloadedIn(phase string) bool {
+	fellBehind := func(w record.Warning) bool {
+		return w.Code == warning.RateNotReached.Code && w.Phase == phase && w.Numbers["fraction"] >= warning.RateNotReached.Grade.Caution
+	}
+	return slices.ContainsFunc(r.WarningDetails, fellBehind) || hardware.Saturated(r.evidenceOf(phase, metric.CPUBusy))
+}
+
+// dataInMemory reports whether some node kept its data on a filesystem in memory.
+func (r *Run) dataInMemory() bool { return r.warned(warning.DataInMemory.Code).Code != "" }
 
 // hasEvidence reports whether some run has per-phase values, which large archives mostly lack.
 func (l *Workload) hasEvidence() bool {
@@ -153,9 +168,12 @@ type Suggestion struct {
 }
 
 // deployedHere reports whether the nodes and the load generator ran on benchctl's machine.
-func (r *Run) deployedHere() bool {
+func (r *Run) deployedHere() bool { return r.nodesHere() && len(r.Setup.Hosts) == 0 }
+
+// nodesHere reports whether benchctl started the nodes on its own machine.
+func (r *Run) nodesHere() bool {
 	hosts := r.Setup.NodeHosts
-	return r.Origin == nil && !r.Setup.External && len(r.Setup.Hosts) == 0 && (len(hosts) == 0 || hosts[0] == selection.OnNetwork)
+	return r.Origin == nil && !r.Setup.External && (len(hosts) == 0 || hosts[0] == selection.OnNetwork)
 }
 
 // suggest sets the suggestions. `command` measured all runs, or is empty.
@@ -179,7 +197,7 @@ func (s *Summary) suggest(l *Workload, command string) {
 		add(fmt.Sprintf("An fsync takes only %s here, and the order may change on a cloud disk. To test that:", format.Duration(took)), rerun.OnSlowerDisks(command))
 	}
 	cores, nodes := sharedCores(l.Runs), l.mostNodes()
-	if each := hardware.CoresForEach(cores, nodes, max(1, cores/(nodes+1))); each > 0 && selection.Varies(l.Runs, "nodes") && l.byCondition()[0].saturatesCores() {
+	if each := hardware.CoresForEach(cores, nodes); each > 0 && selection.Varies(l.Runs, "nodes") && l.byCondition()[0].saturatesCores() {
 		add("To give each node equally many cores at every cluster size:", rerun.WithNodeCores(command, each))
 	}
 }
@@ -225,6 +243,9 @@ func (l *Workload) resembling() (text, command string) {
 	roundTrip := time.Duration(medianOf(l.Runs, func(r *Run) float64 { return r.meanEvidence(metric.RoundTrip) }))
 	text = "These nodes have an estimated disk latency of " + format.Duration(disk)
 	switch {
+	case roundTrip > 0 && l.Runs[0].Setup.External:
+		text += ". Their round-trip time is below " + format.Duration(roundTrip) + ", which includes connection setup, so measure it with ping and add it as the distance"
+		roundTrip = 0
 	case roundTrip > 0:
 		text += ", and a round trip between them took " + format.Duration(roundTrip)
 	case l.mostNodes() > 1:

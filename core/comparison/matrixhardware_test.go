@@ -199,7 +199,7 @@ func TestSuggestedDisks(t *testing.T) {
 		"unknown disk": {0, func(r *comparisontest.Record) { r.Store, r.Endpoints = "etcd", []string{"a:1"} }, ""},
 		"existing cluster": {0, func(r *comparisontest.Record) {
 			r.Store, r.Endpoints, r.Values = "etcd", []string{"a:1"}, map[string]float64{metric.FsyncTime: 0.7e6, metric.DiskLatency: 1.432e6, metric.RoundTrip: 0.826e6}
-		}, "benchctl run --store etcd --nodes 3 --disk 1.4ms --distance 830us"},
+		}, "benchctl run --store etcd --nodes 3 --disk 1.4ms"},
 	} {
 		m := comparisontest.Measured(t, changed(native, func(r *comparisontest.Record) { r.Fsync = ""; c.change(r) }))
 		for i := range m.Runs {

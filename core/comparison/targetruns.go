@@ -26,6 +26,7 @@ type targetRun struct {
 	deviations map[rowName]*deviations
 
 	serverMetrics *serverMetrics // those that the targets name
+	firstStep     *targetRun     // the first run of the capacity search that the run belongs to, or nil
 }
 
 // rowName identifies the results of one operation of one group in one phase.

@@ -29,7 +29,7 @@ type TargetResult struct {
 	Where    string   `json:"where,omitempty"`    // the phase, group and operation that had the worst value
 	Runs     int      `json:"runs"`
 	Met      int      `json:"met"`              // the number of runs that met the target
-	Reason   string   `json:"reason,omitempty"` // why a run has no value
+	Reason   string   `json:"reason,omitempty"` // why a run has no value, or was not judged
 
 	remedy string // if the target was not judged
 }
@@ -193,12 +193,15 @@ func (r *targetRun) evidence(t target.Target, v targetValue) gate.Evidence {
 	case v.endless:
 		e.Position = gate.Beyond
 	case !v.known():
+	case v.syncTime && r.dataInMemory():
+		e.Confounder = gate.DataInMemory()
 	case t.Meets(v.value):
 		e.Position = gate.Within
 	case v.atLeast:
 		e.AtCeiling = true
 	default:
-		e.Position, e.Confounder = gate.Beyond, r.generatorLimit(t, v)
+		e.Position = gate.Beyond
+		e.Confounder = cmp.Or(r.generatorLimit(t, v), r.testbedLimit(t, v))
 	}
 	return e
 }

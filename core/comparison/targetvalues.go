@@ -16,13 +16,18 @@ import (
 
 // targetValue is one value that must meet a target.
 type targetValue struct {
-	phase   string // set for the values of operations
+	phase   string // empty for the values of faults
 	where   string
 	value   float64
 	missing string           // why there is no value
 	atLeast bool             // the value is a lower bound
 	endless bool             // the measured period never ended, which misses any limit
 	invalid []record.Warning // the warnings that leave no value
+
+	clients   []target.Clients // whose operations the value describes
+	input     metric.Input     // from which a latency was computed
+	errorRate float64          // of the operations in a total
+	syncTime  bool             // the value describes the disk's syncs
 }
 
 func (v targetValue) known() bool { return v.missing == "" && len(v.invalid) == 0 }
@@ -150,7 +155,7 @@ func (r *targetRun) groupValues(m metric.Metric, c target.Clients, op string) (v
 		if d := r.deviations[name]; d != nil {
 			in.Deviation = &metric.Deviation{Latency: d.latency.value(), Service: d.service.value()}
 		}
-		v := targetValue{phase: name.phase, where: name.String()}
+		v := targetValue{phase: name.phase, where: name.String(), clients: []target.Clients{c}, input: in}
 		var known bool
 		switch v.value, known = m.Value(in); {
 		case known:
@@ -196,7 +201,14 @@ func (r *targetRun) total(m metric.Metric, clients []target.Clients, op string) 
 	value, known := m.Value(in)
 	switch {
 	case known:
-		return targetValue{phase: name.phase, where: name.String(), value: value, atLeast: m.Group == metric.Search && slices.Contains(r.ceilings, name.phase)}
+		return targetValue{
+			phase:     name.phase,
+			where:     name.String(),
+			value:     value,
+			atLeast:   m.Group == metric.Search && slices.Contains(r.ceilings, name.phase),
+			clients:   clients,
+			errorRate: float64(sum.Errors) / float64(max(sum.Ops+sum.Errors, 1)),
+		}
 	case m.Recorded:
 		return targetValue{missing: fmt.Sprintf("%s has no %s, which needs %s", name, m.Name, m.Needs)}
 	case m.Group == metric.Resources:
@@ -215,9 +227,9 @@ func (r *targetRun) serverValue(t target.Target, phase string) targetValue {
 	case unit != t.Metric.Unit && t.Limit != 0:
 		return targetValue{missing: fmt.Sprintf("the limit has the wrong unit: %s is %s in %s", name, unit.Format(value), phase)}
 	case slices.Contains(r.serverMetrics.uncorrected, name):
-		return targetValue{where: phase + ", including scrapes", value: value}
+		return targetValue{phase: phase, where: phase + ", including scrapes", value: value}
 	}
-	return targetValue{where: phase, value: value}
+	return targetValue{phase: phase, where: phase, value: value, syncTime: r.serverMetrics.defined[name].IsSyncTime()}
 }
 
 // faultValues returns one value for each fault of a phase.

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/internal/hardware"
 	"github.com/benchctl/benchctl/core/internal/phrase"
 	"github.com/benchctl/benchctl/core/internal/syncdelay"
+	"github.com/benchctl/benchctl/core/machine"
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/selection"
@@ -130,7 +131,7 @@ func (p *Plan) checkWrapping(ctx context.Context, r Run, plugin protocol.Descrip
 		}
 	}
 	if r.NodeCores > 0 {
-		if _, err := hardware.DivideCores(p.mostPinnedNodes(), r.NodeCores); err != nil {
+		if _, err := hardware.DivideCores(p.mostPinnedNodes(), r.NodeCores, machine.CPUQuota()); err != nil {
 			return &Refused{err.Error()}
 		}
 	}
@@ -168,7 +169,7 @@ func (d *emulatedDisk) close() error {
 func (k *deployments) prepareHardware(ctx context.Context, d *deployment, p prepared) (wrap func(int, []string) []string, err error) {
 	var cores hardware.Cores
 	if p.run.NodeCores > 0 {
-		if cores, err = hardware.DivideCores(k.mostNodes, p.run.NodeCores); err != nil {
+		if cores, err = hardware.DivideCores(k.mostNodes, p.run.NodeCores, machine.CPUQuota()); err != nil {
 			return nil, err
 		}
 	}
@@ -198,7 +199,7 @@ func (r *running) pinGenerator(ctx context.Context) error {
 	if r.run.NodeCores == 0 {
 		return nil
 	}
-	cores, err := hardware.DivideCores(r.execution.deployments.mostNodes, r.run.NodeCores)
+	cores, err := hardware.DivideCores(r.execution.deployments.mostNodes, r.run.NodeCores, machine.CPUQuota())
 	if err != nil {
 		return err
 	}

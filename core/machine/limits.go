@@ -6,6 +6,12 @@ import (
 	"strings"
 )
 
+// CPUQuota returns the cores that this process's cgroups allow it, or 0 if they set no limit.
+func CPUQuota() float64 {
+	cores, _ := here.limits(0)
+	return cores
+}
+
 // limits returns the tightest CPU and memory limits of this process's cgroups (v1 and v2)
 // and their ancestors. 0 means no limit. A memory limit above the machine's memory is
 // ignored.

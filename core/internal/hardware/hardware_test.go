@@ -39,18 +39,41 @@ func TestLimit(t *testing.T) {
 	}
 }
 
-func TestCoresAreDisjoint(t *testing.T) {
-	c, err := divide("0-3,8,10-12", 3, 2)
-	if err != nil {
-		t.Fatal(err)
+func TestDivideCores(t *testing.T) {
+	alone := func(cpu string) string { return cpu }
+	adjacent := func(cpu string) string { return string(cpu[0] &^ 1) } // 0 and 1 are siblings
+	apart := func(cpu string) string { return string(cpu[0] &^ 4) }    // 0 and 4 are siblings
+	for name, c := range map[string]struct {
+		list     string
+		siblings func(string) string
+		each     int
+		quota    float64
+		want     string // the CPUs of three nodes and the load generator; empty if refused
+	}{
+		"no siblings":            {"0-3,8,10-12", alone, 2, 0, "0,1 2,3 8,10 11,12"},
+		"none to spare":          {"0-5", alone, 2, 0, ""},
+		"siblings stay together": {"0-7", apart, 2, 0, "0,4 1,5 2,6 3,7"},
+		"siblings stay idle":     {"0-7", adjacent, 1, 0, "0 2 4 6,7"},
+		"too few physical cores": {"0-3", adjacent, 1, 0, ""},
+		"within the quota":       {"0-63", alone, 1, 5.5, "0 1 2 3,4"},
+		"beyond the quota":       {"0-63", alone, 1, 3.5, ""},
+	} {
+		physical, err := physicalCores(c.list, c.siblings)
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := ""
+		cores, err := divide(physical, 3, c.each, c.quota)
+		if err == nil {
+			got = strings.Join([]string{cores.OnNode(0, nil)[2], cores.OnNode(1, nil)[2], cores.OnNode(2, nil)[2], cores.MoveToSpare(1)[4]}, " ")
+		}
+		if got != c.want {
+			t.Errorf("%s: got %q, %v; want %q", name, got, err, c.want)
+		}
 	}
-	got := []string{c.OnNode(0, nil)[2], c.OnNode(1, nil)[2], c.OnNode(2, nil)[2], c.MoveToSpare(1)[4]}
-	if !slices.Equal(got, []string{"0,1", "2,3", "8,10", "11,12"}) || c.Spare() != 2 {
-		t.Error(got)
-	}
-	for _, list := range []string{"0-5", "", "0-x"} {
-		if _, err := divide(list, 3, 2); err == nil {
-			t.Errorf("divided %q", list)
+	for _, list := range []string{"", "0-x"} {
+		if _, err := physicalCores(list, alone); err == nil {
+			t.Errorf("accepted %q", list)
 		}
 	}
 }

@@ -31,6 +31,13 @@ const (
 	muchOfTime = 0.25
 )
 
+// Saturated reports whether cores that were busy for a fraction of the time limited throughput.
+func Saturated(busy float64) bool { return busy >= coresSaturated }
+
+// Contended reports whether processes often had to wait for such cores. That raises tail latency
+// before it limits throughput.
+func Contended(busy float64) bool { return busy >= coresBusy }
+
 // Evidence describes one measured phase. A value is NaN if it is unknown.
 type Evidence struct {
 	CPU       float64 // the fraction of the nodes' cores that was busy
@@ -51,7 +58,7 @@ func (e Evidence) Limit() Limit {
 	switch {
 	case e.Generator > GeneratorBusy:
 		return Generator
-	case e.CPU >= coresSaturated, e.CPU >= coresBusy && !disk && !network:
+	case Saturated(e.CPU), Contended(e.CPU) && !disk && !network:
 		return CPU
 	case disk && network: // a log can be busy all the time while writes mostly wait for the network
 		if e.RoundTrip > e.Sync || math.IsNaN(e.Sync) && inFlight > e.Disk {

@@ -177,6 +177,15 @@ func (m Metric) Legend() string {
 	return m.Short + ": " + m.Help
 }
 
+// ServiceTime returns the statistic of a latency metric for the service time instead.
+func (m Metric) ServiceTime(in Input) (ns float64, known bool) {
+	i := slices.IndexFunc(complete, func(other Metric) bool { return other.Name == "service-"+m.Name })
+	if i < 0 {
+		return 0, false
+	}
+	return complete[i].Value(in)
+}
+
 // All returns the metrics in the order in which they are shown.
 func All() []Metric { return slices.Clone(all) }
 

@@ -142,6 +142,20 @@ func OfServer(c record.ServerMetric, statistic Statistic) Metric {
 	return m
 }
 
+// IsServerLatency reports whether the metric is the duration of something that the servers do.
+func (m Metric) IsServerLatency() bool {
+	return m.Server != nil && m.Server.Curated.Kind == record.Histogram && m.Unit == Nanoseconds && m.Better == Lower
+}
+
+// IsSyncTime reports whether the metric shows how long the servers wait for their disks.
+func (m Metric) IsSyncTime() bool {
+	if m.Server == nil {
+		return false
+	}
+	c := m.Server.Curated
+	return c.Topic == "disk" && c.Unit == seconds || c.Name == "delayed_fsyncs"
+}
+
 // In defines a server metric as a catalog declares it, and reports whether the catalog has it.
 func (m Metric) In(catalog []record.ServerMetric) (Metric, bool) {
 	for _, c := range catalog {

@@ -1,0 +1,160 @@
+package comparison
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/internal/gate"
+	"github.com/benchctl/benchctl/core/internal/hardware"
+	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/internal/target"
+	"github.com/benchctl/benchctl/internal/warning"
+)
+
+// This file finds the missed targets that the test bed explains.
+
+// testbedLimit returns an obstacle if a value that misses its target might have met it with more
+// cores or threads.
+func (r *targetRun) testbedLimit(t target.Target, v targetValue) gate.Obstacle {
+	if !r.dependsOnSpeed(t, v) {
+		return gate.Obstacle{}
+	}
+	return cmp.Or(r.sharedCoresLimit(v.phase), r.threadLimit(t, v))
+}
+
+// dependsOnSpeed reports whether a faster test bed could repair a miss.
+func (r *targetRun) dependsOnSpeed(t target.Target, v targetValue) bool {
+	switch t.Metric.Group {
+	case metric.Latency, metric.ServiceTime, metric.Search:
+		return true
+	case metric.Throughput, metric.PerThread, metric.Arrivals:
+		failuresExplain := v.errorRate == 1 || t.Meets(v.value/(1-v.errorRate))
+		return !failuresExplain || r.timedOutWithoutFaults(v.phase)
+	case metric.Errors, metric.ErrorLatency:
+		return r.timedOutWithoutFaults(v.phase)
+	case metric.Leases, metric.StaleAge:
+		return !r.hasFaultsIn(v.phase)
+	case metric.Server:
+		return r.serverMetrics.defined[t.Metric.Name].IsServerLatency()
+	}
+	return false
+}
+
+func (r *Run) timedOutWithoutFaults(phase string) bool {
+	return slices.Contains(r.timedOut, phase) && !r.hasFaultsIn(phase)
+}
+
+// cpuBusy returns the fraction of the nodes' cores that the run used in a phase, or NaN.
+func (r *targetRun) cpuBusy(phase string) float64 {
+	for _, v := range r.account.PhaseValues {
+		if v.Phase == phase && v.Name == metric.CPUBusy {
+			return v.Value
+		}
+	}
+	// Runs of earlier releases, and runs with several load generators, have only the warning.
+	return cmp.Or(r.warned(warning.MachineSaturated.Code).Numbers["fraction"], math.NaN())
+}
+
+// sharesCores reports whether the test bed made the nodes compete for cores. A single embedded node
+// shares the cores with its client in production too.
+func (r *Run) sharesCores() bool {
+	if !r.nodesHere() || r.Setup.NodeCores > 0 {
+		return false
+	}
+	loadIsHere := len(r.Setup.Hosts) == 0 || slices.Contains(r.Setup.Hosts, "local")
+	return r.Nodes > 1 || loadIsHere && !r.inProcess()
+}
+
+// sharedCoresLimit returns an obstacle if the nodes shared saturated cores in a phase.
+func (r *targetRun) sharedCoresLimit(phase string) gate.Obstacle {
+	busy := r.cpuBusy(phase)
+	for _, w := range r.WarningDetails {
+		takesCores := w.Code == warning.BackgroundLoad.Code || w.Code == warning.CPUSteal.Code
+		if takesCores && w.Phase == phase && w.Strings["host"] == "" {
+			busy += w.Numbers["fraction"]
+		}
+	}
+	if hardware.Contended(busy) && r.sharesCores() {
+		return gate.SharedCores(busy)
+	}
+	return gate.Obstacle{}
+}
+
+// timeoutLimit returns an obstacle if every measured phase with failures had timeouts on saturated,
+// shared cores.
+func (r *targetRun) timeoutLimit() (limit gate.Obstacle) {
+	for _, s := range r.account.Summaries {
+		if s.Warmup || s.Errors == 0 || r.hasFaultsIn(s.Phase) {
+			continue
+		}
+		limit = r.sharedCoresLimit(s.Phase)
+		if limit.Reason == "" || !r.timedOutWithoutFaults(s.Phase) {
+			return gate.Obstacle{}
+		}
+	}
+	return limit
+}
+
+// threadLimit returns an obstacle if the wait for a free thread explains a miss at a fixed rate.
+func (r *targetRun) threadLimit(t target.Target, v targetValue) gate.Obstacle {
+	if hardware.Contended(r.cpuBusy(v.phase)) { // more threads would only wait for the store's own cores
+		return gate.Obstacle{}
+	}
+	for _, c := range v.clients {
+		loop, known := r.openLoop(c)
+		if known && !r.slowedDown(c, loop) && queueExplains(loop, t, v) {
+			return gate.TooFewThreads(loop.Threads, loop.Concurrency(), loop.Service)
+		}
+	}
+	return gate.Obstacle{}
+}
+
+// openLoop describes a group of clients, if it has a fixed rate and service times.
+func (r *targetRun) openLoop(c target.Clients) (_ hardware.OpenLoop, known bool) {
+	loop := hardware.OpenLoop{Threads: c.Threads, Rate: c.Offered}
+	if c.Search {
+		loop.Rate = r.input.Offered[c.Phase].Rate
+	}
+	var ops, busy float64
+	for _, s := range r.rows(c, "") {
+		if !watched(s.Op) {
+			ops += float64(s.Ops)
+			// A stall of the store raises the mean, and must not pass for a lack of threads.
+			busy += float64(s.Ops) * float64(min(s.ServiceMeanNS, s.ServiceP90NS))
+		}
+	}
+	loop.Service = busy / ops
+	return loop, loop.Rate > 0 && loop.Threads > 0 && busy > 0
+}
+
+// slowedDown reports whether the store was much slower than in the first step of a capacity search.
+func (r *targetRun) slowedDown(c target.Clients, loop hardware.OpenLoop) bool {
+	if r.firstStep == nil {
+		return false
+	}
+	light, known := r.firstStep.openLoop(c)
+	return known && loop.SlowedSince(light)
+}
+
+// queueExplains reports whether a value might have met its target if no operation had waited for a thread.
+func queueExplains(loop hardware.OpenLoop, t target.Target, v targetValue) bool {
+	switch t.Metric.Group {
+	case metric.Arrivals:
+		return loop.Overloaded()
+	case metric.Throughput:
+		return loop.Overloaded() && (len(v.clients) > 1 || t.Meets(loop.Rate))
+	case metric.Search:
+		return loop.Busy() && v.value > 0
+	case metric.Latency:
+		wait := loop.MeanWait()
+		if t.Metric.Percent > 0 {
+			wait = loop.TailWait(1 - t.Metric.Percent/100)
+		} else if t.Metric.Name == "max" {
+			wait = loop.TailWait(1 / float64(v.input.Ops))
+		}
+		service, known := t.Metric.ServiceTime(v.input)
+		return known && t.Meets(service) && t.Meets(v.value-wait)
+	}
+	return false
+}

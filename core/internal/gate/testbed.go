@@ -1,0 +1,33 @@
+package gate
+
+import (
+	"fmt"
+
+	"github.com/benchctl/benchctl/core/internal/metric"
+)
+
+// SharedCores describes saturated cores that the nodes did not have to themselves.
+func SharedCores(busy float64) Obstacle {
+	return Obstacle{
+		Reason: fmt.Sprintf("the test bed was the limit: the cores that the nodes share were %.0f %% busy", 100*min(busy, 1)),
+		Remedy: "use a machine with more cores, or give each node cores or a host of its own",
+	}
+}
+
+// TooFewThreads describes an open loop whose operations queued in the load generator. The rate needs
+// `concurrency` operations in flight at a service time, which is in nanoseconds.
+func TooFewThreads(threads int, concurrency, service float64) Obstacle {
+	return Obstacle{
+		Reason: fmt.Sprintf("operations waited for a free thread: at a service time of %s, the rate keeps %.1f threads busy, and the load has %d",
+			metric.Nanoseconds.Format(service), concurrency, threads),
+		Remedy: "use so many threads that each is idle most of the time; if the service time grows with them, the store is the limit",
+	}
+}
+
+// DataInMemory describes a sync time that no disk has produced.
+func DataInMemory() Obstacle {
+	return Obstacle{
+		Reason: "the nodes' data was in memory, so their sync times describe no disk",
+		Remedy: "put the data directory on the kind of disk that production uses",
+	}
+}

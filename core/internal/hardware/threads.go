@@ -1,0 +1,53 @@
+package hardware
+
+import "math"
+
+const (
+	// From this utilization on, the queue of a thread has no useful bound.
+	threadsOverloaded = 0.8
+	// A rate search stops short of overload, because queueing breaks its latency target first.
+	threadsBusy = 0.5
+	// Concurrent writes that share a sync take up to twice as long as a single write. A service time
+	// that grows by more than this factor shows a queue inside the store.
+	mostServiceGrowth = 3
+)
+
+// OpenLoop describes threads that execute operations at a fixed rate. A thread executes one
+// operation at a time, so further arrivals queue in the load generator, however idle the store is.
+type OpenLoop struct {
+	Threads int
+	Rate    float64 // arrivals per second, of all threads together
+	Service float64 // the typical service time, in nanoseconds
+}
+
+// Concurrency returns the mean number of operations in flight that the rate needs, by Little's law.
+func (o OpenLoop) Concurrency() float64 { return o.Rate * o.Service / 1e9 }
+
+func (o OpenLoop) utilization() float64 { return o.Concurrency() / float64(o.Threads) }
+
+// Overloaded reports whether the threads are too few to sustain the rate.
+func (o OpenLoop) Overloaded() bool { return o.utilization() >= threadsOverloaded }
+
+// Busy reports whether the threads may have ended a rate search at this rate.
+func (o OpenLoop) Busy() bool { return o.utilization() >= threadsBusy }
+
+// SlowedSince reports whether the store has become much slower than under a lighter load.
+func (o OpenLoop) SlowedSince(light OpenLoop) bool {
+	return o.Service > mostServiceGrowth*light.Service
+}
+
+// MeanWait estimates how many nanoseconds an arrival waits for its thread, as in an M/M/1 queue.
+func (o OpenLoop) MeanWait() float64 {
+	if o.Overloaded() {
+		return math.Inf(1)
+	}
+	return o.Service * o.utilization() / (1 - o.utilization())
+}
+
+// TailWait is like [OpenLoop.MeanWait], for the wait that a fraction of the arrivals exceeds.
+func (o OpenLoop) TailWait(fraction float64) float64 {
+	if o.Overloaded() {
+		return math.Inf(1)
+	}
+	return o.Service / (1 - o.utilization()) * max(0, math.Log(o.utilization()/fraction))
+}
