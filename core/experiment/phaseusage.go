@@ -52,6 +52,7 @@ type phaseUsages struct {
 
 	mu      sync.Mutex
 	of      map[string]phaseUsage
+	began   map[string]time.Duration // on the run's clock
 	lasted  map[string]time.Duration // on the run's clock
 	missed  int64                    // see syncdelay.Counters
 	failure error
@@ -78,6 +79,26 @@ func (u *phaseUsages) add(phase string, from, to usageReading) phaseUsage {
 	return more
 }
 
+func (u *phaseUsages) begin(phase string, at time.Duration) {
+	u.mu.Lock()
+	defer u.mu.Unlock()
+	if u.began == nil {
+		u.began = map[string]time.Duration{}
+	}
+	u.began[phase] = at
+}
+
+// elapsed returns how long a phase has been measured at a time on the run's clock.
+func (u *phaseUsages) elapsed(phase string, at time.Duration) (_ time.Duration, known bool) {
+	u.mu.Lock()
+	defer u.mu.Unlock()
+	if lasted, ended := u.lasted[phase]; ended {
+		return lasted, true
+	}
+	began, known := u.began[phase]
+	return at - began, known && at > began
+}
+
 func (r *running) readUsage(ctx context.Context) usageReading {
 	d, now := r.deployment, usageReading{nodes: math.NaN(), generator: math.NaN()}
 	if !r.execution.plan.needsCoordinator() {
@@ -101,7 +122,6 @@ func (r *running) readUsage(ctx context.Context) usageReading {
 // A paired run's usage is read around its slices instead.
 func (r *running) phaseMeter(ctx context.Context) func(load.Stage, time.Duration, bool) {
 	var from usageReading
-	var began time.Duration
 	return func(stage load.Stage, at time.Duration, end bool) {
 		switch {
 		case stage.Warmup:
@@ -114,9 +134,10 @@ func (r *running) phaseMeter(ctx context.Context) func(load.Stage, time.Duration
 			if r.used.lasted == nil {
 				r.used.lasted = map[string]time.Duration{}
 			}
-			r.used.lasted[stage.Name] = at - began
+			r.used.lasted[stage.Name] = at - r.used.began[stage.Name]
 		default:
-			if began = at; r.side == nil {
+			r.used.begin(stage.Name, at)
+			if r.side == nil {
 				from = r.readUsage(ctx)
 			}
 		}
@@ -276,7 +297,8 @@ func (m *serverMetrics) diskLatency(phase string) float64 {
 	return seconds / syncs * float64(time.Second)
 }
 
-// roundTrip returns the round-trip time between the nodes in nanoseconds, or NaN.
+// roundTrip returns the round-trip time between the nodes in nanoseconds, or NaN. For an existing
+// cluster it is an upper bound, because half of etcd's probes include a TCP and a TLS handshake.
 func (r *running) roundTrip(servers *serverMetrics, phase string) float64 {
 	switch {
 	case r.run.Networked() && r.run.Nodes > 1:

@@ -252,3 +252,21 @@ func TestSliceWarnings(t *testing.T) {
 		}
 	}
 }
+
+func TestSlicesExcludeTheBoundariesOfAPhase(t *testing.T) {
+	const ms = time.Millisecond
+	r := &running{side: &side{}}
+	stage := load.Stage{Phase: load.Phase{Name: "p"}}
+	meter := r.phaseMeter(t.Context())
+	if _, known := r.used.elapsed("p", 100*ms); known {
+		t.Error("a phase that has not begun has a duration")
+	}
+	meter(stage, 200*ms, false)
+	if got, _ := r.used.elapsed("p", 250*ms); got != 50*ms {
+		t.Errorf("after the first slice: %v", got)
+	}
+	meter(stage, 600*ms, true)
+	if got, _ := r.used.elapsed("p", 771*ms); got != 400*ms {
+		t.Errorf("after the last scrape: %v", got)
+	}
+}

@@ -282,6 +282,10 @@ func (t *tally) slice(ctx context.Context, phase string, turn protocol.Turn) err
 	if turn.Slice > 0 {
 		t.slices, t.ops, t.took = t.slices+1, t.ops+result.Ops, t.took+result.At-before
 	}
+	// The first and the last turn also include the scrapes at the boundaries of the phase.
+	if measured, known := t.used.elapsed(phase, result.At); known {
+		t.took = min(t.took, measured)
+	}
 	return nil
 }
 
