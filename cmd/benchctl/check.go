@@ -85,8 +85,7 @@ would compact other clients' history and --allow does not name compaction.`,
 	flags.StringVarP(&f.output, "output", "o", ".", "write visualizations of failures to `DIR`")
 	flags.DurationVar(&f.timeout, "timeout", 5*time.Second, "count an operation as failed after `DURATION`")
 	flags.DurationVar(&f.ready, "ready-timeout", node.ReadyWithin, "fail the check if a node is not ready after `DURATION`")
-	flags.StringVar(&f.dataDir, "data-dir", os.TempDir(), "keep the nodes' data in `DIR` during the check (default $TMPDIR, else /tmp)")
-	flags.Lookup("data-dir").DefValue = ""
+	flags.StringVar(&f.dataDir, "data-dir", "", "keep the nodes' data in `DIR` during the check (default $TMPDIR, else /tmp, or /var/tmp if /tmp is in memory)")
 	flags.StringVar(&f.format, "format", "table", "output `FORMAT`: table, markdown (the table of features only) or json")
 	flags.BoolVar(&f.asJSON, "json", false, "short for --format json")
 	return cmd

@@ -2,7 +2,6 @@ package main
 
 import (
 	"errors"
-	"os"
 	"strconv"
 	"time"
 
@@ -203,8 +202,7 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	flags.DurationVar(&f.timeout, "timeout", defaults.Timeout, "count an operation as failed after `DURATION`")
 	flags.DurationVar(&f.ready, "ready-timeout", defaults.ReadyTimeout, "fail the run if a node is not ready after `DURATION`")
 	flags.StringVar(&f.verify, "verify", string(defaults.Verify), "verify acknowledged operations at this `LEVEL`: none, read-back (check each key's final value) or linearizable (also check the history of operations)")
-	flags.StringVar(&f.dataDir, "data-dir", os.TempDir(), "keep the nodes' data in `DIR` during a run (default $TMPDIR, else /tmp)")
-	flags.Lookup("data-dir").DefValue = ""
+	flags.StringVar(&f.dataDir, "data-dir", "", "keep the nodes' data in `DIR` during a run (default $TMPDIR, else /tmp, or /var/tmp if /tmp is in memory)")
 	flags.BoolVar(&f.keepData, "keep-data", false, "do not delete the nodes' data and logs after a run")
 	flags.BoolVar(&f.reuse, "reuse-clusters", false, "deploy each store once for all runs with the same setup instead of once per run; idle clusters still use some resources")
 	flags.Var((*experimentNumber)(&f.resume), "resume", "execute the missing runs of `EXPERIMENT` (a number or \"last\")")

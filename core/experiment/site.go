@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"maps"
-	"os"
 	"slices"
 	"strings"
 	"time"
@@ -92,12 +91,12 @@ func (m machineNotes) of(there string) (notes []string) {
 	return notes
 }
 
-// DataHere returns the local data directory for nodes. It returns the temporary directory
+// DataHere returns the local data directory for nodes. It returns [machine.DefaultDataDir]
 // if no data directory is configured or all nodes are remote.
 func (p *Plan) DataHere() string {
 	here := slices.ContainsFunc(p.Runs, Run.Here)
 	if !here || p.DataDir == "" {
-		return os.TempDir()
+		return machine.DefaultDataDir()
 	}
 	return p.DataDir
 }

@@ -93,6 +93,7 @@ type Folder struct {
 	Name  string
 	Keep  bool     // do not remove the directory automatically
 	Below []string // subdirectories to create
+	Data  bool     // for the data of nodes: In defaults to machine.DefaultDataDir, not to the temporary directory
 }
 
 // Ports manages the TCP ports of a host's address.

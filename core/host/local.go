@@ -44,7 +44,7 @@ func NewLocal(about About) Host {
 func (l *local) About() About { return l.about }
 
 func (l *local) Machine(ctx context.Context, dir string) (m Machine, err error) {
-	dir = cmp.Or(dir, os.TempDir())
+	dir = cmp.Or(dir, machine.DefaultDataDir())
 	if m.Environment, err = machine.Read(ctx, dir); err == nil {
 		m.Fsync, err = Fsync(dir)
 	}
@@ -110,6 +110,9 @@ type managedDir struct {
 }
 
 func (l *local) MakeFolder(ctx context.Context, f Folder) (string, error) {
+	if f.Data && f.In == "" {
+		f.In = machine.DefaultDataDir()
+	}
 	in, err := filepath.Abs(cmp.Or(f.In, os.TempDir())) // child processes have their own working directories
 	if err == nil {
 		err = machine.CheckName(in)

@@ -38,6 +38,7 @@ func (j *Job) checkRuns(ctx context.Context) error {
 			j.Runs[i] = planned
 		}
 	}
+	j.warnOfDataInMemory(ctx)
 	return j.checkHosts(ctx, j.Runs)
 }
 

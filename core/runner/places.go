@@ -98,6 +98,18 @@ func (j *Job) checkDataDir(ctx context.Context) error {
 	return err
 }
 
+// warnOfDataInMemory warns before the first run if local nodes will keep their data in memory.
+func (j *Job) warnOfDataInMemory(ctx context.Context) {
+	if !j.deploys {
+		return
+	}
+	directory := j.Plan.DataHere()
+	e, err := machine.Read(ctx, directory) // an unusable directory is reported later
+	if err == nil && machine.KeptInMemory(e.Filesystem) {
+		j.runner.warn(fmt.Sprintf("the nodes will keep their data in memory (%s at %s), so the results will not describe a real disk", e.Filesystem, directory))
+	}
+}
+
 // checkEndpoints connects to each endpoint of a store. It warns if some are unreachable,
 // and fails if all are.
 func (j *Job) checkEndpoints(ctx context.Context, store string, endpoints []string) error {

@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/dimension"
 	"github.com/benchctl/benchctl/internal/secret"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // testbedSource is a source that knows the plans and the machines of its runs.
@@ -79,7 +80,15 @@ func describeTestbed(l *comparison.Workload) string {
 	if hardware := describeHardware(l); hardware != "" {
 		parts = append(parts, hardware)
 	}
+	if slices.ContainsFunc(l.Runs, inMemory) {
+		onDisk := func(r *comparison.Run) bool { return !inMemory(r) }
+		parts = append(parts, "data in memory"+phrase.If(slices.ContainsFunc(l.Runs, onDisk), " in some runs"))
+	}
 	return strings.Join(parts, " · ")
+}
+
+func inMemory(r *comparison.Run) bool {
+	return slices.ContainsFunc(r.WarningDetails, func(w measured.Warning) bool { return w.Code == warning.DataInMemory.Code })
 }
 
 // describeStore describes the runs of one store, as in "etcd 3.7.4 with sync=false".
