@@ -120,6 +120,7 @@ func TestBasisOfAConclusion(t *testing.T) {
 		"a paired command for each store": {plans: []plan{matrixPlan("a"), matrixPlan("b"), simplePlan("b", 1)}, want: []int64{1, 2}},
 		"a store that is added later":     {plans: []plan{simplePlan("ab", 5), simplePlan("c", 5)}, want: []int64{1, 2}},
 		"a grid of separate commands":     {plans: []plan{threads("a", 1), threads("a", 4), threads("b", 1), threads("b", 4)}, want: []int64{1, 2, 3, 4}},
+		"no common setup":                 {plans: []plan{threads("a", 1), threads("b", 4), threads("c", 1).withParam("duration", "1s")}, by: []string{"threads"}, want: []int64{1, 2, 3}},
 		"nothing to compare":              {plans: []plan{threads("a", 1), threads("b", 4).withParam("size", "1")}, want: []int64{1, 2}},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -97,9 +97,7 @@ func (c *Candidates) Choose(q Question) Choice {
 	case len(answering) > 0:
 		return c.complete(answering[0], wanted)
 	case len(q.By) > 0:
-		sides := c.everyValueOf(q.By...)
-		sides.optional = true
-		return c.complete(c.firstWithRival(sides.keys), append([]wish{sides}, wanted...))
+		return c.assemble(q.By, wanted)
 	}
 	return c.Current()
 }
@@ -129,7 +127,12 @@ func (c *Candidates) compares(choice Choice, by []string) bool {
 	if len(by) == 0 {
 		return weight.setups > 1
 	}
-	return len(c.setups.distinct(choice, c.setups.indexes(by...))) > 1
+	keys := c.setups.indexes(by...)
+	if len(c.setups.contested(choice, keys)) > 0 {
+		return true
+	}
+	// Within one experiment, each side may have its own settings.
+	return len(c.setups.distinct(choiceOf(choice[0].pool), keys)) > 1
 }
 
 // Separate is an experiment that gets a finding of its own.

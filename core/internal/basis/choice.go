@@ -169,20 +169,32 @@ func (c *Candidates) wantedBy(q Question) (wanted []wish) {
 	return append(wanted, wish{keys: keys, values: map[string]bool{encode(values): true}})
 }
 
-// firstWithRival returns the first comparison with a setup that was also measured with other values
-// of some keys, or else the first comparison.
-func (c *Candidates) firstWithRival(keys []int) Choice {
-	cases := c.setups.independentOf(keys)
+// contested returns the combinations of other settings with which a choice has several values of some keys.
+func (s Setups) contested(choice Choice, keys []int) map[string]bool {
+	cases := s.independentOf(keys)
 	sideIn, contested := map[string]string{}, map[string]bool{}
-	for setup := range c.setups.Values {
-		in, side := c.setups.project(setup, cases), c.setups.project(setup, keys)
+	for _, m := range choice {
+		in, side := s.project(m.setup(), cases), s.project(m.setup(), keys)
 		if other, seen := sideIn[in]; seen && other != side {
 			contested[in] = true
 		}
 		sideIn[in] = side
 	}
-	i := slices.IndexFunc(c.comparisons, func(choice Choice) bool { return overlap(c.setups.distinct(choice, cases), contested) })
-	return c.comparisons[max(i, 0)]
+	return contested
+}
+
+// assemble compares values of some keys that no single comparison has. It returns all current runs if
+// no two values were measured with otherwise equal settings.
+func (c *Candidates) assemble(by []string, wanted []wish) Choice {
+	sides := c.everyValueOf(by...)
+	sides.optional = true
+	cases, contested := c.setups.independentOf(sides.keys), c.setups.contested(c.Current(), sides.keys)
+	for _, choice := range c.comparisons {
+		if overlap(c.setups.distinct(choice, cases), contested) {
+			return c.complete(choice, append([]wish{sides}, wanted...))
+		}
+	}
+	return c.Current()
 }
 
 // complete adds the runs of each wanted value that a choice lacks. It takes them from the first
