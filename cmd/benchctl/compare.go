@@ -225,7 +225,7 @@ func (a *app) compare(ctx context.Context, q results.Query, args []string, f com
 	a.warnOfAbsentMetrics(r.Differences, q.Criteria.Metrics)
 	switch {
 	case f.asJSON:
-		err = report.WriteJSON(a.json, report.NewDifferences(r.Differences, r.Comparison))
+		err = report.WriteJSON(a.json, report.NewDifferences(r.Differences, r.ForJSON()))
 	case f.layout == "markdown":
 		err = report.MarkdownDifferences(a.stdout, r.Differences, r.Comparison)
 	default:

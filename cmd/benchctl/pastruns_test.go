@@ -164,15 +164,16 @@ func TestTryOutAfterTheDemo(t *testing.T) {
 	if want := s.pastReport(t, "experiment:1").Workloads[0].Summary.Sentences; !slices.Equal(summary.Sentences, want) {
 		t.Errorf("the findings are %q, want %q", summary.Sentences, want)
 	}
-	if r.Verdict != nil || alone.Verdict == nil || alone.Verdict.Status == comparison.StatusPass {
+	if r.Verdict == nil || r.Verdict.Experiment != 2 || alone.Verdict == nil || alone.Verdict.Status == comparison.StatusPass {
 		t.Fatalf("the archive has the verdict %v, and the try-out %v", r.Verdict, alone.Verdict)
 	}
 	if own := summary.Experiments; len(own) != 1 || own[0].Experiment != 2 || own[0].Verdict == nil || own[0].Verdict.Status != alone.Verdict.Status {
 		t.Errorf("the other findings are %+v", own)
 	}
 	for _, line := range []string{"benchctl report", "benchctl report -o review && cat review/index.html", "cat review/report.md"} {
-		if !strings.Contains(s.must(t, line), "Experiment 2") {
-			t.Errorf("%s lacks the try-out's finding", line)
+		before, after, _ := strings.Cut(strings.Join(strings.Fields(s.must(t, line)), " "), "Experiment 2 ")
+		if missed, _, _ := strings.Cut(alone.Verdict.Headline, ":"); strings.Contains(before, missed) || !strings.Contains(after, missed) {
+			t.Errorf("%s does not keep %q with the try-out's finding", line, missed)
 		}
 	}
 	s.expectDrawn(t, "hardware", 64)

@@ -84,7 +84,7 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 			case output != "":
 				err = a.writeReport(cmd.Context(), from, output, title, margin, q, r)
 			default:
-				err = a.printReport(r.Comparison, asJSON)
+				err = a.printReport(r, asJSON)
 			}
 			if err != nil {
 				return err
@@ -110,9 +110,10 @@ func requireFlag(flags *pflag.FlagSet, targets *[]string) {
 }
 
 // printReport prints a comparison as tables or as JSON.
-func (a *app) printReport(c *comparison.Comparison, asJSON bool) error {
+func (a *app) printReport(r *results.Result, asJSON bool) error {
+	c := r.Comparison
 	if asJSON {
-		return report.WriteJSON(a.json, report.Results{Comparison: c, Scorecard: c.Scorecard()})
+		return report.WriteJSON(a.json, report.Results{Comparison: r.ForJSON(), Scorecard: c.Scorecard()})
 	}
 	if err := a.terminal().Print(a.screen(), c); err != nil {
 		return err

@@ -35,7 +35,22 @@ type Result struct {
 	Decided  []comparison.Decided
 
 	failure error
+	newest  *comparison.FinalVerdict // of an experiment that does not speak for the selection
 }
+
+// ForJSON returns the comparison for a JSON document. If it has no verdict of its own, it gets the
+// newest verdict of a selected experiment, because scripts read that member.
+func (r *Result) ForJSON() *comparison.Comparison {
+	if r.Verdict != nil || r.newest == nil {
+		return r.Comparison
+	}
+	c, v := *r.Comparison, *r.newest
+	v.Headline += fmt.Sprintf(onlyExperiment, v.Experiment)
+	c.Verdict = &v
+	return &c
+}
+
+const onlyExperiment = " (experiment %d only)"
 
 // Query selects runs, and says how to compare and judge them.
 type Query struct {
@@ -100,7 +115,7 @@ func Of(ctx context.Context, from *archive.Archive, q Query) (*Result, error) {
 			return nil, err
 		}
 		if r.Verdict = whole.Verdict; r.Verdict != nil && len(r.SelectedOf()) > 1 {
-			r.Verdict.Headline += fmt.Sprintf(" (experiment %d only)", id)
+			r.Verdict.Headline += fmt.Sprintf(onlyExperiment, id)
 		}
 	}
 	if q.Baseline == nil {
@@ -160,6 +175,9 @@ func (r *Result) addVerdicts(ctx context.Context, from *archive.Archive, newest 
 		own, err := ofPlan(ctx, from, id, plan)
 		if err != nil {
 			return err
+		}
+		if id == newest {
+			r.newest = own.Verdict
 		}
 		for _, l := range r.Workloads {
 			if own.Verdict != nil {
