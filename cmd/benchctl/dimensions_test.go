@@ -137,6 +137,18 @@ func TestEverySpellingOfADimensionSelects(t *testing.T) {
 	})
 }
 
+func TestNamingTheDefaultOfADimensionChangesNothing(t *testing.T) {
+	want, _ := json.Marshal(setupWithFlags(t))
+	for _, d := range dimension.All {
+		if d.Default == "" {
+			continue
+		}
+		if got, _ := json.Marshal(setupWithFlags(t, "--"+d.Key, d.Default)); string(got) != string(want) {
+			t.Errorf("--%s %s gives the setup %s, want %s", d.Key, d.Default, got, want)
+		}
+	}
+}
+
 func TestEverySpellingOfOtherSettingsSelects(t *testing.T) {
 	names := []string{"local", "cloud", "slow-cloud", "three-zones"}
 	for _, ran := range names {
@@ -221,7 +233,8 @@ func TestDimensionsTellArchivedRunsApart(t *testing.T) {
 		for _, command := range []string{"runs", "report -v", "history", "export --format csv", "export --format benchfmt", "compare --by " + d.Key + " --vs " + spelling} {
 			out := strings.ReplaceAll(output(t, command), d.Field(), d.Key)
 			for word := range strings.SplitSeq(d.Key+","+first+","+second, ",") {
-				if !strings.Contains(out, word) {
+				omitted := d.Implied && word == d.Default && strings.HasSuffix(command, "csv") // it has the setup as archived
+				if !omitted && !strings.Contains(out, word) {
 					t.Errorf("%s does not show %s:\n%s", command, word, out)
 				}
 			}

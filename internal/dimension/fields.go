@@ -89,11 +89,15 @@ func (f Fields[T]) SetList(holder *T, d *Dimension, items []string) {
 }
 
 // Copier returns a function that copies all dimensions between structs whose fields have equal types.
+// It omits an implied default, so that equal setups have equal documents.
 func Copier[To, From any]() func(*To, *From) {
 	target, source := FieldsOf[To](), FieldsOf[From]()
 	return func(to *To, from *From) {
 		for _, d := range All {
 			target.field(to, d).Set(source.field(from, d))
+			if d.Implied && source.Value(from, d) == d.Default {
+				target.field(to, d).SetZero()
+			}
 		}
 	}
 }
