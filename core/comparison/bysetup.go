@@ -190,7 +190,7 @@ func (g *setupGrid) describe(row *setupRow, emulated []string) (setup finding.Se
 		setup.Settings = "with " + cmp.Or(selection.Name(others, row.values(others)), "the default settings")
 	}
 	if len(emulated) > 0 {
-		setup.Settings = joinNames(setup.Settings, axesOf(emulated).Name(row.run.latencies()))
+		setup.Settings = joinNames(setup.Settings, axesOf(emulated, row.run).Name(row.run.latencies()))
 	}
 	setup.Shared = g.sharedEmulation(row.run)
 	setup.Series = make([]string, len(row.series))
@@ -222,7 +222,7 @@ func (g *setupGrid) sharedEmulation(r *Run) string {
 	if len(keys) == 0 {
 		return ""
 	}
-	return axesOf(keys).Name(r.latencies())
+	return axesOf(keys, r).Name(r.latencies())
 }
 
 func (s *setupRow) values(keys []string) []string {
@@ -236,7 +236,7 @@ func (s *setupRow) values(keys []string) []string {
 // overHardware returns the main setup under each emulated latency at which it has the same stores,
 // or nil if there is only one.
 func (g *setupGrid) overHardware(described []finding.Setup, emulated []string) *finding.Hardware {
-	h := &finding.Hardware{Axes: axesOf(emulated)}
+	h := &finding.Hardware{Axes: axesOf(emulated, g.main.run)}
 	others := withoutKeys(g.settings, emulated...)
 	h.Where = joinNames(sizeOf(g.main.run.Nodes, g.main.run.Threads).String(), selection.Name(others, g.main.values(others)))
 	for _, row := range g.alongside(emulated...) {

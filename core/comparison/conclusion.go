@@ -17,6 +17,11 @@ type carrier = finding.Carrier
 // conclude determines the summary's findings, and sets its texts.
 func (s *Summary) conclude(l *Workload) {
 	found := &finding.Summary{Metric: s.Metric.definition(), Margin: s.Margin, Keys: s.Keys, Size: l.sharedSize(), Runs: l.Compared}
+	for _, r := range l.Runs {
+		if r.dataInMemory() {
+			found.RunsInMemory++
+		}
+	}
 	if len(l.Series) == 1 {
 		found.Series = l.Series[0].Name
 	}

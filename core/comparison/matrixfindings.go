@@ -84,7 +84,7 @@ func (s *Summary) averageMatrix(l *Workload, found *finding.Summary) {
 			s.Matrix = nil // the conditions cannot be compared, and cells would mix them
 			return
 		default:
-			under[i] = axesOf(l.emulatedKeys()).Name(part.Runs[0].latencies())
+			under[i] = axesOf(l.emulatedKeys(), part.Runs[0]).Name(part.Runs[0].latencies())
 		}
 	}
 	m.Rounds = results[0].Rounds

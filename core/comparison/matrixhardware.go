@@ -60,10 +60,11 @@ func (l *Workload) byCondition() (parts []*Workload) {
 }
 
 // axesOf says which latencies the keys of [Workload.emulatedKeys] stand for.
-func axesOf(keys []string) finding.Axes {
+func axesOf(keys []string, r *Run) finding.Axes {
 	return finding.Axes{
-		Disk:    slices.Contains(keys, selection.Disk) || slices.Contains(keys, selection.Fsync),
-		Network: slices.Contains(keys, selection.Distance),
+		Disk:     slices.Contains(keys, selection.Disk) || slices.Contains(keys, selection.Fsync),
+		Network:  slices.Contains(keys, selection.Distance),
+		InMemory: r.dataInMemory(),
 	}
 }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/metric"
 	archived "github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // waiting is a store whose operations take `base` milliseconds, and wait for some syncs.
@@ -216,6 +217,30 @@ func TestSuggestedDisks(t *testing.T) {
 		}
 		if got != c.want {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestFindingsSayThatDataWasInMemory(t *testing.T) {
+	w := warning.DataInMemory.New(warning.String("filesystem", "tmpfs"), warning.String("directory", "/tmp"))
+	all := overDisks(rand.New(rand.NewPCG(1, 2)), 0.003, []int{1, 3}, waiting{0.3, 5}, waiting{0.9, 1})
+	for name, omit := range map[string]func(comparisontest.Record) bool{
+		"over disks": func(comparisontest.Record) bool { return false },
+		"over nodes": func(r comparisontest.Record) bool { return r.Fsync != "0s" },
+		"two stores": func(r comparisontest.Record) bool { return r.Fsync != "0s" || r.Nodes > 1 },
+		"one run":    func(r comparisontest.Record) bool { return r.Run > 1 },
+	} {
+		onDisk := slices.DeleteFunc(slices.Clone(all), omit)
+		if s := comparisontest.Compare(t, onDisk).Workloads[0].Summarize(); strings.Contains(s.Headline+s.Text(), "in memory") {
+			t.Errorf("%s, on a disk: %s", name, s.Text())
+		}
+		inMemory := changed(onDisk, func(r *comparisontest.Record) {
+			r.Warnings = []string{w.Text}
+			r.WarningDetails = []archived.Warning{w}
+		})
+		s := comparisontest.Compare(t, inMemory).Workloads[0].Summarize()
+		if !strings.Contains(s.Headline, "in memory") || !strings.Contains(s.Sentences[0], "in memory") || strings.Contains(s.Text(), "this disk") {
+			t.Errorf("%s: %s\n%s", name, s.Headline, s.Text())
 		}
 	}
 }

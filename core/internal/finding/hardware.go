@@ -17,7 +17,10 @@ type Hardware struct {
 }
 
 // Axes says which of the emulated latencies vary.
-type Axes struct{ Disk, Network bool }
+type Axes struct {
+	Disk, Network bool
+	InMemory      bool // there is no real disk under the emulated one
+}
 
 // Condition is the main setup under one combination of latencies.
 type Condition struct {
@@ -66,7 +69,8 @@ func (a Axes) Name(l hardware.Latencies) string { return a.name([]hardware.Laten
 func (a Axes) name(all []hardware.Latencies) string {
 	var here string
 	if a.isNative(all[0]) {
-		here, all = "on this "+map[Axes]string{{Disk: true}: "disk", {Network: true}: "network", {true, true}: "machine"}[a], all[1:]
+		here = a.nameNative()
+		all = all[1:]
 	}
 	if len(all) == 0 {
 		return here
@@ -105,6 +109,19 @@ func storageNoun(l hardware.Latencies) string {
 		return " disks"
 	}
 	return " fsyncs"
+}
+
+// nameNative names the condition without added latencies.
+func (a Axes) nameNative() string {
+	switch {
+	case !a.Disk:
+		return "on this network"
+	case a.InMemory:
+		return inMemory
+	case a.Network:
+		return "on this machine"
+	}
+	return "on this disk"
 }
 
 // isNative reports whether none of the varying latencies is added.

@@ -43,14 +43,14 @@ func (s *Summary) TitleOf(key string) string {
 	w := s.writer().withoutIntervals()
 	for _, scaling := range m.Scalings {
 		if MatrixKeys[scaling.Dimension] == key {
-			return scaling.Title(s)
+			return s.noteMemory(scaling.Title(s))
 		}
 	}
 	switch {
 	case key == MatrixKeys[Stores] && len(m.Stores) > 1:
-		return m.title(w)
+		return s.noteMemory(m.title(w))
 	case key == "hardware" && m.Hardware != nil:
-		return m.Hardware.state(w)
+		return s.noteMemory(m.Hardware.state(w))
 	}
 	return ""
 }

@@ -21,6 +21,8 @@ type Summary struct {
 	Size   Position      // the node and thread counts that all runs share
 	Series string        // the name of the series, if there is only one
 	Runs   int
+	// RunsInMemory counts the runs whose nodes kept their data on a filesystem in memory.
+	RunsInMemory int
 	// Incomparable is set if some case has no two sides with the same guarantees and transport.
 	Incomparable bool
 	// Opposed is set if two sides clearly differ in opposite directions, in different setups or
@@ -82,7 +84,9 @@ func (w writer) tersely() writer {
 }
 
 // Headline states the claim and its concerns without confidence intervals or a full stop.
-func (s *Summary) Headline() string { return s.Claim.headline(s.writer().withoutIntervals()) }
+func (s *Summary) Headline() string {
+	return s.noteMemory(s.Claim.headline(s.writer().withoutIntervals()))
+}
 
 // Statements states all findings in full. It returns nil if there is no claim.
 func (s *Summary) Statements() []Statement {
@@ -90,6 +94,9 @@ func (s *Summary) Statements() []Statement {
 		return nil
 	}
 	all := slices.DeleteFunc(s.Claim.statements(s.writer()), func(st Statement) bool { return st.Text == "" })
+	if len(all) > 0 {
+		all[0].Text = s.noteMemory(all[0].Text)
+	}
 	for _, a := range s.Absent {
 		all = append(all, Statement{Text: a.sentence()})
 	}

@@ -1,0 +1,13 @@
+package finding
+
+import "strings"
+
+const inMemory = "in memory"
+
+// noteMemory adds to a finding that the nodes kept their data in memory, unless it says so already.
+func (s *Summary) noteMemory(text string) string {
+	if s.RunsInMemory == 0 || text == "" || strings.Contains(text, inMemory) {
+		return text
+	}
+	return text + " (data " + inMemory + textIf(s.RunsInMemory < s.Runs, " in some runs") + ")"
+}
