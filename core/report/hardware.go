@@ -5,10 +5,12 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/document"
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/escape"
 )
@@ -60,6 +62,18 @@ func limitsTable(s *comparison.Summary) (tables []Named) {
 		t.Rows = append(t.Rows, []string{series.Name, cmp.Or(s.Limits[series.Name], "unknown")})
 	}
 	return []Named{t}
+}
+
+const formerHardwareNote = "Some of these runs are from a release in which `--hardware` set `--fsync`. It now sets `--disk`, so give `--fsync` and `--distance` to repeat them."
+
+// usedFormerHardware reports whether repeating an experiment's command would emulate another disk.
+func usedFormerHardware(c *comparison.Comparison, experiments []record.Experiment) bool {
+	named := map[int64]bool{}
+	for _, e := range experiments {
+		named[e.ID] = strings.Contains(e.Command, " --hardware")
+	}
+	former := func(r *comparison.Run) bool { return named[r.Experiment] && r.Setup.Fsync != "" }
+	return slices.ContainsFunc(c.Workloads, func(l *comparison.Workload) bool { return slices.ContainsFunc(l.Runs, former) })
 }
 
 func tablesDocument(tables []Named) (doc document.Document) {

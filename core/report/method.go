@@ -231,6 +231,9 @@ func (r Review) reproduceSection() Section {
 			s.Code = append(s.Code, e.Command)
 		}
 	}
+	if usedFormerHardware(r.Comparison, r.Experiments) {
+		s.Groups[0].Notes = append(s.Groups[0].Notes, formerHardwareNote)
+	}
 	if more := len(s.Code) - 1 - mostListed; more > 0 {
 		s.Code = s.Code[:mostListed+1]
 		s.Groups[0].Notes = append(s.Groups[0].Notes, fmt.Sprintf("%s more are in the archive: `benchctl sql \"select command from experiments\"`.", format.Count(more, "command")))

@@ -89,7 +89,7 @@ var (
 	FsyncSlower = define(Kind{
 		Code: "fsync-slower", Scope: run, Severity: caution, Rank: "fraction",
 		Template: "a sync took {fsync_ns} on average instead of the requested {requested_ns}; the real disk needed {native_fsync_ns}",
-		Meaning:  "The emulated syncs exceeded the requested time by more than 25 % and by more than 0.1 ms. The real disk is slower than the requested time, or the cores were too busy to end the syncs on time.",
+		Meaning:  "The emulated syncs exceeded the requested time by more than 25 % and by more than 0.1 ms. The real disk is slower than the requested time, or the cores were too busy to end the syncs on time. With the setting `disk`, the requested time is the mean that these syncs would take on that disk.",
 		Effect:   "The result is labelled with the requested sync time, but describes a slower disk.",
 		Remedy:   "Put the data directory on a faster disk, or use more cores.",
 	})
