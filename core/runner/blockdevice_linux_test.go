@@ -20,6 +20,7 @@ import (
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/slowdevice"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 var (
@@ -65,6 +66,11 @@ func BenchmarkBlockDevice(b *testing.B) {
 			}
 			cell := fmt.Sprintf("%7d  %-10s", row.Threads, row.Store)
 			side[cell] = append(side[cell], row.Throughput)
+			for _, w := range row.WarningDetails {
+				if w.Code == warning.DiskModel.Code || w.Code == warning.FsyncSlower.Code {
+					b.Logf("%s: the emulated syncs took %.2f times as long as the model requires", cell, w.Numbers["fraction"])
+				}
+			}
 		}
 	}
 	fmt.Printf("fio's mean: %v\nthreads  store        device  emulated  ratio in each round\n", disk)
