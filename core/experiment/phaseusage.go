@@ -197,16 +197,16 @@ func syncWarnings(l hardware.Latencies, syncs syncdelay.Counters, missed int64, 
 	}
 	took := syncs.Took / time.Duration(syncs.Timed)
 	requested := syncs.Requested / time.Duration(syncs.Timed)
-	fraction := warning.Fraction(float64(syncs.Took) / float64(syncs.Requested))
+	fraction := float64(syncs.Took) / float64(syncs.Requested)
 	kind := warning.EmulatedDisk
 	switch {
 	case float64(took-requested-syncSlack) > syncSlackShare*float64(requested):
 		kind = warning.FsyncSlower
 	case l.Disk > 0:
-		return append(warnings, warning.DiskModel.New(warning.Duration("fsync_ns", took), warning.Duration("disk_ns", l.Disk), fraction))
+		return append(warnings, warning.DiskModel.New(warning.Duration("fsync_ns", took), warning.Duration("disk_ns", l.Disk), warning.Fraction(fraction)))
 	}
 	return append(warnings, kind.New(warning.Duration("fsync_ns", took), warning.Duration("requested_ns", requested),
-		warning.Duration("native_fsync_ns", syncs.Real/time.Duration(syncs.Timed)), fraction))
+		warning.Duration("native_fsync_ns", syncs.Real/time.Duration(syncs.Timed)), warning.Fraction(fraction)))
 }
 
 // cpuValues returns the metrics of CPU usage. Unknown values are NaN or absent.
