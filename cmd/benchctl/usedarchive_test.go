@@ -224,7 +224,7 @@ func TestUsedArchive(t *testing.T) {
 		return nil
 	}
 	headline := summaryOf(fmt.Sprintf("experiment:%d,%d", matrix[0], matrix[1])).Headline
-	if !strings.HasPrefix(headline, "raftembed ") {
+	if !strings.Contains(headline, "raftembed is") {
 		t.Fatalf("the matrix alone gives %q", headline)
 	}
 	basis := fmt.Sprintf("120 runs of experiments %d and %d", matrix[0], matrix[1])
@@ -264,7 +264,7 @@ func TestUsedArchive(t *testing.T) {
 	}
 
 	pair := summaryOf("store:etcd,nats workload:create-set-delete").Headline
-	if !strings.HasPrefix(pair, "nats ") {
+	if !strings.Contains(pair, "nats is") {
 		t.Errorf("two of the stores give %q", pair)
 	}
 	for _, arguments := range []string{"store:etcd store:nats", "store:nats store:etcd", "etcd nats", "--by store store:etcd,nats"} {

@@ -78,7 +78,12 @@ func (s *Summary) AddVerdict(experiment int64, v *FinalVerdict) {
 }
 
 // addExperiments gives the experiments that the conclusion does not speak for their own findings.
-func (s *Summary) addExperiments() {
+// Those of a previous summary of the same question are kept, because they may have verdicts by now.
+func (s *Summary) addExperiments(previous *Summary) {
+	if previous != nil && previous.asked == s.asked && previous.Experiments != nil {
+		s.Experiments = previous.Experiments
+		return
+	}
 	if s.of == nil || s.asked != nil && !s.asked.primaryOnly && !s.asked.hasBasis() {
 		return
 	}
@@ -89,7 +94,6 @@ func (s *Summary) addExperiments() {
 	if chosen == nil {
 		chosen = m.survey().Current()
 	}
-	s.Experiments = nil
 	for _, e := range m.survey().Separately(chosen) {
 		f := m.experiment(e.ID).experimentFinding()
 		f.largest = e.Largest

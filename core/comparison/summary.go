@@ -123,13 +123,14 @@ func (c *Comparison) Summarize(judged []*Differences, experiments []record.Exper
 		commands[e.ID] = e.Command
 	}
 	for _, l := range c.Workloads {
+		previous := l.Summary
 		if i := slices.IndexFunc(judged, func(d *Differences) bool { return d.Workload == l }); i >= 0 {
 			l.Summary = nil
 			l.Summary = judged[i].Summarize()
 		} else {
 			l.Summary = l.Summarize()
 		}
-		l.Summary.addExperiments()
+		l.Summary.addExperiments(previous)
 		used := cmp.Or(l.Summary.of, l)
 		command := commands[used.Runs[0].Experiment]
 		other := func(r *Run) bool { return commands[r.Experiment] != command || r.Origin != nil }

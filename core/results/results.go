@@ -133,12 +133,14 @@ func Of(ctx context.Context, from *archive.Archive, q Query) (*Result, error) {
 	return r, err
 }
 
-// isAbout reports whether an experiment may speak for the whole selection: it is the newest to have
-// measured every series that a conclusion rests on. So may the last experiment if all its runs
-// failed, because no finding could show that verdict.
+// isAbout reports whether an experiment may speak for the whole selection: it is the last, and has
+// measured every series that a conclusion rests on.
 func (r *Result) isAbout(experiment int64) bool {
+	if experiment != slices.Max(slices.Collect(maps.Keys(r.SelectedOf()))) {
+		return false
+	}
 	if !slices.Contains(r.Experiments(), experiment) {
-		return len(r.Workloads) == 0 || experiment == slices.Max(slices.Collect(maps.Keys(r.SelectedOf())))
+		return true // all its runs failed, so no finding could show its verdict
 	}
 	for _, l := range r.Workloads {
 		for _, s := range l.Basis().Series {
