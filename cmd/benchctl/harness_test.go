@@ -63,8 +63,12 @@ func (s suite) Run() int {
 		fmt.Fprintln(os.Stderr, err)
 		return 1
 	}
+	_ = os.Setenv("COLUMNS", unwrappedColumns) // the name and the value are valid
 	return s.M.Run()
 }
+
+// unwrappedColumns is a width at which assertions need not allow for wrapped lines.
+const unwrappedColumns = "10000"
 
 // buildCommonPlugins installs the real binaries of the plugins that most tests launch.
 // This saves time, because benchctl hashes a plugin at each launch and the test binary is

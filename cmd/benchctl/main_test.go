@@ -89,7 +89,7 @@ func TestScripts(t *testing.T) {
 			// Each script gets its own temporary directory, so that it can check for
 			// leftovers.
 			e.Setenv("TMPDIR", filepath.Join(e.WorkDir, "tmp"))
-			e.Setenv("COLUMNS", "1000") // patterns then need not allow for wrapped lines
+			e.Setenv("COLUMNS", unwrappedColumns)
 			e.Setenv("GOGC", "400")     // short commands then need no garbage collection
 			bin, _, _ := strings.Cut(e.Getenv("PATH"), string(filepath.ListSeparator))
 			e.Setenv("BIN", bin) // benchctl and the plugins

@@ -29,12 +29,12 @@ func TestReadmeQuotesTheFindings(t *testing.T) {
 	readme, err := os.ReadFile("../../README.md")
 	orFatal(t, err)
 
-	printed := string(archiveOutput(t, file, "report"))
+	printed := string(archiveOutput(t, file, "report", "fsync:0s", "threads:16"))
 	excerpts := readmeOutput.FindAllStringSubmatch(string(readme), -1)
-	if len(excerpts) == 0 {
-		t.Fatal("the README has no excerpt of the report")
+	if len(excerpts) == 0 || !strings.HasPrefix(printed, excerpts[0][1]) {
+		t.Fatalf("the README's first excerpt is not the start of the report:\n%s", printed)
 	}
-	for _, excerpt := range excerpts {
+	for _, excerpt := range excerpts[1:] {
 		if !strings.Contains(printed, excerpt[1]) {
 			t.Errorf("the report lacks this excerpt of the README:\n%s\nThe report is:\n%s", excerpt[1], printed)
 		}

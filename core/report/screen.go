@@ -94,6 +94,13 @@ func resultsBlock(l *comparison.Workload, s *comparison.Summary, notes *footnote
 	return doc
 }
 
+// hasFewSetups reports whether a summary compares so few setups that it should fit on one screen.
+func hasFewSetups(s *comparison.Summary) bool {
+	const most = 6
+	claim, is := finding.Of(s).Claim.(finding.Setups)
+	return is && len(claim.All) <= most
+}
+
 func bySetup(s *comparison.Summary) bool {
 	_, is := finding.Of(s).Claim.(finding.Setups)
 	return is

@@ -121,8 +121,8 @@ func (c contest) digest(s *comparison.Summary) []string {
 	switch claim := found.Claim.(type) {
 	case finding.Anomaly:
 		return append(lines, fmt.Sprint(claim.Cases[0].Worst()))
-	case finding.Matrix:
-		rankings = []comparison.Ranking{*s.Matrix.Stores}
+	case finding.Setups:
+		rankings = s.Setups
 	}
 	for _, r := range rankings {
 		for _, e := range r.Entries {
