@@ -1,6 +1,7 @@
 package chart
 
 import (
+	"math"
 	"slices"
 
 	"gonum.org/v1/plot/vg"
@@ -61,8 +62,12 @@ func (b Bars) draw(a area) {
 			if around := b.ringed(i, j, width); around > 0 {
 				a.ring(vg.Point{X: x, Y: top}, around)
 			}
-			if valued {
-				a.theme.text(a.Canvas, style, x, b.label(a, i, j), draw.XCenter, draw.YBottom, a.unit.median(e))
+			switch y := b.label(a, i, j); {
+			case !valued:
+			case e.Known() && y < a.height(e.High):
+				a.drawOnBackground(style, x, y, draw.XCenter, a.unit.median(e))
+			default:
+				a.theme.text(a.Canvas, style, x, y, draw.XCenter, draw.YBottom, a.unit.median(e))
 			}
 		}
 	}
@@ -72,17 +77,23 @@ func (b Bars) draw(a area) {
 // marker returns the radius of the marker that replaces a bar of the given width.
 func (a area) marker(width vg.Length) vg.Length { return min(4.2*a.theme.scale, max(width*0.4, 2)) }
 
-// label returns the y coordinate of the bottom of a value label.
+// label returns the y coordinate of the bottom of a value label. The label stands at its value and
+// interrupts the whisker, unless it would hide the whisker's end.
 func (b Bars) label(a area, series, place int) vg.Length {
 	e := b.Estimates[series][place]
 	width, _ := a.barred()
 	top := a.height(e.Value)
 	above := top + b.ringed(series, place, width)
-	if e.Known() {
-		above = max(above, a.height(e.High))
-	}
 	if a.y.log || a.y.low != 0 {
 		above = max(above, top+a.marker(width))
+	}
+	const gap = 3
+	if e.Known() {
+		end := a.height(e.High)
+		if end > above+a.theme.Value.Font.Size+2*gap {
+			return above + gap
+		}
+		above = max(above, end)
 	}
 	return above + a.clearance(e)
 }
@@ -168,7 +179,11 @@ func (b Bars) values(a area) (style draw.TextStyle, valued bool) {
 		taken, labels := b.areas(a, style)
 		valued = true
 		for _, label := range labels {
-			on := func(other vg.Rectangle) bool { return overlap(label, other) }
+			on := func(other vg.Rectangle) bool {
+				middle := (label.Min.X + label.Max.X) / 2
+				own := math.Abs(float64((other.Min.X+other.Max.X)/2-middle)) < 0.01
+				return !own && overlap(label, other)
+			}
 			spaced := label // adjacent numbers must not read as one
 			spaced.Min.X, spaced.Max.X = label.Min.X-style.Font.Size/3, label.Max.X+style.Font.Size/3
 			valued = valued && label.Min.X >= a.Min.X-4 && label.Max.X <= a.Max.X+a.theme.Gap/2 && !slices.ContainsFunc(taken, on)

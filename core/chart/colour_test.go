@@ -283,3 +283,15 @@ func TestKineKeepsItsHueExceptBesideRedis(t *testing.T) {
 		t.Error("kine has the hue of redis")
 	}
 }
+
+func TestStoresAreNotNearlyBlack(t *testing.T) {
+	const leastLightness = 30
+	words := []string{"a", "b", "c"}
+	for _, series := range [][]Series{seriesOf(three, words[:2], words[:1]), seriesOf(three, words, words[:1]), seriesOf(three, words[:2], words), seriesOf(three, words, words[:2])} {
+		for _, look := range onLight.looks(series) {
+			if got := visions["normal"].seen(look.color).l; got < leastLightness {
+				t.Errorf("%s of %d series has a lightness of %.0f", look.name, len(series), got)
+			}
+		}
+	}
+}

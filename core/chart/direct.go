@@ -27,12 +27,17 @@ func (a arrangement) direct() (arrangement, bool) {
 	if mentions(a.Subtitle, common) || strings.Contains(a.Title, "("+common+",") { // see Pictures
 		common = ""
 	}
+	legend := a.key
 	a.key = heading{wrapped(a.theme.Label, common, a.area.Size().X, mostLines), a.theme.Label}
 	if !slices.ContainsFunc(a.Panels, func(p Panel) bool { return !p.barred() }) {
 		return a.underBars(names)
 	}
 	if !slices.ContainsFunc(a.Panels, func(p Panel) bool { return !p.banded() }) {
-		if labelled, ok := a.inEveryPanel(names); ok {
+		banded := a
+		if slices.ContainsFunc(a.Panels, Panel.endsEarly) { // such a line gets no label
+			banded.key = legend
+		}
+		if labelled, ok := banded.inEveryPanel(names); ok {
 			return labelled, true
 		}
 	}
@@ -129,13 +134,13 @@ func (a *arrangement) lowestHeight() vg.Length {
 	return height
 }
 
-// lineEnds returns the last value of each series' line, or NaN if the series has no line. It
+// lineEnds returns the last value of each series' line, or NaN if it gets no label. It
 // returns nil if the panel has no lines with distinct ends.
 func (p Panel) lineEnds() (ends []float64, of Mark) {
 	for _, m := range p.Marks {
 		switch m := m.(type) {
 		case Lines:
-			return m.ends(), m
+			return m.atLastPlace(), m
 		case Trends:
 			return m.ends(), m
 		case Curves:
@@ -155,6 +160,29 @@ func (p Panel) lineEnds() (ends []float64, of Mark) {
 		}
 	}
 	return nil, nil
+}
+
+// atLastPlace returns each series' value at the last x position, or NaN. The label of an earlier value
+// would stand next to a position at which it was not measured.
+func (es Estimates) atLastPlace() []float64 {
+	ends := es.ends()
+	for i, values := range es {
+		if len(values) > 0 && values[len(values)-1].N == 0 {
+			ends[i] = math.NaN()
+		}
+	}
+	return ends
+}
+
+// endsEarly reports whether a line stops before the last x position.
+func (p Panel) endsEarly() bool {
+	ends, _ := p.lineEnds()
+	for i, end := range ends {
+		if math.IsNaN(end) && p.linesOf(i) > 0 {
+			return true
+		}
+	}
+	return false
 }
 
 // ends returns each series' last value, or NaN if it has none.

@@ -185,6 +185,16 @@ func (f Figure) drawable() bool {
 	return slices.ContainsFunc(f.Panels, func(p Panel) bool { return !p.span().empty })
 }
 
+// withoutEmptyPanels drops the panels that have no value, unless nothing can be drawn at all.
+func (f Figure) withoutEmptyPanels() Figure {
+	if f.drawable() {
+		f.Panels = slices.DeleteFunc(slices.Clone(f.Panels), func(p Panel) bool {
+			return p.span().empty && !Figure{Panels: []Panel{p}}.estimated(endless)
+		})
+	}
+	return f
+}
+
 // xLabel returns the x axis label that all panels share.
 func (f Figure) xLabel() string {
 	if slices.ContainsFunc(f.Panels, func(p Panel) bool { return p.X != nil && p.X.Log && p.XLabel == "" }) {
@@ -222,9 +232,10 @@ func (f Figure) estimated(is func(stats.Estimate) bool) bool {
 	})
 }
 
-// WithoutEmpty returns a copy of the figure without the series that have no values. It
+// WithoutEmpty returns a copy of the figure without the series and panels that have no values. It
 // also returns the removed series.
 func (f Figure) WithoutEmpty() (Figure, []Series) {
+	f = f.withoutEmptyPanels()
 	var kept []int
 	var empty []Series
 	for i, s := range f.Series {

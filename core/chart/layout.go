@@ -35,7 +35,7 @@ type arrangement struct {
 func (f Figure) arranged(c draw.Canvas, theme Theme) arrangement {
 	area := draw.Crop(c, theme.Margin, -theme.Margin, theme.Margin*0.8, -theme.Margin*0.9)
 	width := area.Size().X
-	f = f.multiplied(theme, width)
+	f = f.multiplied(theme, width).withoutEmptyPanels()
 	a := arrangement{Figure: f, theme: theme, area: area}
 	a.theme.Title, a.title = fittedTitle(theme.Title, f.Title, width)
 	if len(f.Findings) > 0 {

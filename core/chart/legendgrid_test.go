@@ -41,7 +41,7 @@ func TestSameSettingHasSameStyleInAllStores(t *testing.T) {
 	series := seriesOf(three, []string{"1 node", "3 nodes"}, []string{"1 thread", "10 threads", "50 threads"})
 	for i, l := range onLight.looks(series) {
 		hue, _ := onLight.of(series[i].Store)
-		if l.color != hue[i%3] || (l.pattern == solid) != (series[i].Words[1] == "1 node") {
+		if l.color != hue[1+i/3%2] || l.pattern != pattern(i%3) {
 			t.Errorf("%s has the colour %v and the pattern %v", series[i].Name(), l.color, l.pattern)
 		}
 	}

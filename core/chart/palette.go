@@ -184,12 +184,17 @@ func (p palette) looks(series []Series) []look {
 	for i, hue := range p.hues(series) {
 		in[hue] = append(in[hue], i)
 	}
-	grades := gradesOf(series)
+	usable := []int{0, 1, 2}
+	crowded := func(members []int) bool { return len(members) > 2*int(patterns) }
+	if len(in) > 1 && !slices.ContainsFunc(slices.Collect(maps.Values(in)), crowded) {
+		usable = usable[1:] // the first shades of all hues look alike: nearly black, or nearly white
+	}
+	grades := gradesOf(series, usable)
 	looks := make([]look, len(series))
 	for hue, members := range in {
 		of := chosen(grades, members)
 		if !distinct(of) {
-			of = ranked(len(members))
+			of = ranked(len(members), usable)
 		}
 		for n, i := range members {
 			looks[i] = look{hue[of[n].shade], of[n].pattern, markers[i%len(markers)], i/len(markers)%2 == 1, i, series[i].Name()}
@@ -205,25 +210,31 @@ type grade struct {
 }
 
 // ranked assigns grades in order to the given number of series of one hue.
-func ranked(of int) []grade {
+func ranked(of int, usable []int) []grade {
+	usable = spreadShades(usable, of)
 	grades := make([]grade, of)
 	for i := range grades {
-		grades[i] = grade{i % len(shades{}), pattern(i/len(shades{})) % patterns}
-		switch of {
-		case 1:
-			grades[i].shade = 1
-		case 2:
-			grades[i].shade = 2 * i
-		}
+		grades[i] = grade{usable[i%len(usable)], pattern(i/len(usable)) % patterns}
 	}
 	return grades
+}
+
+// spreadShades picks the usable shades that best distinguish a number of series.
+func spreadShades(usable []int, series int) []int {
+	switch series {
+	case 1:
+		return []int{1}
+	case 2:
+		return []int{usable[0], usable[len(usable)-1]}
+	}
+	return usable
 }
 
 // gradesOf chooses a shade and a pattern for each series, consistently across stores. The
 // first varying word of the series name determines one of the two, and the remaining words
 // determine the other. It returns nil if fewer than two words vary or if the words have
 // too many values.
-func gradesOf(series []Series) []grade {
+func gradesOf(series []Series, usable []int) []grade {
 	words := dividing(series)
 	if len(words) < 2 {
 		return nil
@@ -234,18 +245,15 @@ func gradesOf(series []Series) []grade {
 		at[i] = [2]int{firsts.number(s.Words[words[0]]), others.number(joined(chosen(s.Words, words[1:])))}
 	}
 	shaded, patterned, by := len(others), len(firsts), 1
-	if shaded < patterned {
+	if shaded > len(usable) || shaded < patterned && patterned <= len(usable) {
 		shaded, patterned, by = patterned, shaded, 0
 	}
-	if shaded > len(shades{}) || patterned > int(patterns) {
+	if shaded > len(usable) || patterned > int(patterns) {
 		return nil
 	}
 	grades := make([]grade, len(series))
 	for i := range grades {
-		grades[i] = grade{at[i][by], pattern(at[i][1-by])}
-		if shaded == 2 {
-			grades[i].shade *= 2
-		}
+		grades[i] = grade{spreadShades(usable, shaded)[at[i][by]], pattern(at[i][1-by])}
 	}
 	return grades
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"unicode"
 )
 
 // The limits of a readable picture.
@@ -45,7 +46,8 @@ func (f Figure) parts() (pictures []Figure, names, titles []string) {
 	f.limited = true
 	titled := f.Finding != nil && f.Finding(f, "") == f.Title
 	for _, part := range f.withThinnedPanels().bySeries() {
-		for _, panels := range part.byPanels() {
+		divided := part.withoutEmptyPanels().byPanels()
+		for _, panels := range divided {
 			picture := part.Figure
 			picture.Panels = panels
 			if !picture.drawable() {
@@ -55,9 +57,14 @@ func (f Figure) parts() (pictures []Figure, names, titles []string) {
 			if part.undivided != nil {
 				picture = *part.undivided
 			}
-			if titled {
-				titles = append(titles, f.Finding(picture, part.name))
+			if !titled {
+				continue
 			}
+			title := f.Finding(picture, part.name)
+			if len(divided) > 1 && title != f.Title && strings.ContainsFunc(title, unicode.IsDigit) {
+				title += " in this part" // other pictures of the same series have other values
+			}
+			titles = append(titles, title)
 		}
 	}
 	return pictures, names, titles

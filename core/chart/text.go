@@ -1,6 +1,7 @@
 package chart
 
 import (
+	"slices"
 	"sort"
 	"strings"
 	"unicode"
@@ -140,7 +141,7 @@ func wrapped(style draw.TextStyle, text string, width vg.Length, most int) []str
 	var lines []string
 	line, long := "", vg.Length(0)
 	space := style.Width(" ")
-	for _, word := range strings.Fields(written(style, text)) {
+	for _, word := range withUnits(style, strings.Fields(written(style, text)), width) {
 		if len(lines) >= most {
 			break // the rest is cut off
 		}
@@ -174,6 +175,20 @@ func wrapped(style draw.TextStyle, text string, width vg.Length, most int) []str
 		lines = append(lines[:most-1], short(mostThatFit(len(runes), func(n int) bool { return style.Width(short(n)) <= width })))
 	}
 	return lines
+}
+
+// withUnits joins each unit to the number before it if both fit a line, so that no line starts with a unit.
+func withUnits(style draw.TextStyle, words []string, width vg.Length) (joined []string) {
+	for _, word := range words {
+		last := len(joined) - 1
+		isUnit := slices.Contains([]string{"µs", "ms", "s", "%"}, strings.TrimRight(word, ",.;:)"))
+		if isUnit && last >= 0 && style.Width(joined[last]+" "+word) <= width {
+			joined[last] += " " + word
+		} else {
+			joined = append(joined, word)
+		}
+	}
+	return joined
 }
 
 // fitting returns the longest prefix of a word that fits a width, but at least one character.

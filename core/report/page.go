@@ -153,7 +153,7 @@ var pageTemplate = template.Must(template.New("page").Funcs(template.FuncMap{
 	"verdict": func(s Section) *verdictPanel { return s.verdict },
 
 	"columnClasses": columnClasses,
-	"rankingBeside": rankingBeside,
+	"rankingPlace":  rankingPlace,
 }).Parse(pageHTML))
 
 // Template returns the templates for use in another page layout. "contents" and "sections" take
@@ -196,11 +196,37 @@ func class(ofColumn, cell string) string {
 	return ofColumn
 }
 
-// rankingBeside reports whether a conclusion's table is shown next to its findings. A longer
-// table follows the chart, which it would otherwise push off the first screen.
-func rankingBeside(c *Conclusion) bool {
-	const mostRows = 12
-	return len(c.Ranking.Rows) > 0 && len(c.Ranking.Rows) <= mostRows
+// rankingPlace returns the place of a conclusion's table: "beside" its findings if it is small,
+// and otherwise "before" the chart, or "after" it if the table would fill the screen.
+func rankingPlace(c *Conclusion) string {
+	const rowsBeside, widthBeside, rowsBefore = 12, 95, 30
+	switch rows := len(c.Ranking.Rows); {
+	case rows == 0:
+		return ""
+	case rows <= rowsBeside && widthInCharacters(c.Ranking.Table) <= widthBeside:
+		return "beside"
+	case rows <= rowsBefore:
+		return "before"
+	}
+	return "after"
+}
+
+// widthInCharacters returns the width of a table in which only the headings wrap.
+func widthInCharacters(t Table) (total int) {
+	const gap = 2
+	for i, c := range t.Columns {
+		width := 0
+		for word := range strings.FieldsSeq(c.Name) {
+			width = max(width, utf8.RuneCountInString(word))
+		}
+		for _, row := range t.Rows {
+			if i < len(row) {
+				width = max(width, utf8.RuneCountInString(row[i]))
+			}
+		}
+		total += width + gap
+	}
+	return total
 }
 
 // coded escapes a sentence for HTML and marks up its benchctl commands as code.
@@ -247,13 +273,14 @@ func (s Section) document() (doc document.Document) {
 	if s.verdict != nil {
 		doc.Add(s.verdict.document())
 	}
-	tables := s.Tables
 	background := ""
 	if s.Conclusion != nil {
 		findings := *s.Conclusion
 		background, findings.Notes = findings.Notes, "" // the background follows the chart and the table
 		doc.Add(findings.document())
-		tables = append([]Named{s.Conclusion.Ranking}, tables...)
+		if t := s.Conclusion.Ranking; len(t.Rows) > 0 {
+			doc.Add(document.Caption{Title: t.Name}, t.block())
+		}
 	}
 	if s.scorecard != nil {
 		doc.Add(document.Heading(3, "Scorecard"), s.scorecard.document())
@@ -264,7 +291,7 @@ func (s Section) document() (doc document.Document) {
 	if s.Figure != nil {
 		doc.Add(document.Image{Alt: s.Figure.Alt, File: s.Figure.File})
 	}
-	for _, t := range tables {
+	for _, t := range s.Tables {
 		if len(t.Rows) > 0 {
 			doc.Add(document.Caption{Title: t.Name}, t.block())
 		}

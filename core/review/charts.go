@@ -42,7 +42,16 @@ func (d *Drawing) errorText(err error) string {
 // Workload draws a page's charts for one workload. suffix is appended to the base name of
 // each file.
 func (d *Drawing) Workload(ctx context.Context, l *comparison.Workload, suffix string) ([]report.Figure, error) {
-	return d.drawKinds(ctx, l, suffix, openingTheme(), kinds.ForPage(l))
+	const mostSeries = 24
+	figures, err := d.drawKinds(ctx, l, suffix, openingTheme(), kinds.ForPage(l))
+	ofLatency := func(f report.Figure) bool { return (f.Kind == "latency" || f.Kind == "cdf") && f.Missing == "" }
+	if err != nil || slices.ContainsFunc(figures, ofLatency) || len(l.Charted().Series) > mostSeries {
+		return figures, err
+	}
+	// Percentiles need no samples, and stay readable with more series than distributions do.
+	kind, _ := kinds.Find("latency")
+	percentiles, err := d.Kinds(ctx, l, suffix, kinds.Chosen{Kind: kind})
+	return append(figures, percentiles...), err
 }
 
 // openingTheme returns the theme of the chart below the findings. That chart spans the page, so
@@ -90,6 +99,9 @@ func (d *Drawing) drawKinds(ctx context.Context, l *comparison.Workload, suffix 
 			theme := chart.Page
 			if chosen.Name != "verdict" && !slices.ContainsFunc(figures, opens) {
 				theme = opening
+				if picture.Columns > 0 && len(picture.Panels) > picture.Columns {
+					theme.Height = max(theme.Height, theme.Width/2)
+				}
 			}
 			shown, err := d.draw(picture, l, theme)
 			if errors.Is(err, chart.ErrEmpty) {

@@ -50,9 +50,9 @@ func TestASaturatedOpenLoopIsMarked(t *testing.T) {
 func TestSubtitleMentionsWhiskersOnlyIfDrawn(t *testing.T) {
 	few := slices.DeleteFunc(records(), func(r record) bool { return r.Started.Day() > 4 })
 	for _, kind := range []string{"throughput", "threads", "latency"} {
-		intervals, without := ". Bands are 95 % confidence intervals from 6 runs.", ". Geometric means of 3 runs."
+		intervals, without := ". Medians of 6 runs; bands show the 95 % confidence interval.", ". Medians of 3 runs."
 		if kind == "throughput" {
-			intervals, without = ". Medians of 6 runs; whiskers show the 95 % confidence interval.", ". Medians of 3 runs."
+			intervals = strings.Replace(intervals, "bands", "whiskers", 1)
 		}
 		if got := figureOf(t, kind, records()).Subtitle; !strings.Contains(got, intervals) {
 			t.Errorf("%s: %q", kind, got)

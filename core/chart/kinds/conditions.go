@@ -56,17 +56,20 @@ func (k Kind) subtitle(f chart.Figure, l *comparison.Workload) string {
 	case combined != "":
 	case f.Single() || l.Compared == len(l.Series):
 		combined = "each value is from one run"
-	case hasBands(f) && f.Intervals():
-		combined = "bands are 95 % confidence intervals from " + runsPerSeries(l)
-	case hasBands(f):
-		combined = "geometric means of " + runsPerSeries(l)
 	case f.Intervals():
-		combined = "medians of " + runsPerSeries(l) + "; whiskers show the " + strings.Replace(l.Interval, "% interval", "% confidence interval", 1)
+		marks := "whiskers"
+		if hasBands(f) {
+			marks = "bands"
+		}
+		combined = "medians of " + runsPerSeries(l) + "; " + marks + " show the " + strings.Replace(l.Interval, "% interval", "% confidence interval", 1)
 	default:
 		combined = "medians of " + runsPerSeries(l)
 	}
-	if k.Name != "verdict" && !hasBands(f) && f.Finding == nil && isRatioTitle(f, l) {
+	if k.Name != "verdict" && isRatioTitle(f, l) {
 		combined += ". The title's ratio compares individual runs, not these medians"
+	}
+	if k.Name == "hardware" {
+		l = withMainSize(l)
 	}
 	return fmt.Sprintf("%s. %s. %s.", conditions(l), capital(f.Subtitle), capital(combined))
 }

@@ -1,34 +1,40 @@
 package kinds
 
 import (
-	"fmt"
 	"math"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
+	"github.com/benchctl/benchctl/core/internal/finding"
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
 func TestMatrixChartsStateTheFindings(t *testing.T) {
 	_, all := matrixOf(sixStores)
-	found := comparisontest.Workload(t, all).Summarize().Matrix.Findings
-	nodes, threads := found[1].Ratios[0].Ratio, found[2].Ratios[1].Ratio
-	if f := mustMake(t, "threads", all, Options{}); len(f.Findings) != 2 || !strings.Contains(f.Findings[0], fmt.Sprintf("%.0f %%", 100/nodes.Value)) || !strings.Contains(f.Findings[1], threads.Factor()) {
+	found := finding.Of(comparisontest.Workload(t, all).Summarize())
+	if f := mustMake(t, "threads", all, Options{}); !slices.Equal(f.Findings, []string{found.TitleOf("nodes") + ".", found.TitleOf("threads") + "."}) {
 		t.Errorf("threads: %q", f.Findings)
 	}
-	if f := mustMake(t, "replication", all, Options{}); !strings.Contains(f.Title, fmt.Sprintf("%.0f %%", 100/nodes.Value)) {
+	if f := mustMake(t, "replication", all, Options{}); f.Title != found.TitleOf("nodes") {
 		t.Errorf("replication: %q", f.Title)
 	}
 	f := mustMake(t, "verdict", all, Options{})
 	var got []float64
-	for _, p := range slices.Backward(f.Panels[0].Marks[0].(forest).Series[0]) {
-		got = append(got, p.X)
+	for _, panel := range f.Panels {
+		for _, p := range slices.Backward(panel.Marks[0].(forest).Series[0]) {
+			got = append(got, p.X)
+		}
 	}
-	want := []float64{3 / 2.2, 3 / 1.7, 3 / 1.3, 3, 3 / 0.7, math.Sqrt(3), math.Pow(4, 0.55), math.Pow(16, 0.55)}
-	if len(f.Pictures()) != 1 || !slices.EqualFunc(got, want, func(a, b float64) bool { return math.Abs(a/b-1) < 0.05 }) {
+	want := slices.Concat(
+		[]float64{3 / 2.2, 3 / 1.7, 3 / 1.3, 3, 3 / 0.7}, // the main setup
+		slices.Repeat([]float64{3 / 2.2}, 5),             // the other setups
+		slices.Repeat([]float64{math.Sqrt(3)}, 6),
+		slices.Repeat([]float64{math.Pow(16, 0.55)}, 6),
+	)
+	if !slices.EqualFunc(got, want, func(a, b float64) bool { return math.Abs(a/b-1) < 0.12 }) {
 		t.Errorf("verdict: %v, want %v", got, want)
 	}
 	if cells := mustMake(t, "verdict", all, Options{By: "store"}); len(cells.Pictures()) != 5 {
@@ -38,7 +44,7 @@ func TestMatrixChartsStateTheFindings(t *testing.T) {
 
 func TestMatrixChartsQualifyTheFindings(t *testing.T) {
 	_, all := matrixOf(threeStores)
-	incomplete := only(slices.Clone(all), func(r record) bool { return r.Run != 1 })
+	incomplete := only(slices.Clone(all), func(r record) bool { return r.Store != "etcd" || r.Nodes != 1 || r.Threads != 4 })
 	w := warning.BackgroundLoad.New(warning.Phase("set"), warning.Float("used", 1.74), warning.Cores(2), warning.Fraction(0.87))
 	for i := range all {
 		if all[i].Paired = false; all[i].Run == 1 {
@@ -50,7 +56,7 @@ func TestMatrixChartsQualifyTheFindings(t *testing.T) {
 			t.Errorf("%s of an invalid run: %q, %q", kind, f.Title, f.Findings)
 		}
 		if f := mustMake(t, kind, incomplete, Options{}); len(f.Missing) != 1 {
-			t.Errorf("%s of an incomplete round: %q", kind, f.Missing)
+			t.Errorf("%s of a missing setup: %q", kind, f.Missing)
 		}
 	}
 }

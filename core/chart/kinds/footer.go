@@ -34,9 +34,6 @@ func (k Kind) footer(f *chart.Figure, l *comparison.Workload) {
 	for i := range invalid {
 		f.Warnings[i] = "Invalid result: " + f.Warnings[i]
 	}
-	if hasBands(*f) && f.Intervals() { // the bands need fewer repeats than intervals of medians do
-		k.omits = ofIntervals
-	}
 	if k.omits != nil {
 		f.Warnings = slices.DeleteFunc(f.Warnings, func(w string) bool { return slices.Contains(k.omits(l), w) })
 	}

@@ -2,6 +2,7 @@ package kinds
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"math"
 	"slices"
@@ -19,9 +20,8 @@ import (
 )
 
 // grid shows one metric against two swept keys. Any other keys that vary define the sides.
-// Each side has a panel of values. Each side except the baseline also has a panel of
-// ratios to the baseline. For a per-operation metric, each operation gets a row of these
-// panels.
+// Each side has a panel of values. Each store except the baseline also has a panel of ratios for
+// each setup. For a per-operation metric, each operation gets a row of these panels.
 func grid(l *comparison.Workload, o Options) (chart.Figure, error) {
 	x, y, err := gridAxes(l.Runs, o.Over)
 	if err != nil {
@@ -53,10 +53,11 @@ func grid(l *comparison.Workload, o Options) (chart.Figure, error) {
 		}
 		oneScale(row, label(l, of))
 		if d != nil {
-			ratios := g.ratios(d, part)
+			ratios := g.ratios(d, keys, part)
 			oneScale(ratios, "lead")
 			row = append(row, ratios...)
 		}
+		row = slices.DeleteFunc(row, func(p chart.Panel) bool { return !filled(p) })
 		for i := range row {
 			row[i].Set = part.Name
 			if len(parts) > 1 {
@@ -141,11 +142,27 @@ func gridSides(l *comparison.Workload, keys []string, o Options) (*comparison.Di
 	case len(keys) == 0:
 		return nil, nil
 	}
+	if by := storeKeys(l, keys); strings.Count(o.Versus, ",") < len(by) { // otherwise the baseline names a setup
+		keys = by
+	}
 	all, err := criteria.Split(&comparison.Comparison{Workloads: []*comparison.Workload{l}}, keys, o.Versus)
+	if errors.Is(err, comparison.ErrSides) && o.Versus == "" {
+		return nil, nil // the stores have no setup in common
+	}
 	if err != nil {
 		return nil, err
 	}
 	return all[0], nil
+}
+
+// storeKeys returns the store and the keys that only follow it, so that stores are compared in equal
+// setups. It returns all keys if there is one store.
+func storeKeys(l *comparison.Workload, keys []string) []string {
+	if !slices.Contains(keys, "store") {
+		return keys
+	}
+	stores := len(selection.ValuesOf(l.Runs, "store"))
+	return slices.DeleteFunc(slices.Clone(keys), func(key string) bool { return len(selection.GroupBy(l.Runs, "store", key)) > stores })
 }
 
 // plane places the values of a metric on a grid.
@@ -199,37 +216,61 @@ func (g plane) sides(keys []string, part comparison.Part) (panels []chart.Panel)
 	return panels
 }
 
-// ratios returns a panel for each side except the baseline. It shows the lead of whichever of the
-// two is ahead overall, and marks the cells in which the order is reversed.
-func (g plane) ratios(d *comparison.Differences, part comparison.Part) (panels []chart.Panel) {
-	all := d.Compared()
-	for side := 1; side < len(d.Sides); side++ {
-		compared := slices.DeleteFunc(slices.Clone(all), func(c comparison.Compared) bool {
-			return c.Side != side || c.Table.Name != string(g.of) || c.Row.Phase != part.Phase || !g.covers(c.Row, part) || !c.Ratio().Known()
-		})
-		overall := 0.0
-		for _, c := range compared {
-			overall += math.Log(c.Ratio().Value)
+// ratios returns a panel for each side except the baseline, in each setup that the keys define.
+func (g plane) ratios(d *comparison.Differences, keys []string, part comparison.Part) (panels []chart.Panel) {
+	var setups []string
+	bySetup := map[string][]comparison.Compared{}
+	for _, c := range d.Compared() {
+		if c.Table.Name != string(g.of) || c.Row.Phase != part.Phase || !g.covers(c.Row, part) || !c.Ratio().Known() {
+			continue
 		}
-		ahead, behind := d.Label(0), d.Label(side)
-		if overall < 0 {
-			ahead, behind = behind, ahead
-		}
-		panel, cells := g.panel("lead of "+ahead+" over "+behind, chart.Factor)
-		for _, c := range compared {
-			column, row := place(d, c.Row, g.x, g.columns), place(d, c.Row, g.y, g.rows)
-			if column < 0 || row < 0 {
-				continue
+		setup := ""
+		for i, word := range words(d.Keys, c.Row.Values) {
+			if slices.Contains(keys, d.Keys[i]) {
+				setup = joinWords(setup, word)
 			}
-			lead := c.Ratio()
-			if overall < 0 {
-				lead = lead.Inverse()
-			}
-			cells.Values[column][row], cells.Labels[column][row] = lead.Value, leadLabel(lead)
 		}
-		panels = append(panels, panel)
+		if bySetup[setup] == nil {
+			setups = append(setups, setup)
+		}
+		bySetup[setup] = append(bySetup[setup], c)
+	}
+	for _, setup := range setups {
+		for side := 1; side < len(d.Sides); side++ {
+			compared := slices.DeleteFunc(slices.Clone(bySetup[setup]), func(c comparison.Compared) bool { return c.Side != side })
+			panel := g.leads(d, side, compared)
+			panel.Title = joinWords(setup, panel.Title)
+			panels = append(panels, panel)
+		}
 	}
 	return panels
+}
+
+// leads shows the lead of a side or of the baseline, whichever is ahead overall, and marks the cells
+// in which the order is reversed.
+func (g plane) leads(d *comparison.Differences, side int, compared []comparison.Compared) chart.Panel {
+	overall := 0.0
+	for _, c := range compared {
+		overall += math.Log(c.Ratio().Value)
+	}
+	ahead, behind := d.Label(0), d.Label(side)
+	if overall < 0 {
+		ahead, behind = behind, ahead
+	}
+	panel, cells := g.panel("lead of "+ahead+" over "+behind, chart.Factor)
+	for _, c := range compared {
+		column, row := place(d, c.Row, g.x, g.columns), place(d, c.Row, g.y, g.rows)
+		if column < 0 || row < 0 {
+			continue
+		}
+		lead := c.Ratio()
+		if overall < 0 {
+			lead = lead.Inverse()
+		}
+		cells.Values[column][row] = lead.Value
+		cells.Labels[column][row] = leadLabel(lead)
+	}
+	return panel
 }
 
 // leadLabel formats a lead as a factor of at least 1, with its outcome.

@@ -3,6 +3,7 @@ package kinds
 import (
 	"errors"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
@@ -18,8 +19,7 @@ func hardwareOf(l *comparison.Workload) *finding.Hardware {
 	if !slices.Contains(l.Keys, selection.Disk) && !slices.Contains(l.Keys, selection.Fsync) && !slices.Contains(l.Keys, selection.Distance) {
 		return nil
 	}
-	m, _ := finding.Of(l.Summarize()).Claim.(finding.Setups)
-	return m.Hardware
+	return setupsOf(l.Summarize()).Hardware
 }
 
 func withHardware(l *comparison.Workload) error {
@@ -36,22 +36,12 @@ func overHardware(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		return chart.Figure{}, withHardware(l)
 	}
 	primary := workload.Figure(l.Primary().Name)
-	f := figure(topic(l, primary), matrixSubtitle(l, []workload.Figure{primary}), l)
-	claim, _ := finding.Of(l.Summarize()).Claim.(finding.Setups)
-	f.Subtitle += ", " + h.Where
-	values := make(chart.Estimates, len(claim.Stores))
-	for i, store := range slices.Sorted(slices.Values(claim.Stores)) {
+	f := figure(topic(l, primary), "", l)
+	stores := slices.Sorted(slices.Values(setupsOf(l.Summarize()).Stores))
+	for _, store := range stores {
 		f.Series = append(f.Series, chart.Series{Words: []string{store}, Store: store})
-		values[i] = make([]stats.Estimate, len(h.Conditions))
-		for at, c := range h.Conditions {
-			for _, s := range l.Series {
-				if s.Store == store && slices.Contains(c.Setup.Series, s.Name) {
-					values[i][at] = l.OverOperations(s, primary)
-				}
-			}
-		}
 	}
-	panel := chart.Panel{YLabel: label(l, primary), Y: scaleOf(definitionOf(l, primary).Unit), Marks: []chart.Mark{chart.Lines{Estimates: values, Bands: true}}}
+	panel := chart.Panel{YLabel: label(l, primary), Y: scaleOf(definitionOf(l, primary).Unit)}
 	axis := chart.Axis{Unit: chart.Time}
 	for _, c := range h.Conditions {
 		at := c.Storage()
@@ -70,27 +60,62 @@ func overHardware(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	case !h.Disk:
 		panel.X, f.XLabel = &axis, "emulated "+keyLabel(l, selection.Distance)
 	}
-	f.Panels = []chart.Panel{panel}
+	series := slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool { return conditionOf(h, s) < 0 })
+	source := newSetupValues(l)
+	for _, shown := range source.split(series, primary) {
+		values := make(chart.Estimates, len(stores))
+		for i := range values {
+			values[i] = make([]stats.Estimate, len(h.Conditions))
+		}
+		for _, s := range series {
+			values[slices.Index(stores, s.Store)][conditionOf(h, s)] = shown.of(s)
+		}
+		panel.Title = shown.operation
+		panel.Marks = []chart.Mark{chart.Lines{Estimates: values, Bands: true}}
+		f.Panels = append(f.Panels, panel)
+	}
+	chart.Match(f.Panels)
+	f.Columns = columnsFor(len(f.Panels))
+	otherSettings := strings.TrimPrefix(h.Where, h.Conditions[0].Setup.Size.String())
+	f.Subtitle = source.describe([]workload.Figure{primary}) + otherSettings
 	stateHeadline(&f, l, primary)
-	if m := matrixFindings(l); m != nil {
+	if s := validFindings(l); s != nil {
 		last := h.Conditions[len(h.Conditions)-1]
-		f.Findings = []string{last.Setup.Title(finding.Of(l.Summarize())) + "."}
-		noteOmissions(&f, m)
+		f.Findings = []string{last.Setup.Title(finding.Of(s)) + "."}
+		noteOmissions(&f, s)
 	}
 	noteRaftembed(&f, l)
 	return f, nil
 }
 
+// conditionOf returns the index of the condition that a series belongs to, or -1.
+func conditionOf(h *finding.Hardware, s *comparison.Series) int {
+	return slices.IndexFunc(h.Conditions, func(c finding.Condition) bool { return slices.Contains(c.Setup.Series, s.Name) })
+}
+
+// withMainSize returns a workload whose Runs have the node and thread counts of the main setup.
+func withMainSize(l *comparison.Workload) *comparison.Workload {
+	h := hardwareOf(l)
+	main := l.Series[slices.IndexFunc(l.Series, func(s *comparison.Series) bool { return conditionOf(h, s) >= 0 })].Rows[0]
+	narrowed := *l
+	narrowed.Runs = slices.DeleteFunc(slices.Clone(l.Runs), func(r *comparison.Run) bool { return r.Nodes != main.Nodes || r.Threads != main.Threads })
+	return &narrowed
+}
+
 // underLowest returns the series with the lowest emulated latencies, and words that say so. These are
-// all series unless there is a finding about the hardware.
+// all series unless a matrix has a finding about the hardware.
 func underLowest(l *comparison.Workload) (series []*comparison.Series, only string) {
 	h := hardwareOf(l)
 	if h == nil {
 		return l.Series, ""
 	}
 	lowest := h.Conditions[0].Latencies
-	return slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool {
+	series = slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool {
 		own := hardware.Parse(s.Rows[0].Setup.Disk, s.Rows[0].Setup.Fsync, s.Rows[0].Setup.Distance)
 		return h.Disk && own.Storage() != lowest.Storage() || h.Network && own.Distance != lowest.Distance
-	}), ", " + h.Name(lowest)
+	})
+	if !onePerCell(series) {
+		return l.Series, ""
+	}
+	return series, h.Name(lowest)
 }

@@ -26,7 +26,7 @@ func TestHardwareChart(t *testing.T) {
 	l := comparisontest.Workload(t, onTwoDisks())
 	kind, options := Fitting(l)
 	f, err := kind.Make(l, options)
-	if err != nil || f.Title != "raftembed leads on this disk; with emulated 3 ms fsyncs, zookeeper does" || ForPage(l)[0].Name != "hardware" {
+	if err != nil || f.Title != "On 3 nodes with 16 threads, raftembed leads on this disk; with emulated 3 ms fsyncs, zookeeper does" || ForPage(l)[0].Name != "threads" {
 		t.Fatal(f.Title, err)
 	}
 	if len(f.Series) != 3 || !slices.Equal(f.Panels[0].X.Names, []string{"this disk", "3 ms"}) {
@@ -36,7 +36,7 @@ func TestHardwareChart(t *testing.T) {
 	threads, _ := Find("threads")
 	both, errBoth := threads.Make(l, Options{})
 	alone, errAlone := threads.Make(comparisontest.Workload(t, native), Options{})
-	if errBoth != nil || errAlone != nil || !strings.HasPrefix(both.Title, "On this disk, raftembed") {
+	if errBoth != nil || errAlone != nil || !strings.HasPrefix(both.Title, "On 3 nodes with 16 threads, on this disk, raftembed") {
 		t.Fatal(both.Title, errBoth, errAlone)
 	}
 	got, _ := both.Panels[0].Marks[0].(chart.Lines)

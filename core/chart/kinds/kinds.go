@@ -333,7 +333,7 @@ func totalThroughput(l *comparison.Workload) chart.Figure {
 
 // threads shows how each operation's throughput scales with the thread count. The upper
 // panels show throughput per thread, and the lower panels show total throughput. A matrix,
-// or a requested metric, is summarized over the operations instead.
+// or a requested metric, has a panel for each node count instead.
 func threads(l *comparison.Workload, o Options) (chart.Figure, error) {
 	if o.Metric != "" || isMatrix(l) {
 		return threadsMatrix(l, o.Metric)

@@ -19,8 +19,12 @@ var percentiles = []workload.Figure{workload.FigureP50, workload.FigureP90, work
 func latency(l *comparison.Workload, o Options) (chart.Figure, error) {
 	if !o.Floor && isMatrix(l) {
 		if f := matrix(l, "threads", "nodes", workload.FigureP50, workload.FigureP99); len(f.Panels) > 0 {
+			if len(f.Pictures()) > 1 { // a slide has only the first part
+				f = matrix(l, "threads", "nodes", workload.FigureP99, workload.FigureP50)
+			}
 			f.Title = "latency by the number of client threads"
-			observe(&f, l, rangeOf(l, workload.FigureP99, workload.FigureP50))
+			_, only := underLowest(l)
+			observe(&f, l, within(only, rangeOf(l, workload.FigureP99, workload.FigureP50)))
 			return f, nil
 		}
 	}

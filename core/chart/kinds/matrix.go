@@ -7,9 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 )
 
@@ -18,6 +16,9 @@ import (
 func isMatrix(l *comparison.Workload) bool {
 	if !selection.Differs(l.Runs, "threads") {
 		return false
+	}
+	if _, only := underLowest(l); only != "" {
+		return true
 	}
 	m := l.Summarize().Matrix
 	return m != nil && slices.ContainsFunc(m.Cells, func(c comparison.MatrixCell) bool { return c.Estimate.N > 0 })
@@ -44,7 +45,6 @@ func threadsMatrix(l *comparison.Workload, list string) (chart.Figure, error) {
 		stateHeadline(&f, l, primary)
 		if hardwareOf(l) != nil { // the chart shows one condition
 			stateFinding(&f, l, "store")
-			f.Missing = slices.DeleteFunc(f.Missing, func(line string) bool { return line == l.Summarize().Matrix.Omissions })
 		}
 		addFindings(&f, l)
 		return f, nil
@@ -75,17 +75,14 @@ func threadsMatrix(l *comparison.Workload, list string) (chart.Figure, error) {
 	return matrix(l, "threads", "nodes", figures...), nil
 }
 
-// matrix plots metrics against the key x, summarized over the operations. Each metric has a panel
-// for each value of the key `panels`, and each store has a line.
+// matrix plots metrics against the key x. Each metric has a panel for each value of the key `panels`,
+// or several if the operations disagree. Each store has a line.
 func matrix(l *comparison.Workload, x, panels string, figures ...workload.Figure) chart.Figure {
-	series, only := l.Series, ""
-	if isMatrix(l) {
-		series, only = underLowest(l)
-	}
-	f := figure(topic(l, figures[0]), matrixSubtitle(l, figures)+only, l)
+	series, only := underLowest(l)
+	f := figure(topic(l, figures[0]), "", l)
 	over := linesOver(l, x)
 	over.keys = slices.DeleteFunc(over.keys, func(key string) bool { return key == panels })
-	if isMatrix(l) { // the store determines the other keys
+	if isMatrix(l) && onePerCell(series) { // the store determines the other keys
 		over.keys = []string{"store"}
 	}
 	over.series = selection.GroupBy(l.Runs, over.keys...)
@@ -103,51 +100,63 @@ func matrix(l *comparison.Workload, x, panels string, figures ...workload.Figure
 	if len(failed) > 0 {
 		f.Missing = []string{noSuccess + strings.Join(failed, "; ")}
 	}
-	counts := selection.ValuesOf(l.Runs, panels)
+	source := newSetupValues(l)
 	for _, of := range figures {
 		var row []chart.Panel
-		drawn, lacking := 0, 0
-		for _, count := range counts {
+		lacking := false
+		for _, count := range selection.ValuesOf(l.Runs, panels) {
 			some := *l
 			some.Series = slices.DeleteFunc(slices.Clone(series), func(s *comparison.Series) bool { return valueOf(l, s, panels) != count })
-			values := each(over, &some, func(s *comparison.Series) stats.Estimate {
-				e := l.OverOperations(s, of)
-				if e.N > 0 {
-					drawn++
-				} else if anySucceeded(s) {
-					lacking++
-				}
-				return e
-			})
 			flags := each(over, &some, func(s *comparison.Series) bool {
 				return slices.ContainsFunc(l.Answering(), func(p comparison.Part) bool { return isSaturated(s, p) })
 			})
 			addRingNote(&f, flags)
-			row = append(row, chart.Panel{
-				Title: selection.Name([]string{panels}, []string{count}), YLabel: label(l, of), Set: string(of),
-				X: axis, Groups: over.values, Y: scaleOf(definitionOf(l, of).Unit), Marks: []chart.Mark{chart.Lines{Estimates: values, Flags: flags, Bands: true}},
-			})
-		}
-		if lacking > 0 {
-			f.Missing = append(f.Missing, missingFromMatrix(of, drawn))
-		}
-		if drawn > 0 {
-			flattened := flattens(row)
-			for i := range row { // equal costs of replication then have equal slopes at every load
-				row[i].Y.Log = row[i].Y.Log || x == "nodes" || flattened
+			for _, panel := range source.split(some.Series, of) {
+				lacking = lacking || slices.ContainsFunc(some.Series, func(s *comparison.Series) bool { return panel.of(s).N == 0 && anySucceeded(s) })
+				values := each(over, &some, panel.of)
+				if !anyOf(values) {
+					continue
+				}
+				row = append(row, chart.Panel{
+					Title: joinWords(selection.Name([]string{panels}, []string{count}), panel.operation), YLabel: label(l, of), Set: string(of),
+					X: axis, Groups: over.values, Y: scaleOf(definitionOf(l, of).Unit), Marks: []chart.Mark{chart.Lines{Estimates: values, Flags: flags, Bands: true}},
+				})
 			}
-			chart.Match(row)
-			f.Panels = append(f.Panels, row...)
 		}
+		if lacking {
+			f.Missing = append(f.Missing, missingFromMatrix(of, len(row)))
+		}
+		flattened := flattens(row)
+		for i := range row { // equal costs of replication then have equal slopes at every load
+			row[i].Y.Log = row[i].Y.Log || x == "nodes" || flattened
+		}
+		chart.Match(row)
+		f.Panels = append(f.Panels, row...)
+		f.Columns = max(f.Columns, columnsFor(len(row)))
 	}
-	switch n := len(counts); {
-	case n == 4:
-		f.Columns = 2
-	case n > 1:
-		f.Columns = min(n, 3)
-	}
-	observe(&f, l, trendOf(l, over, figures...), rangeOf(l, figures...))
+	f.Subtitle = joinWords(source.describe(figures), only)
+	observe(&f, l, within(only, trendOf(l, over, figures...)), within(only, rangeOf(l, figures...)))
 	return f
+}
+
+// onePerCell reports whether store, nodes and threads identify each series.
+func onePerCell(series []*comparison.Series) bool {
+	var runs []*comparison.Run
+	for _, s := range series {
+		runs = append(runs, s.Rows[0].Run)
+	}
+	return len(selection.GroupBy(runs, "store", "nodes", "threads")) == len(series)
+}
+
+// columnsFor returns the number of columns for the panels of one metric, or 0 for any number.
+func columnsFor(panels int) int {
+	switch panels {
+	case 1:
+		return 0
+	case 4:
+		return 2
+	}
+	return min(panels, 3)
 }
 
 // flattens reports whether a shared linear axis would leave most of some panel empty.
@@ -170,7 +179,7 @@ func flattens(panels []chart.Panel) bool {
 
 // missingFromMatrix explains why a metric lacks some points, or all if none is drawn.
 func missingFromMatrix(of workload.Figure, drawn int) string {
-	why := ": some runs have no value above zero for an operation"
+	why := ": some runs have no value for an operation"
 	if of.OfLatency() {
 		why = ": too few samples in some runs"
 	}
@@ -178,41 +187,6 @@ func missingFromMatrix(of workload.Figure, drawn int) string {
 		return "missing points of " + shortLabel(of) + why
 	}
 	return shortLabel(of) + why
-}
-
-// matrixSubtitle names the metrics of a matrix and the operations that they summarize.
-func matrixSubtitle(l *comparison.Workload, figures []workload.Figure) string {
-	parts := l.Answering()
-	shows := topicOf(figures)
-	if slices.Equal(figures, []workload.Figure{workload.FigureThroughput}) {
-		shows = "successful operations per second of all threads"
-	}
-	if slices.ContainsFunc(figures, workload.Figure.OfLatency) {
-		shows = strings.Replace(shows, string(metric.Latency), "latency "+measuredFrom(l, parts), 1)
-	}
-	const few = 4
-	names := []string{"the operations"}
-	if len(parts) <= few {
-		names = nil
-		for _, p := range parts {
-			names = append(names, p.Name)
-		}
-	}
-	listed := strings.Join(names, ", ")
-	summed := func(of workload.Figure) bool {
-		return groupOf(of) == metric.Throughput || groupOf(of) == metric.PerThread
-	}
-	switch {
-	case len(parts) == 0:
-		return shows
-	case len(parts) == 1:
-		return shows + " (" + listed + ")"
-	case len(l.Phases) > 1 || !slices.ContainsFunc(figures, summed):
-		return shows + " (geometric mean of " + listed + ")"
-	case len(figures) == 1:
-		return shows + " (sum of " + listed + ")"
-	}
-	return shows + " (" + listed + ": throughput is their sum, and other metrics are geometric means)"
 }
 
 // hasBands reports whether a figure was built by [matrix].

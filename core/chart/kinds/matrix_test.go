@@ -44,7 +44,7 @@ func matrixOf(stores []string) (*comparisontest.Detailed, []record) {
 					run++
 					noise := math.Exp(0.06 * rng.NormFloat64())
 					for phase, op := range []sample.Op{sample.OpCreate, sample.OpSet, sample.OpDelete} {
-						rate := noise * matrixRate(s, nodes, threads) * []float64{0.8, 1, 1.25}[phase]
+						rate := noise * matrixRate(s, nodes, threads) * []float64{1 / 1.1, 1, 1.1}[phase]
 						p50 := time.Duration(float64(threads) / rate * 1e9)
 						all = append(all, record{
 							Run: run, Experiment: 1, Repeat: repeat + 1, Paired: true, Started: time.Date(2026, 1, 2, 0, int(run), 0, 0, time.UTC),
@@ -78,9 +78,9 @@ func TestMatrixChartHasAPanelPerNodeCountAndALinePerStore(t *testing.T) {
 		want    func(rate float64, threads int) float64
 	}{
 		"all operations": {all, "", func(rate float64, _ int) float64 { return rate }},
-		"one operation":  {only(slices.Clone(all), func(r record) bool { return r.Op == "delete" }), "", func(rate float64, _ int) float64 { return 1.25 * rate }},
+		"one operation":  {only(slices.Clone(all), func(r record) bool { return r.Op == "delete" }), "", func(rate float64, _ int) float64 { return 1.1 * rate }},
 		"per thread":     {all, "throughput-per-thread", func(rate float64, threads int) float64 { return rate / float64(threads) }},
-		"latency":        {all, "p99", func(rate float64, threads int) float64 { return 4e9 * float64(threads) / rate }},
+		"latency":        {all, "p99", func(rate float64, threads int) float64 { return 1.1 * 4e9 * float64(threads) / rate }},
 	} {
 		t.Run(name, func(t *testing.T) {
 			l := comparisontest.Workload(t, c.records)
@@ -113,6 +113,36 @@ func TestMatrixChartHasAPanelPerNodeCountAndALinePerStore(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestOperationsThatDisagreeHaveTheirOwnPanels(t *testing.T) {
+	_, all := matrixOf(threeStores)
+	for i, r := range all {
+		if r.Store == "etcd" && r.Nodes == 3 && r.Op == "set" {
+			all[i].Throughput *= 3
+		}
+	}
+	var titles []string
+	for _, p := range figureOf(t, "threads", all).Panels {
+		titles = append(titles, p.Title)
+	}
+	if want := []string{"1 node", "3 nodes, create", "3 nodes, set", "3 nodes, delete"}; !slices.Equal(titles, want) {
+		t.Errorf("panels %q, want %q", titles, want)
+	}
+}
+
+func TestLineThatEndsEarlyHasNoValueAtTheLastPosition(t *testing.T) {
+	_, all := matrixOf(threeStores)
+	f := figureOf(t, "replication", only(all, func(r record) bool { return r.Threads != 4 && (r.Store != "etcd" || r.Nodes == 1) }))
+	var svg bytes.Buffer
+	if err := f.Render(&svg, chart.SVG, chart.SlidePreset); err != nil {
+		t.Fatal(err)
+	}
+	for pattern, want := range map[string]bool{">etcd [0-9]": false, ">etcd<": true, ">zookeeper [0-9]": true} {
+		if got := regexp.MustCompile(pattern).Match(svg.Bytes()); got != want {
+			t.Errorf("%s: found %t", pattern, got)
+		}
 	}
 }
 

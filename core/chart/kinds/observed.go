@@ -44,6 +44,16 @@ func observe(f *chart.Figure, l *comparison.Workload, observations ...observatio
 	f.Title = f.Finding(*f, "")
 }
 
+// within prefixes an observation with the condition that it is limited to, if any.
+func within(condition string, o observation) observation {
+	return func(f chart.Figure) string {
+		if text := o(f); text != "" {
+			return joinWords(condition, text)
+		}
+		return ""
+	}
+}
+
 // panelsOf returns the panels that show a metric.
 func panelsOf(f chart.Figure, l *comparison.Workload, of workload.Figure) []chart.Panel {
 	name := label(l, of)
@@ -151,15 +161,18 @@ func storeOf(f chart.Figure, series int) string {
 // rangeIn states the range of the values in some panels.
 func rangeIn(f chart.Figure, panels []chart.Panel, quantity string, text func(float64) string) string {
 	var all extremes
-	for _, p := range panels {
+	places := map[[2]int]bool{}
+	for panel, p := range panels {
 		for i, values := range valuesIn(p) {
-			for _, e := range values {
+			for x, e := range values {
 				if e.N > 0 {
 					all.add(e.Value, storeOf(f, i))
+					places[[2]int{panel, x}] = true
 				}
 			}
 		}
 	}
+	all.repeated = all.repeated || len(places) > 1
 	return all.state(quantity, text)
 }
 
@@ -307,11 +320,13 @@ func sharesOfThreads(f chart.Figure) string {
 	return finding.StateShares(all.low, all.high)
 }
 
-// tailOfCells observes the row of a heat map below which every panel has 99 % of its operations.
+// tailOfCells observes the row of a heat map below which every panel has 99 % of its operations,
+// and names the panel that sets this bound.
 func tailOfCells(f chart.Figure) string {
 	const fewest = 100
-	bound, store := 0.0, ""
-	for i, p := range f.Panels {
+	var bound float64
+	var slowest string
+	for _, p := range f.Panels {
 		cells := p.Marks[0].(chart.Cells)
 		rows, total := make([]float64, len(cells.Y)-1), 0.0
 		for _, column := range cells.Counts {
@@ -327,20 +342,19 @@ func tailOfCells(f chart.Figure) string {
 		for below := rows[0]; below < 0.99*total; below += rows[row] {
 			row++
 		}
-		bound = max(bound, cells.Y[row+1])
-		if i == 0 || p.Set == store {
-			store = p.Set
-		} else {
-			store = ""
+		if cells.Y[row+1] > bound {
+			bound = cells.Y[row+1]
+			slowest = p.Title
 		}
 	}
 	if bound == 0 {
 		return ""
 	}
-	if store != "" {
-		return "on " + store + ", " + finding.StateTail(formatNanoseconds(bound))
+	text := finding.StateTail(formatNanoseconds(bound)) + " on " + slowest
+	if len(f.Panels) > 1 {
+		text += ", the slowest setup"
 	}
-	return finding.StateTail(formatNanoseconds(bound))
+	return text
 }
 
 // rangeOfGrids observes the range of the cells that hold values, rather than ratios.

@@ -30,18 +30,18 @@ func ForPage(l *comparison.Workload) []Chosen {
 	lines := func(key string) int { return len(linesOver(l, key).series) }
 	emulated := fitting.Name == "hardware"
 	matrix := (fitting.Name == "threads" || emulated) && isMatrix(l)
-	findings := emulated || matrix && l.Summarize().Matrix.HasFindings()
+	findings := emulated || matrix && hasMatrixFindings(l.Summarize())
 	var chosen []Chosen
 	for _, c := range []struct {
 		name    string
 		answers bool
 		options Options
 	}{
+		{"threads", emulated && matrix, Options{}},
 		{"hardware", emulated, Options{}},
 		{"verdict", findings || l.Contrast() != "" && lines(l.Contrast())*(len(selection.ValuesOf(l.Runs, l.Contrast()))-1) <= mostOnPage, Options{}},
 		{fitting.Name, !emulated, options},
-		{"threads", emulated && matrix, Options{}},
-		{"latency", matrix && !emulated, Options{}},
+		{"latency", matrix, Options{}},
 		{"sweep", matrix && !emulated && !onlyPerThread(l), Options{Over: "threads"}},
 		{"recovery", slices.ContainsFunc(l.Series, distributed) && len(l.Series) <= mostOnPage, Options{}},
 		{"replication", varies("nodes") && options.Over != "nodes" && (emulated && matrix || lines("nodes") <= mostOnPage), Options{}},

@@ -2,6 +2,7 @@ package kinds
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
@@ -17,14 +18,31 @@ func stateHeadline(f *chart.Figure, l *comparison.Workload, shown ...workload.Fi
 	i := slices.IndexFunc(shown, func(f workload.Figure) bool {
 		return string(f) == primary || groupOf(f) == metric.PerThread && metric.Of(primary).Group == metric.Throughput
 	})
-	if i >= 0 && failedGate(l) == "" {
-		if title := summaryTitle(l.Summarize()); title != "" {
-			f.Title, f.Finding = title, nil
-			return
-		}
-	}
 	f.Title = topic(l, shown[max(i, 0)])
 	observe(f, l, rangeOf(l, shown...))
+	if i < 0 || failedGate(l) != "" {
+		return
+	}
+	s := l.Summarize()
+	if title := summaryTitle(s); title != "" {
+		f.Title = title
+		f.Finding = onlyInMainPart(title, setupsOf(s), f.Finding)
+	}
+}
+
+// onlyInMainPart gives the headline to the parts of a chart whose series include the main setup, and
+// another title to the rest. It returns nil if the headline applies to every part.
+func onlyInMainPart(headline string, claim finding.Setups, other func(chart.Figure, string) string) func(chart.Figure, string) string {
+	if len(claim.All) < 2 || other == nil {
+		return nil
+	}
+	return func(shown chart.Figure, part string) string {
+		isMain := func(s chart.Series) bool { return slices.Contains(claim.MainSetup().Series, s.Name()) }
+		if part == "" || slices.ContainsFunc(shown.Series, isMain) {
+			return headline
+		}
+		return other(shown, part)
+	}
 }
 
 // failedGate returns the headline of the workload's gate if it has not passed, or else "". A
@@ -56,8 +74,11 @@ func nounOf(name string) string { return metric.Of(name).Phrasing().ChartNoun }
 // isRatioTitle reports whether a figure's title is a finding of the summary that one side is ahead.
 func isRatioTitle(f chart.Figure, l *comparison.Workload) bool {
 	s := l.Summarize()
-	if m := matrixFindings(l); m != nil && slices.ContainsFunc(m.Findings, func(found comparison.MatrixFinding) bool { return found.Headline == f.Title }) {
+	if f.Title == titleOf(s, "nodes") || f.Title == titleOf(s, "store") && strings.Contains(f.Title, "×") {
 		return true
+	}
+	if setupsOf(s).Hardware != nil { // the headline names only the leaders
+		return false
 	}
 	return f.Title == summaryTitle(s) && slices.ContainsFunc(s.Ranking, func(r comparison.Ranking) bool {
 		return slices.ContainsFunc(r.Entries, func(e comparison.Entry) bool { return e.Ratio != nil && e.Ratio.Behind() })

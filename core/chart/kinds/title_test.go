@@ -29,9 +29,9 @@ func TestTitleStatesOnlyWhatTheVerdictsShow(t *testing.T) {
 		"different":   {at("90"), "zookeeper is 2.00× as fast as etcd"},
 		"unequal":     {unequal, "zookeeper is 2.00× as fast as etcd (not like for like)"},
 		"equivalent":  {at("10"), "are within 5 % of each other in throughput"},
-		"noisy":       {at("50"), "too much noise to decide between"},
+		"noisy":       {at("50"), "no clear leader between"},
 		"one repeat":  {only(at("90"), func(r record) bool { return r.Repeat == 0 }), "too few runs (1 each) to decide between"},
-		"partly sure": {at("50", "90"), "With reads 90, zookeeper is 2.00× as fast as etcd"},
+		"partly sure": {at("50", "90"), "with reads 50, there is no clear leader"},
 	} {
 		reported := comparisontest.Workload(t, c.records).Summarize().Headline
 		for _, kind := range []string{"verdict", "throughput", "answers"} {
@@ -89,5 +89,13 @@ func TestCostNamesUnmeasuredSeries(t *testing.T) {
 	}
 	if f := figureOf(t, "cost", all); !slices.Contains(f.Missing, "a missing bar means not measured, not zero: etcd, 1 node, 10 threads") {
 		t.Errorf("missing: %q", f.Missing)
+	}
+}
+
+func TestOnlyThePartWithTheMainSetupHasTheHeadline(t *testing.T) {
+	f := figureOf(t, "throughput", onTwoDisks())
+	parts := f.Pictures()
+	if len(parts) != 2 || !strings.HasPrefix(parts[0].Title, "1 node: ") || parts[1].Title != f.Title {
+		t.Errorf("%d parts, from %q to %q", len(parts), parts[0].Title, parts[len(parts)-1].Title)
 	}
 }

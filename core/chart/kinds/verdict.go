@@ -49,7 +49,7 @@ func verdict(l *comparison.Workload, o Options) (chart.Figure, error) {
 		return chart.Figure{}, err
 	}
 	if o.By == "" && o.Versus == "" && o.Metric == "" {
-		if s := all[0].Summarize(); s.Matrix.HasFindings() {
+		if s := all[0].Summarize(); hasMatrixFindings(s) && len(storeRows(s))+len(scalingRows(s)) > 0 {
 			return findingsForest(l, s), nil
 		}
 	}

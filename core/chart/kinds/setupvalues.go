@@ -1,0 +1,158 @@
+package kinds
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/internal/finding"
+	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/core/workload"
+)
+
+// setupValues gives a chart the same numbers as the table of setups.
+type setupValues struct {
+	l        *comparison.Workload
+	bySeries map[string]storeResults // empty unless the summary compares setups
+	combined []workload.Figure       // the metrics for which split has combined the operations
+}
+
+// storeResults holds the results of a setup, and the index of one store in them.
+type storeResults struct {
+	results []finding.SetupResult
+	store   int
+}
+
+// panelValues supplies the values of one panel.
+type panelValues struct {
+	operation string // empty if the panel covers all operations
+	of        func(*comparison.Series) stats.Estimate
+}
+
+func newSetupValues(l *comparison.Workload) *setupValues {
+	v := &setupValues{l: l, bySeries: map[string]storeResults{}}
+	for _, setup := range setupsOf(l.Summarize()).All {
+		for store, name := range setup.Series {
+			v.bySeries[name] = storeResults{setup.Results, store}
+		}
+	}
+	return v
+}
+
+func isThroughput(of workload.Figure) bool {
+	return of == workload.FigureThroughput || of == workload.FigurePerThread
+}
+
+// split returns one panel if the operations agree in the setups of all the series. Otherwise each
+// operation has a panel, because a line must not join values of different meanings.
+func (v *setupValues) split(series []*comparison.Series, of workload.Figure) (panels []panelValues) {
+	if len(series) == 0 {
+		return nil
+	}
+	parts := v.l.ResultsOf(of)
+	if isThroughput(of) {
+		parts = v.l.ResultsOf(workload.FigureThroughput)
+	}
+	if (isThroughput(of) || of.OfLatency()) && !slices.ContainsFunc(series, v.disagrees) {
+		v.combined = append(v.combined, of)
+		return []panelValues{{of: func(s *comparison.Series) stats.Estimate { return v.overall(s, of) }}}
+	}
+	for _, part := range parts {
+		panel := panelValues{of: func(s *comparison.Series) stats.Estimate { return v.ofPart(s, of, part) }}
+		if len(parts) > 1 {
+			panel.operation = part.Name
+		}
+		panels = append(panels, panel)
+	}
+	return panels
+}
+
+func (v *setupValues) disagrees(s *comparison.Series) bool {
+	results := v.bySeries[s.Name].results
+	return len(results) != 1 || !results[0].Combined
+}
+
+// overall returns the combined throughput, or the latency of the slowest operation. That latency is
+// unknown if any operation's is.
+func (v *setupValues) overall(s *comparison.Series, of workload.Figure) stats.Estimate {
+	own := v.bySeries[s.Name]
+	if isThroughput(of) {
+		return throughputAs(of, own.results[0].Estimates[own.store], s)
+	}
+	var all []stats.Estimate
+	for _, op := range own.results[0].Operations {
+		e := s.Answer(of, comparison.Part{Phase: op.Phase, Op: op.Op})
+		if e.N == 0 {
+			return e
+		}
+		all = append(all, e)
+	}
+	return slices.MaxFunc(all, func(a, b stats.Estimate) int { return cmp.Compare(a.Value, b.Value) })
+}
+
+func (v *setupValues) ofPart(s *comparison.Series, of workload.Figure, part comparison.Part) stats.Estimate {
+	if !isThroughput(of) {
+		return answer(s, of, part)
+	}
+	total := s.Answer(workload.FigureThroughput, part)
+	own := v.bySeries[s.Name]
+	for _, r := range own.results { // a result omits the operations that are only background load
+		if !r.Combined && r.Operations[0].Phase == part.Phase && isThroughput(workload.Figure(v.l.Primary().Name)) {
+			total = r.Estimates[own.store]
+		}
+	}
+	return throughputAs(of, total, s)
+}
+
+// throughputAs divides a total by the thread count if the metric is per thread.
+func throughputAs(of workload.Figure, total stats.Estimate, s *comparison.Series) stats.Estimate {
+	if of != workload.FigurePerThread {
+		return total
+	}
+	threads := float64(s.Rows[0].Threads)
+	total.Value /= threads
+	total.Low, total.High = total.Low/threads, total.High/threads
+	return total
+}
+
+// describe names the metrics, and says how the panels so far have treated the operations.
+func (v *setupValues) describe(figures []workload.Figure) string {
+	parts := v.l.Answering()
+	text := topicOf(figures)
+	if slices.Equal(figures, []workload.Figure{workload.FigureThroughput}) {
+		text = "successful operations per second of all threads"
+	}
+	if slices.ContainsFunc(figures, workload.Figure.OfLatency) {
+		text = strings.Replace(text, string(metric.Latency), "latency "+measuredFrom(v.l, parts), 1)
+	}
+	var methods []string
+	if slices.ContainsFunc(v.combined, isThroughput) {
+		methods = append(methods, "the mean throughput")
+	}
+	if slices.ContainsFunc(v.combined, workload.Figure.OfLatency) {
+		methods = append(methods, "the worst latency")
+	}
+	switch {
+	case len(parts) == 1:
+		return text + " (" + parts[0].Name + ")"
+	case len(methods) > 0:
+		return text + " (" + finding.List(methods) + " of " + listOperations(parts) + ", where they agree)"
+	case len(parts) > 1 && len(v.l.Phases) == 1 && slices.ContainsFunc(figures, isThroughput):
+		return text + " (the total throughput of " + listOperations(parts) + ")"
+	}
+	return text
+}
+
+func listOperations(parts []comparison.Part) string {
+	const mostNamed = 4
+	if len(parts) > mostNamed {
+		return "the operations"
+	}
+	var names []string
+	for _, p := range parts {
+		names = append(names, p.Name)
+	}
+	return finding.List(names)
+}

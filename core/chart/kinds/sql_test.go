@@ -1,0 +1,239 @@
+package kinds
+
+import (
+	"compress/gzip"
+	"io"
+	"math"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/testenv"
+)
+
+// runsWithGaps omits a store's larger cluster, one setup of another store, and some single runs.
+const runsWithGaps = `with kept as (
+	select *, coalesce(setup ->> '$.disk', setup ->> '$.fsync') as emulated from runs
+	where not (store = 'etcd' and nodes = 3) and not (store = 'zookeeper' and nodes = 1 and threads = 1) and id % 17 > 0) `
+
+// sqlOracle computes the value that a chart's labels promise, from the archive alone.
+type sqlOracle struct {
+	*testing.T
+	archive *archive.Archive
+}
+
+func (o sqlOracle) must(err error) {
+	o.Helper()
+	if err != nil {
+		o.Fatal(err)
+	}
+}
+
+func openReadmeArchive(t *testing.T) sqlOracle {
+	t.Helper()
+	o := sqlOracle{T: t}
+	packed, err := os.Open("../../../cmd/benchctl/testdata/readme.db.gz")
+	o.must(err)
+	defer packed.Close()
+	unpacked, err := gzip.NewReader(packed)
+	o.must(err)
+	content, err := io.ReadAll(unpacked)
+	o.must(err)
+	file := filepath.Join(t.TempDir(), "readme.db")
+	o.must(os.WriteFile(file, content, 0o600))
+	o.archive, err = archive.Open(t.Context(), file)
+	o.must(err)
+	t.Cleanup(func() { o.must(o.archive.Close()) })
+	return o
+}
+
+func (o sqlOracle) column(query string) (values []float64) {
+	rows, err := o.archive.Query(o.Context(), runsWithGaps+query)
+	o.must(err)
+	defer rows.Close()
+	for rows.Next() {
+		var value float64
+		o.must(rows.Scan(&value))
+		values = append(values, value)
+	}
+	o.must(rows.Err())
+	return values
+}
+
+func (o sqlOracle) workload(where string) *comparison.Workload {
+	var ids []int64
+	for _, id := range o.column("select id from kept where " + where) {
+		ids = append(ids, int64(id))
+	}
+	all, err := selection.Parse("workload:create-set-delete")
+	o.must(err)
+	c, err := comparison.Again(o.Context(), o.archive, ids, all, NeedsOf(All...))
+	o.must(err)
+	return c.Workloads[0]
+}
+
+// firstIn returns the first group of the first match of a pattern, or "".
+func firstIn(labels, pattern string) string {
+	if match := regexp.MustCompile(pattern).FindStringSubmatch(labels); match != nil {
+		return match[1]
+	}
+	return ""
+}
+
+const storePattern = `(etcd|zookeeper|raftembed|nats)`
+
+// runs returns each run's value in the setup that the labels name first, in ascending order.
+func (o sqlOracle) runs(labels string) []float64 {
+	column := "throughput"
+	if percentile := firstIn(labels, `\b(p50|p99)\b`); percentile != "" {
+		column = percentile + "_ns"
+	} else if strings.Contains(labels, "per thread") {
+		column = "throughput_per_thread"
+	}
+	emulated := "0s"
+	if ms := firstIn(labels, `([1-9]) ms`); ms != "" {
+		emulated = ms + "ms"
+	}
+	of := func(op string) []float64 {
+		return o.column("select " + column + " from kept join summaries on run_id = id where not warmup and op = '" + op + "' and emulated = '" + emulated +
+			"' and store = '" + firstIn(labels, storePattern) + "' and nodes = " + firstIn(labels, `(\d+) node`) + " and threads = " + firstIn(labels, `(\d+) thread`) + " order by id")
+	}
+	if op := firstIn(labels, `\b(create|set|delete)\b`); op != "" {
+		return slices.Sorted(slices.Values(of(op)))
+	}
+	operations := [][]float64{of("create"), of("set"), of("delete")}
+	if strings.HasSuffix(column, "_ns") {
+		slowest := slices.MaxFunc(operations, func(a, b []float64) int { return int(middleOf(a) - middleOf(b)) })
+		return slices.Sorted(slices.Values(slowest))
+	}
+	var means []float64
+	for i := range operations[0] {
+		means = append(means, math.Cbrt(operations[0][i]*operations[1][i]*operations[2][i]))
+	}
+	return slices.Sorted(slices.Values(means))
+}
+
+func middleOf(values []float64) float64 {
+	if len(values) == 0 {
+		return math.NaN()
+	}
+	sorted := slices.Sorted(slices.Values(values))
+	return (sorted[(len(sorted)-1)/2] + sorted[len(sorted)/2]) / 2
+}
+
+// expect checks a median. A ratio must lie within the ratios of the runs that its labels name.
+func (o sqlOracle) expect(labels string, got float64) {
+	sides := regexp.MustCompile(`lead of (\w+) over (\w+)`).FindStringSubmatch(labels)
+	if sides == nil {
+		sides = regexp.MustCompile(`: (.+) (?:is|are) .* as fast as ([^,]+)`).FindStringSubmatch(labels)
+	}
+	if sides == nil {
+		if want := middleOf(o.runs(labels)); math.IsNaN(want) || math.Abs(got/want-1) > 1e-4 {
+			o.Errorf("%s: drawn %g, SQL gives %g", labels, got, want)
+		}
+		return
+	}
+	ahead, behind := o.runs(sides[1]+", "+labels), o.runs(sides[2]+", "+labels)
+	if len(ahead) == 0 || len(behind) == 0 || got < ahead[0]/slices.Max(behind) || got > slices.Max(ahead)/behind[0] {
+		o.Errorf("%s: drawn %g, SQL gives %g against %g", labels, got, ahead, behind)
+	}
+}
+
+// drawnValues returns the numbers of a panel by their labels. `x` and `y` follow the names of positions.
+func drawnValues(f chart.Figure, p chart.Panel, x, y string) map[string]float64 {
+	drawn := map[string]float64{}
+	place := func(i int) string {
+		if p.Groups == nil {
+			return strconv.Itoa(int(p.X.Places[i])) + x
+		}
+		return p.Groups[i] + x
+	}
+	switch m := p.Marks[0].(type) {
+	case forest:
+		for _, point := range m.Series[0] {
+			drawn[p.Rows[int(point.Y)]] = point.X
+		}
+	case chart.Grid:
+		for i, column := range m.Values {
+			for j, value := range column {
+				if !math.IsNaN(value) {
+					drawn[joinWords(p.Title, place(i), p.Rows[j]+y)] = value
+				}
+			}
+		}
+	case chart.Points:
+		operation, _, _ := strings.Cut(p.YLabel, ",")
+		for i, points := range m.Series {
+			for _, point := range points {
+				drawn[joinWords(f.Series[i].Name(), point.Label+x, p.YLabel)] = point.Y
+				drawn[joinWords(f.Series[i].Name(), point.Label+x, operation)] = point.X
+			}
+		}
+	case chart.Boxes:
+		for i, boxes := range m.Boxes {
+			for j, box := range boxes {
+				if box.N > 0 {
+					drawn[joinWords(f.Series[i].Name(), place(j), p.YLabel)] = box.Median
+				}
+			}
+		}
+	default:
+		for i, line := range valuesIn(p) {
+			for j, e := range line {
+				if e.N > 0 {
+					drawn[joinWords(f.Series[i].Name(), p.Title, place(j), p.YLabel)] = e.Value
+				}
+			}
+		}
+	}
+	return drawn
+}
+
+func TestChartsAgreeWithSQL(t *testing.T) {
+	testenv.Slow(t)
+	const all, native = "true", "emulated = '0s'"
+	readme := openReadmeArchive(t)
+	for _, c := range []struct{ kind, runs, x, y string }{
+		{"answers", native, "", ""},
+		{"boxplot", native, "", ""},
+		{"grid", all, "", " threads"},
+		{"hardware", all, "", ""},
+		{"latency", all, " threads", ""},
+		{"replication", all, " nodes", ""},
+		{"sweep", native, " threads", ""},
+		{"threads", all, " threads", ""},
+		{"throughput", native, "", ""},
+		{"tradeoff", native, " threads", ""},
+		{"verdict", all, "", ""},
+	} {
+		t.Run(c.kind, func(t *testing.T) {
+			o := sqlOracle{t, readme.archive}
+			kind, _ := Find(c.kind)
+			f, err := kind.Make(o.workload(c.runs), Options{})
+			if err != nil || len(f.Panels) == 0 {
+				t.Fatalf("%d panels: %v", len(f.Panels), err)
+			}
+			setup := ""
+			if c.kind == "hardware" {
+				setup = firstIn(f.Title, `(\d+ nodes? with \d+ threads?)`)
+			}
+			for _, p := range f.Panels {
+				drawn := drawnValues(f, p, c.x, c.y)
+				if len(drawn) == 0 {
+					t.Errorf("the panel %q, %q is empty", p.Title, p.YLabel)
+				}
+				for labels, value := range drawn {
+					o.expect(joinWords(labels, setup), value)
+				}
+			}
+		})
+	}
+}
