@@ -209,6 +209,10 @@ var correctedMembers = regexp.MustCompile(`\.summary\.caveat\.(numbers|strings)\
 // json-types.txtar still covers their types.
 var importedCaseMembers = regexp.MustCompile(`\.summary\.(keys\[\] |ranking\[\]\.values\[\] string)`)
 
+// adviceMembers matches the members that only an inconclusive result has. Experiment 1 of 2021348d is
+// now decided, because its main setup needs no correction. json-types.txtar still covers their types.
+var adviceMembers = regexp.MustCompile(`\.summary\.(command|repeats_needed) `)
+
 // expectReleasedMembers compares documents with the baseline file of that name in every release.
 func expectReleasedMembers(t *testing.T, name string, documents map[string][]byte) {
 	t.Helper()
@@ -225,6 +229,7 @@ func expectReleasedMembers(t *testing.T, name string, documents map[string][]byt
 			have := jsonMembers(t, document)
 			for line := range strings.Lines(string(section.Data)) {
 				if strings.HasSuffix(section.Name, "e1024905.db") && correctedMembers.MatchString(line) ||
+					section.Name == "report experiment:1 --archive 2021348d.db" && adviceMembers.MatchString(line) ||
 					name == "json-commands.txtar" && section.Name == "report" && importedCaseMembers.MatchString(line) {
 					continue
 				}

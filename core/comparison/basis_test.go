@@ -184,7 +184,7 @@ func TestOverallCoversWorkloadsThatBelongTogether(t *testing.T) {
 	}{
 		"the same stores": {[]plan{of("v", simplePlan("ab", 6)), of("w", simplePlan("ab", 6))}, []string{"b leads in 2 of 2"}},
 		"and another":     {[]plan{of("u", simplePlan("x", 6)), of("v", simplePlan("ab", 6)), of("w", simplePlan("ab", 6))}, []string{"b leads in 2 of 2", "One other"}},
-		"a later try-out": {[]plan{of("v", matrixPlan("ab")), of("w", simplePlan("xy", 1))}, []string{"v@1: b ", "One other"}},
+		"a later try-out": {[]plan{of("v", matrixPlan("ab")), of("w", simplePlan("xy", 1))}, []string{"v@1: On 3 nodes with 4 threads, b ", "One other"}},
 	} {
 		overall := comparisontest.Compare(t, inOrder(c.plans...)).Overall()
 		for _, fact := range c.facts {

@@ -231,13 +231,15 @@ func (y setupLayout) lead(c *finding.Case) string {
 			contenders = append(contenders, y.Stores[r.Side])
 		}
 	}
+	const narrow = 18 // characters
+	names := strings.Join(contenders, " or ")
 	next := c.Rivals[0].Ratio
 	switch open := len(contenders) > len(c.Rivals); {
 	case c.Outcome() == finding.Differs && next.Known():
 		return contenders[0] + " " + next.Factor() + y.interval(next)
-	case !open && (!y.noIntervals || len(contenders) == 1):
-		return strings.Join(contenders, " or ")
-	case c.Outcome() == finding.Equivalent:
+	case !open && (!y.noIntervals || len(contenders) == 1 || len(names) <= narrow):
+		return names
+	case open && c.Outcome() == finding.Equivalent:
 		return "tied"
 	case !next.Bounded():
 		return "too few runs"

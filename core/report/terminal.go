@@ -173,7 +173,11 @@ func (t Terminal) differences(all []*comparison.Differences, c *comparison.Compa
 		said = append(append(said, summary.Notes...), summary.Basis)
 		doc.Add(document.Paragraph(pipeliningNote(d.Workload)), explanations(d))
 		for _, table := range d.Tables {
-			doc.Add(document.Caption{Title: table.Name, Rest: ": " + table.Help}, differenceTable(d, table, notes, isGate(c)).keyedBlock(len(d.Keys)+1))
+			keys := len(d.Keys) + 1
+			if len(d.Sides) > 2 {
+				keys++ // each side has a row
+			}
+			doc.Add(document.Caption{Title: table.Name, Rest: ": " + table.Help}, differenceTable(d, table, notes, isGate(c)).keyedBlock(keys))
 		}
 	}
 	if notes != nil {

@@ -46,10 +46,13 @@ func tableOf(c *comparison.Comparison) (ratios []tableRatio, text string) {
 		rankings = slices.DeleteFunc(slices.Clone(s.Setups), func(r comparison.Ranking) bool { return !r.Main })
 		for _, scaling := range claim.Scalings {
 			for _, p := range scaling.Pairs {
-				name := scaling.Dimension.Name
+				higher, lower := scaling.Dimension.Name(p.Ahead), scaling.Dimension.Name(p.Behind)
+				if s.Metric.Better == "lower" { // the finding gives the ratio of the values
+					higher, lower = lower, higher
+				}
 				inverse := p.Ratio.Inverse()
-				ratios = append(ratios, tableRatio{name(p.Ahead), name(p.Behind), p.Ratio.Factor(), p.Ratio.Value, p.Ratio.Behind()})
-				ratios = append(ratios, tableRatio{name(p.Behind), name(p.Ahead), inverse.Factor(), inverse.Value, false})
+				ratios = append(ratios, tableRatio{higher, lower, p.Ratio.Factor(), p.Ratio.Value, p.Ratio.Behind()})
+				ratios = append(ratios, tableRatio{lower, higher, inverse.Factor(), inverse.Value, false})
 			}
 		}
 	}

@@ -29,7 +29,7 @@ func (t Table) fit(width int) Block {
 	var parts Document
 	for from := keys; from < len(t.Columns); {
 		to := from + 1
-		for to < len(t.Columns) && totalWidth(slices.Concat(widths[:keys], widths[from:to+1])) <= width {
+		for to < len(t.Columns) && totalWidth(slices.Concat(widths[:keys], least[from:to+1])) <= width {
 			to++
 		}
 		parts.Add(t.columns(keys, from, to).wrapped(width))
