@@ -92,9 +92,10 @@ check: $(TOOLS)/tools
 
 # The measurements of benchctl's overhead in docs/measurements.md. The last benchmarks compare the
 # load generator with other tools, in pairs, and take several minutes.
-bench:
+bench: build
 	go test -run '^$$' -bench . ./core/sample ./core/load ./core/engine/... ./core/archive
 	go test -run '^$$' -bench Archive -benchtime 3x -timeout 40m ./cmd/benchctl
+	go test -run '^$$' -bench BlockDevice -benchtime 3x -timeout 20m -p 1 ./core/internal/syncdelay ./core/runner
 	go test -run '^$$' -bench LongRun -benchtime 1x ./cmd/benchctl
 	go test -run '^$$' -bench Providers -benchtime 7x ./cmd/benchctl
 	go test -run '^$$' -bench Against -benchtime 11x -timeout 40m ./cmd/benchctl
