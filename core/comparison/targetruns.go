@@ -78,7 +78,7 @@ func readTargetRuns(ctx context.Context, from TargetSource, runs []*Run, d *work
 		}
 		all = append(all, r)
 	}
-	return all, nil
+	return all, readPressure(ctx, from, all)
 }
 
 // readTargetServers reads the server metrics that the runs' own targets and the given ones name.

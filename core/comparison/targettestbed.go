@@ -2,6 +2,7 @@ package comparison
 
 import (
 	"cmp"
+	"context"
 	"math"
 	"slices"
 
@@ -56,6 +57,38 @@ func (r *targetRun) cpuBusy(phase string) float64 {
 	return cmp.Or(r.warned(warning.MachineSaturated.Code).Numbers["fraction"], math.NaN())
 }
 
+// readPressure adds the phases, which hold the CPU pressure, to the runs whose CPU usage is known.
+func readPressure(ctx context.Context, from TargetSource, runs []*targetRun) error {
+	var ids []int64
+	byID := map[int64]*targetRun{}
+	for _, r := range runs {
+		if slices.ContainsFunc(r.clients, func(c target.Clients) bool { return r.cpuBusy(c.Phase) > 0 }) {
+			ids = append(ids, r.ID)
+			byID[r.ID] = r
+		}
+	}
+	if len(ids) == 0 {
+		return nil
+	}
+	phases, err := from.Phases(ctx, ids...)
+	for _, p := range phases {
+		if r := byID[p.RunID]; r != nil {
+			r.account.Phases = append(r.account.Phases, p)
+		}
+	}
+	return err
+}
+
+// cpuPressure returns the fraction of a phase in which some task waited for a core, or 0 if that is unknown.
+func (r *targetRun) cpuPressure(phase string) float64 {
+	for _, p := range r.account.Phases {
+		if p.Name == phase && p.Surroundings != nil && p.Ended > p.Started {
+			return float64(p.Surroundings.Pressure) / float64(p.Ended-p.Started)
+		}
+	}
+	return 0
+}
+
 // sharesCores reports whether the test bed made the nodes compete for cores. A single embedded node
 // shares the cores with its client in production too.
 func (r *Run) sharesCores() bool {
@@ -75,8 +108,9 @@ func (r *targetRun) sharedCoresLimit(phase string) gate.Obstacle {
 			busy += w.Numbers["fraction"]
 		}
 	}
-	if hardware.Contended(busy) && r.sharesCores() {
-		return gate.SharedCores(busy)
+	waiting := r.cpuPressure(phase)
+	if (hardware.Contended(busy) || hardware.UnderPressure(busy, waiting)) && r.sharesCores() {
+		return gate.SharedCores(busy, waiting)
 	}
 	return gate.Obstacle{}
 }

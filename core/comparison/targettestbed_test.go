@@ -33,7 +33,7 @@ func runAtRate(threads int, cpu float64, service, p99 time.Duration) *targetRun 
 
 func TestTargetsThatTheTestBedMissed(t *testing.T) {
 	const ms, pass, fail = time.Millisecond, TargetPass, TargetFail
-	cores := gate.SharedCores(1).Remedy
+	cores := gate.SharedCores(1, 1).Remedy
 	threads := gate.TooFewThreads(1, 1, 1).Remedy
 	pinned := func(r *targetRun) { r.Setup.NodeCores = 1 }
 	failing := func(r *targetRun) {
@@ -51,6 +51,11 @@ func TestTargetsThatTheTestBedMissed(t *testing.T) {
 	disturbed := func(r *targetRun) {
 		r.WarningDetails = []record.Warning{{Code: warning.BackgroundLoad.Code, Phase: "p", Numbers: map[string]float64{"fraction": 0.4}}}
 	}
+	pressure := func(waited time.Duration) func(*targetRun) {
+		return func(r *targetRun) {
+			r.account.Phases = []record.Phase{{Name: "p", Ended: time.Second, Surroundings: &record.Surroundings{Pressure: waited}}}
+		}
+	}
 	stalling := func(r *targetRun) { r.account.Summaries[0].ServiceMeanNS *= 10 }
 	closedLoop := func(r *targetRun) { r.clients[0].Offered = 0 }
 	after := func(service time.Duration) func(*targetRun) {
@@ -66,6 +71,9 @@ func TestTargetsThatTheTestBedMissed(t *testing.T) {
 		"met on saturated cores":     {runAtRate(500, 0.95, ms, 2*ms), nil, "p99<20ms", pass},
 		"missed on saturated cores":  {runAtRate(500, 0.95, 30*ms, 3000*ms), nil, "p99<20ms", cores},
 		"saturated by others":        {runAtRate(500, 0.55, 30*ms, 3000*ms), disturbed, "p99<20ms", cores},
+		"queueing for the cores":     {runAtRate(500, 0.72, 30*ms, 3000*ms), pressure(920 * ms), "p99<20ms", cores},
+		"busy without queueing":      {runAtRate(500, 0.72, 30*ms, 3000*ms), pressure(200 * ms), "p99<20ms", fail},
+		"pressure on idle cores":     {runAtRate(500, 0.2, 30*ms, 3000*ms), pressure(920 * ms), "p99<20ms", fail},
 		"slow on idle cores":         {runAtRate(500, 0.2, 30*ms, 40*ms), nil, "p99<20ms", fail},
 		"slow on its own cores":      {runAtRate(4, 0.95, 8*ms, 3000*ms), pinned, "p99<20ms", fail},
 		"one embedded node":          {runAtRate(4, 0.95, 8*ms, 3000*ms), embedded, "p99<20ms", fail},

@@ -6,10 +6,15 @@ import (
 	"github.com/benchctl/benchctl/core/internal/metric"
 )
 
-// SharedCores describes saturated cores that the nodes did not have to themselves.
-func SharedCores(busy float64) Obstacle {
+// SharedCores describes saturated cores that the nodes did not have to themselves. `waiting` is the
+// fraction of the time in which some task waited for a core, or 0 if that is unknown.
+func SharedCores(busy, waiting float64) Obstacle {
+	reason := fmt.Sprintf("the test bed was the limit: the cores that the nodes share were %.0f %% busy", 100*min(busy, 1))
+	if waiting > 0 {
+		reason += fmt.Sprintf(", and tasks waited for them %.0f %% of the time", 100*min(waiting, 1))
+	}
 	return Obstacle{
-		Reason: fmt.Sprintf("the test bed was the limit: the cores that the nodes share were %.0f %% busy", 100*min(busy, 1)),
+		Reason: reason,
 		Remedy: "use a machine with more cores, or give each node cores or a host of its own",
 	}
 }

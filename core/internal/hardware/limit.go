@@ -25,6 +25,7 @@ const (
 	// counted. The cores are the limit from coresSaturated, or from coresBusy if no wait exceeds that.
 	coresSaturated = 0.85
 	coresBusy      = 0.75
+	coresHalfBusy  = 0.5
 	// A wait is the limit if it takes muchOfTime and exceeds the utilization of the cores, because
 	// waiting for a core also prolongs a sync. If that is unknown, it must take mostOfTime.
 	mostOfTime = 0.6
@@ -37,6 +38,11 @@ func Saturated(busy float64) bool { return busy >= coresSaturated }
 // Contended reports whether processes often had to wait for such cores. That raises tail latency
 // before it limits throughput.
 func Contended(busy float64) bool { return busy >= coresBusy }
+
+// UnderPressure is like [Contended], for cores on which some task was waiting for a fraction of the
+// time. Many processes that wake each other queue for the cores in bursts, and the CPU time of the
+// kernel and of the emulated network is not counted as theirs.
+func UnderPressure(busy, waiting float64) bool { return busy >= coresHalfBusy && waiting >= mostOfTime }
 
 // Evidence describes one measured phase. A value is NaN if it is unknown.
 type Evidence struct {
