@@ -52,7 +52,7 @@ func reportOfStores(t *testing.T, stores []string, moreWorkloads ...string) stri
 				for _, threads := range []int{1, 10} {
 					id++
 					for o, op := range []string{"create", "set", "delete"} {
-						base := float64(1000*(s+1)*(o+2)) / float64(nodes) * (1 + 0.01*float64((repeat*7+s*3+o)%8))
+						base := float64(250*(s+1)*(o+8)) / float64(nodes) * (1 + 0.01*float64((repeat*7+s*3+o)%8))
 						records = append(records, comparisontest.Record{
 							Run: id, Experiment: 7, Repeat: repeat, Store: store, Nodes: nodes, Threads: threads, Phase: op, Op: op, Ops: 100_000, Throughput: base * float64(threads),
 							P50: time.Duration(1e9 / base), P90: time.Duration(2e9 / base), P99: time.Duration(5e9 / base), P999: time.Duration(9e9 / base), Max: time.Duration(3e10 / base),

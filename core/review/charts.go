@@ -58,7 +58,7 @@ func (d *Drawing) Workload(ctx context.Context, l *comparison.Workload, suffix s
 // it must be wide and low to fit on the first screen.
 func openingTheme() chart.Theme {
 	theme := chart.Page
-	theme.Width, theme.Height = 1000, 350
+	theme.Width, theme.Height = 1000, 320
 	return theme
 }
 
