@@ -145,7 +145,7 @@ func newScoring(c *Comparison) *scoring {
 		runs, seriesKeys = append(runs, l.selected...), append(seriesKeys, l.Keys...)
 		b.ownReadMode[l.SHA256] = l.ownReadMode() != ""
 	}
-	b.columns = scorecard.NewColumns(b.convertRuns(runs), selection.KeysOf(onePerConfiguration(runs)), seriesKeys)
+	b.columns = scorecard.NewColumns(b.convertRuns(runs), keysWithinStores(onePerConfiguration(runs)), seriesKeys)
 	for _, column := range b.columns.List {
 		b.card.Columns = append(b.card.Columns, ScorecardColumn(column))
 	}
@@ -281,4 +281,13 @@ func scoreRunIDs(runs []*Run) []int64 {
 		ids[i] = r.ID
 	}
 	return ids
+}
+
+// keysWithinStores returns the keys that vary among the runs of some store. No other key can
+// distinguish a store's columns, so the scorecard need not check every run for them.
+func keysWithinStores(runs []*Run) []string {
+	stores := selection.GroupBy(runs, "store")
+	return slices.DeleteFunc(selection.KeysOf(runs), func(key string) bool {
+		return !slices.ContainsFunc(stores, func(g selection.Group[*Run]) bool { return selection.Varies(g.Rows, key) })
+	})
 }
