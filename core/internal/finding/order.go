@@ -58,7 +58,7 @@ func (m Setups) changesOfOrder() (all []orderChange) {
 		if slices.ContainsFunc(m.MainSetup().Results, func(r SetupResult) bool { return r.ledBy(beaten) }) {
 			all = append(all, orderChange{text, true})
 		} else {
-			minor = append(minor, orderChange{text, false})
+			minor = append(minor, orderChange{textIf(len(minor) == 0, "further down, ") + text, false})
 		}
 	}
 	return append(all, minor...)
@@ -115,7 +115,11 @@ func (m Setups) stateOrder() string {
 // phrase, and an empty one matches all.
 type pattern [4]string
 
-const patternOperation = 3
+// Indexes in a pattern.
+const (
+	patternSettings  = 2
+	patternOperation = 3
+)
 
 func (p place) pattern() pattern {
 	size := p.setup.Size
@@ -172,6 +176,9 @@ func (m Setups) describe(wanted, holds func(place) bool) string {
 				best = p
 				rest = unmatched
 			}
+		}
+		if m.Hardware != nil && best[patternSettings] == "" {
+			best[patternSettings] = "under all conditions"
 		}
 		phrases = append(phrases, join(" ", best[:]...))
 		left = rest

@@ -53,7 +53,7 @@ func LowerBound(x float64) string {
 // would contradict the verdict.
 func formatRatio(x float64, significant bool) string {
 	const fewest, most = 2, 9
-	if x >= 10 || x < 0.1 {
+	if math.Round(100*x) >= 1000 || x < 0.1 {
 		return format.Number(x)
 	}
 	decimals := fewest

@@ -158,7 +158,7 @@ func (m Setups) stateOmissions() string {
 
 // joinClauses joins as many clauses as make a readable sentence, and refers to the table for the rest.
 func joinClauses(clauses []string) (text string) {
-	const longest = 180
+	const longest = 210
 	for i, clause := range clauses {
 		if i > 0 && len(text+clause) > longest {
 			return text + "; the table has more"
