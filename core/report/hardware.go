@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
@@ -13,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/escape"
+	"github.com/benchctl/benchctl/internal/rerun"
 )
 
 // waitsTables say how many syncs and round trips an operation waits for, with the fewest and the
@@ -64,13 +64,11 @@ func limitsTable(s *comparison.Summary) (tables []Named) {
 	return []Named{t}
 }
 
-const formerHardwareNote = "Some of these runs are from a release in which `--hardware` set `--fsync`. It now sets `--disk`, so give `--fsync` and `--distance` to repeat them."
-
 // usedFormerHardware reports whether repeating an experiment's command would emulate another disk.
 func usedFormerHardware(c *comparison.Comparison, experiments []record.Experiment) bool {
 	named := map[int64]bool{}
 	for _, e := range experiments {
-		named[e.ID] = strings.Contains(e.Command, " --hardware")
+		named[e.ID] = rerun.NamesHardware(e.Command)
 	}
 	former := func(r *comparison.Run) bool { return named[r.Experiment] && r.Setup.Fsync != "" }
 	return slices.ContainsFunc(c.Workloads, func(l *comparison.Workload) bool { return slices.ContainsFunc(l.Runs, former) })

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/rerun"
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
@@ -232,7 +233,7 @@ func (r Review) reproduceSection() Section {
 		}
 	}
 	if usedFormerHardware(r.Comparison, r.Experiments) {
-		s.Groups[0].Notes = append(s.Groups[0].Notes, formerHardwareNote)
+		s.Groups[0].Notes = append(s.Groups[0].Notes, rerun.FormerHardwareNote)
 	}
 	if more := len(s.Code) - 1 - mostListed; more > 0 {
 		s.Code = s.Code[:mostListed+1]

@@ -45,3 +45,9 @@ func twoDigits(d time.Duration) string {
 	}
 	return strings.Replace(d.Round(unit).String(), "µ", "u", 1)
 }
+
+// FormerHardwareNote says how to repeat runs whose named hardware meant a fixed delay.
+const FormerHardwareNote = "Some of these runs are from a release in which `--hardware` set `--fsync`. It now sets `--disk`, so give `--fsync` and `--distance` to repeat them."
+
+// NamesHardware reports whether a command chooses named hardware.
+func NamesHardware(command string) bool { return strings.Contains(command, " --hardware") }
