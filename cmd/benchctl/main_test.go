@@ -90,7 +90,7 @@ func TestScripts(t *testing.T) {
 			// leftovers.
 			e.Setenv("TMPDIR", filepath.Join(e.WorkDir, "tmp"))
 			e.Setenv("COLUMNS", unwrappedColumns)
-			e.Setenv("GOGC", "400")     // short commands then need no garbage collection
+			e.Setenv("GOGC", "400") // short commands then need no garbage collection
 			bin, _, _ := strings.Cut(e.Getenv("PATH"), string(filepath.ListSeparator))
 			e.Setenv("BIN", bin) // benchctl and the plugins
 			archives, err := filepath.Abs("../../core/archive/testdata")
