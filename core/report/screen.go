@@ -94,11 +94,12 @@ func resultsBlock(l *comparison.Workload, s *comparison.Summary, notes *footnote
 	return doc
 }
 
-// hasFewSetups reports whether a summary compares so few setups that it should fit on one screen.
-func hasFewSetups(s *comparison.Summary) bool {
-	const most = 6
+// belongsOnOneScreen reports whether a summary compares few setups and stores. An invalid result keeps
+// all its notes, because they may explain it.
+func belongsOnOneScreen(s *comparison.Summary) bool {
+	const mostSetups = 6
 	claim, is := finding.Of(s).Claim.(finding.Setups)
-	return is && len(claim.All) <= most
+	return is && len(claim.All) <= mostSetups && len(claim.Stores) <= mostSideBySide && len(s.Invalid) == 0
 }
 
 func bySetup(s *comparison.Summary) bool {

@@ -297,6 +297,7 @@ func (y setupLayout) caption() string {
 	if slices.Max(y.runs) == 1 {
 		text = "Results of one run"
 	}
+	text += phrase.If(y.hasImports(), " with imported data")
 	latency := slices.ContainsFunc(y.shownFigures(), workload.Figure.OfLatency)
 	text += phrase.If(y.compact && latency, ", latency in ms")
 	combined := slices.IndexFunc(y.lines, func(l setupLine) bool { return l.result != nil && l.result.Combined })
@@ -317,7 +318,7 @@ func (y setupLayout) caption() string {
 
 // lacksLatency reports whether a measured store has a throughput, but not each of the latencies.
 func (y setupLayout) lacksLatency() bool {
-	if slices.ContainsFunc(y.summary.Differences.Workload.Runs, func(r *comparison.Run) bool { return r.Origin != nil }) {
+	if y.hasImports() {
 		return false // an import may simply omit a percentile
 	}
 	lacks := func(values lineValues) bool {
@@ -359,4 +360,8 @@ func (y setupLayout) explainLeads() (text string) {
 
 func (v *setupValues) showsWatches() bool {
 	return slices.ContainsFunc(v.MainSetup().Results, func(r finding.SetupResult) bool { return r.Operations[0].Op == sample.OpWatch.String() })
+}
+
+func (v *setupValues) hasImports() bool {
+	return slices.ContainsFunc(v.summary.Differences.Workload.Runs, func(r *comparison.Run) bool { return r.Origin != nil })
 }

@@ -28,7 +28,7 @@ func (t Terminal) Print(w io.Writer, c *comparison.Comparison) error {
 		caveats = append(caveats, sideCaveats(l, summaries[i])...)
 	}
 	notes := t.footnotes(c, caveats, 0, mostNotes)
-	if notes != nil && len(summaries) == 1 && hasFewSetups(summaries[0]) {
+	if notes != nil && len(summaries) == 1 && belongsOnOneScreen(summaries[0]) {
 		notes = t.fitNotes(c, summaries, notes)
 	}
 	return writeText(w, verdictWithNotes(c.Verdict), t.workloads(c, summaries, notes))

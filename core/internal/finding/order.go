@@ -81,7 +81,7 @@ func (m Setups) states(p place, has func(SetupResult) bool) bool {
 }
 
 // stateOrder says how far the finding about the main setup holds in the others.
-func (m Setups) stateOrder() string {
+func (m Setups) stateOrder(w writer) string {
 	var clauses []string
 	for _, c := range m.changesOfOrder() {
 		clauses = append(clauses, c.text)
@@ -91,7 +91,7 @@ func (m Setups) stateOrder() string {
 		return "The order depends on the setup: " + joinClauses(clauses)
 	case len(clauses) > 0:
 		return joinClauses(clauses)
-	case len(m.All) == 1 || m.Hardware != nil:
+	case len(m.All) == 1 || m.Hardware != nil || w.Incomparable:
 		return ""
 	}
 	for store, name := range m.Stores {
@@ -101,7 +101,11 @@ func (m Setups) stateOrder() string {
 		if notLed(m.MainSetup()) {
 			continue
 		}
-		leads := name + " leads" + textIf(m.anywhere(func(r SetupResult) bool { return r.Case != nil && len(r.Case.Outsiders) > 0 }), " the comparable stores")
+		setApart := m.anywhere(func(r SetupResult) bool { return r.Case != nil && len(r.Case.Outsiders) > 0 })
+		leads := name + " leads" + textIf(setApart, " the comparable stores")
+		if len(w.Concerns.Regressions) > 0 { // the previous sentence was about another metric
+			leads = "In " + w.words.Noun + ", " + leads
+		}
 		led := len(slices.DeleteFunc(slices.Clone(m.All), notLed))
 		if led == len(m.All) {
 			return leads + " in every setup"

@@ -114,7 +114,7 @@ func (m Setups) statements(w writer) []Statement {
 	}
 	cautions := []Statement{
 		{topicConcerns, w.stateConcerns(w.Concerns.Regressions)},
-		{topicOrder, m.stateOrder()},
+		{topicOrder, m.stateOrder(w)},
 		{topicOmitted, m.stateOmissions()},
 	}
 	if len(m.Stores) == 1 {
