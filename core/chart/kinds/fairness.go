@@ -121,7 +121,7 @@ func threadsOf(l *comparison.Workload, s *comparison.Series, of comparison.Part,
 	for i := range shares {
 		x := float64(i) + shift
 		by.share = append(by.share, chart.Point{X: x, Y: stats.Summarize(shares[i]).Value})
-		if len(p99s[i]) > 0 {
+		if len(p99s[i]) == len(shares[i]) { // slow runs lack a p99, so a median of the others would be biased
 			by.p99 = append(by.p99, chart.Point{X: x, Y: stats.Summarize(p99s[i]).Value})
 		}
 	}

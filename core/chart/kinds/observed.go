@@ -270,10 +270,15 @@ func medianOfCurves(quantity string, cumulative func(chart.Panel) bool) observat
 			if !cumulative(p) {
 				continue
 			}
-			for i, curve := range p.Marks[0].(chart.Curves).Series {
-				half := slices.IndexFunc(curve, func(p chart.Point) bool { return p.Y >= 0.5 })
-				if half >= 0 {
-					all.add(curve[half].X, storeOf(f, i))
+			curves := p.Marks[0].(chart.Curves)
+			for i, curve := range curves.Series {
+				lower := slices.IndexFunc(curve, func(p chart.Point) bool { return p.Y >= 0.5 })
+				upper := lower
+				if curves.Stepped { // an even number of steps has two middle values
+					upper = slices.IndexFunc(curve, func(p chart.Point) bool { return p.Y > 0.5 })
+				}
+				if upper >= 0 {
+					all.add((curve[lower].X+curve[upper].X)/2, storeOf(f, i))
 				} else if len(curve) > 0 {
 					return "" // this median lies beyond the others
 				}
