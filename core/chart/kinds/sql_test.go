@@ -27,7 +27,8 @@ const runsWithGaps = `with kept as (
 // sqlOracle computes the value that a chart's labels promise, from the archive alone.
 type sqlOracle struct {
 	*testing.T
-	archive *archive.Archive
+	archive  *archive.Archive
+	selected string // the SQL condition for the charted runs
 }
 
 func (o sqlOracle) must(err error) {
@@ -37,17 +38,21 @@ func (o sqlOracle) must(err error) {
 	}
 }
 
-func openReadmeArchive(t *testing.T) sqlOracle {
+// openArchive opens a copy of a committed archive.
+func openArchive(t *testing.T, name string) sqlOracle {
 	t.Helper()
 	o := sqlOracle{T: t}
-	packed, err := os.Open("../../../cmd/benchctl/testdata/readme.db.gz")
+	original, err := os.Open("../../../cmd/benchctl/testdata/" + name)
 	o.must(err)
-	defer packed.Close()
-	unpacked, err := gzip.NewReader(packed)
-	o.must(err)
+	defer original.Close()
+	var unpacked io.Reader = original
+	if strings.HasSuffix(name, ".gz") {
+		unpacked, err = gzip.NewReader(original)
+		o.must(err)
+	}
 	content, err := io.ReadAll(unpacked)
 	o.must(err)
-	file := filepath.Join(t.TempDir(), "readme.db")
+	file := filepath.Join(t.TempDir(), "archive.db")
 	o.must(os.WriteFile(file, content, 0o600))
 	o.archive, err = archive.Open(t.Context(), file)
 	o.must(err)
@@ -55,8 +60,8 @@ func openReadmeArchive(t *testing.T) sqlOracle {
 	return o
 }
 
-func (o sqlOracle) column(query string) (values []float64) {
-	rows, err := o.archive.Query(o.Context(), runsWithGaps+query)
+func (o sqlOracle) column(query string, args ...any) (values []float64) {
+	rows, err := o.archive.Query(o.Context(), runsWithGaps+query, args...)
 	o.must(err)
 	defer rows.Close()
 	for rows.Next() {
@@ -68,16 +73,24 @@ func (o sqlOracle) column(query string) (values []float64) {
 	return values
 }
 
-func (o sqlOracle) workload(where string) *comparison.Workload {
+// draw charts the selected runs of a table.
+func (o sqlOracle) draw(name, table string) chart.Figure {
 	var ids []int64
-	for _, id := range o.column("select id from kept where " + where) {
+	for _, id := range o.column("select id from " + table + " where " + o.selected) {
 		ids = append(ids, int64(id))
 	}
-	all, err := selection.Parse("workload:create-set-delete")
+	all, err := selection.Parse("state:complete")
 	o.must(err)
-	c, err := comparison.Again(o.Context(), o.archive, ids, all, NeedsOf(All...))
+	kind, _ := Find(name)
+	c, err := comparison.Again(o.Context(), o.archive, ids, all, NeedsOf(kind))
 	o.must(err)
-	return c.Workloads[0]
+	o.must(kind.Read(o.Context(), o.archive, c.Workloads[0]))
+	f, err := kind.Make(c.Workloads[0], Options{})
+	o.must(err)
+	if len(f.Panels) == 0 {
+		o.Fatal("the chart has no panels")
+	}
+	return f
 }
 
 // firstIn returns the first group of the first match of a pattern, or "".
@@ -88,7 +101,7 @@ func firstIn(labels, pattern string) string {
 	return ""
 }
 
-const storePattern = `(etcd|zookeeper|raftembed|nats)`
+const storePattern = `(etcd|zookeeper|raftembed|nats|redis|ledger|journal|diary)`
 
 // runs returns each run's value in the setup that the labels name first, in ascending order.
 func (o sqlOracle) runs(labels string) []float64 {
@@ -200,7 +213,8 @@ func drawnValues(f chart.Figure, p chart.Panel, x, y string) map[string]float64 
 func TestChartsAgreeWithSQL(t *testing.T) {
 	testenv.Slow(t)
 	const all, native = "true", "emulated = '0s'"
-	readme := openReadmeArchive(t)
+	readme := openArchive(t, "readme.db.gz")
+	covered := map[string]bool{}
 	for _, c := range []struct{ kind, runs, x, y string }{
 		{"answers", native, "", ""},
 		{"boxplot", native, "", ""},
@@ -214,13 +228,10 @@ func TestChartsAgreeWithSQL(t *testing.T) {
 		{"tradeoff", native, " threads", ""},
 		{"verdict", all, "", ""},
 	} {
+		covered[c.kind] = true
 		t.Run(c.kind, func(t *testing.T) {
-			o := sqlOracle{t, readme.archive}
-			kind, _ := Find(c.kind)
-			f, err := kind.Make(o.workload(c.runs), Options{})
-			if err != nil || len(f.Panels) == 0 {
-				t.Fatalf("%d panels: %v", len(f.Panels), err)
-			}
+			o := sqlOracle{t, readme.archive, c.runs}
+			f := o.draw(c.kind, "kept")
 			setup := ""
 			if c.kind == "hardware" {
 				setup = firstIn(f.Title, `(\d+ nodes? with \d+ threads?)`)
@@ -235,5 +246,20 @@ func TestChartsAgreeWithSQL(t *testing.T) {
 				}
 			}
 		})
+	}
+	for _, c := range releasedRuns {
+		released := openArchive(t, "compat/"+c.release+"/archive.db")
+		for _, kind := range c.kinds {
+			covered[kind] = true
+			t.Run(kind+" of "+c.name, func(t *testing.T) {
+				o := sqlOracle{t, released.archive, c.runs}
+				detailChecks[kind](o, o.draw(kind, "runs"))
+			})
+		}
+	}
+	for _, kind := range Names() {
+		if !covered[kind] {
+			t.Errorf("no case compares the %s chart with SQL", kind)
+		}
 	}
 }
