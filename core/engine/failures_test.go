@@ -79,15 +79,15 @@ func (s unwillingSession) Set(ctx context.Context, key, value []byte) error {
 	return s.Session.Set(ctx, key, value)
 }
 
-// failed runs a mix of gets and sets on two threads with 20 operations each, and returns
+// failed runs a mix of gets and sets with 20 operations on each thread, and returns
 // the failures and the plugin's warnings.
-func failed(t *testing.T, answer func(op sample.Op, number int64) error) ([]record.Failure, []string) {
+func failed(t *testing.T, threads int, answer func(op sample.Op, number int64) error) ([]record.Failure, []string) {
 	t.Helper()
 	w := reads(20)
 	w.Phases[1].Name, w.Phases[1].Mix = "mixed", []load.Share{{Op: sample.OpGet, Weight: 0.5}, {Op: sample.OpSet, Weight: 0.5}}
 	s := new(sink)
 	err := drivertest.Serve(t, unwilling{memory.Driver(), answer, false}).Run(t.Context(), protocol.RunRequest{
-		Setup: driver.Setup{Nodes: 1, Timeout: time.Minute}, Load: w, Threads: 2, Seed: 1,
+		Setup: driver.Setup{Nodes: 1, Timeout: time.Minute}, Load: w, Threads: threads, Seed: 1,
 		KeyPrefix: "/bench", SpillDir: t.TempDir(), StartTimeout: time.Minute,
 	}, s)
 	if err != nil {
@@ -143,7 +143,11 @@ func TestReportsFailureCauses(t *testing.T) {
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
-			got, warnings := failed(t, c.answer)
+			threads := 2
+			if c.warnings != "" { // the warning quotes the first error, for which two threads would race
+				threads = 1
+			}
+			got, warnings := failed(t, threads, c.answer)
 			for i := range got {
 				if got[i].First <= 0 || got[i].Count <= 0 {
 					t.Errorf("%+v", got[i])
