@@ -96,7 +96,11 @@ func (commands) Runs(string) string { return "" }
 func TestLargeArchives(t *testing.T) {
 	testenv.Slow(t)
 	testenv.WithoutRace(t)
-	const few, many = 2000, 8000
+	// The archives differ by whole experiments, so that their newest experiments have the same size.
+	// The front page reads those.
+	const runsPerExperiment = 162
+	const few = 2000
+	const many = few + 38*runsPerExperiment
 	ctx, smaller, larger := t.Context(), generated(t, few), generated(t, many)
 	list := func(text string) func(*archive.Archive) error {
 		return func(a *archive.Archive) error {
