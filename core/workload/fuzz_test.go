@@ -124,7 +124,7 @@ func writeCorpus(t *testing.T, size int) {
 	for i := range size {
 		random := rand.New(rand.NewPCG(1, uint64(i)))
 		source := sources[i%len(sources)]
-		if i >= len(sources) { // the first entries are unmodified
+		if i%5 != 0 { // every fifth entry is unmodified
 			for range 1 + random.IntN(2) {
 				of := values
 				if random.IntN(4) == 0 {
