@@ -30,6 +30,7 @@ func (a *app) newExecution(f *runFlags) *execution {
 	x.runner = runner.Runner{
 		Archive: a.archivePath, Command: a.command(), Getenv: a.getenv, Locked: f.locked, Kube: a.kube, Log: a.logger(x.console),
 		Warn:     func(text string) { report.Notes(x.console, "!", []string{text}) },
+		Note:     func(text string) { fmt.Fprintln(x.console, text) },
 		Analyzed: printAnalyses(x.console),
 		Observe:  x.observe,
 	}

@@ -75,6 +75,7 @@ func (f *runFlags) override(spec experiment.Spec, fromFile bool, given func(flag
 	if given("repeat") {
 		spec.Repeat = f.repeat
 	}
+	spec.FixedReads = spec.FixedReads || given("reads")
 	dropWorkloadSettings(spec.Workloads, given)
 	if given("endpoints") {
 		if err := f.applyEndpoints(&spec, fromFile && spec.Suite == nil, given("nodes")); err != nil {

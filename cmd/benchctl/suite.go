@@ -148,6 +148,7 @@ func (x *execution) prepareNewest(ctx context.Context, spec experiment.Spec, ear
 	}
 	quiet := x.runner
 	quiet.Warn = nil
+	quiet.Note = nil
 	for _, older := range earlier {
 		trial, err := quiet.Prepare(ctx, older)
 		if err != nil {

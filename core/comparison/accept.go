@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/core/internal/target"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/spelling"
 )
@@ -34,12 +33,7 @@ func CheckAccept(names []string) error {
 // Unaccepted names the differences between two setups that keep a threshold from being
 // judged, for a load. It omits those in k.Accept.
 func (k Criteria) Unaccepted(l *load.Load, setups [2]driver.Setup, guarantees [2]driver.Guarantees) []string {
-	var used usage
-	for _, clients := range target.ClientsOf(l, 1) {
-		for _, op := range clients.Ops {
-			used |= usageOf(op)
-		}
-	}
+	used := usageOfLoad(l)
 	a, b := &Run{Setup: &setups[0], Guarantees: &guarantees[0], used: used}, &Run{Setup: &setups[1], Guarantees: &guarantees[1], used: used}
 	return k.unaccepted(differingAspects([]*Run{a, b}))
 }

@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/internal/target"
+	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/sample"
 )
 
@@ -28,6 +30,16 @@ func usageOf(name string) usage {
 		return usesWrites | usesReads
 	}
 	return op.DependsOn()
+}
+
+// usageOfLoad returns the guarantees that the measured operations of a load depend on.
+func usageOfLoad(l *load.Load) (used usage) {
+	for _, clients := range target.ClientsOf(l, 1) {
+		for _, op := range clients.Ops {
+			used |= usageOf(op)
+		}
+	}
+	return used
 }
 
 // usages caches usageOf, which is needed for every summary of an archive.

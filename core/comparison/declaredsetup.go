@@ -22,3 +22,6 @@ func (d DeclaredSetup) conditions() (c conditions) {
 	c.add(&r)
 	return c
 }
+
+// InProcess reports whether the store is called inside the load generator, without a network.
+func (d DeclaredSetup) InProcess() bool { return (&Run{Guarantees: &d.Guarantees}).inProcess() }

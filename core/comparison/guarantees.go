@@ -155,31 +155,56 @@ func nodes(numbers []string) string {
 
 // primaryConditions compares the guarantees and transports of the sides in their primary results.
 func (d *Differences) primaryConditions() finding.Conditions {
-	var all conditions
-	var unequal, transports bool
-	under := map[int]conditions{} // by side
+	var cases [][]*conditions
 	// Sides without a value count too, because the conclusion names them.
 	for _, row := range d.table(d.Primary).Rows {
-		first := slices.IndexFunc(row.Cells, func(c Cell) bool { return c.ran })
+		if !row.Cells[len(row.Cells)-1].Primary {
+			continue
+		}
+		sides := make([]*conditions, len(row.Cells))
 		for side, cell := range row.Cells {
-			if !cell.ran || !row.Cells[len(row.Cells)-1].Primary {
+			if cell.ran {
+				sides[side] = &row.samples[side].under
+			}
+		}
+		cases = append(cases, sides)
+	}
+	c := d.compareConditions(cases)
+	for _, w := range d.Caveats {
+		if warning.UnlikeWork(w.Code) {
+			c.UnlikeWork = append(c.UnlikeWork, w.Message)
+		}
+	}
+	return c
+}
+
+// compareConditions compares the sides within each case. A case has the conditions of each side,
+// or nil for a side without runs.
+func (d *Differences) compareConditions(cases [][]*conditions) finding.Conditions {
+	c := finding.Conditions{BySide: map[int]string{}}
+	under := map[int]*conditions{} // by side
+	for _, sides := range cases {
+		first := slices.IndexFunc(sides, func(own *conditions) bool { return own != nil })
+		for side, own := range sides {
+			if own == nil {
 				continue
 			}
-			own := row.samples[side].under
-			g, t := own.differ(row.samples[first].under)
-			unequal, transports, all.unknown = unequal || g, transports || t, all.unknown || own.unknown
-			all.promises, all.inProcess = append(all.promises, own.promises...), all.inProcess || own.inProcess
-			if g { // both sides must be described by the same case
-				under[first] = row.samples[first].under
+			unequal, transports := own.differ(*sides[first])
+			c.Unequal = c.Unequal || unequal
+			c.Transports = c.Transports || transports
+			c.Unknown = c.Unknown || own.unknown
+			c.AnyInProcess = c.AnyInProcess || own.inProcess
+			c.Guarantees = append(c.Guarantees, own.promises...)
+			if unequal { // both sides must be described by the same case
+				under[first] = sides[first]
 			}
-			if _, seen := under[side]; !seen || g {
+			if under[side] == nil || unequal {
 				under[side] = own
 			}
 		}
 	}
-	slices.Sort(all.promises)
-	c := finding.Conditions{Guarantees: slices.Compact(all.promises), BySide: map[int]string{},
-		Unknown: all.unknown, Unequal: unequal, Transports: transports, AnyInProcess: all.inProcess}
+	slices.Sort(c.Guarantees)
+	c.Guarantees = slices.Compact(c.Guarantees)
 	for _, side := range slices.Sorted(maps.Keys(under)) {
 		c.BySide[side] = strings.Join(under[side].promises, " or ")
 		if under[side].inProcess {
@@ -188,11 +213,6 @@ func (d *Differences) primaryConditions() finding.Conditions {
 	}
 	if slices.Contains(d.Keys, "store") && selection.Varies(d.Workload.Runs, "store") {
 		c.BySide = nil
-	}
-	for _, w := range d.Caveats {
-		if warning.UnlikeWork(w.Code) {
-			c.UnlikeWork = append(c.UnlikeWork, w.Message)
-		}
 	}
 	return c
 }

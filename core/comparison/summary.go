@@ -36,7 +36,8 @@ type Summary struct {
 	// reported as inconclusive. See stats.Difference.RepeatsToDecide.
 	RepeatsNeeded int `json:"repeats_needed,omitempty"`
 	// Command is a command line that runs RepeatsNeeded repeats, or extends the experiment. It is
-	// empty unless a single command measured all runs, and the number is practical.
+	// empty unless a single command measured all runs, and the number is practical. If the sides are
+	// not like for like, it runs the experiment with the settings that make them so, if any are known.
 	Command string    `json:"command,omitempty"`
 	Invalid []Caveat  `json:"invalid,omitempty"` // the warnings that invalidate the conclusion
 	Caveat  *Caveat   `json:"caveat,omitempty"`  // the most severe of the other warnings about the conclusion
@@ -65,6 +66,7 @@ type Summary struct {
 
 	mainTests []pairTest // behind the headline, if it describes the main setup
 
+	makesFair     bool // Command makes the sides like for like
 	lengthens     bool // Command drops flags that made phases too short
 	extendTo      int  // the repeats to which Command extends the experiment, or 0
 	couldBePaired bool
@@ -89,6 +91,8 @@ const practicalRepeats = 100
 // Command, the sentence ends with a colon and the caller shows the command after it.
 func (s *Summary) Advice() string {
 	switch {
+	case s.makesFair:
+		return "To compare like for like:"
 	case s.RepeatsNeeded == 0 && s.lacksClusters():
 		return "To settle it, run the experiment without reusing clusters."
 	case !s.needsAdvice():
@@ -105,6 +109,9 @@ func (s *Summary) Advice() string {
 // needsAdvice reports whether an inconclusive result is worth settling. Once the main claim is
 // decided, that holds only if few repeats would settle another case of two sides.
 func (s *Summary) needsAdvice() bool {
+	if s.makesFair || s.ranksNoStores() {
+		return false
+	}
 	found := finding.Of(s)
 	if s.RepeatsNeeded == 0 || !found.Decided() {
 		return s.RepeatsNeeded > 0
@@ -135,6 +142,9 @@ func (c *Comparison) Summarize(judged []*Differences, experiments []record.Exper
 		command := commands[used.Runs[0].Experiment]
 		other := func(r *Run) bool { return commands[r.Experiment] != command || r.Origin != nil }
 		l.Summary.suggest(used, nameIf(!slices.ContainsFunc(used.Runs, other), command))
+		if !slices.ContainsFunc(used.Runs, other) {
+			l.Summary.adviseFairSettings(used.Runs[0].Experiment, experiments)
+		}
 		if n := l.Summary.RepeatsNeeded; l.Summary.needsAdvice() && n <= practicalRepeats && !slices.ContainsFunc(used.Runs, other) {
 			l.Summary.Command = rerun.WithRepeats(rerun.WithoutShort(command, used.tooShort()...), n)
 			l.Summary.lengthens = l.Summary.Command != rerun.WithRepeats(command, n)

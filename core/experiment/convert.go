@@ -31,6 +31,7 @@ func (t Terms) toDesign() design.Terms {
 		StorageLimit: t.StorageLimit, DataDir: t.DataDir, Hosts: t.Hosts, KeepData: t.KeepData, ReuseClusters: t.ReuseClusters,
 		UntilDecided: t.UntilDecided, Paired: t.Paired, Require: t.Require, Scorecard: t.Scorecard, Gate: (*design.Gate)(t.Gate),
 		Suite: (*design.Suite)(t.Suite), Profile: t.Profile, NamedLimits: t.NamedLimits, FreeSpace: t.FreeSpace, MaxClients: t.ConnectionLimit,
+		FairSettings: (*design.Settings)(t.FairSettings),
 	}
 	for _, skip := range t.Skipped {
 		terms.Skipped = append(terms.Skipped, design.Skip(skip))
@@ -51,6 +52,7 @@ func termsFromDesign(t design.Terms) Terms {
 		StorageLimit: t.StorageLimit, DataDir: t.DataDir, Hosts: t.Hosts, KeepData: t.KeepData, ReuseClusters: t.ReuseClusters,
 		UntilDecided: t.UntilDecided, Paired: t.Paired, Require: t.Require, Scorecard: t.Scorecard, Gate: (*Gate)(t.Gate),
 		Suite: (*Suite)(t.Suite), Profile: t.Profile, NamedLimits: t.NamedLimits, FreeSpace: t.FreeSpace, ConnectionLimit: t.MaxClients,
+		FairSettings: (*Settings)(t.FairSettings),
 	}
 	for _, skip := range t.Skipped {
 		terms.Skipped = append(terms.Skipped, Skip(skip))

@@ -90,6 +90,15 @@ type Terms struct {
 	// Profile lists the kinds of profile to capture from the nodes in each measured phase, as
 	// returned by ParseProfile.
 	Profile []driver.ProfileKind `json:"profile,omitempty"`
+	// FairSettings would make the sides like for like, according to their plugins. It is nil if they
+	// are so already, or if no such settings are known.
+	FairSettings *Settings `json:"fair_settings,omitempty"`
+}
+
+// Settings are a read mode and options that replace those of a plan's runs.
+type Settings struct {
+	Reads   driver.Consistency `json:"reads,omitempty"`   // empty if the read mode stays
+	Options map[string]string  `json:"options,omitempty"` // by STORE.KEY
 }
 
 // Spec describes a requested experiment. Its runs are the Cartesian product of its lists,
@@ -111,6 +120,10 @@ type Spec struct {
 	// DefaultNodes means that the user did not choose the cluster sizes, so the caller may replace
 	// those that a store cannot deploy.
 	DefaultNodes bool
+	// Fair asks the caller to choose the read mode and the options that make the sides like for like.
+	// The options in Setups stay as they are, and so do all read modes if FixedReads is set.
+	Fair       bool
+	FixedReads bool
 }
 
 // Setup describes how stores are deployed. Its lists are also part of the Cartesian

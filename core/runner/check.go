@@ -46,11 +46,13 @@ func (j *Job) checkRuns(ctx context.Context) error {
 func byPluginProcess(runs []experiment.Run) map[string][]experiment.Run {
 	groups := map[string][]experiment.Run{}
 	for _, run := range runs {
-		process := fmt.Sprintf("%q %q", run.Store, run.Env)
+		process := pluginProcess(run)
 		groups[process] = append(groups[process], run)
 	}
 	return groups
 }
+
+func pluginProcess(run experiment.Run) string { return fmt.Sprintf("%q %q", run.Store, run.Env) }
 
 func (j *Job) checkPlugin(ctx context.Context, runs []experiment.Run) error {
 	store := runs[0].Store

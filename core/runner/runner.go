@@ -38,6 +38,8 @@ type Runner struct {
 
 	// Warn receives the caveats that arise outside the runs, such as a skipped store.
 	Warn func(text string)
+	// Note receives the choices that the runner makes for the user, such as fair settings.
+	Note func(text string)
 	// Observe is called when the archive is open and the runs are about to start. It returns
 	// the observer of their progress.
 	Observe func(context.Context, *Job) (experiment.Observer, error)
@@ -95,6 +97,12 @@ func (r Runner) Prepare(ctx context.Context, spec experiment.Spec) (*Job, error)
 	} else if resized {
 		return r.Prepare(ctx, spec)
 	}
+	if spec.Fair {
+		if spec, err = r.withFairSettings(ctx, spec, plan); err != nil {
+			return nil, err
+		}
+		return r.Prepare(ctx, spec)
+	}
 	if spec.SkipUnsupported {
 		if older, changed := r.withRunnableVersions(ctx, spec); changed {
 			return r.Prepare(ctx, older)
@@ -120,6 +128,7 @@ func (r Runner) Prepare(ctx context.Context, spec experiment.Spec) (*Job, error)
 		for _, warning := range slices.Concat(warnings, implausibleDurations(plan), secret.LabelNotices(spec.Labels)) {
 			r.warn(warning)
 		}
+		j.warnOfUnlikeSides(ctx)
 		return j, nil
 	}
 	j.Close()

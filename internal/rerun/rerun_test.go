@@ -30,3 +30,18 @@ func TestWithoutShort(t *testing.T) {
 		}
 	}
 }
+
+func TestWithSettingsReplacesTheFlagsThatItOverrides(t *testing.T) {
+	options := map[string]string{"a.sync": "true"}
+	for command, want := range map[string]string{
+		"benchctl run --store a,b": "benchctl run --store a,b --reads stale --option a.sync=true",
+		"benchctl suite run s --reads=linearizable --option a.sync=false --option a.x=1": "benchctl suite run s --option a.x=1 --reads stale --option a.sync=true",
+		"benchctl run --option=a.sync=false --reads sequential w":                        "benchctl run w --reads stale --option a.sync=true",
+		"benchctl import f": "",
+		"benchctl run -- w": "",
+	} {
+		if got := WithSettings(command, "stale", options); got != want {
+			t.Errorf("%s: got %q, want %q", command, got, want)
+		}
+	}
+}

@@ -91,6 +91,13 @@ type Terms struct {
 	Skipped       []Skip               `json:"skipped,omitempty"`
 	Suite         *Suite               `json:"suite,omitempty"`
 	Profile       []driver.ProfileKind `json:"profile,omitempty"`
+	FairSettings  *Settings            `json:"fair_settings,omitempty"`
+}
+
+// Settings are a read mode and options that replace those of a plan's runs.
+type Settings struct {
+	Reads   driver.Consistency `json:"reads,omitempty"`
+	Options map[string]string  `json:"options,omitempty"`
 }
 
 // Run is one planned run.

@@ -34,17 +34,26 @@ func (s *Summary) StateConditions(c Conditions, cases []Case) string {
 	return s.writer().stateConditions(c, cases) + prefix(". The work differs: ", strings.Join(c.UnlikeWork, "; ")) + "."
 }
 
-func (w writer) stateConditions(c Conditions, cases []Case) string {
-	var reason string
+// Obstacle returns the clause that says why sides are not like for like, or "" if they are.
+func (s *Summary) Obstacle(c Conditions) string {
+	w := writer{Summary: s}
 	switch {
 	case c.Unknown:
-		reason = "some guarantees are unknown"
+		return "some guarantees are unknown"
 	case c.Unequal:
-		reason = "the guarantees differ" + w.listGuarantees(c.BySide)
+		return "the guarantees differ" + w.listGuarantees(c.BySide)
 	case c.Transports && !c.AnyInProcess:
-		reason = "only some connections use TLS"
+		return "only some connections use TLS"
 	case c.Transports:
-		reason = "a store that is called in-process saves a network round trip" + textIf(len(c.InProcess) > 0, " ("+w.nameSides(c.InProcess)+")")
+		return "a store that is called in-process saves a network round trip" + textIf(len(c.InProcess) > 0, " ("+w.nameSides(c.InProcess)+")")
+	}
+	return ""
+}
+
+func (w writer) stateConditions(c Conditions, cases []Case) string {
+	reason := w.Obstacle(c)
+	switch {
+	case reason != "":
 	case len(c.Guarantees) > 1:
 		return "In each case the guarantees are the same"
 	case len(w.Sides) == 2:

@@ -1,0 +1,153 @@
+package comparison
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/internal/design"
+	"github.com/benchctl/benchctl/core/internal/finding"
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/rerun"
+)
+
+// This file applies the rule of comparability to runs that are only planned.
+
+// PlannedRun is one combination of a plan, with the guarantees that its plugin declares.
+type PlannedRun struct {
+	DeclaredSetup
+	Store      string
+	SetupName  string // optional
+	Threads    int
+	Params     map[string]string
+	Definition *workload.Definition
+	Load       *load.Load
+}
+
+// Comparability says in advance whether the result of a workload will be like for like.
+type Comparability struct {
+	// Outsiders counts, in all cases, the sides that cannot be ranked with the largest group.
+	Outsiders int
+	// Obstacle is the reason that the result will give. It is empty if there are no outsiders.
+	Obstacle string
+	// Reads means that the workload depends on the read mode.
+	Reads bool
+}
+
+// ForeseeComparability predicts [Summary.LikeForLike] for the planned runs of one workload. A sweep
+// of read modes or options differs on purpose, so it is enough that one of its values is fair.
+func ForeseeComparability(planned []PlannedRun) Comparability {
+	l := plannedWorkload(planned)
+	c := Comparability{Reads: l.Runs[0].used&usesReads != 0}
+	key := l.Contrast()
+	swept := slices.ContainsFunc(l.Keys, configuresStore)
+	if key == "" || l.setsOfferedLoad(key) || swept && slices.Contains(l.varying()[bySetup], key) {
+		return c
+	}
+	d := &Differences{Workload: l, By: []string{key}}
+	d.Sides = namesBy(d.By, l).sides(l)
+	d.Keys = varyingKeys(d.Sides, d.By)
+	if swept {
+		d.Keys = slices.DeleteFunc(d.Keys, func(key string) bool { return key != "store" && key != "nodes" })
+	}
+	found := &finding.Summary{}
+	for side, s := range d.Sides {
+		found.Sides = append(found.Sides, d.subject(side))
+		for _, r := range s.runs {
+			r.group = side
+		}
+	}
+	var cases [][]*conditions
+	for _, g := range selection.GroupBy(l.Runs, d.Keys...) {
+		if !selection.Varies(g.Rows, key) {
+			continue
+		}
+		sides, outsiders := fairestChoice(g.Rows, len(d.Sides))
+		cases = append(cases, sides)
+		c.Outsiders += outsiders
+	}
+	c.Obstacle = found.Obstacle(d.compareConditions(cases))
+	return c
+}
+
+// configuresStore reports whether a key is a setting with which users choose a store's guarantees.
+func configuresStore(key string) bool {
+	return key == readMode || strings.HasPrefix(key, selection.OptionPrefix) || strings.HasPrefix(key, selection.EnvPrefix)
+}
+
+// plannedWorkload returns a workload that has runs and series keys, but no results.
+func plannedWorkload(planned []PlannedRun) *Workload {
+	l := &Workload{definition: planned[0].Definition, Answers: planned[0].Definition.Answers()}
+	var used usage
+	for i := range planned {
+		p := &planned[i]
+		r := &Run{
+			Run:        &record.Run{Store: p.Store, Nodes: p.Setup.Nodes, Threads: p.Threads, Params: p.Params},
+			Setup:      &p.Setup,
+			Guarantees: new(p.Guarantees.Of(p.Setup)),
+			grouped:    len(p.Load.Groups) > 0,
+		}
+		if p.SetupName != "" {
+			r.Labels = map[string]string{selection.SetupLabel: p.SetupName}
+		}
+		l.Runs = append(l.Runs, r)
+		used |= usageOfLoad(p.Load)
+	}
+	narrowGuarantees(l.Runs, used)
+	l.Keys = seriesKeysOf(l.Runs)
+	return l
+}
+
+// fairestChoice picks one run for each side of a case, so that as many sides as possible are like for
+// like. It returns their conditions, and the number of the other sides. Run.group is a run's side.
+func fairestChoice(runs []*Run, sides int) (best []*conditions, outsiders int) {
+	own := make([]conditions, len(runs))
+	for i, r := range runs {
+		own[i].add(r)
+	}
+	for _, reference := range own {
+		chosen := make([]*conditions, sides)
+		unlike := map[int]bool{} // by side
+		for i, r := range runs {
+			switch {
+			case incomparable(reference.differ(own[i])) == "":
+				chosen[r.group] = &own[i]
+				delete(unlike, r.group)
+			case chosen[r.group] == nil:
+				chosen[r.group] = &own[i]
+				unlike[r.group] = true
+			}
+		}
+		if best == nil || len(unlike) < outsiders {
+			best = chosen
+			outsiders = len(unlike)
+		}
+		if outsiders == 0 {
+			break
+		}
+	}
+	return best, outsiders
+}
+
+// adviseFairSettings makes the next command the one that the experiment's plan found to be fair.
+func (s *Summary) adviseFairSettings(id int64, experiments []record.Experiment) {
+	i := slices.IndexFunc(experiments, func(e record.Experiment) bool { return e.ID == id })
+	if !s.unlike || i < 0 {
+		return
+	}
+	plan, err := design.Decode(experiments[i].Plan)
+	if err != nil || plan.FairSettings == nil {
+		return
+	}
+	s.Command = rerun.WithSettings(experiments[i].Command, string(plan.FairSettings.Reads), plan.FairSettings.Options)
+	s.makesFair = s.Command != ""
+}
+
+// ranksNoStores reports whether the sides are stores of which no two are like for like in any case.
+// More repeats cannot change that.
+func (s *Summary) ranksNoStores() bool {
+	ranks := func(c finding.Case) bool { return !c.Incomparable }
+	return s.unlike && slices.Equal(s.Differences.By, []string{"store"}) && !slices.ContainsFunc(plainCases(s.Ranking), ranks)
+}
