@@ -35,7 +35,7 @@ func (e *noBaseline) Unwrap() error { return e.error }
 func (a *app) compareCommand() *cobra.Command {
 	var by, versus, baseline, layout, margin string
 	var metrics []string
-	var failOn, accept []string
+	var failOn, accept, require []string
 	var self, explain, strict, asJSON bool
 	cmd := &cobra.Command{
 		Use:   "compare A B | compare --by KEY[,KEY] [--vs VALUE] [SELECT] | compare --baseline FILE [SELECT] | compare --self [SELECT]",
@@ -80,12 +80,14 @@ which an operation was due, and service time from the time at which it started.
 		Annotations: map[string]string{selects: "yes"},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			switch {
-			case self && (explain || strict || by != "" || baseline != "" || versus != "" || len(failOn)+len(accept) > 0 || layout != "" || margin != "" || len(metrics) > 0):
+			case self && (explain || strict || by != "" || baseline != "" || versus != "" || len(failOn)+len(accept)+len(require) > 0 || layout != "" || margin != "" || len(metrics) > 0):
 				return usagef("--self cannot be used with other comparison flags, except --json")
 			case self:
 				return a.compareSelf(cmd.Context(), args, asJSON)
 			case baseline != "" && by != "":
 				return usagef("--baseline cannot be used with --by: --baseline compares two archives, --by compares runs within one")
+			case len(require) > 0 && (baseline != "" || len(failOn) > 0):
+				return usagef("--require cannot be used with --baseline or --fail-on: check the targets with `benchctl report --require`")
 			case by == "" && versus != "":
 				return usagef("--vs chooses the baseline among the values of --by: add --by KEY")
 			case by == "" && baseline == "" && len(args) == 2 && areFiles(args):
@@ -103,7 +105,7 @@ which an operation was due, and service time from the time at which it started.
 			if err != nil {
 				return err
 			}
-			q := results.Query{Versus: versus, Criteria: criteria, Explain: explain}
+			q := results.Query{Versus: versus, Criteria: criteria, Explain: explain, Require: require}
 			return a.compare(cmd.Context(), q, args, compareFlags{cmp.Or(by, listed), baseline, layout, asJSON})
 		},
 	}
@@ -114,6 +116,7 @@ which an operation was due, and service time from the time at which it started.
 	cmd.Flags().BoolVar(&explain, "explain", false, "list the server metrics and profiled functions that changed most (needs 4 repeats)")
 	cmd.Flags().BoolVar(&self, "self", false, "A/A test: split identical runs into groups and report this machine's false positive rate")
 	cmd.Flags().StringVar(&layout, "format", "", "output `FORMAT`: text or markdown")
+	requireFlag(cmd.Flags(), &require)
 	acceptFlag(cmd.Flags(), &accept)
 	inconclusiveFlag(cmd.Flags(), &strict)
 	marginFlag(cmd, &margin)
@@ -219,7 +222,7 @@ func (a *app) compare(ctx context.Context, q results.Query, args []string, f com
 	}
 	r, err := results.Of(ctx, from, q)
 	if err != nil {
-		return a.explainNoRuns(ctx, from, err)
+		return a.explainNoRuns(ctx, from, asRequireError(err))
 	}
 	a.warnOfUnmatched(ctx, from, r.Missing)
 	a.warnOfAbsentMetrics(r.Differences, q.Criteria.Metrics)
@@ -230,6 +233,9 @@ func (a *app) compare(ctx context.Context, q results.Query, args []string, f com
 		err = report.MarkdownDifferences(a.stdout, r.Differences, r.Comparison)
 	default:
 		err = a.terminal().PrintDifferences(a.stdout, r.Differences, r.Comparison)
+		if err == nil && len(q.Require) > 0 {
+			err = report.PrintTargets(a.stdout, r.Targets)
+		}
 	}
 	if err != nil {
 		return err

@@ -22,7 +22,7 @@ func (a *app) plotCommand() *cobra.Command {
 	var output, from, format string
 	var look chartStyle
 	var options kinds.Options
-	var metrics, serverMetrics []string
+	var metrics, serverMetrics, require []string
 	cmd := &cobra.Command{
 		Use:   "plot KIND|all [SELECT] -o FILE|DIR",
 		Short: "Draw a chart: " + strings.Join(kinds.Names(), ", "),
@@ -61,7 +61,7 @@ changes that other flags make. Without -o, it overwrites CHART.`,
 				return usagef("--from %s already determines the chart kind and the runs: remove %q", from, strings.Join(args, " "))
 			}
 			if from == "" && args[0] == everyKind {
-				return a.plotAll(cmd, strings.Join(args[1:], " "), output, format, &look)
+				return a.plotAll(cmd, strings.Join(args[1:], " "), output, format, require, &look)
 			}
 			if format != "" {
 				return usagef("--format applies only to `benchctl plot all`: for one chart, the file extension sets the format")
@@ -115,6 +115,7 @@ changes that other flags make. Without -o, it overwrites CHART.`,
 			defer archive.Close()
 			needs := kinds.NeedsOf(kind)
 			needs.Metrics = toRead
+			needs.Targets = strings.Join(require, "\n")
 			needs.Listed = from != "" && !listsOmittedRuns(from, drawn)
 			options.Basis = drawn.Basis
 			needs.Alike = needs.Alike || comparison.SidedBy(strings.Split(options.By, ",")...).Alike
@@ -153,6 +154,7 @@ changes that other flags make. Without -o, it overwrites CHART.`,
 	cmd.Flags().Lookup("margin").Usage += "; for history, mark only changes of at least that size"
 	cmd.Flags().IntVar(&options.Change, "change", 0, "for history, draw only the `N`th change that benchctl history lists")
 	metricFlag(cmd, &metrics, "draw")
+	cmd.Flags().StringArrayVar(&require, "require", nil, "draw `TARGET`, such as 'p99<50ms', and say who meets it (repeatable; default: the targets of the runs' experiment)")
 	cmd.Flags().StringSliceVar(&serverMetrics, "server-metric", nil, "for timeline, draw the server metrics with these `NAMES`, such as backend_commits, instead of resource usage")
 	cmd.Flags().BoolVar(&options.Published, "published", false, "add published results for the same workload")
 	cmd.Flags().BoolVar(&options.Floor, "floor", false, "for latency, add the measured time of one write and fsync on the nodes' disk, and show median latencies as multiples of it")
@@ -207,6 +209,9 @@ func figureOfRuns(ctx context.Context, from *archive.Archive, kind kinds.Kind, c
 	if err != nil {
 		return chart.Figure{}, err
 	}
+	if err := c.JudgeRequired(ctx, from); err != nil {
+		return chart.Figure{}, asRequireError(err)
+	}
 	for _, load := range c.Workloads {
 		if err := kind.Read(ctx, from, load); err != nil {
 			return chart.Figure{}, err
@@ -229,7 +234,7 @@ func (a *app) selectChartRuns(ctx context.Context, from *archive.Archive, of cha
 	if file == "" {
 		c, err := comparison.Select(ctx, from, expression, needs)
 		if err != nil {
-			return nil, a.explainNoRuns(ctx, from, err)
+			return nil, a.explainNoRuns(ctx, from, asRequireError(err))
 		}
 		a.warnOfUnmatched(ctx, from, c.Missing)
 		report.Notes(a.stderr, "!", c.Absent)
@@ -245,7 +250,7 @@ func (a *app) selectChartRuns(ctx context.Context, from *archive.Archive, of cha
 	}
 	c, err := comparison.Again(ctx, from, ids, expression, needs)
 	if err != nil {
-		return nil, err
+		return nil, asRequireError(err)
 	}
 	if len(c.Workloads) == 0 && expression.OfOperations() {
 		return nil, fmt.Errorf("the selection %q of %s matches no operation of these runs in %s: it uses numbers that differ between archives; plot the chart without --from",
@@ -260,7 +265,7 @@ func judgedWorkload(ctx context.Context, from *archive.Archive, c *comparison.Co
 	if err != nil {
 		return nil, err
 	}
-	return l, results.JudgeGates(ctx, from, c)
+	return l, asRequireError(results.JudgeGates(ctx, from, c))
 }
 
 // kindsHelp lists the kinds of charts.
@@ -299,15 +304,21 @@ func kindsWith(flag string) string {
 // line.
 func restoreFlags(flags *pflag.FlagSet, options map[string]string) error {
 	for name, value := range options {
-		known := slices.Contains(lookFlags, name) || slices.ContainsFunc(kinds.All, func(k kinds.Kind) bool { return slices.Contains(k.Flags, name) })
+		known := name == "require" || slices.Contains(lookFlags, name) || slices.ContainsFunc(kinds.All, func(k kinds.Kind) bool { return slices.Contains(k.Flags, name) })
 		if !known {
 			return usagef("the chart was drawn with option %q, which this version of benchctl does not support", name)
 		}
 		if flags.Changed(name) {
 			continue
 		}
-		if err := flags.Set(name, value); err != nil {
-			return &usageError{err}
+		values := []string{value}
+		if name == "require" {
+			values = strings.Fields(value)
+		}
+		for _, value := range values {
+			if err := flags.Set(name, value); err != nil {
+				return &usageError{err}
+			}
 		}
 	}
 	return nil

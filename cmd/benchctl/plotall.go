@@ -27,7 +27,7 @@ var forOneChart = []string{"title", "x-log", "y-log", "y-range"}
 
 // plotAll draws every applicable chart into a directory, and explains why it skipped the
 // others. It also draws charts that show the same results, because scripts rely on the file names.
-func (a *app) plotAll(cmd *cobra.Command, selection, dir, format string, look *chartStyle) error {
+func (a *app) plotAll(cmd *cobra.Command, selection, dir, format string, require []string, look *chartStyle) error {
 	ctx, given := cmd.Context(), cmd.Flags().Changed
 	if err := checkKindFlags(kinds.Kind{Name: everyKind}, given); err != nil {
 		return err
@@ -56,7 +56,9 @@ func (a *app) plotAll(cmd *cobra.Command, selection, dir, format string, look *c
 		return err
 	}
 	defer from.Close()
-	c, err := a.selectChartRuns(ctx, from, chart.Provenance{Selection: selection}, "", kinds.NeedsOf(kinds.All...))
+	needs := kinds.NeedsOf(kinds.All...)
+	needs.Targets = strings.Join(require, "\n")
+	c, err := a.selectChartRuns(ctx, from, chart.Provenance{Selection: selection}, "", needs)
 	if err != nil {
 		return err
 	}
@@ -145,7 +147,9 @@ func loadNewestRun(ctx context.Context, from *archive.Archive, load *comparison.
 	run := slices.MaxFunc(load.Runs, func(a, b *comparison.Run) int {
 		return cmp.Or(a.StartedAt.Compare(b.StartedAt), cmp.Compare(a.ID, b.ID))
 	})
-	c, err := comparison.Again(ctx, from, []int64{run.ID}, expression, kinds.NeedsOf(kind))
+	needs := kinds.NeedsOf(kind)
+	needs.Targets = strings.Join(load.GivenTargets(), "\n")
+	c, err := comparison.Again(ctx, from, []int64{run.ID}, expression, needs)
 	if err != nil {
 		return nil, err
 	}

@@ -72,10 +72,8 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 				q.Needs = kinds.NeedsOf(kinds.All...)
 			}
 			r, err := results.Of(cmd.Context(), from, q)
-			if errors.Is(err, comparison.ErrTarget) {
-				return usagef("--require: %w", err)
-			} else if err != nil {
-				return a.explainNoRuns(cmd.Context(), from, err)
+			if err != nil {
+				return a.explainNoRuns(cmd.Context(), from, asRequireError(err))
 			}
 			a.warnOfUnmatched(cmd.Context(), from, r.Missing)
 			switch {
@@ -109,16 +107,21 @@ func requireFlag(flags *pflag.FlagSet, targets *[]string) {
 	flags.StringArrayVar(targets, "require", nil, "exit with code 6 unless every run meets `TARGET`, such as 'p99<50ms' or 'get:p99<10ms' (repeatable; see docs/results/metrics.md)")
 }
 
+// asRequireError turns the error for an invalid target into a usage error, and returns any other as it is.
+func asRequireError(err error) error {
+	if errors.Is(err, comparison.ErrTarget) {
+		return usagef("--require: %w", err)
+	}
+	return err
+}
+
 // printReport prints a comparison as tables or as JSON.
 func (a *app) printReport(r *results.Result, asJSON bool) error {
 	c := r.Comparison
 	if asJSON {
 		return report.WriteJSON(a.json, report.Results{Comparison: r.ForJSON(), Scorecard: c.Scorecard()})
 	}
-	if err := a.terminal().Print(a.screen(), c); err != nil {
-		return err
-	}
-	return report.PrintTargets(a.screen(), c.Targets)
+	return a.terminal().PrintWithTargets(a.screen(), c)
 }
 
 // writeReport writes the report and its charts to a directory.

@@ -19,7 +19,7 @@ import (
 )
 
 // printExperiment prints an experiment's results.
-func (a *app) printExperiment(ctx context.Context, from *archive.Archive, r *results.Result, asJSON bool) (err error) {
+func (a *app) printExperiment(ctx context.Context, from *archive.Archive, r *results.Result, asJSON bool) error {
 	var decisions *report.Decisions
 	if r.Deciding != nil {
 		decisions = report.NewDecisions(*r.Deciding, r.Decided)
@@ -29,12 +29,10 @@ func (a *app) printExperiment(ctx context.Context, from *archive.Archive, r *res
 		return nil // the experiment ended before its first run
 	case asJSON:
 		return a.writeExperiment(ctx, from, r.Experiment, r.Comparison, decisions)
-	case decisions != nil:
-		err = a.terminal().PrintDecided(a.screen(), r.Comparison, decisions)
-	default:
-		err = a.terminal().Print(a.screen(), r.Comparison)
+	case decisions == nil:
+		return a.terminal().PrintWithTargets(a.screen(), r.Comparison)
 	}
-	if err != nil {
+	if err := a.terminal().PrintDecided(a.screen(), r.Comparison, decisions); err != nil {
 		return err
 	}
 	return report.PrintTargets(a.screen(), r.Targets)

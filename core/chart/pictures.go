@@ -185,6 +185,11 @@ func (f *Figure) trimXAxes() {
 	highest := map[*Axis]float64{}
 	for _, p := range f.Panels {
 		for _, m := range p.Marks {
+			if rules, ok := m.(Rules); ok && highest[p.X] > 0 {
+				for _, rule := range rules.X {
+					highest[p.X] = max(highest[p.X], rule.At)
+				}
+			}
 			if points, ok := m.(Points); ok && p.X != nil && !p.X.Log && p.X.Names == nil {
 				for _, point := range slices.Concat(points.Series...) {
 					highest[p.X] = max(highest[p.X], point.X)

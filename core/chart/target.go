@@ -13,6 +13,7 @@ import (
 type Target struct {
 	At    float64
 	Label string // such as "target p99 < 20 ms"
+	Short string // replaces the label where that would hide values; may be empty
 	// Places limits the line to some categories of the x axis. If it is nil, the line spans the panel.
 	Places []int
 }
@@ -34,7 +35,7 @@ func (Target) key(draw.Canvas, Theme, look, vg.Length, vg.Length, vg.Length) {}
 
 func (t Target) draw(a area) {
 	style := a.theme.Value
-	style.Color = a.theme.Warning.Color
+	style.Color = a.theme.Title.Color
 	line := draw.LineStyle{Color: style.Color, Width: 1.5, Dashes: []vg.Length{7, 4}}
 	pieces := t.strokes(a)
 	for _, piece := range pieces {
@@ -45,7 +46,13 @@ func (t Target) draw(a area) {
 	}
 	style = narrowed(style, t.Label, a.Size().X-4)
 	label := elided(style, t.Label, a.Size().X-4)
-	at := t.labelArea(a, vg.Point{X: style.Width(written(style, label)), Y: style.Font.Size}, pieces)
+	at, hidden := t.labelArea(a, style, label, pieces)
+	if hidden > 0 && t.Short != "" {
+		if smaller, fewer := t.labelArea(a, style, t.Short, pieces); fewer < hidden {
+			at = smaller
+			label = t.Short
+		}
+	}
 	a.drawOnBackground(style, at.Min.X, at.Min.Y, draw.XLeft, label)
 }
 
@@ -64,13 +71,14 @@ func (t Target) strokes(a area) (all []segment) {
 	return all
 }
 
-// labelArea returns the position along the line where the label hides the least. Of equal positions,
-// it prefers those above the line and further right.
-func (t Target) labelArea(a area, size vg.Point, pieces []segment) (best vg.Rectangle) {
+// labelArea returns the position along the line where the label hides the fewest marks, and their
+// number. Of equal positions, it prefers those above the line and further right.
+func (t Target) labelArea(a area, style draw.TextStyle, label string, pieces []segment) (best vg.Rectangle, least int) {
 	const step, gap = 6, 3
+	size := vg.Point{X: style.Width(written(style, label)), Y: style.Font.Size}
 	lines, boxes := a.obstacles()
 	y := a.height(t.At)
-	least := -1
+	least = -1
 	for _, bottom := range []vg.Length{y + gap, y - gap - size.Y} {
 		if bottom < a.Min.Y {
 			continue
@@ -87,7 +95,7 @@ func (t Target) labelArea(a area, size vg.Point, pieces []segment) (best vg.Rect
 			}
 		}
 	}
-	return best
+	return best, least
 }
 
 func countHidden(label vg.Rectangle, lines []segment, boxes []vg.Rectangle) (n int) {

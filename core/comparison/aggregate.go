@@ -48,6 +48,7 @@ type Measured struct {
 	evidence map[int64][]record.PhaseValue // by run; if nil, Values is used
 	servers  serverReadings
 	designs  map[int64]runDesign // by run
+	required *requirements       // nil if no target is required
 	// unaggregated omits series, estimates and caveats. A history forms its own series.
 	unaggregated bool
 	listed       bool     // the selection names experiments or runs
@@ -150,6 +151,7 @@ func Of(m Measured) (*Comparison, error) {
 	}
 	lost := m.warnLostNodes(runs)
 	c := &Comparison{Selected: len(runs), LeftOut: strings.Join(messages(lost), "; "), selected: runs, definitions: m.Definitions}
+	c.required = m.required
 	c.From, c.Until = span(runs)
 	loads, counted := m.loadsOf(rows)
 	var intervals repeats
@@ -271,6 +273,7 @@ func (m Measured) loadOf(rows []*Row, failures failureIndex) (*Workload, repeats
 		}
 		return l, repeats{}
 	}
+	l.leadWith(m.required)
 	l.Keys, l.Guarantees, l.Verified = seriesKeysOf(runs), guarantees(runs), verified(runs)
 	if d := m.Definitions[l.SHA256]; d != nil {
 		l.Question, l.definition = d.Summary, d

@@ -46,7 +46,7 @@ func (s *Summary) comparesSetups(l *Workload) bool {
 		return false
 	}
 	sequential := func(r *Run) bool { return r.planned != nil || r.adaptive > 0 }
-	fixed := func(r *Row) bool { return r.fixedRate(r.Phase, r.Group) > 0 && l.Answers.Of(r.Phase, r.Op) }
+	fixed := func(r *Row) bool { return r.fixedRate(r.Phase, r.Group) > 0 && l.ranks(r.part()) }
 	return !slices.ContainsFunc(l.Runs, sequential) && (!m.definition().Additive || !slices.ContainsFunc(l.Rows, fixed))
 }
 
@@ -56,7 +56,7 @@ func newSetupGrid(d *Differences) *setupGrid {
 	const mostUnits, mostStores, mostSetups = 12, 20, 64
 	l := d.Workload
 	g := &setupGrid{Differences: d, table: d.table(d.Primary)}
-	if len(l.Answering()) > mostUnits || len(d.Sides) > mostStores {
+	if len(l.rankedParts()) > mostUnits || len(d.Sides) > mostStores {
 		return nil
 	}
 	g.units = l.resultUnits(g.table.Metric)
@@ -192,7 +192,7 @@ func (g *setupGrid) describe(row *setupRow, emulated []string) (setup finding.Se
 	if len(emulated) > 0 {
 		setup.Settings = joinNames(setup.Settings, axesOf(emulated, row.run).Name(row.run.latencies()))
 	}
-	setup.Shared = g.sharedEmulation(row.run)
+	setup.Shared = sharedEmulation(row.run, g.Workload.Keys)
 	setup.Series = make([]string, len(row.series))
 	for store, series := range row.series {
 		if series != nil {
@@ -216,9 +216,9 @@ func (g *setupGrid) describe(row *setupRow, emulated []string) (setup finding.Se
 	return setup, rankings
 }
 
-// sharedEmulation names the emulated latencies of a run that all setups have.
-func (g *setupGrid) sharedEmulation(r *Run) string {
-	keys := slices.DeleteFunc(withoutKeys(latencyKeys, g.Workload.Keys...), func(key string) bool { return r.Value(key) == "" || r.Value(key) == "0s" })
+// sharedEmulation names the emulated latencies of a run that are not among the keys that vary.
+func sharedEmulation(r *Run, varying []string) string {
+	keys := slices.DeleteFunc(withoutKeys(latencyKeys, varying...), func(key string) bool { return r.Value(key) == "" || r.Value(key) == "0s" })
 	if len(keys) == 0 {
 		return ""
 	}

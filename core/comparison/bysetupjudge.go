@@ -23,7 +23,7 @@ type resultUnit []finding.Operation
 
 func (l *Workload) resultUnits(m Metric) (units []resultUnit) {
 	summed := m.definition().Additive
-	for _, p := range l.Answering() {
+	for _, p := range l.rankedParts() {
 		op := finding.Operation{Phase: p.Phase, Op: p.Op, Name: p.Name}
 		switch last := len(units) - 1; {
 		case summed && watched(p.Op):

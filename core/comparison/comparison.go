@@ -49,6 +49,7 @@ type Comparison struct {
 	rejected    []*Run   // by targets; see Comparison.restoreSeverities
 	corrupt     []Caveat // about the selected runs that could not be read
 	definitions map[string]*workload.Definition
+	required    *requirements
 	failed      [][]*Run // the runs of each workload in which every run failed
 }
 

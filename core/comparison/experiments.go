@@ -51,6 +51,7 @@ func (s *Summary) OtherFindings() (lines []string) {
 			f.Sentences = e.Sentences
 		}
 		if e.Verdict != nil {
+			f.Sentences = slices.Concat(e.Verdict.Findings, f.Sentences)
 			f.Verdict = e.Verdict.Headline
 		}
 		lines = append(lines, f.String())

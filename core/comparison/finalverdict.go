@@ -46,6 +46,11 @@ type FinalVerdict struct {
 	Headline   string `json:"headline"`
 	Summary    string `json:"summary,omitempty"` // counts the results
 
+	// Findings says for each workload who meets the Required targets and who does not. Both are
+	// empty for a gate.
+	Findings []string `json:"findings,omitempty"`
+	Required []string `json:"targets_required,omitempty"`
+
 	Regressions []string `json:"regressions,omitempty"`
 	Suspects    []string `json:"suspects,omitempty"`       // significantly worse, but possibly within their threshold
 	FarBeyond   []string `json:"far_beyond,omitempty"`     // inconclusive, although the estimate is far beyond the threshold
@@ -70,6 +75,15 @@ type FinalVerdict struct {
 
 // String returns the headline.
 func (v *FinalVerdict) String() string { return v.Headline }
+
+// Lines returns the findings and the headline in the order in which they are shown. The findings come
+// first, unless runs are missing or unreliable.
+func (v *FinalVerdict) Lines() []string {
+	if len(v.Obstacles) > 0 {
+		return slices.Concat([]string{v.Headline}, v.Findings)
+	}
+	return slices.Concat(v.Findings, []string{v.Headline})
+}
 
 // Attempts counts the runs that have no usable result.
 type Attempts struct {
@@ -149,6 +163,8 @@ func (j Judgement) Verdict() *FinalVerdict {
 		v.describeGate(j.Gate)
 		found.Criterion, found.Accepted = finding.ByThresholds, j.Gate.Accepted
 		found.Ungated = v.noteUngated(j.Differences, j.Gate)
+	} else {
+		v.describeRequired(j.Targets)
 	}
 	if j.Comparison != nil {
 		v.rejected = j.Comparison.rejected

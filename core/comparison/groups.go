@@ -223,7 +223,7 @@ func withOffered(answers workload.Answers, rows []*Row) workload.Answers {
 // every run gets the next one. If it is too rare for all of them and never failed, its
 // group is judged by the other operations.
 func (l *Workload) groupPrimaries() (of map[Part]workload.Figure, used []workload.Figure) {
-	if len(l.Answers.Figures) == 0 || !l.Grouped() {
+	if len(l.Answers.Figures) == 0 || !l.Grouped() || l.lead.figure != "" {
 		return nil, nil
 	}
 	first := l.Answers.Figures[0]

@@ -76,6 +76,8 @@ type Criteria struct {
 	// Metrics lists metrics to compare in addition to the default metrics and those named
 	// in the thresholds.
 	Metrics []string
+	// Targets lead the conclusions and charts: see [Needs.Targets].
+	Targets []string
 	// Nightly makes a history choose its runs as a gate does, even without thresholds.
 	Nightly bool
 }
@@ -89,6 +91,7 @@ func (k Criteria) Needs(keys ...string) Needs {
 	}
 	needs := SidedBy(keys...)
 	needs.Metrics = strings.Join(names, ",")
+	needs.Targets = strings.Join(k.Targets, "\n")
 	return needs
 }
 

@@ -97,7 +97,7 @@ func (l *Workload) overOperations(s *Series, f workload.Figure) (runs []*Run, va
 		}
 		return p.key()
 	}
-	counts := func(p Part) bool { return l.Answers.Of(p.Phase, p.Op) && (!summed || !watched(p.Op)) }
+	counts := func(p Part) bool { return l.ranks(p) && (!summed || !watched(p.Op)) }
 	var units []Part
 	for _, p := range l.Parts {
 		if counts(p) && !slices.Contains(units, unit(p)) {

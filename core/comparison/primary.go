@@ -12,8 +12,12 @@ import (
 // Primary returns the workload's primary metric, which is the first of its `answers`. If
 // the workload fixes the request rate, throughput is predetermined, so the first latency
 // metric is used instead. Watch delay is judged by p99. Client groups can differ in their
-// primary metric; Primary then returns the first latency metric among them.
+// primary metric; Primary then returns the first latency metric among them. The metric of a
+// required target takes precedence over all of these.
 func (l *Workload) Primary() Metric {
+	if l.lead.figure != "" {
+		return metricOf(l.lead.figure)
+	}
 	if _, used := l.groupPrimaries(); len(used) > 0 {
 		return metricOf(used[0])
 	}
@@ -41,6 +45,9 @@ func (l *Workload) Primary() Metric {
 
 // primaryFigure returns the primary metric as the workload's result table shows it.
 func (l *Workload) primaryFigure() workload.Figure {
+	if l.lead.figure != "" {
+		return l.lead.figure
+	}
 	f := workload.Figure(l.Primary().Name)
 	if f == workload.FigureThroughput && l.Answers.Has(workload.FigurePerThread) {
 		return workload.FigurePerThread
@@ -68,7 +75,7 @@ func (l *Workload) coversPart(m Metric) func(Part) bool {
 		return p.key()
 	}
 	asked := map[Part]bool{}
-	for _, p := range l.Answering() {
+	for _, p := range l.rankedParts() {
 		asked[key(p)] = true
 	}
 	return func(p Part) bool { return asked[key(p)] }

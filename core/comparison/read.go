@@ -57,6 +57,9 @@ type Needs struct {
 	// Metrics is a comma-separated list of metrics to read and compare in addition to the
 	// default ones. It is not a slice, so that Needs stays comparable.
 	Metrics string
+	// Targets lists the targets that lead the conclusions and charts, one on each line. They replace
+	// those that the experiments required. See [Comparison.JudgeRequired].
+	Targets string
 }
 
 // NoRuns is the error for a selection that matches no run.
@@ -303,6 +306,9 @@ func (m *Measured) complete(ctx context.Context, from Source, needs Needs, ids [
 	if err := m.readDesigns(ctx, from, ids, workloads); err != nil {
 		return err
 	}
+	if err := m.readRequired(ctx, from, needs, ids); err != nil {
+		return err
+	}
 	used := map[string]bool{}
 	for _, run := range m.Runs {
 		used[run.WorkloadSHA256] = true
@@ -322,6 +328,9 @@ func (m *Measured) complete(ctx context.Context, from Source, needs Needs, ids [
 		for _, f := range d.Answers().Figures {
 			want.add(string(f))
 		}
+	}
+	for _, t := range m.required.all() {
+		want.add(t.Metric.Name)
 	}
 	if m.Latency = want.percentiles; want.percentiles != have.percentiles || len(want.columns) > len(have.columns) {
 		if m.Summaries, err = want.summaries(ctx, from, ids); err != nil {

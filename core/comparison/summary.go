@@ -18,7 +18,10 @@ import (
 // Summary is the conclusion about one workload. The terminal, reports, charts and the web
 // UI all show it, and it is computed from the same cells as the tables of differences.
 type Summary struct {
-	Workload   string   `json:"workload"`   // name@version
+	Workload string `json:"workload"` // name@version
+	// Targets says who meets the required targets and who does not. It precedes the sentences. It is
+	// set once the targets have been judged.
+	Targets    string   `json:"targets,omitempty"`
 	Headline   string   `json:"headline"`   // the main finding without intervals or a full stop, for a title
 	Sentences  []string `json:"sentences"`  // the conclusion, with one sentence for each finding
 	Guarantees string   `json:"guarantees"` // one sentence on the guarantees that the workload uses
@@ -75,7 +78,7 @@ type Summary struct {
 
 // Text returns the conclusion and the guarantees as one paragraph.
 func (s *Summary) Text() string {
-	return strings.TrimSpace(strings.Join(s.Sentences, " ") + " " + s.Guarantees)
+	return strings.TrimSpace(s.Targets + " " + strings.Join(s.Sentences, " ") + " " + s.Guarantees)
 }
 
 // LikeForLike reports whether the sides of every case have the same guarantees and transport.
@@ -256,6 +259,7 @@ func (d *Differences) table(metric string) *Table {
 func (l *Workload) summary(d *Differences) *Summary {
 	s := &Summary{Workload: l.Ref(), Metric: l.Primary(), Differences: d, Basis: l.describeBasis().String(), of: l}
 	s.Changes = l.contradictions()
+	s.Targets = strings.Join(l.TargetFindings(), " ")
 	caveats := l.Caveats
 	if d != nil {
 		caveats = d.Caveats

@@ -31,7 +31,9 @@ type TargetResult struct {
 	Met      int      `json:"met"`              // the number of runs that met the target
 	Reason   string   `json:"reason,omitempty"` // why a run has no value, or was not judged
 
-	remedy string // if the target was not judged
+	remedy   string // if the target was not judged
+	runs     []*Run
+	required string // the target in words, if the user required it rather than the workload
 }
 
 // The values of TargetResult.Result.
@@ -100,6 +102,7 @@ func (c *Comparison) JudgeTargets(ctx context.Context, from TargetSource, requir
 				if err != nil {
 					return err
 				}
+				result.noteRuns(series.Rows, t, given)
 				c.Targets = append(c.Targets, result)
 				if d.Rule == gate.InvalidRun {
 					for _, r := range series.Rows {
@@ -108,6 +111,9 @@ func (c *Comparison) JudgeTargets(ctx context.Context, from TargetSource, requir
 				}
 			}
 		}
+	}
+	if c.required != nil && len(given) > 0 {
+		c.required.results = c.Targets
 	}
 	return checkApplies(given, all)
 }

@@ -61,6 +61,8 @@ type Workload struct {
 	source  *mixture     // set if the workload has only some of the selected runs, or is reconciled
 	choice  basis.Choice // those runs, if package basis chose them
 
+	lead targetLead // empty unless targets are required
+
 	extension *Extension // see AdviseExtension
 	totals    []*Row     // see Workload.phaseTotals
 }

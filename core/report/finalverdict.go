@@ -14,6 +14,7 @@ const mostFindings = 6
 // findingsOf returns the lists that explain a verdict, each with its heading. The regressions
 // have the verdict's summary instead. The cause of the verdict comes first.
 func findingsOf(v *comparison.FinalVerdict) (groups []Group) {
+	stated := func(target string) bool { return slices.Contains(v.Required, target) }
 	all := []Group{
 		{"Missing or unreliable results:", v.Obstacles},
 		{v.Summary, v.Regressions},
@@ -21,7 +22,7 @@ func findingsOf(v *comparison.FinalVerdict) (groups []Group) {
 		{"Significantly worse, but possibly within the threshold:", v.Suspects},
 		{"Significantly worse, but without a threshold:", shortList(v.Ungated)},
 		{"Failed operations, which throughput and latency exclude:", shortList(v.Failures)},
-		{"Targets that did not pass:", v.Missed},
+		{"Targets that did not pass:", slices.DeleteFunc(slices.Clone(v.Missed), stated)},
 		{"What changed on the servers (evidence, not proof):", v.Evidence},
 	}
 	if v.Status == comparison.StatusRegression {
@@ -44,7 +45,13 @@ func shortList(items []string) []string {
 
 // verdictBlock returns a verdict's headline and findings.
 func verdictBlock(v *comparison.FinalVerdict) document.Block {
-	return document.Document{document.Headline(v.Headline), panelOf(v).document()}
+	lines, panel := v.Lines(), panelOf(v)
+	whole := document.Document{document.Headline(lines[0]), panel.document()}
+	if len(lines) == 1 {
+		return whole
+	}
+	panel.Lines = nil
+	return document.Alternative{Text: document.Document{document.Sentences(lines), panel.document()}, Markdown: whole}
 }
 
 // verdictWithNotes returns the verdict that precedes results, or nil if there is none.
@@ -75,15 +82,19 @@ func toneOf(v *comparison.FinalVerdict) string {
 // verdictPanel is the highlighted part of a verdict's section.
 type verdictPanel struct {
 	Tone     string
+	Lines    []string // those of the verdict, after its title
 	Findings []Group
 	Bisect   string
 }
 
 func panelOf(v *comparison.FinalVerdict) *verdictPanel {
-	return &verdictPanel{Tone: toneOf(v), Findings: findingsOf(v), Bisect: v.Bisect}
+	return &verdictPanel{Tone: toneOf(v), Lines: v.Lines()[1:], Findings: findingsOf(v), Bisect: v.Bisect}
 }
 
 func (p verdictPanel) document() (doc document.Document) {
+	for _, line := range p.Lines {
+		doc.Add(document.Paragraph(line))
+	}
 	for _, g := range p.Findings {
 		doc.Add(document.Paragraph(g.Name), document.Facts(g.Notes...))
 	}
@@ -98,7 +109,7 @@ func (verdictPanel) BisectHeading() string { return toBisect }
 
 // VerdictSection returns the section with which a page opens if thresholds or targets apply.
 func VerdictSection(v *comparison.FinalVerdict) Section {
-	s := Section{ID: verdictID, Title: v.Headline, verdict: panelOf(v)}
+	s := Section{ID: verdictID, Title: v.Lines()[0], verdict: panelOf(v)}
 	if len(v.Notes) > 0 {
 		s.Groups = []Group{{"Notes", v.Notes}}
 	}

@@ -39,7 +39,7 @@ func NewPage(r Review) (Page, error) {
 	evidence := map[evidenceOf]string{}
 	for i, l := range r.Workloads {
 		if len(r.Workloads) > 1 {
-			evidence[evidenceOf{l, ""}] = page.addLinked(Section{Title: l.Ref(), Conclusion: conclusionOf(l.Summary)})
+			evidence[evidenceOf{l, ""}] = page.addLinked(Section{Title: l.Ref(), Conclusion: conclusionOf(l.Summary, nil)})
 			page.Sections[0].Conclusion.Findings[i].Workload.Address = evidence[evidenceOf{l, ""}]
 		}
 		if err := r.results(&page, l, evidence); err != nil {

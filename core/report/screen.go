@@ -20,8 +20,8 @@ const (
 	screenLines   = 30
 )
 
-// compactConclusion returns a summary's findings around their table. It omits the background and
-// the basis if they are in `said`.
+// compactConclusion returns a summary's findings around their table. It omits the targets, the
+// background and the basis if they are in `said`.
 func compactConclusion(s *comparison.Summary, table document.Block, notes *footnotes, said []string) document.Block {
 	unsaid := func(texts ...string) document.Sentences {
 		return slices.DeleteFunc(slices.Clone(texts), func(text string) bool { return text == "" || slices.Contains(said, text) })
@@ -36,7 +36,7 @@ func compactConclusion(s *comparison.Summary, table document.Block, notes *footn
 		above = unsaid(s.Brief, phrase.If(!s.LikeForLike(), s.Guarantees))
 		below = nil
 	}
-	findings := document.Compact{invalid, above, unsaid(s.Basis), unsaid(s.OtherFindings()...)}
+	findings := document.Compact{unsaid(s.Targets), invalid, above, unsaid(s.Basis), unsaid(s.OtherFindings()...)}
 	if notes != nil {
 		return document.Document{findings, table, document.Compact{below, unsaid(phrase.If(!notes.brief, finding.Of(s).Limits))}}
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/internal/document"
 	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/internal/phrase"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/escape"
@@ -66,11 +67,12 @@ func (a Alert) Label() string {
 func SummarySection(c *comparison.Comparison) Section {
 	s := Section{ID: "summary", Title: "Summary"}
 	if len(c.Workloads) == 1 {
-		s.Conclusion = conclusionOf(c.Workloads[0].Summarize())
+		s.Conclusion = conclusionOf(c.Workloads[0].Summarize(), targetsInVerdict(c))
 		return s
 	}
 	s.Conclusion = &Conclusion{Overall: c.Overall()}
 	var invalid, main []comparison.Caveat
+	said := targetsInVerdict(c)
 	for _, l := range c.Workloads {
 		summary := l.Summarize()
 		f := Finding{Workload: Link{Name: l.Ref()}, Text: summary.Brief}
@@ -79,6 +81,9 @@ func SummarySection(c *comparison.Comparison) Section {
 			f.Text = asInvalid(f.Text)
 		case !summary.LikeForLike():
 			f.Aside = summary.Guarantees
+		}
+		if !slices.Contains(said, summary.Targets) {
+			f.Text = strings.TrimSpace(summary.Targets + " " + f.Text)
 		}
 		s.Conclusion.Findings, invalid = append(s.Conclusion.Findings, f), append(invalid, summary.Invalid...)
 		if summary.Caveat != nil {
@@ -111,7 +116,8 @@ func commonNotes(c *comparison.Comparison) (common []string) {
 // mostRanked is the number of ranking rows that fit on the first screen.
 const mostRanked = 12
 
-func conclusionOf(s *comparison.Summary) *Conclusion {
+// conclusionOf omits the finding about the targets if it is in `said`.
+func conclusionOf(s *comparison.Summary, said []string) *Conclusion {
 	c := &Conclusion{Findings: []Finding{{Text: strings.Join(s.Sentences, " "), Aside: s.Guarantees}}, Basis: s.Basis, Advice: s.Advice(), Command: s.Command, Suggestions: s.Suggestions}
 	c.Others = s.OtherFindings()
 	if len(s.Invalid) > 0 {
@@ -125,6 +131,9 @@ func conclusionOf(s *comparison.Summary) *Conclusion {
 	c.Notes, c.Ranking = strings.Join(s.Notes, " "), supportingTable(s)
 	if claim, _ := finding.Of(s).Claim.(finding.Setups); len(claim.All) > 1 {
 		c.addTopics(s)
+	}
+	if s.Targets != "" && !slices.Contains(said, s.Targets) {
+		c.Findings = slices.Insert(c.Findings, 0, Finding{Topic: phrase.If(c.Findings[0].Topic != "", "Targets"), Text: s.Targets})
 	}
 	return c
 }

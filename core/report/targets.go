@@ -48,8 +48,47 @@ func PrintTargets(w io.Writer, results []comparison.TargetResult) error {
 	if len(results) == 0 {
 		return nil
 	}
+	return writeText(w, document.Margin{}, targetsBlock(results))
+}
+
+func targetsBlock(results []comparison.TargetResult) document.Block {
 	t, reasons := targetsTable(results)
-	return writeText(w, document.Margin{}, document.Paragraph(ofTargets), document.Compact{t.block(), document.Warnings(reasons...)})
+	return document.Document{document.Paragraph(ofTargets), document.Compact{t.block(), document.Warnings(reasons...)}}
+}
+
+// omittedTargets replaces the table of targets. It keeps the first reason for a missing value. `more`
+// names the option that shows the table.
+func omittedTargets(results []comparison.TargetResult, more string) document.Block {
+	_, reasons := targetsTable(results)
+	return document.Compact{
+		document.Warnings(reasons[:min(len(reasons), 1)]...),
+		document.Paragraph("Every run must meet a target; " + more + " shows the worst values."),
+	}
+}
+
+// statesAllTargets reports whether the findings cover all results of targets. They omit the targets
+// that only a workload has.
+func statesAllTargets(c *comparison.Comparison) bool {
+	required := c.Workloads[0].RequiredTargets()
+	other := func(r comparison.TargetResult) bool { return !slices.Contains(required, r.Target) }
+	return len(c.Targets) > 0 && !slices.ContainsFunc(c.Targets, other)
+}
+
+// targetsInVerdict returns the summaries' findings about targets that the verdict states already. The
+// verdict of a query covers all selected runs, and therefore all summaries.
+func targetsInVerdict(c *comparison.Comparison) (said []string) {
+	v := c.Verdict
+	if v == nil || len(v.Findings) == 0 {
+		return nil
+	}
+	for _, l := range c.Workloads {
+		own := l.Summarize().Targets
+		same := func(text string) bool { return strings.HasPrefix(own, strings.TrimPrefix(text, l.Ref()+": ")) }
+		if v.Experiment == 0 || slices.ContainsFunc(v.Findings, same) {
+			said = append(said, own)
+		}
+	}
+	return said
 }
 
 // addTargets adds the results of absolute targets to a page, if there are any.

@@ -21,29 +21,58 @@ func Print(w io.Writer, c *comparison.Comparison) error { return Terminal{}.Prin
 
 // Print prints the conclusion and the tables of each workload, followed by the notes.
 func (t Terminal) Print(w io.Writer, c *comparison.Comparison) error {
+	summaries, notes := t.summarize(c)
+	if onOneScreen(summaries, notes) {
+		notes, _ = fitNotes(notes, func(n *footnotes) document.Block { return t.workloads(c, summaries, n) })
+	}
+	return writeText(w, verdictWithNotes(c.Verdict), t.workloads(c, summaries, notes))
+}
+
+// PrintWithTargets is like [Terminal.Print], followed by [PrintTargets]. If the findings state all
+// targets, it omits their table rather than overflow the screen.
+func (t Terminal) PrintWithTargets(w io.Writer, c *comparison.Comparison) error {
+	summaries, notes := t.summarize(c)
+	if onOneScreen(summaries, notes) && statesAllTargets(c) {
+		for _, table := range []document.Block{targetsBlock(c.Targets), omittedTargets(c.Targets, t.More)} {
+			whole := func(n *footnotes) document.Block {
+				return document.Document{verdictWithNotes(c.Verdict), t.workloads(c, summaries, n), table}
+			}
+			if fewer, fits := fitNotes(notes, whole); fits {
+				return writeText(w, whole(fewer))
+			}
+		}
+	}
+	if err := t.Print(w, c); err != nil {
+		return err
+	}
+	return PrintTargets(w, c.Targets)
+}
+
+func onOneScreen(summaries []*comparison.Summary, notes *footnotes) bool {
+	return notes != nil && len(summaries) == 1 && belongsOnOneScreen(summaries[0])
+}
+
+// summarize returns the summary of each workload, and the notes on all of them.
+func (t Terminal) summarize(c *comparison.Comparison) ([]*comparison.Summary, *footnotes) {
 	caveats := slices.Clone(c.Caveats)
 	summaries := make([]*comparison.Summary, len(c.Workloads))
 	for i, l := range c.Workloads {
 		summaries[i] = l.Summarize()
 		caveats = append(caveats, sideCaveats(l, summaries[i])...)
 	}
-	notes := t.footnotes(c, caveats, 0, mostNotes)
-	if notes != nil && len(summaries) == 1 && belongsOnOneScreen(summaries[0]) {
-		notes = t.fitNotes(c, summaries, notes)
-	}
-	return writeText(w, verdictWithNotes(c.Verdict), t.workloads(c, summaries, notes))
+	return summaries, t.footnotes(c, caveats, 0, mostNotes)
 }
 
-// fitNotes returns as many of the notes as let the result fit on one screen. If the table is too
+// fitNotes returns as many of the notes as let a result fit on one screen. If the table is too
 // long for that anyway, it returns all of them.
-func (t Terminal) fitNotes(c *comparison.Comparison, summaries []*comparison.Summary, notes *footnotes) *footnotes {
+func fitNotes(notes *footnotes, result func(*footnotes) document.Block) (_ *footnotes, fits bool) {
 	fewer := *notes
-	for document.Lines(t.workloads(c, summaries, &fewer), screenColumns) > screenLines {
+	for document.Lines(result(&fewer), screenColumns) > screenLines {
 		if !fewer.shorten() {
-			return notes
+			return notes, false
 		}
 	}
-	return &fewer
+	return &fewer, true
 }
 
 // PrintDecided prints the results of an experiment that ran until it was decided, followed by
@@ -62,10 +91,11 @@ func (t Terminal) workloads(c *comparison.Comparison, summaries []*comparison.Su
 	}
 	several := len(c.Workloads) > 1
 	var doc document.Document
-	var said []string
+	said := targetsInVerdict(c)
 	if several {
-		said = commonNotes(c)
-		doc.Add(append(document.Sentences{c.Overall()}, said...))
+		common := commonNotes(c)
+		doc.Add(append(document.Sentences{c.Overall()}, common...))
+		said = append(said, common...)
 	}
 	warnings := slices.Concat(c.Absent, c.RunWarnings)
 	for i, l := range c.Workloads {
@@ -159,7 +189,7 @@ func (t Terminal) differences(all []*comparison.Differences, c *comparison.Compa
 	caveats := slices.DeleteFunc(slices.Clone(c.Caveats), func(caveat comparison.Caveat) bool { return caveat.Runs == 0 && caveat.Workload != "" })
 	caveats = append(computedCaveats(all), caveats...)
 	notes := t.footnotes(c, caveats, len(methodNotes(all)), mostNotes)
-	var said []string
+	said := targetsInVerdict(c)
 	var summaries []*comparison.Summary
 	for _, d := range all {
 		summary := summaryOf(d)
@@ -169,7 +199,7 @@ func (t Terminal) differences(all []*comparison.Differences, c *comparison.Compa
 			table = supportingBlock(summary, notes)
 		}
 		doc.Add(document.Heading(2, heading(d)), document.Alternative{
-			Text: compactConclusion(summary, table, notes, said), Markdown: document.Document{conclusionOf(summary).document(), table, tablesDocument(waitsTables(summary))}})
+			Text: compactConclusion(summary, table, notes, said), Markdown: document.Document{conclusionOf(summary, said).document(), table, tablesDocument(waitsTables(summary))}})
 		said = append(append(said, summary.Notes...), summary.Basis)
 		doc.Add(document.Paragraph(pipeliningNote(d.Workload)), explanations(d))
 		for _, table := range d.Tables {

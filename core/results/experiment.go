@@ -210,8 +210,12 @@ func evidenceFor(ctx context.Context, from *archive.Archive, gate *comparison.Ga
 }
 
 // JudgeGates sets the verdict of each workload whose runs all belong to one gate or capacity
-// search, so that its charts do not contradict that verdict. [Of] does this too.
+// search, so that its charts do not contradict that verdict. It also judges the required targets.
+// [Of] does this too.
 func JudgeGates(ctx context.Context, from *archive.Archive, c *comparison.Comparison) error {
+	if err := c.JudgeRequired(ctx, from); err != nil {
+		return err
+	}
 	verdicts := map[int64]*comparison.FinalVerdict{}
 	if c.Verdict != nil && (c.Verdict.Gate != nil || c.Verdict.Capacities != nil) {
 		verdicts[c.Verdict.Experiment] = c.Verdict

@@ -304,7 +304,10 @@ func insertSorted[T cmp.Ordered](set []T, value T) []T {
 
 func (e *Listed) takeFindings(r *Result) {
 	if r.Verdict != nil {
-		e.Verdict, e.Findings = r.Verdict.Status, []ListedFinding{{Headline: r.Verdict.Headline}}
+		e.Verdict = r.Verdict.Status
+		for _, line := range r.Verdict.Lines() {
+			e.Findings = append(e.Findings, ListedFinding{Headline: line})
+		}
 		for _, c := range r.Verdict.Capacities { // the headline only names the search
 			e.Findings = append(e.Findings, ListedFinding{Headline: c.Sentence})
 		}

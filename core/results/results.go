@@ -78,11 +78,15 @@ type Query struct {
 func Of(ctx context.Context, from *archive.Archive, q Query) (*Result, error) {
 	r := &Result{}
 	var err error
+	q.Criteria.Targets = q.Require
 	if r.Differences, r.Comparison, err = q.compare(ctx, from); err != nil {
 		return nil, err
 	}
 	if q.Baseline == nil { // the runs of two archives cannot be read from one
 		if err := r.JudgeTargets(ctx, from, q.Require); err != nil {
+			return nil, err
+		}
+		if err := r.JudgeRequired(ctx, from); err != nil {
 			return nil, err
 		}
 	}
@@ -207,6 +211,7 @@ func (q Query) compare(ctx context.Context, from *archive.Archive) (all []*compa
 
 func (q Query) split(ctx context.Context, from *archive.Archive) (all []*comparison.Differences, c *comparison.Comparison, err error) {
 	needs, sided := q.Needs, q.Contrast || len(q.By) > 0
+	needs.Targets = q.Criteria.Needs().Targets
 	needs.Latency = true // a summary names a regression in latency too
 	if sided {
 		needs = q.Criteria.Needs(q.By...)

@@ -10,6 +10,9 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 )
 
+// chartsOfSummaries lists the kinds that need no data of single runs, and that the runs' settings choose.
+var chartsOfSummaries = []string{"answers", "replication", "sweep", "threads", "tradeoff"}
+
 // expectedCharts returns the charts that get a file even if the page does not show them. If the page is
 // about only some of the selected runs, these include the charts over settings that vary in all runs.
 func expectedCharts(l *comparison.Workload) (charts []kinds.Chosen) {
@@ -20,11 +23,18 @@ func expectedCharts(l *comparison.Workload) (charts []kinds.Chosen) {
 			charts = append(charts, kinds.Chosen{Kind: kind})
 		}
 	}
+	if l.RequiredTargets() != nil { // a target changes the page's charts, but takes no file away
+		for _, chosen := range kinds.ForPage(l.WithoutTargets()) {
+			if slices.Contains(chartsOfSummaries, chosen.Name) {
+				charts = append(charts, chosen)
+			}
+		}
+	}
 	if !partial {
 		return charts
 	}
 	for _, chosen := range kinds.ForPage(l.Current()) {
-		if slices.Contains([]string{"answers", "replication", "sweep", "threads", "tradeoff"}, chosen.Name) {
+		if slices.Contains(chartsOfSummaries, chosen.Name) {
 			charts = append(charts, chosen)
 		}
 	}

@@ -216,5 +216,6 @@ func bars(l *comparison.Workload, of workload.Figure, parts []comparison.Part, f
 	}
 	panel.Y.Log = spansMagnitudes(bars)
 	panel.Marks = []chart.Mark{chart.Bars{Estimates: bars, Flags: flags}}
+	addTargets(&panel, l, of, answered(of, parts...)...)
 	return panel, measured
 }

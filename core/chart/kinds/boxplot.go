@@ -44,6 +44,7 @@ func boxplot(l *comparison.Workload, o Options) (chart.Figure, error) {
 		if anyOf(medians) {
 			panel.Y.Log = panel.Y.Log || spansMagnitudes(medians)
 			panel.Marks = []chart.Mark{chart.Boxes{Boxes: boxes}}
+			addTargets(&panel, l, of, answered(of, partsOf(l, of)...)...)
 			f.Panels = append(f.Panels, panel)
 		}
 	}

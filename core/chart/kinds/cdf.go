@@ -36,6 +36,10 @@ func cdf(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		drawn = append(drawn, part)
 		within = append(within, chart.Panel{YLabel: part.Name + ", share at or below", X: axis, Y: chart.Scale{Unit: chart.Share, High: 1}, Marks: []chart.Mark{faster}})
 		beyond = append(beyond, chart.Panel{YLabel: part.Name + ", share that took longer", X: axis, Y: chart.Scale{Unit: chart.Share, Log: true}, Marks: []chart.Mark{slower}})
+		for _, f := range percentiles {
+			addVerticalTargets(&within[len(within)-1], l, f, part)
+			addVerticalTargets(&beyond[len(beyond)-1], l, f, part)
+		}
 	}
 	chart.Align(beyond)
 	f := figure("latency distributions", "latency of successful operations, "+measuredFrom(l, drawn), l)

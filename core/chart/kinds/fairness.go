@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
@@ -43,6 +44,7 @@ func fairness(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		drawn = append(drawn, part)
 		shares = append(shares, chart.Panel{YLabel: part.Name + ", share (1 = even split)", X: axis, Marks: []chart.Mark{fair, share}})
 		slowest = append(slowest, chart.Panel{YLabel: part.Name + ", p99 latency", X: axis, Y: chart.Scale{Unit: chart.Time, Log: true}, Marks: []chart.Mark{p99}})
+		addTargets(&slowest[len(slowest)-1], l, workload.FigureP99, part)
 	}
 	if axis.High < mostPlaces {
 		for thread := range int(axis.High + 0.5) {

@@ -35,12 +35,13 @@ const withoutWrites = "an outage is the longest time without an acknowledged wri
 // costsOfFaults lists the durations that the outage chart shows. Each entry's function
 // also returns the number of faults for which the duration never ended.
 var costsOfFaults = []struct {
-	name string
-	of   func(*comparison.Fault) (e stats.Estimate, endless int)
+	name   string
+	figure workload.Figure // empty if no target can limit the duration
+	of     func(*comparison.Fault) (e stats.Estimate, endless int)
 }{
-	{"outage", func(f *comparison.Fault) (stats.Estimate, int) { return f.Outage, f.Silent }},
-	{"outage of the worst thread", func(f *comparison.Fault) (stats.Estimate, int) { return f.OfThread, f.Silent }},
-	{"until throughput recovered", func(f *comparison.Fault) (stats.Estimate, int) {
+	{"outage", workload.FigureOutage, func(f *comparison.Fault) (stats.Estimate, int) { return f.Outage, f.Silent }},
+	{"outage of the worst thread", "", func(f *comparison.Fault) (stats.Estimate, int) { return f.OfThread, f.Silent }},
+	{"until throughput recovered", workload.FigureRecovery, func(f *comparison.Fault) (stats.Estimate, int) {
 		if f.LostOps.N == 0 { // without a pre-fault throughput, recovery is undefined
 			return f.Recovered, 0
 		}
@@ -51,8 +52,12 @@ var costsOfFaults = []struct {
 // spans are the durations whose distributions the recovery chart shows.
 var spans = [...]struct {
 	name, ended string
+	figure      workload.Figure
 	of          func(measured.Fault) (float64, bool)
-}{{"outage", "whose outage had ended", comparison.OutageOf}, {"throughput recovery", "after which throughput had recovered", comparison.RecoveredOf}}
+}{
+	{"outage", "whose outage had ended", workload.FigureOutage, comparison.OutageOf},
+	{"throughput recovery", "after which throughput had recovered", workload.FigureRecovery, comparison.RecoveredOf},
+}
 
 // outage shows the impact of faults on each series. It has a panel for each kind of fault, or a
 // single panel if each series had only one kind.
@@ -94,6 +99,11 @@ func outage(l *comparison.Workload, _ Options) (chart.Figure, error) {
 			continue
 		}
 		panel.Marks = []chart.Mark{chart.Bars{Estimates: bars, Flags: flags}}
+		for place, cost := range costsOfFaults {
+			for _, limit := range l.TargetLimits(cost.figure, part) {
+				addTarget(&panel, placedLimit{limit, []int{place}})
+			}
+		}
 		f.Panels = append(f.Panels, panel)
 	}
 	chart.Match(f.Panels)
@@ -145,6 +155,7 @@ func recovery(l *comparison.Workload, o Options) (chart.Figure, error) {
 			rows[row] = append(rows[row], chart.Panel{
 				Title: part.Name, YLabel: "share of faults " + span.ended, X: axis, Y: chart.Scale{Unit: chart.Share, High: 1}, Marks: []chart.Mark{curves},
 			})
+			addVerticalTargets(&rows[row][len(rows[row])-1], l, span.figure, part)
 		}
 		if o.Published && (killsLeaders(part) || part.Op == comparison.AnyFault && slices.ContainsFunc(l.Faults, killsLeaders)) {
 			var rules chart.Rules

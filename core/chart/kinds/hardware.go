@@ -72,6 +72,7 @@ func overHardware(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		}
 		panel.Title = shown.operation
 		panel.Marks = []chart.Mark{chart.Lines{Estimates: values, Bands: true}}
+		shown.addTargets(&panel, l, primary)
 		f.Panels = append(f.Panels, panel)
 	}
 	chart.Match(f.Panels)

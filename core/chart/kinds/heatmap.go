@@ -37,6 +37,7 @@ func heatmap(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		if len(l.Phases) > 1 {
 			panel.Marks = append(panel.Marks, phaseMarkers(c, l.Phases))
 		}
+		addLatencyTargets(&panel, l, percentiles...)
 		f.Panels = append(f.Panels, panel)
 	}
 	if len(l.Phases) > 1 {

@@ -91,6 +91,7 @@ func drawHistory(l *comparison.Workload, h *comparison.History, o Options) (char
 		for _, title := range v.panels {
 			if panel, drawn := v.panel(subject, title, &marked); drawn {
 				panel.YLabel = subject.Part.Name + ", " + label(l, figureNamed(subject))
+				addTargets(&panel, l, figureNamed(subject), subject.Part)
 				row = append(row, panel)
 			}
 		}

@@ -69,6 +69,7 @@ func (k Kind) makeOf(l *comparison.Workload, details comparison.Details, o Optio
 		if f.Finding != nil { // the panels may have changed since the finding was stated
 			f.Title = f.Finding(f, "")
 		}
+		stateTargets(&f, l, k.Name != "timeline")
 		f.Subtitle = k.subtitle(f, l)
 		basis = noteBasis(&f, l, o)
 		dropUnshownTail(&f, l)
@@ -82,8 +83,11 @@ func (k Kind) makeOf(l *comparison.Workload, details comparison.Details, o Optio
 // provenance describes a chart of the workload l that was computed from the runs of some workloads.
 func provenance(kind string, l *comparison.Workload, o Options, from ...*comparison.Workload) chart.Provenance {
 	p := chart.Provenance{Kind: kind, Options: o.given(), Workload: l.Ref(), SHA256: l.SHA256}
+	if given := l.GivenTargets(); given != nil {
+		p.Options["require"] = strings.Join(given, " ")
+	}
 	for _, load := range from {
-		for _, run := range load.Runs {
+		for _, run := range slices.Concat(load.Runs, load.UncomparedForTargets()) {
 			if run.UID != "" { // every archived run has a UID
 				p.Runs = append(p.Runs, run.UID)
 			}
@@ -343,12 +347,12 @@ func threads(l *comparison.Workload, o Options) (chart.Figure, error) {
 	axis := axisOf(over.values, "")
 	f.Series, f.XLabel, f.Columns = over.legend(), keyLabel(l, "threads"), min(len(l.Executed()), mostPanels)
 	rows := []struct {
-		label string
-		total bool
-		of    func(*comparison.Operation) stats.Estimate
+		label  string
+		figure workload.Figure
+		of     func(*comparison.Operation) stats.Estimate
 	}{
-		{"ops/s per thread", false, func(o *comparison.Operation) stats.Estimate { return o.PerThread }},
-		{"ops/s in total", true, func(o *comparison.Operation) stats.Estimate { return o.Throughput }},
+		{"ops/s per thread", workload.FigurePerThread, func(o *comparison.Operation) stats.Estimate { return o.PerThread }},
+		{"ops/s in total", workload.FigureThroughput, func(o *comparison.Operation) stats.Estimate { return o.Throughput }},
 	}
 	for _, row := range rows {
 		var panels []chart.Panel
@@ -360,7 +364,8 @@ func threads(l *comparison.Workload, o Options) (chart.Figure, error) {
 				return e
 			})
 			panel := chart.Panel{YLabel: part.Name + ", " + row.label, Set: row.label, X: axis, Marks: []chart.Mark{chart.Lines{Estimates: values}}}
-			if row.total && len(over.values) > 1 {
+			addTargets(&panel, l, row.figure, part)
+			if row.figure == workload.FigureThroughput && len(over.values) > 1 {
 				panel.Marks = append(panel.Marks, ideal(axis.Places, values))
 			}
 			panels = append(panels, panel)

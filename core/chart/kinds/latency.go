@@ -57,6 +57,9 @@ func latency(l *comparison.Workload, o Options) (chart.Figure, error) {
 			panels = append(panels, chart.Panel{
 				Title: part.Name, YLabel: "latency", Groups: places, Y: chart.Scale{Unit: chart.Time, Log: true}, Marks: []chart.Mark{chart.Lines{Estimates: lines}},
 			})
+			for _, f := range percentiles {
+				addTargets(&panels[len(panels)-1], l, f, part)
+			}
 		}
 	}
 	chart.Align(panels)

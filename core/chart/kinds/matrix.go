@@ -121,6 +121,7 @@ func matrix(l *comparison.Workload, x, panels string, figures ...workload.Figure
 					Title: joinWords(selection.Name([]string{panels}, []string{count}), panel.operation), YLabel: label(l, of), Set: string(of),
 					X: axis, Groups: over.values, Y: scaleOf(definitionOf(l, of).Unit), Marks: []chart.Mark{chart.Lines{Estimates: values, Flags: flags, Bands: true}},
 				})
+				panel.addTargets(&row[len(row)-1], l, of)
 			}
 		}
 		if lacking {

@@ -69,6 +69,7 @@ func replication(l *comparison.Workload, _ Options) (chart.Figure, error) {
 			if of.OfLatency() {
 				panel.Y = chart.Scale{Unit: chart.Time, Log: true}
 			}
+			addTargets(&panel, l, of, part)
 			row = append(row, panel)
 		}
 		if empty == len(parts) {

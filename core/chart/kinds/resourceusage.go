@@ -49,6 +49,10 @@ func resourceUsage(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		}
 		panel.Y.Log = spansMagnitudes(bars)
 		panel.Marks = []chart.Mark{chart.Bars{Estimates: bars}}
+		for _, limit := range placedLimits(l, workload.Figure(m.Name), m.Parts(l)) {
+			limit.Value /= per
+			addTarget(&panel, limit)
+		}
 		f.Panels, shown = append(f.Panels, panel), append(shown, workload.Figure(m.Name))
 	}
 	observe(&f, l, rangeOf(l, shown...))

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/metric"
@@ -29,6 +30,16 @@ type storeResults struct {
 type panelValues struct {
 	operation string // empty if the panel covers all operations
 	of        func(*comparison.Series) stats.Estimate
+	parts     []comparison.Part // that each value is of, or is combined from
+}
+
+// addTargets draws the targets that apply to all parts behind the values.
+func (v panelValues) addTargets(p *chart.Panel, l *comparison.Workload, of workload.Figure) {
+	for _, limit := range placedLimits(l, of, v.parts) {
+		if limit.places == nil {
+			addTarget(p, limit)
+		}
+	}
 }
 
 func newSetupValues(l *comparison.Workload) *setupValues {
@@ -57,10 +68,18 @@ func (v *setupValues) split(series []*comparison.Series, of workload.Figure) (pa
 	}
 	if (isThroughput(of) || of.OfLatency()) && !slices.ContainsFunc(series, v.disagrees) {
 		v.combined = append(v.combined, of)
-		return []panelValues{{of: func(s *comparison.Series) stats.Estimate { return v.overall(s, of) }}}
+		var combined []comparison.Part
+		for _, op := range v.bySeries[series[0].Name].results[0].Operations {
+			combined = append(combined, comparison.Part{Phase: op.Phase, Op: op.Op})
+		}
+		return []panelValues{{parts: combined, of: func(s *comparison.Series) stats.Estimate { return v.overall(s, of) }}}
 	}
 	for _, part := range parts {
 		panel := panelValues{of: func(s *comparison.Series) stats.Estimate { return v.ofPart(s, of, part) }}
+		panel.parts = answered(of, part)
+		if isThroughput(of) {
+			panel.parts = answered(workload.FigureThroughput, part)
+		}
 		if len(parts) > 1 {
 			panel.operation = part.Name
 		}

@@ -53,6 +53,7 @@ func sweep(l *comparison.Workload, o Options) (chart.Figure, error) {
 			panel.YLabel = a.part.Name + ", " + panel.YLabel
 		}
 		panel.Y = scaleOf(definitionOf(l, a.of).Unit)
+		addTargets(&panel, l, a.of, answered(a.of, a.part)...)
 		f.Panels, of = append(f.Panels, panel), append(of, a.of)
 	}
 	level(f.Panels, of)

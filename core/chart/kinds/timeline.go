@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/internal/errkind"
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/core/workload"
 )
 
 // ErrSeveralRuns marks errors for a timeline of more than one run.
@@ -88,6 +89,10 @@ func timeline(l *comparison.Workload, o Options) (chart.Figure, error) {
 		{YLabel: "latency, p50 and p99", Y: chart.Scale{Unit: chart.Time, Log: true}, Marks: []chart.Mark{p50, p99}},
 		{YLabel: "failed ops/s", Marks: []chart.Mark{failed}},
 	}
+	addLatencyTargets(&panels[1], l, workload.FigureP50, workload.FigureP99)
+	if executed := l.Executed(); len(executed) == 1 {
+		addTargets(&panels[0], l, workload.FigureThroughput, executed[0])
+	}
 	for _, m := range serverMetrics {
 		panels = append(panels, o.servers.panel(m, len(t.ops), end))
 	}
@@ -143,7 +148,8 @@ func (t timed) usagePanels() []chart.Panel {
 func measuredIn(marks []chart.Mark) bool {
 	return slices.ContainsFunc(marks, func(m chart.Mark) bool {
 		known := func(p chart.Point) bool { return !math.IsNaN(p.Y) }
-		return slices.ContainsFunc(m.(chart.Curves).Series, func(points []chart.Point) bool { return slices.ContainsFunc(points, known) })
+		curves, _ := m.(chart.Curves)
+		return slices.ContainsFunc(curves.Series, func(points []chart.Point) bool { return slices.ContainsFunc(points, known) })
 	})
 }
 

@@ -51,6 +51,7 @@ func tradeoff(l *comparison.Workload, o Options) (chart.Figure, error) {
 			row = append(row, chart.Panel{
 				YLabel: part.Name + ", " + label(l, of), Set: string(of), Y: chart.Scale{Unit: chart.Time, Log: true}, Marks: []chart.Mark{points},
 			})
+			addTargets(&row[len(row)-1], l, of, part)
 		}
 		if slices.ContainsFunc(row, func(p chart.Panel) bool { return len(slices.Concat(p.Marks[0].(chart.Points).Series...)) > 0 }) {
 			chart.Align(row)
@@ -60,6 +61,7 @@ func tradeoff(l *comparison.Workload, o Options) (chart.Figure, error) {
 	axis := throughputAxis(f.Panels)
 	for i := range f.Panels {
 		f.Panels[i].X = axis
+		addVerticalTargets(&f.Panels[i], l, workload.FigureThroughput, answered(workload.FigureThroughput, parts[i%len(parts)])[0])
 	}
 	f.Missing = without.lines()
 	observe(&f, l, tradeoffOf(l, over, figures[0]), rangeOf(l, workload.FigureP99, workload.FigureP50))

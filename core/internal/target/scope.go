@@ -109,14 +109,19 @@ func (c Clients) names(kind int) []string {
 // Resolve returns the part of a workload that the target applies to. It fails if there is
 // no such part, or if that part cannot have the target's metric.
 func (t Target) Resolve(all []Clients) (Scope, error) {
-	s, err := t.resolve(slices.Clone(all))
+	s, err := t.Select(all)
+	if err == nil {
+		err = s.narrow(t.Metric)
+	}
 	if err != nil {
 		return s, fmt.Errorf("target %.80q: %w", t, err)
 	}
 	return s, nil
 }
 
-func (t Target) resolve(all []Clients) (Scope, error) {
+// Select returns the part of a workload that the target's scope names, whether or not that part can
+// have the metric. It needs only the names of the clients.
+func (t Target) Select(all []Clients) (Scope, error) {
 	finest := phaseName
 	switch {
 	case t.Metric.Scope == metric.Operation:
@@ -143,7 +148,7 @@ func (t Target) resolve(all []Clients) (Scope, error) {
 	if len(s.Clients) == 0 {
 		return s, errors.New("no measured phase has this combination")
 	}
-	return s, s.narrow(t.Metric)
+	return s, nil
 }
 
 // narrow keeps the phases that can have a metric.

@@ -142,6 +142,9 @@ func parseLimit(text string, unit metric.Unit) (float64, error) {
 // String returns the target without spaces and aliases.
 func (t Target) String() string { return t.text }
 
+// ScopeText returns the scope as it was written, or "".
+func (t Target) ScopeText() string { return strings.Join(t.names, "/") }
+
 // Meets reports whether a value meets the target.
 func (t Target) Meets(value float64) bool {
 	return t.Worse(t.Limit, value) || t.OrEqual && value == t.Limit

@@ -1,0 +1,286 @@
+package comparison
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/internal/target"
+	"github.com/benchctl/benchctl/core/workload"
+)
+
+// This file lets the targets that the user requires choose the ranking and the lines of charts.
+
+// requiringSource is a Source that knows the targets of experiments.
+type requiringSource interface {
+	Required(ctx context.Context, experiments ...int64) (map[int64][]string, error)
+}
+
+// requirements holds the required targets. All aggregations of the selected runs share it.
+type requirements struct {
+	given   []target.Target           // by the query, for all runs
+	planned map[int64][]target.Target // by experiment; empty if targets are given
+	results []TargetResult            // nil until the targets are judged
+}
+
+// readRequired parses the targets of the query, or else reads those of the experiments.
+func (m *Measured) readRequired(ctx context.Context, from Source, needs Needs, ids []int64) error {
+	if needs.Targets != "" {
+		given, err := parseTargets(strings.Split(needs.Targets, "\n"))
+		m.required = &requirements{given: given}
+		return err
+	}
+	source, knows := from.(requiringSource)
+	if !knows {
+		return nil
+	}
+	experiments := map[int64]bool{}
+	if len(ids) > 0 {
+		for i := range m.Runs {
+			experiments[m.Runs[i].Experiment] = true
+		}
+	}
+	texts, err := source.Required(ctx, slices.Collect(maps.Keys(experiments))...)
+	if err != nil || len(texts) == 0 {
+		return err
+	}
+	m.required = &requirements{planned: map[int64][]target.Target{}}
+	for id, own := range texts {
+		// A plan that cannot be understood leads nothing. Judging its experiment reports the error.
+		m.required.planned[id], _ = parseTargets(own)
+	}
+	return nil
+}
+
+func (r *requirements) all() []target.Target {
+	if r == nil {
+		return nil
+	}
+	return slices.Concat(r.given, slices.Concat(slices.Collect(maps.Values(r.planned))...))
+}
+
+// of returns the targets that apply to all of some runs. The targets of one experiment never lead
+// the results of another that did not require them.
+func (r *requirements) of(runs []*Run) []target.Target {
+	if r == nil {
+		return nil
+	}
+	if r.given != nil {
+		return r.given
+	}
+	first := r.planned[runs[0].Experiment]
+	for _, run := range runs {
+		if !slices.EqualFunc(r.planned[run.Experiment], first, sameTarget) {
+			return nil
+		}
+	}
+	return first
+}
+
+func sameTarget(a, b target.Target) bool { return a.String() == b.String() }
+
+// targetLead is the effect of the required targets on one workload.
+type targetLead struct {
+	*requirements
+	targets []scopedTarget
+	figure  workload.Figure  // the metric of the ranking; empty if no target can rank
+	ranked  map[Part]bool    // the parts of that ranking, by Part.key
+	answers workload.Answers // without the metrics of the targets
+}
+
+// scopedTarget is a target with the parts of a workload that it applies to.
+type scopedTarget struct {
+	target.Target
+	parts []Part
+}
+
+// leadWith adds the metrics of the required targets to the workload's answers. The first target that
+// can rank the series replaces the primary metric.
+func (l *Workload) leadWith(required *requirements) {
+	targets := required.of(l.Runs)
+	if len(targets) == 0 {
+		return
+	}
+	l.lead = targetLead{requirements: required, answers: l.Answers}
+	for _, t := range targets {
+		l.lead.targets = append(l.lead.targets, l.scope(t))
+	}
+	// A sequential test allows only for the metric that stopped it, and an anomaly is not ranked by ratios.
+	if slices.ContainsFunc(l.Runs, func(r *Run) bool { return r.planned != nil || r.adaptive > 0 }) || l.AboutAnomalies() {
+		return
+	}
+	for _, t := range l.lead.targets {
+		if !l.canRank(t) {
+			continue
+		}
+		figure := workload.Figure(t.Metric.Name)
+		if !l.Answers.Has(figure) {
+			l.Answers.Figures = append(slices.Clone(l.Answers.Figures), figure)
+		}
+		if l.lead.figure == "" {
+			l.lead.figure = figure
+			l.lead.ranked = map[Part]bool{}
+		}
+		if figure == l.lead.figure {
+			l.rankPartsOf(t)
+		}
+	}
+}
+
+// scope finds the parts that a target applies to. There are none if the selection omits them.
+func (l *Workload) scope(t target.Target) scopedTarget {
+	var clients []target.Clients
+	for _, p := range l.Parts {
+		clients = append(clients, target.Clients{Phase: p.Phase, Group: p.Group, Ops: []string{p.Op}})
+	}
+	scoped := scopedTarget{Target: t}
+	scope, err := t.Select(clients)
+	if err != nil {
+		return scoped
+	}
+	for _, c := range scope.Clients {
+		if scope.Op != "" || !watched(c.Ops[0]) || !isTotal(t.Metric) {
+			scoped.parts = append(scoped.parts, Part{Phase: c.Phase, Group: c.Group, Op: c.Ops[0]})
+		}
+	}
+	return scoped
+}
+
+// isTotal reports whether a target limits a metric for all operations in its scope together.
+func isTotal(m metric.Metric) bool {
+	return m.Scope == metric.Operation && m.Unit != metric.Nanoseconds
+}
+
+// canRank reports whether the series have values of a target's metric whose ratios mean something.
+func (l *Workload) canRank(t scopedTarget) bool {
+	rows := slices.DeleteFunc(slices.Clone(l.Rows), func(r *Row) bool { return !slices.Contains(t.parts, r.part().key()) })
+	if len(rows) == 0 || t.Metric.TargetOnly {
+		return false
+	}
+	switch t.Metric.Group {
+	case metric.Throughput, metric.PerThread:
+		prescribed := func(r *Row) bool { return r.fixedRate(r.Phase, r.Group) > 0 || watched(r.Op) }
+		return !slices.ContainsFunc(rows, prescribed) && !(t.Metric.Group == metric.PerThread && threadsUnknown(rows))
+	case metric.Faults:
+		return len(l.faultsWith(t.Metric.Name, l.Faults)) > 0
+	case metric.Latency, metric.ServiceTime, metric.Resources, metric.Search:
+		_, some := metricOf(workload.Figure(t.Metric.Name)).each(rows, func(int, float64) {})
+		return some
+	}
+	return false
+}
+
+// rankPartsOf adds a target's scope to the ranking. The operations of a phase share their throughput,
+// so they are ranked together. The workload's background load is ranked only if the scope has nothing else.
+func (l *Workload) rankPartsOf(t scopedTarget) {
+	parts := slices.DeleteFunc(slices.Clone(l.Parts), func(p Part) bool {
+		return !slices.ContainsFunc(t.parts, func(own Part) bool {
+			return own.Phase == p.Phase && own.Group == p.Group && (own.Op == p.Op || isTotal(t.Metric))
+		})
+	})
+	if !slices.ContainsFunc(parts, func(p Part) bool { return l.Answers.Of(p.Phase, p.Op) }) {
+		l.Answers.Phases = nil
+		l.Answers.Ops = nil
+	}
+	for _, p := range parts {
+		l.lead.ranked[p.key()] = true
+	}
+}
+
+// ranks reports whether the ranking by the primary metric covers a part.
+func (l *Workload) ranks(p Part) bool {
+	return l.Answers.Of(p.Phase, p.Op) && (l.lead.figure == "" || l.lead.ranked[p.key()])
+}
+
+func (l *Workload) rankedParts() []Part {
+	return slices.DeleteFunc(slices.Clone(l.Parts), func(p Part) bool { return !l.ranks(p) })
+}
+
+// WithoutTargets returns the [Workload.Basis] as it would be if no target were required.
+func (l *Workload) WithoutTargets() *Workload {
+	plain := *l.Basis().withOwnMetrics()
+	plain.mixture = nil
+	return &plain
+}
+
+func (l *Workload) withOwnMetrics() *Workload {
+	if l.lead.targets == nil {
+		return l
+	}
+	plain := *l
+	plain.Answers = l.lead.answers
+	plain.lead = targetLead{}
+	plain.Summary = nil
+	return &plain
+}
+
+// RequiredTargets returns the targets that lead the workload's conclusion and charts.
+func (l *Workload) RequiredTargets() []string {
+	if l.lead.targets == nil {
+		return l.Basis().lead.texts()
+	}
+	return l.lead.texts()
+}
+
+func (lead targetLead) texts() (all []string) {
+	for _, t := range lead.targets {
+		all = append(all, t.String())
+	}
+	return all
+}
+
+// GivenTargets returns the targets of [Needs.Targets].
+func (l *Workload) GivenTargets() []string {
+	if l.lead.requirements == nil {
+		return nil
+	}
+	return targetTexts(l.lead.given)
+}
+
+func targetTexts(targets []target.Target) (texts []string) {
+	for _, t := range targets {
+		texts = append(texts, t.String())
+	}
+	return texts
+}
+
+// TargetLimit is the limit of a required target.
+type TargetLimit struct {
+	Name  string // such as "set p99 < 20 ms"
+	Value float64
+}
+
+// TargetLimits returns the required targets that limit a metric of one part. A part without an
+// operation stands for the total of its phase or client group, and one without a phase for all phases.
+func (l *Workload) TargetLimits(f workload.Figure, of Part) (limits []TargetLimit) {
+	for _, t := range l.lead.targets {
+		limit := TargetLimit{describeTarget(t.Target), t.Limit}
+		if t.Metric.Name == string(f) && l.limits(t, of) && !slices.Contains(limits, limit) {
+			limits = append(limits, limit)
+		}
+	}
+	return limits
+}
+
+// limits reports whether a target judges the value of a part. A limit on a total says nothing about
+// one of its operations, nor the other way round.
+func (l *Workload) limits(t scopedTarget, of Part) bool {
+	shown := slices.DeleteFunc(slices.Clone(l.Parts), func(p Part) bool {
+		switch {
+		case of.Phase != "" && p.Phase != of.Phase, of.Group != "" && p.Group != of.Group:
+			return true
+		case t.Metric.Scope != metric.Operation:
+			return false
+		case of.Op == "":
+			return watched(p.Op) && isTotal(t.Metric)
+		}
+		return p.Op != of.Op
+	})
+	if len(shown) == 0 || slices.ContainsFunc(shown, func(p Part) bool { return !slices.Contains(t.parts, p.key()) }) {
+		return false
+	}
+	judged := slices.DeleteFunc(slices.Clone(t.parts), func(p Part) bool { return of.Phase != "" && p.Phase != of.Phase })
+	return !isTotal(t.Metric) || len(judged) == len(shown)
+}
