@@ -141,6 +141,14 @@ func (v *FinalVerdict) describeRequired(results []TargetResult) {
 			v.Required = append(v.Required, r.Target)
 		}
 	}
+	// A target may not apply to every workload, and those that it does not apply to come last.
+	unjudged := func(ref string) int {
+		if slices.ContainsFunc(byWorkload[ref], func(r TargetResult) bool { return r.Result != TargetNotJudged }) {
+			return 0
+		}
+		return 1
+	}
+	slices.SortStableFunc(workloads, func(a, b string) int { return unjudged(a) - unjudged(b) })
 	for _, ref := range workloads {
 		sentences := targetsFinding(byWorkload[ref]).Sentences()
 		v.Findings = append(v.Findings, nameIf(len(workloads) > 1, ref+": ")+strings.Join(sentences, " "))

@@ -123,6 +123,10 @@ func stateTargets(f *chart.Figure, l *comparison.Workload, titled bool) {
 		n--
 	}
 	f.Title = strings.TrimSuffix(strings.Join(sentences[:n], " "), ".")
-	f.Findings = slices.Concat(sentences[n:], f.Findings)
+	if rest := sentences[n:]; len(strings.Join(rest, " ")) <= longestTitle {
+		f.Findings = slices.Concat(rest, f.Findings)
+	} else {
+		f.Caption = slices.Concat(f.Caption, rest)
+	}
 	f.Finding = nil
 }

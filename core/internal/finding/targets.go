@@ -77,9 +77,10 @@ func (c Candidate) outcome(targets []string) (worst gate.Status, names []string)
 
 // targetGroup holds the stores that have one status for the same targets in the same setups.
 type targetGroup struct {
-	stores  []string
-	targets []string
-	setups  []targetSetup
+	stores   []string
+	targets  []string
+	setups   []targetSetup
+	measured []targetSetup // all setups of each of the stores
 }
 
 // groups returns the candidates that have a status, the groups with the most setups first.
@@ -93,13 +94,13 @@ func (t Targets) groups(status gate.Status) (groups []targetGroup) {
 		i := slices.IndexFunc(byStore, func(g targetGroup) bool { return g.stores[0] == c.Store && slices.Equal(g.targets, targets) })
 		if i < 0 {
 			i = len(byStore)
-			byStore = append(byStore, targetGroup{stores: []string{c.Store}, targets: targets})
+			byStore = append(byStore, targetGroup{stores: []string{c.Store}, targets: targets, measured: t.setupsOf(c.Store)})
 		}
 		byStore[i].setups = append(byStore[i].setups, c.setup())
 	}
 	for _, own := range byStore {
 		i := slices.IndexFunc(groups, func(g targetGroup) bool {
-			return slices.Equal(g.targets, own.targets) && slices.Equal(g.setups, own.setups)
+			return slices.Equal(g.targets, own.targets) && slices.Equal(g.setups, own.setups) && slices.Equal(g.measured, own.measured)
 		})
 		if i < 0 {
 			groups = append(groups, own)
@@ -109,6 +110,15 @@ func (t Targets) groups(status gate.Status) (groups []targetGroup) {
 	}
 	slices.SortStableFunc(groups, func(a, b targetGroup) int { return len(b.setups) - len(a.setups) })
 	return groups
+}
+
+func (t Targets) setupsOf(store string) (setups []targetSetup) {
+	for _, c := range t.Candidates {
+		if c.Store == store {
+			setups = append(setups, c.setup())
+		}
+	}
+	return setups
 }
 
 // Sentences says who meets all targets, then who misses any, and then who is not judged.
@@ -172,7 +182,7 @@ func (w *targetWriter) clause(status gate.Status, g targetGroup) string {
 	case gate.TargetNotJudged:
 		verbs = [2]string{"is not judged against", "are not judged against"}
 	}
-	where := describeSetups(g.setups, w.setups)
+	where := describeSetups(g.setups, g.measured, w.setups)
 	switch {
 	case g.setups == nil:
 		where = textIf(len(w.setups) > 1, "in some setups")

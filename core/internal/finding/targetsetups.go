@@ -53,19 +53,25 @@ func (v setupValues) String() string {
 		}
 		return List(known) + " " + MatrixKeys[dim]
 	}
-	with := join(" and ", counts(Threads, v[setupThreads]), List(nonEmpty(v[setupSettings]...)))
+	threads, settings := counts(Threads, v[setupThreads]), nonEmpty(v[setupSettings]...)
+	with := join(" and ", threads, List(settings))
+	if len(settings) > 1 {
+		with = join(", with ", threads, strings.Join(settings, " and with "))
+	}
 	return join(" ", prefix("on ", counts(Nodes, v[setupNodes])), prefix("with ", with))
 }
 
-// describeSetups names some of all setups, or counts them if that would take too many words. It never
-// implies a combination that is not among them.
-func describeSetups(some, all []targetSetup) string {
+// describeSetups names some of a store's measured setups, or counts them if that would take too many
+// words. It never implies a combination that is not among them. `all` has the setups of all stores.
+func describeSetups(some, measured, all []targetSetup) string {
 	const mostValues = 4
 	varying := valuesIn(all)
 	describe := func(setups []targetSetup) string {
 		values := valuesIn(setups)
+		narrower := values.combinations() < varying.combinations()
 		for part := range values {
-			if len(varying[part]) == 1 && len(all) > 1 {
+			// A part needs no words if it has all its values, and another part says more.
+			if len(values[part]) == len(varying[part]) && (narrower || len(values[part]) == 1 && len(all) > 1) {
 				values[part] = nil
 			}
 		}
@@ -79,9 +85,11 @@ func describeSetups(some, all []targetSetup) string {
 		return fmt.Sprintf("in all %d setups", len(all))
 	case listed && values.combinations() == len(some):
 		return describe(some)
-	case len(some) == len(all)-1 && len(some) > 2:
-		other := slices.DeleteFunc(slices.Clone(all), func(s targetSetup) bool { return slices.Contains(some, s) })
-		return fmt.Sprintf("in %d of %d setups (not %s)", len(some), len(all), describe(other))
+	case len(some) == len(measured) && len(some) > mostNamed:
+		return fmt.Sprintf("in all %d measured setups", len(some))
+	case len(some) == len(measured)-1 && len(some) > 2:
+		other := slices.DeleteFunc(slices.Clone(measured), func(s targetSetup) bool { return slices.Contains(some, s) })
+		return fmt.Sprintf("in %d of %d setups (not %s)", len(some), len(measured), describe(other))
 	case len(some) <= mostNamed:
 		names := make([]string, len(some))
 		for i := range some {
@@ -89,5 +97,5 @@ func describeSetups(some, all []targetSetup) string {
 		}
 		return List(names)
 	}
-	return fmt.Sprintf("in %d of %d setups", len(some), len(all))
+	return fmt.Sprintf("in %d of %d setups", len(some), len(measured))
 }
