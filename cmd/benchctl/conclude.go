@@ -17,13 +17,15 @@ import (
 )
 
 // hasReport reports whether an experiment ends with a one-page report.
-func hasReport(t experiment.Terms) bool { return t.Scorecard || t.Gate != nil || t.Capacity != nil }
+func hasReport(t experiment.Terms) bool {
+	return t.Scorecard || t.Gate != nil || t.Capacity != nil || t.Sizing != nil
+}
 
 // checkReport checks that the report can be written, before the runs start.
 func (a *app) checkReport(terms experiment.Terms, f *runFlags) error {
 	switch {
 	case !hasReport(terms) && f.report != "":
-		return usagef("--report needs a suite, or an experiment file with `scorecard`, `fail_on` or `raise`: otherwise use `benchctl report -o DIR`")
+		return usagef("--report needs a suite, or an experiment file with `scorecard`, `fail_on`, `raise` or `sizing`: otherwise use `benchctl report -o DIR`")
 	case f.report != "" && (f.report == a.archivePath || sameFile(f.report, a.archivePath)):
 		return usagef("--report %s is the archive: name another file", f.report)
 	}
@@ -42,6 +44,9 @@ func (f *runFlags) reportFlag() string {
 // conclude prints the results of an experiment. If the experiment has no runs left to execute,
 // it also writes the report of a gate or scorecard.
 func (a *app) conclude(ctx context.Context, from *archive.Archive, r *results.Result, finished bool, f *runFlags) (err error) {
+	if r.Plan.Sizing != nil {
+		return a.concludeSizing(ctx, from, r, finished, f)
+	}
 	searched := r.Plan.Capacity != nil // its steps so far are a result too
 	if !hasReport(r.Plan.Terms) || !finished && !searched {
 		return a.printExperiment(ctx, from, r, f.asJSON)
@@ -98,7 +103,7 @@ func (a *app) onePagerOf(r *results.Result) report.OnePager {
 		page.Details = fmt.Sprintf("benchctl compare --explain --by %s --vs %s experiment:%d%s", results.SetupKey, gate.Baseline, r.Experiment, a.archiveFlag())
 	} else if r.Selected > 0 {
 		page.Details = fmt.Sprintf("benchctl report experiment:%d -o review%s", r.Experiment, a.archiveFlag())
-		if r.Plan.Capacity == nil {
+		if r.Plan.Capacity == nil && r.Plan.Sizing == nil {
 			page.Scorecard = r.Scorecard()
 		}
 	}

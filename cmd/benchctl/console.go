@@ -2,7 +2,6 @@ package main
 
 import (
 	"bytes"
-	"cmp"
 	"fmt"
 	"io"
 	"os"
@@ -125,8 +124,8 @@ func (p *progress) ExperimentStarted(id int64, runs []experiment.Run) {
 	if p.plan.Adaptive() {
 		p.timeLeft.deadline = time.Now().Add(p.plan.Gate.Budget)
 	}
-	fmt.Fprintf(p, "experiment %d: %s, %s%s, about %s, archived in %s\n",
-		id, p.plan.Title(), atMost(p.plan), formatRunCount(len(runs), len(p.plan.Runs)), roughly(withinBudget(p.plan, p.timeLeft.remaining)), p.archive)
+	fmt.Fprintf(p, "experiment %d: %s, %s, about %s, archived in %s\n",
+		id, p.plan.Title(), formatPlannedRuns(p.plan, len(runs)), roughly(withinBudget(p.plan, p.timeLeft.remaining)), p.archive)
 }
 
 func (p *progress) RunStarted(run experiment.Run) {
@@ -219,7 +218,11 @@ func (p *progress) RunEnded(run experiment.Run, id int64, state record.State, to
 	now, left := time.Now(), ""
 	last := p.timeLeft.end(now, state == record.Complete)
 	if last && state == record.Complete && p.timeLeft.at(now) >= longExperiment {
-		left = fmt.Sprintf("; %s%s left", cmp.Or(atMost(p.plan), "about "), roughly(p.timeLeft.at(now)))
+		bound := atMost(p.plan)
+		if bound == "" || p.plan.Sizing != nil {
+			bound = "about "
+		}
+		left = fmt.Sprintf("; %s%s left", bound, roughly(p.timeLeft.at(now)))
 	}
 	if p.round.size > 1 && !p.verbose && state == record.Complete {
 		p.round.complete = append(p.round.complete, id)

@@ -82,12 +82,15 @@ func (a *app) dryRun(ctx context.Context, job *runner.Job, asJSON bool) error {
 		}
 		fmt.Fprintln(a.stdout, "faults in", faults)
 	}
-	fmt.Fprintf(a.stdout, "\n%s: %s%s, about %s\n", plan.Title(), atMost(plan), formatRunCount(len(runs), len(plan.Runs)), roughly(total.Typical))
+	fmt.Fprintf(a.stdout, "\n%s: %s, about %s\n", plan.Title(), formatPlannedRuns(plan, len(runs)), roughly(total.Typical))
 	if plan.Adaptive() {
 		fmt.Fprintf(a.stdout, "each workload is repeated until its results are decided, within a budget of %s in total\n", format.ExactDuration(plan.Gate.Budget))
 	}
 	if plan.Capacity != nil {
 		fmt.Fprintln(a.stdout, "the steps run in ascending order until one misses a target, and only the deciding steps are repeated")
+	}
+	if plan.Sizing != nil {
+		fmt.Fprintln(a.stdout, "each run measures this load, then multiples of it, then a failover; further runs follow only where they can change the answer")
 	}
 	if total.Archived {
 		fmt.Fprintf(a.stdout, "the estimate uses the durations of similar runs in %s\n", a.archivePath)
@@ -209,7 +212,7 @@ func repeatsOf(plan *experiment.Plan) int {
 // estimatePower estimates the plan's minimum detectable effect from similar archived runs. It
 // returns false if there are no similar runs or the archive cannot be read.
 func (a *app) estimatePower(ctx context.Context, plan *experiment.Plan, repeats int) (comparison.Foresight, bool) {
-	if repeats < stats.FewestEach || plan.Adaptive() || plan.Capacity != nil { // the budget, not the plan, limits its repeats
+	if repeats < stats.FewestEach || plan.Adaptive() || plan.Capacity != nil || plan.Sizing != nil { // the budget, not the plan, limits its repeats
 		return comparison.Foresight{}, false
 	}
 	from, err := a.readArchive(ctx)
@@ -255,4 +258,12 @@ func formatRunCount(runs, of int) string {
 		return format.Count(runs, "run")
 	}
 	return fmt.Sprintf("%d of %s", runs, format.Count(of, "run"))
+}
+
+// formatPlannedRuns says how many of a plan's runs are about to be executed.
+func formatPlannedRuns(plan *experiment.Plan, runs int) string {
+	if plan.Sizing != nil { // further runs may turn out to be needed
+		return fmt.Sprintf("probably %d of at most %s", runs, format.Count(len(plan.Runs), "run"))
+	}
+	return atMost(plan) + formatRunCount(runs, len(plan.Runs))
 }

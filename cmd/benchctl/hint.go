@@ -32,6 +32,7 @@ var remedies = [hint.Count]string{
 	hint.OtherStores:         "install one, or name others with --store",
 	hint.AcceptDifference:    "to judge the thresholds anyway, pass --accept ",
 	hint.MatchStore:          "change the endpoints, or use --store ",
+	hint.GiveTarget:          "pass it with --require",
 
 	hint.LongerRuns:     "lengthen the runs with --duration, or follow a metric that needs fewer operations, as with --metric throughput",
 	hint.InspectRun:     "`benchctl show RUN` gives the cause; if operations timed out, raise --timeout; to find where operations began to fail, pass --metric error-rate",

@@ -63,6 +63,9 @@ func TestMain(m *testing.M) {
 		"benchctl-plugin-aging":     func() { plugin.Serve(newAging()) },
 		"benchctl-plugin-planted":   func() { plugin.Serve(planted.Driver()) },
 
+		"benchctl-plugin-small": func() { plugin.Serve(newLimited("small")) },
+		"benchctl-plugin-large": func() { plugin.Serve(newLimited("large")) },
+
 		"benchctl-plugin-single": func() { plugin.Serve(newSized("single", 1)) },
 		"benchctl-plugin-quorum": func() { plugin.Serve(newSized("quorum", 5)) },
 

@@ -22,7 +22,7 @@ import (
 // These lists hold the flags of `run` that `suite run` accepts. The flags in
 // suiteOverrides change what the suite measures, so the report mentions their use.
 var (
-	suiteOverrides = append([]string{"repeat", "budget", "nodes", "threads", "duration", "warmup", "paired", "option", "env", "param", "require", "fault", "hardware"},
+	suiteOverrides = append([]string{"repeat", "budget", "nodes", "threads", "duration", "warmup", "timeout", "paired", "option", "env", "param", "require", "fault", "hardware"},
 		dimension.KeysWhere(func(d *dimension.Dimension) bool { return !d.Location })...)
 	suiteFlags = append([]string{"store", "accept", "fail-on-inconclusive", "seed", "label", "data-dir", "ready-timeout", "locked", "dry-run", "report", "serve", "json",
 		"axis", "hosts", "endpoints", "allow", "storage-limit", "free-space", "connection-limit", "key-prefix"},
@@ -62,7 +62,7 @@ func (a *app) suiteRunCommand() *cobra.Command {
 	f := &runFlags{}
 	var thorough bool
 	cmd := &cobra.Command{
-		Use:   "run SUITE[@VERSION] [BASELINE CANDIDATE]",
+		Use:   "run SUITE[@VERSION] [WORKLOAD | BASELINE CANDIDATE]",
 		Short: "Run a suite and write its report",
 		Long: `Run a suite, print its one-page report, and write the report as Markdown.
 
@@ -73,12 +73,18 @@ code 6 on a regression. Either can be "bundled", the server in the etcd plugin.
 The suite capacity finds how much data, how many clients and how many Kubernetes
 nodes a store can support.
 
+The suite sizing says which stores and cluster sizes meet --require at your
+load, up to what multiple of that load, and how long a failover takes. WORKLOAD
+is any workload with a rate, and defaults to cache-directory. The exit code is 0
+if some candidate meets the targets.
+
 The expected duration is printed first. Continue an interrupted suite with the
 --resume flag of run. See docs/guides/suites.md.`,
 		Example: `  benchctl suite run choose-a-store
   benchctl suite run choose-a-store --store etcd,zookeeper --thorough
   benchctl suite run etcd-release old/etcd new/etcd --report comment.md
-  benchctl suite run capacity --store etcd,zookeeper --axis data`,
+  benchctl suite run capacity --store etcd,zookeeper --axis data
+  benchctl suite run sizing --store etcd,zookeeper --param writes=500 --require 'p99<20ms'`,
 		Args: cobra.MinimumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			var specs []experiment.Spec
@@ -105,16 +111,20 @@ The expected duration is printed first. Continue an interrupted suite with the
 	return cmd
 }
 
-// suiteSpec returns the experiment of a suite with the flags and the server binaries applied.
-func (f *runFlags) suiteSpec(ref string, thorough bool, binaries []string, given func(flag string) bool) (experiment.Spec, error) {
+// suiteSpec returns the experiment of a suite with the flags and its arguments applied.
+func (f *runFlags) suiteSpec(ref string, thorough bool, args []string, given func(flag string) bool) (experiment.Spec, error) {
 	suite, spec, err := findSuite(ref, thorough)
 	switch {
 	case err != nil:
 		return spec, err
 	case given("store") && len(suite.Binaries) > 0:
 		return spec, usagef("--store cannot be used with suite %s, which measures %s", suite.Name, spec.Stores[0])
-	case given("endpoints") && spec.Capacity == nil:
+	case given("endpoints") && spec.Capacity == nil && spec.Sizing == nil:
 		return spec, usagef("--endpoints cannot be used with suite %s, which deploys its clusters", suite.Name)
+	}
+	binaries, err := suite.SetWorkload(&spec, args)
+	if err != nil {
+		return spec, err
 	}
 	spec, err = f.override(spec, true, given)
 	if err != nil {
@@ -223,8 +233,8 @@ func (a *app) listSuites(asJSON bool) error {
 		if err != nil {
 			return err
 		}
-		t.Rows = append(t.Rows, []string{suite.Ref(), strings.Join(suite.Binaries, " "), spec.Summary})
-		documents = append(documents, suiteDocument{suite.Name, suite.Version, spec.Summary, suite.Binaries})
+		t.Rows = append(t.Rows, []string{suite.Ref(), strings.Join(suite.Arguments(), " "), spec.Summary})
+		documents = append(documents, suiteDocument{suite.Name, suite.Version, spec.Summary, suite.Arguments()})
 	}
 	if asJSON {
 		return report.WriteJSON(a.json, documents)

@@ -69,6 +69,8 @@ type CapacityRun struct {
 
 	position         int
 	generatorLimited bool
+	advice           string // how to get a verdict, if a target was not judged for any reason
+	sharedCores      bool   // saturated shared cores kept a target from being judged
 	remedy           string // if the test bed kept a target from being judged
 }
 
@@ -226,6 +228,7 @@ func (c *Capacity) judge(ctx context.Context, from TargetSource, r *targetRun, d
 		if limit := r.timeoutLimit(); decision.Rule == gate.TooManyFailures && limit.Reason != "" {
 			decision = gate.Judge(gate.Evidence{Absolute: true, Confounder: limit})
 		}
+		run.advice = cmp.Or(run.advice, decision.Remedy)
 		switch {
 		case decision.Status == gate.TargetMissed:
 			run.Missed, missed = append(run.Missed, m.Name), append(missed, cmp.Or(missOf(m, t, result), decision.Reason))

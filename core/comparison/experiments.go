@@ -42,6 +42,8 @@ func (s *Summary) OtherFindings() (lines []string) {
 		switch {
 		case e.Verdict != nil && e.Verdict.Gate != nil:
 			f.Sentences = nil // it would not be about the gate's thresholds
+		case e.Verdict != nil && e.Verdict.Sizing != nil:
+			f.Sentences = e.Verdict.Findings
 		case e.Verdict != nil && e.Verdict.Capacities != nil:
 			f.Sentences = nil
 			for _, c := range e.Verdict.Capacities {

@@ -67,6 +67,8 @@ type FinalVerdict struct {
 
 	// Capacities holds the results of a capacity search.
 	Capacities []*Capacity `json:"capacities,omitempty"`
+	// Sizing holds the result of a sizing experiment.
+	Sizing *Sizing `json:"sizing,omitempty"`
 
 	Gate *Gate `json:"-"` // nil if there are only targets
 
@@ -182,9 +184,11 @@ func (v *FinalVerdict) conclude(t gate.Tally, found finding.Verdict) {
 	found.Status, found.FarBeyond = t.Status(), v.FarBeyond
 	v.Status, v.Headline = statuses[found.Status], found.Headline()
 	if t.Unusable > 0 {
-		v.noteRemedies("resume the experiment, which repeats the runs that have no result")
+		v.noteRemedies(remedyForUnusable)
 	}
 }
+
+const remedyForUnusable = "resume the experiment, which repeats the runs that have no result"
 
 // noteRemedies adds a note for each new remedy.
 func (v *FinalVerdict) noteRemedies(remedies ...string) {

@@ -186,10 +186,15 @@ func targetsFinding(results []TargetResult) (found finding.Targets) {
 		}
 		found.Candidates = append(found.Candidates, c)
 	}
+	noteSharedConditions(&found, runs)
+	return found
+}
+
+// noteSharedConditions adds the conditions of some runs that the finding must carry.
+func noteSharedConditions(found *finding.Targets, runs []*Run) {
 	varying := slices.DeleteFunc(slices.Clone(latencyKeys), func(key string) bool { return !selection.Varies(runs, key) })
 	found.Shared = sharedEmulation(runs[0], varying)
 	found.InMemory = slices.ContainsFunc(runs, (*Run).dataInMemory)
-	return found
 }
 
 // distinguishingSettings returns the keys that tell the runs apart, in addition to store, nodes and

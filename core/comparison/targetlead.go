@@ -133,7 +133,7 @@ func (l *Workload) leadWith(required *requirements) {
 func (l *Workload) scope(t target.Target) scopedTarget {
 	var clients []target.Clients
 	for _, p := range l.Parts {
-		clients = append(clients, target.Clients{Phase: p.Phase, Group: p.Group, Ops: []string{p.Op}})
+		clients = append(clients, target.Clients{Phase: p.Phase, Group: p.Group, Ops: []string{p.Op}, Origin: target.OriginOf(p.Phase)})
 	}
 	scoped := scopedTarget{Target: t}
 	scope, err := t.Select(clients)

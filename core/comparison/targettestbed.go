@@ -167,6 +167,13 @@ func (r *targetRun) slowedDown(c target.Clients, loop hardware.OpenLoop) bool {
 	if r.firstStep == nil {
 		return false
 	}
+	origin := cmp.Or(c.Origin, c.Phase)
+	for _, first := range r.firstStep.clients { // the steps of a sizing run have their own phases
+		if first.Phase != c.Phase && first.Group == c.Group && cmp.Or(first.Origin, first.Phase) == origin && (first.StandsIn || c.StandsIn) {
+			c = first
+			break
+		}
+	}
 	light, known := r.firstStep.openLoop(c)
 	return known && loop.SlowedSince(light)
 }

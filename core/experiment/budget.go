@@ -135,7 +135,8 @@ func (p *Plan) WithinBudget(pending []Run, archived []record.Run, undecided func
 	return needed
 }
 
-// budgetScheduler chooses the runs of a gate with a budget again after every round.
+// budgetScheduler chooses the runs of a gate with a budget, or of a sizing experiment, again after
+// every round.
 type budgetScheduler struct{ fixedScheduler }
 
 func (s budgetScheduler) start(ctx context.Context, q *queue) error {

@@ -298,13 +298,20 @@ func (p *Plan) nameSearches(searches []Search) {
 		rows[i] = Masked([]Run{s.First()})[0].planned(p.Labels)
 	}
 	for i, row := range rows {
-		rivals := slices.DeleteFunc(slices.Clone(rows), func(other planned) bool { return other.Store != row.Store })
-		var keys, values []string
-		for _, key := range selection.Series(rivals) {
-			if key == "nodes" || key != selection.ParamPrefix+searches[i].Param && selection.Differs(rivals, key) {
-				keys, values = append(keys, key), append(values, row.Value(key))
-			}
-		}
-		searches[i].Series = selection.Name(keys, values)
+		searches[i].Series = nameSetup(row, rows, selection.ParamPrefix+searches[i].Param)
 	}
+}
+
+// nameSetup names a row by its size, and by the keys other than `except` in which the rows of its
+// store differ.
+func nameSetup(row planned, rows []planned, except string) string {
+	rivals := slices.DeleteFunc(slices.Clone(rows), func(other planned) bool { return other.Store != row.Store })
+	var keys, values []string
+	for _, key := range selection.Series(rivals) {
+		if key == "nodes" || key != except && selection.Differs(rivals, key) {
+			keys = append(keys, key)
+			values = append(values, row.Value(key))
+		}
+	}
+	return selection.Name(keys, values)
 }

@@ -112,7 +112,8 @@ func (p *Plan) Admit(ctx context.Context, run Run, description protocol.Descript
 const notableWrites = 1 << 20
 
 // withoutForbiddenPhases returns the run without the optional phases whose faults lack consent. A
-// capacity search needs consent even if the cluster holds no other data.
+// capacity search needs consent even if the cluster holds no other data, and so does a step above the
+// stated load of a sizing experiment.
 func (p *Plan) withoutForbiddenPhases(run Run, a Admission) Run {
 	if p.Capacity != nil {
 		a.cluster = protocol.Inspection{}
@@ -121,7 +122,12 @@ func (p *Plan) withoutForbiddenPhases(run Run, a Admission) Run {
 	reduced.Phases = nil
 	for _, phase := range run.load.Phases {
 		effects, _ := (&load.Load{Phases: []load.Phase{phase}}).Effects()
-		if forbidden := a.cluster.Forbidden(effects, p.Allow); phase.Optional && len(forbidden) > 0 {
+		forbidden := a.cluster.Forbidden(effects, p.Allow)
+		overloads := p.overloads(run, phase)
+		if overloads {
+			forbidden = []load.Effect{effectOverload}
+		}
+		if overloads || phase.Optional && len(forbidden) > 0 {
 			omitted = append(omitted, warning.PhaseOmitted.New(warning.Phase(phase.Name), warning.String("reason", "you have not allowed "+joinEffects(forbidden))))
 		} else {
 			reduced.Phases = append(reduced.Phases, phase)

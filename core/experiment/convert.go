@@ -32,6 +32,7 @@ func (t Terms) toDesign() design.Terms {
 		UntilDecided: t.UntilDecided, Paired: t.Paired, Require: t.Require, Scorecard: t.Scorecard, Gate: (*design.Gate)(t.Gate),
 		Suite: (*design.Suite)(t.Suite), Profile: t.Profile, NamedLimits: t.NamedLimits, FreeSpace: t.FreeSpace, MaxClients: t.ConnectionLimit,
 		FairSettings: (*design.Settings)(t.FairSettings),
+		Sizing:       t.Sizing,
 	}
 	for _, skip := range t.Skipped {
 		terms.Skipped = append(terms.Skipped, design.Skip(skip))
@@ -53,6 +54,7 @@ func termsFromDesign(t design.Terms) Terms {
 		UntilDecided: t.UntilDecided, Paired: t.Paired, Require: t.Require, Scorecard: t.Scorecard, Gate: (*Gate)(t.Gate),
 		Suite: (*Suite)(t.Suite), Profile: t.Profile, NamedLimits: t.NamedLimits, FreeSpace: t.FreeSpace, ConnectionLimit: t.MaxClients,
 		FairSettings: (*Settings)(t.FairSettings),
+		Sizing:       t.Sizing,
 	}
 	for _, skip := range t.Skipped {
 		terms.Skipped = append(terms.Skipped, Skip(skip))

@@ -95,6 +95,8 @@ func (p *Plan) Extend(document []byte, repeats int, earlier Earlier) ([]byte, er
 		return nil, errkind.Errorf(ErrNumber, "an experiment that runs until it is decided cannot be extended, because its significance level depends on its maximum number of repeats: start a new experiment")
 	case design.Capacity:
 		return nil, errkind.Errorf(ErrNumber, "a capacity search cannot be extended: start a new experiment with more repeats")
+	case design.Sizing:
+		return nil, errkind.Errorf(ErrNumber, "a sizing experiment cannot be extended: start a new experiment with more repeats")
 	case design.Budget:
 		return nil, errkind.Errorf(ErrNumber, "a gate with a budget cannot be extended, because its significance level depends on its maximum number of repeats: start a new experiment")
 	}

@@ -25,7 +25,7 @@ var (
 // The fields allowed in each YAML mapping.
 var (
 	experimentFields = []string{"name", "summary", "seed", "repeat", "until_decided", "paired", "profile", "labels", "timeout", "verify",
-		"key_prefix", "hosts", "threads", "stores", "setups", "workloads", "exclude", "skip_unsupported", "fair", "scorecard", "require", "budget", "fail_on_inconclusive"}
+		"key_prefix", "hosts", "threads", "stores", "setups", "workloads", "exclude", "skip_unsupported", "fair", "scorecard", "require", "budget", "fail_on_inconclusive", "sizing"}
 	setupFields    = slices.Concat([]string{"name", "nodes"}, dimensionFields(), []string{"hardware", "options", "env", "endpoints", "server_metrics"})
 	workloadFields = []string{"workload", "params", "threads", "nodes", "reads", "repeat", "paired", "fail_on", "raise"}
 )
@@ -93,6 +93,7 @@ func (p *reading) experiment(root yamlfile.Node) {
 	p.storesRead = p.Errors() == before && len(p.Stores) > 0
 	p.Field(top, "threads", func(e yamlfile.Entry) { p.Threads = list(p, e, p.upTo(limits.Threads)) })
 	p.terms(top)
+	p.sizing(top)
 	p.Field(top, "setups", p.setups)
 	p.Field(top, "workloads", p.workloads)
 	p.gateSettings(top)

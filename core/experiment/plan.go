@@ -83,6 +83,9 @@ type Terms struct {
 	Gate *Gate `json:"gate,omitempty"`
 	// Capacity makes the experiment a capacity search. It may be nil.
 	Capacity *Capacity `json:"capacity,omitempty"`
+	// Sizing, unless it is nil, makes the experiment a sizing experiment. It lists the multiples of
+	// the workload's rates at which the targets are judged.
+	Sizing []float64 `json:"sizing,omitempty"`
 	// Skipped lists the combinations that are omitted because they cannot run.
 	Skipped []Skip `json:"skipped,omitempty"`
 	// Suite is set if the experiment is a built-in suite.
@@ -214,7 +217,7 @@ func newPlan(spec Spec) (*Plan, error) {
 	if err := spec.check(); err != nil {
 		return nil, err
 	}
-	combinations, err := spec.combinations()
+	combinations, err := spec.withSizingPhases().combinations()
 	if err != nil {
 		return nil, err
 	}
@@ -295,6 +298,9 @@ func (s Spec) check() error {
 		return err
 	}
 	if err := s.checkCapacity(); err != nil {
+		return err
+	}
+	if err := s.checkSizing(); err != nil {
 		return err
 	}
 	if err := s.checkValues(); err != nil {

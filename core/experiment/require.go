@@ -1,15 +1,20 @@
 package experiment
 
 import (
+	"errors"
 	"fmt"
 
 	"github.com/benchctl/benchctl/core/internal/target"
 	"github.com/benchctl/benchctl/core/internal/yamlfile"
+	"github.com/benchctl/benchctl/internal/hint"
 )
 
 // checkTargets rejects a target that cannot be judged for every run. In a capacity search, a
 // target needs to apply to only one axis.
 func (t Terms) checkTargets(runs []Run) error {
+	if t.Sizing != nil && len(t.Require) == 0 && !runs[0].definition.HasTargets() {
+		return hint.With(hint.GiveTarget, errors.New("sizing needs a target, such as p99<50ms"))
+	}
 	for _, text := range t.Require {
 		parsed, err := target.Parse(text)
 		if err != nil {

@@ -72,9 +72,9 @@ func (e *execution) newScheduler() (scheduler, error) {
 			return nil, errors.New("the plan runs until it is decided, but the executor has no decider: package runner supplies one")
 		}
 		return &sequentialScheduler{fixedScheduler: fixed}, nil
-	case design.Budget:
+	case design.Budget, design.Sizing:
 		if e.executor.Scheduler == nil {
-			return nil, errors.New("the plan is a gate with a budget, but the executor has no scheduler: package runner supplies one")
+			return nil, errors.New("the results decide which runs of the plan are executed, but the executor has no scheduler: package runner supplies one")
 		}
 		return budgetScheduler{fixed}, nil
 	case design.Capacity:

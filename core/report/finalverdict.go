@@ -59,6 +59,9 @@ func verdictWithNotes(v *comparison.FinalVerdict) document.Block {
 	if v == nil {
 		return nil
 	}
+	if v.Sizing != nil {
+		return document.Document{verdictBlock(v), sizingDocument(v.Sizing, v.Notes)}
+	}
 	return document.Document{verdictBlock(v), document.Facts(v.Notes...).Titled("Notes:")}
 }
 
@@ -115,6 +118,10 @@ func VerdictSection(v *comparison.FinalVerdict) Section {
 	}
 	if v.Gate != nil && len(v.Gate.Results) > 0 {
 		s.Collapsed, s.Tables = "All gated results, and notes", []Named{{Name: ofGateTable, Table: gateTable(v), Folds: true}}
+	}
+	if v.Sizing != nil {
+		s.Tables = []Named{{Name: describeCandidatesTable(v.Sizing), Table: candidatesTable(v.Sizing)}}
+		s.Groups = []Group{{"Notes", slices.Concat(v.Sizing.Conditions, v.Sizing.Details, v.Notes)}}
 	}
 	if tables := capacityTables(v.Capacities); len(tables) > 0 {
 		s.Collapsed, s.Tables, s.Text = "All steps", tables, []string{ofCapacityTables}

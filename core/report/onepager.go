@@ -112,6 +112,9 @@ func (p OnePager) WriteMarkdown(w io.Writer) error { return p.document().Write(w
 
 func (p OnePager) document() (doc document.Document) {
 	v := p.verdict()
+	if v != nil && v.Sizing != nil {
+		return document.Document{verdictWithNotes(v)}
+	}
 	if v == nil {
 		doc.Add(document.Heading(2, p.Title))
 	} else {

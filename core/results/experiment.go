@@ -46,6 +46,9 @@ func ofPlan(ctx context.Context, from *archive.Archive, id int64, plan *experime
 	if plan.Capacity != nil {
 		return r, r.judgeCapacity(ctx, from)
 	}
+	if plan.Sizing != nil {
+		return r, r.judgeSizing(ctx, from)
+	}
 	if err := r.JudgeTargets(ctx, from, plan.Require); err != nil {
 		return nil, err
 	}
@@ -125,6 +128,8 @@ func (r *Result) read(ctx context.Context, from *archive.Archive, criteria compa
 		r.Comparison = every
 	case r.Plan.Gate != nil:
 		r.Comparison, err = comparison.Experiment(ctx, from, r.Experiment, criteria.Needs(SetupKey))
+	case r.Plan.Sizing != nil: // a violation counts even if its run was repeated
+		r.Comparison, err = comparison.Again(ctx, from, ids, expression, comparison.Needs{Latency: true, Lost: true})
 	case r.Plan.Capacity != nil:
 		r.Comparison, err = comparison.Experiment(ctx, stepAttempts{from}, r.Experiment, comparison.Needs{Latency: true, Lost: true})
 	default:
@@ -217,7 +222,7 @@ func JudgeGates(ctx context.Context, from *archive.Archive, c *comparison.Compar
 		return err
 	}
 	verdicts := map[int64]*comparison.FinalVerdict{}
-	if c.Verdict != nil && (c.Verdict.Gate != nil || c.Verdict.Capacities != nil) {
+	if c.Verdict != nil && (c.Verdict.Gate != nil || c.Verdict.Capacities != nil || c.Verdict.Sizing != nil) {
 		verdicts[c.Verdict.Experiment] = c.Verdict
 	}
 	workloads := slices.Clone(c.Workloads)
@@ -249,7 +254,7 @@ func gateVerdict(ctx context.Context, from *archive.Archive, id int64) (*compari
 		return nil, err
 	}
 	r, err := OfExperiment(ctx, from, id)
-	if err != nil || r.Plan.Gate == nil && r.Plan.Capacity == nil {
+	if err != nil || r.Plan.Gate == nil && r.Plan.Capacity == nil && r.Plan.Sizing == nil {
 		return nil, err
 	}
 	return r.Verdict, nil

@@ -41,6 +41,7 @@ var judges = []judge{
 	{"history", false, judgeHistory},
 	{"targets", true, judgeTargets},
 	{"capacity", true, judgeCapacity},
+	{"sizing", true, judgeSizing},
 }
 
 // refuses reports whether a verdict has an exit code other than 0 by default.
@@ -187,4 +188,16 @@ func judgeCapacity(t *testing.T, s scenario) *comparison.FinalVerdict {
 	all := []*comparison.Capacity{{Store: a.store, Steps: []comparison.CapacityStep{step}}}
 	check(t, c.JudgeCapacities(t.Context(), a, all, s.targets()))
 	return comparison.CapacityVerdict("", all, c.Attempts(0).Violated)
+}
+
+// judgeSizing judges a single candidate at its stated load.
+func judgeSizing(t *testing.T, s scenario) *comparison.FinalVerdict {
+	a, c := s.readCandidate(t)
+	candidate := &comparison.Candidate{Store: a.store, Steps: []comparison.CapacityStep{{Size: 1}}}
+	for i := range s.Candidate {
+		candidate.Positions = append(candidate.Positions, i)
+	}
+	sized := &comparison.Sizing{Candidates: []*comparison.Candidate{candidate}}
+	check(t, c.JudgeSizing(t.Context(), a, sized, s.targets()))
+	return sized.Verdict(c.Attempts(0).Violated)
 }

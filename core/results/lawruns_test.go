@@ -94,7 +94,7 @@ func (a *lawArchive) add(experiment int64, position, repeat int, setup string, t
 			value.SetInt(size)
 		}
 	}
-	account := record.Account{Run: run, Summaries: []record.Summary{summary}}
+	account := record.Account{Run: run, Summaries: []record.Summary{summary}, Phases: []record.Phase{{RunID: id, Name: "p", Begun: true}}}
 	switch period := time.Duration(size); {
 	case tr.Flaw == noValue && a.metric.Scope == metric.Operation:
 		account.Summaries = nil
@@ -168,6 +168,10 @@ func (a *lawArchive) Figures(_ context.Context, _ bool, ids ...int64) ([]record.
 
 func (a *lawArchive) Faults(_ context.Context, ids ...int64) ([]record.Fault, error) {
 	return collect(a, ids, func(r record.Account) []record.Fault { return r.Faults })
+}
+
+func (a *lawArchive) Phases(_ context.Context, ids ...int64) ([]record.Phase, error) {
+	return collect(a, ids, func(r record.Account) []record.Phase { return r.Phases })
 }
 
 func (a *lawArchive) PhaseValues(_ context.Context, ids ...int64) ([]record.PhaseValue, error) {

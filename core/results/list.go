@@ -269,6 +269,8 @@ func kindOf(plan *experiment.Plan) string {
 		return "bisection"
 	case plan.Capacity != nil:
 		return "capacity search"
+	case plan.Sizing != nil:
+		return "sizing"
 	case plan.Gate != nil:
 		return "gate"
 	case plan.Suite != nil:
@@ -338,7 +340,7 @@ func (e *Listed) readState(ctx context.Context, from *archive.Archive, r *Result
 			failure = run
 		}
 	}
-	if r.Plan.Capacity != nil { // a step that fails is a result of the search
+	if r.Plan.Capacity != nil || r.Plan.Sizing != nil && r.Attempts.Missing == 0 { // a step that fails is a result of the search
 		count[record.Failed] = 0
 	}
 	undecided := len(lastAttempt) < len(r.Plan.Runs) && slices.ContainsFunc(r.Decided, func(d comparison.Decided) bool { return !d.Decided })

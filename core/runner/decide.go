@@ -53,6 +53,9 @@ func missingRuns(ctx context.Context, plan *experiment.Plan, earlier experiment.
 	if plan.Capacity != nil {
 		return stepScheduler{plan, from}.Needed(ctx, earlier.Experiment, missing)
 	}
+	if plan.Sizing != nil {
+		return sizingScheduler{plan, from}.Needed(ctx, earlier.Experiment, missing)
+	}
 	if plan.Adaptive() {
 		return (&scheduler{plan: plan, from: from}).Needed(ctx, earlier.Experiment, missing)
 	}

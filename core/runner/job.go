@@ -163,6 +163,9 @@ func (j *Job) execute(ctx context.Context) (none experiment.Outcome, err error) 
 	if j.Plan.Capacity != nil {
 		executor.Scheduler = stepScheduler{j.Plan, j.archive}
 	}
+	if j.Plan.Sizing != nil {
+		executor.Scheduler = sizingScheduler{j.Plan, j.archive}
+	}
 	if j.runner.Observe != nil {
 		if executor.Observer, err = j.runner.Observe(ctx, j); err != nil {
 			return none, err
@@ -205,6 +208,8 @@ func (j *Job) failure(ctx context.Context, outcome experiment.Outcome, err error
 	case err != nil:
 		return launcher.AsUsage(err)
 	case j.Plan.Capacity != nil: // a failed run is a failed step, which the verdict reports
+		return nil
+	case j.Plan.Sizing != nil && outcome.Complete > 0: // the verdict names the runs that failed
 		return nil
 	case outcome.Violated > 0 && !errors.Is(outcome.Failure, experiment.ErrViolated):
 		return fmt.Errorf("%d of %d runs failed (in %d of them, %w); first failure: %w", outcome.Failed, needed, outcome.Violated, experiment.ErrViolated, outcome.Failure)

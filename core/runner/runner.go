@@ -124,6 +124,9 @@ func (r Runner) Prepare(ctx context.Context, spec experiment.Spec) (*Job, error)
 	if err == nil {
 		err = j.checkServerMetrics(ctx)
 	}
+	if err == nil && plan.Sizing != nil {
+		j.Runs, err = results.SizingRuns(ctx, nil, 0, plan, plan.Runs)
+	}
 	if err == nil {
 		for _, warning := range slices.Concat(warnings, implausibleDurations(plan), secret.LabelNotices(spec.Labels)) {
 			r.warn(warning)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/core/internal/sizing"
 	"github.com/benchctl/benchctl/core/internal/yamlfile"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/sample"
@@ -154,7 +155,7 @@ func needs(ops []string) string {
 
 // aboutMix returns an error at the position of an actor's mix.
 func (d *Definition) aboutMix(a actor, problem string) *Error {
-	phase := d.phases[slices.IndexFunc(d.phases, func(p phaseDefinition) bool { return p.name == a.Name })]
+	phase := d.phases[slices.IndexFunc(d.phases, func(p phaseDefinition) bool { return p.name == sizing.RoleOf(a.Name).Origin })]
 	subject := "phase " + a.Name
 	if i := slices.IndexFunc(phase.groups, func(g phaseDefinition) bool { return g.name == a.group.Name }); i >= 0 {
 		phase, subject = phase.groups[i], subject+", group "+a.group.Name

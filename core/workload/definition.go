@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/benchctl/benchctl/core/internal/sizing"
 	"github.com/benchctl/benchctl/core/internal/yamlfile"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/spelling"
@@ -126,6 +127,10 @@ func (d *Definition) Bind(params map[string]string) (*load.Load, map[string]stri
 	if b.values[ParamFaults] == NoFaults {
 		delete(b.values, ParamFaults)
 	}
+	l, err = d.withSizing(l, b.values)
+	if err != nil {
+		return nil, nil, err
+	}
 	return l, b.values, nil
 }
 
@@ -151,6 +156,9 @@ func (d *Definition) Takes(name string) bool {
 
 // ParamValue validates a parameter's value and returns it in canonical form.
 func (d *Definition) ParamValue(name, value string) (string, error) {
+	if name == sizing.Param { // only a plan sets it, and Bind validates it
+		return value, nil
+	}
 	if name == ParamFaults {
 		faults, err := parseFaults(value)
 		if err != nil {

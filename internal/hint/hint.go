@@ -35,6 +35,7 @@ const (
 	OtherStores
 	AcceptDifference // the value lists the differences
 	MatchStore       // the value is the store that answers at the endpoints
+	GiveTarget
 
 	// Remedies for a bisection.
 

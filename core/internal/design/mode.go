@@ -9,6 +9,7 @@ const (
 	UntilDecided             // repeats until a sequential test has decided each pair
 	Budget                   // a gate's repeats, until its results are decided or its time has ended
 	Capacity                 // ascending steps, until one fails
+	Sizing                   // repeats of each candidate, while they can change its result
 )
 
 // Mode returns the mode of the experiment.
@@ -16,6 +17,8 @@ func (t Terms) Mode() Mode {
 	switch {
 	case t.Capacity != nil:
 		return Capacity
+	case t.Sizing != nil:
+		return Sizing
 	case t.Gate != nil && t.Gate.Budget > 0:
 		return Budget
 	case t.UntilDecided > 0:

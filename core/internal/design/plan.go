@@ -88,6 +88,7 @@ type Terms struct {
 	Scorecard     bool                 `json:"scorecard,omitempty"`
 	Gate          *Gate                `json:"gate,omitempty"`
 	Capacity      *Search              `json:"capacity,omitempty"`
+	Sizing        []float64            `json:"sizing,omitempty"`
 	Skipped       []Skip               `json:"skipped,omitempty"`
 	Suite         *Suite               `json:"suite,omitempty"`
 	Profile       []driver.ProfileKind `json:"profile,omitempty"`
@@ -191,11 +192,11 @@ func (p *Plan) Encode() ([]byte, error) { return json.Marshal(p) }
 // It decodes only the plans that mention them, because an archive can hold thousands.
 func MayHaveCriteria(document []byte) bool {
 	mentions := func(field string) bool { return bytes.Contains(document, []byte(field)) }
-	if !mentions(`"gate":`) && !mentions(`"require":`) && !mentions(`"capacity":`) {
+	if !mentions(`"gate":`) && !mentions(`"require":`) && !mentions(`"capacity":`) && !mentions(`"sizing":`) {
 		return false
 	}
 	p, err := Decode(document)
-	return err != nil || p.Gate != nil || p.Capacity != nil || len(p.Require) > 0
+	return err != nil || p.Gate != nil || p.Capacity != nil || p.Sizing != nil || len(p.Require) > 0
 }
 
 // CountRuns returns the number of planned runs, or 0 if the plan cannot be decoded.

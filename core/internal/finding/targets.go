@@ -26,6 +26,7 @@ type Candidate struct {
 	Size     Position
 	Settings string                 // the other settings that tell a store's setups apart, such as "size 1KB"
 	Statuses map[string]gate.Status // by the name of the target
+	Headroom float64                // the largest multiple of the load at which it meets them, if that was measured
 }
 
 // NewestJudged qualifies the sentences about the targets of several experiments.
@@ -81,6 +82,7 @@ type targetGroup struct {
 	targets  []string
 	setups   []targetSetup
 	measured []targetSetup // all setups of each of the stores
+	headroom float64       // the least of any setup
 }
 
 // groups returns the candidates that have a status, the groups with the most setups first.
@@ -94,13 +96,15 @@ func (t Targets) groups(status gate.Status) (groups []targetGroup) {
 		i := slices.IndexFunc(byStore, func(g targetGroup) bool { return g.stores[0] == c.Store && slices.Equal(g.targets, targets) })
 		if i < 0 {
 			i = len(byStore)
-			byStore = append(byStore, targetGroup{stores: []string{c.Store}, targets: targets, measured: t.setupsOf(c.Store)})
+			byStore = append(byStore, targetGroup{stores: []string{c.Store}, targets: targets, measured: t.setupsOf(c.Store), headroom: c.Headroom})
 		}
+		byStore[i].headroom = min(byStore[i].headroom, c.Headroom)
 		byStore[i].setups = append(byStore[i].setups, c.setup())
 	}
 	for _, own := range byStore {
 		i := slices.IndexFunc(groups, func(g targetGroup) bool {
-			return slices.Equal(g.targets, own.targets) && slices.Equal(g.setups, own.setups) && slices.Equal(g.measured, own.measured)
+			sameSetups := slices.Equal(g.setups, own.setups) && slices.Equal(g.measured, own.measured)
+			return sameSetups && slices.Equal(g.targets, own.targets) && g.headroom == own.headroom
 		})
 		if i < 0 {
 			groups = append(groups, own)
@@ -194,6 +198,9 @@ func (w *targetWriter) clause(status gate.Status, g targetGroup) string {
 		where = "on both"
 	}
 	text := join(" ", listStores(g.stores), verbs[min(len(g.stores)-1, 1)], w.nameTargets(g.targets), where)
+	if g.headroom > 1 {
+		text += ", up to at least " + StateMultiple(g.headroom)
+	}
 	w.started = true
 	w.lastTargets = g.targets
 	w.lastSetups = g.setups

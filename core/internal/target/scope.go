@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/internal/sizing"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
@@ -23,6 +24,11 @@ type Clients struct {
 	Search       bool    // the phase searches for a rate
 	Faults       Faults
 	Leases       bool // see load.Phase.HoldsLeases
+	// Origin is set for a phase that a sizing run has added, and names the phase that it repeats.
+	Origin string
+	// StandsIn makes the targets of Origin apply to an added phase. Otherwise a target applies only
+	// if it names the added phase, or limits the impact of its faults.
+	StandsIn bool
 }
 
 // ClientsOf lists the groups of each measured phase of a load.
@@ -41,10 +47,20 @@ func ClientsOf(l *load.Load, threads int) []Clients {
 			all = append(all, Clients{
 				Phase: phase.Name, Group: m.Name, Ops: Recorded(mix, own.Watchers > 0), Threads: m.Threads,
 				Offered: own.Offered(m.Threads), Search: own.Searches(), Faults: Planned(phase), Leases: phase.HoldsLeases(),
+				Origin: OriginOf(phase.Name),
 			})
 		}
 	}
 	return all
+}
+
+// OriginOf returns the value of [Clients.Origin] for a phase.
+func OriginOf(phase string) string {
+	role := sizing.RoleOf(phase)
+	if !role.Added() {
+		return ""
+	}
+	return role.Origin
 }
 
 // Faults holds the records that the faults of a phase will have, without their measurements.
@@ -96,6 +112,8 @@ const wildcard = "*"
 
 func (c Clients) names(kind int) []string {
 	switch {
+	case kind == phaseName && c.StandsIn:
+		return []string{c.Phase, c.Origin}
 	case kind == phaseName:
 		return []string{c.Phase}
 	case kind == opName:
@@ -119,9 +137,16 @@ func (t Target) Resolve(all []Clients) (Scope, error) {
 	return s, nil
 }
 
+// ignores reports whether the clients belong to an added phase that the target is not about.
+func (t Target) ignores(c Clients) bool {
+	aboutFaults := t.Metric.Scope == metric.Fault && len(c.Faults) > 0
+	return c.Origin != "" && !c.StandsIn && !aboutFaults && !slices.Contains(t.names, c.Phase)
+}
+
 // Select returns the part of a workload that the target's scope names, whether or not that part can
 // have the metric. It needs only the names of the clients.
 func (t Target) Select(all []Clients) (Scope, error) {
+	all = slices.DeleteFunc(slices.Clone(all), t.ignores)
 	finest := phaseName
 	switch {
 	case t.Metric.Scope == metric.Operation:

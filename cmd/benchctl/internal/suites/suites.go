@@ -8,11 +8,14 @@ import (
 	"embed"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/core/runner"
 	"github.com/benchctl/benchctl/core/spelling"
+	"github.com/benchctl/benchctl/internal/usage"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -32,6 +35,8 @@ type Suite struct {
 	// Binaries names the suite's command-line arguments. Each argument is the server
 	// binary of one setup, in the order of the setups.
 	Binaries []string
+	// TakesWorkload means that an optional argument replaces the suite's workload.
+	TakesWorkload bool
 	// WithoutDiskFaults, if set, is the version that the bare name means where disk faults
 	// cannot be injected.
 	WithoutDiskFaults int
@@ -47,6 +52,7 @@ var shipped = []Suite{
 	{Name: "etcd-release", Version: 2, Binaries: []string{"BASELINE", "CANDIDATE"}},
 	{Name: "etcd-release", Version: 3, Binaries: []string{"BASELINE", "CANDIDATE"}},
 	{Name: "etcd-release", Version: 4, Binaries: []string{"BASELINE", "CANDIDATE"}, WithoutDiskFaults: 3},
+	{Name: "sizing", Version: 1, TakesWorkload: true},
 }
 
 // Ref returns name@version.
@@ -84,6 +90,35 @@ func (s Suite) Spec(form string) (experiment.Spec, error) {
 	spec.Suite = &experiment.Suite{Ref: s.Ref(), Form: form, SHA256: fmt.Sprintf("%x", sha256.Sum256(source))}
 	spec.Labels["suite"], spec.Labels["form"] = s.Ref(), form
 	return spec, nil
+}
+
+// Arguments returns the names of the suite's command-line arguments.
+func (s Suite) Arguments() []string {
+	if s.TakesWorkload {
+		return []string{"[WORKLOAD]"}
+	}
+	return s.Binaries
+}
+
+// SetWorkload replaces the workload of the suite's experiment by the one that its arguments name, if
+// any. It keeps the parameters that the new workload has too, and returns the unused arguments.
+func (s Suite) SetWorkload(spec *experiment.Spec, args []string) (rest []string, err error) {
+	if !s.TakesWorkload || len(args) == 0 {
+		return args, nil
+	}
+	if len(args) > 1 {
+		return nil, usage.Errorf("suite %s takes one workload, but got %q too", s.Name, args[1])
+	}
+	definition, err := runner.FindWorkload(args[0])
+	if err != nil {
+		return nil, err
+	}
+	w := &spec.Workloads[0]
+	w.Definition = definition
+	w.Unversioned = args[0] == definition.Name
+	maps.DeleteFunc(w.Params, func(name string, _ []string) bool { return !definition.Takes(name) })
+	spec.Seed = definition.Seed
+	return nil, nil
 }
 
 // bundled is the argument that stands for the plugin's own server.

@@ -1,0 +1,235 @@
+package comparison
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"github.com/benchctl/benchctl/core/internal/gate"
+	"github.com/benchctl/benchctl/core/internal/sizing"
+	"github.com/benchctl/benchctl/core/internal/target"
+	"github.com/benchctl/benchctl/core/record"
+)
+
+// Sizing is the result of a sizing experiment: which candidates meet the targets at the stated load,
+// up to which multiple of it, and how long their failovers take.
+type Sizing struct {
+	Workload string  `json:"workload"`          // name@version
+	Writes   float64 `json:"writes_per_second"` // of the stated load
+	Reads    float64 `json:"reads_per_second"`
+
+	Details []string `json:"details,omitempty"` // what qualifies the results of single candidates
+	// Conditions says what the results depend on, such as the read mode and emulated hardware.
+	Conditions []string `json:"conditions,omitempty"`
+	// Command repeats the experiment on remote hosts. It is empty unless this machine was the limit.
+	// Its words in capitals are placeholders.
+	Command string `json:"command,omitempty"`
+
+	Measures   []CapacityMeasure `json:"measures"` // one for each target
+	Candidates []*Candidate      `json:"candidates"`
+
+	targets map[string]target.Target // by the name of the measure
+}
+
+// Candidate is one store and setup of a sizing experiment.
+type Candidate struct {
+	Store string `json:"store"`
+	Setup string `json:"setup"` // such as "3 nodes"
+	Nodes int    `json:"nodes"`
+	// Result covers the stated load, and the failover if a target applies to it.
+	Result StepResult `json:"result"`
+	// Headroom is the largest multiple of the load that passed, or nil.
+	Headroom *float64 `json:"headroom"`
+	// MissedAt is the next multiple after Headroom, if the store is known to miss a target there.
+	MissedAt *float64 `json:"missed_at,omitempty"`
+	// MachineLimited means that this machine's cores kept that next multiple from being judged.
+	MachineLimited bool `json:"machine_limited,omitempty"`
+
+	Steps   []CapacityStep `json:"steps"` // in ascending order; their sizes are multiples of the load
+	Outages []Outage       `json:"outages,omitempty"`
+	// Failover holds the runs in which a target applied to the failover, or which failed in it.
+	Failover []CapacityRun `json:"failover,omitempty"`
+
+	// Survives is the number of nodes that may fail, according to the store's declared guarantees.
+	Survives *int `json:"survives_failed_nodes,omitempty"`
+	// Cores and Memory are the highest usage of all nodes together in any run at the stated load.
+	Cores  *float64 `json:"cpu_cores,omitempty"`
+	Memory *float64 `json:"memory_bytes,omitempty"`
+
+	Positions []int `json:"-"` // of its runs in the plan
+
+	runs           []*targetRun
+	fatal          []float64 // the multiples at which a run failed or lost a node
+	failoverFatal  bool
+	failoverJudged bool // a target applies to the failover
+	violated       bool
+	unusable       map[int]string // by position, why a failed run says nothing about the store
+}
+
+// Outage is the longest time without an acknowledged write after the leader was killed.
+type Outage struct {
+	Run      int64         `json:"run"`
+	Duration time.Duration `json:"duration_ns"`
+	// AtLeast means that writes did not resume while the old leader was down.
+	AtLeast bool `json:"at_least,omitempty"`
+	// IsTimeout means that the outage reflects the operation timeout rather than the store.
+	IsTimeout bool `json:"is_timeout,omitempty"`
+}
+
+// Name names the store and its setup.
+func (c *Candidate) Name() string { return c.Store + " (" + c.Setup + ")" }
+
+// Stated returns the step at the stated load.
+func (c *Candidate) Stated() CapacityStep { return *c.step(sizing.Stated) }
+
+func (c *Candidate) step(multiple float64) *CapacityStep {
+	return &c.Steps[slices.IndexFunc(c.Steps, func(s CapacityStep) bool { return s.Size == multiple })]
+}
+
+// JudgeSizing judges the candidates of one experiment, whose runs the comparison holds. Each
+// candidate must have its names, its positions and its planned steps.
+func (c *Comparison) JudgeSizing(ctx context.Context, from TargetSource, s *Sizing, require []string) error {
+	given, err := parseTargets(require)
+	if err != nil {
+		return err
+	}
+	var runs []*targetRun
+	if len(c.selected) > 0 {
+		runs, err = readTargetRuns(ctx, from, c.selected, c.definitions[c.selected[0].WorkloadSHA256])
+	}
+	if err == nil {
+		err = readTargetServers(ctx, from, runs, given)
+	}
+	if err != nil {
+		return err
+	}
+	j := sizingJudge{Sizing: s, from: from, given: given, measures: &Capacity{}}
+	s.targets = map[string]target.Target{}
+	for _, candidate := range s.Candidates {
+		owns := func(r *Run) bool { return slices.Contains(candidate.Positions, r.Position) }
+		candidate.violated = slices.ContainsFunc(c.selected, func(r *Run) bool { return owns(r) && r.Verified == record.Violated })
+		own := slices.DeleteFunc(slices.Clone(runs), func(r *targetRun) bool {
+			return !owns(r.Run) || r.State != record.Complete && r.State != record.Failed
+		})
+		err = j.judgeCandidate(ctx, candidate, own)
+		if err != nil {
+			return err
+		}
+	}
+	s.Measures = slices.DeleteFunc(j.measures.Measures, func(m CapacityMeasure) bool { return m.Limit == nil })
+	for _, candidate := range s.Candidates {
+		candidate.conclude(s.Measures)
+	}
+	s.describe()
+	return nil
+}
+
+// conclude sets the result and the headroom from the judged steps.
+func (c *Candidate) conclude(measures []CapacityMeasure) {
+	for i := range c.Steps {
+		c.Steps[i].Result = c.Steps[i].result()
+	}
+	c.Result = c.Stated().Result
+	failover := CapacityStep{Runs: c.Failover}.result()
+	switch {
+	case c.violated:
+		c.Result = StepFail
+		return
+	case !c.failoverJudged || failover == StepPass || c.Result == StepFail || c.Result == StepNotRun:
+	case failover == StepFail || failover == StepMixed:
+		c.Result = StepFail
+	case c.Result == StepPass:
+		c.Result = StepNotJudged
+	}
+	if c.Result == StepPass && len(c.unusable) > 0 { // every run must meet the targets
+		c.Result = StepNotJudged
+		return
+	}
+	best := c.search(measures, nil).Best()
+	if best >= 0 {
+		c.Headroom = &c.Steps[best].Size
+	}
+	for _, next := range c.Steps[best+1:] {
+		if len(next.Runs) == 0 && next.Size < sizing.Stated {
+			continue
+		}
+		if next.count(StepFail) > 0 {
+			c.MissedAt = &next.Size
+		} else {
+			c.MachineLimited = slices.ContainsFunc(next.Runs, func(r CapacityRun) bool { return r.sharedCores })
+		}
+		break
+	}
+}
+
+func (c *Candidate) status() gate.Status {
+	if c.Result == StepMixed {
+		return gate.TargetMissed
+	}
+	return targetStatus(string(c.Result))
+}
+
+// search returns the candidate's state, in which the given positions can still be executed.
+func (c *Candidate) search(measures []CapacityMeasure, pending []int) sizing.Search {
+	search := sizing.Search{RunsLeft: len(pending)}
+	if c.Nodes > 1 && !c.failoverFatal {
+		search.FailoversLeft = sizing.FailoversLeft(len(c.Outages))
+	}
+	for _, s := range c.Steps {
+		search.Steps = append(search.Steps, sizing.Step{
+			Multiple:   s.Size,
+			Runs:       s.plain().Runs,
+			Close:      slices.ContainsFunc(measures, s.isClose),
+			Overloaded: slices.ContainsFunc(s.Runs, func(r CapacityRun) bool { return r.Result == StepFail || r.remedy != "" }),
+			Fatal:      slices.Contains(c.fatal, s.Size),
+		})
+	}
+	return search
+}
+
+func (s CapacityStep) isClose(m CapacityMeasure) bool {
+	worst, known := s.Worst(m)
+	return known && m.Limit != nil && sizing.IsClose(worst, *m.Limit)
+}
+
+// SizingRun is a run that a sizing experiment needs.
+type SizingRun struct {
+	Position  int
+	Multiples []float64 // in addition to the stated load
+	Failover  bool
+}
+
+// Needed returns those of the pending runs that can still change the answer, in the plan's order.
+func (s *Sizing) Needed(isPending func(position int) bool) (needed []SizingRun) {
+	for _, c := range s.Candidates {
+		needed = append(needed, c.needed(s.Measures, isPending)...)
+	}
+	slices.SortFunc(needed, func(a, b SizingRun) int { return cmp.Compare(a.Position, b.Position) })
+	return needed
+}
+
+func (c *Candidate) needed(measures []CapacityMeasure, isPending func(position int) bool) (needed []SizingRun) {
+	if c.violated {
+		return nil
+	}
+	// A run without a result keeps the candidate from passing, so a resume always repeats it.
+	pending := slices.DeleteFunc(slices.Clone(c.Positions), func(position int) bool {
+		return !isPending(position) || slices.ContainsFunc(c.runs, func(r *targetRun) bool { return r.Position == position })
+	})
+	search := c.search(measures, pending)
+	choices := search.Expected()
+	for i, position := range pending {
+		choice, _ := search.Next()
+		if i < len(choices) {
+			choice = choices[i]
+		} else if c.unattempted(position) {
+			continue
+		}
+		needed = append(needed, SizingRun{Position: position, Multiples: choice.Multiples, Failover: choice.Failover})
+	}
+	return needed
+}
+
+// unattempted reports whether no run has failed without a result at a position of the plan.
+func (c *Candidate) unattempted(position int) bool { return c.unusable[position] == "" }

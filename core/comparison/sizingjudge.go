@@ -1,0 +1,287 @@
+package comparison
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/gate"
+	"github.com/benchctl/benchctl/core/internal/sizing"
+	"github.com/benchctl/benchctl/core/internal/target"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/warning"
+)
+
+// This file divides the runs of a sizing experiment into steps, and passes each to the judge of
+// capacity steps as if it were a run of its own.
+
+type sizingJudge struct {
+	*Sizing
+	from     TargetSource
+	given    []target.Target
+	measures *Capacity // collects the measures of all candidates
+}
+
+// sizingStep is the part of a run that has one multiple of the load, or the failover.
+type sizingStep struct {
+	*targetRun
+	role  sizing.Role // without an origin
+	fatal bool        // the run failed or lost a node in this step
+}
+
+func (j sizingJudge) judgeCandidate(ctx context.Context, c *Candidate, runs []*targetRun) error {
+	c.unusable = map[int]string{}
+	var steps []sizingStep
+	for _, r := range runs {
+		own, err := r.sizingSteps(ctx, j.from)
+		if err != nil {
+			return err
+		}
+		if len(own) == 0 {
+			c.unusable[r.Position] = fmt.Sprintf("run %d: %s", r.ID, cmp.Or(r.describeFailure(nil), "it has no results"))
+			continue
+		}
+		steps = append(steps, own...)
+		c.runs = append(c.runs, r)
+		c.noteSetup(r)
+	}
+	if len(steps) == 0 {
+		return nil
+	}
+	lightest := slices.MinFunc(steps, func(a, b sizingStep) int { return cmp.Compare(a.role.Multiple, b.role.Multiple) })
+	for _, s := range steps {
+		s.firstStep = lightest.targetRun
+		err := j.judgeStep(ctx, c, s)
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// noteSetup notes what a run's cluster has declared.
+func (c *Candidate) noteSetup(r *targetRun) {
+	c.Nodes = r.Nodes // an existing cluster may have more members than endpoints
+	if r.Nodes == 1 && !r.Setup.External || r.Guarantees.HeldBy == driver.Majority && r.warned(warning.ClusterSizeUnknown.Code).Code == "" {
+		survives := (r.Nodes - 1) / 2
+		c.Survives = &survives
+	}
+	c.failoverJudged = c.failoverJudged || len(r.own) > 0 && r.judgesFailover(r.own)
+}
+
+// judgesFailover reports whether one of the targets applies to the failover, even if the run omitted it.
+func (r *targetRun) judgesFailover(targets []target.Target) bool {
+	failover := slices.DeleteFunc(slices.Clone(r.declared), func(c target.Clients) bool { return !sizing.RoleOf(c.Phase).Failover })
+	return slices.ContainsFunc(targets, func(t target.Target) bool {
+		_, err := t.Resolve(failover)
+		return err == nil
+	})
+}
+
+func (j sizingJudge) judgeStep(ctx context.Context, c *Candidate, s sizingStep) error {
+	c.failoverJudged = c.failoverJudged || s.judgesFailover(j.given)
+	targets := s.strictest(slices.Concat(s.own, j.given))
+	for _, t := range targets {
+		j.targets[measureName(t, s.targetRun)] = t
+	}
+	measures := j.measures
+	if len(targets) == 0 && !s.role.Failover { // all targets are about the failover
+		targets = []target.Target{mustParseTarget("error-rate<=1%")}
+		measures = &Capacity{}
+	}
+	run, err := measures.judge(ctx, j.from, s.targetRun, nil, targets)
+	if err != nil {
+		return err
+	}
+	if s.role.Failover {
+		c.noteOutage(s.targetRun)
+		c.failoverFatal = c.failoverFatal || s.fatal
+		if len(targets) > 0 || s.fatal {
+			c.Failover = append(c.Failover, run)
+		}
+		return nil
+	}
+	if run.Result == StepPass {
+		s.judgeBacklog(&run)
+	}
+	run.sharedCores = run.Result == StepNotJudged && run.remedy != "" && slices.ContainsFunc(s.clients, func(c target.Clients) bool {
+		return s.sharedCoresLimit(c.Phase).Reason != ""
+	})
+	step := c.step(s.role.Multiple)
+	step.Runs = append(step.Runs, run)
+	if s.fatal {
+		c.fatal = append(c.fatal, s.role.Multiple)
+	} else if !s.role.Added() {
+		c.noteUsage(s.targetRun)
+	}
+	return nil
+}
+
+func mustParseTarget(text string) target.Target {
+	t, err := target.Parse(text)
+	if err != nil {
+		panic(err)
+	}
+	return t
+}
+
+// judgeBacklog withdraws the pass of a step whose operations piled up. Its targets cover only the
+// operations that started, and need not limit latency at all.
+func (r *targetRun) judgeBacklog(run *CapacityRun) {
+	keepsUp := mustParseTarget("achieved>=99%")
+	for _, w := range r.WarningDetails {
+		clients := slices.DeleteFunc(slices.Clone(r.clients), func(c target.Clients) bool { return c.Phase != w.Phase })
+		if w.Code != warning.RateNotReached.Code || len(clients) == 0 {
+			continue
+		}
+		unstarted := w.Numbers["fraction"]
+		d := gate.Judge(r.evidence(keepsUp, targetValue{phase: w.Phase, value: 1 - unstarted, clients: clients}))
+		if d.Status == gate.Passed {
+			continue
+		}
+		run.Result = StepResult(targetResults[d.Status])
+		run.Cause = cmp.Or(d.Reason, "it did not keep up, and "+format.Share(unstarted)+" of the operations never started")
+		if d.Rule == gate.Confounded {
+			run.remedy = d.Remedy
+			run.advice = d.Remedy
+		}
+		return
+	}
+}
+
+func (c *Candidate) noteOutage(r *targetRun) {
+	for _, f := range r.account.Faults {
+		if f.Recovery == nil || len(r.voidingFaultImpact(f.Phase)) > 0 {
+			continue
+		}
+		resumed := f.Recovery.FirstAck != nil && (f.Lifted == 0 || f.Injected+*f.Recovery.FirstAck < f.Lifted)
+		c.Outages = append(c.Outages, Outage{
+			Run:       r.ID,
+			Duration:  f.Recovery.Outage,
+			AtLeast:   !resumed,
+			IsTimeout: resumed && r.outageSettings().IsTimeout(f.Phase, f.Recovery.Outage),
+		})
+		if !resumed && f.Lifted > 0 { // the rest is the time that the node took to restart
+			last := &c.Outages[len(c.Outages)-1]
+			last.Duration = min(last.Duration, f.Lifted-f.Injected)
+		}
+	}
+}
+
+// noteUsage notes the resource usage at the stated load.
+func (c *Candidate) noteUsage(r *targetRun) {
+	raise := func(peak **float64, value float64) {
+		if *peak == nil || value > **peak {
+			*peak = &value
+		}
+	}
+	for _, clients := range r.clients {
+		cost, known := r.input.Costs[clients.Phase]
+		if !known || cost.Ops == 0 {
+			continue
+		}
+		perSecond := 0.0
+		for _, s := range r.account.Summaries {
+			if s.Phase == clients.Phase && !watched(s.Op) {
+				perSecond += s.Throughput
+			}
+		}
+		raise(&c.Cores, cost.CPUSeconds/float64(cost.Ops)*perSecond)
+		raise(&c.Memory, float64(cost.RSSBytes))
+	}
+}
+
+// sizingSteps divides a run into the steps that it executed. If the store broke down in a step, the
+// later steps are dropped. A run that failed for another reason has no steps.
+func (r *targetRun) sizingSteps(ctx context.Context, from TargetSource) (steps []sizingStep, err error) {
+	phases, err := from.Phases(ctx, r.ID)
+	if err != nil {
+		return nil, err
+	}
+	phases = slices.DeleteFunc(phases, func(p record.Phase) bool { return !p.Begun })
+	err = r.readEvidence(ctx, from)
+	if err != nil {
+		return nil, err
+	}
+	fatal, blamed := r.fatalPhase(phases)
+	if !blamed {
+		return nil, nil
+	}
+	stated := sizing.Role{Multiple: sizing.Stated}
+	for _, p := range phases {
+		role := sizing.RoleOf(p.Name)
+		role.Origin = ""
+		switch {
+		case p.Name == fatal && p.Warmup: // a warm-up has the stated load
+			return []sizingStep{r.step(stated, true)}, nil
+		case p.Name == fatal:
+			steps = slices.DeleteFunc(steps, func(s sizingStep) bool { return s.role == role })
+			return append(steps, r.step(role, true)), nil
+		case !p.Warmup && !slices.ContainsFunc(steps, func(s sizingStep) bool { return s.role == role }):
+			steps = append(steps, r.step(role, false))
+		}
+	}
+	return steps, nil
+}
+
+// fatalPhase returns the phase in which the store broke down, or "" if it did not. The result `known`
+// is false if the run ended badly, and that cannot be attributed to the store in any phase.
+func (r *targetRun) fatalPhase(begun []record.Phase) (name string, known bool) {
+	switch {
+	case r.State == record.Complete && r.LostNodes == 0:
+		return "", true
+	case len(begun) == 0 || r.Verified == record.Violated || !r.storeFailed():
+		return "", false
+	case r.LostNodes > 0:
+		name = r.warned(warning.NodeExited.Code).Phase
+		return name, name != ""
+	}
+	for _, p := range begun {
+		succeeded := slices.ContainsFunc(r.account.Summaries, func(s record.Summary) bool { return s.Phase == p.Name && s.Ops > 0 })
+		if !p.Warmup && !succeeded {
+			return p.Name, true
+		}
+	}
+	return begun[len(begun)-1].Name, true
+}
+
+// step returns the run as if it had only the phases with a role. Unless the step is fatal, it had
+// ended and been verified before anything went wrong.
+func (r *targetRun) step(role sizing.Role, fatal bool) sizingStep {
+	other := func(phase string) bool {
+		own := sizing.RoleOf(phase)
+		return own.Multiple != role.Multiple || own.Failover != role.Failover
+	}
+	view := *r
+	view.clients = slices.DeleteFunc(slices.Clone(r.clients), func(c target.Clients) bool { return other(c.Phase) })
+	for i, c := range view.clients {
+		view.clients[i].StandsIn = c.Origin != "" && !role.Failover
+	}
+	account := *r.account
+	account.Summaries = slices.DeleteFunc(slices.Clone(account.Summaries), func(s record.Summary) bool { return other(s.Phase) })
+	account.Faults = slices.DeleteFunc(slices.Clone(account.Faults), func(f record.Fault) bool { return other(f.Phase) })
+	view.account = &account
+	if !fatal {
+		view.Run = r.asComplete(func(phase string) bool {
+			return other(phase) && slices.ContainsFunc(r.declared, func(c target.Clients) bool { return c.Phase == phase })
+		})
+	}
+	return sizingStep{targetRun: &view, role: role, fatal: fatal}
+}
+
+// asComplete returns a run as if nothing had gone wrong in some other phases.
+func (r *Run) asComplete(otherPhase func(string) bool) *Run {
+	archived := *r.Run
+	archived.State = record.Complete
+	archived.LostNodes = 0
+	archived.WarningDetails = slices.DeleteFunc(warning.Join(r.Warnings, r.WarningDetails), func(w record.Warning) bool {
+		return otherPhase(w.Phase) || w.Code == warning.NodeExited.Code || w.Code == warning.NodeUnresponsive.Code
+	})
+	archived.Warnings = warning.Texts(archived.WarningDetails)
+	run := *r
+	run.Run = &archived
+	return &run
+}

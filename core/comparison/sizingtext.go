@@ -1,0 +1,291 @@
+package comparison
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/finding"
+	"github.com/benchctl/benchctl/core/internal/gate"
+	"github.com/benchctl/benchctl/core/internal/sizing"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/dimension"
+	"github.com/benchctl/benchctl/internal/warning"
+)
+
+// Verdict returns the verdict of a sizing experiment, in which verification failed in `violated` runs.
+// It is a pass if the experiment has ended and some candidate meets the targets.
+func (s *Sizing) Verdict(violated int) *FinalVerdict {
+	attempts := Attempts{Violated: violated}
+	for _, c := range s.Candidates {
+		if len(c.needed(s.Measures, c.unattempted)) > 0 {
+			attempts.Missing++
+		}
+	}
+	found := s.finding()
+	var each []gate.Status
+	for _, c := range found.Candidates {
+		each = append(each, c.Status)
+	}
+	tally := attempts.tally()
+	tally.Results = []gate.Decision{{Status: sizing.Decide(each)}}
+	found.Status = tally.Status()
+	v := &FinalVerdict{
+		Status:    statuses[found.Status],
+		Headline:  found.Headline(),
+		Findings:  slices.Concat(s.whoMeets().Sentences(), found.Shares()),
+		Obstacles: Attempts{Violated: violated}.Obstacles(),
+		Sizing:    s,
+	}
+	if attempts.Missing > 0 {
+		v.Obstacles = append(v.Obstacles, "more runs could change the result of "+format.Count(attempts.Missing, "candidate"))
+	}
+	for _, c := range s.Candidates {
+		if len(c.unusable) > 0 && !c.violated {
+			v.noteRemedies(remedyForUnusable)
+		}
+		for _, r := range c.Stated().Runs {
+			if r.Result == StepNotJudged && !r.sharedCores {
+				v.noteRemedies(r.advice)
+			}
+		}
+	}
+	return v
+}
+
+func (s *Sizing) finding() finding.Sizing {
+	found := finding.Sizing{Targets: len(s.Measures), Writes: s.Writes, Reads: s.Reads}
+	for _, c := range s.Candidates {
+		found.Candidates = append(found.Candidates, finding.SizedCandidate{
+			Name:           c.Name(),
+			Status:         c.status(),
+			Headroom:       c.headroom(),
+			MachineLimited: c.MachineLimited,
+		})
+	}
+	return found
+}
+
+func (c *Candidate) headroom() float64 {
+	if c.Headroom == nil {
+		return 0
+	}
+	return *c.Headroom
+}
+
+// Target returns the target of a measure in words, such as "p99 < 50 ms".
+func (s *Sizing) Target(m CapacityMeasure) string {
+	return describeTarget(s.targets[m.Name])
+}
+
+// whoMeets returns the status of each target for each candidate that has a result.
+func (s *Sizing) whoMeets() (found finding.Targets) {
+	for _, m := range s.Measures {
+		found.Names = append(found.Names, s.Target(m))
+	}
+	var runs []*Run
+	for _, c := range s.Candidates {
+		if c.Result == StepNotRun || len(s.Measures) == 0 {
+			continue
+		}
+		_, settings, _ := strings.Cut(c.Setup, ", ")
+		named := finding.Candidate{Store: c.Store, Settings: settings, Statuses: map[string]gate.Status{}}
+		named.Size[finding.Nodes] = strconv.Itoa(c.Nodes)
+		if c.Result == StepPass {
+			named.Headroom = c.headroom()
+		}
+		deciding := CapacityStep{Runs: slices.Concat(c.Stated().Runs, c.Failover)}
+		specific := slices.ContainsFunc(s.Measures, deciding.Misses)
+		for _, m := range s.Measures {
+			status := c.status()
+			if specific && !deciding.Misses(m) {
+				status = gate.TargetNotJudged // the misses decide
+			}
+			named.Statuses[s.Target(m)] = status
+		}
+		found.Candidates = append(found.Candidates, named)
+		for _, r := range c.runs {
+			runs = append(runs, r.Run)
+		}
+	}
+	if len(runs) > 0 {
+		noteSharedConditions(&found, runs)
+	}
+	return found
+}
+
+// describe sets the details and the conditions.
+func (s *Sizing) describe() {
+	var runs []*Run
+	for _, c := range s.Candidates {
+		s.Details = append(s.Details, c.details()...)
+		for _, r := range c.runs {
+			runs = append(runs, r.Run)
+			for _, w := range r.omittedPhases() {
+				s.noteOmitted(w)
+			}
+		}
+	}
+	if len(runs) > 0 {
+		s.Conditions = []string{describeSizedLoad(runs), describeSizedGuarantees(runs)}
+	}
+}
+
+func (s *Sizing) noteOmitted(w record.Warning) {
+	what := "Higher loads were"
+	if role := sizing.RoleOf(w.Phase); role.Failover {
+		what = "The failover was"
+	} else if !role.Added() {
+		what = "Phase " + w.Phase + " was"
+	}
+	detail := fmt.Sprintf("%s omitted where %s.", what, w.Strings["reason"])
+	if !slices.Contains(s.Details, detail) {
+		s.Details = append(s.Details, detail)
+	}
+}
+
+// details returns what the table of candidates cannot show.
+func (c *Candidate) details() (details []string) {
+	add := func(detail string) { details = append(details, c.Name()+": "+detail+".") }
+	stated := c.Stated()
+	switch {
+	case c.violated:
+		add("it lost or contradicted an acknowledged operation")
+	case stated.Result == StepPass && len(stated.Runs) == 1:
+		add("the result rests on one run")
+	case stated.Result != StepPass && len(stated.Runs) > 0:
+		add(describeSizingStep(stated))
+	}
+	for _, step := range c.Steps {
+		if step.Size != sizing.Stated && slices.Contains(c.fatal, step.Size) {
+			add(describeSizingStep(step))
+		}
+	}
+	if i := slices.IndexFunc(c.Failover, func(r CapacityRun) bool { return r.Result != StepPass }); i >= 0 {
+		add("in the failover, " + c.Failover[i].Cause)
+	}
+	if len(c.unusable) > 0 && !c.violated {
+		first := slices.Min(slices.Collect(maps.Keys(c.unusable)))
+		add(format.Count(len(c.unusable), "run") + " gave no result (" + c.unusable[first] + ")")
+	}
+	if slices.ContainsFunc(c.Outages, func(o Outage) bool { return o.AtLeast }) {
+		add("writes did not resume while the old leader was down")
+	}
+	if slices.ContainsFunc(c.Outages, func(o Outage) bool { return o.IsTimeout }) {
+		add("a failover lasted as long as the operation timeout, so it may reflect that timeout rather than the store")
+	}
+	for _, r := range c.runs {
+		if w := r.warned(warning.WarmUpNotSteady.Code); w.Code != "" && stated.Result != StepPass {
+			add(w.Message)
+			break
+		}
+	}
+	return details
+}
+
+func describeSizingStep(s CapacityStep) string {
+	result := StepFail
+	if s.count(StepFail) == 0 {
+		result = StepNotJudged
+	}
+	run := s.Runs[slices.IndexFunc(s.Runs, func(r CapacityRun) bool { return r.Result == result })]
+	text := "at " + finding.StateMultiple(s.Size)
+	if n := s.count(result); n < len(s.Runs) {
+		text += fmt.Sprintf(", in %d of %d runs", n, len(s.Runs))
+	}
+	return text + ", " + run.Cause
+}
+
+// describeSizedLoad states the workload, and the conditions that all runs share.
+func describeSizedLoad(runs []*Run) string {
+	first := runs[0]
+	var params []string
+	for _, name := range slices.Sorted(maps.Keys(first.Params)) {
+		if name != sizing.Param && name != "warmup" {
+			params = append(params, name+"="+first.Params[name])
+		}
+	}
+	parts := []string{"Workload " + first.Workload}
+	if len(params) > 0 {
+		parts[0] += " (" + strings.Join(params, ", ") + ")"
+	}
+	for _, d := range dimension.All {
+		value := d.Of(first.Setup)
+		differs := slices.ContainsFunc(runs, func(r *Run) bool { return d.Of(r.Setup) != value })
+		switch {
+		case differs || value == d.Default:
+		case d.Condition != nil:
+			parts = append(parts, d.Condition(value))
+		case d != dimension.Reads: // the guarantees state the read mode
+			parts = append(parts, d.Describe(value))
+		}
+	}
+	if first.Setup.External {
+		parts = append(parts, "on an existing cluster")
+	}
+	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), ", ") + "."
+}
+
+// describeSizedGuarantees says whether the candidates are like for like.
+func describeSizedGuarantees(runs []*Run) string {
+	declared := func(r *Run) DeclaredSetup { return DeclaredSetup{Setup: *r.Setup, Guarantees: *r.Guarantees} }
+	compared := slices.DeleteFunc(slices.Clone(runs), func(r *Run) bool { return r.promise == "" })
+	if len(compared) == 0 {
+		compared = runs
+	}
+	var first conditions
+	first.add(compared[0])
+	reason := ""
+	for _, r := range compared {
+		var own conditions
+		own.add(r)
+		if r.Store != compared[0].Store || r.promise != compared[0].promise {
+			reason = cmp.Or(reason, incomparable(first.differ(own)))
+		}
+	}
+	if reason != "" {
+		return "This is not like for like, because of " + reason + ": " + strings.Join(guarantees(compared), "; ") + "."
+	}
+	return finding.StateGuarantees([]string{cmp.Or(compared[0].promise, declared(compared[0]).conditions().promises[0])})
+}
+
+// FormatHeadroom returns the bounds of the headroom, as in "2–4×" or "≥ 4×".
+func (c *Candidate) FormatHeadroom() string {
+	switch {
+	case c.Headroom != nil && c.MissedAt != nil:
+		return format.Exact(*c.Headroom) + "–" + format.Exact(*c.MissedAt) + "×"
+	case c.Headroom != nil:
+		return "≥ " + format.Exact(*c.Headroom) + "×"
+	case c.MissedAt != nil:
+		return "< " + format.Exact(*c.MissedAt) + "×"
+	}
+	return "–"
+}
+
+// FormatOutages returns the range of the outages in seconds, as in "1.2–1.9 s".
+func (c *Candidate) FormatOutages() string {
+	if len(c.Outages) == 0 {
+		return "–"
+	}
+	byDuration := func(a, b Outage) int { return cmp.Compare(a.Duration, b.Duration) }
+	shortest, longest := slices.MinFunc(c.Outages, byDuration), slices.MaxFunc(c.Outages, byDuration)
+	seconds := func(o Outage) string {
+		digits := 1
+		if o.Duration < 950*time.Millisecond {
+			digits = 2
+		}
+		return strconv.FormatFloat(o.Duration.Seconds(), 'f', digits, 64)
+	}
+	switch {
+	case slices.ContainsFunc(c.Outages, func(o Outage) bool { return o.AtLeast }):
+		return "> " + seconds(longest) + " s"
+	case seconds(shortest) == seconds(longest):
+		return seconds(longest) + " s"
+	}
+	return seconds(shortest) + "–" + seconds(longest) + " s"
+}

@@ -1,0 +1,116 @@
+package experiment
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/internal/sizing"
+	"github.com/benchctl/benchctl/core/internal/yamlfile"
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/selection"
+)
+
+// sizingRepeats is the most runs of a candidate, unless the file sets `repeat`.
+const sizingRepeats = 3
+
+// sizing reads the field of that name.
+func (p *reading) sizing(top map[string]yamlfile.Entry) {
+	p.Field(top, "sizing", func(e yamlfile.Entry) {
+		p.Sizing = sizing.Normalize(list(p, e, p.multiple))
+		if len(p.Sizing) > sizing.MostSteps {
+			p.Fail(e.At, "sizing has %d multiples: want at most %d", len(p.Sizing), sizing.MostSteps)
+		}
+		if _, given := top["repeat"]; !given {
+			p.Repeat = sizingRepeats
+		}
+	})
+}
+
+func (p *reading) multiple(e yamlfile.Entry) float64 {
+	text, at := p.Scalar(e)
+	multiple, err := sizing.ParseMultiple(text)
+	if err != nil {
+		p.Fail(at, "%s: %v", e.Name, err)
+	}
+	return multiple
+}
+
+// checkSizing rejects a spec that cannot be executed as a sizing experiment.
+func (s Spec) checkSizing() error {
+	if s.Sizing == nil {
+		return nil
+	}
+	switch {
+	case s.Gate != nil, s.Capacity != nil, s.Scorecard, s.UntilDecided > 0:
+		return errors.New("`sizing` cannot be combined with `fail_on`, `raise`, `scorecard` or `until_decided`")
+	case len(s.Workloads) != 1:
+		return fmt.Errorf("sizing needs one workload, but the experiment has %d", len(s.Workloads))
+	case s.ReuseClusters, s.of(s.Workloads[0]).Paired:
+		return errors.New("sizing cannot be combined with paired runs or reused clusters, because it overloads a cluster and kills its leader")
+	}
+	w := s.Workloads[0]
+	for _, name := range slices.Sorted(maps.Keys(w.Params)) {
+		if len(w.Params[name]) > 1 {
+			return fmt.Errorf("sizing judges one load, but the parameter %s has %d values: give the one that you expect", name, len(w.Params[name]))
+		}
+	}
+	return nil
+}
+
+// withSizingPhases returns a spec whose workloads have the phases of a sizing run, if it needs them.
+func (s Spec) withSizingPhases() Spec {
+	if s.Sizing == nil {
+		return s
+	}
+	s.Workloads = slices.Clone(s.Workloads)
+	for i, w := range s.Workloads {
+		params := map[string][]string{sizing.Param: {sizing.Format(s.Sizing)}}
+		maps.Copy(params, w.Params)
+		s.Workloads[i].Params = params
+	}
+	return s
+}
+
+// Candidate is one store and setup of a sizing experiment.
+type Candidate struct {
+	Setup string // its size, and the settings that distinguish it from others of its store
+	Runs  []Run  // in the order of their repeats
+}
+
+// Candidates returns the candidates of a sizing experiment, ordered by store and setup.
+func (p *Plan) Candidates() (candidates []Candidate) {
+	if p.Sizing == nil {
+		return nil
+	}
+	var rows []planned
+	for _, runs := range groupBy(p.Runs, Run.combination) {
+		candidates = append(candidates, Candidate{Runs: runs})
+		rows = append(rows, Masked(runs[:1])[0].planned(p.Labels))
+	}
+	for i, row := range rows {
+		candidates[i].Setup = nameSetup(row, rows, "")
+	}
+	keys := selection.Series(rows)
+	values := func(c Candidate) (values []string) {
+		for _, key := range keys {
+			values = append(values, c.Runs[0].planned(p.Labels).Value(key))
+		}
+		return values
+	}
+	slices.SortStableFunc(candidates, func(a, b Candidate) int { return selection.Order(keys, values(a), values(b)) })
+	return candidates
+}
+
+// WithSteps returns a run of a sizing experiment that measures the stated load, the given multiples
+// of it, and perhaps the failover.
+func (r Run) WithSteps(multiples []float64, failover bool) Run {
+	r.load = sizing.Choice{Multiples: multiples, Failover: failover}.Of(r.load)
+	return r
+}
+
+// overloads reports whether a phase exceeds the stated load on an existing cluster without consent.
+func (p *Plan) overloads(run Run, phase load.Phase) bool {
+	return len(run.Endpoints) > 0 && sizing.RoleOf(phase.Name).Multiple > sizing.Stated && !slices.Contains(p.Allow, effectOverload)
+}

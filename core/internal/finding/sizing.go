@@ -1,0 +1,134 @@
+package finding
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/gate"
+)
+
+// Sizing is the finding of a sizing experiment, apart from who meets the targets: see [Targets].
+type Sizing struct {
+	Status        gate.Status
+	Targets       int // their number
+	Writes, Reads float64
+	Candidates    []SizedCandidate
+}
+
+// SizedCandidate is one store and setup of a sizing experiment.
+type SizedCandidate struct {
+	Name           string
+	Status         gate.Status
+	Headroom       float64 // the largest multiple of the load that passed, or 0
+	MachineLimited bool    // the next multiple was not judged because of this machine
+}
+
+// StateMultiple returns a multiple of the load in words, such as "twice this load".
+func StateMultiple(multiple float64) string {
+	switch {
+	case multiple < 1:
+		return format.Exact(100*multiple) + " % of this load"
+	case multiple == 1:
+		return "this load"
+	case multiple == 2:
+		return "twice this load"
+	}
+	return format.Exact(multiple) + " times this load"
+}
+
+// StateLoad returns a load in words, such as "100 writes and 1,000 reads per second".
+func StateLoad(writes, reads float64) string {
+	return join(" and ", textIf(writes > 0, stateRate(writes)+" writes"), textIf(reads > 0, stateRate(reads)+" reads")) + " per second"
+}
+
+func stateRate(rate float64) string {
+	if rate >= 10 {
+		return format.Integer(int64(rate + 0.5))
+	}
+	return format.Number(rate)
+}
+
+// Headline counts the candidates that meet the targets.
+func (s Sizing) Headline() string {
+	met := 0
+	for _, c := range s.Candidates {
+		if c.Status == gate.Passed {
+			met++
+		}
+	}
+	all := len(s.Candidates)
+	targets := "the target"
+	if s.Targets > 1 {
+		targets = "the targets"
+	}
+	at := " at " + StateLoad(s.Writes, s.Reads)
+	var text string
+	switch {
+	case s.Status == gate.Violated || s.Status == gate.Incomplete:
+		return verdictOpenings[s.Status] + ": sizing" + at + "."
+	case s.Status == gate.TargetNotJudged:
+		text = "No candidate is known to meet " + targets + at
+	case met == 0:
+		text = "No candidate meets " + targets + at
+	case all == 1:
+		text = "The candidate meets " + targets + at
+	case met == all:
+		text = "All candidates meet " + targets + at + ", so speed need not decide"
+	default:
+		text = fmt.Sprintf("%d of %d candidates %s %s%s", met, all, [2]string{"meets", "meet"}[min(met-1, 1)], targets, at)
+	}
+	return text + "."
+}
+
+// Shares returns the sentences on this machine's limit, and on the share of the load that passed
+// where the whole load did not.
+func (s Sizing) Shares() (sentences []string) {
+	var limited, above, smaller []string
+	for _, c := range s.Candidates {
+		share := "no smaller load passed"
+		if c.Headroom > 0 {
+			share = StateMultiple(c.Headroom) + " passed"
+		}
+		switch {
+		case c.Headroom >= 1 && c.MachineLimited:
+			above = append(above, c.Name)
+		case c.Headroom >= 1:
+		case c.MachineLimited:
+			limited = append(limited, c.Name+", where "+share)
+		case c.Headroom > 0:
+			smaller = append(smaller, "for "+c.Name+", "+share)
+		}
+	}
+	if len(smaller) > 0 {
+		sentences = append(sentences, Capitalize(joinFewClauses(smaller))+".")
+	}
+	if len(limited) > 0 {
+		sentences = append(sentences, "This machine is the limit for "+joinFewClauses(limited)+".")
+	}
+	if len(above) > 0 {
+		who := joinFewNames(above)
+		if len(above) == len(s.Candidates) && len(above) > 1 {
+			who = "all candidates"
+		}
+		sentences = append(sentences, "This machine's cores limit the headroom that could be shown for "+who+".")
+	}
+	return sentences
+}
+
+const mostClauses = 4
+
+func joinFewClauses(clauses []string) string {
+	if more := len(clauses) - mostClauses; more > 1 {
+		clauses = append(slices.Clone(clauses[:mostClauses]), fmt.Sprintf("see the table for %d more", more))
+	}
+	return strings.Join(clauses, "; ")
+}
+
+func joinFewNames(names []string) string {
+	if more := len(names) - mostClauses; more > 1 {
+		names = append(slices.Clone(names[:mostClauses]), fmt.Sprintf("%d more", more))
+	}
+	return List(names)
+}

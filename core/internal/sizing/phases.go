@@ -1,0 +1,236 @@
+// Package sizing holds the rules of a sizing experiment, which measures a workload at multiples of
+// its own rates and then kills the leader, all on one cluster. It derives the phases of such a run,
+// and computes the headroom and the next run from the statuses of the steps.
+package sizing
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/benchctl/benchctl/core/load"
+)
+
+// Param is the parameter in which a run records its multiples. A workload can declare neither this
+// name nor the names of the added phases, because they have an underscore.
+const Param = "sizing_multiples"
+
+// Stated is the multiple of the load that the user has stated.
+const Stated = 1.0
+
+// The limits of the multiples.
+const (
+	LeastMultiple = 0.01
+	MostMultiple  = 1000
+	MostSteps     = 20
+)
+
+// The failover phase lasts as long as the phase that it repeats, within these limits.
+const (
+	shortestFailover = 6 * time.Second
+	longestFailover  = 20 * time.Second
+)
+
+// longestStretch limits how much longer a step below the stated load lasts. The extra time makes up
+// for the samples that its lower rate loses.
+const longestStretch = 2
+
+const failoverSuffix = "failover"
+
+// ParseMultiple parses one multiple, such as 2 or 0.5x.
+func ParseMultiple(text string) (float64, error) {
+	multiple, err := strconv.ParseFloat(strings.TrimSpace(strings.TrimRight(text, "x×")), 64)
+	if err != nil || !(multiple >= LeastMultiple && multiple <= MostMultiple) {
+		return 0, fmt.Errorf("invalid multiple %.40q: want a number from %v to %v", text, LeastMultiple, MostMultiple)
+	}
+	return multiple, nil
+}
+
+// Normalize returns the multiples in ascending order, including the stated load.
+func Normalize(multiples []float64) []float64 {
+	all := append(slices.Clone(multiples), Stated)
+	slices.Sort(all)
+	return slices.Compact(all)
+}
+
+// Parse parses the value of [Param].
+func Parse(text string) ([]float64, error) {
+	var multiples []float64
+	for word := range strings.FieldsSeq(text) {
+		multiple, err := ParseMultiple(word)
+		if err != nil {
+			return nil, err
+		}
+		multiples = append(multiples, multiple)
+	}
+	multiples = Normalize(multiples)
+	if len(multiples) > MostSteps {
+		return nil, fmt.Errorf("too many multiples: %d (the maximum is %d)", len(multiples), MostSteps)
+	}
+	return multiples, nil
+}
+
+// Format returns the value of [Param].
+func Format(multiples []float64) string {
+	var words []string
+	for _, multiple := range Normalize(multiples) {
+		words = append(words, formatMultiple(multiple))
+	}
+	return strings.Join(words, " ")
+}
+
+func formatMultiple(multiple float64) string { return strconv.FormatFloat(multiple, 'f', -1, 64) }
+
+// Role is the part that a measured phase has in a sizing run.
+type Role struct {
+	Origin   string  // the phase of the workload that it repeats, or its own name
+	Multiple float64 // of the workload's rates
+	Failover bool
+}
+
+// Added reports whether the phase is not one of the workload's own.
+func (r Role) Added() bool { return r.Failover || r.Multiple != Stated }
+
+// RoleOf returns the role of a measured phase.
+func RoleOf(phase string) Role {
+	origin, suffix, added := strings.Cut(phase, "_")
+	if added && suffix == failoverSuffix {
+		return Role{Origin: origin, Multiple: Stated, Failover: true}
+	}
+	if added && strings.HasSuffix(suffix, "x") {
+		multiple, err := ParseMultiple(suffix)
+		if err == nil {
+			return Role{Origin: origin, Multiple: multiple}
+		}
+	}
+	return Role{Origin: phase, Multiple: Stated}
+}
+
+// Expand returns the load of a sizing run. Each measured phase with a rate is repeated for every
+// multiple, in ascending order. If the load writes, a phase in which the leader is killed comes last.
+func Expand(l *load.Load, multiples []float64) (*load.Load, error) {
+	rated, err := ratedPhases(l)
+	if err != nil {
+		return nil, err
+	}
+	first := slices.IndexFunc(l.Phases, func(p load.Phase) bool { return p.Name == rated[0].Name })
+	expanded := *l
+	expanded.Phases = slices.Clone(l.Phases[:first])
+	for _, multiple := range Normalize(multiples) {
+		if multiple == Stated {
+			expanded.Phases = append(expanded.Phases, l.Phases[first:]...)
+			continue
+		}
+		for _, phase := range rated {
+			expanded.Phases = append(expanded.Phases, scale(phase, multiple))
+		}
+	}
+	for _, phase := range slices.Backward(rated) {
+		if slices.ContainsFunc(phase.Mix, func(s load.Share) bool { return s.Op.Writes() }) {
+			expanded.Phases = append(expanded.Phases, withLeaderKill(phase))
+			break
+		}
+	}
+	return &expanded, expanded.Validate()
+}
+
+// ratedPhases returns the measured phases that have a rate, or an error if the load cannot be sized.
+func ratedPhases(l *load.Load) (rated []load.Phase, err error) {
+	for _, phase := range l.Phases {
+		switch {
+		case len(phase.Faults) > 0:
+			return nil, fmt.Errorf("phase %s has faults, but sizing injects its own: remove them", phase.Name)
+		case phase.Searches():
+			return nil, fmt.Errorf("phase %s searches for a rate, but sizing needs the rate that you expect: remove `until`", phase.Name)
+		case !phase.Warmup && !phase.Fill && hasRate(phase):
+			rated = append(rated, phase)
+		}
+	}
+	if len(rated) == 0 {
+		return nil, errors.New("no measured phase has a `rate`, so there is no load to multiply: use a workload such as cache-directory or latency-at-rate")
+	}
+	return rated, nil
+}
+
+func hasRate(phase load.Phase) bool {
+	return slices.ContainsFunc(phase.Each(), func(own load.Phase) bool { return own.Rate > 0 })
+}
+
+// scale returns a phase at a multiple of its rates. Groups in a closed loop stay as they are.
+func scale(phase load.Phase, multiple float64) load.Phase {
+	phase.Name += "_" + formatMultiple(multiple) + "x"
+	if multiple < Stated {
+		phase.For = time.Duration(float64(phase.For) * min(1/multiple, longestStretch))
+	}
+	phase.Rate *= multiple
+	phase.RateTo *= multiple
+	phase.Groups = slices.Clone(phase.Groups)
+	for i := range phase.Groups {
+		phase.Groups[i].Rate *= multiple
+		phase.Groups[i].RateTo *= multiple
+	}
+	return phase
+}
+
+// withLeaderKill returns a phase in which the leader is down for the middle half.
+func withLeaderKill(phase load.Phase) load.Phase {
+	phase.Name += "_" + failoverSuffix
+	phase.For = min(max(phase.For, shortestFailover), longestFailover)
+	phase.Ops = 0
+	phase.TotalOps = 0
+	phase.TimeLimit = 0
+	phase.Faults = []load.Fault{{Do: load.Kill, To: load.ToLeader, At: phase.For / 4, For: phase.For / 2}}
+	phase.Faulty = true
+	phase.Optional = true
+	return phase
+}
+
+// Choice is the part of an expanded load that one run executes. The workload's own phases are always
+// part of it.
+type Choice struct {
+	Multiples []float64
+	Failover  bool
+}
+
+// Of returns an expanded load without the phases that were not chosen.
+func (c Choice) Of(l *load.Load) *load.Load {
+	reduced := *l
+	reduced.Phases = slices.DeleteFunc(slices.Clone(l.Phases), func(p load.Phase) bool {
+		role := RoleOf(p.Name)
+		if role.Failover {
+			return !c.Failover
+		}
+		return role.Added() && !slices.Contains(c.Multiples, role.Multiple)
+	})
+	return &reduced
+}
+
+// Rates returns the writes and the reads per second of a load's last measured phase with a rate,
+// without the groups in a closed loop. Both are 0 if there is no such phase.
+func Rates(l *load.Load, threads int) (writes, reads float64) {
+	for _, phase := range slices.Backward(l.Phases) {
+		if phase.Warmup || RoleOf(phase.Name).Added() || !hasRate(phase) {
+			continue
+		}
+		for _, m := range l.Members(threads) {
+			own, _ := phase.Of(m.Name)
+			total := 0.0
+			for _, share := range own.Mix {
+				total += share.Weight
+			}
+			for _, share := range own.Mix {
+				rate := own.Offered(m.Threads) * share.Weight / total
+				if share.Op.Writes() {
+					writes += rate
+				} else {
+					reads += rate
+				}
+			}
+		}
+		break
+	}
+	return writes, reads
+}

@@ -1,0 +1,137 @@
+package report
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/document"
+	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/internal/phrase"
+)
+
+const (
+	unknownCell   = "–"
+	toUseHosts    = "To lift this machine's limit, replace the words in capitals and run:"
+	ofSizingSteps = "Each value is the worst of any operation in any run of the step, and ✗ marks a missed target."
+)
+
+// sizingDocument returns the table of candidates, and what the reader needs to know with it.
+func sizingDocument(s *comparison.Sizing, notes []string) document.Block {
+	return document.Document{
+		document.Compact{candidatesTable(s).keyedBlock(2), document.Paragraph(describeCandidatesTable(s))},
+		document.Compact{document.Notes(slices.Concat(s.Conditions, notes), shortList(s.Details))},
+		remoteHostsAdvice(s),
+	}
+}
+
+func remoteHostsAdvice(s *comparison.Sizing) document.Block {
+	if s.Command == "" {
+		return nil
+	}
+	return document.Compact{document.Paragraph(toUseHosts), document.Command(s.Command)}
+}
+
+func describeCandidatesTable(s *comparison.Sizing) string {
+	text := "Values are the worst of any operation in any run at this load. Headroom is the multiple of the load that passed"
+	if slices.ContainsFunc(s.Candidates, func(c *comparison.Candidate) bool { return c.MissedAt != nil }) {
+		text += ", up to the one that did not"
+	}
+	return text + ". Failover is the time without writes after the leader is killed. Survives counts the nodes that a majority can lose. CPU is in cores; it and memory are for all nodes."
+}
+
+// candidatesTable has a row for each candidate. Of several targets, it shows the values of the first
+// and of those that some candidate missed.
+func candidatesTable(s *comparison.Sizing) Table {
+	var shown []comparison.CapacityMeasure
+	for _, m := range s.Measures {
+		missed := slices.ContainsFunc(s.Candidates, func(c *comparison.Candidate) bool { return c.Stated().Misses(m) })
+		if metric.Of(m.Metric).Scope != metric.Fault && (len(shown) == 0 || missed) {
+			shown = append(shown, m)
+		}
+	}
+	onlySizes := !slices.ContainsFunc(s.Candidates, func(c *comparison.Candidate) bool { return strings.Contains(c.Setup, ",") })
+	t := Table{Columns: []Column{{"store", false}, {"setup", false}, {"meets", false}}}
+	if onlySizes {
+		t.Columns[1] = Column{"nodes", true}
+	}
+	for _, m := range shown {
+		t.Columns = append(t.Columns, Column{m.Name, true})
+	}
+	t.Columns = append(t.Columns, Column{"headroom", true}, Column{"failover", true}, Column{"survives", true}, Column{"CPU", true}, Column{"memory", true})
+	for _, c := range s.Candidates {
+		row := []string{c.Store, c.Setup, meetsCell(c)}
+		if onlySizes {
+			row[1] = format.Integer(c.Nodes)
+		}
+		for _, m := range shown {
+			row = append(row, worstCell(c.Stated(), m))
+		}
+		t.Rows = append(t.Rows, slices.Concat(row, []string{c.FormatHeadroom(), c.FormatOutages()}, resourceCells(c)))
+	}
+	return t
+}
+
+func meetsCell(c *comparison.Candidate) string {
+	switch c.Result {
+	case comparison.StepPass:
+		return "yes"
+	case comparison.StepFail, comparison.StepMixed:
+		return "no"
+	}
+	return "unknown"
+}
+
+func worstCell(step comparison.CapacityStep, m comparison.CapacityMeasure) string {
+	value, known := step.Worst(m)
+	if !known {
+		return unknownCell
+	}
+	return m.Format(value)
+}
+
+func resourceCells(c *comparison.Candidate) []string {
+	survives, cores, memory := unknownCell, unknownCell, unknownCell
+	if c.Survives != nil {
+		survives = format.Integer(*c.Survives)
+	}
+	if c.Cores != nil {
+		cores = strconv.FormatFloat(*c.Cores, 'f', 2, 64)
+	}
+	if c.Memory != nil {
+		memory = format.Size(int64(*c.Memory))
+	}
+	return []string{survives, cores, memory}
+}
+
+// sizingStepsTable has a row for each step that was measured.
+func sizingStepsTable(s *comparison.Sizing) Table {
+	t := Table{Columns: []Column{{"candidate", false}, {"load", true}, {"runs", false}}}
+	measures := slices.DeleteFunc(slices.Clone(s.Measures), func(m comparison.CapacityMeasure) bool { return metric.Of(m.Metric).Scope == metric.Fault })
+	for _, m := range measures {
+		t.Columns = append(t.Columns, Column{m.Name, true})
+	}
+	t.Columns = append(t.Columns, Column{"cause", false})
+	for _, c := range s.Candidates {
+		for _, step := range c.Steps {
+			if len(step.Runs) == 0 {
+				continue
+			}
+			var results []string
+			cause := ""
+			for _, r := range step.Runs {
+				results = append(results, string(r.Result))
+				cause = cmp.Or(cause, r.Cause)
+			}
+			row := []string{c.Name(), format.Exact(step.Size) + "×", strings.Join(results, ", ")}
+			for _, m := range measures {
+				row = append(row, phrase.If(step.Misses(m), "✗ ")+worstCell(step, m))
+			}
+			t.Rows = append(t.Rows, append(row, cause))
+		}
+	}
+	return t
+}

@@ -1,0 +1,99 @@
+package results
+
+import (
+	"context"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/core/internal/sizing"
+	"github.com/benchctl/benchctl/internal/rerun"
+)
+
+// SizingRuns returns those of the pending runs that can still change the answer of a sizing
+// experiment, each with only the steps that it needs. `from` is not read if `id` is 0, which stands
+// for a new experiment.
+func SizingRuns(ctx context.Context, from *archive.Archive, id int64, plan *experiment.Plan, pending []experiment.Run) (needed []experiment.Run, err error) {
+	r := &Result{Comparison: &comparison.Comparison{}, Experiment: id, Plan: plan}
+	if id != 0 {
+		err = r.read(ctx, from, comparison.Criteria{})
+	}
+	if err != nil {
+		return nil, err
+	}
+	s, err := r.sizing(ctx, from)
+	if err != nil {
+		return nil, err
+	}
+	index := func(position int) int {
+		return slices.IndexFunc(pending, func(run experiment.Run) bool { return run.Position == position })
+	}
+	for _, run := range s.Needed(func(position int) bool { return index(position) >= 0 }) {
+		needed = append(needed, pending[index(run.Position)].WithSteps(run.Multiples, run.Failover))
+	}
+	return needed, nil
+}
+
+// sizing judges the candidates of the result's plan.
+func (r *Result) sizing(ctx context.Context, from *archive.Archive) (*comparison.Sizing, error) {
+	first := r.Plan.Runs[0]
+	s := &comparison.Sizing{Workload: first.Workload}
+	s.Writes, s.Reads = sizing.Rates(first.Load(), first.Threads)
+	for _, planned := range r.Plan.Candidates() {
+		c := &comparison.Candidate{Store: planned.Runs[0].Store, Setup: planned.Setup, Nodes: planned.Runs[0].Nodes}
+		for _, run := range planned.Runs {
+			c.Positions = append(c.Positions, run.Position)
+		}
+		for _, multiple := range sizing.Normalize(r.Plan.Sizing) {
+			c.Steps = append(c.Steps, comparison.CapacityStep{Size: multiple})
+		}
+		s.Candidates = append(s.Candidates, c)
+	}
+	return s, r.JudgeSizing(ctx, from, s, r.Plan.Require)
+}
+
+// judgeSizing sets the verdict of a sizing experiment. Candidates that fail are its result, not an error.
+func (r *Result) judgeSizing(ctx context.Context, from *archive.Archive) error {
+	s, err := r.sizing(ctx, from)
+	if err != nil {
+		return err
+	}
+	r.Attempts = comparison.Attempts{Violated: r.Attempts.Violated}
+	r.Attempts.Missing = len(s.Needed(func(int) bool { return true }))
+	r.Verdict = s.Verdict(r.Attempts.Violated)
+	r.Verdict.Experiment = r.Experiment
+	switch {
+	case r.Attempts.Violated > 0:
+		r.failure = violation(r.Attempts)
+	case r.Verdict.Status != comparison.StatusPass:
+		r.failure = noCandidate{r.Verdict.Status}
+	}
+	hosts := 0
+	for _, c := range s.Candidates {
+		if c.MachineLimited {
+			hosts = max(hosts, c.Nodes)
+		}
+	}
+	if hosts == 0 {
+		return nil
+	}
+	for _, c := range s.Candidates { // the command repeats all candidates
+		hosts = max(hosts, c.Nodes)
+	}
+	e, err := from.Experiment(ctx, r.Experiment)
+	s.Command = rerun.OnRemoteHosts(e.Command, hosts)
+	return err
+}
+
+// noCandidate is the error for a sizing experiment that has not passed.
+type noCandidate struct{ status comparison.Status }
+
+func (e noCandidate) Error() string {
+	if e.status == comparison.StatusTargetMissed {
+		return "no candidate meets the targets"
+	}
+	return "no candidate is known to meet the targets"
+}
+
+func (noCandidate) Unwrap() error { return ErrTargetMissed }

@@ -1,0 +1,22 @@
+package workload
+
+import (
+	"github.com/benchctl/benchctl/core/internal/sizing"
+	"github.com/benchctl/benchctl/core/load"
+)
+
+// withSizing adds the phases of a sizing run to a load, if its parameters ask for them.
+func (d *Definition) withSizing(l *load.Load, params map[string]string) (*load.Load, error) {
+	text, sized := params[sizing.Param]
+	if !sized {
+		return l, nil
+	}
+	multiples, err := sizing.Parse(text)
+	if err == nil {
+		l, err = sizing.Expand(l, multiples)
+	}
+	if err != nil {
+		return nil, d.errorf(place{Line: 1, Column: 1}, "workload %s cannot be sized: %v", d.Ref(), err)
+	}
+	return l, nil
+}
