@@ -79,7 +79,7 @@ func anchors(t *testing.T, page string) []string {
 
 func TestLinksResolve(t *testing.T) {
 	known := map[string][]string{} // the anchors of each page
-	for _, page := range append(pages(t), readme, "../CONTRIBUTING.md", "../CHANGELOG.md") {
+	for _, page := range append(pages(t), readme, "../CONTRIBUTING.md", "../CHANGELOG.md", "../core/README.md") {
 		for _, l := range links(t, page) {
 			path, anchor := l[0], l[1]
 			if _, err := os.Stat(path); err != nil {
