@@ -3,13 +3,22 @@ package main
 import (
 	"context"
 	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/chart/kinds"
+	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/results"
+	"github.com/benchctl/benchctl/core/selection"
 )
 
 // concludeSizing prints the answer of a sizing experiment, which is a result even if it is incomplete.
-// Once the experiment has ended, it also writes the report.
+// Once the experiment has ended, it also writes the report and the slides.
 func (a *app) concludeSizing(ctx context.Context, from *archive.Archive, r *results.Result, finished bool, f *runFlags) (err error) {
 	page := a.onePagerOf(r)
 	if f.asJSON {
@@ -20,5 +29,93 @@ func (a *app) concludeSizing(ctx context.Context, from *archive.Archive, r *resu
 	if !finished {
 		return err
 	}
-	return errors.Join(err, a.writeOnePager(page, a.reportFile(r.Plan, f)))
+	if f.report != "" {
+		err = errors.Join(err, a.writeOnePager(page, f.report))
+	}
+	return errors.Join(err, a.presentSizing(ctx, from, r.Experiment))
+}
+
+// presentSizing writes the report and the slides of a sizing experiment to a directory next to the archive.
+func (a *app) presentSizing(ctx context.Context, from *archive.Archive, id int64) error {
+	dir := strings.TrimSuffix(a.archivePath, filepath.Ext(a.archivePath)) + "-sizing"
+	err := removeSizingFiles(dir)
+	if err != nil {
+		return err
+	}
+	own, err := selection.Parse(fmt.Sprintf("experiment:%d", id))
+	if err != nil {
+		return err
+	}
+	q := results.Query{Selection: own, Needs: kinds.NeedsOf(kinds.All...)}
+	q.Needs.Lost = true
+	r, err := results.Of(ctx, from, q)
+	if err != nil {
+		return err
+	}
+	if len(r.Workloads) == 0 {
+		fmt.Fprintln(a.stderr, "no report and no slides:", r.Nothing())
+		return nil
+	}
+	err = os.MkdirAll(dir, 0o755)
+	if err != nil {
+		return fmt.Errorf("create the report directory: %w", err)
+	}
+	quiet := *a // one line names all slides
+	quiet.stderr = newText(io.Discard)
+	var slides []string
+	var errs []error
+	for i, chosen := range kinds.OfSizing() {
+		name := slideName(i, chosen)
+		err := quiet.drawSlide(ctx, from, chosen.Kind, r.Workloads[0], filepath.Join(dir, name))
+		switch {
+		case err == nil:
+			slides = append(slides, name+".png")
+		case isInapplicable(err):
+			fmt.Fprintf(a.stderr, "no %s slide: %s\n", chosen.Name, hinted(err))
+		default:
+			errs = append(errs, err)
+		}
+	}
+	if len(slides) > 0 {
+		fmt.Fprintf(a.stderr, "wrote %s%c%s (also as SVG)\n", dir, filepath.Separator, strings.Join(slides, ", "))
+	}
+	return errors.Join(append(errs, a.writeReport(ctx, from, dir, "", "", q, r))...)
+}
+
+func slideName(index int, chosen kinds.Chosen) string {
+	return fmt.Sprintf("slide-%d-%s", index+1, chosen.Name)
+}
+
+// drawSlide writes a chart with the slide preset, as PNG and as SVG. `stem` has no extension.
+func (a *app) drawSlide(ctx context.Context, from *archive.Archive, kind kinds.Kind, l *comparison.Workload, stem string) error {
+	figure, err := figureOf(ctx, from, kind, l, kinds.Options{})
+	if err != nil {
+		return err
+	}
+	addProvenance(&figure, "", map[string]string{"preset": "slide"})
+	err = a.drawPictures(figure, stem+".png", chart.PNG, chart.SlidePreset)
+	if err != nil {
+		return err
+	}
+	return a.drawPictures(figure, stem+".svg", chart.SVG, chart.SlidePreset)
+}
+
+// removeSizingFiles removes the report and the charts of an earlier experiment, so that none of them
+// can pass for a result of this one.
+func removeSizingFiles(dir string) error {
+	files := []string{filepath.Join(dir, "index.html"), filepath.Join(dir, "report.md")}
+	for i, chosen := range kinds.OfSizing() {
+		for _, name := range []string{slideName(i, chosen) + ".png", slideName(i, chosen) + ".svg", chosen.Name + ".svg"} {
+			file := filepath.Join(dir, name)
+			files = append(files, file)
+			files = append(files, partFilesAfter(file, 1)...)
+		}
+	}
+	for _, file := range files {
+		err := os.Remove(file)
+		if err != nil && !errors.Is(err, os.ErrNotExist) {
+			return fmt.Errorf("replace the earlier report: %w", err)
+		}
+	}
+	return nil
 }

@@ -17,13 +17,40 @@ import (
 type Bars struct {
 	Estimates
 	Flags Flags
+	// Unjudged selects bars that are drawn pale, because their values decide nothing.
+	Unjudged Flags
+	// Remarks follow the value labels, by series and then by x position, if all of them fit. It may be nil.
+	Remarks [][]string
 }
 
 func (Bars) layer() layer { return standing }
 
-func (b Bars) only(series []int) Mark { return Bars{b.Estimates.only(series), chosen(b.Flags, series)} }
+func (b Bars) only(series []int) Mark {
+	return Bars{b.Estimates.only(series), chosen(b.Flags, series), chosen(b.Unjudged, series), chosen(b.Remarks, series)}
+}
+
+// text returns the label of a bar.
+func (b Bars) text(a area, series, place int) string {
+	value := a.unit.median(b.Estimates[series][place])
+	if b.Remarks == nil {
+		return value
+	}
+	return joined([]string{value, b.Remarks[series][place]})
+}
+
+// fitted returns the bars without their remarks, if the labels have no room for those.
+func (b Bars) fitted(a area) Bars {
+	if b.Remarks == nil {
+		return b
+	}
+	if _, valued := b.values(a); !valued {
+		b.Remarks = nil
+	}
+	return b
+}
 
 func (b Bars) draw(a area) {
+	b = b.fitted(a)
 	width, begin := a.barred()
 	style, valued := b.values(a)
 	pointed := a.y.log || a.y.low != 0
@@ -44,11 +71,12 @@ func (b Bars) draw(a area) {
 				a.StrokeLine2(line, x, a.Min.Y, x, a.Max.Y)
 				a.arrow(line, x, a.Max.Y, width*0.3, 1)
 				if valued {
-					a.theme.text(a.Canvas, style, x, b.label(a, i, j), draw.XCenter, draw.YBottom, a.unit.median(e))
+					a.theme.text(a.Canvas, style, x, b.label(a, i, j), draw.XCenter, draw.YBottom, b.text(a, i, j))
 				}
 				continue
 			}
 			direction, outside := a.off(e.Value)
+			look := look.paleIf(b.Unjudged.at(i, j), a.theme)
 			if pointed {
 				a.point(look, e, x, radius)
 			} else {
@@ -65,9 +93,9 @@ func (b Bars) draw(a area) {
 			switch y := b.label(a, i, j); {
 			case !valued:
 			case e.Known() && y < a.height(e.High):
-				a.drawOnBackground(style, x, y, draw.XCenter, a.unit.median(e))
+				a.drawOnBackground(style, x, y, draw.XCenter, b.text(a, i, j))
 			default:
-				a.theme.text(a.Canvas, style, x, y, draw.XCenter, draw.YBottom, a.unit.median(e))
+				a.theme.text(a.Canvas, style, x, y, draw.XCenter, draw.YBottom, b.text(a, i, j))
 			}
 		}
 	}
@@ -109,7 +137,11 @@ func (b Bars) ringed(series, place int, width vg.Length) vg.Length {
 // barred returns the width of a bar, and the offset of a group's first bar from the centre
 // of the group.
 func (a area) barred() (width, begin vg.Length) {
-	width = min(a.slot*0.82/vg.Length(max(len(a.looks), 1)), 90*max(a.theme.scale, 1))
+	widest := vg.Length(90)
+	if slices.ContainsFunc(a.of.Marks, func(m Mark) bool { b, _ := m.(Bars); return b.Remarks != nil }) {
+		widest = 130
+	}
+	width = min(a.slot*0.82/vg.Length(max(len(a.looks), 1)), widest*max(a.theme.scale, 1))
 	return width, -width * vg.Length(len(a.looks)) / 2
 }
 
@@ -142,7 +174,7 @@ func (b Bars) areas(a area, style draw.TextStyle) (bars, labels []vg.Rectangle) 
 			if e.N == 0 {
 				continue
 			}
-			middle, half, bottom := (bar.Min.X+bar.Max.X)/2, style.Width(a.unit.median(e))/2+0.5, b.label(a, i, j)
+			middle, half, bottom := (bar.Min.X+bar.Max.X)/2, style.Width(b.text(a, i, j))/2+0.5, b.label(a, i, j)
 			labels = append(labels, vg.Rectangle{Min: vg.Point{X: middle - half, Y: bottom}, Max: vg.Point{X: middle + half, Y: bottom + style.Font.Size}})
 		}
 	}
@@ -151,6 +183,7 @@ func (b Bars) areas(a area, style draw.TextStyle) (bars, labels []vg.Rectangle) 
 
 // taken returns the areas covered by the bars, their error bars and their labels.
 func (b Bars) taken(a area) []vg.Rectangle {
+	b = b.fitted(a)
 	style, valued := b.values(a)
 	bars, labels := b.areas(a, style)
 	if !valued {

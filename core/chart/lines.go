@@ -13,12 +13,14 @@ type Lines struct {
 	Flags  Flags
 	Bridge bool // connect points across missing values
 	Bands  bool // draw the intervals as bands instead of whiskers
+	// Unjudged selects points that are drawn pale and with a question mark, because their values decide nothing.
+	Unjudged Flags
 }
 
 func (Lines) layer() layer { return over }
 
 func (l Lines) only(series []int) Mark {
-	return Lines{l.Estimates.only(series), chosen(l.Flags, series), l.Bridge, l.Bands}
+	return Lines{l.Estimates.only(series), chosen(l.Flags, series), l.Bridge, l.Bands, chosen(l.Unjudged, series)}
 }
 
 func (l Lines) draw(a area) {
@@ -49,7 +51,13 @@ func (l Lines) draw(a area) {
 				}
 				continue
 			}
-			joined = append(joined, vg.Point{X: a.at(j) + shift, Y: a.beyond(e.Value)})
+			at := vg.Point{X: a.at(j) + shift, Y: a.beyond(e.Value)}
+			if len(joined) > 0 && (l.Unjudged.at(i, j) || l.Unjudged.at(i, j-1)) {
+				a.join(look, width, joined)
+				a.join(look.paleIf(true, a.theme), width, []vg.Point{joined[len(joined)-1], at})
+				joined = nil
+			}
+			joined = append(joined, at)
 		}
 		a.join(look, width, joined)
 		for j, e := range l.Estimates[i] {
@@ -61,7 +69,10 @@ func (l Lines) draw(a area) {
 			if l.Bands && banded.at(i, j) {
 				marked.Low, marked.High = math.Inf(-1), math.Inf(1) // no whisker
 			}
-			a.point(look, marked, x, radius)
+			a.point(look.paleIf(l.Unjudged.at(i, j), a.theme), marked, x, radius)
+			if l.Unjudged.at(i, j) {
+				a.theme.text(a.Canvas, a.theme.Value, x+radius+2, a.height(e.Value), draw.XLeft, draw.YCenter, "?")
+			}
 			a.value(vg.Point{X: x, Y: a.height(e.Value)}, look, j, a.unit.estimated(e))
 			if l.Flags.at(i, j) {
 				a.ring(vg.Point{X: x, Y: a.height(e.Value)}, radius+2.6)

@@ -177,6 +177,20 @@ func (l look) point(c draw.Canvas, backdrop color.Color, at vg.Point, radius vg.
 	}
 }
 
+// paleIf returns the look with its colour blended into the background, if `pale` is set.
+func (l look) paleIf(pale bool, theme Theme) look {
+	if !pale {
+		return l
+	}
+	const kept = 0.35
+	r, g, b, _ := theme.Background.RGBA()
+	blend := func(own uint8, background uint32) uint8 {
+		return uint8(kept*float64(own) + (1-kept)*float64(background>>8))
+	}
+	l.color = color.RGBA{R: blend(l.color.R, r), G: blend(l.color.G, g), B: blend(l.color.B, b), A: l.color.A}
+	return l
+}
+
 // looks assigns styles to series. The hue identifies the store. Shade and pattern
 // distinguish the series of one store, and markers vary across all series.
 func (p palette) looks(series []Series) []look {

@@ -43,7 +43,7 @@ func (s *Summary) OtherFindings() (lines []string) {
 		case e.Verdict != nil && e.Verdict.Gate != nil:
 			f.Sentences = nil // it would not be about the gate's thresholds
 		case e.Verdict != nil && e.Verdict.Sizing != nil:
-			f.Sentences = e.Verdict.Findings
+			f.Sentences = nil // they would mix the steps
 		case e.Verdict != nil && e.Verdict.Capacities != nil:
 			f.Sentences = nil
 			for _, c := range e.Verdict.Capacities {

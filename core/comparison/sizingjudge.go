@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/gate"
+	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/internal/sizing"
 	"github.com/benchctl/benchctl/core/internal/target"
 	"github.com/benchctl/benchctl/core/record"
@@ -104,6 +106,12 @@ func (j sizingJudge) judgeStep(ctx context.Context, c *Candidate, s sizingStep) 
 		}
 		return nil
 	}
+	if !slices.ContainsFunc(targets, func(t target.Target) bool { return t.Metric.Group == metric.Latency }) {
+		err = s.noteLatency(ctx, j.from, &run)
+	}
+	if err != nil {
+		return err
+	}
 	if run.Result == StepPass {
 		s.judgeBacklog(&run)
 	}
@@ -118,6 +126,14 @@ func (j sizingJudge) judgeStep(ctx context.Context, c *Candidate, s sizingStep) 
 		c.noteUsage(s.targetRun)
 	}
 	return nil
+}
+
+// noteLatency adds the value of [untargetedLatency] to a step, without changing its result.
+func (r *targetRun) noteLatency(ctx context.Context, from TargetSource, run *CapacityRun) error {
+	unlimited := mustParseTarget(untargetedLatency.Name + "<1h")
+	measured, err := (&Capacity{}).judge(ctx, from, r, nil, []target.Target{unlimited})
+	maps.Copy(run.Values, measured.Values)
+	return err
 }
 
 func mustParseTarget(text string) target.Target {

@@ -157,7 +157,7 @@ func (c *Candidate) details() (details []string) {
 	case c.violated:
 		add("it lost or contradicted an acknowledged operation")
 	case stated.Result == StepPass && len(stated.Runs) == 1:
-		add("the result rests on one run")
+		add(restsOnOneRun)
 	case stated.Result != StepPass && len(stated.Runs) > 0:
 		add(describeSizingStep(stated))
 	}
@@ -173,11 +173,8 @@ func (c *Candidate) details() (details []string) {
 		first := slices.Min(slices.Collect(maps.Keys(c.unusable)))
 		add(format.Count(len(c.unusable), "run") + " gave no result (" + c.unusable[first] + ")")
 	}
-	if slices.ContainsFunc(c.Outages, func(o Outage) bool { return o.AtLeast }) {
-		add("writes did not resume while the old leader was down")
-	}
-	if slices.ContainsFunc(c.Outages, func(o Outage) bool { return o.IsTimeout }) {
-		add("a failover lasted as long as the operation timeout, so it may reflect that timeout rather than the store")
+	for _, doubt := range c.outageDoubts() {
+		add(doubt)
 	}
 	for _, r := range c.runs {
 		if w := r.warned(warning.WarmUpNotSteady.Code); w.Code != "" && stated.Result != StepPass {
@@ -186,6 +183,18 @@ func (c *Candidate) details() (details []string) {
 		}
 	}
 	return details
+}
+
+const restsOnOneRun = "the result rests on one run"
+
+func (c *Candidate) outageDoubts() (doubts []string) {
+	if slices.ContainsFunc(c.Outages, func(o Outage) bool { return o.AtLeast }) {
+		doubts = append(doubts, "writes did not resume while the old leader was down")
+	}
+	if slices.ContainsFunc(c.Outages, func(o Outage) bool { return o.IsTimeout }) {
+		doubts = append(doubts, "a failover lasted as long as the operation timeout, so it may reflect that timeout rather than the store")
+	}
+	return doubts
 }
 
 func describeSizingStep(s CapacityStep) string {
@@ -231,6 +240,8 @@ func describeSizedLoad(runs []*Run) string {
 	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), ", ") + "."
 }
 
+const notLikeForLike = "This is not like for like"
+
 // describeSizedGuarantees says whether the candidates are like for like.
 func describeSizedGuarantees(runs []*Run) string {
 	declared := func(r *Run) DeclaredSetup { return DeclaredSetup{Setup: *r.Setup, Guarantees: *r.Guarantees} }
@@ -249,7 +260,7 @@ func describeSizedGuarantees(runs []*Run) string {
 		}
 	}
 	if reason != "" {
-		return "This is not like for like, because of " + reason + ": " + strings.Join(guarantees(compared), "; ") + "."
+		return notLikeForLike + ", because of " + reason + ": " + strings.Join(guarantees(compared), "; ") + "."
 	}
 	return finding.StateGuarantees([]string{cmp.Or(compared[0].promise, declared(compared[0]).conditions().promises[0])})
 }

@@ -63,8 +63,9 @@ type Workload struct {
 
 	lead targetLead // empty unless targets are required
 
-	extension *Extension // see AdviseExtension
-	totals    []*Row     // see Workload.phaseTotals
+	extension *Extension      // see AdviseExtension
+	totals    []*Row          // see Workload.phaseTotals
+	sizings   []*FinalVerdict // see JudgeSizings
 }
 
 // Part identifies one operation in one measured phase, or in one client group of that phase.

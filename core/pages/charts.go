@@ -134,9 +134,6 @@ func (s *Server) chart(w http.ResponseWriter, r *http.Request) error {
 	if err := execute(w, "choosing", form); err != nil {
 		return err
 	}
-	if err := execute(w, "choices", []choice{otherKinds(kind.Name, text)}); err != nil {
-		return err
-	}
 	if err := flushWithProgress(w, "Drawing…"); err != nil {
 		return err
 	}
@@ -146,6 +143,10 @@ func (s *Server) chart(w http.ResponseWriter, r *http.Request) error {
 	}
 	if err != nil {
 		return explainNoRuns(err)
+	}
+	sized := slices.ContainsFunc(c.Workloads, func(l *comparison.Workload) bool { return len(l.Sizings()) > 0 })
+	if err := execute(w, "choices", []choice{otherKinds(kind.Name, text, sized)}); err != nil {
+		return err
 	}
 	if len(c.Workloads) == 0 {
 		return &notFound{"There is nothing to draw: " + c.Nothing() + "."}
@@ -176,10 +177,14 @@ func (s *Server) chart(w http.ResponseWriter, r *http.Request) error {
 	return s.end(w)
 }
 
-// otherKinds returns links to every kind of chart for the same runs.
-func otherKinds(here, selected string) choice {
+// otherKinds returns links to the kinds of chart for the same runs. It omits those of a sizing
+// experiment unless `sized` is set.
+func otherKinds(here, selected string, sized bool) choice {
 	c := choice{Name: "Charts"}
 	for _, name := range kinds.Names() {
+		if !sized && name != here && slices.ContainsFunc(kinds.OfSizing(), func(k kinds.Chosen) bool { return k.Name == name }) {
+			continue
+		}
 		c.Links = append(c.Links, chosenLink{report.Link{Name: name, Address: to("/charts/"+name, selected)}, name == here})
 	}
 	return c

@@ -98,6 +98,9 @@ type chosenLink struct {
 func (c compared) choices() []choice {
 	by, with := choice{Name: "Compare by"}, choice{Name: "against"}
 	var keys, sides []string
+	if _, rest := c.SplitSizing(); len(rest.Workloads) == 0 { // a sizing experiment has no baseline
+		return nil
+	}
 	for _, l := range c.Workloads {
 		for _, key := range l.Keys {
 			if selection.Differs(l.Runs, key) && !slices.Contains(keys, key) {

@@ -47,6 +47,12 @@ func (s *Server) experiment(w http.ResponseWriter, r *http.Request) error {
 		parts = []part{{"links", []report.Link{{Name: "Runs", Address: to("/", selected)}}}, {"nothing", noResults.Error()}}
 	case err != nil:
 		return err
+	case c.Verdict != nil && c.Verdict.Sizing != nil:
+		page, err := s.review(r.Context(), c, true)
+		if err != nil {
+			return err
+		}
+		return s.page(w, frame{Title: fmt.Sprintf("Experiment %d", id), Here: "Experiments"}, append(parts, part{"sections", page.Sections})...)
 	default:
 		parts = append(parts, part{"sections", []report.Section{c.summary()}})
 	}

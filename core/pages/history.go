@@ -83,7 +83,7 @@ func (s *Server) history(w http.ResponseWriter, r *http.Request) error {
 			return err
 		}
 	}
-	choices := []choice{otherKinds("history", text)}
+	choices := []choice{otherKinds("history", text, false)}
 	if len(workloads.Links) > 1 {
 		choices = slices.Insert(choices, 0, workloads)
 	}

@@ -122,6 +122,10 @@ func VerdictSection(v *comparison.FinalVerdict) Section {
 	if v.Sizing != nil {
 		s.Tables = []Named{{Name: describeCandidatesTable(v.Sizing), Table: candidatesTable(v.Sizing)}}
 		s.Groups = []Group{{"Notes", slices.Concat(v.Sizing.Conditions, v.Sizing.Details, v.Notes)}}
+		if v.Sizing.Command != "" {
+			s.Groups[0].Notes = append(s.Groups[0].Notes, toUseHosts)
+			s.Code = []string{v.Sizing.Command}
+		}
 	}
 	if tables := capacityTables(v.Capacities); len(tables) > 0 {
 		s.Collapsed, s.Tables, s.Text = "All steps", tables, []string{ofCapacityTables}

@@ -39,6 +39,7 @@ type Section struct {
 	Conclusion *Conclusion // opens the section
 	Collapsed  string      // if set, the HTML page hides the tables behind this label
 
+	opens     bool       // the section precedes the table of contents
 	linked    bool       // the page links to the section, so Markdown needs an anchor
 	scorecard *Scorecard // unexported, because the web UI caches sections with gob
 	verdict   *verdictPanel
@@ -104,8 +105,11 @@ func (p *Page) addLinked(s Section) string {
 }
 
 // Opening returns the sections that precede the table of contents: the verdict and the
-// summary, if the page has them.
+// summary, if the page has them, or the answer of a sizing experiment.
 func (p Page) Opening() []Section {
+	if n := slices.IndexFunc(p.Sections, func(s Section) bool { return !s.opens }); n > 0 {
+		return p.Sections[:n]
+	}
 	for i, s := range p.Sections[:min(len(p.Sections), 2)] {
 		if s.Conclusion != nil {
 			return p.Sections[:i+1]

@@ -35,6 +35,14 @@ type Review struct {
 // reproduce it.
 func NewPage(r Review) (Page, error) {
 	r.Summarize(r.Differences, r.Experiments)
+	if sized, rest := r.SplitSizing(); len(sized) > 0 {
+		return r.pageWithSizing(sized, rest)
+	}
+	return r.page()
+}
+
+// page builds the page of workloads that are not about sizing.
+func (r Review) page() (Page, error) {
 	page := Page{Title: r.title(), Lead: r.lead(), Sections: []Section{SummarySection(r.Comparison)}}
 	evidence := map[evidenceOf]string{}
 	for i, l := range r.Workloads {
@@ -60,12 +68,16 @@ func NewPage(r Review) (Page, error) {
 		}
 	}
 	page.add(Section{Title: "Method", Groups: []Group{{Notes: r.method()}}})
-	page.add(Section{Title: "Environment", Tables: []Named{{Name: "Stores", Table: setupsTable(r.Setups)}}, Groups: []Group{{"Machines", r.Machines}}})
+	page.add(r.environmentSection())
 	page.add(r.reproduceSection())
 	if r.Verdict != nil {
 		page.Sections = slices.Insert(page.Sections, 0, VerdictSection(r.Verdict))
 	}
 	return page, nil
+}
+
+func (r Review) environmentSection() Section {
+	return Section{Title: "Environment", Tables: []Named{{Name: "Stores", Table: setupsTable(r.Setups)}}, Groups: []Group{{"Machines", r.Machines}}}
 }
 
 // evidenceOf identifies the section that shows a group of a workload's metrics. If `group`

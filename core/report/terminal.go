@@ -21,6 +21,9 @@ func Print(w io.Writer, c *comparison.Comparison) error { return Terminal{}.Prin
 
 // Print prints the conclusion and the tables of each workload, followed by the notes.
 func (t Terminal) Print(w io.Writer, c *comparison.Comparison) error {
+	if sized, rest := c.SplitSizing(); len(sized) > 0 {
+		return t.printWithSizing(w, c, sized, rest, t.Print)
+	}
 	summaries, notes := t.summarize(c)
 	if onOneScreen(summaries, notes) {
 		notes, _ = fitNotes(notes, func(n *footnotes) document.Block { return t.workloads(c, summaries, n) })
@@ -31,6 +34,9 @@ func (t Terminal) Print(w io.Writer, c *comparison.Comparison) error {
 // PrintWithTargets is like [Terminal.Print], followed by [PrintTargets]. If the findings state all
 // targets, it omits their table rather than overflow the screen.
 func (t Terminal) PrintWithTargets(w io.Writer, c *comparison.Comparison) error {
+	if sized, rest := c.SplitSizing(); len(sized) > 0 {
+		return t.printWithSizing(w, c, sized, rest, t.PrintWithTargets)
+	}
 	summaries, notes := t.summarize(c)
 	if onOneScreen(summaries, notes) && statesAllTargets(c) {
 		for _, table := range []document.Block{targetsBlock(c.Targets), omittedTargets(c.Targets, t.More)} {

@@ -225,8 +225,18 @@ func JudgeGates(ctx context.Context, from *archive.Archive, c *comparison.Compar
 	if c.Verdict != nil && (c.Verdict.Gate != nil || c.Verdict.Capacities != nil || c.Verdict.Sizing != nil) {
 		verdicts[c.Verdict.Experiment] = c.Verdict
 	}
+	verdictOf := func(id int64) (v *comparison.FinalVerdict, err error) {
+		if _, known := verdicts[id]; !known {
+			verdicts[id], err = gateVerdict(ctx, from, id)
+		}
+		return verdicts[id], err
+	}
 	workloads := slices.Clone(c.Workloads)
 	for _, l := range c.Workloads {
+		err := l.JudgeSizings(verdictOf)
+		if err != nil {
+			return err
+		}
 		workloads = append(workloads, l.Basis())
 	}
 	for _, l := range workloads {
@@ -234,14 +244,11 @@ func JudgeGates(ctx context.Context, from *archive.Archive, c *comparison.Compar
 		if slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Experiment != id }) {
 			continue
 		}
-		if _, known := verdicts[id]; !known {
-			v, err := gateVerdict(ctx, from, id)
-			if err != nil {
-				return err
-			}
-			verdicts[id] = v
+		v, err := verdictOf(id)
+		if err != nil {
+			return err
 		}
-		l.Verdict = verdicts[id]
+		l.Verdict = v
 	}
 	return nil
 }

@@ -45,7 +45,7 @@ func (d *Drawing) Workload(ctx context.Context, l *comparison.Workload, suffix s
 	const mostSeries = 24
 	figures, err := d.drawKinds(ctx, l, suffix, openingTheme(), kinds.ForPage(l))
 	ofLatency := func(f report.Figure) bool { return (f.Kind == "latency" || f.Kind == "cdf") && f.Missing == "" }
-	if err != nil || slices.ContainsFunc(figures, ofLatency) || len(l.Charted().Series) > mostSeries {
+	if err != nil || l.AboutSizing() || slices.ContainsFunc(figures, ofLatency) || len(l.Charted().Series) > mostSeries {
 		return figures, err
 	}
 	// Percentiles need no samples, and stay readable with more series than distributions do.
@@ -59,6 +59,13 @@ func (d *Drawing) Workload(ctx context.Context, l *comparison.Workload, suffix s
 func openingTheme() chart.Theme {
 	theme := chart.Page
 	theme.Width, theme.Height = 1000, 320
+	return theme
+}
+
+// sizingTheme spans the page like [openingTheme], and has room for the conditions of a sizing chart.
+func sizingTheme() chart.Theme {
+	theme := openingTheme()
+	theme.Height = chart.Page.Height
 	return theme
 }
 
@@ -97,7 +104,9 @@ func (d *Drawing) drawKinds(ctx context.Context, l *comparison.Workload, suffix 
 		}
 		for _, picture := range figure.Pictures() {
 			theme := chart.Page
-			if chosen.Name != "verdict" && !slices.ContainsFunc(figures, opens) {
+			if l.AboutSizing() { // all its charts are part of the conclusion
+				theme = sizingTheme()
+			} else if chosen.Name != "verdict" && !slices.ContainsFunc(figures, opens) {
 				theme = opening
 				if picture.Columns > 0 && len(picture.Panels) > picture.Columns {
 					theme.Height = max(theme.Height, theme.Width/2)

@@ -16,6 +16,9 @@ var chartsOfSummaries = []string{"answers", "replication", "sweep", "threads", "
 // expectedCharts returns the charts that get a file even if the page does not show them. If the page is
 // about only some of the selected runs, these include the charts over settings that vary in all runs.
 func expectedCharts(l *comparison.Workload) (charts []kinds.Chosen) {
+	if l.AboutSizing() { // other charts would mix its steps
+		return nil
+	}
 	partial := l.Basis() != l
 	if kind, options := kinds.Fitting(l); partial || kind.Name != "sweep" || options.Over == "threads" {
 		for _, name := range []string{"throughput", "latency"} {

@@ -55,6 +55,10 @@ func (k Kind) charted(l *comparison.Workload) (part *comparison.Workload) {
 // candidates yields the parts of a workload that a chart may show, in order of preference.
 func (k Kind) candidates(l *comparison.Workload, o Options) iter.Seq[*comparison.Workload] {
 	return func(yield func(*comparison.Workload) bool) {
+		if k.ofSizing {
+			yield(l.NewestSizing())
+			return
+		}
 		if k.Name == "history" || k.Name == "timeline" {
 			yield(l.Selected())
 			return

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/finding"
+	"github.com/benchctl/benchctl/core/internal/sizing"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/dimension"
 	"github.com/benchctl/benchctl/internal/warning"
@@ -119,7 +120,7 @@ func fixedParams(l *comparison.Workload) []string {
 	var params []string
 	first := l.Runs[0].Params
 	for _, name := range slices.Sorted(maps.Keys(first)) {
-		if name != "duration" && name != "warmup" && !slices.Contains(l.Keys, selection.ParamPrefix+name) {
+		if name != "duration" && name != "warmup" && name != sizing.Param && !slices.Contains(l.Keys, selection.ParamPrefix+name) {
 			params = append(params, name+"="+first[name])
 		}
 	}

@@ -33,6 +33,7 @@ type Kind struct {
 
 	ofAnswers bool // the kind shows the workload's `answers`, unless Options.Metric replaces them
 	described bool // make writes the subtitle and the footer itself
+	ofSizing  bool // the kind shows the verdict of the newest sizing experiment among the runs
 }
 
 // makeOf builds the figure of all runs of a workload.
@@ -69,7 +70,7 @@ func (k Kind) makeOf(l *comparison.Workload, details comparison.Details, o Optio
 		if f.Finding != nil { // the panels may have changed since the finding was stated
 			f.Title = f.Finding(f, "")
 		}
-		stateTargets(&f, l, k.Name != "timeline")
+		stateTargets(&f, l, k.Name != "timeline" && !l.AboutSizing())
 		f.Subtitle = k.subtitle(f, l)
 		basis = noteBasis(&f, l, o)
 		dropUnshownTail(&f, l)
@@ -192,10 +193,12 @@ var All = []Kind{
 		Flags: []string{"metric"}, Needs: []Input{Latency}, ofAnswers: true, omits: ofIntervals, says: "boxes show the quartiles and the median, and whiskers the minimum and maximum", make: boxplot},
 	{Name: "cdf", Help: "the latency distribution of each operation and, below it, the\nfraction of slower operations on a logarithmic axis", Needs: []Input{Quantiles}, omits: ofIntervals, make: cdf},
 	{Name: "cost", Help: "the servers' resource usage: CPU time, memory and bytes written", Needs: []Input{Costs}, make: resourceUsage},
+	{Name: "failover", Help: "for a sizing experiment, how long writes stopped after each\ncandidate's leader was killed", ofSizing: true, described: true, fits: withFailover, make: failover},
 	{Name: "fairness", Help: "each thread's fraction of the operations and its p99 latency,\nwith Jain's fairness index", Needs: []Input{Threads}, omits: ofIntervals, fits: severalThreads, make: fairness},
 	{Name: "grid", Help: "one metric against two swept parameters, as a grid of coloured\ncells for each store or setup, and their ratio to the baseline",
 		Flags: []string{"over", "vs", "margin", "metric"}, Needs: []Input{Latency, Params, Costs}, omits: ofIntervals, make: grid},
 	{Name: "hardware", Help: "each store's primary metric against the emulated disk,\nfsync latency or round-trip time", Needs: []Input{Latency}, fits: withHardware, make: overHardware},
+	{Name: "headroom", Help: "for a sizing experiment, each candidate's latency against\nmultiples of the load", ofSizing: true, described: true, fits: withSizing, make: headroom},
 	{Name: "heatmap", Help: "latency over time, as counts of operations by end time and latency",
 		Needs: []Input{Moments}, omits: ofIntervals, says: "each panel combines all runs of its setup", make: heatmap},
 	{Name: "history", Help: "the series and metrics that changed over time, with markers\nfor versions, builds and machines",
@@ -207,6 +210,7 @@ var All = []Kind{
 	{Name: "replication", Help: "throughput and latency against the number of nodes", Needs: []Input{Latency}, make: replication},
 	{Name: "sweep", Help: "how the primary metrics change with one setting: a parameter,\nan emulated latency, threads or nodes",
 		Flags: []string{"over", "metric"}, Needs: []Input{Latency, Params}, ofAnswers: true, make: sweep},
+	{Name: "target", Help: "for a sizing experiment, each candidate's latency at the\nrequired load, as bars against the target", ofSizing: true, described: true, fits: withSizing, make: againstTarget},
 	{Name: "threads", Help: "throughput against the number of threads; for a matrix, a panel\nfor each node count and a line for each store",
 		Flags: []string{"metric"}, Needs: []Input{Latency, Costs}, make: threads},
 	{Name: "throughput", Help: "throughput per thread, as bars with confidence intervals", Flags: []string{"published"}, make: throughput},
@@ -254,10 +258,13 @@ func NeedsOf(some ...Kind) comparison.Needs {
 }
 
 // Fitting returns the default chart for a workload, with its options. It picks the first
-// of these that applies: the steps of a capacity search, fault impact, the stores over emulated
+// of these that applies: the candidates of a sizing experiment, the steps of a capacity search, fault impact, the stores over emulated
 // latencies, a sweep of the only parameter that varies, scaling
 // with the thread count, or bars of the primary metrics.
 func Fitting(l *comparison.Workload) (Kind, Options) {
+	if l.AboutSizing() {
+		return OfSizing()[0].Kind, Options{}
+	}
 	l = l.Charted()
 	var swept []string
 	for _, key := range l.Keys {

@@ -105,6 +105,7 @@ func TestGolden(t *testing.T) {
 	figures["hardware"] = figureOf(t, "hardware", onTwoDisks())
 	maps.Copy(figures, moreFigures(t))
 	maps.Copy(figures, singles(t))
+	maps.Copy(figures, sizingFigures(openArchive(t, sizingArchive)))
 	for _, kind := range Names() {
 		if _, ok := figures[kind]; !ok {
 			t.Errorf("the kind %s has no golden figure", kind)

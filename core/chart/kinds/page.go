@@ -23,6 +23,9 @@ const (
 // ForPage chooses the charts for a workload's report page, based on what varies between its
 // runs.
 func ForPage(l *comparison.Workload) []Chosen {
+	if l.AboutSizing() {
+		return OfSizing()
+	}
 	experiments, setups := len(selection.ValuesOf(l.Selected().Runs, "experiment")), len(selection.GroupBy(l.Runs, "store", "nodes", "threads"))
 	l = l.Charted()
 	fitting, options := Fitting(l)

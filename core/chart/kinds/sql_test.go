@@ -257,6 +257,11 @@ func TestChartsAgreeWithSQL(t *testing.T) {
 			})
 		}
 	}
+	sized := openArchive(t, sizingArchive)
+	for kind, f := range sizingFigures(sized) {
+		covered[kind] = true
+		t.Run(kind, func(t *testing.T) { sqlOracle{T: t, archive: sized.archive}.checkSizing(kind, f) })
+	}
 	for _, kind := range Names() {
 		if !covered[kind] {
 			t.Errorf("no case compares the %s chart with SQL", kind)

@@ -20,7 +20,7 @@ func stateHeadline(f *chart.Figure, l *comparison.Workload, shown ...workload.Fi
 	})
 	f.Title = topic(l, shown[max(i, 0)])
 	observe(f, l, rangeOf(l, shown...))
-	if i < 0 || failedGate(l) != "" {
+	if i < 0 || failedGate(l) != "" || l.AboutSizing() {
 		return
 	}
 	s := l.Summarize()

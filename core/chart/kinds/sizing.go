@@ -1,0 +1,185 @@
+package kinds
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/stats"
+)
+
+// This file has what the three charts of a sizing experiment share. They draw only the values of its verdict.
+
+// OfSizing returns the charts of a sizing experiment, in the order of a presentation.
+func OfSizing() (chosen []Chosen) {
+	for _, name := range []string{"target", "headroom", "failover"} {
+		kind, _ := Find(name)
+		chosen = append(chosen, Chosen{Kind: kind})
+	}
+	return chosen
+}
+
+func withSizing(l *comparison.Workload) error {
+	switch {
+	case len(l.Sizings()) == 0:
+		return errors.New("the selected runs are not from a sizing experiment, such as the suite sizing")
+	case l.GivenTargets() != nil:
+		return errors.New("a sizing chart shows the targets of its experiment, and takes no others")
+	}
+	return nil
+}
+
+// sizingFigure returns a figure with the conditions of a sizing experiment. The first sentence is its title.
+func sizingFigure(l *comparison.Workload, sentences []string, subtitle string) chart.Figure {
+	s := l.Verdict.Sizing
+	f := figure(strings.TrimSuffix(sentences[0], "."), subtitle, l)
+	f.Findings = sentences[1:]
+	f.Caption = slices.Concat(f.Conditions, []string{fmt.Sprintf("experiment %d · %s", l.Verdict.Experiment, f.Caption[0])}, s.Details)
+	f.Conditions = slices.Clone(s.Conditions)
+	if last := len(f.Conditions) - 1; last >= 0 && s.SharesCores() {
+		f.Conditions[last] += " All nodes and the load shared " + describeCores(l) + "."
+	}
+	f.Warnings = l.Verdict.Doubts()
+	return f
+}
+
+func describeCores(l *comparison.Workload) string {
+	for _, e := range l.Details.Environments {
+		if e.ID == l.Runs[0].Environment && e.Cores > 0 && e.CPULimit == 0 {
+			return "one machine's " + format.Count(e.Cores, "core")
+		}
+	}
+	return "one machine's cores"
+}
+
+// sizingMeasures returns the latency, and other measures that explain a miss in some steps.
+func sizingMeasures(s *comparison.Sizing, steps []comparison.CapacityStep) []comparison.CapacityMeasure {
+	const most = 3
+	shown := []comparison.CapacityMeasure{s.Latency()}
+	for _, m := range s.Measures {
+		explains := func(step comparison.CapacityStep) bool {
+			_, known := step.Worst(m)
+			return known && step.Misses(m) && !slices.ContainsFunc(shown, step.Misses)
+		}
+		if len(shown) < most && slices.ContainsFunc(steps, explains) {
+			shown = append(shown, m)
+		}
+	}
+	return shown
+}
+
+// worstOf returns the worst value of a step, which has no confidence interval.
+func worstOf(step comparison.CapacityStep, m comparison.CapacityMeasure) stats.Estimate {
+	value, known := step.Worst(m)
+	if !known {
+		return stats.Estimate{}
+	}
+	return stats.Estimate{Value: value, Low: math.Inf(-1), High: math.Inf(1), N: len(step.Runs)}
+}
+
+func addSizingTarget(p *chart.Panel, s *comparison.Sizing, m comparison.CapacityMeasure) {
+	if m.Limit != nil {
+		p.Marks = append(p.Marks, chart.Target{At: *m.Limit, Label: targetLabel + s.Target(m), Short: "target"})
+	}
+}
+
+// countRange formats the range of the counts above 0, as in "2 to 3 runs".
+func countRange(counts []int, noun string) string {
+	counts = slices.DeleteFunc(counts, func(n int) bool { return n == 0 })
+	if len(counts) == 0 {
+		return "no " + noun
+	}
+	least, most := slices.Min(counts), slices.Max(counts)
+	if least == most {
+		return format.Count(most, noun)
+	}
+	return format.Integer(least) + " to " + format.Count(most, noun)
+}
+
+func runsOfSteps(steps []comparison.CapacityStep) string {
+	var counts []int
+	for _, step := range steps {
+		counts = append(counts, len(step.Runs))
+	}
+	return countRange(counts, "run")
+}
+
+func candidateSeries(c *comparison.Candidate) chart.Series {
+	return chart.Series{Words: []string{c.Store, c.Setup}, Store: c.Store}
+}
+
+// barLayout places the bars of some candidates.
+type barLayout struct {
+	series     []chart.Series
+	groups     []string
+	candidates [][]*comparison.Candidate // by series and then by group
+}
+
+// layOutBars gives each setup a group with a bar for each store. If the stores differ in their
+// setups, each candidate is a series instead.
+func layOutBars(candidates []*comparison.Candidate) barLayout {
+	var grid barLayout
+	single := barLayout{groups: []string{""}}
+	for _, c := range candidates {
+		single.series = append(single.series, candidateSeries(c))
+		single.candidates = append(single.candidates, []*comparison.Candidate{c})
+		if !slices.Contains(grid.groups, c.Setup) {
+			grid.groups = append(grid.groups, c.Setup)
+		}
+		if !slices.ContainsFunc(grid.series, func(s chart.Series) bool { return s.Store == c.Store }) {
+			grid.series = append(grid.series, chart.Series{Words: []string{c.Store}, Store: c.Store})
+		}
+	}
+	if len(grid.series)*len(grid.groups) != len(candidates) {
+		return single
+	}
+	for _, s := range grid.series {
+		var own []*comparison.Candidate
+		for _, setup := range grid.groups {
+			i := slices.IndexFunc(candidates, func(c *comparison.Candidate) bool { return c.Store == s.Store && c.Setup == setup })
+			if i < 0 {
+				return single
+			}
+			own = append(own, candidates[i])
+		}
+		grid.candidates = append(grid.candidates, own)
+	}
+	return grid
+}
+
+// eachBar returns a value for each bar of a layout.
+func eachBar[T any](layout barLayout, of func(*comparison.Candidate) T) [][]T {
+	values := make([][]T, len(layout.candidates))
+	for i, candidates := range layout.candidates {
+		for _, c := range candidates {
+			values[i] = append(values[i], of(c))
+		}
+	}
+	return values
+}
+
+// barScale returns a linear axis. It cuts off bars that would squash the target and the other bars.
+func barScale(m comparison.CapacityMeasure, values chart.Estimates) chart.Scale {
+	const aboveTarget, aboveLowest = 3, 1.5
+	scale := chart.Scale{Unit: scaleOf(metric.Unit(m.Unit)).Unit}
+	var drawn extremes
+	for _, e := range slices.Concat(values...) {
+		if e.N > 0 {
+			drawn.add(e.Value, "")
+		}
+	}
+	if m.Limit == nil || *m.Limit <= 0 {
+		return scale
+	}
+	top := max(aboveTarget**m.Limit, aboveLowest*drawn.low)
+	if drawn.high > top {
+		scale.To = &top
+	}
+	return scale
+}

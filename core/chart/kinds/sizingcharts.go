@@ -1,0 +1,215 @@
+package kinds
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/finding"
+	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/internal/phrase"
+	"github.com/benchctl/benchctl/core/stats"
+)
+
+// againstTarget draws each candidate's worst value at the stated load as a bar.
+func againstTarget(l *comparison.Workload, _ Options) (chart.Figure, error) {
+	s := l.Verdict.Sizing
+	var stated []comparison.CapacityStep
+	for _, c := range s.Candidates {
+		stated = append(stated, c.Stated())
+	}
+	layout := layOutBars(s.Candidates)
+	unjudged := eachBar(layout, func(c *comparison.Candidate) bool { return c.Result == comparison.StepNotJudged })
+	measures := sizingMeasures(s, stated)
+	shown := "value"
+	if len(measures) == 1 { // the subtitle replaces the axis label, which leaves more room for the bars
+		shown = measures[0].Name
+	}
+	subtitle := "Each bar is the worst " + shown + " of any operation in " + runsOfSteps(stated) + "." + explainPaleBars(s)
+	f := sizingFigure(l, slices.Concat([]string{l.Verdict.Headline}, s.WhoMeets()), subtitle)
+	f.Series = layout.series
+	for _, m := range measures {
+		bars := chart.Bars{
+			Estimates: eachBar(layout, func(c *comparison.Candidate) stats.Estimate { return worstOf(c.Stated(), m) }),
+			Remarks:   eachBar(layout, func(c *comparison.Candidate) string { return remarkOn(c, m) }),
+			Unjudged:  unjudged,
+		}
+		panel := chart.Panel{YLabel: phrase.If(len(measures) > 1, m.Name), Groups: layout.groups, Y: barScale(m, bars.Estimates), Marks: []chart.Mark{bars}}
+		addSizingTarget(&panel, s, m)
+		f.Panels = append(f.Panels, panel)
+	}
+	f.Missing = missingValues(s, func(c *comparison.Candidate) []comparison.CapacityStep { return []comparison.CapacityStep{c.Stated()} })
+	return f, nil
+}
+
+func explainPaleBars(s *comparison.Sizing) string {
+	pale := slices.DeleteFunc(slices.Clone(s.Candidates), func(c *comparison.Candidate) bool { return c.Result != comparison.StepNotJudged })
+	switch {
+	case len(pale) == 0:
+		return ""
+	case slices.ContainsFunc(pale, func(c *comparison.Candidate) bool { return !c.MachineLimited || !isUnjudged(c.Stated()) }):
+		return " A pale bar is not judged."
+	}
+	return " A pale bar is not judged: this machine was the limit."
+}
+
+// remarkOn returns a candidate's result, for the label of its bar.
+func remarkOn(c *comparison.Candidate, m comparison.CapacityMeasure) string {
+	switch {
+	case c.Result == comparison.StepPass:
+		return "meets"
+	case c.Result == comparison.StepNotJudged:
+		return "not judged"
+	case c.Stated().Misses(m):
+		return "misses"
+	}
+	return "fails otherwise"
+}
+
+// missingValues names the steps that were executed, but have no latency to draw.
+func missingValues(s *comparison.Sizing, steps func(*comparison.Candidate) []comparison.CapacityStep) (notes []string) {
+	m := s.Latency()
+	for _, c := range s.Candidates {
+		for _, step := range steps(c) {
+			if len(step.Runs) > 0 && worstOf(step, m).N == 0 {
+				notes = append(notes, fmt.Sprintf("%s has no %s at %s×; %s", c.Name(), m.Name, format.Exact(step.Size), step.Runs[0].Cause))
+			}
+		}
+	}
+	return notes
+}
+
+// headroom draws each candidate's worst values over the multiples of the load that were measured.
+func headroom(l *comparison.Workload, _ Options) (chart.Figure, error) {
+	s := l.Verdict.Sizing
+	var steps []comparison.CapacityStep
+	axis := &chart.Axis{Unit: chart.Count}
+	for _, c := range s.Candidates {
+		for _, step := range c.Steps {
+			if len(step.Runs) > 0 {
+				steps = append(steps, step)
+				axis.Places = append(axis.Places, step.Size)
+			}
+		}
+	}
+	slices.Sort(axis.Places)
+	axis.Places = slices.Compact(axis.Places)
+	axis.Log = prefersLogAxis(axis.Places)
+	for _, multiple := range axis.Places {
+		axis.Names = append(axis.Names, format.Exact(multiple)+"×")
+	}
+	subtitle := "Each point is the worst value of any operation in " + runsOfSteps(steps) + "."
+	subtitle += phrase.If(slices.ContainsFunc(steps, isMissed), " A circled point missed a target.")
+	subtitle += phrase.If(slices.ContainsFunc(steps, isUnjudged), " A pale point with ? is not judged.")
+	f := sizingFigure(l, s.Headrooms(), subtitle)
+	f.XLabel = "multiple of the required load (1× is " + finding.StateLoad(s.Writes, s.Reads) + ")"
+	for _, c := range s.Candidates {
+		f.Series = append(f.Series, candidateSeries(c))
+	}
+	for _, m := range sizingMeasures(s, steps) {
+		f.Panels = append(f.Panels, headroomPanel(s, m, axis))
+	}
+	f.Missing = missingValues(s, func(c *comparison.Candidate) []comparison.CapacityStep { return c.Steps })
+	return f, nil
+}
+
+func isMissed(step comparison.CapacityStep) bool {
+	return step.Result == comparison.StepFail || step.Result == comparison.StepMixed
+}
+
+func isUnjudged(step comparison.CapacityStep) bool { return step.Result == comparison.StepNotJudged }
+
+func headroomPanel(s *comparison.Sizing, m comparison.CapacityMeasure, axis *chart.Axis) chart.Panel {
+	var lines chart.Lines
+	for _, c := range s.Candidates {
+		values := make([]stats.Estimate, len(axis.Places))
+		missed := make([]bool, len(values))
+		unjudged := make([]bool, len(values))
+		for _, step := range c.Steps {
+			if at := slices.Index(axis.Places, step.Size); at >= 0 {
+				values[at] = worstOf(step, m)
+				missed[at] = isMissed(step)
+				unjudged[at] = isUnjudged(step)
+			}
+		}
+		lines.Estimates = append(lines.Estimates, values)
+		lines.Flags = append(lines.Flags, missed)
+		lines.Unjudged = append(lines.Unjudged, unjudged)
+	}
+	panel := chart.Panel{YLabel: m.Name, Groups: axis.Names, X: axis, Y: scaleOf(metric.Unit(m.Unit)), Marks: []chart.Mark{lines}}
+	addSizingTarget(&panel, s, m)
+	return panel
+}
+
+func hasOutages(c *comparison.Candidate) bool { return len(c.Outages) > 0 }
+
+func withFailover(l *comparison.Workload) error {
+	err := withSizing(l)
+	if err != nil || slices.ContainsFunc(l.Sizings()[0].Sizing.Candidates, hasOutages) {
+		return err
+	}
+	return errors.New("no failover was measured: it needs a completed run on several nodes that benchctl has started")
+}
+
+// failover draws each candidate's longest outage as a bar, with a whisker down to the shortest.
+func failover(l *comparison.Workload, _ Options) (chart.Figure, error) {
+	s := l.Verdict.Sizing
+	var measured []*comparison.Candidate
+	var omitted []string
+	var counts []int
+	for _, c := range s.Candidates {
+		if hasOutages(c) {
+			measured = append(measured, c)
+			counts = append(counts, len(c.Outages))
+		} else if c.Nodes > 1 {
+			omitted = append(omitted, c.Name())
+		}
+	}
+	subtitle := fmt.Sprintf("Longest (bar) and shortest (whisker) of %s at %s: too few to rank the stores.",
+		countRange(counts, "failover"), finding.StateLoad(s.Writes, s.Reads))
+	if slices.Max(counts) == 1 {
+		subtitle = "Each bar is one failover at " + finding.StateLoad(s.Writes, s.Reads) + ": too few to rank the stores."
+	}
+	f := sizingFigure(l, s.Failovers(), subtitle)
+	for _, note := range l.FailureDetection() {
+		f.Conditions = slices.Insert(f.Conditions, 0, capital(note)+".")
+	}
+	f.Warnings = slices.Concat(s.OutageDoubts(), f.Warnings)
+	if len(omitted) > 0 {
+		f.Missing = append(f.Missing, "no failover was measured for "+strings.Join(omitted, ", "))
+	}
+	if len(measured)+len(omitted) < len(s.Candidates) {
+		f.Missing = append(f.Missing, "a single node has no failover")
+	}
+	layout := layOutBars(measured)
+	f.Series = layout.series
+	panel := chart.Panel{
+		YLabel: "time without an acknowledged write",
+		Groups: layout.groups,
+		Y:      chart.Scale{Unit: chart.Time},
+		Marks:  []chart.Mark{chart.Bars{Estimates: eachBar(layout, outageRange)}},
+	}
+	for _, m := range s.Measures {
+		if m.Metric == "outage" {
+			addSizingTarget(&panel, s, m)
+		}
+	}
+	f.Panels = []chart.Panel{panel}
+	return f, nil
+}
+
+// outageRange returns a candidate's longest outage, with the range of all as its interval.
+func outageRange(c *comparison.Candidate) stats.Estimate {
+	e := stats.Estimate{N: len(c.Outages), Low: float64(c.Outages[0].Duration)}
+	for _, o := range c.Outages {
+		e.Low = min(e.Low, float64(o.Duration))
+		e.High = max(e.High, float64(o.Duration))
+		e.AtLeast = e.AtLeast || o.AtLeast
+	}
+	e.Value = e.High
+	return e
+}

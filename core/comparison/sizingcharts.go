@@ -1,0 +1,107 @@
+package comparison
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/finding"
+	"github.com/benchctl/benchctl/core/internal/metric"
+)
+
+// This file has the measures and the sentences of a sizing experiment's charts.
+
+// untargetedLatency is the latency that the steps record if no target limits one.
+var untargetedLatency = CapacityMeasure{Name: "p99", Metric: "p99", Unit: Nanoseconds}
+
+// Latency returns the measure of the first latency target, or else a percentile without a limit.
+func (s *Sizing) Latency() CapacityMeasure {
+	for _, m := range s.Measures {
+		if metric.Of(m.Metric).Group == metric.Latency {
+			return m
+		}
+	}
+	return untargetedLatency
+}
+
+// WhoMeets returns the sentences on who meets the targets at the stated load.
+func (s *Sizing) WhoMeets() []string { return s.whoMeets().Sentences() }
+
+// Headrooms returns the sentences on the largest load that each candidate passed, the largest first.
+func (s *Sizing) Headrooms() []string { return s.finding().Headrooms() }
+
+// Failovers returns a sentence on the outages. One on the failed nodes that each cluster size survives
+// follows, if that is known and equal for all stores.
+func (s *Sizing) Failovers() []string {
+	var all Candidate
+	byStore := map[string][]Outage{}
+	survives := map[int]int{}
+	alike := true
+	for _, c := range s.Candidates {
+		if len(c.Outages) > 0 {
+			all.Outages = append(all.Outages, c.Outages...)
+			byStore[c.Store] = append(byStore[c.Store], c.Outages...)
+		}
+		other, seen := survives[c.Nodes]
+		alike = alike && c.Survives != nil && (!seen || other == *c.Survives)
+		if alike {
+			survives[c.Nodes] = *c.Survives
+		}
+	}
+	var stores []finding.Failover
+	for _, store := range slices.Sorted(maps.Keys(byStore)) {
+		stores = append(stores, finding.Failover{Store: store, Outages: (&Candidate{Outages: byStore[store]}).FormatOutages()})
+	}
+	sentences := []string{finding.StateFailovers(stores, all.FormatOutages())}
+	if !alike {
+		return sentences
+	}
+	sizes := slices.Sorted(maps.Keys(survives))
+	failures := make([]int, len(sizes))
+	for i, nodes := range sizes {
+		failures[i] = survives[nodes]
+	}
+	return append(sentences, finding.StateSurvival(sizes, failures))
+}
+
+// LikeForLike reports whether the candidates have the same guarantees. Conditions has the details.
+func (s *Sizing) LikeForLike() bool {
+	return !slices.ContainsFunc(s.Conditions, func(text string) bool { return strings.HasPrefix(text, notLikeForLike) })
+}
+
+// Doubts returns the reasons for which the verdict of a sizing experiment could change, or could
+// mislead. Overloaded steps and failures during the failover are expected, and are not among them.
+func (v *FinalVerdict) Doubts() []string {
+	doubts := slices.Clone(v.Obstacles)
+	if !v.Sizing.LikeForLike() {
+		doubts = append(doubts, "not like for like: the candidates differ in their guarantees")
+	}
+	for _, c := range v.Sizing.Candidates {
+		if len(c.unusable) > 0 {
+			doubts = append(doubts, c.Name()+": "+format.Count(len(c.unusable), "run")+" gave no result")
+		}
+		if c.Result == StepPass && len(c.Stated().Runs) == 1 {
+			doubts = append(doubts, c.Name()+": "+restsOnOneRun)
+		}
+	}
+	return doubts
+}
+
+// OutageDoubts returns the reasons for which an outage may not be the store's failover time.
+func (s *Sizing) OutageDoubts() (doubts []string) {
+	for _, c := range s.Candidates {
+		for _, doubt := range c.outageDoubts() {
+			doubts = append(doubts, c.Name()+": "+doubt)
+		}
+	}
+	return doubts
+}
+
+// SharesCores reports whether the nodes of some run shared this machine's cores with each other and
+// with the load generator.
+func (s *Sizing) SharesCores() bool {
+	return slices.ContainsFunc(s.Candidates, func(c *Candidate) bool {
+		return slices.ContainsFunc(c.runs, func(r *targetRun) bool { return r.sharesCores() && len(r.Setup.Hosts) == 0 })
+	})
+}

@@ -1,0 +1,83 @@
+package finding
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/format"
+)
+
+// Headrooms says up to which load the candidates passed, starting with the largest, and then where
+// this machine was the limit.
+func (s Sizing) Headrooms() (sentences []string) {
+	var multiples []float64
+	for _, c := range s.Candidates {
+		multiples = append(multiples, c.Headroom)
+	}
+	slices.SortFunc(multiples, func(a, b float64) int { return cmp.Compare(b, a) })
+	for _, multiple := range slices.Compact(multiples) {
+		who, n := s.name(func(c SizedCandidate) bool { return c.Headroom == multiple })
+		load := strings.Replace(StateMultiple(multiple), "this load", "the required load", 1)
+		switch {
+		case multiple > 0:
+			sentences = append(sentences, who+" "+[2]string{"passes", "pass"}[min(n-1, 1)]+" up to "+textIf(multiple > 1, "at least ")+load+".")
+		case n == len(s.Candidates):
+			sentences = append(sentences, "No candidate is known to pass at any load.")
+		default:
+			sentences = append(sentences, "No load is known to pass for "+who+".")
+		}
+	}
+	who, n := s.name(func(c SizedCandidate) bool { return c.MachineLimited })
+	if n > 0 {
+		who = strings.Replace(who, allCandidates, "all candidates", 1)
+		sentences = append(sentences, "For "+who+", this machine's cores were saturated at the next step, so the true limit may be higher.")
+	}
+	return sentences
+}
+
+const allCandidates = "All candidates"
+
+// name names and counts some candidates.
+func (s Sizing) name(wanted func(SizedCandidate) bool) (who string, n int) {
+	var names []string
+	for _, c := range s.Candidates {
+		if wanted(c) {
+			names = append(names, c.Name)
+		}
+	}
+	if len(names) > 1 && len(names) == len(s.Candidates) {
+		return allCandidates, len(names)
+	}
+	return joinFewNames(names), len(names)
+}
+
+// Failover is the range of the outages of one store, or of all.
+type Failover struct {
+	Store   string
+	Outages string // such as "1.2–1.9 s"
+}
+
+// StateFailovers says how long writes stopped. Of many stores, it gives only the range of all.
+func StateFailovers(stores []Failover, all string) string {
+	const mostStores = 3
+	text := all
+	if len(stores) <= mostStores {
+		var clauses []string
+		for _, f := range stores {
+			clauses = append(clauses, f.Outages+" with "+f.Store)
+		}
+		text = List(clauses)
+	}
+	return "When the leader is killed, writes stop for " + text + "."
+}
+
+// StateSurvival says how many failed nodes the clusters of each size survive.
+func StateSurvival(nodes, survives []int) string {
+	var clauses []string
+	for i, n := range nodes {
+		verb := [2]string{" survives ", " survive "}[min(max(n-1, 0), 1)]
+		clauses = append(clauses, format.Count(n, "node")+verb+format.Count(survives[i], "failed node"))
+	}
+	return "By the stores' guarantees, " + List(clauses) + "."
+}

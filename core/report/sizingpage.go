@@ -1,0 +1,154 @@
+package report
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/internal/document"
+)
+
+// This file presents the workloads whose conclusion is the verdict of a sizing experiment.
+
+const (
+	ofSizingWarnings = "The steps above a candidate's headroom overload it on purpose, and operations fail while its leader is down. Warnings about those phases are expected."
+	ofSizingRuns     = "Each run deploys a fresh cluster and warms it up. It then measures multiples of the load in ascending order, and may end by killing the leader. A step passes only if all its runs pass, and steps are repeated where that can change the answer."
+)
+
+// otherExperiments returns a line for each selected experiment of a workload, apart from its newest
+// sizing experiment.
+func otherExperiments(l *comparison.Workload) (lines []string) {
+	covered := map[int64]bool{}
+	for i, v := range l.Sizings() {
+		covered[v.Experiment] = true
+		if i > 0 {
+			lines = append(lines, fmt.Sprintf("Experiment %d: %s", v.Experiment, strings.Join(v.Lines(), " ")))
+		}
+	}
+	others := *l.Summarize()
+	others.Experiments = slices.DeleteFunc(slices.Clone(others.Experiments), func(e comparison.ExperimentFinding) bool { return covered[e.Experiment] })
+	for _, e := range others.Experiments {
+		covered[e.Experiment] = true
+	}
+	lines = append(lines, others.OtherFindings()...)
+	var unshown []string
+	for _, r := range l.Selected().Runs {
+		if !covered[r.Experiment] {
+			covered[r.Experiment] = true
+			unshown = append(unshown, strconv.FormatInt(r.Experiment, 10))
+		}
+	}
+	if len(unshown) > 0 {
+		lines = append(lines, "For the other runs of this workload, select experiment:"+strings.Join(unshown, ",")+".")
+	}
+	return lines
+}
+
+// sizingHeading names a sizing experiment, unless nothing else is selected.
+func sizingHeading(c *comparison.Comparison, l *comparison.Workload) string {
+	if len(c.SelectedOf()) == 1 {
+		return ""
+	}
+	return fmt.Sprintf("%s, sizing experiment %d", l.Ref(), l.Sizings()[0].Experiment)
+}
+
+// printWithSizing prints the verdicts of sizing experiments, and then any other workloads.
+func (t Terminal) printWithSizing(w io.Writer, c *comparison.Comparison, sized []*comparison.Workload, rest *comparison.Comparison, printRest func(io.Writer, *comparison.Comparison) error) error {
+	var doc document.Document
+	for _, l := range sized {
+		v := l.Sizings()[0]
+		if heading := sizingHeading(c, l); heading != "" {
+			doc.Add(document.Heading(2, heading))
+		}
+		doc.Add(verdictWithNotes(v), document.Sentences(otherExperiments(l)))
+		if t.More == "" {
+			doc.Add(document.Paragraph(ofSizingSteps), sizingStepsTable(v.Sizing).keyedBlock(2), resultsBlock(l, l.Summarize(), nil))
+		}
+	}
+	if len(rest.Workloads) == 0 {
+		if t.More == "" {
+			doc.Add(document.Paragraph(ofSizingWarnings), document.Notes(slices.Concat(c.Guarantees, c.Verified, c.Machines), slices.Concat(c.Absent, c.RunWarnings)))
+		}
+		return writeText(w, doc)
+	}
+	doc.Add(document.Heading(2, "Other workloads: "+rest.Refs()))
+	err := writeText(w, doc)
+	if err == nil {
+		_, err = fmt.Fprintln(w)
+	}
+	if err != nil {
+		return err
+	}
+	return printRest(w, rest)
+}
+
+// pageWithSizing builds a page that opens with the answers of sizing experiments.
+func (r Review) pageWithSizing(sized []*comparison.Workload, rest *comparison.Comparison) (Page, error) {
+	page := Page{Title: r.title(), Lead: r.lead()}
+	var steps []Section
+	for _, l := range sized {
+		answer, err := r.sizingAnswer(l)
+		if err != nil {
+			return page, err
+		}
+		page.Sections = append(page.Sections, answer...)
+		v := l.Sizings()[0]
+		steps = append(steps, Section{
+			ID:     fmt.Sprintf("steps-%d", v.Experiment),
+			Title:  strings.TrimSuffix("All steps: "+sizingHeading(r.Comparison, l), ": "),
+			Text:   []string{ofSizingSteps},
+			Tables: []Named{{Table: sizingStepsTable(v.Sizing)}},
+		})
+	}
+	page.Sections = append(page.Sections, steps...)
+	if len(rest.Workloads) > 0 {
+		others := r
+		others.Comparison = rest
+		others.Draw = func(l *comparison.Workload, _ string) ([]Figure, error) {
+			return r.Draw(l, FileSuffix(r.Comparison, l))
+		}
+		following, err := others.page()
+		for i, s := range following.Sections {
+			if s.ID == "summary" {
+				following.Sections[i].Title = "Summary of " + rest.Refs()
+			}
+		}
+		page.Sections = append(page.Sections, following.Sections...)
+		return page, err
+	}
+	page.add(Section{Title: "Method", Groups: []Group{{Notes: slices.Concat([]string{ofSizingRuns, r.where()}, r.Guarantees, r.Verified)}}})
+	warnings := slices.Concat(r.Absent, r.RunWarnings)
+	if len(warnings) > 0 {
+		page.add(Section{Title: "Warnings", Text: []string{ofSizingWarnings}, Groups: []Group{{Notes: warnings}}})
+	}
+	page.add(r.environmentSection())
+	page.add(r.reproduceSection())
+	return page, nil
+}
+
+// sizingAnswer returns the sections with the verdict of a workload's newest sizing experiment and its charts.
+func (r Review) sizingAnswer(l *comparison.Workload) ([]Section, error) {
+	v := l.Sizings()[0]
+	figures, err := r.Draw(l, FileSuffix(r.Comparison, l))
+	if err != nil {
+		return nil, err
+	}
+	verdict := VerdictSection(v)
+	verdict.opens = true
+	if heading := sizingHeading(r.Comparison, l); heading != "" {
+		verdict.ID = fmt.Sprintf("sizing-%d", v.Experiment)
+		verdict.Text = slices.Concat([]string{"This is " + heading + "."}, otherExperiments(l))
+	}
+	sections := []Section{verdict}
+	for i, f := range figures {
+		s := Section{ID: fmt.Sprintf("chart-%d-%d", v.Experiment, i+1), Title: f.Title, Figure: &figures[i], opens: true}
+		if f.Kind == "target" { // its title is the verdict
+			s.Title = "At the required load"
+		}
+		sections = append(sections, s)
+	}
+	return sections, nil
+}

@@ -1,0 +1,125 @@
+package results_test
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/chart/kinds"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/internal/sizing"
+	"github.com/benchctl/benchctl/core/report"
+)
+
+// sizedComparison executes a sizing experiment on modelled stores, and returns its judged runs.
+func sizedComparison(t *testing.T, stores []modelledStore, target string) *comparison.Comparison {
+	t.Helper()
+	a := newSizingArchive(t)
+	v := size(t, a, unlimited, stores, target)
+	v.Experiment = 1
+	var ids []int64
+	for _, r := range a.accounts {
+		ids = append(ids, r.ID)
+	}
+	c, err := comparison.Again(t.Context(), a, ids, everything(t), comparison.Needs{Latency: true, Lost: true})
+	check(t, err)
+	c.Verdict = v
+	check(t, c.Workloads[0].JudgeSizings(func(int64) (*comparison.FinalVerdict, error) { return v, nil }))
+	return c
+}
+
+// namedStores gives the stores names, and outages of their own.
+func namedStores(stores ...modelledStore) []modelledStore {
+	for i := range stores {
+		stores[i].name = fmt.Sprintf("store%d", i+1)
+		stores[i].outage = time.Duration(i+4) * 200 * time.Millisecond
+	}
+	return stores
+}
+
+// drawSlides returns the figures of the three slides, each of which must fit a slide. It keeps their
+// pictures in the directory CHART_PICTURES, if that is set.
+func drawSlides(t *testing.T, l *comparison.Workload) (figures []chart.Figure) {
+	t.Helper()
+	for _, chosen := range kinds.OfSizing() {
+		check(t, chosen.Fits(l))
+		f, err := chosen.Make(l, kinds.Options{})
+		check(t, err)
+		figures = append(figures, f)
+		for _, picture := range f.Pictures() {
+			var svg bytes.Buffer
+			check(t, picture.Render(&svg, chart.SVG, chart.SlidePreset))
+			if strings.Contains(svg.String(), sizing.Param) {
+				t.Errorf("%s names the parameter %s", chosen.Name, sizing.Param)
+			}
+			if dir := os.Getenv("CHART_PICTURES"); dir != "" {
+				name := picture.FileName(filepath.Base(t.Name()) + "-" + chosen.Name + ".svg")
+				check(t, os.WriteFile(filepath.Join(dir, name), svg.Bytes(), 0o600))
+			}
+		}
+	}
+	return figures
+}
+
+func countFlags(flags chart.Flags) int {
+	return len(slices.DeleteFunc(slices.Concat(flags...), func(set bool) bool { return !set }))
+}
+
+func TestSizingSlidesShowTheVerdict(t *testing.T) {
+	for name, c := range map[string]struct {
+		stores           []modelledStore
+		target           string
+		remarks          string
+		missed, unjudged int // points of the headroom chart
+		warned           bool
+	}{
+		"all":           {namedStores(modelledStore{}, modelledStore{capacity: 3}), "p99<50ms", "meets meets", 1, 0, false},
+		"one":           {namedStores(modelledStore{capacity: 0.7}, modelledStore{}), "p99<50ms", "misses meets", 3, 0, false},
+		"none":          {namedStores(modelledStore{capacity: 0.7}, modelledStore{capacity: 0.1}), "p99<50ms", "misses misses", 8, 0, false},
+		"machine":       {namedStores(modelledStore{machine: 0.7}, modelledStore{capacity: 3}), "p99<50ms", "not judged meets", 1, 3, false},
+		"outage":        {namedStores(modelledStore{}, modelledStore{}), "outage<900ms", "meets fails otherwise", 0, 0, false},
+		"a crashed run": {namedStores(modelledStore{firstFlaw: crashed}), "p99<50ms", "not judged", 0, 0, true},
+		"eighteen":      {namedStores(make([]modelledStore, 18)...), "p99<50ms", strings.TrimSpace(strings.Repeat("meets ", 18)), 0, 0, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			compared := sizedComparison(t, c.stores, c.target)
+			figures := drawSlides(t, compared.Workloads[0])
+			if got := figures[0].Title + "."; got != compared.Verdict.Headline {
+				t.Errorf("the title is %q, and the verdict %q", got, compared.Verdict.Headline)
+			}
+			bars := figures[0].Panels[0].Marks[0].(chart.Bars)
+			if got := strings.Join(slices.Concat(bars.Remarks...), " "); got != c.remarks {
+				t.Errorf("the bars are labelled %q, want %q", got, c.remarks)
+			}
+			lines := figures[1].Panels[0].Marks[0].(chart.Lines)
+			if missed, unjudged := countFlags(lines.Flags), countFlags(lines.Unjudged); missed != c.missed || unjudged != c.unjudged {
+				t.Errorf("%d points missed and %d are not judged, want %d and %d", missed, unjudged, c.missed, c.unjudged)
+			}
+			for _, f := range figures {
+				if warned := len(f.Warnings) > 0; warned != c.warned {
+					t.Errorf("%q has the warnings %q", f.Title, f.Warnings)
+				}
+			}
+		})
+	}
+}
+
+func TestSizingReportRepeatsTheSuitesAnswer(t *testing.T) {
+	c := sizedComparison(t, namedStores(modelledStore{capacity: 0.7}, modelledStore{}), "p99<50ms")
+	var suite, later, notes bytes.Buffer
+	check(t, report.OnePager{Comparison: c}.WriteText(&suite))
+	check(t, report.Terminal{More: "--notes"}.PrintWithTargets(&later, c))
+	check(t, report.Terminal{}.PrintWithTargets(&notes, c))
+	if later.String() != suite.String() {
+		t.Errorf("the report is\n%s\nand the suite printed\n%s", &later, &suite)
+	}
+	if !strings.HasPrefix(notes.String(), suite.String()) || !strings.Contains(notes.String(), "0.25×") {
+		t.Errorf("the full report does not add the steps to the answer:\n%s", &notes)
+	}
+}
