@@ -20,16 +20,13 @@ build:
 dist:
 	.ci/dist
 
-# Compares the bundled stores by disk, cluster size and threads, prints the findings and writes a
-# report. It omits the emulated disk if this machine does not permit that.
-DEMO_RUN = bin/benchctl run create-set-delete --store etcd,nats,raftembed --option raftembed.placement=processes \
-	--nodes 1,3 --threads 1,16 --paired --repeat 4 --warmup 1s --duration 400ms --archive $(DEMO)/benchctl.db
+# Compares two bundled stores by cluster size and threads. Neither needs a long warm-up.
+COMPARE = bin/benchctl suite run compare-stores --store etcd,raftembed
 demo: build
-	rm -rf $(DEMO) && mkdir -p $(DEMO)
-	disks='--disk 0s,3ms'; \
-	$(DEMO_RUN) $$disks --dry-run >/dev/null || { disks=; echo 'The demo measures only the real disk.' >&2; }; \
-	$(DEMO_RUN) $$disks
-	bin/benchctl report --archive $(DEMO)/benchctl.db -o $(DEMO)/report
+	@rm -rf $(DEMO) && mkdir -p $(DEMO)
+	$(COMPARE) --warmup 1s --duration 1s --archive $(DEMO)/benchctl.db --report $(DEMO)/report
+	@echo 'To add ZooKeeper, install it (see docs/stores/zookeeper.md) and run:'
+	@echo '  $(COMPARE),zookeeper'
 
 # The tests that need only Go and a C compiler. PACKAGES narrows them, and RACE=1 tests the
 # packages in which goroutines share memory with the race detector.

@@ -24,6 +24,8 @@ func hasReport(t experiment.Terms) bool {
 // checkReport checks that the report can be written, before the runs start.
 func (a *app) checkReport(terms experiment.Terms, f *runFlags) error {
 	switch {
+	case terms.Budget > 0:
+		return checkReportDirectory(f.report)
 	case !hasReport(terms) && f.report != "":
 		return usagef("--report needs a suite, or an experiment file with `scorecard`, `fail_on`, `raise` or `sizing`: otherwise use `benchctl report -o DIR`")
 	case f.report != "" && (f.report == a.archivePath || sameFile(f.report, a.archivePath)):
@@ -46,6 +48,9 @@ func (f *runFlags) reportFlag() string {
 func (a *app) conclude(ctx context.Context, from *archive.Archive, r *results.Result, finished bool, f *runFlags) (err error) {
 	if r.Plan.Sizing != nil {
 		return a.concludeSizing(ctx, from, r, finished, f)
+	}
+	if r.Plan.Budget > 0 {
+		return a.concludeHeadline(ctx, from, r, finished, f)
 	}
 	searched := r.Plan.Capacity != nil // its steps so far are a result too
 	if !hasReport(r.Plan.Terms) || !finished && !searched {

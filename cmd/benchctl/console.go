@@ -97,7 +97,7 @@ type progress struct {
 	*console
 	plan    *experiment.Plan
 	archive string // the archive's path
-	verbose bool   // print a line for each run of a round
+	verbose bool   // print details, and a line for each run of a round
 
 	mu       sync.Mutex
 	timeLeft timeLeft
@@ -126,6 +126,9 @@ func (p *progress) ExperimentStarted(id int64, runs []experiment.Run) {
 	}
 	fmt.Fprintf(p, "experiment %d: %s, %s, about %s, archived in %s\n",
 		id, p.plan.Title(), formatPlannedRuns(p.plan, len(runs)), roughly(withinBudget(p.plan, p.timeLeft.remaining)), p.archive)
+	if p.plan.Budget > 0 {
+		fmt.Fprintln(p, describeHeadlineRule(p.plan))
+	}
 }
 
 func (p *progress) RunStarted(run experiment.Run) {
@@ -153,6 +156,13 @@ func (p *progress) Doing(what string) {
 }
 
 func (p *progress) Left(what string) { fmt.Fprintln(p, what) }
+
+// Detail prints a line only with --verbose.
+func (p *progress) Detail(what string) {
+	if p.verbose {
+		p.Left(what)
+	}
+}
 
 // Advise shows a caveat, and the flag that removes it.
 func (p *progress) Advise(caveat error) { p.Left(hinted(caveat)) }
@@ -219,7 +229,7 @@ func (p *progress) RunEnded(run experiment.Run, id int64, state record.State, to
 	last := p.timeLeft.end(now, state == record.Complete)
 	if last && state == record.Complete && p.timeLeft.at(now) >= longExperiment {
 		bound := atMost(p.plan)
-		if bound == "" || p.plan.Sizing != nil {
+		if bound == "" || p.plan.Sizing != nil || p.plan.Budget > 0 {
 			bound = "about "
 		}
 		left = fmt.Sprintf("; %s%s left", bound, roughly(p.timeLeft.at(now)))
@@ -274,6 +284,9 @@ func printAnalyses(w io.Writer) func([]comparison.Decided) {
 func withinBudget(plan *experiment.Plan, estimate time.Duration) time.Duration {
 	if plan.Adaptive() {
 		return min(estimate, plan.Gate.Budget)
+	}
+	if plan.Budget > 0 {
+		return min(estimate, plan.Budget)
 	}
 	if plan.Capacity != nil && plan.Capacity.Budget > 0 {
 		stores := map[string]bool{}

@@ -83,6 +83,9 @@ func (a *app) dryRun(ctx context.Context, job *runner.Job, asJSON bool) error {
 		fmt.Fprintln(a.stdout, "faults in", faults)
 	}
 	fmt.Fprintf(a.stdout, "\n%s: %s, about %s\n", plan.Title(), formatPlannedRuns(plan, len(runs)), roughly(total.Typical))
+	if plan.Budget > 0 {
+		fmt.Fprintln(a.stdout, describeHeadlineRule(plan))
+	}
 	if plan.Adaptive() {
 		fmt.Fprintf(a.stdout, "each workload is repeated until its results are decided, within a budget of %s in total\n", format.ExactDuration(plan.Gate.Budget))
 	}
@@ -212,7 +215,7 @@ func repeatsOf(plan *experiment.Plan) int {
 // estimatePower estimates the plan's minimum detectable effect from similar archived runs. It
 // returns false if there are no similar runs or the archive cannot be read.
 func (a *app) estimatePower(ctx context.Context, plan *experiment.Plan, repeats int) (comparison.Foresight, bool) {
-	if repeats < stats.FewestEach || plan.Adaptive() || plan.Capacity != nil || plan.Sizing != nil { // the budget, not the plan, limits its repeats
+	if repeats < stats.FewestEach || plan.Budget > 0 || plan.Adaptive() || plan.Capacity != nil || plan.Sizing != nil { // the budget, not the plan, limits its repeats
 		return comparison.Foresight{}, false
 	}
 	from, err := a.readArchive(ctx)
@@ -262,7 +265,7 @@ func formatRunCount(runs, of int) string {
 
 // formatPlannedRuns says how many of a plan's runs are about to be executed.
 func formatPlannedRuns(plan *experiment.Plan, runs int) string {
-	if plan.Sizing != nil { // further runs may turn out to be needed
+	if plan.Sizing != nil || plan.Budget > 0 { // further runs may turn out to be needed
 		return fmt.Sprintf("probably %d of at most %s", runs, format.Count(len(plan.Runs), "run"))
 	}
 	return atMost(plan) + formatRunCount(runs, len(plan.Runs))

@@ -115,7 +115,7 @@ func (x *execution) finish(ctx context.Context, job *runner.Job, result *runner.
 	unfinished := outcome.Complete+outcome.Spared+outcome.Violated < len(job.Plan.Runs) || result.Result != nil && result.Attempts.Lost > 0
 	if job.Plan.Capacity != nil || job.Plan.Sizing != nil {
 		unfinished = result.Result == nil || result.Attempts.Missing > 0
-	} else if outcome.Spared > 0 {
+	} else if outcome.Spared > 0 && job.Plan.Budget == 0 {
 		why := "not needed: their comparisons are already decided"
 		if job.Plan.Adaptive() {
 			why = "not executed: their workloads were decided, or the budget had ended"

@@ -183,7 +183,7 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	flags.StringVar(&f.raise, "raise", "", "run the values of the parameter `KEY` in ascending order until one misses a target (see docs/guides/capacity.md)")
 	flags.StringSliceVar(&f.axes, "axis", nil, "in the suite capacity, search only for the limits of these `AXES`: data, keys, clients or kubernetes")
 	acceptFlag(flags, &f.accept)
-	flags.DurationVar(&f.budget, "budget", 0, "for a gate, repeat each workload only until its results have passed or regressed, and stop after `DURATION` in total; --repeat is then the maximum. For a capacity search, DURATION is the time limit for each store")
+	flags.DurationVar(&f.budget, "budget", 0, "for a gate, repeat each workload only until its results have passed or regressed, and stop after `DURATION` in total; --repeat is then the maximum. For a capacity search, DURATION is the time limit for each store, and for the suite compare-stores the total time limit")
 	inconclusiveFlag(flags, &f.strict)
 	flags.Uint64Var(&f.seed, "seed", 0, "use `N` as the random seed for the order of runs and for the operations (default: the workload's seed)")
 	flags.StringArrayVar(&f.options, "option", nil, "set a driver option, as `STORE.KEY=VALUE,...`; each value gets its own runs (repeatable)")
@@ -213,7 +213,7 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	flags.StringVar(&f.plot, "plot", "", "write a chart of the results to `FILE` (.svg, .png or .pdf): lines if a setting has a range of values, otherwise bars")
 	presetFlag(flags, &f.preset)
 	flags.BoolVar(&f.metrics, "server-metrics", true, "archive the metrics that the servers publish (see docs/results/server-metrics.md); turn off with --server-metrics=false")
-	flags.StringVar(&f.report, "report", "", "write the Markdown report of a suite, scorecard or gate to `FILE` (default: named after the archive and the experiment, such as benchctl-etcd-release.md)")
+	flags.StringVar(&f.report, "report", "", "write the Markdown report of a suite, scorecard or gate to `FILE` (default: named after the archive and the experiment, such as benchctl-etcd-release.md); the suite compare-stores writes its HTML report to this directory")
 	flags.StringVar(&f.serve, "serve", "", "show the runs live in the web UI, as benchctl serve does, at `ADDRESS` (without a value: "+nearby+")")
 	flags.Lookup("serve").NoOptDefVal = nearby
 	flags.BoolVar(&f.asJSON, "json", false, "print the result as JSON (see docs/format/json.md)")

@@ -91,7 +91,7 @@ func (f *runFlags) override(spec experiment.Spec, fromFile bool, given func(flag
 // applyGate applies the flags that need thresholds.
 func (f *runFlags) applyGate(spec *experiment.Spec, given func(flag string) bool) error {
 	for _, name := range []string{"accept", "budget", "fail-on-inconclusive"} {
-		if given(name) && spec.Gate == nil && (name != "budget" || spec.Capacity == nil) {
+		if given(name) && spec.Gate == nil && (name != "budget" || spec.Capacity == nil && spec.Budget == 0) {
 			return usagef("--%s needs an experiment with `fail_on`", name)
 		}
 	}
@@ -102,9 +102,12 @@ func (f *runFlags) applyGate(spec *experiment.Spec, given func(flag string) bool
 		if f.budget <= 0 {
 			return usagef("--budget %v should be above 0", f.budget)
 		}
-		if spec.Gate == nil {
+		switch {
+		case spec.Budget > 0:
+			spec.Budget = f.budget
+		case spec.Gate == nil:
 			spec.Capacity.Budget = f.budget
-		} else {
+		default:
 			spec.SetBudget(f.budget)
 		}
 	}

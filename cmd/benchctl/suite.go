@@ -73,6 +73,11 @@ code 6 on a regression. Either can be "bundled", the server in the etcd plugin.
 The suite capacity finds how much data, how many clients and how many Kubernetes
 nodes a store can support.
 
+The suite compare-stores says which of the stores in --store is fastest, and what
+replication and more threads change. It chooses fair settings, repeats until its
+headline is decided or --budget ends, and writes an HTML report. WORKLOAD
+replaces its load of writes.
+
 The suite sizing says which stores and cluster sizes meet --require at your
 load, up to what multiple of that load, and how long a failover takes. WORKLOAD
 is any workload with a rate, and defaults to cache-directory. The exit code is 0
@@ -80,7 +85,8 @@ if some candidate meets the targets.
 
 The expected duration is printed first. Continue an interrupted suite with the
 --resume flag of run. See docs/guides/suites.md.`,
-		Example: `  benchctl suite run choose-a-store
+		Example: `  benchctl suite run compare-stores --store etcd,zookeeper
+  benchctl suite run choose-a-store
   benchctl suite run choose-a-store --store etcd,zookeeper --thorough
   benchctl suite run etcd-release old/etcd new/etcd --report comment.md
   benchctl suite run capacity --store etcd,zookeeper --axis data

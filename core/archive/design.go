@@ -13,7 +13,7 @@ func (a *Archive) Designs(ctx context.Context, experiments ...int64) ([]record.D
 	const doing = "read the designs of experiments"
 	// The text search spares SQLite from parsing the other plans.
 	const designed = ` (extension is not null or (instr(plan, '"until_decided"') or instr(plan, '"reuse_clusters"') or instr(plan, '"budget_ns"'))
-		and (plan ->> '$.until_decided' > 0 or plan ->> '$.reuse_clusters' or plan ->> '$.gate.budget_ns' > 0)) order by id`
+		and (plan ->> '$.until_decided' > 0 or plan ->> '$.reuse_clusters' or plan ->> '$.gate.budget_ns' > 0 or plan ->> '$.budget_ns' > 0)) order by id`
 	var designs []record.Design
 	var ids []int64
 	at, mask := map[int64]int{}, newMasker(new(secret.Set))

@@ -28,9 +28,9 @@ func mostRepeatsOf(a, b []*Row) (most int) {
 func (c Compared) levelPerLook(level float64) float64 {
 	most := max(c.adaptive, min(len(c.values[0]), len(c.values[1]))) // more if several experiments are pooled
 	if c.Table.Unit == Fraction {                                    // its rank-sum test is not simulated
-		return level / float64(max(most-stats.FirstLookEach+1, 1))
+		return level / float64(max(most-c.firstLook()+1, 1))
 	}
-	return stats.LevelPerLook(most, level)
+	return stats.LevelPerLookFrom(c.firstLook(), most, level)
 }
 
 // concludeGated is like conclude for a cell with a threshold. It returns the level at which the
@@ -48,7 +48,7 @@ func (c Compared) concludeGated(t Threshold, level float64) (tested float64) {
 	look := func(n int) gate.Position {
 		return c.lookAt(t, &[2][]stats.Value{blocks[0][:n], blocks[1][:n]}, c.cautious(strict, n), lenient)
 	}
-	first, last := min(stats.FirstLookEach, c.adaptive), len(blocks[0])
+	first, last := min(c.firstLook(), c.adaptive), len(blocks[0])
 	decisive := decidingLook(first, last, look, func() bool { return t.limit().ExceededBy(t.difference(c).Effect) })
 	look(decisive)
 	c.Confidence = stats.Confidence

@@ -36,7 +36,7 @@ type setupRow struct {
 }
 
 // comparesSetups reports whether the sides are stores, or one store's sizes, whose results allow a
-// new test for each setup. A gate and a sequential test allow only for their own tests.
+// new test for each setup. A gate and a sequential test of pairs allow only for their own tests.
 func (s *Summary) comparesSetups(l *Workload) bool {
 	d, m := s.Differences, s.Metric
 	if m.fault || m.phase || m.definition().Anomaly || len(l.Faults) > 0 || l.Grouped() || d.gated || d.index == nil {
@@ -45,7 +45,7 @@ func (s *Summary) comparesSetups(l *Workload) bool {
 	if !slices.Equal(d.By, []string{"store"}) && s.Matrix == nil || countRuns(d.Sides) != len(l.Runs) {
 		return false
 	}
-	sequential := func(r *Run) bool { return r.planned != nil || r.adaptive > 0 }
+	sequential := func(r *Run) bool { return r.planned != nil || r.adaptive > 0 && r.budget == 0 }
 	fixed := func(r *Row) bool { return r.fixedRate(r.Phase, r.Group) > 0 && l.ranks(r.part()) }
 	return !slices.ContainsFunc(l.Runs, sequential) && (!m.definition().Additive || !slices.ContainsFunc(l.Rows, fixed))
 }

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/benchctl/benchctl/core/internal/design"
 	"github.com/benchctl/benchctl/core/load"
@@ -26,8 +27,10 @@ type runDesign struct {
 	cluster int64        // the ID of the first run on the run's cluster; 0 unless clusters were reused
 	planned *plannedSide // nil unless the experiment ran until it was decided
 	looks   []int        // see design.Run.EarlierLooks
-	// adaptive is the most repeats that an adaptive gate allowed for the run's combination, or 0.
+	// adaptive is the most repeats that an experiment with a budget allowed for the run's combination, or 0.
 	adaptive int
+	// budget is set if the experiment repeated until its headline was decided.
+	budget time.Duration
 	// unreached is the planned repeats of the unfinished extension that added the run, or 0.
 	unreached int
 	// replaced means that a later attempt at the same planned run is selected too.
@@ -173,8 +176,9 @@ func (d designReader) read(archived record.Design) error {
 			of.planned = side
 			side.partial = side.partial || d.omitted[r.ID] && r.State == record.Complete && r.LostNodes == 0 && !attempts.Replaced(r.ID)
 		}
-		if plan.Mode() == design.Budget {
+		if plan.Mode() == design.Budget || plan.Mode() == design.Headline {
 			of.adaptive = side.repeats
+			of.budget = plan.Budget
 		}
 		of.cancelled = r.Position >= plan.Len() && !design.HasResult(r.State)
 		d.into[r.ID] = of

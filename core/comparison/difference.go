@@ -138,6 +138,8 @@ type Cell struct {
 	sequential *sequentialResult // set if the difference is that of an interim analysis
 	extended   *earlierLooks     // nil unless the experiment was extended
 	adaptive   int               // the most repeats, if the sides come from an adaptive gate
+
+	untilHeadline bool // the adaptive experiment is not a gate
 }
 
 // MarshalJSON adds the adjusted p-value if it is known.
@@ -267,6 +269,7 @@ func (c *Cell) between(unit Unit, baseline, side sampled) {
 		c.extended = new(looks)
 	}
 	c.adaptive = mostRepeatsOf(baseline.rows, side.rows)
+	c.untilHeadline = repeatsUntilHeadline(side.rows)
 	c.replay(unit, baseline, side)
 }
 

@@ -128,7 +128,7 @@ func (l *Workload) AdviseExtension(e Extension) {
 
 func (l *Workload) adviseExtension() {
 	s, e := l.Summary, l.extension
-	if s == nil || e == nil || s.Command == "" || s.makesFair {
+	if s == nil || e == nil || s.Command == "" || s.makesFair || s.usesSuite {
 		return
 	}
 	s.couldBePaired = e.CouldBePaired

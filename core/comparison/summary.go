@@ -70,6 +70,7 @@ type Summary struct {
 	mainTests []pairTest // behind the headline, if it describes the main setup
 
 	makesFair     bool // Command makes the sides like for like
+	usesSuite     bool // Command runs the suite that repeats until the headline is decided
 	lengthens     bool // Command drops flags that made phases too short
 	extendTo      int  // the repeats to which Command extends the experiment, or 0
 	couldBePaired bool
@@ -96,6 +97,8 @@ func (s *Summary) Advice() string {
 	switch {
 	case s.makesFair:
 		return "To compare like for like:"
+	case s.usesSuite:
+		return "This suite repeats a comparison of writes until it is decided:"
 	case s.RepeatsNeeded == 0 && s.lacksClusters():
 		return "To settle it, run the experiment without reusing clusters."
 	case !s.needsAdvice():
@@ -149,8 +152,9 @@ func (c *Comparison) Summarize(judged []*Differences, experiments []record.Exper
 			l.Summary.adviseFairSettings(used.Runs[0].Experiment, experiments)
 		}
 		if n := l.Summary.RepeatsNeeded; l.Summary.needsAdvice() && n <= practicalRepeats && !slices.ContainsFunc(used.Runs, other) {
-			l.Summary.Command = rerun.WithRepeats(rerun.WithoutShort(command, used.tooShort()...), n)
-			l.Summary.lengthens = l.Summary.Command != rerun.WithRepeats(command, n)
+			l.Summary.Command = used.withRepeats(rerun.WithoutShort(command, used.tooShort()...), n)
+			l.Summary.lengthens = l.Summary.Command != used.withRepeats(command, n)
+			l.Summary.adviseSuite(command)
 			l.adviseExtension()
 		}
 	}

@@ -14,7 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/hint"
 )
 
-// Scheduler chooses the runs of an adaptive gate.
+// Scheduler chooses the runs of an experiment with a budget.
 type Scheduler interface {
 	// Needed returns those of the pending runs that the gate would execute if its results stayed
 	// as they are: see [Plan.WithinBudget].
@@ -49,6 +49,12 @@ func (p *reading) gateSettings(top map[string]yamlfile.Entry) {
 	}
 	if p.Capacity != nil {
 		p.Field(top, "budget", func(e yamlfile.Entry) { p.Capacity.Budget = p.duration(e) })
+		delete(top, "budget")
+	} else if p.Gate == nil {
+		p.Field(top, "budget", func(e yamlfile.Entry) { p.Budget = p.duration(e) })
+		if _, given := top["repeat"]; !given && p.Budget > 0 {
+			p.Repeat = headlineRepeats
+		}
 		delete(top, "budget")
 	}
 	field("budget", func(e yamlfile.Entry) {

@@ -18,13 +18,12 @@ workloads: [{workload: read-write, fail_on: p99>+10%}]
 
 func TestBudgetInAFile(t *testing.T) {
 	for source, repeats := range map[string]int{ // 0: rejected
-		gateFile + "budget: 10m":                                                MostBlocks,
-		gateFile + "budget: 10m\nrepeat: 1":                                     1,
-		gateFile + "budget: 10m\nrepeat: 200":                                   200,
-		gateFile + "budget: 10m\nrepeat: 201":                                   0,
-		gateFile + "budget: 0s":                                                 0,
-		gateFile + "budget: soon":                                               0,
-		strings.Replace(gateFile, ", fail_on: p99>+10%", "", 1) + "budget: 10m": 0,
+		gateFile + "budget: 10m":              MostBlocks,
+		gateFile + "budget: 10m\nrepeat: 1":   1,
+		gateFile + "budget: 10m\nrepeat: 200": 200,
+		gateFile + "budget: 10m\nrepeat: 201": 0,
+		gateFile + "budget: 0s":               0,
+		gateFile + "budget: soon":             0,
 		strings.Replace(gateFile, ", fail_on: p99>+10%", "", 1) + "fail_on_inconclusive: true": 0,
 	} {
 		spec, err := ParseFile("g.yaml", []byte(source), workloads.Find)

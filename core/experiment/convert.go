@@ -30,7 +30,7 @@ func (t Terms) toDesign() design.Terms {
 		Timeout: t.Timeout, ReadyTimeout: t.ReadyTimeout, Verify: t.Verify, KeyPrefix: t.KeyPrefix, Allow: t.Allow,
 		StorageLimit: t.StorageLimit, DataDir: t.DataDir, Hosts: t.Hosts, KeepData: t.KeepData, ReuseClusters: t.ReuseClusters,
 		UntilDecided: t.UntilDecided, Paired: t.Paired, Require: t.Require, Scorecard: t.Scorecard, Gate: (*design.Gate)(t.Gate),
-		Suite: (*design.Suite)(t.Suite), Profile: t.Profile, NamedLimits: t.NamedLimits, FreeSpace: t.FreeSpace, MaxClients: t.ConnectionLimit,
+		Budget: t.Budget, Suite: (*design.Suite)(t.Suite), Profile: t.Profile, NamedLimits: t.NamedLimits, FreeSpace: t.FreeSpace, MaxClients: t.ConnectionLimit,
 		FairSettings: (*design.Settings)(t.FairSettings),
 		Sizing:       t.Sizing,
 	}
@@ -52,7 +52,7 @@ func termsFromDesign(t design.Terms) Terms {
 		Timeout: t.Timeout, ReadyTimeout: t.ReadyTimeout, Verify: t.Verify, KeyPrefix: t.KeyPrefix, Allow: t.Allow,
 		StorageLimit: t.StorageLimit, DataDir: t.DataDir, Hosts: t.Hosts, KeepData: t.KeepData, ReuseClusters: t.ReuseClusters,
 		UntilDecided: t.UntilDecided, Paired: t.Paired, Require: t.Require, Scorecard: t.Scorecard, Gate: (*Gate)(t.Gate),
-		Suite: (*Suite)(t.Suite), Profile: t.Profile, NamedLimits: t.NamedLimits, FreeSpace: t.FreeSpace, ConnectionLimit: t.MaxClients,
+		Budget: t.Budget, Suite: (*Suite)(t.Suite), Profile: t.Profile, NamedLimits: t.NamedLimits, FreeSpace: t.FreeSpace, ConnectionLimit: t.MaxClients,
 		FairSettings: (*Settings)(t.FairSettings),
 		Sizing:       t.Sizing,
 	}

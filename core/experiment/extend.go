@@ -91,7 +91,7 @@ func (p *Plan) Extend(document []byte, repeats int, earlier Earlier) ([]byte, er
 		return nil, err
 	}
 	switch p.mode() {
-	case design.UntilDecided:
+	case design.UntilDecided, design.Headline:
 		return nil, errkind.Errorf(ErrNumber, "an experiment that runs until it is decided cannot be extended, because its significance level depends on its maximum number of repeats: start a new experiment")
 	case design.Capacity:
 		return nil, errkind.Errorf(ErrNumber, "a capacity search cannot be extended: start a new experiment with more repeats")

@@ -22,10 +22,24 @@ type RoundObserver interface {
 	RoundStarted(runs []Run)
 }
 
+// DetailObserver is an Observer that shows background, such as the outcome of a warm-up, only on
+// request. Any other observer gets these lines through Left.
+type DetailObserver interface {
+	Detail(what string)
+}
+
+func showDetail(observer RunObserver, what string) {
+	if o, ok := observer.(DetailObserver); ok {
+		o.Detail(what)
+	} else {
+		observer.Left(what)
+	}
+}
+
 // RunObserver receives the progress of the current run.
 type RunObserver interface {
 	Doing(what string)
-	Left(what string) // prints a permanent line, such as leftover data or the outcome of a warm-up
+	Left(what string) // prints a permanent line, such as one on leftover data
 	PhaseStarted(phase load.Phase)
 	Progress(phase load.Phase, at time.Duration, ops, failures int64)
 }

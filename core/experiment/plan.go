@@ -71,6 +71,9 @@ type Terms struct {
 	// Combinations are repeated until every pair is decided. If it is 0, all runs are
 	// executed.
 	UntilDecided float64 `json:"until_decided,omitempty"`
+	// Budget, unless it is 0, repeats the experiment only until its headline is decided, and only within
+	// this time: see [Plan.HeadlineRuns]. A gate and a capacity search have budgets of their own.
+	Budget time.Duration `json:"budget_ns,omitempty"`
 	// Paired deploys the sides of each comparison together. The sides then take turns
 	// running their measured phases in short time slices. In a Plan, this field is set
 	// only if every run is paired: see [Plan.IsPaired].
@@ -292,6 +295,9 @@ func (s Spec) check() error {
 		}
 	}
 	if err := s.checkWorkloads(); err != nil {
+		return err
+	}
+	if err := s.checkHeadline(); err != nil {
 		return err
 	}
 	if err := s.checkGate(); err != nil {

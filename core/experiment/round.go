@@ -26,6 +26,8 @@ type round struct {
 	sides     []*side
 	abort     context.CancelFunc // stops the load of all sides
 	showing   sync.Mutex         // held while a side reports its progress
+	began     time.Time
+	took      roundTime
 }
 
 // side is one run of a round. Its load runs in a goroutine of its own, which idles unless
@@ -65,7 +67,7 @@ func (e *execution) executeRound(ctx context.Context, experiment int64, runs []R
 	began := time.Now()
 	loading, abort := context.WithCancel(ctx)
 	defer abort()
-	r := &round{execution: e, abort: abort}
+	r := &round{execution: e, abort: abort, began: began}
 	err := r.begin(ctx, experiment, runs)
 	measured := err == nil && r.load(loading)
 	for _, s := range r.sides {
@@ -85,6 +87,9 @@ func (e *execution) executeRound(ctx context.Context, experiment int64, runs []R
 		end, archiving := s.finish(ctx, began, s.failure, stopped)
 		observer.RunEnded(s.run, s.writer.ID(), end.state, time.Since(began), end.failure)
 		ends, err = append(ends, end), cmp.Or(err, archiving)
+	}
+	if o, ok := observer.(DetailObserver); ok && measured {
+		o.Detail(r.took.describe(time.Since(began)))
 	}
 	return ends, err
 }
@@ -134,6 +139,7 @@ func (r *round) load(ctx context.Context) bool {
 			s.shared.admitGuests()
 		}
 	}
+	r.took.deployment = time.Since(r.began)
 	err := ctx.Err()
 	if err == nil {
 		err = newSchedule(r).run(ctx)
@@ -297,6 +303,12 @@ func (o sideObserver) Left(what string) {
 	o.round.showing.Lock()
 	defer o.round.showing.Unlock()
 	o.execution.executor.Observer.Left(what)
+}
+
+func (o sideObserver) Detail(what string) {
+	o.round.showing.Lock()
+	defer o.round.showing.Unlock()
+	showDetail(o.execution.executor.Observer, what)
 }
 
 func (o sideObserver) PhaseStarted(phase load.Phase) {

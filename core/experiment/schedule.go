@@ -64,10 +64,13 @@ func (c *schedule) run(ctx context.Context) error {
 	}
 	for _, stage := range c.sides[0].run.load.Stages() {
 		var err error
+		began := time.Now()
 		if stage.Warmup {
 			err = c.warmUp(ctx, stage.Phase)
+			c.took.warmUp += time.Since(began)
 		} else {
 			err = c.measure(ctx, stage.Phase)
+			c.took.measurement += time.Since(began)
 		}
 		if err != nil {
 			return err

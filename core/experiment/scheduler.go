@@ -72,7 +72,7 @@ func (e *execution) newScheduler() (scheduler, error) {
 			return nil, errors.New("the plan runs until it is decided, but the executor has no decider: package runner supplies one")
 		}
 		return &sequentialScheduler{fixedScheduler: fixed}, nil
-	case design.Budget, design.Sizing:
+	case design.Budget, design.Headline, design.Sizing:
 		if e.executor.Scheduler == nil {
 			return nil, errors.New("the results decide which runs of the plan are executed, but the executor has no scheduler: package runner supplies one")
 		}

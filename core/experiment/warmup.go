@@ -48,11 +48,11 @@ func fixedFor(auto, fixed *load.Load) (total time.Duration) {
 func (s *sink) warmedUp(i driver.Incident) {
 	switch i.Kind {
 	case record.WarmUpSteady:
-		s.observer.Left(fmt.Sprintf("%s: steady %s", s.run, i.Detail))
+		showDetail(s.observer, fmt.Sprintf("%s: steady %s", s.run, i.Detail))
 	case record.WarmUpNoRise:
-		s.observer.Left(fmt.Sprintf("%s: warm-up ended %s", s.run, i.Detail))
+		showDetail(s.observer, fmt.Sprintf("%s: warm-up ended %s", s.run, i.Detail))
 	case record.WarmUpNotSteady:
-		s.observer.Left(fmt.Sprintf("%s: not steady %s", s.run, i.Detail))
+		showDetail(s.observer, fmt.Sprintf("%s: not steady %s", s.run, i.Detail))
 		s.warn(warning.WarmUpNotSteady.New(warning.Detail(i.Detail)))
 	}
 }

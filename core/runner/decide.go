@@ -50,6 +50,9 @@ func (d *decider) Undecided(ctx context.Context, id int64) (undecided []experime
 // missingRuns returns the runs that a resumed experiment still needs.
 func missingRuns(ctx context.Context, plan *experiment.Plan, earlier experiment.Earlier, from *archive.Archive) ([]experiment.Run, error) {
 	missing := earlier.Missing(plan)
+	if plan.Budget > 0 {
+		return (&headlineScheduler{plan: plan, from: from}).Needed(ctx, earlier.Experiment, missing)
+	}
 	if plan.Capacity != nil {
 		return stepScheduler{plan, from}.Needed(ctx, earlier.Experiment, missing)
 	}

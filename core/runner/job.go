@@ -160,6 +160,9 @@ func (j *Job) execute(ctx context.Context) (none experiment.Outcome, err error) 
 		Hosts:     j.hosts.Hosts, Network: j.reacher.StartNetwork, NetworkCost: j.reacher.NetworkCost,
 		Deploy: j.deploy,
 	}
+	if j.Plan.Budget > 0 {
+		executor.Scheduler = &headlineScheduler{plan: j.Plan, from: j.archive, note: j.runner.Note}
+	}
 	if j.Plan.Capacity != nil {
 		executor.Scheduler = stepScheduler{j.Plan, j.archive}
 	}

@@ -38,7 +38,7 @@ type Runner struct {
 
 	// Warn receives the caveats that arise outside the runs, such as a skipped store.
 	Warn func(text string)
-	// Note receives the choices that the runner makes for the user, such as fair settings.
+	// Note receives lines that are not warnings: fair settings, and provisional results.
 	Note func(text string)
 	// Observe is called when the archive is open and the runs are about to start. It returns
 	// the observer of their progress.
@@ -126,6 +126,9 @@ func (r Runner) Prepare(ctx context.Context, spec experiment.Spec) (*Job, error)
 	}
 	if err == nil && plan.Sizing != nil {
 		j.Runs, err = results.SizingRuns(ctx, nil, 0, plan, plan.Runs)
+	}
+	if plan.Budget > 0 {
+		j.Runs = plan.HeadlineRuns(plan.Runs, nil, false)
 	}
 	if err == nil {
 		for _, warning := range slices.Concat(warnings, implausibleDurations(plan), secret.LabelNotices(spec.Labels)) {

@@ -44,6 +44,8 @@ const (
 	MostLooks = 200
 	// FirstLookEach is the number of blocks from which [LevelPerLook] allows a look.
 	FirstLookEach = 6
+	// FewestPaired is the number of blocks from which [CompareAt] can give a verdict.
+	FewestPaired = fewestPaired
 )
 
 // PlanLooks plans the interim analyses for at most the given number of blocks: after 8
@@ -73,14 +75,20 @@ func PlanLooksFor(most, tests int) (Looks, error) {
 // comparison can end after any block without discarding one. The t-test of the early looks
 // assumes normal noise.
 func LevelPerLook(most int, level float64) float64 {
-	if most <= FirstLookEach {
+	return LevelPerLookFrom(FirstLookEach, most, level)
+}
+
+// LevelPerLookFrom is like [LevelPerLook], with a first look after `first` blocks, which must be
+// at least [FewestPaired].
+func LevelPerLookFrom(first, most int, level float64) float64 {
+	if most <= first {
 		return level
 	}
 	if most > MostLooks {
-		return level / float64(most-FirstLookEach+1)
+		return level / float64(most-first+1)
 	}
 	var at []int
-	for n := FirstLookEach; n <= most; n++ {
+	for n := first; n <= most; n++ {
 		at = append(at, n)
 	}
 	return levelOf(at, fewestRanked, level)
@@ -104,7 +112,7 @@ func (l Looks) Decide(a, b []Value, margin float64) (Difference, Decision) {
 	return d, decision
 }
 
-// simulated caches the sorted result of leastPs by the maximum number of blocks and the test,
+// simulated caches the sorted result of leastPs by the first and last look and the test,
 // because every comparison of a sequential experiment needs the level.
 var simulated sync.Map
 
@@ -112,7 +120,7 @@ var simulated sync.Map
 // rate is at least three standard errors below `rate`. If the rate is too small to simulate, it
 // is divided among the looks.
 func levelOf(at []int, rankedFrom int, rate float64) float64 {
-	key := [2]int{at[len(at)-1], rankedFrom}
+	key := [3]int{at[0], at[len(at)-1], rankedFrom}
 	cached, known := simulated.Load(key)
 	if !known {
 		cached = slices.Sorted(slices.Values(leastPs(at, rankedFrom)))

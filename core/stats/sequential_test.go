@@ -199,3 +199,35 @@ func TestSeveralTestsShareTheErrorRate(t *testing.T) {
 		t.Errorf("with the looks %+v", looks)
 	}
 }
+
+// TestLooksFromTheFewestBlocksKeepTheirLevel compares equal sides after every block. The second kind of
+// noise has two modes, as on a machine that favours the side that runs first.
+func TestLooksFromTheFewestBlocksKeepTheirLevel(t *testing.T) {
+	const trials, most = 1500, 10
+	level := LevelPerLookFrom(FewestPaired, most, alpha)
+	for name, mode := range map[string]float64{"normal": 0, "two modes": 0.05} {
+		random := rand.New(rand.NewPCG(70, 1))
+		alarms := 0
+		for range trials {
+			var a, b []Value
+			for block := range most {
+				shift := 0.05*random.NormFloat64() + mode*float64(2*random.IntN(2)-1)
+				a = append(a, Value{Block: block, Value: 1})
+				b = append(b, Value{Block: block, Value: math.Exp(shift)})
+				d := CompareAt(a, b, level)
+				if d.Enough != (len(a) >= FewestPaired) {
+					t.Fatalf("%d blocks are enough: %t", len(a), d.Enough)
+				}
+				if d.Low > 0 || d.High < 0 {
+					alarms++
+					break
+				}
+			}
+		}
+		rate := float64(alarms) / trials
+		t.Logf("%s: level %.4f, false positive rate %.4f", name, level, rate)
+		if rate > alpha+2*math.Sqrt(alpha/trials) {
+			t.Errorf("%s: the false positive rate is %.3f", name, rate)
+		}
+	}
+}

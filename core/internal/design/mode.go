@@ -8,6 +8,7 @@ const (
 	Fixed        Mode = iota // every run
 	UntilDecided             // repeats until a sequential test has decided each pair
 	Budget                   // a gate's repeats, until its results are decided or its time has ended
+	Headline                 // repeats until the headline is decided or the time has ended
 	Capacity                 // ascending steps, until one fails
 	Sizing                   // repeats of each candidate, while they can change its result
 )
@@ -21,6 +22,8 @@ func (t Terms) Mode() Mode {
 		return Sizing
 	case t.Gate != nil && t.Gate.Budget > 0:
 		return Budget
+	case t.Budget > 0:
+		return Headline
 	case t.UntilDecided > 0:
 		return UntilDecided
 	}

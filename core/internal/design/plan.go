@@ -83,6 +83,7 @@ type Terms struct {
 	KeepData      bool                 `json:"keep_data,omitempty"`
 	ReuseClusters bool                 `json:"reuse_clusters,omitempty"`
 	UntilDecided  float64              `json:"until_decided,omitempty"`
+	Budget        time.Duration        `json:"budget_ns,omitempty"`
 	Paired        bool                 `json:"paired,omitempty"`
 	Require       []string             `json:"require,omitempty"`
 	Scorecard     bool                 `json:"scorecard,omitempty"`

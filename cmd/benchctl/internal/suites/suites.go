@@ -48,6 +48,7 @@ var shipped = []Suite{
 	{Name: "choose-a-store", Version: 1},
 	{Name: "choose-a-store", Version: 2},
 	{Name: "choose-a-store", Version: 3},
+	{Name: "compare-stores", Version: 1, TakesWorkload: true},
 	{Name: "etcd-release", Version: 1, Binaries: []string{"BASELINE", "CANDIDATE"}},
 	{Name: "etcd-release", Version: 2, Binaries: []string{"BASELINE", "CANDIDATE"}},
 	{Name: "etcd-release", Version: 3, Binaries: []string{"BASELINE", "CANDIDATE"}},
@@ -101,7 +102,7 @@ func (s Suite) Arguments() []string {
 }
 
 // SetWorkload replaces the workload of the suite's experiment by the one that its arguments name, if
-// any. It keeps the parameters that the new workload has too, and returns the unused arguments.
+// any. It keeps the suite's durations if the new workload has them too, and returns the unused arguments.
 func (s Suite) SetWorkload(spec *experiment.Spec, args []string) (rest []string, err error) {
 	if !s.TakesWorkload || len(args) == 0 {
 		return args, nil
@@ -116,7 +117,9 @@ func (s Suite) SetWorkload(spec *experiment.Spec, args []string) (rest []string,
 	w := &spec.Workloads[0]
 	w.Definition = definition
 	w.Unversioned = args[0] == definition.Name
-	maps.DeleteFunc(w.Params, func(name string, _ []string) bool { return !definition.Takes(name) })
+	maps.DeleteFunc(w.Params, func(name string, _ []string) bool {
+		return !definition.Takes(name) || name != "duration" && name != "warmup"
+	})
 	spec.Seed = definition.Seed
 	return nil, nil
 }

@@ -17,6 +17,8 @@ func TestReleasedSuitesAreUnchanged(t *testing.T) {
 		"capacity@1.quick":          "567fd25fbe6d447f27ce410d68f360fb48a9cc4e08b7d078f224f67e7d02dea7",
 		"choose-a-store@1.quick":    "2e297e71b849fccd700ac8beb0cacdaa2924602ee44d84d191d3d68a78e9797f",
 		"choose-a-store@1.thorough": "44c737950c185e3793408d02c32de78f9d6c6fa8efe61125b50dc596cfbc7730",
+		"compare-stores@1.quick":    "fd497919f71425a2ac1581ba5bb8387c0891d96bd102d49f61143bd1b8c03cb8",
+		"compare-stores@1.thorough": "f8329f671ef2a841032395e88fad3582b49f2c0a00a0b083acbe306dc78a37ba",
 		"etcd-release@1.quick":      "494893c205f579299ba1fb08cdfaf500eaed7c6af4842fd97fe3397bb69d1507",
 		"etcd-release@1.thorough":   "3933def6400721941c636ada988ca8ad1b09ad6837501516580488a3867fe6b2",
 		"choose-a-store@2.quick":    "1badf82cb58fc805da03068f5bd7ed9a49b6bcec8efc22fa9c1c0f9ee05a93a4",

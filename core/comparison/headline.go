@@ -1,0 +1,61 @@
+package comparison
+
+import (
+	"slices"
+	"time"
+
+	"github.com/benchctl/benchctl/core/internal/finding"
+	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/rerun"
+)
+
+// An experiment with a budget but without a gate repeats until its headline is decided. It uses the
+// sequential test of an adaptive gate, but looks as soon as there are enough repeats for a t-test.
+
+// Undecided reports whether more repeats are needed to tell which side is best.
+func (s *Summary) Undecided() bool { return finding.Of(s).Undecided() }
+
+// Provisional returns the ratio behind the headline as measured so far, as a clause.
+func (s *Summary) Provisional() string { return finding.Of(s).Provisional() }
+
+// firstLook returns the number of repeats from which an adaptive experiment looked at a cell.
+func (c Compared) firstLook() int {
+	if c.untilHeadline {
+		return stats.FewestPaired
+	}
+	return stats.FirstLookEach
+}
+
+// repeatsUntilHeadline reports whether some rows come from an experiment that repeats until its
+// headline is decided.
+func repeatsUntilHeadline(rows []*Row) bool {
+	return slices.ContainsFunc(rows, func(r *Row) bool { return r.Run != nil && r.budget > 0 })
+}
+
+// withRepeats returns a command line that measures a workload's runs with n repeats. If a budget
+// ended those runs, it grows with the repeats.
+func (l *Workload) withRepeats(command string, n int) string {
+	repeats := 0
+	for _, r := range l.Runs {
+		repeats = max(repeats, r.Repeat+1)
+	}
+	budget := l.Runs[0].budget
+	if budget == 0 || repeats == l.Runs[0].adaptive {
+		return rerun.WithRepeats(command, n)
+	}
+	factor := (n + repeats - 1) / repeats
+	return rerun.WithRepeats(rerun.WithBudget(command, budget*time.Duration(factor)), max(n, l.Runs[0].adaptive))
+}
+
+// adviseSuite replaces the advice to add repeats if the command that compared the stores had too few
+// for any verdict, and a suite can choose their number instead.
+func (s *Summary) adviseSuite(command string) {
+	tooFew := !slices.ContainsFunc(s.of.Runs, func(r *Run) bool { return r.Repeat+1 >= stats.FewestPaired })
+	if !tooFew || s.unlike || !s.Undecided() || !slices.Equal(s.Differences.By, []string{"store"}) {
+		return
+	}
+	if suite := rerun.AsComparisonSuite(command); suite != "" {
+		s.Command = suite
+		s.usesSuite = true
+	}
+}

@@ -1,0 +1,69 @@
+package experiment
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/benchctl/benchctl/core/internal/errkind"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/hint"
+)
+
+// This file plans an experiment that repeats until its headline is decided: see Terms.Budget.
+
+// headlineRepeats is the most repeats of such an experiment, unless its file sets `repeat`. Each
+// further repeat that is allowed widens the intervals of the earlier ones.
+const headlineRepeats = 10
+
+// checkHeadline rejects a spec that has a budget, but not exactly one headline to decide.
+func (s Spec) checkHeadline() error {
+	switch {
+	case s.Budget == 0:
+		return nil
+	case s.Budget < 0:
+		return fmt.Errorf("invalid budget %v: want a positive duration", s.Budget)
+	case s.Gate != nil, s.Capacity != nil, s.Sizing != nil, s.Scorecard, s.UntilDecided > 0:
+		return errors.New("a budget for deciding the headline cannot be combined with `fail_on`, `raise`, `sizing`, `scorecard` or `until_decided`")
+	case s.ReuseClusters:
+		return errors.New("a budget for deciding the headline cannot be combined with reused clusters, whose runs count as one repeat")
+	case len(s.Workloads) != 1:
+		return fmt.Errorf("a budget without `fail_on` or `raise` needs one workload, whose headline it decides, but the experiment has %d", len(s.Workloads))
+	case s.of(s.Workloads[0]).Repeat > stats.MostLooks:
+		return hint.With(hint.ChangeRepeat, errkind.Errorf(ErrNumber, "invalid number of repeats for an experiment with a budget: want at most %d", stats.MostLooks))
+	}
+	return nil
+}
+
+// HeadlineRuns returns those of the pending runs that an experiment with [Terms.Budget] would execute
+// if its headline stayed decided, or undecided.
+//
+// A repeat in which a run has ended is always completed. Another begins only if it fits into the
+// budget even when it takes as long as the slowest so far. A decided headline still gets the repeats
+// that the confidence interval of a median needs, as far as they fit into half of the budget.
+func (p *Plan) HeadlineRuns(pending []Run, archived []record.Run, decided bool) []Run {
+	spent, steps := p.timeSpent(archived)
+	repeats := map[int]time.Duration{}
+	for s, took := range steps {
+		repeats[s.repeat] += took
+	}
+	chosen := map[int]bool{}
+	var slowest time.Duration
+	for repeat, took := range repeats {
+		chosen[repeat] = true
+		slowest = max(slowest, took)
+	}
+	limit, most := p.Budget, max(stats.Enough, len(chosen)+1)
+	if decided && len(chosen) >= stats.FewestPaired {
+		limit, most = p.Budget/2, stats.Enough
+	}
+	for _, run := range pending {
+		if !chosen[run.Repeat] && len(chosen) < most && spent+slowest < limit {
+			chosen[run.Repeat] = true
+			spent += slowest
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(pending), func(run Run) bool { return !chosen[run.Repeat] })
+}

@@ -1,0 +1,61 @@
+package rerun
+
+import (
+	"slices"
+	"strings"
+	"time"
+)
+
+// ComparisonSuite is the suite that compares stores until its headline is decided.
+const ComparisonSuite = "compare-stores"
+
+// SuiteFlags are the flags of `run` that [AsComparisonSuite] passes on. Each takes a value.
+var SuiteFlags = []string{"store", "nodes", "threads", "option", "env", "reads", "hardware", "disk", "fsync", "distance",
+	"node-hosts", "node-cores", "clients", "label", "seed", "data-dir", "archive"}
+
+// AsComparisonSuite returns the command line that compares the same stores and setups with the
+// suite, which has its own workload and repeats. It returns "" if the command chooses a workload or
+// parameters, or has a flag whose effect the suite would lose.
+func AsComparisonSuite(command string) string {
+	words := word.FindAllString(command, -1)
+	if len(words) < 2 || words[1] != "run" {
+		return ""
+	}
+	kept := []string{words[0], "suite", "run", ComparisonSuite}
+	for i := 2; i < len(words); i++ {
+		flag, _, joined := strings.Cut(words[i], "=")
+		end := i + 1
+		if !joined {
+			end = min(i+2, len(words))
+		}
+		name, isFlag := strings.CutPrefix(flag, "--")
+		switch {
+		case slices.Contains([]string{"--paired", "--notes", "--verbose", "-v"}, words[i]):
+			continue
+		case isFlag && slices.Contains(SuiteFlags, name):
+			kept = append(kept, words[i:end]...)
+		case flag != "--repeat":
+			return ""
+		}
+		i = end - 1
+	}
+	return strings.Join(kept, " ")
+}
+
+// WithBudget returns a command line whose only --budget is the given one.
+func WithBudget(command string, budget time.Duration) string {
+	var kept []string
+	words := word.FindAllString(command, -1)
+	for i := 0; i < len(words); i++ {
+		if words[i] == "--budget" {
+			i++ // skip its value
+		} else if !strings.HasPrefix(words[i], "--budget=") {
+			kept = append(kept, words[i])
+		}
+	}
+	text := budget.String()
+	if strings.HasSuffix(text, "m0s") {
+		text = strings.TrimSuffix(text, "0s")
+	}
+	return strings.Join(append(kept, "--budget", text), " ")
+}
