@@ -3,6 +3,7 @@ package report
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/internal/document"
@@ -45,13 +46,27 @@ func shortList(items []string) []string {
 
 // verdictBlock returns a verdict's headline and findings.
 func verdictBlock(v *comparison.FinalVerdict) document.Block {
-	lines, panel := v.Lines(), panelOf(v)
-	whole := document.Document{document.Headline(lines[0]), panel.document()}
-	if len(lines) == 1 {
+	title, _ := titleAndLines(v)
+	panel := panelOf(v)
+	whole := document.Document{document.Headline(title), panel.document()}
+	if len(v.Findings) == 0 {
 		return whole
 	}
 	panel.Lines = nil
-	return document.Alternative{Text: document.Document{document.Sentences(lines), panel.document()}, Markdown: whole}
+	return document.Alternative{Text: document.Document{document.Sentences(v.Lines()), panel.document()}, Markdown: whole}
+}
+
+// titleAndLines splits the lines of a verdict for a page. Of a long finding, only the first sentence
+// is the title.
+func titleAndLines(v *comparison.FinalVerdict) (title string, lines []string) {
+	const longest = 100
+	lines = v.Lines()
+	first, rest, several := strings.Cut(lines[0], ". ")
+	if !several || len(lines[0]) <= longest || lines[0] == v.Headline {
+		return lines[0], lines[1:]
+	}
+	lines[0] = rest
+	return first + ".", lines
 }
 
 // verdictWithNotes returns the verdict that precedes results, or nil if there is none.
@@ -91,7 +106,8 @@ type verdictPanel struct {
 }
 
 func panelOf(v *comparison.FinalVerdict) *verdictPanel {
-	return &verdictPanel{Tone: toneOf(v), Lines: v.Lines()[1:], Findings: findingsOf(v), Bisect: v.Bisect}
+	_, lines := titleAndLines(v)
+	return &verdictPanel{Tone: toneOf(v), Lines: lines, Findings: findingsOf(v), Bisect: v.Bisect}
 }
 
 func (p verdictPanel) document() (doc document.Document) {
@@ -112,7 +128,8 @@ func (verdictPanel) BisectHeading() string { return toBisect }
 
 // VerdictSection returns the section with which a page opens if thresholds or targets apply.
 func VerdictSection(v *comparison.FinalVerdict) Section {
-	s := Section{ID: verdictID, Title: v.Lines()[0], verdict: panelOf(v)}
+	title, _ := titleAndLines(v)
+	s := Section{ID: verdictID, Title: title, verdict: panelOf(v)}
 	if len(v.Notes) > 0 {
 		s.Groups = []Group{{"Notes", v.Notes}}
 	}
