@@ -63,13 +63,7 @@ func (m *Measured) readDesigns(ctx context.Context, from Source, ids []int64, wo
 	if !ok {
 		return nil
 	}
-	experiments := map[int64]bool{}
-	if len(ids) > 0 {
-		for i := range m.Runs {
-			experiments[m.Runs[i].Experiment] = true
-		}
-	}
-	designs, err := source.Designs(ctx, slices.Collect(maps.Keys(experiments))...)
+	designs, err := source.Designs(ctx, m.experimentsToRead(ids)...)
 	if err != nil || len(designs) == 0 {
 		return err
 	}
@@ -102,6 +96,18 @@ func (m *Measured) readDesigns(ctx context.Context, from Source, ids []int64, wo
 		}
 	}
 	return nil
+}
+
+// experimentsToRead returns the experiments of the runs, or nil for all if `ids` selects all runs.
+func (m *Measured) experimentsToRead(ids []int64) []int64 {
+	if len(ids) == 0 {
+		return nil
+	}
+	experiments := map[int64]bool{}
+	for i := range m.Runs {
+		experiments[m.Runs[i].Experiment] = true
+	}
+	return slices.Collect(maps.Keys(experiments))
 }
 
 // markReplaced marks the runs that a later attempt replaces. It must follow readDesigns.

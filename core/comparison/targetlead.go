@@ -36,13 +36,7 @@ func (m *Measured) readRequired(ctx context.Context, from Source, needs Needs, i
 	if !knows {
 		return nil
 	}
-	experiments := map[int64]bool{}
-	if len(ids) > 0 {
-		for i := range m.Runs {
-			experiments[m.Runs[i].Experiment] = true
-		}
-	}
-	texts, err := source.Required(ctx, slices.Collect(maps.Keys(experiments))...)
+	texts, err := source.Required(ctx, m.experimentsToRead(ids)...)
 	if err != nil || len(texts) == 0 {
 		return err
 	}
@@ -162,7 +156,8 @@ func (l *Workload) canRank(t scopedTarget) bool {
 	switch t.Metric.Group {
 	case metric.Throughput, metric.PerThread:
 		prescribed := func(r *Row) bool { return r.fixedRate(r.Phase, r.Group) > 0 || watched(r.Op) }
-		return !slices.ContainsFunc(rows, prescribed) && !(t.Metric.Group == metric.PerThread && threadsUnknown(rows))
+		unknown := t.Metric.Group == metric.PerThread && threadsUnknown(rows)
+		return !unknown && !slices.ContainsFunc(rows, prescribed)
 	case metric.Faults:
 		return len(l.faultsWith(t.Metric.Name, l.Faults)) > 0
 	case metric.Latency, metric.ServiceTime, metric.Resources, metric.Search:
