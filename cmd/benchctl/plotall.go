@@ -99,7 +99,7 @@ func (a *app) plotAll(cmd *cobra.Command, selection, dir, format string, require
 			}
 			omitting[text] = append(omitting[text], kind.Name)
 		}
-		for _, warning := range figure.Warnings {
+		for _, warning := range slices.Concat(figure.Warnings, figure.Caveats) {
 			if !slices.Contains(warnings, warning) {
 				warnings = append(warnings, warning)
 			}

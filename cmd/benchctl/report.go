@@ -29,7 +29,8 @@ func (a *app) reportCommand() *cobra.Command {
 		Short: "Print a comparison of runs, or write a report for a design review",
 		Long: `Print a conclusion and a table for each workload, followed by the most severe
 warnings. With -o, write a report with rankings and charts to a directory, as a
-single HTML file and as Markdown.
+single HTML file and as Markdown. A comparison of stores, node counts or thread
+counts also gets up to four slides, in DIR/slides.
 
 SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all complete runs.`,
 		Example: `  benchctl report
@@ -127,7 +128,7 @@ func (a *app) printReport(r *results.Result, asJSON bool) error {
 // writeReport writes the report and its charts to a directory.
 func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title, margin string, q results.Query, r *results.Result) error {
 	c, versus, metrics := r.Comparison, q.Versus, strings.Join(q.Criteria.Metrics, ",")
-	drawing := &review.Drawing{From: from, Program: program(), Selection: c.Selection, Versus: versus, Margin: margin, Metric: metrics, Say: hinted}
+	drawing := &review.Drawing{From: from, Program: program(), Selection: c.Selection, Versus: versus, Margin: margin, Metric: metrics, Say: hinted, WithSlides: true}
 	page, err := review.Page(ctx, from, c, r.Differences,
 		review.Asked{Title: title, Versus: versus, Archive: a.archivePath, Command: a.reportAgain(dir, title, versus, margin, metrics, c.Selection, q.Require)},
 		drawing)
@@ -146,6 +147,9 @@ func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title
 			return err
 		}
 	}
+	if err := writeSlides(dir, drawing.SlideFiles()); err != nil {
+		return err
+	}
 	if err := create(filepath.Join(dir, "report.md"), page.WriteMarkdown); err != nil {
 		return err
 	}
@@ -153,6 +157,28 @@ func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title
 		return err
 	}
 	fmt.Fprintln(a.stderr, "wrote", filepath.Join(dir, "index.html"))
+	return nil
+}
+
+// writeSlides writes the slides of a report. It removes the slides that no longer apply, so that none
+// of an earlier report can pass for a result of this one.
+func writeSlides(dir string, files []review.SlideFile) error {
+	for _, file := range files {
+		path := filepath.Join(dir, filepath.FromSlash(file.Name))
+		if file.Content == nil {
+			err := os.Remove(path)
+			if err != nil && !errors.Is(err, os.ErrNotExist) {
+				return fmt.Errorf("remove an outdated slide: %w", err)
+			}
+			continue
+		}
+		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
+			return fmt.Errorf("create the directory of the slides: %w", err)
+		}
+		if err := create(path, file.Write); err != nil {
+			return err
+		}
+	}
 	return nil
 }
 

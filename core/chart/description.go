@@ -38,6 +38,7 @@ func (f Figure) description() string {
 	add("", f.Caption...)
 	add("", f.Missing...)
 	add("Warnings: ", f.Warnings...)
+	add("Caveats: ", f.Caveats...)
 	return strings.Join(said, "\n")
 }
 

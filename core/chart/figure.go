@@ -30,9 +30,9 @@ import (
 )
 
 // Figure describes a chart: a title, panels that share a legend, and a footer. The footer
-// is one line. It shows the first warning, and as much of Missing, Notes and
-// Caption as fits, in that order. The rest of Missing stands above it. The description embedded in the chart file has all these
-// texts in full.
+// is one line. It shows the first warning, and as much of Missing, Notes, Caveats and
+// Caption as fits, in that order. The rest of Missing and Caveats stands above it. The description
+// embedded in the chart file has all these texts in full.
 type Figure struct {
 	Title    string
 	Findings []string // sentences that are shown prominently below the title
@@ -47,7 +47,8 @@ type Figure struct {
 	Notes      []string // explanations of the marks
 	Caption    []string // describes the underlying data
 	Missing    []string // the data that could not be shown, and why
-	Warnings   []string // caveats about the data, the most severe first
+	Warnings   []string // the caveats that could change the finding, the most severe first; drawn in red
+	Caveats    []string // all other caveats, the most important first; drawn in grey
 
 	// OnePerStore asks [Figure.Pictures] to separate the series of a store even if all would fit
 	// one panel, so that every line has its own colour.

@@ -12,12 +12,13 @@ import (
 
 // warningCode matches the severity and code of a warning. They appear in the chart's
 // description but not in the footer.
-var warningCode = regexp.MustCompile(` \[[a-z: 0-9-]+\]$`)
+var warningCode = regexp.MustCompile(` \[(?:[a-z]+: )?([a-z 0-9-]+)\]$`)
 
 // footer is the line at the bottom of a figure: a warning, and then notes. The conditions stand
 // above it.
 type footer struct {
 	above          []string
+	caveats        []string // the lines of the caveats, unless they fit into notes
 	warning, notes string
 	warningStyle   draw.TextStyle
 }
@@ -62,12 +63,60 @@ func (f Figure) footer(theme Theme, width vg.Length) footer {
 	for _, text := range f.Notes {
 		add(clauses(text))
 	}
+	caveats := f.caveatTexts()
+	if len(caveats) > 0 && !add(caveats[:1]) {
+		c.caveats = firstThatFits(theme.Caption, caveats, full)
+	}
 	if len(f.Caption) > 0 {
 		// Each caption entry after the first describes one series, so showing only some of
 		// these entries would mislead.
 		add([]string{strings.Join(f.Caption, separator), f.Caption[0]})
 	}
 	return c
+}
+
+// caveatTexts returns texts that state the first caveat and name or count the others, the longest first.
+func (f Figure) caveatTexts() (texts []string) {
+	if len(f.Caveats) == 0 {
+		return nil
+	}
+	rests := []string{""}
+	if others := f.Caveats[1:]; len(others) > 0 {
+		rests = []string{fmt.Sprintf(" (first of %d notes)", len(f.Caveats))}
+		if codes := codesOf(others); codes != nil {
+			rests = slices.Insert(rests, 0, "; also "+strings.Join(codes, ", "))
+		}
+	}
+	for _, rest := range rests {
+		for _, text := range clauses(warningCode.ReplaceAllString(f.Caveats[0], "")) {
+			texts = append(texts, "Note: "+text+rest)
+		}
+	}
+	return texts
+}
+
+// codesOf returns the distinct codes of some caveats, or nil if one of them has none.
+func codesOf(caveats []string) (codes []string) {
+	for _, text := range caveats {
+		match := warningCode.FindStringSubmatch(text)
+		if match == nil {
+			return nil
+		}
+		if !slices.Contains(codes, match[1]) {
+			codes = append(codes, match[1])
+		}
+	}
+	return codes
+}
+
+// firstThatFits returns the first text that fits one line, or else the last text in two lines.
+func firstThatFits(style draw.TextStyle, texts []string, width vg.Length) []string {
+	for _, text := range texts {
+		if line, fits := oneLine(style, text, width); fits {
+			return []string{line}
+		}
+	}
+	return wrapped(style, texts[len(texts)-1], width, 2)
 }
 
 // warning returns as many clauses of the first warning as fit, or else the start of the first
@@ -140,7 +189,7 @@ func (c footer) indent() vg.Length {
 }
 
 func (c footer) height(theme Theme) vg.Length {
-	lines := len(c.above)
+	lines := len(c.above) + len(c.caveats)
 	if c.warning != "" || c.notes != "" {
 		lines++
 	}
@@ -157,6 +206,10 @@ func (c footer) draw(area draw.Canvas, theme Theme) {
 	style.Color = theme.Label.Color
 	for _, line := range c.above {
 		theme.text(area, style, area.Min.X, y, draw.XLeft, draw.YTop, line)
+		y -= style.Font.Size * footerLine
+	}
+	for _, line := range c.caveats {
+		theme.text(area, theme.Caption, area.Min.X, y, draw.XLeft, draw.YTop, line)
 		y -= style.Font.Size * footerLine
 	}
 	if c.warning != "" {

@@ -99,6 +99,7 @@ func TestFooterIsOneLineOfWholeClauses(t *testing.T) {
 	}{
 		"short texts share a line":  {Figure{Notes: []string{"b"}, Missing: []string{"a"}, Caption: []string{"c"}}, "", "a · b · c"},
 		"a warning comes first":     {Figure{Notes: []string{"a"}, Warnings: []string{"busy", "few"}}, "! busy (first of 2 warnings)", "a"},
+		"other caveats are named":   {Figure{Caveats: []string{"slow [caution: drift]", "full [note: disk-reads]"}}, "", "Note: slow; also disk-reads"},
 		"a warning has no code":     {Figure{Warnings: []string{"busy [caution: background-load]"}}, "! busy", ""},
 		"cut after a clause":        {Figure{Warnings: []string{"busy (a; b); " + filler}, Notes: []string{"One. " + filler}}, "! busy (a; b)", "One"},
 		"a caption is all or first": {Figure{Caption: []string{"a", "b", filler}}, "", "a"},

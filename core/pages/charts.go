@@ -243,8 +243,8 @@ func sectionsOf(d *review.Drawing, figure chart.Figure, err error, l *comparison
 	if more := len(pictures) - len(sections); more > 0 {
 		last.Text = append(last.Text, "The chart has "+format.Count(more, "further part")+": select fewer runs to see them.")
 	}
-	if last.Figure != nil && len(figure.Warnings) > 0 {
-		last.Groups = []report.Group{{Name: "Caveats", Notes: figure.Warnings}}
+	if caveats := slices.Concat(figure.Warnings, figure.Caveats); last.Figure != nil && len(caveats) > 0 {
+		last.Groups = []report.Group{{Name: "Caveats", Notes: caveats}}
 	}
 	return sections, nil
 }

@@ -29,6 +29,8 @@ type Review struct {
 	Files       []File // files that the commands refer to
 	// Draw renders a workload's charts, adding suffix to their file names.
 	Draw func(l *comparison.Workload, suffix string) ([]Figure, error)
+	// Slides renders a workload's slides in the same way. It may be nil.
+	Slides func(l *comparison.Workload, suffix string) ([]Slide, error)
 }
 
 // NewPage builds the page: first the conclusion, then the evidence, and last the commands to
@@ -126,6 +128,12 @@ func (r Review) results(page *Page, l *comparison.Workload, evidence map[evidenc
 	figures, err := r.Draw(l, FileSuffix(r.Comparison, l))
 	if err != nil {
 		return err
+	}
+	if r.Slides != nil {
+		page.Sections[len(page.Sections)-1].Conclusion.Slides, err = r.Slides(l, FileSuffix(r.Comparison, l))
+		if err != nil {
+			return err
+		}
 	}
 	take := func(wanted func(Figure) bool) *Figure {
 		i := slices.IndexFunc(figures, wanted)

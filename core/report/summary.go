@@ -31,7 +31,11 @@ type Conclusion struct {
 	Ranking  Named  // shown next to the section's figure; may have no rows
 
 	Suggestions []comparison.Suggestion // further experiments
+	Slides      []Slide
 }
+
+// Slide names the files of a slide, relative to the page.
+type Slide struct{ Topic, PNG, SVG string }
 
 // Finding is the conclusion about one workload.
 type Finding struct {
@@ -366,5 +370,10 @@ func (c *Conclusion) document() document.Document {
 	for _, a := range c.Alerts {
 		doc.Add(document.Alert{Label: a.Label(), Text: a.Text})
 	}
+	var slides document.List
+	for _, s := range c.Slides {
+		slides = append(slides, document.Item{Term: document.Span{Text: "Slide on " + s.Topic, Address: s.PNG}, Text: "also as " + s.SVG})
+	}
+	doc.Add(slides)
 	return append(doc, document.Paragraph(c.Advice), document.Command(escape.ShellLine(c.Command)), suggestionsDocument(c.Suggestions))
 }

@@ -24,12 +24,15 @@ type Drawing struct {
 	Metric    string // comma-separated metrics that verdict charts show in addition to the default ones
 	// Inline skips rendering the standalone chart files.
 	Inline bool
+	// WithSlides makes [Page] draw the slides and link to them. [Drawing.SlideFiles] then has their files.
+	WithSlides bool
 	// Say formats an error for readers. If it is nil, the error's own text is used.
 	Say func(error) string
 	// Link returns the links shown with a chart. It may be nil.
 	Link func(kinds.Chosen, *comparison.Workload) []report.Link
 
 	glyphs map[string]bool // glyphs already defined in the page
+	slides []SlideFile
 }
 
 func (d *Drawing) errorText(err error) string {
@@ -186,6 +189,7 @@ func (d *Drawing) inPage(figure chart.Figure, l *comparison.Workload, theme char
 	figure.Title, figure.Findings = "", nil // the section's heading and text show them
 	figure.Caption = slices.DeleteFunc(slices.Clone(figure.Caption), func(line string) bool { return slices.Contains(said, line) })
 	figure.Warnings = nil
+	figure.Caveats = nil
 	theme.Live, theme.Glyphs = true, d.glyphs
 	if light, theme, err = renderToFit(figure, theme); err != nil {
 		return nil, nil, err

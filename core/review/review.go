@@ -42,6 +42,9 @@ func Page(ctx context.Context, from *archive.Archive, c *comparison.Comparison, 
 		Draw: func(l *comparison.Workload, suffix string) ([]report.Figure, error) {
 			return d.Workload(ctx, l, suffix)
 		},
+		Slides: func(l *comparison.Workload, suffix string) ([]report.Slide, error) {
+			return d.drawSlides(ctx, l, suffix)
+		},
 	})
 }
 

@@ -119,8 +119,8 @@ func noteBasis(f *chart.Figure, l *comparison.Workload, o Options) string {
 		return text
 	}
 	for _, c := range s.Differences.Caveats {
-		if c.Code == warning.NotInterleaved.Code && !slices.Contains(f.Warnings, c.String()) {
-			f.Warnings = slices.Concat([]string{c.String()}, f.Warnings)
+		if c.Code == warning.NotInterleaved.Code {
+			addCaveats(f, l, describesValues, []comparison.Caveat{c})
 		}
 	}
 	return text

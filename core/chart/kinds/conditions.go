@@ -15,10 +15,9 @@ import (
 	"github.com/benchctl/benchctl/core/internal/sizing"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/dimension"
-	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// figure returns a figure with the caption and warnings that all kinds share. `shows` names
+// figure returns a figure with the conditions and the caption that all kinds share. `shows` names
 // the plotted quantity; [Kind.Make] completes it to a subtitle.
 func figure(title, shows string, l *comparison.Workload) chart.Figure {
 	dates := l.From.UTC().Format(time.DateOnly)
@@ -30,20 +29,6 @@ func figure(title, shows string, l *comparison.Workload) chart.Figure {
 		Subtitle:   shows,
 		Conditions: []string{describeTestbed(l)},
 		Caption:    slices.Concat([]string{fmt.Sprintf("%s · %s · %s (UTC)", l.Ref(), format.Count(l.Compared, "run"), dates)}, sources(l), l.Guarantees, l.Verified),
-		Warnings:   l.Warnings,
-	}
-}
-
-// dropUnshownTail removes the warning about a percentile that the figure does not show.
-func dropUnshownTail(f *chart.Figure, l *comparison.Workload) {
-	for _, c := range l.Caveats {
-		percentile := c.Strings["percentile"]
-		shows := func(p chart.Panel) bool {
-			return strings.Contains(p.YLabel, percentile) || slices.Contains(p.Groups, percentile)
-		}
-		if c.Code == warning.FewTailSamples.Code && !slices.ContainsFunc(f.Panels, shows) {
-			f.Warnings = slices.DeleteFunc(slices.Clone(f.Warnings), func(line string) bool { return line == c.String() })
-		}
 	}
 }
 
@@ -62,7 +47,7 @@ func (k Kind) subtitle(f chart.Figure, l *comparison.Workload) string {
 		if hasBands(f) {
 			marks = "bands"
 		}
-		combined = "medians of " + runsPerSeries(l) + "; " + marks + " show the " + strings.Replace(l.Interval, "% interval", "% confidence interval", 1)
+		combined = "medians of " + runsPerSeries(l) + "; " + marks + " show the " + describeInterval(l)
 	default:
 		combined = "medians of " + runsPerSeries(l)
 	}
@@ -73,6 +58,10 @@ func (k Kind) subtitle(f chart.Figure, l *comparison.Workload) string {
 		l = withMainSize(l)
 	}
 	return fmt.Sprintf("%s. %s. %s.", conditions(l), capital(f.Subtitle), capital(combined))
+}
+
+func describeInterval(l *comparison.Workload) string {
+	return strings.Replace(l.Interval, "% interval", "% confidence interval", 1)
 }
 
 // runsPerSeries formats the number of runs in a series, as in "6 runs" or "4 to 6 runs".
@@ -90,10 +79,7 @@ func runsPerSeries(l *comparison.Workload) string {
 // conditions describes the load, as in "Workload read-write (reads 90) on 3 nodes with 10
 // client threads".
 func conditions(l *comparison.Workload) string {
-	text := "Workload " + l.Name
-	if params := fixedParams(l); len(params) > 0 {
-		text += " (" + strings.Join(params, ", ") + ")"
-	}
+	text := describeWorkload(l)
 	node := "node"
 	if !selection.Varies(l.Runs, "store") {
 		node = l.Runs[0].Store + " node"
@@ -104,6 +90,19 @@ func conditions(l *comparison.Workload) string {
 	if threads := formatCounts(l, "threads", "client thread"); threads != "" {
 		text += " with " + threads
 	}
+	return text + describeEmulation(l)
+}
+
+func describeWorkload(l *comparison.Workload) string {
+	text := "Workload " + l.Name
+	if params := fixedParams(l); len(params) > 0 {
+		text += " (" + strings.Join(params, ", ") + ")"
+	}
+	return text
+}
+
+// describeEmulation returns the conditions that all runs share, each after a comma.
+func describeEmulation(l *comparison.Workload) (text string) {
 	for _, d := range dimension.All {
 		if d.Condition == nil || selection.Varies(l.Runs, d.Key) {
 			continue

@@ -140,7 +140,7 @@ func findingsForest(l *comparison.Workload, s *comparison.Summary) chart.Figure 
 		f.Notes = []string{noIntervals + format.NotEnoughData}
 	}
 	noteOmissions(&f, s)
-	f.Warnings = append(slices.Clone(f.Warnings), sideWarnings(s.Differences, s.Metric.Name)...)
+	addCaveats(&f, l, claimOf(f, s), sideCaveats(s.Differences, s.Metric.Name))
 	return f
 }
 

@@ -1,10 +1,13 @@
 package kinds
 
 import (
+	"math"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/internal/finding"
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/warning"
 )
@@ -12,44 +15,151 @@ import (
 // mostNotes is the number of notes that a footer has room for.
 const mostNotes = 2
 
-// footer orders a figure's warnings by severity, starting with the warnings that
-// invalidate the plotted values. Notes that do not fit move to the caption. The chart
-// file's description has the full caption.
+// footer adds a workload's caveats to a figure that has its final title. Notes that do not fit move to
+// the caption. The chart file's description has the full caption.
 func (k Kind) footer(f *chart.Figure, l *comparison.Workload) {
-	var first []string
-	for _, c := range l.Caveats { // the most severe first
-		if invalidates(c, l) {
-			first = append(first, c.String())
-		}
-	}
-	invalid := len(first)
-	for _, c := range l.Caveats {
-		if line := c.String(); slices.Contains(f.Warnings, line) && c.Severity != measured.SeverityNote && !slices.Contains(first, line) &&
-			!slices.Contains(l.FewRepeats, line) { // the subtitle gives the number of runs, so other warnings matter more
-			first = append(first, line)
-		}
-	}
-	rest := slices.DeleteFunc(slices.Clone(f.Warnings), func(w string) bool { return slices.Contains(first, w) })
-	f.Warnings = slices.Concat(first, rest)
-	for i := range invalid {
-		f.Warnings[i] = "Invalid result: " + f.Warnings[i]
-	}
+	k.footerOf(f, l, claimOf(*f, l.Summarize()))
+}
+
+// footerOf is like footer, for a title that makes the given claim.
+func (k Kind) footerOf(f *chart.Figure, l *comparison.Workload, title claim) {
+	addCaveats(f, l, title, l.Caveats)
+	var omitted []string
 	if k.omits != nil {
-		f.Warnings = slices.DeleteFunc(f.Warnings, func(w string) bool { return slices.Contains(k.omits(l), w) })
+		omitted = k.omits(l)
 	}
 	for _, c := range l.Caveats {
-		if c.Code == warning.StoppedEarly.Code { // the footer shows only the first warning
-			f.Notes = slices.Insert(f.Notes, 0, c.Message)
+		if isUnshownTail(*f, c) {
+			omitted = append(omitted, c.String())
 		}
 	}
+	isOmitted := func(line string) bool { return slices.Contains(omitted, line) }
+	f.Warnings = slices.DeleteFunc(f.Warnings, isOmitted)
+	f.Caveats = slices.DeleteFunc(f.Caveats, isOmitted)
 	if len(f.Notes) > mostNotes {
 		f.Notes, f.Caption = f.Notes[:mostNotes], slices.Concat(f.Caption, f.Notes[mostNotes:])
 	}
 }
+
+// addCaveats decides the colour of each caveat that a figure does not have yet. A caveat that could change
+// the title's claim is a warning, and any other is a note. Those that invalidate the values come first.
+func addCaveats(f *chart.Figure, l *comparison.Workload, title claim, caveats []comparison.Caveat) {
+	var invalid, unrelated []string
+	for _, c := range caveats {
+		line := c.String()
+		if slices.Contains(f.Warnings, line) || slices.Contains(f.Warnings, invalidResult+line) || slices.Contains(f.Caveats, line) {
+			continue
+		}
+		w := c.Warning
+		w.Severity = title.severityOf(c)
+		switch {
+		case invalidates(c, l):
+			invalid = append(invalid, invalidResult+line)
+		case w.Severity == "":
+			unrelated = append(unrelated, line)
+		case warning.Threatens(w, title.lead):
+			f.Warnings = append(f.Warnings, line)
+		default:
+			f.Caveats = append(f.Caveats, line)
+		}
+	}
+	f.Warnings = slices.Concat(invalid, f.Warnings)
+	f.Caveats = slices.Concat(f.Caveats, unrelated)
+}
+
+const invalidResult = "Invalid result: "
 
 // invalidates reports whether a caveat makes any result of the workload unusable.
 func invalidates(c comparison.Caveat, l *comparison.Workload) bool {
 	return c.Severity == measured.SeverityInvalid && slices.ContainsFunc(l.Series, func(s *comparison.Series) bool {
 		return slices.ContainsFunc(l.Parts, func(p comparison.Part) bool { return c.SeverityFor(l.Ref(), s.Name, p) == measured.SeverityInvalid })
 	})
+}
+
+// isUnshownTail reports whether a caveat is about a percentile that the figure does not show.
+func isUnshownTail(f chart.Figure, c comparison.Caveat) bool {
+	percentile := c.Strings["percentile"]
+	shows := func(p chart.Panel) bool {
+		return strings.Contains(p.YLabel, percentile) || slices.Contains(p.Groups, percentile)
+	}
+	return c.Code == warning.FewTailSamples.Code && !slices.ContainsFunc(f.Panels, shows)
+}
+
+// claim is what the title and the findings of a figure rest on.
+type claim struct {
+	series []string // nil for all
+	lead   float64  // see [warning.Threatens]
+}
+
+// describesValues is the claim of a title that states no comparison.
+var describesValues = claim{lead: math.Inf(1)}
+
+// severityOf returns the severity of a caveat for the claim's series, or "" if it affects none of them.
+func (cl claim) severityOf(c comparison.Caveat) (worst measured.Severity) {
+	if cl.series == nil || len(c.Affects) == 0 {
+		return c.Severity
+	}
+	for _, name := range cl.series {
+		severity := c.SeverityFor("", name, comparison.Part{})
+		if warning.Weight(severity) > warning.Weight(worst) {
+			worst = severity
+		}
+	}
+	return worst
+}
+
+// claimOf finds the statements of a summary in a figure's title and findings.
+func claimOf(f chart.Figure, s *comparison.Summary) claim {
+	if slices.ContainsFunc(f.Panels, hasTarget) { // a target must hold in every run, so any disturbance counts
+		return claim{lead: 1}
+	}
+	setups := setupsOf(s)
+	states := func(text string) bool {
+		return text != "" && (f.Title == text || slices.Contains(f.Findings, text+"."))
+	}
+	found := describesValues
+	var stated []finding.Setup
+	for _, scaling := range setups.Scalings {
+		if states(titleOf(s, finding.MatrixKeys[scaling.Dimension])) || states(scaling.Title(finding.Of(s))) {
+			stated = append(stated, setupsAlong(setups, scaling.Dimension)...)
+			for _, p := range scaling.Pairs {
+				found.lead = min(found.lead, p.Ratio.Low)
+			}
+		}
+	}
+	headline := states(summaryTitle(s))
+	switch {
+	case !headline && !states(titleOf(s, "store")):
+	case len(setups.Stores) < 2 || len(setups.Reversals()) > 0 || headline && setups.Hardware != nil:
+		return claim{lead: min(found.lead, leadOfRankings(s))}
+	default:
+		stated = append(stated, setups.MainSetup())
+		found.lead = min(found.lead, leadOfCases(setups.MainSetup().Cases()))
+	}
+	if len(stated) > 0 && len(f.Pictures()) == 1 { // further pictures have titles about other series
+		found.series = seriesOfSetups(stated)
+	}
+	return found
+}
+
+func leadOfCases(cases []finding.Case) float64 {
+	lead := math.Inf(1)
+	for _, c := range cases {
+		for _, rival := range c.Rivals {
+			lead = min(lead, rival.Ratio.Low)
+		}
+	}
+	return lead
+}
+
+func leadOfRankings(s *comparison.Summary) float64 {
+	lead := math.Inf(1)
+	for _, r := range s.Ranking {
+		for _, e := range r.Entries {
+			if e.Ratio != nil {
+				lead = min(lead, e.Ratio.Low)
+			}
+		}
+	}
+	return lead
 }

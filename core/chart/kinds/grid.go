@@ -70,7 +70,7 @@ func grid(l *comparison.Workload, o Options) (chart.Figure, error) {
 	observe(&f, l, rangeOfGrids(l, of))
 	if d != nil {
 		f.Subtitle += fmt.Sprintf("; a lead compares individual runs, is inconclusive in parentheses, and ≈ means equivalent within %s %%", format.Exact(100*d.Margin))
-		f.Warnings = append(slices.Clone(f.Warnings), sideWarnings(d, string(of))...)
+		addCaveats(&f, l, claim{lead: leadOfRankings(d.Summarize())}, sideCaveats(d, string(of)))
 	}
 	return f, nil
 }

@@ -65,7 +65,7 @@ func joinVersions(versions []*comparison.Workload) *comparison.Workload {
 	l := *versions[len(versions)-1]
 	for _, v := range versions[:len(versions)-1] {
 		l.Runs, l.Compared = slices.Concat(l.Runs, v.Runs), l.Compared+v.Compared
-		l.Caveats, l.Warnings = slices.Concat(l.Caveats, v.Caveats), slices.Concat(l.Warnings, v.Warnings)
+		l.Caveats = slices.Concat(l.Caveats, v.Caveats)
 		if v.From.Before(l.From) {
 			l.From = v.From
 		}
@@ -113,8 +113,7 @@ func drawHistory(l *comparison.Workload, h *comparison.History, o Options) (char
 	for _, c := range v.changes {
 		f.Caption = append(f.Caption, c.Sentence)
 	}
-	dropUnshownTail(&f, l)
-	Kind{}.footer(&f, l)
+	Kind{}.footerOf(&f, l, describesValues)
 	return f, nil
 }
 
@@ -133,20 +132,10 @@ var (
 
 // withHistoryCaveats returns the workload with only the caveats that apply to its history.
 func withHistoryCaveats(l *comparison.Workload, severalStores bool) *comparison.Workload {
-	kept, dropped := *l, map[string]bool{}
-	kept.Caveats, kept.Warnings = nil, nil
-	for _, c := range l.Caveats {
-		if slices.Contains(ofPooledRuns, c.Code) || !severalStores && slices.Contains(ofUnequalStores, c.Code) {
-			dropped[c.String()] = true
-		} else {
-			kept.Caveats = append(kept.Caveats, c)
-		}
-	}
-	for _, line := range l.Warnings {
-		if !dropped[line] {
-			kept.Warnings, dropped[line] = append(kept.Warnings, line), true
-		}
-	}
+	kept := *l
+	kept.Caveats = slices.DeleteFunc(slices.Clone(l.Caveats), func(c comparison.Caveat) bool {
+		return slices.Contains(ofPooledRuns, c.Code) || !severalStores && slices.Contains(ofUnequalStores, c.Code)
+	})
 	return &kept
 }
 

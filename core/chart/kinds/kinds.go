@@ -12,6 +12,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
@@ -31,6 +32,9 @@ type Kind struct {
 	fits  func(*comparison.Workload) error    // rejects unsuitable workloads; nil accepts all
 	make  func(*comparison.Workload, Options) (chart.Figure, error)
 
+	// brief builds the figure for [Options.Brief], if the kind takes that flag.
+	brief func(*briefing, finding.Setups) (chart.Figure, error)
+
 	ofAnswers bool // the kind shows the workload's `answers`, unless Options.Metric replaces them
 	described bool // make writes the subtitle and the footer itself
 	ofSizing  bool // the kind shows the verdict of the newest sizing experiment among the runs
@@ -43,11 +47,14 @@ func (k Kind) makeOf(l *comparison.Workload, details comparison.Details, o Optio
 		narrowed.Details.Environments, narrowed.Details.GivenOptions = details.Environments, details.GivenOptions
 		l = &narrowed
 	}
+	if o.Brief && k.brief != nil {
+		return k.makeBrief(l, o)
+	}
 	if searches := searchesOf(l, o.Over); k.Name == "sweep" && o.Metric == "" && len(searches) > 0 {
 		f := capacitySweep(l, searches)
 		k.omits, f.Provenance = unrelatedToSteps, provenance(k.Name, l, o, l)
 		f.Provenance.Basis = cmp.Or(o.Basis, l.Summarize().Basis)
-		k.footer(&f, l)
+		k.footerOf(&f, l, claim{lead: 1}) // its targets must hold in every run
 		return f, nil
 	}
 	if k.ofAnswers {
@@ -73,7 +80,6 @@ func (k Kind) makeOf(l *comparison.Workload, details comparison.Details, o Optio
 		stateTargets(&f, l, k.Name != "timeline" && !l.AboutSizing())
 		f.Subtitle = k.subtitle(f, l)
 		basis = noteBasis(&f, l, o)
-		dropUnshownTail(&f, l)
 		k.footer(&f, l)
 	}
 	f.Provenance = provenance(k.Name, l, o, l)
@@ -144,6 +150,7 @@ type Options struct {
 	Margin    string // the margin of a verdict or history, such as 5%; empty means the default
 	Published bool   // add published results
 	Floor     bool   // add the machine's fsync time
+	Brief     bool   // state one finding about the main setup, as on a report's slides
 	// Metric is a comma-separated list of metrics. In a verdict chart they are shown in
 	// addition to the default metrics. In other charts they replace the workload's
 	// `answers`. The comparison must have been read with the same list in Needs.Metrics.
@@ -171,6 +178,9 @@ func (o Options) given() map[string]string {
 	if o.Floor {
 		given["floor"] = "true"
 	}
+	if o.Brief {
+		given["brief"] = "true"
+	}
 	if o.Change != 0 {
 		given["change"] = strconv.Itoa(o.Change)
 	}
@@ -182,13 +192,13 @@ func (o Options) given() map[string]string {
 func OptionsOf(p chart.Provenance) Options {
 	o := p.Options
 	change, _ := strconv.Atoi(o["change"]) // 0 if it is not set
-	return Options{Basis: p.Basis, Change: change, Over: o["over"], By: o["by"], Versus: o["vs"], Margin: o["margin"], Metric: o["metric"], ServerMetric: o["server-metric"], Published: o["published"] == "true", Floor: o["floor"] == "true"}
+	return Options{Basis: p.Basis, Change: change, Over: o["over"], By: o["by"], Versus: o["vs"], Margin: o["margin"], Metric: o["metric"], ServerMetric: o["server-metric"], Published: o["published"] == "true", Floor: o["floor"] == "true", Brief: o["brief"] == "true"}
 }
 
 // All lists the kinds, sorted by name.
 var All = []Kind{
 	{Name: "answers", Help: "the workload's primary metrics, as bars with confidence intervals",
-		Flags: []string{"published", "metric"}, Needs: []Input{Latency}, ofAnswers: true, make: answers},
+		Flags: []string{"published", "metric", "brief"}, Needs: []Input{Latency}, ofAnswers: true, make: answers, brief: briefStores},
 	{Name: "boxplot", Help: "the repeats of each series, as a box plot with one point per repeat",
 		Flags: []string{"metric"}, Needs: []Input{Latency}, ofAnswers: true, omits: ofIntervals, says: "boxes show the quartiles and the median, and whiskers the minimum and maximum", make: boxplot},
 	{Name: "cdf", Help: "the latency distribution of each operation and, below it, the\nfraction of slower operations on a logarithmic axis", Needs: []Input{Quantiles}, omits: ofIntervals, make: cdf},
@@ -203,16 +213,17 @@ var All = []Kind{
 		Needs: []Input{Moments}, omits: ofIntervals, says: "each panel combines all runs of its setup", make: heatmap},
 	{Name: "history", Help: "the series and metrics that changed over time, with markers\nfor versions, builds and machines",
 		Flags: []string{"over", "margin", "metric", "change"}, Needs: []Input{Latency, Costs}, ofAnswers: true, described: true, make: history},
-	{Name: "latency", Help: "latency percentiles of each operation", Flags: []string{"floor"}, Needs: []Input{Latency}, make: latency},
+	{Name: "latency", Help: "latency percentiles of each operation", Flags: []string{"floor", "brief"}, Needs: []Input{Latency}, make: latency, brief: briefLatency},
 	{Name: "outage", Help: "write downtime after a fault and time until throughput recovered,\nas bars with confidence intervals", Needs: []Input{Alike}, fits: withFaults, make: outage},
 	{Name: "recovery", Help: "the distribution of outage and recovery times of individual faults", Flags: []string{"published"}, Needs: []Input{Alike},
 		says: "each step is one fault", omits: ofIntervals, fits: withFaults, make: recovery},
-	{Name: "replication", Help: "throughput and latency against the number of nodes", Needs: []Input{Latency}, make: replication},
+	{Name: "replication", Help: "throughput and latency against the number of nodes",
+		Flags: []string{"brief"}, Needs: []Input{Latency}, make: replication, brief: briefScaling(finding.Nodes)},
 	{Name: "sweep", Help: "how the primary metrics change with one setting: a parameter,\nan emulated latency, threads or nodes",
 		Flags: []string{"over", "metric"}, Needs: []Input{Latency, Params}, ofAnswers: true, make: sweep},
 	{Name: "target", Help: "for a sizing experiment, each candidate's latency at the\nrequired load, as bars against the target", ofSizing: true, described: true, fits: withSizing, make: againstTarget},
 	{Name: "threads", Help: "throughput against the number of threads; for a matrix, a panel\nfor each node count and a line for each store",
-		Flags: []string{"metric"}, Needs: []Input{Latency, Costs}, make: threads},
+		Flags: []string{"metric", "brief"}, Needs: []Input{Latency, Costs}, make: threads, brief: briefScaling(finding.Threads)},
 	{Name: "throughput", Help: "throughput per thread, as bars with confidence intervals", Flags: []string{"published"}, make: throughput},
 	{Name: "timeline", Help: "one run, second by second: throughput, latency and failures, then\nCPU, memory and disk usage of each node, with events and phases",
 		Flags: []string{"server-metric"}, Needs: []Input{Seconds, Alone}, omits: ofIntervals, says: "thin lines are p50 and thick lines p99", fits: oneRun, make: timeline},

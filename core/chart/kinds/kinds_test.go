@@ -216,6 +216,7 @@ func shownBy(f chart.Figure) string {
 	b.WriteByte('\n')
 	say("note", f.Notes)
 	say("warning", f.Warnings)
+	say("caveat", f.Caveats)
 	say("missing", f.Missing)
 	say("caption", f.Caption)
 	fmt.Fprintf(&b, "made of %s by %s, %v, %d runs\n", f.Provenance.Workload, f.Provenance.Kind, f.Provenance.Options, len(f.Provenance.Runs))

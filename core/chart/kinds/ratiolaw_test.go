@@ -165,6 +165,10 @@ func TestLawAChartHasTheRatiosOfTheSetupsItNames(t *testing.T) {
 		random := rand.New(rand.NewPCG(uint64(seed), 1))
 		setups := interactingSetups(random, threeStores[:1+seed%3], seed%2 == 0)
 		l := comparisontest.Workload(t, setups.measure(random))
+		figures := map[string]chart.Figure{}
+		for topic, f := range slidesOf(t, l) {
+			figures["brief "+topic] = f
+		}
 		for _, kind := range All {
 			if kind.needsRunData() || kind.Fits(l) != nil {
 				continue
@@ -174,20 +178,23 @@ func TestLawAChartHasTheRatiosOfTheSetupsItNames(t *testing.T) {
 				t.Errorf("seed %d, %s: %v", seed, kind.Name, err)
 				continue
 			}
+			figures[kind.Name] = f
+		}
+		for name, f := range figures {
 			for _, text := range clausesOf(titlesAndLabels(f)) {
 				for _, n := range numbersIn(notARatio.ReplaceAllString(text, "")) {
 					if n.value >= float64(time.Microsecond) { // a duration
 						continue
 					}
-					checked[kind.Name]++
+					checked[name]++
 					if truths := setups.ratiosNamed(text); !slices.ContainsFunc(truths, n.matches) {
-						t.Errorf("seed %d, %s: %q states %.3g, but its setups have %.3g", seed, kind.Name, text, n.value, truths)
+						t.Errorf("seed %d, %s: %q states %.3g, but its setups have %.3g", seed, name, text, n.value, truths)
 					}
 				}
 			}
 		}
 	}
-	for _, kind := range []string{"answers", "grid", "replication", "sweep", "threads", "throughput", "tradeoff", "verdict"} {
+	for _, kind := range []string{"answers", "grid", "replication", "sweep", "threads", "throughput", "tradeoff", "verdict", "brief stores", "brief replication", "brief threads"} {
 		if checked[kind] == 0 {
 			t.Errorf("no ratio was recognized in the %s chart", kind)
 		}

@@ -146,6 +146,19 @@ func (v *setupValues) describe(figures []workload.Figure) string {
 	if slices.ContainsFunc(figures, workload.Figure.OfLatency) {
 		text = strings.Replace(text, string(metric.Latency), "latency "+measuredFrom(v.l, parts), 1)
 	}
+	switch combination := v.combination(); {
+	case len(parts) == 1:
+		return text + " (" + parts[0].Name + ")"
+	case combination != "":
+		return text + " (" + combination + ", where they agree)"
+	case len(parts) > 1 && len(v.l.Phases) == 1 && slices.ContainsFunc(figures, isThroughput):
+		return text + " (the total throughput of " + listOperations(parts) + ")"
+	}
+	return text
+}
+
+// combination says how the panels so far have combined several operations, or returns "".
+func (v *setupValues) combination() string {
 	var methods []string
 	if slices.ContainsFunc(v.combined, isThroughput) {
 		methods = append(methods, "the mean throughput")
@@ -153,15 +166,11 @@ func (v *setupValues) describe(figures []workload.Figure) string {
 	if slices.ContainsFunc(v.combined, workload.Figure.OfLatency) {
 		methods = append(methods, "the worst latency")
 	}
-	switch {
-	case len(parts) == 1:
-		return text + " (" + parts[0].Name + ")"
-	case len(methods) > 0:
-		return text + " (" + finding.List(methods) + " of " + listOperations(parts) + ", where they agree)"
-	case len(parts) > 1 && len(v.l.Phases) == 1 && slices.ContainsFunc(figures, isThroughput):
-		return text + " (the total throughput of " + listOperations(parts) + ")"
+	parts := v.l.Answering()
+	if len(methods) == 0 || len(parts) == 1 {
+		return ""
 	}
-	return text
+	return finding.List(methods) + " of " + listOperations(parts)
 }
 
 func listOperations(parts []comparison.Part) string {

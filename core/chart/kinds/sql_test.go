@@ -74,7 +74,9 @@ func (o sqlOracle) column(query string, args ...any) (values []float64) {
 }
 
 // draw charts the selected runs of a table.
-func (o sqlOracle) draw(name, table string) chart.Figure {
+func (o sqlOracle) draw(name, table string) chart.Figure { return o.drawWith(name, table, Options{}) }
+
+func (o sqlOracle) drawWith(name, table string, options Options) chart.Figure {
 	var ids []int64
 	for _, id := range o.column("select id from " + table + " where " + o.selected) {
 		ids = append(ids, int64(id))
@@ -85,7 +87,7 @@ func (o sqlOracle) draw(name, table string) chart.Figure {
 	c, err := comparison.Again(o.Context(), o.archive, ids, all, NeedsOf(kind))
 	o.must(err)
 	o.must(kind.Read(o.Context(), o.archive, c.Workloads[0]))
-	f, err := kind.Make(c.Workloads[0], Options{})
+	f, err := kind.Make(c.Workloads[0], options)
 	o.must(err)
 	if len(f.Panels) == 0 {
 		o.Fatal("the chart has no panels")
@@ -106,7 +108,7 @@ const storePattern = `(etcd|zookeeper|raftembed|nats|redis|ledger|journal|diary)
 // runs returns each run's value in the setup that the labels name first, in ascending order.
 func (o sqlOracle) runs(labels string) []float64 {
 	column := "throughput"
-	if percentile := firstIn(labels, `\b(p50|p99)\b`); percentile != "" {
+	if percentile := firstIn(labels, `\b(p50|p90|p99)\b`); percentile != "" {
 		column = percentile + "_ns"
 	} else if strings.Contains(labels, "per thread") {
 		column = "throughput_per_thread"
@@ -208,6 +210,24 @@ func drawnValues(f chart.Figure, p chart.Panel, x, y string) map[string]float64 
 		}
 	}
 	return drawn
+}
+
+func TestSlidesAgreeWithSQL(t *testing.T) {
+	testenv.Slow(t)
+	o := openArchive(t, "readme.db.gz")
+	o.selected = "true"
+	for _, slide := range Slides() {
+		f := o.drawWith(slide.Name, "kept", slide.Options)
+		setup := ""
+		if slide.Topic == "latency" {
+			setup = firstIn(f.Title, `(\d+ nodes? with \d+ threads?)`)
+		}
+		for _, p := range f.Panels {
+			for labels, value := range drawnValues(f, p, "", "") {
+				o.expect(joinWords(labels, setup), value)
+			}
+		}
+	}
 }
 
 func TestChartsAgreeWithSQL(t *testing.T) {

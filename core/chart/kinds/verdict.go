@@ -95,22 +95,16 @@ func forestOf(l *comparison.Workload, d *comparison.Differences, keys []string, 
 	if undrawn > 0 {
 		f.Missing = append(f.Missing, format.Count(undrawn, "difference")+" from or to zero: no ratio to show")
 	}
-	f.Warnings = append(slices.Clone(f.Warnings), sideWarnings(d, append(requested, groups[0][0].Table.Name)...)...)
+	addCaveats(&f, l, claimOf(f, d.Summarize()), sideCaveats(d, append(requested, groups[0][0].Table.Name)...))
 	return f, nil
 }
 
-// sideWarnings returns the warnings about the sides that concern a chart of the given metrics.
-func sideWarnings(d *comparison.Differences, metrics ...string) []string {
-	warnings := slices.Clone(d.Warnings)
-	if slices.ContainsFunc(metrics, func(name string) bool { return metric.Of(name).Group == metric.Resources }) {
-		return warnings
-	}
-	for _, c := range d.Caveats {
-		if c.Code == warning.UsageUnknown.Code {
-			warnings = slices.DeleteFunc(warnings, func(line string) bool { return line == c.String() })
-		}
-	}
-	return warnings
+// sideCaveats returns the caveats of a comparison of sides that concern a chart of the given metrics.
+func sideCaveats(d *comparison.Differences, metrics ...string) []comparison.Caveat {
+	showsUsage := slices.ContainsFunc(metrics, func(name string) bool { return metric.Of(name).Group == metric.Resources })
+	return slices.DeleteFunc(slices.Clone(d.Caveats), func(c comparison.Caveat) bool {
+		return c.Code == warning.UsageUnknown.Code && !showsUsage
+	})
 }
 
 // shownCells returns the differences to draw, grouped by metric: first the primary metric,

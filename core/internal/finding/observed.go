@@ -22,6 +22,15 @@ func StateRange(quantity string, low, high Extreme) string {
 	return quantity + " ranges from " + low.String() + " to " + high.String()
 }
 
+// StateValues states a quantity for each of a few stores, or returns "" if there are none.
+func StateValues(quantity string, values []Extreme) string {
+	clauses := make([]string, len(values))
+	for i, v := range values {
+		clauses[i] = v.Value + " for " + v.Of
+	}
+	return prefix(quantity+" is ", List(clauses))
+}
+
 func (e Extreme) String() string { return e.Value + textIf(e.Of != "", " ("+e.Of+")") }
 
 // Trend is a change in the same direction along every line of a chart.

@@ -1,0 +1,93 @@
+package kinds
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/comparison/comparisontest"
+	measured "github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/warning"
+)
+
+// slidesOf returns the slides that apply to a workload, by topic.
+func slidesOf(t *testing.T, l *comparison.Workload) map[string]chart.Figure {
+	t.Helper()
+	figures := map[string]chart.Figure{}
+	for _, slide := range Slides() {
+		f, err := slide.Make(l, slide.Options)
+		switch {
+		case err == nil:
+			figures[slide.Topic] = f
+		case !errors.Is(err, ErrBrief):
+			t.Fatalf("%s: %v", slide.Topic, err)
+		}
+	}
+	return figures
+}
+
+// topicsWith returns the topics of the slides that have a property, in the order of a presentation.
+func topicsWith(figures map[string]chart.Figure, has func(chart.Figure) bool) string {
+	var topics []string
+	for _, slide := range Slides() {
+		if f, drawn := figures[slide.Topic]; drawn && has(f) {
+			topics = append(topics, slide.Topic)
+		}
+	}
+	return strings.Join(topics, " ")
+}
+
+func TestASlideNeedsItsSettingToVary(t *testing.T) {
+	_, all := matrixOf(threeStores[:2])
+	for name, c := range map[string]struct {
+		keep func(record) bool
+		want string
+	}{
+		"a matrix":   {func(record) bool { return true }, "stores replication threads latency"},
+		"one store":  {func(r record) bool { return r.Store == "etcd" }, "replication threads latency"},
+		"one size":   {func(r record) bool { return r.Nodes == 3 }, "stores threads latency"},
+		"one setup":  {func(r record) bool { return r.Nodes == 3 && r.Threads == 16 }, "stores latency"},
+		"one series": {func(r record) bool { return r.Nodes == 3 && r.Threads == 16 && r.Store == "etcd" }, ""},
+	} {
+		figures := slidesOf(t, comparisontest.Workload(t, only(slices.Clone(all), c.keep)))
+		if got := topicsWith(figures, hasValues); got != c.want {
+			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestRedIsForWarningsThatCouldChangeTheFinding(t *testing.T) {
+	_, all := matrixOf(threeStores[:2]) // zookeeper leads by 1.7 everywhere
+	const main, fewThreads, neither = "etcd, 3 nodes, 16 threads", "etcd, 3 nodes, 1 thread", "etcd, 1 node, 1 thread"
+	const every = "stores replication threads latency"
+	for name, c := range map[string]struct {
+		warning measured.Warning
+		series  string
+		red     string
+	}{
+		"drift":                     {warning.Drift.New(warning.Fraction(0.3)), "", ""},
+		"a cold main setup":         {warning.NotSteady.New(), main, every},
+		"another cold setup":        {warning.NotSteady.New(), fewThreads, "threads"},
+		"a cold setup in no title":  {warning.NotSteady.New(), neither, ""},
+		"a small disturbance":       {warning.PairingDeferredWork.New(warning.Fraction(0.1)), main, ""},
+		"a large disturbance":       {warning.PairingDeferredWork.New(warning.Fraction(0.48)), main, "stores replication"},
+		"an invalid run of a setup": {warning.BackgroundLoad.New(warning.Fraction(0.9)), neither, every},
+	} {
+		l := comparisontest.Workload(t, all)
+		caveat := comparison.Caveat{Warning: c.warning, Affects: []comparison.Affected{{Series: c.series, Severity: c.warning.Severity}}}
+		l.Caveats = append(l.Caveats, caveat)
+		figures := slidesOf(t, l)
+		if got := topicsWith(figures, func(f chart.Figure) bool { return len(f.Warnings) > 0 }); got != c.red {
+			t.Errorf("%s is red on %q, want %q", name, got, c.red)
+		}
+		shows := func(f chart.Figure) bool {
+			return strings.Count(strings.Join(slices.Concat(f.Warnings, f.Caveats), "\n"), caveat.String()) == 1
+		}
+		if got := topicsWith(figures, shows); got != every {
+			t.Errorf("%s is shown once only on %q", name, got)
+		}
+	}
+}
