@@ -1,6 +1,7 @@
 package kinds
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -74,10 +75,19 @@ func remarkOn(c *comparison.Candidate, m comparison.CapacityMeasure) string {
 func missingValues(s *comparison.Sizing, steps func(*comparison.Candidate) []comparison.CapacityStep) (notes []string) {
 	m := s.Latency()
 	for _, c := range s.Candidates {
+		var multiples []string
+		cause := ""
 		for _, step := range steps(c) {
 			if len(step.Runs) > 0 && worstOf(step, m).N == 0 {
-				notes = append(notes, fmt.Sprintf("%s has no %s at %s×; %s", c.Name(), m.Name, format.Exact(step.Size), step.Runs[0].Cause))
+				multiples = append(multiples, format.Exact(step.Size)+"×")
+				cause = cmp.Or(cause, step.Runs[0].Cause)
 			}
+		}
+		if len(multiples) > 1 {
+			cause = "at " + multiples[0] + ", " + cause
+		}
+		if len(multiples) > 0 {
+			notes = append(notes, fmt.Sprintf("%s has no %s at %s; %s", c.Name(), m.Name, finding.List(multiples), cause))
 		}
 	}
 	return notes
@@ -152,7 +162,7 @@ func withFailover(l *comparison.Workload) error {
 	if err != nil || slices.ContainsFunc(l.Sizings()[0].Sizing.Candidates, hasOutages) {
 		return err
 	}
-	return errors.New("no failover was measured: it needs a completed run on several nodes that benchctl has started")
+	return errors.New("no failover was measured: it needs a valid run on several nodes that benchctl has started")
 }
 
 // failover draws each candidate's longest outage as a bar, with a whisker down to the shortest.
