@@ -2,6 +2,7 @@ package main
 
 import (
 	"errors"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -15,9 +16,15 @@ var etcdctlFlags = map[string]string{
 	"cacert": "tls-ca", "cert": "tls-cert", "key": "tls-key", "insecure-skip-tls-verify": "tls-skip-verify", "user": "credentials", "password": "credentials",
 }
 
-// explainFlagError is like flagError, but translates etcdctl's connection flags.
+// explainFlagError is like flagError, but translates etcdctl's connection flags and the flags of etcd's
+// benchmark tool.
 func (a *app) explainFlagError(cmd *cobra.Command, err error) error {
 	unknown, ok := errors.AsType[*pflag.NotExistError](err)
+	isBenchmarkFlag := ok && slices.ContainsFunc(benchmarkFlags, func(f benchmarkFlag) bool { return f.name == unknown.GetSpecifiedName() })
+	advice := translateBenchmarkFlags(cmd, a.args)
+	if isBenchmarkFlag && advice != "" {
+		return usagef("%v: %s", err, advice)
+	}
 	if !ok || etcdctlFlags[unknown.GetSpecifiedName()] == "" || cmd.Flags().Lookup("endpoints") == nil {
 		return flagError(cmd, err)
 	}

@@ -61,7 +61,7 @@ func newRoot(env environment) (*cobra.Command, *app) {
 		Short:             "Benchmark coordination stores and archive every operation",
 		Long:              "benchctl benchmarks coordination stores, and archives and charts the results.",
 		Example:           rootExamples,
-		PersistentPreRunE: checkEmptyFlags,
+		PersistentPreRunE: a.checkFlags,
 		SilenceErrors:     true,
 		SilenceUsage:      true,
 		RunE:              func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
@@ -94,6 +94,15 @@ func newRoot(env environment) (*cobra.Command, *app) {
 	a.acceptShorthand(root)
 	acceptWrittenDurations(root)
 	return root, a
+}
+
+// checkFlags rejects the flag values that no command accepts.
+func (a *app) checkFlags(cmd *cobra.Command, args []string) error {
+	err := checkEmptyFlags(cmd, args)
+	if err != nil {
+		return err
+	}
+	return a.checkClientsFlag(cmd)
 }
 
 // helpCommand replaces cobra's help command, which exits with 0 for an unknown topic.
