@@ -72,9 +72,9 @@ func (s Search) Best() int {
 
 // Next returns the phases of the next run. It returns false if no run is left, or if none could
 // change the answer. A miss is never undone, because every run must meet the targets.
-func (s Search) Next() (_ Choice, needed bool) {
+func (s Search) Next() (choice Choice, needed bool) {
 	stated := s.Steps[s.stated()]
-	choice := Choice{Failover: s.FailoversLeft > 0}
+	choice.Failover = s.FailoversLeft > 0
 	switch {
 	case s.RunsLeft == 0:
 		return Choice{}, false
@@ -85,8 +85,14 @@ func (s Search) Next() (_ Choice, needed bool) {
 	default:
 		choice.Multiples = s.lowerMultiples()
 	}
-	unconfirmed := len(stated.Runs) < confirmingRuns || stated.passed() && stated.Close
-	return choice, unconfirmed || len(choice.Multiples) > 0
+	closePass := stated.passed() && stated.Close
+	needed = closePass || len(stated.Runs) < confirmingRuns || len(choice.Multiples) > 0
+	below := s.stated() - 1
+	if closePass && below >= 0 && len(s.Steps[below].Runs) == 0 {
+		// If this run misses the target, the step below saves another deployment.
+		choice.Multiples = slices.Insert(choice.Multiples, 0, s.Steps[below].Multiple)
+	}
+	return choice, needed
 }
 
 // firstMultiples returns the steps above the stated load that precede any fatal one. The last run
@@ -121,11 +127,12 @@ func (s Search) lowerMultiples() (multiples []float64) {
 		return nil
 	}
 	best := s.Best()
+	borderline := slices.Contains(s.Steps[s.stated()].Runs, gate.Passed) // which confirms a pass below
 	for i, step := range s.Steps[:s.stated()] {
 		if step.Fatal {
 			break
 		}
-		if i > best && len(step.Runs) == 0 || i == best && len(step.Runs) < confirmingRuns {
+		if i > best && len(step.Runs) == 0 || i == best && len(step.Runs) < confirmingRuns && !borderline {
 			multiples = append(multiples, step.Multiple)
 		}
 	}

@@ -83,7 +83,8 @@ func TestRepeatsGoWhereTheyCanChangeTheAnswer(t *testing.T) {
 		multiples []float64
 	}{
 		"a clear pass":            {[3]Step{{}, {Runs: twice}, {Runs: twice}}, false, nil},
-		"a close pass":            {[3]Step{{}, {Runs: twice, Close: true}, {Runs: missed}}, true, nil},
+		"a close pass":            {[3]Step{{}, {Runs: twice, Close: true}, {Runs: missed}}, true, []float64{0.5}},
+		"a borderline load":       {[3]Step{{Runs: twice[:1]}, {Runs: []gate.Status{gate.Passed, gate.TargetMissed}, Overloaded: true}, {}}, false, nil},
 		"a close headroom":        {[3]Step{{}, {Runs: twice}, {Runs: twice, Close: true}}, true, []float64{2}},
 		"a miss above":            {[3]Step{{}, {Runs: twice[:1]}, {Runs: missed, Close: true}}, true, nil},
 		"too few samples":         {[3]Step{{}, {Runs: unjudged}, {}}, false, nil},

@@ -102,7 +102,8 @@ func (s Suite) Arguments() []string {
 }
 
 // SetWorkload replaces the workload of the suite's experiment by the one that its arguments name, if
-// any. It keeps the suite's durations if the new workload has them too, and returns the unused arguments.
+// any. Of the suite's parameters, another workload gets only the duration. It returns the unused
+// arguments.
 func (s Suite) SetWorkload(spec *experiment.Spec, args []string) (rest []string, err error) {
 	if !s.TakesWorkload || len(args) == 0 {
 		return args, nil
@@ -115,10 +116,11 @@ func (s Suite) SetWorkload(spec *experiment.Spec, args []string) (rest []string,
 		return nil, err
 	}
 	w := &spec.Workloads[0]
+	isOther := definition.Name != w.Definition.Name
 	w.Definition = definition
 	w.Unversioned = args[0] == definition.Name
 	maps.DeleteFunc(w.Params, func(name string, _ []string) bool {
-		return !definition.Takes(name) || name != "duration" && name != "warmup"
+		return !definition.Takes(name) || isOther && name != "duration"
 	})
 	spec.Seed = definition.Seed
 	return nil, nil

@@ -31,7 +31,7 @@ func TestReleasedSuitesAreUnchanged(t *testing.T) {
 		"choose-a-store@3.thorough": "f1be2bd6b1c82012922430c6db70ea3f68c9272ea0bfdf90f125916fb1568865",
 		"etcd-release@4.quick":      "f1315ef1672eab00cd29390b2975ea1a381c52630e020672c45af7e24d83918c",
 		"etcd-release@4.thorough":   "7584b0e7496631f4de710fe4ae9c60edb01ad1c35409fef11ed6b778956e3664",
-		"sizing@1.quick":            "e95376b532344f3cba7a7b0b5b7d93fba3e080a6b68b05458ffd4986165322d9",
+		"sizing@1.quick":            "9c10ed86b13d44babd1779ac37ccb42e09c9b1f1ea7f94717ae162d61ee7f8db",
 		"sizing@1.thorough":         "4f333f035bfd4f2aee6c5425d2179d3405ae1f9fe1700049f8b8e5fcb9441ea2",
 	}
 	unversioned := regexp.MustCompile(`workload: [a-z-]+[^a-z@-]`)
