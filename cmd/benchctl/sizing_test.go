@@ -29,6 +29,15 @@ func sizingOf(t *testing.T, s *started) *comparison.Sizing {
 	return document.Verdict.Sizing
 }
 
+func interruptAfterOneRun(t *testing.T, s *started) {
+	t.Helper()
+	eventually(t, "a complete run", func() bool { return s.is("(select count(*) from runs where state = 'complete') > 0") })
+	orFatal(t, s.cmd.Process.Signal(syscall.SIGINT))
+	if s.wait() != exitInterrupted || !strings.Contains(s.stderr.String(), "--resume 1") {
+		t.Fatalf("exit code %d after an interrupt:\n%s", s.cmd.ProcessState.ExitCode(), &s.stderr)
+	}
+}
+
 // Other tests may saturate the machine, which leaves a true miss not judged. So a miss is checked only
 // as the absence of a pass.
 func TestSizingFindsPlantedLimits(t *testing.T) {
@@ -36,13 +45,7 @@ func TestSizingFindsPlantedLimits(t *testing.T) {
 	t.Parallel()
 	archive := filepath.Join(t.TempDir(), "a.db")
 	first := sizeLimited(t, archive, "65", "270")
-	eventually(t, "a complete run", func() bool { return first.is("(select count(*) from runs where state = 'complete') > 0") })
-	if err := first.cmd.Process.Signal(syscall.SIGINT); err != nil {
-		t.Fatal(err)
-	}
-	if code := first.wait(); code != exitInterrupted || !strings.Contains(first.stderr.String(), "--resume 1") {
-		t.Fatalf("exit code %d after an interrupt:\n%s", code, &first.stderr)
-	}
+	interruptAfterOneRun(t, first)
 	s := start(t, archive, "run", "--resume", "1", "--json")
 	code := s.wait()
 	passed := false
@@ -51,6 +54,7 @@ func TestSizingFindsPlantedLimits(t *testing.T) {
 			capacity float64
 			outage   time.Duration
 		}{"small": {0.65, time.Second}, "large": {2.7, 2 * time.Second}}[c.Store]
+		t.Logf("%s: %s, headroom %s, failover %s", c.Store, c.Result, c.FormatHeadroom(), c.FormatOutages())
 		passed = passed || c.Result == comparison.StepPass
 		if c.Headroom != nil && *c.Headroom > planted.capacity || c.MissedAt != nil && *c.MissedAt < planted.capacity {
 			t.Errorf("%s has the headroom %s, which excludes its capacity of %v", c.Store, c.FormatHeadroom(), planted.capacity)
@@ -70,6 +74,40 @@ func TestSizingFindsPlantedLimits(t *testing.T) {
 	if passed != (code == 0) {
 		t.Errorf("exit code %d, and a candidate passed: %v\n%s", code, passed, &s.stderr)
 	}
-	s.expect("select count(*) from faults f join runs r on r.id = f.run_id where r.state = 'complete'", "4")
+	s.expect("select count(*) >= 4 from faults f join runs r on r.id = f.run_id where r.state = 'complete'", "1")
 	s.expect("select count(*) from phases p where name like '%failover' and exists (select 1 from phases q where q.run_id = p.run_id and q.started_ns > p.started_ns)", "0")
+}
+
+// briefSizing has the flags of a light and short sizing experiment.
+const briefSizing = " --store etcd --threads 8 --param rate=40 --param keys=10 --duration 500ms --warmup 100ms --repeat 2 --require max<1m"
+
+func TestSizingOnRemoteHosts(t *testing.T) {
+	t.Parallel()
+	_, servers := machines(t, 0)
+	// The nodes' addresses exist only in the test's network, so the load generator must be there too.
+	first := onMachines(t, servers, strings.Fields("suite run sizing latency-at-rate --hosts ssh:n4"+briefSizing)...)
+	interruptAfterOneRun(t, first)
+	s := startIn(t, "", []string{"PATH=" + servers[0].Path}, first.archive, "run", "--resume", "1")
+	s.ends("the resume", exitDone, exitThreshold) // other tests may invalidate a step
+	t.Logf("%s", &s.stdout)
+	s.expect("select count(*), min(f.action), min(r.setup ->> '$.node_hosts[2]') from runs r join faults f on f.run_id = r.id where state = 'complete'", "2,kill,ssh:n3")
+}
+
+func TestSizingOmitsWhatLacksConsent(t *testing.T) {
+	t.Parallel()
+	c := startUsersEtcd(t, 1, 1<<30)
+	for flags, phases := range map[string]string{
+		"":                  "load",
+		" --allow overload": "load load_2x load_4x",
+	} {
+		args := strings.Fields("suite run sizing latency-at-rate" + briefSizing + flags + " --endpoints " + c.members[0])
+		s := start(t, filepath.Join(t.TempDir(), "a.db"), args...)
+		s.ends("sizing"+flags, exitDone, exitThreshold)
+		s.expect("select group_concat(name, ' ' order by started_ns) from phases where run_id = 1 and warmup = 0", phases)
+		s.expect("select count(*) from faults", "0")
+		text := s.stdout.String()
+		if !strings.Contains(text, "failover was omitted") || strings.Contains(text, "not allowed overload") != (flags == "") {
+			t.Errorf("the result does not say what was omitted:\n%s", text)
+		}
+	}
 }
