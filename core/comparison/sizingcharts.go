@@ -25,9 +25,6 @@ func (s *Sizing) Latency() CapacityMeasure {
 	return untargetedLatency
 }
 
-// WhoMeets returns the sentences on who meets the targets at the stated load.
-func (s *Sizing) WhoMeets() []string { return s.whoMeets().Sentences() }
-
 // Headrooms returns the sentences on the largest load that each candidate passed, the largest first.
 func (s *Sizing) Headrooms() []string { return s.finding().Headrooms() }
 

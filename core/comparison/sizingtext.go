@@ -38,7 +38,7 @@ func (s *Sizing) Verdict(violated int) *FinalVerdict {
 	v := &FinalVerdict{
 		Status:    statuses[found.Status],
 		Headline:  found.Headline(),
-		Findings:  slices.Concat(s.whoMeets().Sentences(), found.Shares()),
+		Findings:  slices.Concat(s.WhoMeets(), found.Shares()),
 		Obstacles: Attempts{Violated: violated}.Obstacles(),
 		Sizing:    s,
 	}
@@ -62,6 +62,9 @@ func (s *Sizing) finding() finding.Sizing {
 	found := finding.Sizing{Targets: len(s.Measures), Writes: s.Writes, Reads: s.Reads}
 	for _, c := range s.Candidates {
 		found.Candidates = append(found.Candidates, finding.SizedCandidate{
+			Borderline:     c.Result == StepMixed,
+			Runs:           len(c.Stated().Runs),
+			Met:            c.Stated().count(StepPass),
 			Name:           c.Name(),
 			Status:         c.status(),
 			Headroom:       c.headroom(),
@@ -83,8 +86,14 @@ func (s *Sizing) Target(m CapacityMeasure) string {
 	return describeTarget(s.targets[m.Name])
 }
 
-// whoMeets returns the status of each target for each candidate that has a result.
-func (s *Sizing) whoMeets() (found finding.Targets) {
+// WhoMeets returns the sentences on who meets the targets at the stated load.
+func (s *Sizing) WhoMeets() []string {
+	found := s.targetStatuses()
+	return append(found.Sentences(), s.finding().Borderline(found.Names)...)
+}
+
+// targetStatuses returns the status of each target for each candidate that has a result.
+func (s *Sizing) targetStatuses() (found finding.Targets) {
 	for _, m := range s.Measures {
 		found.Names = append(found.Names, s.Target(m))
 	}
@@ -103,7 +112,9 @@ func (s *Sizing) whoMeets() (found finding.Targets) {
 		specific := slices.ContainsFunc(s.Measures, deciding.Misses)
 		for _, m := range s.Measures {
 			status := c.status()
-			if specific && !deciding.Misses(m) {
+			if c.Result == StepMixed {
+				status = gate.Inconclusive // it gets a sentence of its own
+			} else if specific && !deciding.Misses(m) {
 				status = gate.TargetNotJudged // the misses decide
 			}
 			named.Statuses[s.Target(m)] = status
@@ -158,7 +169,7 @@ func (c *Candidate) details() (details []string) {
 		add("it lost or contradicted an acknowledged operation")
 	case stated.Result == StepPass && len(stated.Runs) == 1:
 		add(restsOnOneRun)
-	case stated.Result != StepPass && len(stated.Runs) > 0:
+	case slices.ContainsFunc(stated.Runs, needsCause), slices.Contains(c.fatal, sizing.Stated):
 		add(describeSizingStep(stated))
 	}
 	for _, step := range c.Steps {
@@ -185,6 +196,12 @@ func (c *Candidate) details() (details []string) {
 	return details
 }
 
+// needsCause reports whether a run did not pass for a reason that neither its values nor the sentence
+// on this machine's limit give.
+func needsCause(r CapacityRun) bool {
+	return r.Result != StepPass && !r.sharedCores && (len(r.Missed) == 0 || len(r.Values) == 0)
+}
+
 const restsOnOneRun = "the result rests on one run"
 
 func (c *Candidate) outageDoubts() (doubts []string) {
@@ -198,13 +215,13 @@ func (c *Candidate) outageDoubts() (doubts []string) {
 }
 
 func describeSizingStep(s CapacityStep) string {
-	result := StepFail
-	if s.count(StepFail) == 0 {
-		result = StepNotJudged
+	i := slices.IndexFunc(s.Runs, needsCause)
+	if i < 0 {
+		i = slices.IndexFunc(s.Runs, func(r CapacityRun) bool { return r.Result != StepPass })
 	}
-	run := s.Runs[slices.IndexFunc(s.Runs, func(r CapacityRun) bool { return r.Result == result })]
+	run := s.Runs[i]
 	text := "at " + finding.StateMultiple(s.Size)
-	if n := s.count(result); n < len(s.Runs) {
+	if n := s.count(run.Result); n < len(s.Runs) {
 		text += fmt.Sprintf(", in %d of %d runs", n, len(s.Runs))
 	}
 	return text + ", " + run.Cause

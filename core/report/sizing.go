@@ -2,6 +2,7 @@ package report
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -36,12 +37,12 @@ func remoteHostsAdvice(s *comparison.Sizing) document.Block {
 }
 
 func describeCandidatesTable(s *comparison.Sizing) string {
-	text := "Values are the worst of any operation in any run at this load. Headroom is the multiple of the load that passed"
-	if slices.ContainsFunc(s.Candidates, func(c *comparison.Candidate) bool { return c.MissedAt != nil }) {
-		text += ", up to the one that did not"
-	}
-	return text + ". Failover is the time without writes after the leader is killed. Survives counts the nodes that a majority can lose. CPU is in cores; it and memory are for all nodes."
+	return "Values are the worst of any run at this load. Headroom is the multiple of it that passed" +
+		phrase.If(slices.ContainsFunc(s.Candidates, isBracketed), ", up to one that failed") +
+		". Failover is the time without writes after the leader is killed. Spare nodes may fail. CPU (cores) and memory cover all nodes."
 }
+
+func isBracketed(c *comparison.Candidate) bool { return c.Headroom != nil && c.MissedAt != nil }
 
 // candidatesTable has a row for each candidate. Of several targets, it shows the values of the first
 // and of those that some candidate missed.
@@ -61,7 +62,7 @@ func candidatesTable(s *comparison.Sizing) Table {
 	for _, m := range shown {
 		t.Columns = append(t.Columns, Column{m.Name, true})
 	}
-	t.Columns = append(t.Columns, Column{"headroom", true}, Column{"failover", true}, Column{"survives", true}, Column{"CPU", true}, Column{"memory", true})
+	t.Columns = append(t.Columns, Column{"headroom", true}, Column{"failover", true}, Column{"spare", true}, Column{"CPU", true}, Column{"memory", true})
 	for _, c := range s.Candidates {
 		row := []string{c.Store, c.Setup, meetsCell(c)}
 		if onlySizes {
@@ -79,8 +80,12 @@ func meetsCell(c *comparison.Candidate) string {
 	switch c.Result {
 	case comparison.StepPass:
 		return "yes"
-	case comparison.StepFail, comparison.StepMixed:
+	case comparison.StepFail:
 		return "no"
+	case comparison.StepMixed:
+		runs := c.Stated().Runs
+		met := slices.DeleteFunc(slices.Clone(runs), func(r comparison.CapacityRun) bool { return r.Result != comparison.StepPass })
+		return fmt.Sprintf("%d of %d", len(met), len(runs))
 	}
 	return "unknown"
 }

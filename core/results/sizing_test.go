@@ -28,6 +28,7 @@ type modelledStore struct {
 	capacity   float64
 	machine    float64 // above this, the shared cores are saturated
 	backlog    float64 // above this, operations pile up, although those that start are fast
+	borderline bool    // it misses the target in its second run
 	crash      float64 // above this, a node exits
 	outage     time.Duration
 	noFailover bool // writes resume only after the restart
@@ -56,10 +57,11 @@ func (a sizingArchive) execute(store modelledStore, planned comparison.SizingRun
 	if !slices.ContainsFunc(a.accounts, func(r record.Account) bool { return r.Store == store.name }) {
 		a.addFlaw(&run, store.firstFlaw)
 	}
+	missesOnce := store.borderline && planned.Position/2 == 1
 	var account record.Account
 	add := func(phase string, multiple float64) {
 		p99 := 10 * time.Millisecond
-		if exceeds(multiple, store.capacity) || exceeds(multiple, store.machine) {
+		if exceeds(multiple, store.capacity) || exceeds(multiple, store.machine) || missesOnce {
 			p99 = time.Second
 		}
 		if exceeds(multiple, store.machine) {
@@ -190,9 +192,10 @@ func TestSizingSaysWhoMeetsTheTarget(t *testing.T) {
 		status      comparison.Status
 		says        []string
 	}{
-		"all":  {modelledStore{}, modelledStore{capacity: 3}, comparison.StatusPass, []string{"up to at least 4 times", "up to at least twice", "speed need not decide"}},
-		"one":  {modelledStore{capacity: 0.7}, modelledStore{}, comparison.StatusPass, []string{"beta meets p99 < 50 ms", "alpha misses", "1 of 2"}},
-		"none": {modelledStore{capacity: 0.7}, modelledStore{capacity: 0.1}, comparison.StatusTargetMissed, []string{"No candidate meets", "50 % of this load"}},
+		"all":        {modelledStore{}, modelledStore{capacity: 3}, comparison.StatusPass, []string{"up to at least 4 times", "up to at least twice", "speed need not decide"}},
+		"one":        {modelledStore{capacity: 0.7}, modelledStore{}, comparison.StatusPass, []string{"beta meets p99 < 50 ms", "alpha misses", "1 of 2"}},
+		"borderline": {modelledStore{borderline: true}, modelledStore{}, comparison.StatusPass, []string{"alpha (3 nodes) met p99 < 50 ms in only 2 of 3 runs", "1 of 2"}},
+		"none":       {modelledStore{capacity: 0.7}, modelledStore{capacity: 0.1}, comparison.StatusTargetMissed, []string{"No candidate meets", "50 % of this load"}},
 		"the machine": {modelledStore{capacity: 0.1}, modelledStore{machine: 0.3}, comparison.StatusNotJudged,
 			[]string{"This machine is the limit for beta", "25 % of this load"}},
 	} {

@@ -21,6 +21,8 @@ type Sizing struct {
 type SizedCandidate struct {
 	Name           string
 	Status         gate.Status
+	Borderline     bool // it met the targets in some runs, and missed them in others
+	Met, Runs      int
 	Headroom       float64 // the largest multiple of the load that passed, or 0
 	MachineLimited bool    // the next multiple was not judged because of this machine
 }
@@ -82,8 +84,23 @@ func (s Sizing) Headline() string {
 	return text + "."
 }
 
-// Shares returns the sentences on this machine's limit, and on the share of the load that passed
-// where the whole load did not.
+// Borderline returns a sentence on the candidates that met the named targets in only some runs.
+func (s Sizing) Borderline(targets []string) []string {
+	var clauses []string
+	what := (&targetWriter{Targets: Targets{Names: targets}}).nameTargets(targets)
+	for _, c := range s.Candidates {
+		if c.Borderline {
+			clauses = append(clauses, fmt.Sprintf("%s met %s in only %d of %d runs", c.Name, what, c.Met, c.Runs))
+		}
+	}
+	if clauses == nil {
+		return nil
+	}
+	return []string{joinFewClauses(clauses) + "."}
+}
+
+// Shares returns the sentences on this machine's limit. If no candidate meets the targets, they also
+// say which share of the load each has passed.
 func (s Sizing) Shares() (sentences []string) {
 	var limited, above, smaller []string
 	for _, c := range s.Candidates {
@@ -97,7 +114,7 @@ func (s Sizing) Shares() (sentences []string) {
 		case c.Headroom >= 1:
 		case c.MachineLimited:
 			limited = append(limited, c.Name+", where "+share)
-		case c.Headroom > 0:
+		case c.Headroom > 0 && s.Status != gate.Passed:
 			smaller = append(smaller, "for "+c.Name+", "+share)
 		}
 	}
@@ -112,7 +129,7 @@ func (s Sizing) Shares() (sentences []string) {
 		if len(above) == len(s.Candidates) && len(above) > 1 {
 			who = "all candidates"
 		}
-		sentences = append(sentences, "This machine's cores limit the headroom that could be shown for "+who+".")
+		sentences = append(sentences, "Higher loads exceed this machine for "+who+".")
 	}
 	return sentences
 }
