@@ -138,13 +138,13 @@ func documentedShell(t *testing.T) shell {
 	paired := example.FindAllStringSubmatch(page(t, "measuring/paired.md"), -1)
 	server := filepath.Join(dir, "bin", "benchctl-plugin-etcd") // any existing executable will do
 	builds := regexp.MustCompile(`/opt/[a-z/-]+`).ReplaceAllString(pipeline[1][1], server)
-	for _, name := range []string{"doozerd", "old/consul", "new/consul"} { // placeholders that are never started
-		path := filepath.Join(dir, name)
-		if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.Symlink(server, path)); err != nil {
-			t.Fatal(err)
-		}
+	if err := os.Symlink(server, filepath.Join(dir, "doozerd")); err != nil { // a placeholder that is never started
+		t.Fatal(err)
 	}
 	for _, name := range []string{"old/etcd", "new/etcd"} { // a gate needs the version to know the durability
+		if err := os.MkdirAll(filepath.Join(dir, filepath.Dir(name)), 0o700); err != nil {
+			t.Fatal(err)
+		}
 		if err := os.WriteFile(filepath.Join(dir, name), []byte("#!/bin/sh\necho 'etcd Version: 3.6.0'\n"), 0o700); err != nil {
 			t.Fatal(err)
 		}
@@ -155,15 +155,9 @@ func documentedShell(t *testing.T) shell {
 	}
 	for name, content := range map[string]string{
 		"puts.yaml": paired[0][1], "twins.yaml": paired[1][1], "slowdown.yaml": paired[2][1],
-		"locks.yaml": experiment[1], "mine.yaml": string(mine), "results.csv": "store,op,throughput\netcd,set,100\n", "secret.txt": "user:password\n", "experiment.yaml": pipeline[0][1], "builds.yaml": builds,
+		"locks.yaml": experiment[1], "mine.yaml": string(mine), "results.csv": "store,op,throughput\netcd,set,100\n", "experiment.yaml": pipeline[0][1], "builds.yaml": builds,
 	} {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(content), 0o600); err != nil {
-			t.Fatal(err)
-		}
-	}
-	certificates := drivertest.NewCertificates(t)
-	for name, from := range map[string]string{"ca.pem": certificates.CA, "me.pem": certificates.Certificate, "me.key": certificates.Key} {
-		if err := os.Symlink(from, filepath.Join(dir, name)); err != nil {
 			t.Fatal(err)
 		}
 	}
