@@ -39,10 +39,20 @@ func (s *Summary) hiddenRegressions(l *Workload, claim finding.Claim, main findi
 	}
 	slices.SortStableFunc(all, func(a, b regression) int { return cmp.Or(weight(a)-weight(b), cmp.Compare(b.ratio.Low, a.ratio.Low)) })
 	for _, r := range all {
-		hidden = append(hidden, finding.Regression{Result: r.result(), Noun: r.Table.noun(), Worse: r.worse, Better: r.better,
+		hidden = append(hidden, finding.Regression{Result: r.nameIn(claim), Noun: r.Table.noun(), Worse: r.worse, Better: r.better,
 			Ratio: r.ratio.plain(), Covered: r.Primary || r.Table.fault})
 	}
 	return hidden
+}
+
+// nameIn names the result. It describes the main setup of a matrix in the headline's words.
+func (r regression) nameIn(claim finding.Claim) string {
+	m, _ := claim.(finding.Setups)
+	if r.requested || len(m.Stores) < 2 || len(m.All) < 2 || m.MainSetup().Settings != "" {
+		return r.result()
+	}
+	named := !r.Table.phase || len(r.Of.Workload.Phases) > 1
+	return r.Table.noun() + nameIf(named, " of "+r.Row.Name) + " " + m.MainSetup().Size.String()
 }
 
 // hides reports whether a claim needs to be qualified by a regression. Unless the claim compares

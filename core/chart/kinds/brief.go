@@ -2,11 +2,13 @@ package kinds
 
 import (
 	"errors"
+	"fmt"
 	"math"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/selection"
@@ -94,7 +96,7 @@ func briefStores(b *briefing, compared finding.Setups) (chart.Figure, error) {
 	alike := setupsLikeMain(compared)
 	others := slices.DeleteFunc(slices.Clone(alike), func(s finding.Setup) bool { return s.Size == main.Size })
 	agree := len(newSetupValues(b.l).split(b.seriesOf(alike), primary)) == 1
-	f := b.figure("")
+	f := b.figure(capital(topic(b.l, primary)))
 	b.addSetups(&f, primary, main)
 	if agree && len(others) > 0 && len(others)*len(b.stores) <= mostBars {
 		b.addSetups(&f, primary, others...)
@@ -103,11 +105,23 @@ func briefStores(b *briefing, compared finding.Setups) (chart.Figure, error) {
 		f.Panels[1].Title = "other setups, on their own scale"
 		f.Panels[1].Wide = len(others) > 1
 	}
-	stateHeadline(&f, b.l, primary)
-	if compared.Hardware != nil { // the chart shows one condition
-		stateFinding(&f, b.l, "store")
+	stateFinding(&f, b.l, "store")
+	if s := validFindings(b.l); s != nil && finding.Of(s).StateConcerns() != "" {
+		f.Findings = []string{finding.Of(s).StateConcerns()}
 	}
 	return f, nil
+}
+
+// noteRatio says that a title's ratio need not be that of the bars. It gives the confidence interval if the
+// title compares just two stores, because that needs fewer runs than the whiskers do.
+func noteRatio(f *chart.Figure, s *comparison.Summary) {
+	text := "the title compares individual runs, not these medians"
+	pairs := setupsOf(s).MainPairs()
+	if f.Title == titleOf(s, "store") && len(pairs) == 1 && pairs[0].Ratio.Behind() && pairs[0].Ratio.Bounded() {
+		ratio := pairs[0].Ratio
+		text = fmt.Sprintf("the ratio compares individual runs (%s CI %s)", format.Confidence(ratio.Confidence), ratio.Interval())
+	}
+	f.Notes = append(f.Notes, text)
 }
 
 // briefScaling compares the main setup with those that differ from it only in one count.
@@ -289,6 +303,6 @@ func (b *briefing) describe(f *chart.Figure, compared finding.Setups) {
 		f.Subtitle += ". Medians of " + runs
 	}
 	if !math.IsInf(claimOf(*f, b.l.Summarize()).lead, 1) && !f.Single() {
-		f.Notes = append(f.Notes, "the title compares individual runs, not these medians")
+		noteRatio(f, b.l.Summarize())
 	}
 }

@@ -59,6 +59,19 @@ func TestASlideNeedsItsSettingToVary(t *testing.T) {
 	}
 }
 
+func TestTheTitleOfTheStoresSlideHasOnlyTheDrawnMetric(t *testing.T) {
+	_, all := matrixOf(threeStores[:2])
+	for i, r := range all {
+		if r.Store == "zookeeper" && r.Op == "set" {
+			all[i].P99 *= 10
+		}
+	}
+	f := slidesOf(t, comparisontest.Workload(t, all))["stores"]
+	if strings.Contains(f.Title, "p99") || len(f.Findings) != 1 || !strings.Contains(f.Findings[0], "of set on 3 nodes with 16 threads") {
+		t.Errorf("title %q, findings %q", f.Title, f.Findings)
+	}
+}
+
 func TestRedIsForWarningsThatCouldChangeTheFinding(t *testing.T) {
 	_, all := matrixOf(threeStores[:2]) // zookeeper leads by 1.7 everywhere
 	const main, fewThreads, neither = "etcd, 3 nodes, 16 threads", "etcd, 3 nodes, 1 thread", "etcd, 1 node, 1 thread"

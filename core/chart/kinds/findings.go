@@ -74,8 +74,11 @@ func stateFinding(f *chart.Figure, l *comparison.Workload, key string) {
 
 func titleOf(s *comparison.Summary, key string) string {
 	found := finding.Of(s)
-	if claim := setupsOf(s); key == "store" && claim.Hardware != nil { // the chart lacks the other latencies
+	switch claim := setupsOf(s); {
+	case key == "store" && claim.Hardware != nil: // the chart lacks the other latencies
 		return found.Title(claim.MainSetup().Title(found))
+	case key == "store" && len(claim.Stores) > 1:
+		return found.Title(found.TitleOf(key))
 	}
 	return found.TitleOf(key)
 }

@@ -61,6 +61,12 @@ func (w writer) stateUncovered() string {
 	return w.stateConcerns(slices.DeleteFunc(slices.Clone(w.Concerns.Regressions), func(r Regression) bool { return r.Covered }))
 }
 
+// StateConcerns returns a sentence on the concerns, without confidence intervals, or "".
+func (s *Summary) StateConcerns() string {
+	text := s.writer().withoutIntervals().stateConcerns(s.Concerns.Regressions)
+	return textIf(text != "", text+".")
+}
+
 func (w writer) stateConcerns(regressions []Regression) string {
 	return prefix("But ", w.describeConcerns(regressions, true))
 }
