@@ -17,15 +17,7 @@ var readmeOutput = regexp.MustCompile("(?s)```text\n(.*?)```")
 // metrics and logs. Replace it whenever the experiment is run again.
 func TestReadmeQuotesTheFindings(t *testing.T) {
 	t.Parallel()
-	packed, err := os.Open("testdata/readme.db.gz")
-	orFatal(t, err)
-	defer packed.Close()
-	unpacked, err := gzip.NewReader(packed)
-	orFatal(t, err)
-	content, err := io.ReadAll(unpacked)
-	orFatal(t, err)
-	file := filepath.Join(t.TempDir(), "readme.db")
-	orFatal(t, os.WriteFile(file, content, 0o600))
+	file := unpackArchive(t, "readme.db.gz")
 	readme, err := os.ReadFile("../../README.md")
 	orFatal(t, err)
 
@@ -39,4 +31,22 @@ func TestReadmeQuotesTheFindings(t *testing.T) {
 			t.Errorf("the report lacks this excerpt of the README:\n%s\nThe report is:\n%s", excerpt[1], printed)
 		}
 	}
+}
+
+// unpackArchive returns the path of a copy of an archive in testdata, which may be compressed.
+func unpackArchive(t *testing.T, name string) string {
+	t.Helper()
+	original, err := os.Open(filepath.Join("testdata", name))
+	orFatal(t, err)
+	defer original.Close()
+	var unpacked io.Reader = original
+	if strings.HasSuffix(name, ".gz") {
+		unpacked, err = gzip.NewReader(original)
+		orFatal(t, err)
+	}
+	content, err := io.ReadAll(unpacked)
+	orFatal(t, err)
+	file := filepath.Join(t.TempDir(), "archive.db")
+	orFatal(t, os.WriteFile(file, content, 0o600))
+	return file
 }

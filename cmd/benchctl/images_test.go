@@ -1,0 +1,85 @@
+package main
+
+import (
+	"bytes"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/internal/testenv"
+)
+
+const (
+	imagesDir    = "../../docs/images"
+	updateImages = "UPDATE=1 go test -run TestImagesAreFresh ./cmd/benchctl"
+	// mainOfTwoStores selects one setup of two stores in readme.db.gz.
+	mainOfTwoStores = "store:etcd,zookeeper nodes:3 threads:16 fsync:0s"
+)
+
+// manualImage is a file in docs/images, and the arguments of `benchctl plot` that draw it from an
+// archive in testdata.
+type manualImage struct{ file, archive, plot string }
+
+// samples.db.gz is an experiment of the suite compare-stores, without server metrics and with the
+// samples of run 4 only. nights.db.gz is the import of docs/guides/over-time.md.
+var manualImages = []manualImage{
+	{"hardware.svg", "readme.db.gz", "hardware"},
+	{"leader-kill-timeline.svg", "compat/2ea75c2/archive.db", "timeline run:7 --theme page"},
+	{"matrix.svg", "readme.db.gz", "threads"},
+	{"over-time.svg", "nights.db.gz", "history --metric p99"},
+	{"charts/boxplot.svg", "readme.db.gz", "boxplot " + mainOfTwoStores + " --theme page"},
+	{"charts/cdf.svg", "samples.db.gz", "cdf nodes:3 threads:16 --theme page"},
+	{"charts/cost.svg", "samples.db.gz", "cost nodes:3 threads:16 --theme page"},
+	{"charts/fairness.svg", "samples.db.gz", "fairness run:4 --theme page"},
+	{"charts/grid.svg", "readme.db.gz", "grid store:etcd,raftembed nodes:3 op:set --vs etcd --theme page"},
+	{"charts/heatmap.svg", "samples.db.gz", "heatmap run:4 --theme page"},
+	{"charts/latency.svg", "readme.db.gz", "latency " + mainOfTwoStores + " --theme page"},
+	{"charts/outage.svg", "sizing.db.gz", "outage nodes:3 --theme page"},
+	{"charts/target.svg", "sizing.db.gz", "target --preset slide"},
+	{"charts/throughput.svg", "readme.db.gz", "throughput store:etcd,raftembed nodes:3 threads:16 fsync:0s --preset slide"},
+	{"charts/verdict.svg", "readme.db.gz", "verdict " + mainOfTwoStores + " --theme page"},
+}
+
+// programVersion matches the version in a chart's provenance, which differs between builds.
+var programVersion = regexp.MustCompile(`(program(?:"|&#34;|&quot;):(?:"|&#34;|&quot;)benchctl) [^"&]+`)
+
+func TestImagesAreFresh(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	archives := map[string]string{}
+	for _, image := range manualImages {
+		if archives[image.archive] == "" {
+			archives[image.archive] = unpackArchive(t, image.archive)
+		}
+		t.Run(image.file, func(t *testing.T) {
+			file := filepath.Join(t.TempDir(), "chart.svg")
+			archiveOutput(t, archives[image.archive], slices.Concat([]string{"plot", "-o", file}, strings.Fields(image.plot))...)
+			drawn, err := os.ReadFile(file)
+			orFatal(t, err)
+			drawn = programVersion.ReplaceAll(drawn, []byte("$1"))
+			path := filepath.Join(imagesDir, image.file)
+			if os.Getenv("UPDATE") != "" {
+				orFatal(t, os.WriteFile(path, drawn, 0o644))
+			}
+			committed, err := os.ReadFile(path)
+			if err != nil || !bytes.Equal(committed, drawn) {
+				t.Errorf("docs/images/%s is stale or missing: run `%s`, and look at the image", image.file, updateImages)
+			}
+		})
+	}
+}
+
+func TestEveryImageHasACommand(t *testing.T) {
+	t.Parallel()
+	orFatal(t, fs.WalkDir(os.DirFS(imagesDir), ".", func(path string, entry fs.DirEntry, err error) error {
+		listed := slices.ContainsFunc(manualImages, func(image manualImage) bool { return image.file == path })
+		if err == nil && !entry.IsDir() && !listed {
+			t.Errorf("docs/images/%s is not in manualImages, so nothing checks that it is fresh", path)
+		}
+		return err
+	}))
+}
