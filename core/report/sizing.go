@@ -16,7 +16,7 @@ import (
 
 const (
 	unknownCell   = "–"
-	toUseHosts    = "To lift this machine's limit, replace the words in capitals and run:"
+	toUseHosts    = "To measure on other hosts, with their real disks, replace the capitals and run:"
 	ofSizingSteps = "Each value is the worst of any operation in any run of the step, and ✗ marks a missed target."
 )
 
