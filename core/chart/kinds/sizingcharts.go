@@ -186,7 +186,7 @@ func failover(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	}
 	f := sizingFigure(l, s.Failovers(), subtitle)
 	for _, note := range l.FailureDetection() {
-		f.Conditions = slices.Insert(f.Conditions, 0, capital(note)+".")
+		f.Conditions = slices.Insert(f.Conditions, 0, capital(note)+". A hung leader may take that long to replace.")
 	}
 	f.Warnings = slices.Concat(s.OutageDoubts(), f.Warnings)
 	if len(omitted) > 0 {

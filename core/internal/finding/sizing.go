@@ -80,6 +80,9 @@ func (s Sizing) Headline() string {
 		text = "All candidates meet " + targets + at + ", so speed need not decide"
 	default:
 		text = fmt.Sprintf("%d of %d candidates %s %s%s", met, all, [2]string{"meets", "meet"}[min(met-1, 1)], targets, at)
+		if slices.ContainsFunc(s.Candidates, func(c SizedCandidate) bool { return c.Status == gate.TargetNotJudged }) {
+			text = "At least " + text
+		}
 	}
 	return text + "."
 }

@@ -21,7 +21,7 @@ func (s Sizing) Headrooms() (sentences []string) {
 		load := strings.Replace(StateMultiple(multiple), "this load", "the required load", 1)
 		switch {
 		case multiple > 0:
-			sentences = append(sentences, who+" "+[2]string{"passes", "pass"}[min(n-1, 1)]+" up to "+textIf(multiple > 1, "at least ")+load+".")
+			sentences = append(sentences, who+" "+[2]string{"passes", "pass"}[min(n-1, 1)]+" up to at least "+load+".")
 		case n == len(s.Candidates):
 			sentences = append(sentences, "No candidate is known to pass at any load.")
 		default:
