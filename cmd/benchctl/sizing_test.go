@@ -97,12 +97,12 @@ func TestSizingOmitsWhatLacksConsent(t *testing.T) {
 	t.Parallel()
 	c := startUsersEtcd(t, 1, 1<<30)
 	for flags, phases := range map[string]string{
-		"":                  "load",
-		" --allow overload": "load load_2x load_4x",
+		"":                 "load",
+		"--allow overload": "load load_2x load_4x",
 	} {
-		args := strings.Fields("suite run sizing latency-at-rate" + briefSizing + flags + " --endpoints " + c.members[0])
+		args := strings.Fields("suite run sizing latency-at-rate" + briefSizing + " " + flags + " --endpoints " + c.members[0])
 		s := start(t, filepath.Join(t.TempDir(), "a.db"), args...)
-		s.ends("sizing"+flags, exitDone, exitThreshold)
+		s.ends("sizing "+flags, exitDone, exitThreshold)
 		s.expect("select group_concat(name, ' ' order by started_ns) from phases where run_id = 1 and warmup = 0", phases)
 		s.expect("select count(*) from faults", "0")
 		text := s.stdout.String()
