@@ -10,25 +10,23 @@ import (
 	"testing"
 )
 
-// readmeOutput matches the README's excerpt of the program's output.
-var readmeOutput = regexp.MustCompile("(?s)```text\n(.*?)```")
+// quotedOutput matches a page's excerpt of the program's output.
+var quotedOutput = regexp.MustCompile("(?s)```text\n(.*?)```")
 
-// testdata/readme.db.gz is the archive of the README's experiment, without its samples, server
-// metrics and logs. Replace it whenever the experiment is run again.
-func TestReadmeQuotesTheFindings(t *testing.T) {
+// The archives are those of the pages' experiments, without their samples. In sizing.db.gz, the operations
+// of each second are summed over all threads. Replace an archive whenever its experiment is run again.
+func TestPagesQuoteTheirArchives(t *testing.T) {
 	t.Parallel()
-	file := unpackArchive(t, "readme.db.gz")
-	readme, err := os.ReadFile("../../README.md")
-	orFatal(t, err)
-
-	printed := string(archiveOutput(t, file, "report", "fsync:0s", "threads:16"))
-	excerpts := readmeOutput.FindAllStringSubmatch(string(readme), -1)
-	if len(excerpts) == 0 || !strings.HasPrefix(printed, excerpts[0][1]) {
-		t.Fatalf("the README's first excerpt is not the start of the report:\n%s", printed)
-	}
-	for _, excerpt := range excerpts[1:] {
-		if !strings.Contains(printed, excerpt[1]) {
-			t.Errorf("the report lacks this excerpt of the README:\n%s\nThe report is:\n%s", excerpt[1], printed)
+	for path, archive := range map[string]string{
+		"../../README.md":             "etcd-zookeeper.db.gz",
+		"../../docs/guides/sizing.md": "sizing.db.gz",
+	} {
+		text, err := os.ReadFile(path)
+		orFatal(t, err)
+		printed := string(archiveOutput(t, unpackArchive(t, archive), "report"))
+		excerpt := quotedOutput.FindStringSubmatch(string(text))
+		if excerpt == nil || !strings.HasPrefix(printed, excerpt[1]) {
+			t.Errorf("the excerpt in %s is not the start of the report:\n%s", path, printed)
 		}
 	}
 }

@@ -48,7 +48,7 @@ func (c *Comparison) JudgeRequired(ctx context.Context, from TargetSource) error
 	for _, l := range c.Workloads {
 		for _, r := range l.Basis().requiredResults() {
 			listed := func(other TargetResult) bool {
-				return other.Target == r.Target && slices.Contains(other.runs, r.runs[0])
+				return other.Target == r.Target && slices.Contains(other.runs(), r.runs()[0])
 			}
 			if !slices.ContainsFunc(c.Targets, listed) {
 				c.Targets = append(c.Targets, r)
@@ -85,7 +85,7 @@ func (l *Workload) requiredResults() []TargetResult {
 		counted[r.ID] = true
 	}
 	return slices.DeleteFunc(slices.Clone(l.lead.results), func(r TargetResult) bool {
-		return r.required == "" || !slices.ContainsFunc(r.runs, func(run *Run) bool { return counted[run.ID] })
+		return r.required == "" || !slices.ContainsFunc(r.runs(), func(run *Run) bool { return counted[run.ID] })
 	})
 }
 
@@ -102,7 +102,7 @@ func (l *Workload) TargetFindings() []string {
 // such as failed runs.
 func (l *Workload) UncomparedForTargets() (runs []*Run) {
 	for _, result := range l.requiredResults() {
-		for _, r := range result.runs {
+		for _, r := range result.runs() {
 			if r.workload == nil && !slices.Contains(runs, r) {
 				runs = append(runs, r)
 			}
@@ -113,12 +113,22 @@ func (l *Workload) UncomparedForTargets() (runs []*Run) {
 
 // noteRuns records what a finding needs to know about the result of a target.
 func (r *TargetResult) noteRuns(runs []*targetRun, t target.Target, required []target.Target) {
+	var judged []*Run
 	for _, run := range runs {
-		r.runs = append(r.runs, run.Run)
+		judged = append(judged, run.Run)
 	}
+	r.judged = &judged
 	if slices.ContainsFunc(required, func(other target.Target) bool { return sameTarget(t, other) }) {
 		r.required = describeTarget(t)
 	}
+}
+
+// runs returns the runs that the result rests on.
+func (r TargetResult) runs() []*Run {
+	if r.judged == nil {
+		return nil
+	}
+	return *r.judged
 }
 
 func describeTarget(t target.Target) string {
@@ -162,8 +172,8 @@ func targetsFinding(results []TargetResult) (found finding.Targets) {
 		if !slices.Contains(found.Names, r.required) {
 			found.Names = append(found.Names, r.required)
 		}
-		if !slices.Contains(runs, r.runs[0]) {
-			runs = append(runs, r.runs[0])
+		if !slices.Contains(runs, r.runs()[0]) {
+			runs = append(runs, r.runs()[0])
 		}
 	}
 	if len(runs) == 0 {
@@ -180,7 +190,7 @@ func targetsFinding(results []TargetResult) (found finding.Targets) {
 			c.Settings = cmp.Or(selection.Name(settings, values), "the default settings")
 		}
 		for _, r := range results {
-			if r.runs[0] == run {
+			if r.runs()[0] == run {
 				c.Statuses[r.required] = targetStatus(r.Result)
 			}
 		}

@@ -31,9 +31,9 @@ type TargetResult struct {
 	Met      int      `json:"met"`              // the number of runs that met the target
 	Reason   string   `json:"reason,omitempty"` // why a run has no value, or was not judged
 
-	remedy   string // if the target was not judged
-	runs     []*Run
-	required string // the target in words, if the user required it rather than the workload
+	remedy   string  // if the target was not judged
+	judged   *[]*Run // a pointer, which keeps the type comparable
+	required string  // the target in words, if the user required it rather than the workload
 }
 
 // The values of TargetResult.Result.
