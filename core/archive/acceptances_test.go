@@ -57,10 +57,14 @@ func TestCapacitySearchesAreFoundByTheirPlan(t *testing.T) {
 	path := ofSchema(t, Schema-1)
 	db := plainly(t, path)
 	defer db.Close()
-	if _, err := db.Exec(`update experiments set plan = iif(id = 1, '{"capacity":{}}', '{"labels":{"capacity":"x"}}')`); err != nil {
-		t.Fatal(err)
-	}
-	if ids, err := openReadOnly(t, path).CapacitySearches(t.Context()); err != nil || len(ids) != 1 || ids[0] != 1 {
-		t.Error(ids, err)
+	for _, plan := range []string{`{"capacity":{}}`, `{"sizing":[1,2]}`} {
+		_, err := db.Exec(`update experiments set plan = iif(id = 1, ?, '{"labels":{"capacity":"x","sizing":"x"}}')`, plan)
+		if err != nil {
+			t.Fatal(err)
+		}
+		ids, err := openReadOnly(t, path).CapacitySearches(t.Context())
+		if err != nil || len(ids) != 1 || ids[0] != 1 {
+			t.Error(plan, ids, err)
+		}
 	}
 }

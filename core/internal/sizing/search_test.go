@@ -27,7 +27,7 @@ func simulate(runs int, judge func(multiple float64) gate.Status) (s Search, cho
 		for i, step := range s.Steps {
 			if step.Multiple == Stated || slices.Contains(choice.Multiples, step.Multiple) {
 				status := judge(step.Multiple)
-				s.Steps[i].Runs = append(step.Runs, status)
+				s.Steps[i].Runs = append(s.Steps[i].Runs, status)
 				s.Steps[i].Overloaded = step.Overloaded || status != gate.Passed
 			}
 		}
