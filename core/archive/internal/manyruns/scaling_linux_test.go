@@ -101,7 +101,11 @@ func TestLargeArchives(t *testing.T) {
 	const runsPerExperiment = 162
 	const few = 2000
 	const many = few + 38*runsPerExperiment
-	ctx, smaller, larger := t.Context(), generated(t, few), generated(t, many)
+	// In a larger archive, the front page reads about 20 more pages for the same newest runs. It needs
+	// a greater difference in size, so that this constant does not look like growth.
+	const most = few + 76*runsPerExperiment
+	ctx := t.Context()
+	archives := map[int]string{few: generated(t, few), many: generated(t, many), most: generated(t, most)}
 	list := func(text string) func(*archive.Archive) error {
 		return func(a *archive.Archive) error {
 			ids, _, err := comparison.Find(ctx, a, parse(t, text))
@@ -117,20 +121,21 @@ func TestLargeArchives(t *testing.T) {
 	}
 	for _, c := range []struct {
 		name   string
+		runs   int
 		perRun usage
 		do     func(*archive.Archive) error
 	}{
-		{"show last", usage{10, 10}, func(a *archive.Archive) error {
+		{"show last", many, usage{10, 10}, func(a *archive.Archive) error {
 			id, _, err := a.Newest(ctx)
 			if err == nil {
 				_, err = a.Account(ctx, id)
 			}
 			return err
 		}},
-		{"last:5", usage{10, 10}, list("last:5")},
-		{"last:5 of a store", usage{10, 10}, list("store:etcd last:5")},
-		{"an experiment", usage{10, 10}, func(a *archive.Archive) error { _, err := a.RunsOf(ctx, 5); return err }},
-		{"front page", usage{25, 10}, func(a *archive.Archive) error { // counting the runs reads an index
+		{"last:5", many, usage{10, 10}, list("last:5")},
+		{"last:5 of a store", many, usage{10, 10}, list("store:etcd last:5")},
+		{"an experiment", many, usage{10, 10}, func(a *archive.Archive) error { _, err := a.RunsOf(ctx, 5); return err }},
+		{"front page", most, usage{25, 10}, func(a *archive.Archive) error { // counting the runs reads an index
 			response := httptest.NewRecorder()
 			(&pages.Server{Archive: a, Commands: commands{}}).Handler(ctx).ServeHTTP(response, httptest.NewRequest(http.MethodGet, "http://127.0.0.1/", nil))
 			if response.Code != http.StatusOK {
@@ -138,12 +143,12 @@ func TestLargeArchives(t *testing.T) {
 			}
 			return nil
 		}},
-		{"selection", usage{200, 100}, func(a *archive.Archive) error {
+		{"selection", many, usage{200, 100}, func(a *archive.Archive) error {
 			_, _, err := comparison.Find(ctx, a, parse(t, "store:etcd nodes:3 label.build:b5 state:complete"))
 			return err
 		}},
-		{"runs", usage{1800, 700}, list("")},
-		{"report", usage{2400, 15000}, func(a *archive.Archive) error {
+		{"runs", many, usage{1800, 700}, list("")},
+		{"report", many, usage{2400, 15000}, func(a *archive.Archive) error {
 			r, err := results.Of(ctx, a, results.Query{Selection: parse(t, "")})
 			if err != nil {
 				return err
@@ -151,18 +156,20 @@ func TestLargeArchives(t *testing.T) {
 			return report.Terminal{More: "--notes"}.Print(io.Discard, r.Comparison)
 		}},
 	} {
-		from, to := usageOf(t, smaller, c.do), usageOf(t, larger, c.do)
-		got := usage{(to.read - from.read) / (many - few), (to.allocated - from.allocated) / (many - few)}
+		from := usageOf(t, archives[few], c.do)
+		to := usageOf(t, archives[c.runs], c.do)
+		added := float64(c.runs - few)
+		got := usage{(to.read - from.read) / added, (to.allocated - from.allocated) / added}
 		t.Logf("%s: %+.0f bytes per run", c.name, got)
 		if got.read > c.perRun.read || got.allocated > c.perRun.allocated {
 			t.Errorf("%s: %+.0f bytes per run, want at most %+.0f", c.name, got, c.perRun)
 		}
-		if growth := to.allocated / from.allocated; growth > 1.1*many/few {
-			t.Errorf("%s: %d times the runs allocate %.1f times the memory", c.name, many/few, growth)
+		if growth := to.allocated / from.allocated; growth > 1.1*float64(c.runs)/few {
+			t.Errorf("%s: %d times the runs allocate %.1f times the memory", c.name, c.runs/few, growth)
 		}
 	}
 
-	a, err := archive.OpenReadOnly(ctx, larger)
+	a, err := archive.OpenReadOnly(ctx, archives[many])
 	if err != nil {
 		t.Fatal(err)
 	}
