@@ -153,7 +153,7 @@ func TestLimitsQualifyTheConclusion(t *testing.T) {
 	}
 	c.Summarize(nil, []archived.Experiment{{ID: 1, Command: "benchctl run x"}})
 	s := c.Workloads[0].Summary
-	if text := s.Text() + strings.Join(s.Notes, " "); !strings.Contains(text, "saturation of 8 shared cores") ||
+	if text := s.Text() + strings.Join(s.Notes, " "); !strings.Contains(text, "limited by 8 shared cores") ||
 		!strings.Contains(text, "the shared cores in 2 of 12 series, the disk in 8 and unknown in 2") || len(s.Limits) != 10 {
 		t.Error(text, s.Limits)
 	}

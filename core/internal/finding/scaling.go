@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/metric"
@@ -49,7 +50,7 @@ func (s Scaling) clause(w writer) string {
 	}
 	base := s.Dimension.Name(s.Fewer)
 	if s.Fewer == "1" {
-		base = "one"
+		base = "one" + strings.TrimPrefix(base, s.Fewer)
 	}
 	claim := "give " + amount(Ratio.Factor)
 	if w.Metric.Better == metric.Higher && gain(most).Value < 1 {
@@ -104,7 +105,7 @@ func (s Scaling) stateSharedCores() string {
 	case s.SharedCores == 0:
 		return ""
 	case s.Saturated:
-		return ", which measures the saturation of " + format.Count(s.SharedCores, "shared core")
+		return ", limited by " + format.Count(s.SharedCores, "shared core")
 	}
 	return ", on " + format.Count(s.SharedCores, "shared core")
 }
