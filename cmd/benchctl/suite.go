@@ -80,8 +80,8 @@ replaces its load of writes.
 
 The suite sizing says which stores and cluster sizes meet --require at your
 load, up to what multiple of that load, and how long a failover takes. WORKLOAD
-is any workload with a rate, and defaults to cache-directory. The exit code is 0
-if some candidate meets the targets.
+is any workload with a rate, and defaults to cache-directory. It writes three
+slides and a report. The exit code is 0 if some candidate meets the targets.
 
 The expected duration is printed first. Continue an interrupted suite with the
 --resume flag of run. See docs/guides/suites.md.`,
@@ -110,7 +110,7 @@ The expected duration is printed first. Continue an interrupted suite with the
 	for _, name := range slices.Concat(suiteOverrides, suiteFlags) {
 		cmd.Flags().AddFlag(run.Flags().Lookup(name))
 	}
-	for name, zero := range map[string]string{"store": "", "nodes": "", "threads": "", "reads": "", "repeat": "0"} {
+	for name, zero := range map[string]string{"store": "[]", "nodes": "[]", "threads": "[]", "reads": "", "repeat": "0"} {
 		cmd.Flags().Lookup(name).DefValue = zero // the suite has its own defaults
 	}
 	cmd.Flags().BoolVar(&thorough, "thorough", false, "run the suite's longer, thorough form instead of the quick one")

@@ -9,7 +9,8 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// CheckWorkloads applies [workload.Definition.Check] to the parameters of every run.
+// CheckWorkloads applies [workload.Definition.Check] to the parameters of every run. It also warns
+// of targets for which a run will have too few samples.
 func (p *Plan) CheckWorkloads() (warnings []string, err error) {
 	var mistakes []*workload.Error
 	checked := map[string]bool{}
@@ -25,7 +26,7 @@ func (p *Plan) CheckWorkloads() (warnings []string, err error) {
 		} else if err != nil {
 			return nil, err
 		}
-		for _, warning := range more {
+		for _, warning := range slices.Concat(more, p.warnOfFewSamples(run)) {
 			if !slices.Contains(warnings, warning) {
 				warnings = append(warnings, warning)
 			}
