@@ -271,6 +271,8 @@ func (s shell) try(t *testing.T, line string) {
 				" --option etcd.heartbeat=10ms --option etcd.election=50ms --duration 100ms --warmup 20ms --archive grid.db")
 		}
 		s.must(t, line+" --archive grid.db")
+	case strings.Contains(line, "plot headroom"): // needs a sizing experiment
+		s.must(t, line+" --archive "+unpackArchive(t, "sizing.db.gz"))
 	case strings.Contains(line, "| benchstat"):
 		if out, err := exec.Command("go", "build", "-o", filepath.Join(s.dir, "benchstat"), "golang.org/x/perf/cmd/benchstat").CombinedOutput(); err != nil {
 			t.Fatalf("%v\n%s", err, out)
@@ -281,7 +283,7 @@ func (s shell) try(t *testing.T, line string) {
 	case remoteFlags.MatchString(line):
 		// An empty network namespace keeps the line away from real hosts with these names. The only
 		// acceptable error is that they cannot be reached.
-		const isolated = "KUBECONFIG=/dev/null unshare --map-root-user --net "
+		const isolated = "KUBECONFIG=/dev/null unshare --map-root-user --net sh -c 'ip link set lo up && exec \"$@\"' sh "
 		if _, _, code, err := s.run(isolated + "true"); err != nil || code != exitDone {
 			s.synopsis(t, line)
 			return

@@ -56,7 +56,7 @@ func followTutorial(t *testing.T, text string) {
 		}
 	}
 	pictures := tutorialPicture.FindAllStringSubmatch(text, -1)
-	if commands == 0 || len(pictures) == 0 {
+	if commands == 0 || len(pictures) != strings.Count(text, "![") {
 		t.Errorf("the page has %d commands and %d pictures", commands, len(pictures))
 	}
 	for _, picture := range pictures {
