@@ -21,6 +21,7 @@ type limited struct {
 	addresses map[string]string
 	listeners map[string]net.Listener
 	free      time.Time // when the store has served all operations that it has accepted
+	resumes   time.Time // when the last outage ends
 }
 
 func newLimited(name string) driver.Driver {
@@ -93,21 +94,37 @@ func (d *limited) StopNode(_ context.Context, node string) error {
 
 func (d *limited) KillNode(ctx context.Context, node string) error {
 	d.mu.Lock()
-	d.free = time.Now().Add(d.setup.Duration("outage"))
+	d.resumes = time.Now().Add(d.setup.Duration("outage"))
+	d.free = d.resumes
 	d.mu.Unlock()
 	return d.StopNode(ctx, node)
 }
 
-// serve waits for the operation's turn.
+// serve waits for the operation's turn. An operation whose turn falls into an outage queues again.
 func (d *limited) serve() {
+	for {
+		time.Sleep(time.Until(d.nextTurn()))
+		if !d.isDown() {
+			return
+		}
+	}
+}
+
+func (d *limited) isDown() bool {
 	d.mu.Lock()
+	defer d.mu.Unlock()
+	return time.Now().Before(d.resumes)
+}
+
+func (d *limited) nextTurn() time.Time {
+	d.mu.Lock()
+	defer d.mu.Unlock()
 	turn := time.Now()
 	if d.free.After(turn) {
 		turn = d.free
 	}
 	d.free = turn.Add(time.Second / time.Duration(d.setup.Int("capacity")))
-	d.mu.Unlock()
-	time.Sleep(time.Until(turn))
+	return turn
 }
 
 func (d *limited) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
