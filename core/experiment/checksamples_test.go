@@ -8,7 +8,7 @@ import (
 )
 
 func TestPlanWarnsOfTooFewSamplesForATarget(t *testing.T) {
-	const short = "the target p99<50ms needs 100 samples of each operation, but phase load will have about 50: lengthen it to 30s, usually with --duration"
+	const short = "the target p99<50ms needs 100 samples of each operation, but phase load will have about 50: raise its duration to 30s"
 	for name, c := range map[string]struct {
 		phase, target, want string
 	}{
@@ -20,7 +20,7 @@ func TestPlanWarnsOfTooFewSamplesForATarget(t *testing.T) {
 		"a closed loop":         {"for: 1s", "p99<50ms", ""},
 		"one operation":         {"for: 10s, rate: 10", "get:p99<50ms", ""},
 		"too few of even that":  {"for: 10s, rate: 5", "get:p99<50ms", strings.Replace(short, "p99<", "get:p99<", 1)},
-		"a percentile far away": {"for: 10s, rate: 100", "p999<50ms", "the target p999<50ms needs 1000 samples of each operation, but phase load will have about 500: lengthen it to 30s, usually with --duration"},
+		"a percentile far away": {"for: 10s, rate: 100", "p999<50ms", "the target p999<50ms needs 1000 samples of each operation, but phase load will have about 500: raise its duration to 30s"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			text := "name: w\nversion: 1\nsummary: s\nsource: s\nvalues: {size: 10}\nkeys: {space: shared, count: 10}\nphases:\n" +
