@@ -128,7 +128,16 @@ func (a *app) printReport(r *results.Result, asJSON bool) error {
 // writeReport writes the report and its charts to a directory.
 func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title, margin string, q results.Query, r *results.Result) error {
 	c, versus, metrics := r.Comparison, q.Versus, strings.Join(q.Criteria.Metrics, ",")
-	drawing := &review.Drawing{From: from, Program: program(), Selection: c.Selection, Versus: versus, Margin: margin, Metric: metrics, Say: hinted, WithSlides: true}
+	drawing := &review.Drawing{
+		From:       from,
+		Program:    program(),
+		Selection:  c.Selection,
+		Versus:     versus,
+		Margin:     margin,
+		Metric:     metrics,
+		Say:        hinted,
+		WithSlides: true,
+	}
 	page, err := review.Page(ctx, from, c, r.Differences,
 		review.Asked{Title: title, Versus: versus, Archive: a.archivePath, Command: a.reportAgain(dir, title, versus, margin, metrics, c.Selection, q.Require)},
 		drawing)

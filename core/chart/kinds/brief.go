@@ -267,7 +267,12 @@ func (b *briefing) addGroup(bars chart.Bars, setup finding.Setup, values panelVa
 // barPanel returns a panel of bars, and explains their rings in the figure.
 func barPanel(f *chart.Figure, bars chart.Bars, groups []string, title string, unit chart.Unit) chart.Panel {
 	addRingNote(f, bars.Flags)
-	return chart.Panel{Title: title, Groups: groups, Y: chart.Scale{Unit: unit, Log: spansMagnitudes(bars.Estimates)}, Marks: []chart.Mark{bars}}
+	return chart.Panel{
+		Title:  title,
+		Groups: groups,
+		Y:      chart.Scale{Unit: unit, Log: spansMagnitudes(bars.Estimates)},
+		Marks:  []chart.Mark{bars},
+	}
 }
 
 // narrowedTo returns the workload with only the series, runs and keys of some setups.

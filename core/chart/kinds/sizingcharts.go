@@ -39,7 +39,12 @@ func againstTarget(l *comparison.Workload, _ Options) (chart.Figure, error) {
 			Remarks:   eachBar(layout, func(c *comparison.Candidate) string { return remarkOn(c, m) }),
 			Unjudged:  unjudged,
 		}
-		panel := chart.Panel{YLabel: phrase.If(len(measures) > 1, m.Name), Groups: layout.groups, Y: barScale(m, bars.Estimates), Marks: []chart.Mark{bars}}
+		panel := chart.Panel{
+			YLabel: phrase.If(len(measures) > 1, m.Name),
+			Groups: layout.groups,
+			Y:      barScale(m, bars.Estimates),
+			Marks:  []chart.Mark{bars},
+		}
 		addSizingTarget(&panel, s, m)
 		f.Panels = append(f.Panels, panel)
 	}
