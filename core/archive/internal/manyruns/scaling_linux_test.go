@@ -12,6 +12,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"runtime/debug"
 	"slices"
 	"testing"
 
@@ -69,6 +70,14 @@ func usageOf(t *testing.T, path string, do func(*archive.Archive) error) usage {
 		t.Fatal(err)
 	}
 	defer a.Close()
+	// Start with empty buffer pools and keep what they receive. Otherwise the scheduler and the
+	// garbage collector decide how often a buffer is allocated.
+	processors := runtime.GOMAXPROCS(1)
+	defer runtime.GOMAXPROCS(processors)
+	percent := debug.SetGCPercent(-1)
+	defer debug.SetGCPercent(percent)
+	runtime.GC()
+	runtime.GC() // a pool survives one collection
 	before := usageSoFar(t)
 	if err := do(a); err != nil {
 		t.Fatal(err)
@@ -101,11 +110,20 @@ func TestLargeArchives(t *testing.T) {
 	const runsPerExperiment = 162
 	const few = 2000
 	const many = few + 38*runsPerExperiment
-	// In a larger archive, the front page reads about 20 more pages for the same newest runs. It needs
-	// a greater difference in size, so that this constant does not look like growth.
-	const most = few + 76*runsPerExperiment
 	ctx := t.Context()
-	archives := map[int]string{few: generated(t, few), many: generated(t, many), most: generated(t, most)}
+	small := generated(t, few)
+	large := generated(t, many)
+	page := func(path string) func(*archive.Archive) error {
+		return func(a *archive.Archive) error {
+			server := &pages.Server{Archive: a, Commands: commands{}}
+			response := httptest.NewRecorder()
+			server.Handler(ctx).ServeHTTP(response, httptest.NewRequest(http.MethodGet, "http://127.0.0.1"+path, nil))
+			if response.Code != http.StatusOK {
+				return fmt.Errorf("status %d: %s", response.Code, response.Body)
+			}
+			return nil
+		}
+	}
 	list := func(text string) func(*archive.Archive) error {
 		return func(a *archive.Archive) error {
 			ids, _, err := comparison.Find(ctx, a, parse(t, text))
@@ -121,34 +139,26 @@ func TestLargeArchives(t *testing.T) {
 	}
 	for _, c := range []struct {
 		name   string
-		runs   int
 		perRun usage
 		do     func(*archive.Archive) error
 	}{
-		{"show last", many, usage{10, 10}, func(a *archive.Archive) error {
+		{"show last", usage{10, 10}, func(a *archive.Archive) error {
 			id, _, err := a.Newest(ctx)
 			if err == nil {
 				_, err = a.Account(ctx, id)
 			}
 			return err
 		}},
-		{"last:5", many, usage{10, 10}, list("last:5")},
-		{"last:5 of a store", many, usage{10, 10}, list("store:etcd last:5")},
-		{"an experiment", many, usage{10, 10}, func(a *archive.Archive) error { _, err := a.RunsOf(ctx, 5); return err }},
-		{"front page", most, usage{25, 10}, func(a *archive.Archive) error { // counting the runs reads an index
-			response := httptest.NewRecorder()
-			(&pages.Server{Archive: a, Commands: commands{}}).Handler(ctx).ServeHTTP(response, httptest.NewRequest(http.MethodGet, "http://127.0.0.1/", nil))
-			if response.Code != http.StatusOK {
-				return fmt.Errorf("status %d: %s", response.Code, response.Body)
-			}
-			return nil
-		}},
-		{"selection", many, usage{200, 100}, func(a *archive.Archive) error {
+		{"last:5", usage{10, 10}, list("last:5")},
+		{"last:5 of a store", usage{10, 10}, list("store:etcd last:5")},
+		{"an experiment", usage{10, 10}, func(a *archive.Archive) error { _, err := a.RunsOf(ctx, 5); return err }},
+		{"a page of runs", usage{25, 10}, page("/?page=2")}, // counting the runs reads an index
+		{"selection", usage{200, 100}, func(a *archive.Archive) error {
 			_, _, err := comparison.Find(ctx, a, parse(t, "store:etcd nodes:3 label.build:b5 state:complete"))
 			return err
 		}},
-		{"runs", many, usage{1800, 700}, list("")},
-		{"report", many, usage{2400, 15000}, func(a *archive.Archive) error {
+		{"runs", usage{1800, 700}, list("")},
+		{"report", usage{2400, 15000}, func(a *archive.Archive) error {
 			r, err := results.Of(ctx, a, results.Query{Selection: parse(t, "")})
 			if err != nil {
 				return err
@@ -156,20 +166,30 @@ func TestLargeArchives(t *testing.T) {
 			return report.Terminal{More: "--notes"}.Print(io.Discard, r.Comparison)
 		}},
 	} {
-		from := usageOf(t, archives[few], c.do)
-		to := usageOf(t, archives[c.runs], c.do)
-		added := float64(c.runs - few)
+		from := usageOf(t, small, c.do)
+		to := usageOf(t, large, c.do)
+		const added = many - few
 		got := usage{(to.read - from.read) / added, (to.allocated - from.allocated) / added}
 		t.Logf("%s: %+.0f bytes per run", c.name, got)
 		if got.read > c.perRun.read || got.allocated > c.perRun.allocated {
 			t.Errorf("%s: %+.0f bytes per run, want at most %+.0f", c.name, got, c.perRun)
 		}
-		if growth := to.allocated / from.allocated; growth > 1.1*float64(c.runs)/few {
-			t.Errorf("%s: %d times the runs allocate %.1f times the memory", c.name, c.runs/few, growth)
+		if growth := to.allocated / from.allocated; growth > 1.1*many/few {
+			t.Errorf("%s: %d times the runs allocate %.1f times the memory", c.name, many/few, growth)
 		}
 	}
 
-	a, err := archive.OpenReadOnly(ctx, archives[many])
+	// The front page adds the findings of the newest experiments, for which it reads about 2,400
+	// database pages in any archive. That number varies by a few percent with the width of the rows,
+	// so its limit is a ratio. One scan of all runs would add more than half.
+	from := usageOf(t, small, page("/"))
+	to := usageOf(t, large, page("/"))
+	t.Logf("front page: %+.0f bytes with %d runs, %+.0f with %d", from, few, to, many)
+	if to.read > 1.1*from.read || to.allocated > 1.1*from.allocated {
+		t.Errorf("the front page takes over 10 %% more with %d times the runs", many/few)
+	}
+
+	a, err := archive.OpenReadOnly(ctx, large)
 	if err != nil {
 		t.Fatal(err)
 	}
