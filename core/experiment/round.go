@@ -42,6 +42,7 @@ type side struct {
 	clock   protocol.Stopwatch        // follows the clock of the load generator
 	zero    atomic.Pointer[time.Time] // nil until the run has started
 	closing atomic.Bool               // set once the side is given its last turn
+	warm    atomic.Bool               // set once an automatic warm-up has found that throughput no longer rises
 
 	inSlices slicedCPU
 

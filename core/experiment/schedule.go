@@ -111,6 +111,7 @@ type tally struct {
 	slices int
 	ops    int64
 	took   time.Duration
+	trend  trend
 
 	// Totals from the end of each of this side's slices until the next slice on its cluster:
 	idle     time.Duration
@@ -150,6 +151,9 @@ func (c *schedule) measure(ctx context.Context, phase load.Phase) error {
 	for _, t := range p.tallies {
 		if !t.withdrawn() {
 			t.archive(phase)
+		}
+		if !t.withdrawn() && t.stillWarming(p.tallies) {
+			_ = archiveRise(t.writer, t.run, phase.Name, t.clock.Elapsed()) // see RunWriter
 		}
 	}
 	return nil
@@ -288,6 +292,9 @@ func (t *tally) slice(ctx context.Context, phase string, turn protocol.Turn) err
 	// The first and the last turn also include the scrapes at the boundaries of the phase.
 	if measured, known := t.used.elapsed(phase, result.At); known {
 		t.took = min(t.took, measured)
+	}
+	if turn.Slice > 0 {
+		t.trend.add(t.took, t.ops)
 	}
 	return nil
 }

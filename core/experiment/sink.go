@@ -135,9 +135,10 @@ func (s *sink) PhaseEnded(phase int, at time.Duration, samples, unstarted int64)
 		s.disk(p, at)
 	}
 	closed := !p.Faulty && !slices.ContainsFunc(p.Each(), func(own load.Phase) bool { return own.Rate > 0 || own.Active > 0 }) // with a rate, ramp or fault, throughput is expected to change
-	if !p.Warmup && closed && s.trend.rising(at, samples) {
-		s.warn(warning.ThroughputRising.New(warning.Phase(p.Name)))
-		if err := s.writer.Event(record.Event{At: at, Kind: record.StillWarming, Detail: "throughput rose during phase " + p.Name}); err != nil {
+	// The schedule of a paired round checks its sides together.
+	if !p.Warmup && closed && s.side == nil && s.trend.rising(at, samples) {
+		err := archiveRise(s.writer, s.run, p.Name, at)
+		if err != nil {
 			return err
 		}
 	}

@@ -1,9 +1,12 @@
 package experiment
 
 import (
+	"slices"
 	"time"
 
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 const (
@@ -28,25 +31,80 @@ func (t *trend) start(at time.Duration) { t.began, t.points = at, t.points[:0] }
 func (t *trend) add(at time.Duration, ops int64) { t.points = append(t.points, point{at, ops}) }
 
 // rising reports whether the phase began clearly below its final throughput, which means
-// that the store had not warmed up.
-func (t *trend) rising(ended time.Duration, ops int64) bool {
+// that the store had not warmed up. `warm` has the trends of warm stores over the same time. A rise
+// that they share is the machine's, and does not count.
+func (t *trend) rising(ended time.Duration, ops int64, warm ...*trend) bool {
 	if ended-t.began < trendLeast {
 		return false
 	}
-	return stats.Settle(t.rates(ended, ops)).Rising()
+	return stats.Settle(t.rates(ended, ops)).Rising() && stats.Settle(t.rates(ended, ops, warm...)).Rising()
 }
 
-// rates returns the operations per second in consecutive steps. A partial last step is
-// dropped, because its rate would be too noisy.
-func (t *trend) rates(ended time.Duration, ops int64) []float64 {
+// rates returns the operations per second in consecutive steps, divided by the relative speed of any
+// other trends. A partial last step is dropped, because its rate would be too noisy.
+func (t *trend) rates(ended time.Duration, ops int64, others ...*trend) []float64 {
 	step := max(trendStep, (ended-t.began)/trendSteps)
 	var rates []float64
 	last := point{at: t.began}
 	for _, p := range append(t.points, point{ended, ops}) {
 		if took := p.at - last.at; took >= step {
-			rates = append(rates, float64(p.ops-last.ops)/took.Seconds())
+			rates = append(rates, float64(p.ops-last.ops)/took.Seconds()/relativeSpeed(others, last.at, p.at))
 			last = p
 		}
 	}
 	return rates
+}
+
+// relativeSpeed returns the median throughput of some trends within an interval, each as a multiple of its
+// own average. It returns 1 if none of them completed an operation in that interval.
+func relativeSpeed(trends []*trend, from, to time.Duration) float64 {
+	var speeds []float64
+	for _, t := range trends {
+		if len(t.points) == 0 {
+			continue
+		}
+		last := t.points[len(t.points)-1]
+		until := min(to, last.at)
+		ops := t.opsAt(until) - t.opsAt(from)
+		if ops > 0 {
+			average := float64(last.ops) / (last.at - t.began).Seconds()
+			speeds = append(speeds, ops/(until-from).Seconds()/average)
+		}
+	}
+	if len(speeds) == 0 {
+		return 1
+	}
+	return stats.Summarize(speeds).Value
+}
+
+// opsAt interpolates the cumulative operations of a trend that has points.
+func (t *trend) opsAt(at time.Duration) float64 {
+	next := slices.IndexFunc(t.points, func(p point) bool { return p.at > at })
+	if next < 0 {
+		return float64(t.points[len(t.points)-1].ops)
+	}
+	before := point{at: t.began}
+	if next > 0 {
+		before = t.points[next-1]
+	}
+	after := t.points[next]
+	return float64(before.ops) + float64(after.ops-before.ops)*float64(at-before.at)/float64(after.at-before.at)
+}
+
+// stillWarming reports whether a side's throughput rose by more than the machine's speed did. The sides
+// with the same threads on other clusters show that speed, if they are known to be warm.
+func (t *tally) stillWarming(all []*tally) bool {
+	var warm []*trend
+	for _, other := range all {
+		if other.owner() != t.owner() && other.run.Threads == t.run.Threads && other.owner().warm.Load() && !other.withdrawn() {
+			warm = append(warm, &other.trend)
+		}
+	}
+	return t.trend.rising(t.took, t.ops, warm...)
+}
+
+// archiveRise records that a run's throughput rose during a measured phase.
+func archiveRise(w RunWriter, run Run, phase string, at time.Duration) error {
+	warn(w, run, warning.ThroughputRising.New(warning.Phase(phase)))
+	return w.Event(record.Event{At: at, Kind: record.StillWarming, Detail: "throughput rose during phase " + phase})
 }

@@ -46,6 +46,9 @@ func fixedFor(auto, fixed *load.Load) (total time.Duration) {
 // warmedUp shows the outcome of an automatic warm-up, and warns if it did not reach steady
 // state.
 func (s *sink) warmedUp(i driver.Incident) {
+	if s.side != nil && (i.Kind == record.WarmUpSteady || i.Kind == record.WarmUpNoRise) {
+		s.side.warm.Store(true)
+	}
 	switch i.Kind {
 	case record.WarmUpSteady:
 		showDetail(s.observer, fmt.Sprintf("%s: steady %s", s.run, i.Detail))

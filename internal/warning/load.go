@@ -47,7 +47,7 @@ var (
 	ThroughputRising = define(Kind{
 		Code: "throughput-rising", Scope: phase, Severity: caution,
 		Template: "throughput had not reached steady state: it rose during the measurement; warm up for longer",
-		Meaning:  "In a closed-loop phase of at least 2 s, throughput rose and then settled more than 5 % above its average for the whole phase.",
+		Meaning:  "In a closed-loop phase of at least 2 s, throughput rose and then settled more than 5 % above its average for the whole phase. In a paired run, a rise does not count if other clusters share it after a successful automatic warm-up, because the machine then became faster.",
 		Effect:   "Throughput is below its steady-state value.",
 		Remedy:   "Lengthen the warm-up.",
 	})
