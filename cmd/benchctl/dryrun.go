@@ -94,6 +94,10 @@ func (a *app) dryRun(ctx context.Context, job *runner.Job, asJSON bool) error {
 	}
 	if plan.Sizing != nil {
 		fmt.Fprintln(a.stdout, "each run measures this load, then multiples of it, then a failover; further runs follow only where they can change the answer")
+		fmt.Fprintf(a.stdout, "the report and the slides will be written to %s\n", a.sizingDirectory())
+	}
+	if len(plan.Require) > 0 {
+		fmt.Fprintln(a.stdout, "required:", strings.Join(plan.Require, ", "))
 	}
 	if total.Archived {
 		fmt.Fprintf(a.stdout, "the estimate uses the durations of similar runs in %s\n", a.archivePath)

@@ -204,7 +204,7 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	flags.StringVar(&f.verify, "verify", string(defaults.Verify), "verify acknowledged operations at this `LEVEL`: none, read-back (check each key's final value) or linearizable (also check the history of operations)")
 	flags.StringVar(&f.dataDir, "data-dir", "", "keep the nodes' data in `DIR` during a run (default $TMPDIR, else /tmp, or /var/tmp if /tmp is in memory)")
 	flags.BoolVar(&f.keepData, "keep-data", false, "do not delete the nodes' data and logs after a run")
-	flags.BoolVar(&f.reuse, "reuse-clusters", false, "deploy each store once for all runs with the same setup instead of once per run; idle clusters still use some resources")
+	flags.BoolVar(&f.reuse, "reuse-clusters", false, "deploy each store once for all runs with the same deployment settings instead of once per run; idle clusters still use some resources")
 	flags.Var((*experimentNumber)(&f.resume), "resume", "execute the missing runs of `EXPERIMENT` (a number or \"last\")")
 	flags.BoolVar(&f.trustPlan, "trust-plan", false, "with --resume, use the files, programs and endpoints that the archived experiment names, although it last ran on another machine or before the last reboot")
 	flags.BoolVar(&f.allowChanged, "allow-changed-plugin", false, "resume even though a plugin's binary has changed; the new runs get a warning")

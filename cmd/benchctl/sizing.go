@@ -35,9 +35,14 @@ func (a *app) concludeSizing(ctx context.Context, from *archive.Archive, r *resu
 	return errors.Join(err, a.presentSizing(ctx, from, r.Experiment))
 }
 
-// presentSizing writes the report and the slides of a sizing experiment to a directory next to the archive.
+// sizingDirectory returns the directory next to the archive that holds a sizing experiment's report and slides.
+func (a *app) sizingDirectory() string {
+	return strings.TrimSuffix(a.archivePath, filepath.Ext(a.archivePath)) + "-sizing"
+}
+
+// presentSizing writes the report and the slides of a sizing experiment.
 func (a *app) presentSizing(ctx context.Context, from *archive.Archive, id int64) error {
-	dir := strings.TrimSuffix(a.archivePath, filepath.Ext(a.archivePath)) + "-sizing"
+	dir := a.sizingDirectory()
 	err := removeSizingFiles(dir)
 	if err != nil {
 		return err
