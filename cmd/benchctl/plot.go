@@ -115,6 +115,7 @@ changes that other flags make. Without -o, it overwrites CHART.`,
 			defer archive.Close()
 			needs := kinds.NeedsOf(kind)
 			needs.Metrics = toRead
+			needs.Costs = needs.Costs || options.Brief
 			needs.Targets = strings.Join(require, "\n")
 			needs.Listed = from != "" && !listsOmittedRuns(from, drawn)
 			options.Basis = drawn.Basis

@@ -326,6 +326,17 @@ func expectTablesFit(ctx context.Context, t *testing.T) {
 	}
 }
 
+// expectOnFirstScreen checks that each selector matches parts of the summary, none of which needs scrolling.
+func expectOnFirstScreen(ctx context.Context, t *testing.T, selectors ...string) {
+	t.Helper()
+	const visible = `(all => all.length > 0 && all.every(e => e.getBoundingClientRect().bottom <= innerHeight))`
+	for _, part := range selectors {
+		if !evaluated[bool](ctx, t, visible+`([...document.querySelectorAll("#summary `+part+`")])`) {
+			t.Errorf("%s is not on the first screen", part)
+		}
+	}
+}
+
 func TestReportLayoutInABrowser(t *testing.T) {
 	t.Parallel()
 	ctx := browser(t)
@@ -339,14 +350,18 @@ func TestReportLayoutInABrowser(t *testing.T) {
 	six := []string{"consul", "etcd", "nats", "raftembed", "redis", "zookeeper"}
 	t.Run("first screen", func(t *testing.T) {
 		open(t, "first-screen", reportOfStores(t, []string{"etcd", "nats", "zookeeper"}))
-		for _, part := range []string{".on-topic", ".ranking table", ".evidence .light circle"} {
-			if !evaluated[bool](ctx, t, `(all => all.length > 0 && all.every(e => e.getBoundingClientRect().bottom <= innerHeight))([...document.querySelectorAll("#summary `+part+`")])`) {
-				t.Errorf("%s is not on the first screen", part)
-			}
-		}
+		expectOnFirstScreen(ctx, t, ".on-topic", ".ranking table", ".evidence .light circle")
 		if spare := evaluated[float64](ctx, t, `document.querySelector("main").clientWidth - document.querySelector(".evidence .light svg").getBoundingClientRect().width`); spare > 1 {
 			t.Errorf("the chart is %.0f px narrower than the page", spare)
 		}
+		expectTablesFit(ctx, t)
+	})
+	t.Run("first screen of a laptop", func(t *testing.T) {
+		dir := t.TempDir()
+		archiveOutput(t, unpackArchive(t, "etcd-zookeeper.db.gz"), "report", "-o", dir)
+		open(t, "laptop", "file://"+filepath.Join(dir, "index.html"))
+		orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(1280, 720)))
+		expectOnFirstScreen(ctx, t, ".on-topic", ".ranking table", ".evidence .light circle")
 		expectTablesFit(ctx, t)
 	})
 	t.Run("six stores", func(t *testing.T) {

@@ -21,12 +21,15 @@ type Bars struct {
 	Unjudged Flags
 	// Remarks follow the value labels, by series and then by x position, if all of them fit. It may be nil.
 	Remarks [][]string
+	// Runs holds the values behind each estimate, by series and then by x position. They are drawn
+	// as dots. It may be nil.
+	Runs [][][]float64
 }
 
 func (Bars) layer() layer { return standing }
 
 func (b Bars) only(series []int) Mark {
-	return Bars{b.Estimates.only(series), chosen(b.Flags, series), chosen(b.Unjudged, series), chosen(b.Remarks, series)}
+	return Bars{b.Estimates.only(series), chosen(b.Flags, series), chosen(b.Unjudged, series), chosen(b.Remarks, series), chosen(b.Runs, series)}
 }
 
 // text returns the label of a bar.
@@ -87,6 +90,7 @@ func (b Bars) draw(a area) {
 					a.arrow(draw.LineStyle{Color: a.theme.Axis}, x, top, min(width*0.3, 5), direction)
 				}
 			}
+			b.drawRuns(a, i, j)
 			if around := b.ringed(i, j, width); around > 0 {
 				a.ring(vg.Point{X: x, Y: top}, around)
 			}
@@ -114,6 +118,9 @@ func (b Bars) label(a area, series, place int) vg.Length {
 	above := top + b.ringed(series, place, width)
 	if a.y.log || a.y.low != 0 {
 		above = max(above, top+a.marker(width))
+	}
+	if b.labelMeetsDots(a, series, place) {
+		above = max(above, b.topOfRuns(a, series, place))
 	}
 	const gap = 3
 	if e.Known() {
@@ -161,7 +168,7 @@ func (b Bars) extent(a area, series, place int) vg.Rectangle {
 	if known(e) {
 		low, high = min(low, a.height(e.Low)), max(high, a.height(e.High))
 	}
-	high = max(high, a.height(e.Value)+b.ringed(series, place, width))
+	high = max(high, a.height(e.Value)+b.ringed(series, place, width), b.topOfRuns(a, series, place))
 	return vg.Rectangle{Min: vg.Point{X: middle - half, Y: low}, Max: vg.Point{X: middle + half, Y: high}}
 }
 

@@ -53,6 +53,13 @@ func markCases() map[string]Figure {
 			{Low: m * 0.97, Q1: m * 0.98, Median: m, Q3: m * 1.01, High: m * 1.02, Beside: []float64{m * 0.97, m, m * 1.02}, N: 3},
 		})
 	}
+	dotted := Bars{}
+	for s := range series {
+		m := 1000 * float64(s+1)
+		runs := [][]float64{{0.8 * m, 1.1 * m, m, 1.3 * m}, {m, 40 * m, 0.9 * m}}
+		dotted.Runs = append(dotted.Runs, runs)
+		dotted.Estimates = append(dotted.Estimates, []stats.Estimate{stats.Summarize(runs[0]), stats.Summarize(runs[1])})
+	}
 	named := &Axis{}
 	levels, steps := Levels{nil, nil, nil}, Estimates{nil, nil, nil}
 	for i := range 40 {
@@ -80,6 +87,7 @@ func markCases() map[string]Figure {
 		cells.Counts = append(cells.Counts, column)
 	}
 	return map[string]Figure{
+		"dots":     figure(series, Panel{YLabel: "ops/s", Groups: []string{"create", "set"}, Marks: []Mark{dotted}}),
 		"curves":   figure(series, Panel{YLabel: "ops/s", X: seconds, Marks: []Mark{phases, wave, events, floor}}),
 		"steps":    figure(series, Panel{YLabel: "share of operations", X: &Axis{Unit: Time, Log: true, Low: 1e6, High: 3e8}, Marks: []Mark{cumulated}}),
 		"tradeoff": figure(series, Panel{YLabel: "p99 latency", X: &Axis{Low: 0, High: 16000}, Y: Scale{Unit: Time}, Marks: []Mark{tradeoff}}),

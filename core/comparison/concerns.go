@@ -39,10 +39,28 @@ func (s *Summary) hiddenRegressions(l *Workload, claim finding.Claim, main findi
 	}
 	slices.SortStableFunc(all, func(a, b regression) int { return cmp.Or(weight(a)-weight(b), cmp.Compare(b.ratio.Low, a.ratio.Low)) })
 	for _, r := range all {
-		hidden = append(hidden, finding.Regression{Result: r.nameIn(claim), Noun: r.Table.noun(), Worse: r.worse, Better: r.better,
-			Ratio: r.ratio.plain(), Covered: r.Primary || r.Table.fault})
+		hidden = append(hidden, finding.Regression{
+			Result:  r.nameIn(claim),
+			Noun:    r.Table.noun(),
+			Worse:   r.worse,
+			Better:  r.better,
+			Ratio:   r.ratio.plain(),
+			Medians: r.medians(),
+			Covered: r.Primary || r.Table.fault,
+		})
 	}
 	return hidden
+}
+
+// medians formats the results of the worse and the better side, or returns "" unless both are exact.
+func (r regression) medians() string {
+	worse := r.Row.Cells[r.worse].Estimate
+	better := r.Row.Cells[r.better].Estimate
+	if worse.N == 0 || better.N == 0 || worse.AtLeast || better.AtLeast || !r.ratio.Known() {
+		return ""
+	}
+	unit := metric.Unit(r.Table.Unit)
+	return unit.Format(worse.Value) + " against " + unit.Format(better.Value)
 }
 
 // nameIn names the result. It describes the main setup of a matrix in the headline's words.

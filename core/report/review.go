@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/internal/phrase"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
@@ -101,7 +102,21 @@ func (r Review) title() string {
 	if names = slices.Compact(names); len(names) > 2 {
 		return fmt.Sprintf("%s in %s", strings.Join(r.Stores(), ", "), format.Count(len(r.Workloads), "workload"))
 	}
+	if len(r.Workloads) == 1 && len(r.Workloads[0].Parts) == 1 && isMix(r.Workloads[0]) {
+		names[0] += ", " + phrase.Only(r.Workloads[0].Parts[0].Op)
+	}
 	return fmt.Sprintf("%s: %s", strings.Join(names, ", "), strings.Join(r.Stores(), ", "))
+}
+
+// isMix reports whether a parameter of the workload sets the fraction of an operation, so that its name
+// may suggest operations that were not measured.
+func isMix(l *comparison.Workload) bool {
+	for _, p := range l.Params {
+		if p.Unit == workload.UnitPercent || p.Unit == workload.UnitWeight {
+			return true
+		}
+	}
+	return false
 }
 
 func (r Review) lead() string {

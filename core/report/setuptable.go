@@ -310,7 +310,7 @@ func (y setupLayout) caption() string {
 		}
 		text += fmt.Sprintf("; %sthe mean ops/s%s of %s", phrase.If(byName, `"all" has `), phrase.If(latency, " and the worst latency"), finding.List(names))
 	case !byName && y.lines[0].name != "all":
-		text += " (" + y.lines[0].name + ")"
+		text += " (operation: " + y.lines[0].name + ")"
 	}
 	text += phrase.If(y.lacksLatency(), ". A latency of – had too few samples")
 	return text + y.explainLeads() + phrase.If(y.showsWatches(), ". "+sentence(watchDelay))

@@ -2,15 +2,14 @@ package kinds
 
 import (
 	"errors"
-	"fmt"
 	"math"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/internal/finding"
+	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
@@ -49,6 +48,9 @@ type briefing struct {
 	stores []string        // in the order of Setup.Series
 	setups []finding.Setup // those that are drawn
 	source *setupValues
+
+	dotted   bool // some bars show their runs as dots
+	noSpread bool // some bars show neither a confidence interval nor their runs
 }
 
 // makeBrief builds the brief form of a kind.
@@ -80,30 +82,24 @@ func (k Kind) makeBrief(l *comparison.Workload, o Options) (chart.Figure, error)
 	if math.IsInf(title.lead, 1) { // the title describes the drawn values
 		title.series = seriesOfSetups(b.setups)
 	}
+	if !b.noSpread {
+		k.omits = ofIntervals
+	}
 	k.footerOf(&f, l, title)
 	return f, nil
 }
 
-// briefStores compares the stores in the main setup. A second panel has the other node and thread
-// counts, unless they would take too many bars or their operations disagree.
+// briefStores compares the stores in the main setup, and shows what their results cost. The other
+// setups replace that resource usage if they reverse the order of the stores, or if it is unknown.
 func briefStores(b *briefing, compared finding.Setups) (chart.Figure, error) {
-	const mostBars = 12
 	if len(b.stores) < 2 {
 		return chart.Figure{}, errkind.Errorf(ErrBrief, "all compared runs are of %s, but this chart needs several stores", b.stores[0])
 	}
 	primary := workload.Figure(b.l.Primary().Name)
-	main := compared.MainSetup()
-	alike := setupsLikeMain(compared)
-	others := slices.DeleteFunc(slices.Clone(alike), func(s finding.Setup) bool { return s.Size == main.Size })
-	agree := len(newSetupValues(b.l).split(b.seriesOf(alike), primary)) == 1
 	f := b.figure(capital(topic(b.l, primary)))
-	b.addSetups(&f, primary, main)
-	if agree && len(others) > 0 && len(others)*len(b.stores) <= mostBars {
-		b.addSetups(&f, primary, others...)
-		f.Columns = 2
-		f.Panels[0].Title = "main setup"
-		f.Panels[1].Title = "other setups, on their own scale"
-		f.Panels[1].Wide = len(others) > 1
+	b.addSetups(&f, primary, compared.MainSetup())
+	if len(compared.Reversals()) > 0 || !b.addResourceUsage(&f, compared.MainSetup()) {
+		b.addOtherSetups(&f, primary, compared)
 	}
 	stateFinding(&f, b.l, "store")
 	if s := validFindings(b.l); s != nil && finding.Of(s).StateConcerns() != "" {
@@ -112,16 +108,53 @@ func briefStores(b *briefing, compared finding.Setups) (chart.Figure, error) {
 	return f, nil
 }
 
-// noteRatio says that a title's ratio need not be that of the bars. It gives the confidence interval if the
-// title compares just two stores, because that needs fewer runs than the whiskers do.
-func noteRatio(f *chart.Figure, s *comparison.Summary) {
-	text := "the title compares individual runs, not these medians"
-	pairs := setupsOf(s).MainPairs()
-	if f.Title == titleOf(s, "store") && len(pairs) == 1 && pairs[0].Ratio.Behind() && pairs[0].Ratio.Bounded() {
-		ratio := pairs[0].Ratio
-		text = fmt.Sprintf("the ratio compares individual runs (%s CI %s)", format.Confidence(ratio.Confidence), ratio.Interval())
+// addOtherSetups adds a panel with the other node and thread counts, unless they would take too many
+// bars or their operations disagree.
+func (b *briefing) addOtherSetups(f *chart.Figure, of workload.Figure, compared finding.Setups) {
+	const mostBars = 12
+	alike := setupsLikeMain(compared)
+	others := slices.DeleteFunc(slices.Clone(alike), func(s finding.Setup) bool { return s.Size == compared.MainSetup().Size })
+	agree := len(newSetupValues(b.l).split(b.seriesOf(alike), of)) == 1
+	if !agree || len(others) == 0 || len(others)*len(b.stores) > mostBars {
+		return
 	}
-	f.Notes = append(f.Notes, text)
+	b.addSetups(f, of, others...)
+	f.Columns = 2
+	f.Panels[0].Title = "main setup"
+	f.Panels[1].Title = "other setups"
+	f.Panels[1].Wide = len(others) > 1
+	chart.Match(f.Panels)
+}
+
+// addResourceUsage adds panels with the servers' CPU time and memory to a figure of one panel. It
+// reports whether it did so, which needs a single phase and both values of every store.
+func (b *briefing) addResourceUsage(f *chart.Figure, setup finding.Setup) bool {
+	const mostStores = 4 // the names of more do not fit below a third of a slide
+	primary := b.l.Primary().Name
+	if len(f.Panels) != 1 || len(b.l.Phases) != 1 || len(b.stores) > mostStores || metric.Of(primary).Group == metric.Resources {
+		return false
+	}
+	shown := []workload.Figure{"cpu", "memory"}
+	part := comparison.Part{Phase: b.l.Phases[0]}
+	for _, s := range b.seriesOf([]finding.Setup{setup}) {
+		if slices.ContainsFunc(shown, func(of workload.Figure) bool { return s.Answer(of, part).N == 0 }) {
+			return false
+		}
+	}
+	f.Panels[0].Title = nounOf(primary)
+	for _, of := range shown {
+		m := metric.Of(of)
+		bars := b.noBars()
+		b.addGroup(bars, setup, of, panelValues{
+			parts: []comparison.Part{part},
+			of:    func(s *comparison.Series) stats.Estimate { return s.Answer(of, part) },
+		})
+		panel := barPanel(f, bars, f.Panels[0].Groups, nounOf(m.Name), scaleOf(m.Unit).Unit)
+		panel.YLabel = "all nodes together; less is better"
+		f.Panels = append(f.Panels, panel)
+	}
+	f.Columns = len(f.Panels)
+	return true
 }
 
 // briefScaling compares the main setup with those that differ from it only in one count.
@@ -154,7 +187,7 @@ func briefLatency(b *briefing, compared finding.Setups) (chart.Figure, error) {
 		for place, of := range shown {
 			values := b.source.split(series, of)[i]
 			groups = append(groups, shortLabel(of))
-			b.addGroup(bars, main, values)
+			b.addGroup(bars, main, of, values)
 			for _, limit := range placedLimits(b.l, of, values.parts) {
 				if limit.places == nil {
 					limits = append(limits, placedLimit{limit.TargetLimit, []int{place}})
@@ -231,7 +264,7 @@ func (b *briefing) addSetups(f *chart.Figure, of workload.Figure, setups ...find
 		bars := b.noBars()
 		for _, setup := range setups {
 			groups = append(groups, setupLabel(finding.Setup{Size: setup.Size}))
-			b.addGroup(bars, setup, values)
+			b.addGroup(bars, setup, of, values)
 		}
 		panel := barPanel(f, bars, groups, values.operation, scaleOf(definitionOf(b.l, of).Unit).Unit)
 		panel.YLabel = label(b.l, of)
@@ -244,24 +277,50 @@ func (b *briefing) addSetups(f *chart.Figure, of workload.Figure, setups ...find
 }
 
 func (b *briefing) noBars() chart.Bars {
-	return chart.Bars{Estimates: make(chart.Estimates, len(b.stores)), Flags: make(chart.Flags, len(b.stores))}
+	return chart.Bars{
+		Estimates: make(chart.Estimates, len(b.stores)),
+		Flags:     make(chart.Flags, len(b.stores)),
+		Runs:      make([][][]float64, len(b.stores)),
+	}
 }
 
 // addGroup appends each store's bar in one setup.
-func (b *briefing) addGroup(bars chart.Bars, setup finding.Setup, values panelValues) {
+func (b *briefing) addGroup(bars chart.Bars, setup finding.Setup, of workload.Figure, values panelValues) {
 	for i, store := range slices.Sorted(slices.Values(b.stores)) {
 		name := setup.Series[slices.Index(b.stores, store)]
 		var value stats.Estimate
+		var runs []float64
 		saturated := false
 		for _, s := range b.l.Series {
 			if name != "" && s.Name == name {
 				value = values.of(s)
+				runs = b.runsBehind(value, s, of, values.parts)
 				saturated = slices.ContainsFunc(b.l.Answering(), func(p comparison.Part) bool { return isSaturated(s, p) })
 			}
 		}
 		bars.Estimates[i] = append(bars.Estimates[i], value)
 		bars.Flags[i] = append(bars.Flags[i], saturated)
+		bars.Runs[i] = append(bars.Runs[i], runs)
 	}
+}
+
+// runsBehind returns the values of the runs, if there are too few for a confidence interval of their
+// median. It returns nil for an estimate that is derived in another way, such as from several operations.
+func (b *briefing) runsBehind(e stats.Estimate, s *comparison.Series, of workload.Figure, parts []comparison.Part) []float64 {
+	if e.N == 0 || e.N >= stats.Enough {
+		return nil
+	}
+	var values []float64
+	if len(parts) == 1 && e.N > 1 && !e.Known() {
+		values = repeats(of, parts[0], s.Rows)
+	}
+	const rounding = 1e-9
+	if len(values) != e.N || math.Abs(stats.Summarize(values).Value-e.Value) > rounding*e.Value {
+		b.noSpread = true
+		return nil
+	}
+	b.dotted = true
+	return values
 }
 
 // barPanel returns a panel of bars, and explains their rings in the figure.
@@ -288,26 +347,4 @@ func (b *briefing) narrowedTo(setups []finding.Setup) *comparison.Workload {
 	narrowed.Runs = slices.DeleteFunc(slices.Clone(b.l.Runs), func(r *comparison.Run) bool { return !kept[r] })
 	narrowed.Keys = slices.DeleteFunc(slices.Clone(b.l.Keys), func(key string) bool { return !selection.Varies(narrowed.Runs, key) })
 	return &narrowed
-}
-
-// describe writes the subtitle, and the conditions that all slides of a comparison share.
-func (b *briefing) describe(f *chart.Figure, compared finding.Setups) {
-	alike := b.narrowedTo(setupsLikeMain(compared))
-	f.Conditions = []string{describeTestbed(alike)}
-	f.Subtitle = describeWorkload(alike) + describeEmulation(alike)
-	if combination := b.source.combination(); combination != "" {
-		f.Subtitle += ": " + combination
-	}
-	runs := runsPerSeries(b.narrowedTo(b.setups))
-	switch {
-	case f.Single():
-		f.Subtitle += ". Each value is from one run"
-	case f.Intervals():
-		f.Subtitle += ". Medians of " + runs + ", with the " + describeInterval(b.l)
-	default:
-		f.Subtitle += ". Medians of " + runs
-	}
-	if !math.IsInf(claimOf(*f, b.l.Summarize()).lead, 1) && !f.Single() {
-		noteRatio(f, b.l.Summarize())
-	}
 }

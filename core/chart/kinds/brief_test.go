@@ -2,6 +2,7 @@ package kinds
 
 import (
 	"errors"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -10,6 +11,8 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	measured "github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
@@ -68,7 +71,132 @@ func TestTheTitleOfTheStoresSlideHasOnlyTheDrawnMetric(t *testing.T) {
 	}
 	f := slidesOf(t, comparisontest.Workload(t, all))["stores"]
 	if strings.Contains(f.Title, "p99") || len(f.Findings) != 1 || !strings.Contains(f.Findings[0], "of set on 3 nodes with 16 threads") {
-		t.Errorf("title %q, findings %q", f.Title, f.Findings)
+		t.Fatalf("title %q, findings %q", f.Title, f.Findings)
+	}
+	if !regexp.MustCompile(`worse on zookeeper \([\d.]+ ms against [\d.]+ ms\)`).MatchString(f.Findings[0]) {
+		t.Errorf("%q lacks the values, which the slide does not draw", f.Findings[0])
+	}
+}
+
+func TestASlideShowsTheSpreadOrSaysThatItCannot(t *testing.T) {
+	_, all := matrixOf(threeStores[:2])
+	for name, c := range map[string]struct {
+		keep func(record) bool
+		dots int
+		note bool
+	}{
+		"one run":             {func(r record) bool { return r.Op == "set" && r.Repeat <= 1 }, 0, true},
+		"four runs":           {func(r record) bool { return r.Op == "set" && r.Repeat <= 4 }, 4, false},
+		"a range of five":     {func(r record) bool { return r.Op == "set" && r.Repeat <= 5 }, 0, true},
+		"an interval of six":  {func(r record) bool { return r.Op == "set" }, 0, false},
+		"combined operations": {func(r record) bool { return r.Repeat <= 4 }, 0, true},
+	} {
+		records := only(slices.Clone(all), c.keep)
+		for topic, f := range slidesOf(t, comparisontest.Workload(t, records)) {
+			noted := strings.Contains(strings.Join(f.Caveats, "\n"), "few-repeats")
+			explained := strings.Contains(f.Subtitle, "each dot is a run")
+			if noted != c.note || explained != (c.dots > 0) {
+				t.Errorf("%s, %s: subtitle %q, notes %q", name, topic, f.Subtitle, f.Caveats)
+			}
+			for _, panel := range f.Panels {
+				bars := marksOfType[chart.Bars](panel)[0]
+				estimates := slices.Concat(bars.Estimates...)
+				for i, runs := range slices.Concat(bars.Runs...) {
+					if len(runs) != c.dots || c.dots > 0 && stats.Summarize(runs).Value != estimates[i].Value {
+						t.Errorf("%s, %s: the bar at %v has the dots %v", name, topic, estimates[i].Value, runs)
+					}
+				}
+			}
+		}
+	}
+}
+
+func TestTheStoresSlideShowsResourceUsageUnlessTheOrderReverses(t *testing.T) {
+	const usage = "throughput; CPU time per operation; peak memory"
+	const setups = "main setup; other setups"
+	for name, c := range map[string]struct {
+		change func(*record)
+		want   string
+	}{
+		"the same order": {func(*record) {}, usage},
+		"a reversal": {func(r *record) {
+			if r.Store == "etcd" && r.Nodes == 1 {
+				r.Throughput *= 5
+			}
+		}, setups},
+		"an unmonitored store": {func(r *record) {
+			if r.Store == "etcd" {
+				r.Cost = measured.Cost{}
+			}
+		}, setups},
+	} {
+		_, all := matrixOf(threeStores[:2])
+		all = only(all, func(r record) bool { return r.Op == "set" })
+		for i := range all {
+			all[i].Cost.RSSBytes = 1 << 28
+			c.change(&all[i])
+		}
+		var titles []string
+		for _, panel := range slidesOf(t, comparisontest.Workload(t, all))["stores"].Panels {
+			titles = append(titles, panel.Title)
+		}
+		if got := strings.Join(titles, "; "); got != c.want {
+			t.Errorf("%s: got the panels %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestTheSetupsOfTheStoresSlideHaveOneScale(t *testing.T) {
+	_, all := matrixOf(threeStores[:2])
+	panels := slidesOf(t, comparisontest.Workload(t, all))["stores"].Panels
+	if len(panels) != 2 {
+		t.Fatalf("%d panels, want the main setup and the others", len(panels))
+	}
+	if panels[0].Y.High == 0 || panels[0].Y.High != panels[1].Y.High || panels[0].Y.Log != panels[1].Y.Log {
+		t.Errorf("the scales are %+v and %+v", panels[0].Y, panels[1].Y)
+	}
+}
+
+func TestOnlyLocalRunsAreSaidToShareAMachine(t *testing.T) {
+	_, all := matrixOf(threeStores[:2])
+	for name, c := range map[string]struct {
+		change func(*comparison.Run)
+		want   bool
+	}{
+		"local":               {func(*comparison.Run) {}, true},
+		"an existing cluster": {func(r *comparison.Run) { r.Setup.External = true }, false},
+		"remote nodes":        {func(r *comparison.Run) { r.Setup.NodeHosts = []string{"ssh:a"} }, false},
+		"remote load":         {func(r *comparison.Run) { r.Setup.Hosts = []string{"ssh:a"} }, false},
+		"imported":            {func(r *comparison.Run) { r.Origin = &measured.Origin{} }, false},
+		"another machine":     {func(r *comparison.Run) { r.Environment = -1 }, false},
+	} {
+		l := comparisontest.Workload(t, all)
+		l.Details.Environments = []measured.Environment{{ID: l.Runs[1].Environment, CPU: "Acme", Cores: 8}, {ID: -1, CPU: "Acme", Cores: 2}}
+		c.change(l.Runs[0])
+		if got := ranOnOneMachine(l); got != c.want {
+			t.Errorf("%s: got %v", name, got)
+		}
+	}
+}
+
+func TestParametersHaveTheirUnits(t *testing.T) {
+	for _, c := range []struct {
+		value string
+		unit  workload.Unit
+		want  string
+	}{
+		{"100", workload.UnitBytes, "100 B"},
+		{"1024", workload.UnitBytes, "1 KiB"},
+		{"1025", workload.UnitBytes, "1,025 B"},
+		{"0", workload.UnitPercent, "0 %"},
+		{"500", workload.UnitRate, "500/s"},
+		{"2s", workload.UnitDuration, "2s"},
+		{"10-100", workload.UnitBytes, "10-100"},
+		{"250", workload.UnitNone, "250"},
+	} {
+		if got := withUnit(c.value, c.unit); got != c.want {
+			t.Errorf("%s in %q: got %q, want %q", c.value, c.unit, got, c.want)
+		}
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -14,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/sizing"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/dimension"
 )
 
@@ -120,10 +122,26 @@ func fixedParams(l *comparison.Workload) []string {
 	first := l.Runs[0].Params
 	for _, name := range slices.Sorted(maps.Keys(first)) {
 		if name != "duration" && name != "warmup" && name != sizing.Param && !slices.Contains(l.Keys, selection.ParamPrefix+name) {
-			params = append(params, name+"="+first[name])
+			params = append(params, name+"="+withUnit(first[name], l.Params[name].Unit))
 		}
 	}
 	return params
+}
+
+// withUnit adds the unit to a parameter's value, if that is a bare number.
+func withUnit(value string, unit workload.Unit) string {
+	number, err := strconv.ParseFloat(value, 64)
+	switch {
+	case err != nil:
+		return value
+	case unit == workload.UnitBytes:
+		return format.ExactSize(number)
+	case unit == workload.UnitPercent:
+		return value + " %"
+	case unit == workload.UnitRate:
+		return value + "/s"
+	}
+	return value
 }
 
 // formatCounts formats the values of a numeric key, such as "3 nodes" or "1 to 5 nodes". It returns

@@ -260,9 +260,9 @@ func NeedsOf(some ...Kind) comparison.Needs {
 		return !slices.ContainsFunc(some, func(k Kind) bool { return !slices.Contains(k.Needs, input) })
 	}
 	needs := comparison.Needs{Alike: ofAll(Alike), Alone: ofAll(Alone)}
+	needs.Params = true // every subtitle gives the units of the parameters
 	for _, k := range some {
 		needs.Latency = needs.Latency || slices.Contains(k.Needs, Latency)
-		needs.Params = needs.Params || slices.Contains(k.Needs, Params)
 		needs.Costs = needs.Costs || slices.Contains(k.Needs, Costs)
 	}
 	return needs

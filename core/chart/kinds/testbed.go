@@ -91,6 +91,9 @@ func inMemory(r *comparison.Run) bool {
 	return slices.ContainsFunc(r.WarningDetails, func(w measured.Warning) bool { return w.Code == warning.DataInMemory.Code })
 }
 
+// heapOption is stated even if it has its default, because it largely decides a JVM's memory usage.
+const heapOption = "heap"
+
 // describeStore describes the runs of one store, as in "etcd 3.7.4 with sync=false".
 func describeStore(runs []*comparison.Run, given map[string][]string) string {
 	text := runs[0].Store
@@ -106,6 +109,9 @@ func describeStore(runs []*comparison.Run, given map[string][]string) string {
 	for _, r := range runs {
 		for _, name := range given[optionsID(r)] {
 			options[name] = true
+		}
+		if !r.Setup.External && r.Setup.Options[heapOption] != "" {
+			options[heapOption] = true
 		}
 		for name := range r.Setup.Env {
 			variables[name] = true
@@ -150,23 +156,33 @@ func shortSetting(name, value string) string {
 	return secret.Value(name, value)
 }
 
-// describeHardware describes the machine of the runs, or returns "" if it is unknown.
-func describeHardware(l *comparison.Workload) string {
+// machinesOf describes each kind of machine on which benchctl executed the runs.
+func machinesOf(l *comparison.Workload) []string {
 	byID := map[int64]measured.Environment{}
 	for _, e := range l.Details.Environments {
 		byID[e.ID] = e
 	}
-	machines := distinctValues(l.Runs, func(r *comparison.Run) string {
+	return distinctValues(l.Runs, func(r *comparison.Run) string {
 		e := byID[r.Environment]
 		return phrase.JoinNames(format.Machine(e.CPU, e.Cores, e.MemoryBytes), format.Limits(e.CPULimit, e.MemoryLimitBytes))
 	})
+}
+
+// usesOtherMachines reports whether a run's servers or its load may have been on another machine.
+func usesOtherMachines(r *comparison.Run) bool {
+	return r.Setup.External || len(r.Setup.Hosts) > 0 || len(r.Setup.NodeHosts) > 0 && r.Setup.NodeHosts[0] != selection.OnNetwork
+}
+
+// describeHardware describes the machine of the runs, or returns "" if it is unknown.
+func describeHardware(l *comparison.Workload) string {
+	machines := machinesOf(l)
 	if len(machines) == 0 {
 		return ""
 	}
 	text := alternatives(machines, "kinds of machine")
 	var fsyncs []float64
 	for _, r := range l.Runs {
-		if r.Setup.External || len(r.Setup.Hosts) > 0 || len(r.Setup.NodeHosts) > 0 && r.Setup.NodeHosts[0] != selection.OnNetwork {
+		if usesOtherMachines(r) {
 			return "benchctl on " + text + "; not every server was started on that machine"
 		}
 		if r.Fsync > 0 {

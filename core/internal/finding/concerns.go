@@ -35,6 +35,7 @@ type Regression struct {
 	Noun          string // of the metric
 	Worse, Better int    // sides
 	Ratio         Ratio
+	Medians       string // such as "1.1 GiB against 150 MiB"
 	// Covered is set if a claim that goes case by case states the result in its sentences.
 	Covered bool
 }
@@ -61,9 +62,12 @@ func (w writer) stateUncovered() string {
 	return w.stateConcerns(slices.DeleteFunc(slices.Clone(w.Concerns.Regressions), func(r Regression) bool { return r.Covered }))
 }
 
-// StateConcerns returns a sentence on the concerns, without confidence intervals, or "".
+// StateConcerns returns a sentence on the concerns, or "". It has medians in place of confidence
+// intervals, for a chart that does not draw these results.
 func (s *Summary) StateConcerns() string {
-	text := s.writer().withoutIntervals().stateConcerns(s.Concerns.Regressions)
+	w := s.writer().withoutIntervals()
+	w.medians = true
+	text := w.stateConcerns(s.Concerns.Regressions)
 	return textIf(text != "", text+".")
 }
 
@@ -98,6 +102,7 @@ func (w writer) describeRegressions(all []Regression) string {
 	r := all[0]
 	text := fmt.Sprintf("%s is %sworse on %s", r.Result, textIf(r.Ratio.Known(), r.Ratio.Factor()+" "), w.Sides[r.Worse])
 	text += textIf(len(w.Sides) > 2, " than on "+w.Sides[r.Better]) + w.formatInterval(r.Ratio)
+	text += textIf(w.medians && r.Medians != "", " ("+r.Medians+")")
 	var others []string
 	for _, o := range all[1:] {
 		if o.Worse == r.Worse && o.Noun != r.Noun && !slices.Contains(others, o.Noun) {

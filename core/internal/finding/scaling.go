@@ -43,7 +43,7 @@ func (s Scaling) clause(w writer) string {
 		switch {
 		case low == high:
 			return low
-		case gain(least).High < gain(most).Low:
+		case gain(least).High < gain(most).Low, len(s.Pairs) == 2:
 			return fmt.Sprintf("%s (%s) to %s (%s)", low, distinguish(least, most), high, distinguish(most, least))
 		}
 		return low + " to " + high

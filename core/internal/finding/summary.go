@@ -69,6 +69,8 @@ type writer struct {
 	words metric.Phrases
 	bare  bool // omit confidence intervals
 	terse bool // give one ratio in place of a range, because the sentence has another ratio
+
+	medians bool // give the medians behind a regression
 }
 
 func (s *Summary) writer() writer { return writer{Summary: s, words: s.Metric.Phrasing()} }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/sample"
 )
 
 // If returns the text if it is needed, or else "".
@@ -14,6 +15,15 @@ func If(needed bool, text string) string {
 		return ""
 	}
 	return text
+}
+
+// Only describes a load that consists of one operation, as in "only writes (set)".
+func Only(operation string) string {
+	op, err := sample.ParseOp(operation)
+	if err == nil && op.Writes() && !op.Reads() && !op.Recipe() {
+		return "only writes (" + operation + ")"
+	}
+	return "only " + operation + " operations"
 }
 
 // JoinNames joins the names that are not empty with commas.
