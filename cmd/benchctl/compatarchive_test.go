@@ -103,6 +103,7 @@ var correctedExitCodes = map[string]int{
 
 // TestCompatExitCodes runs a release's commands on its archive. Each must exit as it did then.
 func TestCompatExitCodes(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	for _, release := range releasesSince("e1024905") {
 		var want releaseReadings

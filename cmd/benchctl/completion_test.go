@@ -90,6 +90,7 @@ func TestOnlyPathArgumentsCompleteFiles(t *testing.T) {
 }
 
 func TestCompletionOffersExistingValues(t *testing.T) {
+	testenv.Slow(t)
 	defer func(before time.Duration) { describeWithin = before }(describeWithin)
 	describeWithin = time.Minute // the test machine may be busy
 	dir := t.TempDir()

@@ -103,6 +103,7 @@ func (s shell) pasteComparison(t *testing.T, c *comparison.HistoryChange, before
 }
 
 func TestHistoryOfImportedResults(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	s := historyShell(t)
 	const archive = "--archive 'my nights.db'"

@@ -299,6 +299,7 @@ func TestAllNodesKilledMidRun(t *testing.T) {
 }
 
 func TestInterruptKeepsSamples(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	for name, signal := range map[string]syscall.Signal{"INT": syscall.SIGINT, "TERM": syscall.SIGTERM, "HUP": syscall.SIGHUP} {
 		t.Run(name, func(t *testing.T) {
@@ -358,6 +359,7 @@ func TestTwoControllersOnOneArchive(t *testing.T) {
 }
 
 func TestEveryOperationIsCountedOnceEverywhere(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", "--nodes", "1,3", "--threads", "1,4", "--duration", "300ms", "--warmup", "100ms")
 	if code := s.wait(); code != exitDone {
