@@ -8,6 +8,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // quotedOutput matches a page's excerpt of the program's output.
@@ -28,6 +30,29 @@ func TestPagesQuoteTheirArchives(t *testing.T) {
 		if excerpt == nil || !strings.HasPrefix(printed, excerpt[1]) {
 			t.Errorf("the excerpt in %s is not the start of the report:\n%s", path, printed)
 		}
+	}
+}
+
+func TestAReportAndPlotDrawTheSameSlide(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	archive := unpackArchive(t, "etcd-zookeeper.db.gz")
+	dir := t.TempDir()
+	archiveOutput(t, archive, "report", "-o", dir)
+	archiveOutput(t, archive, "plot", "answers", "--brief", "--preset", "slide", "-o", filepath.Join(dir, "plotted.svg"))
+	read := func(name string) string {
+		content, err := os.ReadFile(filepath.Join(dir, name))
+		orFatal(t, err)
+		return string(content)
+	}
+	description := regexp.MustCompile(`(?s)<desc>.*</desc>`)
+	slide := description.FindString(read("slides/stores.svg"))
+	plotted := description.FindString(read("plotted.svg"))
+	if slide != plotted || !strings.Contains(slide, "peak memory") {
+		t.Errorf("the report has\n%s\nand plot draws\n%s", slide, plotted)
+	}
+	if !strings.Contains(read("index.html"), "<h1>etcd, zookeeper: only writes (set)</h1>") {
+		t.Error("the heading does not say that the load only writes")
 	}
 }
 

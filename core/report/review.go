@@ -103,7 +103,7 @@ func (r Review) title() string {
 		return fmt.Sprintf("%s in %s", strings.Join(r.Stores(), ", "), format.Count(len(r.Workloads), "workload"))
 	}
 	if len(r.Workloads) == 1 && len(r.Workloads[0].Parts) == 1 && isMix(r.Workloads[0]) {
-		names[0] += ", " + phrase.Only(r.Workloads[0].Parts[0].Op)
+		return fmt.Sprintf("%s: %s", strings.Join(r.Stores(), ", "), phrase.Only(r.Workloads[0].Parts[0].Op))
 	}
 	return fmt.Sprintf("%s: %s", strings.Join(names, ", "), strings.Join(r.Stores(), ", "))
 }

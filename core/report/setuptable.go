@@ -28,6 +28,8 @@ type setupLayout struct {
 	titled      bool // the other settings are titles between the rows, instead of a column
 }
 
+const inParentheses = ". Confidence intervals are in parentheses"
+
 // mostSideBySide is the largest number of stores that get columns of their own.
 const mostSideBySide = 4
 
@@ -40,7 +42,11 @@ func (v *setupValues) stacks() bool {
 func (v *setupValues) named() Named {
 	y := setupLayout{setupValues: v, stacked: v.stacks()}
 	t, _ := y.table()
-	return Named{Name: y.caption(), Table: t, Folds: true}
+	name := y.caption()
+	if strings.HasSuffix(name, inParentheses) && len(v.All) > 1 {
+		name += ". Confidence levels above 95 % correct for multiple tests"
+	}
+	return Named{Name: name, Table: t, Folds: true}
 }
 
 // block returns the table with its caption. A terminal gets the widest layout that fits.
@@ -351,7 +357,7 @@ func (y setupLayout) explainLeads() (text string) {
 	case runnerUp:
 		text = ". Leads are over the runner-up" + phrase.If(intervals, ", with confidence intervals")
 	case intervals:
-		text = ". Confidence intervals are in parentheses"
+		text = inParentheses
 	}
 	slices.Sort(apart)
 	text += phrase.If(len(apart) > 0 && !y.stacked, ". The ranking omits "+finding.List(slices.Compact(apart))+" where it is not like for like")

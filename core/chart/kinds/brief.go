@@ -90,7 +90,7 @@ func (k Kind) makeBrief(l *comparison.Workload, o Options) (chart.Figure, error)
 }
 
 // briefStores compares the stores in the main setup, and shows what their results cost. The other
-// setups replace that resource usage if they reverse the order of the stores, or if it is unknown.
+// setups replace that resource usage if they reverse the order of the stores.
 func briefStores(b *briefing, compared finding.Setups) (chart.Figure, error) {
 	if len(b.stores) < 2 {
 		return chart.Figure{}, errkind.Errorf(ErrBrief, "all compared runs are of %s, but this chart needs several stores", b.stores[0])
@@ -98,8 +98,10 @@ func briefStores(b *briefing, compared finding.Setups) (chart.Figure, error) {
 	primary := workload.Figure(b.l.Primary().Name)
 	f := b.figure(capital(topic(b.l, primary)))
 	b.addSetups(&f, primary, compared.MainSetup())
-	if len(compared.Reversals()) > 0 || !b.addResourceUsage(&f, compared.MainSetup()) {
+	if len(compared.Reversals()) > 0 {
 		b.addOtherSetups(&f, primary, compared)
+	} else {
+		b.addResourceUsage(&f, compared.MainSetup())
 	}
 	stateFinding(&f, b.l, "store")
 	if s := validFindings(b.l); s != nil && finding.Of(s).StateConcerns() != "" {
@@ -127,18 +129,18 @@ func (b *briefing) addOtherSetups(f *chart.Figure, of workload.Figure, compared 
 }
 
 // addResourceUsage adds panels with the servers' CPU time and memory to a figure of one panel. It
-// reports whether it did so, which needs a single phase and both values of every store.
-func (b *briefing) addResourceUsage(f *chart.Figure, setup finding.Setup) bool {
-	const mostStores = 4 // the names of more do not fit below a third of a slide
+// needs a single phase, and both values of every store.
+func (b *briefing) addResourceUsage(f *chart.Figure, setup finding.Setup) {
+	const mostStores = 4 // the labels of more bars do not fit into a third of a slide
 	primary := b.l.Primary().Name
 	if len(f.Panels) != 1 || len(b.l.Phases) != 1 || len(b.stores) > mostStores || metric.Of(primary).Group == metric.Resources {
-		return false
+		return
 	}
 	shown := []workload.Figure{"cpu", "memory"}
 	part := comparison.Part{Phase: b.l.Phases[0]}
 	for _, s := range b.seriesOf([]finding.Setup{setup}) {
 		if slices.ContainsFunc(shown, func(of workload.Figure) bool { return s.Answer(of, part).N == 0 }) {
-			return false
+			return
 		}
 	}
 	f.Panels[0].Title = nounOf(primary)
@@ -154,7 +156,6 @@ func (b *briefing) addResourceUsage(f *chart.Figure, setup finding.Setup) bool {
 		f.Panels = append(f.Panels, panel)
 	}
 	f.Columns = len(f.Panels)
-	return true
 }
 
 // briefScaling compares the main setup with those that differ from it only in one count.

@@ -128,7 +128,7 @@ func TestTheStoresSlideShowsResourceUsageUnlessTheOrderReverses(t *testing.T) {
 			if r.Store == "etcd" {
 				r.Cost = measured.Cost{}
 			}
-		}, setups},
+		}, ""},
 	} {
 		_, all := matrixOf(threeStores[:2])
 		all = only(all, func(r record) bool { return r.Op == "set" })
@@ -148,6 +148,11 @@ func TestTheStoresSlideShowsResourceUsageUnlessTheOrderReverses(t *testing.T) {
 
 func TestTheSetupsOfTheStoresSlideHaveOneScale(t *testing.T) {
 	_, all := matrixOf(threeStores[:2])
+	for i, r := range all {
+		if r.Store == "etcd" && r.Nodes == 1 { // reverses the order
+			all[i].Throughput *= 5
+		}
+	}
 	panels := slidesOf(t, comparisontest.Workload(t, all))["stores"].Panels
 	if len(panels) != 2 {
 		t.Fatalf("%d panels, want the main setup and the others", len(panels))

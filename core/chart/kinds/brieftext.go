@@ -17,7 +17,7 @@ func (b *briefing) describe(f *chart.Figure, compared finding.Setups) {
 	alike := b.narrowedTo(setupsLikeMain(compared))
 	testbed := describeTestbed(alike)
 	if ranOnOneMachine(alike) {
-		testbed += " · all nodes and the load shared this machine"
+		testbed += " · nodes and load on this machine"
 	}
 	f.Conditions = []string{testbed}
 	f.Subtitle = describeWorkload(alike) + describeEmulation(alike)
