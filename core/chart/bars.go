@@ -29,7 +29,13 @@ type Bars struct {
 func (Bars) layer() layer { return standing }
 
 func (b Bars) only(series []int) Mark {
-	return Bars{b.Estimates.only(series), chosen(b.Flags, series), chosen(b.Unjudged, series), chosen(b.Remarks, series), chosen(b.Runs, series)}
+	return Bars{
+		Estimates: b.Estimates.only(series),
+		Flags:     chosen(b.Flags, series),
+		Unjudged:  chosen(b.Unjudged, series),
+		Remarks:   chosen(b.Remarks, series),
+		Runs:      chosen(b.Runs, series),
+	}
 }
 
 // text returns the label of a bar.
