@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
@@ -31,6 +32,30 @@ func (m Measured) answers(l *Workload) workload.Answers {
 		return perThread
 	}
 	return withOffered(answers, l.Rows)
+}
+
+// SoleOperation returns the operation if the measured phases of all runs issue no other, or else "".
+// It reads the workload's definition, because [Workload.Parts] has only the selected operations.
+func (l *Workload) SoleOperation() string {
+	if l.definition == nil || len(l.Parts) != 1 {
+		return ""
+	}
+	op := l.Parts[0].Op
+	isOther := func(s load.Share) bool { return s.Weight > 0 && s.Op.String() != op }
+	hasOthers := func(p load.Phase) bool { return !p.Warmup && (p.Watchers > 0 || slices.ContainsFunc(p.Mix, isOther)) }
+	checked := map[string]bool{} // many runs share the same parameters
+	for _, run := range l.Runs {
+		params := fmt.Sprint(run.Params)
+		if checked[params] {
+			continue
+		}
+		checked[params] = true
+		bound, _, err := l.definition.Bind(run.Params)
+		if err != nil || slices.ContainsFunc(bound.Phases, hasOthers) {
+			return ""
+		}
+	}
+	return op
 }
 
 // bound returns the latency target of the workload's rate search, if it is the same in all runs.

@@ -102,8 +102,8 @@ func (r Review) title() string {
 	if names = slices.Compact(names); len(names) > 2 {
 		return fmt.Sprintf("%s in %s", strings.Join(r.Stores(), ", "), format.Count(len(r.Workloads), "workload"))
 	}
-	if len(r.Workloads) == 1 && len(r.Workloads[0].Parts) == 1 && isMix(r.Workloads[0]) {
-		return fmt.Sprintf("%s: %s", strings.Join(r.Stores(), ", "), phrase.Only(r.Workloads[0].Parts[0].Op))
+	if len(r.Workloads) == 1 && isMix(r.Workloads[0]) && r.Workloads[0].SoleOperation() != "" {
+		return fmt.Sprintf("%s: %s", strings.Join(r.Stores(), ", "), phrase.Only(r.Workloads[0].SoleOperation()))
 	}
 	return fmt.Sprintf("%s: %s", strings.Join(names, ", "), strings.Join(r.Stores(), ", "))
 }

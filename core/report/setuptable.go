@@ -44,7 +44,7 @@ func (v *setupValues) named() Named {
 	t, _ := y.table()
 	name := y.caption()
 	if strings.HasSuffix(name, inParentheses) && len(v.All) > 1 {
-		name += ". Confidence levels above 95 % correct for multiple tests"
+		name += ". Confidence levels above 95 % allow for multiple tests"
 	}
 	return Named{Name: name, Table: t, Folds: true}
 }

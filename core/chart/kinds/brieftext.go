@@ -21,8 +21,12 @@ func (b *briefing) describe(f *chart.Figure, compared finding.Setups) {
 	}
 	f.Conditions = []string{testbed}
 	f.Subtitle = describeWorkload(alike) + describeEmulation(alike)
-	if len(b.l.Parts) == 1 { // the workload's name may suggest a mix
-		f.Subtitle = capital(phrase.Only(b.l.Parts[0].Op)) + ". " + f.Subtitle
+	sole := alike.SoleOperation()
+	switch {
+	case sole != "": // the workload's name may suggest a mix
+		f.Subtitle = capital(phrase.Only(sole)) + ". " + f.Subtitle
+	case len(b.l.Parts) == 1:
+		f.Subtitle += ": results of " + b.l.Parts[0].Op
 	}
 	combination := b.source.combination()
 	if combination != "" {
