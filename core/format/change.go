@@ -54,9 +54,14 @@ func Probability(p float64) string {
 	return fmt.Sprintf("%.3f", p)
 }
 
-// Confidence formats a confidence level: 95 %, 98.3 %, 99.67 %. It never rounds up to 100 %.
+// Confidence formats a confidence level: 95 %, 98.3 %, 99.67 %. A level above 99.9 %, which results from
+// correcting for many comparisons, is rounded down to its leading nines. It never rounds up to 100 %.
 func Confidence(level float64) string {
 	missing := 100 * (1 - level)
 	unit := math.Pow10(1 - int(math.Floor(math.Log10(missing)))) // keep two significant digits of `missing`
-	return Exact(100-math.Round(missing*unit)/unit) + " %"
+	missing = math.Round(missing*unit) / unit
+	if missing < 0.1 {
+		missing = math.Pow10(int(math.Ceil(math.Log10(missing) - 1e-9)))
+	}
+	return Exact(100-missing) + " %"
 }

@@ -104,3 +104,21 @@ func TestAxisLabels(t *testing.T) {
 		}
 	}
 }
+
+func TestConfidence(t *testing.T) {
+	for level, want := range map[float64]string{
+		0.95:     "95 %",
+		0.981:    "98.1 %",
+		0.996667: "99.67 %",
+		0.999:    "99.9 %",
+		0.99924:  "99.9 %",
+		0.9999:   "99.99 %",
+		0.999962: "99.99 %",
+		0.999995: "99.999 %",
+	} {
+		got := Confidence(level)
+		if got != want {
+			t.Errorf("Confidence(%v) = %q, want %q", level, got, want)
+		}
+	}
+}
