@@ -232,6 +232,7 @@ var (
 	readersCluster = regexp.MustCompile(`--endpoints (etcd\.example|https://127\.0\.0\.1):`)
 	checks         = regexp.MustCompile(`benchctl plugin check (.*)`)
 	runs           = regexp.MustCompile(`benchctl run\b`)
+	unjudgedGate   = regexp.MustCompile(`cannot be judged|too few results|cannot pass: not judged: `)
 )
 
 func (s shell) try(t *testing.T, line string) {
@@ -305,9 +306,9 @@ func (s shell) try(t *testing.T, line string) {
 			t.Errorf("exits with %d, %v:\n%s", code, err, stderr)
 		}
 	case strings.Contains(line, "--fail-on"):
-		// The only acceptable error is that the archive has too few runs for a verdict.
+		// The only acceptable error is that the archive's few, short runs allow no verdict.
 		_, stderr, code, err := s.run(line)
-		unjudged := strings.Contains(stderr, "cannot be judged") || strings.Contains(stderr, "too few results")
+		unjudged := unjudgedGate.MatchString(stderr)
 		if err != nil || code != exitFailed || !unjudged {
 			t.Errorf("exits with %d, %v:\n%s", code, err, stderr)
 		}
