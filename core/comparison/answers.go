@@ -43,19 +43,31 @@ func (l *Workload) SoleOperation() string {
 	op := l.Parts[0].Op
 	isOther := func(s load.Share) bool { return s.Weight > 0 && s.Op.String() != op }
 	hasOthers := func(p load.Phase) bool { return !p.Warmup && (p.Watchers > 0 || slices.ContainsFunc(p.Mix, isOther)) }
-	checked := map[string]bool{} // many runs share the same parameters
-	for _, run := range l.Runs {
-		params := fmt.Sprint(run.Params)
-		if checked[params] {
-			continue
-		}
-		checked[params] = true
-		bound, _, err := l.definition.Bind(run.Params)
-		if err != nil || slices.ContainsFunc(bound.Phases, hasOthers) {
-			return ""
-		}
+	phases, err := phasesOfRuns(l.definition, l.Runs)
+	if err != nil || slices.ContainsFunc(phases, hasOthers) {
+		return ""
 	}
 	return op
+}
+
+// phasesOfRuns returns the phases of a definition for each distinct set of parameters among the runs.
+// It fails if the definition is for another version of the workload language.
+func phasesOfRuns(d *workload.Definition, runs []*Run) ([]load.Phase, error) {
+	var phases []load.Phase
+	seen := map[string]bool{}
+	for _, run := range runs {
+		params := fmt.Sprint(run.Params)
+		if seen[params] {
+			continue
+		}
+		seen[params] = true
+		bound, _, err := d.Bind(run.Params)
+		if err != nil {
+			return nil, err
+		}
+		phases = append(phases, bound.Phases...)
+	}
+	return phases, nil
 }
 
 // bound returns the latency target of the workload's rate search, if it is the same in all runs.
@@ -64,22 +76,14 @@ func (m Measured) bound(l *Workload) string {
 	if d == nil || !l.Answers.Has(workload.FigureRate) {
 		return ""
 	}
+	phases, err := phasesOfRuns(d, l.Runs)
+	if err != nil {
+		return ""
+	}
 	bounds := map[string]bool{}
-	known := map[string]bool{} // many runs share the same parameters
-	for _, run := range l.Runs {
-		set := fmt.Sprint(run.Params)
-		if known[set] {
-			continue
-		}
-		known[set] = true
-		load, _, err := d.Bind(run.Params)
-		if err != nil {
-			return "" // the definition is for another version of the workload language
-		}
-		for _, phase := range load.Phases {
-			if phase.Until != nil {
-				bounds[phase.Until.String()] = true
-			}
+	for _, phase := range phases {
+		if phase.Until != nil {
+			bounds[phase.Until.String()] = true
 		}
 	}
 	if len(bounds) != 1 {

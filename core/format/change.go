@@ -55,7 +55,8 @@ func Probability(p float64) string {
 }
 
 // Confidence formats a confidence level: 95 %, 98.3 %, 99.67 %. A level above 99.9 %, which results from
-// correcting for many comparisons, is rounded down to its leading nines. It never rounds up to 100 %.
+// correcting for many comparisons, is rounded down to 99.9 %, 99.99 % and so on. It never rounds up
+// to 100 %.
 func Confidence(level float64) string {
 	missing := 100 * (1 - level)
 	unit := math.Pow10(1 - int(math.Floor(math.Log10(missing)))) // keep two significant digits of `missing`
