@@ -12,6 +12,19 @@ import (
 
 const readme = "../README.md"
 
+// otherPages are the Markdown files outside the manual whose links are checked.
+var otherPages = []string{
+	readme,
+	"../CHANGELOG.md",
+	"../CONTRIBUTING.md",
+	"../core/README.md",
+	"../core/protocol/README.md",
+	"../core/sample/chunk.md",
+	"../plugins/pymap/frames.md",
+	"../plugins/raftembed/log.md",
+	"../plugins/raftembed/protocol.md",
+}
+
 func read(t *testing.T, path string) string {
 	t.Helper()
 	text, err := os.ReadFile(path)
@@ -79,7 +92,7 @@ func anchors(t *testing.T, page string) []string {
 
 func TestLinksResolve(t *testing.T) {
 	known := map[string][]string{} // the anchors of each page
-	for _, page := range append(pages(t), readme, "../CONTRIBUTING.md", "../CHANGELOG.md", "../core/README.md") {
+	for _, page := range slices.Concat(pages(t), otherPages) {
 		for _, l := range links(t, page) {
 			path, anchor := l[0], l[1]
 			if _, err := os.Stat(path); err != nil {

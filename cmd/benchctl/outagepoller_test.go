@@ -153,7 +153,7 @@ func putEtcd(ctx context.Context, url string) error {
 	return nil
 }
 
-// putRaftembed sends a put as docs/format/raft-protocol.md describes it.
+// putRaftembed sends a put as plugins/raftembed/protocol.md describes it.
 func putRaftembed(ctx context.Context, address string) error {
 	request := binary.LittleEndian.AppendUint64([]byte{0}, uint64(2*time.Second))
 	request = append(request, "\x03\x05/poll\x011\x00\x00"...)

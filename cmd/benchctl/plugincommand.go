@@ -43,7 +43,7 @@ func (a *app) pluginCommand() *cobra.Command {
 		},
 	}
 	setup.register(describe.Flags())
-	describe.Flags().BoolVar(&asJSON, "json", false, "print JSON (see docs/format/protocol.md)")
+	describe.Flags().BoolVar(&asJSON, "json", false, "print JSON (see docs/format/json.md)")
 	cmd.AddCommand(describe, a.checkCommand(), a.pluginNewCommand())
 	return cmd
 }

@@ -27,7 +27,7 @@ const (
 
 // inspector validates a run's events against the protocol before the rest of benchctl sees
 // them. It checks their order and that their numbers are plausible.
-// docs/format/protocol.md lists the rules.
+// core/protocol/README.md lists the rules.
 type inspector struct {
 	client  *Client
 	sink    protocol.Sink

@@ -50,7 +50,7 @@ func TestOutOfProcessDriver(t *testing.T) {
 }
 
 // listen serves a driver over the frames protocol, implemented only from
-// docs/format/frames.md, and returns the socket's path.
+// plugins/pymap/frames.md, and returns the socket's path.
 func listen(t *testing.T, d driver.Driver) string {
 	t.Helper()
 	dir, err := os.MkdirTemp("", "frames") // t.TempDir may be too long for a socket

@@ -21,17 +21,17 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// vector is an example from docs/format/frames.md: a request to the plugin, and its
+// vector is an example from plugins/pymap/frames.md: a request to the plugin, and its
 // response.
 type vector struct {
 	name         string
 	asks, answer []byte
 }
 
-// vectors reads the examples from docs/format/frames.md, in order.
+// vectors reads the examples from plugins/pymap/frames.md, in order.
 func vectors(t testing.TB) []vector {
 	t.Helper()
-	page, err := os.ReadFile("../../docs/format/frames.md")
+	page, err := os.ReadFile("../../plugins/pymap/frames.md")
 	if err != nil {
 		t.Fatal(err)
 	}

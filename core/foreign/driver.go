@@ -1,7 +1,7 @@
 // Package foreign adapts a plugin without an engine to the driver interfaces. Such a
 // plugin can be written in any language. It runs in its own process, receives operations
 // in frames, and reports when each operation began and how long it took.
-// docs/format/frames.md describes the frames.
+// plugins/pymap/frames.md describes the frames.
 //
 // Serve runs the adapter as an ordinary plugin in a second process. The adapter's methods
 // forward each call to the driver's process.

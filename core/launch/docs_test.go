@@ -12,9 +12,9 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 )
 
-// Each example in docs/format/protocol.md must decode as its type with no unknown fields.
+// Each example in core/protocol/README.md must decode as its type with no unknown fields.
 func TestProtocolDocExamples(t *testing.T) {
-	page, err := os.ReadFile("../../docs/format/protocol.md")
+	page, err := os.ReadFile("../protocol/README.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -28,7 +28,7 @@ import (
 )
 
 // serveHandmade is a plugin written without go-plugin, using only the instructions for
-// other languages in docs/format/protocol.md.
+// other languages in core/protocol/README.md.
 func serveHandmade() error {
 	if os.Getenv("BENCHCTL_PLUGIN") != "driver" {
 		return errors.New("a plugin that benchctl starts")

@@ -2,7 +2,7 @@
 // the JSON documents, and the encoding and decoding of every message of a run. Both
 // directions are kept together, so that the two sides cannot disagree about a field.
 //
-// The protobuf messages are in driverpb. docs/format/protocol.md is the full
+// The protobuf messages are in driverpb. core/protocol/README.md is the full
 // specification.
 package protocol
 
@@ -14,7 +14,7 @@ const (
 	// PluginName is the one service a plugin dispenses.
 	PluginName = "driver"
 	// Frames is the transport that a plugin without an engine uses instead of gRPC: see
-	// docs/format/frames.md. The environment variable FramesVariable passes the plugin's
+	// plugins/pymap/frames.md. The environment variable FramesVariable passes the plugin's
 	// address to its engine process.
 	Frames         = "frames"
 	FramesVariable = "BENCHCTL_FRAMES"

@@ -64,10 +64,10 @@ func TestNamesAndNumbers(t *testing.T) {
 	}
 }
 
-// TestFormatDocListsEveryNumber compares the operation table with docs/format/chunk.md,
+// TestFormatDocListsEveryNumber compares the operation table with core/sample/chunk.md,
 // which other chunk readers rely on.
 func TestFormatDocListsEveryNumber(t *testing.T) {
-	page, err := os.ReadFile("../../docs/format/chunk.md")
+	page, err := os.ReadFile("chunk.md")
 	if err != nil {
 		t.Fatal(err)
 	}

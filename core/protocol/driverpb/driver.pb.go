@@ -6,7 +6,7 @@
 
 // The protocol between benchctl and a plugin. Documents that both sides show to
 // people (info, setup, guarantees, nodes, workload) travel as JSON in the form
-// that docs/format/protocol.md describes, so that there is one form of each;
+// that core/protocol/README.md describes, so that there is one form of each;
 // everything that flows during a run is a message.
 
 package driverpb
@@ -1929,7 +1929,7 @@ type Chunk struct {
 	Thread        int32                  `protobuf:"varint,2,opt,name=thread,proto3" json:"thread,omitempty"`
 	First         int64                  `protobuf:"varint,3,opt,name=first,proto3" json:"first,omitempty"` // number of its first sample within thread and phase
 	Count         int32                  `protobuf:"varint,4,opt,name=count,proto3" json:"count,omitempty"`
-	Data          []byte                 `protobuf:"bytes,5,opt,name=data,proto3" json:"data,omitempty"` // see docs/format/chunk.md
+	Data          []byte                 `protobuf:"bytes,5,opt,name=data,proto3" json:"data,omitempty"` // see core/sample/chunk.md
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2074,8 +2074,8 @@ func (x *PhaseEnded) GetUnstarted() int64 {
 type Failure struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Phase         int32                  `protobuf:"varint,1,opt,name=phase,proto3" json:"phase,omitempty"`
-	Op            int32                  `protobuf:"varint,2,opt,name=op,proto3" json:"op,omitempty"`         // as in docs/format/chunk.md
-	Status        int32                  `protobuf:"varint,3,opt,name=status,proto3" json:"status,omitempty"` // as in docs/format/chunk.md
+	Op            int32                  `protobuf:"varint,2,opt,name=op,proto3" json:"op,omitempty"`         // as in core/sample/chunk.md
+	Status        int32                  `protobuf:"varint,3,opt,name=status,proto3" json:"status,omitempty"` // as in core/sample/chunk.md
 	Count         int64                  `protobuf:"varint,4,opt,name=count,proto3" json:"count,omitempty"`
 	AtNs          int64                  `protobuf:"varint,5,opt,name=at_ns,json=atNs,proto3" json:"at_ns,omitempty"` // when the first one ended
 	Error         string                 `protobuf:"bytes,6,opt,name=error,proto3" json:"error,omitempty"`            // the first failure's error message: one line of up to 512 bytes, with spaces for unprintable characters
@@ -2697,7 +2697,7 @@ type Instruction struct {
 	Id            int64                  `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"` // unique, chosen by the caller
 	Verb          Instruction_Verb       `protobuf:"varint,2,opt,name=verb,proto3,enum=benchctl.driver.v1.Instruction_Verb" json:"verb,omitempty"`
 	Session       int32                  `protobuf:"varint,3,opt,name=session,proto3" json:"session,omitempty"` // chosen by the caller
-	Op            int32                  `protobuf:"varint,4,opt,name=op,proto3" json:"op,omitempty"`           // as in docs/format/chunk.md
+	Op            int32                  `protobuf:"varint,4,opt,name=op,proto3" json:"op,omitempty"`           // as in core/sample/chunk.md
 	Key           []byte                 `protobuf:"bytes,5,opt,name=key,proto3" json:"key,omitempty"`
 	Value         []byte                 `protobuf:"bytes,6,opt,name=value,proto3" json:"value,omitempty"`
 	Version       int64                  `protobuf:"varint,7,opt,name=version,proto3" json:"version,omitempty"`
@@ -2868,7 +2868,7 @@ func (x *Instruction) GetTtlNs() int64 {
 type Outcome struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            int64                  `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`
-	Status        int32                  `protobuf:"varint,2,opt,name=status,proto3" json:"status,omitempty"`                            // as in docs/format/chunk.md
+	Status        int32                  `protobuf:"varint,2,opt,name=status,proto3" json:"status,omitempty"`                            // as in core/sample/chunk.md
 	Error         string                 `protobuf:"bytes,3,opt,name=error,proto3" json:"error,omitempty"`                               // error message, if the status is not ok
 	Value         []byte                 `protobuf:"bytes,4,opt,name=value,proto3" json:"value,omitempty"`                               // of get and GET_VERSION
 	Keys          []string               `protobuf:"bytes,5,rep,name=keys,proto3" json:"keys,omitempty"`                                 // of list and RANGE, or the new key of a sequential create

@@ -6,7 +6,7 @@
 
 // The protocol between benchctl and a plugin. Documents that both sides show to
 // people (info, setup, guarantees, nodes, workload) travel as JSON in the form
-// that docs/format/protocol.md describes, so that there is one form of each;
+// that core/protocol/README.md describes, so that there is one form of each;
 // everything that flows during a run is a message.
 
 package driverpb

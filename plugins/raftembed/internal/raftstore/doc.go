@@ -12,6 +12,6 @@
 // taken effect. Membership is fixed at the first start. There is no authentication and no
 // TLS. The package does not depend on benchctl; plugins/raftembed wraps it in a driver.
 //
-// docs/format/raft-protocol.md describes the wire protocol and the log entries, and
-// docs/format/raft-log.md describes the log files.
+// plugins/raftembed/protocol.md describes the wire protocol and the log entries, and
+// plugins/raftembed/log.md describes the log files.
 package raftstore

@@ -23,7 +23,7 @@ import (
 
 func page(t *testing.T) string {
 	t.Helper()
-	data, err := os.ReadFile("../../../../docs/format/raft-protocol.md")
+	data, err := os.ReadFile("../../protocol.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -11,7 +11,7 @@ import (
 
 // A frame is a four-byte little-endian length followed by that many bytes. A request frame
 // holds one byte of flags, an eight-byte little-endian timeout in nanoseconds, and a
-// command. A response frame holds a result. See docs/format/raft-protocol.md.
+// command. A response frame holds a result. See plugins/raftembed/protocol.md.
 const (
 	maxFrame      = 64 << 20
 	frameHead     = 4 // length
