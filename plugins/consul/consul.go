@@ -1,5 +1,3 @@
-// Package consul is the driver for Consul's key-value store. Each node of a deployed
-// cluster is an agent in server mode.
 package consul
 
 import (
@@ -131,7 +129,7 @@ const (
 
 func (consul) Ports(context.Context, driver.Setup) (int, error) { return portsPerNode, nil }
 
-// Provision returns the configuration of each node. docs/stores/consul.md explains the
+// Provision returns the configuration of each node. The package comment explains the
 // settings.
 func (consul) Provision(ctx context.Context, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
 	binary, err := server(setup)

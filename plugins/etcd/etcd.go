@@ -1,5 +1,3 @@
-// Package etcd is the driver for etcd. The plugin bundles an etcd server, so nothing else
-// has to be installed. Each node of a deployed cluster runs as a separate process.
 package etcd
 
 import (

@@ -1,5 +1,3 @@
-// Package redis is the driver for Redis and Valkey, as one server or as a primary with
-// replicas.
 package redis
 
 import (
@@ -63,8 +61,7 @@ func server(setup driver.Setup) (string, error) {
 
 func (redis) Ports(context.Context, driver.Setup) (int, error) { return 1, nil }
 
-// settings is the configuration template for every server. docs/stores/redis.md explains
-// it.
+// settings is the configuration template for every server. The package comment explains it.
 const settings = `bind %s
 port %d
 protected-mode no

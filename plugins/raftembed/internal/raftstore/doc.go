@@ -12,6 +12,9 @@
 // taken effect. Membership is fixed at the first start. There is no authentication and no
 // TLS. The package does not depend on benchctl; plugins/raftembed wraps it in a driver.
 //
+// The package has its own log store, because raft-boltdb 2.3.1 fsyncs twice per append, and
+// raft-wal 0.4.0 could not restart after a kill during truncation.
+//
 // plugins/raftembed/protocol.md describes the wire protocol and the log entries, and
 // plugins/raftembed/log.md describes the log files.
 package raftstore
