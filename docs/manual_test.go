@@ -20,6 +20,7 @@ var otherPages = []string{
 	"../core/README.md",
 	"../core/protocol/README.md",
 	"../core/sample/chunk.md",
+	"../migrations/README.md",
 	"../plugins/pymap/frames.md",
 	"../plugins/raftembed/log.md",
 	"../plugins/raftembed/protocol.md",

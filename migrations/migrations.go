@@ -1,6 +1,6 @@
 // Package migrations holds the archive's schema: SQL files, embedded, each
 // applied once and in the order of their numbers. One that has been released
-// is never edited; docs/format/archive.md describes the result. Runs are sealed by what
+// is never edited; README.md describes the result. Runs are sealed by what
 // their rows hold: a column that is added is null in those that are there, and values
 // that were archived stay as they are. A file is executed whole, in the transaction of the
 // upgrade, so it has no Down section.

@@ -9,6 +9,9 @@ import (
 	"testing"
 )
 
+// tablesPage is relative to the manual, like every argument of page.
+const tablesPage = "../migrations/README.md"
+
 func page(t *testing.T, name string) string {
 	t.Helper()
 	data, err := os.ReadFile("../../docs/" + name)
@@ -21,7 +24,7 @@ func page(t *testing.T, name string) string {
 func TestDocumentedQueriesRun(t *testing.T) {
 	a := open(t)
 	finished(t, a, 2, 3, 300)
-	blocks := regexp.MustCompile("(?s)```sql\n(.*?)```").FindAllStringSubmatch(page(t, "format/archive.md"), -1)
+	blocks := regexp.MustCompile("(?s)```sql\n(.*?)```").FindAllStringSubmatch(page(t, "format/archive.md")+page(t, tablesPage), -1)
 	if len(blocks) < 8 {
 		t.Fatalf("%d queries", len(blocks))
 	}
@@ -83,11 +86,11 @@ func TestDocumentedQueriesRunOnRealData(t *testing.T) {
 // TestDocsListEveryColumn checks the documented tables against the schema.
 func TestDocsListEveryColumn(t *testing.T) {
 	a := open(t)
-	if want := fmt.Sprintf("This page describes version %d.", Schema); !strings.Contains(page(t, "format/archive.md"), want) {
+	if want := fmt.Sprintf("This page describes version %d.", Schema); !strings.Contains(page(t, tablesPage), want) {
 		t.Errorf("the page lacks: %s", want)
 	}
 	sections := map[string]string{}
-	for _, section := range strings.Split(page(t, "format/archive.md"), "\n### ")[1:] {
+	for _, section := range strings.Split(page(t, tablesPage), "\n### ")[1:] {
 		name, text, _ := strings.Cut(section, "\n")
 		text, _, _ = strings.Cut(text, "\n## ")
 		sections[name] = text

@@ -19,7 +19,7 @@ import (
 // The seal is a run's checksum. When a run ends, runs.seal receives a digest of the run's
 // rows in each table, so that later modifications can be detected. The seal excludes ids
 // that are local to one file and columns that may legitimately change.
-// docs/format/archive.md describes the computation.
+// migrations/README.md describes the computation.
 
 // part is a table that seals cover.
 type part struct {

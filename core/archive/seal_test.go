@@ -207,11 +207,11 @@ func TestSealSurvivesMigration(t *testing.T) {
 	}
 }
 
-// TestRowHashMatchesDocs checks the example in docs/format/archive.md.
+// TestRowHashMatchesDocs checks the example in migrations/README.md.
 func TestRowHashMatchesDocs(t *testing.T) {
 	form := newRowForm([]string{"run_id", "op", "count", "mean", "none"}, "run_id")
 	digest := fmt.Sprintf("%016x", form.digest([]any{int64(9), "get", int64(2), 0.5, nil}))
-	if !strings.Contains(page(t, "format/archive.md"), digest) {
+	if !strings.Contains(page(t, tablesPage), digest) {
 		t.Errorf("the page does not have %s", digest)
 	}
 	names := "`"
@@ -221,7 +221,7 @@ func TestRowHashMatchesDocs(t *testing.T) {
 		}
 		names += p.table
 	}
-	if !strings.Contains(strings.Join(strings.Fields(page(t, "format/archive.md")), " "), names+"`") {
+	if !strings.Contains(strings.Join(strings.Fields(page(t, tablesPage)), " "), names+"`") {
 		t.Errorf("the page does not have the tables in their order: %s`", names)
 	}
 }

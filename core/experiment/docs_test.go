@@ -61,7 +61,7 @@ func TestExamplesInTheDocs(t *testing.T) {
 }
 
 func TestThePlanInTheDocs(t *testing.T) {
-	examples := blocks(t, "format/archive.md", "json plan")
+	examples := blocks(t, "../migrations/README.md", "json plan")
 	if len(examples) != 1 {
 		t.Fatalf("%d examples", len(examples))
 	}

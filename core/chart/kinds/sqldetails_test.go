@@ -113,7 +113,7 @@ func (o sqlOracle) statesRange(f chart.Figure, values []float64) {
 }
 
 // medianQuantile returns the median of the runs' quantiles, or NaN if a run has too few values.
-// Ranks are rounded as docs/format/archive.md specifies.
+// Ranks are rounded as migrations/README.md specifies.
 func medianQuantile(fraction float64, runs ...[]float64) float64 {
 	var quantiles []float64
 	for _, values := range runs {

@@ -1736,7 +1736,7 @@ func (x *Started) GetStoreVersion() string {
 	return ""
 }
 
-// Incident is an event such as a lost session; docs/format/archive.md lists the kinds.
+// Incident is an event such as a lost session; migrations/README.md lists the kinds.
 // Only the first 1,000 session incidents are sent, and a warning gives the total number.
 // One space-left incident may follow the last phase.
 type Incident struct {
