@@ -127,7 +127,7 @@ func (p *progress) ExperimentStarted(id int64, runs []experiment.Run) {
 	fmt.Fprintf(p, "experiment %d: %s, %s, about %s, archived in %s\n",
 		id, p.plan.Title(), formatPlannedRuns(p.plan, len(runs)), roughly(withinBudget(p.plan, p.timeLeft.remaining)), p.archive)
 	if p.plan.Budget > 0 {
-		fmt.Fprintln(p, describeHeadlineRule(p.plan))
+		fmt.Fprintln(p, describeStoppingRule(p.plan))
 	}
 }
 
@@ -229,7 +229,7 @@ func (p *progress) RunEnded(run experiment.Run, id int64, state record.State, to
 	last := p.timeLeft.end(now, state == record.Complete)
 	if last && state == record.Complete && p.timeLeft.at(now) >= longExperiment {
 		bound := atMost(p.plan)
-		if bound == "" || p.plan.Sizing != nil || p.plan.Budget > 0 {
+		if bound == "" || p.plan.Kind().Grows {
 			bound = "about "
 		}
 		left = fmt.Sprintf("; %s%s left", bound, roughly(p.timeLeft.at(now)))

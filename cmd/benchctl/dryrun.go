@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -83,17 +84,10 @@ func (a *app) dryRun(ctx context.Context, job *runner.Job, asJSON bool) error {
 		fmt.Fprintln(a.stdout, "faults in", faults)
 	}
 	fmt.Fprintf(a.stdout, "\n%s: %s, about %s\n", plan.Title(), formatPlannedRuns(plan, len(runs)), roughly(total.Typical))
-	if plan.Budget > 0 {
-		fmt.Fprintln(a.stdout, describeHeadlineRule(plan))
-	}
-	if plan.Adaptive() {
-		fmt.Fprintf(a.stdout, "each workload is repeated until its results are decided, within a budget of %s in total\n", format.ExactDuration(plan.Gate.Budget))
-	}
-	if plan.Capacity != nil {
-		fmt.Fprintln(a.stdout, "the steps run in ascending order until one misses a target, and only the deciding steps are repeated")
+	if rule := describeStoppingRule(plan); rule != "" {
+		fmt.Fprintln(a.stdout, rule)
 	}
 	if plan.Sizing != nil {
-		fmt.Fprintln(a.stdout, "each run measures this load, then multiples of it, then a failover; further runs follow only where they can change the answer")
 		fmt.Fprintf(a.stdout, "the report and the slides will be written to %s\n", a.sizingDirectory())
 	}
 	if len(plan.Require) > 0 {
@@ -219,7 +213,7 @@ func repeatsOf(plan *experiment.Plan) int {
 // estimatePower estimates the plan's minimum detectable effect from similar archived runs. It
 // returns false if there are no similar runs or the archive cannot be read.
 func (a *app) estimatePower(ctx context.Context, plan *experiment.Plan, repeats int) (comparison.Foresight, bool) {
-	if repeats < stats.FewestEach || plan.Budget > 0 || plan.Adaptive() || plan.Capacity != nil || plan.Sizing != nil { // the budget, not the plan, limits its repeats
+	if repeats < stats.FewestEach || plan.StopsEarly() && !plan.Kind().Sequential { // the budget, not the plan, limits its repeats
 		return comparison.Foresight{}, false
 	}
 	from, err := a.readArchive(ctx)
@@ -269,8 +263,19 @@ func formatRunCount(runs, of int) string {
 
 // formatPlannedRuns says how many of a plan's runs are about to be executed.
 func formatPlannedRuns(plan *experiment.Plan, runs int) string {
-	if plan.Sizing != nil || plan.Budget > 0 { // further runs may turn out to be needed
+	if plan.Kind().Grows {
 		return fmt.Sprintf("probably %d of at most %s", runs, format.Count(len(plan.Runs), "run"))
 	}
 	return atMost(plan) + formatRunCount(runs, len(plan.Runs))
+}
+
+// describeStoppingRule says when an experiment stops, or returns "".
+func describeStoppingRule(plan *experiment.Plan) string {
+	rule := plan.Kind().Rule
+	repeats := repeatsOf(plan)
+	if strings.Contains(rule, "REPEATS") && repeats <= stats.FewestPaired {
+		rule = "it stops after " + format.Count(repeats, "repeat") + ", or when its budget of BUDGET ends"
+	}
+	rule = strings.ReplaceAll(rule, "REPEATS", fmt.Sprintf("%d to %d", stats.FewestPaired, repeats))
+	return strings.ReplaceAll(rule, "BUDGET", format.ExactDuration(withinBudget(plan, math.MaxInt64)))
 }

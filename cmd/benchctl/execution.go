@@ -99,7 +99,7 @@ func (x *execution) finish(ctx context.Context, job *runner.Job, result *runner.
 	a.archivePath = result.Archive
 	reading := context.WithoutCancel(ctx) // print the results even after an interrupt
 	// The partial tables of all workloads of a suite would bury the command to resume.
-	if result.Result != nil && (job.Plan.Suite == nil || job.Plan.Capacity != nil || job.Plan.Sizing != nil || ctx.Err() == nil || f.asJSON) {
+	if result.Result != nil && (job.Plan.Suite == nil || job.Plan.Kind().Search || ctx.Err() == nil || f.asJSON) {
 		err = a.conclude(reading, from, result.Result, result.Finished, f)
 	}
 	if result.Result != nil && !result.Finished {
@@ -113,13 +113,9 @@ func (x *execution) finish(ctx context.Context, job *runner.Job, result *runner.
 	}
 	err = errors.Join(err, a.writeHistories(reading, from, outcome.Experiment))
 	unfinished := outcome.Complete+outcome.Spared+outcome.Violated < len(job.Plan.Runs) || result.Result != nil && result.Attempts.Lost > 0
-	if job.Plan.Capacity != nil || job.Plan.Sizing != nil {
+	if job.Plan.Kind().Search {
 		unfinished = result.Result == nil || result.Attempts.Missing > 0
-	} else if outcome.Spared > 0 && job.Plan.Budget == 0 {
-		why := "not needed: their comparisons are already decided"
-		if job.Plan.Adaptive() {
-			why = "not executed: their workloads were decided, or the budget had ended"
-		}
+	} else if why := job.Plan.Kind().Spared; outcome.Spared > 0 && why != "" {
 		fmt.Fprintf(a.stderr, "%s of at most %d %s\n", format.Count(outcome.Spared, "run"), len(job.Plan.Runs), why)
 	}
 	if unfinished {

@@ -8,11 +8,8 @@ import (
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/chart/kinds"
-	"github.com/benchctl/benchctl/core/experiment"
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/core/stats"
 )
 
 // This file presents an experiment that repeats until its headline is decided.
@@ -51,13 +48,4 @@ func (a *app) concludeHeadline(ctx context.Context, from *archive.Archive, r *re
 		dir = strings.TrimSuffix(a.reportFile(r.Plan, f), ".md")
 	}
 	return a.writeReport(ctx, from, dir, "", "", q, compared)
-}
-
-// describeHeadlineRule says when the experiment stops.
-func describeHeadlineRule(plan *experiment.Plan) string {
-	repeats := repeatsOf(plan)
-	if repeats <= stats.FewestPaired {
-		return "it stops after " + format.Count(repeats, "repeat") + ", or when its budget of " + format.ExactDuration(plan.Budget) + " ends"
-	}
-	return fmt.Sprintf("it repeats until the headline is decided, %d to %d times, within a budget of %s", stats.FewestPaired, repeats, format.ExactDuration(plan.Budget))
 }

@@ -1,12 +1,3 @@
-// Package comparison aggregates selected runs into a Comparison, which is computed once and
-// shared by all tables, charts, pages and JSON documents. It holds the series with their
-// estimates, the stores' guarantees, verification results, machines and caveats.
-//
-// A side is a group of runs that is compared with other groups. The first side is the baseline.
-// A part is one operation in one measured phase.
-//
-// Only complete runs and their measured phases are compared, and results of different workloads
-// are never pooled.
 package comparison
 
 import (

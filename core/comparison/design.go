@@ -178,11 +178,10 @@ func (d designReader) read(archived record.Design) error {
 				delete(clusters, side.deployment)
 			}
 		}
-		if plan.Mode() == design.UntilDecided {
+		if plan.Kind().Sequential {
 			of.planned = side
 			side.partial = side.partial || d.omitted[r.ID] && r.State == record.Complete && r.LostNodes == 0 && !attempts.Replaced(r.ID)
-		}
-		if plan.Mode() == design.Budget || plan.Mode() == design.Headline {
+		} else if plan.Kind().StopsEarly && !plan.Kind().Search {
 			of.adaptive = side.repeats
 			of.budget = plan.Budget
 		}
@@ -221,7 +220,7 @@ func (d designReader) sidesOf(plan *design.Plan, used map[string]bool) []*planne
 		sides[position] = known[id]
 		sides[position].repeats++
 	}
-	if plan.Mode() == design.UntilDecided && countable {
+	if plan.Kind().Sequential && countable {
 		test.looks, _ = stats.PlanLooksFor(test.most, tests) // without looks, the results get a warning
 	}
 	return sides

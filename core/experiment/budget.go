@@ -6,12 +6,12 @@ import (
 	"slices"
 	"time"
 
-	"github.com/benchctl/benchctl/core/internal/design"
 	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/internal/yamlfile"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/hint"
+	"github.com/benchctl/benchctl/internal/kind"
 )
 
 // Scheduler chooses the runs of an experiment with a budget.
@@ -22,10 +22,10 @@ type Scheduler interface {
 }
 
 // Adaptive reports whether the experiment is a gate with a time budget.
-func (t Terms) Adaptive() bool { return t.mode() == design.Budget }
+func (t Terms) Adaptive() bool { return t.Kind() == kind.AdaptiveGate }
 
 // StopsEarly reports whether the results decide how many of the planned runs are executed.
-func (t Terms) StopsEarly() bool { return t.mode() != design.Fixed }
+func (t Terms) StopsEarly() bool { return t.Kind().StopsEarly }
 
 // SetBudget makes the spec's gate adaptive, or gives it a fixed number of repeats if the budget is
 // 0. An adaptive gate's repeat count of 1 is raised to MostBlocks.

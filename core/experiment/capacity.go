@@ -112,10 +112,7 @@ func (s Spec) checkCapacity() error {
 	if s.Capacity == nil {
 		return nil
 	}
-	switch {
-	case s.Gate != nil, s.Scorecard, s.UntilDecided > 0:
-		return errors.New("`raise` cannot be combined with `fail_on`, `scorecard` or `until_decided`")
-	case s.ReuseClusters, slices.ContainsFunc(s.Workloads, func(w Workload) bool { return s.of(w).Paired }):
+	if s.ReuseClusters || slices.ContainsFunc(s.Workloads, func(w Workload) bool { return s.of(w).Paired }) {
 		return errors.New("`raise` cannot be combined with paired runs or reused clusters, because a step may overload its cluster")
 	}
 	var names []string

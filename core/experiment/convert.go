@@ -1,6 +1,9 @@
 package experiment
 
-import "github.com/benchctl/benchctl/core/internal/design"
+import (
+	"github.com/benchctl/benchctl/core/internal/design"
+	"github.com/benchctl/benchctl/internal/kind"
+)
 
 // The exported types of this package cannot be aliases of internal types, so they are converted
 // to and from the plan document. A test checks that no field is lost.
@@ -22,7 +25,8 @@ func planFromDocument(d *design.Plan) *Plan {
 	return p
 }
 
-func (t Terms) mode() design.Mode { return t.toDesign().Mode() }
+// Kind returns the kind of the experiment. Its type is internal to benchctl.
+func (t Terms) Kind() *kind.Kind { return t.toDesign().Kind() }
 
 func (t Terms) toDesign() design.Terms {
 	terms := design.Terms{

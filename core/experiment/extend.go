@@ -90,15 +90,11 @@ func (p *Plan) Extend(document []byte, repeats int, earlier Earlier) ([]byte, er
 	if err := checkNumber("repeats", hint.ChangeRepeat, repeats, limits.Runs.Int()); err != nil {
 		return nil, err
 	}
-	switch p.mode() {
-	case design.UntilDecided, design.Headline:
-		return nil, errkind.Errorf(ErrNumber, "an experiment that runs until it is decided cannot be extended, because its significance level depends on its maximum number of repeats: start a new experiment")
-	case design.Capacity:
-		return nil, errkind.Errorf(ErrNumber, "a capacity search cannot be extended: start a new experiment with more repeats")
-	case design.Sizing:
-		return nil, errkind.Errorf(ErrNumber, "a sizing experiment cannot be extended: start a new experiment with more repeats")
-	case design.Budget:
-		return nil, errkind.Errorf(ErrNumber, "a gate with a budget cannot be extended, because its significance level depends on its maximum number of repeats: start a new experiment")
+	switch k := p.Kind(); {
+	case k.Search:
+		return nil, errkind.Errorf(ErrNumber, "%s cannot be extended: start a new experiment with more repeats", k.Noun)
+	case k.StopsEarly:
+		return nil, errkind.Errorf(ErrNumber, "%s cannot be extended, because its significance level depends on its maximum number of repeats: start a new experiment", k.Noun)
 	}
 	archived, err := design.Decode(document)
 	if err != nil || len(archived.Runs) != len(p.Runs)+len(p.cancelled) {

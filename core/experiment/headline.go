@@ -25,8 +25,6 @@ func (s Spec) checkHeadline() error {
 		return nil
 	case s.Budget < 0:
 		return fmt.Errorf("invalid budget %v: want a positive duration", s.Budget)
-	case s.Gate != nil, s.Capacity != nil, s.Sizing != nil, s.Scorecard, s.UntilDecided > 0:
-		return errors.New("a budget for deciding the headline cannot be combined with `fail_on`, `raise`, `sizing`, `scorecard` or `until_decided`")
 	case s.ReuseClusters:
 		return errors.New("a budget for deciding the headline cannot be combined with reused clusters, whose runs count as one repeat")
 	case len(s.Workloads) != 1:

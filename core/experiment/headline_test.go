@@ -71,7 +71,7 @@ func TestABudgetNeedsOneHeadline(t *testing.T) {
 			t.Fatal(err)
 		}
 		change(&spec)
-		if spec.checkHeadline() == nil {
+		if spec.checkKind() == nil {
 			t.Errorf("%s: accepted", name)
 		}
 	}

@@ -1,8 +1,3 @@
-// Package experiment plans and executes runs. It parses experiment files, expands their
-// lists into combinations, and orders the runs so that performance drift favours no store.
-// For each run it deploys the store, executes the load and archives the results. It also
-// resumes interrupted experiments. It uses plugins and the archive only through the
-// interfaces in plugin.go and archive.go.
 package experiment
 
 import (
@@ -297,22 +292,18 @@ func (s Spec) check() error {
 	if err := s.checkWorkloads(); err != nil {
 		return err
 	}
-	if err := s.checkHeadline(); err != nil {
-		return err
-	}
-	if err := s.checkGate(); err != nil {
-		return err
-	}
-	if err := s.checkCapacity(); err != nil {
-		return err
-	}
-	if err := s.checkSizing(); err != nil {
+	if err := s.checkKind(); err != nil {
 		return err
 	}
 	if err := s.checkValues(); err != nil {
 		return err
 	}
 	return checkRunCount(s.size())
+}
+
+// checkKind rejects a spec that mixes kinds of experiment, or that its kind cannot execute.
+func (s Spec) checkKind() error {
+	return cmp.Or(s.toDesign().Fields().Check(), s.checkHeadline(), s.checkGate(), s.checkCapacity(), s.checkSizing())
 }
 
 func checkNumber(of string, remedy hint.Remedy, n, most int) error {

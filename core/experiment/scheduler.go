@@ -6,11 +6,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/benchctl/benchctl/core/internal/design"
+	"github.com/benchctl/benchctl/internal/kind"
 )
 
-// scheduler chooses the runs of an experiment. Each [design.Mode] has one implementation, and
-// those that depend on results adapt a [Decider], [Scheduler] or [StepScheduler].
+// scheduler chooses the runs of an experiment. The implementations
+// that depend on results adapt a [Decider], [Scheduler] or [StepScheduler].
 type scheduler interface {
 	// start sets the needed runs before the first round.
 	start(ctx context.Context, q *queue) error
@@ -63,26 +63,26 @@ func (q *queue) choose(ctx context.Context, s Scheduler) error {
 	return nil
 }
 
-// newScheduler returns the scheduler of the plan's mode.
+// newScheduler returns the scheduler of the plan's kind.
 func (e *execution) newScheduler() (scheduler, error) {
 	fixed := fixedScheduler{e}
-	switch e.plan.mode() {
-	case design.UntilDecided:
+	switch k := e.plan.Kind(); {
+	case k.Sequential:
 		if e.executor.Decider == nil {
 			return nil, errors.New("the plan runs until it is decided, but the executor has no decider: package runner supplies one")
 		}
 		return &sequentialScheduler{fixedScheduler: fixed}, nil
-	case design.Budget, design.Headline, design.Sizing:
-		if e.executor.Scheduler == nil {
-			return nil, errors.New("the results decide which runs of the plan are executed, but the executor has no scheduler: package runner supplies one")
-		}
-		return budgetScheduler{fixed}, nil
-	case design.Capacity:
+	case k == kind.Capacity:
 		steps, ok := e.executor.Scheduler.(StepScheduler)
 		if !ok {
 			return nil, errors.New("the plan is a capacity search, but the executor has no scheduler for it: package runner supplies one")
 		}
 		return &capacityScheduler{execution: e, steps: steps, timeSpent: map[string]time.Duration{}}, nil
+	case k.StopsEarly:
+		if e.executor.Scheduler == nil {
+			return nil, errors.New("the results decide which runs of the plan are executed, but the executor has no scheduler: package runner supplies one")
+		}
+		return budgetScheduler{fixed}, nil
 	}
 	return fixed, nil
 }

@@ -148,10 +148,6 @@ func (s Spec) checkGate() error {
 	switch {
 	case s.Gate == nil:
 		return nil
-	case s.UntilDecided > 0:
-		return errors.New("`fail_on` cannot be combined with `until_decided`: set `budget` to let a gate stop early")
-	case s.Scorecard:
-		return errors.New("`fail_on` cannot be combined with `scorecard`: an experiment ends with one report")
 	case s.SkipUnsupported:
 		return errors.New("`fail_on` cannot be combined with `skip_unsupported`: a gate must judge all its workloads")
 	}

@@ -43,8 +43,6 @@ func (s Spec) checkSizing() error {
 		return nil
 	}
 	switch {
-	case s.Gate != nil, s.Capacity != nil, s.Scorecard, s.UntilDecided > 0:
-		return errors.New("`sizing` cannot be combined with `fail_on`, `raise`, `scorecard` or `until_decided`")
 	case len(s.Workloads) != 1:
 		return fmt.Errorf("sizing needs one workload, but the experiment has %d", len(s.Workloads))
 	case s.ReuseClusters, s.of(s.Workloads[0]).Paired:

@@ -67,3 +67,24 @@ func countUnfinished(plan *experiment.Plan, gate *comparison.Gate, runs []record
 	}
 	return notes
 }
+
+// gateRuns checks the budget of an adaptive gate on every call. It analyzes the results only when a
+// repeat has ended, because that takes time from the budget.
+func (s *Scheduler) gateRuns(ctx context.Context, id int64, pending []experiment.Run) ([]experiment.Run, error) {
+	archived, err := s.from.RunsOf(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	if len(s.needed) > 0 {
+		needed := s.plan.WithinBudget(pending, archived, s.gate.Undecided)
+		if len(needed) > 0 && needed[0].Repeat == s.needed[0].Repeat {
+			return needed, nil
+		}
+	}
+	s.gate, err = InterimGate(ctx, s.from, id, s.plan)
+	if err != nil {
+		return nil, err
+	}
+	s.needed = s.plan.WithinBudget(pending, archived, s.gate.Undecided)
+	return s.needed, nil
+}

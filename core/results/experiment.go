@@ -1,11 +1,8 @@
 package results
 
 import (
-	"cmp"
 	"context"
-	"errors"
 	"fmt"
-	"maps"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/archive"
@@ -13,7 +10,6 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/internal/design"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/core/stats"
 )
 
 // SetupKey is the selection key that tells the two sides of a gate apart.
@@ -36,70 +32,52 @@ func OfExperiment(ctx context.Context, from *archive.Archive, id int64) (*Result
 
 func ofPlan(ctx context.Context, from *archive.Archive, id int64, plan *experiment.Plan) (*Result, error) {
 	r := &Result{Comparison: &comparison.Comparison{}, Experiment: id, Plan: plan}
-	criteria, err := CriteriaOf(plan.Gate)
+	err := r.read(ctx, from)
+	if err == nil {
+		err = rulesOf(plan).judge(r, ctx, from)
+	}
 	if err != nil {
 		return nil, err
 	}
-	if err := r.read(ctx, from, criteria); err != nil {
-		return nil, err
+	return r, nil
+}
+
+func (r *Result) judgeComparison(ctx context.Context, from *archive.Archive) (err error) {
+	err = r.JudgeTargets(ctx, from, r.Plan.Require)
+	if err != nil {
+		return err
 	}
-	if plan.Capacity != nil {
-		return r, r.judgeCapacity(ctx, from)
+	r.Deciding, err = Deciding(r.Plan)
+	if err != nil {
+		return err
 	}
-	if plan.Sizing != nil {
-		return r, r.judgeSizing(ctx, from)
-	}
-	if err := r.JudgeTargets(ctx, from, plan.Require); err != nil {
-		return nil, err
-	}
-	if r.Deciding, err = Deciding(plan); err != nil {
-		return nil, err
-	} else if r.Deciding != nil {
+	if r.Deciding != nil {
 		r.Decided = r.Deciding.Of(r.Comparison)
 	}
-	j := comparison.Judgement{Title: Title(plan), Comparison: r.Comparison, Targets: r.Targets, Attempts: r.Attempts}
-	if plan.Gate != nil {
-		// Without complete runs of both setups, every threshold is reported as not judged.
-		if r.Differences, err = criteria.Split(r.Comparison, []string{SetupKey}, plan.Gate.Baseline); err != nil && !errors.Is(err, comparison.ErrSides) {
-			return nil, err
-		}
-		j.Differences, j.Gate = r.Differences, criteria.Gate(r.Differences)
-	}
-	var spending []string
-	if plan.Adaptive() {
-		runs, err := from.RunsOf(ctx, id)
-		if err != nil {
-			return nil, err
-		}
-		spending = countUnfinished(plan, j.Gate, runs, &r.Attempts)
-		j.Attempts = r.Attempts
-	}
+	return r.conclude(ctx, from, nil)
+}
+
+func (r *Result) judgeScorecard(ctx context.Context, from *archive.Archive) error {
+	r.failure = violation(r.Attempts)
+	return r.judgeComparison(ctx, from)
+}
+
+// conclude sets the summaries, and the verdict if there is a gate or a target.
+func (r *Result) conclude(ctx context.Context, from *archive.Archive, gate *comparison.Gate) error {
 	experiments, err := r.summarize(ctx, from, true)
-	if err != nil {
-		return nil, err
+	if err != nil || gate == nil && len(r.Targets)+len(r.Plan.Require) == 0 {
+		return err
 	}
-	if plan.Scorecard {
-		r.failure = violation(j.Attempts)
-	}
-	if j.Gate == nil && len(j.Targets)+len(plan.Require) == 0 {
-		return r, nil
-	}
+	j := comparison.Judgement{Title: Title(r.Plan), Comparison: r.Comparison, Differences: r.Differences, Gate: gate, Targets: r.Targets, Attempts: r.Attempts}
 	r.Verdict = j.Verdict()
 	r.failure = failureOf(r.Verdict.Status, j)
-	r.Verdict.Experiment = id
+	r.Verdict.Experiment = r.Experiment
 	r.reviseSummaries(experiments)
-	if j.Gate != nil {
-		if r.Verdict.Notes = append(r.Verdict.Notes, spending...); !plan.Adaptive() {
-			r.adviseGateExtension(from, j.Gate)
-		}
-		r.Verdict.Bisect = bisectCommand(ctx, from, j.Gate)
-		r.Verdict.Evidence, err = evidenceFor(ctx, from, j.Gate)
-	}
-	return r, err
+	return nil
 }
 
 // read reads the experiment's runs, and counts those without a result.
-func (r *Result) read(ctx context.Context, from *archive.Archive, criteria comparison.Criteria) error {
+func (r *Result) read(ctx context.Context, from *archive.Archive) error {
 	planned := len(r.Plan.Runs)
 	if r.Plan.StopsEarly() {
 		planned = 0 // runs that were not needed are not missing
@@ -109,33 +87,35 @@ func (r *Result) read(ctx context.Context, from *archive.Archive, criteria compa
 	if err != nil || len(runs) == 0 {
 		return err
 	}
-	ids := make([]int64, len(runs))
-	for i, run := range runs {
-		ids[i] = run.ID
-	}
-	expression, err := selection.Parse(fmt.Sprintf("experiment:%d", r.Experiment))
-	if err != nil {
-		return err
-	}
-	// This comparison includes the attempts that were repeated, so that no data loss is hidden.
-	every, err := comparison.Again(ctx, from, ids, expression, comparison.Needs{Latency: r.Plan.Scorecard, Costs: r.Plan.Scorecard})
+	r.runs = runs
+	every, err := r.readAttempts(ctx, from, comparison.Needs{})
 	if err != nil {
 		return err
 	}
 	r.Attempts = every.Attempts(planned)
-	switch {
-	case r.Plan.Scorecard:
-		r.Comparison = every
-	case r.Plan.Gate != nil:
-		r.Comparison, err = comparison.Experiment(ctx, from, r.Experiment, criteria.Needs(SetupKey))
-	case r.Plan.Sizing != nil: // a violation counts even if its run was repeated
-		r.Comparison, err = comparison.Again(ctx, from, ids, expression, comparison.Needs{Latency: true, Lost: true})
-	case r.Plan.Capacity != nil:
-		r.Comparison, err = comparison.Experiment(ctx, stepAttempts{from}, r.Experiment, comparison.Needs{Latency: true, Lost: true})
-	default:
-		r.Comparison, err = comparison.Experiment(ctx, from, r.Experiment, comparison.Needs{Latency: true, Lost: true})
-	}
+	r.Comparison, err = rulesOf(r.Plan).read(r, ctx, from)
 	return err
+}
+
+// readAttempts includes the attempts that were repeated, so that no data loss is hidden.
+func (r *Result) readAttempts(ctx context.Context, from *archive.Archive, needs comparison.Needs) (*comparison.Comparison, error) {
+	own, err := selection.Parse(fmt.Sprintf("experiment:%d", r.Experiment))
+	if err != nil {
+		return nil, err
+	}
+	ids := make([]int64, len(r.runs))
+	for i, run := range r.runs {
+		ids[i] = run.ID
+	}
+	return comparison.Again(ctx, from, ids, own, needs)
+}
+
+func (r *Result) readLatest(ctx context.Context, from *archive.Archive) (*comparison.Comparison, error) {
+	return comparison.Experiment(ctx, from, r.Experiment, comparison.Needs{Latency: true, Lost: true})
+}
+
+func (r *Result) readScorecard(ctx context.Context, from *archive.Archive) (*comparison.Comparison, error) {
+	return r.readAttempts(ctx, from, comparison.Needs{Latency: true, Costs: true})
 }
 
 // Title names an experiment in its report.
@@ -144,74 +124,6 @@ func Title(plan *experiment.Plan) string {
 		return s.Ref + ", " + s.Form
 	}
 	return plan.Title()
-}
-
-// CriteriaOf parses the thresholds of a gate, which may be nil.
-func CriteriaOf(gate *experiment.Gate) (k comparison.Criteria, err error) {
-	if gate == nil {
-		return k, nil
-	}
-	k.ByWorkload, k.Accept, k.FailOnInconclusive = map[string][]comparison.Threshold{}, gate.Accept, gate.FailOnInconclusive
-	for _, ref := range slices.Sorted(maps.Keys(gate.FailOn)) {
-		for _, text := range gate.FailOn[ref] {
-			threshold, err := comparison.ParseThreshold(text)
-			if err != nil {
-				return k, fmt.Errorf("fail_on of %s: %w", ref, err)
-			}
-			k.ByWorkload[ref] = append(k.ByWorkload[ref], threshold)
-		}
-	}
-	return k, comparison.CheckAccept(gate.Accept)
-}
-
-// Deciding returns the sequential test of a plan, or nil if the plan does not run until it is
-// decided. Its pairs are in the order of [experiment.Plan.Pairs].
-func Deciding(plan *experiment.Plan) (*comparison.Deciding, error) {
-	if plan.UntilDecided == 0 {
-		return nil, nil
-	}
-	d := &comparison.Deciding{Sides: plan.Sides(), Margin: plan.UntilDecided}
-	most, tests := 0, 0
-	for _, run := range plan.Runs {
-		most = max(most, run.Repeat+1)
-	}
-	for _, p := range plan.Pairs() {
-		d.Pairs = append(d.Pairs, comparison.Pair{A: p.A.Position, B: p.B.Position, NameOfA: p.NameOfA, NameOfB: p.NameOfB, Both: p.Both})
-		tests += comparison.TestsPerPair(p.A.Definition(), p.A.Load(), p.A.Threads)
-	}
-	var err error
-	if d.Looks, err = stats.PlanLooksFor(most, tests); err != nil {
-		return nil, fmt.Errorf("check whether the comparison is decided: %w", err)
-	}
-	return d, nil
-}
-
-// evidenceShown limits the lines of evidence for one workload, to keep the report short.
-const evidenceShown = 3
-
-// evidenceFor returns the evidence for each workload that has a regression or a suspect result.
-func evidenceFor(ctx context.Context, from *archive.Archive, gate *comparison.Gate) (lines []string, err error) {
-	var regressed []*comparison.Differences
-	for _, r := range slices.Concat(gate.With(comparison.GateRegressed), gate.With(comparison.GateInconclusive)) {
-		listed := slices.ContainsFunc(regressed, func(d *comparison.Differences) bool { return d.Workload == r.Of.Workload })
-		if (r.Status == comparison.GateRegressed || r.Suspect()) && !listed {
-			regressed = append(regressed, r.Of)
-		}
-	}
-	if err := comparison.Explain(ctx, regressed, from, nil); err != nil {
-		return nil, err
-	}
-	for _, d := range regressed {
-		for _, x := range d.Explanations {
-			for _, e := range x.Evidence[:min(len(x.Evidence), evidenceShown)] {
-				lines = append(lines, d.Workload.Name+", "+e.String())
-			}
-			if len(x.Evidence) == 0 {
-				lines = append(lines, d.Workload.Name+": "+cmp.Or(x.Note, "no server metric stands out"))
-			}
-		}
-	}
-	return lines, nil
 }
 
 // JudgeGates sets the verdict of each workload whose runs all belong to one gate or capacity
@@ -261,7 +173,7 @@ func gateVerdict(ctx context.Context, from *archive.Archive, id int64) (*compari
 		return nil, err
 	}
 	r, err := OfExperiment(ctx, from, id)
-	if err != nil || r.Plan.Gate == nil && r.Plan.Capacity == nil && r.Plan.Sizing == nil {
+	if err != nil || !r.Plan.Kind().Judged {
 		return nil, err
 	}
 	return r.Verdict, nil

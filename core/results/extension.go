@@ -34,8 +34,8 @@ func (r *Result) adviseExtensions(ctx context.Context, from *archive.Archive, ex
 	}
 }
 
-// adviseGateExtension adds a note on how to double the repeats of a gate's inconclusive results.
-func (r *Result) adviseGateExtension(from *archive.Archive, gate *comparison.Gate) {
+// adviseGateExtension returns a note on how to double the repeats of a gate's inconclusive results.
+func (r *Result) adviseGateExtension(from *archive.Archive, gate *comparison.Gate) []string {
 	repeats := 0
 	for _, d := range r.Differences {
 		open := func(result comparison.GateResult) bool { return result.Of == d }
@@ -46,9 +46,10 @@ func (r *Result) adviseGateExtension(from *archive.Archive, gate *comparison.Gat
 			repeats = max(repeats, 2*plannedRepeats(r.Plan, d.Ref), stats.FewestBlocks)
 		}
 	}
-	if repeats > 0 {
-		r.Verdict.Notes = append(r.Verdict.Notes, "to add repeats: "+rerun.WithRepeats(rerun.Resume(r.Experiment, from.Path()), repeats))
+	if repeats == 0 {
+		return nil
 	}
+	return []string{"to add repeats: " + rerun.WithRepeats(rerun.Resume(r.Experiment, from.Path()), repeats)}
 }
 
 func plannedRepeats(plan *experiment.Plan, workload string) (n int) {

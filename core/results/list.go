@@ -224,9 +224,14 @@ func (e *Listed) describeRuns(runs []record.Run) {
 
 // describePlan adds the planned configurations, which an unfinished experiment has not all run.
 func (e *Listed) describePlan(plan *experiment.Plan) {
-	e.Kind, e.Name = kindOf(plan), plan.Name
+	e.Kind = cmp.Or(plan.Kind().Listed, "benchmark")
+	e.Name = plan.Name
 	if plan.Suite != nil {
+		e.Kind = cmp.Or(plan.Kind().Listed, "suite")
 		e.Name = Title(plan)
+	}
+	if plan.Labels[selection.BisectionLabel] != "" {
+		e.Kind = "bisection"
 	}
 	if !plan.StopsEarly() {
 		e.Planned = len(plan.Runs)
@@ -261,22 +266,6 @@ func (e *Listed) addDimensions(setup map[string]string) {
 		e.Dimensions[key] = append(e.Dimensions[key], value)
 		slices.SortFunc(e.Dimensions[key], func(a, b string) int { return selection.Order([]string{key}, []string{a}, []string{b}) })
 	}
-}
-
-func kindOf(plan *experiment.Plan) string {
-	switch {
-	case plan.Labels[selection.BisectionLabel] != "":
-		return "bisection"
-	case plan.Capacity != nil:
-		return "capacity search"
-	case plan.Sizing != nil:
-		return "sizing"
-	case plan.Gate != nil:
-		return "gate"
-	case plan.Suite != nil:
-		return "suite"
-	}
-	return "benchmark"
 }
 
 func (e *Listed) addConfiguration(workload, store, setup string, nodes, threads int) {

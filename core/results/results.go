@@ -34,6 +34,7 @@ type Result struct {
 	Deciding *comparison.Deciding
 	Decided  []comparison.Decided
 
+	runs    []record.Run // of the experiment
 	failure error
 	newest  *comparison.FinalVerdict // of an experiment that does not speak for the selection
 }

@@ -17,7 +17,7 @@ import (
 func SizingRuns(ctx context.Context, from *archive.Archive, id int64, plan *experiment.Plan, pending []experiment.Run) (needed []experiment.Run, err error) {
 	r := &Result{Comparison: &comparison.Comparison{}, Experiment: id, Plan: plan}
 	if id != 0 {
-		err = r.read(ctx, from, comparison.Criteria{})
+		err = r.read(ctx, from)
 	}
 	if err != nil {
 		return nil, err
@@ -33,6 +33,15 @@ func SizingRuns(ctx context.Context, from *archive.Archive, id int64, plan *expe
 		needed = append(needed, pending[index(run.Position)].WithSteps(run.Multiples, run.Failover))
 	}
 	return needed, nil
+}
+
+func (s *Scheduler) sizingRuns(ctx context.Context, id int64, pending []experiment.Run) ([]experiment.Run, error) {
+	return SizingRuns(ctx, s.from, id, s.plan, pending)
+}
+
+// readSizing reads every attempt, because a violation counts even if its run was repeated.
+func (r *Result) readSizing(ctx context.Context, from *archive.Archive) (*comparison.Comparison, error) {
+	return r.readAttempts(ctx, from, comparison.Needs{Latency: true, Lost: true})
 }
 
 // sizing judges the candidates of the result's plan.

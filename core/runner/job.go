@@ -154,28 +154,22 @@ func (j *Job) checkStart(ctx context.Context, old *archive.Archive) error {
 }
 
 func (j *Job) execute(ctx context.Context) (none experiment.Outcome, err error) {
+	scheduler, err := results.NewScheduler(j.archive, j.Plan)
+	if err != nil {
+		return none, err
+	}
+	scheduler.Note = j.runner.Note
+	scheduler.Analyzed = j.runner.Analyzed
 	executor := &experiment.Executor{
 		Launcher: j.plugins, Archive: runArchive{j.archive}, Observer: silent{}, Command: j.runner.Command,
-		Scheduler: &scheduler{plan: j.Plan, from: j.archive},
-		Hosts:     j.hosts.Hosts, Network: j.reacher.StartNetwork, NetworkCost: j.reacher.NetworkCost,
+		Scheduler: stepScheduler{scheduler, j.Plan, j.archive}, Decider: scheduler,
+		Hosts: j.hosts.Hosts, Network: j.reacher.StartNetwork, NetworkCost: j.reacher.NetworkCost,
 		Deploy: j.deploy,
-	}
-	if j.Plan.Budget > 0 {
-		executor.Scheduler = &headlineScheduler{plan: j.Plan, from: j.archive, note: j.runner.Note}
-	}
-	if j.Plan.Capacity != nil {
-		executor.Scheduler = stepScheduler{j.Plan, j.archive}
-	}
-	if j.Plan.Sizing != nil {
-		executor.Scheduler = sizingScheduler{j.Plan, j.archive}
 	}
 	if j.runner.Observe != nil {
 		if executor.Observer, err = j.runner.Observe(ctx, j); err != nil {
 			return none, err
 		}
-	}
-	if executor.Decider, err = newDecider(j.Plan, j.archive, j.runner.Analyzed); err != nil {
-		return none, err
 	}
 	stop, err := j.watchArchive(ctx)
 	if err != nil {
@@ -190,7 +184,7 @@ func (j *Job) execute(ctx context.Context) (none experiment.Outcome, err error) 
 	}
 	// Another process may have completed runs since the checks. This process now owns the
 	// experiment, so that cannot happen again.
-	if j.Earlier.Complete, err = usableRuns(ctx, j.archive, j.Earlier.Experiment, j.Plan); err != nil {
+	if j.Earlier.Complete, err = results.UsableRuns(ctx, j.archive, j.Earlier.Experiment, j.Plan); err != nil {
 		return none, err
 	}
 	return executor.Resume(ctx, j.Plan, j.Earlier)

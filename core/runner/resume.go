@@ -9,7 +9,6 @@ import (
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/experiment"
-	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/internal/hint"
 	"github.com/benchctl/benchctl/internal/usage"
@@ -80,7 +79,7 @@ func (r Runner) resumedJob(ctx context.Context, from *archive.Archive, what Resu
 		return nil, err
 	}
 	earlier := experiment.Earlier{Experiment: what.Experiment, AllowChangedPlugin: what.AllowChangedPlugin}
-	if earlier.Complete, err = usableRuns(ctx, from, what.Experiment, plan); err != nil {
+	if earlier.Complete, err = results.UsableRuns(ctx, from, what.Experiment, plan); err != nil {
 		return nil, err
 	}
 	added := extension{planned: len(plan.Runs)}
@@ -108,6 +107,15 @@ func (r Runner) resumedJob(ctx context.Context, from *archive.Archive, what Resu
 	return j, err
 }
 
+// missingRuns returns the runs that an experiment still needs. A new experiment needs no archive.
+func missingRuns(ctx context.Context, plan *experiment.Plan, earlier experiment.Earlier, from *archive.Archive) ([]experiment.Run, error) {
+	scheduler, err := results.NewScheduler(from, plan)
+	if err != nil {
+		return nil, err
+	}
+	return scheduler.Needed(ctx, earlier.Experiment, earlier.Missing(plan))
+}
+
 // checkTrust rejects a plan that names files, programs or endpoints, because the archive may be
 // untrusted, and resuming starts programs and sends credentials.
 func checkTrust(ctx context.Context, from *archive.Archive, plan *experiment.Plan, what Resumption) error {
@@ -131,35 +139,4 @@ func (j *Job) checkResumable(ctx context.Context) error {
 		return fmt.Errorf("cannot use the data directory of experiment %d (%w): recreate the directory", j.Earlier.Experiment, err)
 	}
 	return nil
-}
-
-// completeRuns reads which runs of an experiment have a usable result.
-func completeRuns(ctx context.Context, from *archive.Archive, id int64) (complete []experiment.Completed, err error) {
-	runs, err := from.RunsOf(ctx, id)
-	if err != nil {
-		return nil, err
-	}
-	last := map[int]int64{} // a repeated paired round replaces its complete runs too
-	for _, run := range runs {
-		if run.State == record.Complete {
-			last[run.Position] = run.ID
-		}
-	}
-	environments := map[int64]record.Environment{}
-	for _, run := range runs {
-		if last[run.Position] != run.ID || run.LostNodes > 0 {
-			continue
-		}
-		if _, known := environments[run.Environment]; !known {
-			e, err := from.EnvironmentOf(ctx, run.Environment)
-			if err != nil {
-				return nil, err
-			}
-			environments[run.Environment] = record.Environment{CPU: e.CPU, Cores: e.Cores, MemoryBytes: e.MemoryBytes}
-		}
-		complete = append(complete, experiment.Completed{
-			Position: run.Position, Store: run.Store, SHA256: run.PluginSHA256, Environment: environments[run.Environment],
-		})
-	}
-	return complete, nil
 }

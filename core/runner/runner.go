@@ -124,11 +124,8 @@ func (r Runner) Prepare(ctx context.Context, spec experiment.Spec) (*Job, error)
 	if err == nil {
 		err = j.checkServerMetrics(ctx)
 	}
-	if err == nil && plan.Sizing != nil {
-		j.Runs, err = results.SizingRuns(ctx, nil, 0, plan, plan.Runs)
-	}
-	if plan.Budget > 0 {
-		j.Runs = plan.HeadlineRuns(plan.Runs, nil, false)
+	if err == nil {
+		j.Runs, err = missingRuns(ctx, plan, experiment.Earlier{}, nil)
 	}
 	if err == nil {
 		for _, warning := range slices.Concat(warnings, implausibleDurations(plan), secret.LabelNotices(spec.Labels)) {

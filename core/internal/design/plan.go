@@ -1,5 +1,5 @@
 // Package design describes the design of an experiment: its archived plan, which of its runs
-// share a cluster or a series, and the mode that decides how many of them are executed. The
+// share a cluster or a series, and the kind that decides how many of them are executed. The
 // executor and the statistics both take these from here, so they cannot disagree.
 package design
 
@@ -197,7 +197,7 @@ func MayHaveCriteria(document []byte) bool {
 		return false
 	}
 	p, err := Decode(document)
-	return err != nil || p.Gate != nil || p.Capacity != nil || p.Sizing != nil || len(p.Require) > 0
+	return err != nil || p.Kind().Judged || len(p.Require) > 0
 }
 
 // CountRuns returns the number of planned runs, or 0 if the plan cannot be decoded.

@@ -1,4 +1,4 @@
-package runner
+package results
 
 import (
 	"context"
@@ -7,19 +7,18 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
-	"github.com/benchctl/benchctl/core/results"
 )
 
 // A run of a capacity search that could not be judged says nothing about its step, so each resume
 // may measure it once more.
 
-// usableRuns returns the runs of an experiment that a resume does not repeat.
-func usableRuns(ctx context.Context, from *archive.Archive, id int64, plan *experiment.Plan) ([]experiment.Completed, error) {
+// UsableRuns returns the runs of an experiment that a resume does not repeat.
+func UsableRuns(ctx context.Context, from *archive.Archive, id int64, plan *experiment.Plan) ([]experiment.Completed, error) {
 	complete, err := completeRuns(ctx, from, id)
 	if err != nil || plan.Capacity == nil {
 		return complete, err
 	}
-	searches, err := results.Capacities(ctx, from, id, plan)
+	searches, err := Capacities(ctx, from, id, plan)
 	if err != nil {
 		return nil, err
 	}

@@ -8,32 +8,13 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/core/results"
 )
 
-// stepScheduler chooses the runs of a capacity search.
+// stepScheduler adds the forecasts that a capacity search needs to a scheduler.
 type stepScheduler struct {
+	experiment.Scheduler
 	plan *experiment.Plan
 	from *archive.Archive
-}
-
-// Needed returns the pending runs that the searches need if all further steps pass.
-func (s stepScheduler) Needed(ctx context.Context, id int64, pending []experiment.Run) (needed []experiment.Run, err error) {
-	searches, err := results.Capacities(ctx, s.from, id, s.plan)
-	if err != nil {
-		return nil, err
-	}
-	if _, err := dropUnjudged(ctx, s.from, id, searches, pending); err != nil {
-		return nil, err
-	}
-	for _, search := range searches {
-		for _, position := range search.Needed() {
-			if i := slices.IndexFunc(pending, func(run experiment.Run) bool { return run.Position == position }); i >= 0 {
-				needed = append(needed, pending[i])
-			}
-		}
-	}
-	return needed, nil
 }
 
 // Factors of a forecast.

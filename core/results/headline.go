@@ -1,4 +1,4 @@
-package runner
+package results
 
 import (
 	"context"
@@ -11,17 +11,12 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 )
 
-// headlineScheduler chooses the runs of an experiment that repeats until its headline is decided.
-type headlineScheduler struct {
-	plan *experiment.Plan
-	from comparison.Source
-	note func(string) // receives the provisional results; may be nil
-
-	needed []experiment.Run // as of the latest interim analysis
-}
-
-// Needed analyzes the results only between repeats, so that all setups get equally many.
-func (s *headlineScheduler) Needed(ctx context.Context, id int64, pending []experiment.Run) ([]experiment.Run, error) {
+// headlineRuns chooses the runs of an experiment that repeats until its headline is decided. It analyzes
+// the results only between repeats, so that all setups get equally many.
+func (s *Scheduler) headlineRuns(ctx context.Context, id int64, pending []experiment.Run) ([]experiment.Run, error) {
+	if id == 0 {
+		return s.plan.HeadlineRuns(pending, nil, false), nil
+	}
 	if len(s.needed) > 0 && len(pending) > 0 && pending[0].Repeat == s.needed[0].Repeat {
 		last := s.needed[len(s.needed)-1].Position
 		return slices.DeleteFunc(slices.Clone(pending), func(run experiment.Run) bool { return run.Position > last }), nil
@@ -36,14 +31,14 @@ func (s *headlineScheduler) Needed(ctx context.Context, id int64, pending []expe
 	}
 	previous := s.needed
 	s.needed = s.plan.HeadlineRuns(pending, archived, summary != nil && !summary.Undecided())
-	if s.note != nil && summary != nil && len(previous) > 0 && len(s.needed) > 0 {
-		s.note(fmt.Sprintf("provisional, after %s: %s", format.Count(previous[0].Repeat+1, "repeat"), summary.Provisional()))
+	if s.Note != nil && summary != nil && len(previous) > 0 && len(s.needed) > 0 {
+		s.Note(fmt.Sprintf("provisional, after %s: %s", format.Count(previous[0].Repeat+1, "repeat"), summary.Provisional()))
 	}
 	return s.needed, nil
 }
 
 // summarize returns the conclusion that the experiment would have if it ended now, or nil.
-func (s *headlineScheduler) summarize(ctx context.Context, id int64) (*comparison.Summary, error) {
+func (s *Scheduler) summarize(ctx context.Context, id int64) (*comparison.Summary, error) {
 	c, err := comparison.Experiment(ctx, s.from, id, comparison.Needs{Latency: true})
 	if _, none := errors.AsType[*comparison.NoRuns](err); none {
 		return nil, nil
