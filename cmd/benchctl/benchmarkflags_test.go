@@ -11,6 +11,8 @@ func TestFlagsOfEtcdsBenchmarkAreTranslated(t *testing.T) {
 	for line, wanted := range map[string][]string{
 		"run --conns=10 --clients=100 --total 5000 --val-size 256 --target-leader": {
 			"etcd.connections=10", "--threads 100", "total-ops: 5000", "size=256", "--clients leader"},
+		"suite run sizing --clients 50":            {"`--param clients=50`"},
+		"run kubernetes --clients 50":              {"`benchctl run read-write --threads 50`"},
 		"run --store etcd --clients 100":           {"--threads 100"},
 		"suite run choose-a-store --rate 500":      {"--param rate=500"},
 		"run --clients leader --key-space-size 10": {"--param keys=10"},

@@ -9,7 +9,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/benchctl/benchctl/core/bisect"
-	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/load"
@@ -149,16 +148,7 @@ func (f *bisectFlags) checkOutputs() error {
 		return usagef("invalid --format %q: want text, markdown or json", f.layout)
 	}
 	f.asJSON = f.asJSON || f.layout == "json"
-	if _, err := withPreset(chart.Slide, f.preset); err != nil || f.plot == "" {
-		return err
-	}
-	if err := checkOutput("--plot", f.plot); err != nil {
-		return err
-	}
-	if _, err := chart.ParseFormat(f.plot); err != nil {
-		return &usageError{err}
-	}
-	return checkWritable("--plot", f.plot)
+	return f.checkPlot()
 }
 
 // applyBisectDefaults sets the warm-up and the thread count that the user has not chosen.

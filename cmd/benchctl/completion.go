@@ -258,6 +258,13 @@ func shippedWorkloads(_ *cobra.Command, _ []string, begun string) ([]string, cob
 // params completes name=value for the parameters of the given workload.
 func (a *app) params(cmd *cobra.Command, args []string, begun string) ([]string, cobra.ShellCompDirective) {
 	spec, _, err := runner.Load(workloadOf(args))
+	if cmd.CommandPath() == "benchctl suite run" && len(args) > 0 {
+		var suite suites.Suite
+		suite, spec, err = findSuite(args[0], false)
+		if err == nil {
+			_, err = suite.SetWorkload(&spec, args[1:])
+		}
+	}
 	if err != nil {
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}

@@ -21,9 +21,10 @@ var etcdctlFlags = map[string]string{
 func (a *app) explainFlagError(cmd *cobra.Command, err error) error {
 	unknown, ok := errors.AsType[*pflag.NotExistError](err)
 	isBenchmarkFlag := ok && slices.ContainsFunc(benchmarkFlags, func(f benchmarkFlag) bool { return f.name == unknown.GetSpecifiedName() })
-	advice := translateBenchmarkFlags(cmd, a.args)
-	if isBenchmarkFlag && advice != "" {
-		return usagef("%v: %s", err, advice)
+	if isBenchmarkFlag {
+		if advice := a.translateBenchmarkFlags(cmd); advice != "" {
+			return usagef("%v: %s", err, advice)
+		}
 	}
 	if !ok || etcdctlFlags[unknown.GetSpecifiedName()] == "" || cmd.Flags().Lookup("endpoints") == nil {
 		return flagError(cmd, err)

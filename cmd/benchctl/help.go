@@ -15,20 +15,30 @@ import (
 // helpWidth is the column at which flag descriptions wrap.
 const helpWidth = 100
 
+// A flagHeading names some flags, which are separated by spaces.
+type flagHeading struct{ title, flags string }
+
+var runFlagHeadings = []flagHeading{
+	{dimension.ClusterHeading, "store nodes" + dimensionsUnder(dimension.ClusterHeading) + "option env endpoints key-prefix allow free-space storage-limit connection-limit"},
+	{"Workload", "threads param duration warmup timeout verify seed"},
+	{"Repeats and statistics", "repeat until-decided raise axis budget paired require accept fail-on-inconclusive"},
+	{dimension.HardwareHeading, "hardware" + dimensionsUnder(dimension.HardwareHeading) + "fault"},
+	{"Deployment", "data-dir keep-data reuse-clusters ready-timeout locked server-metrics"},
+	{"Profiling", "profile"},
+	{dimension.HostsHeading, "hosts" + dimensionsUnder(dimension.HostsHeading) + "kube-context kube-namespace kube-image kube-patch kube-patience"},
+	{"Resuming", "resume trust-plan allow-changed-plugin"},
+	{"Output", "dry-run label report plot preset serve json notes"},
+}
+
 // flagHeadings groups flags under headings, for commands that have too many flags for one
 // list. The key is the command path.
-var flagHeadings = map[string][]struct{ title, flags string }{
-	"benchctl run": {
-		{dimension.ClusterHeading, "store nodes" + dimensionsUnder(dimension.ClusterHeading) + "option env endpoints key-prefix allow free-space storage-limit connection-limit"},
-		{"Workload", "threads param duration warmup timeout verify seed"},
-		{"Repeats and statistics", "repeat until-decided raise axis budget paired require accept fail-on-inconclusive"},
-		{dimension.HardwareHeading, "hardware" + dimensionsUnder(dimension.HardwareHeading) + "fault"},
-		{"Deployment", "data-dir keep-data reuse-clusters ready-timeout locked server-metrics"},
-		{"Profiling", "profile"},
-		{dimension.HostsHeading, "hosts" + dimensionsUnder(dimension.HostsHeading) + "kube-context kube-namespace kube-image kube-patch kube-patience"},
-		{"Resuming", "resume trust-plan allow-changed-plugin"},
-		{"Output", "dry-run label report plot preset serve json notes"},
-	},
+var flagHeadings = map[string][]flagHeading{"benchctl run": runFlagHeadings, "benchctl suite run": runFlagHeadings}
+
+func runFlagNames() (names []string) {
+	for _, heading := range runFlagHeadings {
+		names = append(names, strings.Fields(heading.flags)...)
+	}
+	return names
 }
 
 // A flagGroup is a heading with the flags listed under it.

@@ -2,6 +2,8 @@ package main
 
 import (
 	"fmt"
+	"maps"
+	"math"
 	"os"
 	"regexp"
 	"slices"
@@ -67,15 +69,17 @@ func commandReference(root *cobra.Command) string {
 	fmt.Fprintf(&b, "# Command reference\n\n<!-- Generated from the help texts. Do not edit; run: %s -->\n\n", updateReference)
 	writeDescription(&b, root.Long+"\n\n"+exitCodesHelp)
 	b.WriteString("The [glossary](../glossary.md) explains the terms. `SELECT` is a [selection](selections.md) of runs, and `NAME@VERSION` picks one version of a workload or suite.\nA flag marked repeatable may be given several times. A setting is *swept* if it has several values, each with its own runs.\n\nEvery command accepts `--help` and these global flags:\n\n")
-	writeFlags(&b, root.PersistentFlags())
+	root.PersistentFlags().VisitAll(func(flag *pflag.Flag) { b.WriteString(flagEntry(flag)) })
+	b.WriteString("\n")
 	commands := referenceCommands(root)
+	homes := flagHomes(commands)
 	var links []string
 	for _, cmd := range commands {
-		links = append(links, fmt.Sprintf("[%s](#%s)", referenceTitle(cmd), strings.ReplaceAll(referenceTitle(cmd), " ", "-")))
+		links = append(links, referenceLink(cmd))
 	}
 	fmt.Fprintf(&b, "Commands:\n%s.\n\n", strings.Join(links, ",\n"))
 	for _, cmd := range commands {
-		writeCommand(&b, cmd)
+		writeCommand(&b, cmd, homes)
 	}
 	return strings.TrimSuffix(b.String(), "\n")
 }
@@ -104,7 +108,64 @@ func referenceTitle(cmd *cobra.Command) string {
 	return strings.TrimPrefix(cmd.CommandPath(), cmd.Root().Name()+" ")
 }
 
-func writeCommand(b *strings.Builder, cmd *cobra.Command) {
+func referenceLink(cmd *cobra.Command) string {
+	return fmt.Sprintf("[%s](#%s)", referenceTitle(cmd), strings.ReplaceAll(referenceTitle(cmd), " ", "-"))
+}
+
+// flagHomes returns the command whose section describes each flag, by [flagKey]. That is `run` if it
+// has the flag, and otherwise the command with the most flags.
+func flagHomes(commands []*cobra.Command) map[string]*cobra.Command {
+	homes := map[string]*cobra.Command{}
+	weights := map[*cobra.Command]int{}
+	for _, cmd := range commands {
+		cmd.LocalFlags().VisitAll(func(*pflag.Flag) { weights[cmd]++ })
+		if referenceTitle(cmd) == "run" {
+			weights[cmd] = math.MaxInt
+		}
+		cmd.LocalFlags().VisitAll(func(flag *pflag.Flag) {
+			if weights[cmd] > weights[homes[flagKey(flag)]] {
+				homes[flagKey(flag)] = cmd
+			}
+		})
+	}
+	return homes
+}
+
+func flagKey(flag *pflag.Flag) string { return flag.Name + " " + flag.Usage }
+
+// writeFlags describes the flags whose home is a command, and links to the homes of its other flags.
+func writeFlags(b *strings.Builder, cmd *cobra.Command, homes map[string]*cobra.Command) {
+	var entries []string
+	shared := map[string][]string{}
+	for _, group := range flagGroups(cmd) {
+		own := ""
+		group.flags.VisitAll(func(flag *pflag.Flag) {
+			switch home := homes[flagKey(flag)]; {
+			case flag.Hidden:
+			case home == cmd:
+				own += flagEntry(flag)
+			default:
+				shared[referenceLink(home)] = append(shared[referenceLink(home)], "`--"+flag.Name+"`")
+			}
+		})
+		if own != "" && referenceTitle(cmd) == "run" {
+			own = "### " + group.title + "\n\n" + own + "\n"
+		}
+		entries = append(entries, own)
+	}
+	for _, link := range slices.Sorted(maps.Keys(shared)) {
+		names := strings.Join(shared[link], ", ")
+		if len(shared[link]) == len(runFlagNames()) {
+			names = "all other flags"
+		}
+		entries = append(entries, fmt.Sprintf("- %s: as in %s\n", names, link))
+	}
+	if list := strings.TrimSpace(strings.Join(entries, "")); list != "" {
+		b.WriteString(list + "\n\n")
+	}
+}
+
+func writeCommand(b *strings.Builder, cmd *cobra.Command, homes map[string]*cobra.Command) {
 	parent := cmd.Parent().CommandPath()
 	synopsis := parent + " " + strings.ReplaceAll(cmd.Use, " | "+cmd.Name()+" ", "\n"+cmd.CommandPath()+" ")
 	description := cmd.Long
@@ -117,16 +178,7 @@ func writeCommand(b *strings.Builder, cmd *cobra.Command) {
 	}
 	fmt.Fprintf(b, "## %s\n\n```\n%s\n```\n\n", referenceTitle(cmd), synopsis)
 	writeDescription(b, description)
-	groups := flagGroups(cmd)
-	for _, group := range groups {
-		if !group.flags.HasAvailableFlags() {
-			continue
-		}
-		if len(groups) > 1 {
-			fmt.Fprintf(b, "### %s\n\n", group.title)
-		}
-		writeFlags(b, group.flags)
-	}
+	writeFlags(b, cmd, homes)
 	if cmd.HasExample() {
 		fmt.Fprintf(b, "Examples:\n\n```\n%s\n```\n\n", unindent(cmd.Example))
 	}
@@ -147,27 +199,21 @@ func unindent(text string) string {
 	return strings.ReplaceAll(strings.TrimPrefix(text, "  "), "\n  ", "\n")
 }
 
-func writeFlags(b *strings.Builder, flags *pflag.FlagSet) {
-	flags.VisitAll(func(flag *pflag.Flag) {
-		if flag.Hidden {
-			return
-		}
-		value, usage := pflag.UnquoteUsage(flag)
-		name := "--" + flag.Name
-		if flag.Shorthand != "" {
-			name = "-" + flag.Shorthand + ", " + name
-		}
-		switch {
-		case value == "":
-		case flag.NoOptDefVal != "":
-			name += "[=" + value + "]"
-		default:
-			name += " " + value
-		}
-		if preset := strings.Trim(flag.DefValue, "[]"); !slices.Contains([]string{"", "0", "0s", "false"}, preset) {
-			usage += " (default " + preset + ")"
-		}
-		fmt.Fprintf(b, "- `%s`: %s\n", name, usage)
-	})
-	b.WriteString("\n")
+func flagEntry(flag *pflag.Flag) string {
+	value, usage := pflag.UnquoteUsage(flag)
+	name := "--" + flag.Name
+	if flag.Shorthand != "" {
+		name = "-" + flag.Shorthand + ", " + name
+	}
+	switch {
+	case value == "":
+	case flag.NoOptDefVal != "":
+		name += "[=" + value + "]"
+	default:
+		name += " " + value
+	}
+	if preset := strings.Trim(flag.DefValue, "[]"); !slices.Contains([]string{"", "0", "0s", "false"}, preset) {
+		usage += " (default " + preset + ")"
+	}
+	return fmt.Sprintf("- `%s`: %s\n", name, usage)
 }

@@ -21,10 +21,10 @@ var commandGroups = []struct{ title, commands string }{
 	{"About benchctl", "help man completion version"},
 }
 
-const rootExamples = `  benchctl run                                                  # try it out
-  benchctl run --store etcd,nats --nodes 3 --paired --repeat 6  # compare stores
-  benchctl report -o review                                     # write a report
-  benchctl plot throughput workload:create-set-delete -o a.png  # draw a chart`
+const rootExamples = `  benchctl suite run compare-stores --store etcd,nats   # which is faster?
+  benchctl suite run sizing --require 'p99<50ms'        # which meets my target?
+  benchctl run                                          # a quick try-out
+  benchctl report -o review                             # a report with charts`
 
 const exitCodesHelp = `Exit codes:
 
@@ -45,20 +45,29 @@ var helpTopics = map[string]func(root *cobra.Command) string{
 	"exit-codes": func(*cobra.Command) string { return exitCodesHelp + "\n" },
 }
 
-// commonRunFlags lists the flags that `run -h` shows. Each description fits on one line.
-var commonRunFlags = []struct{ name, summary string }{
-	{"store", "stores to benchmark (default raftembed)"},
-	{"nodes", "cluster sizes (default 1,3, if supported)"},
-	{"threads", "client thread counts (default 10)"},
-	{"param", "set or sweep a workload parameter"},
-	{"option", "set or sweep a driver option"},
-	{"duration", "duration of each measured phase, such as 10s"},
-	{"repeat", "run each combination N times; 6 for a comparison"},
-	{"paired", "measure the stores in turns, which cancels noise"},
-	{"endpoints", "use an existing cluster instead of deploying one"},
-	{"label", "label the runs, such as version=1.2"},
-	{"plot", "write a chart (.svg, .png or .pdf)"},
-	{"dry-run", "print the plan and its duration, and run nothing"},
+// commonRunFlags lists the flags that `run -h` shows.
+const commonRunFlags = "store nodes threads param option duration repeat paired endpoints label plot dry-run"
+
+// flagSummaries describes flags in one line, for the output of -h.
+var flagSummaries = map[string]string{
+	"axis":      "limits to find: data, keys, clients or kubernetes",
+	"budget":    "time limit, such as 30m",
+	"dry-run":   "print the plan and its duration, and run nothing",
+	"duration":  "duration of each measured phase, such as 10s",
+	"endpoints": "use an existing cluster instead of deploying one",
+	"hardware":  "emulate local, cloud, slow-cloud or three-zones",
+	"label":     "label the runs, such as version=1.2",
+	"nodes":     "cluster sizes",
+	"option":    "set or sweep a driver option",
+	"paired":    "measure the stores in turns, which cancels noise",
+	"param":     "set or sweep a workload parameter",
+	"plot":      "write a chart (.svg, .png or .pdf)",
+	"repeat":    "run each combination N times; 6 for a comparison",
+	"report":    "where to write the report",
+	"require":   "a target to meet, such as 'p99<50ms'",
+	"store":     "stores to benchmark",
+	"thorough":  "run the longer form of the suite",
+	"threads":   "client thread counts",
 }
 
 // overview returns the help of the root command, which fits on one screen.
@@ -104,11 +113,34 @@ Examples:
 
 Common flags (benchctl run --help lists all):
 `, run.Short, run.UseLine())
-	for _, flag := range commonRunFlags {
-		value, _ := pflag.UnquoteUsage(run.Flags().Lookup(flag.name))
-		fmt.Fprintf(&b, "  %-28s  %s\n", "--"+flag.name+" "+value, flag.summary)
-	}
+	writeBriefFlags(&b, run, commonRunFlags, map[string]string{"store": "raftembed", "nodes": "1,3, if supported", "threads": "10"})
 	return b.String()
+}
+
+// writeBriefFlags lists some flags of a command, whose names are separated by spaces.
+func writeBriefFlags(b *strings.Builder, cmd *cobra.Command, names string, defaults map[string]string) {
+	synopses := map[string]string{}
+	width := 0
+	for name := range strings.FieldsSeq(names) {
+		value, _ := pflag.UnquoteUsage(cmd.Flags().Lookup(name))
+		synopses[name] = "--" + name + " " + value
+		width = max(width, len(synopses[name]))
+	}
+	for name := range strings.FieldsSeq(names) {
+		summary := flagSummaries[name]
+		if defaults[name] != "" {
+			summary += " (default " + defaults[name] + ")"
+		}
+		writeHelpRow(b, fmt.Sprintf("  %-*s  ", width, synopses[name]), summary)
+	}
+}
+
+// writeHelpRow writes a label, and wraps a text in the columns to its right.
+func writeHelpRow(b *strings.Builder, label, text string) {
+	for _, line := range wrapHanging(text, usualWidth-len(label)) {
+		fmt.Fprintln(b, label+strings.TrimSpace(line))
+		label = strings.Repeat(" ", len(label))
+	}
 }
 
 // withShortHelp returns a help function that prints the one-screen texts, and calls `full`
@@ -122,6 +154,8 @@ func withShortHelp(full func(*cobra.Command, []string)) func(*cobra.Command, []s
 			_, _ = io.WriteString(cmd.OutOrStdout(), overview(cmd)) // the output keeps its first error
 		case cmd.CommandPath() == "benchctl run" && onlyShortFlag:
 			_, _ = io.WriteString(cmd.OutOrStdout(), briefRunHelp(cmd))
+		case cmd.CommandPath() == "benchctl suite run" && (onlyShortFlag || cmd.Flags().NArg() > 0):
+			_, _ = io.WriteString(cmd.OutOrStdout(), briefSuiteHelp(cmd))
 		default:
 			full(cmd, args)
 		}

@@ -20,15 +20,24 @@ func helpOf(t *testing.T, args ...string) string {
 }
 
 func TestShortHelpFitsOneScreen(t *testing.T) {
-	for _, args := range [][]string{{}, {"--help"}, {"-h"}, {"help"}, {"run", "-h"}, {"run", "read-write", "-vh"}, {"help", "exit-codes"}} {
-		lines := strings.Split(strings.TrimSuffix(helpOf(t, args...), "\n"), "\n")
-		if len(lines) < 10 || len(lines) > 24 {
-			t.Errorf("%v: %d lines", args, len(lines))
+	for _, args := range [][]string{{}, {"--help"}, {"-h"}, {"help"}, {"run", "-h"}, {"suite", "run", "-h"}, {"run", "read-write", "-vh"}, {"help", "exit-codes"}} {
+		help := helpOf(t, args...)
+		if lines := strings.Count(help, "\n"); lines < 10 {
+			t.Errorf("%v: %d lines", args, lines)
 		}
-		for _, line := range lines {
-			if utf8.RuneCountInString(line) > 80 {
-				t.Errorf("%v: longer than 80 columns: %s", args, line)
-			}
+		expectFits(t, strings.Join(args, " "), help, 24)
+	}
+}
+
+// expectFits checks that a command's output has at most 80 columns and the given number of lines.
+func expectFits(t *testing.T, command, output string, most int) {
+	t.Helper()
+	if lines := strings.Count(output, "\n"); lines > most {
+		t.Errorf("%s: %d lines, want at most %d:\n%s", command, lines, most, output)
+	}
+	for line := range strings.SplitSeq(output, "\n") {
+		if utf8.RuneCountInString(line) > usualWidth {
+			t.Errorf("%s: longer than %d columns: %s", command, usualWidth, line)
 		}
 	}
 }

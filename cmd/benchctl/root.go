@@ -27,6 +27,7 @@ type app struct {
 	allNotes       bool
 	now            func() time.Time
 	kube           kube.Options // for Kubernetes hosts
+	specSources    map[*cobra.Command]specSource
 }
 
 // defaultArchivePath returns the archive path that applies without --archive.
@@ -53,6 +54,7 @@ func newRoot(env environment) (*cobra.Command, *app) {
 		environment: env, now: time.Now,
 		stdout: newText(env.stdout), stderr: newText(env.stderr),
 		json: newJSON(env.stdout), data: newData(env.stdout),
+		specSources: map[*cobra.Command]specSource{},
 	}
 	a.stderr.hide, a.stdout.hide, a.json.hide = hideAndShorten, secret.Input.HideExact, secret.Input.HideExact
 	a.stdout.width = a.terminalWidth()

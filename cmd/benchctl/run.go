@@ -7,12 +7,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/launch"
 )
 
-// runFlags holds the flags of `run`.
+// runFlags holds the flags of `run` and `suite run`.
 type runFlags struct {
 	stores       []string
 	nodes        []int
@@ -92,47 +91,11 @@ early, pass a lower number than the one that it was started with.`,
   benchctl run --resume 7
   benchctl run --resume 7 --repeat 6`,
 		Args: cobra.MaximumNArgs(1),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			given := cmd.Flags().Changed
-			if f.preset != "" && f.plot == "" {
-				return usagef("--preset needs --plot FILE")
-			}
-			if f.plot != "" {
-				if _, err := withPreset(chart.Slide, f.preset); err != nil {
-					return err
-				}
-				if err := checkOutput("--plot", f.plot); err != nil {
-					return err
-				}
-				if _, err := chart.ParseFormat(f.plot); err != nil {
-					return &usageError{err}
-				}
-				if err := checkWritable("--plot", f.plot); err != nil {
-					return err
-				}
-			}
-			if given("resume") {
-				if err := checkResumeFlags(cmd.Flags(), args); err != nil {
-					return err
-				}
-				return a.resume(cmd.Context(), f, given("repeat"))
-			}
-			if given("trust-plan") {
-				return usagef("--trust-plan needs --resume EXPERIMENT")
-			}
-			if given("allow-changed-plugin") {
-				return usagef("--allow-changed-plugin needs --resume EXPERIMENT")
-			}
-			spec, err := f.spec(workloadOf(args), given)
-			if err != nil {
-				return err
-			}
-			return a.run(cmd.Context(), f, spec)
-		},
 	}
-	f.register(cmd)
-	a.registerKube(cmd.Flags())
-	a.notesFlag(cmd)
+	a.measureWith(cmd, f, func(args []string) ([]experiment.Spec, error) {
+		spec, err := f.spec(workloadOf(args), cmd.Flags().Changed)
+		return []experiment.Spec{spec}, err
+	})
 	return cmd
 }
 
@@ -150,7 +113,7 @@ type experimentNumber int64
 func (n *experimentNumber) Set(text string) error {
 	id, err := parseNumber(text)
 	if err != nil {
-		return errors.New("want an experiment number or \"last\": `benchctl runs` lists the experiments")
+		return errors.New("want an experiment number or \"last\": `benchctl experiments` lists them")
 	}
 	*n = experimentNumber(id)
 	return nil

@@ -19,15 +19,20 @@ import (
 	"github.com/benchctl/benchctl/internal/launcher"
 )
 
-// These lists hold the flags of `run` that `suite run` accepts. The flags in
-// suiteOverrides change what the suite measures, so the report mentions their use.
-var (
-	suiteOverrides = append([]string{"repeat", "budget", "nodes", "threads", "duration", "warmup", "timeout", "paired", "option", "env", "param", "require", "fault", "hardware"},
-		dimension.KeysWhere(func(d *dimension.Dimension) bool { return !d.Location })...)
-	suiteFlags = append([]string{"store", "accept", "fail-on-inconclusive", "seed", "label", "data-dir", "ready-timeout", "locked", "dry-run", "report", "serve", "json",
-		"axis", "hosts", "endpoints", "allow", "storage-limit", "free-space", "connection-limit", "key-prefix"},
-		dimension.KeysWhere(func(d *dimension.Dimension) bool { return d.Location })...)
-)
+// changesMeasurement reports whether a flag changes what a suite measures, which its report must
+// mention. A new flag does so until it is listed here, or is allowed with --resume.
+func changesMeasurement(flag string) bool {
+	switch flag {
+	case "repeat":
+		return true
+	case "store", "axis", "accept", "fail-on-inconclusive", "seed", "label", "data-dir", "keep-data", "ready-timeout", "hosts", "endpoints", "key-prefix":
+		return false
+	}
+	if d := dimension.Find(flag); d != nil {
+		return !d.Location
+	}
+	return !slices.Contains(resumeFlags, flag)
+}
 
 func (a *app) suiteCommand() *cobra.Command {
 	cmd := &cobra.Command{Use: "suite", Short: "List, show and run the built-in experiments, which end in a one-page report"}
@@ -64,52 +69,40 @@ func (a *app) suiteRunCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "run SUITE[@VERSION] [WORKLOAD | BASELINE CANDIDATE]",
 		Short: "Run a suite and write its report",
-		Long: `Run a suite, print its one-page report, and write the report as Markdown.
+		Long: `Run a suite, print its conclusion, and write its report.
 
-A suite is a built-in experiment. The suite choose-a-store ranks the installed
-stores, or those in --store, in a table called the scorecard. The suite
-etcd-release compares the etcd binaries BASELINE and CANDIDATE, and exits with
-code 6 on a regression. Either can be "bundled", the server in the etcd plugin.
-The suite capacity finds how much data, how many clients and how many Kubernetes
-nodes a store can support.
+A suite is a built-in experiment file. This command takes the same flags as run,
+and a flag replaces the corresponding setting in the file. With -h after its
+name, a suite shows its question, its parameters and an example.
 
-The suite compare-stores says which of the stores in --store is fastest, and what
-replication and more threads change. It chooses fair settings, repeats until its
-headline is decided or --budget ends, and writes an HTML report. WORKLOAD
-replaces its load of writes.
-
-The suite sizing says which stores and cluster sizes meet --require at your
-load, up to what multiple of that load, and how long a failover takes. WORKLOAD
-is any workload with a rate, and defaults to cache-directory. It writes three
-slides and a report. The exit code is 0 if some candidate meets the targets.
-
-The expected duration is printed first. Continue an interrupted suite with the
---resume flag of run. See docs/guides/suites.md.`,
+WORKLOAD replaces the workload of compare-stores or sizing. BASELINE and CANDIDATE
+are the binaries that etcd-release compares. Either can be "bundled", the server
+in the etcd plugin. The exit code is 6 if etcd-release finds a regression, or if
+sizing finds no candidate that meets the targets. See docs/guides/suites.md.`,
 		Example: `  benchctl suite run compare-stores --store etcd,zookeeper
   benchctl suite run choose-a-store
   benchctl suite run choose-a-store --store etcd,zookeeper --thorough
   benchctl suite run etcd-release old/etcd new/etcd --report comment.md
   benchctl suite run capacity --store etcd,zookeeper --axis data
   benchctl suite run sizing --store etcd,zookeeper --param writes=500 --require 'p99<20ms'`,
-		Args: cobra.MinimumNArgs(1),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			var specs []experiment.Spec
-			for _, ref := range a.suiteVersions(args[0], f.nodeHosts()) {
-				spec, err := f.suiteSpec(ref, thorough, args[1:], cmd.Flags().Changed)
-				if err == nil {
-					specs = append(specs, spec)
-				} else if len(specs) == 0 { // the flags need not suit an earlier version
-					return err
-				}
+		Args: func(cmd *cobra.Command, args []string) error {
+			if cmd.Flags().Changed("resume") {
+				return nil
 			}
-			return a.run(cmd.Context(), f, specs[0], specs[1:]...)
+			return cobra.MinimumNArgs(1)(cmd, args)
 		},
 	}
-	run := &cobra.Command{}
-	f.register(run)
-	for _, name := range slices.Concat(suiteOverrides, suiteFlags) {
-		cmd.Flags().AddFlag(run.Flags().Lookup(name))
-	}
+	a.measureWith(cmd, f, func(args []string) (specs []experiment.Spec, _ error) {
+		for _, ref := range a.suiteVersions(args[0], f.nodeHosts()) {
+			spec, err := f.suiteSpec(ref, thorough, args[1:], cmd.Flags().Changed)
+			if err == nil {
+				specs = append(specs, spec)
+			} else if len(specs) == 0 { // the flags need not suit an earlier version
+				return nil, err
+			}
+		}
+		return specs, nil
+	})
 	for name, zero := range map[string]string{"store": "[]", "nodes": "[]", "threads": "[]", "reads": "", "repeat": "0"} {
 		cmd.Flags().Lookup(name).DefValue = zero // the suite has its own defaults
 	}
@@ -139,7 +132,7 @@ func (f *runFlags) suiteSpec(ref string, thorough bool, args []string, given fun
 	if err := suite.SetBinaries(&spec, binaries); err != nil {
 		return spec, &usageError{err}
 	}
-	spec.Suite.Overridden = slices.DeleteFunc(slices.Clone(suiteOverrides), func(name string) bool { return !given(name) })
+	spec.Suite.Overridden = slices.DeleteFunc(runFlagNames(), func(name string) bool { return !given(name) || !changesMeasurement(name) })
 	return spec, nil
 }
 

@@ -1,11 +1,16 @@
 package main
 
 import (
+	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
 
+	"github.com/spf13/pflag"
+
+	"github.com/benchctl/benchctl/cmd/benchctl/internal/suites"
 	"github.com/benchctl/benchctl/internal/testenv"
 )
 
@@ -20,5 +25,51 @@ func TestInterruptedSuitePrintsOnlyHowToResume(t *testing.T) {
 	}
 	if code := s.wait(); code != exitInterrupted || s.stdout.String() != "" || !strings.Contains(s.stderr.String(), "to resume: benchctl run --resume 1") {
 		t.Errorf("exit code %d, output:\n%s\n%s", code, s.stdout.String(), s.stderr.String())
+	}
+}
+
+func TestSuiteRunHasEveryFlagOfRun(t *testing.T) {
+	plain, err := tryArguments([]string{"run"}, os.Getenv)
+	orFatal(t, err)
+	suite, err := tryArguments(strings.Fields("suite run compare-stores --notes --kube-image agent --server-metrics=false --verify none"), os.Getenv)
+	orFatal(t, err)
+	plain.cmd.Flags().VisitAll(func(flag *pflag.Flag) {
+		if same := suite.cmd.Flag(flag.Name); same == nil || same.Usage != flag.Usage {
+			t.Errorf("suite run lacks --%s", flag.Name)
+		}
+	})
+	if !suite.app.allNotes || suite.app.kube.Image != "agent" || !suite.plan.Runs[0].NoServerMetrics {
+		t.Error("a flag has no effect")
+	}
+	if got := suite.plan.Suite.Overridden; !slices.Equal(got, []string{"verify", "server-metrics"}) {
+		t.Errorf("the report mentions %v", got)
+	}
+}
+
+func TestEverySuiteHasItsOwnHelp(t *testing.T) {
+	for _, name := range suites.Names() {
+		suite, spec, err := findSuite(name, false)
+		orFatal(t, err)
+		help := helpOf(t, "suite", "run", name, "-h")
+		expectFits(t, name, help, 30)
+		wanted := []string{spec.Summary}
+		if suite.TakesWorkload {
+			for _, p := range spec.Workloads[0].Definition.Params {
+				wanted = append(wanted, " "+p.Name+"=")
+			}
+		}
+		for _, want := range wanted {
+			if !strings.Contains(strings.Join(strings.Fields(help), " "), want) {
+				t.Errorf("the help lacks %q:\n%s", want, help)
+			}
+		}
+		example := strings.ReplaceAll(suiteGuides[name].example, "'", "")
+		_, err = tryArguments(strings.Fields("suite run "+suite.Ref()+" "+example), os.Getenv)
+		if example == "" || err != nil {
+			t.Errorf("the example %q of %s: %v", example, name, err)
+		}
+	}
+	if help := helpOf(t, "suite", "run", "sizing", "latency-at-rate", "-h"); !strings.Contains(help, " rate=") {
+		t.Errorf("the help lacks the parameters of the chosen workload:\n%s", help)
 	}
 }

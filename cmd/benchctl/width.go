@@ -29,10 +29,10 @@ func (a *app) terminalWidth() int {
 // screenOutput has a width even in a file or a pipe, because a result is pasted into issues and logs.
 type screenOutput struct{ *output }
 
-func (s screenOutput) Width() int {
-	const usual = 80
-	return cmp.Or(s.width, usual)
-}
+// usualWidth is the number of columns that output must fit if the real number is unknown.
+const usualWidth = 80
+
+func (s screenOutput) Width() int { return cmp.Or(s.width, usualWidth) }
 
 // screen returns the output for the result of runs.
 func (a *app) screen() io.Writer { return screenOutput{a.stdout} }

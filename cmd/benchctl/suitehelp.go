@@ -1,0 +1,84 @@
+package main
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/benchctl/benchctl/cmd/benchctl/internal/suites"
+	"github.com/benchctl/benchctl/core/experiment"
+)
+
+// suiteGuides holds the parts of each suite's help that its file does not have: the arguments of an
+// example, and the flags that matter most.
+var suiteGuides = map[string]struct{ example, flags string }{
+	"capacity":       {"--store etcd,zookeeper --axis data", "store axis require budget"},
+	"choose-a-store": {"--store etcd,zookeeper --repeat 6", "store repeat hardware report"},
+	"compare-stores": {"--store etcd,zookeeper --param reads=90", "store nodes threads hardware budget"},
+	"etcd-release":   {"old/etcd new/etcd --report comment.md", "budget report"},
+	"sizing":         {"--param writes=500 --require 'p99<20ms'", "require store nodes hardware"},
+}
+
+// briefSuiteHelp returns the output of `suite run NAME -h`, which fits on one screen. Without a valid
+// name, it lists the suites.
+func briefSuiteHelp(cmd *cobra.Command) string {
+	thorough, _ := cmd.Flags().GetBool("thorough") // the flag exists
+	suite, spec, err := findSuite(cmd.Flags().Arg(0), thorough)
+	if err != nil {
+		return describeSuites(cmd)
+	}
+	_, _ = suite.SetWorkload(&spec, cmd.Flags().Args()[1:]) // an unknown workload leaves the suite's own
+	command := cmd.CommandPath() + " " + suite.Name
+	guide := suiteGuides[suite.Name]
+	var b strings.Builder
+	writeHelpRow(&b, suite.Ref()+": ", spec.Summary+".")
+	fmt.Fprintf(&b, "\nUsage and example:\n  %s %s\n", command, strings.Join(slices.Concat(suite.Arguments(), []string{"[flags]"}), " "))
+	fmt.Fprintf(&b, "  %s %s\n", command, guide.example)
+	writeSuiteParameters(&b, spec)
+	fmt.Fprintf(&b, "\nCommon flags (%s --help lists all):\n", cmd.CommandPath())
+	writeBriefFlags(&b, cmd, guide.flags+" thorough dry-run", map[string]string{"store": strings.Join(spec.Stores, ",")})
+	return b.String()
+}
+
+func describeSuites(cmd *cobra.Command) string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "%s.\n\nUsage:\n  %s\n\nSuites:\n", cmd.Short, cmd.UseLine())
+	for _, name := range suites.Names() {
+		_, spec, _ := findSuite(name, false) // the built-in files are valid
+		writeHelpRow(&b, fmt.Sprintf("  %-16s", name), spec.Summary)
+	}
+	fmt.Fprintf(&b, "\nMore: %[1]s SUITE -h, %[1]s --help\n", cmd.CommandPath())
+	return b.String()
+}
+
+// writeSuiteParameters lists the parameters that all workloads of a suite take, and those that it raises.
+func writeSuiteParameters(b *strings.Builder, spec experiment.Spec) {
+	single := len(spec.Workloads) == 1
+	if single {
+		fmt.Fprintf(b, "\nParameters of %s (--param KEY=VALUE):\n", spec.Workloads[0].Definition.Ref())
+	} else {
+		fmt.Fprintf(b, "\nParameters of its %d workloads (--param KEY=VALUE):\n", len(spec.Workloads))
+	}
+	for i, w := range spec.Workloads {
+		for _, p := range w.Definition.Params {
+			lacks := func(other experiment.Workload) bool { return !other.Definition.Takes(p.Name) }
+			raised := w.Axis != nil && w.Axis.Param == p.Name
+			if !raised && (i > 0 || slices.ContainsFunc(spec.Workloads, lacks)) {
+				continue
+			}
+			setting := p.Name
+			if single && w.Params[p.Name] != nil {
+				setting += "=" + strings.Join(w.Params[p.Name], ",")
+			} else if single {
+				setting += "=" + p.Default
+			}
+			meaning, _, _ := strings.Cut(p.Help, "; ")
+			if !single && !raised {
+				meaning = "replaces the " + p.Name + " of every workload"
+			}
+			writeHelpRow(b, fmt.Sprintf("  %-18s  ", setting), meaning)
+		}
+	}
+}

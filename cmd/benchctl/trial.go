@@ -1,0 +1,49 @@
+package main
+
+import (
+	"io"
+
+	"github.com/spf13/cobra"
+
+	"github.com/benchctl/benchctl/core/experiment"
+)
+
+// A trial is a command line that was parsed but not executed. It shows whether advice would work.
+type trial struct {
+	app  *app
+	cmd  *cobra.Command
+	spec *experiment.Spec // nil unless the command starts a new experiment
+	plan *experiment.Plan // nil unless that experiment is valid
+}
+
+// tryArguments parses a command line with a new command tree, and plans its experiment if it has one.
+// It starts no plugin and contacts no host.
+func tryArguments(args []string, getenv func(string) string) (trial, error) {
+	root, a := newRoot(environment{args: args, stdout: io.Discard, stderr: io.Discard, getenv: getenv})
+	cmd, rest, err := root.Find(args)
+	t := trial{app: a, cmd: cmd}
+	if err != nil {
+		return t, err
+	}
+	cmd.InitDefaultHelpFlag()
+	err = cmd.ParseFlags(rest)
+	if err != nil || cmd.Flags().Changed("help") {
+		return t, err
+	}
+	rest = cmd.Flags().Args()
+	err = cmd.ValidateArgs(rest)
+	source := a.specSources[cmd]
+	if err != nil || source == nil {
+		return t, err
+	}
+	if cmd.Flags().Changed("resume") {
+		return t, checkResumeFlags(cmd.Flags(), rest)
+	}
+	specs, err := source(rest)
+	if err != nil {
+		return t, err
+	}
+	t.spec = &specs[0]
+	t.plan, err = experiment.NewPlan(specs[0])
+	return t, err
+}
