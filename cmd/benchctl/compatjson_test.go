@@ -37,6 +37,7 @@ func TestCompatJSONCommands(t *testing.T) {
 		"e1024905.db":     releaseFile(t, "e1024905", "archive.db"),
 		"fe603a43.db":     releaseFile(t, "fe603a43", "archive.db"),
 		"2021348d.db":     releaseFile(t, "2021348d", "archive.db"),
+		"c8679020.db":     releaseFile(t, "c8679020", "archive.db"),
 		"experiment.yaml": []byte("name: e\nstores: memory\nsetups: [{nodes: 1}]\nworkloads: [lock]\n"),
 	} {
 		if err := os.WriteFile(filepath.Join(dir, name), content, 0o600); err != nil {
@@ -81,6 +82,11 @@ func TestCompatJSONCommands(t *testing.T) {
 		"report experiment:1 --archive 2021348d.db",
 		"history experiment:4 --archive 2021348d.db",
 		"history store:register --archive 2021348d.db",
+		"experiments --archive c8679020.db",
+		"show 24 --archive c8679020.db",
+		"report experiment:1 --archive c8679020.db",
+		"report experiment:3 --archive c8679020.db",
+		"report experiment:4 --archive c8679020.db",
 	} {
 		documents[line] = []byte(s.must(t, "benchctl "+line+" --json"))
 	}

@@ -13,6 +13,7 @@ func TestCompatInterruptedPlansResume(t *testing.T) {
 	testenv.Slow(t)
 	interrupted := map[string]struct{ experiment, planned string }{
 		"9202f77": {"6", "3"}, "2ea75c2": {"7", "3"}, "e1024905": {"9", "4"}, "fe603a43": {"15", "6"}, "2021348d": {"21", "4"},
+		"c8679020": {"8", "2"},
 	}
 	for _, release := range releases {
 		t.Run(release, func(t *testing.T) {
@@ -20,6 +21,9 @@ func TestCompatInterruptedPlansResume(t *testing.T) {
 			want, ok := interrupted[release]
 			if !ok {
 				t.Fatal("list the release's interrupted experiment in this test")
+			}
+			if release == "c8679020" {
+				testenv.NeedProgram(t, testenv.Redis, "redis-server")
 			}
 			// The plan names a data directory of the machine that made the archive.
 			file, dir := releaseArchive(t, release), t.TempDir()
