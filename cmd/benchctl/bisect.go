@@ -137,7 +137,8 @@ func (a *app) plotBisection(result *bisect.Result, f *bisectFlags) error {
 		return err
 	}
 	addProvenance(&figure, "label."+bisect.Label+":"+result.ID, nil)
-	return a.drawPictures(figure, file, picture, theme)
+	_, err = a.writePictures(a.writerFor(f.plot), figure, file, picture, theme)
+	return err
 }
 
 // stepProgress shows the runs of a bisection's step only in the status line, unless it is verbose.

@@ -64,7 +64,7 @@ func (a *app) drawCapacities(ctx context.Context, from *archive.Archive, r *resu
 			if err == nil {
 				addProvenance(&figure, "", map[string]string{})
 				file := strings.TrimSuffix(reportFile, filepath.Ext(reportFile)) + "-" + format.FileName(axis.Name) + ".svg"
-				err = a.drawPictures(figure, file, chart.SVG, chart.Slide)
+				_, err = a.writePictures(a.writeOwn, figure, file, chart.SVG, chart.Slide)
 			}
 			if _, empty := errors.AsType[*emptyError](err); !empty {
 				errs = append(errs, err)

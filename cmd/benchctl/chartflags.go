@@ -8,6 +8,8 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"github.com/benchctl/benchctl/cmd/benchctl/internal/buildinfo"
+	"github.com/benchctl/benchctl/cmd/benchctl/internal/ownfile"
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/limits"
@@ -120,7 +122,7 @@ func (l *chartStyle) given(given func(flag string) bool) map[string]string {
 }
 
 // program returns the name and version that are recorded in generated files.
-func program() string { return "benchctl " + buildVersion() }
+func program() string { return ownfile.Program(buildVersion(), buildinfo.Read().Commit) }
 
 // addProvenance adds the program version, the selection and the appearance flags to a figure's
 // provenance.

@@ -204,10 +204,7 @@ func (a *app) checkOne(ctx context.Context, console *console, plugins launcher.P
 	c.Results, err = suite.Check(ctx, f.cases, func(r *conformance.Result) {
 		console.clear()
 		if r.Verdict == conformance.Failed {
-			err := os.MkdirAll(f.output, 0o755)
-			if err == nil {
-				err = r.Draw(filepath.Join(f.output, "check-"+name+"-"+r.Case+".html"))
-			}
+			err := a.drawFailure(r, filepath.Join(f.output, "check-"+name+"-"+r.Case+".html"))
 			if err != nil {
 				fmt.Fprintf(a.stderr, "cannot visualize the failing history: %v\n", err)
 			}
@@ -287,4 +284,21 @@ func functionsTable(all []checked) report.Table {
 		}
 	}
 	return t
+}
+
+// drawFailure writes the history of a failed case, if it has one.
+func (a *app) drawFailure(r *conformance.Result, file string) error {
+	page, err := r.HistoryPage()
+	if err != nil || page == nil {
+		return err
+	}
+	err = os.MkdirAll(filepath.Dir(file), 0o755)
+	if err != nil {
+		return err
+	}
+	written, err := a.writeOwn(file, writing(page))
+	if err == nil {
+		r.Picture = written
+	}
+	return err
 }

@@ -62,9 +62,9 @@ func (a *app) conclude(ctx context.Context, from *archive.Archive, r *results.Re
 	} else if err = page.WriteText(a.stdout); err == nil {
 		err = report.PrintTargets(a.stdout, r.Targets)
 	}
-	file := a.reportFile(r.Plan, f)
-	if err = errors.Join(err, a.writeOnePager(page, file)); searched {
-		err = errors.Join(err, a.drawCapacities(ctx, from, r, file))
+	err = errors.Join(err, a.writeOnePager(page, r.Plan, f))
+	if searched {
+		err = errors.Join(err, a.drawCapacities(ctx, from, r, a.reportFile(r.Plan, f)))
 	}
 	return err
 }
@@ -74,11 +74,16 @@ func (a *app) reportFile(plan *experiment.Plan, f *runFlags) string {
 	return cmp.Or(f.report, strings.TrimSuffix(a.archivePath, filepath.Ext(a.archivePath))+"-"+format.FileName(cmp.Or(plan.Name, "capacity"))+".md")
 }
 
-func (a *app) writeOnePager(page report.OnePager, file string) error {
-	if err := create(file, page.WriteMarkdown); err != nil {
+func (a *app) writeOnePager(page report.OnePager, plan *experiment.Plan, f *runFlags) error {
+	file := a.reportFile(plan, f)
+	written, err := a.writerFor(f.report)(file, page.WriteMarkdown)
+	if err != nil {
 		return err
 	}
-	fmt.Fprintln(a.stderr, "wrote", file)
+	fmt.Fprintln(a.stderr, "wrote", written)
+	if plan.Gate != nil && written != file { // a pipeline would post the wrong verdict
+		return fmt.Errorf("%s does not hold this gate's verdict: remove the file, or let benchctl replace it with --report %s", file, escape.Shell(file))
+	}
 	return nil
 }
 
@@ -89,7 +94,7 @@ func (a *app) replaceStaleReport(r *results.Result, f *runFlags) error {
 	if r.Plan.Gate == nil || !areFiles([]string{file}) {
 		return nil
 	}
-	return a.writeOnePager(a.onePagerOf(r), file)
+	return a.writeOnePager(a.onePagerOf(r), r.Plan, f)
 }
 
 // onePagerOf returns the one-page report of an experiment with a gate or a scorecard.

@@ -47,5 +47,9 @@ func (a *app) concludeHeadline(ctx context.Context, from *archive.Archive, r *re
 	if dir == "" {
 		dir = strings.TrimSuffix(a.reportFile(r.Plan, f), ".md")
 	}
+	err = a.keepEarlierReport(ctx, from, dir, r.Experiment)
+	if err != nil {
+		return err
+	}
 	return a.writeReport(ctx, from, dir, "", "", q, compared)
 }

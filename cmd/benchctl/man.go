@@ -3,7 +3,6 @@ package main
 import (
 	"bytes"
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -68,7 +67,8 @@ func (a *app) writeManual(of *cobra.Command, directory string) error {
 		return err
 	}
 	file := filepath.Join(directory, strings.ReplaceAll(of.CommandPath(), " ", "-")+".1")
-	if err := create(file, func(w io.Writer) error { _, err := w.Write(text); return err }); err != nil {
+	_, err = a.writeOwn(file, writing(text))
+	if err != nil {
 		return err
 	}
 	for _, sub := range of.Commands() {

@@ -13,7 +13,8 @@ import (
 )
 
 // create writes a file atomically: an existing file is unchanged until the new content is
-// complete. Pipes, terminals and other special files are written directly.
+// complete. Pipes, terminals and other special files are written directly. If benchctl chose the
+// name, use [app.writeOwn] instead.
 func create(path string, write func(io.Writer) error) error {
 	var content bytes.Buffer
 	err := write(&content)
@@ -43,10 +44,7 @@ func stream(path string, write func(io.Writer) error) error {
 // replace sets the content of a file.
 func replace(path string, content []byte) error {
 	target, plain := plainFile(path)
-	write := func(w io.Writer) error {
-		_, err := w.Write(content)
-		return err
-	}
+	write := writing(content)
 	if !plain {
 		return overwrite(target, write)
 	}

@@ -83,7 +83,7 @@ func (a *app) plotAll(cmd *cobra.Command, selection, dir, format string, require
 		file := filepath.Join(dir, kind.Name+"."+string(picture))
 		if err == nil {
 			addProvenance(&figure, selection, look.given(given))
-			err = a.drawPictures(figure, file, picture, theme)
+			file, err = a.writePictures(a.writeOwn, figure, file, picture, theme)
 		}
 		if isInapplicable(err) {
 			fmt.Fprintf(a.stderr, "no %s: %s\n", kind.Name, hinted(err))

@@ -19,36 +19,42 @@ type emptyError struct{ why string }
 
 func (e *emptyError) Error() string { return "there is nothing to draw: " + e.why }
 
-// drawPictures renders a figure to a file. If the figure has several parts, those after the
-// first are also written to files of their own.
+// drawPictures renders a figure to a file that the user named.
 func (a *app) drawPictures(figure chart.Figure, file string, format chart.Format, look chart.Theme) error {
+	_, err := a.writePictures(writeNamed, figure, file, format, look)
+	return err
+}
+
+// writePictures renders a figure to a file, and returns the file's path. If the figure has several
+// parts, those after the first are also written to files of their own.
+func (a *app) writePictures(put fileWriter, figure chart.Figure, file string, format chart.Format, look chart.Theme) (written string, err error) {
 	parts := figure.Pictures()
 	whole := len(parts) > 1 && !isSlideSized(look)
-	var err error
 	if whole {
-		err = a.draw(figure, file, format, look)
+		written, err = a.draw(put, figure, file, format, look)
 		whole = !errors.Is(err, chart.ErrSmall)
 	}
 	if !whole {
-		err = a.draw(parts[0], file, format, look)
+		written, err = a.draw(put, parts[0], file, format, look)
 	}
 	if err != nil {
-		return err
+		return "", err
 	}
 	for _, part := range parts[1:] {
-		if err := a.draw(part, part.FileName(file), format, look); err != nil {
-			return err
+		_, err := a.draw(a.writeOwn, part, part.FileName(file), format, look)
+		if err != nil {
+			return "", err
 		}
 	}
 	var notes []string
 	if len(parts) > 1 && !whole {
-		notes = append(notes, fmt.Sprintf("%s has only part 1 of %d: an SVG without --size or --preset slide holds all parts", file, len(parts)))
+		notes = append(notes, fmt.Sprintf("%s has only part 1 of %d: an SVG without --size or --preset slide holds all parts", written, len(parts)))
 	}
 	if stale := partFilesAfter(file, len(parts)); len(stale) > 0 {
 		notes = append(notes, "left over from an earlier chart, and not updated: "+strings.Join(stale, ", "))
 	}
 	report.Notes(a.stderr, "!", notes)
-	return nil
+	return written, nil
 }
 
 // omissionsOf returns a figure's notes on the runs and results that it does not show.
@@ -93,20 +99,21 @@ func (a *app) redrawPicture(figure chart.Figure, number int, file string, format
 	if number < 1 || number > len(pictures) {
 		return usagef("the file is part %d of a chart that now ends with part %d: plot the chart without --from", number, len(pictures))
 	}
-	return a.draw(pictures[number-1], file, format, look)
+	_, err := a.draw(writeNamed, pictures[number-1], file, format, look)
+	return err
 }
 
 // draw renders one picture to a file.
-func (a *app) draw(figure chart.Figure, file string, picture chart.Format, look chart.Theme) error {
-	err := create(file, func(w io.Writer) error { return figure.Render(w, picture, look) })
+func (a *app) draw(put fileWriter, figure chart.Figure, file string, picture chart.Format, look chart.Theme) (string, error) {
+	written, err := put(file, func(w io.Writer) error { return figure.Render(w, picture, look) })
 	if errors.Is(err, chart.ErrEmpty) {
 		if len(figure.Missing) > 0 {
-			return &emptyError{strings.Join(figure.Missing, "; ")}
+			return "", &emptyError{strings.Join(figure.Missing, "; ")}
 		}
-		return &emptyError{"no operation of the selected runs succeeded: `benchctl runs` shows the error counts"}
+		return "", &emptyError{"no operation of the selected runs succeeded: `benchctl runs` shows the error counts"}
 	}
 	if err == nil {
-		fmt.Fprintln(a.stderr, "wrote", file)
+		fmt.Fprintln(a.stderr, "wrote", written)
 	}
-	return err
+	return written, err
 }

@@ -57,7 +57,7 @@ are written unmerged, one for each run, phase and node.`,
 				return a.explainNoRuns(ctx, from, err)
 			}
 			a.warnOfUnmatched(ctx, from, c.Missing)
-			w := profileFiles{out: a.stdout, dir: dir, taken: map[string]bool{}}
+			w := profileFiles{app: a, dir: dir, taken: map[string]bool{}}
 			for _, l := range c.Workloads {
 				if err := w.workload(ctx, from, l); err != nil {
 					return err
@@ -75,7 +75,7 @@ are written unmerged, one for each run, phase and node.`,
 
 // profileFiles writes profiles to a directory tree.
 type profileFiles struct {
-	out   io.Writer
+	*app
 	dir   string
 	taken map[string]bool // the directory and file paths that are already in use
 }
@@ -99,7 +99,7 @@ func (w profileFiles) workload(ctx context.Context, from *archive.Archive, l *co
 		if err := os.MkdirAll(dir, 0o777); err != nil {
 			return err
 		}
-		fmt.Fprintf(w.out, "# %s: %s\n", l.Ref(), s.Name)
+		fmt.Fprintf(w.stdout, "# %s: %s\n", l.Ref(), s.Name)
 		for _, group := range groups {
 			first := group[0]
 			if first.Format == profiles.JFR {
@@ -112,9 +112,9 @@ func (w profileFiles) workload(ctx context.Context, from *archive.Archive, l *co
 			if err != nil {
 				return err
 			}
-			path := w.path(dir, first.Phase+"."+first.Kind, ".pb.gz")
-			if err := replace(path, mean); err != nil {
-				return fmt.Errorf("write %s: %w", path, err)
+			path, err := w.writeOwn(w.path(dir, first.Phase+"."+first.Kind, ".pb.gz"), writing(mean))
+			if err != nil {
+				return err
 			}
 			of, diff := subject{s.Store, first.Phase, first.Kind, s.Rows[0].Nodes, s.Rows[0].Threads}, ""
 			if base, ok := bases[of]; ok {
@@ -122,7 +122,7 @@ func (w profileFiles) workload(ctx context.Context, from *archive.Archive, l *co
 			} else {
 				bases[of] = path
 			}
-			fmt.Fprintf(w.out, "go tool pprof -top %s%s\n", diff, escape.Shell(path))
+			fmt.Fprintf(w.stdout, "go tool pprof -top %s%s\n", diff, escape.Shell(path))
 		}
 	}
 	return nil
@@ -146,14 +146,14 @@ func shortName(l *comparison.Workload, s *comparison.Series) string {
 func (w profileFiles) recordings(dir string, group []record.Profile) error {
 	for _, p := range group {
 		path := w.path(dir, fmt.Sprintf("%s.run-%d.%s", p.Phase, p.RunID, p.Node), ".jfr")
-		err := stream(path, func(to io.Writer) error {
+		path, err := w.streamOwn(path, func(to io.Writer) error {
 			_, err := limits.RecordingSize.Gunzip(to, p.Data)
 			return err
 		})
 		if err != nil {
 			return err
 		}
-		fmt.Fprintln(w.out, "jfr summary", escape.Shell(path))
+		fmt.Fprintln(w.stdout, "jfr summary", escape.Shell(path))
 	}
 	return nil
 }

@@ -5,12 +5,14 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"path"
 	"path/filepath"
 	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/benchctl/benchctl/cmd/benchctl/internal/ownfile"
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
@@ -151,44 +153,63 @@ func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return fmt.Errorf("create the report directory: %w", err)
 	}
-	for _, figure := range charts {
-		if err := create(filepath.Join(dir, figure.File), figure.Write); err != nil {
+	addresses := map[string]string{}
+	for _, file := range append(chartFiles(charts), drawing.SlideFiles()...) {
+		addresses[file.Name], err = a.writeReportFile(dir, file)
+		if err != nil {
 			return err
 		}
 	}
-	if err := writeSlides(dir, drawing.SlideFiles()); err != nil {
+	relink(page, addresses)
+	_, err = a.writeOwn(filepath.Join(dir, "report.md"), page.WriteMarkdown)
+	if err != nil {
 		return err
 	}
-	if err := create(filepath.Join(dir, "report.md"), page.WriteMarkdown); err != nil {
+	index, err := a.writeOwn(filepath.Join(dir, "index.html"), page.WriteHTML)
+	if err != nil {
 		return err
 	}
-	if err := create(filepath.Join(dir, "index.html"), page.WriteHTML); err != nil {
-		return err
-	}
-	fmt.Fprintln(a.stderr, "wrote", filepath.Join(dir, "index.html"))
+	fmt.Fprintln(a.stderr, "wrote", index)
 	return nil
 }
 
-// writeSlides writes the slides of a report. It removes the slides that no longer apply, so that none
-// of an earlier report can pass for a result of this one.
-func writeSlides(dir string, files []review.SlideFile) error {
-	for _, file := range files {
-		path := filepath.Join(dir, filepath.FromSlash(file.Name))
-		if file.Content == nil {
-			err := os.Remove(path)
-			if err != nil && !errors.Is(err, os.ErrNotExist) {
-				return fmt.Errorf("remove an outdated slide: %w", err)
-			}
+func chartFiles(charts []report.Figure) (files []review.SlideFile) {
+	for _, figure := range charts {
+		files = append(files, review.SlideFile{Name: figure.File, Content: figure.SVG})
+	}
+	return files
+}
+
+// writeReportFile writes a chart or slide, and returns its address relative to the page. It removes a
+// slide that no longer applies, so that none of an earlier report can pass for a result of this one.
+func (a *app) writeReportFile(dir string, file review.SlideFile) (string, error) {
+	target := filepath.Join(dir, filepath.FromSlash(file.Name))
+	if file.Content == nil {
+		return "", ownfile.Remove(target)
+	}
+	err := os.MkdirAll(filepath.Dir(target), 0o755)
+	if err != nil {
+		return "", fmt.Errorf("create the directory of the slides: %w", err)
+	}
+	written, err := a.writeOwn(target, file.Write)
+	return path.Join(path.Dir(file.Name), filepath.Base(written)), err
+}
+
+// relink points a page at the addresses that its charts and slides were written to.
+func relink(page report.Page, addresses map[string]string) {
+	for _, section := range page.Sections {
+		if section.Figure != nil {
+			section.Figure.File = addresses[section.Figure.File]
+		}
+		if section.Conclusion == nil {
 			continue
 		}
-		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
-			return fmt.Errorf("create the directory of the slides: %w", err)
-		}
-		if err := create(path, file.Write); err != nil {
-			return err
+		for i := range section.Conclusion.Slides {
+			slide := &section.Conclusion.Slides[i]
+			slide.PNG = addresses[slide.PNG]
+			slide.SVG = addresses[slide.SVG]
 		}
 	}
-	return nil
 }
 
 // reportAgain returns the command line that reproduces a report.

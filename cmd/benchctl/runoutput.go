@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"fmt"
-	"io"
 	"path/filepath"
 	"strings"
 
@@ -132,10 +131,11 @@ func (a *app) writeHistories(ctx context.Context, from *archive.Archive, id int6
 		}
 		name := fmt.Sprintf("%s-run-%d-%s-%s.txt", strings.TrimSuffix(a.archivePath, filepath.Ext(a.archivePath)), v.RunID, format.FileName(v.Phase), format.FileName(v.Property))
 		text := fmt.Sprintf("run %d, phase %s: %s %s: %s\n\n%s\n", v.RunID, v.Phase, v.Property, v.Result, v.Detail, strings.TrimSpace(v.History))
-		if err := create(name, func(w io.Writer) error { _, err := io.WriteString(w, text); return err }); err != nil {
+		written, err := a.writeOwn(name, writing([]byte(text)))
+		if err != nil {
 			return err
 		}
-		fmt.Fprintln(a.stderr, "wrote", name)
+		fmt.Fprintln(a.stderr, "wrote", written)
 	}
 	return nil
 }

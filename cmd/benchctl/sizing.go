@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/benchctl/benchctl/cmd/benchctl/internal/ownfile"
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/chart/kinds"
@@ -30,7 +31,7 @@ func (a *app) concludeSizing(ctx context.Context, from *archive.Archive, r *resu
 		return err
 	}
 	if f.report != "" {
-		err = errors.Join(err, a.writeOnePager(page, f.report))
+		err = errors.Join(err, a.writeOnePager(page, r.Plan, f))
 	}
 	return errors.Join(err, a.presentSizing(ctx, from, r.Experiment))
 }
@@ -43,7 +44,7 @@ func (a *app) sizingDirectory() string {
 // presentSizing writes the report and the slides of a sizing experiment.
 func (a *app) presentSizing(ctx context.Context, from *archive.Archive, id int64) error {
 	dir := a.sizingDirectory()
-	err := removeSizingFiles(dir)
+	err := a.keepEarlierReport(ctx, from, dir, id)
 	if err != nil {
 		return err
 	}
@@ -65,18 +66,17 @@ func (a *app) presentSizing(ctx context.Context, from *archive.Archive, id int64
 	if err != nil {
 		return fmt.Errorf("create the report directory: %w", err)
 	}
-	quiet := *a // one line names all slides
-	quiet.stderr = newText(io.Discard)
 	var slides []string
 	var errs []error
 	for i, chosen := range kinds.OfSizing() {
-		name := slideName(i, chosen)
-		err := quiet.drawSlide(ctx, from, chosen.Kind, r.Workloads[0], filepath.Join(dir, name))
+		stem := filepath.Join(dir, slideName(i, chosen))
+		png, err := a.drawSlide(ctx, from, chosen.Kind, r.Workloads[0], stem)
 		switch {
 		case err == nil:
-			slides = append(slides, name+".png")
+			slides = append(slides, filepath.Base(png))
 		case isInapplicable(err):
 			fmt.Fprintf(a.stderr, "no %s slide: %s\n", chosen.Name, hinted(err))
+			errs = append(errs, ownfile.Remove(stem+".png"), ownfile.Remove(stem+".svg"))
 		default:
 			errs = append(errs, err)
 		}
@@ -91,36 +91,19 @@ func slideName(index int, chosen kinds.Chosen) string {
 	return fmt.Sprintf("slide-%d-%s", index+1, chosen.Name)
 }
 
-// drawSlide writes a chart with the slide preset, as PNG and as SVG. `stem` has no extension.
-func (a *app) drawSlide(ctx context.Context, from *archive.Archive, kind kinds.Kind, l *comparison.Workload, stem string) error {
+// drawSlide writes a chart with the slide preset, as SVG and as PNG, and returns the path of the PNG.
+// `stem` has no extension.
+func (a *app) drawSlide(ctx context.Context, from *archive.Archive, kind kinds.Kind, l *comparison.Workload, stem string) (string, error) {
 	figure, err := figureOf(ctx, from, kind, l, kinds.Options{})
 	if err != nil {
-		return err
+		return "", err
 	}
 	addProvenance(&figure, "", map[string]string{"preset": "slide"})
-	err = a.drawPictures(figure, stem+".png", chart.PNG, chart.SlidePreset)
+	quiet := *a // one line names all slides
+	quiet.stderr = newText(io.Discard)
+	_, err = quiet.writePictures(a.writeOwn, figure, stem+".svg", chart.SVG, chart.SlidePreset)
 	if err != nil {
-		return err
+		return "", err
 	}
-	return a.drawPictures(figure, stem+".svg", chart.SVG, chart.SlidePreset)
-}
-
-// removeSizingFiles removes the report and the charts of an earlier experiment, so that none of them
-// can pass for a result of this one.
-func removeSizingFiles(dir string) error {
-	files := []string{filepath.Join(dir, "index.html"), filepath.Join(dir, "report.md")}
-	for i, chosen := range kinds.OfSizing() {
-		for _, name := range []string{slideName(i, chosen) + ".png", slideName(i, chosen) + ".svg", chosen.Name + ".svg"} {
-			file := filepath.Join(dir, name)
-			files = append(files, file)
-			files = append(files, partFilesAfter(file, 1)...)
-		}
-	}
-	for _, file := range files {
-		err := os.Remove(file)
-		if err != nil && !errors.Is(err, os.ErrNotExist) {
-			return fmt.Errorf("replace the earlier report: %w", err)
-		}
-	}
-	return nil
+	return quiet.writePictures(a.writeOwn, figure, stem+".png", chart.PNG, chart.SlidePreset)
 }

@@ -18,9 +18,23 @@ import (
 // operations. For a non-linearizable history, the page shows the longest partial
 // linearizations.
 func (r *Result) Draw(path string) error {
+	page, err := r.HistoryPage()
+	if err != nil || page == nil {
+		return err
+	}
+	err = os.WriteFile(path, page, 0o644) //nolint:gosec // others may read it
+	if err != nil {
+		return err
+	}
+	r.Picture = path
+	return nil
+}
+
+// HistoryPage returns the page that [Result.Draw] writes, or nil if there is none.
+func (r *Result) HistoryPage() ([]byte, error) {
 	f := r.failure
 	if f == nil || len(f.shown) == 0 {
-		return nil
+		return nil, nil
 	}
 	model := register(f.starts)
 	_, info := porcupine.CheckOperationsVerbose(model, asked(f.judged), 0)
@@ -33,14 +47,10 @@ func (r *Result) Draw(path string) error {
 	info.AddAnnotations(annotations)
 	var page bytes.Buffer
 	if err := porcupine.Visualize(model, info, &page); err != nil {
-		return err
+		return nil, err
 	}
 	headed := strings.NewReplacer("<title>Porcupine</title>", "<title>"+r.Case+"</title>", `<div id="calc">`, "<p>"+html.EscapeString(r.Detail)+`</p><div id="calc">`)
-	if err := os.WriteFile(path, []byte(headed.Replace(page.String())), 0o644); err != nil { //nolint:gosec // others may read it
-		return err
-	}
-	r.Picture = path
-	return nil
+	return []byte(headed.Replace(page.String())), nil
 }
 
 // drawn returns the annotation for an operation that is not part of the linearizability

@@ -53,7 +53,7 @@ func Lay(ctx context.Context, from *archive.Archive, ids []int64, of Of, dir str
 	m := newMeter(progress, len(ids), 1)
 	err = eachRun(ctx, from, ids, m, func(r *run) error {
 		file := fileOf(r.Run, of, dir)
-		_, missing := os.Stat(file)
+		_, missing := os.Lstat(file)
 		switch {
 		case r.UID == "":
 			laid.Unnamed++

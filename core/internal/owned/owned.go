@@ -12,6 +12,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"time"
 
@@ -51,6 +52,9 @@ func Plan(dir, name string) (*Folder, error) {
 	}
 	return f, nil
 }
+
+// generatedName matches the end of the paths that unused returns.
+var generatedName = regexp.MustCompile(`-[A-Z2-7]{10}$`)
 
 // unused returns a new random path.
 func unused(dir, name string) string {
@@ -198,6 +202,9 @@ func removeUnfinished(directory string) {
 	}
 	entries, err := os.ReadDir(directory)
 	if err != nil || len(entries) > 1 || len(entries) == 1 && entries[0].Name() != unfinished {
+		return
+	}
+	if len(entries) == 0 && !generatedName.MatchString(directory) { // a user's, such as benchctl-results
 		return
 	}
 	_ = os.Remove(filepath.Join(directory, unfinished)) // may not exist

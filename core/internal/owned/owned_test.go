@@ -207,3 +207,21 @@ func TestMakeWithoutNoteLeavesTheTemporaryDirectoryAlone(t *testing.T) {
 		t.Errorf("the temporary directory has %v, %v", left, err)
 	}
 }
+
+func TestSweepKeepsAUsersEmptyDirectory(t *testing.T) {
+	dir := t.TempDir()
+	users := filepath.Join(dir, "benchctl-results")
+	for _, path := range []string{users, unused(dir, "run")} {
+		err := os.Mkdir(path, 0o700)
+		if err == nil {
+			err = os.Chtimes(path, time.Time{}, time.Now().Add(-2*making))
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	Sweep(dir)
+	if left := names(t, dir); len(left) != 1 || left[0] != users {
+		t.Errorf("left are %q, want %q", left, users)
+	}
+}

@@ -1,0 +1,117 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/benchctl/benchctl/cmd/benchctl/internal/ownfile"
+	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/chart"
+)
+
+// keepEarlierReport prepares dir for the report of an experiment. It moves the report and the slides
+// of another experiment to a subdirectory, where they cannot pass for results of this one.
+func (a *app) keepEarlierReport(ctx context.Context, from *archive.Archive, dir string, experiment int64) error {
+	files := ownReportFiles(dir)
+	if len(files) == 0 {
+		return nil
+	}
+	earlier, err := experimentOfCharts(ctx, from, dir, files)
+	if err != nil || earlier == experiment {
+		return err
+	}
+	name := "earlier"
+	if earlier != 0 {
+		name = fmt.Sprintf("experiment-%d", earlier)
+	}
+	kept, err := makeNewDirectory(filepath.Join(dir, name))
+	if err == nil {
+		err = moveFiles(files, dir, kept)
+	}
+	if err != nil {
+		return fmt.Errorf("keep the earlier report: %w", err)
+	}
+	fmt.Fprintln(a.stderr, "moved the earlier report to", kept)
+	return nil
+}
+
+// ownReportFiles returns benchctl's own pages, charts and slides in dir, relative to dir.
+func ownReportFiles(dir string) (files []string) {
+	for _, sub := range []string{"", "slides"} {
+		entries, _ := os.ReadDir(filepath.Join(dir, sub)) // the directory need not exist
+		for _, entry := range entries {
+			file := filepath.Join(sub, entry.Name())
+			_, err := chart.ParseFormat(file)
+			ofReport := err == nil || strings.HasPrefix(file, "index.") || strings.HasPrefix(file, "report.")
+			if ofReport && ownfile.Owns(filepath.Join(dir, file)) {
+				files = append(files, file)
+			}
+		}
+	}
+	return files
+}
+
+// experimentOfCharts returns the experiment that the charts among files were drawn from. It returns 0
+// unless that is exactly one experiment of this archive.
+func experimentOfCharts(ctx context.Context, from *archive.Archive, dir string, files []string) (int64, error) {
+	var uids []string
+	seen := map[string]bool{}
+	for _, file := range files {
+		drawn, err := readChart(filepath.Join(dir, file))
+		if err != nil {
+			continue // a page
+		}
+		for _, uid := range drawn.Runs {
+			if !seen[uid] {
+				uids = append(uids, uid)
+			}
+			seen[uid] = true
+		}
+	}
+	ids, missing, err := from.Identified(ctx, uids)
+	if err != nil || len(ids) == 0 || len(missing) > 0 {
+		return 0, err
+	}
+	runs, err := from.Runs(ctx, ids...)
+	if err != nil {
+		return 0, err
+	}
+	for _, run := range runs {
+		if run.Experiment != runs[0].Experiment {
+			return 0, nil
+		}
+	}
+	return runs[0].Experiment, nil
+}
+
+// makeNewDirectory creates a directory, and adds a number to its name if the name is taken.
+func makeNewDirectory(path string) (string, error) {
+	candidate := path
+	for n := 2; ; n++ {
+		err := os.Mkdir(candidate, 0o755)
+		if !errors.Is(err, fs.ErrExist) {
+			return candidate, err
+		}
+		candidate = fmt.Sprintf("%s.%d", path, n)
+	}
+}
+
+func moveFiles(files []string, from, to string) error {
+	for _, file := range files {
+		target := filepath.Join(to, file)
+		err := os.MkdirAll(filepath.Dir(target), 0o755)
+		if err != nil {
+			return err
+		}
+		err = os.Rename(filepath.Join(from, file), target)
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,122 @@
+package ownfile
+
+import (
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"testing"
+)
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func sumOf(text string) string {
+	sum, _ := Checksum(func(w io.Writer) error {
+		_, err := io.WriteString(w, text)
+		return err
+	})
+	return sum
+}
+
+// write writes a file as benchctl does, and returns its path.
+func write(t *testing.T, path, text string) string {
+	t.Helper()
+	path = Destination(path, sumOf(text))
+	must(t, Record(path, sumOf(text)))
+	must(t, os.WriteFile(path, []byte(text), 0o600))
+	return path
+}
+
+func TestOwnFilesAreReplacedAndRemoved(t *testing.T) {
+	dir := t.TempDir()
+	other := write(t, filepath.Join(dir, "other\n.png"), "other")
+	path := filepath.Join(dir, "stores.png")
+	for i := range 3 * maxVersions {
+		must(t, Record(path, sumOf("an interrupted write")))
+		if got := write(t, path, fmt.Sprint(i)); got != path {
+			t.Fatalf("version %d went to %s", i, got)
+		}
+	}
+	m, err := readManifest(dir)
+	must(t, err)
+	if len(m["stores.png"]) > maxVersions || !Owns(other) {
+		t.Errorf("the manifest is %v", m)
+	}
+	must(t, Remove(path))
+	if exists(path) {
+		t.Error("the file was not removed")
+	}
+}
+
+func TestUsersFilesAreKept(t *testing.T) {
+	for name, create := range map[string]func(t *testing.T, path string) error{
+		"file":          func(_ *testing.T, path string) error { return os.WriteFile(path, []byte("mine"), 0o600) },
+		"edited file":   func(t *testing.T, path string) error { return os.WriteFile(write(t, path, "a"), []byte("ab"), 0o600) },
+		"directory":     func(_ *testing.T, path string) error { return os.Mkdir(path, 0o700) },
+		"dangling link": func(_ *testing.T, path string) error { return os.Symlink("nowhere", path) },
+		"link to own":   func(t *testing.T, path string) error { return os.Symlink(write(t, path+".png", "first"), path) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			dir := t.TempDir()
+			path := filepath.Join(dir, "stores.png")
+			must(t, create(t, path))
+			want := filepath.Join(dir, "stores.benchctl.png")
+			for _, text := range []string{"first", "second"} {
+				if got := write(t, path, text); got != want {
+					t.Errorf("wrote %s, want %s", got, want)
+				}
+			}
+			must(t, Remove(path))
+			if !exists(path) || exists(want) {
+				t.Errorf("the user's file exists: %t; benchctl's exists: %t", exists(path), exists(want))
+			}
+		})
+	}
+}
+
+func TestAUsersFileIsNotUsedAsTheManifest(t *testing.T) {
+	dir := t.TempDir()
+	must(t, os.WriteFile(filepath.Join(dir, Manifest), []byte("mine"), 0o600))
+	err := Record(filepath.Join(dir, "stores.png"), sumOf(""))
+	if err == nil {
+		t.Error("the user's file was changed")
+	}
+}
+
+func TestUnlistedFiles(t *testing.T) {
+	svg := func(program, options string) string {
+		return `<svg><provenance xmlns="https://github.com/benchctl/benchctl/chart">{"program":"` + program +
+			`","kind":"threads","runs":["a"],"options":{` + options + `}}</provenance></svg>`
+	}
+	const gate = "## Passed\n\nDetails: `benchctl compare experiment:1`\n"
+	for _, c := range []struct {
+		name, file, text string
+		own              bool
+	}{
+		{"earlier chart", "threads.svg", svg("benchctl 1", ""), true},
+		{"earlier slide", "slides/threads.svg", svg("benchctl 1", `"preset":"slide"`), true},
+		{"not a slide", "slides/threads.svg", svg("benchctl 1", ""), false},
+		{"chart with a title", "threads.svg", svg("benchctl 1", `"title":"Mine"`), false},
+		{"chart that the user named", "threads.svg", svg(Program("1", ""), ""), false},
+		{"drawing", "threads.svg", "<svg/>", false},
+		{"earlier page", "index.html", "<p>The first command regenerates this page from the archive", true},
+		{"notes", "report.md", "Run `benchctl report`.\n", false},
+		{"earlier gate", "gate.md", gate, true},
+		{"extended gate", "gate.md", gate + "My notes\n", false},
+		{"man page", "benchctl.1", ".nh\n.TH \"BENCHCTL\" \"1\" \"Jan 2026\" \"benchctl 1\"", true},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			path := filepath.Join(t.TempDir(), c.file)
+			must(t, os.MkdirAll(filepath.Dir(path), 0o700))
+			must(t, os.WriteFile(path, []byte(c.text), 0o600))
+			if got := Owns(path); got != c.own {
+				t.Errorf("own: %t, want %t", got, c.own)
+			}
+		})
+	}
+}
