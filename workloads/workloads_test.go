@@ -55,6 +55,7 @@ func TestReleasedDefinitionsAreUnchanged(t *testing.T) {
 		"barrier@1":            "689c3848395d58f6a9dec0e34d2f8a359981ee85cd0c415199c9b7e07318b992",
 		"barrier@2":            "7ae1edd0f1cc648a86e3b73a37aa3049c38cd19b7f427153b75eea85cdd3d3b8",
 		"cache-directory@1":    "e03ada1505dab79407d7ea83bdabc0c64b3a375980d37561da9a64afa27b8a0e",
+		"cache-directory@2":    "60bc013ce9dfc25fc75b1a20442c936332821ff129501a2287857eeadaab664e",
 		"compact-under-load@1": "66294bd58b9f2eb2bee6d445ed3c86434cf3e4577646ea161eaa76e2b0ed16b5",
 		"compaction@1":         "bf8e3b8be33454cfa976fc7735dee0671dbc41f33c6b6f94b0904ad1cb3136a1",
 		"compaction@2":         "68cf5fb34d35aa0c102bbaf341204101dde212ff161e9017d6dd44e68c5ef9be",
@@ -184,6 +185,7 @@ func TestUnits(t *testing.T) {
 		"clients": workload.UnitNone, "p99": workload.UnitNone, "fault": workload.UnitNone, "writers": workload.UnitNone, "delay": workload.UnitNone, "partition": workload.UnitNone,
 		"value-size": workload.UnitBytes, "max-wait": workload.UnitDuration, "restart": workload.UnitNone, "catch-up": workload.UnitNone, "stall": workload.UnitNone,
 		"history": workload.UnitNone, "load": workload.UnitNone, "depth": workload.UnitNone, "fan-out": workload.UnitNone,
+		"membership": workload.UnitNone, "changes": workload.UnitRate, "max-threads": workload.UnitNone,
 	}
 	definitions, err := All()
 	if err != nil {

@@ -21,7 +21,7 @@ func (r *targetRun) testbedLimit(t target.Target, v targetValue) gate.Obstacle {
 	if !r.dependsOnSpeed(t, v) {
 		return gate.Obstacle{}
 	}
-	return cmp.Or(r.sharedCoresLimit(v.phase), r.threadLimit(t, v))
+	return cmp.Or(r.sharedCoresLimit(v.phase), r.oldPluginLimit(t, v), r.threadLimit(t, v))
 }
 
 // dependsOnSpeed reports whether a faster test bed could repair a miss.
@@ -130,6 +130,25 @@ func (r *targetRun) timeoutLimit() (limit gate.Obstacle) {
 	return limit
 }
 
+// pooled reports whether any idle thread of a group took the next arrival.
+func (r *targetRun) pooled(c target.Clients) bool {
+	return c.Pooled && r.warned(warning.PerThreadArrivals.Code).Code == ""
+}
+
+// oldPluginLimit returns an obstacle if threads that should have shared their arrivals did not, and
+// the service time alone does not miss a latency target.
+func (r *targetRun) oldPluginLimit(t target.Target, v targetValue) gate.Obstacle {
+	unshared := slices.ContainsFunc(v.clients, func(c target.Clients) bool { return c.Pooled && !r.pooled(c) })
+	if !unshared || t.Metric.Group != metric.Latency {
+		return gate.Obstacle{}
+	}
+	service, known := t.Metric.ServiceTime(v.input)
+	if known && !t.Meets(service) {
+		return gate.Obstacle{}
+	}
+	return gate.PerThreadArrivals()
+}
+
 // threadLimit returns an obstacle if the wait for a free thread explains a miss at a fixed rate.
 func (r *targetRun) threadLimit(t target.Target, v targetValue) gate.Obstacle {
 	if hardware.Contended(r.cpuBusy(v.phase)) { // more threads would only wait for the store's own cores
@@ -146,7 +165,7 @@ func (r *targetRun) threadLimit(t target.Target, v targetValue) gate.Obstacle {
 
 // openLoop describes a group of clients, if it has a fixed rate and service times.
 func (r *targetRun) openLoop(c target.Clients) (_ hardware.OpenLoop, known bool) {
-	loop := hardware.OpenLoop{Threads: c.Threads, Rate: c.Offered}
+	loop := hardware.OpenLoop{Threads: c.Threads, Rate: c.Offered, Pooled: r.pooled(c)}
 	if c.Search {
 		loop.Rate = r.input.Offered[c.Phase].Rate
 	}

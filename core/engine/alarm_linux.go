@@ -9,10 +9,10 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// alarm wakes a thread at a precise time, using a timerfd. In an idle process Go's timers
+// fdAlarm wakes a thread at a precise time, using a timerfd. In an idle process Go's timers
 // fire up to a millisecond late, because the network poller waits in whole milliseconds. A
 // timerfd wakes the poller within tens of microseconds and uses no CPU meanwhile.
-type alarm struct {
+type fdAlarm struct {
 	file   *os.File
 	waiter syscall.RawConn
 	zero   int64 // the run start on CLOCK_MONOTONIC
@@ -21,12 +21,12 @@ type alarm struct {
 	rung   func(fd uintptr) bool // the method value a.ring, stored once to avoid allocations
 }
 
-func newAlarm() (*alarm, error) {
+func newSystemAlarm() (alarm, error) {
 	fd, err := unix.TimerfdCreate(unix.CLOCK_MONOTONIC, unix.TFD_NONBLOCK|unix.TFD_CLOEXEC)
 	if err != nil {
 		return nil, fmt.Errorf("create a timer: %w: raise the limit of open files (ulimit -n)", err)
 	}
-	a := &alarm{file: os.NewFile(uintptr(fd), "timer")}
+	a := &fdAlarm{file: os.NewFile(uintptr(fd), "timer")}
 	a.rung = a.ring
 	if a.waiter, err = a.file.SyscallConn(); err != nil {
 		return nil, fmt.Errorf("create a timer: %w", err)
@@ -34,15 +34,14 @@ func newAlarm() (*alarm, error) {
 	return a, nil
 }
 
-// begin sets the run start, to which all times are relative.
-func (a *alarm) begin(zero time.Time) {
+func (a *fdAlarm) begin(zero time.Time) {
 	var now unix.Timespec
 	_ = unix.ClockGettime(unix.CLOCK_MONOTONIC, &now) // cannot fail for this clock
 	a.zero = now.Nano() - int64(time.Since(zero))
 }
 
 // sleepUntil returns at the given time, or when the alarm is closed.
-func (a *alarm) sleepUntil(at time.Duration) {
+func (a *fdAlarm) sleepUntil(at time.Duration) {
 	a.spec.Value = unix.NsecToTimespec(a.zero + int64(at))
 	a.armed = false
 	_ = a.waiter.Read(a.rung)
@@ -51,7 +50,7 @@ func (a *alarm) sleepUntil(at time.Duration) {
 // ring is the callback of RawConn.Read. Its first call arms the timer, after the runtime
 // has cleared earlier readiness and before it starts to wait. Its second call means that
 // the timer has fired.
-func (a *alarm) ring(fd uintptr) bool {
+func (a *fdAlarm) ring(fd uintptr) bool {
 	if a.armed {
 		return true
 	}
@@ -60,4 +59,10 @@ func (a *alarm) ring(fd uintptr) bool {
 	return false
 }
 
-func (a *alarm) close() { a.file.Close() }
+func (a *fdAlarm) wake() {
+	_ = a.waiter.Control(func(fd uintptr) { // fails only if the alarm is closed
+		_ = unix.TimerfdSettime(int(fd), 0, &unix.ItimerSpec{Value: unix.NsecToTimespec(1)}, nil)
+	})
+}
+
+func (a *fdAlarm) close() { a.file.Close() }

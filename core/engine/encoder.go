@@ -10,6 +10,10 @@ import (
 const (
 	chunkSamples = 4096                   // samples in a full chunk
 	chunkAge     = 500 * time.Millisecond // age at which a partial chunk is sent
+	// A pool has many threads with few samples each. Their partial chunks are sent this far apart,
+	// but no later than at the age sparseChunkAge.
+	sparseChunkGap = 20 * time.Millisecond
+	sparseChunkAge = 5 * time.Second
 	// These bound the interval at which the rings are polled. The interval grows when
 	// samples arrive slowly, because polling takes CPU time that the store may need.
 	encodeSoonest = 2 * time.Millisecond
@@ -24,6 +28,7 @@ type encoder struct {
 	rings   []*ring // the threads' rings, followed by the watchers'
 	numbers []int   // the thread number of each ring
 	outbox  *Outbox
+	sparse  bool // the load has pooled threads
 	phase   int
 	observe func([]sample.Sample) // receives all samples of a phase and must not retain them; may be nil
 	looked  func(now time.Time)   // is called after each pass over the rings; may be nil
@@ -46,8 +51,10 @@ func (e *encoder) run(phase int, done <-chan struct{}) (int64, error) {
 	e.phase = phase
 	clear(e.sent)
 	now := time.Now()
+	age := e.flushAge()
 	for i := range e.flushed {
-		e.flushed[i] = now
+		// The chunks of all threads together would be a burst of work that delays requests.
+		e.flushed[i] = now.Add(-age * time.Duration(i) / time.Duration(len(e.flushed)))
 	}
 	pause := encodeSoonest
 	timer := time.NewTimer(pause)
@@ -65,7 +72,7 @@ func (e *encoder) run(phase int, done <-chan struct{}) (int64, error) {
 		pause = e.pause(pause)
 		timer.Reset(pause)
 		for thread, ring := range e.rings {
-			due := finished || now.Sub(e.flushed[thread]) >= chunkAge
+			due := finished || now.Sub(e.flushed[thread]) >= age
 			if err := e.encode(thread, ring, due, now); err != nil {
 				return 0, err
 			}
@@ -79,6 +86,14 @@ func (e *encoder) run(phase int, done <-chan struct{}) (int64, error) {
 		total += n
 	}
 	return total, nil
+}
+
+// flushAge returns the age at which a partial chunk is sent in the current phase.
+func (e *encoder) flushAge() time.Duration {
+	if !e.sparse || e.observe != nil {
+		return chunkAge
+	}
+	return min(max(sparseChunkGap*time.Duration(len(e.rings)), chunkAge), sparseChunkAge)
 }
 
 // pause returns the time until the next poll. It aims to keep the fullest ring at most one

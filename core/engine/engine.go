@@ -51,6 +51,7 @@ type engine struct {
 	relay       *relay        // shares acknowledgement times between load generators; nil if the run has only one generator
 	guarantees  driver.Guarantees
 	watchers    []*watcher
+	clients     []driver.Session // see load.Load.Clients
 	store       driver.Store
 	opener      *opener
 	live        *liveClients   // nil unless live clients are open
@@ -71,7 +72,7 @@ type engine struct {
 
 	incidents incidents
 	hops      hops
-	starter   *alarm // waits for a coordinated phase start; nil if there is only one load generator
+	starter   alarm // waits for a coordinated phase start; nil if there is only one load generator
 }
 
 // Run executes a plan. It returns nil if the run finished or was stopped by ctx. In both

@@ -78,7 +78,12 @@ func (e *engine) openLiveClients(ctx context.Context, index int, stage load.Stag
 	first, n := e.LiveClients(stage.LiveClients)
 	e.live = e.newLiveClients(index, first, n)
 	e.live.all = stage.LiveClients
-	err := checkConnections(e.connectionsOf(n), len(e.Setup.Endpoints))
+	var err error
+	if len(e.clients) > 0 {
+		e.live.prefix = e.KeyPrefix + "/live/"
+	} else {
+		err = checkConnections(e.connectionsOf(n), len(e.Setup.Endpoints))
+	}
 	if err == nil {
 		err = e.connectLiveClients(ctx)
 	}
@@ -146,6 +151,9 @@ func (e *engine) connectLiveClients(run context.Context) error {
 // connectLiveClient opens one session within the context `opening`, and creates its key.
 // Operations need the run's context, because a driver may bind a connection to it.
 func (e *engine) connectLiveClient(run, opening context.Context, number int) (driver.Session, error) {
+	if len(e.clients) > 0 {
+		return e.joinClient(run, number)
+	}
 	opening, cancel := context.WithTimeout(opening, StopGrace+e.Setup.Timeout)
 	defer cancel()
 	session, err := e.store.Session(opening, e.sessionNumber(load.AimAny, number))
@@ -283,7 +291,8 @@ func (e *engine) closeLiveClients() {
 	if e.live = nil; c == nil {
 		return
 	}
-	if c.monitor.stop(); c.threads != nil {
+	c.monitor.stop()
+	if c.threads != nil || len(e.clients) > 0 { // these sessions last for the whole run
 		return
 	}
 	var next, closed atomic.Int64

@@ -16,6 +16,7 @@ type phaseLoop struct {
 	began        time.Duration // since the run start
 	active       bool          // the thread takes part in this phase
 	ahead        bool          // operations can be pipelined
+	stays        bool          // the thread waits for the deadline, so that a low rate does not shorten the phase
 	begins, ends time.Duration // the thread's active period, relative to the phase start
 	arrivals     *load.Arrivals
 	unstarted    int64 // arrivals that were due and were not started
@@ -29,7 +30,7 @@ func (e *engine) newLoop(w *worker, index int, phase load.Phase, stop *atomic.Bo
 	l.begins, l.ends, l.active = own.Activity(thread, threads)
 	present = present && (own.TotalOps == 0 || l.ops > 0)
 	l.active, l.ahead = l.active && present, canBeSentAhead(own) && w.versions == nil // a batch returns no versions
-	if own.Rate > 0 {
+	if own.Rate > 0 && !w.group.Pooled {                                              // otherwise see shareSchedules
 		// Each group needs its own seed, or the Poisson arrivals of two groups would coincide.
 		l.arrivals = load.NewArrivals(own, e.Seed^uint64(w.group.First)<<32, index, thread, threads)
 	}
@@ -84,6 +85,9 @@ func (w *worker) through(ctx context.Context, l *phaseLoop) {
 		w.runOpen(ctx, l)
 	default:
 		w.run(ctx, l.bounds)
+	}
+	if l.stays {
+		w.sleepUntil(ctx, l.deadline, l.bounds)
 	}
 }
 

@@ -56,6 +56,7 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 		}()
 	}
 	ready.Wait()
+	e.shareSchedules(stage.Of, phase, loops)
 	if e.Lead == nil {
 		e.began = time.Since(e.zero)
 	}
@@ -77,13 +78,16 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 	warming := e.watchWarmUp(phase, encoder, func() { meeting.end(phase, &stop) })
 	stopProgress := e.progress(index)
 	defer stopProgress()
-	tell := e.onTheMoment(ctx, index, &stop, e.starter.sleepUntil)
+	tell := e.onTheMoment(ctx, index, &stop, func(at time.Duration) { e.starter.sleepUntil(at) })
 	stopCompacting := e.compactDuring(ctx, phase)
 	recovered := e.endWhenRecovered(index, phase, &stop)
 	settleAllowance := e.allot(stage, func() { meeting.end(phase, &stop) })
 	close(release)
 
 	over := make(chan struct{})
+	if e.Load.Pooled() {
+		go e.wakeWhenStopped(loops, &stop, over)
+	}
 	var ended ending
 	go func() {
 		defer close(over)

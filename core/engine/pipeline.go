@@ -86,6 +86,9 @@ func (w *worker) runAhead(ctx context.Context, l *phaseLoop) {
 		if l.ops > 0 {
 			size = min(size, l.ops-done)
 		}
+		if l.pooled { // later arrivals belong to the idle threads
+			size = 1
+		}
 		sent, cut := w.send(&due, int(size), until)
 		if sent == 0 {
 			if !l.fill {

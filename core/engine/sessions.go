@@ -58,6 +58,11 @@ func (e *engine) open(ctx context.Context) (driver.Store, error) {
 	e.opener = newOpener(openAtOnce, e.Setup.Timeout)
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(openAtOnce)
+	e.clients = make([]driver.Session, e.Load.Clients)
+	clientThreads := e.Load.ClientThreads(e.Threads)
+	for client := range e.clients {
+		group.Go(func() error { return e.openClient(ctx, store, client, clientThreads, audiences) })
+	}
 	for i, name := range e.Load.Connections() {
 		group.Go(func() error { return e.openConnection(ctx, store, i, name, audiences) })
 	}
@@ -67,6 +72,9 @@ func (e *engine) open(ctx context.Context) (driver.Store, error) {
 		}
 		inFlight, end := e.Load.Of(m.Group).InFlight(), min(m.First+m.Threads, e.own.First+e.own.Threads)
 		for first := max(m.First, e.own.First); first < end; first += inFlight {
+			if _, onClient := slices.BinarySearch(clientThreads, first); onClient {
+				continue
+			}
 			// Sessions are numbered consecutively, so that they spread over the nodes.
 			number := e.sessionNumber(m.Target, m.First+(first-m.First)/inFlight)
 			group.Go(func() error { return e.openThreads(ctx, store, number, first, min(inFlight, end-first)) })
@@ -75,7 +83,7 @@ func (e *engine) open(ctx context.Context) (driver.Store, error) {
 	group.Go(func() error { return e.openCompactor(ctx, store) })
 	for i := range e.watchers {
 		number := firstWatcher + i
-		if audiences[number].Connection != "" {
+		if audiences[number].Connection != "" || e.Load.ClientsWatch() {
 			continue
 		}
 		group.Go(func() error {
@@ -183,7 +191,7 @@ func (e *engine) close(store driver.Store) {
 			}
 		}
 		for _, w := range e.watchers {
-			if w != nil {
+			if w != nil && !w.unowned {
 				group.Go(w.session.Close)
 			}
 		}
@@ -191,6 +199,11 @@ func (e *engine) close(store driver.Store) {
 		for _, w := range e.workers {
 			if w != nil && !w.borrows {
 				group.Go(w.close)
+			}
+		}
+		for _, session := range e.clients {
+			if session != nil {
+				group.Go(session.Close)
 			}
 		}
 		if e.compactor != nil {

@@ -16,6 +16,7 @@ import (
 // number of samples.
 func (e *engine) stages(ctx context.Context) (total int64, err error) {
 	encoder := newEncoder(e.outbox)
+	encoder.sparse = e.Load.Pooled()
 	for _, w := range e.workers {
 		encoder.add(w.samples, w.thread)
 	}

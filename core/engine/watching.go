@@ -30,6 +30,7 @@ type watcher struct {
 	number   int
 	audience *audience
 	session  driver.Session
+	unowned  bool // see worker.unowned
 	able     abilities
 	samples  *ring
 

@@ -24,7 +24,8 @@ type worker struct {
 	store   driver.Store
 	setup   driver.Setup
 	session driver.Session
-	borrows bool // the session is a handle on the session of an earlier thread
+	borrows bool // the session belongs to an earlier thread or to a client
+	unowned bool // it is the client's session itself, not a handle that must be closed
 	able    abilities
 	group   load.Members
 	number  int // the number with which the thread opens sessions
@@ -33,7 +34,7 @@ type worker struct {
 	operations *load.Generator
 	samples    *ring
 	zero       time.Time // the run start
-	alarm      *alarm    // nil if the workload never sleeps
+	alarm      alarm     // nil if the workload never sleeps
 	meeting    *meeting  // state shared with the other threads
 
 	ahead    Ahead           // the session if it supports pipelining, otherwise nil
@@ -121,6 +122,9 @@ func (w *worker) close() error {
 	if w.alarm != nil {
 		w.alarm.close()
 	}
+	if w.unowned {
+		return nil
+	}
 	return w.session.Close()
 }
 
@@ -130,6 +134,7 @@ type bounds struct {
 	deadline time.Duration // since the run start; 0 means none
 	fill     bool
 	meets    bool // the threads wait for each other in every operation
+	pooled   bool // the threads share their arrivals
 	think    time.Duration
 	quantum  time.Duration // wake-up times are rounded up to a multiple of this
 	stop     *atomic.Bool  // set when the phase ends for all threads
@@ -369,6 +374,9 @@ func (w *worker) sleepUntil(ctx context.Context, at time.Duration, b bounds) boo
 				return false
 			}
 		}
-		w.alarm.sleepUntil(roundUp(time.Since(w.zero)+min(left, naps), b.quantum))
+		if !b.pooled { // see wakeWhenStopped
+			left = min(left, naps)
+		}
+		w.alarm.sleepUntil(roundUp(time.Since(w.zero)+left, b.quantum))
 	}
 }

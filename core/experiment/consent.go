@@ -65,6 +65,7 @@ func (p *Plan) NeedsConsent(run Run) bool {
 // If [protocol.Inspection.Forbidden] forbids an optional effect or phase, the run omits it. If it
 // forbids an essential effect, the run is rejected with a [Refused] error.
 func (p *Plan) Admit(ctx context.Context, run Run, description protocol.Description, plugin Plugin, setup driver.Setup) (Admission, error) {
+	run = run.WithSessionsOf(description)
 	a, omittedBefore := Admission{Run: run, terms: p.Terms}, len(run.omitted)
 	if err := run.CheckFaults(ctx, description, plugin.Nodes, setup, 0); err != nil {
 		return a, err // consent would not help

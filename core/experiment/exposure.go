@@ -133,8 +133,12 @@ func (p readerPlacement) sessionsOf(group load.Members) (numbers []int) {
 	if group.Connection != "" {
 		first, sessions = slices.Index(p.load.Connections(), group.Connection), 1
 	}
+	onClients := p.load.ClientThreads(p.threads)
 	for i := range sessions {
 		number := first + i
+		if rank, found := slices.BinarySearch(onClients, number); found {
+			number = rank % p.load.Clients
+		}
 		if p.shared > 0 {
 			number %= p.shared
 		}

@@ -62,7 +62,10 @@ func checkOpenFiles(limit int, hosts []string, run Run, deployed bool, g driver.
 // connectionsOf returns the connections of a load's threads and watchers, or 0 if the driver does
 // not declare them. The engine checks live clients itself, before each phase that opens them.
 func connectionsOf(l *load.Load, threads int, g driver.Guarantees) int {
-	sessions := quota.Connections(driver.ConnectionLimit{}, l, threads, 1, 1) - l.LiveClients()
+	sessions := quota.Connections(driver.ConnectionLimit{}, l, threads, 1, 1)
+	if l.Clients == 0 {
+		sessions -= l.LiveClients()
+	}
 	if g.SharedConnections > 0 {
 		return min(sessions, g.SharedConnections)
 	}

@@ -375,6 +375,10 @@ func (s Spec) combinations() ([]Run, error) {
 		if err != nil {
 			return nil, err
 		}
+		bound, err = withLatencyLimit(bound, s.Require)
+		if err != nil {
+			return nil, err
+		}
 		if last := len(batches) - 1; last >= 0 && batches[last].shared && !w.hasSettings() {
 			batches[last].loads = append(batches[last].loads, bound...)
 		} else {

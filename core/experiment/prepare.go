@@ -74,6 +74,7 @@ func (e *execution) prepare(ctx context.Context, run Run, d *deployment) (prepar
 	if err := e.omitPhases(ctx, &p, d); err != nil {
 		return p, err
 	}
+	p.fitSessions()
 	run = p.run
 	if p.setup.External {
 		if err := e.admit(ctx, &p, plugin); err != nil {

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/quota"
 )
 
 // SafetyReview describes what an experiment will do to one existing cluster.
@@ -49,7 +50,9 @@ func ReviewSafety(admitted []Admission) SafetyReview {
 	sessions, duration, untimed := 0, time.Duration(0), false
 	for _, a := range admitted {
 		timed, others := a.Run.load.Duration()
-		sessions, duration, untimed = max(sessions, a.Run.Threads+a.Run.load.Watchers()+a.Run.load.LiveClients()), duration+timed, untimed || others
+		sessions = max(sessions, quota.Sessions(a.Run.load, a.Run.Threads))
+		duration += timed
+		untimed = untimed || others
 	}
 	lasts := "for about " + format.ExactDuration(duration)
 	switch {

@@ -22,6 +22,7 @@ type Arrivals struct {
 	perThread bool
 	poisson   bool
 	random    *rand.Rand
+	shared    *Schedule // if set, it supplies the arrivals
 
 	rates  staircase
 	smooth bool // the rate changes linearly, not in steps
@@ -85,6 +86,9 @@ func (a *Arrivals) Next() (time.Duration, bool) {
 
 // nextInSegment returns the thread's next arrival if it falls in the current segment.
 func (a *Arrivals) nextInSegment() (time.Duration, bool) {
+	if a.shared != nil {
+		return a.shared.claim(&a.segment)
+	}
 	due := float64(a.number)
 	if a.poisson {
 		due = a.due

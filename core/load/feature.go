@@ -25,10 +25,13 @@ const (
 	// report that its driver supports these operations although the plugin's engine cannot
 	// execute them.
 	FeatureProductionOps Feature = "production-operations"
+	// FeaturePools covers [Group.Pooled] and [Load.Clients]. [Load.Features] omits it, because a
+	// plugin without it still offers the same rates and operations.
+	FeaturePools Feature = "pools"
 )
 
 // Features lists the features that this version implements.
-var Features = []Feature{FeatureGroups, FeatureKeyLength, FeatureInFlight, FeatureCompactEvery, FeatureProductionOps, FeatureTimeLimit, FeatureBulk, FeatureLiveClients, FeatureConnection, FeatureUntilRecovered}
+var Features = []Feature{FeatureGroups, FeatureKeyLength, FeatureInFlight, FeatureCompactEvery, FeatureProductionOps, FeatureTimeLimit, FeatureBulk, FeatureLiveClients, FeatureConnection, FeatureUntilRecovered, FeaturePools}
 
 // Features returns the features that the load uses.
 func (l *Load) Features() (used []Feature) {

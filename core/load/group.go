@@ -20,6 +20,13 @@ type Group struct {
 	// Connection names the session that the group's threads and watchers share, also with
 	// other groups. If it is empty, they have their own sessions.
 	Connection string `json:"connection,omitempty"`
+	// Pooled means that the threads share one [Schedule]. Otherwise each has its own arrivals.
+	Pooled bool `json:"pooled,omitempty"`
+}
+
+// Pooled reports whether the threads of any group share a [Schedule].
+func (l *Load) Pooled() bool {
+	return slices.ContainsFunc(l.Groups, func(g Group) bool { return g.Pooled && g.Threads > 0 })
 }
 
 // Aim selects the nodes to which a group's sessions connect.

@@ -65,6 +65,9 @@ func (g Group) BreachIn(p Phase) *Breach {
 		rule(p.TotalOps == 0, "total-ops", "a phase with groups cannot have `total-ops`: use `ops`"),
 		rule(p.TimeLimit == 0, "time-limit", "a phase with groups cannot have `time-limit`: use `for`"),
 		rule(!barrier, "mix", "a barrier waits for all threads of the run, so a group cannot use it"),
+		rule(!g.Pooled || p.Fill && own.Rate == 0 || p.For > 0 && own.Rate > 0, "rate", "`threads: auto` needs a `rate` and a phase with `for`, or a fill without a rate"),
+		rule(!g.Pooled || own.Per != PerThread, "per", "`threads: auto` needs the total rate: remove `per`"),
+		rule(!g.Pooled || own.Active == 0 && own.ActiveTo == 0, "active", "`threads: auto` uses any idle thread: remove `active` and `active-to`"),
 		own.Breach(&Load{Keys: g.Keys, Values: g.Values}),
 	)
 }
@@ -83,6 +86,7 @@ func (p Phase) validateGroups(l *Load) *Breach {
 	summed := p.WithGroups(p.Groups)
 	return cmp.Or(
 		rule(len(p.Groups) > 0, "groups", "none of its groups has a thread"),
+		rule(p.Warmup || slices.ContainsFunc(p.Groups, func(own Phase) bool { return !own.Background }), "groups", "there is no load to measure: give a rate or threads to a group that is not in the background"),
 		rule(slices.Equal(p.Mix, summed.Mix) && p.Watchers == summed.Watchers, "groups", "its mix and watchers are not those of its groups"),
 		rule(p.Rate == 0 && p.Think == 0 && p.Active == 0 && p.Until == nil, "groups", "only its groups can set the pace"),
 	)

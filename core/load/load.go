@@ -26,6 +26,13 @@ type Load struct {
 	// Leader is the 1-based number of the endpoint that is the leader at the run start.
 	// benchctl sets it if it deployed the cluster and has identified the leader.
 	Leader int `json:"leader,omitempty"`
+
+	// Clients, if set, is the number of sessions that stand for the application's clients. Session
+	// n carries watcher n, the key of live client n, and the requests of some of the threads.
+	Clients int `json:"clients,omitempty"`
+	// SerialSessions means that a session can have only one request in flight. A client's session
+	// then carries one thread, and each further thread has its own. benchctl sets it.
+	SerialSessions bool `json:"serial_sessions,omitempty"`
 }
 
 // Ops returns the operations that the load needs, in numeric order: those in its mixes,
@@ -110,6 +117,9 @@ func (l *Load) Validate() error {
 // Undivided returns why the load's threads cannot be divided among several load
 // generators, or "" if they can. Load generators do not communicate during a phase.
 func (l *Load) Undivided() string {
+	if l.Clients > 0 {
+		return "the threads share the sessions of `clients`, so only one load generator can execute them"
+	}
 	for _, phase := range l.Phases {
 		why := l.undividedGroups(phase)
 		if phase.Searches() {

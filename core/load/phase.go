@@ -66,6 +66,10 @@ type Phase struct {
 	// renew their lease.
 	LiveClients int `json:"live_clients,omitempty"`
 
+	// Background marks an entry of Groups that only accompanies the load under test. A sizing does
+	// not multiply its rate, and a target on speed applies to it only by name.
+	Background bool `json:"-"`
+
 	// Native makes locks and elections use the store's own primitive if the driver has one.
 	// Plugins that predate the field ignore it, and use the generic recipe.
 	Native bool `json:"native,omitempty"`

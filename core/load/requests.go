@@ -52,7 +52,7 @@ func (l *Load) SessionsBreach() *Breach {
 			}
 		}
 	}
-	return l.connectionsBreach()
+	return cmp.Or(l.connectionsBreach(), l.clientsBreach())
 }
 
 // InFlight returns how many consecutive threads share a session. The load must have no

@@ -124,7 +124,7 @@ func (j *Job) checkPlugin(ctx context.Context, runs []experiment.Run) error {
 		if err := here.checkGenerator(j.Plan.Hosts, run); err != nil {
 			return err
 		}
-		if err := j.Plan.CheckOpenFiles(run, description.Has(driver.CapabilityProvision), of.guarantees); err != nil {
+		if err := j.Plan.CheckOpenFiles(run.WithSessionsOf(description.Of(of.guarantees)), description.Has(driver.CapabilityProvision), of.guarantees); err != nil {
 			return err
 		}
 		tight, err := here.checkData(run, description.Has(driver.CapabilityProvision), of.guarantees)

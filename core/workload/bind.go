@@ -39,6 +39,7 @@ func (b *binder) load() *load.Load {
 	if d.keys != nil {
 		l.Keys = b.validKeys(b.withCount(d.keys, l.Values), place{Line: 1, Column: 1})
 	}
+	l.Clients = int(b.integer(d.top, "clients", load.Limits.Watchers))
 	b.groups(l)
 	for _, p := range d.phases {
 		if !b.included(p) {
@@ -61,7 +62,7 @@ func (b *binder) load() *load.Load {
 		b.keep(d.groups[0].place, nil, l.GroupsBreach()) // validate again, now that the watchers are known
 	}
 	if len(b.failed) == 0 && len(l.Phases) > 0 {
-		b.keep(d.phases[0].place, nil, l.SessionsBreach())
+		b.keep(d.phases[0].place, d.top, l.SessionsBreach())
 	}
 	return l
 }

@@ -29,6 +29,7 @@ type canonicalForm struct {
 	Phases  []canonicalPhase `json:"phases"`
 	Groups  []canonicalGroup `json:"groups,omitempty"`
 	Require []string         `json:"require,omitempty"`
+	Clients string           `json:"clients,omitempty"`
 }
 
 type canonicalParam struct {
@@ -102,6 +103,7 @@ func (d *Definition) form() canonicalForm {
 		Choose:          d.keys.text("choose", string(load.ChooseSequential)),
 		Count:           d.keys.text("count", ""),
 		Size:            d.values.fields.text("size", ""),
+		Clients:         d.top.used("clients", "0"),
 		canonicalKeys:   d.keys.canonicalKeys(),
 		canonicalValues: d.values.canonical(),
 		Params:          []canonicalParam{}, Phases: []canonicalPhase{},

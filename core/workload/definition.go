@@ -4,6 +4,7 @@
 package workload
 
 import (
+	"errors"
 	"fmt"
 	"math"
 	"slices"
@@ -12,6 +13,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/internal/sizing"
+	"github.com/benchctl/benchctl/core/internal/target"
 	"github.com/benchctl/benchctl/core/internal/yamlfile"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/spelling"
@@ -33,6 +35,7 @@ type Definition struct {
 	text    []byte
 	presets map[string]presets // by parameter
 	scales  map[string]*scale  // by parameter
+	top     fields             // the top-level fields that can refer to a parameter
 	keys    fields
 	values  valuesDefinition
 	groups  []groupDefinition
@@ -131,6 +134,7 @@ func (d *Definition) Bind(params map[string]string) (*load.Load, map[string]stri
 	if err != nil {
 		return nil, nil, err
 	}
+	deriveThreads(l, b.values)
 	return l, b.values, nil
 }
 
@@ -158,6 +162,13 @@ func (d *Definition) Takes(name string) bool {
 func (d *Definition) ParamValue(name, value string) (string, error) {
 	if name == sizing.Param { // only a plan sets it, and Bind validates it
 		return value, nil
+	}
+	if name == target.LimitParam {
+		limit, err := input.Duration(value)
+		if err != nil || limit <= 0 {
+			return "", d.invalidValue(name, value, errors.New("want a duration above 0"))
+		}
+		return limit.String(), nil
 	}
 	if name == ParamFaults {
 		faults, err := parseFaults(value)

@@ -7,7 +7,6 @@ import (
 
 	"github.com/benchctl/benchctl/core/internal/yamlfile"
 	"github.com/benchctl/benchctl/core/load"
-	"github.com/benchctl/benchctl/internal/limits"
 )
 
 // groupDefinition holds the properties of a group that are the same in every phase.
@@ -20,7 +19,15 @@ type groupDefinition struct {
 	values valuesDefinition
 }
 
-var groupFields = []fieldType{{"threads", ParamInt, UnitNone}, {"target", ParamString, UnitNone}, {"connection", ParamString, UnitNone}}
+var groupFields = []fieldType{
+	{"threads", ParamInt, UnitNone},
+	{"max-threads", ParamInt, UnitNone},
+	{"target", ParamString, UnitNone},
+	{"connection", ParamString, UnitNone},
+	{"when", ParamString, UnitNone},
+	{"background", ParamString, UnitNone},
+	{"live-clients", ParamInt, UnitNone},
+}
 
 // groupNames returns the names of the fields that a group in a phase can have.
 func groupNames() []string {
@@ -155,7 +162,8 @@ func (b *binder) groups(l *load.Load) {
 	for _, g := range b.definition.groups {
 		bound := load.Group{
 			Name: g.name, Keys: l.Keys, Values: l.Values,
-			Threads: int(b.integer(g.fields, "threads", load.Span[int64]{Most: limits.Threads.Max})),
+			Threads: b.threads(g),
+			Pooled:  g.pooled(),
 			Target:  bindWord(b, g.fields, "target", load.Aims),
 		}
 		bound.Connection = b.value(g.fields["connection"])
@@ -192,7 +200,15 @@ func (b *binder) groupedPhase(p phaseDefinition, phase load.Phase, l *load.Load)
 		} else if p.groups != nil || g.Keys.Space != load.SpaceShared || !fills(g, l) {
 			continue
 		}
-		own := load.Phase{Name: g.Name}
+		if g.Pooled && b.zeroRate(definition) {
+			continue
+		}
+		constant := b.definition.group(g.Name).fields
+		liveClients := int(b.integer(constant, "live-clients", load.LiveClientsLimit))
+		if g.Threads > 0 && !phase.Fill {
+			phase.LiveClients += liveClients
+		}
+		own := load.Phase{Name: g.Name, Background: b.condition(constant, "background", false)}
 		definition.name = p.name
 		b.clients(definition, &own)
 		b.keepIn(definition, p.fields, "phase "+p.name+", group "+g.Name, g.BreachIn(phase.WithGroups([]load.Phase{own})))
@@ -222,7 +238,11 @@ type canonicalGroup struct {
 	Size    string `json:"size,omitempty"`
 	canonicalKeys
 	canonicalValues
-	Connection string `json:"connection,omitempty"`
+	Connection  string `json:"connection,omitempty"`
+	MaxThreads  string `json:"max_threads,omitempty"`
+	When        string `json:"when,omitempty"`
+	Background  string `json:"background,omitempty"`
+	LiveClients string `json:"live_clients,omitempty"`
 }
 
 func (g groupDefinition) canonical() canonicalGroup {
@@ -230,6 +250,10 @@ func (g groupDefinition) canonical() canonicalGroup {
 		Name: g.name, Threads: g.fields.text("threads", ""), Target: g.fields.used("target", string(load.AimAny)), KeysOf: g.keysOf.text,
 		Space: g.keys.text("space", ""), Choose: g.keys.used("choose", string(load.ChooseSequential)), Count: g.keys.text("count", ""),
 		Size: g.values.fields.text("size", ""), canonicalKeys: g.keys.canonicalKeys(), canonicalValues: g.values.canonical(),
-		Connection: g.fields.text("connection", ""),
+		Connection:  g.fields.text("connection", ""),
+		MaxThreads:  g.fields.text("max-threads", ""),
+		When:        g.fields.text("when", ""),
+		Background:  g.fields.used("background", "false"),
+		LiveClients: g.fields.used("live-clients", "0"),
 	}
 }

@@ -94,6 +94,9 @@ func (p *reading) typed(e yamlfile.Entry, t ParamType, unit Unit) (f field) {
 		}
 		return f
 	}
+	if e.Name == "threads" && f.text == autoThreads {
+		return f
+	}
 	canonical, err := t.canonical(unit.strip(f.text))
 	if err != nil {
 		p.reject(f, "%s: %v", e.Name, err)

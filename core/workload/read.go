@@ -10,7 +10,7 @@ import (
 var fieldAdvice = map[string]string{"source": `, which says where its design comes from, such as a paper or "our own"`}
 
 func (p *reading) definition(node yamlfile.Node) {
-	top := p.Fields(node, "a definition", "name", "version", "summary", "source", "description", "seed", "params", "keys", "values", "phases", "answers", "require")
+	top := p.Fields(node, "a definition", "name", "version", "summary", "source", "description", "seed", "params", "clients", "keys", "values", "phases", "answers", "require")
 	yamlfile.OmitEmpty(top, "params", "answers", "require")
 	required := func(names ...string) {
 		for _, name := range names {
@@ -22,6 +22,7 @@ func (p *reading) definition(node yamlfile.Node) {
 	required("name", "version", "summary", "source", "phases")
 	p.header(top)
 	p.paramsUnread = !p.Field(top, "params", p.params)
+	p.top = p.typedFields(top, []fieldType{{"clients", ParamInt, UnitNone}})
 	if !p.Field(top, "keys", func(e yamlfile.Entry) { p.keys = p.readKeys(e) }) {
 		p.keys = fields{"space": p.unreadField(top["keys"].At)}
 	}
@@ -74,7 +75,7 @@ func (p *reading) params(params yamlfile.Entry) {
 }
 
 func (p *reading) param(e yamlfile.Entry) {
-	fields := p.Fields(e.Value, "parameter "+e.Name, "default", "help", "presets", "scale", "max")
+	fields := p.Fields(e.Value, "parameter "+e.Name, "default", "help", "presets", "scale", "max", "fractional")
 	param := Param{Name: e.Name}
 	if _, ok := fields["help"]; !ok {
 		p.Report(e.At, "parameter %s is missing the field %q", e.Name, "help")

@@ -84,6 +84,9 @@ func (d *Definition) clients() (all []target.Clients) {
 				Phase: phase.name, Group: own.name, Ops: target.Recorded(mix, own.fields["watchers"].given),
 				Search: own.fields["until"].given, Faults: phase.possibleFaults(), Leases: phase.fields["live-clients"].given || possible.HoldsLeases(),
 			}
+			if g := d.group(own.name); g != nil && g.fields["live-clients"].given {
+				c.Leases = true
+			}
 			if own.fields["rate"].given {
 				c.Offered = 1 // only its presence matters
 			}

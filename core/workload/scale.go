@@ -20,19 +20,23 @@ import (
 type scale struct {
 	Setting string `json:"setting"`
 	Max     int64  `json:"max"`
+	// Fractional admits any number from 0, not only whole numbers from 1.
+	Fractional bool `json:"fractional,omitempty"`
 
 	names  []string             // of the presets, in ascending order
 	values []map[string]float64 // the settings of each preset in names
 	whole  map[string]bool      // the settings that integer fields use, which are rounded up
 }
 
-// readScale reads the fields `scale` and `max` of a parameter. It returns nil if there are none.
+// readScale reads the fields `scale`, `max` and `fractional` of a parameter. It returns nil if there are none.
 func (p *reading) readScale(fields map[string]yamlfile.Entry, all presets) *scale {
 	e, scaled := fields["scale"]
 	most, limited := fields["max"]
 	if !scaled {
-		if limited {
-			p.Fail(most.At, "`max` needs `scale`: add it, or remove `max`")
+		for _, name := range []string{"max", "fractional"} {
+			if e, given := fields[name]; given {
+				p.Fail(e.At, "`%s` needs `scale`: add it, or remove `%[1]s`", name)
+			}
 		}
 		return nil
 	}
@@ -43,6 +47,9 @@ func (p *reading) readScale(fields map[string]yamlfile.Entry, all presets) *scal
 	s := &scale{Setting: setting.text, Max: load.Limits.Count.Most, whole: map[string]bool{}}
 	if limited {
 		s.Max = int64(p.Whole(most, 1, uint64(s.Max)))
+	}
+	if e, given := fields["fractional"]; given {
+		s.Fractional = p.Boolean(e)
 	}
 	numbers := map[string]map[string]float64{}
 	s.names = slices.Sorted(maps.Keys(all))
@@ -86,6 +93,13 @@ func (s *scale) canonical(text string) (string, error) {
 		return text, nil
 	}
 	n, ok := s.number(text)
+	if !ok && s.Fractional {
+		x, valid := finite(text)
+		if !valid || x < 0 || x > float64(s.Max) {
+			return "", fmt.Errorf("%q is not one of %s, or a number of %s from 0 to %d", text, strings.Join(s.names, ", "), s.Setting, s.Max)
+		}
+		return strconv.FormatFloat(math.Abs(x), 'f', -1, 64), nil // without the sign of -0
+	}
 	if !ok {
 		return "", fmt.Errorf("%q is not one of %s, or a whole number of %s from 1 to %d", text, strings.Join(s.names, ", "), s.Setting, s.Max)
 	}

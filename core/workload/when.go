@@ -8,10 +8,13 @@ import (
 
 // included reports whether a phase is part of the load: its field `when` is absent, true, or a
 // number or duration above 0.
-func (b *binder) included(p phaseDefinition) bool {
-	f := p.fields["when"]
+func (b *binder) included(p phaseDefinition) bool { return b.condition(p.fields, "when", true) }
+
+// condition returns the truth of a field, or `absent`.
+func (b *binder) condition(fs fields, name string, absent bool) bool {
+	f := fs[name]
 	if !f.given {
-		return true
+		return absent
 	}
 	text := b.value(f)
 	if is, err := strconv.ParseBool(text); err == nil {
@@ -23,6 +26,6 @@ func (b *binder) included(p phaseDefinition) bool {
 	if d, err := input.Duration(text); err == nil && d >= 0 {
 		return d > 0
 	}
-	b.fail(f.place, "%s: %q is not true, false, or a number or duration from 0", b.what("when", f), text)
+	b.fail(f.place, "%s: %q is not true, false, or a number or duration from 0", b.what(name, f), text)
 	return false
 }

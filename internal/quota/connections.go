@@ -33,16 +33,11 @@ func UsableConnections(limit driver.ConnectionLimit) int {
 // Connections returns the most connections that a run needs of one server's limit. The run has the
 // given numbers of endpoints and of load generator hosts.
 func Connections(limit driver.ConnectionLimit, l *load.Load, threads, endpoints, hosts int) int {
-	all := len(l.Connections()) + l.LiveClients()*(1+limit.PerLease)
+	all := Sessions(l, threads) + l.LiveClients()*limit.PerLease + l.Watchers()*limit.PerWatch
 	for _, m := range l.Members(threads) {
-		own := l.Of(m.Group)
-		ops, sessions := own.Ops(), 0
-		if all += m.Watchers * limit.PerWatch; m.Connection == "" {
-			sessions = (m.Threads + own.InFlight() - 1) / own.InFlight()
-			all += sessions + m.Watchers
-		}
+		ops := l.Of(m.Group).Ops()
 		if needs(ops, sample.CapabilityCreateEphemeral) || needs(ops, sample.CapabilityEphemeralSequential) {
-			all += max(sessions, 1) * limit.PerLease
+			all += max(threadSessions(l, m), 1) * limit.PerLease
 		}
 		if needs(ops, sample.CapabilityAwait) {
 			all += m.Threads * limit.PerWatch
@@ -59,6 +54,27 @@ func Connections(limit driver.ConnectionLimit, l *load.Load, threads, endpoints,
 		shares *= max(hosts, 1)
 	}
 	return (all+shares-1)/shares + ownConnections
+}
+
+// Sessions returns the number of sessions of a run's threads, watchers and live clients.
+func Sessions(l *load.Load, threads int) int {
+	sessions := len(l.Connections()) + max(l.Clients, l.LiveClients()) - len(l.ClientThreads(threads))
+	for _, m := range l.Members(threads) {
+		sessions += threadSessions(l, m)
+		if m.Connection == "" && !l.ClientsWatch() {
+			sessions += m.Watchers
+		}
+	}
+	return sessions
+}
+
+// threadSessions returns the sessions that a group's threads need, without those of clients to use.
+func threadSessions(l *load.Load, m load.Members) int {
+	if m.Connection != "" {
+		return 0
+	}
+	inFlight := l.Of(m.Group).InFlight()
+	return (m.Threads + inFlight - 1) / inFlight
 }
 
 func needs(ops []sample.Op, capability sample.Capability) bool {

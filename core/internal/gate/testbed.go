@@ -36,3 +36,11 @@ func DataInMemory() Obstacle {
 		Remedy: "put the data directory on the kind of disk that production uses",
 	}
 }
+
+// PerThreadArrivals describes a plugin whose operations queued although threads were idle.
+func PerThreadArrivals() Obstacle {
+	return Obstacle{
+		Reason: "operations waited for their own thread while others were idle, because the plugin predates `threads: auto`",
+		Remedy: "rebuild the plugin with the current SDK",
+	}
+}

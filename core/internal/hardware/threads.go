@@ -18,6 +18,7 @@ type OpenLoop struct {
 	Threads int
 	Rate    float64 // arrivals per second, of all threads together
 	Service float64 // the typical service time, in nanoseconds
+	Pooled  bool    // any idle thread takes the next arrival
 }
 
 // Concurrency returns the mean number of operations in flight that the rate needs, by Little's law.
@@ -36,12 +37,28 @@ func (o OpenLoop) SlowedSince(light OpenLoop) bool {
 	return o.Service > mostServiceGrowth*light.Service
 }
 
-// MeanWait estimates how many nanoseconds an arrival waits for its thread, as in an M/M/1 queue.
+// queue returns the probability that an arrival waits, and the mean wait of those that do. A pool is
+// one M/M/c queue (Erlang's C formula). Otherwise each thread is an M/M/1 queue.
+func (o OpenLoop) queue() (probability, wait float64) {
+	servers := 1.0
+	if o.Pooled {
+		servers = float64(o.Threads)
+	}
+	busy := servers * o.utilization()
+	blocked := 1.0
+	for n := 1.0; n <= servers; n++ {
+		blocked = busy * blocked / (n + busy*blocked)
+	}
+	return blocked / (1 - o.utilization()*(1-blocked)), o.Service / (servers - busy)
+}
+
+// MeanWait estimates how many nanoseconds an arrival waits for a thread.
 func (o OpenLoop) MeanWait() float64 {
 	if o.Overloaded() {
 		return math.Inf(1)
 	}
-	return o.Service * o.utilization() / (1 - o.utilization())
+	probability, wait := o.queue()
+	return probability * wait
 }
 
 // TailWait is like [OpenLoop.MeanWait], for the wait that a fraction of the arrivals exceeds.
@@ -49,5 +66,6 @@ func (o OpenLoop) TailWait(fraction float64) float64 {
 	if o.Overloaded() {
 		return math.Inf(1)
 	}
-	return o.Service / (1 - o.utilization()) * max(0, math.Log(o.utilization()/fraction))
+	probability, wait := o.queue()
+	return wait * max(0, math.Log(probability/fraction))
 }

@@ -24,6 +24,8 @@ type Clients struct {
 	Search       bool    // the phase searches for a rate
 	Faults       Faults
 	Leases       bool // see load.Phase.HoldsLeases
+	Pooled       bool // see load.Group.Pooled
+	Background   bool // see load.Phase.Background
 	// Origin is set for a phase that a sizing run has added, and names the phase that it repeats.
 	Origin string
 	// StandsIn makes the targets of Origin apply to an added phase. Otherwise a target applies only
@@ -47,7 +49,9 @@ func ClientsOf(l *load.Load, threads int) []Clients {
 			all = append(all, Clients{
 				Phase: phase.Name, Group: m.Name, Ops: Recorded(mix, own.Watchers > 0), Threads: m.Threads,
 				Offered: own.Offered(m.Threads), Search: own.Searches(), Faults: Planned(phase), Leases: phase.HoldsLeases(),
-				Origin: OriginOf(phase.Name),
+				Origin:     OriginOf(phase.Name),
+				Pooled:     m.Pooled,
+				Background: own.Background,
 			})
 		}
 	}
@@ -137,8 +141,15 @@ func (t Target) Resolve(all []Clients) (Scope, error) {
 	return s, nil
 }
 
-// ignores reports whether the clients belong to an added phase that the target is not about.
+// ignores reports whether the clients belong to an added phase or a background group that the
+// target is not about.
 func (t Target) ignores(c Clients) bool {
+	switch t.Metric.Group {
+	case metric.Latency, metric.ServiceTime, metric.Throughput, metric.PerThread, metric.Arrivals:
+		if c.Background && !slices.Contains(t.names, c.Group) && !slices.Contains(t.names, sample.OpWatch.String()) {
+			return true
+		}
+	}
 	aboutFaults := t.Metric.Scope == metric.Fault && len(c.Faults) > 0
 	return c.Origin != "" && !c.StandsIn && !aboutFaults && !slices.Contains(t.names, c.Phase)
 }
