@@ -33,6 +33,7 @@ var remedies = [hint.Count]string{
 	hint.AcceptDifference:    "to judge the thresholds anyway, pass --accept ",
 	hint.MatchStore:          "change the endpoints, or use --store ",
 	hint.GiveTarget:          "pass it with --require",
+	hint.AllowOverload:       "give that duration with --duration, or pass --allow overload",
 
 	hint.LongerRuns:     "lengthen the runs with --duration, or follow a metric that needs fewer operations, as with --metric throughput",
 	hint.InspectRun:     "`benchctl show RUN` gives the cause; if operations timed out, raise --timeout; to find where operations began to fail, pass --metric error-rate",

@@ -3,6 +3,7 @@ package main
 import (
 	"fmt"
 	"io"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -43,7 +44,7 @@ var planColumns = slices.Concat([]planColumn{
 	{report.Column{Name: "endpoints"}, false, func(r experiment.Run) string { return strings.Join(r.Endpoints, " ") }},
 	{report.Column{Name: "threads", Right: true}, true, func(r experiment.Run) string { return fmt.Sprint(r.Threads) }},
 	{report.Column{Name: "seed", Right: true}, true, func(r experiment.Run) string { return fmt.Sprint(r.Seed) }},
-	{report.Column{Name: "parameters"}, true, func(r experiment.Run) string { return format.Pairs(r.Params) }},
+	{report.Column{Name: "parameters"}, true, func(r experiment.Run) string { return format.Pairs(declaredParams(r)) }},
 })
 
 func dimensionColumns() (columns []planColumn) {
@@ -145,7 +146,7 @@ func printSettings(w io.Writer, runs []experiment.Run) {
 		}
 		first := len(names)
 		for _, run := range runs {
-			pairs, isMap := map[string]map[string]string{"options": run.Options, "env": run.Env, "parameters": run.Params}[column.Name]
+			pairs, isMap := map[string]map[string]string{"options": run.Options, "env": run.Env, "parameters": declaredParams(run)}[column.Name]
 			for name, value := range pairs {
 				add(map[string]string{"options": "option " + run.Store + ".", "env": "env ", "parameters": "param "}[column.Name]+name, value)
 			}
@@ -183,4 +184,11 @@ func roughly(d time.Duration) string {
 		return fmt.Sprintf("%.0f min", d.Minutes())
 	}
 	return strings.TrimSuffix(strconv.FormatFloat(d.Hours(), 'f', 1, 64), ".0") + " h"
+}
+
+// declaredParams returns a run's parameters without those that the plan has derived.
+func declaredParams(run experiment.Run) map[string]string {
+	params := maps.Clone(run.Params)
+	maps.DeleteFunc(params, func(name, _ string) bool { return !run.Definition().Takes(name) })
+	return params
 }

@@ -38,7 +38,7 @@ func (t Target) draw(a area) {
 	style.Color = a.theme.Title.Color
 	line := draw.LineStyle{Color: style.Color, Width: 1.5, Dashes: []vg.Length{7, 4}}
 	pieces := t.strokes(a)
-	for _, piece := range pieces {
+	for _, piece := range a.aroundValueLabels(pieces) {
 		a.StrokeLine2(line, piece.from.X, piece.from.Y, piece.to.X, piece.to.Y)
 	}
 	if t.Label == "" || len(pieces) == 0 {
@@ -54,6 +54,42 @@ func (t Target) draw(a area) {
 		}
 	}
 	a.drawOnBackground(style, at.Min.X, at.Min.Y, draw.XLeft, label)
+}
+
+// aroundValueLabels interrupts horizontal lines where they would cross the label of a bar.
+func (a area) aroundValueLabels(pieces []segment) []segment {
+	for _, m := range a.of.Marks {
+		bars, isBars := m.(Bars)
+		if !isBars {
+			continue
+		}
+		bars = bars.fitted(a)
+		style, valued := bars.values(a)
+		if !valued {
+			continue
+		}
+		_, labels := bars.areas(a, style)
+		for _, label := range labels {
+			pieces = interrupt(pieces, label)
+		}
+	}
+	return pieces
+}
+
+// interrupt removes the parts of horizontal lines that lie in or next to a label.
+func interrupt(pieces []segment, label vg.Rectangle) (rest []segment) {
+	const gap = 2
+	for _, piece := range pieces {
+		if piece.from.Y < label.Min.Y-gap || piece.from.Y > label.Max.Y+gap {
+			rest = append(rest, piece)
+			continue
+		}
+		left, right := piece, piece
+		left.to.X = min(piece.to.X, label.Min.X-2*gap)
+		right.from.X = max(piece.from.X, label.Max.X+2*gap)
+		rest = append(rest, left, right)
+	}
+	return slices.DeleteFunc(rest, func(s segment) bool { return s.from.X >= s.to.X })
 }
 
 // strokes returns the pieces of the line.

@@ -268,11 +268,11 @@ func (i *inspector) failure(e *driverpb.Failure) error {
 }
 
 func (i *inspector) end(e *driverpb.PhaseEnded) error {
-	if !i.on { // a skipped trial of a rate search reports its end but no start
+	if !i.on { // a skipped trial or step reports its end but no start
 		if err := i.comes("PhaseEnded", e.Phase); err != nil {
 			return err
 		}
-		if stage := i.stages[i.next]; stage.Try == 0 || e.Samples != 0 || e.Unstarted != 0 {
+		if stage := i.stages[i.next]; stage.Try == 0 && !stage.Climbs || e.Samples != 0 || e.Unstarted != 0 {
 			return violationf("PhaseEnded of phase %s arrived before PhaseStarted", stage.Name)
 		}
 		i.next++

@@ -56,6 +56,12 @@ type CapacityStep struct {
 	// Stopped says why a run was not executed to its end, if it lacked time or another resource.
 	Stopped   string `json:"stopped,omitempty"`
 	Positions []int  `json:"-"` // in the plan, of the first run and those that confirm it
+
+	// Cause and Slow are set if a sizing experiment judges the runs together. Cause is empty for a pass.
+	Cause string         `json:"cause,omitempty"`
+	Slow  []SlowRequests `json:"slow_requests,omitempty"`
+
+	pooled *pooledResult
 }
 
 // CapacityRun is a run of a step that has completed or failed.
@@ -83,6 +89,7 @@ const (
 	StepFail      StepResult = TargetFail
 	StepMixed     StepResult = "mixed" // some runs passed, and others failed
 	StepNotJudged StepResult = TargetNotJudged
+	StepTooClose  StepResult = "too close" // the runs of a sizing step are on neither side of a limit
 	StepNotRun    StepResult = "not run"
 )
 
@@ -100,6 +107,8 @@ func (s CapacityStep) result() StepResult {
 	switch {
 	case len(s.Runs) == 0:
 		return StepNotRun
+	case s.pooled != nil:
+		return s.pooled.Result
 	case s.count(StepPass) > 0 && s.count(StepFail) > 0:
 		return StepMixed
 	}
@@ -116,8 +125,13 @@ func (s CapacityStep) plain() capacity.Step {
 	return step
 }
 
-// Worst returns the worst value of a measure in any run of the step.
+// Worst returns the worst value of a measure in any run of the step. If its runs are judged
+// together, a percentile is that of all of them, for the slowest class of requests.
 func (s CapacityStep) Worst(m CapacityMeasure) (worst float64, known bool) {
+	if slices.ContainsFunc(s.Slow, func(slow SlowRequests) bool { return slow.Measure == m.Name }) && s.pooled != nil {
+		worst, known = s.pooled.Values[m.Name]
+		return worst, known
+	}
 	for _, r := range s.Runs {
 		if value, has := r.Values[m.Name]; has && (!known || value < worst == m.higher) {
 			worst, known = value, true
@@ -126,9 +140,17 @@ func (s CapacityStep) Worst(m CapacityMeasure) (worst float64, known bool) {
 	return worst, known
 }
 
-// Misses reports whether a run of the step missed the target of a measure.
+// Misses reports whether the step missed the target of a measure.
 func (s CapacityStep) Misses(m CapacityMeasure) bool {
-	return slices.ContainsFunc(s.Runs, func(r CapacityRun) bool { return slices.Contains(r.Missed, m.Name) })
+	return slices.ContainsFunc(s.deciding(), func(r CapacityRun) bool { return slices.Contains(r.Missed, m.Name) })
+}
+
+// deciding returns the results that decide the step: those of its runs, or the one of all together.
+func (s CapacityStep) deciding() []CapacityRun {
+	if s.pooled != nil {
+		return []CapacityRun{s.pooled.CapacityRun}
+	}
+	return s.Runs
 }
 
 func (c *Capacity) search() (steps capacity.Search) {
@@ -254,8 +276,10 @@ func (c *Capacity) judge(ctx context.Context, from TargetSource, r *targetRun, d
 // targets that did not pass.
 func (r *targetRun) stepResult(missed, unjudged []string, targets int) (StepResult, string) {
 	e := gate.Evidence{Absolute: true, Position: gate.Within}
-	if r.Verified != record.Violated { // a load generator cannot cause data loss
-		e.Confounder.Reason = r.warned(warning.GeneratorLimit.Code).Message
+	limit := r.warned(warning.GeneratorLimit.Code)
+	harmless := r.tails != nil && gate.OnlySlows(limit) // see sizingStep.disturbance
+	if r.Verified != record.Violated && !harmless {     // a load generator cannot cause data loss
+		e.Confounder.Reason = limit.Message
 	}
 	failure := r.describeFailure(missed)
 	switch {

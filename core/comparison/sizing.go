@@ -18,6 +18,14 @@ type Sizing struct {
 	Workload string  `json:"workload"`          // name@version
 	Writes   float64 `json:"writes_per_second"` // of the stated load
 	Reads    float64 `json:"reads_per_second"`
+	// RaisedWrites and RaisedReads are the rates that were measured instead, if the stated ones yield too
+	// few samples. Otherwise both are 0.
+	RaisedWrites float64 `json:"raised_writes_per_second,omitempty"`
+	RaisedReads  float64 `json:"raised_reads_per_second,omitempty"`
+	// Pooled means that the runs of a step are judged together. Otherwise each must meet the targets.
+	Pooled bool `json:"pooled,omitempty"`
+	// Recommendation is set by [Sizing.Verdict], once the experiment has ended.
+	Recommendation string `json:"recommendation,omitempty"`
 
 	Details []string `json:"details,omitempty"` // what qualifies the results of single candidates
 	// Conditions says what the results depend on, such as the read mode and emulated hardware.
@@ -45,6 +53,8 @@ type Candidate struct {
 	MissedAt *float64 `json:"missed_at,omitempty"`
 	// MachineLimited means that this machine's cores kept that next multiple from being judged.
 	MachineLimited bool `json:"machine_limited,omitempty"`
+	// Observed is the time for which all runs together measured the stated load.
+	Observed time.Duration `json:"observed_ns,omitempty"`
 
 	Steps   []CapacityStep `json:"steps"` // in ascending order; their sizes are multiples of the load
 	Outages []Outage       `json:"outages,omitempty"`
@@ -60,7 +70,8 @@ type Candidate struct {
 	Positions []int `json:"-"` // of its runs in the plan
 
 	runs           []*targetRun
-	fatal          []float64 // the multiples at which a run failed or lost a node
+	pooled         map[float64][]pooledRun // by multiple; nil unless the experiment is pooled
+	fatal          []float64               // the multiples at which a run failed or lost a node
 	failoverFatal  bool
 	failoverJudged bool // a target applies to the failover
 	violated       bool
@@ -128,7 +139,13 @@ func (c *Comparison) JudgeSizing(ctx context.Context, from TargetSource, s *Sizi
 // conclude sets the result and the headroom from the judged steps.
 func (c *Candidate) conclude(measures []CapacityMeasure) {
 	for i := range c.Steps {
-		c.Steps[i].Result = c.Steps[i].result()
+		step := &c.Steps[i]
+		if runs := c.pooled[step.Size]; len(runs) > 0 {
+			step.pooled = new(poolStep(runs))
+			step.Cause = step.pooled.Cause
+			step.Slow = step.pooled.slow
+		}
+		step.Result = step.result()
 	}
 	c.Result = c.Stated().Result
 	failover := CapacityStep{Runs: c.Failover}.result()
@@ -154,13 +171,18 @@ func (c *Candidate) conclude(measures []CapacityMeasure) {
 		if len(next.Runs) == 0 && next.Size < sizing.Stated {
 			continue
 		}
-		if next.count(StepFail) > 0 {
+		if next.Result == StepFail || next.Result == StepMixed {
 			c.MissedAt = &next.Size
 		} else {
-			c.MachineLimited = slices.ContainsFunc(next.Runs, func(r CapacityRun) bool { return r.sharedCores })
+			c.MachineLimited = next.MachineLimited()
 		}
 		break
 	}
+}
+
+// MachineLimited reports whether this machine's cores kept a step of a sizing experiment from being judged.
+func (s CapacityStep) MachineLimited() bool {
+	return slices.ContainsFunc(s.deciding(), func(r CapacityRun) bool { return r.sharedCores })
 }
 
 func (c *Candidate) status() gate.Status {
@@ -172,18 +194,24 @@ func (c *Candidate) status() gate.Status {
 
 // search returns the candidate's state, in which the given positions can still be executed.
 func (c *Candidate) search(measures []CapacityMeasure, pending []int) sizing.Search {
-	search := sizing.Search{RunsLeft: len(pending)}
+	search := sizing.Search{RunsLeft: len(pending), Pooled: c.pooled != nil}
 	if c.Nodes > 1 && !c.failoverFatal {
 		search.FailoversLeft = sizing.FailoversLeft(len(c.Outages))
 	}
 	for _, s := range c.Steps {
-		search.Steps = append(search.Steps, sizing.Step{
+		step := sizing.Step{
 			Multiple:   s.Size,
 			Runs:       s.plain().Runs,
 			Close:      slices.ContainsFunc(measures, s.isClose),
-			Overloaded: slices.ContainsFunc(s.Runs, func(r CapacityRun) bool { return r.Result == StepFail || r.remedy != "" }),
+			Overloaded: slices.ContainsFunc(s.deciding(), func(r CapacityRun) bool { return r.Result == StepFail || r.remedy != "" }),
 			Fatal:      slices.Contains(c.fatal, s.Size),
-		})
+		}
+		if s.pooled != nil {
+			step.Runs = slices.Repeat([]gate.Status{targetStatus(string(s.Result))}, len(s.Runs))
+			step.Undecided = s.pooled.undecided
+			step.Overloaded = step.Overloaded && !step.Undecided
+		}
+		search.Steps = append(search.Steps, step)
 	}
 	return search
 }

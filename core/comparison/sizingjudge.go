@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/format"
@@ -32,10 +33,16 @@ type sizingStep struct {
 	*targetRun
 	role  sizing.Role // without an origin
 	fatal bool        // the run failed or lost a node in this step
+
+	length time.Duration // of its measured phases, except in a failover
+	raised gate.Obstacle // set if the rates are higher than stated
 }
 
 func (j sizingJudge) judgeCandidate(ctx context.Context, c *Candidate, runs []*targetRun) error {
 	c.unusable = map[int]string{}
+	if j.Pooled {
+		c.pooled = map[float64][]pooledRun{}
+	}
 	var steps []sizingStep
 	for _, r := range runs {
 		own, err := r.sizingSteps(ctx, j.from)
@@ -45,6 +52,10 @@ func (j sizingJudge) judgeCandidate(ctx context.Context, c *Candidate, runs []*t
 		if len(own) == 0 {
 			c.unusable[r.Position] = fmt.Sprintf("run %d: %s", r.ID, cmp.Or(r.describeFailure(nil), "it has no results"))
 			continue
+		}
+		err = r.readTails(ctx, j.from, own, slices.Concat(r.own, j.given, []target.Target{unlimitedLatency}))
+		if err != nil {
+			return err
 		}
 		steps = append(steps, own...)
 		c.runs = append(c.runs, r)
@@ -56,6 +67,9 @@ func (j sizingJudge) judgeCandidate(ctx context.Context, c *Candidate, runs []*t
 	lightest := slices.MinFunc(steps, func(a, b sizingStep) int { return cmp.Compare(a.role.Multiple, b.role.Multiple) })
 	for _, s := range steps {
 		s.firstStep = lightest.targetRun
+		if j.RaisedWrites+j.RaisedReads > 0 {
+			s.raised = gate.RaisedRate()
+		}
 		err := j.judgeStep(ctx, c, s)
 		if err != nil {
 			return err
@@ -118,20 +132,31 @@ func (j sizingJudge) judgeStep(ctx context.Context, c *Candidate, s sizingStep) 
 	run.sharedCores = run.Result == StepNotJudged && run.remedy != "" && slices.ContainsFunc(s.clients, func(c target.Clients) bool {
 		return s.sharedCoresLimit(c.Phase).Reason != ""
 	})
+	if j.Pooled {
+		own := newPooledRun(run, s, targets)
+		c.pooled[s.role.Multiple] = append(c.pooled[s.role.Multiple], own)
+		alone := pool([]pooledRun{own})
+		run.Result = alone.Result
+		run.Cause = alone.Cause
+		run.Missed = alone.Missed
+	}
 	step := c.step(s.role.Multiple)
 	step.Runs = append(step.Runs, run)
 	if s.fatal {
 		c.fatal = append(c.fatal, s.role.Multiple)
 	} else if !s.role.Added() {
 		c.noteUsage(s.targetRun)
+		c.Observed += s.length
 	}
 	return nil
 }
 
+// unlimitedLatency yields the value of [untargetedLatency].
+var unlimitedLatency = mustParseTarget(untargetedLatency.Name + "<1h")
+
 // noteLatency adds the value of [untargetedLatency] to a step, without changing its result.
 func (r *targetRun) noteLatency(ctx context.Context, from TargetSource, run *CapacityRun) error {
-	unlimited := mustParseTarget(untargetedLatency.Name + "<1h")
-	measured, err := (&Capacity{}).judge(ctx, from, r, nil, []target.Target{unlimited})
+	measured, err := (&Capacity{}).judge(ctx, from, r, nil, []target.Target{unlimitedLatency})
 	maps.Copy(run.Values, measured.Values)
 	return err
 }

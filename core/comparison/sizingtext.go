@@ -12,7 +12,9 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/gate"
+	"github.com/benchctl/benchctl/core/internal/phrase"
 	"github.com/benchctl/benchctl/core/internal/sizing"
+	"github.com/benchctl/benchctl/core/internal/target"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/dimension"
 	"github.com/benchctl/benchctl/internal/warning"
@@ -35,6 +37,7 @@ func (s *Sizing) Verdict(violated int) *FinalVerdict {
 	tally := attempts.tally()
 	tally.Results = []gate.Decision{{Status: sizing.Decide(each)}}
 	found.Status = tally.Status()
+	s.Recommendation = found.Recommendation()
 	v := &FinalVerdict{
 		Status:    statuses[found.Status],
 		Headline:  found.Headline(),
@@ -49,7 +52,10 @@ func (s *Sizing) Verdict(violated int) *FinalVerdict {
 		if len(c.unusable) > 0 && !c.violated {
 			v.noteRemedies(remedyForUnusable)
 		}
-		for _, r := range c.Stated().Runs {
+		for _, r := range c.Stated().deciding() {
+			if r.Result == StepTooClose && attempts.Missing == 0 {
+				v.noteRemedies(remedyForTooClose)
+			}
 			if r.Result == StepNotJudged && !r.sharedCores {
 				v.noteRemedies(r.advice)
 			}
@@ -58,10 +64,17 @@ func (s *Sizing) Verdict(violated int) *FinalVerdict {
 	return v
 }
 
+const remedyForTooClose = "measure for longer, as the thorough form of the suite does"
+
 func (s *Sizing) finding() finding.Sizing {
 	found := finding.Sizing{Targets: len(s.Measures), Writes: s.Writes, Reads: s.Reads}
 	for _, c := range s.Candidates {
+		_, settings, _ := strings.Cut(c.Setup, ", ")
 		found.Candidates = append(found.Candidates, finding.SizedCandidate{
+			Store:          c.Store + phrase.If(settings != "", " ("+settings+")"),
+			Nodes:          c.Nodes,
+			Survives:       c.survivesFailure(),
+			TooClose:       c.Result == StepTooClose,
 			Borderline:     c.Result == StepMixed,
 			Runs:           len(c.Stated().Runs),
 			Met:            c.Stated().count(StepPass),
@@ -72,6 +85,13 @@ func (s *Sizing) finding() finding.Sizing {
 		})
 	}
 	return found
+}
+
+// survivesFailure reports whether the store's guarantees cover a failed node, and no failover has
+// contradicted them.
+func (c *Candidate) survivesFailure() bool {
+	stayedDown := slices.ContainsFunc(c.Outages, func(o Outage) bool { return o.AtLeast })
+	return c.Survives != nil && *c.Survives > 0 && !c.failoverFatal && !stayedDown
 }
 
 func (c *Candidate) headroom() float64 {
@@ -108,11 +128,11 @@ func (s *Sizing) targetStatuses() (found finding.Targets) {
 		if c.Result == StepPass {
 			named.Headroom = c.headroom()
 		}
-		deciding := CapacityStep{Runs: slices.Concat(c.Stated().Runs, c.Failover)}
+		deciding := CapacityStep{Runs: slices.Concat(c.Stated().deciding(), c.Failover)}
 		specific := slices.ContainsFunc(s.Measures, deciding.Misses)
 		for _, m := range s.Measures {
 			status := c.status()
-			if c.Result == StepMixed {
+			if c.Result == StepMixed || c.Result == StepTooClose {
 				status = gate.Inconclusive // it gets a sentence of its own
 			} else if specific && !deciding.Misses(m) {
 				status = gate.TargetNotJudged // the misses decide
@@ -145,6 +165,23 @@ func (s *Sizing) describe() {
 	if len(runs) > 0 {
 		s.Conditions = []string{describeSizedLoad(runs), describeSizedGuarantees(runs)}
 	}
+	if s.RaisedWrites+s.RaisedReads > 0 {
+		s.Conditions = slices.Insert(s.Conditions, 0, finding.StateRaised(s.RaisedWrites, s.RaisedReads))
+	}
+}
+
+// Observed returns a sentence on how long the stated load was measured, or "" if it was not.
+func (s *Sizing) Observed() string {
+	var lengths []time.Duration
+	for _, c := range s.Candidates {
+		if c.Observed > 0 {
+			lengths = append(lengths, c.Observed)
+		}
+	}
+	if lengths == nil {
+		return ""
+	}
+	return finding.StateObserved(slices.Min(lengths), slices.Max(lengths))
 }
 
 func (s *Sizing) noteOmitted(w record.Warning) {
@@ -169,7 +206,7 @@ func (c *Candidate) details() (details []string) {
 		add("it lost or contradicted an acknowledged operation")
 	case stated.Result == StepPass && len(stated.Runs) == 1:
 		add(restsOnOneRun)
-	case slices.ContainsFunc(stated.Runs, needsCause), slices.Contains(c.fatal, sizing.Stated):
+	case slices.ContainsFunc(stated.deciding(), needsCause), slices.Contains(c.fatal, sizing.Stated):
 		add(describeSizingStep(stated))
 	}
 	for _, step := range c.Steps {
@@ -215,6 +252,9 @@ func (c *Candidate) outageDoubts() (doubts []string) {
 }
 
 func describeSizingStep(s CapacityStep) string {
+	if s.Cause != "" {
+		return "at " + finding.StateMultiple(s.Size) + ", " + s.Cause
+	}
 	i := slices.IndexFunc(s.Runs, needsCause)
 	if i < 0 {
 		i = slices.IndexFunc(s.Runs, func(r CapacityRun) bool { return r.Result != StepPass })
@@ -227,12 +267,15 @@ func describeSizingStep(s CapacityStep) string {
 	return text + ", " + run.Cause
 }
 
+// methodParams are the parameters that say how a load is measured, rather than what it is.
+var methodParams = []string{"warmup", "duration", "max-threads", target.LimitParam}
+
 // describeSizedLoad states the workload, and the conditions that all runs share.
 func describeSizedLoad(runs []*Run) string {
 	first := runs[0]
 	var params []string
 	for _, name := range slices.Sorted(maps.Keys(first.Params)) {
-		if name != sizing.Param && name != "warmup" {
+		if !sizing.IsParam(name) && !slices.Contains(methodParams, name) {
 			params = append(params, name+"="+first.Params[name])
 		}
 	}

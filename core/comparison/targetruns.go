@@ -27,6 +27,8 @@ type targetRun struct {
 
 	serverMetrics *serverMetrics // those that the targets name
 	firstStep     *targetRun     // the first run of the capacity search that the run belongs to, or nil
+	// tails is set, by target, only in a sizing step whose runs are judged together.
+	tails map[string][]*classTail
 }
 
 // rowName identifies the results of one operation of one group in one phase.

@@ -201,13 +201,18 @@ func (r *targetRun) evidence(t target.Target, v targetValue) gate.Evidence {
 	case !v.known():
 	case v.syncTime && r.dataInMemory():
 		e.Confounder = gate.DataInMemory()
-	case t.Meets(v.value):
+	case t.Meets(v.value), v.tail != nil: // poolStep judges a tail
 		e.Position = gate.Within
 	case v.atLeast:
 		e.AtCeiling = true
 	default:
 		e.Position = gate.Beyond
-		e.Confounder = cmp.Or(r.generatorLimit(t, v), r.testbedLimit(t, v))
+		e.Confounder = r.confounder(t, v)
 	}
 	return e
+}
+
+// confounder returns a cause other than the store for a value that misses its target, if there is one.
+func (r *targetRun) confounder(t target.Target, v targetValue) gate.Obstacle {
+	return cmp.Or(r.generatorLimit(t, v), r.testbedLimit(t, v))
 }

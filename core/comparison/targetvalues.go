@@ -28,6 +28,7 @@ type targetValue struct {
 	input     metric.Input     // from which a latency was computed
 	errorRate float64          // of the operations in a total
 	syncTime  bool             // the value describes the disk's syncs
+	tail      *classTail       // set if the value is judged together with those of other runs
 }
 
 func (v targetValue) known() bool { return v.missing == "" && len(v.invalid) == 0 }
@@ -62,6 +63,9 @@ func (r *targetRun) values(t target.Target) (values []targetValue) {
 		if t.Metric.Scope == metric.Fault || t.Metric.Anomaly && r.hasFaultsIn(phase) {
 			invalid = r.voidingFaultImpact(phase)
 		}
+		if r.tails != nil && t.LimitsTime() { // they excuse a miss: see sizingStep.disturbance
+			invalid = slices.DeleteFunc(invalid, gate.OnlySlows)
+		}
 		for _, w := range r.untested(t.Metric.Name, phase) { // a miss is still certain
 			values = append(values, targetValue{missing: "phase " + phase + ": " + w.Message})
 		}
@@ -71,6 +75,8 @@ func (r *targetRun) values(t target.Target) (values []targetValue) {
 		switch {
 		case slices.ContainsFunc(invalid, func(w record.Warning) bool { return !aboutFailures(w) }):
 			// After other causes than failed operations, not even a miss is certain.
+		case r.tails != nil && t.LimitsPercentile():
+			values = append(values, r.tailValues(t, phase)...)
 		case t.Metric.Server != nil:
 			values = append(values, r.serverValue(t, phase))
 		case t.Metric.Scope == metric.Fault:

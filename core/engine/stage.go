@@ -26,7 +26,18 @@ func (e *engine) stages(ctx context.Context) (total int64, err error) {
 	verifier := &verifier{engine: e}
 	var searching *search
 	stages := e.Load.Stages()
+	climb := e.newClimb()
 	for i, stage := range stages {
+		if climb.skips(stage) {
+			err := e.outbox.Put(protocol.PhaseEnded(i, e.now(), 0, 0))
+			if err != nil {
+				return total, err
+			}
+			continue
+		}
+		if climb.follows(stage) {
+			encoder.observe = climb.observe
+		}
 		if err := e.openLiveClients(ctx, i, stage); err != nil {
 			return total, err
 		}
@@ -63,6 +74,9 @@ func (e *engine) stages(ctx context.Context) (total int64, err error) {
 			return total, err
 		}
 		total += ended.samples
+		if climb.follows(stage) {
+			climb.end(ended)
+		}
 		if err := e.filled(phase, ended); err != nil && ctx.Err() == nil {
 			return total, err
 		}

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/benchctl/benchctl/core/internal/target"
+	"github.com/benchctl/benchctl/core/internal/sizing"
 	"github.com/benchctl/benchctl/core/internal/yamlfile"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
@@ -46,10 +46,11 @@ const sampleMargin = 1.5
 // warnOfFewSamples returns a warning for each target on a percentile that a run cannot judge, because
 // its rate and duration give too few samples.
 func (p *Plan) warnOfFewSamples(run Run) (warnings []string) {
-	own, _ := run.definition.Require(run.Params) // the plan has already bound these parameters
-	for _, text := range slices.Concat(p.Require, own) {
-		parsed, err := target.Parse(text)
-		if err != nil || parsed.Metric.Percent == 0 {
+	if run.Params[sizing.MethodParam] != "" {
+		return p.shortages
+	}
+	for _, parsed := range p.targetsOf(run) {
+		if parsed.Metric.Percent == 0 {
 			continue
 		}
 		phase, samples := parsed.FewestSamples(run.load, run.Threads)

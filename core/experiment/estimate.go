@@ -128,7 +128,7 @@ func (p *Plan) estimateWarmUp(run Run, phase load.Phase, fresh bool) time.Durati
 		typical = cmp.Or(plugin.TypicalWarmUp, typical)
 	}
 	if fresh {
-		least = max(least, timeFor(float64(plugin.MinWarmUp.Ops), cmp.Or(phase.Offered(run.Threads), typicalOpsPerSec)))
+		least = max(least, timeFor(float64(plugin.MinWarmUp.Ops), cmp.Or(run.load.Offered(phase, run.Threads), typicalOpsPerSec)))
 	}
 	return min(max(least, typical), phase.For)
 }

@@ -125,6 +125,10 @@ type Spec struct {
 	// The options in Setups stay as they are, and so do all read modes if FixedReads is set.
 	Fair       bool
 	FixedReads bool
+	// SizingPooled makes a sizing experiment judge the runs of each step together. Its first two runs then
+	// measure the stated load for at least SizingHold in all, unless the workload is given a duration.
+	SizingPooled bool
+	SizingHold   time.Duration
 }
 
 // Setup describes how stores are deployed. Its lists are also part of the Cartesian
@@ -199,6 +203,7 @@ type Plan struct {
 	secrets    secretNumbers                   // of an archived plan
 	unshuffled []int                           // of an archived plan: see design.Plan
 	cancelled  []Run                           // follow Runs, if an extension was ended
+	shortages  []string                        // see Spec.withSizingPhases
 }
 
 // NewPlan expands a spec into runs. Each repeat executes every combination once, in an
@@ -215,7 +220,11 @@ func newPlan(spec Spec) (*Plan, error) {
 	if err := spec.check(); err != nil {
 		return nil, err
 	}
-	combinations, err := spec.withSizingPhases().combinations()
+	sized, shortages, err := spec.withSizingPhases()
+	if err != nil {
+		return nil, err
+	}
+	combinations, err := sized.combinations()
 	if err != nil {
 		return nil, err
 	}
@@ -243,7 +252,7 @@ func newPlan(spec Spec) (*Plan, error) {
 	if err := checkUnmasked(left); err != nil {
 		return nil, err
 	}
-	plan := &Plan{Terms: spec.masked()}
+	plan := &Plan{Terms: spec.masked(), shortages: shortages}
 	plan.Paired = spec.settlePairing(left)
 	if spec.Capacity == nil {
 		plan.addRuns(left)

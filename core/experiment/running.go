@@ -241,7 +241,7 @@ func (r *running) nodesLost(ctx context.Context, failure error) {
 func (r *running) request(p prepared) protocol.RunRequest {
 	return protocol.RunRequest{
 		Setup:        p.setup,
-		Load:         r.run.load.WithThreads(r.run.Threads),
+		Load:         r.execution.plan.withClimbLimits(r.run).WithThreads(r.run.Threads),
 		Threads:      r.run.Threads,
 		Seed:         r.run.Seed,
 		KeyPrefix:    r.keys,

@@ -43,6 +43,7 @@ type sink struct {
 	trend       trend // throughput of the current phase
 	leases      leases
 	readers     readerPlacement
+	begun       int              // the latest phase that has started
 	ended       time.Duration    // the end of the latest phase
 	violations  []error          // violated guarantees
 	failed      []record.Failure // failures in the current phase
@@ -65,6 +66,7 @@ func (s *sink) Started(zero time.Time, storeVersion string) error {
 
 // PhaseStarted archives the start of a phase.
 func (s *sink) PhaseStarted(phase int, at time.Duration) error {
+	s.begun = phase
 	s.observer.PhaseStarted(s.stages[phase].Phase)
 	s.sampling.phase(s.stages[phase].Warmup)
 	s.profiling.begin(s.stages[phase])
@@ -102,6 +104,9 @@ func (s *sink) Chunk(header sample.Header, data []byte) error {
 // the phase's faults.
 func (s *sink) PhaseEnded(phase int, at time.Duration, samples, unstarted int64) error {
 	p := s.stages[phase]
+	if p.Climbs && s.begun != phase { // it was skipped
+		return s.writer.PhaseEnded(phase, at, 0, 0)
+	}
 	if s.meter != nil {
 		s.meter(p, at, true)
 	}

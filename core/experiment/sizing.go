@@ -18,14 +18,30 @@ const sizingRepeats = 3
 // sizing reads the field of that name.
 func (p *reading) sizing(top map[string]yamlfile.Entry) {
 	p.Field(top, "sizing", func(e yamlfile.Entry) {
-		p.Sizing = sizing.Normalize(list(p, e, p.multiple))
-		if len(p.Sizing) > sizing.MostSteps {
-			p.Fail(e.At, "sizing has %d multiples: want at most %d", len(p.Sizing), sizing.MostSteps)
+		if yamlfile.IsMapping(e.Value) {
+			p.sizingSettings(e)
+		} else {
+			p.multiples(e)
 		}
 		if _, given := top["repeat"]; !given {
 			p.Repeat = sizingRepeats
 		}
 	})
+}
+
+func (p *reading) sizingSettings(e yamlfile.Entry) {
+	fields := p.Fields(e.Value, "sizing", "multiples", "hold")
+	p.SizingPooled = true
+	p.Sizing = []float64{sizing.Stated}
+	p.Field(fields, "multiples", p.multiples)
+	p.Field(fields, "hold", func(e yamlfile.Entry) { p.SizingHold = p.duration(e) })
+}
+
+func (p *reading) multiples(e yamlfile.Entry) {
+	p.Sizing = sizing.Normalize(list(p, e, p.multiple))
+	if len(p.Sizing) > sizing.MostSteps {
+		p.Fail(e.At, "sizing has %d multiples: want at most %d", len(p.Sizing), sizing.MostSteps)
+	}
 }
 
 func (p *reading) multiple(e yamlfile.Entry) float64 {
@@ -55,20 +71,6 @@ func (s Spec) checkSizing() error {
 		}
 	}
 	return nil
-}
-
-// withSizingPhases returns a spec whose workloads have the phases of a sizing run, if it needs them.
-func (s Spec) withSizingPhases() Spec {
-	if s.Sizing == nil {
-		return s
-	}
-	s.Workloads = slices.Clone(s.Workloads)
-	for i, w := range s.Workloads {
-		params := map[string][]string{sizing.Param: {sizing.Format(s.Sizing)}}
-		maps.Copy(params, w.Params)
-		s.Workloads[i].Params = params
-	}
-	return s
 }
 
 // Candidate is one store and setup of a sizing experiment.

@@ -21,6 +21,7 @@ func (p *prepared) fitWarmUp(d *deployment) {
 	if least := p.description.MinWarmUp; p.deployed() && !d.warmed[p.run.Workload] {
 		l = l.WithMinimumWarmUp(least.Time, least.Ops)
 	}
+	l = p.run.withTypicalWarmUp(l, p.description)
 	if d.warmed == nil {
 		d.warmed = map[string]bool{}
 	}

@@ -33,6 +33,9 @@ type Load struct {
 	// SerialSessions means that a session can have only one request in flight. A client's session
 	// then carries one thread, and each further thread has its own. benchctl sets it.
 	SerialSessions bool `json:"serial_sessions,omitempty"`
+
+	// ClimbLimits apply to the phases with [Phase.Climbs]. benchctl derives them from the targets.
+	ClimbLimits []ClimbLimit `json:"climb_limits,omitempty"`
 }
 
 // Ops returns the operations that the load needs, in numeric order: those in its mixes,

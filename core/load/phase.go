@@ -22,6 +22,10 @@ type Phase struct {
 	// Optional lets benchctl omit the phase where its faults cannot be injected.
 	Optional bool `json:"-"`
 
+	// Climbs lets the load generator skip the phase if the latest measured phase has missed one of
+	// [Load.ClimbLimits], or has left requests unanswered. Plugins that predate the field execute it.
+	Climbs bool `json:"climbs,omitempty"`
+
 	// TotalOps ends the phase after this many operations of all threads together. It takes
 	// precedence over Ops: see [Load.WithThreads].
 	TotalOps int64 `json:"total_ops,omitempty"`

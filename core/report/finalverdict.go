@@ -137,6 +137,9 @@ func VerdictSection(v *comparison.FinalVerdict) Section {
 		s.Collapsed, s.Tables = "All gated results, and notes", []Named{{Name: ofGateTable, Table: gateTable(v), Folds: true}}
 	}
 	if v.Sizing != nil {
+		if v.Sizing.Recommendation != "" {
+			s.verdict.Lines = append(s.verdict.Lines, v.Sizing.Recommendation)
+		}
 		s.Tables = []Named{{Name: describeCandidatesTable(v.Sizing), Table: candidatesTable(v.Sizing)}}
 		s.Groups = []Group{{"Notes", slices.Concat(v.Sizing.Conditions, v.Sizing.Details, v.Notes)}}
 		if v.Sizing.Command != "" {

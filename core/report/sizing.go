@@ -15,10 +15,21 @@ import (
 )
 
 const (
-	unknownCell   = "–"
-	toUseHosts    = "To measure on other hosts, with their real disks, replace the capitals and run:"
-	ofSizingSteps = "Each value is the worst of any operation in any run of the step, and ✗ marks a missed target."
+	unknownCell = "–"
+	toUseHosts  = "To measure on other hosts, with their real disks, replace the capitals and run:"
 )
+
+// describeSizingValues says how the runs of a step give its values.
+func describeSizingValues(s *comparison.Sizing) string {
+	if s.Pooled {
+		return "A percentile covers all runs, for the slower of reads and writes"
+	}
+	return "Values are the worst of any operation in any run"
+}
+
+func describeSizingSteps(s *comparison.Sizing) string {
+	return describeSizingValues(s) + ". ✗ marks a missed target."
+}
 
 // sizingDocument returns the table of candidates, and what the reader needs to know with it.
 func sizingDocument(s *comparison.Sizing, notes []string) document.Block {
@@ -26,6 +37,7 @@ func sizingDocument(s *comparison.Sizing, notes []string) document.Block {
 		document.Compact{candidatesTable(s).keyedBlock(2), document.Paragraph(describeCandidatesTable(s))},
 		document.Compact{document.Notes(slices.Concat(s.Conditions, notes), shortList(s.Details))},
 		remoteHostsAdvice(s),
+		document.Paragraph(s.Recommendation),
 	}
 }
 
@@ -37,7 +49,7 @@ func remoteHostsAdvice(s *comparison.Sizing) document.Block {
 }
 
 func describeCandidatesTable(s *comparison.Sizing) string {
-	return "Values are the worst of any run at this load. Headroom is the multiple of it that passed" +
+	return strings.TrimSpace(s.Observed()+" "+describeSizingValues(s)) + ". Headroom is the multiple of the load that passed" +
 		phrase.If(slices.ContainsFunc(s.Candidates, isBracketed), ", up to one that failed") +
 		". Failover is the time without writes after the leader is killed. Spare nodes may fail. CPU (cores) and memory cover all nodes."
 }
@@ -82,6 +94,8 @@ func meetsCell(c *comparison.Candidate) string {
 		return "yes"
 	case comparison.StepFail:
 		return "no"
+	case comparison.StepTooClose:
+		return "close"
 	case comparison.StepMixed:
 		runs := c.Stated().Runs
 		met := slices.DeleteFunc(slices.Clone(runs), func(r comparison.CapacityRun) bool { return r.Result != comparison.StepPass })
@@ -130,6 +144,10 @@ func sizingStepsTable(s *comparison.Sizing) Table {
 			for _, r := range step.Runs {
 				results = append(results, string(r.Result))
 				cause = cmp.Or(cause, r.Cause)
+			}
+			if s.Pooled {
+				results = []string{string(step.Result) + " in " + format.Count(len(step.Runs), "run")}
+				cause = step.Cause
 			}
 			row := []string{c.Name(), format.Exact(step.Size) + "×", strings.Join(results, ", ")}
 			for _, m := range measures {

@@ -15,7 +15,7 @@ import (
 
 const (
 	ofSizingWarnings = "The steps above a candidate's headroom overload it on purpose, and operations fail while its leader is down. Warnings about those phases are expected."
-	ofSizingRuns     = "Each run deploys a fresh cluster and warms it up. It then measures multiples of the load in ascending order, and may end by killing the leader. A step passes only if all its runs pass, and steps are repeated where that can change the answer."
+	ofSizingRuns     = "Each run deploys a fresh cluster and warms it up. It then measures multiples of the load in ascending order, and may end by killing the leader. Steps are repeated where that can change the answer."
 )
 
 // otherExperiments returns a line for each selected experiment of a workload, apart from its newest
@@ -65,7 +65,7 @@ func (t Terminal) printWithSizing(w io.Writer, c *comparison.Comparison, sized [
 		}
 		doc.Add(verdictWithNotes(v), document.Sentences(otherExperiments(l)))
 		if t.More == "" {
-			doc.Add(document.Paragraph(ofSizingSteps), sizingStepsTable(v.Sizing).keyedBlock(2), resultsBlock(l, l.Summarize(), nil))
+			doc.Add(document.Paragraph(describeSizingSteps(v.Sizing)), sizingStepsTable(v.Sizing).keyedBlock(2), resultsBlock(l, l.Summarize(), nil))
 		}
 	}
 	if len(rest.Workloads) == 0 {
@@ -99,7 +99,7 @@ func (r Review) pageWithSizing(sized []*comparison.Workload, rest *comparison.Co
 		steps = append(steps, Section{
 			ID:     fmt.Sprintf("steps-%d", v.Experiment),
 			Title:  strings.TrimSuffix("All steps: "+sizingHeading(r.Comparison, l), ": "),
-			Text:   []string{ofSizingSteps},
+			Text:   []string{describeSizingSteps(v.Sizing)},
 			Tables: []Named{{Table: sizingStepsTable(v.Sizing)}},
 		})
 	}

@@ -20,8 +20,9 @@ type Scheduler struct {
 	deciding *comparison.Deciding
 
 	// These are the results of the latest interim analysis.
-	gate   *comparison.Gate
-	needed []experiment.Run
+	gate    *comparison.Gate
+	needed  []experiment.Run
+	limited []string // the candidates of a sizing experiment that exceed this machine
 }
 
 // NewScheduler returns the scheduler of a plan.

@@ -2,6 +2,7 @@ package results
 
 import (
 	"context"
+	"maps"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/archive"
@@ -15,28 +16,55 @@ import (
 // experiment, each with only the steps that it needs. `from` is not read if `id` is 0, which stands
 // for a new experiment.
 func SizingRuns(ctx context.Context, from *archive.Archive, id int64, plan *experiment.Plan, pending []experiment.Run) (needed []experiment.Run, err error) {
-	r := &Result{Comparison: &comparison.Comparison{}, Experiment: id, Plan: plan}
+	return (&Scheduler{from: from, plan: plan}).sizingRuns(ctx, id, pending)
+}
+
+func (s *Scheduler) sizingRuns(ctx context.Context, id int64, pending []experiment.Run) (needed []experiment.Run, err error) {
+	r := &Result{Comparison: &comparison.Comparison{}, Experiment: id, Plan: s.plan}
 	if id != 0 {
-		err = r.read(ctx, from)
+		err = r.read(ctx, s.from)
 	}
 	if err != nil {
 		return nil, err
 	}
-	s, err := r.sizing(ctx, from)
+	judged, err := r.sizing(ctx, s.from)
 	if err != nil {
 		return nil, err
 	}
+	s.noteMachineLimits(judged)
 	index := func(position int) int {
 		return slices.IndexFunc(pending, func(run experiment.Run) bool { return run.Position == position })
 	}
-	for _, run := range s.Needed(func(position int) bool { return index(position) >= 0 }) {
+	for _, run := range judged.Needed(func(position int) bool { return index(position) >= 0 }) {
 		needed = append(needed, pending[index(run.Position)].WithSteps(run.Multiples, run.Failover))
 	}
 	return needed, nil
 }
 
-func (s *Scheduler) sizingRuns(ctx context.Context, id int64, pending []experiment.Run) ([]experiment.Run, error) {
-	return SizingRuns(ctx, s.from, id, s.plan, pending)
+// noteMachineLimits names each candidate that this machine cannot carry, as soon as a run has shown that.
+func (s *Scheduler) noteMachineLimits(judged *comparison.Sizing) {
+	for _, c := range judged.Candidates {
+		if s.Note != nil && c.Stated().MachineLimited() && !slices.Contains(s.limited, c.Name()) {
+			s.limited = append(s.limited, c.Name())
+			s.Note("this machine's cores cannot carry " + c.Name() + " at this load; a verdict on it needs other hosts")
+		}
+	}
+}
+
+// noteRates sets the stated rates of a sizing experiment, and those that its runs measure instead.
+func noteRates(s *comparison.Sizing, run experiment.Run) error {
+	params := maps.Clone(run.Params)
+	delete(params, sizing.MethodParam)
+	stated, _, err := run.Definition().Bind(params)
+	if err != nil {
+		return err
+	}
+	s.Writes, s.Reads = sizing.Rates(stated, run.Threads)
+	writes, reads := sizing.Rates(run.Load(), run.Threads)
+	if writes > s.Writes || reads > s.Reads {
+		s.RaisedWrites, s.RaisedReads = writes, reads
+	}
+	return nil
 }
 
 // readSizing reads every attempt, because a violation counts even if its run was repeated.
@@ -47,8 +75,11 @@ func (r *Result) readSizing(ctx context.Context, from *archive.Archive) (*compar
 // sizing judges the candidates of the result's plan.
 func (r *Result) sizing(ctx context.Context, from *archive.Archive) (*comparison.Sizing, error) {
 	first := r.Plan.Runs[0]
-	s := &comparison.Sizing{Workload: first.Workload}
-	s.Writes, s.Reads = sizing.Rates(first.Load(), first.Threads)
+	s := &comparison.Sizing{Workload: first.Workload, Pooled: first.Params[sizing.MethodParam] != ""}
+	err := noteRates(s, first)
+	if err != nil {
+		return nil, err
+	}
 	for _, planned := range r.Plan.Candidates() {
 		c := &comparison.Candidate{Store: planned.Runs[0].Store, Setup: planned.Setup, Nodes: planned.Runs[0].Nodes}
 		for _, run := range planned.Runs {

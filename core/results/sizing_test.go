@@ -102,33 +102,50 @@ func (a sizingArchive) execute(store modelledStore, planned comparison.SizingRun
 	a.accounts = append(a.accounts, account)
 }
 
+// plannedSizing returns an experiment on three nodes of each store.
+func plannedSizing(stores []string, multiples []float64) *comparison.Sizing {
+	s := &comparison.Sizing{Writes: 100}
+	for i, store := range stores {
+		c := &comparison.Candidate{Store: store, Setup: "3 nodes", Nodes: 3}
+		for repeat := range sizingRepeats {
+			c.Positions = append(c.Positions, repeat*len(stores)+i)
+		}
+		for _, multiple := range multiples {
+			c.Steps = append(c.Steps, comparison.CapacityStep{Size: multiple})
+		}
+		s.Candidates = append(s.Candidates, c)
+	}
+	return s
+}
+
+// judgePlanned judges a planned experiment by its runs so far.
+func judgePlanned(t *testing.T, from comparison.TargetSource, runs []record.Account, s *comparison.Sizing, targets []string) *comparison.Comparison {
+	t.Helper()
+	var ids []int64
+	for _, r := range runs {
+		ids = append(ids, r.ID)
+	}
+	c := &comparison.Comparison{}
+	var err error
+	if len(ids) > 0 {
+		c, err = comparison.Again(t.Context(), from, ids, everything(t), comparison.Needs{Latency: true, Lost: true})
+	}
+	check(t, err)
+	check(t, c.JudgeSizing(t.Context(), from, s, targets))
+	return c
+}
+
 // size executes a sizing experiment, for at most `runs` runs.
 func size(t *testing.T, a sizingArchive, runs int, stores []modelledStore, targets ...string) *comparison.FinalVerdict {
 	t.Helper()
 	attempted := map[int]bool{}
+	var names []string
+	for _, store := range stores {
+		names = append(names, store.name)
+	}
 	for {
-		s := &comparison.Sizing{Writes: 100}
-		for i, store := range stores {
-			c := &comparison.Candidate{Store: store.name, Setup: "3 nodes", Nodes: 3}
-			for repeat := range sizingRepeats {
-				c.Positions = append(c.Positions, repeat*len(stores)+i)
-			}
-			for _, multiple := range sizingMultiples {
-				c.Steps = append(c.Steps, comparison.CapacityStep{Size: multiple})
-			}
-			s.Candidates = append(s.Candidates, c)
-		}
-		var ids []int64
-		for _, r := range a.accounts {
-			ids = append(ids, r.ID)
-		}
-		c := &comparison.Comparison{}
-		var err error
-		if len(ids) > 0 {
-			c, err = comparison.Again(t.Context(), a, ids, everything(t), comparison.Needs{Latency: true, Lost: true})
-		}
-		check(t, err)
-		check(t, c.JudgeSizing(t.Context(), a, s, targets))
+		s := plannedSizing(names, sizingMultiples)
+		c := judgePlanned(t, a, a.accounts, s, targets)
 		needed := s.Needed(func(position int) bool { return !attempted[position] })
 		if len(needed) == 0 || len(attempted) == runs {
 			return s.Verdict(c.Attempts(0).Violated)

@@ -43,11 +43,11 @@ func namedStores(stores ...modelledStore) []modelledStore {
 	return stores
 }
 
-// drawSlides returns the figures of the three slides, each of which must fit a slide. It keeps their
+// drawSlidesOf returns the figures of some slides, each of which must fit a slide. It keeps their
 // pictures in the directory CHART_PICTURES, if that is set.
-func drawSlides(t *testing.T, l *comparison.Workload) (figures []chart.Figure) {
+func drawSlidesOf(t *testing.T, l *comparison.Workload, slides []kinds.Chosen) (figures []chart.Figure) {
 	t.Helper()
-	for _, chosen := range kinds.OfSizing() {
+	for _, chosen := range slides {
 		check(t, chosen.Fits(l))
 		f, err := chosen.Make(l, kinds.Options{})
 		check(t, err)
@@ -89,7 +89,7 @@ func TestSizingSlidesShowTheVerdict(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			compared := sizedComparison(t, c.stores, c.target)
-			figures := drawSlides(t, compared.Workloads[0])
+			figures := drawSlidesOf(t, compared.Workloads[0], kinds.OfSizing())
 			if got := figures[0].Title + "."; got != compared.Verdict.Headline {
 				t.Errorf("the title is %q, and the verdict %q", got, compared.Verdict.Headline)
 			}

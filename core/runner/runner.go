@@ -103,6 +103,12 @@ func (r Runner) Prepare(ctx context.Context, spec experiment.Spec) (*Job, error)
 		}
 		return r.Prepare(ctx, spec)
 	}
+	spec, reduced, err := r.withSharedMembership(ctx, spec, plan)
+	if err != nil {
+		return nil, err
+	} else if reduced {
+		return r.Prepare(ctx, spec)
+	}
 	if spec.SkipUnsupported {
 		if older, changed := r.withRunnableVersions(ctx, spec); changed {
 			return r.Prepare(ctx, older)

@@ -35,7 +35,7 @@ func (r Runner) withSupportedSizes(ctx context.Context, spec experiment.Spec, pl
 	var sizes []int
 	spec.Setups = slices.Clone(spec.Setups)
 	for i := range spec.Setups {
-		if setup := &spec.Setups[i]; spec.DefaultNodes || setup.DefaultNodes {
+		if setup := &spec.Setups[i]; spec.DefaultNodes || setup.DefaultNodes || ownSizesPerStore(spec) {
 			defaults, sizes, setup.DefaultNodes = append(defaults, setup), setup.Nodes, false
 		}
 	}
@@ -59,7 +59,7 @@ func (r Runner) withSupportedSizes(ctx context.Context, spec experiment.Spec, pl
 		return slices.ContainsFunc(stores, func(s storeSizes) bool { return !slices.Contains(s.accepted, n) })
 	})
 	using := func(storeSizes) []int { return chosen }
-	if len(chosen) == 0 {
+	if len(chosen) == 0 || ownSizesPerStore(spec) {
 		if len(spec.Setups) > 1 || slices.ContainsFunc(spec.Workloads, ownSizes) {
 			return spec, false, nil // an exclusion could remove runs that the user asked for
 		}
@@ -71,14 +71,24 @@ func (r Runner) withSupportedSizes(ctx context.Context, spec experiment.Spec, pl
 	for _, setup := range defaults {
 		setup.Nodes = chosen
 	}
+	replaced := "default"
+	if ownSizesPerStore(spec) {
+		replaced = "requested"
+	}
 	warned := map[string]bool{}
 	for _, s := range stores {
 		if s.reason != "" && !warned[s.store] {
 			warned[s.store] = true
-			r.warn(fmt.Sprintf("using %s instead of the default cluster sizes: %s", describeSizes(using(s)), s.reason))
+			r.warn(fmt.Sprintf("using %s instead of the %s cluster sizes: %s", describeSizes(using(s)), replaced, s.reason))
 		}
 	}
 	return spec, true, nil
+}
+
+// ownSizesPerStore reports whether each store gets the sizes that it supports, even if the user chose
+// others. The candidates of a sizing experiment need not be equally large.
+func ownSizesPerStore(spec experiment.Spec) bool {
+	return spec.SizingPooled && len(spec.Stores) > 1 && len(spec.Setups) == 1 && len(spec.Setups[0].Endpoints) == 0
 }
 
 // excludeRejected adds an exclusion for each size that a store does not accept.

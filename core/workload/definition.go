@@ -160,7 +160,7 @@ func (d *Definition) Takes(name string) bool {
 
 // ParamValue validates a parameter's value and returns it in canonical form.
 func (d *Definition) ParamValue(name, value string) (string, error) {
-	if name == sizing.Param { // only a plan sets it, and Bind validates it
+	if sizing.IsParam(name) { // only a plan sets it, and Bind validates it
 		return value, nil
 	}
 	if name == target.LimitParam {

@@ -36,6 +36,7 @@ const (
 	AcceptDifference // the value lists the differences
 	MatchStore       // the value is the store that answers at the endpoints
 	GiveTarget
+	AllowOverload
 
 	// Remedies for a bisection.
 

@@ -22,16 +22,22 @@ import (
 // figure returns a figure with the conditions and the caption that all kinds share. `shows` names
 // the plotted quantity; [Kind.Make] completes it to a subtitle.
 func figure(title, shows string, l *comparison.Workload) chart.Figure {
-	dates := l.From.UTC().Format(time.DateOnly)
-	if day := l.Until.UTC().Format(time.DateOnly); day != dates {
-		dates += " to " + day
-	}
 	return chart.Figure{
 		Title:      title,
 		Subtitle:   shows,
 		Conditions: []string{describeTestbed(l)},
-		Caption:    slices.Concat([]string{fmt.Sprintf("%s · %s · %s (UTC)", l.Ref(), format.Count(l.Compared, "run"), dates)}, sources(l), l.Guarantees, l.Verified),
+		Caption:    slices.Concat([]string{fmt.Sprintf("%s · %s · %s (UTC)", l.Ref(), format.Count(l.Compared, "run"), describeDates(l))}, sources(l), l.Guarantees, l.Verified),
 	}
+}
+
+// describeDates returns the days of the runs, in UTC.
+func describeDates(l *comparison.Workload) string {
+	first := l.From.UTC().Format(time.DateOnly)
+	last := l.Until.UTC().Format(time.DateOnly)
+	if first == last {
+		return first
+	}
+	return first + " to " + last
 }
 
 // subtitle states the conditions, the plotted quantity and how runs were combined. The
@@ -121,7 +127,7 @@ func fixedParams(l *comparison.Workload) []string {
 	var params []string
 	first := l.Runs[0].Params
 	for _, name := range slices.Sorted(maps.Keys(first)) {
-		if name != "duration" && name != "warmup" && name != sizing.Param && !slices.Contains(l.Keys, selection.ParamPrefix+name) {
+		if name != "duration" && name != "warmup" && !sizing.IsParam(name) && !slices.Contains(l.Keys, selection.ParamPrefix+name) {
 			params = append(params, name+"="+withUnit(first[name], l.Params[name].Unit))
 		}
 	}

@@ -40,11 +40,12 @@ func sizingFigure(l *comparison.Workload, sentences []string, subtitle string) c
 	s := l.Verdict.Sizing
 	f := figure(strings.TrimSuffix(sentences[0], "."), subtitle, l)
 	f.Findings = sentences[1:]
-	f.Caption = slices.Concat(f.Conditions, []string{fmt.Sprintf("experiment %d · %s", l.Verdict.Experiment, f.Caption[0])}, s.Details)
+	f.Caption = nil
 	f.Conditions = slices.Clone(s.Conditions)
 	if last := len(f.Conditions) - 1; last >= 0 && s.SharesCores() {
 		f.Conditions[last] += " All nodes and the load shared " + describeCores(l) + "."
 	}
+	f.Conditions = append(f.Conditions, fmt.Sprintf("%s · %s, experiment %d", describeTestbed(l), describeDates(l), l.Verdict.Experiment))
 	f.Warnings = l.Verdict.Doubts()
 	return f
 }

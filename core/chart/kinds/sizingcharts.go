@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/internal/phrase"
+	"github.com/benchctl/benchctl/core/internal/sizing"
 	"github.com/benchctl/benchctl/core/stats"
 )
 
@@ -24,14 +25,18 @@ func againstTarget(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		stated = append(stated, c.Stated())
 	}
 	layout := layOutBars(s.Candidates)
-	unjudged := eachBar(layout, func(c *comparison.Candidate) bool { return c.Result == comparison.StepNotJudged })
+	unjudged := eachBar(layout, func(c *comparison.Candidate) bool { return isOpen(c.Result) })
 	measures := sizingMeasures(s, stated)
 	shown := "value"
 	if len(measures) == 1 { // the subtitle replaces the axis label, which leaves more room for the bars
 		shown = measures[0].Name
 	}
-	subtitle := "Each bar is the worst " + shown + " of any operation in " + runsOfSteps(stated) + "." + explainPaleBars(s)
-	f := sizingFigure(l, slices.Concat([]string{l.Verdict.Headline}, s.WhoMeets()), subtitle)
+	subtitle := "Each bar is " + describeSizingValue(s, shown, stated) + "." + explainPaleBars(s) + " " + s.Observed()
+	findings := s.WhoMeets()
+	if s.Pooled && s.Recommendation != "" { // the labels say who meets the targets
+		findings = []string{s.Recommendation}
+	}
+	f := sizingFigure(l, slices.Concat([]string{l.Verdict.Headline}, findings), strings.TrimSpace(subtitle))
 	f.Series = layout.series
 	for _, m := range measures {
 		bars := chart.Bars{
@@ -52,13 +57,22 @@ func againstTarget(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	return f, nil
 }
 
+// describeSizingValue says how the runs of a step give the value that is drawn.
+func describeSizingValue(s *comparison.Sizing, name string, steps []comparison.CapacityStep) string {
+	if !s.Pooled || s.Latency().Limit == nil || metric.Of(s.Latency().Metric).Percent == 0 {
+		return "the worst " + name + " of any operation in " + runsOfSteps(steps)
+	}
+	both := slices.ContainsFunc(steps, func(step comparison.CapacityStep) bool { return len(step.Slow) > 1 })
+	return "the " + name + phrase.If(both, " of the slower of reads and writes") + " in " + runsOfSteps(steps)
+}
+
 func explainPaleBars(s *comparison.Sizing) string {
-	pale := slices.DeleteFunc(slices.Clone(s.Candidates), func(c *comparison.Candidate) bool { return c.Result != comparison.StepNotJudged })
+	pale := slices.DeleteFunc(slices.Clone(s.Candidates), func(c *comparison.Candidate) bool { return !isOpen(c.Result) })
 	switch {
 	case len(pale) == 0:
 		return ""
 	case slices.ContainsFunc(pale, func(c *comparison.Candidate) bool { return !c.MachineLimited || !isUnjudged(c.Stated()) }):
-		return " A pale bar is not judged."
+		return " A pale bar is undecided."
 	}
 	return " A pale bar is not judged: this machine was the limit."
 }
@@ -70,6 +84,8 @@ func remarkOn(c *comparison.Candidate, m comparison.CapacityMeasure) string {
 		return "meets"
 	case c.Result == comparison.StepNotJudged:
 		return "not judged"
+	case c.Result == comparison.StepTooClose:
+		return "too close"
 	case c.Stated().Misses(m):
 		return "misses"
 	}
@@ -104,7 +120,7 @@ func headroom(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	var steps []comparison.CapacityStep
 	axis := &chart.Axis{Unit: chart.Count}
 	for _, c := range s.Candidates {
-		for _, step := range c.Steps {
+		for _, step := range drawnSteps(s, c) {
 			if len(step.Runs) > 0 {
 				steps = append(steps, step)
 				axis.Places = append(axis.Places, step.Size)
@@ -117,9 +133,9 @@ func headroom(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	for _, multiple := range axis.Places {
 		axis.Names = append(axis.Names, format.Exact(multiple)+"×")
 	}
-	subtitle := "Each point is the worst value of any operation in " + runsOfSteps(steps) + "."
+	subtitle := "Each point is " + describeSizingValue(s, "value", steps) + "."
 	subtitle += phrase.If(slices.ContainsFunc(steps, isMissed), " A circled point missed a target.")
-	subtitle += phrase.If(slices.ContainsFunc(steps, isUnjudged), " A pale point with ? is not judged.")
+	subtitle += phrase.If(slices.ContainsFunc(steps, isUnjudged), " A pale point with ? is undecided.")
 	f := sizingFigure(l, s.Headrooms(), subtitle)
 	f.XLabel = "multiple of the required load (1× is " + finding.StateLoad(s.Writes, s.Reads) + ")"
 	for _, c := range s.Candidates {
@@ -128,7 +144,7 @@ func headroom(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	for _, m := range sizingMeasures(s, steps) {
 		f.Panels = append(f.Panels, headroomPanel(s, m, axis))
 	}
-	f.Missing = missingValues(s, func(c *comparison.Candidate) []comparison.CapacityStep { return c.Steps })
+	f.Missing = missingValues(s, func(c *comparison.Candidate) []comparison.CapacityStep { return drawnSteps(s, c) })
 	return f, nil
 }
 
@@ -136,7 +152,26 @@ func isMissed(step comparison.CapacityStep) bool {
 	return step.Result == comparison.StepFail || step.Result == comparison.StepMixed
 }
 
-func isUnjudged(step comparison.CapacityStep) bool { return step.Result == comparison.StepNotJudged }
+func isUnjudged(step comparison.CapacityStep) bool { return isOpen(step.Result) }
+
+func isOpen(result comparison.StepResult) bool {
+	return result == comparison.StepNotJudged || result == comparison.StepTooClose
+}
+
+// drawnSteps returns the steps of a candidate that describe the store. Above the stated load, they end with
+// the first that did not pass, or before it if this machine was the limit. The slide's findings say so.
+func drawnSteps(s *comparison.Sizing, c *comparison.Candidate) []comparison.CapacityStep {
+	end := slices.IndexFunc(c.Steps, func(step comparison.CapacityStep) bool {
+		return step.Size >= sizing.Stated && step.Result != comparison.StepPass
+	})
+	switch {
+	case !s.Pooled || end < 0:
+		return c.Steps
+	case c.Steps[end].Size > sizing.Stated && c.Steps[end].MachineLimited():
+		return c.Steps[:end]
+	}
+	return c.Steps[:end+1]
+}
 
 func headroomPanel(s *comparison.Sizing, m comparison.CapacityMeasure, axis *chart.Axis) chart.Panel {
 	var lines chart.Lines
@@ -144,7 +179,7 @@ func headroomPanel(s *comparison.Sizing, m comparison.CapacityMeasure, axis *cha
 		values := make([]stats.Estimate, len(axis.Places))
 		missed := make([]bool, len(values))
 		unjudged := make([]bool, len(values))
-		for _, step := range c.Steps {
+		for _, step := range drawnSteps(s, c) {
 			if at := slices.Index(axis.Places, step.Size); at >= 0 {
 				values[at] = worstOf(step, m)
 				missed[at] = isMissed(step)

@@ -3,6 +3,7 @@ package finding
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
@@ -20,7 +21,11 @@ type Sizing struct {
 // SizedCandidate is one store and setup of a sizing experiment.
 type SizedCandidate struct {
 	Name           string
+	Store          string // with the settings other than its size
+	Nodes          int
+	Survives       bool // a failed node
 	Status         gate.Status
+	TooClose       bool
 	Borderline     bool // it met the targets in some runs, and missed them in others
 	Met, Runs      int
 	Headroom       float64 // the largest multiple of the load that passed, or 0
@@ -42,14 +47,15 @@ func StateMultiple(multiple float64) string {
 
 // StateLoad returns a load in words, such as "100 writes and 1,000 reads per second".
 func StateLoad(writes, reads float64) string {
-	return join(" and ", textIf(writes > 0, stateRate(writes)+" writes"), textIf(reads > 0, stateRate(reads)+" reads")) + " per second"
+	return join(" and ", textIf(writes > 0, stateRate(writes, "write")), textIf(reads > 0, stateRate(reads, "read"))) + " per second"
 }
 
-func stateRate(rate float64) string {
+func stateRate(rate float64, noun string) string {
+	number := strconv.FormatFloat(rate, 'g', 3, 64)
 	if rate >= 10 {
-		return format.Integer(int64(rate + 0.5))
+		number = format.Integer(int64(rate + 0.5))
 	}
-	return format.Number(rate)
+	return number + " " + noun + textIf(number != "1", "s")
 }
 
 // Headline counts the candidates that meet the targets.
@@ -61,10 +67,7 @@ func (s Sizing) Headline() string {
 		}
 	}
 	all := len(s.Candidates)
-	targets := "the target"
-	if s.Targets > 1 {
-		targets = "the targets"
-	}
+	targets := s.nameTargets()
 	at := " at " + StateLoad(s.Writes, s.Reads)
 	var text string
 	switch {
@@ -87,7 +90,15 @@ func (s Sizing) Headline() string {
 	return text + "."
 }
 
-// Borderline returns a sentence on the candidates that met the named targets in only some runs.
+func (s Sizing) nameTargets() string {
+	if s.Targets > 1 {
+		return "the targets"
+	}
+	return "the target"
+}
+
+// Borderline returns a sentence on the candidates that are too close to call, or that met the named
+// targets in only some runs.
 func (s Sizing) Borderline(targets []string) []string {
 	var clauses []string
 	what := (&targetWriter{Targets: Targets{Names: targets}}).nameTargets(targets)
@@ -95,6 +106,10 @@ func (s Sizing) Borderline(targets []string) []string {
 		if c.Borderline {
 			clauses = append(clauses, fmt.Sprintf("%s met %s in only %d of %d runs", c.Name, what, c.Met, c.Runs))
 		}
+	}
+	who, n := s.name(func(c SizedCandidate) bool { return c.TooClose })
+	if n > 0 {
+		clauses = append(clauses, who+[2]string{" is", " are"}[min(n-1, 1)]+" too close to call for "+what)
 	}
 	if clauses == nil {
 		return nil

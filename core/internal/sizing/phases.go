@@ -129,12 +129,17 @@ func Expand(l *load.Load, multiples []float64) (*load.Load, error) {
 		}
 	}
 	for _, phase := range slices.Backward(rated) {
-		if slices.ContainsFunc(phase.Mix, func(s load.Share) bool { return s.Op.Writes() }) {
+		if slices.ContainsFunc(phase.Each(), statesWrites) {
 			expanded.Phases = append(expanded.Phases, withLeaderKill(phase))
 			break
 		}
 	}
 	return &expanded, expanded.Validate()
+}
+
+// statesWrites reports whether a group's part of a phase has writes that belong to the stated load.
+func statesWrites(own load.Phase) bool {
+	return !own.Background && slices.ContainsFunc(own.Mix, func(s load.Share) bool { return s.Op.Writes() })
 }
 
 // ratedPhases returns the measured phases that have a rate, or an error if the load cannot be sized.
@@ -145,7 +150,7 @@ func ratedPhases(l *load.Load) (rated []load.Phase, err error) {
 			return nil, fmt.Errorf("phase %s has faults, but sizing injects its own: remove them", phase.Name)
 		case phase.Searches():
 			return nil, fmt.Errorf("phase %s searches for a rate, but sizing needs the rate that you expect: remove `until`", phase.Name)
-		case !phase.Warmup && !phase.Fill && hasRate(phase):
+		case isRated(phase):
 			rated = append(rated, phase)
 		}
 	}
@@ -155,22 +160,36 @@ func ratedPhases(l *load.Load) (rated []load.Phase, err error) {
 	return rated, nil
 }
 
+func isRated(phase load.Phase) bool { return !phase.Warmup && !phase.Fill && hasRate(phase) }
+
 func hasRate(phase load.Phase) bool {
 	return slices.ContainsFunc(phase.Each(), func(own load.Phase) bool { return own.Rate > 0 })
 }
 
-// scale returns a phase at a multiple of its rates. Groups in a closed loop stay as they are.
+// scale returns a phase at a multiple of its rates. Background groups and closed loops stay as they are.
 func scale(phase load.Phase, multiple float64) load.Phase {
 	phase.Name += "_" + formatMultiple(multiple) + "x"
 	if multiple < Stated {
 		phase.For = time.Duration(float64(phase.For) * min(1/multiple, longestStretch))
 	}
-	phase.Rate *= multiple
-	phase.RateTo *= multiple
+	return multiplyRates(phase, func(group string) float64 {
+		own, _ := phase.Of(group)
+		if own.Background {
+			return 1
+		}
+		return multiple
+	})
+}
+
+// multiplyRates returns a phase in which the rates of each group are multiplied. A load without groups
+// has one without a name.
+func multiplyRates(phase load.Phase, factor func(group string) float64) load.Phase {
+	phase.Rate *= factor("")
+	phase.RateTo *= factor("")
 	phase.Groups = slices.Clone(phase.Groups)
-	for i := range phase.Groups {
-		phase.Groups[i].Rate *= multiple
-		phase.Groups[i].RateTo *= multiple
+	for i, group := range phase.Groups {
+		phase.Groups[i].Rate *= factor(group.Name)
+		phase.Groups[i].RateTo *= factor(group.Name)
 	}
 	return phase
 }
@@ -209,7 +228,7 @@ func (c Choice) Of(l *load.Load) *load.Load {
 }
 
 // Rates returns the writes and the reads per second of a load's last measured phase with a rate,
-// without the groups in a closed loop. Both are 0 if there is no such phase.
+// without background groups and closed loops. Both are 0 if there is no such phase.
 func Rates(l *load.Load, threads int) (writes, reads float64) {
 	for _, phase := range slices.Backward(l.Phases) {
 		if phase.Warmup || RoleOf(phase.Name).Added() || !hasRate(phase) {
@@ -217,6 +236,9 @@ func Rates(l *load.Load, threads int) (writes, reads float64) {
 		}
 		for _, m := range l.Members(threads) {
 			own, _ := phase.Of(m.Name)
+			if own.Background {
+				continue
+			}
 			total := 0.0
 			for _, share := range own.Mix {
 				total += share.Weight

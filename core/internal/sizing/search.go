@@ -20,7 +20,9 @@ func IsClose(value, limit float64) bool {
 // Step is one multiple of the load on one candidate.
 type Step struct {
 	Multiple float64
-	Runs     []gate.Status
+	Runs     []gate.Status // in a pooled search, each run has the status of all together
+	// Undecided means that another run may decide a step of a pooled search.
+	Undecided bool
 	// Close means that a value is close to its limit: see [IsClose].
 	Close bool
 	// Overloaded means that a run missed a target, whether the store or the test bed was the cause.
@@ -34,6 +36,8 @@ func (s Step) passed() bool { return gate.Worst(s.Runs...) == gate.Passed }
 // Search is the state of one candidate.
 type Search struct {
 	Steps []Step // in ascending order, including the stated load
+	// Pooled means that the runs have a [Method].
+	Pooled bool
 	// FailoversLeft is the number of further runs that should kill the leader.
 	FailoversLeft int
 	// RunsLeft is the number of planned runs that have no result.
@@ -71,13 +75,15 @@ func (s Search) Best() int {
 }
 
 // Next returns the phases of the next run. It returns false if no run is left, or if none could
-// change the answer. A miss is never undone, because every run must meet the targets.
+// change the answer. Unless the search is pooled, a miss is never undone.
 func (s Search) Next() (choice Choice, needed bool) {
 	stated := s.Steps[s.stated()]
 	choice.Failover = s.FailoversLeft > 0
 	switch {
 	case s.RunsLeft == 0:
 		return Choice{}, false
+	case s.Pooled:
+		return s.nextPooled()
 	case len(stated.Runs) == 0:
 		choice.Multiples = s.firstMultiples()
 	case stated.passed():

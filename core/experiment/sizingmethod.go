@@ -1,0 +1,108 @@
+package experiment
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/benchctl/benchctl/core/internal/sizing"
+	"github.com/benchctl/benchctl/core/internal/target"
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/internal/hint"
+)
+
+// This file fits the load of a sizing experiment to its targets.
+
+// withSizingPhases returns a spec whose workload has the phases of a sizing run, if it needs them. It
+// also returns a warning for each class of requests that is too rare for its target.
+func (s Spec) withSizingPhases() (_ Spec, warnings []string, err error) {
+	if s.Sizing == nil {
+		return s, nil, nil
+	}
+	w := s.Workloads[0]
+	params := map[string][]string{sizing.Param: {sizing.Format(s.Sizing)}}
+	if s.SizingPooled {
+		var method sizing.Method
+		method, warnings, err = s.fitMethod()
+		params[sizing.MethodParam] = []string{method.String()}
+	}
+	maps.Copy(params, w.Params)
+	w.Params = params
+	s.Workloads = []Workload{w}
+	return s, warnings, err
+}
+
+func (s Spec) fitMethod() (method sizing.Method, warnings []string, err error) {
+	runs, err := s.combinations()
+	if err != nil || len(runs) == 0 {
+		return method, nil, err
+	}
+	w := s.Workloads[0]
+	sharing := sizing.Sharing(s.of(w).Repeat)
+	if w.Params["duration"] == nil {
+		method.Hold = s.SizingHold / time.Duration(sharing)
+	}
+	first := runs[0]
+	method, shortages := target.FitMethod(method, first.load, first.Threads, sharing, s.targetsOf(first))
+	existing := slices.IndexFunc(runs, func(r Run) bool { return len(r.Endpoints) > 0 })
+	for _, short := range shortages {
+		lack := fmt.Sprintf("at %.3g a second, the %s need a duration of %v for the target %s", short.Rate, short.Class, short.Needs, short.Target)
+		switch {
+		case short.Raised == 0:
+			warnings = append(warnings, lack+", so it will probably not be judged")
+		case existing >= 0 && !slices.Contains(s.Allow, effectOverload):
+			err = fmt.Errorf("%s, or a rate of %.3g, and %s is an existing cluster", lack, short.Raised, runs[existing].where())
+			return method, nil, hint.With(hint.AllowOverload, err)
+		default:
+			warnings = append(warnings, fmt.Sprintf("%s: measuring %.3g a second instead", lack, short.Raised))
+		}
+	}
+	return method, warnings, nil
+}
+
+// targetsOf returns the targets of a run. It omits malformed ones, which checkTargets and the workload report.
+func (t Terms) targetsOf(run Run) (targets []target.Target) {
+	own, _ := run.definition.Require(run.Params)
+	for _, text := range slices.Concat(t.Require, own) {
+		parsed, err := target.Parse(text)
+		if err == nil {
+			targets = append(targets, parsed)
+		}
+	}
+	return targets
+}
+
+// withClimbLimits returns the load of a run, with the limits that end its ascent if it has one.
+func (t Terms) withClimbLimits(run Run) *load.Load {
+	if !slices.ContainsFunc(run.load.Phases, func(p load.Phase) bool { return p.Climbs }) {
+		return run.load
+	}
+	limited := *run.load
+	limited.ClimbLimits = target.ClimbLimits(run.load, run.Threads, t.targetsOf(run))
+	return &limited
+}
+
+// warmUpMargin lets a warm-up reach its minimum number of operations although they arrive at random.
+const warmUpMargin = 1.1
+
+// withTypicalWarmUp ends the automatic warm-up of a quick sizing run after the time that the driver declares
+// as typical. The latency of an open loop is too noisy to show earlier that it is steady.
+func (r Run) withTypicalWarmUp(l *load.Load, plugin protocol.Description) *load.Load {
+	text, pooled := r.Params[sizing.MethodParam]
+	method, err := sizing.ParseMethod(text)
+	if !pooled || err != nil || method.Hold > 0 || plugin.TypicalWarmUp == 0 {
+		return l
+	}
+	limited := *l
+	limited.Phases = slices.Clone(l.Phases)
+	for i, phase := range l.Phases {
+		offered := l.Offered(phase, r.Threads)
+		if phase.Auto != nil && offered > 0 {
+			typical := max(plugin.TypicalWarmUp, phase.Auto.Least, timeFor(float64(phase.Auto.Ops), offered))
+			limited.Phases[i].For = min(phase.For, time.Duration(warmUpMargin*float64(typical)))
+		}
+	}
+	return &limited
+}

@@ -1,0 +1,136 @@
+package sizing
+
+import (
+	"fmt"
+	"maps"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/benchctl/benchctl/core/load"
+)
+
+// MethodParam is the parameter in which a run records its [Method]. Runs without it are judged one by
+// one, and all their steps are equally long.
+const MethodParam = "sizing_method"
+
+// IsParam reports whether a parameter is set by a sizing experiment rather than by the user.
+func IsParam(name string) bool { return name == Param || name == MethodParam }
+
+// Method holds the settings of a sizing experiment that judges the runs of a step together.
+type Method struct {
+	// Hold is the least time for which a run measures the stated load.
+	Hold time.Duration
+	// Enough is the time in which the stated load yields enough samples for every target.
+	Enough time.Duration
+	// Raised holds, by group, the factor of a rate that would otherwise yield too few samples.
+	Raised map[string]float64
+}
+
+// The words of [MethodParam].
+const (
+	pooledWord  = "pooled"
+	holdWord    = "hold"
+	enoughWord  = "enough"
+	raisePrefix = "raise:"
+)
+
+// String returns the value of [MethodParam].
+func (m Method) String() string {
+	words := []string{pooledWord}
+	if m.Hold > 0 {
+		words = append(words, holdWord+"="+m.Hold.String())
+	}
+	if m.Enough > 0 {
+		words = append(words, enoughWord+"="+m.Enough.String())
+	}
+	for _, group := range slices.Sorted(maps.Keys(m.Raised)) {
+		words = append(words, raisePrefix+group+"="+formatMultiple(m.Raised[group]))
+	}
+	return strings.Join(words, " ")
+}
+
+// ParseMethod parses the value of [MethodParam].
+func ParseMethod(text string) (Method, error) {
+	m := Method{Raised: map[string]float64{}}
+	for word := range strings.FieldsSeq(text) {
+		name, value, _ := strings.Cut(word, "=")
+		group, raises := strings.CutPrefix(name, raisePrefix)
+		var err error
+		valid := word == pooledWord
+		switch {
+		case name == holdWord:
+			m.Hold, err = time.ParseDuration(value)
+			valid = m.Hold > 0
+		case name == enoughWord:
+			m.Enough, err = time.ParseDuration(value)
+			valid = m.Enough > 0
+		case raises:
+			m.Raised[group], err = strconv.ParseFloat(value, 64)
+			valid = m.Raised[group] > 1 && !math.IsInf(m.Raised[group], 0)
+		}
+		if err != nil || !valid {
+			return m, fmt.Errorf("invalid setting %.40q in %s", word, MethodParam)
+		}
+	}
+	return m, nil
+}
+
+// Sharing returns the number of runs among which the time and the samples of the stated load are divided.
+func Sharing(repeats int) int { return min(repeats, confirmingRuns) }
+
+// A step at another multiple lasts a third as long as the stated load, within these limits. One with too
+// few samples lasts up to sparseStretch times as long.
+const (
+	shortestStep  = 10 * time.Second
+	longestStep   = 30 * time.Second
+	sparseStretch = 4
+)
+
+func (m Method) stepLength(stated time.Duration, multiple float64) time.Duration {
+	usual := min(max(stated/3, shortestStep), longestStep, stated)
+	wanted := min(float64(m.Enough)/multiple, float64(sparseStretch*usual))
+	return max(usual, time.Duration(wanted))
+}
+
+// Apply returns a load with the method's rates and its time at the stated load.
+func (m Method) Apply(l *load.Load) *load.Load {
+	var measured time.Duration
+	for _, phase := range l.Phases {
+		if isRated(phase) {
+			measured += phase.For
+		}
+	}
+	applied := *l
+	applied.Phases = nil
+	for _, phase := range l.Phases {
+		if isRated(phase) && phase.For > 0 && measured < m.Hold {
+			phase.For = time.Duration(math.Ceil(float64(phase.For) / float64(measured) * float64(m.Hold)))
+		}
+		raised := multiplyRates(phase, func(group string) float64 { return max(m.Raised[group], 1) })
+		applied.Phases = append(applied.Phases, raised)
+	}
+	return &applied
+}
+
+// Expand is like the function [Expand], for this method. The steps above the stated load are skipped
+// after a miss.
+func (m Method) Expand(l *load.Load, multiples []float64) (*load.Load, error) {
+	stated := m.Apply(l)
+	expanded, err := Expand(stated, multiples)
+	if err != nil {
+		return nil, err
+	}
+	for i, phase := range expanded.Phases {
+		role := RoleOf(phase.Name)
+		if role.Multiple == Stated {
+			continue
+		}
+		origin := slices.IndexFunc(stated.Phases, func(p load.Phase) bool { return p.Name == role.Origin })
+		expanded.Phases[i].For = m.stepLength(stated.Phases[origin].For, role.Multiple)
+		expanded.Phases[i].Climbs = role.Multiple > Stated
+	}
+	return expanded, expanded.Validate()
+}

@@ -1,0 +1,51 @@
+package sizing
+
+import "slices"
+
+// nextPooled is [Search.Next] for steps whose runs are judged together. Two runs measure the stated
+// load, and further ones follow only while it is undecided. A run skips the remaining higher steps
+// after a miss, so it can be given all that may still pass.
+func (s Search) nextPooled() (choice Choice, needed bool) {
+	stated := s.Steps[s.stated()]
+	choice.Failover = s.FailoversLeft > 0
+	switch {
+	case len(stated.Runs) == 0:
+		choice.Multiples = s.firstMultiples()
+	case stated.Overloaded:
+		choice.Multiples = s.unmeasuredBelow()
+	default:
+		choice.Multiples = s.openAbove()
+		below := s.stated() - 1
+		if below >= 0 && len(s.Steps[below].Runs) == 0 {
+			// If this run misses the target, the step below saves another deployment.
+			choice.Multiples = slices.Insert(choice.Multiples, 0, s.Steps[below].Multiple)
+		}
+	}
+	return choice, len(stated.Runs) < confirmingRuns || stated.Undecided
+}
+
+// unmeasuredBelow returns the lower steps that could show which share of the stated load passes.
+func (s Search) unmeasuredBelow() (multiples []float64) {
+	for _, step := range s.Steps[s.Best()+1 : s.stated()] {
+		if step.Overloaded || step.Fatal {
+			break
+		}
+		if len(step.Runs) == 0 {
+			multiples = append(multiples, step.Multiple)
+		}
+	}
+	return multiples
+}
+
+// openAbove returns the higher steps that are unconfirmed or undecided, up to the first miss.
+func (s Search) openAbove() (multiples []float64) {
+	for _, step := range s.Steps[s.stated()+1:] {
+		if step.Overloaded || step.Fatal {
+			break
+		}
+		if len(step.Runs) < confirmingRuns || step.Undecided {
+			multiples = append(multiples, step.Multiple)
+		}
+	}
+	return multiples
+}
