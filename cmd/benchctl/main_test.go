@@ -136,13 +136,7 @@ func needs(ts *testscript.TestScript, _ bool, args []string) {
 	case testenv.Namespaces:
 		needNamespaces(t)
 	case testenv.Seccomp:
-		testenv.Need(t, r, func() error {
-			actions, err := os.ReadFile("/proc/sys/kernel/seccomp/actions_avail")
-			if err == nil && !strings.Contains(string(actions), "user_notif") {
-				err = errors.New("the kernel has no seccomp listeners")
-			}
-			return err
-		})
+		needSeccomp(t)
 	case testenv.FUSE:
 		testenv.NeedFUSE(t)
 	case testenv.ZooKeeper:
@@ -156,6 +150,17 @@ func needs(ts *testscript.TestScript, _ bool, args []string) {
 	default:
 		ts.Fatalf("unknown requirement %q", r)
 	}
+}
+
+func needSeccomp(t testing.TB) {
+	t.Helper()
+	testenv.Need(t, testenv.Seccomp, func() error {
+		actions, err := os.ReadFile("/proc/sys/kernel/seccomp/actions_avail")
+		if err == nil && !strings.Contains(string(actions), "user_notif") {
+			err = errors.New("the kernel has no seccomp listeners")
+		}
+		return err
+	})
 }
 
 func needNamespaces(t testing.TB) {

@@ -43,6 +43,8 @@ type Measured struct {
 	Values map[int64][]record.PhaseValue
 	// Acceptances holds the levels that users accepted in a history, the oldest first.
 	Acceptances []record.Acceptance
+	// Invocations holds the commands of all experiments in the archive, the oldest first.
+	Invocations []record.Invocation
 
 	corrupt  []corruptRun
 	evidence map[int64][]record.PhaseValue // by run; if nil, Values is used
@@ -94,6 +96,7 @@ func Of(m Measured) (*Comparison, error) {
 		at[r.ID] = run
 	}
 	m.markCeilings(runs)
+	m.assignInvocations(runs)
 	for _, a := range m.Acceptances {
 		if run := at[a.Run]; run != nil && a.WithdrawnAt.IsZero() {
 			run.acceptances = append(run.acceptances, a)

@@ -78,7 +78,7 @@ type HistoryPoint struct {
 type HistoryEvent struct {
 	At   int       `json:"-"` // the first point with the new value
 	Kind EventKind `json:"kind"`
-	Key  string    `json:"key"`  // a selection key, "kernel" or "client-placement"
+	Key  string    `json:"key"`  // a selection key, "kernel", "client-placement", "hardware" or "suite"
 	From string    `json:"from"` // empty if unset
 	To   string    `json:"to"`
 	Text string    `json:"text"` // a clause, such as "etcd went from 3.5.15 to 3.5.16"

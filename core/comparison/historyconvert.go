@@ -84,7 +84,7 @@ func historySetupsOf(loads []*Workload) (all []*history.Setup) {
 		ref := l.Ref()
 		for _, r := range l.Runs {
 			id := deployed{occasionOf(r.Run), l, r.Store, r.StoreVersion, r.PluginSHA256, r.PluginVersion, r.Nodes, r.Threads, r.Generators, r.Environment, r.Setup, r.Guarantees}
-			run, similar := history.Run{Row: r, Run: r.Run}, known[id]
+			run, similar := r.inHistory(), known[id]
 			if i := slices.IndexFunc(similar, func(s *history.Setup) bool { return maps.Equal(s.Labels, r.Labels) && maps.Equal(s.Params, r.Params) }); i >= 0 {
 				similar[i].Runs = append(similar[i].Runs, run)
 				continue
@@ -99,9 +99,7 @@ func historySetupsOf(loads []*Workload) (all []*history.Setup) {
 	for _, s := range all {
 		s.Time = began[occasionOf(s.Run.Run)]
 	}
-	slices.SortStableFunc(all, func(a, b *history.Setup) int {
-		return cmp.Or(a.Time.Compare(b.Time), cmp.Compare(a.Experiment, b.Experiment))
-	})
+	slices.SortStableFunc(all, history.CompareTimes)
 	return all
 }
 

@@ -24,10 +24,11 @@ type historyGate struct {
 	otherMachines []*HistorySeries // the same configurations on other machines
 	regular       bool             // some series has enough results to be a regular one
 	// settled is the latest time after which some series has a whole level of results.
-	settled  time.Time
-	newest   map[int64]*Run // the newest runs, with the warnings computed for them
-	notes    []string
-	absences []string // why the series of History.Absent are not judged
+	settled    time.Time
+	newest     map[int64]*Run // the newest runs, with the warnings computed for them
+	notes      []string
+	absences   []string // why the series of History.Absent are not judged
+	unselected []string // see historyGate.unselectedUpgrades
 }
 
 func newHistoryGate(h *History, k Criteria) *historyGate {
@@ -117,6 +118,9 @@ func (g *historyGate) outstanding(r *Run) bool {
 // not know its version.
 func (s *HistorySeries) admits(r *Run) bool {
 	last := s.Points[len(s.Points)-1].setup
+	if _, upgraded := r.inHistory().Redefines(last.inHistory(), s.analysis.Keys); upgraded {
+		return true
+	}
 	differs := func(key string) bool { return r.Value(key) != last.Value(key) }
 	return !slices.ContainsFunc(s.analysis.Keys, differs) && !slices.ContainsFunc(s.analysis.Concurrent, func(key string) bool {
 		return (key == selection.LabelPrefix+selection.SetupLabel || strings.HasPrefix(key, selection.OptionPrefix)) && differs(key)
@@ -225,6 +229,12 @@ func (g *historyGate) verdict(newest *Comparison, corrupt []corruptRun) *FinalVe
 		tally.Results = append(tally.Results, d)
 		v.Obstacles = append(v.Obstacles, "not judged: "+d.Reason)
 	}
+	for _, reason := range g.unselected {
+		d := gate.Judge(gate.Evidence{Missing: reason})
+		d.Remedy = "select the results of the newest job"
+		tally.Results = append(tally.Results, d)
+		v.Obstacles = append(v.Obstacles, "not judged: "+d.Reason)
+	}
 	for _, t := range idle {
 		d := gate.Judge(gate.Evidence{Missing: "no current series has this result"})
 		tally.Results = append(tally.Results, d)
@@ -237,6 +247,7 @@ func (g *historyGate) verdict(newest *Comparison, corrupt []corruptRun) *FinalVe
 		v.Summary = fmt.Sprintf("Of %s, %d regressed, %d stayed within the threshold and %d had an interval that includes it.",
 			format.Count(judged, "gated result"), regressed, passed, inconclusive)
 	}
+	v.Notes = append(v.Notes, h.upgradeNotes(g.current)...)
 	for _, d := range tally.Results {
 		v.noteRemedies(d.Remedy)
 	}

@@ -90,11 +90,13 @@ func (k Criteria) HistoryOf(m Measured, selected string) (*History, error) {
 	}
 	h.Notes = append(h.Notes, messages(m.corruptCaveats())...)
 	if len(k.Thresholds) == 0 && !k.Nightly {
+		h.Notes = append(h.upgradeNotes(h.Series), h.Notes...)
 		return h, nil
 	}
 	// The warnings that void a result are computed for the newest runs alone. One bad night must
 	// not void all later ones, nor be diluted by the earlier ones.
 	g := newHistoryGate(h, k)
+	g.unselected = g.unselectedUpgrades(m.Invocations)
 	ids := g.newestRuns()
 	m.Runs = slices.DeleteFunc(slices.Clone(m.Runs), func(r record.Run) bool { return !ids[r.ID] })
 	newest, err := Of(m)

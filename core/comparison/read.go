@@ -209,6 +209,7 @@ func (m *Measured) read(ctx context.Context, from Source, needs Needs, ids []int
 		return err
 	})
 	group.Go(func() error { return m.readSummaries(reading, from, ids) })
+	group.Go(func() error { return m.readInvocations(reading, from) })
 	if err := group.Wait(); err != nil {
 		return err
 	}

@@ -58,6 +58,7 @@ type Run struct {
 
 	phaseValues []record.PhaseValue // nil unless a metric needs them
 	evidence    []record.PhaseValue // for Series.Limit; see Measured.readEvidence
+	invocation  *record.Invocation  // nil if unknown
 	acceptances []record.Acceptance // those that name the run, unless they were withdrawn
 	runDesign
 }

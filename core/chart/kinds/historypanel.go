@@ -246,8 +246,8 @@ func eventLabel(e comparison.HistoryEvent, store string) string {
 	name := selection.Short(e.Key)
 	switch e.Kind {
 	case comparison.EventWorkload:
-		if e.Key == "baseline" {
-			return "new baseline"
+		if e.Key == "baseline" || e.Key == "suite" {
+			return "new " + e.Key
 		}
 		return "new workload version"
 	case comparison.EventPlugin:

@@ -76,9 +76,17 @@ func (s *Series) PointAt(t time.Time) (int, bool) {
 	return slices.BinarySearchFunc(s.Points, t, func(p Point, t time.Time) int { return p.Time.Compare(t) })
 }
 
+// runAt returns a run of the first point that is not before a time, or else of the last point.
+func (s *Series) runAt(t time.Time) Run {
+	at, _ := s.PointAt(t)
+	return s.Points[min(at, len(s.Points)-1)].Runs[0]
+}
+
 // accompaniedBy reports whether another series has the same load, and enough of the same times.
 func (s *Series) accompaniedBy(other *Series) bool {
-	if slices.ContainsFunc(s.Keys, func(key string) bool { return s.Points[0].Runs[0].Value(key) != other.Points[0].Runs[0].Value(key) }) {
+	// An upgrade may have changed the load before the later of the two series began.
+	ours, theirs := s.runAt(other.Points[0].Time), other.runAt(s.Points[0].Time)
+	if slices.ContainsFunc(s.Keys, func(key string) bool { return ours.Value(key) != theirs.Value(key) }) {
 		return false
 	}
 	shared := 0

@@ -57,7 +57,10 @@ func (h *History) selectionOf(s *Series, points []Point) string {
 	}
 	// A comparison prints its selections as column headings, so they omit what all series share.
 	keys := slices.DeleteFunc(slices.Concat([]string{"workload"}, s.Keys), func(key string) bool {
-		return !slices.ContainsFunc(h.Series, func(other *Series) bool { return other.Points[0].Runs[0].Value(key) != runs[0].Value(key) })
+		differs := func(p Point) bool { return p.Runs[0].Value(key) != runs[0].Value(key) }
+		return !slices.ContainsFunc(h.Series, func(other *Series) bool {
+			return differs(other.Points[0]) || differs(other.Points[len(other.Points)-1])
+		})
 	})
 	keys = append(keys, s.Concurrent...)
 	exact := runs[0].Origin != nil // an import is one experiment

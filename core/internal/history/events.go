@@ -17,7 +17,7 @@ import (
 type Event struct {
 	At   int // the first point with the new value
 	Kind EventKind
-	Key  string // a selection key, "kernel" or PlacementKey
+	Key  string // a selection key, "kernel", PlacementKey, HardwareKey or SuiteKey
 	From string // empty if unset
 	To   string
 	Text string // a clause, such as "etcd went from 3.5.15 to 3.5.16"
@@ -60,7 +60,7 @@ var eventKinds = []EventKind{EventWorkload, EventMachine, EventVersion, EventSet
 // separates series.
 func eventKindOf(key string) EventKind {
 	switch key {
-	case "workload-version":
+	case WorkloadKey:
 		return EventWorkload
 	case machineKey, "filesystem", "generators", "hosts", selection.NodeHosts:
 		return EventMachine
@@ -90,7 +90,7 @@ func (s *Setup) Value(key string) string {
 		return s.Host.hardware
 	case kernelKey:
 		return s.Host.kernel
-	case "workload-version":
+	case WorkloadKey:
 		return s.WorkloadSHA256
 	}
 	return s.Run.Value(key)
@@ -99,7 +99,7 @@ func (s *Setup) Value(key string) string {
 // displayValue returns the setup's value of a key, for a reader.
 func (s *Setup) displayValue(key string) string {
 	switch key {
-	case "workload-version":
+	case WorkloadKey:
 		return s.WorkloadRef
 	case "store-version":
 		return strings.TrimPrefix(s.StoreVersion, s.Store+" ")
@@ -131,7 +131,12 @@ func HostOf(e record.Environment) *Host {
 // eventsBetween returns the differences between two setups in some keys. `at` is the point of the
 // second setup.
 func eventsBetween(a, b *Setup, keys []string, at int) (events []Event) {
+	events = upgradesBetween(a, b, keys, at)
+	newSuite := slices.ContainsFunc(events, func(e Event) bool { return e.Key == SuiteKey })
 	for _, key := range keys {
+		if eventKindOf(key) == "" || newSuite && key == SuiteLabel {
+			continue
+		}
 		// A store that writes nothing to disk has no filesystem, on any machine.
 		if from, to := a.Value(key), b.Value(key); from != to && (key != "filesystem" || from != "" && to != "") {
 			e := Event{At: at, Kind: eventKindOf(key), Key: key, From: a.displayValue(key), To: b.displayValue(key)}
@@ -147,8 +152,12 @@ func (e Event) withText(store string) Event {
 	switch e.Key {
 	case "store-version":
 		subject, unset = store, "an unknown version"
-	case "workload-version":
+	case WorkloadKey:
 		subject = "the workload"
+	case HardwareKey:
+		subject = "the emulated hardware"
+	case SuiteKey:
+		subject = "the suite"
 	case PlacementKey:
 		subject = "client placement"
 	case "plugin":

@@ -55,7 +55,7 @@ type Series struct {
 	Events                []Event // in time order
 	Lines                 []*Line
 
-	Keys       []string // the keys whose values are the same at all points, but not in all series
+	Keys       []string // the keys whose values separate series, and change within one only by an upgrade
 	Concurrent []string // the event keys whose values were measured side by side
 	Breaks     []int    // the points at which the machine or the workload changed
 	Baseline   *Series  // see FindBaselines

@@ -26,6 +26,12 @@ type Setup struct {
 type Run struct {
 	selection.Row
 	*record.Run
+	Invocation *record.Invocation // nil if unknown
+}
+
+// CompareTimes orders setups by their occasion.
+func CompareTimes(a, b *Setup) int {
+	return cmp.Or(a.Time.Compare(b.Time), cmp.Compare(a.Experiment, b.Experiment))
 }
 
 // sameOccasion reports whether two setups were measured together.
@@ -37,14 +43,19 @@ func (s *Setup) sameOccasion(other *Setup) bool {
 // time order. `grouped` says whether the workload has client groups.
 func SeriesOf(setups []*Setup, grouped bool) (all []*Series) {
 	fixed, changing := classifyKeys(setups, grouped)
-	for _, g := range selection.GroupBy(setups, fixed...) {
-		first := g.Rows[0]
-		for _, lane := range separate(setupLane{setups: g.Rows}, changing) {
-			s := &Series{
-				Name:     phrase.JoinNames(append([]string{selection.Name(fixed, g.Values)}, lane.names...)...),
-				Workload: first.Workload, Store: first.Store, Keys: fixed, Concurrent: lane.keys,
+	for _, group := range configurationsOf(setups, fixed) {
+		keys := slices.Concat(changing, varying(group, fixed))
+		for _, lane := range separate(setupLane{setups: group}, keys) {
+			newest := lane.setups[len(lane.setups)-1]
+			values := make([]string, len(fixed))
+			for i, key := range fixed {
+				values[i] = newest.Value(key)
 			}
-			s.addPoints(lane.setups, varying(lane.setups, changing))
+			s := &Series{
+				Name:     phrase.JoinNames(append([]string{selection.Name(fixed, values)}, lane.names...)...),
+				Workload: newest.Workload, Store: newest.Store, Keys: fixed, Concurrent: lane.keys,
+			}
+			s.addPoints(lane.setups, varying(lane.setups, keys))
 			all = append(all, s)
 		}
 	}
@@ -187,6 +198,8 @@ func commonPrefix(a, b string) (n int) {
 func laneName(setups []*Setup, key string) string {
 	first, last := setups[0].displayValue(key), setups[len(setups)-1].displayValue(key)
 	switch {
+	case eventKindOf(key) == "": // the series' name has the value
+		return ""
 	case key == machineKey:
 		return "machine " + setups[0].Run.Value(key)
 	case first != last:

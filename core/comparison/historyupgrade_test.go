@@ -1,0 +1,157 @@
+package comparison_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/comparison/comparisontest"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/workloads"
+)
+
+// meaning is the effect of a job's command in one release of benchctl.
+type meaning struct {
+	command, suite, hardware string
+	workload                 string
+	fsync, disk, keys, quota string
+	threads                  int // added to each thread count
+}
+
+// measureNights returns a job of three series with one night for each meaning.
+func measureNights(t *testing.T, nights []meaning, plant func(int, *comparisontest.Record)) comparison.Measured {
+	t.Helper()
+	n := nightly{nights: len(nights), series: 3, plant: func(night int, r *comparisontest.Record) {
+		r.Fsync = nights[night].fsync
+		r.Disk = nights[night].disk
+		r.Threads += nights[night].threads
+		r.Params = map[string]string{"keys": nights[night].keys}
+		r.Options = map[string]string{"quota": nights[night].quota}
+		if plant != nil {
+			plant(night, r)
+		}
+	}}
+	m := comparisontest.Measured(t, n.records())
+	for i, night := range nights {
+		m.Invocations = append(m.Invocations, record.Invocation{Experiment: int64(i + 1), Command: night.command, Suite: night.suite, Hardware: night.hardware})
+	}
+	for i := range m.Runs {
+		r := &m.Runs[i]
+		if ref := nights[r.Experiment-1].workload; ref != "" {
+			d, err := workloads.Find(ref)
+			if err != nil {
+				t.Fatal(err)
+			}
+			r.Workload = d.Name
+			r.WorkloadVersion = d.Version
+			r.WorkloadSHA256 = d.SHA256()
+		}
+	}
+	return m
+}
+
+func (r meaning) times(n int) []meaning { return slices.Repeat([]meaning{r}, n) }
+
+var (
+	formerCloud = meaning{hardware: "fsync", fsync: "1.4ms"}
+	cloud       = meaning{hardware: "disk", disk: "1.4ms"}
+)
+
+func TestAnUpgradeIsAChangeOfConditions(t *testing.T) {
+	for _, c := range []struct {
+		name, advice string
+		old, next    meaning
+	}{
+		{"hardware", "`--fsync 1.4ms`", formerCloud, cloud},
+		{"suite's parameter", "`suite run s@2`", meaning{suite: "s@2", keys: "500"}, meaning{suite: "s@3", keys: "200"}},
+		{"suite's threads", "`suite run s@2`", meaning{suite: "s@2"}, meaning{suite: "s@3", threads: 1}},
+		{"suite's option", "`suite run s@3`", meaning{suite: "s@3"}, meaning{suite: "s@4", quota: "1"}},
+		{"suite's workload", "`suite run s@1`", meaning{suite: "s@1", workload: "election@1"}, meaning{suite: "s@2", workload: "election@2"}},
+		{"workload's default", "`election@1`", meaning{workload: "election@1", keys: "1"}, meaning{workload: "election@2", keys: "2"}},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			tryOut := c.old
+			tryOut.command = "try-out"
+			tryOut.keys = "2"
+			pinned := c.old
+			pinned.command = "pinned"
+			pinned.hardware = ""
+			before := append(tryOut.times(1), c.old.times(15)...)
+			failNewest := func(night int, r *comparisontest.Record) {
+				if night == len(before) {
+					r.State = record.Failed
+				}
+			}
+			for _, step := range []struct {
+				name    string
+				after   []meaning
+				plant   func(int, *comparisontest.Record)
+				want    comparison.Status
+				advises bool
+			}{
+				{"no upgrade", nil, nil, comparison.StatusPass, false},
+				{"first night", c.next.times(1), nil, comparison.StatusNotJudged, true},
+				{"first night fails", c.next.times(1), failNewest, comparison.StatusNotJudged, false},
+				{"seventh night", c.next.times(7), nil, comparison.StatusNotJudged, true},
+				{"new reference", c.next.times(12), nil, comparison.StatusPass, false},
+				{"advice followed", []meaning{c.next, pinned}, nil, comparison.StatusPass, false},
+				{"both measured", slices.Repeat([]meaning{c.next, pinned}, 12), nil, comparison.StatusPass, false},
+				{"open regression", c.next.times(1), slowNights(10, 99, nil), comparison.StatusRegression, true},
+				{"lasting regression", c.next.times(12), slowNights(10, 99, nil), comparison.StatusRegression, false},
+			} {
+				m := measureNights(t, slices.Concat(before, step.after), step.plant)
+				h := historyOf(t, m, comparison.Criteria{}, "p99>+20%")
+				advises := strings.Contains(strings.Join(h.Verdict.Notes, "\n"), c.advice)
+				if h.Verdict.Status != step.want || advises != step.advises || len(h.Absent) > 0 {
+					t.Errorf("%s: %s, want %s: %q %q", step.name, h.Verdict.Status, step.want, h.Verdict.Obstacles, h.Verdict.Notes)
+				}
+			}
+		})
+	}
+}
+
+func TestOtherChangesAreNoUpgrade(t *testing.T) {
+	for name, c := range map[string]struct{ old, next meaning }{
+		"other hardware":          {formerCloud, meaning{hardware: "disk", disk: "3ms"}},
+		"job with a fixed delay":  {meaning{fsync: "1.4ms"}, cloud},
+		"other suite":             {meaning{suite: "a@1", keys: "1"}, meaning{suite: "b@2", keys: "2"}},
+		"unchanged part of suite": {meaning{suite: "a@1"}, meaning{suite: "a@2"}},
+	} {
+		m := measureNights(t, append(c.old.times(12), c.next), nil)
+		if v := historyOf(t, m, comparison.Criteria{}, "p99>+20%").Verdict; v.Status != comparison.StatusPass {
+			t.Errorf("%s: %#v", name, v)
+		}
+	}
+}
+
+func TestASelectionCannotHideAnUpgrade(t *testing.T) {
+	threshold, err := comparison.ParseThreshold("p99>+20%")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for selected, c := range map[string]struct {
+		old  meaning
+		next record.Invocation
+	}{
+		"fsync:1.4ms":         {formerCloud, record.Invocation{Experiment: 13, Hardware: "disk"}},
+		"label.suite:s@1":     {meaning{suite: "s@1"}, record.Invocation{Experiment: 13, Suite: "s@2"}},
+		"workload:election@1": {meaning{workload: "election@1"}, record.Invocation{Experiment: 13}},
+	} {
+		m := measureNights(t, c.old.times(12), nil)
+		expect := func(selected string, want comparison.Status) {
+			t.Helper()
+			h, err := comparison.Criteria{Thresholds: []comparison.Threshold{threshold}}.HistoryOf(m, selected)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if h.Verdict.Status != want {
+				t.Errorf("%s: %s, want %s", selected, h.Verdict.Status, want)
+			}
+		}
+		expect(selected, comparison.StatusPass)
+		m.Invocations = append(m.Invocations, c.next)
+		expect(selected, comparison.StatusNotJudged)
+		expect(selected+" until:2026-11-12", comparison.StatusPass)
+	}
+}
