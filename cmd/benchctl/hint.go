@@ -26,6 +26,7 @@ var remedies = [hint.Count]string{
 	hint.AllowChangedPlugin:  "restore that binary, or pass --allow-changed-plugin to continue with a warning on each new run",
 	hint.GiveStorageLimit:    "to write more, look up each SIZE on the fullest server (a guess can take it down), and pass --storage-limit ",
 	hint.GiveConnectionLimit: "if the servers accept more, pass their setting as --connection-limit N",
+	hint.FewerConnections:    "the same rates fit with --param ",
 	hint.AllowEffects:        "use a cluster without other clients, or pass --allow ",
 	hint.TrustPlan:           "review the plan, then pass --trust-plan",
 	hint.NameImage:           "add --kube-image with an image that contains benchctl-agent (see docs/measuring/hosts.md)",
@@ -74,6 +75,9 @@ func hinted(err error) string {
 		separator = "\nhint: "
 	}
 	for _, h := range hint.Of(err) {
+		if h.Remedy == hint.FewerConnections {
+			h.Value = strings.ReplaceAll(h.Value, " ", " --param ")
+		}
 		text += separator + remedies[h.Remedy] + h.Value
 	}
 	return text

@@ -194,6 +194,9 @@ func (f *runFlags) applyTerms(spec *experiment.Spec, given func(flag string) boo
 		}
 		spec.DataDir = dir
 	}
+	if given("server-metrics") {
+		spec.ScrapeUnderLoad = f.metrics
+	}
 	spec.Require = append(spec.Require, f.require...)
 	spec.KeepData, spec.ReuseClusters = f.keepData, f.reuse
 	return f.applyConsent(&spec.Terms)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/stats"
@@ -262,6 +263,7 @@ func (l *Workload) seconds(ctx context.Context, from Detailed) (map[*Series]*Cou
 	if c.Events, err = from.Events(ctx, run.ID); err != nil {
 		return nil, err
 	}
+	c.Events = slices.DeleteFunc(c.Events, func(e record.Event) bool { return e.Kind == metric.ScrapeCostEvent }) // its time means nothing
 	if c.Nodes, err = from.NodeSeconds(ctx, run.ID); err != nil {
 		return nil, err
 	}

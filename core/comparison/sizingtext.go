@@ -268,7 +268,7 @@ func describeSizingStep(s CapacityStep) string {
 }
 
 // methodParams are the parameters that say how a load is measured, rather than what it is.
-var methodParams = []string{"warmup", "duration", "max-threads", target.LimitParam}
+var methodParams = []string{"warmup", "duration", "max-threads", target.LimitParam, target.NoOutageParam}
 
 // describeSizedLoad states the workload, and the conditions that all runs share.
 func describeSizedLoad(runs []*Run) string {

@@ -16,12 +16,12 @@ import (
 // This file finds the missed targets that the test bed explains.
 
 // testbedLimit returns an obstacle if a value that misses its target might have met it with more
-// cores or threads.
+// cores or threads, or a faster disk.
 func (r *targetRun) testbedLimit(t target.Target, v targetValue) gate.Obstacle {
 	if !r.dependsOnSpeed(t, v) {
 		return gate.Obstacle{}
 	}
-	return cmp.Or(r.sharedCoresLimit(v.phase), r.oldPluginLimit(t, v), r.threadLimit(t, v))
+	return cmp.Or(r.sharedCoresLimit(v.phase), r.oldPluginLimit(t, v), r.threadLimit(t, v), r.realDiskLimit())
 }
 
 // dependsOnSpeed reports whether a faster test bed could repair a miss.
@@ -128,6 +128,18 @@ func (r *targetRun) timeoutLimit() (limit gate.Obstacle) {
 		}
 	}
 	return limit
+}
+
+// realDiskLimit returns an obstacle if the real disk slowed the emulated disks of a sizing run. It did
+// not if its own syncs took under a quarter of the excess, as in memory.
+func (r *targetRun) realDiskLimit() gate.Obstacle {
+	slower := r.warned(warning.FsyncSlower.Code)
+	took := slower.Numbers["fsync_ns"]
+	requested := slower.Numbers["requested_ns"]
+	if slower.Code == "" || !r.ofSizing() || slower.Numbers["native_fsync_ns"] < (took-requested)/4 {
+		return gate.Obstacle{}
+	}
+	return gate.SlowRealDisk(took, requested)
 }
 
 // pooled reports whether any idle thread of a group took the next arrival.

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/internal/gate"
 	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/internal/sizing"
 	"github.com/benchctl/benchctl/core/internal/target"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/warning"
@@ -61,12 +62,32 @@ func TestTargetsThatTheTestBedMissed(t *testing.T) {
 	after := func(service time.Duration) func(*targetRun) {
 		return func(r *targetRun) { r.firstStep = runAtRate(4, 0.1, service, service) }
 	}
+	pooled := func(r *targetRun) { r.clients[0].Pooled = true }
+	oldPlugin := func(r *targetRun) {
+		pooled(r)
+		r.WarningDetails = []record.Warning{{Code: warning.PerThreadArrivals.Code}}
+	}
+	slowSyncs := func(native time.Duration) func(*targetRun) {
+		return func(r *targetRun) {
+			r.Params = map[string]string{sizing.Param: "1"}
+			numbers := map[string]float64{"fsync_ns": 3e6, "requested_ns": 1e6, "native_fsync_ns": float64(native)}
+			r.WarningDetails = []record.Warning{{Code: warning.FsyncSlower.Code, Numbers: numbers}}
+		}
+	}
 	for name, c := range map[string]struct {
 		run    *targetRun
 		change func(*targetRun)
 		target string
 		want   string // the result, or the remedy if the target is not judged
 	}{
+		"pool with idle threads":  {runAtRate(30, 0.2, 10*ms, 30*ms), pooled, "p99<20ms", fail},
+		"exhausted pool":          {runAtRate(10, 0.2, 10*ms, 300*ms), pooled, "p99<20ms", threads},
+		"old plugin's queue":      {runAtRate(500, 0.2, 10*ms, 300*ms), oldPlugin, "p99<20ms", gate.PerThreadArrivals().Remedy},
+		"old plugin, slow store":  {runAtRate(500, 0.2, 30*ms, 300*ms), oldPlugin, "p99<20ms", fail},
+		"slow real disk":          {runAtRate(500, 0.2, 30*ms, 30*ms), slowSyncs(2 * ms), "p99<20ms", gate.SlowRealDisk(1, 1).Remedy},
+		"met on a slow real disk": {runAtRate(500, 0.2, ms, 2*ms), slowSyncs(2 * ms), "p99<20ms", pass},
+		"fast real disk":          {runAtRate(500, 0.2, 30*ms, 30*ms), slowSyncs(ms / 100), "p99<20ms", fail},
+
 		"healthy":                    {runAtRate(500, 0.2, ms, 2*ms), nil, "p99<20ms", pass},
 		"met on saturated cores":     {runAtRate(500, 0.95, ms, 2*ms), nil, "p99<20ms", pass},
 		"missed on saturated cores":  {runAtRate(500, 0.95, 30*ms, 3000*ms), nil, "p99<20ms", cores},

@@ -35,8 +35,9 @@ func (t Terms) toDesign() design.Terms {
 		StorageLimit: t.StorageLimit, DataDir: t.DataDir, Hosts: t.Hosts, KeepData: t.KeepData, ReuseClusters: t.ReuseClusters,
 		UntilDecided: t.UntilDecided, Paired: t.Paired, Require: t.Require, Scorecard: t.Scorecard, Gate: (*design.Gate)(t.Gate),
 		Budget: t.Budget, Suite: (*design.Suite)(t.Suite), Profile: t.Profile, NamedLimits: t.NamedLimits, FreeSpace: t.FreeSpace, MaxClients: t.ConnectionLimit,
-		FairSettings: (*design.Settings)(t.FairSettings),
-		Sizing:       t.Sizing,
+		FairSettings:    (*design.Settings)(t.FairSettings),
+		ScrapeUnderLoad: t.ScrapeUnderLoad,
+		Sizing:          t.Sizing,
 	}
 	for _, skip := range t.Skipped {
 		terms.Skipped = append(terms.Skipped, design.Skip(skip))
@@ -57,8 +58,9 @@ func termsFromDesign(t design.Terms) Terms {
 		StorageLimit: t.StorageLimit, DataDir: t.DataDir, Hosts: t.Hosts, KeepData: t.KeepData, ReuseClusters: t.ReuseClusters,
 		UntilDecided: t.UntilDecided, Paired: t.Paired, Require: t.Require, Scorecard: t.Scorecard, Gate: (*Gate)(t.Gate),
 		Budget: t.Budget, Suite: (*Suite)(t.Suite), Profile: t.Profile, NamedLimits: t.NamedLimits, FreeSpace: t.FreeSpace, ConnectionLimit: t.MaxClients,
-		FairSettings: (*Settings)(t.FairSettings),
-		Sizing:       t.Sizing,
+		FairSettings:    (*Settings)(t.FairSettings),
+		ScrapeUnderLoad: t.ScrapeUnderLoad,
+		Sizing:          t.Sizing,
 	}
 	for _, skip := range t.Skipped {
 		terms.Skipped = append(terms.Skipped, Skip(skip))

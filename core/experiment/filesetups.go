@@ -43,7 +43,10 @@ func (p *reading) setup(node yamlfile.Node) Setup {
 		}
 	})
 	p.Field(fields, "hardware", func(e yamlfile.Entry) { setup.Hardware = list(p, e, p.hardware) })
-	p.Field(fields, "server_metrics", func(e yamlfile.Entry) { setup.NoServerMetrics = !p.Boolean(e) })
+	p.Field(fields, "server_metrics", func(e yamlfile.Entry) {
+		setup.NoServerMetrics = !p.Boolean(e)
+		p.ScrapeUnderLoad = p.ScrapeUnderLoad || !setup.NoServerMetrics
+	})
 	before := p.Errors()
 	nodes, given := fields["nodes"]
 	if given {

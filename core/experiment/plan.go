@@ -91,6 +91,9 @@ type Terms struct {
 	// Profile lists the kinds of profile to capture from the nodes in each measured phase, as
 	// returned by ParseProfile.
 	Profile []driver.ProfileKind `json:"profile,omitempty"`
+	// ScrapeUnderLoad reads server metrics every second, even in a kind of experiment that reads
+	// them only between phases.
+	ScrapeUnderLoad bool `json:"scrape_under_load,omitempty"`
 	// FairSettings would make the sides like for like, according to their plugins. It is nil if they
 	// are so already, or if no such settings are known.
 	FairSettings *Settings `json:"fair_settings,omitempty"`
@@ -384,7 +387,7 @@ func (s Spec) combinations() ([]Run, error) {
 		if err != nil {
 			return nil, err
 		}
-		bound, err = withLatencyLimit(bound, s.Require)
+		bound, err = s.of(w).fitThreads(bound)
 		if err != nil {
 			return nil, err
 		}

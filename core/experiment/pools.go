@@ -11,35 +11,60 @@ import (
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
-// withLatencyLimit returns the runs of one workload with the threads that their latency targets
-// need. If that adds no thread, they keep their parameters, and so stay comparable with other runs.
-func withLatencyLimit(runs []Run, require []string) ([]Run, error) {
-	limited := slices.Clone(runs)
-	changed := false
-	for i, run := range runs {
-		if !run.load.Pooled() || run.Params[target.LimitParam] != "" {
-			continue
-		}
-		own, err := run.definition.Require(run.Params)
+// fitThreads returns the runs of one workload with the derived threads that the experiment needs.
+func (s Spec) fitThreads(runs []Run) ([]Run, error) {
+	// An existing cluster gets no failover, and its connections are scarce.
+	if s.Sizing != nil && s.usesOnlyExistingClusters() {
+		var err error
+		runs, err = withThreadParam(runs, target.NoOutageParam, func(Run) string { return "true" })
 		if err != nil {
 			return nil, err
 		}
-		limit := target.LatencyLimit(slices.Concat(own, require), target.ClientsOf(run.load, run.load.GroupThreads()))
+	}
+	return withThreadParam(runs, target.LimitParam, func(run Run) string {
+		own, _ := run.definition.Require(run.Params) // these parameters are already bound
+		limit := target.LatencyLimit(slices.Concat(own, s.Require), target.ClientsOf(run.load, run.load.GroupThreads()))
 		if limit <= 0 {
+			return ""
+		}
+		return limit.String()
+	})
+}
+
+func (s Spec) usesOnlyExistingClusters() bool {
+	for _, setup := range s.Setups {
+		if slices.ContainsFunc(s.Stores, func(store string) bool { return len(setup.Endpoints[store]) == 0 }) {
+			return false
+		}
+	}
+	return true
+}
+
+// withThreadParam sets a parameter of the derived threads in each run that has a value for it. If that
+// changes no thread count, the runs keep their parameters, and so stay comparable with other runs.
+func withThreadParam(runs []Run, name string, valueOf func(Run) string) ([]Run, error) {
+	fitted := slices.Clone(runs)
+	changed := false
+	for i, run := range runs {
+		if !run.load.Pooled() || run.Params[name] != "" {
 			continue
 		}
 		params := maps.Clone(run.Params)
-		params[target.LimitParam] = limit.String()
-		limited[i].load, limited[i].Params, err = run.definition.Bind(params)
+		params[name] = valueOf(run)
+		if params[name] == "" {
+			continue
+		}
+		var err error
+		fitted[i].load, fitted[i].Params, err = run.definition.Bind(params)
 		if err != nil {
 			return nil, err
 		}
-		changed = changed || limited[i].load.GroupThreads() != run.load.GroupThreads()
+		changed = changed || fitted[i].load.GroupThreads() != run.load.GroupThreads()
 	}
 	if !changed {
 		return runs, nil
 	}
-	return limited, nil
+	return fitted, nil
 }
 
 // WithSessionsOf returns the run with the sessions that a plugin opens for the workload's clients.

@@ -144,8 +144,11 @@ func (a Admission) checkConnections() error {
 	if limit.Max <= 0 || need <= quota.UsableConnections(limit) {
 		return nil
 	}
-	err := &Refused{fmt.Sprintf("workload %s needs %s to one server of %s, but to leave room for other clients benchctl takes %s: use fewer threads, watchers or clients",
+	var err error = &Refused{fmt.Sprintf("workload %s needs %s to one server of %s, but to leave room for other clients benchctl takes %s: use fewer threads, watchers or clients",
 		a.Run.Workload, count(need, "connection"), a.Run.where(), describeConnectionLimit(limit))}
+	if params := a.fittingParams(); params != "" {
+		err = hint.WithValue(hint.FewerConnections, params, err)
+	}
 	if limit.Assumed {
 		return hint.With(hint.GiveConnectionLimit, err)
 	}

@@ -9,7 +9,10 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/internal/scrape"
+	"github.com/benchctl/benchctl/core/internal/target"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/protocol"
@@ -59,7 +62,25 @@ func (r *running) collectMetrics(ctx context.Context, p prepared) *serverMetrics
 	if m.collector == nil {
 		return nil
 	}
+	m.collector.BetweenPhases = !r.execution.plan.scrapesUnderLoad(r.run)
 	return m
+}
+
+// scrapesUnderLoad reports whether a run's servers are scraped during its phases, which delays some
+// requests. A target on a gauge needs that, because only counters and histograms cover a whole phase.
+func (p *Plan) scrapesUnderLoad(run Run) bool {
+	if p.ScrapeUnderLoad || !p.Kind().ScrapesBetweenPhases {
+		return true
+	}
+	own, _ := run.definition.Require(run.Params) // the plan has already bound these parameters
+	return slices.ContainsFunc(slices.Concat(p.Require, own), func(text string) bool {
+		t, err := target.Parse(text)
+		if err != nil || t.Metric.Server == nil {
+			return false
+		}
+		kind := t.Metric.Server.Curated.Kind // empty for the metric of a third-party plugin
+		return kind != record.Counter && kind != record.Histogram
+	})
 }
 
 func (r *running) metricsSources(ctx context.Context, locator metricsLocator, setup driver.Setup) (sources []scrape.Source, curated []driver.ServerMetric, err error) {
@@ -180,7 +201,15 @@ func (m *serverMetrics) nodeEvent(e node.Event) {
 }
 
 func (m *serverMetrics) close() {
-	if m != nil {
-		m.collector.Close(m.missing)
+	if m == nil {
+		return
 	}
+	m.collector.Close(m.missing)
+	scrapes, took := m.collector.UnderLoad()
+	if scrapes == 0 {
+		return
+	}
+	detail := fmt.Sprintf("%s of server metrics during measured phases took %s on average, which can raise tail latency",
+		count(scrapes, "scrape"), format.Duration(took/time.Duration(scrapes)))
+	_ = m.run.writer.Event(record.Event{At: m.clock(), Kind: metric.ScrapeCostEvent, Detail: detail}) // see RunWriter
 }

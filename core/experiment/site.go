@@ -33,7 +33,11 @@ func (e *execution) site(ctx context.Context, run Run) (s site, err error) {
 	s = site{dir: e.dataDir, environment: e.environment, writesAccurate: e.writesAccurate}
 	if run.Here() {
 		s.fsync, err = e.executor.Fsync(e.dataDir)
-		s.warnOfMemory("", e.environment.Filesystem)
+		if e.plan.EmulatesDisksInMemory() && machine.KeptInMemory(e.environment.Filesystem) {
+			s.notes = append(s.notes, "the emulated disks kept their data in memory, so that no real disk delayed them")
+		} else {
+			s.warnOfMemory("", e.environment.Filesystem)
+		}
 		return s, err
 	}
 	for _, name := range run.NodeHosts[:min(len(run.NodeHosts), run.Nodes)] {
@@ -91,12 +95,12 @@ func (m machineNotes) of(there string) (notes []string) {
 	return notes
 }
 
-// DataHere returns the local data directory for nodes. It returns [machine.DefaultDataDir]
-// if no data directory is configured or all nodes are remote.
+// DataHere returns the local data directory for nodes. If none is configured or all nodes are remote,
+// that is [machine.DefaultDataDir], or a directory in memory: see [Plan.EmulatesDisksInMemory].
 func (p *Plan) DataHere() string {
 	here := slices.ContainsFunc(p.Runs, Run.Here)
 	if !here || p.DataDir == "" {
-		return machine.DefaultDataDir()
+		return cmp.Or(p.memoryDataDir(), machine.DefaultDataDir())
 	}
 	return p.DataDir
 }

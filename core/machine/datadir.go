@@ -27,3 +27,18 @@ func preferDisk(usual, other string, filesystemOf func(string) (string, error)) 
 	}
 	return other
 }
+
+// MemoryDataDir returns a writable directory in memory with space for `need` bytes, or "" if there is
+// none. The data may take a quarter of the memory, because the servers need the rest.
+func MemoryDataDir(need float64) string {
+	const dir = "/dev/shm"
+	kind, err := filesystem(dir)
+	if err != nil || !KeptInMemory(kind) || unix.Access(dir, unix.W_OK|unix.X_OK) != nil {
+		return ""
+	}
+	free, known := FreeDisk(dir)
+	if !known || need > min(float64(free), float64(Memory())/4) {
+		return ""
+	}
+	return dir
+}

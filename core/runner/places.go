@@ -100,7 +100,7 @@ func (j *Job) checkDataDir(ctx context.Context) error {
 
 // warnOfDataInMemory warns before the first run if local nodes will keep their data in memory.
 func (j *Job) warnOfDataInMemory(ctx context.Context) {
-	if !j.deploys {
+	if !j.deploys || j.Plan.EmulatesDisksInMemory() {
 		return
 	}
 	directory := j.Plan.DataHere()

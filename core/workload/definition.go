@@ -163,6 +163,9 @@ func (d *Definition) ParamValue(name, value string) (string, error) {
 	if sizing.IsParam(name) { // only a plan sets it, and Bind validates it
 		return value, nil
 	}
+	if name == target.NoOutageParam && value == "true" {
+		return value, nil
+	}
 	if name == target.LimitParam {
 		limit, err := input.Duration(value)
 		if err != nil || limit <= 0 {

@@ -20,7 +20,10 @@ const autoThreads = "auto"
 const (
 	// assumedLatency is the latency for which the threads suffice at the workload's own rates, whatever
 	// the target. A store that misses a tight target then still shows its own latency.
-	assumedLatency    = 200 * time.Millisecond
+	assumedLatency = 200 * time.Millisecond
+	// assumedDetection is how long a store may take to notice a fault. The writes of that time can hang
+	// until their timeout. If they held every thread, the timeout would be measured as the outage.
+	assumedDetection  = 3 * time.Second
 	defaultMaxThreads = 5000
 	mostMaxThreads    = 30_000 // so that all groups together stay within the limit of a run
 	threadMargin      = 3      // in standard deviations, and again in threads for the skew at low rates
@@ -88,6 +91,10 @@ func deriveThreads(l *load.Load, params map[string]string) {
 			rate := max(own.Rate, own.RateTo)
 			stated := rate / max(sizing.RoleOf(phase.Name).Multiple, sizing.Stated)
 			needed = max(needed, threadsFor(rate, limit), threadsFor(stated, assumedLatency))
+			writes := slices.ContainsFunc(own.Mix, func(s load.Share) bool { return s.Op.Writes() })
+			if writes && phase.Faulty && params[target.NoOutageParam] == "" {
+				needed = max(needed, threadsFor(rate, assumedDetection))
+			}
 		}
 		l.Groups[i].Threads = int(min(needed, float64(g.Threads)))
 	}

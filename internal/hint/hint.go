@@ -30,6 +30,7 @@ const (
 	AllowEffects     // the value lists the effects
 	GiveStorageLimit // the value names the sizes, and says how to look them up
 	GiveConnectionLimit
+	FewerConnections // the value lists the parameters that fit, separated by spaces
 	TrustPlan
 	NameImage
 	OtherStores

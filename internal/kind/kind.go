@@ -26,6 +26,9 @@ type Kind struct {
 	// and the verdict is the only conclusion, even before the search has ended.
 	Search bool
 
+	// ScrapesBetweenPhases means that server metrics are not read under load, unless the user asks for it.
+	ScrapesBetweenPhases bool
+
 	// OnePager means that the experiment ends with a one-page report.
 	OnePager bool
 	// Slides means that the experiment writes a directory with an HTML report and slides.
@@ -57,6 +60,8 @@ var (
 		Search:     true,
 		OnePager:   true,
 		Slides:     true,
+
+		ScrapesBetweenPhases: true,
 	}
 	AdaptiveGate = &Kind{
 		Noun:       "a gate with a budget",
@@ -82,6 +87,8 @@ var (
 		Grows:      true,
 		Rule:       "it repeats until the headline is decided, REPEATS times, within a budget of BUDGET",
 		Slides:     true,
+
+		ScrapesBetweenPhases: true,
 	}
 	DecidedScorecard = &Kind{
 		Noun:       "a scorecard that runs until it is decided",

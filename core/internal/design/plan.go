@@ -64,36 +64,37 @@ type Plan struct {
 // Terms are the settings shared by all runs. Package experiment explains their fields, and those
 // of the types below.
 type Terms struct {
-	Name          string               `json:"name,omitempty"`
-	Summary       string               `json:"summary,omitempty"`
-	Source        string               `json:"source,omitempty"`
-	Seed          uint64               `json:"seed"`
-	Labels        map[string]string    `json:"labels,omitempty"`
-	Timeout       time.Duration        `json:"timeout_ns"`
-	ReadyTimeout  time.Duration        `json:"ready_timeout_ns,omitempty"`
-	Verify        load.Verify          `json:"verify,omitempty"`
-	KeyPrefix     string               `json:"key_prefix,omitempty"`
-	Allow         []load.Effect        `json:"allow,omitempty"`
-	NamedLimits   map[string]int64     `json:"named_limits_bytes,omitempty"`
-	StorageLimit  int64                `json:"storage_limit_bytes,omitempty"`
-	FreeSpace     int64                `json:"free_space_bytes,omitempty"`
-	MaxClients    int                  `json:"connection_limit,omitempty"`
-	DataDir       string               `json:"data_dir,omitempty"`
-	Hosts         []string             `json:"hosts,omitempty"`
-	KeepData      bool                 `json:"keep_data,omitempty"`
-	ReuseClusters bool                 `json:"reuse_clusters,omitempty"`
-	UntilDecided  float64              `json:"until_decided,omitempty"`
-	Budget        time.Duration        `json:"budget_ns,omitempty"`
-	Paired        bool                 `json:"paired,omitempty"`
-	Require       []string             `json:"require,omitempty"`
-	Scorecard     bool                 `json:"scorecard,omitempty"`
-	Gate          *Gate                `json:"gate,omitempty"`
-	Capacity      *Search              `json:"capacity,omitempty"`
-	Sizing        []float64            `json:"sizing,omitempty"`
-	Skipped       []Skip               `json:"skipped,omitempty"`
-	Suite         *Suite               `json:"suite,omitempty"`
-	Profile       []driver.ProfileKind `json:"profile,omitempty"`
-	FairSettings  *Settings            `json:"fair_settings,omitempty"`
+	Name            string               `json:"name,omitempty"`
+	Summary         string               `json:"summary,omitempty"`
+	Source          string               `json:"source,omitempty"`
+	Seed            uint64               `json:"seed"`
+	Labels          map[string]string    `json:"labels,omitempty"`
+	Timeout         time.Duration        `json:"timeout_ns"`
+	ReadyTimeout    time.Duration        `json:"ready_timeout_ns,omitempty"`
+	Verify          load.Verify          `json:"verify,omitempty"`
+	KeyPrefix       string               `json:"key_prefix,omitempty"`
+	Allow           []load.Effect        `json:"allow,omitempty"`
+	NamedLimits     map[string]int64     `json:"named_limits_bytes,omitempty"`
+	StorageLimit    int64                `json:"storage_limit_bytes,omitempty"`
+	FreeSpace       int64                `json:"free_space_bytes,omitempty"`
+	MaxClients      int                  `json:"connection_limit,omitempty"`
+	DataDir         string               `json:"data_dir,omitempty"`
+	Hosts           []string             `json:"hosts,omitempty"`
+	KeepData        bool                 `json:"keep_data,omitempty"`
+	ReuseClusters   bool                 `json:"reuse_clusters,omitempty"`
+	UntilDecided    float64              `json:"until_decided,omitempty"`
+	Budget          time.Duration        `json:"budget_ns,omitempty"`
+	Paired          bool                 `json:"paired,omitempty"`
+	Require         []string             `json:"require,omitempty"`
+	Scorecard       bool                 `json:"scorecard,omitempty"`
+	Gate            *Gate                `json:"gate,omitempty"`
+	Capacity        *Search              `json:"capacity,omitempty"`
+	Sizing          []float64            `json:"sizing,omitempty"`
+	Skipped         []Skip               `json:"skipped,omitempty"`
+	Suite           *Suite               `json:"suite,omitempty"`
+	Profile         []driver.ProfileKind `json:"profile,omitempty"`
+	ScrapeUnderLoad bool                 `json:"scrape_under_load,omitempty"`
+	FairSettings    *Settings            `json:"fair_settings,omitempty"`
 }
 
 // Settings are a read mode and options that replace those of a plan's runs.

@@ -44,3 +44,12 @@ func PerThreadArrivals() Obstacle {
 		Remedy: "rebuild the plugin with the current SDK",
 	}
 }
+
+// SlowRealDisk describes emulated syncs that took longer than requested. Both times are in nanoseconds.
+func SlowRealDisk(took, requested float64) Obstacle {
+	return Obstacle{
+		Reason: fmt.Sprintf("the real disk was slower than the emulated one: a sync took %s on average instead of %s",
+			metric.Nanoseconds.Format(took), metric.Nanoseconds.Format(requested)),
+		Remedy: "put the data directory in memory or on a faster disk",
+	}
+}

@@ -217,3 +217,6 @@ func CountsScrapes(c record.ServerMetric) bool {
 	return c.Kind == record.Counter && PerOf(c) == PerOperation &&
 		!slices.Contains([]string{"compaction", "watches", "leases", "snapshots", "storage"}, c.Topic)
 }
+
+// ScrapeCostEvent is the kind of event that sums up a run's scrapes during measured phases.
+const ScrapeCostEvent = "scrape-cost"

@@ -37,6 +37,9 @@ type Source struct {
 // Collector collects the server metrics of one run. It is safe for concurrent use, and a
 // nil *Collector does nothing.
 type Collector struct {
+	// BetweenPhases turns the periodic scrapes off. Set it before the first call.
+	BetweenPhases bool
+
 	catalog *catalog
 	writer  Writer
 	clock   func() time.Duration
@@ -57,12 +60,13 @@ func New(ctx context.Context, curated []driver.ServerMetric, sources []Source, c
 	}
 	c := &Collector{catalog: catalog, writer: w, clock: clock}
 	seen := map[string]bool{}
-	for _, s := range sources {
+	for i, s := range sources {
 		if seen[s.Node] {
 			return nil, fmt.Errorf("node %.60q has two sources", s.Node)
 		}
 		seen[s.Node] = true
-		c.targets = append(c.targets, &target{Collector: c, Source: s})
+		offset := interval * time.Duration(2*i+1) / time.Duration(2*len(sources))
+		c.targets = append(c.targets, &target{Collector: c, Source: s, offset: offset})
 	}
 	c.ctx, c.cancel = context.WithCancel(ctx)
 	_ = w.ServerMetrics(catalog.records()) // see Writer
@@ -72,7 +76,7 @@ func New(ctx context.Context, curated []driver.ServerMetric, sources []Source, c
 // Resume starts the periodic scrapes. Each node is scraped on its own, so that a node that
 // hangs does not delay the others.
 func (c *Collector) Resume() {
-	if c == nil {
+	if c == nil || c.BetweenPhases {
 		return
 	}
 	c.mu.Lock()
@@ -85,9 +89,8 @@ func (c *Collector) Resume() {
 	for _, t := range c.targets {
 		c.ticking.Go(func() {
 			for {
-				// Wake at least every half interval, because a new phase can make the next
-				// scrape due that soon.
-				wait := min(t.tick(c.ctx), interval/2)
+				// A new phase can make the next scrape due as soon as the offset.
+				wait := min(t.tick(c.ctx), t.offset)
 				select {
 				case <-pause:
 					return
@@ -151,6 +154,17 @@ func (c *Collector) Restarted(node string) {
 			t.restarted.Store(true)
 		}
 	}
+}
+
+// UnderLoad returns the number and the total duration of the periodic scrapes in measured phases.
+func (c *Collector) UnderLoad() (scrapes int, took time.Duration) {
+	for _, t := range c.targets {
+		t.mu.Lock()
+		scrapes += t.loadedScrapes
+		took += t.loadedTime
+		t.mu.Unlock()
+	}
+	return scrapes, took
 }
 
 // Readings holds one node's curated metrics for one phase, by name.

@@ -29,6 +29,9 @@ const (
 type target struct {
 	*Collector
 	Source
+	// offset places the node's scrapes within each second of a phase. Nodes that answer together
+	// would delay a majority, and so every write.
+	offset    time.Duration
 	restarted atomic.Bool // since the last scrape
 
 	mu       sync.Mutex    // held during a scrape; guards the fields below
@@ -46,6 +49,9 @@ type target struct {
 	from, to time.Duration // the interval that `second` covers
 	phase    *phase        // nil outside measured phases, and if noPhase is set
 	noPhase  error         // why the current phase has no metrics
+
+	loadedScrapes int // see Collector.UnderLoad
+	loadedTime    time.Duration
 
 	stale  bool // another run has used the node since `totals` was read
 	handed page // the state at the end of this run's latest turn, if it was read
@@ -171,8 +177,13 @@ func (t *target) tick(ctx context.Context) time.Duration {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if now := t.clock(); now >= t.due {
-		t.due = now + interval
+		t.due = now + interval - (now-t.due)%interval // a late scrape keeps the node's place
+		began := time.Now()
 		if t.scrape(ctx, false) {
+			if t.phase != nil {
+				t.loadedScrapes++
+				t.loadedTime += time.Since(began)
+			}
 			t.sampleGauges()
 			t.archiveSecond(interval / 4)
 		}
@@ -188,7 +199,7 @@ func (t *target) beginPhase(ctx context.Context) {
 	} else {
 		t.noPhase = fmt.Errorf("the scrape at its start failed: %w", t.failure)
 	}
-	t.due = t.clock() + interval/2 // so that a phase of one second has a sample under load
+	t.due = t.clock() + t.offset // so that a phase of one second has a sample under load
 }
 
 func (t *target) endPhase(ctx context.Context, name string, idle bool) {
@@ -217,7 +228,9 @@ func (t *target) endPhase(ctx context.Context, name string, idle bool) {
 	readings := Readings{}
 	for _, m := range t.catalog.metrics {
 		s, known := curated[m.Name]
-		if !known {
+		// The queues and the memory of an idle server say nothing about the phase, but its data does.
+		unsampled := t.BetweenPhases && s.kind == record.Gauge && m.Topic != "storage"
+		if !known || unsampled {
 			continue
 		}
 		row := record.ServerPhase{Phase: name, Node: t.Node, Metric: m.Name, Reading: s.reading(), Buckets: s.sortedBuckets()}

@@ -12,6 +12,9 @@ import (
 // for. A workload cannot declare this name, because it has an underscore.
 const LimitParam = "latency_limit"
 
+// NoOutageParam is set to true in a run whose derived threads need no reserve for an outage.
+const NoOutageParam = "no_outage"
+
 // LatencyLimit returns the highest latency that the targets allow the requests of a pooled group, or
 // 0 if they limit none. Of several limits on one operation, the lowest counts. Invalid targets are skipped.
 func LatencyLimit(texts []string, all []Clients) (highest time.Duration) {

@@ -1,0 +1,70 @@
+package experiment
+
+import (
+	"math"
+
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/machine"
+	"github.com/benchctl/benchctl/internal/kind"
+)
+
+// A generous model of a node's files, which keep every write.
+const (
+	nodeBaseBytes    = 256 << 20 // preallocated logs
+	writeCopies      = 4         // the log, the database and snapshots
+	writeHeaderBytes = 256
+)
+
+// EmulatesDisksInMemory reports whether the nodes' data is meant to be in memory, if it fits. That is
+// so in a sizing with emulated disks, whose verdict a stall of the real disk would otherwise decide.
+func (p *Plan) EmulatesDisksInMemory() bool { return p.memoryDataBytes() > 0 }
+
+// memoryDataDir returns the directory in memory that holds the nodes' data, or "".
+func (p *Plan) memoryDataDir() string {
+	need := p.memoryDataBytes()
+	if need == 0 {
+		return ""
+	}
+	return machine.MemoryDataDir(need)
+}
+
+// memoryDataBytes returns the space that the largest cluster needs in memory, or 0 if the data belongs on a disk.
+func (p *Plan) memoryDataBytes() (need float64) {
+	if p.Kind() != kind.Sizing || p.DataDir != "" || p.KeepData {
+		return 0
+	}
+	for _, run := range p.Runs {
+		if len(run.Endpoints) > 0 || !run.Here() {
+			continue
+		}
+		if run.latencies().Storage() == 0 {
+			return 0
+		}
+		need = max(need, float64(run.Nodes)*(nodeBaseBytes+writeCopies*mostWrittenBytes(run.load, run.Threads)))
+	}
+	return need
+}
+
+// mostWrittenBytes returns an upper estimate of a load's writes. It is infinite for a timed closed loop.
+func mostWrittenBytes(l *load.Load, threads int) (bytes float64) {
+	for _, m := range l.Members(threads) {
+		size := m.Values.MeanSize() + float64(m.Keys.Length) + writeHeaderBytes
+		for _, phase := range l.Of(m.Group).Phases {
+			ops := math.Inf(1)
+			switch each := phase.OpsOf(0, m.Threads); {
+			case phase.Fill:
+				ops = float64(m.Keys.Count)
+			case each > 0:
+				ops = float64(each) * float64(m.Threads)
+			case phase.Rate > 0:
+				ops = phase.Offered(m.Threads) * phase.Longest().Seconds()
+			}
+			for _, share := range phase.Mix {
+				if share.Op.Writes() {
+					bytes += ops * share.Weight * size * float64(max(phase.KeysPerTransaction, 1))
+				}
+			}
+		}
+	}
+	return bytes
+}

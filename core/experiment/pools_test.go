@@ -1,0 +1,182 @@
+package experiment
+
+import (
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/internal/target"
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/quota"
+	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/workloads"
+)
+
+// cacheSpec returns a sizing of cache-directory@2 with parameters such as "writes=33 reads=0".
+func cacheSpec(t *testing.T, params string) Spec {
+	t.Helper()
+	d, err := workloads.Find("cache-directory@2")
+	if err != nil {
+		t.Fatal(err)
+	}
+	spec := Defaults()
+	spec.Stores = []string{"etcd"}
+	spec.Sizing = []float64{1, 4}
+	spec.Require = []string{"p99<50ms"}
+	spec.Workloads = []Workload{{Definition: d, Params: map[string][]string{}}}
+	for param := range strings.FieldsSeq(params) {
+		name, value, _ := strings.Cut(param, "=")
+		spec.Workloads[0].Params[name] = []string{value}
+	}
+	return spec
+}
+
+func cachePlan(t *testing.T, spec Spec) *Plan {
+	t.Helper()
+	plan, err := NewPlan(spec)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return plan
+}
+
+func TestCacheThreadsFollowTheTarget(t *testing.T) {
+	for targets, want := range map[string]string{
+		"p99<50ms":                      "",
+		"p99<50ms watch:p99<1s max<5s":  "",
+		"error-rate<1%":                 "",
+		"p99<300ms":                     "300ms",
+		"get:p99<10ms writes:p99<400ms": "400ms",
+	} {
+		spec := cacheSpec(t, "")
+		spec.Require = strings.Fields(targets)
+		run := cachePlan(t, spec).Runs[0]
+		again, _, err := run.definition.Bind(run.Params)
+		if err != nil || again.GroupThreads() != run.Threads || run.Params[target.LimitParam] != want {
+			t.Errorf("%s: %d threads with %v: %v", targets, run.Threads, run.Params, err)
+		}
+		for _, g := range run.load.Groups {
+			tooFewForTheTarget := g.Name == "lookups" && want != "" && g.Threads < 1250
+			tooFewForAnOutage := g.Name == "writes" && g.Threads < 300
+			if tooFewForTheTarget || tooFewForAnOutage {
+				t.Errorf("%s: group %s has %d threads", targets, g.Name, g.Threads)
+			}
+		}
+	}
+}
+
+func TestCacheTakesRealRates(t *testing.T) {
+	rates := []string{"0", "0.1", "33", "1234.5"}
+	for _, writes := range rates {
+		for _, reads := range rates {
+			for _, membership := range []string{"on", "off"} {
+				params := map[string]string{"writes": writes, "reads": reads, "membership": membership}
+				l, _, err := cacheSpec(t, "").Workloads[0].Definition.Bind(params)
+				if (err != nil) != (writes == "0" && reads == "0") {
+					t.Errorf("%v: %v", params, err)
+				}
+				if err == nil {
+					checkCacheLoad(t, l, params)
+				}
+			}
+		}
+	}
+}
+
+func checkCacheLoad(t *testing.T, l *load.Load, params map[string]string) {
+	t.Helper()
+	limit, _ := target.Parse("p99<50ms")
+	scope, _ := limit.Resolve(target.ClientsOf(l, l.GroupThreads()))
+	judged := map[string]float64{"writes": 0, "reads": 0}
+	for _, c := range scope.Clients {
+		if slices.Contains(c.Ops, "set") {
+			judged["writes"] += c.Offered
+		} else {
+			judged["reads"] += c.Offered
+		}
+	}
+	for name, rate := range judged {
+		if want, _ := strconv.ParseFloat(params[name], 64); math.Abs(rate-want) > 1e-6 {
+			t.Errorf("%v: %v %s are judged", params, rate, name)
+		}
+	}
+	minimal := protocol.Description{Ops: []sample.Op{sample.OpCreate, sample.OpSet, sample.OpGet, sample.OpDelete}}
+	if lacks := Lacking(l, minimal, driver.Guarantees{}); (lacks == nil) != (params["membership"] == "off") || l.Validate() != nil {
+		t.Errorf("%v: a minimal plugin lacks %v; %v", params, lacks, l.Validate())
+	}
+}
+
+func TestCacheFitsDefaultConnectionLimits(t *testing.T) {
+	for name, c := range map[string]struct {
+		limit        driver.ConnectionLimit
+		capabilities []driver.Capability
+	}{
+		"zookeeper": {driver.ConnectionLimit{Max: 60}, []driver.Capability{driver.CapabilityShare}},
+		"consul":    {driver.ConnectionLimit{Max: 200, PerLease: 1, PerWatch: 1}, nil},
+	} {
+		admit := func(params string, endpoints ...string) Admission {
+			spec := cacheSpec(t, params)
+			spec.Setups[0].Endpoints = map[string][]string{"etcd": endpoints}
+			spec.Setups[0].Nodes = []int{len(endpoints)}
+			run := cachePlan(t, spec).Runs[0].WithSessionsOf(protocol.Description{LoadFeatures: load.Features, Capabilities: c.capabilities})
+			run.load.Phases = slices.DeleteFunc(run.load.Phases, func(p load.Phase) bool { return p.Faulty })
+			return Admission{Run: run, cluster: protocol.Inspection{Connections: &c.limit}}
+		}
+		if err := admit("", "127.0.0.1:1", "127.0.0.1:2", "127.0.0.1:3").checkConnections(); err != nil {
+			t.Errorf("%s, three servers: %v", name, err)
+		}
+		advice := admit("", "127.0.0.1:1").fittingParams()
+		t.Logf("%s, one server: %s", name, advice)
+		if err := admit(advice, "127.0.0.1:1").checkConnections(); err != nil || advice == "" {
+			t.Errorf("%s, one server with %q: %v", name, advice, err)
+		}
+	}
+}
+
+func TestCacheRunsOnAPluginWithoutPools(t *testing.T) {
+	p := prepared{run: cachePlan(t, cacheSpec(t, "")).Runs[0]}
+	p.description.LoadFeatures = []load.Feature{load.FeatureGroups, load.FeatureLiveClients, load.FeatureUntilRecovered}
+	if err := p.run.checkLanguage(p.description); err != nil {
+		t.Fatal(err)
+	}
+	p.fitSessions()
+	sessions := quota.Sessions(p.run.load, p.run.Threads)
+	if len(p.warnings) != 1 || p.warnings[0].Code != warning.PerThreadArrivals.Code || sessions != p.run.Threads+100 {
+		t.Errorf("%d sessions for %d threads, with %v", sessions, p.run.Threads, p.warnings)
+	}
+}
+
+func TestCacheSizingAvoidsScrapesAndTheRealDisk(t *testing.T) {
+	for name, c := range map[string]struct {
+		change            func(*Spec)
+		scrapes, inMemory bool
+	}{
+		"default":          {func(*Spec) {}, false, true},
+		"no sizing":        {func(s *Spec) { s.Sizing = nil }, true, false},
+		"asked to scrape":  {func(s *Spec) { s.ScrapeUnderLoad = true }, true, true},
+		"gauge target":     {func(s *Spec) { s.Require = []string{"heap_bytes.peak<1GiB"} }, true, true},
+		"histogram target": {func(s *Spec) { s.Require = []string{"wal_fsync.p99<10ms"} }, false, true},
+		"own directory":    {func(s *Spec) { s.DataDir = "/data" }, false, false},
+		"kept data":        {func(s *Spec) { s.KeepData = true }, false, false},
+		"real disk":        {func(s *Spec) { s.Setups[0].Disk = nil }, false, false},
+	} {
+		spec := cacheSpec(t, "")
+		spec.Setups[0].Disk = []time.Duration{2 * time.Millisecond}
+		c.change(&spec)
+		plan := cachePlan(t, spec)
+		if scrapes := plan.scrapesUnderLoad(plan.Runs[0]); scrapes != c.scrapes || plan.EmulatesDisksInMemory() != c.inMemory {
+			t.Errorf("%s: scrapes %v, in memory %v", name, scrapes, plan.EmulatesDisksInMemory())
+		}
+	}
+	huge := cacheSpec(t, "writes=20000 size=1000000 duration=1h")
+	huge.Setups[0].Disk = []time.Duration{2 * time.Millisecond}
+	if dir := cachePlan(t, huge).memoryDataDir(); dir != "" {
+		t.Errorf("terabytes of writes are kept in %s", dir)
+	}
+}
