@@ -5,33 +5,46 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
+	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/escape"
 )
 
-// hasReport reports whether an experiment ends with a one-page report.
-func hasReport(t experiment.Terms) bool {
-	return t.Scorecard || t.Gate != nil || t.Capacity != nil || t.Sizing != nil
-}
-
 // checkReport checks that the report can be written, before the runs start.
 func (a *app) checkReport(terms experiment.Terms, f *runFlags) error {
-	switch {
-	case terms.Budget > 0:
+	switch k := terms.Kind(); {
+	case k.Slides && !k.OnePager:
 		return checkReportDirectory(f.report)
-	case !hasReport(terms) && f.report != "":
+	case !k.OnePager && f.report != "":
 		return usagef("--report needs a suite, or an experiment file with `scorecard`, `fail_on`, `raise` or `sizing`: otherwise use `benchctl report -o DIR`")
 	case f.report != "" && (f.report == a.archivePath || sameFile(f.report, a.archivePath)):
 		return usagef("--report %s is the archive: name another file", f.report)
 	}
 	return checkWritable("--report", f.report)
+}
+
+// checkReportDirectory checks that the directory in --report exists, or can be created.
+func checkReportDirectory(dir string) error {
+	if dir == "" {
+		return nil
+	}
+	info, err := os.Stat(dir)
+	switch {
+	case err != nil:
+		return checkWritable("--report", strings.TrimRight(dir, "/"))
+	case !info.IsDir():
+		return usagef("--report %s is a file, but the HTML report of this experiment needs a directory", dir)
+	}
+	return checkWritable("--report", dir+"/index.html")
 }
 
 // reportFlag returns the flag that makes a resumed experiment write its report to the same
@@ -43,30 +56,70 @@ func (f *runFlags) reportFlag() string {
 	return " --report " + escape.Shell(f.report)
 }
 
-// conclude prints the results of an experiment. If the experiment has no runs left to execute,
-// it also writes the report of a gate or scorecard.
-func (a *app) conclude(ctx context.Context, from *archive.Archive, r *results.Result, finished bool, f *runFlags) (err error) {
-	if r.Plan.Sizing != nil {
-		return a.concludeSizing(ctx, from, r, finished, f)
-	}
-	if r.Plan.Budget > 0 {
-		return a.concludeHeadline(ctx, from, r, finished, f)
-	}
-	searched := r.Plan.Capacity != nil // its steps so far are a result too
-	if !hasReport(r.Plan.Terms) || !finished && !searched {
-		return a.printExperiment(ctx, from, r, f.asJSON)
+// printConclusion prints the results of an experiment. The steps of a search are a result even if it
+// has not ended.
+func (a *app) printConclusion(ctx context.Context, from *archive.Archive, r *results.Result, finished, asJSON bool) error {
+	k := r.Plan.Kind()
+	if asJSON || !k.OnePager || !finished && !k.Search {
+		return a.printExperiment(ctx, from, r, asJSON)
 	}
 	page := a.onePagerOf(r)
-	if f.asJSON || r.Plan.Gate == nil && page.Scorecard == nil && !searched {
-		err = a.printExperiment(ctx, from, r, f.asJSON)
-	} else if err = page.WriteText(a.stdout); err == nil {
-		err = report.PrintTargets(a.stdout, r.Targets)
+	if !k.Judged && page.Scorecard == nil {
+		return a.printExperiment(ctx, from, r, false)
 	}
-	err = errors.Join(err, a.writeOnePager(page, r.Plan, f))
-	if searched {
-		err = errors.Join(err, a.drawCapacities(ctx, from, r, a.reportFile(r.Plan, f)))
+	if k.Slides {
+		return page.WriteText(a.screen())
 	}
-	return err
+	return errors.Join(page.WriteText(a.stdout), report.PrintTargets(a.stdout, r.Targets))
+}
+
+// writeFiles writes the reports, slides and charts of an experiment.
+func (a *app) writeFiles(ctx context.Context, from *archive.Archive, r *results.Result, finished bool, f *runFlags) (err error) {
+	k := r.Plan.Kind()
+	file := a.reportFile(r.Plan, f)
+	switch {
+	case k.Slides && finished:
+		if k.OnePager && f.report != "" {
+			err = a.writeOnePager(r, f)
+		}
+		return errors.Join(err, a.writeExperimentReport(ctx, from, r.Experiment, a.reportDirectory(r.Plan, f)))
+	case k.Slides, !k.OnePager:
+		return nil
+	case k.Search:
+		return errors.Join(a.writeOnePager(r, f), a.drawCapacities(ctx, from, r, file))
+	case finished, k.Judged && areFiles([]string{file}): // a pipeline must not post an earlier verdict
+		return a.writeOnePager(r, f)
+	}
+	return nil
+}
+
+// reportDirectory returns the directory for an experiment's HTML report and slides.
+func (a *app) reportDirectory(plan *experiment.Plan, f *runFlags) string {
+	if k := plan.Kind(); k.OnePager { // --report names that page
+		return strings.TrimSuffix(a.archivePath, filepath.Ext(a.archivePath)) + "-" + format.FileName(k.Listed)
+	}
+	return cmp.Or(f.report, strings.TrimSuffix(a.reportFile(plan, f), ".md"))
+}
+
+// writeExperimentReport writes what `benchctl report ID -o DIR` would.
+func (a *app) writeExperimentReport(ctx context.Context, from *archive.Archive, id int64, dir string) error {
+	own, err := selection.Parse(fmt.Sprintf("experiment:%d", id))
+	if err != nil {
+		return err
+	}
+	q := results.Query{Selection: own, Contrast: true, Needs: kinds.NeedsOf(kinds.All...)}
+	r, err := results.Of(ctx, from, q)
+	if err == nil {
+		err = a.keepEarlierReport(ctx, from, dir, id)
+	}
+	if err != nil {
+		return err
+	}
+	if len(r.Workloads) == 0 {
+		fmt.Fprintln(a.stderr, "no report and no slides:", r.Nothing())
+		return nil
+	}
+	return a.writeReport(ctx, from, dir, "", "", q, r)
 }
 
 // reportFile returns the file for the report of a gate or scorecard.
@@ -74,27 +127,17 @@ func (a *app) reportFile(plan *experiment.Plan, f *runFlags) string {
 	return cmp.Or(f.report, strings.TrimSuffix(a.archivePath, filepath.Ext(a.archivePath))+"-"+format.FileName(cmp.Or(plan.Name, "capacity"))+".md")
 }
 
-func (a *app) writeOnePager(page report.OnePager, plan *experiment.Plan, f *runFlags) error {
-	file := a.reportFile(plan, f)
-	written, err := a.writerFor(f.report)(file, page.WriteMarkdown)
+func (a *app) writeOnePager(r *results.Result, f *runFlags) error {
+	file := a.reportFile(r.Plan, f)
+	written, err := a.writerFor(f.report)(file, a.onePagerOf(r).WriteMarkdown)
 	if err != nil {
 		return err
 	}
 	fmt.Fprintln(a.stderr, "wrote", written)
-	if plan.Gate != nil && written != file { // a pipeline would post the wrong verdict
+	if r.Plan.Gate != nil && written != file { // a pipeline would post the wrong verdict
 		return fmt.Errorf("%s does not hold this gate's verdict: remove the file, or let benchctl replace it with --report %s", file, escape.Shell(file))
 	}
 	return nil
-}
-
-// replaceStaleReport overwrites the report of an earlier experiment after a gate has ended
-// early, so that a pipeline cannot post the earlier verdict.
-func (a *app) replaceStaleReport(r *results.Result, f *runFlags) error {
-	file := a.reportFile(r.Plan, f)
-	if r.Plan.Gate == nil || !areFiles([]string{file}) {
-		return nil
-	}
-	return a.writeOnePager(a.onePagerOf(r), r.Plan, f)
 }
 
 // onePagerOf returns the one-page report of an experiment with a gate or a scorecard.
@@ -113,7 +156,7 @@ func (a *app) onePagerOf(r *results.Result) report.OnePager {
 		page.Details = fmt.Sprintf("benchctl compare --explain --by %s --vs %s experiment:%d%s", results.SetupKey, gate.Baseline, r.Experiment, a.archiveFlag())
 	} else if r.Selected > 0 {
 		page.Details = fmt.Sprintf("benchctl report experiment:%d -o review%s", r.Experiment, a.archiveFlag())
-		if r.Plan.Capacity == nil && r.Plan.Sizing == nil {
+		if !r.Plan.Kind().Search {
 			page.Scorecard = r.Scorecard()
 		}
 	}

@@ -32,7 +32,7 @@ func totalEstimate(estimates []experiment.RunEstimate) (total experiment.RunEsti
 }
 
 // dryRun checks what it can without executing a job, and prints the job's plan.
-func (a *app) dryRun(ctx context.Context, job *runner.Job, asJSON bool) error {
+func (a *app) dryRun(ctx context.Context, job *runner.Job, f *runFlags) error {
 	plan, runs, resumed := job.Plan, experiment.Masked(job.Runs), job.Earlier.Experiment
 	reviews, err := job.Check(ctx)
 	if err != nil {
@@ -53,7 +53,7 @@ func (a *app) dryRun(ctx context.Context, job *runner.Job, asJSON bool) error {
 	estimates := plan.Estimates(job.Runs)
 	total := totalEstimate(estimates)
 	total.Typical, total.Longest = withinBudget(plan, total.Typical), withinBudget(plan, total.Longest)
-	if asJSON {
+	if f.asJSON {
 		document := report.Plan{
 			Version: report.DocumentVersion, Name: plan.Name, Experiment: resumed, Workload: strings.Join(plan.Workloads(), ", "),
 			Seed: plan.Seed, ExpectedSeconds: total.Typical.Round(time.Second).Seconds(), Runs: runs, Faults: faultsOf(runs), Decisions: decisions,
@@ -87,8 +87,8 @@ func (a *app) dryRun(ctx context.Context, job *runner.Job, asJSON bool) error {
 	if rule := describeStoppingRule(plan); rule != "" {
 		fmt.Fprintln(a.stdout, rule)
 	}
-	if plan.Sizing != nil {
-		fmt.Fprintf(a.stdout, "the report and the slides will be written to %s\n", a.sizingDirectory())
+	if plan.Kind().Slides {
+		fmt.Fprintf(a.stdout, "the report and the slides will be written to %s\n", a.reportDirectory(plan, f))
 	}
 	if len(plan.Require) > 0 {
 		fmt.Fprintln(a.stdout, "required:", strings.Join(plan.Require, ", "))

@@ -56,7 +56,7 @@ func (a *app) run(ctx context.Context, f *runFlags, spec experiment.Spec, earlie
 // execute executes a job and prints its result, or prints the job's plan in a dry run.
 func (x *execution) execute(ctx context.Context, job *runner.Job) error {
 	if x.flags.dryRun {
-		return x.dryRun(ctx, job, x.flags.asJSON)
+		return x.dryRun(ctx, job, x.flags)
 	}
 	if x.flags.serve != "" { // a rejected command must not upgrade the archive
 		listener, err := listenAt(ctx, x.flags.serve)
@@ -100,10 +100,10 @@ func (x *execution) finish(ctx context.Context, job *runner.Job, result *runner.
 	reading := context.WithoutCancel(ctx) // print the results even after an interrupt
 	// The partial tables of all workloads of a suite would bury the command to resume.
 	if result.Result != nil && (job.Plan.Suite == nil || job.Plan.Kind().Search || ctx.Err() == nil || f.asJSON) {
-		err = a.conclude(reading, from, result.Result, result.Finished, f)
+		err = a.printConclusion(reading, from, result.Result, result.Finished, f.asJSON)
 	}
-	if result.Result != nil && !result.Finished {
-		err = errors.Join(err, a.replaceStaleReport(result.Result, f))
+	if result.Result != nil {
+		err = errors.Join(err, a.writeFiles(reading, from, result.Result, result.Finished, f))
 	}
 	if len(job.Runs) == 0 {
 		return err
@@ -117,6 +117,9 @@ func (x *execution) finish(ctx context.Context, job *runner.Job, result *runner.
 		unfinished = result.Result == nil || result.Attempts.Missing > 0
 	} else if why := job.Plan.Kind().Spared; outcome.Spared > 0 && why != "" {
 		fmt.Fprintf(a.stderr, "%s of at most %d %s\n", format.Count(outcome.Spared, "run"), len(job.Plan.Runs), why)
+	}
+	if !result.Finished && result.Result != nil { // the outcome may predate the last analysis
+		unfinished = result.Remaining+result.Attempts.Missing+result.Attempts.Lost > 0
 	}
 	if unfinished {
 		fmt.Fprintf(a.stderr, "to resume: %s%s\n", a.resumeCommand(outcome.Experiment), f.reportFlag())

@@ -120,11 +120,11 @@ changes that other flags make. Without -o, it overwrites CHART.`,
 			needs.Listed = from != "" && !listsOmittedRuns(from, drawn)
 			options.Basis = drawn.Basis
 			needs.Alike = needs.Alike || comparison.SidedBy(strings.Split(options.By, ",")...).Alike
-			c, err := a.selectChartRuns(cmd.Context(), archive, drawn, from, needs)
+			c, err := a.selectChartRuns(cmd.Context(), archive, kind.Name, drawn, from, needs)
 			if err != nil {
 				return err
 			}
-			figure, err := figureOfRuns(cmd.Context(), archive, kind, c, options)
+			figure, err := a.figureOfRuns(cmd.Context(), archive, kind, c, options)
 			if err != nil {
 				return err
 			}
@@ -199,7 +199,10 @@ func figureOf(ctx context.Context, from *archive.Archive, kind kinds.Kind, load 
 
 // figureOfRuns is like figureOf, for the only workload of a comparison. A history may span several
 // versions of a workload.
-func figureOfRuns(ctx context.Context, from *archive.Archive, kind kinds.Kind, c *comparison.Comparison, options kinds.Options) (chart.Figure, error) {
+func (a *app) figureOfRuns(ctx context.Context, from *archive.Archive, kind kinds.Kind, c *comparison.Comparison, options kinds.Options) (chart.Figure, error) {
+	if slices.ContainsFunc(kinds.OfSizing(), func(k kinds.Chosen) bool { return k.Name == kind.Name }) {
+		return a.sizingFigure(ctx, from, kind, c, options)
+	}
 	if kind.Name != "history" || len(c.Workloads) == 0 {
 		load, err := judgedWorkload(ctx, from, c)
 		if err != nil {
@@ -228,17 +231,23 @@ func figureOfRuns(ctx context.Context, from *archive.Archive, kind kinds.Kind, c
 
 // selectChartRuns loads the runs for a chart. These are the selected runs or, when a chart file is
 // redrawn, the runs recorded in that file.
-func (a *app) selectChartRuns(ctx context.Context, from *archive.Archive, of chart.Provenance, file string, needs comparison.Needs) (*comparison.Comparison, error) {
+func (a *app) selectChartRuns(ctx context.Context, from *archive.Archive, kind string, of chart.Provenance, file string, needs comparison.Needs) (*comparison.Comparison, error) {
 	expression, err := selected(ctx, from, []string{of.Selection})
 	if err != nil {
 		return nil, err
 	}
 	if file == "" {
-		c, err := comparison.Select(ctx, from, expression, needs)
+		var c *comparison.Comparison
+		ids, missing, err := comparison.Find(ctx, from, expression)
+		if err == nil && kind == "history" {
+			c, err = results.ForHistory(ctx, from, ids, expression, needs)
+		} else if err == nil {
+			c, err = comparison.Again(ctx, from, ids, expression, needs)
+		}
 		if err != nil {
 			return nil, a.explainNoRuns(ctx, from, asRequireError(err))
 		}
-		a.warnOfUnmatched(ctx, from, c.Missing)
+		a.warnOfUnmatched(ctx, from, missing)
 		report.Notes(a.stderr, "!", c.Absent)
 		return c, nil
 	}

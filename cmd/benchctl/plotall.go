@@ -58,7 +58,7 @@ func (a *app) plotAll(cmd *cobra.Command, selection, dir, format string, require
 	defer from.Close()
 	needs := kinds.NeedsOf(kinds.All...)
 	needs.Targets = strings.Join(require, "\n")
-	c, err := a.selectChartRuns(ctx, from, chart.Provenance{Selection: selection}, "", needs)
+	c, err := a.selectChartRuns(ctx, from, "", chart.Provenance{Selection: selection}, "", needs)
 	if err != nil {
 		return err
 	}

@@ -32,7 +32,7 @@ func (a *app) reportCommand() *cobra.Command {
 		Long: `Print a conclusion and a table for each workload, followed by the most severe
 warnings. With -o, write a report with rankings and charts to a directory, as a
 single HTML file and as Markdown. A comparison of stores, node counts or thread
-counts also gets up to four slides, in DIR/slides.
+counts also gets up to four slides, in DIR/slides, and a sizing gets its three.
 
 SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all complete runs.`,
 		Example: `  benchctl report
@@ -153,13 +153,19 @@ func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return fmt.Errorf("create the report directory: %w", err)
 	}
+	var slides []string
 	addresses := map[string]string{}
 	for _, file := range append(chartFiles(charts), drawing.SlideFiles()...) {
 		addresses[file.Name], err = a.writeReportFile(dir, file)
 		if err != nil {
 			return err
 		}
+		if path.Ext(addresses[file.Name]) == ".png" {
+			slides = append(slides, filepath.Join(dir, addresses[file.Name]))
+		}
 	}
+	a.listSlides(slides)
+	slidesErr := a.writeSizingSlides(ctx, from, c, dir)
 	relink(page, addresses)
 	_, err = a.writeOwn(filepath.Join(dir, "report.md"), page.WriteMarkdown)
 	if err != nil {
@@ -170,7 +176,19 @@ func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title
 		return err
 	}
 	fmt.Fprintln(a.stderr, "wrote", index)
-	return nil
+	return slidesErr
+}
+
+// listSlides names the PNG files of some slides in one directory.
+func (a *app) listSlides(paths []string) {
+	if len(paths) == 0 {
+		return
+	}
+	list := paths[0]
+	for _, other := range paths[1:] {
+		list += ", " + filepath.Base(other)
+	}
+	fmt.Fprintf(a.stderr, "wrote %s (also as SVG)\n", list)
 }
 
 func chartFiles(charts []report.Figure) (files []review.SlideFile) {

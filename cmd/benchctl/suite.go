@@ -118,7 +118,7 @@ func (f *runFlags) suiteSpec(ref string, thorough bool, args []string, given fun
 		return spec, err
 	case given("store") && len(suite.Binaries) > 0:
 		return spec, usagef("--store cannot be used with suite %s, which measures %s", suite.Name, spec.Stores[0])
-	case given("endpoints") && spec.Capacity == nil && spec.Sizing == nil:
+	case given("endpoints") && !spec.Kind().Search:
 		return spec, usagef("--endpoints cannot be used with suite %s, which deploys its clusters", suite.Name)
 	}
 	binaries, err := suite.SetWorkload(&spec, args)

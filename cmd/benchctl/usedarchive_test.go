@@ -281,3 +281,20 @@ func TestUsedArchive(t *testing.T) {
 		wants(path, fetchPage(t, address+path), fact)
 	}
 }
+
+func TestANewerReversalBecomesTheHeadline(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	g := newGateDir(t, nil)
+	into, err := archive.Open(t.Context(), g.path("a.db"))
+	orFatal(t, err)
+	pastWork{speeds: map[string]float64{"etcd": 2, "zookeeper": 1}, nodes: []int{1, 3}, threads: []int{1, 2}, repeats: 6, duration: "10s"}.archiveInto(t, into)
+	pastWork{speeds: map[string]float64{"etcd": 2, "zookeeper": 4}, nodes: []int{3}, threads: []int{2}, repeats: 4, duration: "10s"}.archiveInto(t, into)
+	orFatal(t, into.Close())
+	for _, command := range []string{"report", "report etcd zookeeper", "compare etcd zookeeper", "compare --by store"} {
+		got := g.reported(strings.Fields(command)...).headlines()
+		if !strings.Contains(got[0], "zookeeper is ") {
+			t.Errorf("%s concludes %q", command, got)
+		}
+	}
+}

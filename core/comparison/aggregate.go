@@ -172,6 +172,7 @@ func Of(m Measured) (*Comparison, error) {
 		}
 		load := loads[i]
 		load.selected = g.Rows
+		load.named = m.named
 		if load.united == "" && selection.Varies(load.Runs, "experiment") {
 			load.mixture = newMixture(&m, load)
 		}

@@ -31,6 +31,9 @@ type Comparison struct {
 	// warnings in Absent, in each workload's Warnings, and in the untruncated RunWarnings.
 	// Caveats about a [Differences] value are stored in that value instead.
 	Caveats []Caveat `json:"caveats,omitempty"`
+	// OmittedSearches is set by package results. It lists the selected capacity searches and sizing
+	// experiments whose runs were left out.
+	OmittedSearches []int64 `json:"omitted_searches,omitempty"`
 	// Targets is set by [Comparison.JudgeTargets].
 	Targets []TargetResult `json:"targets,omitempty"`
 	// Verdict is set by package results if thresholds or targets apply to the runs.

@@ -27,14 +27,16 @@ func TestContradictingExperimentsAreNotPooled(t *testing.T) {
 		series      int
 		changedWith int64
 	}{
-		"the last of four":      {[]plan{ab, ab, ab, ab.withFasterA()}, []int64{4}, nil, 2, 4},
-		"confirmed since":       {[]plan{ab, ab.withFasterA(), ab.withFasterA()}, []int64{2, 3}, nil, 2, 2},
-		"undone":                {[]plan{ab, ab.withFasterA(), ab}, []int64{3}, nil, 2, 3},
-		"single runs":           {[]plan{once, once, once, once.withFasterA()}, []int64{4}, nil, 2, 4},
-		"a command for each":    {[]plan{simplePlan("a", 5), simplePlan("b", 5), simplePlan("a", 5).withFasterA()}, []int64{2, 3}, nil, 2, 3},
-		"a larger newer one":    {[]plan{ab, simplePlan("abc", 5).withFasterA()}, []int64{2}, nil, 3, 2},
-		"a smaller newer one":   {[]plan{ab, simplePlan("a", 5).withFasterA()}, []int64{1}, []int64{2}, 3, 2},
-		"too few newer repeats": {[]plan{ab, once.withFasterA()}, []int64{1}, []int64{2}, 4, 2},
+		"the last of four":                      {[]plan{ab, ab, ab, ab.withFasterA()}, []int64{4}, nil, 2, 4},
+		"confirmed since":                       {[]plan{ab, ab.withFasterA(), ab.withFasterA()}, []int64{2, 3}, nil, 2, 2},
+		"undone":                                {[]plan{ab, ab.withFasterA(), ab}, []int64{3}, nil, 2, 3},
+		"single runs":                           {[]plan{once, once, once, once.withFasterA()}, []int64{4}, nil, 2, 4},
+		"a command for each":                    {[]plan{simplePlan("a", 5), simplePlan("b", 5), simplePlan("a", 5).withFasterA()}, []int64{2, 3}, nil, 2, 3},
+		"a larger newer one":                    {[]plan{ab, simplePlan("abc", 5).withFasterA()}, []int64{2}, nil, 3, 2},
+		"a smaller newer one":                   {[]plan{ab, simplePlan("a", 5).withFasterA()}, []int64{1}, []int64{2}, 3, 2},
+		"a smaller reversal":                    {[]plan{simplePlan("abc", 5), ab.withFasterA()}, []int64{2}, []int64{1}, 4, 2},
+		"a smaller change that keeps the order": {[]plan{simplePlan("abc", 5).withFasterA(), ab.withFasterA().withFasterA()}, []int64{1}, []int64{2}, 4, 2},
+		"too few newer repeats":                 {[]plan{ab, once.withFasterA()}, []int64{1}, []int64{2}, 4, 2},
 	} {
 		t.Run(name, func(t *testing.T) {
 			records := inOrder(c.plans...)

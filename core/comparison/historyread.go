@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/warning"
@@ -111,6 +112,7 @@ func (k Criteria) HistoryOf(m Measured, selected string) (*History, error) {
 // that was read with the criteria's Needs. A chart needs the comparison's caveats too.
 func (k Criteria) HistoryIn(c *Comparison) *History {
 	h := c.History(k.Margin)
+	h.Notes = append(h.Notes, finding.OmittedSearches(c.OmittedSearches)...)
 	for _, caveat := range c.Caveats {
 		if caveat.Code == warning.RunCorrupt.Code {
 			h.Notes = append(h.Notes, caveat.Message)

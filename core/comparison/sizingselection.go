@@ -3,7 +3,9 @@ package comparison
 import (
 	"slices"
 
+	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/sizing"
+	"github.com/benchctl/benchctl/core/selection"
 )
 
 // This file finds the sizing experiments among the selected runs. Their verdicts replace a workload's
@@ -24,20 +26,36 @@ func (l *Workload) JudgeSizings(verdictOf func(experiment int64) (*FinalVerdict,
 			l.sizings = append(l.sizings, v)
 		}
 	}
+	if len(l.sizings) > 1 {
+		first := slices.MaxFunc(l.sizings, func(a, b *FinalVerdict) int { return l.countNamed(a.Experiment) - l.countNamed(b.Experiment) })
+		others := slices.DeleteFunc(l.sizings, func(v *FinalVerdict) bool { return v == first })
+		l.sizings = slices.Insert(others, 0, first)
+	}
 	return nil
 }
 
+// countNamed returns how many of the values that the selection names an experiment has measured.
+func (l *Workload) countNamed(experiment int64) (n int) {
+	own := slices.DeleteFunc(slices.Clone(l.Selected().Runs), func(r *Run) bool { return r.Experiment != experiment })
+	for _, key := range l.named {
+		if isSetting(key) {
+			n += len(selection.ValuesOf(own, key))
+		}
+	}
+	return n
+}
+
 // Sizings returns the verdicts of the sizing experiments that have a selected run of the workload,
-// the newest first.
+// the newest first. An older one leads if it has more of the stores or settings that the selection names.
 func (l *Workload) Sizings() []*FinalVerdict { return l.sizings }
 
 // AboutSizing reports whether the workload's conclusion is the verdict of a sizing experiment. It is
-// not if the user has given other targets.
+// not if the user has selected steps.
 func (l *Workload) AboutSizing() bool {
-	return len(l.sizings) > 0 && l.GivenTargets() == nil && slices.ContainsFunc(l.Basis().Runs, (*Run).ofSizing)
+	return len(l.sizings) > 0 && !slices.Contains(l.named, "phase") && slices.ContainsFunc(l.Basis().Runs, (*Run).ofSizing)
 }
 
-// NewestSizing returns the workload with only the runs of its newest sizing experiment, and with that
+// NewestSizing returns the workload with only the runs of the first of its Sizings, and with that
 // verdict. Its series and summary still cover all runs. Without such an experiment, it returns `l`.
 func (l *Workload) NewestSizing() *Workload {
 	if len(l.sizings) == 0 {
@@ -53,21 +71,22 @@ func (l *Workload) NewestSizing() *Workload {
 	return &own
 }
 
+// OmittedFromSizing returns a sentence on the selected stores that [Workload.NewestSizing] lacks, or "".
+func (l *Workload) OmittedFromSizing() string {
+	if len(l.sizings) == 0 {
+		return ""
+	}
+	v := l.sizings[0]
+	omitted := slices.DeleteFunc(slices.Clone(l.wantedStores), func(store string) bool {
+		return slices.ContainsFunc(v.Sizing.Candidates, func(c *Candidate) bool { return c.Store == store })
+	})
+	if len(omitted) == 0 {
+		return ""
+	}
+	return finding.OmittedStores(omitted, v.Experiment)
+}
+
 // SplitSizing returns the workloads that are [Workload.AboutSizing], and the comparison of the others.
 func (c *Comparison) SplitSizing() (sized []*Workload, rest *Comparison) {
-	sized = slices.DeleteFunc(slices.Clone(c.Workloads), func(l *Workload) bool { return !l.AboutSizing() })
-	if len(sized) == 0 {
-		return nil, c
-	}
-	isSized := func(ref string) bool {
-		return slices.ContainsFunc(sized, func(l *Workload) bool { return l.Ref() == ref })
-	}
-	others := *c
-	others.Workloads = slices.DeleteFunc(slices.Clone(c.Workloads), (*Workload).AboutSizing)
-	others.Caveats = slices.DeleteFunc(slices.Clone(c.Caveats), func(caveat Caveat) bool { return isSized(caveat.Workload) })
-	others.Targets = slices.DeleteFunc(slices.Clone(c.Targets), func(t TargetResult) bool { return isSized(t.Workload) })
-	if c.Verdict != nil && c.Verdict.Sizing != nil {
-		others.Verdict = nil
-	}
-	return sized, &others
+	return c.split((*Workload).AboutSizing)
 }

@@ -69,6 +69,7 @@ type Summary struct {
 
 	mainTests []pairTest // behind the headline, if it describes the main setup
 
+	unfinished    *Unfinished
 	makesFair     bool // Command makes the sides like for like
 	usesSuite     bool // Command runs the suite that repeats until the headline is decided
 	lengthens     bool // Command drops flags that made phases too short
@@ -95,6 +96,8 @@ const practicalRepeats = 100
 // Command, the sentence ends with a colon and the caller shows the command after it.
 func (s *Summary) Advice() string {
 	switch {
+	case s.unfinished != nil:
+		return s.unfinished.Advice()
 	case s.makesFair:
 		return "To compare like for like:"
 	case s.usesSuite:
@@ -148,6 +151,11 @@ func (c *Comparison) Summarize(judged []*Differences, experiments []record.Exper
 		command := commands[used.Runs[0].Experiment]
 		other := func(r *Run) bool { return commands[r.Experiment] != command || r.Origin != nil }
 		l.Summary.suggest(used, nameIf(!slices.ContainsFunc(used.Runs, other), command))
+		if l.Unfinished != nil {
+			l.Summary.unfinished = l.Unfinished
+			l.Summary.Command = l.Unfinished.Command
+			continue
+		}
 		if !slices.ContainsFunc(used.Runs, other) {
 			l.Summary.adviseFairSettings(used.Runs[0].Experiment, experiments)
 		}

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/review"
 	"github.com/benchctl/benchctl/core/selection"
 )
@@ -111,7 +112,7 @@ func (s *Server) readHistory(ctx context.Context, e *selection.Expression, ids [
 	if err != nil {
 		return nil, nil, err
 	}
-	c, err := comparison.Again(ctx, s.Archive, ids, e, criteria.Needs())
+	c, err := results.ForHistory(ctx, s.Archive, ids, e, criteria.Needs())
 	if err != nil {
 		return nil, nil, explainNoRuns(err)
 	}

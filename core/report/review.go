@@ -11,6 +11,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/internal/phrase"
 	"github.com/benchctl/benchctl/core/record"
@@ -50,7 +51,7 @@ func (r Review) page() (Page, error) {
 	evidence := map[evidenceOf]string{}
 	for i, l := range r.Workloads {
 		if len(r.Workloads) > 1 {
-			evidence[evidenceOf{l, ""}] = page.addLinked(Section{Title: l.Ref(), Conclusion: conclusionOf(l.Summary, nil)})
+			evidence[evidenceOf{l, ""}] = page.addLinked(Section{Title: l.Ref(), Conclusion: workloadConclusion(l, nil)})
 			page.Sections[0].Conclusion.Findings[i].Workload.Address = evidence[evidenceOf{l, ""}]
 		}
 		if err := r.results(&page, l, evidence); err != nil {
@@ -124,7 +125,8 @@ func (r Review) lead() string {
 	if r.Selection != "" {
 		chosen = ", selected by " + r.Selection
 	}
-	return fmt.Sprintf("%s of %s, %s, from %s%s.", format.Count(r.Compared, "complete run"), r.Refs(), days(r.Comparison), filepath.Base(r.Archive), chosen)
+	lead := fmt.Sprintf("%s of %s, %s, from %s%s.", format.Count(r.Compared, "complete run"), r.Refs(), days(r.Comparison), filepath.Base(r.Archive), chosen)
+	return strings.Join(slices.Concat([]string{lead}, finding.OmittedSearches(r.OmittedSearches)), " ")
 }
 
 // FileSuffix returns the suffix that makes a workload's chart file names unique in a comparison.

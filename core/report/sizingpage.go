@@ -22,6 +22,9 @@ const (
 // sizing experiment.
 func otherExperiments(l *comparison.Workload) (lines []string) {
 	covered := map[int64]bool{}
+	if v := l.SearchVerdict(); v != nil {
+		covered[v.Experiment] = true
+	}
 	for i, v := range l.Sizings() {
 		covered[v.Experiment] = true
 		if i > 0 {

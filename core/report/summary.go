@@ -71,14 +71,22 @@ func (a Alert) Label() string {
 func SummarySection(c *comparison.Comparison) Section {
 	s := Section{ID: "summary", Title: "Summary"}
 	if len(c.Workloads) == 1 {
-		s.Conclusion = conclusionOf(c.Workloads[0].Summarize(), targetsInVerdict(c))
+		s.Conclusion = workloadConclusion(c.Workloads[0], targetsInVerdict(c))
 		return s
 	}
-	s.Conclusion = &Conclusion{Overall: c.Overall()}
+	s.Conclusion = &Conclusion{}
+	_, ranked := c.SplitSearches()
+	if len(ranked.Workloads) > 1 {
+		s.Conclusion.Overall = ranked.Overall()
+	}
 	var invalid, main []comparison.Caveat
 	said := targetsInVerdict(c)
 	for _, l := range c.Workloads {
-		summary := l.Summarize()
+		summary := l.Conclusion()
+		if l.Unfinished != nil {
+			s.Conclusion.Advice = l.Unfinished.Advice()
+			s.Conclusion.Command = l.Unfinished.Command
+		}
 		f := Finding{Workload: Link{Name: l.Ref()}, Text: summary.Brief}
 		switch {
 		case len(summary.Invalid) > 0:
@@ -95,7 +103,7 @@ func SummarySection(c *comparison.Comparison) Section {
 		}
 	}
 	s.Conclusion.Alerts, s.Conclusion.Notes = alerts(invalid, main, true), strings.Join(commonNotes(c), " ")
-	if card := c.Scorecard(); card != nil {
+	if card := ranked.Scorecard(); card != nil {
 		alerted := func(c comparison.Caveat) bool {
 			return slices.ContainsFunc(invalid, func(other comparison.Caveat) bool { return other.Code == c.Code })
 		}
@@ -376,4 +384,13 @@ func (c *Conclusion) document() document.Document {
 	}
 	doc.Add(slides)
 	return append(doc, document.Paragraph(c.Advice), document.Command(escape.ShellLine(c.Command)), suggestionsDocument(c.Suggestions))
+}
+
+// workloadConclusion is like conclusionOf, but does not rank the steps of a search.
+func workloadConclusion(l *comparison.Workload, said []string) *Conclusion {
+	s := l.Conclusion()
+	if l.SearchVerdict() == nil {
+		return conclusionOf(s, said)
+	}
+	return &Conclusion{Findings: []Finding{{Text: s.Brief, Aside: s.Guarantees}}, Basis: s.Basis, Others: s.OtherFindings()}
 }

@@ -92,6 +92,9 @@ func (t Terminal) PrintDecided(w io.Writer, c *comparison.Comparison, d *Decisio
 
 // workloads returns the results of all workloads. `summaries` has one entry per workload.
 func (t Terminal) workloads(c *comparison.Comparison, summaries []*comparison.Summary, notes *footnotes) document.Block {
+	if searched, rest := c.SplitSearches(); len(searched) > 0 {
+		return t.workloadsWithSearches(c, searched, rest)
+	}
 	if len(c.Workloads) == 0 {
 		return exclusions(c)
 	}
@@ -186,7 +189,10 @@ func (t Terminal) PrintDifferences(w io.Writer, all []*comparison.Differences, c
 
 // differences returns the document of a comparison of sides.
 func (t Terminal) differences(all []*comparison.Differences, c *comparison.Comparison) document.Document {
-	doc := document.Document{verdictWithNotes(c.Verdict)}
+	if searched, rest := c.SplitSearches(); len(searched) > 0 {
+		return t.differencesWithSearches(all, c, searched, rest)
+	}
+	doc := document.Document{verdictWithNotes(c.Verdict), omittedSearches(c)}
 	if v := c.Verdict; v != nil && v.Gate != nil && v.Experiment == 0 {
 		doc.Add(document.Alternative{Markdown: thresholdsTable(v.Gate.Checked)})
 	}

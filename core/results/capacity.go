@@ -19,7 +19,7 @@ func Capacities(ctx context.Context, from *archive.Archive, id int64, plan *expe
 	} else if err != nil {
 		return nil, err
 	}
-	return capacitiesOf(ctx, from, c, plan)
+	return capacitiesOf(ctx, from, c, plan, nil)
 }
 
 func (r *Result) readCapacity(ctx context.Context, from *archive.Archive) (*comparison.Comparison, error) {
@@ -45,19 +45,20 @@ func (s *Scheduler) capacityRuns(ctx context.Context, id int64, pending []experi
 	return needed, nil
 }
 
-func capacitiesOf(ctx context.Context, from *archive.Archive, c *comparison.Comparison, plan *experiment.Plan) (all []*comparison.Capacity, err error) {
+func capacitiesOf(ctx context.Context, from *archive.Archive, c *comparison.Comparison, plan *experiment.Plan, again *rejudging) (all []*comparison.Capacity, err error) {
 	for _, search := range plan.Searches() {
+		if !slices.ContainsFunc(search.Steps, func(step experiment.Step) bool { return again.selects(step.Runs) }) {
+			continue
+		}
 		run := experiment.Masked([]experiment.Run{search.First()})[0]
 		capacity := &comparison.Capacity{
 			Axis: search.Name, Workload: run.Workload, Store: run.Store, Setup: search.Series, Param: search.Param,
 			Unit: search.Unit(), Noun: search.Noun, Where: placeOf(run),
 		}
 		for _, step := range search.Steps {
-			planned := comparison.CapacityStep{Size: step.Size}
-			for _, run := range step.Runs {
-				planned.Positions = append(planned.Positions, run.Position)
+			if positions := again.positions(step.Runs); len(positions) > 0 {
+				capacity.Steps = append(capacity.Steps, comparison.CapacityStep{Size: step.Size, Positions: positions})
 			}
-			capacity.Steps = append(capacity.Steps, planned)
 		}
 		all = append(all, capacity)
 	}
@@ -77,7 +78,7 @@ func placeOf(run experiment.Run) string {
 
 // judgeCapacity sets the verdict of a capacity search. Failed steps are its result, not an error.
 func (r *Result) judgeCapacity(ctx context.Context, from *archive.Archive) error {
-	all, err := capacitiesOf(ctx, from, r.Comparison, r.Plan)
+	all, err := capacitiesOf(ctx, from, r.Comparison, r.Plan, r.again)
 	if err != nil {
 		return err
 	}

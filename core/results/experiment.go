@@ -3,12 +3,11 @@ package results
 import (
 	"context"
 	"fmt"
-	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
-	"github.com/benchctl/benchctl/core/internal/design"
 	"github.com/benchctl/benchctl/core/selection"
 )
 
@@ -34,12 +33,24 @@ func ofPlan(ctx context.Context, from *archive.Archive, id int64, plan *experime
 	r := &Result{Comparison: &comparison.Comparison{}, Experiment: id, Plan: plan}
 	err := r.read(ctx, from)
 	if err == nil {
-		err = rulesOf(plan).judge(r, ctx, from)
+		r.Remaining, err = countRemaining(ctx, from, id, plan, r.runs)
+	}
+	if err == nil {
+		err = r.judge(ctx, from)
 	}
 	if err != nil {
 		return nil, err
 	}
 	return r, nil
+}
+
+func (r *Result) judge(ctx context.Context, from *archive.Archive) error {
+	err := rulesOf(r.Plan).judge(r, ctx, from)
+	if err == nil && r.Remaining > 0 && r.Plan.Kind().Search { // the other kinds say this in their summaries
+		unfinished := describeUnfinished(ctx, from, r.Experiment)
+		r.Verdict.Notes = append(r.Verdict.Notes, strings.TrimSpace(unfinished.Advice()+" "+unfinished.Command))
+	}
+	return err
 }
 
 func (r *Result) judgeComparison(ctx context.Context, from *archive.Archive) (err error) {
@@ -124,57 +135,4 @@ func Title(plan *experiment.Plan) string {
 		return s.Ref + ", " + s.Form
 	}
 	return plan.Title()
-}
-
-// JudgeGates sets the verdict of each workload whose runs all belong to one gate or capacity
-// search, so that its charts do not contradict that verdict. It also judges the required targets.
-// [Of] does this too.
-func JudgeGates(ctx context.Context, from *archive.Archive, c *comparison.Comparison) error {
-	if err := c.JudgeRequired(ctx, from); err != nil {
-		return err
-	}
-	verdicts := map[int64]*comparison.FinalVerdict{}
-	if c.Verdict != nil && (c.Verdict.Gate != nil || c.Verdict.Capacities != nil || c.Verdict.Sizing != nil) {
-		verdicts[c.Verdict.Experiment] = c.Verdict
-	}
-	verdictOf := func(id int64) (v *comparison.FinalVerdict, err error) {
-		if _, known := verdicts[id]; !known {
-			verdicts[id], err = gateVerdict(ctx, from, id)
-		}
-		return verdicts[id], err
-	}
-	workloads := slices.Clone(c.Workloads)
-	for _, l := range c.Workloads {
-		err := l.JudgeSizings(verdictOf)
-		if err != nil {
-			return err
-		}
-		workloads = append(workloads, l.Basis())
-	}
-	for _, l := range workloads {
-		id := l.Runs[0].Experiment
-		if slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Experiment != id }) {
-			continue
-		}
-		v, err := verdictOf(id)
-		if err != nil {
-			return err
-		}
-		l.Verdict = v
-	}
-	return nil
-}
-
-// gateVerdict returns the verdict of an experiment, or nil if it is neither a gate nor a capacity
-// search.
-func gateVerdict(ctx context.Context, from *archive.Archive, id int64) (*comparison.FinalVerdict, error) {
-	e, err := from.Experiment(ctx, id)
-	if err != nil || !design.MayHaveCriteria(e.Plan) {
-		return nil, err
-	}
-	r, err := OfExperiment(ctx, from, id)
-	if err != nil || !r.Plan.Kind().Judged {
-		return nil, err
-	}
-	return r.Verdict, nil
 }

@@ -22,7 +22,7 @@ func (r *Result) adviseExtensions(ctx context.Context, from *archive.Archive, ex
 		}
 		id := runs[0].Experiment
 		at := slices.IndexFunc(experiments, func(e record.Experiment) bool { return e.ID == id })
-		if at < 0 || l.Summary.Command == "" || slices.ContainsFunc(runs, func(run *comparison.Run) bool { return run.Experiment != id }) {
+		if at < 0 || l.Unfinished != nil || l.Summary.Command == "" || slices.ContainsFunc(runs, func(run *comparison.Run) bool { return run.Experiment != id }) {
 			continue
 		}
 		plan, err := ParsePlan(ctx, from, id, experiments[at].Plan)
@@ -46,7 +46,7 @@ func (r *Result) adviseGateExtension(from *archive.Archive, gate *comparison.Gat
 			repeats = max(repeats, 2*plannedRepeats(r.Plan, d.Ref), stats.FewestBlocks)
 		}
 	}
-	if repeats == 0 {
+	if repeats == 0 || r.Remaining > 0 {
 		return nil
 	}
 	return []string{"to add repeats: " + rerun.WithRepeats(rerun.Resume(r.Experiment, from.Path()), repeats)}

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/hint"
 )
@@ -24,10 +25,13 @@ type History struct {
 // HistoryOf finds the changes in the selected runs, and judges their newest levels by the
 // thresholds of the criteria.
 func HistoryOf(ctx context.Context, from *archive.Archive, e *selection.Expression, k comparison.Criteria) (*History, error) {
-	h, missing, err := k.History(ctx, from, e)
+	gated := k.Nightly || len(k.Thresholds) > 0 // a gate omits searches itself, together with bisections
+	source := &withoutSearches{Archive: from, hide: !gated && !namesRuns(e.Keys())}
+	h, missing, err := k.History(ctx, source, e)
 	if err != nil {
 		return nil, err
 	}
+	h.Notes = append(h.Notes, finding.OmittedSearches(source.omitted)...)
 	return &History{h, missing, !k.FailOnInconclusive}, nil
 }
 

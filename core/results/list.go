@@ -144,13 +144,19 @@ func (e *Listed) read(ctx context.Context, from *archive.Archive) error {
 		return err
 	}
 	e.describePlan(plan)
-	r := &Result{Comparison: &comparison.Comparison{}, Plan: plan, Attempts: comparison.Attempts{Missing: max(0, e.Planned-e.Complete)}}
+	r := &Result{Comparison: &comparison.Comparison{}, Plan: plan}
 	if e.Runs <= mostJudgedRuns {
 		judged, err := ofPlan(ctx, from, e.ID, plan)
 		if _, none := errors.AsType[*comparison.NoRuns](err); err != nil && !none {
 			return err
 		}
 		r = cmp.Or(judged, r)
+	}
+	if r.Experiment == 0 { // it was not judged
+		r.Remaining, err = countRemaining(ctx, from, e.ID, plan, runs)
+		if err != nil {
+			return err
+		}
 	}
 	e.takeFindings(r)
 	return e.readState(ctx, from, r, runs)
@@ -332,8 +338,7 @@ func (e *Listed) readState(ctx context.Context, from *archive.Archive, r *Result
 	if r.Plan.Capacity != nil || r.Plan.Sizing != nil && r.Attempts.Missing == 0 { // a step that fails is a result of the search
 		count[record.Failed] = 0
 	}
-	undecided := len(lastAttempt) < len(r.Plan.Runs) && slices.ContainsFunc(r.Decided, func(d comparison.Decided) bool { return !d.Decided })
-	unstarted := len(runs) == 0 || undecided || r.Attempts.Missing > count[record.Failed]
+	unstarted := r.Remaining > 0
 	betweenRuns := false
 	if unstarted && count[record.Interrupted] == 0 {
 		var err error
@@ -345,7 +350,7 @@ func (e *Listed) readState(ctx context.Context, from *archive.Archive, r *Result
 	switch {
 	case count[record.Running] > 0 || betweenRuns:
 		state = record.Running
-	case count[record.Interrupted] > 0:
+	case count[record.Interrupted] > 0 && unstarted:
 		state = record.Interrupted
 	case count[record.Failed] > 0:
 		state, e.Error = record.Failed, fmt.Sprintf("run %d: %s", failure.ID, failure.Error)

@@ -30,11 +30,14 @@ type Result struct {
 	Experiment int64
 	Plan       *experiment.Plan
 	Attempts   comparison.Attempts
+	// Remaining counts the runs that the experiment would still execute if it had not been stopped.
+	Remaining int
 	// Deciding and Decided hold the sequential tests of a plan that runs until it is decided.
 	Deciding *comparison.Deciding
 	Decided  []comparison.Decided
 
 	runs    []record.Run // of the experiment
+	again   *rejudging   // nil unless a search is judged by other targets
 	failure error
 	newest  *comparison.FinalVerdict // of an experiment that does not speak for the selection
 }
@@ -42,10 +45,19 @@ type Result struct {
 // ForJSON returns the comparison for a JSON document. If it has no verdict of its own, it gets the
 // newest verdict of a selected experiment, because scripts read that member.
 func (r *Result) ForJSON() *comparison.Comparison {
-	if r.Verdict != nil || r.newest == nil {
-		return r.Comparison
+	c := *r.Comparison
+	c.Workloads = slices.Clone(c.Workloads)
+	for i, l := range c.Workloads {
+		if l.SearchVerdict() != nil {
+			concluded := *l
+			concluded.Summary = l.Conclusion()
+			c.Workloads[i] = &concluded
+		}
 	}
-	c, v := *r.Comparison, *r.newest
+	if r.Verdict != nil || r.newest == nil {
+		return &c
+	}
+	v := *r.newest
 	v.Headline += fmt.Sprintf(onlyExperiment, v.Experiment)
 	c.Verdict = &v
 	return &c
@@ -80,7 +92,7 @@ func Of(ctx context.Context, from *archive.Archive, q Query) (*Result, error) {
 	r := &Result{}
 	var err error
 	q.Criteria.Targets = q.Require
-	if r.Differences, r.Comparison, err = q.compare(ctx, from); err != nil {
+	if r.Differences, r.Comparison, err = q.compareOutsideSearches(ctx, from); err != nil {
 		return nil, err
 	}
 	if q.Baseline == nil { // the runs of two archives cannot be read from one
@@ -114,8 +126,9 @@ func Of(ctx context.Context, from *archive.Archive, q Query) (*Result, error) {
 		r.reviseSummaries(experiments)
 		return r, nil
 	}
+	judged := newJudges(from, r.Comparison, q.Require)
 	if plan != nil && r.isAbout(id) {
-		whole, err := ofPlan(ctx, from, id, plan)
+		whole, err := judged.resultOf(ctx, id)
 		if err != nil {
 			return nil, err
 		}
@@ -124,12 +137,12 @@ func Of(ctx context.Context, from *archive.Archive, q Query) (*Result, error) {
 		}
 	}
 	if q.Baseline == nil {
-		if err := JudgeGates(ctx, from, r.Comparison); err != nil {
+		if err := judged.judgeWorkloads(ctx); err != nil {
 			return nil, err
 		}
 	}
 	if len(q.Require) > 0 {
-		r.judgeRequired()
+		r.judgeRequired(judged)
 	}
 	r.reviseSummaries(experiments)
 	if plan != nil {
@@ -196,11 +209,10 @@ func (r *Result) addVerdicts(ctx context.Context, from *archive.Archive, newest 
 }
 
 // compare reads the runs, splits them into sides and judges their differences.
-func (q Query) compare(ctx context.Context, from *archive.Archive) (all []*comparison.Differences, c *comparison.Comparison, err error) {
+func (q Query) compare(ctx context.Context, from, baseline *withoutSearches) (all []*comparison.Differences, c *comparison.Comparison, err error) {
 	switch {
 	case q.Baseline != nil:
-		baseline := comparison.Archived{Source: q.Baseline, Name: q.Baseline.Path()}
-		all, c, err = q.Criteria.Against(ctx, baseline, comparison.Archived{Source: from, Name: from.Path()}, q.Selection)
+		all, c, err = q.Criteria.Against(ctx, comparison.Archived{Source: baseline, Name: baseline.Path()}, comparison.Archived{Source: from, Name: from.Path()}, q.Selection)
 	case q.Other != nil:
 		all, c, err = q.Criteria.Versus(ctx, from, q.Selection, q.Other)
 	default:
@@ -210,7 +222,7 @@ func (q Query) compare(ctx context.Context, from *archive.Archive) (all []*compa
 	return all, c, err
 }
 
-func (q Query) split(ctx context.Context, from *archive.Archive) (all []*comparison.Differences, c *comparison.Comparison, err error) {
+func (q Query) split(ctx context.Context, from comparison.Source) (all []*comparison.Differences, c *comparison.Comparison, err error) {
 	needs, sided := q.Needs, q.Contrast || len(q.By) > 0
 	needs.Targets = q.Criteria.Needs().Targets
 	needs.Latency = true // a summary names a regression in latency too
@@ -249,6 +261,9 @@ func (r *Result) summarize(ctx context.Context, from *archive.Archive, extendabl
 		return nil, nil
 	}
 	experiments, err := from.Experiments(ctx, ids...)
+	if err == nil && extendable {
+		err = r.noteUnfinished(ctx, from, experiments)
+	}
 	r.Summarize(r.Differences, experiments)
 	if extendable {
 		r.adviseExtensions(ctx, from, experiments)
@@ -287,10 +302,24 @@ func (r *Result) judgeThresholds(ctx context.Context, from *archive.Archive, cri
 }
 
 // judgeRequired sets the verdict on a query's targets, unless the selection includes an
-// experiment that has not passed.
-func (r *Result) judgeRequired() {
+// experiment that has not passed. A search is judged by its own rule, and its verdict comes first if
+// there are no other runs, or if only it fails.
+func (r *Result) judgeRequired(judged judges) {
 	r.failure = missedTargets(r.Targets)
 	if v := r.Verdict; v == nil || v.Status == comparison.StatusPass || v.Status == comparison.StatusInconclusive && r.failure != nil {
 		r.Verdict = comparison.Judgement{Title: r.Refs(), Comparison: r.Comparison, Targets: r.Targets}.Verdict()
+	}
+	for _, l := range r.Workloads {
+		v := l.SearchVerdict()
+		if v == nil || r.failure != nil {
+			continue
+		}
+		r.failure = judged.known[v.Experiment].failure
+		if r.failure == nil && v.Status != comparison.StatusPass {
+			r.failure = fmt.Errorf("experiment %d %w", v.Experiment, ErrTargetMissed)
+		}
+		if r.failure != nil || len(r.Targets) == 0 {
+			r.Verdict = v
+		}
 	}
 }

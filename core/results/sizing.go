@@ -81,10 +81,11 @@ func (r *Result) sizing(ctx context.Context, from *archive.Archive) (*comparison
 		return nil, err
 	}
 	for _, planned := range r.Plan.Candidates() {
-		c := &comparison.Candidate{Store: planned.Runs[0].Store, Setup: planned.Setup, Nodes: planned.Runs[0].Nodes}
-		for _, run := range planned.Runs {
-			c.Positions = append(c.Positions, run.Position)
+		if !r.again.selects(planned.Runs) {
+			continue
 		}
+		c := &comparison.Candidate{Store: planned.Runs[0].Store, Setup: planned.Setup, Nodes: planned.Runs[0].Nodes}
+		c.Positions = r.again.positions(planned.Runs)
 		for _, multiple := range sizing.Normalize(r.Plan.Sizing) {
 			c.Steps = append(c.Steps, comparison.CapacityStep{Size: multiple})
 		}

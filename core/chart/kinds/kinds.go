@@ -68,6 +68,12 @@ func (k Kind) makeOf(l *comparison.Workload, details comparison.Details, o Optio
 		return f, err
 	}
 	basis := ""
+	if k.ofSizing {
+		basis = cmp.Or(o.Basis, l.OmittedFromSizing())
+	}
+	if basis != "" {
+		f.Warnings = append(f.Warnings, basis)
+	}
 	if !k.described {
 		all := f.Series
 		var empty []chart.Series

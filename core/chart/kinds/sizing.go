@@ -26,11 +26,8 @@ func OfSizing() (chosen []Chosen) {
 }
 
 func withSizing(l *comparison.Workload) error {
-	switch {
-	case len(l.Sizings()) == 0:
+	if len(l.Sizings()) == 0 {
 		return errors.New("the selected runs are not from a sizing experiment, such as the suite sizing")
-	case l.GivenTargets() != nil:
-		return errors.New("a sizing chart shows the targets of its experiment, and takes no others")
 	}
 	return nil
 }

@@ -80,7 +80,8 @@ func (c *Candidates) Changes() []Change { return c.changes }
 func (c *Candidates) Current() Choice { return choiceOf(c.pools...) }
 
 // Choose returns the runs that answer a question: the first comparison that has everything that the
-// question names, or else the first comparison together with the values that it lacks.
+// question names, or else the first comparison together with the values that it lacks. A newer
+// comparison that overturns its ranking takes its place.
 func (c *Candidates) Choose(q Question) Choice {
 	if c.listed {
 		return c.Current()
@@ -90,6 +91,9 @@ func (c *Candidates) Choose(q Question) Choice {
 	for _, choice := range answering {
 		lacks := func(w wish) bool { return !w.isMetBy(c.setups, choice) }
 		if choice.Weight().valid == answering[0].Weight().valid && !slices.ContainsFunc(wanted, lacks) {
+			if newer := c.overturning(choice, answering); newer != nil {
+				return c.complete(newer, wanted)
+			}
 			return choice
 		}
 	}

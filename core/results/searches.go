@@ -1,0 +1,76 @@
+package results
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/selection"
+)
+
+// A search overloads a store on purpose, so its steps stay out of comparisons and histories, unless
+// the selection names them or has no other runs.
+
+// withoutSearches is an archive that hides the runs of searches from a selection with other runs.
+type withoutSearches struct {
+	*archive.Archive
+	hide    bool
+	omitted []int64 // the experiments whose runs were hidden
+}
+
+// namesRuns reports whether one of some selection keys picks experiments or runs.
+func namesRuns(keys []string) bool {
+	return slices.Contains(keys, "experiment") || slices.Contains(keys, "run")
+}
+
+// Compared implements [comparison.Source].
+func (a *withoutSearches) Compared(ctx context.Context, ids ...int64) ([]record.Run, error) {
+	runs, err := a.Archive.Compared(ctx, ids...)
+	if err != nil || !a.hide {
+		return runs, err
+	}
+	searches, err := a.CapacitySearches(ctx)
+	isStep := func(r record.Run) bool { return slices.Contains(searches, r.Experiment) }
+	if len(searches) == 0 || !slices.ContainsFunc(runs, func(r record.Run) bool { return !isStep(r) && r.State == record.Complete }) {
+		return runs, err
+	}
+	for _, r := range runs {
+		if isStep(r) {
+			a.omitted = insertSorted(a.omitted, r.Experiment)
+		}
+	}
+	return slices.DeleteFunc(runs, isStep), err
+}
+
+// compareOutsideSearches is like compare. It uses the steps of searches only if the other runs lack a side.
+// A query without sides keeps them, because it shows the verdict of each search.
+func (q Query) compareOutsideSearches(ctx context.Context, from *archive.Archive) ([]*comparison.Differences, *comparison.Comparison, error) {
+	keys := q.Selection.Keys()
+	if q.Other != nil {
+		keys = slices.Concat(keys, q.Other.Keys())
+	}
+	hide := (q.Other != nil || q.Baseline != nil || len(q.By) > 0) && !namesRuns(keys)
+	own := &withoutSearches{Archive: from, hide: hide}
+	baseline := &withoutSearches{Archive: q.Baseline, hide: hide}
+	all, c, err := q.compare(ctx, own, baseline)
+	if errors.Is(err, comparison.ErrSides) && len(own.omitted)+len(baseline.omitted) > 0 {
+		return q.compare(ctx, &withoutSearches{Archive: from}, &withoutSearches{Archive: q.Baseline})
+	}
+	if err == nil {
+		c.OmittedSearches = own.omitted
+	}
+	return all, c, err
+}
+
+// ForHistory is like [comparison.Again], without the steps of searches.
+func ForHistory(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression, needs comparison.Needs) (*comparison.Comparison, error) {
+	source := &withoutSearches{Archive: from, hide: !namesRuns(e.Keys())}
+	c, err := comparison.Again(ctx, source, ids, e, needs)
+	if err == nil {
+		c.OmittedSearches = source.omitted
+	}
+	return c, err
+}

@@ -1,0 +1,86 @@
+package results
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/core/internal/design"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/rerun"
+)
+
+// countRemaining returns how many runs an experiment would still execute if it had not been stopped.
+// Failed runs do not count, although a resume repeats them too.
+func countRemaining(ctx context.Context, from *archive.Archive, id int64, plan *experiment.Plan, archived []record.Run) (int, error) {
+	ended := map[int]bool{}
+	for _, run := range archived {
+		ended[run.Position] = design.HasResult(run.State)
+	}
+	pending := slices.DeleteFunc(slices.Clone(plan.Runs), func(run experiment.Run) bool { return ended[run.Position] })
+	if len(pending) == 0 {
+		return 0, nil
+	}
+	scheduler, err := NewScheduler(from, plan)
+	if err != nil {
+		return 0, err
+	}
+	needed, err := scheduler.Needed(ctx, id, pending)
+	return len(needed), err
+}
+
+// describeUnfinished says how to finish an experiment that has runs left.
+func describeUnfinished(ctx context.Context, from *archive.Archive, id int64) *comparison.Unfinished {
+	if errors.Is(from.CheckResumable(ctx, id), archive.ErrUnderWay) { // a resume reports any other error
+		return &comparison.Unfinished{Experiment: id}
+	}
+	return &comparison.Unfinished{Experiment: id, Command: rerun.Resume(id, from.Path())}
+}
+
+// noteUnfinished marks each workload whose conclusion rests on an unfinished experiment. Of pooled
+// experiments, only the newest counts.
+func (r *Result) noteUnfinished(ctx context.Context, from *archive.Archive, experiments []record.Experiment) error {
+	workloads := map[int64][]*comparison.Workload{}
+	for _, l := range r.Workloads {
+		newest := slices.MaxFunc(l.Basis().Runs, func(a, b *comparison.Run) int { return cmp.Compare(a.Experiment, b.Experiment) })
+		workloads[newest.Experiment] = append(workloads[newest.Experiment], l)
+	}
+	for _, e := range experiments {
+		if workloads[e.ID] == nil {
+			continue
+		}
+		remaining, err := r.remainingOf(ctx, from, e)
+		if err != nil {
+			return err
+		}
+		if remaining == 0 {
+			continue
+		}
+		for _, l := range workloads[e.ID] {
+			l.Unfinished = describeUnfinished(ctx, from, e.ID)
+		}
+	}
+	return nil
+}
+
+func (r *Result) remainingOf(ctx context.Context, from *archive.Archive, e record.Experiment) (int, error) {
+	if e.ID == r.Experiment {
+		return r.Remaining, nil
+	}
+	if design.CountRuns(e.Plan) == 0 { // an import
+		return 0, nil
+	}
+	plan, err := ParsePlan(ctx, from, e.ID, e.Plan)
+	if err != nil {
+		return 0, ctx.Err() // it cannot be resumed
+	}
+	runs, err := from.RunsOf(ctx, e.ID)
+	if err != nil {
+		return 0, err
+	}
+	return countRemaining(ctx, from, e.ID, plan, runs)
+}
