@@ -115,7 +115,7 @@ func redisCommand(t *testing.T, _ string, extra []string) ([]string, string) {
 }
 
 // startProcess runs a program until the test ends, and shows its output if the test fails.
-func startProcess(t *testing.T, dir string, args ...string) {
+func startProcess(t *testing.T, dir string, args ...string) (pid int) {
 	log, err := os.Create(filepath.Join(t.TempDir(), "log"))
 	orFatal(t, err)
 	cmd := exec.Command(args[0], args[1:]...)
@@ -129,6 +129,7 @@ func startProcess(t *testing.T, dir string, args ...string) {
 			t.Logf("%s said:\n%s", args[0], text[max(len(text)-1000, 0):])
 		}
 	})
+	return cmd.Process.Pid
 }
 
 // ownCluster is a running defaultServer.
@@ -136,6 +137,7 @@ type ownCluster struct {
 	defaultServer
 	t       *testing.T
 	address string
+	pid     int
 }
 
 // launch starts the server without waiting for it.
@@ -146,8 +148,8 @@ func (s defaultServer) launch(t *testing.T, extra ...string) *ownCluster {
 	testenv.WithoutRace(t)
 	dir := t.TempDir()
 	args, address := s.command(t, dir, extra)
-	startProcess(t, dir, args...)
-	return &ownCluster{s, t, address}
+	pid := startProcess(t, dir, args...)
+	return &ownCluster{s, t, address, pid}
 }
 
 func (s defaultServer) start(t *testing.T, extra ...string) *ownCluster {

@@ -109,7 +109,7 @@ func TestBareCommandBehindNginx(t *testing.T) {
 	t.Parallel()
 	c := defaultEtcd.start(t)
 	other := c.share()
-	proxied := &ownCluster{defaultEtcd, t, (&usersEtcd{t: t, members: []string{c.address}}).behindNginx()}
+	proxied := &ownCluster{defaultEtcd, t, (&usersEtcd{t: t, members: []string{c.address}}).behindNginx(), c.pid}
 	s := proxied.exits(exitDone, "run", "--duration", "4m", "--param", "size=1000") // no machine is slow enough for that to fit
 	s.expectResult()
 	s.expectWarning("phase-shortened", true)
@@ -148,11 +148,11 @@ func TestAdviceIsSafeOnASmallZooKeeper(t *testing.T) {
 	c.exits(exitDone, strings.Fields("run live-clients --param clients=30 --threads 2"+briefly)...).expectResult()
 	other.expectUndisturbed(t)
 
-	fillZooKeeper(t, c.address, 148)
+	fillZooKeeper(t, c.address, 98)
 	c.refuses("data-size", "--storage-limit heap=SIZE,used-heap=SIZE")
 	c.refuses("data-size --storage-limit heap=256m", "incomplete") // the user has forgotten the other data
-	c.refuses("data-size --storage-limit heap=256m,used-heap=150m", "storage")
-	s := c.exits(exitDone, strings.Fields("run read-write --storage-limit heap=256m,used-heap=150m --threads 4"+briefly)...)
+	c.refuses("data-size --storage-limit heap=256m,used-heap=100m", "storage")
+	s := c.exits(exitDone, strings.Fields("run read-write --storage-limit heap=256m,used-heap=100m --threads 4"+briefly)...)
 	s.expectResult()
 	s = c.exits(exitDone, strings.Fields("run --storage-limit 8MiB --threads 1"+briefly)...)
 	s.expectWarning("storage-assumed-free", true)

@@ -9,7 +9,7 @@ import (
 )
 
 // ampleStorage raises the budget of every store.
-const ampleStorage = "quota-backend-bytes=2g,heap=3g,used-heap=0,max_file_store=2g,used-max_file_store=0,unused-memory=2g,unused-disk=2g"
+const ampleStorage = "quota-backend-bytes=2.5g,heap=4.25g,used-heap=0,max_file_store=2.5g,used-max_file_store=0,unused-memory=2g,unused-disk=2g"
 
 func TestNamedStorageLimits(t *testing.T) {
 	for text, want := range map[string]map[string]int64{
@@ -63,7 +63,7 @@ func TestFreeSpaceOfTheMachineDoesNoHarm(t *testing.T) {
 			cluster := c.server.start(t, c.settings...)
 			other := cluster.share()
 			if c.proxied {
-				cluster = &ownCluster{c.server, t, (&usersEtcd{t: t, members: []string{cluster.address}}).behindNginx()}
+				cluster = &ownCluster{c.server, t, (&usersEtcd{t: t, members: []string{cluster.address}}).behindNginx(), cluster.pid}
 			}
 			for _, wrong := range []string{"--free-space 78000MiB", "--free-space 23000MiB", "--storage-limit 78000MiB"} {
 				cluster.refuses("data-size "+wrong, "of storage")

@@ -22,6 +22,13 @@ type Resource struct {
 // figure is a size that the user can state, and the way to look it up.
 type figure struct{ name, lookup string }
 
+// These commands print one size of a JVM, or nothing if they do not recognize its output. The usage is
+// the sum over all generations. It includes garbage, because forcing a collection would pause the server.
+const (
+	heapCommand     = `jcmd PID VM.flags | sed -n 's/.*:MaxHeapSize=\([0-9]*\).*/\1/p'`
+	usedHeapCommand = `jcmd PID GC.heap_info | awk -F used '/total.*used.[0-9]+K/ {k += $2} END {if (k) print k "K"}'`
+)
+
 var (
 	unusedMemory = figure{"unused-memory", "the memory limit of the server's container or service minus its usage (`free` does not show that limit), or the machine's available memory if there is no such limit"}
 	unusedDisk   = figure{"unused-disk", "the space available on the volume that holds the database, looked up on the database's own machine"}
@@ -33,9 +40,9 @@ var (
 	}
 	zooKeeperHeap = Resource{
 		Title:     "ZooKeeper's Java heap",
-		limit:     figure{"heap", "MaxHeapSize in `jcmd PID VM.flags`, or the last -Xmx on the server's command line"},
-		findUsage: `the first "used" in ` + "`jcmd PID GC.heap_info`, with its unit",
-		reserved:  0.25,
+		limit:     figure{"heap", "the output of `" + heapCommand + "`"},
+		findUsage: "the output of `" + usedHeapCommand + "`",
+		reserved:  1.0 / 3, // the young generation of the parallel and serial collectors
 	}
 	redisMemory = Resource{
 		Title:     "Redis's maxmemory",

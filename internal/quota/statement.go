@@ -20,6 +20,10 @@ type Statement struct {
 	Free  int64            // of an unnamed resource, or 0
 }
 
+// statedShare is the part of a stated limit that counts, unless the servers publish theirs. The rest is
+// a margin for a limit or a usage that was misread, is out of date, or comes from another server.
+const statedShare = 0.8
+
 // Plan returns the policy for a cluster. `space` is nil if the usage is unknown.
 func Plan(store string, space *driver.Space, s Statement) Policy {
 	resource, known := lookUp(store, space)
@@ -64,7 +68,11 @@ func (r Resource) policy(space *driver.Space, named map[string]int64) (policy Po
 	if len(r.unused) > 0 || named[r.limit.name] <= 0 {
 		return policy, complete
 	}
-	limit := int64(math.Ceil((1 - r.reserved) * float64(named[r.limit.name])))
+	usable := (1 - r.reserved) * float64(named[r.limit.name])
+	if space == nil || space.Limit == 0 {
+		usable *= statedShare
+	}
+	limit := max(int64(math.Round(usable)), 1)
 	if r.readsUsage(space) {
 		return Policy{Limit: limit, Given: true}, complete
 	}

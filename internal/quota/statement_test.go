@@ -55,13 +55,13 @@ func TestNamedLimitsSetTheRoom(t *testing.T) {
 		named sizes
 		want  int64
 	}{
-		"quota":            {"etcd", hidden, sizes{"quota-backend-bytes": 100 * mib}, 80 * mib},
+		"quota":            {"etcd", hidden, sizes{"quota-backend-bytes": 100 * mib}, 62 * mib},
 		"kine on etcd":     {"kine", hidden, sizes{"unused-disk": 1000 * mib}, HiddenBudget},
-		"heap":             {"zookeeper", hidden, sizes{"heap": 400 * mib}, 260 * mib},
-		"heap and usage":   {"zookeeper", nil, sizes{"heap": 400 * mib, "used-heap": 100 * mib}, 100 * mib},
+		"heap":             {"zookeeper", hidden, sizes{"heap": 600 * mib}, 278 * mib},
+		"heap and usage":   {"zookeeper", nil, sizes{"heap": 600 * mib, "used-heap": 100 * mib}, 110 * mib},
 		"full heap":        {"zookeeper", nil, sizes{"heap": 400 * mib, "used-heap": 350 * mib}, 1},
-		"other accounts":   {"nats", hidden, sizes{"max_file_store": 100 * mib, "used-max_file_store": 40 * mib}, 30 * mib},
-		"understated use":  {"nats", hidden, sizes{"max_file_store": 100 * mib, "used-max_file_store": 1}, 45 * mib},
+		"other accounts":   {"nats", hidden, sizes{"max_file_store": 100 * mib, "used-max_file_store": 40 * mib}, 20 * mib},
+		"understated use":  {"nats", hidden, sizes{"max_file_store": 100 * mib, "used-max_file_store": 1}, 35 * mib},
 		"disk":             {"kine", unlimited, sizes{"unused-disk": 1000 * mib}, 500 * mib},
 		"memory":           {"redis", unlimited, sizes{"unused-memory": 1000 * mib}, 500 * mib},
 		"memory and disk":  {"consul", unlimited, sizes{"unused-memory": 400 * mib, "unused-disk": 1000 * mib}, 200 * mib},
@@ -69,6 +69,22 @@ func TestNamedLimitsSetTheRoom(t *testing.T) {
 	} {
 		if got := Plan(c.store, c.space, Statement{Named: c.named}).Room(c.space); got != c.want {
 			t.Errorf("%s: room for %d, want %d", name, got, c.want)
+		}
+	}
+}
+
+// The data still fits if the stated limit is a tenth too high, and the stated usage a tenth too low.
+func TestStatedSizesHaveAMargin(t *testing.T) {
+	const limit = 300 * mib
+	for store, usable := range map[string]int64{"etcd": limit, "redis": limit, "nats": limit, "other": limit, "zookeeper": limit * 2 / 3} {
+		for used := int64(mib); used < usable; used += mib {
+			for _, space := range []*driver.Space{nil, {Used: used}} {
+				r := ResourceOf(store, space)
+				stated := Statement{Named: map[string]int64{r.limit.name: limit * 11 / 10, r.usage().name: used * 9 / 10}}
+				if room := Plan(store, space, stated).Room(space); used+room > usable {
+					t.Fatalf("%s with %d MiB in use has room for %d bytes", store, used/mib, room)
+				}
+			}
 		}
 	}
 }

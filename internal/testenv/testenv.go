@@ -27,6 +27,7 @@ const (
 	FUSE       Requirement = "fuse"
 	Seccomp    Requirement = "seccomp"
 	ZooKeeper  Requirement = "zookeeper"
+	JDK        Requirement = "jdk"
 	Redis      Requirement = "redis"
 	Memcached  Requirement = "memcached"
 	Consul     Requirement = "consul"
@@ -62,6 +63,7 @@ var remedies = map[Requirement]string{
 	FUSE:       "run as root, or allow user namespaces and /dev/fuse",
 	Seccomp:    "use Linux 5.19 or later, outside a sandbox that forbids seccomp filters",
 	ZooKeeper:  "apt-get install default-jre-headless zookeeper",
+	JDK:        "apt-get install default-jdk-headless",
 	Redis:      "apt-get install redis-server",
 	Memcached:  "apt-get install memcached",
 	Consul:     "put consul on PATH, from HashiCorp or conda-forge",
