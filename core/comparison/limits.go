@@ -1,6 +1,7 @@
 package comparison
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math"
@@ -84,7 +85,8 @@ func (s *Series) Limit() string {
 	for p, ops := range throughput {
 		of := func(name string) float64 { return p.run.evidenceOf(p.name, name) }
 		e := hardware.Evidence{CPU: of(metric.CPUBusy), Generator: of(metric.GeneratorBusy), Disk: of(metric.DiskBusy),
-			Sync: of(metric.FsyncTime), RoundTrip: of(metric.RoundTrip), Latency: float64(p.run.Threads) / ops * float64(time.Second)}
+			Sync: of(metric.FsyncTime), RoundTrip: of(metric.RoundTrip), Latency: float64(p.run.Threads) / ops * float64(time.Second),
+			Cores: p.run.nodesCores()}
 		saturated := func(w record.Warning) bool { return w.Code == warning.GeneratorSaturated.Code }
 		if len(p.run.Setup.Hosts) > 0 && slices.ContainsFunc(p.run.WarningDetails, saturated) { // only the warning covers remote generators
 			e.Generator = 1
@@ -97,6 +99,11 @@ func (s *Series) Limit() string {
 		limits = append(limits, limit)
 	}
 	return nameIf(measured, string(hardware.Prevailing(limits)))
+}
+
+// nodesCores returns the number of cores that the nodes could use together, or NaN.
+func (r *Run) nodesCores() float64 {
+	return cmp.Or(float64(r.Setup.NodeCores*r.Nodes), float64(r.cores), math.NaN())
 }
 
 // overloadedIn reports whether a phase fell behind its fixed rate, or saturated the cores.

@@ -162,6 +162,23 @@ func TestLimitsQualifyTheConclusion(t *testing.T) {
 	}
 }
 
+func TestLimitOfASeriesIgnoresIdleCores(t *testing.T) {
+	for _, cores := range []int{2, 16, 128} {
+		for syncing, want := range map[float64]string{0.33: "unknown", 0.58: "disk"} {
+			values := map[string]float64{metric.CPUBusy: 1.1 / float64(cores), metric.DiskBusy: syncing}
+			m := comparisontest.Measured(t, []comparisontest.Record{{Run: 1, Store: "a", Nodes: 1, Threads: 1, Phase: "p", Op: "set", Ops: 1000, Throughput: 1000, Values: values}})
+			m.Environments[m.Runs[0].Environment] = archived.Environment{Cores: cores}
+			c, err := comparison.Of(m)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if got := c.Workloads[0].Series[0].Limit(); got != want {
+				t.Errorf("syncing for %v of the time on %d cores: got %q, want %q", syncing, cores, got, want)
+			}
+		}
+	}
+}
+
 func TestTheTwoModelsOfADisk(t *testing.T) {
 	fixed := overDisks(rand.New(rand.NewPCG(1, 2)), 0.003, []int{1}, waiting{0.3, 5}, waiting{0.9, 1})
 	modelled := changed(fixed, func(r *comparisontest.Record) {

@@ -2,6 +2,7 @@ package hardware
 
 import (
 	"math"
+	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
@@ -15,20 +16,20 @@ func TestLimit(t *testing.T) {
 		Evidence
 		want Limit
 	}{
-		"nothing measured":              {Evidence{unknown, unknown, unknown, unknown, unknown, unknown}, Unknown},
-		"one thread on a fast disk":     {Evidence{0.45, 0.1, 0.3, 0.1 * ms, unknown, 0.4 * ms}, Unknown},
-		"saturated cores":               {Evidence{0.95, 0.2, 0.7, 0.2 * ms, unknown, 5 * ms}, CPU},
-		"group commit on shared cores":  {Evidence{0.78, 0.16, 0.66, 1.3 * ms, unknown, 16 * ms}, CPU},
-		"busy cores and a busier disk":  {Evidence{0.78, 0.16, 1, 3 * ms, unknown, 16 * ms}, Disk},
-		"neither is busy enough":        {Evidence{0.7, 0.16, 0.66, 0.3 * ms, unknown, 2 * ms}, Unknown},
-		"much syncing on unknown cores": {Evidence{unknown, 0.1, 0.7, ms, unknown, 2 * ms}, Disk},
-		"starved generator":             {Evidence{0.95, 0.95, unknown, unknown, unknown, ms}, Generator},
-		"slow disk":                     {Evidence{0.2, 0.05, 0.45, 3 * ms, 0, 7 * ms}, Disk},
-		"some syncing on unknown cores": {Evidence{unknown, 0.1, 0.45, ms, unknown, 2 * ms}, Unknown},
-		"long distance":                 {Evidence{0.1, 0.05, 0.02, 0.1 * ms, 10 * ms, 11 * ms}, Network},
-		"busy log at a long distance":   {Evidence{0.1, 0.05, 0.9, 3 * ms, 20 * ms, 28 * ms}, Network},
-		"slow disk at a short distance": {Evidence{0.1, 0.05, 0.7, 3 * ms, 2 * ms, 6 * ms}, Disk},
-		"local reads":                   {Evidence{0.5, 0.2, 0, unknown, 10 * ms, 0.2 * ms}, Unknown},
+		"nothing measured":              {Evidence{unknown, unknown, unknown, unknown, unknown, unknown, 2}, Unknown},
+		"one thread on a fast disk":     {Evidence{0.45, 0.1, 0.3, 0.1 * ms, unknown, 0.4 * ms, 2}, Unknown},
+		"saturated cores":               {Evidence{0.95, 0.2, 0.7, 0.2 * ms, unknown, 5 * ms, 2}, CPU},
+		"group commit on shared cores":  {Evidence{0.78, 0.16, 0.66, 1.3 * ms, unknown, 16 * ms, 2}, CPU},
+		"busy cores and a busier disk":  {Evidence{0.78, 0.16, 1, 3 * ms, unknown, 16 * ms, 2}, Disk},
+		"neither is busy enough":        {Evidence{0.7, 0.16, 0.66, 0.3 * ms, unknown, 2 * ms, 2}, Unknown},
+		"much syncing on unknown cores": {Evidence{unknown, 0.1, 0.7, ms, unknown, 2 * ms, 2}, Disk},
+		"starved generator":             {Evidence{0.95, 0.95, unknown, unknown, unknown, ms, 2}, Generator},
+		"slow disk":                     {Evidence{0.2, 0.05, 0.45, 3 * ms, 0, 7 * ms, 2}, Disk},
+		"some syncing on unknown cores": {Evidence{unknown, 0.1, 0.45, ms, unknown, 2 * ms, 2}, Unknown},
+		"long distance":                 {Evidence{0.1, 0.05, 0.02, 0.1 * ms, 10 * ms, 11 * ms, 2}, Network},
+		"busy log at a long distance":   {Evidence{0.1, 0.05, 0.9, 3 * ms, 20 * ms, 28 * ms, 2}, Network},
+		"slow disk at a short distance": {Evidence{0.1, 0.05, 0.7, 3 * ms, 2 * ms, 6 * ms, 2}, Disk},
+		"local reads":                   {Evidence{0.5, 0.2, 0, unknown, 10 * ms, 0.2 * ms, 2}, Unknown},
 	} {
 		if got := c.Limit(); got != c.want {
 			t.Errorf("%s: got %s, want %s", name, got, c.want)
@@ -36,6 +37,51 @@ func TestLimit(t *testing.T) {
 	}
 	if Prevailing([]Limit{Disk, CPU}) != Unknown || Prevailing([]Limit{Disk, CPU, Disk}) != Disk || Prevailing(nil) != Unknown {
 		t.Error("a limit must have a majority")
+	}
+}
+
+func TestIdleCoresDoNotChangeTheLimit(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	seen := map[Limit]bool{}
+	for range 2000 {
+		busy := 12 * math.Pow(random.Float64(), 3)
+		e := Evidence{Disk: random.Float64(), Sync: random.Float64(), RoundTrip: random.Float64(), Latency: 1}
+		limits := map[Limit]bool{}
+		for _, cores := range []float64{2, 16, 128} {
+			e.Cores = cores
+			e.CPU = busy / cores
+			if !Contended(e.CPU) {
+				limits[e.Limit()] = true
+				seen[e.Limit()] = true
+			}
+		}
+		if len(limits) != 1 {
+			t.Fatalf("%.2f busy cores and %+v have the limits %v", busy, e, limits)
+		}
+	}
+	if !seen[Disk] || !seen[Network] || !seen[Unknown] {
+		t.Errorf("only the limits %v occurred", seen)
+	}
+}
+
+func TestLimitOnMachinesOfEverySize(t *testing.T) {
+	for _, cores := range []float64{2, 16, 128} {
+		for name, c := range map[string]struct {
+			Evidence
+			want Limit
+		}{
+			"one thread on a fast disk": {Evidence{CPU: 1.1 / cores, Disk: 0.33}, Unknown},
+			"one thread on a slow disk": {Evidence{CPU: 0.5 / cores, Disk: 0.44}, Disk},
+			"a log that never rests":    {Evidence{CPU: 0.5, Disk: 0.95}, Disk},
+			"contended cores":           {Evidence{CPU: 0.8, Disk: 0.5}, CPU},
+			"saturated cores":           {Evidence{CPU: 0.95, Disk: 1}, CPU},
+			"a saturated generator":     {Evidence{CPU: 0.95, Generator: 0.92}, Generator},
+		} {
+			c.Cores = cores
+			if got := c.Limit(); got != c.want {
+				t.Errorf("%s, of %v cores: got %s, want %s", name, cores, got, c.want)
+			}
+		}
 	}
 }
 

@@ -26,10 +26,10 @@ const (
 	coresSaturated = 0.85
 	coresBusy      = 0.75
 	coresHalfBusy  = 0.5
-	// A wait is the limit if it takes muchOfTime and exceeds the utilization of the cores, because
-	// waiting for a core also prolongs a sync. If that is unknown, it must take mostOfTime.
-	mostOfTime = 0.6
-	muchOfTime = 0.25
+	// The fractions of the time from which a wait can be the limit: see [Evidence.dominates].
+	nearlyAllTime = 0.85
+	mostOfTime    = 0.6
+	muchOfTime    = 0.25
 )
 
 // Saturated reports whether cores that were busy for a fraction of the time limited throughput.
@@ -52,15 +52,29 @@ type Evidence struct {
 
 	Sync, RoundTrip float64 // mean durations, in nanoseconds
 	Latency         float64 // of an operation, in nanoseconds
+
+	Cores float64 // the number of cores that CPU refers to
+}
+
+// dominates reports whether a wait that takes a share of the time outweighs the computation. The wait
+// must exceed half of the CPU time, because a client and a server compute concurrently. Utilization
+// is no measure of that, because idle cores lower it.
+func (e Evidence) dominates(share float64) bool {
+	busyCores := e.CPU * e.Cores
+	switch {
+	case Contended(e.CPU) && share <= e.CPU: // waiting for a core also prolongs a sync
+		return false
+	case math.IsNaN(busyCores):
+		return share >= mostOfTime
+	}
+	return share >= nearlyAllTime || share >= muchOfTime && share > busyCores/2
 }
 
 // Limit names the resource that limited the phase. Unknown values are evidence of nothing.
 func (e Evidence) Limit() Limit {
-	dominates := func(share float64) bool {
-		return share >= muchOfTime && share > e.CPU || share >= mostOfTime && math.IsNaN(e.CPU)
-	}
 	inFlight := e.RoundTrip / e.Latency
-	disk, network := dominates(e.Disk), dominates(inFlight) && inFlight <= 1 // faster operations wait for no round trip
+	disk := e.dominates(e.Disk)
+	network := e.dominates(inFlight) && inFlight <= 1 // faster operations wait for no round trip
 	switch {
 	case e.Generator > GeneratorBusy:
 		return Generator
