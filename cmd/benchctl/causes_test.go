@@ -2,6 +2,7 @@ package main
 
 import (
 	"path/filepath"
+	"strings"
 	"testing"
 )
 
@@ -15,12 +16,17 @@ func TestKineIsNotTakenForEtcd(t *testing.T) {
 
 func TestOpenFileLimitIsCheckedBeforeTheRun(t *testing.T) {
 	t.Parallel()
-	for threads, want := range map[string]int{"800": exitDone, "1000": exitUsage} {
-		s := prepared(t, "", nil, filepath.Join(t.TempDir(), "a.db"), "run", "--dry-run", "--store", "etcd", "--nodes", "1", "--threads", threads)
+	for args, want := range map[string]int{
+		"--threads 800":  exitDone,
+		"--threads 1000": exitUsage,
+		"live-clients --param clients=500 --threads 16":  exitDone,
+		"live-clients --param clients=500 --threads 200": exitUsage,
+	} {
+		s := prepared(t, "", nil, filepath.Join(t.TempDir(), "a.db"), strings.Fields("run --dry-run --store etcd --nodes 1 "+args)...)
 		s.cmd.Path = "/bin/sh"
 		s.cmd.Args = append([]string{"sh", "-c", `ulimit -n 1024 && exec "$0" "$@"`}, s.cmd.Args...)
 		s.begin()
-		s.ends(threads+" threads", want)
+		s.ends(args, want)
 		if want == exitUsage {
 			expectMentions(t, s.stderr.String(), "open files", "1,024", "ulimit -Hn")
 		}

@@ -29,6 +29,10 @@ type Guarantees struct {
 	// unknown.
 	Connections       int `json:"connections"`
 	SharedConnections int `json:"shared_connections,omitempty"`
+	// LeaseConnections and WatchConnections are the further connections that a session opens to
+	// renew its lease, and for each watch. They are not archived.
+	LeaseConnections int `json:"lease_connections,omitempty"`
+	WatchConnections int `json:"watch_connections,omitempty"`
 	// TLS means that the sessions' connections are encrypted.
 	TLS bool `json:"tls,omitempty"`
 	// Heap is set if the driver deploys servers with a fixed heap. It is not archived, because
@@ -260,6 +264,8 @@ const unchecked = "whether the servers sync their logs is as they were started, 
 // workload that cannot fit, and names the setting if a server runs out of memory.
 type Heap struct {
 	Bytes int64 `json:"bytes"`
+	// KeyOverhead is the heap that a key takes in addition to its value.
+	KeyOverhead int `json:"key_overhead,omitempty"`
 	// A server also holds RecentCopies more copies of the values of its last Recent writes.
 	Recent       int     `json:"recent,omitempty"`
 	RecentCopies float64 `json:"recent_copies,omitempty"`

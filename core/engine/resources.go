@@ -10,13 +10,11 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/internal/quota"
 )
 
 const (
-	// spareDescriptors are left for reconnects and for checking the keys. Servers that inherit
-	// the same limit need about as many for their own files.
-	spareDescriptors = 200
-	spareMemory      = 256 << 20
+	spareMemory = 256 << 20
 
 	portAdvice = "widen the sysctl net.ipv4.ip_local_port_range, or use more load generators"
 )
@@ -49,8 +47,8 @@ func checkConnections(connections, endpoints int) error {
 	}
 	needs := "they need " + format.Count(connections, "connection")
 	open, _ := os.ReadDir("/dev/fd")
-	if int64(connections+len(open)+spareDescriptors) > descriptorLimit() {
-		return &limitError{protocol.ResourceDescriptors, fmt.Sprintf("%s, the run needs %d other files, and %s", needs, len(open)+spareDescriptors, descriptorAdvice())}
+	if int64(connections+len(open)+quota.SpareDescriptors) > descriptorLimit() {
+		return &limitError{protocol.ResourceDescriptors, fmt.Sprintf("%s, the run needs %d other files, and %s", needs, len(open)+quota.SpareDescriptors, descriptorAdvice())}
 	}
 	var first, last int
 	text, _ := os.ReadFile("/proc/sys/net/ipv4/ip_local_port_range")

@@ -91,6 +91,28 @@ func TestOpenFiles(t *testing.T) {
 	}
 }
 
+func TestOpenFilesOfLiveClients(t *testing.T) {
+	own := driver.Guarantees{Connections: 1}
+	for name, c := range map[string]struct {
+		threads, clients int
+		guarantees       driver.Guarantees
+		fits             bool
+	}{
+		"few threads":            {16, 500, own, true},
+		"many threads":           {400, 500, own, false},
+		"no spare files":         {16, 800, own, false},
+		"a connection per lease": {16, 500, driver.Guarantees{Connections: 1, LeaseConnections: 1}, false},
+		"shared connections":     {16, 5000, driver.Guarantees{SharedConnections: 8}, true},
+	} {
+		run := planOf(t, func(s *Spec) { s.Threads = []int{c.threads} }).Runs[0]
+		run.load = &load.Load{Phases: []load.Phase{{LiveClients: c.clients}}}
+		err := checkOpenFiles(1024, nil, run, true, c.guarantees)
+		if (err == nil) != c.fits {
+			t.Errorf("%s: %v", name, err)
+		}
+	}
+}
+
 func TestPacedThreadsNeedTimers(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		return // other systems use the runtime's timers

@@ -44,6 +44,9 @@ func checkOpenFiles(limit int, hosts []string, run Run, deployed bool, g driver.
 	files := connections + timersOf(l, run.Threads)
 	if files > 0 && (len(hosts) == 0 || slices.Contains(hosts, Local)) {
 		need = files/max(len(hosts), 1) + generatorFiles
+		if l.LiveClients() > 0 {
+			need += quota.SpareDescriptors
+		}
 	}
 	if connections > 0 && deployed && len(run.Endpoints) == 0 && run.Here() {
 		perNode := connections/servingNodes(run) + nodeFiles
@@ -54,22 +57,24 @@ func checkOpenFiles(limit int, hosts []string, run Run, deployed bool, g driver.
 	if need <= limit {
 		return nil
 	}
+	clients := format.Count(run.Threads, "thread")
+	if l.LiveClients() > 0 {
+		clients += " and " + format.Count(l.LiveClients(), "live client")
+	}
 	return &Refused{fmt.Sprintf("workload %s on %s with %s: %s needs about %s open files, and the hard limit on this machine is %s (`ulimit -Hn`): "+
-		"use fewer threads or watchers, or raise that limit, which needs root",
-		run.Workload, run.Store, format.Count(run.Threads, "thread"), who, format.Integer(need), format.Integer(limit))}
+		"use fewer threads, watchers or clients, or raise that limit, which needs root",
+		run.Workload, run.Store, clients, who, format.Integer(need), format.Integer(limit))}
 }
 
-// connectionsOf returns the connections of a load's threads and watchers, or 0 if the driver does
-// not declare them. The engine checks live clients itself, before each phase that opens them.
+// connectionsOf returns the connections of a load's threads, watchers and live clients, or 0 if the
+// driver does not declare them.
 func connectionsOf(l *load.Load, threads int, g driver.Guarantees) int {
 	sessions := quota.Connections(driver.ConnectionLimit{}, l, threads, 1, 1)
-	if l.Clients == 0 {
-		sessions -= l.LiveClients()
-	}
 	if g.SharedConnections > 0 {
 		return min(sessions, g.SharedConnections)
 	}
-	return sessions * max(g.Connections, 0)
+	further := quota.Connections(driver.ConnectionLimit{PerLease: g.LeaseConnections, PerWatch: g.WatchConnections}, l, threads, 1, 1) - sessions
+	return sessions*max(g.Connections, 0) + further
 }
 
 // timersOf returns the number of threads that wait on a timer file descriptor.

@@ -155,7 +155,10 @@ func (e *execution) beginRun(ctx context.Context, experiment int64, p prepared, 
 	if err != nil {
 		return nil, err
 	}
-	p.guarantees.Heap = nil // not archived
+	// These fields serve only the checks before a run.
+	p.guarantees.Heap = nil
+	p.guarantees.LeaseConnections = 0
+	p.guarantees.WatchConnections = 0
 	guarantees, err := json.Marshal(p.guarantees)
 	if err != nil {
 		return nil, err

@@ -98,10 +98,16 @@ func (c capacity) checkData(run experiment.Run, deployed bool, g driver.Guarante
 // storedBytes returns a lower bound on the incompressible bytes that a store holds at the
 // end of the phase with the most data. The result is only a bound because the number of
 // keys that a timed phase creates is not known in advance.
-func storedBytes(l *load.Load, threads int) (bytes float64) {
+func storedBytes(l *load.Load, threads int) float64 {
+	return sumOverKeys(l, threads, func(v load.Values) float64 { return v.MeanSize() * (1 - v.Compressible/100) })
+}
+
+// sumOverKeys adds up the size of the keys that a load is known to hold at one time.
+func sumOverKeys(l *load.Load, threads int, size func(load.Values) float64) (bytes float64) {
 	shared := map[string]float64{} // by owner, because several groups may fill the same keys
 	for _, m := range l.Members(threads) {
-		own := groupBytes(l.Of(m.Group), m.Threads)
+		group := l.Of(m.Group)
+		own := groupKeys(group, m.Threads) * size(group.Values)
 		if m.Keys.Space != load.SpaceShared {
 			bytes += own
 		} else if least, ok := shared[m.Owner]; own > 0 && (!ok || own < least) {
@@ -114,8 +120,8 @@ func storedBytes(l *load.Load, threads int) (bytes float64) {
 	return bytes
 }
 
-// groupBytes is storedBytes for a load without groups.
-func groupBytes(l *load.Load, threads int) float64 {
+// groupKeys returns the number of keys that a load without groups is known to create.
+func groupKeys(l *load.Load, threads int) float64 {
 	keys := 0.0
 	for _, phase := range l.Phases {
 		switch {
@@ -125,7 +131,7 @@ func groupBytes(l *load.Load, threads int) float64 {
 			keys = max(keys, float64(phase.OpsOf(0, threads))*float64(threads))
 		}
 	}
-	return keys * l.Values.MeanSize() * (1 - l.Values.Compressible/100)
+	return keys
 }
 
 // byteSize formats a size that may be too large for an integer.

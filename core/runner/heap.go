@@ -10,6 +10,18 @@ import (
 	"github.com/benchctl/benchctl/internal/usage"
 )
 
+// usableHeap is the part of a heap that data may fill. In a fuller heap, a run would measure the
+// garbage collector.
+const usableHeap = 0.75
+
+// heapBytes returns the heap that a run's keys take, or 0 if `heap` is nil. Nothing in it is compressed.
+func heapBytes(run experiment.Run, heap *driver.Heap) float64 {
+	if heap == nil {
+		return 0
+	}
+	return sumOverKeys(run.Load(), run.Threads, func(v load.Values) float64 { return v.MeanSize() + float64(heap.KeyOverhead) })
+}
+
 // checkHeap rejects a run whose keys do not fit in the heap that the driver gives its servers. It
 // only warns if that depends on how many further writes the run executes. A bulk fill is exempt,
 // because it measures how much the servers can hold. `heap` may be nil.
@@ -22,20 +34,20 @@ func checkHeap(run experiment.Run, heap *driver.Heap) (warning string, err error
 	for _, m := range l.Members(run.Threads) {
 		own := l.Of(m.Group)
 		recent := float64(heap.Recent) * m.Values.MeanSize()
-		created = max(created, min(groupBytes(own, m.Threads), recent))
+		created = max(created, min(groupKeys(own, m.Threads)*m.Values.MeanSize(), recent))
 		if slices.ContainsFunc(own.Phases, writesAfterFill) {
 			rewritten = max(rewritten, recent)
 		}
 	}
-	stored := storedBytes(l, run.Threads)
-	least := stored + created*heap.RecentCopies
-	most := stored + rewritten*(heap.RecentCopies+1) // an overwritten value is no longer among the stored ones
+	stored := heapBytes(run, heap)
+	least := (stored + created*heap.RecentCopies) / usableHeap
+	most := (stored + rewritten*(heap.RecentCopies+1)) / usableHeap // an overwritten value is no longer among the stored ones
 	limit := float64(heap.Bytes)
 	needs := "at least " + byteSize(least)
 	if most > least {
 		needs = "up to " + byteSize(most)
 	}
-	text := fmt.Sprintf("workload %s needs %s of heap in %s for its values and the copies of recent writes, but %s", run.Workload, needs, run.Store, heap.Advice)
+	text := fmt.Sprintf("workload %s needs %s of heap in %s for its keys, the copies of recent writes and garbage collection, but %s", run.Workload, needs, run.Store, heap.Advice)
 	switch {
 	case least > limit:
 		return "", usage.Errorf("%s", text)

@@ -34,12 +34,15 @@ func TestHeap(t *testing.T) {
 		"defaults":           {"1000", "1024", "50", 512, false, false},
 		"large values":       {"200", "1000000", "50", 512, false, true},
 		"many values":        {"100000", "10000", "100", 512, false, true},
-		"larger heap":        {"200", "1000000", "50", 2048, false, false},
+		"many small keys":    {"2000000", "150", "50", 512, false, true},
+		"nearly full":        {"900000", "150", "50", 512, false, true},
+		"half full":          {"500000", "150", "50", 512, false, false},
+		"larger heap":        {"200", "1000000", "50", 3072, false, false},
 		"a few, overwritten": {"10", "1000000", "50", 512, true, false},
 		"a few, only read":   {"10", "1000000", "100", 512, false, false},
 	} {
 		run := readWriteRun(t, map[string][]string{"keys": {c.keys}, "size": {c.size}, "reads": {c.reads}})
-		warning, err := checkHeap(run, &driver.Heap{Bytes: c.mebibytes << 20, Recent: 501, RecentCopies: 2})
+		warning, err := checkHeap(run, &driver.Heap{Bytes: c.mebibytes << 20, KeyOverhead: 400, Recent: 501, RecentCopies: 2})
 		if (warning != "") != c.warns || (err != nil) != c.rejects {
 			t.Errorf("%s: warning %q, error %v", name, warning, err)
 		}

@@ -10,7 +10,8 @@ import (
 func (j *Job) fitRounds() error {
 	fallbacks, err := j.Plan.FitRounds(machine.Memory(), func(run experiment.Run) experiment.Footprint {
 		g := j.declared[run.Deployment()].guarantees
-		return experiment.Footprint{Embedded: g.Connections == 0 && g.SharedConnections == 0, Bytes: storedBytes(run.Load(), run.Threads)}
+		bytes := max(storedBytes(run.Load(), run.Threads), heapBytes(run, g.Heap))
+		return experiment.Footprint{Embedded: g.Connections == 0 && g.SharedConnections == 0, Bytes: bytes}
 	})
 	if err != nil {
 		return usage.Mark(err)

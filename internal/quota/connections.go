@@ -12,6 +12,11 @@ import (
 // the heartbeat, the storage guard and the server metrics.
 const ownConnections = 3
 
+// SpareDescriptors is the number of file descriptors that a load generator with live clients leaves
+// for reconnects and for checking the keys. Servers that inherit the same limit need about as many
+// for their own files.
+const SpareDescriptors = 200
+
 // ConnectionLimit returns the limit that applies. `found` is nil if the driver knows none, and
 // `given` is the user's limit or 0. It replaces an assumed limit, but not a lower published one.
 func ConnectionLimit(found *driver.ConnectionLimit, given int) (limit driver.ConnectionLimit) {

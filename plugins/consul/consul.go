@@ -57,6 +57,7 @@ func (consul) Info() driver.Info {
 func (consul) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
 	g := driver.Guarantees{
 		Durability: driver.DurableFsync, HeldBy: driver.Majority, Reads: setup.Reads, Connections: 1,
+		LeaseConnections: 1, WatchConnections: 1,
 		WatchCoalesces: true, LargestValue: valueWithin(largestRequest), LargestTransaction: maxSteps / 2,
 	}
 	err := cmp.Or(checkSchemes(setup), setup.CheckEndpoints(8500), setup.CheckExternal(name), setup.CheckQuorum(name), setup.CheckReads(name, driver.Linearizable, driver.Sequential, driver.Stale))

@@ -39,7 +39,7 @@ type replicaSet struct {
 // external cluster, a separate tool promotes replicas, and the servers do not know that
 // tool's settings.
 func (redis) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
-	g := driver.Guarantees{HeldBy: driver.Primary, Reads: driver.Linearizable, Connections: 1, WatchCoalesces: true}
+	g := driver.Guarantees{HeldBy: driver.Primary, Reads: driver.Linearizable, Connections: 1, WatchConnections: 1, WatchCoalesces: true}
 	err := cmp.Or(checkAddresses(setup), setup.CheckEndpoints(6379), setup.CheckExternal(name), setup.CheckReads(name, driver.Linearizable, driver.Sequential, driver.Stale))
 	if err != nil {
 		return g, err

@@ -31,6 +31,7 @@ func deployedHeap(setup driver.Setup) *driver.Heap {
 	}
 	return &driver.Heap{
 		Bytes:        number * unit,
+		KeyOverhead:  znodeOverhead,
 		Recent:       configInt(setup, "commitLogCount", committedLogLength-1) + 1,
 		RecentCopies: committedLogCopies - 1, // the data tree shares the value of the decoded transaction
 		Advice:       fmt.Sprintf("benchctl starts the servers with zookeeper.heap=%s: pass --option zookeeper.heap=auto, or a larger size", option),
