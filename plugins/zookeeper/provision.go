@@ -87,12 +87,17 @@ func heapFlags(setup driver.Setup, places []driver.Place, index int) []string {
 	const percent = 60.0 // of a host's memory, for all its nodes
 	sharing := 0
 	for _, place := range places {
-		// The emulated hosts of a network have different addresses, but share the memory.
-		if len(setup.NodeHosts) == 0 || setup.Distance != "" || place.Host == places[index].Host {
+		if onThisMachine(setup) || place.Host == places[index].Host {
 			sharing++
 		}
 	}
 	return []string{"-Xms512m", fmt.Sprintf("-XX:MaxRAMPercentage=%.1f", percent/float64(sharing))}
+}
+
+// onThisMachine reports whether all nodes are local. The emulated hosts of a network are, although
+// they have different addresses.
+func onThisMachine(setup driver.Setup) bool {
+	return len(setup.NodeHosts) == 0 || setup.NodeHosts[0] == "network" || setup.Distance != ""
 }
 
 // initLimit returns the number of ticks in which a follower must connect and copy the leader's

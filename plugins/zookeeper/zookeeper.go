@@ -101,6 +101,7 @@ func (zookeeper) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gua
 		}
 	} else {
 		g.Durability, g.Notes = deployedDurability(setup)
+		g.Notes = append(g.Notes, deployedJava(ctx, setup))
 		g.Heap = deployedHeap(setup)
 	}
 	if !setup.External && !alone {
