@@ -48,7 +48,7 @@ func TestAReportAndPlotDrawTheSameSlide(t *testing.T) {
 	description := regexp.MustCompile(`(?s)<desc>.*</desc>`)
 	slide := description.FindString(read("slides/stores.svg"))
 	plotted := description.FindString(read("plotted.svg"))
-	if slide != plotted || !strings.Contains(slide, "peak memory") {
+	if slide != plotted || !strings.Contains(slide, "CPU time") || strings.Contains(slide, "peak memory") || strings.Contains(slide, "worse") {
 		t.Errorf("the report has\n%s\nand plot draws\n%s", slide, plotted)
 	}
 	if !strings.Contains(read("index.html"), "<h1>etcd, zookeeper: only writes (set)</h1>") {

@@ -267,6 +267,7 @@ func (c *Capacity) judge(ctx context.Context, from TargetSource, r *targetRun, d
 		return run, err
 	}
 	run.generatorLimited = r.warned(warning.GeneratorLimit.Code).Code != ""
+	run.advice = cmp.Or(r.settingLimit().Remedy, run.advice)
 	c.addUntargeted(&run, r, primary, targets)
 	run.Result, run.Cause = r.stepResult(missed, unjudged, len(targets))
 	return run, nil
@@ -278,13 +279,13 @@ func (r *targetRun) stepResult(missed, unjudged []string, targets int) (StepResu
 	e := gate.Evidence{Absolute: true, Position: gate.Within}
 	limit := r.warned(warning.GeneratorLimit.Code)
 	harmless := r.tails != nil && gate.OnlySlows(limit) // see sizingStep.disturbance
-	if r.Verified != record.Violated && !harmless {     // a load generator cannot cause data loss
-		e.Confounder.Reason = limit.Message
+	if r.Verified != record.Violated {                  // the test bed cannot excuse data loss
+		e.Confounder.Reason = cmp.Or(nameIf(!harmless, limit.Message), r.settingLimit().Reason)
 	}
 	failure := r.describeFailure(missed)
 	switch {
 	case r.State == record.Failed && r.Verified != record.Violated && !r.storeFailed():
-		e.Missing = cmp.Or(failure, "the run failed")
+		e.Missing = failure
 	case r.State == record.Failed || failure != "":
 		e.Position = gate.Beyond
 	case len(unjudged) > 0:
@@ -302,8 +303,8 @@ func (r *targetRun) describeFailure(missed []string) string {
 	case r.Verified == record.Violated:
 		return "verification failed"
 	case r.State == record.Failed:
-		line, _, _ := strings.Cut(r.Error, "\n")
-		return line
+		line, _, _ := strings.Cut(r.account.Error, "\n") // a comparison reads its runs without their errors
+		return cmp.Or(line, "the run failed")
 	case r.LostNodes > 0:
 		return cmp.Or(r.warned(warning.NodeExited.Code, warning.NodeUnresponsive.Code).Message, "a node was lost")
 	case r.unfilled() != "":

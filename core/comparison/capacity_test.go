@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/workload"
 )
@@ -107,7 +108,9 @@ func TestFailedRunFailsItsStepOnlyWithEvidence(t *testing.T) {
 		"no restart":            {record.Account{Faults: []record.Fault{{Phase: "p", Unended: true}}}, StepFail},
 	} {
 		c.account.State, c.account.Error = record.Failed, "cause\nlog"
-		r := targetRun{Run: &Run{Run: &c.account.Run}, account: &c.account}
+		compared := c.account.Run
+		compared.Error = "" // as in an archive
+		r := targetRun{Run: &Run{Run: &compared, Setup: &driver.Setup{}}, account: &c.account}
 		if got, cause := r.stepResult(nil, nil, 1); got != c.want || cause != "cause" {
 			t.Errorf("%s: %s (%s), want %s", name, got, cause, c.want)
 		}

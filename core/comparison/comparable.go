@@ -1,6 +1,7 @@
 package comparison
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -135,6 +136,8 @@ func incomparable(guarantees, transports bool) string {
 	return ""
 }
 
-// Incomparable returns UnequalGuarantees or DifferentTransports if the cell's side cannot
-// be called better or worse than the baseline, and otherwise "".
-func (c Cell) Incomparable() string { return incomparable(c.Unequal, c.OtherTransport) }
+// Incomparable returns UnequalGuarantees, DifferentTransports or "reserved memory" if the cell's side
+// cannot be called better or worse than the baseline, and otherwise "".
+func (c Cell) Incomparable() string {
+	return cmp.Or(incomparable(c.Unequal, c.OtherTransport), nameIf(c.ReservedBy != "", reservedMemory))
+}

@@ -26,7 +26,7 @@ func (s *Summary) hiddenRegressions(l *Workload, claim finding.Claim, main findi
 	for _, c := range s.Differences.withAllMetrics().Compared() {
 		r := regression{c, c.Side, 0, ratioOf(c.Cell, c.Table.Metric), !c.Primary && slices.Contains(l.requested, c.Table.Name)}
 		// A requested result is stated even if the sides are unlike, which the summary says too.
-		unlike := r.requested && c.Verdict == Different && c.Table.Better != "" && r.ratio.Known()
+		unlike := r.requested && c.Verdict == Different && c.Table.Better != "" && c.ReservedBy == "" && r.ratio.Known()
 		if c.Verdict == Better || unlike && r.ratio.Value < 1 {
 			r.worse, r.better, r.ratio = 0, c.Side, r.ratio.Inverse()
 		}

@@ -77,11 +77,12 @@ type Cells struct {
 
 // sampled holds what is needed to compare one side of a row with any other.
 type sampled struct {
-	values  []stats.Value
-	rows    []*Row
-	under   conditions
-	fixed   bool // the workload's request rate determines the values
-	ceiling ceiling
+	values   []stats.Value
+	rows     []*Row
+	under    conditions
+	fixed    bool // the workload's request rate determines the values
+	ceiling  ceiling
+	reserved reservation
 
 	reusing []*Run       // the run of each value; nil unless a cluster was reused
 	planned *plannedSide // set if a sequential test has analyzed the values
@@ -117,6 +118,9 @@ type Cell struct {
 	// OtherTransport is set if one of the two sides is called in-process and the other over sockets,
 	// or if only one uses TLS.
 	OtherTransport bool `json:"different_transports,omitempty"`
+	// ReservedBy names the options that reserve the memory of a side, if the cell compares the memory
+	// of different stores.
+	ReservedBy string `json:"reserved_by,omitempty"`
 
 	Primary       bool    `json:"primary,omitempty"` // the cell belongs to the workload's primary metric
 	Outcome       Outcome `json:"outcome,omitempty"`
@@ -239,6 +243,7 @@ func (c *Cells) fill(m Metric, sides []sideRows) bool {
 	measured := false
 	for side, own := range sides {
 		c.samples[side].under = own.under
+		c.samples[side].reserved = reservationOf(m.Name, own.rows)
 		values, some := m.repeatsAt(own.rows, func(i int) int { return int(own.blocks[i]) })
 		c.samples[side].values, c.samples[side].rows = values, own.rows
 		c.samples[side].fixed = m.Name == string(workload.FigureThroughput) && len(values) > 0 && achievedRate(own.rows)
@@ -265,6 +270,7 @@ func (c *Cell) between(unit Unit, baseline, side sampled) {
 	c.fixed = baseline.fixed && side.fixed
 	c.ceilings, c.AtCeiling = [2]ceiling{baseline.ceiling, side.ceiling}, baseline.ceiling.reached || side.ceiling.reached
 	c.Unequal, c.OtherTransport = baseline.under.differ(side.under)
+	c.ReservedBy = baseline.reserved.against(side.reserved)
 	if looks := looksAt(baseline.rows, side.rows, stats.Sizes{A: len(values[0]), B: len(values[1])}); len(looks) > 0 {
 		c.extended = new(looks)
 	}

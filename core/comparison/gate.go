@@ -303,6 +303,9 @@ func (k Criteria) evidence(t thresholdTest, c Compared, level float64) gate.Evid
 	if e.Position == gate.Beyond {
 		e.Confounder = generatorLimitOf(c.runsOf(c.Side), c.Table.Metric, c.Row.part())
 	}
+	if c.ReservedBy != "" {
+		e.Confounder = gate.ReservedMemory(c.ReservedBy)
+	}
 	if e.Position == gate.Across {
 		e.Unsettled = t.earlierRegression(c, t.levelOf(c, level))
 	}
@@ -311,7 +314,7 @@ func (k Criteria) evidence(t thresholdTest, c Compared, level float64) gate.Evid
 
 // unlike names the aspects that keep the cell's sides from being like for like.
 func (c Compared) unlike() []string {
-	if c.Incomparable() == "" {
+	if !c.Unequal && !c.OtherTransport {
 		return nil
 	}
 	if differing := differingAspects(c.runs()); len(differing) > 0 {

@@ -22,6 +22,9 @@ func (l *Workload) Primary() Metric {
 		return metricOf(used[0])
 	}
 	figures := l.Answers.Figures
+	if len(figures) > 0 && !l.Ranks(string(figures[0])) {
+		figures = figures[1:]
+	}
 	if len(figures) == 0 {
 		return metricOf(workload.FigureThroughput)
 	}

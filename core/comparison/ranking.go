@@ -131,7 +131,7 @@ func comparableGroups(row *Cells, m Metric) [][]int {
 	known := map[string]int{}
 	for _, side := range bestFirst(row, m) {
 		under := row.samples[side].under
-		id := fmt.Sprintf("%q %t %t %t", under.promises, under.inProcess, under.sockets, under.tls)
+		id := fmt.Sprintf("%q %t %t %t %s", under.promises, under.inProcess, under.sockets, under.tls, row.samples[side].reserved.group())
 		g, is := known[id]
 		if !is || under.unknown { // unknown guarantees never count as equal
 			g, known[id] = len(groups), len(groups)

@@ -65,7 +65,7 @@ type ScorecardCell struct {
 	Best         bool `json:"best,omitempty"`
 	Tied         bool `json:"tied,omitempty"`
 	Inconclusive bool `json:"inconclusive,omitempty"`
-	// Incomparable is UnequalGuarantees or DifferentTransports if the cell cannot be ranked
+	// Incomparable is a reason, as in [Cell.Incomparable], if the cell cannot be ranked
 	// against the largest group of comparable cells in its row.
 	Incomparable string  `json:"incomparable,omitempty"`
 	Invalid      bool    `json:"invalid,omitempty"` // a warning says not to use the number

@@ -1,6 +1,7 @@
 package comparison
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/internal/finding"
@@ -28,6 +29,10 @@ func (r *ScorecardRow) rank(l *scoredLoad, m Metric, part Part, rows [][]*Row) {
 		}
 		return c
 	}
+	whyApart := func(a, b Entry) string {
+		reservedBy := reservationOf(m.Name, rows[of[a.side]]).against(reservationOf(m.Name, rows[of[b.side]]))
+		return cmp.Or(incomparable(under(a).differ(under(b))), nameIf(reservedBy != "", reservedMemory))
+	}
 	invalid, undecided := map[int]bool{}, map[int]bool{} // by group
 	for _, e := range entries {
 		invalid[e.Group] = invalid[e.Group] || r.Cells[of[e.side]].Invalid
@@ -38,9 +43,9 @@ func (r *ScorecardRow) rank(l *scoredLoad, m Metric, part Part, rows [][]*Row) {
 		cell := &r.Cells[of[e.side]]
 		switch {
 		case e.Group > 0:
-			cell.Incomparable = incomparable(under(entries[0]).differ(under(e)))
+			cell.Incomparable = whyApart(entries[0], e)
 		case e.Rank == 0 && len(entries) > 1: // no two columns are comparable
-			cell.Incomparable = incomparable(under(entries[1]).differ(under(e)))
+			cell.Incomparable = whyApart(entries[1], e)
 		}
 		if e.Rank != 1 || invalid[e.Group] || lost {
 			continue

@@ -86,7 +86,7 @@ func (b *scoring) addResourceUsage(loads []*scoredLoad) {
 		for _, part := range l.firstWrite() {
 			phase := Part{Phase: part.Phase}
 			b.addResult(scoreResources, "Server CPU per operation", l, metricOf("cpu"), phase, l.phaseName(phase))
-			b.addResult(scoreResources, "Server memory", l, metricOf("memory"), phase, l.phaseName(phase))
+			b.addResult(scoreResources, "Server memory", l, metricOf(metric.Memory), phase, l.phaseName(phase), l.ReservedMemory())
 		}
 		if len(b.card.Rows) > before {
 			return

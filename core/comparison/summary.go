@@ -286,6 +286,7 @@ func (l *Workload) summary(d *Differences) *Summary {
 	}
 	s.conclude(l)
 	s.addLimits(l)
+	s.noteReservedMemory(l)
 	s.Waits = l.waits()
 	s.pickCaveats(l, caveats)
 	return s

@@ -150,7 +150,7 @@ func isTotal(m metric.Metric) bool {
 // canRank reports whether the series have values of a target's metric whose ratios mean something.
 func (l *Workload) canRank(t scopedTarget) bool {
 	rows := slices.DeleteFunc(slices.Clone(l.Rows), func(r *Row) bool { return !slices.Contains(t.parts, r.part().key()) })
-	if len(rows) == 0 || t.Metric.TargetOnly {
+	if len(rows) == 0 || t.Metric.TargetOnly || !l.Ranks(t.Metric.Name) {
 		return false
 	}
 	switch t.Metric.Group {

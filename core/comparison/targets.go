@@ -198,6 +198,7 @@ func (r *targetRun) evidence(t target.Target, v targetValue) gate.Evidence {
 	switch {
 	case v.endless:
 		e.Position = gate.Beyond
+		e.Confounder = r.settingLimit()
 	case !v.known():
 	case v.syncTime && r.dataInMemory():
 		e.Confounder = gate.DataInMemory()

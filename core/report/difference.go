@@ -150,6 +150,8 @@ func cellVerdict(c comparison.Cell, margin float64) string {
 		return "inconclusive: " + repeatsNeeded(c.RepeatsNeeded)
 	case c.Outcome == comparison.Inconclusive:
 		return string(c.Outcome)
+	case c.Verdict == comparison.Different && c.ReservedBy != "":
+		return "set by " + c.ReservedBy
 	case c.Verdict == comparison.Different && c.Incomparable() != "":
 		return c.Incomparable()
 	}

@@ -279,8 +279,12 @@ func usageTable(l *comparison.Workload) Table {
 	for _, s := range l.Series {
 		for _, phase := range l.Phases {
 			if c := s.Cost(phase); c.Known() {
+				memory := joined(estimateCells(comparison.Bytes, c.Memory))
+				if setting := s.Rows[0].ReservedMemory(); setting != "" {
+					memory += " with " + setting
+				}
 				t.Rows = append(t.Rows, append(slices.Clone(s.Values), phase, joined(estimateCells(comparison.Nanoseconds, c.CPU)),
-					joined(estimateCells(comparison.Bytes, c.Memory)), joined(estimateCells(comparison.Bytes, c.Written))))
+					memory, joined(estimateCells(comparison.Bytes, c.Written))))
 			}
 		}
 	}

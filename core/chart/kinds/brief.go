@@ -129,14 +129,17 @@ func (b *briefing) addOtherSetups(f *chart.Figure, of workload.Figure, compared 
 }
 
 // addResourceUsage adds panels with the servers' CPU time and memory to a figure of one panel. It
-// needs a single phase, and both values of every store.
+// needs a single phase, and the values of every store. It omits memory that cannot be ranked.
 func (b *briefing) addResourceUsage(f *chart.Figure, setup finding.Setup) {
 	const mostStores = 4 // the labels of more bars do not fit into a third of a slide
 	primary := b.l.Primary().Name
 	if len(f.Panels) != 1 || len(b.l.Phases) != 1 || len(b.stores) > mostStores || metric.Of(primary).Group == metric.Resources {
 		return
 	}
-	shown := []workload.Figure{"cpu", "memory"}
+	shown := []workload.Figure{"cpu"}
+	if b.l.Ranks(metric.Memory) {
+		shown = append(shown, metric.Memory)
+	}
 	part := comparison.Part{Phase: b.l.Phases[0]}
 	for _, s := range b.seriesOf([]finding.Setup{setup}) {
 		if slices.ContainsFunc(shown, func(of workload.Figure) bool { return s.Answer(of, part).N == 0 }) {

@@ -124,6 +124,11 @@ func TestTheStoresSlideShowsResourceUsageUnlessTheOrderReverses(t *testing.T) {
 				r.Throughput *= 5
 			}
 		}, setups},
+		"reserved memory": {func(r *record) {
+			if r.Store != "etcd" {
+				r.Options = map[string]string{"heap": "512m"}
+			}
+		}, "throughput; CPU time per operation"},
 		"an unmonitored store": {func(r *record) {
 			if r.Store == "etcd" {
 				r.Cost = measured.Cost{}

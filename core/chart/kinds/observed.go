@@ -180,6 +180,9 @@ func rangeIn(f chart.Figure, panels []chart.Panel, quantity string, text func(fl
 func rangeOf(l *comparison.Workload, figures ...workload.Figure) observation {
 	return func(f chart.Figure) string {
 		for _, of := range figures {
+			if !l.Ranks(string(of)) { // a range names the best and the worst store
+				continue
+			}
 			if text := rangeIn(f, panelsOf(f, l, of), quantityOf(l, of), formatterOf(l, of)); text != "" {
 				return text
 			}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
@@ -56,6 +57,9 @@ func resourceUsage(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		f.Panels, shown = append(f.Panels, panel), append(shown, workload.Figure(m.Name))
 	}
 	observe(&f, l, rangeOf(l, shown...))
+	if slices.Contains(shown, metric.Memory) && !l.Ranks(metric.Memory) {
+		f.Notes = append(f.Notes, finding.StateReservedMemory(l.ReservedMemory()))
+	}
 	if len(unmeasured) > 0 {
 		f.Missing = append(f.Missing, "a missing bar means not measured, not zero: "+strings.Join(unmeasured, "; "))
 	}

@@ -110,7 +110,7 @@ func describeStore(runs []*comparison.Run, given map[string][]string) string {
 		for _, name := range given[optionsID(r)] {
 			options[name] = true
 		}
-		if !r.Setup.External && r.Setup.Options[heapOption] != "" {
+		if r.ReservedMemory() != "" {
 			options[heapOption] = true
 		}
 		for name := range r.Setup.Env {

@@ -11,3 +11,8 @@ func (s *Summary) noteMemory(text string) string {
 	}
 	return text + " (data " + inMemory + textIf(s.RunsInMemory < s.Runs, " in some runs") + ")"
 }
+
+// StateReservedMemory returns a clause on the options that reserve the servers' memory.
+func StateReservedMemory(options string) string {
+	return "memory reserved by " + options + " is not ranked against another store's"
+}

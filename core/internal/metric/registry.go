@@ -63,7 +63,7 @@ var registry = []Metric{
 	{Name: "cpu", Label: "CPU time per operation", Heading: "CPU/op", Help: "CPU time of the servers per operation",
 		Group: Resources, Unit: Nanoseconds, Better: Lower, Scope: Phase, Default: true, Benchfmt: "cpu-ns/op", Exported: true,
 		Value: perOperation(func(c record.Cost) (float64, bool) { return c.CPUSeconds * 1e9, true })},
-	{Name: "memory", Label: "memory", Help: "sum of each server's peak memory",
+	{Name: Memory, Label: "memory", Help: "sum of each server's peak memory",
 		Phrases: Phrases{ChartNoun: "peak memory"},
 		Group:   Resources, Unit: Bytes, Better: Lower, Scope: Phase, Peak: true, Default: true, Exported: true,
 		Value: func(in Input) (float64, bool) { c, known := in.Costs[in.Phase]; return float64(c.RSSBytes), known }},
@@ -192,3 +192,6 @@ func Recovery(f record.Fault) (ns float64, over bool) {
 	}
 	return float64(*f.Recovery.Recovered), true
 }
+
+// Memory is the name of the metric for the servers' peak memory.
+const Memory = "memory"

@@ -1,0 +1,34 @@
+package comparison
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/internal/gate"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/warning"
+)
+
+// settingLimit returns an obstacle if nodes broke down at a limit with which benchctl had started them.
+func (r *targetRun) settingLimit() gate.Obstacle {
+	switch {
+	case r.Setup.External:
+	case r.brokeDownWith("too many open files"):
+		return gate.TooFewFiles()
+	case r.Setup.Bulk: // a bulk fill measures how much data fits within those limits
+	case r.ReservedMemory() != "" && (r.brokeDownWith("java heap space") || r.brokeDownWith("gc overhead limit")):
+		return gate.HeapTooSmall(r.Store + "." + r.ReservedMemory())
+	case r.brokeDownWith(driver.ErrNoSpace.Error()) && len(r.account.Faults) == 0: // a fault may fill the disk on purpose
+		return gate.TooLittleStorage()
+	}
+	return gate.Obstacle{}
+}
+
+// brokeDownWith reports whether the run failed or lost a node with a message, given in lower case.
+// Only the servers' own words say why they did.
+func (r *targetRun) brokeDownWith(message string) bool {
+	quotes := func(text string) bool { return strings.Contains(strings.ToLower(text), message) }
+	exited := func(w record.Warning) bool { return w.Code == warning.NodeExited.Code && quotes(w.Message) }
+	return r.State == record.Failed && quotes(r.account.Error) || slices.ContainsFunc(r.WarningDetails, exited)
+}
