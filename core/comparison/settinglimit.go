@@ -6,6 +6,8 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/internal/gate"
+	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/internal/target"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/warning"
 )
@@ -23,6 +25,14 @@ func (r *targetRun) settingLimit() gate.Obstacle {
 		return gate.TooLittleStorage()
 	}
 	return gate.Obstacle{}
+}
+
+// reservationLimit returns an obstacle if a smaller heap might meet a missed target on memory.
+func (r *targetRun) reservationLimit(t target.Target) gate.Obstacle {
+	if t.Metric.Name != metric.Memory || r.ReservedMemory() == "" {
+		return gate.Obstacle{}
+	}
+	return gate.HeapTooLarge(r.Store + "." + r.ReservedMemory())
 }
 
 // brokeDownWith reports whether the run failed or lost a node with a message, given in lower case.

@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/benchctl/benchctl/core/internal/gate"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/warning"
 )
@@ -41,6 +42,25 @@ func TestOwnSettingsDoNotFailAStep(t *testing.T) {
 			if got != c.want || cause == "" {
 				t.Errorf("%s in a %s run: %s (%q), want %s", name, state, got, cause, c.want)
 			}
+		}
+	}
+}
+
+func TestReservedMemoryDoesNotMissATarget(t *testing.T) {
+	limit := mustParseTarget("memory<1GiB")
+	for _, c := range []struct {
+		heap  string
+		bytes float64
+		want  gate.Status
+	}{
+		{"", 2 << 30, gate.TargetMissed},
+		{"512m", 2 << 30, gate.TargetNotJudged},
+		{"64m", 1 << 29, gate.Passed},
+	} {
+		r := runAtRate(4, 0.1, time.Millisecond, time.Millisecond)
+		r.Setup.Options = map[string]string{"heap": c.heap}
+		if got := gate.Judge(r.evidence(limit, targetValue{phase: "p", value: c.bytes})); got.Status != c.want {
+			t.Errorf("%+v: got %+v", c, got)
 		}
 	}
 }

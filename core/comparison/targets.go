@@ -208,7 +208,7 @@ func (r *targetRun) evidence(t target.Target, v targetValue) gate.Evidence {
 		e.AtCeiling = true
 	default:
 		e.Position = gate.Beyond
-		e.Confounder = r.confounder(t, v)
+		e.Confounder = cmp.Or(r.confounder(t, v), r.reservationLimit(t))
 	}
 	return e
 }

@@ -10,6 +10,14 @@ func HeapTooSmall(option string) Obstacle {
 	}
 }
 
+// HeapTooLarge describes memory usage that misses a target, but mostly consists of the heap of an option.
+func HeapTooLarge(option string) Obstacle {
+	return Obstacle{
+		Reason: "the memory mostly reflects the heap that benchctl gave the nodes (" + option + ")",
+		Remedy: "give the nodes a heap that fits the target, instead of " + option,
+	}
+}
+
 // TooFewFiles describes a process that reached the limit on open files, which it inherited.
 func TooFewFiles() Obstacle {
 	return Obstacle{
