@@ -8,6 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/internal/dimension"
+	"github.com/benchctl/benchctl/internal/input"
 )
 
 var (
@@ -38,6 +39,9 @@ func registerDimensions(flags *pflag.FlagSet) dimensionFlags {
 
 // parse returns the normal forms of the items of a dimension's flag.
 func (f dimensionFlags) parse(d *dimension.Dimension) (values []string, _ error) {
+	if err := input.CheckList(f[d]()); err != nil {
+		return nil, usagef("--%s: %w", d.Key, err)
+	}
 	for _, item := range f[d]() {
 		value, err := d.Parse(item)
 		if err != nil {

@@ -41,6 +41,9 @@ func (f *runFlags) applyParams(all []experiment.Workload, given func(flag string
 		for i := range swept {
 			swept[i] = input.Trim(swept[i])
 		}
+		if err := input.CheckList(swept); err != nil {
+			return usagef("--param %s: %w", name, err)
+		}
 		f.given[name] = param{"--param " + name, swept}
 	}
 	for i := range all {

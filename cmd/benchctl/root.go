@@ -94,7 +94,7 @@ func newRoot(env environment) (*cobra.Command, *app) {
 	}
 	a.complete(root)
 	a.acceptShorthand(root)
-	acceptWrittenDurations(root)
+	acceptWrittenNumbers(root)
 	return root, a
 }
 

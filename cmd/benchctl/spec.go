@@ -336,6 +336,9 @@ func parseOptions(given []string) (map[string]map[string][]string, error) {
 			options[store] = map[string][]string{}
 		}
 		options[store][name] = splitSweep(values)
+		if err := input.CheckList(options[store][name]); err != nil {
+			return nil, usagef("--option %s: %w", key, err)
+		}
 	}
 	return options, nil
 }

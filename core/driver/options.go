@@ -79,6 +79,9 @@ func FillOptions(store string, options []Option, given map[string]string) (map[s
 		if !ok {
 			continue
 		}
+		if o.Type == Int {
+			value = expandCount(value)
+		}
 		if err := o.check(value); err != nil {
 			return nil, fmt.Errorf("option %s.%s: %w", store, o.Name, err)
 		}
@@ -101,6 +104,17 @@ func FillOptions(store string, options []Option, given map[string]string) (map[s
 		}
 	}
 	return filled, nil
+}
+
+// expandCount writes out a whole number of thousands or millions, such as 100k. It returns other
+// text unchanged.
+func expandCount(text string) string {
+	suffix := strings.TrimLeft(text, "0123456789")
+	zeros, known := map[string]string{"k": "000", "K": "000", "M": "000000"}[suffix]
+	if !known || suffix == text {
+		return text
+	}
+	return strings.TrimSuffix(text, suffix) + zeros
 }
 
 // member returns an option's name within a family, and whether it belongs to the family.

@@ -176,6 +176,7 @@ func list[T comparable](p *reading, e yamlfile.Entry, read func(yamlfile.Entry) 
 // empty, it reports an error that ends with `advice`.
 func (p *reading) each(e yamlfile.Entry, advice string, read func(yamlfile.Entry)) {
 	p.Try(func() {
+		p.CheckNumbers(e)
 		items := p.Items(e)
 		if len(items) == 0 {
 			p.Fail(p.At(e.Value), "%s is an empty list: %s", e.Name, advice)

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/internal/hardware"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/dimension"
+	"github.com/benchctl/benchctl/internal/input"
 )
 
 // Runs are archived with the normal forms of their settings. This file lets a selection use any
@@ -49,7 +50,7 @@ func normalForms(key, text string) []string {
 	if name, isParam := strings.CutPrefix(key, ParamPrefix); isParam {
 		return workload.CanonicalValues(name, text)
 	}
-	if n, err := strconv.Atoi(text); err == nil && slices.Contains(numbers, key) {
+	if n, err := strconv.Atoi(input.ExpandCount(text)); err == nil && slices.Contains(numbers, key) {
 		return []string{strconv.Itoa(n)}
 	}
 	return nil
@@ -63,11 +64,32 @@ func addAliases(key string, values []value) {
 			continue
 		}
 		forms := normalForms(key, v.text)
+		if strings.HasPrefix(key, OptionPrefix) { // only the plugin knows whether the option is a number
+			forms = append(forms, input.ExpandCount(v.text))
+		}
 		if whole != "" {
 			forms = append(forms, whole)
 		}
 		values[i].aliases = slices.DeleteFunc(forms, func(form string) bool { return form == v.text })
 	}
+}
+
+// checkNumbers rejects a term such as param.size:1,024. Labels and names may have leading zeros.
+func checkNumbers(key string, values []value) error {
+	isSetting := strings.HasPrefix(key, ParamPrefix) || strings.HasPrefix(key, OptionPrefix) || dimension.Find(key) != nil
+	if !isSetting && !slices.Contains(numbers, key) {
+		return nil
+	}
+	texts := make([]string, len(values))
+	for i, v := range values {
+		if v.plain {
+			texts[i], _, _ = strings.Cut(v.text, "..")
+		}
+	}
+	if err := input.CheckList(texts); err != nil {
+		return fmt.Errorf("%s: %w", key, err)
+	}
+	return nil
 }
 
 // wholeList returns the value of a run that has all of a term's values together, as a run on several

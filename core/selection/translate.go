@@ -99,6 +99,9 @@ func (t *translation) term() error {
 		text = formatTerm(key, values)
 		t.text = strings.TrimSuffix(t.text, before) + text + t.rest
 	}
+	if err := checkNumbers(key, values); err != nil {
+		return err
+	}
 	addAliases(key, values)
 	parts, err := t.parts(key, values)
 	if err != nil {

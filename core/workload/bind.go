@@ -156,7 +156,7 @@ func (b *binder) integer(fs fields, name string, s load.Span[int64]) int64 {
 	if !f.given {
 		return 0
 	}
-	n, ok := input.Int64(b.value(f))
+	n, ok := input.Int64(f.unit.plain(b.value(f)))
 	if !ok {
 		b.fail(f.place, "%s: %q is not an integer", b.what(name, f), b.value(f))
 	} else if problem := s.Refuse(n); problem != "" {
@@ -170,7 +170,7 @@ func (b *binder) number(fs fields, name string, s load.Span[float64]) float64 {
 	if !f.given {
 		return 0
 	}
-	x, err := strconv.ParseFloat(b.value(f), 64)
+	x, err := strconv.ParseFloat(f.unit.plain(b.value(f)), 64)
 	if err != nil {
 		b.fail(f.place, "%s: %q is not a number", b.what(name, f), b.value(f))
 	} else if problem := s.Refuse(x); problem != "" {

@@ -85,6 +85,7 @@ type field struct {
 	place
 	text  string // "$name" for a parameter
 	given bool
+	unit  Unit // of a reference, because a preset keeps its settings as they were written
 }
 
 func (f field) param() (string, bool) { return strings.CutPrefix(f.text, "$") }
@@ -187,7 +188,7 @@ func (d *Definition) ParamValue(name, value string) (string, error) {
 	if i < 0 {
 		return "", d.errorf(place{Line: 1, Column: 1}, "workload %s has no parameter %q%s; it has %s", d.Ref(), name, spelling.Meant(name, d.params()), d.paramNames())
 	}
-	canonical, err := d.Params[i].Type.canonical(d.Params[i].Unit.strip(value))
+	canonical, err := d.Params[i].Unit.canonical(d.Params[i].Type, value)
 	if err == nil {
 		canonical, err = d.choice(name, canonical)
 	}

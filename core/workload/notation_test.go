@@ -24,6 +24,7 @@ phases:
 	for _, edit := range [][2]string{
 		{"source: s", "source: 2026"}, {"source: s", "source: 2026-01-31"}, {"summary: s", "summary: 3.10"}, {"help: h", "help: "},
 		{"source: s", "source: s\ndescription:\nrequire:\nanswers:"}, {"version: 1", "version: '1'"},
+		{"12000", "12k"}, {"12000", "0.012M"}, {"rate: 200", "rate: 0.2k/s"}, {"4096", "4.096 KB"}, {"4096", "4kib"},
 		{"12000", "1.2e4"}, {"12000", "12_000"}, {"12000", "0x2ee0"},
 		{"12s", "12 s"}, {"12s", "12\u00a0seconds"}, {"1m30s", "1 min 30 s"}, {"10ms", "10 ms"}, {"50ms", "50 ms"}, {"25%", "25 %"},
 		{"4096", "4 KiB"}, {"rate: 200", "rate: 200/s"}, {"40}", "40%}"}, {"warmup: true", "warmup: yes"}, {"fill: true", "fill: 'true'"},
@@ -37,7 +38,7 @@ phases:
 	}
 	for _, edit := range [][2]string{
 		{"12000", "12\t000"}, {"12000", "12 000"}, {"12000", "12.000"}, {"12000", "1.2345e3"}, {"12000", ""},
-		{"12s", "1 2s"}, {"4096", "4 KB"}, {"rate: 200", "rate: 200 KiB"}, {"rate: 200", "rate: "},
+		{"12s", "1 2s"}, {"4096", "4k"}, {"12000", "12m"}, {"12000", "12KB"}, {"12000", "1.2345k"}, {"rate: 200", "rate: 200 KiB"}, {"rate: 200", "rate: "},
 	} {
 		if _, err := Parse("w.yaml", []byte(strings.Replace(plain, edit[0], edit[1], 1))); err == nil {
 			t.Errorf("%q is accepted", edit[1])

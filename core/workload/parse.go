@@ -85,6 +85,7 @@ func (p *reading) typed(e yamlfile.Entry, t ParamType, unit Unit) (f field) {
 		return p.unreadField(p.At(e.Value))
 	}
 	if name, ok := f.param(); ok {
+		f.unit = unit
 		p.checkReference(e.Name, f, name)
 		if t != ParamString {
 			p.kinds[name] = t
@@ -97,7 +98,7 @@ func (p *reading) typed(e yamlfile.Entry, t ParamType, unit Unit) (f field) {
 	if e.Name == "threads" && f.text == autoThreads {
 		return f
 	}
-	canonical, err := t.canonical(unit.strip(f.text))
+	canonical, err := unit.canonical(t, f.text)
 	if err != nil {
 		p.reject(f, "%s: %v", e.Name, err)
 	}

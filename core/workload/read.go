@@ -112,7 +112,7 @@ func (p *reading) settleParams(at place) {
 		param.Unit = unit
 		// A default such as "12 s" or "4 KiB" is text, unless a numeric field uses it.
 		if kind, numeric := p.kinds[param.Name]; numeric && param.Type == ParamString && p.presets[param.Name] == nil {
-			if canonical, err := kind.canonical(unit.strip(param.Default)); err == nil {
+			if canonical, err := unit.canonical(kind, param.Default); err == nil {
 				param.Type, param.Default = kind, canonical
 			}
 		}

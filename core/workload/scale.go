@@ -83,7 +83,7 @@ func finite(text string) (float64, bool) {
 
 // number parses a value on the scale.
 func (s *scale) number(text string) (int64, bool) {
-	n, ok := input.Int64(text)
+	n, ok := input.Int64(input.ExpandCount(text))
 	return n, ok && n >= 1 && n <= s.Max
 }
 

@@ -1,20 +1,48 @@
 package workload
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
+
+	"github.com/benchctl/benchctl/internal/input"
 )
 
 // withSymbol matches a number and the symbol of its unit.
 var withSymbol = regexp.MustCompile(`^(\d[\d._]*(?:[eE][-+]?\d+)?)[\s\pZ]*([\pL%/]+)$`)
 
-// symbols holds the factors of the symbols that may follow a number. KB is absent, because it
-// can mean 1,000 or 1,024 bytes.
-var symbols = map[Unit]map[string]float64{
-	UnitBytes:   {"B": 1, "bytes": 1, "kB": 1e3, "MB": 1e6, "GB": 1e9, "TB": 1e12, "KiB": 1 << 10, "MiB": 1 << 20, "GiB": 1 << 30, "TiB": 1 << 40},
-	UnitRate:    {"/s": 1, "ops/s": 1},
-	UnitPercent: {"%": 1},
+// factor returns the factor of a symbol that may follow a number of the unit.
+func (u Unit) factor(symbol string) (_ float64, known bool) {
+	switch u {
+	case UnitBytes:
+		return input.ByteUnit(symbol)
+	case UnitRate:
+		return 1, symbol == "/s" || symbol == "ops/s"
+	case UnitPercent:
+		return 1, symbol == "%"
+	}
+	return 0, false
+}
+
+// canonical validates a value of a type, which may have the unit's symbol, and returns it in canonical form.
+func (u Unit) canonical(t ParamType, text string) (string, error) {
+	if t != ParamInt && t != ParamFloat {
+		return t.canonical(u.strip(text))
+	}
+	value, err := t.canonical(u.plain(text))
+	if err != nil && u == UnitBytes && withSymbol.MatchString(text) {
+		return "", fmt.Errorf("%w: write a size such as 100, 4KB (4,000 bytes) or 4KiB (4,096 bytes)", err)
+	}
+	return value, err
+}
+
+// plain is like strip, and also writes out a count such as 5k.
+func (u Unit) plain(text string) string {
+	if u != UnitBytes {
+		text = input.ExpandCount(text)
+	}
+	return u.strip(text)
 }
 
 // strip converts a value such as "4 KiB" or "200/s" to a plain number of the unit. It returns
@@ -24,7 +52,7 @@ func (u Unit) strip(text string) string {
 	if parts == nil {
 		return text
 	}
-	factor, known := symbols[u][parts[2]]
+	factor, known := u.factor(parts[2])
 	x, err := strconv.ParseFloat(parts[1], 64)
 	switch {
 	case !known || err != nil:
@@ -46,8 +74,8 @@ func CanonicalValues(name, text string) (values []string) {
 			return []string{spell(faults)}
 		}
 	}
-	for unit := range symbols { // no two units share a symbol
-		text = unit.strip(text)
+	for _, unit := range []Unit{UnitBytes, UnitRate, UnitPercent} { // no two units share a symbol
+		text = unit.plain(text)
 	}
 	for _, t := range []ParamType{ParamInt, ParamFloat, ParamDuration} {
 		if value, err := t.canonical(text); err == nil {

@@ -47,7 +47,7 @@ var registry = []Metric{
 	serviceTime(Metric{Name: "service-max"}, "maximum", 0, func(in Input) int64 { return in.ServiceMaxNS }),
 	serviceTime(Metric{Name: "service-mean"}, "mean", 0, func(in Input) int64 { return in.ServiceMeanNS }),
 
-	{Name: "outage", Label: "outage", Help: "the longest time after a fault in which no write was acknowledged",
+	{Name: "outage", Aliases: []string{"failover"}, Label: "outage", Help: "the longest time after a fault in which no write was acknowledged",
 		Phrases: Phrases{ChartNoun: "outage time", Missing: "longer than the rest of the phase", Unended: "had not resumed writes when the phase ended",
 			Verb: "resumes writes", PluralVerb: "resume writes", Than: "as fast as", Leads: "resumes writes first", Ahead: "as fast"},
 		Group: Faults, Unit: Nanoseconds, Better: Lower, Scope: Fault, Default: true, OfFault: Outage},

@@ -9,10 +9,10 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/spelling"
+	"github.com/benchctl/benchctl/internal/input"
 )
 
 // Target is a limit on one metric.
@@ -73,7 +73,7 @@ func parse(text string) (t Target, err error) {
 func findMetric(name string) (metric.Metric, error) {
 	var names []string
 	for _, m := range metric.OfTargets() {
-		if m.Name == name || slices.Contains(m.Aliases, name) {
+		if strings.EqualFold(m.Name, name) || slices.Contains(m.Aliases, strings.ToLower(name)) {
 			return m, nil
 		}
 		names = append(names, m.Name)
@@ -103,11 +103,10 @@ var units = map[metric.Unit]struct {
 	example string
 }{
 	metric.Nanoseconds: {nil, "a duration such as 50ms"},
-	metric.PerSecond:   {map[string]float64{"": 1, "/s": 1}, "a number per second such as 1000"},
+	metric.PerSecond:   {map[string]float64{"": 1, "/s": 1, "ops/s": 1}, "a number per second such as 1000"},
 	metric.Count:       {map[string]float64{"": 1}, "a number such as 250"},
 	metric.Fraction:    {map[string]float64{"%": 1}, "a percentage from 0% to 100%"},
-	metric.Bytes: {map[string]float64{"B": 1, "kB": 1e3, "MB": 1e6, "GB": 1e9, "KiB": 1 << 10, "MiB": 1 << 20, "GiB": 1 << 30},
-		"a size such as 512MiB (B, kB, MB, GB, KiB, MiB or GiB)"},
+	metric.Bytes:       {nil, "a size such as 512MiB (B, kB, MB, GB, KiB, MiB or GiB)"},
 }
 
 // ParseSize parses a number of bytes with a unit, such as 512MiB.
@@ -115,12 +114,12 @@ func ParseSize(text string) (float64, error) { return parseLimit(text, metric.By
 
 func parseLimit(text string, unit metric.Unit) (float64, error) {
 	invalid := fmt.Errorf("invalid limit %.40q: want %s", text, units[unit].example)
-	parts := limitPattern.FindStringSubmatch(text)
+	parts := limitPattern.FindStringSubmatch(input.ExpandCount(text))
 	if parts == nil {
 		return 0, invalid
 	}
 	if unit == metric.Nanoseconds {
-		d, err := time.ParseDuration(parts[1] + parts[2])
+		d, err := input.Duration(parts[1] + parts[2])
 		if err != nil {
 			return 0, invalid
 		}
@@ -128,6 +127,9 @@ func parseLimit(text string, unit metric.Unit) (float64, error) {
 	}
 	x, err := strconv.ParseFloat(parts[1], 64)
 	factor, known := units[unit].factors[parts[2]]
+	if unit == metric.Bytes {
+		factor, known = input.ByteUnit(parts[2])
+	}
 	switch {
 	case err == nil && x == 0 && parts[2] == "":
 		return 0, nil // zero is the same in every unit

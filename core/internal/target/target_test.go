@@ -48,3 +48,27 @@ func TestParseAndResolve(t *testing.T) {
 		}
 	}
 }
+
+func TestTargetsAsPeopleTypeThem(t *testing.T) {
+	for typed, plain := range map[string]string{
+		"failover<3s":          "outage<3s",
+		"Failover < 3 sec":     "outage<3s",
+		"P99<50ms":             "p99<50ms",
+		"throughput>=5k":       "throughput>=5000",
+		"throughput>=5k ops/s": "throughput>=5000",
+		"written<4KB":          "written<4000B",
+		"memory<1gib":          "memory<1024MiB",
+	} {
+		want, _ := Parse(plain)
+		first, _ := Parse(typed)
+		got, err := Parse(first.String()) // as a plan archives it
+		if err != nil || got.Metric.Name != want.Metric.Name || got.Limit != want.Limit {
+			t.Errorf("%s: got %s with the limit %v (%v), want %s", typed, got, got.Limit, err, plain)
+		}
+	}
+	for _, ambiguous := range []string{"memory<512M", "p99<5k", "throughput>5m", "error-rate<1k"} {
+		if _, err := Parse(ambiguous); err == nil {
+			t.Errorf("%s is accepted", ambiguous)
+		}
+	}
+}

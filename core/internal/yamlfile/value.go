@@ -49,7 +49,7 @@ func (f *File) Boolean(e Entry) bool {
 // Whole reads an integer between `least` and `most`.
 func (f *File) Whole(e Entry, least, most uint64) uint64 {
 	text, at := f.Scalar(e)
-	n, ok := input.Integer(text)
+	n, ok := input.Integer(input.ExpandCount(text))
 	if !ok {
 		f.Fail(at, "%s: %q is not an integer", e.Name, text)
 	}
@@ -76,6 +76,22 @@ func (f *File) Items(e Entry) []Entry {
 		items = append(items, Entry{Name: e.Name, At: f.At(item), Value: item})
 	}
 	return items
+}
+
+// CheckNumbers rejects a list such as [1,024]. Quotation marks make an item unambiguous.
+func (f *File) CheckNumbers(e Entry) {
+	if e.Value.Kind != yaml.SequenceNode {
+		return
+	}
+	texts := make([]string, len(e.Value.Content))
+	for i, item := range e.Value.Content {
+		if item.Style&(yaml.SingleQuotedStyle|yaml.DoubleQuotedStyle) == 0 {
+			texts[i] = item.Value
+		}
+	}
+	if err := input.CheckList(texts); err != nil {
+		f.Fail(f.At(e.Value), "%s: %v", e.Name, err)
+	}
 }
 
 // Describe returns a node's type for error messages, such as "a number".
