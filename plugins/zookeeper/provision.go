@@ -35,6 +35,10 @@ func (zookeeper) Ports(_ context.Context, setup driver.Setup) (int, error) {
 }
 
 // Provision returns the command line and configuration files of each node.
+//
+// The default heap is fixed, so that its growth is not measured, and small, so that seven nodes
+// fit on one machine. ZooKeeper's guide recommends a separate device for the log, but the other
+// stores get only one disk too. The admin server is off, because nodes cannot share its port.
 func (zookeeper) Provision(_ context.Context, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
 	java, jars, err := installed()
 	if err != nil {
