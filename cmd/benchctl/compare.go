@@ -79,6 +79,7 @@ which an operation was due, and service time from the time at which it started.
 		Args:        cobra.ArbitraryArgs,
 		Annotations: map[string]string{selects: "yes"},
 		RunE: func(cmd *cobra.Command, args []string) error {
+			postponeGC()
 			switch {
 			case self && (explain || strict || by != "" || baseline != "" || versus != "" || len(failOn)+len(accept)+len(require) > 0 || layout != "" || margin != "" || len(metrics) > 0):
 				return usagef("--self cannot be used with other comparison flags, except --json")

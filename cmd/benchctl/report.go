@@ -39,6 +39,7 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
   benchctl report store:etcd,zookeeper threads:10 -o review
   benchctl report workload:create-set-delete --vs etcd -o review`,
 		RunE: func(cmd *cobra.Command, args []string) error {
+			postponeGC()
 			if err := checkOutput("-o", output); err != nil {
 				return err
 			}

@@ -1,0 +1,21 @@
+package main
+
+import (
+	"os"
+	"runtime"
+	"runtime/debug"
+	"sync"
+)
+
+// postponeGC skips garbage collection until the heap reaches about 48 MB. A comparison keeps most of
+// what it reads, so the early cycles cost a tenth of its time and free little. Later cycles are
+// paced as usual, so large archives need no more memory.
+var postponeGC = sync.OnceFunc(func() {
+	if os.Getenv("GOGC") != "" {
+		return
+	}
+	const percent = 1200 // of the runtime's minimum heap of 4 MB
+	usual := debug.SetGCPercent(percent)
+	// The next cycle frees this object. It holds a pointer, so it shares its allocation with no other.
+	runtime.AddCleanup(new(*int), func(percent int) { debug.SetGCPercent(percent) }, usual)
+})
