@@ -23,6 +23,7 @@ func (a *app) pruneCommand() *cobra.Command {
 		Long: `Delete the samples and profiles of the selected finished runs and return the disk
 space to the filesystem. Summaries, histograms and per-second results of each thread
 are kept. Commands that need the samples then report that they were dropped.
+The verdict of a sizing experiment needs them too, so save its report first.
 
 SELECT is a selection, as in ` + "`benchctl runs`" + `. Without it, --older-than alone
 selects the runs.`,

@@ -2,6 +2,7 @@ package main
 
 import (
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -77,6 +78,29 @@ func TestSizingTakesRealFigures(t *testing.T) {
 			if dropped := strings.Contains(strings.Join(result.Conditions, " "), "membership=off"); dropped != c.dropped {
 				t.Errorf("the conditions are %q", result.Conditions)
 			}
+		})
+	}
+}
+
+// A refusal must name the flags that get a verdict.
+func TestSizingOnADefaultServer(t *testing.T) {
+	t.Parallel()
+	fitting := regexp.MustCompile(`--param [a-z-]+=\d+`)
+	for _, server := range []defaultServer{defaultZooKeeper, defaultConsul} {
+		t.Run(server.Info().Name, func(t *testing.T) {
+			t.Parallel()
+			c := server.start(t)
+			bystander := c.share()
+			rare := c.exits(exitUsage, strings.Fields(lightSizing+"--param writes=0.1")...)
+			expectMentions(t, rare.stderr.String(), "--allow overload", "4m10s")
+			s := c.begin(strings.Fields(lightSizing)...)
+			if s.wait() == exitUsage {
+				s.expectNoRun()
+				advice := strings.Join(fitting.FindAllString(s.stderr.String(), -1), " ")
+				s = c.exits(exitDone, strings.Fields(lightSizing+advice)...)
+			}
+			expectAllMeet(t, s, server.Info().Name+" (1 node)")
+			bystander.expectUndisturbed(t)
 		})
 	}
 }
