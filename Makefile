@@ -21,10 +21,17 @@ dist:
 	.ci/dist
 
 # Compares two bundled stores by cluster size and threads. Neither needs a long warm-up.
-COMPARE = bin/benchctl suite run compare-stores --store etcd,raftembed
+# Each demo gets a new directory, so that it replaces nothing. Queries follow the link while
+# there is no benchctl.db.
+COMPARE   = bin/benchctl suite run compare-stores --store etcd,raftembed
+DEMO_LINK = benchctl-demo.db
 demo: build
-	@rm -rf $(DEMO) && mkdir -p $(DEMO)
-	$(COMPARE) --warmup 1s --duration 1s --archive $(DEMO)/benchctl.db --report $(DEMO)/report
+	@set -e; dir='$(DEMO:/=)'; n=1; \
+	while [ -e "$$dir" ] || [ -L "$$dir" ]; do n=$$((n + 1)); dir='$(DEMO:/=)'-$$n; done; \
+	mkdir -p "$$dir"; \
+	set -- $(COMPARE) --warmup 1s --duration 1s --archive "$$dir/benchctl.db" --report "$$dir/report"; \
+	echo "$$@"; "$$@"; \
+	if [ -L $(DEMO_LINK) ] || [ ! -e $(DEMO_LINK) ]; then ln -sfn "$$dir/benchctl.db" $(DEMO_LINK); fi
 	@echo 'To add ZooKeeper, install it (see docs/stores/zookeeper.md) and run:'
 	@echo '  $(COMPARE),zookeeper'
 
@@ -112,5 +119,6 @@ $(TOOLS)/tools: Makefile
 	GOBIN=$(TOOLS) go install $(GOLANGCI_LINT)
 	touch $@
 
+# Removes what can be built again. Results stay, including those of the demo.
 clean:
-	rm -rf bin $(DEMO) $(TOOLS) dist stress
+	rm -rf bin $(TOOLS) dist stress

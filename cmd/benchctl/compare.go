@@ -48,7 +48,8 @@ becomes one group.
 
 After the conclusion, each metric gets a table with the median of each group,
 its difference from the baseline (the first group) with a confidence interval,
-the p-value and a verdict:
+the p-value and a verdict. Use --notes for the parts that do not fit the screen.
+The verdicts are:
 
   better, worse  the interval excludes zero
   equivalent     the interval lies within --margin
@@ -233,9 +234,10 @@ func (a *app) compare(ctx context.Context, q results.Query, args []string, f com
 	case f.layout == "markdown":
 		err = report.MarkdownDifferences(a.stdout, r.Differences, r.Comparison)
 	default:
-		err = a.terminal().PrintDifferences(a.stdout, r.Differences, r.Comparison)
+		page := a.page(a.allNotes || q.Explain || len(q.Criteria.Metrics)+len(q.Criteria.Thresholds) > 0) // these flags ask for tables
+		err = a.terminal().PrintDifferences(page, r.Differences, r.Comparison)
 		if err == nil && len(q.Require) > 0 {
-			err = report.PrintTargets(a.stdout, r.Targets)
+			err = report.PrintTargets(page, r.Targets)
 		}
 	}
 	if err != nil {

@@ -57,11 +57,11 @@ func commandLines(at, text string) []documented {
 	return found
 }
 
-// allDocumented returns the command lines in the README, the docs and the help texts.
+// allDocumented returns the command lines in the docs and the help texts. The README has its own test.
 func allDocumented(t *testing.T) []documented {
 	t.Helper()
 	var all []documented
-	pages := []string{"../../README.md", "../../CONTRIBUTING.md"}
+	pages := []string{"../../CONTRIBUTING.md"}
 	err := filepath.WalkDir("../../docs", func(path string, _ fs.DirEntry, err error) error {
 		// The command reference repeats the help texts, whose command lines are added below.
 		if strings.HasSuffix(path, ".md") && path != "../../"+referencePage {
@@ -73,7 +73,7 @@ func allDocumented(t *testing.T) []documented {
 		t.Fatal(err)
 	}
 	// The lines build on each other, so their order must not depend on how pages are grouped.
-	slices.SortStableFunc(pages[2:], func(a, b string) int { return strings.Compare(filepath.Base(a), filepath.Base(b)) })
+	slices.SortStableFunc(pages[1:], func(a, b string) int { return strings.Compare(filepath.Base(a), filepath.Base(b)) })
 	for _, path := range pages {
 		text, err := os.ReadFile(path)
 		if err != nil {

@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"math"
 	"strconv"
 	"strings"
 
@@ -23,7 +24,7 @@ type experimentsDocument struct {
 }
 
 func (a *app) experimentsCommand() *cobra.Command {
-	var asJSON bool
+	var all, asJSON bool
 	cmd := &cobra.Command{
 		Use:   "experiments [SELECT]",
 		Short: "List experiments with their findings",
@@ -34,8 +35,9 @@ bisection step or import. Its state is complete, failed, interrupted, running or
 imported, or unknown if it cannot be read.
 
 SELECT is a selection, as in ` + "`benchctl runs`" + `. An experiment is listed if any of its
-runs matches, and its finding is about all of its runs. The list has the 20 newest
-experiments, oldest first. With the term last:N, it has the N newest.`,
+runs matches, and its finding is about all of its runs. The list has as many of the
+20 newest experiments as fit the screen, oldest first. With the term last:N, it
+has the N newest.`,
 		Example: `  benchctl experiments
   benchctl experiments raftembed since:30d
   benchctl experiments last:100`,
@@ -51,7 +53,11 @@ experiments, oldest first. With the term last:N, it has the N newest.`,
 			if err != nil {
 				return err
 			}
-			list, err := results.List(cmd.Context(), from, expression, listedExperiments)
+			most := listedExperiments
+			if all {
+				most = math.MaxInt32
+			}
+			list, err := results.List(cmd.Context(), from, expression, most)
 			if err != nil {
 				return a.explainNoRuns(cmd.Context(), from, err)
 			}
@@ -59,7 +65,7 @@ experiments, oldest first. With the term last:N, it has the N newest.`,
 			if asJSON {
 				err = report.WriteJSON(a.json, experimentsDocument{report.DocumentVersion, a.archivePath, list})
 			} else {
-				err = experimentTable(list.Experiments, a.terminalWidth()).Write(a.stdout)
+				list.Experiments, err = printExperiments(a.page(all || expression.Last() > 0), list.Experiments)
 			}
 			if shown := len(list.Experiments); shown < list.Total && expression.Last() == 0 {
 				report.Notes(a.stderr, "·", []string{fmt.Sprintf("these are the newest %d of %s; add last:%d to list all", shown, format.Count(list.Total, "experiment"), list.Total)})
@@ -67,12 +73,29 @@ experiments, oldest first. With the term last:N, it has the N newest.`,
 			return err
 		},
 	}
+	allFlag(cmd, &all)
 	jsonFlag(cmd, &asJSON)
 	return cmd
 }
 
-// experimentTable returns the list as a table. If `width` is above 0, its last column wraps to fit.
-func experimentTable(list []results.Listed, width int) report.Table {
+// printExperiments prints the newest experiments that fit a page, and returns them.
+func printExperiments(page screenOutput, list []results.Listed) ([]results.Listed, error) {
+	for ; ; list = list[1:] {
+		var text strings.Builder
+		err := experimentTable(list, page.Width(), page.CompleteCommands).Write(&text)
+		if err != nil {
+			return nil, err
+		}
+		if len(list) <= 1 || page.Height() == 0 || strings.Count(text.String(), "\n") <= page.Height() {
+			_, err = fmt.Fprint(page, text.String())
+			return list, err
+		}
+	}
+}
+
+// experimentTable returns the list as a table whose last column wraps to fit. If that column would be
+// too narrow, its text goes below the other cells. `complete` is applied to that text.
+func experimentTable(list []results.Listed, width int, complete func(string) string) report.Table {
 	t := report.Table{Columns: []report.Column{{Name: "id", Right: true}, {Name: "started"}, {Name: "state"}, {Name: "runs", Right: true}, {Name: "subject and finding"}}}
 	for _, e := range list {
 		started := "–"
@@ -81,7 +104,7 @@ func experimentTable(list []results.Listed, width int) report.Table {
 		}
 		t.Rows = append(t.Rows, []string{strconv.FormatInt(e.ID, 10), started, e.State, e.Progress(), ""})
 	}
-	const gap, narrowest, unwrapped = 2, 24, 160
+	const gap, narrowest = 2, 56
 	last := len(t.Columns) - 1
 	room := width - gap
 	for i, column := range t.Columns[:last] {
@@ -91,15 +114,25 @@ func experimentTable(list []results.Listed, width int) report.Table {
 		}
 		room -= widest + gap
 	}
-	if width <= 0 {
-		room = unwrapped
+	stacked := room < narrowest
+	if stacked {
+		t.Columns = []report.Column{t.Columns[0], {Name: "experiment and finding"}}
+		idWidth := len(t.Columns[0].Name)
+		for _, row := range t.Rows {
+			idWidth = max(idWidth, len(row[0]))
+		}
+		room = width - idWidth - 2*gap
 	}
 	for i, e := range list {
 		var lines []string
 		for _, text := range describeExperiment(e) {
-			lines = append(lines, wrapHanging(text, max(room, narrowest))...)
+			lines = append(lines, wrapHanging(complete(text), room)...)
 		}
-		t.Rows[i][last] = strings.Join(lines, "\n")
+		row := t.Rows[i]
+		row[last] = strings.Join(lines, "\n")
+		if stacked {
+			t.Rows[i] = []string{row[0], fmt.Sprintf("%s  %s  runs: %s\n%s", row[1], row[2], row[3], row[last])}
+		}
 	}
 	return t
 }

@@ -18,6 +18,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/internal/escape"
 	"github.com/benchctl/benchctl/internal/testenv"
 	"github.com/benchctl/benchctl/plugins/etcd"
 	"github.com/benchctl/benchctl/plugins/zookeeper"
@@ -210,7 +211,7 @@ func TestAllNodesAreKilledMidRun(t *testing.T) {
 			if code := s.wait(); code != exitFailed {
 				t.Errorf("exit code %d, want %d", code, exitFailed)
 			}
-			want := "benchctl: 1 of 1 runs failed; first failure: all nodes exited during the run: `benchctl show 1` prints their logs\n"
+			want := "benchctl: 1 of 1 runs failed; first failure: all nodes exited during the run: `benchctl show 1 --archive " + escape.Shell(s.archive) + "` prints their logs\n"
 			if !strings.HasSuffix(s.stderr.String(), want) {
 				t.Errorf("standard error:\n%s\nwant\n%s", s.stderr.String(), want)
 			}

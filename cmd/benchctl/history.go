@@ -13,7 +13,7 @@ import (
 func (a *app) historyCommand() *cobra.Command {
 	var layout, margin string
 	var metrics, failOn, accept []string
-	var strict, asJSON bool
+	var strict, all, asJSON bool
 	cmd := &cobra.Command{
 		Use:   "history [SELECT]",
 		Short: "List when results changed, by how much, and what else changed then",
@@ -48,7 +48,7 @@ judged by its ratio to that setup.`,
 				return err
 			}
 			criteria.FailOnInconclusive = strict
-			return a.history(cmd.Context(), args, criteria, layout, asJSON)
+			return a.history(cmd.Context(), args, criteria, layout, all, asJSON)
 		},
 	}
 	cmd.Flags().StringArrayVar(&failOn, "fail-on", nil, "exit with code 6 while the newest level is significantly beyond `THRESHOLD` (repeatable)")
@@ -57,6 +57,7 @@ judged by its ratio to that setup.`,
 	acceptFlag(cmd.Flags(), &accept)
 	inconclusiveFlag(cmd.Flags(), &strict)
 	metricFlag(cmd, &metrics, "also search")
+	allFlag(cmd, &all)
 	jsonFlag(cmd, &asJSON)
 	cmd.AddCommand(a.acceptCommand(), a.withdrawCommand())
 	return cmd
@@ -80,7 +81,7 @@ func (a *app) readHistory(ctx context.Context, words []string, criteria comparis
 	return h, nil
 }
 
-func (a *app) history(ctx context.Context, words []string, criteria comparison.Criteria, layout string, asJSON bool) error {
+func (a *app) history(ctx context.Context, words []string, criteria comparison.Criteria, layout string, all, asJSON bool) error {
 	h, err := a.readHistory(ctx, words, criteria)
 	if err != nil {
 		return err
@@ -90,7 +91,7 @@ func (a *app) history(ctx context.Context, words []string, criteria comparison.C
 		if c.ExtraMetric != "" {
 			c.Command += " --metric " + c.ExtraMetric
 		}
-		c.Command += a.archiveArgument()
+		c.Command += a.archiveFlag()
 	}
 	switch document := report.NewHistory(h.History); {
 	case asJSON:
@@ -98,7 +99,7 @@ func (a *app) history(ctx context.Context, words []string, criteria comparison.C
 	case layout == "markdown":
 		err = document.WriteMarkdown(a.stdout)
 	default:
-		err = document.WriteText(a.stdout)
+		err = report.Terminal{More: "--all"}.PrintHistory(a.page(all), document)
 	}
 	if err != nil {
 		return err

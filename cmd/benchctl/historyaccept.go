@@ -93,7 +93,7 @@ func (a *app) accept(ctx context.Context, words []string, criteria comparison.Cr
 	}
 	fmt.Fprintln(a.stdout, done+":")
 	report.Notes(a.stdout, "·", subjects)
-	fmt.Fprintf(a.stdout, "To undo this, run: benchctl history withdraw %s%s\n", id, a.archiveArgument())
+	fmt.Fprintf(a.stdout, "To undo this, run: benchctl history withdraw %s%s\n", id, a.archiveFlag())
 	return nil
 }
 
@@ -133,21 +133,13 @@ func (a *app) withdraw(ctx context.Context, id string) error {
 	return nil
 }
 
-// archiveArgument returns the flag that a printed command needs to use the same archive.
-func (a *app) archiveArgument() string {
-	if a.archivePath == a.defaultArchivePath() {
-		return ""
-	}
-	return " --archive " + escape.Shell(a.archivePath)
-}
-
 // setAcceptCommands sets the commands that end the failure of a history gate.
 func (a *app) setAcceptCommands(h *comparison.History, criteria comparison.Criteria) {
 	command := "benchctl history accept"
 	if h.Selection != "" {
 		command += " " + escape.Shell(h.Selection)
 	}
-	end := a.archiveArgument() + " --reason " + reasonPlaceholder
+	end := a.archiveFlag() + " --reason " + reasonPlaceholder
 	if len(h.Absent) > 0 && h.Verdict != nil {
 		h.RetireCommand = command + " --retire" + end
 	}

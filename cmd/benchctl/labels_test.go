@@ -62,7 +62,7 @@ func TestLabelsKeepSeriesApart(t *testing.T) {
 				t.Fatal(err)
 			}
 			output = expectExit(t, 6, candidate, "compare", "--baseline", baseline, "--fail-on", "throughput<-10%")
-			output += expectExit(t, exitDone, baseline, "runs")
+			output += expectExit(t, exitDone, baseline, "runs", "--all")
 			if strings.Contains(output, c.first) == c.masked {
 				t.Errorf("want masked = %t in:\n%s", c.masked, output)
 			}

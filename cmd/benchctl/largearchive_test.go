@@ -32,8 +32,8 @@ func benchmarkCommands(b *testing.B, flags ...string) {
 	file := filepath.Join(dir, "many.db")
 	execute(b, filepath.Join(bin, "manyruns"), append(flags, "-o", file)...)
 	commands := []struct{ name, args string }{
-		{"runs", "runs"},
-		{"runs selected", "runs store:etcd nodes:3 threads:10"},
+		{"runs", "runs --all"},
+		{"runs selected", "runs --all store:etcd nodes:3 threads:10"},
 		{"runs last", "runs last:5"},
 		{"show", "show last"},
 		{"compare", "compare --by store --vs etcd"},

@@ -16,7 +16,10 @@ import (
 	"github.com/benchctl/benchctl/internal/secret"
 )
 
-func main() {
+func main() { os.Exit(runProcess(os.Stdout, os.Stderr)) }
+
+// runProcess sets up the process, executes its command line and returns the exit code.
+func runProcess(stdout, stderr io.Writer) int {
 	disk.Main()
 	absoluteTemporary()
 	ctx, stop := signal.NotifyContext(context.Background(), shutdownSignals()...)
@@ -26,12 +29,12 @@ func main() {
 	}()
 	// Make a closed pipe a write error instead of a signal that kills the experiment.
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
-	os.Exit(run(ctx, environment{
+	return run(ctx, environment{
 		args:   os.Args[1:],
-		stdout: os.Stdout,
-		stderr: os.Stderr,
+		stdout: stdout,
+		stderr: stderr,
 		getenv: os.Getenv,
-	}))
+	})
 }
 
 // absoluteTemporary makes $TMPDIR absolute, because the plugins and servers that inherit

@@ -40,7 +40,7 @@ func TestMain(m *testing.M) {
 	serveBuggyRaftembed()
 	drivertest.Commands(raftembed.Driver())
 	testscript.Main(suite{m}, map[string]func(){
-		"benchctl":                  main,
+		"benchctl":                  mainTryingAdvice,
 		"benchctl-agent":            func() { os.Exit(agent.Main(os.Args[1:], os.Stderr)) },
 		"benchctl-engine":           foreign.Serve,
 		"benchctl-plugin-consul":    func() { plugin.Serve(consul.Driver()) },
@@ -93,6 +93,8 @@ func TestScripts(t *testing.T) {
 			// leftovers.
 			e.Setenv("TMPDIR", filepath.Join(e.WorkDir, "tmp"))
 			e.Setenv("COLUMNS", unwrappedColumns)
+			e.Setenv("LINES", unshortenedLines)
+			watchAdvice(e)
 			e.Setenv("GOGC", "400") // short commands then need no garbage collection
 			bin, _, _ := strings.Cut(e.Getenv("PATH"), string(filepath.ListSeparator))
 			e.Setenv("BIN", bin) // benchctl and the plugins

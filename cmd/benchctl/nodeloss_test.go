@@ -37,7 +37,7 @@ func (s *started) says(pattern string, code int, args ...string) {
 func TestRunWithLostNodeIsExcluded(t *testing.T) {
 	t.Parallel()
 	testenv.Slow(t)
-	const leftOut = "skipped 1 run that lost a node: see `benchctl report lost:1..`"
+	const leftOut = "skipped 1 run that lost a node: see `benchctl report lost:1.."
 	s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", creating(t), "--option", "raftembed.placement=processes", "--nodes", "3", "--threads", "3", "--duration", "8s", "--notes")
 	s.measuring()
 	if err := syscall.Kill(s.pidOf("benchctl-plugin-raftembed node"), syscall.SIGKILL); err != nil {

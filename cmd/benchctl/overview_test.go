@@ -36,7 +36,8 @@ func expectFits(t *testing.T, command, output string, most int) {
 		t.Errorf("%s: %d lines, want at most %d:\n%s", command, lines, most, output)
 	}
 	for line := range strings.SplitSeq(output, "\n") {
-		if utf8.RuneCountInString(line) > usualWidth {
+		unbreakable := strings.HasPrefix(line, "    '") // one quoted argument of a command
+		if utf8.RuneCountInString(line) > usualWidth && !unbreakable {
 			t.Errorf("%s: longer than %d columns: %s", command, usualWidth, line)
 		}
 	}

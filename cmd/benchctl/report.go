@@ -125,7 +125,7 @@ func (a *app) printReport(r *results.Result, asJSON bool) error {
 	if asJSON {
 		return report.WriteJSON(a.json, report.Results{Comparison: r.ForJSON(), Scorecard: c.Scorecard()})
 	}
-	return a.terminal().PrintWithTargets(a.screen(), c)
+	return a.terminal().PrintWithTargets(a.page(a.allNotes), c)
 }
 
 // writeReport writes the report and its charts to a directory.

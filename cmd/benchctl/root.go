@@ -56,14 +56,16 @@ func newRoot(env environment) (*cobra.Command, *app) {
 		json: newJSON(env.stdout), data: newData(env.stdout),
 		specSources: map[*cobra.Command]specSource{},
 	}
-	a.stderr.hide, a.stdout.hide, a.json.hide = hideAndShorten, secret.Input.HideExact, secret.Input.HideExact
+	a.stderr.hide = func(text string) string { return hideAndShorten(a.completeCommands(text)) }
+	a.stdout.hide = secret.Input.HideExact
+	a.json.hide = secret.Input.HideExact
 	a.stdout.width = a.terminalWidth()
 	root := &cobra.Command{
 		Use:               "benchctl",
 		Short:             "Benchmark coordination stores and archive every operation",
 		Long:              "benchctl benchmarks coordination stores, and archives and charts the results.",
 		Example:           rootExamples,
-		PersistentPreRunE: a.checkFlags,
+		PersistentPreRunE: a.prepare,
 		SilenceErrors:     true,
 		SilenceUsage:      true,
 		RunE:              func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
@@ -98,12 +100,13 @@ func newRoot(env environment) (*cobra.Command, *app) {
 	return root, a
 }
 
-// checkFlags rejects the flag values that no command accepts.
-func (a *app) checkFlags(cmd *cobra.Command, args []string) error {
+// prepare rejects the flag values that no command accepts, and chooses the archive.
+func (a *app) prepare(cmd *cobra.Command, args []string) error {
 	err := checkEmptyFlags(cmd, args)
 	if err != nil {
 		return err
 	}
+	a.fallBackToDemo(cmd)
 	return a.checkClientsFlag(cmd)
 }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/rerun"
 )
 
 // readArchive opens the archive read-only. Reads warn about corrupt runs and skip them.
@@ -28,7 +29,7 @@ func (a *app) openToRead(ctx context.Context, path string) (*archive.Archive, er
 	}
 	a.warnOfLostLog(from)
 	from.OnDamage(func(p archive.Problem) {
-		report.Notes(a.stderr, "!", []string{fmt.Sprintf("run %d of %s is corrupt and was skipped (%s); run `benchctl archive verify` for details", p.RunID, path, p.Text)})
+		report.Notes(a.stderr, "!", []string{fmt.Sprintf("run %d of %s is corrupt and was skipped (%s); run `%s` for details", p.RunID, path, p.Text, rerun.Verify(path))})
 	})
 	return from, nil
 }
@@ -46,7 +47,7 @@ func (a *app) openQuietly(ctx context.Context) (*archive.Archive, error) {
 }
 
 func (a *app) runsCommand() *cobra.Command {
-	var asJSON bool
+	var all, asJSON bool
 	cmd := &cobra.Command{
 		Use:   "runs [SELECT]",
 		Short: "List runs",
@@ -65,7 +66,8 @@ number alone selects that experiment, "last" the newest experiment, and
 since:30d.
 
 For a complete run, "ops/s" is the throughput over all measured phases, and
-"worst p99" is the highest p99 latency of any operation. A dash means unknown.`,
+"worst p99" is the highest p99 latency of any operation. A dash means unknown.
+Without --all, the list has the newest runs and the columns that fit the screen.`,
 		Example: `  benchctl runs store:raftembed state:complete
   benchctl runs since:2026-01-01 last:5
   benchctl runs raftembed since:30d`,
@@ -111,9 +113,13 @@ For a complete run, "ops/s" is the throughput over all measured phases, and
 				return a.explainNoRuns(cmd.Context(), from, &comparison.NoRuns{})
 			}
 			a.warnOfUnsummarized(uncounted...)
-			return report.WriteRuns(a.stdout, lines)
+			if all {
+				return report.WriteRuns(a.stdout, lines)
+			}
+			return a.printNewestRuns(lines, expression.Last())
 		},
 	}
+	allFlag(cmd, &all)
 	jsonFlag(cmd, &asJSON)
 	return cmd
 }

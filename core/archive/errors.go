@@ -15,6 +15,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/benchctl/benchctl/internal/hint"
+	"github.com/benchctl/benchctl/internal/rerun"
 )
 
 // ErrArchive matches every error about the archive file itself: it is missing, not an
@@ -109,7 +110,7 @@ func explain(path, doing string, err error) error {
 
 func damaged(path, doing string, what error) error {
 	return &archiveError{
-		text:  fmt.Sprintf("%s: archive %s is corrupt (%v); run `benchctl archive verify` for details", doing, path, what),
+		text:  fmt.Sprintf("%s: archive %s is corrupt (%v); run `%s` for details", doing, path, what, rerun.Verify(path)),
 		kinds: []error{ErrArchive, ErrDamaged},
 		doing: doing,
 		cause: what,

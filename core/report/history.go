@@ -21,6 +21,11 @@ func (h History) WriteText(w io.Writer) error {
 	return h.document().Write(w, document.Text)
 }
 
+// PrintHistory is like [History.WriteText], and says how to see what did not fit the screen.
+func (t Terminal) PrintHistory(w io.Writer, h History) error {
+	return writeText(w, h.document(), t.shortenedNotice())
+}
+
 // WriteMarkdown prints the history as Markdown.
 func (h History) WriteMarkdown(w io.Writer) error {
 	return h.document().Write(w, document.Markdown)
@@ -40,15 +45,27 @@ func (h History) document() (doc document.Document) {
 	}
 	doc.Add(document.Heading(2, h.Headline))
 	for _, c := range h.Changes {
-		doc.Add(document.Compact{document.Heading(3, c.Sentence), document.Bullets("  ·", detailsOfChange(c)...), document.Command(c.Command)})
+		title := document.Heading(3, c.Sentence)
+		full := document.Compact{title, document.Bullets("  ·", detailsOfChange(c)...), document.Command(c.Command)}
+		doc.Add(document.Optional{Rank: rankMainTable, Full: full, Short: optional(rankHeadline, title)})
 	}
 	values := h.Values
 	if len(h.Changes) > 0 || h.Verdict != nil {
 		values = shortList(values)
 	}
-	doc.Add(document.Facts(values...).Titled("Results so far:"), document.Facts(shortList(h.Recurring)...).Titled("Bad results that recur:"))
-	doc.Add(document.Facts(shortList(h.Unconfirmed)...).Titled("Too recent to tell from an outlier:"), document.Facts(h.Notes...).Titled("Notes:"))
+	doc.Add(
+		optionalList(rankTable, "Results so far:", values),
+		optionalList(rankFindings, "Bad results that recur:", shortList(h.Recurring)),
+		optionalList(rankFindings, "Too recent to tell from an outlier:", shortList(h.Unconfirmed)),
+		optionalList(rankFurtherFindings, "Notes:", h.Notes),
+	)
 	return doc
+}
+
+// optionalList returns a list that a page can reduce to its first items.
+func optionalList(rank int, title string, items []string) document.Block {
+	first := optional(rank, document.Facts(shortList(items)...).Titled(title))
+	return document.Optional{Rank: rank, Full: document.Facts(items...).Titled(title), Short: first}
 }
 
 // detailsOfChange lists the most important effects of a change, and its notes.

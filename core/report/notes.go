@@ -210,6 +210,23 @@ func (f *footnotes) shorten() bool {
 	return true
 }
 
+// block returns the notes. A page that is too short omits the facts, and then the warnings that
+// [footnotes.shorten] would omit, unless they mark a cell.
+func (f *footnotes) block(more string) document.Block {
+	fewer := *f
+	for len(fewer.facts) > 0 {
+		fewer.shorten()
+	}
+	warnings := fewer.list(more)
+	for len(fewer.warnings) > 0 && fewer.warnings[len(fewer.warnings)-1].mark == "" {
+		if !fewer.shorten() {
+			break
+		}
+	}
+	short := document.Optional{Rank: rankFurtherFindings, Full: warnings, Short: fewer.list(more)}
+	return document.Optional{Rank: rankBackground, Full: f.list(more), Short: short}
+}
+
 // list returns the notes. The last item tells the reader to use the option `more` to see
 // all notes.
 func (f *footnotes) list(more string) document.List {

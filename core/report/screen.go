@@ -36,9 +36,10 @@ func compactConclusion(s *comparison.Summary, table document.Block, notes *footn
 		above = unsaid(s.Brief, phrase.If(!s.LikeForLike(), s.Guarantees))
 		below = nil
 	}
-	findings := document.Compact{unsaid(s.Targets), invalid, above, unsaid(s.Basis), unsaid(s.OtherFindings()...)}
+	findings := document.Compact{unsaid(s.Targets), invalid, above, unsaid(s.Basis), optional(rankFurtherFindings, unsaid(s.OtherFindings()...))}
 	if notes != nil {
-		return document.Document{findings, table, document.Compact{below, unsaid(phrase.If(!notes.brief, finding.Of(s).Limits))}}
+		further := document.Compact{below, unsaid(phrase.If(!notes.brief, finding.Of(s).Limits))}
+		return document.Document{findings, optionalTable(rankMainTable, table), optional(rankFurtherFindings, further)}
 	}
 	return document.Document{findings, table, below, tablesDocument(slices.Concat(setupDetails(s), waitsTables(s))), unsaid(s.Notes...)}
 }
@@ -89,7 +90,7 @@ func resultsBlock(l *comparison.Workload, s *comparison.Summary, notes *footnote
 	}
 	for _, of := range tablesOf(l) {
 		t := of.table(l, notes)
-		doc.Add(document.Paragraph(of.lead+t.describeMedians(l)), t.keyedBlock(len(l.Keys)))
+		doc.Add(optionalTable(rankTable, document.Document{document.Paragraph(of.lead + t.describeMedians(l)), t.keyedBlock(len(l.Keys))}))
 	}
 	return doc
 }

@@ -2,7 +2,6 @@ package report
 
 import (
 	"fmt"
-	"io"
 	"slices"
 	"strconv"
 	"strings"
@@ -58,15 +57,19 @@ func sizingHeading(c *comparison.Comparison, l *comparison.Workload) string {
 	return fmt.Sprintf("%s, sizing experiment %d", l.Ref(), l.Sizings()[0].Experiment)
 }
 
-// printWithSizing prints the verdicts of sizing experiments, and then any other workloads.
-func (t Terminal) printWithSizing(w io.Writer, c *comparison.Comparison, sized []*comparison.Workload, rest *comparison.Comparison, printRest func(io.Writer, *comparison.Comparison) error) error {
+// withSizing returns the verdicts of sizing experiments, and then any other workloads.
+func (t Terminal) withSizing(c *comparison.Comparison, sized []*comparison.Workload, rest *comparison.Comparison, ofRest func(*comparison.Comparison) document.Block) document.Block {
 	var doc document.Document
 	for _, l := range sized {
 		v := l.Sizings()[0]
 		if heading := sizingHeading(c, l); heading != "" {
 			doc.Add(document.Heading(2, heading))
 		}
-		doc.Add(verdictWithNotes(v), document.Sentences(otherExperiments(l)))
+		verdict := verdictWithNotes(v)
+		if len(c.Workloads) > 1 {
+			verdict = document.Optional{Rank: rankMainTable, Full: verdict, Short: verdictBlock(v)}
+		}
+		doc.Add(verdict, optional(rankFurtherFindings, document.Sentences(otherExperiments(l))))
 		if t.More == "" {
 			doc.Add(document.Paragraph(describeSizingSteps(v.Sizing)), sizingStepsTable(v.Sizing).keyedBlock(2), resultsBlock(l, l.Summarize(), nil))
 		}
@@ -75,17 +78,9 @@ func (t Terminal) printWithSizing(w io.Writer, c *comparison.Comparison, sized [
 		if t.More == "" {
 			doc.Add(document.Paragraph(ofSizingWarnings), document.Notes(slices.Concat(c.Guarantees, c.Verified, c.Machines), slices.Concat(c.Absent, c.RunWarnings)))
 		}
-		return writeText(w, doc)
+		return doc
 	}
-	doc.Add(document.Heading(2, "Other workloads: "+rest.Refs()))
-	err := writeText(w, doc)
-	if err == nil {
-		_, err = fmt.Fprintln(w)
-	}
-	if err != nil {
-		return err
-	}
-	return printRest(w, rest)
+	return append(doc, document.Heading(2, "Other workloads: "+rest.Refs()), ofRest(rest))
 }
 
 // pageWithSizing builds a page that opens with the answers of sizing experiments.

@@ -21,21 +21,29 @@ func Print(w io.Writer, c *comparison.Comparison) error { return Terminal{}.Prin
 
 // Print prints the conclusion and the tables of each workload, followed by the notes.
 func (t Terminal) Print(w io.Writer, c *comparison.Comparison) error {
+	return writeText(w, t.results(c), t.shortenedNotice())
+}
+
+func (t Terminal) results(c *comparison.Comparison) document.Block {
 	if sized, rest := c.SplitSizing(); len(sized) > 0 {
-		return t.printWithSizing(w, c, sized, rest, t.Print)
+		return t.withSizing(c, sized, rest, t.results)
 	}
 	summaries, notes := t.summarize(c)
 	if onOneScreen(summaries, notes) {
 		notes, _ = fitNotes(notes, func(n *footnotes) document.Block { return t.workloads(c, summaries, n) })
 	}
-	return writeText(w, verdictWithNotes(c.Verdict), t.workloads(c, summaries, notes))
+	return document.Document{verdictWithNotes(c.Verdict), t.workloads(c, summaries, notes)}
 }
 
 // PrintWithTargets is like [Terminal.Print], followed by [PrintTargets]. If the findings state all
 // targets, it omits their table rather than overflow the screen.
 func (t Terminal) PrintWithTargets(w io.Writer, c *comparison.Comparison) error {
+	return writeText(w, t.resultsWithTargets(c), t.shortenedNotice())
+}
+
+func (t Terminal) resultsWithTargets(c *comparison.Comparison) document.Block {
 	if sized, rest := c.SplitSizing(); len(sized) > 0 {
-		return t.printWithSizing(w, c, sized, rest, t.PrintWithTargets)
+		return t.withSizing(c, sized, rest, t.resultsWithTargets)
 	}
 	summaries, notes := t.summarize(c)
 	if onOneScreen(summaries, notes) && statesAllTargets(c) {
@@ -44,14 +52,14 @@ func (t Terminal) PrintWithTargets(w io.Writer, c *comparison.Comparison) error 
 				return document.Document{verdictWithNotes(c.Verdict), t.workloads(c, summaries, n), table}
 			}
 			if fewer, fits := fitNotes(notes, whole); fits {
-				return writeText(w, whole(fewer))
+				return whole(fewer)
 			}
 		}
 	}
-	if err := t.Print(w, c); err != nil {
-		return err
+	if len(c.Targets) == 0 {
+		return t.results(c)
 	}
-	return PrintTargets(w, c.Targets)
+	return document.Document{t.results(c), optionalTable(rankNextStep, targetsBlock(c.Targets))}
 }
 
 func onOneScreen(summaries []*comparison.Summary, notes *footnotes) bool {
@@ -103,17 +111,19 @@ func (t Terminal) workloads(c *comparison.Comparison, summaries []*comparison.Su
 	said := targetsInVerdict(c)
 	if several {
 		common := commonNotes(c)
-		doc.Add(append(document.Sentences{c.Overall()}, common...))
+		doc.Add(document.Compact{document.Sentences{c.Overall()}, optional(rankBackground, document.Sentences(common))})
 		said = append(said, common...)
 	}
 	warnings := slices.Concat(c.Absent, c.RunWarnings)
 	for i, l := range c.Workloads {
+		var section document.Document
 		if several {
-			doc.Add(document.Heading(2, l.Ref()))
+			section.Add(document.Heading(2, l.Ref()))
 		}
-		doc.Add(compactConclusion(summaries[i], supportingBlock(summaries[i], notes), notes, said), document.Paragraph(pipeliningNote(l)))
+		section.Add(compactConclusion(summaries[i], supportingBlock(summaries[i], notes), notes, said), document.Paragraph(pipeliningNote(l)))
 		said = append(said, summaries[i].Basis)
-		doc.Add(resultsBlock(l, summaries[i], notes))
+		section.Add(resultsBlock(l, summaries[i], notes))
+		doc.Add(workloadSection(summaries[i], several, section))
 		if notes == nil {
 			doc.Add(tablesDocument(limitsTable(summaries[i])))
 		}
@@ -129,10 +139,10 @@ func (t Terminal) workloads(c *comparison.Comparison, summaries []*comparison.Su
 	}
 	if card := c.Scorecard(); card != nil {
 		card.Caveats = nil // the notes already show the caveats
-		doc.Add(Scorecard{Scorecard: card}.document())
+		doc.Add(optional(rankBackground, Scorecard{Scorecard: card}.document()))
 	}
 	if notes != nil {
-		return append(doc, document.Compact{notes.list(t.More), nextSteps(summaries, notes)})
+		return append(doc, document.Compact{notes.block(t.More), optional(rankNextStep, nextSteps(summaries, notes))})
 	}
 	return append(doc, document.Notes(slices.Concat(c.Guarantees, c.Verified, c.Machines), warnings), nextSteps(summaries, nil))
 }
@@ -184,7 +194,7 @@ func PrintDifferences(w io.Writer, all []*comparison.Differences, c *comparison.
 // PrintDifferences prints the conclusion and the tables of judged differences, followed by
 // the notes.
 func (t Terminal) PrintDifferences(w io.Writer, all []*comparison.Differences, c *comparison.Comparison) error {
-	return t.differences(all, c).Write(w, document.Text)
+	return writeText(w, t.differences(all, c), t.shortenedNotice())
 }
 
 // differences returns the document of a comparison of sides.
@@ -210,20 +220,27 @@ func (t Terminal) differences(all []*comparison.Differences, c *comparison.Compa
 		if len(d.Sides) > 2 || bySetup(summary) { // otherwise the tables below have the same ratios
 			table = supportingBlock(summary, notes)
 		}
-		doc.Add(document.Heading(2, heading(d)), document.Alternative{
+		var section document.Document
+		section.Add(document.Heading(2, heading(d)), document.Alternative{
 			Text: compactConclusion(summary, table, notes, said), Markdown: document.Document{conclusionOf(summary, said).document(), table, tablesDocument(waitsTables(summary))}})
 		said = append(append(said, summary.Notes...), summary.Basis)
-		doc.Add(document.Paragraph(pipeliningNote(d.Workload)), explanations(d))
+		section.Add(document.Paragraph(pipeliningNote(d.Workload)), explanations(d))
 		for _, table := range d.Tables {
 			keys := len(d.Keys) + 1
 			if len(d.Sides) > 2 {
 				keys++ // each side has a row
 			}
-			doc.Add(document.Caption{Title: table.Name, Rest: ": " + table.Help}, differenceTable(d, table, notes, isGate(c)).keyedBlock(keys))
+			cells := differenceTable(d, table, notes, isGate(c))
+			block := cells.keyedBlock(keys)
+			if notes != nil {
+				block = differenceLayouts(cells, keys)
+			}
+			section.Add(optionalTable(rankTable, document.Document{document.Caption{Title: table.Name, Rest: ": " + table.Help}, block}))
 		}
+		doc.Add(workloadSection(summary, len(all) > 1, section))
 	}
 	if notes != nil {
-		return append(doc, document.Compact{notes.list(t.More), nextSteps(summaries, notes)})
+		return append(doc, document.Compact{notes.block(t.More), optional(rankNextStep, nextSteps(summaries, notes))})
 	}
 	return append(doc, document.Notes(allNotes(all, c)), document.Alternative{Text: nextSteps(summaries, nil)})
 }

@@ -10,7 +10,9 @@ import (
 
 // OnSlowerDisks returns a command line that runs the same experiment on this disk and on emulated
 // cloud disks, or "" if the command cannot do that.
-func OnSlowerDisks(command string) string { return withFlag(command, "--disk 0s,1ms,3ms") }
+func OnSlowerDisks(command string) string {
+	return withFlag(withoutFlags(command, "hardware", "disk", "fsync"), "--disk 0s,1ms,3ms")
+}
 
 // WithNodeCores is like [OnSlowerDisks], but pins each node to n cores.
 func WithNodeCores(command string, n int) string {

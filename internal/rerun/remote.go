@@ -18,19 +18,9 @@ func OnRemoteHosts(command string, n int) string {
 	}
 	local := dimension.KeysWhere(func(d *dimension.Dimension) bool { return d.Location || d.Heading == dimension.HardwareHeading })
 	local = append(local, "hardware", "data-dir")
-	var kept []string
-	for i := 0; i < len(words); i++ {
-		flag, _, joined := strings.Cut(words[i], "=")
-		name, isFlag := strings.CutPrefix(flag, "--")
-		if !isFlag || !slices.Contains(local, name) {
-			kept = append(kept, words[i])
-		} else if !joined {
-			i++ // skip its value
-		}
-	}
 	hosts := make([]string, n)
 	for i := range hosts {
 		hosts[i] = fmt.Sprintf("ssh:HOST%d", i+1)
 	}
-	return strings.Join(kept, " ") + " --node-hosts " + strings.Join(hosts, ",")
+	return withoutFlags(command, local...) + " --node-hosts " + strings.Join(hosts, ",")
 }

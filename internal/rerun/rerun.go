@@ -15,22 +15,27 @@ var word = regexp.MustCompile(`(?:\$'(?:\\.|[^'\\])*'|'[^']*'|"(?:\\.|[^"\\])*"|
 // WithRepeats returns a command line that runs the same experiment with n repeats. It
 // returns "" if the command did not run an experiment.
 func WithRepeats(command string, n int) string {
-	var kept []string
-	words, runs := word.FindAllString(command, -1), false
-	for i := 0; i < len(words); i++ {
-		switch w := words[i]; {
-		case w == "--":
-			return "" // a flag cannot be appended
-		case w == "--repeat":
-			i++ // skip its value
-		case !strings.HasPrefix(w, "--repeat="):
-			kept, runs = append(kept, w), runs || w == "run"
-		}
-	}
-	if !runs {
+	words := word.FindAllString(command, -1)
+	if !slices.Contains(words, "run") || slices.Contains(words, "--") { // a flag cannot follow --
 		return ""
 	}
-	return fmt.Sprintf("%s --repeat %d", strings.Join(kept, " "), n)
+	return fmt.Sprintf("%s --repeat %d", withoutFlags(command, "repeat"), n)
+}
+
+// withoutFlags removes some flags, each of which takes a value.
+func withoutFlags(command string, names ...string) string {
+	var kept []string
+	words := word.FindAllString(command, -1)
+	for i := 0; i < len(words); i++ {
+		flag, _, joined := strings.Cut(words[i], "=")
+		name, isFlag := strings.CutPrefix(flag, "--")
+		if !isFlag || !slices.Contains(names, name) {
+			kept = append(kept, words[i])
+		} else if !joined {
+			i++ // skip its value
+		}
+	}
+	return strings.Join(kept, " ")
 }
 
 // WithoutShort removes the flags that set any of the given parameters to one second or

@@ -11,9 +11,16 @@ import (
 const Paired = "--paired"
 
 // Resume returns the command line that resumes an experiment. [WithRepeats] makes it extend the
-// experiment. The archive is named unless it is certain to be the default.
+// experiment.
 func Resume(experiment int64, archive string) string {
-	command := fmt.Sprintf("benchctl run --resume %d", experiment)
+	return OnArchive(fmt.Sprintf("benchctl run --resume %d", experiment), archive)
+}
+
+// Verify returns the command line that checks an archive.
+func Verify(archive string) string { return OnArchive("benchctl archive verify", archive) }
+
+// OnArchive names an archive in a command line, unless it is certain to be the default.
+func OnArchive(command, archive string) string {
 	if archive != "benchctl.db" || os.Getenv("BENCHCTL_ARCHIVE") != "" {
 		command += " --archive " + escape.Shell(archive)
 	}

@@ -44,18 +44,9 @@ func AsComparisonSuite(command string) string {
 
 // WithBudget returns a command line whose only --budget is the given one.
 func WithBudget(command string, budget time.Duration) string {
-	var kept []string
-	words := word.FindAllString(command, -1)
-	for i := 0; i < len(words); i++ {
-		if words[i] == "--budget" {
-			i++ // skip its value
-		} else if !strings.HasPrefix(words[i], "--budget=") {
-			kept = append(kept, words[i])
-		}
-	}
 	text := budget.String()
 	if strings.HasSuffix(text, "m0s") {
 		text = strings.TrimSuffix(text, "0s")
 	}
-	return strings.Join(append(kept, "--budget", text), " ")
+	return withoutFlags(command, "budget") + " --budget " + text
 }

@@ -34,7 +34,7 @@ func (d *Document) Add(blocks ...Block) { *d = append(*d, blocks...) }
 // Write writes the document in a format. It fits text to a [Screen].
 func (d Document) Write(w io.Writer, f Format) error {
 	if f == Text {
-		d = fitEach(d, WidthOf(w))
+		d = Document{fitTo(w, d)}
 	}
 	_, err := io.WriteString(w, d.render(f))
 	return err

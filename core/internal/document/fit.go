@@ -13,6 +13,15 @@ type Screen interface {
 	Width() int
 }
 
+// Page is a [Screen] that may also limit the number of lines: see [Optional].
+type Page interface {
+	Screen
+	// Height returns the number of lines, or 0 if there is no limit.
+	Height() int
+	// CompleteCommands adds to the commands in a sentence what its reader needs to run them.
+	CompleteCommands(text string) string
+}
+
 // WidthOf returns the columns of a writer, or 0 if there is no limit.
 func WidthOf(w io.Writer) int {
 	screen, limited := w.(Screen)
@@ -34,7 +43,7 @@ type rendered string
 func (r rendered) render(Format) string { return string(r) }
 
 // Lines returns the height of a block on a screen.
-func Lines(b Block, width int) int { return strings.Count(Document{fit(b, width)}.render(Text), "\n") }
+func Lines(b Block, width int) int { return heightOf(fit(b, width)) }
 
 // fit returns a block whose terminal text has no line longer than the width. It breaks lines only
 // between words, so a longer word overflows.
@@ -42,41 +51,82 @@ func fit(block Block, width int) Block {
 	if width <= 0 {
 		return block
 	}
+	return (&layout{width: width}).fit(block)
+}
+
+// fitTo fits a block to the columns of a writer and, if that is a [Page], to its lines.
+func fitTo(w io.Writer, block Block) Block {
+	page, isPage := w.(Page)
+	if !isPage || page.Width() <= 0 {
+		return fit(block, WidthOf(w))
+	}
+	l := &layout{width: page.Width(), page: page}
+	fitted := l.fit(block)
+	l.shorten(fitted, page.Height())
+	return fitted
+}
+
+// layout fits blocks to a width, and collects those that depend on the height.
+type layout struct {
+	width            int
+	page             Page // may be nil
+	choices, notices []*choice
+}
+
+func (l *layout) prose(b Block) string {
+	if l.page == nil {
+		return b.render(Text)
+	}
+	return l.page.CompleteCommands(b.render(Text))
+}
+
+func (l *layout) fit(block Block) Block {
+	width := l.width
 	switch b := block.(type) {
 	case Document:
-		return Document(fitEach(b, width))
+		return Document(l.fitEach(b))
 	case Compact:
-		return Compact(fitEach(b, width))
+		return Compact(l.fitEach(b))
 	case Alternative:
-		return fit(b.Text, width)
+		return l.fit(b.Text)
+	case Optional:
+		b.Full = l.fit(b.Full)
+		b.Short = l.fit(b.Short)
+		c := &choice{Optional: b, shown: b.Full}
+		l.choices = append(l.choices, c)
+		return c
+	case IfShortened:
+		c := &choice{Optional: Optional{Short: l.fit(b.Block)}}
+		l.notices = append(l.notices, c)
+		return c
 	case Layouts:
 		for _, layout := range b[:len(b)-1] {
 			if tableWidth(layout) <= width {
-				return fit(layout, width)
+				return l.fit(layout)
 			}
 		}
-		return fit(b[len(b)-1], width)
+		return l.fit(b[len(b)-1])
 	case Table:
-		return b.fit(width)
+		return rendered(b.fit(width).render(Text))
 	case GroupedTable:
-		return b.flatten().fit(width)
+		return l.fit(b.flatten())
 	case Headline:
 		text := breakLines(plain(string(b)), width, "")
 		return rendered(text + "\n" + strings.Repeat("=", longestLine(text)) + "\n")
 	case Command:
 		return rendered(breakCommand(b.render(Text), width))
 	case List, Numbered:
-		return rendered(breakLines(b.render(Text), width, "  "))
+		return rendered(breakLines(l.prose(b), width, "  "))
 	case Paragraph, Literal, Sentences, Caption, Alert, Topics, heading:
-		return rendered(breakLines(b.render(Text), width, ""))
+		return rendered(breakLines(l.prose(b), width, ""))
 	}
 	return block
 }
 
-func fitEach(blocks []Block, width int) []Block {
+func (l *layout) fitEach(blocks []Block) []Block {
 	fitted := make([]Block, len(blocks))
 	for i, b := range blocks {
-		fitted[i] = fit(b, width)
+		fitted[i] = l.fit(b)
 	}
 	return fitted
 }
@@ -86,6 +136,8 @@ func tableWidth(block Block) (width int) {
 	switch b := block.(type) {
 	case Table:
 		return totalWidth(b.Widths(nil))
+	case Alternative:
+		return tableWidth(b.Text)
 	case Compact:
 		for _, part := range b {
 			width = max(width, tableWidth(part))
@@ -149,8 +201,8 @@ func fill(words []string, width int, first, rest string) (lines []string) {
 	return lines
 }
 
-// breakCommand continues a long shell command on further lines. It breaks only before flags, and
-// only outside single quotes. It leaves a command with any other quoting as it is.
+// breakCommand continues a long shell command on further lines. It breaks only before flags and
+// quoted arguments, and only outside single quotes. It leaves a command with any other quoting as it is.
 func breakCommand(text string, width int) string {
 	const continuation = " \\"
 	command := strings.TrimSpace(text)
@@ -160,7 +212,8 @@ func breakCommand(text string, width int) string {
 	var parts []string
 	for word := range strings.SplitSeq(command, " ") {
 		last := len(parts) - 1
-		if last < 0 || strings.HasPrefix(word, "-") && strings.Count(parts[last], "'")%2 == 0 {
+		argument := last >= 0 && strings.HasPrefix(word, "'") && !strings.HasPrefix(parts[last], "-")
+		if last < 0 || (argument || strings.HasPrefix(word, "-")) && strings.Count(parts[last], "'")%2 == 0 {
 			parts = append(parts, word)
 		} else {
 			parts[last] += " " + word

@@ -1,0 +1,20 @@
+package main
+
+import (
+	"regexp"
+	"strings"
+)
+
+// archiveCommand matches a quoted command that works on an existing archive.
+var archiveCommand = regexp.MustCompile("`benchctl (archive|compare|experiments|export|history|plot|profile|report|run --resume|runs|show|sql)\\b[^`\n]*`")
+
+// completeCommands adds --archive to the commands that a text quotes, unless they would find the
+// archive without it. Most such texts come from packages that do not know how the archive was chosen.
+func (a *app) completeCommands(text string) string {
+	return archiveCommand.ReplaceAllStringFunc(text, func(quoted string) string {
+		if strings.Contains(quoted, " --archive") {
+			return quoted
+		}
+		return strings.TrimSuffix(quoted, "`") + a.archiveFlag() + "`"
+	})
+}

@@ -1,0 +1,78 @@
+package report
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/internal/document"
+	"github.com/benchctl/benchctl/core/internal/phrase"
+)
+
+// This file ranks the parts of a result for a page that has no room for all of them. The verdict and
+// the most severe warnings have no rank, because they are always printed.
+
+const (
+	rankHeadline = iota
+	rankFindings
+	rankMainTable
+	rankFurtherFindings
+	rankNextStep
+	rankTable
+	rankBackground
+)
+
+func optional(rank int, block document.Block) document.Block {
+	return document.Optional{Rank: rank, Full: block}
+}
+
+func optionalTable(rank int, block document.Block) document.Block {
+	return document.Optional{Rank: rank, Full: block, Cut: true}
+}
+
+// shortenedNotice tells the reader how to see what a page had no room for.
+func (t Terminal) shortenedNotice() document.Block {
+	return document.IfShortened{Block: document.Paragraph("Shortened to fit the screen: add " + t.More + ", or select fewer runs.")}
+}
+
+// workloadSection lets the results of one of several workloads shrink to their headline. A workload
+// that compares nothing, or is invalid, gives way to the others.
+func workloadSection(s *comparison.Summary, several bool, full document.Block) document.Block {
+	if !several {
+		return full
+	}
+	rank := rankFindings
+	if len(s.Ranking) == 0 || len(s.Invalid) > 0 {
+		rank = rankNextStep
+	}
+	headline := document.Paragraph(s.Workload + ": " + qualifiedHeadline(s))
+	return document.Optional{Rank: rank, Full: full, Short: optional(rankHeadline, headline)}
+}
+
+// qualifiedHeadline returns the main finding with everything that limits its validity.
+func qualifiedHeadline(s *comparison.Summary) string {
+	parts := []string{s.Targets}
+	if len(s.Invalid) > 0 {
+		parts = append(parts, "Invalid result ["+merged(s.Invalid)[0].caveats[0].Code+"]. For reference only:")
+	}
+	parts = append(parts, s.Brief, phrase.If(!s.LikeForLike(), s.Guarantees), phrase.If(len(s.Changes) > 0, s.Basis))
+	return strings.Join(slices.DeleteFunc(parts, func(text string) bool { return text == "" }), " ")
+}
+
+// differenceLayouts returns a table of differences, and a form for a narrow screen. That form puts
+// the interval and the verdict into the cell of the difference, and omits the p-value and the number of repeats.
+func differenceLayouts(wide Table, keys int) document.Block {
+	const effect, interval, level, verdict = 0, 1, 2, 5 // see differenceCells
+	first := len(wide.Columns) - verdict - 1
+	narrow := Table{Columns: append(slices.Clone(wide.Columns[:first]), Column{Name: "difference"})}
+	for _, row := range wide.Rows {
+		cells := row[first:]
+		text := cells[effect]
+		if cells[interval] != "" {
+			text += " (" + phrase.If(cells[level] != "", cells[level]+" CI ") + cells[interval] + ")"
+		}
+		text += phrase.If(text != "" && cells[verdict] != "", "; ") + cells[verdict]
+		narrow.Rows = append(narrow.Rows, append(slices.Clone(row[:first]), text))
+	}
+	return document.Layouts{wide.keyedBlock(keys), narrow.keyedBlock(keys)}
+}
