@@ -5,6 +5,7 @@ import (
 	"context"
 	"math"
 	"slices"
+	"time"
 
 	"github.com/benchctl/benchctl/core/internal/gate"
 	"github.com/benchctl/benchctl/core/internal/hardware"
@@ -130,13 +131,20 @@ func (r *targetRun) timeoutLimit() (limit gate.Obstacle) {
 	return limit
 }
 
+// fastestDiskSync is below the idle sync time of any disk, and above that of memory.
+const fastestDiskSync = 10 * time.Microsecond
+
 // realDiskLimit returns an obstacle if the real disk slowed the emulated disks of a sizing run. It did
-// not if its own syncs took under a quarter of the excess, as in memory.
+// not if its own syncs took under a quarter of the excess.
 func (r *targetRun) realDiskLimit() gate.Obstacle {
+	inMemory := r.Fsync > 0 && r.Fsync < fastestDiskSync // its syncs can still wait for a core
+	if inMemory || !r.ofSizing() {
+		return gate.Obstacle{}
+	}
 	slower := r.warned(warning.FsyncSlower.Code)
 	took := slower.Numbers["fsync_ns"]
 	requested := slower.Numbers["requested_ns"]
-	if slower.Code == "" || !r.ofSizing() || slower.Numbers["native_fsync_ns"] < (took-requested)/4 {
+	if slower.Code == "" || slower.Numbers["native_fsync_ns"] < (took-requested)/4 {
 		return gate.Obstacle{}
 	}
 	return gate.SlowRealDisk(took, requested)

@@ -74,6 +74,10 @@ func TestTargetsThatTheTestBedMissed(t *testing.T) {
 			r.WarningDetails = []record.Warning{{Code: warning.FsyncSlower.Code, Numbers: numbers}}
 		}
 	}
+	inMemory := func(r *targetRun) {
+		slowSyncs(2 * ms)(r)
+		r.Fsync = 2 * time.Microsecond
+	}
 	for name, c := range map[string]struct {
 		run    *targetRun
 		change func(*targetRun)
@@ -86,6 +90,7 @@ func TestTargetsThatTheTestBedMissed(t *testing.T) {
 		"old plugin, slow store":  {runAtRate(500, 0.2, 30*ms, 300*ms), oldPlugin, "p99<20ms", fail},
 		"slow real disk":          {runAtRate(500, 0.2, 30*ms, 30*ms), slowSyncs(2 * ms), "p99<20ms", gate.SlowRealDisk(1, 1).Remedy},
 		"met on a slow real disk": {runAtRate(500, 0.2, ms, 2*ms), slowSyncs(2 * ms), "p99<20ms", pass},
+		"no real disk":            {runAtRate(500, 0.2, 30*ms, 30*ms), inMemory, "p99<20ms", fail},
 		"fast real disk":          {runAtRate(500, 0.2, 30*ms, 30*ms), slowSyncs(ms / 100), "p99<20ms", fail},
 
 		"healthy":                    {runAtRate(500, 0.2, ms, 2*ms), nil, "p99<20ms", pass},

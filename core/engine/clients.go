@@ -55,6 +55,19 @@ func (e *engine) handleOn(session driver.Session) (driver.Session, error) {
 	return session.(driver.Sharer).Share()
 }
 
+// longestJoin limits the time over which the clients take their leases.
+const longestJoin = 3 * time.Second
+
+// joinGap returns the time between two of n live clients. Client libraries renew a lease after about a
+// third of its lifetime, so clients that took theirs together would renew them in bursts.
+func (e *engine) joinGap(n int) time.Duration {
+	if len(e.clients) == 0 || e.joined {
+		return liveOpenEvery
+	}
+	renewal := min(e.Setup.Duration(driver.OptionSessionTimeout)/3, longestJoin)
+	return max(renewal/time.Duration(n), liveOpenEvery)
+}
+
 // joinClient makes a client a live client. Its key stays from one phase to the next, unless its
 // lease was lost.
 func (e *engine) joinClient(ctx context.Context, number int) (driver.Session, error) {

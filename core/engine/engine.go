@@ -52,6 +52,7 @@ type engine struct {
 	guarantees  driver.Guarantees
 	watchers    []*watcher
 	clients     []driver.Session // see load.Load.Clients
+	joined      bool             // an earlier phase had live clients
 	store       driver.Store
 	opener      *opener
 	live        *liveClients   // nil unless live clients are open

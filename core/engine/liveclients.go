@@ -122,6 +122,8 @@ func (e *engine) connectLiveClients(run context.Context) error {
 	limit := protocol.LiveClientsTimeout(len(c.sessions))
 	group, ctx := errgroup.WithContext(run)
 	pace := newOpener(liveOpenAtOnce, e.Setup.Timeout)
+	gap := e.joinGap(len(c.sessions))
+	e.joined = true
 	var err error
 	for i := 0; i < len(c.sessions) && ctx.Err() == nil; i++ {
 		if i%liveMemoryEvery == liveMemoryEvery-1 {
@@ -137,7 +139,7 @@ func (e *engine) connectLiveClients(run context.Context) error {
 		if err != nil {
 			break
 		}
-		time.Sleep(time.Until(began.Add(time.Duration(i) * liveOpenEvery)))
+		time.Sleep(time.Until(began.Add(time.Duration(i) * gap)))
 		leave := pace.enter()
 		group.Go(func() (err error) {
 			defer leave()

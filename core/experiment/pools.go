@@ -88,4 +88,8 @@ func (p *prepared) fitSessions() {
 		p.warn(warning.PerThreadArrivals.New(warning.String("plugin", p.run.Store)))
 	}
 	p.run = p.run.WithSessionsOf(p.description.Of(p.guarantees))
+	fitted := p.run.load
+	if fitted.Clients > 0 && !fitted.SerialSessions && !fitted.SharesSessions() {
+		p.guarantees.Notes = append(p.guarantees.Notes, "in this workload, all threads shared "+count(fitted.Clients, "session"))
+	}
 }
