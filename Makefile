@@ -79,7 +79,7 @@ endure:
 	ARCHIVE_TEST_LONG=1 go test -v -timeout 30m -run 'Killed|AllAtOnce|LockedArchive|NothingDamaged' ./core/archive
 	POWER_TEST_LONG=1 go test -v -timeout 60m -tags endure -run 'TestPowerLoss|TestRealFilesystems' ./core/disk ./plugins/...
 	KILLED_TEST_LONG=1 go test -v -timeout 30m -run TestNothingIsLeftOfRunsWithFaults ./cmd/benchctl
-	go test -v -tags endure -run AgainstAnIndependentClient ./cmd/benchctl
+	go test -v -tags endure -timeout 30m -run 'AgainstAnIndependentClient|TestFailovers' ./cmd/benchctl
 	STATS_TEST_LONG=1 go test -v -timeout 30m ./core/stats
 	STATS_TEST_LONG=1 go test -v -timeout 30m -run AdaptiveGates ./core/results
 

@@ -36,6 +36,7 @@ func (d *limited) Info() driver.Info {
 	info.Options = append(info.Options,
 		driver.Option{Name: "capacity", Type: driver.Int, Default: "100000", Help: "the operations that it serves in a second"},
 		driver.Option{Name: "outage", Type: driver.Duration, Default: "1s", Help: "how long it serves nothing after a node is killed"},
+		driver.Option{Name: "drops", Type: driver.Bool, Default: "false", Help: "a write that arrives during the outage times out"},
 	)
 	return info
 }
@@ -130,25 +131,33 @@ func (d *limited) nextTurn() time.Time {
 func (d *limited) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
 	setup.Nodes = 1
 	opened, err := d.Driver.Open(ctx, setup)
-	return limitedStore{opened, d}, err
+	return limitedStore{opened, d, setup}, err
 }
 
 type limitedStore struct {
 	driver.Store
-	of *limited
+	of    *limited
+	setup driver.Setup
 }
 
 func (s limitedStore) Session(ctx context.Context, number int) (driver.Session, error) {
 	opened, err := s.Store.Session(ctx, number)
-	return &limitedSession{opened, s.of}, err
+	return &limitedSession{opened, s.of, s.setup}, err
 }
 
 type limitedSession struct {
 	driver.Session
-	of *limited
+	of    *limited
+	setup driver.Setup
 }
 
 func (s *limitedSession) Set(ctx context.Context, key, value []byte) error {
+	if s.setup.Bool("drops") && s.of.isDown() {
+		ctx, cancel := context.WithTimeout(ctx, s.setup.Timeout)
+		defer cancel()
+		<-ctx.Done()
+		return driver.ErrTimeout
+	}
 	s.of.serve()
 	return s.Session.Set(ctx, key, value)
 }

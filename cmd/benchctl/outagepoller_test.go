@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"net"
 	"net/http"
 	"os"
@@ -47,15 +48,7 @@ func TestOutagesAgainstAnIndependentClient(t *testing.T) {
 				s := start(t, filepath.Join(t.TempDir(), "a.db"), append([]string{"run", "leader-kill", "--store", p.store.name(),
 					"--nodes", strconv.Itoa(nodes), "--threads", "10", "--duration", "12s", "--warmup", "1s"}, p.flags...)...)
 				s.measuring()
-				var addresses []string
-				for pid, name := range s.processes() {
-					if strings.HasPrefix(name, p.store.node) {
-						addresses = append(addresses, p.address(pid))
-					}
-				}
-				if len(addresses) != nodes {
-					t.Fatalf("found the nodes %q", addresses)
-				}
+				addresses := p.addresses(t, s, nodes)
 				acks := p.poll(t.Context(), addresses, 8*time.Second)
 				if code := s.wait(); code != exitDone {
 					t.Fatalf("exit code %d:\n%s", code, &s.stderr)
@@ -65,19 +58,40 @@ func TestOutagesAgainstAnIndependentClient(t *testing.T) {
 				if _, err := fmt.Sscanf(s.ask("select zero_unix_ns + injected_ns, outage_ns from faults join runs on runs.id = run_id"), "%d,%d", &injected, &outage); err != nil {
 					t.Fatal(err)
 				}
-				before, _ := slices.BinarySearch(acks, injected)
-				if before == 0 || before == len(acks) {
-					t.Fatalf("the poller had %d writes acknowledged before the fault and %d after it", before, len(acks)-before)
-				}
-				var polled time.Duration
-				last := injected
-				for _, ack := range acks[before:] {
-					polled, last = max(polled, time.Duration(ack-last)), ack
-				}
+				polled := longestGap(t, acks, injected, math.MaxInt64)
 				t.Logf("benchctl %v, poller %v", outage.Round(time.Millisecond), polled.Round(time.Millisecond))
 			})
 		}
 	}
+}
+
+// addresses returns the client addresses of a running cluster.
+func (p poller) addresses(t *testing.T, s *started, nodes int) []string {
+	var addresses []string
+	for pid, name := range s.processes() {
+		if strings.HasPrefix(name, p.store.node) {
+			addresses = append(addresses, p.address(pid))
+		}
+	}
+	if len(addresses) != nodes {
+		t.Fatalf("found the nodes %q", addresses)
+	}
+	return addresses
+}
+
+// longestGap returns the longest wait for an acknowledgement between two Unix times.
+func longestGap(t *testing.T, acks []int64, from, to int64) (longest time.Duration) {
+	first, _ := slices.BinarySearch(acks, from)
+	end, _ := slices.BinarySearch(acks, to)
+	if first == 0 || first == end {
+		t.Fatalf("the poller had %d writes acknowledged before the fault and %d after it", first, end-first)
+	}
+	last := from
+	for _, ack := range acks[first:end] {
+		longest = max(longest, time.Duration(ack-last))
+		last = ack
+	}
+	return longest
 }
 
 // poll starts a write every 10 ms, at each node in turn, and returns the Unix times of the
@@ -88,7 +102,7 @@ func (p poller) poll(ctx context.Context, addresses []string, d time.Duration) (
 	var writes sync.WaitGroup
 	tick := time.NewTicker(every)
 	defer tick.Stop()
-	for i := range int(d / every) {
+	for i := 0; i < int(d/every) && ctx.Err() == nil; i++ {
 		<-tick.C
 		writes.Go(func() {
 			ctx, cancel := context.WithTimeout(ctx, 2*time.Second)

@@ -93,6 +93,9 @@ func missOf(m CapacityMeasure, t target.Target, result TargetResult) string {
 	if result.Worst == nil || t.Meets(*result.Worst) {
 		return ""
 	}
+	if result.AtLeast {
+		return fmt.Sprintf("%s is over %s (target %s)", m.Name, m.Format(*result.Worst), m.FormatLimit())
+	}
 	return fmt.Sprintf("%s is %s (target %s)", m.Name, m.Format(*result.Worst), m.FormatLimit())
 }
 

@@ -24,6 +24,8 @@ type Sizing struct {
 	RaisedReads  float64 `json:"raised_reads_per_second,omitempty"`
 	// Pooled means that the runs of a step are judged together. Otherwise each must meet the targets.
 	Pooled bool `json:"pooled,omitempty"`
+	// FailureRepeats is how often a pooled experiment measures each failure of a leader; 0 means once.
+	FailureRepeats int `json:"-"`
 	// Recommendation is set by [Sizing.Verdict], once the experiment has ended.
 	Recommendation string `json:"recommendation,omitempty"`
 
@@ -69,23 +71,15 @@ type Candidate struct {
 
 	Positions []int `json:"-"` // of its runs in the plan
 
-	runs           []*targetRun
-	pooled         map[float64][]pooledRun // by multiple; nil unless the experiment is pooled
-	fatal          []float64               // the multiples at which a run failed or lost a node
-	failoverFatal  bool
-	failoverJudged bool // a target applies to the failover
-	violated       bool
-	unusable       map[int]string // by position, why a failed run says nothing about the store
-}
-
-// Outage is the longest time without an acknowledged write after the leader was killed.
-type Outage struct {
-	Run      int64         `json:"run"`
-	Duration time.Duration `json:"duration_ns"`
-	// AtLeast means that writes did not resume while the old leader was down.
-	AtLeast bool `json:"at_least,omitempty"`
-	// IsTimeout means that the outage reflects the operation timeout rather than the store.
-	IsTimeout bool `json:"is_timeout,omitempty"`
+	runs             []*targetRun
+	pooled           map[float64][]pooledRun // by multiple; nil unless the experiment is pooled
+	fatal            []float64               // the multiples at which a run failed or lost a node
+	failoverFatal    bool
+	targetedFailures []LeaderFailure // those to which a target applies
+	judgedFailures   []LeaderFailure // one for each run in Failover
+	failureRepeats   int
+	violated         bool
+	unusable         map[int]string // by position, why a failed run says nothing about the store
 }
 
 // Name names the store and its setup.
@@ -148,12 +142,12 @@ func (c *Candidate) conclude(measures []CapacityMeasure) {
 		step.Result = step.result()
 	}
 	c.Result = c.Stated().Result
-	failover := CapacityStep{Runs: c.Failover}.result()
+	failover := c.failoverResult()
 	switch {
 	case c.violated:
 		c.Result = StepFail
 		return
-	case !c.failoverJudged || failover == StepPass || c.Result == StepFail || c.Result == StepNotRun:
+	case len(c.targetedFailures) == 0 || failover == StepPass || c.Result == StepFail || c.Result == StepNotRun:
 	case failover == StepFail || failover == StepMixed:
 		c.Result = StepFail
 	case c.Result == StepPass:
@@ -225,7 +219,8 @@ func (s CapacityStep) isClose(m CapacityMeasure) bool {
 type SizingRun struct {
 	Position  int
 	Multiples []float64 // in addition to the stated load
-	Failover  bool
+	Failover  bool      // the leader crashes
+	Silence   bool      // the leader goes silent
 }
 
 // Needed returns those of the pending runs that can still change the answer, in the plan's order.
@@ -247,6 +242,10 @@ func (c *Candidate) needed(measures []CapacityMeasure, isPending func(position i
 	})
 	search := c.search(measures, pending)
 	choices := search.Expected()
+	if len(choices) == 0 && c.awaitsFailover() {
+		choices = []sizing.Choice{{}}
+	}
+	failures := c.failuresLeft()
 	for i, position := range pending {
 		choice, _ := search.Next()
 		if i < len(choices) {
@@ -254,7 +253,10 @@ func (c *Candidate) needed(measures []CapacityMeasure, isPending func(position i
 		} else if c.unattempted(position) {
 			continue
 		}
-		needed = append(needed, SizingRun{Position: position, Multiples: choice.Multiples, Failover: choice.Failover})
+		if search.Pooled {
+			choice.Failover, choice.Silence = failures.Take(i+1 < len(choices))
+		}
+		needed = append(needed, SizingRun{Position: position, Multiples: choice.Multiples, Failover: choice.Failover, Silence: choice.Silence})
 	}
 	return needed
 }

@@ -30,7 +30,11 @@ func (s *Sizing) Headrooms() []string { return s.finding().Headrooms() }
 
 // Failovers returns a sentence on the outages. One on the failed nodes that each cluster size survives
 // follows, if that is known and equal for all stores.
+// If the clients were observed, a sentence for each store and failure follows instead.
 func (s *Sizing) Failovers() []string {
+	if found := s.failoverFinding(); len(found.Stores) > 0 {
+		return found.Sentences()
+	}
 	var all Candidate
 	byStore := map[string][]Outage{}
 	survives := map[int]int{}
@@ -50,7 +54,7 @@ func (s *Sizing) Failovers() []string {
 	for _, store := range slices.Sorted(maps.Keys(byStore)) {
 		stores = append(stores, finding.Failover{Store: store, Outages: (&Candidate{Outages: byStore[store]}).FormatOutages()})
 	}
-	sentences := []string{finding.StateFailovers(stores, all.FormatOutages())}
+	sentences := []string{finding.StateFailovers(stores, all.FormatOutages(), s.Pooled)}
 	if !alike {
 		return sentences
 	}

@@ -40,6 +40,7 @@ type sizingStep struct {
 
 func (j sizingJudge) judgeCandidate(ctx context.Context, c *Candidate, runs []*targetRun) error {
 	c.unusable = map[int]string{}
+	c.failureRepeats = j.FailureRepeats
 	if j.Pooled {
 		c.pooled = map[float64][]pooledRun{}
 	}
@@ -60,6 +61,7 @@ func (j sizingJudge) judgeCandidate(ctx context.Context, c *Candidate, runs []*t
 		steps = append(steps, own...)
 		c.runs = append(c.runs, r)
 		c.noteSetup(r)
+		c.noteTargetedFailures(r, slices.Concat(r.own, j.given))
 	}
 	if len(steps) == 0 {
 		return nil
@@ -85,20 +87,9 @@ func (c *Candidate) noteSetup(r *targetRun) {
 		survives := (r.Nodes - 1) / 2
 		c.Survives = &survives
 	}
-	c.failoverJudged = c.failoverJudged || len(r.own) > 0 && r.judgesFailover(r.own)
-}
-
-// judgesFailover reports whether one of the targets applies to the failover, even if the run omitted it.
-func (r *targetRun) judgesFailover(targets []target.Target) bool {
-	failover := slices.DeleteFunc(slices.Clone(r.declared), func(c target.Clients) bool { return !sizing.RoleOf(c.Phase).Failover })
-	return slices.ContainsFunc(targets, func(t target.Target) bool {
-		_, err := t.Resolve(failover)
-		return err == nil
-	})
 }
 
 func (j sizingJudge) judgeStep(ctx context.Context, c *Candidate, s sizingStep) error {
-	c.failoverJudged = c.failoverJudged || s.judgesFailover(j.given)
 	targets := s.strictest(slices.Concat(s.own, j.given))
 	for _, t := range targets {
 		j.targets[measureName(t, s.targetRun)] = t
@@ -113,12 +104,7 @@ func (j sizingJudge) judgeStep(ctx context.Context, c *Candidate, s sizingStep) 
 		return err
 	}
 	if s.role.Failover {
-		c.noteOutage(s.targetRun)
-		c.failoverFatal = c.failoverFatal || s.fatal
-		if len(targets) > 0 || s.fatal {
-			c.Failover = append(c.Failover, run)
-		}
-		return nil
+		return j.noteFailover(ctx, c, s, run, len(targets) > 0)
 	}
 	if !slices.ContainsFunc(targets, func(t target.Target) bool { return t.Metric.Group == metric.Latency }) {
 		err = s.noteLatency(ctx, j.from, &run)
@@ -190,25 +176,6 @@ func (r *targetRun) judgeBacklog(run *CapacityRun) {
 			run.advice = d.Remedy
 		}
 		return
-	}
-}
-
-func (c *Candidate) noteOutage(r *targetRun) {
-	for _, f := range r.account.Faults {
-		if f.Recovery == nil || len(r.voidingFaultImpact(f.Phase)) > 0 {
-			continue
-		}
-		resumed := f.Recovery.FirstAck != nil && (f.Lifted == 0 || f.Injected+*f.Recovery.FirstAck < f.Lifted)
-		c.Outages = append(c.Outages, Outage{
-			Run:       r.ID,
-			Duration:  f.Recovery.Outage,
-			AtLeast:   !resumed,
-			IsTimeout: resumed && r.outageSettings().IsTimeout(f.Phase, f.Recovery.Outage),
-		})
-		if !resumed && f.Lifted > 0 { // the rest is the time that the node took to restart
-			last := &c.Outages[len(c.Outages)-1]
-			last.Duration = min(last.Duration, f.Lifted-f.Injected)
-		}
 	}
 }
 
@@ -294,7 +261,7 @@ func (r *targetRun) fatalPhase(begun []record.Phase) (name string, known bool) {
 func (r *targetRun) step(role sizing.Role, fatal bool) sizingStep {
 	other := func(phase string) bool {
 		own := sizing.RoleOf(phase)
-		return own.Multiple != role.Multiple || own.Failover != role.Failover
+		return own.Multiple != role.Multiple || own.Failover != role.Failover || own.Silent != role.Silent
 	}
 	view := *r
 	view.clients = slices.DeleteFunc(slices.Clone(r.clients), func(c target.Clients) bool { return other(c.Phase) })

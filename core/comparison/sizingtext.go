@@ -12,7 +12,6 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/gate"
-	"github.com/benchctl/benchctl/core/internal/phrase"
 	"github.com/benchctl/benchctl/core/internal/sizing"
 	"github.com/benchctl/benchctl/core/internal/target"
 	"github.com/benchctl/benchctl/core/record"
@@ -52,7 +51,7 @@ func (s *Sizing) Verdict(violated int) *FinalVerdict {
 		if len(c.unusable) > 0 && !c.violated {
 			v.noteRemedies(remedyForUnusable)
 		}
-		for _, r := range c.Stated().deciding() {
+		for _, r := range slices.Concat(c.Stated().deciding(), c.Failover) {
 			if r.Result == StepTooClose && attempts.Missing == 0 {
 				v.noteRemedies(remedyForTooClose)
 			}
@@ -69,9 +68,8 @@ const remedyForTooClose = "measure for longer, as the thorough form of the suite
 func (s *Sizing) finding() finding.Sizing {
 	found := finding.Sizing{Targets: len(s.Measures), Writes: s.Writes, Reads: s.Reads}
 	for _, c := range s.Candidates {
-		_, settings, _ := strings.Cut(c.Setup, ", ")
 		found.Candidates = append(found.Candidates, finding.SizedCandidate{
-			Store:          c.Store + phrase.If(settings != "", " ("+settings+")"),
+			Store:          c.storeAndSettings(),
 			Nodes:          c.Nodes,
 			Survives:       c.survivesFailure(),
 			TooClose:       c.Result == StepTooClose,
@@ -85,13 +83,6 @@ func (s *Sizing) finding() finding.Sizing {
 		})
 	}
 	return found
-}
-
-// survivesFailure reports whether the store's guarantees cover a failed node, and no failover has
-// contradicted them.
-func (c *Candidate) survivesFailure() bool {
-	stayedDown := slices.ContainsFunc(c.Outages, func(o Outage) bool { return o.AtLeast })
-	return c.Survives != nil && *c.Survives > 0 && !c.failoverFatal && !stayedDown
 }
 
 func (c *Candidate) headroom() float64 {
@@ -192,6 +183,9 @@ func (s *Sizing) noteOmitted(w record.Warning) {
 		what = "Phase " + w.Phase + " was"
 	}
 	detail := fmt.Sprintf("%s omitted where %s.", what, w.Strings["reason"])
+	if sizing.RoleOf(w.Phase).Silent && !slices.Contains(s.Details, detail) { // the crash was possible
+		detail = fmt.Sprintf("The silent leader was omitted (%s).", w.Strings["reason"])
+	}
 	if !slices.Contains(s.Details, detail) {
 		s.Details = append(s.Details, detail)
 	}
@@ -214,8 +208,8 @@ func (c *Candidate) details() (details []string) {
 			add(describeSizingStep(step))
 		}
 	}
-	if i := slices.IndexFunc(c.Failover, func(r CapacityRun) bool { return r.Result != StepPass }); i >= 0 {
-		add("in the failover, " + c.Failover[i].Cause)
+	for _, detail := range c.failoverDetails() {
+		add(detail)
 	}
 	if len(c.unusable) > 0 && !c.violated {
 		first := slices.Min(slices.Collect(maps.Keys(c.unusable)))
@@ -247,6 +241,9 @@ func (c *Candidate) outageDoubts() (doubts []string) {
 	}
 	if slices.ContainsFunc(c.Outages, func(o Outage) bool { return o.IsTimeout }) {
 		doubts = append(doubts, "a failover lasted as long as the operation timeout, so it may reflect that timeout rather than the store")
+	}
+	if c.pooled != nil && c.disturbedFailover() {
+		doubts = append(doubts, "a busy machine may have prolonged a failover")
 	}
 	return doubts
 }
@@ -338,20 +335,22 @@ func (c *Candidate) FormatHeadroom() string {
 	return "–"
 }
 
-// FormatOutages returns the range of the outages in seconds, as in "1.2–1.9 s".
+// FormatOutages returns the range of the outages in seconds, as in "1.2–1.9 s". For a pooled experiment, it
+// returns the longest after a crash and the longest after silence, as in "1.2/13 s".
 func (c *Candidate) FormatOutages() string {
 	if len(c.Outages) == 0 {
 		return "–"
 	}
+	if c.pooled != nil {
+		return c.formatBothOutages()
+	}
+	return c.formatOutageRange()
+}
+
+func (c *Candidate) formatOutageRange() string {
 	byDuration := func(a, b Outage) int { return cmp.Compare(a.Duration, b.Duration) }
 	shortest, longest := slices.MinFunc(c.Outages, byDuration), slices.MaxFunc(c.Outages, byDuration)
-	seconds := func(o Outage) string {
-		digits := 1
-		if o.Duration < 950*time.Millisecond {
-			digits = 2
-		}
-		return strconv.FormatFloat(o.Duration.Seconds(), 'f', digits, 64)
-	}
+	seconds := func(o Outage) string { return strings.TrimSuffix(finding.Wait{Time: o.Duration}.String(), " s") }
 	switch {
 	case slices.ContainsFunc(c.Outages, func(o Outage) bool { return o.AtLeast }):
 		return "> " + seconds(longest) + " s"

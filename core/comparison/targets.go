@@ -25,7 +25,7 @@ type TargetResult struct {
 	Unit     Unit     `json:"unit"`
 	Limit    float64  `json:"limit"`
 	Worst    *float64 `json:"worst,omitempty"`    // the worst value in any run; nil if there is none
-	AtLeast  bool     `json:"at_least,omitempty"` // Worst is the ceiling of a rate search
+	AtLeast  bool     `json:"at_least,omitempty"` // Worst is a lower bound, such as the ceiling of a rate search
 	Where    string   `json:"where,omitempty"`    // the phase, group and operation that had the worst value
 	Runs     int      `json:"runs"`
 	Met      int      `json:"met"`              // the number of runs that met the target
@@ -166,7 +166,7 @@ func judgeTarget(ctx context.Context, from TargetSource, result TargetResult, t 
 		ofRun := gate.Passed
 		for _, v := range r.values(t) {
 			if v.known() && (result.Worst == nil || t.Worse(v.value, *result.Worst)) {
-				result.Worst, result.Where, result.AtLeast = &v.value, v.where, v.atLeast
+				result.Worst, result.Where, result.AtLeast = &v.value, v.where, v.atLeast || v.cutShort.Reason != ""
 			}
 			d := gate.Judge(r.evidence(t, v))
 			ofRun = gate.Worst(ofRun, d.Status)
@@ -202,6 +202,10 @@ func (r *targetRun) evidence(t target.Target, v targetValue) gate.Evidence {
 	case !v.known():
 	case v.syncTime && r.dataInMemory():
 		e.Confounder = gate.DataInMemory()
+	case v.cutShort.Reason != "" && t.Meets(v.value):
+		e.Confounder = cmp.Or(v.excuse, v.cutShort)
+	case v.excuse.Reason != "" && !t.Meets(v.value) && t.Meets(v.value-v.excused):
+		e.Confounder = v.excuse
 	case t.Meets(v.value), v.tail != nil: // poolStep judges a tail
 		e.Position = gate.Within
 	case v.atLeast:

@@ -24,6 +24,12 @@ type targetValue struct {
 	endless bool             // the measured period never ended, which misses any limit
 	invalid []record.Warning // the warnings that leave no value
 
+	// cutShort is set if benchctl ended the measured period, so that the value can only miss a limit.
+	cutShort gate.Obstacle
+	// excuse is a cause other than the store, which may account for as much of the value as `excused`.
+	excuse  gate.Obstacle
+	excused float64
+
 	clients   []target.Clients // whose operations the value describes
 	input     metric.Input     // from which a latency was computed
 	errorRate float64          // of the operations in a total
@@ -65,6 +71,9 @@ func (r *targetRun) values(t target.Target) (values []targetValue) {
 		}
 		if r.tails != nil && t.LimitsTime() { // they excuse a miss: see sizingStep.disturbance
 			invalid = slices.DeleteFunc(invalid, gate.OnlySlows)
+		}
+		if t.Metric.Name == outageMetric && r.hasProbe(phase) { // see probedValue
+			invalid = nil
 		}
 		for _, w := range r.untested(t.Metric.Name, phase) { // a miss is still certain
 			values = append(values, targetValue{missing: "phase " + phase + ": " + w.Message})
@@ -247,10 +256,15 @@ func (r *targetRun) faultValues(m metric.Metric, phase string) (values []targetV
 		v := targetValue{where: phase + "/" + FaultName(f)}
 		if m.Actions != nil {
 			v = periodValue(m, f)
+		} else if m.Name == outageMetric {
+			v = r.outageValue(f)
 		} else if f.Recovery == nil {
 			v.missing = "the impact of " + v.where + " was not measured"
 		} else if value, over := m.OfFault(f); over {
 			v.value = value
+			if r.neededLeader(f) {
+				v.cutShort = gate.NoFailover(float64(f.Lifted - f.Injected))
+			}
 		} else {
 			v.missing = fmt.Sprintf("the %s of %s had no measured end", m.Short, v.where)
 			v.endless = f.Recovery.FirstAck == nil || f.Recovery.RateBefore > 0

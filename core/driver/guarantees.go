@@ -57,6 +57,8 @@ type Guarantees struct {
 	// unresponsive leader, such as "election timeout 1s". It is shown next to outage
 	// times. It is empty if the setting is unknown or the store has no failover.
 	FailureDetection string `json:"failure_detection,omitempty"`
+	// FailureDetectionOption names the driver's option that changes this setting, if there is one.
+	FailureDetectionOption string `json:"failure_detection_option,omitempty"`
 
 	// Notes are one-line remarks that are shown with every comparison.
 	Notes []string `json:"notes,omitempty"`

@@ -16,11 +16,13 @@ const recoveredEvery = 5 * time.Millisecond
 // backlog is how far a thread has come in a phase with [load.Phase.UntilRecovered]. It is nil in
 // other phases. Its times are relative to the run start.
 type backlog struct {
-	due      atomic.Int64 // intended start of the earliest unfinished operation
-	acked    atomic.Int64 // start of the latest acknowledged write
-	answered atomic.Int64 // start of the latest write that the store acknowledged or rejected
-	writes   bool         // the thread's mix has writes
-	waiting  bool         // the latest write got no answer, so it counts as unfinished
+	due        atomic.Int64 // intended start of the earliest unfinished operation
+	acked      atomic.Int64 // start of the latest acknowledged write
+	answered   atomic.Int64 // start of the latest write that the store acknowledged or rejected
+	failed     atomic.Int64 // start of the latest operation that got no answer
+	writes     bool         // the thread's mix has writes
+	background bool         // its writes are too rare to wait for the next after a failure
+	waiting    bool         // the latest write got no answer, so it counts as unfinished
 }
 
 // next notes the intended start of the thread's next operation.
@@ -32,10 +34,18 @@ func (b *backlog) next(at time.Duration) {
 
 // done notes the outcome of an operation.
 func (b *backlog) done(op sample.Op, status sample.Status, start time.Duration) {
-	if b == nil || !op.Writes() {
+	if b == nil {
 		return
 	}
-	if b.waiting = status == sample.Timeout || status == sample.Unavailable; !b.waiting {
+	failed := status == sample.Timeout || status == sample.Unavailable
+	if failed {
+		b.failed.Store(int64(start))
+	}
+	if !op.Writes() {
+		return
+	}
+	b.waiting = failed && !b.background
+	if !failed {
 		b.answered.Store(int64(start))
 	}
 	if status == sample.OK {
@@ -50,6 +60,7 @@ func newBacklog(phase load.Phase, group string, l *phaseLoop) *backlog {
 	}
 	own, _ := phase.Of(group)
 	b := &backlog{writes: l.active && slices.ContainsFunc(own.Mix, func(s load.Share) bool { return s.Op.Writes() })}
+	b.background = phase.Failover && own.Background
 	if !l.active {
 		b.due.Store(math.MaxInt64)
 	}
@@ -72,6 +83,21 @@ func settled(threads []*backlog, now, over, least, timeout time.Duration) bool {
 	}
 	return now >= least && (written || !writes)
 }
+
+// lastDisruption returns `now` if an operation is stalled, and otherwise the start of the latest that failed.
+func lastDisruption(threads []*backlog, now time.Duration) (last time.Duration) {
+	for _, b := range threads {
+		if b.due.Load() < int64(now-load.FailoverStall) {
+			return now
+		}
+		last = max(last, time.Duration(b.failed.Load()))
+	}
+	return last
+}
+
+// failoverDrain is the time for threads to catch up after a failover, in addition to two timeouts. On an
+// overloaded store they never do.
+const failoverDrain = 10 * time.Second
 
 // endWhenRecovered sets the flag `stop` once benchctl has reported that the faults of a stage are
 // over, and the threads have settled. The returned function stops waiting, and reports whether
@@ -96,7 +122,16 @@ func (e *engine) endWhenRecovered(stage int, phase load.Phase, stop *atomic.Bool
 		}
 		tick := time.NewTicker(recoveredEvery)
 		defer tick.Stop()
-		for over := time.Since(zero); !settled(threads, time.Since(zero), over, least, e.Setup.Timeout); {
+		over := time.Since(zero)
+		for {
+			now := time.Since(zero)
+			if phase.Failover {
+				least = max(least, lastDisruption(threads, now)+load.FailoverCalm)
+			}
+			givesUp := phase.Failover && now > over+2*e.Setup.Timeout+failoverDrain
+			if givesUp || settled(threads, now, over, least, e.Setup.Timeout) {
+				break
+			}
 			select {
 			case <-tick.C:
 			case <-done:

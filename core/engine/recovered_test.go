@@ -40,3 +40,22 @@ func TestAPhaseEndsOnceItsThreadsHaveSettled(t *testing.T) {
 		}
 	}
 }
+
+func TestStallsAndFailedReadsProlongAFailover(t *testing.T) {
+	const s, now = time.Second, 10 * time.Second
+	for name, c := range map[string]struct {
+		status    sample.Status // of a read at 8 s
+		due, want time.Duration
+	}{
+		"on schedule":   {sample.OK, now, 0},
+		"a backlog":     {sample.OK, 9 * s, now},
+		"a failed read": {sample.Unavailable, 11 * s, 8 * s},
+	} {
+		b := new(backlog)
+		b.done(sample.OpGet, c.status, 8*s)
+		b.next(c.due)
+		if got := lastDisruption([]*backlog{b}, now); got != c.want {
+			t.Errorf("%s: got %v, want %v", name, got, c.want)
+		}
+	}
+}

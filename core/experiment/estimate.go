@@ -104,6 +104,8 @@ func (p *Plan) estimatePhase(run Run, phase load.Phase, fresh bool) time.Duratio
 			took = timeFor(ops, offered)
 		}
 		return min(took, cmp.Or(phase.TimeLimit, took))
+	case phase.Failover:
+		return estimateFailover(phase, p.Timeout)
 	case len(phase.Faults) > 0 && run.Nodes > 1:
 		return phase.For + typicalRecovery
 	case p.IsPaired(run) && !phase.Warmup:

@@ -198,6 +198,14 @@ func (f *faults) warn(w record.Warning) {
 func (f *faults) injectInto(stage load.Stage, fault load.Fault, nodes []string) {
 	handler := faultHandlers[fault.Do]
 	defer f.release(nodes, handler.takesDown)
+	if stage.Failover {
+		err := f.openProbe(nodes[0])
+		if err != nil {
+			f.skip(fault, "the probe could not write to the healthy cluster: "+err.Error())
+			return
+		}
+		defer f.closeProbe(nodes[0])
+	}
 	r := record.Fault{Phase: stage.Name, Action: string(fault.Do), Target: fault.Whom(), EndsPhase: stage.UntilRecovered > 0}
 	doing, cancel := f.within(stage, r)
 	defer cancel()
@@ -243,7 +251,12 @@ func (f *faults) injectedIn(phase string) []injection {
 // lift waits for the duration of a fault, and removes it by calling `end`. It returns the
 // completed record.
 func (f *faults) lift(stage load.Stage, fault load.Fault, r record.Fault, end func(context.Context) error) record.Fault {
-	early := !sleepUntil(f.coming, time.Now().Add(fault.For))
+	early := false
+	if stage.Failover {
+		f.awaitFailover(stage, fault, r)
+	} else {
+		early = !sleepUntil(f.coming, time.Now().Add(fault.For))
+	}
 	if f.running.Err() != nil {
 		return r
 	}
@@ -267,7 +280,7 @@ func (f *faults) lift(stage load.Stage, fault load.Fault, r record.Fault, end fu
 		f.warn(warning.FaultNodesLost.New(warning.String("fault", fault.String()), warning.Detail(err.Error())))
 	case early:
 		f.warn(warning.FaultCutShort.New(warning.String("fault", fault.String())))
-	case f.coming.Err() != nil:
+	case f.coming.Err() != nil && !stage.Failover:
 		f.warn(warning.FaultLateRecovery.New(warning.String("fault", fault.String())))
 	}
 	f.warnUnmeasured(fault, r)
@@ -371,7 +384,11 @@ func (r Run) Faults() []string {
 	for _, phase := range r.load.Phases {
 		var words []string
 		for _, fault := range phase.Faults {
-			words = append(words, fault.String())
+			text := fault.String()
+			if phase.Failover {
+				text = strings.Replace(text, " for ", " until the store recovers, for at most ", 1)
+			}
+			words = append(words, text)
 		}
 		if len(words) > 0 {
 			lines = append(lines, phase.Name+": "+strings.Join(words, ", "))

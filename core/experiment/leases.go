@@ -65,6 +65,9 @@ func (s *sink) LiveClients(phase int, r protocol.LiveClientsReport) error {
 	if len(p.reports) != len(s.faults.loaders) {
 		return nil
 	}
+	if stage.Failover {
+		p.archiveMembers(s.writer)
+	}
 	p.injected = s.faults.injectedIn(stage.Name)
 	var faults []record.Fault
 	for _, i := range p.injected {

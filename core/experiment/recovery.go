@@ -36,6 +36,11 @@ func (d *deployment) loaders(coordinated bool) (all []Loader) {
 // reportOver waits until the faults of a phase are over, and lets the load generators end it.
 func (f *faults) reportOver(stage load.Stage) {
 	f.each.Wait()
+	f.allowEnd(stage)
+}
+
+// allowEnd lets the load generators end a phase once their threads have recovered.
+func (f *faults) allowEnd(stage load.Stage) {
 	index := slices.IndexFunc(f.run.load.Stages(), func(s load.Stage) bool { return s.Of == stage.Of })
 	for _, l := range f.loaders {
 		if l, ok := l.(recoveryLoader); ok && f.coming.Err() == nil {

@@ -44,6 +44,9 @@ func (s Spec) fitMethod() (method sizing.Method, warnings []string, err error) {
 	if w.Params["duration"] == nil {
 		method.Hold = s.SizingHold / time.Duration(sharing)
 	}
+	if s.SizingHold > 0 {
+		method.Failovers = sharing
+	}
 	first := runs[0]
 	method, shortages := target.FitMethod(method, first.load, first.Threads, sharing, s.targetsOf(first))
 	existing := slices.IndexFunc(runs, func(r Run) bool { return len(r.Endpoints) > 0 })

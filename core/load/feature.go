@@ -21,6 +21,7 @@ const (
 	FeatureBulk           Feature = "bulk"
 	FeatureTimeLimit      Feature = "time-limit"
 	FeatureUntilRecovered Feature = "until-recovered"
+	FeatureFailover       Feature = "failover"
 	// FeatureProductionOps covers five operations. It is a feature because a plugin may
 	// report that its driver supports these operations although the plugin's engine cannot
 	// execute them.
@@ -31,7 +32,7 @@ const (
 )
 
 // Features lists the features that this version implements.
-var Features = []Feature{FeatureGroups, FeatureKeyLength, FeatureInFlight, FeatureCompactEvery, FeatureProductionOps, FeatureTimeLimit, FeatureBulk, FeatureLiveClients, FeatureConnection, FeatureUntilRecovered, FeaturePools}
+var Features = []Feature{FeatureGroups, FeatureKeyLength, FeatureInFlight, FeatureCompactEvery, FeatureProductionOps, FeatureTimeLimit, FeatureBulk, FeatureLiveClients, FeatureConnection, FeatureUntilRecovered, FeatureFailover, FeaturePools}
 
 // Features returns the features that the load uses.
 func (l *Load) Features() (used []Feature) {
@@ -62,7 +63,8 @@ func (l *Load) Features() (used []Feature) {
 	if l.Bulk() {
 		used = append(used, FeatureBulk)
 	}
-	if slices.ContainsFunc(l.Phases, func(p Phase) bool { return p.UntilRecovered > 0 }) {
+	// A failover phase is omitted for a plugin without FeatureFailover, so it requires nothing.
+	if slices.ContainsFunc(l.Phases, func(p Phase) bool { return p.UntilRecovered > 0 && !p.Failover }) {
 		used = append(used, FeatureUntilRecovered)
 	}
 	return used

@@ -35,6 +35,9 @@ type Phase struct {
 	// UntilRecovered, if set, makes For the minimum duration of a phase with faults. The phase
 	// goes on until its faults are over and a write was acknowledged, but at most this long.
 	UntilRecovered time.Duration `json:"until_recovered_ns,omitempty"`
+	// Failover marks a phase with UntilRecovered whose one fault takes the leader down. The leader stays
+	// down until the store and then all threads have recovered. Fault.For limits the wait for the store.
+	Failover bool `json:"failover,omitempty"`
 
 	// Auto, if set, ends a warm-up as soon as performance is steady. The field For is then
 	// the maximum duration.

@@ -11,12 +11,17 @@ import (
 	"github.com/benchctl/benchctl/core/protocol/driverpb"
 )
 
-// awaiter returns the driver's method that waits for a condition, or nil.
-func awaiter(d driver.Driver, c protocol.Condition) func(context.Context, driver.Setup, string) error {
-	if d, ok := d.(driver.WriteAwaiter); ok && c == protocol.AwaitWrite {
+// awaiter returns the function that waits for a condition, or nil.
+func (s *server) awaiter(c protocol.Condition) func(context.Context, driver.Setup, string) error {
+	if c == protocol.ProbeOpened || c == protocol.ProbeWritten || c == protocol.ProbeClosed {
+		return func(ctx context.Context, setup driver.Setup, leader string) error {
+			return s.prober.await(ctx, s.driver, c, setup, leader)
+		}
+	}
+	if d, ok := s.driver.(driver.WriteAwaiter); ok && c == protocol.AwaitWrite {
 		return d.AwaitWrite
 	}
-	if d, ok := d.(driver.CatchUpAwaiter); ok && c == protocol.AwaitCatchUp {
+	if d, ok := s.driver.(driver.CatchUpAwaiter); ok && c == protocol.AwaitCatchUp {
 		return d.AwaitCatchUp
 	}
 	return nil
@@ -24,7 +29,7 @@ func awaiter(d driver.Driver, c protocol.Condition) func(context.Context, driver
 
 // await serves a call of Operate that waits for a condition.
 func (s *server) await(ctx context.Context, request *driverpb.OperateRequest) (*driverpb.OperateReply, error) {
-	wait := awaiter(s.driver, protocol.Condition(request.What))
+	wait := s.awaiter(protocol.Condition(request.What))
 	if wait == nil {
 		return nil, status.Errorf(codes.Unimplemented, "the plugin does not support %s", request.What)
 	}

@@ -38,6 +38,8 @@ func newServer(d driver.Driver) *server {
 }
 
 type server struct {
+	prober prober
+
 	driverpb.UnimplementedDriverServer
 	driverpb.UnimplementedPairingServer
 	driverpb.UnimplementedMetricsServer

@@ -8,3 +8,11 @@ const (
 	AwaitWrite   Condition = "await-write"    // see driver.WriteAwaiter
 	AwaitCatchUp Condition = "await-catch-up" // see driver.CatchUpAwaiter
 )
+
+// The conditions of the probe that times a failover. A plugin with load.FeatureFailover serves them
+// for any driver. Their endpoint is that of the failing leader.
+const (
+	ProbeOpened  Condition = "probe-opened"  // the probe has written to the healthy cluster
+	ProbeWritten Condition = "probe-written" // the store has acknowledged a new write
+	ProbeClosed  Condition = "probe-closed"
+)

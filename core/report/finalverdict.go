@@ -141,6 +141,7 @@ func VerdictSection(v *comparison.FinalVerdict) Section {
 			s.verdict.Lines = append(s.verdict.Lines, v.Sizing.Recommendation)
 		}
 		s.Tables = []Named{{Name: describeCandidatesTable(v.Sizing), Table: candidatesTable(v.Sizing)}}
+		s.Tables = append(s.Tables, failoverTables(v.Sizing, v.Sizing.Candidates)...)
 		s.Groups = []Group{{"Notes", slices.Concat(v.Sizing.Conditions, v.Sizing.Details, v.Notes)}}
 		if v.Sizing.Command != "" {
 			s.Groups[0].Notes = append(s.Groups[0].Notes, toUseHosts)

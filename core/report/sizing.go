@@ -35,6 +35,7 @@ func describeSizingSteps(s *comparison.Sizing) string {
 func sizingDocument(s *comparison.Sizing, notes []string) document.Block {
 	return document.Document{
 		document.Compact{candidatesTable(s).keyedBlock(2), document.Paragraph(describeCandidatesTable(s))},
+		failoverBlock(s, s.FailoverExamples()),
 		document.Compact{document.Notes(slices.Concat(s.Conditions, notes), shortList(s.Details))},
 		remoteHostsAdvice(s),
 		document.Paragraph(s.Recommendation),
@@ -51,7 +52,7 @@ func remoteHostsAdvice(s *comparison.Sizing) document.Block {
 func describeCandidatesTable(s *comparison.Sizing) string {
 	return strings.TrimSpace(s.Observed()+" "+describeSizingValues(s)) + ". Headroom is the multiple of the load that passed" +
 		phrase.If(slices.ContainsFunc(s.Candidates, isBracketed), ", up to one that failed") +
-		". Failover is the time without writes after the leader is killed. Spare nodes may fail. CPU (cores) and memory cover all nodes."
+		". " + describeFailoverColumn(s) + ". Spare nodes may fail. CPU (cores) and memory cover all nodes."
 }
 
 func isBracketed(c *comparison.Candidate) bool { return c.Headroom != nil && c.MissedAt != nil }

@@ -14,7 +14,7 @@ import (
 
 const (
 	ofSizingWarnings = "The steps above a candidate's headroom overload it on purpose, and operations fail while its leader is down. Warnings about those phases are expected."
-	ofSizingRuns     = "Each run deploys a fresh cluster and warms it up. It then measures multiples of the load in ascending order, and may end by killing the leader. Steps are repeated where that can change the answer."
+	ofSizingRuns     = "Each run deploys a fresh cluster and warms it up. It then measures multiples of the load in ascending order, and may end with a failure of the leader. Steps are repeated where that can change the answer."
 )
 
 // otherExperiments returns a line for each selected experiment of a workload, apart from its newest
@@ -71,6 +71,9 @@ func (t Terminal) withSizing(c *comparison.Comparison, sized []*comparison.Workl
 		}
 		doc.Add(verdict, optional(rankFurtherFindings, document.Sentences(otherExperiments(l))))
 		if t.More == "" {
+			if len(v.Sizing.FailoverExamples()) < len(v.Sizing.Candidates) {
+				doc.Add(failoverBlock(v.Sizing, v.Sizing.Candidates))
+			}
 			doc.Add(document.Paragraph(describeSizingSteps(v.Sizing)), sizingStepsTable(v.Sizing).keyedBlock(2), resultsBlock(l, l.Summarize(), nil))
 		}
 	}

@@ -36,7 +36,7 @@ func (s *Scheduler) sizingRuns(ctx context.Context, id int64, pending []experime
 		return slices.IndexFunc(pending, func(run experiment.Run) bool { return run.Position == position })
 	}
 	for _, run := range judged.Needed(func(position int) bool { return index(position) >= 0 }) {
-		needed = append(needed, pending[index(run.Position)].WithSteps(run.Multiples, run.Failover))
+		needed = append(needed, pending[index(run.Position)].WithStepsAndFailures(run.Multiples, run.Failover, run.Silence))
 	}
 	return needed, nil
 }
@@ -80,6 +80,11 @@ func (r *Result) sizing(ctx context.Context, from *archive.Archive) (*comparison
 	if err != nil {
 		return nil, err
 	}
+	method, err := sizing.ParseMethod(first.Params[sizing.MethodParam])
+	if err != nil {
+		return nil, err
+	}
+	s.FailureRepeats = method.Failovers
 	for _, planned := range r.Plan.Candidates() {
 		if !r.again.selects(planned.Runs) {
 			continue

@@ -93,6 +93,13 @@ var (
 		Effect:   "The recovery time of those faults is unknown.",
 		Remedy:   "Lengthen the phase, or space the faults further apart.",
 	})
+	NoFailover = define(Kind{
+		Code: "no-failover", Scope: phase, Severity: caution,
+		Template: "these outages are no failovers, because writes resumed only once benchctl had brought the leader back: {outages}",
+		Meaning:  "No write was acknowledged while the leader was down.",
+		Effect:   "The outage reflects the length of the fault. A failover takes longer, or never happens.",
+		Remedy:   "Lengthen the fault.",
+	})
 	OutageIsTimeout = define(Kind{
 		Code: "outage-is-timeout", Scope: phase, Severity: caution,
 		Template: "these outages measure the operation timeout, not the store's recovery: {outages}",

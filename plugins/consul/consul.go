@@ -80,6 +80,7 @@ func (consul) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guaran
 	}
 	if setup.Nodes > 1 {
 		g.FailureDetection = fmt.Sprintf("heartbeat timeout %ds", setup.Int(optionMultiplier))
+		g.FailureDetectionOption = optionMultiplier
 	}
 	_, err = server(setup)
 	return g, err

@@ -103,6 +103,7 @@ func (etcd) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarante
 		g.Durability, note = deployedDurability(setup)
 		if setup.Nodes > 1 {
 			g.FailureDetection = "election timeout " + setup.Duration("election").String()
+			g.FailureDetectionOption = "election"
 		}
 	}
 	g.LargestValue = max(1, intSetting(setup, "max-request-bytes", 3<<19)-requestOverhead)

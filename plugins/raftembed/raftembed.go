@@ -77,6 +77,7 @@ func (*raftembed) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gu
 	}
 	if !setup.External && setup.Nodes > 1 {
 		g.FailureDetection = "heartbeat timeout " + setup.Duration("heartbeat").String()
+		g.FailureDetectionOption = "heartbeat"
 	}
 	if !setup.Bool("sync") {
 		g.Durability = driver.DurableMemory

@@ -106,6 +106,7 @@ func (zookeeper) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gua
 	}
 	if !setup.External && !alone {
 		g.FailureDetection = failureDetection(configInt(setup, "syncLimit", syncLimit), tick)
+		g.FailureDetectionOption = "tick-time"
 	}
 	g.LargestValue = largestValue(setup)
 	if setup.Reads == driver.Linearizable {

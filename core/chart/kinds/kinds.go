@@ -209,7 +209,7 @@ var All = []Kind{
 		Flags: []string{"metric"}, Needs: []Input{Latency}, ofAnswers: true, omits: ofIntervals, says: "boxes show the quartiles and the median, and whiskers the minimum and maximum", make: boxplot},
 	{Name: "cdf", Help: "the latency distribution of each operation and, below it, the\nfraction of slower operations on a logarithmic axis", Needs: []Input{Quantiles}, omits: ofIntervals, make: cdf},
 	{Name: "cost", Help: "the servers' resource usage: CPU time, memory and bytes written", Needs: []Input{Costs}, make: resourceUsage},
-	{Name: "failover", Help: "for a sizing experiment, how long writes stopped after each\ncandidate's leader was killed", ofSizing: true, described: true, fits: withFailover, make: failover},
+	{Name: "failover", Help: "for a sizing experiment, the requests served in time while\neach store's leader crashed or went silent", ofSizing: true, described: true, fits: withFailover, make: failover},
 	{Name: "fairness", Help: "each thread's fraction of the operations and its p99 latency,\nwith Jain's fairness index", Needs: []Input{Threads}, omits: ofIntervals, fits: severalThreads, make: fairness},
 	{Name: "grid", Help: "one metric against two swept parameters, as a grid of coloured\ncells for each store or setup, and their ratio to the baseline",
 		Flags: []string{"over", "vs", "margin", "metric"}, Needs: []Input{Latency, Params, Costs}, omits: ofIntervals, make: grid},

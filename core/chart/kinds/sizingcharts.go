@@ -205,9 +205,13 @@ func withFailover(l *comparison.Workload) error {
 	return errors.New("no failover was measured: it needs a valid run on several nodes that benchctl has started")
 }
 
-// failover draws each candidate's longest outage as a bar, with a whisker down to the shortest.
+// failover draws the clients' timeline. Without one, as for pruned runs, it draws each candidate's
+// longest outage as a bar, with a whisker down to the shortest.
 func failover(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	s := l.Verdict.Sizing
+	if len(s.FailoverExamples()) > 0 {
+		return failoverTimeline(l), nil
+	}
 	var measured []*comparison.Candidate
 	var omitted []string
 	var counts []int

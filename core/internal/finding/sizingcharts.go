@@ -59,7 +59,7 @@ type Failover struct {
 }
 
 // StateFailovers says how long writes stopped. Of many stores, it gives only the range of all.
-func StateFailovers(stores []Failover, all string) string {
+func StateFailovers(stores []Failover, all string, bothFailures bool) string {
 	const mostStores = 3
 	text := all
 	if len(stores) <= mostStores {
@@ -68,6 +68,9 @@ func StateFailovers(stores []Failover, all string) string {
 			clauses = append(clauses, f.Outages+" with "+f.Store)
 		}
 		text = List(clauses)
+	}
+	if bothFailures {
+		return "When the leader crashes or goes silent, writes stop for " + text + "."
 	}
 	return "When the leader is killed, writes stop for " + text + "."
 }

@@ -31,14 +31,24 @@ const (
 	RoundTrip     = "round-trip"
 )
 
+// The names of the values that a failover phase archives.
+const (
+	StoreOutage        = "store-outage"          // in nanoseconds
+	StoreOutageAtLeast = "store-outage-at-least" // replaces StoreOutage if the store did not recover
+	Members            = "members"               // the clients that had an ephemeral key
+	MembersLost        = "members-lost"          // those whose key was gone after the phase
+)
+
 // UnitOfValue returns the unit of a record.PhaseValue. The values that describe the hardware are
 // no metrics, because they do not say whether a store is better.
 func UnitOfValue(name string) Unit {
 	switch name {
 	case CPUBusy, GeneratorBusy, DiskBusy:
 		return Fraction
-	case FsyncTime, DiskLatency, RoundTrip:
+	case FsyncTime, DiskLatency, RoundTrip, StoreOutage, StoreOutageAtLeast:
 		return Nanoseconds
+	case Members, MembersLost:
+		return Count
 	}
 	return Of(name).Unit
 }

@@ -27,14 +27,20 @@ type Method struct {
 	Enough time.Duration
 	// Raised holds, by group, the factor of a rate that would otherwise yield too few samples.
 	Raised map[string]float64
+	// Wait is the longest time for which a failed leader stays down, if a target limits the outage.
+	Wait time.Duration
+	// Failovers is how often each failure of the leader is measured, if more than once.
+	Failovers int
 }
 
 // The words of [MethodParam].
 const (
-	pooledWord  = "pooled"
-	holdWord    = "hold"
-	enoughWord  = "enough"
-	raisePrefix = "raise:"
+	pooledWord    = "pooled"
+	holdWord      = "hold"
+	enoughWord    = "enough"
+	waitWord      = "wait"
+	failoversWord = "failovers"
+	raisePrefix   = "raise:"
 )
 
 // String returns the value of [MethodParam].
@@ -48,6 +54,12 @@ func (m Method) String() string {
 	}
 	for _, group := range slices.Sorted(maps.Keys(m.Raised)) {
 		words = append(words, raisePrefix+group+"="+formatMultiple(m.Raised[group]))
+	}
+	if m.Wait > 0 {
+		words = append(words, waitWord+"="+m.Wait.String())
+	}
+	if m.Failovers > 1 {
+		words = append(words, failoversWord+"="+strconv.Itoa(m.Failovers))
 	}
 	return strings.Join(words, " ")
 }
@@ -67,6 +79,12 @@ func ParseMethod(text string) (Method, error) {
 		case name == enoughWord:
 			m.Enough, err = time.ParseDuration(value)
 			valid = m.Enough > 0
+		case name == waitWord:
+			m.Wait, err = time.ParseDuration(value)
+			valid = m.Wait > 0 && m.Wait <= LongestWait
+		case name == failoversWord:
+			m.Failovers, err = strconv.Atoi(value)
+			valid = m.Failovers > 1
 		case raises:
 			m.Raised[group], err = strconv.ParseFloat(value, 64)
 			valid = m.Raised[group] > 1 && !math.IsInf(m.Raised[group], 0)
@@ -116,7 +134,7 @@ func (m Method) Apply(l *load.Load) *load.Load {
 }
 
 // Expand is like the function [Expand], for this method. The steps above the stated load are skipped
-// after a miss.
+// after a miss, and there are two failovers.
 func (m Method) Expand(l *load.Load, multiples []float64) (*load.Load, error) {
 	stated := m.Apply(l)
 	expanded, err := Expand(stated, multiples)
@@ -132,5 +150,7 @@ func (m Method) Expand(l *load.Load, multiples []float64) (*load.Load, error) {
 		expanded.Phases[i].For = m.stepLength(stated.Phases[origin].For, role.Multiple)
 		expanded.Phases[i].Climbs = role.Multiple > Stated
 	}
+	expanded.Phases = slices.DeleteFunc(expanded.Phases, func(p load.Phase) bool { return RoleOf(p.Name).Failover })
+	expanded.Phases = append(expanded.Phases, m.failoverPhases(stated)...)
 	return expanded, expanded.Validate()
 }

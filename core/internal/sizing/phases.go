@@ -89,6 +89,7 @@ type Role struct {
 	Origin   string  // the phase of the workload that it repeats, or its own name
 	Multiple float64 // of the workload's rates
 	Failover bool
+	Silent   bool // in this failover, the leader goes silent instead of crashing
 }
 
 // Added reports whether the phase is not one of the workload's own.
@@ -97,8 +98,8 @@ func (r Role) Added() bool { return r.Failover || r.Multiple != Stated }
 // RoleOf returns the role of a measured phase.
 func RoleOf(phase string) Role {
 	origin, suffix, added := strings.Cut(phase, "_")
-	if added && suffix == failoverSuffix {
-		return Role{Origin: origin, Multiple: Stated, Failover: true}
+	if added && (suffix == failoverSuffix || suffix == silenceSuffix) {
+		return Role{Origin: origin, Multiple: Stated, Failover: true, Silent: suffix == silenceSuffix}
 	}
 	if added && strings.HasSuffix(suffix, "x") {
 		multiple, err := ParseMultiple(suffix)
@@ -129,7 +130,7 @@ func Expand(l *load.Load, multiples []float64) (*load.Load, error) {
 		}
 	}
 	for _, phase := range slices.Backward(rated) {
-		if slices.ContainsFunc(phase.Each(), statesWrites) {
+		if hasWrites(phase) {
 			expanded.Phases = append(expanded.Phases, withLeaderKill(phase))
 			break
 		}
@@ -211,7 +212,8 @@ func withLeaderKill(phase load.Phase) load.Phase {
 // part of it.
 type Choice struct {
 	Multiples []float64
-	Failover  bool
+	Failover  bool // the leader crashes
+	Silence   bool // the leader goes silent
 }
 
 // Of returns an expanded load without the phases that were not chosen.
@@ -219,6 +221,9 @@ func (c Choice) Of(l *load.Load) *load.Load {
 	reduced := *l
 	reduced.Phases = slices.DeleteFunc(slices.Clone(l.Phases), func(p load.Phase) bool {
 		role := RoleOf(p.Name)
+		if role.Silent {
+			return !c.Silence
+		}
 		if role.Failover {
 			return !c.Failover
 		}

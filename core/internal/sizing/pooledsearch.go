@@ -7,7 +7,6 @@ import "slices"
 // after a miss, so it can be given all that may still pass.
 func (s Search) nextPooled() (choice Choice, needed bool) {
 	stated := s.Steps[s.stated()]
-	choice.Failover = s.FailoversLeft > 0
 	switch {
 	case len(stated.Runs) == 0:
 		choice.Multiples = s.firstMultiples()

@@ -37,6 +37,9 @@ func FitMethod(m sizing.Method, l *load.Load, threads, runs int, targets []Targe
 	m.Raised = map[string]float64{}
 	l = m.Apply(l)
 	for _, t := range targets {
+		if t.Metric.Name == "outage" {
+			m.Wait = max(m.Wait, time.Duration(min(t.Limit, float64(sizing.LongestWait))))
+		}
 		for _, class := range t.percentileClasses(l, threads) {
 			phase := l.Phases[slices.IndexFunc(l.Phases, func(p load.Phase) bool { return p.Name == class.Phase() })]
 			rates := class.Rates(phase)

@@ -1,0 +1,89 @@
+package main
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/plugins/consul"
+	"github.com/benchctl/benchctl/plugins/redis"
+)
+
+// startFailovers starts a sizing experiment whose one run consists mostly of the two failovers.
+func startFailovers(t *testing.T, flags string) *started {
+	t.Helper()
+	args := strings.Fields("suite run sizing " + flags + " --nodes 3 --repeat 1 --duration 500ms --warmup 500ms --param keys=20 --json")
+	return start(t, filepath.Join(t.TempDir(), "a.db"), args...)
+}
+
+// failoversOf waits for such an experiment, and returns its candidate, which must have `count` outages.
+func failoversOf(t *testing.T, s *started, count int) *comparison.Candidate {
+	t.Helper()
+	s.ends("sizing", exitDone, exitThreshold)
+	result := sizingOf(t, s)
+	if len(result.Candidates[0].Outages) != count {
+		t.Fatalf("the outages are %+v, want %d: %q\n%s", result.Candidates[0].Outages, count, result.Details, &s.stderr)
+	}
+	return result.Candidates[0]
+}
+
+const fewClients = " --param clients=6 --param writes=10 --param reads=100"
+
+func TestTheLeaderStaysDownUntilTheStoreIsBack(t *testing.T) {
+	t.Parallel()
+	testenv.Slow(t)
+	testenv.WithoutRace(t)
+	for name, c := range map[string]struct {
+		driver driver.Driver
+		flags  string
+	}{
+		"all writers hang": {etcdSubject.driver, "--param max-threads=2"},
+		"a slow election":  {consul.Driver(), "--option consul.raft-multiplier=5 --timeout 2s"},
+		"reads stop":       {zookeeperSubject.driver, "--option zookeeper.tick-time=500ms"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			drivertest.Needs(t, c.driver)
+			s := startFailovers(t, c.flags+fewClients+" --require outage<2m --store "+c.driver.Info().Name)
+			got := failoversOf(t, s, 2)
+			for i, o := range got.Outages {
+				t.Logf("%s: store %v, clients %+v", o.Failure, o.Duration, o.Clients)
+				if o.AtLeast || o.Clients == nil || got.Failover[i].Result != comparison.StepPass {
+					t.Errorf("%+v has the result %+v", o, got.Failover[i])
+				}
+			}
+			s.expect("select group_concat(action, ' ' order by fault) from faults f join phases p on p.name = f.phase where lifted_ns >= ended_ns", "kill pause")
+		})
+	}
+}
+
+func TestARestartedPrimaryIsNoFailover(t *testing.T) {
+	t.Parallel()
+	testenv.Slow(t)
+	drivertest.Needs(t, redis.Driver())
+	kill := start(t, filepath.Join(t.TempDir(), "a.db"),
+		strings.Fields("run leader-kill --store redis --nodes 3 --threads 1 --repeat 1 --duration 4s --warmup 100ms --verify none --require outage<1m")...)
+	kill.ends("leader-kill", exitThreshold)
+	got := failoversOf(t, startFailovers(t, "--store redis --require outage<2s --timeout 1s --verify none"+fewClients), 2)
+	for i, o := range got.Outages {
+		if !o.AtLeast || got.Failover[i].Result == comparison.StepPass { // other tests may leave the miss not judged
+			t.Errorf("%+v has the result %+v", o, got.Failover[i])
+		}
+	}
+}
+
+func TestAnOutageTargetNeedsBothFailures(t *testing.T) {
+	t.Parallel()
+	testenv.Slow(t)
+	// The nodes run inside the plugin, and only the probe writes.
+	s := startFailovers(t, "--store small --param writes=0 --param reads=100 --require outage<1m")
+	got := failoversOf(t, s, 1)
+	details := strings.Join(sizingOf(t, s).Details, " ")
+	if got.Failover[0].Result != comparison.StepPass || got.Result != comparison.StepNotJudged || !strings.Contains(details, "inside the plugin") {
+		t.Errorf("the crash has the result %+v, and the candidate %q: %s", got.Failover[0], got.Result, details)
+	}
+}

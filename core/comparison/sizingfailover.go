@@ -1,0 +1,284 @@
+package comparison
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"github.com/benchctl/benchctl/core/internal/failover"
+	"github.com/benchctl/benchctl/core/internal/gate"
+	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/internal/sizing"
+	"github.com/benchctl/benchctl/core/internal/target"
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/warning"
+)
+
+// This file collects the failovers of a sizing experiment.
+
+// LeaderFailure is a way in which a leader fails.
+type LeaderFailure string
+
+// The failures of a leader.
+const (
+	LeaderCrash   LeaderFailure = "crash"   // its process dies, which closes its connections
+	LeaderSilence LeaderFailure = "silence" // it stops answering, as when its machine loses power
+)
+
+var leaderFailures = []LeaderFailure{LeaderCrash, LeaderSilence}
+
+func failureOf(role sizing.Role) LeaderFailure {
+	if role.Silent {
+		return LeaderSilence
+	}
+	return LeaderCrash
+}
+
+// Outage is the longest time without an acknowledged write after the leader failed. In a pooled
+// experiment, that includes the writes of a client that retries promptly.
+type Outage struct {
+	Run      int64         `json:"run"`
+	Failure  LeaderFailure `json:"failure,omitempty"`
+	Duration time.Duration `json:"duration_ns"`
+	// AtLeast means that writes did not resume while the old leader was down.
+	AtLeast bool `json:"at_least,omitempty"`
+	// IsTimeout means that the outage reflects the operation timeout rather than the store.
+	IsTimeout bool `json:"is_timeout,omitempty"`
+	// Clients is nil unless the experiment is pooled and the run has its samples.
+	Clients *ClientImpact `json:"clients,omitempty"`
+}
+
+// ClientImpact describes what the clients of the stated load went through in one failover.
+type ClientImpact struct {
+	// Back is the time from the failure until no more requests failed or stalled.
+	Back time.Duration `json:"back_ns"`
+	// AtLeast means that the clients did not recover while the old leader was down.
+	AtLeast bool          `json:"at_least,omitempty"`
+	Timeout time.Duration `json:"timeout_ns"`
+	Failed  int64         `json:"failed"`
+	// Hung counts the requests that waited for their timeout although the store was back.
+	Hung int64 `json:"hung"`
+	// WithoutReads is the longest time without a served read, or nil if the load has no reads.
+	WithoutReads  *time.Duration `json:"without_reads_ns,omitempty"`
+	ReadsTimedOut int64          `json:"reads_timed_out,omitempty"`
+	// MembersLost of the Members lost their ephemeral key. It is nil if that is unknown.
+	Members     int  `json:"members,omitempty"`
+	MembersLost *int `json:"members_lost,omitempty"`
+
+	// Writes and Reads are the timelines of the requests that were served within InTime.
+	Writes, Reads []ServedShare `json:"-"`
+	InTime        time.Duration `json:"-"`
+}
+
+// ServedShare is the fraction of the requests due in a short interval that were served in time.
+type ServedShare struct {
+	At    time.Duration // the start of the interval, relative to the failure
+	Share float64
+}
+
+// noteFailover notes a step in which the leader failed. `run` is its result for the targets that apply to it.
+func (j sizingJudge) noteFailover(ctx context.Context, c *Candidate, s sizingStep, run CapacityRun, targeted bool) error {
+	c.failoverFatal = c.failoverFatal || s.fatal
+	if targeted || s.fatal {
+		c.Failover = append(c.Failover, run)
+		c.judgedFailures = append(c.judgedFailures, failureOf(s.role))
+	}
+	for _, f := range s.account.Faults {
+		outageOf := s.sampledOutage
+		if j.Pooled {
+			outageOf = s.probedOutage
+		}
+		o, known := outageOf(f)
+		if !known {
+			continue
+		}
+		o.Failure = failureOf(s.role)
+		if j.Pooled && !s.fatal && s.account.PrunedAt.IsZero() {
+			var err error
+			o.Clients, err = s.readClientImpact(ctx, j.from, f, o, inTimeLimit(slices.Concat(j.given, s.own)))
+			if err != nil {
+				return err
+			}
+		}
+		c.Outages = append(c.Outages, o)
+	}
+	return nil
+}
+
+// sampledOutage returns the outage that the load saw.
+func (r *targetRun) sampledOutage(f record.Fault) (o Outage, known bool) {
+	if f.Recovery == nil || len(r.voidingFaultImpact(f.Phase)) > 0 {
+		return o, false
+	}
+	ended := f.Recovery.FirstAck != nil
+	o = Outage{Run: r.ID, Duration: f.Recovery.Outage}
+	o.IsTimeout = ended && r.outageSettings().IsTimeout(f.Phase, o.Duration)
+	o.AtLeast = !ended || r.neededLeader(f) && !o.IsTimeout
+	if o.AtLeast && f.Lifted > 0 { // the rest is the time that the node took to restart
+		o.Duration = min(o.Duration, f.Lifted-f.Injected)
+	}
+	return o, true
+}
+
+// inTimeLimit returns the latency up to which a request counts as served in time: the limit of the target on
+// the highest percentile, which nearly all requests meet before the failure.
+func inTimeLimit(targets []target.Target) time.Duration {
+	limit := load.FailoverStall
+	highest := 50.0
+	for _, t := range targets {
+		if t.Metric.Group == metric.Latency && t.Metric.Percent > highest {
+			highest = t.Metric.Percent
+			limit = time.Duration(t.Limit)
+		}
+	}
+	return limit
+}
+
+func (r *targetRun) readClientImpact(ctx context.Context, from TargetSource, f record.Fault, o Outage, limit time.Duration) (*ClientImpact, error) {
+	phases, err := from.Phases(ctx, r.ID)
+	index := slices.IndexFunc(phases, func(p record.Phase) bool { return p.Name == f.Phase })
+	if err != nil || index < 0 {
+		return nil, err
+	}
+	phase := phases[index]
+	observed := phase.Ended - f.Injected
+	if o.AtLeast { // benchctl then brought the leader back
+		observed = o.Duration
+	}
+	clients := failover.NewClients(phase.Started, f.Injected, f.Injected+observed, o.Duration, limit)
+	err = from.Scan(ctx, r.ID, []func(sample.Header, []sample.Sample){func(h sample.Header, samples []sample.Sample) {
+		if h.Phase == index {
+			clients.Add(samples)
+		}
+	}})
+	impact := &ClientImpact{
+		Back:    min(max(clients.Disrupted, o.Duration), observed),
+		AtLeast: o.AtLeast || clients.Disrupted > observed-load.FailoverStall,
+		Timeout: r.Setup.Timeout,
+		Failed:  clients.Failed,
+		Writes:  servedShares(clients.First, clients.Writes),
+		Reads:   servedShares(clients.First, clients.Reads),
+		InTime:  limit,
+	}
+	if gap, known := clients.WithoutReads(); known {
+		impact.WithoutReads = &gap
+		impact.ReadsTimedOut = clients.ReadsTimedOut
+	}
+	if o.AtLeast {
+		return impact, err
+	}
+	impact.Hung = clients.Hung
+	if lost, known := r.phaseValue(f.Phase, metric.MembersLost); known {
+		members, _ := r.phaseValue(f.Phase, metric.Members)
+		impact.Members = int(members)
+		impact.MembersLost = new(int(lost))
+	}
+	return impact, err
+}
+
+func servedShares(first time.Duration, counts []failover.Count) (shares []ServedShare) {
+	for i, count := range counts {
+		if count.Due > 0 {
+			shares = append(shares, ServedShare{At: first + time.Duration(i)*failover.Interval, Share: float64(count.InTime) / float64(count.Due)})
+		}
+	}
+	return shares
+}
+
+// noteTargetedFailures notes the failures to which the targets apply, even if the run omitted them.
+func (c *Candidate) noteTargetedFailures(r *targetRun, targets []target.Target) {
+	for _, t := range targets {
+		scope, err := t.Resolve(r.declared)
+		if err != nil {
+			continue
+		}
+		for _, clients := range scope.Clients {
+			role := sizing.RoleOf(clients.Phase)
+			if role.Failover && !slices.Contains(c.targetedFailures, failureOf(role)) {
+				c.targetedFailures = append(c.targetedFailures, failureOf(role))
+			}
+		}
+	}
+}
+
+// unjudgedFailures returns the failures that a target needs and no run has had.
+func (c *Candidate) unjudgedFailures() []LeaderFailure {
+	return slices.DeleteFunc(slices.Clone(c.targetedFailures), func(f LeaderFailure) bool { return slices.Contains(c.judgedFailures, f) })
+}
+
+// failoverResult passes only if every failure to which a target applies has met it.
+func (c *Candidate) failoverResult() StepResult {
+	result := CapacityStep{Runs: c.Failover}.result()
+	if result == StepPass && len(c.unjudgedFailures()) > 0 {
+		return StepNotJudged
+	}
+	return result
+}
+
+// failoverWarning returns the first wanted warning about the phases with a failure, or the zero Warning.
+func (c *Candidate) failoverWarning(failure LeaderFailure, wanted func(record.Warning) bool) record.Warning {
+	for _, r := range c.runs {
+		for _, w := range r.WarningDetails {
+			role := sizing.RoleOf(w.Phase)
+			if role.Failover && failureOf(role) == failure && wanted(w) {
+				return w
+			}
+		}
+	}
+	return record.Warning{}
+}
+
+// canFail reports whether another run could measure a failure.
+func (c *Candidate) canFail(failure LeaderFailure) bool {
+	omitted := c.failoverWarning(failure, func(w record.Warning) bool { return w.Code == warning.PhaseOmitted.Code })
+	return c.Nodes > 1 && !c.failoverFatal && omitted.Code == ""
+}
+
+// failuresLeft returns the failovers that a pooled experiment still wants.
+func (c *Candidate) failuresLeft() sizing.Failures {
+	repeats := max(c.failureRepeats, 1)
+	if !c.canFail(LeaderSilence) { // its time goes to a second crash
+		repeats = max(repeats, 2)
+	}
+	left := func(failure LeaderFailure) int {
+		if !c.canFail(failure) {
+			return 0
+		}
+		return repeats - len(c.outagesAfter(failure))
+	}
+	return sizing.Failures{Crashes: left(LeaderCrash), Silences: left(LeaderSilence)}
+}
+
+// awaitsFailover reports whether only a failover that no run has reached keeps the candidate from passing.
+func (c *Candidate) awaitsFailover() bool {
+	return c.pooled != nil && c.Result == StepNotJudged && c.Stated().Result == StepPass && slices.ContainsFunc(c.unjudgedFailures(), c.canFail)
+}
+
+func (c *Candidate) outagesAfter(failure LeaderFailure) []Outage {
+	return slices.DeleteFunc(slices.Clone(c.Outages), func(o Outage) bool { return o.Failure != failure })
+}
+
+// WorstOutage returns the longest outage after a failure, or nil.
+func (c *Candidate) WorstOutage(failure LeaderFailure) *Outage {
+	outages := c.outagesAfter(failure)
+	if len(outages) == 0 {
+		return nil
+	}
+	return new(slices.MaxFunc(outages, func(a, b Outage) int { return cmp.Compare(a.Duration, b.Duration) }))
+}
+
+// survivesFailure reports whether the store's guarantees cover a failed node, and no failover has
+// contradicted them.
+func (c *Candidate) survivesFailure() bool {
+	stayedDown := slices.ContainsFunc(c.Outages, func(o Outage) bool { return o.AtLeast })
+	return c.Survives != nil && *c.Survives > 0 && !c.failoverFatal && !stayedDown
+}
+
+// disturbedFailover reports whether something outside the store may have prolonged a failover.
+func (c *Candidate) disturbedFailover() bool {
+	slows := func(w record.Warning) bool { return w.Severity == record.SeverityInvalid && gate.OnlySlows(w) }
+	return slices.ContainsFunc(leaderFailures, func(f LeaderFailure) bool { return c.failoverWarning(f, slows).Code != "" })
+}

@@ -1,0 +1,123 @@
+package comparison
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/internal/finding"
+	"github.com/benchctl/benchctl/core/internal/phrase"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/warning"
+)
+
+// Clause returns the failure as in "the leader crashes".
+func (f LeaderFailure) Clause() string {
+	if f == LeaderSilence {
+		return "the leader goes silent"
+	}
+	return "the leader crashes"
+}
+
+// storeAndSettings names a candidate without its size.
+func (c *Candidate) storeAndSettings() string {
+	_, settings, _ := strings.Cut(c.Setup, ", ")
+	return c.Store + phrase.If(settings != "", " ("+settings+")")
+}
+
+// FailoverExamples returns, for each store and its settings, the smallest cluster whose clients were
+// observed in a failover. The size matters little to a failover, and a larger cluster is likelier to
+// overload this machine.
+func (s *Sizing) FailoverExamples() (examples []*Candidate) {
+	for _, c := range s.Candidates {
+		i := slices.IndexFunc(examples, func(other *Candidate) bool { return other.storeAndSettings() == c.storeAndSettings() })
+		switch {
+		case !slices.ContainsFunc(c.Outages, func(o Outage) bool { return o.Clients != nil }):
+		case i < 0:
+			examples = append(examples, c)
+		case c.Nodes < examples[i].Nodes:
+			examples[i] = c
+		}
+	}
+	return examples
+}
+
+func (s *Sizing) failoverFinding() (found finding.LeaderFailures) {
+	for _, c := range s.FailoverExamples() {
+		r := c.runs[0]
+		store := finding.FailingStore{
+			Name:    c.storeAndSettings(),
+			Setting: r.Guarantees.FailureDetection,
+			Crash:   c.WorstOutage(LeaderCrash).finding(),
+			Silence: c.WorstOutage(LeaderSilence).finding(),
+		}
+		if option := r.Guarantees.FailureDetectionOption; option != "" {
+			store.Option = c.Store + "." + option + "=" + r.Setup.Options[option]
+		}
+		found.Timeout = r.Setup.Timeout
+		found.Stores = append(found.Stores, store)
+	}
+	return found
+}
+
+func (o *Outage) finding() *finding.Recovery {
+	if o == nil || o.Clients == nil {
+		return nil
+	}
+	return &finding.Recovery{
+		Store:         finding.Wait{Time: o.Duration, AtLeast: o.AtLeast},
+		Clients:       finding.Wait{Time: o.Clients.Back, AtLeast: o.Clients.AtLeast},
+		Failed:        o.Clients.Failed,
+		Hung:          o.Clients.Hung,
+		WithoutReads:  o.Clients.WithoutReads,
+		ReadsTimedOut: o.Clients.ReadsTimedOut,
+		MembersLost:   o.Clients.MembersLost,
+	}
+}
+
+// FailoverAdvice returns the sentences on the settings that govern the failovers of a pooled experiment.
+func (s *Sizing) FailoverAdvice() []string { return s.failoverFinding().Advice() }
+
+// FailoverNotes returns the sentences that complete [Sizing.Failovers] on a chart.
+func (s *Sizing) FailoverNotes() []string {
+	found := s.failoverFinding()
+	return slices.Concat(found.KeptMembers(), found.Advice())
+}
+
+// formatBothOutages returns the longest outages after a crash and after silence, as in "1.2/13 s".
+func (c *Candidate) formatBothOutages() string {
+	var both []string
+	for _, failure := range leaderFailures {
+		text := "–"
+		if o := c.WorstOutage(failure); o != nil {
+			text = finding.Wait{Time: o.Duration, AtLeast: o.AtLeast}.Brief()
+		}
+		both = append(both, text)
+	}
+	return strings.Join(both, "/") + " s"
+}
+
+// failoverDetails says which failures did not meet a target, or could not be measured.
+func (c *Candidate) failoverDetails() (details []string) {
+	if c.Nodes == 1 && len(c.targetedFailures) > 0 && !c.runs[0].Setup.External {
+		return []string{"a single node has no failover"}
+	}
+	for _, failure := range leaderFailures {
+		cause := c.failoverWarning(failure, preventsFailover).Message
+		for i, r := range c.Failover {
+			if c.judgedFailures[i] == failure && (r.Result == StepFail || r.Result != StepPass && cause == "") {
+				cause = r.Cause
+			}
+		}
+		if cause == "" && c.canFail(failure) && slices.Contains(c.unjudgedFailures(), failure) {
+			cause = "the outage is unknown, because no run has measured it"
+		}
+		if cause != "" {
+			details = append(details, "when "+failure.Clause()+", "+cause)
+		}
+	}
+	return details
+}
+
+func preventsFailover(w record.Warning) bool {
+	return w.Code == warning.FaultSkipped.Code || w.Code == warning.FaultFailed.Code || w.Code == warning.RecoveryUnmeasured.Code
+}

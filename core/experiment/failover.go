@@ -1,0 +1,87 @@
+package experiment
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/benchctl/benchctl/core/internal/failover"
+	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/warning"
+)
+
+// This file executes the fault of a phase with [load.Phase.Failover].
+
+// probeTimeout limits opening and closing the probe.
+const probeTimeout = 10 * time.Second
+
+// probe waits for a condition of the probe, which runs in the first load generator.
+func (f *faults) probe(ctx context.Context, until protocol.Condition, leader string) error {
+	l, ok := f.loaders[0].(recoveryLoader)
+	if !ok {
+		return errors.ErrUnsupported
+	}
+	return l.Await(ctx, f.store.setup, until, f.store.endpoint(leader))
+}
+
+func (f *faults) openProbe(leader string) error {
+	ctx, cancel := context.WithTimeout(f.coming, probeTimeout)
+	defer cancel()
+	return f.probe(ctx, protocol.ProbeOpened, leader)
+}
+
+func (f *faults) closeProbe(leader string) {
+	ctx, cancel := context.WithTimeout(f.running, probeTimeout)
+	defer cancel()
+	_ = f.probe(ctx, protocol.ProbeClosed, leader) // the outage is already measured
+}
+
+// awaitFailover archives the store's outage, and returns when the leader may come back. If the store has
+// recovered, that is after the phase, because the leader's return would release the clients that wait for it.
+func (f *faults) awaitFailover(stage load.Stage, fault load.Fault, r record.Fault) {
+	outage, ended, err := failover.TimeOutage(f.coming, f.zero.Add(r.Injected), fault.For, func(ctx context.Context) error {
+		return f.probe(ctx, protocol.ProbeWritten, r.Nodes[0])
+	})
+	switch {
+	case err != nil:
+		f.warn(warning.RecoveryUnmeasured.New(warning.String("fault", fault.String()), warning.String("reason", err.Error())))
+	case ended:
+		writePhaseValue(f.writer, record.PhaseValue{Phase: stage.Name, Name: metric.StoreOutage, Value: float64(outage)})
+		f.allowEnd(stage)
+		<-f.coming.Done()
+	default:
+		writePhaseValue(f.writer, record.PhaseValue{Phase: stage.Name, Name: metric.StoreOutageAtLeast, Value: float64(outage)})
+	}
+}
+
+// archiveMembers archives how many clients lost their ephemeral key. Unlike the metric lost-leases, it
+// counts the losses that the store's guarantees allow, because the application suffers those too.
+func (p *leasePhase) archiveMembers(into RunWriter) {
+	all := p.merged()
+	opened, missing := all.Total()
+	unrenewed, _ := p.unrenewed()
+	if all.Error != "" || opened == 0 || unrenewed > 0 {
+		return
+	}
+	writePhaseValue(into, record.PhaseValue{Phase: p.phase.Name, Name: metric.Members, Value: float64(opened)})
+	writePhaseValue(into, record.PhaseValue{Phase: p.phase.Name, Name: metric.MembersLost, Value: float64(missing)})
+}
+
+// Typical times until a store with its default settings accepts writes again.
+const (
+	typicalElection  = 2 * time.Second
+	typicalDetection = 6 * time.Second // of a silent leader, in addition
+)
+
+// estimateFailover assumes that some requests wait for their timeout.
+func estimateFailover(phase load.Phase, timeout time.Duration) time.Duration {
+	fault := phase.Faults[0]
+	outage := typicalElection
+	if fault.Do == load.Pause {
+		outage += typicalDetection
+	}
+	return min(fault.At+min(outage, fault.For)+timeout+load.FailoverCalm, phase.UntilRecovered) + typicalRecovery
+}

@@ -1,0 +1,119 @@
+package failover
+
+import (
+	"math"
+	"slices"
+	"time"
+
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/sample"
+)
+
+// Interval is the resolution of a timeline.
+const Interval = 250 * time.Millisecond
+
+// readStep is the resolution of the time without reads.
+const readStep = 10 * time.Millisecond
+
+// Count holds the requests that were due in one interval.
+type Count struct{ Due, InTime int64 }
+
+// Clients accumulates the samples of a failover phase, in any order.
+type Clients struct {
+	// Disrupted is the time from the failure to the end of the last request that failed or stalled.
+	Disrupted time.Duration
+	Failed    int64
+	// Hung counts the requests that waited for their timeout although the store was back.
+	Hung          int64
+	ReadsTimedOut int64
+	// Writes and Reads are timelines that begin at First, relative to the failure.
+	Writes, Reads []Count
+	First         time.Duration
+
+	failed, outage, limit time.Duration
+	steps                 []endedReads // from the failure on
+}
+
+// endedReads describes the reads that ended in one step.
+type endedReads struct {
+	due    time.Duration // the earliest intended start
+	served bool
+}
+
+// NewClients prepares for a phase whose start, failure and end are offsets from the run start. `outage`
+// is the store's, and a request is in time if it succeeds within `limit`.
+func NewClients(started, failed, ended, outage, limit time.Duration) *Clients {
+	before := max(failed-started, 0) / Interval
+	after := max(ended-failed, 0)
+	return &Clients{
+		Writes: make([]Count, before+after/Interval),
+		Reads:  make([]Count, before+after/Interval),
+		First:  -before * Interval,
+		failed: failed,
+		outage: outage,
+		limit:  limit,
+		steps:  slices.Repeat([]endedReads{{due: math.MaxInt64}}, int(after/readStep)+1),
+	}
+}
+
+// Add counts samples.
+func (c *Clients) Add(samples []sample.Sample) {
+	for _, s := range samples {
+		if s.Op.Origin() != sample.FromWatcher {
+			c.add(s)
+		}
+	}
+}
+
+func (c *Clients) add(s sample.Sample) {
+	due := time.Duration(s.Intended) - c.failed
+	end := time.Duration(s.End()) - c.failed
+	// "Not found" and the like are answers. They follow a write whose outcome was unknown.
+	served := s.Status != sample.Timeout && s.Status != sample.Unavailable && s.Status != sample.Other
+	timeline := c.Reads
+	if s.Op.Writes() {
+		timeline = c.Writes
+	}
+	if i := int((due - c.First) / Interval); due >= c.First && i < len(timeline) {
+		timeline[i].Due++
+		if served && end-due <= c.limit {
+			timeline[i].InTime++
+		}
+	}
+	if end < 0 {
+		return
+	}
+	if !served {
+		c.Failed++
+	}
+	if !served || end-due > load.FailoverStall {
+		c.Disrupted = max(c.Disrupted, end)
+	}
+	if s.Status == sample.Timeout && end > c.outage+load.FailoverStall {
+		c.Hung++
+	}
+	if !s.Op.Writes() {
+		if s.Status == sample.Timeout {
+			c.ReadsTimedOut++
+		}
+		step := &c.steps[min(int(end/readStep), len(c.steps)-1)]
+		step.due = min(step.due, due)
+		step.served = step.served || served
+	}
+}
+
+// WithoutReads returns the longest time in which a read was due and none was served. It returns false
+// if the load had no reads.
+func (c *Clients) WithoutReads() (longest time.Duration, known bool) {
+	due := time.Duration(math.MaxInt64) // the earliest of the reads that ended after the current step
+	next := time.Duration(len(c.steps)) * readStep
+	for i, step := range slices.Backward(c.steps) {
+		if step.served {
+			at := time.Duration(i) * readStep
+			longest = max(longest, next-max(at, due))
+			next = at
+		}
+		due = min(due, step.due)
+	}
+	return max(longest, next-max(due, 0)), due < math.MaxInt64
+}

@@ -1,0 +1,182 @@
+package failover
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/sample"
+)
+
+const ms = time.Millisecond
+
+// planted is a store whose first node fails. Like etcd, it never answers a write that arrives during the
+// outage, unless it `refuses` them.
+type planted struct {
+	driver.Driver
+	from, to time.Time
+	latency  time.Duration
+	refuses  bool
+}
+
+func (*planted) Guarantees(context.Context, driver.Setup) (driver.Guarantees, error) {
+	return driver.Guarantees{}, nil
+}
+
+func (p *planted) Open(_ context.Context, setup driver.Setup) (driver.Store, error) {
+	return plantedStore{p, setup.Timeout}, nil
+}
+
+type plantedStore struct {
+	*planted
+	timeout time.Duration
+}
+
+func (plantedStore) Close() error { return nil }
+
+func (s plantedStore) Session(_ context.Context, number int) (driver.Session, error) {
+	return plantedSession{store: s, node: number % 3}, nil
+}
+
+type plantedSession struct {
+	driver.Session
+	store plantedStore
+	node  int
+}
+
+func (plantedSession) Close() error { return nil }
+
+func (s plantedSession) Set(ctx context.Context, _, _ []byte) (err error) {
+	wait := s.store.latency
+	down := !time.Now().Before(s.store.from) && (time.Now().Before(s.store.to) || s.node == 0)
+	if down && s.store.refuses {
+		return driver.ErrUnavailable
+	}
+	if down {
+		wait = s.store.timeout
+		err = driver.ErrTimeout
+	}
+	select {
+	case <-time.After(wait):
+		return err
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
+var threeNodes = driver.Setup{Nodes: 3, Endpoints: []string{"a", "b", "c"}}
+
+// measure plants an outage that begins `delay` after the failure.
+func (p planted) measure(t *testing.T, delay, outage, timeout, limit time.Duration) (got time.Duration, ended bool) {
+	synctest.Test(t, func(t *testing.T) {
+		failed := time.Now().Add(2 * time.Second)
+		p.from = failed.Add(delay)
+		p.to = p.from.Add(outage)
+		setup := threeNodes
+		setup.Timeout = timeout
+		probe, err := Open(t.Context(), &p, setup, "a")
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer probe.Close()
+		time.Sleep(time.Until(failed))
+		got, ended, err = TimeOutage(t.Context(), failed, limit, probe.AwaitWrite)
+		if err != nil {
+			t.Fatal(err)
+		}
+	})
+	return got, ended
+}
+
+func TestPlantedOutagesAreFoundWhateverTheTimeout(t *testing.T) {
+	for _, outage := range []time.Duration{300 * ms, 301 * ms, 2000 * ms, 12_000 * ms} {
+		for _, timeout := range []time.Duration{500 * ms, 5000 * ms} {
+			for _, refuses := range []bool{false, true} {
+				got, ended := planted{latency: 5 * ms, refuses: refuses}.measure(t, 0, outage, timeout, time.Minute)
+				if !ended || got < outage || got > outage+25*ms {
+					t.Errorf("outage %v, timeout %v, refusals %v: got %v, ended %v", outage, timeout, refuses, got, ended)
+				}
+			}
+		}
+	}
+}
+
+func TestUnusualOutages(t *testing.T) {
+	for name, c := range map[string]struct {
+		latency, delay, outage time.Duration
+		least, most            time.Duration
+		ended                  bool
+	}{
+		"none":        {5 * ms, 0, 0, 5 * ms, 5 * ms, true},
+		"slow writes": {300 * ms, 0, 2000 * ms, 2300 * ms, 2500 * ms, true},
+		"a late one":  {5 * ms, 50 * ms, 2000 * ms, 1900 * ms, 2000 * ms, true},
+		"no failover": {5 * ms, 0, time.Hour, 10_001 * ms, 10_050 * ms, false},
+	} {
+		got, ended := planted{latency: c.latency}.measure(t, c.delay, c.outage, time.Second, 10*time.Second)
+		if ended != c.ended || got < c.least || got > c.most {
+			t.Errorf("%s: got %v, ended %v", name, got, ended)
+		}
+	}
+}
+
+func TestABrokenProbeMeasuresNothing(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		broken := errors.New("the plugin exited")
+		_, _, err := TimeOutage(t.Context(), time.Now(), time.Second, func(context.Context) error { return broken })
+		if !errors.Is(err, broken) {
+			t.Errorf("a plugin that exits: %v", err)
+		}
+		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+		defer cancel()
+		existing := threeNodes
+		existing.External = true
+		_, err = Open(ctx, &planted{}, existing, "a")
+		if err == nil {
+			t.Error("the probe wrote to an existing cluster")
+		}
+		_, err = Open(ctx, &planted{to: time.Now().Add(time.Hour), refuses: true}, threeNodes, "a")
+		if !errors.Is(err, driver.ErrUnavailable) {
+			t.Errorf("a store that refuses all writes: %v", err)
+		}
+	})
+}
+
+func TestWhatClientsGoThrough(t *testing.T) {
+	const failed, outage, ended = 2000 * ms, 1000 * ms, 10_000 * ms
+	for name, c := range map[string]struct {
+		op      sample.Op // of the requests that the outage affects
+		status  sample.Status
+		latency time.Duration
+		want    string
+	}{
+		"nothing":          {sample.OpSet, sample.OK, ms, "0s, 0 failed, 0 hung, 0s without reads, 6 in time"},
+		"a slow tail":      {sample.OpSet, sample.OK, 90 * ms, "0s, 0 failed, 0 hung, 0s without reads, 3 in time"},
+		"hanging writes":   {sample.OpSet, sample.Timeout, 5000 * ms, "5.9s, 10 failed, 10 hung, 0s without reads, 3 in time"},
+		"a short timeout":  {sample.OpSet, sample.Timeout, 200 * ms, "1.1s, 10 failed, 0 hung, 0s without reads, 3 in time"},
+		"refused reads":    {sample.OpGet, sample.Unavailable, ms, "901ms, 10 failed, 0 hung, 1s without reads, 3 in time"},
+		"reads that stall": {sample.OpGet, sample.OK, 2000 * ms, "2.9s, 0 failed, 0 hung, 1s without reads, 3 in time"},
+	} {
+		clients := NewClients(0, failed, ended, outage, 50*ms)
+		for at := time.Duration(0); at < ended; at += 100 * ms {
+			for _, op := range []sample.Op{sample.OpSet, sample.OpGet} {
+				s := sample.Sample{Op: op, Intended: int64(at), Start: int64(at), Latency: int64(ms)}
+				if op == c.op && at >= failed && at < failed+outage {
+					s.Status = c.status
+					s.Latency = int64(c.latency)
+				}
+				clients.Add([]sample.Sample{s})
+			}
+		}
+		gap, _ := clients.WithoutReads()
+		first := -clients.First / Interval
+		got := fmt.Sprintf("%v, %d failed, %d hung, %v without reads, %d in time",
+			clients.Disrupted, clients.Failed, clients.Hung, gap, clients.Writes[first].InTime+clients.Reads[first].InTime)
+		if got != c.want {
+			t.Errorf("%s: got %s, want %s", name, got, c.want)
+		}
+	}
+}

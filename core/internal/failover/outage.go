@@ -1,0 +1,38 @@
+package failover
+
+import (
+	"context"
+	"time"
+)
+
+// Further writes confirm a recovery, because the first may precede the outage or a second election.
+const (
+	confirmations = 5
+	confirmEvery  = 100 * time.Millisecond
+)
+
+// TimeOutage returns the longest wait for a write since the leader failed. It gives up just after a wait
+// has exceeded the limit, and the outage is then a lower bound. `await` is [Probe.AwaitWrite].
+func TimeOutage(ctx context.Context, failed time.Time, limit time.Duration, await func(context.Context) error) (outage time.Duration, ended bool, err error) {
+	since := failed
+	for range 1 + confirmations {
+		// A deadline would travel to the plugin, whose copy could expire first.
+		waiting, cancel := context.WithCancel(ctx)
+		timer := time.AfterFunc(time.Until(since.Add(limit+attemptEvery)), cancel)
+		err = await(waiting)
+		waited := time.Since(since)
+		gaveUp := waiting.Err() != nil
+		timer.Stop()
+		cancel()
+		switch {
+		case err != nil && gaveUp:
+			return max(outage, min(waited, limit+attemptEvery)), false, nil
+		case err != nil:
+			return 0, false, err
+		}
+		outage = max(outage, waited)
+		time.Sleep(confirmEvery)
+		since = time.Now()
+	}
+	return outage, true, nil
+}
