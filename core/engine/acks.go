@@ -116,3 +116,9 @@ func (a *acks) find(write int64) (at int64, known bool) {
 	}
 	return at, true
 }
+
+// failed reports whether a write is known to have ended without an acknowledgement.
+func (a *acks) failed(write int64) bool {
+	at, known := a.find(write)
+	return known && at == unacknowledged && a.slot(write).write.Load() == write+1
+}

@@ -129,7 +129,10 @@ func (w *watcher) take(e driver.WatchEvent, at time.Duration) {
 	if w.last == nil {
 		return
 	}
-	if before, ok := w.last[e.Key]; ok && before.thread == thread && before.write >= write && w.disorder == "" {
+	before, seen := w.last[e.Key]
+	// A write that timed out may take effect after later ones, for example when a paused node resumes.
+	overtaken := before.write > write && !w.engine.acks[thread].failed(write)
+	if seen && before.thread == thread && (overtaken || before.write == write) && w.disorder == "" {
 		w.disorder = fmt.Sprintf("%s: thread %d's write %d was received after that thread's write %d", e.Key, thread, write, before.write)
 	}
 	w.last[e.Key] = now
