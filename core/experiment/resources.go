@@ -187,7 +187,7 @@ func (e *execution) admitResources(p *prepared, a Admission) error {
 			continue
 		}
 		other := a
-		other.Run = e.plan.withoutForbiddenPhases(run, a)
+		other.Run = e.plan.withoutForbiddenPhases(run.WithSessionsOf(p.description.Of(p.guarantees)), a)
 		_, optional := other.Run.load.Effects()
 		other.Run.load = other.Run.load.Without(a.cluster.Forbidden(optional, e.plan.Allow))
 		admitted = append(admitted, other)
