@@ -78,6 +78,7 @@ func (t Terminal) withSizing(c *comparison.Comparison, sized []*comparison.Workl
 		}
 	}
 	if len(rest.Workloads) == 0 {
+		doc.Add(verdictWithNotes(rest.Verdict)) // on other runs of the sized workloads
 		if t.More == "" {
 			doc.Add(document.Paragraph(ofSizingWarnings), document.Notes(slices.Concat(c.Guarantees, c.Verified, c.Machines), slices.Concat(c.Absent, c.RunWarnings)))
 		}

@@ -36,16 +36,20 @@ type Result struct {
 	Deciding *comparison.Deciding
 	Decided  []comparison.Decided
 
-	runs    []record.Run // of the experiment
-	again   *rejudging   // nil unless a search is judged by other targets
-	failure error
-	newest  *comparison.FinalVerdict // of an experiment that does not speak for the selection
+	runs       []record.Run              // of the experiment
+	allTargets []comparison.TargetResult // including those on the steps of searches
+	again      *rejudging                // nil unless a search is judged by other targets
+	failure    error
+	newest     *comparison.FinalVerdict // of an experiment that does not speak for the selection
 }
 
 // ForJSON returns the comparison for a JSON document. If it has no verdict of its own, it gets the
 // newest verdict of a selected experiment, because scripts read that member.
 func (r *Result) ForJSON() *comparison.Comparison {
 	c := *r.Comparison
+	if r.allTargets != nil {
+		c.Targets = r.allTargets
+	}
 	c.Workloads = slices.Clone(c.Workloads)
 	for i, l := range c.Workloads {
 		if l.SearchVerdict() != nil {
@@ -126,6 +130,7 @@ func Of(ctx context.Context, from *archive.Archive, q Query) (*Result, error) {
 		r.reviseSummaries(experiments)
 		return r, nil
 	}
+	r.allTargets = r.Targets
 	judged := newJudges(from, r.Comparison, q.Require)
 	if plan != nil && r.isAbout(id) {
 		whole, err := judged.resultOf(ctx, id)
