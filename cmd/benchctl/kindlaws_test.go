@@ -259,6 +259,10 @@ func (g gateDir) checkRemaining(when string, want bool) {
 		"the page":    strings.Contains(g.experimentPage(), "is unfinished"),
 		"a dry run":   len(decodeOutput[struct{ Runs []json.RawMessage }](g.ended("run", "--resume", "1", "--dry-run", "--json")).Runs) > 0,
 	} {
+		// On a busy machine a step may be invalid, and a resume may then measure it once more.
+		if view == "a dry run" && got && !want && strings.Contains(g.benchctl(exitDone, "report"), string(comparison.StepNotJudged)) {
+			continue
+		}
 		if got != want {
 			g.t.Errorf("%s, work remains according to %s: %v, want %v", when, view, got, want)
 		}
