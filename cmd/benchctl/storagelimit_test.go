@@ -50,7 +50,7 @@ func TestFreeSpaceOfTheMachineDoesNoHarm(t *testing.T) {
 		"etcd published":      {server: defaultEtcd, settings: []string{"--quota-backend-bytes=67108864"}, large: "10MB"},
 		"etcd hidden":         {server: defaultEtcd, settings: []string{"--quota-backend-bytes=67108864"}, proxied: true, right: "quota-backend-bytes=67108864", large: "10MB"},
 		"zookeeper published": {server: defaultZooKeeper, settings: []string{"4lw.commands.whitelist=*"}, large: "15MB"},
-		"zookeeper hidden":    {server: defaultZooKeeper, right: "heap=256m,used-heap=30m", large: "15MB"},
+		"zookeeper hidden":    {server: defaultZooKeeper, right: "heap=256m,used-heap=30m", large: "5MB"},
 		"redis published":     {server: defaultRedis, settings: []string{"--maxmemory", "64mb"}, large: "15MB"},
 		"redis hidden":        {server: defaultRedis, settings: []string{"--maxmemory", "64mb", "--rename-command", "INFO", ""}, right: "maxmemory=64mb,used-maxmemory=2m", large: "15MB"},
 		"nats published":      {server: defaultNATS, settings: []string{"", natsAccount}, large: "20MB"},

@@ -11,11 +11,12 @@ import (
 
 // fasterButLarger returns runs of two setups. The second is twice as fast, and takes eight times the memory.
 func fasterButLarger(stores, heaps [2]string) (records []comparisontest.Record) {
-	for repeat := range 10 {
+	for repeat := range 20 {
 		for side, store := range stores {
 			r := comparisontest.Record{
 				Run: int64(len(records) + 1), Experiment: 1, Repeat: repeat + 1, Position: len(records),
-				Store: store, Nodes: 3, Threads: 16, Phase: "p", Op: "set", Ops: 1000,
+				Workload: []string{"v", "w"}[repeat/10], // a scorecard needs two
+				Store:    store, Nodes: 3, Threads: 16, Phase: "p", Op: "set", Ops: 1000,
 				Throughput: float64(1000*(1+side) + repeat),
 				Cost:       archived.Cost{Ops: 1000, CPUSeconds: 1, RSSBytes: int64(150*(1+7*side)+repeat) << 20},
 			}
