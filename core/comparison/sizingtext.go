@@ -161,6 +161,18 @@ func (s *Sizing) describe() {
 	}
 }
 
+// ReservedMemory names the options that reserve the memory of candidates, such as "zookeeper.heap=512m",
+// or returns "".
+func (s *Sizing) ReservedMemory() string {
+	var options []string
+	for _, c := range s.Candidates {
+		if c.Memory != nil && len(c.runs) > 0 && c.runs[0].ReservedMemory() != "" {
+			options = append(options, c.Store+"."+c.runs[0].ReservedMemory())
+		}
+	}
+	return joinOptions(options...)
+}
+
 // Observed returns a sentence on how long the stated load was measured, or "" if it was not.
 func (s *Sizing) Observed() string {
 	var lengths []time.Duration

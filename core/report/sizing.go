@@ -52,7 +52,8 @@ func remoteHostsAdvice(s *comparison.Sizing) document.Block {
 func describeCandidatesTable(s *comparison.Sizing) string {
 	return strings.TrimSpace(s.Observed()+" "+describeSizingValues(s)) + ". Headroom is the multiple of the load that passed" +
 		phrase.If(slices.ContainsFunc(s.Candidates, isBracketed), ", up to one that failed") +
-		". " + describeFailoverColumn(s) + ". Spare nodes may fail. CPU (cores) and memory cover all nodes."
+		". " + describeFailoverColumn(s) + ". Spare nodes may fail. CPU (cores) and memory cover all nodes" +
+		phrase.If(s.ReservedMemory() != "", ", with the memory that "+s.ReservedMemory()+" reserves") + "."
 }
 
 func isBracketed(c *comparison.Candidate) bool { return c.Headroom != nil && c.MissedAt != nil }
