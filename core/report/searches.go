@@ -16,13 +16,13 @@ func (t Terminal) searches(c *comparison.Comparison, searched []*comparison.Work
 	for _, l := range searched {
 		v := l.SearchVerdict()
 		if !shown[v.Experiment] && v != c.Verdict {
-			doc.Add(document.Heading(2, fmt.Sprintf("Experiment %d", v.Experiment)), verdictWithNotes(v))
+			doc.Add(searchSection(c, fmt.Sprintf("Experiment %d", v.Experiment), v))
 		}
 		if !shown[v.Experiment] && (t.More == "" || len(c.SelectedOf()) == 1) {
-			doc.Add(capacitySteps(v.Capacities))
+			doc.Add(optionalTable(rankTable, capacitySteps(v.Capacities)))
 		}
 		shown[v.Experiment] = true
-		doc.Add(document.Sentences(otherExperiments(l)))
+		doc.Add(optional(rankFurtherFindings, document.Sentences(otherExperiments(l))))
 		if t.More == "" {
 			doc.Add(document.Heading(2, l.Ref()), resultsBlock(l, l.Summarize(), nil))
 		}

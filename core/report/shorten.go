@@ -49,6 +49,35 @@ func workloadSection(s *comparison.Summary, several bool, full document.Block) d
 	return document.Optional{Rank: rank, Full: full, Short: optional(rankHeadline, headline)}
 }
 
+// searchSection lets the verdict of a search shrink if there are other workloads. The title may be empty.
+func searchSection(c *comparison.Comparison, title string, v *comparison.FinalVerdict) document.Block {
+	var heading document.Block
+	if title != "" {
+		heading = document.Heading(2, title)
+	}
+	if len(c.Workloads) == 1 {
+		return document.Document{heading, verdictWithNotes(v)}
+	}
+	withoutTable := document.Document{verdictBlock(v), document.Facts(v.Notes...)}
+	full := document.Document{heading, document.Optional{Rank: rankMainTable, Full: verdictWithNotes(v), Short: withoutTable}}
+	if v == c.Verdict {
+		return full
+	}
+	headline := document.Compact{heading, document.Sentences(v.Lines())}
+	return document.Optional{Rank: rankMainTable, Full: full, Short: optional(rankHeadline, headline)}
+}
+
+// nextStep returns the advice that ends a short result. The advice to finish an experiment is never
+// omitted, because its findings are provisional.
+func nextStep(c *comparison.Comparison, summaries []*comparison.Summary, notes *footnotes) document.Block {
+	for _, l := range c.Workloads {
+		if l.Unfinished != nil {
+			return suggestionsDocument([]comparison.Suggestion{{Text: l.Unfinished.Advice(), Command: l.Unfinished.Command}})
+		}
+	}
+	return optional(rankNextStep, nextSteps(summaries, notes))
+}
+
 // qualifiedHeadline returns the main finding with everything that limits its validity.
 func qualifiedHeadline(s *comparison.Summary) string {
 	parts := []string{s.Targets}

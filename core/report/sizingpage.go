@@ -62,14 +62,7 @@ func (t Terminal) withSizing(c *comparison.Comparison, sized []*comparison.Workl
 	var doc document.Document
 	for _, l := range sized {
 		v := l.Sizings()[0]
-		if heading := sizingHeading(c, l); heading != "" {
-			doc.Add(document.Heading(2, heading))
-		}
-		verdict := verdictWithNotes(v)
-		if len(c.Workloads) > 1 {
-			verdict = document.Optional{Rank: rankMainTable, Full: verdict, Short: verdictBlock(v)}
-		}
-		doc.Add(verdict, optional(rankFurtherFindings, document.Sentences(otherExperiments(l))))
+		doc.Add(searchSection(c, sizingHeading(c, l), v), optional(rankFurtherFindings, document.Sentences(otherExperiments(l))))
 		if t.More == "" {
 			if len(v.Sizing.FailoverExamples()) < len(v.Sizing.Candidates) {
 				doc.Add(failoverBlock(v.Sizing, v.Sizing.Candidates))

@@ -142,7 +142,7 @@ func (t Terminal) workloads(c *comparison.Comparison, summaries []*comparison.Su
 		doc.Add(optional(rankBackground, Scorecard{Scorecard: card}.document()))
 	}
 	if notes != nil {
-		return append(doc, document.Compact{notes.block(t.More), optional(rankNextStep, nextSteps(summaries, notes))})
+		return append(doc, document.Compact{notes.block(t.More), nextStep(c, summaries, notes)})
 	}
 	return append(doc, document.Notes(slices.Concat(c.Guarantees, c.Verified, c.Machines), warnings), nextSteps(summaries, nil))
 }
@@ -240,7 +240,7 @@ func (t Terminal) differences(all []*comparison.Differences, c *comparison.Compa
 		doc.Add(workloadSection(summary, len(all) > 1, section))
 	}
 	if notes != nil {
-		return append(doc, document.Compact{notes.block(t.More), optional(rankNextStep, nextSteps(summaries, notes))})
+		return append(doc, document.Compact{notes.block(t.More), nextStep(c, summaries, notes)})
 	}
 	return append(doc, document.Notes(allNotes(all, c)), document.Alternative{Text: nextSteps(summaries, nil)})
 }
