@@ -18,6 +18,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
+	"github.com/benchctl/benchctl/internal/hint"
 	"github.com/benchctl/benchctl/internal/rerun"
 	"github.com/benchctl/benchctl/internal/warning"
 )
@@ -199,7 +200,9 @@ func tryCommand(args []string) error {
 	}
 	var failure transcript
 	code := run(context.Background(), environment{args: args, stdout: io.Discard, stderr: &failure, getenv: os.Getenv})
-	if !slices.Contains(accepted, code) {
+	// Advice must leave the consent to resume a foreign plan to the user.
+	asksForConsent := strings.Contains(failure.text.String(), remedies[hint.TrustPlan])
+	if !slices.Contains(accepted, code) && !asksForConsent {
 		return fmt.Errorf("exit code %d: %s", code, &failure.text)
 	}
 	return nil
