@@ -51,9 +51,11 @@ func TestREADMEFromTopToBottom(t *testing.T) {
 	needNamespaces(t)
 	needSeccomp(t)
 	text := page(t, "../README.md")
+	// One cluster size saves time, and the tests have a plugin named mystore already.
+	adapt := strings.NewReplacer("--nodes 3,5", "--nodes 3", "mystore", "another")
 	var lines []string
 	for _, d := range commandLines("README.md", text) {
-		lines = append(lines, strings.Replace(d.line, "--nodes 3,5", "--nodes 3", 1))
+		lines = append(lines, adapt.Replace(d.line))
 	}
 	queries := slices.DeleteFunc(slices.Clone(lines), func(line string) bool { return !queryCommand.MatchString(line) })
 	if len(queries) < 6 || !strings.Contains(text, "\n    make demo ") {
