@@ -265,7 +265,7 @@ func TestInterruptedGateDoesNotPass(t *testing.T) {
 	t.Parallel()
 	testenv.Slow(t)
 	g := newGateDir(t, map[string]string{
-		"creates.yaml": plantedWorkload, "a-gate.md": "## No regression found: gate\n",
+		"creates.yaml": plantedWorkload, "a-gate.md": "## No regression found: gate\n\nDetails: `benchctl compare --explain experiment:1`\n",
 		"gate.yaml": strings.Replace(fmt.Sprintf(plantedGate, 1, healthy, healthy, plantedThreshold), "repeat: 6", "repeat: 500", 1),
 	})
 	s := g.start("run", "gate.yaml")
