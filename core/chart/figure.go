@@ -37,6 +37,8 @@ type Figure struct {
 	Title    string
 	Findings []string // sentences that are shown prominently below the title
 	Subtitle string
+	// ListFindings starts each finding on a new line.
+	ListFindings bool
 	// Conditions are lines above the footer that are always shown, such as the testbed.
 	Conditions []string
 	Series     []Series // in legend order

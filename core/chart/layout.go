@@ -38,7 +38,13 @@ func (f Figure) arranged(c draw.Canvas, theme Theme) arrangement {
 	f = f.multiplied(theme, width).withoutEmptyPanels()
 	a := arrangement{Figure: f, theme: theme, area: area}
 	a.theme.Title, a.title = fittedTitle(theme.Title, f.Title, width)
-	if len(f.Findings) > 0 {
+	if f.ListFindings {
+		a.foundStyle = theme.Label
+		a.foundStyle.Font.Size = theme.Title.Font.Size * 0.64
+		for _, finding := range f.Findings {
+			a.found = append(a.found, wrapped(a.foundStyle, finding, width, 2)...)
+		}
+	} else if len(f.Findings) > 0 {
 		style := theme.Label
 		style.Font.Size = theme.Title.Font.Size * 0.78
 		a.foundStyle, a.found = fitted(style, strings.Join(f.Findings, " "), width)

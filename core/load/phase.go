@@ -75,7 +75,7 @@ type Phase struct {
 
 	// Background marks an entry of Groups that only accompanies the load under test. A sizing does
 	// not multiply its rate, and a target on speed applies to it only by name.
-	Background bool `json:"-"`
+	Background bool `json:"background,omitempty"`
 
 	// Native makes locks and elections use the store's own primitive if the driver has one.
 	// Plugins that predate the field ignore it, and use the generic recipe.

@@ -17,6 +17,7 @@ func failoverTimeline(l *comparison.Workload) chart.Figure {
 	s := l.Verdict.Sizing
 	examples := s.FailoverExamples()
 	f := sizingFigure(l, s.Failovers(), strings.Join(s.FailoverNotes(), " "))
+	f.ListFindings = true
 	f.Warnings = slices.Concat(s.OutageDoubts(), f.Warnings)
 	for _, c := range examples {
 		f.Series = append(f.Series, candidateSeries(c))
