@@ -50,21 +50,11 @@ func (r *targetRun) phaseValue(phase, name string) (value float64, known bool) {
 	return 0, false
 }
 
-// injectionLag is the time after the start of an injection in which the old leader may still answer.
-const injectionLag = 100 * time.Millisecond
-
 // probedOutage returns the store's outage, if the fault's phase had a probe.
 func (r *targetRun) probedOutage(f record.Fault) (o Outage, known bool) {
 	value, ended := r.phaseValue(f.Phase, metric.StoreOutage)
 	bound, cutShort := r.phaseValue(f.Phase, metric.StoreOutageAtLeast)
 	o = Outage{Run: r.ID, Duration: time.Duration(max(value, bound)), AtLeast: cutShort}
-	if f.Recovery != nil && f.Recovery.FirstAck != nil {
-		first := *f.Recovery.FirstAck
-		if first >= max(f.Recovery.Outage, injectionLag) && first < o.Duration { // the load got through before the probe
-			o.Duration = first
-			o.AtLeast = false
-		}
-	}
 	return o, ended || cutShort
 }
 

@@ -38,7 +38,7 @@ func failureOf(role sizing.Role) LeaderFailure {
 }
 
 // Outage is the longest time without an acknowledged write after the leader failed. In a pooled
-// experiment, that includes the writes of a client that retries promptly.
+// experiment, it is that of a client that retries promptly.
 type Outage struct {
 	Run      int64         `json:"run"`
 	Failure  LeaderFailure `json:"failure,omitempty"`
