@@ -29,11 +29,19 @@ func (c *coverage) add(from, to int64) {
 
 // readCoverage reads the coverage of a synced file whose first `prefix` bytes are known to be
 // written. Skipping them keeps the cost constant while a log grows. It moves the file's position.
-func readCoverage(fd int, prefix int64) coverage {
+// If `sequential` is set, it may ignore what follows the first block that was never written.
+func readCoverage(fd int, prefix int64, sequential bool) coverage {
 	if c, err := mapExtents(fd, prefix); err == nil {
 		return c
 	}
-	return seekData(fd, prefix)
+	if !sequential {
+		return seekData(fd, prefix)
+	}
+	end, err := unix.Seek(fd, prefix, unix.SEEK_HOLE)
+	if err != nil { // the prefix is the whole file
+		end = prefix
+	}
+	return coverage{end, end}
 }
 
 // These come from linux/fiemap.h.

@@ -34,6 +34,7 @@ type file struct {
 	size    uint64
 	changed time.Duration // its ctime; 0 before the first sync
 	written coverage
+	inOrder int // the syncs since the written blocks last had a gap
 	schedule
 }
 
@@ -83,7 +84,7 @@ func (v *volume) observe(fd int, kind syncKind, execute func()) (*file, work) {
 	f := v.find(&stat)
 	w := f.updateAttributes(fd, &stat, kind)
 	execute()
-	if w.data && f.updateCoverage(fd) {
+	if w.data && f.updateCoverage(fd, int64(stat.Blocks)*512) {
 		w.metadata = true
 	}
 	return f, w
@@ -108,12 +109,26 @@ func (f *file) updateAttributes(fd int, stat *unix.Statx_t, kind syncKind) (w wo
 	return w
 }
 
+// On tmpfs, the search for data visits every preallocated page, which takes longer than the emulated sync
+// for a log of 64 MB. So a file with much preallocated space counts as a log once it has been written in
+// order for some syncs, and the rest of it is searched only rarely.
+const (
+	muchPreallocated = 1 << 20
+	syncsOfALog      = 16
+	searchEvery      = 1024
+)
+
 // updateCoverage reports whether blocks were written for the first time.
-func (f *file) updateCoverage(fd int) bool {
+func (f *file) updateCoverage(fd int, allocated int64) bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	before := f.written
-	f.written = readCoverage(fd, before.prefix)
+	isLog := allocated-before.total > muchPreallocated && f.inOrder >= syncsOfALog
+	f.written = readCoverage(fd, before.prefix, isLog && f.inOrder%searchEvery != 0)
+	f.inOrder++
+	if f.written.total != f.written.prefix {
+		f.inOrder = 0
+	}
 	return f.written.total != before.total
 }
 

@@ -62,6 +62,26 @@ func TestOnlyNewBlocksAndSizesNeedACommit(t *testing.T) {
 	}
 }
 
+func TestAPreallocatedLogInMemoryCommitsEachNewBlock(t *testing.T) {
+	f, err := os.CreateTemp("/dev/shm", "benchctl-test-*")
+	must(t, err)
+	defer os.Remove(f.Name())
+	defer f.Close()
+	must(t, unix.Fallocate(int(f.Fd()), 0, 0, 8*muchPreallocated))
+	var stat unix.Statx_t
+	must(t, unix.Statx(int(f.Fd()), "", unix.AT_EMPTY_PATH, unix.STATX_BASIC_STATS, &stat))
+	const recordSize = 1024
+	var v volume
+	for i := range uint32(searchEvery + syncsOfALog) {
+		_, err := f.Write(make([]byte, recordSize))
+		must(t, err)
+		want := work{data: true, metadata: i*recordSize%stat.Blksize == 0}
+		if got := observeSync(t, &v, f.Name(), syncKind{}); got != want {
+			t.Fatalf("record %d: got %+v, want %+v", i, got, want)
+		}
+	}
+}
+
 func TestWorkOfOtherChanges(t *testing.T) {
 	dir := t.TempDir()
 	f, err := pattern{layout: "overwrite"}.create(dir)
