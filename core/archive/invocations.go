@@ -14,11 +14,11 @@ func (a *Archive) Invocations(ctx context.Context) ([]record.Invocation, error) 
 	rows, err := a.reader.QueryContext(ctx, `select id, command,
 		coalesce(case when instr(command, ' suite ') and json_valid(plan) then plan ->> '$.suite.ref' end, ''),
 		case
-			when not (instr(command, ' --hardware') or instr(plan, 'hardware')) then ''
+			when not (instr(command, ?) or instr(plan, 'hardware')) then ''
 			when instr(plan, '"disk":"') then 'disk'
 			when instr(plan, '"fsync":"') then 'fsync'
 			else '' end
-		from experiments order by created_at, id`)
+		from experiments order by created_at, id`, rerun.HardwareFlag)
 	if err != nil {
 		return nil, explain(a.path, doing, err)
 	}

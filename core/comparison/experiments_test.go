@@ -11,10 +11,12 @@ import (
 )
 
 // withFasterA makes store a four times as fast, which puts it ahead of b.
-func (p plan) withFasterA() plan {
+func (p plan) withFasterA() plan { return p.withSpeedOfA(4) }
+
+func (p plan) withSpeedOfA(factor float64) plan {
 	return p.with(func(r *comparisontest.Record) {
 		if r.Store == "a" {
-			r.Throughput *= 4
+			r.Throughput *= factor
 		}
 	})
 }
@@ -35,7 +37,7 @@ func TestContradictingExperimentsAreNotPooled(t *testing.T) {
 		"a larger newer one":                    {[]plan{ab, simplePlan("abc", 5).withFasterA()}, []int64{2}, nil, 3, 2},
 		"a smaller newer one":                   {[]plan{ab, simplePlan("a", 5).withFasterA()}, []int64{1}, []int64{2}, 3, 2},
 		"a smaller reversal":                    {[]plan{simplePlan("abc", 5), ab.withFasterA()}, []int64{2}, []int64{1}, 4, 2},
-		"a smaller change that keeps the order": {[]plan{simplePlan("abc", 5).withFasterA(), ab.withFasterA().withFasterA()}, []int64{1}, []int64{2}, 4, 2},
+		"a smaller change that keeps the order": {[]plan{simplePlan("abc", 5).withFasterA(), ab.withSpeedOfA(16)}, []int64{1}, []int64{2}, 4, 2},
 		"too few newer repeats":                 {[]plan{ab, once.withFasterA()}, []int64{1}, []int64{2}, 4, 2},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -166,7 +166,7 @@ var mistakes = map[string]struct{ old, new, want string }{
 	"only parameters":       {"- workload: read-write\n    params", "- params", "x.yaml:22:5: the field \"workload\" is missing: give a workload name such as read-write, or a file path"},
 	"unknown parameter":     {"      size: 10", "      colour: 10", `x.yaml:25:7: workload read-write@2 has no parameter "colour"; it has reads, keys, size, duration, warmup`},
 	"bad parameter":         {"[0, 50, 100]", "[0, half, 100]", `x.yaml:24:18: parameter reads=half: "half" is not an integer`},
-	"parameter twice":       {"[0, 50, 100]", "[0, 50, 050]", "x.yaml:24:22: reads lists 50 twice"},
+	"parameter twice":       {"[0, 50, 100]", "[0, 50, +50]", "x.yaml:24:22: reads lists 50 twice"},
 	"parameter that is out": {"[0, 50, 100]", "[0, 50, 101]", "x.yaml:23:5: phase warm-up: no weight is left for set: the other operations already have 101 of 100"},
 	"no selection":          {"nodes:1\n", "nodes:(1\n", `x.yaml:27:5: selection "store:etcd nodes:(1": nodes: invalid value list: want OR inside parentheses, such as (10 OR 50), or commas without parentheses, such as 10,50`},
 	"unknown key":           {"nodes:1\n", "node:1\n", `x.yaml:27:5: selection "store:etcd node:1": there is no key "node" (did you mean nodes?); the keys are store, nodes, threads, workload, workload-version, ` + strings.Join(dimension.Keys(), ", ") + `, durability, held-by, promised, store-version, plugin-version, plugin, machine, filesystem, generators, hosts, endpoints, paired, profile, without, origin, phase, group, op, state, lost, fault, run, experiment, started, param.NAME, option.NAME, env.NAME and label.NAME`},

@@ -51,5 +51,8 @@ func twoDigits(d time.Duration) string {
 // FormerHardwareNote says how to repeat runs whose named hardware meant a fixed delay.
 const FormerHardwareNote = "Some of these runs are from a release in which `--hardware` set `--fsync`. It now sets `--disk`, so give `--fsync` and `--distance` to repeat them."
 
+// HardwareFlag is part of every command that names its hardware.
+const HardwareFlag = " --hardware"
+
 // NamesHardware reports whether a command chooses named hardware.
-func NamesHardware(command string) bool { return strings.Contains(command, " --hardware") }
+func NamesHardware(command string) bool { return strings.Contains(command, HardwareFlag) }

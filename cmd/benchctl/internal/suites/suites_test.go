@@ -33,6 +33,8 @@ func TestReleasedSuitesAreUnchanged(t *testing.T) {
 		"etcd-release@4.thorough":   "7584b0e7496631f4de710fe4ae9c60edb01ad1c35409fef11ed6b778956e3664",
 		"sizing@1.quick":            "9c10ed86b13d44babd1779ac37ccb42e09c9b1f1ea7f94717ae162d61ee7f8db",
 		"sizing@1.thorough":         "4f333f035bfd4f2aee6c5425d2179d3405ae1f9fe1700049f8b8e5fcb9441ea2",
+		"sizing@2.quick":            "424cea42677edd431edf05eaeac483a547d46ccd170d67dc1f47653a0fa691f5",
+		"sizing@2.thorough":         "d54ecb9b2b5798419e9205ac8ea925b6c39b3be2d05c696ca5367c9981d9d01f",
 	}
 	unversioned := regexp.MustCompile(`workload: [a-z-]+[^a-z@-]`)
 	for _, s := range shipped {
