@@ -15,20 +15,28 @@ import (
 // quotedOutput matches a page's excerpt of the program's output.
 var quotedOutput = regexp.MustCompile("(?s)```text\n(.*?)```")
 
-// The archives are those of the pages' experiments, without their samples. In sizing.db.gz, the operations
-// of each second are summed over all threads. Replace an archive whenever its experiment is run again.
+// The archive is that of the README's experiment, without its samples. Replace it whenever that experiment
+// is run again.
 func TestPagesQuoteTheirArchives(t *testing.T) {
 	t.Parallel()
-	for path, archive := range map[string]string{
-		"../../README.md":             "etcd-zookeeper.db.gz",
-		"../../docs/guides/sizing.md": "sizing.db.gz",
-	} {
-		text, err := os.ReadFile(path)
-		orFatal(t, err)
-		printed := string(archiveOutput(t, unpackArchive(t, archive), "report"))
-		excerpt := quotedOutput.FindStringSubmatch(string(text))
-		if excerpt == nil || !strings.HasPrefix(printed, excerpt[1]) {
-			t.Errorf("the excerpt in %s is not the start of the report:\n%s", path, printed)
+	printed := string(archiveOutput(t, unpackArchive(t, "etcd-zookeeper.db.gz"), "report"))
+	excerpt := quotedOutput.FindStringSubmatch(page(t, "../README.md"))
+	if excerpt == nil || !strings.HasPrefix(printed, excerpt[1]) {
+		t.Errorf("the excerpt in the README is not the start of the report:\n%s", printed)
+	}
+}
+
+// The guide's experiment is judged from its samples, which are too large to keep. sizing.db.gz holds the
+// same command with sizing@1, in which the operations of each second are summed over all threads.
+func TestTheSizingGuideQuotesTheColumnsAndTheRecommendation(t *testing.T) {
+	t.Parallel()
+	printed := string(archiveOutput(t, unpackArchive(t, "sizing.db.gz"), "report"))
+	for _, part := range []string{`(?m)^store +nodes .*`, `Recommended: [^.]+`} {
+		find := func(text string) string {
+			return strings.Join(strings.Fields(regexp.MustCompile(part).FindString(text)), " ")
+		}
+		if quoted := find(page(t, "guides/sizing.md")); quoted == "" || quoted != find(printed) {
+			t.Errorf("the guide quotes %q, and the report is:\n%s", quoted, printed)
 		}
 	}
 }

@@ -103,7 +103,7 @@ func TestSizingOmitsWhatLacksConsent(t *testing.T) {
 		args := strings.Fields("suite run sizing latency-at-rate" + briefSizing + " " + flags + " --endpoints " + c.members[0])
 		s := start(t, filepath.Join(t.TempDir(), "a.db"), args...)
 		s.ends("sizing "+flags, exitDone, exitThreshold)
-		s.expect("select group_concat(name, ' ' order by started_ns) from phases where run_id = 1 and warmup = 0", phases)
+		s.expect("select group_concat(name, ' ' order by phase) from phases where run_id = 1 and warmup = 0", phases)
 		s.expect("select count(*) from faults", "0")
 		text := s.stdout.String()
 		if !strings.Contains(text, "failover was omitted") || strings.Contains(text, "not allowed overload") != (flags == "") {

@@ -102,7 +102,7 @@ func (b Bars) draw(a area) {
 			}
 			switch y := b.label(a, i, j); {
 			case !valued:
-			case e.Known() && y < a.height(e.High):
+			case e.Known() && y < a.height(e.High), b.Remarks != nil: // a whisker or a grid line would cross it
 				a.drawOnBackground(style, x, y, draw.XCenter, b.text(a, i, j))
 			default:
 				a.theme.text(a.Canvas, style, x, y, draw.XCenter, draw.YBottom, b.text(a, i, j))

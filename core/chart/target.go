@@ -56,24 +56,45 @@ func (t Target) draw(a area) {
 	a.drawOnBackground(style, at.Min.X, at.Min.Y, draw.XLeft, label)
 }
 
-// aroundValueLabels interrupts horizontal lines where they would cross the label of a bar.
+// aroundValueLabels interrupts horizontal lines where they would cross the label of a bar or a point.
 func (a area) aroundValueLabels(pieces []segment) []segment {
 	for _, m := range a.of.Marks {
-		bars, isBars := m.(Bars)
-		if !isBars {
-			continue
+		var labels []vg.Rectangle
+		switch m := m.(type) {
+		case Bars:
+			labels = m.labelAreas(a)
+		case Lines:
+			labels = m.questionMarks(a)
 		}
-		bars = bars.fitted(a)
-		style, valued := bars.values(a)
-		if !valued {
-			continue
-		}
-		_, labels := bars.areas(a, style)
 		for _, label := range labels {
 			pieces = interrupt(pieces, label)
 		}
 	}
 	return pieces
+}
+
+func (b Bars) labelAreas(a area) []vg.Rectangle {
+	b = b.fitted(a)
+	style, valued := b.values(a)
+	if !valued {
+		return nil
+	}
+	_, labels := b.areas(a, style)
+	return labels
+}
+
+// questionMarks approximates the areas of the marks next to unjudged points.
+func (l Lines) questionMarks(a area) (marks []vg.Rectangle) {
+	size := a.theme.Value.Font.Size
+	for i, series := range l.Estimates {
+		for place, e := range series {
+			if e.N > 0 && l.Unjudged.at(i, place) {
+				corner := vg.Point{X: a.at(place), Y: a.height(e.Value) - size/2}
+				marks = append(marks, vg.Rectangle{Min: corner, Max: corner.Add(vg.Point{X: 1.5 * size, Y: size})})
+			}
+		}
+	}
+	return marks
 }
 
 // interrupt removes the parts of horizontal lines that lie in or next to a label.

@@ -102,7 +102,7 @@ func (g *historyGate) unselectedUpgrades(all []record.Invocation) (reasons []str
 			continue
 		}
 		old, now := last.invocation, newest[last.invocation.Command]
-		advice := ""
+		var advice string
 		switch {
 		case old.Hardware == selection.Fsync && now.Hardware == selection.Disk:
 			advice = rerun.PinHardware(last.Setup.Fsync, last.Setup.Distance)

@@ -125,7 +125,10 @@ func pool(runs []pooledRun) (result pooledResult) {
 	missed := result.Missed
 	result.undecided = result.Result == StepTooClose
 	percentiles := map[string]float64{}
-	for _, class := range classesOf(runs) {
+	classes := classesOf(runs)
+	// Of several classes with the same result, the slowest gives the cause.
+	slices.SortStableFunc(classes, func(a, b pooledClass) int { return cmp.Compare(b.share(), a.share()) })
+	for _, class := range classes {
 		slow := class.count()
 		result.slow = append(result.slow, slow)
 		if slow.Percentile != nil {
@@ -198,6 +201,8 @@ func (c pooledClass) blocks() (deployments []sizing.Tail) {
 	return deployments
 }
 
+func (c pooledClass) share() float64 { return slices.Concat(c.blocks()...).Share() }
+
 func (c pooledClass) count() SlowRequests {
 	t := c[0].tail.target
 	all := slices.Concat(c.blocks()...)
@@ -249,7 +254,7 @@ func (c pooledClass) judge(slow SlowRequests) (result CapacityRun, undecided boo
 	observed := finding.SlowShare{
 		Class:   slow.Class,
 		Limit:   c[0].tail.target.Limit,
-		Share:   float64(slow.Slow) / float64(slow.Requests),
+		Share:   c.share(),
 		Low:     slow.Low,
 		High:    slow.High,
 		Allowed: slow.Allowed,

@@ -90,7 +90,7 @@ func (e *encoder) run(phase int, done <-chan struct{}) (int64, error) {
 
 // flushAge returns the age at which a partial chunk is sent in the current phase.
 func (e *encoder) flushAge() time.Duration {
-	if !e.sparse || e.observe != nil {
+	if !e.sparse || e.looked != nil { // an automatic warm-up needs its samples promptly
 		return chunkAge
 	}
 	return min(max(sparseChunkGap*time.Duration(len(e.rings)), chunkAge), sparseChunkAge)

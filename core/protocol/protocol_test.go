@@ -91,10 +91,8 @@ func TestRunRequestRoundTrip(t *testing.T) {
 	}
 	for i := range want.Load.Phases {
 		want.Load.Phases[i].Faults, want.Load.Phases[i].Optional = nil, false // neither is sent to the plugin
-		want.Load.Phases[i].Background = false                                // nor is this
 		for j := range want.Load.Phases[i].Groups {
 			want.Load.Phases[i].Groups[j].Faults, want.Load.Phases[i].Groups[j].Optional = nil, false
-			want.Load.Phases[i].Groups[j].Background = false
 		}
 	}
 	if diff := cmp.Diff(want, got, cmp.AllowUnexported(load.Load{})); diff != "" {

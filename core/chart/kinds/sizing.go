@@ -42,7 +42,10 @@ func sizingFigure(l *comparison.Workload, sentences []string, subtitle string) c
 	if last := len(f.Conditions) - 1; last >= 0 && s.SharesCores() {
 		f.Conditions[last] += " All nodes and the load shared " + describeCores(l) + "."
 	}
-	f.Conditions = append(f.Conditions, fmt.Sprintf("%s · %s, experiment %d", describeTestbed(l), describeDates(l), l.Verdict.Experiment))
+	if last := len(f.Conditions) - 1; last >= 0 {
+		f.Conditions[last] += fmt.Sprintf(" Experiment %d of %s.", l.Verdict.Experiment, describeDates(l))
+	}
+	f.Conditions = append(f.Conditions, describeTestbed(l))
 	f.Warnings = l.Verdict.Doubts()
 	return f
 }

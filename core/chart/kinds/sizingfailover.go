@@ -54,7 +54,7 @@ func failoverTimeline(l *comparison.Workload) chart.Figure {
 		f.Panels[0].YLabel = "share served within " + format.ExactDuration(inTime)
 	}
 	f.Columns = len(f.Panels)
-	f.XLabel = "seconds from the failure until a request was due; a marker shows when all clients were back"
+	f.XLabel = "seconds from the failure until a request was due; a marker shows when the last disrupted request ended"
 	drawn := "one failover"
 	if repeats > 2 {
 		drawn = "the store's longest failover"

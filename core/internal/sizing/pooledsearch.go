@@ -15,8 +15,8 @@ func (s Search) nextPooled() (choice Choice, needed bool) {
 	default:
 		choice.Multiples = s.openAbove()
 		below := s.stated() - 1
-		if below >= 0 && len(s.Steps[below].Runs) == 0 {
-			// If this run misses the target, the step below saves another deployment.
+		if below >= 0 && len(s.Steps[below].Runs) == 0 && s.Best() <= s.stated() {
+			// Without headroom this run may miss the target, and the step below then saves another deployment.
 			choice.Multiples = slices.Insert(choice.Multiples, 0, s.Steps[below].Multiple)
 		}
 	}
