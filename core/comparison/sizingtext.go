@@ -44,6 +44,12 @@ func (s *Sizing) Verdict(violated int) *FinalVerdict {
 		Obstacles: Attempts{Violated: violated}.Obstacles(),
 		Sizing:    s,
 	}
+	for _, m := range s.Measures {
+		v.Required = append(v.Required, m.Target)
+	}
+	if found.Status != gate.Passed { // the targets pass only together
+		v.Missed = v.Required
+	}
 	if attempts.Missing > 0 {
 		v.Obstacles = append(v.Obstacles, "more runs could change the result of "+format.Count(attempts.Missing, "candidate"))
 	}

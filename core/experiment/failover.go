@@ -58,7 +58,7 @@ func (f *faults) awaitFailover(stage load.Stage, fault load.Fault, r record.Faul
 }
 
 // archiveMembers archives how many clients lost their ephemeral key. Unlike the metric lost-leases, it
-// counts the losses that the store's guarantees allow, because the application suffers those too.
+// counts the losses that the store's guarantees allow, because they affect the application too.
 func (p *leasePhase) archiveMembers(into RunWriter) {
 	all := p.merged()
 	opened, missing := all.Total()

@@ -103,6 +103,9 @@ func TestPooledSizingOfOneCandidate(t *testing.T) {
 				t.Errorf("result %q and headroom %q after %d runs; want %q and %q after %d\n%q",
 					got.Result, got.FormatHeadroom(), len(a.accounts), c.result, c.headroom, c.runs, v.Sizing.Details)
 			}
+			if !slices.Equal(v.Required, []string{c.target}) || (len(v.Missed) == 0) != (c.result == yes) {
+				t.Errorf("the verdict requires %q, and has missed %q", v.Required, v.Missed)
+			}
 			if got.MachineLimited != (c.store.machine > 0) || got.Observed != time.Duration(c.runs)*30*time.Second {
 				t.Errorf("machine-limited: %v; observed for %v", got.MachineLimited, got.Observed)
 			}

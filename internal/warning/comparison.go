@@ -95,7 +95,7 @@ var (
 	})
 	NoFailover = define(Kind{
 		Code: "no-failover", Scope: phase, Severity: caution,
-		Template: "these outages are no failovers, because writes resumed only once benchctl had brought the leader back: {outages}",
+		Template: "these outages do not prove a failover, because benchctl brought the leader back before writes resumed: {outages}",
 		Meaning:  "No write was acknowledged while the leader was down.",
 		Effect:   "The outage reflects the length of the fault. A failover takes longer, or never happens.",
 		Remedy:   "Lengthen the fault.",
