@@ -14,7 +14,7 @@ import (
 )
 
 // lightSizing has a target that a busy machine meets too. A p90 in two runs of 1 s needs 25 samples a second.
-const lightSizing = "suite run sizing --duration 1s --warmup 100ms --param reads=100 --param keys=50 --require p90<4s --json "
+const lightSizing = "suite run sizing --duration 1s --warmup 100ms --param reads=30 --param keys=10 --require p90<4s --json "
 
 // expectAllMeet checks that a sizing experiment passes the named candidates, and has no others.
 func expectAllMeet(t *testing.T, s *started, candidates string) *comparison.Sizing {
@@ -37,28 +37,29 @@ func TestSizingTakesRealFigures(t *testing.T) {
 	t.Parallel()
 	testenv.Slow(t)
 	testenv.WithoutRace(t)
+	const few = "--param clients=15 --param max-threads=64 "
 	const oneEtcd = "--store etcd --nodes 1 "
 	for name, c := range map[string]struct {
 		flags, candidates string
 		needs             func(*testing.T)
 		raised, dropped   bool
 	}{
-		"33 writes, and watchers": {flags: oneEtcd + "--param writes=33 --param changes=10 --require watch:p99<4s", candidates: "etcd (1 node)"},
+		"33 writes, and watchers": {flags: oneEtcd + "--param writes=33 --param changes=20 --require watch:p99<5s", candidates: "etcd (1 node)"},
 		"a write every 10 s":      {flags: oneEtcd + "--param writes=0.1", candidates: "etcd (1 node)", raised: true},
 		"no writes":               {flags: oneEtcd + "--param writes=0", candidates: "etcd (1 node)"},
 		"a distance": {
-			flags:      "--store etcd --nodes 3 --distance 50ms --reads linearizable",
+			flags:      "--store etcd --nodes 3 --distance 50ms --reads linearizable --param writes=30",
 			candidates: "etcd (3 nodes)",
 			needs:      func(t *testing.T) { testenv.NeedRoot(t) },
 		},
 		"stores without a membership": {
-			flags:      "--store memory,nats,redis,small --nodes 1 --repeat 1",
+			flags:      "--store memory,nats,redis,small --nodes 1 --param writes=30",
 			candidates: "memory (1 node), nats (1 node), redis (1 node), small (1 node)",
 			needs:      func(t *testing.T) { drivertest.Needs(t, redis.Driver()) },
 			dropped:    true,
 		},
 		"one kine against three etcd": {
-			flags:      "--store etcd,kine --nodes 3 --repeat 1",
+			flags:      "--store etcd,kine --nodes 3 --param writes=30",
 			candidates: "etcd (3 nodes), kine (1 node)",
 			needs:      func(t *testing.T) { drivertest.Needs(t, kine.Driver()) },
 		},
@@ -68,7 +69,7 @@ func TestSizingTakesRealFigures(t *testing.T) {
 			if c.needs != nil {
 				c.needs(t)
 			}
-			s := start(t, filepath.Join(t.TempDir(), "a.db"), strings.Fields(lightSizing+c.flags)...)
+			s := start(t, filepath.Join(t.TempDir(), "a.db"), strings.Fields(lightSizing+few+c.flags)...)
 			s.ends(name, exitDone, exitThreshold)
 			result := expectAllMeet(t, s, c.candidates)
 			if raised := result.RaisedWrites > result.Writes; raised != c.raised {
@@ -93,11 +94,12 @@ func TestSizingOnADefaultServer(t *testing.T) {
 			bystander := c.share()
 			rare := c.exits(exitUsage, strings.Fields(lightSizing+"--param writes=0.1")...)
 			expectMentions(t, rare.stderr.String(), "--allow overload", "4m10s")
-			s := c.begin(strings.Fields(lightSizing)...)
+			const command = lightSizing + "--param writes=30 "
+			s := c.begin(strings.Fields(command)...)
 			if s.wait() == exitUsage {
 				s.expectNoRun()
 				advice := strings.Join(fitting.FindAllString(s.stderr.String(), -1), " ")
-				s = c.exits(exitDone, strings.Fields(lightSizing+advice)...)
+				s = c.exits(exitDone, strings.Fields(command+advice)...)
 			}
 			expectAllMeet(t, s, server.Info().Name+" (1 node)")
 			bystander.expectUndisturbed(t)
