@@ -140,6 +140,9 @@ func tryAdvice(after []string, advice string) error {
 	if words[0] == "benchctl" {
 		return tryCommand(words[1:])
 	}
+	if after[0] == "show" { // it quotes the error of a run, whose advice is for `run`
+		after = []string{"run"}
+	}
 	_, own := splitBenchmarkFlags(after)
 	before, mistake := tryArguments(own, os.Getenv)
 	if len(words) == 1 || placeholder.MatchString(advice) {

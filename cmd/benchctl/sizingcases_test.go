@@ -62,6 +62,7 @@ func TestSizingTakesRealFigures(t *testing.T) {
 			flags:      "--store etcd,kine --nodes 3 --param writes=30",
 			candidates: "etcd (3 nodes), kine (1 node)",
 			needs:      func(t *testing.T) { drivertest.Needs(t, kine.Driver()) },
+			dropped:    true,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -97,7 +98,7 @@ func TestSizingOnADefaultServer(t *testing.T) {
 			const command = lightSizing + "--param writes=30 "
 			s := c.begin(strings.Fields(command)...)
 			if s.wait() == exitUsage {
-				s.expectNoRun()
+				s.expect("select count(*) from runs", "0")
 				advice := strings.Join(fitting.FindAllString(s.stderr.String(), -1), " ")
 				s = c.exits(exitDone, strings.Fields(command+advice)...)
 			}

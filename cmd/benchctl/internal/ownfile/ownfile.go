@@ -24,7 +24,9 @@ func Owns(path string) bool {
 	}
 	m, _ := readManifest(filepath.Dir(path)) // an unreadable manifest lists nothing
 	if sums, listed := m[filepath.Base(path)]; listed {
-		return slices.Contains(sums, sum)
+		// A job may empty a report, so that it cannot post a stale one. Replacing that loses nothing.
+		empty := sha256.Sum256(nil)
+		return slices.Contains(sums, sum) || sum == hex.EncodeToString(empty[:])
 	}
 	return recognizes(path)
 }
