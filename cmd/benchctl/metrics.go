@@ -31,7 +31,7 @@ func metricsHelp() string {
 	for _, m := range comparison.Metrics() {
 		lines = append(lines, fmt.Sprintf("  %-13s %s", m.Name, m.Help))
 	}
-	lines = append(lines, "  allocations   and other server metrics: see docs/results/server-metrics.md")
+	lines = append(lines, "  allocations   and other server metrics: see docs/results/metrics.md")
 	return strings.Join(lines, "\n")
 }
 

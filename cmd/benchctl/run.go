@@ -140,7 +140,7 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	flags.StringArrayVar(&f.faults, "fault", nil, "inject a fault in each measured phase, as `ACTION:TARGET@TIME`, such as kill:leader@5s to kill the leader 5 s into the phase; pause:any@5s+2s pauses one node for 2 s, and delay=50ms:any@5s+2s also gives the fault's size (repeatable; see docs/measuring/faults.md)")
 	flags.IntVar(&f.repeat, "repeat", defaults.Repeat, "run each combination `N` times; a verdict needs at least 4")
 	flags.StringVar(&f.untilDecided, "until-decided", "", "repeat until each pair of stores or setups is shown to differ or to be equivalent within `MARGIN`, such as 5%; --repeat is then the maximum")
-	flags.StringSliceVar(&f.profile, "profile", nil, "capture these `KINDS` of profile from the servers in each measured phase: cpu, heap, mutex, block (see docs/results/profiles.md)")
+	flags.StringSliceVar(&f.profile, "profile", nil, "capture these `KINDS` of profile from the servers in each measured phase: cpu, heap, mutex, block (see docs/results/metrics.md)")
 	flags.BoolVar(&f.paired, "paired", false, "deploy the compared stores or setups together and measure them in short alternating slices, which cancels most of the machine's noise (see docs/measuring/paired.md)")
 	requireFlag(flags, &f.require)
 	flags.StringVar(&f.raise, "raise", "", "run the values of the parameter `KEY` in ascending order until one misses a target (see docs/guides/capacity.md)")
@@ -175,7 +175,7 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	flags.BoolVar(&f.dryRun, "dry-run", false, "print the plan and its estimated duration, and run nothing; with -v, list every run")
 	flags.StringVar(&f.plot, "plot", "", "write a chart of the results to `FILE` (.svg, .png or .pdf): lines if a setting has a range of values, otherwise bars")
 	presetFlag(flags, &f.preset)
-	flags.BoolVar(&f.metrics, "server-metrics", true, "archive the metrics that the servers publish (see docs/results/server-metrics.md); turn off with --server-metrics=false. The suites sizing and compare-stores read them during a phase only if you pass this flag")
+	flags.BoolVar(&f.metrics, "server-metrics", true, "archive the metrics that the servers publish (see docs/results/metrics.md); turn off with --server-metrics=false. The suites sizing and compare-stores read them during a phase only if you pass this flag")
 	flags.StringVar(&f.report, "report", "", "write the Markdown report of a suite, scorecard or gate to `FILE` (default: named after the archive and the experiment, such as benchctl-etcd-release.md); the suite compare-stores writes its HTML report to this directory")
 	flags.StringVar(&f.serve, "serve", "", "show the runs live in the web UI, as benchctl serve does, at `ADDRESS` (without a value: "+nearby+")")
 	flags.Lookup("serve").NoOptDefVal = nearby

@@ -95,7 +95,8 @@ type Node struct {
 	Finally []string `json:"finally,omitempty"`
 	// Cgroup is the cgroup, relative to /sys/fs/cgroup, of processes that another service
 	// starts on behalf of Command. Their resource usage is sampled together with that of
-	// Command's own children.
+	// Command's own children. For `docker run --network host --cgroup-parent /NAME`, it is
+	// NAME. With the systemd cgroup driver it is a slice, such as benchctl.slice/benchctl-1.slice.
 	Cgroup string `json:"cgroup,omitempty"`
 
 	// Data is the subdirectory of the node's directory that holds all of the node's state.

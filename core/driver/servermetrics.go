@@ -54,12 +54,14 @@ const (
 	MetricsJSON MetricsFormat = "json"
 )
 
-// ServerMetric is a curated metric.
+// ServerMetric is a curated metric. Its topic is disk, batching, consensus, requests, compaction,
+// watches, leases, network, snapshots, storage, memory or runtime. In the first three, benchctl divides
+// a counter of reads by the reads, and most others by the writes.
 type ServerMetric struct {
 	Name  string `json:"name"`           // the same in all versions of the store, such as wal_fsync
 	Kind  string `json:"kind"`           // counter, gauge or histogram
 	Unit  string `json:"unit,omitempty"` // seconds, bytes, or empty for a count
-	Topic string `json:"topic"`          // such as disk: docs/results/server-metrics.md lists the topics
+	Topic string `json:"topic"`          // such as disk
 	Label string `json:"label"`          // in plain words, such as "WAL fsync time"
 	// From lists the names that the server may use for the metric. benchctl uses the first
 	// name that the server publishes, and sums all series with that name. A name such as

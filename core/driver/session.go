@@ -88,6 +88,9 @@ const (
 // Awaiter is a session that can wait for another client to create or delete a key. A wait
 // has no timeout. If ctx ends, the wait returns the context's error and the session
 // remains usable. A wait that loses its connection continues on another node.
+//
+// A wait must not miss a change between its first read and its subscription. It uses the
+// setup's read consistency, and does not poll if the store can notify.
 type Awaiter interface {
 	// AwaitPresent returns once it has observed the key to be present at some time since
 	// the call.

@@ -32,6 +32,7 @@ func simulate(seed uint64, auto load.Auto, curve func(float64) float64, noise, k
 	return w, at
 }
 
+// With 2 to 10 % noise, a steady store is accepted after a median of 6 to 7 s.
 func TestSteadyStateDetection(t *testing.T) {
 	const trials, s = 300, time.Second
 	flat := func(float64) float64 { return 2000 }
@@ -75,6 +76,7 @@ func TestSteadyStateDetection(t *testing.T) {
 	}
 }
 
+// The slowest climb that the warm-up looks for is missed about one time in ten.
 func TestSteadyStateIsNotFoundInASlowClimb(t *testing.T) {
 	const trials = 300
 	for _, c := range []struct {

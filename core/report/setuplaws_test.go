@@ -223,6 +223,7 @@ func frequency(t *testing.T, m plantedMatrix, experiments uint64, has func(*comp
 	return fraction
 }
 
+// With 5 to 15 % noise, 2.9 to 4.2 % of 1,000 experiments have a false finding.
 func TestEqualStoresRarelyGetAFinding(t *testing.T) {
 	testenv.Slow(t)
 	testenv.WithoutRace(t)

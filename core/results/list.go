@@ -32,7 +32,7 @@ type Listed struct {
 	UID       string    `json:"uid,omitempty"`
 	CreatedAt time.Time `json:"created_at,omitzero"`
 	Command   string    `json:"command,omitempty"`
-	// Kind is benchmark, suite, gate, capacity search, bisection or import.
+	// Kind is benchmark, suite, gate, capacity search, sizing, bisection or import.
 	Kind string `json:"kind,omitempty"`
 	Name string `json:"name,omitempty"`
 	// State is that of a run, imported, or unknown if the experiment cannot be read.

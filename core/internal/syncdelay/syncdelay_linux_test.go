@@ -201,6 +201,7 @@ func TestALostSupervisorIsAnError(t *testing.T) {
 }
 
 // BenchmarkFio reports the median time of a sync, as fio measures it.
+// From 0.5 to 10 ms, it is within 2 % of the requested time.
 func BenchmarkFio(b *testing.B) {
 	fio, err := exec.LookPath("fio")
 	if err != nil {
