@@ -32,7 +32,7 @@ import (
 // of Outcome and Reason.
 type Result struct {
 	Version  int    `json:"version"`
-	ID       string `json:"bisection"` // the value of [Label]
+	ID       string `json:"bisection"` // identifies the bisection: see [Label]
 	Headline string `json:"headline"`
 	Outcome  string `json:"outcome"`
 	Reason   string `json:"reason,omitempty"`

@@ -29,7 +29,7 @@ type Differences struct {
 	Caveats []Caveat `json:"caveats,omitempty"`
 	Primary string   `json:"primary_metric"` // see Workload.Primary
 	Margin  float64  `json:"margin"`         // for equivalence, as a fraction; set by Judge
-	// Explanations has one element for each side after the baseline, if [Explain] was called.
+	// Explanations has one element for each side after the baseline, if --explain asked for it: see [Explain].
 	Explanations []Explanation `json:"explanations,omitempty"`
 
 	absent []*Differences // see noteAbsent

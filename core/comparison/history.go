@@ -37,7 +37,8 @@ type History struct {
 	// would retire the series that are missing from the newest job.
 	Acceptable []HistoryAcceptance `json:"-"`
 	Absent     []HistoryAcceptance `json:"-"`
-	// AcceptCommand and RetireCommand are shell commands that store them. The caller sets both.
+	// AcceptCommand and RetireCommand are shell commands that accept the gate's regressions, and retire
+	// the series that are no longer measured. The caller sets both.
 	AcceptCommand string `json:"accept_command,omitempty"`
 	RetireCommand string `json:"retire_command,omitempty"`
 
@@ -155,7 +156,7 @@ type HistoryChange struct {
 	Regression bool            `json:"regression"` // the first effect is for the worse, and Conditions is not set
 	Effects    []HistoryEffect `json:"effects"`    // the most important first
 	Notes      []string        `json:"notes,omitempty"`
-	// Before and After select the runs around the shift Effects[0].Typical.
+	// Before and After select the runs around the typical shift of the first effect.
 	Before string `json:"before"`
 	After  string `json:"after"`
 	// Comparable is false if Before and After have different workloads, which are never compared.
@@ -173,8 +174,9 @@ type HistoryEffect struct {
 	Workload string `json:"workload"`
 	Metric
 	Part Part `json:"part"`
-	// Before, After, Effect, Low and High are those of Typical. The last three are omitted if the
-	// earlier level is zero.
+	// Before, After, Effect, Low and High are those of the typical shift. The last three are
+	// fractions of the earlier level, and are omitted if that is zero. For the error rate they are
+	// absolute differences.
 	Before float64  `json:"before"`
 	After  float64  `json:"after"`
 	Effect *float64 `json:"effect,omitempty"`
@@ -183,7 +185,7 @@ type HistoryEffect struct {
 	Worse  bool     `json:"worse"`
 	// Drift is the relative change from one result to the next, if the change was gradual.
 	Drift  float64  `json:"drift,omitempty"`
-	Series []string `json:"series"` // the first is that of Typical
+	Series []string `json:"series"` // the first is that of the typical shift
 	Text   string   `json:"text"`
 
 	Typical *HistoryShift   `json:"-"` // the shift of median size

@@ -35,7 +35,8 @@ type Listed struct {
 	// Kind is benchmark, suite, gate, capacity search, sizing, bisection or import.
 	Kind string `json:"kind,omitempty"`
 	Name string `json:"name,omitempty"`
-	// State is that of a run, imported, or unknown if the experiment cannot be read.
+	// State is complete, failed, interrupted, running, imported, or unknown if the experiment
+	// cannot be read.
 	State    string `json:"state"`
 	Runs     int    `json:"runs"`
 	Complete int    `json:"complete"`
