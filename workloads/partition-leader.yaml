@@ -7,7 +7,7 @@ description: |
   leader closes no connections, so nodes and clients notice only through timeouts, and
   for a while it believes that it is still the leader. It must not acknowledge writes
   that the other nodes do not have; --verify linearizable checks this. The nodes run in
-  an emulated network on this machine (docs/network.md).
+  an emulated network on this machine (docs/guides/hardware.md).
 params:
   lasts:
     default: 25%

@@ -6,7 +6,7 @@ description: |
   The cluster splits in two, with clients on both sides. Clients of the minority cannot
   write, and must detect this and switch to another node. Whether they can read, and how
   stale the data is, depends on the consistency level (--reads). The nodes run in an
-  emulated network on this machine (docs/network.md).
+  emulated network on this machine (docs/guides/hardware.md).
 params:
   lasts:
     default: 25%

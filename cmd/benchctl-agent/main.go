@@ -1,6 +1,6 @@
 // Command benchctl-agent runs processes for benchctl on a remote host, or on the emulated
-// hosts of a local network. benchctl copies and starts it automatically. See docs/measuring/hosts.md
-// and docs/network.md.
+// hosts of a local network. benchctl copies and starts it automatically. See docs/guides/hosts.md
+// and docs/guides/hardware.md.
 package main
 
 import (

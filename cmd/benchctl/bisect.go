@@ -32,7 +32,7 @@ func (a *app) bisectCommand() *cobra.Command {
 benchctl first compares the two ends, --good and --bad. It then narrows the range
 by comparing a commit in between with both ends. Finally, it compares the
 remaining commit with its parent. If that does not confirm the commit, the result
-is a range. Run the same command again to resume. See docs/guides/bisect.md.
+is a range. Run the same command again to resume. See docs/guides/regressions.md.
 
 The exit code is 6 if the bad end is significantly worse than the good end.`,
 		Example: `  benchctl bisect compact-under-load --store etcd --repo etcd --good v3.5.15 --bad v3.5.16 \

@@ -134,10 +134,9 @@ func documentedShell(t *testing.T) shell {
 	}
 	example := regexp.MustCompile("(?s)```yaml\n(.*?)```")
 	experiment := example.FindStringSubmatch(page(t, "measuring/experiments.md"))
-	pipeline := example.FindAllStringSubmatch(page(t, "guides/pipeline.md"), -1)
-	paired := example.FindAllStringSubmatch(page(t, "measuring/paired.md"), -1)
+	gates := example.FindAllStringSubmatch(page(t, "guides/regressions.md"), -1)
 	server := filepath.Join(dir, "bin", "benchctl-plugin-etcd") // any existing executable will do
-	builds := regexp.MustCompile(`/opt/[a-z/-]+`).ReplaceAllString(pipeline[1][1], server)
+	builds := regexp.MustCompile(`/opt/[a-z/-]+`).ReplaceAllString(gates[0][1], server)
 	if err := os.Symlink(server, filepath.Join(dir, "doozerd")); err != nil { // a placeholder that is never started
 		t.Fatal(err)
 	}
@@ -154,8 +153,14 @@ func documentedShell(t *testing.T) shell {
 		t.Fatal(err)
 	}
 	for name, content := range map[string]string{
-		"puts.yaml": paired[0][1], "twins.yaml": paired[1][1], "slowdown.yaml": paired[2][1],
-		"locks.yaml": experiment[1], "mine.yaml": string(mine), "results.csv": "store,op,throughput\netcd,set,100\n", "experiment.yaml": pipeline[0][1], "builds.yaml": builds,
+		"puts.yaml":       page(t, "examples/puts.yaml"),
+		"twins.yaml":      page(t, "examples/twins.yaml"),
+		"slowdown.yaml":   page(t, "examples/slowdown.yaml"),
+		"locks.yaml":      experiment[1],
+		"mine.yaml":       string(mine),
+		"results.csv":     "store,op,throughput\netcd,set,100\n",
+		"experiment.yaml": gates[1][1],
+		"builds.yaml":     builds,
 	} {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(content), 0o600); err != nil {
 			t.Fatal(err)

@@ -25,7 +25,7 @@ const (
 type manualImage struct{ file, archive, plot string }
 
 // samples.db.gz is an experiment of the suite compare-stores, without server metrics and with the
-// samples of run 4 only. nights.db.gz is the import of docs/guides/over-time.md.
+// samples of run 4 only. nights.db.gz is the import of docs/guides/history.md.
 var manualImages = []manualImage{
 	{"etcd-zookeeper.svg", "etcd-zookeeper.db.gz", "answers --brief --preset slide"},
 	{"hardware.svg", "readme.db.gz", "hardware"},

@@ -78,7 +78,8 @@ name, a suite shows its question, its parameters and an example.
 WORKLOAD replaces the workload of compare-stores or sizing. BASELINE and CANDIDATE
 are the binaries that etcd-release compares. Either can be "bundled", the server
 in the etcd plugin. The exit code is 6 if etcd-release finds a regression, or if
-sizing finds no candidate that meets the targets. See docs/guides/suites.md.`,
+sizing finds no candidate that meets the targets. See docs/guides/compare.md
+and docs/guides/sizing.md.`,
 		Example: `  benchctl suite run compare-stores --store etcd,zookeeper
   benchctl suite run choose-a-store
   benchctl suite run choose-a-store --store etcd,zookeeper --thorough

@@ -14,8 +14,8 @@ import (
 func TestTutorials(t *testing.T) {
 	t.Parallel()
 	for path, needs := range map[string]func(*testing.T){
-		"guides/tutorial.md":       func(t *testing.T) { testenv.Slow(t) },
-		"guides/over-time.md":      func(t *testing.T) { testenv.Slow(t) },
+		"guides/start.md":          func(t *testing.T) { testenv.Slow(t) },
+		"guides/history.md":        func(t *testing.T) { testenv.Slow(t) },
 		"guides/adding-a-store.md": func(t *testing.T) { testenv.NeedProgram(t, testenv.Memcached, "memcached") },
 	} {
 		t.Run(filepath.Base(path), func(t *testing.T) {

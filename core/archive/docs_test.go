@@ -46,7 +46,7 @@ func TestDocumentedQueriesRun(t *testing.T) {
 	}
 }
 
-// TestDocumentedQueriesRunOnRealData runs the queries in docs/results/queries.md on an archive of
+// TestDocumentedQueriesRunOnRealData runs the queries in docs/guides/queries.md on an archive of
 // real runs.
 func TestDocumentedQueriesRunOnRealData(t *testing.T) {
 	a := openAt(t, ofSchema(t, 6))
@@ -58,8 +58,10 @@ func TestDocumentedQueriesRunOnRealData(t *testing.T) {
 		select run_id, 0, name, 'kill', 'leader', '["node-1"]', 2e9, 1e9, 1e9 from phases where run_id = 2 limit 1`); err != nil {
 		t.Fatal(err)
 	}
-	answered := regexp.MustCompile("(?s)\n### ([^\n]+)\n[^#]*?```sql\n(.*?)```\n\n```\n([^\n]+)\n").FindAllStringSubmatch(page(t, "results/queries.md"), -1)
-	if len(answered) < 15 {
+	_, section, _ := strings.Cut(page(t, "guides/queries.md"), "\n## SQL\n")
+	section, _, _ = strings.Cut(section, "\n## ")
+	answered := regexp.MustCompile("(?s)\n### ([^\n]+)\n[^#]*?```sql\n(.*?)```\n\n```\n([^\n]+)\n").FindAllStringSubmatch(section, -1)
+	if len(answered) < 6 || len(answered) != strings.Count(section, "```sql") {
 		t.Fatalf("%d queries with their answers", len(answered))
 	}
 	for _, q := range answered {

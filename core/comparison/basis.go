@@ -59,7 +59,7 @@ func (m *Measured) noteNamed(e *selection.Expression) {
 
 // Basis returns the part of the workload that a conclusion rests on: the largest comparison by the
 // keys, or by any key if there are none, with every value that the selection names. It returns the
-// workload itself if those are all of its runs. docs/results/basis.md has the rule.
+// workload itself if those are all of its runs. docs/guides/queries.md has the rule.
 func (l *Workload) Basis(keys ...string) *Workload {
 	return l.basisFor(basis.Question{By: keys})
 }

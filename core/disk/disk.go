@@ -17,8 +17,14 @@
 //   - A failed fsync makes nothing durable. Its pages are still marked clean and stay
 //     lost until they are written again, as on ext4, XFS and btrfs.
 //
-// docs/measuring/disk.md explains these rules, compares them with real filesystems, and lists where
-// a real disk can behave better or worse.
+// A rename over another file therefore leaves the old file if only the new file was synced before
+// it, and an empty file if only the directory was synced after it.
+//
+// A real disk can do better: Linux commits directory changes after about 5 s and data after about
+// 30 s, and it honours sync and syncfs, which do not reach FUSE. It can also do worse, by ignoring
+// a flush, tearing a page or developing bad sectors. This disk does not roll back times, owners or
+// permissions, has no extended attributes, and blocks writes to a file while its fsync is waiting.
+// docs/measurements.md compares the rules with real filesystems.
 //
 // A separate process serves the disks in its own mount namespace. Only processes started
 // in that namespace see them, and no mount outlives the server, however it exits.

@@ -238,11 +238,12 @@ func TestDuckDBReadsParquetExport(t *testing.T) {
 	queries = append(queries, fmt.Sprintf(`select distinct labels ->> '$."Note 1"' from '%s'`, filepath.Join(dir, "summaries.parquet")))
 	wants = append(wants, `"`+strings.ReplaceAll(hostile, `"`, `""`)+"\"\n")
 	// The documented queries must run too.
-	page, err := os.ReadFile("../../docs/results/scale.md")
+	page, err := os.ReadFile("../../docs/guides/queries.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	examples := regexp.MustCompile("(?s)```sql\n(.*?)```").FindAllStringSubmatch(string(page), -1)
+	_, section, _ := strings.Cut(string(page), "\n## Several archives\n")
+	examples := regexp.MustCompile("(?s)```sql\n(.*?)```").FindAllStringSubmatch(section, -1)
 	for _, example := range examples {
 		queries = append(queries, strings.ReplaceAll(example[1], "'lake/", "'"+filepath.Join(dir, "lake")+"/"))
 	}

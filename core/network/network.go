@@ -9,6 +9,11 @@
 //
 // The caller stays in its own namespace. It asks the hub to dial, listen and start
 // processes on hosts, and the hub passes the sockets back.
+//
+// The hosts are connected through a bridge. A partition uses nftables there, and causes silence
+// rather than "no route to host". A shaper in user space applies delay, loss and bandwidth limits,
+// and keeps frames in order. The kernel's netem is never used, because some kernels lack it and
+// results should be comparable between machines.
 package network
 
 import (

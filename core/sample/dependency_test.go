@@ -46,7 +46,7 @@ func TestDependenciesFollowFromWhatOperationsDo(t *testing.T) {
 }
 
 func TestStatisticsDocListsEveryDependency(t *testing.T) {
-	page, err := os.ReadFile("../../docs/results/statistics.md")
+	page, err := os.ReadFile("../../docs/guides/trust.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,5 +1,10 @@
 // Package kinds builds chart figures from comparison results. Each Kind declares the data that
 // it needs, the flags that it takes and how to build its figure. Package chart does the drawing.
+//
+// A warning is drawn in red only if it could change the finding in the title. Variation that the
+// confidence intervals include is grey, and so is behaviour of the store that is part of the result.
+// A disturbance of known size is red if it could erase the lead: a lead of 1.25× survives the loss
+// of less than 20 % of the cores.
 package kinds
 
 import (

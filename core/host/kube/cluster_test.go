@@ -20,7 +20,7 @@ import (
 // image is the agent image in the cluster that .ci/kubernetes creates.
 const image = "benchctl-agent:test"
 
-// TestMain runs all tests with only the RBAC permissions listed in docs/measuring/hosts.md. It also
+// TestMain runs all tests with only the RBAC permissions listed in docs/guides/hosts.md. It also
 // lets the test binary act as a controller to be killed.
 func TestMain(m *testing.M) {
 	if directory := os.Getenv("BENCHCTL_TEST_CLUSTER"); directory != "" {
@@ -49,17 +49,17 @@ func namespace(t testing.TB) string {
 	return name
 }
 
-// documented returns the YAML block of docs/measuring/hosts.md that starts with the given text.
+// documented returns the YAML block of docs/guides/hosts.md that starts with the given text.
 func documented(t testing.TB, beginning string) string {
 	t.Helper()
-	docs, err := os.ReadFile("../../../docs/measuring/hosts.md")
+	docs, err := os.ReadFile("../../../docs/guides/hosts.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	_, rest, found := strings.Cut(string(docs), "```yaml\n"+beginning)
 	rest, _, ends := strings.Cut(rest, "```")
 	if !found || !ends {
-		t.Fatalf("docs/measuring/hosts.md has no %s", beginning)
+		t.Fatalf("docs/guides/hosts.md has no %s", beginning)
 	}
 	return beginning + rest
 }

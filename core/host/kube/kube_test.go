@@ -138,7 +138,7 @@ func TestPodsThatDoNotStart(t *testing.T) {
 		want []string
 	}{
 		"context":   {kube.Options{Context: "nowhere"}, []string{`context "nowhere" does not exist: `, "`kubectl config get-contexts` lists"}},
-		"rights":    {kube.Options{Namespace: "default", Image: image}, []string{`User "user" cannot create resource "jobs"`, "the RBAC permissions listed in docs/measuring/hosts.md"}},
+		"rights":    {kube.Options{Namespace: "default", Image: image}, []string{`User "user" cannot create resource "jobs"`, "the RBAC permissions listed in docs/guides/hosts.md"}},
 		"image":     {kube.Options{Image: "127.0.0.1:1/agent:test"}, []string{" did not start: ", "127.0.0.1:1/agent:test"}},
 		"no agent":  {kube.Options{Image: "pause:test"}, []string{" did not start: ", "benchctl-agent"}},
 		"no node":   {kube.Options{Image: image, Patch: nowhere, Patience: 3 * time.Second}, []string{" did not start within PATIENCE: it cannot be scheduled: 0/2 nodes are available: 2 node(s) didn't match Pod's node affinity/selector"}},

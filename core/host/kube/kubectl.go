@@ -61,7 +61,7 @@ var advice = []struct {
 	do   string
 }{
 	{regexp.MustCompile(`context ".*" does not exist|context was not found`), "`kubectl config get-contexts` lists the available contexts"},
-	{regexp.MustCompile(`is forbidden: User `), "ask a cluster administrator for the RBAC permissions listed in docs/measuring/hosts.md"},
+	{regexp.MustCompile(`is forbidden: User `), "ask a cluster administrator for the RBAC permissions listed in docs/guides/hosts.md"},
 	{regexp.MustCompile(`namespaces? ".*" not found`), "create the namespace, or choose another"},
 	{regexp.MustCompile(`[Uu]nauthorized|must be logged in|getting credentials`), "log in to the cluster, and check that `kubectl get pods` works"},
 	{regexp.MustCompile(`connection refused|Unable to connect|no such host|i/o timeout`), "check that `kubectl get pods` works"},

@@ -1,9 +1,16 @@
 // Package basis decides which runs of several experiments make up a comparison. It implements the
-// rule in docs/results/basis.md.
+// rule in docs/guides/queries.md.
 //
 // A setup is one combination of settings, and a cell holds the runs that one experiment has of one
 // setup. Experiments with the same setups and consistent results form a pool. Pools that were
 // measured under the same conditions form a comparison.
+//
+// A quick test must not remove a finding. Invalid experiments, imports and experiments with too few
+// repeats are therefore combined only with their own kind, and come after the others whatever their
+// size. Any other smaller experiment takes over the conclusion only if it overturns the ranking.
+//
+// Tables and thresholds cover every selected series, and not only the basis. Absolute targets, exports
+// and histories also use the runs that a newer experiment has superseded.
 package basis
 
 import (

@@ -1,5 +1,15 @@
 // Package capacity computes the course and the result of a capacity search from the statuses of its
 // runs.
+//
+// A step fails if it misses a target, loses a node, or fails because of the store. It is not judged
+// if the test bed or the plugin can explain the miss. A step that does not pass is run again, and the
+// search goes on only if one of its runs passes. The result is the largest step whose runs all
+// passed, and that step is repeated too. Resuming measures the stopped and unjudged steps again.
+//
+// A growing axis keeps its cluster from step to step, and each step adds, overwrites and verifies
+// only its new keys. A repeated or resumed step fills a fresh cluster.
+//
+// Nodes on one machine share its disk and page cache, which can slow down their maintenance.
 package capacity
 
 import (

@@ -5,6 +5,9 @@
 // both ends, checks that the change lasts, and finally
 // compares the suspect with its parent in new measurements. Only that
 // last comparison can name a culprit, so a wrong turn costs time, or leaves a range.
+//
+// In a history of more than 12 revisions, the search can miss a revert that lasts for less than an
+// eighth of them.
 package culprit
 
 import (

@@ -37,7 +37,7 @@ func Compare(a, b Latencies) int {
 	return cmp.Or(cmp.Compare(a.Storage()+a.Distance, b.Storage()+b.Distance), cmp.Compare(a.Storage(), b.Storage()))
 }
 
-// The published results of etcd's fio test on cloud disks. docs/measuring/hardware.md has the sources.
+// The published results of etcd's fio test on cloud disks. docs/guides/hardware.md has the sources.
 const (
 	FastestCloudDisk = 700 * time.Microsecond
 	cloudDisk        = 1400 * time.Microsecond

@@ -4,6 +4,17 @@
 // A launcher installs a seccomp filter and then executes the server. The filter passes the server's
 // syncs to a supervisor process, which executes each on the real disk, waits for the rest of the
 // delay, and returns the result. Both are this program under another name.
+//
+// The model is ext4 with its default journal. A sync waits for these consecutive device writes:
+//
+//   - one for an fdatasync or an O_DSYNC write, in blocks that were written before;
+//   - three if the file grew, or if a sparse or preallocated block was written for the first time;
+//   - usually three for an fsync or an O_SYNC write, because timestamps are metadata;
+//   - two for an fsync of a directory.
+//
+// The files of msync, sync and syncfs are not inspected, so these calls take the disk's mean latency.
+// A file that is truncated and rewritten to the same size between two syncs counts as overwritten.
+// Reads, writes with only O_DIRECT, and syncs through io_uring or kernel AIO are not delayed.
 package syncdelay
 
 import (

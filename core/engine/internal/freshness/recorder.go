@@ -5,6 +5,9 @@
 // acknowledgement to the start of the read. A read goes backwards if it returned A after its
 // thread had read such a B. Both rules need only the clients' history, and an operation that is
 // missing from the history can hide a stale read but never invent one.
+//
+// A long phase is sampled, first by read and then by key, and so misses some backward reads. A sample
+// of the keys says nothing about a workload that chooses some keys more often than others.
 package freshness
 
 import (
