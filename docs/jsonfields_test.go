@@ -1,0 +1,213 @@
+package docs_test
+
+import (
+	"fmt"
+	"go/ast"
+	"go/types"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+const (
+	jsonFieldsPage   = "format/json-fields.md"
+	updateJSONFields = "UPDATE=1 go test -run TestJSONFieldsPage ./docs"
+)
+
+// jsonDocuments are the types that commands print. The page also has every object within them.
+var jsonDocuments = []string{
+	"report.Document",
+	"report.Plan",
+	"experiment.SafetyReview",
+	"report.Results",
+	"report.Differences",
+	"report.Self",
+	"report.History",
+	"results.Listing",
+	"bisect.Result",
+	"bisect.Plan",
+	"conformance.Result",
+	"record.Warning",
+}
+
+// describedTypes have their own JSON encoding, or are described in json.md.
+var describedTypes = map[string]string{
+	"record.Account":   "[run](json.md#runs)",
+	"stats.Estimate":   "[estimate](json.md#estimates)",
+	"stats.Difference": "[difference](json.md#estimates)",
+	"comparison.Ratio": "[ratio](json.md#estimates)",
+	"sample.Op":        "string",
+	"workload.Figure":  "string",
+	"time.Time":        "time",
+	"time.Duration":    "number",
+}
+
+// TestJSONFieldsPage checks that the page has every field as its struct's comments describe it.
+func TestJSONFieldsPage(t *testing.T) {
+	page := fieldsPage{
+		t:       t,
+		source:  parseCore(t, "bisect", "comparison", "conformance", "experiment", "load", "record", "report", "results", "stats", "workload"),
+		objects: slices.Clone(jsonDocuments),
+	}
+	want := page.render()
+	if os.Getenv("UPDATE") != "" {
+		if err := os.WriteFile(jsonFieldsPage, []byte(want), 0o644); err != nil {
+			t.Fatal(err)
+		}
+		return
+	}
+	if diff := cmp.Diff(want, read(t, jsonFieldsPage)); diff != "" {
+		t.Errorf("%s is out of date; run `%s`:\n%s", jsonFieldsPage, updateJSONFields, diff)
+	}
+}
+
+// fieldsPage renders the JSON fields of Go types as Markdown.
+type fieldsPage struct {
+	t       *testing.T
+	source  goSource
+	objects []string // grows as fields refer to further structs
+}
+
+func (p *fieldsPage) render() string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "# JSON fields\n\n<!-- Generated from the comments of the Go types. Do not edit; run: %s -->\n\n", updateJSONFields)
+	b.WriteString("[JSON output](json.md) says which object each command prints. `[]` marks an array, and `{}` an object that maps names to values.\n")
+	b.WriteString("A field marked `?` is absent if it is unknown, empty or false, and usually if it is 0.\n")
+	for i := 0; i < len(p.objects); i++ {
+		p.writeObject(&b, p.objects[i])
+	}
+	return b.String()
+}
+
+func (p *fieldsPage) writeObject(b *strings.Builder, object string) {
+	fields := p.source.fields(object)
+	if len(fields) == 0 {
+		p.t.Fatalf("%s has no JSON fields", object)
+	}
+	subject, doc, _ := strings.Cut(p.source.types[object].doc, " ")
+	fmt.Fprintf(b, "\n## %s\n\n%s %s\n\n", objectTitle(object), subject, p.prose(object, doc))
+	var names []string
+	for i, field := range fields {
+		name := "`" + field.name + "`"
+		if field.optional {
+			name += "?"
+		}
+		names = append(names, name)
+		kind := p.typeName(field.pkg, field.expr)
+		// Adjacent fields of one type share a line if they have no comments.
+		if i+1 < len(fields) {
+			next := fields[i+1]
+			if field.comment == "" && next.comment == "" && kind == p.typeName(next.pkg, next.expr) {
+				continue
+			}
+		}
+		fmt.Fprintf(b, "- %s (%s)%s\n", strings.Join(names, ", "), kind, p.meaning(object, field))
+		names = nil
+	}
+}
+
+// meaning returns the text that follows a field's name and type.
+func (p *fieldsPage) meaning(object string, field jsonField) string {
+	null := "null"
+	if field.optional {
+		null = "absent"
+	}
+	comment := goNil.ReplaceAllString(p.prose(object, field.comment), null)
+	if comment == "" {
+		return ""
+	}
+	if rest, found := strings.CutPrefix(comment, "`"+field.name+"`"); found {
+		return rest
+	}
+	return ": " + comment
+}
+
+func objectTitle(object string) string { return strings.TrimPrefix(object, "comparison.") }
+
+// typeName describes a type, and queues the structs in it for the page.
+func (p *fieldsPage) typeName(pkg string, expr ast.Expr) string {
+	switch expr := expr.(type) {
+	case *ast.StarExpr:
+		return p.typeName(pkg, expr.X)
+	case *ast.ArrayType:
+		return p.typeName(pkg, expr.Elt) + "[]"
+	case *ast.MapType:
+		return p.typeName(pkg, expr.Value) + "{}"
+	}
+	switch basic := types.ExprString(expr); basic {
+	case "string", "bool", "any":
+		return basic
+	case "int", "int64", "uint64", "float64":
+		return "number"
+	}
+	name := qualified(pkg, expr)
+	if described, ok := describedTypes[name]; ok {
+		return described
+	}
+	declared, ok := p.source.types[name]
+	if !ok {
+		p.t.Fatalf("unknown type %s: parse its package, or add it to describedTypes", name)
+	}
+	if _, ok := declared.expr.(*ast.StructType); ok {
+		if !slices.Contains(p.objects, name) {
+			p.objects = append(p.objects, name)
+		}
+		title := objectTitle(name)
+		return fmt.Sprintf("[%s](#%s)", title, punctuation.ReplaceAllString(strings.ToLower(title), ""))
+	}
+	var values []string
+	for _, constant := range p.source.enums[name] {
+		if value := p.source.stringValue(declared.pkg, constant); value != "" {
+			values = append(values, "`"+value+"`")
+		}
+	}
+	if len(values) > 0 {
+		return strings.Join(values, ", ")
+	}
+	return p.typeName(declared.pkg, declared.expr)
+}
+
+var (
+	goNil  = regexp.MustCompile(`\bnil\b`)
+	goName = regexp.MustCompile(`\b[A-Z]\w+(\.[A-Z]\w+)?`)
+	goLink = regexp.MustCompile(`\[([A-Z][\w.]*)\]`)
+	// goOnly matches the remarks that concern only callers in Go.
+	goOnly = regexp.MustCompile(strings.Join([]string{
+		`(^|[;:] )(see|set by) (\w+\.)*[A-Z]\w+(; )?`,
+		`(See|\w+ is set by) (package results|(\w+\.)+[A-Z]\w+)\.`,
+		` by (package results|[A-Z]\w+\.[A-Z]\w+,)`,
+	}, "|"))
+)
+
+// prose rewrites a comment of an object for readers of JSON. It replaces the names of fields with
+// their JSON names, and those of constants with their values.
+func (p *fieldsPage) prose(object, comment string) string {
+	pkg := p.source.types[object].pkg
+	text := strings.Join(strings.Fields(comment), " ")
+	text = goLink.ReplaceAllString(text, "$1")
+	text = goOnly.ReplaceAllString(text, "")
+	text = goName.ReplaceAllStringFunc(text, func(name string) string {
+		owner := object
+		prefix := ""
+		member := name
+		if before, after, found := strings.Cut(name, "."); found {
+			owner = pkg + "." + before
+			prefix = before + "."
+			member = after
+		}
+		for _, field := range p.source.fields(owner) {
+			if field.goName == member {
+				return "`" + prefix + field.name + "`"
+			}
+		}
+		if value := p.source.stringValue(pkg, ast.NewIdent(name)); value != "" {
+			return "`" + value + "`"
+		}
+		return name
+	})
+	return strings.TrimSpace(text)
+}
