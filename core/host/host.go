@@ -48,6 +48,8 @@ type About struct {
 	// The name and address of such a temporary host will not be reused. Made is empty for
 	// a permanent host.
 	Made string
+	// Node is the Kubernetes node of a pod, which other pods may share. It is empty for other hosts.
+	Node string
 }
 
 // Machine holds the properties of a host that affect benchmark results.

@@ -38,6 +38,9 @@ type Environment struct {
 	// The limits of benchctl's cgroup. 0 means no limit.
 	CPULimit         float64 `json:"cpu_limit,omitempty"` // cores
 	MemoryLimitBytes int64   `json:"memory_limit_bytes,omitempty"`
+	// HostID is equal for the processes of a run that shared a machine. It is the Kubernetes node of
+	// a pod, or else an address. Only the environment of a remote [Host] has it.
+	HostID string `json:"host_id,omitempty"`
 	// RunFsync is a copy of Run.Fsync. It is set only in the environment of an [Account],
 	// because scripts written for the first release read the value there. It is not
 	// archived.

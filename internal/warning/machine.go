@@ -23,6 +23,13 @@ var (
 		Effect:   "Other processes probably competed with the run for CPU, but benchctl cannot tell how much.",
 		Remedy:   "Stop other processes, and do not change the CPU affinity during a run.",
 	})
+	HostUnobserved = define(Kind{
+		Code: "host-unobserved", Scope: phase, Severity: caution,
+		Template: "background load on {host} is unknown: the host did not report its CPU counters in time",
+		Meaning:  "A remote host did not answer within 2 s at the start or the end of a measured phase.",
+		Effect:   "The host may have been overloaded, which would make the store look slower.",
+		Remedy:   "Check the host's load and the connection to it, and repeat the run.",
+	})
 	CPUSteal = define(Kind{
 		Code: "cpu-steal", Scope: phase, Severity: note, Grade: Grade{By: "fraction", Caution: 0.1, Invalid: 0.5}, Rank: "fraction",
 		Template: "CPU steal averaged {stolen} of {cores}[ on {host}] ({fraction})",

@@ -1,5 +1,7 @@
 package metric
 
+import "strings"
+
 // recorded completes a metric whose values are archived as a record.PhaseValue under the
 // metric's name. `needs` says what a run must have to get a value: see Metric.Needs.
 func recorded(m Metric, needs string) Metric {
@@ -29,7 +31,11 @@ const (
 	FsyncTime     = "fsync-time"
 	DiskLatency   = "disk-latency"
 	RoundTrip     = "round-trip"
+	LoadRoundTrip = "load-round-trip" // from the load to an existing cluster
 )
+
+// CPUBusyOn returns the name of the value for the fraction of a host's cores that a run used.
+func CPUBusyOn(host string) string { return CPUBusy + "@" + host }
 
 // The names of the values that a failover phase archives.
 const (
@@ -42,10 +48,13 @@ const (
 // UnitOfValue returns the unit of a record.PhaseValue. The values that describe the hardware are
 // no metrics, because they do not say whether a store is better.
 func UnitOfValue(name string) Unit {
+	if strings.HasPrefix(name, CPUBusyOn("")) {
+		return Fraction
+	}
 	switch name {
 	case CPUBusy, GeneratorBusy, DiskBusy:
 		return Fraction
-	case FsyncTime, DiskLatency, RoundTrip, StoreOutage, StoreOutageAtLeast:
+	case FsyncTime, DiskLatency, RoundTrip, LoadRoundTrip, StoreOutage, StoreOutageAtLeast:
 		return Nanoseconds
 	case Members, MembersLost:
 		return Count
