@@ -7,14 +7,25 @@ GOLANGCI_LINT    = github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.
 TOOLS = $(CURDIR)/.tools
 DEMO  = demo
 
-.PHONY: build dist demo test test-all test-rest test-new test-hosts test-pods cover stress endure check bench verdicts generate clean
+.PHONY: build cross dist demo test test-all test-rest test-new test-hosts test-pods cover stress endure check bench verdicts generate clean
+
+# The programs that benchctl copies to other hosts.
+PROGRAMS = ./cmd/benchctl-agent ./cmd/benchctl-engine ./plugins/...
 
 # benchctl and all plugins, into bin/.
 build:
 	go build -ldflags "$$(.ci/ldflags)" -o bin/ ./cmd/benchctl
-	go build -o bin/ ./cmd/benchctl-engine ./plugins/...
-	CGO_ENABLED=0 go build -ldflags '-s -w' -o bin/ ./cmd/benchctl-agent
+	.ci/build-static bin $(PROGRAMS)
 	cp plugins/pymap/benchctl-plugin-pymap bin/
+
+# The agent and the plugins for hosts of another platform, into bin/ as NAME-PLATFORM.
+CROSS_OS   = $(word 1,$(subst -, ,$(PLATFORM)))
+CROSS_ARCH = $(word 2,$(subst -, ,$(PLATFORM)))
+cross:
+	$(if $(CROSS_ARCH),,$(error name a platform, as in `make cross PLATFORM=linux-arm64`))
+	CGO_ENABLED=0 GOOS=$(CROSS_OS) GOARCH=$(CROSS_ARCH) go build -ldflags '-s -w' -o bin/$(PLATFORM)/ $(PROGRAMS)
+	cd bin/$(PLATFORM) && for program in *; do mv "$$program" "../$$program-$(PLATFORM)"; done
+	rmdir bin/$(PLATFORM)
 
 # A tarball and a .deb, into dist/.
 dist:
@@ -80,6 +91,7 @@ endure:
 	POWER_TEST_LONG=1 go test -v -timeout 60m -tags endure -run 'TestPowerLoss|TestRealFilesystems' ./core/disk ./plugins/...
 	KILLED_TEST_LONG=1 go test -v -timeout 30m -run TestNothingIsLeftOfRunsWithFaults ./cmd/benchctl
 	go test -v -tags endure -timeout 30m -run 'AgainstAnIndependentClient|TestFailovers' ./cmd/benchctl
+	.ci/kubernetes go test -v -tags endure -timeout 3h -run TestDefaultSuitesInPods ./cmd/benchctl
 	STATS_TEST_LONG=1 go test -v -timeout 30m ./core/stats
 	STATS_TEST_LONG=1 go test -v -timeout 30m -run AdaptiveGates ./core/results
 

@@ -29,7 +29,7 @@ var remedies = [hint.Count]string{
 	hint.FewerConnections:    "the same rates fit with --param ",
 	hint.AllowEffects:        "use a cluster without other clients, or pass --allow ",
 	hint.TrustPlan:           "review the plan, then pass --trust-plan",
-	hint.NameImage:           "add --kube-image with an image that contains benchctl-agent (see docs/guides/hosts.md)",
+	hint.NameImage:           "add --kube-image with an image that has a shell, such as debian:stable-slim (see docs/guides/hosts.md)",
 	hint.OtherStores:         "install one, or name others with --store",
 	hint.AcceptDifference:    "to judge the thresholds anyway, pass --accept ",
 	hint.MatchStore:          "change the endpoints, or use --store ",

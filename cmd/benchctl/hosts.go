@@ -84,7 +84,7 @@ func (a *app) cleanHosts(ctx context.Context, names []string, asJSON bool) error
 func (a *app) registerKube(flags *pflag.FlagSet) {
 	flags.StringVar(&a.kube.Context, "kube-context", "", "the kubeconfig `CONTEXT` for hosts such as kube:3 (default: the current context)")
 	flags.StringVar(&a.kube.Namespace, "kube-namespace", "", "the `NAMESPACE` of the pods (default: the context's namespace)")
-	flags.StringVar(&a.kube.Image, "kube-image", "", "the container `IMAGE` of the pods, which must have benchctl-agent on its PATH")
+	flags.StringVar(&a.kube.Image, "kube-image", "", "the container `IMAGE` of the pods; benchctl uploads its agent if the image lacks it")
 	flags.StringVar(&a.kube.Patch, "kube-patch", "", "patch the pods' Job with `FILE`, to set limits, tolerations or volumes (see docs/guides/hosts.md)")
 	flags.DurationVar(&a.kube.Patience, "kube-patience", kube.Patience, "wait up to `DURATION` for pods to be scheduled and to pull their image")
 }

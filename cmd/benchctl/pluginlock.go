@@ -4,11 +4,14 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
+	"slices"
 
 	"github.com/spf13/cobra"
 
 	"github.com/benchctl/benchctl/core/launch"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/internal/platform"
 )
 
 // lockedDocument is the JSON form of a locked plugin.
@@ -41,11 +44,12 @@ rejects any other binary. The file's entries for other plugins are kept.`,
 			}
 			locked := []lockedDocument{}
 			t := report.Table{Columns: []report.Column{{Name: "plugin"}, {Name: "sha256"}, {Name: "path"}}}
-			for _, name := range names {
-				path, err := search.Find(name)
-				if err != nil {
-					return err
-				}
+			files, err := filesToLock(search, names)
+			if err != nil {
+				return err
+			}
+			for _, file := range files {
+				name, path := file.Name, file.Path
 				if lock[name], err = launch.Sum(path); err != nil {
 					return err
 				}
@@ -64,4 +68,21 @@ rejects any other binary. The file's entries for other plugins are kept.`,
 	}
 	jsonFlag(cmd, &asJSON)
 	return cmd
+}
+
+// filesToLock returns the plugin of each store, followed by its builds for other platforms.
+func filesToLock(search launch.Search, stores []string) ([]launch.Found, error) {
+	var files []launch.Found
+	for _, store := range stores {
+		path, err := search.Find(store)
+		if err != nil {
+			return nil, err
+		}
+		files = append(files, launch.Found{Name: store, Path: path})
+		builds := search.Builds(store)
+		for _, target := range slices.Sorted(maps.Keys(builds)) {
+			files = append(files, launch.Found{Name: platform.FileName(store, target), Path: builds[target]})
+		}
+	}
+	return files, nil
 }

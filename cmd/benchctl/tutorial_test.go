@@ -40,6 +40,7 @@ var (
 //   - The commands must write a file with the name of each picture on the page.
 func followTutorial(t *testing.T, text string) {
 	s := shell{t.TempDir(), append(os.Environ(), "XDG_DATA_HOME="+t.TempDir(), "BENCHCTL_ARCHIVE=benchctl.db")}
+	s.env = append(s.env, "CGO_ENABLED=1") // a generated plugin then reuses the packages compiled for the tests
 	commands := 0
 	for _, block := range tutorialBlock.FindAllStringSubmatch(text, -1) {
 		language, file, content := block[1], block[2], block[3]

@@ -50,6 +50,9 @@ type About struct {
 	Made string
 	// Node is the Kubernetes node of a pod, which other pods may share. It is empty for other hosts.
 	Node string
+	// Platform is the operating system and architecture, such as linux-arm64. It is empty if
+	// the host is taken to run this machine's programs.
+	Platform string
 }
 
 // Machine holds the properties of a host that affect benchmark results.

@@ -16,10 +16,17 @@ import (
 type Program struct {
 	Name string // path used in commands; the file may since have been moved or deleted
 	Path string // where the file can be read, such as /proc/17/exe
+	// Builds may be nil if the program exists only for this machine's platform.
+	Builds Builds
 
 	once sync.Once
 	sum  string
 	err  error
+}
+
+// Builds finds the builds of a program for other platforms.
+type Builds interface {
+	For(on Host) (*Program, error)
 }
 
 // SHA256 returns the hash of the file in hexadecimal. The file is read once.

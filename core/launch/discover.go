@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/client"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/spelling"
+	"github.com/benchctl/benchctl/internal/platform"
 	"github.com/benchctl/benchctl/internal/prereq"
 )
 
@@ -72,8 +73,16 @@ func NewSearch(getenv func(string) string) Search {
 }
 
 // List returns all plugins found, including non-executable ones, sorted by name and then
-// by search order.
+// by search order. It omits the builds for other platforms: see [Search.FindFor].
 func (s Search) List() []Found {
+	return slices.DeleteFunc(s.files(), func(found Found) bool {
+		_, target := platform.Split(found.Name)
+		return target != ""
+	})
+}
+
+// files returns all files that are named like plugins.
+func (s Search) files() []Found {
 	var all []Found
 	seen := map[string]bool{}
 	for _, directory := range s.dirs {

@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 
 	"github.com/benchctl/benchctl/core/client"
+	"github.com/benchctl/benchctl/internal/platform"
 )
 
 // engineBinary is the program that runs loads for plugins without a built-in engine.
@@ -15,9 +16,13 @@ const engineBinary = "benchctl-engine"
 // withEngine starts an engine process for a plugin that has no built-in engine. The engine
 // process stands in for the plugin and forwards requests to the plugin.
 func (p *Plugin) withEngine(ctx context.Context, options Options) (*Plugin, error) {
-	program := NewSearch(os.Getenv).Program(engineBinary)
+	target := platformOf(options.Host)
+	program := NewSearch(os.Getenv).Program(platform.FileName(engineBinary, target))
 	if program == "" {
 		p.Close()
+		if !platform.IsLocal(target) {
+			return nil, client.Failf(nil, "plugin %s has no load engine: %v", p.Path(), platform.NotFound(engineBinary, target))
+		}
 		return nil, client.Failf(nil, "plugin %s has no load engine, and %s, which provides one, was not found: put it in benchctl's directory or on PATH", p.Path(), engineBinary)
 	}
 	open := func(directory string) (*binary, error) { return openBinary(program, directory, nil) }

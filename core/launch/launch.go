@@ -255,6 +255,9 @@ func (p *Plugin) explain(err error) error {
 		}
 		return client.Failf(err, "plugin %s speaks protocol %d, this benchctl speaks %d: rebuild the plugin with the current core/driver", path, version, protocol.Version)
 	}
+	if missing := p.explainLibraries(err); missing != nil {
+		return missing
+	}
 	switch cause := prereq.Cause(err); {
 	case cause != nil:
 		return client.Failf(err, "plugin %s cannot be started: %v", path, cause)

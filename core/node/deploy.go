@@ -181,7 +181,7 @@ func (d Deployment) placeOwn(ctx context.Context, c *Cluster) error {
 		}
 		if link != "" {
 			m.program = filepath.Base(link)
-			placed.Go(func() error { return m.host.PlaceProgram(ctx, d.Own, link) })
+			placed.Go(func() error { return m.placeProgram(ctx, d.Own, link) })
 		}
 	}
 	if err := placed.Wait(); err != nil {

@@ -20,7 +20,8 @@ type member struct {
 	place driver.Place
 	after []*member // must be ready before this node starts
 
-	program string // name of the plugin's binary in the node's directory; empty if the node does not run it
+	program  string // name of the plugin's binary in the node's directory; empty if the node does not run it
+	uploaded string // identifies that binary, if the host is remote
 
 	control sync.Mutex // held while starting or stopping the node
 
@@ -185,6 +186,9 @@ func (c *Cluster) launchProcesses(ctx context.Context, m *member) (p *process, e
 	}
 	if err := start(driver.Process{Name: mainProcess, Command: m.command(), Env: m.Env}, m.Finally); err != nil {
 		return nil, err
+	}
+	if m.uploaded != "" {
+		details += ", " + m.uploaded
 	}
 	if about := m.host.About(); about.Name != "" {
 		details += fmt.Sprintf(" on %s (%s)", about.Name, about.Address)

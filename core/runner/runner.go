@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/core/host/kube"
 	"github.com/benchctl/benchctl/core/launch"
 	"github.com/benchctl/benchctl/core/results"
+	"github.com/benchctl/benchctl/internal/hosts"
 	"github.com/benchctl/benchctl/internal/launcher"
 	"github.com/benchctl/benchctl/internal/secret"
 	"github.com/benchctl/benchctl/internal/usage"
@@ -117,6 +118,7 @@ func (r Runner) Prepare(ctx context.Context, spec experiment.Spec) (*Job, error)
 			return nil, err
 		}
 	}
+	plan.Hosts = hosts.SeparatePods(plan)
 	j, err := r.newJob(plan, plan.Runs)
 	if err != nil {
 		return nil, err

@@ -3,8 +3,6 @@ package hosts
 
 import (
 	"context"
-	"fmt"
-	"runtime"
 	"strconv"
 	"strings"
 
@@ -38,6 +36,7 @@ func Parse(name string) (h Name, err error) {
 		}
 		return h, nil
 	case "kube":
+		of = strings.TrimSuffix(of, loadSuffix)
 		if h.Pods, err = strconv.Atoi(of); err != nil || h.Pods < 1 {
 			return h, usage.Errorf("%q needs a number of pods, such as kube:3", name)
 		}
@@ -67,29 +66,9 @@ func (r Reacher) Reach(ctx context.Context, name string) ([]host.Host, error) {
 	if h.Pods > 0 {
 		return r.makePods(ctx, name, h.Pods)
 	}
-	machine, err := ssh.Connect(ctx, h.SSH, r.agent)
+	machine, err := ssh.Connect(ctx, h.SSH, r.Agent)
 	if err != nil {
-		return nil, err
+		return nil, explainAgent(err)
 	}
 	return []host.Host{machine}, nil
-}
-
-// architectures maps uname's machine names to GOARCH values.
-var architectures = map[string]string{"x86_64": "amd64", "aarch64": "arm64"}
-
-// agent finds the benchctl-agent binary for an operating system and architecture.
-func (r Reacher) agent(system, machine string) (*host.Program, error) {
-	system = strings.ToLower(system)
-	if goarch := architectures[machine]; goarch != "" {
-		machine = goarch
-	}
-	name := "benchctl-agent"
-	if system != runtime.GOOS || machine != runtime.GOARCH {
-		name += "-" + system + "-" + machine
-	}
-	path := r.Search.Program(name)
-	if path == "" {
-		return nil, fmt.Errorf("agent binary %s not found: put it in benchctl's directory or on PATH; build it with `CGO_ENABLED=0 GOOS=%s GOARCH=%s go build -o %s ./cmd/benchctl-agent`", name, system, machine, name)
-	}
-	return &host.Program{Name: name, Path: path}, nil
 }

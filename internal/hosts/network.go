@@ -12,7 +12,7 @@ import (
 
 // hub returns the path of benchctl-agent, which runs the emulated network and its hosts.
 func (r Reacher) hub() (path string, err error) {
-	agent, err := r.agent(runtime.GOOS, runtime.GOARCH)
+	agent, err := r.Agent(runtime.GOOS, runtime.GOARCH)
 	if err != nil {
 		return "", fmt.Errorf("set up the emulated network: %w", err)
 	}

@@ -2,11 +2,11 @@ package hosts
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"net"
-	"time"
+	"slices"
+	"strings"
 
+	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/host/kube"
 	"github.com/benchctl/benchctl/internal/hint"
@@ -18,36 +18,30 @@ func (r Reacher) makePods(ctx context.Context, name string, pods int) ([]host.Ho
 	if r.Kube.Image == "" && r.Kube.Patch == "" {
 		return nil, hint.With(hint.NameImage, usage.Errorf("%s needs an image for its pods", name))
 	}
-	hosts, err := kube.Start(ctx, r.Kube, pods)
+	options := r.Kube
+	if options.Agents == nil {
+		options.Agents = r
+	}
+	hosts, err := kube.Start(ctx, options, pods)
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", name, err)
+		return nil, fmt.Errorf("%s: %w", name, explainAgent(err))
 	}
-	for _, pod := range hosts {
-		if err = reachable(ctx, pod); err != nil {
-			break
-		}
-	}
-	if err == nil {
-		return hosts, nil
-	}
-	for _, pod := range hosts {
-		err = errors.Join(err, pod.Close())
-	}
-	return nil, err
+	return hosts, nil
 }
 
-// reachWithin is the timeout for probing a pod's address.
-const reachWithin = 5 * time.Second
+// loadSuffix distinguishes the pods of load generators from equally many pods of nodes.
+const loadSuffix = ":load"
 
-// reachable returns an error if this machine has no route to a pod, which is common
-// outside the cluster. Nothing listens on the probed port, so a refused connection counts
-// as success.
-func reachable(ctx context.Context, pod host.Host) error {
-	about := pod.About()
-	asking, cancel := context.WithTimeout(ctx, reachWithin)
-	defer cancel()
-	if _, err := host.This.RoundTrip(asking, net.JoinHostPort(about.Address, "1")); err == nil || ctx.Err() != nil {
-		return ctx.Err()
+// SeparatePods returns a plan's load hosts, renamed where they would share pods with nodes.
+// Hosts are identified by name, but kube:1 asks for a pod and does not name one.
+func SeparatePods(plan *experiment.Plan) []string {
+	names := slices.Clone(plan.Hosts)
+	for i, name := range names {
+		shared := slices.ContainsFunc(plan.Runs, func(run experiment.Run) bool { return slices.Contains(run.NodeHosts, name) })
+		h, err := Parse(name)
+		if err == nil && h.Pods > 0 && shared && !strings.HasSuffix(name, loadSuffix) {
+			names[i] += loadSuffix
+		}
 	}
-	return fmt.Errorf("cannot reach pod %s at %s: run benchctl in a pod or on a node of the Kubernetes cluster", about.Name, about.Address)
+	return names
 }

@@ -24,14 +24,12 @@ type Plugins struct {
 
 // Start starts a plugin on a host, or on this machine if the host is nil.
 func (l Plugins) Start(ctx context.Context, on host.Host, store string, env map[string]string) (*launch.Plugin, error) {
-	path, err := l.Search.Find(store)
+	path, err := l.FindOn(on, store)
 	if err != nil {
 		return nil, err
 	}
 	options := launch.Options{Log: l.Log, Env: env, Host: on}
-	if l.locked != nil {
-		options.Admit = func(sha256 string) error { return l.locked.Check(store, sha256) }
-	}
+	options.Admit = func(sha256 string) error { return l.admit(path, sha256) }
 	return launch.Launch(ctx, store, path, options)
 }
 
@@ -48,7 +46,7 @@ func (l Plugins) LaunchOn(ctx context.Context, on host.Host, store string, env m
 	}
 	return experiment.Plugin{
 		Identity: experiment.Identity{Path: p.Path(), SHA256: p.SHA256(), PIDs: p.PIDs()},
-		Setups:   p, Nodes: provisioner{p}, Loads: p, Own: p.Own(), Close: p.Close,
+		Setups:   p, Nodes: provisioner{p}, Loads: p, Own: l.nodeProgram(p, store), Close: p.Close,
 	}, nil
 }
 

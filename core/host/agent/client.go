@@ -16,6 +16,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/machine"
+	"github.com/benchctl/benchctl/internal/platform"
 )
 
 // remote is a host.Host backed by an agent at the other end of a stream.
@@ -45,6 +46,9 @@ func Connect(ctx context.Context, name string, stream io.ReadWriteCloser) (host.
 	if err != nil {
 		session.Close()
 		return nil, err
+	}
+	if r.about.Platform == "" && r.about.Machine != 0 && r.about.Machine != ownMachine() { // an agent of an earlier release
+		r.about.Platform = platform.FromUname("linux", nameOf(r.about.Machine))
 	}
 	return r, nil
 }

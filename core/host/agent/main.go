@@ -13,6 +13,7 @@ import (
 	"syscall"
 
 	"github.com/benchctl/benchctl/core/host"
+	"github.com/benchctl/benchctl/internal/platform"
 )
 
 // Main runs the agent and returns its exit code. It serves this machine over stdin and
@@ -57,7 +58,7 @@ func serve(reach func(context.Context) (io.ReadWriteCloser, error), address, pro
 	if err != nil {
 		return err
 	}
-	return Serve(ctx, stream, host.About{Address: address}, programs)
+	return Serve(ctx, stream, host.About{Address: address, Platform: platform.Local}, programs)
 }
 
 // cameIn returns the server-side address from $SSH_CONNECTION, which holds the client's

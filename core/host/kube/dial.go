@@ -10,8 +10,6 @@ import (
 	"regexp"
 	"strings"
 	"time"
-
-	"github.com/benchctl/benchctl/core/host/agent"
 )
 
 // stream is a connection to a pod's agent through the Kubernetes API server.
@@ -22,21 +20,17 @@ type stream struct {
 	pod     string
 }
 
-var (
-	listens  = regexp.MustCompile(regexp.QuoteMeta(agent.Listening) + `(\w+)`)
-	forwards = regexp.MustCompile(`^Forwarding from (127\.0\.0\.1:\d+) `)
-)
+var forwards = regexp.MustCompile(`^Forwarding from (127\.0\.0\.1:\d+) `)
 
 // dial connects to a pod's agent. It trusts only the key hash that appears in the pod's
 // log.
 func (j *job) dial(ctx context.Context, pod string) (*stream, error) {
+	key, err := j.startAgent(ctx, pod)
+	if err != nil {
+		return nil, err
+	}
 	ctx, cancel := context.WithTimeoutCause(ctx, settling, fmt.Errorf("timed out after %v", settling))
 	defer cancel()
-	log, key, err := j.serve(ctx, listens, "logs", "--follow", "pod/"+pod, "--container", "agent")
-	if err != nil {
-		return nil, fmt.Errorf("wait for benchctl-agent to log that it is listening: %w", err)
-	}
-	log.end()
 	forward, address, err := j.serve(ctx, forwards, "port-forward", "--address", "127.0.0.1", "pod/"+pod, fmt.Sprintf(":%d", port))
 	if err != nil {
 		return nil, fmt.Errorf("forward the agent's port: %w", err)

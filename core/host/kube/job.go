@@ -25,14 +25,15 @@ func manifest(name, image, controller string, pods int) object {
 	agent := object{
 		"name":    "agent",
 		"image":   image,
-		"command": []string{"benchctl-agent"},
+		"command": []string{"/bin/sh", "-c", startScript, "sh"},
 		"args":    []string{"-listen", fmt.Sprintf(":%d", port), "-controller", controller, "-address", "$(POD_IP)", "-programs", "/tmp/programs"},
 		"env":     []object{{"name": "POD_IP", "valueFrom": object{"fieldRef": object{"fieldPath": "status.podIP"}}}},
 		"securityContext": object{
 			"allowPrivilegeEscalation": false,
 			"capabilities":             object{"drop": []string{"ALL"}},
 		},
-		"volumeMounts": []object{{"name": "data", "mountPath": "/tmp"}},
+		"terminationMessagePolicy": "FallbackToLogsOnError",
+		"volumeMounts":             []object{{"name": "data", "mountPath": "/tmp"}},
 	}
 	return object{
 		"apiVersion": "batch/v1",
@@ -97,7 +98,7 @@ func (j *job) create(ctx context.Context, o Options, pods int) (deadline any, er
 		return nil, fmt.Errorf("the patch %s removes the Job's spec", o.Patch)
 	}
 	deadline = spec["activeDeadlineSeconds"]
-	spec["activeDeadlineSeconds"] = int((o.Patience + settling).Seconds())
+	spec["activeDeadlineSeconds"] = int((o.Patience + uploadTimeout + settling).Seconds())
 	if text, err = json.Marshal(made); err != nil {
 		return nil, err
 	}

@@ -12,6 +12,7 @@
 package kube
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
@@ -29,7 +30,10 @@ import (
 type Options struct {
 	Context   string // kubeconfig context; empty means the current context
 	Namespace string // empty means the context's namespace
-	Image     string // must have benchctl-agent on its PATH
+	Image     string // must have /bin/sh
+	// Agents provides the agent if the image has no benchctl-agent on its PATH. The upload needs
+	// permission for pods/exec. If Agents is nil, such an image is an error.
+	Agents Agents
 	// Patch is an optional file of changes to the Job, such as limits, tolerations or
 	// volumes, in the format of `kubectl patch`.
 	Patch string
@@ -45,9 +49,10 @@ const Patience = 5 * time.Minute
 // job is a set of pods created together.
 type job struct {
 	*kubectl
-	name string
-	me   *agent.Identity
-	left atomic.Int32 // hosts not yet closed
+	name   string
+	me     *agent.Identity
+	agents Agents
+	left   atomic.Int32 // hosts not yet closed
 }
 
 // Start creates pods and returns them as hosts. Closing the last host deletes all pods.
@@ -63,7 +68,7 @@ func Start(ctx context.Context, o Options, pods int) ([]host.Host, error) {
 	if err != nil {
 		return nil, err
 	}
-	j := &job{kubectl: k, name: "benchctl-" + strings.ToLower(rand.Text()[:8]), me: me}
+	j := &job{kubectl: k, name: "benchctl-" + strings.ToLower(rand.Text()[:8]), me: me, agents: o.Agents}
 	j.left.Store(int32(pods))
 	deadline, err := j.create(ctx, o, pods)
 	if err != nil && ctx.Err() == nil {
@@ -96,7 +101,7 @@ func (j *job) reach(ctx context.Context, deadline any, timeout time.Duration, po
 		connecting.Go(func() { hosts[i], errs[i] = j.connect(ctx, pod) })
 	}
 	connecting.Wait()
-	if err := errors.Join(errs...); err != nil {
+	if err := cmp.Or(errs...); err != nil { // the pods are alike, and so are their errors
 		return hosts, err
 	}
 	return hosts, j.extend(ctx, deadline)

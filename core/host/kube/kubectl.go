@@ -61,6 +61,7 @@ var advice = []struct {
 	do   string
 }{
 	{regexp.MustCompile(`context ".*" does not exist|context was not found`), "`kubectl config get-contexts` lists the available contexts"},
+	{regexp.MustCompile(`cannot \w+ resource "pods/exec"`), "ask a cluster administrator for the verbs get and create on pods/exec, or use an image that has benchctl-agent on its PATH"},
 	{regexp.MustCompile(`is forbidden: User `), "ask a cluster administrator for the RBAC permissions listed in docs/guides/hosts.md"},
 	{regexp.MustCompile(`namespaces? ".*" not found`), "create the namespace, or choose another"},
 	{regexp.MustCompile(`[Uu]nauthorized|must be logged in|getting credentials`), "log in to the cluster, and check that `kubectl get pods` works"},
@@ -72,8 +73,9 @@ var boilerplate = regexp.MustCompile(`^(error: |Error from server( \(\w+\))?: )+
 
 // refused turns kubectl's stderr into a one-line error.
 func refused(complaint string, err error) error {
-	lines := strings.Split(strings.TrimSpace(complaint), "\n")
-	said := strings.TrimSuffix(strings.TrimSpace(lines[len(lines)-1]), ".")
+	// `kubectl exec` prints the exit code after the command's own error.
+	complaint, _, _ = strings.Cut(complaint, "\ncommand terminated with exit code")
+	said := strings.TrimSuffix(lastLine(complaint), ".")
 	if said == "" {
 		return fmt.Errorf("kubectl failed: %w", err)
 	}
@@ -84,4 +86,9 @@ func refused(complaint string, err error) error {
 		}
 	}
 	return fmt.Errorf("kubectl failed: %s", said)
+}
+
+func lastLine(text string) string {
+	lines := strings.Split(strings.TrimSpace(text), "\n")
+	return strings.TrimSpace(lines[len(lines)-1])
 }

@@ -10,6 +10,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/benchctl/benchctl/core/host/agent"
 )
 
 // pod holds the fields of a Pod object that this package uses.
@@ -94,7 +96,14 @@ func (p *pod) ended() string {
 }
 
 func (s *state) String() string {
-	return strings.TrimSuffix(cmp.Or(s.Reason, "no reason")+": "+strings.TrimSpace(s.Message), ": ")
+	if strings.Contains(s.Message, `exec: "/bin/sh"`) {
+		return "the image has no /bin/sh, which benchctl-agent needs: use an image such as debian:stable-slim"
+	}
+	message := lastLine(s.Message) // of a failed container, this is the end of its log
+	if strings.HasPrefix(message, agent.Listening) {
+		message = ""
+	}
+	return strings.TrimSuffix(cmp.Or(s.Reason, "no reason")+": "+message, ": ")
 }
 
 // await waits until all pods of the Job run, and returns their names in index order.
@@ -168,6 +177,5 @@ func (j *job) complaint(ctx context.Context) string {
 	if err != nil {
 		return err.Error()
 	}
-	lines := strings.Split(strings.TrimSpace(string(said)), "\n")
-	return cmp.Or(lines[len(lines)-1], "Kubernetes reported no reason")
+	return cmp.Or(lastLine(string(said)), "Kubernetes reported no reason")
 }

@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"os/exec"
 	"regexp"
@@ -51,12 +52,13 @@ func (k *kubectl) serve(ctx context.Context, pattern *regexp.Regexp, args ...str
 	found := make(chan string, 1)
 	go func() {
 		defer close(s.ended)
+		s.how = errors.New("kubectl exited")
 		for lines := bufio.NewScanner(output); lines.Scan(); {
+			s.how = fmt.Errorf("the output ended with: %s", lines.Text())
 			if part := pattern.FindStringSubmatch(lines.Text()); part != nil && len(found) == 0 {
 				found <- part[1]
 			}
 		}
-		s.how = errors.New("kubectl exited")
 		if err := cmd.Wait(); err != nil {
 			s.how = refused(complaint.String(), err)
 		}
