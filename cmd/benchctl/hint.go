@@ -21,6 +21,7 @@ var remedies = [hint.Count]string{
 	hint.LongerReadyTimeout:  "allow more time with --ready-timeout",
 	hint.LocalLoad:           "omit --hosts",
 	hint.SeparateNodes:       "omit --hosts, or pass an --option that runs the nodes as processes",
+	hint.RemoteLoad:          "generate the load on the nodes' network, with --hosts ",
 	hint.FewerHosts:          "use more --threads or fewer --hosts",
 	hint.ReachableNodes:      "place the nodes with --node-hosts, or use an existing cluster with --endpoints",
 	hint.AllowChangedPlugin:  "restore that binary, or pass --allow-changed-plugin to continue with a warning on each new run",

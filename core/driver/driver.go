@@ -33,7 +33,7 @@
 //   - Maintenance operations: [LeaderMover], [Compactor], [Defragmenter], [Snapshotter],
 //     [MemberReplacer].
 //   - Deploying the store: [Provisioner] and, for a few stores,
-//     [Initiator], [NodeController] and [Commander].
+//     [ServerFinder], [Initiator], [NodeController] and [Commander].
 //   - Profiling the deployed nodes: [Profiler].
 //
 // # Keys and values
@@ -79,7 +79,7 @@ const SDKVersion = "0.1.0"
 
 // A Driver implements one kind of store. It lives as long as the plugin's process.
 //
-// Optional interfaces: Provisioner, NodeController, Initiator, Commander, LeaderMover,
+// Optional interfaces: Provisioner, ServerFinder, NodeController, Initiator, Commander, LeaderMover,
 // Compactor, Defragmenter, Snapshotter, EndpointChecker, LeaderFinder.
 type Driver interface {
 	// Info describes the driver. It must work without a store.
@@ -167,6 +167,10 @@ type Setup struct {
 	// NodeHosts names the remote hosts to which the nodes are assigned round-robin. It is
 	// empty if the nodes run on the plugin's machine.
 	NodeHosts []string `json:"node_hosts,omitempty"`
+	// OnNodeHost means that this process of the plugin runs on one of NodeHosts: see [ServerFinder].
+	OnNodeHost bool `json:"on_node_host,omitempty"`
+	// Servers repeats Guarantees.Servers for Open, which may run on a machine without the servers.
+	Servers []InstalledServer `json:"servers,omitempty"`
 	// Hosts names the machines that generate the load. It is empty if only benchctl's
 	// machine does.
 	Hosts []string `json:"hosts,omitempty"`

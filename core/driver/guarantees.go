@@ -60,6 +60,10 @@ type Guarantees struct {
 	// FailureDetectionOption names the driver's option that changes this setting, if there is one.
 	FailureDetectionOption string `json:"failure_detection_option,omitempty"`
 
+	// Servers lists the programs that a [ServerFinder] found on remote node hosts. A driver does not
+	// set this field.
+	Servers []InstalledServer `json:"servers,omitempty"`
+
 	// Notes are one-line remarks that are shown with every comparison.
 	Notes []string `json:"notes,omitempty"`
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"strings"
 )
 
@@ -20,6 +21,13 @@ func (s Setup) Server(store, option, command string) ([]string, error) {
 			return nil, fmt.Errorf("find the plugin's own binary: %w", err)
 		}
 		return []string{self, command}, nil
+	}
+	if s.OnNodeHost && filepath.Base(binary) == binary {
+		found, err := exec.LookPath(binary)
+		if err != nil {
+			return nil, fmt.Errorf("%s.%s: %s not found on PATH: install it, or give its path", store, option, binary)
+		}
+		binary = found
 	}
 	info, err := os.Stat(binary)
 	if err == nil && (info.IsDir() || info.Mode()&0o111 == 0) {

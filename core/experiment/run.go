@@ -247,7 +247,7 @@ func (p *Plan) DriverSetup(description protocol.Description, run Run) (driver.Se
 
 // SetupOf is like [Plan.DriverSetup], but does not check that the plugin supports the workload.
 func (p *Plan) SetupOf(description protocol.Description, run Run) (driver.Setup, error) {
-	options, err := driver.FillOptions(description.Name, run.optionsFor(description.Options), run.Options)
+	options, err := run.fillOptions(description, run.optionsFor(description.Options))
 	if err != nil {
 		return driver.Setup{}, &Refused{err.Error()}
 	}

@@ -120,6 +120,7 @@ func (r *running) load(ctx context.Context, p prepared) error {
 		if err := r.startNodes(ctx, p); err != nil {
 			return err
 		}
+		p.setup.Servers = p.guarantees.Servers
 		p.setup.Endpoints, p.setup.Secret = r.deployment.cluster.Endpoints(), r.deployment.cluster.Secret()
 		if err := r.compareDisks(); err != nil {
 			return err

@@ -8,7 +8,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/internal/variables"
 	"github.com/benchctl/benchctl/core/protocol"
@@ -79,7 +78,7 @@ func (p *Plan) ResolveOptions(description protocol.Description) error {
 		if run.Store != description.Name || len(run.Options) == 0 {
 			continue
 		}
-		filled, err := driver.FillOptions(description.Name, description.Options, run.Options)
+		filled, err := run.fillOptions(description, description.Options)
 		if err != nil {
 			return &Refused{err.Error()}
 		}

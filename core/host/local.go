@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/benchctl/benchctl/core/internal/owned"
@@ -21,13 +22,15 @@ var This = NewLocal(About{Address: "127.0.0.1", Here: true})
 
 // local is the machine that this process runs on.
 type local struct {
-	about About
+	about   About
+	address atomic.Pointer[string] // if set, replaces about.Address
 
 	mu        sync.Mutex
 	closed    bool
 	dirs      map[string]*managedDir
 	processes map[*process]bool
 	ports     map[int]bool
+	listeners map[int]net.Listener // test listeners, by port
 
 	usage struct { // state kept between Usage calls
 		sync.Mutex
@@ -38,10 +41,16 @@ type local struct {
 
 // NewLocal returns the local machine as a host with the given name and address.
 func NewLocal(about About) Host {
-	return &local{about: about, dirs: map[string]*managedDir{}, processes: map[*process]bool{}, ports: map[int]bool{}}
+	return &local{about: about, dirs: map[string]*managedDir{}, processes: map[*process]bool{}, ports: map[int]bool{}, listeners: map[int]net.Listener{}}
 }
 
-func (l *local) About() About { return l.about }
+func (l *local) About() About {
+	about := l.about
+	if address := l.address.Load(); address != nil {
+		about.Address = *address
+	}
+	return about
+}
 
 func (l *local) Machine(ctx context.Context, dir string) (m Machine, err error) {
 	dir = cmp.Or(dir, machine.DefaultDataDir())

@@ -6,6 +6,8 @@ import (
 	"maps"
 	"slices"
 	"sync"
+
+	"github.com/benchctl/benchctl/core/internal/errkind"
 )
 
 // Pool caches connected hosts by name for as long as they respond.
@@ -15,33 +17,74 @@ type Pool struct {
 	Reach func(ctx context.Context, name string) ([]Host, error)
 
 	mu      sync.Mutex
-	reached map[string][]Host
+	entries map[string]*poolEntry
 }
 
-// Hosts returns the hosts with the given names. It connects to them one at a time, because
-// each may prompt the user.
+// poolEntry holds the hosts of one name. It is locked while they connect.
+type poolEntry struct {
+	sync.Mutex
+	hosts []Host
+	lost  bool // earlier hosts of this name were lost
+}
+
+// Hosts returns the hosts with the given names. It connects to them one at a time, but concurrent
+// calls for different names do not wait for each other. If a lost host cannot be reached again,
+// the error matches [ErrLost].
 func (p *Pool) Hosts(ctx context.Context, names []string) ([]Host, error) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
+	var pinging sync.WaitGroup
+	for _, name := range names {
+		pinging.Go(func() { p.entry(name).dropIfLost(ctx) })
+	}
+	pinging.Wait()
 	var hosts []Host
 	for _, name := range names {
-		if slices.ContainsFunc(p.reached[name], func(h Host) bool { return Lost(ctx, h) }) {
-			_ = closeAll(p.reached[name]) // clean up the hosts that still respond
-			delete(p.reached, name)
+		reached, err := p.connect(ctx, name)
+		if err != nil {
+			return nil, err
 		}
-		if p.reached[name] == nil {
-			reached, err := p.Reach(ctx, name)
-			if err != nil {
-				return nil, err
-			}
-			if p.reached == nil {
-				p.reached = map[string][]Host{}
-			}
-			p.reached[name] = reached
-		}
-		hosts = append(hosts, p.reached[name]...)
+		hosts = append(hosts, reached...)
 	}
 	return hosts, nil
+}
+
+func (p *Pool) entry(name string) *poolEntry {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.entries == nil {
+		p.entries = map[string]*poolEntry{}
+	}
+	if p.entries[name] == nil {
+		p.entries[name] = &poolEntry{}
+	}
+	return p.entries[name]
+}
+
+func (e *poolEntry) dropIfLost(ctx context.Context) {
+	e.Lock()
+	defer e.Unlock()
+	if slices.ContainsFunc(e.hosts, func(h Host) bool { return Lost(ctx, h) }) {
+		_ = closeAll(e.hosts) // clean up the hosts that still respond
+		e.hosts = nil
+		e.lost = true
+	}
+}
+
+func (p *Pool) connect(ctx context.Context, name string) ([]Host, error) {
+	e := p.entry(name)
+	e.Lock()
+	defer e.Unlock()
+	if e.hosts != nil {
+		return e.hosts, nil
+	}
+	reached, err := p.Reach(ctx, name)
+	if err != nil && e.lost {
+		return nil, errkind.Errorf(ErrLost, "%w", err)
+	}
+	if err != nil {
+		return nil, err
+	}
+	e.hosts = reached
+	return reached, nil
 }
 
 // closeAll closes hosts. It ignores ErrLost, because a lost host cleans up after itself.
@@ -59,10 +102,17 @@ func closeAll(hosts []Host) error {
 func (p *Pool) Close() error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	var errs []error
-	for _, name := range slices.Sorted(maps.Keys(p.reached)) {
-		errs = append(errs, closeAll(p.reached[name]))
+	errs := make([]error, len(p.entries))
+	var closing sync.WaitGroup
+	for i, name := range slices.Sorted(maps.Keys(p.entries)) {
+		e := p.entries[name]
+		closing.Go(func() {
+			e.Lock()
+			defer e.Unlock()
+			errs[i] = closeAll(e.hosts)
+		})
 	}
-	p.reached = nil
+	closing.Wait()
+	p.entries = nil
 	return errors.Join(errs...)
 }

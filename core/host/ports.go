@@ -53,7 +53,7 @@ func release(ports ...int) {
 // TakePorts avoids the ephemeral port range, because an outgoing connection could take
 // such a port while a node restarts.
 func (l *local) TakePorts(_ context.Context, n int) ([]int, error) {
-	if net.ParseIP(l.about.Address).IsLoopback() {
+	if net.ParseIP(l.About().Address).IsLoopback() {
 		if err := prereq.Loopback(); err != nil { // listening may succeed, but nothing could connect
 			return nil, err
 		}
@@ -114,7 +114,7 @@ func (l *local) unlistenable(err error) error {
 			own = append(own, ip.IP.String())
 		}
 	}
-	return fmt.Errorf("%s is not an address of this host: choose one that the other hosts can reach from %s", l.about.Address, strings.Join(own, ", "))
+	return fmt.Errorf("%s is not an address of this host: choose one that the other hosts can reach from %s", l.About().Address, strings.Join(own, ", "))
 }
 
 func (l *local) ReleasePorts(ports ...int) {
@@ -122,6 +122,10 @@ func (l *local) ReleasePorts(ports ...int) {
 	defer l.mu.Unlock()
 	for _, port := range ports {
 		delete(l.ports, port)
+		if listener := l.listeners[port]; listener != nil {
+			listener.Close()
+			delete(l.listeners, port)
+		}
 	}
 	release(ports...)
 }
@@ -170,5 +174,5 @@ const (
 )
 
 func (l *local) listen(port int) (net.Listener, error) {
-	return net.Listen("tcp", net.JoinHostPort(l.about.Address, strconv.Itoa(port)))
+	return net.Listen("tcp", net.JoinHostPort(l.About().Address, strconv.Itoa(port)))
 }

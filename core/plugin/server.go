@@ -79,10 +79,16 @@ func (s *server) Prepare(ctx context.Context, request *driverpb.PrepareRequest) 
 	if err != nil {
 		return nil, err
 	}
+	servers, missing := s.findServers(ctx, setup)
+	if missing { // an error could name only one of them
+		document, err := json.Marshal(driver.Guarantees{Servers: servers})
+		return &driverpb.PrepareReply{GuaranteesJson: document}, err
+	}
 	guarantees, err := s.driver.Guarantees(ctx, setup)
 	if err != nil {
 		return nil, failure(codes.InvalidArgument, err)
 	}
+	guarantees.Servers = servers
 	if p, ok := s.driver.(driver.Profiler); ok && len(setup.Profile) > 0 && !setup.External {
 		if err := p.CheckProfile(setup); err != nil {
 			return nil, status.Errorf(codes.InvalidArgument, "cannot profile: %v", err)
@@ -294,7 +300,11 @@ func (s *server) setup(document []byte) (driver.Setup, error) {
 		return setup, status.Errorf(codes.InvalidArgument, "setup: %v", err)
 	}
 	info := s.driver.Info()
-	options, err := driver.FillOptions(info.Name, driver.OptionsOn(setup.Nodes, info.Options), setup.Options)
+	declared := driver.OptionsOn(setup.Nodes, info.Options)
+	if setup.RemoteNodes() {
+		declared = driver.WithoutLookup(declared, setup.Options)
+	}
+	options, err := driver.FillOptions(info.Name, declared, setup.Options)
 	if err != nil {
 		return setup, status.Error(codes.InvalidArgument, err.Error())
 	}

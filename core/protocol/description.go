@@ -42,6 +42,8 @@ type Description struct {
 	LoadFeatures []load.Feature `json:"load_features,omitempty"`
 	// FindsLeader means that the driver is a driver.LeaderFinder.
 	FindsLeader bool `json:"finds_leader,omitempty"`
+	// FindsServers means that the driver is a driver.ServerFinder.
+	FindsServers bool `json:"finds_servers,omitempty"`
 	// PlacesClients means that the plugin's engine implements the fields Clients and ByRole of
 	// driver.Setup. Plugins of earlier releases omit it.
 	PlacesClients bool `json:"places_clients,omitempty"`
@@ -108,6 +110,7 @@ func Describe(d driver.Driver) Description {
 		description.Capabilities = append(description.Capabilities, driver.CapabilityProvision)
 	}
 	description.Capabilities = append(description.Capabilities, driver.OperationsOf(d)...)
+	_, description.FindsServers = d.(driver.ServerFinder)
 	_, description.FindsLeader = d.(driver.LeaderFinder)
 	_, description.ServerMetrics = d.(driver.MetricsProvider)
 	_, description.Profiles = d.(driver.Profiler)

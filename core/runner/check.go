@@ -22,10 +22,13 @@ type declaration struct {
 }
 
 // checkRuns checks, before any run starts, that the plugins support the runs and that the
-// hosts are reachable.
+// hosts are ready.
 func (j *Job) checkRuns(ctx context.Context) error {
 	if err := j.Plan.CheckSecrets(j.Runs); err != nil {
 		return launcher.AsUsage(err)
+	}
+	if err := j.checkHostsFirst(ctx, nil); err != nil {
+		return err
 	}
 	byProcess := byPluginProcess(j.Runs)
 	for _, process := range slices.Sorted(maps.Keys(byProcess)) {
@@ -39,6 +42,7 @@ func (j *Job) checkRuns(ctx context.Context) error {
 		}
 	}
 	j.warnOfDataInMemory(ctx)
+	j.warnOfMixedVersions()
 	return j.checkHosts(ctx, j.Runs)
 }
 
@@ -144,7 +148,7 @@ func (j *Job) checkPlugin(ctx context.Context, runs []experiment.Run) error {
 	return nil
 }
 
-// checkHosts connects to the hosts of the runs' load generators and nodes.
+// checkHosts checks the hosts of the runs' load generators and nodes.
 func (j *Job) checkHosts(ctx context.Context, runs []experiment.Run) error {
 	generators := 0
 	for _, name := range j.Plan.Hosts {
@@ -161,21 +165,5 @@ func (j *Job) checkHosts(ctx context.Context, runs []experiment.Run) error {
 			return err
 		}
 	}
-	for _, name := range j.Plan.Hosts {
-		if name == experiment.Local {
-			continue
-		}
-		if _, err := j.hosts.Hosts(ctx, []string{name}); err != nil {
-			return err
-		}
-	}
-	for _, run := range runs {
-		if run.Networked() {
-			continue
-		}
-		if _, err := j.hosts.Hosts(ctx, run.NodeHosts); err != nil {
-			return err
-		}
-	}
-	return nil
+	return j.checkAllHosts(ctx, j.hostNeeds(ctx), nil)
 }

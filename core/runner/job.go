@@ -11,7 +11,6 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/exchange"
 	"github.com/benchctl/benchctl/core/experiment"
-	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/record"
@@ -30,7 +29,7 @@ type Job struct {
 	runner    Runner
 	plugins   launcher.Plugins
 	reacher   hosts.Reacher
-	hosts     host.Pool
+	hosts     *hostSet
 	archive   *archive.Archive       // read-only until the runs start; nil before that for a new experiment
 	declared  map[string]declaration // by experiment.Run.Deployment
 	deploys   bool                   // some plugin starts nodes on this machine
@@ -45,11 +44,13 @@ type Job struct {
 // newJob checks the plugins against the lock file, if the runner asks for that, before any of
 // them is started.
 func (r Runner) newJob(plan *experiment.Plan, runs []experiment.Run) (*Job, error) {
+	if r.hosts == nil {
+		r.hosts = r.newHostSet()
+	}
 	j := &Job{
 		Plan: plan, Runs: runs, runner: r, declared: map[string]declaration{},
-		plugins: launcher.Plugins{Search: r.search(), Log: r.Log}, reacher: hosts.Reacher{Search: r.search(), Kube: r.Kube},
+		plugins: launcher.Plugins{Search: r.search(), Log: r.Log, NodeHosts: &r.hosts.nodeHosts}, reacher: r.hosts.reacher, hosts: r.hosts,
 	}
-	j.hosts.Reach = j.reacher.Reach
 	if !r.Locked || len(runs) == 0 {
 		return j, nil
 	}
@@ -158,6 +159,7 @@ func (j *Job) execute(ctx context.Context) (none experiment.Outcome, err error) 
 	if err != nil {
 		return none, err
 	}
+	j.hosts.nodeHosts.EndPlanning()
 	scheduler.Note = j.runner.Note
 	scheduler.Analyzed = j.runner.Analyzed
 	executor := &experiment.Executor{

@@ -46,6 +46,8 @@ type Runner struct {
 	Observe func(context.Context, *Job) (experiment.Observer, error)
 	// Analyzed receives each interim analysis of an experiment that runs until it is decided.
 	Analyzed func([]comparison.Decided)
+
+	hosts *hostSet // of the experiment that is being prepared
 }
 
 // Result is the result of an experiment that has started.
@@ -82,14 +84,21 @@ func (r Runner) Resume(ctx context.Context, what Resumption) (*Result, error) {
 }
 
 // Prepare plans an experiment, and checks that its plugins and hosts can execute it and that
-// its gate can be judged. It starts no server and writes nothing. The caller must close the job.
+// its gate can be judged. It starts no server, and writes only to the program caches of remote hosts.
+// The caller must close the job.
 func (r Runner) Prepare(ctx context.Context, spec experiment.Spec) (*Job, error) {
+	if r.hosts == nil {
+		return r.prepareWithHosts(ctx, spec)
+	}
 	plan, err := experiment.NewPlan(spec)
 	if err != nil {
 		return nil, usage.Mark(err)
 	}
 	warnings, err := plan.CheckWorkloads()
 	if err != nil {
+		return nil, err
+	}
+	if err := r.checkHostsFirst(ctx, spec, plan); err != nil {
 		return nil, err
 	}
 	spec, resized, err := r.withSupportedSizes(ctx, spec, plan)
@@ -142,7 +151,6 @@ func (r Runner) Prepare(ctx context.Context, spec experiment.Spec) (*Job, error)
 		j.warnOfUnlikeSides(ctx)
 		return j, nil
 	}
-	j.Close()
 	if launcher.IsRejection(err) && !spec.SkipUnsupported {
 		if older, changed := r.withRunnableVersions(ctx, spec); changed {
 			return r.Prepare(ctx, older)

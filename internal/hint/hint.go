@@ -26,6 +26,7 @@ const (
 	SeparateNodes  // run embedded nodes as processes, or else apply LocalLoad
 	FewerHosts     // use fewer hosts or more threads
 	ReachableNodes // put the nodes where remote load generators can connect to them
+	RemoteLoad     // the value is an example of a host
 	AllowChangedPlugin
 	AllowEffects     // the value lists the effects
 	GiveStorageLimit // the value names the sizes, and says how to look them up

@@ -19,7 +19,9 @@ import (
 type Plugins struct {
 	Search launch.Search
 	Log    hclog.Logger // may be nil
-	locked launch.Lock  // nil allows any plugin
+	// NodeHosts answers for setups with installed servers on remote hosts. It may be nil.
+	NodeHosts *NodeHosts
+	locked    launch.Lock // nil allows any plugin
 }
 
 // Start starts a plugin on a host, or on this machine if the host is nil.
@@ -46,11 +48,11 @@ func (l Plugins) LaunchOn(ctx context.Context, on host.Host, store string, env m
 	}
 	return experiment.Plugin{
 		Identity: experiment.Identity{Path: p.Path(), SHA256: p.SHA256(), PIDs: p.PIDs()},
-		Setups:   p, Nodes: provisioner{p}, Loads: p, Own: l.nodeProgram(p, store), Close: p.Close,
+		Setups:   delegator{p, l}, Nodes: provisioner{delegator{p, l}}, Loads: p, Own: l.nodeProgram(p, store), Close: p.Close,
 	}, nil
 }
 
-type provisioner struct{ *launch.Plugin }
+type provisioner struct{ delegator }
 
 // OpenOnce opens the store and closes it again.
 func (p provisioner) OpenOnce(ctx context.Context, setup driver.Setup) error {

@@ -132,11 +132,7 @@ func (s *store) Session(ctx context.Context, number int) (driver.Session, error)
 // only the etcd version that it emulates.
 func (s *store) Version(ctx context.Context) (string, error) {
 	if !s.setup.External {
-		binary, err := server(s.setup)
-		if err != nil {
-			return "", err
-		}
-		version, err := versionOf(ctx, binary)
+		version, err := deployedVersion(ctx, s.setup)
 		if s.setup.Option(optionBackend) == backendPostgres {
 			return "kine " + version + " on PostgreSQL", err
 		}

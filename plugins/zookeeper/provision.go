@@ -2,13 +2,10 @@ package zookeeper
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"maps"
 	"net"
 	"os"
-	"os/exec"
-	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -40,7 +37,7 @@ func (zookeeper) Ports(_ context.Context, setup driver.Setup) (int, error) {
 // fit on one machine. ZooKeeper's guide recommends a separate device for the log, but the other
 // stores get only one disk too. The admin server is off, because nodes cannot share its port.
 func (zookeeper) Provision(_ context.Context, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
-	java, jars, err := installed()
+	java, jars, err := findInstallation()
 	if err != nil {
 		return nil, err
 	}
@@ -197,60 +194,3 @@ log4j.appender.out.layout=org.apache.log4j.PatternLayout
 log4j.appender.out.layout.ConversionPattern=%d{ISO8601} %-5p %c{1} - %m%n
 `
 )
-
-// installed returns the Java runtime and ZooKeeper's class path, or an error that explains
-// what to install.
-func installed() (java, jars string, err error) {
-	if java, err = findJava(); err != nil {
-		return "", "", err
-	}
-	jars, err = findJars()
-	return java, jars, err
-}
-
-func findJava() (string, error) {
-	if home := os.Getenv("JAVA_HOME"); home != "" {
-		java := filepath.Join(home, "bin", "java")
-		if _, err := os.Stat(java); err != nil {
-			return "", fmt.Errorf("$JAVA_HOME is %s, which contains no Java runtime (%w): correct it, or unset it and put java on PATH", home, err)
-		}
-		return java, nil
-	}
-	java, err := exec.LookPath("java")
-	if err != nil {
-		return "", errors.New("ZooKeeper needs Java, which is neither on PATH nor in $JAVA_HOME: install a runtime, on Debian with `apt-get install default-jre-headless`")
-	}
-	return java, nil
-}
-
-// debianJars is the directory of the Debian package's libraries.
-const debianJars = "/usr/share/java"
-
-// findJars returns the class path of a release or of Debian's package. Debian's main jar
-// references all its dependencies except a logger and a Netty jar that TLS needs.
-func findJars() (string, error) {
-	if home := os.Getenv("ZOOKEEPER_HOME"); home != "" {
-		if strings.ContainsRune(home, os.PathListSeparator) {
-			return "", fmt.Errorf("$ZOOKEEPER_HOME is %s, but a directory on the class path cannot contain %q: move the release elsewhere", home, os.PathListSeparator)
-		}
-		for _, dirName := range []string{filepath.Join(home, "lib"), home} {
-			if hasServer(dirName) {
-				return filepath.Join(home, "lib", "*") + string(os.PathListSeparator) + filepath.Join(home, "*"), nil
-			}
-		}
-		return "", fmt.Errorf("$ZOOKEEPER_HOME is %s, which contains no zookeeper-*.jar: set it to the directory of an unpacked release, or unset it and install Debian's package with `apt-get install zookeeper`", home)
-	}
-	main := filepath.Join(debianJars, "zookeeper.jar")
-	if _, err := os.Stat(main); err != nil {
-		return "", errors.New("ZooKeeper's libraries are missing: install Debian's package with `apt-get install zookeeper`, or set ZOOKEEPER_HOME to the directory of an unpacked release")
-	}
-	return strings.Join([]string{main, filepath.Join(debianJars, "slf4j-simple.jar"), filepath.Join(debianJars, "netty-codec.jar")}, string(os.PathListSeparator)), nil
-}
-
-// hasServer reports whether a directory contains ZooKeeper's main jar.
-func hasServer(dirName string) bool {
-	entries, err := os.ReadDir(dirName)
-	return err == nil && slices.ContainsFunc(entries, func(e os.DirEntry) bool {
-		return strings.HasPrefix(e.Name(), "zookeeper-") && strings.HasSuffix(e.Name(), ".jar")
-	})
-}

@@ -86,7 +86,7 @@ func (zookeeper) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gua
 		}
 	}
 	if !setup.External {
-		if _, _, err := installed(); err != nil {
+		if _, _, err := findInstallation(); err != nil {
 			return g, err
 		}
 	}
@@ -101,7 +101,7 @@ func (zookeeper) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gua
 		}
 	} else {
 		g.Durability, g.Notes = deployedDurability(setup)
-		g.Notes = append(g.Notes, deployedJava(ctx, setup))
+		g.Notes = append(g.Notes, javaNotes(ctx, setup)...)
 		g.Heap = deployedHeap(setup)
 	}
 	if !setup.External && !alone {

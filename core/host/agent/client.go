@@ -9,6 +9,7 @@ import (
 	"net"
 	"path/filepath"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -22,6 +23,7 @@ import (
 // remote is a host.Host backed by an agent at the other end of a stream.
 type remote struct {
 	about   about
+	address atomic.Pointer[string] // if set, replaces about.Address
 	session *yamux.Session
 	reason  func() string // returns why the stream ended, if known
 	closing sync.Once
@@ -53,7 +55,13 @@ func Connect(ctx context.Context, name string, stream io.ReadWriteCloser) (host.
 	return r, nil
 }
 
-func (r *remote) About() host.About { return r.about.About }
+func (r *remote) About() host.About {
+	about := r.about.About
+	if address := r.address.Load(); address != nil {
+		about.Address = *address
+	}
+	return about
+}
 
 // failed adds the host's name to the error of a call.
 func (r *remote) failed(ctx context.Context, err error) error {

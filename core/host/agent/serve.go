@@ -69,6 +69,7 @@ func (s *server) answer(ctx context.Context, call *yamux.Stream) {
 	if err := receive(call, &q); err != nil {
 		return
 	}
+	surveyor, _ := host.AsSurveyor(s.Host) // a local host is one
 	does := map[string]func(context.Context, *yamux.Stream, json.RawMessage) error{
 		callAbout:        asked(func(context.Context, struct{}) (about, error) { return about{s.About(), ownMachine()}, nil }),
 		callMachine:      asked(s.Machine),
@@ -86,6 +87,11 @@ func (s *server) answer(ctx context.Context, call *yamux.Stream) {
 		callActivity:     asked(s.Activity),
 		callDial:         s.dial,
 		callRoundTrip:    asked(s.RoundTrip),
+		callInterfaces:   asked(func(ctx context.Context, _ struct{}) ([]host.Interface, error) { return surveyor.Interfaces(ctx) }),
+		callSetAddress:   told(surveyor.SetAddress),
+		callListen:       asked(surveyor.Listen),
+		callReach:        told(surveyor.Reach),
+		callSearchPaths:  asked(surveyor.SearchPaths),
 		callClose:        told(func(context.Context, struct{}) error { return s.Close() }),
 	}[q.Call]
 	if does == nil {

@@ -58,6 +58,7 @@ type session struct {
 
 // open runs a script on a host and returns its first reply.
 func open(ctx context.Context, destination, script, arguments string) (*session, string, error) {
+	defer lockTerminal()()
 	options := slices.Clone(overrides)
 	for {
 		s, err := start(ctx, destination, options, "exec /bin/sh -c '"+prologue+script+"' sh"+arguments)

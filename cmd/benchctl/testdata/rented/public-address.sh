@@ -1,0 +1,27 @@
+#!/bin/bash
+# Nodes listen on the private network that all hosts share. A public address gets a warning.
+source "$(dirname "$0")/lab/lab.sh"
+lab 3
+for name in n1 n2 n3 load; do # a lower network, which leads nowhere
+	on $name ip link add containers type veth peer name container
+	on $name ip address add 10.0.0.1/24 dev containers
+	on $name ip link set containers up
+	on $name ip link set container up
+done
+RUN="run read-write --store etcd --nodes 3 --threads 2 --param keys=10 --warmup 100ms --duration 500ms --hosts ssh:load"
+
+bc $RUN --node-hosts ssh:n1,ssh:n2,ssh:n3
+expect_exit 0
+expect_no_output 'public address'
+expect_sql "select count(*) from events where kind = 'node-started' and detail like '%(10.77.0._)%'" 3
+
+bc $RUN --node-hosts ssh:n1=198.51.100.1,ssh:n2,ssh:n3 --dry-run
+expect_exit 0
+expect_output 'public address \(n1 at 198.51.100.1\)'
+
+on n3 ip link set priv down
+bc $RUN --node-hosts ssh:n1,ssh:n2,ssh:n3 --dry-run
+expect_exit 0
+expect_output 'public address \(n1 at 198.51.100.1, n2 at 198.51.100.2, n3 at 198.51.100.3\)'
+expect_clean n1 n2 n3 load
+echo RIGHT

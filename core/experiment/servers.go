@@ -1,0 +1,23 @@
+package experiment
+
+import (
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/internal/hostcheck"
+	"github.com/benchctl/benchctl/core/protocol"
+)
+
+// fillOptions is like driver.FillOptions, but leaves the search for programs to the node hosts if
+// the plugin can search there.
+func (r Run) fillOptions(description protocol.Description, options []driver.Option) (map[string]string, error) {
+	if description.FindsServers && !r.Here() {
+		options = driver.WithoutLookup(options, r.Options)
+	}
+	return driver.FillOptions(description.Name, options, r.Options)
+}
+
+// noteServers records the versions of the servers on remote node hosts.
+func (p *prepared) noteServers() {
+	notes, warnings := hostcheck.Versions(p.guarantees.Servers)
+	p.guarantees.Notes = append(p.guarantees.Notes, notes...)
+	p.warn(warnings...)
+}

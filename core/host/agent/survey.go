@@ -1,0 +1,50 @@
+package agent
+
+import (
+	"context"
+	"errors"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/host"
+)
+
+// The calls of a host.Surveyor.
+const (
+	callInterfaces  = "interfaces"
+	callSetAddress  = "set-address"
+	callListen      = "listen"
+	callReach       = "reach"
+	callSearchPaths = "search-paths"
+)
+
+// Is recognizes the reply to an unknown call. Agents of earlier releases send no code for it.
+func (r *refusal) Is(target error) bool {
+	return target == errors.ErrUnsupported && strings.HasPrefix(r.text, "unknown agent call")
+}
+
+func (r *remote) Interfaces(ctx context.Context) (all []host.Interface, err error) {
+	err = r.ask(ctx, callInterfaces, struct{}{}, &all)
+	return all, err
+}
+
+func (r *remote) SetAddress(ctx context.Context, address string) error {
+	if err := r.ask(ctx, callSetAddress, address, nil); err != nil {
+		return err
+	}
+	r.address.Store(&address)
+	return nil
+}
+
+func (r *remote) Listen(ctx context.Context, address string) (opened host.Listeners, err error) {
+	err = r.ask(ctx, callListen, address, &opened)
+	return opened, err
+}
+
+func (r *remote) Reach(ctx context.Context, to host.Listeners) error {
+	return r.ask(ctx, callReach, to, nil)
+}
+
+func (r *remote) SearchPaths(ctx context.Context, fallback map[string]string) (paths map[string]string, err error) {
+	err = r.ask(ctx, callSearchPaths, fallback, &paths)
+	return paths, err
+}

@@ -1,0 +1,136 @@
+package hostcheck
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/netip"
+	"regexp"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/host"
+)
+
+// fakeHost opens no sockets.
+type fakeHost struct {
+	host.Host
+	host.Surveyor
+	about      host.About
+	interfaces []host.Interface
+	blocked    string // matches "NAME>ADDRESS"
+	old        bool
+	listening  atomic.Int32
+}
+
+func (f *fakeHost) About() host.About   { return f.about }
+func (f *fakeHost) ReleasePorts(...int) { f.listening.Add(-1) }
+
+func (f *fakeHost) Interfaces(context.Context) ([]host.Interface, error) {
+	if f.old {
+		return nil, errors.ErrUnsupported
+	}
+	return f.interfaces, nil
+}
+
+func (f *fakeHost) SetAddress(_ context.Context, address string) error {
+	f.about.Address = address
+	return nil
+}
+
+func (f *fakeHost) Listen(_ context.Context, address string) (host.Listeners, error) {
+	f.listening.Add(1)
+	return host.Listeners{Address: address, First: 20000, Last: 32767}, nil
+}
+
+func (f *fakeHost) Reach(_ context.Context, to host.Listeners) error {
+	if f.blocked != "" && regexp.MustCompile(f.blocked).MatchString(f.about.Name+">"+to.Address) {
+		return errors.New("no answer")
+	}
+	return nil
+}
+
+func TestConnect(t *testing.T) {
+	const public = "eth0=198.51.100.N/24 "
+	for name, c := range map[string]struct {
+		interfaces, blocked    string // SSH uses the first interface; N is the host's number
+		fixed, old             bool
+		want, warning, problem string
+	}{
+		"shared private network":  {interfaces: public + "eth1=10.7.0.N/24", want: "10.7.0.1"},
+		"lowest network":          {interfaces: public + "a=fd00::N/64 b=192.168.0.N/24 c=10.7.0.N/24", want: "10.7.0.1"},
+		"lowest that connects":    {interfaces: public + "b=192.168.0.N/24 c=10.7.0.N/24", blocked: `h4>10\.7\.0\.2`, want: "192.168.0.1"},
+		"private SSH address":     {interfaces: "eth0=192.168.N.5/24 eth1=10.7.0.N/24", want: "192.168.1.5"},
+		"same SSH address by NAT": {interfaces: "eth0=10.0.2.15/24 eth1=192.168.0.N/24", want: "192.168.0.1"},
+		"given address":           {interfaces: public + "eth1=10.7.0.N/24", fixed: true, want: "198.51.100.1", warning: "ssh:h1=10.7.0.1"},
+		"container bridges":       {interfaces: public + "docker0=172.17.0.N/16 other=10.88.0.1/16", want: "198.51.100.1", warning: "public address"},
+		"separate networks":       {interfaces: public + "eth1=10.N.0.1/24", want: "198.51.100.1", warning: "public address"},
+		"private one blocked":     {interfaces: public + "eth1=10.7.0.N/24", blocked: ">10", want: "198.51.100.1", warning: "public address.*cannot reach h1 at 10.7.0.1"},
+		"old agents":              {interfaces: "eth0=10.7.0.N/24", old: true, want: "10.7.0.1", warning: "not checked"},
+		"one host blocked":        {interfaces: "eth0=10.7.0.N/24", blocked: `>10\.7\.0\.2`, want: "10.7.0.1", problem: `^h1, h3, h4 cannot reach h2 at 10.7.0.2 \(`},
+		"all blocked":             {interfaces: public + "eth1=10.7.0.N/24", blocked: ">", want: "198.51.100.1", problem: "^h1, h2, h3, h4 cannot.*from 10.7.0.1, 10.7.0.2, 10.7.0.3, 10.7.0.4 only$"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var members []*Member
+			for _, number := range []string{"1", "2", "3", "4"} {
+				h := &fakeHost{blocked: c.blocked, old: c.old}
+				for field := range strings.FieldsSeq(strings.ReplaceAll(c.interfaces, "N", number)) {
+					device, address, _ := strings.Cut(field, "=")
+					h.interfaces = append(h.interfaces, host.Interface{Name: device, Address: netip.MustParsePrefix(address)})
+				}
+				h.about = host.About{Name: "h" + number, Address: h.interfaces[0].Address.Addr().String()}
+				members = append(members, &Member{Host: h, Fixed: c.fixed && number == "1"})
+			}
+			for i, m := range members[:3] {
+				m.Node = true
+				m.Clients = slices.Concat(members[:i], members[i+1:])
+			}
+			var report Report
+			expect(t, strings.Join(Connect(t.Context(), members, &report), "\n"), c.warning)
+			expect(t, strings.TrimPrefix(fmt.Sprint(report.Err()), "<nil>"), c.problem)
+			first := members[0].Host.(*fakeHost)
+			if first.about.Address != c.want || first.listening.Load() != 0 {
+				t.Errorf("address %s, want %s; %d open listeners", first.about.Address, c.want, first.listening.Load())
+			}
+		})
+	}
+}
+
+func expect(t *testing.T, got, pattern string) {
+	t.Helper()
+	if (got == "") != (pattern == "") || !regexp.MustCompile(pattern).MatchString(got) {
+		t.Errorf("got %q, want %q", got, pattern)
+	}
+}
+
+func TestReportGroupsProblems(t *testing.T) {
+	var report Report
+	report.Add(Servers, "n2", errors.New("host n2: no Java"))
+	report.Add(Servers, "n1", errors.New("no Java"))
+	report.Add(Platform, "n1", nil)
+	report.Add(Access, "", host.ErrLost)
+	err := report.Err()
+	if !errors.Is(err, host.ErrLost) {
+		t.Fatal(err)
+	}
+	expect(t, err.Error(), ":\n  access\n    host lost\n  servers\n    hosts n1, n2: no Java$")
+}
+
+func TestVersions(t *testing.T) {
+	for second, want := range map[string]struct {
+		note     string
+		warnings int
+	}{
+		"17": {"Java 17", 0},
+		"21": {"Java 17 (n1), Java 21 (n2)", 1},
+		"":   {"Java 17 (n1), unknown Java version (n2)", 1},
+	} {
+		notes, warnings := Versions([]driver.InstalledServer{{Name: "Java", Version: "17", Host: "n1"}, {Name: "Java", Version: second, Host: "n2"}})
+		if !slices.Equal(notes, []string{want.note}) || len(warnings) != want.warnings {
+			t.Errorf("%q: %q, %v", second, notes, warnings)
+		}
+	}
+}

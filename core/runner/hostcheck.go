@@ -1,0 +1,191 @@
+package runner
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"syscall"
+
+	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/core/host"
+	"github.com/benchctl/benchctl/core/internal/hostcheck"
+	"github.com/benchctl/benchctl/internal/hint"
+	"github.com/benchctl/benchctl/internal/hosts"
+	"github.com/benchctl/benchctl/internal/warning"
+)
+
+// checkHostsFirst checks the hosts before the runs, if only the node hosts can validate some run.
+// Otherwise the hosts come last, so that a mistake in the plan costs no login and no pod. The
+// servers of the optional stores may be missing.
+func (j *Job) checkHostsFirst(ctx context.Context, optional []string) error {
+	if j.hosts.checked || !slices.ContainsFunc(j.Runs, hasRemoteNodes) {
+		return nil
+	}
+	needs := j.hostNeeds(ctx)
+	if !slices.ContainsFunc(needs, func(n hostNeed) bool { return n.installed }) {
+		return nil
+	}
+	return j.checkAllHosts(ctx, needs, optional)
+}
+
+// hostCheck is one check of all hosts.
+type hostCheck struct {
+	*Job
+	report hostcheck.Report
+	names  []string
+	// members holds the hosts of each name. A host that cannot be reached is nil.
+	members map[string][]*hostcheck.Member
+	tasks   sync.WaitGroup
+}
+
+// checkAllHosts checks the hosts concurrently, and returns all their problems as one error.
+func (j *Job) checkAllHosts(ctx context.Context, needs []hostNeed, optional []string) error {
+	c := &hostCheck{Job: j, members: map[string][]*hostcheck.Member{}}
+	if err := c.connect(ctx); err != nil {
+		return err
+	}
+	c.checkPrograms(ctx, needs, optional)
+	var warnings []string
+	if !j.hosts.checked {
+		members := c.assignRoles()
+		c.checkDataDirs(ctx, members)
+		warnings = c.chooseAddresses(ctx, members)
+	}
+	c.tasks.Wait()
+	j.hosts.checked = true
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+	for _, text := range warnings {
+		j.runner.warn(text)
+	}
+	return c.report.Err()
+}
+
+func (c *hostCheck) loadHosts() []string {
+	if len(c.Plan.Hosts) == 0 {
+		return []string{experiment.Local}
+	}
+	return c.Plan.Hosts
+}
+
+// connect connects to all hosts. It fails only if a name is invalid.
+func (c *hostCheck) connect(ctx context.Context) error {
+	c.names = slices.Clone(c.loadHosts())
+	for _, run := range c.Runs {
+		if hasRemoteNodes(run) {
+			c.names = append(c.names, run.NodeHosts...)
+		}
+	}
+	slices.Sort(c.names)
+	c.names = slices.Compact(c.names)
+	parsed := map[string]hosts.Name{}
+	for _, name := range c.names {
+		if name == experiment.Local {
+			c.members[name] = []*hostcheck.Member{{Host: host.This, Fixed: true}}
+			continue
+		}
+		h, err := hosts.Parse(name)
+		if err != nil {
+			return err
+		}
+		parsed[name] = h
+		c.members[name] = make([]*hostcheck.Member, max(h.Pods, 1))
+	}
+	for name, h := range parsed {
+		c.tasks.Go(func() {
+			reached, err := c.hosts.Hosts(ctx, []string{name})
+			c.report.Add(hostcheck.Access, "", err)
+			for i, on := range reached {
+				c.members[name][i] = &hostcheck.Member{Host: on, Fixed: h.Pods > 0 || h.SSH.Address != ""}
+			}
+		})
+	}
+	c.tasks.Wait()
+	return nil
+}
+
+// allHosts is the limit that selects every host.
+const allHosts = -1
+
+// reached returns those of the first `limit` hosts of some names that could be reached.
+func (c *hostCheck) reached(names []string, limit int) (members []*hostcheck.Member) {
+	for _, name := range names {
+		members = append(members, c.members[name]...)
+	}
+	if limit != allHosts {
+		members = members[:min(len(members), limit)]
+	}
+	return slices.DeleteFunc(members, func(m *hostcheck.Member) bool { return m == nil })
+}
+
+// assignRoles marks the node hosts and their clients, and returns all members.
+func (c *hostCheck) assignRoles() []*hostcheck.Member {
+	for _, run := range c.Runs {
+		clients := c.reached(slices.Concat(run.NodeHosts, c.loadHosts()), allHosts)
+		for _, m := range c.reached(run.NodeHosts, allHosts) {
+			m.Node = true
+			for _, client := range clients {
+				if client != m && !slices.Contains(m.Clients, client) {
+					m.Clients = append(m.Clients, client)
+				}
+			}
+		}
+	}
+	return c.reached(c.names, allHosts)
+}
+
+// chooseAddresses checks the network, and remembers the addresses that it has changed.
+func (c *hostCheck) chooseAddresses(ctx context.Context, members []*hostcheck.Member) (warnings []string) {
+	before := map[*hostcheck.Member]string{}
+	for _, m := range members {
+		before[m] = m.Host.About().Address
+	}
+	warnings = hostcheck.Connect(ctx, members, &c.report)
+	for name, named := range c.members {
+		if m := named[0]; m != nil && m.Host.About().Address != before[m] {
+			c.hosts.addresses.Store(name, m.Host.About().Address)
+		}
+	}
+	return warnings
+}
+
+func (c *hostCheck) checkDataDirs(ctx context.Context, members []*hostcheck.Member) {
+	for _, m := range members {
+		if m.Node {
+			c.tasks.Go(func() {
+				c.report.Add(hostcheck.DataDirectory, m.Host.About().Name, checkRemoteDataDir(ctx, m.Host, c.Plan.DataDir))
+			})
+		}
+	}
+}
+
+// checkRemoteDataDir writes and syncs a file in a host's data directory.
+func checkRemoteDataDir(ctx context.Context, on host.Host, dir string) error {
+	_, err := on.Machine(ctx, dir)
+	if err == nil || errors.Is(err, host.ErrLost) {
+		return err
+	}
+	if errno, ok := errors.AsType[syscall.Errno](err); ok && dir != "" {
+		err = fmt.Errorf("data directory %s: %w", dir, errno) // without the name of a temporary file, equal causes share a line
+	}
+	if errors.Is(err, syscall.ENOSPC) {
+		return hint.With(hint.FreeDataDir, err)
+	}
+	return hint.With(hint.OtherDataDir, fmt.Errorf("%w: create it there, and let the user write to it", err))
+}
+
+// warnOfMixedVersions warns before the first run if the hosts of a cluster have different versions.
+func (j *Job) warnOfMixedVersions() {
+	var lines []string
+	for _, d := range j.declared {
+		_, warnings := hostcheck.Versions(d.guarantees.Servers)
+		lines = append(lines, warning.Lines(warnings)...)
+	}
+	slices.Sort(lines)
+	for _, line := range slices.Compact(lines) {
+		j.runner.warn(line)
+	}
+}

@@ -1,0 +1,84 @@
+package runner
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"sync"
+
+	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/core/host"
+	"github.com/benchctl/benchctl/internal/hosts"
+	"github.com/benchctl/benchctl/internal/launcher"
+)
+
+// hostSet holds an experiment's remote hosts. The job shares it with the trial jobs that precede
+// it, so that each host is connected and checked once.
+type hostSet struct {
+	host.Pool
+	reacher   hosts.Reacher
+	nodeHosts launcher.NodeHosts
+	addresses sync.Map // the address that the check has chosen, by host name
+
+	checked bool // the network and the data directories have been checked
+	started map[hostTask]bool
+}
+
+func (r Runner) newHostSet() *hostSet {
+	s := &hostSet{reacher: hosts.Reacher{Search: r.search(), Kube: r.Kube}, started: map[hostTask]bool{}}
+	s.Reach = s.reach
+	s.nodeHosts.Hosts = s.Hosts
+	return s
+}
+
+// reach connects to a host. A host that reconnects keeps its chosen address.
+func (s *hostSet) reach(ctx context.Context, name string) ([]host.Host, error) {
+	reached, err := s.reacher.Reach(ctx, name)
+	address, chosen := s.addresses.Load(name)
+	if err != nil || !chosen {
+		return reached, err
+	}
+	surveyor, _ := host.AsSurveyor(reached[0]) // only a surveyor's address is ever changed
+	if err := surveyor.SetAddress(ctx, address.(string)); err != nil {
+		return nil, errors.Join(err, reached[0].Close())
+	}
+	return reached, nil
+}
+
+// Close releases the hosts.
+func (s *hostSet) Close() error {
+	s.nodeHosts.Close()
+	return s.Pool.Close()
+}
+
+// prepareWithHosts calls Prepare with a new host set, which belongs to the job if there is one.
+func (r Runner) prepareWithHosts(ctx context.Context, spec experiment.Spec) (*Job, error) {
+	r.hosts = r.newHostSet()
+	j, err := r.Prepare(ctx, spec)
+	if err == nil {
+		return j, nil
+	}
+	if err := r.hosts.Close(); err != nil {
+		r.warn(err.Error())
+	}
+	return nil, err
+}
+
+// checkHostsFirst is [Job.checkHostsFirst] for a plan whose stores may still be skipped.
+func (r Runner) checkHostsFirst(ctx context.Context, spec experiment.Spec, plan *experiment.Plan) error {
+	if !slices.ContainsFunc(plan.Runs, hasRemoteNodes) {
+		return nil
+	}
+	plan.Hosts = hosts.SeparatePods(plan)
+	trial, err := r.newJob(plan, plan.Runs)
+	if err != nil {
+		return err
+	}
+	var optional []string
+	if spec.SkipUnsupported {
+		optional = slices.DeleteFunc(slices.Clone(spec.Stores), func(store string) bool { return slices.Contains(spec.Required, store) })
+	}
+	return trial.checkHostsFirst(ctx, optional)
+}
+
+func hasRemoteNodes(run experiment.Run) bool { return !run.Here() }

@@ -1,0 +1,19 @@
+package redis
+
+import (
+	"context"
+	"path/filepath"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/installed"
+)
+
+// FindServers implements driver.ServerFinder.
+func (redis) FindServers(ctx context.Context, setup driver.Setup) []driver.InstalledServer {
+	path, err := server(setup)
+	found := installed.Describe(ctx, "Redis", "--version", path, err)
+	if found.Version != "" && filepath.Base(path) == "valkey-server" {
+		found.Version += " (Valkey)"
+	}
+	return []driver.InstalledServer{found}
+}

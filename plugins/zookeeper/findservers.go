@@ -1,0 +1,168 @@
+package zookeeper
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/installed"
+)
+
+// FindServers implements driver.ServerFinder.
+func (zookeeper) FindServers(ctx context.Context, _ driver.Setup) []driver.InstalledServer {
+	server := driver.InstalledServer{Name: "ZooKeeper"}
+	home, err := findHome()
+	if err != nil {
+		server.Missing = err.Error()
+	} else {
+		server.Path = home
+		server.Version = releaseVersion(home)
+	}
+	return []driver.InstalledServer{describeJava(ctx), server}
+}
+
+func describeJava(ctx context.Context) driver.InstalledServer {
+	java, err := findJava()
+	return installed.Describe(ctx, "Java", "-fullversion", java, err) // unlike -version, it starts no JVM
+}
+
+// javaNotes returns a note with the Java version of deployed servers. It is not a part of the
+// store's version, which users select runs by.
+func javaNotes(ctx context.Context, setup driver.Setup) []string {
+	if setup.OnNodeHost {
+		return nil // benchctl writes one note for all hosts
+	}
+	version := describeJava(ctx).Version
+	if version == "" || !onThisMachine(setup) {
+		return []string{"unknown Java version"}
+	}
+	return []string{"Java " + version}
+}
+
+// findInstallation returns the Java runtime and ZooKeeper's class path, or an error that explains
+// what to install.
+func findInstallation() (java, jars string, err error) {
+	java, err = findJava()
+	if err != nil {
+		return "", "", err
+	}
+	jars, err = findJars()
+	return java, jars, err
+}
+
+func findJava() (string, error) {
+	if home := os.Getenv("JAVA_HOME"); home != "" {
+		java := filepath.Join(home, "bin", "java")
+		if _, err := os.Stat(java); err != nil {
+			return "", fmt.Errorf("$JAVA_HOME is %s, which contains no Java runtime (%w): correct it, or unset it and put java on PATH", home, err)
+		}
+		return java, nil
+	}
+	java, err := exec.LookPath("java")
+	if err != nil {
+		return "", errors.New("ZooKeeper needs Java, which is neither on PATH nor in $JAVA_HOME: install a runtime, on Debian with `apt-get install default-jre-headless`")
+	}
+	return java, nil
+}
+
+// debianJars is the directory of the Debian package's libraries.
+const debianJars = "/usr/share/java"
+
+// findJars returns the class path of a release or of Debian's package. Debian's main jar
+// references all its dependencies except a logger and a Netty jar that TLS needs.
+func findJars() (string, error) {
+	home, err := findHome()
+	if err != nil {
+		return "", err
+	}
+	jars := []string{"lib/*", "*"}
+	if home == debianJars {
+		jars = []string{"zookeeper.jar", "slf4j-simple.jar", "netty-codec.jar"}
+	}
+	for i, jar := range jars {
+		jars[i] = filepath.Join(home, jar)
+	}
+	return strings.Join(jars, string(os.PathListSeparator)), nil
+}
+
+// findHome returns $ZOOKEEPER_HOME, or else the directory of Debian's package, or else that of an
+// unpacked release.
+func findHome() (string, error) {
+	if home := os.Getenv("ZOOKEEPER_HOME"); home != "" {
+		if strings.ContainsRune(home, os.PathListSeparator) {
+			return "", fmt.Errorf("$ZOOKEEPER_HOME is %s, but a directory on the class path cannot contain %q: move the release elsewhere", home, os.PathListSeparator)
+		}
+		if len(serverJars(home)) == 0 {
+			return "", fmt.Errorf("$ZOOKEEPER_HOME is %s, which contains no zookeeper-*.jar: set it to the directory of an unpacked release, or unset it and install Debian's package with `apt-get install zookeeper`", home)
+		}
+		return home, nil
+	}
+	if _, err := os.Stat(filepath.Join(debianJars, "zookeeper.jar")); err == nil {
+		return debianJars, nil
+	}
+	return findRelease("/opt", "/usr/local", os.Getenv("HOME"))
+}
+
+// findRelease returns the release whose zkServer.sh is on PATH, or else the only release in the
+// given directories.
+func findRelease(parents ...string) (string, error) {
+	script, err := exec.LookPath("zkServer.sh")
+	if err == nil {
+		script, err = filepath.EvalSymlinks(script)
+	}
+	if home := filepath.Dir(filepath.Dir(script)); err == nil && len(serverJars(home)) > 0 {
+		return home, nil
+	}
+	var homes []string
+	for _, parent := range parents {
+		entries, _ := os.ReadDir(parent) // an unreadable directory has no usable release
+		for _, entry := range entries {
+			if !strings.Contains(entry.Name(), "zookeeper") {
+				continue
+			}
+			home, err := filepath.EvalSymlinks(filepath.Join(parent, entry.Name()))
+			if err == nil && len(serverJars(home)) > 0 && !slices.Contains(homes, home) {
+				homes = append(homes, home)
+			}
+		}
+	}
+	switch len(homes) {
+	case 0:
+		return "", errors.New("ZooKeeper's libraries are missing: install Debian's package with `apt-get install zookeeper`, or set ZOOKEEPER_HOME to the directory of an unpacked release")
+	case 1:
+		return homes[0], nil
+	}
+	return "", fmt.Errorf("several ZooKeeper releases are installed (%s): set ZOOKEEPER_HOME to one of them", strings.Join(homes, ", "))
+}
+
+// serverJars returns the names of ZooKeeper's own jars in a release.
+func serverJars(home string) (names []string) {
+	for _, dir := range []string{filepath.Join(home, "lib"), home} {
+		entries, _ := os.ReadDir(dir) // an unreadable directory has no usable jars
+		for _, entry := range entries {
+			if strings.HasPrefix(entry.Name(), "zookeeper-") && strings.HasSuffix(entry.Name(), ".jar") {
+				names = append(names, entry.Name())
+			}
+		}
+	}
+	return names
+}
+
+var mainJar = regexp.MustCompile(`^zookeeper-([0-9][0-9.]*(?:-alpha|-beta|-SNAPSHOT)?)\.jar$`)
+
+// releaseVersion returns the version in the name of the main jar, or "".
+func releaseVersion(home string) string {
+	for _, jar := range serverJars(home) {
+		if match := mainJar.FindStringSubmatch(jar); match != nil {
+			return match[1]
+		}
+	}
+	return ""
+}
