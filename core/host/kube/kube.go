@@ -108,7 +108,8 @@ func (j *job) reach(ctx context.Context, deadline any, timeout time.Duration, po
 }
 
 // connect connects to a pod's agent and returns it as a host.
-func (j *job) connect(ctx context.Context, pod string) (host.Host, error) {
+func (j *job) connect(ctx context.Context, p *pod) (host.Host, error) {
+	pod := p.Metadata.Name
 	stream, err := j.dial(ctx, pod)
 	if err != nil {
 		return nil, fmt.Errorf("pod %s: %w", pod, err)
@@ -118,13 +119,14 @@ func (j *job) connect(ctx context.Context, pod string) (host.Host, error) {
 		stream.Close()
 		return nil, err
 	}
-	return &member{Host: h, job: j}, nil
+	return &member{Host: h, job: j, node: p.Spec.Node}, nil
 }
 
 // member is a host backed by a pod.
 type member struct {
 	host.Host
 	job  *job
+	node string // the Kubernetes node
 	once sync.Once
 	err  error
 }
@@ -132,6 +134,7 @@ type member struct {
 func (m *member) About() host.About {
 	about := m.Host.About()
 	about.Made = "pods of Kubernetes"
+	about.Node = m.node
 	return about
 }
 

@@ -21,6 +21,9 @@ type pod struct {
 		Annotations map[string]string `json:"annotations"`
 		Deleted     string            `json:"deletionTimestamp"`
 	} `json:"metadata"`
+	Spec struct {
+		Node string `json:"nodeName"`
+	} `json:"spec"`
 	Status struct {
 		Phase      string `json:"phase"`
 		Reason     string `json:"reason"`
@@ -106,12 +109,12 @@ func (s *state) String() string {
 	return strings.TrimSuffix(cmp.Or(s.Reason, "no reason")+": "+message, ": ")
 }
 
-// await waits until all pods of the Job run, and returns their names in index order.
-func (j *job) await(ctx context.Context, pods int, timeout time.Duration) ([]string, error) {
+// await waits until all pods of the Job run, and returns them in index order.
+func (j *job) await(ctx context.Context, pods int, timeout time.Duration) ([]*pod, error) {
 	late := fmt.Errorf("timed out after %v", timeout)
 	waiting, cancel := context.WithTimeoutCause(ctx, timeout, late)
 	defer cancel()
-	running, waits := make([]string, pods), map[string]string{}
+	running, waits := make([]*pod, pods), map[string]string{}
 	err := j.watch(waiting, func(p *pod) (done bool, err error) {
 		runs, why, err := p.runs()
 		if err != nil {
@@ -119,9 +122,9 @@ func (j *job) await(ctx context.Context, pods int, timeout time.Duration) ([]str
 		}
 		waits[p.Metadata.Name] = why
 		if i, err := strconv.Atoi(p.Metadata.Annotations["batch.kubernetes.io/job-completion-index"]); runs && err == nil && i < pods {
-			running[i] = p.Metadata.Name
+			running[i] = p
 		}
-		return !slices.Contains(running, ""), nil
+		return !slices.Contains(running, nil), nil
 	})
 	if !errors.Is(err, late) {
 		return running, err

@@ -29,7 +29,7 @@ func TestPodsReceiveTheAgent(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if about := hosts[0].About(); about.Platform != platform.Local {
+		if about := hosts[0].About(); about.Platform != platform.Local || !strings.HasPrefix(about.Node, "node") {
 			t.Errorf("the pod is %+v", about)
 		}
 		if err := hosts[0].Close(); err != nil {
