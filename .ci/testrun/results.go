@@ -92,6 +92,21 @@ func ofSelected(j job, results []result) []result {
 // skipped reports whether another machine or tier could have run the test.
 func (r result) skipped() bool { return r.Action == "skip" && r.Needs != testenv.Capability }
 
+// firstLines returns the start of a test's output, indented. The summary repeats it, because the
+// logs of servers can push the cause of a failure out of the part of a CI log that is shown.
+func (r result) firstLines() string {
+	const most = 8
+	var lines []string
+	for line := range strings.Lines(r.Output) {
+		line = strings.TrimSpace(line)
+		framing := line == "" || strings.HasPrefix(line, "=== ") || strings.HasPrefix(line, "--- FAIL")
+		if !framing && len(lines) < most {
+			lines = append(lines, fmt.Sprintf("\n      %.200s", line))
+		}
+	}
+	return strings.Join(lines, "")
+}
+
 // save records the skipped tests for the next tier.
 func save(file string, results []result) error {
 	data, err := json.Marshal(slices.DeleteFunc(slices.Clone(results), func(r result) bool { return !r.skipped() }))
@@ -123,7 +138,7 @@ func summarize(w io.Writer, results []result, took time.Duration, short, strict 
 		case r.Action == "pass":
 			passed++
 		case r.Action == "fail":
-			failed = append(failed, r.Package.ImportPath+" "+r.Test)
+			failed = append(failed, r.Package.ImportPath+" "+r.Test+r.firstLines())
 		case r.skipped():
 			skips++
 			byNeed[r.Needs]++

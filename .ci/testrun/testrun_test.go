@@ -76,3 +76,12 @@ func TestNoFailureIsLost(t *testing.T) {
 		})
 	}
 }
+
+func TestTheSummaryRepeatsTheCauseOfAFailure(t *testing.T) {
+	output := "=== RUN   TestA\n    a_test.go:9: got 1, want 2\n" + strings.Repeat("        a server's log\n", 100)
+	var out strings.Builder
+	err := summarize(&out, []result{{Test: "TestA", Action: "fail", Output: output}}, 0, false, true)
+	if err == nil || !strings.Contains(out.String(), "TestA\n      a_test.go:9: got 1, want 2\n") || strings.Count(out.String(), "\n") > 20 {
+		t.Errorf("got %v:\n%s", err, &out)
+	}
+}
