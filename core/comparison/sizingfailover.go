@@ -148,7 +148,7 @@ func (r *targetRun) readClientImpact(ctx context.Context, from TargetSource, f r
 	if o.AtLeast { // benchctl then brought the leader back
 		observed = o.Duration
 	}
-	clients := failover.NewClients(phase.Started, f.Injected, f.Injected+observed, o.Duration, limit)
+	clients := failover.NewClients(phase.Started, f.Injected, f.Injected+observed, o.Duration, limit, r.Setup.Timeout)
 	err = from.Scan(ctx, r.ID, []func(sample.Header, []sample.Sample){func(h sample.Header, samples []sample.Sample) {
 		if h.Phase == index {
 			clients.Add(samples)

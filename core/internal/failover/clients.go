@@ -22,7 +22,9 @@ type Count struct{ Due, InTime int64 }
 type Clients struct {
 	// Disrupted is the time from the failure to the end of the last request that failed or stalled.
 	Disrupted time.Duration
-	Failed    int64
+	// Failed counts the requests that were not served within the timeout of being due. The wait for a free
+	// thread counts, because an application would have sent the request at once.
+	Failed int64
 	// Hung counts the requests that waited for their timeout although the store was back.
 	Hung          int64
 	ReadsTimedOut int64
@@ -30,8 +32,8 @@ type Clients struct {
 	Writes, Reads []Count
 	First         time.Duration
 
-	failed, outage, limit time.Duration
-	steps                 []endedReads // from the failure on
+	failed, outage, limit, timeout time.Duration
+	steps                          []endedReads // from the failure on
 }
 
 // endedReads describes the reads that ended in one step.
@@ -41,18 +43,19 @@ type endedReads struct {
 }
 
 // NewClients prepares for a phase whose start, failure and end are offsets from the run start. `outage`
-// is the store's, and a request is in time if it succeeds within `limit`.
-func NewClients(started, failed, ended, outage, limit time.Duration) *Clients {
+// is the store's, and a request is in time if it succeeds within `limit`. A `timeout` of 0 is unknown.
+func NewClients(started, failed, ended, outage, limit, timeout time.Duration) *Clients {
 	before := max(failed-started, 0) / Interval
 	after := max(ended-failed, 0)
 	return &Clients{
-		Writes: make([]Count, before+after/Interval),
-		Reads:  make([]Count, before+after/Interval),
-		First:  -before * Interval,
-		failed: failed,
-		outage: outage,
-		limit:  limit,
-		steps:  slices.Repeat([]endedReads{{due: math.MaxInt64}}, int(after/readStep)+1),
+		Writes:  make([]Count, before+after/Interval),
+		Reads:   make([]Count, before+after/Interval),
+		First:   -before * Interval,
+		failed:  failed,
+		outage:  outage,
+		limit:   limit,
+		timeout: timeout,
+		steps:   slices.Repeat([]endedReads{{due: math.MaxInt64}}, int(after/readStep)+1),
 	}
 }
 
@@ -83,7 +86,7 @@ func (c *Clients) add(s sample.Sample) {
 	if end < 0 {
 		return
 	}
-	if !served {
+	if !served || c.timeout > 0 && end-due > c.timeout {
 		c.Failed++
 	}
 	if !served || end-due > load.FailoverStall {

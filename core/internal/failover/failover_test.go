@@ -160,7 +160,7 @@ func TestWhatClientsGoThrough(t *testing.T) {
 		"refused reads":    {sample.OpGet, sample.Unavailable, ms, "901ms, 10 failed, 0 hung, 1s without reads, 3 in time"},
 		"reads that stall": {sample.OpGet, sample.OK, 2000 * ms, "2.9s, 0 failed, 0 hung, 1s without reads, 3 in time"},
 	} {
-		clients := NewClients(0, failed, ended, outage, 50*ms)
+		clients := NewClients(0, failed, ended, outage, 50*ms, 5000*ms)
 		for at := time.Duration(0); at < ended; at += 100 * ms {
 			for _, op := range []sample.Op{sample.OpSet, sample.OpGet} {
 				s := sample.Sample{Op: op, Intended: int64(at), Start: int64(at), Latency: int64(ms)}
@@ -177,6 +177,30 @@ func TestWhatClientsGoThrough(t *testing.T) {
 			clients.Disrupted, clients.Failed, clients.Hung, gap, clients.Writes[first].InTime+clients.Reads[first].InTime)
 		if got != c.want {
 			t.Errorf("%s: got %s, want %s", name, got, c.want)
+		}
+	}
+}
+
+// A request that queues for a thread until the store is back has failed as much as one that was sent.
+func TestFailedRequestsDoNotDependOnTheThreads(t *testing.T) {
+	const outage = 12 * time.Second
+	const timeout = 5 * time.Second
+	for _, threads := range []int{1, 10, 1000} {
+		clients := NewClients(0, 0, 2*outage, outage, time.Second, timeout)
+		free := make([]time.Duration, threads)
+		for i := range 120 {
+			due := time.Duration(i) * 100 * time.Millisecond
+			start := max(due, free[i%threads])
+			end := min(start+timeout, outage)
+			s := sample.Sample{Op: sample.OpSet, Intended: int64(due), Start: int64(start), Latency: int64(end - start)}
+			if end < outage {
+				s.Status = sample.Timeout
+			}
+			free[i%threads] = end
+			clients.Add([]sample.Sample{s})
+		}
+		if clients.Failed != 70 {
+			t.Errorf("%d threads: %d requests failed, want the 70 of the first 7 s", threads, clients.Failed)
 		}
 	}
 }
