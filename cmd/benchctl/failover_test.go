@@ -57,6 +57,9 @@ func TestTheLeaderStaysDownUntilTheStoreIsBack(t *testing.T) {
 				}
 			}
 			s.expect("select group_concat(action, ' ' order by fault) from faults f join phases p on p.name = f.phase where lifted_ns >= ended_ns", "kill pause")
+			// A leader that woke up could still end its clients' sessions.
+			s.expect("select group_concat(kind, ' ' order by at_ns) from events where kind in ('node-killed', 'node-paused', 'node-resumed')",
+				"node-killed node-paused node-killed")
 		})
 	}
 }

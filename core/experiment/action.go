@@ -69,7 +69,7 @@ var faultHandlers = map[load.Action]faultHandler{
 	load.Kill: {do: toEach(Cluster.KillNode, Cluster.StartNode), takesDown: true},
 	load.Stop: {do: toEach(Cluster.StopNode, Cluster.StartNode), takesDown: true},
 	load.Pause: {
-		do:    toEach(func(c Cluster, _ context.Context, name string) error { return c.PauseNode(name) }, Cluster.ResumeNode),
+		do:    toEach(pauseNode, Cluster.ResumeNode),
 		lacks: lacksProcess,
 	},
 	load.Power:      {do: toEach(Cluster.LosePower, Cluster.StartNode), takesDown: true, lacks: lacksDisk},
@@ -87,6 +87,27 @@ var faultHandlers = map[load.Action]faultHandler{
 	load.Snapshot:   {do: operate, operator: true},
 
 	load.ReplaceMember: {do: toEach(Cluster.LoseNode, Cluster.StartNode), prepare: addMembers, operator: true, takesDown: true, lacks: lacksData},
+}
+
+// handlerIn returns the handler of an action in a stage. The silent leader of a failover stands for
+// a machine without power, so it comes back as a new process. A resumed one would briefly act as the leader
+// again, and etcd's can then revoke every lease that has expired by its own clock.
+func handlerIn(stage load.Stage, action load.Action) faultHandler {
+	handler := faultHandlers[action]
+	if stage.Failover && action == load.Pause {
+		handler.do = toEach(pauseNode, restartNode)
+	}
+	return handler
+}
+
+func pauseNode(c Cluster, _ context.Context, name string) error { return c.PauseNode(name) }
+
+func restartNode(c Cluster, ctx context.Context, name string) error { //nolint:revive // the order of a method expression
+	err := c.KillNode(ctx, name)
+	if err != nil {
+		return err
+	}
+	return c.StartNode(ctx, name)
 }
 
 // processes is the store option value that runs nodes as separate processes instead of

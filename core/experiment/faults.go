@@ -196,7 +196,7 @@ func (f *faults) warn(w record.Warning) {
 
 // injectInto injects a fault into nodes, waits for its duration and removes it.
 func (f *faults) injectInto(stage load.Stage, fault load.Fault, nodes []string) {
-	handler := faultHandlers[fault.Do]
+	handler := handlerIn(stage, fault.Do)
 	defer f.release(nodes, handler.takesDown)
 	if stage.Failover {
 		err := f.openProbe(nodes[0])
