@@ -139,8 +139,12 @@ func (s sharedStore) runCatalogue(t *testing.T, endpoints []string) (ran int) {
 }
 
 // briefParams holds the parameter values that shorten a workload. The compaction interval is short
-// enough that a compaction would happen.
-var briefParams = map[string]string{"duration": "100ms", "warmup": "30ms", "keys": "100", "tries": "2", "compaction": "10ms", "instances": "20", "readers": "20"}
+// enough that a compaction would happen. With the short sessions of this test, the renewals of 1,000
+// live clients would overload a busy machine.
+var briefParams = map[string]string{
+	"duration": "100ms", "warmup": "30ms", "keys": "100", "tries": "2", "compaction": "10ms",
+	"instances": "20", "readers": "20", "clients": "30",
+}
 
 // startBriefly starts an experiment with short forms of the workloads.
 func (s sharedStore) startBriefly(t *testing.T, endpoints []string, definitions ...*workload.Definition) *started {
