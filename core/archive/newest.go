@@ -67,6 +67,10 @@ func (a *Archive) ValuesOf(ctx context.Context, ids []int64, keys []string, take
 	if err != nil {
 		return err
 	}
+	take, err = a.withTestbeds(ctx, keys, take)
+	if err != nil {
+		return err
+	}
 	return a.valuesOf(ctx, keys, ids, take)
 }
 

@@ -49,6 +49,7 @@ var resultsView = sync.OnceValue(func() string {
 		"{dimensions}", strings.Join(dimensions, ","+newLine),
 		"{conditions}", strings.Join(conditions, newLine+"|| "),
 		"{metrics}", strings.Join(metrics, ","+newLine),
+		"{remote runs}", remoteRuns,
 		"{threads unknown}", warned(warning.ThreadsUnknown),
 	).Replace(strings.TrimSpace(resultsTemplate))
 })

@@ -3,9 +3,30 @@ with machines as (
     select id, filesystem, min(id) over (partition by cpu, cores, round(memory_bytes / 1073741824.0), kernel, os,
                                                       virtualization, clock_source, cpu_limit, memory_limit_bytes) as machine
     from environments
+), processes as (
+    -- The machine of a run with remote hosts stands for those of its nodes and its load.
+    select run_id, threads is null as node, environment as e,
+           coalesce(environment ->> '$.memory_limit_bytes', environment ->> '$.memory_bytes') as memory
+    from hosts where run_id in ({remote runs})
+), sizes as materialized (
+    select distinct memory from processes
+), shapes as (
+    select run_id, node, count(*) as n, count(*) over (partition by run_id, node) as kinds,
+           json_array(json_extract(e, '$.cpu', '$.virtualization', '$.kernel', '$.os', '$.clock_source'),
+                      min(e ->> '$.cores', coalesce(e ->> '$.cpu_limit', e ->> '$.cores')),
+                      (select min(memory) from sizes where memory * 1.02 >= processes.memory),
+                      coalesce(e ->> '$.cpu_limit', e ->> '$.memory_limit_bytes') is null) as shape
+    from processes group by run_id, node, shape
+), layouts as (
+    select distinct run_id, group_concat(node || shape || iif(kinds > 1, n, ''))
+        over (partition by run_id order by node, shape rows between unbounded preceding and unbounded following) as layout
+    from shapes
+), testbeds as (
+    select run_id, (select (max(id) / 1000 + 1) * 1000 from environments) + dense_rank() over (order by first_run) as testbed
+    from (select run_id, min(run_id) over (partition by layout) as first_run from layouts)
 ), counted as (
-    select r.*, machine, filesystem, iif({threads unknown}, null, r.threads) as known_threads
-    from runs r join machines on machines.id = r.environment
+    select r.*, coalesce(testbed, machine) as machine, filesystem, iif({threads unknown}, null, r.threads) as known_threads
+    from runs r join machines on machines.id = r.environment left join testbeds on testbeds.run_id = r.id
     where r.state = 'complete' and coalesce(r.lost_nodes, 0) = 0
       -- A resumed experiment may have repeated a complete run.
       and (r.position is null or r.id in (select max(id) from runs where state = 'complete' group by experiment, position))

@@ -100,6 +100,10 @@ func (a *Archive) Values(ctx context.Context, keys []string, take func(run int64
 	if take, err = a.underAllVersions(ctx, keys, take); err != nil {
 		return err
 	}
+	take, err = a.withTestbeds(ctx, keys, take)
+	if err != nil {
+		return err
+	}
 	last := int64(0)
 	err = a.valuesOf(ctx, keys, usable, func(run int64, values []string) {
 		last = run

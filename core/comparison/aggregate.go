@@ -45,6 +45,8 @@ type Measured struct {
 	Acceptances []record.Acceptance
 	// Invocations holds the commands of all experiments in the archive, the oldest first.
 	Invocations []record.Invocation
+	// RemoteHosts holds the hosts of all runs in the archive that used a remote host, by run.
+	RemoteHosts map[int64][]record.Host
 
 	corrupt  []corruptRun
 	evidence map[int64][]record.PhaseValue // by run; if nil, Values is used
@@ -69,6 +71,7 @@ func Of(m Measured) (*Comparison, error) {
 	for id, e := range environments {
 		hosts[id] = history.HostOf(e)
 	}
+	beds := m.testbeds(machines)
 	servers := defineServerMetrics(m.Metrics, m.servers)
 	for i := range m.Runs {
 		r := &m.Runs[i]
@@ -84,6 +87,7 @@ func Of(m Measured) (*Comparison, error) {
 		}
 		run.host = cmp.Or(hosts[r.Environment], unknownHost)
 		run.cores = usableCores(m.Environments[r.Environment])
+		beds.assign(run)
 		run.noteDesign(m.designs[r.ID])
 		if coverage, ok := m.Sampled[r.ID]; ok {
 			run.sample = &coverage

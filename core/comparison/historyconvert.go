@@ -69,7 +69,8 @@ func historySetupsOf(loads []*Workload) (all []*history.Setup) {
 		workload                        *Workload
 		store, version, plugin, release string
 		nodes, threads, generators      int
-		environment                     int64
+		machine                         int64
+		filesystem                      string
 		setup                           *driver.Setup
 		guarantees                      *driver.Guarantees
 	}
@@ -83,7 +84,7 @@ func historySetupsOf(loads []*Workload) (all []*history.Setup) {
 	for _, l := range loads {
 		ref := l.Ref()
 		for _, r := range l.Runs {
-			id := deployed{occasionOf(r.Run), l, r.Store, r.StoreVersion, r.PluginSHA256, r.PluginVersion, r.Nodes, r.Threads, r.Generators, r.Environment, r.Setup, r.Guarantees}
+			id := deployed{occasionOf(r.Run), l, r.Store, r.StoreVersion, r.PluginSHA256, r.PluginVersion, r.Nodes, r.Threads, r.Generators, r.machine, r.filesystem, r.Setup, r.Guarantees}
 			run, similar := r.inHistory(), known[id]
 			if i := slices.IndexFunc(similar, func(s *history.Setup) bool { return maps.Equal(s.Labels, r.Labels) && maps.Equal(s.Params, r.Params) }); i >= 0 {
 				similar[i].Runs = append(similar[i].Runs, run)

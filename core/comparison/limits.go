@@ -85,10 +85,10 @@ func (s *Series) Limit() string {
 	for p, ops := range throughput {
 		of := func(name string) float64 { return p.run.evidenceOf(p.name, name) }
 		e := hardware.Evidence{CPU: of(metric.CPUBusy), Generator: of(metric.GeneratorBusy), Disk: of(metric.DiskBusy),
-			Sync: of(metric.FsyncTime), RoundTrip: of(metric.RoundTrip), Latency: float64(p.run.Threads) / ops * float64(time.Second),
+			Sync: of(metric.FsyncTime), RoundTrip: p.run.longestRoundTrip(p.name), Latency: float64(p.run.Threads) / ops * float64(time.Second),
 			Cores: p.run.nodesCores()}
 		saturated := func(w record.Warning) bool { return w.Code == warning.GeneratorSaturated.Code }
-		if len(p.run.Setup.Hosts) > 0 && slices.ContainsFunc(p.run.WarningDetails, saturated) { // only the warning covers remote generators
+		if math.IsNaN(e.Generator) && len(p.run.Setup.Hosts) > 0 && slices.ContainsFunc(p.run.WarningDetails, saturated) { // earlier releases have only the warning
 			e.Generator = 1
 		}
 		measured = measured || e.CPU >= 0 || e.Generator >= 0 || e.Disk >= 0
@@ -233,7 +233,7 @@ func medianOf(runs []*Run, of func(*Run) float64) float64 {
 // of all runs. The command is empty if there is none, or if its disk was not measured.
 func (l *Workload) resembling() (text, command string) {
 	elsewhere := func(r *Run) bool {
-		return r.Origin == nil && (r.Setup.External || len(r.Setup.NodeHosts) > 0 && r.Setup.NodeHosts[0] != selection.OnNetwork)
+		return r.Origin == nil && (r.Setup.External || hasRemoteNodes(r.Setup))
 	}
 	if slices.ContainsFunc(l.Runs, func(r *Run) bool { return !elsewhere(r) }) || len(selection.GroupBy(onePerConfiguration(l.Runs), "endpoints", selection.NodeHosts)) > 1 {
 		return "", ""

@@ -3,12 +3,12 @@ package comparison
 import (
 	"fmt"
 	"maps"
-	"math"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/testbed"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 )
@@ -16,17 +16,11 @@ import (
 // withoutBootNoise gives environments with nearly the same memory exactly the same memory. The
 // usable memory of one machine differs a little from boot to boot.
 func withoutBootNoise(known map[int64]record.Environment) map[int64]record.Environment {
-	const tolerance = 0.02
-	var sizes []int64
+	var sizes testbed.MemorySizes
 	steady := make(map[int64]record.Environment, len(known))
 	for _, id := range slices.Sorted(maps.Keys(known)) {
 		e := known[id]
-		near := func(size int64) bool { return math.Abs(float64(size-e.MemoryBytes)) <= tolerance*float64(size) }
-		if i := slices.IndexFunc(sizes, near); i >= 0 {
-			e.MemoryBytes = sizes[i]
-		} else {
-			sizes = append(sizes, e.MemoryBytes)
-		}
+		e.MemoryBytes = sizes.Steady(e.MemoryBytes)
 		steady[id] = e
 	}
 	return steady
@@ -60,24 +54,20 @@ func machineNotes(runs []*Run, known map[int64]record.Environment) []string {
 	machines := selection.GroupBy(runs, "machine")
 	var notes []string
 	for _, machine := range machines {
-		e := known[machine.Rows[0].Environment]
-		note := machineNote(e)
+		first := machine.Rows[0]
+		e := known[first.Environment]
+		if !slices.ContainsFunc(machine.Rows, func(r *Run) bool { return !usesRemoteHosts(r.Setup) }) {
+			e = record.Environment{} // it describes the controller
+		}
+		note := machineNote(e) + diskNote(machine.Rows)
+		if first.bed != nil {
+			note = remoteNote(machine.Rows, diskNote(machine.Rows))
+		}
 		switch {
 		case len(machines) > 1:
 			note = "machine " + machine.Values[0] + ": " + note
-		case !e.Known():
+		case !e.Known() && first.bed == nil:
 			note = "the machine is " + note
-		}
-		for _, byFilesystem := range selection.GroupBy(machine.Rows, "filesystem") {
-			var times []time.Duration
-			for _, run := range byFilesystem.Rows {
-				if run.Fsync > 0 {
-					times = append(times, run.Fsync)
-				}
-			}
-			if len(times) > 0 {
-				note += fmt.Sprintf("; data directory on %s, where an fsync takes %s", byFilesystem.Values[0], spread(times))
-			}
 		}
 		notes = append(notes, note)
 	}
@@ -85,6 +75,22 @@ func machineNotes(runs []*Run, known map[int64]record.Environment) []string {
 		notes = append(notes, fmt.Sprintf("number of load generators: %s", strings.Join(counts, ", ")))
 	}
 	return notes
+}
+
+// diskNote returns a clause for each filesystem that held the nodes' data.
+func diskNote(runs []*Run) (note string) {
+	for _, byFilesystem := range selection.GroupBy(runs, "filesystem") {
+		var times []time.Duration
+		for _, run := range byFilesystem.Rows {
+			if run.Fsync > 0 {
+				times = append(times, run.Fsync)
+			}
+		}
+		if len(times) > 0 {
+			note += fmt.Sprintf("; data directory on %s, where an fsync takes %s", byFilesystem.Values[0], spread(times))
+		}
+	}
+	return note
 }
 
 // machineNote describes a machine's hardware, limits and kernel.

@@ -300,6 +300,10 @@ func (m *Measured) complete(ctx context.Context, from Source, needs Needs, ids [
 	for _, e := range environments {
 		m.Environments[e.ID] = e
 	}
+	err = m.readRemoteHosts(ctx, from)
+	if err != nil {
+		return err
+	}
 	workloads, err := from.Workloads(ctx)
 	if err != nil {
 		return err

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/history"
+	"github.com/benchctl/benchctl/core/internal/testbed"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/dimension"
@@ -37,7 +38,8 @@ type Run struct {
 	declared   string                 // all guarantees
 	promise    string                 // the guarantees that the workload uses
 	known      bool                   // whether those guarantees are known
-	machine    int64                  // the lowest ID among environments that differ only in the filesystem
+	machine    int64                  // the lowest ID among environments that differ only in the filesystem, or bed.Number
+	bed        *testbed.Bed           // nil unless the run used a remote host
 	host       *history.Host          // describes the machine
 	cores      int                    // that the machine lets benchctl use; 0 if unknown
 	filesystem string                 // the filesystem of the nodes' data; empty if no node stores any

@@ -32,14 +32,17 @@ type Sizing struct {
 	Details []string `json:"details,omitempty"` // what qualifies the results of single candidates
 	// Conditions says what the results depend on, such as the read mode and emulated hardware.
 	Conditions []string `json:"conditions,omitempty"`
-	// Command repeats the experiment on remote hosts. It is empty unless this machine was the limit.
-	// Its words in capitals are placeholders.
+	// Machines describes the hosts of the nodes and of the load. It is empty for a local experiment.
+	Machines string `json:"machines,omitempty"`
+	// Command repeats the experiment on remote hosts, if this machine was the limit or the load was
+	// too far away. Its words in capitals are placeholders.
 	Command string `json:"command,omitempty"`
 
 	Measures   []CapacityMeasure `json:"measures"` // one for each target
 	Candidates []*Candidate      `json:"candidates"`
 
-	targets map[string]target.Target // by the name of the measure
+	targets   map[string]target.Target // by the name of the measure
+	briefLoad string
 }
 
 // Candidate is one store and setup of a sizing experiment.
@@ -53,7 +56,7 @@ type Candidate struct {
 	Headroom *float64 `json:"headroom"`
 	// MissedAt is the next multiple after Headroom, if the store is known to miss a target there.
 	MissedAt *float64 `json:"missed_at,omitempty"`
-	// MachineLimited means that this machine's cores kept that next multiple from being judged.
+	// MachineLimited means that the test bed's cores kept that next multiple from being judged.
 	MachineLimited bool `json:"machine_limited,omitempty"`
 	// Observed is the time for which all runs together measured the stated load.
 	Observed time.Duration `json:"observed_ns,omitempty"`
@@ -64,6 +67,7 @@ type Candidate struct {
 	Failover []CapacityRun `json:"failover,omitempty"`
 
 	// Survives is the number of nodes that may fail, according to the store's declared guarantees.
+	// Nodes on one remote host fail together, so for them it is the number of hosts.
 	Survives *int `json:"survives_failed_nodes,omitempty"`
 	// Cores and Memory are the highest usage of all nodes together in any run at the stated load.
 	Cores  *float64 `json:"cpu_cores,omitempty"`
@@ -126,7 +130,7 @@ func (c *Comparison) JudgeSizing(ctx context.Context, from TargetSource, s *Sizi
 	for _, candidate := range s.Candidates {
 		candidate.conclude(s.Measures)
 	}
-	s.describe()
+	s.describe(c.definitions)
 	return nil
 }
 
@@ -146,6 +150,9 @@ func (c *Candidate) conclude(measures []CapacityMeasure) {
 	switch {
 	case c.violated:
 		c.Result = StepFail
+		return
+	case c.changedHosts():
+		c.Result = StepNotJudged
 		return
 	case len(c.targetedFailures) == 0 || failover == StepPass || c.Result == StepFail || c.Result == StepNotRun:
 	case failover == StepFail || failover == StepMixed:
@@ -174,7 +181,7 @@ func (c *Candidate) conclude(measures []CapacityMeasure) {
 	}
 }
 
-// MachineLimited reports whether this machine's cores kept a step of a sizing experiment from being judged.
+// MachineLimited reports whether the test bed's cores kept a step of a sizing experiment from being judged.
 func (s CapacityStep) MachineLimited() bool {
 	return slices.ContainsFunc(s.deciding(), func(r CapacityRun) bool { return r.sharedCores })
 }
@@ -233,7 +240,7 @@ func (s *Sizing) Needed(isPending func(position int) bool) (needed []SizingRun) 
 }
 
 func (c *Candidate) needed(measures []CapacityMeasure, isPending func(position int) bool) (needed []SizingRun) {
-	if c.violated {
+	if c.violated || c.changedHosts() {
 		return nil
 	}
 	// A run without a result keeps the candidate from passing, so a resume always repeats it.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/finding"
+	"github.com/benchctl/benchctl/core/internal/gate"
 	"github.com/benchctl/benchctl/core/internal/metric"
 )
 
@@ -45,7 +46,7 @@ func (s *Sizing) Failovers() []string {
 			byStore[c.Store] = append(byStore[c.Store], c.Outages...)
 		}
 		other, seen := survives[c.Nodes]
-		alike = alike && c.Survives != nil && (!seen || other == *c.Survives)
+		alike = alike && c.Survives != nil && c.sharedHosts() == "" && (!seen || other == *c.Survives)
 		if alike {
 			survives[c.Nodes] = *c.Survives
 		}
@@ -75,10 +76,16 @@ func (s *Sizing) LikeForLike() bool {
 // mislead. Overloaded steps and failures during the failover are expected, and are not among them.
 func (v *FinalVerdict) Doubts() []string {
 	doubts := slices.Clone(v.Obstacles)
+	if v.Sizing.LoadTooFar() {
+		doubts = append(doubts, v.Sizing.distanceCause()+"; "+gate.RemedyForDistance)
+	}
 	if !v.Sizing.LikeForLike() {
 		doubts = append(doubts, "not like for like: the candidates differ in their guarantees")
 	}
 	for _, c := range v.Sizing.Candidates {
+		if c.changedHosts() {
+			doubts = append(doubts, c.Name()+": "+gate.ChangedHosts().Reason)
+		}
 		if len(c.unusable) > 0 {
 			doubts = append(doubts, c.Name()+": "+format.Count(len(c.unusable), "run")+" gave no result")
 		}

@@ -85,7 +85,12 @@ func (c *Candidate) noteSetup(r *targetRun) {
 	c.Nodes = r.Nodes // an existing cluster may have more members than endpoints
 	if r.Nodes == 1 && !r.Setup.External || r.Guarantees.HeldBy == driver.Majority && r.warned(warning.ClusterSizeUnknown.Code).Code == "" {
 		survives := (r.Nodes - 1) / 2
-		c.Survives = &survives
+		if r.bed != nil && len(r.bed.Nodes) > 0 {
+			survives = r.bed.SpareMachines(survives)
+		}
+		if c.Survives == nil || survives < *c.Survives {
+			c.Survives = &survives
+		}
 	}
 }
 
@@ -115,7 +120,7 @@ func (j sizingJudge) judgeStep(ctx context.Context, c *Candidate, s sizingStep) 
 	if run.Result == StepPass {
 		s.judgeBacklog(&run)
 	}
-	run.sharedCores = run.Result == StepNotJudged && run.remedy != "" && slices.ContainsFunc(s.clients, func(c target.Clients) bool {
+	run.sharedCores = run.Result == StepNotJudged && run.remedy != "" && !run.tooFar() && slices.ContainsFunc(s.clients, func(c target.Clients) bool {
 		return s.sharedCoresLimit(c.Phase).Reason != ""
 	})
 	if j.Pooled {

@@ -268,5 +268,11 @@ func (c pooledClass) judge(slow SlowRequests) (result CapacityRun, undecided boo
 
 // excuse returns a cause other than the store for a run's slow requests, if there is one.
 func (c classInRun) excuse() gate.Obstacle {
-	return cmp.Or(c.step.disturbance(), c.step.sharedCoresLimit(c.phase), c.step.confounder(c.tail.target, c.targetValue), c.step.raised)
+	return cmp.Or(
+		c.step.distanceLimit(c.tail.target, c.targetValue),
+		c.step.disturbance(),
+		c.step.sharedCoresLimit(c.phase),
+		c.step.confounder(c.tail.target, c.targetValue),
+		c.step.raised,
+	)
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/internal/sizing"
 	"github.com/benchctl/benchctl/core/internal/target"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/dimension"
 	"github.com/benchctl/benchctl/internal/warning"
 )
@@ -44,6 +45,9 @@ func (s *Sizing) Verdict(violated int) *FinalVerdict {
 		Obstacles: Attempts{Violated: violated}.Obstacles(),
 		Sizing:    s,
 	}
+	if s.LoadTooFar() {
+		v.Findings = append(v.Findings, finding.Capitalize(s.distanceCause())+".")
+	}
 	for _, m := range s.Measures {
 		v.Required = append(v.Required, m.Target)
 	}
@@ -57,11 +61,14 @@ func (s *Sizing) Verdict(violated int) *FinalVerdict {
 		if len(c.unusable) > 0 && !c.violated {
 			v.noteRemedies(remedyForUnusable)
 		}
+		if c.changedHosts() {
+			v.noteRemedies(gate.ChangedHosts().Remedy)
+		}
 		for _, r := range slices.Concat(c.Stated().deciding(), c.Failover) {
 			if r.Result == StepTooClose && attempts.Missing == 0 {
 				v.noteRemedies(remedyForTooClose)
 			}
-			if r.Result == StepNotJudged && !r.sharedCores {
+			if r.Result == StepNotJudged && (!r.sharedCores || s.Remote()) {
 				v.noteRemedies(r.advice)
 			}
 		}
@@ -72,7 +79,7 @@ func (s *Sizing) Verdict(violated int) *FinalVerdict {
 const remedyForTooClose = "measure for longer, as the thorough form of the suite does"
 
 func (s *Sizing) finding() finding.Sizing {
-	found := finding.Sizing{Targets: len(s.Measures), Writes: s.Writes, Reads: s.Reads}
+	found := finding.Sizing{Targets: len(s.Measures), Writes: s.Writes, Reads: s.Reads, Remote: s.Remote()}
 	for _, c := range s.Candidates {
 		found.Candidates = append(found.Candidates, finding.SizedCandidate{
 			Store:          c.storeAndSettings(),
@@ -148,7 +155,7 @@ func (s *Sizing) targetStatuses() (found finding.Targets) {
 }
 
 // describe sets the details and the conditions.
-func (s *Sizing) describe() {
+func (s *Sizing) describe(definitions map[string]*workload.Definition) {
 	var runs []*Run
 	for _, c := range s.Candidates {
 		s.Details = append(s.Details, c.details()...)
@@ -160,7 +167,9 @@ func (s *Sizing) describe() {
 		}
 	}
 	if len(runs) > 0 {
-		s.Conditions = []string{describeSizedLoad(runs), describeSizedGuarantees(runs)}
+		s.Conditions = []string{describeSizedLoad(runs, nil), describeSizedGuarantees(runs)}
+		s.briefLoad = describeSizedLoad(runs, defaultParams(definitions[runs[0].WorkloadSHA256]))
+		s.Machines = summarizeRemote(runs)
 	}
 	if s.RaisedWrites+s.RaisedReads > 0 {
 		s.Conditions = slices.Insert(s.Conditions, 0, finding.StateRaised(s.RaisedWrites, s.RaisedReads))
@@ -226,7 +235,7 @@ func (c *Candidate) details() (details []string) {
 			add(describeSizingStep(step))
 		}
 	}
-	for _, detail := range c.failoverDetails() {
+	for _, detail := range slices.Concat(c.hostDetails(), c.failoverDetails()) {
 		add(detail)
 	}
 	if len(c.unusable) > 0 && !c.violated {
@@ -245,10 +254,10 @@ func (c *Candidate) details() (details []string) {
 	return details
 }
 
-// needsCause reports whether a run did not pass for a reason that neither its values nor the sentence
-// on this machine's limit give.
+// needsCause reports whether a run did not pass for a reason that neither its values nor the sentences
+// on the test bed give.
 func needsCause(r CapacityRun) bool {
-	return r.Result != StepPass && !r.sharedCores && (len(r.Missed) == 0 || len(r.Values) == 0)
+	return r.Result != StepPass && !r.sharedCores && !r.tooFar() && (len(r.Missed) == 0 || len(r.Values) == 0)
 }
 
 const restsOnOneRun = "the result rests on one run"
@@ -282,15 +291,31 @@ func describeSizingStep(s CapacityStep) string {
 	return text + ", " + run.Cause
 }
 
+// BriefLoad states the workload as Conditions does, but omits the parameters that have their defaults.
+func (s *Sizing) BriefLoad() string { return strings.TrimSuffix(s.briefLoad, ".") }
+
+// defaultParams returns the defaults of a workload's parameters, or nil if they are unknown.
+func defaultParams(d *workload.Definition) map[string]string {
+	if d == nil {
+		return nil
+	}
+	_, params, err := d.Bind(nil)
+	if err != nil {
+		return nil
+	}
+	return params
+}
+
 // methodParams are the parameters that say how a load is measured, rather than what it is.
 var methodParams = []string{"warmup", "duration", "max-threads", target.LimitParam, target.NoOutageParam}
 
-// describeSizedLoad states the workload, and the conditions that all runs share.
-func describeSizedLoad(runs []*Run) string {
+// describeSizedLoad states the workload, and the conditions that all runs share. It omits the
+// parameters that have the given defaults.
+func describeSizedLoad(runs []*Run, defaults map[string]string) string {
 	first := runs[0]
 	var params []string
 	for _, name := range slices.Sorted(maps.Keys(first.Params)) {
-		if !sizing.IsParam(name) && !slices.Contains(methodParams, name) {
+		if !sizing.IsParam(name) && !slices.Contains(methodParams, name) && first.Params[name] != defaults[name] {
 			params = append(params, name+"="+first.Params[name])
 		}
 	}
@@ -303,6 +328,7 @@ func describeSizedLoad(runs []*Run) string {
 		differs := slices.ContainsFunc(runs, func(r *Run) bool { return d.Of(r.Setup) != value })
 		switch {
 		case differs || value == d.Default:
+		case d == dimension.NodeHosts && first.bed != nil: // see Sizing.Machines
 		case d.Condition != nil:
 			parts = append(parts, d.Condition(value))
 		case d != dimension.Reads: // the guarantees state the read mode

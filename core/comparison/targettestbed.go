@@ -11,18 +11,27 @@ import (
 	"github.com/benchctl/benchctl/core/internal/hardware"
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/internal/target"
+	"github.com/benchctl/benchctl/core/internal/testbed"
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // This file finds the missed targets that the test bed explains.
 
 // testbedLimit returns an obstacle if a value that misses its target might have met it with more
-// cores or threads, or a faster disk.
+// cores or threads, a faster disk, or a nearer load generator.
 func (r *targetRun) testbedLimit(t target.Target, v targetValue) gate.Obstacle {
 	if !r.dependsOnSpeed(t, v) {
 		return gate.Obstacle{}
 	}
-	return cmp.Or(r.sharedCoresLimit(v.phase), r.oldPluginLimit(t, v), r.threadLimit(t, v), r.realDiskLimit())
+	return cmp.Or(
+		r.distanceLimit(t, v),
+		r.sharedCoresLimit(v.phase),
+		r.oldPluginLimit(t, v),
+		r.threadLimit(t, v),
+		r.realDiskLimit(),
+		r.unknownHostLimit(v.phase),
+		r.unknownDistanceLimit(t),
+	)
 }
 
 // dependsOnSpeed reports whether a faster test bed could repair a miss.
@@ -80,12 +89,17 @@ func readPressure(ctx context.Context, from TargetSource, runs []*targetRun) err
 	return err
 }
 
-// cpuPressure returns the fraction of a phase in which some task waited for a core, or 0 if that is unknown.
-func (r *targetRun) cpuPressure(phase string) float64 {
+// cpuPressure returns the fraction of a phase in which some task waited for a core of a host, or 0 if that is unknown.
+func (r *targetRun) cpuPressure(host, phase string) float64 {
 	for _, p := range r.account.Phases {
-		if p.Name == phase && p.Surroundings != nil && p.Ended > p.Started {
-			return float64(p.Surroundings.Pressure) / float64(p.Ended-p.Started)
+		if p.Name != phase || p.Ended <= p.Started {
+			continue
 		}
+		waited := p.Hosts[host].Pressure
+		if host == testbed.Controller && p.Surroundings != nil {
+			waited = p.Surroundings.Pressure
+		}
+		return float64(waited) / float64(p.Ended-p.Started)
 	}
 	return 0
 }
@@ -102,14 +116,11 @@ func (r *Run) sharesCores() bool {
 
 // sharedCoresLimit returns an obstacle if the nodes shared saturated cores in a phase.
 func (r *targetRun) sharedCoresLimit(phase string) gate.Obstacle {
-	busy := r.cpuBusy(phase)
-	for _, w := range r.WarningDetails {
-		takesCores := w.Code == warning.BackgroundLoad.Code || w.Code == warning.CPUSteal.Code
-		if takesCores && w.Phase == phase && w.Strings["host"] == "" {
-			busy += w.Numbers["fraction"]
-		}
+	if r.bed != nil {
+		return r.saturatedHostLimit(phase)
 	}
-	waiting := r.cpuPressure(phase)
+	busy := r.cpuBusy(phase) + r.backgroundOn(testbed.Controller, phase)
+	waiting := r.cpuPressure(testbed.Controller, phase)
 	if (hardware.Contended(busy) || hardware.UnderPressure(busy, waiting)) && r.sharesCores() {
 		return gate.SharedCores(busy, waiting)
 	}

@@ -234,6 +234,10 @@ func eachRun(ctx context.Context, from *archive.Archive, ids []int64, m *meter, 
 	for _, e := range environments {
 		machines[e.ID] = e
 	}
+	remote, err := from.RemoteHosts(ctx)
+	if err != nil {
+		return err
+	}
 	for some := range slices.Chunk(ids, batch) {
 		runs, err := from.Runs(ctx, some...)
 		if err != nil {
@@ -252,6 +256,7 @@ func eachRun(ctx context.Context, from *archive.Archive, ids []int64, m *meter, 
 				return err
 			}
 			r := &run{Run: &runs[i], machine: machines[runs[i].Environment], summaries: by[runs[i].ID], groups: groups[runs[i].ID]}
+			r.machine = measuredMachine(r.machine, remote[r.ID])
 			if err := take(r); err != nil {
 				return err
 			}
@@ -259,6 +264,18 @@ func eachRun(ctx context.Context, from *archive.Archive, ids []int64, m *meter, 
 		}
 	}
 	return nil
+}
+
+// measuredMachine returns the machine that stands for a run. With remote hosts, that is the machine of
+// the first node, or of the first load generator if the cluster is external.
+func measuredMachine(controller record.Environment, hosts []record.Host) record.Environment {
+	if len(hosts) == 0 {
+		return controller
+	}
+	node := slices.IndexFunc(hosts, func(h record.Host) bool { return !record.IsClient(h.Process) })
+	machine := hosts[max(node, 0)].Environment
+	machine.Filesystem = controller.Filesystem // it lists those of all nodes
+	return machine
 }
 
 // summariesOf returns the summaries, keyed by run. For a run with client groups it returns

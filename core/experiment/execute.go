@@ -35,6 +35,9 @@ type Executor struct {
 	Network func(ctx context.Context, names []string) (Network, error)
 	// NetworkCost measures the overhead of an emulated network.
 	NetworkCost func(ctx context.Context) (network.Cost, error)
+	// RoundTrip measures the distance to an endpoint of an existing cluster, as host.Host.RoundTrip
+	// does. If it is nil, that distance is unknown.
+	RoundTrip func(host.Host, context.Context, string) (time.Duration, error)
 
 	// The remaining fields default to implementations for this machine.
 	Machine func(ctx context.Context, dataDir string) (record.Environment, error)

@@ -3,6 +3,7 @@ package experiment
 import (
 	"time"
 
+	"github.com/benchctl/benchctl/core/internal/testbed"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/warning"
@@ -106,9 +107,4 @@ func (p place) interferenceWarnings(s record.Surroundings, took time.Duration, e
 }
 
 // usable returns the number of CPUs available to a run, given the cgroup quota.
-func usable(e record.Environment) float64 {
-	if e.CPULimit > 0 {
-		return min(float64(e.Cores), e.CPULimit)
-	}
-	return float64(e.Cores)
-}
+func usable(e record.Environment) float64 { return testbed.UsableCores(e) }

@@ -49,6 +49,8 @@ type phaseUsage struct {
 type phaseUsages struct {
 	roundTrip      time.Duration // measured between the nodes' hosts; 0 if unknown
 	generatorCores float64       // 0 unless the load generator is pinned
+	loadDistance   time.Duration // to an existing cluster; 0 if unknown
+	hosts          hostUsage
 
 	mu      sync.Mutex
 	of      map[string]phaseUsage
@@ -158,6 +160,7 @@ func (r *running) archiveLimits(p prepared, servers *serverMetrics) error {
 		used := r.used.of[stage.Name]
 		used.wall = min(used.wall, r.used.lasted[stage.Name]) // the load idles at the boundaries of a phase
 		syncs.AddGrowth(syncdelay.Counters{}, used.syncs)
+		r.archiveHostValues(stage.Name)
 		if used.wall < shortestUsage && r.deployment.disk == nil {
 			continue
 		}
@@ -178,6 +181,23 @@ func (r *running) archiveLimits(p prepared, servers *serverMetrics) error {
 		warn(r.writer, r.run, syncWarnings(r.run.latencies(), syncs, r.used.missed, unsynced)...)
 	}
 	return nil
+}
+
+// archiveHostValues archives the CPU usage of remote hosts in a measured phase, and the distance to an
+// existing cluster.
+func (r *running) archiveHostValues(phase string) {
+	lasted, measured := r.used.lasted[phase]
+	if !measured {
+		return
+	}
+	began := r.used.began[phase]
+	values := r.used.hosts.values(began, began+lasted)
+	if r.used.loadDistance > 0 {
+		values[metric.LoadRoundTrip] = float64(r.used.loadDistance)
+	}
+	for name, value := range values {
+		writePhaseValue(r.writer, record.PhaseValue{Phase: phase, Name: name, Value: value})
+	}
 }
 
 // mustSync reports whether a phase cannot pass without a sync.
@@ -212,7 +232,7 @@ func syncWarnings(l hardware.Latencies, syncs syncdelay.Counters, missed int64, 
 // cpuValues returns the metrics of CPU usage. Unknown values are NaN or absent.
 func (r *running) cpuValues(p prepared, used phaseUsage) map[string]float64 {
 	values := map[string]float64{}
-	if used.wall < shortestUsage {
+	if used.wall < shortestUsage || len(r.used.hosts.processes) > 0 { // see archiveHostValues
 		return values
 	}
 	share := func(seconds, cores float64) float64 { return min(1, seconds/used.wall.Seconds()/cores) }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"net"
+	"slices"
 	"strconv"
 	"sync"
 	"time"
@@ -29,9 +30,14 @@ func (r *running) archiveHosts(ctx context.Context, p prepared) (err error) {
 	all := append(r.placedGenerators(), nodes...)
 	measureRoundTrips(ctx, all, nodes)
 	r.used.roundTrip = meanRoundTrip(nodes)
+	remote := slices.ContainsFunc(all, func(p *placed) bool { return !p.on.About().Here })
 	for _, process := range all {
 		if process.Environment, err = r.execution.environmentOf(ctx, process.Host.Host, process.on); err != nil {
 			return err
+		}
+		process.Environment.HostID = hostID(process.on.About())
+		if remote {
+			r.used.hosts.processes = append(r.used.hosts.processes, process.Host)
 		}
 		if err := r.writer.Host(process.Host); err != nil {
 			return err
@@ -69,6 +75,14 @@ func (r *running) placedNodes(at site) (all []*placed) {
 		all = append(all, &placed{record.Host{Process: node, Host: name}, on})
 	}
 	return all
+}
+
+// hostID returns the value of [record.Environment.HostID].
+func hostID(about host.About) string {
+	if about.Here {
+		return ""
+	}
+	return cmp.Or(about.Node, about.Address)
 }
 
 // roundTripsWithin is the timeout for measuring round-trip times, in case a firewall drops

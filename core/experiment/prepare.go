@@ -61,7 +61,9 @@ func (e *execution) prepare(ctx context.Context, run Run, d *deployment) (prepar
 		return p, err
 	}
 	p.warn(changed...)
-	p.warn(e.earlier.machineWarnings(e.environment)...)
+	if e.plan.usesController(run) {
+		p.warn(e.earlier.machineWarnings(e.environment)...)
+	}
 	if p.description, err = plugin.Setups.Describe(ctx); err != nil {
 		return p, &runFault{err}
 	}

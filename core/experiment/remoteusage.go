@@ -2,13 +2,13 @@ package experiment
 
 import (
 	"context"
+	"sync"
 	"time"
-
-	"golang.org/x/sync/errgroup"
 
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/machine"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // lookWithin is the timeout for reading a remote machine's activity counters.
@@ -79,34 +79,58 @@ func (m *otherMachine) readActivity(groups []string) (machine.Activity, error) {
 	return m.on.Activity(ctx, groups)
 }
 
-// end returns the interference on each machine during the phase, by name, and any warnings
-// about it. Machines that do not respond are omitted.
-func (e *remoteUsage) end(at time.Duration) (did map[string]record.Surroundings, warnings []record.Warning) {
-	found := make([]*record.Surroundings, len(e.machines))
-	var asking errgroup.Group
-	for i, m := range e.machines {
-		asking.Go(func() error {
-			before, known := <-m.before
-			if !known {
-				return nil
-			}
-			if after, err := m.readActivity(e.groups); err == nil {
-				found[i] = before.Until(after)
-				prorate(found[i], at-e.began, after.At-before.At)
-			}
-			return nil
-		})
+// hostActivity is the activity of a remote host during a phase.
+type hostActivity struct {
+	answered     bool
+	interference *record.Surroundings // nil if the host's kernel does not provide it
+	own          float64              // the CPU seconds of the processes that benchctl started there
+}
+
+func (m *otherMachine) activityIn(phase time.Duration, groups []string) hostActivity {
+	before, known := <-m.before
+	if !known {
+		return hostActivity{}
 	}
-	_ = asking.Wait() // the goroutines never return an error
+	after, err := m.readActivity(groups)
+	if err != nil {
+		return hostActivity{}
+	}
+	window := after.At - before.At
+	a := hostActivity{answered: true, interference: before.Until(after), own: max(after.Own-before.Own, 0)}
+	prorate(a.interference, phase, window)
+	if window > phase {
+		a.own *= phase.Seconds() / window.Seconds()
+	}
+	return a
+}
+
+// end returns the interference on each machine during the phase, by name, and any warnings
+// about it. Machines without measurements are omitted.
+func (e *remoteUsage) end(at time.Duration) (did map[string]record.Surroundings, warnings []record.Warning) {
+	took := at - e.began
+	found := make([]hostActivity, len(e.machines))
+	var asking sync.WaitGroup
 	for i, m := range e.machines {
-		if found[i] == nil {
+		asking.Go(func() { found[i] = m.activityIn(took, e.groups) })
+	}
+	asking.Wait()
+	did = map[string]record.Surroundings{}
+	for i, m := range e.machines {
+		if !found[i].answered && took >= disturbedLeast {
+			warnings = append(warnings, warning.HostUnobserved.New(warning.String("host", m.name)))
+		}
+		s := found[i].interference
+		if s == nil {
 			continue
 		}
-		if did == nil {
-			did = map[string]record.Surroundings{}
+		// The run's other pods on the same machine are no background load.
+		for j, other := range e.machines {
+			if j != i && hostID(other.on.About()) == hostID(m.on.About()) {
+				s.ForeignCPUSeconds = max(s.ForeignCPUSeconds-found[j].own, 0)
+			}
 		}
-		did[m.name] = *found[i]
-		warnings = append(warnings, m.interferenceWarnings(*found[i], at-e.began, e.external)...)
+		did[m.name] = *s
+		warnings = append(warnings, m.interferenceWarnings(*s, took, e.external)...)
 	}
 	return did, warnings
 }

@@ -157,7 +157,7 @@ func (r *running) load(ctx context.Context, p prepared) error {
 		run: r.run, side: r.side, faults: injector, metrics: metrics, stages: r.run.load.Stages(), writer: r.writer, observer: x.Observer, journal: &r.journal, losses: &r.losses,
 		asked: time.Now(), around: interferenceMeter{environment: r.execution.environment, watch: r.watch, external: p.setup.External},
 		sample: func(ctx context.Context, zero time.Time, report func(record.NodeSecond)) {
-			r.sample(ctx, zero, p.site.known(report))
+			r.sample(ctx, zero, p.site.known(r.used.hosts.observe(report)))
 		},
 	}
 	s.leases.pinned = pinsSessions(p.guarantees)
@@ -200,6 +200,9 @@ func (r *running) load(ctx context.Context, p prepared) error {
 	if err == nil {
 		err = s.failure()
 	}
+	if err == nil {
+		r.used.loadDistance = r.distanceToEndpoints(ctx)
+	}
 	return cmp.Or(r.losses.explain(err, p.guarantees.Heap), r.archiveLimits(p, metrics))
 }
 
@@ -223,6 +226,9 @@ func (r *running) compareDisks() error {
 
 // watch starts measuring interference from outside the run.
 func (r *running) watch() func() *record.Surroundings {
+	if !r.execution.plan.usesController(r.run) {
+		return func() *record.Surroundings { return nil }
+	}
 	return r.execution.executor.Watch(r.cgroups()...)
 }
 

@@ -142,9 +142,9 @@ func VerdictSection(v *comparison.FinalVerdict) Section {
 		}
 		s.Tables = []Named{{Name: describeCandidatesTable(v.Sizing), Table: candidatesTable(v.Sizing)}}
 		s.Tables = append(s.Tables, failoverTables(v.Sizing, v.Sizing.Candidates)...)
-		s.Groups = []Group{{"Notes", slices.Concat(v.Sizing.Conditions, v.Sizing.Details, v.Notes)}}
+		s.Groups = []Group{{"Notes", slices.Concat(sizingConditions(v.Sizing), v.Sizing.Details, v.Notes)}}
 		if v.Sizing.Command != "" {
-			s.Groups[0].Notes = append(s.Groups[0].Notes, toUseHosts)
+			s.Groups[0].Notes = append(s.Groups[0].Notes, introduceCommand(v.Sizing))
 			s.Code = []string{v.Sizing.Command}
 		}
 	}

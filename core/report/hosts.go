@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/phrase"
+	"github.com/benchctl/benchctl/core/internal/testbed"
 	"github.com/benchctl/benchctl/core/record"
 )
 
@@ -23,9 +25,18 @@ func hosts(r record.Account) Table {
 			nearest, furthest = format.Duration(trips[0]), format.Duration(trips[len(trips)-1])
 		}
 		e := h.Environment
-		t.Rows = append(t.Rows, []string{h.Process, threads, h.Host, format.Machine(e.CPU, e.Cores, e.MemoryBytes), nearest, furthest})
+		machine := phrase.JoinNames(format.Machine(e.CPU, e.Cores, e.MemoryBytes), format.Limits(e.CPULimit, e.MemoryLimitBytes))
+		t.Rows = append(t.Rows, []string{h.Process, threads, h.Host, machine, nearest, furthest})
 	}
 	return t
+}
+
+// machineLabel names the role of the machine that benchctl ran on.
+func machineLabel(r record.Account) string {
+	if slices.ContainsFunc(r.Hosts, testbed.IsRemote) {
+		return "controller"
+	}
+	return "machine"
 }
 
 // clocks returns the maximum clock offset between any two load generators, and the longest round

@@ -145,7 +145,7 @@ func facts(r record.Account) Table {
 		if e.Virtualization != "" {
 			machine += ", " + e.Virtualization
 		}
-		add("machine", "%s", machine)
+		add(machineLabel(r), "%s", machine)
 		if r.Origin == nil {
 			add("system", "%s, kernel %s, clock %s", e.OS, e.Kernel, e.ClockSource)
 		}
@@ -279,7 +279,9 @@ func interferenceTable(r record.Account) Table {
 			}
 			t.Rows = append(t.Rows, row)
 		}
-		add("local", p.Surroundings)
+		if p.Surroundings != nil || len(p.Hosts) == 0 {
+			add("local", p.Surroundings)
+		}
 		for _, host := range slices.Sorted(maps.Keys(p.Hosts)) {
 			add(host, new(p.Hosts[host]))
 		}

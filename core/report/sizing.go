@@ -36,17 +36,31 @@ func sizingDocument(s *comparison.Sizing, notes []string) document.Block {
 	return document.Document{
 		document.Compact{candidatesTable(s).keyedBlock(2), document.Paragraph(describeCandidatesTable(s))},
 		failoverBlock(s, s.FailoverExamples()),
-		document.Compact{document.Notes(slices.Concat(s.Conditions, notes), shortList(s.Details))},
+		document.Compact{document.Notes(slices.Concat(sizingConditions(s), notes), shortList(s.Details))},
 		remoteHostsAdvice(s),
 		document.Paragraph(s.Recommendation),
 	}
+}
+
+func sizingConditions(s *comparison.Sizing) []string {
+	if !s.Remote() {
+		return s.Conditions
+	}
+	return append(slices.Clip(s.Conditions), "Test bed: "+s.Machines+".")
+}
+
+func introduceCommand(s *comparison.Sizing) string {
+	if s.LoadTooFar() {
+		return "To generate the load near the nodes, replace the capitals and run:"
+	}
+	return toUseHosts
 }
 
 func remoteHostsAdvice(s *comparison.Sizing) document.Block {
 	if s.Command == "" {
 		return nil
 	}
-	return document.Compact{document.Paragraph(toUseHosts), document.Command(s.Command)}
+	return document.Compact{document.Paragraph(introduceCommand(s)), document.Command(s.Command)}
 }
 
 func describeCandidatesTable(s *comparison.Sizing) string {

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/sizing"
 	"github.com/benchctl/benchctl/internal/rerun"
 )
@@ -46,7 +47,7 @@ func (s *Scheduler) noteMachineLimits(judged *comparison.Sizing) {
 	for _, c := range judged.Candidates {
 		if s.Note != nil && c.Stated().MachineLimited() && !slices.Contains(s.limited, c.Name()) {
 			s.limited = append(s.limited, c.Name())
-			s.Note("this machine's cores cannot carry " + c.Name() + " at this load; a verdict on it needs other hosts")
+			s.Note(finding.NameTestbed(judged.Remote()) + "'s cores cannot carry " + c.Name() + " at this load; a verdict on it needs other hosts")
 		}
 	}
 }
@@ -115,13 +116,18 @@ func (r *Result) judgeSizing(ctx context.Context, from *archive.Archive) error {
 	case r.Verdict.Status != comparison.StatusPass:
 		r.failure = noCandidate{r.Verdict.Status}
 	}
+	if s.LoadTooFar() {
+		e, err := from.Experiment(ctx, r.Experiment)
+		s.Command = rerun.WithLoadHost(e.Command)
+		return err
+	}
 	hosts := 0
 	for _, c := range s.Candidates {
 		if c.MachineLimited {
 			hosts = max(hosts, c.Nodes)
 		}
 	}
-	if hosts == 0 {
+	if hosts == 0 || s.Remote() {
 		return nil
 	}
 	for _, c := range s.Candidates { // the command repeats all candidates

@@ -46,7 +46,8 @@ type sampledArchive struct {
 	definition *workload.Definition
 	multiples  []float64
 	raised     bool
-	samples    map[int64][][]sample.Sample // by run and phase
+	hosts      func(run int64) []record.Host // nil for local runs
+	samples    map[int64][][]sample.Sample   // by run and phase
 }
 
 func newSampledArchive(t *testing.T, multiples ...float64) *sampledArchive {

@@ -166,7 +166,8 @@ func (j *Job) execute(ctx context.Context) (none experiment.Outcome, err error) 
 		Launcher: j.plugins, Archive: runArchive{j.archive}, Observer: silent{}, Command: j.runner.Command,
 		Scheduler: stepScheduler{scheduler, j.Plan, j.archive}, Decider: scheduler,
 		Hosts: j.hosts.Hosts, Network: j.reacher.StartNetwork, NetworkCost: j.reacher.NetworkCost,
-		Deploy: j.deploy,
+		RoundTrip: host.Host.RoundTrip,
+		Deploy:    j.deploy,
 	}
 	if j.runner.Observe != nil {
 		if executor.Observer, err = j.runner.Observe(ctx, j); err != nil {

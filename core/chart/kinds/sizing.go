@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/stats"
 )
@@ -38,6 +39,11 @@ func sizingFigure(l *comparison.Workload, sentences []string, subtitle string) c
 	f := figure(strings.TrimSuffix(sentences[0], "."), subtitle, l)
 	f.Findings = sentences[1:]
 	f.Caption = nil
+	f.Warnings = l.Verdict.Doubts()
+	if s.Remote() {
+		f.Conditions = remoteSizingConditions(l)
+		return f
+	}
 	f.Conditions = slices.Clone(s.Conditions)
 	if last := len(f.Conditions) - 1; last >= 0 && s.SharesCores() {
 		f.Conditions[last] += " All nodes and the load shared " + describeCores(l) + "."
@@ -46,8 +52,20 @@ func sizingFigure(l *comparison.Workload, sentences []string, subtitle string) c
 		f.Conditions[last] += fmt.Sprintf(" Experiment %d of %s.", l.Verdict.Experiment, describeDates(l))
 	}
 	f.Conditions = append(f.Conditions, describeTestbed(l))
-	f.Warnings = l.Verdict.Doubts()
 	return f
+}
+
+// remoteSizingConditions returns a line on the load and the stores, and one on the machines. The stores'
+// settings imply their guarantees, and a warning says if those differ.
+func remoteSizingConditions(l *comparison.Workload) []string {
+	s := l.Verdict.Sizing
+	when := fmt.Sprintf("experiment %d of %s", l.Verdict.Experiment, describeDates(l))
+	measured := slices.Concat([]string{s.BriefLoad()}, describeStores(l), describeMemoryData(l), []string{when})
+	lines := []string{strings.Join(measured, " · "), capital(s.Machines)}
+	if s.RaisedWrites+s.RaisedReads > 0 {
+		lines = slices.Insert(lines, 0, finding.StateRaised(s.RaisedWrites, s.RaisedReads))
+	}
+	return lines
 }
 
 func describeCores(l *comparison.Workload) string {

@@ -74,7 +74,7 @@ func explainPaleBars(s *comparison.Sizing) string {
 	case slices.ContainsFunc(pale, func(c *comparison.Candidate) bool { return !c.MachineLimited || !isUnjudged(c.Stated()) }):
 		return " A pale bar is undecided."
 	}
-	return " A pale bar is not judged: this machine was the limit."
+	return " A pale bar is not judged: " + finding.NameTestbed(s.Remote()) + " was the limit."
 }
 
 // remarkOn returns a candidate's result, for the label of its bar.

@@ -73,18 +73,27 @@ func optionsID(r *comparison.Run) string { return r.Store + " " + format.Pairs(r
 
 // describeTestbed returns one line with each store's version and settings, and the hardware.
 func describeTestbed(l *comparison.Workload) string {
-	var parts []string
-	for _, g := range selection.GroupBy(l.Runs, "store") {
-		parts = append(parts, describeStore(g.Rows, l.Details.GivenOptions))
-	}
+	parts := describeStores(l)
 	if hardware := describeHardware(l); hardware != "" {
 		parts = append(parts, hardware)
 	}
-	if slices.ContainsFunc(l.Runs, inMemory) {
-		onDisk := func(r *comparison.Run) bool { return !inMemory(r) }
-		parts = append(parts, "data in memory"+phrase.If(slices.ContainsFunc(l.Runs, onDisk), " in some runs"))
+	return strings.Join(append(parts, describeMemoryData(l)...), " · ")
+}
+
+func describeStores(l *comparison.Workload) (stores []string) {
+	for _, g := range selection.GroupBy(l.Runs, "store") {
+		stores = append(stores, describeStore(g.Rows, l.Details.GivenOptions))
 	}
-	return strings.Join(parts, " · ")
+	return stores
+}
+
+// describeMemoryData returns a clause if some nodes kept their data in memory.
+func describeMemoryData(l *comparison.Workload) []string {
+	if !slices.ContainsFunc(l.Runs, inMemory) {
+		return nil
+	}
+	onDisk := func(r *comparison.Run) bool { return !inMemory(r) }
+	return []string{"data in memory" + phrase.If(slices.ContainsFunc(l.Runs, onDisk), " in some runs")}
 }
 
 func inMemory(r *comparison.Run) bool {
@@ -175,6 +184,10 @@ func usesOtherMachines(r *comparison.Run) bool {
 
 // describeHardware describes the machine of the runs, or returns "" if it is unknown.
 func describeHardware(l *comparison.Workload) string {
+	remote := l.RemoteMachines()
+	if remote != "" {
+		return remote
+	}
 	machines := machinesOf(l)
 	if len(machines) == 0 {
 		return ""

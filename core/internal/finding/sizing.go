@@ -16,6 +16,7 @@ type Sizing struct {
 	Targets       int // their number
 	Writes, Reads float64
 	Candidates    []SizedCandidate
+	Remote        bool // the test bed includes remote hosts
 }
 
 // SizedCandidate is one store and setup of a sizing experiment.
@@ -140,16 +141,33 @@ func (s Sizing) Shares() (sentences []string) {
 		sentences = append(sentences, Capitalize(joinFewClauses(smaller))+".")
 	}
 	if len(limited) > 0 {
-		sentences = append(sentences, "This machine is the limit for "+joinFewClauses(limited)+".")
+		sentences = append(sentences, Capitalize(NameTestbed(s.Remote))+" is the limit for "+joinFewClauses(limited)+".")
 	}
 	if len(above) > 0 {
 		who := joinFewNames(above)
 		if len(above) == len(s.Candidates) && len(above) > 1 {
 			who = "all candidates"
 		}
-		sentences = append(sentences, "Higher loads exceed this machine for "+who+".")
+		sentences = append(sentences, "Higher loads exceed "+NameTestbed(s.Remote)+" for "+who+".")
 	}
 	return sentences
+}
+
+// NameTestbed names the machines of an experiment.
+func NameTestbed(remote bool) string {
+	if remote {
+		return "the test bed"
+	}
+	return "this machine"
+}
+
+// StateSharedHosts says how many failed hosts a cluster survives whose nodes share hosts.
+func StateSharedHosts(nodes, hosts, survives int) string {
+	spare := "no failed host"
+	if survives > 0 {
+		spare = format.Count(survives, "failed host")
+	}
+	return fmt.Sprintf("its %d nodes share %s, so it survives %s", nodes, format.Count(hosts, "host"), spare)
 }
 
 const mostClauses = 4

@@ -31,7 +31,7 @@ func (s Sizing) Headrooms() (sentences []string) {
 	who, n := s.name(func(c SizedCandidate) bool { return c.MachineLimited })
 	if n > 0 {
 		who = strings.Replace(who, allCandidates, "all candidates", 1)
-		sentences = append(sentences, "For "+who+", this machine's cores were saturated at the next step, so the true limit may be higher.")
+		sentences = append(sentences, "For "+who+", "+NameTestbed(s.Remote)+"'s cores were saturated at the next step, so the true limit may be higher.")
 	}
 	return sentences
 }

@@ -53,3 +53,46 @@ func SlowRealDisk(took, requested float64) Obstacle {
 		Remedy: "put the data directory in memory or on a faster disk",
 	}
 }
+
+// SaturatedHost describes a host whose cores limited a load generator, or nodes that competed for them.
+func SaturatedHost(host string, busy float64) Obstacle {
+	return Obstacle{
+		Reason: fmt.Sprintf("the test bed was the limit: the cores of host %s were %.0f %% busy", host, 100*min(busy, 1)),
+		Remedy: "give each node and the load an otherwise idle host, or use hosts with more cores",
+	}
+}
+
+// UnknownHostUsage describes a host that may have been saturated.
+func UnknownHostUsage(host string) Obstacle {
+	return Obstacle{
+		Reason: "the CPU usage of host " + host + " is unknown, so the test bed may have been the limit",
+		Remedy: "repeat the experiment, with a host for each node and one for the load",
+	}
+}
+
+// RemedyForDistance is the remedy of [DistantLoad].
+const RemedyForDistance = "generate the load on a host near the nodes"
+
+// DistantLoad describes a miss that the round trip to the nodes explains. That time is in nanoseconds.
+func DistantLoad(roundTrip float64) Obstacle {
+	return Obstacle{
+		Reason: "the load was too far away: a round trip to the nearest node took " + metric.Nanoseconds.Format(roundTrip),
+		Remedy: RemedyForDistance,
+	}
+}
+
+// UnknownDistance describes a load generator that may have been far from the nodes.
+func UnknownDistance() Obstacle {
+	return Obstacle{
+		Reason: "the round trip from the load to the nodes could not be measured, and may explain the miss",
+		Remedy: "let the load's host reach the whole port range of the nodes, and repeat the experiment",
+	}
+}
+
+// ChangedHosts describes runs that cannot be judged together.
+func ChangedHosts() Obstacle {
+	return Obstacle{
+		Reason: "the hardware of the hosts changed between its runs",
+		Remedy: "start a new experiment on the present hosts",
+	}
+}

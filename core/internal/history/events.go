@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/phrase"
+	"github.com/benchctl/benchctl/core/internal/testbed"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 )
@@ -126,6 +127,11 @@ func HostOf(e record.Environment) *Host {
 		w.kernel += " (" + phrase.JoinNames(e.OS, e.ClockSource) + ")"
 	}
 	return w
+}
+
+// HostOfTestbed describes the machines of a run with remote hosts.
+func HostOfTestbed(b *testbed.Bed) *Host {
+	return &Host{hardware: b.Describe(testbed.Shape.Hardware), kernel: b.Describe(testbed.Shape.System)}
 }
 
 // eventsBetween returns the differences between two setups in some keys. `at` is the point of the

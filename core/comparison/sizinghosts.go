@@ -1,0 +1,64 @@
+package comparison
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/core/internal/finding"
+	"github.com/benchctl/benchctl/core/internal/gate"
+	"github.com/benchctl/benchctl/core/internal/testbed"
+)
+
+// This file has the results of a sizing experiment that depend on its remote hosts.
+
+// Remote reports whether some run used a remote host.
+func (s *Sizing) Remote() bool { return s.Machines != "" }
+
+// LoadTooFar reports whether the distance between the load and the nodes kept a candidate from being judged.
+func (s *Sizing) LoadTooFar() bool { return s.distanceCause() != "" }
+
+func (s *Sizing) distanceCause() string {
+	for _, c := range s.Candidates {
+		for _, r := range c.Stated().deciding() {
+			if c.Result == StepNotJudged && r.tooFar() {
+				return r.Cause
+			}
+		}
+	}
+	return ""
+}
+
+func (r CapacityRun) tooFar() bool {
+	return r.Result == StepNotJudged && r.remedy == gate.RemedyForDistance
+}
+
+// changedHosts reports whether the candidate's runs used different hardware, as they do if a host was
+// resized before a resume. Such runs must not be judged together.
+func (c *Candidate) changedHosts() bool {
+	hardware := map[string]bool{}
+	for _, r := range c.runs {
+		if r.bed != nil {
+			hardware[r.bed.Describe(testbed.Shape.Hardware)] = true
+		}
+	}
+	return len(hardware) > 1
+}
+
+// sharedHosts returns a clause on nodes that shared their hosts, or "" if none did.
+func (c *Candidate) sharedHosts() string {
+	for _, r := range c.runs {
+		if r.bed != nil && c.Survives != nil && len(r.bed.NodesPerMachine()) < len(r.bed.Nodes) {
+			return finding.StateSharedHosts(len(r.bed.Nodes), len(r.bed.NodesPerMachine()), *c.Survives)
+		}
+	}
+	return ""
+}
+
+// hostDetails returns the facts about a candidate's hosts that qualify its result.
+func (c *Candidate) hostDetails() []string {
+	details := []string{nameIf(c.changedHosts(), gate.ChangedHosts().Reason), c.sharedHosts()}
+	if c.MachineLimited && c.runs[0].bed != nil {
+		step := slices.IndexFunc(c.Steps, CapacityStep.MachineLimited)
+		details = append(details, describeSizingStep(c.Steps[step]))
+	}
+	return slices.DeleteFunc(details, func(detail string) bool { return detail == "" })
+}

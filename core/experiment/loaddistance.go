@@ -1,0 +1,67 @@
+package experiment
+
+import (
+	"context"
+	"net"
+	"net/url"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/benchctl/benchctl/core/host"
+)
+
+// endpointTimeout bounds the wait for an endpoint that is down.
+const endpointTimeout = 3 * time.Second
+
+// distanceToEndpoints returns the round-trip time from the furthest load generator to its nearest
+// endpoint of an existing cluster, or 0. It is called once the load has closed its connections, so that
+// the probe stays within the number that the run was allowed.
+func (r *running) distanceToEndpoints(ctx context.Context) (distance time.Duration) {
+	if r.execution.executor.RoundTrip == nil || len(r.run.Endpoints) == 0 {
+		return 0
+	}
+	for _, generator := range r.placedGenerators() {
+		distance = max(distance, r.nearestEndpoint(ctx, generator.on))
+	}
+	return distance
+}
+
+// nearestEndpoint returns the round-trip time to the endpoint whose probe ends first, or 0.
+func (r *running) nearestEndpoint(ctx context.Context, from host.Host) (nearest time.Duration) {
+	var addresses []string
+	for _, endpoint := range r.run.Endpoints {
+		addresses = append(addresses, remoteAddress(endpoint))
+	}
+	if slices.Contains(addresses, "") {
+		return 0
+	}
+	ctx, cancel := context.WithTimeout(ctx, endpointTimeout)
+	defer cancel()
+	var probes sync.WaitGroup
+	var first sync.Once
+	for _, address := range addresses {
+		probes.Go(func() {
+			took, err := r.execution.executor.RoundTrip(from, ctx, address)
+			if err == nil {
+				first.Do(func() { nearest = took })
+				cancel()
+			}
+		})
+	}
+	probes.Wait()
+	return nearest
+}
+
+// remoteAddress returns the host and port of an endpoint, or "" if it has none or is on the loopback interface.
+func remoteAddress(endpoint string) string {
+	if !strings.Contains(endpoint, "://") {
+		endpoint = "//" + endpoint
+	}
+	u, err := url.Parse(endpoint)
+	if err != nil || u.Port() == "" || strings.HasPrefix(u.Scheme, "unix") || u.Hostname() == "localhost" || net.ParseIP(u.Hostname()).IsLoopback() {
+		return ""
+	}
+	return u.Host
+}
