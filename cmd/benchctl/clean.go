@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"path"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -12,7 +13,9 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/internal/hosts"
 	"github.com/benchctl/benchctl/internal/launcher"
 	"github.com/benchctl/benchctl/internal/leftover"
 	"github.com/benchctl/benchctl/internal/warning"
@@ -23,6 +26,7 @@ type cleanFlags struct {
 	setupFlags
 	store  string
 	prefix string
+	host   string
 	remove bool
 	asJSON bool
 }
@@ -62,6 +66,8 @@ the state unknown. It is removed only if you name it as DIRECTORY.`,
 	registerEnv(flags, &f.env)
 	registerKeyPrefix(flags, &f.prefix)
 	flags.BoolVar(&f.remove, "remove", false, "remove the keys and leases of the dead runs, or of the named directories")
+	flags.StringVar(&f.host, "hosts", experiment.Local, "connect to the cluster from this `HOST`, such as ssh:load or kube:1")
+	a.registerKube(flags)
 	jsonFlag(cmd, &f.asJSON)
 	return cmd
 }
@@ -77,7 +83,13 @@ func (a *app) clean(ctx context.Context, f *cleanFlags, named []string) error {
 	if err != nil {
 		return err
 	}
-	plugin, err := a.plugins().Start(ctx, nil, f.store, f.variables)
+	pool := host.Pool{Reach: hosts.Reacher{Search: a.plugins().Search, Kube: a.kube}.Reach}
+	defer pool.Close() //nolint:errcheck // a lost host cleans up after itself
+	from, err := reachOneHost(ctx, &pool, f.host)
+	if err != nil {
+		return err
+	}
+	plugin, err := a.plugins().Start(ctx, from, f.store, f.variables)
 	if err != nil {
 		return err
 	}
@@ -91,6 +103,9 @@ func (a *app) clean(ctx context.Context, f *cleanFlags, named []string) error {
 		return err
 	}
 	setup.KeyPrefix = root
+	if from != nil {
+		setup.Hosts = []string{f.host}
+	}
 	if _, _, err := plugin.Prepare(ctx, setup); err != nil {
 		return err
 	}
@@ -122,6 +137,25 @@ func (a *app) clean(ctx context.Context, f *cleanFlags, named []string) error {
 		}{report.DocumentVersion, runs})
 	}
 	return a.printLeftovers(runs, root)
+}
+
+// reachOneHost connects to the host of --hosts. It returns nil for this machine.
+func reachOneHost(ctx context.Context, pool *host.Pool, name string) (host.Host, error) {
+	if name == experiment.Local {
+		return nil, nil
+	}
+	parsed, err := hosts.Parse(name)
+	if strings.Contains(name, ",") || parsed.Network || parsed.Pods > 1 {
+		return nil, usagef("clean takes one host in --hosts, such as ssh:load or kube:1")
+	}
+	if err != nil {
+		return nil, err
+	}
+	reached, err := pool.Hosts(ctx, []string{name})
+	if err != nil {
+		return nil, err
+	}
+	return reached[0], nil
 }
 
 // findLeftovers returns the named runs, or all runs, with their states.

@@ -29,9 +29,9 @@ func (r *running) clean(ctx context.Context, p prepared, failure error) {
 }
 
 func (r *running) removeKeys(ctx context.Context, p prepared, failure error) error {
-	with := r.deployment.plugin
+	with := r.deployment.generator().Plugin
 	if failure != nil { // the plugin may have crashed or hung
-		another, err := r.execution.executor.Launcher.Launch(ctx, r.run.Store, r.run.Env)
+		another, err := r.execution.deployments.launchOnLoadHost(ctx, r.run)
 		if err != nil {
 			return err
 		}

@@ -98,7 +98,7 @@ func (r *running) awaitLeader(ctx context.Context, setup driver.Setup) (string, 
 		return name, err
 	}
 	// Some stores elect a leader only for what the driver creates when it opens them, such as a stream.
-	if opener, opens := r.deployment.plugin.Nodes.(storeOpener); opens {
+	if opener, opens := r.deployment.generator().Nodes.(storeOpener); opens {
 		if err := opener.OpenOnce(ctx, setup); err != nil {
 			return "", fmt.Errorf("open the store: %w", err)
 		}

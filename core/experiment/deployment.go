@@ -173,7 +173,7 @@ func (k *deployments) start(ctx context.Context, d *deployment, name string, p p
 	}
 	d.cluster, err = k.deploy(ctx, node.Deployment{
 		Hosts: d.hosts(p.site), Dir: p.site.dir, Name: name, Setup: p.setup, Ports: p.ports,
-		Provision: d.plugin.Nodes.Provision, Own: d.plugin.Own, Initiate: d.plugin.Nodes.Initiate, Inside: d.plugin.Nodes, Report: d.event, Within: k.terms.ReadyTimeout, Keep: k.terms.KeepData,
+		Provision: d.plugin.Nodes.Provision, Own: d.plugin.Own, Initiate: d.generator().Nodes.Initiate, Inside: d.plugin.Nodes, Report: d.event, Within: k.terms.ReadyTimeout, Keep: k.terms.KeepData,
 		Disks: p.run.needsDisks(), Wrap: wrap,
 	})
 	return err

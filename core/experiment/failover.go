@@ -42,7 +42,7 @@ func (f *faults) closeProbe(leader string) {
 // awaitFailover archives the store's outage, and returns when the leader may come back. If the store has
 // recovered, that is after the phase, because the leader's return would release the clients that wait for it.
 func (f *faults) awaitFailover(stage load.Stage, fault load.Fault, r record.Fault) {
-	outage, ended, err := failover.TimeOutage(f.coming, f.zero.Add(r.Injected), fault.For, func(ctx context.Context) error {
+	outage, ended, err := failover.TimeOutage(f.coming, f.zero.Add(r.Injected), fault.For, f.transit.generator, func(ctx context.Context) error {
 		return f.probe(ctx, protocol.ProbeWritten, r.Nodes[0])
 	})
 	switch {

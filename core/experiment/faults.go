@@ -23,6 +23,7 @@ type faults struct {
 	writer  RunWriter
 	loaders []Loader      // the load generators
 	back    time.Duration // timeout for a node to become ready again
+	transit transit
 	running context.Context
 	freed   func() // called when the nodes that a fault took down have either recovered or been lost
 
@@ -121,7 +122,8 @@ func (f *faults) injectInOrder(stage load.Stage, began time.Time) {
 	}
 	for len(coming) > 0 {
 		next := slices.MinFunc(coming, func(a, b *scheduledFault) int { return cmp.Compare(a.next, b.next) })
-		if !sleepUntil(f.coming, began.Add(next.next)) {
+		early := f.transit.headStart(stage, next.Fault, f.store.names())
+		if !sleepUntil(f.coming, began.Add(next.next-early)) {
 			for _, d := range coming {
 				if d.turn == 1 {
 					f.skip(d.Fault, "the phase had already ended")
@@ -164,7 +166,7 @@ func (f *faults) inject(stage load.Stage, d *scheduledFault) {
 			d.on = false
 		})
 	}
-	if len(names) == 1 || d.To != load.ToLeader && d.To != load.ToFollower {
+	if !looksUpLeader(d.Fault, names) {
 		injectInto(names[0])
 		return
 	}
@@ -176,6 +178,11 @@ func (f *faults) inject(stage load.Stage, d *scheduledFault) {
 		}
 		injectInto(leader)
 	})
+}
+
+// looksUpLeader reports whether a fault's target among the nodes depends on their roles.
+func looksUpLeader(fault load.Fault, nodes []string) bool {
+	return len(nodes) > 1 && (fault.To == load.ToLeader || fault.To == load.ToFollower)
 }
 
 // skip records that a fault was skipped, unless the run is over.
@@ -213,9 +220,10 @@ func (f *faults) injectInto(stage load.Stage, fault load.Fault, nodes []string) 
 	if stalls {
 		stalled = f.watchStall(nodes)
 	}
-	r.Injected = time.Since(f.zero)
+	delay := f.transit.toInject(fault.Do, nodes)
+	r.Injected = time.Since(f.zero) + delay
 	affected, end, err := handler.do(doing, f.store, fault, nodes)
-	done := time.Since(f.zero)
+	done := max(time.Since(f.zero)-delay, r.Injected)
 	if err != nil && f.running.Err() == nil {
 		f.warn(warning.FaultFailed.New(warning.String("fault", fault.String()), warning.Detail(err.Error())))
 		r.Unended = stalls && expired(doing)
@@ -252,17 +260,19 @@ func (f *faults) injectedIn(phase string) []injection {
 // completed record.
 func (f *faults) lift(stage load.Stage, fault load.Fault, r record.Fault, end func(context.Context) error) record.Fault {
 	early := false
+	delay := f.transit.toUndo(fault.Do, r.Nodes)
 	if stage.Failover {
 		f.awaitFailover(stage, fault, r)
 	} else {
-		early = !sleepUntil(f.coming, time.Now().Add(fault.For))
+		injected := time.Now().Add(-f.transit.toNodes(r.Nodes))
+		early = !sleepUntil(f.coming, injected.Add(fault.For-delay))
 	}
 	if f.running.Err() != nil {
 		return r
 	}
 	ending, cancel := f.within(stage, r)
 	defer cancel()
-	r.Lifted = time.Since(f.zero)
+	r.Lifted = time.Since(f.zero) + delay
 	_ = f.writer.Fault(r) // see RunWriter
 	var err error
 	if prepare := faultHandlers[fault.Do].prepare; prepare != nil {

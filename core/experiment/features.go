@@ -27,15 +27,14 @@ func (p *Plan) CheckFeatures(ctx context.Context, r Run, plugin protocol.Descrip
 	if err := checkProfile(plugin, setup); err != nil {
 		return err
 	}
-	hasFaults := slices.ContainsFunc(r.load.Phases, func(phase load.Phase) bool { return len(phase.Faults) > 0 })
 	switch {
-	case hasFaults && !plugin.Supports(protocol.FeatureFaults):
+	case r.hasFaults() && !plugin.Supports(protocol.FeatureFaults):
 		return refuse("fault injection")
 	case r.load.Keys.Choose == load.ChooseScrambledZipfian && !slices.Contains(plugin.KeyChoices, load.ChooseScrambledZipfian):
 		return refuse(fmt.Sprintf("the key distribution %s of workload %s", load.ChooseScrambledZipfian, r.Workload))
 	case p.IsPaired(r) && !plugin.Supports(protocol.FeaturePaired):
 		return refuse("paired runs")
-	case p.needsCoordinator() && !plugin.Supports(protocol.FeatureHosts):
+	case !p.loadIsLocal() && !plugin.Supports(protocol.FeatureHosts):
 		return refuse("several or remote load generators")
 	case len(r.NodeHosts) == 0 || !plugin.Legacy() || setup.External || !plugin.Has(driver.CapabilityProvision):
 		return nil
@@ -45,6 +44,10 @@ func (p *Plan) CheckFeatures(ctx context.Context, r Run, plugin protocol.Descrip
 		return refuse("nodes on other hosts or on an emulated network")
 	}
 	return err
+}
+
+func (r Run) hasFaults() bool {
+	return slices.ContainsFunc(r.load.Phases, func(phase load.Phase) bool { return len(phase.Faults) > 0 })
 }
 
 func (r Run) refuseOldPlugin(feature string) error {

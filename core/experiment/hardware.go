@@ -115,7 +115,7 @@ func (p *Plan) checkWrapping(ctx context.Context, r Run, plugin protocol.Descrip
 		return refuse("benchctl does not start its nodes on this machine")
 	case r.delaysSyncs() && r.needsDisks():
 		return refuse("the workload has disk faults, whose disks have delays of their own")
-	case r.NodeCores > 0 && p.needsCoordinator():
+	case r.NodeCores > 0 && !p.loadIsLocal():
 		return refuse("the load must come from one load generator on this machine")
 	}
 	described, err := node.Describe(ctx, node.Deployment{Dir: os.TempDir(), Name: "described", Setup: setup, Ports: ports, Provision: nodes.Provision, Inside: nodes})

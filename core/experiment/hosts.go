@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
+	"strings"
 	"sync"
 	"time"
 
@@ -29,9 +31,19 @@ func (t Terms) firstRemoteHost() string {
 	return ""
 }
 
-// needsCoordinator reports whether the load needs a coordinator, because there are several load
-// generators or a remote one.
-func (t Terms) needsCoordinator() bool { return len(t.Hosts) > 1 || t.firstRemoteHost() != "" }
+// needsCoordinator reports whether there are several load generators.
+func (t Terms) needsCoordinator() bool {
+	if len(t.Hosts) != 1 {
+		return len(t.Hosts) > 1
+	}
+	number, arePods := strings.CutPrefix(t.Hosts[0], "kube:")
+	number, _, _ = strings.Cut(number, ":")
+	pods, _ := strconv.Atoi(number) // an invalid name is rejected when its hosts are reached
+	return arePods && pods > 1
+}
+
+// loadIsLocal reports whether the load comes from one load generator on this machine.
+func (t Terms) loadIsLocal() bool { return len(t.Hosts) <= 1 && t.firstRemoteHost() == "" }
 
 // checkDivided rejects a run whose threads cannot be divided among the load generators.
 func (t Terms) checkDivided(r Run) error {
@@ -61,10 +73,13 @@ func (p *Plan) CheckReach(r Run, g driver.Guarantees) error {
 	refuse := func(format string, args ...any) error {
 		return errkind.Errorf(ErrHosts, "%w", &Refused{fmt.Sprintf(format, args...)})
 	}
+	embedded := g.Connections == 0 && g.SharedConnections == 0
 	switch distant := p.firstRemoteHost(); {
-	case p.needsCoordinator() && g.Connections == 0 && g.SharedConnections == 0:
+	case p.needsCoordinator() && embedded:
 		return hint.With(hint.SeparateNodes, refuse("%s runs inside the load generator, so other load generators cannot reach it", r.where()))
-	case p.needsCoordinator() && r.Networked():
+	case distant != "" && embedded:
+		return hint.With(hint.SeparateNodes, refuse("%s runs inside the plugin on this machine, so %s cannot reach it", r.where(), distant))
+	case !p.loadIsLocal() && r.Networked():
 		return hint.With(hint.LocalLoad, refuse("%s runs on an emulated network on this machine, so other load generators cannot reach it", r.where()))
 	case distant != "" && len(r.Endpoints)+len(r.NodeHosts) == 0:
 		return hint.With(hint.ReachableNodes, refuse("nodes on this machine listen on the loopback interface, so %s cannot reach them", distant))
@@ -78,6 +93,39 @@ type loadGenerator struct {
 	host string // host name
 	on   host.Host
 	own  bool // this is the deployment's main plugin, which also provisions the store
+}
+
+// generator returns the first load generator. It makes all requests to the store, because this
+// machine may not reach the store.
+func (d *deployment) generator() loadGenerator {
+	if len(d.generators) > 0 {
+		return d.generators[0]
+	}
+	return loadGenerator{Plugin: d.plugin, host: Local, on: d.pluginHost(), own: true}
+}
+
+// coordinated reports whether the deployment has several load generators.
+func (d *deployment) coordinated() bool { return len(d.generators) > 1 }
+
+// preparer returns the plugin to ask about a run's setup. A driver may connect to an existing
+// cluster to answer.
+func (d *deployment) preparer(r Run) Preparer {
+	if len(r.Endpoints) > 0 {
+		return d.generator().Setups
+	}
+	return d.plugin.Setups
+}
+
+// launchOnLoadHost launches another plugin process on the host of the first load generator.
+func (k *deployments) launchOnLoadHost(ctx context.Context, r Run) (Plugin, error) {
+	if len(k.terms.Hosts) == 0 || k.terms.Hosts[0] == Local {
+		return k.launcher.Launch(ctx, r.Store, r.Env)
+	}
+	hosts, err := k.hosts(ctx, k.terms.Hosts[:1])
+	if err != nil {
+		return Plugin{}, err
+	}
+	return k.launcher.LaunchOn(ctx, hosts[0], r.Store, r.Env)
 }
 
 // launchGenerators launches the load generators of a deployment, one on each host.
@@ -149,8 +197,8 @@ func (r *running) execute(ctx context.Context, request protocol.RunRequest, into
 	if r.side != nil {
 		close(r.side.waiting)
 	}
-	if !r.execution.plan.needsCoordinator() {
-		return d.plugin.Loads.Run(ctx, request, into)
+	if !d.coordinated() {
+		return d.generator().Loads.Run(ctx, request, into)
 	}
 	l := &generators.Load{}
 	for i, g := range d.generators {
@@ -198,18 +246,19 @@ func (r *running) remoteCPUs() map[string]float64 {
 // sample reports the resource usage of the nodes and load generators every second.
 func (r *running) sample(ctx context.Context, zero time.Time, report func(record.NodeSecond)) {
 	x, d := r.execution.executor, r.deployment
+	first := d.generator()
 	if r.side != nil {
 		r.side.zero.Store(&zero)
 		if shared := r.side.shared; shared != nil {
-			shared.accounts.Sample(ctx, r.writer.ID(), r.side.clock.Elapsed, d.pluginHost(), d.plugin.Identity.PIDs, report)
+			shared.accounts.Sample(ctx, r.writer.ID(), r.side.clock.Elapsed, first.on, first.Identity.PIDs, report)
 			return
 		}
 		cluster, _ := d.cluster.(*node.Cluster)
-		node.SampleBy(ctx, r.side.clock.Elapsed, cluster, d.pluginHost(), d.plugin.Identity.PIDs, report)
+		node.SampleBy(ctx, r.side.clock.Elapsed, cluster, first.on, first.Identity.PIDs, report)
 		return
 	}
-	if !r.execution.plan.needsCoordinator() {
-		x.Sample(ctx, zero, d.cluster, d.pluginHost(), d.plugin.Identity.PIDs, report)
+	if !d.coordinated() {
+		x.Sample(ctx, zero, d.cluster, first.on, first.Identity.PIDs, report)
 		return
 	}
 	var sampling sync.WaitGroup

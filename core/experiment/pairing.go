@@ -103,7 +103,7 @@ func (p *Plan) checkPaired(narrowed string) error {
 	case p.ReuseClusters:
 		return refuse("clusters cannot be reused, because rounds are independent repeats only on fresh clusters")
 	case p.needsCoordinator():
-		return refuse("the load must come from one load generator on this machine, because the time slices are too short to coordinate several or remote load generators")
+		return refuse("the load must come from one load generator, because the time slices are too short to coordinate several")
 	}
 	for _, round := range p.Rounds(p.Runs) {
 		if !p.IsPaired(round[0]) {

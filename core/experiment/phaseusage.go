@@ -103,7 +103,7 @@ func (u *phaseUsages) elapsed(phase string, at time.Duration) (_ time.Duration, 
 
 func (r *running) readUsage(ctx context.Context) usageReading {
 	d, now := r.deployment, usageReading{nodes: math.NaN(), generator: math.NaN()}
-	if !r.execution.plan.needsCoordinator() {
+	if r.execution.plan.loadIsLocal() {
 		if used, known := node.CPUSeconds(ctx, nil, d.pluginHost(), d.plugin.Identity.PIDs); known {
 			now.generator = used
 		}

@@ -23,7 +23,7 @@ type placed struct {
 // archiveHosts archives the hosts of a run's load generators and nodes, and the round-trip
 // times between them. It does nothing for a plain local run.
 func (r *running) archiveHosts(ctx context.Context, p prepared) (err error) {
-	if !r.execution.plan.needsCoordinator() && len(r.run.NodeHosts) == 0 {
+	if r.execution.plan.loadIsLocal() && len(r.run.NodeHosts) == 0 {
 		return nil
 	}
 	nodes := r.placedNodes(p.site)
@@ -48,7 +48,7 @@ func (r *running) archiveHosts(ctx context.Context, p prepared) (err error) {
 
 func (r *running) placedGenerators() (all []*placed) {
 	generators := r.deployment.generators
-	if !r.execution.plan.needsCoordinator() {
+	if r.execution.plan.loadIsLocal() {
 		on := r.deployment.pluginHost()
 		generators = []loadGenerator{{host: cmp.Or(on.About().Name, Local), on: on}}
 	}

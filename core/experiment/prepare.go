@@ -53,6 +53,7 @@ func (p *Plan) plainSetup(run Run) (driver.Setup, error) {
 // prepare queries the plugin for everything that is archived before the load starts.
 func (e *execution) prepare(ctx context.Context, run Run, d *deployment) (prepared, error) {
 	p, plugin := prepared{run: run, site: site{environment: e.environment}}, d.plugin
+	plugin.Setups = d.preparer(run)
 	if n := len(d.generators); n > 1 {
 		p.generators = n
 	}

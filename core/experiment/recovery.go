@@ -23,8 +23,8 @@ type recoveryLoader interface {
 }
 
 // loaders returns the load generators of a deployment.
-func (d *deployment) loaders(coordinated bool) (all []Loader) {
-	if !coordinated {
+func (d *deployment) loaders() (all []Loader) {
+	if len(d.generators) == 0 {
 		return []Loader{d.plugin.Loads}
 	}
 	for _, g := range d.generators {
@@ -107,16 +107,17 @@ func (f *faults) undo(ctx context.Context, r *record.Fault, end func(context.Con
 		took    time.Duration
 		failed  error
 		gaveUp  bool
-		started = time.Now()
+		started = time.Now().Add(f.transit.toUndo(load.Action(r.Action), r.Nodes))
 	)
 	if await != nil {
 		waiter.Go(func() {
 			failed = await(awaiting)
-			took, gaveUp = time.Since(started), failed != nil && expired(awaiting)
+			took = max(time.Since(started)-f.transit.generator, 0)
+			gaveUp = failed != nil && expired(awaiting)
 		})
 	}
 	err := end(ctx)
-	ready := time.Since(started)
+	ready := max(time.Since(started)-f.transit.toNodes(r.Nodes), 0)
 	if err != nil {
 		cancel()
 	}
@@ -166,7 +167,7 @@ func (f *faults) watchStall(nodes []string) (longest func(succeeded bool) time.D
 				if f.store.await(awaiting, protocol.AwaitWrite, node) != nil {
 					return // the samples still show the wait up to the timeout
 				}
-				if waited := time.Since(since); waited > interval {
+				if waited := time.Since(since) - 2*f.transit.generator; waited > interval {
 					stalls[i] = max(stalls[i], waited)
 				}
 			}

@@ -111,7 +111,7 @@ func (r *round) begin(ctx context.Context, experiment int64, runs []Run) (err er
 		if s.prepared, s.failure, err = s.begin(ctx, experiment); err != nil {
 			return err
 		}
-		if _, ok := s.deployment.plugin.Loads.(TurnTaker); !ok && s.failure == nil {
+		if _, ok := s.deployment.generator().Loads.(TurnTaker); !ok && s.failure == nil {
 			s.failure = fmt.Errorf("plugin %s does not support paired runs", s.run.Store)
 		}
 		r.sides = append(r.sides, s)
@@ -205,9 +205,10 @@ func (s *side) executeTurn(ctx context.Context, turn protocol.Turn) (protocol.Tu
 	if err := s.prepareTurn(ctx, turn); err != nil {
 		return protocol.TurnResult{}, &turnError{err}
 	}
-	s.clock.Start()
+	settleClock := s.startClock()
 	defer s.metrics.Load().duringTurn(turn)()
-	result, err := s.deployment.plugin.Loads.(TurnTaker).Turn(s.alive, turn)
+	result, err := s.deployment.generator().Loads.(TurnTaker).Turn(s.alive, turn)
+	settleClock()
 	switch {
 	case err == nil && !result.Finished && !s.closing.Load():
 		s.clock.StopAt(result.At)

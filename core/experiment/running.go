@@ -42,6 +42,7 @@ type running struct {
 	side       *side                         // nil: the run is not paired
 	metrics    atomic.Pointer[serverMetrics] // nil: no server metrics are collected
 	used       phaseUsages
+	transit    transit
 	// withoutServers is set before the load if no server process of the run can be measured.
 	withoutServers bool
 
@@ -136,19 +137,24 @@ func (r *running) load(ctx context.Context, p prepared) error {
 	if err != nil {
 		return err
 	}
+	r.transit, err = r.measureTransit(ctx, p)
+	if err != nil {
+		return err
+	}
 	metrics := r.collectMetrics(ctx, p)
 	r.metrics.Store(metrics)
 	defer metrics.close()
 	disk := r.diskMeter(ctx)
 	// The load also waits while the nodes' directories are read, unless it has several generators.
-	canWait := p.description.Supports(protocol.FeatureFaults) && !r.execution.plan.needsCoordinator()
+	canWait := p.description.Supports(protocol.FeatureFaults) && !r.deployment.coordinated()
 	request.Hold = metrics.holds() || disk != nil && canWait
 	x.Observer.Doing("opening sessions")
 	loading, stop := context.WithCancel(ctx)
 	defer stop()
 	injector := &faults{
-		run: r.run, store: faultTarget{r.deployment.cluster, p.setup, r.deployment.plugin.Loads, r.deployment.links}, writer: r.writer, running: loading, freed: r.endWithoutNodes,
-		back: cmp.Or(r.execution.plan.ReadyTimeout, node.ReadyWithin), faulted: map[string]bool{}, loaders: r.deployment.loaders(r.execution.plan.needsCoordinator()),
+		run: r.run, store: faultTarget{r.deployment.cluster, p.setup, r.deployment.generator().Loads, r.deployment.links}, writer: r.writer, running: loading, freed: r.endWithoutNodes,
+		back: cmp.Or(r.execution.plan.ReadyTimeout, node.ReadyWithin), faulted: map[string]bool{}, loaders: r.deployment.loaders(),
+		transit: r.transit,
 	}
 	r.mu.Lock()
 	r.stop, r.faults = stop, injector
@@ -159,6 +165,9 @@ func (r *running) load(ctx context.Context, p prepared) error {
 		sample: func(ctx context.Context, zero time.Time, report func(record.NodeSecond)) {
 			r.sample(ctx, zero, p.site.known(r.used.hosts.observe(report)))
 		},
+	}
+	if !r.deployment.coordinated() && r.deployment.generator().host != Local {
+		s.remoteStart = &remoteStart{delay: r.transit.generator}
 	}
 	s.leases.pinned = pinsSessions(p.guarantees)
 	s.readers = readerPlacement{load: request.Load, threads: r.run.Threads, target: r.run.target(), nodes: nodes, members: p.cluster.Voters(), shared: p.guarantees.SharedConnections}

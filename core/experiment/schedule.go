@@ -7,6 +7,7 @@ import (
 	"math/rand/v2"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/benchctl/benchctl/core/format"
@@ -24,6 +25,10 @@ const (
 	shortestSlice    = 50 * time.Millisecond
 	longestSlice     = time.Second
 	latenciesInSlice = 20
+
+	// With a remote load generator, all sides idle for a few round trips between two slices. This
+	// limit does not depend on the round trip, so that the method is the same at any distance.
+	shortestRemoteSlice = 250 * time.Millisecond
 )
 
 // Limits on how long one thread count keeps a shared cluster that is scraped. Shorter cycles
@@ -123,7 +128,10 @@ type tally struct {
 
 // measure executes a phase in cycles. In each cycle, every side gets slices of the same lengths.
 func (c *schedule) measure(ctx context.Context, phase load.Phase) error {
-	p := &slicedPhase{schedule: c, phase: phase, latest: map[*side]*tally{}}
+	p := &slicedPhase{schedule: c, phase: phase, latest: map[*side]*tally{}, shortest: shortestSlice}
+	if !c.execution.plan.loadIsLocal() {
+		p.shortest = shortestRemoteSlice
+	}
 	for _, s := range c.sides {
 		p.tallies = append(p.tallies, &tally{side: s, over: s.withdrawn()})
 	}
@@ -164,6 +172,7 @@ type slicedPhase struct {
 	*schedule
 	phase    load.Phase
 	tallies  []*tally
+	shortest time.Duration    // limit on the length of a slice
 	granted  time.Duration    // to each side, including the current cycle
 	length   time.Duration    // of the latest slice
 	previous *tally           // had the latest slice
@@ -202,7 +211,7 @@ func (p *slicedPhase) nextTurns(until time.Duration) (turns []protocol.Turn) {
 		// While no latency is known, slices grow to fill the cycle, because many short slices
 		// would understate the sides with the highest latency.
 		latency := cmp.Or(slowest(p.tallies), (until-p.granted)/latenciesInSlice)
-		turn := nextSlice(latency, p.length, max(p.phase.For, p.phase.TimeLimit), p.granted)
+		turn := nextSlice(p.shortest, latency, p.length, max(p.phase.For, p.phase.TimeLimit), p.granted)
 		turns, p.length, p.granted = append(turns, turn), turn.Slice, p.granted+turn.Slice
 		if turn.Last || p.granted+turn.Slice/2 >= until {
 			return turns
@@ -226,8 +235,7 @@ func (p *slicedPhase) alternate(ctx context.Context, group []*tally, turns []pro
 			}
 			if turn.Slice > 0 {
 				if p.previous != nil && p.previous.owner() != t.owner() {
-					p.previous.pause(ctx)
-					p.latest[t.owner()].resume(ctx)
+					p.switchCluster(ctx, t)
 				}
 				p.previous, p.latest[t.owner()] = t, t
 			}
@@ -242,12 +250,21 @@ func (p *slicedPhase) alternate(ctx context.Context, group []*tally, turns []pro
 	return nil
 }
 
+// switchCluster reads the CPU times of the previous and the next side's clusters. It does so
+// concurrently, because each reading of remote hosts takes a round trip.
+func (p *slicedPhase) switchCluster(ctx context.Context, next *tally) {
+	var reading sync.WaitGroup
+	reading.Go(func() { p.previous.pause(ctx) })
+	p.latest[next.owner()].resume(ctx)
+	reading.Wait()
+}
+
 // nextSlice chooses the length of the next slice from the slowest side's mean latency.
 // `length` is the phase's duration (0 if the phase is not timed) and `granted` is the time
 // used so far. A slice is at most twice as long as the previous slice, so that one early
 // stall does not turn the rest of the phase into a few long slices.
-func nextSlice(latency, previous, length, granted time.Duration) protocol.Turn {
-	slice := max(min(latenciesInSlice*latency, 2*previous, longestSlice), shortestSlice)
+func nextSlice(shortest, latency, previous, length, granted time.Duration) protocol.Turn {
+	slice := max(min(latenciesInSlice*latency, 2*previous, longestSlice), shortest)
 	if left := length - granted; length > 0 && left < slice*3/2 { // avoid a very short last slice
 		return protocol.Turn{Slice: left, Last: true}
 	}
@@ -327,7 +344,8 @@ func (t *tally) resume(ctx context.Context) {
 func (s *side) cpuSeconds(ctx context.Context) (float64, bool) {
 	d := s.deployment
 	cluster, _ := d.cluster.(*node.Cluster)
-	return node.CPUSeconds(ctx, cluster, d.pluginHost(), d.plugin.Identity.PIDs)
+	g := d.generator()
+	return node.CPUSeconds(ctx, cluster, g.on, g.Identity.PIDs)
 }
 
 // cores is how many cores the side's nodes may use.

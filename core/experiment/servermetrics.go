@@ -42,14 +42,14 @@ func (p prepared) wantsMetrics() bool { return p.description.ServerMetrics && !p
 // collectMetrics sets up the collection of a run's server metrics, or returns nil if the
 // run has none. It never fails the run.
 func (r *running) collectMetrics(ctx context.Context, p prepared) *serverMetrics {
-	locator, locates := r.deployment.plugin.Setups.(metricsLocator)
+	locator, locates := r.deployment.preparer(r.run).(metricsLocator)
 	writer, writes := r.writer.(scrape.Writer)
 	if !locates || !writes || !p.wantsMetrics() {
 		return nil
 	}
 	// Several load generators cannot wait for a scrape, because they begin each phase at an
 	// agreed time.
-	m := &serverMetrics{run: r, held: !r.execution.plan.needsCoordinator()}
+	m := &serverMetrics{run: r, held: !r.deployment.coordinated()}
 	sources, curated, err := r.metricsSources(ctx, locator, p.setup)
 	if err == nil && len(sources) > 0 {
 		m.collector, err = scrape.New(ctx, curated, sources, m.clock, writer)
@@ -101,7 +101,7 @@ func (r *running) metricsSources(ctx context.Context, locator metricsLocator, se
 				return nil, nil, err
 			}
 		case slices.Contains(setup.Endpoints, s.Node):
-			fetcher = node.NewFetcher(r.deployment.pluginHost(), s.Request)
+			fetcher = node.NewFetcher(r.deployment.generator().on, s.Request)
 		default:
 			return nil, nil, fmt.Errorf("%.60q is not among the endpoints", s.Node)
 		}

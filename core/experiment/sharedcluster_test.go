@@ -164,7 +164,7 @@ func TestATimedPhaseHasAnEvenNumberOfCycles(t *testing.T) {
 	for length, want := range map[time.Duration]int{
 		100 * time.Millisecond: 2, 260 * time.Millisecond: 2, time.Second: 4, 1100 * time.Millisecond: 6, 2 * time.Second: 8, 5 * time.Second: 8, time.Minute: 60,
 	} {
-		p := slicedPhase{phase: load.Phase{For: length}}
+		p := slicedPhase{phase: load.Phase{For: length}, shortest: shortestSlice}
 		cycles := 0
 		for last := false; !last; cycles++ {
 			turns := p.nextTurns(cycleEnd(length, cycles))

@@ -35,7 +35,8 @@ type sink struct {
 	meter    func(stage load.Stage, at time.Duration, end bool) // may be nil
 	sample   func(ctx context.Context, zero time.Time, report func(record.NodeSecond))
 
-	asked       time.Time // when the run was requested from the plugin
+	asked       time.Time    // when the run was requested from the plugin
+	remoteStart *remoteStart // nil unless the run has one remote load generator
 	around      interferenceMeter
 	remoteUsage *remoteUsage
 	sampling    sampling
@@ -52,7 +53,11 @@ type sink struct {
 
 // Started archives the run start and starts the recorders whose times are relative to it.
 func (s *sink) Started(zero time.Time, storeVersion string) error {
-	zero = toLocalClock(zero, s.asked, time.Now())
+	if s.remoteStart != nil {
+		zero = s.remoteStart.observe(0, time.Now())
+	} else {
+		zero = toLocalClock(zero, s.asked, time.Now())
+	}
 	if err := s.writer.Started(zero, storeVersion); err != nil {
 		return err
 	}
@@ -66,6 +71,9 @@ func (s *sink) Started(zero time.Time, storeVersion string) error {
 
 // PhaseStarted archives the start of a phase.
 func (s *sink) PhaseStarted(phase int, at time.Duration) error {
+	if s.remoteStart != nil { // no fault is active between phases
+		s.faults.zero = s.remoteStart.observe(at, time.Now())
+	}
 	s.begun = phase
 	s.observer.PhaseStarted(s.stages[phase].Phase)
 	s.sampling.phase(s.stages[phase].Warmup)
@@ -207,6 +215,9 @@ func firstOf(failures []record.Failure) string {
 
 // Progress shows the run's progress.
 func (s *sink) Progress(phase int, at time.Duration, ops, failures int64) {
+	if s.remoteStart != nil {
+		s.remoteStart.observe(at, time.Now())
+	}
 	s.trend.add(at, ops)
 	s.observer.Progress(s.stages[phase].Phase, at, ops, failures)
 }

@@ -49,8 +49,11 @@ func sampleReadings(ctx context.Context, elapsed func() time.Duration, report fu
 	last := map[string]usage{}
 	look := func(second int) {
 		for name, now := range read() {
-			now.at = elapsed()
 			before, seen := last[name]
+			now.at = elapsed()
+			if seen {
+				now.at = max(now.at, before.at)
+			}
 			last[name] = now
 			if second < 0 {
 				continue
@@ -67,8 +70,9 @@ func sampleReadings(ctx context.Context, elapsed func() time.Duration, report fu
 		}
 	}
 	look(-1)
-	for {
-		second := max(0, int(elapsed()/time.Second))
+	for second := 0; ; second++ {
+		// A paired run's clock is set back if the reply to a turn was delayed.
+		second = max(second, int(elapsed()/time.Second))
 		reached := sleepUntil(ctx, elapsed, time.Duration(second+1)*time.Second)
 		look(second)
 		if !reached {

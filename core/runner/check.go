@@ -60,7 +60,7 @@ func pluginProcess(run experiment.Run) string { return fmt.Sprintf("%q %q", run.
 
 func (j *Job) checkPlugin(ctx context.Context, runs []experiment.Run) error {
 	store := runs[0].Store
-	plugin, err := j.plugins.Launch(ctx, store, runs[0].Env)
+	plugin, err := j.launch(ctx, runs[0])
 	if err != nil {
 		return err
 	}

@@ -331,7 +331,7 @@ func (s *fairSearch) plugin(ctx context.Context, run experiment.Run) askedPlugin
 		return p
 	}
 	var p askedPlugin
-	p.Plugin, p.err = s.job.plugins.Launch(ctx, run.Store, run.Env)
+	p.Plugin, p.err = s.job.launch(ctx, run)
 	if p.err == nil {
 		p.description, p.err = p.Setups.Describe(ctx)
 		if p.err != nil {

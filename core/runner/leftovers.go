@@ -37,7 +37,7 @@ func (j *Job) noteLeftovers(ctx context.Context) {
 }
 
 func (j *Job) leftovers(ctx context.Context, run experiment.Run, setup driver.Setup) ([]leftover.Run, error) {
-	plugin, err := j.plugins.Start(ctx, nil, run.Store, run.Env)
+	plugin, err := j.startOnLoadHost(ctx, run)
 	if err != nil {
 		return nil, err
 	}

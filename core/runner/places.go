@@ -1,6 +1,7 @@
 package runner
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net"
@@ -72,7 +73,7 @@ func (j *Job) Check(ctx context.Context) (reviews []experiment.SafetyReview, err
 // admit inspects a run's external cluster. Only the driver can check the protocol, the TLS
 // settings and the credentials.
 func (j *Job) admit(ctx context.Context, run experiment.Run) (a experiment.Admission, err error) {
-	plugin, err := j.plugins.Launch(ctx, run.Store, run.Env)
+	plugin, err := j.launch(ctx, run)
 	if err != nil {
 		return a, err
 	}
@@ -113,11 +114,19 @@ func (j *Job) warnOfDataInMemory(ctx context.Context) {
 // checkEndpoints connects to each endpoint of a store. It warns if some are unreachable,
 // and fails if all are.
 func (j *Job) checkEndpoints(ctx context.Context, store string, endpoints []string) error {
+	from, err := j.loadHost(ctx)
+	if err != nil {
+		return err
+	}
+	where := ""
+	if from != nil {
+		where = " from " + j.loadHostName()
+	}
 	failures := make([]error, len(endpoints))
 	done := make(chan int)
 	for i, endpoint := range endpoints {
 		go func() {
-			failures[i] = dialEndpoint(ctx, endpoint)
+			failures[i] = dialEndpoint(ctx, cmp.Or(from, host.This), endpoint)
 			done <- i
 		}()
 	}
@@ -125,18 +134,18 @@ func (j *Job) checkEndpoints(ctx context.Context, store string, endpoints []stri
 		<-done
 	}
 	if !slices.Contains(failures, nil) {
-		return fmt.Errorf("%s does not answer at %s: %w", store, strings.Join(endpoints, ", "), failures[0])
+		return fmt.Errorf("%s does not answer at %s%s: %w", store, strings.Join(endpoints, ", "), where, failures[0])
 	}
 	for i, err := range failures {
 		if err != nil {
-			j.runner.warn(fmt.Sprintf("%s does not answer at %s: %v", store, endpoints[i], err))
+			j.runner.warn(fmt.Sprintf("%s does not answer at %s%s: %v", store, endpoints[i], where, err))
 		}
 	}
 	return nil
 }
 
 // dialEndpoint returns an error if an endpoint does not accept a TCP connection.
-func dialEndpoint(ctx context.Context, endpoint string) error {
+func dialEndpoint(ctx context.Context, from host.Host, endpoint string) error {
 	if strings.HasPrefix(endpoint, "unix:") || strings.HasPrefix(endpoint, "unixs:") {
 		return nil // the driver checks the socket
 	}
@@ -149,7 +158,7 @@ func dialEndpoint(ctx context.Context, endpoint string) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, answerWithin)
 	defer cancel()
-	connection, err := (&net.Dialer{}).DialContext(ctx, "tcp", address)
+	connection, err := from.Dial(ctx, "tcp", address)
 	if err != nil {
 		return err
 	}

@@ -72,7 +72,7 @@ func (j *Job) CheckServerMetrics(ctx context.Context, wanted func(experiment.Run
 
 // curatedMetrics asks a store's driver for its curated metrics, before any node exists.
 func (j *Job) curatedMetrics(ctx context.Context, run experiment.Run, setup driver.Setup) (curated []record.ServerMetric, err error) {
-	plugin, err := j.plugins.Launch(ctx, run.Store, run.Env)
+	plugin, err := j.launch(ctx, run)
 	if err != nil {
 		return nil, err
 	}

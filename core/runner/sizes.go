@@ -141,7 +141,7 @@ func (r Runner) askSizes(ctx context.Context, plan *experiment.Plan, runs []expe
 }
 
 func (j *Job) askPluginSizes(ctx context.Context, runs []experiment.Run, sizes []int) (stores []storeSizes, err error) {
-	plugin, err := j.plugins.Launch(ctx, runs[0].Store, runs[0].Env)
+	plugin, err := j.launch(ctx, runs[0])
 	if err != nil {
 		return nil, err
 	}

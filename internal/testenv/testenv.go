@@ -37,6 +37,7 @@ const (
 	Etcd       Requirement = "etcd-server"
 	Git        Requirement = "git"
 	SSH        Requirement = "ssh"
+	IPRoute    Requirement = "iproute2"
 	Shells     Requirement = "shells"
 	Nginx      Requirement = "nginx"
 	Chromium   Requirement = "chromium"
@@ -73,6 +74,7 @@ var remedies = map[Requirement]string{
 	Etcd:       "apt-get install etcd-server",
 	Git:        "apt-get install git",
 	SSH:        "apt-get install openssh-server",
+	IPRoute:    "apt-get install iproute2",
 	Shells:     "apt-get install tcsh fish",
 	Nginx:      "apt-get install nginx-light",
 	Chromium:   "apt-get install chromium",

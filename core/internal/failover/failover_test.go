@@ -84,7 +84,7 @@ func (p planted) measure(t *testing.T, delay, outage, timeout, limit time.Durati
 		}
 		defer probe.Close()
 		time.Sleep(time.Until(failed))
-		got, ended, err = TimeOutage(t.Context(), failed, limit, probe.AwaitWrite)
+		got, ended, err = TimeOutage(t.Context(), failed, limit, 0, probe.AwaitWrite)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -126,7 +126,7 @@ func TestUnusualOutages(t *testing.T) {
 func TestABrokenProbeMeasuresNothing(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		broken := errors.New("the plugin exited")
-		_, _, err := TimeOutage(t.Context(), time.Now(), time.Second, func(context.Context) error { return broken })
+		_, _, err := TimeOutage(t.Context(), time.Now(), time.Second, 0, func(context.Context) error { return broken })
 		if !errors.Is(err, broken) {
 			t.Errorf("a plugin that exits: %v", err)
 		}
@@ -202,5 +202,23 @@ func TestFailedRequestsDoNotDependOnTheThreads(t *testing.T) {
 		if clients.Failed != 70 {
 			t.Errorf("%d threads: %d requests failed, want the 70 of the first 7 s", threads, clients.Failed)
 		}
+	}
+}
+
+func TestTransitIsNotPartOfAnOutage(t *testing.T) {
+	const outage = 700 * ms
+	for _, transit := range []time.Duration{0, 40 * ms, 300 * ms} {
+		synctest.Test(t, func(t *testing.T) {
+			failed := time.Now()
+			got, ended, err := TimeOutage(t.Context(), failed, time.Second, transit, func(context.Context) error {
+				time.Sleep(transit)
+				time.Sleep(time.Until(failed.Add(outage)))
+				time.Sleep(transit)
+				return nil
+			})
+			if got != outage || !ended || err != nil {
+				t.Errorf("transit %v: got %v, ended %v, %v", transit, got, ended, err)
+			}
+		})
 	}
 }

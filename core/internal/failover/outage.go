@@ -12,15 +12,16 @@ const (
 )
 
 // TimeOutage returns the longest wait for a write since the leader failed. It gives up just after a wait
-// has exceeded the limit, and the outage is then a lower bound. `await` is [Probe.AwaitWrite].
-func TimeOutage(ctx context.Context, failed time.Time, limit time.Duration, await func(context.Context) error) (outage time.Duration, ended bool, err error) {
+// has exceeded the limit, and the outage is then a lower bound. `await` is [Probe.AwaitWrite], whose
+// request and reply each take the time `transit`.
+func TimeOutage(ctx context.Context, failed time.Time, limit, transit time.Duration, await func(context.Context) error) (outage time.Duration, ended bool, err error) {
 	since := failed
 	for range 1 + confirmations {
 		// A deadline would travel to the plugin, whose copy could expire first.
 		waiting, cancel := context.WithCancel(ctx)
-		timer := time.AfterFunc(time.Until(since.Add(limit+attemptEvery)), cancel)
+		timer := time.AfterFunc(time.Until(since.Add(limit+attemptEvery+transit)), cancel)
 		err = await(waiting)
-		waited := time.Since(since)
+		waited := time.Since(since) - transit
 		gaveUp := waiting.Err() != nil
 		timer.Stop()
 		cancel()
@@ -32,7 +33,7 @@ func TimeOutage(ctx context.Context, failed time.Time, limit time.Duration, awai
 		}
 		outage = max(outage, waited)
 		time.Sleep(confirmEvery)
-		since = time.Now()
+		since = time.Now().Add(transit)
 	}
 	return outage, true, nil
 }

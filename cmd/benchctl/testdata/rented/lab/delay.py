@@ -1,6 +1,6 @@
-"""delay.py MS NETNS passes packets from the network namespace NETNS to this one, MS later.
+"""delay.py MS NETNS DEVICE passes packets from the network namespace NETNS to this one, MS later.
 
-It creates a device "slow" in both namespaces. Unlike netem, it needs no kernel module.
+It creates the device in both namespaces. Unlike netem, it needs no kernel module.
 """
 import collections
 import ctypes
@@ -18,7 +18,7 @@ IFF_NO_PI = 0x1000
 
 def create_device():
     device = os.open("/dev/net/tun", os.O_RDWR)
-    fcntl.ioctl(device, TUNSETIFF, struct.pack("16sH22x", b"slow", IFF_TUN | IFF_NO_PI))
+    fcntl.ioctl(device, TUNSETIFF, struct.pack("16sH22x", sys.argv[3].encode(), IFF_TUN | IFF_NO_PI))
     return device
 
 

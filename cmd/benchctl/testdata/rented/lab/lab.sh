@@ -164,14 +164,22 @@ cut_off() {
 	online
 }
 
+# delay NAME MS DEVICE gives a machine a device whose packets reach the router MS milliseconds
+# later. It stores the ID of the process that holds them back in RELAY.
+delay() {
+	rm -f "$LAB/delaying"
+	python3 "$HERE/delay.py" "$2" "/proc/$(<"$LAB/$1/pid")/ns/net" "$3" >"$LAB/delaying" &
+	RELAY=$!
+	await test -s "$LAB/delaying" || untried "cannot delay packets"
+	ip link set "$3" txqueuelen 10000 up
+	on "$1" ip link set "$3" txqueuelen 10000 up
+	on "$1" sh -c 'echo 0 | tee /proc/sys/net/ipv4/conf/*/rp_filter' >/dev/null
+}
+
 # far MS adds MS milliseconds to the laptop's round trips, until near.
 far() {
-	rm -f "$LAB/delaying"
-	python3 "$HERE/delay.py" "$1" "/proc/$(<"$LAB/laptop/pid")/ns/net" >"$LAB/delaying" &
-	FAR=$!
-	await test -s "$LAB/delaying" || untried "cannot delay packets"
-	ip link set slow txqueuelen 10000 up
-	on laptop ip link set slow txqueuelen 10000 up
+	delay laptop "$1" slow
+	FAR=$RELAY
 	on laptop ip route replace default dev slow src 192.0.2.1
 }
 
