@@ -26,6 +26,33 @@ func TestPagesQuoteTheirArchives(t *testing.T) {
 	}
 }
 
+// An excerpt marks each omission with "…".
+func TestTheGuideQuotesRealOutput(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	collapse := func(text string) string { return strings.Join(strings.Fields(text), " ") }
+	for _, c := range []struct{ page, archive, command string }{
+		{"start.md", "samples.db.gz", "report"},
+		{"compare.md", "etcd-zookeeper.db.gz", "report"},
+		{"trust.md", "readme.db.gz", "report"},
+		{"hardware.md", "readme.db.gz", "report"},
+		{"failures.md", "compat/2ea75c2/archive.db", "report run:7"},
+	} {
+		t.Run(c.page, func(t *testing.T) {
+			printed := string(archiveOutput(t, unpackArchive(t, c.archive), strings.Fields(c.command)...))
+			excerpt := quotedOutput.FindStringSubmatch(page(t, "guides/"+c.page))
+			if excerpt == nil {
+				t.Fatal("the page quotes no output")
+			}
+			for part := range strings.SplitSeq(excerpt[1], "…") {
+				if !strings.Contains(collapse(printed), collapse(part)) {
+					t.Errorf("the page quotes\n%s\nand the output is\n%s", part, printed)
+				}
+			}
+		})
+	}
+}
+
 // The guide's experiment is judged from its samples, which are too large to keep. sizing.db.gz holds the
 // same command with sizing@1, in which the operations of each second are summed over all threads.
 func TestTheSizingGuideQuotesTheColumnsAndTheRecommendation(t *testing.T) {

@@ -36,8 +36,10 @@ func newcomerShell(t *testing.T, script string) shell {
 const (
 	// makeDemo uses the programs in bin/ instead of building them.
 	makeDemo = "make --old-file=build demo"
+	// shortSuite holds the flags with which a suite takes seconds.
+	shortSuite = " --repeat 1 --warmup 100ms --duration 500ms --param keys=20"
 	// withShortRuns is a script for [newcomerShell].
-	withShortRuns = `[ "$1" != suite ] || set -- "$@" --repeat 1 --warmup 100ms --duration 500ms --param keys=20
+	withShortRuns = `[ "$1" != suite ] || set -- "$@"` + shortSuite + `
 exec "$REAL" "$@"`
 )
 

@@ -37,7 +37,8 @@ var (
 //   - A block that starts with "```LANGUAGE file=NAME" is saved as NAME in the current directory.
 //   - In a "```console" block, each line that starts with "$ " is a command, which must succeed.
 //     The lines below it must appear in its output, unless they contain a digit or "…".
-//   - The commands must write a file with the name of each picture on the page.
+//   - A suite gets short phases, and may miss a target, because that depends on the machine.
+//   - The commands must write a file with the name of each picture on the page, in any directory.
 func followTutorial(t *testing.T, text string) {
 	s := shell{t.TempDir(), append(os.Environ(), "XDG_DATA_HOME="+t.TempDir(), "BENCHCTL_ARCHIVE=benchctl.db")}
 	s.env = append(s.env, "CGO_ENABLED=1") // a generated plugin then reuses the packages compiled for the tests
@@ -61,8 +62,8 @@ func followTutorial(t *testing.T, text string) {
 		t.Errorf("the page has %d commands and %d pictures", commands, len(pictures))
 	}
 	for _, picture := range pictures {
-		if _, err := os.Stat(filepath.Join(s.dir, filepath.Base(picture[1]))); err != nil {
-			t.Errorf("no command draws the page's picture: %v", err)
+		if s.must(t, "find . -name "+filepath.Base(picture[1])) == "" {
+			t.Errorf("no command draws the page's picture %s", picture[1])
 		}
 	}
 }
@@ -79,8 +80,12 @@ func (s shell) follow(t *testing.T, line, shown string) shell {
 		s.env = append(s.env, s.must(t, "printf %s "+assignment))
 		return s
 	}
+	if strings.HasPrefix(line, "benchctl suite run ") {
+		line += shortSuite
+	}
 	stdout, stderr, code, err := s.run(line)
-	if err != nil || code != exitDone {
+	missed := code == exitThreshold && strings.Contains(line, "--require")
+	if err != nil || code != exitDone && !missed {
 		t.Fatalf("%s\nexits with %d, %v:\n%s%s", line, code, err, stdout, stderr)
 	}
 	collapse := func(text string) string { return strings.Join(strings.Fields(text), " ") }
