@@ -341,16 +341,10 @@ func TestCleanupOnManyHosts(t *testing.T) {
 			}
 		}, 0, -1, "interrupted,0", ""},
 		{"agent killed", func(t *testing.T, _ *network.Network, _ *started, server *sshtest.Server) {
-			for pid, name := range processes(server.Temp) {
-				if name == "benchctl-agent -programs" {
-					if err := syscall.Kill(pid, syscall.SIGKILL); err != nil {
-						t.Fatal(err)
-					}
-				}
-			}
-		}, 4, exitPlugin, "failed,0", "host n5 is no longer reachable"},
-		{"load cut off", cut(4), 4, exitPlugin, "failed,0", "host n5 is no longer reachable"},
-		{"node cut off", cut(2), 2, exitDone, "complete,1", "host n3 is no longer reachable"},
+			killAgent(t, server)
+		}, 4, exitInterrupted, "interrupted,0", "host n5 is no longer reachable"},
+		{"load cut off", cut(4), 4, exitInterrupted, "interrupted,0", "host n5 is no longer reachable"},
+		{"node cut off", cut(2), 2, exitInterrupted, "interrupted,0", "host n3 is no longer reachable"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
@@ -367,16 +361,19 @@ func TestCleanupOnManyHosts(t *testing.T) {
 				}
 				t.Logf("nothing was left on %s after %.1f s", faultTarget.Name, time.Since(began).Seconds())
 			})
+			if c.code == exitInterrupted {
+				s.interruptAfterVoidRun()
+			}
 			code := s.wait()
 			t.Logf("benchctl had ended after %.1f s", time.Since(began).Seconds())
-			if said := s.stdout.String() + s.stderr.String(); code != c.code || !strings.Contains(said, c.reason) {
+			if said := s.stdout.String() + s.stderr.String() + s.ask("select error from runs"); code != c.code || !strings.Contains(said, c.reason) {
 				t.Errorf("exit code %d, want %d and %q:\n%s", code, c.code, c.reason, said)
 			}
 			looking.Wait()
 			if out, err := exec.Command(filepath.Join(s.bin, "benchctl"), "archive", "upgrade", "--archive", s.archive).CombinedOutput(); err != nil {
 				t.Errorf("%v: %s", err, out)
 			}
-			s.expect("select state, lost_nodes from runs", c.kept)
+			s.expect("select state, lost_nodes from runs where id = 1", c.kept)
 			s.expect("select (select sum(ops + errors) from summaries) = (select count(*) from samples), count(distinct thread) from samples", "1,4")
 			t.Logf("kept are %s operations, of the last %s s", s.ask("select count(*) from samples"), s.ask("select round((max(start_ns) - min(start_ns)) / 1e9, 1) from samples"))
 			s.verify()
@@ -388,4 +385,22 @@ func TestCleanupOnManyHosts(t *testing.T) {
 			}
 		})
 	}
+}
+
+func killAgent(t *testing.T, server *sshtest.Server) {
+	t.Helper()
+	for pid, name := range processes(server.Temp) {
+		if name == "benchctl-agent -programs" {
+			orFatal(t, syscall.Kill(pid, syscall.SIGKILL))
+		}
+	}
+}
+
+// interruptAfterVoidRun spares a test the wait for the host and for the repeat.
+func (s *started) interruptAfterVoidRun() {
+	s.t.Helper()
+	eventually(s.t, "a void run", func() bool {
+		return s.is("exists (select 1 from runs where state = 'interrupted' and warning_details like '%host-lost%')")
+	})
+	orFatal(s.t, s.cmd.Process.Signal(syscall.SIGINT))
 }

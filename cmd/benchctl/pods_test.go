@@ -79,22 +79,24 @@ func TestPodsAreRemovedAfterAbortedRun(t *testing.T) {
 	}
 }
 
-// TestPodsOnANodeThatIsDrained drains the Kubernetes node of one of two load generators.
+// TestPodsOnANodeThatIsDrained drains the Kubernetes node of one of two load generators. The run is
+// repeated in new pods.
 func TestPodsOnANodeThatIsDrained(t *testing.T) {
-	s := inPods(t, "3", "60s", "--hosts", "kube:2")
+	s := inPods(t, "3", "15s", "--hosts", "kube:2")
 	s.measuring()
 	kubectl := func(args ...string) {
 		if out, err := exec.Command("kubectl", args...).CombinedOutput(); err != nil {
 			t.Errorf("%v: %s", err, out)
 		}
 	}
-	defer kubectl("uncordon", "node2")
 	kubectl("drain", "node2", "--delete-emptydir-data", "--force")
-	if code := s.wait(); code != exitPlugin || !strings.Contains(s.stderr.String(), "is no longer reachable") {
+	kubectl("uncordon", "node2")
+	if code := s.wait(); code != exitDone || !strings.Contains(s.stderr.String(), "is no longer reachable") {
 		t.Errorf("exit code %d:\n%s", code, s.stderr.String())
 	}
 	t.Logf("kept are %s operations of a run that says %s", s.ask("select count(*) from samples"), s.ask("select error from runs"))
-	s.expect("select state, (select count(*) > 0 from samples) from runs", "failed,1")
+	s.expect("select state, lost_nodes, (select count(*) > 0 from samples where run_id = 1) from runs where id = 1", "interrupted,0,1")
+	s.expect("select count(*) from runs where state = 'complete'", "1")
 	s.expectSums()
 	s.verify()
 	s.noneLeft()

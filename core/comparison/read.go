@@ -223,6 +223,7 @@ func (m *Measured) read(ctx context.Context, from Source, needs Needs, ids []int
 		m.dropCorrupt(l.LeftOut(), ids)
 	}
 	m.markReplaced()
+	m.dropRepeatedVoids()
 	return m.readAcceptances(ctx, from)
 }
 

@@ -27,7 +27,7 @@ type Executor struct {
 	Scheduler Scheduler
 
 	// Hosts connects to the named machines for nodes and load generators. It may be nil if
-	// no plan uses remote hosts.
+	// no plan uses remote hosts. It must reconnect to lost hosts, as [host.Pool] does.
 	Hosts func(ctx context.Context, names []string) ([]host.Host, error)
 
 	// Network creates an emulated network on this machine with the named hosts. It may be
@@ -65,6 +65,9 @@ type Outcome struct {
 // Execute executes a plan as a new experiment. If a plugin or store fails, the run is
 // archived as failed and the next run starts. The experiment stops early only if the
 // archive fails, a plugin cannot execute the plan, the storage guard stops a run, or ctx is done.
+//
+// A run that loses a remote host is void: it is archived as interrupted, and repeated. If the host
+// does not return, or is lost again and again, the experiment stops with [host.ErrLost].
 func (x *Executor) Execute(ctx context.Context, plan *Plan) (Outcome, error) {
 	return x.execute(ctx, plan, Earlier{})
 }
@@ -108,7 +111,7 @@ func (e *execution) executeQueue(ctx context.Context, s scheduler, q *queue, out
 		if err != nil {
 			return err
 		}
-		next.ends, err = e.executeTogether(ctx, q.experiment, next)
+		err = e.executeInContact(ctx, q, &next, outcome)
 		if err != nil {
 			return err
 		}
@@ -179,6 +182,10 @@ type execution struct {
 	announced      sync.Map      // the lines that announce has shown
 	spent          spending
 	allowances     sync.Map // by clusterKey: see admitResources
+
+	reached     map[string]host.Host // the remote hosts of the rounds so far
+	unreachable error                // set once reconnecting has timed out
+	contact     *contact             // nil unless the current round has remote hosts
 }
 
 func (x *Executor) execution(plan *Plan, earlier Earlier) *execution {
@@ -203,6 +210,7 @@ func (x *Executor) execution(plan *Plan, earlier Earlier) *execution {
 	}
 	return &execution{
 		executor: &here, plan: plan, earlier: earlier, deploysHere: x.Deploy == nil, dataDir: plan.DataHere(), machines: map[string]record.Environment{},
+		reached: map[string]host.Host{},
 		deployments: &deployments{
 			launcher: here.Launcher, hosts: here.Hosts, deploy: here.Deploy, network: here.Network, terms: plan.Terms, kept: map[string]*deployment{},
 			mostNodes: plan.mostPinnedNodes(),

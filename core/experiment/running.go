@@ -26,7 +26,7 @@ const (
 // runOutcome is the outcome of a run.
 type runOutcome struct {
 	state   record.State
-	failure error // why it failed, or nil
+	failure error // why it failed or is void, or nil
 }
 
 // running is the state of a run in progress.
@@ -45,6 +45,7 @@ type running struct {
 	transit    transit
 	// withoutServers is set before the load if no server process of the run can be measured.
 	withoutServers bool
+	storeFailures  storeFailures
 
 	mu     sync.Mutex
 	stop   context.CancelFunc // stops the load; nil before the load begins
@@ -169,6 +170,8 @@ func (r *running) load(ctx context.Context, p prepared) error {
 	if !r.deployment.coordinated() && r.deployment.generator().host != Local {
 		s.remoteStart = &remoteStart{delay: r.transit.generator}
 	}
+	s.contact = r.execution.contact
+	s.storeFailures = &r.storeFailures
 	s.leases.pinned = pinsSessions(p.guarantees)
 	s.readers = readerPlacement{load: request.Load, threads: r.run.Threads, target: r.run.target(), nodes: nodes, members: p.cluster.Voters(), shared: p.guarantees.SharedConnections}
 	s.disk, s.meter = disk, r.phaseMeter(ctx)
@@ -250,7 +253,9 @@ func (r *running) nodesLost(ctx context.Context, failure error) {
 			}
 		}
 	}
-	warn(r.writer, r.run, r.losses.warnings()...)
+	if lost := r.losses.warnings(); len(lost) > 0 && r.execution.contact.confirm() == nil {
+		warn(r.writer, r.run, lost...)
+	}
 }
 
 // request builds the run request for the plugin.
@@ -275,15 +280,22 @@ func (r *running) end(ctx context.Context, began time.Time, failure error) (runO
 
 // finish archives the outcome of a run whose deployment has been released.
 func (r *running) finish(ctx context.Context, began time.Time, failure error, interrupted bool) (runOutcome, error) {
+	end := r.outcomeAfterBreak(failure)
 	r.journal.begin(began, r.writer) // no-op if the load has begun
-	end := runOutcome{state: record.Complete}
-	text := ""
 	switch {
+	case end.state != "":
 	case interrupted:
 		end.state = record.Interrupted
 	case failure != nil:
 		end = runOutcome{record.Failed, secret.Input.Error(failure)}
+	default:
+		end.state = record.Complete
+	}
+	text := ""
+	if end.failure != nil {
 		text = r.hide(end.failure.Error())
+	}
+	if end.state == record.Failed {
 		r.keepLogs()
 	}
 	r.deployment.detach()
@@ -339,6 +351,7 @@ func (r *running) nodeEvent(e node.Event) {
 	r.metrics.Load().nodeEvent(e)
 	if e.Kind == node.Exited && !r.exitExpected(e.Node) {
 		if n, counts := r.losses.add(e); counts {
+			r.storeFailures.addCrash(e)
 			_ = r.writer.LostNodes(n)
 		}
 	}

@@ -25,6 +25,8 @@ type scheduledRound struct {
 	runs []Run
 	step *capacityStep // nil unless the run is a step of a capacity search
 	ends []runOutcome  // set once the runs have been executed
+	// wasted is the time spent on void attempts and on reconnecting, which no budget pays for.
+	wasted time.Duration
 }
 
 // queue holds the runs that an execution has yet to attempt.

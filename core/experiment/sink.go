@@ -35,6 +35,9 @@ type sink struct {
 	meter    func(stage load.Stage, at time.Duration, end bool) // may be nil
 	sample   func(ctx context.Context, zero time.Time, report func(record.NodeSecond))
 
+	contact       *contact
+	storeFailures *storeFailures
+
 	asked       time.Time    // when the run was requested from the plugin
 	remoteStart *remoteStart // nil unless the run has one remote load generator
 	around      interferenceMeter
@@ -75,6 +78,7 @@ func (s *sink) PhaseStarted(phase int, at time.Duration) error {
 		s.faults.zero = s.remoteStart.observe(at, time.Now())
 	}
 	s.begun = phase
+	s.contact.phaseStarted(s.faults.zero.Add(at), len(s.stages[phase].Faults) > 0)
 	s.observer.PhaseStarted(s.stages[phase].Phase)
 	s.sampling.phase(s.stages[phase].Warmup)
 	s.profiling.begin(s.stages[phase])
@@ -242,7 +246,11 @@ func (s *sink) Verdict(phase int, v record.Verdict) error {
 	v.Phase = s.stages[phase].Name
 	switch v.Result {
 	case record.Violated:
+		if err := s.contact.confirm(); err != nil { // the store may have lost its nodes with their hosts
+			return err
+		}
 		s.violations = append(s.violations, errkind.Errorf(ErrViolated, "%s, phase %s: %s violated: %s", s.run, v.Phase, v.Property, v.Detail))
+		s.storeFailures.addViolation(s.violations[0])
 	case record.Undecided:
 		s.warn(warning.VerificationUndecided.New(warning.Phase(v.Phase), warning.String("property", v.Property), warning.Detail(v.Detail)))
 	}

@@ -81,7 +81,7 @@ func (s *capacityScheduler) update(ctx context.Context, q *queue, done scheduled
 		return err
 	}
 	run := done.runs[0]
-	s.timeSpent[run.Store] += time.Since(s.began)
+	s.timeSpent[run.Store] += time.Since(s.began) - done.wasted
 	if done.step.stopped {
 		q.pending = slices.DeleteFunc(slices.Clone(q.pending), func(other Run) bool {
 			return s.plan.searchOf(other) == s.plan.searchOf(run) && s.plan.sizeOf(other) >= s.plan.sizeOf(run)
@@ -136,6 +136,9 @@ func (k *deployments) keepGrown(search string, run Run) error {
 func (r *running) loadStep(ctx context.Context, p prepared) error {
 	plan, d := r.execution.plan, r.deployment
 	stop := func(why string) error {
+		if err := r.execution.contact.confirm(); err != nil {
+			return err
+		}
 		r.step.stopped = true
 		w := warning.StepStopped.New(warning.Detail(why))
 		warn(r.writer, r.run, w)

@@ -25,6 +25,7 @@ type trial struct {
 	Anomalies float64 // the fraction of the leases that were lost, or of the reads that were stale
 	Failed    float64 // the fraction of the operations that failed
 	Flaw      flaw
+	Voids     int // earlier attempts that lost a host
 }
 
 // flaw is a reason not to trust a run.
@@ -37,6 +38,7 @@ const (
 	lostNode       flaw = "lost a node"
 	lostData       flaw = "lost data"
 	noValue        flaw = "no value"
+	lostHost       flaw = "lost a host"
 )
 
 var flaws = []flaw{generatorLimit, busyMachine, crashed, lostNode, lostData, noValue}
@@ -82,6 +84,9 @@ const typical = 10_000
 // add archives a run. An experiment begins one day after the one before it.
 func (a *lawArchive) add(experiment int64, position, repeat int, setup string, tr trial) {
 	const operations = 1_000_000
+	for range tr.Voids {
+		a.add(experiment, position, repeat, setup, trial{Slowdown: 100, Anomalies: 1, Failed: 0.9, Flaw: lostHost})
+	}
 	run, id := a.template, int64(len(a.accounts)+1)
 	run.ID, run.Experiment, run.Position, run.Repeat = id, experiment, position, repeat
 	run.StartedAt, run.Labels = time.Unix(experiment*86400+int64(position), 0), map[string]string{"setup": setup}
@@ -132,6 +137,9 @@ func (a *lawArchive) addFlaw(run *record.Run, f flaw) {
 		warning.Add(run, warning.CPUSteal.New(warning.Phase("p"), warning.Fraction(0.9)))
 	case crashed:
 		run.State, run.Error = record.Failed, "the plugin exited"
+	case lostHost:
+		run.State = record.Interrupted
+		warning.Add(run, warning.HostLost.New(warning.Detail("host n1 is no longer reachable")))
 	case lostNode:
 		run.LostNodes = 1
 	case lostData:

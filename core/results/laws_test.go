@@ -268,3 +268,24 @@ func TestLawIrrelevantThingsChangeNoVerdict(t *testing.T) {
 		}
 	})
 }
+
+func TestLawRepeatedVoidRunsChangeNoVerdict(t *testing.T) {
+	forEachJudge(t, func(t *rapid.T, verdict func(scenario) *comparison.FinalVerdict) {
+		s := drawAny(t)
+		want := verdict(s)
+		got := verdict(s.withSome(t, func(tr *trial) { tr.Voids = 2 }))
+		if got.Status != want.Status || !slices.Equal(got.Regressions, want.Regressions) || len(got.Obstacles) != len(want.Obstacles) || len(got.Notes) != len(want.Notes) {
+			t.Fatalf("got %+v, want %+v", got, want)
+		}
+	})
+}
+
+func TestLawVoidRunsAloneDecideNothing(t *testing.T) {
+	forEachJudge(t, func(t *rapid.T, verdict func(scenario) *comparison.FinalVerdict) {
+		s := drawAny(t)
+		got := verdict(s.with(len(s.Candidate), func(tr *trial) { tr.Flaw = lostHost }))
+		if slices.Contains([]comparison.Status{comparison.StatusPass, comparison.StatusRegression, comparison.StatusTargetMissed}, got.Status) {
+			t.Fatalf("got %+v", got)
+		}
+	})
+}

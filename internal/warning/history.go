@@ -23,6 +23,13 @@ var (
 		Effect:   "The run is incomplete and is not compared.",
 		Remedy:   "Fix the failure of the other run, then resume the experiment.",
 	})
+	HostLost = define(Kind{
+		Code: "host-lost", Scope: run, Severity: invalid,
+		Template: "the run is void: {detail}",
+		Meaning:  "benchctl lost its connection to a host of the run, or the connection stalled for long enough to change a result.",
+		Effect:   "The run is archived as interrupted, and says nothing about the store. benchctl reconnects and repeats it up to three times.",
+		Remedy:   "If the experiment stopped, resume it when the hosts are reachable. On an unreliable connection, run benchctl on a machine near the hosts.",
+	})
 	Imported = define(Kind{
 		Code: "imported", Scope: run, Severity: note,
 		Template: "not measured by benchctl; imported from {source}",
