@@ -13,6 +13,7 @@ import (
 	"golang.org/x/mod/semver"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/installed"
 )
 
 const (
@@ -82,7 +83,9 @@ func (consul) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guaran
 		g.FailureDetection = fmt.Sprintf("heartbeat timeout %ds", setup.Int(optionMultiplier))
 		g.FailureDetectionOption = optionMultiplier
 	}
-	_, err = server(setup)
+	if installed.NeededHere(setup) {
+		_, err = server(setup)
+	}
 	return g, err
 }
 

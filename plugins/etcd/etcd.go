@@ -15,6 +15,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/clustertls"
+	"github.com/benchctl/benchctl/plugins/internal/installed"
 	"github.com/benchctl/benchctl/plugins/internal/pprofserver"
 )
 
@@ -81,7 +82,7 @@ func (etcd) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarante
 	case setup.Duration(driver.OptionSessionTimeout) < 2*time.Second:
 		return g, errors.New("etcd.session-timeout should be at least 2s, the shortest lease that etcd grants")
 	}
-	if !setup.External {
+	if installed.NeededHere(setup) {
 		if _, err := setup.Server(name, "binary", commandServer); err != nil {
 			return g, err
 		}
@@ -125,11 +126,10 @@ func deployedDurability(setup driver.Setup) (durability driver.Durability, note 
 	if !synced(setup) {
 		return driver.DurableMemory, ""
 	}
-	binary := setup.Option("binary")
-	if binary == "" || setup.Nodes > 1 {
+	if setup.Option("binary") == "" || setup.Nodes > 1 {
 		return driver.DurableFsync, ""
 	}
-	version, err := versionOf(binary)
+	version, err := deployedVersion(setup)
 	if err != nil {
 		return driver.NotKnown, fmt.Sprintf("durability depends on the server version, which could not be determined: %v", err)
 	}

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/installed"
 )
 
 // optionFlags is the family of options that are passed to the servers as flags.
@@ -57,6 +58,9 @@ func checkFlags(ctx context.Context, setup driver.Setup) error {
 				return fmt.Errorf("etcd.flag.%s cannot be set: %s", flag, owned.reason)
 			}
 		}
+	}
+	if !installed.NeededHere(setup) {
+		return nil
 	}
 	command, err := setup.Server(name, "binary", commandServer)
 	if err != nil {

@@ -35,6 +35,14 @@ func singleNodeDurability(version *semver.Version) (durability driver.Durability
 
 var printedVersion = regexp.MustCompile(`(?m)^etcd Version: (\S+)$`)
 
+// deployedVersion returns the version of the named binary, which may be installed only on the node hosts.
+func deployedVersion(setup driver.Setup) (*semver.Version, error) {
+	if len(setup.Servers) > 0 {
+		return semver.NewVersion(setup.Servers[0].Version)
+	}
+	return versionOf(setup.Option("binary"))
+}
+
 // versionOf runs an etcd binary to get its version.
 func versionOf(binary string) (*semver.Version, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), driver.AskWithin)

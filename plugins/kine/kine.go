@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/installed"
 )
 
 const (
@@ -76,7 +77,7 @@ func (kine) Guarantees(_ context.Context, setup driver.Setup) (driver.Guarantees
 		if !sync {
 			g.Durability, g.Window = driver.DurableInterval, asynchronousCommitWindow
 		}
-		if _, err := findPostgres(setup); err != nil {
+		if _, err := findPostgres(setup); err != nil && installed.NeededHere(setup) {
 			return g, err
 		}
 	case sync:
@@ -84,7 +85,9 @@ func (kine) Guarantees(_ context.Context, setup driver.Setup) (driver.Guarantees
 	default:
 		g.Durability = driver.DurableMemory // SQLite syncs its log only at checkpoints
 	}
-	_, err = server(setup)
+	if installed.NeededHere(setup) {
+		_, err = server(setup)
+	}
 	return g, err
 }
 

@@ -16,6 +16,7 @@ import (
 	"github.com/nats-io/nats-server/v2/server"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/installed"
 	"github.com/benchctl/benchctl/plugins/internal/pprofserver"
 )
 
@@ -57,8 +58,10 @@ func (natsDriver) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gu
 			return g, fmt.Errorf("invalid nats.sync-interval %q: want \"always\" or a duration such as 2m", interval)
 		}
 	}
-	if !setup.External {
+	if installed.NeededHere(setup) {
 		_, err = setup.Server(name, "binary", commandServer)
+	}
+	if !setup.External {
 		return g, err
 	}
 	found, err := inspect(ctx, setup)

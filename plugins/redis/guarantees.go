@@ -14,6 +14,7 @@ import (
 	"github.com/redis/rueidis"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/installed"
 )
 
 // noSyncOnRewrite is the setting that suspends fsync while a server saves in the background.
@@ -57,7 +58,7 @@ func (redis) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarant
 			servers = replicaSet{online: int64(replicas), uncounted: true}
 			g.Notes = append(g.Notes, fmt.Sprintf("cannot determine whether the servers fsync their logs: %v", err))
 		}
-	} else if _, err := server(setup); err != nil {
+	} else if _, err := server(setup); err != nil && installed.NeededHere(setup) {
 		return g, err
 	}
 	servers.declareWrites(setup, &g)

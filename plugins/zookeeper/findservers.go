@@ -36,7 +36,7 @@ func describeJava(ctx context.Context) driver.InstalledServer {
 // javaNotes returns a note with the Java version of deployed servers. It is not a part of the
 // store's version, which users select runs by.
 func javaNotes(ctx context.Context, setup driver.Setup) []string {
-	if setup.OnNodeHost {
+	if setup.OnNodeHost || len(setup.Servers) > 0 {
 		return nil // benchctl writes one note for all hosts
 	}
 	version := describeJava(ctx).Version

@@ -14,6 +14,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/clustertls"
+	"github.com/benchctl/benchctl/plugins/internal/installed"
 )
 
 const (
@@ -85,7 +86,7 @@ func (zookeeper) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gua
 			return g, fmt.Errorf("zookeeper.%s should be whole milliseconds and at most %v", option, maxDuration)
 		}
 	}
-	if !setup.External {
+	if installed.NeededHere(setup) {
 		if _, _, err := findInstallation(); err != nil {
 			return g, err
 		}

@@ -43,3 +43,7 @@ func Describe(ctx context.Context, name, versionArgument, path string, notFound 
 	}
 	return server
 }
+
+// NeededHere reports whether Guarantees must find the servers on this machine. A load generator calls
+// Guarantees too, and needs no server if the node hosts have found theirs.
+func NeededHere(setup driver.Setup) bool { return !setup.External && len(setup.Servers) == 0 }

@@ -13,7 +13,7 @@ RUN="run read-write --store etcd --nodes 3 --threads 2 --param keys=10 --warmup 
 bc $RUN --node-hosts ssh:n1,ssh:n2,ssh:n3
 expect_exit 0
 expect_no_output 'public address'
-expect_sql "select count(*) from events where kind = 'node-started' and detail like '%(10.77.0._)%'" 3
+expect_sql "select count(distinct node) from events where kind = 'node-started' and detail like '%(10.77.0._)%'" 3
 
 bc $RUN --node-hosts ssh:n1=198.51.100.1,ssh:n2,ssh:n3 --dry-run
 expect_exit 0
