@@ -36,6 +36,6 @@ expect_no_output 'unknown Java'
 [ -e "$LAB/n2/home/eng/own-java" ] || wrong "n2 did not use its own Java"
 servers="from runs, json_each(guarantees, '\$.servers') where state = 'complete'"
 expect_sql "select min(state), count(value ->> 'version'), count(distinct value ->> 'path') $servers" complete,6,4
-expect_sql "select count(*) > 0 from warnings where code = 'mixed-versions'" 1
+expect_sql "select count(*) > 0 from runs where warnings like '%different versions%'" 1
 expect_clean n1 n2 n3 load
 echo RIGHT
