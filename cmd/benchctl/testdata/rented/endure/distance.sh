@@ -5,14 +5,19 @@ source "$(dirname "$0")/../lab/lab.sh"
 lab 3
 declare -A result
 
-# Requests to n1 take 20 ms longer, and those to n2 and n3 26 ms, which is 1.3 times as long.
+# The long delay is 1.3 times the short one.
 delay load 20 short
-RELAYS=$RELAY
 delay load 26 long
-RELAYS+=" $RELAY"
-on load ip route add 10.77.0.1 dev short src 10.77.0.9
-on load ip route add 10.77.0.2 dev long src 10.77.0.9
-on load ip route add 10.77.0.3 dev long src 10.77.0.9
+delay load 0 gate
+GATE=$RELAY
+
+# route DEVICE NUMBER... sends the load's packets for some machines through a device.
+route() {
+	local i
+	for i in "${@:2}"; do
+		on load ip route replace "10.77.0.$i" dev "$1" src 10.77.0.9
+	done
+}
 
 cat >"$OUT/ratio.yaml" <<END
 name: ratio
@@ -33,20 +38,21 @@ mean_on() {
 }
 
 measure_ratio() {
+	route short 1
+	route long 2
 	bc run ratio.yaml --hosts ssh:load
 	expect_exit 0
-	result[ratio $1]=$(sql "select $(mean_on n1 throughput) / $(mean_on n2 throughput)")
-	result[throughput $1]=$(sql "select $(mean_on n2 throughput)")
-	result[latency $1]=$(sql "select $(mean_on n2 p50_ns) / 1e6")
+	result[ratio $1]=$(sql "select $(mean_on n1 throughput) / $(mean_on n2 throughput) as ratio")
+	result[throughput $1]=$(sql "select $(mean_on n2 throughput) as ops")
+	result[latency $1]=$(sql "select $(mean_on n2 p50_ns) / 1e6 as ms")
 }
 
-# The samples, which the load machine times, show when the pause really began. This load is not delayed.
+# The samples, which the load machine times, show when the pause really began.
 measure_pause() {
-	on load ip route del 10.77.0.3
+	route priv 3
 	bc run read-write --store etcd --nodes 1 --node-hosts ssh:n3=10.77.0.3 --hosts ssh:load --threads 1 \
-		--param reads=100 --param keys=10 --warmup 500ms --duration 4s --fault pause:all@1s+2s
+		--param reads=0 --param keys=10 --warmup 500ms --duration 4s --fault pause:all@1s+2s
 	expect_exit 0
-	on load ip route add 10.77.0.3 dev long src 10.77.0.9
 	local stalled="(select start_ns from samples s where s.run_id = f.run_id order by latency_ns desc limit 1)"
 	local faults="faults f join runs r on r.id = f.run_id and r.state = 'complete' join phases p on p.run_id = f.run_id and p.name = f.phase"
 	result[pause $1]=$(sql "select outage_ns / 1e6 from $faults")
@@ -56,11 +62,12 @@ measure_pause() {
 
 # An election takes a random time, so the load's packets are held back for longer than that.
 measure_failover() {
-	python3 "$HERE/outage.py" 5 $RELAYS &
+	route gate 1 2 3
+	python3 "$HERE/outage.py" 5 $GATE &
 	local planter=$!
 	bc $BRIEF --store etcd --nodes 3 --node-hosts $H3 --hosts ssh:load --require 'p50<10s' --duration 1s --repeat 2
 	kill $planter
-	kill -CONT $RELAYS
+	kill -CONT $GATE
 	result[failover $1]=$(sql "select avg(value) / 1e6 from phase_values v join runs r on r.id = run_id where state = 'complete' and v.name = 'store-outage'")
 }
 
@@ -97,6 +104,6 @@ check throughput 76.9 3.8 3
 check pause 2000 30
 check real-start 1000 30
 check archived-start 1000 30
-check failover 5000 100 150 # the probe still has to connect and write over the delayed link
+check failover 5000 100 50 # the probe still has to connect and write
 [ -z "$differing" ] || SHOW=0 wrong "these results differ:$differing"
 echo RIGHT
