@@ -169,7 +169,7 @@ type Setup struct {
 	NodeHosts []string `json:"node_hosts,omitempty"`
 	// OnNodeHost means that this process of the plugin runs on one of NodeHosts: see [ServerFinder].
 	OnNodeHost bool `json:"on_node_host,omitempty"`
-	// Servers repeats Guarantees.Servers for Open, which may run on a machine without the servers.
+	// Servers repeats Guarantees.Servers for a load generator, whose machine may lack the servers.
 	Servers []InstalledServer `json:"servers,omitempty"`
 	// Hosts names the machines that generate the load. It is empty if only benchctl's
 	// machine does.

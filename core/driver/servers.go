@@ -12,7 +12,7 @@ import (
 // If the nodes are remote and do not run a bundled server, benchctl starts the plugin on each
 // node host, and calls FindServers, Guarantees and Provision there. It starts each node as
 // the plugin on that node's host describes it. Provision must therefore keep no state, and must
-// derive random values from Setup.Secret.
+// derive random values from Setup.Secret. If Setup.Servers is set, Guarantees must not search.
 type ServerFinder interface {
 	Provisioner
 	// FindServers returns the programs that the nodes need on this machine, including the missing ones.
