@@ -4,7 +4,7 @@ source "$(dirname "$0")/lab/lab.sh"
 lab 2
 
 measure() {
-	bc run latency-at-rate --store raftembed --nodes 3 --threads 2 --repeat 1 --param rate=40 --param keys=10 \
+	bc run latency-at-rate --store raftembed --option placement=processes --nodes 3 --threads 2 --repeat 1 --param rate=40 --param keys=10 \
 		--warmup 200ms --duration 2s --node-hosts ssh:n1=10.77.0.1,ssh:n2=10.77.0.2 --hosts ssh:load
 	expect_exit 0
 }
