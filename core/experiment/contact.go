@@ -16,6 +16,7 @@ const (
 	// slices, drains the samples and times the resource usage, so a longer stall could change a result.
 	stallLimit = 2 * time.Second
 	// faultStallLimit applies in a phase with faults, because the controller injects and lifts them.
+	// A failover has no schedule to keep, so there it applies only while the outage is timed.
 	faultStallLimit = 500 * time.Millisecond
 )
 
@@ -119,6 +120,15 @@ func (c *contact) phaseStarted(at time.Time, hasFaults bool) {
 		c.enforce(faultStallLimit, at)
 	} else {
 		c.enforce(stallLimit, at)
+	}
+}
+
+// timeOutage applies the limit for faults from the given time until the returned function is called.
+func (c *contact) timeOutage(from time.Time) (done func()) {
+	c.enforce(faultStallLimit, from)
+	return func() {
+		_ = c.confirm() // a break cancels the round
+		c.enforce(stallLimit, time.Now())
 	}
 }
 

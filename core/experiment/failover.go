@@ -42,9 +42,11 @@ func (f *faults) closeProbe(leader string) {
 // awaitFailover archives the store's outage, and returns when the leader may come back. If the store has
 // recovered, that is after the phase, because the leader's return would release the clients that wait for it.
 func (f *faults) awaitFailover(stage load.Stage, fault load.Fault, r record.Fault) {
+	done := f.contact.timeOutage(f.zero.Add(r.Injected))
 	outage, ended, err := failover.TimeOutage(f.coming, f.zero.Add(r.Injected), fault.For, f.transit.generator, func(ctx context.Context) error {
 		return f.probe(ctx, protocol.ProbeWritten, r.Nodes[0])
 	})
+	done()
 	switch {
 	case err != nil:
 		f.warn(warning.RecoveryUnmeasured.New(warning.String("fault", fault.String()), warning.String("reason", err.Error())))

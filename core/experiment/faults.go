@@ -24,6 +24,7 @@ type faults struct {
 	loaders []Loader      // the load generators
 	back    time.Duration // timeout for a node to become ready again
 	transit transit
+	contact *contact
 	running context.Context
 	freed   func() // called when the nodes that a fault took down have either recovered or been lost
 

@@ -240,3 +240,24 @@ func TestStallsInAPhaseWithFaults(t *testing.T) {
 		})
 	}
 }
+
+func TestAShortStallVoidsAFailoverOnlyDuringItsOutage(t *testing.T) {
+	for _, during := range []bool{true, false} {
+		synctest.Test(t, func(t *testing.T) {
+			link := &uplink{}
+			hosts, _ := link.reach(t.Context(), "n1")
+			contact := watchContact(t.Context(), hosts)
+			defer contact.close()
+			time.Sleep(time.Second)
+			done := contact.timeOutage(time.Now())
+			if during {
+				link.cut(time.Second)
+			}
+			done()
+			link.cut(time.Second)
+			if err := contact.settle(); errors.Is(err, host.ErrLost) != during {
+				t.Errorf("during the outage: %v; got %v", during, err)
+			}
+		})
+	}
+}

@@ -156,6 +156,7 @@ func (r *running) load(ctx context.Context, p prepared) error {
 		run: r.run, store: faultTarget{r.deployment.cluster, p.setup, r.deployment.generator().Loads, r.deployment.links}, writer: r.writer, running: loading, freed: r.endWithoutNodes,
 		back: cmp.Or(r.execution.plan.ReadyTimeout, node.ReadyWithin), faulted: map[string]bool{}, loaders: r.deployment.loaders(),
 		transit: r.transit,
+		contact: r.execution.contact,
 	}
 	r.mu.Lock()
 	r.stop, r.faults = stop, injector

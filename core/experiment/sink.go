@@ -78,7 +78,7 @@ func (s *sink) PhaseStarted(phase int, at time.Duration) error {
 		s.faults.zero = s.remoteStart.observe(at, time.Now())
 	}
 	s.begun = phase
-	s.contact.phaseStarted(s.faults.zero.Add(at), len(s.stages[phase].Faults) > 0)
+	s.contact.phaseStarted(s.faults.zero.Add(at), len(s.stages[phase].Faults) > 0 && !s.stages[phase].Failover)
 	s.observer.PhaseStarted(s.stages[phase].Phase)
 	s.sampling.phase(s.stages[phase].Warmup)
 	s.profiling.begin(s.stages[phase])

@@ -9,7 +9,7 @@ if [ $# = 0 ]; then
 	for cut in "long step" {60,5}" "{failover,step,warm-up} "0 never"; do
 		"$0" $cut >"$results/$cut" 2>&1 &
 		labs+=($!)
-		sleep 10 # the labs are busiest while they start
+		sleep 20 # the labs are busiest while they start
 	done
 	status=0
 	for pid in "${labs[@]}"; do

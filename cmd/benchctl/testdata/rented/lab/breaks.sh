@@ -3,7 +3,7 @@
 HOSTS="--node-hosts $H3 --hosts ssh:load"
 # A busy machine meets this target too.
 LIGHT_SIZING="suite run sizing --store etcd $HOSTS --require p90<4s --repeat 1 --warmup 3s --duration 3s
-	--param clients=6 --param max-threads=64 --param writes=20 --param reads=20 --param keys=10"
+	--param clients=6 --param max-threads=16 --param writes=20 --param reads=20 --param keys=10"
 
 # await_moment warm-up|step|failover waits until the archive shows a run at that point.
 await_moment() {
@@ -13,12 +13,17 @@ await_moment() {
 	step) rows="phases where not warmup and started_ns is not null and ended_ns is null" ;;
 	failover) rows="faults where coalesce(lifted_ns, 0) = 0" ;;
 	esac
-	WAIT=300 await has_rows "$rows and run_id in (select id from runs where state = 'running')" || wrong "no run reached a $1"
-}
-
-has_rows() {
-	sleep 0.3 # each query starts a process
-	[ "$(sql "select exists (select 1 from $1)" 2>/dev/null)" = 1 ]
+	# Polling with `benchctl sql` would cost more than the run.
+	laptop timeout 500 python3 -c '
+import sqlite3, sys, time
+while True:
+    try:
+        if sqlite3.connect("file:benchctl.db?mode=ro", uri=True).execute(sys.argv[1]).fetchone():
+            break
+    except sqlite3.OperationalError:  # there is no archive yet
+        pass
+    time.sleep(0.2)
+' "select 1 from $rows and run_id in (select id from runs where state = 'running')" || wrong "no run reached a $1"
 }
 
 # drop_connection NAME ends the SSH sessions of a machine.
