@@ -41,6 +41,9 @@ func runRentedCases(t *testing.T, dir string) {
 			if bytes.Contains(text, []byte("\n# needs: etcd-server\n")) {
 				testenv.NeedProgram(t, testenv.Etcd, "etcd")
 			}
+			if bytes.Contains(text, []byte("\n# needs: busybox\n")) {
+				testenv.NeedProgram(t, testenv.Busybox, "busybox")
+			}
 			cmd := exec.CommandContext(t.Context(), "bash", script)
 			cmd.Env = append(os.Environ(), "PATH="+path)
 			out, err := cmd.CombinedOutput()
@@ -59,13 +62,18 @@ func rentedBin(t *testing.T) string {
 	t.Helper()
 	dir := t.TempDir()
 	orFatal(t, os.Chmod(dir, 0o755)) // the laptop's user is not root
-	args := []string{"build", "-ldflags=-s -w", "-o", dir + "/", ".", "../benchctl-agent"}
+	args := []string{dir, "./cmd/benchctl-agent"}
 	for _, store := range []string{"etcd", "memory", "raftembed", "zookeeper"} {
-		args = append(args, "../../plugins/"+store+"/cmd/...")
+		args = append(args, "./plugins/"+store+"/cmd/...")
 	}
-	out, err := exec.CommandContext(t.Context(), "go", args...).CombinedOutput()
-	if err != nil {
-		t.Fatalf("go build: %v\n%s", err, out)
+	for _, build := range []*exec.Cmd{
+		exec.CommandContext(t.Context(), "go", "build", "-ldflags=-s -w", "-o", dir+"/", "."),
+		exec.CommandContext(t.Context(), "../../.ci/build-static", args...),
+	} {
+		out, err := build.CombinedOutput()
+		if err != nil {
+			t.Fatalf("%v: %v\n%s", build, err, out)
+		}
 	}
 	return dir
 }

@@ -57,7 +57,7 @@ func (e *execution) prepare(ctx context.Context, run Run, d *deployment) (prepar
 	if n := len(d.generators); n > 1 {
 		p.generators = n
 	}
-	changed, err := e.earlier.checkPlugin(run.Store, plugin.Identity)
+	changed, err := e.earlier.checkPlugin(run.Store, d.generator().Identity)
 	if err != nil {
 		return p, err
 	}

@@ -104,7 +104,7 @@ func (r *running) begin(ctx context.Context, experiment int64) (p prepared, fail
 		r.deployment = &deployment{plugin: Plugin{Close: func() error { return nil }}}
 	}
 	if err == nil {
-		r.writer, err = r.execution.beginRun(ctx, experiment, p, r.deployment.plugin.Identity)
+		r.writer, err = r.execution.beginRun(ctx, experiment, p, r.deployment.generator().Identity)
 	}
 	if err != nil && d != nil {
 		err = errors.Join(err, r.execution.deployments.release(d, r.run, true))

@@ -65,7 +65,7 @@ func (j *Job) checkPlugin(ctx context.Context, runs []experiment.Run) error {
 		return err
 	}
 	defer func() { _ = plugin.Close() }() // no run used the plugin, so the error does not matter
-	warning, err := j.Earlier.CheckPlugin(store, plugin.Identity)
+	warning, err := j.checkResumedPlugin(ctx, store, plugin.Identity)
 	if err != nil {
 		return err
 	}

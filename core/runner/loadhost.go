@@ -46,6 +46,27 @@ func (j *Job) startOnLoadHost(ctx context.Context, run experiment.Run) (*launch.
 	return j.plugins.Start(ctx, on, run.Store, run.Env)
 }
 
+// checkResumedPlugin compares the binary that will generate a store's load with that of the
+// completed runs. On a host of another platform, that binary is not the local one.
+func (j *Job) checkResumedPlugin(ctx context.Context, store string, local experiment.Identity) (warning string, err error) {
+	if len(j.Earlier.Complete) == 0 || j.loadHostName() == "" {
+		return j.Earlier.CheckPlugin(store, local)
+	}
+	on, err := j.loadHost(ctx)
+	if err != nil {
+		return "", err
+	}
+	path, err := j.plugins.FindOn(on, store)
+	if err != nil {
+		return "", err
+	}
+	sum, err := launch.Sum(path)
+	if err != nil {
+		return "", err
+	}
+	return j.Earlier.CheckPlugin(store, experiment.Identity{Path: path, SHA256: sum})
+}
+
 // launch launches the plugin that checks a run, and other runs with the same store and environment.
 func (j *Job) launch(ctx context.Context, run experiment.Run) (experiment.Plugin, error) {
 	plugin, err := j.plugins.Launch(ctx, run.Store, run.Env)

@@ -39,6 +39,7 @@ const (
 	SSH        Requirement = "ssh"
 	IPRoute    Requirement = "iproute2"
 	Shells     Requirement = "shells"
+	Busybox    Requirement = "busybox"
 	Nginx      Requirement = "nginx"
 	Chromium   Requirement = "chromium"
 	Python     Requirement = "python"
@@ -76,6 +77,7 @@ var remedies = map[Requirement]string{
 	SSH:        "apt-get install openssh-server",
 	IPRoute:    "apt-get install iproute2",
 	Shells:     "apt-get install tcsh fish",
+	Busybox:    "apt-get install busybox-static",
 	Nginx:      "apt-get install nginx-light",
 	Chromium:   "apt-get install chromium",
 	Python:     "apt-get install python3 python3-prometheus-client",
