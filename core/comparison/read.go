@@ -8,6 +8,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/benchctl/benchctl/core/internal/design"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
@@ -223,7 +224,7 @@ func (m *Measured) read(ctx context.Context, from Source, needs Needs, ids []int
 		m.dropCorrupt(l.LeftOut(), ids)
 	}
 	m.markReplaced()
-	m.dropRepeatedVoids()
+	m.Runs = design.DeleteRepeatedVoids(m.Runs)
 	return m.readAcceptances(ctx, from)
 }
 

@@ -81,7 +81,7 @@ func newestJudged(ctx context.Context, from *archive.Archive, c *comparison.Comp
 		if err != nil {
 			return 0, nil, err
 		}
-		if len(runs) == selected[e.ID] {
+		if len(design.DeleteRepeatedVoids(runs)) == selected[e.ID] {
 			plan, err := ParsePlan(ctx, from, e.ID, e.Plan)
 			return e.ID, plan, err
 		}

@@ -11,4 +11,6 @@ drop_connection n1
 await_exit $benchctl
 expect_output 'is void and will be repeated.*host n1 is no longer reachable'
 expect_repeated
+bc report --json
+expect_output '^  "verdict"'
 echo RIGHT

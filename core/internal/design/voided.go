@@ -1,4 +1,4 @@
-package comparison
+package design
 
 import (
 	"slices"
@@ -12,25 +12,25 @@ func isVoid(r *record.Run) bool {
 	return r.State == record.Interrupted && slices.ContainsFunc(r.WarningDetails, func(w record.Warning) bool { return w.Code == warning.HostLost.Code })
 }
 
-// dropRepeatedVoids removes the void runs that have been repeated. Until then, a void run stands for
+// DeleteRepeatedVoids removes the void runs that have been repeated. Until then, a void run stands for
 // a missing result, like any interrupted run.
-func (m *Measured) dropRepeatedVoids() {
+func DeleteRepeatedVoids(runs []record.Run) []record.Run {
 	type slot struct {
 		experiment int64
 		position   int
 	}
 	last := map[slot]int64{}
-	for i := range m.Runs {
-		if r := &m.Runs[i]; isVoid(r) {
+	for i := range runs {
+		if r := &runs[i]; isVoid(r) {
 			last[slot{r.Experiment, r.Position}] = r.ID
 		}
 	}
 	if len(last) == 0 {
-		return
+		return runs
 	}
-	for _, r := range m.Runs {
+	for _, r := range runs {
 		at := slot{r.Experiment, r.Position}
 		last[at] = max(last[at], r.ID)
 	}
-	m.Runs = slices.DeleteFunc(m.Runs, func(r record.Run) bool { return isVoid(&r) && r.ID < last[slot{r.Experiment, r.Position}] })
+	return slices.DeleteFunc(runs, func(r record.Run) bool { return isVoid(&r) && r.ID < last[slot{r.Experiment, r.Position}] })
 }
