@@ -9,6 +9,7 @@ package ssh
 
 import (
 	"context"
+	"crypto/rand"
 	"fmt"
 	"io"
 	"net"
@@ -43,7 +44,7 @@ type Agents func(system, machine string) (*host.Program, error)
 // begin is a script that reports the host's platform and reads which agent to run. The
 // script then receives the agent's binary, unless it is cached, and executes the binary.
 const begin = `need uname sha256sum head mkdir chmod mv rm; say platform "$(uname -s)" "$(uname -m)"; ` +
-	`read -r name sum size || exit; agent="$cache/$sum/$name"; part="$agent.$$"; ` +
+	`read -r name sum size upload || exit; agent="$cache/$sum/$name"; part="$agent.$upload"; ` +
 	`is() { [ "$(sha256sum <"$1")" = "$sum  -" ]; }; ` +
 	`if [ -x "$agent" ] && is "$agent"; then :; else ` +
 	`why=$(mkdir -p "$cache/$sum" 2>&1) || fail "its cache directory $cache is not writable:" $why; ` +
@@ -85,7 +86,8 @@ func (s *session) startAgent(platform string, agents Agents) error {
 		return err
 	}
 	defer file.Close()
-	if _, err := fmt.Fprintln(input{s}, program.Name, sum, size); err != nil {
+	upload := rand.Text() // hosts that share a home directory may have equal process IDs
+	if _, err := fmt.Fprintln(input{s}, program.Name, sum, size, upload); err != nil {
 		return s.failure()
 	}
 	reply, err := s.reply()
