@@ -159,6 +159,7 @@ func TestEveryFieldIsStored(t *testing.T) {
 	})
 	kept(t, environmentTable, "order by id", func(e *record.Environment) {
 		e.RunFsync = nil // stored with the run
+		e.HostID = ""    // stored with the hosts
 		if !full(e.ID) {
 			e.ID = 99
 		}

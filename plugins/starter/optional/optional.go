@@ -223,6 +223,11 @@ func (mystore) Provision(ctx context.Context, setup driver.Setup, places []drive
 	return nodes, nil
 }
 
+// ServerFinder: report the installed server, so that each remote host may have it under its own path.
+func (mystore) FindServers(ctx context.Context, setup driver.Setup) []driver.InstalledServer {
+	return nil // for each program, its name and either its path and version or why it is missing
+}
+
 // Initiator: form a cluster from the nodes, once all of them are ready.
 func (mystore) Initiate(ctx context.Context, setup driver.Setup, places []driver.Place) error {
 	return errors.ErrUnsupported
