@@ -21,6 +21,7 @@ import (
 	"github.com/benchctl/benchctl/core/host/agent"
 	"github.com/benchctl/benchctl/core/network"
 	"github.com/benchctl/benchctl/core/plugin"
+	"github.com/benchctl/benchctl/internal/hoststall"
 	"github.com/benchctl/benchctl/internal/planted"
 	"github.com/benchctl/benchctl/internal/testenv"
 	"github.com/benchctl/benchctl/plugins/consul"
@@ -35,6 +36,9 @@ import (
 
 func TestMain(m *testing.M) {
 	network.Main()
+	// Parallel tests can stall a host for seconds. TestRentedMachines uses real binaries, which keep the limits.
+	hoststall.Limit = agent.Silence
+	hoststall.FaultLimit = agent.Silence
 	drivertest.Commands(etcd.Driver())
 	drivertest.Commands(nats.Driver())
 	serveBuggyRaftembed()

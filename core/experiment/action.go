@@ -100,7 +100,9 @@ func handlerIn(stage load.Stage, action load.Action) faultHandler {
 	return handler
 }
 
-func pauseNode(c Cluster, _ context.Context, name string) error { return c.PauseNode(name) }
+func pauseNode(c Cluster, _ context.Context, name string) error { //nolint:revive // the order of a method expression
+	return c.PauseNode(name)
+}
 
 func restartNode(c Cluster, ctx context.Context, name string) error { //nolint:revive // the order of a method expression
 	err := c.KillNode(ctx, name)

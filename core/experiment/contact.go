@@ -8,17 +8,10 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/internal/errkind"
+	"github.com/benchctl/benchctl/internal/hoststall"
 )
 
-const (
-	pingInterval = 200 * time.Millisecond
-	// stallLimit is how late a host may answer during the load. The controller starts phases and
-	// slices, drains the samples and times the resource usage, so a longer stall could change a result.
-	stallLimit = 2 * time.Second
-	// faultStallLimit applies in a phase with faults, because the controller injects and lifts them.
-	// A failover has no schedule to keep, so there it applies only while the outage is timed.
-	faultStallLimit = 500 * time.Millisecond
-)
+const pingInterval = 200 * time.Millisecond
 
 // stall is a period in which a host did not answer.
 type stall struct {
@@ -61,7 +54,7 @@ func watchContact(ctx context.Context, hosts []host.Host) *contact {
 	c := &contact{parent: ctx}
 	c.ctx, c.cancel = context.WithCancel(ctx)
 	for _, h := range hosts {
-		pinged := &pingedHost{Host: h, answered: time.Now(), roundTrip: stallLimit}
+		pinged := &pingedHost{Host: h, answered: time.Now(), roundTrip: hoststall.Limit}
 		c.hosts = append(c.hosts, pinged)
 		c.pinging.Go(func() {
 			for c.ctx.Err() == nil {
@@ -97,7 +90,7 @@ func (c *contact) ping(h *pingedHost) {
 	switch {
 	case c.limit > 0 && s.late > c.limit:
 		c.breakOff(s.err(), s.from)
-	case s.late > faultStallLimit:
+	case s.late > hoststall.FaultLimit:
 		c.stalls = append(c.stalls, s)
 	}
 }
@@ -115,20 +108,20 @@ func (c *contact) breakOff(cause error, since time.Time) {
 // phaseStarted sets the limit for a phase that began at the given time. A stall may have delayed
 // this very call, so the limit also applies to the stalls since then.
 func (c *contact) phaseStarted(at time.Time, hasFaults bool) {
-	at = at.Add(-faultStallLimit) // the time of a first phase is that of its message's arrival
+	at = at.Add(-hoststall.FaultLimit) // the time of a first phase is that of its message's arrival
 	if hasFaults {
-		c.enforce(faultStallLimit, at)
+		c.enforce(hoststall.FaultLimit, at)
 	} else {
-		c.enforce(stallLimit, at)
+		c.enforce(hoststall.Limit, at)
 	}
 }
 
 // timeOutage applies the limit for faults from the given time until the returned function is called.
 func (c *contact) timeOutage(from time.Time) (done func()) {
-	c.enforce(faultStallLimit, from)
+	c.enforce(hoststall.FaultLimit, from)
 	return func() {
 		_ = c.confirm() // a break cancels the round
-		c.enforce(stallLimit, time.Now())
+		c.enforce(hoststall.Limit, time.Now())
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/hoststall"
 	"github.com/benchctl/benchctl/internal/secret"
 	"github.com/benchctl/benchctl/internal/warning"
 )
@@ -65,7 +66,7 @@ func (r *running) outcomeAfterBreak(failure error) runOutcome {
 		return runOutcome{}
 	}
 	if r.failedToStart(failure) { // a stall may have caused a timeout
-		c.enforce(stallLimit, time.Time{})
+		c.enforce(hoststall.Limit, time.Time{})
 	}
 	cause := c.settle()
 	if cause == nil {
