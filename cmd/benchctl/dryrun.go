@@ -87,6 +87,9 @@ func (a *app) dryRun(ctx context.Context, job *runner.Job, f *runFlags) error {
 	if rule := describeStoppingRule(plan); rule != "" {
 		fmt.Fprintln(a.stdout, rule)
 	}
+	if slices.ContainsFunc(runs, func(r experiment.Run) bool { return !r.Here() }) {
+		fmt.Fprintln(a.stdout, "the hosts have passed their check")
+	}
 	if plan.Kind().Slides {
 		fmt.Fprintf(a.stdout, "the report and the slides will be written to %s\n", a.reportDirectory(plan, f))
 	}

@@ -139,7 +139,7 @@ func (r Review) where() string {
 	}
 	text := "The load generator ran in the store's plugin process"
 	if !slices.ContainsFunc(r.Workloads, func(l *comparison.Workload) bool { return l.Pipelining != "" }) {
-		text += ", with one session per thread"
+		text += ", with one session per thread unless a store's note says otherwise"
 	}
 	if deployed {
 		text += ", on the same machine as the nodes, sharing its CPUs"

@@ -160,9 +160,17 @@ func isOpen(result comparison.StepResult) bool {
 
 // drawnSteps returns the steps of a candidate that describe the store. Above the stated load, they end with
 // the first that did not pass, or before it if this machine was the limit. The slide's findings say so.
+// A step that is too close to call does not hide a higher one that passed.
 func drawnSteps(s *comparison.Sizing, c *comparison.Candidate) []comparison.CapacityStep {
+	highestPass := 0.0
+	for _, step := range c.Steps {
+		if step.Result == comparison.StepPass {
+			highestPass = step.Size
+		}
+	}
 	end := slices.IndexFunc(c.Steps, func(step comparison.CapacityStep) bool {
-		return step.Size >= sizing.Stated && step.Result != comparison.StepPass
+		passedAbove := step.Result == comparison.StepTooClose && step.Size < highestPass
+		return step.Size >= sizing.Stated && step.Result != comparison.StepPass && !passedAbove
 	})
 	switch {
 	case !s.Pooled || end < 0:

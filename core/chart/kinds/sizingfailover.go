@@ -60,6 +60,7 @@ func failoverTimeline(l *comparison.Workload) chart.Figure {
 		drawn = "the store's longest failover"
 	}
 	f.Subtitle += " Each line is " + drawn + " at " + describeMeasuredLoad(s) + "."
+	f.Subtitle += " A silent leader stops answering, as when its machine loses power."
 	return f
 }
 

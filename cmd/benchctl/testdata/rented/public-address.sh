@@ -18,6 +18,7 @@ expect_sql "select count(distinct node) from events where kind = 'node-started' 
 bc $RUN --node-hosts ssh:n1=198.51.100.1,ssh:n2,ssh:n3 --dry-run
 expect_exit 0
 expect_output 'public address \(n1 at 198.51.100.1\)'
+expect_output 'the hosts have passed their check'
 
 on n3 ip link set priv down
 bc $RUN --node-hosts ssh:n1,ssh:n2,ssh:n3 --dry-run
