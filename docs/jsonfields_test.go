@@ -55,7 +55,8 @@ func TestJSONFieldsPage(t *testing.T) {
 	}
 	want := page.render()
 	if os.Getenv("UPDATE") != "" {
-		if err := os.WriteFile(jsonFieldsPage, []byte(want), 0o644); err != nil {
+		err := os.WriteFile(jsonFieldsPage, []byte(want), 0o644)
+		if err != nil {
 			t.Fatal(err)
 		}
 		return

@@ -35,7 +35,8 @@ func TestPagesThatTheSourceNamesExist(t *testing.T) {
 		return nil
 	}
 	for _, dir := range []string{"../cmd", "../core", "../internal", "../plugins", "../workloads"} {
-		if err := filepath.WalkDir(dir, check); err != nil {
+		err := filepath.WalkDir(dir, check)
+		if err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -49,7 +49,8 @@ rejects any other binary. The file's entries for other plugins are kept.`,
 				return err
 			}
 			for _, file := range files {
-				name, path := file.Name, file.Path
+				name := file.Name
+				path := file.Path
 				if lock[name], err = launch.Sum(path); err != nil {
 					return err
 				}

@@ -51,7 +51,8 @@ func (l podLaptop) runSuite(t *testing.T, args string, exitCodes ...int) *starte
 	)...)
 	s.cmd.Dir = dir
 	s.cmd.Env = append(os.Environ(), "TMPDIR="+s.temporary)
-	s.cmd.Stdout, s.cmd.Stderr = &s.stdout, &s.stderr
+	s.cmd.Stdout = &s.stdout
+	s.cmd.Stderr = &s.stderr
 	s.begin()
 	code := s.waitWithin(time.Hour)
 	t.Logf("%s%s", &s.stderr, &s.stdout)

@@ -18,7 +18,8 @@ func (r *running) clean(ctx context.Context, p prepared, failure error) {
 	}
 	observer := r.execution.executor.Observer
 	observer.Doing("removing the run's keys from the cluster")
-	if err := r.removeKeysInContact(context.WithoutCancel(ctx), p, failure); err != nil {
+	err := r.removeKeysInContact(context.WithoutCancel(ctx), p, failure)
+	if err != nil {
 		left := warning.KeysLeft.New(warning.String("prefix", r.keys), warning.Detail(err.Error()))
 		if other, ok := driver.AsLeftBehind(err); ok {
 			left = warning.ResourcesLeft.New(warning.Detail(other))

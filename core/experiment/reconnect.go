@@ -148,7 +148,8 @@ func (r *running) removeKeysInContact(ctx context.Context, p prepared, failure e
 			return err
 		}
 	}
-	if _, err := e.reach(e.contact.parent, e.plan.remoteHosts(nil), e.contact.since); err != nil {
+	_, err := e.reach(e.contact.parent, e.plan.remoteHosts(nil), e.contact.since)
+	if err != nil {
 		return err
 	}
 	return r.removeKeys(ctx, p, host.ErrLost)

@@ -233,7 +233,8 @@ func TestStallsInAPhaseWithFaults(t *testing.T) {
 				link.cut(c.cut)
 				time.Sleep(3 * time.Second)
 				contact.phaseStarted(began, true)
-				if err := contact.settle(); !errors.Is(err, c.want) {
+				err := contact.settle()
+				if !errors.Is(err, c.want) {
 					t.Errorf("got %v, want %v", err, c.want)
 				}
 			})
@@ -255,7 +256,8 @@ func TestAShortStallVoidsAFailoverOnlyDuringItsOutage(t *testing.T) {
 			}
 			done()
 			link.cut(time.Second)
-			if err := contact.settle(); errors.Is(err, host.ErrLost) != during {
+			err := contact.settle()
+			if errors.Is(err, host.ErrLost) != during {
 				t.Errorf("during the outage: %v; got %v", during, err)
 			}
 		})

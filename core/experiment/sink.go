@@ -246,7 +246,8 @@ func (s *sink) Verdict(phase int, v record.Verdict) error {
 	v.Phase = s.stages[phase].Name
 	switch v.Result {
 	case record.Violated:
-		if err := s.contact.confirm(); err != nil { // the store may have lost its nodes with their hosts
+		err := s.contact.confirm()
+		if err != nil { // the store may have lost its nodes with their hosts
 			return err
 		}
 		s.violations = append(s.violations, errkind.Errorf(ErrViolated, "%s, phase %s: %s violated: %s", s.run, v.Phase, v.Property, v.Detail))

@@ -136,7 +136,8 @@ func (k *deployments) keepGrown(search string, run Run) error {
 func (r *running) loadStep(ctx context.Context, p prepared) error {
 	plan, d := r.execution.plan, r.deployment
 	stop := func(why string) error {
-		if err := r.execution.contact.confirm(); err != nil {
+		err := r.execution.contact.confirm()
+		if err != nil {
 			return err
 		}
 		r.step.stopped = true

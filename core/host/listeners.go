@@ -83,7 +83,8 @@ func sendTokens(listener net.Listener, token string) {
 
 func (l *local) Reach(ctx context.Context, to Listeners) error {
 	for _, port := range to.Ports {
-		if err := expectToken(ctx, net.JoinHostPort(to.Address, strconv.Itoa(port)), to.Token); err != nil {
+		err := expectToken(ctx, net.JoinHostPort(to.Address, strconv.Itoa(port)), to.Token)
+		if err != nil {
 			return err
 		}
 	}

@@ -27,7 +27,8 @@ func (j *Job) checkRuns(ctx context.Context) error {
 	if err := j.Plan.CheckSecrets(j.Runs); err != nil {
 		return launcher.AsUsage(err)
 	}
-	if err := j.checkHostsFirst(ctx, nil); err != nil {
+	err := j.checkHostsFirst(ctx, nil)
+	if err != nil {
 		return err
 	}
 	byProcess := byPluginProcess(j.Runs)

@@ -43,7 +43,8 @@ type hostCheck struct {
 // checkAllHosts checks the hosts concurrently, and returns all their problems as one error.
 func (j *Job) checkAllHosts(ctx context.Context, needs []hostNeed, optional []string) error {
 	c := &hostCheck{Job: j, members: map[string][]*hostcheck.Member{}}
-	if err := c.connect(ctx); err != nil {
+	err := c.connect(ctx)
+	if err != nil {
 		return err
 	}
 	c.checkPrograms(ctx, needs, optional)

@@ -39,7 +39,8 @@ func (s *hostSet) reach(ctx context.Context, name string) ([]host.Host, error) {
 		return reached, err
 	}
 	surveyor, _ := host.AsSurveyor(reached[0]) // only a surveyor's address is ever changed
-	if err := surveyor.SetAddress(ctx, address.(string)); err != nil {
+	err = surveyor.SetAddress(ctx, address.(string))
+	if err != nil {
 		return nil, errors.Join(err, reached[0].Close())
 	}
 	return reached, nil
@@ -58,8 +59,9 @@ func (r Runner) prepareWithHosts(ctx context.Context, spec experiment.Spec) (*Jo
 	if err == nil {
 		return j, nil
 	}
-	if err := r.hosts.Close(); err != nil {
-		r.warn(err.Error())
+	closeErr := r.hosts.Close()
+	if closeErr != nil {
+		r.warn(closeErr.Error())
 	}
 	return nil, err
 }

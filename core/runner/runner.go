@@ -98,7 +98,8 @@ func (r Runner) Prepare(ctx context.Context, spec experiment.Spec) (*Job, error)
 	if err != nil {
 		return nil, err
 	}
-	if err := r.checkHostsFirst(ctx, spec, plan); err != nil {
+	err = r.checkHostsFirst(ctx, spec, plan)
+	if err != nil {
 		return nil, err
 	}
 	spec, resized, err := r.withSupportedSizes(ctx, spec, plan)

@@ -14,7 +14,8 @@ func TestFindRelease(t *testing.T) {
 		home := filepath.Join(parent, "apache-zookeeper-"+version+"-bin")
 		for _, file := range []string{"bin/zkServer.sh", "lib/zookeeper-" + version + ".jar"} {
 			os.MkdirAll(filepath.Dir(filepath.Join(home, file)), 0o700)
-			if err := os.WriteFile(filepath.Join(home, file), nil, 0o700); err != nil {
+			err := os.WriteFile(filepath.Join(home, file), nil, 0o700)
+			if err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -23,7 +24,8 @@ func TestFindRelease(t *testing.T) {
 	if home, err := findRelease(parent); err == nil {
 		t.Errorf("no release: found %s", home)
 	}
-	if err := os.Symlink(unpack("3.8.4"), filepath.Join(parent, "zookeeper")); err != nil {
+	err := os.Symlink(unpack("3.8.4"), filepath.Join(parent, "zookeeper"))
+	if err != nil {
 		t.Fatal(err)
 	}
 	if home, err := findRelease(parent); err != nil || releaseVersion(home) != "3.8.4" {

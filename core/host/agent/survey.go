@@ -28,7 +28,8 @@ func (r *remote) Interfaces(ctx context.Context) (all []host.Interface, err erro
 }
 
 func (r *remote) SetAddress(ctx context.Context, address string) error {
-	if err := r.ask(ctx, callSetAddress, address, nil); err != nil {
+	err := r.ask(ctx, callSetAddress, address, nil)
+	if err != nil {
 		return err
 	}
 	r.address.Store(&address)

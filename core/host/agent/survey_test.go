@@ -15,11 +15,13 @@ func TestListenersProveTheirIdentity(t *testing.T) {
 		t.Fatal(opened, err)
 	}
 	defer h.ReleasePorts(opened.Ports...) // TestMain detects a listener that stays open
-	if err := surveyor.Reach(t.Context(), opened); err != nil {
+	err = surveyor.Reach(t.Context(), opened)
+	if err != nil {
 		t.Error(err)
 	}
 	opened.Token = "another"
-	if err := surveyor.Reach(t.Context(), opened); err == nil {
+	err = surveyor.Reach(t.Context(), opened)
+	if err == nil {
 		t.Error("a listener with another token was accepted")
 	}
 }

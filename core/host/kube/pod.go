@@ -114,7 +114,8 @@ func (j *job) await(ctx context.Context, pods int, timeout time.Duration) ([]*po
 	late := fmt.Errorf("timed out after %v", timeout)
 	waiting, cancel := context.WithTimeoutCause(ctx, timeout, late)
 	defer cancel()
-	running, waits := make([]*pod, pods), map[string]string{}
+	running := make([]*pod, pods)
+	waits := map[string]string{}
 	err := j.watch(waiting, func(p *pod) (done bool, err error) {
 		runs, why, err := p.runs()
 		if err != nil {

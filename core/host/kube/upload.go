@@ -67,7 +67,8 @@ func (j *job) startAgent(ctx context.Context, pod string) (key string, err error
 	if !missing {
 		return strings.TrimPrefix(line, agent.Listening), nil
 	}
-	if err := j.upload(ctx, pod, uname); err != nil {
+	err = j.upload(ctx, pod, uname)
+	if err != nil {
 		return "", fmt.Errorf("upload benchctl-agent, which the image lacks: %w", err)
 	}
 	return j.awaitLog(ctx, pod, listens)

@@ -32,7 +32,8 @@ func TestPodsReceiveTheAgent(t *testing.T) {
 		if about := hosts[0].About(); about.Platform != platform.Local || !strings.HasPrefix(about.Node, "node") {
 			t.Errorf("the pod is %+v", about)
 		}
-		if err := hosts[0].Close(); err != nil {
+		err = hosts[0].Close()
+		if err != nil {
 			t.Error(err)
 		}
 	}

@@ -87,7 +87,8 @@ func (s *session) startAgent(platform string, agents Agents) error {
 	}
 	defer file.Close()
 	upload := rand.Text() // hosts that share a home directory may have equal process IDs
-	if _, err := fmt.Fprintln(input{s}, program.Name, sum, size, upload); err != nil {
+	_, err = fmt.Fprintln(input{s}, program.Name, sum, size, upload)
+	if err != nil {
 		return s.failure()
 	}
 	reply, err := s.reply()

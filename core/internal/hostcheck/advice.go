@@ -44,13 +44,15 @@ func describeLinks(blocked []link, addresses assignment) (problems []error) {
 
 func describeGroup(links []link, addresses assignment) error {
 	var clients, sources, targets, causes []string
-	first, last := links[0].listeners.First, links[0].listeners.Last
+	first := links[0].listeners.First
+	last := links[0].listeners.Last
 	for _, l := range links {
 		clients = append(clients, l.from.name())
 		sources = append(sources, source(l, addresses))
 		targets = append(targets, l.to.name()+" at "+l.listeners.Address)
 		causes = append(causes, withoutHost(l.from.name(), l.err))
-		first, last = min(first, l.listeners.First), max(last, l.listeners.Last)
+		first = min(first, l.listeners.First)
+		last = max(last, l.listeners.Last)
 	}
 	problem := fmt.Sprintf("%s cannot reach %s (%s)", list(clients), list(targets), list(causes))
 	ports := fmt.Sprintf("TCP ports %d-%d", first, last)

@@ -43,7 +43,8 @@ func TestEqualMachinesShareANumberAndADescription(t *testing.T) {
 		"an existing cluster":   {"small", "small small", false},
 	} {
 		beds := Of(map[int64][]record.Host{1: hostsOn(c.before), 2: hostsOn(c.after)}, 3)
-		before, after := beds[1].Describe(Shape.Hardware), beds[2].Describe(Shape.Hardware)
+		before := beds[1].Describe(Shape.Hardware)
+		after := beds[2].Describe(Shape.Hardware)
 		if beds[1].Number != 1001 || (beds[2].Number == 1001) != c.same || (before == after) != c.same {
 			t.Errorf("%s: %d (%s) and %d (%s)", name, beds[1].Number, before, beds[2].Number, after)
 		}

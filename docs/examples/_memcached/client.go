@@ -35,7 +35,8 @@ func dial(ctx context.Context, endpoints []string) (*client, error) {
 func (c *client) connect(ctx context.Context) error {
 	conn, err := new(net.Dialer).DialContext(ctx, "tcp", c.address)
 	if err == nil {
-		c.in, c.out = bufio.NewReader(conn), bufio.NewWriter(conn)
+		c.in = bufio.NewReader(conn)
+		c.out = bufio.NewWriter(conn)
 		c.conn.Store(conn.(*net.TCPConn))
 	}
 	return err
@@ -67,12 +68,14 @@ func (c *client) line() (string, error) {
 // request sends a command, and returns the first line of the reply.
 func (c *client) request(ctx context.Context, format string, args ...any) (string, error) {
 	if c.conn.Load() == nil {
-		if err := c.check(c.connect(ctx)); err != nil {
+		err := c.check(c.connect(ctx))
+		if err != nil {
 			return "", err
 		}
 	}
 	fmt.Fprintf(c.out, format, args...)
-	if err := c.check(c.out.Flush()); err != nil {
+	err := c.check(c.out.Flush())
+	if err != nil {
 		return "", err
 	}
 	return c.line()
@@ -108,7 +111,8 @@ func (c *client) read(ctx context.Context, key []byte) ([]byte, error) {
 		return nil, cmp.Or[error](err, errAbsent)
 	}
 	var size int
-	if _, err := fmt.Sscanf(reply, "VA %d", &size); err != nil {
+	_, err = fmt.Sscanf(reply, "VA %d", &size)
+	if err != nil {
 		return nil, fmt.Errorf("memcached: %s", reply)
 	}
 	value := make([]byte, size+len("\r\n"))

@@ -23,7 +23,8 @@ func TestDescribe(t *testing.T) {
 		"other platform":    {program: "no executable", missing: true},
 	} {
 		path := filepath.Join(t.TempDir(), "server")
-		if err := os.WriteFile(path, []byte(c.program), 0o700); err != nil {
+		err := os.WriteFile(path, []byte(c.program), 0o700)
+		if err != nil {
 			t.Fatal(err)
 		}
 		got := Describe(t.Context(), "server", "--version", path, nil)
