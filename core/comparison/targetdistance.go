@@ -45,9 +45,11 @@ func (r *targetRun) distanceExplains(roundTrip float64, t target.Target, v targe
 		// Operations that travel also occupy their threads for longer, which makes others wait.
 		t.Limit += r.longestTravel(roundTrip, v)
 		return t.Meets(v.value) || cmp.Or(r.threadLimit(t, v), r.oldPluginLimit(t, v)).Reason != ""
-	case metric.Search:
+	case metric.Search, metric.Arrivals:
+		// A store that cannot keep up makes requests wait. If they mostly travel instead, it is the
+		// distance that keeps the threads from starting the next ones.
 		return r.travelFraction(roundTrip, v) >= mostOfTime
-	case metric.Throughput, metric.PerThread, metric.Arrivals:
+	case metric.Throughput, metric.PerThread:
 		fraction := r.travelFraction(roundTrip, v)
 		if len(v.clients) > 0 && v.clients[0].Offered > 0 {
 			return fraction >= mostOfTime && r.threadLimit(t, v).Reason != ""
