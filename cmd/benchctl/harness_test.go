@@ -241,6 +241,7 @@ func processes(temporary string) map[int]string {
 		if err != nil {
 			continue // the process has just exited
 		}
+		program = strings.TrimSuffix(program, " (deleted)") // another host's upload may have replaced it in a shared cache
 		found[pid] = strings.Join(append([]string{filepath.Base(program)}, words[1:min(2, len(words))]...), " ")
 	}
 	return found

@@ -389,10 +389,16 @@ func TestCleanupOnManyHosts(t *testing.T) {
 
 func killAgent(t *testing.T, server *sshtest.Server) {
 	t.Helper()
-	for pid, name := range processes(server.Temp) {
+	killed := false
+	running := processes(server.Temp)
+	for pid, name := range running {
 		if name == "benchctl-agent -programs" {
 			orFatal(t, syscall.Kill(pid, syscall.SIGKILL))
+			killed = true
 		}
+	}
+	if !killed {
+		t.Fatalf("no agent among %v", running)
 	}
 }
 
