@@ -92,7 +92,7 @@ endure:
 	KILLED_TEST_LONG=1 go test -v -timeout 30m -run TestNothingIsLeftOfRunsWithFaults ./cmd/benchctl
 	go test -v -tags endure -timeout 30m -run 'AgainstAnIndependentClient|TestFailovers' ./cmd/benchctl
 	.ci/kubernetes go test -v -tags endure -timeout 3h -run TestDefaultSuitesInPods ./cmd/benchctl
-	go test -v -tags endure -timeout 120m -run TestRentedMachinesAtLength ./cmd/benchctl
+	go test -v -tags endure -timeout 120m -run 'TestRentedMachinesAtLength|TestEveryKindSurvivesALostHost' ./cmd/benchctl
 	STATS_TEST_LONG=1 go test -v -timeout 30m ./core/stats
 	STATS_TEST_LONG=1 go test -v -timeout 30m -run AdaptiveGates ./core/results
 

@@ -18,7 +18,7 @@ func TestEveryKindSurvivesALostHost(t *testing.T) {
 			t.Parallel()
 			server := sshtest.Servers(t, 1)[0]
 			g := exampleDir(t, k)
-			remote := strings.NewReplacer("memory, planted", "etcd, raftembed", "stores: memory", "stores: etcd", ", options: {memory.delay: 3ms}", "",
+			remote := strings.NewReplacer("memory, planted", "etcd, nats", "stores: memory", "stores: etcd", ", options: {memory.delay: 3ms}", "",
 				"nodes: 1", "nodes: 1, node_hosts: ['ssh:n1']")
 			writeFile(t, g.path("example.yaml"), remote.Replace(g.read("example.yaml")))
 			s := startIn(t, g.dir, []string{"PATH=" + server.Path}, g.path("a.db"), "run", "example.yaml", "--hosts", "ssh:n1")
