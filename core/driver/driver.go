@@ -246,6 +246,10 @@ type Info struct {
 	// MaxNodes is the most nodes that the driver deploys, or 0 if it does not limit the
 	// default cluster sizes. Guarantees must still reject larger setups.
 	MaxNodes int
+	// Requests maps operations to the store's names for the requests that they send, such as "put"
+	// to "PUT /v1/kv". Reports state the entry for "put" or, if the session is no [Putter], the
+	// entry for "set" or "create", whichever replaced it.
+	Requests map[string]string
 }
 
 // WarmUp is the minimum load that a freshly deployed cluster needs to reach full speed. An

@@ -64,6 +64,10 @@ type Guarantees struct {
 	// set this field.
 	Servers []InstalledServer `json:"servers,omitempty"`
 
+	// PutRequest names the request that the run's puts sent: see Info.Requests. It is empty if the
+	// workload has no put. A driver does not set this field.
+	PutRequest string `json:"put_request,omitempty"`
+
 	// Notes are one-line remarks that are shown with every comparison.
 	Notes []string `json:"notes,omitempty"`
 }

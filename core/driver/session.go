@@ -4,7 +4,9 @@ import "context"
 
 // The optional interfaces of sessions. The rules of Session apply to them too.
 
-// Putter is a session that can write a key whether or not it is present.
+// Putter is a session that can write a key whether or not it is present. Implement it only
+// if the store has such a request. Otherwise benchctl calls Set for a key that is known to exist,
+// and Create for a new key.
 type Putter interface {
 	Put(ctx context.Context, key, value []byte) error
 }

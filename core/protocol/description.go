@@ -37,6 +37,8 @@ type Description struct {
 	MaxNodes   int           `json:"max_nodes,omitempty"`
 	// TypicalWarmUp is 0 if the driver declares none. Plugins of earlier releases omit it.
 	TypicalWarmUp time.Duration `json:"typical_warm_up_ns,omitempty"`
+	// Requests is driver.Info.Requests. Plugins of earlier releases omit it.
+	Requests map[string]string `json:"requests,omitempty"`
 	// LoadFeatures lists the parts of the workload language that the plugin's engine
 	// implements. Plugins of earlier releases omit it.
 	LoadFeatures []load.Feature `json:"load_features,omitempty"`
@@ -95,6 +97,7 @@ func Describe(d driver.Driver) Description {
 		MinWarmUp:       info.MinWarmUp,
 		MaxNodes:        info.MaxNodes,
 		TypicalWarmUp:   info.TypicalWarmUp,
+		Requests:        info.Requests,
 	}
 	for _, op := range sample.Ops() {
 		if driver.Can(info.Session, op) {

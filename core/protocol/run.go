@@ -23,6 +23,10 @@ type RunRequest struct {
 	Verify       load.Verify   // empty: VerifyNone
 	Hold         bool          // wait before and after each measured phase: see HoldSink
 	Storage      *StorageTerms // nil unless benchctl has inspected an existing cluster
+
+	// ReplacePut is for a plugin without the operation put. The client then asks for the equivalent
+	// set or create, and reports it to the sink as put. The plugin does not receive this field.
+	ReplacePut bool
 }
 
 // Part is the range of a run's threads that one load generator executes. A thread's number
