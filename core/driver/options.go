@@ -44,7 +44,7 @@ type Option struct {
 	Allowed  []string       `json:"allowed,omitempty"` // empty: any value of the type
 	Help     string         `json:"help"`
 	// BulkDefault, if it is not empty, is the default for a deployed cluster whose setup has
-	// [Setup.Bulk] set.
+	// [Setup.Bulk] set, or whose workload has the field `large-data`.
 	BulkDefault string `json:"bulk_default,omitempty"`
 }
 

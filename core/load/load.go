@@ -34,6 +34,9 @@ type Load struct {
 	// then carries one thread, and each further thread has its own. benchctl sets it.
 	SerialSessions bool `json:"serial_sessions,omitempty"`
 
+	// LargeData gives deployed servers the same default options as a bulk fill does. Plugins ignore it.
+	LargeData bool `json:"large_data,omitempty"`
+
 	// ClimbLimits apply to the phases with [Phase.Climbs]. benchctl derives them from the targets.
 	ClimbLimits []ClimbLimit `json:"climb_limits,omitempty"`
 }
