@@ -73,3 +73,7 @@ func (s slope) constant() bool { return math.Abs(s.gain) <= steadyBound && s.err
 func (s slope) significant() bool {
 	return s.gain > max(steadyBound, 2*s.err) || s.gain < -max(steadyDrop, 2*s.err)
 }
+
+// trendless reports whether the series is precise enough to show a steep trend, and has none. Unlike
+// [slope.levelled], it does not rule out a slow climb.
+func (s slope) trendless() bool { return s.err <= steadyErr && !s.significant() }

@@ -195,3 +195,32 @@ func TestAWarmUpThatOnlyFailsEndsAtItsMinimum(t *testing.T) {
 		t.Errorf("ended: %t, %+v", ended, got)
 	}
 }
+
+func TestABriefWarmUpWaitsOnlyForAClearClimb(t *testing.T) {
+	const trials = 100
+	brief := load.Auto{Least: load.WarmUpLeast, Brief: true}
+	flat := func(float64) float64 { return 2000 }
+	climbing := func(at float64) float64 { return 1000 * math.Pow(1.15, min(at, 12)) }
+	atMinimum := 0
+	for seed := range uint64(trials) {
+		w, at := simulate(seed, brief, flat, 0.1, 0)
+		if at == brief.Least {
+			atMinimum++
+		}
+		if w.outcome(at).Kind == record.WarmUpNotSteady {
+			t.Errorf("seed %d: a constant speed gives %v", seed, w.outcome(at))
+		}
+		_, at = simulate(seed, brief, climbing, 0.05, 0)
+		if at < 12*time.Second {
+			t.Errorf("seed %d: the warm-up ended after %v of a steep climb of 12 s", seed, at)
+		}
+	}
+	if atMinimum < trials*9/10 {
+		t.Errorf("%d of %d warm-ups at a constant speed ended at the minimum", atMinimum, trials)
+	}
+	brief.Ops = 100
+	w, _ := simulate(1, brief, flat, 0.1, 0)
+	if w.ops() < brief.Ops {
+		t.Errorf("the warm-up ended after %d of the %d operations that the server needs", w.ops(), brief.Ops)
+	}
+}

@@ -100,16 +100,25 @@ func (w *warmUp) advance(until time.Duration) {
 			speed = float64(w.windows[at].ops) / float64(max(w.windows[at].latency, 1))
 		}
 		w.speeds = append(w.speeds, speed)
-		w.slope = latestSlope(w.speeds)
+		w.slope = latestSlope(w.examined())
 		if w.judged() < w.Least {
 			continue
 		}
-		w.levelled = w.succeeded > 0 && w.ops() >= w.Ops && w.slope.levelled()
+		w.levelled = w.succeeded > 0 && w.ops() >= w.Ops && (w.slope.levelled() || w.Brief && w.slope.trendless())
 		hopeless := w.succeeded == 0 && w.failed > 0 || w.slow && w.slope.levelled()
 		if w.levelled || hopeless {
 			w.end()
 		}
 	}
+}
+
+// examined returns the speeds that can show a trend. A brief warm-up forgets its start sooner.
+func (w *warmUp) examined() []float64 {
+	if !w.Brief {
+		return w.speeds
+	}
+	n := max(len(w.speeds)/steadyForgets, steadyFewest)
+	return w.speeds[max(len(w.speeds)-n, 0):]
 }
 
 // sustained reports whether an open loop has achieved its rate. That requires few failed
@@ -138,6 +147,9 @@ func (w *warmUp) outcome(at time.Duration) driver.Incident {
 	why := fmt.Sprintf("%s changed by %+.0f %% ± %.0f over the last %s", measure, 100*w.slope.gain, 100*w.slope.err, format.Duration(time.Duration(w.slope.windows)*w.width))
 	kind := driver.IncidentKind(record.WarmUpNotSteady)
 	switch {
+	case w.levelled && !w.slope.levelled():
+		kind = record.WarmUpNoRise
+		why += ", which is no clear trend, and enough for a brief warm-up"
 	case w.levelled && w.slope.constant():
 		kind = record.WarmUpSteady
 	case w.levelled:

@@ -22,6 +22,9 @@ const warmUpKeys = 4
 type Auto struct {
 	Least time.Duration `json:"least_ns"`
 	Ops   int64         `json:"ops,omitempty"` // successful operations of all threads together
+	// Brief ends the warm-up at its minimums, unless performance is clearly still changing. Plugins of
+	// earlier releases ignore it, and warm up in full.
+	Brief bool `json:"brief,omitempty"`
 }
 
 func (p Phase) validateAuto() *Breach {
@@ -56,7 +59,9 @@ func (l *Load) WarmsUpUntilSteady() bool {
 
 // WithMinimumWarmUp returns a copy whose automatic warm-ups have at least these minimums.
 func (l *Load) WithMinimumWarmUp(least time.Duration, ops int64) *Load {
-	return l.withWarmUps(func(p *Phase) { p.Auto = &Auto{max(p.Auto.Least, least), max(p.Auto.Ops, ops)} })
+	return l.withWarmUps(func(p *Phase) {
+		p.Auto = &Auto{Least: max(p.Auto.Least, least), Ops: max(p.Auto.Ops, ops), Brief: p.Auto.Brief}
+	})
 }
 
 // WithFixedWarmUp returns a copy whose automatic warm-ups last exactly their minimum.
