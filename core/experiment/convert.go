@@ -80,6 +80,7 @@ func (r Run) toDesign() design.Run {
 		Options: r.Options, Env: r.Env, Endpoints: r.Endpoints,
 		Threads: r.Threads, Workload: r.Workload, Params: r.Params, Seed: r.Seed,
 		Paired: r.Paired, Span: string(r.Span), Guest: r.Guest, NoServerMetrics: r.NoServerMetrics, Axis: r.Axis,
+		BriefWarmUp:  r.BriefWarmUp,
 		EarlierLooks: r.EarlierLooks,
 	}
 	copyToDesign(&run, &r)
@@ -92,6 +93,7 @@ func runFromDesign(r design.Run) Run {
 		Options: r.Options, Env: r.Env, Endpoints: r.Endpoints,
 		Threads: r.Threads, Workload: r.Workload, Params: r.Params, Seed: r.Seed,
 		Paired: r.Paired, Span: Span(r.Span), Guest: r.Guest, NoServerMetrics: r.NoServerMetrics, Axis: r.Axis,
+		BriefWarmUp:  r.BriefWarmUp,
 		EarlierLooks: r.EarlierLooks,
 	}
 	copyFromDesign(&run, &r)

@@ -129,6 +129,9 @@ func (p *Plan) estimateWarmUp(run Run, phase load.Phase, fresh bool) time.Durati
 	if fresh || plugin.MinWarmUp == (driver.WarmUp{}) { // a JIT-compiled server is slow only at first
 		typical = cmp.Or(plugin.TypicalWarmUp, typical)
 	}
+	if run.BriefWarmUp {
+		typical = 0
+	}
 	if fresh {
 		least = max(least, timeFor(float64(plugin.MinWarmUp.Ops), cmp.Or(run.load.Offered(phase, run.Threads), typicalOpsPerSec)))
 	}

@@ -1,8 +1,11 @@
 package experiment
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"slices"
+	"time"
 
 	"golang.org/x/sync/errgroup"
 
@@ -46,6 +49,8 @@ func (c *schedule) warmUp(ctx context.Context, phase load.Phase) error {
 	for _, sides := range groupBy(ownersFirst(c.shuffled()), func(s *side) string { return fmt.Sprint(s.owner().run.Position) }) {
 		owners, guests = append(owners, sides[:1]), append(guests, sides[1:])
 	}
+	// A JIT compiler goes on working after its warm-up, and should finish before the measurement.
+	slices.SortStableFunc(owners, func(a, b []*side) int { return cmp.Compare(b[0].compilation(), a[0].compilation()) })
 	// On contended cores, a cluster would speed up whenever another ends, and not become steady.
 	if err := c.together(ctx, phase, owners, c.clustersAtFullSpeed()); err != nil {
 		return err
@@ -56,14 +61,36 @@ func (c *schedule) warmUp(ctx context.Context, phase load.Phase) error {
 	return c.together(ctx, phase, guests, c.clustersAtFullSpeed())
 }
 
+// compilation is a rough measure of the work that the JIT compilers of a side's nodes have to do.
+func (s *side) compilation() time.Duration {
+	return s.prepared.description.MinWarmUp.Time * time.Duration(s.run.Nodes)
+}
+
 // together gives each side a turn, on up to n clusters at a time.
 func (c *schedule) together(ctx context.Context, phase load.Phase, clusters [][]*side, n int) error {
 	var turns errgroup.Group
 	turns.SetLimit(max(n, 1))
 	for _, sides := range clusters {
-		turns.Go(func() error { return c.step(ctx, phase.Name, sides) })
+		turns.Go(func() error { return c.warmUpInTurn(ctx, phase, sides) })
 	}
 	return turns.Wait()
+}
+
+// warmUpInTurn lets some sides execute a warm-up phase one after another, and notes their latencies.
+func (c *schedule) warmUpInTurn(ctx context.Context, phase load.Phase, sides []*side) error {
+	paced := slices.ContainsFunc(phase.Each(), func(p load.Phase) bool { return p.Rate > 0 || p.Think > 0 || p.Active > 0 })
+	for _, s := range sides {
+		before := s.clock.Elapsed()
+		result, err := s.takeUnsliced(ctx, phase.Name)
+		if err != nil {
+			return err
+		}
+		warmUp := tally{side: s, ops: result.Ops, took: result.At - before}
+		if !paced && phase.For > 0 && warmUp.ops > 0 && warmUp.took >= disturbedLeast {
+			s.warmUpLatency = warmUp.latency()
+		}
+	}
+	return nil
 }
 
 // clustersAtFullSpeed returns how many of the round's clusters can be under load without slowing

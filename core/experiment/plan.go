@@ -132,6 +132,9 @@ type Spec struct {
 	// measure the stated load for at least SizingHold in all, unless the workload is given a duration.
 	SizingPooled bool
 	SizingHold   time.Duration
+	// BriefSingleNode measures single nodes only to show what replication costs: with the most threads,
+	// and after a brief warm-up. It applies if every store also has a larger cluster.
+	BriefSingleNode bool
 }
 
 // Setup describes how stores are deployed. Its lists are also part of the Cartesian
@@ -231,7 +234,7 @@ func newPlan(spec Spec) (*Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	left := spec.included(combinations)
+	left := spec.withBriefSingleNode(spec.included(combinations))
 	if len(left) == 0 {
 		return nil, errors.New("every run is excluded: nothing is left to run")
 	}

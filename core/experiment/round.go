@@ -44,7 +44,8 @@ type side struct {
 	closing atomic.Bool               // set once the side is given its last turn
 	warm    atomic.Bool               // set once an automatic warm-up has found that throughput no longer rises
 
-	inSlices slicedCPU
+	inSlices      slicedCPU
+	warmUpLatency time.Duration // the mean of the latest closed-loop warm-up, or 0 if unknown
 
 	loading     context.Context // canceled when the side is withdrawn, or the round is aborted
 	stopLoading context.CancelFunc

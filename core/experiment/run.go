@@ -47,6 +47,8 @@ type Run struct {
 	// Guest means that the run uses the cluster of another run in its round, which has more threads
 	// or lower emulated latencies.
 	Guest bool `json:"guest,omitempty"`
+	// BriefWarmUp makes the run's automatic warm-ups brief: see [load.Auto].
+	BriefWarmUp bool `json:"brief_warm_up,omitempty"`
 
 	NoServerMetrics bool `json:"no_server_metrics,omitempty"`
 

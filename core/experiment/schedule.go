@@ -101,12 +101,17 @@ func (c *schedule) shuffled() (sides []*side) {
 // step gives every side one turn for work that is not divided into slices.
 func (c *schedule) step(ctx context.Context, what string, sides []*side) error {
 	for _, s := range sides {
-		sideObserver{s}.Doing(what + " (" + s.name + ")")
-		if _, err := s.take(ctx, protocol.Turn{}); err != nil {
+		_, err := s.takeUnsliced(ctx, what)
+		if err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+func (s *side) takeUnsliced(ctx context.Context, what string) (protocol.TurnResult, error) {
+	sideObserver{s}.Doing(what + " (" + s.name + ")")
+	return s.take(ctx, protocol.Turn{})
 }
 
 // tally sums up the slices of one side in one phase.
@@ -134,6 +139,9 @@ func (c *schedule) measure(ctx context.Context, phase load.Phase) error {
 	}
 	for _, s := range c.sides {
 		p.tallies = append(p.tallies, &tally{side: s, over: s.withdrawn()})
+		if !s.withdrawn() {
+			p.expect(s.warmUpLatency)
+		}
 	}
 	groups := p.groups()
 	for cycle := 0; slices.ContainsFunc(p.tallies, func(t *tally) bool { return !t.over }); cycle++ {
@@ -175,8 +183,15 @@ type slicedPhase struct {
 	shortest time.Duration    // limit on the length of a slice
 	granted  time.Duration    // to each side, including the current cycle
 	length   time.Duration    // of the latest slice
+	expected time.Duration    // the highest latency of the warm-ups, or 0
 	previous *tally           // had the latest slice
 	latest   map[*side]*tally // by the cluster's owner, the side that used it last
+}
+
+// expect makes even the first slice long enough for a latency.
+func (p *slicedPhase) expect(latency time.Duration) {
+	p.expected = max(p.expected, latency)
+	p.length = latenciesInSlice * p.expected
 }
 
 // groups returns the sets of sides that alternate slice by slice. A shared cluster must be scraped
@@ -210,7 +225,7 @@ func (p *slicedPhase) nextTurns(until time.Duration) (turns []protocol.Turn) {
 	for {
 		// While no latency is known, slices grow to fill the cycle, because many short slices
 		// would understate the sides with the highest latency.
-		latency := cmp.Or(slowest(p.tallies), (until-p.granted)/latenciesInSlice)
+		latency := cmp.Or(slowest(p.tallies), p.expected, (until-p.granted)/latenciesInSlice)
 		turn := nextSlice(p.shortest, latency, p.length, max(p.phase.For, p.phase.TimeLimit), p.granted)
 		turns, p.length, p.granted = append(turns, turn), turn.Slice, p.granted+turn.Slice
 		if turn.Last || p.granted+turn.Slice/2 >= until {

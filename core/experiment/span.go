@@ -56,6 +56,9 @@ func (r Run) round() string {
 	return r.comparison()
 }
 
+// loadKey returns a key that is equal for the runs of one workload with the same parameters.
+func (r Run) loadKey() string { return fmt.Sprintf("%q %q", r.Workload, r.Params) }
+
 // cluster returns a key that is equal for the runs of a round that differ only in threads and in
 // the values of emulated latencies.
 func (r Run) cluster() string {
@@ -100,7 +103,7 @@ func (p *Plan) FitRounds(memory int64, footprint func(Run) Footprint) (fallbacks
 				paired = append(paired, &block[i])
 			}
 		}
-		for _, matrix := range groupBy(paired, func(r *Run) string { return fmt.Sprintf("%q %q", r.Workload, r.Params) }) {
+		for _, matrix := range groupBy(paired, (*Run).loadKey) {
 			f.fit(matrix)
 		}
 		runs = append(runs, p.groupPairedSides(block)...)

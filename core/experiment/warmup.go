@@ -22,6 +22,9 @@ func (p *prepared) fitWarmUp(d *deployment) {
 		l = l.WithMinimumWarmUp(least.Time, least.Ops)
 	}
 	l = p.run.withTypicalWarmUp(l, p.description)
+	if p.run.BriefWarmUp {
+		l = withBriefWarmUp(l)
+	}
 	if d.warmed == nil {
 		d.warmed = map[string]bool{}
 	}

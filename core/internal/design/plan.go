@@ -127,6 +127,7 @@ type Run struct {
 	Paired          bool               `json:"paired,omitempty"`
 	Span            string             `json:"round_span,omitempty"`
 	Guest           bool               `json:"guest,omitempty"`
+	BriefWarmUp     bool               `json:"brief_warm_up,omitempty"`
 	NoServerMetrics bool               `json:"no_server_metrics,omitempty"`
 	Axis            string             `json:"axis,omitempty"`
 	EarlierLooks    []int              `json:"earlier_looks,omitempty"`
