@@ -26,6 +26,7 @@ type setupGrid struct {
 	settings []string // the keys that distinguish the setups, except for nodes and threads
 	setups   []*setupRow
 	main     *setupRow
+	means    bool // see usesMeans
 }
 
 // setupRow is one setup of a grid.
@@ -159,7 +160,8 @@ func (s *Summary) claimSetups(l *Workload) (claim finding.Setups, made bool) {
 		return claim, false
 	}
 	g.judgeStores()
-	claim = finding.Setups{Stores: g.stores, Main: slices.Index(g.setups, g.main)}
+	g.means = g.usesMeans()
+	claim = finding.Setups{Stores: g.stores, Main: slices.Index(g.setups, g.main), Means: g.means}
 	emulated := l.emulatedKeys()
 	for _, row := range g.setups {
 		setup, rankings := g.describe(row, emulated)
@@ -193,6 +195,7 @@ func (g *setupGrid) describe(row *setupRow, emulated []string) (setup finding.Se
 		setup.Settings = joinNames(setup.Settings, axesOf(emulated, row.run).Name(row.run.latencies()))
 	}
 	setup.Shared = sharedEmulation(row.run, g.Workload.Keys)
+	setup.Subject = g.subject()
 	setup.Series = make([]string, len(row.series))
 	for store, series := range row.series {
 		if series != nil {
@@ -200,15 +203,17 @@ func (g *setupGrid) describe(row *setupRow, emulated []string) (setup finding.Se
 		}
 	}
 	for _, r := range row.results {
-		result := finding.SetupResult{Name: nameIf(len(row.results) > 1, r.Name), Operations: r.operations, Combined: r.combined, Pairs: r.pairs(g.stores)}
-		for _, cell := range r.Cells.Cells {
-			result.Estimates = append(result.Estimates, cell.Estimate)
+		result := finding.SetupResult{Name: nameIf(len(row.results) > 1, r.label), Operations: r.operations, Combined: r.combined, Pairs: r.pairs(g.stores)}
+		result.Estimates = r.medians()
+		if g.means {
+			result.Estimates = r.means()
 		}
 		if len(result.Pairs) > 0 {
 			ranking := r.rank(g.Differences, row.values(g.Keys))
 			ranking.Main = row == g.main
 			rankings = append(rankings, ranking)
 			result.Case = new(ranking.plain())
+			result.Case.Name = r.label
 			result.Case.Incomplete = slices.ContainsFunc(result.Estimates, func(e stats.Estimate) bool { return e.N == 0 })
 		}
 		setup.Results = append(setup.Results, result)

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/internal/matrix"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/stats"
 )
 
 // This file compares some series pair by pair. An estimate uses only the runs of those series, so a
@@ -53,6 +54,7 @@ func (u resultUnit) rowsIn(s *Series) []*Row {
 // unitResult compares some series in one unit, or in all units combined.
 type unitResult struct {
 	*Cells
+	label      string // the name in sentences and tables
 	operations []finding.Operation
 	combined   bool
 	tests      []pairTest
@@ -106,7 +108,12 @@ func (g *setupGrid) compare(series []*Series) (results []*unitResult) {
 		default:
 			r.Name = r.Phase
 		}
+		r.label = r.Name
 		results = append(results, r)
+	}
+	if g.splitsWritesAndReads() {
+		labelWritesAndReads(results)
+		return results
 	}
 	mixed := func(u resultUnit) bool { return len(u) > 1 }
 	if len(results) < 2 || !g.table.definition().Additive || slices.ContainsFunc(g.units, mixed) {
@@ -130,6 +137,7 @@ func (g *setupGrid) combine(series []*Series, results []*unitResult) *unitResult
 	}
 	combined := g.tabulate(len(series), func(i int) []*Row { return means[i] })
 	combined.Name = allOperations
+	combined.label = allOperations
 	combined.operations = slices.Concat(g.units...)
 	combined.combined = true
 	all := testsOf(results)
@@ -198,6 +206,38 @@ func (g *setupGrid) tabulate(n int, rowsOf func(series int) []*Row) *unitResult 
 		}
 	}
 	return r
+}
+
+// usesMeans reports whether each store is summarized by its geometric mean. The ratio of two stores
+// that took turns is the geometric mean over the rounds, so a reader can then check it by division.
+func (g *setupGrid) usesMeans() bool {
+	unpaired := slices.ContainsFunc(g.Workload.Runs, func(r *Run) bool { return !r.Setup.Paired })
+	if unpaired && !repeatsUntilHeadline(g.Workload.Rows) {
+		return false
+	}
+	sameRuns := func(a, b stats.Estimate) bool { return a.N == b.N } // a value of zero has no logarithm
+	for _, row := range g.setups {
+		for _, r := range row.results {
+			if !slices.EqualFunc(r.means(), r.medians(), sameRuns) {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+func (r *unitResult) medians() (all []stats.Estimate) {
+	for _, cell := range r.Cells.Cells {
+		all = append(all, cell.Estimate)
+	}
+	return all
+}
+
+func (r *unitResult) means() (all []stats.Estimate) {
+	for _, own := range r.samples {
+		all = append(all, geometricMean(numbers(own.values)))
+	}
+	return all
 }
 
 // judgeStores judges the main setup as if there were no other. In the other setups, two stores are

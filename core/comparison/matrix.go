@@ -76,7 +76,12 @@ type MatrixRatio struct {
 // a value, and no interval if it would be too wide to mean anything.
 func (l *Workload) OverOperations(s *Series, f workload.Figure) stats.Estimate {
 	runs, values := l.overOperations(s, f)
-	e := stats.GeometricMean(independent(values, runs))
+	return geometricMean(independent(values, runs))
+}
+
+// geometricMean omits a confidence interval that is too wide to mean anything.
+func geometricMean(values []float64) stats.Estimate {
+	e := stats.GeometricMean(values)
 	if e.N > 0 && format.TooWide(e.Low/e.Value, e.High/e.Value) {
 		e.Low, e.High = math.Inf(-1), math.Inf(1)
 	}

@@ -62,6 +62,10 @@ func setupValuesOf(s *comparison.Summary, notes *footnotes) *setupValues {
 		b := lineBuilder{setupValues: v, setup: &claim.All[i], series: series, notes: notes}
 		b.addResults()
 	}
+	if claim.MainSetup().SplitsWritesAndReads() { // each operation then reads as one curve
+		order := []string{finding.Writes, finding.Reads}
+		slices.SortStableFunc(v.lines, func(a, b setupLine) int { return slices.Index(order, a.name) - slices.Index(order, b.name) })
+	}
 	v.figures = slices.DeleteFunc(v.figures, func(f workload.Figure) bool { return !v.measured(f) })
 	return v
 }

@@ -300,6 +300,9 @@ func (y setupLayout) text() document.Table {
 // caption explains the table. It mentions only what the table has.
 func (y setupLayout) caption() string {
 	text := "Medians of " + finding.CountRange(y.runs) + " runs"
+	if y.Means {
+		text = "Geometric means of " + finding.CountRange(y.runs) + " runs" + y.nameMedians()
+	}
 	if slices.Max(y.runs) == 1 {
 		text = "Results of one run"
 	}
@@ -320,6 +323,17 @@ func (y setupLayout) caption() string {
 	}
 	text += phrase.If(y.lacksLatency(), ". A latency of – had too few samples")
 	return text + y.explainLeads() + phrase.If(y.showsWatches(), ". "+sentence(watchDelay))
+}
+
+// nameMedians names the columns beside the primary metric, which hold medians in any case.
+func (y setupLayout) nameMedians() string {
+	var others []string
+	for _, f := range y.shownFigures() {
+		if f != y.primary() {
+			others = append(others, figureHeading(f))
+		}
+	}
+	return phrase.If(len(others) > 0, ", medians for "+finding.List(others))
 }
 
 // lacksLatency reports whether a measured store has a throughput, but not each of the latencies.

@@ -4,28 +4,38 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 )
 
 // Provisional returns the ratio behind the headline as measured so far, whether or not it is decided.
 // Among several stores, it compares the first with the second.
 func (s *Summary) Provisional() string {
 	claim, _ := s.Claim.(Setups)
-	if len(claim.Stores) < 2 || len(claim.MainSetup().Results) != 1 {
+	if len(claim.Stores) < 2 {
 		return s.Headline()
 	}
-	pairs := claim.MainPairs()
+	main := claim.MainSetup()
+	var clauses []string
+	for _, r := range main.Results {
+		clause := s.writer().stateClosest(r.Pairs)
+		if clause == "" || len(main.Results) > 1 && !main.SplitsWritesAndReads() {
+			return s.Headline()
+		}
+		clauses = append(clauses, clause+prefix(" for ", r.Name))
+	}
+	return strings.Join(clauses, "; ")
+}
+
+// stateClosest compares the first store with the second, or returns "" if the pairs give no order.
+func (w writer) stateClosest(pairs []Pair) string {
 	unusable := func(p Pair) bool { return p.Incomparable != "" || !p.Ratio.Known() }
-	if slices.ContainsFunc(pairs, unusable) {
-		return s.Headline()
-	}
 	leading := slices.DeleteFunc(slices.Clone(pairs), func(p Pair) bool {
 		return slices.ContainsFunc(pairs, func(other Pair) bool { return other.Behind == p.Ahead })
 	})
-	if len(leading) == 0 {
-		return s.Headline()
+	if len(leading) == 0 || slices.ContainsFunc(pairs, unusable) {
+		return ""
 	}
 	closest := slices.MinFunc(leading, func(a, b Pair) int { return cmp.Compare(a.Ratio.Value, b.Ratio.Value) })
-	w := s.writer()
 	if closest.Ratio.lacksRepeats() {
 		w = w.withoutIntervals()
 	}

@@ -16,6 +16,7 @@ type Setups struct {
 	Planned  Position  // the size of the main setup in the plan, if that size lacks the results for a comparison
 	Scalings []Scaling // of nodes and then of threads, as far as they vary
 	Hardware *Hardware // set if emulated latencies vary
+	Means    bool      // the estimates are geometric means instead of medians
 }
 
 // Setup is one combination of all settings but the store.
@@ -23,6 +24,7 @@ type Setup struct {
 	Size     Position // the node and thread counts, as far as they are known
 	Settings string   // the other settings that vary, such as "with size 1KB" or "on this disk"
 	Shared   string   // the conditions of all setups that a finding must carry, such as an emulated disk
+	Subject  string   // names all operations, if a finding must do so
 	Series   []string // the name of each store's series, or "" if the store has no complete run
 	Results  []SetupResult
 }
@@ -32,7 +34,7 @@ type SetupResult struct {
 	Name       string // empty if the setup has no other result
 	Operations []Operation
 	Combined   bool             // each run gives the geometric mean over the operations
-	Estimates  []stats.Estimate // each store's median of the primary metric
+	Estimates  []stats.Estimate // each store's primary metric: see Setups.Means
 	Case       *Case            // nil unless two stores have a value
 	Pairs      []Pair
 }
@@ -140,6 +142,9 @@ func (m Setups) RepeatsNeeded() int {
 func (m Setups) undecided(*Summary) bool {
 	if len(m.Stores) == 1 {
 		return !slices.ContainsFunc(m.MainPairs(), func(p Pair) bool { return !p.Ratio.Undecided() })
+	}
+	if m.MainSetup().SplitsWritesAndReads() {
+		return m.MainSetup().hasInconclusive()
 	}
 	return leadersFirst(m.MainSetup().Cases())[0].Outcome == Inconclusive
 }

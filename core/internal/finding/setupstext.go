@@ -68,6 +68,9 @@ func (m Setups) title(w writer) string {
 func (s Setup) Title(of *Summary) string { return s.title(of.writer().withoutIntervals()) }
 
 func (s Setup) title(w writer) string {
+	if s.ranksWritesAndReads() {
+		return s.titleWritesAndReads(w)
+	}
 	findings := leadersFirst(s.Cases())
 	first := findings[0]
 	scope := join(", ", s.String(), s.nameOperations(first))
@@ -82,13 +85,16 @@ func (s Setup) title(w writer) string {
 }
 
 // nameOperations returns a phrase such as "for create and set", or "" if the finding covers all
-// results of the setup.
+// results of a setup that has no subject.
 func (s Setup) nameOperations(f Finding) string {
 	var names []string
 	for _, c := range f.Cases {
 		names = append(names, c.Name)
 	}
-	return textIf(len(names) < len(s.Results), "for "+List(names))
+	if len(names) < len(s.Results) || s.SplitsWritesAndReads() {
+		return "for " + List(names)
+	}
+	return prefix("for ", s.Subject)
 }
 
 // stateAbsent returns a clause on the stores that the main setup lacks, which may be the best.
@@ -125,6 +131,9 @@ func (m Setups) statements(w writer) []Statement {
 
 // statements gives the first finding in full, and those about other operations briefly.
 func (s Setup) statements(w writer) (all []Statement) {
+	if s.ranksWritesAndReads() {
+		return s.stateWritesAndReads(w)
+	}
 	for i, f := range leadersFirst(s.Cases()) {
 		text := f.open(s.nameOperations(f), w.withoutIntervals().stateBriefly(f))
 		if i == 0 {
