@@ -122,6 +122,10 @@ func (f *runFlags) suiteSpec(ref string, thorough bool, args []string, given fun
 	case given("endpoints") && !spec.Kind().Search:
 		return spec, usagef("--endpoints cannot be used with suite %s, which deploys its clusters", suite.Name)
 	}
+	err = suite.SetMix(&spec, f.params)
+	if err != nil {
+		return spec, err
+	}
 	binaries, err := suite.SetWorkload(&spec, args)
 	if err != nil {
 		return spec, err

@@ -37,6 +37,9 @@ func briefSuiteHelp(cmd *cobra.Command) string {
 	fmt.Fprintf(&b, "\nUsage and example:\n  %s %s\n", command, strings.Join(slices.Concat(suite.Arguments(), []string{"[flags]"}), " "))
 	fmt.Fprintf(&b, "  %s %s\n", command, guide.example)
 	writeSuiteParameters(&b, spec)
+	if suite.MixedWorkload != "" && cmd.Flags().NArg() == 1 {
+		writeHelpRow(&b, fmt.Sprintf("  %-18s  ", suites.MixParam), "measure one mix with this percentage of reads instead")
+	}
 	fmt.Fprintf(&b, "\nCommon flags (%s --help lists all):\n", cmd.CommandPath())
 	writeBriefFlags(&b, cmd, guide.flags+" thorough dry-run", map[string]string{"store": strings.Join(spec.Stores, ",")})
 	return b.String()

@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/runner"
 	"github.com/benchctl/benchctl/core/spelling"
+	"github.com/benchctl/benchctl/internal/input"
 	"github.com/benchctl/benchctl/internal/usage"
 	"github.com/benchctl/benchctl/workloads"
 )
@@ -37,6 +38,8 @@ type Suite struct {
 	Binaries []string
 	// TakesWorkload means that an optional argument replaces the suite's workload.
 	TakesWorkload bool
+	// MixedWorkload, if set, replaces the suite's workload when the parameter [MixParam] is given.
+	MixedWorkload string
 	// WithoutDiskFaults, if set, is the version that the bare name means where disk faults
 	// cannot be injected.
 	WithoutDiskFaults int
@@ -49,6 +52,7 @@ var shipped = []Suite{
 	{Name: "choose-a-store", Version: 2},
 	{Name: "choose-a-store", Version: 3},
 	{Name: "compare-stores", Version: 1, TakesWorkload: true},
+	{Name: "compare-stores", Version: 2, TakesWorkload: true, MixedWorkload: "put-get-mix@1"},
 	{Name: "etcd-release", Version: 1, Binaries: []string{"BASELINE", "CANDIDATE"}},
 	{Name: "etcd-release", Version: 2, Binaries: []string{"BASELINE", "CANDIDATE"}},
 	{Name: "etcd-release", Version: 3, Binaries: []string{"BASELINE", "CANDIDATE"}},
@@ -125,6 +129,27 @@ func (s Suite) SetWorkload(spec *experiment.Spec, args []string) (rest []string,
 	})
 	spec.Seed = definition.Seed
 	return nil, nil
+}
+
+// MixParam is the parameter that asks for a mix with a percentage of reads.
+const MixParam = "reads"
+
+// SetMix gives the suite's experiment its mixed workload if one of the user's parameters, each in the
+// form NAME=VALUE, asks for that.
+func (s Suite) SetMix(spec *experiment.Spec, params []string) error {
+	asksForMix := func(param string) bool {
+		name, _, _ := strings.Cut(param, "=")
+		return input.Trim(name) == MixParam
+	}
+	if s.MixedWorkload == "" || !slices.ContainsFunc(params, asksForMix) {
+		return nil
+	}
+	definition, err := workloads.Find(s.MixedWorkload)
+	if err != nil {
+		return err
+	}
+	spec.Workloads[0].Definition = definition
+	return nil
 }
 
 // bundled is the argument that stands for the plugin's own server.
