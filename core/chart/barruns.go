@@ -44,12 +44,12 @@ func (b Bars) topOfRuns(a area, series, place int) vg.Length {
 // dotOffset returns the distance from the centre of a bar to its column of dots.
 func (a area) dotOffset() vg.Length {
 	width, _ := a.barred()
-	return width/2 - 2.5*a.dotRadius()
+	return width/2 - a.barGap() - 2*a.dotRadius()
 }
 
 // labelMeetsDots reports whether a bar's value label is too wide to stand next to the dots.
 func (b Bars) labelMeetsDots(a area, series, place int) bool {
-	return b.runsAt(series, place) != nil && a.theme.Value.Width(b.text(a, series, place))/2 > a.dotOffset()-a.dotRadius()
+	return b.runsAt(series, place) != nil && a.valueStyle().Width(b.text(a, series, place))/2 > a.dotOffset()-a.dotRadius()
 }
 
 // drawRuns draws a bar's individual values along its right edge. A value beyond the axis becomes an arrow.

@@ -21,6 +21,8 @@ type Bars struct {
 	Unjudged Flags
 	// Remarks follow the value labels, by series and then by x position, if all of them fit. It may be nil.
 	Remarks [][]string
+	// Captions stand below the bars, by series and then by x position. It may be nil.
+	Captions [][]string
 	// Runs holds the values behind each estimate, by series and then by x position. They are drawn
 	// as dots. It may be nil.
 	Runs [][][]float64
@@ -34,6 +36,7 @@ func (b Bars) only(series []int) Mark {
 		Flags:     chosen(b.Flags, series),
 		Unjudged:  chosen(b.Unjudged, series),
 		Remarks:   chosen(b.Remarks, series),
+		Captions:  chosen(b.Captions, series),
 		Runs:      chosen(b.Runs, series),
 	}
 }
@@ -89,7 +92,7 @@ func (b Bars) draw(a area) {
 			if pointed {
 				a.point(look, e, x, radius)
 			} else {
-				gap := min(width*0.08, 2)
+				gap := a.barGap()
 				a.bar(look, vg.Rectangle{Min: vg.Point{X: left + gap, Y: a.Min.Y}, Max: vg.Point{X: left + width - gap, Y: top}})
 				a.interval(look, e, x, min(width*0.18, 5))
 				if outside {
@@ -110,6 +113,25 @@ func (b Bars) draw(a area) {
 		}
 	}
 	a.end()
+	b.drawCaptions(a)
+}
+
+// barGap returns the space on each side of a bar.
+func (a area) barGap() vg.Length {
+	width, _ := a.barred()
+	if a.theme.wideBars {
+		return width * 0.06
+	}
+	return min(width*0.08, 2)
+}
+
+// valueStyle returns the largest style of the value labels. It is larger on the wide bars of a slide.
+func (a area) valueStyle() draw.TextStyle {
+	width, _ := a.barred()
+	if a.theme.wideBars && width > 100*a.theme.scale {
+		return sized(a.theme.Panel, 1.1)
+	}
+	return a.theme.Value
 }
 
 // marker returns the radius of the marker that replaces a bar of the given width.
@@ -131,7 +153,7 @@ func (b Bars) label(a area, series, place int) vg.Length {
 	const gap = 3
 	if e.Known() {
 		end := a.height(e.High)
-		if end > above+a.theme.Value.Font.Size+2*gap {
+		if end > above+a.valueStyle().Font.Size+2*gap {
 			return above + gap
 		}
 		above = max(above, end)
@@ -153,6 +175,9 @@ func (a area) barred() (width, begin vg.Length) {
 	widest := vg.Length(90)
 	if slices.ContainsFunc(a.of.Marks, func(m Mark) bool { b, _ := m.(Bars); return b.Remarks != nil }) {
 		widest = 130
+	}
+	if a.theme.wideBars {
+		widest = 280
 	}
 	width = min(a.slot*0.82/vg.Length(max(len(a.looks), 1)), widest*max(a.theme.scale, 1))
 	return width, -width * vg.Length(len(a.looks)) / 2
@@ -218,7 +243,7 @@ func (a area) clearance(e stats.Estimate) vg.Length {
 func (b Bars) values(a area) (style draw.TextStyle, valued bool) {
 	width, _ := a.barred()
 	for _, scale := range []vg.Length{1, 0.9, 0.8, 0.7} {
-		style = sized(a.theme.Value, scale)
+		style = sized(a.valueStyle(), scale)
 		if width < style.Font.Size {
 			continue // it would not be clear which bar a label belongs to
 		}

@@ -21,6 +21,8 @@ func (f Figure) description() string {
 	add("", f.Findings...)
 	add("", f.Subtitle)
 	add("", f.Conditions...)
+	conditions := strings.Join(f.Conditions, separator)
+	add("", slices.DeleteFunc(slices.Clone(f.SlideFooter), func(fact string) bool { return strings.Contains(conditions, fact) })...)
 	var panels, names []string
 	labels := numbering{}
 	for _, p := range f.Panels {
@@ -49,6 +51,9 @@ func (p Panel) named() string { return strings.Trim(p.Title+", "+p.YLabel, ", ")
 func (f Figure) values() []string {
 	var said []string
 	for _, p := range f.Panels {
+		for _, entry := range p.keyedPoints().Key {
+			said = append(said, joined([]string{p.Title, entry})+".")
+		}
 		if p.labelsRows() {
 			for _, row := range slices.Backward(p.Rows) {
 				if len(said) == mostSaid {

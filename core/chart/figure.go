@@ -52,6 +52,12 @@ type Figure struct {
 	Warnings   []string // the caveats that could change the finding, the most severe first; drawn in red
 	Caveats    []string // all other caveats, the most important first; drawn in grey
 
+	// SlideFooter, if set, makes the figure a slide: its bars use the width of their panels, and its
+	// footer has at most two lines. The first line has these facts, the most important first, in place
+	// of Conditions and Caption. The second has the first warning, and as much of Missing, the
+	// remaining facts, Notes and Caveats as fits. It ends with the number of omitted texts.
+	SlideFooter []string
+
 	// OnePerStore asks [Figure.Pictures] to separate the series of a store even if all would fit
 	// one panel, so that every line has its own colour.
 	OnePerStore bool

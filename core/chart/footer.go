@@ -32,46 +32,37 @@ const separator = " · "
 // footer lays out the first warning, and then as many of the other texts as fit. Each of these
 // texts is shown whole, or up to the end of a clause, or not at all.
 func (f Figure) footer(theme Theme, width vg.Length) footer {
+	if len(f.SlideFooter) > 0 {
+		return f.slideFooter(theme, width)
+	}
 	var c footer
 	c.warning, c.warningStyle = f.warning(theme.Warning, width)
 	for _, text := range f.Conditions {
 		c.above = append(c.above, wrapped(theme.Caption, text, width, mostConditionLines)...)
 	}
-	full := width
-	width -= c.indent()
-	add := func(alternatives []string) bool {
-		for _, text := range alternatives {
-			if c.notes != "" {
-				text = c.notes + separator + text
-			}
-			if line, fits := oneLine(theme.Caption, text, width); fits {
-				c.notes = line
-				return true
-			}
-		}
-		return false
-	}
+	line := textLine{style: theme.Caption, width: width - c.indent()}
 	var unexplained []string
 	for _, text := range f.Missing {
-		if !add(clauses(text)) {
+		if !line.add(clauses(text)...) {
 			unexplained = append(unexplained, text)
 		}
 	}
 	if len(unexplained) > 0 {
-		c.above = append(c.above, wrapped(theme.Caption, strings.Join(unexplained, separator), full, 2)...)
+		c.above = append(c.above, wrapped(theme.Caption, strings.Join(unexplained, separator), width, 2)...)
 	}
 	for _, text := range f.Notes {
-		add(clauses(text))
+		line.add(clauses(text)...)
 	}
 	caveats := f.caveatTexts()
-	if len(caveats) > 0 && !add(caveats[:1]) {
-		c.caveats = firstThatFits(theme.Caption, caveats, full)
+	if len(caveats) > 0 && !line.add(caveats[0]) {
+		c.caveats = firstThatFits(theme.Caption, caveats, width)
 	}
 	if len(f.Caption) > 0 {
 		// Each caption entry after the first describes one series, so showing only some of
 		// these entries would mislead.
-		add([]string{strings.Join(f.Caption, separator), f.Caption[0]})
+		line.add(strings.Join(f.Caption, separator), f.Caption[0])
 	}
+	c.notes = line.text
 	return c
 }
 

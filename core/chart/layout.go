@@ -36,6 +36,7 @@ func (f Figure) arranged(c draw.Canvas, theme Theme) arrangement {
 	area := draw.Crop(c, theme.Margin, -theme.Margin, theme.Margin*0.8, -theme.Margin*0.9)
 	width := area.Size().X
 	f = f.multiplied(theme, width).withoutEmptyPanels()
+	theme.wideBars = len(f.SlideFooter) > 0
 	a := arrangement{Figure: f, theme: theme, area: area}
 	a.theme.Title, a.title = fittedTitle(theme.Title, f.Title, width)
 	if f.ListFindings {
@@ -50,7 +51,10 @@ func (f Figure) arranged(c draw.Canvas, theme Theme) arrangement {
 		a.foundStyle, a.found = fitted(style, strings.Join(f.Findings, " "), width)
 	}
 	a.theme.Subtitle, a.said = fitted(theme.Subtitle, f.Subtitle, width)
-	a.key = f.key(theme, width)
+	a.key = heading{}
+	if slices.ContainsFunc(f.Panels, Panel.lacksKey) {
+		a.key = f.key(theme, width)
+	}
 	a.label = wrapped(theme.Label, f.xLabel(), width, 2)
 	a.foot = f.footer(theme, width)
 	a.place()

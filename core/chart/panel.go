@@ -93,7 +93,7 @@ func (p Panel) valued() bool {
 func (p Panel) frame(c draw.Canvas, theme Theme, labels int) (bottom, top vg.Length, y scale) {
 	bottom, top = c.Min.Y+theme.Label.Font.Size*1.5, c.Max.Y
 	top -= theme.Panel.Font.Size * lineHigh * vg.Length(len(p.title(c, theme)))
-	top -= p.headroom(c, theme)
+	top -= p.headroom(c, theme) + p.key(theme, c.Size().X).height(theme)
 	if labels > 0 {
 		top -= theme.Value.Font.Size * (2.3 + 1.3*vg.Length(labels-1))
 	} else {
@@ -105,7 +105,7 @@ func (p Panel) frame(c draw.Canvas, theme Theme, labels int) (bottom, top vg.Len
 	if _, lines := p.names(c.Size().X-theme.Label.Font.Size*4, theme); lines > 1 {
 		bottom += theme.Label.Font.Size * 1.2
 	}
-	bottom += p.under.height()
+	bottom += p.under.height() + p.captionsHeight(theme)
 	if p.XLabel != "" {
 		bottom += theme.Label.Font.Size * 1.4
 	}
@@ -139,6 +139,9 @@ func (p Panel) draw(c draw.Canvas, theme Theme, looks []look, labels int, ticks 
 	bottom, top, y := p.frame(c, theme, labels)
 	above := c.Max.Y
 	above = theme.lines(c, above, theme.Panel, p.title(c, theme))
+	legend := p.key(theme, c.Size().X)
+	legend.draw(c, above, theme, looks)
+	above -= legend.height(theme)
 	theme.lines(c, above, theme.Value, p.label(c, theme)) // above the axis, to avoid rotated text
 	if label := p.XLabel; label != "" {
 		if p.X != nil && p.X.Log {
@@ -324,9 +327,10 @@ func (p Panel) slots(a *area, ticked bool) {
 	a.slot, a.room = width, min(mostRoom, width/5)
 	p.under.draw(*a)
 	style, most := p.names(a.Size().X, a.theme)
+	top := a.Min.Y - 5 - p.under.height() - p.captionsHeight(a.theme)
 	for i, name := range p.Groups {
 		for row, line := range wrapped(style, name, p.slot(a.Size().X), most) {
-			a.theme.text(a.Canvas, style, a.at(i), a.Min.Y-5-p.under.height()-vg.Length(row)*style.Font.Size*1.2, draw.XCenter, draw.YTop, line)
+			a.theme.text(a.Canvas, style, a.at(i), top-vg.Length(row)*style.Font.Size*1.2, draw.XCenter, draw.YTop, line)
 		}
 		if ticked && p.under.names == nil {
 			a.StrokeLine2(draw.LineStyle{Color: a.theme.Axis, Width: 1}, a.at(i), a.Min.Y, a.at(i), a.Min.Y-3)

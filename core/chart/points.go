@@ -14,6 +14,9 @@ import (
 type Points struct {
 	Series [][]Point
 	Joined bool
+	// Key, if set, is a legend above the panel, with an entry for each series. Point labels then have
+	// the colour of their series, and may cross a line if they have no other place.
+	Key []string
 }
 
 // Point is a data point with an optional label.
@@ -42,7 +45,9 @@ func (p Points) span() span {
 
 func (Points) layer() layer { return over }
 
-func (p Points) only(series []int) Mark { return Points{chosen(p.Series, series), p.Joined} }
+func (p Points) only(series []int) Mark {
+	return Points{chosen(p.Series, series), p.Joined, chosen(p.Key, series)}
+}
 
 func (p Points) drawn() []stats.Estimate {
 	var all []stats.Estimate
@@ -89,9 +94,20 @@ func (p Points) draw(a area) {
 	var names []vg.Rectangle // the areas of the labels so far
 	for i, look := range a.looks {
 		a.begin(look)
+		style := a.theme.Value
+		if p.Key != nil {
+			style = sized(a.theme.Panel, 0.8)
+			style.Color = look.color
+		}
 		for j, at := range p.Series[i] {
-			if _, outside := a.off(at.Y); !outside && at.Label != "" {
-				names = a.beside(places[i][j], at.Label, names, taken)
+			_, outside := a.off(at.Y)
+			if outside || at.Label == "" {
+				continue
+			}
+			placed := len(names)
+			names = a.beside(style, places[i][j], at.Label, names, taken)
+			if len(names) == placed && p.Key != nil {
+				names = a.beside(style, places[i][j], at.Label, names, slices.Concat(places...))
 			}
 		}
 	}
@@ -146,8 +162,7 @@ func between(joined []vg.Point) []vg.Point {
 // beside draws a label next to a point, on a side that is free of lines, points and other
 // labels. It omits the label if no side is free. It returns the areas of all labels so
 // far.
-func (a area) beside(at vg.Point, label string, names []vg.Rectangle, taken []vg.Point) []vg.Rectangle {
-	style := a.theme.Value
+func (a area) beside(style draw.TextStyle, at vg.Point, label string, names []vg.Rectangle, taken []vg.Point) []vg.Rectangle {
 	width, half, labelGap := style.Width(written(style, label)), style.Font.Size*0.5, 6*a.theme.scale
 	const gap = 3 // clearance from lines and points
 	free := func(room vg.Rectangle) bool {

@@ -41,6 +41,7 @@ func (f Figure) stacked(theme Theme) stack {
 		if i < len(pictures)-1 {
 			p.Notes, p.Caption, p.Missing, p.Warnings, p.Conditions = nil, nil, nil, nil, nil
 			p.Caveats = nil
+			p.SlideFooter = nil
 		}
 		// A section's panels get the height that they have in a picture with a title and a footer.
 		own := pictures[i].grown(theme)

@@ -39,6 +39,8 @@ type Theme struct {
 	shrinks bool      // the fonts shrink until the panels fit
 	dark    bool
 	escapes bool // see escaping
+
+	wideBars bool // see Figure.SlideFooter
 }
 
 // Slide is a 16:9 theme that is readable from the back of a room. It grows taller only if the

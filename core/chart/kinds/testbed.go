@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/design"
 	"github.com/benchctl/benchctl/core/internal/phrase"
+	"github.com/benchctl/benchctl/core/machine"
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
@@ -202,10 +203,24 @@ func describeHardware(l *comparison.Workload) string {
 			fsyncs = append(fsyncs, float64(r.Fsync))
 		}
 	}
+	if emulatesDisksInMemory(l) { // the fsync time of that filesystem describes no disk
+		return text + ", disks emulated in memory"
+	}
 	if len(fsyncs) > 0 && len(machines) == 1 {
 		text += ", " + phrase.If(slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Setup.Disk != "" || r.Setup.Fsync != "" }), "real ") + "fsync " + formatNanoseconds(stats.Summarize(fsyncs).Value)
 	}
 	return text
+}
+
+// emulatesDisksInMemory reports whether every run had an emulated disk on a filesystem in memory.
+func emulatesDisksInMemory(l *comparison.Workload) bool {
+	filesystems := map[int64]string{}
+	for _, e := range l.Details.Environments {
+		filesystems[e.ID] = e.Filesystem
+	}
+	return !slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool {
+		return r.Setup.Disk == "" || inMemory(r) || !machine.KeptInMemory(filesystems[r.Environment])
+	})
 }
 
 // distinctValues returns the sorted values of some runs, except "".

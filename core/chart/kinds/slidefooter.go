@@ -1,0 +1,86 @@
+package kinds
+
+import (
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/internal/phrase"
+	"github.com/benchctl/benchctl/internal/warning"
+)
+
+// useSlideFooter limits the footer of a finished figure to two lines. `l` has the runs that are drawn.
+// The measured time is the first fact. The conditions that change the meaning of the values follow in
+// a few words each, so that they fit even if their warnings do not.
+func useSlideFooter(f *chart.Figure, l *comparison.Workload) {
+	facts := slices.Concat(
+		[]string{describeMeasuredTime(l)},
+		summarizeCaveats(*f),
+		describeMemoryData(l),
+		[]string{phrase.If(ranOnOneMachine(l), "nodes and load on one machine")},
+		describeStores(l),
+		[]string{describeHardware(l)},
+	)
+	f.SlideFooter = slices.DeleteFunc(facts, func(text string) bool { return text == "" })
+}
+
+// shortCaveats has the words for the warnings that a slide never omits.
+var shortCaveats = []struct {
+	text  string
+	kinds []*warning.Kind
+}{
+	{"not like for like", []*warning.Kind{warning.UnequalGuarantees, warning.DifferentTransports, warning.MixedTLS, warning.UnequalEffects}},
+	{"the requests differ", []*warning.Kind{warning.SyncedReads, warning.NativeLock}},
+	{"some requests failed", []*warning.Kind{warning.OperationsFailed}},
+	{"some runs incomplete", []*warning.Kind{warning.RunsIncomplete}},
+	{"CPU-bound", []*warning.Kind{warning.MachineSaturated}},
+}
+
+// summarizeCaveats names the reasons why a figure's values may not mean what they seem to.
+func summarizeCaveats(f chart.Figure) (texts []string) {
+	lines := slices.Concat(f.Warnings, f.Caveats)
+	occurs := func(kind *warning.Kind) bool {
+		return slices.ContainsFunc(lines, func(line string) bool { return strings.HasSuffix(line, kind.Code+"]") })
+	}
+	for _, short := range shortCaveats {
+		if slices.ContainsFunc(short.kinds, occurs) {
+			texts = append(texts, short.text)
+		}
+	}
+	if len(f.Missing) > 0 {
+		texts = append(texts, "some values missing")
+	}
+	return texts
+}
+
+// describeMeasuredTime says how long each measured phase of a run lasted.
+func describeMeasuredTime(l *comparison.Workload) string {
+	var seconds extremes
+	for _, s := range l.Series {
+		for _, row := range s.Rows {
+			if l.Answers.Of(row.Phase, row.Op) {
+				seconds.add(row.Seconds, "")
+			}
+		}
+	}
+	if seconds.low <= 0 {
+		return "measured for an unknown time"
+	}
+	const sameLength = 1.1 // phases of a fixed duration end a little late
+	text := formatRoughly(seconds.low)
+	if seconds.high > sameLength*seconds.low {
+		text += " to " + formatRoughly(seconds.high)
+	}
+	return "measured " + text + " per " + phrase.If(len(l.Phases) > 1, "phase and ") + "run"
+}
+
+// formatRoughly formats a positive number of seconds with two significant digits.
+func formatRoughly(seconds float64) string {
+	nanoseconds := seconds * float64(time.Second)
+	step := math.Pow(10, math.Floor(math.Log10(nanoseconds))-1)
+	return format.ExactDuration(time.Duration(nanoseconds).Round(time.Duration(step)))
+}

@@ -1,0 +1,77 @@
+package chart
+
+import (
+	"slices"
+	"strings"
+
+	"gonum.org/v1/plot/vg"
+	"gonum.org/v1/plot/vg/draw"
+
+	"github.com/benchctl/benchctl/core/format"
+)
+
+// textLine collects texts for as long as they fit one line.
+type textLine struct {
+	style draw.TextStyle
+	width vg.Length
+	text  string
+}
+
+// add appends the first of the alternatives that fits, and reports whether one did.
+func (l *textLine) add(alternatives ...string) bool {
+	for _, text := range alternatives {
+		if l.text != "" {
+			text = l.text + separator + text
+		}
+		line, fits := oneLine(l.style, text, l.width)
+		if fits {
+			l.text = line
+			return true
+		}
+	}
+	return false
+}
+
+// slideFooter lays out the two lines that [Figure.SlideFooter] describes.
+func (f Figure) slideFooter(theme Theme, width vg.Length) footer {
+	facts := textLine{style: theme.Caption, width: width}
+	var overflow []string
+	for _, text := range f.SlideFooter {
+		if !facts.add(text) {
+			overflow = append(overflow, text)
+		}
+	}
+	c, omitted := f.lastSlideLine(theme, width, overflow)
+	if omitted > 0 {
+		const manyNotes = 99
+		reserved := theme.Caption.Width(referToReport(manyNotes)) + 2*theme.Caption.Font.Size
+		c, omitted = f.lastSlideLine(theme, max(width-reserved, width/2), overflow)
+	}
+	if omitted > 0 {
+		c.notes = strings.TrimPrefix(c.notes+separator+referToReport(omitted), separator)
+	}
+	c.above = []string{facts.text}
+	return c
+}
+
+func referToReport(notes int) string { return format.Count(notes, "more note") + " in the report" }
+
+// lastSlideLine lays out the first warning and the texts that fit after it, and counts the other texts.
+func (f Figure) lastSlideLine(theme Theme, width vg.Length, facts []string) (c footer, omitted int) {
+	c.warning, c.warningStyle = f.warning(theme.Warning, width)
+	line := textLine{style: theme.Caption, width: width - c.indent()}
+	for _, text := range slices.Concat(f.Missing, facts, f.Notes) {
+		if !line.add(clauses(strings.TrimSuffix(text, "."))...) {
+			omitted++
+		}
+	}
+	shown := 0
+	for _, text := range f.Caveats { // a minor caveat must not take the place of a more important one
+		if !line.add(clauses(warningCode.ReplaceAllString(text, ""))...) {
+			break
+		}
+		shown++
+	}
+	c.notes = line.text
+	return c, omitted + len(f.Caveats) - shown
+}
