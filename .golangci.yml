@@ -103,7 +103,7 @@ linters:
           files: ["**/core/client/*.go", "!$test"]
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "see the table in docs/development/architecture.md"}
-          allow: [github.com/benchctl/benchctl/core/clock$, github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/core/load$, github.com/benchctl/benchctl/core/protocol$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/core/record$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/identify$]
+          allow: [github.com/benchctl/benchctl/core/clock$, github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/core/internal/upsert$, github.com/benchctl/benchctl/core/load$, github.com/benchctl/benchctl/core/protocol$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/core/record$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/identify$]
         conformance:
           list-mode: lax
           files: ["**/core/conformance/*.go", "!$test"]

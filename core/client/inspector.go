@@ -41,6 +41,7 @@ type inspector struct {
 	stopped func() bool          // reports whether the run is being stopped early
 	legacy  bool                 // see protocol.Description.Legacy
 	paired  bool
+	puts    *putLabeler // nil unless the puts of the load were replaced
 
 	started, finished bool
 	next              int   // index of the current phase or, between phases, of the upcoming phase
@@ -115,6 +116,9 @@ func (i *inspector) take(event *driverpb.RunEvent) error {
 	}
 	if p := event.GetProgress(); p != nil && !i.on {
 		return nil // the event arrived after the end of its phase
+	}
+	if i.puts != nil {
+		i.puts.relabel(event, i.phase.decoded)
 	}
 	return protocol.Hand(event, i.sink)
 }

@@ -29,6 +29,10 @@ func (c *Client) Run(ctx context.Context, r protocol.RunRequest, sink protocol.S
 	if err := ctx.Err(); err != nil {
 		return err
 	}
+	r, puts, err := replacePut(r)
+	if err != nil {
+		return err
+	}
 	request, err := r.Message()
 	if err != nil {
 		return err
@@ -40,6 +44,7 @@ func (c *Client) Run(ctx context.Context, r protocol.RunRequest, sink protocol.S
 	defer context.AfterFunc(wanted, func() { c.stop(running, cancel) })()
 
 	i := c.newInspector(r, sink, func() bool { return wanted.Err() != nil })
+	i.puts = puts
 	clock := c.runClock(r)
 	silence := &watchdog{clock: clock, expire: func() { giveUp(errSilent) }}
 	silence.reset(i.timeLimit())

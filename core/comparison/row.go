@@ -296,6 +296,9 @@ func Declared(r record.Run) (setup, guarantees string) {
 		}
 	}
 	words = append(words, "operation timeout "+format.Duration(run.Setup.Timeout))
+	if request := run.Guarantees.PutRequest; request != "" {
+		words = append(words, "put sent as "+request)
+	}
 	return strings.Join(words, ", "), run.declared
 }
 

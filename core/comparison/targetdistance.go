@@ -69,7 +69,7 @@ func travel(roundTrip float64, s record.Summary) float64 {
 	)
 	most := float64(mostOfOthers)
 	switch s.Op {
-	case sample.OpCreate.String(), sample.OpSet.String(), sample.OpGet.String(), sample.OpDelete.String():
+	case sample.OpCreate.String(), sample.OpSet.String(), sample.OpPut.String(), sample.OpGet.String(), sample.OpDelete.String():
 		most = mostOfPlain
 	}
 	fitting := math.Floor(jitter * float64(s.ServiceP50NS) / roundTrip)

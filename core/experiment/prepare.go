@@ -101,6 +101,7 @@ func (e *execution) prepare(ctx context.Context, run Run, d *deployment) (prepar
 	}
 	p.fitWarmUp(d)
 	p.noteServers()
+	p.guarantees.PutRequest = putRequest(run.load, p.description.Of(p.guarantees))
 	p.guarantees.Notes = append(p.guarantees.Notes, lockNotes(run.load, p.description.Of(p.guarantees))...)
 	if len(run.Env) > 0 {
 		p.guarantees.Notes = append(p.guarantees.Notes, "added to the environment of plugin and servers: "+format.Pairs(secret.Input.Values(run.Env)))

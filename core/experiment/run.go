@@ -239,9 +239,9 @@ func (p *Plan) DriverSetup(description protocol.Description, run Run) (driver.Se
 		return driver.Setup{}, err
 	}
 	for _, op := range run.load.Ops() {
-		if !description.Can(op) {
-			return driver.Setup{}, &Refused{fmt.Sprintf("workload %s needs the operation %s, which plugin %s does not support; it supports %s",
-				run.Workload, op, description.Name, names(description.Ops))}
+		if detail, ok := checkOp(op, run.load, description); !ok {
+			return driver.Setup{}, &Refused{fmt.Sprintf("workload %s needs the operation %s, which plugin %s does not support; %s",
+				run.Workload, op, description.Name, detail)}
 		}
 	}
 	return p.SetupOf(description, run)

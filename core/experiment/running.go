@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/secret"
 	"github.com/benchctl/benchctl/internal/warning"
 )
@@ -269,6 +270,7 @@ func (r *running) request(p prepared) protocol.RunRequest {
 		KeyPrefix:    r.keys,
 		StartTimeout: startTimeout,
 		Verify:       cmp.Or(r.execution.plan.Verify, load.VerifyReadBack),
+		ReplacePut:   !p.description.Of(p.guarantees).Can(sample.OpPut),
 	}
 }
 

@@ -33,8 +33,8 @@ func Lacking(l *load.Load, plugin protocol.Description, g driver.Guarantees) []L
 	}
 	here := plugin.Of(g)
 	for _, op := range l.Ops() {
-		if !here.Can(op) {
-			add(op, "", "does not support it; it supports "+names(here.Ops))
+		if detail, ok := checkOp(op, l, here); !ok {
+			add(op, "", "does not support it; "+detail)
 		}
 	}
 	if l.LiveClients() > 0 && !here.Can(sample.OpCreateEphemeral) {

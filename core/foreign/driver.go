@@ -71,6 +71,7 @@ func (f *foreign) Info() driver.Info {
 		Name: d.Name, Version: d.Version, StoreVersion: d.StoreVersion, Summary: d.Summary,
 		Options: append(slices.Clip(d.Options), aheadOption),
 		Session: &session{able: d.Capabilities}, MinWarmUp: d.MinWarmUp, MaxNodes: d.MaxNodes, TypicalWarmUp: d.TypicalWarmUp,
+		Requests: d.Requests,
 	}
 }
 

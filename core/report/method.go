@@ -23,6 +23,9 @@ func (r Review) method() []string {
 			of = l.Ref() + ": "
 		}
 		notes = append(notes, sentence(of+repeated(l)), sentence(of+describeDurations(l)))
+		if requests := l.PutRequests(); requests != "" {
+			notes = append(notes, sentence(of+"each put was sent as "+requests+"."))
+		}
 		if l.Pipelining != "" {
 			notes = append(notes, sentence(of+pipeliningNote(l)))
 		}

@@ -127,7 +127,7 @@ func groupKeys(l *load.Load, threads int) float64 {
 		switch {
 		case phase.Fill && len(phase.Mix) > 0:
 			keys = max(keys, float64(l.Keys.Count))
-		case l.Keys.Space == load.SpaceThread && len(phase.Mix) == 1 && phase.Mix[0].Op == sample.OpCreate:
+		case l.Keys.Space == load.SpaceThread && len(phase.Mix) == 1 && phase.Has(sample.OpCreate, sample.OpPut):
 			keys = max(keys, float64(phase.OpsOf(0, threads))*float64(threads))
 		}
 	}

@@ -51,7 +51,8 @@ func (consul) Info() driver.Info {
 			{Name: optionMultiplier, Type: driver.Int, Default: "1", Help: "Consul's raft_multiplier, 1 to 10: the election timeout in seconds; Consul recommends 1 for production and defaults to 5"},
 			{Name: driver.OptionSessionTimeout, Type: driver.Duration, Default: "20s", Help: "ephemeral keys expire this long after their client's last renewal; the Consul session TTL is half of this"},
 		}, driver.ExternalOptions(name)...),
-		Session: (*session)(nil),
+		Session:  (*session)(nil),
+		Requests: map[string]string{"put": "PUT /v1/kv"},
 	}
 }
 

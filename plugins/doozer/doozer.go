@@ -31,7 +31,8 @@ func (doozer) Info() driver.Info {
 		Options: []driver.Option{
 			{Name: "binary", Type: driver.Program, Help: "doozerd binary to deploy, as a path or a name on PATH; empty: doozerd"},
 		},
-		Session: (*session)(nil),
+		Session:  (*session)(nil),
+		Requests: map[string]string{"put": "SET"},
 	}
 }
 

@@ -56,7 +56,8 @@ func (etcd) Info() driver.Info {
 			{Name: optionFlags, Type: driver.String, Help: "any other flag of the deployed servers, such as flag.snapshot-count=1000"},
 			clustertls.Option,
 		}, driver.ExternalOptions(name)...),
-		Session: (*session)(nil),
+		Session:  (*session)(nil),
+		Requests: map[string]string{"put": "Put"},
 
 		TypicalWarmUp: 10 * time.Second,
 	}

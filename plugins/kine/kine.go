@@ -50,6 +50,7 @@ func (kine) Info() driver.Info {
 			{Name: optionPostgres, Type: driver.Program, Help: "PostgreSQL server to deploy; empty: postgres on PATH, or the newest in " + debianPostgres},
 		}, tlsOptions()...),
 		Session:  (*session)(nil),
+		Requests: map[string]string{"put": "Range plus Txn"},
 		MaxNodes: 1,
 	}
 }

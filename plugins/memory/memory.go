@@ -34,6 +34,7 @@ func (memory) Info() driver.Info {
 		Summary:  "a map in the plugin's process, for measuring harness overhead",
 		Options:  []driver.Option{delayOption},
 		Session:  (*session)(nil),
+		Requests: map[string]string{"set": "a map update", "create": "a map insert"},
 		MaxNodes: 1,
 	}
 }

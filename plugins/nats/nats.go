@@ -41,7 +41,8 @@ func (natsDriver) Info() driver.Info {
 			{Name: "binary", Type: driver.Program, Help: "nats-server to deploy (2.12 or later), as a path or a name on PATH; empty: the bundled server, " + server.VERSION},
 			{Name: "sync-interval", Type: driver.String, Default: always, Help: "when servers fsync: always (before each write is acknowledged), or at an interval such as 2m, the NATS default"},
 		}, driver.ExternalOptions(name)...),
-		Session: (*session)(nil),
+		Session:  (*session)(nil),
+		Requests: map[string]string{"put": "a JetStream publish"},
 	}
 }
 

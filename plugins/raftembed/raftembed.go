@@ -50,7 +50,8 @@ func (*raftembed) Info() driver.Info {
 			{Name: "snapshot-threshold", Type: driver.Int, Default: "100000", Help: "number of log entries between snapshots"},
 			{Name: driver.OptionSessionTimeout, Type: driver.Duration, Default: "5s", Help: "ephemeral keys expire this long after their client's last keep-alive"},
 		},
-		Session: (*session)(nil),
+		Session:  (*session)(nil),
+		Requests: map[string]string{"put": "a put command"},
 
 		TypicalWarmUp: 9 * time.Second,
 	}

@@ -39,7 +39,8 @@ func (redis) Info() driver.Info {
 			{Name: "wait", Type: driver.String, Default: majority, Allowed: []string{majority, all, none}, Help: "nodes that must receive a write before it is acknowledged, counting the primary; none: only the primary"},
 			{Name: driver.OptionSessionTimeout, Type: driver.Duration, Default: "5s", Help: "ephemeral keys expire this long after their client's last keep-alive"},
 		}, driver.ExternalOptions(name)...),
-		Session: (*session)(nil),
+		Session:  (*session)(nil),
+		Requests: map[string]string{"put": "SET (plus WAIT if replicas must confirm)"},
 	}
 }
 

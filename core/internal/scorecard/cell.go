@@ -43,7 +43,8 @@ func allFailed(runs []*Run) Cell {
 func (c *Columns) Missing(column int, ops []string, s Setting, attempts []*Run) Cell {
 	if len(attempts) == 0 {
 		for _, name := range ops {
-			if op, err := sample.ParseOp(name); err == nil && slices.ContainsFunc(op.Needs(), c.lacks(column)) {
+			// A store without put can execute most workloads that have it.
+			if op, err := sample.ParseOp(name); err == nil && op != sample.OpPut && slices.ContainsFunc(op.Needs(), c.lacks(column)) {
 				return Empty(NotSupported)
 			}
 		}

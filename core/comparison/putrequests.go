@@ -1,0 +1,36 @@
+package comparison
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/sample"
+)
+
+// PutRequests names the request that each store received for the operation put, as in "Put to etcd
+// and setData to zookeeper". It returns "" if benchctl measured no put.
+func (l *Workload) PutRequests() string {
+	byStore := map[string][]string{}
+	for _, row := range l.Rows {
+		if row.Op != sample.OpPut.String() || row.Origin != nil {
+			continue
+		}
+		// The releases that recorded no request never replaced a put.
+		request := cmp.Or(row.Guarantees.PutRequest, "the driver's put")
+		if !slices.Contains(byStore[row.Store], request) {
+			byStore[row.Store] = append(byStore[row.Store], request)
+		}
+	}
+	var parts []string
+	for _, store := range slices.Sorted(maps.Keys(byStore)) {
+		slices.Sort(byStore[store])
+		parts = append(parts, strings.Join(byStore[store], " or ")+" to "+store)
+	}
+	last := len(parts) - 1
+	if last < 1 {
+		return strings.Join(parts, "")
+	}
+	return strings.Join(parts[:last], ", ") + " and " + parts[last]
+}
