@@ -40,6 +40,7 @@ type Section struct {
 	Collapsed  string      // if set, the HTML page hides the tables behind this label
 
 	opens     bool       // the section precedes the table of contents
+	folded    bool       // the section is only a figure, which is hidden behind the title
 	linked    bool       // the page links to the section, so Markdown needs an anchor
 	scorecard *Scorecard // unexported, because the web UI caches sections with gob
 	verdict   *verdictPanel
@@ -154,6 +155,8 @@ var pageTemplate = template.Must(template.New("page").Funcs(template.FuncMap{
 	"split":   strings.Split,
 	"class":   class,
 	"shown":   shownCell,
+	"folded":  func(s Section) bool { return s.folded },
+	"isSlide": func(s Section) bool { return s.opens && s.Figure != nil },
 	"verdict": func(s Section) *verdictPanel { return s.verdict },
 
 	"columnClasses": columnClasses,
@@ -201,7 +204,7 @@ func class(ofColumn, cell string) string {
 }
 
 // rankingPlace returns the place of a conclusion's table: "beside" its findings if it is small,
-// and otherwise "before" the chart, or "after" it if the table would fill the screen.
+// and otherwise "before" the chart, or "after" it if the table would fill the screen or displace slides.
 func rankingPlace(c *Conclusion) string {
 	const rowsBeside, widthBeside, rowsBefore = 12, 95, 30
 	switch rows := len(c.Ranking.Rows); {
@@ -209,7 +212,7 @@ func rankingPlace(c *Conclusion) string {
 		return ""
 	case rows <= rowsBeside && widthInCharacters(c.Ranking.Table) <= widthBeside:
 		return "beside"
-	case rows <= rowsBefore:
+	case rows <= rowsBefore && len(c.Slides) == 0:
 		return "before"
 	}
 	return "after"
@@ -266,6 +269,9 @@ func (p Page) WriteMarkdown(w io.Writer) error {
 }
 
 func (s Section) document() (doc document.Document) {
+	if s.folded {
+		return document.Document{document.Folded{Label: s.Title, Block: document.Image{Alt: s.Figure.Alt, File: s.Figure.File}}}
+	}
 	if s.linked {
 		doc.Add(document.Anchor(s.ID))
 	}
@@ -282,6 +288,7 @@ func (s Section) document() (doc document.Document) {
 		findings := *s.Conclusion
 		background, findings.Notes = findings.Notes, "" // the background follows the chart and the table
 		doc.Add(findings.document())
+		doc.Add(slidesDocument(s.Conclusion.Slides))
 		if t := s.Conclusion.Ranking; len(t.Rows) > 0 {
 			doc.Add(document.Caption{Title: t.Name}, t.block())
 		}

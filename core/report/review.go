@@ -146,12 +146,14 @@ func (r Review) results(page *Page, l *comparison.Workload, evidence map[evidenc
 	if err != nil {
 		return err
 	}
+	conclusion := page.Sections[len(page.Sections)-1].Conclusion
 	if r.Slides != nil {
-		page.Sections[len(page.Sections)-1].Conclusion.Slides, err = r.Slides(l, FileSuffix(r.Comparison, l))
+		conclusion.Slides, err = r.Slides(l, FileSuffix(r.Comparison, l))
 		if err != nil {
 			return err
 		}
 	}
+	figures, folded := splitFolded(figures, conclusion.Slides)
 	take := func(wanted func(Figure) bool) *Figure {
 		i := slices.IndexFunc(figures, wanted)
 		if i < 0 {
@@ -199,6 +201,7 @@ func (r Review) results(page *Page, l *comparison.Workload, evidence map[evidenc
 		}
 		page.addExplanations(d)
 	}
+	page.addFolded(folded, several)
 	return nil
 }
 

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -16,6 +17,13 @@ const (
 	ofSizingWarnings = "The steps above a candidate's headroom overload it on purpose, and operations fail while its leader is down. Warnings about those phases are expected."
 	ofSizingRuns     = "Each run deploys a fresh cluster and warms it up. It then measures multiples of the load in ascending order, and may end with a failure of the leader. Steps are repeated where that can change the answer."
 )
+
+// sizingTopics has the heading for each kind of slide. The slide's own title states the finding.
+var sizingTopics = map[string]string{
+	"target":   "At the required load",
+	"headroom": "Headroom",
+	"failover": "When the leader fails",
+}
 
 // otherExperiments returns a line for each selected experiment of a workload, apart from its newest
 // sizing experiment.
@@ -139,11 +147,12 @@ func (r Review) sizingAnswer(l *comparison.Workload) ([]Section, error) {
 	}
 	sections := []Section{verdict}
 	for i, f := range figures {
-		s := Section{ID: fmt.Sprintf("chart-%d-%d", v.Experiment, i+1), Title: f.Title, Figure: &figures[i], opens: true}
-		if f.Kind == "target" { // its title is the verdict
-			s.Title = "At the required load"
-		}
-		sections = append(sections, s)
+		sections = append(sections, Section{
+			ID:     fmt.Sprintf("chart-%d-%d", v.Experiment, i+1),
+			Title:  cmp.Or(sizingTopics[f.Kind], f.Title),
+			Figure: &figures[i],
+			opens:  true,
+		})
 	}
 	return sections, nil
 }

@@ -34,9 +34,6 @@ type Conclusion struct {
 	Slides      []Slide
 }
 
-// Slide names the files of a slide, relative to the page.
-type Slide struct{ Topic, PNG, SVG string }
-
 // Finding is the conclusion about one workload.
 type Finding struct {
 	Workload Link   // empty if the section is about one workload
@@ -378,11 +375,6 @@ func (c *Conclusion) document() document.Document {
 	for _, a := range c.Alerts {
 		doc.Add(document.Alert{Label: a.Label(), Text: a.Text})
 	}
-	var slides document.List
-	for _, s := range c.Slides {
-		slides = append(slides, document.Item{Term: document.Span{Text: "Slide on " + s.Topic, Address: s.PNG}, Text: "also as " + s.SVG})
-	}
-	doc.Add(slides)
 	return append(doc, document.Paragraph(c.Advice), document.Command(escape.ShellLine(c.Command)), suggestionsDocument(c.Suggestions))
 }
 

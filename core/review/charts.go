@@ -22,9 +22,9 @@ type Drawing struct {
 	Versus    string // the baseline group of verdict charts; defaults to the first
 	Margin    string // equivalence margin of verdict charts, such as 5%; empty for the default
 	Metric    string // comma-separated metrics that verdict charts show in addition to the default ones
-	// Inline skips rendering the standalone chart files.
+	// Inline skips rendering the standalone chart files, unless WithSlides is set.
 	Inline bool
-	// WithSlides makes [Page] draw the slides and link to them. [Drawing.SlideFiles] then has their files.
+	// WithSlides makes [Page] show the slides below the conclusion. [Drawing.SlideFiles] then has their files.
 	WithSlides bool
 	// Say formats an error for readers. If it is nil, the error's own text is used.
 	Say func(error) string
@@ -65,13 +65,6 @@ func openingTheme() chart.Theme {
 	return theme
 }
 
-// sizingTheme spans the page like [openingTheme], and has room for the conditions of a sizing chart.
-func sizingTheme() chart.Theme {
-	theme := openingTheme()
-	theme.Height = chart.Page.Height
-	return theme
-}
-
 // Kinds draws the given charts of a workload. It skips charts that do not apply to the
 // runs.
 func (d *Drawing) Kinds(ctx context.Context, l *comparison.Workload, suffix string, some ...kinds.Chosen) ([]report.Figure, error) {
@@ -107,15 +100,18 @@ func (d *Drawing) drawKinds(ctx context.Context, l *comparison.Workload, suffix 
 		}
 		for _, picture := range figure.Pictures() {
 			theme := chart.Page
-			if l.AboutSizing() { // all its charts are part of the conclusion
-				theme = sizingTheme()
-			} else if chosen.Name != "verdict" && !slices.ContainsFunc(figures, opens) {
+			if chosen.Name != "verdict" && !slices.ContainsFunc(figures, opens) {
 				theme = opening
 				if picture.Columns > 0 && len(picture.Panels) > picture.Columns {
 					theme.Height = max(theme.Height, theme.Width/2)
 				}
 			}
-			shown, err := d.draw(picture, l, theme)
+			var shown report.Figure
+			if l.AboutSizing() {
+				shown, err = d.drawSlide(d.stampSlide(picture))
+			} else {
+				shown, err = d.draw(picture, l, theme)
+			}
 			if errors.Is(err, chart.ErrEmpty) {
 				continue
 			}
@@ -152,18 +148,23 @@ func (d *Drawing) Draw(figure chart.Figure, l *comparison.Workload) (report.Figu
 // draw renders a figure. The theme applies to the embedded picture, and not to the file.
 func (d *Drawing) draw(figure chart.Figure, l *comparison.Workload, theme chart.Theme) (report.Figure, error) {
 	d.stamp(&figure)
-	shown := report.Figure{Title: figure.Title, Alt: figure.Title + ": " + figure.Subtitle}
-	if !d.Inline {
-		var err error
-		if shown.SVG, _, err = renderToFit(figure, chart.Page); err != nil {
-			return shown, err
-		}
+	shown, err := d.withFile(figure, chart.Page)
+	if err != nil {
+		return shown, err
 	}
+	shown.Light, shown.Dark, err = d.inPage(withoutPageText(figure, l), theme)
+	return shown, err
+}
+
+// withFile returns a figure's texts and values, and the content of its file.
+func (d *Drawing) withFile(figure chart.Figure, theme chart.Theme) (shown report.Figure, err error) {
+	shown = report.Figure{Title: figure.Title, Alt: figure.Title + ": " + figure.Subtitle}
 	for _, v := range figure.Values() {
 		shown.Values = append(shown.Values, valuesTable(v))
 	}
-	var err error
-	shown.Light, shown.Dark, err = d.inPage(figure, l, theme)
+	if !d.Inline || d.WithSlides {
+		shown.SVG, _, err = renderToFit(figure, theme)
+	}
 	return shown, err
 }
 
@@ -179,17 +180,21 @@ func renderToFit(figure chart.Figure, theme chart.Theme) ([]byte, chart.Theme, e
 	}
 }
 
-// inPage renders a figure for embedding, in the light and dark themes. It omits text that
-// the page already shows.
-func (d *Drawing) inPage(figure chart.Figure, l *comparison.Workload, theme chart.Theme) (light, dark []byte, err error) {
-	if d.glyphs == nil {
-		d.glyphs = map[string]bool{}
-	}
+// withoutPageText returns a figure without the text that the page already shows.
+func withoutPageText(figure chart.Figure, l *comparison.Workload) chart.Figure {
 	said := slices.Concat(l.Guarantees, l.Verified)
 	figure.Title, figure.Findings = "", nil // the section's heading and text show them
 	figure.Caption = slices.DeleteFunc(slices.Clone(figure.Caption), func(line string) bool { return slices.Contains(said, line) })
 	figure.Warnings = nil
 	figure.Caveats = nil
+	return figure
+}
+
+// inPage renders a figure for embedding, in the light and dark themes.
+func (d *Drawing) inPage(figure chart.Figure, theme chart.Theme) (light, dark []byte, err error) {
+	if d.glyphs == nil {
+		d.glyphs = map[string]bool{}
+	}
 	theme.Live, theme.Glyphs = true, d.glyphs
 	if light, theme, err = renderToFit(figure, theme); err != nil {
 		return nil, nil, err

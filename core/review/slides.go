@@ -34,14 +34,14 @@ func (d *Drawing) drawSlides(ctx context.Context, l *comparison.Workload, suffix
 	}
 	var links []report.Slide
 	for _, slide := range kinds.Slides() {
-		png, svg, err := d.renderSlide(ctx, l, slide)
+		png, shown, err := d.renderSlide(ctx, l, slide)
 		omitted := errors.Is(err, kinds.ErrBrief) || errors.Is(err, chart.ErrEmpty) || errors.Is(err, chart.ErrSmall)
 		if err != nil && !omitted {
 			return nil, err
 		}
 		stem := "slides/" + slide.Topic + suffix
-		link := report.Slide{Topic: slide.Topic, PNG: stem + ".png", SVG: stem + ".svg"}
-		d.slides = append(d.slides, SlideFile{link.PNG, png}, SlideFile{link.SVG, svg})
+		link := report.Slide{Topic: slide.Topic, PNG: stem + ".png", SVG: stem + ".svg", Figure: &shown}
+		d.slides = append(d.slides, SlideFile{link.PNG, png}, SlideFile{link.SVG, shown.SVG})
 		if !omitted {
 			links = append(links, link)
 		}
@@ -49,23 +49,39 @@ func (d *Drawing) drawSlides(ctx context.Context, l *comparison.Workload, suffix
 	return links, nil
 }
 
-func (d *Drawing) renderSlide(ctx context.Context, l *comparison.Workload, slide kinds.Slide) (png, svg []byte, err error) {
-	if err := slide.Read(ctx, d.From, l); err != nil {
-		return nil, nil, err
+func (d *Drawing) renderSlide(ctx context.Context, l *comparison.Workload, slide kinds.Slide) (png []byte, shown report.Figure, err error) {
+	err = slide.Read(ctx, d.From, l)
+	if err != nil {
+		return nil, shown, err
 	}
 	figure, err := slide.Make(l, slide.Options)
 	if err != nil {
-		return nil, nil, err
+		return nil, shown, err
 	}
+	figure = d.stampSlide(figure)
+	var asPNG bytes.Buffer
+	err = figure.Render(&asPNG, chart.PNG, chart.SlidePreset)
+	if err != nil {
+		return nil, shown, err
+	}
+	shown, err = d.drawSlide(figure)
+	return asPNG.Bytes(), shown, err
+}
+
+// stampSlide is like [Drawing.stamp] for the slide preset.
+func (d *Drawing) stampSlide(figure chart.Figure) chart.Figure {
 	d.stamp(&figure)
 	delete(figure.Provenance.Options, "theme")
 	figure.Provenance.Options["preset"] = "slide"
-	var asPNG, asSVG bytes.Buffer
-	if err := figure.Render(&asSVG, chart.SVG, chart.SlidePreset); err != nil {
-		return nil, nil, err
+	return figure
+}
+
+// drawSlide renders a slide. The page shows it with all its text, as an audience would see it.
+func (d *Drawing) drawSlide(figure chart.Figure) (report.Figure, error) {
+	shown, err := d.withFile(figure, chart.SlidePreset)
+	if err != nil {
+		return shown, err
 	}
-	if err := figure.Render(&asPNG, chart.PNG, chart.SlidePreset); err != nil {
-		return nil, nil, err
-	}
-	return asPNG.Bytes(), asSVG.Bytes(), nil
+	shown.Light, shown.Dark, err = d.inPage(figure, chart.SlidePreset)
+	return shown, err
 }

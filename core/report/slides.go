@@ -1,0 +1,53 @@
+package report
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/core/internal/document"
+)
+
+// Slide is a slide that a page shows below its conclusion.
+type Slide struct {
+	Topic    string
+	PNG, SVG string  // its files, relative to the page
+	Figure   *Figure // if it is nil, the page only links to the files
+}
+
+func slidesDocument(slides []Slide) (doc document.Document) {
+	var files document.List
+	for _, s := range slides {
+		if s.Figure != nil {
+			doc.Add(document.Image{Alt: s.Figure.Alt, File: s.SVG})
+		}
+		files = append(files, document.Item{Term: document.Span{Text: "Slide on " + s.Topic, Address: s.PNG}, Text: "also as " + s.SVG})
+	}
+	return append(doc, files)
+}
+
+// coveredBySlides lists the kinds of chart that give the details of a slide's subject. Other kinds, such as
+// a timeline or a sweep, answer questions that no slide does.
+var coveredBySlides = []string{"answers", "boxplot", "cdf", "cost", "grid", "latency", "replication", "threads", "throughput", "tradeoff", "verdict"}
+
+// splitFolded separates the charts that stay in view from those that the slides make secondary.
+func splitFolded(figures []Figure, slides []Slide) (shown, folded []Figure) {
+	showsSlides := slices.ContainsFunc(slides, func(s Slide) bool { return s.Figure != nil })
+	for _, f := range figures {
+		if showsSlides && f.Missing == "" && slices.Contains(coveredBySlides, f.Kind) {
+			folded = append(folded, f)
+		} else {
+			shown = append(shown, f)
+		}
+	}
+	return shown, folded
+}
+
+// addFolded adds a section that shows only the titles of some charts, until the reader opens one.
+func (p *Page) addFolded(figures []Figure, under bool) {
+	if len(figures) == 0 {
+		return
+	}
+	p.add(Section{Title: "More charts", Under: under})
+	for i, f := range figures {
+		p.add(Section{Title: f.Title, Under: true, Figure: &figures[i], folded: true})
+	}
+}
