@@ -139,7 +139,8 @@ func (c *schedule) measure(ctx context.Context, phase load.Phase) error {
 	}
 	for _, s := range c.sides {
 		p.tallies = append(p.tallies, &tally{side: s, over: s.withdrawn()})
-		if !s.withdrawn() {
+		// The sides of a gate have similar latencies, so short slices cost both the same.
+		if !s.withdrawn() && c.execution.plan.Gate == nil {
 			p.expect(s.warmUpLatency)
 		}
 	}
@@ -188,8 +189,11 @@ type slicedPhase struct {
 	latest   map[*side]*tally // by the cluster's owner, the side that used it last
 }
 
-// expect makes even the first slice long enough for a latency.
+// expect makes even the first slice long enough for a latency, but leaves time for a second.
 func (p *slicedPhase) expect(latency time.Duration) {
+	if p.phase.For > 0 {
+		latency = min(latency, p.phase.For/2/latenciesInSlice)
+	}
 	p.expected = max(p.expected, latency)
 	p.length = latenciesInSlice * p.expected
 }

@@ -176,6 +176,19 @@ func TestATimedPhaseHasAnEvenNumberOfCycles(t *testing.T) {
 	}
 }
 
+func TestTheFirstSliceSuitsTheWarmUpsLatency(t *testing.T) {
+	const ms = time.Millisecond
+	for latency, want := range map[time.Duration]time.Duration{0: shortestSlice, ms: shortestSlice, 15 * ms: 300 * ms, time.Second: 500 * ms} {
+		p := slicedPhase{phase: load.Phase{For: time.Second}, shortest: shortestSlice}
+		p.expect(latency)
+		p.expect(latency / 2)
+		first := p.nextTurns(0)[0]
+		if first.Slice != want || first.Last {
+			t.Errorf("after a latency of %v: %+v, want a slice of %v and then another", latency, first, want)
+		}
+	}
+}
+
 func TestEmbeddedNodesAreNeverShared(t *testing.T) {
 	w := newMatrixWorld(t)
 	w.embedded = true

@@ -19,6 +19,8 @@ func TestReleasedSuitesAreUnchanged(t *testing.T) {
 		"choose-a-store@1.thorough": "44c737950c185e3793408d02c32de78f9d6c6fa8efe61125b50dc596cfbc7730",
 		"compare-stores@1.quick":    "fd497919f71425a2ac1581ba5bb8387c0891d96bd102d49f61143bd1b8c03cb8",
 		"compare-stores@1.thorough": "f8329f671ef2a841032395e88fad3582b49f2c0a00a0b083acbe306dc78a37ba",
+		"compare-stores@2.quick":    "17376699684654138a24b9e95c60ae2cb3c8abfb4275bbd5b93aa24f4835214e",
+		"compare-stores@2.thorough": "b38db9f928f499e6bdfa7c87cd37cce9c8162b609fb551653e23122db92789e6",
 		"etcd-release@1.quick":      "494893c205f579299ba1fb08cdfaf500eaed7c6af4842fd97fe3397bb69d1507",
 		"etcd-release@1.thorough":   "3933def6400721941c636ada988ca8ad1b09ad6837501516580488a3867fe6b2",
 		"choose-a-store@2.quick":    "1badf82cb58fc805da03068f5bd7ed9a49b6bcec8efc22fa9c1c0f9ee05a93a4",
@@ -71,5 +73,29 @@ func TestReleasedSuitesAreUnchanged(t *testing.T) {
 	}
 	if all, _ := fs.Glob(files, "*"); len(all) != 2*len(shipped) || len(all) != len(released) {
 		t.Errorf("%d files for %d suites and %d hashes", len(all), len(shipped), len(released))
+	}
+}
+
+func TestEveryReleasedParameterOfCompareStoresWorks(t *testing.T) {
+	for param, want := range map[string]string{
+		"reads":    "put-get-mix@1",
+		"keys":     "put-then-get@1",
+		"size":     "put-then-get@1",
+		"duration": "put-then-get@1",
+		"warmup":   "put-then-get@1",
+	} {
+		suite, err := Find("compare-stores")
+		if err != nil {
+			t.Fatal(err)
+		}
+		spec, err := suite.Spec(Quick)
+		if err != nil {
+			t.Fatal(err)
+		}
+		err = suite.SetMix(&spec, []string{param + " =90"})
+		got := spec.Workloads[0].Definition
+		if err != nil || got.Ref() != want || !got.Takes(param) {
+			t.Errorf("%s: workload %s, error %v; want %s with that parameter", param, got.Ref(), err, want)
+		}
 	}
 }

@@ -1,0 +1,85 @@
+package report
+
+import (
+	"math"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/benchctl/benchctl/core/comparison/comparisontest"
+	"github.com/benchctl/benchctl/core/internal/finding"
+)
+
+// writesAndReads returns rounds in the shape of the suite compare-stores. Each store is faster than
+// the one before it by the given factors.
+func writesAndReads(random *rand.Rand, stores int, writes, reads, noise float64) (all []comparisontest.Record) {
+	phases := []struct {
+		name, op string
+		lead     float64
+	}{{"writes", "put", writes}, {"reads", "get", reads}}
+	var run int64
+	for round := range 6 {
+		for store, name := range plantedStores[:stores] {
+			for _, at := range []plantedSize{{1, 64}, {3, 1}, {3, 4}, {3, 16}, {3, 64}} {
+				run++
+				for _, phase := range phases {
+					base := 3000 * math.Sqrt(float64(at.threads)) / float64(at.nodes)
+					rate := base * math.Pow(phase.lead, float64(store)) * math.Exp(noise*random.NormFloat64())
+					latency := time.Duration(float64(at.threads) * float64(time.Second) / rate)
+					all = append(all, comparisontest.Record{
+						Run: run, Experiment: 1, Repeat: round, Paired: true, Store: name, Nodes: at.nodes, Threads: at.threads,
+						Phase: phase.name, Op: phase.op, Ops: 10_000, Throughput: rate, P50: latency, P99: 3 * latency,
+					})
+				}
+			}
+		}
+	}
+	return all
+}
+
+func TestAHeadlineStatesWritesAndReads(t *testing.T) {
+	for name, c := range map[string]struct {
+		writes, reads float64
+		want          []string
+		undecided     bool
+	}{
+		"one leader":   {2, 1.5, []string{"zookeeper is 2.00× as fast as etcd for writes and 1.50× for reads"}, false},
+		"equal ratios": {1.5, 1.5, []string{"1.50× as fast as etcd for writes and 1.50× for reads"}, false},
+		"two leaders":  {0.5, 3, []string{"for writes, etcd is 2.00×", "for reads, zookeeper is 3.00×"}, false},
+		"tied writes":  {1, 2, []string{"for writes, ", " are within 5 % of each other", "for reads, zookeeper is 2.00×"}, false},
+		"close reads":  {2, 1.0499, []string{"for writes, zookeeper is 2.00×", "for reads, there is no clear leader"}, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s, _ := printScreen(t, writesAndReads(rand.New(rand.NewPCG(1, 2)), 2, c.writes, c.reads, 0.0002), 0)
+			lacks := func(text string) bool { return !strings.Contains(s.Headline, text) }
+			if slices.ContainsFunc(c.want, lacks) || s.Undecided() != c.undecided {
+				t.Errorf("%q, undecided: %v; want %q, %v", s.Headline, s.Undecided(), c.want, c.undecided)
+			}
+		})
+	}
+}
+
+func TestLawWritesAndReadsCanBeCheckedOnOneScreen(t *testing.T) {
+	forSeeds(lawSeeds, func(random *rand.Rand) {
+		lead := func() float64 { return math.Exp2(2*random.Float64() - 1) }
+		s, screen := printScreen(t, writesAndReads(random, 2+random.IntN(2), lead(), lead(), 0.05), screenColumns)
+		if !strings.Contains(s.Headline, finding.Writes) || !strings.Contains(s.Headline, finding.Reads) {
+			t.Errorf("%q lacks an operation", s.Headline)
+		}
+		if strings.Count(screen, "\n") > screenLines || !strings.Contains(screen, "ops/s") {
+			t.Errorf("the result and its table do not fit one screen:\n%s", screen)
+		}
+		claim, _ := finding.Of(s).Claim.(finding.Setups)
+		for _, r := range claim.MainSetup().Results {
+			value := func(store string) float64 { return r.Estimates[slices.Index(claim.Stores, store)].Value }
+			for _, p := range r.Pairs {
+				quotient := value(p.Ahead) / value(p.Behind)
+				if math.Abs(quotient/p.Ratio.Value-1) > 1e-9 {
+					t.Errorf("%s: the values give %v, but the stated ratio is %v", r.Name, quotient, p.Ratio.Value)
+				}
+			}
+		}
+	})
+}
