@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/internal/upsert"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/record"
@@ -61,8 +62,9 @@ func onlyWarmsUp(l *load.Load, phase load.Phase) bool {
 	paced := slices.ContainsFunc(phase.Each(), func(p load.Phase) bool { return p.Rate > 0 || p.Active > 0 })
 	sharesKeys := slices.ContainsFunc(l.Each(), func(own *load.Load) bool { return own.Keys.Space != load.SpaceThread })
 	changesKeys := slices.ContainsFunc(phase.Mix, func(s load.Share) bool {
-		return s.Op.Effect() == sample.EffectCreate || s.Op.Effect() == sample.EffectDelete || s.Op.Target() == sample.TargetAnyKey
+		return s.Op.Effect() == sample.EffectCreate || s.Op.Effect() == sample.EffectDelete
 	})
+	changesKeys = changesKeys || !upsert.OnlyOverwrites(l, phase)
 	return !paced && (!sharesKeys || !changesKeys) // in a thread space, a warm-up has keys of its own
 }
 

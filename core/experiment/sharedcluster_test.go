@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/workloads"
 )
 
 // matrixWorld is a pairedWorld whose stores are reached over sockets. Its turns name the run by
@@ -417,6 +418,21 @@ func TestAGuestShortensOnlyWarmUpsThatLeaveNoData(t *testing.T) {
 		if warm.For != c.want || short.Phases[1].For != 2*time.Second || warm.Auto != nil && *warm.Auto != (load.Auto{Least: guestWarmUp}) {
 			t.Errorf("%s in a %s space: %+v", c.phase, c.keys, short.Phases)
 		}
+	}
+}
+
+func TestAGuestShortensAWarmUpThatOverwritesFilledKeys(t *testing.T) {
+	definition, err := workloads.Find("put-then-get")
+	if err != nil {
+		t.Fatal(err)
+	}
+	l, _, err := definition.Bind(map[string]string{"warmup": "9s"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	got := Run{Guest: true, load: l}.PlannedLoad().Phases[1].For
+	if got != guestWarmUp {
+		t.Errorf("the guest warms up for %v", got)
 	}
 }
 
