@@ -22,7 +22,6 @@ func (p Panel) captionsHeight(theme Theme) vg.Length {
 func (b Bars) drawCaptions(a area) {
 	width, begin := a.barred()
 	style := a.theme.Value
-	style.Color = a.theme.Caption.Color
 	for _, text := range slices.Concat(b.Captions...) {
 		style = sized(style, min(1, 0.92*width/max(style.Width(text), 1)))
 	}

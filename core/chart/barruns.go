@@ -41,6 +41,17 @@ func (b Bars) topOfRuns(a area, series, place int) vg.Length {
 	return a.height(slices.Max(values)) + a.dotRadius()
 }
 
+// clearOfDots returns the lowest y coordinate from `bottom` upwards at which a value label hides no dot.
+func (b Bars) clearOfDots(a area, series, place int, bottom vg.Length) vg.Length {
+	for _, value := range slices.Sorted(slices.Values(b.runsAt(series, place))) {
+		y := a.height(value)
+		if y-a.dotRadius() < bottom+lineHigh*a.valueStyle().Font.Size {
+			bottom = max(bottom, y+a.dotRadius())
+		}
+	}
+	return bottom
+}
+
 // dotOffset returns the distance from the centre of a bar to its column of dots.
 func (a area) dotOffset() vg.Length {
 	width, _ := a.barred()

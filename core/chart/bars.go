@@ -148,7 +148,7 @@ func (b Bars) label(a area, series, place int) vg.Length {
 		above = max(above, top+a.marker(width))
 	}
 	if b.labelMeetsDots(a, series, place) {
-		above = max(above, b.topOfRuns(a, series, place))
+		above = b.clearOfDots(a, series, place, above)
 	}
 	const gap = 3
 	if e.Known() {
@@ -179,7 +179,11 @@ func (a area) barred() (width, begin vg.Length) {
 	if a.theme.wideBars {
 		widest = 280
 	}
-	width = min(a.slot*0.82/vg.Length(max(len(a.looks), 1)), widest*max(a.theme.scale, 1))
+	filled := vg.Length(0.82)
+	if a.theme.wideBars && len(a.of.Groups) == 1 { // no gap has to separate groups
+		filled = 0.96
+	}
+	width = min(a.slot*filled/vg.Length(max(len(a.looks), 1)), widest*max(a.theme.scale, 1))
 	return width, -width * vg.Length(len(a.looks)) / 2
 }
 

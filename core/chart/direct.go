@@ -106,7 +106,7 @@ func (a arrangement) underBars(names []string) (arrangement, bool) {
 	for i, ticks := range a.ticksWidths() {
 		p := a.Panels[i]
 		slot := (a.tiles[i].Size().X - ticks) / vg.Length(max(len(p.Groups), 1))
-		bar, _ := area{theme: a.theme, slot: slot, looks: make([]look, cmp.Or(len(p.series), len(names)))}.barred()
+		bar, _ := area{theme: a.theme, of: Panel{Groups: p.Groups}, slot: slot, looks: make([]look, cmp.Or(len(p.series), len(names)))}.barred()
 		width = min(width, bar-4*a.theme.scale)
 	}
 	for _, scale := range []vg.Length{1, 0.9, 0.8} {

@@ -54,8 +54,9 @@ type Figure struct {
 
 	// SlideFooter, if set, makes the figure a slide: its bars use the width of their panels, and its
 	// footer has at most two lines. The first line has these facts, the most important first, in place
-	// of Conditions and Caption. The second has the first warning, and as much of Missing, the
-	// remaining facts, Notes and Caveats as fits. It ends with the number of omitted texts.
+	// of Conditions. The second has the first warning, and as much of Missing, the
+	// remaining facts, Notes and Caveats as fits. It ends with the number of omitted texts, or else
+	// with the first caption.
 	SlideFooter []string
 
 	// OnePerStore asks [Figure.Pictures] to separate the series of a store even if all would fit

@@ -14,6 +14,9 @@ import (
 // description but not in the footer.
 var warningCode = regexp.MustCompile(` \[(?:[a-z]+: )?([a-z 0-9-]+)\]$`)
 
+// finalAside matches words in parentheses at the end of a text.
+var finalAside = regexp.MustCompile(` \([^()]*\)$`)
+
 // footer is the line at the bottom of a figure: a warning, and then notes. The conditions stand
 // above it.
 type footer struct {
@@ -121,6 +124,7 @@ func (f Figure) warning(full draw.TextStyle, width vg.Length) (line string, styl
 		count = fmt.Sprintf(" (first of %d warnings)", len(f.Warnings))
 	}
 	texts := clauses(warningCode.ReplaceAllString(f.Warnings[0], ""))
+	texts = append(texts, finalAside.ReplaceAllString(texts[len(texts)-1], ""))
 	for _, text := range texts {
 		for _, scale := range []vg.Length{1, 0.92, 0.85} {
 			style = sized(full, scale)

@@ -15,7 +15,7 @@ type Points struct {
 	Series [][]Point
 	Joined bool
 	// Key, if set, is a legend above the panel, with an entry for each series. Point labels then have
-	// the colour of their series, and may cross a line if they have no other place.
+	// the colour of their series, and among few lines they may cross one if they have no other place.
 	Key []string
 }
 
@@ -91,6 +91,7 @@ func (p Points) draw(a area) {
 			a.pointAt(look, at, places[i][j])
 		}
 	}
+	const fewLines = 3
 	var names []vg.Rectangle // the areas of the labels so far
 	for i, look := range a.looks {
 		a.begin(look)
@@ -106,7 +107,7 @@ func (p Points) draw(a area) {
 			}
 			placed := len(names)
 			names = a.beside(style, places[i][j], at.Label, names, taken)
-			if len(names) == placed && p.Key != nil {
+			if len(names) == placed && p.Key != nil && len(p.Series) <= fewLines {
 				names = a.beside(style, places[i][j], at.Label, names, slices.Concat(places...))
 			}
 		}

@@ -72,6 +72,10 @@ func (f Figure) lastSlideLine(theme Theme, width vg.Length, facts []string) (c f
 		}
 		shown++
 	}
+	omitted += len(f.Caveats) - shown
+	if omitted == 0 && len(f.Caption) > 0 {
+		line.add(f.Caption[0])
+	}
 	c.notes = line.text
-	return c, omitted + len(f.Caveats) - shown
+	return c, omitted
 }

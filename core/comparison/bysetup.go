@@ -27,6 +27,8 @@ type setupGrid struct {
 	setups   []*setupRow
 	main     *setupRow
 	means    bool // see usesMeans
+
+	uncombined bool // every unit has a result of its own, even if they agree
 }
 
 // setupRow is one setup of a grid.

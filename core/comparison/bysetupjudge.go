@@ -116,7 +116,7 @@ func (g *setupGrid) compare(series []*Series) (results []*unitResult) {
 		return results
 	}
 	mixed := func(u resultUnit) bool { return len(u) > 1 }
-	if len(results) < 2 || !g.table.definition().Additive || slices.ContainsFunc(g.units, mixed) {
+	if len(results) < 2 || g.uncombined || !g.table.definition().Additive || slices.ContainsFunc(g.units, mixed) {
 		return results
 	}
 	combined := g.combine(series, results)

@@ -5,6 +5,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/hardware"
+	"github.com/benchctl/benchctl/core/sample"
 )
 
 // scaling compares the main setup with the lowest count of nodes or threads, for each store. If the
@@ -12,6 +13,7 @@ import (
 func (g *setupGrid) scaling(dim finding.Dimension, main finding.Setup) (s finding.Scaling, tests []pairTest) {
 	key := finding.MatrixKeys[dim]
 	rows := slices.DeleteFunc(g.alongside(key), func(r *setupRow) bool { return sizeOf(r.run.Nodes, r.run.Threads)[dim] == "" })
+	line := rows
 	if at := slices.Index(rows, g.main); at > 0 {
 		rows = rows[:at+1]
 	}
@@ -24,6 +26,14 @@ func (g *setupGrid) scaling(dim finding.Dimension, main finding.Setup) (s findin
 		main.Shared = "" // the finding about the stores has said it
 	}
 	s = finding.Scaling{Dimension: dim, Fewer: fewer.run.Value(key), More: more.run.Value(key), Where: main.String()}
+	if !g.agreesAlong(line, fewer, more) {
+		separate := *g
+		separate.uncombined = true
+		g = &separate
+	}
+	for _, row := range line {
+		s.Setups = append(s.Setups, g.describeValues(row))
+	}
 	measured, saturated := 0, 0
 	for store := range g.stores {
 		pairs, own := g.compareCounts(key, store, fewer, more)
@@ -46,6 +56,42 @@ func (g *setupGrid) scaling(dim finding.Dimension, main finding.Setup) (s findin
 	return s, tests
 }
 
+// agreesAlong reports whether one value can stand for all operations in some setups, and in each
+// store's comparison of two of them. It never stands for both writes and reads.
+func (g *setupGrid) agreesAlong(line []*setupRow, fewer, more *setupRow) bool {
+	reads := func(u resultUnit) bool {
+		op, err := sample.ParseOp(u[0].Op)
+		return err == nil && op.DependsOn() == sample.OnReads
+	}
+	otherAccess := func(u resultUnit) bool { return reads(u) != reads(g.units[0]) }
+	disagrees := func(row *setupRow) bool { return len(row.results) > 1 }
+	if slices.ContainsFunc(g.units, otherAccess) || slices.ContainsFunc(line, disagrees) {
+		return false
+	}
+	for store := range g.stores {
+		if len(g.compare([]*Series{fewer.series[store], more.series[store]})) > 1 {
+			return false
+		}
+	}
+	return true
+}
+
+// describeValues describes a setup without comparing its stores.
+func (g *setupGrid) describeValues(row *setupRow) finding.Setup {
+	results := row.results
+	if g.uncombined && results[0].combined {
+		results = g.compare(row.series)
+	}
+	untested := setupRow{run: row.run, series: row.series}
+	for _, r := range results {
+		values := *r
+		values.tests = nil
+		untested.results = append(untested.results, &values)
+	}
+	setup, _ := g.describe(&untested, g.Workload.emulatedKeys())
+	return setup
+}
+
 // compareCounts compares two setups of one store. It omits the operations that have no ratio.
 func (g *setupGrid) compareCounts(key string, store int, a, b *setupRow) (pairs []finding.Pair, tests []pairTest) {
 	results := g.compare([]*Series{a.series[store], b.series[store]})
@@ -54,7 +100,7 @@ func (g *setupGrid) compareCounts(key string, store int, a, b *setupRow) (pairs 
 	for _, r := range results {
 		for _, p := range r.pairs([]string{a.run.Value(key), b.run.Value(key)}) {
 			p.At[finding.Stores] = g.stores[store]
-			p.Operation = nameIf(len(results) > 1, r.Name)
+			p.Operation = nameIf(len(results) > 1, r.label)
 			if p.Ratio.Known() {
 				pairs = append(pairs, p)
 			}
@@ -71,6 +117,7 @@ func (g *setupGrid) peak(key string, store int, rows []*setupRow) (best []findin
 		overHighest, _ := g.compareCounts(key, store, row, rows[len(rows)-1])
 		for _, p := range slices.DeleteFunc(overHighest, notAhead) {
 			overLowest, _ := g.compareCounts(key, store, rows[0], row)
+			overLowest = slices.DeleteFunc(overLowest, func(other finding.Pair) bool { return g.uncombined && other.Operation != p.Operation })
 			if !slices.ContainsFunc(overLowest, notAhead) && (best == nil || p.Ratio.Value > best[0].Ratio.Value) {
 				best = []finding.Pair{p}
 			}

@@ -9,13 +9,12 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/internal/finding"
-	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 )
 
-// This file draws the brief form of four kinds. It states one finding, and shows only the setups
+// This file draws the brief form of some kinds. It states one finding, and shows only the setups
 // that this finding needs.
 
 // Slide is one of the charts that summarize a comparison of setups.
@@ -36,6 +35,7 @@ func Slides() []Slide {
 		slide("replication", "replication"),
 		slide("threads", "threads"),
 		slide("latency", "latency"),
+		slide("hardware", "hardware"),
 	}
 }
 
@@ -49,8 +49,12 @@ type briefing struct {
 	setups []finding.Setup // those that are drawn
 	source *setupValues
 
-	dotted   bool // some bars show their runs as dots
-	noSpread bool // some bars show neither a confidence interval nor their runs
+	primary   workload.Figure
+	secondary string // names the other metrics that are drawn, whose values are always medians
+
+	ratiosDepart bool // some stated ratio is not that of the drawn values
+	dotted       bool // some bars show their runs as dots
+	noSpread     bool // some bars show neither a confidence interval nor their runs
 }
 
 // makeBrief builds the brief form of a kind.
@@ -62,7 +66,7 @@ func (k Kind) makeBrief(l *comparison.Workload, o Options) (chart.Figure, error)
 	if len(compared.All) == 0 {
 		return chart.Figure{}, errkind.Errorf(ErrBrief, "a brief chart needs a comparison of stores, node counts or thread counts")
 	}
-	b := &briefing{l: l, stores: compared.Stores, source: newSetupValues(l)}
+	b := &briefing{l: l, stores: compared.Stores, source: newSetupValues(l), primary: workload.Figure(l.Primary().Name)}
 	f, err := k.brief(b, compared)
 	if err != nil {
 		return f, err
@@ -73,7 +77,8 @@ func (k Kind) makeBrief(l *comparison.Workload, o Options) (chart.Figure, error)
 	}
 	f.Finding = nil
 	noteOmissions(&f, l.Summarize())
-	b.describe(&f, compared)
+	drawn := b.narrowedTo(b.setups)
+	b.describe(&f, drawn)
 	stateTargets(&f, l, true)
 	f.Subtitle += "."
 	f.Provenance = provenance(k.Name, l, o, l)
@@ -86,95 +91,11 @@ func (k Kind) makeBrief(l *comparison.Workload, o Options) (chart.Figure, error)
 		k.omits = ofIntervals
 	}
 	k.footerOf(&f, l, title)
-	return f, nil
-}
-
-// briefStores compares the stores in the main setup, and shows what their results cost. The other
-// setups replace that resource usage if they reverse the order of the stores.
-func briefStores(b *briefing, compared finding.Setups) (chart.Figure, error) {
-	if len(b.stores) < 2 {
-		return chart.Figure{}, errkind.Errorf(ErrBrief, "all compared runs are of %s, but this chart needs several stores", b.stores[0])
-	}
-	primary := workload.Figure(b.l.Primary().Name)
-	f := b.figure(capital(topic(b.l, primary)))
-	b.addSetups(&f, primary, compared.MainSetup())
-	if len(compared.Reversals()) > 0 {
-		b.addOtherSetups(&f, primary, compared)
-	} else {
-		b.addResourceUsage(&f, compared.MainSetup())
-	}
-	stateFinding(&f, b.l, "store")
-	if s := validFindings(b.l); s != nil && finding.Of(s).StateConcerns() != "" {
-		f.Findings = []string{finding.Of(s).StateConcerns()}
+	useSlideFooter(&f, drawn)
+	if f.Provenance.Basis != "" {
+		f.SlideFooter = slices.Insert(f.SlideFooter, 1, "see the report for the runs used")
 	}
 	return f, nil
-}
-
-// addOtherSetups adds a panel with the other node and thread counts, unless they would take too many
-// bars or their operations disagree.
-func (b *briefing) addOtherSetups(f *chart.Figure, of workload.Figure, compared finding.Setups) {
-	const mostBars = 12
-	alike := setupsLikeMain(compared)
-	others := slices.DeleteFunc(slices.Clone(alike), func(s finding.Setup) bool { return s.Size == compared.MainSetup().Size })
-	agree := len(newSetupValues(b.l).split(b.seriesOf(alike), of)) == 1
-	if !agree || len(others) == 0 || len(others)*len(b.stores) > mostBars {
-		return
-	}
-	b.addSetups(f, of, others...)
-	f.Columns = 2
-	f.Panels[0].Title = "main setup"
-	f.Panels[1].Title = "other setups"
-	f.Panels[1].Wide = len(others) > 1
-	chart.Match(f.Panels)
-}
-
-// addResourceUsage adds panels with the servers' CPU time and memory to a figure of one panel. It
-// needs a single phase, and the values of every store. It omits memory that cannot be ranked.
-func (b *briefing) addResourceUsage(f *chart.Figure, setup finding.Setup) {
-	const mostStores = 4 // the labels of more bars do not fit into a third of a slide
-	primary := b.l.Primary().Name
-	if len(f.Panels) != 1 || len(b.l.Phases) != 1 || len(b.stores) > mostStores || metric.Of(primary).Group == metric.Resources {
-		return
-	}
-	shown := []workload.Figure{"cpu"}
-	if b.l.Ranks(metric.Memory) {
-		shown = append(shown, metric.Memory)
-	}
-	part := comparison.Part{Phase: b.l.Phases[0]}
-	for _, s := range b.seriesOf([]finding.Setup{setup}) {
-		if slices.ContainsFunc(shown, func(of workload.Figure) bool { return s.Answer(of, part).N == 0 }) {
-			return
-		}
-	}
-	f.Panels[0].Title = nounOf(primary)
-	for _, of := range shown {
-		m := metric.Of(of)
-		bars := b.noBars()
-		b.addGroup(bars, setup, of, panelValues{
-			parts: []comparison.Part{part},
-			of:    func(s *comparison.Series) stats.Estimate { return s.Answer(of, part) },
-		})
-		panel := barPanel(f, bars, f.Panels[0].Groups, nounOf(m.Name), scaleOf(m.Unit).Unit)
-		panel.YLabel = "all nodes together; less is better"
-		f.Panels = append(f.Panels, panel)
-	}
-	f.Columns = len(f.Panels)
-}
-
-// briefScaling compares the main setup with those that differ from it only in one count.
-func briefScaling(dim finding.Dimension) func(*briefing, finding.Setups) (chart.Figure, error) {
-	return func(b *briefing, compared finding.Setups) (chart.Figure, error) {
-		key := finding.MatrixKeys[dim]
-		setups := setupsAlong(compared, dim)
-		if len(setups) < 2 {
-			return chart.Figure{}, errkind.Errorf(ErrBrief, "this chart needs setups that differ from the main setup only in %s", keyPhrase(key))
-		}
-		primary := workload.Figure(b.l.Primary().Name)
-		f := b.figure(capital(quantityOf(b.l, primary)) + " by " + keyPhrase(key) + ", as measured")
-		b.addSetups(&f, primary, setups...)
-		stateFinding(&f, b.l, key)
-		return f, nil
-	}
 }
 
 // briefLatency shows the latency percentiles of the main setup.
@@ -198,14 +119,16 @@ func briefLatency(b *briefing, compared finding.Setups) (chart.Figure, error) {
 				}
 			}
 		}
-		panel := barPanel(&f, bars, groups, operation.operation, chart.Time)
+		panel := barPanel(&f, bars, groups, b.nameOperations(operation.parts), chart.Time)
+		panel.Set = b.nameBriefly(operation.parts[0])
 		panel.YLabel = "latency " + measuredFrom(b.l, b.l.Answering())
 		for _, limit := range limits {
 			addTarget(&panel, limit)
 		}
 		f.Panels = append(f.Panels, panel)
 	}
-	chart.Match(f.Panels)
+	b.arrangeBars(&f)
+	b.secondary = "all but " + shortLabel(b.primary)
 	observe(&f, b.l, within(main.String(), valuesAt(len(shown)-1, "p99 latency")), within(main.String(), valuesAt(0, "median latency")))
 	return f, nil
 }
@@ -214,6 +137,9 @@ func briefLatency(b *briefing, compared finding.Setups) (chart.Figure, error) {
 func valuesAt(place int, quantity string) observation {
 	const mostNamed = 3
 	return func(f chart.Figure) string {
+		if len(f.Panels) == 2 {
+			return rangesAt(f, place, quantity)
+		}
 		if len(f.Panels) != 1 || len(f.Series) > mostNamed {
 			return rangeAt(place, quantity)(f)
 		}
@@ -225,6 +151,29 @@ func valuesAt(place int, quantity string) observation {
 		}
 		return finding.StateValues(quantity, values)
 	}
+}
+
+// rangesAt states the range of the latencies at one x position of each panel. It returns "" if a
+// panel has no value there.
+func rangesAt(f chart.Figure, place int, quantity string) string {
+	var ranges []finding.OperationRange
+	for _, p := range f.Panels {
+		var found extremes
+		for i, line := range valuesIn(p) {
+			if line[place].N > 0 {
+				found.add(line[place].Value, storeOf(f, i))
+			}
+		}
+		if !found.found {
+			return ""
+		}
+		ranges = append(ranges, finding.OperationRange{
+			Operation: p.Set,
+			Low:       finding.Extreme{Value: formatNanoseconds(found.low), Of: found.lowOf},
+			High:      finding.Extreme{Value: formatNanoseconds(found.high), Of: found.highOf},
+		})
+	}
+	return finding.StateRanges(quantity, ranges)
 }
 
 // setupsLikeMain returns the setups that differ from the main setup at most in their nodes and threads.
@@ -254,30 +203,71 @@ func (b *briefing) seriesOf(setups []finding.Setup) []*comparison.Series {
 // figure returns a figure without panels, whose series are the stores in alphabetical order.
 func (b *briefing) figure(title string) chart.Figure {
 	f := figure(title, "", b.l)
-	for _, store := range slices.Sorted(slices.Values(b.stores)) {
+	for _, store := range b.sortedStores() {
 		f.Series = append(f.Series, chart.Series{Words: []string{store}, Store: store})
 	}
 	return f
 }
 
-// addSetups draws a metric as a group of bars for each setup. Operations that disagree get a panel each.
-func (b *briefing) addSetups(f *chart.Figure, of workload.Figure, setups ...finding.Setup) {
+func (b *briefing) sortedStores() []string { return slices.Sorted(slices.Values(b.stores)) }
+
+// seriesIn returns a store's series in a setup, or nil.
+func (b *briefing) seriesIn(setup finding.Setup, store string) *comparison.Series {
+	name := setup.Series[slices.Index(b.stores, store)]
+	for _, s := range b.l.Series {
+		if name != "" && s.Name == name {
+			return s
+		}
+	}
+	return nil
+}
+
+// addSetups draws the primary metric as a group of bars for each setup, and returns the values of the
+// new panels. Operations that are not combined get a panel each.
+func (b *briefing) addSetups(f *chart.Figure, setups ...finding.Setup) []panelValues {
 	var panels []chart.Panel
-	for _, values := range b.source.split(b.seriesOf(setups), of) {
+	all := b.source.split(b.seriesOf(setups), b.primary)
+	for _, values := range all {
 		var groups []string
 		bars := b.noBars()
 		for _, setup := range setups {
 			groups = append(groups, setupLabel(finding.Setup{Size: setup.Size}))
-			b.addGroup(bars, setup, of, values)
+			b.addGroup(bars, setup, b.primary, values)
 		}
-		panel := barPanel(f, bars, groups, values.operation, scaleOf(definitionOf(b.l, of).Unit).Unit)
-		panel.YLabel = label(b.l, of)
-		values.addTargets(&panel, b.l, of)
+		panel := barPanel(f, bars, groups, b.nameOperations(values.parts), scaleOf(definitionOf(b.l, b.primary).Unit).Unit)
+		panel.YLabel = label(b.l, b.primary)
+		values.addTargets(&panel, b.l, b.primary)
 		panels = append(panels, panel)
 	}
-	chart.Match(panels)
 	f.Panels = append(f.Panels, panels...)
+	b.arrangeBars(f)
 	b.setups = append(b.setups, setups...)
+	return all
+}
+
+// arrangeBars gives the panels one scale, unless that would flatten some bars. It stacks two panels
+// whose bars would otherwise be too narrow for their values.
+func (b *briefing) arrangeBars(f *chart.Figure) {
+	const mostInHalf = 9
+	if !flattens(f.Panels) {
+		chart.Match(f.Panels)
+	}
+	f.Columns = columnsFor(len(f.Panels))
+	if len(f.Panels) == 2 && len(f.Panels[0].Groups)*len(b.stores) > mostInHalf {
+		f.Columns = 1
+	}
+}
+
+// caption puts a text below each bar of a panel.
+func (b *briefing) caption(p *chart.Panel, textOf func(store string, place int) string) {
+	bars, _ := p.Marks[0].(chart.Bars)
+	bars.Captions = make([][]string, len(b.stores))
+	for i, store := range b.sortedStores() {
+		for place := range p.Groups {
+			bars.Captions[i] = append(bars.Captions[i], textOf(store, place))
+		}
+	}
+	p.Marks[0] = bars
 }
 
 func (b *briefing) noBars() chart.Bars {
@@ -290,17 +280,15 @@ func (b *briefing) noBars() chart.Bars {
 
 // addGroup appends each store's bar in one setup.
 func (b *briefing) addGroup(bars chart.Bars, setup finding.Setup, of workload.Figure, values panelValues) {
-	for i, store := range slices.Sorted(slices.Values(b.stores)) {
-		name := setup.Series[slices.Index(b.stores, store)]
+	for i, store := range b.sortedStores() {
 		var value stats.Estimate
 		var runs []float64
 		saturated := false
-		for _, s := range b.l.Series {
-			if name != "" && s.Name == name {
-				value = values.of(s)
-				runs = b.runsBehind(value, s, of, values.parts)
-				saturated = slices.ContainsFunc(b.l.Answering(), func(p comparison.Part) bool { return isSaturated(s, p) })
-			}
+		s := b.seriesIn(setup, store)
+		if s != nil {
+			value = values.of(s)
+			runs = b.runsBehind(value, s, of, values.parts)
+			saturated = slices.ContainsFunc(b.l.Answering(), func(p comparison.Part) bool { return isSaturated(s, p) })
 		}
 		bars.Estimates[i] = append(bars.Estimates[i], value)
 		bars.Flags[i] = append(bars.Flags[i], saturated)
@@ -309,17 +297,17 @@ func (b *briefing) addGroup(bars chart.Bars, setup finding.Setup, of workload.Fi
 }
 
 // runsBehind returns the values of the runs, if there are too few for a confidence interval of their
-// median. It returns nil for an estimate that is derived in another way, such as from several operations.
+// average. It returns nil for an estimate that is derived in another way, such as from several operations.
 func (b *briefing) runsBehind(e stats.Estimate, s *comparison.Series, of workload.Figure, parts []comparison.Part) []float64 {
-	if e.N == 0 || e.N >= stats.Enough {
+	if e.N == 0 || e.N >= stats.Enough || e.Known() && drawsMeans(b.l, of) {
 		return nil
 	}
 	var values []float64
 	if len(parts) == 1 && e.N > 1 && !e.Known() {
 		values = repeats(of, parts[0], s.Rows)
 	}
-	const rounding = 1e-9
-	if len(values) != e.N || math.Abs(stats.Summarize(values).Value-e.Value) > rounding*e.Value {
+	const rounding = 1 + 1e-9
+	if len(values) != e.N || e.Value*rounding < slices.Min(values) || e.Value > slices.Max(values)*rounding {
 		b.noSpread = true
 		return nil
 	}

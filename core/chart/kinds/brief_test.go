@@ -91,9 +91,15 @@ func TestASlideShowsTheSpreadOrSaysThatItCannot(t *testing.T) {
 		"an interval of six":  {func(r record) bool { return r.Op == "set" }, 0, false},
 		"combined operations": {func(r record) bool { return r.Repeat <= 4 }, 0, true},
 	} {
-		records := only(slices.Clone(all), c.keep)
+		records := edited(only(slices.Clone(all), c.keep), func(r *record) { r.Paired = false }) // for medians
 		for topic, f := range slidesOf(t, comparisontest.Workload(t, records)) {
 			noted := strings.Contains(strings.Join(f.Caveats, "\n"), "few-repeats")
+			if topic == "threads" { // a curve has no room for dots
+				if noted != (c.note || c.dots > 0) {
+					t.Errorf("%s, %s: notes %q", name, topic, f.Caveats)
+				}
+				continue
+			}
 			explained := strings.Contains(f.Subtitle, "each dot is a run")
 			if noted != c.note || explained != (c.dots > 0) {
 				t.Errorf("%s, %s: subtitle %q, notes %q", name, topic, f.Subtitle, f.Caveats)
@@ -112,8 +118,8 @@ func TestASlideShowsTheSpreadOrSaysThatItCannot(t *testing.T) {
 }
 
 func TestTheStoresSlideShowsResourceUsageUnlessTheOrderReverses(t *testing.T) {
-	const usage = "throughput; CPU time per operation; peak memory"
-	const setups = "main setup; other setups"
+	const usage = "writes (set); CPU time per operation; peak memory"
+	const setups = "writes (set); other setups"
 	for name, c := range map[string]struct {
 		change func(*record)
 		want   string
@@ -128,12 +134,12 @@ func TestTheStoresSlideShowsResourceUsageUnlessTheOrderReverses(t *testing.T) {
 			if r.Store != "etcd" {
 				r.Options = map[string]string{"heap": "512m"}
 			}
-		}, "throughput; CPU time per operation"},
+		}, "writes (set); CPU time per operation"},
 		"an unmonitored store": {func(r *record) {
 			if r.Store == "etcd" {
 				r.Cost = measured.Cost{}
 			}
-		}, ""},
+		}, "writes (set)"},
 	} {
 		_, all := matrixOf(threeStores[:2])
 		all = only(all, func(r record) bool { return r.Op == "set" })

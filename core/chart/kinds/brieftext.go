@@ -1,27 +1,21 @@
 package kinds
 
 import (
-	"fmt"
-	"math"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/phrase"
+	"github.com/benchctl/benchctl/core/sample"
 )
 
-// describe writes the subtitle, and the conditions that all slides of a comparison share.
-func (b *briefing) describe(f *chart.Figure, compared finding.Setups) {
-	alike := b.narrowedTo(setupsLikeMain(compared))
-	testbed := describeTestbed(alike)
-	if ranOnOneMachine(alike) {
-		testbed += " · nodes and load on this machine"
-	}
-	f.Conditions = []string{testbed}
-	f.Subtitle = describeWorkload(alike) + describeEmulation(alike)
-	sole := alike.SoleOperation()
+// describe writes the subtitle and the conditions. `drawn` has the runs that the figure shows.
+func (b *briefing) describe(f *chart.Figure, drawn *comparison.Workload) {
+	f.Conditions = []string{describeTestbed(drawn)}
+	f.Subtitle = describeWorkload(drawn) + describeEmulation(drawn)
+	sole := drawn.SoleOperation()
 	switch {
 	case sole != "": // the workload's name may suggest a mix
 		f.Subtitle = capital(phrase.Only(sole)) + ". " + f.Subtitle
@@ -32,34 +26,87 @@ func (b *briefing) describe(f *chart.Figure, compared finding.Setups) {
 	if combination != "" {
 		f.Subtitle += ": " + combination
 	}
-	runs := runsPerSeries(b.narrowedTo(b.setups))
-	switch {
-	case f.Single():
-		f.Subtitle += ". Each value is from one run"
-	case f.Intervals():
-		f.Subtitle += ". Medians of " + runs + ", with the " + describeInterval(b.l)
-	default:
-		f.Subtitle += ". Medians of " + runs
-	}
+	f.Subtitle += ". " + b.describeAverages(*f, drawn)
 	if b.dotted {
 		f.Subtitle += "; each dot is a run"
 	}
-	noteRaftembed(f, alike)
-	if !math.IsInf(claimOf(*f, b.l.Summarize()).lead, 1) && !f.Single() {
-		noteRatio(f, b.l.Summarize())
+	if len(f.Panels) > 1 && f.Panels[0].YLabel == f.Panels[1].YLabel && f.Panels[0].Y.High == 0 {
+		f.Subtitle += ". The scales differ"
 	}
+	if b.ratiosDepart {
+		f.Subtitle += ". " + ratiosOfRuns
+	}
+	noteRaftembed(f, drawn)
 }
 
-// noteRatio says that a title's ratio need not be that of the bars. It gives the confidence interval if the
-// title compares just two stores, because that needs fewer runs than the whiskers do.
-func noteRatio(f *chart.Figure, s *comparison.Summary) {
-	interval := ""
-	pairs := setupsOf(s).MainPairs()
-	if f.Title == titleOf(s, "store") && len(pairs) == 1 && pairs[0].Ratio.Behind() && pairs[0].Ratio.Bounded() {
-		ratio := pairs[0].Ratio
-		interval = fmt.Sprintf(" (%s CI %s)", format.Confidence(ratio.Confidence), ratio.Interval())
+// describeAverages says how the runs were combined.
+func (b *briefing) describeAverages(f chart.Figure, drawn *comparison.Workload) string {
+	with := func(interval string) string {
+		return phrase.If(f.Intervals(), ", with the "+strings.Replace(interval, "confidence interval", "CI", 1))
 	}
-	f.Notes = append(f.Notes, "the title's ratio"+interval+" is estimated run by run, so it can differ from that of the bars")
+	withMedians := b.secondary != ""
+	switch {
+	case f.Single():
+		return "Each value is from one run"
+	case b.source.gaveMeans:
+		return "Geometric means of " + runsPerSeries(drawn) + with(describeMeanInterval(drawn, withMedians)) + phrase.If(withMedians, "; medians for "+b.secondary)
+	}
+	return "Medians of " + runsPerSeries(drawn) + with(describeInterval(b.l))
+}
+
+// nameOperations returns the title of a panel, such as "writes (put)" or "sequential reads (get)". A
+// part without an operation stands for its phase.
+func (b *briefing) nameOperations(parts []comparison.Part) string {
+	byAccess := map[string][]string{}
+	for _, p := range b.l.Answering() {
+		covers := func(own comparison.Part) bool {
+			return own.Phase == p.Phase && (own.Op == p.Op || own.Op == "" && p.Op != sample.OpWatch.String())
+		}
+		if slices.ContainsFunc(parts, covers) {
+			access := accessOf(p.Op)
+			byAccess[access] = append(byAccess[access], p.Name)
+		}
+	}
+	var names []string
+	for _, access := range []string{finding.Writes, finding.Reads} {
+		if byAccess[access] != nil {
+			names = append(names, phrase.If(access == finding.Reads, b.readMode())+access+" ("+strings.Join(byAccess[access], ", ")+")")
+		}
+	}
+	names = append(names, byAccess[""]...)
+	return phrase.If(len(parts) == 1 && len(names) > 1, "a mix of ") + finding.List(names)
+}
+
+// accessOf returns "writes" or "reads" for an operation that does only that, and otherwise "".
+func accessOf(operation string) string {
+	op, err := sample.ParseOp(operation)
+	switch {
+	case err != nil || op.Recipe() || op == sample.OpWatch || op == sample.OpExpire:
+		return ""
+	case op.DependsOn() == sample.OnReads:
+		return finding.Reads
+	}
+	return phrase.If(op.Writes() && !op.Reads(), finding.Writes)
+}
+
+// nameBriefly returns "writes" or "reads" if that identifies a part, and otherwise the part's name.
+func (b *briefing) nameBriefly(part comparison.Part) string {
+	access := accessOf(part.Op)
+	alike := slices.DeleteFunc(b.l.Answering(), func(p comparison.Part) bool { return accessOf(p.Op) != access })
+	if access == "" || len(alike) > 1 {
+		return part.Name
+	}
+	return access
+}
+
+// readMode returns the read consistency of the main setup with a space after it, or "" if that of
+// any store is unknown.
+func (b *briefing) readMode() string {
+	runs := b.narrowedTo([]finding.Setup{setupsOf(b.l.Summarize()).MainSetup()}).Runs
+	if slices.ContainsFunc(runs, func(r *comparison.Run) bool { return r.Guarantees.Reads == "" }) {
+		return ""
+	}
+	return strings.Join(distinctValues(runs, func(r *comparison.Run) string { return string(r.Guarantees.Reads) }), " or ") + " "
 }
 
 // ranOnOneMachine reports whether benchctl is known to have started all servers and the load on one machine.

@@ -13,8 +13,10 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/finding"
+	"github.com/benchctl/benchctl/core/internal/phrase"
 	"github.com/benchctl/benchctl/core/internal/sizing"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/dimension"
 )
@@ -44,6 +46,15 @@ func describeDates(l *comparison.Workload) string {
 // subtitle must make sense without the title, because a report shows the title elsewhere.
 func (k Kind) subtitle(f chart.Figure, l *comparison.Workload) string {
 	combined := k.says
+	averages := "medians of " + runsPerSeries(l)
+	interval := describeInterval(l)
+	isMean := func(p chart.Panel) bool { return drawsMeans(l, workload.Figure(p.Set)) }
+	means := hasBands(f) && slices.ContainsFunc(f.Panels, isMean)
+	if means {
+		mixed := slices.ContainsFunc(f.Panels, func(p chart.Panel) bool { return !isMean(p) })
+		averages = "geometric means of " + runsPerSeries(l) + phrase.If(mixed, " for "+nounOf(l.Primary().Name)+", otherwise medians")
+		interval = describeMeanInterval(l, mixed)
+	}
 	switch {
 	case k.Name == "verdict" && !forestHasIntervals(f):
 		combined = "the points are estimates without confidence intervals"
@@ -55,11 +66,11 @@ func (k Kind) subtitle(f chart.Figure, l *comparison.Workload) string {
 		if hasBands(f) {
 			marks = "bands"
 		}
-		combined = "medians of " + runsPerSeries(l) + "; " + marks + " show the " + describeInterval(l)
+		combined = averages + "; " + marks + " show the " + interval
 	default:
-		combined = "medians of " + runsPerSeries(l)
+		combined = averages
 	}
-	if k.Name != "verdict" && isRatioTitle(f, l) {
+	if k.Name != "verdict" && !means && isRatioTitle(f, l) {
 		combined += ". The title's ratio compares individual runs, not these medians"
 	}
 	if k.Name == "hardware" {
@@ -70,6 +81,14 @@ func (k Kind) subtitle(f chart.Figure, l *comparison.Workload) string {
 
 func describeInterval(l *comparison.Workload) string {
 	return strings.Replace(l.Interval, "% interval", "% confidence interval", 1)
+}
+
+// describeMeanInterval names the interval of geometric means, and that of medians in the same chart
+// if it is another.
+func describeMeanInterval(l *comparison.Workload, withMedians bool) string {
+	text := format.Confidence(stats.Confidence) + " confidence interval"
+	ranged := slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return s.Runs == stats.Fewest })
+	return text + phrase.If(withMedians && ranged, " (medians: the range)")
 }
 
 // runsPerSeries formats the number of runs in a series, as in "6 runs" or "4 to 6 runs".

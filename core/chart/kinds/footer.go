@@ -127,7 +127,7 @@ func claimOf(f chart.Figure, s *comparison.Summary) claim {
 			}
 		}
 	}
-	headline := states(summaryTitle(s))
+	headline := states(summaryTitle(s)) || states(titleOf(s, "hardware"))
 	switch {
 	case !headline && !states(titleOf(s, "store")):
 	case len(setups.Stores) < 2 || len(setups.Reversals()) > 0 || headline && setups.Hardware != nil:

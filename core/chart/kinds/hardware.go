@@ -41,7 +41,7 @@ func overHardware(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	for _, store := range stores {
 		f.Series = append(f.Series, chart.Series{Words: []string{store}, Store: store})
 	}
-	panel := chart.Panel{YLabel: label(l, primary), Y: scaleOf(definitionOf(l, primary).Unit)}
+	panel := chart.Panel{YLabel: label(l, primary), Set: string(primary), Y: scaleOf(definitionOf(l, primary).Unit)}
 	axis := chart.Axis{Unit: chart.Time}
 	for _, c := range h.Conditions {
 		at := c.Storage()

@@ -34,6 +34,6 @@ func saturated(l *comparison.Workload, parts []comparison.Part) chart.Flags {
 // addRingNote adds a note that explains the rings, if any value is flagged.
 func addRingNote(f *chart.Figure, flags chart.Flags) {
 	if slices.ContainsFunc(flags, func(of []bool) bool { return slices.Contains(of, true) }) {
-		f.Notes = []string{fmt.Sprintf("circled: saturated, successful throughput was below %s of the offered load", format.Share(keepsUp))}
+		f.Notes = appendOnce(f.Notes, fmt.Sprintf("circled: saturated, successful throughput was below %s of the offered load", format.Share(keepsUp)))
 	}
 }

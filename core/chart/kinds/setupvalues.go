@@ -18,6 +18,8 @@ type setupValues struct {
 	l        *comparison.Workload
 	bySeries map[string]storeResults // empty unless the summary compares setups
 	combined []workload.Figure       // the metrics for which split has combined the operations
+
+	gaveMeans bool // split has returned geometric means
 }
 
 // storeResults holds the results of a setup, and the index of one store in them.
@@ -44,16 +46,38 @@ func (v panelValues) addTargets(p *chart.Panel, l *comparison.Workload, of workl
 
 func newSetupValues(l *comparison.Workload) *setupValues {
 	v := &setupValues{l: l, bySeries: map[string]storeResults{}}
-	for _, setup := range setupsOf(l.Summarize()).All {
+	v.use(setupsOf(l.Summarize()).All)
+	return v
+}
+
+// use takes the values of some setups from their results.
+func (v *setupValues) use(setups []finding.Setup) {
+	for _, setup := range setups {
 		for store, name := range setup.Series {
 			v.bySeries[name] = storeResults{setup.Results, store}
 		}
 	}
-	return v
+}
+
+// resultWith returns the result that covers a part. A part without an operation stands for its phase.
+func resultWith(results []finding.SetupResult, part comparison.Part) (finding.SetupResult, bool) {
+	covers := func(op finding.Operation) bool { return op.Phase == part.Phase && (part.Op == "" || op.Op == part.Op) }
+	for _, r := range results {
+		if slices.ContainsFunc(r.Operations, covers) {
+			return r, true
+		}
+	}
+	return finding.SetupResult{}, false
 }
 
 func isThroughput(of workload.Figure) bool {
 	return of == workload.FigureThroughput || of == workload.FigurePerThread
+}
+
+// drawsMeans reports whether [setupValues] gives geometric means of a metric, instead of medians.
+func drawsMeans(l *comparison.Workload, of workload.Figure) bool {
+	primary := workload.Figure(l.Primary().Name)
+	return setupsOf(l.Summarize()).Means && (of == primary || isThroughput(of) && isThroughput(primary))
 }
 
 // split returns one panel if the operations agree in the setups of all the series. Otherwise each
@@ -62,6 +86,7 @@ func (v *setupValues) split(series []*comparison.Series, of workload.Figure) (pa
 	if len(series) == 0 {
 		return nil
 	}
+	v.gaveMeans = v.gaveMeans || drawsMeans(v.l, of)
 	parts := v.l.ResultsOf(of)
 	if isThroughput(of) {
 		parts = v.l.ResultsOf(workload.FigureThroughput)
@@ -112,14 +137,22 @@ func (v *setupValues) overall(s *comparison.Series, of workload.Figure) stats.Es
 }
 
 func (v *setupValues) ofPart(s *comparison.Series, of workload.Figure, part comparison.Part) stats.Estimate {
+	own := v.bySeries[s.Name]
 	if !isThroughput(of) {
-		return answer(s, of, part)
+		median := answer(s, of, part)
+		result, found := resultWith(own.results, part)
+		if found && median.N > 0 && drawsMeans(v.l, of) {
+			return result.Estimates[own.store]
+		}
+		return median
 	}
 	total := s.Answer(workload.FigureThroughput, part)
-	own := v.bySeries[s.Name]
 	for _, r := range own.results { // a result omits the operations that are only background load
 		if !r.Combined && r.Operations[0].Phase == part.Phase && isThroughput(workload.Figure(v.l.Primary().Name)) {
 			total = r.Estimates[own.store]
+		}
+		if r.Combined && drawsMeans(v.l, of) { // a line must not join means with medians
+			total = stats.GeometricMean(repeats(workload.FigureThroughput, part, s.Rows))
 		}
 	}
 	return throughputAs(of, total, s)

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/phrase"
+	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
@@ -21,11 +22,42 @@ func useSlideFooter(f *chart.Figure, l *comparison.Workload) {
 		[]string{describeMeasuredTime(l)},
 		summarizeCaveats(*f),
 		describeMemoryData(l),
-		[]string{phrase.If(ranOnOneMachine(l), "nodes and load on one machine")},
-		describeStores(l),
+		[]string{describeSharing(l)},
+		describeStoresBriefly(*f, l),
 		[]string{describeHardware(l)},
 	)
 	f.SlideFooter = slices.DeleteFunc(facts, func(text string) bool { return text == "" })
+}
+
+// describeSharing says whether the nodes and the load competed for one machine.
+func describeSharing(l *comparison.Workload) string {
+	if !ranOnOneMachine(l) {
+		return ""
+	}
+	pinned := slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Setup.NodeCores > 0 })
+	for _, e := range l.Details.Environments {
+		if e.ID == l.Runs[0].Environment && e.Cores > 0 && e.CPULimit == 0 && !pinned {
+			return "nodes and load share " + format.Count(e.Cores, "core")
+		}
+	}
+	return "nodes and load on one machine"
+}
+
+// describeStoresBriefly describes the stores that have a version or settings. It omits a read mode
+// that all runs requested, if a panel's title names it.
+func describeStoresBriefly(f chart.Figure, l *comparison.Workload) (texts []string) {
+	var omitted []string
+	namesMode := func(p chart.Panel) bool { return strings.Contains(p.Title, string(l.Runs[0].Setup.Reads)+" reads") }
+	if len(l.Runs) > 0 && !selection.Varies(l.Runs, "reads") && slices.ContainsFunc(f.Panels, namesMode) {
+		omitted = []string{"reads"}
+	}
+	for _, g := range selection.GroupBy(l.Runs, "store") {
+		text := describeStore(g.Rows, l.Details.GivenOptions, omitted...)
+		if text != g.Rows[0].Store {
+			texts = append(texts, text)
+		}
+	}
+	return texts
 }
 
 // shortCaveats has the words for the warnings that a slide never omits.
@@ -75,7 +107,7 @@ func describeMeasuredTime(l *comparison.Workload) string {
 	if seconds.high > sameLength*seconds.low {
 		text += " to " + formatRoughly(seconds.high)
 	}
-	return "measured " + text + " per " + phrase.If(len(l.Phases) > 1, "phase and ") + "run"
+	return "measured " + text + " per run" + phrase.If(len(l.Phases) > 1, " and phase")
 }
 
 // formatRoughly formats a positive number of seconds with two significant digits.

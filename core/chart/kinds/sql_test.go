@@ -162,6 +162,22 @@ func (o sqlOracle) expect(labels string, got float64) {
 	}
 }
 
+// expectIn is like expect, but checks a geometric mean of throughput if the figure claims to show that.
+func (o sqlOracle) expectIn(f chart.Figure, labels string, got float64) {
+	if !strings.Contains(f.Subtitle, "Geometric means") || strings.Contains(labels, "latency") {
+		o.expect(labels, got)
+		return
+	}
+	runs := o.runs(labels)
+	want := 1.0
+	for _, value := range runs {
+		want *= math.Pow(value, 1/float64(len(runs)))
+	}
+	if math.Abs(got/want-1) > 1e-4 {
+		o.Errorf("%s: drawn %g, SQL gives %g", labels, got, want)
+	}
+}
+
 // drawnValues returns the numbers of a panel by their labels. `x` and `y` follow the names of positions.
 func drawnValues(f chart.Figure, p chart.Panel, x, y string) map[string]float64 {
 	drawn := map[string]float64{}
@@ -185,11 +201,11 @@ func drawnValues(f chart.Figure, p chart.Panel, x, y string) map[string]float64 
 			}
 		}
 	case chart.Points:
-		operation, _, _ := strings.Cut(p.YLabel, ",")
+		operation := firstIn(p.YLabel, `^(\w+),`)
 		for i, points := range m.Series {
 			for _, point := range points {
-				drawn[joinWords(f.Series[i].Name(), point.Label+x, p.YLabel)] = point.Y
-				drawn[joinWords(f.Series[i].Name(), point.Label+x, operation)] = point.X
+				drawn[joinWords(f.Series[i].Name(), p.Title, point.Label+x, p.YLabel)] = point.Y
+				drawn[joinWords(f.Series[i].Name(), p.Title, point.Label+x, operation)] = point.X
 			}
 		}
 	case chart.Boxes:
@@ -218,13 +234,17 @@ func TestSlidesAgreeWithSQL(t *testing.T) {
 	o.selected = "true"
 	for _, slide := range Slides() {
 		f := o.drawWith(slide.Name, "kept", slide.Options)
-		setup := ""
-		if slide.Topic == "latency" {
-			setup = firstIn(f.Title, `(\d+ nodes? with \d+ threads?)`)
+		setup := firstIn(f.Title, `(\d+ nodes?( with \d+ threads?)?)`)
+		x := ""
+		if slide.Topic == "threads" {
+			x = " threads"
 		}
 		for _, p := range f.Panels {
-			for labels, value := range drawnValues(f, p, "", "") {
-				o.expect(joinWords(labels, setup), value)
+			if strings.Contains(p.Title, ",") { // combines all operations
+				p.Title = ""
+			}
+			for labels, value := range drawnValues(f, p, x, "") {
+				o.expectIn(f, joinWords(labels, setup), value)
 			}
 		}
 	}
@@ -262,7 +282,7 @@ func TestChartsAgreeWithSQL(t *testing.T) {
 					t.Errorf("the panel %q, %q is empty", p.Title, p.YLabel)
 				}
 				for labels, value := range drawn {
-					o.expect(joinWords(labels, setup), value)
+					o.expectIn(f, joinWords(labels, setup), value)
 				}
 			}
 		})

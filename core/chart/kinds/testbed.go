@@ -105,7 +105,7 @@ func inMemory(r *comparison.Run) bool {
 const heapOption = "heap"
 
 // describeStore describes the runs of one store, as in "etcd 3.7.4 with sync=false".
-func describeStore(runs []*comparison.Run, given map[string][]string) string {
+func describeStore(runs []*comparison.Run, given map[string][]string, omittedKeys ...string) string {
 	text := runs[0].Store
 	versions := distinctValues(runs, func(r *comparison.Run) string { return r.StoreVersion })
 	switch {
@@ -145,7 +145,7 @@ func describeStore(runs []*comparison.Run, given map[string][]string) string {
 	}
 	for _, d := range dimension.All {
 		chosen := func(r *comparison.Run) bool { return d.Of(r.Setup) != "" && d.Of(r.Setup) != d.Default }
-		if d.Condition == nil && !d.Location && slices.ContainsFunc(runs, chosen) {
+		if d.Condition == nil && !d.Location && !slices.Contains(omittedKeys, d.Key) && slices.ContainsFunc(runs, chosen) {
 			add(d.Key, func(r *comparison.Run) string { return d.Of(r.Setup) })
 		}
 	}
