@@ -189,7 +189,7 @@ func (s *started) expectComplete(want int) int {
 }
 
 // orFatal ends the test on an error.
-func orFatal(t *testing.T, err error) {
+func orFatal(t testing.TB, err error) {
 	t.Helper()
 	if err != nil {
 		t.Fatal(err)

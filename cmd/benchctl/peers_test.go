@@ -34,7 +34,7 @@ const (
 // carried is the etcd driver with the bundled server from the built plugin.
 type carried struct {
 	driver.Driver
-	binary string
+	command []string
 }
 
 func (c carried) Ports(ctx context.Context, setup driver.Setup) (int, error) {
@@ -44,7 +44,7 @@ func (c carried) Ports(ctx context.Context, setup driver.Setup) (int, error) {
 func (c carried) Provision(ctx context.Context, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
 	nodes, err := c.Driver.(driver.Provisioner).Provision(ctx, setup, places)
 	for i := range nodes {
-		nodes[i].Command[0] = c.binary
+		nodes[i].Command = slices.Concat(c.command, nodes[i].Command[1:])
 	}
 	return nodes, err
 }
@@ -53,6 +53,7 @@ func (c carried) Provision(ctx context.Context, setup driver.Setup, places []dri
 type rate struct {
 	Ops float64 // per second
 	CPU float64 // the load generator's CPU seconds per operation; 0 if no whole second was sampled
+	P99 float64 // in seconds; 0 if it is not compared
 }
 
 // pairs runs both tools in alternating order. For each operation, it reports each tool's
@@ -86,6 +87,7 @@ func pairs(b *testing.B, ops []string, ours, theirs func() map[string]rate) {
 	}
 	for _, op := range ops {
 		report(op, "a second", func(of map[string]rate) float64 { return of[op].Ops })
+		report(op+"-p99", "ms", func(of map[string]rate) float64 { return of[op].P99 * 1e3 })
 		report(op+"-cpu", "µs of load generator CPU time per operation", func(of map[string]rate) float64 { return of[op].CPU * 1e6 })
 	}
 	b.ReportMetric(0, "ns/op") // the time per pair is meaningless
@@ -114,10 +116,8 @@ func BenchmarkPutAgainstEtcdBenchmark(b *testing.B) {
 				return rates
 			}
 			theirs := func() map[string]rate {
-				total := int(last * phaseLasts.Seconds())
-				ops, cpu := runPeer(b, peer, endpoint, of.clients, of.connections, total)
-				_, idle := runPeer(b, peer, endpoint, of.clients, of.connections, of.clients) // the cost of starting and connecting
-				return map[string]rate{"put": {Ops: ops, CPU: (cpu - idle).Seconds() / float64(total)}}
+				tool := etcdTool{command: []string{peer}, endpoints: endpoint, clients: of.clients, connections: of.connections}
+				return map[string]rate{"put": tool.measure(b, last, putArguments(peerKeys)...)}
 			}
 			pairs(b, []string{"put"}, ours, theirs)
 		})
@@ -171,7 +171,7 @@ func etcdForPeers(b *testing.B) (endpoint string) {
 	if err != nil {
 		b.Fatal(err)
 	}
-	return drivertest.Deploy(b, carried{etcd.Driver(), filepath.Join(bin, "benchctl-plugin-etcd")}, driver.Setup{}).Endpoints()[0]
+	return drivertest.Deploy(b, carried{etcd.Driver(), []string{filepath.Join(bin, "benchctl-plugin-etcd")}}, driver.Setup{}).Endpoints()[0]
 }
 
 // onSharedKeys writes a workload of the given phases.
@@ -208,26 +208,6 @@ func buildPeer(b *testing.B, command string) string {
 	return filepath.Join(dir, "peer")
 }
 
-var requestsPerSecond = regexp.MustCompile(`Requests/sec:\s+([0-9.]+)`)
-
-// runPeer returns the throughput that the peer tool reports and the CPU time of the tool's
-// process. The tool's keys have the same length as benchctl's keys.
-func runPeer(b *testing.B, peer, endpoint string, clients, connections, total int) (ops float64, cpu time.Duration) {
-	b.Helper()
-	cmd := exec.Command(peer, "put", "--endpoints", endpoint, "--clients", strconv.Itoa(clients), "--conns", strconv.Itoa(connections),
-		"--total", strconv.Itoa(total), "--key-space-size", strconv.Itoa(peerKeys), "--key-size", strconv.Itoa(len("/benchctl/1-6900000000000000/k/00000000")),
-		"--val-size", strconv.Itoa(peerValue))
-	out, err := cmd.CombinedOutput()
-	found := requestsPerSecond.FindSubmatch(out)
-	if err != nil || found == nil {
-		b.Fatalf("%v\n%s", err, out)
-	}
-	if ops, err = strconv.ParseFloat(string(found[1]), 64); err != nil {
-		b.Fatal(err)
-	}
-	return ops, cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
-}
-
 // runOurs runs benchctl once and returns the total rate of each named phase. The CPU cost
 // is the plugin's CPU time in the phase's whole seconds, divided by the number of
 // operations that ended in those seconds.
@@ -237,17 +217,23 @@ func runOurs(b *testing.B, definition, store, endpoint string, threads int, flag
 	if err != nil {
 		b.Fatal(err)
 	}
+	command := []string{filepath.Join(bin, "benchctl"), "run", definition, "--store", store, "--endpoints", endpoint, "--threads", strconv.Itoa(threads)}
+	return ratesOfRun(b, bin, append(command, flags...), phases...)
+}
+
+// ratesOfRun is runOurs for a given command line.
+func ratesOfRun(b *testing.B, bin string, command []string, phases ...string) map[string]rate {
+	b.Helper()
 	archive := filepath.Join(b.TempDir(), "a.db")
-	args := []string{"run", definition, "--store", store, "--endpoints", endpoint, "--threads", strconv.Itoa(threads),
-		"--duration", phaseLasts.String(), "--archive", archive}
-	args = append(args, flags...)
-	if out, err := exec.Command(filepath.Join(bin, "benchctl"), args...).CombinedOutput(); err != nil {
+	args := slices.Concat(command[1:], []string{"--duration", phaseLasts.String(), "--archive", archive})
+	if out, err := exec.Command(command[0], args...).CombinedOutput(); err != nil {
 		b.Fatalf("%v\n%s", err, out)
 	}
 	rates := map[string]rate{}
 	for _, phase := range phases {
 		rates[phase] = rate{
 			Ops: number(b, bin, archive, "select sum(throughput) from summaries where phase = '"+phase+"' having sum(errors) = 0"),
+			P99: number(b, bin, archive, "select max(p99_ns) / 1e9 from summaries where phase = '"+phase+"'"),
 			CPU: number(b, bin, archive, `
 				with counted as (select phase, second, sum(ops) as ops from thread_seconds group by 1, 2)
 				select coalesce(sum(cpu_seconds) / sum(ops), 0) from phases

@@ -13,7 +13,8 @@ import (
 // conformance tests. For a method's contract, run for example `go doc
 // github.com/benchctl/benchctl/core/driver Watcher`.
 
-// Putter: write a key whether or not it exists.
+// Putter: write a key whether or not it exists. Without it, benchctl calls Set or Create for a put.
+// Name the request in Info.Requests, so that reports can state it.
 func (s *session) Put(ctx context.Context, key, value []byte) error {
 	return errors.ErrUnsupported
 }
