@@ -78,7 +78,7 @@ func (f *runFlags) override(spec experiment.Spec, fromFile bool, given func(flag
 	spec.FixedReads = spec.FixedReads || given("reads")
 	dropWorkloadSettings(spec.Workloads, given)
 	if given("endpoints") {
-		if err := f.applyEndpoints(&spec, fromFile && spec.Suite == nil, given("nodes")); err != nil {
+		if err := f.applyEndpoints(&spec, fromFile && spec.Suite == nil, given); err != nil {
 			return spec, err
 		}
 	}
@@ -253,24 +253,6 @@ func replaceStores(spec *experiment.Spec, stores []string) {
 		maps.DeleteFunc(setup.Options, func(store string, _ map[string][]string) bool { return !left(store) })
 		maps.DeleteFunc(setup.Endpoints, func(store string, _ []string) bool { return !left(store) })
 	}
-}
-
-func (f *runFlags) applyEndpoints(spec *experiment.Spec, fromFile, nodes bool) error {
-	switch {
-	case fromFile:
-		return usagef("--endpoints cannot be used with an experiment file: set `endpoints` per store in one of the file's setups")
-	case len(spec.Stores) > 1:
-		return usagef("--endpoints applies to a single store: name exactly one with --store")
-	}
-	setup := &spec.Setups[0]
-	setup.Endpoints = map[string][]string{}
-	for _, store := range spec.Stores {
-		setup.Endpoints[store] = f.endpoints
-	}
-	if !nodes {
-		setup.Nodes = []int{len(f.endpoints)}
-	}
-	return nil
 }
 
 // applySetup applies the setup flags to every setup.

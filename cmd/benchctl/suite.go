@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/runner"
 	"github.com/benchctl/benchctl/internal/dimension"
 	"github.com/benchctl/benchctl/internal/launcher"
+	"github.com/benchctl/benchctl/internal/rerun"
 )
 
 // changesMeasurement reports whether a flag changes what a suite measures, which its report must
@@ -93,22 +94,65 @@ and docs/guides/sizing.md.`,
 			return cobra.MinimumNArgs(1)(cmd, args)
 		},
 	}
-	a.measureWith(cmd, f, func(args []string) (specs []experiment.Spec, _ error) {
-		for _, ref := range a.suiteVersions(args[0], f.nodeHosts()) {
-			spec, err := f.suiteSpec(ref, thorough, args[1:], cmd.Flags().Changed)
-			if err == nil {
-				specs = append(specs, spec)
-			} else if len(specs) == 0 { // the flags need not suit an earlier version
-				return nil, err
-			}
-		}
-		return specs, nil
+	a.measureWith(cmd, f, func(args []string) ([]experiment.Spec, error) {
+		return a.suiteSpecs(f, thorough, args, cmd.Flags().Changed)
 	})
 	for name, zero := range map[string]string{"store": "[]", "nodes": "[]", "threads": "[]", "reads": "", "repeat": "0"} {
 		cmd.Flags().Lookup(name).DefValue = zero // the suite has its own defaults
 	}
 	cmd.Flags().BoolVar(&thorough, "thorough", false, "run the suite's longer, thorough form instead of the quick one")
 	return cmd
+}
+
+// suiteSpecs returns the experiments of the versions of a suite that suit the flags, newest first.
+func (a *app) suiteSpecs(f *runFlags, thorough bool, args []string, given func(flag string) bool) (specs []experiment.Spec, _ error) {
+	refs := a.suiteVersions(args[0], f.nodeHosts())
+	var rejection error // by the newest version
+	for i, ref := range refs {
+		spec, err := f.suiteSpec(ref, thorough, args[1:], given)
+		switch {
+		case err == nil && adapts(args[0]):
+			specs = append(specs, f.adapt(spec, given))
+		case err == nil:
+			specs = append(specs, spec)
+		case i == 0:
+			rejection = err
+		}
+	}
+	if rejection == nil {
+		return specs, nil
+	}
+	if len(specs) == 0 || !adapts(args[0]) {
+		return nil, rejection
+	}
+	report.Notes(a.stderr, "!", []string{describeFallback(specs[0].Suite.Ref, refs[0], rejection)})
+	return specs, nil
+}
+
+func describeFallback(older, newest string, cause error) string {
+	return fmt.Sprintf("using %s instead of %s: %v", older, newest, cause)
+}
+
+// adapts reports whether a suite, as the user named it, changes its defaults instead of rejecting a
+// command. Version 1 of the comparison was released without that.
+func adapts(ref string) bool {
+	name, version, _ := strings.Cut(ref, "@")
+	return name == rerun.ComparisonSuite && version != "1"
+}
+
+// adapt lets a suite change the settings that no flag has chosen.
+func (f *runFlags) adapt(spec experiment.Spec, given func(flag string) bool) experiment.Spec {
+	_, hasDuration := f.given["duration"]
+	spec.DefaultNodes = !given("nodes")
+	spec.Adaptable = &experiment.Adaptable{
+		Pairing:  !given("paired"),
+		Nodes:    !given("nodes"),
+		Threads:  !given("threads"),
+		Duration: !hasDuration,
+		Repeat:   !given("repeat"),
+		Budget:   !given("budget"),
+	}
+	return spec.Adapt()
 }
 
 // suiteSpec returns the experiment of a suite with the flags and its arguments applied.
@@ -119,7 +163,7 @@ func (f *runFlags) suiteSpec(ref string, thorough bool, args []string, given fun
 		return spec, err
 	case given("store") && len(suite.Binaries) > 0:
 		return spec, usagef("--store cannot be used with suite %s, which measures %s", suite.Name, spec.Stores[0])
-	case given("endpoints") && !spec.Kind().Search:
+	case given("endpoints") && !spec.Kind().Search && suite.Name != rerun.ComparisonSuite:
 		return spec, usagef("--endpoints cannot be used with suite %s, which deploys its clusters", suite.Name)
 	}
 	err = suite.SetMix(&spec, f.params)
@@ -154,10 +198,12 @@ func (a *app) suiteVersions(ref string, nodeHosts []string) (refs []string) {
 }
 
 // prepareNewest prepares an experiment. If it is a suite that a plugin cannot run, the first of
-// the earlier versions that can run replaces it, with a warning.
+// the earlier versions that can run replaces it, with a warning. An adaptable suite also falls back
+// if only an earlier version accepts the flags.
 func (x *execution) prepareNewest(ctx context.Context, spec experiment.Spec, earlier []experiment.Spec) (*runner.Job, error) {
 	job, rejection := x.runner.Prepare(ctx, spec)
-	if !launcher.IsRejection(rejection) {
+	unsuitableFlags := spec.Adaptable != nil && errors.Is(rejection, runner.ErrRejected)
+	if !launcher.IsRejection(rejection) && !unsuitableFlags {
 		return job, rejection
 	}
 	quiet := x.runner
@@ -169,7 +215,7 @@ func (x *execution) prepareNewest(ctx context.Context, spec experiment.Spec, ear
 			continue
 		}
 		trial.Close()
-		x.runner.Warn(fmt.Sprintf("using %s instead of %s: %v", older.Suite.Ref, spec.Suite.Ref, rejection))
+		x.runner.Warn(describeFallback(older.Suite.Ref, spec.Suite.Ref, rejection))
 		return x.runner.Prepare(ctx, older)
 	}
 	return nil, rejection

@@ -3,6 +3,7 @@ package experiment
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/sample"
@@ -90,47 +91,72 @@ func (p *Plan) wholeRounds(runs []Run, wanted func(Run) bool) (kept []Run) {
 	return kept
 }
 
+// unpairable is the rejection of a plan that could run unpaired.
+type unpairable struct {
+	error
+	cause string // a short clause, without advice
+}
+
+func (u *unpairable) Unwrap() error { return u.error }
+
 // checkPaired rejects a paired plan whose results would be distorted by time slicing.
 // `narrowed` says why its rounds are smaller than they could otherwise be, or is empty.
 func (p *Plan) checkPaired(narrowed string) error {
 	if !slices.ContainsFunc(p.Runs, p.IsPaired) {
 		return nil
 	}
-	refuse := func(format string, args ...any) error {
-		return &Refused{"cannot run paired: " + fmt.Sprintf(format, args...)}
+	refuse := func(cause, format string, args ...any) error {
+		return &unpairable{&Refused{"cannot run paired: " + fmt.Sprintf(format, args...)}, cause}
 	}
 	switch {
 	case p.ReuseClusters:
-		return refuse("clusters cannot be reused, because rounds are independent repeats only on fresh clusters")
+		return refuse("clusters are reused", "clusters cannot be reused, because rounds are independent repeats only on fresh clusters")
 	case p.needsCoordinator():
-		return refuse("the load must come from one load generator, because the time slices are too short to coordinate several")
+		return refuse("there are several load generators", "the load must come from one load generator, because the time slices are too short to coordinate several")
 	}
 	for _, round := range p.Rounds(p.Runs) {
 		if !p.IsPaired(round[0]) {
 			continue
 		}
-		for _, phase := range round[0].load.Phases {
-			for _, own := range phase.Each() {
-				if why := unsliceable(own); why != "" {
-					return refuse("phase %s of workload %s %s", phase.Name, round[0].Workload, why)
-				}
-			}
+		if why := round[0].whyUnsliceable(); why != "" {
+			cause, _, _ := strings.Cut(why, ", ") // the rest explains the consequence
+			return refuse(cause, "%s", why)
 		}
 		switch n := len(slices.DeleteFunc(slices.Clone(round), func(r Run) bool { return r.Guest })); {
 		case len(round) == 1 && narrowed != "":
-			return refuse("%s; %s then has no other store or setup in its round: name two stores or setups, or run unpaired", narrowed, round[0])
+			return refuse(p.whyAlone(round[0]), "%s; %s then has no other store or setup in its round: name two stores or setups, or run unpaired", narrowed, round[0])
 		case len(round) == 1:
-			return refuse("%s has no other store or setup in its round: name two stores, setups, cluster sizes or thread counts", round[0])
+			return refuse(p.whyAlone(round[0]), "%s has no other store or setup in its round: name two stores, setups, cluster sizes or thread counts", round[0])
 		case n > maxSides:
-			return refuse("%d clusters would be deployed together, and the limit is %d: name fewer stores or setups", n, maxSides)
+			return refuse(fmt.Sprintf("a round holds at most %d clusters", maxSides), "%d clusters would be deployed together, and the limit is %d: name fewer stores or setups", n, maxSides)
 		case len(round) > maxRoundRuns:
-			return refuse("a round has %d runs, and the limit is %d", len(round), maxRoundRuns)
+			return refuse(fmt.Sprintf("a round holds at most %d runs", maxRoundRuns), "a round has %d runs, and the limit is %d", len(round), maxRoundRuns)
 		}
 		if endpoint := sharedEndpoint(round); endpoint != "" {
-			return refuse("two setups use the cluster at %s, so background work caused by one would slow down the other", endpoint)
+			return refuse("two setups use the same cluster", "two setups use the cluster at %s, so background work caused by one would slow down the other", endpoint)
 		}
 	}
 	return nil
+}
+
+// whyAlone returns why a run is the only one in its round.
+func (p *Plan) whyAlone(run Run) string {
+	if slices.ContainsFunc(p.Runs, func(other Run) bool { return other.Store != run.Store }) {
+		return "the stores differ in their number of nodes or endpoints"
+	}
+	return "there is only one store"
+}
+
+// whyUnsliceable returns why a run's workload cannot be paired, or "".
+func (r Run) whyUnsliceable() string {
+	for _, phase := range r.load.Phases {
+		for _, own := range phase.Each() {
+			if why := unsliceable(own); why != "" {
+				return fmt.Sprintf("phase %s of workload %s %s", phase.Name, r.Workload, why)
+			}
+		}
+	}
+	return ""
 }
 
 // unsliceable returns why a phase cannot be part of a paired run, or "".

@@ -119,6 +119,8 @@ type Spec struct {
 	// instead of failing. If only one side of a paired workload remains, that side runs
 	// unpaired.
 	SkipUnsupported bool
+	// Adaptable, unless it is nil, lets the caller change a suite's defaults: see [Spec.Adapt].
+	Adaptable *Adaptable
 	// Required lists the stores that must not be skipped as a whole.
 	Required []string
 	// DefaultNodes means that the user did not choose the cluster sizes, so the caller may replace
@@ -341,7 +343,7 @@ func (s Spec) checkSetup(setup Setup) error {
 		if err := CheckEndpoints(store, endpoints); err != nil {
 			return err
 		}
-		if len(setup.Nodes) != 1 || setup.Nodes[0] != len(endpoints) {
+		if !s.allowsOtherSizes() && !slices.Equal(setup.Nodes, []int{len(endpoints)}) {
 			return hint.With(hint.ChangeNodes, errkind.Errorf(ErrEndpoints, "store %s has %s, so the number of nodes must be %d", store, count(len(endpoints), "endpoint"), len(endpoints)))
 		}
 	}
@@ -445,7 +447,7 @@ func (s Spec) deployed(store string) []Run {
 			for _, reads := range setup.Reads {
 				for _, options := range products(setup.Options[store]) {
 					run := Run{
-						Store: store, Setup: setup.Name, Nodes: nodes, Reads: reads,
+						Store: store, Setup: setup.Name, Nodes: cmp.Or(len(setup.Endpoints[store]), nodes), Reads: reads,
 						Options: options, Env: setup.Env, Endpoints: setup.Endpoints[store],
 						NoServerMetrics: setup.NoServerMetrics,
 					}

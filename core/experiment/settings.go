@@ -53,6 +53,7 @@ type Suite struct {
 	Form       string   `json:"form"`
 	SHA256     string   `json:"sha256"`
 	Overridden []string `json:"overridden,omitempty"` // the settings that the user changed
+	Adapted    []string `json:"adapted,omitempty"`    // how the suite changed its own defaults, and why
 }
 
 // workloadSettings reads the fields of a workload entry that override the experiment's

@@ -47,7 +47,8 @@ type Runner struct {
 	// Analyzed receives each interim analysis of an experiment that runs until it is decided.
 	Analyzed func([]comparison.Decided)
 
-	hosts *hostSet // of the experiment that is being prepared
+	hosts     *hostSet // of the experiment that is being prepared
+	inspected bool     // that experiment has been adapted to its existing clusters
 }
 
 // Result is the result of an experiment that has started.
@@ -90,6 +91,7 @@ func (r Runner) Prepare(ctx context.Context, spec experiment.Spec) (*Job, error)
 	if r.hosts == nil {
 		return r.prepareWithHosts(ctx, spec)
 	}
+	spec = spec.Adapt()
 	plan, err := experiment.NewPlan(spec)
 	if err != nil {
 		return nil, usage.Mark(err)
@@ -102,11 +104,17 @@ func (r Runner) Prepare(ctx context.Context, spec experiment.Spec) (*Job, error)
 	if err != nil {
 		return nil, err
 	}
+	if spec.Adaptable != nil && !r.inspected && slices.ContainsFunc(plan.Runs, usesExistingCluster) {
+		return r.prepareForExisting(ctx, spec, plan)
+	}
 	spec, resized, err := r.withSupportedSizes(ctx, spec, plan)
 	if err != nil {
 		return nil, err
 	} else if resized {
 		return r.Prepare(ctx, spec)
+	}
+	if narrowed, changed := spec.KeepMainSizes(plan); changed {
+		return r.Prepare(ctx, narrowed)
 	}
 	if spec.Fair {
 		if spec, err = r.withFairSettings(ctx, spec, plan); err != nil {
@@ -128,6 +136,12 @@ func (r Runner) Prepare(ctx context.Context, spec experiment.Spec) (*Job, error)
 			return nil, err
 		}
 	}
+	return r.prepareJob(ctx, spec, plan, warnings)
+}
+
+// prepareJob checks the plan of a spec whose settings have been chosen. It shows the warnings only if
+// the plan can run.
+func (r Runner) prepareJob(ctx context.Context, spec experiment.Spec, plan *experiment.Plan, warnings []string) (*Job, error) {
 	plan.Hosts = hosts.SeparatePods(plan)
 	j, err := r.newJob(plan, plan.Runs)
 	if err != nil {
@@ -135,6 +149,12 @@ func (r Runner) Prepare(ctx context.Context, spec experiment.Spec) (*Job, error)
 	}
 	if err = j.checkRuns(ctx); err == nil {
 		err = j.fitRounds()
+	}
+	if unpaired, changed := spec.Unpair(err); changed {
+		return r.Prepare(ctx, unpaired)
+	}
+	if err == nil && spec.Adaptable != nil && spec.Adaptable.Budget {
+		plan.FitBudget()
 	}
 	if err == nil {
 		err = j.checkGate()
@@ -146,6 +166,7 @@ func (r Runner) Prepare(ctx context.Context, spec experiment.Spec) (*Job, error)
 		j.Runs, err = missingRuns(ctx, plan, experiment.Earlier{}, nil)
 	}
 	if err == nil {
+		r.noteAdaptations(plan.Suite)
 		for _, warning := range slices.Concat(warnings, implausibleDurations(plan), secret.LabelNotices(spec.Labels)) {
 			r.warn(warning)
 		}

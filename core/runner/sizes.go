@@ -59,7 +59,11 @@ func (r Runner) withSupportedSizes(ctx context.Context, spec experiment.Spec, pl
 		return slices.ContainsFunc(stores, func(s storeSizes) bool { return !slices.Contains(s.accepted, n) })
 	})
 	using := func(storeSizes) []int { return chosen }
-	if len(chosen) == 0 || ownSizesPerStore(spec) {
+	keepsPairs := spec.Adaptable != nil && len(chosen) > 0 && len(sizesOfPairs(stores, all)) > len(chosen)
+	if keepsPairs {
+		all = sizesOfPairs(stores, all)
+	}
+	if len(chosen) == 0 || keepsPairs || ownSizesPerStore(spec) {
 		if len(spec.Setups) > 1 || slices.ContainsFunc(spec.Workloads, ownSizes) {
 			return spec, false, nil // an exclusion could remove runs that the user asked for
 		}
@@ -77,12 +81,33 @@ func (r Runner) withSupportedSizes(ctx context.Context, spec experiment.Spec, pl
 	}
 	warned := map[string]bool{}
 	for _, s := range stores {
-		if s.reason != "" && !warned[s.store] {
-			warned[s.store] = true
+		if s.reason == "" || warned[s.store] {
+			continue
+		}
+		warned[s.store] = true
+		switch {
+		case spec.Adaptable != nil && slices.Equal(using(s), chosen):
+			spec.NoteAdaptation(fmt.Sprintf("only %s, because %s", describeSizes(chosen), s.reason))
+		case spec.Adaptable != nil:
+			spec.NoteAdaptation(fmt.Sprintf("%s only on %s, because %s", s.store, describeSizes(using(s)), s.reason))
+		default:
 			r.warn(fmt.Sprintf("using %s instead of the %s cluster sizes: %s", describeSizes(using(s)), replaced, s.reason))
 		}
 	}
 	return spec, true, nil
+}
+
+// sizesOfPairs returns the sizes at which at least two different stores can be compared.
+func sizesOfPairs(stores []storeSizes, sizes []int) []int {
+	return slices.DeleteFunc(slices.Clone(sizes), func(n int) bool {
+		accepting := map[string]bool{}
+		for _, s := range stores {
+			if slices.Contains(s.accepted, n) {
+				accepting[s.store] = true
+			}
+		}
+		return len(accepting) < 2
+	})
 }
 
 // ownSizesPerStore reports whether each store gets the sizes that it supports, even if the user chose

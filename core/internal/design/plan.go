@@ -171,6 +171,7 @@ type Suite struct {
 	Form       string   `json:"form"`
 	SHA256     string   `json:"sha256"`
 	Overridden []string `json:"overridden,omitempty"`
+	Adapted    []string `json:"adapted,omitempty"`
 }
 
 // ErrBareRuns is returned for a plan of archive schema 1, which is only an array of runs.

@@ -1,0 +1,112 @@
+package main
+
+import (
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/workloads"
+)
+
+func tryComparison(args string) (trial, error) {
+	return tryArguments(strings.Fields("suite run compare-stores "+args), os.Getenv)
+}
+
+func TestComparisonPlansEveryWorkload(t *testing.T) {
+	t.Parallel()
+	all, err := workloads.All()
+	orFatal(t, err)
+	for _, d := range all {
+		for _, flags := range []string{"--store a,b", "--store a --thorough"} {
+			got, err := tryComparison(d.Name + " --repeat 1 " + flags)
+			if err != nil {
+				t.Errorf("%s %s: %v", d.Name, flags, err)
+				continue
+			}
+			said := got.plan.Suite.Adapted
+			if got.plan.Paired == strings.Contains(fmt.Sprint(said), "unpaired") {
+				t.Errorf("%s %s: paired is %t, but the suite says %q", d.Name, flags, got.plan.Paired, said)
+			}
+			if again := got.spec.Adapt(); !slices.Equal(again.Suite.Adapted, said) || !slices.Equal(again.Threads, got.spec.Threads) {
+				t.Errorf("%s %s: adapting twice gives %q, and once %q", d.Name, flags, again.Suite.Adapted, said)
+			}
+		}
+	}
+}
+
+func TestComparisonAdaptsOnlyItsDefaults(t *testing.T) {
+	t.Parallel()
+	for args, want := range map[string]string{
+		"":                                    "paired [1 4 16 64]",
+		"--store a":                           "paired [1 4 16 64]",
+		"--store a --nodes 3 --threads 8":     "unpaired [8]",
+		"--store a,b,c,d,e,f,g,h,i":           "unpaired [64]",
+		"--hosts local,local":                 "unpaired [64]",
+		"--paired=false":                      "unpaired [64]",
+		"watch-fanout":                        "unpaired [64]",
+		"watch-fanout --store a":              "unpaired [16 64]",
+		"watch-fanout --threads 2,8":          "unpaired [2 8]",
+		"--endpoints a=x:1,b=y:1":             "paired [1 4 16 64]",
+		"--endpoints a=x:1,x:2,x:3,b=y:1":     "unpaired [1 4 16 64]",
+		"--store a,b --endpoints a=x:1":       "paired [64]",
+		"watch-fanout --paired":               "cannot run paired",
+		"kubernetes --threads 3":              "from its groups",
+		"--endpoints a=x:1,b=y:1 --nodes 3":   "the number of nodes must be 1",
+		"--store a,b --endpoints x:1":         "STORE=URL",
+		"--store a,b --endpoints c=x:1":       "names the store c",
+		"--endpoints a=,b=y:1":                "an endpoint of a is empty",
+		"--endpoints a=x:1,b=http://x:1":      "the same address",
+		"--endpoints a=http://me:hunter2@x:1": "contains a user name or password",
+	} {
+		tried, err := tryComparison(args)
+		if err != nil {
+			if !strings.Contains(err.Error(), want) {
+				t.Errorf("%s: %v, want %s", args, err, want)
+			}
+			continue
+		}
+		got := fmt.Sprint("paired ", tried.spec.Threads)
+		if !tried.plan.Paired {
+			got = "un" + got
+		}
+		if got != want {
+			t.Errorf("%s: %s, want %s", args, got, want)
+		}
+	}
+}
+
+func TestSplitEndpoints(t *testing.T) {
+	stores, got := splitEndpoints([]string{"a=x:1", "http://x:2/?k=v", "b=y:1", "a=x:3"})
+	want := map[string][]string{"a": {"x:1", "http://x:2/?k=v", "x:3"}, "b": {"y:1"}}
+	if !slices.Equal(stores, []string{"a", "b"}) || !maps.EqualFunc(got, want, slices.Equal) {
+		t.Errorf("got %v and %v", stores, got)
+	}
+}
+
+func TestComparisonOfRunningServers(t *testing.T) {
+	t.Parallel()
+	etcd := defaultEtcd.start(t)
+	zooKeeper := defaultZooKeeper.start(t)
+	etcd.share()
+	zooKeeper.share()
+	dir := t.TempDir()
+	compare := func(want int, flags string) string {
+		args := fmt.Sprintf("suite run compare-stores --endpoints etcd=%s --endpoints zookeeper=%s %s", etcd.address, zooKeeper.address, flags)
+		s := start(t, filepath.Join(dir, "a.db"), strings.Fields(args)...)
+		if code := s.wait(); code != want {
+			t.Fatalf("%s: exit code %d, want %d:\n%s%s", flags, code, want, &s.stderr, &s.stdout)
+		}
+		return s.stderr.String()
+	}
+	expectMentions(t, compare(exitUsage, "--threads 64"), "to leave room for other clients")
+
+	const lowered = "at most 32 threads, to fit the connection limit of zookeeper"
+	expectMentions(t, compare(exitDone, "--repeat 1 --param keys=10 --warmup 50ms --duration 100ms --timeout 1m"), lowered)
+	report, err := os.ReadFile(filepath.Join(dir, "a-compare-stores", "report.md"))
+	orFatal(t, err)
+	expectMentions(t, string(report), lowered, "slides/stores", "slides/threads")
+}

@@ -1,0 +1,149 @@
+package experiment
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/stats"
+)
+
+// This file lowers a suite's defaults until the guards of existing clusters accept them. The guards
+// still check every run, and reject whatever does not fit.
+
+// allowsOtherSizes reports whether existing clusters may differ from the sizes in the setup, which
+// then apply only to the deployed stores.
+func (s Spec) allowsOtherSizes() bool {
+	return s.Adaptable != nil && (s.Adaptable.Nodes || !s.usesOnlyExistingClusters())
+}
+
+// AdaptToExisting fits the [Adaptable] settings to the size, the connection limit and the storage budget
+// of existing clusters. `admitted` has an admission for each run of one repeat on these clusters.
+func (s Spec) AdaptToExisting(admitted []Admission) Spec {
+	if s.Adaptable == nil || len(admitted) == 0 {
+		return s
+	}
+	s.adoptSizes(admitted)
+	if s.Adaptable.Threads { // one thread count stands for all
+		admitted = slices.DeleteFunc(slices.Clone(admitted), func(a Admission) bool { return a.Run.Threads != slices.Max(s.Threads) })
+		s.fitConnections(admitted)
+	}
+	for _, cluster := range groupBy(admitted, func(a Admission) string { return clusterKey(a.Run) }) {
+		s.fitStorage(cluster)
+	}
+	return s
+}
+
+// adoptSizes deploys the other stores with as many nodes as the largest existing cluster has.
+func (s *Spec) adoptSizes(admitted []Admission) {
+	largest := 0
+	for _, a := range admitted {
+		nodes := cmp.Or(a.cluster.Voters(), a.Run.Nodes)
+		largest = max(largest, nodes)
+		s.NoteAdaptation(fmt.Sprintf("the running %s (%s) with its own settings", a.Run.Store, count(nodes, "node")))
+	}
+	s.setNodes([]int{largest})
+}
+
+// fitConnections halves the highest thread count until every cluster has enough connections for it.
+func (s *Spec) fitConnections(admitted []Admission) {
+	limiting := ""
+	for most := slices.Max(s.Threads); most > 0; most /= 2 {
+		i := slices.IndexFunc(admitted, func(a Admission) bool {
+			a.Run.Threads = most
+			if most > 1 {
+				a.Run.Threads += spareConnections
+			}
+			return a.checkConnections() != nil
+		})
+		if i >= 0 {
+			limiting = admitted[i].Run.Store
+			continue
+		}
+		if limiting != "" {
+			fewer := slices.DeleteFunc(slices.Clone(s.Threads), func(n int) bool { return n >= most })
+			s.Threads = slices.Concat(fewer, []int{most})
+			s.NoteAdaptation(fmt.Sprintf("at most %s, to fit the connection limit of %s", count(most, "thread"), limiting))
+		}
+		return
+	}
+}
+
+// extent holds the settings that decide how many runs share a storage budget.
+type extent struct {
+	threads []int
+	repeat  int
+}
+
+// storageHeadroom is the preferred multiple of the least storage that the guard accepts. At that
+// minimum, a phase ends after a few operations of each thread.
+const storageHeadroom = 10
+
+// fitStorage lowers the thread counts and the repeats until the runs fit into one cluster.
+func (s *Spec) fitStorage(cluster []Admission) {
+	preferred, lastResorts := s.extents()
+	i := slices.IndexFunc(preferred, func(e extent) bool { return s.fitsStorage(cluster, e, storageHeadroom) })
+	from := preferred
+	if i < 0 {
+		i = slices.IndexFunc(lastResorts, func(e extent) bool { return s.fitsStorage(cluster, e, 1) })
+		from = lastResorts
+	}
+	if i < 0 {
+		return
+	}
+	chosen := from[i]
+	change := ""
+	if !slices.Equal(chosen.threads, s.Threads) {
+		change += "only " + count(chosen.threads[0], "thread") + ", "
+	}
+	if chosen.repeat != s.Repeat {
+		change += "at most " + count(chosen.repeat, "repeat") + ", "
+	}
+	if change != "" {
+		s.Threads = chosen.threads
+		s.Repeat = chosen.repeat
+		s.NoteAdaptation(change + "to fit the storage budget of " + cluster[0].Run.Store)
+	}
+}
+
+// extents returns ever smaller extents, beginning with the spec's own. The last resorts begin with the
+// smallest preferred extent.
+func (s Spec) extents() (preferred, lastResorts []extent) {
+	const usefulThreads = 16
+	e := extent{s.Threads, s.Repeat}
+	capped := func(threads, repeat int) extent {
+		if s.Adaptable.Threads {
+			e.threads = []int{min(slices.Max(e.threads), threads)}
+		}
+		if s.Adaptable.Repeat {
+			e.repeat = min(e.repeat, repeat)
+		}
+		return e
+	}
+	most := slices.Max(s.Threads)
+	preferred = []extent{e}
+	preferred = append(preferred, capped(most, s.Repeat), capped(most, stats.Enough), capped(usefulThreads, stats.Enough))
+	lastResorts = []extent{e}
+	for threads := usefulThreads; threads > 0; threads /= 2 {
+		lastResorts = append(lastResorts, capped(threads, stats.FewestPaired))
+	}
+	return preferred, lastResorts
+}
+
+// fitsStorage reports whether the guard accepts the writes of an extent, with a multiple of the least
+// space for the phases that can be shortened.
+func (s Spec) fitsStorage(cluster []Admission, e extent, headroom float64) bool {
+	var runs []Admission
+	for _, a := range cluster {
+		if !s.Adaptable.Threads {
+			runs = append(runs, a)
+			continue
+		}
+		for _, threads := range e.threads {
+			a.Run.Threads = threads
+			runs = append(runs, a)
+		}
+	}
+	allowed, err := allowance(slices.Repeat(runs, e.repeat))
+	return err == nil && !slices.ContainsFunc(runs, func(a Admission) bool { return allowed < int64(headroom*a.writer().Volume().Least) })
+}
