@@ -1,0 +1,25 @@
+package review
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/chart/kinds"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/internal/finding"
+	"github.com/benchctl/benchctl/internal/rerun"
+)
+
+// orPlainSlide replaces the slide on the stores by the workload's usual chart if the comparison suite
+// would otherwise end without a slide. The brief charts need a comparison by setup, which does not
+// exist for faults, client groups or clusters of different sizes.
+func orPlainSlide(l *comparison.Workload, slide kinds.Slide) kinds.Slide {
+	ofSuite := func(r *comparison.Run) bool { return strings.HasPrefix(r.Labels["suite"], rerun.ComparisonSuite+"@") }
+	if slide.Topic != "stores" || !slices.ContainsFunc(l.Runs, ofSuite) {
+		return slide
+	}
+	if _, bySetup := finding.Of(l.Summarize()).Claim.(finding.Setups); !bySetup {
+		slide.Kind, slide.Options = kinds.Fitting(l)
+	}
+	return slide
+}
