@@ -57,7 +57,7 @@ func (u usages) of(op string) usage {
 // depends on. It also reports whether all of these guarantees are known.
 func (r *Run) usedGuarantees(used usage) (words string, known bool) {
 	g := *r.Guarantees
-	g.Reads = r.reads()
+	g.Reads = r.comparedReads()
 	writes, reads := g.PromiseParts()
 	// If only the read or only the write guarantees are used, replace the others with
 	// known values, so that g.Known checks only the used ones.
@@ -70,6 +70,17 @@ func (r *Run) usedGuarantees(used usage) (words string, known bool) {
 		return reads, g.Known()
 	}
 	return g.Promise(), g.Known()
+}
+
+// comparedReads returns the read guarantee under which a run is compared. A single node has no replica
+// that could lag, so some drivers declare its sequential reads linearizable. That costs the store
+// nothing, and must not set it apart from the others that were asked for the same mode.
+func (r *Run) comparedReads() driver.Consistency {
+	single := r.Setup.Nodes == 1 && !r.Setup.External
+	if single && r.Setup.Reads == driver.Sequential && r.reads() == driver.Linearizable {
+		return driver.Sequential
+	}
+	return r.reads()
 }
 
 // narrowGuarantees restricts each run's guarantees to those that the workload depends on,
