@@ -153,7 +153,11 @@ func (b Bars) label(a area, series, place int) vg.Length {
 	const gap = 3
 	if e.Known() {
 		end := a.height(e.High)
-		if end > above+a.valueStyle().Font.Size+2*gap {
+		room := a.valueStyle().Font.Size
+		if a.theme.wideBars { // from a distance, a short stub above the label reads as part of a digit
+			room *= 2
+		}
+		if end > above+room+2*gap {
 			return above + gap
 		}
 		above = max(above, end)

@@ -78,6 +78,7 @@ func (k Kind) makeBrief(l *comparison.Workload, o Options) (chart.Figure, error)
 	f.Finding = nil
 	noteOmissions(&f, l.Summarize())
 	drawn := b.narrowedTo(b.setups)
+	drawn.Runs = b.narrowedTo(slices.Concat(b.setups, setupsLikeMain(compared))).Runs // all slides give one fsync time
 	b.describe(&f, drawn)
 	stateTargets(&f, l, true)
 	f.Subtitle += "."
@@ -104,6 +105,9 @@ func briefLatency(b *briefing, compared finding.Setups) (chart.Figure, error) {
 	main := compared.MainSetup()
 	b.setups = []finding.Setup{main}
 	series := b.seriesOf(b.setups)
+	if len(b.source.split(series, shown[0]))*len(shown)*len(b.stores) > mostBars {
+		shown = []workload.Figure{workload.FigureP50, workload.FigureP99}
+	}
 	f := b.figure("latency " + main.String() + ", as measured")
 	for i, operation := range b.source.split(series, shown[0]) {
 		var groups []string
@@ -245,15 +249,15 @@ func (b *briefing) addSetups(f *chart.Figure, setups ...finding.Setup) []panelVa
 	return all
 }
 
-// arrangeBars gives the panels one scale, unless that would flatten some bars. It stacks two panels
+// arrangeBars gives the panels one scale, unless that would flatten some bars. It stacks a few panels
 // whose bars would otherwise be too narrow for their values.
 func (b *briefing) arrangeBars(f *chart.Figure) {
-	const mostInHalf = 9
+	const mostRows, mostInRow = 3, 18
 	if !flattens(f.Panels) {
 		chart.Match(f.Panels)
 	}
 	f.Columns = columnsFor(len(f.Panels))
-	if len(f.Panels) == 2 && len(f.Panels[0].Groups)*len(b.stores) > mostInHalf {
+	if len(f.Panels) > 1 && len(f.Panels) <= mostRows && len(f.Panels)*len(f.Panels[0].Groups)*len(b.stores) > mostInRow {
 		f.Columns = 1
 	}
 }

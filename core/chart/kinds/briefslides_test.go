@@ -1,7 +1,9 @@
 package kinds
 
 import (
+	"errors"
 	"io"
+	"maps"
 	"math"
 	"math/rand/v2"
 	"regexp"
@@ -13,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/format"
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/testenv"
 	"github.com/benchctl/benchctl/internal/warning"
@@ -161,6 +164,72 @@ func TestLawTheRatiosOfATitleCanBeReadFromItsSlide(t *testing.T) {
 	}
 	if min(checked["stores"], checked["replication"], checked["threads"]) == 0 {
 		t.Errorf("the ratios that were checked: %v", checked)
+	}
+}
+
+func TestTheValuesBehindATitleHaveLabels(t *testing.T) {
+	testenv.Slow(t)
+	theme := chart.SlidePreset
+	theme.Text = true
+	cases := slideCases(1)
+	for _, name := range []string{"two stores", "three stores", "six stores", "latency", "reversal"} {
+		for topic, f := range slidesOf(t, comparisontest.Workload(t, cases[name])) {
+			var svg strings.Builder
+			err := f.Render(&svg, chart.SVG, theme)
+			if err != nil {
+				t.Fatalf("%s, %s: %v", name, topic, err)
+			}
+			for _, want := range labelsOf(f) {
+				if !strings.Contains(svg.String(), ">"+want+"</text>") {
+					t.Errorf("%s, %s: %q is not drawn", name, topic, want)
+				}
+			}
+		}
+	}
+}
+
+// labelsOf returns the annotations of a figure, and the values of its bars.
+func labelsOf(f chart.Figure) []string {
+	labels := slices.DeleteFunc(strings.Split(annotationsOf(f), "; "), func(text string) bool { return text == "" })
+	for _, p := range f.Panels {
+		text := format.Number
+		if p.Y.Unit == chart.Time {
+			text = formatNanoseconds
+		}
+		for _, bars := range marksOfType[chart.Bars](p) {
+			for _, e := range slices.Concat(bars.Estimates...) {
+				labels = append(labels, text(e.Value))
+			}
+		}
+	}
+	return labels
+}
+
+func TestSlidesOfInterruptedAndFailingRunsCanBeDrawn(t *testing.T) {
+	testenv.Slow(t)
+	random := rand.New(rand.NewPCG(1, 4))
+	cases := slideCases(1)
+	for _, name := range slices.Sorted(maps.Keys(cases)) {
+		all := cases[name]
+		victim := all[random.IntN(len(all))]
+		isVictim := func(r record) bool {
+			return r.Store == victim.Store && r.Op == victim.Op && r.Threads >= victim.Threads
+		}
+		failing := edited(all, func(r *record) {
+			if isVictim(*r) {
+				r.Ops, r.Errors = 0, r.Ops
+				r.Throughput = 0
+			}
+		})
+		for _, records := range [][]record{all[:1+random.IntN(len(all)/2)], failing, slices.DeleteFunc(slices.Clone(all), isVictim)} {
+			for topic, f := range slidesOf(t, comparisontest.Workload(t, records)) {
+				err := f.Render(io.Discard, chart.SVG, chart.SlidePreset)
+				texts := f.Title + annotationsOf(f)
+				if err != nil && !errors.Is(err, chart.ErrEmpty) || strings.Contains(texts, "NaN") || strings.Contains(texts, "Inf") {
+					t.Errorf("%s, %s: %v, %q", name, topic, err, texts)
+				}
+			}
+		}
 	}
 }
 

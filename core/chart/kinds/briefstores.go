@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/internal/phrase"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 )
@@ -31,8 +32,9 @@ func briefStores(b *briefing, compared finding.Setups) (chart.Figure, error) {
 	} else {
 		b.addSetups(&f, main)
 	}
+	alike := finding.Setups{Stores: b.stores, All: setupsLikeMain(compared)}
 	switch {
-	case len(f.Panels) == 1 && len(compared.Reversals()) > 0:
+	case len(f.Panels) == 1 && len(alike.Reversals()) > 0:
 		b.addOtherSetups(&f, compared)
 	case len(f.Panels) == 1 && len(b.l.Phases) == 1:
 		b.addResourceUsage(&f, main)
@@ -107,7 +109,7 @@ func (b *briefing) addResourceUsage(f *chart.Figure, setup finding.Setup) {
 		})
 		panel := barPanel(f, bars, f.Panels[0].Groups, nounOf(m.Name), scaleOf(m.Unit).Unit)
 		panel.YLabel = "all nodes together; less is better"
-		f.Panels[0].Wide = true
+		f.Panels[0].Wide = len(b.stores) == 2 || len(f.Panels) == 1
 		f.Panels = append(f.Panels, panel)
 		b.secondary = "resource usage"
 	}
@@ -127,10 +129,10 @@ func (b *briefing) captionCPUTime(f *chart.Figure, setup finding.Setup) {
 			if s == nil {
 				return ""
 			}
-			return "server CPU " + formatNanoseconds(s.Answer(cpuTime, values.parts[0]).Value) + "/op"
+			return phrase.If(len(b.stores) == 2, "server ") + "CPU " + formatNanoseconds(s.Answer(cpuTime, values.parts[0]).Value) + "/op"
 		})
 	}
-	b.secondary = "CPU time"
+	b.secondary = "server CPU time"
 }
 
 // briefHardware compares the stores in the main setup under each emulated latency.

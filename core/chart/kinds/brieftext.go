@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// describe writes the subtitle and the conditions. `drawn` has the runs that the figure shows.
+// describe writes the subtitle and the conditions. `drawn` has the series that the figure shows.
 func (b *briefing) describe(f *chart.Figure, drawn *comparison.Workload) {
 	f.Conditions = []string{describeTestbed(drawn)}
 	f.Subtitle = describeWorkload(drawn) + describeEmulation(drawn)
