@@ -15,6 +15,8 @@ type Curves struct {
 	Series  [][]Point
 	Stepped bool
 	Thin    bool
+	// Apart shifts each curve by about the width of its line, so that equal curves lie side by side.
+	Apart bool
 }
 
 func (c Curves) span() span {
@@ -31,7 +33,10 @@ func (c Curves) span() span {
 
 func (Curves) layer() layer { return over }
 
-func (c Curves) only(series []int) Mark { return Curves{chosen(c.Series, series), c.Stepped, c.Thin} }
+func (c Curves) only(series []int) Mark {
+	c.Series = chosen(c.Series, series)
+	return c
+}
 
 func (c Curves) has(series int) bool { return len(c.Series[series]) > 0 }
 
@@ -41,6 +46,7 @@ func (c Curves) draw(a area) {
 		width /= 2
 	}
 	for i, look := range a.looks {
+		a := c.areaOf(a, i, width)
 		a.begin(look)
 		out := leaving{area: a, style: draw.LineStyle{Color: look.color}}
 		var line []vg.Point
@@ -61,6 +67,21 @@ func (c Curves) draw(a area) {
 		out.end()
 	}
 	a.end()
+}
+
+// areaOf returns the area in which a series is drawn. The shifts are centred on the true position, and
+// shrink if there are many series, so that no value is misread.
+func (c Curves) areaOf(a area, series int, width vg.Length) area {
+	const widest = 4 // line widths between the first and the last curve
+	gaps := vg.Length(len(a.looks) - 1)
+	if !c.Apart || gaps == 0 {
+		return a
+	}
+	shift := (vg.Length(series) - gaps/2) * width * min(1.2, widest/gaps)
+	x := a.x
+	a.x = func(value float64) vg.Length { return x(value) + shift }
+	a.Rectangle = a.Add(vg.Point{X: shift, Y: shift})
+	return a
 }
 
 // curve draws one unbroken part of a series' curve.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/benchctl/benchctl/core/internal/capacity"
 	"github.com/benchctl/benchctl/core/internal/gate"
@@ -60,6 +61,8 @@ type CapacityStep struct {
 	// Cause and Slow are set if a sizing experiment judges the runs together. Cause is empty for a pass.
 	Cause string         `json:"cause,omitempty"`
 	Slow  []SlowRequests `json:"slow_requests,omitempty"`
+	// Observed is the time for which all runs together measured a step of a sizing experiment.
+	Observed time.Duration `json:"-"`
 
 	pooled *pooledResult
 }

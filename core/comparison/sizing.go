@@ -37,6 +37,8 @@ type Sizing struct {
 	// Command repeats the experiment on remote hosts, if this machine was the limit or the load was
 	// too far away. Its words in capitals are placeholders.
 	Command string `json:"command,omitempty"`
+	// LongerCommand repeats the experiment with longer steps. It is empty if none is known.
+	LongerCommand string `json:"-"`
 
 	Measures   []CapacityMeasure `json:"measures"` // one for each target
 	Candidates []*Candidate      `json:"candidates"`

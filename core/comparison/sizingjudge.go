@@ -133,6 +133,7 @@ func (j sizingJudge) judgeStep(ctx context.Context, c *Candidate, s sizingStep) 
 	}
 	step := c.step(s.role.Multiple)
 	step.Runs = append(step.Runs, run)
+	step.Observed += max(s.length, 0) // a fatal phase may have no end
 	if s.fatal {
 		c.fatal = append(c.fatal, s.role.Multiple)
 	} else if !s.role.Added() {

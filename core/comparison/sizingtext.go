@@ -66,7 +66,7 @@ func (s *Sizing) Verdict(violated int) *FinalVerdict {
 		}
 		for _, r := range slices.Concat(c.Stated().deciding(), c.Failover) {
 			if r.Result == StepTooClose && attempts.Missing == 0 {
-				v.noteRemedies(remedyForTooClose)
+				v.noteRemedies(s.remedyForTooClose())
 			}
 			if r.Result == StepNotJudged && (!r.sharedCores || s.Remote()) {
 				v.noteRemedies(r.advice)
@@ -76,11 +76,17 @@ func (s *Sizing) Verdict(violated int) *FinalVerdict {
 	return v
 }
 
-const remedyForTooClose = "measure for longer, as the thorough form of the suite does"
+func (s *Sizing) remedyForTooClose() string {
+	if s.LongerCommand == "" {
+		return "measure for longer, by raising the workload's duration"
+	}
+	return "measure for longer: " + s.LongerCommand
+}
 
 func (s *Sizing) finding() finding.Sizing {
 	found := finding.Sizing{Targets: len(s.Measures), Writes: s.Writes, Reads: s.Reads, Remote: s.Remote()}
 	for _, c := range s.Candidates {
+		closeAt, passedAbove := c.passAboveClose()
 		found.Candidates = append(found.Candidates, finding.SizedCandidate{
 			Store:          c.storeAndSettings(),
 			Nodes:          c.Nodes,
@@ -93,9 +99,36 @@ func (s *Sizing) finding() finding.Sizing {
 			Status:         c.status(),
 			Headroom:       c.headroom(),
 			MachineLimited: c.MachineLimited,
+			CloseAt:        closeAt,
+			PassedAbove:    passedAbove,
 		})
 	}
 	return found
+}
+
+// passAboveClose returns the first multiple from the stated load on that is too close to call, and the highest
+// one above it that passed, or 0. It looks no further than a step with any other result.
+func (c *Candidate) passAboveClose() (closeAt, passed float64) {
+	if c.violated || c.changedHosts() {
+		return 0, 0
+	}
+	for _, step := range c.Steps {
+		switch {
+		case step.Size < sizing.Stated:
+		case step.Result == StepTooClose:
+			closeAt = cmp.Or(closeAt, step.Size)
+		case step.Result != StepPass:
+			return closeAt, passed
+		case closeAt > 0:
+			passed = step.Size
+		}
+	}
+	return closeAt, passed
+}
+
+// Unsteady reports whether some run's warm-up ended before the store's performance had settled.
+func (c *Candidate) Unsteady() bool {
+	return slices.ContainsFunc(c.runs, func(r *targetRun) bool { return r.warned(warning.WarmUpNotSteady.Code).Code != "" })
 }
 
 func (c *Candidate) headroom() float64 {

@@ -106,6 +106,11 @@ func (r *Result) judgeSizing(ctx context.Context, from *archive.Archive) error {
 	if err != nil {
 		return err
 	}
+	e, err := from.Experiment(ctx, r.Experiment)
+	if err != nil {
+		return err
+	}
+	s.LongerCommand = rerun.Thorough(e.Command)
 	r.Attempts = comparison.Attempts{Violated: r.Attempts.Violated}
 	r.Attempts.Missing = len(s.Needed(func(int) bool { return true }))
 	r.Verdict = s.Verdict(r.Attempts.Violated)
@@ -117,9 +122,8 @@ func (r *Result) judgeSizing(ctx context.Context, from *archive.Archive) error {
 		r.failure = noCandidate{r.Verdict.Status}
 	}
 	if s.LoadTooFar() {
-		e, err := from.Experiment(ctx, r.Experiment)
 		s.Command = rerun.WithLoadHost(e.Command)
-		return err
+		return nil
 	}
 	hosts := 0
 	for _, c := range s.Candidates {
@@ -133,9 +137,8 @@ func (r *Result) judgeSizing(ctx context.Context, from *archive.Archive) error {
 	for _, c := range s.Candidates { // the command repeats all candidates
 		hosts = max(hosts, c.Nodes)
 	}
-	e, err := from.Experiment(ctx, r.Experiment)
 	s.Command = rerun.OnRemoteHosts(e.Command, hosts)
-	return err
+	return nil
 }
 
 // noCandidate is the error for a sizing experiment that has not passed.

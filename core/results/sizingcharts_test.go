@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/internal/sizing"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // sizedComparison executes a sizing experiment on modelled stores, and returns its judged runs.
@@ -121,5 +122,38 @@ func TestSizingReportRepeatsTheSuitesAnswer(t *testing.T) {
 	}
 	if !strings.HasPrefix(notes.String(), suite.String()) || !strings.Contains(notes.String(), "0.25×") {
 		t.Errorf("the full report does not add the steps to the answer:\n%s", &notes)
+	}
+}
+
+// pooledSlides returns the verdict on two stores, and its slides on the target and the headroom.
+func pooledSlides(t *testing.T, alpha, beta sampledStore) (*comparison.FinalVerdict, []chart.Figure) {
+	t.Helper()
+	beta.name = "beta"
+	c := newSampledArchive(t, 1, 2).size(t, []sampledStore{alpha, beta}, "p99<50ms")
+	c.Verdict.Experiment = 1
+	check(t, c.Workloads[0].JudgeSizings(func(int64) (*comparison.FinalVerdict, error) { return c.Verdict, nil }))
+	return c.Verdict, drawSlidesOf(t, c.Workloads[0], kinds.OfSizing()[:2])
+}
+
+func TestAPassAboveACloseStepIsStatedButNotCounted(t *testing.T) {
+	v, slides := pooledSlides(t, carrying(2), slowIf(func(r request) bool { return r.multiple == 1 && writesEvery(time.Second)(r) }))
+	if beta := v.Sizing.Candidates[1]; beta.Result != comparison.StepTooClose || beta.Headroom != nil {
+		t.Errorf("beta is %q with the headroom %s", beta.Result, beta.FormatHeadroom())
+	}
+	expectFacts(t, []string{slides[0].Title}, "alpha (3 nodes) meets", "beta (3 nodes) is undecided")
+	expectFacts(t, slides[0].SlideFooter, "60 s to 90 s")
+	expectFacts(t, v.Findings, "beta (3 nodes) passed at 2×")
+	if !slices.Equal(slides[1].Findings, v.Findings[len(v.Findings)-1:]) {
+		t.Errorf("the headroom slide says %q", slides[1].Findings)
+	}
+}
+
+func TestAnUnsteadyWarmUpIsAWarningOnlyBesideAMiss(t *testing.T) {
+	unsteady := warning.WarmUpNotSteady.New(warning.Detail("after 50 s"))
+	_, slides := pooledSlides(t, carrying(2), carrying(1).with(unsteady, 0))
+	expectFacts(t, slides[0].Caveats, "warm-up of beta (3 nodes) was")
+	expectFacts(t, slides[1].Warnings, "warm-up of beta (3 nodes) was")
+	if len(slides[0].Warnings) > 0 {
+		t.Errorf("a pass has the warnings %q", slides[0].Warnings)
 	}
 }

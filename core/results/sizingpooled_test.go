@@ -159,7 +159,7 @@ func TestPooledSlidesShowOnlyTheStore(t *testing.T) {
 			t.Errorf("%d points missed and %d are undecided, want %d of each", missed, open, 2*copies)
 		}
 		for _, f := range figures {
-			if footer := strings.Join(f.Conditions, " "); !strings.Contains(footer, l.From.UTC().Format(time.DateOnly)) {
+			if footer := strings.Join(f.SlideFooter, " "); !strings.Contains(footer, l.From.UTC().Format(time.DateOnly)) {
 				t.Errorf("the footer has no date: %s", footer)
 			}
 		}

@@ -6,12 +6,14 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/internal/phrase"
 	"github.com/benchctl/benchctl/core/stats"
 )
 
@@ -33,48 +35,61 @@ func withSizing(l *comparison.Workload) error {
 	return nil
 }
 
-// sizingFigure returns a figure with the conditions of a sizing experiment. The first sentence is its title.
-func sizingFigure(l *comparison.Workload, sentences []string, subtitle string) chart.Figure {
+// sizingFigure returns a figure with the conditions of a sizing experiment. The first sentence is its title,
+// and `measured` says how long its values were measured.
+func sizingFigure(l *comparison.Workload, sentences []string, subtitle, measured string) chart.Figure {
 	s := l.Verdict.Sizing
+	if s.RaisedWrites+s.RaisedReads > 0 {
+		subtitle = finding.StateRaised(s.RaisedWrites, s.RaisedReads) + " " + subtitle
+	}
+	subtitle = phrase.If(s.BriefLoad() != "", s.BriefLoad()+". ") + subtitle
 	f := figure(strings.TrimSuffix(sentences[0], "."), subtitle, l)
 	f.Findings = sentences[1:]
 	f.Caption = nil
 	f.Warnings = l.Verdict.Doubts()
-	if s.Remote() {
-		f.Conditions = remoteSizingConditions(l)
-		return f
+	f.Conditions = s.Conditions
+	useSlideFooter(&f, l)
+	f.SlideFooter[0] = measured
+	if !s.LikeForLike() { // its warning is drawn only if it is the first
+		f.SlideFooter = slices.Insert(f.SlideFooter, 1, "not like for like")
 	}
-	f.Conditions = slices.Clone(s.Conditions)
-	if last := len(f.Conditions) - 1; last >= 0 && s.SharesCores() {
-		f.Conditions[last] += " All nodes and the load shared " + describeCores(l) + "."
-	}
-	if last := len(f.Conditions) - 1; last >= 0 {
-		f.Conditions[last] += fmt.Sprintf(" Experiment %d of %s.", l.Verdict.Experiment, describeDates(l))
-	}
-	f.Conditions = append(f.Conditions, describeTestbed(l))
+	f.SlideFooter = append(f.SlideFooter, fmt.Sprintf("experiment %d of %s", l.Verdict.Experiment, describeDates(l)))
 	return f
 }
 
-// remoteSizingConditions returns a line on the load and the stores, and one on the machines. The stores'
-// settings imply their guarantees, and a warning says if those differ.
-func remoteSizingConditions(l *comparison.Workload) []string {
-	s := l.Verdict.Sizing
-	when := fmt.Sprintf("experiment %d of %s", l.Verdict.Experiment, describeDates(l))
-	measured := slices.Concat([]string{s.BriefLoad()}, describeStores(l), describeMemoryData(l), []string{when})
-	lines := []string{strings.Join(measured, " · "), capital(s.Machines)}
-	if s.RaisedWrites+s.RaisedReads > 0 {
-		lines = slices.Insert(lines, 0, finding.StateRaised(s.RaisedWrites, s.RaisedReads))
-	}
-	return lines
-}
-
-func describeCores(l *comparison.Workload) string {
-	for _, e := range l.Details.Environments {
-		if e.ID == l.Runs[0].Environment && e.Cores > 0 && e.CPULimit == 0 {
-			return "one machine's " + format.Count(e.Cores, "core")
+// describeObserved says how long the steps behind each mark were measured.
+func describeObserved(steps []comparison.CapacityStep, mark string) string {
+	var lengths []time.Duration
+	for _, step := range steps {
+		if step.Observed > 0 {
+			lengths = append(lengths, step.Observed)
 		}
 	}
-	return "one machine's cores"
+	if lengths == nil {
+		return "measured for an unknown time"
+	}
+	return "measured " + finding.StateLengths(slices.Min(lengths), slices.Max(lengths)) + " per " + mark
+}
+
+// noteUnsteady names the candidates whose warm-up was not steady. A cold store looks slower than it is, so
+// that is a warning only if one of its drawn steps did not pass.
+func noteUnsteady(f *chart.Figure, s *comparison.Sizing, steps func(*comparison.Candidate) []comparison.CapacityStep) {
+	var doubtful, passed []string
+	for _, c := range s.Candidates {
+		switch {
+		case !c.Unsteady():
+		case slices.ContainsFunc(steps(c), isMissed), slices.ContainsFunc(steps(c), isUnjudged):
+			doubtful = append(doubtful, c.Name())
+		default:
+			passed = append(passed, c.Name())
+		}
+	}
+	if doubtful != nil {
+		f.Warnings = append(f.Warnings, finding.StateUnsteady(doubtful))
+	}
+	if passed != nil {
+		f.Caveats = append(f.Caveats, finding.StateUnsteady(passed))
+	}
 }
 
 // sizingMeasures returns the latency, and other measures that explain a miss in some steps.

@@ -27,16 +27,12 @@ func againstTarget(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	layout := layOutBars(s.Candidates)
 	unjudged := eachBar(layout, func(c *comparison.Candidate) bool { return isOpen(c.Result) })
 	measures := sizingMeasures(s, stated)
-	shown := "value"
-	if len(measures) == 1 { // the subtitle replaces the axis label, which leaves more room for the bars
-		shown = measures[0].Name
-	}
-	subtitle := "Each bar is " + describeSizingValue(s, shown, stated) + "." + explainPaleBars(s) + " " + s.Observed()
+	subtitle := "Each bar is " + describeSizingValue(s, measures, stated) + "." + explainPaleBars(s)
 	findings := s.WhoMeets()
 	if s.Pooled && s.Recommendation != "" { // the labels say who meets the targets
 		findings = []string{s.Recommendation}
 	}
-	f := sizingFigure(l, slices.Concat([]string{l.Verdict.Headline}, findings), strings.TrimSpace(subtitle))
+	f := sizingFigure(l, slices.Concat([]string{l.Verdict.Headline}, findings), subtitle, describeObserved(stated, "bar")+", which can miss rarer stalls")
 	f.Series = layout.series
 	for _, m := range measures {
 		bars := chart.Bars{
@@ -53,12 +49,18 @@ func againstTarget(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		addSizingTarget(&panel, s, m)
 		f.Panels = append(f.Panels, panel)
 	}
-	f.Missing = missingValues(s, func(c *comparison.Candidate) []comparison.CapacityStep { return []comparison.CapacityStep{c.Stated()} })
+	drawn := func(c *comparison.Candidate) []comparison.CapacityStep { return []comparison.CapacityStep{c.Stated()} }
+	f.Missing = missingValues(s, drawn)
+	noteUnsteady(&f, s, drawn)
 	return f, nil
 }
 
 // describeSizingValue says how the runs of a step give the value that is drawn.
-func describeSizingValue(s *comparison.Sizing, name string, steps []comparison.CapacityStep) string {
+func describeSizingValue(s *comparison.Sizing, measures []comparison.CapacityMeasure, steps []comparison.CapacityStep) string {
+	name := "value"
+	if len(measures) == 1 {
+		name = measures[0].Name
+	}
 	if !s.Pooled || s.Latency().Limit == nil || metric.Of(s.Latency().Metric).Percent == 0 {
 		return "the worst " + name + " of any operation in " + runsOfSteps(steps)
 	}
@@ -71,6 +73,8 @@ func explainPaleBars(s *comparison.Sizing) string {
 	switch {
 	case len(pale) == 0:
 		return ""
+	case len(pale) == 1 && pale[0].Result == comparison.StepTooClose: // the bar alone may look far from the target
+		return " The pale bar is too close to call: " + pale[0].Stated().Cause + "."
 	case slices.ContainsFunc(pale, func(c *comparison.Candidate) bool { return !c.MachineLimited || !isUnjudged(c.Stated()) }):
 		return " A pale bar is undecided."
 	}
@@ -133,18 +137,21 @@ func headroom(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	for _, multiple := range axis.Places {
 		axis.Names = append(axis.Names, format.Exact(multiple)+"×")
 	}
-	subtitle := "Each point is " + describeSizingValue(s, "value", steps) + "."
+	measures := sizingMeasures(s, steps)
+	subtitle := "Each point is " + describeSizingValue(s, measures, steps) + "."
 	subtitle += phrase.If(slices.ContainsFunc(steps, isMissed), " A circled point missed a target.")
 	subtitle += phrase.If(slices.ContainsFunc(steps, isUnjudged), " A pale point with ? is undecided.")
-	f := sizingFigure(l, s.Headrooms(), subtitle)
+	f := sizingFigure(l, s.Headrooms(), subtitle, describeObserved(steps, "point"))
 	f.XLabel = "multiple of the required load (1× is " + finding.StateLoad(s.Writes, s.Reads) + ")"
 	for _, c := range s.Candidates {
 		f.Series = append(f.Series, candidateSeries(c))
 	}
-	for _, m := range sizingMeasures(s, steps) {
+	for _, m := range measures {
 		f.Panels = append(f.Panels, headroomPanel(s, m, axis))
 	}
-	f.Missing = missingValues(s, func(c *comparison.Candidate) []comparison.CapacityStep { return drawnSteps(s, c) })
+	drawn := func(c *comparison.Candidate) []comparison.CapacityStep { return drawnSteps(s, c) }
+	f.Missing = missingValues(s, drawn)
+	noteUnsteady(&f, s, drawn)
 	return f, nil
 }
 
@@ -236,9 +243,9 @@ func failover(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	if slices.Max(counts) == 1 {
 		subtitle = "Each bar is one failover at " + finding.StateLoad(s.Writes, s.Reads) + ": too few to rank the stores."
 	}
-	f := sizingFigure(l, s.Failovers(), subtitle)
+	f := sizingFigure(l, s.Failovers(), subtitle, "measured "+countRange(counts, "failover")+" per bar")
 	for _, note := range l.FailureDetection() {
-		f.Conditions = slices.Insert(f.Conditions, 0, capital(note)+". A hung leader may take that long to replace.")
+		f.Subtitle += " " + capital(note) + ". A hung leader may take that long to replace."
 	}
 	f.Warnings = slices.Concat(s.OutageDoubts(), f.Warnings)
 	if len(omitted) > 0 {

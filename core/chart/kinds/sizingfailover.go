@@ -16,14 +16,13 @@ import (
 func failoverTimeline(l *comparison.Workload) chart.Figure {
 	s := l.Verdict.Sizing
 	examples := s.FailoverExamples()
-	f := sizingFigure(l, s.Failovers(), strings.Join(s.FailoverNotes(), " "))
+	f := sizingFigure(l, s.Failovers(), strings.Join(s.FailoverNotes(), " "), describeFailovers(s))
 	f.ListFindings = true
 	f.Warnings = slices.Concat(s.OutageDoubts(), f.Warnings)
 	for _, c := range examples {
 		f.Series = append(f.Series, candidateSeries(c))
 	}
 	var inTime time.Duration
-	repeats := 0
 	for _, failure := range []comparison.LeaderFailure{comparison.LeaderCrash, comparison.LeaderSilence} {
 		writes := make([][]chart.Point, len(examples))
 		reads := make([][]chart.Point, len(examples))
@@ -40,7 +39,6 @@ func failoverTimeline(l *comparison.Workload) chart.Figure {
 				back[i] = []chart.Point{{X: o.Clients.Back.Seconds(), Y: 1}}
 			}
 			inTime = o.Clients.InTime
-			repeats = max(repeats, len(c.Outages))
 		}
 		when := capital(strings.TrimPrefix(failure.Clause(), "the "))
 		f.Panels = slices.Concat(f.Panels, servedPanel(when+": writes", writes, back), servedPanel(when+": reads", reads, back))
@@ -55,13 +53,30 @@ func failoverTimeline(l *comparison.Workload) chart.Figure {
 	}
 	f.Columns = len(f.Panels)
 	f.XLabel = "seconds from the failure until a request was due; a marker shows when the last disrupted request ended"
-	drawn := "one failover"
-	if repeats > 2 {
-		drawn = "the store's longest failover"
-	}
-	f.Subtitle += " Each line is " + drawn + " at " + describeMeasuredLoad(s) + "."
-	f.Subtitle += " A silent leader stops answering, as when its machine loses power."
+	f.Notes = append(f.Notes, "a silent leader stops answering, as when its machine loses power")
 	return f
+}
+
+// describeFailovers says how many failovers a line stands for, and how long their clients were observed.
+func describeFailovers(s *comparison.Sizing) string {
+	drawn := "one failover"
+	var lengths []time.Duration
+	for _, c := range s.FailoverExamples() {
+		if len(c.Outages) > 2 {
+			drawn = "the longest failover"
+		}
+		for _, o := range c.Outages {
+			if o.Clients != nil && len(o.Clients.Writes) > 0 {
+				served := o.Clients.Writes
+				lengths = append(lengths, served[len(served)-1].At-served[0].At)
+			}
+		}
+	}
+	text := drawn + " per line, measured "
+	if lengths != nil {
+		text += finding.StateLengths(slices.Min(lengths), slices.Max(lengths)) + " "
+	}
+	return text + "at " + describeMeasuredLoad(s)
 }
 
 func describeMeasuredLoad(s *comparison.Sizing) string {
@@ -90,6 +105,6 @@ func servedPanel(title string, series, back [][]chart.Point) []chart.Panel {
 		Title: title,
 		X:     axis,
 		Y:     chart.Scale{Unit: chart.Share, High: 1},
-		Marks: []chart.Mark{chart.Curves{Series: series, Stepped: true}, chart.Points{Series: back}},
+		Marks: []chart.Mark{chart.Curves{Series: series, Stepped: true, Apart: true}, chart.Points{Series: back}},
 	}}
 }

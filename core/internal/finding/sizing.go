@@ -31,6 +31,8 @@ type SizedCandidate struct {
 	Met, Runs      int
 	Headroom       float64 // the largest multiple of the load that passed, or 0
 	MachineLimited bool    // the next multiple was not judged because of this machine
+	// PassedAbove is a multiple that passed although the lower multiple CloseAt is too close to call, or 0.
+	PassedAbove, CloseAt float64
 }
 
 // StateMultiple returns a multiple of the load in words, such as "twice this load".
@@ -59,14 +61,11 @@ func stateRate(rate float64, noun string) string {
 	return number + " " + noun + textIf(number != "1", "s")
 }
 
-// Headline counts the candidates that meet the targets.
+// Headline names the candidates that meet the targets.
 func (s Sizing) Headline() string {
-	met := 0
-	for _, c := range s.Candidates {
-		if c.Status == gate.Passed {
-			met++
-		}
-	}
+	who, met := s.name(SizedCandidate.passed)
+	others, open := s.name(SizedCandidate.open)
+	meets := " meet" + textIf(met == 1, "s") + " "
 	all := len(s.Candidates)
 	targets := s.nameTargets()
 	at := " at " + StateLoad(s.Writes, s.Reads)
@@ -79,14 +78,15 @@ func (s Sizing) Headline() string {
 	case met == 0:
 		text = "No candidate meets " + targets + at
 	case all == 1:
-		text = "The candidate meets " + targets + at
+		text = who + meets + targets + at
 	case met == all:
 		text = "All candidates meet " + targets + at + ", so speed need not decide"
+	case open == 0:
+		text = "Only " + who + meets + targets + at
+	case open == 1:
+		text = who + meets + targets + at + "; " + others + " is undecided"
 	default:
-		text = fmt.Sprintf("%d of %d candidates %s %s%s", met, all, [2]string{"meets", "meet"}[min(met-1, 1)], targets, at)
-		if slices.ContainsFunc(s.Candidates, func(c SizedCandidate) bool { return c.Status == gate.TargetNotJudged }) {
-			text = "At least " + text
-		}
+		text = who + meets + targets + at + "; " + format.Count(open, "candidate") + " are undecided"
 	}
 	return text + "."
 }
@@ -150,7 +150,22 @@ func (s Sizing) Shares() (sentences []string) {
 		}
 		sentences = append(sentences, "Higher loads exceed "+NameTestbed(s.Remote)+" for "+who+".")
 	}
-	return sentences
+	return append(sentences, s.passesAboveHeadroom()...)
+}
+
+// passesAboveHeadroom returns a sentence on the passes that do not count as headroom.
+func (s Sizing) passesAboveHeadroom() []string {
+	var clauses []string
+	for _, c := range s.Candidates {
+		if c.PassedAbove > 0 {
+			clauses = append(clauses, fmt.Sprintf("%s passed at %s× the load, which does not count while %s× is too close to call",
+				c.Name, format.Exact(c.PassedAbove), format.Exact(c.CloseAt)))
+		}
+	}
+	if clauses == nil {
+		return nil
+	}
+	return []string{joinFewClauses(clauses) + "."}
 }
 
 // NameTestbed names the machines of an experiment.

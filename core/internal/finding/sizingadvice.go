@@ -101,11 +101,13 @@ func TooFewRequests(have, need int64, class, measure string) string {
 
 // StateObserved says for how long each candidate was measured at the stated load.
 func StateObserved(shortest, longest time.Duration) string {
+	return "Each candidate was measured for " + StateLengths(shortest, longest) + " at this load, which can miss rarer stalls."
+}
+
+// StateLengths returns a range of measured times, such as "60 s to 90 s".
+func StateLengths(shortest, longest time.Duration) string {
 	length := roughDuration(longest)
-	if roughDuration(shortest) != length {
-		length = roughDuration(shortest) + " to " + length
-	}
-	return "Each candidate was measured for " + length + " at this load, which can miss rarer stalls."
+	return textIf(roughDuration(shortest) != length, roughDuration(shortest)+" to ") + length
 }
 
 func roughDuration(d time.Duration) string {

@@ -17,9 +17,10 @@ func (s Sizing) Headrooms() (sentences []string) {
 	}
 	slices.SortFunc(multiples, func(a, b float64) int { return cmp.Compare(b, a) })
 	for _, multiple := range slices.Compact(multiples) {
-		who, n := s.name(func(c SizedCandidate) bool { return c.Headroom == multiple })
+		who, n := s.name(func(c SizedCandidate) bool { return c.Headroom == multiple && (multiple > 0 || c.PassedAbove == 0) })
 		load := strings.Replace(StateMultiple(multiple), "this load", "the required load", 1)
 		switch {
+		case n == 0:
 		case multiple > 0:
 			sentences = append(sentences, who+" "+[2]string{"passes", "pass"}[min(n-1, 1)]+" up to at least "+load+".")
 		case n == len(s.Candidates):
@@ -28,12 +29,18 @@ func (s Sizing) Headrooms() (sentences []string) {
 			sentences = append(sentences, "No load is known to pass for "+who+".")
 		}
 	}
+	sentences = append(sentences, s.passesAboveHeadroom()...)
 	who, n := s.name(func(c SizedCandidate) bool { return c.MachineLimited })
 	if n > 0 {
 		who = strings.Replace(who, allCandidates, "all candidates", 1)
 		sentences = append(sentences, "For "+who+", "+NameTestbed(s.Remote)+"'s cores were saturated at the next step, so the true limit may be higher.")
 	}
 	return sentences
+}
+
+// StateUnsteady says that some candidates were measured before their performance had settled.
+func StateUnsteady(names []string) string {
+	return "the warm-up of " + joinFewNames(names) + " was not steady; a warm store may be faster"
 }
 
 const allCandidates = "All candidates"
