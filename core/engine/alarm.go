@@ -13,8 +13,15 @@ type alarm interface {
 	close()
 }
 
-// newAlarm is replaced by tests in virtual time, which the kernel's timers do not follow.
-var newAlarm = newSystemAlarm
+// newAlarm returns the most precise alarm that follows Go's clock. The kernel's timers do not follow the
+// virtual time of testing/synctest, which has no monotonic reading.
+func newAlarm() (alarm, error) {
+	now := time.Now()
+	if now == now.Round(0) { //nolint:staticcheck,revive // Unlike Equal, == tells whether Round has removed that reading.
+		return newTimerAlarm()
+	}
+	return newSystemAlarm()
+}
 
 // timerAlarm is an alarm with the precision of Go's timers.
 type timerAlarm struct {

@@ -122,7 +122,6 @@ func (r sleeperRun) p99() time.Duration { return r.latencies[len(r.latencies)*99
 // runOnSleeper executes a load in virtual time, for at most `within`.
 func runOnSleeper(t *testing.T, l *load.Load, within time.Duration) sleeperRun {
 	t.Helper()
-	engine.UseGoTimers(t)
 	store := &sleeper{Driver: memory.Driver(), watches: map[chan driver.WatchEvent][]byte{}}
 	outbox := engine.NewOutbox(t.TempDir(), engine.OutboxMemory)
 	request := protocol.RunRequest{

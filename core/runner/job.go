@@ -170,6 +170,9 @@ func (j *Job) execute(ctx context.Context) (none experiment.Outcome, err error) 
 		RoundTrip: host.Host.RoundTrip,
 		Deploy:    j.deploy,
 	}
+	if model := launcher.ModelOf(ctx); model != nil {
+		model.Install(executor)
+	}
 	if j.runner.Observe != nil {
 		if executor.Observer, err = j.runner.Observe(ctx, j); err != nil {
 			return none, err

@@ -42,6 +42,9 @@ func (l Plugins) Launch(ctx context.Context, store string, env map[string]string
 
 // LaunchOn is like Launch, but starts the plugin on the given host.
 func (l Plugins) LaunchOn(ctx context.Context, on host.Host, store string, env map[string]string) (experiment.Plugin, error) {
+	if model := ModelOf(ctx); model != nil {
+		return model.Launch(store), nil
+	}
 	p, err := l.Start(ctx, on, store, env)
 	if err != nil {
 		return experiment.Plugin{}, err

@@ -1,0 +1,28 @@
+package launcher
+
+import (
+	"context"
+
+	"github.com/benchctl/benchctl/core/experiment"
+)
+
+// A Model stands in for the plugin processes, the servers and the machine, so that a test can run a whole
+// command in virtual time.
+type Model interface {
+	Launch(store string) experiment.Plugin
+	// Install replaces the functions with which an executor starts servers and observes the machine.
+	Install(*experiment.Executor)
+}
+
+type modelKey struct{}
+
+// WithModel returns a context whose experiments run on a model.
+func WithModel(ctx context.Context, m Model) context.Context {
+	return context.WithValue(ctx, modelKey{}, m)
+}
+
+// ModelOf returns the model of a context. It is nil outside tests.
+func ModelOf(ctx context.Context) Model {
+	m, _ := ctx.Value(modelKey{}).(Model)
+	return m
+}
