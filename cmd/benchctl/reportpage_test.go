@@ -361,7 +361,7 @@ func TestReportLayoutInABrowser(t *testing.T) {
 		archiveOutput(t, unpackArchive(t, "etcd-zookeeper.db.gz"), "report", "-o", dir)
 		open(t, "laptop", "file://"+filepath.Join(dir, "index.html"))
 		orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(1280, 720)))
-		expectOnFirstScreen(ctx, t, ".on-topic", ".opening + .slide .light text:first-of-type")
+		expectOnFirstScreen(ctx, t, ".on-topic", ".ranking table", ".opening + .slide .light text:first-of-type")
 		const visible = `[...document.querySelectorAll("figure")].filter(f => f.checkVisibility()).length`
 		slides := evaluated[float64](ctx, t, `document.querySelectorAll(".slide").length`)
 		if shown := evaluated[float64](ctx, t, visible); shown != slides {

@@ -48,6 +48,7 @@ func (p *Page) addFolded(figures []Figure, under bool) {
 	}
 	p.add(Section{Title: "More charts", Under: under})
 	for i, f := range figures {
-		p.add(Section{Title: f.Title, Under: true, Figure: &figures[i], folded: true})
+		// Charts of different kinds can state the same finding.
+		p.add(Section{Title: sentence(f.Kind) + " chart: " + f.Title, Under: true, Figure: &figures[i], folded: true})
 	}
 }

@@ -50,6 +50,9 @@ func sizingFigure(l *comparison.Workload, sentences []string, subtitle, measured
 	f.Conditions = s.Conditions
 	useSlideFooter(&f, l)
 	f.SlideFooter[0] = measured
+	if i := slices.Index(f.SlideFooter, describeHardware(l)); i > 0 && s.Remote() { // the hosts are what was sized
+		f.SlideFooter = slices.Insert(slices.Delete(f.SlideFooter, i, i+1), 1, describeHardware(l))
+	}
 	if !s.LikeForLike() { // its warning is drawn only if it is the first
 		f.SlideFooter = slices.Insert(f.SlideFooter, 1, "not like for like")
 	}

@@ -32,7 +32,8 @@ func againstTarget(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	if s.Pooled && s.Recommendation != "" { // the labels say who meets the targets
 		findings = []string{s.Recommendation}
 	}
-	f := sizingFigure(l, slices.Concat([]string{l.Verdict.Headline}, findings), subtitle, describeObserved(stated, "bar")+", which can miss rarer stalls")
+	f := sizingFigure(l, slices.Concat([]string{l.Verdict.Headline}, findings), subtitle, describeObserved(stated, "bar"))
+	f.Notes = append(f.Notes, "rare stalls may have been missed")
 	f.Series = layout.series
 	for _, m := range measures {
 		bars := chart.Bars{

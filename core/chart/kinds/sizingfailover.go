@@ -16,7 +16,8 @@ import (
 func failoverTimeline(l *comparison.Workload) chart.Figure {
 	s := l.Verdict.Sizing
 	examples := s.FailoverExamples()
-	f := sizingFigure(l, s.Failovers(), strings.Join(s.FailoverNotes(), " "), describeFailovers(s))
+	subtitle := "The load is " + describeMeasuredLoad(s) + ". " + strings.Join(s.FailoverNotes(), " ")
+	f := sizingFigure(l, s.Failovers(), subtitle, describeFailovers(s))
 	f.ListFindings = true
 	f.Warnings = slices.Concat(s.OutageDoubts(), f.Warnings)
 	for _, c := range examples {
@@ -72,11 +73,10 @@ func describeFailovers(s *comparison.Sizing) string {
 			}
 		}
 	}
-	text := drawn + " per line, measured "
-	if lengths != nil {
-		text += finding.StateLengths(slices.Min(lengths), slices.Max(lengths)) + " "
+	if lengths == nil {
+		return drawn + " per line"
 	}
-	return text + "at " + describeMeasuredLoad(s)
+	return "measured " + finding.StateLengths(slices.Min(lengths), slices.Max(lengths)) + " around " + drawn + " per line"
 }
 
 func describeMeasuredLoad(s *comparison.Sizing) string {
