@@ -25,14 +25,21 @@ func slidesDocument(slides []Slide) (doc document.Document) {
 }
 
 // coveredBySlides lists the kinds of chart that give the details of a slide's subject. Other kinds, such as
-// a timeline or a sweep, answer questions that no slide does.
+// a timeline or a parameter sweep, answer questions that no slide does.
 var coveredBySlides = []string{"answers", "boxplot", "cdf", "cost", "grid", "latency", "replication", "threads", "throughput", "tradeoff", "verdict"}
 
 // splitFolded separates the charts that stay in view from those that the slides make secondary.
 func splitFolded(figures []Figure, slides []Slide) (shown, folded []Figure) {
 	showsSlides := slices.ContainsFunc(slides, func(s Slide) bool { return s.Figure != nil })
+	covered := slices.Clone(coveredBySlides)
+	for _, s := range slides {
+		covered = append(covered, s.Topic)
+	}
+	if slices.ContainsFunc(figures, func(f Figure) bool { return f.Kind == "threads" }) {
+		covered = append(covered, "sweep") // beside that chart, a sweep is over the threads too
+	}
 	for _, f := range figures {
-		if showsSlides && f.Missing == "" && slices.Contains(coveredBySlides, f.Kind) {
+		if showsSlides && f.Missing == "" && slices.Contains(covered, f.Kind) {
 			folded = append(folded, f)
 		} else {
 			shown = append(shown, f)
