@@ -80,6 +80,9 @@ func (s *Sizing) FailoverAdvice() []string { return s.failoverFinding().Advice()
 // FailoverNotes returns the sentences that complete [Sizing.Failovers] on a chart.
 func (s *Sizing) FailoverNotes() []string {
 	found := s.failoverFinding()
+	for i := range found.Stores {
+		found.Stores[i].Option = "" // an audience needs only the setting
+	}
 	return slices.Concat(found.KeptMembers(), found.Advice())
 }
 

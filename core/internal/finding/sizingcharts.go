@@ -40,7 +40,7 @@ func (s Sizing) Headrooms() (sentences []string) {
 
 // StateUnsteady says that some candidates were measured before their performance had settled.
 func StateUnsteady(names []string) string {
-	return "the warm-up of " + joinFewNames(names) + " was not steady; a warm store may be faster"
+	return "the warm-up of " + joinFewNames(names) + " was not steady"
 }
 
 const allCandidates = "All candidates"
