@@ -1,0 +1,141 @@
+package main
+
+import (
+	"bytes"
+	"encoding/json"
+	"image/png"
+	"maps"
+	"math"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/internal/launcher"
+)
+
+// modelledAnswer is the output of a suite.
+type modelledAnswer struct {
+	Verdict comparison.FinalVerdict
+	Summary []comparison.Summary
+
+	dir string // of the report
+}
+
+// runModelledSuite runs the newest version of a suite in virtual time.
+func runModelledSuite(t *testing.T, name string, stores map[string]storeModel, flags ...string) modelledAnswer {
+	t.Helper()
+	dir := t.ArtifactDir()
+	names := slices.Sorted(maps.Keys(stores))
+	for _, store := range names { // a suite skips stores that are not installed
+		orFatal(t, os.WriteFile(filepath.Join(dir, protocol.BinaryPrefix+store), nil, 0o700))
+	}
+	archive := filepath.Join(dir, "a.db")
+	variables := map[string]string{"BENCHCTL_PLUGIN_PATH": dir, "BENCHCTL_ARCHIVE": archive}
+	var stdout, stderr bytes.Buffer
+	synctest.Test(t, func(t *testing.T) {
+		machine := &modelledMachine{t: t, stores: stores, clusters: map[string]*modelledCluster{}}
+		code := run(launcher.WithModel(t.Context(), machine), environment{
+			args:   append([]string{"suite", "run", name, "--store", strings.Join(names, ","), "--seed", "1", "--data-dir", dir, "--json"}, flags...),
+			stdout: &stdout,
+			stderr: &stderr,
+			getenv: func(name string) string { return variables[name] },
+		})
+		if code != exitDone {
+			t.Fatalf("exit code %d:\n%s", code, &stderr)
+		}
+	})
+	newest, _, err := findSuite(name, false)
+	orFatal(t, err)
+	expectMentions(t, string(archiveOutput(t, archive, "sql", "select plan ->> '$.suite.ref' from experiments")), newest.Ref())
+	answer := modelledAnswer{dir: filepath.Join(dir, "a-"+name)}
+	orFatal(t, json.Unmarshal(stdout.Bytes(), &answer))
+	return answer
+}
+
+func (a modelledAnswer) read(t *testing.T, file string) string {
+	t.Helper()
+	content, err := os.ReadFile(filepath.Join(a.dir, file))
+	orFatal(t, err)
+	return string(content)
+}
+
+// expectSlides checks that the slides were written, and that the page opens with them.
+func (a modelledAnswer) expectSlides(t *testing.T, stems ...string) {
+	t.Helper()
+	for _, stem := range stems {
+		_, err := png.DecodeConfig(strings.NewReader(a.read(t, stem+".png")))
+		orFatal(t, err)
+		expectMentions(t, a.read(t, stem+".svg"), "alpha", "beta")
+	}
+	opening, _, _ := strings.Cut(a.read(t, "index.html"), "<nav")
+	if shown := strings.Count(opening, "<figure>"); shown != len(stems) {
+		t.Errorf("the page opens with %d charts, want only the %d slides", shown, len(stems))
+	}
+}
+
+func TestSizingOnModelledStores(t *testing.T) {
+	t.Parallel()
+	const ms = time.Millisecond
+	stores := map[string]storeModel{
+		// Five nodes are too slow at any load.
+		"alpha": {workers: 100, read: ms, write: map[int]time.Duration{3: 5 * ms, 5: 150 * ms}, crash: time.Second, silence: 2 * time.Second},
+		// Twice the load keeps the workers busy for 60 % of the time, and four times the load for 120 %.
+		"beta": {workers: 3, read: ms, write: map[int]time.Duration{3: 17 * ms, 5: 17 * ms}, crash: 3 * time.Second, silence: 8 * time.Second},
+	}
+	answer := runModelledSuite(t, "sizing", stores, "--param", "writes=50", "--param", "reads=50", "--param", "keys=50", "--require", "p99<100ms")
+	got := map[string]string{}
+	for _, c := range answer.Verdict.Sizing.Candidates {
+		got[c.Name()] = string(c.Result) + " " + c.FormatHeadroom()
+		outages := map[comparison.LeaderFailure]time.Duration{comparison.LeaderCrash: stores[c.Store].crash, comparison.LeaderSilence: stores[c.Store].silence}
+		for failure, want := range outages {
+			o := c.WorstOutage(failure)
+			if c.Result == comparison.StepPass && (o == nil || (o.Duration-want).Abs() > want/10) {
+				t.Errorf("%s, when %s: the outage is %+v, want %v", c.Name(), failure.Clause(), o, want)
+			}
+		}
+	}
+	want := map[string]string{
+		"alpha (3 nodes)": "pass ≥ 4×",
+		"alpha (5 nodes)": "fail < 0.25×",
+		"beta (3 nodes)":  "pass 2–4×",
+		"beta (5 nodes)":  "pass 2–4×",
+	}
+	if !maps.Equal(got, want) {
+		t.Errorf("the results are %q, want %q", got, want)
+	}
+	expectMentions(t, answer.Verdict.Sizing.Recommendation, "alpha on 3 nodes", "beta on 3 nodes")
+	answer.expectSlides(t, "slide-1-target", "slide-2-headroom", "slide-3-failover")
+}
+
+func TestCompareStoresOnModelledStores(t *testing.T) {
+	t.Parallel()
+	const ms = time.Millisecond
+	answer := runModelledSuite(t, "compare-stores", map[string]storeModel{
+		"alpha": {workers: 6, read: 6 * ms, write: map[int]time.Duration{1: 2 * ms, 3: 3 * ms}},
+		"beta":  {workers: 6, read: 2 * ms, write: map[int]time.Duration{1: 4 * ms, 3: 6 * ms}},
+	})
+	summary := answer.Summary[0]
+	for phase, want := range map[string]struct {
+		leader string
+		ratio  float64
+	}{"writes": {"alpha", 2}, "reads": {"beta", 3}} {
+		rankings := slices.DeleteFunc(slices.Clone(summary.Ranking), func(r comparison.Ranking) bool { return r.Phase != phase })
+		if len(rankings) < 4 {
+			t.Errorf("%s are ranked in %d setups, want at least four thread counts", phase, len(rankings))
+		}
+		for _, r := range rankings {
+			ratio := r.Entries[1].Ratio
+			if r.Entries[0].Side != want.leader || ratio == nil || math.Abs(ratio.Value/want.ratio-1) > 0.05 {
+				t.Errorf("%s: %s leads by %+v, want %+v", r.Case, r.Entries[0].Side, ratio, want)
+			}
+		}
+	}
+	expectMentions(t, summary.Headline, "alpha", "beta", "writes", "reads")
+	answer.expectSlides(t, "slides/stores", "slides/replication", "slides/threads", "slides/latency")
+}
