@@ -62,6 +62,7 @@ func (k Kind) makeBrief(l *comparison.Workload, o Options) (chart.Figure, error)
 	if o.Metric != "" || o.Published || o.Floor {
 		return chart.Figure{}, errors.New("a brief chart takes no other metrics or reference lines")
 	}
+	l = summarized(l)
 	compared := setupsOf(l.Summarize())
 	if len(compared.All) == 0 {
 		return chart.Figure{}, errkind.Errorf(ErrBrief, "a brief chart needs a comparison of stores, node counts or thread counts")

@@ -48,6 +48,9 @@ func (k Kind) subtitle(f chart.Figure, l *comparison.Workload) string {
 	combined := k.says
 	averages := "medians of " + runsPerSeries(l)
 	interval := describeInterval(l)
+	if hasBands(f) {
+		l = summarized(l)
+	}
 	isMean := func(p chart.Panel) bool { return drawsMeans(l, workload.Figure(p.Set)) }
 	means := hasBands(f) && slices.ContainsFunc(f.Panels, isMean)
 	if means {

@@ -21,6 +21,13 @@ func setupsOf(s *comparison.Summary) finding.Setups {
 	return claim
 }
 
+// summarized returns a copy of a workload that keeps its summary, which is slow to compute.
+func summarized(l *comparison.Workload) *comparison.Workload {
+	own := *l
+	own.Summary = l.Summarize()
+	return &own
+}
+
 // hasMatrixFindings reports whether a summary compares the setups of a matrix.
 func hasMatrixFindings(s *comparison.Summary) bool {
 	claim := setupsOf(s)

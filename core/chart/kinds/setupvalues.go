@@ -45,6 +45,7 @@ func (v panelValues) addTargets(p *chart.Panel, l *comparison.Workload, of workl
 }
 
 func newSetupValues(l *comparison.Workload) *setupValues {
+	l = summarized(l)
 	v := &setupValues{l: l, bySeries: map[string]storeResults{}}
 	v.use(setupsOf(l.Summarize()).All)
 	return v
