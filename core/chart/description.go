@@ -75,7 +75,7 @@ func (f Figure) values() []string {
 					if len(said) == mostSaid {
 						return nil
 					}
-					text := fmt.Sprintf("%s, %s, %s: %s", p.named(), f.Series[p.entry(i)].Name(), p.place(place), p.Y.Unit.median(e))
+					text := joined([]string{p.named(), f.Series[p.entry(i)].Name(), p.place(place)}) + ": " + p.Y.Unit.median(e)
 					if e.Known() {
 						text += fmt.Sprintf(" (%s to %s)", p.Y.Unit.measured(e.Low), p.Y.Unit.measured(e.High))
 					}

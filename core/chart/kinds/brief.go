@@ -82,6 +82,7 @@ func (k Kind) makeBrief(l *comparison.Workload, o Options) (chart.Figure, error)
 	drawn.Runs = b.narrowedTo(slices.Concat(b.setups, setupsLikeMain(compared))).Runs // all slides give one fsync time
 	b.describe(&f, drawn)
 	stateTargets(&f, l, true)
+	omitTitledSetup(&f, compared.MainSetup())
 	f.Subtitle += "."
 	f.Provenance = provenance(k.Name, l, o, l)
 	f.Provenance.Basis = noteBasis(&f, l, o)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/phrase"
 	"github.com/benchctl/benchctl/core/sample"
@@ -54,7 +55,7 @@ func (b *briefing) describeAverages(f chart.Figure, drawn *comparison.Workload) 
 	return "Medians of " + runsPerSeries(drawn) + with(describeInterval(b.l))
 }
 
-// nameOperations returns the title of a panel, such as "writes (put)" or "sequential reads (get)". A
+// nameOperations returns the title of a panel, such as "writes (put)" or "stale reads (get)". A
 // part without an operation stands for its phase.
 func (b *briefing) nameOperations(parts []comparison.Part) string {
 	byAccess := map[string][]string{}
@@ -106,7 +107,27 @@ func (b *briefing) readMode() string {
 	if slices.ContainsFunc(runs, func(r *comparison.Run) bool { return r.Guarantees.Reads == "" }) {
 		return ""
 	}
-	return strings.Join(distinctValues(runs, func(r *comparison.Run) string { return string(r.Guarantees.Reads) }), " or ") + " "
+	return strings.Join(distinctValues(runs, func(r *comparison.Run) string { return nameReadMode(r.Guarantees.Reads) }), " or ") + " "
+}
+
+// nameReadMode avoids the words "sequential reads", which suggest an access pattern.
+func nameReadMode(mode driver.Consistency) string {
+	if mode == driver.Sequential {
+		return "sequentially consistent"
+	}
+	return string(mode)
+}
+
+// omitTitledSetup removes the label below the bars, if all are of one setup that the title names.
+func omitTitledSetup(f *chart.Figure, setup finding.Setup) {
+	own := []string{setupLabel(finding.Setup{Size: setup.Size})}
+	hasOthers := func(p chart.Panel) bool { return !slices.Equal(p.Groups, own) }
+	if slices.ContainsFunc(f.Panels, hasOthers) || !strings.Contains(strings.ToLower(f.Title), setup.Size.String()) {
+		return
+	}
+	for i := range f.Panels {
+		f.Panels[i].Groups = []string{""}
+	}
 }
 
 // ranOnOneMachine reports whether benchctl is known to have started all servers and the load on one machine.

@@ -47,7 +47,9 @@ func describeSharing(l *comparison.Workload) string {
 // that all runs requested, if a panel's title names it.
 func describeStoresBriefly(f chart.Figure, l *comparison.Workload) (texts []string) {
 	var omitted []string
-	namesMode := func(p chart.Panel) bool { return strings.Contains(p.Title, string(l.Runs[0].Setup.Reads)+" reads") }
+	namesMode := func(p chart.Panel) bool {
+		return strings.Contains(p.Title, nameReadMode(l.Runs[0].Setup.Reads)+" reads")
+	}
 	if len(l.Runs) > 0 && !selection.Varies(l.Runs, "reads") && slices.ContainsFunc(f.Panels, namesMode) {
 		omitted = []string{"reads"}
 	}
