@@ -89,13 +89,12 @@ func TestSplitEndpoints(t *testing.T) {
 
 func TestComparisonOfRunningServers(t *testing.T) {
 	t.Parallel()
-	etcd := defaultEtcd.start(t)
 	zooKeeper := defaultZooKeeper.start(t)
-	etcd.share()
 	zooKeeper.share()
+	etcd := startUsersEtcd(t, 3, 2<<30)
 	dir := t.TempDir()
 	compare := func(want int, flags string) string {
-		args := fmt.Sprintf("suite run compare-stores --endpoints etcd=%s --endpoints zookeeper=%s %s", etcd.address, zooKeeper.address, flags)
+		args := fmt.Sprintf("suite run compare-stores --endpoints etcd=%s --endpoints zookeeper=%s %s", etcd.members[0], zooKeeper.address, flags)
 		s := start(t, filepath.Join(dir, "a.db"), strings.Fields(args)...)
 		if code := s.wait(); code != want {
 			t.Fatalf("%s: exit code %d, want %d:\n%s%s", flags, code, want, &s.stderr, &s.stdout)
@@ -108,5 +107,5 @@ func TestComparisonOfRunningServers(t *testing.T) {
 	expectMentions(t, compare(exitDone, "--repeat 1 --param keys=10 --warmup 50ms --duration 100ms --timeout 1m"), lowered)
 	report, err := os.ReadFile(filepath.Join(dir, "a-compare-stores", "report.md"))
 	orFatal(t, err)
-	expectMentions(t, string(report), lowered, "slides/stores", "slides/threads")
+	expectMentions(t, string(report), lowered, "etcd on 3 nodes and zookeeper on 1 node", "slides/stores", "slides/threads")
 }

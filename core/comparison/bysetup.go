@@ -26,7 +26,8 @@ type setupGrid struct {
 	settings []string // the keys that distinguish the setups, except for nodes and threads
 	setups   []*setupRow
 	main     *setupRow
-	means    bool // see usesMeans
+	means    bool   // see usesMeans
+	ownSizes string // see describeOwnSizes
 
 	uncombined bool // every unit has a result of its own, even if they agree
 }
@@ -67,6 +68,7 @@ func newSetupGrid(d *Differences) *setupGrid {
 		g.stores = append(g.stores, side.runs[0].Store)
 	}
 	g.stores = slices.Compact(g.stores)
+	g.ownSizes = g.describeOwnSizes()
 	runs := make([]*Run, len(l.Series))
 	for i, s := range l.Series {
 		runs[i] = s.Rows[0].Run
@@ -80,7 +82,7 @@ func newSetupGrid(d *Differences) *setupGrid {
 			g.settings = fewer
 		}
 	}
-	groups := selection.GroupBy(runs, slices.Concat(g.settings, []string{"nodes", "threads"})...)
+	groups := selection.GroupBy(runs, slices.Concat(g.settings, g.sizeKeys())...)
 	if !identify(g.settings) || len(groups) > mostSetups {
 		return nil
 	}
@@ -110,7 +112,7 @@ func (g *setupGrid) chooseMain() (planned finding.Position) {
 	stores := map[size][]string{}
 	for _, runs := range [][]*Run{g.Workload.selected, g.Workload.Runs} {
 		for _, r := range runs {
-			at := size{r.Nodes, r.Threads}
+			at := size{g.nodesOf(r), r.Threads}
 			if !slices.Contains(stores[at], r.Store) {
 				stores[at] = append(stores[at], r.Store)
 			}
@@ -124,7 +126,7 @@ func (g *setupGrid) chooseMain() (planned finding.Position) {
 		return planned
 	}
 	g.main = slices.MinFunc(candidates, func(a, b *setupRow) int {
-		order := matrix.MainFirst(describe(size{a.run.Nodes, a.run.Threads}), describe(size{b.run.Nodes, b.run.Threads}))
+		order := matrix.MainFirst(describe(size{g.nodesOf(a.run), a.run.Threads}), describe(size{g.nodesOf(b.run), b.run.Threads}))
 		return cmp.Or(order, hardware.Compare(a.run.latencies(), b.run.latencies()))
 	})
 	var sizes []matrix.Size
@@ -142,7 +144,7 @@ func sizeOf(nodes, threads int) finding.Position {
 
 // alongside returns the setups that differ from the main one in no other keys than the given ones.
 func (g *setupGrid) alongside(keys ...string) []*setupRow {
-	fixed := withoutKeys(slices.Concat(g.settings, []string{"nodes", "threads"}), keys...)
+	fixed := withoutKeys(slices.Concat(g.settings, g.sizeKeys()), keys...)
 	return slices.DeleteFunc(slices.Clone(g.setups), func(s *setupRow) bool {
 		return slices.ContainsFunc(fixed, func(key string) bool { return s.run.Value(key) != g.main.run.Value(key) })
 	})
@@ -189,14 +191,14 @@ func (s *Summary) claimSetups(l *Workload) (claim finding.Setups, made bool) {
 
 // describe converts a judged setup for package finding, and for JSON.
 func (g *setupGrid) describe(row *setupRow, emulated []string) (setup finding.Setup, rankings []Ranking) {
-	setup.Size = sizeOf(row.run.Nodes, row.run.Threads)
+	setup.Size = sizeOf(g.nodesOf(row.run), row.run.Threads)
 	if others := withoutKeys(g.settings, emulated...); len(others) > 0 {
 		setup.Settings = "with " + cmp.Or(selection.Name(others, row.values(others)), "the default settings")
 	}
 	if len(emulated) > 0 {
 		setup.Settings = joinNames(setup.Settings, axesOf(emulated, row.run).Name(row.run.latencies()))
 	}
-	setup.Shared = sharedEmulation(row.run, g.Workload.Keys)
+	setup.Shared = joinNames(g.ownSizes, sharedEmulation(row.run, g.Workload.Keys))
 	setup.Subject = g.subject()
 	setup.Series = make([]string, len(row.series))
 	for store, series := range row.series {
@@ -245,7 +247,7 @@ func (s *setupRow) values(keys []string) []string {
 func (g *setupGrid) overHardware(described []finding.Setup, emulated []string) *finding.Hardware {
 	h := &finding.Hardware{Axes: axesOf(emulated, g.main.run)}
 	others := withoutKeys(g.settings, emulated...)
-	h.Where = joinNames(sizeOf(g.main.run.Nodes, g.main.run.Threads).String(), selection.Name(others, g.main.values(others)))
+	h.Where = joinNames(sizeOf(g.nodesOf(g.main.run), g.main.run.Threads).String(), selection.Name(others, g.main.values(others)))
 	for _, row := range g.alongside(emulated...) {
 		sameStores := slices.EqualFunc(row.series, g.main.series, func(a, b *Series) bool { return (a == nil) == (b == nil) })
 		if sameStores && len(testsOf(row.results)) > 0 {

@@ -12,7 +12,7 @@ import (
 // main setup has the lowest count, the highest takes its place.
 func (g *setupGrid) scaling(dim finding.Dimension, main finding.Setup) (s finding.Scaling, tests []pairTest) {
 	key := finding.MatrixKeys[dim]
-	rows := slices.DeleteFunc(g.alongside(key), func(r *setupRow) bool { return sizeOf(r.run.Nodes, r.run.Threads)[dim] == "" })
+	rows := slices.DeleteFunc(g.alongside(key), func(r *setupRow) bool { return sizeOf(g.nodesOf(r.run), r.run.Threads)[dim] == "" })
 	line := rows
 	if at := slices.Index(rows, g.main); at > 0 {
 		rows = rows[:at+1]

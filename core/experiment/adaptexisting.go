@@ -28,9 +28,7 @@ func (s Spec) AdaptToExisting(admitted []Admission) Spec {
 		admitted = slices.DeleteFunc(slices.Clone(admitted), func(a Admission) bool { return a.Run.Threads != slices.Max(s.Threads) })
 		s.fitConnections(admitted)
 	}
-	for _, cluster := range groupBy(admitted, func(a Admission) string { return clusterKey(a.Run) }) {
-		s.fitStorage(cluster)
-	}
+	s.fitStorage(admitted)
 	return s
 }
 
@@ -79,31 +77,41 @@ type extent struct {
 // minimum, a phase ends after a few operations of each thread.
 const storageHeadroom = 10
 
-// fitStorage lowers the thread counts and the repeats until the runs fit into one cluster.
-func (s *Spec) fitStorage(cluster []Admission) {
+// fitStorage lowers the thread counts and the repeats until the runs fit into every cluster.
+func (s *Spec) fitStorage(admitted []Admission) {
+	threads, repeats, limiting := "", "", ""
+	for _, cluster := range groupBy(admitted, func(a Admission) string { return clusterKey(a.Run) }) {
+		chosen := s.largestExtent(cluster)
+		if !slices.Equal(chosen.threads, s.Threads) {
+			s.Threads = chosen.threads
+			threads = "only " + count(chosen.threads[0], "thread") + ", "
+			limiting = cluster[0].Run.Store
+		}
+		if chosen.repeat != s.Repeat {
+			s.Repeat = chosen.repeat
+			repeats = "at most " + count(chosen.repeat, "repeat") + ", "
+			limiting = cluster[0].Run.Store
+		}
+	}
+	if limiting != "" {
+		s.NoteAdaptation(threads + repeats + "to fit the storage budget of " + limiting)
+	}
+}
+
+// largestExtent returns the first extent that fits into a cluster, or the spec's own if none does.
+func (s Spec) largestExtent(cluster []Admission) extent {
 	preferred, lastResorts := s.extents()
-	i := slices.IndexFunc(preferred, func(e extent) bool { return s.fitsStorage(cluster, e, storageHeadroom) })
-	from := preferred
-	if i < 0 {
-		i = slices.IndexFunc(lastResorts, func(e extent) bool { return s.fitsStorage(cluster, e, 1) })
-		from = lastResorts
+	for _, e := range preferred {
+		if s.fitsStorage(cluster, e, storageHeadroom) {
+			return e
+		}
 	}
-	if i < 0 {
-		return
+	for _, e := range lastResorts {
+		if s.fitsStorage(cluster, e, 1) {
+			return e
+		}
 	}
-	chosen := from[i]
-	change := ""
-	if !slices.Equal(chosen.threads, s.Threads) {
-		change += "only " + count(chosen.threads[0], "thread") + ", "
-	}
-	if chosen.repeat != s.Repeat {
-		change += "at most " + count(chosen.repeat, "repeat") + ", "
-	}
-	if change != "" {
-		s.Threads = chosen.threads
-		s.Repeat = chosen.repeat
-		s.NoteAdaptation(change + "to fit the storage budget of " + cluster[0].Run.Store)
-	}
+	return preferred[0]
 }
 
 // extents returns ever smaller extents, beginning with the spec's own. The last resorts begin with the

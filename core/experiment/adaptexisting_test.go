@@ -34,7 +34,7 @@ func TestAdaptToExistingLowersOnlyDefaults(t *testing.T) {
 		"half of them in use": {withConnections(30), free, []int{1, 4, 16}, 10, true},
 		"all of them in use":  {withConnections(60), free, all, 10, false},
 		"chosen threads":      {withConnections(0), Adaptable{Repeat: true}, all, 10, false},
-		"less storage":        {withHistory(1 << 30), free, []int{64}, 10, true},
+		"less storage":        {withHistory(2 << 30), free, []int{64}, 10, true},
 		"little storage":      {withHistory(64 << 20), free, []int{16}, 6, true},
 		"chosen repeats":      {withHistory(64 << 20), Adaptable{Threads: true}, []int{16}, 10, true},
 		"everything chosen":   {withHistory(64 << 20), Adaptable{}, all, 10, false},

@@ -12,7 +12,7 @@ import (
 
 // orPlainSlide replaces the slide on the stores by the workload's usual chart if the comparison suite
 // would otherwise end without a slide. The brief charts need a comparison by setup, which does not
-// exist for faults, client groups or clusters of different sizes.
+// exist for faults or client groups.
 func orPlainSlide(l *comparison.Workload, slide kinds.Slide) kinds.Slide {
 	ofSuite := func(r *comparison.Run) bool { return strings.HasPrefix(r.Labels["suite"], rerun.ComparisonSuite+"@") }
 	if slide.Topic != "stores" || !slices.ContainsFunc(l.Runs, ofSuite) {

@@ -89,7 +89,7 @@ func (r Runner) withSupportedSizes(ctx context.Context, spec experiment.Spec, pl
 		case spec.Adaptable != nil && slices.Equal(using(s), chosen):
 			spec.NoteAdaptation(fmt.Sprintf("only %s, because %s", describeSizes(chosen), s.reason))
 		case spec.Adaptable != nil:
-			spec.NoteAdaptation(fmt.Sprintf("%s only on %s, because %s", s.store, describeSizes(using(s)), s.reason))
+			spec.NoteAdaptation(fmt.Sprintf("some cluster sizes without %s, because %s", s.store, s.reason))
 		default:
 			r.warn(fmt.Sprintf("using %s instead of the %s cluster sizes: %s", describeSizes(using(s)), replaced, s.reason))
 		}
