@@ -67,6 +67,7 @@ func TestReleasedDefinitionsAreUnchanged(t *testing.T) {
 		"create-set-delete@1":  "3651e371ecab0579fd1b0993363163cb9944db0872b38d81ef372c375a2cf5e2",
 		"create-set-delete@2":  "e9ad9d871e95fc0615320dfd8c274b05efa3ab99c29af4e6db874769128ce06c",
 		"data-size@1":          "73922bc76e63b03670bacf41345e31fbc7c5a7a5d87f8540eeada3b008135e5c",
+		"dbtester@1":           "8f68327ed5e9a94c72693a96e2b27cac8a86b238929096ac83938ea9f5ded573",
 		"disk-full@1":          "4aa7d2d49d9f5ea7a9145625848e3964a913501625c609349388a98bec52918f",
 		"disk-full@2":          "31b81f65be3d9d9aa48c0d81657e7ed698674476e7eb8c8ad0b40d30c459cfd1",
 		"distance@1":           "b19c28af1489c5a07aab517edfc33783ff44d2059ba9babe645f4ba6a43c78ae",
@@ -187,7 +188,7 @@ func TestUnits(t *testing.T) {
 		"clients": workload.UnitNone, "p99": workload.UnitNone, "fault": workload.UnitNone, "writers": workload.UnitNone, "delay": workload.UnitNone, "partition": workload.UnitNone,
 		"value-size": workload.UnitBytes, "max-wait": workload.UnitDuration, "restart": workload.UnitNone, "catch-up": workload.UnitNone, "stall": workload.UnitNone,
 		"history": workload.UnitNone, "load": workload.UnitNone, "depth": workload.UnitNone, "fan-out": workload.UnitNone,
-		"membership": workload.UnitNone, "changes": workload.UnitRate, "max-threads": workload.UnitNone,
+		"sessions": workload.UnitNone, "membership": workload.UnitNone, "changes": workload.UnitRate, "max-threads": workload.UnitNone,
 	}
 	definitions, err := All()
 	if err != nil {

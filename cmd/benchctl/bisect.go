@@ -107,7 +107,11 @@ func (a *app) printBisectionPlan(plan bisect.Plan, asJSON bool) error {
 		return report.WriteJSON(a.json, plan)
 	}
 	total := time.Duration(float64(plan.FewestRuns) * plan.RunSeconds * float64(time.Second))
-	fmt.Fprintf(a.stdout, "%s\na large change needs %s, about %s plus the builds; a small one needs more\n", plan, format.Count(plan.FewestRuns, "run"), roughly(total))
+	takes := "about " + roughly(total) + " plus the builds"
+	if plan.DurationUnknown {
+		takes = unknownDuration
+	}
+	fmt.Fprintf(a.stdout, "%s\na large change needs %s, %s; a small one needs more\n", plan, format.Count(plan.FewestRuns, "run"), takes)
 	report.Notes(a.stdout, "·", plan.Notes)
 	return nil
 }

@@ -124,8 +124,8 @@ func (p *progress) ExperimentStarted(id int64, runs []experiment.Run) {
 	if p.plan.Adaptive() {
 		p.timeLeft.deadline = time.Now().Add(p.plan.Gate.Budget)
 	}
-	fmt.Fprintf(p, "experiment %d: %s, %s, about %s, archived in %s\n",
-		id, p.plan.Title(), formatPlannedRuns(p.plan, len(runs)), roughly(withinBudget(p.plan, p.timeLeft.remaining)), p.archive)
+	fmt.Fprintf(p, "experiment %d: %s, %s, %s, archived in %s\n",
+		id, p.plan.Title(), formatPlannedRuns(p.plan, len(runs)), describeDuration(p.plan, p.timeLeft.remaining), p.archive)
 	if p.plan.Budget > 0 {
 		fmt.Fprintln(p, describeStoppingRule(p.plan))
 	}

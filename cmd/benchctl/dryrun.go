@@ -26,7 +26,7 @@ import (
 // totalEstimate adds up the estimates of runs.
 func totalEstimate(estimates []experiment.RunEstimate) (total experiment.RunEstimate) {
 	for _, e := range estimates {
-		total = experiment.RunEstimate{Typical: total.Typical + e.Typical, Longest: total.Longest + e.Longest, Archived: total.Archived || e.Archived}
+		total = total.Add(e)
 	}
 	return total
 }
@@ -52,14 +52,14 @@ func (a *app) dryRun(ctx context.Context, job *runner.Job, f *runFlags) error {
 	report.Notes(a.stderr, "!", omittedPhases(runs))
 	estimates := plan.Estimates(job.Runs)
 	total := totalEstimate(estimates)
-	total.Typical, total.Longest = withinBudget(plan, total.Typical), withinBudget(plan, total.Longest)
 	if f.asJSON {
 		document := report.Plan{
 			Version: report.DocumentVersion, Name: plan.Name, Experiment: resumed, Workload: strings.Join(plan.Workloads(), ", "),
-			Seed: plan.Seed, ExpectedSeconds: total.Typical.Round(time.Second).Seconds(), Runs: runs, Faults: faultsOf(runs), Decisions: decisions,
+			Seed: plan.Seed, ExpectedSeconds: withinBudget(plan, total.Typical).Round(time.Second).Seconds(), Runs: runs, Faults: faultsOf(runs), Decisions: decisions,
+			DurationUnknown: !total.Known(),
 		}
 		if slices.ContainsFunc(runs, func(r experiment.Run) bool { return r.Load().WarmsUpUntilSteady() }) {
-			document.LongestSeconds = total.Longest.Round(time.Second).Seconds()
+			document.LongestSeconds = withinBudget(plan, total.Longest).Round(time.Second).Seconds()
 		}
 		if known {
 			document.Foresight = &foreseen
@@ -83,7 +83,7 @@ func (a *app) dryRun(ctx context.Context, job *runner.Job, f *runFlags) error {
 		}
 		fmt.Fprintln(a.stdout, "faults in", faults)
 	}
-	fmt.Fprintf(a.stdout, "\n%s: %s, about %s\n", plan.Title(), formatPlannedRuns(plan, len(runs)), roughly(total.Typical))
+	fmt.Fprintf(a.stdout, "\n%s: %s, %s\n", plan.Title(), formatPlannedRuns(plan, len(runs)), describeDuration(plan, total))
 	if rule := describeStoppingRule(plan); rule != "" {
 		fmt.Fprintln(a.stdout, rule)
 	}
@@ -96,7 +96,9 @@ func (a *app) dryRun(ctx context.Context, job *runner.Job, f *runFlags) error {
 	if len(plan.Require) > 0 {
 		fmt.Fprintln(a.stdout, "required:", strings.Join(plan.Require, ", "))
 	}
-	if total.Archived {
+	if !total.Known() {
+		fmt.Fprintln(a.stdout, "a phase ends after a number of operations, and no similar archived run shows how long they take")
+	} else if total.Archived {
 		fmt.Fprintf(a.stdout, "the estimate uses the durations of similar runs in %s\n", a.archivePath)
 	}
 	if paired := slices.DeleteFunc(slices.Clone(runs), func(r experiment.Run) bool { return !plan.IsPaired(r) }); len(paired) > 0 {

@@ -83,7 +83,7 @@ func planTable(runs []experiment.Run) report.Table {
 type combination struct {
 	cells []string
 	runs  int
-	takes time.Duration
+	takes experiment.RunEstimate
 }
 
 // combinationsOf returns the columns that describe a combination of settings, and the runs'
@@ -108,7 +108,7 @@ func combinationsOf(runs []experiment.Run, estimates []experiment.RunEstimate) (
 			at[id], all = len(all), append(all, combination{cells: cells})
 		}
 		all[at[id]].runs++
-		all[at[id]].takes += estimates[i].Typical
+		all[at[id]].takes = all[at[id]].takes.Add(estimates[i])
 	}
 	slices.SortFunc(all, func(a, b combination) int { return selection.Order(names, a.cells, b.cells) })
 	return columns, all
@@ -125,7 +125,11 @@ func printCombinations(w io.Writer, runs []experiment.Run, estimates []experimen
 	}
 	t := report.Table{Columns: append(columns, report.Column{Name: "runs", Right: true}, report.Column{Name: "time", Right: true})}
 	for _, c := range all {
-		t.Rows = append(t.Rows, append(c.cells, strconv.Itoa(c.runs), roughly(c.takes)))
+		takes := "unknown"
+		if c.takes.Known() {
+			takes = roughly(c.takes.Typical)
+		}
+		t.Rows = append(t.Rows, append(c.cells, strconv.Itoa(c.runs), takes))
 	}
 	return t.Write(w)
 }

@@ -98,9 +98,9 @@ func (a *app) plotExperiment(ctx context.Context, from *archive.Archive, id int6
 		return err
 	}
 	kind, options := kinds.Fitting(load)
-	figure, err := kind.Make(load, options)
+	figure, err := figureOf(ctx, from, kind, load, options)
 	if err != nil {
-		return &usageError{err}
+		return err
 	}
 	recorded := map[string]string{}
 	if preset != "" {

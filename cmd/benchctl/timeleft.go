@@ -1,64 +1,131 @@
 package main
 
 import (
+	"fmt"
+	"math"
 	"time"
 
 	"github.com/benchctl/benchctl/core/experiment"
 )
 
+const unknownDuration = "duration unknown"
+
+// describeDuration says how long some runs of a plan will take, if that can be known.
+func describeDuration(plan *experiment.Plan, total experiment.RunEstimate) string {
+	budget := withinBudget(plan, math.MaxInt64)
+	switch {
+	case total.Known():
+		return "about " + roughly(min(total.Typical, budget))
+	case budget < math.MaxInt64:
+		return "up to about " + roughly(budget)
+	}
+	return unknownDuration
+}
+
 // timeLeft predicts when an experiment ends. It scales the estimates of the remaining runs by
-// the ratio between the actual and the estimated duration of the complete runs.
+// the ratio between the actual and the estimated duration of the complete runs. A run whose
+// duration is unknown takes as long as its first repeat, and says nothing about other runs.
 type timeLeft struct {
-	estimates map[int]time.Duration // by position
-	remaining time.Duration         // the estimate of the rounds that have not ended
-	prior     time.Duration         // a mean run; it keeps one unusual run from setting the pace
-	deadline  time.Time             // of a gate with a budget; otherwise zero
+	pending   map[int]pendingRun       // by position: the runs of the rounds that have not ended
+	measured  map[string]time.Duration // by combination: replaces an unknown duration
+	remaining experiment.RunEstimate   // of the pending runs
+	unknown   bool                     // too much of that is guessed
+	prior     time.Duration            // a mean run; it keeps one unusual run from setting the pace
+	deadline  time.Time                // of a gate with a budget; otherwise zero
 
 	expected, took time.Duration // of the complete rounds
 
 	// The round in progress. A run that is not paired is a round of its own.
 	began   time.Time
-	round   time.Duration // its estimate
-	running int           // its runs that have not ended
+	runs    []experiment.Run
+	round   experiment.RunEstimate
+	running int // its runs that have not ended
 	failed  bool
+}
+
+type pendingRun struct {
+	combination string // the same for all repeats
+	planned     experiment.RunEstimate
 }
 
 // plan sets the runs that remain.
 func (t *timeLeft) plan(runs []experiment.Run, estimates []experiment.RunEstimate) {
-	t.estimates, t.remaining = map[int]time.Duration{}, 0
-	for i, run := range runs {
-		t.estimates[run.Position] = estimates[i].Typical
-		t.remaining += estimates[i].Typical
+	if t.measured == nil {
+		t.measured = map[string]time.Duration{}
 	}
-	t.prior = t.remaining / time.Duration(max(len(runs), 1))
+	t.pending = map[int]pendingRun{}
+	for i, run := range runs {
+		t.pending[run.Position] = pendingRun{fmt.Sprint(run.String(), run.Workload, run.Params), estimates[i]}
+	}
+	t.sumPending()
+	t.prior = t.remaining.Typical / time.Duration(max(len(runs), 1))
+}
+
+func (t *timeLeft) estimate(run pendingRun) experiment.RunEstimate {
+	if took, ok := t.measured[run.combination]; ok {
+		return experiment.RunEstimate{Typical: took}
+	}
+	return run.planned
+}
+
+// sumPending adds up the remaining runs. It weighs guesses against the planned durations, because
+// they would look negligible next to a run that has taken ten times as long as was guessed.
+func (t *timeLeft) sumPending() {
+	t.remaining = experiment.RunEstimate{}
+	var planned time.Duration
+	for _, run := range t.pending {
+		t.remaining = t.remaining.Add(t.estimate(run))
+		planned += run.planned.Typical
+	}
+	t.unknown = !experiment.RunEstimate{Typical: planned, Guessed: t.remaining.Guessed}.Known()
 }
 
 // start notes that a round begins.
 func (t *timeLeft) start(now time.Time, runs ...experiment.Run) {
-	t.began, t.round, t.running, t.failed = now, 0, len(runs), false
+	t.began = now
+	t.runs = runs
+	t.running = len(runs)
+	t.failed = false
+	t.round = experiment.RunEstimate{}
 	for _, run := range runs {
-		t.round += t.estimates[run.Position]
+		t.round = t.round.Add(t.estimate(t.pending[run.Position]))
 	}
 }
 
 // end notes that a run has ended, and reports whether it was the last of its round.
 func (t *timeLeft) end(now time.Time, complete bool) (last bool) {
 	t.failed = t.failed || !complete
-	if t.running--; t.running > 0 {
+	t.running--
+	if t.running > 0 {
 		return false
 	}
-	if !t.failed { // a failed run says nothing about the duration of the others
-		t.expected, t.took = t.expected+t.round, t.took+now.Sub(t.began)
+	took := now.Sub(t.began)
+	switch {
+	case t.failed: // a failed run says nothing about the duration of the others
+	case t.round.Known():
+		t.expected += t.round.Typical
+		t.took += took
+	default:
+		for _, run := range t.runs {
+			t.measured[t.pending[run.Position].combination] = took / time.Duration(len(t.runs))
+		}
 	}
-	t.remaining, t.round = t.remaining-t.round, 0
+	for _, run := range t.runs {
+		delete(t.pending, run.Position)
+	}
+	t.round = experiment.RunEstimate{}
+	t.sumPending()
 	return true
 }
 
-// at returns the time that is left.
+// at returns the time that is left, or 0 if it is unknown.
 func (t *timeLeft) at(now time.Time) time.Duration {
+	if t.unknown {
+		return 0
+	}
 	pace := float64(t.took+t.prior+1) / float64(t.expected+t.prior+1)
 	scaled := func(d time.Duration) time.Duration { return time.Duration(pace * float64(d)) }
-	left := scaled(t.remaining) - min(now.Sub(t.began), scaled(t.round))
+	left := scaled(t.remaining.Typical) - min(now.Sub(t.began), scaled(t.round.Typical))
 	if !t.deadline.IsZero() {
 		left = min(left, max(t.deadline.Sub(now), 0))
 	}

@@ -64,6 +64,32 @@ func TestOnlyALongExperimentLogsTheTimeLeft(t *testing.T) {
 	}
 }
 
+func TestNoTimeIsAnnouncedUntilEachStoreHasRun(t *testing.T) {
+	definition, err := workloads.Find("dbtester")
+	orFatal(t, err)
+	s := experiment.Defaults()
+	s.Stores = []string{"a", "b"}
+	s.Setups[0].Nodes = []int{3}
+	s.Repeat = 3
+	s.Workloads = []experiment.Workload{{Definition: definition}}
+	plan, err := experiment.NewPlan(s)
+	orFatal(t, err)
+	var left timeLeft
+	left.plan(plan.Runs, plan.Estimates(plan.Runs))
+	if got := describeDuration(plan, left.remaining); got != unknownDuration {
+		t.Errorf("announced %q", got)
+	}
+	now := time.Unix(0, 0)
+	for i, want := range []time.Duration{0, 22 * time.Minute} {
+		left.start(now, plan.Runs[i])
+		now = now.Add([]time.Duration{10 * time.Minute, time.Minute}[i])
+		left.end(now, true)
+		if got := left.at(now).Round(time.Second); got != want {
+			t.Errorf("after run %d: %v left, want %v", i+1, got, want)
+		}
+	}
+}
+
 func TestRoughly(t *testing.T) {
 	for d, want := range map[time.Duration]string{
 		0: "0 s", time.Millisecond: "1 s", 99 * time.Second: "99 s", 3070 * time.Second: "51 min", 2 * time.Hour: "2 h", 174 * time.Minute: "2.9 h",

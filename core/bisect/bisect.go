@@ -257,6 +257,8 @@ type Plan struct {
 	FewestRuns int      `json:"fewest_runs"`
 	RunSeconds float64  `json:"run_seconds"` // an estimate
 	Notes      []string `json:"notes,omitempty"`
+	// DurationUnknown means that the duration depends on the store's speed, so the estimate is only a guess.
+	DurationUnknown bool `json:"duration_unknown,omitempty"`
 }
 
 // Plan returns the bisection's plan.
@@ -267,6 +269,7 @@ func (b *Bisection) Plan() Plan {
 		Paired: b.round.IsPaired(run), Metric: b.metric.String(), Notes: b.source.Notes(),
 		RunSeconds: (b.round.Estimate(b.round.Runs) / 2).Round(100 * time.Millisecond).Seconds(),
 	}
+	p.DurationUnknown = !b.round.Estimates(b.round.Runs)[0].Known()
 	for _, r := range b.source.Revisions() {
 		p.Revisions = append(p.Revisions, revisionOf(r))
 	}

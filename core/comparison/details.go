@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/core/internal/persecond"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/stats"
@@ -37,6 +38,7 @@ type Wanted struct {
 	Seconds   bool // the timeline of a single run, from its start
 	Moments   bool // the timeline of each series' measured phases
 	Threads   bool // per-thread totals
+	PerSecond bool // the operations in each second of every run
 }
 
 // Details holds per-run data. Fields that were not requested are empty.
@@ -44,6 +46,8 @@ type Details struct {
 	Quantiles map[*Row][]int64       // latencies at Percentiles
 	Courses   map[*Series]*Course    // timelines, each merged from all runs of a series
 	Threads   map[*Row][]ThreadTotal // indexed by thread, counted from the first thread of the row's client group
+
+	PerSecond map[int64]map[string][]persecond.Second // by run and phase; nil for a phase without a slowest second
 
 	// Environments and GivenOptions describe the testbed. Package chart/kinds reads them.
 	Environments []record.Environment
@@ -141,6 +145,12 @@ func (l *Workload) Detail(ctx context.Context, from Detailed, of Wanted) error {
 	}
 	if of.Threads {
 		if l.Details.Threads, err = l.threads(ctx, from); err != nil {
+			return err
+		}
+	}
+	if of.PerSecond {
+		l.Details.PerSecond, err = l.perSecond(ctx, from)
+		if err != nil {
 			return err
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/gate"
+	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/rerun"
 	"github.com/benchctl/benchctl/internal/warning"
@@ -131,7 +132,7 @@ func (l *Workload) adviseExtension() {
 	if s == nil || e == nil || s.Command == "" || s.makesFair || s.usesSuite {
 		return
 	}
-	s.couldBePaired = e.CouldBePaired
+	s.couldBePaired = e.CouldBePaired && !l.Answers.Has(metric.SlowestSecond) // paired runs have none
 	if n := max(s.repeatsToExtendTo(), e.Repeats+1); !s.lengthens && n <= practicalRepeats {
 		s.extendTo, s.Command = n, rerun.WithRepeats(e.Resume, n)
 	}

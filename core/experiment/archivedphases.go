@@ -88,20 +88,59 @@ func (a archivedRun) predicts(run Run, phase load.Phase, took time.Duration) boo
 			return false
 		}
 	}
+	if dependsOnSpeed(run, phase) && !a.sameCluster(run) {
+		return false
+	}
 	return a.Threads == run.Threads
+}
+
+// archivedOverhead returns the time that the newest similar run spent outside its phases, or 0. It
+// applies to runs that measure a count of operations, whose keys can take as long to verify as to write.
+func (p *Plan) archivedOverhead(run Run) time.Duration {
+	phases := run.load.Phases
+	counted := slices.IndexFunc(phases, func(phase load.Phase) bool { return !phase.Warmup && dependsOnSpeed(run, phase) })
+	if counted < 0 {
+		return 0
+	}
+	for _, old := range p.archived[[2]string{run.Store, p.hashes[run.Workload]}] {
+		if old.setup.Paired || !old.predicts(run, phases[counted], 0) { // a paired run also waits for the others
+			continue
+		}
+		overhead := old.EndedAt.Sub(old.StartedAt)
+		for _, took := range old.phases {
+			overhead -= took
+		}
+		return overhead
+	}
+	return 0
+}
+
+func (a archivedRun) sameCluster(run Run) bool {
+	if a.setup.External {
+		return slices.Equal(a.setup.Endpoints, run.Endpoints)
+	}
+	return a.setup.Nodes == run.Nodes && a.sameHardware(run) && a.sameOptions(run)
+}
+
+func (a archivedRun) sameOptions(run Run) bool {
+	for name, value := range run.Options {
+		if a.setup.Options[name] != value {
+			return false
+		}
+	}
+	return true
+}
+
+func (a archivedRun) sameHardware(run Run) bool {
+	return !slices.ContainsFunc(dimension.All, func(d *dimension.Dimension) bool {
+		return d.Preset && d.Of(&a.setup) != runDimensions.Value(&run, d)
+	})
 }
 
 // similarity returns a positive rank. Each setting outweighs all that follow it.
 func (a archivedRun) similarity(run Run) int {
-	sameOptions := true
-	for name, value := range run.Options {
-		sameOptions = sameOptions && a.setup.Options[name] == value
-	}
-	sameHardware := !slices.ContainsFunc(dimension.All, func(d *dimension.Dimension) bool {
-		return d.Preset && d.Of(&a.setup) != runDimensions.Value(&run, d)
-	})
 	rank := 1
-	for _, same := range []bool{sameHardware, a.setup.Nodes == run.Nodes, sameOptions, a.Threads == run.Threads} {
+	for _, same := range []bool{a.sameHardware(run), a.setup.Nodes == run.Nodes, a.sameOptions(run), a.Threads == run.Threads} {
 		if rank *= 2; same {
 			rank++
 		}

@@ -58,7 +58,7 @@ func TestEstimateOfAnAutomaticWarmUp(t *testing.T) {
 		plan.NotePlugin(c.plugin)
 		plan.NoteArchived(runs, phases)
 		const rest = 3*typicalPerNode + 6*s
-		if got, want := plan.Estimates(plan.Runs)[0], (RunEstimate{rest + c.want, rest + 90*s, c.archived}); got != want {
+		if got, want := plan.Estimates(plan.Runs)[0], (RunEstimate{Typical: rest + c.want, Longest: rest + 90*s, Archived: c.archived}); got != want {
 			t.Errorf("%s: %+v, want %+v", name, got, want)
 		}
 	}

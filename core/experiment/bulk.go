@@ -11,7 +11,7 @@ import (
 // optionsFor returns a plugin's options with the defaults for a run.
 func (r Run) optionsFor(declared []driver.Option) []driver.Option {
 	options := driver.OptionsOn(r.Nodes, declared)
-	if r.load.Bulk() && len(r.Endpoints) == 0 {
+	if (r.load.Bulk() || r.load.LargeData) && len(r.Endpoints) == 0 {
 		for i, o := range options {
 			options[i].Default = cmp.Or(o.BulkDefault, o.Default)
 		}

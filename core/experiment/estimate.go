@@ -35,7 +35,22 @@ type RunEstimate struct {
 	Longest time.Duration // the same if every automatic warm-up runs to its maximum
 	// Archived means that the estimate uses phase durations from [Plan.NoteArchived].
 	Archived bool
+	// Guessed is the part of Typical for closed loops that end after a count, and that no similar
+	// run has measured. Their duration depends on the store's speed, and may be ten times as long.
+	Guessed time.Duration
 }
+
+// Add returns the estimate for both runs together.
+func (e RunEstimate) Add(other RunEstimate) RunEstimate {
+	e.Typical += other.Typical
+	e.Longest += other.Longest
+	e.Guessed += other.Guessed
+	e.Archived = e.Archived || other.Archived
+	return e
+}
+
+// Known reports whether Typical may be announced, because less than a second or a fifth of it is guessed.
+func (e RunEstimate) Known() bool { return e.Guessed < max(time.Second, e.Typical/5) }
 
 // Estimate returns the typical duration of runs: the sum of their [Plan.Estimates].
 func (p *Plan) Estimate(runs []Run) (total time.Duration) {
@@ -62,11 +77,13 @@ func (p *Plan) Estimates(runs []Run) []RunEstimate {
 		if fresh {
 			e.Typical = time.Duration(run.Nodes) * typicalPerNode
 		}
+		e.Typical = max(e.Typical, p.archivedOverhead(run))
 		e.Longest = e.Typical
 		for _, phase := range run.PlannedLoad().Phases {
 			took, archived := p.archivedDuration(run, phase)
 			if !archived {
 				took = p.estimatePhase(run, phase, fresh)
+				e.Guessed += guessedPart(run, phase, took)
 			}
 			e.Typical, e.Archived = e.Typical+took, e.Archived || archived
 			if phase.Auto != nil {
@@ -77,6 +94,27 @@ func (p *Plan) Estimates(runs []Run) []RunEstimate {
 		estimates[i] = e
 	}
 	return estimates
+}
+
+// dependsOnSpeed reports whether a phase is a closed loop that ends after a count.
+func dependsOnSpeed(run Run, phase load.Phase) bool {
+	return phase.For == 0 && phase.Auto == nil && run.load.Offered(phase, run.Threads) == 0
+}
+
+// guessedPart returns the part of a phase's estimate that rests on an assumed speed of the store.
+func guessedPart(run Run, phase load.Phase, estimate time.Duration) time.Duration {
+	if !dependsOnSpeed(run, phase) || estimate == phase.TimeLimit {
+		return 0
+	}
+	return estimate - thinkTime(run, phase)
+}
+
+// thinkTime returns the longest time for which a thread pauses in a phase that ends after a count.
+func thinkTime(run Run, phase load.Phase) (longest time.Duration) {
+	for _, own := range phase.Each() {
+		longest = max(longest, timeFor(float64(phase.OpsOf(0, run.Threads))*own.Think.Seconds(), 1))
+	}
+	return longest
 }
 
 // timeFor returns the time for n units of work at a rate, up to a day.
@@ -100,7 +138,8 @@ func (p *Plan) estimatePhase(run Run, phase load.Phase, fresh bool) time.Duratio
 		ops := each * float64(run.Threads)
 		keys := ops * float64(max(phase.KeysPerTransaction, 1))
 		took := max(timeFor(keys, typicalKeysPerS), timeFor(each, 1/typicalLatency.Seconds())) + writing(keys)
-		if offered := phase.Offered(run.Threads); offered > 0 {
+		took += thinkTime(run, phase)
+		if offered := run.load.Offered(phase, run.Threads); offered > 0 {
 			took = timeFor(ops, offered)
 		}
 		return min(took, cmp.Or(phase.TimeLimit, took))

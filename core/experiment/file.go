@@ -100,6 +100,9 @@ func (p *reading) experiment(root yamlfile.Node) {
 	if len(p.Workloads) > 0 {
 		p.Seed = p.Workloads[0].Definition.Seed
 	}
+	if _, given := top["timeout"]; !given {
+		p.Timeout = defaultTimeout(p.Workloads, p.Timeout)
+	}
 	p.Field(top, "seed", func(e yamlfile.Entry) { p.Seed = p.Whole(e, 0, 1<<63) })
 	if p.Errors() == 0 {
 		if err := p.check(); err != nil {

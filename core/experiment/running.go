@@ -194,6 +194,8 @@ func (r *running) load(ctx context.Context, p prepared) error {
 	if err != nil { // the load may have stopped in the middle of a phase
 		stop()
 		injector.end()
+	} else {
+		s.slowest.archive(r.writer)
 	}
 	s.profiling.wait()
 	r.nodesLost(ctx, err)

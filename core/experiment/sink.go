@@ -45,6 +45,7 @@ type sink struct {
 	sampling    sampling
 	profiling   *profiling
 	trend       trend // throughput of the current phase
+	slowest     slowestSeconds
 	leases      leases
 	readers     readerPlacement
 	begun       int              // the latest phase that has started
@@ -83,6 +84,7 @@ func (s *sink) PhaseStarted(phase int, at time.Duration) error {
 	s.sampling.phase(s.stages[phase].Warmup)
 	s.profiling.begin(s.stages[phase])
 	s.trend.start(at)
+	s.slowest.begin(s.stages[phase].Phase, at, s.side != nil)
 	s.leases.begin(phase, s.stages[phase].Phase, at)
 	s.failed = nil
 	s.losses.phase(s.stages[phase].Name, at)
@@ -109,6 +111,7 @@ func (s *sink) Offered(phase int, o record.Offered) error { return s.writer.Offe
 // Chunk archives samples.
 func (s *sink) Chunk(header sample.Header, data []byte) error {
 	s.metrics.chunk(s.stages[header.Phase], header.Thread, data)
+	s.slowest.chunk(header.Thread, data)
 	return s.writer.Chunk(header, data)
 }
 
@@ -124,6 +127,7 @@ func (s *sink) PhaseEnded(phase int, at time.Duration, samples, unstarted int64)
 	}
 	s.profiling.end()
 	s.ended = at
+	s.slowest.end(p.Name, at)
 	s.leases.end(phase, at)
 	s.metrics.phaseEnded(p, at)
 	interference, warnings := s.around.end(p.Phase, at)

@@ -73,6 +73,9 @@ type Plan struct {
 	LongestSeconds  float64 `json:"longest_seconds,omitempty"` // the same if every automatic warm-up runs to its maximum
 	Runs            any     `json:"runs"`                      // in execution order
 
+	// DurationUnknown means that the duration depends on the stores' speed, so the estimates are only guesses.
+	DurationUnknown bool `json:"duration_unknown,omitempty"`
+
 	// Faults describes the faults to inject, with one line for each distinct phase.
 	Faults []string `json:"faults,omitempty"`
 

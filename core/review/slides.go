@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io"
 
+	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
@@ -33,9 +34,9 @@ func (d *Drawing) drawSlides(ctx context.Context, l *comparison.Workload, suffix
 		return nil, nil
 	}
 	var links []report.Slide
-	for _, slide := range kinds.Slides() {
+	for _, slide := range kinds.SlidesOf(l) {
 		png, shown, err := d.renderSlide(ctx, l, slide)
-		omitted := errors.Is(err, kinds.ErrBrief) || errors.Is(err, chart.ErrEmpty) || errors.Is(err, chart.ErrSmall)
+		omitted := errors.Is(err, kinds.ErrBrief) || errors.Is(err, chart.ErrEmpty) || errors.Is(err, chart.ErrSmall) || errors.Is(err, archive.ErrPruned)
 		if err != nil && !omitted {
 			return nil, err
 		}

@@ -38,6 +38,9 @@ func Load(ref string) (spec experiment.Spec, fromFile bool, err error) {
 	spec = experiment.Defaults()
 	spec.Workloads = []experiment.Workload{{Definition: definition, Unversioned: ref == definition.Name}}
 	spec.Seed = definition.Seed
+	if definition.Timeout > 0 {
+		spec.Timeout = definition.Timeout
+	}
 	if threads > 0 {
 		spec.Threads = []int{threads}
 	}

@@ -70,7 +70,7 @@ func TestPrimaryMetricsDoNotAffectHash(t *testing.T) {
 func TestInvalidPrimaryMetrics(t *testing.T) {
 	for text, want := range map[string]string{
 		"{}":                               "w.yaml:10:1: `answers` needs `figures`, a list of metrics such as [p50, p99]",
-		"{figures: [p98]}":                 `w.yaml:10:21: answers: "p98" is not one of rate, offered, throughput, throughput-per-thread, p50, p90, p95, p99, p999, max, mean, `,
+		"{figures: [p98]}":                 `w.yaml:10:21: answers: "p98" is not one of rate, offered, throughput, throughput-per-thread, slowest-second, p50, p90, p95, p99, p999, max, mean, `,
 		"{figures: [p50, median]}":         "w.yaml:10:26: answers: `figures` lists \"p50\" twice",
 		"{figures: [p99, p99]}":            "w.yaml:10:26: answers: `figures` lists \"p99\" twice",
 		"{figures: [p99], phases: [fill]}": `w.yaml:10:36: answers: there is no measured phase "fill"`,

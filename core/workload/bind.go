@@ -40,6 +40,7 @@ func (b *binder) load() *load.Load {
 		l.Keys = b.validKeys(b.withCount(d.keys, l.Values), place{Line: 1, Column: 1})
 	}
 	l.Clients = int(b.integer(d.top, "clients", load.Limits.Watchers))
+	l.LargeData = d.largeData
 	b.groups(l)
 	for _, p := range d.phases {
 		if !b.included(p) {

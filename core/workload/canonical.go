@@ -30,6 +30,9 @@ type canonicalForm struct {
 	Groups  []canonicalGroup `json:"groups,omitempty"`
 	Require []string         `json:"require,omitempty"`
 	Clients string           `json:"clients,omitempty"`
+
+	Timeout   int64 `json:"timeout_ns,omitempty"`
+	LargeData bool  `json:"large_data,omitempty"`
 }
 
 type canonicalParam struct {
@@ -104,6 +107,8 @@ func (d *Definition) form() canonicalForm {
 		Count:           d.keys.text("count", ""),
 		Size:            d.values.fields.text("size", ""),
 		Clients:         d.top.used("clients", "0"),
+		Timeout:         d.Timeout.Nanoseconds(),
+		LargeData:       d.largeData,
 		canonicalKeys:   d.keys.canonicalKeys(),
 		canonicalValues: d.values.canonical(),
 		Params:          []canonicalParam{}, Phases: []canonicalPhase{},

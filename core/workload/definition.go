@@ -31,6 +31,9 @@ type Definition struct {
 	Params      []Param
 	Notes       []string // for the user, from the translation of another tool's file
 
+	Timeout   time.Duration // default timeout of an operation; 0 if the workload has none
+	largeData bool
+
 	file    string
 	text    []byte
 	presets map[string]presets // by parameter

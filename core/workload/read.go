@@ -4,13 +4,14 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/internal/yamlfile"
+	"github.com/benchctl/benchctl/internal/input"
 )
 
 // fieldAdvice explains the required fields whose names do not.
 var fieldAdvice = map[string]string{"source": `, which says where its design comes from, such as a paper or "our own"`}
 
 func (p *reading) definition(node yamlfile.Node) {
-	top := p.Fields(node, "a definition", "name", "version", "summary", "source", "description", "seed", "params", "clients", "keys", "values", "phases", "answers", "require")
+	top := p.Fields(node, "a definition", "name", "version", "summary", "source", "description", "seed", "params", "clients", "keys", "values", "phases", "answers", "require", "timeout", "large-data")
 	yamlfile.OmitEmpty(top, "params", "answers", "require")
 	required := func(names ...string) {
 		for _, name := range names {
@@ -58,6 +59,17 @@ func (p *reading) header(top map[string]yamlfile.Entry) {
 	p.Field(top, "description", func(e yamlfile.Entry) { p.Description = p.TextOf(e) })
 	p.Seed = 1
 	p.Field(top, "seed", func(e yamlfile.Entry) { p.Seed = p.Whole(e, 0, 1<<63) })
+	p.Field(top, "timeout", p.readTimeout)
+	p.Field(top, "large-data", func(e yamlfile.Entry) { p.largeData = p.Boolean(e) })
+}
+
+func (p *reading) readTimeout(e yamlfile.Entry) {
+	text, at := p.Scalar(e)
+	timeout, err := input.Duration(text)
+	if err != nil || timeout <= 0 {
+		p.Fail(at, "invalid `timeout` %.40q: want a duration above 0, such as 30s", text)
+	}
+	p.Timeout = timeout
 }
 
 func (p *reading) params(params yamlfile.Entry) {

@@ -39,7 +39,9 @@ func hasValues(f chart.Figure) bool { return len(f.Panels) > 0 && len(f.Series) 
 
 // needsRunData reports whether Read reads data of each run, which it does for one candidate only.
 func (k Kind) needsRunData() bool {
-	return slices.ContainsFunc(k.Needs, func(i Input) bool { return i == Quantiles || i == Seconds || i == Moments || i == Threads })
+	return slices.ContainsFunc(k.Needs, func(i Input) bool {
+		return i == Quantiles || i == Seconds || i == Moments || i == Threads || i == perSecond
+	})
 }
 
 // charted returns the first candidate that the kind accepts, or else the last.

@@ -72,7 +72,7 @@ func (k Kind) makeOf(l *comparison.Workload, details comparison.Details, o Optio
 	if err != nil {
 		return f, err
 	}
-	basis := ""
+	basis := f.Provenance.Basis
 	if k.ofSizing {
 		basis = cmp.Or(o.Basis, l.OmittedFromSizing())
 	}
@@ -132,7 +132,7 @@ func (k Kind) Read(ctx context.Context, from comparison.Detailed, l *comparison.
 		return nil
 	}
 	wants := func(i Input) bool { return slices.Contains(k.Needs, i) }
-	return k.charted(l).Detail(ctx, from, comparison.Wanted{Quantiles: wants(Quantiles), Seconds: wants(Seconds), Moments: wants(Moments), Threads: wants(Threads)})
+	return k.charted(l).Detail(ctx, from, comparison.Wanted{Quantiles: wants(Quantiles), Seconds: wants(Seconds), Moments: wants(Moments), Threads: wants(Threads), PerSecond: wants(perSecond)})
 }
 
 // Input is a type of data that a kind needs. Only the inputs that a kind lists are read.
@@ -151,6 +151,8 @@ const (
 	Seconds   Input = "seconds"   // one run's timeline of load, resource usage and events
 	Moments   Input = "moments"   // latency over time in the measured phases
 	Threads   Input = "threads"   // per-thread totals
+
+	perSecond Input = "per-second" // the operations in each second of every run
 )
 
 // Options holds the values of the kinds' flags.
@@ -231,6 +233,8 @@ var All = []Kind{
 		says: "each step is one fault", omits: ofIntervals, fits: withFaults, make: recovery},
 	{Name: "replication", Help: "throughput and latency against the number of nodes",
 		Flags: []string{"brief"}, Needs: []Input{Latency}, make: replication, brief: briefScaling(finding.Nodes)},
+	{Name: "stability", Help: "the throughput of each series over time, with its slowest second",
+		Needs: []Input{Latency, perSecond}, described: true, fits: withSeconds, make: stability},
 	{Name: "sweep", Help: "how the primary metrics change with one setting: a parameter,\nan emulated latency, threads or nodes",
 		Flags: []string{"over", "metric"}, Needs: []Input{Latency, Params}, ofAnswers: true, make: sweep},
 	{Name: "target", Help: "for a sizing experiment, each candidate's latency at the\nrequired load, as bars against the target", ofSizing: true, described: true, fits: withSizing, make: againstTarget},
@@ -310,6 +314,8 @@ func Fitting(l *comparison.Workload) (Kind, Options) {
 		name = "threads"
 	case byThreads:
 		name, options.Over = "sweep", "threads"
+	case aboutStability(l):
+		name = "stability"
 	case perThread:
 		name = "throughput"
 	}

@@ -103,6 +103,7 @@ func TestGolden(t *testing.T) {
 	figures["threads-of-one-setup"] = figureOf(t, "threads", only(records(), func(r record) bool { return r.Store == "etcd" && r.Nodes == 3 }))
 	figures["latency-percentiles"] = figureOf(t, "latency", only(records(), func(r record) bool { return r.Threads == 10 }))
 	figures["hardware"] = figureOf(t, "hardware", onTwoDisks())
+	figures["stability"] = stabilityOfKilledLeader(t)
 	maps.Copy(figures, moreFigures(t))
 	maps.Copy(figures, singles(t))
 	maps.Copy(figures, sizingFigures(openArchive(t, sizingArchive)))

@@ -148,7 +148,7 @@ func TestLineThatEndsEarlyHasNoValueAtTheLastPosition(t *testing.T) {
 
 func TestEveryKindKeepsTheLimitsForAMatrix(t *testing.T) {
 	testenv.Slow(t)
-	inapplicable := []string{"hardware", "outage", "recovery", "timeline", "target", "headroom", "failover"} // they need emulated latencies, faults, a single run, or a sizing experiment
+	inapplicable := []string{"hardware", "outage", "recovery", "stability", "timeline", "target", "headroom", "failover"} // they need emulated latencies, faults, longer phases, a single run, or a sizing experiment
 	for _, stores := range [][]string{threeStores, sixStores} {
 		details, all := matrixOf(stores)
 		l := comparisontest.Workload(t, all)

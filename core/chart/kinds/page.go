@@ -44,6 +44,8 @@ func ForPage(l *comparison.Workload) []Chosen {
 		{"hardware", emulated, Options{}},
 		{"verdict", findings || l.Contrast() != "" && lines(l.Contrast())*(len(selection.ValuesOf(l.Runs, l.Contrast()))-1) <= mostOnPage, Options{}},
 		{fitting.Name, !emulated, options},
+		{"answers", fitting.Name == "stability", Options{}},
+		{"stability", fitting.Name != "stability" && aboutStability(l), Options{}},
 		{"latency", matrix, Options{}},
 		{"sweep", matrix && !emulated && !onlyPerThread(l), Options{Over: "threads"}},
 		{"recovery", slices.ContainsFunc(l.Series, distributed) && len(l.Series) <= mostOnPage, Options{}},

@@ -19,20 +19,21 @@ var releasedRuns = []struct {
 }{
 	{"a matrix with gaps", "2021348d", "experiment = 1 and id % 7 > 0 and not (store = 'redis' and setup ->> '$.fsync' is '3ms')", []string{"cdf", "fairness", "heatmap"}},
 	{"several phases", "2ea75c2", "experiment = 2", []string{"cdf", "fairness", "heatmap"}},
-	{"a killed leader", "2ea75c2", "id = 7", []string{"cdf", "cost", "fairness", "heatmap", "outage", "recovery", "timeline"}},
+	{"a killed leader", "2ea75c2", "id = 7", []string{"cdf", "cost", "fairness", "heatmap", "outage", "recovery", "stability", "timeline"}},
 	{"maintenance", "fe603a43", "experiment = 3", []string{"cost", "outage", "recovery"}},
 	{"nights with gaps", "2021348d", "experiment = 4 and id not in (22, 38)", []string{"history"}},
 }
 
 var detailChecks = map[string]func(sqlOracle, chart.Figure){
-	"cdf":      sqlOracle.checkCDF,
-	"cost":     sqlOracle.checkCost,
-	"fairness": sqlOracle.checkFairness,
-	"heatmap":  sqlOracle.checkHeatmap,
-	"history":  sqlOracle.checkHistory,
-	"outage":   sqlOracle.checkOutage,
-	"recovery": sqlOracle.checkRecovery,
-	"timeline": sqlOracle.checkTimeline,
+	"cdf":       sqlOracle.checkCDF,
+	"cost":      sqlOracle.checkCost,
+	"fairness":  sqlOracle.checkFairness,
+	"heatmap":   sqlOracle.checkHeatmap,
+	"history":   sqlOracle.checkHistory,
+	"outage":    sqlOracle.checkOutage,
+	"recovery":  sqlOracle.checkRecovery,
+	"stability": sqlOracle.checkStability,
+	"timeline":  sqlOracle.checkTimeline,
 }
 
 // Relative tolerances.

@@ -21,8 +21,12 @@ func (r Run) ClusterKey(l *load.Load) string {
 	for i, d := range dimension.All {
 		values[i] = runDimensions.Value(&r, d)
 	}
-	return fmt.Sprintf("%q %d %q %q %q %q %t %t %t",
+	key := fmt.Sprintf("%q %d %q %q %q %q %t %t %t",
 		r.Store, r.Nodes, values, r.Options, r.Env, r.Endpoints, NeedsDisks(l), r.NoServerMetrics, l != nil && l.Bulk())
+	if l != nil && l.LargeData {
+		key += " large-data"
+	}
+	return key
 }
 
 // SeriesKey returns a key that is equal for the repeats of one combination of settings.

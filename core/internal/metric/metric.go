@@ -125,6 +125,7 @@ const (
 	Arrivals     Group = "offered rate"
 	Throughput   Group = "throughput"
 	PerThread    Group = "throughput per thread"
+	Stability    Group = "slowest second"
 	Latency      Group = "latency"
 	ServiceTime  Group = "service time"
 	Faults       Group = "fault impact"

@@ -20,6 +20,9 @@ func recorded(m Metric, needs string) Metric {
 // LostLeases is the name of the metric for the fraction of live clients whose lease the store ended.
 const LostLeases = "lost-leases"
 
+// SlowestSecond is the name of the metric for the lowest throughput in a whole second of a phase.
+const SlowestSecond = "slowest-second"
+
 // DiskSize is the name of the metric for the disk space that the largest node's data occupies.
 const DiskSize = "disk-size"
 

@@ -28,6 +28,9 @@ var registry = []Metric{
 		Phrases: Phrases{Quantity: "throughput per thread"},
 		Group:   PerThread, Unit: PerSecond, Better: Higher, Scope: Operation, AnswerOnly: true,
 		Columns: []string{"throughput"}, Value: func(in Input) (float64, bool) { return in.Throughput / float64(max(in.Run.Threads, 1)), true }},
+	recorded(Metric{Name: SlowestSecond, Label: "ops/s in the slowest second", Short: "slowest second", Heading: "slowest/s", Help: "fewest successful operations in a whole second",
+		Phrases: Phrases{Noun: "throughput in the slowest second"},
+		Group:   Stability, Unit: PerSecond, Better: Higher, Benchfmt: "slowest-ops/s"}, "a complete run that is not paired or imported, and a phase with at least 3 s of constant load"),
 
 	latency(Metric{Name: "p50", Aliases: []string{"median"}, Default: true, Exported: true}, "median", 50, func(in Input) int64 { return in.P50NS }),
 	latency(Metric{Name: "p90", Exported: true}, "90th percentile of the", 90, func(in Input) int64 { return in.P90NS }),
