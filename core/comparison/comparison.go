@@ -28,11 +28,11 @@ type Comparison struct {
 	Machines    []string            `json:"machines"`
 	RunWarnings []string            `json:"run_warnings,omitempty"` // deduplicated; from the compared runs, or from all selected runs if none is compared
 	// Caveats holds all warnings in structured form, the most severe first. It includes the
-	// warnings in Absent, in each workload's Warnings, and in the untruncated RunWarnings.
-	// Caveats about a [Differences] value are stored in that value instead.
+	// warnings in Absent, in [Workload.Warnings], and in the untruncated RunWarnings.
+	// Those about the differences between sides are stored with the differences instead.
 	Caveats []Caveat `json:"caveats,omitempty"`
-	// OmittedSearches is set by package results. It lists the selected capacity searches and sizing
-	// experiments whose runs were left out.
+	// OmittedSearches lists the selected capacity searches and sizing experiments whose runs were
+	// left out. It is set by package results.
 	OmittedSearches []int64 `json:"omitted_searches,omitempty"`
 	// Targets is set by [Comparison.JudgeTargets].
 	Targets []TargetResult `json:"targets,omitempty"`

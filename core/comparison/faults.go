@@ -37,8 +37,8 @@ type Fault struct {
 	All       []record.Fault `json:"-"`
 
 	FailureDetection string `json:"failure_detection,omitempty"` // the store's setting, if it is known
-	// These report whether Outage and OfThread reflect the operation timeout rather than
-	// the store: see [OutageSettings.IsTimeout].
+	// OutageIsTimeout and the next field report whether Outage and OfThread reflect the operation
+	// timeout rather than the store: see [OutageSettings.IsTimeout].
 	OutageIsTimeout   bool `json:"outage_is_timeout,omitempty"`
 	OfThreadIsTimeout bool `json:"thread_outage_is_timeout,omitempty"`
 }

@@ -37,7 +37,7 @@ type MatrixCell struct {
 	Estimate stats.Estimate `json:"estimate"` // the primary metric: see Workload.OverOperations
 	Series   *Series        `json:"-"`
 
-	// The emulated latencies, if any.
+	// Disk, Fsync and Distance are the emulated latencies, if any.
 	Disk     string `json:"disk,omitempty"`
 	Fsync    string `json:"fsync,omitempty"`
 	Distance string `json:"distance,omitempty"`

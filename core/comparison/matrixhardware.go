@@ -92,7 +92,7 @@ type Wait struct {
 	From time.Duration `json:"from_ns"`
 	To   time.Duration `json:"to_ns"`
 
-	// The median and the range of the repeats' slopes.
+	// Count is the median of the repeats' slopes, and Least and Most are their range.
 	Count float64 `json:"count"`
 	Least float64 `json:"least"`
 	Most  float64 `json:"most"`

@@ -65,8 +65,8 @@ type ScorecardCell struct {
 	Best         bool `json:"best,omitempty"`
 	Tied         bool `json:"tied,omitempty"`
 	Inconclusive bool `json:"inconclusive,omitempty"`
-	// Incomparable is a reason, as in [Cell.Incomparable], if the cell cannot be ranked
-	// against the largest group of comparable cells in its row.
+	// Incomparable is the reason why the cell cannot be ranked against the largest group
+	// of comparable cells in its row. See [Cell.Incomparable].
 	Incomparable string  `json:"incomparable,omitempty"`
 	Invalid      bool    `json:"invalid,omitempty"` // a warning says not to use the number
 	Caution      string  `json:"caution,omitempty"` // the code of the first caution about this number in particular

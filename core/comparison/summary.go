@@ -52,7 +52,7 @@ type Summary struct {
 	// Setups ranks the stores in each setup, over all operations where these agree. If it is set, the
 	// sentences state these rankings.
 	Setups []Ranking `json:"setups,omitempty"`
-	// Limits holds the known values of [Series.Limit], by the series' name.
+	// Limits names the resource that limited each series, where that is known. See [Series.Limit].
 	Limits      map[string]string `json:"limits,omitempty"`
 	Waits       []Wait            `json:"waits,omitempty"`       // set if emulated latencies vary
 	Suggestions []Suggestion      `json:"suggestions,omitempty"` // set by Comparison.Summarize

@@ -27,7 +27,7 @@ type Workload struct {
 	Bound       string           `json:"bound,omitempty"` // the rate search's latency target, if equal in all runs
 	Parts       []Part           `json:"parts"`
 	Phases      []string         `json:"phases"`
-	Faults      []Part           `json:"faults,omitempty"` // injected faults; Op is ACTION:TARGET
+	Faults      []Part           `json:"faults,omitempty"` // injected faults; Part.Op is ACTION:TARGET
 	Series      []*Series        `json:"series"`
 	Guarantees  []string         `json:"guarantees"`
 	Verified    []string         `json:"verified,omitempty"`
@@ -42,7 +42,7 @@ type Workload struct {
 	Verdict     *FinalVerdict    `json:"-"` // of the gate that all runs belong to, if package results has set it
 	// Unfinished is set by package results if the conclusion rests on an experiment that has runs left.
 	Unfinished *Unfinished      `json:"unfinished,omitempty"`
-	Params     map[string]Param `json:"params,omitempty"`  // set only if Needs.Params is set
+	Params     map[string]Param `json:"params,omitempty"`  // set only on request: see Needs.Params
 	Summary    *Summary         `json:"summary,omitempty"` // set by Comparison.Summarize
 
 	// Pipelining describes the requests in flight per session, if threads shared sessions.

@@ -49,7 +49,7 @@ type Result struct {
 	Suspect  string        `json:"suspect,omitempty"` // the driver's fields or methods to change after a failure
 	Took     time.Duration `json:"took_ns"`
 	History  []Step        `json:"history,omitempty"` // operations that show the failure
-	Picture  string        `json:"picture,omitempty"` // file written by Draw
+	Picture  string        `json:"picture,omitempty"` // the file that shows the failure; set by Draw
 
 	failure *failure
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/internal/document"
 )
 
-// History is the JSON document of a history, and prints it as text or Markdown.
+// History is the JSON document of a history.
 type History struct {
 	Version int `json:"version"`
 	*comparison.History
