@@ -90,7 +90,7 @@ func (p *fieldsPage) writeObject(b *strings.Builder, object string) {
 		p.t.Fatalf("%s has no JSON fields", object)
 	}
 	subject, doc, _ := strings.Cut(p.source.types[object].doc, " ")
-	fmt.Fprintf(b, "\n## %s\n\n%s %s\n\n", objectTitle(object), subject, p.prose(object, doc))
+	fmt.Fprintf(b, "\n## %s\n\n%s %s\n\n", objectTitle(object), subject, p.prose(p.source.types[object].pkg, object, doc))
 	var names []string
 	for i, field := range fields {
 		name := "`" + field.name + "`"
@@ -117,7 +117,7 @@ func (p *fieldsPage) meaning(object string, field jsonField) string {
 	if field.optional {
 		null = "absent"
 	}
-	comment := goNil.ReplaceAllString(p.prose(object, field.comment), null)
+	comment := goNil.ReplaceAllString(p.prose(field.pkg, object, field.comment), null)
 	if comment == "" {
 		return ""
 	}
@@ -185,9 +185,9 @@ var (
 )
 
 // prose rewrites a comment of an object for readers of JSON. It replaces the names of fields with
-// their JSON names, and those of constants with their values.
-func (p *fieldsPage) prose(object, comment string) string {
-	pkg := p.source.types[object].pkg
+// their JSON names, and those of constants with their values. The comment is from the package pkg,
+// which for an embedded field need not be the object's.
+func (p *fieldsPage) prose(pkg, object, comment string) string {
 	text := strings.Join(strings.Fields(comment), " ")
 	text = goLink.ReplaceAllString(text, "$1")
 	text = goOnly.ReplaceAllString(text, "")
