@@ -115,7 +115,7 @@ func TestResultsViewKeepsConfigurationsApart(t *testing.T) {
 				continue
 			}
 			checked++
-			query = strings.Replace(query, "workload = 'read-write'", "true", 1) // the fixture has its own workloads
+			query = strings.Replace(query, "workload = 'put-then-get'", "true", 1) // the fixture has its own workloads
 			var right []string
 			for column, want := range expectations {
 				if strings.Contains(query, " as "+column) {

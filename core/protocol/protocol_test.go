@@ -89,6 +89,7 @@ func TestRunRequestRoundTrip(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	want.ReplacePut = false // only the client reads it
 	for i := range want.Load.Phases {
 		want.Load.Phases[i].Faults, want.Load.Phases[i].Optional = nil, false // neither is sent to the plugin
 		for j := range want.Load.Phases[i].Groups {
