@@ -37,6 +37,11 @@ phases:
   - name: writes
     mix: {put: 1}
     for: $duration
+  # A JVM compiles some code again when the writes stop.
+  - name: read-warm-up
+    warmup: true
+    mix: {get: 1}
+    for: 250ms
   - name: reads
     mix: {get: 1}
     for: $duration

@@ -32,7 +32,7 @@ func (a *app) reportCommand() *cobra.Command {
 		Long: `Print a conclusion and a table for each workload, followed by the most severe
 warnings. With -o, write a report with rankings and charts to a directory, as a
 single HTML file and as Markdown. A comparison of stores, node counts or thread
-counts also gets up to four slides, in DIR/slides, and a sizing gets its three.
+counts also gets slides, in DIR/slides, and a sizing gets its three.
 
 SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all complete runs.`,
 		Example: `  benchctl report

@@ -3,10 +3,12 @@ package comparison
 import (
 	"math"
 	"slices"
+
+	"github.com/benchctl/benchctl/core/internal/finding"
 )
 
 // addNotes adds the background that a new reader needs to understand a ranking.
-func (s *Summary) addNotes(l *Workload) {
+func (s *Summary) addNotes(l *Workload, claim finding.Claim) {
 	d := s.Differences
 	s.paired = !slices.ContainsFunc(l.Runs, func(r *Run) bool { return !r.Setup.Paired }) &&
 		!slices.ContainsFunc(d.Sides[1:], func(side *Side) bool { return side.Blocks == 0 })
@@ -18,7 +20,8 @@ func (s *Summary) addNotes(l *Workload) {
 		}
 		s.Notes = append(s.Notes, "The "+subject+" were measured in short alternating slices, so that the machine's drift affects them alike.")
 	}
-	if slices.ContainsFunc(s.Ranking, Ranking.departsFromMedians) {
+	setups, _ := claim.(finding.Setups)
+	if !setups.Means && slices.ContainsFunc(s.Ranking, Ranking.departsFromMedians) {
 		s.Notes = append(s.Notes, "Ratios compare the individual runs, so they differ from the ratios of the medians in the tables.")
 	}
 	// Unlike the other stores, it is no product that a reader could look up.

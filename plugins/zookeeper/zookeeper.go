@@ -35,7 +35,7 @@ func (zookeeper) Info() driver.Info {
 		Version: version,
 		Summary: "Apache ZooKeeper, from Debian's package or $ZOOKEEPER_HOME",
 		Options: append([]driver.Option{
-			{Name: "heap", Type: driver.String, Default: "512m", BulkDefault: heapAuto, Help: "heap of each server's JVM (-Xms and -Xmx); auto, the default for a bulk fill, lets a host's servers grow to 60 % of its memory"},
+			{Name: "heap", Type: driver.String, Default: "512m", BulkDefault: heapAuto, Help: "heap of each server's JVM (-Xms and -Xmx); auto, the default for a workload with much data, lets a host's servers grow to 60 % of its memory"},
 			{Name: "jvm-flags", Type: driver.String, Help: "additional flags for each JVM, separated by spaces"},
 			{Name: "sync", Type: driver.Bool, Default: "true", Help: "fsync the log before a write is acknowledged (forceSync)"},
 			{Name: "flush-delay", Type: driver.Duration, Default: "0s", Help: "how long a server waits for more writes to share an fsync (flushDelay)"},

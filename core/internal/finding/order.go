@@ -110,7 +110,7 @@ func (m Setups) stateOrder(w writer) string {
 		if led == len(m.All) {
 			return leads + " in every setup"
 		}
-		return fmt.Sprintf("%s in %d of %s", leads, led, format.Count(len(m.All), "setup"))
+		return fmt.Sprintf("%s in %d of %s, and is clearly behind in none", leads, led, format.Count(len(m.All), "setup"))
 	}
 	return ""
 }

@@ -133,8 +133,10 @@ func (s *Summary) Undecided() bool {
 
 // Title completes the summary's headline for a chart, where it stands alone.
 func (s *Summary) Title(headline string) string {
+	claim, bySetup := s.Claim.(Setups)
+	namesLeader := bySetup && slices.ContainsFunc(claim.MainSetup().Cases(), func(c Case) bool { return c.Outcome() == Differs })
 	switch {
-	case s.Undecided(): // such a headline does not name the metric
+	case s.Undecided() && !namesLeader: // such a headline does not name the metric
 		return Capitalize(s.Metric.Phrasing().ChartNoun) + ": " + lowerFirst(headline)
 	case s.Incomparable:
 		return headline + " (not like for like)"
