@@ -51,7 +51,6 @@ func (d *Drawing) drawSlides(ctx context.Context, l *comparison.Workload, suffix
 }
 
 func (d *Drawing) renderSlide(ctx context.Context, l *comparison.Workload, slide kinds.Slide) (png []byte, shown report.Figure, err error) {
-	slide = orPlainSlide(l, slide)
 	err = slide.Read(ctx, d.From, l)
 	if err != nil {
 		return nil, shown, err

@@ -93,6 +93,9 @@ func (k Kind) makeOf(l *comparison.Workload, details comparison.Details, o Optio
 		basis = noteBasis(&f, l, o)
 		k.footer(&f, l)
 	}
+	if o.asSlide && f.SlideFooter == nil {
+		useSlideFooter(&f, l)
+	}
 	f.Provenance = provenance(k.Name, l, o, l)
 	f.Provenance.Basis = basis
 	return f, nil
@@ -179,6 +182,8 @@ type Options struct {
 	Basis string
 
 	servers *servers // set by Read
+
+	asSlide bool // an ordinary chart stands in for a brief one, and gets its short footer
 }
 
 // given returns the options that are set, by name.

@@ -40,11 +40,15 @@ func aboutStability(l *comparison.Workload) bool {
 
 // SlidesOf returns the [Slides], after one of throughput over time if the workload asks for the slowest second.
 func SlidesOf(l *comparison.Workload) []Slide {
+	slides := Slides()
+	for i, slide := range slides {
+		slides[i] = orPlainSlide(l, slide)
+	}
 	if !aboutStability(l.Charted()) {
-		return Slides()
+		return slides
 	}
 	kind, _ := Find("stability")
-	return slices.Insert(Slides(), 0, Slide{Topic: kind.Name, Chosen: Chosen{Kind: kind}})
+	return slices.Insert(slides, 0, Slide{Topic: kind.Name, Chosen: Chosen{Kind: kind}})
 }
 
 // stability draws each series' throughput over time, and marks its slowest second.
