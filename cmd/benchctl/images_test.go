@@ -28,6 +28,7 @@ type manualImage struct{ file, archive, plot string }
 // samples of run 4 only. nights.db.gz is the import of docs/guides/history.md.
 var manualImages = []manualImage{
 	{"etcd-zookeeper.svg", "etcd-zookeeper.db.gz", "answers --brief --preset slide"},
+	{"etcd-zookeeper-threads.svg", "etcd-zookeeper.db.gz", "threads --brief --preset slide"},
 	{"hardware.svg", "readme.db.gz", "hardware"},
 	{"leader-kill-timeline.svg", "compat/2ea75c2/archive.db", "timeline run:7 --theme page"},
 	{"matrix.svg", "readme.db.gz", "threads"},

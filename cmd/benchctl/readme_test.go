@@ -15,8 +15,8 @@ import (
 // quotedOutput matches a page's excerpt of the program's output.
 var quotedOutput = regexp.MustCompile("(?s)```text\n(.*?)```")
 
-// The archive is that of the README's experiment, without its samples. Replace it whenever that experiment
-// is run again.
+// The archive is that of the README's experiment, without its samples and the per-second results of its
+// warm-ups and servers. Replace it whenever that experiment is run again.
 func TestPagesQuoteTheirArchives(t *testing.T) {
 	t.Parallel()
 	printed := string(archiveOutput(t, unpackArchive(t, "etcd-zookeeper.db.gz"), "report"))
@@ -32,7 +32,7 @@ func TestTheGuideQuotesRealOutput(t *testing.T) {
 	t.Parallel()
 	collapse := func(text string) string { return strings.Join(strings.Fields(text), " ") }
 	for _, c := range []struct{ page, archive, command string }{
-		{"start.md", "samples.db.gz", "report"},
+		{"start.md", "etcd-zookeeper.db.gz", "report"},
 		{"compare.md", "etcd-zookeeper.db.gz", "report"},
 		{"trust.md", "readme.db.gz", "report"},
 		{"hardware.md", "readme.db.gz", "report"},
@@ -86,8 +86,8 @@ func TestAReportAndPlotDrawTheSameSlide(t *testing.T) {
 	if slide != plotted || !strings.Contains(slide, "CPU time") || strings.Contains(slide, "peak memory") || strings.Contains(slide, "worse") {
 		t.Errorf("the report has\n%s\nand plot draws\n%s", slide, plotted)
 	}
-	if !strings.Contains(read("index.html"), "<h1>etcd, zookeeper: only writes (set)</h1>") {
-		t.Error("the heading does not say that the load only writes")
+	if !strings.Contains(read("index.html"), "Put to etcd and setData to zookeeper") {
+		t.Error("the method does not name the requests")
 	}
 }
 
