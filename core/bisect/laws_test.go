@@ -128,6 +128,8 @@ func (s *simulation) execute(r *comparisontest.Record, revision int) {
 	switch m := metric.Of(s.Metric); {
 	case m.Anomaly && planted == anomalies:
 		r.Values = map[string]float64{m.Name: 1}
+	case m.Recorded && m.Better == metric.Higher:
+		r.Values = map[string]float64{m.Name: r.Throughput}
 	case m.Recorded:
 		r.Values = map[string]float64{m.Name: factor / 100}
 	case m.Group == metric.Errors:

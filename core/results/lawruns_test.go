@@ -121,6 +121,8 @@ func (a *lawArchive) add(experiment int64, position, repeat int, setup string, t
 
 func (a *lawArchive) recorded(tr trial) float64 {
 	switch {
+	case a.metric.Better == metric.Higher:
+		return typical / tr.Slowdown
 	case !a.metric.Anomaly:
 		return typical * tr.Slowdown
 	case a.metric.Unit == metric.Fraction:
