@@ -86,8 +86,14 @@ func TestAReportAndPlotDrawTheSameSlide(t *testing.T) {
 	if slide != plotted || !strings.Contains(slide, "CPU time") || strings.Contains(slide, "peak memory") || strings.Contains(slide, "worse") {
 		t.Errorf("the report has\n%s\nand plot draws\n%s", slide, plotted)
 	}
-	if !strings.Contains(read("index.html"), "Put to etcd and setData to zookeeper") {
-		t.Error("the method does not name the requests")
+	markdown := read("report.md")
+	for _, want := range []string{"Put to etcd and setData to zookeeper", "once its headline is decided", "**Main caveat:** zookeeper, "} {
+		if !strings.Contains(markdown, want) {
+			t.Errorf("the report lacks %q", want)
+		}
+	}
+	if regexp.MustCompile(`inconclusive[^|]*\| (zookeeper is [\d.]+× as fast|etcd is [\d.]+× lower)`).MatchString(markdown) {
+		t.Errorf("the report has a second verdict on throughput, or one on reserved memory:\n%s", markdown)
 	}
 }
 

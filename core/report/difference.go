@@ -138,6 +138,8 @@ func repeats(d stats.Difference) string {
 // cellVerdict returns a cell's verdict in words.
 func cellVerdict(c comparison.Cell, margin float64) string {
 	switch {
+	case c.ReservedBy != "":
+		return "set by " + c.ReservedBy
 	case c.Outcome == comparison.NotTested:
 		return "not tested: fixed rate"
 	case c.Outcome == comparison.Equivalent:
@@ -150,8 +152,6 @@ func cellVerdict(c comparison.Cell, margin float64) string {
 		return "inconclusive: " + repeatsNeeded(c.RepeatsNeeded)
 	case c.Outcome == comparison.Inconclusive:
 		return string(c.Outcome)
-	case c.Verdict == comparison.Different && c.ReservedBy != "":
-		return "set by " + c.ReservedBy
 	case c.Verdict == comparison.Different && c.Incomparable() != "":
 		return c.Incomparable()
 	}

@@ -32,7 +32,7 @@ func (r Review) method() []string {
 	}
 	if measured := r.measured(); len(measured) > 0 {
 		notes = append(notes, r.order(measured), r.where())
-		notes = append(notes, r.adaptations()...)
+		notes = append(notes, r.planNotes()...)
 	} else {
 		notes = append(notes, "None of these results was measured by benchctl.")
 	}

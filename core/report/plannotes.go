@@ -2,21 +2,38 @@ package report
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/internal/design"
+	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/kind"
 )
 
-// adaptations describes how the suites behind the results changed their defaults.
-func (r Review) adaptations() (notes []string) {
+// planNotes describes the parts of the method that only the plans record.
+func (r Review) planNotes() (notes []string) {
 	measured := r.measured()
+	add := func(note string) {
+		if !slices.Contains(notes, note) {
+			notes = append(notes, note)
+		}
+	}
 	for _, e := range r.Experiments {
 		if !measured[e.ID] {
 			continue
 		}
 		plan, err := design.Decode(e.Plan)
-		if err == nil && plan.Suite != nil && len(plan.Suite.Adapted) > 0 {
-			notes = append(notes, fmt.Sprintf("Experiment %d adapted the suite %s: %s.", e.ID, plan.Suite.Ref, strings.Join(plan.Suite.Adapted, "; ")))
+		if err != nil {
+			continue
+		}
+		if plan.Suite != nil && len(plan.Suite.Adapted) > 0 {
+			add(fmt.Sprintf("Experiment %d adapted the suite %s: %s.", e.ID, plan.Suite.Ref, strings.Join(plan.Suite.Adapted, "; ")))
+		}
+		if plan.Kind() == kind.Headline {
+			add(fmt.Sprintf("After %d repeats, an experiment with a budget may stop once its headline is decided. The confidence intervals of the ratios allow for that.", stats.FewestPaired))
+		}
+		if slices.ContainsFunc(plan.Runs, func(run design.Run) bool { return run.BriefWarmUp }) {
+			add("An automatic warm-up of a single node ended at the store's minimum, unless throughput was clearly still changing.")
 		}
 	}
 	return notes

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/selection"
 )
 
@@ -25,7 +26,15 @@ func statistics(d *comparison.Differences) Section {
 	if !bySetup(summary) && casesShown(summary) < len(summary.Ranking) {
 		s.Tables = append(s.Tables, rankingTable(summary, summary.Ranking))
 	}
-	for _, t := range append([]comparison.Table{first}, slices.DeleteFunc(slices.Clone(d.Tables), func(t comparison.Table) bool { return t.Name == first.Name })...) {
+	tables := slices.DeleteFunc(slices.Clone(d.Tables), func(t comparison.Table) bool { return t.Name == first.Name })
+	claim, _ := finding.Of(summary).Claim.(finding.Setups)
+	if len(claim.All) > 1 && len(claim.Stores) > 1 {
+		// The ranking has judged the primary metric. Its table would give a second, stricter verdict.
+		s.Text = append(s.Text, "The main setup is fixed before the measurement, so the ranking tests it on its own. The other setups share a stricter test.")
+	} else {
+		tables = slices.Insert(tables, 0, first)
+	}
+	for _, t := range tables {
 		if table := Verdict(d, t); len(table.Rows) > 0 {
 			s.Tables = append(s.Tables, Named{Name: t.Name + ": " + t.Help, Table: table, Folds: true})
 		}

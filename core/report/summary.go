@@ -191,7 +191,7 @@ func alerts(invalid, main []comparison.Caveat, nameWorkload bool) []Alert {
 	var all []Alert
 	for _, n := range notes {
 		if len(invalid) == 0 {
-			all = append(all, Alert{Text: n.text(nameWorkload) + "."})
+			all = append(all, Alert{Text: n.standalone(nameWorkload) + "."})
 			continue
 		}
 		a := Alert{Invalid: true}
@@ -204,6 +204,14 @@ func alerts(invalid, main []comparison.Caveat, nameWorkload bool) []Alert {
 		all = append(all, a)
 	}
 	return all
+}
+
+// standalone is like [note.text], for a place where no footnote mark shows which series is meant.
+func (n note) standalone(nameWorkload bool) string {
+	if len(n.caveats) == 1 && !nameWorkload {
+		return n.caveats[0].Text
+	}
+	return n.text(nameWorkload)
 }
 
 // remedy returns the suggested remedy for the note's warning, preceded by a space, or "".

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/internal/finding"
+	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
@@ -52,6 +53,7 @@ type briefing struct {
 	primary   workload.Figure
 	secondary string // names the other metrics that are drawn, whose values are always medians
 
+	atOwnRates   bool // the latencies come from closed loops, and the title does not test them
 	ratiosDepart bool // some stated ratio is not that of the drawn values
 	dotted       bool // some bars show their runs as dots
 	noSpread     bool // some bars show neither a confidence interval nor their runs
@@ -135,6 +137,7 @@ func briefLatency(b *briefing, compared finding.Setups) (chart.Figure, error) {
 	}
 	b.arrangeBars(&f)
 	b.secondary = "all but " + shortLabel(b.primary)
+	b.atOwnRates = len(b.stores) > 1 && metric.Of(b.primary).Additive
 	observe(&f, b.l, within(main.String(), valuesAt(len(shown)-1, "p99 latency")), within(main.String(), valuesAt(0, "median latency")))
 	return f, nil
 }

@@ -239,7 +239,7 @@ func TestSlidesKeepWritesAndReadsApart(t *testing.T) {
 		t.Fatalf("only %s are drawn", topicsWith(slides, hasValues))
 	}
 	for topic, f := range slides {
-		if len(f.Panels) != 2 || f.Panels[0].Title != "writes (put)" || f.Panels[1].Title != "sequentially consistent reads (get)" {
+		if len(f.Panels) != 2 || f.Panels[0].Title != "writes (put)" || f.Panels[1].Title != "non-linearizable reads (get)" {
 			t.Errorf("%s has the panels %+v", topic, f.Panels)
 		}
 		if topic != "hardware" && (!strings.Contains(f.Title, "writes") || !strings.Contains(f.Title, "reads")) {

@@ -34,6 +34,9 @@ func (b *briefing) describe(f *chart.Figure, drawn *comparison.Workload) {
 	if len(f.Panels) > 1 && f.Panels[0].YLabel == f.Panels[1].YLabel && f.Panels[0].Y.High == 0 {
 		f.Subtitle += ". The scales differ"
 	}
+	if b.atOwnRates {
+		f.Subtitle += ". Each store runs at its own throughput, and the title rests on no test"
+	}
 	if b.ratiosDepart {
 		f.Subtitle += ". " + ratiosOfRuns
 	}
@@ -110,10 +113,11 @@ func (b *briefing) readMode() string {
 	return strings.Join(distinctValues(runs, func(r *comparison.Run) string { return nameReadMode(r.Guarantees.Reads) }), " or ") + " "
 }
 
-// nameReadMode avoids the words "sequential reads", which suggest an access pattern.
+// nameReadMode avoids the words "sequential reads", which suggest an access pattern. "Sequentially
+// consistent" would promise too much, because some stores keep the order only on one node.
 func nameReadMode(mode driver.Consistency) string {
 	if mode == driver.Sequential {
-		return "sequentially consistent"
+		return "non-linearizable"
 	}
 	return string(mode)
 }
