@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/selection"
 )
 
@@ -27,8 +26,7 @@ func statistics(d *comparison.Differences) Section {
 		s.Tables = append(s.Tables, rankingTable(summary, summary.Ranking))
 	}
 	tables := slices.DeleteFunc(slices.Clone(d.Tables), func(t comparison.Table) bool { return t.Name == first.Name })
-	claim, _ := finding.Of(summary).Claim.(finding.Setups)
-	if len(claim.All) > 1 && len(claim.Stores) > 1 {
+	if slices.ContainsFunc(summary.Setups, func(r comparison.Ranking) bool { return !r.Main }) {
 		// The ranking has judged the primary metric. Its table would give a second, stricter verdict.
 		s.Text = append(s.Text, "The main setup is fixed before the measurement, so the ranking tests it on its own. The other setups share a stricter test.")
 	} else {
