@@ -172,7 +172,8 @@ func (s scalingSlide) curveOf(f *chart.Figure, store string, throughput, latency
 			continue
 		}
 		threads := setup.Size[finding.Threads]
-		x, y := throughput.of(series), latency.of(series)
+		x := throughput.of(series)
+		y := latency.of(series)
 		if x.Value == 0 || y.N == 0 {
 			f.Missing = appendOnce(f.Missing, "too few samples for the p99 of "+store+" with "+finding.Threads.Name(threads))
 			continue

@@ -70,7 +70,8 @@ func (s Scaling) extremes(of *Summary, pairs []Pair) (least, most Pair) {
 // and reads have a range each.
 func (s Scaling) clause(w writer) string {
 	var text string
-	writes, reads := s.pairsOf(Writes), s.pairsOf(Reads)
+	writes := s.pairsOf(Writes)
+	reads := s.pairsOf(Reads)
 	if len(writes) > 0 && len(reads) > 0 {
 		text = s.stateWritesAndReads(w, writes, reads)
 	} else {
