@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/benchctl/benchctl/core/engine"
@@ -79,20 +80,23 @@ func TestDriverProcessFailures(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			s, told := answered(t, c.answer, name == "silence")
-			s.Add(sample.OpSet, s.store.clock.time(due), []byte("/a"), nil)
-			s.Add(sample.OpSet, time.Time{}, []byte("/b"), nil)
-			_, err := s.Execute(t.Context(), time.Now())
-			var fault *engine.Fault
-			if !errors.As(err, &fault) || !errors.Is(*told, err) || fault.Gone != strings.Contains(c.want, "closed") {
-				t.Fatalf("%v, told %v", err, *told)
-			}
-			if got := regexp.MustCompile(`(\d+[hm])?(\d+m)?[\d.]+(ms|µs|s)\b`).ReplaceAllString(err.Error(), "D"); got != c.want {
-				t.Errorf("%s\nwant %s", got, c.want)
-			}
-			if err := s.Create(t.Context(), []byte("/a"), nil); !errors.Is(err, fault) {
-				t.Errorf("after it: %v", err)
-			}
+			// The replies have fixed times, so no real time may pass before the batch is sent.
+			synctest.Test(t, func(t *testing.T) {
+				s, told := answered(t, c.answer, name == "silence")
+				s.Add(sample.OpSet, s.store.clock.time(due), []byte("/a"), nil)
+				s.Add(sample.OpSet, time.Time{}, []byte("/b"), nil)
+				_, err := s.Execute(t.Context(), time.Now())
+				var fault *engine.Fault
+				if !errors.As(err, &fault) || !errors.Is(*told, err) || fault.Gone != strings.Contains(c.want, "closed") {
+					t.Fatalf("%v, told %v", err, *told)
+				}
+				if got := regexp.MustCompile(`(\d+[hm])?(\d+m)?[\d.]+(ms|µs|s)\b`).ReplaceAllString(err.Error(), "D"); got != c.want {
+					t.Errorf("%s\nwant %s", got, c.want)
+				}
+				if err := s.Create(t.Context(), []byte("/a"), nil); !errors.Is(err, fault) {
+					t.Errorf("after it: %v", err)
+				}
+			})
 		})
 	}
 }
