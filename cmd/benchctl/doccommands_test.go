@@ -378,7 +378,7 @@ func (s shell) tryRun(t *testing.T, line string) {
 
 // synopsis checks that the command and flags in a usage synopsis exist.
 func (s shell) synopsis(t *testing.T, line string) {
-	words := regexp.MustCompile(`^(bin/)?benchctl( [a-z]+)+`).FindString(line)
+	words := regexp.MustCompile(`^(bin/)?benchctl( suite run|( [a-z]+)+)`).FindString(line)
 	help := s.must(t, words+" --help")
 	if !strings.Contains(help, "Usage:\n  "+strings.TrimPrefix(words, "bin/")) {
 		t.Errorf("%s is no command:\n%s", words, help)
