@@ -26,7 +26,7 @@ func TestCompatDriverSource(t *testing.T) {
 }
 
 // TestCompatDriverUpgradeSteps applies the diffs in docs/development/upgrading.md to a driver that was
-// written for the SDK of 9202f77.
+// written for the SDK of 0.1.0.
 func TestCompatDriverUpgradeSteps(t *testing.T) {
 	t.Parallel()
 	testenv.Slow(t)

@@ -51,7 +51,7 @@ func TestLabelsKeepSeriesApart(t *testing.T) {
 			if stored, err := os.ReadFile(candidate); err != nil || bytes.Contains(stored, []byte(c.second)) == c.masked {
 				t.Errorf("want masked = %t in the archive (error: %v)", c.masked, err)
 			}
-			// The baseline has unmasked labels, as in releases up to e1024905.
+			// The baseline has unmasked labels, as in releases up to 0.3.0.
 			baseline, _ := importLabelled(t, "plain", c.first, c.second, 1000)
 			db, err := sql.Open("sqlite3", baseline)
 			if err != nil {

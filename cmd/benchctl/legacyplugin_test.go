@@ -39,7 +39,7 @@ func init() {
 	os.Exit(0)
 }
 
-// TestLegacyPlugin runs benchctl with a plugin that speaks the protocol of release 9202f77.
+// TestLegacyPlugin runs benchctl with a plugin that speaks the protocol of release 0.1.0.
 func TestLegacyPlugin(t *testing.T) {
 	t.Parallel()
 	testenv.Slow(t)
@@ -83,7 +83,7 @@ func (legacyPlugin) GRPCClient(context.Context, *goplugin.GRPCBroker, *grpc.Clie
 	return nil, errors.ErrUnsupported
 }
 
-// legacyServer is the current server without the additions to the protocol since 9202f77.
+// legacyServer is the current server without the additions to the protocol since 0.1.0.
 type legacyServer struct {
 	driverpb.DriverServer
 	driver driver.Driver

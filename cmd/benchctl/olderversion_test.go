@@ -40,7 +40,7 @@ func init() {
 }
 
 // TestOlderWorkloadVersion runs benchctl with a plugin that describes itself as a binary of
-// release 2ea75c2 does.
+// release 0.2.0 does.
 func TestOlderWorkloadVersion(t *testing.T) {
 	t.Parallel()
 	testenv.Slow(t)
@@ -84,7 +84,7 @@ type olderServer struct {
 	driver driver.Driver
 }
 
-// Describe sends only the fields that 2ea75c2 had.
+// Describe sends only the fields that 0.2.0 had.
 func (s olderServer) Describe(context.Context, *driverpb.DescribeRequest) (*driverpb.DescribeReply, error) {
 	d := protocol.Describe(s.driver)
 	document, err := json.Marshal(protocol.Description{
@@ -94,7 +94,7 @@ func (s olderServer) Describe(context.Context, *driverpb.DescribeRequest) (*driv
 	return &driverpb.DescribeReply{DescriptionJson: document}, err
 }
 
-// olderEtcd is the etcd plugin without live clients, as in release e1024905.
+// olderEtcd is the etcd plugin without live clients, as in release 0.3.0.
 type olderEtcd struct{ driverpb.DriverServer }
 
 func (olderEtcd) Describe(context.Context, *driverpb.DescribeRequest) (*driverpb.DescribeReply, error) {

@@ -154,7 +154,7 @@ func archiveRun(t *testing.T, into *archive.Archive, r record.Run, seconds float
 
 // usedArchive returns an archive after a month of use, and the experiments of its main matrix, in
 // which raftembed is fastest. All other experiments on that workload favour another store. The
-// archive of fe603a43 supplies gates, a bisection and capacity searches.
+// archive of 0.4.0 supplies gates, a bisection and capacity searches.
 func usedArchive(t *testing.T) (s shell, matrix []int64) {
 	t.Helper()
 	s = historyShell(t)

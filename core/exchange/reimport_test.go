@@ -102,7 +102,7 @@ func TestPublishedResultsCountForBothVersions(t *testing.T) {
 	}
 }
 
-// A workload name without a version meant version 1 in 2ea75c2.
+// A workload name without a version meant version 1 in 0.2.0.
 func TestUnversionedFileIsImportedOnce(t *testing.T) {
 	const text = "store,threads,workload,op,throughput\nmine,10,read-write,get,5\nmine,10,read-write,get,5\n"
 	old, _, err := exchange.Read("a.csv", strings.NewReader(text), exchange.CSV, fromFile, func(string) (record.Workload, bool) { return shipped("read-write@1") })
