@@ -38,6 +38,7 @@ func TestCompatJSONCommands(t *testing.T) {
 		"fe603a43.db":     releaseFile(t, "fe603a43", "archive.db"),
 		"2021348d.db":     releaseFile(t, "2021348d", "archive.db"),
 		"c8679020.db":     releaseFile(t, "c8679020", "archive.db"),
+		"67b6055a.db":     releaseFile(t, "67b6055a", "archive.db"),
 		"experiment.yaml": []byte("name: e\nstores: memory\nsetups: [{nodes: 1}]\nworkloads: [lock]\n"),
 	} {
 		if err := os.WriteFile(filepath.Join(dir, name), content, 0o600); err != nil {
@@ -87,6 +88,11 @@ func TestCompatJSONCommands(t *testing.T) {
 		"report experiment:1 --archive c8679020.db",
 		"report experiment:3 --archive c8679020.db",
 		"report experiment:4 --archive c8679020.db",
+		"experiments --archive 67b6055a.db",
+		"show 35 --archive 67b6055a.db",
+		"report experiment:1 --archive 67b6055a.db",
+		"report experiment:3 --archive 67b6055a.db",
+		"report experiment:8 --archive 67b6055a.db",
 	} {
 		documents[line] = []byte(s.must(t, "benchctl "+line+" --json"))
 	}
