@@ -12,8 +12,13 @@ DEMO  = demo
 # The programs that benchctl copies to other hosts.
 PROGRAMS = ./cmd/benchctl-agent ./cmd/benchctl-engine ./plugins/...
 
-# benchctl and all plugins, into bin/.
+# benchctl and all plugins, into bin/. The compiler and the linker free little memory, so collecting
+# garbage early only costs CPU time. The first line compiles without linking, and starts with SQLite,
+# whose C code would otherwise keep one core busy at the end.
+build: export GOGC = off
+build: export GOMEMLIMIT = 1GiB
 build:
+	go list -export github.com/mattn/go-sqlite3 ./cmd/benchctl $(PROGRAMS) >/dev/null
 	go build -ldflags "$$(.ci/ldflags)" -o bin/ ./cmd/benchctl
 	.ci/build-static bin $(PROGRAMS)
 	cp plugins/pymap/benchctl-plugin-pymap bin/
@@ -33,9 +38,10 @@ dist:
 
 # Compares two bundled stores by cluster size and threads. Neither needs a long warm-up.
 # Each demo gets a new directory, so that it replaces nothing. Queries follow the link while
-# there is no benchctl.db.
+# there is no benchctl.db. The programs that the demo does not need are built after its answer.
 COMPARE   = bin/benchctl suite run compare-stores --store etcd,raftembed
 DEMO_LINK = benchctl-demo.db
+demo: PROGRAMS = ./plugins/etcd/cmd/... ./plugins/raftembed/cmd/...
 demo: build
 	@set -e; dir='$(DEMO:/=)'; n=1; \
 	while [ -e "$$dir" ] || [ -L "$$dir" ]; do n=$$((n + 1)); dir='$(DEMO:/=)'-$$n; done; \
@@ -43,13 +49,17 @@ demo: build
 	set -- $(COMPARE) --threads 1,8,64 --repeat 4 --warmup 1s --duration 1s --archive "$$dir/benchctl.db" --report "$$dir/report"; \
 	echo "$$@"; "$$@"; \
 	if [ -L $(DEMO_LINK) ] || [ ! -e $(DEMO_LINK) ]; then ln -sfn "$$dir/benchctl.db" $(DEMO_LINK); fi
+	@echo 'Building the other plugins.'
+	@$(MAKE) --silent build
 	@echo 'To add ZooKeeper, install it (see docs/stores/zookeeper.md) and run:'
 	@echo '  $(COMPARE),zookeeper'
 
 # The tests that need only Go and a C compiler. PACKAGES narrows them, and RACE=1 tests the
 # packages in which goroutines share memory with the race detector.
 PACKAGES = ./... ./.ci/testrun
-RACING   = ./core/driver/... ./core/protocol ./core/engine/... ./core/plugin ./core/client ./core/launch ./core/host/... ./core/node ./core/machine ./core/network ./core/internal/... ./core/experiment ./core/archive ./plugins/...
+RACING   = ./core/driver/... ./core/protocol ./core/engine/... ./core/plugin ./core/client ./core/launch ./core/host/... \
+	./core/node ./core/machine ./core/network ./core/internal/... ./core/experiment ./core/archive \
+	$(filter-out $(EMBEDDED),$(addsuffix ...,$(sort $(dir $(wildcard ./plugins/*/*.go)))) ./plugins/internal/...)
 TESTRUN  = go run ./.ci/testrun $(if $(RACE),-race '$(RACING)') $(TESTFLAGS)
 
 test:
@@ -59,7 +69,9 @@ test:
 test-all: test
 	$(MAKE) test-rest
 
-# Only the tests that the last `make test` skipped.
+# Only the tests that the last `make test` skipped. Here, RACE=1 omits the plugins that embed their
+# server, because these tests put it under load.
+test-rest: EMBEDDED = ./plugins/etcd/... ./plugins/nats/... ./plugins/raftembed/...
 test-rest:
 	$(TESTRUN) rest
 

@@ -35,7 +35,7 @@ func newcomerShell(t *testing.T, script string) shell {
 
 const (
 	// makeDemo uses the programs in bin/ instead of building them.
-	makeDemo = "make --old-file=build demo"
+	makeDemo = "make --old-file=build MAKE=true demo"
 	// shortSuite holds the flags with which a suite takes seconds.
 	shortSuite = " --repeat 1 --warmup 100ms --duration 500ms --param keys=20"
 	// withShortRuns is a script for [newcomerShell].
@@ -106,6 +106,15 @@ func TestTheDemoLeavesOtherFilesAlone(t *testing.T) {
 	s.must(t, "rm "+demoLink+" && echo mine > "+demoLink+" && "+makeDemo+" && make clean")
 	if got := s.must(t, "cat "+own+" "+demoLink); got != strings.Repeat("mine\n", 4) {
 		t.Errorf("the user's files hold:\n%s", got)
+	}
+}
+
+func TestTheDemoAnswersBeforeItBuildsTheOtherPlugins(t *testing.T) {
+	t.Parallel()
+	s := newcomerShell(t, "")
+	before, after, _ := strings.Cut(s.must(t, "make --dry-run demo"), "suite run compare-stores")
+	if !strings.Contains(before, "./plugins/etcd/") || strings.Contains(before, "./plugins/...") || !strings.Contains(after, "./plugins/...") {
+		t.Errorf("before its run, the demo executes:\n%s\nand afterwards:\n%s", before, after)
 	}
 }
 
