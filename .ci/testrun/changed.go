@@ -35,6 +35,9 @@ func (r *runner) repeatChanged(ctx context.Context, commit string, patterns []st
 	var all []result
 	for round := 1; round <= r.rounds; round++ {
 		results, err := r.runRound(ctx, jobs, round)
+		if err == nil && !r.onlyShort {
+			results, err = r.runQuiet(ctx, results)
+		}
 		if err != nil {
 			return err
 		}

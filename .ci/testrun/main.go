@@ -5,7 +5,8 @@
 //	testrun [flags] rest                 the tests that the last short run skipped
 //	testrun [flags] new COMMIT packages  the tests that changed since a commit, repeatedly
 //
-// Tests choose their tier themselves, through internal/testenv.
+// Tests choose their tier themselves, through internal/testenv. Those that need a quiet machine run
+// at the end, one at a time.
 package main
 
 import (
@@ -67,5 +68,6 @@ func (r *runner) tier(ctx context.Context, args, race []string, strict bool) err
 	if err != nil {
 		return err
 	}
-	return summarize(r.out, results, time.Since(began), short, strict && !short)
+	saved := saveTimes(filepath.Join(r.dir, args[0]+"-times.tsv"), results)
+	return errors.Join(summarize(r.out, results, time.Since(began), short, strict && !short), saved)
 }

@@ -19,12 +19,13 @@ import (
 
 // result is the outcome of a test or subtest.
 type result struct {
-	Package pkg
-	Test    string // empty for a failure of the binary outside any test
-	Action  string // pass, fail or skip
-	Needs   testenv.Requirement
-	Seconds float64
-	Output  string
+	Package   pkg
+	Test      string // empty for a failure of the binary outside any test
+	Action    string // pass, fail or skip
+	Needs     testenv.Requirement
+	InCluster bool // it ran inside .ci/kubernetes
+	Seconds   float64
+	Output    string
 }
 
 // parse reads the events of test2json. exit is the error that the process ended with.
@@ -40,7 +41,7 @@ func parse(j job, events []byte, exit error) []result {
 			e.Action, e.Output = "output", string(line)
 		}
 		if e.Action == "run" {
-			running[e.Test] = &result{Package: j.pkg, Test: e.Test}
+			running[e.Test] = &result{Package: j.pkg, Test: e.Test, InCluster: j.cluster}
 		}
 		res := cmp.Or(running[e.Test], running[""])
 		switch {
@@ -119,6 +120,21 @@ func save(file string, results []result) error {
 	return os.WriteFile(file, data, 0o600)
 }
 
+// saveTimes writes the elapsed seconds of each test that ran, slowest first.
+func saveTimes(file string, results []result) error {
+	var table bytes.Buffer
+	for _, r := range slowestFirst(results) {
+		if r.Action != "skip" {
+			fmt.Fprintf(&table, "%.2f\t%s\t%s\n", r.Seconds, r.Package.Dir, r.Test)
+		}
+	}
+	return os.WriteFile(file, table.Bytes(), 0o600)
+}
+
+func slowestFirst(results []result) []result {
+	return slices.SortedStableFunc(slices.Values(results), func(a, b result) int { return cmp.Compare(b.Seconds, a.Seconds) })
+}
+
 func load(file string) (skipped []result, err error) {
 	data, err := os.ReadFile(file)
 	if err != nil {
@@ -175,7 +191,7 @@ func summarize(w io.Writer, results []result, took time.Duration, short, strict 
 // with its parent or its subtests.
 func printSlowest(w io.Writer, results []result) {
 	var listed []string
-	for _, r := range slices.SortedStableFunc(slices.Values(results), func(a, b result) int { return cmp.Compare(b.Seconds, a.Seconds) }) {
+	for _, r := range slowestFirst(results) {
 		name := r.Package.Dir + " " + r.Test
 		related := func(other string) bool {
 			return strings.HasPrefix(name+"/", other+"/") || strings.HasPrefix(other, name+"/")

@@ -82,6 +82,7 @@ type job struct {
 	race    bool
 	short   bool
 	cluster bool // run inside .ci/kubernetes
+	quiet   bool // run one test at a time, with nothing else running
 }
 
 type runner struct {
@@ -162,7 +163,10 @@ func (r *runner) rest(ctx context.Context, skipped []result) ([]result, error) {
 		jobs = addTest(jobs, job{pkg: s.Package, race: r.races(s.Package), cluster: s.Needs == testenv.Kubernetes}, s.Test)
 	}
 	ran, err := r.buildAndRun(ctx, jobs)
-	return append(results, ran...), err
+	if err != nil {
+		return nil, err
+	}
+	return r.runQuiet(ctx, append(results, ran...))
 }
 
 // addTest adds a test to the job that is like j, or to j if there is none yet.
@@ -283,7 +287,14 @@ func (r *runner) command(ctx context.Context, j job) (*exec.Cmd, error) {
 		return nil, err
 	}
 	binary := filepath.Join(root, r.binaries(j.race), path.Base(j.ImportPath)+".test")
-	args := []string{r.test2json, "-t", binary, "-test.v=test2json", "-test.paniconexit0", "-test.parallel=8", "-test.timeout=90m"}
+	args := []string{r.test2json, "-t", binary, "-test.v=test2json", "-test.paniconexit0", "-test.timeout=90m"}
+	stage := testenv.ParallelStage
+	if j.quiet {
+		stage = testenv.QuietStage
+		args = append(args, "-test.parallel=1")
+	} else {
+		args = append(args, "-test.parallel=8")
+	}
 	if j.short {
 		args = append(args, "-test.short")
 	}
@@ -291,7 +302,7 @@ func (r *runner) command(ctx context.Context, j job) (*exec.Cmd, error) {
 		args = append(args, "-test.run="+pattern(j.tests))
 	}
 	// By default every process built with the race detector sleeps for a second at exit.
-	env := append(os.Environ(), "GORACE=atexit_sleep_ms=0", "PWD="+filepath.Join(root, j.Dir))
+	env := append(os.Environ(), "GORACE=atexit_sleep_ms=0", "PWD="+filepath.Join(root, j.Dir), testenv.StageVariable+"="+stage)
 	env = append(env, "GOGC="+cmp.Or(os.Getenv("GOGC"), "400")) // most heaps are small, and would be collected constantly
 	if r.cover != "" {
 		args, env = append(args, "-test.gocoverdir="+r.cover), append(env, "GOCOVERDIR="+r.cover)

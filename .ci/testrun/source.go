@@ -20,7 +20,7 @@ type testSource struct {
 var (
 	testName = regexp.MustCompile(`^(Test|Fuzz)($|\P{Ll})`)
 	// slowMark is omitted from a test's text, because a test that moves to another tier is not new.
-	slowMark = regexp.MustCompile(`(?m)^\t*(testenv\.Slow\(t\)|needs time)\n+`)
+	slowMark = regexp.MustCompile(`(?m)^\t*(testenv\.(Slow|Quiet)\(t\)|needs (time|quiet))\n+`)
 )
 
 // readTests returns the tests in a Go file or a script.

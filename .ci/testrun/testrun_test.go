@@ -27,7 +27,7 @@ func TestEachTestRunsInOneTier(t *testing.T) {
 		ran, prints, is string
 	}{
 		{[]string{"short", "./.ci/testrun/testdata/tiers"}, "TestPlain TestStores/bundled", "2  redis        apt-get install redis-server", ""},
-		{[]string{"rest"}, "TestPlain TestStores/bundled TestOmitted TestStores/installed_(1+1)", "1  redis ", "1 tests were skipped that must run here"},
+		{[]string{"rest"}, "TestPlain TestStores/bundled TestOmitted TestStores/installed_(1+1) TestAlone", "1  redis ", "1 tests were skipped that must run here"},
 	} {
 		var out strings.Builder
 		r := &runner{dir: dir, out: &out, atOnce: 1}

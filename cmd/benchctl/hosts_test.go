@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/host/ssh/sshtest"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // startOn runs benchctl with nodes on the given SSH servers.
@@ -23,6 +24,7 @@ func startOn(t *testing.T, servers []*sshtest.Server, args ...string) *started {
 
 func TestNodesOnRemoteHosts(t *testing.T) {
 	t.Parallel()
+	testenv.Quiet(t)
 	servers := sshtest.Servers(t, 3)
 	s := startOn(t, servers, "run", creating(t), "--store", "etcd", "--nodes", "3", "--threads", "2", "--duration", "2500ms")
 	if code := s.wait(); code != exitDone {
@@ -93,6 +95,7 @@ func TestRemoteHostsAreCleanedUpAfterKill(t *testing.T) {
 // compares their writes with those of a single load generator.
 func TestLoadFromRemoteHosts(t *testing.T) {
 	t.Parallel()
+	testenv.Quiet(t)
 	servers := sshtest.Servers(t, 3)
 	workload := filepath.Join(t.TempDir(), "counted.yaml")
 	writeFile(t, workload, `name: counted

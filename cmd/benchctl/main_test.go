@@ -36,9 +36,10 @@ import (
 
 func TestMain(m *testing.M) {
 	network.Main()
-	// Parallel tests can stall a host for seconds. TestRentedMachines uses real binaries, which keep the limits.
-	hoststall.Limit = agent.Silence
-	hoststall.FaultLimit = agent.Silence
+	if !testenv.Alone() { // concurrent tests can stall a host for seconds
+		hoststall.Limit = agent.Silence
+		hoststall.FaultLimit = agent.Silence
+	}
 	drivertest.Commands(etcd.Driver())
 	drivertest.Commands(nats.Driver())
 	serveBuggyRaftembed()
@@ -98,6 +99,7 @@ func TestScripts(t *testing.T) {
 			e.Setenv("TMPDIR", filepath.Join(e.WorkDir, "tmp"))
 			e.Setenv("COLUMNS", unwrappedColumns)
 			e.Setenv("LINES", unshortenedLines)
+			e.Setenv(testenv.StageVariable, os.Getenv(testenv.StageVariable))
 			watchAdvice(e)
 			e.Setenv("GOGC", "400") // short commands then need no garbage collection
 			bin, _, _ := strings.Cut(e.Getenv("PATH"), string(filepath.ListSeparator))
@@ -139,6 +141,8 @@ func needs(ts *testscript.TestScript, _ bool, args []string) {
 		testenv.NeedRoot(t)
 	case testenv.Time:
 		testenv.Slow(t)
+	case testenv.QuietMachine:
+		testenv.Quiet(t)
 	case testenv.Namespaces:
 		needNamespaces(t)
 	case testenv.Seccomp:

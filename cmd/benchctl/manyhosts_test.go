@@ -197,6 +197,7 @@ phases:
 // thread's operations. The timestamps are comparable because all hosts share this
 // machine's kernel clock, apart from the known offset of n5.
 func TestManyHostsExecuteOneLoad(t *testing.T) {
+	testenv.Quiet(t)
 	const ahead = 90 * time.Minute
 	_, servers := machines(t, ahead)
 	workload := counted(t)

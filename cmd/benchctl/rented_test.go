@@ -35,6 +35,9 @@ func runRentedCases(t *testing.T, dir string) {
 		t.Run(strings.TrimSuffix(filepath.Base(script), ".sh"), func(t *testing.T) {
 			text, err := os.ReadFile(script)
 			orFatal(t, err)
+			if bytes.Contains(text, []byte("\n# needs: quiet\n")) {
+				testenv.Quiet(t)
+			}
 			if bytes.Contains(text, []byte("\n# needs: zookeeper\n")) {
 				drivertest.Needs(t, zookeeper.Driver())
 			}

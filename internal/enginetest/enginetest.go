@@ -12,12 +12,12 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // RunAndClean creates keys below the setup's root, executes one phase per operation on
 // those keys, verifies the keys and cleans up. The test fails on any failed operation,
-// incident or warning about the store, and on any verdict other than a pass.
+// warning or incident, and on any verdict other than a pass. A stalled load generator causes a
+// warning, so the test must have called testenv.Quiet.
 func RunAndClean(t *testing.T, d driver.Driver, setup driver.Setup, ops ...sample.Op) {
 	t.Helper()
 	l := &load.Load{
@@ -60,13 +60,7 @@ func (s strict) Verdict(phase int, v record.Verdict) error {
 }
 
 func (s strict) Finished(f protocol.Finished) error {
-	starved := 0 // such a warning is about the test's machine, not the driver
-	for _, w := range f.WarningDetails {
-		if w.Code == warning.GeneratorStalled.Code {
-			starved++
-		}
-	}
-	if f.Samples == 0 || len(f.Warnings) > starved {
+	if f.Samples == 0 || len(f.Warnings) > 0 {
 		s.t.Errorf("%d samples, warnings: %q", f.Samples, f.Warnings)
 	}
 	return nil

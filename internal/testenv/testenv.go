@@ -52,6 +52,8 @@ const (
 	// FullBuild is needed by the tests in a file with the constraint `//go:build !short`, which
 	// .ci/testrun does not compile for the short tier.
 	FullBuild Requirement = "full-build"
+	// QuietMachine is needed by tests whose result depends on the machine's load.
+	QuietMachine Requirement = "quiet"
 	// NoRace is needed by tests that are too slow under the race detector.
 	NoRace Requirement = "no-race"
 	// Capability is needed by a conformance case for an optional interface. Such a case
@@ -86,6 +88,8 @@ var remedies = map[Requirement]string{
 	Time:       "too slow for the short tier; needs nothing else",
 	FullBuild:  "not compiled for the short tier; may have other requirements",
 	Kubernetes: "run as root with the programs listed in .ci/kubernetes",
+
+	QuietMachine: "runs last and alone; may have other requirements",
 }
 
 // Remedy says how to meet the requirement.

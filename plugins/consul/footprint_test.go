@@ -18,11 +18,13 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/enginetest"
+	"github.com/benchctl/benchctl/internal/testenv"
 )
 
 // leastPrivilege runs tests with tokens that cover only the key prefix. The setup `admin`
 // has the management token.
 func leastPrivilege(t *testing.T, admin driver.Setup) {
+	testenv.Quiet(t)
 	s, err := newStore(admin)
 	if err != nil {
 		t.Fatal(err)

@@ -132,7 +132,7 @@ func rejects(t *testing.T, setup driver.Setup, want string) {
 
 func TestExternalServer(t *testing.T) {
 	t.Parallel()
-	testenv.Slow(t)
+	testenv.Quiet(t)
 	f := foreign{setup: drivertest.Deploy(t, drivertest.Provisioned{Driver: Driver(), By: func(ctx context.Context, own driver.Provisioner, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
 		nodes, err := own.Provision(ctx, setup, places)
 		for i := range nodes {
@@ -310,7 +310,7 @@ func (f foreign) unusableEndpoints(t *testing.T) {
 // differently.
 func TestExternalCluster(t *testing.T) {
 	t.Parallel()
-	testenv.Slow(t)
+	testenv.Quiet(t)
 	setup := drivertest.Deploy(t, Driver(), driver.Setup{Nodes: 3, Options: map[string]string{"sync-interval": "2m"}}).Setup
 	_, s := open(t, setup) // creates the streams without benchctl's mark, as an operator would
 	if err := s.Put(t.Context(), []byte("/note"), []byte("one")); err != nil {

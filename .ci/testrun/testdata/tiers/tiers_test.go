@@ -19,6 +19,14 @@ func record(t *testing.T) {
 	}
 }
 
+func TestAlone(t *testing.T) {
+	testenv.Quiet(t)
+	if !testenv.Alone() {
+		t.Fatal("other tests may be running")
+	}
+	record(t)
+}
+
 func TestPlain(t *testing.T) { record(t) }
 
 func TestStores(t *testing.T) {

@@ -1,11 +1,12 @@
 #!/bin/bash
 # A miss that the distance of the load explains is not the store's.
+# needs: quiet
 source "$(dirname "$0")/lab/lab.sh"
 lab 1
 vpn
-far 200 # leaves the store enough time on a busy machine
+far 80
 
-bc $BRIEF --store etcd --nodes 1 --duration 2s --require 'p50<190ms' --node-hosts ssh:n1=10.77.0.1
+bc $BRIEF --store etcd --nodes 1 --duration 2s --require 'p50<70ms' --node-hosts ssh:n1=10.77.0.1
 expect_output 'a round trip to the nearest node took [0-9.]+ ms'
 expect_output '--hosts ssh:LOAD'
 expect_no_output 'etcd misses|No candidate meets'
