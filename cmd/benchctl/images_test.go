@@ -40,7 +40,7 @@ var manualImages = []manualImage{
 	{"charts/grid.svg", "readme.db.gz", "grid store:etcd,raftembed nodes:3 op:set --vs etcd --theme page"},
 	{"charts/heatmap.svg", "samples.db.gz", "heatmap run:4 --theme page"},
 	{"charts/latency.svg", "readme.db.gz", "latency " + mainOfTwoStores + " --theme page"},
-	{"charts/outage.svg", "sizing.db.gz", "outage nodes:3 --theme page"},
+	{"charts/outage.svg", "sizing.db.gz", "outage nodes:3 phase:load_failover --theme page"},
 	{"charts/target.svg", "sizing.db.gz", "target --preset slide"},
 	{"charts/throughput.svg", "readme.db.gz", "throughput store:etcd,raftembed nodes:3 threads:16 fsync:0s --preset slide"},
 	{"charts/verdict.svg", "readme.db.gz", "verdict " + mainOfTwoStores + " --theme page"},

@@ -15,6 +15,7 @@ import (
 	"syscall"
 	"testing"
 
+	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/results"
@@ -210,6 +211,9 @@ func (m measuredExample) checkOneConclusion() {
 	}
 	if s := want.Workloads[0].Summary; m.kind.Search && (len(s.Invalid) > 0 || !strings.HasPrefix(want.Verdict.Headline, s.Headline)) {
 		m.t.Errorf("JSON has a second conclusion: %s", s.Headline)
+	}
+	if m.kind.Search {
+		checkChartsOfSearch(m.t, drawnCharts(m.t, m.path("a.db"), "experiment:1", kinds.All...))
 	}
 }
 

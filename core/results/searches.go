@@ -65,12 +65,21 @@ func (q Query) compareOutsideSearches(ctx context.Context, from *archive.Archive
 	return all, c, err
 }
 
-// ForHistory is like [comparison.Again], without the steps of searches.
+// ForHistory is like [comparison.Again], without the steps of searches. If the selection has such steps
+// nevertheless, their workloads get the verdicts of the searches.
 func ForHistory(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression, needs comparison.Needs) (*comparison.Comparison, error) {
 	source := &withoutSearches{Archive: from, hide: !namesRuns(e.Keys())}
 	c, err := comparison.Again(ctx, source, ids, e, needs)
-	if err == nil {
-		c.OmittedSearches = source.omitted
+	if err != nil {
+		return c, err
 	}
-	return c, err
+	c.OmittedSearches = source.omitted
+	searches, err := from.CapacitySearches(ctx)
+	hasSteps := func(l *comparison.Workload) bool {
+		return slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return slices.Contains(searches, r.Experiment) })
+	}
+	if err != nil || !slices.ContainsFunc(c.Workloads, hasSteps) {
+		return c, err
+	}
+	return c, newJudges(from, c, nil).judgeSearches(ctx, searches)
 }

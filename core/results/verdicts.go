@@ -56,10 +56,14 @@ func JudgeGates(ctx context.Context, from *archive.Archive, c *comparison.Compar
 	return newJudges(from, c, c.Workloads[0].GivenTargets()).judgeWorkloads(ctx)
 }
 
+func (j judges) judgeSearches(ctx context.Context, searches []int64) error {
+	return j.selected.JudgeSearches(searches, func(id int64) (*comparison.FinalVerdict, error) { return j.verdictOf(ctx, id) })
+}
+
 func (j judges) judgeWorkloads(ctx context.Context) error {
 	searches, err := j.from.CapacitySearches(ctx)
 	if err == nil {
-		err = j.selected.JudgeSearches(searches, func(id int64) (*comparison.FinalVerdict, error) { return j.verdictOf(ctx, id) })
+		err = j.judgeSearches(ctx, searches)
 	}
 	if err != nil {
 		return err

@@ -19,12 +19,12 @@ import (
 // Selection.
 func (k Kind) Make(l *comparison.Workload, o Options) (chart.Figure, error) {
 	if k.needsRunData() {
-		return k.makeOf(k.charted(l), l.Details, o)
+		return k.makeOf(l, k.charted(l), o)
 	}
 	var f chart.Figure
 	var err error
 	for part := range k.candidates(l, o) {
-		f, err = k.makeOf(part, l.Details, o)
+		f, err = k.makeOf(l, part, o)
 		if err == nil && hasValues(f) {
 			break
 		}

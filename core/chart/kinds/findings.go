@@ -36,7 +36,7 @@ func hasMatrixFindings(s *comparison.Summary) bool {
 
 // validFindings returns a workload's summary if it compares setups and a chart may state it, or else nil.
 func validFindings(l *comparison.Workload) *comparison.Summary {
-	if s := l.Summarize(); len(setupsOf(s).All) > 0 && len(s.Invalid) == 0 && failedGate(l) == "" {
+	if s := l.Summarize(); len(setupsOf(s).All) > 0 && len(s.Invalid) == 0 && mayConclude(l) {
 		return s
 	}
 	return nil
@@ -114,7 +114,7 @@ func (r findingRow) estimate() stats.Estimate {
 // findingsForest draws the ratios behind the findings of a matrix. Each row names its setup.
 func findingsForest(l *comparison.Workload, s *comparison.Summary) chart.Figure {
 	noun := nounOf(s.Metric.Name)
-	title := cmp.Or(failedGate(l), summaryTitle(s), "Ratios of "+noun+", as measured")
+	title := cmp.Or(forestTitle(l, s), "Ratios of "+noun+", as measured")
 	f := figure(title, fmt.Sprintf("ratios of %s, from %s of each store and setup", noun, runsPerSeries(l)), l)
 	f.Series = []chart.Series{{Words: []string{"findings"}, Hue: chart.Grey}}
 	f.Columns = 1
@@ -132,7 +132,7 @@ func findingsForest(l *comparison.Workload, s *comparison.Summary) chart.Figure 
 			group = group[n:]
 		}
 	}
-	if len(groups) > 1 && len(groups[0]) > 0 && failedGate(l) == "" {
+	if len(groups) > 1 && len(groups[0]) > 0 && mayConclude(l) {
 		f.Finding = func(shown chart.Figure, _ string) string {
 			if shown.Panels[0].Set == "scaling" {
 				return "How the " + noun + " of each store scales"

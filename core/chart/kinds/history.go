@@ -35,7 +35,7 @@ func History(c *comparison.Comparison, h *comparison.History, o Options) (chart.
 		return chart.Figure{}, errkind.Errorf(ErrHistory, "the selected runs are of different workloads, %s: add workload:NAME to the selection", c.Refs())
 	}
 	l := joinVersions(versions)
-	f, err := drawHistory(l, h, o)
+	f, err := buildOrdinary(l, l, func(l *comparison.Workload) (chart.Figure, error) { return drawHistory(l, h, o) })
 	f.Provenance = provenance("history", l, o, c.Workloads...) // all runs, because the other workloads affect the significance level
 	return f, err
 }

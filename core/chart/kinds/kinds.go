@@ -45,15 +45,14 @@ type Kind struct {
 	ofSizing  bool // the kind shows the verdict of the newest sizing experiment among the runs
 }
 
-// makeOf builds the figure of all runs of a workload.
-func (k Kind) makeOf(l *comparison.Workload, details comparison.Details, o Options) (chart.Figure, error) {
-	if l.Details.Environments == nil && details.Environments != nil { // Read describes the testbed of all selected runs
+// makeOf builds the figure of `l`, which is a part of the selected runs. Only a search's own charts state
+// its verdict. Any other chart of its steps says what it shows, and draws no conclusion.
+func (k Kind) makeOf(whole, l *comparison.Workload, o Options) (chart.Figure, error) {
+	if l.Details.Environments == nil && whole.Details.Environments != nil { // Read describes the testbed of all selected runs
 		narrowed := *l
-		narrowed.Details.Environments, narrowed.Details.GivenOptions = details.Environments, details.GivenOptions
+		narrowed.Details.Environments = whole.Details.Environments
+		narrowed.Details.GivenOptions = whole.Details.GivenOptions
 		l = &narrowed
-	}
-	if o.Brief && k.brief != nil {
-		return k.makeBrief(l, o)
 	}
 	if searches := searchesOf(l, o.Over); k.Name == "sweep" && o.Metric == "" && len(searches) > 0 {
 		f := capacitySweep(l, searches)
@@ -61,6 +60,17 @@ func (k Kind) makeOf(l *comparison.Workload, details comparison.Details, o Optio
 		f.Provenance.Basis = cmp.Or(o.Basis, l.Summarize().Basis)
 		k.footerOf(&f, l, claim{lead: 1}) // its targets must hold in every run
 		return f, nil
+	}
+	if k.ofSizing || k.Name == "timeline" { // a timeline only counts the operations of one run
+		return k.build(l, o)
+	}
+	return buildOrdinary(whole, l, func(l *comparison.Workload) (chart.Figure, error) { return k.build(l, o) })
+}
+
+// build builds the figure of all runs of a workload.
+func (k Kind) build(l *comparison.Workload, o Options) (chart.Figure, error) {
+	if o.Brief && k.brief != nil {
+		return k.makeBrief(l, o)
 	}
 	if k.ofAnswers {
 		var err error
@@ -88,7 +98,7 @@ func (k Kind) makeOf(l *comparison.Workload, details comparison.Details, o Optio
 		if f.Finding != nil { // the panels may have changed since the finding was stated
 			f.Title = f.Finding(f, "")
 		}
-		stateTargets(&f, l, k.Name != "timeline" && !l.AboutSizing())
+		stateTargets(&f, l, k.Name != "timeline")
 		f.Subtitle = k.subtitle(f, l)
 		basis = noteBasis(&f, l, o)
 		k.footer(&f, l)

@@ -21,11 +21,11 @@ import (
 type observation func(chart.Figure) string
 
 // observe titles a figure with the first observation that applies. The present title remains the
-// fallback, and also stays if results are invalid or a gate has failed.
+// fallback, and also stays if results are invalid, or unless [mayConclude].
 func observe(f *chart.Figure, l *comparison.Workload, observations ...observation) {
 	topic := f.Title
 	f.Title = capital(topic)
-	if failedGate(l) != "" || slices.ContainsFunc(l.Caveats, func(c comparison.Caveat) bool { return invalidates(c, l) }) {
+	if !mayConclude(l) || slices.ContainsFunc(l.Caveats, func(c comparison.Caveat) bool { return invalidates(c, l) }) {
 		return
 	}
 	f.Finding = func(shown chart.Figure, part string) string {

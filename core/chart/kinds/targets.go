@@ -107,7 +107,7 @@ func hasTarget(p chart.Panel) bool {
 }
 
 // stateTargets explains the target lines of a figure. If `titled` is set, it also makes the finding
-// about the targets the title, unless a gate has failed.
+// about the targets the title, if [mayConclude].
 func stateTargets(f *chart.Figure, l *comparison.Workload, titled bool) {
 	const longestTitle = 140
 	if !slices.ContainsFunc(f.Panels, hasTarget) {
@@ -115,7 +115,7 @@ func stateTargets(f *chart.Figure, l *comparison.Workload, titled bool) {
 	}
 	f.Subtitle += ". A target must hold in every run"
 	sentences := l.TargetFindings()
-	if !titled || len(sentences) == 0 || failedGate(l) != "" {
+	if !titled || len(sentences) == 0 || !mayConclude(l) {
 		return
 	}
 	n := len(sentences)

@@ -12,7 +12,7 @@ import (
 )
 
 // stateHeadline titles a chart of the given metrics with the comparison's finding, if the chart
-// shows the primary metric and no gate has failed. Otherwise the title gives the range of the values.
+// shows the primary metric and [mayConclude]. Otherwise the title gives the range of the values.
 func stateHeadline(f *chart.Figure, l *comparison.Workload, shown ...workload.Figure) {
 	primary := l.Primary().Name
 	i := slices.IndexFunc(shown, func(f workload.Figure) bool {
@@ -20,7 +20,7 @@ func stateHeadline(f *chart.Figure, l *comparison.Workload, shown ...workload.Fi
 	})
 	f.Title = topic(l, shown[max(i, 0)])
 	observe(f, l, rangeOf(l, shown...))
-	if i < 0 || failedGate(l) != "" || l.AboutSizing() {
+	if i < 0 || !mayConclude(l) {
 		return
 	}
 	s := l.Summarize()
@@ -45,13 +45,18 @@ func onlyInMainPart(headline string, claim finding.Setups, other func(chart.Figu
 	}
 }
 
-// failedGate returns the headline of the workload's gate if it has not passed, or else "". A
-// finding about one metric would hide the reason.
-func failedGate(l *comparison.Workload) string {
-	if l.Verdict == nil || l.Verdict.Status == comparison.StatusPass {
-		return ""
+// mayConclude reports whether a chart may state a finding of its own. It may not if the workload has a
+// verdict that is not a pass, because a finding about one metric would hide the reason.
+func mayConclude(l *comparison.Workload) bool {
+	return l.Verdict == nil || l.Verdict.Status == comparison.StatusPass
+}
+
+// forestTitle returns the conclusion that titles a forest plot, or "" if there is none.
+func forestTitle(l *comparison.Workload, s *comparison.Summary) string {
+	if !mayConclude(l) {
+		return l.Verdict.Headline
 	}
-	return l.Verdict.Headline
+	return summaryTitle(s)
 }
 
 // topic is the title of a chart that may not state a finding.

@@ -1,0 +1,110 @@
+package main
+
+import (
+	"io"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/chart/kinds"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/testenv"
+)
+
+// drawnCharts returns the figures of those kinds that apply to a selection, and their brief forms, by
+// the arguments of `plot`.
+func drawnCharts(t *testing.T, file, selection string, some ...kinds.Kind) map[string]chart.Figure {
+	t.Helper()
+	ctx := t.Context()
+	a := &app{archivePath: file, stderr: newText(io.Discard)}
+	from, err := a.readArchive(ctx)
+	orFatal(t, err)
+	defer from.Close()
+	read := func(name string) *comparison.Comparison {
+		c, err := a.selectChartRuns(ctx, from, name, chart.Provenance{Selection: selection}, "", kinds.NeedsOf(some...))
+		orFatal(t, err)
+		return c
+	}
+	l, err := judgedWorkload(ctx, from, read(everyKind))
+	orFatal(t, err)
+	figures := map[string]chart.Figure{}
+	add := func(name string, f chart.Figure, err error) {
+		if !isInapplicable(err) {
+			orFatal(t, err)
+			figures[name] = f
+		}
+	}
+	for _, k := range some {
+		f, err := figureOf(ctx, from, k, l, kinds.Options{})
+		add(k.Name, f, err)
+		if slices.Contains(k.Flags, "brief") {
+			f, err = figureOf(ctx, from, k, l, kinds.Options{Brief: true})
+			add(k.Name+" --brief", f, err)
+		}
+		if k.Name == "history" { // outside `plot all`, it reads the runs in its own way
+			f, err = a.figureOfRuns(ctx, from, k, read(k.Name), kinds.Options{})
+			add("history alone", f, err)
+		}
+	}
+	return figures
+}
+
+// statesValue reports whether a title has a number other than a percentile's name or a count of the setup.
+func statesValue(title string) bool {
+	return strings.ContainsAny(namesSetup.ReplaceAllString(title, ""), "0123456789")
+}
+
+var namesSetup = regexp.MustCompile(`^.*, as measured$|p\d+|\d+ (node|thread|client thread)|(relative to|part) .*`)
+
+// concludes reports whether a chart's title or findings go beyond naming what it shows.
+func concludes(f chart.Figure) bool {
+	return f.Finding != nil || len(f.Findings) > 0 || statesValue(f.Title) || ranksSteps.MatchString(f.Title)
+}
+
+// checkChartsOfSearch is the law of one conclusion for charts: only a search's own charts have a
+// finding, and the others refer to its verdict.
+func checkChartsOfSearch(t *testing.T, figures map[string]chart.Figure) {
+	t.Helper()
+	for name, f := range figures {
+		own := slices.ContainsFunc(kinds.OfSizing(), func(k kinds.Chosen) bool { return k.Name == name })
+		if own || strings.HasPrefix(f.Title, "Capacity:") || name == "timeline" { // a timeline is about one run
+			continue
+		}
+		if concludes(f) {
+			t.Errorf("plot %s has a second conclusion: %q %q", name, f.Title, f.Findings)
+		}
+		if f.Title == "" || !strings.Contains(f.Subtitle, "steps of") {
+			t.Errorf("plot %s does not say what it shows: %q, %q", name, f.Title, f.Subtitle)
+		}
+	}
+}
+
+func TestChartsOfSearchesDrawNoSecondConclusion(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	const released = "compat/fe603a43/archive.db"
+	for name, test := range map[string]struct{ archive, search, step string }{
+		"a sizing that passed":            {"sizing.db.gz", "nodes:3", "phase:load"},
+		"a capacity search":               {released, "experiment:4", "param.need:1,2"},
+		"a search that reached its limit": {released, "experiment:14", "param.keys:20"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			file := unpackArchive(t, test.archive)
+			figures := drawnCharts(t, file, test.search, kinds.All...)
+			for _, kind := range []string{"answers", "history alone", "latency", "verdict"} {
+				if _, drawn := figures[kind]; !drawn {
+					t.Errorf("plot %s does not apply", kind)
+				}
+			}
+			checkChartsOfSearch(t, figures)
+			latency, _ := kinds.Find("latency")
+			f := drawnCharts(t, file, test.search+" "+test.step, latency)["latency"]
+			if !concludes(f) || strings.Contains(f.Subtitle, "steps of") {
+				t.Errorf("the chart of a selected step has no finding: %q, %q", f.Title, f.Subtitle)
+			}
+		})
+	}
+}
