@@ -73,7 +73,12 @@ type FinalVerdict struct {
 	Gate *Gate `json:"-"` // nil if there are only targets
 
 	rejected []*Run // by targets; see Comparison.restoreSeverities
+
+	passages
 }
+
+// passages gives the views the sentences of a verdict's findings: see [finding.SentencesOf].
+type passages = finding.Passages
 
 // String returns the headline.
 func (v *FinalVerdict) String() string { return v.Headline }

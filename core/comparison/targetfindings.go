@@ -6,7 +6,6 @@ import (
 	"errors"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/internal/gate"
@@ -161,7 +160,10 @@ func (v *FinalVerdict) describeRequired(results []TargetResult) {
 	slices.SortStableFunc(workloads, func(a, b string) int { return unjudged(a) - unjudged(b) })
 	for _, ref := range workloads {
 		sentences := targetsFinding(byWorkload[ref]).Sentences()
-		v.Findings = append(v.Findings, nameIf(len(workloads) > 1, ref+": ")+strings.Join(sentences, " "))
+		if len(workloads) > 1 && len(sentences) > 0 {
+			sentences[0] = ref + ": " + sentences[0]
+		}
+		v.Findings = append(v.Findings, finding.JoinPassage(&v.passages, sentences))
 	}
 }
 

@@ -23,7 +23,7 @@ import (
 // resultTable describes one result table of a workload.
 type resultTable struct {
 	title, lead string // the section title, and a description of the metrics
-	table       func(*comparison.Workload, *footnotes) Table
+	table       func(*comparison.Workload, *footnotes) estimatesTable
 }
 
 // tablesOf returns a workload's result tables, starting with its primary metric.
@@ -43,9 +43,9 @@ func tablesOf(l *comparison.Workload) []resultTable {
 
 // Answers returns the table of a workload's primary metrics by store and setup, as medians with
 // confidence intervals. Fault impact has its own table: see Faults.
-func Answers(l *comparison.Workload) Table { return answersTable(l, nil) }
+func Answers(l *comparison.Workload) Table { return answersTable(l, nil).Table }
 
-func answersTable(l *comparison.Workload, notes *footnotes) Table {
+func answersTable(l *comparison.Workload, notes *footnotes) estimatesTable {
 	if slices.Equal(l.Answers.Figures, []workload.Figure{workload.FigurePerThread}) {
 		return perThread(l, notes)
 	}
@@ -54,27 +54,29 @@ func answersTable(l *comparison.Workload, notes *footnotes) Table {
 
 // perThread returns the table of throughput per thread. It has a column for each operation and,
 // for a mixed phase, one for the total.
-func perThread(l *comparison.Workload, notes *footnotes) Table {
-	t := keyColumns(l)
+func perThread(l *comparison.Workload, notes *footnotes) estimatesTable {
+	t := estimatesTable{Table: keyColumns(l)}
 	var parts []comparison.Part
 	for _, part := range l.Executed() {
 		if l.Answers.Of(part.Phase, part.Op) {
 			parts = append(parts, part)
-			t.Columns = append(t.Columns, Column{part.Name + "/s", true}, Column{"", false})
+			t.Columns = append(t.Columns, Column{part.Name + "/s", true}, intervalColumn)
 		}
 	}
 	all := l.Mixed() && len(parts) > 1
 	if all {
-		t.Columns = append(t.Columns, Column{"all/s", true}, Column{"", false})
+		t.Columns = append(t.Columns, Column{"all/s", true}, intervalColumn)
 	}
 	t.Columns = append(t.Columns, Column{"runs", true})
 	for _, s := range l.Series {
 		row := slices.Clone(s.Values)
 		for _, part := range parts {
-			row = append(row, notes.marked(metricCells(workload.FigurePerThread, s.Answer(workload.FigurePerThread, part)), l, part, s.Name)...)
+			cells := t.noteInterval(metricCells(workload.FigurePerThread, s.Answer(workload.FigurePerThread, part)))
+			row = append(row, notes.marked(cells, l, part, s.Name)...)
 		}
 		if all {
-			row = append(row, notes.marked(metricCells(workload.FigurePerThread, s.All.PerThread), l, comparison.Part{Phase: l.Phases[0]}, s.Name)...)
+			cells := t.noteInterval(metricCells(workload.FigurePerThread, s.All.PerThread))
+			row = append(row, notes.marked(cells, l, comparison.Part{Phase: l.Phases[0]}, s.Name)...)
 		}
 		t.Rows = append(t.Rows, append(row, format.Integer(s.Runs)))
 	}
@@ -84,8 +86,8 @@ func perThread(l *comparison.Workload, notes *footnotes) Table {
 // byOperation returns a table with a row for each combination of a series and an operation
 // that the primary metrics cover. A value that applies to a whole client group, phase or series
 // appears only in its first row.
-func byOperation(l *comparison.Workload, notes *footnotes) Table {
-	t := keyColumns(l)
+func byOperation(l *comparison.Workload, notes *footnotes) estimatesTable {
+	t := estimatesTable{Table: keyColumns(l)}
 	parts := l.Answering()
 	ofPhase := slices.DeleteFunc(slices.Clone(l.Answers.Figures), func(f workload.Figure) bool { return !f.OfPhase() })
 	ofPart := slices.DeleteFunc(slices.Clone(l.Answers.Figures), func(f workload.Figure) bool { return f.OfPhase() || f.OfFaults() })
@@ -120,7 +122,7 @@ func byOperation(l *comparison.Workload, notes *footnotes) Table {
 				row = append(row, part.Phase)
 			}
 			for _, f := range ofPhase {
-				cells := metricCells(f, s.Answer(f, part))
+				cells := t.noteInterval(metricCells(f, s.Answer(f, part)))
 				covered := comparison.Part{Phase: part.Phase}
 				if comparison.OfGroups(f) {
 					covered.Group = part.Group
@@ -137,7 +139,8 @@ func byOperation(l *comparison.Workload, notes *footnotes) Table {
 				row = append(row, part.Name)
 			}
 			for _, f := range ofPart {
-				row = append(row, notes.marked(metricCells(f, s.Answer(f, part)), l, part, s.Name)...)
+				cells := t.noteInterval(metricCells(f, s.Answer(f, part)))
+				row = append(row, notes.marked(cells, l, part, s.Name)...)
 			}
 			t.Rows = append(t.Rows, append(row, runs))
 			if !several {
@@ -163,9 +166,9 @@ func metricColumns(l *comparison.Workload, f workload.Figure, op string) []Colum
 	case f == workload.FigureOffered:
 		return []Column{{metric.Of(f).Heading, true}}
 	case f == workload.FigureThroughput && l.Answers.Has(workload.FigureOffered):
-		return []Column{{"achieved/s", true}, {"", false}}
+		return []Column{{"achieved/s", true}, intervalColumn}
 	}
-	return []Column{{op + metric.Of(f).Heading, true}, {"", false}}
+	return []Column{{op + metric.Of(f).Heading, true}, intervalColumn}
 }
 
 // metricCells formats the cells for the columns returned by [metricColumns].

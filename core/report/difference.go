@@ -41,20 +41,20 @@ func differenceTable(d *comparison.Differences, t comparison.Table, notes *footn
 		table.Columns = append(table.Columns, Column{selection.Short(key), numbers(t.Rows, i)})
 	}
 	table.Columns = append(table.Columns, Column{rowHeading(t), false})
-	difference := []Column{{"difference", inPercent}, {"", false}, {"CI", true}, {"p", true}, {"of", false}, {"", false}}
+	difference := []Column{{"difference", inPercent}, intervalColumn, {"CI", true}, {"p", true}, {"of", false}, {"", false}}
 	if len(d.Sides) == 2 {
 		baseline, candidate := d.Sides[0].Name, d.Sides[1].Name
 		if d.HasLongNames() {
 			baseline, candidate = "baseline", "candidate"
 		}
-		table.Columns = append(table.Columns, Column{baseline, true}, Column{"", false}, Column{candidate, true}, Column{"", false})
+		table.Columns = append(table.Columns, Column{baseline, true}, intervalColumn, Column{candidate, true}, intervalColumn)
 		table.Columns = append(table.Columns, difference...)
 		for _, row := range t.Rows {
 			table.Rows = append(table.Rows, slices.Concat(row.Values, []string{row.Name}, result(row, 0), result(row, 1), against(row, 1)))
 		}
 		return table
 	}
-	table.Columns = append(table.Columns, Column{"side", false}, Column{t.Name, true}, Column{"", false})
+	table.Columns = append(table.Columns, Column{"side", false}, Column{t.Name, true}, intervalColumn)
 	table.Columns = append(table.Columns, difference...)
 	for _, row := range t.Rows {
 		named := append(slices.Clone(row.Values), row.Name)
@@ -253,7 +253,7 @@ func allNotes(all []*comparison.Differences, c *comparison.Comparison) (facts, w
 
 // SelfTable returns the table of false positive rates from A/A tests.
 func SelfTable(all []comparison.Alarms) Table {
-	t := Table{Columns: []Column{{"series", false}, {"op", false}, {"metric", false}, {"runs", true}, {"in blocks", true}, {"", false}, {"apart in time", true}, {"", false}}}
+	t := Table{Columns: []Column{{"series", false}, {"op", false}, {"metric", false}, {"runs", true}, {"in blocks", true}, intervalColumn, {"apart in time", true}, intervalColumn}}
 	for _, a := range all {
 		row := []string{a.Series, a.Name, a.Metric, format.Integer(a.Runs)}
 		t.Rows = append(t.Rows, slices.Concat(row, rate(a.Interleaved), rate(a.Apart)))

@@ -19,21 +19,21 @@ const ofFaults = "fault impact; an outage is the longest time without an acknowl
 
 // Faults returns the fault impact table. It has a row for each kind of fault and series, grouped
 // by kind.
-func Faults(l *comparison.Workload) Table { return faultsTable(l, nil) }
+func Faults(l *comparison.Workload) Table { return faultsTable(l, nil).Table }
 
-func faultsTable(l *comparison.Workload, notes *footnotes) Table {
-	t := Table{Columns: []Column{{"fault", false}}}
+func faultsTable(l *comparison.Workload, notes *footnotes) estimatesTable {
+	t := estimatesTable{Table: Table{Columns: []Column{{"fault", false}}}}
 	t.Columns = append(t.Columns, keyColumns(l).Columns...)
-	t.Columns = append(t.Columns, Column{"outage", true}, Column{"", false}, Column{"usual", true}, Column{"thread outage", true}, Column{"", false}, Column{"recovery time", true}, Column{"", false}, Column{"time lost", true}, Column{"", false})
+	t.Columns = append(t.Columns, Column{"outage", true}, intervalColumn, Column{"usual", true}, Column{"thread outage", true}, intervalColumn, Column{"recovery time", true}, intervalColumn, Column{"time lost", true}, intervalColumn)
 	done := slices.ContainsFunc(l.Series, func(s *comparison.Series) bool {
 		return slices.ContainsFunc(s.Faults, func(f comparison.Fault) bool { return f.Done.N > 0 })
 	})
 	if done {
-		t.Columns = append(t.Columns, Column{"done after", true}, Column{"", false})
+		t.Columns = append(t.Columns, Column{"done after", true}, intervalColumn)
 	}
 	periods := periodsShown(l)
 	for _, m := range periods {
-		t.Columns = append(t.Columns, Column{m.Heading, true}, Column{"", false})
+		t.Columns = append(t.Columns, Column{m.Heading, true}, intervalColumn)
 	}
 	t.Columns = append(t.Columns, Column{"faults", true}, Column{"runs", true})
 	detection := len(l.FailureDetection()) > 0
@@ -47,17 +47,18 @@ func faultsTable(l *comparison.Workload, notes *footnotes) Table {
 				continue
 			}
 			row := append([]string{part.Name}, s.Values...)
-			row = append(row, notes.marked(markTimeout(formatPeriod(f.Outage, f.Silent > 0, "not over"), f.OutageIsTimeout), l, part, s.Name)...)
+			outage := t.noteInterval(formatPeriod(f.Outage, f.Silent > 0, "not over"))
+			row = append(row, notes.marked(markTimeout(outage, f.OutageIsTimeout), l, part, s.Name)...)
 			row = append(row, estimateCells(comparison.Nanoseconds, f.Before)[0])
-			row = append(row, markTimeout(formatPeriod(f.OfThread, f.Silent > 0, "not over"), f.OfThreadIsTimeout)...)
-			row = append(row, formatPeriod(f.Recovered, f.NotBack > 0 && f.LostOps.N > 0, "not recovered")...)
-			row = append(row, estimateCells(comparison.Nanoseconds, f.LostTime)...)
+			row = append(row, markTimeout(t.noteInterval(formatPeriod(f.OfThread, f.Silent > 0, "not over")), f.OfThreadIsTimeout)...)
+			row = append(row, t.noteInterval(formatPeriod(f.Recovered, f.NotBack > 0 && f.LostOps.N > 0, "not recovered"))...)
+			row = append(row, t.noteInterval(estimateCells(comparison.Nanoseconds, f.LostTime))...)
 			if done {
-				row = append(row, estimateCells(comparison.Nanoseconds, f.Done)...)
+				row = append(row, t.noteInterval(estimateCells(comparison.Nanoseconds, f.Done))...)
 			}
 			for _, m := range periods {
 				unended := slices.ContainsFunc(f.All, func(one record.Fault) bool { return one.Unended && m.AppliesTo(one) })
-				row = append(row, formatPeriod(f.Period(m.Name), unended, "not over")...)
+				row = append(row, t.noteInterval(formatPeriod(f.Period(m.Name), unended, "not over"))...)
 			}
 			row = append(row, format.Integer(f.Faults), format.Integer(f.Runs))
 			if detection {

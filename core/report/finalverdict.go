@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/internal/document"
+	"github.com/benchctl/benchctl/core/internal/finding"
 )
 
 // mostFindings limits a list of findings in a verdict. The tables have all of them.
@@ -61,12 +62,12 @@ func verdictBlock(v *comparison.FinalVerdict) document.Block {
 func titleAndLines(v *comparison.FinalVerdict) (title string, lines []string) {
 	const longest = 100
 	lines = v.Lines()
-	first, rest, several := strings.Cut(lines[0], ". ")
-	if !several || len(lines[0]) <= longest || lines[0] == v.Headline {
+	sentences := finding.SentencesOf(v, lines[0])
+	if len(sentences) == 1 || len(lines[0]) <= longest {
 		return lines[0], lines[1:]
 	}
-	lines[0] = rest
-	return first + ".", lines
+	lines[0] = strings.Join(sentences[1:], " ")
+	return sentences[0], lines
 }
 
 // verdictWithNotes returns the verdict that precedes results, or nil if there is none.

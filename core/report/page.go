@@ -161,6 +161,7 @@ var pageTemplate = template.Must(template.New("page").Funcs(template.FuncMap{
 
 	"columnClasses": columnClasses,
 	"rankingPlace":  rankingPlace,
+	"shownColumns":  Table.shownColumns,
 }).Parse(pageHTML))
 
 // Template returns the templates for use in another page layout. "contents" and "sections" take

@@ -39,8 +39,9 @@ type Review struct {
 // reproduce it.
 func NewPage(r Review) (Page, error) {
 	r.Summarize(r.Differences, r.Experiments)
-	if sized, rest := r.SplitSizing(); len(sized) > 0 {
-		return r.pageWithSizing(sized, rest)
+	d := divide(r.Comparison)
+	if len(d.sized) > 0 {
+		return r.pageWithSizing(d.sized, d.unsized)
 	}
 	return r.page()
 }
@@ -170,7 +171,7 @@ func (r Review) results(page *Page, l *comparison.Workload, evidence map[evidenc
 	page.Sections[len(page.Sections)-1].Figure = take(func(f Figure) bool { return f.Missing == "" })
 	for i, t := range tablesOf(l) {
 		table := t.table(l, nil)
-		s := Section{Title: t.title, Under: i > 0 || len(r.Workloads) > 1, Tables: []Named{{Table: table}},
+		s := Section{Title: t.title, Under: i > 0 || len(r.Workloads) > 1, Tables: []Named{{Table: table.Table}},
 			Text: []string{sentence(t.lead) + table.describeMedians(l) + "."}}
 		if i == 0 && l.Question != "" {
 			s.Text = slices.Insert(s.Text, 0, fmt.Sprintf("%s: %s.", l.Ref(), strings.TrimSuffix(l.Question, ".")))
@@ -184,7 +185,7 @@ func (r Review) results(page *Page, l *comparison.Workload, evidence map[evidenc
 	page.addFigures(figures, func(f Figure) bool { return !ofLatency(f) && !ofUsage(f) })
 	several := len(r.Workloads) > 1 // each workload is then a section, and these are its subsections
 	percentiles := latencies(l)
-	evidence[evidenceOf{l, metric.Latency}] = page.addMetrics(Section{Title: "Latency", Under: several}, figures, ofLatency, percentiles,
+	evidence[evidenceOf{l, metric.Latency}] = page.addMetrics(Section{Title: "Latency", Under: several}, figures, ofLatency, percentiles.Table,
 		"The percentiles of the latency of each run's successful operations"+percentiles.describeMedians(l)+". A percentile is omitted if any run has too few samples for it.")
 	evidence[evidenceOf{l, metric.Resources}] = page.addMetrics(Section{Title: "Resource usage", Under: several}, figures, ofUsage, usageTable(l),
 		"Resource usage of the servers over the whole seconds of the phase: CPU time and bytes written to storage per completed operation, and the sum of each server's peak memory.")
@@ -251,8 +252,8 @@ func (r Review) differences(l *comparison.Workload) *comparison.Differences {
 }
 
 // latencies returns the table of percentiles by series and operation.
-func latencies(l *comparison.Workload) Table {
-	t := keyColumns(l)
+func latencies(l *comparison.Workload) estimatesTable {
+	t := estimatesTable{Table: keyColumns(l)}
 	t.Columns = append(t.Columns, Column{"op", false})
 	figures := []workload.Figure{workload.FigureP50, workload.FigureP90, workload.FigureP99, workload.FigureP999, workload.FigureMax}
 	for _, f := range figures {
@@ -265,7 +266,7 @@ func latencies(l *comparison.Workload) Table {
 			for _, f := range figures {
 				e := s.Answer(f, part)
 				known = known || e.N > 0
-				row = append(row, joined(metricCells(f, e)))
+				row = append(row, joined(t.noteInterval(metricCells(f, e))))
 			}
 			if known {
 				t.Rows = append(t.Rows, row)

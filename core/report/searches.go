@@ -9,6 +9,34 @@ import (
 	"github.com/benchctl/benchctl/core/internal/finding"
 )
 
+// A division separates a comparison's searches, which have their own verdicts, from the workloads whose
+// series are ranked.
+type division struct {
+	searched []*comparison.Workload // their conclusion is the verdict of a search
+	ranked   *comparison.Comparison // all other workloads
+
+	// A report opens with the sizing experiments, even if it also compares two of them.
+	sized   []sizedWorkload
+	unsized *comparison.Comparison // all other workloads, including those of capacity searches
+}
+
+// sizedWorkload is a workload with the verdict of the sizing experiment that it is about.
+type sizedWorkload struct {
+	*comparison.Workload
+	verdict *comparison.FinalVerdict
+}
+
+// divide is the one place where this package finds the searches in a comparison.
+func divide(c *comparison.Comparison) (d division) {
+	d.searched, d.ranked = c.SplitSearches()
+	sized, unsized := c.SplitSizing()
+	for _, l := range sized {
+		d.sized = append(d.sized, sizedWorkload{l, l.Sizings()[0]})
+	}
+	d.unsized = unsized
+	return d
+}
+
 // searches returns the verdicts of the workloads that are about a search, apart from the comparison's own
 // verdict, which precedes them. The full output adds the results of the steps, without ranking them.
 func (t Terminal) searches(c *comparison.Comparison, searched []*comparison.Workload) (doc document.Document) {
@@ -36,11 +64,11 @@ func (t Terminal) searches(c *comparison.Comparison, searched []*comparison.Work
 }
 
 // workloadsWithSearches is like [Terminal.workloads].
-func (t Terminal) workloadsWithSearches(c *comparison.Comparison, searched []*comparison.Workload, rest *comparison.Comparison) document.Block {
-	doc := t.searches(c, searched)
-	if len(rest.Workloads) > 0 {
-		summaries, notes := t.summarize(rest)
-		doc.Add(t.workloads(rest, summaries, notes))
+func (t Terminal) workloadsWithSearches(c *comparison.Comparison, d division) document.Block {
+	doc := t.searches(c, d.searched)
+	if len(d.ranked.Workloads) > 0 {
+		summaries, notes := t.summarize(d.ranked)
+		doc.Add(t.workloads(d.ranked, summaries, notes))
 	}
 	return doc
 }

@@ -58,24 +58,24 @@ func otherExperiments(l *comparison.Workload) (lines []string) {
 }
 
 // sizingHeading names a sizing experiment, unless nothing else is selected.
-func sizingHeading(c *comparison.Comparison, l *comparison.Workload) string {
+func sizingHeading(c *comparison.Comparison, l sizedWorkload) string {
 	if len(c.SelectedOf()) == 1 {
 		return ""
 	}
-	return fmt.Sprintf("%s, sizing experiment %d", l.Ref(), l.Sizings()[0].Experiment)
+	return fmt.Sprintf("%s, sizing experiment %d", l.Ref(), l.verdict.Experiment)
 }
 
 // withSizing returns the verdicts of sizing experiments, and then any other workloads.
-func (t Terminal) withSizing(c *comparison.Comparison, sized []*comparison.Workload, rest *comparison.Comparison, ofRest func(*comparison.Comparison) document.Block) document.Block {
+func (t Terminal) withSizing(c *comparison.Comparison, sized []sizedWorkload, rest *comparison.Comparison, withTargets bool) document.Block {
 	var doc document.Document
 	for _, l := range sized {
-		v := l.Sizings()[0]
-		doc.Add(searchSection(c, sizingHeading(c, l), v), optional(rankFurtherFindings, document.Sentences(otherExperiments(l))))
+		v := l.verdict
+		doc.Add(searchSection(c, sizingHeading(c, l), v), optional(rankFurtherFindings, document.Sentences(otherExperiments(l.Workload))))
 		if t.More == "" {
 			if len(v.Sizing.FailoverExamples()) < len(v.Sizing.Candidates) {
 				doc.Add(failoverBlock(v.Sizing, v.Sizing.Candidates))
 			}
-			doc.Add(document.Paragraph(describeSizingSteps(v.Sizing)), sizingStepsTable(v.Sizing).keyedBlock(2), resultsBlock(l, l.Summarize(), nil))
+			doc.Add(document.Paragraph(describeSizingSteps(v.Sizing)), sizingStepsTable(v.Sizing).keyedBlock(2), resultsBlock(l.Workload, l.Summarize(), nil))
 		}
 	}
 	if len(rest.Workloads) == 0 {
@@ -85,11 +85,11 @@ func (t Terminal) withSizing(c *comparison.Comparison, sized []*comparison.Workl
 		}
 		return doc
 	}
-	return append(doc, document.Heading(2, "Other workloads: "+rest.Refs()), ofRest(rest))
+	return append(doc, document.Heading(2, "Other workloads: "+rest.Refs()), t.results(rest, withTargets))
 }
 
 // pageWithSizing builds a page that opens with the answers of sizing experiments.
-func (r Review) pageWithSizing(sized []*comparison.Workload, rest *comparison.Comparison) (Page, error) {
+func (r Review) pageWithSizing(sized []sizedWorkload, rest *comparison.Comparison) (Page, error) {
 	page := Page{Title: r.title(), Lead: r.lead()}
 	var steps []Section
 	for _, l := range sized {
@@ -98,7 +98,7 @@ func (r Review) pageWithSizing(sized []*comparison.Workload, rest *comparison.Co
 			return page, err
 		}
 		page.Sections = append(page.Sections, answer...)
-		v := l.Sizings()[0]
+		v := l.verdict
 		steps = append(steps, Section{
 			ID:     fmt.Sprintf("steps-%d", v.Experiment),
 			Title:  strings.TrimSuffix("All steps: "+sizingHeading(r.Comparison, l), ": "),
@@ -133,9 +133,9 @@ func (r Review) pageWithSizing(sized []*comparison.Workload, rest *comparison.Co
 }
 
 // sizingAnswer returns the sections with the verdict of a workload's newest sizing experiment and its charts.
-func (r Review) sizingAnswer(l *comparison.Workload) ([]Section, error) {
-	v := l.Sizings()[0]
-	figures, err := r.Draw(l, FileSuffix(r.Comparison, l))
+func (r Review) sizingAnswer(l sizedWorkload) ([]Section, error) {
+	v := l.verdict
+	figures, err := r.Draw(l.Workload, FileSuffix(r.Comparison, l.Workload))
 	if err != nil {
 		return nil, err
 	}
@@ -143,7 +143,7 @@ func (r Review) sizingAnswer(l *comparison.Workload) ([]Section, error) {
 	verdict.opens = true
 	if heading := sizingHeading(r.Comparison, l); heading != "" {
 		verdict.ID = fmt.Sprintf("sizing-%d", v.Experiment)
-		verdict.Text = slices.Concat([]string{"This is " + heading + "."}, otherExperiments(l))
+		verdict.Text = slices.Concat([]string{"This is " + heading + "."}, otherExperiments(l.Workload))
 	}
 	sections := []Section{verdict}
 	for i, f := range figures {

@@ -72,7 +72,7 @@ func SummarySection(c *comparison.Comparison) Section {
 		return s
 	}
 	s.Conclusion = &Conclusion{}
-	_, ranked := c.SplitSearches()
+	ranked := divide(c).ranked
 	if len(ranked.Workloads) > 1 {
 		s.Conclusion.Overall = ranked.Overall()
 	}

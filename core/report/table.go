@@ -23,6 +23,21 @@ type Column struct {
 	Right bool // right-aligned, for numbers
 }
 
+// intervalColumn holds the confidence intervals of the values in the column before it, and their marks.
+// Its name is not shown.
+var intervalColumn = Column{Name: "(interval)"}
+
+// shownColumns returns the columns with the headings that are shown.
+func (t Table) shownColumns() []Column {
+	columns := slices.Clone(t.Columns)
+	for i, c := range columns {
+		if c == intervalColumn {
+			columns[i].Name = ""
+		}
+	}
+	return columns
+}
+
 // Write prints the table for a terminal.
 func (t Table) Write(w io.Writer) error { return writeText(w, t.block()) }
 
@@ -40,12 +55,26 @@ func (t Table) keyedBlock(keys int) document.Block {
 	return document.Alternative{Text: text, Markdown: t.withIntervalsJoined(false)}
 }
 
+// estimatesTable is a table of medians, which knows whether any of them has a confidence interval.
+type estimatesTable struct {
+	Table
+	hasIntervals bool
+}
+
+// noteInterval records whether the cells of an estimate include a confidence interval, and returns
+// them. It must see them before they get any marks.
+func (t *estimatesTable) noteInterval(cells []string) []string {
+	if len(cells) > 1 && cells[1] != "" {
+		t.hasIntervals = true
+	}
+	return cells
+}
+
 // describeMedians says in parentheses, after a space, what the table's values are. It mentions an
 // interval only if the table has one.
-func (t Table) describeMedians(l *comparison.Workload) string {
-	hasInterval := func(cell string) bool { return strings.Contains(cell, "± ") || strings.Contains(cell, "[") }
+func (t estimatesTable) describeMedians(l *comparison.Workload) string {
 	switch {
-	case slices.ContainsFunc(t.Rows, func(row []string) bool { return slices.ContainsFunc(row[min(len(row), len(l.Keys)):], hasInterval) }):
+	case t.hasIntervals:
 		return " (median and " + l.Interval + ")"
 	case l.Compared > len(l.Series):
 		return " (median)"
@@ -53,22 +82,20 @@ func (t Table) describeMedians(l *comparison.Workload) string {
 	return ""
 }
 
-// isInterval reports whether a column holds the confidence intervals of the values in the
-// column before it. Such a column has no name.
+// isInterval reports whether a column is an [intervalColumn] whose cells are shown as part of the
+// right-aligned values before it.
 func (t Table) isInterval(column int) bool {
-	if column == 0 || t.Columns[column] != (Column{}) || !t.Columns[column-1].Right {
+	if column == 0 || t.Columns[column] != intervalColumn || !t.Columns[column-1].Right {
 		return false
 	}
-	return slices.ContainsFunc(t.Rows, func(row []string) bool {
-		return column < len(row) && (strings.HasPrefix(row[column], "±") || strings.HasPrefix(row[column], "["))
-	})
+	return slices.ContainsFunc(t.Rows, func(row []string) bool { return column < len(row) && row[column] != "" })
 }
 
 // withIntervalsJoined moves each interval into the cell of its value, so that it cannot be read
 // as part of the next column. If `aligned` is set, padding keeps the values below one another.
 func (t Table) withIntervalsJoined(aligned bool) document.Table {
 	out := document.Table{Rows: make([][]string, len(t.Rows))}
-	for i, c := range t.Columns {
+	for i, c := range t.shownColumns() {
 		isInterval, width := t.isInterval(i), 0
 		if isInterval && aligned {
 			width = t.widthOf(i)

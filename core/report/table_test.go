@@ -8,7 +8,7 @@ import (
 
 func TestIntervalsStayWithTheirValues(t *testing.T) {
 	table := Table{
-		Columns: []Column{{"set/s", true}, {"", false}, {"get/s", true}, {"", false}, {"runs", true}, {"", false}},
+		Columns: []Column{{"set/s", true}, intervalColumn, {"get/s", true}, intervalColumn, {"runs", true}, {"", false}},
 		Rows:    [][]string{{"1,000", "± 2 %", "30", "[10, 90]", "6", "note"}, {"20", "± 12 %", "–", "", "6", ""}},
 	}
 	page := Page{Sections: []Section{{Tables: []Named{{Table: table}}}}}

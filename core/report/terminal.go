@@ -21,32 +21,30 @@ func Print(w io.Writer, c *comparison.Comparison) error { return Terminal{}.Prin
 
 // Print prints the conclusion and the tables of each workload, followed by the notes.
 func (t Terminal) Print(w io.Writer, c *comparison.Comparison) error {
-	return writeText(w, t.results(c), t.shortenedNotice())
-}
-
-func (t Terminal) results(c *comparison.Comparison) document.Block {
-	if sized, rest := c.SplitSizing(); len(sized) > 0 {
-		return t.withSizing(c, sized, rest, t.results)
-	}
-	summaries, notes := t.summarize(c)
-	if onOneScreen(summaries, notes) {
-		notes, _ = fitNotes(notes, func(n *footnotes) document.Block { return t.workloads(c, summaries, n) })
-	}
-	return document.Document{verdictWithNotes(c.Verdict), t.workloads(c, summaries, notes)}
+	return writeText(w, t.results(c, false), t.shortenedNotice())
 }
 
 // PrintWithTargets is like [Terminal.Print], followed by [PrintTargets]. If the findings state all
 // targets, it omits their table rather than overflow the screen.
 func (t Terminal) PrintWithTargets(w io.Writer, c *comparison.Comparison) error {
-	return writeText(w, t.resultsWithTargets(c), t.shortenedNotice())
+	return writeText(w, t.results(c, true), t.shortenedNotice())
 }
 
-func (t Terminal) resultsWithTargets(c *comparison.Comparison) document.Block {
-	if sized, rest := c.SplitSizing(); len(sized) > 0 {
-		return t.withSizing(c, sized, rest, t.resultsWithTargets)
+// results returns the verdicts of searches, and then the results of the other workloads.
+func (t Terminal) results(c *comparison.Comparison, withTargets bool) document.Block {
+	d := divide(c)
+	if len(d.sized) > 0 {
+		return t.withSizing(c, d.sized, d.unsized, withTargets)
+	}
+	var targets document.Block
+	if withTargets && len(c.Targets) > 0 {
+		targets = optionalTable(rankNextStep, targetsBlock(c.Targets))
+	}
+	if len(d.searched) > 0 {
+		return document.Document{verdictWithNotes(c.Verdict), t.workloadsWithSearches(c, d), targets}
 	}
 	summaries, notes := t.summarize(c)
-	if onOneScreen(summaries, notes) && statesAllTargets(c) {
+	if onOneScreen(summaries, notes) && withTargets && statesAllTargets(c) {
 		for _, table := range []document.Block{targetsBlock(c.Targets), omittedTargets(c.Targets, t.More)} {
 			whole := func(n *footnotes) document.Block {
 				return document.Document{verdictWithNotes(c.Verdict), t.workloads(c, summaries, n), table}
@@ -56,10 +54,10 @@ func (t Terminal) resultsWithTargets(c *comparison.Comparison) document.Block {
 			}
 		}
 	}
-	if len(c.Targets) == 0 {
-		return t.results(c)
+	if onOneScreen(summaries, notes) {
+		notes, _ = fitNotes(notes, func(n *footnotes) document.Block { return t.workloads(c, summaries, n) })
 	}
-	return document.Document{t.results(c), optionalTable(rankNextStep, targetsBlock(c.Targets))}
+	return document.Document{verdictWithNotes(c.Verdict), t.workloads(c, summaries, notes), targets}
 }
 
 func onOneScreen(summaries []*comparison.Summary, notes *footnotes) bool {
@@ -98,11 +96,8 @@ func (t Terminal) PrintDecided(w io.Writer, c *comparison.Comparison, d *Decisio
 	return d.Print(w)
 }
 
-// workloads returns the results of all workloads. `summaries` has one entry per workload.
+// workloads returns the results of workloads that are not about a search. `summaries` has one entry per workload.
 func (t Terminal) workloads(c *comparison.Comparison, summaries []*comparison.Summary, notes *footnotes) document.Block {
-	if searched, rest := c.SplitSearches(); len(searched) > 0 {
-		return t.workloadsWithSearches(c, searched, rest)
-	}
 	if len(c.Workloads) == 0 {
 		return exclusions(c)
 	}
@@ -199,8 +194,9 @@ func (t Terminal) PrintDifferences(w io.Writer, all []*comparison.Differences, c
 
 // differences returns the document of a comparison of sides.
 func (t Terminal) differences(all []*comparison.Differences, c *comparison.Comparison) document.Document {
-	if searched, rest := c.SplitSearches(); len(searched) > 0 {
-		return t.differencesWithSearches(all, c, searched, rest)
+	divided := divide(c)
+	if len(divided.searched) > 0 {
+		return t.differencesWithSearches(all, c, divided.searched, divided.ranked)
 	}
 	doc := document.Document{verdictWithNotes(c.Verdict), omittedSearches(c)}
 	if v := c.Verdict; v != nil && v.Gate != nil && v.Experiment == 0 {
