@@ -32,11 +32,12 @@ func (a *Archive) UnderWay(ctx context.Context) (int64, error) {
 	return 0, nil
 }
 
-// LoadSeconds returns a run's operations per second, summed over all threads. `from` is
-// the first second to return. The last second is incomplete while the run is in progress.
+// LoadSeconds returns a run's operations per second, summed over all threads, without watch events.
+// `from` is the first second to return. The last second is incomplete while the run is in progress.
 func (a *Archive) LoadSeconds(ctx context.Context, run int64, from int) ([]record.LoadSecond, error) {
 	const doing = "read the per-second metrics of a run"
-	rows, err := a.reader.QueryContext(ctx, "select second, sum(ops), sum(errors) from thread_seconds where run_id = ? and second >= ? group by second order by second", run, from)
+	const query = "select second, sum(iif(" + isWatchEvent + ", 0, ops)), sum(errors) from thread_seconds where run_id = ? and second >= ? group by second order by second"
+	rows, err := a.reader.QueryContext(ctx, query, run, from)
 	if err != nil {
 		return nil, explain(a.path, doing, err)
 	}

@@ -64,6 +64,11 @@ func TestARunIsFollowedWhileItIsWritten(t *testing.T) {
 	if want := int64(len(all[[2]int{0, 0}]) + len(all[[2]int{0, 1}])); count != want {
 		t.Errorf("its seconds have %d operations, want %d", count, want)
 	}
+	mustExec(t, a, "update or replace thread_seconds set op = 'watch'")
+	seconds, err = a.LoadSeconds(t.Context(), w.ID(), 0)
+	if err != nil || seconds[0].Ops != 0 {
+		t.Errorf("watch events count as operations: %v, %v", seconds, err)
+	}
 	if id, err := a.UnderWay(t.Context()); id != 0 || err != nil {
 		t.Errorf("run %d is in progress when all have ended, %v", id, err)
 	}

@@ -155,18 +155,27 @@ func (a *Archive) addOperations(ctx context.Context, doing string, entries []lis
 	var s record.Summary
 	var totals runTotals
 	var previous int64
+	var isEvent int64 // 0 or 1
+	events := map[int64]int64{} // by run
 	p99 := figureTable.only("p99_ns")
-	fields := append([]any{&s.RunID, &s.Phase, &s.Ops, &s.Errors, &s.Seconds, &s.Throughput}, p99.fields(&s)...)
-	query := "select run_id, phase, ops, errors, seconds, throughput, " + p99.names() + measuredSummaries(ids) + " order by run_id"
+	fields := append([]any{&s.RunID, &s.Phase, &isEvent, &s.Ops, &s.Errors, &s.Seconds, &s.Throughput}, p99.fields(&s)...)
+	query := "select run_id, phase, " + isWatchEvent + ", ops, errors, seconds, throughput, " + p99.names() + measuredSummaries(ids) + " order by run_id"
 	err := eachRow(ctx, a.reader, query, values(ids), fields, func() error {
 		if s.RunID != previous {
 			previous = s.RunID
 			totals.reset()
 		}
-		totals.add(&s)
+		totals.addLatency(&s)
+		requests := s.Ops
+		if isEvent != 0 {
+			events[s.RunID] += s.Ops
+			requests = 0
+		} else {
+			totals.addThroughput(&s)
+		}
 		if i := find(s.RunID); i >= 0 {
 			e := &entries[i]
-			e.ops += s.Ops
+			e.ops += requests
 			e.errors += s.Errors
 			e.throughput, e.p99 = totals.throughput(), totals.worstP99()
 		}
@@ -184,7 +193,7 @@ func (a *Archive) addOperations(ctx context.Context, doing string, entries []lis
 	})
 	for i := 0; err == nil && i < len(entries); i++ {
 		e, c := &entries[i], said[i]
-		if err = a.noPhaseMissing(doing, e.id, c); err == nil && (c.phases == 0 || c.measured != e.ops+e.errors) {
+		if err = a.noPhaseMissing(doing, e.id, c); err == nil && (c.phases == 0 || c.measured != e.ops+e.errors+events[e.id]) {
 			err = a.agreed(ctx, doing, e.id)
 		}
 	}

@@ -5,6 +5,10 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
+// isWatchEvent is the SQL condition for a row of events that watchers received. No total of operations
+// includes them, because one write causes an event for each watcher.
+const isWatchEvent = "(op = 'watch')"
+
 // runTotals reduces the measured summaries of one run to the throughput and p99 of a record.Line.
 type runTotals struct {
 	phases   []phaseTotal
@@ -20,7 +24,7 @@ type phaseTotal struct {
 
 func (t *runTotals) reset() { *t = runTotals{phases: t.phases[:0]} }
 
-func (t *runTotals) add(s *record.Summary) {
+func (t *runTotals) addThroughput(s *record.Summary) {
 	i := len(t.phases) - 1
 	for i >= 0 && t.phases[i].name != s.Phase {
 		i--
@@ -34,6 +38,9 @@ func (t *runTotals) add(s *record.Summary) {
 	p.seconds = max(p.seconds, s.Seconds)
 	allFailed := s.Ops == 0 && s.Errors > 0
 	p.unknown = p.unknown || s.Throughput == 0 && !allFailed
+}
+
+func (t *runTotals) addLatency(s *record.Summary) {
 	// An import may give a percentile without the number of operations.
 	t.lacksP99 = t.lacksP99 || s.P99NS <= 0 || s.Ops > 0 && !stats.Carries(s.Ops, 99)
 	t.p99 = max(t.p99, s.P99NS)

@@ -193,14 +193,11 @@ func (e *engine) progress(phase int) (stop func()) {
 	return func() { close(done); <-ended }
 }
 
-// counts returns the operations executed so far, and how many of them failed.
+// counts returns the operations that the threads have executed so far, and how many of them failed.
 func (e *engine) counts() (ops, failures int64) {
 	for _, w := range e.workers {
 		ops += int64(w.samples.head.Load())
 		failures += w.samples.failures.Load()
-	}
-	for _, w := range e.watchers {
-		ops += int64(w.samples.head.Load())
 	}
 	return ops, failures
 }

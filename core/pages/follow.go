@@ -223,12 +223,12 @@ func (f *follower) read(ctx context.Context) error {
 	return err
 }
 
-// take adds the samples' latencies to the histograms, choosing the column by each
+// take adds the requests' latencies to the histograms, choosing the column by each
 // operation's end time.
 func (f *follower) take(samples []sample.Sample) {
 	for i := range samples {
 		s := &samples[i]
-		if s.Status != sample.OK || s.End() < 0 {
+		if s.Status != sample.OK || s.End() < 0 || s.Op == sample.OpWatch {
 			continue
 		}
 		column := int(s.End()/int64(time.Second)) / f.width

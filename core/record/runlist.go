@@ -13,14 +13,14 @@ type Line struct {
 	Threads         int
 	Workload        string
 	WorkloadVersion int
-	Ops             int64      // successful operations in the measured phases
+	Ops             int64      // successful operations in the measured phases, without watch events
 	Errors          int64      // failed operations in the measured phases
 	Uncounted       bool       // no totals yet, because the run is in progress or its process was killed
 	Verified        Result     // overall verification result; empty if verification was absent or incomplete
 	Warnings        int        // number of warnings
 	Origin          OriginKind // empty unless the run was imported
 
-	// Throughput is the successful operations per second over all measured phases, and WorstP99
+	// Throughput is Ops per second over all measured phases, and WorstP99
 	// is the highest p99 latency of any operation in them. Each is 0 if it is unknown or the run
 	// is not complete.
 	Throughput float64

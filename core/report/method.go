@@ -8,6 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/rerun"
@@ -201,7 +202,10 @@ func (r Review) failures() Section {
 					continue
 				}
 				of := o.Ops + o.Errors
-				if all += of; o.Errors > 0 {
+				if part.Op != sample.OpWatch.String() {
+					all += of
+				}
+				if o.Errors > 0 {
 					t.Rows = append(t.Rows, []string{s.Name, part.Name, format.Integer(o.Errors), format.Integer(of), format.Number(100*float64(o.Errors)/float64(of)) + " %"})
 				}
 			}
