@@ -51,4 +51,11 @@ func TestTheMachineOfARemoteRunIsItsTestBed(t *testing.T) {
 			t.Errorf("run %d has the machine %s in the view, want %s", id, inView, r.want)
 		}
 	}
+	err = a.Values(t.Context(), []string{"machine", "controller"}, func(run int64, values []string) { selected[run] = values[1] })
+	if err != nil || selected[2] != "1" || selected[3] != "100" {
+		t.Errorf("the controllers are %v, %v", selected, err)
+	}
+	if got := one[string](t, a, "select group_concat(distinct run_id) from results where controller = 100"); got != "3" {
+		t.Errorf("the view gives the other laptop the runs %s", got)
+	}
 }

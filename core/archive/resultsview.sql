@@ -25,13 +25,13 @@ with machines as (
     select run_id, (select (max(id) / 1000 + 1) * 1000 from environments) + dense_rank() over (order by first_run) as testbed
     from (select run_id, min(run_id) over (partition by layout) as first_run from layouts)
 ), counted as (
-    select r.*, coalesce(testbed, machine) as machine, filesystem, iif({threads unknown}, null, r.threads) as known_threads
+    select r.*, coalesce(testbed, machine) as machine, machine as controller, filesystem, iif({threads unknown}, null, r.threads) as known_threads
     from runs r join machines on machines.id = r.environment left join testbeds on testbeds.run_id = r.id
     where r.state = 'complete' and coalesce(r.lost_nodes, 0) = 0
       -- A resumed experiment may have repeated a complete run.
       and (r.position is null or r.id in (select max(id) from runs where state = 'complete' group by experiment, position))
 ), configurations as (
-    select id, machine, filesystem, known_threads, min(id) over (partition by
+    select id, machine, controller, filesystem, known_threads, min(id) over (partition by
         store, store_version, plugin_version, plugin_sha256, nodes, known_threads, coalesce(generators, 1),
         workload, workload_sha256, params, labels, machine, filesystem, origin ->> '$.kind',
         json_extract(guarantees, '$.durability', '$.held_by', '$.reads'),
@@ -51,7 +51,8 @@ select r.id as run_id, r.experiment, r.repeat, r.started_at,
                where value ->> '$.severity' = 'invalid' and coalesce(value ->> '$.phase', '') in ('', s.phase)) as invalid,
        s.phase, g.client_group, s.op, p.offered_rate,
        iif(known_threads is null, null, coalesce(g.throughput_per_thread, s.throughput_per_thread)) as throughput_per_thread,
-       {metrics}
+       {metrics},
+       controller
 from configurations
 join runs r on r.id = configurations.id
 join summaries s on s.run_id = r.id and s.warmup = 0

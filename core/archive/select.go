@@ -24,14 +24,14 @@ var keyColumns = withRunKeys(withDimensions(map[string]string{
 		else coalesce(r.guarantees ->> '$.durability', 'not-known') end`,
 	"held-by": `case when ` + warned(warning.ReplicationContradicted) + ` then 'not-known'
 		else coalesce(r.guarantees ->> '$.held_by', iif(r.guarantees ->> '$.durability' is null, 'not-known', 'majority')) end`,
-	"hosts":     "(select group_concat(value, ',') from json_each(r.setup, '$.hosts'))",
-	"endpoints": "(select group_concat(value, ',' order by value) from json_each(r.setup, '$.endpoints') where r.setup ->> '$.external')",
-	"paired":    "iif(r.setup ->> '$.paired', 'true', 'false')",
-	"profile":   "coalesce((select group_concat(value, '+') from json_each(r.setup, '$.profile')), 'none')",
-	"without":   "(select group_concat(value, '+') from json_each(r.setup, '$.without'))",
-	"promised":  "coalesce(nullif(r.guarantees ->> '$.reads', ''), r.setup ->> '$.reads')",
-	"machine": `(select min(same.id) from environments e join environments same
-		using (cpu, cores, memory_bytes, kernel, os, virtualization, clock_source, cpu_limit, memory_limit_bytes) where e.id = r.environment)`,
+	"hosts":      "(select group_concat(value, ',') from json_each(r.setup, '$.hosts'))",
+	"endpoints":  "(select group_concat(value, ',' order by value) from json_each(r.setup, '$.endpoints') where r.setup ->> '$.external')",
+	"paired":     "iif(r.setup ->> '$.paired', 'true', 'false')",
+	"profile":    "coalesce((select group_concat(value, '+') from json_each(r.setup, '$.profile')), 'none')",
+	"without":    "(select group_concat(value, '+') from json_each(r.setup, '$.without'))",
+	"promised":   "coalesce(nullif(r.guarantees ->> '$.reads', ''), r.setup ->> '$.reads')",
+	"machine":    controllerNumber, // see withTestbeds
+	"controller": controllerNumber,
 	"filesystem": "case when r.fsync_ns > 0 then (select e.filesystem from environments e where e.id = r.environment) end",
 	"phase":      "s.phase",
 	"op":         "s.op",
@@ -39,6 +39,10 @@ var keyColumns = withRunKeys(withDimensions(map[string]string{
 	"fault": `(select group_concat(kind, ' ') from
 		(select distinct coalesce(action || ':' || target, action) as kind from faults where run_id = r.id order by kind))`,
 }))
+
+// controllerNumber is the SQL expression for the number of the machine that ran benchctl.
+const controllerNumber = `(select min(same.id) from environments e join environments same
+	using (cpu, cores, memory_bytes, kernel, os, virtualization, clock_source, cpu_limit, memory_limit_bytes) where e.id = r.environment)`
 
 // withDimensions adds the expressions that read each dimension from a run's setup.
 func withDimensions(columns map[string]string) map[string]string {

@@ -80,6 +80,7 @@ func Of(m Measured) (*Comparison, error) {
 			return nil, err
 		}
 		run.machine, run.offered, run.costs = machines[r.Environment], m.Offered[r.ID], m.Costs[r.ID]
+		run.controller = run.machine
 		run.unsettled, run.groups, run.servers = m.Unsettled[r.ID], m.Groups[r.ID], servers
 		run.phaseValues = m.Values[r.ID]
 		if run.evidence = m.evidence[r.ID]; m.evidence == nil {

@@ -22,6 +22,20 @@ type remoteSource interface {
 	RemoteHosts(ctx context.Context) (map[int64][]record.Host, error)
 }
 
+// withoutControllers is a Source in which the key `machine` of a remote run matches only the number of its hosts.
+type withoutControllers struct{ Source }
+
+func (s withoutControllers) Values(ctx context.Context, keys []string, take func(run int64, values []string)) error {
+	machine := slices.Index(keys, "machine")
+	controller := slices.Index(keys, "controller")
+	return s.Source.Values(ctx, keys, func(run int64, values []string) {
+		if machine >= 0 && controller >= 0 {
+			values[controller] = values[machine]
+		}
+		take(run, values)
+	})
+}
+
 func hasRemoteNodes(s *driver.Setup) bool {
 	return slices.ContainsFunc(s.NodeHosts, func(name string) bool { return name != selection.OnNetwork && name != testbed.Controller })
 }

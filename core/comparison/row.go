@@ -51,6 +51,7 @@ type Run struct {
 	groups     map[string][]record.Group // the client groups, by phase
 	grouped    bool                      // the rows have client groups
 	achieved   map[Part]float64          // throughput of all operations, by fixed-rate phase or client group
+	controller int64                     // the number of the machine that ran benchctl
 	rejected   bool                      // see Comparison.restoreSeverities
 	unsettled  bool                      // the run was not measured at steady state
 	measured   bool                      // the run is compared, and has an operation in a measured phase
@@ -144,6 +145,8 @@ func (r *Run) Value(key string) string {
 		return r.PluginSHA256[:min(12, len(r.PluginSHA256))]
 	case "machine":
 		return strconv.FormatInt(r.machine, 10)
+	case "controller":
+		return strconv.FormatInt(r.controller, 10)
 	case "filesystem":
 		return r.filesystem
 	case "durability":

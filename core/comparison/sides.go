@@ -35,31 +35,15 @@ func Versus(ctx context.Context, from Source, a, b *selection.Expression) ([]*Di
 // Versus compares the runs of two selections. It also compares the metrics named in the
 // criteria.
 func (k Criteria) Versus(ctx context.Context, from Source, a, b *selection.Expression) ([]*Differences, *Comparison, error) {
-	var both []int64
-	missing := []selection.Missing{}
-	ids := make([][]int64, 2)
-	for i, e := range []*selection.Expression{a, b} {
-		if e.String() == "" {
-			return nil, nil, fmt.Errorf("%w: one selection matches all runs, so it includes the other", ErrSides)
-		}
-		found, lacking, err := Find(ctx, from, e)
-		if err != nil {
-			return nil, nil, err
-		}
-		if found == nil { // the expression selects all runs
-			if err := from.Values(ctx, nil, func(run int64, _ []string) { found = append(found, run) }); err != nil {
-				return nil, nil, err
-			}
-		}
-		ids[i], missing = found, append(missing, lacking...)
-		both = append(both, found...)
+	ids, missing, err := findSides(ctx, from, a, b)
+	if errors.Is(err, ErrSides) { // `machine:1` against `machine:1001` asks for local against remote runs
+		ids, missing, err = findSides(ctx, withoutControllers{from}, a, b)
 	}
+	if err != nil {
+		return nil, nil, err
+	}
+	both := slices.Concat(ids...)
 	slices.Sort(both)
-	for i := 1; i < len(both); i++ {
-		if both[i] == both[i-1] {
-			return nil, nil, fmt.Errorf("%w: run %d is on both sides, %q and %q: exclude it from one selection", ErrSides, both[i], a, b)
-		}
-	}
 	keep := []func(*Row) bool{rowsOf(a), rowsOf(b)}
 	side := func(run int64) int {
 		if _, is := slices.BinarySearch(ids[0], run); is {
@@ -90,6 +74,36 @@ func (k Criteria) Versus(ctx context.Context, from Source, a, b *selection.Expre
 		d.split = splitBySelections
 	}
 	return all, c, err
+}
+
+// findSides returns the runs of two selections, which must not overlap, and the terms that match nothing.
+func findSides(ctx context.Context, from Source, a, b *selection.Expression) ([][]int64, []selection.Missing, error) {
+	var both []int64
+	missing := []selection.Missing{}
+	ids := make([][]int64, 2)
+	for i, e := range []*selection.Expression{a, b} {
+		if e.String() == "" {
+			return nil, nil, fmt.Errorf("%w: one selection matches all runs, so it includes the other", ErrSides)
+		}
+		found, lacking, err := Find(ctx, from, e)
+		if err != nil {
+			return nil, nil, err
+		}
+		if found == nil { // the expression selects all runs
+			if err := from.Values(ctx, nil, func(run int64, _ []string) { found = append(found, run) }); err != nil {
+				return nil, nil, err
+			}
+		}
+		ids[i], missing = found, append(missing, lacking...)
+		both = append(both, found...)
+	}
+	slices.Sort(both)
+	for i := 1; i < len(both); i++ {
+		if both[i] == both[i-1] {
+			return nil, nil, fmt.Errorf("%w: run %d is on both sides, %q and %q: exclude it from one selection", ErrSides, both[i], a, b)
+		}
+	}
+	return ids, missing, nil
 }
 
 // sharesSeries reports whether a series has runs on both sides.

@@ -57,7 +57,8 @@ var Keys = slices.Concat([]Key{
 	{"store-version", Runs, false, Property, "version of the store"},
 	{"plugin-version", Runs, false, Property, "version of the plugin"},
 	{"plugin", Runs, false, Decides, "the plugin's binary: the first 12 digits of its SHA-256"},
-	{"machine", Runs, false, Decides, "the machine's number, as listed below a comparison"},
+	{machineKey, Runs, false, Decides, "the machine's number, as listed below a comparison; a remote run also matches that of its controller"},
+	{controllerKey, Runs, false, Single, "the number of the machine that ran benchctl"},
 	{"filesystem", Runs, false, Decides, "filesystem of the nodes' data directory"},
 	{"generators", Runs, false, Decides, "number of load generators"},
 	{"hosts", Runs, false, Decides, "hosts of the load generators if any is remote, such as ssh:load1"},
@@ -83,6 +84,12 @@ func dimensionKeys() (keys []Key) {
 	}
 	return keys
 }
+
+// A remote run has two machine numbers: that of its hosts, and that of its controller.
+const (
+	machineKey    = "machine"
+	controllerKey = "controller"
+)
 
 // Origin is the key for the source of a run's results. Its value is Measured if benchctl
 // measured them.

@@ -181,6 +181,30 @@ func (t *translation) parts(key string, values []value) ([]string, error) {
 	if key == hardwareWord {
 		return t.hardwareParts(values)
 	}
+	if key == machineKey {
+		return t.machineParts(values)
+	}
+	return t.keyParts(key, values)
+}
+
+// machineParts lets the values match either machine number of a remote run.
+func (t *translation) machineParts(values []value) ([]string, error) {
+	first := len(t.choices)
+	ofHosts, err := t.keyParts(machineKey, values)
+	if err != nil {
+		return nil, err
+	}
+	end := len(t.choices)
+	ofController, err := t.keyParts(controllerKey, values)
+	t.choices = t.choices[:end]
+	for i := first; i < end; i++ {
+		t.choices[i].otherKeys = []int{t.index(controllerKey)}
+	}
+	return append(ofHosts, ofController...), err
+}
+
+// keyParts translates a term that tests only the key that it names.
+func (t *translation) keyParts(key string, values []value) ([]string, error) {
 	named := key
 	if key == Since || key == Until {
 		key = Started

@@ -18,6 +18,8 @@ type choice struct {
 	aliases []string // match like `value`
 	listed  bool     // already validated against ValuesOfKey, so it cannot be a typo
 	exact   bool     // a literal, not a range or regular expression
+
+	otherKeys []int // an item also matches if its value for one of these keys equals `value`
 }
 
 // Missing is a term of an expression that matches nothing.
@@ -55,9 +57,16 @@ func (s *Seen) Add(values []string) {
 		for _, key := range c.keys[1:] {
 			value += versionSign + values[key]
 		}
-		if !s.values[i][value] {
-			s.values[i][strings.Clone(value)] = true
+		s.note(i, value)
+		for _, key := range c.otherKeys {
+			s.note(i, values[key])
 		}
+	}
+}
+
+func (s *Seen) note(choice int, value string) {
+	if !s.values[choice][value] {
+		s.values[choice][strings.Clone(value)] = true
 	}
 }
 
