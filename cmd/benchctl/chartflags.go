@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"strconv"
@@ -9,7 +10,6 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/benchctl/benchctl/cmd/benchctl/internal/buildinfo"
-	"github.com/benchctl/benchctl/cmd/benchctl/internal/ownfile"
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/limits"
@@ -122,7 +122,9 @@ func (l *chartStyle) given(given func(flag string) bool) map[string]string {
 }
 
 // program returns the name and version that are recorded in generated files.
-func program() string { return ownfile.Program(buildVersion(), buildinfo.Read().Commit) }
+func program() string {
+	return "benchctl " + buildVersion() + ", commit " + cmp.Or(buildinfo.Read().Commit, "unknown")
+}
 
 // addProvenance adds the program version, the selection and the appearance flags to a figure's
 // provenance.

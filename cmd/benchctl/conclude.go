@@ -134,9 +134,6 @@ func (a *app) writeOnePager(r *results.Result, f *runFlags) error {
 		return err
 	}
 	fmt.Fprintln(a.stderr, "wrote", written)
-	if r.Plan.Gate != nil && written != file { // a pipeline would post the wrong verdict
-		return fmt.Errorf("%s does not hold this gate's verdict: remove the file, or let benchctl replace it with --report %s", file, escape.Shell(file))
-	}
 	return nil
 }
 

@@ -4,6 +4,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -13,6 +14,7 @@ import (
 	"syscall"
 
 	"github.com/benchctl/benchctl/core/disk"
+	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/internal/secret"
 )
 
@@ -74,6 +76,10 @@ func run(ctx context.Context, env environment) int {
 	}
 	if err == nil {
 		err = a.printed()
+	}
+	report.Notes(a.stderr, "·", a.ownFiles.notes())
+	if blocked := a.ownFiles.failure(); blocked != nil {
+		err = errors.Join(err, blocked)
 	}
 	if err != nil {
 		fmt.Fprintln(a.stderr, "benchctl:", hinted(err))

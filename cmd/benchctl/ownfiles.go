@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"io"
+	"strings"
 
 	"github.com/benchctl/benchctl/cmd/benchctl/internal/ownfile"
 	"github.com/benchctl/benchctl/core/report"
@@ -17,8 +18,8 @@ func writeNamed(path string, write func(io.Writer) error) (string, error) {
 	return path, create(path, write)
 }
 
-// writeOwn writes a file whose name benchctl chose. If a user's file has that name, it warns and
-// uses another name.
+// writeOwn writes a file whose name benchctl chose. If a user's file has that name, it uses
+// another name, and the command fails once it has done its work: see [ownFiles.failure].
 func (a *app) writeOwn(path string, write func(io.Writer) error) (string, error) {
 	var content bytes.Buffer
 	err := write(&content)
@@ -56,17 +57,47 @@ func (a *app) claim(path string, write func(io.Writer) error) (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("write %s: %w", path, err)
 	}
-	var notes []string
-	destination := ownfile.Destination(path, sum)
-	if destination != path {
-		notes = append(notes, fmt.Sprintf("kept %s, which is not benchctl's file or was edited: the new file is %s", path, destination))
-	}
-	err = ownfile.Record(destination, sum)
+	claim, err := ownfile.Prepare(path, sum)
 	if err != nil {
-		notes = append(notes, fmt.Sprintf("cannot list %s as benchctl's own file: %v", destination, err))
+		return "", fmt.Errorf("write %s: %w", path, err)
+	}
+	var notes []string
+	if claim.Path != path {
+		notes = append(notes, fmt.Sprintf("kept %s, which is not benchctl's file: the new file is %s", path, claim.Path))
+		a.ownFiles.blocked = append(a.ownFiles.blocked, path)
+	}
+	if claim.Backup != "" {
+		a.ownFiles.backups = append(a.ownFiles.backups, claim.Backup)
+	}
+	err = ownfile.Record(claim.Path, sum)
+	if err != nil {
+		notes = append(notes, fmt.Sprintf("cannot list %s as benchctl's own file: %v", claim.Path, err))
 	}
 	report.Notes(a.stderr, "!", notes)
-	return destination, nil
+	return claim.Path, nil
+}
+
+// ownFiles records what a command found under the names that benchctl chose.
+type ownFiles struct {
+	blocked []string // the user's files, which have not been replaced
+	backups []string // the copies of files that may have been edited
+}
+
+// notes returns a note on the copies, if there are any.
+func (o *ownFiles) notes() []string {
+	if len(o.backups) == 0 {
+		return nil
+	}
+	return []string{fmt.Sprintf("kept a copy of each replaced file that was edited, or not listed in %s: %s", ownfile.Manifest, strings.Join(o.backups, ", "))}
+}
+
+// failure returns an error if a user's file was in the way, because a pipeline would take it for the
+// new result. The error has no kind, so the exit code of a verdict takes precedence.
+func (o *ownFiles) failure() error {
+	if len(o.blocked) == 0 {
+		return nil
+	}
+	return fmt.Errorf("cannot write %s: benchctl replaces only its own files, so move yours away or write to another place", strings.Join(o.blocked, ", "))
 }
 
 // writing returns a function that writes content.

@@ -89,7 +89,7 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 				err = a.printReport(r, asJSON)
 			}
 			if err != nil {
-				return err
+				return errors.Join(r.Err(), err) // a missed target keeps its exit code
 			}
 			return r.Err()
 		},

@@ -28,6 +28,7 @@ type app struct {
 	now            func() time.Time
 	kube           kube.Options // for Kubernetes hosts
 	specSources    map[*cobra.Command]specSource
+	ownFiles       *ownFiles // shared by the copies of the app
 }
 
 // defaultArchivePath returns the archive path that applies without --archive.
@@ -55,6 +56,7 @@ func newRoot(env environment) (*cobra.Command, *app) {
 		stdout: newText(env.stdout), stderr: newText(env.stderr),
 		json: newJSON(env.stdout), data: newData(env.stdout),
 		specSources: map[*cobra.Command]specSource{},
+		ownFiles:    &ownFiles{},
 	}
 	a.stderr.hide = func(text string) string { return hideAndShorten(a.completeCommands(text)) }
 	a.stdout.hide = secret.Input.HideExact

@@ -15,6 +15,7 @@ import (
 const Manifest = ".benchctl-files"
 
 const (
+	// header cannot be reworded, because every release must accept the manifests of the others.
 	header = "# benchctl replaces or removes these files only while they have a checksum listed here.\n"
 	// maxVersions is the number of checksums of one file at which the manifest is compacted.
 	maxVersions = 32

@@ -1,8 +1,9 @@
 // Package ownfile decides which output files benchctl may replace, move or remove.
 //
-// A file is benchctl's own if benchctl chose its name, wrote it, and nobody has changed it since. A
-// manifest in each directory records the checksums of such files. Everything else, including every
-// symbolic link and directory, belongs to the user and is never touched.
+// A file is benchctl's own if benchctl chose its name and wrote it. A manifest in each directory records
+// the checksums of such files. One that the manifest does not vouch for is recognized by its content,
+// and copied before it is replaced, because somebody may have edited it. Everything else, including
+// every symbolic link and directory, belongs to the user and is never touched.
 package ownfile
 
 import (
@@ -16,48 +17,103 @@ import (
 	"strings"
 )
 
-// Owns reports whether the file at path is benchctl's own. A file that cannot be read is not.
-func Owns(path string) bool {
+// state says whose a file is.
+type state int
+
+const (
+	foreign    state = iota // the user's, unreadable or absent
+	unchanged               // as benchctl wrote it
+	recognized              // written by benchctl, and possibly edited
+)
+
+func stateOf(path string) state {
 	sum, ok := checksumOfFile(path)
 	if !ok {
-		return false
+		return foreign
 	}
 	m, _ := readManifest(filepath.Dir(path)) // an unreadable manifest lists nothing
-	if sums, listed := m[filepath.Base(path)]; listed {
-		// A job may empty a report, so that it cannot post a stale one. Replacing that loses nothing.
-		empty := sha256.Sum256(nil)
-		return slices.Contains(sums, sum) || sum == hex.EncodeToString(empty[:])
+	sums, listed := m[filepath.Base(path)]
+	// A job may empty a report, so that it cannot post a stale one. Replacing that loses nothing.
+	empty := sha256.Sum256(nil)
+	switch {
+	case slices.Contains(sums, sum), listed && sum == hex.EncodeToString(empty[:]):
+		return unchanged
+	case !recognizes(path):
+		return foreign
+	case filepath.Ext(path) == manPage: // never listed, and a copy would be installed with the pages
+		return unchanged
 	}
-	return recognizes(path)
+	return recognized
 }
 
-// Destination returns where to write content with the given checksum. That is path, unless a user's
-// file is there: stores.png then becomes stores.benchctl.png.
-func Destination(path, sum string) string {
+// Owns reports whether the file at path is benchctl's own. A file that cannot be read is not.
+func Owns(path string) bool { return stateOf(path) != foreign }
+
+// Claim is a file that benchctl may write.
+type Claim struct {
+	// Path is the wanted path, unless a user's file is there: stores.png then becomes stores.benchctl.png.
+	Path string
+	// Backup is the copy of the present file, if that may have been edited.
+	Backup string
+}
+
+// Prepare returns where to write content with the given checksum, and makes sure that this loses nothing.
+func Prepare(path, sum string) (Claim, error) {
 	for n := 0; ; n++ {
-		candidate := alternative(path, n)
-		if !exists(candidate) || Owns(candidate) {
-			return candidate
+		claim := Claim{Path: alternative(path, n)}
+		present, _ := checksumOfFile(claim.Path)
+		if present == sum || !exists(claim.Path) {
+			return claim, removeAlternatives(path, n+1)
 		}
-		if present, _ := checksumOfFile(candidate); present == sum {
-			return candidate
+		var err error
+		switch stateOf(claim.Path) {
+		case foreign:
+			continue
+		case recognized:
+			claim.Backup, err = backUp(claim.Path)
+		case unchanged:
 		}
+		if err != nil {
+			return claim, err
+		}
+		return claim, removeAlternatives(path, n+1)
 	}
 }
 
-// Remove removes benchctl's own file at path, and those that it wrote instead of that path.
+// Remove removes benchctl's own file at path, and those that it wrote instead of that path. It keeps a
+// copy of one that may have been edited.
 func Remove(path string) error {
-	for n := 0; n == 0 || exists(alternative(path, n)); n++ {
-		candidate := alternative(path, n)
-		if !Owns(candidate) {
-			continue
-		}
-		err := os.Remove(candidate)
+	err := remove(path)
+	if err != nil {
+		return err
+	}
+	return removeAlternatives(path, 1)
+}
+
+// removeAlternatives removes the files that were written instead of path, so that no outdated one
+// passes for the new one. It starts with the alternative `first`.
+func removeAlternatives(path string, first int) error {
+	for n := first; exists(alternative(path, n)); n++ {
+		err := remove(alternative(path, n))
 		if err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+func remove(path string) error {
+	switch stateOf(path) {
+	case foreign:
+		return nil
+	case recognized:
+		_, err := backUp(path)
+		if err != nil {
+			return err
+		}
+	case unchanged:
+	}
+	return os.Remove(path)
 }
 
 // Checksum returns the checksum of the content that write produces.

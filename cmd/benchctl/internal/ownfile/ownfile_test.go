@@ -26,7 +26,9 @@ func sumOf(text string) string {
 // write writes a file as benchctl does, and returns its path.
 func write(t *testing.T, path, text string) string {
 	t.Helper()
-	path = Destination(path, sumOf(text))
+	claim, err := Prepare(path, sumOf(text))
+	must(t, err)
+	path = claim.Path
 	must(t, Record(path, sumOf(text)))
 	must(t, os.WriteFile(path, []byte(text), 0o600))
 	return path
@@ -55,11 +57,11 @@ func TestOwnFilesAreReplacedAndRemoved(t *testing.T) {
 
 func TestUsersFilesAreKept(t *testing.T) {
 	for name, create := range map[string]func(t *testing.T, path string) error{
-		"file":          func(_ *testing.T, path string) error { return os.WriteFile(path, []byte("mine"), 0o600) },
-		"edited file":   func(t *testing.T, path string) error { return os.WriteFile(write(t, path, "a"), []byte("ab"), 0o600) },
-		"directory":     func(_ *testing.T, path string) error { return os.Mkdir(path, 0o700) },
-		"dangling link": func(_ *testing.T, path string) error { return os.Symlink("nowhere", path) },
-		"link to own":   func(t *testing.T, path string) error { return os.Symlink(write(t, path+".png", "first"), path) },
+		"file":             func(_ *testing.T, path string) error { return os.WriteFile(path, []byte("mine"), 0o600) },
+		"overwritten file": func(t *testing.T, path string) error { return os.WriteFile(write(t, path, "a"), []byte("ab"), 0o600) },
+		"directory":        func(_ *testing.T, path string) error { return os.Mkdir(path, 0o700) },
+		"dangling link":    func(_ *testing.T, path string) error { return os.Symlink("nowhere", path) },
+		"link to own":      func(t *testing.T, path string) error { return os.Symlink(write(t, path+".png", "first"), path) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir()
@@ -76,6 +78,30 @@ func TestUsersFilesAreKept(t *testing.T) {
 				t.Errorf("the user's file exists: %t; benchctl's exists: %t", exists(path), exists(want))
 			}
 		})
+	}
+}
+
+func TestEveryEditedVersionIsKept(t *testing.T) {
+	const page = "<p>The first command regenerates this page from the archive"
+	dir := t.TempDir()
+	path := write(t, filepath.Join(dir, "index.html"), page)
+	for night, edit := range []string{"a", "b", "a"} {
+		must(t, os.WriteFile(path, []byte(page+edit), 0o600))
+		if got := write(t, path, fmt.Sprint(page, night)); got != path {
+			t.Fatalf("night %d went to %s", night, got)
+		}
+	}
+	write(t, path, page+"after an unedited night")
+	must(t, os.WriteFile(path, []byte(page+"c"), 0o600))
+	must(t, Remove(path))
+	want := map[string]string{".bak": "a", ".2.bak": "b", ".3.bak": "c"}
+	for suffix, edit := range want {
+		if text, err := os.ReadFile(path + suffix); string(text) != page+edit {
+			t.Errorf("the copy %s has %q, %v", suffix, text, err)
+		}
+	}
+	if files, _ := filepath.Glob(path + "*"); len(files) != len(want) {
+		t.Errorf("the files are %q", files)
 	}
 }
 
@@ -102,12 +128,14 @@ func TestUnlistedFiles(t *testing.T) {
 		{"earlier slide", "slides/threads.svg", svg("benchctl 1", `"preset":"slide"`), true},
 		{"not a slide", "slides/threads.svg", svg("benchctl 1", ""), false},
 		{"chart with a title", "threads.svg", svg("benchctl 1", `"title":"Mine"`), false},
-		{"chart that the user named", "threads.svg", svg(Program("1", ""), ""), false},
+		{"chart that is no longer listed", "threads.svg", svg("benchctl 1, commit a", ""), true},
 		{"drawing", "threads.svg", "<svg/>", false},
 		{"earlier page", "index.html", "<p>The first command regenerates this page from the archive", true},
 		{"notes", "report.md", "Run `benchctl report`.\n", false},
 		{"earlier gate", "gate.md", gate, true},
-		{"extended gate", "gate.md", gate + "My notes\n", false},
+		{"extended gate", "gate.md", "Nightly\n" + gate + "My notes\n", true},
+		{"profile", "etcd.load.cpu.pb.gz", "\x1f\x8b\x08", true},
+		{"not a profile", "etcd.load.cpu.pb.gz", "mine", false},
 		{"man page", "benchctl.1", ".nh\n.TH \"BENCHCTL\" \"1\" \"Jan 2026\" \"benchctl 1\"", true},
 	} {
 		t.Run(c.name, func(t *testing.T) {

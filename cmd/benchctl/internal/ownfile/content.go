@@ -1,12 +1,10 @@
 package ownfile
 
 import (
-	"cmp"
 	"io"
 	"os"
 	"path/filepath"
 	"regexp"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/internal/limits"
@@ -15,25 +13,24 @@ import (
 const (
 	manPage      = ".1"
 	reportMarker = `The first command (regenerates|writes) this page from the archive|[>\n]\d+ complete runs? of [^<\n]+, from `
-	commitMarker = ", commit "
 )
 
-// Program returns the name of a build for the provenance of its charts. Only releases that write
-// manifests record their commit there, which tells their charts from earlier ones.
-func Program(version, commit string) string {
-	return "benchctl " + version + commitMarker + cmp.Or(commit, "unknown")
-}
-
-// markers holds, for each extension, a pattern of the text that released versions wrote into such files.
+// markers holds, for each extension, a pattern of the text that releases write into such files. A job
+// may have added text before and after it.
 var markers = map[string]string{
 	".html": reportMarker + `|</p><div id="calc">`,
-	".md":   reportMarker + "|\nDetails: `benchctl [^\n]*`\n*$",
-	".txt":  `^run \d+, phase [^\n]+: [^\n]+: `,
+	".md":   reportMarker + "|\nDetails: `benchctl (compare|report) [^\n]*experiment:\\d+[^\n]*`",
+	".txt":  `(?m)^run \d+, phase [^\n]+: [^\n]+: `,
 	manPage: `\n\.TH "BENCHCTL[^"]*" "1" "[^"]*" "benchctl `,
 }
 
-// recognizes reports whether the content of a file that no manifest lists shows it to be benchctl's
-// own. Releases up to c8679020 wrote no manifest.
+// signatures holds the first bytes of profiles. They have no marker, but their names spell out a series.
+var signatures = map[string]string{
+	".gz":  "\x1f\x8b",
+	".jfr": "FLR\x00",
+}
+
+// recognizes reports whether the content of a file shows it to be benchctl's own.
 func recognizes(path string) bool {
 	file, err := os.Open(path)
 	if err != nil {
@@ -44,14 +41,18 @@ func recognizes(path string) bool {
 		text, err := io.ReadAll(io.LimitReader(file, limits.ChartFileSize.Max))
 		return err == nil && regexp.MustCompile(marker).Match(text)
 	}
+	if signature, ok := signatures[filepath.Ext(path)]; ok {
+		start, err := io.ReadAll(io.LimitReader(file, int64(len(signature))))
+		return err == nil && string(start) == signature
+	}
 	p, err := chart.ReadProvenance(file)
 	return err == nil && !isNamedByUser(p, path)
 }
 
-// isNamedByUser reports whether an unlisted chart shows that it came from `plot -o FILE`.
+// isNamedByUser reports whether a chart shows that it came from `plot -o FILE`.
 func isNamedByUser(p chart.Provenance, path string) bool {
-	if strings.Contains(p.Program, commitMarker) { // that release would have listed the chart
-		return true
+	if p.Picture > 1 { // benchctl names the further parts
+		return false
 	}
 	amongSlides := filepath.Base(filepath.Dir(path)) == "slides"
 	return p.Options["title"] != "" || amongSlides && p.Options["preset"] != "slide"
