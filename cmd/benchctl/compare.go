@@ -48,7 +48,7 @@ becomes one group.
 
 After the conclusion, each metric gets a table with the median of each group,
 its difference from the baseline (the first group) with a confidence interval,
-the p-value and a verdict. Use --notes for the parts that do not fit the screen.
+the p-value and a verdict. Use --notes for the parts that do not fit a terminal.
 The verdicts are:
 
   better, worse  the interval excludes zero
@@ -230,7 +230,10 @@ func (a *app) compare(ctx context.Context, q results.Query, args []string, f com
 	a.warnOfAbsentMetrics(r.Differences, q.Criteria.Metrics)
 	switch {
 	case f.asJSON:
-		err = report.WriteJSON(a.json, report.NewDifferences(r.Differences, r.ForJSON()))
+		err = r.AddSearches(ctx, from, q)
+		if err == nil {
+			err = report.WriteJSON(a.json, report.NewDifferences(r.Differences, r.ForJSON()))
+		}
 	case f.layout == "markdown":
 		err = report.MarkdownDifferences(a.stdout, r.Differences, r.Comparison)
 	default:

@@ -242,7 +242,6 @@ func expectReleasedMembers(t *testing.T, name string, documents map[string][]byt
 			for line := range strings.Lines(string(section.Data)) {
 				if strings.HasSuffix(section.Name, "e1024905.db") && correctedMembers.MatchString(line) ||
 					section.Name == "report experiment:1 --archive 2021348d.db" && adviceMembers.MatchString(line) ||
-					slices.Contains(reportsOfSearches, section.Name) && stepRankingMembers.MatchString(line) ||
 					name == "json-commands.txtar" && section.Name == "report" && importedCaseMembers.MatchString(line) {
 					continue
 				}
@@ -277,9 +276,3 @@ func recordMembers(t *testing.T, path string, documents map[string][]byte) {
 		t.Fatal(err)
 	}
 }
-
-// A search's verdict is its only conclusion, so its summary has no warnings or advice about ranking its steps.
-var (
-	reportsOfSearches  = []string{"report experiment:14 --archive fe603a43.db", "report experiment:1 --archive c8679020.db"}
-	stepRankingMembers = regexp.MustCompile(`^\.workloads\[\]\.summary\.(command|repeats_needed|invalid|caveat)\b`)
-)

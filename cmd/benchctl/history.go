@@ -63,7 +63,7 @@ judged by its ratio to that setup.`,
 	return cmd
 }
 
-func (a *app) readHistory(ctx context.Context, words []string, criteria comparison.Criteria) (*results.History, error) {
+func (a *app) readHistory(ctx context.Context, words []string, criteria comparison.Criteria, withSearches bool) (*results.History, error) {
 	from, err := a.readArchive(ctx)
 	if err != nil {
 		return nil, err
@@ -74,6 +74,9 @@ func (a *app) readHistory(ctx context.Context, words []string, criteria comparis
 		return nil, err
 	}
 	h, err := results.HistoryOf(ctx, from, expression, criteria)
+	if err == nil && withSearches {
+		err = h.AddSearches(ctx, from, expression, criteria)
+	}
 	if err != nil {
 		return nil, a.explainNoRuns(ctx, from, err)
 	}
@@ -82,7 +85,7 @@ func (a *app) readHistory(ctx context.Context, words []string, criteria comparis
 }
 
 func (a *app) history(ctx context.Context, words []string, criteria comparison.Criteria, layout string, all, asJSON bool) error {
-	h, err := a.readHistory(ctx, words, criteria)
+	h, err := a.readHistory(ctx, words, criteria, asJSON)
 	if err != nil {
 		return err
 	}

@@ -64,7 +64,7 @@ The acceptance is stored in the archive, and history lists it with its ID.`,
 
 func (a *app) accept(ctx context.Context, words []string, criteria comparison.Criteria, reason string, retire bool) error {
 	criteria.Nightly = true
-	h, err := a.readHistory(ctx, words, criteria)
+	h, err := a.readHistory(ctx, words, criteria, false)
 	if err != nil {
 		return err
 	}

@@ -67,7 +67,7 @@ func (a *app) writeExperiment(ctx context.Context, from *archive.Archive, id int
 	document := report.Document{Version: report.DocumentVersion, Experiment: id, Archive: a.archivePath, Decisions: decisions, Runs: accounts, Targets: c.Targets, Verdict: c.Verdict}
 	for _, l := range c.Workloads {
 		if l.Summary != nil {
-			document.Summary = append(document.Summary, l.Summary)
+			document.Summary = append(document.Summary, l.Conclusion())
 		}
 	}
 	return report.WriteJSON(a.json, document)

@@ -1,9 +1,12 @@
 package comparison
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/core/internal/sizing"
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 )
 
@@ -67,8 +70,9 @@ func (l *Workload) SearchVerdict() *FinalVerdict {
 	return l.capacity
 }
 
-// Conclusion is like [Workload.Summarize], but its sentences and advice are those of the
-// [Workload.SearchVerdict], if there is one.
+// Conclusion is like [Workload.Summarize], but its sentences are those of the
+// [Workload.SearchVerdict], if there is one. A warning then does not invalidate it if the verdict has
+// judged the affected steps nevertheless. The advice on repeats is still about the rankings.
 func (l *Workload) Conclusion() *Summary {
 	v := l.SearchVerdict()
 	if v == nil {
@@ -84,13 +88,66 @@ func (l *Workload) Conclusion() *Summary {
 		}
 	}
 	s.Brief = strings.Join(s.Sentences, " ")
-	s.Invalid = nil
-	s.Caveat = nil
-	s.RepeatsNeeded = 0
-	if s.unfinished == nil {
-		s.Command = ""
-	}
+	s.Invalid = slices.DeleteFunc(slices.Clone(s.Invalid), func(c Caveat) bool { return v.judgedDespite(c, cmp.Or(s.of, l)) })
 	return &s
+}
+
+// judgedDespite reports whether a search has judged every step that a warning of a workload invalidates.
+func (v *FinalVerdict) judgedDespite(c Caveat, l *Workload) bool {
+	for _, affected := range c.Affects {
+		if affected.Severity != record.SeverityInvalid {
+			continue
+		}
+		runs := map[int64]bool{}
+		for _, s := range l.Series {
+			if affected.Series != "" && affected.Series != s.Name {
+				continue
+			}
+			for _, r := range s.Rows {
+				runs[r.RunID] = true
+			}
+		}
+		results := v.stepResults(runs, affected.Phase)
+		if len(results) == 0 || slices.Contains(results, StepNotJudged) {
+			return false
+		}
+	}
+	return len(c.Affects) > 0
+}
+
+// stepResults returns the results of the steps that a phase of some runs measured. "" means any phase.
+func (v *FinalVerdict) stepResults(runs map[int64]bool, phase string) (results []StepResult) {
+	var steps []CapacityStep
+	for _, search := range v.Capacities {
+		steps = append(steps, search.Steps...)
+	}
+	if v.Sizing != nil {
+		for _, c := range v.Sizing.Candidates {
+			steps = append(steps, c.stepsOfPhase(phase)...)
+		}
+	}
+	for _, step := range steps {
+		if slices.ContainsFunc(step.Runs, func(r CapacityRun) bool { return runs[r.ID] }) {
+			results = append(results, step.Result)
+		}
+	}
+	return results
+}
+
+// stepsOfPhase returns the steps that a phase measures, or all steps for "". A judged failover counts as a step.
+func (c *Candidate) stepsOfPhase(phase string) (steps []CapacityStep) {
+	role := sizing.RoleOf(phase)
+	for _, step := range c.Steps {
+		if phase == "" || !role.Failover && step.Size == role.Multiple {
+			steps = append(steps, step)
+		}
+	}
+	for _, run := range c.Failover {
+		if phase == "" || role.Failover {
+			steps = append(steps, CapacityStep{Result: run.Result, Runs: []CapacityRun{run}})
+		}
+	}
+	return steps
 }
 
 // SplitSearches returns the workloads that have a [Workload.SearchVerdict], and the comparison of the others.

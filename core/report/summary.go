@@ -80,6 +80,10 @@ func SummarySection(c *comparison.Comparison) Section {
 	said := targetsInVerdict(c)
 	for _, l := range c.Workloads {
 		summary := l.Conclusion()
+		if l.SearchVerdict() != nil { // the verdict's own section names the steps that were not judged
+			summary.Invalid = nil
+			summary.Caveat = nil
+		}
 		if l.Unfinished != nil {
 			s.Conclusion.Advice = l.Unfinished.Advice()
 			s.Conclusion.Command = l.Unfinished.Command

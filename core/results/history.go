@@ -20,6 +20,7 @@ type History struct {
 	Missing []selection.Missing // selection terms that no run matches
 
 	acceptsInconclusive bool
+	omitsSearches       bool
 }
 
 // HistoryOf finds the changes in the selected runs, and judges their newest levels by the
@@ -32,7 +33,7 @@ func HistoryOf(ctx context.Context, from *archive.Archive, e *selection.Expressi
 		return nil, err
 	}
 	h.Notes = append(h.Notes, finding.OmittedSearches(source.omitted)...)
-	return &History{h, missing, !k.FailOnInconclusive}, nil
+	return &History{History: h, Missing: missing, acceptsInconclusive: !k.FailOnInconclusive, omitsSearches: len(source.omitted) > 0}, nil
 }
 
 // Err is like [Result.Err].

@@ -74,6 +74,8 @@ type Query struct {
 	Selection *selection.Expression
 	// IDs, if set, are the runs that [comparison.Find] has already found for the selection.
 	IDs []int64
+	// showSearches keeps the steps of searches among other runs.
+	showSearches bool
 	// Needs is the data to read in addition to what the criteria need.
 	Needs comparison.Needs
 

@@ -18,6 +18,7 @@ import (
 type withoutSearches struct {
 	*archive.Archive
 	hide    bool
+	invert  bool    // hide the other runs instead
 	omitted []int64 // the experiments whose runs were hidden
 }
 
@@ -34,6 +35,9 @@ func (a *withoutSearches) Compared(ctx context.Context, ids ...int64) ([]record.
 	}
 	searches, err := a.CapacitySearches(ctx)
 	isStep := func(r record.Run) bool { return slices.Contains(searches, r.Experiment) }
+	if a.invert {
+		return slices.DeleteFunc(runs, func(r record.Run) bool { return !isStep(r) }), err
+	}
 	if len(searches) == 0 || !slices.ContainsFunc(runs, func(r record.Run) bool { return !isStep(r) && r.State == record.Complete }) {
 		return runs, err
 	}
@@ -52,7 +56,7 @@ func (q Query) compareOutsideSearches(ctx context.Context, from *archive.Archive
 	if q.Other != nil {
 		keys = slices.Concat(keys, q.Other.Keys())
 	}
-	hide := (q.Other != nil || q.Baseline != nil || len(q.By) > 0) && !namesRuns(keys)
+	hide := (q.Other != nil || q.Baseline != nil || len(q.By) > 0) && !namesRuns(keys) && !q.showSearches
 	own := &withoutSearches{Archive: from, hide: hide}
 	baseline := &withoutSearches{Archive: q.Baseline, hide: hide}
 	all, c, err := q.compare(ctx, own, baseline)
@@ -82,4 +86,62 @@ func ForHistory(ctx context.Context, from *archive.Archive, ids []int64, e *sele
 		return c, err
 	}
 	return c, newJudges(from, c, nil).judgeSearches(ctx, searches)
+}
+
+// AddSearches adds the workloads that only the omitted searches measured, because scripts look them up in
+// JSON documents. `q` is the query that gave the result. The verdict stays that of the other runs.
+func (r *Result) AddSearches(ctx context.Context, from *archive.Archive, q Query) error {
+	if len(r.OmittedSearches) == 0 {
+		return nil
+	}
+	q.showSearches = true
+	q.Criteria.Thresholds = nil
+	whole, err := Of(ctx, from, q)
+	if errors.Is(err, comparison.ErrSides) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	compared := r.Workloads
+	isNew := func(l *comparison.Workload) bool {
+		return !slices.ContainsFunc(compared, func(other *comparison.Workload) bool { return other.Ref() == l.Ref() })
+	}
+	for _, l := range whole.Workloads {
+		if isNew(l) {
+			r.Workloads = append(r.Workloads, l)
+		}
+	}
+	for _, d := range whole.Differences {
+		if isNew(d.Workload) {
+			r.Differences = append(r.Differences, d)
+		}
+	}
+	return nil
+}
+
+// AddSearches is like [Result.AddSearches]. It adds the series and their changes after the others.
+func (h *History) AddSearches(ctx context.Context, from *archive.Archive, e *selection.Expression, k comparison.Criteria) error {
+	if !h.omitsSearches {
+		return nil
+	}
+	searches, _, err := k.History(ctx, &withoutSearches{Archive: from, hide: true, invert: true}, e)
+	if err != nil {
+		return err
+	}
+	listed := h.Series
+	isNew := func(ref string) bool {
+		return !slices.ContainsFunc(listed, func(s *comparison.HistorySeries) bool { return s.Workload == ref })
+	}
+	for _, s := range searches.Series {
+		if isNew(s.Workload) {
+			h.Series = append(h.Series, s)
+		}
+	}
+	for _, c := range searches.Changes {
+		if isNew(c.Effects[0].Workload) {
+			h.Changes = append(h.Changes, c)
+		}
+	}
+	return nil
 }
