@@ -13,7 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/results"
 )
 
-// listedExperiments is the number of experiments that are listed without last:N.
+// listedExperiments is the number of experiments that a terminal shows without last:N.
 const listedExperiments = 20
 
 // experimentsDocument is the JSON output of `experiments`.
@@ -35,9 +35,9 @@ bisection step or import. Its state is complete, failed, interrupted, running or
 imported, or unknown if it cannot be read.
 
 SELECT is a selection, as in ` + "`benchctl runs`" + `. An experiment is listed if any of its
-runs matches, and its finding is about all of its runs. The list has as many of the
-20 newest experiments as fit the screen, oldest first. With the term last:N, it
-has the N newest.`,
+runs matches, and its finding is about all of its runs. The oldest comes first.
+A terminal shows as many of the 20 newest experiments as fit, unless you pass
+--all. With the term last:N, the list has the N newest.`,
 		Example: `  benchctl experiments
   benchctl experiments raftembed since:30d
   benchctl experiments last:100`,
@@ -54,7 +54,7 @@ has the N newest.`,
 				return err
 			}
 			most := listedExperiments
-			if all {
+			if all || asJSON || !a.onTerminal() {
 				most = math.MaxInt32
 			}
 			list, err := results.List(cmd.Context(), from, expression, most)

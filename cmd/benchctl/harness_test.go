@@ -64,15 +64,11 @@ func (s suite) Run() int {
 		return 1
 	}
 	_ = os.Setenv("COLUMNS", unwrappedColumns) // the name and the value are valid
-	_ = os.Setenv("LINES", unshortenedLines)
 	return s.M.Run()
 }
 
 // unwrappedColumns is a width at which assertions need not allow for wrapped lines.
 const unwrappedColumns = "10000"
-
-// unshortenedLines is a height at which assertions need not allow for omitted tables.
-const unshortenedLines = "10000"
 
 // buildCommonPlugins installs the real binaries of the plugins that most tests launch.
 // This saves time, because benchctl hashes a plugin at each launch and the test binary is

@@ -98,7 +98,6 @@ func TestScripts(t *testing.T) {
 			// leftovers.
 			e.Setenv("TMPDIR", filepath.Join(e.WorkDir, "tmp"))
 			e.Setenv("COLUMNS", unwrappedColumns)
-			e.Setenv("LINES", unshortenedLines)
 			e.Setenv(testenv.StageVariable, os.Getenv(testenv.StageVariable))
 			watchAdvice(e)
 			e.Setenv("GOGC", "400") // short commands then need no garbage collection

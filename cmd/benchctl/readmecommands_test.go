@@ -75,7 +75,7 @@ func TestREADMEFromTopToBottom(t *testing.T) {
 func (s shell) typeLines(t *testing.T, lines ...string) {
 	t.Helper()
 	for _, line := range lines {
-		stdout, stderr, code, err := s.run(line)
+		stdout, stderr, code, err := s.runOnTerminal(t, line)
 		missed := code == exitThreshold && strings.Contains(line, "--require") // that depends on the machine
 		if err != nil || code != exitDone && !missed {
 			t.Errorf("%s\nexits with %d, %v:\n%s%s", line, code, err, stdout, stderr)

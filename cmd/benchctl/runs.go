@@ -66,8 +66,10 @@ number alone selects that experiment, "last" the newest experiment, and
 since:30d.
 
 For a complete run, "ops/s" is the throughput over all measured phases, and
-"worst p99" is the highest p99 latency of any operation. A dash means unknown.
-Without --all, the list has the newest runs and the columns that fit the screen.`,
+"worst p99" is the highest p99 latency of any operation. "ops/s" and "ops" do not
+count the events that watchers received. A dash means unknown.
+On a terminal, the list has the newest runs and the columns that fit, unless you
+pass --all.`,
 		Example: `  benchctl runs store:raftembed state:complete
   benchctl runs since:2026-01-01 last:5
   benchctl runs raftembed since:30d`,
@@ -113,7 +115,7 @@ Without --all, the list has the newest runs and the columns that fit the screen.
 				return a.explainNoRuns(cmd.Context(), from, &comparison.NoRuns{})
 			}
 			a.warnOfUnsummarized(uncounted...)
-			if all {
+			if all || !a.onTerminal() {
 				return report.WriteRuns(a.stdout, lines)
 			}
 			return a.printNewestRuns(lines, expression.Last())

@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"math"
 	"os"
 	"strconv"
 
@@ -14,7 +15,15 @@ const (
 	usualWidth = 80
 	// usualHeight is the number of lines that the answer to a query may have on any terminal.
 	usualHeight = 50
+	// unwrappedWidth is wider than any line.
+	unwrappedWidth = math.MaxInt32
 )
+
+// onTerminal reports whether standard output is a terminal.
+func (a *app) onTerminal() bool {
+	f, isFile := a.environment.stdout.(*os.File)
+	return isFile && term.IsTerminal(int(f.Fd()))
+}
 
 // terminalSize returns the size of standard output, or zeros if that is not a terminal.
 func (a *app) terminalSize() (width, height int) {
@@ -44,28 +53,33 @@ func (a *app) terminalWidth() int {
 	return cmp.Or(a.sizeVariable("COLUMNS"), width)
 }
 
-// screenOutput has a width even in a file or a pipe, because a result is pasted into issues and logs.
+// screenOutput is an output that text is fitted to.
 type screenOutput struct {
 	*output
-	app    *app
-	height int
+	app          *app
+	defaultWidth int // applies if the output has no width; 0 means usualWidth
+	height       int
 }
 
-func (s screenOutput) Width() int { return cmp.Or(s.width, usualWidth) }
+func (s screenOutput) Width() int { return cmp.Or(s.width, s.defaultWidth, usualWidth) }
 
 func (s screenOutput) Height() int { return s.height }
 
 func (s screenOutput) CompleteCommands(text string) string { return s.app.completeCommands(text) }
 
-// screen returns the output for the result of runs.
+// screen returns the output for the result of runs. It has a width even in a file or a pipe, because a
+// result is pasted into issues and logs.
 func (a *app) screen() screenOutput { return screenOutput{output: a.stdout, app: a} }
 
 // page returns the output for the answer to a query. Unless `whole` is set, the answer is shortened to
-// the height of the terminal, so that it does not grow with the archive.
+// the height of a terminal, so that it does not grow with the archive. A file or a pipe gets the whole
+// answer without wrapping, because scripts count and search its lines.
 func (a *app) page(whole bool) screenOutput {
 	const forNotes = 2 // on standard error
 	page := a.screen()
-	if !whole {
+	if !a.onTerminal() {
+		page.defaultWidth = unwrappedWidth
+	} else if !whole {
 		_, height := a.terminalSize()
 		page.height = max(usualHeight, cmp.Or(a.sizeVariable("LINES"), height)) - forNotes
 	}
@@ -74,5 +88,5 @@ func (a *app) page(whole bool) screenOutput {
 
 // allFlag adds the flag that turns off the shortening of a list.
 func allFlag(cmd *cobra.Command, all *bool) {
-	cmd.Flags().BoolVar(all, "all", false, "print the whole list, instead of the part that fits the screen")
+	cmd.Flags().BoolVar(all, "all", false, "print the whole list on a terminal too, instead of the part that fits")
 }

@@ -15,7 +15,40 @@ import (
 func expectShortAnswers(t *testing.T, s shell) {
 	t.Helper()
 	for _, command := range []string{"report", "runs", "compare --by store", "history", "experiments"} {
-		expectFits(t, command, s.must(t, "COLUMNS= LINES= benchctl "+command), usualHeight)
+		expectFits(t, command, s.mustOnTerminal(t, "benchctl "+command), usualHeight)
+	}
+}
+
+// mustOnTerminal is like [shell.must], with a small terminal as standard output.
+func (s shell) mustOnTerminal(t *testing.T, line string) string {
+	t.Helper()
+	stdout, stderr, code, err := s.runOnTerminal(t, line)
+	if err != nil || code != exitDone {
+		t.Errorf("%s\nexits with %d, %v:\n%s", line, code, err, stderr)
+	}
+	return stdout
+}
+
+func TestAPipeGetsEveryRowUnwrapped(t *testing.T) {
+	t.Parallel()
+	testenv.Slow(t)
+	s := historyShell(t)
+	orFatal(t, os.Rename(releaseArchive(t, "2021348d"), filepath.Join(s.dir, defaultArchive)))
+	for command, whole := range map[string]string{
+		"runs":               "runs --all",
+		"experiments":        "experiments --all",
+		"history":            "history --all",
+		"report":             "report",
+		"compare --by store": "compare --by store",
+	} {
+		piped := s.must(t, "COLUMNS= LINES=24 benchctl "+command)
+		if want := s.mustOnTerminal(t, "COLUMNS=100000 LINES=100000 benchctl "+whole); piped != want {
+			t.Errorf("%s prints %d lines into a pipe, and %d on a huge terminal", command, strings.Count(piped, "\n"), strings.Count(want, "\n"))
+		}
+	}
+	const runs = 118
+	if got := strings.Count(s.must(t, "benchctl runs"), "@"); got != runs {
+		t.Errorf("a pipe gets %d of %d runs", got, runs)
 	}
 }
 
@@ -38,7 +71,7 @@ func TestOneFlagOrAFormatForProgramsGivesEverything(t *testing.T) {
 	orFatal(t, os.Rename(releaseArchive(t, "fe603a43"), filepath.Join(s.dir, defaultArchive)))
 	for _, command := range []string{"report --notes", "runs --all", "runs --json", "compare --by store --notes", "compare --by store --format markdown",
 		"history --all", "history --format markdown", "experiments --all", "experiments --json"} {
-		if s.must(t, "COLUMNS= LINES= benchctl "+command) != s.must(t, "COLUMNS= benchctl "+command) {
+		if s.mustOnTerminal(t, "benchctl "+command) != s.mustOnTerminal(t, "LINES=10000 benchctl "+command) {
 			t.Errorf("%s depends on the height of the screen", command)
 		}
 	}

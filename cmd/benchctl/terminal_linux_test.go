@@ -3,8 +3,10 @@ package main
 import (
 	"bytes"
 	"fmt"
+	"io"
 	"os"
 	"regexp"
+	"strings"
 	"testing"
 
 	"golang.org/x/sys/unix"
@@ -72,4 +74,19 @@ func TestTheStatusFitsTheTerminal(t *testing.T) {
 	if n, err := screen.Read(buffer); err != nil || !regexp.MustCompile("^\r\x1b\\[K$").Match(buffer[:n]) {
 		t.Errorf("%q, %v", buffer[:n], err)
 	}
+}
+
+// runOnTerminal is like [shell.run], with a small terminal as standard output.
+func (s shell) runOnTerminal(t *testing.T, line string) (stdout, stderr string, code int, err error) {
+	t.Helper()
+	screen, tty := terminal(t)
+	orFatal(t, unix.IoctlSetWinsize(int(screen.Fd()), unix.TIOCSWINSZ, &unix.Winsize{Row: 24, Col: usualWidth}))
+	shown := make(chan []byte)
+	go func() {
+		text, _ := io.ReadAll(screen) // fails once the other end is closed
+		shown <- text
+	}()
+	_, stderr, code, err = s.run(fmt.Sprintf("exec > %s; export COLUMNS= LINES=\n%s", tty.Name(), line))
+	orFatal(t, tty.Close())
+	return strings.ReplaceAll(string(<-shown), "\r\n", "\n"), stderr, code, err
 }

@@ -260,7 +260,7 @@ func TestUsedArchive(t *testing.T) {
 	wants("the list of all", s.must(t, "benchctl experiments last:100"), "bisection", "capacity search", "failed", "interrupted", "imported")
 	s.must(t, "benchctl history store:etcd")
 	expectShortAnswers(t, s)
-	wants("the short report", s.must(t, "COLUMNS= LINES= benchctl report"), headline)
+	wants("the short report", s.mustOnTerminal(t, "benchctl report"), headline)
 	if parts, err := filepath.Glob(filepath.Join(s.dir, "matrix-part*")); err != nil || len(parts) > 0 {
 		t.Errorf("the matrix chart has the parts %q, %v", parts, err)
 	}

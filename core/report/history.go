@@ -2,6 +2,7 @@ package report
 
 import (
 	"io"
+	"slices"
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/internal/document"
@@ -18,23 +19,31 @@ func NewHistory(h *comparison.History) History { return History{DocumentVersion,
 
 // WriteText prints the history for a terminal.
 func (h History) WriteText(w io.Writer) error {
-	return h.document().Write(w, document.Text)
+	return h.document(shortList).Write(w, document.Text)
 }
 
-// PrintHistory is like [History.WriteText], and says how to see what did not fit the screen.
+// PrintHistory is like [History.WriteText], and says how to see what did not fit the screen. A page
+// without a height gets every item of each list.
 func (t Terminal) PrintHistory(w io.Writer, h History) error {
-	return writeText(w, h.document(), t.shortenedNotice())
+	limit := shortList
+	if page, isPage := w.(document.Page); isPage && page.Height() == 0 {
+		limit = slices.Clone
+	}
+	return writeText(w, h.document(limit), t.shortenedNotice())
 }
 
 // WriteMarkdown prints the history as Markdown.
 func (h History) WriteMarkdown(w io.Writer) error {
-	return h.document().Write(w, document.Markdown)
+	return h.document(shortList).Write(w, document.Markdown)
 }
 
-func (h History) document() (doc document.Document) {
+// document returns the history. `limit` chooses the items of a list that may be long.
+func (h History) document(limit func([]string) []string) (doc document.Document) {
 	if h.Verdict != nil {
 		v := *h.Verdict
-		v.Regressions, v.Suspects, v.Obstacles = shortList(v.Regressions), shortList(v.Suspects), shortList(v.Obstacles)
+		v.Regressions = limit(v.Regressions)
+		v.Suspects = limit(v.Suspects)
+		v.Obstacles = limit(v.Obstacles)
 		doc.Add(verdictWithNotes(&v))
 	}
 	if h.AcceptCommand != "" {
@@ -46,17 +55,17 @@ func (h History) document() (doc document.Document) {
 	doc.Add(document.Heading(2, h.Headline))
 	for _, c := range h.Changes {
 		title := document.Heading(3, c.Sentence)
-		full := document.Compact{title, document.Bullets("  ·", detailsOfChange(c)...), document.Command(c.Command)}
+		full := document.Compact{title, document.Bullets("  ·", detailsOfChange(c, limit)...), document.Command(c.Command)}
 		doc.Add(document.Optional{Rank: rankMainTable, Full: full, Short: optional(rankHeadline, title)})
 	}
 	values := h.Values
 	if len(h.Changes) > 0 || h.Verdict != nil {
-		values = shortList(values)
+		values = limit(values)
 	}
 	doc.Add(
 		optionalList(rankTable, "Results so far:", values),
-		optionalList(rankFindings, "Bad results that recur:", shortList(h.Recurring)),
-		optionalList(rankFindings, "Too recent to tell from an outlier:", shortList(h.Unconfirmed)),
+		optionalList(rankFindings, "Bad results that recur:", limit(h.Recurring)),
+		optionalList(rankFindings, "Too recent to tell from an outlier:", limit(h.Unconfirmed)),
 		optionalList(rankFurtherFindings, "Notes:", h.Notes),
 	)
 	return doc
@@ -69,10 +78,10 @@ func optionalList(rank int, title string, items []string) document.Block {
 }
 
 // detailsOfChange lists the most important effects of a change, and its notes.
-func detailsOfChange(c *comparison.HistoryChange) []string {
+func detailsOfChange(c *comparison.HistoryChange, limit func([]string) []string) []string {
 	effects := make([]string, len(c.Effects))
 	for i, e := range c.Effects {
 		effects[i] = e.Text
 	}
-	return append(shortList(effects), c.Notes...)
+	return append(limit(effects), c.Notes...)
 }
