@@ -63,7 +63,11 @@ var lookupCommand = regexp.MustCompile("([a-z-]+) is the output of `([^`]+)`")
 func (c *ownCluster) followAdvice(message string) (statement string, sizes map[string]int64) {
 	var pairs []string
 	for _, lookup := range lookupCommand.FindAllStringSubmatch(message, -1) {
-		pairs = append(pairs, lookup[1]+"="+c.shell(lookup[2]))
+		size := c.shell(lookup[2])
+		if lookup[1] == "memory-limit" && size == "" { // the server has the machine's memory
+			size = "2g"
+		}
+		pairs = append(pairs, lookup[1]+"="+size)
 	}
 	statement = strings.Join(pairs, ",")
 	sizes, err := quota.ParseNamed(statement)
@@ -124,8 +128,8 @@ func TestGuideHasThePrintedHeapCommands(t *testing.T) {
 	guide, err := os.ReadFile("../../docs/guides/own-cluster.md")
 	orFatal(t, err)
 	lookups := lookupCommand.FindAllStringSubmatch(quota.ResourceOf("zookeeper", nil).Advice(nil), -1)
-	if len(lookups) != 2 {
+	if len(lookups) != 3 {
 		t.Fatalf("the advice has the commands %q", lookups)
 	}
-	expectMentions(t, string(guide), lookups[0][2], lookups[1][2])
+	expectMentions(t, string(guide), lookups[0][2], lookups[1][2], lookups[2][2])
 }

@@ -151,7 +151,7 @@ func TestAdviceIsSafeOnASmallZooKeeper(t *testing.T) {
 	fillZooKeeper(t, c.address, 98)
 	c.refuses("data-size", "--storage-limit heap=SIZE,used-heap=SIZE")
 	c.refuses("data-size --storage-limit heap=256m", "incomplete") // the user has forgotten the other data
-	c.refuses("data-size --storage-limit heap=256m,used-heap=100m", "storage")
+	c.refuses("data-size --storage-limit heap=256m,used-heap=100m,memory-limit=1g", "storage")
 	s := c.exits(exitDone, strings.Fields("run read-write --storage-limit heap=256m,used-heap=100m --threads 4"+briefly)...)
 	s.expectResult()
 	s = c.exits(exitDone, strings.Fields("run --storage-limit 8MiB --threads 1"+briefly)...)
@@ -171,7 +171,7 @@ func TestZooKeeperWithAThirdOfItsHeapInUse(t *testing.T) {
 	c.refuses("live-clients --param clients=100 --connection-limit 1000", "of 60 (maxClientCnxns)")
 
 	const large = "data-size --param size=5MB --threads 4" + briefly
-	c.refuses(large+" --free-space 20GiB --storage-limit heap=20GiB", "-Xmx")
+	c.refuses(large+" --free-space 20GiB --storage-limit heap=20GiB,memory-limit=40GiB", "-Xmx")
 	orFatal(t, c.greet())
 }
 

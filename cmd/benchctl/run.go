@@ -153,7 +153,7 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	flags.StringSliceVar(&f.endpoints, "endpoints", nil, "use the existing cluster at these `URLS` instead of deploying one; with several stores, write STORE=URL,... for each one that is running")
 	registerKeyPrefix(flags, &f.keyPrefix)
 	registerAllow(flags, &f.allow)
-	flags.StringVar(&f.storageLimit, "storage-limit", "", "state a limit that an existing cluster does not publish, as `NAME=SIZE` pairs such as quota-backend-bytes=2GiB (see docs/guides/own-cluster.md); a SIZE without a name can only make benchctl write less (default: the published limit, or else a small budget)")
+	flags.StringVar(&f.storageLimit, "storage-limit", "", "state a limit that an existing cluster does not publish, as `NAME=SIZE` pairs such as quota-backend-bytes=2GiB (see docs/guides/own-cluster.md); a SIZE without a name can only make benchctl write less (default: a published limit that is not on memory, or else a small budget)")
 	flags.StringVar(&f.freeSpace, "free-space", "", "write at most half of `SIZE` to an existing cluster; this never raises the budget (see --storage-limit)")
 	flags.IntVar(&f.connections, "connection-limit", 0, "state that each server of an existing cluster accepts `N` connections, if it does not publish its limit; benchctl uses at most three quarters of N (default: the store's default limit)")
 	f.dimensions = registerDimensions(flags)

@@ -9,7 +9,7 @@ import (
 )
 
 // ampleStorage raises the budget of every store.
-const ampleStorage = "quota-backend-bytes=2.5g,heap=4.25g,used-heap=0,max_file_store=2.5g,used-max_file_store=0,unused-memory=2g,unused-disk=2g"
+const ampleStorage = "quota-backend-bytes=2.5g,heap=4.25g,used-heap=0,memory-limit=8g,max_file_store=2.5g,used-max_file_store=0,unused-memory=2g,unused-disk=2g"
 
 func TestNamedStorageLimits(t *testing.T) {
 	for text, want := range map[string]map[string]int64{
@@ -44,13 +44,13 @@ func TestFreeSpaceOfTheMachineDoesNoHarm(t *testing.T) {
 		server   defaultServer
 		settings []string
 		proxied  bool
-		right    string // the statement of a hidden limit
+		right    string // the statement of a hidden limit, or of the memory for a published one
 		large    string // more data than the default budget holds
 	}{
 		"etcd published":      {server: defaultEtcd, settings: []string{"--quota-backend-bytes=67108864"}, large: "10MB"},
 		"etcd hidden":         {server: defaultEtcd, settings: []string{"--quota-backend-bytes=67108864"}, proxied: true, right: "quota-backend-bytes=67108864", large: "10MB"},
-		"zookeeper published": {server: defaultZooKeeper, settings: []string{"4lw.commands.whitelist=*"}, large: "15MB"},
-		"zookeeper hidden":    {server: defaultZooKeeper, right: "heap=256m,used-heap=30m", large: "5MB"},
+		"zookeeper published": {server: defaultZooKeeper, settings: []string{"4lw.commands.whitelist=*"}, right: "memory-limit=1g", large: "15MB"},
+		"zookeeper hidden":    {server: defaultZooKeeper, right: "heap=256m,used-heap=30m,memory-limit=1g", large: "5MB"},
 		"redis published":     {server: defaultRedis, settings: []string{"--maxmemory", "64mb"}, large: "15MB"},
 		"redis hidden":        {server: defaultRedis, settings: []string{"--maxmemory", "64mb", "--rename-command", "INFO", ""}, right: "maxmemory=64mb,used-maxmemory=2m", large: "15MB"},
 		"nats published":      {server: defaultNATS, settings: []string{"", natsAccount}, large: "20MB"},

@@ -25,7 +25,7 @@ func (s guardStop) Is(target error) bool { return target == errGuard }
 // beforehand, so it checks each of them when it begins.
 func (p *Plan) CheckResources(admitted []Admission) error {
 	if p.Capacity != nil {
-		return nil
+		return admitted[0].checkMemory()
 	}
 	_, err := allowance(admitted)
 	return err
@@ -40,6 +40,9 @@ func allowance(admitted []Admission) (int64, error) {
 		}
 	}
 	first := admitted[0]
+	if err := first.checkMemory(); err != nil {
+		return 0, err
+	}
 	policy, space := first.policy(), first.cluster.Space
 	if policy.Full(space) {
 		reason := first.Run.where() + " is nearly full: " + policy.Usage(*space)
@@ -75,6 +78,13 @@ func (a Admission) policy() quota.Policy {
 
 func (a Admission) resource() quota.Resource {
 	return quota.ResourceOf(a.Run.Store, a.cluster.Space)
+}
+
+func (a Admission) checkMemory() error {
+	if err := a.resource().CheckMemory(a.cluster.Space, a.terms.NamedLimits); err != nil {
+		return &Refused{a.Run.where() + ": " + err.Error()}
+	}
+	return nil
 }
 
 // writer describes the run's writes. A run that compacts reuses the space of its history, as

@@ -62,6 +62,8 @@ func (a Admission) budget(policy quota.Policy) string {
 		why = "by the sizes that you gave, " + format.Size(policy.Free) + " is free for data"
 	case policy.Given:
 		why = "you gave a limit"
+	case policy.MemoryUnknown:
+		why = "benchctl cannot see whether the servers have enough memory for " + a.resource().Title
 	case space == nil:
 		why = "benchctl cannot see how full " + a.resource().Title + " is"
 		detail = a.cluster.SpaceError

@@ -39,6 +39,9 @@ type Policy struct {
 	Given  bool  // the bound is the user's
 	Free   int64 // the free space that the user stated, if the budget follows from it
 
+	// MemoryUnknown means that the budget replaces a limit whose memory may not exist.
+	MemoryUnknown bool
+
 	mostSpare int64 // bounds the result of Spare, unless it is 0
 	shared    bool  // the budget has replaced a limit, whose room other clients need too
 }

@@ -15,6 +15,9 @@ type Resource struct {
 	findUsage string
 	unused    []figure
 
+	memory   figure // shows that the memory for the limit exists, if it is a limit on memory
+	otherWay string // how to do without the tool that looks up the limit
+
 	reserved     float64 // the fraction of the limit that is not available for data
 	partialUsage bool    // the driver's reading omits some clients' data
 }
@@ -24,12 +27,18 @@ type figure struct{ name, lookup string }
 
 // These commands print one size of a JVM, or nothing if they do not recognize its output. The usage is
 // the sum over all generations. It includes garbage, because forcing a collection would pause the server.
+// jcmd is a second JVM in the server's container, so choom makes the kernel kill it first.
 const (
-	heapCommand     = `jcmd PID VM.flags | sed -n 's/.*:MaxHeapSize=\([0-9]*\).*/\1/p'`
-	usedHeapCommand = `jcmd PID GC.heap_info | awk -F used '/total.*used.[0-9]+K/ {k += $2} END {if (k) print k "K"}'`
+	heapCommand     = `choom -n 1000 jcmd PID VM.flags | sed -n 's/.*:MaxHeapSize=\([0-9]*\).*/\1/p'`
+	usedHeapCommand = `choom -n 1000 jcmd PID GC.heap_info | awk -F used '/total.*used.[0-9]+K/ {k += $2} END {if (k) print k "K"}'`
 )
 
+// memoryLimitCommand prints the lowest memory limit of a process's cgroup and its ancestors, or nothing
+// if there is none. It works with both cgroup versions, and both inside and outside a container.
+const memoryLimitCommand = `grep -Ehsx '[0-9]{1,15}' /dev/null $(awk -F: '$2 ~ /^(memory)?$/ {for (d = "/sys/fs/cgroup/" $2 $3 "/"; sub("/[^/]*$", "", d);) print d "/memory.max", d "/memory.limit_in_bytes"}' /proc/PID/cgroup) | sort -n | head -1`
+
 var (
+	memoryLimit  = figure{"memory-limit", "the output of `" + memoryLimitCommand + "` with the server's process ID as PID (`free` does not show a container's limit), or, if that prints nothing, the machine's memory minus that of other programs"}
 	unusedMemory = figure{"unused-memory", "the memory limit of the server's container or service minus its usage (`free` does not show that limit), or the machine's available memory if there is no such limit"}
 	unusedDisk   = figure{"unused-disk", "the space available on the volume that holds the database, looked up on the database's own machine"}
 
@@ -42,12 +51,15 @@ var (
 		Title:     "ZooKeeper's Java heap",
 		limit:     figure{"heap", "the output of `" + heapCommand + "`"},
 		findUsage: "the output of `" + usedHeapCommand + "`",
+		memory:    memoryLimit,
+		otherWay:  "if there is no jcmd, as in the official image, or the container is near its memory limit, add mntr and envi to 4lw.commands.whitelist instead, and state only " + memoryLimit.name,
 		reserved:  1.0 / 3, // the young generation of the parallel and serial collectors
 	}
 	redisMemory = Resource{
 		Title:     "Redis's maxmemory",
 		limit:     figure{"maxmemory", "that setting in redis.conf or your provider's console"},
 		findUsage: "used_memory in an administrator's `INFO memory` or that console",
+		memory:    unusedMemory,
 	}
 	natsFiles = Resource{
 		Title:        "JetStream's max_file_store",
@@ -59,6 +71,7 @@ var (
 		Title:        "JetStream's max_memory_store",
 		limit:        figure{"max_memory_store", `"Max Memory" in the server's startup log`},
 		findUsage:    "the memory of all accounts in `nats server report jetstream`",
+		memory:       unusedMemory,
 		partialUsage: true,
 	}
 	otherQuota = Resource{
@@ -115,14 +128,14 @@ func names() (all []string) {
 			all = append(all, f.name)
 		}
 	}
-	return all
+	return append(all, memoryLimit.name)
 }
 
 func (r Resource) usage() figure { return figure{"used-" + r.limit.name, r.findUsage} }
 
 func (r Resource) readsUsage(space *driver.Space) bool { return space != nil && !r.partialUsage }
 
-// figures returns the sizes that the user must state to raise the budget.
+// figures returns the sizes that the user must state if the servers do not publish their limit.
 func (r Resource) figures(space *driver.Space) []figure {
 	switch {
 	case len(r.unused) > 0:
@@ -135,10 +148,21 @@ func (r Resource) figures(space *driver.Space) []figure {
 
 // Advice returns the statement that raises the budget, and how to look up its sizes.
 func (r Resource) Advice(space *driver.Space) string {
+	var wanted []figure
+	hidden := space == nil || space.Limit == 0
+	if hidden {
+		wanted = r.figures(space)
+	}
+	if r.memory.name != "" {
+		wanted = append(wanted, r.memory)
+	}
 	var pairs, lookups []string
-	for _, f := range r.figures(space) {
+	for _, f := range wanted {
 		pairs = append(pairs, f.name+"=SIZE")
 		lookups = append(lookups, f.name+" is "+f.lookup)
+	}
+	if hidden && r.otherWay != "" {
+		lookups = append(lookups, r.otherWay)
 	}
 	return strings.Join(pairs, ",") + " where " + strings.Join(lookups, "; ")
 }

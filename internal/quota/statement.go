@@ -35,6 +35,7 @@ func Plan(store string, space *driver.Space, s Statement) Policy {
 	case stated.Given:
 		policy = policy.lowerTo(stated, space)
 	}
+	policy = resource.withinMemory(policy, space, s.Named)
 	if s.Limit > 0 {
 		policy = policy.lowerTo(Decide(space, s.Limit), space)
 	}

@@ -12,7 +12,7 @@ import (
 
 const mib = 1 << 20
 
-// Sizes without a name never raise a bound, and no size raises a published limit.
+// Sizes without a name never raise a bound, nor does an incomplete statement.
 func TestWrongSizesRaiseNothing(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 	size := func() int64 { return random.Int64N(1 << random.IntN(42)) }
@@ -31,9 +31,15 @@ func TestWrongSizesRaiseNothing(t *testing.T) {
 				for _, name := range names() {
 					s.Named[name] = size()
 				}
+				resource := ResourceOf(store, space)
 				if space == nil || space.Limit == 0 {
-					needed := ResourceOf(store, space).figures(space)
+					needed := resource.figures(space)
 					delete(s.Named, needed[random.IntN(len(needed))].name)
+				} else {
+					if room := Plan(store, space, s).Room(space); room > (Policy{Limit: space.Limit}).Room(space) {
+						t.Fatalf("%s with %+v and %+v has room for %d bytes", store, space, s, room)
+					}
+					delete(s.Named, resource.memory.name)
 				}
 				without := Plan(store, space, Statement{})
 				with := Plan(store, space, s)
@@ -57,8 +63,8 @@ func TestNamedLimitsSetTheRoom(t *testing.T) {
 	}{
 		"quota":            {"etcd", hidden, sizes{"quota-backend-bytes": 100 * mib}, 62 * mib},
 		"kine on etcd":     {"kine", hidden, sizes{"unused-disk": 1000 * mib}, HiddenBudget},
-		"heap":             {"zookeeper", hidden, sizes{"heap": 600 * mib}, 278 * mib},
-		"heap and usage":   {"zookeeper", nil, sizes{"heap": 600 * mib, "used-heap": 100 * mib}, 110 * mib},
+		"heap":             {"zookeeper", hidden, sizes{"heap": 600 * mib, "memory-limit": 800 * mib}, 278 * mib},
+		"heap and usage":   {"zookeeper", nil, sizes{"heap": 600 * mib, "used-heap": 100 * mib, "memory-limit": 800 * mib}, 110 * mib},
 		"full heap":        {"zookeeper", nil, sizes{"heap": 400 * mib, "used-heap": 350 * mib}, 1},
 		"other accounts":   {"nats", hidden, sizes{"max_file_store": 100 * mib, "used-max_file_store": 40 * mib}, 20 * mib},
 		"understated use":  {"nats", hidden, sizes{"max_file_store": 100 * mib, "used-max_file_store": 1}, 35 * mib},
@@ -81,6 +87,7 @@ func TestStatedSizesHaveAMargin(t *testing.T) {
 			for _, space := range []*driver.Space{nil, {Used: used}} {
 				r := ResourceOf(store, space)
 				stated := Statement{Named: map[string]int64{r.limit.name: limit * 11 / 10, r.usage().name: used * 9 / 10}}
+				stated.Named[r.memory.name] = 10 * limit
 				if room := Plan(store, space, stated).Room(space); used+room > usable {
 					t.Fatalf("%s with %d MiB in use has room for %d bytes", store, used/mib, room)
 				}

@@ -138,7 +138,7 @@ var (
 	StorageBudget = define(Kind{
 		Code: "storage-budget", Scope: run, Severity: note,
 		Template: "{detail}",
-		Meaning:  "An existing cluster has no storage limit, or its limit or usage could not be read, so benchctl writes no more than a fixed number of bytes, its budget.",
+		Meaning:  "An existing cluster has no storage limit, its limit or usage could not be read, or the memory for its limit may not exist, so benchctl writes no more than a fixed number of bytes, its budget.",
 		Effect:   "Phases are shortened to fit the budget, and a plan that cannot fit is rejected. A cluster with less free space than the budget can still fill up.",
 		Remedy:   "State the store's own limit with `--storage-limit NAME=SIZE`. benchctl prints the name, and how to look up the size.",
 	})
@@ -154,7 +154,7 @@ var (
 		Template: "the run was shortened to save the cluster's storage: {operations} in {duration_ns} instead of {planned_ns}",
 		Meaning:  "benchctl limits how much it writes to an existing cluster, and the phase ended early because it had used its share.",
 		Effect:   "The results are less precise than planned, and may miss periodic work such as snapshots. Only repeats show how much the results vary.",
-		Remedy:   "Use smaller values. If the cluster does not publish its limit, state it with `--storage-limit NAME=SIZE`.",
+		Remedy:   "Use smaller values. If a budget applies, raise it with `--storage-limit NAME=SIZE`.",
 	})
 	TLSUnverified = define(Kind{
 		Code: "tls-unverified", Scope: run, Severity: note,
