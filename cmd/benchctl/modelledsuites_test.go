@@ -24,7 +24,8 @@ type modelledAnswer struct {
 	Verdict comparison.FinalVerdict
 	Summary []comparison.Summary
 
-	dir string // of the report
+	archive string
+	dir     string // of the report
 }
 
 // runModelledSuite runs the newest version of a suite in virtual time.
@@ -53,7 +54,7 @@ func runModelledSuite(t *testing.T, name string, stores map[string]storeModel, f
 	newest, _, err := findSuite(name, false)
 	orFatal(t, err)
 	expectMentions(t, string(archiveOutput(t, archive, "sql", "select plan ->> '$.suite.ref' from experiments")), newest.Ref())
-	answer := modelledAnswer{dir: filepath.Join(dir, "a-"+name)}
+	answer := modelledAnswer{archive: archive, dir: filepath.Join(dir, "a-"+name)}
 	orFatal(t, json.Unmarshal(stdout.Bytes(), &answer))
 	return answer
 }
@@ -88,7 +89,7 @@ func TestSizingOnModelledStores(t *testing.T) {
 		// Twice the load keeps the workers busy for 60 % of the time, and four times the load for 120 %.
 		"beta": {workers: 3, read: ms, write: map[int]time.Duration{3: 17 * ms, 5: 17 * ms}, crash: 3 * time.Second, silence: 8 * time.Second},
 	}
-	answer := runModelledSuite(t, "sizing", stores, "--param", "writes=50", "--param", "reads=50", "--param", "keys=50", "--require", "p99<100ms")
+	answer := runModelledSuite(t, "sizing", stores, "--param", "writes=50", "--param", "reads=50", "--param", "keys=50", "--require", "p99<100.01ms")
 	got := map[string]string{}
 	for _, c := range answer.Verdict.Sizing.Candidates {
 		got[c.Name()] = string(c.Result) + " " + c.FormatHeadroom()
@@ -111,6 +112,16 @@ func TestSizingOnModelledStores(t *testing.T) {
 	}
 	expectMentions(t, answer.Verdict.Sizing.Recommendation, "alpha on 3 nodes", "beta on 3 nodes")
 	answer.expectSlides(t, "slide-1-target", "slide-2-headroom", "slide-3-failover")
+
+	// Each run gets its evidence when it ends, and the evidence serves a limit with many digits.
+	if lacking := queryRows(t, answer.archive, "select id from runs where id not in (select run_id from evidence)"); len(lacking) > 0 {
+		t.Errorf("runs %v have no evidence", lacking)
+	}
+	before := verdictOf(t, answer.archive)
+	archiveOutput(t, answer.archive, "archive", "prune", "experiment:1")
+	if after := verdictOf(t, answer.archive); after != before {
+		t.Errorf("the prune changed the verdict from\n%s\nto\n%s", before, after)
+	}
 }
 
 func TestCompareStoresOnModelledStores(t *testing.T) {

@@ -21,9 +21,10 @@ func (a *app) pruneCommand() *cobra.Command {
 		Use:   "prune [SELECT]",
 		Short: "Delete the raw samples of runs to save space, and keep their results",
 		Long: `Delete the samples and profiles of the selected finished runs and return the disk
-space to the filesystem. Summaries, histograms and per-second results of each thread
-are kept. Commands that need the samples then report that they were dropped.
-The verdict of a sizing experiment needs them too, so save its report first.
+space to the filesystem. Summaries, histograms, per-second results of each thread
+and the evidence for verdicts are kept, so no verdict changes. A new limit on a
+percentile of a sizing experiment can then have at most three significant digits.
+Commands that need the samples report that they were dropped.
 
 SELECT is a selection, as in ` + "`benchctl runs`" + `. Without it, --older-than alone
 selects the runs.`,

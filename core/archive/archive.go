@@ -58,6 +58,7 @@ type Changes struct {
 
 // Open opens the archive at path for reading and writing. It creates the file if
 // necessary, migrates its schema, and marks runs whose process has died as interrupted.
+// It also stores the [Archive.Evidence] of sizing runs that lack it.
 func Open(ctx context.Context, path string) (*Archive, error) {
 	a, err := openWriter(ctx, path)
 	if err != nil {
@@ -66,6 +67,10 @@ func Open(ctx context.Context, path string) (*Archive, error) {
 	settling, cancel := context.WithTimeout(ctx, busyTimeout)
 	defer cancel()
 	if err := a.settleOrphans(settling); err != nil {
+		return nil, errors.Join(err, a.Close())
+	}
+	err = a.addEvidence(ctx)
+	if err != nil {
 		return nil, errors.Join(err, a.Close())
 	}
 	return a, nil

@@ -162,6 +162,7 @@ var since = withRunColumns([]addition{
 		"faults": {"null as restart_ns", "null as catch_up_ns", "null as stall_ns", "null as unended", "null as unmeasured", "null as ends_phase"},
 	}, []string{"create temp table phase_values (" + phaseValueTable.names() + ")"}},
 	{17, nil, []string{"create temp table acceptances (" + acceptanceTable.names() + ")"}},
+	{19, nil, []string{"create temp table evidence (" + evidenceTable.names() + ")"}},
 })
 
 // born maps a table to the schema version that created it. It lists only tables that

@@ -74,6 +74,7 @@ var ofRun = []struct {
 	{groupTable, "phase, client_group"}, {groupSummaryTable, "rowid"},
 	{serverMetricTable, "metric"}, {serverSecondTable, "at_ns, node, metric"}, {serverPhaseTable, "phase, node, metric"},
 	{serverScrapeTable, "phase, node"}, {profileTable, "phase, node, kind"}, {phaseValueTable, "phase, name"},
+	{evidenceTable, "run_id"},
 }
 
 // theirs marks an error as coming from the source archive of a merge.
@@ -178,6 +179,9 @@ func (m *merger) whole(ctx context.Context, tx *sql.Tx, run int64) (samples int6
 	// Older releases could import and seal summaries with impossible values, which readers
 	// reject.
 	err = summaryTable.without("hdr").each(ctx, tx, "where run_id = ?", []any{run}, plausible)
+	if err == nil {
+		_, err = readEvidence(ctx, tx, run)
+	}
 	if errors.As(err, &bad) {
 		return 0, m.theirs(err)
 	}

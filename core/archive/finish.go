@@ -79,6 +79,9 @@ func (e ending) replace(ctx context.Context, tx *sql.Tx, run record.Run, totals 
 	if _, err := tx.ExecContext(ctx, "delete from thread_seconds where run_id = ?", run.ID); err != nil {
 		return err
 	}
+	if _, err := tx.ExecContext(ctx, "delete from evidence where run_id = ?", run.ID); err != nil {
+		return err
+	}
 	if damage != nil {
 		warning.Add(&run, warning.SamplesCorrupt.New(warning.Detail(damage.Error())))
 		nothing := newAggregate(run, nil)

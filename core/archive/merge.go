@@ -79,7 +79,7 @@ func (a *Archive) Merge(ctx context.Context, from *Archive, progress func(done, 
 			return m.Merged, err
 		}
 	}
-	return m.Merged, nil
+	return m.Merged, a.addEvidence(ctx)
 }
 
 // Lacking performs a dry run of merging each source archive in turn. `into` is nil if the

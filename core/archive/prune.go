@@ -53,15 +53,20 @@ func (a *Archive) Prunable(ctx context.Context, before time.Time, ids ...int64) 
 }
 
 // Prune deletes the samples that Prunable found and returns their space to the filesystem.
-// It also deletes the runs' profiles, and keeps their other data.
+// It also deletes the runs' profiles, and keeps their other data. A run that lacks its
+// [Archive.Evidence] gets it in the same transaction.
 // Each run is pruned atomically, so repeating an interrupted
 // prune resumes it. The progress callback receives the name of the current step, the
 // amount done and the total.
 func (a *Archive) Prune(ctx context.Context, p Pruned, progress func(doing string, done, total int)) (Pruned, error) {
 	before := a.size()
 	for i, run := range p.Runs {
+		kept, err := a.prepareEvidence(ctx, run)
+		if err != nil {
+			return p, err
+		}
 		began := time.Now()
-		err := a.commit(ctx, fmt.Sprintf("drop the samples of run %d", run), func(tx *sql.Tx) error {
+		err = a.commit(ctx, fmt.Sprintf("drop the samples of run %d", run), func(tx *sql.Tx) error {
 			for _, of := range parts {
 				if !of.pruned {
 					continue
@@ -70,7 +75,11 @@ func (a *Archive) Prune(ctx context.Context, p Pruned, progress func(doing strin
 					return err
 				}
 			}
-			_, err := tx.ExecContext(ctx, "update runs set pruned_at = ? where id = ?", stamp(began), run)
+			err := kept.store(ctx, tx)
+			if err != nil {
+				return err
+			}
+			_, err = tx.ExecContext(ctx, "update runs set pruned_at = ? where id = ?", stamp(began), run)
 			return err
 		})
 		if err != nil {

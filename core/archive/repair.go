@@ -225,7 +225,8 @@ func transact(ctx context.Context, db *sql.DB, change func(*sql.Tx) error) error
 
 // copyRun copies a run's rows unchanged, along with the rows that they refer to.
 func copyRun(ctx context.Context, from queryer, tx *sql.Tx, id int64) error {
-	for _, p := range parts {
+	unsealed := part{table: evidenceTable.name, rows: "run_id = ?1"}
+	for _, p := range append(slices.Clip(parts), unsealed) {
 		rows, err := tx.QueryContext(ctx, "select name from pragma_table_info(?)", p.table)
 		if err != nil {
 			return err

@@ -225,10 +225,15 @@ func (v *verifier) run(ctx context.Context, id int64) error {
 		v.pruned++
 	}
 	measured := run.PrunedAt.IsZero() && (run.Origin == nil || v.Chunks > before)
-	if measured && !v.named["chunks"] && !v.named["runs"] {
+	usable := measured && !v.named["chunks"] && !v.named["runs"]
+	if usable {
 		if err := v.follows(ctx, id, phases, totals, rows); err != nil {
 			return err
 		}
+	}
+	err = v.evidence(ctx, run.Run, usable)
+	if err != nil {
+		return err
 	}
 	return v.seal(ctx, run, totals.sealed)
 }

@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/benchctl/benchctl/core/internal/evidence"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/secret"
@@ -32,6 +33,7 @@ const (
 type RunWriter struct {
 	archive *Archive
 	id      int64
+	pooled  bool // see [evidence.Pooled]
 	wake    chan struct{}
 	stop    chan struct{}
 	done    chan struct{}
@@ -70,6 +72,7 @@ func (a *Archive) newRunWriter(r record.Run, phases []record.Phase) *RunWriter {
 	w := &RunWriter{
 		archive:  a,
 		id:       r.ID,
+		pooled:   evidence.Pooled(&r),
 		totals:   newAggregate(r, phases),
 		wake:     make(chan struct{}, 1),
 		stop:     make(chan struct{}),
@@ -290,6 +293,9 @@ func (w *RunWriter) Finish(ctx context.Context, state record.State, failure stri
 		}
 		if errors.Is(written, errSettled) { // another process presumed this one dead and stored partial results
 			written = w.archive.settle(ctx, w.id, e)
+		}
+		if written == nil && err == nil && w.pooled {
+			return w.archive.addEvidence(ctx, w.id)
 		}
 		if written == nil {
 			return err

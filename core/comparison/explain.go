@@ -130,7 +130,7 @@ func (e explainer) side(ctx context.Context, side *Side) (Explanation, error) {
 	found, compared := explain.Find(cases)
 	x := Explanation{Side: side.Name, Compared: compared, Evidence: []Evidence{}}
 	for _, f := range found {
-		x.Evidence = append(x.Evidence, evidence(f, places[f.Case]))
+		x.Evidence = append(x.Evidence, evidenceOf(f, places[f.Case]))
 	}
 	switch {
 	case len(cases) == 0:
@@ -158,7 +158,7 @@ func (e explainer) where(values []string, phase string) string {
 	return strings.Join(words, ", ")
 }
 
-func evidence(f explain.Finding, place Evidence) Evidence {
+func evidenceOf(f explain.Finding, place Evidence) Evidence {
 	e := place
 	e.Topic, e.Text, e.Unit, e.Before, e.After, e.P, e.Consequence = f.Topic, f.Text, f.Unit, f.Before, f.After, f.P, f.Consequence
 	if f.Function {
@@ -167,7 +167,7 @@ func evidence(f explain.Finding, place Evidence) Evidence {
 		e.Metric = f.Name
 	}
 	for _, related := range f.Related {
-		e.Related = append(e.Related, evidence(related, place))
+		e.Related = append(e.Related, evidenceOf(related, place))
 	}
 	return e
 }

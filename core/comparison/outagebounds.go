@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/benchctl/benchctl/core/internal/evidence"
 	"github.com/benchctl/benchctl/core/internal/gate"
-	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/warning"
@@ -52,10 +52,8 @@ func (r *targetRun) phaseValue(phase, name string) (value float64, known bool) {
 
 // probedOutage returns the store's outage, if the fault's phase had a probe.
 func (r *targetRun) probedOutage(f record.Fault) (o Outage, known bool) {
-	value, ended := r.phaseValue(f.Phase, metric.StoreOutage)
-	bound, cutShort := r.phaseValue(f.Phase, metric.StoreOutageAtLeast)
-	o = Outage{Run: r.ID, Duration: time.Duration(max(value, bound)), AtLeast: cutShort}
-	return o, ended || cutShort
+	outage, atLeast, known := evidence.ProbedOutage(r.account.PhaseValues, f.Phase)
+	return Outage{Run: r.ID, Duration: outage, AtLeast: atLeast}, known
 }
 
 // hasProbe reports whether a probe measured the outage of a phase.

@@ -2,18 +2,16 @@ package comparison
 
 import (
 	"cmp"
-	"context"
 	"slices"
 	"time"
 
-	"github.com/benchctl/benchctl/core/internal/failover"
+	"github.com/benchctl/benchctl/core/internal/evidence"
 	"github.com/benchctl/benchctl/core/internal/gate"
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/internal/sizing"
 	"github.com/benchctl/benchctl/core/internal/target"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/warning"
 )
 
@@ -47,7 +45,7 @@ type Outage struct {
 	AtLeast bool `json:"at_least,omitempty"`
 	// IsTimeout means that the outage reflects the operation timeout rather than the store.
 	IsTimeout bool `json:"is_timeout,omitempty"`
-	// Clients is nil unless the experiment is pooled and the run has its samples.
+	// Clients is nil unless the experiment is pooled and the run has its evidence or its samples.
 	Clients *ClientImpact `json:"clients,omitempty"`
 }
 
@@ -80,7 +78,7 @@ type ServedShare struct {
 }
 
 // noteFailover notes a step in which the leader failed. `run` is its result for the targets that apply to it.
-func (j sizingJudge) noteFailover(ctx context.Context, c *Candidate, s sizingStep, run CapacityRun, targeted bool) error {
+func (j sizingJudge) noteFailover(c *Candidate, s sizingStep, run CapacityRun, targeted bool) {
 	c.failoverFatal = c.failoverFatal || s.fatal
 	if targeted || s.fatal {
 		c.Failover = append(c.Failover, run)
@@ -96,16 +94,11 @@ func (j sizingJudge) noteFailover(ctx context.Context, c *Candidate, s sizingSte
 			continue
 		}
 		o.Failure = failureOf(s.role)
-		if j.Pooled && !s.fatal && s.account.PrunedAt.IsZero() {
-			var err error
-			o.Clients, err = s.readClientImpact(ctx, j.from, f, o, inTimeLimit(slices.Concat(j.given, s.own)))
-			if err != nil {
-				return err
-			}
+		if j.Pooled && !s.fatal && s.counted != nil {
+			o.Clients = s.clientImpact(f, o, inTimeLimit(slices.Concat(j.given, s.own)))
 		}
 		c.Outages = append(c.Outages, o)
 	}
-	return nil
 }
 
 // sampledOutage returns the outage that the load saw.
@@ -137,38 +130,27 @@ func inTimeLimit(targets []target.Target) time.Duration {
 	return limit
 }
 
-func (r *targetRun) readClientImpact(ctx context.Context, from TargetSource, f record.Fault, o Outage, limit time.Duration) (*ClientImpact, error) {
-	phases, err := from.Phases(ctx, r.ID)
-	index := slices.IndexFunc(phases, func(p record.Phase) bool { return p.Name == f.Phase })
-	if err != nil || index < 0 {
-		return nil, err
+func (r *targetRun) clientImpact(f record.Fault, o Outage, limit time.Duration) *ClientImpact {
+	index := slices.IndexFunc(r.counted.Failovers, func(own evidence.Failover) bool { return own.Fault == f.Number })
+	if index < 0 {
+		return nil
 	}
-	phase := phases[index]
-	observed := phase.Ended - f.Injected
-	if o.AtLeast { // benchctl then brought the leader back
-		observed = o.Duration
-	}
-	clients := failover.NewClients(phase.Started, f.Injected, f.Injected+observed, o.Duration, limit, r.Setup.Timeout)
-	err = from.Scan(ctx, r.ID, []func(sample.Header, []sample.Sample){func(h sample.Header, samples []sample.Sample) {
-		if h.Phase == index {
-			clients.Add(samples)
-		}
-	}})
+	clients := r.counted.Failovers[index]
 	impact := &ClientImpact{
-		Back:    min(max(clients.Disrupted, o.Duration), observed),
-		AtLeast: o.AtLeast || clients.Disrupted > observed-load.FailoverStall,
+		Back:    min(max(clients.Disrupted, o.Duration), clients.Observed),
+		AtLeast: o.AtLeast || clients.Disrupted > clients.Observed-load.FailoverStall,
 		Timeout: r.Setup.Timeout,
 		Failed:  clients.Failed,
-		Writes:  servedShares(clients.First, clients.Writes),
-		Reads:   servedShares(clients.First, clients.Reads),
+		Writes:  servedShares(clients.First, clients.Writes, limit),
+		Reads:   servedShares(clients.First, clients.Reads, limit),
 		InTime:  limit,
 	}
-	if gap, known := clients.WithoutReads(); known {
-		impact.WithoutReads = &gap
+	if clients.HasReads {
+		impact.WithoutReads = &clients.WithoutReads
 		impact.ReadsTimedOut = clients.ReadsTimedOut
 	}
 	if o.AtLeast {
-		return impact, err
+		return impact
 	}
 	impact.Hung = clients.Hung
 	if lost, known := r.phaseValue(f.Phase, metric.MembersLost); known {
@@ -176,13 +158,14 @@ func (r *targetRun) readClientImpact(ctx context.Context, from TargetSource, f r
 		impact.Members = int(members)
 		impact.MembersLost = new(int(lost))
 	}
-	return impact, err
+	return impact
 }
 
-func servedShares(first time.Duration, counts []failover.Count) (shares []ServedShare) {
-	for i, count := range counts {
-		if count.Due > 0 {
-			shares = append(shares, ServedShare{At: first + time.Duration(i)*failover.Interval, Share: float64(count.InTime) / float64(count.Due)})
+func servedShares(first time.Duration, timeline []evidence.Outcomes, limit time.Duration) (shares []ServedShare) {
+	for i, requests := range timeline {
+		due, inTime := requests.CountInTime(int64(limit))
+		if due > 0 {
+			shares = append(shares, ServedShare{At: first + time.Duration(i)*evidence.Interval, Share: float64(inTime) / float64(due)})
 		}
 	}
 	return shares

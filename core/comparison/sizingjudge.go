@@ -54,7 +54,7 @@ func (j sizingJudge) judgeCandidate(ctx context.Context, c *Candidate, runs []*t
 			c.unusable[r.Position] = fmt.Sprintf("run %d: %s", r.ID, cmp.Or(r.describeFailure(nil), "it has no results"))
 			continue
 		}
-		err = r.readTails(ctx, j.from, own, slices.Concat(r.own, j.given, []target.Target{unlimitedLatency}))
+		err = r.readTails(ctx, j.from, own, slices.Concat(r.own, j.given))
 		if err != nil {
 			return err
 		}
@@ -109,7 +109,8 @@ func (j sizingJudge) judgeStep(ctx context.Context, c *Candidate, s sizingStep) 
 		return err
 	}
 	if s.role.Failover {
-		return j.noteFailover(ctx, c, s, run, len(targets) > 0)
+		j.noteFailover(c, s, run, len(targets) > 0)
+		return nil
 	}
 	if !slices.ContainsFunc(targets, func(t target.Target) bool { return t.Metric.Group == metric.Latency }) {
 		err = s.noteLatency(ctx, j.from, &run)

@@ -2,10 +2,10 @@ package comparison
 
 import (
 	"context"
-	"math"
 	"slices"
 	"time"
 
+	"github.com/benchctl/benchctl/core/internal/evidence"
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/internal/sizing"
 	"github.com/benchctl/benchctl/core/internal/target"
@@ -20,92 +20,72 @@ import (
 type classTail struct {
 	target.Class
 	target    target.Target
-	phase     record.Phase
-	ops       [math.MaxUint8 + 1]bool
 	blocks    sizing.Tail
 	latencies stats.Histogram
+	inexact   bool // some requests are too close to the limit for the evidence to tell whether they were slow
 }
 
-func newClassTail(class target.Class, t target.Target, phase record.Phase) *classTail {
-	tail := &classTail{Class: class, target: t, phase: phase}
-	tail.blocks = make(sizing.Tail, sizing.BlockCount(phase.Ended-phase.Started))
-	for _, op := range sample.Ops() {
-		tail.ops[op] = class.Has(op)
+func newClassTail(class target.Class, t target.Target, counted *evidence.Run) *classTail {
+	tail := &classTail{Class: class, target: t}
+	threshold := int64(t.Limit)
+	if t.OrEqual {
+		threshold++
+	}
+	for _, row := range counted.Rows {
+		if row.Phase != class.Phase() || !class.HasGroup(row.Group) || !class.Has(row.Op) {
+			continue
+		}
+		for i, block := range row.Blocks {
+			if i == len(tail.blocks) {
+				tail.blocks = append(tail.blocks, sizing.Block{})
+			}
+			requests := block.Latency
+			if t.Metric.Group == metric.ServiceTime {
+				requests = block.Service
+			}
+			requests.CountSlow(threshold, &tail.blocks[i], &tail.latencies)
+			exact := counted.Limits.Separates(requests.Succeeded, threshold) && counted.Limits.Separates(requests.Failed, threshold)
+			tail.inexact = tail.inexact || !exact
+		}
 	}
 	return tail
 }
 
-// add counts samples. A request that failed counts only if it was slow too, so that neither timeouts
-// nor quick errors improve the result.
-func (c *classTail) add(samples []sample.Sample) {
-	blocks := int64(len(c.blocks))
-	length := max(int64(c.phase.Ended-c.phase.Started)/blocks, 1)
-	fastest := int64(c.target.Limit) // of the slow requests
-	if c.target.OrEqual {
-		fastest++
-	}
-	service := c.target.Metric.Group == metric.ServiceTime
-	for _, s := range samples {
-		latency := s.End() - s.Intended
-		if service {
-			latency = s.Latency
-		}
-		slow := latency >= fastest
-		if !c.ops[s.Op] || s.Status != sample.OK && !slow {
-			continue
-		}
-		index := (s.Intended - int64(c.phase.Started)) / length
-		block := &c.blocks[min(max(index, 0), blocks-1)]
-		block.Requests++
-		if slow {
-			block.Slow++
-		}
-		c.latencies.Add(latency)
-	}
-}
-
-// readTails gives the steps of a run their tails and their lengths, in one pass over its samples.
+// readTails gives the steps of a run their lengths and, if they are pooled, their evidence.
 func (r *targetRun) readTails(ctx context.Context, from TargetSource, steps []sizingStep, targets []target.Target) error {
 	phases, err := from.Phases(ctx, r.ID)
+	pooled := evidence.Pooled(r.Run.Run)
+	if err == nil && pooled {
+		err = r.readCounted(ctx, from, targets...)
+	}
 	if err != nil {
 		return err
 	}
-	byPhase := map[int][]*classTail{}
 	for i, step := range steps {
+		step.counted = r.counted
 		if step.role.Failover {
 			continue
 		}
 		steps[i].length = measuredTime(phases, step.clients)
-		if r.Params[sizing.MethodParam] == "" {
-			continue
-		}
-		step.tails = map[string][]*classTail{}
-		for _, t := range targets {
-			scope, err := t.Resolve(step.clients)
-			if err != nil || !t.LimitsPercentile() || step.tails[t.String()] != nil {
-				continue
-			}
-			for _, class := range scope.Classes() {
-				index := slices.IndexFunc(phases, func(p record.Phase) bool { return p.Name == class.Phase() })
-				if index >= 0 {
-					tail := newClassTail(class, t, phases[index])
-					step.tails[t.String()] = append(step.tails[t.String()], tail)
-					byPhase[index] = append(byPhase[index], tail)
-				}
-			}
+		if pooled {
+			step.tails = map[string][]*classTail{}
 		}
 	}
-	if len(byPhase) == 0 || !r.account.PrunedAt.IsZero() {
-		return nil
+	return nil
+}
+
+// tailsOf returns the classes of a step for a target. It counts them once.
+func (r *targetRun) tailsOf(t target.Target) []*classTail {
+	tails, known := r.tails[t.String()]
+	scope, err := t.Resolve(r.clients)
+	if known || err != nil {
+		return tails
 	}
-	count := func(h sample.Header, samples []sample.Sample) {
-		for _, tail := range byPhase[h.Phase] {
-			if tail.HasGroup(r.groupOf(h.Thread)) {
-				tail.add(samples)
-			}
-		}
+	for _, class := range scope.Classes() {
+		tails = append(tails, newClassTail(class, t, r.counted))
 	}
-	return from.Scan(ctx, r.ID, []func(sample.Header, []sample.Sample){count})
+	r.tails[t.String()] = tails
+	return tails
 }
 
 // measuredTime returns the total length of the phases of some clients.
@@ -120,18 +100,21 @@ func measuredTime(phases []record.Phase, clients []target.Clients) (total time.D
 
 // tailValues returns the percentile of each class of a phase. The result is never empty.
 func (r *targetRun) tailValues(t target.Target, phase string) (values []targetValue) {
-	if !r.account.PrunedAt.IsZero() {
+	if r.counted == nil {
 		return []targetValue{{missing: "its samples were pruned, so its slow requests cannot be counted"}}
 	}
-	for _, tail := range r.tails[t.String()] {
+	for _, tail := range r.tailsOf(t) {
 		if tail.Phase() != phase {
 			continue
 		}
 		v := targetValue{phase: phase, where: phase + "/" + tail.Name, clients: tail.Clients, input: r.input}
 		v.input.Summary = r.commonest(tail.Class)
-		if tail.latencies.N() == 0 || v.input.Summary == nil {
+		switch {
+		case tail.inexact:
+			v.missing = "its samples were pruned, so the limit of " + t.String() + " can have at most three significant digits"
+		case tail.latencies.N() == 0 || v.input.Summary == nil:
 			v.missing = "phase " + phase + " has no successful " + tail.Name
-		} else {
+		default:
 			v.value = float64(tail.latencies.Percentile(t.Metric.Percent))
 			v.tail = tail
 		}

@@ -3,27 +3,26 @@ package comparison
 import (
 	"context"
 	"fmt"
-	"math"
 	"slices"
 
+	"github.com/benchctl/benchctl/core/internal/evidence"
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/internal/target"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/workload"
 )
 
 // targetRun is a run with the data that its targets are judged from.
 type targetRun struct {
 	*Run
-	account    *record.Account
-	clients    []target.Clients
-	declared   []target.Clients // also those of omitted phases
-	members    []load.Members
-	own        []target.Target // the workload's targets
-	input      metric.Input    // without a summary
-	deviations map[rowName]*deviations
+	account  *record.Account
+	clients  []target.Clients
+	declared []target.Clients // also those of omitted phases
+	members  []load.Members
+	own      []target.Target // the workload's targets
+	input    metric.Input    // without a summary
+	counted  *evidence.Run   // nil unless a target needs it and it is available
 
 	serverMetrics *serverMetrics // those that the targets name
 	firstStep     *targetRun     // the first run of the capacity search that the run belongs to, or nil
@@ -141,59 +140,42 @@ func (r *targetRun) bind(d *workload.Definition) error {
 	return err
 }
 
-// deviation accumulates a population standard deviation by Welford's method.
-type deviation struct{ n, mean, squares float64 }
-
-func (d *deviation) add(ns int64) {
-	d.n++
-	delta := float64(ns) - d.mean
-	d.mean += delta / d.n
-	d.squares += delta * (float64(ns) - d.mean)
+// evidenceSource is a [TargetSource] that stores evidence. With any other source, it is collected anew.
+type evidenceSource interface {
+	Evidence(ctx context.Context, id int64) (*evidence.Run, error)
 }
 
-func (d deviation) value() float64 { return math.Sqrt(d.squares / max(d.n, 1)) }
-
-type deviations struct{ latency, service deviation }
-
-// readDeviations computes standard deviations from the samples, because summaries have none.
-func (r *targetRun) readDeviations(ctx context.Context, from TargetSource) error {
-	if r.deviations != nil || r.State != record.Complete || r.Origin != nil || !r.account.PrunedAt.IsZero() {
+// readCounted reads the evidence for some targets. It scans the samples only if the stored evidence is
+// missing, or too coarse for a limit.
+func (r *targetRun) readCounted(ctx context.Context, from TargetSource, targets ...target.Target) (err error) {
+	if r.counted != nil || r.Origin != nil {
 		return nil
 	}
-	phases, err := from.Phases(ctx, r.ID)
+	if source, ok := from.(evidenceSource); ok {
+		r.counted, err = source.Evidence(ctx, r.ID)
+	}
+	limits := evidence.LimitsOf(targets)
+	if err != nil || !r.account.PrunedAt.IsZero() || r.counted != nil && r.counted.Limits.Includes(limits) {
+		return err
+	}
+	facts := evidence.Facts{Run: r.Run.Run, Values: r.account.PhaseValues, Faults: r.account.Faults, Timeout: r.Setup.Timeout}
+	facts.Phases, err = from.Phases(ctx, r.ID)
 	if err != nil {
 		return err
 	}
-	r.deviations = map[rowName]*deviations{}
-	return from.Scan(ctx, r.ID, []func(sample.Header, []sample.Sample){func(h sample.Header, samples []sample.Sample) {
-		if h.Phase < 0 || h.Phase >= len(phases) || phases[h.Phase].Warmup {
-			return
-		}
-		var byOp [math.MaxUint8 + 1]*deviations
-		for _, s := range samples {
-			if s.Status != sample.OK {
-				continue
-			}
-			if byOp[s.Op] == nil {
-				name := rowName{phases[h.Phase].Name, r.groupOf(h.Thread), s.Op.String()}
-				if r.deviations[name] == nil {
-					r.deviations[name] = &deviations{}
-				}
-				byOp[s.Op] = r.deviations[name]
-			}
-			byOp[s.Op].latency.add(s.End() - s.Intended)
-			byOp[s.Op].service.add(s.Latency)
-		}
-	}})
+	r.counted, err = evidence.Collect(ctx, from, facts, limits)
+	return err
 }
 
-// groupOf returns the group of a thread or watcher.
-func (r *targetRun) groupOf(thread int) string {
-	watcher := thread - r.Threads
-	for _, m := range r.members {
-		if m.Has(thread) || watcher >= m.FirstWatcher && watcher < m.FirstWatcher+m.Watchers {
-			return m.Name
+// deviation returns the standard deviations of a row, or nil.
+func (r *targetRun) deviation(name rowName) *metric.Deviation {
+	if r.counted == nil {
+		return nil
+	}
+	for _, row := range r.counted.Rows {
+		if name == (rowName{row.Phase, row.Group, row.Op.String()}) {
+			return &row.Deviation
 		}
 	}
-	return ""
+	return nil
 }

@@ -158,8 +158,8 @@ func judgeTarget(ctx context.Context, from TargetSource, result TargetResult, t 
 	}
 	overall := gate.Decision{Status: gate.Passed}
 	for _, r := range runs {
-		if t.Metric.FromSamples {
-			if err := r.readDeviations(ctx, from); err != nil {
+		if t.Metric.FromSamples && r.State == record.Complete {
+			if err := r.readCounted(ctx, from); err != nil {
 				return result, gate.Decision{}, err
 			}
 		}

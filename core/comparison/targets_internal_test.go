@@ -3,9 +3,11 @@ package comparison
 import (
 	"testing"
 
+	"github.com/benchctl/benchctl/core/internal/evidence"
 	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/internal/target"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/workload"
 )
 
@@ -27,10 +29,7 @@ phases: [{name: p, for: 1s, groups: [{name: a, threads: 1, mix: {create: 1}, rat
 		if err := r.bind(d); err != nil {
 			t.Fatal(err)
 		}
-		r.deviations = map[rowName]*deviations{{"p", "a", "create"}: {}}
-		for _, ns := range []int64{2, 4, 4, 4, 5, 5, 7, 9} {
-			r.deviations[rowName{"p", "a", "create"}].service.add(ns)
-		}
+		r.counted = &evidence.Run{Rows: []evidence.Row{{Phase: "p", Group: "a", Op: sample.OpCreate, Deviation: metric.Deviation{Service: 2}}}}
 		return r
 	}
 	for _, c := range []struct {

@@ -167,14 +167,12 @@ func (r *targetRun) groupValues(m metric.Metric, c target.Clients, op string) (v
 	for _, s := range r.rows(c, op) {
 		name, in := rowName{c.Phase, c.Group, s.Op}, r.input
 		in.Summary = &s
-		if d := r.deviations[name]; d != nil {
-			in.Deviation = &metric.Deviation{Latency: d.latency.value(), Service: d.service.value()}
-		}
+		in.Deviation = r.deviation(name)
 		v := targetValue{phase: name.phase, where: name.String(), clients: []target.Clients{c}, input: in}
 		var known bool
 		switch v.value, known = m.Value(in); {
 		case known:
-		case m.FromSamples && r.deviations == nil:
+		case m.FromSamples && r.counted == nil:
 			v.missing = m.Name + " needs the samples, which this run does not have"
 		case r.Origin != nil || m.Group == metric.ErrorLatency:
 			v.missing = fmt.Sprintf("%s has no %s", name, m.Name)

@@ -41,15 +41,18 @@ func edge(octave, step int) int64 {
 func Counted(v int64) int64 { return edge(stepOf(v)) }
 
 // Add counts a value. Negative values count as 0.
-func (h *Histogram) Add(v int64) {
+func (h *Histogram) Add(v int64) { h.AddCount(v, 1) }
+
+// AddCount counts a value n times.
+func (h *Histogram) AddCount(v, n int64) {
 	octave, step := stepOf(v)
 	counts := h.counts[octave]
 	if counts == nil {
 		counts = new([steps]int64)
 		h.counts[octave] = counts
 	}
-	counts[step]++
-	h.n++
+	counts[step] += n
+	h.n += n
 	h.most = max(h.most, v)
 }
 

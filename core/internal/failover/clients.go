@@ -9,14 +9,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// Interval is the resolution of a timeline.
-const Interval = 250 * time.Millisecond
-
 // readStep is the resolution of the time without reads.
 const readStep = 10 * time.Millisecond
-
-// Count holds the requests that were due in one interval.
-type Count struct{ Due, InTime int64 }
 
 // Clients accumulates the samples of a failover phase, in any order.
 type Clients struct {
@@ -28,12 +22,9 @@ type Clients struct {
 	// Hung counts the requests that waited for their timeout although the store was back.
 	Hung          int64
 	ReadsTimedOut int64
-	// Writes and Reads are timelines that begin at First, relative to the failure.
-	Writes, Reads []Count
-	First         time.Duration
 
-	failed, outage, limit, timeout time.Duration
-	steps                          []endedReads // from the failure on
+	failed, outage, timeout time.Duration
+	steps                   []endedReads // from the failure on
 }
 
 // endedReads describes the reads that ended in one step.
@@ -42,18 +33,13 @@ type endedReads struct {
 	served bool
 }
 
-// NewClients prepares for a phase whose start, failure and end are offsets from the run start. `outage`
-// is the store's, and a request is in time if it succeeds within `limit`. A `timeout` of 0 is unknown.
-func NewClients(started, failed, ended, outage, limit, timeout time.Duration) *Clients {
-	before := max(failed-started, 0) / Interval
+// NewClients prepares for a phase whose failure and end are offsets from the run start. `outage` is the
+// store's. A `timeout` of 0 is unknown.
+func NewClients(failed, ended, outage, timeout time.Duration) *Clients {
 	after := max(ended-failed, 0)
 	return &Clients{
-		Writes:  make([]Count, before+after/Interval),
-		Reads:   make([]Count, before+after/Interval),
-		First:   -before * Interval,
 		failed:  failed,
 		outage:  outage,
-		limit:   limit,
 		timeout: timeout,
 		steps:   slices.Repeat([]endedReads{{due: math.MaxInt64}}, int(after/readStep)+1),
 	}
@@ -68,21 +54,16 @@ func (c *Clients) Add(samples []sample.Sample) {
 	}
 }
 
+// Served reports whether the store answered a request. "Not found" and the like are answers. They follow
+// a write whose outcome was unknown.
+func Served(s sample.Sample) bool {
+	return s.Status != sample.Timeout && s.Status != sample.Unavailable && s.Status != sample.Other
+}
+
 func (c *Clients) add(s sample.Sample) {
 	due := time.Duration(s.Intended) - c.failed
 	end := time.Duration(s.End()) - c.failed
-	// "Not found" and the like are answers. They follow a write whose outcome was unknown.
-	served := s.Status != sample.Timeout && s.Status != sample.Unavailable && s.Status != sample.Other
-	timeline := c.Reads
-	if s.Op.Writes() {
-		timeline = c.Writes
-	}
-	if i := int((due - c.First) / Interval); due >= c.First && i < len(timeline) {
-		timeline[i].Due++
-		if served && end-due <= c.limit {
-			timeline[i].InTime++
-		}
-	}
+	served := Served(s)
 	if end < 0 {
 		return
 	}

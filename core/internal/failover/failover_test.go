@@ -153,14 +153,14 @@ func TestWhatClientsGoThrough(t *testing.T) {
 		latency time.Duration
 		want    string
 	}{
-		"nothing":          {sample.OpSet, sample.OK, ms, "0s, 0 failed, 0 hung, 0s without reads, 6 in time"},
-		"a slow tail":      {sample.OpSet, sample.OK, 90 * ms, "0s, 0 failed, 0 hung, 0s without reads, 3 in time"},
-		"hanging writes":   {sample.OpSet, sample.Timeout, 5000 * ms, "5.9s, 10 failed, 10 hung, 0s without reads, 3 in time"},
-		"a short timeout":  {sample.OpSet, sample.Timeout, 200 * ms, "1.1s, 10 failed, 0 hung, 0s without reads, 3 in time"},
-		"refused reads":    {sample.OpGet, sample.Unavailable, ms, "901ms, 10 failed, 0 hung, 1s without reads, 3 in time"},
-		"reads that stall": {sample.OpGet, sample.OK, 2000 * ms, "2.9s, 0 failed, 0 hung, 1s without reads, 3 in time"},
+		"nothing":          {sample.OpSet, sample.OK, ms, "0s, 0 failed, 0 hung, 0s without reads"},
+		"a slow tail":      {sample.OpSet, sample.OK, 90 * ms, "0s, 0 failed, 0 hung, 0s without reads"},
+		"hanging writes":   {sample.OpSet, sample.Timeout, 5000 * ms, "5.9s, 10 failed, 10 hung, 0s without reads"},
+		"a short timeout":  {sample.OpSet, sample.Timeout, 200 * ms, "1.1s, 10 failed, 0 hung, 0s without reads"},
+		"refused reads":    {sample.OpGet, sample.Unavailable, ms, "901ms, 10 failed, 0 hung, 1s without reads"},
+		"reads that stall": {sample.OpGet, sample.OK, 2000 * ms, "2.9s, 0 failed, 0 hung, 1s without reads"},
 	} {
-		clients := NewClients(0, failed, ended, outage, 50*ms, 5000*ms)
+		clients := NewClients(failed, ended, outage, 5000*ms)
 		for at := time.Duration(0); at < ended; at += 100 * ms {
 			for _, op := range []sample.Op{sample.OpSet, sample.OpGet} {
 				s := sample.Sample{Op: op, Intended: int64(at), Start: int64(at), Latency: int64(ms)}
@@ -172,9 +172,7 @@ func TestWhatClientsGoThrough(t *testing.T) {
 			}
 		}
 		gap, _ := clients.WithoutReads()
-		first := -clients.First / Interval
-		got := fmt.Sprintf("%v, %d failed, %d hung, %v without reads, %d in time",
-			clients.Disrupted, clients.Failed, clients.Hung, gap, clients.Writes[first].InTime+clients.Reads[first].InTime)
+		got := fmt.Sprintf("%v, %d failed, %d hung, %v without reads", clients.Disrupted, clients.Failed, clients.Hung, gap)
 		if got != c.want {
 			t.Errorf("%s: got %s, want %s", name, got, c.want)
 		}
@@ -186,7 +184,7 @@ func TestFailedRequestsDoNotDependOnTheThreads(t *testing.T) {
 	const outage = 12 * time.Second
 	const timeout = 5 * time.Second
 	for _, threads := range []int{1, 10, 1000} {
-		clients := NewClients(0, 0, 2*outage, outage, time.Second, timeout)
+		clients := NewClients(0, 2*outage, outage, timeout)
 		free := make([]time.Duration, threads)
 		for i := range 120 {
 			due := time.Duration(i) * 100 * time.Millisecond

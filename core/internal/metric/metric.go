@@ -77,7 +77,7 @@ type Input struct {
 	Costs   map[string]record.Cost    // by phase
 	Values  []record.PhaseValue       // of all phases
 
-	Deviation *Deviation // nil unless the samples were read
+	Deviation *Deviation // nil unless the run's evidence was read
 }
 
 // Deviation holds the standard deviations of successful operations, in nanoseconds.
