@@ -155,7 +155,7 @@ func (a *Archive) addOperations(ctx context.Context, doing string, entries []lis
 	var s record.Summary
 	var totals runTotals
 	var previous int64
-	var isEvent int64 // 0 or 1
+	var isEvent int64           // 0 or 1
 	events := map[int64]int64{} // by run
 	p99 := figureTable.only("p99_ns")
 	fields := append([]any{&s.RunID, &s.Phase, &isEvent, &s.Ops, &s.Errors, &s.Seconds, &s.Throughput}, p99.fields(&s)...)
@@ -165,13 +165,13 @@ func (a *Archive) addOperations(ctx context.Context, doing string, entries []lis
 			previous = s.RunID
 			totals.reset()
 		}
-		totals.addLatency(&s)
 		requests := s.Ops
 		if isEvent != 0 {
 			events[s.RunID] += s.Ops
 			requests = 0
+			totals.addLatency(&s)
 		} else {
-			totals.addThroughput(&s)
+			totals.add(&s)
 		}
 		if i := find(s.RunID); i >= 0 {
 			e := &entries[i]

@@ -24,6 +24,12 @@ type phaseTotal struct {
 
 func (t *runTotals) reset() { *t = runTotals{phases: t.phases[:0]} }
 
+// add adds the summary of an operation that the threads executed.
+func (t *runTotals) add(s *record.Summary) {
+	t.addThroughput(s)
+	t.addLatency(s)
+}
+
 func (t *runTotals) addThroughput(s *record.Summary) {
 	i := len(t.phases) - 1
 	for i >= 0 && t.phases[i].name != s.Phase {

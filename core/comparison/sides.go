@@ -37,7 +37,11 @@ func Versus(ctx context.Context, from Source, a, b *selection.Expression) ([]*Di
 func (k Criteria) Versus(ctx context.Context, from Source, a, b *selection.Expression) ([]*Differences, *Comparison, error) {
 	ids, missing, err := findSides(ctx, from, a, b)
 	if errors.Is(err, ErrSides) { // `machine:1` against `machine:1001` asks for local against remote runs
+		overlap := err
 		ids, missing, err = findSides(ctx, withoutControllers{from}, a, b)
+		if _, empty := errors.AsType[*NoRuns](err); empty {
+			err = overlap
+		}
 	}
 	if err != nil {
 		return nil, nil, err

@@ -13,6 +13,8 @@ import (
 const (
 	manPage      = ".1"
 	reportMarker = `The first command (regenerates|writes) this page from the archive|[>\n]\d+ complete runs? of [^<\n]+, from `
+	// firstChartMarker matches the title of a chart of 0.1.0, which has no provenance.
+	firstChartMarker = `(?s)Plotinum VG.*font-family:'Liberation Sans',Arial,Helvetica,sans-serif;[^"]*font-size:19\.2px;fill:#222222">`
 )
 
 // markers holds, for each extension, a pattern of the text that releases write into such files. A job
@@ -38,15 +40,23 @@ func recognizes(path string) bool {
 	}
 	defer file.Close()
 	if marker, ok := markers[filepath.Ext(path)]; ok {
-		text, err := io.ReadAll(io.LimitReader(file, limits.ChartFileSize.Max))
-		return err == nil && regexp.MustCompile(marker).Match(text)
+		return contains(file, marker)
 	}
 	if signature, ok := signatures[filepath.Ext(path)]; ok {
 		start, err := io.ReadAll(io.LimitReader(file, int64(len(signature))))
 		return err == nil && string(start) == signature
 	}
 	p, err := chart.ReadProvenance(file)
-	return err == nil && !isNamedByUser(p, path)
+	if err == nil {
+		return !isNamedByUser(p, path)
+	}
+	_, err = file.Seek(0, io.SeekStart)
+	return err == nil && filepath.Ext(path) == ".svg" && contains(file, firstChartMarker)
+}
+
+func contains(file io.Reader, marker string) bool {
+	text, err := io.ReadAll(io.LimitReader(file, limits.ChartFileSize.Max))
+	return err == nil && regexp.MustCompile(marker).Match(text)
 }
 
 // isNamedByUser reports whether a chart shows that it came from `plot -o FILE`.
