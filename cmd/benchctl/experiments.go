@@ -44,6 +44,7 @@ A terminal shows as many of the 20 newest experiments as fit, unless you pass
 		Args:        cobra.ArbitraryArgs,
 		Annotations: map[string]string{selects: "yes"},
 		RunE: func(cmd *cobra.Command, args []string) error {
+			defer collectRarely()()
 			from, err := a.readArchive(cmd.Context())
 			if err != nil {
 				return err

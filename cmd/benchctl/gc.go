@@ -19,3 +19,13 @@ var postponeGC = sync.OnceFunc(func() {
 	// The next cycle frees this object. It holds a pointer, so it shares its allocation with no other.
 	runtime.AddCleanup(new(*int), func(percent int) { debug.SetGCPercent(percent) }, usual)
 })
+
+// collectRarely lets the heap grow to five times its live size, until the result is called. That suits a
+// command that discards most of what it reads.
+func collectRarely() (restore func()) {
+	if os.Getenv("GOGC") != "" {
+		return func() {}
+	}
+	usual := debug.SetGCPercent(400)
+	return func() { debug.SetGCPercent(usual) }
+}

@@ -162,10 +162,11 @@ func mustParseTarget(text string) target.Target {
 	return t
 }
 
+var keepsUp = mustParseTarget("achieved>=99%")
+
 // judgeBacklog withdraws the pass of a step whose operations piled up. Its targets cover only the
 // operations that started, and need not limit latency at all.
 func (r *targetRun) judgeBacklog(run *CapacityRun) {
-	keepsUp := mustParseTarget("achieved>=99%")
 	for _, w := range r.WarningDetails {
 		clients := slices.DeleteFunc(slices.Clone(r.clients), func(c target.Clients) bool { return c.Phase != w.Phase })
 		if w.Code != warning.RateNotReached.Code || len(clients) == 0 {

@@ -241,7 +241,7 @@ func (c pooledClass) judge(slow SlowRequests) (result CapacityRun, undecided boo
 			clean = append(clean, own)
 		}
 	}
-	stands := sizing.Confirms(len(clean), len(c)) && sizing.Locate(clean.blocks(), slow.Allowed) == gate.Beyond
+	stands := e.Position == gate.Beyond && sizing.Confirms(len(clean), len(c)) && sizing.Locate(clean.blocks(), slow.Allowed) == gate.Beyond
 	confirmed := len(excused) > 1 && sizing.IsMost(len(excused), len(c))
 	sharedCores := false
 	switch {

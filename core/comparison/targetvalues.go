@@ -148,14 +148,17 @@ func (r *targetRun) expectsFailures(name rowName, targets []target.Target) bool 
 
 // rows returns a group's summaries in a phase for the operation `op`, or for all
 // operations if `op` is empty.
-func (r *targetRun) rows(c target.Clients, op string) []record.Summary {
+func (r *targetRun) rows(c target.Clients, op string) (rows []record.Summary) {
 	all, group := r.account.Summaries, ""
 	if len(r.members) > 1 {
 		all, group = r.account.GroupSummaries, c.Group
 	}
-	return slices.DeleteFunc(slices.Clone(all), func(s record.Summary) bool {
-		return s.Phase != c.Phase || s.Group != group || op != "" && s.Op != op
-	})
+	for i := range all {
+		if s := &all[i]; s.Phase == c.Phase && s.Group == group && (op == "" || s.Op == op) {
+			rows = append(rows, *s)
+		}
+	}
+	return rows
 }
 
 // groupValues returns the values of one group. Latencies are never pooled, so that a

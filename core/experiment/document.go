@@ -68,7 +68,7 @@ func ParsePlan(document []byte, archived func(ref string) (*workload.Definition,
 		return known[ref], err
 	}
 	for i := range plan.Runs {
-		if err := plan.Runs[i].restore(i, find); err != nil {
+		if err := plan.Runs[i].restore(plan.Runs[:i], find); err != nil {
 			return nil, fmt.Errorf("read the plan: run at position %d: %w", i, err)
 		}
 	}
@@ -142,9 +142,9 @@ func (p *Plan) Outside() []string {
 }
 
 // restore validates a run from an archived plan and binds its workload again.
-func (r *Run) restore(position int, find func(ref string) (*workload.Definition, error)) (err error) {
+func (r *Run) restore(earlier []Run, find func(ref string) (*workload.Definition, error)) (err error) {
 	switch {
-	case r.Position != position:
+	case r.Position != len(earlier):
 		return errkind.Errorf(ErrPlan, "unexpected position number %d", r.Position)
 	case !storePattern.MatchString(r.Store):
 		return errkind.Errorf(ErrPlan, "invalid store name %.40q", r.Store)
@@ -160,6 +160,11 @@ func (r *Run) restore(position int, find func(ref string) (*workload.Definition,
 	}
 	if r.definition, err = find(r.Workload); err != nil {
 		return err
+	}
+	// Binding is slow, and neighbouring runs mostly have the same load.
+	if n := len(earlier); n > 0 && earlier[n-1].definition == r.definition && maps.Equal(earlier[n-1].Params, r.Params) {
+		r.load = earlier[n-1].load
+		return nil
 	}
 	r.load, r.Params, err = r.definition.Bind(r.Params)
 	return err

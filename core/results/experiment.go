@@ -3,11 +3,13 @@ package results
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 )
 
@@ -30,10 +32,19 @@ func OfExperiment(ctx context.Context, from *archive.Archive, id int64) (*Result
 }
 
 func ofPlan(ctx context.Context, from *archive.Archive, id int64, plan *experiment.Plan) (*Result, error) {
-	r := &Result{Comparison: &comparison.Comparison{}, Experiment: id, Plan: plan}
+	runs, err := from.RunsOf(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	return ofRuns(ctx, from, id, plan, runs)
+}
+
+// ofRuns judges an experiment whose plan and runs have been read.
+func ofRuns(ctx context.Context, from *archive.Archive, id int64, plan *experiment.Plan, runs []record.Run) (*Result, error) {
+	r := &Result{Comparison: &comparison.Comparison{}, Experiment: id, Plan: plan, runs: runs}
 	err := r.read(ctx, from)
 	if err == nil {
-		r.Remaining, err = countRemaining(ctx, from, id, plan, r.runs)
+		r.Remaining, err = r.countRemaining(ctx, from)
 	}
 	if err == nil {
 		err = r.judge(ctx, from)
@@ -87,25 +98,35 @@ func (r *Result) conclude(ctx context.Context, from *archive.Archive, gate *comp
 	return nil
 }
 
-// read reads the experiment's runs, and counts those without a result.
-func (r *Result) read(ctx context.Context, from *archive.Archive) error {
+// read reads the results of the experiment's runs, and counts the runs without a result.
+func (r *Result) read(ctx context.Context, from *archive.Archive) (err error) {
 	planned := len(r.Plan.Runs)
 	if r.Plan.StopsEarly() {
 		planned = 0 // runs that were not needed are not missing
 	}
 	r.Attempts.Missing = planned
-	runs, err := from.RunsOf(ctx, r.Experiment)
-	if err != nil || len(runs) == 0 {
+	if len(r.runs) == 0 {
+		return nil
+	}
+	r.Comparison, err = rulesOf(r.Plan).read(r, ctx, from)
+	if err != nil {
 		return err
 	}
-	r.runs = runs
-	every, err := r.readAttempts(ctx, from, comparison.Needs{})
+	every := r.Comparison
+	if !r.hasEveryAttempt() || len(from.LeftOut()) > 0 {
+		every, err = r.readAttempts(ctx, from, comparison.Needs{})
+	}
 	if err != nil {
 		return err
 	}
 	r.Attempts = every.Attempts(planned)
-	r.Comparison, err = rulesOf(r.Plan).read(r, ctx, from)
-	return err
+	return nil
+}
+
+// hasEveryAttempt reports whether all runs are intact, and the comparison has them all.
+func (r *Result) hasEveryAttempt() bool {
+	broken := func(run record.Run) bool { return run.State != record.Complete || run.LostNodes > 0 }
+	return r.SelectedOf()[r.Experiment] == len(r.runs) && !slices.ContainsFunc(r.runs, broken)
 }
 
 // readAttempts includes the attempts that were repeated, so that no data loss is hidden.

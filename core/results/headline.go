@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/record"
 )
 
 // headlineRuns chooses the runs of an experiment that repeats until its headline is decided. It analyzes
@@ -21,7 +22,7 @@ func (s *Scheduler) headlineRuns(ctx context.Context, id int64, pending []experi
 		last := s.needed[len(s.needed)-1].Position
 		return slices.DeleteFunc(slices.Clone(pending), func(run experiment.Run) bool { return run.Position > last }), nil
 	}
-	archived, err := s.from.RunsOf(ctx, id)
+	archived, err := s.runs(ctx, id)
 	if err != nil {
 		return nil, err
 	}
@@ -39,7 +40,7 @@ func (s *Scheduler) headlineRuns(ctx context.Context, id int64, pending []experi
 
 // summarize returns the conclusion that the experiment would have if it ended now, or nil.
 func (s *Scheduler) summarize(ctx context.Context, id int64) (*comparison.Summary, error) {
-	c, err := comparison.Experiment(ctx, s.from, id, comparison.Needs{Latency: true})
+	c, err := s.compare(ctx, id)
 	if _, none := errors.AsType[*comparison.NoRuns](err); none {
 		return nil, nil
 	}
@@ -47,4 +48,19 @@ func (s *Scheduler) summarize(ctx context.Context, id int64) (*comparison.Summar
 		return nil, err
 	}
 	return c.Workloads[0].Summarize(), nil
+}
+
+func (s *Scheduler) runs(ctx context.Context, id int64) ([]record.Run, error) {
+	if s.read != nil {
+		return s.read.runs, nil
+	}
+	return s.from.RunsOf(ctx, id)
+}
+
+// compare returns the latest attempts, without those that lost a node.
+func (s *Scheduler) compare(ctx context.Context, id int64) (*comparison.Comparison, error) {
+	if s.read != nil && !slices.ContainsFunc(s.read.runs, func(run record.Run) bool { return run.LostNodes > 0 }) {
+		return s.read.Comparison, nil
+	}
+	return comparison.Experiment(ctx, s.from, id, comparison.Needs{Latency: true})
 }

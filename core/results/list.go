@@ -140,14 +140,14 @@ func (e *Listed) read(ctx context.Context, from *archive.Archive) error {
 	if slices.ContainsFunc(runs, func(r record.Run) bool { return r.Origin != nil }) {
 		return e.readImport(ctx, from, runs)
 	}
-	plan, err := ParsePlan(ctx, from, e.ID, archived.Plan)
+	plan, err := parsePlanOf(ctx, from, e.ID, archived.Plan, runs)
 	if err != nil {
 		return err
 	}
 	e.describePlan(plan)
 	r := &Result{Comparison: &comparison.Comparison{}, Plan: plan}
 	if e.Runs <= mostJudgedRuns {
-		judged, err := ofPlan(ctx, from, e.ID, plan)
+		judged, err := ofRuns(ctx, from, e.ID, plan, runs)
 		if _, none := errors.AsType[*comparison.NoRuns](err); err != nil && !none {
 			return err
 		}

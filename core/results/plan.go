@@ -16,11 +16,15 @@ import (
 // ParsePlan parses the plan document of an experiment. It uses the archived workloads, even if
 // their files have changed.
 func ParsePlan(ctx context.Context, from *archive.Archive, id int64, archived []byte) (*experiment.Plan, error) {
-	definitions, err := from.Workloads(ctx)
+	runs, err := from.RunsOf(ctx, id)
 	if err != nil {
 		return nil, err
 	}
-	runs, err := from.RunsOf(ctx, id)
+	return parsePlanOf(ctx, from, id, archived, runs)
+}
+
+func parsePlanOf(ctx context.Context, from *archive.Archive, id int64, archived []byte, runs []record.Run) (*experiment.Plan, error) {
+	definitions, err := from.Workloads(ctx)
 	if err != nil {
 		return nil, err
 	}

@@ -39,6 +39,7 @@ type Result struct {
 	runs       []record.Run              // of the experiment
 	allTargets []comparison.TargetResult // including those on the steps of searches
 	again      *rejudging                // nil unless a search is judged by other targets
+	sized      *comparison.Sizing        // the judged candidates of a sizing experiment, until they get a verdict
 	failure    error
 	newest     *comparison.FinalVerdict // of an experiment that does not speak for the selection
 }

@@ -18,6 +18,7 @@ type Scheduler struct {
 	from     *archive.Archive
 	plan     *experiment.Plan
 	deciding *comparison.Deciding
+	read     *Result // the experiment, if it has just been read and is not being executed
 
 	// These are the results of the latest interim analysis.
 	gate    *comparison.Gate

@@ -21,10 +21,7 @@ func SizingRuns(ctx context.Context, from *archive.Archive, id int64, plan *expe
 }
 
 func (s *Scheduler) sizingRuns(ctx context.Context, id int64, pending []experiment.Run) (needed []experiment.Run, err error) {
-	r := &Result{Comparison: &comparison.Comparison{}, Experiment: id, Plan: s.plan}
-	if id != 0 {
-		err = r.read(ctx, s.from)
-	}
+	r, err := s.readSizing(ctx, id)
 	if err != nil {
 		return nil, err
 	}
@@ -40,6 +37,22 @@ func (s *Scheduler) sizingRuns(ctx context.Context, id int64, pending []experime
 		needed = append(needed, pending[index(run.Position)].WithStepsAndFailures(run.Multiples, run.Failover, run.Silence))
 	}
 	return needed, nil
+}
+
+// readSizing returns the experiment as it is in the archive, without a verdict.
+func (s *Scheduler) readSizing(ctx context.Context, id int64) (r *Result, err error) {
+	if s.read != nil {
+		return s.read, nil
+	}
+	r = &Result{Comparison: &comparison.Comparison{}, Experiment: id, Plan: s.plan}
+	if id == 0 {
+		return r, nil
+	}
+	r.runs, err = s.from.RunsOf(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	return r, r.read(ctx, s.from)
 }
 
 // noteMachineLimits names each candidate that this machine cannot carry, as soon as a run has shown that.
@@ -75,6 +88,9 @@ func (r *Result) readSizing(ctx context.Context, from *archive.Archive) (*compar
 
 // sizing judges the candidates of the result's plan.
 func (r *Result) sizing(ctx context.Context, from *archive.Archive) (*comparison.Sizing, error) {
+	if r.sized != nil {
+		return r.sized, nil
+	}
 	first := r.Plan.Runs[0]
 	s := &comparison.Sizing{Workload: first.Workload, Pooled: first.Params[sizing.MethodParam] != ""}
 	err := noteRates(s, first)
@@ -97,7 +113,12 @@ func (r *Result) sizing(ctx context.Context, from *archive.Archive) (*comparison
 		}
 		s.Candidates = append(s.Candidates, c)
 	}
-	return s, r.JudgeSizing(ctx, from, s, r.Plan.Require)
+	err = r.JudgeSizing(ctx, from, s, r.Plan.Require)
+	if err != nil {
+		return nil, err
+	}
+	r.sized = s
+	return s, nil
 }
 
 // judgeSizing sets the verdict of a sizing experiment. Candidates that fail are its result, not an error.
@@ -106,6 +127,7 @@ func (r *Result) judgeSizing(ctx context.Context, from *archive.Archive) error {
 	if err != nil {
 		return err
 	}
+	r.sized = nil // other targets may judge the candidates again
 	e, err := from.Experiment(ctx, r.Experiment)
 	if err != nil {
 		return err

@@ -17,19 +17,28 @@ import (
 // countRemaining returns how many runs an experiment would still execute if it had not been stopped.
 // Failed runs do not count, although a resume repeats them too.
 func countRemaining(ctx context.Context, from *archive.Archive, id int64, plan *experiment.Plan, archived []record.Run) (int, error) {
+	r := &Result{Experiment: id, Plan: plan, runs: archived}
+	return r.countRemaining(ctx, from)
+}
+
+// countRemaining reuses the result's comparison, if it has one.
+func (r *Result) countRemaining(ctx context.Context, from *archive.Archive) (int, error) {
 	ended := map[int]bool{}
-	for _, run := range archived {
+	for _, run := range r.runs {
 		ended[run.Position] = design.HasResult(run.State)
 	}
-	pending := slices.DeleteFunc(slices.Clone(plan.Runs), func(run experiment.Run) bool { return ended[run.Position] })
+	pending := slices.DeleteFunc(slices.Clone(r.Plan.Runs), func(run experiment.Run) bool { return ended[run.Position] })
 	if len(pending) == 0 {
 		return 0, nil
 	}
-	scheduler, err := NewScheduler(from, plan)
+	scheduler, err := NewScheduler(from, r.Plan)
 	if err != nil {
 		return 0, err
 	}
-	needed, err := scheduler.Needed(ctx, id, pending)
+	if r.Comparison != nil {
+		scheduler.read = r
+	}
+	needed, err := scheduler.Needed(ctx, r.Experiment, pending)
 	return len(needed), err
 }
 
