@@ -57,6 +57,9 @@ type Measured struct {
 	unaggregated bool
 	listed       bool     // the selection names experiments or runs
 	named        []string // the keys whose values the selection names
+	// jobScope and setupScope are those of a history gate's selection, for the keys of history.NamesJob
+	// and history.NamesSetup.
+	jobScope, setupScope history.Scope
 }
 
 // Of computes a comparison.

@@ -2,6 +2,7 @@ package comparison
 
 import (
 	"fmt"
+	"maps"
 	"math"
 	"slices"
 	"strings"
@@ -24,14 +25,13 @@ type historyGate struct {
 	otherMachines []*HistorySeries // the same configurations on other machines
 	regular       bool             // some series has enough results to be a regular one
 	// settled is the latest time after which some series has a whole level of results.
-	settled    time.Time
-	newest     map[int64]*Run // the newest runs, with the warnings computed for them
-	notes      []string
-	absences   []string // why the series of History.Absent are not judged
-	unselected []string // see historyGate.unselectedUpgrades
+	settled  time.Time
+	newest   map[int64]*Run // the newest runs, with the warnings computed for them
+	notes    []string
+	absences []string // why the series of History.Absent are not judged
 }
 
-func newHistoryGate(h *History, k Criteria) *historyGate {
+func newHistoryGate(h *History, k Criteria, m *Measured) *historyGate {
 	g := &historyGate{History: h, criteria: k, newest: map[int64]*Run{}}
 	for _, s := range h.Series {
 		if n := len(s.Points); n >= history.FewestInLevel && s.Points[n-history.FewestInLevel].Time.After(g.settled) {
@@ -40,14 +40,19 @@ func newHistoryGate(h *History, k Criteria) *historyGate {
 	}
 	var roles []history.Role
 	roles, g.regular = h.analysis.Roles()
+	missed := h.missedNights(m, roles)
 	ungated := map[string][]string{}
+	outdated := map[string][]string{} // the names of series, by the experiment that they lack
 	for i, s := range h.Series {
 		why := ""
 		switch {
-		case roles[i] == history.Current:
+		case roles[i] == history.Current && missed[i] == "":
 			g.current = append(g.current, s)
 		case s.retired():
 			why = "they were retired"
+		case missed[i] != "":
+			h.Absent = append(h.Absent, s.proposal(h.nameOf(s)))
+			outdated[missed[i]] = append(outdated[missed[i]], h.nameOf(s))
 		case roles[i] == history.Absent:
 			h.Absent = append(h.Absent, s.proposal(h.nameOf(s)))
 			g.absences = append(g.absences, fmt.Sprintf("%s is missing from the newest job, and was last measured on %s", h.nameOf(s), h.Date(s.Points[len(s.Points)-1].Time)))
@@ -60,6 +65,9 @@ func newHistoryGate(h *History, k Criteria) *historyGate {
 		if why != "" {
 			ungated[why] = append(ungated[why], h.nameOf(s))
 		}
+	}
+	for _, experiment := range slices.Sorted(maps.Keys(outdated)) {
+		g.absences = append(g.absences, fmt.Sprintf("the selected results of %s end before %s", joinFew(outdated[experiment], "; "), experiment))
 	}
 	for why, names := range ungated {
 		g.notes = append(g.notes, "not gated, because "+why+": "+joinFew(names, "; "))
@@ -226,12 +234,6 @@ func (g *historyGate) verdict(newest *Comparison, corrupt []corruptRun) *FinalVe
 	for _, absence := range g.absences {
 		d := gate.Judge(gate.Evidence{Missing: absence})
 		d.Remedy = "measure the missing series again, or retire them"
-		tally.Results = append(tally.Results, d)
-		v.Obstacles = append(v.Obstacles, "not judged: "+d.Reason)
-	}
-	for _, reason := range g.unselected {
-		d := gate.Judge(gate.Evidence{Missing: reason})
-		d.Remedy = "select the results of the newest job"
 		tally.Results = append(tally.Results, d)
 		v.Obstacles = append(v.Obstacles, "not judged: "+d.Reason)
 	}

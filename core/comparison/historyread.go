@@ -33,6 +33,9 @@ func (k Criteria) History(ctx context.Context, from Source, e *selection.Express
 		if omitted, err = m.omitSearches(ctx, from, e); err != nil {
 			return nil, nil, err
 		}
+		if err := m.readScopes(ctx, from, e); err != nil {
+			return nil, nil, err
+		}
 	}
 	h, err := k.HistoryOf(m, e.String())
 	if err == nil && omitted > 0 {
@@ -96,8 +99,7 @@ func (k Criteria) HistoryOf(m Measured, selected string) (*History, error) {
 	}
 	// The warnings that void a result are computed for the newest runs alone. One bad night must
 	// not void all later ones, nor be diluted by the earlier ones.
-	g := newHistoryGate(h, k)
-	g.unselected = g.unselectedUpgrades(m.Invocations)
+	g := newHistoryGate(h, k, &m)
 	ids := g.newestRuns()
 	m.Runs = slices.DeleteFunc(slices.Clone(m.Runs), func(r record.Run) bool { return !ids[r.ID] })
 	newest, err := Of(m)

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/internal/history"
 	"github.com/benchctl/benchctl/core/record"
@@ -85,59 +84,72 @@ func isSuperseded(r *Run) bool {
 	return err == nil && newest.Version > r.WorkloadVersion && isBuiltIn(r)
 }
 
-// unselectedUpgrades returns why the gate cannot see the newest night of a job: an upgrade changed a
-// value that the selection names, as in fsync:1.4ms.
-func (g *historyGate) unselectedUpgrades(all []record.Invocation) (reasons []string) {
-	e, err := selection.Parse(g.Selection)
-	if err != nil || !selectsByDefinition(e) {
-		return nil
+// missedNights returns why each series is out of date although its job has gone on, or "". An upgrade can
+// give a job other workloads or operations, which form new series or are not selected at all.
+func (h *History) missedNights(m *Measured, roles []history.Role) []string {
+	reasons := make([]string, len(h.Series))
+	e, err := selection.Parse(h.Selection)
+	if err == nil && m.jobScope == nil && slices.ContainsFunc(e.Keys(), history.NamesJob) {
+		return reasons // the caller of HistoryOf has chosen the job and the period
 	}
-	newest := map[string]record.Invocation{}
-	for _, v := range all {
-		newest[v.Command] = v
-	}
-	for _, s := range g.current {
+	jobs := history.JobsOf(m.Invocations)
+	judged := h.judgedExperiments(roles)
+	withoutResult := slices.DeleteFunc(slices.Clone(h.selected), func(r *Run) bool { return r.workload != nil })
+	for i, s := range h.Series {
 		last := s.Points[len(s.Points)-1].setup
-		if last.invocation == nil {
+		if last.invocation == nil || roles[i] != history.Current && roles[i] != history.Absent {
 			continue
 		}
-		old, now := last.invocation, newest[last.invocation.Command]
-		var advice string
-		switch {
-		case old.Hardware == selection.Fsync && now.Hardware == selection.Disk:
-			advice = rerun.PinHardware(last.Setup.Fsync, last.Setup.Distance)
-		case old.Suite != now.Suite:
-			advice = rerun.PinSuite(old.Suite)
-		case slices.Contains(e.Keys(), history.WorkloadKey) && old.Suite == "" && isSuperseded(last):
-			advice = rerun.PinWorkload(last.workload.Ref())
-		default:
-			continue
-		}
-		reason := fmt.Sprintf("the selection omits experiment %d, the newest with the same command: change the selection, or %s", now.Experiment, advice)
-		selected := slices.ContainsFunc(g.selected, func(r *Run) bool { return r.Experiment == now.Experiment })
-		if !selected && !slices.Contains(reasons, reason) {
-			reasons = append(reasons, reason)
+		missed := jobs.Missed(s.analysis, func(v record.Invocation) bool {
+			if history.SameDefinition(v, *last.invocation) && (judged[v.Experiment] || !m.setupScope.Admits(v.Experiment)) {
+				return false
+			}
+			attempted := func(r *Run) bool { // the gate counts this run itself
+				return r.Experiment == v.Experiment && r.Workload == s.Workload && r.Store == s.Store && s.admits(r)
+			}
+			return m.jobScope.Admits(v.Experiment) && !slices.ContainsFunc(withoutResult, attempted)
+		})
+		if missed != nil {
+			reasons[i] = fmt.Sprintf("experiment %d, which is newer and has the same command%s", missed.Experiment, adviceAfter(last, *missed))
 		}
 	}
 	return reasons
 }
 
-// selectsByDefinition reports whether a selection names a key that an upgrade can change, and does not
-// ask for particular runs.
-func selectsByDefinition(e *selection.Expression) bool {
-	if strings.Contains(e.String(), selection.Until+":") {
-		return false
-	}
-	defined := false
-	for _, key := range e.Keys() {
-		switch key {
-		case "experiment", "run":
-			return false
-		case selection.Fsync, selection.Paired, "workload", history.WorkloadKey, history.SuiteLabel, "nodes", "threads":
-			defined = true
-		default:
-			defined = defined || strings.HasPrefix(key, selection.ParamPrefix)
+// judgedExperiments returns whether all selected results of an experiment belong to series that the gate covers.
+func (h *History) judgedExperiments(roles []history.Role) map[int64]bool {
+	judged := map[int64]bool{}
+	for i, s := range h.Series {
+		covered := roles[i] == history.Current || roles[i] == history.OtherMachine
+		for _, p := range s.Points {
+			soFar, seen := judged[p.setup.Experiment]
+			judged[p.setup.Experiment] = covered && (soFar || !seen)
 		}
 	}
-	return defined
+	return judged
+}
+
+// adviceAfter returns a clause that says how to continue the series of a run, if an upgrade may have ended it.
+func adviceAfter(last *Run, newer record.Invocation) string {
+	const toContinue = "; to continue the series, "
+	old := last.invocation
+	switch {
+	case old.Hardware == selection.Fsync && newer.Hardware == selection.Disk:
+		return toContinue + rerun.PinHardware(last.Setup.Fsync, last.Setup.Distance)
+	case old.Suite != newer.Suite && old.Suite != "":
+		return toContinue + rerun.PinSuite(old.Suite)
+	case old.Suite == "" && isSuperseded(last):
+		return "; if that has a newer workload, " + rerun.PinWorkload(last.workload.Ref())
+	}
+	return ""
+}
+
+// readScopes finds the experiments that a selection omits on purpose, whatever their command.
+func (m *Measured) readScopes(ctx context.Context, from Source, e *selection.Expression) (err error) {
+	m.jobScope, err = history.ScopeOf(ctx, from, e, history.NamesJob)
+	if err != nil {
+		return err
+	}
+	m.setupScope, err = history.ScopeOf(ctx, from, e, history.NamesSetup)
+	return err
 }

@@ -138,6 +138,8 @@ func TestASelectionCannotHideAnUpgrade(t *testing.T) {
 		"label.suite:s@1":     {meaning{suite: "s@1"}, record.Invocation{Experiment: 13, Suite: "s@2"}},
 		"workload:election@1": {meaning{workload: "election@1"}, record.Invocation{Experiment: 13}},
 	} {
+		c.old.command = "job"
+		c.next.Command = "job"
 		m := measureNights(t, c.old.times(12), nil)
 		expect := func(selected string, want comparison.Status) {
 			t.Helper()
@@ -153,5 +155,43 @@ func TestASelectionCannotHideAnUpgrade(t *testing.T) {
 		m.Invocations = append(m.Invocations, c.next)
 		expect(selected, comparison.StatusNotJudged)
 		expect(selected+" until:2026-11-12", comparison.StatusPass)
+	}
+}
+
+func TestAGateNeedsTheNewestNightOfItsJob(t *testing.T) {
+	// Each letter is an experiment. Only "a" is selected, and "b" has another command. "c" has the same
+	// command, and "n" also has a new version of the suite.
+	unselected := map[rune]record.Invocation{'b': {Command: "other", Suite: "s@1"}, 'c': {Command: "job", Suite: "s@1"}, 'n': {Command: "job", Suite: "s@2"}}
+	for name, c := range map[string]struct {
+		experiments string
+		want        comparison.Status
+	}{
+		"up to date":                  {"aaaaaaaaa", comparison.StatusPass},
+		"another job":                 {"aaaaaaaaabbb", comparison.StatusPass},
+		"an unselected night":         {"aaaaaaaaac", comparison.StatusNotJudged},
+		"a new version":               {"aaaaaaaaanb", comparison.StatusNotJudged},
+		"back at the old version":     {"aaaaaaaanna", comparison.StatusPass},
+		"the new version again":       {"aaaaaaaanan", comparison.StatusNotJudged},
+		"two jobs take turns":         {"aaaaaaacacac", comparison.StatusPass},
+		"both versions take turns":    {"aaaaaaananan", comparison.StatusPass},
+		"a missed turn":               {"aaaaaaacacacc", comparison.StatusNotJudged},
+		"a new version takes no turn": {"aaaaaaacacan", comparison.StatusNotJudged},
+	} {
+		m := measureNights(t, meaning{command: "job", suite: "s@1"}.times(strings.Count(c.experiments, "a")), nil)
+		selected := m.Invocations
+		m.Invocations = nil
+		for i, letter := range c.experiments {
+			v := unselected[letter]
+			v.Experiment = int64(100 + i)
+			if letter == 'a' {
+				v = selected[0]
+				selected = selected[1:]
+			}
+			m.Invocations = append(m.Invocations, v)
+		}
+		h := historyOf(t, m, comparison.Criteria{}, "p99>+20%")
+		if h.Verdict.Status != c.want || (len(h.Absent) > 0) != (c.want == comparison.StatusNotJudged) {
+			t.Errorf("%s: %s with %d missing series, want %s: %q", name, h.Verdict.Status, len(h.Absent), c.want, h.Verdict.Obstacles)
+		}
 	}
 }
