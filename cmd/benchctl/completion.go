@@ -262,7 +262,7 @@ func (a *app) params(cmd *cobra.Command, args []string, begun string) ([]string,
 		var suite suites.Suite
 		suite, spec, err = findSuite(args[0], false)
 		if err == nil {
-			_, err = suite.SetWorkload(&spec, args[1:])
+			_, err = suite.SetWorkload(&spec, args[1:], nil)
 		}
 	}
 	if err != nil {

@@ -11,14 +11,14 @@ import (
 )
 
 // Release 2021348d wrote the archive, with eight nights of each of these jobs. There, the second
-// job has the workload election@1.
+// job has the workload election@1, which it keeps unless it names another version.
 func TestANightlyJobContinuesAfterAnUpgrade(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	const brief = " --warmup 100ms --duration 300ms --label build=9"
 	for _, c := range []struct{ workload, job, redefined, stale string }{
 		{"read-write", "read-write --store etcd --nodes 1 --threads 1 --repeat 1 --hardware cloud --param keys=10", "--hardware cloud", "fsync:1.4ms"},
-		{"election", "election --store etcd --nodes 1 --threads 2 --repeat 1", "election", ""},
+		{"election", "election@2 --store etcd --nodes 1 --threads 2 --repeat 1", "election@2", ""},
 	} {
 		t.Run(c.workload, func(t *testing.T) {
 			if strings.Contains(c.job, "--hardware") {
@@ -44,7 +44,7 @@ func TestANightlyJobContinuesAfterAnUpgrade(t *testing.T) {
 			}
 			s.must(t, "benchctl run "+c.job+brief)
 			s.expectExit(t, gate, exitFailed)
-			if c.stale != "" && !strings.Contains(s.expectExit(t, gate+" "+c.stale, exitFailed), "omits experiment 17") {
+			if c.stale != "" && !strings.Contains(s.expectExit(t, gate+" "+c.stale, exitFailed), "experiment 17") {
 				t.Errorf("with %s, the gate judges the old results alone", c.stale)
 			}
 			advice := adviceAfter(9)

@@ -1,6 +1,8 @@
 package main
 
 import (
+	"fmt"
+
 	"github.com/spf13/cobra"
 
 	"github.com/benchctl/benchctl/core/chart"
@@ -37,9 +39,13 @@ func (a *app) measureWith(cmd *cobra.Command, f *runFlags, source specSource) {
 				return usagef("--%s needs --resume EXPERIMENT", name)
 			}
 		}
+		f.kept = a.readKeptVersions(cmd.Context())
 		specs, err := source(args)
 		if err != nil {
 			return err
+		}
+		if note := f.kept.describe(specs[0], args); note != "" {
+			fmt.Fprintln(a.stderr, note)
 		}
 		return a.run(cmd.Context(), f, specs[0], specs[1:]...)
 	}

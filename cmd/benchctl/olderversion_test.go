@@ -94,12 +94,12 @@ func (s olderServer) Describe(context.Context, *driverpb.DescribeRequest) (*driv
 	return &driverpb.DescribeReply{DescriptionJson: document}, err
 }
 
-// olderEtcd is the etcd plugin without live clients, as in release 0.3.0.
+// olderEtcd is the etcd plugin without live clients and failovers, as in release 0.3.0.
 type olderEtcd struct{ driverpb.DriverServer }
 
 func (olderEtcd) Describe(context.Context, *driverpb.DescribeRequest) (*driverpb.DescribeReply, error) {
 	d := protocol.Describe(etcd.Driver())
-	d.LoadFeatures = slices.DeleteFunc(slices.Clone(d.LoadFeatures), func(f load.Feature) bool { return f == load.FeatureLiveClients })
+	d.LoadFeatures = slices.DeleteFunc(slices.Clone(d.LoadFeatures), func(f load.Feature) bool { return f == load.FeatureLiveClients || f == load.FeatureFailover })
 	document, err := json.Marshal(d)
 	return &driverpb.DescribeReply{DescriptionJson: document}, err
 }

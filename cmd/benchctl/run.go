@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/launch"
+	"github.com/benchctl/benchctl/internal/rerun"
 )
 
 // runFlags holds the flags of `run` and `suite run`.
@@ -61,6 +62,7 @@ type runFlags struct {
 	report       string
 	serve        string
 	asJSON       bool
+	kept         keptVersions // read from the archive
 }
 
 func (a *app) runCommand() *cobra.Command {
@@ -102,7 +104,7 @@ early, pass a lower number than the one that it was started with.`,
 // workloadOf returns the workload argument, or the default workload.
 func workloadOf(args []string) string {
 	if len(args) == 0 {
-		return "create-set-delete"
+		return rerun.DefaultWorkload
 	}
 	return args[0]
 }

@@ -10,7 +10,6 @@ import (
 
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/load"
-	"github.com/benchctl/benchctl/core/runner"
 	"github.com/benchctl/benchctl/internal/hosts"
 	"github.com/benchctl/benchctl/internal/input"
 	"github.com/benchctl/benchctl/internal/quota"
@@ -18,7 +17,7 @@ import (
 
 // spec builds an experiment specification from the argument and the flags.
 func (f *runFlags) spec(ref string, given func(flag string) bool) (experiment.Spec, error) {
-	spec, fromFile, err := runner.Load(ref)
+	spec, fromFile, err := f.kept.workloads.Load(ref)
 	if err != nil {
 		return spec, err
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/runner"
 	"github.com/benchctl/benchctl/internal/dimension"
+	"github.com/benchctl/benchctl/internal/hint"
 	"github.com/benchctl/benchctl/internal/launcher"
 	"github.com/benchctl/benchctl/internal/rerun"
 )
@@ -104,29 +105,42 @@ and docs/guides/sizing.md.`,
 	return cmd
 }
 
-// suiteSpecs returns the experiments of the versions of a suite that suit the flags, newest first.
+// suiteSpecs returns the experiments of the versions of a suite that suit the flags, the preferred one first.
 func (a *app) suiteSpecs(f *runFlags, thorough bool, args []string, given func(flag string) bool) (specs []experiment.Spec, _ error) {
-	refs := a.suiteVersions(args[0], f.nodeHosts())
-	var rejection error // by the newest version
+	refs := a.suiteVersions(args[0], f)
+	var rejection error // by the preferred version
 	for i, ref := range refs {
 		spec, err := f.suiteSpec(ref, thorough, args[1:], given)
 		switch {
-		case err == nil && adapts(args[0]):
-			specs = append(specs, f.adapt(spec, given))
-		case err == nil:
-			specs = append(specs, spec)
-		case i == 0:
+		case err != nil && i == 0:
 			rejection = err
+		case err != nil:
+		case !adapts(args[0]):
+			specs = append(specs, spec)
+		case ref == f.kept.suite && !adapts(ref): // it has run unadapted, unless it replaced a newer version
+			specs = append(specs, spec, f.adapt(spec, given))
+		default:
+			specs = append(specs, f.adapt(spec, given))
 		}
 	}
 	if rejection == nil {
 		return specs, nil
 	}
-	if len(specs) == 0 || !adapts(args[0]) {
+	if len(specs) == 0 || !fallsBack(specs[0]) {
 		return nil, rejection
 	}
 	report.Notes(a.stderr, "!", []string{describeFallback(specs[0].Suite.Ref, refs[0], rejection)})
 	return specs, nil
+}
+
+// fallsBack reports whether a spec is a suite whose earlier version replaces it if only that version
+// can do what a command asks. These are the suites for the user's own workload and targets.
+func fallsBack(spec experiment.Spec) bool {
+	if spec.Suite == nil {
+		return false
+	}
+	suite, err := suites.Find(spec.Suite.Ref)
+	return err == nil && suite.TakesWorkload
 }
 
 func describeFallback(older, newest string, cause error) string {
@@ -170,7 +184,7 @@ func (f *runFlags) suiteSpec(ref string, thorough bool, args []string, given fun
 	if err != nil {
 		return spec, err
 	}
-	binaries, err := suite.SetWorkload(&spec, args)
+	binaries, err := suite.SetWorkload(&spec, args, f.kept.workloads)
 	if err != nil {
 		return spec, err
 	}
@@ -185,56 +199,81 @@ func (f *runFlags) suiteSpec(ref string, thorough bool, args []string, given fun
 	return spec, nil
 }
 
-// suiteVersions returns the versions that a suite's name may mean, newest first.
-func (a *app) suiteVersions(ref string, nodeHosts []string) (refs []string) {
-	suite, err := suites.Find(a.runnableSuite(ref, nodeHosts))
+// suiteVersions returns the versions that a suite's name may mean, in descending order. They begin with
+// the one that the command last ran, or else with the newest.
+func (a *app) suiteVersions(ref string, f *runFlags) (refs []string) {
+	suite, err := suites.Find(ref)
 	if err != nil || ref != suite.Name {
 		return []string{ref}
 	}
-	for ; suite.Version > 0; suite.Version-- {
+	kept, err := suites.Find(f.kept.suite)
+	if err == nil {
+		suite = kept
+	}
+	for suite = a.runnableSuite(suite, f.nodeHosts()); suite.Version > 0; suite.Version-- {
 		refs = append(refs, suite.Ref())
 	}
 	return refs
 }
 
 // prepareNewest prepares an experiment. If it is a suite that a plugin cannot run, the first of
-// the earlier versions that can run replaces it, with a warning. An adaptable suite also falls back
-// if only an earlier version accepts the flags.
+// the earlier versions that can run replaces it, with a warning. See also [fallsBack].
 func (x *execution) prepareNewest(ctx context.Context, spec experiment.Spec, earlier []experiment.Spec) (*runner.Job, error) {
 	job, rejection := x.runner.Prepare(ctx, spec)
-	unsuitableFlags := spec.Adaptable != nil && errors.Is(rejection, runner.ErrRejected)
-	if !launcher.IsRejection(rejection) && !unsuitableFlags {
+	var cause error
+	switch {
+	case rejection == nil:
+		cause = job.UnmeasuredTarget()
+	case launcher.IsRejection(rejection), fallsBack(spec) && errors.Is(rejection, runner.ErrRejected) && !asksForOverload(rejection):
+		cause = rejection
+	}
+	if cause == nil {
 		return job, rejection
 	}
+	i := slices.IndexFunc(earlier, func(older experiment.Spec) bool { return x.canRun(ctx, older) })
+	if i < 0 {
+		return job, rejection
+	}
+	if job != nil {
+		job.Close()
+	}
+	if older := earlier[i].Suite.Ref; older != spec.Suite.Ref {
+		x.runner.Warn(describeFallback(older, spec.Suite.Ref, cause))
+	}
+	return x.runner.Prepare(ctx, earlier[i])
+}
+
+// asksForOverload reports whether a rejection leaves the user a choice that an earlier version would take away.
+func asksForOverload(err error) bool {
+	return slices.ContainsFunc(hint.Of(err), func(h hint.Hint) bool { return h.Remedy == hint.AllowOverload })
+}
+
+// canRun reports whether an experiment can be executed with all its targets. It prints nothing.
+func (x *execution) canRun(ctx context.Context, spec experiment.Spec) bool {
 	quiet := x.runner
 	quiet.Warn = nil
 	quiet.Note = nil
-	for _, older := range earlier {
-		trial, err := quiet.Prepare(ctx, older)
-		if err != nil {
-			continue
-		}
-		trial.Close()
-		x.runner.Warn(describeFallback(older.Suite.Ref, spec.Suite.Ref, rejection))
-		return x.runner.Prepare(ctx, older)
+	trial, err := quiet.Prepare(ctx, spec)
+	if err != nil {
+		return false
 	}
-	return nil, rejection
+	defer trial.Close()
+	return trial.UnmeasuredTarget() == nil
 }
 
-// runnableSuite resolves a bare name to an earlier version if the newest needs disk faults that
-// are unavailable, because a gate cannot skip a workload.
-func (a *app) runnableSuite(ref string, nodeHosts []string) string {
-	suite, err := suites.Find(ref)
-	if err != nil || ref != suite.Name || suite.WithoutDiskFaults == 0 {
-		return ref
+// runnableSuite returns an earlier version if a suite needs disk faults that are unavailable, because
+// a gate cannot skip a workload.
+func (a *app) runnableSuite(suite suites.Suite, nodeHosts []string) suites.Suite {
+	if suite.WithoutDiskFaults == 0 {
+		return suite
 	}
-	if err = checkDiskFaults(nodeHosts); err == nil {
-		return ref
+	err := checkDiskFaults(nodeHosts)
+	if err == nil {
+		return suite
 	}
-	newest := suite.Ref()
-	suite.Version = suite.WithoutDiskFaults
-	report.Notes(a.stderr, "!", []string{fmt.Sprintf("running %s, because %s needs disk faults: %v", suite.Ref(), newest, err)})
-	return suite.Ref()
+	older := suites.Suite{Name: suite.Name, Version: suite.WithoutDiskFaults}
+	report.Notes(a.stderr, "!", []string{fmt.Sprintf("running %s, because %s needs disk faults: %v", older.Ref(), suite.Ref(), err)})
+	return older
 }
 
 // checkDiskFaults returns why disk faults cannot be injected into nodes on the given hosts.

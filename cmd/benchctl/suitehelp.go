@@ -29,7 +29,7 @@ func briefSuiteHelp(cmd *cobra.Command) string {
 	if err != nil {
 		return describeSuites(cmd)
 	}
-	_, _ = suite.SetWorkload(&spec, cmd.Flags().Args()[1:]) // an unknown workload leaves the suite's own
+	_, _ = suite.SetWorkload(&spec, cmd.Flags().Args()[1:], nil) // an unknown workload leaves the suite's own
 	command := cmd.CommandPath() + " " + suite.Name
 	guide := suiteGuides[suite.Name]
 	var b strings.Builder

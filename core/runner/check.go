@@ -98,7 +98,8 @@ func (j *Job) checkPlugin(ctx context.Context, runs []experiment.Run) error {
 			}
 			j.declared[run.Deployment()] = of
 		}
-		if run, err = run.OmitPhases(ctx, description, plugin.Nodes, setup, of.ports); err != nil {
+		run, err = j.omitPhases(ctx, run, description, plugin.Nodes, setup, of.ports)
+		if err != nil {
 			return err
 		}
 		j.Plan.Runs[run.Position], j.declared[run.Deployment()] = run, of

@@ -37,6 +37,7 @@ type Job struct {
 	extension extension
 
 	leftoversNoted bool
+	unmeasured     error // see UnmeasuredTarget
 
 	// deploy is nil, except in the benchmark that puts nodes on block devices.
 	deploy func(context.Context, node.Deployment) (experiment.Cluster, error)

@@ -52,7 +52,7 @@ func olderVersions(w experiment.Workload) (older []*workload.Definition) {
 	if !w.Unversioned {
 		return nil
 	}
-	if shipped, err := workloads.Find(w.Definition.Name); err != nil || shipped.SHA256() != w.Definition.SHA256() {
+	if shipped, err := workloads.Find(w.Definition.Ref()); err != nil || shipped.SHA256() != w.Definition.SHA256() {
 		return nil // a file that is named after its workload
 	}
 	for version := w.Definition.Version - 1; version > 0; version-- {

@@ -16,7 +16,10 @@ import (
 
 // Load reads an experiment file, and then sets `fromFile`. For a workload's name or file, it
 // returns the default specification, to which the caller adds the stores.
-func Load(ref string) (spec experiment.Spec, fromFile bool, err error) {
+func Load(ref string) (spec experiment.Spec, fromFile bool, err error) { return Versions{}.Load(ref) }
+
+// Load is like the function [Load], with these versions.
+func (v Versions) Load(ref string) (spec experiment.Spec, fromFile bool, err error) {
 	var definition *workload.Definition
 	var threads int
 	if isFile(ref) || isLocalFile(".", ref) {
@@ -25,14 +28,14 @@ func Load(ref string) (spec experiment.Spec, fromFile bool, err error) {
 			return spec, false, err
 		}
 		if experiment.IsFile(source) {
-			spec, err = parseExperiment(ref, source)
+			spec, err = v.parseExperiment(ref, source)
 			return spec, true, err
 		}
 		definition, threads, err = parseWorkload(ref, source)
 		if err != nil {
 			return spec, false, err
 		}
-	} else if definition, err = FindWorkload(ref); err != nil {
+	} else if definition, err = v.FindWorkload(ref); err != nil {
 		return spec, false, err
 	}
 	spec = experiment.Defaults()
@@ -99,7 +102,7 @@ func readSource(path string) ([]byte, error) {
 
 // parseExperiment parses an experiment file. Workload paths in the file are relative to
 // the file's directory.
-func parseExperiment(path string, source []byte) (experiment.Spec, error) {
+func (v Versions) parseExperiment(path string, source []byte) (experiment.Spec, error) {
 	directory := filepath.Dir(path)
 	if strings.HasPrefix(path, "/dev/") || strings.HasPrefix(path, "/proc/") {
 		directory = "." // a pipe has no directory
@@ -111,7 +114,7 @@ func parseExperiment(path string, source []byte) (experiment.Spec, error) {
 				named = "./" + named
 			}
 		}
-		return FindWorkload(named)
+		return v.FindWorkload(named)
 	})
 	if err != nil {
 		return spec, err
@@ -123,12 +126,15 @@ func parseExperiment(path string, source []byte) (experiment.Spec, error) {
 }
 
 // FindWorkload reads a workload from a file or finds a built-in one.
-func FindWorkload(ref string) (*workload.Definition, error) {
+func FindWorkload(ref string) (*workload.Definition, error) { return Versions{}.FindWorkload(ref) }
+
+// FindWorkload is like the function [FindWorkload], with these versions.
+func (v Versions) FindWorkload(ref string) (*workload.Definition, error) {
 	if ref == standardInput {
 		return nil, usage.Errorf("%s is not a workload: use /dev/stdin to read a workload from standard input", ref)
 	}
 	if !isFile(ref) && !isLocalFile(".", ref) {
-		definition, err := workloads.Find(ref)
+		definition, err := v.findBuiltIn(ref)
 		if err != nil {
 			return nil, usage.Mark(err)
 		}

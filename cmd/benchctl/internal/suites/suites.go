@@ -109,14 +109,14 @@ func (s Suite) Arguments() []string {
 // SetWorkload replaces the workload of the suite's experiment by the one that its arguments name, if
 // any. Of the suite's parameters, another workload gets only the duration. It returns the unused
 // arguments.
-func (s Suite) SetWorkload(spec *experiment.Spec, args []string) (rest []string, err error) {
+func (s Suite) SetWorkload(spec *experiment.Spec, args []string, versions runner.Versions) (rest []string, err error) {
 	if !s.TakesWorkload || len(args) == 0 {
 		return args, nil
 	}
 	if len(args) > 1 {
 		return nil, usage.Errorf("suite %s takes one workload, but got %q too", s.Name, args[1])
 	}
-	definition, err := runner.FindWorkload(args[0])
+	definition, err := versions.FindWorkload(args[0])
 	if err != nil {
 		return nil, err
 	}

@@ -1,0 +1,104 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/benchctl/benchctl/cmd/benchctl/internal/suites"
+	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/core/runner"
+	"github.com/benchctl/benchctl/internal/rerun"
+	"github.com/benchctl/benchctl/workloads"
+)
+
+// keptVersions holds the versions that the same command last ran in the archive. A name without a
+// version keeps them, so that an upgrade of benchctl does not change what a job measures.
+type keptVersions struct {
+	suite     string // name@version
+	workloads runner.Versions
+}
+
+// readKeptVersions warns if the archive cannot be read, because the newest versions then apply.
+func (a *app) readKeptVersions(ctx context.Context) keptVersions {
+	from, err := a.openQuietly(ctx)
+	if errors.Is(err, archive.ErrMissing) || err != nil && archive.CheckWritable(ctx, a.archivePath) != nil {
+		return keptVersions{} // the first run creates the archive, or reports why it cannot
+	}
+	var kept keptVersions
+	if err == nil {
+		defer from.Close()
+		from.OnDamage(func(archive.Problem) {}) // the commands that show results report corrupt runs
+		kept, err = lastVersions(ctx, from, rerun.Fingerprint(a.command()))
+	}
+	if err != nil && ctx.Err() == nil {
+		report.Notes(a.stderr, "!", []string{fmt.Sprintf("the versions that this command last ran are unknown, so a name without a version means the newest: %v", err)})
+	}
+	return kept
+}
+
+// lastVersions reads the versions that the command with a fingerprint last ran. If that experiment had
+// several versions of a workload, it returns the highest.
+func lastVersions(ctx context.Context, from *archive.Archive, command string) (kept keptVersions, _ error) {
+	invocations, err := from.Invocations(ctx)
+	if err != nil {
+		return kept, err
+	}
+	order := map[string]int{} // of the command's experiments, from 1
+	for _, v := range invocations {
+		if command != "" && v.Command == command {
+			order[strconv.FormatInt(v.Experiment, 10)] = len(order) + 1
+			kept.suite = v.Suite
+		}
+	}
+	if len(order) == 0 {
+		return kept, nil
+	}
+	kept.workloads = runner.Versions{}
+	newest := map[string]int{} // the last experiment with each workload, which an interrupted one may lack
+	err = from.Values(ctx, []string{"experiment", "workload", "workload-version"}, func(_ int64, values []string) {
+		at, name := order[values[0]], values[1]
+		version, err := strconv.Atoi(values[2])
+		if err != nil || at == 0 || at < newest[name] {
+			return
+		}
+		if at > newest[name] || version > kept.workloads[name] {
+			newest[name] = at
+			kept.workloads[name] = version
+		}
+	})
+	return kept, err
+}
+
+// describe says which names of a spec stand for a superseded version, and how to move on. It returns ""
+// if none does. `arguments` are those of the command.
+func (k keptVersions) describe(spec experiment.Spec, arguments []string) string {
+	var older, newer []string
+	if spec.Suite != nil && spec.Suite.Ref == k.suite {
+		newest, err := suites.Find(arguments[0])
+		if err == nil && newest.Ref() != k.suite {
+			older = append(older, k.suite)
+			newer = append(newer, newest.Ref())
+		}
+	}
+	for _, w := range spec.Workloads {
+		d := w.Definition
+		if !w.Unversioned || k.workloads[d.Name] != d.Version || slices.Contains(older, d.Ref()) {
+			continue
+		}
+		newest, err := workloads.Find(d.Name)
+		if err == nil && newest.Version > d.Version {
+			older = append(older, d.Ref())
+			newer = append(newer, newest.Ref())
+		}
+	}
+	if len(older) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("keeping %s, which this command last ran; to move on, name %s once", strings.Join(older, ", "), strings.Join(newer, ", "))
+}
