@@ -4,8 +4,10 @@ import (
 	"context"
 	"fmt"
 	"reflect"
+	"slices"
 
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/recovery"
 	"github.com/benchctl/benchctl/core/sample"
 )
 
@@ -63,14 +65,20 @@ func (v *verifier) faults(ctx context.Context, runID int64) error {
 			right[i].Stall, right[i].Unended = 0, archived[i].Unended
 		}
 	}
-	if !reflect.DeepEqual(archived, right) {
-		// The run may have been written by an earlier release.
-		earlier, err := v.archive.faultImpacts(ctx, runID, countingIdleTime)
+	sameImpact := func(a, b record.Fault) bool { return reflect.DeepEqual(a.Recovery, b.Recovery) }
+	// The run may have been written by an earlier release.
+	for _, impact := range []impactFunc{recovery.OfEarlier, countingIdleTime} {
+		if slices.EqualFunc(archived, right, sameImpact) {
+			break
+		}
+		earlier, err := v.archive.faultImpacts(ctx, runID, impact)
 		if err != nil {
 			return err
 		}
-		if reflect.DeepEqual(archived, earlier) {
-			right = earlier
+		if slices.EqualFunc(archived, earlier, sameImpact) {
+			for i := range min(len(earlier), len(right)) {
+				right[i].Recovery = earlier[i].Recovery
+			}
 		}
 	}
 	compare(v, runID, "faults", archived, right, func(f record.Fault) string { return fmt.Sprintf("fault %d", f.Number) },

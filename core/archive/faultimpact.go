@@ -51,11 +51,11 @@ func (a *Archive) addStalls(ctx context.Context, id int64, faults []record.Fault
 	return nil
 }
 
-// countingIdleTime computes fault impact as earlier releases did. Those releases treated
+// countingIdleTime computes fault impact as the first releases did. Those releases treated
 // an open loop like a closed loop, so the wait for the next arrival counted as an outage.
 func countingIdleTime(p record.Phase, faults []record.Fault, events []record.Event, all recovery.Samples) ([]*record.Recovery, error) {
 	p.Offered = nil
-	return recovery.Of(p, faults, events, all)
+	return recovery.OfEarlier(p, faults, events, all)
 }
 
 // impactFunc computes the impact of the faults of a phase.

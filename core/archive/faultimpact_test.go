@@ -140,3 +140,33 @@ func TestOpenLoopOutagesOfEarlierReleasesVerify(t *testing.T) {
 		})
 	}
 }
+
+func TestOutagesWithThinkTimeOfEarlierReleasesVerify(t *testing.T) {
+	a := open(t)
+	w, err := begin(t.Context(), a, 1, testPhases[1:2])
+	if err != nil {
+		t.Fatal(err)
+	}
+	var samples []sample.Sample
+	for at := int64(0); at < 12e9; at += 5e8 {
+		samples = append(samples, sample.Sample{Intended: at, Start: at, Latency: 1e6, Op: sample.OpSet})
+	}
+	if err := errors.Join(
+		w.Started(time.Now(), ""), w.PhaseStarted(0, 0),
+		w.Chunk(sample.Header{Count: len(samples)}, sample.NewEncoder().Append(nil, samples)),
+		w.Fault(record.Fault{Phase: testPhases[1].Name, Action: "kill", Injected: 6 * time.Second}),
+		w.PhaseEnded(0, 12*time.Second, int64(len(samples)), 0), w.Finish(t.Context(), record.Complete, ""),
+	); err != nil {
+		t.Fatal(err)
+	}
+	faults, err := a.Faults(t.Context(), w.ID())
+	if err != nil || faults[0].Recovery.Outage != time.Millisecond {
+		t.Fatalf("%+v, %v", faults, err)
+	}
+	if _, err := a.writer.Exec("update faults set outage_ns = 5e8, thread_outage_ns = 5e8, outage_before_ns = 5e8; update runs set seal = null"); err != nil {
+		t.Fatal(err)
+	}
+	if v, err := a.Verify(t.Context(), nil); err != nil || len(v.Problems) > 0 {
+		t.Errorf("%+v, %v", v, err)
+	}
+}

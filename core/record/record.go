@@ -398,10 +398,10 @@ type Fault struct {
 // Recovery is a fault's impact on clients. It is computed from the samples up to the next
 // fault or the end of the phase. A write is any operation that modifies the store.
 type Recovery struct {
-	Outage          time.Duration  `json:"outage_ns"`              // the longest time in which no write was acknowledged
+	Outage          time.Duration  `json:"outage_ns"`              // the longest time in which load was sent and no write was acknowledged
 	ThreadOutage    time.Duration  `json:"thread_outage_ns"`       // the longest time in which a single thread had no write acknowledged
 	OutageBefore    time.Duration  `json:"outage_before_ns"`       // the longest outage before the injection, for comparison
-	FirstAck        *time.Duration `json:"first_ack_ns,omitempty"` // time from the injection to the first acknowledgement of a write that began after the injection; nil if there was none
+	FirstAck        *time.Duration `json:"first_ack_ns,omitempty"` // time from the injection to the first acknowledgement of a write that began after the injection; nil if there was none, or if the outage lasted until the end of the phase
 	Recovered       *time.Duration `json:"recovered_ns,omitempty"` // time from the injection until throughput recovered; nil if it did not, or if unknown
 	RateBefore      float64        `json:"rate_before"`            // successful operations per second before the fault; 0 if the fault came too early to measure it
 	LostOps         float64        `json:"lost_ops"`               // shortfall of operations relative to RateBefore, until throughput recovered

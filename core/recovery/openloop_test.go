@@ -43,10 +43,10 @@ func TestOpenLoopIdleTimeIsNotAnOutage(t *testing.T) {
 		},
 		"blocked since before the fault": {load{arrivals(500*ms, s, 7*s, 11*s, sample.OK)}, faultsAt(8 * s), 3 * s, 3 * s, 500 * ms},
 		"rejected writes": {
-			load{arrivals(0, 100*ms, 8*s, 10*s, sample.Unavailable)}, faultsAt(8 * s), 2002 * ms, 1904 * ms, 2 * ms,
+			load{arrivals(0, 100*ms, 8*s, 10*s, sample.Unavailable)}, faultsAt(8 * s), 1904 * ms, 1904 * ms, 2 * ms,
 		},
 		"one rejected write of a thread that writes rarely": {
-			load{arrivals(0, 100*ms, 0, 0, sample.OK), arrivals(50*ms, 4*s, 8*s, 9*s, sample.Unavailable)}, faultsAt(8 * s), 52 * ms, 4 * ms, 2 * ms,
+			load{arrivals(0, 100*ms, 0, 0, sample.OK), arrivals(50*ms, 4*s, 8*s, 9*s, sample.Unavailable)}, faultsAt(8 * s), 4 * ms, 4 * ms, 2 * ms,
 		},
 		"rejected until the end": {
 			load{arrivals(0, 100*ms, 8*s, 30*s, sample.Unavailable)}, faultsAt(8 * s), 11902 * ms, 11902 * ms, 2 * ms,

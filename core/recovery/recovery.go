@@ -5,14 +5,17 @@
 // to the end of the phase's last operation. The metrics cover the operations that threads
 // execute in that window. A write is any operation that changes the store.
 //
-//   - The outage is the longest time without an acknowledged write. It starts at the
-//     injection or at a later acknowledgement, so it can also be measured in a closed loop,
-//     where an unresponsive store produces few slow samples. Outages of 10 ms or more are
-//     exact, and shorter ones may be underestimated. The longest outage of any single
-//     thread is recorded too. In an open loop (a phase with an offered rate), an outage
-//     starts no earlier than the intended start of a write.
+//   - The outage is the longest time in which load was sent and no write was acknowledged.
+//     It starts with the first request after an acknowledgement, or at the injection, so it
+//     can also be measured in a closed loop, where an unresponsive store produces few slow
+//     samples. In an open loop (a phase with an offered rate), it starts with the intended
+//     start of a write. Outages of 10 ms or more are exact, and shorter ones may be
+//     underestimated. The longest outage of any single thread is recorded too.
+//   - The load ends when a thread leaves the phase after a successful operation and no thread
+//     sends another. If all threads are blocked, it ends with their last operation.
 //   - The first acknowledgement counts only writes that started after the injection,
-//     because a write in flight may have been answered before the fault took effect.
+//     because a write in flight may have been answered before the fault took effect. There is
+//     none if the outage lasted until the end of the load, which makes it a lower bound.
 //   - The baseline rate is the median successful throughput over all three-second periods
 //     before the injection. With less than three seconds of data it is the mean, and with
 //     less than one second there is none. The baseline period starts with the phase, or at
@@ -23,7 +26,7 @@
 //     The second condition excludes periods that begin with a short outage. Candidate
 //     periods start every 10 ms from the injection, and must fit in the window.
 //   - Lost operations are the area of the dip: the operations expected at the baseline rate
-//     until recovery, minus those that succeeded.
+//     until recovery or the end of the load, minus those that succeeded.
 //   - Latency is measured from the intended start. "Before" covers operations that ended
 //     before the injection, "after" those due to start after recovery, and "during" the rest.
 //   - Watch metrics cover the changes acknowledged in the window: the number of events that
@@ -47,21 +50,30 @@ import (
 type Samples func(take func(thread int, chunk []sample.Sample)) error
 
 // Of returns the impact of each fault injected in a phase. `events` holds the run's
-// events. Of reads the samples twice. Its memory use grows with the duration of the phase,
-// not the number of samples: 4 MB per hour, or 7 MB in an open loop. A fault's result is
+// events. Of reads the samples three times. Its memory use grows with the duration of the phase,
+// not the number of samples: 30 MB per hour. A fault's result is
 // nil if the phase has no writes, no operation ended after the injection, or the phase
 // lasted more than 23 hours.
 func Of(phase record.Phase, faults []record.Fault, events []record.Event, all Samples) ([]*record.Recovery, error) {
+	return newTimeline(phase, faults).impacts(faults, events, all)
+}
+
+func (c *timeline) impacts(faults []record.Fault, events []record.Event, all Samples) ([]*record.Recovery, error) {
 	costs := make([]*record.Recovery, len(faults))
 	if len(faults) == 0 {
 		return costs, nil
 	}
-	c := newTimeline(phase, faults)
 	if err := all(c.count); err != nil {
 		return nil, err
 	}
 	if !c.written || c.over {
 		return costs, nil
+	}
+	c.loadEnd = math.MaxInt64
+	if !c.earlier {
+		if err := c.findLulls(all); err != nil {
+			return nil, err
+		}
 	}
 	c.end()
 	if err := all(c.time); err != nil {
@@ -82,6 +94,10 @@ type timeline struct {
 	over    bool  // a window exceeds mostSteps
 	watched bool  // there were watchers
 	open    bool  // the phase is an open loop
+	earlier bool  // see OfEarlier
+
+	loadEnd int64
+	lulls   []lull
 }
 
 // thread is the scan state of one thread's samples.
@@ -92,9 +108,13 @@ type thread struct {
 	written bool    // the thread attempted a write
 	outages []int64 // longest outage in each window
 
-	// In an open loop, these record whether the thread's last write failed, and when.
-	failing bool
-	failed  int64
+	failing bool  // the last write failed
+	failed  int64 // when it did; only in an open loop
+
+	sent        int64 // latest start of an operation
+	sentSuccess int64 // latest start of a successful operation
+	succeeded   bool  // the last operation was successful
+	busySince   int64 // start of the operations that have followed each other without a pause
 }
 
 func newTimeline(phase record.Phase, faults []record.Fault) *timeline {
@@ -137,6 +157,10 @@ func (c *timeline) count(number int, chunk []sample.Sample) {
 			continue
 		}
 		end, write := s.End(), writes[s.Op]
+		if !c.open && !c.earlier {
+			t.skipPause(s, c.windows[0].from)
+		}
+		t.noteSent(s)
 		t.reach(end, c.windows, c.open)
 		t.last, t.written = end, t.written || write
 		in := c.windows[t.in]
@@ -144,8 +168,10 @@ func (c *timeline) count(number int, chunk []sample.Sample) {
 			c.over = true
 			return
 		}
-		if c.open && write {
+		if c.open && write && c.earlier {
 			in.noteDue(s)
+		}
+		if c.open && write {
 			t.write(s, c.windows)
 		}
 		if s.Status != sample.OK {
@@ -174,7 +200,7 @@ func (t *thread) reach(moment int64, windows []*window, open bool) {
 	for ; moment >= windows[t.in].to; t.in++ {
 		if to := windows[t.in].to; !open {
 			t.silent(to)
-			t.since = to
+			t.since = max(t.since, to)
 		}
 	}
 }
@@ -182,7 +208,7 @@ func (t *thread) reach(moment int64, windows []*window, open bool) {
 // silent records that the thread had no acknowledged write until the given time.
 func (t *thread) silent(until int64) { t.outages[t.in] = max(t.outages[t.in], until-t.since) }
 
-// end derives each window's outage, baseline and recovery time from the first pass.
+// end derives each window's outage, baseline and recovery time from the passes so far.
 func (c *timeline) end() {
 	final := c.windows[len(c.windows)-1]
 	final.to = max(c.last, final.from)
@@ -197,23 +223,25 @@ func (c *timeline) end() {
 			c.windows[i].threadOutage = max(c.windows[i].threadOutage, outage)
 		}
 	}
-	if c.open {
+	if c.open && c.earlier {
 		spreadDue(c.windows)
 	}
 	first := c.windows[0]
+	first.quiet = c.longest(first, 0)
 	first.calm(0)
 	before := first
 	for _, s := range c.windows[1:] {
 		s.before = before
-		s.outage = s.longest(0)
+		s.outage = c.longest(s, 0)
 		if s.back = s.whenBack(before.rate); s.back >= 0 {
+			s.quiet = c.longest(s, s.back)
 			s.calm(s.back)
 			before = s
 		}
 	}
 }
 
-// time is the second pass over a chunk. It collects the metrics that depend on the
+// time is the last pass over a chunk. It collects the metrics that depend on the
 // recovery time.
 func (c *timeline) time(_ int, chunk []sample.Sample) {
 	at := 0
@@ -269,12 +297,12 @@ func (c *timeline) cost(injected int64, events []record.Event) *record.Recovery 
 		return nil
 	}
 	r := &record.Recovery{
-		Outage: time.Duration(s.outage.to - s.outage.from), ThreadOutage: time.Duration(s.threadOutage),
-		OutageBefore: time.Duration(s.before.quiet.to - s.before.quiet.from),
-		RateBefore:   s.before.rate, LostOps: s.lost(), Failed: s.failed, Unknown: s.unknown, Reads: s.reads,
+		Outage: time.Duration(s.outage.length()), ThreadOutage: time.Duration(s.threadOutage),
+		OutageBefore: time.Duration(s.before.quiet.length()),
+		RateBefore:   s.before.rate, LostOps: s.lost(c.loadEnd), Failed: s.failed, Unknown: s.unknown, Reads: s.reads,
 		P99Before: p99(&s.before.after), P99During: p99(&s.during), P99After: p99(&s.after),
 	}
-	if s.firstAck < math.MaxInt64 {
+	if s.firstAck < math.MaxInt64 && !s.outage.unended {
 		r.FirstAck = new(time.Duration(s.firstAck - s.from))
 	}
 	if s.back >= 0 {

@@ -222,14 +222,19 @@ func TestImpossibleTimes(t *testing.T) {
 // nearly compares durations within a histogram's precision.
 var nearly = cmp.Comparer(func(a, b time.Duration) bool { return math.Abs(float64(a-b)) <= float64(max(a, b))/128 })
 
-// TestMatchesNaiveImplementation compares Of with a direct implementation of the
-// definitions in the package comment.
+// TestMatchesNaiveImplementation compares OfEarlier with a direct implementation of its
+// definitions. Of may differ only by omitting time without load.
 func TestMatchesNaiveImplementation(t *testing.T) {
 	back := 0
 	for seed := range uint64(40) {
 		rng := rand.New(rand.NewPCG(seed, 1))
 		l, faults := random(rng)
-		for i, got := range costs(t, l, faults) {
+		earlier, err := OfEarlier(record.Phase{}, faults, nil, l.all)
+		if err != nil {
+			t.Fatal(err)
+		}
+		current := costs(t, l, faults)
+		for i, got := range earlier {
 			want := plainly(l, faults, i)
 			if (got == nil) != (want == nil) {
 				t.Fatalf("seed %d, fault %d: %+v, want %+v", seed, i, got, want)
@@ -237,6 +242,7 @@ func TestMatchesNaiveImplementation(t *testing.T) {
 			if got == nil {
 				continue
 			}
+			checkOmitsOnlyIdleTime(t, *got, *current[i], !slices.ContainsFunc(slices.Concat(l...), func(x sample.Sample) bool { return x.Op == sample.OpWatch }))
 			for _, outage := range []struct{ got, want *time.Duration }{{&got.Outage, &want.Outage}, {&got.OutageBefore, &want.OutageBefore}} {
 				if *outage.want < 10*ms && *outage.got <= *outage.want { // below the 10 ms resolution
 					*outage.got = *outage.want
@@ -253,6 +259,27 @@ func TestMatchesNaiveImplementation(t *testing.T) {
 	}
 	if back < 10 {
 		t.Errorf("only %d faults of all were recovered from: this tells little", back)
+	}
+}
+
+// checkOmitsOnlyIdleTime compares the impact of a fault with that of OfEarlier. If `busy` is set, no thread pauses.
+func checkOmitsOnlyIdleTime(t *testing.T, earlier, now record.Recovery, busy bool) {
+	t.Helper()
+	if now.Outage > earlier.Outage || now.ThreadOutage > earlier.ThreadOutage || now.OutageBefore > earlier.OutageBefore || now.LostOps > earlier.LostOps {
+		t.Errorf("%+v exceeds %+v", now, earlier)
+	}
+	if busy && (now.Outage < earlier.Outage-time.Duration(established) || now.ThreadOutage != earlier.ThreadOutage) {
+		t.Errorf("%+v hides a part of %+v", now, earlier)
+	}
+	earlier.Outage, earlier.OutageBefore = now.Outage, now.OutageBefore
+	earlier.ThreadOutage = now.ThreadOutage
+	earlier.LostOps = now.LostOps
+	earlier.Reads = now.Reads
+	if now.FirstAck == nil {
+		earlier.FirstAck = nil
+	}
+	if diff := cmp.Diff(earlier, now); diff != "" {
+		t.Error(diff)
 	}
 }
 

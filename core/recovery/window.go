@@ -31,7 +31,7 @@ const (
 type window struct {
 	from, to int64
 	steps    []counts
-	due      []int64 // by step, see spreadDue; nil in a closed loop
+	due      []int64 // by step, see spreadDue; only for OfEarlier in an open loop
 
 	firstAck        int64 // first acknowledgement of a write that started in the window
 	threadOutage    int64
@@ -52,8 +52,14 @@ type window struct {
 	usual  int64           // longest delay in the calm part
 }
 
-// gap is a time interval.
-type gap struct{ from, to int64 }
+// gap is a time without an acknowledged write.
+type gap struct {
+	from, to int64
+	idle     int64 // the part in which no load was sent
+	unended  bool  // the load ended first
+}
+
+func (g gap) length() int64 { return g.to - g.from - g.idle }
 
 // counts summarizes the operations that ended in one step.
 type counts struct {
@@ -93,28 +99,6 @@ func (s *window) fail(of sample.Status, write bool) {
 	s.failed++
 }
 
-// longest returns the longest time without an acknowledged write, starting at the step
-// `from`.
-func (s *window) longest(from int) gap {
-	last := s.from + int64(from)*step
-	longest := gap{last, last}
-	last = max(last, s.dueFrom(from))
-	until := func(at int64) {
-		if at > last && at-last > longest.to-longest.from {
-			longest = gap{last, at}
-		}
-	}
-	for i := from; i < len(s.steps); i++ {
-		if c := s.steps[i]; c.first > 0 {
-			begin := s.from + int64(i)*step - 1
-			until(begin + int64(c.first))
-			last = max(begin+int64(c.last), s.dueFrom(i+1))
-		}
-	}
-	until(s.to)
-	return longest
-}
-
 // whole returns the number of complete steps in the window.
 func (s *window) whole() int { return int(min((s.to-s.from)/step, mostSteps)) }
 
@@ -134,10 +118,8 @@ func (s *window) succeeded(from, to int) (ops int64) {
 	return ops
 }
 
-// calm computes the baseline rate and the longest gap between writes, starting at the step
-// `from`.
+// calm computes the baseline rate, starting at the step `from`.
 func (s *window) calm(from int) {
-	s.quiet = s.longest(from)
 	width := min(lasting, s.whole()-from)
 	if width < int(int64(Before)/step) {
 		return
@@ -204,11 +186,11 @@ func (s *window) late() (late int64) {
 }
 
 // lost returns the shortfall in successful operations, relative to the baseline rate,
-// until recovery.
-func (s *window) lost() float64 {
+// until recovery or the end of the load.
+func (s *window) lost(loadEnd int64) float64 {
 	until, lasted := s.back, seconds(s.back)
 	if s.back < 0 {
-		until, lasted = len(s.steps), time.Duration(s.to-s.from).Seconds()
+		until, lasted = len(s.steps), time.Duration(min(s.to, loadEnd)-s.from).Seconds()
 	}
 	return max(s.before.rate*lasted-float64(s.succeeded(0, until)), 0)
 }
