@@ -94,7 +94,7 @@ func Of(m Measured) (*Comparison, error) {
 		beds.assign(run)
 		run.noteDesign(m.designs[r.ID])
 		if coverage, ok := m.Sampled[r.ID]; ok {
-			run.sample = &coverage
+			run.noteSample(coverage)
 		}
 		if r.Fsync > 0 {
 			run.filesystem = m.Environments[r.Environment].Filesystem

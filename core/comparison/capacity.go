@@ -333,6 +333,9 @@ func (r *targetRun) readEvidence(ctx context.Context, from TargetSource) (err er
 // storeFailed reports whether a failed run has evidence against the store. Without any, the cause
 // may be a port in use or a plugin that crashed, which says nothing about capacity.
 func (r *targetRun) storeFailed() bool {
+	if r.filledDataDir() {
+		return false
+	}
 	unexpected := func(f record.Failure) bool {
 		return f.Status == sample.Other.String() || !r.expectsFailures(rowName{phase: f.Phase}, nil)
 	}
@@ -340,6 +343,8 @@ func (r *targetRun) storeFailed() bool {
 	return r.LostNodes > 0 || r.warned(warning.SessionsRefused.Code).Code != "" || slices.ContainsFunc(r.account.Failures, unexpected) ||
 		slices.ContainsFunc(r.account.Events, exited) || slices.ContainsFunc(r.account.Faults, func(f record.Fault) bool { return f.Unended })
 }
+
+func (r *Run) filledDataDir() bool { return r.warned(warning.DataDirFull.Code).Code != "" }
 
 // addUntargeted adds the values of the primary metrics of phases and faults that have no target.
 // The value of a phase's metric is that of the first measured phase.

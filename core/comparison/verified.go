@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/warning"
 )
 
 // SampleSource is a Source that knows in which runs verification read only a sample of the values.
@@ -25,6 +26,18 @@ func (m *Measured) readVerified(ctx context.Context, from Source, ids []int64) (
 	return err
 }
 
+// noteSample notes that the run's read-back checked only a sample. Releases up to 0.7.0 archived a run as
+// complete even if that sample was empty.
+func (r *Run) noteSample(c record.Coverage) {
+	r.sample = &c
+	if c.Checked > 0 || r.State != record.Complete {
+		return
+	}
+	archived := *r.Run
+	warning.Add(&archived, warning.Unverified.New(warning.String("property", "read-back"), warning.Detail("checked "+format.Coverage(c.Checked, c.Of))))
+	r.Run = &archived
+}
+
 // verified returns a line with the number of runs that passed verification, or nil if no run was
 // verified. A sampled check does not count as a pass.
 func verified(runs []*Run) []string {
@@ -33,7 +46,7 @@ func verified(runs []*Run) []string {
 	var coverage record.Coverage
 	totalKnown := true
 	for _, r := range runs {
-		if r.sample == nil || r.Verified != record.Held && r.Verified != record.Undecided {
+		if r.sample == nil || r.sample.Checked == 0 || r.Verified != record.Held && r.Verified != record.Undecided {
 			counts[r.Verified]++
 			continue
 		}

@@ -23,3 +23,13 @@ func TestASampleIsNotCountedAsAPass(t *testing.T) {
 		}
 	}
 }
+
+func TestAnEmptySampleOfAnEarlierReleaseIsInvalid(t *testing.T) {
+	for checked, invalid := range map[int64]int{0: 1, 400: 0} {
+		r := &Run{Run: &record.Run{State: record.Complete}, Verified: record.Undecided}
+		r.noteSample(record.Coverage{Checked: checked, Of: 444})
+		if got := r.voiding(Part{Phase: "load"}); len(got) != invalid {
+			t.Errorf("%d values were checked: %+v", checked, got)
+		}
+	}
+}

@@ -65,6 +65,7 @@ func (f *findings) add(other findings) {
 type readBack struct {
 	*verifier
 	readers  []*reader
+	spares   []*spare
 	deadline time.Time // zero if there is none
 	since    int       // keys that were last changed before this stage are skipped
 
@@ -75,11 +76,8 @@ type readBack struct {
 // readBack compares every acknowledged key with the store after a stage.
 func (v *verifier) readBack(ctx context.Context, index int) record.Verdict {
 	verdict := record.Verdict{Property: propertyReadBack, Result: record.Undecided}
-	if v.keysExpired() {
-		verdict.Detail = keysHaveExpired
-		return verdict
-	}
 	b := v.newReadBack(index)
+	defer b.closeSpares()
 	unsynced := b.sync(ctx)
 	totals := b.readKeys(ctx)
 	found := b.findings()
@@ -94,8 +92,6 @@ func (v *verifier) readBack(ctx context.Context, index int) record.Verdict {
 		found.violation += fmt.Sprintf(" (and %s more)", format.Integer(found.violations-1))
 	}
 	switch {
-	case found.violations > 0 && v.keysExpired(): // during the read-back
-		verdict.Detail = keysHaveExpired
 	case found.violations > 0 && unsynced != nil:
 		verdict.Detail = fmt.Sprintf("%s; reads may be stale, as not all sessions could be synced: %v", found.violation, unsynced)
 	case found.violations > 0:
@@ -119,8 +115,9 @@ func (v *verifier) readBack(ctx context.Context, index int) record.Verdict {
 
 func (v *verifier) newReadBack(index int) *readBack {
 	b := &readBack{verifier: v}
-	for _, w := range v.workers[:min(len(v.workers), readersMost)] {
-		b.readers = append(b.readers, &reader{verifier: v, worker: w})
+	b.spares = v.newSpares()
+	for i, w := range v.workers[:min(len(v.workers), readersMost)] {
+		b.readers = append(b.readers, &reader{verifier: v, worker: w, spare: b.spares[i%len(b.spares)]})
 	}
 	if !v.Load.Bulk() && slices.ContainsFunc(v.Load.Phases, func(p load.Phase) bool { return p.Faulty }) {
 		return b
@@ -153,12 +150,19 @@ func (b *readBack) sync(ctx context.Context) error {
 	errs := make([]error, len(b.readers))
 	var group sync.WaitGroup
 	for i, r := range b.readers {
-		if s, ok := r.worker.session.(driver.Syncer); ok {
-			group.Go(func() { errs[i] = r.answered(ctx, func() error { return s.Sync(ctx) }) })
+		if _, ok := r.worker.session.(driver.Syncer); ok {
+			group.Go(func() { errs[i] = r.answered(ctx, func(s driver.Session) error { return syncSession(ctx, s) }) })
 		}
 	}
 	group.Wait()
 	return cmp.Or(errs...)
+}
+
+func syncSession(ctx context.Context, session driver.Session) error {
+	if s, ok := session.(driver.Syncer); ok {
+		return s.Sync(ctx)
+	}
+	return nil
 }
 
 // readKeys distributes the keys to the readers round-robin, and waits until all have been

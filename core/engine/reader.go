@@ -18,6 +18,7 @@ import (
 
 const (
 	readBackGiveUp = 10 * time.Second      // time for a session to find a node that responds
+	readBackRenew  = time.Second           // time after which a new session is tried
 	readBackLate   = 2 * time.Second       // time for a session with stale reads to catch up
 	readBackPause  = 20 * time.Millisecond // pause before a request is repeated
 )
@@ -26,9 +27,11 @@ const (
 type reader struct {
 	verifier *verifier
 	worker   *worker
+	spare    *spare
 	found    findings
 
 	gaveUp     atomic.Bool // no node responded for readBackGiveUp, so the reader has given up
+	renewed    bool        // the spare has replaced the thread's session
 	late       bool        // the deadline passed before all keys were read
 	staleUntil time.Time   // a read that returns a wrong value is repeated until this time
 }
@@ -40,7 +43,7 @@ func (r *reader) readAll(ctx context.Context, keys []journal.Key, deadline time.
 			r.late = true
 			return
 		}
-		if !pipeline {
+		if !pipeline || r.renewed {
 			r.read(ctx, keys[0])
 			keys = keys[1:]
 			continue
@@ -82,10 +85,15 @@ func (r *reader) readPipelined(ctx context.Context, keys []journal.Key) (rest, a
 func (r *reader) read(ctx context.Context, key journal.Key) {
 	for {
 		var value []byte
-		err := r.answered(ctx, func() (err error) {
-			value, err = r.worker.session.Get(ctx, key.Name)
+		get := func(s driver.Session) error {
+			got, err := s.Get(ctx, key.Name)
+			value = bytes.Clone(got) // another reader may use the session next
 			return err
-		})
+		}
+		err := r.answered(ctx, get)
+		if driver.Classify(err) == sample.Other && !r.renewed {
+			err = r.renew(ctx, get, err)
+		}
 		wrong, answered := r.judge(key, value, err)
 		switch {
 		case !answered:
@@ -116,6 +124,8 @@ func (r *reader) judge(key journal.Key, value []byte, err error) (wrong string, 
 	switch class := driver.Classify(err); {
 	case class == sample.NotFound && (key.MayBeAbsent || key.Leased && r.verifier.leasesDue()), class == sample.OK && key.AnyValue:
 		return "", true
+	case (class == sample.NotFound || class == sample.OK) && key.Ephemeral && r.mayHaveExpired():
+		return "", true
 	case class == sample.NotFound:
 		return fmt.Sprintf("%s is missing, though %s was acknowledged", key.Name, nameWrites(key)), true
 	case class != sample.OK:
@@ -137,12 +147,15 @@ func (r *reader) judge(key journal.Key, value []byte, err error) (wrong string, 
 func (r *reader) list(ctx context.Context, d journal.Directory) bool {
 	for ctx.Err() == nil && !r.gaveUp.Load() {
 		var keys []string
-		err := r.answered(ctx, func() (err error) {
-			keys, err = r.worker.session.List(ctx, []byte(d.Prefix))
+		err := r.answered(ctx, func(s driver.Session) (err error) {
+			keys, err = s.List(ctx, []byte(d.Prefix))
 			return err
 		})
 		if err != nil {
 			r.gaveUp.Store(unanswered(err))
+			break
+		}
+		if r.mayHaveExpired() {
 			break
 		}
 		if r.verifier.leasesDue() {
@@ -167,11 +180,48 @@ func (r *reader) list(ctx context.Context, d journal.Directory) bool {
 // answered repeats a request for as long as no node responds. After a fault, a session may
 // still be reconnecting although all nodes are ready. Giving up at that point could hide a
 // lost write.
-func (r *reader) answered(ctx context.Context, ask func() error) error {
-	for giveUp := time.Now().Add(readBackGiveUp); ; time.Sleep(readBackPause) {
+func (r *reader) answered(ctx context.Context, ask func(driver.Session) error) error {
+	if r.renewed {
+		return r.spare.do(ctx, ask)
+	}
+	own := func() error { return ask(r.worker.session) }
+	began := time.Now()
+	err := r.verifier.repeat(ctx, began.Add(readBackRenew), own)
+	if !unanswered(err) || ctx.Err() != nil {
+		return err
+	}
+	err = r.renew(ctx, ask, err)
+	if r.renewed {
+		return err
+	}
+	return r.verifier.repeat(ctx, began.Add(readBackGiveUp), own)
+}
+
+// renew sends a request that has failed again, in a new session. If the store answers, the reader keeps
+// that session. Otherwise renew returns `failure`.
+func (r *reader) renew(ctx context.Context, ask func(driver.Session) error, failure error) error {
+	err := r.spare.do(ctx, ask)
+	if unanswered(err) || driver.Classify(err) == sample.Other {
+		return failure
+	}
+	r.renewed = true
+	r.verifier.replaced.Store(true)
+	return err
+}
+
+// mayHaveExpired reports whether ephemeral keys may be gone. A session that cannot reach the store
+// does not learn that it has expired.
+func (r *reader) mayHaveExpired() bool {
+	v := r.verifier
+	return v.keysExpired() || v.replaced.Load() && slices.ContainsFunc(v.Load.Ops(), sample.Op.Ephemeral)
+}
+
+// repeat sends a request until a node responds or the deadline has passed.
+func (v *verifier) repeat(ctx context.Context, deadline time.Time, ask func() error) error {
+	for ; ; time.Sleep(readBackPause) {
 		err := ask()
-		r.verifier.work.Add(1)
-		if !unanswered(err) || ctx.Err() != nil || time.Now().After(giveUp) {
+		v.work.Add(1)
+		if !unanswered(err) || ctx.Err() != nil || time.Now().After(deadline) {
 			return err
 		}
 	}

@@ -36,7 +36,8 @@ type verifier struct {
 	passedUntil int
 	passedKeys  int64
 
-	work atomic.Int64 // grows while a read-back advances
+	replaced atomic.Bool  // a read-back had to replace a session
+	work     atomic.Int64 // grows while a read-back advances
 }
 
 // readsBack reports whether the store is read back after a phase.

@@ -323,7 +323,7 @@ func TestAViolationFailsTheRun(t *testing.T) {
 			w := newWorld(t)
 			w.load = func(ctx context.Context, r protocol.RunRequest, sink protocol.Sink) error {
 				for i, result := range c.results {
-					if err := sink.Verdict(1, record.Verdict{Property: "read-back", Result: result, Detail: fmt.Sprint(i, " key")}); err != nil {
+					if err := sink.Verdict(1, record.Verdict{Property: "read-back", Result: result, Checked: 1, Detail: fmt.Sprint(i, " key")}); err != nil {
 						return err
 					}
 				}

@@ -129,6 +129,8 @@ func (r *running) load(ctx context.Context, p prepared) error {
 			return err
 		}
 	}
+	space := r.watchSpace(ctx)
+	defer space.stop()
 	r.withoutServers = p.inGenerator() || !p.deployed()
 	if err := r.pinGenerator(ctx); err != nil {
 		return err
@@ -211,7 +213,7 @@ func (r *running) load(ctx context.Context, p prepared) error {
 	err = r.exitFailure(err, s.violations)
 	if err == nil && len(s.violations) == 0 && r.noneRuns() {
 		err = fmt.Errorf("all nodes exited during the run: `benchctl show %d` prints their logs", r.writer.ID())
-		return r.losses.explain(err, p.guarantees.Heap)
+		return r.checkSpace(ctx, space, s, r.losses.explain(err, p.guarantees.Heap))
 	}
 	if err == nil {
 		err = s.failure()
@@ -219,7 +221,8 @@ func (r *running) load(ctx context.Context, p prepared) error {
 	if err == nil {
 		r.used.loadDistance = r.distanceToEndpoints(ctx)
 	}
-	return cmp.Or(r.losses.explain(err, p.guarantees.Heap), r.archiveLimits(p, metrics))
+	err = r.checkSpace(ctx, space, s, r.losses.explain(err, p.guarantees.Heap))
+	return cmp.Or(err, r.archiveLimits(p, metrics))
 }
 
 // startNodes starts the run's cluster unless it is already running.

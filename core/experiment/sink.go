@@ -1,6 +1,7 @@
 package experiment
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -51,6 +52,8 @@ type sink struct {
 	begun       int              // the latest phase that has started
 	ended       time.Duration    // the end of the latest phase
 	violations  []error          // violated guarantees
+	unverified  []error          // checks that could not be made
+	troubled    bool             // a request failed, and no fault explains it
 	failed      []record.Failure // failures in the current phase
 	empty       []error          // measured phases in which no operation succeeded
 }
@@ -169,6 +172,7 @@ func (s *sink) PhaseEnded(phase int, at time.Duration, samples, unstarted int64)
 // Failure archives a group of failed operations.
 func (s *sink) Failure(phase int, f record.Failure) error {
 	s.failed = append(s.failed, f)
+	s.troubled = s.troubled || mayBeLackOfSpace(f, s.stages[phase].Faulty)
 	return s.writer.Failure(phase, f)
 }
 
@@ -257,9 +261,24 @@ func (s *sink) Verdict(phase int, v record.Verdict) error {
 		s.violations = append(s.violations, errkind.Errorf(ErrViolated, "%s, phase %s: %s violated: %s", s.run, v.Phase, v.Property, v.Detail))
 		s.storeFailures.addViolation(s.violations[0])
 	case record.Undecided:
+		if couldNotCheck(v) {
+			w := warning.Unverified.New(warning.Phase(v.Phase), warning.String("property", v.Property), warning.Detail(v.Detail))
+			s.warn(w)
+			s.unverified = append(s.unverified, errors.New(warning.Named(s.run.String(), w).Text))
+			break
+		}
 		s.warn(warning.VerificationUndecided.New(warning.Phase(v.Phase), warning.String("property", v.Property), warning.Detail(v.Detail)))
 	}
 	return s.writer.Verdict(v)
+}
+
+// couldNotCheck reports whether an undecided verification checked nothing, or could not read the store. The
+// plugins of all releases give the reason only as text.
+func couldNotCheck(v record.Verdict) bool {
+	if v.Checked == 0 {
+		return !strings.Contains(v.Detail, "no checkable operation") // there was nothing to check
+	}
+	return strings.Contains(v.Detail, " could not be read: ") || strings.Contains(v.Detail, "not all sessions could be synced")
 }
 
 // Finished archives the plugin's final report.
@@ -277,7 +296,11 @@ func (s *sink) failure() error {
 	if len(s.violations) > 0 {
 		return s.several(s.violations, "other violation")
 	}
-	return s.several(s.empty, "other phase")
+	empty, unverified := s.several(s.empty, "other phase"), s.several(s.unverified, "other check")
+	if empty != nil && unverified != nil {
+		return fmt.Errorf("%w; %w", empty, unverified)
+	}
+	return cmp.Or(empty, unverified)
 }
 
 // several returns the first error with a count of the others.

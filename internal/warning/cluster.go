@@ -9,6 +9,20 @@ var (
 		Effect:   "The results describe a smaller cluster than planned. Comparisons omit the run unless the selection has the term `lost:1..` (one or more lost nodes).",
 		Remedy:   "Read the node's log in `benchctl show RUN`.",
 	})
+	DataDirFull = define(Kind{
+		Code: "data-dir-full", Scope: run, Severity: invalid,
+		Template: "the data directory filled up: {detail}",
+		Meaning:  "The file system of the nodes' data had no space or inodes left, or had few left in a run in which a node or a request failed.",
+		Effect:   "The run fails, and counts neither for nor against the store. A resumed experiment repeats it.",
+		Remedy:   "Free some space or choose another data directory, and resume the experiment.",
+	})
+	DataDirUnknown = define(Kind{
+		Code: "data-dir-unknown", Scope: run, Severity: caution,
+		Template: "a full data directory cannot be ruled out as the cause of the failures: {detail}",
+		Meaning:  "A node or a request failed, and the free space of the nodes' file system could not be read.",
+		Effect:   "The failures count against the store, although their cause may be the host.",
+		Remedy:   "Check the free space on the host, and use an agent of this release.",
+	})
 	NodeUnresponsive = define(Kind{
 		Code: "node-unresponsive", Scope: node, Severity: invalid,
 		Template: "{node} did not respond after the load; results may be from the remaining nodes only",

@@ -219,10 +219,17 @@ var (
 		Effect:   "Watch delays may be too high or too low by up to the uncertainty of the clock offset.",
 		Remedy:   "Use one load generator, or hosts with a shorter RTT to benchctl.",
 	})
+	Unverified = define(Kind{
+		Code: "unverified", Scope: phase, Severity: invalid,
+		Template: "the check of {property} could not be made: {detail}",
+		Meaning:  "A verification checked nothing although there was something to check, or the store did not return the values that it was asked for.",
+		Effect:   "The run fails, because the store may have lost acknowledged writes.",
+		Remedy:   "Remove the cause that the message names, and repeat the run.",
+	})
 	VerificationUndecided = define(Kind{
 		Code: "verification-undecided", Scope: phase, Severity: caution,
 		Template: "the check of {property} was inconclusive: {detail}",
-		Meaning:  "A verification could not be completed, for example because keys could not be read back.",
+		Meaning:  "A verification checked only a part of the run, for example because it reached a limit of time or memory.",
 		Effect:   "Performance results are still valid, but a violation may have gone unnoticed.",
 		Remedy:   "Remove the cause that the message names, and repeat the run.",
 	})

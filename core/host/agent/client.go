@@ -16,6 +16,7 @@ import (
 	"github.com/hashicorp/yamux"
 
 	"github.com/benchctl/benchctl/core/host"
+	"github.com/benchctl/benchctl/core/internal/freespace"
 	"github.com/benchctl/benchctl/core/machine"
 	"github.com/benchctl/benchctl/internal/platform"
 )
@@ -154,6 +155,11 @@ func (r *remote) WriteFile(ctx context.Context, path string, content []byte) err
 func (r *remote) ReadFile(ctx context.Context, path string, from int64, most int) (content []byte, err error) {
 	err = r.ask(ctx, callReadFile, read{path, from, most}, &content)
 	return content, err
+}
+
+func (r *remote) FreeSpace(ctx context.Context, dir string) (free freespace.Reading, err error) {
+	err = r.ask(ctx, callFreeSpace, dir, &free)
+	return free, err
 }
 
 func (r *remote) DiskSize(ctx context.Context, dir string, except []string) (size int64, err error) {

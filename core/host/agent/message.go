@@ -27,6 +27,7 @@ const (
 	callWriteFile    = "write-file"
 	callReadFile     = "read-file"
 	callDiskSize     = "disk-size"
+	callFreeSpace    = "free-space"
 	callProgram      = "program"
 	callTakePorts    = "take-ports"
 	callReleasePorts = "release-ports"

@@ -24,6 +24,7 @@ import (
 	"github.com/hashicorp/yamux"
 
 	"github.com/benchctl/benchctl/core/host"
+	"github.com/benchctl/benchctl/core/internal/freespace"
 	"github.com/benchctl/benchctl/internal/prereq"
 )
 
@@ -71,13 +72,16 @@ func (s *server) answer(ctx context.Context, call *yamux.Stream) {
 	}
 	surveyor, _ := host.AsSurveyor(s.Host) // a local host is one
 	does := map[string]func(context.Context, *yamux.Stream, json.RawMessage) error{
-		callAbout:        asked(func(context.Context, struct{}) (about, error) { return about{s.About(), ownMachine()}, nil }),
-		callMachine:      asked(s.Machine),
-		callMakeDir:      asked(s.MakeFolder),
-		callRemoveDir:    told(s.RemoveFolder),
-		callWriteFile:    told(func(ctx context.Context, f written) error { return s.WriteFile(ctx, f.Path, f.Content) }),
-		callReadFile:     asked(func(ctx context.Context, f read) ([]byte, error) { return s.ReadFile(ctx, f.Path, f.From, f.Most) }),
-		callDiskSize:     asked(func(ctx context.Context, d sized) (int64, error) { return host.DiskSize(ctx, s.Host, d.Dir, d.Except) }),
+		callAbout:     asked(func(context.Context, struct{}) (about, error) { return about{s.About(), ownMachine()}, nil }),
+		callMachine:   asked(s.Machine),
+		callMakeDir:   asked(s.MakeFolder),
+		callRemoveDir: told(s.RemoveFolder),
+		callWriteFile: told(func(ctx context.Context, f written) error { return s.WriteFile(ctx, f.Path, f.Content) }),
+		callReadFile:  asked(func(ctx context.Context, f read) ([]byte, error) { return s.ReadFile(ctx, f.Path, f.From, f.Most) }),
+		callDiskSize:  asked(func(ctx context.Context, d sized) (int64, error) { return host.DiskSize(ctx, s.Host, d.Dir, d.Except) }),
+		callFreeSpace: asked(func(ctx context.Context, dir string) (freespace.Reading, error) {
+			return freespace.On(ctx, s.Host, dir)
+		}),
 		callProgram:      s.program,
 		callTakePorts:    asked(s.TakePorts),
 		callReleasePorts: told(func(_ context.Context, ports []int) error { s.ReleasePorts(ports...); return nil }),

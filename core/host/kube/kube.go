@@ -24,6 +24,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/host/agent"
+	"github.com/benchctl/benchctl/core/internal/freespace"
 )
 
 // Options configures the pods.
@@ -136,6 +137,10 @@ func (m *member) About() host.About {
 	about.Made = "pods of Kubernetes"
 	about.Node = m.node
 	return about
+}
+
+func (m *member) FreeSpace(ctx context.Context, dir string) (freespace.Reading, error) {
+	return freespace.On(ctx, m.Host, dir)
 }
 
 func (m *member) DiskSize(ctx context.Context, dir string, except []string) (int64, error) {

@@ -18,6 +18,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/host/agent"
+	"github.com/benchctl/benchctl/core/internal/freespace"
 	"github.com/benchctl/benchctl/core/network"
 )
 
@@ -54,6 +55,10 @@ func (v *virtual) About() host.About {
 // traffic.
 func (v *virtual) Dial(ctx context.Context, network, address string) (net.Conn, error) {
 	return v.on.Dial(ctx, network, address)
+}
+
+func (v *virtual) FreeSpace(ctx context.Context, dir string) (freespace.Reading, error) {
+	return freespace.On(ctx, v.here, dir)
 }
 
 func (v *virtual) DiskSize(ctx context.Context, dir string, except []string) (int64, error) {

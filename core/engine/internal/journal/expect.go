@@ -25,6 +25,7 @@ type Key struct {
 	Acknowledged int
 	MayBeAbsent  bool
 	Leased       bool // the key may also be absent, once its lease has expired
+	Ephemeral    bool // the key ends with its session
 
 	// Inexact is set if a size limit was reached, so the expected state may allow more
 	// values than the store's responses justify. If Values is incomplete, AnyValue is set
@@ -147,7 +148,7 @@ func (w *walk) sequentialKeys(thread int) {
 		case c.outcome == Uncertain:
 		case c.outcome == Acknowledged && numbers.next():
 			w.directory.Least++
-			w.visit(Key{Name: s.name(c.key, numbers.number), Stage: c.stage, Values: []Write{{thread, c.write}}, Acknowledged: 1})
+			w.visit(Key{Name: s.name(c.key, numbers.number), Stage: c.stage, Values: []Write{{thread, c.write}}, Acknowledged: 1, Ephemeral: c.op.Ephemeral()})
 		default:
 			w.Unknown++
 		}

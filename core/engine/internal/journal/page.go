@@ -23,7 +23,7 @@ type cell struct {
 	flags         flags // accumulated over all changes of the key
 }
 
-type flags uint8
+type flags uint16
 
 const (
 	attempted    flags = 1 << iota
@@ -32,6 +32,7 @@ const (
 	maybeDeleted       // a deletion is uncertain
 	put                // a put was sent, which may create the key at any time
 	leased             // the key was attached to a lease
+	ephemeral          // the key belonged to a session
 	unrecorded         // the outcome of a change was not recorded, because the journal was full
 	overflowed         // a possible value of the key did not fit into the page
 )
@@ -112,6 +113,9 @@ func (p *page) apply(at *cell, i, thread int, c change) {
 	if c.leases {
 		at.flags |= leased
 	}
+	if c.op.Ephemeral() {
+		at.flags |= ephemeral
+	}
 	if c.outcome == forgotten {
 		at.flags |= unrecorded
 	}
@@ -185,6 +189,7 @@ func (p *page) key(i int) Key {
 		Stage:       int(c.stage),
 		MayBeAbsent: c.flags&(deleted|maybeDeleted) != 0,
 		Leased:      c.flags&leased != 0,
+		Ephemeral:   c.flags&ephemeral != 0,
 		Inexact:     c.flags&(unrecorded|overflowed) != 0,
 		AnyValue:    c.flags&overflowed != 0,
 	}

@@ -1,0 +1,29 @@
+package node
+
+import (
+	"context"
+	"path/filepath"
+	"sync"
+
+	"github.com/benchctl/benchctl/core/internal/freespace"
+)
+
+// WatchSpace watches the file system of the cluster's directory on each host, until `stop` is called.
+func (c *Cluster) WatchSpace(ctx context.Context) (stop func() []freespace.Low) {
+	ctx, cancel := context.WithCancel(ctx)
+	lows := make([]freespace.Low, len(c.allocation.hostDirs))
+	var watching sync.WaitGroup
+	for i, dir := range c.allocation.hostDirs {
+		place := filepath.Dir(dir.path)
+		if about := dir.on.About(); about.Name != "" && !about.Here {
+			place += " on " + about.Name
+		}
+		read := func(ctx context.Context) (freespace.Reading, error) { return freespace.On(ctx, dir.on, dir.path) }
+		watching.Go(func() { lows[i] = freespace.Watch(ctx, place, read) })
+	}
+	return func() []freespace.Low {
+		cancel()
+		watching.Wait()
+		return lows
+	}
+}
