@@ -6,7 +6,7 @@ import (
 )
 
 func TestOlderVersionKeepsThresholds(t *testing.T) {
-	spec, err := parseExperiment("gate.yaml", []byte(`name: gate
+	spec, err := Versions{}.parseExperiment("gate.yaml", []byte(`name: gate
 stores: [memory]
 repeat: 6
 setups: [{name: before, nodes: 1}, {name: after, nodes: 1}]
