@@ -27,21 +27,21 @@ linters:
       rules:
         leaves:
           list-mode: lax
-          files: ["**/core/sample/*.go", "**/core/record/*.go", "**/core/format/*.go", "**/core/published/*.go", "**/core/spelling/*.go", "**/core/protocol/driverpb/*.go", "**/core/internal/errkind/*.go", "**/core/engine/internal/choice/*.go", "**/core/clock/*.go", "**/core/disk/*.go", "!$test"]
+          files: ["**/core/sample/*.go", "**/core/record/*.go", "**/core/format/*.go", "**/core/published/*.go", "**/core/spelling/*.go", "**/core/protocol/driverpb/*.go", "**/internal/values/errkind/*.go", "**/core/engine/internal/choice/*.go", "**/core/clock/*.go", "**/core/disk/*.go", "!$test"]
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "see the table in docs/development/architecture.md"}
         files:
           list-mode: lax
-          files: ["**/core/internal/yamlfile/*.go", "!$test"]
+          files: ["**/internal/values/yamlfile/*.go", "!$test"]
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "see the table in docs/development/architecture.md"}
-          allow: [github.com/benchctl/benchctl/core/spelling$, github.com/benchctl/benchctl/internal/input$, github.com/benchctl/benchctl/internal/limits$, github.com/benchctl/benchctl/internal/secret$]
+          allow: [github.com/benchctl/benchctl/core/spelling$, github.com/benchctl/benchctl/internal/values/input$, github.com/benchctl/benchctl/internal/values/limits$, github.com/benchctl/benchctl/internal/values/secret$]
         network:
           list-mode: lax
           files: ["**/core/network/*.go", "!$test"]
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "see the table in docs/development/architecture.md"}
-          allow: [github.com/benchctl/benchctl/core/internal/errkind$, github.com/benchctl/benchctl/internal/prereq$]
+          allow: [github.com/benchctl/benchctl/internal/values/errkind$, github.com/benchctl/benchctl/internal/deployment/prereq$]
         links:
           list-mode: lax
           files: ["**/*.go", "!**/core/network/*.go", "!$test"]
@@ -83,7 +83,7 @@ linters:
             - {pkg: github.com/benchctl/benchctl, desc: "see the table in docs/development/architecture.md"}
             - {pkg: github.com/goccy/go-yaml, desc: "YAML stays out of plugins"}
             - {pkg: go.yaml.in/yaml, desc: "YAML stays out of plugins"}
-          allow: [github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/core/engine/internal/choice$, github.com/benchctl/benchctl/core/engine/internal/freshness$, github.com/benchctl/benchctl/core/engine/internal/ophistory$, github.com/benchctl/benchctl/core/engine/internal/journal$, github.com/benchctl/benchctl/core/engine/internal/ledger$, github.com/benchctl/benchctl/core/format$, github.com/benchctl/benchctl/core/load$, github.com/benchctl/benchctl/core/protocol$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/core/record$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/beat$, github.com/benchctl/benchctl/internal/quota$, github.com/benchctl/benchctl/internal/warning$]
+          allow: [github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/core/engine/internal/choice$, github.com/benchctl/benchctl/core/engine/internal/freshness$, github.com/benchctl/benchctl/core/engine/internal/ophistory$, github.com/benchctl/benchctl/core/engine/internal/journal$, github.com/benchctl/benchctl/core/engine/internal/ledger$, github.com/benchctl/benchctl/core/format$, github.com/benchctl/benchctl/core/load$, github.com/benchctl/benchctl/core/protocol$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/core/record$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/plugin/beat$, github.com/benchctl/benchctl/internal/plugin/quota$, github.com/benchctl/benchctl/internal/values/warning$]
         plugin:
           list-mode: lax
           files: ["**/core/plugin/*.go", "!$test"]
@@ -91,7 +91,7 @@ linters:
             - {pkg: github.com/benchctl/benchctl, desc: "see the table in docs/development/architecture.md"}
             - {pkg: github.com/goccy/go-yaml, desc: "YAML stays out of plugins"}
             - {pkg: go.yaml.in/yaml, desc: "YAML stays out of plugins"}
-          allow: [github.com/benchctl/benchctl/core/clock$, github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/core/engine$, github.com/benchctl/benchctl/core/internal/failover$, github.com/benchctl/benchctl/core/load$, github.com/benchctl/benchctl/core/protocol$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/core/record$, github.com/benchctl/benchctl/core/sample$]
+          allow: [github.com/benchctl/benchctl/core/clock$, github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/core/engine$, github.com/benchctl/benchctl/internal/plugin/failover$, github.com/benchctl/benchctl/core/load$, github.com/benchctl/benchctl/core/protocol$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/core/record$, github.com/benchctl/benchctl/core/sample$]
         foreign:
           list-mode: lax
           files: ["**/core/foreign/*.go", "!$test"]
@@ -103,7 +103,7 @@ linters:
           files: ["**/core/client/*.go", "!$test"]
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "see the table in docs/development/architecture.md"}
-          allow: [github.com/benchctl/benchctl/core/clock$, github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/core/internal/upsert$, github.com/benchctl/benchctl/core/load$, github.com/benchctl/benchctl/core/protocol$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/core/record$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/identify$]
+          allow: [github.com/benchctl/benchctl/core/clock$, github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/internal/deployment/upsert$, github.com/benchctl/benchctl/core/load$, github.com/benchctl/benchctl/core/protocol$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/core/record$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/deployment/identify$]
         conformance:
           list-mode: lax
           files: ["**/core/conformance/*.go", "!$test"]
@@ -116,7 +116,7 @@ linters:
           files: ["**/core/driver/drivertest/*.go", "!$test"]
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "see the table in docs/development/architecture.md"}
-          allow: [github.com/benchctl/benchctl/core/client$, github.com/benchctl/benchctl/core/conformance$, github.com/benchctl/benchctl/core/disk$, github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/core/internal/scrape$, github.com/benchctl/benchctl/core/plugin$, github.com/benchctl/benchctl/internal/testenv$]
+          allow: [github.com/benchctl/benchctl/core/client$, github.com/benchctl/benchctl/core/conformance$, github.com/benchctl/benchctl/core/disk$, github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/internal/deployment/scrape$, github.com/benchctl/benchctl/core/plugin$, github.com/benchctl/benchctl/internal/testing/testenv$]
         plugins:
           list-mode: lax
           files: ["**/plugins/**/*.go", "!$test"]

@@ -58,7 +58,7 @@ demo: build
 # packages in which goroutines share memory with the race detector.
 PACKAGES = ./... ./.ci/testrun
 RACING   = ./core/driver/... ./core/protocol ./core/engine/... ./core/plugin ./core/client ./core/launch ./core/host/... \
-	./core/node ./core/machine ./core/network ./core/internal/... ./core/experiment ./core/archive \
+	./core/node ./core/machine ./core/network ./internal/... ./core/experiment ./core/archive \
 	$(filter-out $(EMBEDDED),$(addsuffix ...,$(sort $(dir $(wildcard ./plugins/*/*.go)))) ./plugins/internal/...)
 TESTRUN  = go run ./.ci/testrun $(if $(RACE),-race '$(RACING)') $(TESTFLAGS)
 

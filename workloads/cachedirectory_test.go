@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/quota"
+	"github.com/benchctl/benchctl/internal/plugin/quota"
 )
 
 // cacheDirectoryLoad returns the load for some parameters, and the index of its measured phase.

@@ -5,7 +5,7 @@
 //	testrun [flags] rest                 the tests that the last short run skipped
 //	testrun [flags] new COMMIT packages  the tests that changed since a commit, repeatedly
 //
-// Tests choose their tier themselves, through internal/testenv. Those that need a quiet machine run
+// Tests choose their tier themselves, through internal/testing/testenv. Those that need a quiet machine run
 // at the end, one at a time.
 package main
 

@@ -14,7 +14,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // result is the outcome of a test or subtest.

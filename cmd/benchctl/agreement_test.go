@@ -15,7 +15,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // gateDir is a directory with an experiment file, its workload and its archive.

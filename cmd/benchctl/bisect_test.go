@@ -12,9 +12,9 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/bisect"
-	"github.com/benchctl/benchctl/internal/escape"
-	"github.com/benchctl/benchctl/internal/gittest"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/gittest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/values/escape"
 )
 
 // countedCreates has a fixed number of operations, so the error rate of store defective is exact.

@@ -13,7 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/runner"
-	"github.com/benchctl/benchctl/internal/dimension"
+	"github.com/benchctl/benchctl/internal/values/dimension"
 )
 
 // bisectRunFlags lists the flags of `run` that `bisect` accepts.

@@ -12,7 +12,7 @@ import (
 	"github.com/benchctl/benchctl/cmd/benchctl/internal/buildinfo"
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/limits"
+	"github.com/benchctl/benchctl/internal/values/limits"
 )
 
 var themes = map[string]chart.Theme{"slide": chart.Slide, "page": chart.Page}

@@ -21,8 +21,8 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/report"
-	"github.com/benchctl/benchctl/internal/launcher"
-	"github.com/benchctl/benchctl/internal/limits"
+	"github.com/benchctl/benchctl/internal/commands/launcher"
+	"github.com/benchctl/benchctl/internal/values/limits"
 )
 
 // checkFlags holds the flags of `plugin check`.

@@ -15,10 +15,10 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/report"
-	"github.com/benchctl/benchctl/internal/hosts"
-	"github.com/benchctl/benchctl/internal/launcher"
-	"github.com/benchctl/benchctl/internal/leftover"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/commands/hosts"
+	"github.com/benchctl/benchctl/internal/commands/launcher"
+	"github.com/benchctl/benchctl/internal/deployment/leftover"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // cleanFlags holds the flags of `clean`.

@@ -21,7 +21,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/report"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 var recordRelease = flag.String("record-release", "", "write the JSON baselines of a new `RELEASE` to "+compatDir)

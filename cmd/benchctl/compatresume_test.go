@@ -5,7 +5,7 @@ import (
 	"errors"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 func TestCompatInterruptedPlansResume(t *testing.T) {

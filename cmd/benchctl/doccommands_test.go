@@ -18,7 +18,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/benchctl/benchctl/core/driver/drivertest"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/plugins/zookeeper"
 )
 

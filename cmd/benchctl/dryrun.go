@@ -19,8 +19,8 @@ import (
 	"github.com/benchctl/benchctl/core/runner"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/dimension"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/values/dimension"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // totalEstimate adds up the estimates of runs.

@@ -12,8 +12,8 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/runner"
-	"github.com/benchctl/benchctl/internal/escape"
-	"github.com/benchctl/benchctl/internal/secret"
+	"github.com/benchctl/benchctl/internal/values/escape"
+	"github.com/benchctl/benchctl/internal/values/secret"
 )
 
 // execution shows the progress and the result of an experiment.

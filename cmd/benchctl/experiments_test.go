@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/results"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 func TestExperimentStates(t *testing.T) {

@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/gittest"
-	"github.com/benchctl/benchctl/internal/rerun"
-	"github.com/benchctl/benchctl/internal/secret"
+	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/testing/gittest"
+	"github.com/benchctl/benchctl/internal/values/secret"
 )
 
 // shellArguments returns the arguments that a shell passes to benchctl for a command line.

@@ -6,7 +6,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // divided starts a run whose threads are divided among three load generators.

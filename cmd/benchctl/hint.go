@@ -3,9 +3,9 @@ package main
 import (
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/hint"
-	"github.com/benchctl/benchctl/internal/input"
-	"github.com/benchctl/benchctl/internal/secret"
+	"github.com/benchctl/benchctl/internal/values/hint"
+	"github.com/benchctl/benchctl/internal/values/input"
+	"github.com/benchctl/benchctl/internal/values/secret"
 )
 
 // remedies describes each remedy in terms of the command line. A hint's value, if it has one,

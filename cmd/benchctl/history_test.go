@@ -12,8 +12,8 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/internal/escape"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/values/escape"
 )
 
 // awkward is a label that a shell, a selection and Markdown would each misread.

@@ -13,7 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
-	"github.com/benchctl/benchctl/internal/escape"
+	"github.com/benchctl/benchctl/internal/values/escape"
 )
 
 // reasonPlaceholder stands for the reason in the commands that a gate prints.

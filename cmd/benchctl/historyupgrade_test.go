@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // Release 2021348d wrote the archive, with eight nights of each of these jobs. There, the second

@@ -12,7 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/host/kube"
 	"github.com/benchctl/benchctl/core/host/ssh"
 	"github.com/benchctl/benchctl/core/report"
-	"github.com/benchctl/benchctl/internal/hosts"
+	"github.com/benchctl/benchctl/internal/commands/hosts"
 )
 
 func (a *app) hostsCommand() *cobra.Command {

@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/benchctl/benchctl/core/host/ssh/sshtest"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // TestEveryCommandThatPrintsResultsPrintsJSON runs each command with --json.

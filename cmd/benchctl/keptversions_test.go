@@ -9,8 +9,8 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/benchctl/benchctl/cmd/benchctl/internal/suites"
-	"github.com/benchctl/benchctl/internal/rerun"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // expectVersion checks that a command has the plan of a version, and whether one line says that it was kept.

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/driver/drivertest"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/plugins/etcd"
 	"github.com/benchctl/benchctl/workloads"
 )

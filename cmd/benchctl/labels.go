@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/input"
+	"github.com/benchctl/benchctl/internal/values/input"
 )
 
 // warnOfLookAlikeLabels warns of new label names that resemble each other or an archived name,

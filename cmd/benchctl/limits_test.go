@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/limits"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/values/limits"
 )
 
 // TestInputBeyondEachLimitIsRejected checks that the code enforces every limit in the

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/host/ssh/sshtest"
-	"github.com/benchctl/benchctl/internal/kind"
+	"github.com/benchctl/benchctl/internal/execution/kind"
 )
 
 func TestEveryKindSurvivesALostHost(t *testing.T) {

@@ -15,7 +15,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/disk"
 	"github.com/benchctl/benchctl/core/report"
-	"github.com/benchctl/benchctl/internal/secret"
+	"github.com/benchctl/benchctl/internal/values/secret"
 )
 
 func main() { os.Exit(runProcess(os.Stdout, os.Stderr)) }

@@ -22,7 +22,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/host/ssh/sshtest"
 	"github.com/benchctl/benchctl/core/network"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // machines creates five SSH hosts, each with its own network address: n1 to n3 for nodes,

@@ -16,7 +16,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/protocol"
-	"github.com/benchctl/benchctl/internal/launcher"
+	"github.com/benchctl/benchctl/internal/commands/launcher"
 )
 
 // modelledAnswer is the output of a suite.

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // This file continues the nightly jobs in testdata/nights.

@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/benchctl/benchctl/internal/input"
+	"github.com/benchctl/benchctl/internal/values/input"
 )
 
 // durationValue is a duration flag that accepts the same notations as files, such as "12 s".

@@ -13,7 +13,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	clientv3 "go.etcd.io/etcd/client/v3"
 
-	"github.com/benchctl/benchctl/internal/leftover"
+	"github.com/benchctl/benchctl/internal/deployment/leftover"
 	"github.com/benchctl/benchctl/plugins/etcd/etcdtest"
 )
 

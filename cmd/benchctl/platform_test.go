@@ -14,8 +14,8 @@ import (
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/host/agent"
 	"github.com/benchctl/benchctl/core/launch"
-	"github.com/benchctl/benchctl/internal/hosts"
-	"github.com/benchctl/benchctl/internal/launcher"
+	"github.com/benchctl/benchctl/internal/commands/hosts"
+	"github.com/benchctl/benchctl/internal/commands/launcher"
 )
 
 const foreignPlatform = "netbsd-riscv64"

@@ -14,7 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/launch"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/report"
-	"github.com/benchctl/benchctl/internal/prereq"
+	"github.com/benchctl/benchctl/internal/deployment/prereq"
 )
 
 // pluginDocument is the JSON form of a discovered plugin.

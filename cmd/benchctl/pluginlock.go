@@ -11,7 +11,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/launch"
 	"github.com/benchctl/benchctl/core/report"
-	"github.com/benchctl/benchctl/internal/platform"
+	"github.com/benchctl/benchctl/internal/deployment/platform"
 )
 
 // lockedDocument is the JSON form of a locked plugin.

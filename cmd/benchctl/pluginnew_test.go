@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // TestNewPluginWorkflow follows a plugin author's steps in a directory outside this

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // agentImage is the image available in the cluster that .ci/kubernetes starts.

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // podLaptop runs programs where only the API server of .ci/kubernetes is reachable.

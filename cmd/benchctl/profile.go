@@ -17,9 +17,9 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/escape"
-	"github.com/benchctl/benchctl/internal/limits"
-	"github.com/benchctl/benchctl/internal/profiles"
+	"github.com/benchctl/benchctl/internal/execution/profiles"
+	"github.com/benchctl/benchctl/internal/values/escape"
+	"github.com/benchctl/benchctl/internal/values/limits"
 )
 
 func (a *app) profileCommand() *cobra.Command {

@@ -14,7 +14,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/benchctl/benchctl/core/host"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // nginx starts a reverse proxy at / and at /bench/, configured with only proxy_pass, and

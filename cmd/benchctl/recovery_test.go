@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/driver/drivertest"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // recoveryWorkload writes a workload that fills a store with values of 10 kB, restarts all of its

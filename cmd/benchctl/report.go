@@ -19,7 +19,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/review"
-	"github.com/benchctl/benchctl/internal/escape"
+	"github.com/benchctl/benchctl/internal/values/escape"
 )
 
 func (a *app) reportCommand() *cobra.Command {

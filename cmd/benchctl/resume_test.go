@@ -10,7 +10,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // experimentFile has six runs on two deployments. Each run is long enough for the test to

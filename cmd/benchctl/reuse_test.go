@@ -6,7 +6,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 func TestReusedClusterIsReplacedAfterNodeLoss(t *testing.T) {

@@ -11,7 +11,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/host/kube"
 	"github.com/benchctl/benchctl/core/spelling"
-	"github.com/benchctl/benchctl/internal/secret"
+	"github.com/benchctl/benchctl/internal/values/secret"
 )
 
 // defaultArchive is used when neither --archive nor $BENCHCTL_ARCHIVE names one.

@@ -13,7 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/spelling"
-	"github.com/benchctl/benchctl/internal/escape"
+	"github.com/benchctl/benchctl/internal/values/escape"
 )
 
 // selected parses command-line arguments as a selection.

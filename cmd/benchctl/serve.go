@@ -19,8 +19,8 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/pages"
-	"github.com/benchctl/benchctl/internal/escape"
-	"github.com/benchctl/benchctl/internal/prereq"
+	"github.com/benchctl/benchctl/internal/deployment/prereq"
+	"github.com/benchctl/benchctl/internal/values/escape"
 )
 
 // nearby is the default address of the web UI. Only this machine can reach it.

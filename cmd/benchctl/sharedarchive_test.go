@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/archive"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 func TestAnotherUserReadsAnArchiveInASharedDirectory(t *testing.T) {

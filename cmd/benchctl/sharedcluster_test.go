@@ -8,7 +8,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // A round that ends early leaves nothing behind, and a resume runs all its thread counts again.

@@ -10,9 +10,9 @@ import (
 
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/load"
-	"github.com/benchctl/benchctl/internal/hosts"
-	"github.com/benchctl/benchctl/internal/input"
-	"github.com/benchctl/benchctl/internal/quota"
+	"github.com/benchctl/benchctl/internal/commands/hosts"
+	"github.com/benchctl/benchctl/internal/plugin/quota"
+	"github.com/benchctl/benchctl/internal/values/input"
 )
 
 // spec builds an experiment specification from the argument and the flags.

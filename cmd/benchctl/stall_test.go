@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // TestStallsAreReported suspends the plugin or the only node for a few seconds.

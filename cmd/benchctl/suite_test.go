@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/benchctl/benchctl/cmd/benchctl/internal/suites"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 func TestInterruptedSuitePrintsOnlyHowToResume(t *testing.T) {

@@ -13,8 +13,8 @@ import (
 	"golang.org/x/term"
 
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/internal/input"
-	"github.com/benchctl/benchctl/internal/secret"
+	"github.com/benchctl/benchctl/internal/values/input"
+	"github.com/benchctl/benchctl/internal/values/secret"
 )
 
 // output writes text that may contain untrusted data, such as names, errors, logs and

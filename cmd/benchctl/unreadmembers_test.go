@@ -3,7 +3,7 @@ package main
 import (
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // Reads through one member say nothing about the others, so even a target that any value meets

@@ -24,7 +24,7 @@ import (
 	"github.com/benchctl/benchctl/core/archive/internal/rowbatch"
 	"github.com/benchctl/benchctl/core/archive/internal/samplestable"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/hint"
+	"github.com/benchctl/benchctl/internal/values/hint"
 )
 
 // CommitInterval is the longest time that a run's data is buffered before it is committed.

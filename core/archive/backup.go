@@ -12,8 +12,8 @@ import (
 
 	"github.com/mattn/go-sqlite3"
 
-	"github.com/benchctl/benchctl/core/internal/owned"
-	"github.com/benchctl/benchctl/internal/hint"
+	"github.com/benchctl/benchctl/internal/deployment/owned"
+	"github.com/benchctl/benchctl/internal/values/hint"
 )
 
 // ErrExists is returned if the destination of a backup already exists.

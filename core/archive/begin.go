@@ -12,8 +12,8 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/hint"
-	"github.com/benchctl/benchctl/internal/secret"
+	"github.com/benchctl/benchctl/internal/values/hint"
+	"github.com/benchctl/benchctl/internal/values/secret"
 )
 
 // Environment stores a machine description and returns its id. If an equal description

@@ -7,7 +7,7 @@ import (
 	"strconv"
 
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/bundled"
+	"github.com/benchctl/benchctl/internal/execution/bundled"
 )
 
 var publishedRunTable = runTable.only("id", "started_at", "store", "store_version", "nodes", "threads", "workload", "workload_version", "origin")

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/secret"
+	"github.com/benchctl/benchctl/internal/values/secret"
 )
 
 // Designs returns those of the given experiments, or of all experiments, that can stop early,

@@ -10,12 +10,12 @@ import (
 	"regexp"
 	"syscall"
 
-	"github.com/benchctl/benchctl/internal/prereq"
+	"github.com/benchctl/benchctl/internal/deployment/prereq"
 	"github.com/mattn/go-sqlite3"
 	"golang.org/x/sys/unix"
 
-	"github.com/benchctl/benchctl/internal/hint"
-	"github.com/benchctl/benchctl/internal/rerun"
+	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/values/hint"
 )
 
 // ErrArchive matches every error about the archive file itself: it is missing, not an

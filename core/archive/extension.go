@@ -7,7 +7,7 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"github.com/benchctl/benchctl/core/internal/design"
+	"github.com/benchctl/benchctl/internal/execution/design"
 )
 
 // plannedRunSQL selects the entry of a run in its experiment's extension, or null.

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/bundled"
-	"github.com/benchctl/benchctl/internal/secret"
+	"github.com/benchctl/benchctl/internal/execution/bundled"
+	"github.com/benchctl/benchctl/internal/values/secret"
 )
 
 // External is a run to import, with its origin, machine, phases and summaries but no

@@ -4,10 +4,10 @@ import (
 	"context"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/recovery"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
 // costs returns a run's faults with their impact. It rereads the committed samples,

@@ -3,7 +3,7 @@ package archive
 import (
 	"github.com/mattn/go-sqlite3"
 
-	"github.com/benchctl/benchctl/internal/limits"
+	"github.com/benchctl/benchctl/internal/values/limits"
 )
 
 // longest is the size limit in bytes for one value or row of a query. The largest value

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/rerun"
+	"github.com/benchctl/benchctl/internal/execution/rerun"
 )
 
 // Invocations returns how each experiment was requested, the oldest first.

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/rerun"
+	"github.com/benchctl/benchctl/internal/execution/rerun"
 )
 
 // Merged describes the result of a merge, or of a dry run.

@@ -3,8 +3,8 @@ package archive
 import (
 	"testing"
 
-	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
 // A metric must get the same value from its declared columns as from a full summary.

@@ -8,7 +8,7 @@ import (
 	"os"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/hint"
+	"github.com/benchctl/benchctl/internal/values/hint"
 )
 
 // ErrPruned is returned for samples that were dropped.

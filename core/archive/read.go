@@ -10,7 +10,7 @@ import (
 	"github.com/HdrHistogram/hdrhistogram-go"
 
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/secret"
+	"github.com/benchctl/benchctl/internal/values/secret"
 )
 
 // Runs returns the runs with the given ids, or all runs, ordered by id. A run whose

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/benchctl/benchctl/core/internal/testbed"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/execution/testbed"
 )
 
 // remoteRuns selects the runs that had a remote host, as [testbed.IsRemote] defines it.

@@ -10,8 +10,8 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/dimension"
-	"github.com/benchctl/benchctl/internal/secret"
+	"github.com/benchctl/benchctl/internal/values/dimension"
+	"github.com/benchctl/benchctl/internal/values/secret"
 )
 
 // Lines returns the run list entries of the given runs, or of all runs, ordered by id.

@@ -15,7 +15,7 @@ import (
 	"github.com/pressly/goose/v3/database"
 	"golang.org/x/sys/unix"
 
-	"github.com/benchctl/benchctl/internal/hint"
+	"github.com/benchctl/benchctl/internal/values/hint"
 	"github.com/benchctl/benchctl/migrations"
 )
 

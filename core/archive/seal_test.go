@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // fewRows archives runs that have a few rows in every table.

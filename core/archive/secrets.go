@@ -10,8 +10,8 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/limits"
-	"github.com/benchctl/benchctl/internal/secret"
+	"github.com/benchctl/benchctl/internal/values/limits"
+	"github.com/benchctl/benchctl/internal/values/secret"
 )
 
 // Secrets are masked when a record is written. They are masked again when it is read, because

@@ -9,11 +9,11 @@ import (
 	"sort"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/dimension"
-	"github.com/benchctl/benchctl/internal/secret"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/values/dimension"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/secret"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // keyColumns maps selection keys to SQL expressions. Keys for a single column of the runs

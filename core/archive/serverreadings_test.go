@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/core/internal/scrape"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/deployment/scrape"
 )
 
 // counterValues is a node that answers with these values in turn, and fails for a negative one.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // TestCorruptRunIsSkipped checks that, with OnDamage set, reads return the other runs as

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // The schema requires a positive thread count, so an imported run without one stores 1 and the

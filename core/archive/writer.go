@@ -9,10 +9,10 @@ import (
 	"sync"
 	"time"
 
-	"github.com/benchctl/benchctl/core/internal/evidence"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/secret"
+	"github.com/benchctl/benchctl/internal/execution/evidence"
+	"github.com/benchctl/benchctl/internal/values/secret"
 )
 
 // heldBytes is the limit on a run's uncommitted data in memory.

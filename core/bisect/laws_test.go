@@ -14,12 +14,12 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
-	"github.com/benchctl/benchctl/core/internal/metric"
-	"github.com/benchctl/benchctl/core/internal/revision"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/results"
-	"github.com/benchctl/benchctl/internal/lawtest"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/commands/revision"
+	"github.com/benchctl/benchctl/internal/testing/lawtest"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // defect is something that is wrong with a run.

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/internal/culprit"
+	"github.com/benchctl/benchctl/internal/analysis/culprit"
 )
 
 // track is the search for one result, such as the p99 of sets.

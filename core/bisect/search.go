@@ -14,10 +14,10 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/internal/culprit"
-	"github.com/benchctl/benchctl/core/internal/errkind"
-	"github.com/benchctl/benchctl/core/internal/revision"
-	"github.com/benchctl/benchctl/internal/hint"
+	"github.com/benchctl/benchctl/internal/analysis/culprit"
+	"github.com/benchctl/benchctl/internal/commands/revision"
+	"github.com/benchctl/benchctl/internal/values/errkind"
+	"github.com/benchctl/benchctl/internal/values/hint"
 )
 
 // search builds and measures the revisions that a culprit.Search asks for.

@@ -14,12 +14,12 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
-	"github.com/benchctl/benchctl/core/internal/revision"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/results"
-	"github.com/benchctl/benchctl/internal/gittest"
-	"github.com/benchctl/benchctl/internal/hint"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/commands/revision"
+	"github.com/benchctl/benchctl/internal/testing/gittest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/values/hint"
 )
 
 // world simulates 32 commits, their runs and an archive. Each commit is named after its position.

@@ -8,10 +8,10 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/internal/culprit"
-	"github.com/benchctl/benchctl/core/internal/document"
-	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/culprit"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/views/document"
 )
 
 var stateNames = map[culprit.State]string{

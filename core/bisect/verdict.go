@@ -9,10 +9,10 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/internal/culprit"
-	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/results"
+	"github.com/benchctl/benchctl/internal/analysis/culprit"
+	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
 // The search only locates a change. The gate of `compare --fail-on` decides whether the runs allow a

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/core/internal/errkind"
-	"github.com/benchctl/benchctl/internal/hint"
+	"github.com/benchctl/benchctl/internal/values/errkind"
+	"github.com/benchctl/benchctl/internal/values/hint"
 )
 
 // Axes overrides a figure's automatic axis settings.

@@ -24,9 +24,9 @@ import (
 	"gonum.org/v1/plot/vg/vgimg"
 
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/hint"
+	"github.com/benchctl/benchctl/internal/values/errkind"
+	"github.com/benchctl/benchctl/internal/values/hint"
 )
 
 // Figure describes a chart: a title, panels that share a legend, and a footer. The footer

@@ -13,7 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/protocol/driverpb"
-	"github.com/benchctl/benchctl/internal/identify"
+	"github.com/benchctl/benchctl/internal/deployment/identify"
 )
 
 // inspectWithin exceeds the sum of the plugin's own timeouts for an inspection.

@@ -3,11 +3,11 @@ package client
 import (
 	"slices"
 
-	"github.com/benchctl/benchctl/core/internal/upsert"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/protocol/driverpb"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/deployment/upsert"
 )
 
 // putLabeler restores the operation put in the events of a run whose puts were replaced.

@@ -5,8 +5,8 @@ import (
 	"math"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/internal/gate"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/gate"
 )
 
 // An adaptive gate is a gate with a time budget. It looks at its results after every repeat, and

@@ -8,11 +8,11 @@ import (
 	"sync"
 	"time"
 
-	"github.com/benchctl/benchctl/core/internal/history"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // Measured is the input of a comparison.

@@ -9,10 +9,10 @@ import (
 	"sync"
 	"time"
 
-	"github.com/benchctl/benchctl/core/internal/basis"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/analysis/basis"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // mixture holds what a workload with runs of several experiments needs to aggregate some of those

@@ -14,7 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	archived "github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/lawtest"
+	"github.com/benchctl/benchctl/internal/testing/lawtest"
 )
 
 // plan describes a synthetic experiment. Each store is twice as fast as the one before it in the

@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // TestUnpairedResultsMatchBenchstat feeds the same runs to benchstat, built from the

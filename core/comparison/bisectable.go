@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/dimension"
+	"github.com/benchctl/benchctl/internal/values/dimension"
 )
 
 // BuildRegression is a regression between two builds of one server.

@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/bundled"
+	"github.com/benchctl/benchctl/internal/execution/bundled"
 )
 
 // alignPublished moves bundled published results to the workload version of the runs that they

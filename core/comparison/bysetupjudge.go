@@ -5,11 +5,11 @@ import (
 	"math"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/internal/finding"
-	"github.com/benchctl/benchctl/core/internal/matrix"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/matrix"
 )
 
 // This file compares some series pair by pair. An estimate uses only the runs of those series, so a

@@ -3,8 +3,8 @@ package comparison
 import (
 	"slices"
 
-	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 )
 
 // This file names the operations behind the findings about setups.

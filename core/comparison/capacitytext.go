@@ -9,13 +9,13 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/internal/capacity"
-	"github.com/benchctl/benchctl/core/internal/finding"
-	"github.com/benchctl/benchctl/core/internal/gate"
-	"github.com/benchctl/benchctl/core/internal/metric"
-	"github.com/benchctl/benchctl/core/internal/target"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/capacity"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/target"
 )
 
 // CapacityVerdict returns the verdict on the searches of an experiment, in which verification

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // Caveat is a warning about a comparison. A caveat is either computed from the results, or

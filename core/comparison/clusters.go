@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // Runs on one cluster have the same leader, data and process history, so they are not

@@ -5,9 +5,9 @@ import (
 	"math"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/internal/finding"
-	"github.com/benchctl/benchctl/core/internal/matrix"
-	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/matrix"
+	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
 // regression is a result in which a side is significantly worse than another. Either of them

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 )
 
 // This file gathers the findings of a summary. Package finding writes their sentences.

@@ -8,12 +8,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/core/internal/design"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // DesignSource is a Source that knows which experiments could stop early, were extended or reused

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // An extension can be ended after any repeat, by a user who has seen every result so far. Its

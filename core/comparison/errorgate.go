@@ -4,8 +4,8 @@ import (
 	"math"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/internal/gate"
-	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
 const errorRate = "error-rate"

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 )
 
 // ExperimentFinding is the conclusion from the selected runs of one experiment.

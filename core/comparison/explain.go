@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/internal/explain"
-	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/profiles"
+	"github.com/benchctl/benchctl/internal/analysis/explain"
+	"github.com/benchctl/benchctl/internal/execution/profiles"
+	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
 // ServerSource reads what servers reported about themselves.

@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/internal/gate"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/gate"
 )
 
 // Gate is the result of checking thresholds on several workloads as one decision.

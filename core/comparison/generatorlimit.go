@@ -3,11 +3,11 @@ package comparison
 import (
 	"slices"
 
-	"github.com/benchctl/benchctl/core/internal/gate"
-	"github.com/benchctl/benchctl/core/internal/metric"
-	"github.com/benchctl/benchctl/core/internal/target"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/target"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // This file finds the bad results that the load generator explains.

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // guarantees returns one line for each store and set of guarantees. If a store's setups differ

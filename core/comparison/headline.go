@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/rerun"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/execution/rerun"
 )
 
 // An experiment with a budget but without a gate repeats until its headline is decided. It uses the

@@ -3,8 +3,8 @@ package comparison
 import (
 	"time"
 
-	"github.com/benchctl/benchctl/core/internal/history"
-	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
 // History holds the changes of the selected runs over time, and what else changed then.

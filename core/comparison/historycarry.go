@@ -5,9 +5,9 @@ import (
 	"math"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/internal/gate"
-	"github.com/benchctl/benchctl/core/internal/history"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 )
 
 // This file keeps a history gate from forgetting a regression when the conditions change.

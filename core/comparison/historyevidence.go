@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/internal/gate"
-	"github.com/benchctl/benchctl/core/internal/history"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 )
 
 // This file collects the evidence about one line of a history.

@@ -4,8 +4,8 @@ import (
 	"math"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
 // addLines computes the lines of the series of one workload's versions.

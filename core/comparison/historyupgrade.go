@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/internal/history"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/rerun"
+	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/execution/rerun"
 	"github.com/benchctl/benchctl/workloads"
 )
 

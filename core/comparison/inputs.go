@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
 // ColumnSource is a [Source] that can read arbitrary columns of summaries. With any other

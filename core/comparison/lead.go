@@ -4,8 +4,8 @@ import (
 	"cmp"
 
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 )
 
 // Lead states the ratio of `side` to `versus` in the form of a summary, such as "etcd is 1.38× as

@@ -15,8 +15,8 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	archived "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/testenv"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // matrixOf generates six rounds of the stores s0, s1 and so on, on 1 and 3 nodes with 1, 4 and 16

@@ -5,13 +5,13 @@ import (
 	"slices"
 	"time"
 
-	"github.com/benchctl/benchctl/core/internal/finding"
-	"github.com/benchctl/benchctl/core/internal/hardware"
-	"github.com/benchctl/benchctl/core/internal/matrix"
-	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/matrix"
+	"github.com/benchctl/benchctl/internal/values/hardware"
+	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
 // This file relates results to the emulated latencies.

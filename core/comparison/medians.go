@@ -3,11 +3,11 @@ package comparison
 import (
 	"slices"
 
-	"github.com/benchctl/benchctl/core/internal/finding"
-	"github.com/benchctl/benchctl/core/internal/metric"
-	"github.com/benchctl/benchctl/core/internal/phrase"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // opening returns the results that open the summary of a workload with faults or a rate search. It

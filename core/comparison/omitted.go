@@ -3,9 +3,9 @@ package comparison
 import (
 	"slices"
 
-	"github.com/benchctl/benchctl/core/internal/target"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/values/target"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // omittedPhases returns a warning for each optional phase that the run's store or setup could

@@ -5,11 +5,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/core/internal/evidence"
-	"github.com/benchctl/benchctl/core/internal/gate"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/execution/evidence"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // This file separates the store's part in an outage from benchctl's own timing.

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/internal/basis"
-	"github.com/benchctl/benchctl/core/internal/finding"
+	"github.com/benchctl/benchctl/internal/analysis/basis"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 )
 
 // Overall returns one sentence that counts the workloads by their conclusion. A side leads

@@ -4,10 +4,10 @@ import (
 	"context"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/internal/persecond"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/values/persecond"
 )
 
 // perSecond counts the operations in each second of the phases that have a slowest second.

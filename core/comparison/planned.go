@@ -4,13 +4,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/internal/design"
-	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/rerun"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/rerun"
 )
 
 // This file applies the rule of comparability to runs that are only planned.

@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/lawtest"
+	"github.com/benchctl/benchctl/internal/testing/lawtest"
 )
 
 // drawGuarantees mostly returns the same guarantees, so that many plans are like for like.

@@ -4,8 +4,8 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/internal/basis"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/basis"
 )
 
 // split says how runs were divided into sides.

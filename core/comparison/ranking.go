@@ -7,9 +7,9 @@ import (
 	"math"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 )
 
 // Ranking orders the sides in one case: one row of the primary metric's table.

@@ -3,8 +3,8 @@ package comparison
 import (
 	"encoding/json"
 
-	"github.com/benchctl/benchctl/core/internal/finding"
-	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
 // Ratio says how many times worse a side is than another. A value of 2 means half the

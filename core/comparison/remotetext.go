@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/internal/phrase"
-	"github.com/benchctl/benchctl/core/internal/testbed"
+	"github.com/benchctl/benchctl/internal/execution/testbed"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // This file describes the machines of runs with remote hosts.

@@ -3,9 +3,9 @@ package comparison
 import (
 	"slices"
 
-	"github.com/benchctl/benchctl/core/internal/finding"
-	"github.com/benchctl/benchctl/core/internal/hardware"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/hardware"
 )
 
 // scaling compares the main setup with the lowest count of nodes or threads, for each store. If the

@@ -8,7 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // ScopedMetric is a threshold without its limit, such as "set p99". The zero value stands for the

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/internal/finding"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 )
 
 // rank marks the best cells within each group of comparable columns. rows holds the rows of

@@ -5,12 +5,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/internal/metric"
-	"github.com/benchctl/benchctl/core/internal/scorecard"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // scoreKind is the question that a workload answers. Rows are shown in this order.

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/internal/sizing"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/values/sizing"
 )
 
 // This file makes the verdict of a capacity search or a sizing experiment the conclusion of its

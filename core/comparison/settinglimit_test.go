@@ -4,9 +4,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/core/internal/gate"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 func TestOwnSettingsDoNotFailAStep(t *testing.T) {

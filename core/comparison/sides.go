@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/secret"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/values/secret"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // ErrSides is the error for sides that cannot be compared.

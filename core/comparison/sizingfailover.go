@@ -5,14 +5,14 @@ import (
 	"slices"
 	"time"
 
-	"github.com/benchctl/benchctl/core/internal/evidence"
-	"github.com/benchctl/benchctl/core/internal/gate"
-	"github.com/benchctl/benchctl/core/internal/metric"
-	"github.com/benchctl/benchctl/core/internal/sizing"
-	"github.com/benchctl/benchctl/core/internal/target"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/execution/evidence"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/sizing"
+	"github.com/benchctl/benchctl/internal/values/target"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // This file collects the failovers of a sizing experiment.

@@ -3,9 +3,9 @@ package comparison
 import (
 	"slices"
 
-	"github.com/benchctl/benchctl/core/internal/finding"
-	"github.com/benchctl/benchctl/core/internal/gate"
-	"github.com/benchctl/benchctl/core/internal/testbed"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/execution/testbed"
 )
 
 // This file has the results of a sizing experiment that depend on its remote hosts.

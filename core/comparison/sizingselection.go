@@ -3,9 +3,9 @@ package comparison
 import (
 	"slices"
 
-	"github.com/benchctl/benchctl/core/internal/finding"
-	"github.com/benchctl/benchctl/core/internal/sizing"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/sizing"
 )
 
 // This file finds the sizing experiments among the selected runs. Their verdicts replace a workload's

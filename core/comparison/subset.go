@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/benchctl/benchctl/core/internal/basis"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/basis"
 )
 
 // Reconciled returns the comparison without the runs that a newer experiment has superseded. Other

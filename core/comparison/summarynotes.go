@@ -4,7 +4,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/internal/finding"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 )
 
 // addNotes adds the background that a new reader needs to understand a ranking.

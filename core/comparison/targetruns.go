@@ -5,12 +5,12 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/internal/evidence"
-	"github.com/benchctl/benchctl/core/internal/metric"
-	"github.com/benchctl/benchctl/core/internal/target"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/execution/evidence"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/target"
 )
 
 // targetRun is a run with the data that its targets are judged from.

@@ -7,12 +7,12 @@ import (
 	"slices"
 	"time"
 
-	"github.com/benchctl/benchctl/core/internal/gate"
-	"github.com/benchctl/benchctl/core/internal/hardware"
-	"github.com/benchctl/benchctl/core/internal/metric"
-	"github.com/benchctl/benchctl/core/internal/target"
-	"github.com/benchctl/benchctl/core/internal/testbed"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/execution/testbed"
+	"github.com/benchctl/benchctl/internal/values/hardware"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/target"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // This file finds the missed targets that the test bed explains.

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // untested returns the warnings that a phase did not test a metric in full. They keep that metric

@@ -5,7 +5,7 @@ import (
 	"sync/atomic"
 
 	"github.com/benchctl/benchctl/core/load"
-	"github.com/benchctl/benchctl/internal/quota"
+	"github.com/benchctl/benchctl/internal/plugin/quota"
 )
 
 // allowance ends a phase early when it has used its part of the run's storage, so that the run

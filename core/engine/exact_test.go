@@ -18,7 +18,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/planted"
+	"github.com/benchctl/benchctl/internal/testing/planted"
 	"github.com/benchctl/benchctl/plugins/memory"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/protocol"
-	"github.com/benchctl/benchctl/internal/beat"
+	"github.com/benchctl/benchctl/internal/plugin/beat"
 )
 
 var errKeysRemoved = errors.New("the run's keys were removed from the cluster while it was in progress")

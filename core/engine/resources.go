@@ -10,7 +10,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/protocol"
-	"github.com/benchctl/benchctl/internal/quota"
+	"github.com/benchctl/benchctl/internal/plugin/quota"
 )
 
 const (

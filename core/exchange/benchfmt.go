@@ -10,9 +10,9 @@ import (
 	"golang.org/x/perf/benchfmt"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/escape"
+	"github.com/benchctl/benchctl/internal/values/escape"
+	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
 // unitTime is the duration of a phase divided by its operations, as in Go's own benchmarks.

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/exchange"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // The benchstat from this module's golang.org/x/perf must recognize the repeats, put the

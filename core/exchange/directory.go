@@ -11,9 +11,9 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/archive"
-	"github.com/benchctl/benchctl/core/internal/owned"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/escape"
+	"github.com/benchctl/benchctl/internal/deployment/owned"
+	"github.com/benchctl/benchctl/internal/values/escape"
 )
 
 // partitions are the columns that are stored in the directory names, as in

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // threadsAssumedMark is a placeholder in a run's warnings while the run's UID is derived

@@ -12,10 +12,10 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/archive"
-	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/input"
-	"github.com/benchctl/benchctl/internal/limits"
+	"github.com/benchctl/benchctl/internal/values/errkind"
+	"github.com/benchctl/benchctl/internal/values/input"
+	"github.com/benchctl/benchctl/internal/values/limits"
 )
 
 // ErrGiven matches the error for a file that cannot be imported.

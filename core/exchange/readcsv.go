@@ -13,9 +13,9 @@ import (
 	"unicode"
 
 	"github.com/benchctl/benchctl/core/spelling"
-	"github.com/benchctl/benchctl/internal/escape"
-	"github.com/benchctl/benchctl/internal/input"
-	"github.com/benchctl/benchctl/internal/limits"
+	"github.com/benchctl/benchctl/internal/values/escape"
+	"github.com/benchctl/benchctl/internal/values/input"
+	"github.com/benchctl/benchctl/internal/values/limits"
 )
 
 // headerSearch is the number of lines at the top of a file that are searched for the

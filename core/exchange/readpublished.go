@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/published"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/input"
+	"github.com/benchctl/benchctl/internal/values/input"
 )
 
 // ReadPublished converts a set of published results to runs.

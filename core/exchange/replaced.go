@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/archive"
-	"github.com/benchctl/benchctl/core/internal/design"
+	"github.com/benchctl/benchctl/internal/execution/design"
 )
 
 // omitReplaced returns the IDs without the runs that a later attempt among them replaces.

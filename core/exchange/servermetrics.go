@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/archive"
-	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
 // The kinds of exported data that hold curated server metrics.

@@ -9,7 +9,7 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"github.com/benchctl/benchctl/internal/escape"
+	"github.com/benchctl/benchctl/internal/values/escape"
 )
 
 // momentLayout is the timestamp format, which matches the archive's.

@@ -6,12 +6,12 @@ import (
 	"slices"
 	"time"
 
-	"github.com/benchctl/benchctl/core/internal/errkind"
-	"github.com/benchctl/benchctl/core/internal/yamlfile"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/hint"
-	"github.com/benchctl/benchctl/internal/kind"
+	"github.com/benchctl/benchctl/internal/execution/kind"
+	"github.com/benchctl/benchctl/internal/values/errkind"
+	"github.com/benchctl/benchctl/internal/values/hint"
+	"github.com/benchctl/benchctl/internal/values/yamlfile"
 )
 
 // Scheduler chooses the runs of an experiment with a budget.

@@ -10,13 +10,13 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/internal/errkind"
-	"github.com/benchctl/benchctl/core/internal/yamlfile"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/spelling"
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/hint"
+	"github.com/benchctl/benchctl/internal/values/errkind"
+	"github.com/benchctl/benchctl/internal/values/hint"
+	"github.com/benchctl/benchctl/internal/values/yamlfile"
 )
 
 // Capacity makes an experiment a capacity search: the values of one parameter of each workload

@@ -7,10 +7,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/benchctl/benchctl/core/internal/sizing"
-	"github.com/benchctl/benchctl/core/internal/yamlfile"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/values/sizing"
+	"github.com/benchctl/benchctl/internal/values/yamlfile"
 )
 
 // CheckWorkloads applies [workload.Definition.Check] to the parameters of every run. It also warns

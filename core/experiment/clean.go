@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // clean removes a run's keys from an external cluster, whether or not the run failed. Any

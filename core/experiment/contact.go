@@ -7,8 +7,8 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/host"
-	"github.com/benchctl/benchctl/core/internal/errkind"
-	"github.com/benchctl/benchctl/internal/hoststall"
+	"github.com/benchctl/benchctl/internal/deployment/hoststall"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 )
 
 const pingInterval = 200 * time.Millisecond

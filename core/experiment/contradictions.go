@@ -6,11 +6,11 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/core/internal/scrape"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/deployment/scrape"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // minWrites is the number of consecutive writes below which a phase proves nothing.

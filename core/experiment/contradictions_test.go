@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/core/internal/scrape"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/deployment/scrape"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // observed returns a cluster of `size` nodes, of which the first ones have a value for a metric.

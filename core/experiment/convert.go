@@ -1,8 +1,8 @@
 package experiment
 
 import (
-	"github.com/benchctl/benchctl/core/internal/design"
-	"github.com/benchctl/benchctl/internal/kind"
+	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/kind"
 )
 
 // The exported types of this package cannot be aliases of internal types, so they are converted

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"testing"
 
-	"github.com/benchctl/benchctl/core/internal/design"
+	"github.com/benchctl/benchctl/internal/execution/design"
 )
 
 // populate gives every exported field a value other than zero. Numbers and strings are distinct.

@@ -6,11 +6,11 @@ import (
 	"fmt"
 	"sync"
 
-	"github.com/benchctl/benchctl/core/internal/freespace"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/hint"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/deployment/freespace"
+	"github.com/benchctl/benchctl/internal/values/hint"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // This file keeps a data directory that fills up from counting against the store.

@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // deployment is a launched plugin and, if the plugin provisions its store, the cluster. It

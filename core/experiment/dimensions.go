@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/core/internal/design"
-	"github.com/benchctl/benchctl/core/internal/errkind"
-	"github.com/benchctl/benchctl/internal/dimension"
+	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/values/dimension"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 )
 
 // This file carries the dimensions from a setup to its runs, their archived plan and their drivers.

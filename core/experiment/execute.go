@@ -12,7 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/network"
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/secret"
+	"github.com/benchctl/benchctl/internal/values/secret"
 )
 
 // Executor executes plans.

@@ -4,10 +4,10 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/internal/design"
-	"github.com/benchctl/benchctl/core/internal/errkind"
-	"github.com/benchctl/benchctl/internal/hint"
-	"github.com/benchctl/benchctl/internal/limits"
+	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/values/errkind"
+	"github.com/benchctl/benchctl/internal/values/hint"
+	"github.com/benchctl/benchctl/internal/values/limits"
 )
 
 // repeated returns the runs of the combinations in the order of execution, without positions.

@@ -5,12 +5,12 @@ import (
 	"errors"
 	"time"
 
-	"github.com/benchctl/benchctl/core/internal/failover"
-	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/plugin/failover"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // This file executes the fault of a phase with [load.Phase.Failover].

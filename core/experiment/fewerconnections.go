@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/load"
-	"github.com/benchctl/benchctl/internal/quota"
+	"github.com/benchctl/benchctl/internal/plugin/quota"
 )
 
 // The parameters with which a workload such as cache-directory opens fewer connections.

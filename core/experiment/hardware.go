@@ -10,13 +10,13 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/host"
-	"github.com/benchctl/benchctl/core/internal/hardware"
-	"github.com/benchctl/benchctl/core/internal/phrase"
-	"github.com/benchctl/benchctl/core/internal/syncdelay"
 	"github.com/benchctl/benchctl/core/machine"
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/deployment/syncdelay"
+	"github.com/benchctl/benchctl/internal/values/hardware"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // This file gives the nodes of a run their emulated latencies and their cores.

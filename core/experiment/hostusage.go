@@ -5,8 +5,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
 // hostUsage measures how busy each host of a remote run was. It uses the samples that are taken every

@@ -3,10 +3,10 @@ package experiment
 import (
 	"time"
 
-	"github.com/benchctl/benchctl/core/internal/testbed"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/execution/testbed"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // Thresholds for warnings about interference during a measured phase. Phases shorter than

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/limits"
+	"github.com/benchctl/benchctl/internal/values/limits"
 )
 
 // Drivers can rely on keys having at most 250 bytes and 20 parts. The prefix limits leave

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/input"
-	"github.com/benchctl/benchctl/internal/limits"
+	"github.com/benchctl/benchctl/internal/values/input"
+	"github.com/benchctl/benchctl/internal/values/limits"
 )
 
 // checkProduct checks a product of counts, which may be too large for an integer.

@@ -5,7 +5,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/machine"
-	"github.com/benchctl/benchctl/internal/kind"
+	"github.com/benchctl/benchctl/internal/execution/kind"
 )
 
 // A generous model of a node's files, which keep every write.

@@ -7,7 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/limits"
+	"github.com/benchctl/benchctl/internal/values/limits"
 )
 
 // maxSides limits the number of clusters in a round. Idle clusters use memory and CPU, and

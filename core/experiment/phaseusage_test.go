@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/core/internal/hardware"
-	"github.com/benchctl/benchctl/core/internal/syncdelay"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/deployment/syncdelay"
+	"github.com/benchctl/benchctl/internal/values/hardware"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 func TestSyncWarnings(t *testing.T) {

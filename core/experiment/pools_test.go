@@ -9,12 +9,12 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/core/internal/target"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/quota"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/plugin/quota"
+	"github.com/benchctl/benchctl/internal/values/target"
+	"github.com/benchctl/benchctl/internal/values/warning"
 	"github.com/benchctl/benchctl/workloads"
 )
 

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/internal/upsert"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/deployment/upsert"
 )
 
 // sentAs returns the operation that a plugin is asked to execute for an operation of a load.

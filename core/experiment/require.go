@@ -4,9 +4,9 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/benchctl/benchctl/core/internal/target"
-	"github.com/benchctl/benchctl/core/internal/yamlfile"
-	"github.com/benchctl/benchctl/internal/hint"
+	"github.com/benchctl/benchctl/internal/values/hint"
+	"github.com/benchctl/benchctl/internal/values/target"
+	"github.com/benchctl/benchctl/internal/values/yamlfile"
 )
 
 // checkTargets rejects a target that cannot be judged for every run. In a capacity search, a

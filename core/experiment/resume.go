@@ -7,10 +7,10 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/internal/errkind"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/hint"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/values/errkind"
+	"github.com/benchctl/benchctl/internal/values/hint"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // Earlier is the archived state of an experiment being resumed. The zero value means a new

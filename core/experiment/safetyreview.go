@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/quota"
+	"github.com/benchctl/benchctl/internal/plugin/quota"
 )
 
 // SafetyReview describes what an experiment will do to one existing cluster.

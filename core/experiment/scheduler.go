@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/kind"
+	"github.com/benchctl/benchctl/internal/execution/kind"
 )
 
 // scheduler chooses the runs of an experiment. The implementations

@@ -2,8 +2,8 @@ package experiment
 
 import (
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/core/internal/hostcheck"
 	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/internal/deployment/hostcheck"
 )
 
 // fillOptions is like driver.FillOptions, but leaves the search for programs to the node hosts if

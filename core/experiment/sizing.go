@@ -6,10 +6,10 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/internal/sizing"
-	"github.com/benchctl/benchctl/core/internal/yamlfile"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/values/sizing"
+	"github.com/benchctl/benchctl/internal/values/yamlfile"
 )
 
 // sizingRepeats is the most runs of a candidate, unless the file sets `repeat`.

@@ -6,11 +6,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/benchctl/benchctl/core/internal/sizing"
-	"github.com/benchctl/benchctl/core/internal/target"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
-	"github.com/benchctl/benchctl/internal/hint"
+	"github.com/benchctl/benchctl/internal/values/hint"
+	"github.com/benchctl/benchctl/internal/values/sizing"
+	"github.com/benchctl/benchctl/internal/values/target"
 )
 
 // This file fits the load of a sizing experiment to its targets.

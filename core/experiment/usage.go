@@ -7,9 +7,9 @@ import (
 	"sync"
 	"time"
 
-	"github.com/benchctl/benchctl/core/internal/hardware"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/values/hardware"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // CPU usage thresholds, as fractions of the available cores. If usage exceeds a threshold,

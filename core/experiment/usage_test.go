@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 func TestDetectsRisingThroughput(t *testing.T) {

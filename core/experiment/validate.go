@@ -8,9 +8,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/internal/errkind"
-	"github.com/benchctl/benchctl/core/internal/variables"
 	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/internal/deployment/variables"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 )
 
 // CheckEnv rejects a variable that cannot be added to the environment of plugins and

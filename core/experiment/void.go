@@ -9,9 +9,9 @@ import (
 
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/hoststall"
-	"github.com/benchctl/benchctl/internal/secret"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/deployment/hoststall"
+	"github.com/benchctl/benchctl/internal/values/secret"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // This file decides what remains of a run whose contact with its hosts has broken.

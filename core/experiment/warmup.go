@@ -7,7 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // fitWarmUp adapts the automatic warm-up of a prepared run to its plugin and its cluster.

@@ -9,7 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/clock"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // simulatedHost is a load generator with a clock offset, a one-way network delay, and a delay in

@@ -7,7 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/planted"
+	"github.com/benchctl/benchctl/internal/testing/planted"
 )
 
 // The first load generator finds a single lost write of any generator, even among writes

@@ -3,7 +3,7 @@ package host
 import (
 	"context"
 
-	"github.com/benchctl/benchctl/core/internal/freespace"
+	"github.com/benchctl/benchctl/internal/deployment/freespace"
 )
 
 func (l *local) FreeSpace(_ context.Context, dir string) (freespace.Reading, error) {

@@ -7,8 +7,8 @@ import (
 	"sync"
 	"syscall"
 
-	"github.com/benchctl/benchctl/core/internal/variables"
-	"github.com/benchctl/benchctl/internal/prereq"
+	"github.com/benchctl/benchctl/internal/deployment/prereq"
+	"github.com/benchctl/benchctl/internal/deployment/variables"
 )
 
 // janitor is a helper process that runs a cleanup command if its parent exits without

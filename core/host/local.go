@@ -12,9 +12,9 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/benchctl/benchctl/core/internal/owned"
 	"github.com/benchctl/benchctl/core/machine"
-	"github.com/benchctl/benchctl/internal/prereq"
+	"github.com/benchctl/benchctl/internal/deployment/owned"
+	"github.com/benchctl/benchctl/internal/deployment/prereq"
 )
 
 // This is the Host for the local machine. Its nodes listen on the loopback interface.

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/benchctl/benchctl/core/internal/errkind"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 )
 
 // Pool caches connected hosts by name for as long as they respond.

@@ -14,7 +14,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/prereq"
+	"github.com/benchctl/benchctl/internal/deployment/prereq"
 )
 
 // given holds the ports that this process has reserved.

@@ -10,8 +10,8 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/benchctl/benchctl/core/internal/variables"
-	"github.com/benchctl/benchctl/internal/prereq"
+	"github.com/benchctl/benchctl/internal/deployment/prereq"
+	"github.com/benchctl/benchctl/internal/deployment/variables"
 )
 
 const (

@@ -12,7 +12,7 @@ import (
 	"sync"
 
 	"github.com/benchctl/benchctl/core/client"
-	"github.com/benchctl/benchctl/internal/prereq"
+	"github.com/benchctl/benchctl/internal/deployment/prereq"
 )
 
 // binary is a plugin's executable. The file stays open from before it is hashed until the

@@ -11,8 +11,8 @@ import (
 	"github.com/benchctl/benchctl/core/client"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/spelling"
-	"github.com/benchctl/benchctl/internal/platform"
-	"github.com/benchctl/benchctl/internal/prereq"
+	"github.com/benchctl/benchctl/internal/deployment/platform"
+	"github.com/benchctl/benchctl/internal/deployment/prereq"
 )
 
 // Found is a plugin binary found by a Search.

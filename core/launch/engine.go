@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 
 	"github.com/benchctl/benchctl/core/client"
-	"github.com/benchctl/benchctl/internal/platform"
+	"github.com/benchctl/benchctl/internal/deployment/platform"
 )
 
 // engineBinary is the program that runs loads for plugins without a built-in engine.

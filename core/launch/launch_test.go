@@ -21,7 +21,7 @@ import (
 	"github.com/benchctl/benchctl/core/launch"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // eventually waits until ok returns true.

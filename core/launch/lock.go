@@ -14,8 +14,8 @@ import (
 
 	"github.com/benchctl/benchctl/core/client"
 	"github.com/benchctl/benchctl/core/protocol"
-	"github.com/benchctl/benchctl/internal/input"
-	"github.com/benchctl/benchctl/internal/limits"
+	"github.com/benchctl/benchctl/internal/values/input"
+	"github.com/benchctl/benchctl/internal/values/limits"
 )
 
 // LockFile is the name of the file in which a project pins the checksums of its plugins.

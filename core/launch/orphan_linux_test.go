@@ -13,7 +13,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/launch"
 	"github.com/benchctl/benchctl/core/protocol"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 func TestPluginDiesWithController(t *testing.T) {

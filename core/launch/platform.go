@@ -7,7 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/client"
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/protocol"
-	"github.com/benchctl/benchctl/internal/platform"
+	"github.com/benchctl/benchctl/internal/deployment/platform"
 )
 
 // FindFor returns the path of a store's plugin for a platform, as in [host.About]. The build

@@ -9,7 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/client"
 	"github.com/benchctl/benchctl/core/host"
-	"github.com/benchctl/benchctl/internal/prereq"
+	"github.com/benchctl/benchctl/internal/deployment/prereq"
 )
 
 const (

@@ -11,7 +11,7 @@ import (
 	"syscall"
 
 	"github.com/benchctl/benchctl/core/client"
-	"github.com/benchctl/benchctl/internal/escape"
+	"github.com/benchctl/benchctl/internal/values/escape"
 )
 
 // checkTrust rejects a plugin that an untrusted user can modify or replace. The trusted

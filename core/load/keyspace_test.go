@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // only returns a phase with a single operation.

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // written returns the values of a thread's first n writes.

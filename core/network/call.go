@@ -14,7 +14,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/benchctl/benchctl/core/internal/errkind"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 )
 
 // Each request to the hub has its own socket pair. One end of the pair is sent with the

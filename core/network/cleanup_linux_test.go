@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/network"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // caller creates a network with a process on each host, prints "ready" and waits.

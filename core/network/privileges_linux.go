@@ -8,8 +8,8 @@ import (
 	"strings"
 	"syscall"
 
-	"github.com/benchctl/benchctl/core/internal/errkind"
-	"github.com/benchctl/benchctl/internal/prereq"
+	"github.com/benchctl/benchctl/internal/deployment/prereq"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 )
 
 // explain adds a suggested fix to an error caused by a missing privilege or kernel

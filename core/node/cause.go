@@ -12,8 +12,8 @@ import (
 	"strings"
 	"syscall"
 
-	"github.com/benchctl/benchctl/internal/hint"
-	"github.com/benchctl/benchctl/internal/secret"
+	"github.com/benchctl/benchctl/internal/values/hint"
+	"github.com/benchctl/benchctl/internal/values/secret"
 )
 
 const (

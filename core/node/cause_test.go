@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/benchctl/benchctl/core/internal/errkind"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 )
 
 const goStack = `

@@ -15,9 +15,9 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/host"
-	"github.com/benchctl/benchctl/core/internal/errkind"
-	"github.com/benchctl/benchctl/core/internal/variables"
-	"github.com/benchctl/benchctl/internal/hint"
+	"github.com/benchctl/benchctl/internal/deployment/variables"
+	"github.com/benchctl/benchctl/internal/values/errkind"
+	"github.com/benchctl/benchctl/internal/values/hint"
 )
 
 // ReadyWithin is the default timeout for nodes to become ready.

@@ -13,7 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/disk"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/host"
-	"github.com/benchctl/benchctl/core/internal/errkind"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 )
 
 // ErrNoDisks matches the errors returned when disk fault injection is not available on a

@@ -5,7 +5,7 @@ import (
 	"path/filepath"
 	"sync"
 
-	"github.com/benchctl/benchctl/core/internal/freespace"
+	"github.com/benchctl/benchctl/internal/deployment/freespace"
 )
 
 // WatchSpace watches the file system of the cluster's directory on each host, until `stop` is called.

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/limits"
+	"github.com/benchctl/benchctl/internal/values/limits"
 )
 
 func TestProfilingStopsAtAProfileThatUnpacksBeyondTheLimit(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 
 	"github.com/benchctl/benchctl/core/host"
-	"github.com/benchctl/benchctl/internal/platform"
+	"github.com/benchctl/benchctl/internal/deployment/platform"
 )
 
 // placeProgram puts the program's build for the node's host at a path on that host.

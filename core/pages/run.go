@@ -11,10 +11,10 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/internal/design"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/review"
+	"github.com/benchctl/benchctl/internal/execution/design"
 )
 
 // run shows everything about a run.

@@ -6,8 +6,8 @@ import (
 	"sync"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/core/internal/failover"
 	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/internal/plugin/failover"
 )
 
 // prober holds the probe of the failover in progress.

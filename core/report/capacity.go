@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/internal/document"
+	"github.com/benchctl/benchctl/internal/views/document"
 )
 
 const ofCapacityTables = "Each value is the worst of the step's runs, and ✗ marks a missed target."

@@ -16,7 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/escape/escapetest"
+	"github.com/benchctl/benchctl/internal/testing/escapetest"
 )
 
 func printed(t *testing.T, write func(io.Writer) error) string {

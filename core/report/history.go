@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/internal/document"
+	"github.com/benchctl/benchctl/internal/views/document"
 )
 
 // History is the JSON document of a history.

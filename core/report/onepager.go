@@ -7,8 +7,8 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/internal/document"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/views/document"
 )
 
 // OnePager is the short report that ends a suite: a scorecard, or the verdict of a gate or

@@ -12,8 +12,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/internal/document"
-	"github.com/benchctl/benchctl/internal/escape"
+	"github.com/benchctl/benchctl/internal/values/escape"
+	"github.com/benchctl/benchctl/internal/views/document"
 )
 
 // Page is a report for a design review. Its HTML form is a single file that works without

@@ -3,8 +3,8 @@ package report
 import (
 	"slices"
 
-	"github.com/benchctl/benchctl/core/internal/metric"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
 // phaseValues returns the table of the values that were measured once per phase, in the order of the phases.

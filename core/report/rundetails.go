@@ -6,7 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // NewAccount builds a run's details page, with the same content as Show.

@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/internal/document"
-	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/views/document"
 )
 
 // Scorecard prints a scorecard as HTML, Markdown or text.

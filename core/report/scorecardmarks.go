@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // scoreMarks are the symbols that follow a cell's text. They carry the meaning in every

@@ -11,12 +11,12 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/internal/document"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/escape"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/values/escape"
+	"github.com/benchctl/benchctl/internal/values/warning"
+	"github.com/benchctl/benchctl/internal/views/document"
 )
 
 // known formats a number. For an imported run, 0 means that the source gave no value, and

@@ -7,8 +7,8 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/internal/document"
-	"github.com/benchctl/benchctl/core/internal/finding"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/views/document"
 )
 
 func describeFailoverColumn(s *comparison.Sizing) string {

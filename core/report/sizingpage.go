@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/internal/document"
+	"github.com/benchctl/benchctl/internal/views/document"
 )
 
 // This file presents the workloads whose conclusion is the verdict of a sizing experiment.

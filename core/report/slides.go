@@ -3,7 +3,7 @@ package report
 import (
 	"slices"
 
-	"github.com/benchctl/benchctl/core/internal/document"
+	"github.com/benchctl/benchctl/internal/views/document"
 )
 
 // Slide is a slide that a page shows below its conclusion.

@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/internal/document"
+	"github.com/benchctl/benchctl/internal/views/document"
 )
 
 // Table is rows of text under named columns.

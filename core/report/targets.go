@@ -8,8 +8,8 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/internal/document"
-	"github.com/benchctl/benchctl/core/internal/metric"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/views/document"
 )
 
 const ofTargets = "targets, with the worst value of any run"

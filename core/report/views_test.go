@@ -16,8 +16,8 @@ import (
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/lawtest"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/testing/lawtest"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 const pipelinedWorkload = `{name: w, version: 1, summary: s, source: s, keys: {space: shared, count: 10}, values: {size: 10},

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
-	"github.com/benchctl/benchctl/core/internal/finding"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 )
 
 // writesAndReads returns rounds in the shape of the suite compare-stores. Each store is faster than

@@ -9,7 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/rerun"
+	"github.com/benchctl/benchctl/internal/execution/rerun"
 )
 
 // adviseExtensions advises more repeats for each inconclusive workload whose runs belong to one

@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/internal/hint"
+	"github.com/benchctl/benchctl/internal/values/hint"
 )
 
 // Errors that [Result.Err] matches, besides [experiment.ErrViolated].

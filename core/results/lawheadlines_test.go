@@ -11,9 +11,9 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/internal/finding"
 	"github.com/benchctl/benchctl/core/report"
-	"github.com/benchctl/benchctl/internal/lawtest"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/testing/lawtest"
 )
 
 // These laws read the findings as a person would, and check them against the table below them.

@@ -8,8 +8,8 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/internal/metric"
-	"github.com/benchctl/benchctl/internal/lawtest"
+	"github.com/benchctl/benchctl/internal/testing/lawtest"
+	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
 // The laws in this file hold for every judge and every metric of the registry.

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/experiment"
-	"github.com/benchctl/benchctl/internal/dimension"
+	"github.com/benchctl/benchctl/internal/values/dimension"
 )
 
 func TestLawExperimentsThatDifferInADimensionLookDifferent(t *testing.T) {

@@ -8,9 +8,9 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
-	"github.com/benchctl/benchctl/core/internal/design"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/execution/design"
 )
 
 // ParsePlan parses the plan document of an experiment. It uses the archived workloads, even if

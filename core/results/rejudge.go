@@ -7,8 +7,8 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
-	"github.com/benchctl/benchctl/core/internal/design"
-	"github.com/benchctl/benchctl/core/internal/target"
+	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/values/target"
 )
 
 // rejudging limits a search that is judged by other targets to the runs that it has. A nil value, and a

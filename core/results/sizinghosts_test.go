@@ -10,8 +10,8 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/internal/gate"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/gate"
 )
 
 func (a *sampledArchive) RemoteHosts(context.Context) (map[int64][]record.Host, error) {

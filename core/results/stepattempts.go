@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/archive"
-	"github.com/benchctl/benchctl/core/internal/design"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/execution/design"
 )
 
 // stepAttempts is an archive in which a failed attempt replaces a complete one too. A capacity

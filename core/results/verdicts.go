@@ -6,7 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/internal/design"
+	"github.com/benchctl/benchctl/internal/execution/design"
 )
 
 // judges judges the experiments of some selected runs, each at most once.

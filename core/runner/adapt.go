@@ -7,7 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/experiment"
-	"github.com/benchctl/benchctl/internal/launcher"
+	"github.com/benchctl/benchctl/internal/commands/launcher"
 )
 
 func usesExistingCluster(run experiment.Run) bool { return len(run.Endpoints) > 0 }

@@ -19,8 +19,8 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/slowdevice"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/testing/slowdevice"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 var (

@@ -14,7 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/machine"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/usage"
+	"github.com/benchctl/benchctl/internal/values/usage"
 )
 
 // threadMemory is the minimum memory that a thread or watcher uses in the load generator:

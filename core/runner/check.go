@@ -9,9 +9,9 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/experiment"
-	"github.com/benchctl/benchctl/internal/hosts"
-	"github.com/benchctl/benchctl/internal/launcher"
-	"github.com/benchctl/benchctl/internal/usage"
+	"github.com/benchctl/benchctl/internal/commands/hosts"
+	"github.com/benchctl/benchctl/internal/commands/launcher"
+	"github.com/benchctl/benchctl/internal/values/usage"
 )
 
 // declaration is a plugin's answer for one setup.

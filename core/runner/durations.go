@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/experiment"
-	"github.com/benchctl/benchctl/internal/dimension"
+	"github.com/benchctl/benchctl/internal/values/dimension"
 )
 
 // Durations beyond these bounds are valid, but more often have the wrong unit, such as 500m for 500ms.

@@ -3,8 +3,8 @@ package runner
 import (
 	"context"
 
-	"github.com/benchctl/benchctl/core/internal/design"
-	"github.com/benchctl/benchctl/internal/rerun"
+	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/rerun"
 )
 
 // extension is a changed plan that is archived when the job is executed.

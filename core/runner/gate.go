@@ -11,8 +11,8 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/hint"
-	"github.com/benchctl/benchctl/internal/usage"
+	"github.com/benchctl/benchctl/internal/values/hint"
+	"github.com/benchctl/benchctl/internal/values/usage"
 )
 
 // checkGate rejects a gate that could not be judged whatever the runs measure. It only warns

@@ -7,7 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/load"
-	"github.com/benchctl/benchctl/internal/usage"
+	"github.com/benchctl/benchctl/internal/values/usage"
 )
 
 // usableHeap is the part of a heap that data may fill. In a fuller heap, a run would measure the

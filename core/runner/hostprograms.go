@@ -11,10 +11,10 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/host"
-	"github.com/benchctl/benchctl/core/internal/hostcheck"
 	"github.com/benchctl/benchctl/core/node"
-	"github.com/benchctl/benchctl/internal/launcher"
-	"github.com/benchctl/benchctl/internal/usage"
+	"github.com/benchctl/benchctl/internal/commands/launcher"
+	"github.com/benchctl/benchctl/internal/deployment/hostcheck"
+	"github.com/benchctl/benchctl/internal/values/usage"
 )
 
 // hostNeed describes the programs that a setup needs on its node hosts.

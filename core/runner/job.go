@@ -16,8 +16,8 @@ import (
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/results"
-	"github.com/benchctl/benchctl/internal/hosts"
-	"github.com/benchctl/benchctl/internal/launcher"
+	"github.com/benchctl/benchctl/internal/commands/hosts"
+	"github.com/benchctl/benchctl/internal/commands/launcher"
 )
 
 // Job is an experiment that has been checked and can be executed once.

@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/internal/leftover"
+	"github.com/benchctl/benchctl/internal/deployment/leftover"
 )
 
 // noteLeftovers warns, once for each job, if other runs have keys on its existing clusters.

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/experiment"
-	"github.com/benchctl/benchctl/internal/launcher"
+	"github.com/benchctl/benchctl/internal/commands/launcher"
 )
 
 // The parameter with which a workload drops its ephemeral keys and watchers, and its value for that.

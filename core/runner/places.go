@@ -15,8 +15,8 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/machine"
-	"github.com/benchctl/benchctl/internal/launcher"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/commands/launcher"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // answerWithin is the timeout for connecting to an endpoint.

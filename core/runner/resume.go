@@ -10,8 +10,8 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/results"
-	"github.com/benchctl/benchctl/internal/hint"
-	"github.com/benchctl/benchctl/internal/usage"
+	"github.com/benchctl/benchctl/internal/values/hint"
+	"github.com/benchctl/benchctl/internal/values/usage"
 )
 
 // Resumption names an experiment to resume.

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/runner"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 func TestResumeRepeatsARunThatLostANode(t *testing.T) {

@@ -3,7 +3,7 @@ package runner
 import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/machine"
-	"github.com/benchctl/benchctl/internal/usage"
+	"github.com/benchctl/benchctl/internal/values/usage"
 )
 
 // fitRounds adapts the paired rounds of a new, checked plan to its plugins and this machine.

@@ -18,10 +18,10 @@ import (
 	"github.com/benchctl/benchctl/core/host/kube"
 	"github.com/benchctl/benchctl/core/launch"
 	"github.com/benchctl/benchctl/core/results"
-	"github.com/benchctl/benchctl/internal/hosts"
-	"github.com/benchctl/benchctl/internal/launcher"
-	"github.com/benchctl/benchctl/internal/secret"
-	"github.com/benchctl/benchctl/internal/usage"
+	"github.com/benchctl/benchctl/internal/commands/hosts"
+	"github.com/benchctl/benchctl/internal/commands/launcher"
+	"github.com/benchctl/benchctl/internal/values/secret"
+	"github.com/benchctl/benchctl/internal/values/usage"
 )
 
 // ErrRejected matches the error for an experiment that cannot be executed as requested.

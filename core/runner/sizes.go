@@ -13,7 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/launcher"
+	"github.com/benchctl/benchctl/internal/commands/launcher"
 )
 
 // largestTried is the largest cluster that replaces the default sizes if a store supports none of

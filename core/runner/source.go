@@ -7,10 +7,10 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/experiment"
-	"github.com/benchctl/benchctl/core/internal/ycsbfile"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/usage"
+	"github.com/benchctl/benchctl/internal/values/usage"
+	"github.com/benchctl/benchctl/internal/values/ycsbfile"
 	"github.com/benchctl/benchctl/workloads"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/dimension"
+	"github.com/benchctl/benchctl/internal/values/dimension"
 )
 
 // Row is an item that can be grouped.

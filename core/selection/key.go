@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/spelling"
-	"github.com/benchctl/benchctl/internal/dimension"
+	"github.com/benchctl/benchctl/internal/values/dimension"
 )
 
 // Key is an attribute by which runs and operations are selected and grouped.

@@ -10,7 +10,7 @@ import (
 	"unicode"
 
 	"github.com/benchctl/benchctl/core/spelling"
-	"github.com/benchctl/benchctl/internal/limits"
+	"github.com/benchctl/benchctl/internal/values/limits"
 )
 
 // Shorthand expands the short forms that people type into terms that [Parse] accepts:

@@ -10,8 +10,8 @@ import (
 
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/spelling"
-	"github.com/benchctl/benchctl/internal/dimension"
-	"github.com/benchctl/benchctl/internal/secret"
+	"github.com/benchctl/benchctl/internal/values/dimension"
+	"github.com/benchctl/benchctl/internal/values/secret"
 )
 
 // numbers are the keys whose values are whole numbers.

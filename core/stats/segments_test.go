@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // Long series have many streaks of outliers, which must not count as levels.

@@ -3,10 +3,10 @@ package workload
 import (
 	"slices"
 
-	"github.com/benchctl/benchctl/core/internal/metric"
-	"github.com/benchctl/benchctl/core/internal/yamlfile"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/yamlfile"
 )
 
 // Answers lists a workload's primary metrics. They do not affect execution, so they are

@@ -9,10 +9,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/core/internal/yamlfile"
 	"github.com/benchctl/benchctl/core/load"
-	"github.com/benchctl/benchctl/internal/input"
-	"github.com/benchctl/benchctl/internal/limits"
+	"github.com/benchctl/benchctl/internal/values/input"
+	"github.com/benchctl/benchctl/internal/values/limits"
+	"github.com/benchctl/benchctl/internal/values/yamlfile"
 )
 
 // binder builds a load from a definition and collects the errors.

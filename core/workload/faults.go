@@ -9,9 +9,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/core/internal/yamlfile"
 	"github.com/benchctl/benchctl/core/load"
-	"github.com/benchctl/benchctl/internal/input"
+	"github.com/benchctl/benchctl/internal/values/input"
+	"github.com/benchctl/benchctl/internal/values/yamlfile"
 )
 
 // ParamFaults is a parameter that every definition accepts. It adds faults to each

@@ -5,8 +5,8 @@ import (
 	"reflect"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/internal/yamlfile"
 	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/internal/values/yamlfile"
 )
 
 // groupDefinition holds the properties of a group that are the same in every phase.

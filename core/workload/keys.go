@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"strconv"
 
-	"github.com/benchctl/benchctl/core/internal/yamlfile"
 	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/internal/values/yamlfile"
 )
 
 // Defaults for absent fields. The skew is YCSB's (Cooper et al., "Benchmarking Cloud

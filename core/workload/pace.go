@@ -8,7 +8,7 @@ import (
 	"strconv"
 
 	"github.com/benchctl/benchctl/core/load"
-	"github.com/benchctl/benchctl/internal/input"
+	"github.com/benchctl/benchctl/internal/values/input"
 )
 
 const defaultTries = 10 // default number of steps in a rate search

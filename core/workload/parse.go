@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/internal/yamlfile"
+	"github.com/benchctl/benchctl/internal/values/yamlfile"
 )
 
 // MaxSource is the maximum size of a workload or experiment file, in bytes.

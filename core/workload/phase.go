@@ -8,10 +8,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/core/internal/yamlfile"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/limits"
+	"github.com/benchctl/benchctl/internal/values/limits"
+	"github.com/benchctl/benchctl/internal/values/yamlfile"
 )
 
 const defaultKeysPerTransaction = 2

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/internal/yamlfile"
+	"github.com/benchctl/benchctl/internal/values/yamlfile"
 )
 
 // presets maps each allowed value of a parameter to its settings, which fields refer to as

@@ -3,8 +3,8 @@ package workload
 import (
 	"strings"
 
-	"github.com/benchctl/benchctl/core/internal/yamlfile"
-	"github.com/benchctl/benchctl/internal/input"
+	"github.com/benchctl/benchctl/internal/values/input"
+	"github.com/benchctl/benchctl/internal/values/yamlfile"
 )
 
 // fieldAdvice explains the required fields whose names do not.

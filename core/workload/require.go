@@ -4,10 +4,10 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/internal/target"
-	"github.com/benchctl/benchctl/core/internal/yamlfile"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/values/target"
+	"github.com/benchctl/benchctl/internal/values/yamlfile"
 )
 
 // reference matches a parameter reference in a target, such as $limit.

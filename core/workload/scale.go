@@ -9,9 +9,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/internal/yamlfile"
 	"github.com/benchctl/benchctl/core/load"
-	"github.com/benchctl/benchctl/internal/input"
+	"github.com/benchctl/benchctl/internal/values/input"
+	"github.com/benchctl/benchctl/internal/values/yamlfile"
 )
 
 // scale lets a parameter with presets take a number, which is the value of one of their

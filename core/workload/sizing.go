@@ -1,8 +1,8 @@
 package workload
 
 import (
-	"github.com/benchctl/benchctl/core/internal/sizing"
 	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/internal/values/sizing"
 )
 
 // withSizing adds the phases of a sizing run to a load, if its parameters ask for them.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/benchctl/benchctl/internal/input"
+	"github.com/benchctl/benchctl/internal/values/input"
 )
 
 // withSymbol matches a number and the symbol of its unit.

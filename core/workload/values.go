@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/benchctl/benchctl/core/internal/yamlfile"
 	"github.com/benchctl/benchctl/core/load"
-	"github.com/benchctl/benchctl/internal/input"
+	"github.com/benchctl/benchctl/internal/values/input"
+	"github.com/benchctl/benchctl/internal/values/yamlfile"
 )
 
 type valuesDefinition struct {

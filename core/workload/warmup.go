@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/load"
-	"github.com/benchctl/benchctl/internal/input"
+	"github.com/benchctl/benchctl/internal/values/input"
 )
 
 // Auto is the keyword for a warm-up that runs until performance is steady, used in place

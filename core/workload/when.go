@@ -3,7 +3,7 @@ package workload
 import (
 	"strconv"
 
-	"github.com/benchctl/benchctl/internal/input"
+	"github.com/benchctl/benchctl/internal/values/input"
 )
 
 // included reports whether a phase is part of the load: its field `when` is absent, true, or a

@@ -7,7 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
-	"github.com/benchctl/benchctl/internal/enginetest"
+	"github.com/benchctl/benchctl/internal/testing/enginetest"
 )
 
 // The test reaches one agent through two endpoints, and makes the first unresponsive.

@@ -17,8 +17,8 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/enginetest"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/enginetest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // leastPrivilege runs tests with tokens that cover only the key prefix. The setup `admin`

@@ -8,8 +8,8 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
-	"github.com/benchctl/benchctl/internal/enginetest"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/enginetest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // The test reaches one server through two endpoints, and makes the first unresponsive.

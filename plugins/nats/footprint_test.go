@@ -18,8 +18,8 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/enginetest"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/enginetest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // accounts is a server configuration. It gives the user named "least" the permissions that

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver/drivertest"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 func TestAwaitSurvivesFailover(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/enginetest"
+	"github.com/benchctl/benchctl/internal/testing/enginetest"
 )
 
 // fakeServer answers the given four-letter commands, and rejects all others.

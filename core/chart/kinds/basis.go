@@ -9,9 +9,9 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/internal/basis"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/analysis/basis"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // Make builds the figure for a workload. If the runs belong to several experiments, it draws the first

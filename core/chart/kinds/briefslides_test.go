@@ -17,8 +17,8 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/format"
 	measured "github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/testenv"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // writesAndReads returns noisy paired rounds of a ragged matrix: one node has only the most threads.

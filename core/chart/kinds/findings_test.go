@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
-	"github.com/benchctl/benchctl/core/internal/finding"
 	measured "github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/warning"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 func TestMatrixChartsStateTheFindings(t *testing.T) {

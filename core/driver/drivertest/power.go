@@ -13,7 +13,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/disk"
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // SurvivesPowerLoss deploys a store on simulated disks and cuts the power to all disks,

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/core/internal/scrape"
+	"github.com/benchctl/benchctl/internal/deployment/scrape"
 )
 
 // CheckMetrics reads the metrics of each node of a deployment. It fails the test unless

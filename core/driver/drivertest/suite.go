@@ -7,7 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/conformance"
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // Run deploys a cluster and runs the conformance suite on it, or only the named cases.

@@ -16,9 +16,9 @@ import (
 	"github.com/hashicorp/yamux"
 
 	"github.com/benchctl/benchctl/core/host"
-	"github.com/benchctl/benchctl/core/internal/freespace"
 	"github.com/benchctl/benchctl/core/machine"
-	"github.com/benchctl/benchctl/internal/platform"
+	"github.com/benchctl/benchctl/internal/deployment/freespace"
+	"github.com/benchctl/benchctl/internal/deployment/platform"
 )
 
 // remote is a host.Host backed by an agent at the other end of a stream.

@@ -3,7 +3,7 @@ package agent_test
 import (
 	"testing"
 
-	"github.com/benchctl/benchctl/core/internal/freespace"
+	"github.com/benchctl/benchctl/internal/deployment/freespace"
 )
 
 func TestFreeSpace(t *testing.T) {

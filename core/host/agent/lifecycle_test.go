@@ -20,7 +20,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/host/agent"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // working starts a process with a child in a new directory on a host, and returns the

@@ -13,7 +13,7 @@ import (
 	"syscall"
 
 	"github.com/benchctl/benchctl/core/host"
-	"github.com/benchctl/benchctl/internal/platform"
+	"github.com/benchctl/benchctl/internal/deployment/platform"
 )
 
 // Main runs the agent and returns its exit code. It serves this machine over stdin and

@@ -17,7 +17,7 @@ import (
 
 	"github.com/hashicorp/yamux"
 
-	"github.com/benchctl/benchctl/core/internal/owned"
+	"github.com/benchctl/benchctl/internal/deployment/owned"
 )
 
 // cache is a directory of uploaded programs, each stored as <SHA-256>/<name>.

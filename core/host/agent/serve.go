@@ -24,8 +24,8 @@ import (
 	"github.com/hashicorp/yamux"
 
 	"github.com/benchctl/benchctl/core/host"
-	"github.com/benchctl/benchctl/core/internal/freespace"
-	"github.com/benchctl/benchctl/internal/prereq"
+	"github.com/benchctl/benchctl/internal/deployment/freespace"
+	"github.com/benchctl/benchctl/internal/deployment/prereq"
 )
 
 // server handles calls for this machine.

@@ -14,7 +14,7 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/benchctl/benchctl/core/host/kube"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // image is the agent image in the cluster that .ci/kubernetes creates.

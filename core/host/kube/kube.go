@@ -24,7 +24,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/host/agent"
-	"github.com/benchctl/benchctl/core/internal/freespace"
+	"github.com/benchctl/benchctl/internal/deployment/freespace"
 )
 
 // Options configures the pods.

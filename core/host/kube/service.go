@@ -10,7 +10,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/prereq"
+	"github.com/benchctl/benchctl/internal/deployment/prereq"
 )
 
 // service is a long-running kubectl process. It exits when it is stopped or when benchctl

@@ -8,7 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/host/kube"
-	"github.com/benchctl/benchctl/internal/platform"
+	"github.com/benchctl/benchctl/internal/deployment/platform"
 )
 
 // builtAgent provides the agent that .ci/kubernetes has built.

@@ -11,7 +11,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/host/ssh"
 	"github.com/benchctl/benchctl/core/host/ssh/sshtest"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // cheapKeyExchange saves most of the CPU time of a login.

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/host/agent"
-	"github.com/benchctl/benchctl/internal/prereq"
+	"github.com/benchctl/benchctl/internal/deployment/prereq"
 )
 
 // marker begins each reply of a script. Output of the login shell may precede it, even on

@@ -18,8 +18,8 @@ import (
 
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/host/agent"
-	"github.com/benchctl/benchctl/core/internal/freespace"
 	"github.com/benchctl/benchctl/core/network"
+	"github.com/benchctl/benchctl/internal/deployment/freespace"
 )
 
 // Connect starts the agent binary `program` on a network host, and returns a host with the

@@ -18,7 +18,7 @@ import (
 	"github.com/benchctl/benchctl/core/host/agent"
 	"github.com/benchctl/benchctl/core/host/virtual"
 	"github.com/benchctl/benchctl/core/network"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // TestMain lets the test binary also act as a hub, an agent, a server that replies with

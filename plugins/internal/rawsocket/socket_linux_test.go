@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/enginetest"
+	"github.com/benchctl/benchctl/internal/testing/enginetest"
 )
 
 func dialRaw(t *testing.T, serve func(net.Conn)) net.Conn {

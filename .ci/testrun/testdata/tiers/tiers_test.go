@@ -5,7 +5,7 @@ import (
 	"os"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 func record(t *testing.T) {

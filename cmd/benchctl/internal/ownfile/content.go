@@ -7,7 +7,7 @@ import (
 	"regexp"
 
 	"github.com/benchctl/benchctl/core/chart"
-	"github.com/benchctl/benchctl/internal/limits"
+	"github.com/benchctl/benchctl/internal/values/limits"
 )
 
 const (

@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/network"
-	"github.com/benchctl/benchctl/internal/testenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // Server is an sshd that acts as a separate machine, with its own address and directories.

@@ -1,0 +1,110 @@
+package finding
+
+import (
+	"fmt"
+	"strconv"
+	"time"
+
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/execution/rerun"
+)
+
+// Basis names the runs that a conclusion rests on, and the compared runs that it leaves out.
+type Basis struct {
+	Used, Omitted ExperimentRuns
+	From, Until   time.Time       // the starts of the first and last runs that are used
+	Stores        []string        // the stores that only the omitted runs have
+	Changes       []Contradiction // the newest first
+	// Rebuilt names the stores whose runs are pooled over several builds of their plugin.
+	Rebuilt []string
+}
+
+// ExperimentRuns counts the runs of some experiments.
+type ExperimentRuns struct {
+	Experiments []int64 // in ascending order
+	Runs        int
+}
+
+func (e ExperimentRuns) String() string {
+	const most = 4
+	runs := format.Count(e.Runs, "run")
+	if len(e.Experiments) > most {
+		return runs + " of " + format.Count(len(e.Experiments), "experiment")
+	}
+	ids := make([]string, len(e.Experiments))
+	for i, id := range e.Experiments {
+		ids[i] = strconv.FormatInt(id, 10)
+	}
+	return runs + " of experiment" + textIf(len(ids) > 1, "s") + " " + List(ids)
+}
+
+// Contradiction is a result that differs between two experiments with the same setup.
+type Contradiction struct {
+	Before, After  int64
+	Series, Result string
+	Ratio          float64
+}
+
+// String returns one line, or nothing if all runs are used, agree and come from one build.
+func (b Basis) String() string { return join(" ", b.describeChanges(), b.describeRuns()) }
+
+func (b Basis) describeChanges() string {
+	if len(b.Changes) == 0 {
+		return ""
+	}
+	c := b.Changes[0]
+	more := textIf(len(b.Changes) > 1, ", after "+format.Count(len(b.Changes)-1, "earlier change"))
+	return fmt.Sprintf("The results changed between experiments %d and %d (%s: %s %s)%s, so these are not pooled.",
+		c.Before, c.After, c.Series, c.Result, format.Change(c.Ratio-1), more)
+}
+
+func (b Basis) describeRuns() string {
+	if b.Omitted.Runs == 0 && len(b.Rebuilt) == 0 {
+		return ""
+	}
+	when := b.From.Local().Format(time.DateOnly)
+	if until := b.Until.Local().Format(time.DateOnly); until != when {
+		when += " to " + until
+	}
+	rebuilt := textIf(len(b.Rebuilt) > 0, ", with several plugin builds for "+List(b.Rebuilt))
+	used := fmt.Sprintf("Based on %s (%s)%s.", b.Used, when, rebuilt)
+	if b.Omitted.Runs == 0 {
+		return used
+	}
+	stores := textIf(len(b.Stores) > 0, ", including all runs of "+listOrCount(b.Stores, "store"))
+	return fmt.Sprintf("%s Left out: %s%s; see `%s`.", used, b.Omitted, stores, rerun.Look(b.Omitted.Experiments))
+}
+
+// OfExperiment is the finding of one experiment among several.
+type OfExperiment struct {
+	ID        int64
+	Started   time.Time
+	Runs      int
+	Invalid   bool
+	Verdict   string // the headline of its verdict, if any
+	Sentences []string
+}
+
+func (e OfExperiment) String() string {
+	about := join(", ", e.Started.Local().Format(time.DateOnly), format.Count(e.Runs, "run"), textIf(e.Invalid, "invalid result"))
+	return fmt.Sprintf("Experiment %d (%s): %s", e.ID, about, join(" ", textIf(e.Verdict != "", e.Verdict+"."), join(" ", e.Sentences...)))
+}
+
+func listOrCount(names []string, noun string) string {
+	const most = 3
+	if len(names) > most {
+		return format.Count(len(names), noun)
+	}
+	return List(names)
+}
+
+// WithOthers adds to an overall finding the number of selected workloads that it does not cover.
+func WithOthers(overall string, others int) string {
+	switch others {
+	case 0:
+		return overall
+	case 1:
+		return overall + " One other workload was measured separately."
+	}
+	return overall + " " + format.Count(others, "other workload") + " were measured separately."
+}

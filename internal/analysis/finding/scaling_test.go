@@ -1,0 +1,39 @@
+package finding
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/internal/values/metric"
+)
+
+func TestAScalingNamesItsOperations(t *testing.T) {
+	pair := func(store, operation string, gain float64) Pair {
+		lead := max(gain, 1/gain)
+		p := Pair{Ahead: "3", Behind: "1", At: Position{Stores: store}, Operation: operation}
+		p.Ratio = Ratio{Value: lead, Low: lead, High: lead, Outcome: Differs}
+		if gain < 1 {
+			p.Ahead, p.Behind = p.Behind, p.Ahead
+		}
+		return p
+	}
+	all := []Pair{pair("a", Writes, 0.4), pair("b", Writes, 0.5), pair("a", Reads, 0.8), pair("b", Reads, 1.2)}
+	peak := Pair{Ahead: "2", At: Position{Stores: "a"}, Operation: Reads}
+	otherPeak := Pair{Ahead: "2", At: Position{Stores: "b"}, Operation: Reads}
+	for name, c := range map[string]struct {
+		pairs, peaks []Pair
+		want         string
+	}{
+		"writes and reads":   {all, nil, "40–50 % of the throughput of one node for writes and 80–120 % for reads"},
+		"reads of one store": {all[:3], nil, "80 % for reads on a"},
+		"only writes":        {all[:1], nil, "one node for writes"},
+		"one result":         {[]Pair{pair("a", "", 2)}, nil, "one node for set"},
+		"two peaks":          {all, []Pair{peak, otherPeak}, "; a and b peak at 2 nodes for reads"},
+	} {
+		s := Scaling{Dimension: Nodes, Fewer: "1", More: "3", Pairs: c.pairs, Peaks: c.peaks, Setups: []Setup{{Subject: "set"}}}
+		got := s.Title(&Summary{Metric: metric.Of("throughput")})
+		if !strings.HasSuffix(got, c.want) {
+			t.Errorf("%s: %q does not end in %q", name, got, c.want)
+		}
+	}
+}

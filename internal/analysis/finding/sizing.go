@@ -1,0 +1,202 @@
+package finding
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/analysis/gate"
+)
+
+// Sizing is the finding of a sizing experiment, apart from who meets the targets: see [Targets].
+type Sizing struct {
+	Status        gate.Status
+	Targets       int // their number
+	Writes, Reads float64
+	Candidates    []SizedCandidate
+	Remote        bool // the test bed includes remote hosts
+}
+
+// SizedCandidate is one store and setup of a sizing experiment.
+type SizedCandidate struct {
+	Name           string
+	Store          string // with the settings other than its size
+	Nodes          int
+	Survives       bool // a failed node
+	Status         gate.Status
+	TooClose       bool
+	Borderline     bool // it met the targets in some runs, and missed them in others
+	Met, Runs      int
+	Headroom       float64 // the largest multiple of the load that passed, or 0
+	MachineLimited bool    // the next multiple was not judged because of this machine
+	// PassedAbove is a multiple that passed although the lower multiple CloseAt is too close to call, or 0.
+	PassedAbove, CloseAt float64
+}
+
+// StateMultiple returns a multiple of the load in words, such as "twice this load".
+func StateMultiple(multiple float64) string {
+	switch {
+	case multiple < 1:
+		return format.Exact(100*multiple) + " % of this load"
+	case multiple == 1:
+		return "this load"
+	case multiple == 2:
+		return "twice this load"
+	}
+	return format.Exact(multiple) + " times this load"
+}
+
+// StateLoad returns a load in words, such as "100 writes and 1,000 reads per second".
+func StateLoad(writes, reads float64) string {
+	return join(" and ", textIf(writes > 0, stateRate(writes, "write")), textIf(reads > 0, stateRate(reads, "read"))) + " per second"
+}
+
+func stateRate(rate float64, noun string) string {
+	number := strconv.FormatFloat(rate, 'g', 3, 64)
+	if rate >= 10 {
+		number = format.Integer(int64(rate + 0.5))
+	}
+	return number + " " + noun + textIf(number != "1", "s")
+}
+
+// Headline names the candidates that meet the targets.
+func (s Sizing) Headline() string {
+	who, met := s.name(SizedCandidate.passed)
+	others, open := s.name(SizedCandidate.open)
+	meets := " meet" + textIf(met == 1, "s") + " "
+	all := len(s.Candidates)
+	targets := s.nameTargets()
+	at := " at " + StateLoad(s.Writes, s.Reads)
+	var text string
+	switch {
+	case s.Status == gate.Violated || s.Status == gate.Incomplete:
+		return verdictOpenings[s.Status] + ": sizing" + at + "."
+	case s.Status == gate.TargetNotJudged:
+		text = "No candidate is known to meet " + targets + at
+	case met == 0:
+		text = "No candidate meets " + targets + at
+	case all == 1:
+		text = who + meets + targets + at
+	case met == all:
+		text = "All candidates meet " + targets + at + ", so speed need not decide"
+	case open == 0:
+		text = "Only " + who + meets + targets + at
+	case open == 1:
+		text = who + meets + targets + at + "; " + others + " is undecided"
+	default:
+		text = who + meets + targets + at + "; " + format.Count(open, "candidate") + " are undecided"
+	}
+	return text + "."
+}
+
+func (s Sizing) nameTargets() string {
+	if s.Targets > 1 {
+		return "the targets"
+	}
+	return "the target"
+}
+
+// Borderline returns a sentence on the candidates that are too close to call, or that met the named
+// targets in only some runs.
+func (s Sizing) Borderline(targets []string) []string {
+	var clauses []string
+	what := (&targetWriter{Targets: Targets{Names: targets}}).nameTargets(targets)
+	for _, c := range s.Candidates {
+		if c.Borderline {
+			clauses = append(clauses, fmt.Sprintf("%s met %s in only %d of %d runs", c.Name, what, c.Met, c.Runs))
+		}
+	}
+	who, n := s.name(func(c SizedCandidate) bool { return c.TooClose })
+	if n > 0 {
+		clauses = append(clauses, who+[2]string{" is", " are"}[min(n-1, 1)]+" too close to call for "+what)
+	}
+	if clauses == nil {
+		return nil
+	}
+	return []string{joinFewClauses(clauses) + "."}
+}
+
+// Shares returns the sentences on this machine's limit. If no candidate meets the targets, they also
+// say which share of the load each has passed.
+func (s Sizing) Shares() (sentences []string) {
+	var limited, above, smaller []string
+	for _, c := range s.Candidates {
+		share := "no smaller load passed"
+		if c.Headroom > 0 {
+			share = StateMultiple(c.Headroom) + " passed"
+		}
+		switch {
+		case c.Headroom >= 1 && c.MachineLimited:
+			above = append(above, c.Name)
+		case c.Headroom >= 1:
+		case c.MachineLimited:
+			limited = append(limited, c.Name+", where "+share)
+		case c.Headroom > 0 && s.Status != gate.Passed:
+			smaller = append(smaller, "for "+c.Name+", "+share)
+		}
+	}
+	if len(smaller) > 0 {
+		sentences = append(sentences, Capitalize(joinFewClauses(smaller))+".")
+	}
+	if len(limited) > 0 {
+		sentences = append(sentences, Capitalize(NameTestbed(s.Remote))+" is the limit for "+joinFewClauses(limited)+".")
+	}
+	if len(above) > 0 {
+		who := joinFewNames(above)
+		if len(above) == len(s.Candidates) && len(above) > 1 {
+			who = "all candidates"
+		}
+		sentences = append(sentences, "Higher loads exceed "+NameTestbed(s.Remote)+" for "+who+".")
+	}
+	return append(sentences, s.passesAboveHeadroom()...)
+}
+
+// passesAboveHeadroom returns a sentence on the passes that do not count as headroom.
+func (s Sizing) passesAboveHeadroom() []string {
+	var clauses []string
+	for _, c := range s.Candidates {
+		if c.PassedAbove > 0 {
+			clauses = append(clauses, fmt.Sprintf("%s passed at %s× the load, which does not count while %s× is too close to call",
+				c.Name, format.Exact(c.PassedAbove), format.Exact(c.CloseAt)))
+		}
+	}
+	if clauses == nil {
+		return nil
+	}
+	return []string{joinFewClauses(clauses) + "."}
+}
+
+// NameTestbed names the machines of an experiment.
+func NameTestbed(remote bool) string {
+	if remote {
+		return "the test bed"
+	}
+	return "this machine"
+}
+
+// StateSharedHosts says how many failed hosts a cluster survives whose nodes share hosts.
+func StateSharedHosts(nodes, hosts, survives int) string {
+	spare := "no failed host"
+	if survives > 0 {
+		spare = format.Count(survives, "failed host")
+	}
+	return fmt.Sprintf("its %d nodes share %s, so it survives %s", nodes, format.Count(hosts, "host"), spare)
+}
+
+const mostClauses = 4
+
+func joinFewClauses(clauses []string) string {
+	if more := len(clauses) - mostClauses; more > 1 {
+		clauses = append(slices.Clone(clauses[:mostClauses]), fmt.Sprintf("see the table for %d more", more))
+	}
+	return strings.Join(clauses, "; ")
+}
+
+func joinFewNames(names []string) string {
+	if more := len(names) - mostClauses; more > 1 {
+		names = append(slices.Clone(names[:mostClauses]), fmt.Sprintf("%d more", more))
+	}
+	return List(names)
+}

@@ -1,0 +1,95 @@
+package finding
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/analysis/gate"
+)
+
+// Criterion says what a verdict is about.
+type Criterion int
+
+// The criteria.
+const (
+	ByThresholds Criterion = iota
+	ByTargets
+	ByCapacity
+)
+
+// Verdict is the finding of a gate, of absolute targets or of a capacity search.
+type Verdict struct {
+	Status    gate.Status
+	Criterion Criterion
+	Title     string // names what was judged; may be empty
+
+	Suspects  int      // the results that are significantly worse, but possibly within their threshold
+	FarBeyond []string // the inconclusive results whose estimate is far beyond their threshold
+	Failures  string   // describes the worst case of failed operations
+	Ungated   string   // names a result that is worse, and has no threshold
+	Accepted  []string // the guarantees in which the sides differ
+}
+
+// Headline returns the first line of the verdict.
+func (v Verdict) Headline() string {
+	text := v.opening()
+	if concerns := v.concerns(); len(concerns) > 0 {
+		conjunction := ", and "
+		if v.Status == gate.Passed {
+			conjunction = ", but "
+		}
+		text += conjunction + strings.Join(concerns, ", and ")
+	}
+	if v.Title != "" {
+		text += ": " + v.Title
+	}
+	return text
+}
+
+var verdictOpenings = map[gate.Status]string{
+	gate.Regressed:          "Regression",
+	gate.Violated:           "Verification failed",
+	gate.Incomplete:         "Incomplete",
+	gate.NotJudged:          "Not judged",
+	gate.TargetMissed:       "Target missed",
+	gate.FailedInconclusive: "Inconclusive",
+	gate.TargetNotJudged:    "Target not judged",
+	gate.Inconclusive:       "Inconclusive",
+}
+
+func (v Verdict) opening() string {
+	switch {
+	case v.Criterion == ByCapacity && v.Status > gate.Incomplete: // a search is meant to miss its targets
+		return "Capacity"
+	case v.Status != gate.Passed:
+		return verdictOpenings[v.Status]
+	case v.Criterion == ByTargets:
+		return "Targets met"
+	case v.Ungated != "":
+		return "No regression found in the gated results"
+	}
+	return "No regression found"
+}
+
+func (v Verdict) concerns() (clauses []string) {
+	if v.Suspects > len(v.FarBeyond) && !v.Status.Fails() {
+		clauses = append(clauses, format.Count(v.Suspects, "result")+" may have regressed")
+	}
+	switch n := len(v.FarBeyond); {
+	case n == 1:
+		clauses = append(clauses, fmt.Sprintf("an inconclusive result is far beyond its threshold (%s)", v.FarBeyond[0]))
+	case n > 1:
+		clauses = append(clauses, fmt.Sprintf("%d inconclusive results are far beyond their thresholds (first, %s)", n, v.FarBeyond[0]))
+	}
+	if v.Failures != "" {
+		clauses = append(clauses, v.Failures)
+	}
+	if v.Ungated != "" && v.Status != gate.Regressed {
+		clauses = append(clauses, v.Ungated+" is worse")
+	}
+	if len(v.Accepted) > 0 {
+		clauses = append(clauses, "the sides differ in "+strings.Join(v.Accepted, " and "))
+	}
+	return clauses
+}

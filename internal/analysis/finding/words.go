@@ -1,0 +1,75 @@
+package finding
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+)
+
+// mostNamed is the maximum number of items that a sentence names. For a longer list, the
+// sentence gives only the count.
+const mostNamed = 3
+
+// List joins words as in "a, b and c".
+func List(words []string) string {
+	if last := len(words) - 1; last > 0 {
+		return strings.Join(words[:last], ", ") + " and " + words[last]
+	}
+	return strings.Join(words, "")
+}
+
+// CountRange formats the range of some counts, as in "6" or "4 to 6".
+func CountRange(counts []int) string {
+	least, most := slices.Min(counts), slices.Max(counts)
+	return textIf(least < most, format.Integer(least)+" to ") + format.Integer(most)
+}
+
+// Capitalize capitalizes a text, unless it starts with a percentile such as p99. It must not start
+// with the name of a store or setup, which keeps its case.
+func Capitalize(text string) string {
+	if text == "" || text[0] < 'a' || text[0] > 'z' || len(text) > 1 && text[1] >= '0' && text[1] <= '9' {
+		return text
+	}
+	return strings.ToUpper(text[:1]) + text[1:]
+}
+
+func lowerFirst(text string) string {
+	n := min(1, len(text))
+	return strings.ToLower(text[:n]) + text[n:]
+}
+
+func textIf(needed bool, text string) string {
+	return phrase.If(needed, text)
+}
+
+// prefix puts words before a text, unless the text is empty.
+func prefix(words, text string) string { return textIf(text != "", words+text) }
+
+// join joins the texts that are not empty.
+func join(separator string, texts ...string) string {
+	return strings.Join(nonEmpty(texts...), separator)
+}
+
+func nonEmpty(texts ...string) []string {
+	return slices.DeleteFunc(slices.Clone(texts), func(text string) bool { return text == "" })
+}
+
+// listable reports whether n names like the given one make a readable list.
+func listable(n int, name string) bool { return n <= 1 || n <= mostNamed && !hasComma(name) }
+
+func hasComma(name string) bool { return strings.ContainsRune(name, ',') }
+
+// nameSides lists a few sides, or counts many.
+func (w writer) nameSides(sides []int) string {
+	if len(sides) > mostNamed {
+		return fmt.Sprintf("%s and %d others", w.Sides[sides[0]], len(sides)-1)
+	}
+	names := make([]string, len(sides))
+	for i, side := range sides {
+		names[i] = w.Sides[side]
+	}
+	return List(names)
+}

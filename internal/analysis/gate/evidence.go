@@ -1,0 +1,68 @@
+package gate
+
+import (
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/values/metric"
+)
+
+// Evidence is what is known about one result. The zero value is not judged. A field that holds
+// text describes an observation for the reader, and is empty if there was none.
+type Evidence struct {
+	Position       Position
+	EstimateBeyond bool // the point estimate is beyond the limit
+	Absolute       bool // the limit is an absolute target, not a threshold on a change
+	Implied        bool // the limit is a default that the user did not set
+
+	Unlike     []string // the guarantees that differ from the baseline's, unless the user accepted that
+	OverTime   bool     // the baseline is an earlier level of the same series
+	Confounder Obstacle // a cause other than the store that could have decided the result
+	Missing    string   // why a value is missing
+	AtCeiling  bool     // a rate search ended at its ceiling
+	Pooled     []Pooled
+	Failures   []Failures
+	TooFew     string // how many more repeats or results the test needs
+	// Invalid holds the warnings that invalidate the measurement, except those in SharedLoad.
+	Invalid []record.Warning
+	// SharedLoad holds those about outside load that hit both sides of paired runs alike.
+	SharedLoad []record.Warning
+	Unsettled  string // a sign of a regression that is neither confirmed nor refuted
+}
+
+// Obstacle says why a result cannot be judged, and what the user can do about that.
+type Obstacle struct {
+	Reason, Remedy string
+}
+
+// Pooled compares the means over all runs of a metric that counts rare events, such as failures or
+// lost leases. A rank test disregards events that come in a burst in a few runs.
+type Pooled struct {
+	Limit               Limit
+	Unit                metric.Unit
+	Failures            bool // the events are failed operations
+	Baseline, Candidate float64
+}
+
+// Excessive reports whether the candidate's mean is too high to pass. The limit is widened by the
+// baseline's own mean, which allows for the noise of rare events. For a fraction, that allowance
+// shrinks towards 100 %, so that the limit can always be exceeded.
+func (p Pooled) Excessive() bool {
+	if p.Limit.OnDecrease() {
+		return false
+	}
+	allowed := p.Baseline + p.Limit.Change
+	if !p.Limit.Points {
+		allowed = p.Baseline*(1+p.Limit.Change) + DefaultErrorIncrease
+	}
+	noise := p.Baseline
+	if p.Unit == metric.Fraction {
+		noise *= max(1-allowed, 0)
+	}
+	return p.Candidate > allowed+noise
+}
+
+// Failures is the error rate of an operation for which neither a baseline nor a target says what
+// to expect.
+type Failures struct {
+	Operation string
+	Rate      float64
+}

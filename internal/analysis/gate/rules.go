@@ -1,0 +1,187 @@
+package gate
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/warning"
+)
+
+// Decision is the judgement of one result.
+type Decision struct {
+	Status Status
+	Rule   Rule // the rule that decided
+	Obstacle
+
+	Implied, EstimateBeyond bool // as in the evidence
+}
+
+// Rule names a rule.
+type Rule string
+
+// The names of the rules.
+const (
+	UnlikeSides     Rule = "unlike sides"
+	Confounded      Rule = "confounded"
+	BeyondLimit     Rule = "beyond the limit"
+	MissingValue    Rule = "missing value"
+	SearchCeiling   Rule = "search at its ceiling"
+	Burst           Rule = "burst of rare events"
+	TooFewRepeats   Rule = "too few repeats"
+	InvalidRun      Rule = "invalid measurement"
+	TooManyFailures Rule = "too many failures"
+	UnsettledAlarm  Rule = "unsettled regression"
+	AcrossLimit     Rule = "across the limit"
+	WithinLimit     Rule = "within the limit"
+)
+
+// rule gives a result its status if the check applies.
+type rule struct {
+	name   Rule
+	status Status
+	check  func(Evidence) (_ Obstacle, applies bool)
+}
+
+// rules is the ordered list of rules. The first that applies decides. Only the first two can excuse
+// a result beyond its limit, and every obstacle precedes both statuses that exit with 0.
+var rules = []rule{
+	{UnlikeSides, NotJudged, checkAlike},
+	{Confounded, NotJudged, checkConfounder},
+	{BeyondLimit, Regressed, checkPosition(Beyond)},
+	{MissingValue, NotJudged, checkMissing},
+	{SearchCeiling, NotJudged, checkCeiling},
+	{Burst, NotJudged, checkPooled},
+	{TooFewRepeats, NotJudged, checkRepeats},
+	{InvalidRun, NotJudged, checkValidity},
+	{TooManyFailures, NotJudged, checkFailures},
+	{UnsettledAlarm, NotJudged, checkSettled},
+	{AcrossLimit, Inconclusive, checkPosition(Across)},
+	{WithinLimit, Passed, checkPosition(Within)},
+}
+
+// Judge decides one result.
+func Judge(e Evidence) Decision { return judgeBy(rules, e) }
+
+func judgeBy(rules []rule, e Evidence) Decision {
+	d := Decision{Status: NotJudged, Obstacle: Obstacle{"it has no value", remedyForMissing}}
+	for _, r := range rules {
+		if obstacle, applies := r.check(e); applies {
+			d = Decision{Status: r.status, Rule: r.name, Obstacle: obstacle}
+			break
+		}
+	}
+	d.Implied, d.EstimateBeyond = e.Implied, e.EstimateBeyond
+	switch {
+	case e.Implied && (d.Rule == MissingValue || d.Rule == TooFewRepeats):
+		d.Status, d.Obstacle = Skipped, Obstacle{}
+	case e.Absolute && d.Status == Regressed:
+		d.Status = TargetMissed
+	case e.Absolute && d.Status != Passed:
+		d.Status = TargetNotJudged
+	}
+	return d
+}
+
+func checkPosition(p Position) func(Evidence) (Obstacle, bool) {
+	return func(e Evidence) (Obstacle, bool) { return Obstacle{}, e.Position == p }
+}
+
+func checkAlike(e Evidence) (Obstacle, bool) {
+	aspects := strings.Join(e.Unlike, " and ")
+	reason := "the sides differ in " + aspects + ", or that is not known"
+	if e.OverTime {
+		reason = "the results differ in " + aspects
+	}
+	return Obstacle{reason, "use setups with the same guarantees, or accept the difference"}, len(e.Unlike) > 0
+}
+
+func checkConfounder(e Evidence) (Obstacle, bool) { return e.Confounder, e.Confounder.Reason != "" }
+
+const remedyForMissing = "remove the cause of each missing value and repeat those runs, with longer phases if they had too few samples, or narrow the threshold or target"
+
+func checkMissing(e Evidence) (Obstacle, bool) {
+	return Obstacle{e.Missing, remedyForMissing}, e.Missing != ""
+}
+
+func checkCeiling(e Evidence) (Obstacle, bool) {
+	reason := "a rate search ended at its ceiling, so the rate is only a lower bound"
+	if e.Absolute {
+		reason = "the rate search ended at its ceiling, below the target"
+	}
+	return Obstacle{reason, "raise the highest rate of the search"}, e.AtCeiling
+}
+
+func checkPooled(e Evidence) (Obstacle, bool) {
+	for _, p := range e.Pooled {
+		if !p.Excessive() {
+			continue
+		}
+		observed := "the mean of its runs is " + p.Unit.Format(p.Candidate)
+		if p.Failures {
+			observed = p.Unit.Format(p.Candidate) + " of its operations failed"
+		}
+		reason := fmt.Sprintf("%s, against %s of the baseline's, but too few runs show it to call it a regression", observed, p.Unit.Format(p.Baseline))
+		return Obstacle{reason, "find the cause in the warnings of the bad runs, or " + collectMore(e)}, true
+	}
+	return Obstacle{}, false
+}
+
+func collectMore(e Evidence) string {
+	if e.OverTime {
+		return "wait for more results"
+	}
+	return "run more repeats"
+}
+
+func checkRepeats(e Evidence) (Obstacle, bool) {
+	return Obstacle{e.TooFew, collectMore(e)}, e.TooFew != ""
+}
+
+// checkValidity lets shared load through if the interval decides nevertheless, because such load
+// only widens it.
+func checkValidity(e Evidence) (Obstacle, bool) {
+	switch {
+	case len(e.Invalid) > 0:
+		return describeInvalid(e.Invalid[0]), true
+	case len(e.SharedLoad) > 0 && e.Position != Within:
+		return describeInvalid(e.SharedLoad[0]), true
+	}
+	return Obstacle{}, false
+}
+
+// describeInvalid describes a warning that invalidates a measurement.
+func describeInvalid(w record.Warning) Obstacle {
+	if AboutGenerator(w) {
+		w.Message = GeneratorLimit(w).Reason
+	}
+	return Obstacle{"the measurement is invalid: " + w.Message, remedyOf(w)}
+}
+
+// remedyOf returns the remedy that the catalogue gives for a warning, as a clause.
+func remedyOf(w record.Warning) string {
+	kind := warning.Lookup(w.Code)
+	if kind == nil || kind.Remedy == "" {
+		return "remove the cause, and repeat the run"
+	}
+	return strings.ToLower(kind.Remedy[:1]) + strings.TrimSuffix(kind.Remedy[1:], ".")
+}
+
+// toleratedFailures is the highest error rate at which a target passes, unless another target
+// limits the error rate. Most metrics cover only successful operations.
+const toleratedFailures = 0.01
+
+func checkFailures(e Evidence) (Obstacle, bool) {
+	for _, f := range e.Failures {
+		if f.Rate > toleratedFailures {
+			reason := fmt.Sprintf("%s of the operations of %s failed", metric.Fraction.Format(f.Rate), f.Operation)
+			return Obstacle{reason, "find the cause of the failures, or add a target on the error rate"}, true
+		}
+	}
+	return Obstacle{}, false
+}
+
+func checkSettled(e Evidence) (Obstacle, bool) {
+	return Obstacle{e.Unsettled, collectMore(e)}, e.Unsettled != ""
+}

@@ -1,0 +1,255 @@
+package history
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/execution/testbed"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+)
+
+// Event is a recorded difference between a point and the one before it.
+type Event struct {
+	At   int // the first point with the new value
+	Kind EventKind
+	Key  string // a selection key, "kernel", PlacementKey, HardwareKey or SuiteKey
+	From string // empty if unset
+	To   string
+	Text string // a clause, such as "etcd went from 3.5.15 to 3.5.16"
+	// Routine is set if the key changes at most points, as a nightly build number does.
+	Routine bool
+}
+
+// EventKind classifies events.
+type EventKind string
+
+// The kinds of event.
+const (
+	EventWorkload EventKind = "workload" // its version or parameters
+	EventMachine  EventKind = "machine"  // hardware, filesystem or hosts
+	EventVersion  EventKind = "version"  // of the store
+	EventSetup    EventKind = "setup"    // an option, a variable, a guarantee or the endpoints
+	EventKernel   EventKind = "kernel"
+	EventLabel    EventKind = "label"
+	EventPlugin   EventKind = "plugin"
+)
+
+// Breaks reports whether results before and after the event say nothing about the store.
+func (e Event) Breaks() bool { return e.Kind == EventWorkload || e.Kind == EventMachine }
+
+// A history treats the kernel apart from the hardware, although the selection key `machine`
+// covers both.
+const (
+	machineKey = "machine"
+	kernelKey  = "kernel"
+)
+
+// PlacementKey says whether clients were placed by role or by node number. It changes when benchctl is
+// upgraded, and a nightly job must keep its series then, so it is not a selection key.
+const PlacementKey = "client-placement"
+
+// eventKinds lists the kinds of event in the order in which a sentence names them.
+var eventKinds = []EventKind{EventWorkload, EventMachine, EventVersion, EventSetup, EventKernel, EventLabel, EventPlugin}
+
+// eventKindOf returns the kind of event that a change of a key is, or "" if the key always
+// separates series.
+func eventKindOf(key string) EventKind {
+	switch key {
+	case WorkloadKey:
+		return EventWorkload
+	case machineKey, "filesystem", "generators", "hosts", selection.NodeHosts:
+		return EventMachine
+	case "store-version":
+		return EventVersion
+	case "durability", "held-by", "promised", "endpoints", PlacementKey:
+		return EventSetup
+	case kernelKey:
+		return EventKernel
+	case "plugin", "plugin-version":
+		return EventPlugin
+	}
+	switch {
+	case strings.HasPrefix(key, selection.OptionPrefix), strings.HasPrefix(key, selection.EnvPrefix):
+		return EventSetup
+	case strings.HasPrefix(key, selection.LabelPrefix):
+		return EventLabel
+	}
+	return ""
+}
+
+// Value returns the setup's value of a key. Unlike a run, it describes the machine's hardware
+// instead of numbering it, and tells workloads with the same version number apart.
+func (s *Setup) Value(key string) string {
+	switch key {
+	case machineKey:
+		return s.Host.hardware
+	case kernelKey:
+		return s.Host.kernel
+	case WorkloadKey:
+		return s.WorkloadSHA256
+	}
+	return s.Run.Value(key)
+}
+
+// displayValue returns the setup's value of a key, for a reader.
+func (s *Setup) displayValue(key string) string {
+	switch key {
+	case WorkloadKey:
+		return s.WorkloadRef
+	case "store-version":
+		return strings.TrimPrefix(s.StoreVersion, s.Store+" ")
+	}
+	return s.Value(key)
+}
+
+// Host describes an environment. Its fields are empty if they are not known.
+type Host struct{ hardware, kernel string }
+
+// HostOf describes an environment.
+func HostOf(e record.Environment) *Host {
+	w := &Host{kernel: e.Kernel}
+	if e.Known() {
+		// The usable memory differs by a few megabytes between kernels, and even between boots.
+		const gibibyte = 1 << 30
+		memory := e.MemoryBytes
+		if memory > gibibyte {
+			memory = int64(math.Round(float64(memory)/gibibyte)) * gibibyte
+		}
+		w.hardware = phrase.JoinNames(format.Machine(e.CPU, e.Cores, memory), format.Limits(e.CPULimit, e.MemoryLimitBytes), e.Virtualization)
+	}
+	if e.OS != "" && e.Kernel != "" {
+		w.kernel += " (" + phrase.JoinNames(e.OS, e.ClockSource) + ")"
+	}
+	return w
+}
+
+// HostOfTestbed describes the machines of a run with remote hosts.
+func HostOfTestbed(b *testbed.Bed) *Host {
+	return &Host{hardware: b.Describe(testbed.Shape.Hardware), kernel: b.Describe(testbed.Shape.System)}
+}
+
+// eventsBetween returns the differences between two setups in some keys. `at` is the point of the
+// second setup.
+func eventsBetween(a, b *Setup, keys []string, at int) (events []Event) {
+	events = upgradesBetween(a, b, keys, at)
+	newSuite := slices.ContainsFunc(events, func(e Event) bool { return e.Key == SuiteKey })
+	for _, key := range keys {
+		if eventKindOf(key) == "" || newSuite && key == SuiteLabel {
+			continue
+		}
+		// A store that writes nothing to disk has no filesystem, on any machine.
+		if from, to := a.Value(key), b.Value(key); from != to && (key != "filesystem" || from != "" && to != "") {
+			e := Event{At: at, Kind: eventKindOf(key), Key: key, From: a.displayValue(key), To: b.displayValue(key)}
+			events = append(events, e.withText(b.Store))
+		}
+	}
+	return events
+}
+
+// withText returns the event with its text.
+func (e Event) withText(store string) Event {
+	subject, unset, from, to := selection.Short(e.Key), "none", e.From, e.To
+	switch e.Key {
+	case "store-version":
+		subject, unset = store, "an unknown version"
+	case WorkloadKey:
+		subject = "the workload"
+	case HardwareKey:
+		subject = "the emulated hardware"
+	case SuiteKey:
+		subject = "the suite"
+	case PlacementKey:
+		subject = "client placement"
+	case "plugin":
+		subject = "the plugin's binary"
+	case "plugin-version":
+		subject = "the plugin"
+	case machineKey, kernelKey, "filesystem":
+		subject, unset = "the "+e.Key, "an unknown one"
+		if e.Key == machineKey && from != "" && to != "" {
+			from, to = "("+from+")", "("+to+")"
+		}
+	}
+	if strings.HasPrefix(e.Key, selection.OptionPrefix) {
+		subject, unset = "the option "+subject, "its default"
+	}
+	e.Text = subject + " went from " + cmp.Or(from, unset) + " to " + cmp.Or(to, unset)
+	if e.From == e.To {
+		e.Text = fmt.Sprintf("%s changed and returned to %s", subject, cmp.Or(to, unset))
+	}
+	return e
+}
+
+// classifyEvents marks the routine events, and sets the breaks.
+func (s *Series) classifyEvents() {
+	const fewestRoutine = 3
+	counts := map[string]int{}
+	for _, e := range s.Events {
+		counts[e.Key]++
+	}
+	for i := range s.Events {
+		e := &s.Events[i]
+		e.Routine = counts[e.Key] >= fewestRoutine && 2*counts[e.Key] >= len(s.Points)
+		if e.Routine && (e.Key == "hosts" || e.Key == selection.NodeHosts) { // hosts that are created for each experiment
+			e.Kind = EventSetup
+		}
+		if e.Breaks() {
+			s.Breaks = append(s.Breaks, e.At)
+		}
+	}
+	s.Breaks = slices.Compact(s.Breaks)
+}
+
+// eventsIn returns the events at the points from first to last.
+func (s *Series) eventsIn(first, last int) []Event {
+	index := func(at int) int {
+		i, _ := slices.BinarySearchFunc(s.Events, at, func(e Event, at int) int { return cmp.Compare(e.At, at) })
+		return i
+	}
+	return s.Events[index(first):index(last+1)]
+}
+
+// CausesIn returns one event for each key that changed at the points from first to last, the
+// likeliest cause first.
+func (s *Series) CausesIn(first, last int) (causes []Event) {
+	for _, e := range s.eventsIn(first, last) {
+		if i := slices.IndexFunc(causes, func(c Event) bool { return c.Key == e.Key }); i >= 0 {
+			causes[i].To = e.To
+			causes[i] = causes[i].withText(s.Store)
+		} else {
+			causes = append(causes, e)
+		}
+	}
+	rank := func(e Event) int {
+		if e.Routine && !e.Breaks() {
+			return len(eventKinds) + slices.Index(eventKinds, e.Kind)
+		}
+		return slices.Index(eventKinds, e.Kind)
+	}
+	slices.SortStableFunc(causes, func(a, b Event) int { return cmp.Compare(rank(a), rank(b)) })
+	return causes
+}
+
+// causeAt identifies the likeliest cause of a change at a point, so that it can be matched with
+// that in other series. `rare` says whether the identity includes the values.
+func (s *Series) causeAt(at int) (id string, rare bool) {
+	causes := s.CausesIn(at, at)
+	if len(causes) == 0 {
+		return "", false
+	}
+	e := causes[0]
+	id = e.Key
+	if e.Kind == EventVersion || e.Kind == EventPlugin || e.Kind == EventSetup {
+		id += "\x00" + s.Store
+	}
+	if e.Routine {
+		return id, false
+	}
+	return id + "\x00" + e.From + "\x00" + e.To, true
+}

@@ -1,0 +1,238 @@
+package history
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+)
+
+// Setup is the runs of one occasion that agree in every key. A history works on setups,
+// because there are several times fewer of them than runs.
+type Setup struct {
+	Run         // the first run
+	Runs        []Run
+	Time        time.Time // the start of the occasion
+	WorkloadRef string
+	Host        *Host
+}
+
+// Run is an archived run with its values of the selection keys.
+type Run struct {
+	selection.Row
+	*record.Run
+	Invocation *record.Invocation // nil if unknown
+}
+
+// CompareTimes orders setups by their occasion.
+func CompareTimes(a, b *Setup) int {
+	return cmp.Or(a.Time.Compare(b.Time), cmp.Compare(a.Experiment, b.Experiment))
+}
+
+// sameOccasion reports whether two setups were measured together.
+func (s *Setup) sameOccasion(other *Setup) bool {
+	return s.Time.Equal(other.Time) && (s.Origin != nil || s.Experiment == other.Experiment)
+}
+
+// SeriesOf divides the setups of the versions of one workload into series. The setups must be in
+// time order. `grouped` says whether the workload has client groups.
+func SeriesOf(setups []*Setup, grouped bool) (all []*Series) {
+	fixed, changing := classifyKeys(setups, grouped)
+	for _, group := range configurationsOf(setups, fixed) {
+		keys := slices.Concat(changing, varying(group, fixed))
+		for _, lane := range separate(setupLane{setups: group}, keys) {
+			newest := lane.setups[len(lane.setups)-1]
+			values := make([]string, len(fixed))
+			for i, key := range fixed {
+				values[i] = newest.Value(key)
+			}
+			s := &Series{
+				Name:     phrase.JoinNames(append([]string{selection.Name(fixed, values)}, lane.names...)...),
+				Workload: newest.Workload, Store: newest.Store, Keys: fixed, Concurrent: lane.keys,
+			}
+			s.addPoints(lane.setups, varying(lane.setups, keys))
+			all = append(all, s)
+		}
+	}
+	return all
+}
+
+// classifyKeys returns the keys that always separate series, and the other keys that vary. A change
+// of the latter is an event, unless their values were measured side by side.
+func classifyKeys(setups []*Setup, grouped bool) (fixed, changing []string) {
+	var versions []selection.Group[*Setup]
+	for _, name := range append(selection.KeysOf(setups), kernelKey, PlacementKey) {
+		key, known := selection.Lookup(name)
+		switch {
+		case name == "threads" && grouped: // follows from the parameters
+		case known && key.Role == selection.Always:
+			fixed = append(fixed, name)
+		case key.Role == selection.Single, !selection.Varies(setups, name):
+		case strings.HasPrefix(name, selection.ParamPrefix): // it may come and go with a version
+			if versions == nil {
+				versions = selection.GroupBy(setups, "workload-version") // see Setup.Value
+			}
+			if slices.ContainsFunc(versions, func(g selection.Group[*Setup]) bool { return selection.Varies(g.Rows, name) }) {
+				fixed = append(fixed, name)
+			}
+		case eventKindOf(name) == "":
+			fixed = append(fixed, name)
+		default:
+			changing = append(changing, name)
+		}
+	}
+	return fixed, changing
+}
+
+func varying(setups []*Setup, keys []string) []string {
+	return slices.DeleteFunc(slices.Clone(keys), func(key string) bool { return !selection.Varies(setups, key) })
+}
+
+// setupLane is setups in time order that may form one series.
+type setupLane struct {
+	setups      []*Setup
+	keys, names []string // the keys by which the lane was separated from others, and its values in words
+}
+
+// separate splits a lane until no values are measured side by side within it. It splits by the key
+// with the fewest values first, so that the name of a setup wins over the version that it runs.
+func separate(lane setupLane, keys []string) (lanes []setupLane) {
+	keys = varying(lane.setups, keys)
+	best, fewest := "", 0
+	for _, key := range keys {
+		count, concurrent := sideBySide(lane.setups, key)
+		if concurrent && key != PlacementKey && (best == "" || count < fewest || count == fewest && key == setupLabel) {
+			best, fewest = key, count
+		}
+	}
+	if best == "" {
+		return []setupLane{lane}
+	}
+	for _, setups := range lanesBy(lane.setups, best) {
+		next := setupLane{setups, append(slices.Clip(lane.keys), best), append(slices.Clip(lane.names), laneName(setups, best))}
+		lanes = append(lanes, separate(next, keys)...)
+	}
+	return lanes
+}
+
+const setupLabel = selection.LabelPrefix + selection.SetupLabel
+
+// sideBySide counts the values of a key, and reports whether they were measured concurrently: on
+// one occasion, or in turns that are too short to be levels. An occasional rollback is not a turn.
+func sideBySide(setups []*Setup, key string) (values int, concurrent bool) {
+	const fewestTurns = 3
+	previous, length := setups[0].Value(key), 1
+	seen := map[string]bool{previous: true}
+	switches, turns := 0, 0
+	for i, s := range setups[1:] {
+		value := s.Value(key)
+		if value == previous {
+			length++
+			continue
+		}
+		concurrent = concurrent || s.sameOccasion(setups[i])
+		switches++
+		if seen[value] && length < stats.FewestForChanges/2 {
+			turns++
+		}
+		seen[value], previous, length = true, value, 1
+	}
+	return len(seen), concurrent || turns >= fewestTurns && 3*turns >= switches
+}
+
+// lanesBy splits setups by the values of a key. A version or a build continues the lane of an
+// earlier one that is no longer measured, preferably the lane with the most similar value.
+func lanesBy(setups []*Setup, key string) (lanes [][]*Setup) {
+	groups := selection.GroupBy(setups, key)
+	slices.SortStableFunc(groups, func(a, b selection.Group[*Setup]) int { return a.Rows[0].Time.Compare(b.Rows[0].Time) })
+	kind := eventKindOf(key)
+	succeeds := key != setupLabel && (kind == EventVersion || kind == EventLabel || kind == EventPlugin || kind == EventKernel)
+	for i, g := range groups {
+		best, longest := -1, -1
+		for j := 0; succeeds && j < len(lanes); j++ {
+			last := lanes[j][len(lanes[j])-1]
+			if !last.Time.Before(g.Rows[0].Time) {
+				continue
+			}
+			value := last.Value(key)
+			if n := commonPrefix(value, g.Values[0]); n > longest && !hasCloserSuccessor(value, n, groups[i:]) {
+				best, longest = j, n
+			}
+		}
+		if best < 0 {
+			lanes = append(lanes, g.Rows)
+		} else {
+			lanes[best] = append(lanes[best], g.Rows...)
+		}
+	}
+	return lanes
+}
+
+// hasCloserSuccessor reports whether a value shares more than n bytes with a value that first
+// appears together with next[0].
+func hasCloserSuccessor(value string, n int, next []selection.Group[*Setup]) bool {
+	for _, g := range next[1:] {
+		if !g.Rows[0].sameOccasion(next[0].Rows[0]) {
+			break
+		}
+		if commonPrefix(value, g.Values[0]) > n {
+			return true
+		}
+	}
+	return false
+}
+
+func commonPrefix(a, b string) (n int) {
+	for n < min(len(a), len(b)) && a[n] == b[n] {
+		n++
+	}
+	return n
+}
+
+// laneName names a lane by its values of a key.
+func laneName(setups []*Setup, key string) string {
+	first, last := setups[0].displayValue(key), setups[len(setups)-1].displayValue(key)
+	switch {
+	case eventKindOf(key) == "": // the series' name has the value
+		return ""
+	case key == machineKey:
+		return "machine " + setups[0].Run.Value(key)
+	case first != last:
+		return selection.Short(key) + " " + cmp.Or(first, "none") + " to " + cmp.Or(last, "none")
+	case first == "":
+		return ""
+	}
+	return selection.Short(key) + " " + first
+}
+
+// sessionGap is the pause after which imported runs belong to another session. Most tools give
+// each repeat its own timestamp.
+const sessionGap = time.Hour
+
+// addPoints sets the points and events of a series. `keys` are the keys that vary among the setups.
+func (s *Series) addPoints(setups []*Setup, keys []string) {
+	// If all runs were imported from one session, each timestamp is a point.
+	sessions := false
+	for i := 1; i < len(setups) && !sessions; i++ {
+		sessions = setups[i].Time.Sub(setups[i-1].Time) >= sessionGap
+	}
+	for i, setup := range setups {
+		if i > 0 {
+			previous := setups[i-1]
+			events := eventsBetween(previous, setup, keys, len(s.Points))
+			repeat := setup.sameOccasion(previous) || setup.Origin != nil && sessions && setup.Time.Sub(previous.Time) < sessionGap
+			if last := &s.Points[len(s.Points)-1]; repeat && len(events) == 0 {
+				last.Runs = append(last.Runs, setup.Runs...)
+				continue
+			}
+			s.Events = append(s.Events, events...)
+		}
+		s.Points = append(s.Points, Point{Time: setup.Time, Runs: setup.Runs})
+	}
+	s.classifyEvents()
+}

@@ -1,0 +1,306 @@
+package history
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+)
+
+const dayLayout = "2 Jan 2006"
+
+// dateLayout returns the layout for the times in a period. It always has the year, so that a saved
+// report or chart stays unambiguous.
+func dateLayout(from, until time.Time) string {
+	const fewDays = 72 * time.Hour
+	switch span := until.Sub(from); {
+	case span < time.Hour:
+		return dayLayout + " 15:04:05 UTC"
+	case span < fewDays:
+		return dayLayout + " 15:04 UTC"
+	}
+	return dayLayout
+}
+
+// Date formats a time in UTC, as precisely as the history's length requires.
+func (h *History) Date(t time.Time) string { return t.UTC().Format(dateLayout(h.From, h.Until)) }
+
+// describe writes the sentences of a history.
+func (h *History) describe() {
+	for _, c := range h.Changes {
+		h.describeChange(c)
+	}
+	var recent []*Shift
+	searched, unsearched, longest := 0, 0, 0
+	for _, s := range h.Series {
+		longest = max(longest, len(s.Points))
+		if slices.ContainsFunc(s.Lines, func(l *Line) bool { return l.Searched }) {
+			searched++
+		} else {
+			unsearched++
+			h.listValues(s)
+		}
+		for _, l := range s.Lines {
+			if l.recent != nil {
+				recent = append(recent, l.recent)
+			}
+			if text := h.describeRecurring(l); text != "" {
+				h.Recurring = append(h.Recurring, text)
+			}
+		}
+	}
+	for _, e := range effectsOf(recent) {
+		h.Unconfirmed = append(h.Unconfirmed, h.describeRecent(e))
+	}
+	span := fmt.Sprintf("from %s to %s", h.Date(h.From), h.Date(h.Until))
+	switch {
+	case len(h.Changes) > 0:
+		h.Headline = fmt.Sprintf("%s in %s, %s", format.Count(len(h.Changes), "change"), countSeries(len(h.Series)), span)
+	case len(h.Series) == 0:
+		h.Headline = "No selected run has a result"
+	case searched == 0:
+		h.Headline = fmt.Sprintf("Too few results to find a change: a series needs %d experiments on one machine and workload version, and the longest has %d in all", stats.FewestForChanges, longest)
+	default:
+		h.Headline = fmt.Sprintf("No change%s was detected in %s, %s", phrase.If(h.Small > 0, " of "+percent(h.Margin)+" or more"), countSeries(searched), span)
+		if len(recent) > 0 {
+			h.Headline = fmt.Sprintf("The newest results differ, but are too few for a new level, in a history of %s, %s", countSeries(searched), span)
+		} else if len(h.Recurring) > 0 {
+			h.Headline = fmt.Sprintf("Bad results recur, but no level changed in %s, %s", countSeries(searched), span)
+		}
+	}
+	if h.Small > 0 {
+		h.Notes = append(h.Notes, fmt.Sprintf("not listed: %s below the margin of %s", format.Count(h.Small, "change"), percent(h.Margin)))
+	}
+	if searched > 0 && unsearched > 0 {
+		h.Notes = append(h.Notes, fmt.Sprintf("not searched: %s with fewer than %d results on one machine and workload version", countSeries(unsearched), stats.FewestForChanges))
+	}
+	h.noteGaps()
+	h.noteConditions()
+	if i := slices.IndexFunc(h.Series, func(s *Series) bool { return s.Baseline != nil }); i >= 0 {
+		h.Notes = append(h.Notes, "results relative to a baseline, such as ["+h.Series[i].Baseline.Name+"], are their ratio to it in the same experiment, times the baseline's median")
+	}
+}
+
+// listValues lists the newest values of a series' primary metrics, or else of all its metrics.
+func (h *History) listValues(s *Series) {
+	anyPrimary := slices.ContainsFunc(s.Lines, func(l *Line) bool { return l.Primary })
+	first := max(0, len(s.Points)-stats.FewestForChanges)
+	for _, l := range s.Lines {
+		if anyPrimary && !l.Primary && !l.Named || l.Segments.Known(first, len(l.Values)) == 0 {
+			continue
+		}
+		var values []string
+		for _, v := range l.Values[first:] {
+			if math.IsNaN(v) {
+				values = append(values, "unknown")
+			} else {
+				values = append(values, l.format(v))
+			}
+		}
+		h.Values = append(h.Values, fmt.Sprintf("%s in [%s], %s: %s", h.Subject(l), s.Name, h.period(s.Points[first].Time, s.Points[len(s.Points)-1].Time), strings.Join(values, ", ")))
+	}
+}
+
+func countSeries(n int) string { return format.Integer(n) + " series" }
+
+func percent(share float64) string { return format.Exact(100*share) + " %" }
+
+func (h *History) describeChange(c *Change) {
+	for i := range c.Effects {
+		e := &c.Effects[i]
+		s := e.Typical
+		e.Text = fmt.Sprintf("%s %s (%s), %s to %s, in %s", h.Subject(s.Line), s.Movement(), s.Confidence(stats.Confidence), s.Line.format(s.Before), s.Line.format(s.After), e.seriesNames())
+	}
+	lead := c.Effects[0].Typical
+	points := lead.Line.Series.Points
+	named := c.Events
+	if i := slices.IndexFunc(named, func(e Event) bool { return e.Routine && !e.Breaks() }); i > 0 {
+		named, c.Notes = named[:i], append(c.Notes, joinEvents(named[i:])+" too, but such a change happens in most experiments")
+	}
+	c.Cause = CauseOf(named)
+	date := h.Date(c.Time)
+	if lead.End > 0 {
+		c.Cause, date = "a drift of "+lead.rate(), h.period(c.Time, points[lead.End].Time)
+	}
+	where := countSeries(len(c.Effects[0].Shifts))
+	if len(c.Effects[0].Shifts) == 1 {
+		where = "[" + lead.Line.Series.Name + "]"
+	}
+	pause := ", "
+	if len(c.Events) == 0 {
+		pause = "; "
+	}
+	c.Sentence = fmt.Sprintf("%s: %s %s (%s to %s)%s%s%s", date, h.Subject(lead.Line), lead.Movement(), lead.Line.format(lead.Before), lead.Line.format(lead.After),
+		phrase.If(len(h.Series) > 1, " in "+where), pause, c.Cause)
+	if c.Conditions {
+		note := "the conditions changed, so this says nothing about the store"
+		if slices.ContainsFunc(c.Events, func(e Event) bool { return e.Kind == EventVersion }) {
+			note = "the conditions changed together with the store, so their effects cannot be told apart"
+		}
+		c.Notes = append(c.Notes, note)
+	}
+	if first, last := c.window(); first < last && lead.End == 0 {
+		c.Notes = append(c.Notes, fmt.Sprintf("the date is uncertain: the new level began between %s and %s", h.Date(points[first].Time), h.Date(points[last].Time)))
+	}
+	if c.undone() {
+		note := "back at the earlier level since "
+		if c.Regression {
+			note = "fixed on "
+		}
+		c.Notes = append(c.Notes, note+h.Date(points[lead.Undone].Time))
+	}
+	if why := lead.invalidNote(); why != "" {
+		c.Notes = append(c.Notes, why)
+	}
+	h.setCommand(c)
+}
+
+// CauseOf writes the clause about the events of a change.
+func CauseOf(events []Event) string {
+	if len(events) == 0 {
+		return "nothing recorded changed"
+	}
+	return "when " + joinEvents(events)
+}
+
+func joinEvents(events []Event) string {
+	texts := make([]string, len(events))
+	for i, e := range events {
+		texts[i] = e.Text
+	}
+	return strings.Join(texts, ", and ")
+}
+
+func (h *History) describeRecent(e Effect) string {
+	s := e.Typical
+	text := fmt.Sprintf("%s %s (%s to %s) in the newest %s of %s, since %s", h.Subject(s.Line), s.Movement(), s.Line.format(s.Before), s.Line.format(s.After),
+		countNewest(s.Until-s.At), e.seriesNames(), h.Date(s.Line.Series.Points[s.At].Time))
+	if events := s.Line.Series.CausesIn(s.At, s.At); len(events) > 0 {
+		text += ", " + CauseOf(events)
+	}
+	return text
+}
+
+// seriesNames names the series of an effect.
+func (e Effect) seriesNames() string {
+	if len(e.Series) == 1 {
+		return "[" + e.Series[0] + "]"
+	}
+	return fmt.Sprintf("[%s] and %s more series", e.Series[0], format.Integer(len(e.Series)-1))
+}
+
+// Subject names a line's metric and part, and its workload if there are several.
+func (h *History) Subject(l *Line) string {
+	return l.Subject + phrase.If(l.Relative, " relative to the baseline") + phrase.If(h.Series[0].Workload != h.Series[len(h.Series)-1].Workload, " ("+l.Series.Workload+")")
+}
+
+// Movement gives the direction and the size of a shift, as in "rose 60 %".
+func (s *Shift) Movement() string {
+	if s.After < s.Before {
+		return "fell " + formatSize(s.Line.Metric.Unit, s.Effect)
+	}
+	return "rose " + formatSize(s.Line.Metric.Unit, s.Effect)
+}
+
+// Label is like [Shift.Movement], with a sign instead of the verb, as in "+60 %".
+func Label(unit metric.Unit, effect float64, fell bool) string {
+	if fell {
+		return "-" + formatSize(unit, effect)
+	}
+	return phrase.If(!math.IsInf(effect, 0), "+") + formatSize(unit, effect)
+}
+
+func formatSize(unit metric.Unit, effect float64) string {
+	size := math.Abs(effect)
+	switch {
+	case unit == metric.Fraction:
+		return format.Number(100*size) + " pp"
+	case math.IsInf(size, 0):
+		return "from zero"
+	case size < 0.095:
+		return fmt.Sprintf("%.1f %%", 100*size)
+	}
+	return format.Share(size)
+}
+
+// Confidence formats the interval of a shift, which has the given confidence level.
+func (s *Shift) Confidence(level float64) string {
+	switch {
+	case s.Line.Metric.Unit == metric.Fraction:
+		return format.Confidence(level) + " CI " + format.Points(s.Low) + " to " + format.Points(s.High)
+	case math.IsInf(s.Effect, 0):
+		return "no relative interval"
+	}
+	return format.Confidence(level) + " CI " + format.Change(s.Low) + " to " + format.Change(s.High)
+}
+
+func (l *Line) format(value float64) string {
+	unit := l.Metric.Unit
+	return unit.Format(value) + phrase.If(unit == metric.PerSecond, "/s")
+}
+
+// invalidNote returns a caveat if most results next to the shift, on either side, are invalid.
+func (s *Shift) invalidNote() string {
+	for _, side := range []struct{ from, until int }{{s.At, min(s.Until, s.At+FewestInLevel)}, {max(s.From, s.At-FewestInLevel), s.At}} {
+		count, why := 0, ""
+		for at := side.from; at < side.until; at++ {
+			if reason := s.Line.WhyInvalid(at); reason != "" {
+				count, why = count+1, reason
+			}
+		}
+		if 2*count >= side.until-side.from {
+			return "for reference only, because results next to the change are invalid: " + why
+		}
+	}
+	return ""
+}
+
+// noteGaps notes the runs without a result, and the lines whose newest value is missing. A series
+// must not look unchanged because it became too slow to estimate a percentile.
+func (h *History) noteGaps() {
+	if h.Omitted > 0 {
+		h.Notes = append(h.Notes, "omitted: "+format.Count(h.Omitted, "run")+" that failed, lost a node or did not finish")
+	}
+	var unknown []string
+	for _, l := range h.lines() {
+		if last := len(l.Values) - 1; math.IsNaN(l.Values[last]) && l.Current && l.Segments.Known(0, last) > 0 {
+			unknown = append(unknown, fmt.Sprintf("%s in [%s]", h.Subject(l), l.Series.Name))
+		}
+	}
+	if len(unknown) > 0 {
+		h.Notes = append(h.Notes, "unknown in the newest result: "+phrase.JoinFew(unknown, "; "))
+	}
+}
+
+// noteConditions marks the changes of machine and workload that no listed change names, and the
+// keys that separate series instead of being events.
+func (h *History) noteConditions() {
+	seen := map[string]bool{}
+	for _, c := range h.Changes {
+		for _, e := range c.Events {
+			seen[e.Text] = true
+		}
+	}
+	var marks, keys []string
+	for _, s := range h.Series {
+		keys = append(keys, s.Concurrent...)
+		for _, e := range s.Events {
+			if e.Breaks() && !seen[e.Text] {
+				seen[e.Text], marks = true, append(marks, h.Date(s.Points[e.At].Time)+": "+e.Text)
+			}
+		}
+	}
+	if len(marks) > 0 {
+		h.Notes = append(h.Notes, "the search starts again at "+phrase.JoinFew(marks, "; "))
+	}
+	keys = slices.Compact(slices.Sorted(slices.Values(keys)))
+	if len(keys) > 0 {
+		h.Notes = append(h.Notes, "measured side by side, and therefore separate series: the values of "+strings.Join(keys, ", "))
+	}
+}

@@ -1,0 +1,103 @@
+package document
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/values/escape"
+)
+
+// List is a bulleted list.
+type List []Item
+
+// Item is an entry of a list.
+type Item struct {
+	Bullet  string // for a terminal
+	Term    Span   // optional; precedes the text
+	Text    string
+	Literal bool // see [Literal]
+}
+
+// Bullets returns a list whose items have the given bullet in a terminal.
+func Bullets(bullet string, texts ...string) List {
+	l := make(List, len(texts))
+	for i, text := range texts {
+		l[i] = Item{Bullet: bullet, Text: text}
+	}
+	return l
+}
+
+// Facts returns a list of ordinary items.
+func Facts(texts ...string) List { return Bullets("·", texts...) }
+
+// Warnings returns a list whose items stand out in a terminal.
+func Warnings(texts ...string) List { return Bullets("!", texts...) }
+
+// Notes returns one list of facts, followed by warnings.
+func Notes(facts, warnings []string) List { return append(Facts(facts...), Warnings(warnings...)...) }
+
+func (l List) render(f Format) string {
+	var b strings.Builder
+	for _, item := range l {
+		var text string
+		bullet := "-"
+		switch {
+		case f == Text:
+			bullet, text = item.Bullet, indentRest(format.Plain(item.Text))
+		case item.Literal:
+			text = escape.MarkdownBlock(item.Text)
+		default:
+			text = escape.MarkdownProse(item.Text)
+		}
+		if item.Term.Text != "" {
+			text = item.Term.inline(f) + ": " + text
+		}
+		b.WriteString(bullet + " " + text + "\n")
+	}
+	return b.String()
+}
+
+// Titled returns the list below a title, or nil if the list is empty.
+func (l List) Titled(title string) Block {
+	if len(l) == 0 {
+		return nil
+	}
+	return Document{Paragraph(title), l}
+}
+
+// Numbered is a numbered list.
+type Numbered []string
+
+func (n Numbered) render(f Format) string {
+	var b strings.Builder
+	for i, text := range n {
+		fmt.Fprintf(&b, "%d. %s", i+1, Paragraph(text).render(f))
+	}
+	return b.String()
+}
+
+// Topics is a list of sentences, each after its topic. A terminal aligns the sentences.
+type Topics []Topic
+
+// Topic is an entry of [Topics]. Its name may be empty.
+type Topic struct{ Name, Text string }
+
+func (t Topics) render(f Format) string {
+	var list List
+	width := 0
+	for _, topic := range t {
+		list = append(list, Item{Term: Span{Text: topic.Name, Style: Bold}, Text: topic.Text})
+		if topic.Name != "" {
+			width = max(width, len(topic.Name)+2)
+		}
+	}
+	if f == Markdown {
+		return list.render(f)
+	}
+	var b strings.Builder
+	for _, topic := range t {
+		fmt.Fprintf(&b, "%-*s%s\n", width, plain(topic.Name), format.Plain(topic.Text))
+	}
+	return b.String()
+}
