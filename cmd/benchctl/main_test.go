@@ -21,7 +21,7 @@ import (
 	"github.com/benchctl/benchctl/core/host/agent"
 	"github.com/benchctl/benchctl/core/network"
 	"github.com/benchctl/benchctl/core/plugin"
-	"github.com/benchctl/benchctl/internal/deployment/hoststall"
+	"github.com/benchctl/benchctl/internal/deployment/hostcheck"
 	"github.com/benchctl/benchctl/internal/testing/planted"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/plugins/consul"
@@ -37,8 +37,8 @@ import (
 func TestMain(m *testing.M) {
 	network.Main()
 	if !testenv.Alone() { // concurrent tests can stall a host for seconds
-		hoststall.Limit = agent.Silence
-		hoststall.FaultLimit = agent.Silence
+		hostcheck.StallLimit = agent.Silence
+		hostcheck.FaultStallLimit = agent.Silence
 	}
 	drivertest.Commands(etcd.Driver())
 	drivertest.Commands(nats.Driver())

@@ -27,7 +27,7 @@ import (
 	"github.com/benchctl/benchctl/internal/commands/launcher"
 	"github.com/benchctl/benchctl/internal/commands/revision"
 	"github.com/benchctl/benchctl/internal/values/dimension"
-	"github.com/benchctl/benchctl/internal/values/usage"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 )
 
 // The labels of a bisection's runs. The label "setup" names a run's commit.
@@ -88,7 +88,7 @@ func Prepare(ctx context.Context, r runner.Runner, request Request) (_ *Bisectio
 	b := &Bisection{request: request, runner: r}
 	if request.Metric != "" {
 		if b.metric, err = comparison.ParseScopedMetric(request.Metric); err != nil {
-			return nil, usage.Mark(err)
+			return nil, errkind.MarkUsage(err)
 		}
 	}
 	if err := b.planRound(); err != nil {
@@ -129,7 +129,7 @@ func digest(parts []string) string {
 func (b *Bisection) planRound() (err error) {
 	spec := b.request.Spec
 	if err := checkSpec(spec); err != nil {
-		return usage.Mark(err)
+		return errkind.MarkUsage(err)
 	}
 	spec = withSetups(spec, []side{{name: "good"}, {name: "bad"}}, 1)
 	spec.Paired = spec.Paired || b.request.PairIfPossible
@@ -138,10 +138,10 @@ func (b *Bisection) planRound() (err error) {
 		b.round, err = experiment.NewPlan(spec)
 	}
 	if err != nil {
-		return usage.Mark(err)
+		return errkind.MarkUsage(err)
 	}
 	if run := b.round.Runs[0]; !b.metric.AppliesTo(run.Load(), run.Threads) {
-		return usage.Errorf("cannot follow %s: workload %s measures nothing that it names", b.metric, run.Workload)
+		return errkind.Usagef("cannot follow %s: workload %s measures nothing that it names", b.metric, run.Workload)
 	}
 	_, err = b.round.CheckWorkloads()
 	return err
@@ -235,7 +235,7 @@ func (b *Bisection) checkPlugin(ctx context.Context) (sum string, err error) {
 		return "", err
 	}
 	if !slices.ContainsFunc(description.Options, func(o driver.Option) bool { return o.Name == binaryOption }) {
-		return "", usage.Errorf("store %s cannot be bisected: its driver has no option %q for a server binary", run.Store, binaryOption)
+		return "", errkind.Usagef("store %s cannot be bisected: its driver has no option %q for a server binary", run.Store, binaryOption)
 	}
 	b.round.NotePlugin(description)
 	_, err = b.round.DriverSetup(description, run)

@@ -12,9 +12,9 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/spelling"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/target"
-	usageerror "github.com/benchctl/benchctl/internal/values/usage"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -229,7 +229,7 @@ func (m *Measured) checkDeclared(ctx context.Context, from Source) error {
 		if err != nil || len(catalog) == 0 {
 			return err
 		}
-		return usageerror.Errorf("the selected runs have %w", undeclared(name, catalog))
+		return errkind.Usagef("the selected runs have %w", undeclared(name, catalog))
 	}
 	return nil
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/values/usage"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -176,7 +176,7 @@ func TestAPluginDefinesItsOwnServerMetric(t *testing.T) {
 	if _, err := selectScraped(t, s, "", comparison.Needs{Metrics: "p95"}); err != nil || s.reads > 0 {
 		t.Errorf("server metrics were read %d times without being named: %v", s.reads, err)
 	}
-	if _, err := selectScraped(t, s, "", comparison.Needs{Metrics: "server.lock_wiat"}); !errors.Is(err, usage.Err) {
+	if _, err := selectScraped(t, s, "", comparison.Needs{Metrics: "server.lock_wiat"}); !errors.Is(err, errkind.ErrUsage) {
 		t.Errorf("a misspelt name gives %v", err)
 	}
 	c, err := selectScraped(t, s, "op:set", comparison.Needs{Metrics: "server.lock_wait"})

@@ -21,7 +21,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/exchange"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/testing/escapetest"
+	"github.com/benchctl/benchctl/internal/testing/lawtest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/values/escape"
 )
@@ -52,7 +52,7 @@ func escapedUTF8(names []string) []string {
 }
 
 func TestCSVHasNoFormulasAndImportsTheSameNames(t *testing.T) {
-	for _, names := range [][]string{{"=1+2", "'=1+2", "-5", "@a", "+a", "-a"}, escapetest.Printable(1, 40)} {
+	for _, names := range [][]string{{"=1+2", "'=1+2", "-5", "@a", "+a", "-a"}, lawtest.PrintableNames(1, 40)} {
 		text := written(t, archiveOfNames(t, names...), exchange.Summaries, exchange.CSV)
 		for _, cell := range slices.Concat(records(t, text)...) {
 			if _, err := strconv.ParseFloat(cell, 64); err != nil && strings.IndexAny(cell, "=+-@") == 0 {
@@ -80,7 +80,7 @@ func TestBenchfmtKeepsOperationsApart(t *testing.T) {
 		"a space":     {{"mix", "multi get"}, {"mix", "multi-get"}},
 		"letter case": {{"get", "get"}, {"Get", "Get"}},
 		"generated": func() (parts [][2]string) {
-			for _, name := range escapetest.Printable(2, 40) {
+			for _, name := range lawtest.PrintableNames(2, 40) {
 				parts = append(parts, [2]string{name, name}, [2]string{"mix", name})
 			}
 			return parts
@@ -120,7 +120,7 @@ func TestBenchfmtKeepsOperationsApart(t *testing.T) {
 }
 
 func TestParquetAndJSONAreUTF8(t *testing.T) {
-	names := append(escapetest.Any(3, 40), "get/\xff")
+	names := append(lawtest.AnyNames(3, 40), "get/\xff")
 	a := archiveOfNames(t, names...)
 	type row struct {
 		Op string `parquet:"op,optional" json:"op"`
@@ -149,7 +149,7 @@ func TestParquetAndJSONAreUTF8(t *testing.T) {
 
 func TestDuckDBReadsStoreNamesFromPartitions(t *testing.T) {
 	testenv.NeedProgram(t, testenv.DuckDB, "duckdb")
-	names := slices.Concat([]string{"NULL", "Null", "__HIVE_DEFAULT_PARTITION__", "get/\xff"}, escapetest.Any(4, 20))
+	names := slices.Concat([]string{"NULL", "Null", "__HIVE_DEFAULT_PARTITION__", "get/\xff"}, lawtest.AnyNames(4, 20))
 	a, lake := archiveOfNames(t, names...), t.TempDir()
 	if _, err := exchange.Lay(t.Context(), a, ids(t, a), exchange.Summaries, lake, nil); err != nil {
 		t.Fatal(err)

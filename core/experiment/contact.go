@@ -7,7 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/host"
-	"github.com/benchctl/benchctl/internal/deployment/hoststall"
+	"github.com/benchctl/benchctl/internal/deployment/hostcheck"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 )
 
@@ -54,7 +54,7 @@ func watchContact(ctx context.Context, hosts []host.Host) *contact {
 	c := &contact{parent: ctx}
 	c.ctx, c.cancel = context.WithCancel(ctx)
 	for _, h := range hosts {
-		pinged := &pingedHost{Host: h, answered: time.Now(), roundTrip: hoststall.Limit}
+		pinged := &pingedHost{Host: h, answered: time.Now(), roundTrip: hostcheck.StallLimit}
 		c.hosts = append(c.hosts, pinged)
 		c.pinging.Go(func() {
 			for c.ctx.Err() == nil {
@@ -90,7 +90,7 @@ func (c *contact) ping(h *pingedHost) {
 	switch {
 	case c.limit > 0 && s.late > c.limit:
 		c.breakOff(s.err(), s.from)
-	case s.late > hoststall.FaultLimit:
+	case s.late > hostcheck.FaultStallLimit:
 		c.stalls = append(c.stalls, s)
 	}
 }
@@ -108,20 +108,20 @@ func (c *contact) breakOff(cause error, since time.Time) {
 // phaseStarted sets the limit for a phase that began at the given time. A stall may have delayed
 // this very call, so the limit also applies to the stalls since then.
 func (c *contact) phaseStarted(at time.Time, hasFaults bool) {
-	at = at.Add(-hoststall.FaultLimit) // the time of a first phase is that of its message's arrival
+	at = at.Add(-hostcheck.FaultStallLimit) // the time of a first phase is that of its message's arrival
 	if hasFaults {
-		c.enforce(hoststall.FaultLimit, at)
+		c.enforce(hostcheck.FaultStallLimit, at)
 	} else {
-		c.enforce(hoststall.Limit, at)
+		c.enforce(hostcheck.StallLimit, at)
 	}
 }
 
 // timeOutage applies the limit for faults from the given time until the returned function is called.
 func (c *contact) timeOutage(from time.Time) (done func()) {
-	c.enforce(hoststall.FaultLimit, from)
+	c.enforce(hostcheck.FaultStallLimit, from)
 	return func() {
 		_ = c.confirm() // a break cancels the round
-		c.enforce(hoststall.Limit, time.Now())
+		c.enforce(hostcheck.StallLimit, time.Now())
 	}
 }
 

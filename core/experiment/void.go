@@ -9,7 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/deployment/hoststall"
+	"github.com/benchctl/benchctl/internal/deployment/hostcheck"
 	"github.com/benchctl/benchctl/internal/values/secret"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -66,7 +66,7 @@ func (r *running) outcomeAfterBreak(failure error) runOutcome {
 		return runOutcome{}
 	}
 	if r.failedToStart(failure) { // a stall may have caused a timeout
-		c.enforce(hoststall.Limit, time.Time{})
+		c.enforce(hostcheck.StallLimit, time.Time{})
 	}
 	cause := c.settle()
 	if cause == nil {

@@ -16,7 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/testing/escapetest"
+	"github.com/benchctl/benchctl/internal/testing/lawtest"
 )
 
 func printed(t *testing.T, write func(io.Writer) error) string {
@@ -68,7 +68,7 @@ func TestNamesAreShownLiterally(t *testing.T) {
 		"invalid UTF-8": {"my_caf\xe9", "Get_caf\xe9"},
 		"HTML":          {"<b>x</b>"},
 		"backquotes":    {"```<img src=x>`", "`x`"},
-		"generated":     escapetest.Any(1, 40),
+		"generated":     lawtest.AnyNames(1, 40),
 	} {
 		t.Run(title, func(t *testing.T) {
 			for _, name := range names {

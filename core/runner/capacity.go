@@ -14,7 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/machine"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/values/usage"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 )
 
 // threadMemory is the minimum memory that a thread or watcher uses in the load generator:
@@ -67,7 +67,7 @@ func (c capacity) checkGenerator(hosts []string, run experiment.Run) error {
 		if n := l.LiveClients(); n > 0 {
 			clients += " and " + format.Count(n, "live client")
 		}
-		return usage.Errorf("the load generator needs at least %s of memory for %s, and the limit on this machine is %s",
+		return errkind.Usagef("the load generator needs at least %s of memory for %s, and the limit on this machine is %s",
 			byteSize(need), clients, byteSize(have))
 	}
 	return nil
@@ -86,9 +86,9 @@ func (c capacity) checkData(run experiment.Run, deployed bool, g driver.Guarante
 	durable := g.Durability == driver.DurableFsync || g.Durability == driver.DurableInterval
 	switch {
 	case durable && need > c.disk:
-		return "", usage.Errorf("%s, and only %s is free in %s", stores, byteSize(c.disk), c.dataDir)
+		return "", errkind.Usagef("%s, and only %s is free in %s", stores, byteSize(c.disk), c.dataDir)
 	case need > c.memory+c.disk:
-		return "", usage.Errorf("%s, and this machine has %s of memory and %s of free disk space", stores, byteSize(c.memory), byteSize(c.disk))
+		return "", errkind.Usagef("%s, and this machine has %s of memory and %s of free disk space", stores, byteSize(c.memory), byteSize(c.disk))
 	case !durable && need > c.process:
 		return fmt.Sprintf("%s, which may run out of memory: the limit on this machine is %s", stores, byteSize(c.process)), nil
 	}

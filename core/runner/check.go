@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/internal/commands/hosts"
 	"github.com/benchctl/benchctl/internal/commands/launcher"
-	"github.com/benchctl/benchctl/internal/values/usage"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 )
 
 // declaration is a plugin's answer for one setup.
@@ -159,7 +159,7 @@ func (j *Job) checkHosts(ctx context.Context, runs []experiment.Run) error {
 	}
 	for _, run := range runs {
 		if err := run.CheckGenerators(generators); err != nil {
-			return usage.Mark(err)
+			return errkind.MarkUsage(err)
 		}
 	}
 	if slices.ContainsFunc(runs, experiment.Run.Networked) {

@@ -11,8 +11,8 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
-	"github.com/benchctl/benchctl/internal/values/usage"
 )
 
 // checkGate rejects a gate that could not be judged whatever the runs measure. It only warns
@@ -20,7 +20,7 @@ import (
 func (j *Job) checkGate() error {
 	criteria, err := results.CriteriaOf(j.Plan.Gate)
 	if err != nil {
-		return usage.Mark(err)
+		return errkind.MarkUsage(err)
 	}
 	repeats, byWorkload := map[string]int{}, map[string][]experiment.Run{}
 	for _, run := range j.Plan.Runs {
@@ -32,7 +32,7 @@ func (j *Job) checkGate() error {
 		runs := byWorkload[ref]
 		for _, t := range criteria.ByWorkload[ref] {
 			if !slices.ContainsFunc(runs, func(r experiment.Run) bool { return t.AppliesTo(r.Load(), r.Threads) }) {
-				return usage.Errorf("the threshold %s cannot be judged: workload %s measures nothing that it names", t, ref)
+				return errkind.Usagef("the threshold %s cannot be judged: workload %s measures nothing that it names", t, ref)
 			}
 		}
 		if len(criteria.ByWorkload[ref]) == 0 {
@@ -67,7 +67,7 @@ func (j *Job) checkSharedClusters(runs []experiment.Run) error {
 		candidates := slices.DeleteFunc(slices.Clone(runs), func(r experiment.Run) bool { return r.Setup != gate.Candidate })
 		sameCluster := func(r experiment.Run) bool { return !j.onDifferentClusters(baseline, r) }
 		if baseline.Setup == gate.Baseline && len(candidates) > 0 && !slices.ContainsFunc(candidates, sameCluster) {
-			return usage.Errorf("the thresholds of %s cannot be judged, because %s and %s would each keep one cluster, and %s",
+			return errkind.Usagef("the thresholds of %s cannot be judged, because %s and %s would each keep one cluster, and %s",
 				baseline.Workload, gate.Baseline, gate.Candidate, oneRepeatPerCluster)
 		}
 	}
@@ -83,7 +83,7 @@ func (j *Job) checkDecidable() error {
 	}
 	for _, p := range j.Plan.Pairs() {
 		if j.onDifferentClusters(p.A, p.B) {
-			return usage.Errorf("%s against %s cannot be decided, because each would keep one cluster, and %s", p.NameOfB, p.NameOfA, oneRepeatPerCluster)
+			return errkind.Usagef("%s against %s cannot be decided, because each would keep one cluster, and %s", p.NameOfB, p.NameOfA, oneRepeatPerCluster)
 		}
 	}
 	if looks := deciding.Looks; !stats.Reachable(looks.At[0], looks.Level) {
@@ -111,7 +111,7 @@ func (j *Job) checkAlike(criteria comparison.Criteria, runs []experiment.Run) er
 				refusal = nil
 				break
 			}
-			refusal = hint.WithValue(hint.AcceptDifference, strings.Join(differing, ","), usage.Errorf(
+			refusal = hint.WithValue(hint.AcceptDifference, strings.Join(differing, ","), errkind.Usagef(
 				"the thresholds of %s cannot be judged, because the setups differ in %s, or that is not known (%s: %s; %s: %s)",
 				baseline.Workload, strings.Join(differing, " and "), gate.Baseline, a.guarantees, gate.Candidate, b.guarantees))
 		}

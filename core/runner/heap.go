@@ -7,7 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/load"
-	"github.com/benchctl/benchctl/internal/values/usage"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 )
 
 // usableHeap is the part of a heap that data may fill. In a fuller heap, a run would measure the
@@ -50,7 +50,7 @@ func checkHeap(run experiment.Run, heap *driver.Heap) (warning string, err error
 	text := fmt.Sprintf("workload %s needs %s of heap in %s for its keys, the copies of recent writes and garbage collection, but %s", run.Workload, needs, run.Store, heap.Advice)
 	switch {
 	case least > limit:
-		return "", usage.Errorf("%s", text)
+		return "", errkind.Usagef("%s", text)
 	case most > limit:
 		return text, nil
 	}

@@ -14,7 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/internal/commands/launcher"
 	"github.com/benchctl/benchctl/internal/deployment/hostcheck"
-	"github.com/benchctl/benchctl/internal/values/usage"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 )
 
 // hostNeed describes the programs that a setup needs on its node hosts.
@@ -133,7 +133,7 @@ func (c *hostCheck) checkServers(ctx context.Context, on host.Host, need hostNee
 	servers, _ := c.plugins.FindServers(ctx, on, need.store, need.setup)
 	for _, server := range servers {
 		if server.Missing != "" {
-			c.report.Add(hostcheck.Servers, server.Host, usage.Errorf("%s", server.Missing))
+			c.report.Add(hostcheck.Servers, server.Host, errkind.Usagef("%s", server.Missing))
 		}
 	}
 }
@@ -154,7 +154,7 @@ func findProgram(ctx context.Context, on host.Host, need hostNeed, program strin
 		return nil
 	}
 	if filepath.IsAbs(program) {
-		return usage.Errorf("%s not found: install it under that path, because this %s plugin does not search the hosts", program, need.store)
+		return errkind.Usagef("%s not found: install it under that path, because this %s plugin does not search the hosts", program, need.store)
 	}
-	return usage.Errorf("%s not found on PATH: install it for %s", program, need.store)
+	return errkind.Usagef("%s not found on PATH: install it for %s", program, need.store)
 }

@@ -10,8 +10,8 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/results"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
-	"github.com/benchctl/benchctl/internal/values/usage"
 )
 
 // Resumption names an experiment to resume.
@@ -85,7 +85,7 @@ func (r Runner) resumedJob(ctx context.Context, from *archive.Archive, what Resu
 	added := extension{planned: len(plan.Runs)}
 	if what.Repeat != 0 {
 		if added.document, err = plan.Extend(document, what.Repeat, earlier); err != nil {
-			return nil, usage.Mark(err)
+			return nil, errkind.MarkUsage(err)
 		}
 	}
 	if added.document != nil {
@@ -127,7 +127,7 @@ func checkTrust(ctx context.Context, from *archive.Archive, plan *experiment.Pla
 	if err != nil || here {
 		return err
 	}
-	return hint.With(hint.TrustPlan, usage.Errorf("experiment %d was last run on another machine or before the last reboot, and its plan uses %s", what.Experiment, strings.Join(outside, ", ")))
+	return hint.With(hint.TrustPlan, errkind.Usagef("experiment %d was last run on another machine or before the last reboot, and its plan uses %s", what.Experiment, strings.Join(outside, ", ")))
 }
 
 // checkResumable rejects an experiment that is in progress, or whose data directory is gone.

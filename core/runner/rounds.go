@@ -3,7 +3,7 @@ package runner
 import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/machine"
-	"github.com/benchctl/benchctl/internal/values/usage"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 )
 
 // fitRounds adapts the paired rounds of a new, checked plan to its plugins and this machine.
@@ -14,7 +14,7 @@ func (j *Job) fitRounds() error {
 		return experiment.Footprint{Embedded: g.Connections == 0 && g.SharedConnections == 0, Bytes: bytes}
 	})
 	if err != nil {
-		return usage.Mark(err)
+		return errkind.MarkUsage(err)
 	}
 	for _, line := range fallbacks {
 		j.runner.warn(line)

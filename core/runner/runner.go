@@ -20,12 +20,12 @@ import (
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/internal/commands/hosts"
 	"github.com/benchctl/benchctl/internal/commands/launcher"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/secret"
-	"github.com/benchctl/benchctl/internal/values/usage"
 )
 
 // ErrRejected matches the error for an experiment that cannot be executed as requested.
-var ErrRejected = usage.Err
+var ErrRejected = errkind.ErrUsage
 
 // Runner executes experiments. The zero value finds plugins as benchctl does, writes to
 // benchctl.db and prints nothing.
@@ -94,7 +94,7 @@ func (r Runner) Prepare(ctx context.Context, spec experiment.Spec) (*Job, error)
 	spec = spec.Adapt()
 	plan, err := experiment.NewPlan(spec)
 	if err != nil {
-		return nil, usage.Mark(err)
+		return nil, errkind.MarkUsage(err)
 	}
 	warnings, err := plan.CheckWorkloads()
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/results"
-	"github.com/benchctl/benchctl/internal/values/usage"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 )
 
 // metricsProvider is a plugin that declares server metrics.
@@ -22,7 +22,7 @@ type metricsProvider interface {
 func (j *Job) checkServerMetrics(ctx context.Context) error {
 	criteria, err := results.CriteriaOf(j.Plan.Gate)
 	if err != nil {
-		return usage.Mark(err)
+		return errkind.MarkUsage(err)
 	}
 	return j.CheckServerMetrics(ctx, func(r experiment.Run) []string {
 		var thresholds []comparison.Threshold
@@ -48,7 +48,7 @@ func (j *Job) CheckServerMetrics(ctx context.Context, wanted func(experiment.Run
 			switch key := [2]string{run.Store, name}; {
 			case comparison.CheckServerMetric(name, nil) == nil: // another kind of metric
 			case declared.setup.NoServerMetrics:
-				return usage.Errorf("%s cannot be judged, because the collection of server metrics is turned off", name)
+				return errkind.Usagef("%s cannot be judged, because the collection of server metrics is turned off", name)
 			case !checked[key]:
 				checked[key], names = true, append(names, name)
 			}
@@ -63,7 +63,7 @@ func (j *Job) CheckServerMetrics(ctx context.Context, wanted func(experiment.Run
 		}
 		for _, name := range names {
 			if err := comparison.CheckServerMetric(name, curated); err != nil {
-				return usage.Mark(&experiment.Refused{Reason: fmt.Sprintf("%s has %v", run.Store, err)})
+				return errkind.MarkUsage(&experiment.Refused{Reason: fmt.Sprintf("%s has %v", run.Store, err)})
 			}
 		}
 	}

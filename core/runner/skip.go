@@ -9,8 +9,8 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/internal/commands/launcher"
 	"github.com/benchctl/benchctl/internal/deployment/prereq"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
-	"github.com/benchctl/benchctl/internal/values/usage"
 )
 
 // withoutUnsupported plans an experiment again, omitting stores that are not installed and
@@ -42,7 +42,7 @@ func (r Runner) withoutUnsupported(ctx context.Context, spec experiment.Spec, fu
 	}
 	plan, err := experiment.NewPlan(spec)
 	if err != nil {
-		return nil, usage.Mark(err)
+		return nil, errkind.MarkUsage(err)
 	}
 	return plan, nil
 }

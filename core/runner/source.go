@@ -9,7 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/values/usage"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/ycsbfile"
 	"github.com/benchctl/benchctl/workloads"
 )
@@ -73,7 +73,7 @@ func parseWorkload(path string, source []byte) (definition *workload.Definition,
 		return definition, 0, err
 	}
 	if definition, threads, err = ycsbfile.Parse(path, source); err != nil {
-		return nil, 0, usage.Mark(err)
+		return nil, 0, errkind.MarkUsage(err)
 	}
 	return definition, threads, nil
 }
@@ -87,15 +87,15 @@ const standardInput = "-"
 func readSource(path string) ([]byte, error) {
 	f, err := os.Open(path)
 	if err != nil {
-		return nil, usage.Errorf("read the workload: %v", err)
+		return nil, errkind.Usagef("read the workload: %v", err)
 	}
 	defer f.Close()
 	if info, err := f.Stat(); err == nil && info.IsDir() {
-		return nil, usage.Errorf("%s is a directory: name a file in it", path)
+		return nil, errkind.Usagef("%s is a directory: name a file in it", path)
 	}
 	source, err := io.ReadAll(io.LimitReader(f, workload.MaxSource+1))
 	if err != nil {
-		return nil, usage.Errorf("read the workload: %v", err)
+		return nil, errkind.Usagef("read the workload: %v", err)
 	}
 	return source, nil
 }
@@ -131,12 +131,12 @@ func FindWorkload(ref string) (*workload.Definition, error) { return Versions{}.
 // FindWorkload is like the function [FindWorkload], with these versions.
 func (v Versions) FindWorkload(ref string) (*workload.Definition, error) {
 	if ref == standardInput {
-		return nil, usage.Errorf("%s is not a workload: use /dev/stdin to read a workload from standard input", ref)
+		return nil, errkind.Usagef("%s is not a workload: use /dev/stdin to read a workload from standard input", ref)
 	}
 	if !isFile(ref) && !isLocalFile(".", ref) {
 		definition, err := v.findBuiltIn(ref)
 		if err != nil {
-			return nil, usage.Mark(err)
+			return nil, errkind.MarkUsage(err)
 		}
 		return definition, nil
 	}

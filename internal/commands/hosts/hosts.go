@@ -11,8 +11,8 @@ import (
 	"github.com/benchctl/benchctl/core/host/ssh"
 	"github.com/benchctl/benchctl/core/launch"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/limits"
-	"github.com/benchctl/benchctl/internal/values/usage"
 )
 
 // Name is a parsed host name: one SSH host, a number of pods, or the emulated local
@@ -32,23 +32,23 @@ func Parse(name string) (h Name, err error) {
 			of = name
 		}
 		if h.SSH, err = ssh.Parse(of); err != nil {
-			return h, usage.Mark(err)
+			return h, errkind.MarkUsage(err)
 		}
 		return h, nil
 	case "kube":
 		of = strings.TrimSuffix(of, loadSuffix)
 		if h.Pods, err = strconv.Atoi(of); err != nil || h.Pods < 1 {
-			return h, usage.Errorf("%q needs a number of pods, such as kube:3", name)
+			return h, errkind.Usagef("%q needs a number of pods, such as kube:3", name)
 		}
 		if err := limits.Pods.Check(int64(h.Pods)); err != nil {
-			return h, usage.Errorf("%s: %w", name, err)
+			return h, errkind.Usagef("%s: %w", name, err)
 		}
 		return h, nil
 	}
 	if name == selection.OnNetwork {
 		return Name{Network: true}, nil
 	}
-	return h, usage.Errorf("invalid host %q: want ssh:NAME for a host reachable with `ssh NAME`, kube:3 for three pods, or %s for local network namespaces", name, selection.OnNetwork)
+	return h, errkind.Usagef("invalid host %q: want ssh:NAME for a host reachable with `ssh NAME`, kube:3 for three pods, or %s for local network namespaces", name, selection.OnNetwork)
 }
 
 // Reacher connects to hosts.

@@ -9,14 +9,14 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/host/kube"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
-	"github.com/benchctl/benchctl/internal/values/usage"
 )
 
 // makePods creates the pods for a host name such as kube:3.
 func (r Reacher) makePods(ctx context.Context, name string, pods int) ([]host.Host, error) {
 	if r.Kube.Image == "" && r.Kube.Patch == "" {
-		return nil, hint.With(hint.NameImage, usage.Errorf("%s needs an image for its pods", name))
+		return nil, hint.With(hint.NameImage, errkind.Usagef("%s needs an image for its pods", name))
 	}
 	options := r.Kube
 	if options.Agents == nil {

@@ -12,7 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/launch"
-	"github.com/benchctl/benchctl/internal/values/usage"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 )
 
 // Plugins finds and launches plugins.
@@ -72,7 +72,7 @@ func (p provisioner) OpenOnce(ctx context.Context, setup driver.Setup) error {
 func (l *Plugins) Lock(stores []string) error {
 	lock, err := launch.ReadLock(launch.LockFile)
 	if errors.Is(err, launch.ErrNoLock) {
-		return usage.Errorf("%v in this directory: create it with `benchctl plugin lock`", err)
+		return errkind.Usagef("%v in this directory: create it with `benchctl plugin lock`", err)
 	}
 	if err != nil {
 		return err
@@ -97,7 +97,7 @@ func (l *Plugins) Lock(stores []string) error {
 // AsUsage converts a rejection by a plugin or by the plan into a usage error.
 func AsUsage(err error) error {
 	if IsRejection(err) {
-		return usage.Mark(err)
+		return errkind.MarkUsage(err)
 	}
 	return err
 }

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/values/usage"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 )
 
 // binaries is a Source of ready binaries.
@@ -19,7 +19,7 @@ type binaries struct {
 // OpenBinaries returns a Source of ready binaries, which are listed from the good end to the bad end.
 func OpenBinaries(paths []string) (Source, error) {
 	if len(paths) < 2 {
-		return nil, usage.Errorf("a bisection needs at least two binaries, from the good one to the bad one")
+		return nil, errkind.Usagef("a bisection needs at least two binaries, from the good one to the bad one")
 	}
 	b := &binaries{}
 	for _, given := range paths {
@@ -29,7 +29,7 @@ func OpenBinaries(paths []string) (Source, error) {
 		}
 		sum, err := hashExecutable(path)
 		if err != nil {
-			return nil, usage.Errorf("read binary: %w", err)
+			return nil, errkind.Usagef("read binary: %w", err)
 		}
 		b.paths = append(b.paths, path)
 		b.revisions = append(b.revisions, Revision{ID: sum, Subject: oneLine(given)})

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/values/usage"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 )
 
 func TestShortNames(t *testing.T) {
@@ -30,7 +30,7 @@ func TestReadyBinaries(t *testing.T) {
 	write(t, "v2/server", "old")
 	write(t, "v3/server", "new")
 	for _, paths := range [][]string{nil, {"v1/server"}, {"v1/server", "v2"}, {"v1/server", "missing"}} {
-		if _, err := OpenBinaries(paths); !errors.Is(err, usage.Err) {
+		if _, err := OpenBinaries(paths); !errors.Is(err, errkind.ErrUsage) {
 			t.Errorf("%q: got %v, want a usage error", paths, err)
 		}
 	}

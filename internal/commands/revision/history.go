@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/values/usage"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 )
 
 // origin is the user's repository, which is only read.
@@ -23,9 +23,9 @@ type origin struct {
 
 func openOrigin(ctx context.Context, dir string) (*origin, error) {
 	if info, err := os.Stat(dir); err != nil {
-		return nil, usage.Errorf("open repository: %w", err)
+		return nil, errkind.Usagef("open repository: %w", err)
 	} else if !info.IsDir() {
-		return nil, usage.Errorf("open repository: %s is not a directory", dir)
+		return nil, errkind.Usagef("open repository: %s is not a directory", dir)
 	}
 	// Git prints paths relative to the physical directory.
 	physical, err := filepath.Abs(dir)
@@ -37,7 +37,7 @@ func openOrigin(ctx context.Context, dir string) (*origin, error) {
 	}
 	o := &origin{git: git{dir: physical, readOnly: true}}
 	if o.gitDir, err = o.run(ctx, "rev-parse", "--git-common-dir"); exitedWith(err, 128) {
-		return nil, usage.Errorf("open repository %s: %w", dir, err)
+		return nil, errkind.Usagef("open repository %s: %w", dir, err)
 	} else if err != nil {
 		return nil, fmt.Errorf("open repository %s: %w", dir, err)
 	}
@@ -57,7 +57,7 @@ func openOrigin(ctx context.Context, dir string) (*origin, error) {
 // resolve returns the hash of the commit that a revision name refers to. The name goes to git's
 // standard input, so it cannot be taken for an option. `end` is "good" or "bad".
 func (o *origin) resolve(ctx context.Context, end, name string) (string, error) {
-	unknown := usage.Errorf("the %s revision %q is not a commit of %s%s", end, name, o.dir, o.shallowAdvice())
+	unknown := errkind.Usagef("the %s revision %q is not a commit of %s%s", end, name, o.dir, o.shallowAdvice())
 	if strings.ContainsAny(name, "\x00\r\n") {
 		return "", unknown
 	}
@@ -67,11 +67,11 @@ func (o *origin) resolve(ctx context.Context, end, name string) (string, error) 
 		out, err := o.runWithInput(ctx, id+suffix+"\n", "cat-file", "--batch-check=%(objectname)")
 		switch {
 		case exitedWith(err, 128): // as for the upstream of a branch that has none
-			return "", usage.Errorf("resolve the %s revision %q: %w", end, name, err)
+			return "", errkind.Usagef("resolve the %s revision %q: %w", end, name, err)
 		case err != nil:
 			return "", err
 		case strings.HasSuffix(out, " ambiguous"):
-			return "", usage.Errorf("the %s revision %q is ambiguous; give more digits of its hash", end, name)
+			return "", errkind.Usagef("the %s revision %q is ambiguous; give more digits of its hash", end, name)
 		case strings.Contains(out, " "):
 			return "", unknown
 		}
@@ -102,16 +102,16 @@ func (o *origin) history(ctx context.Context, goodName, badName string) ([]Revis
 		return nil, nil, err
 	}
 	if good == bad {
-		return nil, nil, usage.Errorf("the good revision %q and the bad revision %q are the same commit", goodName, badName)
+		return nil, nil, errkind.Usagef("the good revision %q and the bad revision %q are the same commit", goodName, badName)
 	}
 	chain, start, err := o.list(ctx, "--first-parent", "--reverse", bad, "^"+good)
 	switch {
 	case err != nil:
 		return nil, nil, err
 	case len(chain) == 0:
-		return nil, nil, usage.Errorf("the bad revision %q is an ancestor of the good revision %q; the good revision must be the older one", badName, goodName)
+		return nil, nil, errkind.Usagef("the bad revision %q is an ancestor of the good revision %q; the good revision must be the older one", badName, goodName)
 	case start == "":
-		return nil, nil, usage.Errorf("the first parents of the bad revision %q share no commit with the history of the good revision %q%s", badName, goodName, o.shallowAdvice())
+		return nil, nil, errkind.Usagef("the first parents of the bad revision %q share no commit with the history of the good revision %q%s", badName, goodName, o.shallowAdvice())
 	}
 	revisions, _, err := o.list(ctx, "--max-count=1", start)
 	if err != nil {

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/testing/gittest"
-	"github.com/benchctl/benchctl/internal/values/usage"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 )
 
 // stamp is a build whose binary holds the commit's description and its file "version".
@@ -137,7 +137,7 @@ func TestUsageErrors(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			r := Repository{Dir: repo.Dir, Good: "a", Bad: "d", Build: stamp, Binary: "server", CacheDir: t.TempDir()}
 			c.change(&r)
-			if _, err := OpenRepository(t.Context(), r); !errors.Is(err, usage.Err) || !strings.Contains(err.Error(), c.names) {
+			if _, err := OpenRepository(t.Context(), r); !errors.Is(err, errkind.ErrUsage) || !strings.Contains(err.Error(), c.names) {
 				t.Errorf("got %v, want a usage error with %s", err, c.names)
 			}
 		})

@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/deployment/owned"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/secret"
-	"github.com/benchctl/benchctl/internal/values/usage"
 )
 
 // A Repository says which commits to bisect and how to build them.
@@ -44,10 +44,10 @@ type commits struct {
 func OpenRepository(ctx context.Context, r Repository) (Source, error) {
 	c := &commits{build: r.Build, binary: filepath.Clean(r.Binary)}
 	if strings.TrimSpace(c.build) == "" {
-		return nil, usage.Errorf("the build command is empty")
+		return nil, errkind.Usagef("the build command is empty")
 	}
 	if !filepath.IsLocal(c.binary) || c.binary == "." {
-		return nil, usage.Errorf("the binary %q must be a path inside the repository, relative to its root", r.Binary)
+		return nil, errkind.Usagef("the binary %q must be a path inside the repository, relative to its root", r.Binary)
 	}
 	var err error
 	if c.origin, err = openOrigin(ctx, r.Dir); err != nil {

@@ -1,4 +1,4 @@
-// Package lawtest checks properties with the same inputs in every run.
+// Package lawtest checks properties with the same inputs in every run, and generates such inputs.
 package lawtest
 
 import (

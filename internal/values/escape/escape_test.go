@@ -17,7 +17,7 @@ import (
 	"golang.org/x/perf/benchfmt"
 
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/internal/testing/escapetest"
+	"github.com/benchctl/benchctl/internal/testing/lawtest"
 	"github.com/benchctl/benchctl/internal/values/escape"
 )
 
@@ -63,7 +63,7 @@ func TestExamples(t *testing.T) {
 				t.Errorf("%s of %q is %q, want %q", name, text, got, want)
 			}
 		}
-		for _, text := range escapetest.Any(1, 500) {
+		for _, text := range lawtest.AnyNames(1, 500) {
 			if got := c.escape(text); !utf8.ValidString(got) {
 				t.Errorf("%s of %q is not UTF-8: %q", name, text, got)
 			}
@@ -72,7 +72,7 @@ func TestExamples(t *testing.T) {
 }
 
 func TestCSVRoundTrip(t *testing.T) {
-	for _, name := range escapetest.Any(2, 3000) {
+	for _, name := range lawtest.AnyNames(2, 3000) {
 		line := append(escape.AppendCSV([]byte("a,"), name), ",b\n"...)
 		rows, err := csv.NewReader(bytes.NewReader(line)).ReadAll()
 		if err != nil || len(rows) != 1 || len(rows[0]) != 3 {
@@ -90,7 +90,7 @@ func TestCSVRoundTrip(t *testing.T) {
 }
 
 func TestShellRoundTrip(t *testing.T) {
-	names := append(escapetest.Any(3, 300), "")
+	names := append(lawtest.AnyNames(3, 300), "")
 	script := `printf '%s\0'`
 	for _, name := range names {
 		script += " " + escape.Shell(name)
@@ -108,7 +108,7 @@ func TestShellRoundTrip(t *testing.T) {
 
 func TestMarkdownRoundTrip(t *testing.T) {
 	const extensions = blackfriday.NoIntraEmphasis | blackfriday.Tables | blackfriday.FencedCode | blackfriday.Strikethrough | blackfriday.SpaceHeadings
-	for _, name := range escapetest.Any(4, 2000) {
+	for _, name := range lawtest.AnyNames(4, 2000) {
 		// Unlike CommonMark, this renderer has no escape for $. TestExamples covers it.
 		name = "x" + strings.ReplaceAll(name, "$", "")
 		for _, text := range []string{name, name[1:] + "x", name[1:]} {
@@ -136,7 +136,7 @@ func TestMarkdownRoundTrip(t *testing.T) {
 }
 
 func TestMarkdownFenceHoldsAnyText(t *testing.T) {
-	for _, name := range escapetest.Any(5, 500) {
+	for _, name := range lawtest.AnyNames(5, 500) {
 		text := "a\n" + name + "\n````\nb"
 		code := blackfriday.New(blackfriday.WithExtensions(blackfriday.FencedCode)).Parse([]byte(escape.MarkdownFence("sh", text))).FirstChild
 		if code.Type != blackfriday.CodeBlock || code.Next != nil || string(code.Literal) != format.Plain(text)+"\n" {
@@ -146,7 +146,7 @@ func TestMarkdownFenceHoldsAnyText(t *testing.T) {
 }
 
 func TestBenchfmtRoundTrip(t *testing.T) {
-	names := escapetest.Any(6, 2000)
+	names := lawtest.AnyNames(6, 2000)
 	for i, phase := range names {
 		for _, op := range []string{phase, names[(i+1)%len(names)]} {
 			key, value := escape.BenchfmtKey("label."+phase), escape.BenchfmtValue(op)
@@ -180,7 +180,7 @@ func TestBenchfmtRoundTrip(t *testing.T) {
 }
 
 func TestPartitionRoundTrip(t *testing.T) {
-	for _, name := range escapetest.Any(7, 2000) {
+	for _, name := range lawtest.AnyNames(7, 2000) {
 		directory := escape.Partition("store", name)
 		value := strings.TrimPrefix(directory, "store=")
 		got, err := url.PathUnescape(value)

@@ -15,8 +15,8 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/runner"
 	"github.com/benchctl/benchctl/core/spelling"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/input"
-	"github.com/benchctl/benchctl/internal/values/usage"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -114,7 +114,7 @@ func (s Suite) SetWorkload(spec *experiment.Spec, args []string, versions runner
 		return args, nil
 	}
 	if len(args) > 1 {
-		return nil, usage.Errorf("suite %s takes one workload, but got %q too", s.Name, args[1])
+		return nil, errkind.Usagef("suite %s takes one workload, but got %q too", s.Name, args[1])
 	}
 	definition, err := versions.FindWorkload(args[0])
 	if err != nil {

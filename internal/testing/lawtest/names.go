@@ -1,11 +1,12 @@
-// Package escapetest generates awkward names for tests of output formats.
-package escapetest
+package lawtest
 
 import (
 	"math/rand/v2"
 	"slices"
 	"strings"
 )
+
+// This file generates awkward names for tests of output formats.
 
 // printable are fragments that mean something in at least one output format.
 var printable = []string{
@@ -19,12 +20,12 @@ var printable = []string{
 // which cannot occur in a command-line argument.
 var hidden = []string{"\n", "\r", "\t", "\x1b[31m", "\x7f", "\u0085", "\u00a0", "\u2028", "\u202e", "\xe9", "\xe8", "\xff", "\xf0\x9f"}
 
-// Printable returns n different names of printable UTF-8, without spaces at their ends.
-func Printable(seed uint64, n int) []string { return names(seed, n, printable, strings.TrimSpace) }
+// PrintableNames returns n different names of printable UTF-8, without spaces at their ends.
+func PrintableNames(seed uint64, n int) []string { return names(seed, n, printable, strings.TrimSpace) }
 
-// Any returns n different names that may contain any bytes, like the names in an archive
+// AnyNames returns n different names that may contain any bytes, like the names in an archive
 // of an earlier release.
-func Any(seed uint64, n int) []string {
+func AnyNames(seed uint64, n int) []string {
 	return names(seed, n, slices.Concat(printable, hidden), strings.Clone)
 }
 
