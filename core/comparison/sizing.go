@@ -8,6 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/analysis/headroom"
 	"github.com/benchctl/benchctl/internal/values/sizing"
 	"github.com/benchctl/benchctl/internal/values/target"
 )
@@ -196,13 +197,13 @@ func (c *Candidate) status() gate.Status {
 }
 
 // search returns the candidate's state, in which the given positions can still be executed.
-func (c *Candidate) search(measures []CapacityMeasure, pending []int) sizing.Search {
-	search := sizing.Search{RunsLeft: len(pending), Pooled: c.pooled != nil}
+func (c *Candidate) search(measures []CapacityMeasure, pending []int) headroom.Search {
+	search := headroom.Search{RunsLeft: len(pending), Pooled: c.pooled != nil}
 	if c.Nodes > 1 && !c.failoverFatal {
-		search.FailoversLeft = sizing.FailoversLeft(len(c.Outages))
+		search.FailoversLeft = headroom.FailoversLeft(len(c.Outages))
 	}
 	for _, s := range c.Steps {
-		step := sizing.Step{
+		step := headroom.Step{
 			Multiple:   s.Size,
 			Runs:       s.plain().Runs,
 			Close:      slices.ContainsFunc(measures, s.isClose),
@@ -221,7 +222,7 @@ func (c *Candidate) search(measures []CapacityMeasure, pending []int) sizing.Sea
 
 func (s CapacityStep) isClose(m CapacityMeasure) bool {
 	worst, known := s.Worst(m)
-	return known && m.Limit != nil && sizing.IsClose(worst, *m.Limit)
+	return known && m.Limit != nil && headroom.IsClose(worst, *m.Limit)
 }
 
 // SizingRun is a run that a sizing experiment needs.

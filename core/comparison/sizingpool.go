@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/analysis/headroom"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/sizing"
 	"github.com/benchctl/benchctl/internal/values/target"
@@ -110,7 +111,7 @@ func poolStep(runs []pooledRun) pooledResult {
 	switch {
 	case all.Result == StepPass || all.Result == StepFail || len(quiet) == len(runs):
 		return all
-	case sizing.Confirms(len(quiet), len(runs)):
+	case headroom.Confirms(len(quiet), len(runs)):
 		return pool(quiet)
 	}
 	all.undecided = all.undecided || !all.sharedCores && (len(quiet) > 0 || len(runs) == 1)
@@ -157,7 +158,7 @@ func poolOtherTargets(runs []pooledRun) CapacityRun {
 	failed := with(StepFail)
 	unjudged := with(StepNotJudged)
 	for _, r := range failed {
-		if r.certain || sizing.IsMost(len(failed), len(runs)) {
+		if r.certain || headroom.IsMost(len(failed), len(runs)) {
 			return r.CapacityRun
 		}
 	}
@@ -194,7 +195,7 @@ func classesOf(runs []pooledRun) (classes []pooledClass) {
 	return classes
 }
 
-func (c pooledClass) blocks() (deployments []sizing.Tail) {
+func (c pooledClass) blocks() (deployments []headroom.Tail) {
 	for _, own := range c {
 		deployments = append(deployments, own.tail.blocks)
 	}
@@ -227,7 +228,7 @@ func (c pooledClass) count() SlowRequests {
 
 // judge returns the result of the class, and whether another run may decide it.
 func (c pooledClass) judge(slow SlowRequests) (result CapacityRun, undecided bool) {
-	e := gate.Evidence{Position: sizing.Locate(c.blocks(), slow.Allowed)}
+	e := gate.Evidence{Position: headroom.Locate(c.blocks(), slow.Allowed)}
 	var clean, excused pooledClass
 	over := 0
 	for _, own := range c {
@@ -241,15 +242,15 @@ func (c pooledClass) judge(slow SlowRequests) (result CapacityRun, undecided boo
 			clean = append(clean, own)
 		}
 	}
-	stands := e.Position == gate.Beyond && sizing.Confirms(len(clean), len(c)) && sizing.Locate(clean.blocks(), slow.Allowed) == gate.Beyond
-	confirmed := len(excused) > 1 && sizing.IsMost(len(excused), len(c))
+	stands := e.Position == gate.Beyond && headroom.Confirms(len(clean), len(c)) && headroom.Locate(clean.blocks(), slow.Allowed) == gate.Beyond
+	confirmed := len(excused) > 1 && headroom.IsMost(len(excused), len(c))
 	sharedCores := false
 	switch {
 	case e.Position == gate.Beyond && !stands, e.Position == gate.Across && confirmed:
 		e.Confounder = excused[0].excuse()
 		sharedCores = e.Confounder == excused[0].step.sharedCoresLimit(slow.Phase)
-	case e.Position == gate.Across && slow.Requests < sizing.FewestRequests(slow.Allowed):
-		e.Missing = finding.TooFewRequests(slow.Requests, sizing.FewestRequests(slow.Allowed), slow.Class, slow.Measure)
+	case e.Position == gate.Across && slow.Requests < headroom.FewestRequests(slow.Allowed):
+		e.Missing = finding.TooFewRequests(slow.Requests, headroom.FewestRequests(slow.Allowed), slow.Class, slow.Measure)
 	}
 	observed := finding.SlowShare{
 		Class:   slow.Class,

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/headroom"
 	"github.com/benchctl/benchctl/internal/execution/evidence"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/sizing"
@@ -20,7 +21,7 @@ import (
 type classTail struct {
 	target.Class
 	target    target.Target
-	blocks    sizing.Tail
+	blocks    headroom.Tail
 	latencies stats.Histogram
 	inexact   bool // some requests are too close to the limit for the evidence to tell whether they were slow
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/analysis/headroom"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/sizing"
 	"github.com/benchctl/benchctl/internal/values/target"
@@ -35,7 +36,7 @@ func (s *Sizing) Verdict(violated int) *FinalVerdict {
 		each = append(each, c.Status)
 	}
 	tally := attempts.tally()
-	tally.Results = []gate.Decision{{Status: sizing.Decide(each)}}
+	tally.Results = []gate.Decision{{Status: headroom.Decide(each)}}
 	found.Status = tally.Status()
 	s.Recommendation = found.Recommendation()
 	v := &FinalVerdict{

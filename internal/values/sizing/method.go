@@ -96,8 +96,11 @@ func ParseMethod(text string) (Method, error) {
 	return m, nil
 }
 
+// ConfirmingRuns is the number of runs on which a deciding result should rest.
+const ConfirmingRuns = 2
+
 // Sharing returns the number of runs among which the time and the samples of the stated load are divided.
-func Sharing(repeats int) int { return min(repeats, confirmingRuns) }
+func Sharing(repeats int) int { return min(repeats, ConfirmingRuns) }
 
 // A step at another multiple lasts a third as long as the stated load, within these limits. One with too
 // few samples lasts up to sparseStretch times as long.

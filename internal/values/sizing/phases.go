@@ -1,19 +1,8 @@
-// Package sizing holds the rules of a sizing experiment, which measures a workload at multiples of
-// its own rates and then kills the leader, all on one cluster. It derives the phases of such a run,
-// and computes the headroom and the next run from the statuses of the steps.
+// Package sizing derives the phases of a sizing experiment, which measures a workload at multiples of
+// its own rates and then kills the leader, all on one cluster.
 //
 // A run warms up a fresh cluster at the stated load, and then measures steps. A step multiplies the
-// rates, and keeps the numbers of clients and keys. With a [Method], its runs are judged together:
-//
-//   - A limit on a percentile is judged by the share of slow requests: see [Locate].
-//   - Any other target is missed if most runs miss it. One run is enough to miss a limit on the
-//     maximum, on errors or on lost leases.
-//   - Requests that are too rare for the percentile are measured at a higher rate. A pass there is
-//     a pass, but a miss is not judged.
-//   - If the store breaks down in a step, that step fails and the earlier ones still count. If a run
-//     fails for another reason, the candidate cannot pass until the experiment is resumed.
-//
-// Without a Method, as in sizing@1, every operation of every run must meet the targets.
+// rates, and keeps the numbers of clients and keys. Package headroom judges the steps.
 package sizing
 
 import (

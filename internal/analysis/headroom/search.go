@@ -1,13 +1,23 @@
-package sizing
+// Package headroom computes the headroom and the next run of a sizing experiment from the statuses of
+// its steps. With a [sizing.Method], the runs of a step are judged together:
+//
+//   - A limit on a percentile is judged by the share of slow requests: see [Locate].
+//   - Any other target is missed if most runs miss it. One run is enough to miss a limit on the
+//     maximum, on errors or on lost leases.
+//   - Requests that are too rare for the percentile are measured at a higher rate. A pass there is
+//     a pass, but a miss is not judged.
+//   - If the store breaks down in a step, that step fails and the earlier ones still count. If a run
+//     fails for another reason, the candidate cannot pass until the experiment is resumed.
+//
+// Without a Method, as in sizing@1, every operation of every run must meet the targets.
+package headroom
 
 import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/values/sizing"
 )
-
-// confirmingRuns is the number of runs on which a deciding result should rest.
-const confirmingRuns = 2
 
 // closeToLimit is the fraction of a limit within which a passing value could miss it in another run.
 const closeToLimit = 0.25
@@ -36,7 +46,7 @@ func (s Step) passed() bool { return gate.Worst(s.Runs...) == gate.Passed }
 // Search is the state of one candidate.
 type Search struct {
 	Steps []Step // in ascending order, including the stated load
-	// Pooled means that the runs have a [Method].
+	// Pooled means that the runs have a [sizing.Method].
 	Pooled bool
 	// FailoversLeft is the number of further runs that should kill the leader.
 	FailoversLeft int
@@ -45,10 +55,10 @@ type Search struct {
 }
 
 // FailoversLeft returns how many more failovers to measure after those so far.
-func FailoversLeft(measured int) int { return max(confirmingRuns-measured, 0) }
+func FailoversLeft(measured int) int { return max(sizing.ConfirmingRuns-measured, 0) }
 
 func (s Search) stated() int {
-	return slices.IndexFunc(s.Steps, func(step Step) bool { return step.Multiple == Stated })
+	return slices.IndexFunc(s.Steps, func(step Step) bool { return step.Multiple == sizing.Stated })
 }
 
 // Best returns the index of the step that gives the headroom, or -1. If the stated load has passed,
@@ -76,12 +86,12 @@ func (s Search) Best() int {
 
 // Next returns the phases of the next run. It returns false if no run is left, or if none could
 // change the answer. Unless the search is pooled, a miss is never undone.
-func (s Search) Next() (choice Choice, needed bool) {
+func (s Search) Next() (choice sizing.Choice, needed bool) {
 	stated := s.Steps[s.stated()]
 	choice.Failover = s.FailoversLeft > 0
 	switch {
 	case s.RunsLeft == 0:
-		return Choice{}, false
+		return sizing.Choice{}, false
 	case s.Pooled:
 		return s.nextPooled()
 	case len(stated.Runs) == 0:
@@ -92,7 +102,7 @@ func (s Search) Next() (choice Choice, needed bool) {
 		choice.Multiples = s.lowerMultiples()
 	}
 	closePass := stated.passed() && stated.Close
-	needed = closePass || len(stated.Runs) < confirmingRuns || len(choice.Multiples) > 0
+	needed = closePass || len(stated.Runs) < sizing.ConfirmingRuns || len(choice.Multiples) > 0
 	below := s.stated() - 1
 	if closePass && below >= 0 && len(s.Steps[below].Runs) == 0 {
 		// If this run misses the target, the step below saves another deployment.
@@ -108,7 +118,7 @@ func (s Search) firstMultiples() (multiples []float64) {
 		if step.Fatal {
 			break
 		}
-		if step.Multiple > Stated || step.Multiple < Stated && s.RunsLeft == 1 {
+		if step.Multiple > sizing.Stated || step.Multiple < sizing.Stated && s.RunsLeft == 1 {
 			multiples = append(multiples, step.Multiple)
 		}
 	}
@@ -120,7 +130,7 @@ func (s Search) upperMultiples() (multiples []float64) {
 	best := s.Best()
 	for i := s.stated() + 1; i <= best; i++ {
 		step := s.Steps[i]
-		if len(step.Runs) < confirmingRuns || i == best && step.Close {
+		if len(step.Runs) < sizing.ConfirmingRuns || i == best && step.Close {
 			multiples = append(multiples, step.Multiple)
 		}
 	}
@@ -138,7 +148,7 @@ func (s Search) lowerMultiples() (multiples []float64) {
 		if step.Fatal {
 			break
 		}
-		if i > best && len(step.Runs) == 0 || i == best && len(step.Runs) < confirmingRuns && !borderline {
+		if i > best && len(step.Runs) == 0 || i == best && len(step.Runs) < sizing.ConfirmingRuns && !borderline {
 			multiples = append(multiples, step.Multiple)
 		}
 	}
@@ -147,15 +157,15 @@ func (s Search) lowerMultiples() (multiples []float64) {
 
 // Expected returns the runs that are likely to be needed: the next, and one more if a result will
 // still be unconfirmed after it.
-func (s Search) Expected() (choices []Choice) {
+func (s Search) Expected() (choices []sizing.Choice) {
 	next, needed := s.Next()
 	if !needed {
 		return nil
 	}
 	if len(s.Steps[s.stated()].Runs) == 0 && s.RunsLeft > 1 {
-		return []Choice{next, next}
+		return []sizing.Choice{next, next}
 	}
-	return []Choice{next}
+	return []sizing.Choice{next}
 }
 
 // Decide returns the status of a whole experiment from those of its candidates. One candidate that

@@ -1,11 +1,15 @@
-package sizing
+package headroom
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/values/sizing"
+)
 
 // nextPooled is [Search.Next] for steps whose runs are judged together. Two runs measure the stated
 // load, and further ones follow only while it is undecided. A run skips the remaining higher steps
 // after a miss, so it can be given all that may still pass.
-func (s Search) nextPooled() (choice Choice, needed bool) {
+func (s Search) nextPooled() (choice sizing.Choice, needed bool) {
 	stated := s.Steps[s.stated()]
 	switch {
 	case len(stated.Runs) == 0:
@@ -20,7 +24,7 @@ func (s Search) nextPooled() (choice Choice, needed bool) {
 			choice.Multiples = slices.Insert(choice.Multiples, 0, s.Steps[below].Multiple)
 		}
 	}
-	return choice, len(stated.Runs) < confirmingRuns || stated.Undecided
+	return choice, len(stated.Runs) < sizing.ConfirmingRuns || stated.Undecided
 }
 
 // unmeasuredBelow returns the lower steps that could show which share of the stated load passes.
@@ -42,7 +46,7 @@ func (s Search) openAbove() (multiples []float64) {
 		if step.Overloaded || step.Fatal {
 			break
 		}
-		if len(step.Runs) < confirmingRuns || step.Undecided {
+		if len(step.Runs) < sizing.ConfirmingRuns || step.Undecided {
 			multiples = append(multiples, step.Multiple)
 		}
 	}

@@ -1,24 +1,18 @@
-package sizing
+package headroom
 
 import (
 	"math"
 	"slices"
-	"time"
 
 	"gonum.org/v1/gonum/mathext"
 
 	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/values/sizing"
 )
 
 // This file locates a percentile relative to its limit. "p99 < 50 ms" holds if at most 1 % of the
 // requests are slow, that is, take 50 ms or more. Slow requests come in bursts, so they are counted in
 // blocks of time, and deployments differ, so they must agree.
-
-// A phase has blocks of about blockLength, but at least fewestBlocks.
-const (
-	blockLength  = 5 * time.Second
-	fewestBlocks = 6
-)
 
 // The one-sided error rates of the bounds. [Tail.layeredBounds] assumes that all layers err together, so
 // its upper bound can have a higher rate. Its lower bound has not, because a stall that spans two blocks
@@ -29,19 +23,11 @@ const (
 	lowerLayerError = 0.025
 )
 
-// BlockCount returns the number of blocks into which a phase is divided.
-func BlockCount(phase time.Duration) int {
-	return max(int(phase.Round(blockLength)/blockLength), fewestBlocks)
-}
-
-// Block counts the requests that were due in a period, and those of them that were slow.
-type Block struct{ Requests, Slow int64 }
-
 // Tail holds the blocks of one or more deployments.
-type Tail []Block
+type Tail []sizing.Block
 
 // Total adds up the blocks.
-func (t Tail) Total() (total Block) {
+func (t Tail) Total() (total sizing.Block) {
 	for _, b := range t {
 		total.Requests += b.Requests
 		total.Slow += b.Slow
@@ -105,9 +91,6 @@ func mostProbability(k, n int64, errorRate float64) float64 {
 	return 1 - leastProbability(n-k, n, errorRate)
 }
 
-// Allowed returns the fraction of slow requests that a limit on a percentile allows.
-func Allowed(percent float64) float64 { return (100 - percent) / 100 }
-
 // FewestRequests returns the number of requests below which a limit cannot be met, even if none is slow.
 func FewestRequests(allowed float64) int64 {
 	return int64(math.Ceil(math.Log(requestError) / math.Log1p(-allowed)))
@@ -144,4 +127,4 @@ func Locate(deployments []Tail, allowed float64) gate.Position {
 func IsMost(some, all int) bool { return 2*some > all }
 
 // Confirms reports whether some runs are enough to decide a step without its other runs.
-func Confirms(some, all int) bool { return some >= min(confirmingRuns, all) }
+func Confirms(some, all int) bool { return some >= min(sizing.ConfirmingRuns, all) }

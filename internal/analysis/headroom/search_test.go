@@ -1,4 +1,4 @@
-package sizing
+package headroom
 
 import (
 	"math/rand/v2"
@@ -6,12 +6,13 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/values/sizing"
 )
 
 var quickMultiples = []float64{0.25, 0.5, 1, 2, 4}
 
 // simulate executes a search to its end, and returns it with the choice of each run.
-func simulate(runs int, judge func(multiple float64) gate.Status) (s Search, chosen []Choice) {
+func simulate(runs int, judge func(multiple float64) gate.Status) (s Search, chosen []sizing.Choice) {
 	s = Search{RunsLeft: runs, FailoversLeft: FailoversLeft(0)}
 	for _, multiple := range quickMultiples {
 		s.Steps = append(s.Steps, Step{Multiple: multiple})
@@ -25,7 +26,7 @@ func simulate(runs int, judge func(multiple float64) gate.Status) (s Search, cho
 		s.RunsLeft--
 		s.FailoversLeft = FailoversLeft(len(chosen))
 		for i, step := range s.Steps {
-			if step.Multiple == Stated || slices.Contains(choice.Multiples, step.Multiple) {
+			if step.Multiple == sizing.Stated || slices.Contains(choice.Multiples, step.Multiple) {
 				status := judge(step.Multiple)
 				s.Steps[i].Runs = append(s.Steps[i].Runs, status)
 				s.Steps[i].Overloaded = step.Overloaded || status != gate.Passed
@@ -62,7 +63,7 @@ func TestTheHeadroomBracketsTheCapacity(t *testing.T) {
 			if headroomOf(s) != c.headroom || len(chosen) != c.runs {
 				t.Errorf("capacity %v: headroom %v after %d runs, want %v after %d", c.capacity, headroomOf(s), len(chosen), c.headroom, c.runs)
 			}
-			if best := s.Best(); best >= 0 && len(s.Steps[best].Runs) < confirmingRuns {
+			if best := s.Best(); best >= 0 && len(s.Steps[best].Runs) < sizing.ConfirmingRuns {
 				t.Errorf("capacity %v: the headroom rests on one run", c.capacity)
 			}
 			single, _ := simulate(1, upTo(c.capacity, beyond))
@@ -114,7 +115,7 @@ func TestLawsOfTheHeadroom(t *testing.T) {
 		if best >= 0 && !s.Steps[best].passed() {
 			t.Fatalf("%+v: the headroom %v did not pass", s, headroomOf(s))
 		}
-		if headroomOf(s) >= Stated != s.Steps[s.stated()].passed() {
+		if headroomOf(s) >= sizing.Stated != s.Steps[s.stated()].passed() {
 			t.Fatalf("%+v: the headroom %v contradicts the stated load", s, headroomOf(s))
 		}
 		for i, step := range s.Steps {

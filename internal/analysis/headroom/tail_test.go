@@ -1,4 +1,4 @@
-package sizing
+package headroom
 
 import (
 	"math/rand/v2"
@@ -6,12 +6,13 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/values/sizing"
 )
 
 // deployment returns blocks of 500 requests, of which the given numbers were slow.
 func deployment(slow ...int64) (tail Tail) {
 	for _, n := range slow {
-		tail = append(tail, Block{Requests: 500, Slow: n})
+		tail = append(tail, sizing.Block{Requests: 500, Slow: n})
 	}
 	return tail
 }
@@ -38,7 +39,7 @@ func TestLocate(t *testing.T) {
 		"just enough requests":          {[]Tail{{{Requests: FewestRequests(0.01)}}}, gate.Within},
 		"no request":                    {[]Tail{{{}}}, gate.Unknown},
 	} {
-		if got := Locate(c.deployments, Allowed(99)); got != c.want {
+		if got := Locate(c.deployments, sizing.Allowed(99)); got != c.want {
 			t.Errorf("%s: position %v, want %v", name, got, c.want)
 		}
 	}
@@ -51,7 +52,7 @@ func TestLawsOfTheTail(t *testing.T) {
 		scale := 12 * random.Float64()
 		deployments := make([]Tail, 1+random.IntN(3))
 		for i := range deployments {
-			for range fewestBlocks {
+			for range sizing.BlockCount(0) {
 				deployments[i] = append(deployments[i], deployment(int64(scale*random.ExpFloat64()))...)
 			}
 		}
@@ -62,10 +63,10 @@ func TestLawsOfTheTail(t *testing.T) {
 		if low > all.Share() || high < all.Share() {
 			t.Fatalf("%v: the interval from %v to %v excludes the share", all, low, high)
 		}
-		if Locate(append(slices.Clone(deployments), steady(0, fewestBlocks)), 0.01) > before {
+		if Locate(append(slices.Clone(deployments), steady(0, sizing.BlockCount(0))), 0.01) > before {
 			t.Fatalf("%v: a flawless deployment worsens the position", deployments)
 		}
-		block := &deployments[0][random.IntN(fewestBlocks)]
+		block := &deployments[0][random.IntN(sizing.BlockCount(0))]
 		block.Slow += random.Int64N(block.Requests - block.Slow)
 		if Locate(deployments, 0.01) < before {
 			t.Fatalf("%v: more slow requests improve the position", deployments)
