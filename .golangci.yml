@@ -21,26 +21,26 @@ linters:
         - fmt.Fprintln
         - (*bufio.Writer).Write # keeps its first error for Flush
         - (*bufio.Writer).WriteString
-    # Imports must follow the table in docs/development/architecture.md. Each rule denies this whole
-    # module except the listed packages; a trailing $ means an exact match.
+    # docs/imports_test.go checks the order of the layers. These rules are stricter, mostly to keep the
+    # SDK small. Most deny this whole module except the listed packages; a trailing $ means an exact match.
     depguard:
       rules:
         leaves:
           list-mode: lax
           files: ["**/core/sample/*.go", "**/core/record/*.go", "**/core/format/*.go", "**/core/published/*.go", "**/core/spelling/*.go", "**/core/protocol/driverpb/*.go", "**/internal/values/errkind/*.go", "**/core/engine/internal/choice/*.go", "**/core/clock/*.go", "**/core/disk/*.go", "!$test"]
           deny:
-            - {pkg: github.com/benchctl/benchctl, desc: "see the table in docs/development/architecture.md"}
+            - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
         files:
           list-mode: lax
           files: ["**/internal/values/yamlfile/*.go", "!$test"]
           deny:
-            - {pkg: github.com/benchctl/benchctl, desc: "see the table in docs/development/architecture.md"}
+            - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
           allow: [github.com/benchctl/benchctl/core/spelling$, github.com/benchctl/benchctl/internal/values/input$, github.com/benchctl/benchctl/internal/values/limits$, github.com/benchctl/benchctl/internal/values/secret$]
         network:
           list-mode: lax
           files: ["**/core/network/*.go", "!$test"]
           deny:
-            - {pkg: github.com/benchctl/benchctl, desc: "see the table in docs/development/architecture.md"}
+            - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
           allow: [github.com/benchctl/benchctl/internal/values/errkind$, github.com/benchctl/benchctl/internal/deployment/prereq$]
         links:
           list-mode: lax
@@ -52,7 +52,7 @@ linters:
           list-mode: lax
           files: ["**/core/load/*.go", "!$test"]
           deny:
-            - {pkg: github.com/benchctl/benchctl, desc: "see the table in docs/development/architecture.md"}
+            - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
             - {pkg: github.com/goccy/go-yaml, desc: "YAML stays out of plugins"}
             - {pkg: go.yaml.in/yaml, desc: "YAML stays out of plugins"}
           allow: [github.com/benchctl/benchctl/core/sample$]
@@ -60,7 +60,7 @@ linters:
           list-mode: lax
           files: ["**/core/recovery/*.go", "!$test"]
           deny:
-            - {pkg: github.com/benchctl/benchctl, desc: "see the table in docs/development/architecture.md"}
+            - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
           allow: [github.com/benchctl/benchctl/core/record$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/core/stats$]
         driver:
           list-mode: lax
@@ -72,7 +72,7 @@ linters:
           list-mode: lax
           files: ["**/core/protocol/*.go", "!$test"]
           deny:
-            - {pkg: github.com/benchctl/benchctl, desc: "see the table in docs/development/architecture.md"}
+            - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
             - {pkg: github.com/goccy/go-yaml, desc: "YAML stays out of plugins"}
             - {pkg: go.yaml.in/yaml, desc: "YAML stays out of plugins"}
           allow: [github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/core/load$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/core/record$, github.com/benchctl/benchctl/core/sample$]
@@ -80,7 +80,7 @@ linters:
           list-mode: lax
           files: ["**/core/engine/*.go", "**/core/engine/**/*.go", "!$test"]
           deny:
-            - {pkg: github.com/benchctl/benchctl, desc: "see the table in docs/development/architecture.md"}
+            - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
             - {pkg: github.com/goccy/go-yaml, desc: "YAML stays out of plugins"}
             - {pkg: go.yaml.in/yaml, desc: "YAML stays out of plugins"}
           allow: [github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/core/engine/internal/choice$, github.com/benchctl/benchctl/core/engine/internal/freshness$, github.com/benchctl/benchctl/core/engine/internal/ophistory$, github.com/benchctl/benchctl/core/engine/internal/journal$, github.com/benchctl/benchctl/core/engine/internal/ledger$, github.com/benchctl/benchctl/core/format$, github.com/benchctl/benchctl/core/load$, github.com/benchctl/benchctl/core/protocol$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/core/record$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/plugin/beat$, github.com/benchctl/benchctl/internal/plugin/quota$, github.com/benchctl/benchctl/internal/values/warning$]
@@ -88,7 +88,7 @@ linters:
           list-mode: lax
           files: ["**/core/plugin/*.go", "!$test"]
           deny:
-            - {pkg: github.com/benchctl/benchctl, desc: "see the table in docs/development/architecture.md"}
+            - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
             - {pkg: github.com/goccy/go-yaml, desc: "YAML stays out of plugins"}
             - {pkg: go.yaml.in/yaml, desc: "YAML stays out of plugins"}
           allow: [github.com/benchctl/benchctl/core/clock$, github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/core/engine$, github.com/benchctl/benchctl/internal/plugin/failover$, github.com/benchctl/benchctl/core/load$, github.com/benchctl/benchctl/core/protocol$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/core/record$, github.com/benchctl/benchctl/core/sample$]
@@ -96,26 +96,26 @@ linters:
           list-mode: lax
           files: ["**/core/foreign/*.go", "!$test"]
           deny:
-            - {pkg: github.com/benchctl/benchctl, desc: "see the table in docs/development/architecture.md"}
+            - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
           allow: [github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/core/engine$, github.com/benchctl/benchctl/core/plugin$, github.com/benchctl/benchctl/core/protocol$, github.com/benchctl/benchctl/core/sample$]
         client:
           list-mode: lax
           files: ["**/core/client/*.go", "!$test"]
           deny:
-            - {pkg: github.com/benchctl/benchctl, desc: "see the table in docs/development/architecture.md"}
+            - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
           allow: [github.com/benchctl/benchctl/core/clock$, github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/internal/deployment/upsert$, github.com/benchctl/benchctl/core/load$, github.com/benchctl/benchctl/core/protocol$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/core/record$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/deployment/identify$]
         conformance:
           list-mode: lax
           files: ["**/core/conformance/*.go", "!$test"]
           deny:
-            - {pkg: github.com/benchctl/benchctl, desc: "see the table in docs/development/architecture.md"}
+            - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
             - {pkg: testing, desc: "benchctl runs the suite too"}
           allow: [github.com/benchctl/benchctl/core/client$, github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/core/load$, github.com/benchctl/benchctl/core/node$, github.com/benchctl/benchctl/core/protocol$, github.com/benchctl/benchctl/core/record$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/core/spelling$]
         drivertest:
           list-mode: lax
           files: ["**/core/driver/drivertest/*.go", "!$test"]
           deny:
-            - {pkg: github.com/benchctl/benchctl, desc: "see the table in docs/development/architecture.md"}
+            - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
           allow: [github.com/benchctl/benchctl/core/client$, github.com/benchctl/benchctl/core/conformance$, github.com/benchctl/benchctl/core/disk$, github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/internal/deployment/scrape$, github.com/benchctl/benchctl/core/plugin$, github.com/benchctl/benchctl/internal/testing/testenv$]
         plugins:
           list-mode: lax
@@ -129,6 +129,11 @@ linters:
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: the store knows nothing of benchctl}
           allow: [github.com/benchctl/benchctl/plugins/raftembed/internal]
+        commands:
+          list-mode: lax
+          files: ["**/cmd/**/*.go", "!$test"]
+          deny:
+            - {pkg: github.com/benchctl/benchctl/internal/analysis, desc: "a command displays the verdict of core/results, and judges nothing itself"}
         sqlite:
           list-mode: lax
           files: ["**/*.go", "!**/core/archive/**", "!$test"]

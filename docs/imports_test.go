@@ -1,12 +1,10 @@
 package docs_test
 
 import (
-	"encoding/json"
-	"errors"
-	"io"
+	"go/build"
 	"io/fs"
-	"os"
 	"os/exec"
+	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -18,86 +16,122 @@ import (
 
 const module = "github.com/benchctl/benchctl/"
 
-// imports asks the compiler what each package of core imports of this module,
-// tests aside.
-func imports(t *testing.T) map[string][]string {
+var (
+	layerRow = regexp.MustCompile("(?m)^\\| `internal/([a-z]+)` \\| [^|]+ \\| ([^|]+) \\|$")
+	quoted   = regexp.MustCompile("`([^`]+)`")
+)
+
+// layers is the table of layers in architecture.md.
+type layers struct {
+	order []string          // the highest first, and then the test helpers
+	roots map[string]string // the layer of a directory and of everything below it
+}
+
+func readLayers(t *testing.T) layers {
 	t.Helper()
-	// Files that another program reads are not inputs that the test cache depends
-	// on: so look at every file.
-	err := filepath.WalkDir("../core", func(path string, _ fs.DirEntry, err error) error {
-		if err == nil && filepath.Ext(path) == ".go" {
-			_, err = os.ReadFile(path)
+	table := layers{roots: map[string]string{"cmd": "commands", "workloads": "values", "migrations": "values"}}
+	for _, row := range layerRow.FindAllStringSubmatch(read(t, "development/architecture.md"), -1) {
+		table.order = append(table.order, row[1])
+		table.roots["internal/"+row[1]] = row[1]
+		for _, name := range quoted.FindAllStringSubmatch(row[2], -1) {
+			table.roots["core/"+name[1]] = row[1]
 		}
-		return err
-	})
-	if err != nil {
-		t.Fatal(err)
 	}
-	command := exec.Command("go", "list", "-json=ImportPath,Imports", "./core/...")
-	command.Dir = ".."
-	out, err := command.Output()
-	if err != nil {
-		t.Fatal(err)
+	return table
+}
+
+// of returns the layer of a package, or "".
+func (l layers) of(dir string) string {
+	for dir != "." && l.roots[dir] == "" {
+		dir = path.Dir(dir)
 	}
+	return l.roots[dir]
+}
+
+func (l layers) allows(from, to string) bool {
+	const helpers = "testing"
+	if from == helpers {
+		return true
+	}
+	return to != helpers && to != "" && slices.Index(l.order, to) >= slices.Index(l.order, from)
+}
+
+// imports returns the packages of this module that each package below some directories imports, tests aside.
+func imports(t *testing.T, roots ...string) map[string][]string {
+	t.Helper()
 	found := map[string][]string{}
-	for decoder := json.NewDecoder(strings.NewReader(string(out))); ; {
-		var p struct {
-			ImportPath string
-			Imports    []string
+	visit := func(dir string, entry fs.DirEntry, err error) error {
+		if err != nil || !entry.IsDir() {
+			return err
 		}
-		if err := decoder.Decode(&p); errors.Is(err, io.EOF) {
-			return found
-		} else if err != nil {
-			t.Fatal(err)
+		if entry.Name() == "testdata" {
+			return fs.SkipDir
 		}
-		mine := []string{}
-		for _, path := range p.Imports {
-			if name, ok := strings.CutPrefix(path, module); ok && !strings.HasPrefix(name, "internal/") { // shared leaves and test helpers
-				mine = append(mine, strings.TrimPrefix(name, "core/"))
+		sources, err := filepath.Glob(filepath.Join(dir, "*.go"))
+		if len(sources) == 0 {
+			return err
+		}
+		p, err := build.ImportDir(dir, 0)
+		if err != nil {
+			return err
+		}
+		var own []string
+		for _, imported := range p.Imports {
+			if strings.HasPrefix(imported, module) {
+				own = append(own, strings.TrimPrefix(imported, module))
 			}
 		}
-		slices.Sort(mine)
-		found[strings.TrimPrefix(p.ImportPath, module+"core/")] = mine
+		found[strings.TrimPrefix(filepath.ToSlash(dir), "../")] = own
+		return nil
+	}
+	for _, root := range roots {
+		err := filepath.WalkDir("../"+root, visit)
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	return found
+}
+
+func TestNoLayerImportsAHigherOne(t *testing.T) {
+	table := readLayers(t)
+	found := imports(t, "cmd", "core", "internal", "migrations", "workloads")
+	for dir, imported := range found {
+		layer := table.of(dir)
+		if layer == "" {
+			t.Errorf("%s belongs to no layer of architecture.md", dir)
+			continue
+		}
+		for _, other := range imported {
+			if !table.allows(layer, table.of(other)) {
+				t.Errorf("%s, in the layer %s, imports %s, in the layer %q", dir, layer, other, table.of(other))
+			}
+		}
+	}
+	for root := range table.roots {
+		_, exists := found[root]
+		if !exists && strings.HasPrefix(root, "core/") {
+			t.Errorf("architecture.md lists %s, which is no package", root)
+		}
 	}
 }
 
-var row = regexp.MustCompile("(?m)^\\| `core/([^`]+)` \\| [^|]* \\| ([^|]*) \\|$")
-
-// The table of architecture.md has every package of core with what it imports,
-// and imports go only upwards in it.
-func TestTheTableOfImports(t *testing.T) {
-	page, err := os.ReadFile("development/architecture.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	found := imports(t)
-	var above []string
-	for _, cells := range row.FindAllStringSubmatch(string(page), -1) {
-		name, listed := cells[1], []string{}
-		for _, word := range strings.Split(cells[2], ",") {
-			if word = strings.TrimSpace(word); word != "" {
-				listed = append(listed, word)
-			}
-		}
-		slices.Sort(listed)
-		actual, ok := found[name]
-		if !ok {
-			t.Errorf("core/%s is in the table, and there is no such package", name)
-			continue
-		}
-		if !slices.Equal(listed, actual) {
-			t.Errorf("core/%s: the table has\n  %s\nand it imports\n  %s", name, strings.Join(listed, ", "), strings.Join(actual, ", "))
-		}
-		for _, path := range actual {
-			if !slices.Contains(above, path) && path != "migrations" && path != "workloads" {
-				t.Errorf("core/%s imports %s, which does not stand above it", name, path)
-			}
-		}
-		above = append(above, name)
-	}
-	for name := range found {
-		if !slices.Contains(above, name) {
-			t.Errorf("core/%s is missing from the table", name)
+func TestTheRuleOfLayers(t *testing.T) {
+	table := readLayers(t)
+	for _, c := range []struct {
+		from, to string
+		allowed  bool
+	}{
+		{"core/report", "internal/analysis/gate", true},
+		{"core/results", "core/comparison", true},
+		{"core/workload", "internal/analysis/gate", false},
+		{"core/engine/internal/journal", "core/host/ssh", false},
+		{"cmd/benchctl", "core/host/ssh/sshtest", false},
+		{"core/driver/drivertest", "core/client", true},
+	} {
+		got := table.allows(table.of(c.from), table.of(c.to))
+		if got != c.allowed {
+			t.Errorf("%s may import %s: %v, want %v", c.from, c.to, got, c.allowed)
 		}
 	}
 }

@@ -95,18 +95,30 @@ func TestEveryRemedyNamesExistingFlags(t *testing.T) {
 	}
 }
 
-// flagsLeft lists the files in core that may mention flags. The first handles the plugin's
-// own command line. The second writes a lock file, which names the command that created
-// it. The rest use other programs' flags.
-var flagsLeft = []string{"plugin/serve.go", "launch/lock.go", "host/kube", "disk/server.go", "network/privileges_linux.go", "internal/revision"}
+// flagsLeft lists the files and packages below cmd that may mention flags.
+var flagsLeft = []string{
+	"core/plugin/serve.go", // the plugin's own command line
+	"core/launch/lock.go",  // a lock file names the command that created it
+	"internal/execution/rerun",
+	"internal/values/dimension",
+	"internal/values/secret",  // masks command lines
+	"internal/values/warning", // the texts of `benchctl explain`
+
+	// These use other programs' flags.
+	"core/host/kube",
+	"core/disk/server.go",
+	"core/network/privileges_linux.go",
+	"internal/commands/revision",
+	"internal/testing",
+}
 
 func TestCoreNamesNoFlags(t *testing.T) {
 	flag := regexp.MustCompile(`(^|[^\w-])--[a-z]`)
-	err := filepath.WalkDir("../../core", func(path string, entry fs.DirEntry, err error) error {
+	check := func(path string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
 			return err
 		}
-		within, err := filepath.Rel("../../core", path)
+		within, err := filepath.Rel("../..", path)
 		if err != nil || slices.ContainsFunc(flagsLeft, func(left string) bool { return within == left || strings.HasPrefix(within, left+"/") }) {
 			return err
 		}
@@ -122,8 +134,11 @@ func TestCoreNamesNoFlags(t *testing.T) {
 			return true
 		})
 		return nil
-	})
-	if err != nil {
-		t.Fatal(err)
+	}
+	for _, dir := range []string{"../../core", "../../internal"} {
+		err := filepath.WalkDir(dir, check)
+		if err != nil {
+			t.Fatal(err)
+		}
 	}
 }
