@@ -29,7 +29,7 @@ type layers struct {
 
 func readLayers(t *testing.T) layers {
 	t.Helper()
-	table := layers{roots: map[string]string{"cmd": "commands", "workloads": "values", "migrations": "values"}}
+	table := layers{roots: map[string]string{"cmd": "commands", "plugins": "plugin", "workloads": "values", "migrations": "values"}}
 	for _, row := range layerRow.FindAllStringSubmatch(read(t, "development/architecture.md"), -1) {
 		table.order = append(table.order, row[1])
 		table.roots["internal/"+row[1]] = row[1]

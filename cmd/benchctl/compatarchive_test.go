@@ -167,8 +167,14 @@ func (want releaseReadings) check(t *testing.T, file string) {
 // archiveOutput runs a command on an archive in this process and returns its standard output.
 func archiveOutput(t *testing.T, file string, args ...string) []byte {
 	t.Helper()
+	return archiveOutputWith(t, nil, file, args...)
+}
+
+// archiveOutputWith is like [archiveOutput], with some environment variables.
+func archiveOutputWith(t *testing.T, variables map[string]string, file string, args ...string) []byte {
+	t.Helper()
 	var stdout, stderr bytes.Buffer
-	env := environment{args: append(args, "--archive", file), stdout: &stdout, stderr: &stderr, getenv: func(string) string { return "" }}
+	env := environment{args: append(args, "--archive", file), stdout: &stdout, stderr: &stderr, getenv: func(name string) string { return variables[name] }}
 	if code := run(t.Context(), env); code != exitDone {
 		t.Fatalf("benchctl %q: exit code %d\n%s%s", args, code, &stdout, &stderr)
 	}

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -15,11 +16,17 @@ import (
 // quotedOutput matches a page's excerpt of the program's output.
 var quotedOutput = regexp.MustCompile("(?s)```text\n(.*?)```")
 
+// screenOf returns a command's output at the usual width of a terminal, which the pages quote.
+func screenOf(t *testing.T, file string, args ...string) string {
+	t.Helper()
+	return string(archiveOutputWith(t, map[string]string{"COLUMNS": strconv.Itoa(usualWidth)}, file, args...))
+}
+
 // The archive is that of the README's experiment, without its samples and the per-second results of its
 // warm-ups and servers. Replace it whenever that experiment is run again.
 func TestPagesQuoteTheirArchives(t *testing.T) {
 	t.Parallel()
-	printed := string(archiveOutput(t, unpackArchive(t, "etcd-zookeeper.db.gz"), "report"))
+	printed := screenOf(t, unpackArchive(t, "etcd-zookeeper.db.gz"), "report")
 	excerpt := quotedOutput.FindStringSubmatch(page(t, "../README.md"))
 	if excerpt == nil || !strings.HasPrefix(printed, excerpt[1]) {
 		t.Errorf("the excerpt in the README is not the start of the report:\n%s", printed)
@@ -39,7 +46,7 @@ func TestTheGuideQuotesRealOutput(t *testing.T) {
 		{"failures.md", "compat/2ea75c2/archive.db", "report run:7"},
 	} {
 		t.Run(c.page, func(t *testing.T) {
-			printed := string(archiveOutput(t, unpackArchive(t, c.archive), strings.Fields(c.command)...))
+			printed := screenOf(t, unpackArchive(t, c.archive), strings.Fields(c.command)...)
 			excerpt := quotedOutput.FindStringSubmatch(page(t, "guides/"+c.page))
 			if excerpt == nil {
 				t.Fatal("the page quotes no output")
@@ -57,7 +64,7 @@ func TestTheGuideQuotesRealOutput(t *testing.T) {
 // same command with sizing@1, in which the operations of each second are summed over all threads.
 func TestTheSizingGuideQuotesTheColumnsAndTheRecommendation(t *testing.T) {
 	t.Parallel()
-	printed := string(archiveOutput(t, unpackArchive(t, "sizing.db.gz"), "report"))
+	printed := screenOf(t, unpackArchive(t, "sizing.db.gz"), "report")
 	for _, part := range []string{`(?m)^store +nodes .*`, `Recommended: [^.]+`} {
 		find := func(text string) string {
 			return strings.Join(strings.Fields(regexp.MustCompile(part).FindString(text)), " ")
