@@ -22,8 +22,9 @@ func (a *app) pruneCommand() *cobra.Command {
 		Short: "Delete the raw samples of runs to save space, and keep their results",
 		Long: `Delete the samples and profiles of the selected finished runs and return the disk
 space to the filesystem. Summaries, histograms, per-second results of each thread
-and the evidence for verdicts are kept, so no verdict changes. A new limit on a
-percentile of a sizing experiment can then have at most three significant digits.
+and the evidence for verdicts are kept. A limit on a percentile of a sizing
+experiment can then have at most three significant digits, unless the experiment
+had it in --require or a parameter. No other verdict changes.
 Commands that need the samples report that they were dropped.
 
 SELECT is a selection, as in ` + "`benchctl runs`" + `. Without it, --older-than alone

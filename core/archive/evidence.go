@@ -8,11 +8,9 @@ import (
 	"errors"
 	"fmt"
 	"hash/crc32"
-	"slices"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/execution/evidence"
 	"github.com/benchctl/benchctl/internal/values/sizing"
 	"github.com/benchctl/benchctl/internal/values/target"
@@ -97,7 +95,8 @@ func (a *Archive) collectEvidence(ctx context.Context, run record.Run, limits ev
 	return evidence.Collect(ctx, a, facts, limits)
 }
 
-// ownLimits returns the limits of the targets of a run's experiment and workload.
+// ownLimits returns the limits of the targets of a run's experiment. The archive does not parse workloads,
+// so it also takes each parameter that a workload's target could use as its limit.
 func (a *Archive) ownLimits(ctx context.Context, run record.Run) (evidence.Limits, error) {
 	if !evidence.Pooled(&run) {
 		return nil, nil
@@ -106,35 +105,18 @@ func (a *Archive) ownLimits(ctx context.Context, run record.Run) (evidence.Limit
 	if err != nil {
 		return nil, err
 	}
-	workloads, err := a.Workloads(ctx)
-	if err != nil {
-		return nil, err
-	}
 	texts := required[run.Experiment]
-	if i := slices.IndexFunc(workloads, func(w record.Workload) bool { return w.SHA256 == run.WorkloadSHA256 }); i >= 0 {
-		texts = append(texts, workloadTargets(workloads[i], run.Params)...)
+	for _, value := range run.Params {
+		texts = append(texts, "p99<"+value)
 	}
 	var targets []target.Target
 	for _, text := range texts {
 		t, err := target.Parse(text)
-		if err == nil { // the judge reports an invalid target
+		if err == nil { // the judge reports an invalid target, and most parameters are no limit
 			targets = append(targets, t)
 		}
 	}
 	return evidence.LimitsOf(targets), nil
-}
-
-// workloadTargets returns nil for a workload that cannot be read, because no judge can use its targets.
-func workloadTargets(w record.Workload, params map[string]string) []string {
-	d, err := workload.ParseArchived(w.Name, w.Source, w.SHA256)
-	if err != nil {
-		return nil
-	}
-	texts, err := d.Require(params)
-	if err != nil {
-		return nil
-	}
-	return texts
 }
 
 // newEvidence is a row that has not been stored yet.
