@@ -41,16 +41,21 @@ func (e *engine) allot(stage load.Stage, end func()) (settle func(ending)) {
 	}
 	g.usedUp.Store(false)
 	weight := quota.Weight(g.cost, e.Load, stage.Phase)
+	before := max(g.held.Load(), 0)
+	spend := func(ending) { g.spent += max(g.held.Load()-before, 0) }
+	if weight == 0 && stage.Auto != nil { // the plan does not count the few keys that such a warm-up leaves
+		return spend
+	}
 	if weight == 0 {
 		return func(ending) {}
 	}
 	left := max(g.share*float64(g.terms.Allowance)-float64(g.spent), 0)
-	before, began := max(g.held.Load(), 0), e.began
+	began := e.began
 	g.endPhase = end
 	g.endAt.Store(before + 1 + int64(left*weight/quota.Weights(g.cost, e.Load, e.Load.Phases[stage.Of:])))
 	return func(ended ending) {
 		g.endAt.Store(0)
-		g.spent += max(g.held.Load()-before, 0)
+		spend(ended)
 		if g.usedUp.Load() && !stage.Warmup {
 			e.warn(quota.Shortened(stage.Phase, int64(float64(ended.samples)/g.share), ended.at-began))
 		}

@@ -347,3 +347,36 @@ func TestPhasesAreShortenedToTheAllowance(t *testing.T) {
 		}
 	}
 }
+
+// phaseCounter records the number of samples of each phase.
+type phaseCounter struct {
+	spaceSink
+	samples []int64
+}
+
+func (s *phaseCounter) PhaseEnded(_ int, _ time.Duration, samples, _ int64) error {
+	s.samples = append(s.samples, samples)
+	return nil
+}
+
+func TestTheKeysOfAnAutomaticWarmUpCountAgainstTheAllowance(t *testing.T) {
+	const size = 100_000
+	c := &cluster{cost: driver.WriteCost{Copies: 1}}
+	w := writing(size, 0, sample.OpCreate, sample.OpCreate)
+	w.Phases[0].Name = "warm-up"
+	w.Phases[0].Warmup = true
+	w.Phases[0].For = 20 * time.Millisecond
+	w.Phases[0].Auto = &load.Auto{Least: 20 * time.Millisecond}
+	w.Phases[1].For = time.Hour
+	request := c.request(t, w, 1, &protocol.StorageTerms{Allowance: 2 * mib})
+	s := new(phaseCounter)
+	err := drivertest.Serve(t, c).Run(t.Context(), request, s)
+	if err != nil {
+		t.Fatal(err)
+	}
+	const fitting = 2*mib/size + 2 // the thread writes again before the phase has ended
+	left := min(s.samples[0], 3)   // the warm-up alternates between three keys and four
+	if keys := left + s.samples[1]; keys > fitting || keys < fitting-2 {
+		t.Errorf("%d keys are left of the warm-up, and %d were added; want about %d in all", left, s.samples[1], fitting)
+	}
+}
