@@ -70,7 +70,7 @@ func mainTryingAdvice() {
 		main()
 	}
 	var printed transcript
-	code := runProcess(io.MultiWriter(&printed, os.Stdout), io.MultiWriter(&printed, os.Stderr))
+	code := runProcess(copiedStdout{io.MultiWriter(&printed, os.Stdout)}, io.MultiWriter(&printed, os.Stderr))
 	tried, _ := io.ReadAll(log) // at worst, advice is tried twice
 	for _, advice := range adviceIn(printed.text.String()) {
 		entry := fmt.Appendf(nil, "tried %q after %s\n", advice, os.Args[1])
@@ -87,6 +87,11 @@ func mainTryingAdvice() {
 	}
 	os.Exit(code)
 }
+
+// copiedStdout lets benchctl see whether standard output is a terminal.
+type copiedStdout struct{ io.Writer }
+
+func (copiedStdout) Fd() uintptr { return os.Stdout.Fd() }
 
 // givesAdvice is false for a command line that prints data or the manual, whose commands are not
 // advice for the present situation.

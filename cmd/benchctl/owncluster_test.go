@@ -14,6 +14,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/benchctl/benchctl/internal/deployment/leftover"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/plugins/etcd/etcdtest"
 )
 
@@ -226,6 +227,7 @@ func TestRepeatsThatCannotFitAreRefused(t *testing.T) {
 
 func TestLiveClientsWithPasswords(t *testing.T) {
 	t.Parallel()
+	testenv.Quiet(t) // each login hashes the password within the operation timeout
 	c := defaultEtcd.start(t)
 	etcdtest.RequirePassword(t, []string{c.address}, nil, "password")
 	credentials := (&usersEtcd{t: t}).file("credentials", "root:password")

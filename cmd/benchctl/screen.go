@@ -3,7 +3,6 @@ package main
 import (
 	"cmp"
 	"math"
-	"os"
 	"strconv"
 
 	"github.com/spf13/cobra"
@@ -19,15 +18,18 @@ const (
 	unwrappedWidth = math.MaxInt32
 )
 
+// descriptor is an output that has a file descriptor.
+type descriptor interface{ Fd() uintptr }
+
 // onTerminal reports whether standard output is a terminal.
 func (a *app) onTerminal() bool {
-	f, isFile := a.environment.stdout.(*os.File)
+	f, isFile := a.environment.stdout.(descriptor)
 	return isFile && term.IsTerminal(int(f.Fd()))
 }
 
 // terminalSize returns the size of standard output, or zeros if that is not a terminal.
 func (a *app) terminalSize() (width, height int) {
-	f, isFile := a.environment.stdout.(*os.File)
+	f, isFile := a.environment.stdout.(descriptor)
 	if !isFile {
 		return 0, 0
 	}
