@@ -98,7 +98,8 @@ func findSides(ctx context.Context, from Source, a, b *selection.Expression) ([]
 				return nil, nil, err
 			}
 		}
-		ids[i], missing = found, append(missing, lacking...)
+		ids[i] = found
+		missing = append(missing, lacking...)
 		both = append(both, found...)
 	}
 	slices.Sort(both)

@@ -140,7 +140,7 @@ func (r *targetRun) bind(d *workload.Definition) error {
 	return err
 }
 
-// evidenceSource is a [TargetSource] that stores evidence. With any other source, it is collected anew.
+// evidenceSource is a [TargetSource] that stores evidence. With any other source, the samples are read.
 type evidenceSource interface {
 	Evidence(ctx context.Context, id int64) (*evidence.Run, error)
 }

@@ -296,7 +296,8 @@ func (s *sink) failure() error {
 	if len(s.violations) > 0 {
 		return s.several(s.violations, "other violation")
 	}
-	empty, unverified := s.several(s.empty, "other phase"), s.several(s.unverified, "other check")
+	empty := s.several(s.empty, "other phase")
+	unverified := s.several(s.unverified, "other check")
 	if empty != nil && unverified != nil {
 		return fmt.Errorf("%w; %w", empty, unverified)
 	}
