@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net"
 	"slices"
 	"strconv"
 	"strings"
@@ -15,6 +14,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/sample"
@@ -81,12 +81,12 @@ func TestLargeValuesDoNotExhaustTheHeap(t *testing.T) {
 func TestInspectionOfADefaultServer(t *testing.T) {
 	testenv.WithoutRace(t)
 	t.Parallel()
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	ports, err := host.This.TakePorts(t.Context(), 1)
 	if err != nil {
 		t.Fatal(err)
 	}
-	port := listener.Addr().(*net.TCPAddr).Port
-	listener.Close()
+	port := ports[0]
+	t.Cleanup(func() { host.This.ReleasePorts(port) })
 	unlisted := drivertest.Provisioned{Driver: Driver(), By: func(ctx context.Context, own driver.Provisioner, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
 		nodes, err := own.Provision(ctx, setup, places)
 		for _, n := range nodes {

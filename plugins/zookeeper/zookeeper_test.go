@@ -77,18 +77,28 @@ func (s *store) must(t testing.TB, thread int) *session {
 func TestConformance(t *testing.T) {
 	testenv.WithoutRace(t)
 	drivertest.Needs(t, Driver())
+	// The long sync limit prevents an election on a busy machine.
+	ensemble := driver.Setup{Nodes: 3, Options: quick("config.syncLimit", "40")}
 	t.Run("one node", func(t *testing.T) {
 		t.Parallel()
 		drivertest.Run(t, Driver(), driver.Setup{Options: quick()})
 	})
 	t.Run("three nodes", func(t *testing.T) {
 		t.Parallel()
-		setup := deploy(t, Driver(), driver.Setup{Nodes: 3, Options: quick()}).Setup
-		drivertest.Run(t, Driver(), setup)
-		t.Run("sequential reads", func(t *testing.T) {
-			setup.Reads = driver.Sequential
-			drivertest.Run(t, Driver(), setup, drivertest.EveryRead...)
-		})
+		drivertest.Run(t, Driver(), ensemble)
+	})
+	t.Run("three nodes, sequential reads", func(t *testing.T) {
+		t.Parallel()
+		setup := ensemble
+		setup.Reads = driver.Sequential
+		drivertest.Run(t, Driver(), setup, drivertest.EveryRead...)
+	})
+	// On an existing ensemble, each case ends with thousands of requests that evict its values. So
+	// this runs only the cases that treat such an ensemble differently.
+	t.Run("three existing nodes", func(t *testing.T) {
+		t.Parallel()
+		setup := asExternal(t, deploy(t, Driver(), ensemble), quick())
+		drivertest.Run(t, Driver(), setup, "values", "guarantees", "clean", "counting")
 	})
 }
 
