@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"net"
 	"net/http"
 	"net/http/httptest"
 	"os/exec"
@@ -16,6 +15,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/core/host"
 )
 
 func openStore(t *testing.T, setup driver.Setup) *store {
@@ -41,17 +41,11 @@ func startClientAgent(t *testing.T, s *store) string {
 	if err := errors.Join(err, s.get(t.Context(), agentPath, &self)); err != nil {
 		t.Fatal(err)
 	}
-	var ports [2]int
-	var listeners [2]net.Listener
-	for i := range ports {
-		if listeners[i], err = net.Listen("tcp", "127.0.0.1:0"); err != nil {
-			t.Fatal(err)
-		}
-		ports[i] = listeners[i].Addr().(*net.TCPAddr).Port
+	ports, err := host.This.TakePorts(t.Context(), 2)
+	if err != nil {
+		t.Fatal(err)
 	}
-	for _, l := range listeners {
-		l.Close()
-	}
+	t.Cleanup(func() { host.This.ReleasePorts(ports...) })
 	agent := exec.CommandContext(t.Context(), binary, "agent", "-node=client", "-bind=127.0.0.1", "-dns-port=-1", "-disable-host-node-id",
 		"-hcl=disable_update_check=true", "-data-dir="+filepath.Join(t.TempDir(), "data"),
 		fmt.Sprint("-http-port=", ports[0]), fmt.Sprint("-serf-lan-port=", ports[1]), fmt.Sprintf("-retry-join=%s:%d", self.Member.Addr, self.Member.Port))
@@ -77,7 +71,7 @@ func startClientAgent(t *testing.T, s *store) string {
 func TestInspectionThroughAClientAgent(t *testing.T) {
 	t.Parallel()
 	drivertest.Needs(t, Driver())
-	setup := drivertest.Deploy(t, Driver(), driver.Setup{Nodes: 3, Timeout: time.Minute}).Setup
+	setup := drivertest.Deploy(t, Driver(), driver.Setup{Nodes: 3, Timeout: time.Minute, Options: steady}).Setup
 	setup.Endpoints, setup.Nodes, setup.KeyPrefix = []string{startClientAgent(t, openStore(t, setup))}, 1, "/team/bench"
 	s := openStore(t, setup)
 	if members, err := s.Members(t.Context()); err != nil || len(members) != 3 || slices.ContainsFunc(members, func(m driver.Member) bool { return m.NonVoting }) {

@@ -25,6 +25,9 @@ func TestMain(m *testing.M) {
 // shortSession makes sessions expire sooner than by default.
 var shortSession = map[string]string{driver.OptionSessionTimeout: "4s"}
 
+// steady keeps a leader in office on a busy machine. By default it steps down after a stall of 500 ms.
+var steady = map[string]string{"raft-multiplier": "5"}
+
 func TestConformance(t *testing.T) {
 	testenv.WithoutRace(t)
 	t.Parallel()
@@ -36,7 +39,7 @@ func TestConformanceOfStaleReads(t *testing.T) {
 	testenv.WithoutRace(t)
 	t.Parallel()
 	drivertest.Needs(t, Driver())
-	drivertest.Run(t, Driver(), driver.Setup{Nodes: 3, Reads: driver.Stale, Options: shortSession}, drivertest.EveryRead...)
+	drivertest.Run(t, Driver(), driver.Setup{Nodes: 3, Reads: driver.Stale, Options: steady}, drivertest.EveryRead...)
 }
 
 // Sessions connected to the killed leader must fail over and keep their ephemeral keys and

@@ -14,7 +14,9 @@ import (
 func TestSessionFailsOverFromUnresponsiveEndpoint(t *testing.T) {
 	t.Parallel()
 	drivertest.Needs(t, Driver())
-	setup := drivertest.Deploy(t, Driver(), driver.Setup{Timeout: 2 * time.Second, Options: shortSession}).Setup
+	// The timeouts also apply to the put and the renewal that must succeed on a busy machine.
+	options := map[string]string{driver.OptionSessionTimeout: "10s"}
+	setup := drivertest.Deploy(t, Driver(), driver.Setup{Timeout: 5 * time.Second, Options: options}).Setup
 	proxy, silence := enginetest.Proxy(t, setup.Endpoints[0])
 	setup.Endpoints = []string{proxy, setup.Endpoints[0]}
 	store, err := Driver().Open(t.Context(), setup)

@@ -71,7 +71,7 @@ func TestPasswords(t *testing.T) {
 	testenv.Slow(t)
 	testenv.WithoutRace(t)
 	t.Parallel()
-	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Timeout: time.Minute}) // a login hashes the password, which is slow on a busy machine
+	deployed := drivertest.Deploy(t, withFlags("--bcrypt-cost=4"), driver.Setup{Timeout: time.Minute})
 	etcdtest.RequirePassword(t, deployed.Endpoints(), nil, "right")
 	file := filepath.Join(t.TempDir(), "credentials")
 	write := func(text string) {
@@ -99,7 +99,7 @@ func TestPasswords(t *testing.T) {
 func TestPasswordsInTheEnvironment(t *testing.T) {
 	testenv.Slow(t)
 	testenv.WithoutRace(t)
-	deployed := drivertest.Deploy(t, Driver(), driver.Setup{})
+	deployed := drivertest.Deploy(t, withFlags("--bcrypt-cost=4"), driver.Setup{})
 	etcdtest.RequirePassword(t, deployed.Endpoints(), nil, "right")
 	t.Setenv("BENCHCTL_ETCD_CREDENTIALS", "root:right")
 	served, err := Driver().Open(t.Context(), asExternal(t, deployed, nil))

@@ -97,7 +97,7 @@ func TestListsMaintenanceOperations(t *testing.T) {
 func TestReplaceMember(t *testing.T) {
 	t.Parallel()
 	testenv.Slow(t)
-	drivertest.ReplacesMembers(t, Driver(), driver.Setup{})
+	drivertest.ReplacesMembers(t, Driver(), driver.Setup{Options: steady()})
 }
 
 // The server never responds to a membership change that Raft has dropped.

@@ -175,6 +175,8 @@ func TestPodsOverQuota(t *testing.T) {
 	t.Parallel()
 	ns := namespace(t)
 	admin(t, "", "create", "quota", "few", "--namespace", ns, "--hard=pods=0")
+	// Until the quota has a status, Kubernetes rejects a pod for another reason.
+	admin(t, "", "wait", "--for=jsonpath={.status.used.pods}=0", "quota/few", "--namespace", ns, "--timeout=2m")
 	said := refusal(t, kube.Options{Namespace: ns, Image: image, Patience: 5 * time.Second})
 	if !strings.Contains(said, "did not get its 1 pods within PATIENCE: ") || !strings.Contains(said, "exceeded quota") {
 		t.Error(said)
