@@ -55,10 +55,13 @@ demo: build
 	@echo '  $(COMPARE),zookeeper'
 
 # The tests that need only Go and a C compiler. PACKAGES narrows them, and RACE=1 tests the
-# packages in which goroutines share memory with the race detector.
+# packages in which goroutines share memory with the race detector. An internal package is one of
+# them as soon as its code or its tests start a goroutine, or use a channel or a lock.
 PACKAGES = ./... ./.ci/testrun
+SHARING  = ^[[:space:]]*go |<-|"sync|/sync/|AfterFunc|httptest|\.Parallel
 RACING   = ./core/driver/... ./core/protocol ./core/engine/... ./core/plugin ./core/client ./core/launch ./core/host/... \
-	./core/node ./core/machine ./core/network ./internal/... ./core/experiment ./core/archive \
+	./core/node ./core/machine ./core/network ./core/experiment ./core/archive \
+	$(sort $(dir $(shell grep -rlE --include='*.go' '$(SHARING)' ./internal))) \
 	$(filter-out $(EMBEDDED),$(addsuffix ...,$(sort $(dir $(wildcard ./plugins/*/*.go)))) ./plugins/internal/...)
 TESTRUN  = go run ./.ci/testrun $(if $(RACE),-race '$(RACING)') $(TESTFLAGS)
 
@@ -109,7 +112,10 @@ endure:
 	STATS_TEST_LONG=1 go test -v -timeout 30m -run AdaptiveGates ./core/results
 
 # Format, lint with the import rules, go.mod tidy, the Go API compatible, generated code fresh.
+# The linter and the compiler that it calls would spend much of their time collecting garbage.
 SOURCES = .ci cmd core docs internal plugins migrations workloads
+check: export GOGC = off
+check: export GOMEMLIMIT = 4GiB
 check: $(TOOLS)/tools
 	test -z "$$(gofmt -l $(SOURCES))" || { gofmt -d $(SOURCES); exit 1; }
 	$(TOOLS)/golangci-lint run ./... ./.ci/testrun

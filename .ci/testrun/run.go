@@ -28,6 +28,9 @@ import (
 type pkg struct {
 	ImportPath, Dir           string
 	TestGoFiles, XTestGoFiles []string
+	// Untagged says that shortTag omits none of the package's files. A binary records its build
+	// tags, so only one that is built without the tag serves both tiers.
+	Untagged bool
 }
 
 func (p pkg) files() []string { return slices.Concat(p.TestGoFiles, p.XTestGoFiles) }
@@ -120,6 +123,7 @@ func (r *runner) short(ctx context.Context, patterns []string) ([]result, error)
 	}
 	var jobs []job
 	for _, p := range pkgs {
+		p.Untagged = slices.ContainsFunc(all, func(q pkg) bool { return q.ImportPath == p.ImportPath && slices.Equal(q.files(), p.files()) })
 		jobs = append(jobs, job{pkg: p, race: r.races(p), short: true})
 	}
 	ran, err := r.buildAndRun(ctx, jobs)
@@ -240,12 +244,25 @@ func (r *runner) binaries(race bool) string {
 
 // build links the test binaries of the jobs with, or of those without, the race detector.
 func (r *runner) build(ctx context.Context, jobs []job, race bool) error {
-	var pkgs []string
+	var tagged, untagged []string
 	for _, j := range jobs {
-		if j.race == race && !slices.Contains(pkgs, j.ImportPath) {
-			pkgs = append(pkgs, j.ImportPath)
+		switch {
+		case j.race != race:
+		case j.short && !j.Untagged:
+			tagged = append(tagged, j.ImportPath)
+		case !slices.Contains(untagged, j.ImportPath):
+			untagged = append(untagged, j.ImportPath)
 		}
 	}
+	err := r.link(ctx, untagged, race)
+	if err != nil {
+		return err
+	}
+	return r.link(ctx, tagged, race, shortTag)
+}
+
+// link builds the test binaries of some packages with one go command.
+func (r *runner) link(ctx context.Context, pkgs []string, race bool, flags ...string) error {
 	if len(pkgs) == 0 {
 		return nil
 	}
@@ -256,10 +273,7 @@ func (r *runner) build(ctx context.Context, jobs []job, race bool) error {
 	if r.cover != "" {
 		args = append(args, "-coverpkg=./...")
 	}
-	if jobs[0].short {
-		args = append(args, shortTag)
-	}
-	cmd := exec.CommandContext(ctx, "go", append(args, pkgs...)...)
+	cmd := exec.CommandContext(ctx, "go", slices.Concat(args, flags, pkgs)...)
 	// The compiler and the linker free little memory, so collecting garbage early only costs CPU time.
 	cmd.Env = append([]string{"GOGC=off", "GOMEMLIMIT=1GiB"}, os.Environ()...)
 	if out, err := cmd.CombinedOutput(); err != nil {
