@@ -110,6 +110,7 @@ endure:
 	go test -v -tags endure -timeout 120m -run 'TestRentedMachinesAtLength|TestEveryKindSurvivesALostHost' ./cmd/benchctl
 	STATS_TEST_LONG=1 go test -v -timeout 30m ./core/stats
 	STATS_TEST_LONG=1 go test -v -timeout 30m -run AdaptiveGates ./core/results
+	STATS_TEST_LONG=1 go test -v -timeout 30m -run ErrorRatesWithSharedNoise ./core/comparison
 
 # Format, lint with the import rules, go.mod tidy, the Go API compatible, generated code fresh.
 # The linter and the compiler that it calls would spend much of their time collecting garbage.

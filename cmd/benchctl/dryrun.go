@@ -19,6 +19,7 @@ import (
 	"github.com/benchctl/benchctl/core/runner"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/execution/design"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -278,9 +279,11 @@ func formatPlannedRuns(plan *experiment.Plan, runs int) string {
 func describeStoppingRule(plan *experiment.Plan) string {
 	rule := plan.Kind().Rule
 	repeats := repeatsOf(plan)
-	if strings.Contains(rule, "REPEATS") && repeats <= stats.FewestPaired {
+	fewest := design.FirstStop(plan.Paired, plan.Precision)
+	if strings.Contains(rule, "REPEATS") && repeats <= fewest {
 		rule = "it stops after " + format.Count(repeats, "repeat") + ", or when its budget of BUDGET ends"
 	}
-	rule = strings.ReplaceAll(rule, "REPEATS", fmt.Sprintf("%d to %d", stats.FewestPaired, repeats))
+	rule = strings.ReplaceAll(rule, "REPEATS", fmt.Sprintf("%d to %d", fewest, repeats))
+	rule = strings.ReplaceAll(rule, "GOAL", design.DescribeGoal(plan.Precision))
 	return strings.ReplaceAll(rule, "BUDGET", format.ExactDuration(withinBudget(plan, math.MaxInt64)))
 }

@@ -184,7 +184,7 @@ func Of(m Measured) (*Comparison, error) {
 		if load.united == "" && selection.Varies(load.Runs, "experiment") {
 			load.mixture = newMixture(&m, load)
 		}
-		load.LeftOut, load.computed = messages(left), ranked(unsettled(load), load.computed, left)
+		load.LeftOut, load.computed = messages(left), ranked(unsettled(load), warnClimbing(load), load.computed, left)
 		intervals = intervals.and(counted[i])
 		if n := len(c.Workloads); n > 0 && c.Workloads[n-1].Name == load.Name && c.Workloads[n-1].Version == load.Version {
 			c.Workloads[n-1].namesake, load.namesake = true, true

@@ -13,7 +13,7 @@ import (
 )
 
 // This file compares some series pair by pair. An estimate uses only the runs of those series, so a
-// narrower selection cannot change it.
+// narrower selection cannot change it. Its interval can change if the rows share their noise.
 
 // allOperations names a result that covers all operations.
 const allOperations = "all"
@@ -85,13 +85,7 @@ func (t pairTest) samePair(all []pairTest) []pairTest {
 	return slices.DeleteFunc(slices.Clone(all), func(other pairTest) bool { return other.Side != t.Side || other.versus != t.versus })
 }
 
-func judgeTests(tests []pairTest, level float64) {
-	cells := make([]Compared, len(tests))
-	for i, t := range tests {
-		cells[i] = t.Compared
-	}
-	judgeFamily(cells, level)
-}
+func judgeTests(tests []pairTest, level float64) { judgeFamily(cellsOf(tests), level) }
 
 // compare returns one result for all units if they agree, and otherwise one for each.
 func (g *setupGrid) compare(series []*Series) (results []*unitResult) {
@@ -245,6 +239,10 @@ func (r *unitResult) means() (all []stats.Estimate) {
 // stores get no further chance of a finding.
 func (g *setupGrid) judgeStores() {
 	main := testsOf(g.main.results)
+	if slices.ContainsFunc(cellsOf(main), hasRoundRatios) {
+		g.judgeSharingNoise()
+		return
+	}
 	judgeTests(main, Significance)
 	others := map[[2]int][]pairTest{}
 	for _, row := range g.setups {
@@ -266,6 +264,25 @@ func (g *setupGrid) judgeStores() {
 			judgeTests(tests, Significance)
 		}
 	}
+}
+
+// judgeSharingNoise is judgeStores for an experiment that repeats until its headline is decided.
+func (g *setupGrid) judgeSharingNoise() {
+	var others []Compared
+	byPair := map[[2]int][]Compared{}
+	for _, row := range g.setups {
+		for _, t := range testsOf(row.results) {
+			pair := [2]int{t.versus, t.Side}
+			byPair[pair] = append(byPair[pair], t.Compared)
+			if row != g.main {
+				others = append(others, t.Compared)
+			}
+		}
+	}
+	for _, cells := range byPair {
+		shareNoise(cells)
+	}
+	judgeLeaders(cellsOf(testsOf(g.main.results)), others)
 }
 
 // pairs converts the judged tests. `names` has a name for each series.

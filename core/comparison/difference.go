@@ -143,7 +143,8 @@ type Cell struct {
 	extended   *earlierLooks     // nil unless the experiment was extended
 	adaptive   int               // the most repeats, if the sides come from an adaptive gate
 
-	untilHeadline bool // the adaptive experiment is not a gate
+	untilHeadline bool         // the adaptive experiment is not a gate
+	ratios        *roundRatios // nil unless such an experiment has enough rounds for a verdict
 }
 
 // MarshalJSON adds the adjusted p-value if it is known.
@@ -276,6 +277,7 @@ func (c *Cell) between(unit Unit, baseline, side sampled) {
 	}
 	c.adaptive = mostRepeatsOf(baseline.rows, side.rows)
 	c.untilHeadline = repeatsUntilHeadline(side.rows)
+	c.noteRounds(unit, baseline, side)
 	c.replay(unit, baseline, side)
 }
 

@@ -9,8 +9,8 @@ import (
 	"github.com/benchctl/benchctl/internal/execution/rerun"
 )
 
-// An experiment with a budget but without a gate repeats until its headline is decided. It uses the
-// sequential test of an adaptive gate, but looks as soon as there are enough repeats for a t-test.
+// An experiment with a budget but without a gate repeats until its headline is decided. sharednoise.go
+// judges its ratios. A difference that is no ratio gets the sequential test of an adaptive gate.
 
 // Undecided reports whether more repeats are needed to tell which side is best.
 func (s *Summary) Undecided() bool { return finding.Of(s).Undecided() }

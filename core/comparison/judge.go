@@ -147,6 +147,7 @@ func (k Criteria) Judge(all []*Differences) (tests int) {
 
 // judgeUngated judges cells of one workload that have no threshold.
 func judgeUngated(cells []Compared) (tests int) {
+	shareNoiseInTables(cells)
 	var primary, others []Compared
 	for _, c := range cells {
 		switch {
@@ -164,7 +165,11 @@ func judgeUngated(cells []Compared) (tests int) {
 			others = append(others, c)
 		}
 	}
-	return judgeFamily(primary, Significance) + judgeFamily(others, Significance)
+	tests += judgeFamily(others, Significance)
+	if slices.ContainsFunc(primary, hasRoundRatios) {
+		return tests + judgeLeaders(splitMain(primary))
+	}
+	return tests + judgeFamily(primary, Significance)
 }
 
 // Split splits each workload into sides by the given keys, as [Comparison.By] does, or else by
@@ -189,6 +194,9 @@ func (c *Cell) leaveUntested() {
 // each verdict from the cell's interval. Cells with too few repeats even for a single test
 // do not count towards the correction. `rate` is the family's false discovery rate.
 func judgeFamily(cells []Compared, rate float64) (tests int) {
+	if slices.ContainsFunc(cells, hasRoundRatios) {
+		return judgeTogether(cells, rate, stats.Adjust)
+	}
 	scale := rate / Significance
 	ps := make([]float64, len(cells))
 	for i, c := range cells {
@@ -236,8 +244,15 @@ func (c Compared) conclude(level float64) {
 // drawVerdict sets the verdict that follows from the cell's interval.
 func (c Compared) drawVerdict() {
 	d, margin := c.Difference, cmp.Or(c.Of.Margin, stats.DefaultMargin)
-	c.Test, c.RepeatsNeeded = d.Test(), 0
-	switch c.decision(margin) {
+	c.Test = d.Test()
+	c.setVerdict(c.decision(margin), func() int { return d.RepeatsToDecide(margin) })
+}
+
+// setVerdict sets the verdict of a decision. `repeats` estimates how many would settle an undecided cell.
+func (c Compared) setVerdict(decision stats.Decision, repeats func() int) {
+	d := c.Difference
+	c.RepeatsNeeded = 0
+	switch decision {
 	case stats.Different:
 		c.Outcome, c.Verdict = Differs, Worse
 		if c.Incomparable() != "" || c.Table.server && c.Table.Better == "" {
@@ -248,7 +263,7 @@ func (c Compared) drawVerdict() {
 	case stats.Equal:
 		c.Outcome, c.Verdict = Equivalent, Same
 	default:
-		c.Outcome, c.Verdict, c.RepeatsNeeded = Inconclusive, Same, d.RepeatsToDecide(margin)
+		c.Outcome, c.Verdict, c.RepeatsNeeded = Inconclusive, Same, repeats()
 		if !d.Enough {
 			c.Verdict = TooFew
 		}

@@ -96,7 +96,11 @@ func (g *setupGrid) describeValues(row *setupRow) finding.Setup {
 func (g *setupGrid) compareCounts(key string, store int, a, b *setupRow) (pairs []finding.Pair, tests []pairTest) {
 	results := g.compare([]*Series{a.series[store], b.series[store]})
 	tests = testsOf(results)
-	judgeTests(tests, Significance)
+	looks := 1
+	if len(g.stores) == 1 { // these tests are then the headline
+		looks = mostLooks(cellsOf(tests))
+	}
+	judgeTests(tests, Significance/float64(looks))
 	for _, r := range results {
 		for _, p := range r.pairs([]string{a.run.Value(key), b.run.Value(key)}) {
 			p.At[finding.Stores] = g.stores[store]

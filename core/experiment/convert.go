@@ -38,6 +38,7 @@ func (t Terms) toDesign() design.Terms {
 		FairSettings:    (*design.Settings)(t.FairSettings),
 		ScrapeUnderLoad: t.ScrapeUnderLoad,
 		Sizing:          t.Sizing,
+		Precision:       t.Precision,
 	}
 	for _, skip := range t.Skipped {
 		terms.Skipped = append(terms.Skipped, design.Skip(skip))
@@ -61,6 +62,7 @@ func termsFromDesign(t design.Terms) Terms {
 		FairSettings:    (*Settings)(t.FairSettings),
 		ScrapeUnderLoad: t.ScrapeUnderLoad,
 		Sizing:          t.Sizing,
+		Precision:       t.Precision,
 	}
 	for _, skip := range t.Skipped {
 		terms.Skipped = append(terms.Skipped, Skip(skip))

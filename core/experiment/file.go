@@ -10,6 +10,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/values/hardware"
 	"github.com/benchctl/benchctl/internal/values/input"
@@ -25,7 +26,7 @@ var (
 // The fields allowed in each YAML mapping.
 var (
 	experimentFields = []string{"name", "summary", "seed", "repeat", "until_decided", "paired", "profile", "labels", "timeout", "verify",
-		"key_prefix", "hosts", "threads", "stores", "setups", "workloads", "exclude", "skip_unsupported", "fair", "brief_single_node", "scorecard", "require", "budget", "fail_on_inconclusive", "sizing"}
+		"key_prefix", "hosts", "threads", "stores", "setups", "workloads", "exclude", "skip_unsupported", "fair", "brief_single_node", "scorecard", "require", "budget", "precision", "fail_on_inconclusive", "sizing"}
 	setupFields    = slices.Concat([]string{"name", "nodes"}, dimensionFields(), []string{"hardware", "options", "env", "endpoints", "server_metrics"})
 	workloadFields = []string{"workload", "params", "threads", "nodes", "reads", "repeat", "paired", "fail_on", "raise"}
 )
@@ -128,6 +129,13 @@ func (p *reading) terms(top map[string]yamlfile.Entry) {
 			p.Fail(p.At(e.Value), "until_decided: %v", err)
 		}
 		p.DecideWithin(margin)
+	})
+	p.Field(top, "precision", func(e yamlfile.Entry) {
+		precision, err := stats.ParseMargin(p.TextOf(e))
+		if err != nil {
+			p.Fail(p.At(e.Value), "precision: %v", err)
+		}
+		p.Precision = precision
 	})
 	p.Field(top, "paired", func(e yamlfile.Entry) { p.Paired = p.Boolean(e) })
 	p.Field(top, "skip_unsupported", func(e yamlfile.Entry) { p.SkipUnsupported = p.Boolean(e) })

@@ -8,6 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/execution/design"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
 )
@@ -15,12 +16,16 @@ import (
 // This file plans an experiment that repeats until its headline is decided: see Terms.Budget.
 
 // headlineRepeats is the most repeats of such an experiment, unless its file sets `repeat`. Each
-// further repeat that is allowed widens the intervals of the earlier ones.
+// further repeat that is allowed makes the verdicts of the earlier ones stricter.
 const headlineRepeats = 10
 
 // checkHeadline rejects a spec that has a budget, but not exactly one headline to decide.
 func (s Spec) checkHeadline() error {
 	switch {
+	case s.Precision < 0 || s.Precision >= 1:
+		return fmt.Errorf("invalid precision %v: want a fraction between 0 and 1", s.Precision)
+	case s.Budget == 0 && s.Precision > 0:
+		return errors.New("`precision` needs a `budget`, and no `fail_on` or `raise`")
 	case s.Budget == 0:
 		return nil
 	case s.Budget < 0:
@@ -36,11 +41,12 @@ func (s Spec) checkHeadline() error {
 }
 
 // HeadlineRuns returns those of the pending runs that an experiment with [Terms.Budget] would execute
-// if its headline stayed decided, or undecided.
+// if its headline stayed decided, or undecided. With [Terms.Precision], a decided headline must also be precise.
 //
 // A repeat in which a run has ended is always completed. Another begins only if it fits into the
-// budget even when it takes as long as the slowest so far. A decided headline still gets the repeats
-// that the confidence interval of a median needs, as far as they fit into half of the budget.
+// budget even when it takes as long as the slowest so far. Unless a paired experiment has
+// reached its precision, a decided headline still gets the repeats that the confidence interval of a median
+// needs, as far as they fit into half of the budget.
 func (p *Plan) HeadlineRuns(pending []Run, archived []record.Run, decided bool) []Run {
 	spent, steps := p.timeSpent(archived)
 	repeats := map[int]time.Duration{}
@@ -53,9 +59,14 @@ func (p *Plan) HeadlineRuns(pending []Run, archived []record.Run, decided bool) 
 		chosen[repeat] = true
 		slowest = max(slowest, took)
 	}
-	limit, most := p.Budget, max(stats.Enough, len(chosen)+1)
-	if decided && len(chosen) >= stats.FewestPaired {
-		limit, most = p.Budget/2, stats.Enough
+	fewest := design.FirstStop(p.Paired, p.Precision)
+	wanted := stats.Enough
+	if p.Paired && p.Precision > 0 {
+		wanted = fewest
+	}
+	limit, most := p.Budget, max(wanted, len(chosen)+1)
+	if decided && len(chosen) >= fewest {
+		limit, most = p.Budget/2, wanted
 	}
 	for _, run := range pending {
 		if !chosen[run.Repeat] && len(chosen) < most && spent+slowest < limit {

@@ -31,7 +31,12 @@ func TestHeadlineRuns(t *testing.T) {
 		each    time.Duration
 		decided bool
 		want    int
+		precise bool // the plan has a precision
 	}{
+		"the start, with a precision":         {precise: true, want: 6},
+		"too early, with a precision":         {precise: true, ended: 4, each: time.Minute, decided: true, want: 2},
+		"precise after three rounds":          {precise: true, ended: 6, each: time.Second, decided: true},
+		"imprecise after three rounds":        {precise: true, ended: 6, each: time.Minute, want: 2},
 		"the start":                           {want: 12},
 		"too early for a decision":            {ended: 6, each: 4 * time.Minute, decided: true, want: 2},
 		"decided and cheap":                   {ended: 8, each: time.Minute, decided: true, want: 4},
@@ -44,6 +49,10 @@ func TestHeadlineRuns(t *testing.T) {
 		"a repeat that has begun is finished": {ended: 3, each: time.Hour, decided: true, want: 1},
 	} {
 		t.Run(name, func(t *testing.T) {
+			plan := *plan
+			if c.precise {
+				plan.Precision = 0.1
+			}
 			var archived []record.Run
 			for _, run := range plan.Runs[:c.ended] {
 				began := time.Unix(0, 0).Add(time.Duration(run.Repeat) * c.each)
@@ -65,6 +74,7 @@ func TestABudgetNeedsOneHeadline(t *testing.T) {
 		"until decided":    func(s *Spec) { s.UntilDecided = 0.05 },
 		"reused clusters":  func(s *Spec) { s.ReuseClusters = true },
 		"too many repeats": func(s *Spec) { s.Repeat = 201 },
+		"only a precision": func(s *Spec) { s.Budget, s.Precision = 0, 0.1 },
 	} {
 		spec, err := ParseFile("h.yaml", []byte(headlineFile), workloads.Find)
 		if err != nil {

@@ -69,6 +69,9 @@ type Terms struct {
 	// Budget, unless it is 0, repeats the experiment only until its headline is decided, and only within
 	// this time: see [Plan.HeadlineRuns]. A gate and a capacity search have budgets of their own.
 	Budget time.Duration `json:"budget_ns,omitempty"`
+	// Precision, unless it is 0, also repeats such an experiment until the confidence intervals of its
+	// headline are within this fraction of their ratios.
+	Precision float64 `json:"precision,omitempty"`
 	// Paired deploys the sides of each comparison together. The sides then take turns
 	// running their measured phases in short time slices. In a Plan, this field is set
 	// only if every run is paired: see [Plan.IsPaired].

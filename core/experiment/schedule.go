@@ -389,6 +389,7 @@ func (t *tally) archive(phase load.Phase) {
 	}
 	_ = t.writer.Event(record.Event{At: t.clock.Elapsed(), Kind: SlicesEvent, Detail: detail}) // see RunWriter
 	warn(t.writer, t.run, inPhase(phase.Name, t.warnings(t.cores()))...)
+	t.trend.archiveHalves(t.writer, phase.Name, t.took, t.ops)
 }
 
 func (t *tally) meanSlice() time.Duration { return t.took / time.Duration(max(t.slices, 1)) }

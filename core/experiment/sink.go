@@ -160,7 +160,11 @@ func (s *sink) PhaseEnded(phase int, at time.Duration, samples, unstarted int64)
 	}
 	closed := !p.Faulty && !slices.ContainsFunc(p.Each(), func(own load.Phase) bool { return own.Rate > 0 || own.Active > 0 }) // with a rate, ramp or fault, throughput is expected to change
 	// The schedule of a paired round checks its sides together.
-	if !p.Warmup && closed && s.side == nil && s.trend.rising(at, samples) {
+	watched := !p.Warmup && closed && s.side == nil
+	if watched {
+		s.trend.archiveHalves(s.writer, p.Name, at, samples)
+	}
+	if watched && s.trend.rising(at, samples) {
 		err := archiveRise(s.writer, s.run, p.Name, at)
 		if err != nil {
 			return err

@@ -6,13 +6,15 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 const (
-	trendLeast = 2 * time.Second        // shorter phases are not checked for a trend
-	trendStep  = 200 * time.Millisecond // minimum step; progress arrives every 250 ms
-	trendSteps = 120                    // maximum number of steps in a phase
+	trendLeast  = 2 * time.Second        // shorter phases are not checked for a trend
+	trendStep   = 200 * time.Millisecond // minimum step; progress arrives every 250 ms
+	halvesLeast = time.Second            // the halves of shorter phases are not compared
+	trendSteps  = 120                    // maximum number of steps in a phase
 )
 
 // trend tracks the throughput of a phase over time.
@@ -89,6 +91,18 @@ func (t *trend) opsAt(at time.Duration) float64 {
 	}
 	after := t.points[next]
 	return float64(before.ops) + float64(after.ops-before.ops)*float64(at-before.at)/float64(after.at-before.at)
+}
+
+// archiveHalves records how much faster the second half of a phase was than the first.
+func (t *trend) archiveHalves(w RunWriter, phase string, ended time.Duration, ops int64) {
+	if ended-t.began < halvesLeast || len(t.points) < 2 {
+		return
+	}
+	first := t.opsAt(t.began + (ended-t.began)/2)
+	second := float64(ops) - first
+	if first > 0 && second > 0 {
+		writePhaseValue(w, record.PhaseValue{Phase: phase, Name: metric.ThroughputRise, Value: second/first - 1})
+	}
 }
 
 // stillWarming reports whether a side's throughput rose by more than the machine's speed did. The sides

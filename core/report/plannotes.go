@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/execution/design"
 	"github.com/benchctl/benchctl/internal/execution/kind"
 )
@@ -30,7 +29,9 @@ func (r Review) planNotes() (notes []string) {
 			add(fmt.Sprintf("Experiment %d adapted the suite %s: %s.", e.ID, plan.Suite.Ref, strings.Join(plan.Suite.Adapted, "; ")))
 		}
 		if plan.Kind() == kind.Headline {
-			add(fmt.Sprintf("After %d repeats, an experiment with a budget may stop once its headline is decided. The confidence intervals of the ratios allow for that.", stats.FewestPaired))
+			add(fmt.Sprintf("After %d repeats, an experiment with a budget may stop once its headline is %s. The rows share their estimate of the noise. "+
+				"A leader is named only after a correction for the many rows and for stopping early, so a confidence interval alone does not name one.",
+				design.FirstStop(plan.Paired, plan.Precision), design.DescribeGoal(plan.Precision)))
 		}
 		if slices.ContainsFunc(plan.Runs, func(run design.Run) bool { return run.BriefWarmUp }) {
 			add("An automatic warm-up of a single node ended at the store's minimum, unless throughput was clearly still changing.")

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 )
 
 // headlineRuns chooses the runs of an experiment that repeats until its headline is decided. It analyzes
@@ -31,7 +32,8 @@ func (s *Scheduler) headlineRuns(ctx context.Context, id int64, pending []experi
 		return nil, err
 	}
 	previous := s.needed
-	s.needed = s.plan.HeadlineRuns(pending, archived, summary != nil && !summary.Undecided())
+	settled := summary != nil && !summary.Undecided() && finding.Of(summary).Precise(s.plan.Precision)
+	s.needed = s.plan.HeadlineRuns(pending, archived, settled)
 	if s.Note != nil && summary != nil && len(previous) > 0 && len(s.needed) > 0 {
 		s.Note(fmt.Sprintf("provisional, after %s: %s", format.Count(previous[0].Repeat+1, "repeat"), summary.Provisional()))
 	}

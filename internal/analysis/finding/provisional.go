@@ -26,6 +26,18 @@ func (s *Summary) Provisional() string {
 	return strings.Join(clauses, "; ")
 }
 
+// Precise reports whether the confidence intervals of the headline's ratios are within a fraction of
+// them. It is true if that fraction is 0, or if the claim has no main setup.
+func (s *Summary) Precise(fraction float64) bool {
+	claim, bySetup := s.Claim.(Setups)
+	if !bySetup || fraction == 0 {
+		return true
+	}
+	return !slices.ContainsFunc(claim.MainPairs(), func(p Pair) bool {
+		return p.Ratio.Known() && p.Ratio.High > (1+fraction)*p.Ratio.Value
+	})
+}
+
 // stateClosest compares the first store with the second, or returns "" if the pairs give no order.
 func (w writer) stateClosest(pairs []Pair) string {
 	unusable := func(p Pair) bool { return p.Incomparable != "" || !p.Ratio.Known() }

@@ -84,6 +84,7 @@ type Terms struct {
 	ReuseClusters   bool                 `json:"reuse_clusters,omitempty"`
 	UntilDecided    float64              `json:"until_decided,omitempty"`
 	Budget          time.Duration        `json:"budget_ns,omitempty"`
+	Precision       float64              `json:"precision,omitempty"`
 	Paired          bool                 `json:"paired,omitempty"`
 	Require         []string             `json:"require,omitempty"`
 	Scorecard       bool                 `json:"scorecard,omitempty"`

@@ -15,7 +15,7 @@ type Kind struct {
 	Sequential bool
 	// Grows means that more runs may turn out to be needed than are expected at the start.
 	Grows bool
-	// Rule is the stopping rule in words. BUDGET and REPEATS stand for the plan's values.
+	// Rule is the stopping rule in words. BUDGET, GOAL and REPEATS stand for the plan's values.
 	Rule string
 	// Spared says why planned runs were omitted, if that is worth saying.
 	Spared string
@@ -85,7 +85,7 @@ var (
 		Fields:     HasBudget,
 		StopsEarly: true,
 		Grows:      true,
-		Rule:       "it repeats until the headline is decided, REPEATS times, within a budget of BUDGET",
+		Rule:       "it repeats until the headline is GOAL, REPEATS times, within a budget of BUDGET",
 		Slides:     true,
 
 		ScrapesBetweenPhases: true,

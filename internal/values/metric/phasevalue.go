@@ -37,6 +37,10 @@ const (
 	LoadRoundTrip = "load-round-trip" // from the load to an existing cluster
 )
 
+// ThroughputRise is the name of the value for the relative change in throughput from the first half of
+// a closed-loop phase to the second.
+const ThroughputRise = "throughput-rise"
+
 // CPUBusyOn returns the name of the value for the fraction of a host's cores that a run used.
 func CPUBusyOn(host string) string { return CPUBusy + "@" + host }
 
@@ -55,7 +59,7 @@ func UnitOfValue(name string) Unit {
 		return Fraction
 	}
 	switch name {
-	case CPUBusy, GeneratorBusy, DiskBusy:
+	case CPUBusy, GeneratorBusy, DiskBusy, ThroughputRise:
 		return Fraction
 	case FsyncTime, DiskLatency, RoundTrip, LoadRoundTrip, StoreOutage, StoreOutageAtLeast:
 		return Nanoseconds

@@ -37,6 +37,13 @@ var (
 		Effect:   "A store that is still warming up looks slower than it is at steady state.",
 		Remedy:   "Lengthen the warm-up.",
 	})
+	StoreClimbing = define(Kind{
+		Code: "store-climbing", Scope: run, Severity: caution,
+		Template: "{store} was not at steady state: on average, it was {fraction} faster in the second half of phase {during} than in the first",
+		Meaning:  "Over all runs of a store with one number of nodes, throughput rose significantly, and by more than 5 %, from the first half of a phase to the second. A rise that the other stores shared in a paired round does not count.",
+		Effect:   "The store looks slower than it is at steady state.",
+		Remedy:   "Lengthen the warm-up.",
+	})
 	Drift = define(Kind{
 		Code: "drift", Scope: run, Severity: caution,
 		Template: "performance drifted: all series were {fraction} faster in one repeat than in another, which widens the confidence intervals",

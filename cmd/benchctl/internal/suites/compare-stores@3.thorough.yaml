@@ -1,0 +1,14 @@
+name: compare-stores
+summary: Which store writes and reads faster, and what replication and threads change
+stores: [etcd, raftembed]
+fair: true
+paired: true
+budget: 2h
+precision: 5%
+repeat: 10
+threads: [1, 4, 16, 64, 128]
+brief_single_node: true
+setups:
+  - nodes: [1, 3, 5]
+workloads:
+  - {workload: put-then-get@1, params: {size: 100, duration: 10s, warmup: "auto:20s-3m"}}

@@ -1,0 +1,235 @@
+package comparison
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/matrix"
+	"github.com/benchctl/benchctl/internal/analysis/moderated"
+	"github.com/benchctl/benchctl/internal/execution/design"
+)
+
+// This file judges the ratios of an experiment that repeats until its headline is decided. Such an
+// experiment has few rounds, so its rows share their noise. Every interval has the usual confidence
+// level, and only the verdicts are corrected for many rows and for the interim analyses.
+
+// headlineShare is the part of the false positive rate that the main setup gets.
+const headlineShare = 0.8
+
+// roundRatios holds the ratio of two sides in each round that both completed.
+type roundRatios struct {
+	rounds    []int
+	logs      []float64
+	tookTurns bool
+	looks     int // the interim analyses that the experiment could have made
+	estimate  moderated.Estimate
+}
+
+// noteRounds keeps the ratios of the cell's rounds, if there are enough for an interval.
+func (c *Cell) noteRounds(unit Unit, baseline, side sampled) {
+	if !c.untilHeadline || unit == Fraction || c.fixed || slices.ContainsFunc(slices.Concat(baseline.rows, side.rows), hasNoBudget) {
+		return
+	}
+	blocks := c.sharedBlocks()
+	r := &roundRatios{tookTurns: tookTurns(baseline.rows, side.rows)}
+	for i, before := range blocks[0] {
+		after := blocks[1][i].Value
+		log := math.Log(after / before.Value)
+		if before.Block < 0 || after <= 0 || math.IsNaN(log) || math.IsInf(log, 0) {
+			return
+		}
+		r.rounds = append(r.rounds, before.Block)
+		r.logs = append(r.logs, log)
+	}
+	fewest := design.FewestRounds(r.tookTurns)
+	if len(r.logs) < fewest {
+		return
+	}
+	r.looks = max(mostRounds(side.rows)-fewest+1, 1)
+	r.estimate = moderated.Estimates([][]float64{r.logs}, r.freedom())[0]
+	c.ratios = r
+}
+
+func hasNoBudget(r *Row) bool { return r.Run == nil || r.budget == 0 }
+
+// tookTurns reports whether each run of b was measured in alternating slices with one of a, as far as
+// a has that repeat.
+func tookTurns(a, b []*Row) bool {
+	for _, x := range a {
+		for _, y := range b {
+			sameRepeat := x.Experiment == y.Experiment && x.Repeat == y.Repeat
+			apart := x.EndedAt.Before(y.StartedAt) || y.EndedAt.Before(x.StartedAt)
+			if !x.Setup.Paired || !y.Setup.Paired || sameRepeat && apart {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+// mostRounds returns how many rounds the experiments of some rows could have had within their budgets.
+func mostRounds(rows []*Row) (most int) {
+	for _, r := range rows {
+		took := max(r.EndedAt.Sub(r.StartedAt), 1)
+		most = max(most, min(r.adaptive, int(r.budget/took)))
+	}
+	return most
+}
+
+// freedom returns the degrees of freedom of the ratios' variance. Sides that ran one after the other
+// lose one more, because a drift then favours whichever ran last.
+func (r *roundRatios) freedom() int {
+	if r.tookTurns {
+		return len(r.logs) - 1
+	}
+	return len(r.logs) - 2
+}
+
+// shareNoise lets cells share their noise. They must compare the same two sides in one metric.
+func shareNoise(cells []Compared) {
+	groups := map[string][]*roundRatios{}
+	for _, c := range cells {
+		if c.ratios != nil {
+			key := fmt.Sprint(c.ratios.rounds, c.ratios.tookTurns)
+			groups[key] = append(groups[key], c.ratios)
+		}
+	}
+	for _, group := range groups {
+		rows := make([][]float64, len(group))
+		for i, r := range group {
+			rows[i] = r.logs
+		}
+		for i, estimate := range moderated.Estimates(rows, group[0].freedom()) {
+			group[i].estimate = estimate
+		}
+	}
+}
+
+// shareNoiseInTables applies shareNoise to each side of each table.
+func shareNoiseInTables(cells []Compared) {
+	type column struct {
+		table *Table
+		side  int
+	}
+	columns := map[column][]Compared{}
+	for _, c := range cells {
+		at := column{c.Table, c.Side}
+		columns[at] = append(columns[at], c)
+	}
+	for _, own := range columns {
+		shareNoise(own)
+	}
+}
+
+func hasRoundRatios(c Compared) bool { return c.ratios != nil }
+
+// judgeLeaders judges a table so that the probability of a false leader anywhere is at most
+// [Significance]. Only the main setup can stop the experiment, so only it pays for the interim analyses.
+// Each of its results that differs passes its part of the rate on to the other setups.
+func judgeLeaders(main, others []Compared) (tests int) {
+	tests = judgeTogether(main, headlineShare*Significance/float64(mostLooks(main)), moderated.Hochberg)
+	share := 1 - headlineShare
+	for _, c := range main {
+		if c.Outcome == Differs {
+			share += headlineShare / float64(len(main))
+		}
+	}
+	return tests + judgeTogether(others, share*Significance, moderated.Hochberg)
+}
+
+func mostLooks(cells []Compared) int {
+	looks := 1
+	for _, c := range cells {
+		if c.ratios != nil {
+			looks = max(looks, c.ratios.looks)
+		}
+	}
+	return looks
+}
+
+// splitMain separates the cells of the main setup from the others.
+func splitMain(cells []Compared) (main, others []Compared) {
+	size := func(c Compared) matrix.Size {
+		run := c.Row.samples[c.Side].rows[0]
+		return matrix.Size{Nodes: run.Nodes, Threads: run.Threads}
+	}
+	first := slices.MinFunc(cells, func(a, b Compared) int { return matrix.MainFirst(size(a), size(b)) })
+	for _, c := range cells {
+		if size(c) == size(first) {
+			main = append(main, c)
+		} else {
+			others = append(others, c)
+		}
+	}
+	return main, others
+}
+
+// judgeTogether judges a family of cells at an error rate, with a method that adjusts their p-values.
+// A cell without the ratios of its rounds gets its usual test, and an equal part of the rate.
+func judgeTogether(cells []Compared, rate float64, adjust func([]float64) []float64) (tests int) {
+	ps := make([]float64, len(cells))
+	for i, c := range cells {
+		switch {
+		case c.ratios != nil:
+			ps[i] = c.ratios.estimate.P()
+		case c.Difference.At(Significance).Enough:
+			ps[i] = 1
+		default:
+			ps[i] = math.NaN()
+			continue
+		}
+		tests++
+	}
+	strictest := rate / float64(max(tests, 1))
+	for i, p := range adjust(ps) {
+		c := cells[i]
+		if c.ratios != nil {
+			c.Adjusted = min(1, p*Significance/rate)
+			c.concludeModerated(strictest)
+			continue
+		}
+		c.Adjusted = math.NaN()
+		c.conclude(strictest)
+	}
+	return tests
+}
+
+// concludeModerated sets the cell's interval, and the verdict that follows from its adjusted p-value.
+// `strictest` is the level at which a difference is significant whatever the other cells show.
+func (c Compared) concludeModerated(strictest float64) {
+	e := c.ratios.estimate
+	half := e.HalfWidth(Significance)
+	d := c.Difference
+	d.Paired = true
+	d.A, d.B = e.Rounds, e.Rounds
+	d.Effect = math.Expm1(e.Mean)
+	d.Low, d.High = math.Expm1(e.Mean-half), math.Expm1(e.Mean+half)
+	d.P = e.P()
+	d.Enough = true
+	d.Needed = design.FewestRounds(c.ratios.tookTurns)
+	d.Spread = e.Deviation
+	d.Detectable = math.Expm1(e.Detectable(strictest))
+	c.Confidence = stats.Confidence
+	c.Test = "moderated t"
+
+	margin := cmp.Or(c.Of.Margin, stats.DefaultMargin)
+	decision := stats.Undecided
+	switch {
+	case c.Adjusted <= Significance:
+		decision = stats.Different
+	case -margin <= d.Low && d.High <= margin:
+		decision = stats.Equal
+	}
+	c.setVerdict(decision, func() int { return e.RoundsToDecide(strictest, margin) })
+}
+
+func cellsOf(tests []pairTest) []Compared {
+	cells := make([]Compared, len(tests))
+	for i, t := range tests {
+		cells[i] = t.Compared
+	}
+	return cells
+}
