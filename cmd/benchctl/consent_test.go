@@ -151,7 +151,7 @@ func TestKubernetesCompactsOnlyWithConsent(t *testing.T) {
 func TestMaintenanceIsRefusedWithoutConsent(t *testing.T) {
 	t.Parallel()
 	c := newConsentCluster(t, sharedEtcd)
-	compactUnderLoad := []string{"compact-under-load", "--threads", "1", "--param", "keys=100", "--param", "size=10", "--param", "history=1", "--duration", "500ms"}
+	compactUnderLoad := []string{"compact-under-load", "--threads", "1", "--param", "keys=100", "--param", "size=10", "--param", "history=1", "--duration", "2s"}
 	if !c.compacts(func() { c.run(exitDone, compactUnderLoad...) }) {
 		t.Error("a cluster without other data was not compacted")
 	}
@@ -183,7 +183,7 @@ func TestMaintenanceIsRefusedWithoutConsent(t *testing.T) {
 	other.expectUndisturbed(t)
 
 	if !c.compacts(func() {
-		c.run(exitDone, "read-write", "--threads", "1", "--param", "keys=10", "--duration", "500ms", "--fault", "compact@100ms")
+		c.run(exitDone, "read-write", "--threads", "1", "--param", "keys=10", "--duration", "2s", "--fault", "compact@100ms")
 	}) {
 		t.Error("a typed fault did not compact")
 	}

@@ -90,7 +90,7 @@ func zooKeeperCommand(t *testing.T, dir string, extra []string) ([]string, strin
 	config = fmt.Appendf(config, "\ndataDir=%s\nclientPortAddress=%s\nclientPort=%d\nadmin.enableServer=false\n%s\n", dir, ip, port, strings.Join(extra, "\n"))
 	file := filepath.Join(dir, "zoo.cfg")
 	orFatal(t, os.WriteFile(file, config, 0o600))
-	return []string{"java", "-Xmx256m", "-cp", "/usr/share/java/zookeeper.jar", "org.apache.zookeeper.server.quorum.QuorumPeerMain", file}, fmt.Sprint(ip, ":", port)
+	return []string{"java", "-Xmx256m", quickCompiler, "-cp", "/usr/share/java/zookeeper.jar", "org.apache.zookeeper.server.quorum.QuorumPeerMain", file}, fmt.Sprint(ip, ":", port)
 }
 
 func consulCommand(t *testing.T, dir string, _ []string) ([]string, string) {

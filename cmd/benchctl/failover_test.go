@@ -43,7 +43,7 @@ func TestTheLeaderStaysDownUntilTheStoreIsBack(t *testing.T) {
 	}{
 		"all writers hang": {etcdSubject.driver, "--param max-threads=2"},
 		"a slow election":  {consul.Driver(), "--option consul.raft-multiplier=5 --timeout 2s"},
-		"reads stop":       {zookeeperSubject.driver, "--option zookeeper.tick-time=500ms"},
+		"reads stop":       {zookeeperSubject.driver, "--option zookeeper.tick-time=500ms --option zookeeper.jvm-flags=" + quickCompiler},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

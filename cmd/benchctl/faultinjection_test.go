@@ -184,9 +184,9 @@ func (w *witness) rateDropped() bool { return w.rate() < w.calm/2 }
 func (w *witness) rateIsZero() bool  { return w.calm > 0 && w.rate() == 0 }
 func (w *witness) losesMuch() bool   { return w.sentAgain() > w.resent+2 }
 
-// write runs dd on the node's disk and returns its duration and output.
-func (w *witness) write() (took time.Duration, said string) {
-	ctx, cancel := context.WithTimeout(w.t.Context(), 700*time.Millisecond)
+// write runs dd on the node's disk, for at most `limit`, and returns its duration and output.
+func (w *witness) write(limit time.Duration) (took time.Duration, said string) {
+	ctx, cancel := context.WithTimeout(w.t.Context(), limit)
 	defer cancel()
 	// Write enough to fail on a full disk even if the server has freed some space.
 	cmd := exec.CommandContext(ctx, "nsenter", "--mount=/proc/self/fd/3", "dd", "if=/dev/zero", "of="+filepath.Join(w.directory, rand.Text()), "bs=1M", "count=1", "conv=fsync")
@@ -200,9 +200,14 @@ func (w *witness) write() (took time.Duration, said string) {
 // writes returns a check of the duration and output of a write to the node's disk.
 func writes(within time.Duration, says string) func(*witness) bool {
 	return func(w *witness) bool {
-		took, said := w.write()
+		took, said := w.write(1500 * time.Millisecond) // ample on a busy machine, but shorter than a fault
 		return took >= within && strings.Contains(said, says)
 	}
+}
+
+func (w *witness) writeHangs() bool {
+	_, said := w.write(700 * time.Millisecond)
+	return strings.Contains(said, "signal: killed")
 }
 
 // observedFault is a fault that applies to any store, with a check that detects its effect.
@@ -221,7 +226,7 @@ var observedFaults = []observedFault{
 	{"delay, by: 100ms", (*witness).waitsForAnswers},
 	{"bandwidth, by: 20kbit", (*witness).rateDropped},
 	{"slow-disk, by: 300ms", writes(300*time.Millisecond, "copied")},
-	{"hang-disk", writes(0, "signal: killed")},
+	{"hang-disk", (*witness).writeHangs},
 	{"fail-disk", writes(0, "Input/output error")},
 	{"full-disk", writes(0, "No space left on device")},
 }

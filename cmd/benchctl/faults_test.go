@@ -85,8 +85,12 @@ var etcdSubject = subject{
 	},
 }
 
-// forSeconds holds JVM flags that suit a process that lives for only seconds.
-const forSeconds = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"
+const (
+	// quickCompiler turns off the JVM's optimizing compiler, which a short test does not repay.
+	quickCompiler = "-XX:TieredStopAtLevel=1"
+	// forSeconds holds JVM flags that suit a process that lives for only seconds.
+	forSeconds = quickCompiler + " -XX:+UseSerialGC"
+)
 
 var zookeeperSubject = subject{
 	driver:  zookeeper.Driver(),

@@ -5,6 +5,7 @@ import (
 	"context"
 	"database/sql"
 	"errors"
+	"flag"
 	"fmt"
 	"net"
 	"net/url"
@@ -23,8 +24,8 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 )
 
-// installed returns the directory with benchctl and the plugins. Most of these programs
-// are links to the test binary, so they need not be built.
+// installed returns the directory with benchctl and the plugins. They are links to the test
+// binary, except those of [buildRealPrograms].
 func installed(t testing.TB) string {
 	t.Helper()
 	found, err := exec.LookPath("benchctl")
@@ -59,7 +60,8 @@ func (s suite) Run() int {
 			signal.Notify(make(chan os.Signal, 1), s)
 		}
 	}
-	if err := buildCommonPlugins(); err != nil {
+	flag.Parse() // for testing.Short
+	if err := buildRealPrograms(); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		return 1
 	}
@@ -70,19 +72,34 @@ func (s suite) Run() int {
 // unwrappedColumns is a width at which assertions need not allow for wrapped lines.
 const unwrappedColumns = "10000"
 
-// buildCommonPlugins installs the real binaries of the plugins that most tests launch.
-// This saves time, because benchctl hashes a plugin at each launch and the test binary is
-// four times as large.
-func buildCommonPlugins() error {
+// buildRealPrograms installs real binaries, which are several times smaller than the test binary.
+// That saves time, because benchctl hashes a plugin at each launch, and uploads it and the agent
+// to each host. The short tier launches too few of the other programs to repay linking them, and
+// coverage is recorded only in the test binary.
+func buildRealPrograms() error {
 	self, err := exec.LookPath("benchctl")
 	if err != nil {
 		return err
 	}
-	out, err := exec.Command("go", "build", "-ldflags=-s -w", "-o", filepath.Dir(self)+"/", "../../plugins/memory/cmd/...", "../../plugins/raftembed/cmd/...").CombinedOutput()
+	packages := []string{"../../plugins/memory/cmd/...", "../../plugins/raftembed/cmd/..."}
+	if !testing.Short() && testing.CoverMode() == "" {
+		packages = []string{"../../plugins/.../cmd/...", "../benchctl-agent"}
+	}
+	args := append([]string{"build", "-ldflags=-s -w", "-o", filepath.Dir(self) + "/"}, packages...)
+	out, err := exec.Command("go", args...).CombinedOutput()
 	if err != nil {
 		return fmt.Errorf("build plugins: %w\n%s", err, out)
 	}
 	return nil
+}
+
+// testPlugin returns a directory for BENCHCTL_PLUGIN_PATH in which the test binary is a store's
+// plugin. A test needs that for the wrappers that TestMain puts around a driver.
+func testPlugin(t testing.TB, store string) string {
+	t.Helper()
+	dir := t.TempDir()
+	orFatal(t, os.Link(filepath.Join(installed(t), "benchctl"), filepath.Join(dir, "benchctl-plugin-"+store)))
+	return dir
 }
 
 // started is a running benchctl process.
@@ -228,14 +245,14 @@ func processes(temporary string) map[int]string {
 		if err != nil {
 			continue
 		}
+		program, err := os.Readlink(filepath.Join("/proc", entry.Name(), "exe"))
+		if err != nil {
+			continue // a kernel thread, or a process that has exited
+		}
 		environment, _ := os.ReadFile(filepath.Join("/proc", entry.Name(), "environ"))
 		words := arguments(pid)
 		if !slices.Contains(strings.Split(string(environment), "\x00"), "TMPDIR="+temporary) && !strings.Contains(strings.Join(words, " "), temporary) {
 			continue
-		}
-		program, err := os.Readlink(filepath.Join("/proc", entry.Name(), "exe"))
-		if err != nil {
-			continue // the process has just exited
 		}
 		program = strings.TrimSuffix(program, " (deleted)") // another host's upload may have replaced it in a shared cache
 		found[pid] = strings.Join(append([]string{filepath.Base(program)}, words[1:min(2, len(words))]...), " ")
@@ -274,24 +291,32 @@ func (s *started) noneLeft() {
 // process or a mount keeps a namespace alive.
 func remains(temporary string) string {
 	for deadline := time.Now().Add(time.Minute); ; time.Sleep(50 * time.Millisecond) {
-		running := processes(temporary)
 		files, err := os.ReadDir(temporary)
 		switch {
 		case err != nil:
 			return err.Error()
-		case len(running) == 0 && len(files) == 0:
+		case len(files) == 0 && len(processes(temporary)) == 0: // reading /proc costs far more
 			return mounted(temporary)
 		case time.Now().After(deadline):
-			return fmt.Sprintf("processes %v, files %v", running, files)
+			return fmt.Sprintf("processes %v, files %v", processes(temporary), files)
 		}
 	}
 }
 
 // mounted describes the mounts under a directory, in the mount namespace of any process.
 func mounted(directory string) string {
-	tables, _ := filepath.Glob("/proc/[0-9]*/mountinfo")
-	for _, table := range tables {
+	all, _ := filepath.Glob("/proc/[0-9]*")
+	read := map[string]bool{} // by namespace and root directory, which determine a table
+	for _, process := range all {
+		namespace, _ := os.Readlink(process + "/ns/mnt") // unreadable for another user's process
+		root, _ := os.Readlink(process + "/root")
+		view := namespace + root
+		if read[view] {
+			continue
+		}
+		table := process + "/mountinfo"
 		mounts, _ := os.ReadFile(table) // the process may have exited
+		read[view] = namespace != "" && len(mounts) > 0
 		for mount := range strings.Lines(string(mounts)) {
 			if strings.Contains(mount, directory) {
 				return table + " has " + mount

@@ -24,7 +24,7 @@ func smallZooKeeper(collector string) defaultServer {
 	server := defaultZooKeeper
 	server.command = func(t *testing.T, dir string, extra []string) ([]string, string) {
 		args, address := zooKeeperCommand(t, dir, extra)
-		flags := []string{fmt.Sprint("-Xmx", smallHeap), "-XX:+Use" + collector + "GC", "-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=1"}
+		flags := []string{fmt.Sprint("-Xmx", smallHeap), "-XX:+Use" + collector + "GC", "-XX:+ExitOnOutOfMemoryError"}
 		return slices.Insert(args, slices.Index(args, "-cp"), flags...), address
 	}
 	return server

@@ -47,7 +47,8 @@ func TestEveryVersionOfEverySuiteIsKept(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	s := nightsShell(t, "0.7.0")
-	arguments := map[string]string{"etcd-release": "bundled bundled", "sizing": "--store etcd --nodes 3 --require 'p99<1s'"}
+	// A dry run tries to create the network of each planned run, so one repeat saves time.
+	arguments := map[string]string{"etcd-release": "bundled bundled --repeat 1", "sizing": "--store etcd --nodes 3 --require 'p99<1s'"}
 	for _, name := range suites.Names() {
 		newest, err := suites.Find(name)
 		orFatal(t, err)

@@ -33,7 +33,8 @@ func serveBuggyRaftembed() {
 // contending is a workload in which threads on all nodes read and write a few keys. First
 // the leader is partitioned from its peers but not from its clients, and later one node is
 // isolated completely. Most operations are reads, so a thread whose node cannot write
-// keeps querying that node.
+// keeps querying that node. All of those threads can be in a read during the election, so
+// one more thread only writes, which makes a failed write certain.
 const contending = `name: contending
 version: 1
 summary: Threads on all nodes read and change the same keys while the nodes are parted
@@ -43,13 +44,17 @@ values: {size: 20}
 phases:
   - {name: fill, warmup: true, mix: {create: 1}, fill: true}
   - name: mix
-    mix: {get: 80, set: 10, read-modify-write: 10}
-    think: 5ms
     for: 9s
+    groups:
+      - {name: mixed, threads: 6, mix: {get: 80, set: 10, read-modify-write: 10}, think: 5ms}
+      - {name: writers, threads: 1, mix: {set: 1}, think: 20ms, keys: mixed, target: leader}
     faults:
       - {do: partition, to: leader, from: nodes, at: 500ms, for: 5s}
       - {do: partition, to: any, at: 7s, for: 1s}
-  - {name: healed, mix: {get: 1, set: 1, read-modify-write: 1}, think: 5ms, ops: 30}
+  - name: healed
+    ops: 30
+    groups:
+      - {name: mixed, mix: {get: 1, set: 1, read-modify-write: 1}, think: 5ms}
 `
 
 // readingFromLeader has the faults of [contending], and a thread that only reads from the first
@@ -65,8 +70,9 @@ phases:
   - name: mix
     for: 9s
     groups:
-      - {name: writers, threads: 5, mix: {get: 80, set: 10, read-modify-write: 10}, think: 5ms}
-      - {name: readers, threads: 1, mix: {get: 1}, think: 5ms, keys: writers, target: leader}
+      - {name: mixed, threads: 5, mix: {get: 80, set: 10, read-modify-write: 10}, think: 5ms}
+      - {name: writers, threads: 1, mix: {set: 1}, think: 20ms, keys: mixed, target: leader}
+      - {name: readers, threads: 1, mix: {get: 1}, think: 5ms, keys: mixed, target: leader}
     faults:
       - {do: partition, to: leader, from: nodes, at: 500ms, for: 5s}
       - {do: partition, to: any, at: 7s, for: 1s}
@@ -82,7 +88,7 @@ func contend(t *testing.T, definition string, store subject, timeout string, env
 	if err := os.WriteFile(file, []byte(definition), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	args := []string{"run", file, "--store", store.name(), "--nodes", "3", "--threads", "6", "--timeout", timeout, "--verify", "linearizable", "--data-dir", dir, "--keep-data"}
+	args := []string{"run", file, "--store", store.name(), "--nodes", "3", "--timeout", timeout, "--verify", "linearizable", "--data-dir", dir, "--keep-data"}
 	needNamespaces(t)
 	s = startIn(t, "", env, filepath.Join(t.TempDir(), "a.db"), append(args, store.flags(store.options)...)...)
 	code = s.wait()
@@ -131,10 +137,7 @@ func TestLinearizabilityUnderPartition(t *testing.T) {
 // exists to find.
 func TestDetectsStaleReadsOfDeposedLeader(t *testing.T) {
 	t.Parallel()
-	buggy := t.TempDir()
-	if err := os.Link(filepath.Join(installed(t), "benchctl"), filepath.Join(buggy, "benchctl-plugin-raftembed")); err != nil {
-		t.Fatal(err)
-	}
+	buggy := testPlugin(t, "raftembed")
 	s, code, _ := contend(t, readingFromLeader, raftembedSubject, "1s", "BENCHCTL_PLUGIN_PATH="+buggy)
 	violated := regexp.MustCompile(`phase mix: linearizable violated: /benchctl/1/k/\d+: no linearization exists for the operations completed by t=.* s, when`)
 	if said := s.stderr.String(); code != exitViolated || !violated.MatchString(said) {

@@ -69,7 +69,6 @@ func TestMain(m *testing.M) {
 		"benchctl-plugin-planted":   func() { plugin.Serve(planted.Driver()) },
 
 		"benchctl-plugin-small": func() { plugin.Serve(newLimited("small")) },
-		"benchctl-plugin-large": func() { plugin.Serve(newLimited("large")) },
 
 		"benchctl-plugin-single": func() { plugin.Serve(newSized("single", 1)) },
 		"benchctl-plugin-quorum": func() { plugin.Serve(newSized("quorum", 5)) },

@@ -38,7 +38,7 @@ func containedZooKeeper(limit int64) defaultServer {
 	server := defaultZooKeeper
 	server.command = func(t *testing.T, dir string, extra []string) ([]string, string) {
 		args, address := zooKeeperCommand(t, dir, extra)
-		args = slices.Insert(args, slices.Index(args, "-cp"), "-Xms1g", "-Xmx1g", "-XX:TieredStopAtLevel=1")
+		args = slices.Insert(args, slices.Index(args, "-cp"), "-Xms1g", "-Xmx1g")
 		enter := []string{"sh", "-c", `echo $$ >"$0/cgroup.procs" && exec "$@"`, memoryCgroup(t, limit)}
 		return append(enter, args...), address
 	}

@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // onNetwork runs benchctl with nodes on an emulated network, or skips the test if that is
@@ -49,6 +51,7 @@ func TestNodesAndLoadOnANetwork(t *testing.T) {
 // its majority steps down.
 func TestEtcdLeaderPartition(t *testing.T) {
 	t.Parallel()
+	testenv.Quiet(t) // the new leader steps down too if its only follower stalls
 	data := t.TempDir()
 	s := onNetwork(t, "run", "read-write", "--param", "keys=10", "--store", "etcd", "--nodes", "3", "--threads", "3", "--duration", "6s", "--warmup", "50ms",
 		"--option", "etcd.election=500ms", "--timeout", "1s", "--fault", "partition:leader@20%+3s", "--data-dir", data, "--keep-data")

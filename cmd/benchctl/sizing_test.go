@@ -1,23 +1,23 @@
 package main
 
 import (
+	"context"
 	"encoding/json"
+	"os"
 	"path/filepath"
 	"strings"
 	"syscall"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/core/node"
+	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/internal/commands/launcher"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
-
-// sizeLimited starts the suite sizing at 100 writes a second, on two stores with known capacities.
-func sizeLimited(t *testing.T, archive, small, large string) *started {
-	return start(t, archive, "suite", "run", "sizing", "latency-at-rate", "--store", "small,large", "--nodes", "3", "--json",
-		"--option", "small.capacity="+small, "--option", "large.capacity="+large, "--option", "small.outage=1s", "--option", "large.outage=2s",
-		"--param", "rate=100", "--param", "reads=0", "--param", "keys=10", "--duration", "3s", "--warmup", "100ms", "--require", "p90<500ms")
-}
 
 func sizingOf(t *testing.T, s *started) *comparison.Sizing {
 	t.Helper()
@@ -38,41 +38,83 @@ func interruptAfterOneRun(t *testing.T, s *started) {
 	}
 }
 
-// Other tests may saturate the machine, which leaves a true miss not judged. So a miss is checked only
-// as the absence of a pass.
-func TestSizingFindsPlantedLimits(t *testing.T) {
-	testenv.Slow(t)
-	t.Parallel()
-	archive := filepath.Join(t.TempDir(), "a.db")
-	first := sizeLimited(t, archive, "65", "270")
-	interruptAfterOneRun(t, first)
-	s := start(t, archive, "run", "--resume", "1", "--json")
-	code := s.wait()
-	passed := false
-	for _, c := range sizingOf(t, s).Candidates {
-		planted := map[string]struct {
-			capacity float64
-			outage   time.Duration
-		}{"small": {0.65, time.Second}, "large": {2.7, 2 * time.Second}}[c.Store]
-		t.Logf("%s: %s, headroom %s, failover %s", c.Store, c.Result, c.FormatHeadroom(), c.FormatOutages())
-		passed = passed || c.Result == comparison.StepPass
-		if c.Headroom != nil && *c.Headroom > planted.capacity || c.MissedAt != nil && *c.MissedAt < planted.capacity {
-			t.Errorf("%s has the headroom %s, which excludes its capacity of %v", c.Store, c.FormatHeadroom(), planted.capacity)
+// interruptedMachine cancels a command when it deploys its second cluster.
+type interruptedMachine struct {
+	*modelledMachine
+	cancel context.CancelFunc
+}
+
+func (m interruptedMachine) Install(x *experiment.Executor) {
+	m.modelledMachine.Install(x)
+	x.Deploy = func(ctx context.Context, d node.Deployment) (experiment.Cluster, error) {
+		if len(m.clusters) > 0 {
+			m.cancel()
+			return nil, ctx.Err()
 		}
-		if c.Result == comparison.StepPass && planted.capacity < 1 || c.Result == comparison.StepFail && planted.capacity > 1 {
-			t.Errorf("%s has the result %q at a capacity of %v", c.Store, c.Result, planted.capacity)
+		return m.deploy(ctx, d)
+	}
+}
+
+// TestSizingFindsPlantedLimits sizes two modelled stores for 100 writes a second. It interrupts the
+// experiment after one run, and resumes it.
+func TestSizingFindsPlantedLimits(t *testing.T) {
+	t.Parallel()
+	testenv.Slow(t)
+	planted := map[string]struct {
+		capacity float64
+		outage   time.Duration
+		result   comparison.StepResult
+	}{"small": {0.65, time.Second, comparison.StepFail}, "large": {2.7, 2 * time.Second, comparison.StepPass}}
+	dir := t.TempDir()
+	stores := map[string]storeModel{}
+	for name, p := range planted {
+		write := time.Duration(float64(time.Second) / (100 * p.capacity))
+		stores[name] = storeModel{workers: 1, write: map[int]time.Duration{3: write}, crash: p.outage, silence: p.outage}
+		orFatal(t, os.WriteFile(filepath.Join(dir, protocol.BinaryPrefix+name), nil, 0o700))
+	}
+	s := &started{t: t, bin: installed(t), archive: filepath.Join(dir, "a.db")}
+	variables := map[string]string{"BENCHCTL_PLUGIN_PATH": dir, "BENCHCTL_ARCHIVE": s.archive}
+	benchctl := func(ctx context.Context, args ...string) int {
+		s.stdout.Reset()
+		s.stderr.Reset()
+		return run(ctx, environment{args: args, stdout: &s.stdout, stderr: &s.stderr, getenv: func(name string) string { return variables[name] }})
+	}
+	synctest.Test(t, func(t *testing.T) {
+		machine := &modelledMachine{t: t, stores: stores, clusters: map[string]*modelledCluster{}}
+		ctx, cancel := context.WithCancel(t.Context())
+		defer cancel()
+		code := benchctl(launcher.WithModel(ctx, interruptedMachine{machine, cancel}),
+			"suite", "run", "sizing", "latency-at-rate", "--store", "small,large", "--nodes", "3", "--seed", "1", "--data-dir", dir,
+			"--param", "rate=100", "--param", "reads=0", "--param", "keys=10", "--duration", "3s", "--warmup", "100ms", "--require", "p90<500ms")
+		if code != exitInterrupted || !strings.Contains(s.stderr.String(), "--resume 1") {
+			t.Fatalf("exit code %d after an interrupt:\n%s", code, &s.stderr)
+		}
+		code = benchctl(launcher.WithModel(t.Context(), machine), "run", "--resume", "1", "--json")
+		if code != exitDone {
+			t.Errorf("exit code %d, although a candidate passes:\n%s", code, &s.stderr)
+		}
+	})
+	candidates := sizingOf(t, s).Candidates
+	if len(candidates) != len(planted) {
+		t.Errorf("%d candidates, want %d", len(candidates), len(planted))
+	}
+	for _, c := range candidates {
+		want := planted[c.Store]
+		t.Logf("%s: %s, headroom %s, failover %s", c.Store, c.Result, c.FormatHeadroom(), c.FormatOutages())
+		if c.Headroom != nil && *c.Headroom > want.capacity || c.MissedAt != nil && *c.MissedAt < want.capacity {
+			t.Errorf("%s has the headroom %s, which excludes its capacity of %v", c.Store, c.FormatHeadroom(), want.capacity)
+		}
+		if c.Result != want.result {
+			t.Errorf("%s has the result %q at a capacity of %v", c.Store, c.Result, want.capacity)
 		}
 		for _, o := range c.Outages {
-			if o.Duration < planted.outage*8/10 {
-				t.Errorf("%s has an outage of %v, want %v", c.Store, o.Duration, planted.outage)
+			if o.Duration < want.outage*8/10 {
+				t.Errorf("%s has an outage of %v, want %v", c.Store, o.Duration, want.outage)
 			}
 		}
 		if c.Survives == nil || *c.Survives != 1 {
 			t.Errorf("%s survives %v failed nodes, want 1", c.Store, c.Survives)
 		}
-	}
-	if passed != (code == 0) {
-		t.Errorf("exit code %d, and a candidate passed: %v\n%s", code, passed, &s.stderr)
 	}
 	s.expect("select count(*) >= 4 from faults f join runs r on r.id = f.run_id where r.state = 'complete'", "1")
 	s.expect("select count(*) from phases p where name like '%failover' and exists (select 1 from phases q where q.run_id = p.run_id and q.started_ns > p.started_ns)", "0")
