@@ -33,7 +33,8 @@ func totalEstimate(estimates []experiment.RunEstimate) (total experiment.RunEsti
 }
 
 // dryRun checks what it can without executing a job, and prints the job's plan.
-func (a *app) dryRun(ctx context.Context, job *runner.Job, f *runFlags) error {
+func (x *execution) dryRun(ctx context.Context, job *runner.Job) error {
+	a, f := x.app, x.flags
 	plan, runs, resumed := job.Plan, experiment.Masked(job.Runs), job.Earlier.Experiment
 	reviews, err := job.Check(ctx)
 	if err != nil {
@@ -67,8 +68,9 @@ func (a *app) dryRun(ctx context.Context, job *runner.Job, f *runFlags) error {
 		}
 		return report.WriteJSON(a.json, struct {
 			report.Plan
-			Clusters []experiment.SafetyReview `json:"existing_clusters,omitempty"`
-		}{document, reviews})
+			Clusters      []experiment.SafetyReview `json:"existing_clusters,omitempty"`
+			MayAddThreads bool                      `json:"may_add_threads,omitempty"`
+		}{document, reviews, x.continuable != nil})
 	}
 	if a.verbose {
 		err = planTable(withClusterSizes(runs, reviews)).Write(a.stdout)
@@ -87,6 +89,9 @@ func (a *app) dryRun(ctx context.Context, job *runner.Job, f *runFlags) error {
 	fmt.Fprintf(a.stdout, "\n%s: %s, %s\n", plan.Title(), formatPlannedRuns(plan, len(runs)), describeDuration(plan, total))
 	if rule := describeStoppingRule(plan); rule != "" {
 		fmt.Fprintln(a.stdout, rule)
+	}
+	if x.continuable != nil {
+		fmt.Fprintln(a.stdout, "if throughput still rises at the most threads, it goes on with more, within the same budget")
 	}
 	if slices.ContainsFunc(runs, func(r experiment.Run) bool { return !r.Here() }) {
 		fmt.Fprintln(a.stdout, "the hosts have passed their check")

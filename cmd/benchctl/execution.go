@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"time"
 
 	"github.com/hashicorp/go-hclog"
 
@@ -23,6 +24,9 @@ type execution struct {
 	runner      runner.Runner
 	console     *console
 	stopServing func()
+
+	began       time.Time        // when the preparation of the current experiment began
+	continuable *experiment.Spec // see continuableSpec
 }
 
 func (a *app) newExecution(f *runFlags) *execution {
@@ -43,6 +47,7 @@ func (a *app) run(ctx context.Context, f *runFlags, spec experiment.Spec, earlie
 		return err
 	}
 	x := a.newExecution(f)
+	x.began = time.Now()
 	job, err := x.prepareNewest(ctx, spec, earlier)
 	if errors.Is(err, runner.ErrRejected) {
 		return &usageError{f.attributeToFlag(spec, err)}
@@ -50,13 +55,14 @@ func (a *app) run(ctx context.Context, f *runFlags, spec experiment.Spec, earlie
 		return err
 	}
 	defer job.Close()
+	x.continuable = continuableSpec(job.Plan, append([]experiment.Spec{spec}, earlier...))
 	return x.execute(ctx, job)
 }
 
 // execute executes a job and prints its result, or prints the job's plan in a dry run.
 func (x *execution) execute(ctx context.Context, job *runner.Job) error {
 	if x.flags.dryRun {
-		return x.dryRun(ctx, job, x.flags)
+		return x.dryRun(ctx, job)
 	}
 	if x.flags.serve != "" { // a rejected command must not upgrade the archive
 		listener, err := listenAt(ctx, x.flags.serve)
@@ -73,7 +79,23 @@ func (x *execution) execute(ctx context.Context, job *runner.Job) error {
 	if result == nil || errors.Is(err, runner.ErrRejected) && result.Outcome.Complete+result.Outcome.Failed == 0 {
 		return err
 	}
-	return errors.Join(err, x.finish(ctx, job, result))
+	if err != nil {
+		return errors.Join(err, x.finish(ctx, job, result))
+	}
+	return x.conclude(ctx, job, result)
+}
+
+// conclude finishes a successful experiment, unless another continues it.
+func (x *execution) conclude(ctx context.Context, job *runner.Job, result *runner.Result) error {
+	next := x.planContinuation(result, time.Since(x.began))
+	if next != nil {
+		return x.goOn(ctx, job, result, next)
+	}
+	err := x.finish(ctx, job, result)
+	if suite := job.Plan.Suite; suite != nil && suite.Continues != 0 {
+		fmt.Fprintf(x.stderr, "the results with fewer threads are here: benchctl report experiment:%d%s\n", suite.Continues, x.archiveFlag())
+	}
+	return err
 }
 
 // observe reports what opening the archive has changed, and starts to show the progress.
@@ -95,36 +117,59 @@ func (x *execution) observe(ctx context.Context, job *runner.Job) (experiment.Ob
 
 // finish prints an experiment's results and, if runs are missing, the command to resume it.
 func (x *execution) finish(ctx context.Context, job *runner.Job, result *runner.Result) (err error) {
-	a, f, outcome, from := *x.app, x.flags, result.Outcome, job.Archive() // a copy, because the web UI still reads the original
-	a.archivePath = result.Archive
-	reading := context.WithoutCancel(ctx) // print the results even after an interrupt
+	x = x.onArchive(result.Archive)
 	// The partial tables of all workloads of a suite would bury the command to resume.
-	if result.Result != nil && (job.Plan.Suite == nil || job.Plan.Kind().Search || ctx.Err() == nil || f.asJSON) {
-		err = a.printConclusion(reading, from, result.Result, result.Finished, f.asJSON)
+	if result.Result != nil && (job.Plan.Suite == nil || job.Plan.Kind().Search || ctx.Err() == nil || x.flags.asJSON) {
+		reading := context.WithoutCancel(ctx) // print the results even after an interrupt
+		err = x.printConclusion(reading, job.Archive(), result.Result, result.Finished, x.flags.asJSON)
 	}
+	err = errors.Join(err, x.writeResults(ctx, job, result))
+	if len(job.Runs) > 0 {
+		x.adviseResume(job, result)
+	}
+	return err
+}
+
+// onArchive returns a copy that names another archive, because the web UI still reads the original.
+func (x *execution) onArchive(path string) *execution {
+	a := *x.app
+	a.archivePath = path
+	other := *x
+	other.app = &a
+	return &other
+}
+
+// writeResults writes an experiment's reports, charts and histories, even after an interrupt.
+func (x *execution) writeResults(ctx context.Context, job *runner.Job, result *runner.Result) (err error) {
+	f, outcome, from := x.flags, result.Outcome, job.Archive()
+	reading := context.WithoutCancel(ctx)
 	if result.Result != nil {
-		err = errors.Join(err, a.writeFiles(reading, from, result.Result, result.Finished, f))
+		err = x.writeFiles(reading, from, result.Result, result.Finished, f)
 	}
 	if len(job.Runs) == 0 {
 		return err
 	}
 	if f.plot != "" && outcome.Complete > 0 {
-		err = errors.Join(err, a.plotExperiment(reading, from, outcome.Experiment, f.plot, f.preset))
+		err = errors.Join(err, x.plotExperiment(reading, from, outcome.Experiment, f.plot, f.preset))
 	}
-	err = errors.Join(err, a.writeHistories(reading, from, outcome.Experiment))
+	return errors.Join(err, x.writeHistories(reading, from, outcome.Experiment))
+}
+
+// adviseResume prints the command that resumes an experiment, if runs are missing.
+func (x *execution) adviseResume(job *runner.Job, result *runner.Result) {
+	outcome := result.Outcome
 	unfinished := outcome.Complete+outcome.Spared+outcome.Violated < len(job.Plan.Runs) || result.Result != nil && result.Attempts.Lost > 0
 	if job.Plan.Kind().Search {
 		unfinished = result.Result == nil || result.Attempts.Missing > 0
 	} else if why := job.Plan.Kind().Spared; outcome.Spared > 0 && why != "" {
-		fmt.Fprintf(a.stderr, "%s of at most %d %s\n", format.Count(outcome.Spared, "run"), len(job.Plan.Runs), why)
+		fmt.Fprintf(x.stderr, "%s of at most %d %s\n", format.Count(outcome.Spared, "run"), len(job.Plan.Runs), why)
 	}
 	if !result.Finished && result.Result != nil { // the outcome may predate the last analysis
 		unfinished = result.Remaining+result.Attempts.Missing+result.Attempts.Lost > 0
 	}
 	if unfinished {
-		fmt.Fprintf(a.stderr, "to resume: %s%s\n", a.resumeCommand(outcome.Experiment), f.reportFlag())
+		fmt.Fprintf(x.stderr, "to resume: %s%s\n", x.resumeCommand(outcome.Experiment), x.flags.reportFlag())
 	}
-	return err
 }
 
 // resumeCommand returns the command line that resumes an experiment.

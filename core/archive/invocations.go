@@ -17,14 +17,15 @@ func (a *Archive) Invocations(ctx context.Context) ([]record.Invocation, error) 
 			when not (instr(command, ?) or instr(plan, 'hardware')) then ''
 			when instr(plan, '"disk":"') then 'disk'
 			when instr(plan, '"fsync":"') then 'fsync'
-			else '' end
+			else '' end,
+		case when instr(command, ' suite ') and json_valid(plan) then plan ->> '$.suite.continues' is not null else 0 end
 		from experiments order by created_at, id`, rerun.HardwareFlag)
 	if err != nil {
 		return nil, explain(a.path, doing, err)
 	}
 	all, err := collect(rows, func(v *record.Invocation) error {
 		var command string
-		err := readRow(rows, &v.Experiment, &command, &v.Suite, &v.Hardware)
+		err := readRow(rows, &v.Experiment, &command, &v.Suite, &v.Hardware, &v.Continues)
 		v.Command = rerun.Fingerprint(command)
 		return err
 	})

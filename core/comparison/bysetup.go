@@ -185,6 +185,10 @@ func (s *Summary) claimSetups(l *Workload) (claim finding.Setups, made bool) {
 			s.mainTests = tests
 		}
 	}
+	if repeatsUntilHeadline(l.Rows) && g.table.definition().Additive {
+		claim.Rising = g.rising()
+		claim.GeneratorLeads = g.generatorLeads(claim.MainSetup())
+	}
 	claim.Hardware = g.overHardware(claim.All, emulated)
 	return claim, len(claim.MainPairs()) > 0
 }

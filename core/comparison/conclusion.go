@@ -54,6 +54,7 @@ func (s *Summary) claimRanking(l *Workload, found *finding.Summary) {
 	setups, bySetup := s.claimSetups(l)
 	if bySetup {
 		found.Claim = setups
+		s.NotAtLimit = setups.RisingStores()
 		found.Opposed = len(setups.Reversals()) > 0
 		stated = setups.MainSetup().Cases()
 		s.RepeatsNeeded = setups.RepeatsNeeded()

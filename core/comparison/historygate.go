@@ -53,6 +53,8 @@ func newHistoryGate(h *History, k Criteria, m *Measured) *historyGate {
 		case missed[i] != "":
 			h.Absent = append(h.Absent, s.proposal(h.nameOf(s)))
 			outdated[missed[i]] = append(outdated[missed[i]], h.nameOf(s))
+		case roles[i] == history.Absent && s.dependsOnResults():
+			why = "the suite did not go on to their thread counts in the newest job"
 		case roles[i] == history.Absent:
 			h.Absent = append(h.Absent, s.proposal(h.nameOf(s)))
 			g.absences = append(g.absences, fmt.Sprintf("%s is missing from the newest job, and was last measured on %s", h.nameOf(s), h.Date(s.Points[len(s.Points)-1].Time)))
@@ -73,6 +75,12 @@ func newHistoryGate(h *History, k Criteria, m *Measured) *historyGate {
 		g.notes = append(g.notes, "not gated, because "+why+": "+joinFew(names, "; "))
 	}
 	return g
+}
+
+// dependsOnResults reports whether a job measures a series only if its other results call for that.
+func (s *HistorySeries) dependsOnResults() bool {
+	invocation := s.Points[len(s.Points)-1].setup.invocation
+	return invocation != nil && invocation.Continues
 }
 
 func (h *History) nameOf(s *HistorySeries) string { return s.Workload + " [" + s.Name + "]" }

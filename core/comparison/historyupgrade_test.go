@@ -195,3 +195,19 @@ func TestAGateNeedsTheNewestNightOfItsJob(t *testing.T) {
 		}
 	}
 }
+
+func TestAGateDoesNotMissTheThreadsThatASuiteAdded(t *testing.T) {
+	own := meaning{command: "job", suite: "s@3"}
+	more := meaning{command: "job with more threads", suite: "s@3", threads: 100}
+	nights := slices.Concat(slices.Repeat([]meaning{own, more}, 9), own.times(3))
+	for added, want := range map[bool]comparison.Status{true: comparison.StatusPass, false: comparison.StatusNotJudged} {
+		m := measureNights(t, nights, nil)
+		for i, night := range nights {
+			m.Invocations[i].Continues = added && night == more
+		}
+		h := historyOf(t, m, comparison.Criteria{}, "p99>+20%")
+		if h.Verdict.Status != want {
+			t.Errorf("added by the suite: %v; got %s, want %s: %q", added, h.Verdict.Status, want, h.Verdict.Obstacles)
+		}
+	}
+}

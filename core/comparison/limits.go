@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strconv"
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
@@ -71,17 +72,22 @@ func (r *Run) meanEvidence(name string) float64 {
 // "load generator" or "unknown". It returns "" if no phase has the measurements that could tell, or
 // if the series kept up with a fixed rate on cores that had time to spare.
 func (s *Series) Limit() string {
+	limits, measured := limitsOf(s.Rows)
+	return nameIf(measured, string(hardware.Prevailing(limits)))
+}
+
+// limitsOf returns the limit of each phase of each run, and whether any has the measurements that could tell.
+func limitsOf(rows []*Row) (limits []hardware.Limit, measured bool) {
 	type phase struct {
 		run  *Run
 		name string
 	}
-	throughput, measured := map[phase]float64{}, false
-	for _, r := range s.Rows {
+	throughput := map[phase]float64{}
+	for _, r := range rows {
 		if !watched(r.Op) && (r.fixedRate(r.Phase, r.Group) == 0 || r.overloadedIn(r.Phase)) && !r.hasFaultsIn(r.Phase) {
 			throughput[phase{r.Run, r.Phase}] += r.Throughput
 		}
 	}
-	var limits []hardware.Limit
 	for p, ops := range throughput {
 		of := func(name string) float64 { return p.run.evidenceOf(p.name, name) }
 		e := hardware.Evidence{CPU: of(metric.CPUBusy), Generator: of(metric.GeneratorBusy), Disk: of(metric.DiskBusy),
@@ -98,7 +104,7 @@ func (s *Series) Limit() string {
 		}
 		limits = append(limits, limit)
 	}
-	return nameIf(measured, string(hardware.Prevailing(limits)))
+	return limits, measured
 }
 
 // nodesCores returns the number of cores that the nodes could use together, or NaN.
@@ -168,6 +174,110 @@ func (s *Summary) addLimits(l *Workload) {
 	}
 }
 
+// meanOf returns the mean of a value over some rows. It is NaN if any row lacks the value.
+func meanOf(rows []*Row, value func(*Row) float64) float64 {
+	sum := 0.0
+	for _, r := range rows {
+		sum += value(r)
+	}
+	return sum / float64(len(rows))
+}
+
+// rising returns the results for [finding.Setups.Rising]. It needs no test, because a few repeats may
+// give no confidence interval.
+func (g *setupGrid) rising() (all []finding.Pair) {
+	line := g.alongside("threads")
+	at := slices.Index(line, g.main)
+	if at < 1 {
+		return nil
+	}
+	fewer := line[at-1]
+	separate := *g
+	separate.uncombined = true
+	for store, name := range g.stores {
+		var own []finding.Pair
+		results := separate.compare([]*Series{fewer.series[store], g.main.series[store]})
+		for _, r := range results {
+			values := r.medians()
+			if g.means {
+				values = r.means()
+			}
+			gain := finding.Ratio{Value: values[1].Value / values[0].Value}
+			limits, _ := limitsOf(r.samples[1].rows)
+			if gain.Known() && hardware.StillRises(gain.Value, limits) {
+				p := finding.Pair{Ahead: g.main.run.Value("threads"), Behind: fewer.run.Value("threads"), Ratio: gain, Operation: r.label}
+				p.At[finding.Stores] = name
+				own = append(own, p)
+			}
+		}
+		for i := range own {
+			own[i].Operation = nameIf(len(own) < len(results), own[i].Operation)
+		}
+		all = append(all, own...)
+	}
+	return all
+}
+
+// generatorLeads returns the results for [finding.Setups.GeneratorLeads].
+func (g *setupGrid) generatorLeads(main finding.Setup) (all []finding.Pair) {
+	for _, r := range main.Results {
+		for _, p := range r.Pairs {
+			if p.Ahead != g.stores[r.Case.Leader] || !p.Ratio.Behind() {
+				continue
+			}
+			factor, explains := g.generatorExplains(p, r.Operations)
+			if explains {
+				all = append(all, finding.Pair{Ahead: p.Ahead, Behind: p.Behind, Ratio: finding.Ratio{Value: factor}, Operation: r.Name})
+			}
+		}
+	}
+	return all
+}
+
+// generatorExplains applies [hardware.GeneratorExplains] to each operation of a lead, and returns the lowest factor.
+func (g *setupGrid) generatorExplains(lead finding.Pair, operations []finding.Operation) (lowest float64, explains bool) {
+	usage := func(store, phase string) hardware.Usage {
+		return cpuUsageOf(Totals(g.main.series[slices.Index(g.stores, store)].inPhase(phase)))
+	}
+	lowest = math.Inf(1)
+	for _, op := range operations {
+		factor, explains := hardware.GeneratorExplains(usage(lead.Ahead, op.Phase), usage(lead.Behind, op.Phase))
+		if !explains {
+			return 0, false
+		}
+		lowest = min(lowest, factor)
+	}
+	return lowest, true
+}
+
+// cpuUsageOf returns the CPU usage in one phase of a series, from one row for each run.
+func cpuUsageOf(rows []*Row) hardware.Usage {
+	evidence := func(name string) float64 {
+		return meanOf(rows, func(r *Row) float64 { return r.evidenceOf(r.Phase, name) })
+	}
+	u := hardware.Usage{
+		Throughput: meanOf(rows, func(r *Row) float64 { return r.Throughput }),
+		Generator:  evidence(metric.GeneratorBusy),
+		Limiting:   math.NaN(),
+	}
+	limits, measured := limitsOf(rows)
+	if !measured {
+		return u
+	}
+	run := rows[0].Run
+	cores := sharedCores([]*Run{run})
+	busy := evidence(metric.CPUBusy)
+	neverWaits := busy*float64(cores) >= float64(run.Threads) // a few threads cannot saturate the cores
+	switch limit := hardware.Prevailing(limits); {
+	case limit == hardware.Generator:
+		u.Limiting = u.Generator
+	case cores == 0, run.Setup.Env["GOMAXPROCS"] != "": // the two fractions are of different cores
+	case limit == hardware.CPU, limit == hardware.Unknown && neverWaits:
+		u.Limiting = busy
+	}
+	return u
+}
+
 // Suggestion is a further experiment that would show how far a conclusion holds.
 type Suggestion struct {
 	Text    string `json:"text"` // ends with a colon
@@ -190,6 +300,12 @@ func (s *Summary) suggest(l *Workload, command string) {
 		if command != "" {
 			s.Suggestions = append(s.Suggestions, Suggestion{text, command})
 		}
+	}
+	found := finding.Of(s)
+	if claim, _ := found.Claim.(finding.Setups); len(claim.Rising) > 0 && len(s.Invalid) == 0 {
+		highest, _ := strconv.Atoi(claim.Rising[0].Ahead) // a thread count
+		found.MoreThreads = rerun.WithThreads(command, rerun.MoreThreads(highest))
+		add("To go on with more threads:", found.MoreThreads)
 	}
 	add(l.resembling())
 	unsuited := func(r *Run) bool { return !r.deployedHere() || r.inProcess() || r.Fsync == 0 }

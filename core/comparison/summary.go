@@ -56,6 +56,9 @@ type Summary struct {
 	Limits      map[string]string `json:"limits,omitempty"`
 	Waits       []Wait            `json:"waits,omitempty"`       // set if emulated latencies vary
 	Suggestions []Suggestion      `json:"suggestions,omitempty"` // set by Comparison.Summarize
+	// NotAtLimit names the stores whose throughput still rose at the main setup's thread count. Only an
+	// experiment that repeats until its headline is decided has it.
+	NotAtLimit []string `json:"not_at_limit,omitempty"`
 
 	// Differences is the comparison behind the ranking, or nil.
 	Differences *Differences `json:"-"`

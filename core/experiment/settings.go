@@ -54,6 +54,7 @@ type Suite struct {
 	SHA256     string   `json:"sha256"`
 	Overridden []string `json:"overridden,omitempty"` // the settings that the user changed
 	Adapted    []string `json:"adapted,omitempty"`    // how the suite changed its own defaults, and why
+	Continues  int64    `json:"continues,omitempty"`  // the experiment after which the suite went on with more threads, or 0
 }
 
 // workloadSettings reads the fields of a workload entry that override the experiment's

@@ -6,4 +6,6 @@ type Invocation struct {
 	Command    string // a fingerprint, which is the same in every night of a job; empty unless the command was `run` or `suite run`
 	Suite      string // the suite's name@version, if any
 	Hardware   string // the dimension that named hardware set, if any: fsync or disk
+	// Continues means that a suite added the experiment, because of the results of the one before it.
+	Continues bool
 }

@@ -34,6 +34,7 @@ func compactConclusion(s *comparison.Summary, table document.Block, notes *footn
 	above, below := splitFindings(s)
 	if notes != nil && notes.minimal {
 		above = unsaid(s.Brief, phrase.If(!s.LikeForLike(), s.Guarantees))
+		above = append(above, finding.Of(s).Qualifiers()...)
 		below = nil
 	}
 	findings := document.Compact{unsaid(s.Targets), invalid, above, unsaid(s.Basis), optional(rankFurtherFindings, unsaid(s.OtherFindings()...))}
@@ -135,7 +136,8 @@ func withTotalsAndLatency(l *comparison.Workload) *comparison.Workload {
 }
 
 // nextSteps returns the advice that ends the output. With footnotes, that is at most one command:
-// more repeats if they would decide a headline, or else the first further experiment.
+// more repeats if they would decide a headline, or else the first further experiment. Only the command
+// for more threads may follow it.
 func nextSteps(summaries []*comparison.Summary, notes *footnotes) document.Block {
 	var advice, suggestions []comparison.Suggestion
 	// The advice with the most repeats also settles the other workloads of its experiment.
@@ -151,7 +153,19 @@ func nextSteps(summaries []*comparison.Summary, notes *footnotes) document.Block
 	}
 	all := slices.Compact(append(advice, suggestions...))
 	if notes != nil {
-		all = all[:min(len(all), 1)]
+		all = slices.Compact(append(all[:min(len(all), 1)], moreThreads(summaries)...))
 	}
 	return suggestionsDocument(all)
+}
+
+// moreThreads returns the first suggestion that goes on with more threads, if there is one.
+func moreThreads(summaries []*comparison.Summary) []comparison.Suggestion {
+	for _, s := range summaries {
+		for _, suggestion := range s.Suggestions {
+			if suggestion.Command == finding.Of(s).MoreThreads {
+				return []comparison.Suggestion{suggestion}
+			}
+		}
+	}
+	return nil
 }

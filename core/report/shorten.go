@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
@@ -68,12 +69,15 @@ func searchSection(c *comparison.Comparison, title string, v *comparison.FinalVe
 }
 
 // nextStep returns the advice that ends a short result. The advice to finish an experiment is never
-// omitted, because its findings are provisional.
+// omitted, because its findings are provisional. Nor is the advice to go on with more threads.
 func nextStep(c *comparison.Comparison, summaries []*comparison.Summary, notes *footnotes) document.Block {
 	for _, l := range c.Workloads {
 		if l.Unfinished != nil {
 			return suggestionsDocument([]comparison.Suggestion{{Text: l.Unfinished.Advice(), Command: l.Unfinished.Command}})
 		}
+	}
+	if len(summaries) == 1 && moreThreads(summaries) != nil {
+		return nextSteps(summaries, notes)
 	}
 	return optional(rankNextStep, nextSteps(summaries, notes))
 }
@@ -85,6 +89,7 @@ func qualifiedHeadline(s *comparison.Summary) string {
 		parts = append(parts, "Invalid result ["+merged(s.Invalid)[0].caveats[0].Code+"]. For reference only:")
 	}
 	parts = append(parts, s.Brief, phrase.If(!s.LikeForLike(), s.Guarantees), phrase.If(len(s.Changes) > 0, s.Basis))
+	parts = append(parts, finding.Of(s).Qualifiers()...)
 	return strings.Join(slices.DeleteFunc(parts, func(text string) bool { return text == "" }), " ")
 }
 

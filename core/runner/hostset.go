@@ -33,6 +33,9 @@ func (r Runner) newHostSet() *hostSet {
 
 // reach connects to a host. A host that reconnects keeps its chosen address.
 func (s *hostSet) reach(ctx context.Context, name string) ([]host.Host, error) {
+	if model, modelled := launcher.ModelOf(ctx).(launcher.HostModel); modelled {
+		return []host.Host{model.Reach(name)}, nil
+	}
 	reached, err := s.reacher.Reach(ctx, name)
 	address, chosen := s.addresses.Load(name)
 	if err != nil || !chosen {

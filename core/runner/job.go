@@ -36,6 +36,7 @@ type Job struct {
 	deploys   bool                   // some plugin starts nodes on this machine
 	extension extension
 
+	closed         bool
 	leftoversNoted bool
 	unmeasured     error // see UnmeasuredTarget
 
@@ -67,8 +68,12 @@ func (r Runner) newJob(plan *experiment.Plan, runs []experiment.Run) (*Job, erro
 // it is nil until the job is executed.
 func (j *Job) Archive() *archive.Archive { return j.archive }
 
-// Close closes the archive and releases the hosts.
+// Close closes the archive and releases the hosts. It may be called more than once.
 func (j *Job) Close() {
+	if j.closed {
+		return
+	}
+	j.closed = true
 	if j.archive != nil {
 		_ = j.archive.Close() // every run has already been committed, or has failed the experiment
 	}

@@ -42,6 +42,9 @@ func briefScaling(dim finding.Dimension) func(*briefing, finding.Setups) (chart.
 			s.addBars(&f)
 		}
 		stateFinding(&f, b.l, key)
+		if dim == finding.Threads && len(s.scaling.Pairs) > 0 && len(compared.Rising) > 0 {
+			f.Findings = append(f.Findings, compared.StateRising()+".")
+		}
 		return f, nil
 	}
 }

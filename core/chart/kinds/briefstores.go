@@ -51,6 +51,7 @@ func briefStores(b *briefing, compared finding.Setups) (chart.Figure, error) {
 	if concerns != "" {
 		f.Findings = []string{concerns}
 	}
+	f.Findings = append(f.Findings, finding.Of(s).Qualifiers()...)
 	return f, nil
 }
 

@@ -50,8 +50,9 @@ func addFindings(f *chart.Figure, l *comparison.Workload) {
 	}
 	noteOmissions(f, s)
 	noteRaftembed(f, l)
+	f.Findings = append(f.Findings, finding.Of(s).Qualifiers()...)
 	claim := setupsOf(s)
-	if len(claim.Stores) == 1 { // the title has all findings
+	if len(claim.Stores) == 1 { // the title has all other findings
 		return
 	}
 	for _, scaling := range claim.Scalings {

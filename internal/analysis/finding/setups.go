@@ -17,6 +17,13 @@ type Setups struct {
 	Scalings []Scaling // of nodes and then of threads, as far as they vary
 	Hardware *Hardware // set if emulated latencies vary
 	Means    bool      // the estimates are geometric means instead of medians
+
+	// Rising has each store's gain between the two highest thread counts, where it shows that the store was
+	// not at its limit. A pair names no operation if that holds for all.
+	Rising []Pair
+	// GeneratorLeads has the leads in the main setup that the load generator explains. A ratio is that of the
+	// generator's CPU time per operation.
+	GeneratorLeads []Pair
 }
 
 // Setup is one combination of all settings but the store.

@@ -124,9 +124,9 @@ func (m Setups) statements(w writer) []Statement {
 		{topicOmitted, m.stateOmissions()},
 	}
 	if len(m.Stores) == 1 {
-		return append(scalings, cautions...)
+		return slices.Concat(scalings, m.qualifiers(), cautions)
 	}
-	return slices.Concat(all, cautions, scalings)
+	return slices.Concat(all, m.qualifiers(), cautions, scalings)
 }
 
 // statements gives the first finding in full, and those about other operations briefly.

@@ -34,6 +34,8 @@ type Summary struct {
 	Absent   []Absence
 	Stopping *Stopping
 	Limits   string // the result of [StateLimits], unless all limits are unknown
+
+	MoreThreads string // the command that goes on where [Setups.Rising] ends, or ""
 }
 
 // Claim is the main finding: [Ranked], [Grouped], [Setups], [Anomaly], [ReadModes] or [Unranked].

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/core/host"
 )
 
 // A Model stands in for the plugin processes, the servers and the machine, so that a test can run a whole
@@ -12,6 +13,11 @@ type Model interface {
 	Launch(store string) experiment.Plugin
 	// Install replaces the functions with which an executor starts servers and observes the machine.
 	Install(*experiment.Executor)
+}
+
+// A HostModel also stands in for remote hosts.
+type HostModel interface {
+	Reach(name string) host.Host
 }
 
 type modelKey struct{}

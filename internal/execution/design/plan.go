@@ -173,6 +173,7 @@ type Suite struct {
 	SHA256     string   `json:"sha256"`
 	Overridden []string `json:"overridden,omitempty"`
 	Adapted    []string `json:"adapted,omitempty"`
+	Continues  int64    `json:"continues,omitempty"`
 }
 
 // ErrBareRuns is returned for a plan of archive schema 1, which is only an array of runs.

@@ -13,7 +13,8 @@ bc suite run sizing $TESTBED --require 'p99<50ms' "$@"
 cat "$LAB/out"
 expect_sql "select count(distinct store) from phase_values v join runs r on r.id = run_id where v.name = 'store-outage'" 2
 
-bc suite run compare-stores $TESTBED "$@"
+# The thread counts are the default ones. Naming them keeps the suite from going on with more.
+bc suite run compare-stores $TESTBED --threads 1,4,16,64 "$@"
 cat "$LAB/out"
 expect_exit 0
 expect_sql "select count(*) from runs where state = 'failed'" 0
