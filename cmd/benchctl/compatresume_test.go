@@ -24,6 +24,7 @@ func TestCompatInterruptedPlansResume(t *testing.T) {
 			}
 			if release == "c8679020" {
 				testenv.NeedProgram(t, testenv.Redis, "redis-server")
+				testenv.Quiet(t) // this experiment is a sizing, which must meet its target
 			}
 			// The plan names a data directory of the machine that made the archive.
 			file, dir := releaseArchive(t, release), t.TempDir()
