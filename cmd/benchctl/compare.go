@@ -46,7 +46,7 @@ selection that contains spaces. A name alone selects a store, workload or named
 setup, and a number selects an experiment. If you give more than two names, each
 becomes one group.
 
-After the conclusion, each metric gets a table with the median of each group,
+After the conclusion, each metric gets a table with the value of each group,
 its difference from the baseline (the first group) with a confidence interval,
 the p-value and a verdict. Use --notes for the parts that do not fit a terminal.
 The verdicts are:

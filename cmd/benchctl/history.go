@@ -22,10 +22,11 @@ has its date, its size with a confidence interval, what else changed at that
 point (the store's version, the plugin, an option, a label, the kernel, the
 machine or the workload), and a command that compares before and after.
 
-A result is the median of a series in one experiment. A level is the value at
-which consecutive results stay between two changes. To find a change, benchctl
-needs 8 results of the series, and 4 of them must be at the new level. If nothing
-changed, the chance that the command lists any change is below 5 %.
+A result is the value of a series in one experiment, as in its report; --fail-on
+always takes the median. A level is the value at which consecutive results stay
+between two changes. To find a change, benchctl needs 8 results of the series,
+and 4 of them must be at the new level. If nothing changed, the chance that the
+command lists any change is below 5 %.
 
 --fail-on exits with code 6 while results are significantly beyond a threshold,
 relative to a reference level. The reference is the best level that lasted for

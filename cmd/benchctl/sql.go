@@ -38,8 +38,10 @@ func (a *app) sqlCommand() *cobra.Command {
 		Long: `Run a read-only SQL query on the archive. docs/format/archive.md lists the tables.
 The samples table has a row for every operation, decoded on demand. In addition to
 SQLite's functions, you can use median(x), percentile(x, p), stddev(x) and math
-functions such as sqrt, pow, exp, ln and log.`,
-		Example: `  benchctl sql "select series, store, nodes, threads, conditions, median(p99_ns)
+functions such as sqrt, pow, exp, ln and log. average(x, geometric) combines the
+runs of a series as reports do.`,
+		Example: `  benchctl sql "select series, store, nodes, threads, conditions,
+                       average(p99_ns, geometric)
                 from results group by series"`,
 		Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {

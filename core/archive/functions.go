@@ -7,6 +7,8 @@ import (
 	"slices"
 
 	"github.com/mattn/go-sqlite3"
+
+	"github.com/benchctl/benchctl/internal/values/average"
 )
 
 // addFunctions registers the mathematical and statistical functions that SQLite does not
@@ -24,6 +26,7 @@ func addFunctions(c *sqlite3.SQLiteConn) error {
 		c.RegisterFunc("gunzip", gunzip, true),
 		c.RegisterFunc("pi", func() float64 { return math.Pi }, true),
 		c.RegisterAggregator("median", func() *middle { return &middle{} }, true),
+		c.RegisterAggregator("average", func() *resultAverage { return &resultAverage{} }, true),
 		c.RegisterAggregator("percentile", func() *percentile { return &percentile{} }, true),
 		c.RegisterAggregator("histogram", newDistribution, true),
 		c.RegisterAggregator("hdr_percentile", func() *merged { return &merged{} }, true),
@@ -171,6 +174,38 @@ func (m *middle) Done() any {
 	}
 	slices.Sort(m.values)
 	return (m.values[n/2-1] + m.values[n/2]) / 2
+}
+
+// resultAverage implements the SQL aggregate average(), which gives a result the value that it has in reports.
+type resultAverage struct {
+	values []float64
+	median bool // some row is not geometric
+}
+
+// Step adds a value.
+func (a *resultAverage) Step(x, geometric any) error {
+	flag, ok := number(geometric)
+	if !ok {
+		return errors.New("average: the second argument must be 0 or 1, such as the column geometric of the view results")
+	}
+	if null(x) {
+		return nil
+	}
+	v, ok := number(x)
+	if !ok {
+		return fmt.Errorf("average: %.40q is not a number", fmt.Sprint(x))
+	}
+	a.values = append(a.values, v)
+	a.median = a.median || flag == 0
+	return nil
+}
+
+// Done returns the average, and null if there were no values.
+func (a *resultAverage) Done() any {
+	if len(a.values) == 0 {
+		return nil
+	}
+	return known(average.Of(a.values, !a.median).Value)
 }
 
 // deviation is an SQL aggregate for the sample standard deviation (divisor n − 1).

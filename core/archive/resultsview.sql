@@ -52,7 +52,9 @@ select r.id as run_id, r.experiment, r.repeat, r.started_at,
        s.phase, g.client_group, s.op, p.offered_rate,
        iif(known_threads is null, null, coalesce(g.throughput_per_thread, s.throughput_per_thread)) as throughput_per_thread,
        {metrics},
-       controller
+       controller,
+       coalesce(r.setup ->> '$.paired', 0) or r.experiment in
+           (select id from experiments where instr(plan, '"budget_ns"') and plan ->> '$.budget_ns' > 0) as geometric
 from configurations
 join runs r on r.id = configurations.id
 join summaries s on s.run_id = r.id and s.warmup = 0

@@ -234,12 +234,19 @@ func (f Figure) Single() bool {
 
 // estimated reports whether any drawn estimate satisfies the predicate `is`.
 func (f Figure) estimated(is func(stats.Estimate) bool) bool {
-	return slices.ContainsFunc(f.Panels, func(p Panel) bool {
-		return slices.ContainsFunc(p.Marks, func(m Mark) bool {
-			of, ok := m.(interface{ drawn() []stats.Estimate })
-			return ok && slices.ContainsFunc(of.drawn(), func(e stats.Estimate) bool { return e.N > 0 && is(e) })
-		})
-	})
+	return slices.ContainsFunc(f.Estimates(), is)
+}
+
+// Estimates returns the estimates that are drawn.
+func (f Figure) Estimates() (all []stats.Estimate) {
+	for _, p := range f.Panels {
+		for _, m := range p.Marks {
+			if of, ok := m.(interface{ drawn() []stats.Estimate }); ok {
+				all = append(all, of.drawn()...)
+			}
+		}
+	}
+	return slices.DeleteFunc(all, func(e stats.Estimate) bool { return e.N == 0 })
 }
 
 // WithoutEmpty returns a copy of the figure without the series and panels that have no values. It

@@ -50,7 +50,7 @@ type area struct {
 // height returns a value's y coordinate, clamped to the axis.
 func (a area) height(value float64) vg.Length { return a.y.at(value, a.Min.Y, a.Max.Y) }
 
-// Estimates are medians with their intervals, by series and then by x position. N = 0 marks a
+// Estimates are averages with their intervals, by series and then by x position. N = 0 marks a
 // missing value.
 type Estimates [][]stats.Estimate
 

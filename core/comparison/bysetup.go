@@ -26,7 +26,6 @@ type setupGrid struct {
 	settings []string // the keys that distinguish the setups, except for nodes and threads
 	setups   []*setupRow
 	main     *setupRow
-	means    bool   // see usesMeans
 	ownSizes string // see describeOwnSizes
 
 	uncombined bool // every unit has a result of its own, even if they agree
@@ -164,8 +163,7 @@ func (s *Summary) claimSetups(l *Workload) (claim finding.Setups, made bool) {
 		return claim, false
 	}
 	g.judgeStores()
-	g.means = g.usesMeans()
-	claim = finding.Setups{Stores: g.stores, Main: slices.Index(g.setups, g.main), Means: g.means}
+	claim = finding.Setups{Stores: g.stores, Main: slices.Index(g.setups, g.main)}
 	emulated := l.emulatedKeys()
 	for _, row := range g.setups {
 		setup, rankings := g.describe(row, emulated)
@@ -212,10 +210,7 @@ func (g *setupGrid) describe(row *setupRow, emulated []string) (setup finding.Se
 	}
 	for _, r := range row.results {
 		result := finding.SetupResult{Name: nameIf(len(row.results) > 1, r.label), Operations: r.operations, Combined: r.combined, Pairs: r.pairs(g.stores)}
-		result.Estimates = r.medians()
-		if g.means {
-			result.Estimates = r.means()
-		}
+		result.Estimates = r.estimates()
 		if len(result.Pairs) > 0 {
 			ranking := r.rank(g.Differences, row.values(g.Keys))
 			ranking.Main = row == g.main

@@ -151,22 +151,22 @@ func (g *setupGrid) combine(series []*Series, results []*unitResult) *unitResult
 }
 
 // geometricMeans returns each run's throughput over the operations of one series. It returns nil
-// unless every run has every operation, and their medians are similar.
+// unless every run has every operation, and their averages are similar.
 func geometricMeans(results []*unitResult, series int) []*Row {
 	first := results[0].samples[series].rows
 	logs := make([]float64, len(first))
-	var medians []float64
+	var averages []float64
 	for _, r := range results {
 		rows := r.samples[series].rows
 		if !slices.EqualFunc(rows, first, func(a, b *Row) bool { return a.Run == b.Run && a.Throughput > 0 }) {
 			return nil
 		}
-		medians = append(medians, r.Cells.Cells[series].Estimate.Value)
+		averages = append(averages, r.Cells.Cells[series].Estimate.Value)
 		for i, row := range rows {
 			logs[i] += math.Log(row.Throughput) / float64(len(results))
 		}
 	}
-	if !matrix.Similar(medians) {
+	if !matrix.Similar(averages) {
 		return nil
 	}
 	means := make([]*Row, len(first))
@@ -176,7 +176,7 @@ func geometricMeans(results []*unitResult, series int) []*Row {
 	return means
 }
 
-// tabulate computes the medians of n series, and the difference of each pair.
+// tabulate computes the averages of n series, and the difference of each pair.
 func (g *setupGrid) tabulate(n int, rowsOf func(series int) []*Row) *unitResult {
 	sides := make([]sideRows, n)
 	for i := range sides {
@@ -202,34 +202,9 @@ func (g *setupGrid) tabulate(n int, rowsOf func(series int) []*Row) *unitResult 
 	return r
 }
 
-// usesMeans reports whether each store is summarized by its geometric mean. The ratio of two stores
-// that took turns is the geometric mean over the rounds, so a reader can then check it by division.
-func (g *setupGrid) usesMeans() bool {
-	unpaired := slices.ContainsFunc(g.Workload.Runs, func(r *Run) bool { return !r.Setup.Paired })
-	if unpaired && !repeatsUntilHeadline(g.Workload.Rows) {
-		return false
-	}
-	sameRuns := func(a, b stats.Estimate) bool { return a.N == b.N } // a value of zero has no logarithm
-	for _, row := range g.setups {
-		for _, r := range row.results {
-			if !slices.EqualFunc(r.means(), r.medians(), sameRuns) {
-				return false
-			}
-		}
-	}
-	return true
-}
-
-func (r *unitResult) medians() (all []stats.Estimate) {
+func (r *unitResult) estimates() (all []stats.Estimate) {
 	for _, cell := range r.Cells.Cells {
 		all = append(all, cell.Estimate)
-	}
-	return all
-}
-
-func (r *unitResult) means() (all []stats.Estimate) {
-	for _, own := range r.samples {
-		all = append(all, geometricMean(numbers(own.values)))
 	}
 	return all
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -75,10 +76,10 @@ func (o *Operation) Repeats() [][]int {
 	return repeats
 }
 
-// Estimate returns the median of the metric's [Metric.Values] with its interval. Runs that
+// Estimate returns the average of the metric's [Metric.Values] with its interval: see [Estimate]. Runs that
 // share a reused cluster count as one repeat.
 func (m Metric) Estimate(rows []*Row) stats.Estimate {
-	return stats.Summarize(independent(m.Values(rows), m.reusingRuns(rows)))
+	return average.Of(independent(m.Values(rows), m.reusingRuns(rows)), m.usesGeometricMean(rows))
 }
 
 // reusingRuns returns the run of each of the metric's values, or nil if no cluster was reused.

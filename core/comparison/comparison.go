@@ -20,7 +20,7 @@ type Comparison struct {
 	Absent      []string            `json:"absent,omitempty"`   // workloads whose selected runs were all excluded, and why
 	From        time.Time           `json:"from"`               // From and Until are the start times of the first and last selected runs
 	Until       time.Time           `json:"until"`
-	Interval    string              `json:"interval"` // names the interval that is shown with the medians
+	Interval    string              `json:"interval"` // names the interval that is shown with the values
 	Workloads   []*Workload         `json:"workloads"`
 	Setups      []Setup             `json:"setups"`
 	Guarantees  []string            `json:"guarantees"`

@@ -27,7 +27,7 @@ func (s *Summary) conclude(l *Workload) {
 	}
 	if len(s.Ranking) > 0 {
 		s.claimRanking(l, found)
-		s.addNotes(l, found.Claim)
+		s.addNotes(l)
 	} else {
 		found.Claim = s.unranked(l)
 		s.Guarantees = finding.StateGuarantees(selection.ValuesOf(l.Runs, promiseWords))

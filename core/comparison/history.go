@@ -109,7 +109,7 @@ type HistoryLine struct {
 	Series *HistorySeries
 	Metric Metric
 	Part   Part      // for a per-phase metric, only Phase and Name are set
-	Values []float64 // the median at each point; NaN if a run has no value
+	Values []float64 // the average at each point; NaN if a run has no value
 	// Searched is set if the line has enough values to find a change.
 	Searched bool
 	// Shifts holds the line's significant changes in time order, including those below the margin.

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
@@ -53,7 +54,7 @@ func addLines(series []*HistorySeries, loads []*Workload) {
 		for i, s := range series {
 			line := subject
 			line.Series, line.rows = s, rows[i][subject.Part.key()]
-			if line.rows != nil && line.fill(slices.Contains(loads[0].requested, line.Metric.Name)) {
+			if line.rows != nil && line.fill(slices.Contains(loads[0].requested, line.Metric.Name), loads[0].inHistoryGate) {
 				s.Lines = append(s.Lines, &line)
 			}
 		}
@@ -90,7 +91,8 @@ func historySubjects(loads []*Workload, failing bool) (all []HistoryLine) {
 
 // fill computes the values from the rows, and reports whether the line is worth keeping. A
 // percentile or a requested metric without any value is kept, because a gate must not pass it.
-func (l *HistoryLine) fill(requested bool) bool {
+// A gate judges the median of each point, so that one disturbed run cannot decide it.
+func (l *HistoryLine) fill(requested, gated bool) bool {
 	l.Values = make([]float64, len(l.rows))
 	var values []float64
 	some := false
@@ -105,6 +107,10 @@ func (l *HistoryLine) fill(requested bool) bool {
 		some = some || n > 0
 		if n == 0 || n < len(rows) { // see Metric.repeats
 			l.Values[i] = math.NaN()
+			continue
+		}
+		if !gated && l.Metric.usesGeometricMean(rows) {
+			l.Values[i] = average.Of(values, true).Value
 			continue
 		}
 		slices.Sort(values)

@@ -87,6 +87,7 @@ func (k Criteria) HistoryOf(m Measured, selected string) (*History, error) {
 	c.Selection = selected
 	for _, l := range c.Workloads {
 		l.thresholds = k.Thresholds
+		l.inHistoryGate = k.Nightly || len(k.Thresholds) > 0
 	}
 	h := c.History(k.Margin)
 	if len(c.selected) > 0 {

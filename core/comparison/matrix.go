@@ -4,11 +4,11 @@ import (
 	"math"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/average"
 )
 
 // Matrix summarizes a workload in which at least two of store, nodes and threads vary, or the store
@@ -76,16 +76,7 @@ type MatrixRatio struct {
 // a value, and no interval if it would be too wide to mean anything.
 func (l *Workload) OverOperations(s *Series, f workload.Figure) stats.Estimate {
 	runs, values := l.overOperations(s, f)
-	return geometricMean(independent(values, runs))
-}
-
-// geometricMean omits a confidence interval that is too wide to mean anything.
-func geometricMean(values []float64) stats.Estimate {
-	e := stats.GeometricMean(values)
-	if e.N > 0 && format.TooWide(e.Low/e.Value, e.High/e.Value) {
-		e.Low, e.High = math.Inf(-1), math.Inf(1)
-	}
-	return e
+	return average.Of(independent(values, runs), true)
 }
 
 // overOperations returns one value for each run of a series, or nothing unless all runs have a

@@ -2,7 +2,7 @@ package comparison
 
 import "github.com/benchctl/benchctl/core/stats"
 
-// Cost is the servers' resource usage in one phase of a series, as medians over its runs.
+// Cost is the servers' resource usage in one phase of a series, averaged over its runs.
 type Cost struct {
 	CPU     stats.Estimate // CPU time per operation, in nanoseconds
 	Memory  stats.Estimate // sum of the servers' peak memory, in bytes

@@ -7,6 +7,8 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/values/average"
+	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
 // Series is a group of runs that differ only in when they ran.
@@ -38,7 +40,7 @@ type Phase struct {
 	Slack      float64        `json:"-"`                    // how far a client group's Throughput can be below Offered by chance
 }
 
-// Operation is the result of one operation in a series, as medians over its runs.
+// Operation is the result of one operation in a series, averaged over its runs.
 type Operation struct {
 	Phase      string         `json:"phase,omitempty"`
 	Group      string         `json:"group,omitempty"` // the client group
@@ -57,7 +59,7 @@ func (o *Operation) Succeeded() bool {
 	return o.Ops > 0 || slices.ContainsFunc(o.Rows, func(r *Row) bool { return r.Origin != nil && r.Throughput > 0 })
 }
 
-// Latency holds the medians of per-run latency percentiles of successful operations, in
+// Latency holds the averages of per-run latency percentiles of successful operations, in
 // nanoseconds. A percentile is empty if any run has too few samples for it.
 type Latency struct {
 	P50  stats.Estimate `json:"p50_ns"`
@@ -112,7 +114,8 @@ func operation(of Part, rows []*Row, latency bool) Operation {
 func Throughput(r *Row) float64 { return r.Throughput }
 
 // Estimate summarises a metric over rows, with one row per run. Runs that share a reused cluster
-// count as one repeat.
+// count as one repeat. The value is the geometric mean if the runs were paired, or repeated until a
+// headline was decided, and otherwise the median.
 func Estimate(rows []*Row, figure func(*Row) float64) stats.Estimate {
 	values := make([]float64, len(rows))
 	for i, r := range rows {
@@ -125,7 +128,28 @@ func Estimate(rows []*Row, figure func(*Row) float64) stats.Estimate {
 		}
 		values = independent(values, runs)
 	}
-	return stats.Summarize(values)
+	return average.Of(values, usesGeometricMean(rows))
+}
+
+// usesGeometricMean reports whether some runs are summarized by their geometric mean. The ratio of two
+// sides that took turns is the geometric mean over the rounds, so a reader can then check it by
+// division. The column `geometric` of the archive's view `results` is the same rule in SQL.
+func usesGeometricMean(rows []*Row) bool {
+	return !slices.ContainsFunc(rows, func(r *Row) bool {
+		return r.Run == nil || r.budget == 0 && (r.Setup == nil || !r.Setup.Paired)
+	})
+}
+
+// usesGeometricMean excludes the metrics that can be zero, endless or bounded by a search.
+func (m Metric) usesGeometricMean(rows []*Row) bool {
+	if !usesGeometricMean(rows) {
+		return false
+	}
+	switch m.definition().Group {
+	case metric.Throughput, metric.PerThread, metric.Latency, metric.ServiceTime, metric.Resources:
+		return true
+	}
+	return false
 }
 
 // Totals sums the operation counts and throughputs within each phase of each run, excluding
@@ -176,7 +200,7 @@ func totalThroughput(rows []*Row) stats.Estimate {
 		}
 		sums[i] += r.Throughput
 	}
-	return stats.Summarize(sums)
+	return average.Of(sums, usesGeometricMean(rows))
 }
 
 // seriesIndex finds the parts of a series without a linear search, because imported

@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -15,6 +16,7 @@ type repeats struct {
 	few, groups int
 	fewRuns     int        // those of the few that would have too few even without reused clusters
 	least       int        // the lowest repeat count among them
+	medians     bool       // some of the few are medians
 	affects     []Affected // the results with too few repeats
 }
 
@@ -23,17 +25,33 @@ func repeatsOf(l *Workload) repeats {
 	for _, s := range l.Series {
 		for _, o := range s.Operations {
 			r.groups++
-			if n := countRepeats(o.Rows); n < stats.Enough {
+			geometric := usesGeometricMean(o.Rows) && len(l.Faults) == 0
+			enough := enoughRepeats(o.Rows, geometric)
+			if n := countRepeats(o.Rows); n < enough {
 				r.few++
 				r.least = min(r.least, n)
+				r.medians = r.medians || !geometric
 			}
-			if len(o.Rows) < stats.Enough {
+			if len(o.Rows) < enough {
 				r.fewRuns++
 				r.affects = append(r.affects, Affected{Series: s.Name, Phase: o.Phase, Group: o.Group, Op: o.Op})
 			}
 		}
 	}
 	return r
+}
+
+// enoughRepeats returns the number of repeats from which a result gets no warning. An experiment that
+// repeats until its headline is decided is about ratios, which have an interval a round before the values do.
+func enoughRepeats(rows []*Row, geometric bool) int {
+	const fewestRounds = 3
+	switch {
+	case !geometric:
+		return stats.Enough
+	case repeatsUntilHeadline(rows):
+		return fewestRounds
+	}
+	return stats.FewestPaired
 }
 
 func (r repeats) and(more repeats) repeats {
@@ -43,7 +61,7 @@ func (r repeats) and(more repeats) repeats {
 	return repeats{few: r.few + more.few, groups: r.groups + more.groups, least: min(r.least, more.least)}
 }
 
-// name returns the name of the interval that is shown with the medians.
+// name returns the name of the interval that is shown with the values.
 func (r repeats) name() string {
 	switch {
 	case r.few == 0:
@@ -67,7 +85,12 @@ func (r repeats) warnings() []Caveat {
 	if r.few == r.groups {
 		r.affects = []Affected{everything}
 	}
-	return caveat(warning.FewRepeats.New(warning.Int("repeats", r.least), warning.Int("needed", stats.Enough),
+	needed := stats.FewestPaired
+	if r.medians {
+		needed = stats.Enough
+	}
+	name := average.Kinds{Geometric: !r.medians}.Singular()
+	return caveat(warning.FewRepeats.New(warning.String("average", name), warning.Int("repeats", r.least), warning.Int("needed", needed),
 		warning.Int("short", r.few).If(r.few < r.groups), warning.Int("results", r.groups), warning.String("confidence", confidence)), r.affects...)
 }
 

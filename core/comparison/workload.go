@@ -50,12 +50,13 @@ type Workload struct {
 
 	Details Details `json:"-"` // filled in by Detail
 
-	computed   []Caveat    // Warnings in structured form
-	selected   []*Run      // all selected runs, complete or not
-	requested  []string    // metrics; see Needs.Metrics
-	thresholds []Threshold // in a history, these give a direction to metrics that have none
-	namesake   bool        // another workload has the same name and version
-	united     string      // the joined references of merged workloads; see unite
+	computed      []Caveat    // Warnings in structured form
+	selected      []*Run      // all selected runs, complete or not
+	requested     []string    // metrics; see Needs.Metrics
+	thresholds    []Threshold // in a history, these give a direction to metrics that have none
+	inHistoryGate bool
+	namesake      bool   // another workload has the same name and version
+	united        string // the joined references of merged workloads; see unite
 
 	definition *workload.Definition // nil if it cannot be parsed
 

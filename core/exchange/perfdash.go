@@ -20,7 +20,7 @@ type perfdashItem struct {
 }
 
 // WritePerfdash writes a comparison as perfdash JSON, with one data item for each operation
-// of each series. An item holds the medians of the runs' latency percentiles. The comparison
+// of each series. An item holds the averages of the runs' latency percentiles. The comparison
 // must have been computed with latencies.
 func WritePerfdash(to io.Writer, c *comparison.Comparison) error {
 	var items []perfdashItem

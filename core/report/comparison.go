@@ -41,7 +41,7 @@ func tablesOf(l *comparison.Workload) []resultTable {
 	return all
 }
 
-// Answers returns the table of a workload's primary metrics by store and setup, as medians with
+// Answers returns the table of a workload's primary metrics by store and setup, as averages with
 // confidence intervals. Fault impact has its own table: see Faults.
 func Answers(l *comparison.Workload) Table { return answersTable(l, nil).Table }
 
@@ -71,11 +71,11 @@ func perThread(l *comparison.Workload, notes *footnotes) estimatesTable {
 	for _, s := range l.Series {
 		row := slices.Clone(s.Values)
 		for _, part := range parts {
-			cells := t.noteInterval(metricCells(workload.FigurePerThread, s.Answer(workload.FigurePerThread, part)))
+			cells := t.cells(workload.FigurePerThread, s.Answer(workload.FigurePerThread, part))
 			row = append(row, notes.marked(cells, l, part, s.Name)...)
 		}
 		if all {
-			cells := t.noteInterval(metricCells(workload.FigurePerThread, s.All.PerThread))
+			cells := t.cells(workload.FigurePerThread, s.All.PerThread)
 			row = append(row, notes.marked(cells, l, comparison.Part{Phase: l.Phases[0]}, s.Name)...)
 		}
 		t.Rows = append(t.Rows, append(row, format.Integer(s.Runs)))
@@ -122,7 +122,7 @@ func byOperation(l *comparison.Workload, notes *footnotes) estimatesTable {
 				row = append(row, part.Phase)
 			}
 			for _, f := range ofPhase {
-				cells := t.noteInterval(metricCells(f, s.Answer(f, part)))
+				cells := t.cells(f, s.Answer(f, part))
 				covered := comparison.Part{Phase: part.Phase}
 				if comparison.OfGroups(f) {
 					covered.Group = part.Group
@@ -139,7 +139,7 @@ func byOperation(l *comparison.Workload, notes *footnotes) estimatesTable {
 				row = append(row, part.Name)
 			}
 			for _, f := range ofPart {
-				cells := t.noteInterval(metricCells(f, s.Answer(f, part)))
+				cells := t.cells(f, s.Answer(f, part))
 				row = append(row, notes.marked(cells, l, part, s.Name)...)
 			}
 			t.Rows = append(t.Rows, append(row, runs))

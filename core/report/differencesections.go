@@ -29,7 +29,7 @@ func DifferenceSections(all []*comparison.Differences, c *comparison.Comparison,
 			side := len(d.Keys) + 1 // the column that names the side
 			table.Columns = slices.Delete(table.Columns, side, side+1)
 			for j := range table.Columns {
-				table.Columns[j].Name = strings.Replace(table.Columns[j].Name, "of "+before, "median before", 1)
+				table.Columns[j].Name = strings.Replace(table.Columns[j].Name, "of "+before, averagesOf(t).Singular()+" before", 1)
 			}
 			for j, row := range table.Rows {
 				table.Rows[j] = slices.Delete(row, side, side+1)

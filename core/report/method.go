@@ -38,7 +38,7 @@ func (r Review) method() []string {
 		notes = append(notes, "None of these results was measured by benchctl.")
 	}
 	if len(r.Differences) > 0 {
-		notes = append(notes, sentence(Judged(r.Differences))+". Intervals of medians are at 95 %.")
+		notes = append(notes, sentence(Judged(r.Differences))+". Intervals of the values are at 95 %.")
 	}
 	return notes
 }

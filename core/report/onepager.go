@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -43,7 +44,13 @@ func (p OnePager) attempts() comparison.Attempts {
 	return comparison.Attempts{Missing: p.Missing, Violated: p.Violated}
 }
 
-const ofGateTable = "Values are medians. A change compares the two runs of each repeat, so it can differ from the ratio of the medians."
+func explainGateTable(g *comparison.Gate) string {
+	var averages average.Kinds
+	for _, r := range g.Results {
+		averages.Add(r.Estimate)
+	}
+	return "Values are " + averages.Plural() + ". A change compares the two runs of each repeat, so it can differ from the ratio of the values."
+}
 
 func gateTable(v *comparison.FinalVerdict) Table {
 	g := v.Gate
@@ -123,7 +130,7 @@ func (p OnePager) document() (doc document.Document) {
 	switch {
 	case v != nil && v.Gate != nil:
 		if len(v.Gate.Results) > 0 {
-			doc.Add(document.Paragraph(ofGateTable), gateTable(v).block())
+			doc.Add(document.Paragraph(explainGateTable(v.Gate)), gateTable(v).block())
 		}
 	case v != nil && v.Capacities != nil:
 		doc.Add(capacitySteps(v.Capacities))

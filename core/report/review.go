@@ -172,7 +172,7 @@ func (r Review) results(page *Page, l *comparison.Workload, evidence map[evidenc
 	for i, t := range tablesOf(l) {
 		table := t.table(l, nil)
 		s := Section{Title: t.title, Under: i > 0 || len(r.Workloads) > 1, Tables: []Named{{Table: table.Table}},
-			Text: []string{sentence(t.lead) + table.describeMedians(l) + "."}}
+			Text: []string{sentence(t.lead) + table.describeAverages(l) + "."}}
 		if i == 0 && l.Question != "" {
 			s.Text = slices.Insert(s.Text, 0, fmt.Sprintf("%s: %s.", l.Ref(), strings.TrimSuffix(l.Question, ".")))
 		}
@@ -186,7 +186,7 @@ func (r Review) results(page *Page, l *comparison.Workload, evidence map[evidenc
 	several := len(r.Workloads) > 1 // each workload is then a section, and these are its subsections
 	percentiles := latencies(l)
 	evidence[evidenceOf{l, metric.Latency}] = page.addMetrics(Section{Title: "Latency", Under: several}, figures, ofLatency, percentiles.Table,
-		"The percentiles of the latency of each run's successful operations"+percentiles.describeMedians(l)+". A percentile is omitted if any run has too few samples for it.")
+		"The percentiles of the latency of each run's successful operations"+percentiles.describeAverages(l)+". A percentile is omitted if any run has too few samples for it.")
 	evidence[evidenceOf{l, metric.Resources}] = page.addMetrics(Section{Title: "Resource usage", Under: several}, figures, ofUsage, usageTable(l),
 		"Resource usage of the servers over the whole seconds of the phase: CPU time and bytes written to storage per completed operation, and the sum of each server's peak memory.")
 	if d := r.differences(l); d != nil && len(d.Tables) > 0 {
@@ -266,7 +266,7 @@ func latencies(l *comparison.Workload) estimatesTable {
 			for _, f := range figures {
 				e := s.Answer(f, part)
 				known = known || e.N > 0
-				row = append(row, joined(t.noteInterval(metricCells(f, e))))
+				row = append(row, joined(t.cells(f, e)))
 			}
 			if known {
 				t.Rows = append(t.Rows, row)

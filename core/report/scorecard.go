@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
@@ -25,7 +27,11 @@ type Scorecard struct {
 
 // lead states the conditions that all rows share.
 func (s Scorecard) lead() string {
-	lead := "Medians of the runs"
+	var averages average.Kinds
+	for _, c := range s.cells() {
+		averages.Add(c.Estimate)
+	}
+	lead := finding.Capitalize(averages.Plural()) + " of the runs"
 	if s.singleRuns() {
 		lead = "One run each"
 	}
@@ -174,7 +180,7 @@ type (
 )
 
 // scoreSpread explains the two forms of [spread].
-const scoreSpread = "± and [low, high] both give the median's confidence interval, or the range of fewer than 6 runs."
+const scoreSpread = "± and [low, high] both give the value's confidence interval, or for a median the range of fewer than 6 runs."
 
 // HTML returns the scorecard as a fragment of a page, without a heading.
 func (s Scorecard) HTML() (template.HTML, error) {

@@ -91,7 +91,7 @@ func resultsBlock(l *comparison.Workload, s *comparison.Summary, notes *footnote
 	}
 	for _, of := range tablesOf(l) {
 		t := of.table(l, notes)
-		doc.Add(optionalTable(rankTable, document.Document{document.Paragraph(of.lead + t.describeMedians(l)), t.keyedBlock(len(l.Keys))}))
+		doc.Add(optionalTable(rankTable, document.Document{document.Paragraph(of.lead + t.describeAverages(l)), t.keyedBlock(len(l.Keys))}))
 	}
 	return doc
 }

@@ -154,7 +154,7 @@ func (b lineBuilder) add(name string, r *finding.SetupResult, figures []workload
 	}
 }
 
-// highest returns the highest median of some parts of a series. It is unknown if any of them is.
+// highest returns the highest value of some parts of a series. It is unknown if any of them is.
 func highest(s *comparison.Series, f workload.Figure, parts []comparison.Part) stats.Estimate {
 	if s == nil {
 		return stats.Estimate{}

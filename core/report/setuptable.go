@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/views/document"
@@ -299,10 +300,7 @@ func (y setupLayout) text() document.Table {
 
 // caption explains the table. It mentions only what the table has.
 func (y setupLayout) caption() string {
-	text := "Medians of " + finding.CountRange(y.runs) + " runs"
-	if y.Means {
-		text = "Geometric means of " + finding.CountRange(y.runs) + " runs" + y.nameMedians()
-	}
+	text := finding.Capitalize(y.averages().Plural()) + " of " + finding.CountRange(y.runs) + " runs"
 	if slices.Max(y.runs) == 1 {
 		text = "Results of one run"
 	}
@@ -325,15 +323,15 @@ func (y setupLayout) caption() string {
 	return text + y.explainLeads() + phrase.If(y.showsWatches(), ". "+sentence(watchDelay))
 }
 
-// nameMedians names the columns beside the primary metric, which hold medians in any case.
-func (y setupLayout) nameMedians() string {
-	var others []string
-	for _, f := range y.shownFigures() {
-		if f != y.primary() {
-			others = append(others, figureHeading(f))
+func (y setupLayout) averages() (kinds average.Kinds) {
+	for _, line := range y.lines {
+		for _, values := range line.values {
+			for _, f := range y.shownFigures() {
+				kinds.Add(values[f])
+			}
 		}
 	}
-	return phrase.If(len(others) > 0, ", medians for "+finding.List(others))
+	return kinds
 }
 
 // lacksLatency reports whether a measured store has a throughput, but not each of the latencies.

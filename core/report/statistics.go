@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/values/average"
 )
 
 // primaryTable returns the table of the primary metric, or the first table if no side has that
@@ -49,7 +50,7 @@ func Verdict(d *comparison.Differences, t comparison.Table) Table {
 		table.Columns = append(table.Columns, Column{selection.Short(key), numbers(t.Rows, i)})
 	}
 	table.Columns = append(table.Columns, Column{rowHeading(t), false}, Column{contrast(d), false}, Column{"verdict", false}, Column{"difference", false}, Column{"interval", false}, Column{"confidence", true},
-		Column{"median", true}, Column{"of " + d.Sides[0].Name, true}, Column{"p", true}, Column{"repeats", false})
+		Column{averagesOf(t).Singular(), true}, Column{"of " + d.Sides[0].Name, true}, Column{"p", true}, Column{"repeats", false})
 	for _, row := range t.Rows {
 		for i, cell := range row.Cells {
 			if i == 0 || cell.Estimate.N == 0 && row.Cells[0].Estimate.N == 0 {
@@ -61,4 +62,13 @@ func Verdict(d *comparison.Differences, t comparison.Table) Table {
 		}
 	}
 	return table
+}
+
+func averagesOf(t comparison.Table) (kinds average.Kinds) {
+	for _, row := range t.Rows {
+		for _, cell := range row.Cells {
+			kinds.Add(cell.Estimate)
+		}
+	}
+	return kinds
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -236,17 +237,23 @@ func rankingTable(s *comparison.Summary, rankings []comparison.Ranking) Named {
 	if by := s.Differences.By; len(slices.Compact(slices.Clone(by))) == 1 {
 		side = selection.Short(by[0])
 	}
-	t.Columns = []Column{{"case", false}, {"rank", false}, {side, false}, {"median", true}, {"against those above", false}, {"CI", false}}
+	var averages average.Kinds
+	for _, r := range rankings {
+		for _, e := range r.Entries {
+			averages.Add(e.Estimate)
+		}
+	}
+	t.Columns = []Column{{"case", false}, {"rank", false}, {side, false}, {averages.Singular(), true}, {"against those above", false}, {"CI", false}}
 	for _, r := range rankings {
 		name := r.Case
 		for _, e := range r.Entries {
 			others := slices.DeleteFunc(slices.Clone(r.Pairs), func(p comparison.Rivalry) bool { return p.Side != e.Side })
 			gap, interval := gapOf(s, s.MetricOf(r), e, len(others) > 0)
-			median := e.Estimate
+			value := e.Estimate
 			if e.PerThread.N > 0 {
-				median = e.PerThread
+				value = e.PerThread
 			}
-			t.Rows = append(t.Rows, []string{name, rankOf(r, e), e.Side, estimateCells(s.MetricOf(r).Unit, median)[0], gap, interval})
+			t.Rows = append(t.Rows, []string{name, rankOf(r, e), e.Side, estimateCells(s.MetricOf(r).Unit, value)[0], gap, interval})
 			name = "" // do not repeat the case
 			for _, other := range others {
 				e.Ratio, e.Versus = &other.Ratio, other.Versus

@@ -8,6 +8,9 @@ import (
 	"unicode/utf8"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -55,10 +58,19 @@ func (t Table) keyedBlock(keys int) document.Block {
 	return document.Alternative{Text: text, Markdown: t.withIntervalsJoined(false)}
 }
 
-// estimatesTable is a table of medians, which knows whether any of them has a confidence interval.
+// estimatesTable is a table of averages, which knows their kinds and whether any has a confidence interval.
 type estimatesTable struct {
 	Table
+	averages     average.Kinds
 	hasIntervals bool
+}
+
+// cells formats an estimate of a metric, and records its kind and whether it has a confidence interval.
+func (t *estimatesTable) cells(f workload.Figure, e stats.Estimate) []string {
+	if f != workload.FigureOffered {
+		t.averages.Add(e)
+	}
+	return t.noteInterval(metricCells(f, e))
 }
 
 // noteInterval records whether the cells of an estimate include a confidence interval, and returns
@@ -70,14 +82,14 @@ func (t *estimatesTable) noteInterval(cells []string) []string {
 	return cells
 }
 
-// describeMedians says in parentheses, after a space, what the table's values are. It mentions an
+// describeAverages says in parentheses, after a space, what the table's values are. It mentions an
 // interval only if the table has one.
-func (t estimatesTable) describeMedians(l *comparison.Workload) string {
+func (t estimatesTable) describeAverages(l *comparison.Workload) string {
 	switch {
 	case t.hasIntervals:
-		return " (median and " + l.Interval + ")"
+		return " (" + t.averages.Singular() + " and " + l.Interval + ")"
 	case l.Compared > len(l.Series):
-		return " (median)"
+		return " (" + t.averages.Singular() + ")"
 	}
 	return ""
 }

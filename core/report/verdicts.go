@@ -108,7 +108,7 @@ func Judged(all []*comparison.Differences) string {
 		text += fmt.Sprintf(", separately for the primary metric (%s)", strings.Join(primary, ", "))
 	}
 	if paired {
-		text += "; a paired difference comes from the ratios within blocks, and need not equal the ratio of the medians"
+		text += "; a paired difference comes from the ratios within blocks, and need not equal the ratio of the values"
 	}
 	return text
 }

@@ -46,12 +46,13 @@ const (
 // the median.
 var RangeConfidence = 1 - math.Pow(2, 1-Fewest)
 
-// Estimate is the median of repeats with its confidence interval.
+// Estimate is the median or the geometric mean of repeats, with its confidence interval.
 type Estimate struct {
 	Value     float64
 	Low, High float64 // infinite with too few repeats
 	N         int     // number of repeats; 0 means no estimate
 	AtLeast   bool    // Value is a lower bound, because the measurement reached its ceiling
+	Geometric bool    // Value is the geometric mean instead of the median
 }
 
 // Known reports whether the confidence interval is finite.
@@ -70,12 +71,13 @@ func (e Estimate) Wide() bool { return e.Known() && e.Spread() > wide }
 // MarshalJSON omits the interval if it is unknown.
 func (e Estimate) MarshalJSON() ([]byte, error) {
 	document := struct {
-		Value   float64  `json:"value"`
-		Low     *float64 `json:"low,omitempty"`
-		High    *float64 `json:"high,omitempty"`
-		N       int      `json:"n"`
-		AtLeast bool     `json:"at_least,omitempty"`
-	}{Value: e.Value, N: e.N, AtLeast: e.AtLeast}
+		Value     float64  `json:"value"`
+		Low       *float64 `json:"low,omitempty"`
+		High      *float64 `json:"high,omitempty"`
+		N         int      `json:"n"`
+		AtLeast   bool     `json:"at_least,omitempty"`
+		Geometric bool     `json:"geometric,omitempty"`
+	}{Value: e.Value, N: e.N, AtLeast: e.AtLeast, Geometric: e.Geometric}
 	if e.Known() {
 		document.Low, document.High = &e.Low, &e.High
 	}

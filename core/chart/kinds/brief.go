@@ -50,8 +50,7 @@ type briefing struct {
 	setups []finding.Setup // those that are drawn
 	source *setupValues
 
-	primary   workload.Figure
-	secondary string // names the other metrics that are drawn, whose values are always medians
+	primary workload.Figure
 
 	atOwnRates   bool // the latencies come from closed loops, and the title does not test them
 	ratiosDepart bool // some stated ratio is not that of the drawn values
@@ -136,7 +135,6 @@ func briefLatency(b *briefing, compared finding.Setups) (chart.Figure, error) {
 		f.Panels = append(f.Panels, panel)
 	}
 	b.arrangeBars(&f)
-	b.secondary = "all but " + shortLabel(b.primary)
 	b.atOwnRates = len(b.stores) > 1 && metric.Of(b.primary).Additive
 	observe(&f, b.l, within(main.String(), valuesAt(len(shown)-1, "p99 latency")), within(main.String(), valuesAt(0, "median latency")))
 	return f, nil
@@ -308,7 +306,7 @@ func (b *briefing) addGroup(bars chart.Bars, setup finding.Setup, of workload.Fi
 // runsBehind returns the values of the runs, if there are too few for a confidence interval of their
 // average. It returns nil for an estimate that is derived in another way, such as from several operations.
 func (b *briefing) runsBehind(e stats.Estimate, s *comparison.Series, of workload.Figure, parts []comparison.Part) []float64 {
-	if e.N == 0 || e.N >= stats.Enough || e.Known() && drawsMeans(b.l, of) {
+	if e.N == 0 || e.N >= stats.Enough || e.Known() && e.Geometric {
 		return nil
 	}
 	var values []float64

@@ -118,7 +118,6 @@ func (s scalingSlide) hasCurves() bool {
 // addCurves draws p99 latency over throughput, with a panel for each operation.
 func (s scalingSlide) addCurves(f *chart.Figure) {
 	s.setups = s.scaling.Setups
-	s.secondary = "latency"
 	series := s.seriesOf(s.setups)
 	throughputs := s.source.split(series, s.primary)
 	for _, latency := range s.source.split(series, workload.FigureP99) {
@@ -181,7 +180,7 @@ func (s scalingSlide) curveOf(f *chart.Figure, store string, throughput, latency
 			f.Missing = appendOnce(f.Missing, "too few samples for the p99 of "+store+" with "+finding.Threads.Name(threads))
 			continue
 		}
-		s.noSpread = s.noSpread || !x.Known() || !s.source.gaveMeans
+		s.noSpread = s.noSpread || !x.Known() || !x.Geometric
 		saturated := isSaturated(series, latency.parts[0])
 		addRingNote(f, chart.Flags{{saturated}})
 		curve = append(curve, chart.Point{X: x.Value, Y: y.Value, Across: x, Up: y, Label: threads, Flagged: saturated})

@@ -112,7 +112,6 @@ func (b *briefing) addResourceUsage(f *chart.Figure, setup finding.Setup) {
 		panel.YLabel = "all nodes together; less is better"
 		f.Panels[0].Wide = len(b.stores) == 2 || len(f.Panels) == 1
 		f.Panels = append(f.Panels, panel)
-		b.secondary = "resource usage"
 	}
 	f.Columns = len(f.Panels)
 }
@@ -133,7 +132,6 @@ func (b *briefing) captionCPUTime(f *chart.Figure, setup finding.Setup) {
 			return phrase.If(len(b.stores) == 2, "server ") + "CPU " + formatNanoseconds(s.Answer(cpuTime, values.parts[0]).Value) + "/op"
 		})
 	}
-	b.secondary = "server CPU time"
 }
 
 // briefHardware compares the stores in the main setup under each emulated latency.

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
@@ -45,17 +46,11 @@ func (b *briefing) describe(f *chart.Figure, drawn *comparison.Workload) {
 
 // describeAverages says how the runs were combined.
 func (b *briefing) describeAverages(f chart.Figure, drawn *comparison.Workload) string {
-	with := func(interval string) string {
-		return phrase.If(f.Intervals(), ", with the "+strings.Replace(interval, "confidence interval", "CI", 1))
-	}
-	withMedians := b.secondary != ""
-	switch {
-	case f.Single():
+	if f.Single() {
 		return "Each value is from one run"
-	case b.source.gaveMeans:
-		return "Geometric means of " + runsPerSeries(drawn) + with(describeMeanInterval(drawn, withMedians)) + phrase.If(withMedians, "; medians for "+b.secondary)
 	}
-	return "Medians of " + runsPerSeries(drawn) + with(describeInterval(b.l))
+	interval := strings.Replace(describeInterval(b.l), "confidence interval", "CI", 1)
+	return capital(average.KindsOf(f.Estimates()...).Plural()) + " of " + runsPerSeries(drawn) + phrase.If(f.Intervals(), ", with the "+interval)
 }
 
 // nameOperations returns the title of a panel, such as "writes (put)" or "stale reads (get)". A

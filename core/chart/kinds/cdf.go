@@ -63,8 +63,8 @@ func arrangeInRows(above, below []chart.Panel) (panels []chart.Panel, columns in
 	return panels, 2
 }
 
-// distribution returns the median across runs of each latency percentile. It stops at the first
-// percentile for which any run has too few samples, because a median of the remaining runs could
+// distribution returns the average across runs of each latency percentile. It stops at the first
+// percentile for which any run has too few samples, because an average of the remaining runs could
 // make the curve go backwards.
 func distribution(l *comparison.Workload, s *comparison.Series, of comparison.Part) []chart.Point {
 	o := s.Operation(of)
@@ -74,16 +74,11 @@ func distribution(l *comparison.Workload, s *comparison.Series, of comparison.Pa
 	rows := slices.DeleteFunc(slices.Clone(o.Rows), func(r *comparison.Row) bool { return l.Details.Quantiles[r] == nil })
 	var points []chart.Point
 	for i, percent := range comparison.Percentiles {
-		values := make([]float64, len(rows))
-		for j, r := range rows {
-			if !stats.Carries(r.Ops, percent) {
-				return points
-			}
-			values[j] = float64(max(l.Details.Quantiles[r][i], 1))
+		if len(rows) == 0 || slices.ContainsFunc(rows, func(r *comparison.Row) bool { return !stats.Carries(r.Ops, percent) }) {
+			break
 		}
-		if len(values) > 0 {
-			points = append(points, chart.Point{X: stats.Summarize(values).Value, Y: percent / 100})
-		}
+		latency := comparison.Estimate(rows, func(r *comparison.Row) float64 { return float64(max(l.Details.Quantiles[r][i], 1)) })
+		points = append(points, chart.Point{X: latency.Value, Y: percent / 100})
 	}
 	return points
 }

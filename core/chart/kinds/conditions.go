@@ -13,11 +13,10 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/dimension"
-	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/sizing"
 )
 
@@ -46,18 +45,9 @@ func describeDates(l *comparison.Workload) string {
 // subtitle must make sense without the title, because a report shows the title elsewhere.
 func (k Kind) subtitle(f chart.Figure, l *comparison.Workload) string {
 	combined := k.says
-	averages := "medians of " + runsPerSeries(l)
+	kinds := k.averagesIn(f, l)
+	averages := kinds.Plural() + " of " + runsPerSeries(l)
 	interval := describeInterval(l)
-	if hasBands(f) {
-		l = summarized(l)
-	}
-	isMean := func(p chart.Panel) bool { return drawsMeans(l, workload.Figure(p.Set)) }
-	means := hasBands(f) && slices.ContainsFunc(f.Panels, isMean)
-	if means {
-		mixed := slices.ContainsFunc(f.Panels, func(p chart.Panel) bool { return !isMean(p) })
-		averages = "geometric means of " + runsPerSeries(l) + phrase.If(mixed, " for "+nounOf(l.Primary().Name)+", otherwise medians")
-		interval = describeMeanInterval(l, mixed)
-	}
 	switch {
 	case k.Name == "verdict" && !forestHasIntervals(f):
 		combined = "the points are estimates without confidence intervals"
@@ -73,7 +63,7 @@ func (k Kind) subtitle(f chart.Figure, l *comparison.Workload) string {
 	default:
 		combined = averages
 	}
-	if k.Name != "verdict" && !means && isRatioTitle(f, l) {
+	if k.Name != "verdict" && !kinds.Geometric && isRatioTitle(f, l) {
 		combined += ". The title's ratio compares individual runs, not these medians"
 	}
 	if k.Name == "hardware" {
@@ -86,12 +76,17 @@ func describeInterval(l *comparison.Workload) string {
 	return strings.Replace(l.Interval, "% interval", "% confidence interval", 1)
 }
 
-// describeMeanInterval names the interval of geometric means, and that of medians in the same chart
-// if it is another.
-func describeMeanInterval(l *comparison.Workload, withMedians bool) string {
-	text := format.Confidence(stats.Confidence) + " confidence interval"
-	ranged := slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return s.Runs == stats.Fewest })
-	return text + phrase.If(withMedians && ranged, " (medians: the range)")
+// averagesIn returns the kinds of average that a figure shows.
+func (k Kind) averagesIn(f chart.Figure, l *comparison.Workload) average.Kinds {
+	kinds := average.KindsOf(f.Estimates()...)
+	if k.Name == "cdf" || k.Name == "grid" { // their marks keep no estimates
+		for _, s := range l.Series {
+			for _, o := range s.Operations {
+				kinds.Add(o.Throughput)
+			}
+		}
+	}
+	return kinds
 }
 
 // runsPerSeries formats the number of runs in a series, as in "6 runs" or "4 to 6 runs".

@@ -193,7 +193,7 @@ func (g plane) names(key string, values []string) []string {
 	return values
 }
 
-// sides returns a panel of medians for each side.
+// sides returns a panel of values for each side.
 func (g plane) sides(keys []string, part comparison.Part) (panels []chart.Panel) {
 	value := func(s *comparison.Series, key string) string { return valueOf(g.l, s, key) }
 	sides := map[string]chart.Grid{}

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -104,7 +105,7 @@ func drawHistory(l *comparison.Workload, h *comparison.History, o Options) (char
 	case n > 1:
 		f.Columns = min(n, 3)
 	}
-	f.Subtitle = conditions(l) + ". " + v.subtitle()
+	f.Subtitle = conditions(l) + ". " + v.subtitle(average.KindsOf(f.Estimates()...))
 	f.Missing, f.Notes = v.missing(), marked.notes()
 	if len(v.Changes) == 0 && !v.searched() { // the headline then explains why there is no finding
 		f.Title, f.Missing = "results over time", slices.Insert(f.Missing, 0, v.Headline)
@@ -162,8 +163,8 @@ func (v *historyView) searched() bool {
 }
 
 // subtitle says what a point is, and which series are not shown.
-func (v *historyView) subtitle() string {
-	text := "Each point is " + v.axis.meaning() + "."
+func (v *historyView) subtitle(averages average.Kinds) string {
+	text := "Each point is " + v.axis.meaning(averages) + "."
 	unchanged, unsearched := 0, 0
 	for _, s := range v.series {
 		switch {

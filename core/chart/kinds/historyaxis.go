@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
 )
@@ -167,14 +168,14 @@ func (a *historyAxis) label() string {
 }
 
 // meaning says what a point of the chart is.
-func (a *historyAxis) meaning() string {
+func (a *historyAxis) meaning(averages average.Kinds) string {
 	switch {
 	case a.key == "" && a.imported:
-		return "the median of the runs at that time"
+		return "the " + averages.Singular() + " of the runs at that time"
 	case a.key == "":
-		return "the median of one experiment"
+		return "the " + averages.Singular() + " of one experiment"
 	case a.key == "run":
 		return "one run"
 	}
-	return "the median of one " + selection.Short(a.key)
+	return "the " + averages.Singular() + " of one " + selection.Short(a.key)
 }

@@ -32,7 +32,7 @@ type Kind struct {
 	Help  string
 	Flags []string // in addition to the flags that all kinds take
 	Needs []Input
-	says  string                              // explains the values in the subtitle; empty for medians with whiskers
+	says  string                              // explains the values in the subtitle; empty for averages with whiskers
 	omits func(*comparison.Workload) []string // returns warnings that do not apply to this kind
 	fits  func(*comparison.Workload) error    // rejects unsuitable workloads; nil accepts all
 	make  func(*comparison.Workload, Options) (chart.Figure, error)
@@ -264,7 +264,7 @@ var All = []Kind{
 }
 
 // ofIntervals returns the warnings about too few repeats, which do not apply to charts without
-// confidence intervals of medians.
+// confidence intervals of averages.
 func ofIntervals(l *comparison.Workload) []string { return l.FewRepeats }
 
 // Names returns the names of all kinds.

@@ -18,8 +18,6 @@ type setupValues struct {
 	l        *comparison.Workload
 	bySeries map[string]storeResults // empty unless the summary compares setups
 	combined []workload.Figure       // the metrics for which split has combined the operations
-
-	gaveMeans bool // split has returned geometric means
 }
 
 // storeResults holds the results of a setup, and the index of one store in them.
@@ -75,19 +73,12 @@ func isThroughput(of workload.Figure) bool {
 	return of == workload.FigureThroughput || of == workload.FigurePerThread
 }
 
-// drawsMeans reports whether [setupValues] gives geometric means of a metric, instead of medians.
-func drawsMeans(l *comparison.Workload, of workload.Figure) bool {
-	primary := workload.Figure(l.Primary().Name)
-	return setupsOf(l.Summarize()).Means && (of == primary || isThroughput(of) && isThroughput(primary))
-}
-
 // split returns one panel if the operations agree in the setups of all the series. Otherwise each
 // operation has a panel, because a line must not join values of different meanings.
 func (v *setupValues) split(series []*comparison.Series, of workload.Figure) (panels []panelValues) {
 	if len(series) == 0 {
 		return nil
 	}
-	v.gaveMeans = v.gaveMeans || drawsMeans(v.l, of)
 	parts := v.l.ResultsOf(of)
 	if isThroughput(of) {
 		parts = v.l.ResultsOf(workload.FigureThroughput)
@@ -140,20 +131,12 @@ func (v *setupValues) overall(s *comparison.Series, of workload.Figure) stats.Es
 func (v *setupValues) ofPart(s *comparison.Series, of workload.Figure, part comparison.Part) stats.Estimate {
 	own := v.bySeries[s.Name]
 	if !isThroughput(of) {
-		median := answer(s, of, part)
-		result, found := resultWith(own.results, part)
-		if found && median.N > 0 && drawsMeans(v.l, of) {
-			return result.Estimates[own.store]
-		}
-		return median
+		return answer(s, of, part)
 	}
 	total := s.Answer(workload.FigureThroughput, part)
 	for _, r := range own.results { // a result omits the operations that are only background load
 		if !r.Combined && r.Operations[0].Phase == part.Phase && isThroughput(workload.Figure(v.l.Primary().Name)) {
 			total = r.Estimates[own.store]
-		}
-		if r.Combined && drawsMeans(v.l, of) { // a line must not join means with medians
-			total = stats.GeometricMean(repeats(workload.FigureThroughput, part, s.Rows))
 		}
 	}
 	return throughputAs(of, total, s)

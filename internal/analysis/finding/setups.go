@@ -16,7 +16,6 @@ type Setups struct {
 	Planned  Position  // the size of the main setup in the plan, if that size lacks the results for a comparison
 	Scalings []Scaling // of nodes and then of threads, as far as they vary
 	Hardware *Hardware // set if emulated latencies vary
-	Means    bool      // the estimates are geometric means instead of medians
 
 	// Rising has each store's gain between the two highest thread counts, where it shows that the store was
 	// not at its limit. A pair names no operation if that holds for all.
@@ -41,7 +40,7 @@ type SetupResult struct {
 	Name       string // empty if the setup has no other result
 	Operations []Operation
 	Combined   bool             // each run gives the geometric mean over the operations
-	Estimates  []stats.Estimate // each store's primary metric: see Setups.Means
+	Estimates  []stats.Estimate // each store's primary metric
 	Case       *Case            // nil unless two stores have a value
 	Pairs      []Pair
 }

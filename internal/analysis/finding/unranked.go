@@ -1,6 +1,9 @@
 package finding
 
-import "github.com/benchctl/benchctl/core/format"
+import (
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/values/average"
+)
 
 // Unranked is the claim that only quotes results.
 type Unranked struct {
@@ -28,7 +31,7 @@ func (u Unranked) statements(w writer) []Statement {
 	var reason string
 	switch u.Reason {
 	case NoSides:
-		text += " (" + textIf(w.Runs > 1, "median of ") + format.Count(w.Runs, "run") + ")"
+		text += " (" + textIf(w.Runs > 1, u.averages().Singular()+" of ") + format.Count(w.Runs, "run") + ")"
 	case LostNodes:
 		reason = "some runs lost a node"
 	case DifferentLoads:
@@ -37,4 +40,15 @@ func (u Unranked) statements(w writer) []Statement {
 		reason = "no two setups have a comparable " + w.words.Noun
 	}
 	return withoutTopics(text, w.stateUncovered(), prefix("Nothing is ranked, because ", reason))
+}
+
+// averages returns the kinds of the quoted values. Those of faults and searches are always medians.
+func (u Unranked) averages() (kinds average.Kinds) {
+	quantities, _ := u.Opening.(Quantities)
+	for _, m := range quantities {
+		for _, r := range m.Results {
+			kinds.Add(r.Estimate)
+		}
+	}
+	return kinds
 }

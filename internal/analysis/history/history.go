@@ -4,7 +4,7 @@
 // Call [SeriesOf], add a [Line] for each metric, and then call [History.Analyze]. [Line.Stand]
 // supplies the evidence for a threshold, which package gate judges.
 //
-// A result is the median of a series in one experiment, or of imported runs less than an hour apart.
+// A result is the average of a series in one experiment, or of imported runs less than an hour apart.
 // A level is the typical value of at least four consecutive results. A gradual change is attributed
 // to no event, and can hide a small step: with 3 % noise, one of 8 % often disappears in it.
 //
