@@ -53,10 +53,10 @@ type Figure struct {
 	Caveats    []string // all other caveats, the most important first; drawn in grey
 
 	// SlideFooter, if set, makes the figure a slide: its bars use the width of their panels, and its
-	// footer has at most two lines. The first line has these facts, the most important first, in place
-	// of Conditions. The second has the first warning, and as much of Missing, the
-	// remaining facts, Notes and Caveats as fits. It ends with the number of omitted texts, or else
-	// with the first caption.
+	// footer is short. It begins with these facts, the most important first, in place of Conditions. They
+	// take up to two lines, and no warning displaces them. The last line has the first warning, and as
+	// much of Missing, the remaining facts, Notes and Caveats as fits. It ends with the number of omitted
+	// texts, or else with the first caption.
 	SlideFooter []string
 
 	// OnePerStore asks [Figure.Pictures] to separate the series of a store even if all would fit

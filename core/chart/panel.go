@@ -11,13 +11,15 @@ import (
 
 // Panel is one pair of axes and the marks plotted on them.
 type Panel struct {
-	Title  string
-	XLabel string
-	YLabel string
-	Wide   bool     // twice as wide as others in its row
-	Groups []string // the categories of a categorical x axis
-	X      *Axis    // a numeric x axis, used instead of Groups
-	Y      Scale
+	Title string
+	// Findings stand below the title, each on a line of its own.
+	Findings []string
+	XLabel   string
+	YLabel   string
+	Wide     bool     // twice as wide as others in its row
+	Groups   []string // the categories of a categorical x axis
+	X        *Axis    // a numeric x axis, used instead of Groups
+	Y        Scale
 	// Rows are the categories of a categorical y axis, from the bottom up. Row i is centred
 	// on the y value i. If Rows is set, Y is ignored.
 	Rows  []string
@@ -30,6 +32,8 @@ type Panel struct {
 	series []int     // indexes of the figure's series in this panel; nil means all
 	under  barNames  // the series names below the bars
 	above  vg.Length // the least height of the labels above the frame
+
+	findingLines int // the least number of lines for Findings
 }
 
 // entry returns the legend entry of the panel's ith series.
@@ -77,6 +81,22 @@ func (p Panel) title(c draw.Canvas, theme Theme) []string {
 	return wrapped(theme.Panel, p.Title, c.Size().X, mostLines)
 }
 
+// findings returns the style and the lines of the panel's findings.
+func (p Panel) findings(c draw.Canvas, theme Theme) (style draw.TextStyle, lines []string) {
+	style = sized(theme.Panel, theme.Value.Font.Size/theme.Panel.Font.Size)
+	for _, text := range p.Findings {
+		lines = append(lines, wrapped(style, text, c.Size().X, mostLines)...)
+	}
+	return style, lines
+}
+
+// findingsHeight includes a gap below the findings.
+func (p Panel) findingsHeight(c draw.Canvas, theme Theme) vg.Length {
+	style, lines := p.findings(c, theme)
+	n := max(len(lines), p.findingLines)
+	return style.Font.Size * (lineHigh*vg.Length(n) + 0.4*vg.Length(min(n, 1)))
+}
+
 // valued reports whether any mark draws value labels above itself.
 func (p Panel) valued() bool {
 	return slices.ContainsFunc(p.Marks, func(m Mark) bool {
@@ -93,6 +113,7 @@ func (p Panel) valued() bool {
 func (p Panel) frame(c draw.Canvas, theme Theme, labels int) (bottom, top vg.Length, y scale) {
 	bottom, top = c.Min.Y+theme.Label.Font.Size*1.5, c.Max.Y
 	top -= theme.Panel.Font.Size * lineHigh * vg.Length(len(p.title(c, theme)))
+	top -= p.findingsHeight(c, theme)
 	top -= p.headroom(c, theme) + p.key(theme, c.Size().X).height(theme)
 	if labels > 0 {
 		top -= theme.Value.Font.Size * (2.3 + 1.3*vg.Length(labels-1))
@@ -139,6 +160,9 @@ func (p Panel) draw(c draw.Canvas, theme Theme, looks []look, labels int, ticks 
 	bottom, top, y := p.frame(c, theme, labels)
 	above := c.Max.Y
 	above = theme.lines(c, above, theme.Panel, p.title(c, theme))
+	bold, findings := p.findings(c, theme)
+	theme.lines(c, above, bold, findings)
+	above -= p.findingsHeight(c, theme)
 	legend := p.key(theme, c.Size().X)
 	legend.draw(c, above, theme, looks)
 	above -= legend.height(theme)

@@ -32,15 +32,35 @@ func (l *textLine) add(alternatives ...string) bool {
 	return false
 }
 
-// slideFooter lays out the two lines that [Figure.SlideFooter] describes.
+// slideFooter lays out the lines that [Figure.SlideFooter] describes. The facts share their second line
+// with the other texts, unless one of them would then be omitted.
 func (f Figure) slideFooter(theme Theme, width vg.Length) footer {
-	facts := textLine{style: theme.Caption, width: width}
-	var overflow []string
-	for _, text := range f.SlideFooter {
-		if !facts.add(text) {
+	first, overflow := fillLine(theme, width, f.SlideFooter)
+	c := f.closingLine(theme, width, overflow)
+	c.above = []string{first}
+	isOmitted := func(fact string) bool { return !strings.Contains(c.notes, fact) }
+	if !slices.ContainsFunc(overflow, isOmitted) {
+		return c
+	}
+	second, overflow := fillLine(theme, width, overflow)
+	c = f.closingLine(theme, width, overflow)
+	c.above = slices.DeleteFunc([]string{first, second}, func(line string) bool { return line == "" })
+	return c
+}
+
+// fillLine returns a line with the texts that fit, and the other texts.
+func fillLine(theme Theme, width vg.Length, texts []string) (_ string, overflow []string) {
+	line := textLine{style: theme.Caption, width: width}
+	for _, text := range texts {
+		if !line.add(text) {
 			overflow = append(overflow, text)
 		}
 	}
+	return line.text, overflow
+}
+
+// closingLine is like [Figure.lastSlideLine], and states the number of omitted texts.
+func (f Figure) closingLine(theme Theme, width vg.Length, overflow []string) footer {
 	c, omitted := f.lastSlideLine(theme, width, overflow)
 	if omitted > 0 {
 		const manyNotes = 99
@@ -50,7 +70,6 @@ func (f Figure) slideFooter(theme Theme, width vg.Length) footer {
 	if omitted > 0 {
 		c.notes = strings.TrimPrefix(c.notes+separator+referToReport(omitted), separator)
 	}
-	c.above = []string{facts.text}
 	return c
 }
 

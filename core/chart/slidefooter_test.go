@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-func TestLawASlideFooterHasTwoLinesAndCountsItsOmissions(t *testing.T) {
+func TestLawASlideFooterIsShortAndCountsItsOmissions(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 	for range 60 {
 		total := 0
@@ -25,7 +25,7 @@ func TestLawASlideFooterHasTwoLinesAndCountsItsOmissions(t *testing.T) {
 		theme := []Theme{SlidePreset, Page}[random.IntN(2)]
 		width := theme.Width - 2*theme.Margin
 		c := f.footer(theme, width)
-		if len(c.above) != 1 || len(c.caveats) > 0 || !strings.HasPrefix(c.above[0], "measured 2 s") {
+		if len(c.above) > 2 || len(c.caveats) > 0 || !strings.HasPrefix(c.above[0], "measured 2 s") {
 			t.Fatalf("the upper lines are %q and %q", c.above, c.caveats)
 		}
 		if strings.Contains(c.warning, "danger") != (len(f.Warnings) > 0) {
@@ -34,7 +34,14 @@ func TestLawASlideFooterHasTwoLinesAndCountsItsOmissions(t *testing.T) {
 		if theme.Caption.Width(c.above[0]) > width || c.notes != "" && c.indent()+theme.Caption.Width(c.notes) > width {
 			t.Errorf("too wide: %q, %q, %q", c.above, c.warning, c.notes)
 		}
-		omitted := total - strings.Count(c.above[0]+c.notes, "text")
+		quiet := Figure{SlideFooter: f.SlideFooter}.footer(theme, width)
+		for _, fact := range f.SlideFooter {
+			shows := func(c footer) bool { return strings.Contains(strings.Join(c.above, "")+c.notes, fact) }
+			if len(quiet.above) == 1 && shows(quiet) && !shows(c) {
+				t.Errorf("the other texts displace %q", fact)
+			}
+		}
+		omitted := total - strings.Count(strings.Join(c.above, "")+c.notes, "text")
 		if strings.HasSuffix(c.notes, referToReport(omitted)) != (omitted > 0) {
 			t.Errorf("%d texts are omitted, but the footer ends with %q", omitted, c.notes)
 		}

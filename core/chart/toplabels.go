@@ -95,12 +95,16 @@ func (p Panel) headroom(c draw.Canvas, theme Theme) vg.Length {
 func (a *arrangement) levelHeads() {
 	a.Panels = slices.Clone(a.Panels)
 	rows := map[vg.Length]vg.Length{} // by the row's bottom edge
+	findingLines := map[vg.Length]int{}
 	for i, tile := range a.tiles {
+		_, lines := a.Panels[i].findings(tile, a.theme)
+		findingLines[tile.Min.Y] = max(findingLines[tile.Min.Y], len(lines))
 		a.Panels[i].above = 0
 		rows[tile.Min.Y] = max(rows[tile.Min.Y], a.Panels[i].headroom(tile, a.theme))
 	}
 	for i, tile := range a.tiles {
 		a.Panels[i].above = rows[tile.Min.Y]
+		a.Panels[i].findingLines = findingLines[tile.Min.Y]
 	}
 }
 

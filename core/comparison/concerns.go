@@ -21,10 +21,10 @@ type regression struct {
 
 // hiddenRegressions returns the regressions that the headline's finding does not imply, the most
 // important first.
-func (s *Summary) hiddenRegressions(l *Workload, claim finding.Claim, main finding.Finding) (hidden []finding.Regression) {
+func (s *Summary) hiddenRegressions(d *Differences, claim finding.Claim, main finding.Finding) (hidden []finding.Regression) {
 	var all []regression
-	for _, c := range s.Differences.withAllMetrics().Compared() {
-		r := regression{c, c.Side, 0, ratioOf(c.Cell, c.Table.Metric), !c.Primary && slices.Contains(l.requested, c.Table.Name)}
+	for _, c := range d.Compared() {
+		r := regression{c, c.Side, 0, ratioOf(c.Cell, c.Table.Metric), !c.Primary && slices.Contains(d.Workload.requested, c.Table.Name)}
 		// A requested result is stated even if the sides are unlike, which the summary says too.
 		unlike := r.requested && c.Verdict == Different && c.Table.Better != "" && c.ReservedBy == "" && r.ratio.Known()
 		if c.Verdict == Better || unlike && r.ratio.Value < 1 {

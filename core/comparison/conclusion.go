@@ -52,7 +52,9 @@ func (s *Summary) claimRanking(l *Workload, found *finding.Summary) {
 	var stated []finding.Case
 	var main finding.Finding
 	setups, bySetup := s.claimSetups(l)
+	allMetrics := d.withAllMetrics()
 	if bySetup {
+		setups.Latency = allMetrics.mainLatency(setups)
 		found.Claim = setups
 		s.NotAtLimit = setups.RisingStores()
 		found.Opposed = len(setups.Reversals()) > 0
@@ -70,7 +72,7 @@ func (s *Summary) claimRanking(l *Workload, found *finding.Summary) {
 			found.Claim, main = claim, claim.Main()
 		}
 	}
-	found.Concerns.Regressions = s.hiddenRegressions(l, found.Claim, main)
+	found.Concerns.Regressions = s.hiddenRegressions(allMetrics, found.Claim, main)
 	under := d.primaryConditions()
 	s.Guarantees, s.unlike = found.StateConditions(under, stated), under.Unequal || under.Transports
 }

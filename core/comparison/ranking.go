@@ -68,11 +68,16 @@ type pairing struct {
 
 // rankings ranks the sides in each primary row of a judged table.
 func (d *Differences) rankings(t *Table) []Ranking {
+	return d.rankRows(t, slices.DeleteFunc(slices.Clone(t.Rows), func(row *Cells) bool { return !row.Cells[len(row.Cells)-1].Primary }))
+}
+
+// rankRows ranks the sides in those of the rows that have at least two values.
+func (d *Differences) rankRows(t *Table, rows []*Cells) []Ranking {
 	var all []Ranking
 	var pairs []pairing
-	for _, row := range t.Rows {
+	for _, row := range rows {
 		groups := comparableGroups(row, t.Metric)
-		if !row.Cells[len(row.Cells)-1].Primary || len(slices.Concat(groups...)) < 2 {
+		if len(slices.Concat(groups...)) < 2 {
 			continue
 		}
 		r := Ranking{Case: row.Name, Values: row.Values, Name: row.Name, Phase: row.Phase, Group: row.Group, Op: row.Op, row: row}

@@ -84,15 +84,15 @@ type footnotes struct {
 	warnings []footnote
 	facts    []string
 	hidden   int
-	unshown  int  // the hidden notes that are warnings
-	brief    bool // the limits and further experiments are left to the full output
-	minimal  bool // so are the findings other than the headline
+	unshown  int // the hidden notes that are warnings
+	brevity  brevity
 	several  bool // there are several workloads
 }
 
 // footnote is a warning with the results that it marks.
 type footnote struct {
 	note
+	aside    bool                         // it affects no result of the main setup
 	mark     string                       // empty if no cell is marked
 	bySeries map[string]comparison.Caveat // the part of the note that names each series, or "" for none
 }
@@ -184,36 +184,79 @@ func (f *footnotes) marksOf(l *comparison.Workload, parts []comparison.Part, ser
 	return marks
 }
 
-// shorten leaves the least important note to the full output, and reports whether there was one. It
-// keeps the most severe warning, and all that invalidate a result.
+// brevityOrNone returns 0 for a nil receiver, which stands for the full output.
+func (f *footnotes) brevityOrNone() brevity {
+	if f == nil {
+		return 0
+	}
+	return f.brevity
+}
+
+// setAside marks the warnings that are only about other series than those of the headline.
+func (f *footnotes) setAside(main []string) {
+	concernsMain := func(c comparison.Caveat) bool {
+		return len(c.Affects) == 0 || slices.ContainsFunc(c.Affects, func(a comparison.Affected) bool { return a.Series == "" || slices.Contains(main, a.Series) })
+	}
+	for i, w := range f.warnings {
+		f.warnings[i].aside = w.caveats[0].Severity != record.SeverityInvalid && !slices.ContainsFunc(w.caveats, concernsMain)
+	}
+}
+
+// shorten leaves the least important note or finding to the full output, and reports whether there was
+// one. It keeps the most severe warning about the main setup, and all that invalidate a result.
 func (f *footnotes) shorten() bool {
 	last := len(f.warnings) - 1
 	below := func(severity record.Severity) bool {
 		return last > 0 && warning.Weight(f.warnings[last].caveats[0].Severity) < warning.Weight(severity)
 	}
+	aside := -1
+	for i, w := range f.warnings {
+		if w.aside {
+			aside = i
+		}
+	}
 	switch {
 	case len(f.facts) > 0:
 		f.facts = f.facts[:len(f.facts)-1]
-	case below(record.SeverityCaution), f.brief && below(record.SeverityInvalid):
-		f.warnings = f.warnings[:last]
-		f.unshown++
-	case !f.brief:
-		f.brief = true
-		return true
-	case !f.minimal:
-		f.minimal = true
-		return true
+		f.hidden++
+	case below(record.SeverityCaution):
+		f.omitWarning(last)
+	case f.brevity < withoutThreads:
+		f.brevity++
+	case aside >= 0:
+		f.omitWarning(aside)
+	case below(record.SeverityInvalid):
+		f.omitWarning(last)
+	case f.brevity < onlyHeadline:
+		f.brevity++
 	default:
 		return false
 	}
-	f.hidden++
 	return true
+}
+
+// omitWarning leaves a warning to the full output, and numbers the marks of the others without a gap.
+func (f *footnotes) omitWarning(i int) {
+	f.warnings = slices.Delete(slices.Clone(f.warnings), i, i+1) // copies of f share the slice
+	f.unshown++
+	f.hidden++
+	marks := superscripts[:]
+	for i, w := range f.warnings {
+		if w.mark != "" {
+			f.warnings[i].mark = marks[0]
+			marks = marks[1:]
+		}
+	}
 }
 
 // block returns the notes. A page that is too short omits the facts, and then the warnings that
 // [footnotes.shorten] would omit, unless they mark a cell.
 func (f *footnotes) block(more string) document.Block {
 	fewer := *f
+	fewer.warnings = slices.Clone(f.warnings)
+	for i := range fewer.warnings {
+		fewer.warnings[i].aside = false // the table already has its marks
+	}
 	for len(fewer.facts) > 0 {
 		fewer.shorten()
 	}

@@ -20,6 +20,17 @@ const (
 	screenLines   = 30
 )
 
+// brevity says how much of a result is left to the full output. Each value includes those before it. What
+// qualifies the headline is never left out: the other setups, the guarantees and the limits.
+type brevity int
+
+const (
+	withoutSuggestions brevity = iota + 1 // the further experiments
+	withoutThreads                        // the finding about threads
+	withoutReplication                    // the finding about nodes
+	onlyHeadline                          // the findings that the headline summarizes
+)
+
 // compactConclusion returns a summary's findings around their table. It omits the targets, the
 // background and the basis if they are in `said`.
 func compactConclusion(s *comparison.Summary, table document.Block, notes *footnotes, said []string) document.Block {
@@ -31,38 +42,41 @@ func compactConclusion(s *comparison.Summary, table document.Block, notes *footn
 		worst := merged(s.Invalid)[0]
 		invalid = document.Sentences{fmt.Sprintf("Invalid result: %s.%s", shortened(worst.text(false)), worst.remedy()), "For reference only:"}
 	}
-	above, below := splitFindings(s)
-	if notes != nil && notes.minimal {
-		above = unsaid(s.Brief, phrase.If(!s.LikeForLike(), s.Guarantees))
-		above = append(above, finding.Of(s).Qualifiers()...)
-		below = nil
+	above, scalings := splitFindings(s, notes.brevityOrNone())
+	guarantees := document.Sentences{s.Guarantees}
+	if !s.LikeForLike() || len(setupsOf(s).Stores) < 2 {
+		above = append(above, s.Guarantees)
+		guarantees = nil
 	}
 	findings := document.Compact{unsaid(s.Targets), invalid, above, unsaid(s.Basis), optional(rankFurtherFindings, unsaid(s.OtherFindings()...))}
 	if notes != nil {
-		further := document.Compact{below, unsaid(phrase.If(!notes.brief, finding.Of(s).Limits))}
-		return document.Document{findings, optionalTable(rankMainTable, table), optional(rankFurtherFindings, further)}
+		qualifications := append(guarantees, unsaid(finding.Of(s).Limits)...)
+		below := document.Compact{optional(rankFurtherFindings, scalings), optional(rankFindings, qualifications)}
+		return document.Document{findings, optionalTable(rankMainTable, table), below}
 	}
-	return document.Document{findings, table, below, tablesDocument(slices.Concat(setupDetails(s), waitsTables(s))), unsaid(s.Notes...)}
+	return document.Document{findings, table, append(scalings, guarantees...), tablesDocument(slices.Concat(setupDetails(s), waitsTables(s))), unsaid(s.Notes...)}
 }
 
 // splitFindings returns the sentences above and below the table. Only a comparison of stores by setup
-// has any below it: those on replication and threads, and on guarantees that are equal.
-func splitFindings(s *comparison.Summary) (above, below document.Sentences) {
-	claim, _ := finding.Of(s).Claim.(finding.Setups)
-	if len(claim.Stores) < 2 {
-		return append(slices.Clone(s.Sentences), s.Guarantees), nil
+// has any below it: those on replication and threads.
+func splitFindings(s *comparison.Summary, level brevity) (above, below document.Sentences) {
+	if level >= onlyHeadline {
+		return append(document.Sentences{s.Brief}, finding.Of(s).BesideHeadline()...), nil
 	}
+	if len(setupsOf(s).Stores) < 2 {
+		return slices.Clone(s.Sentences), nil
+	}
+	omittedFrom := map[string]brevity{finding.Threads.Topic(): withoutThreads, finding.Nodes.Topic(): withoutReplication}
 	for _, st := range finding.Of(s).Statements() {
-		if st.Topic == finding.Nodes.Topic() || st.Topic == finding.Threads.Topic() {
-			below = append(below, st.Text)
-		} else {
+		from, isScaling := omittedFrom[st.Topic]
+		switch {
+		case !isScaling:
 			above = append(above, st.Text)
+		case level < from:
+			below = append(below, st.Text)
 		}
 	}
-	if !s.LikeForLike() {
-		return append(above, s.Guarantees), below
-	}
-	return above, append(below, s.Guarantees)
+	return above, below
 }
 
 // supportingBlock returns the table below a summary's findings, or nil.
@@ -102,6 +116,12 @@ func belongsOnOneScreen(s *comparison.Summary) bool {
 	const mostSetups = 6
 	claim, is := finding.Of(s).Claim.(finding.Setups)
 	return is && len(claim.All) <= mostSetups && len(claim.Stores) <= mostSideBySide && len(s.Invalid) == 0
+}
+
+// setupsOf returns a summary's comparison of setups, which is empty if it makes another claim.
+func setupsOf(s *comparison.Summary) finding.Setups {
+	claim, _ := finding.Of(s).Claim.(finding.Setups)
+	return claim
 }
 
 func bySetup(s *comparison.Summary) bool {
@@ -147,7 +167,7 @@ func nextSteps(summaries []*comparison.Summary, notes *footnotes) document.Block
 		if s.Advice() != "" {
 			advice = append(advice, comparison.Suggestion{Text: phrase.If(len(summaries) > 1, s.Workload+": ") + s.Advice(), Command: s.Command})
 		}
-		if notes == nil || !notes.brief {
+		if notes.brevityOrNone() < withoutSuggestions {
 			suggestions = append(suggestions, s.Suggestions...)
 		}
 	}

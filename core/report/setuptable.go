@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/average"
@@ -29,7 +30,7 @@ type setupLayout struct {
 	titled      bool // the other settings are titles between the rows, instead of a column
 }
 
-const inParentheses = ". Confidence intervals are in parentheses"
+const inParentheses = ". Parentheses hold confidence intervals"
 
 // mostSideBySide is the largest number of stores that get columns of their own.
 const mostSideBySide = 4
@@ -44,7 +45,7 @@ func (v *setupValues) named() Named {
 	y := setupLayout{setupValues: v, stacked: v.stacks()}
 	t, _ := y.table()
 	name := y.caption()
-	if strings.HasSuffix(name, inParentheses) && len(v.All) > 1 {
+	if strings.HasSuffix(name, inParentheses) && slices.ContainsFunc(v.lines, setupLine.hasStricterLevel) {
 		name += ". Confidence levels above 95 % allow for multiple tests"
 	}
 	return Named{Name: name, Table: t, Folds: true}
@@ -162,6 +163,12 @@ func (y setupLayout) rowsOf(line setupLine) (rows [][]string) {
 		rows = append(rows, row)
 	}
 	return rows
+}
+
+// hasStricterLevel reports whether the line has an interval at more than the usual confidence level.
+func (l setupLine) hasStricterLevel() bool {
+	const rounding = 1e-6
+	return l.result != nil && slices.ContainsFunc(l.result.Pairs, func(p finding.Pair) bool { return p.Ratio.Confidence > stats.Confidence+rounding })
 }
 
 func (l setupLine) ranking() *finding.Case {

@@ -72,7 +72,11 @@ func (t Terminal) summarize(c *comparison.Comparison) ([]*comparison.Summary, *f
 		summaries[i] = l.Summarize()
 		caveats = append(caveats, sideCaveats(l, summaries[i])...)
 	}
-	return summaries, t.footnotes(c, caveats, 0, mostNotes)
+	notes := t.footnotes(c, caveats, 0, mostNotes)
+	if onOneScreen(summaries, notes) {
+		notes.setAside(setupsOf(summaries[0]).MainSetup().Series)
+	}
+	return summaries, notes
 }
 
 // fitNotes returns as many of the notes as let a result fit on one screen. If the table is too

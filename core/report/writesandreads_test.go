@@ -9,7 +9,10 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // writesAndReads returns rounds in the shape of the suite compare-stores. Each store is faster than
@@ -80,6 +83,43 @@ func TestLawWritesAndReadsCanBeCheckedOnOneScreen(t *testing.T) {
 					t.Errorf("%s: the values give %v, but the stated ratio is %v", r.Name, quotient, p.Ratio.Value)
 				}
 			}
+		}
+	})
+}
+
+func TestLawNoWarningDisplacesTheQualificationsOfAHeadline(t *testing.T) {
+	long := strings.Repeat("something else happened, ", 5)
+	forSeeds(lawSeeds, func(random *rand.Rand) {
+		records := writesAndReads(random, 2+random.IntN(2), 1.5, 2, 0.03)
+		var kinds []*warning.Kind
+		for _, kind := range []*warning.Kind{warning.PairingDeferredWork, warning.NotSteady, warning.CPUSteal} {
+			if random.IntN(3) > 0 {
+				kinds = append(kinds, kind)
+			}
+		}
+		inMain := random.IntN(2) == 0
+		for i, r := range records {
+			records[i].Values = map[string]float64{metric.CPUBusy: 0.99}
+			for n, kind := range kinds {
+				main := r.Nodes == 3 && r.Threads == 64
+				if r.Store == "etcd" && r.Repeat == 0 && main == (inMain && n == len(kinds)-1) {
+					w := record.Warning{Code: kind.Code, Severity: record.SeverityCaution, Message: long + kind.Code, Text: long + kind.Code}
+					records[i].Warnings = append(records[i].Warnings, w.Text)
+					records[i].WarningDetails = append(records[i].WarningDetails, w)
+				}
+			}
+		}
+		s, screen := printScreen(t, records, screenColumns)
+		want := []string{"leads in every setup", s.Guarantees, "cores"}
+		if inMain && len(kinds) > 0 {
+			want = append(want, "[caution: "+kinds[len(kinds)-1].Code+"]")
+		}
+		text := strings.Join(strings.Fields(screen), " ")
+		if slices.ContainsFunc(want, func(part string) bool { return !strings.Contains(text, part) }) || strings.Count(screen, "\n") > screenLines {
+			t.Fatalf("want %q on one screen:\n%s", want, screen)
+		}
+		if strings.Count(text, "[caution: ") < len(kinds) && !strings.Contains(text, "more warning") {
+			t.Fatalf("a warning is neither shown nor counted:\n%s", screen)
 		}
 	})
 }

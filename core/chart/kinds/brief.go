@@ -50,12 +50,14 @@ type briefing struct {
 	setups []finding.Setup // those that are drawn
 	source *setupValues
 
-	primary workload.Figure
+	primary     workload.Figure
+	latencyLead float64 // see claim.lead; 0 unless the title ranks the latencies
 
-	atOwnRates   bool // the latencies come from closed loops, and the title does not test them
-	ratiosDepart bool // some stated ratio is not that of the drawn values
-	dotted       bool // some bars show their runs as dots
-	noSpread     bool // some bars show neither a confidence interval nor their runs
+	atOwnRates     bool // the latencies come from closed loops
+	ratioIntervals bool // the ratios behind the title are shown with their confidence intervals
+	ratiosDepart   bool // some stated ratio is not that of the drawn values
+	dotted         bool // some bars show their runs as dots
+	noSpread       bool // some bars show neither a confidence interval nor their runs
 }
 
 // makeBrief builds the brief form of a kind.
@@ -73,6 +75,8 @@ func (k Kind) makeBrief(l *comparison.Workload, o Options) (chart.Figure, error)
 	if err != nil {
 		return f, err
 	}
+	b.fitRatios(&f)
+	b.omitSpread(&f)
 	f, empty := f.WithoutEmpty()
 	for _, s := range empty {
 		f.Missing = append(f.Missing, "no value was measured for "+s.Name())
@@ -91,10 +95,13 @@ func (k Kind) makeBrief(l *comparison.Workload, o Options) (chart.Figure, error)
 	if math.IsInf(title.lead, 1) { // the title describes the drawn values
 		title.series = seriesOfSetups(b.setups)
 	}
+	if b.latencyLead > 0 {
+		title.lead = b.latencyLead
+	}
 	if !b.noSpread {
 		k.omits = ofIntervals
 	}
-	k.footerOf(&f, l, title)
+	k.footerOf(&f, withCaveatsOf(l, drawn.Series), title)
 	useSlideFooter(&f, drawn)
 	if f.Provenance.Basis != "" {
 		f.SlideFooter = slices.Insert(f.SlideFooter, 1, "see the report for the runs used")
@@ -107,9 +114,21 @@ func briefLatency(b *briefing, compared finding.Setups) (chart.Figure, error) {
 	shown := []workload.Figure{workload.FigureP50, workload.FigureP90, workload.FigureP99}
 	main := compared.MainSetup()
 	b.setups = []finding.Setup{main}
+	ranked := b.rankedLatency()
+	if ranked != nil {
+		b.source.use([]finding.Setup{compared.Latency.Setup}) // the ratios are those of single operations
+	}
 	series := b.seriesOf(b.setups)
 	if len(b.source.split(series, shown[0]))*len(shown)*len(b.stores) > mostBars {
 		shown = []workload.Figure{workload.FigureP50, workload.FigureP99}
+	}
+	operations := len(b.source.split(series, shown[0]))
+	rivals := mostRatios
+	if operations > 1 {
+		rivals = 1
+	}
+	if ranked != nil && operations > 2 && operations*len(shown)*len(b.stores) > mostBars {
+		shown = []workload.Figure{workload.Figure(ranked.Metric.Name)}
 	}
 	f := b.figure("latency " + main.String() + ", as measured")
 	for i, operation := range b.source.split(series, shown[0]) {
@@ -132,12 +151,30 @@ func briefLatency(b *briefing, compared finding.Setups) (chart.Figure, error) {
 		for _, limit := range limits {
 			addTarget(&panel, limit)
 		}
+		if ranked != nil {
+			result, _ := resultWith(compared.Latency.Setup.Results, operation.parts[0])
+			panel.Findings = b.stateLeads(ranked, result, "", rivals)
+		}
 		f.Panels = append(f.Panels, panel)
 	}
 	b.arrangeBars(&f)
 	b.atOwnRates = len(b.stores) > 1 && metric.Of(b.primary).Additive
+	if ranked != nil {
+		f.Title = ranked.LatencyTitle()
+		b.latencyLead = leadOfCases(compared.Latency.Setup.Cases())
+		return f, nil
+	}
 	observe(&f, b.l, within(main.String(), valuesAt(len(shown)-1, "p99 latency")), within(main.String(), valuesAt(0, "median latency")))
 	return f, nil
+}
+
+// rankedLatency returns the finding about the stores' latency, or nil if the slide cannot state one.
+func (b *briefing) rankedLatency() *finding.Summary {
+	s := validFindings(b.l)
+	if s == nil {
+		return nil
+	}
+	return finding.Of(s).OfLatency()
 }
 
 // valuesAt observes each store's latency at one x position, or their range if there are many.

@@ -100,6 +100,9 @@ func TestASlideShowsTheSpreadOrSaysThatItCannot(t *testing.T) {
 				}
 				continue
 			}
+			if topic == "latency" && name == "combined operations" { // it ranks each operation, as with four runs of one
+				continue
+			}
 			explained := strings.Contains(f.Subtitle, "each dot is a run")
 			if noted != c.note || explained != (c.dots > 0) {
 				t.Errorf("%s, %s: subtitle %q, notes %q", name, topic, f.Subtitle, f.Caveats)
@@ -224,14 +227,15 @@ func TestRedIsForWarningsThatCouldChangeTheFinding(t *testing.T) {
 		warning measured.Warning
 		series  string
 		red     string
+		shown   string
 	}{
-		"drift":                     {warning.Drift.New(warning.Fraction(0.3)), "", ""},
-		"a cold main setup":         {warning.NotSteady.New(), main, every},
-		"another cold setup":        {warning.NotSteady.New(), fewThreads, "threads"},
-		"a cold setup in no title":  {warning.NotSteady.New(), neither, ""},
-		"a small disturbance":       {warning.PairingDeferredWork.New(warning.Fraction(0.1)), main, ""},
-		"a large disturbance":       {warning.PairingDeferredWork.New(warning.Fraction(0.48)), main, "stores replication"},
-		"an invalid run of a setup": {warning.BackgroundLoad.New(warning.Fraction(0.9)), neither, every},
+		"drift":                     {warning.Drift.New(warning.Fraction(0.3)), "", "", every},
+		"a cold main setup":         {warning.NotSteady.New(), main, every, every},
+		"another cold setup":        {warning.NotSteady.New(), fewThreads, "threads", "threads"},
+		"a cold setup in no title":  {warning.NotSteady.New(), neither, "", ""},
+		"a small disturbance":       {warning.PairingDeferredWork.New(warning.Fraction(0.1)), main, "", every},
+		"a large disturbance":       {warning.PairingDeferredWork.New(warning.Fraction(0.48)), main, "stores replication latency", every},
+		"an invalid run of a setup": {warning.BackgroundLoad.New(warning.Fraction(0.9)), neither, every, every},
 	} {
 		l := comparisontest.Workload(t, all)
 		caveat := comparison.Caveat{Warning: c.warning, Affects: []comparison.Affected{{Series: c.series, Severity: c.warning.Severity}}}
@@ -243,7 +247,7 @@ func TestRedIsForWarningsThatCouldChangeTheFinding(t *testing.T) {
 		shows := func(f chart.Figure) bool {
 			return strings.Count(strings.Join(slices.Concat(f.Warnings, f.Caveats), "\n"), caveat.String()) == 1
 		}
-		if got := topicsWith(figures, shows); got != every {
+		if got := topicsWith(figures, shows); got != c.shown {
 			t.Errorf("%s is shown once only on %q", name, got)
 		}
 	}

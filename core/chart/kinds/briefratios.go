@@ -1,21 +1,24 @@
 package kinds
 
 import (
+	"math"
 	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/chart"
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
-// This file lets a reader check a title's ratios. They are usually those of the drawn values. With many
-// rounds or a missing run they are not, and the slide then shows them and says why.
+// This file shows the evidence for a title: its ratios with their confidence intervals. They are usually
+// the ratios of the drawn values. With many rounds or a missing run they are not, and the slide says why.
 
 const ratiosOfRuns = "Ratios come from the individual runs, so they differ from those of these averages"
+
+// mostRatios is the number of ratios for which a panel has room.
+const mostRatios = 3
 
 func appendOnce(texts []string, text string) []string {
 	if slices.Contains(texts, text) {
@@ -24,55 +27,92 @@ func appendOnce(texts []string, text string) []string {
 	return append(texts, text)
 }
 
-// leadOf returns how many times better one value of the primary metric is than another.
-func (b *briefing) leadOf(ahead, behind stats.Estimate) float64 {
-	if b.l.Primary().Better == metric.Higher {
+// leadOf returns how many times better one value is than another.
+func leadOf(better string, ahead, behind stats.Estimate) float64 {
+	if better == metric.Higher {
 		return ahead.Value / behind.Value
 	}
 	return behind.Value / ahead.Value
 }
 
-// noteStoreRatios gives the confidence intervals of the ratios between two stores. If the bars do not
-// give the stated ratios, it puts those below the bars, in place of any other captions.
-func (b *briefing) noteStoreRatios(f *chart.Figure, main finding.Setup) {
-	if slices.ContainsFunc(main.Results, b.departsFromBars) {
-		b.ratiosDepart = true
-		for i, values := range b.source.split(b.seriesOf([]finding.Setup{main}), b.primary) {
-			result, _ := resultWith(main.Results, values.parts[0])
-			b.caption(&f.Panels[i], func(store string, place int) string { return phrase.If(place == 0, b.describeGap(result, store)) })
-		}
-	}
-	var intervals []string
-	confidence := 1.0
-	for _, r := range main.Results {
-		if len(r.Pairs) == 1 && r.Pairs[0].Ratio.Bounded() && !r.Pairs[0].Ratio.TooWide() {
-			intervals = append(intervals, r.Pairs[0].Ratio.Interval()+phrase.If(r.Name != "", " for "+r.Name))
-			confidence = min(confidence, r.Pairs[0].Ratio.Confidence)
-		}
-	}
-	if len(intervals) > 0 {
-		f.Notes = append(f.Notes, format.Confidence(confidence)+" CI of the ratio: "+strings.Join(intervals, ", "))
-	}
-}
-
-// departsFromBars reports whether a ratio to the leader rounds differently from that of the estimates.
-func (b *briefing) departsFromBars(r finding.SetupResult) bool {
-	return r.Case != nil && slices.ContainsFunc(r.Case.Rivals, func(rival finding.Rival) bool {
-		drawn := rival.Ratio
-		drawn.Value = b.leadOf(r.Estimates[r.Case.Leader], r.Estimates[rival.Side])
-		return rival.Ratio.Known() && drawn.Factor() != rival.Ratio.Factor()
-	})
-}
-
-// describeGap says how far a store is behind the leader, as in "1.8× slower", or returns "".
-func (b *briefing) describeGap(r finding.SetupResult, store string) (text string) {
+// stateLeads returns the ratios between the first store of a result and its closest rivals, each after a
+// label, which may be empty. It omits a ratio that has no interval and follows from the bars.
+func (b *briefing) stateLeads(of *finding.Summary, r finding.SetupResult, label string, rivals int) (lines []string) {
 	if r.Case == nil {
-		return ""
+		return nil
 	}
-	for _, rival := range r.Case.Rivals {
-		if b.stores[rival.Side] == store {
-			text, _ = finding.StateGap(finding.Of(b.l.Summarize()).Metric, rival.Ratio)
+	for _, rival := range r.Case.Rivals[:min(len(r.Case.Rivals), rivals)] {
+		drawn := rival.Ratio
+		drawn.Value = leadOf(of.Metric.Better, r.Estimates[r.Case.Leader], r.Estimates[rival.Side])
+		departs := rival.Ratio.Known() && drawn.Factor() != rival.Ratio.Factor()
+		b.ratiosDepart = b.ratiosDepart || departs
+		if departs || rival.Ratio.HasInterval() {
+			lines = append(lines, phrase.If(label != "", label+": ")+of.StateRival(*r.Case, rival))
+		}
+		b.noteInterval(rival.Ratio)
+	}
+	return lines
+}
+
+// noteInterval records whether a ratio behind the title is shown with its confidence interval.
+func (b *briefing) noteInterval(r finding.Ratio) {
+	b.ratioIntervals = b.ratioIntervals || r.HasInterval()
+}
+
+// fitRatios shortens the ratios of a figure whose panels take several rows.
+func (b *briefing) fitRatios(f *chart.Figure) {
+	const mostRows = 2
+	rows := (len(f.Panels) + f.Columns - 1) / max(f.Columns, 1)
+	for i, p := range f.Panels {
+		switch {
+		case rows < 2 || len(p.Findings) == 0:
+		case rows <= mostRows && f.Columns == 1:
+			f.Panels[i].Findings = []string{strings.Join(p.Findings, "; ")}
+		default:
+			f.Panels[i].Findings = nil
+			b.ratioIntervals = false
 		}
 	}
-	return text
+}
+
+// omitSpread removes the whiskers and dots of stores that took turns, if their ratios have intervals. That
+// spread includes the machine's drift, which the ratios cancel, so it would seem to contradict them.
+func (b *briefing) omitSpread(f *chart.Figure) {
+	if !b.ratioIntervals || !slices.ContainsFunc(f.Estimates(), func(e stats.Estimate) bool { return e.Geometric }) {
+		return
+	}
+	aligned := 0
+	for _, p := range f.Panels {
+		for i, m := range p.Marks {
+			p.Marks[i] = withoutSpread(m)
+		}
+		if p.Y.High > 0 {
+			aligned++
+		}
+	}
+	chart.Align(f.Panels[:aligned])
+	b.dotted = false
+	b.noSpread = false
+}
+
+func withoutSpread(m chart.Mark) chart.Mark {
+	omit := func(e *stats.Estimate) { e.Low, e.High = math.Inf(-1), math.Inf(1) }
+	switch m := m.(type) {
+	case chart.Bars:
+		for _, series := range m.Estimates {
+			for i := range series {
+				omit(&series[i])
+			}
+		}
+		m.Runs = nil
+		return m
+	case chart.Points:
+		for _, series := range m.Series {
+			for i := range series {
+				omit(&series[i].Across)
+				omit(&series[i].Up)
+			}
+		}
+	}
+	return m
 }

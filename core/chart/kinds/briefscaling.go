@@ -67,6 +67,11 @@ func (s scalingSlide) addBars(f *chart.Figure) {
 		s.caption(&f.Panels[i], func(store string, place int) string {
 			return phrase.If(setups[place].Size[s.scaling.Dimension] == s.scaling.More, s.ratioOf(store, values))
 		})
+		for _, store := range s.sortedStores() {
+			if interval := s.intervalOf(store, values); interval != "" {
+				f.Panels[i].Findings = append(f.Panels[i].Findings, fmt.Sprintf("%s: %s (%s)", store, s.ratioOf(store, values), interval))
+			}
+		}
 	}
 }
 
@@ -76,23 +81,41 @@ func (s scalingSlide) seriesAt(store, count string) *comparison.Series {
 	return s.seriesIn(s.scaling.Setups[i], store)
 }
 
+// pairOf returns a store's ratio in a panel.
+func (s scalingSlide) pairOf(store string, values panelValues) (finding.Pair, bool) {
+	result, found := resultWith(s.scaling.Setups[0].Results, values.parts[0])
+	for _, p := range s.scaling.Pairs {
+		if found && p.At[finding.Stores] == store && p.Operation == result.Name {
+			return p, true
+		}
+	}
+	return finding.Pair{}, false
+}
+
 // ratioOf returns a store's ratio in a panel as the title writes it, or "" if there is none. It records
 // whether the panel's values give another ratio.
 func (s scalingSlide) ratioOf(store string, values panelValues) string {
-	result, found := resultWith(s.scaling.Setups[0].Results, values.parts[0])
-	for _, p := range s.scaling.Pairs {
-		if !found || p.At[finding.Stores] != store || p.Operation != result.Name {
-			continue
-		}
-		summary := finding.Of(s.l.Summarize())
-		stated := s.scaling.FormatGain(summary, p)
-		p.Ratio.Value = s.leadOf(values.of(s.seriesAt(store, p.Ahead)), values.of(s.seriesAt(store, p.Behind)))
-		if s.scaling.FormatGain(summary, p) != stated {
-			s.ratiosDepart = true
-		}
-		return stated
+	p, found := s.pairOf(store, values)
+	if !found {
+		return ""
 	}
-	return ""
+	summary := finding.Of(s.l.Summarize())
+	stated := s.scaling.FormatGain(summary, p)
+	p.Ratio.Value = leadOf(summary.Metric.Better, values.of(s.seriesAt(store, p.Ahead)), values.of(s.seriesAt(store, p.Behind)))
+	if s.scaling.FormatGain(summary, p) != stated {
+		s.ratiosDepart = true
+	}
+	return stated
+}
+
+// intervalOf returns the confidence interval of a store's ratio, or "" if it has none or there is no room.
+func (s scalingSlide) intervalOf(store string, values panelValues) string {
+	p, found := s.pairOf(store, values)
+	if !found || len(s.stores) > mostRatios {
+		return ""
+	}
+	s.noteInterval(p.Ratio)
+	return s.scaling.FormatInterval(finding.Of(s.l.Summarize()), p)
 }
 
 // hasCurves reports whether the finding is about throughput, and every operation has some store with
@@ -196,5 +219,6 @@ func (s scalingSlide) describeCurve(store string, throughput panelValues) string
 	}
 	at := func(count string) string { return format.Number(throughput.of(s.seriesAt(store, count)).Value) }
 	unit := "ops/s" + phrase.If(s.l.Mixed(), " of the mix")
+	ratio = phrase.JoinNames(ratio, s.intervalOf(store, throughput))
 	return fmt.Sprintf("%s: %s → %s %s (%s)", store, at(s.scaling.Fewer), at(s.scaling.More), unit, ratio)
 }

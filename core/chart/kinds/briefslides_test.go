@@ -132,6 +132,78 @@ func annotationsOf(f chart.Figure) string {
 	return strings.Join(texts, "; ")
 }
 
+// ratiosOf returns the findings of all panels.
+func ratiosOf(f chart.Figure) string {
+	var texts []string
+	for _, p := range f.Panels {
+		texts = append(texts, p.Findings...)
+	}
+	return strings.Join(texts, "; ")
+}
+
+func TestASlideShowsRatiosWithIntervalsInPlaceOfWhiskers(t *testing.T) {
+	cases := slideCases(1)
+	for name, c := range map[string]struct{ intervals, whiskers bool }{
+		"two stores":   {true, false},
+		"three stores": {true, false},
+		"emulated":     {true, false},
+		"unpaired":     {true, true},
+		"inconclusive": {false, false},
+	} {
+		for topic, f := range slidesOf(t, comparisontest.Workload(t, cases[name])) {
+			shown := ratiosOf(f) + annotationsOf(f)
+			if strings.Contains(shown, "% CI ") != c.intervals || f.Intervals() != c.whiskers {
+				t.Errorf("%s, %s: whiskers: %v, ratios: %q", name, topic, f.Intervals(), shown)
+			}
+			if !regexp.MustCompile(`\d{4}-\d\d-\d\d`).MatchString(f.SlideFooter[0]) {
+				t.Errorf("%s, %s: %q has no date", name, topic, f.SlideFooter[0])
+			}
+		}
+	}
+}
+
+func TestTheLatencySlideNamesAWinnerOrNone(t *testing.T) {
+	all := writesAndReads(1, threeStores[:2], 8)
+	random := rand.New(rand.NewPCG(1, 5))
+	withTail := func(ofEtcd time.Duration) []record {
+		return edited(all, func(r *record) {
+			r.P99 = time.Second + time.Duration(random.Int64N(int64(300*time.Millisecond)))
+			if r.Store == "etcd" {
+				r.P99 += ofEtcd
+			}
+		})
+	}
+	for want, records := range map[string][]record{
+		`zookeeper has [\d.]+× lower p99 latency than etcd for writes and [\d.]+× for reads`: withTail(2 * time.Second),
+		`etcd has [\d.]+× lower p99 latency than zookeeper`:                                  withTail(-800 * time.Millisecond),
+		`^p99 latency: .* no clear leader`:                                                   withTail(0),
+	} {
+		f := slidesOf(t, comparisontest.Workload(t, records))["latency"]
+		if !regexp.MustCompile(want).MatchString(f.Title) || strings.Contains(ratiosOf(f), "no clear lead") != strings.Contains(want, "no clear") {
+			t.Errorf("got %q with %q, want %s", f.Title, ratiosOf(f), want)
+		}
+	}
+}
+
+func TestAWarningOnASlideNamesASetupOfThatSlide(t *testing.T) {
+	records := edited(slideCases(1)["two stores"], func(r *record) {
+		fraction, warned := map[int]float64{16: 0.3, 64: 0.15}[r.Threads]
+		if warned && r.Store == "etcd" && r.Nodes == 3 && r.Repeat == 1 {
+			w := warning.PairingDeferredWork.New(warning.Fraction(fraction))
+			r.Warnings, r.WarningDetails = []string{w.Text}, []measured.Warning{w}
+		}
+	})
+	for topic, f := range slidesOf(t, comparisontest.Workload(t, records)) {
+		want := "etcd, 3 nodes, 64 threads"
+		if topic == "threads" {
+			want = "etcd, 3 nodes, 16 threads"
+		}
+		if lines := slices.Concat(f.Warnings, f.Caveats); len(lines) != 1 || !strings.HasPrefix(lines[0], want) {
+			t.Errorf("%s has %q, want a warning about %s", topic, lines, want)
+		}
+	}
+}
+
 func TestLawTheRatiosOfATitleCanBeReadFromItsSlide(t *testing.T) {
 	testenv.Slow(t)
 	ranges := regexp.MustCompile(`([\d.]+)–([\d.]+)(×| %)`)
@@ -152,6 +224,7 @@ func TestLawTheRatiosOfATitleCanBeReadFromItsSlide(t *testing.T) {
 					checked[topic]++
 					follows := slices.ContainsFunc(ratiosOfValues(f), func(r float64) bool { return math.Abs(r-n.value) <= n.rounding })
 					drawn := slices.ContainsFunc(numbersIn(annotationsOf(f)), func(own printedNumber) bool { return n.matches(own.value) })
+					drawn = drawn || slices.ContainsFunc(numbersIn(ratiosOf(f)), func(own printedNumber) bool { return n.matches(own.value) })
 					if !drawn && (!follows || topic != "stores") {
 						t.Errorf("%s, %s: %g of %q is not on the slide, which has %q", name, topic, n.value, f.Title, annotationsOf(f))
 					}

@@ -27,11 +27,11 @@ func briefStores(b *briefing, compared finding.Setups) (chart.Figure, error) {
 	main := compared.MainSetup()
 	f := b.figure(capital(topic(b.l, b.primary)))
 	reversed := b.setupsThatReverse(compared)
+	drawn := []finding.Setup{main}
 	if len(main.Results) > 1 {
-		b.addSetups(&f, slices.Concat([]finding.Setup{main}, reversed)...)
-	} else {
-		b.addSetups(&f, main)
+		drawn = append(drawn, reversed...)
 	}
+	b.addLeads(&f, b.addSetups(&f, drawn...), drawn, nameBySize)
 	alike := finding.Setups{Stores: b.stores, All: setupsLikeMain(compared)}
 	switch {
 	case len(f.Panels) == 1 && len(alike.Reversals()) > 0:
@@ -46,7 +46,6 @@ func briefStores(b *briefing, compared finding.Setups) (chart.Figure, error) {
 	if s == nil {
 		return f, nil
 	}
-	b.noteStoreRatios(&f, main)
 	concerns := finding.Of(s).StateConcerns()
 	if concerns != "" {
 		f.Findings = []string{concerns}
@@ -59,16 +58,41 @@ func briefStores(b *briefing, compared finding.Setups) (chart.Figure, error) {
 // clearly behind in the same operation, as far as a slide has room for them.
 func (b *briefing) setupsThatReverse(compared finding.Setups) []finding.Setup {
 	main := compared.MainSetup()
-	keepsLeaders := func(s finding.Setup) bool {
-		return len(s.Results) != len(main.Results) || slices.EqualFunc(main.Results, s.Results, func(own, other finding.SetupResult) bool {
-			return own.Case == nil || !slices.ContainsFunc(other.Pairs, func(p finding.Pair) bool {
-				return p.Behind == b.stores[own.Case.Leader] && p.Ratio.Behind() && p.Incomparable == ""
-			})
-		})
-	}
-	reversed := slices.DeleteFunc(setupsLikeMain(compared), func(s finding.Setup) bool { return s.Size == main.Size || keepsLeaders(s) })
+	reversed := slices.DeleteFunc(setupsLikeMain(compared), func(s finding.Setup) bool { return s.Size == main.Size || !b.reverses(s, main) })
 	room := max(mostBars/(len(b.stores)*len(main.Results))-1, 0)
 	return reversed[:min(len(reversed), room)]
+}
+
+// reverses reports whether a leader of the main setup is clearly behind in the same operation of a setup.
+func (b *briefing) reverses(s, main finding.Setup) bool {
+	return len(s.Results) == len(main.Results) && !slices.EqualFunc(main.Results, s.Results, func(own, other finding.SetupResult) bool {
+		return own.Case == nil || !slices.ContainsFunc(other.Pairs, func(p finding.Pair) bool {
+			return p.Behind == b.stores[own.Case.Leader] && p.Ratio.Behind() && p.Incomparable == ""
+		})
+	})
+}
+
+func nameBySize(_ int, s finding.Setup) string { return setupLabel(finding.Setup{Size: s.Size}) }
+
+// addLeads gives the figure's last panels the ratios between the stores in some setups. If the figure has
+// several setups, each gets only the runner-up, after its name.
+func (b *briefing) addLeads(f *chart.Figure, panels []panelValues, setups []finding.Setup, name func(int, finding.Setup) string) {
+	s := validFindings(b.l)
+	if s == nil {
+		return
+	}
+	several := len(b.setups) > 1
+	rivals := mostRatios
+	if several {
+		rivals = 1
+	}
+	for i, values := range panels {
+		p := &f.Panels[len(f.Panels)-len(panels)+i]
+		for place, setup := range setups[:min(len(setups), mostRatios)] {
+			result, _ := resultWith(setup.Results, values.parts[0])
+			p.Findings = append(p.Findings, b.stateLeads(finding.Of(s), result, phrase.If(several, name(place, setup)), rivals)...)
+		}
+	}
 }
 
 // addOtherSetups adds a panel with the other node and thread counts, unless they would take too many
@@ -80,7 +104,9 @@ func (b *briefing) addOtherSetups(f *chart.Figure, compared finding.Setups) {
 	if !agree || len(others) == 0 || len(others)*len(b.stores) > mostBars {
 		return
 	}
-	b.addSetups(f, others...)
+	values := b.addSetups(f, others...)
+	sameLeader := func(s finding.Setup) bool { return !b.reverses(s, compared.MainSetup()) }
+	b.addLeads(f, values, slices.DeleteFunc(slices.Clone(others), sameLeader), nameBySize)
 	f.Columns = 2
 	f.Panels[1].Title = "other setups"
 	f.Panels[1].Wide = len(others) > 1
@@ -147,7 +173,7 @@ func briefHardware(b *briefing, compared finding.Setups) (chart.Figure, error) {
 		groups = append(groups, h.Name(c.Latencies))
 	}
 	f := b.figure(capital(quantityOf(b.l, b.primary)) + " " + h.Where + ", as measured")
-	b.addSetups(&f, setups...)
+	b.addLeads(&f, b.addSetups(&f, setups...), setups, func(i int, _ finding.Setup) string { return groups[i] })
 	for i := range f.Panels {
 		f.Panels[i].Groups = groups
 	}

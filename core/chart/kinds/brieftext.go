@@ -36,7 +36,7 @@ func (b *briefing) describe(f *chart.Figure, drawn *comparison.Workload) {
 		f.Subtitle += ". The scales differ"
 	}
 	if b.atOwnRates {
-		f.Subtitle += ". Each store runs at its own throughput, and the title rests on no test"
+		f.Subtitle += ". Each store runs at its own throughput"
 	}
 	if b.ratiosDepart {
 		f.Subtitle += ". " + ratiosOfRuns

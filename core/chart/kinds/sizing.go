@@ -49,14 +49,14 @@ func sizingFigure(l *comparison.Workload, sentences []string, subtitle, measured
 	f.Warnings = l.Verdict.Doubts()
 	f.Conditions = s.Conditions
 	useSlideFooter(&f, l)
-	f.SlideFooter[0] = measured
+	f.SlideFooter[0] = measured + ", " + describeDates(l)
 	if i := slices.Index(f.SlideFooter, describeHardware(l)); i > 0 && s.Remote() { // the hosts are what was sized
 		f.SlideFooter = slices.Insert(slices.Delete(f.SlideFooter, i, i+1), 1, describeHardware(l))
 	}
 	if !s.LikeForLike() { // its warning is drawn only if it is the first
 		f.SlideFooter = slices.Insert(f.SlideFooter, 1, "not like for like")
 	}
-	f.SlideFooter = append(f.SlideFooter, fmt.Sprintf("experiment %d of %s", l.Verdict.Experiment, describeDates(l)))
+	f.SlideFooter = append(f.SlideFooter, fmt.Sprintf("experiment %d", l.Verdict.Experiment))
 	return f
 }
 

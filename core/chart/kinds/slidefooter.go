@@ -14,17 +14,16 @@ import (
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
-// useSlideFooter limits the footer of a finished figure to two lines. `l` has the runs that are drawn.
-// The measured time is the first fact. The conditions that change the meaning of the values follow in
+// useSlideFooter shortens the footer of a finished figure. `l` has the runs that are drawn.
+// The measured time and the date are the first fact. The conditions that change the meaning of the values follow in
 // a few words each, so that they fit even if their warnings do not.
 func useSlideFooter(f *chart.Figure, l *comparison.Workload) {
 	facts := slices.Concat(
-		[]string{describeMeasuredTime(l)},
+		[]string{describeMeasuredTime(l) + ", " + describeDates(l)},
 		summarizeCaveats(*f),
 		describeMemoryData(l),
-		[]string{describeSharing(l)},
+		[]string{describeSharing(l), describeHardware(l)},
 		describeStoresBriefly(*f, l),
-		[]string{describeHardware(l)},
 	)
 	f.SlideFooter = slices.DeleteFunc(facts, func(text string) bool { return text == "" })
 }

@@ -17,6 +17,8 @@ type Setups struct {
 	Scalings []Scaling // of nodes and then of threads, as far as they vary
 	Hardware *Hardware // set if emulated latencies vary
 
+	Latency *MainLatency // nil unless the latency of several stores was read
+
 	// Rising has each store's gain between the two highest thread counts, where it shows that the store was
 	// not at its limit. A pair names no operation if that holds for all.
 	Rising []Pair

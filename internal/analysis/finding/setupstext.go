@@ -186,3 +186,21 @@ func (s *Summary) StateMeasured(dim Dimension, p Pair) string {
 	}
 	return dim.Name(p.Ahead) + " " + verb + " " + w.compareWith(dim.Name(p.Behind), p.Ratio)
 }
+
+// BesideHeadline returns the sentences that the headline does not summarize, including the [Summary.Qualifiers].
+func (s *Summary) BesideHeadline() (sentences []string) {
+	claim, bySetup := s.Claim.(Setups)
+	if !bySetup {
+		return nil
+	}
+	inHeadline := []string{Stores.Topic(), Nodes.Topic(), Threads.Topic(), topicConcerns, topicHardware}
+	if changes := claim.changesOfOrder(); len(changes) > 0 {
+		inHeadline = append(inHeadline, topicOrder) // it has any change of the leader, and the table has the rest
+	}
+	for _, st := range s.Statements() {
+		if !slices.Contains(inHeadline, st.Topic) {
+			sentences = append(sentences, st.Text)
+		}
+	}
+	return sentences
+}

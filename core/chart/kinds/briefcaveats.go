@@ -1,0 +1,63 @@
+package kinds
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
+	measured "github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/values/warning"
+)
+
+// withCaveatsOf returns a workload with only the caveats about some of its series. A caveat that
+// invalidates any result stays, because it is the reason why no slide states a finding.
+func withCaveatsOf(l *comparison.Workload, shown []*comparison.Series) *comparison.Workload {
+	isElsewhere := func(a comparison.Affected) bool {
+		return a.Series != "" && !slices.ContainsFunc(shown, func(s *comparison.Series) bool { return s.Name == a.Series })
+	}
+	narrowed := *l
+	narrowed.Caveats = nil
+	for _, c := range l.Caveats {
+		if !invalidates(c, l) && slices.ContainsFunc(c.Affects, isElsewhere) {
+			c.Affects = slices.DeleteFunc(slices.Clone(c.Affects), isElsewhere)
+			if len(c.Affects) == 0 {
+				continue
+			}
+			c = restate(c, shown)
+		}
+		narrowed.Caveats = append(narrowed.Caveats, c)
+	}
+	return &narrowed
+}
+
+// restate describes a group of run warnings by the worst among some series. It leaves other caveats as they are.
+func restate(c comparison.Caveat, shown []*comparison.Series) comparison.Caveat {
+	var worst measured.Warning
+	warned := map[*comparison.Run]bool{}
+	runs := 0
+	for _, s := range shown {
+		runs += s.Runs
+		for _, r := range s.Rows {
+			for _, w := range warning.Join(r.Warnings, r.WarningDetails) {
+				if warning.Group(w) != warning.Group(c.Warning) {
+					continue
+				}
+				if len(warned) == 0 || warning.Compare(w, worst) > 0 {
+					worst = warning.Named(s.Name, w)
+				}
+				warned[r.Run] = true
+			}
+		}
+	}
+	if len(warned) == 0 {
+		return c
+	}
+	// The comparison may have lowered the severity that was archived.
+	bySeverity := func(a, b comparison.Affected) int { return warning.Weight(a.Severity) - warning.Weight(b.Severity) }
+	worst.Severity = slices.MaxFunc(c.Affects, bySeverity).Severity
+	worst.Text += fmt.Sprintf(" (in %s of %s)", format.Integer(len(warned)), format.Count(runs, "run"))
+	c.Warning = worst
+	c.Runs = len(warned)
+	return c
+}
