@@ -202,6 +202,21 @@ func TestHistoryFindsPlantedChanges(t *testing.T) {
 	}
 }
 
+func TestAHistoryShowsGeometricMeansOfPairedRunsAndItsGateJudgesMedians(t *testing.T) {
+	var records []comparisontest.Record
+	for repeat, rate := range []float64{1000, 1000, 1000, 1000.0 / 16} {
+		records = append(records, comparisontest.Record{
+			Run: int64(repeat + 1), Experiment: 1, Repeat: repeat, Paired: true, Store: "etcd", Nodes: 1, Threads: 1, Phase: "set", Op: "set", Ops: 1000, Throughput: rate,
+		})
+	}
+	for want, thresholds := range map[int][]string{500: nil, 1000: {"throughput<-10%"}} {
+		line := historyOf(t, comparisontest.Measured(t, records), comparison.Criteria{}, thresholds...).Series[0].Lines[0]
+		if line.Metric.Name != "throughput" || int(line.Values[0]+0.5) != want {
+			t.Errorf("with the thresholds %q, %s is %v, want %d", thresholds, line.Metric.Name, line.Values, want)
+		}
+	}
+}
+
 func TestHistoryCountsChangesBelowTheMargin(t *testing.T) {
 	m := comparisontest.Measured(t, nightly{nights: 24, plant: slowNights(12, 24, nil)}.records())
 	if h := historyOf(t, m, comparison.Criteria{Margin: 0.8}, "p99>+20%"); len(h.Changes) != 0 || h.Small != 1 || h.Verdict.Status != comparison.StatusRegression {

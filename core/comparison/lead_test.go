@@ -47,7 +47,7 @@ func TestSummaryExplainsARatioThatIsNotThatOfTheMedians(t *testing.T) {
 			}
 		}
 		notes := comparisontest.Workload(t, records).Summarize().Notes
-		if slices.ContainsFunc(notes, func(note string) bool { return strings.Contains(note, "medians") }) != noted {
+		if slices.ContainsFunc(notes, func(note string) bool { return strings.Contains(note, "differ from the ratios") }) != noted {
 			t.Errorf("%v: %q", leads, notes)
 		}
 	}

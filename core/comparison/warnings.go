@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/execution/design"
 	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -44,12 +45,11 @@ func repeatsOf(l *Workload) repeats {
 // enoughRepeats returns the number of repeats from which a result gets no warning. An experiment that
 // repeats until its headline is decided is about ratios, which have an interval a round before the values do.
 func enoughRepeats(rows []*Row, geometric bool) int {
-	const fewestRounds = 3
 	switch {
 	case !geometric:
 		return stats.Enough
 	case repeatsUntilHeadline(rows):
-		return fewestRounds
+		return design.FewestRounds(rows[0].Setup.Paired)
 	}
 	return stats.FewestPaired
 }
