@@ -331,7 +331,7 @@ func (m Measured) loadOf(rows []*Row, failures failureIndex) (*Workload, repeats
 	l.addFaults()
 	distinct := onePerConfiguration(runs)
 	counted := repeatsOf(l)
-	fewRepeats, mixture := counted.warnings(), warnPooledExperiments(l)
+	fewRepeats, mixture := counted.warnings(l), warnPooledExperiments(l)
 	l.Interval, l.FewRepeats, l.Mixture = counted.name(), lines(fewRepeats), lines(mixture)
 	l.computed = slices.Concat(fewRepeats, warnNoRateFound(l), ceilingWarnings(l), warnUnrecovered(l), timeoutOutages(l), warnOfNoFailover(l), failed(l, failures), unequal(distinct, len(l.Series)), mixedTransports(distinct), mixedTLS(distinct), unequalEffects(distinct), unlikeWork(l), mixture, drift(l), m.warnShortPhases(l), reusedClusters(l), stoppedEarly(l), sparseTails(l), runs[0].servers.caveats())
 	return l, counted

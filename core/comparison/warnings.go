@@ -22,12 +22,28 @@ type repeats struct {
 }
 
 func repeatsOf(l *Workload) repeats {
+	return countFew(l, enoughRepeats)
+}
+
+// noteParametric says that geometric means have their intervals only by assuming normal noise. It is for
+// a workload that has no warning about too few repeats.
+func noteParametric(l *Workload) []Caveat {
+	r := countFew(l, func([]*Row, bool) int { return stats.Enough })
+	if r.fewRuns == 0 {
+		return nil
+	}
+	w := r.warning("confidence intervals that do not assume normal noise", stats.Enough, "")
+	w.Severity = record.SeverityNote
+	return caveat(w, r.affected()...)
+}
+
+func countFew(l *Workload, enoughFor func(rows []*Row, geometric bool) int) repeats {
 	r := repeats{least: math.MaxInt}
 	for _, s := range l.Series {
 		for _, o := range s.Operations {
 			r.groups++
 			geometric := usesGeometricMean(o.Rows) && len(l.Faults) == 0
-			enough := enoughRepeats(o.Rows, geometric)
+			enough := enoughFor(o.Rows, geometric)
 			if n := countRepeats(o.Rows); n < enough {
 				r.few++
 				r.least = min(r.least, n)
@@ -74,24 +90,37 @@ func (r repeats) name() string {
 	return "interval"
 }
 
-func (r repeats) warnings() []Caveat {
+func (r repeats) warnings(l *Workload) []Caveat {
 	if r.fewRuns == 0 {
-		return nil
+		return noteParametric(l)
 	}
 	confidence := ""
 	if r.least == stats.Fewest {
 		confidence = fmt.Sprintf("%g %%", 100*stats.RangeConfidence)
 	}
-	if r.few == r.groups {
-		r.affects = []Affected{everything}
-	}
 	needed := stats.FewestPaired
 	if r.medians {
 		needed = stats.Enough
 	}
-	name := average.Kinds{Geometric: !r.medians}.Singular()
-	return caveat(warning.FewRepeats.New(warning.String("average", name), warning.Int("repeats", r.least), warning.Int("needed", needed),
-		warning.Int("short", r.few).If(r.few < r.groups), warning.Int("results", r.groups), warning.String("confidence", confidence)), r.affects...)
+	interval := "a confidence interval of each " + average.Kinds{Geometric: !r.medians}.Singular()
+	return caveat(r.warning(interval, needed, confidence), r.affected()...)
+}
+
+func (r repeats) warning(interval string, needed int, confidence string) record.Warning {
+	return warning.FewRepeats.New(
+		warning.String("interval", interval),
+		warning.Int("repeats", r.least),
+		warning.Int("needed", needed),
+		warning.Int("short", r.few).If(r.few < r.groups),
+		warning.Int("results", r.groups),
+		warning.String("confidence", confidence))
+}
+
+func (r repeats) affected() []Affected {
+	if r.few == r.groups {
+		return []Affected{everything}
+	}
+	return r.affects
 }
 
 // warnShortPhases warns of measured phases that, in most runs, were too short to check for warm-up or

@@ -19,6 +19,9 @@ func withCaveatsOf(l *comparison.Workload, shown []*comparison.Series) *comparis
 	narrowed := *l
 	narrowed.Caveats = nil
 	for _, c := range l.Caveats {
+		if c.Code == warning.FewRepeats.Code && c.Severity == measured.SeverityNote { // the ratios have their intervals
+			continue
+		}
 		if !invalidates(c, l) && slices.ContainsFunc(c.Affects, isElsewhere) {
 			c.Affects = slices.DeleteFunc(slices.Clone(c.Affects), isElsewhere)
 			if len(c.Affects) == 0 {

@@ -4,8 +4,8 @@ package warning
 var (
 	FewRepeats = define(Kind{
 		Code: "few-repeats", Scope: operation, Severity: caution,
-		Template: "too few repeats for a confidence interval of each {average}: {repeats} of the {needed} needed[ in {short} of {results} results][; the range of the runs is shown instead, with {confidence} confidence]",
-		Meaning:  "A 95 % confidence interval needs 4 runs for a geometric mean, and 6 for a median. With 5 runs, the range from minimum to maximum is shown with a median instead.",
+		Template: "too few repeats for {interval}: {repeats} of the {needed} needed[ in {short} of {results} results][; the range of the runs is shown instead, with {confidence} confidence]",
+		Meaning:  "A 95 % confidence interval needs 4 runs for a geometric mean, and 6 for a median. With 5 runs, the range from minimum to maximum is shown with a median instead. The intervals of geometric means and their ratios assume normal noise, which a note says if there are fewer than 6 runs.",
 		Effect:   "The run-to-run variation is unknown, so differences may be noise.",
 		Remedy:   "Run at least 6 repeats.",
 	})
