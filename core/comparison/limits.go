@@ -198,10 +198,7 @@ func (g *setupGrid) rising() (all []finding.Pair) {
 		var own []finding.Pair
 		results := separate.compare([]*Series{fewer.series[store], g.main.series[store]})
 		for _, r := range results {
-			values := r.medians()
-			if g.means {
-				values = r.means()
-			}
+			values := r.estimates()
 			gain := finding.Ratio{Value: values[1].Value / values[0].Value}
 			limits, _ := limitsOf(r.samples[1].rows)
 			if gain.Known() && hardware.StillRises(gain.Value, limits) {
