@@ -121,3 +121,14 @@ func unpackArchive(t *testing.T, name string) string {
 	orFatal(t, os.WriteFile(file, content, 0o600))
 	return file
 }
+
+func TestThreeRoundsOfAnArchiveGiveLeadsWithoutACaution(t *testing.T) {
+	t.Parallel()
+	archive := unpackArchive(t, "etcd-zookeeper.db.gz")
+	runs, _ := queryRows(t, archive, "select group_concat(id) from runs where repeat < 3")[0][0].(string)
+	screen := screenOf(t, archive, "report", "run:"+runs)
+	expectMentions(t, screen, "Geometric means of 3 runs", "confidence intervals", "zookeeper leads", "sequential reads", "shared cores")
+	if strings.Contains(screen, "too few") || strings.Contains(screen, "±") {
+		t.Errorf("the leads have intervals, but the screen is:\n%s", screen)
+	}
+}

@@ -38,7 +38,7 @@ var runColumns = []runColumn{
 	{name: "state", compared: true, key: "state", field: func(r *archivedRun) any { return &r.State }},
 	{name: "error", field: func(r *archivedRun) any { return optional[string]{at: &r.Error} }},
 	{name: "started_at", compared: true, key: "started", field: func(r *archivedRun) any { return moment{&r.StartedAt} }},
-	{name: "ended_at", field: func(r *archivedRun) any { return moment{&r.EndedAt} }},
+	{name: "ended_at", compared: true, field: func(r *archivedRun) any { return moment{&r.EndedAt} }},
 	{name: "zero_unix_ns", field: func(r *archivedRun) any { return nanoseconds{&r.Zero} }},
 	{name: "store", compared: true, key: "store", field: func(r *archivedRun) any { return &r.Store }},
 	{name: "store_version", compared: true, key: "store-version", field: func(r *archivedRun) any { return &r.StoreVersion }},
