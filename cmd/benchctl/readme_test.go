@@ -90,7 +90,7 @@ func TestAReportAndPlotDrawTheSameSlide(t *testing.T) {
 	description := regexp.MustCompile(`(?s)<desc>.*</desc>`)
 	slide := description.FindString(read("slides/stores.svg"))
 	plotted := description.FindString(read("plotted.svg"))
-	if slide != plotted || !strings.Contains(slide, "CPU time") || strings.Contains(slide, "peak memory") || strings.Contains(slide, "worse") {
+	if slide != plotted || !strings.Contains(slide, "server CPU") || strings.Contains(slide, "peak memory") || strings.Contains(slide, "worse") {
 		t.Errorf("the report has\n%s\nand plot draws\n%s", slide, plotted)
 	}
 	markdown := read("report.md")

@@ -79,6 +79,9 @@ func (f Figure) values() []string {
 					if e.Known() {
 						text += fmt.Sprintf(" (%s to %s)", p.Y.Unit.measured(e.Low), p.Y.Unit.measured(e.High))
 					}
+					if bars, _ := m.(Bars); bars.Captions != nil {
+						text = joined([]string{text, bars.Captions[i][place]})
+					}
 					said = append(said, text+".")
 				}
 			}
