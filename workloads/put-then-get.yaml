@@ -1,11 +1,12 @@
 name: put-then-get
-version: 1
+version: 2
 summary: Overwrites and then reads shared keys, with each store's usual requests
 source: the put and range commands of etcd's benchmark tool
 description: |
-  Measures writes and reads separately, on a cluster that was warmed up with both. A write
-  is unconditional, as in etcd's Put and ZooKeeper's setData. Keys are created before the
-  measurement and chosen uniformly, and each thread has one request in flight.
+  Measures writes and reads separately, each after a warm-up with the same operation, because
+  a JVM compiles some code again when the mix changes. A write is unconditional, as in etcd's
+  Put and ZooKeeper's setData. Keys are created before the measurement and chosen uniformly,
+  and each thread has one request in flight.
 params:
   keys:
     default: 1000
@@ -18,7 +19,7 @@ params:
     help: how long writes and reads are each measured
   warmup:
     default: auto
-    help: how long both run before the measurement
+    help: how long writes and reads each run before their measurement
 keys:
   space: shared
   choose: uniform
@@ -32,16 +33,15 @@ phases:
     fill: true
   - name: warm-up
     warmup: true
-    mix: {get: 1, put: 1}
+    mix: {put: 1}
     for: $warmup
   - name: writes
     mix: {put: 1}
     for: $duration
-  # A JVM compiles some code again when the writes stop.
   - name: read-warm-up
     warmup: true
     mix: {get: 1}
-    for: 250ms
+    for: $warmup
   - name: reads
     mix: {get: 1}
     for: $duration

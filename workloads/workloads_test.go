@@ -109,6 +109,7 @@ func TestReleasedDefinitionsAreUnchanged(t *testing.T) {
 		"power-loss@2":         "e26bc1c77413b9c93e08282563d2605a20f21a142fcdbf6f59c52650c082f751",
 		"put-get-mix@1":        "70859583de300c3ff07233e9ad464daf9f131a85b4bf630329b9f7ee6fc30feb",
 		"put-then-get@1":       "c73a9367eeabf6d1d45b0aa94666f7c19d9f2e1076f5a32501fb825bf3585191",
+		"put-then-get@2":       "8a7d2592379a2fafa8d38a10b96d23ca26a888d796feb372b2f6f6296887bb5f",
 		"range-list@1":         "54e5ab3f0cd1164f2e65ed86dc7c4d5ce7a6d3e12453e7fbcf9ad5d5050dcf00",
 		"read-freshness@1":     "dae278e684de38974725f147a1b68c5b1509727880a986690ff2093ff3be066b",
 		"read-write@1":         "b9035d5a233b48bd93a23909b4762e12cb02e53424c61571f2454efe86a5cf13",

@@ -3,6 +3,7 @@ package main
 import (
 	"bytes"
 	"encoding/json"
+	"fmt"
 	"image/png"
 	"maps"
 	"math"
@@ -148,5 +149,10 @@ func TestCompareStoresOnModelledStores(t *testing.T) {
 		}
 	}
 	expectMentions(t, summary.Headline, "alpha", "beta", "writes", "reads")
+	// Clear data stop the suite at once. Each phase has its rise.
+	const facts = `select max(repeat) + 1, count(*), (select count(*) from phase_values where name = 'throughput-rise') from runs`
+	if got := fmt.Sprint(queryRows(t, answer.archive, facts)); got != "[[3 30 60]]" {
+		t.Errorf("the rounds, runs and rises are %s", got)
+	}
 	answer.expectSlides(t, "slides/stores", "slides/replication", "slides/threads", "slides/latency")
 }

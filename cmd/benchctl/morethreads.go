@@ -11,7 +11,6 @@ import (
 
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/runner"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/execution/design"
 	"github.com/benchctl/benchctl/internal/execution/rerun"
 )
@@ -58,8 +57,7 @@ func (x *execution) planContinuation(result *runner.Result, took time.Duration) 
 		return nil
 	}
 	measured := result.Workloads[0]
-	command := finding.Of(measured.Summary).MoreThreads
-	if command == "" {
+	if s := measured.Summary; s == nil || len(s.NotAtLimit) == 0 || len(s.Invalid) > 0 {
 		return nil
 	}
 	highest, rounds := 0, 0
@@ -79,7 +77,7 @@ func (x *execution) planContinuation(result *runner.Result, took time.Duration) 
 		fmt.Fprintf(x.stderr, "not going on, because more threads need about %s, and the budget has %s left\n", roughly(needed), roughly(left))
 		return nil
 	}
-	return &continuation{continueSpec(*x.continuable, result.Experiment, threads, left), command}
+	return &continuation{continueSpec(*x.continuable, result.Experiment, threads, left), rerun.WithThreads(x.runner.Command, threads)}
 }
 
 // continueSpec returns a spec that continues an experiment with other thread counts and a fixed budget.
@@ -100,7 +98,7 @@ func continueSpec(spec experiment.Spec, earlier int64, threads []int, budget tim
 // goOn writes the files of a successful experiment, closes its job, and executes its continuation.
 func (x *execution) goOn(ctx context.Context, job *runner.Job, earlier *runner.Result, next *continuation) error {
 	summary := earlier.Workloads[0].Summary
-	fmt.Fprintf(x.stderr, "experiment %d: %s\n", earlier.Experiment, strings.Join(append([]string{summary.Brief}, finding.Of(summary).Qualifiers()...), " "))
+	fmt.Fprintf(x.stderr, "experiment %d: %s\n", earlier.Experiment, strings.Join(summary.Sentences, " "))
 	err := x.writeResults(ctx, job, earlier)
 	if err != nil {
 		return errors.Join(err, x.printEarlier(ctx, earlier))

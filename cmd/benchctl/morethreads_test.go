@@ -254,7 +254,7 @@ func TestWhenTheSuiteMayAddThreads(t *testing.T) {
 // CPU time for a read with up to 16 threads.
 func TestQualifiersOfARealComparison(t *testing.T) {
 	t.Parallel()
-	file := unpackArchive(t, "etcd-zookeeper.db.gz")
+	file := unpackArchive(t, "compare-stores-2.db.gz")
 	const generator = "load generator explains most of zookeeper's lead over etcd for reads"
 	for selection, want := range map[string]bool{"nodes:1,3": false, "nodes:1": false, "threads:1,4,16": true, "threads:1": true} {
 		screen := strings.Join(strings.Fields(string(archiveOutput(t, file, "report", selection))), " ")

@@ -42,10 +42,10 @@ func TestLawSQLAndJSONAgreeOnEveryResult(t *testing.T) {
 		archive, change string
 		geometric       bool
 	}{
-		"paired, with a budget": {"etcd-zookeeper.db.gz", "", true},
-		"only paired":           {"etcd-zookeeper.db.gz", withoutBudget, true},
-		"only a budget":         {"etcd-zookeeper.db.gz", withoutPairing, true},
-		"neither":               {"etcd-zookeeper.db.gz", withoutBudget + withoutPairing, false},
+		"paired, with a budget": {"compare-stores-2.db.gz", "", true},
+		"only paired":           {"compare-stores-2.db.gz", withoutBudget, true},
+		"only a budget":         {"compare-stores-2.db.gz", withoutPairing, true},
+		"neither":               {"compare-stores-2.db.gz", withoutBudget + withoutPairing, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			archive := unpackArchive(t, c.archive)
@@ -98,7 +98,7 @@ const (
 func TestLawOneResultHasOneValueInEveryView(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	archive := unpackArchive(t, "etcd-zookeeper.db.gz")
+	archive := unpackArchive(t, "compare-stores-2.db.gz")
 	dir := t.TempDir()
 	archiveOutput(t, archive, "report", "-o", dir)
 	views := map[string]string{

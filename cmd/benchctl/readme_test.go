@@ -78,7 +78,7 @@ func TestTheSizingGuideQuotesTheColumnsAndTheRecommendation(t *testing.T) {
 func TestAReportAndPlotDrawTheSameSlide(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	archive := unpackArchive(t, "etcd-zookeeper.db.gz")
+	archive := unpackArchive(t, "compare-stores-2.db.gz")
 	dir := t.TempDir()
 	archiveOutput(t, archive, "report", "-o", dir)
 	archiveOutput(t, archive, "plot", "answers", "--brief", "--preset", "slide", "-o", filepath.Join(dir, "plotted.svg"))
@@ -124,7 +124,7 @@ func unpackArchive(t *testing.T, name string) string {
 
 func TestThreeRoundsOfAnArchiveGiveLeadsWithoutACaution(t *testing.T) {
 	t.Parallel()
-	archive := unpackArchive(t, "etcd-zookeeper.db.gz")
+	archive := unpackArchive(t, "compare-stores-2.db.gz")
 	runs, _ := queryRows(t, archive, "select group_concat(id) from runs where repeat < 3")[0][0].(string)
 	screen := screenOf(t, archive, "report", "run:"+runs)
 	expectMentions(t, screen, "Geometric means of 3 runs", "confidence intervals", "zookeeper leads", "sequential reads", "shared cores")

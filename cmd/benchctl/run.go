@@ -177,7 +177,7 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	flags.BoolVar(&f.dryRun, "dry-run", false, "print the plan and its estimated duration, and run nothing; with -v, list every run")
 	flags.StringVar(&f.plot, "plot", "", "write a chart of the results to `FILE` (.svg, .png or .pdf): lines if a setting has a range of values, otherwise bars")
 	presetFlag(flags, &f.preset)
-	flags.BoolVar(&f.metrics, "server-metrics", true, "archive the metrics that the servers publish (see docs/results/metrics.md); turn off with --server-metrics=false. The suites sizing and compare-stores read them during a phase only if you pass this flag")
+	flags.BoolVar(&f.metrics, "server-metrics", true, "archive the metrics that the servers publish (see docs/results/metrics.md); turn off with --server-metrics=false. Unless you pass this flag, the suite sizing reads them only between phases, and compare-stores not at all")
 	flags.StringVar(&f.report, "report", "", "write the Markdown report of a suite, scorecard or gate to `FILE` (default: named after the archive and the experiment, such as benchctl-etcd-release.md); the suite compare-stores writes its HTML report to this directory")
 	flags.StringVar(&f.serve, "serve", "", "show the runs live in the web UI, as benchctl serve does, at `ADDRESS` (without a value: "+nearby+")")
 	flags.Lookup("serve").NoOptDefVal = nearby

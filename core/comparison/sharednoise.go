@@ -213,7 +213,7 @@ func (c Compared) concludeModerated(strictest float64) {
 	d.Spread = e.Deviation
 	d.Detectable = math.Expm1(e.Detectable(strictest))
 	c.Confidence = stats.Confidence
-	c.Test = "moderated t"
+	c.Test = moderated.Test
 
 	margin := cmp.Or(c.Of.Margin, stats.DefaultMargin)
 	decision := stats.Undecided

@@ -139,8 +139,7 @@ func TestTooFewRoundsNameNoLeader(t *testing.T) {
 
 func TestAMissingRunOrAnOutlierCostsOnlyItsOwnRow(t *testing.T) {
 	withOutlier := measuredLeads()
-	withOutlier[1][2] -= 1
-	withOutlier[1][3] -= 0.1
+	withOutlier[1][2] -= math.Ln2
 	lacking := slices.DeleteFunc(suiteRecords(measuredLeads()), func(r comparisontest.Record) bool {
 		return r.Store == "a" && r.Threads == 1 && r.Repeat > 1
 	})

@@ -159,13 +159,15 @@ func (p *Plan) estimatePhase(run Run, phase load.Phase, fresh bool) time.Duratio
 func (p *Plan) estimateWarmUp(run Run, phase load.Phase, fresh bool) time.Duration {
 	plugin, described := p.plugins[run.Store]
 	least, typical := phase.Auto.Least, typicalWarmUp
+	later := followsWarmUp(run.load, phase)
+	fresh = fresh && (!later || !run.BriefWarmUp) // see withBriefWarmUp
 	if fresh {
 		least = max(least, plugin.MinWarmUp.Time)
 	}
 	if described && !plugin.AutoWarmUp { // see fitWarmUp
 		return min(least, phase.For)
 	}
-	if fresh || plugin.MinWarmUp == (driver.WarmUp{}) { // a JIT-compiled server is slow only at first
+	if fresh && !later || plugin.MinWarmUp == (driver.WarmUp{}) { // a JIT-compiled server is slow only at first
 		typical = cmp.Or(plugin.TypicalWarmUp, typical)
 	}
 	if run.BriefWarmUp {

@@ -31,7 +31,7 @@ const (
 	shortestRemoteSlice = 250 * time.Millisecond
 )
 
-// Limits on how long one thread count keeps a shared cluster that is scraped. Shorter cycles
+// Limits on how long one group of sides keeps the clusters. Shorter cycles
 // cancel out more noise between thread counts, but need more scrapes.
 const (
 	shortestCycle = 250 * time.Millisecond
@@ -198,12 +198,13 @@ func (p *slicedPhase) expect(latency time.Duration) {
 	p.length = latenciesInSlice * p.expected
 }
 
-// groups returns the sets of sides that alternate slice by slice. A shared cluster must be scraped
-// whenever it passes to another side, which costs too much to do for every slice. So if there are
-// such scrapes, each combination of threads and emulated latencies is a group, and keeps the clusters
-// for several slices.
+// groups returns the sets of sides that alternate slice by slice. Each combination of threads and emulated
+// latencies is a group, and keeps the clusters for several slices, in two cases. A shared cluster must be
+// scraped whenever it passes to another side, which costs too much to do for every slice. And a headline
+// compares sides with the same threads, so their slices should be close together.
 func (p *slicedPhase) groups() [][]*tally {
-	if !slices.ContainsFunc(p.sides, func(s *side) bool { return s.shared.scraped() }) {
+	scraped := slices.ContainsFunc(p.sides, func(s *side) bool { return s.shared.scraped() })
+	if !scraped && p.execution.plan.Precision == 0 {
 		return [][]*tally{p.tallies}
 	}
 	return groupBy(p.tallies, func(t *tally) string { return fmt.Sprint(t.run.Threads, t.run.latencies()) })

@@ -38,13 +38,17 @@ func (s Spec) withBriefSingleNode(combinations []Run) []Run {
 	return kept
 }
 
-// withBriefWarmUp returns a copy of a load whose automatic warm-ups are brief.
-func withBriefWarmUp(l *load.Load) *load.Load {
+// withBriefWarmUp returns a copy of a load whose automatic warm-ups are brief. Only the first keeps the
+// store's minimums, and the others get those of the `planned` load.
+func withBriefWarmUp(l, planned *load.Load) *load.Load {
 	brief := *l
 	brief.Phases = slices.Clone(l.Phases)
 	for i, phase := range l.Phases {
 		if phase.Auto != nil {
 			auto := *phase.Auto
+			if followsWarmUp(l, phase) {
+				auto = *planned.Phases[i].Auto
+			}
 			auto.Brief = true
 			brief.Phases[i].Auto = &auto
 		}

@@ -1,9 +1,14 @@
 package experiment
 
 import (
+	"math"
 	"slices"
 	"testing"
 	"time"
+
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/workloads"
 )
 
 func TestRatesOfAPhase(t *testing.T) {
@@ -70,5 +75,57 @@ func TestARiseThatWarmSidesShareIsTheMachines(t *testing.T) {
 		if got := own.stillWarming([]*tally{own, c.other}); got != c.want {
 			t.Errorf("%s: got %v", name, got)
 		}
+	}
+}
+
+// phaseValues collects the values that are written to a run.
+type phaseValues struct {
+	RunWriter
+	written []record.PhaseValue
+}
+
+func (w *phaseValues) PhaseValue(v record.PhaseValue) error {
+	w.written = append(w.written, v)
+	return nil
+}
+
+func TestTheHalvesOfAPhaseAreCompared(t *testing.T) {
+	for name, c := range map[string]struct {
+		speeds []float64
+		want   []float64
+	}{
+		"flat":              {[]float64{5, 5, 5, 5, 5, 5}, []float64{0}},
+		"a climb":           {[]float64{4, 5, 6, 6, 6, 6}, []float64{0.2}},
+		"a fall":            {[]float64{8, 8, 6, 6}, []float64{-0.25}},
+		"a phase too short": {[]float64{4, 5, 6}, nil},
+	} {
+		side := sliced(t, true, c.speeds...)
+		var w phaseValues
+		side.trend.archiveHalves(&w, "writes", side.took, side.ops)
+		near := func(v record.PhaseValue, want float64) bool { return math.Abs(v.Value-want) < 0.001 }
+		if !slices.EqualFunc(w.written, c.want, near) {
+			t.Errorf("%s: %+v, want %v", name, w.written, c.want)
+		}
+	}
+}
+
+func TestOnlyTheFirstBriefWarmUpKeepsTheStoresMinimum(t *testing.T) {
+	definition, err := workloads.Find("put-then-get@2")
+	if err != nil {
+		t.Fatal(err)
+	}
+	planned, _, err := definition.Bind(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var got []load.Auto
+	for _, phase := range withBriefWarmUp(planned.WithMinimumWarmUp(time.Minute, 100), planned).Phases {
+		if phase.Auto != nil {
+			got = append(got, *phase.Auto)
+		}
+	}
+	want := []load.Auto{{Least: time.Minute, Ops: 100, Brief: true}, {Least: load.WarmUpLeast, Brief: true}}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %+v, want %+v", got, want)
 	}
 }

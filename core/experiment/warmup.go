@@ -2,6 +2,7 @@ package experiment
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
@@ -23,7 +24,7 @@ func (p *prepared) fitWarmUp(d *deployment) {
 	}
 	l = p.run.withTypicalWarmUp(l, p.description)
 	if p.run.BriefWarmUp {
-		l = withBriefWarmUp(l)
+		l = withBriefWarmUp(l, p.run.load)
 	}
 	if d.warmed == nil {
 		d.warmed = map[string]bool{}
@@ -34,6 +35,12 @@ func (p *prepared) fitWarmUp(d *deployment) {
 		p.warn(warning.FixedWarmUp.New(warning.String("plugin", p.run.Store), warning.Duration("duration_ns", fixedFor(p.run.load, l))))
 	}
 	p.run.load = l
+}
+
+// followsWarmUp reports whether an automatic warm-up is not the first of its load.
+func followsWarmUp(l *load.Load, phase load.Phase) bool {
+	first := slices.IndexFunc(l.Phases, func(p load.Phase) bool { return p.Auto != nil })
+	return l.Phases[first].Name != phase.Name
 }
 
 // fixedFor returns the total duration of the fixed warm-up phases that replace automatic

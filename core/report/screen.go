@@ -50,7 +50,7 @@ func compactConclusion(s *comparison.Summary, table document.Block, notes *footn
 	}
 	findings := document.Compact{unsaid(s.Targets), invalid, above, unsaid(s.Basis), optional(rankFurtherFindings, unsaid(s.OtherFindings()...))}
 	if notes != nil {
-		qualifications := append(guarantees, unsaid(finding.Of(s).Limits)...)
+		qualifications := slices.Concat(guarantees, unsaid(finding.Of(s).Limits))
 		below := document.Compact{optional(rankFurtherFindings, scalings), optional(rankFindings, qualifications)}
 		return document.Document{findings, optionalTable(rankMainTable, table), below}
 	}

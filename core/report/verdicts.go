@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"math"
@@ -10,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/moderated"
 )
 
 // repeatsNeeded formats an estimate of stats.Difference.RepeatsToDecide.
@@ -91,7 +93,8 @@ func Judged(all []*comparison.Differences) string {
 				continue
 			}
 			compared, paired, margin = compared+1, paired || c.Difference.Paired, d.Margin
-			if test := c.Difference.Test(); !slices.Contains(tests, test) {
+			test := cmp.Or(c.Test, c.Difference.Test())
+			if !slices.Contains(tests, test) {
 				tests = append(tests, test)
 			}
 			if c.Primary && !slices.Contains(primary, c.Table.Name) {
@@ -102,8 +105,11 @@ func Judged(all []*comparison.Differences) string {
 	if compared == 0 {
 		return "nothing could be judged"
 	}
-	text := fmt.Sprintf("%s tested (%s); better or worse means that the interval excludes zero, equivalent that it lies within ±%s; p and the confidence level are corrected for the number of tests",
-		format.Count(compared, "difference"), strings.Join(tests, ", "), Margin(margin))
+	rule := "better or worse means that the interval excludes zero, equivalent that it lies within ±%s; p and the confidence level are corrected for the number of tests"
+	if slices.Contains(tests, moderated.Test) {
+		rule = "better or worse means that p is at most 0.05, equivalent that the interval lies within ±%s; p is corrected for the number of tests"
+	}
+	text := fmt.Sprintf("%s tested (%s); "+rule, format.Count(compared, "difference"), strings.Join(tests, ", "), Margin(margin))
 	if len(primary) > 0 {
 		text += fmt.Sprintf(", separately for the primary metric (%s)", strings.Join(primary, ", "))
 	}

@@ -18,6 +18,9 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
+// Test is the name of the test.
+const Test = "moderated t"
+
 const (
 	// fewestRows is the number of rows from which a round's noise can be told from a row's.
 	fewestRows = 3

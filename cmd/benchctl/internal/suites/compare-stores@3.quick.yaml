@@ -3,10 +3,13 @@ summary: Which store writes and reads faster, and what replication and threads c
 stores: [etcd, raftembed]
 fair: true
 paired: true
-budget: 12m
+budget: 15m
 precision: 10%
 repeat: 10
 threads: [1, 4, 16, 64]
 brief_single_node: true
+setups:
+  # A scrape between two slices makes a JVM compile code again during the measurement.
+  - {nodes: [1, 3], server_metrics: false}
 workloads:
-  - {workload: put-then-get@1, params: {keys: 250, size: 100, duration: 2s}}
+  - {workload: put-then-get@2, params: {keys: 250, size: 100, duration: 3s}}

@@ -9,6 +9,7 @@ repeat: 10
 threads: [1, 4, 16, 64, 128]
 brief_single_node: true
 setups:
-  - nodes: [1, 3, 5]
+  # A scrape between two slices makes a JVM compile code again during the measurement.
+  - {nodes: [1, 3, 5], server_metrics: false}
 workloads:
-  - {workload: put-then-get@1, params: {size: 100, duration: 10s, warmup: "auto:20s-3m"}}
+  - {workload: put-then-get@2, params: {size: 100, duration: 10s, warmup: "auto:20s-3m"}}

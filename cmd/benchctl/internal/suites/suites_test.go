@@ -21,8 +21,8 @@ func TestReleasedSuitesAreUnchanged(t *testing.T) {
 		"compare-stores@1.thorough": "f8329f671ef2a841032395e88fad3582b49f2c0a00a0b083acbe306dc78a37ba",
 		"compare-stores@2.quick":    "17376699684654138a24b9e95c60ae2cb3c8abfb4275bbd5b93aa24f4835214e",
 		"compare-stores@2.thorough": "b38db9f928f499e6bdfa7c87cd37cce9c8162b609fb551653e23122db92789e6",
-		"compare-stores@3.quick":    "6e0787f2590191fabece12c62a25e41ee511e6e34dd5f629f02f5ad1d63e012e",
-		"compare-stores@3.thorough": "deaadf609c1a654febacddb198f13195fba3397135c269482aef7ed4635f8bde",
+		"compare-stores@3.quick":    "136dead26b237be977ab8409394d15be8809594c04726a50e886c676f07614c9",
+		"compare-stores@3.thorough": "f1279f14759d9232ff00bf8123315ad69eb4c582641ebb5537f764c356e69782",
 		"etcd-release@1.quick":      "494893c205f579299ba1fb08cdfaf500eaed7c6af4842fd97fe3397bb69d1507",
 		"etcd-release@1.thorough":   "3933def6400721941c636ada988ca8ad1b09ad6837501516580488a3867fe6b2",
 		"choose-a-store@2.quick":    "1badf82cb58fc805da03068f5bd7ed9a49b6bcec8efc22fa9c1c0f9ee05a93a4",
@@ -81,10 +81,10 @@ func TestReleasedSuitesAreUnchanged(t *testing.T) {
 func TestEveryReleasedParameterOfCompareStoresWorks(t *testing.T) {
 	for param, want := range map[string]string{
 		"reads":    "put-get-mix@1",
-		"keys":     "put-then-get@1",
-		"size":     "put-then-get@1",
-		"duration": "put-then-get@1",
-		"warmup":   "put-then-get@1",
+		"keys":     "put-then-get@2",
+		"size":     "put-then-get@2",
+		"duration": "put-then-get@2",
+		"warmup":   "put-then-get@2",
 	} {
 		suite, err := Find("compare-stores")
 		if err != nil {

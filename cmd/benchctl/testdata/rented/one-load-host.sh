@@ -4,7 +4,7 @@ source "$(dirname "$0")/lab/lab.sh"
 lab 3
 HOSTS="--nodes 3 --node-hosts $H3 --hosts ssh:load"
 
-bc suite run compare-stores $HOSTS --threads 1,16 --repeat 2 --duration 500ms --warmup 100ms --param keys=20
+bc suite run compare-stores $HOSTS --threads 1,16 --repeat 2 --duration 500ms --warmup 100ms --param keys=20 --server-metrics
 expect_exit 0
 expect_sql "select count(*), count(distinct store), min(setup ->> 'paired') from runs where state = 'complete'" 8,2,1
 expect_sql "select distinct host from hosts where process = 'client'" ssh:load
