@@ -106,7 +106,7 @@ func firstIn(labels, pattern string) string {
 const storePattern = `(etcd|zookeeper|raftembed|nats|redis|ledger|journal|diary)`
 
 // runs returns each run's value in the setup that the labels name first, in ascending order.
-func (o sqlOracle) runs(labels string) []float64 {
+func (o sqlOracle) runs(labels string, average func([]float64) float64) []float64 {
 	column := "throughput"
 	if percentile := firstIn(labels, `\b(p50|p90|p99)\b`); percentile != "" {
 		column = percentile + "_ns"
@@ -126,7 +126,7 @@ func (o sqlOracle) runs(labels string) []float64 {
 	}
 	operations := [][]float64{of("create"), of("set"), of("delete")}
 	if strings.HasSuffix(column, "_ns") {
-		slowest := slices.MaxFunc(operations, func(a, b []float64) int { return int(middleOf(a) - middleOf(b)) })
+		slowest := slices.MaxFunc(operations, func(a, b []float64) int { return int(average(a) - average(b)) })
 		return slices.Sorted(slices.Values(slowest))
 	}
 	var means []float64
@@ -144,37 +144,41 @@ func middleOf(values []float64) float64 {
 	return (sorted[(len(sorted)-1)/2] + sorted[len(sorted)/2]) / 2
 }
 
-// expect checks a median. A ratio must lie within the ratios of the runs that its labels name.
-func (o sqlOracle) expect(labels string, got float64) {
+func geometricMeanOf(values []float64) float64 {
+	if len(values) == 0 {
+		return math.NaN()
+	}
+	mean := 1.0
+	for _, value := range values {
+		mean *= math.Pow(value, 1/float64(len(values)))
+	}
+	return mean
+}
+
+// averageIn returns the average that a figure claims to show.
+func averageIn(f chart.Figure) func([]float64) float64 {
+	if strings.Contains(strings.ToLower(f.Subtitle), "geometric mean") {
+		return geometricMeanOf
+	}
+	return middleOf
+}
+
+// expect checks an average. A ratio must lie within the ratios of the runs that its labels name.
+func (o sqlOracle) expect(f chart.Figure, labels string, got float64) {
+	average := averageIn(f)
 	sides := regexp.MustCompile(`lead of (\w+) over (\w+)`).FindStringSubmatch(labels)
 	if sides == nil {
 		sides = regexp.MustCompile(`: (.+) (?:is|are) .* as fast as ([^,]+)`).FindStringSubmatch(labels)
 	}
 	if sides == nil {
-		if want := middleOf(o.runs(labels)); math.IsNaN(want) || math.Abs(got/want-1) > 1e-4 {
+		if want := average(o.runs(labels, average)); math.IsNaN(want) || math.Abs(got/want-1) > 1e-4 {
 			o.Errorf("%s: drawn %g, SQL gives %g", labels, got, want)
 		}
 		return
 	}
-	ahead, behind := o.runs(sides[1]+", "+labels), o.runs(sides[2]+", "+labels)
+	ahead, behind := o.runs(sides[1]+", "+labels, average), o.runs(sides[2]+", "+labels, average)
 	if len(ahead) == 0 || len(behind) == 0 || got < ahead[0]/slices.Max(behind) || got > slices.Max(ahead)/behind[0] {
 		o.Errorf("%s: drawn %g, SQL gives %g against %g", labels, got, ahead, behind)
-	}
-}
-
-// expectIn is like expect, but checks a geometric mean of throughput if the figure claims to show that.
-func (o sqlOracle) expectIn(f chart.Figure, labels string, got float64) {
-	if !strings.Contains(f.Subtitle, "Geometric means") || strings.Contains(labels, "latency") {
-		o.expect(labels, got)
-		return
-	}
-	runs := o.runs(labels)
-	want := 1.0
-	for _, value := range runs {
-		want *= math.Pow(value, 1/float64(len(runs)))
-	}
-	if math.Abs(got/want-1) > 1e-4 {
-		o.Errorf("%s: drawn %g, SQL gives %g", labels, got, want)
 	}
 }
 
@@ -244,7 +248,7 @@ func TestSlidesAgreeWithSQL(t *testing.T) {
 				p.Title = ""
 			}
 			for labels, value := range drawnValues(f, p, x, "") {
-				o.expectIn(f, joinWords(labels, setup), value)
+				o.expect(f, joinWords(labels, setup), value)
 			}
 		}
 	}
@@ -282,7 +286,7 @@ func TestChartsAgreeWithSQL(t *testing.T) {
 					t.Errorf("the panel %q, %q is empty", p.Title, p.YLabel)
 				}
 				for labels, value := range drawn {
-					o.expectIn(f, joinWords(labels, setup), value)
+					o.expect(f, joinWords(labels, setup), value)
 				}
 			}
 		})

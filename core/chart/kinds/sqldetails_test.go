@@ -116,6 +116,11 @@ func (o sqlOracle) statesRange(f chart.Figure, values []float64) {
 // medianQuantile returns the median of the runs' quantiles, or NaN if a run has too few values.
 // Ranks are rounded as migrations/README.md specifies.
 func medianQuantile(fraction float64, runs ...[]float64) float64 {
+	return averageQuantile(middleOf, fraction, runs)
+}
+
+// averageQuantile is like medianQuantile, for any average.
+func averageQuantile(average func([]float64) float64, fraction float64, runs [][]float64) float64 {
 	var quantiles []float64
 	for _, values := range runs {
 		n := float64(len(values))
@@ -125,7 +130,7 @@ func medianQuantile(fraction float64, runs ...[]float64) float64 {
 		slices.Sort(values)
 		quantiles = append(quantiles, values[max(int(math.Round(fraction*n)), 1)-1])
 	}
-	return middleOf(quantiles)
+	return average(quantiles)
 }
 
 func marksOfType[M chart.Mark](p chart.Panel) (marks []M) {
@@ -159,16 +164,16 @@ func (o sqlOracle) checkCDF(f chart.Figure) {
 		op, _, _ := strings.Cut(p.YLabel, ",")
 		for i, curve := range marksOfType[chart.Curves](p)[0].Series {
 			runs := o.perRun(f.Series[i].Name(), "select "+sampleLatency+measuredSamples+" and op = ?2", op)
-			medians = append(medians, medianQuantile(0.5, runs...))
+			medians = append(medians, averageQuantile(averageIn(f), 0.5, runs))
 			for _, point := range curve {
 				if strings.HasSuffix(p.YLabel, "took longer") {
 					point.Y = 1 - point.Y
 				}
 				// A rank that ends in .5 may be rounded either way.
 				const nudge = 1e-13
-				want := medianQuantile(point.Y-nudge, runs...)
+				want := averageQuantile(averageIn(f), point.Y-nudge, runs)
 				if point.X > want*(1+hdrError) {
-					want = medianQuantile(point.Y+nudge, runs...)
+					want = averageQuantile(averageIn(f), point.Y+nudge, runs)
 				}
 				o.agree(fmt.Sprintf("%s, %s, quantile %g", f.Series[i].Name(), op, point.Y), point.X, want, hdrError)
 			}
