@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/basis"
+	"github.com/benchctl/benchctl/internal/execution/design"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -218,6 +219,7 @@ func (l *Workload) surveyExperiments(listed bool) *survey {
 // describeExperiment returns the properties that a run shares with the others of its experiment.
 func (r *Run) describeExperiment() *basis.Experiment {
 	e := &basis.Experiment{ID: r.Experiment, Imported: r.Origin != nil, Paired: r.Setup.Paired, MostRepeats: r.adaptive}
+	e.FewestRepeats = design.FewestRounds(r.Setup.Paired && r.budget > 0)
 	if r.planned != nil {
 		e.MostRepeats = r.planned.repeats
 	}

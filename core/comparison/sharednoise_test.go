@@ -152,6 +152,24 @@ func TestAMissingRunOrAnOutlierCostsOnlyItsOwnRow(t *testing.T) {
 	}
 }
 
+func TestThreeRoundsSupersedeAnOlderResultThatTheyContradict(t *testing.T) {
+	for rounds, want := range map[int]int64{2: 1, 3: 2} {
+		newer := changed(suiteRecords(measuredLeads()[:rounds]), func(r *comparisontest.Record) {
+			r.Experiment = 2
+			r.Run += 100
+			r.Started = r.Started.Add(24 * time.Hour)
+			if r.Store == "a" {
+				r.Throughput *= 4
+			}
+		})
+		l := suiteWorkload(t, append(suiteRecords(measuredLeads()), newer...), 6)
+		other := func(r *comparison.Run) bool { return r.Experiment != want }
+		if slices.ContainsFunc(l.Basis().Runs, other) {
+			t.Errorf("with %d newer rounds, the conclusion should rest on experiment %d: %s", rounds, want, l.Summarize().Basis)
+		}
+	}
+}
+
 // noiseShape describes the logarithms of simulated leads.
 type noiseShape struct {
 	deployment float64            // the deviation that the rows of one cluster share in a round

@@ -31,6 +31,8 @@ type Experiment struct {
 
 	Duration    time.Duration // of a measured phase; 0 if unknown
 	MostRepeats int           // the limit of an experiment that can stop early, or 0
+	// FewestRepeats is the number of repeats with which two of its sides can differ significantly.
+	FewestRepeats int
 }
 
 // Cell holds an experiment's runs of one setup.

@@ -9,9 +9,6 @@ import (
 	"time"
 )
 
-// enoughRepeats is the fewest repeats with which two sides can differ significantly.
-const enoughRepeats = 4
-
 // pool is a set of experiments whose runs count as repeats of each other.
 type pool struct {
 	experiments []*Experiment // the newest first
@@ -94,7 +91,7 @@ func (c *Candidates) addPools(experiments []*Experiment) {
 			continue
 		}
 		c.changes = append(c.changes, change)
-		if !c.listed && (p.weight.repeated || e.repeats() < enoughRepeats) {
+		if !c.listed && (p.weight.repeated || e.repeats() < e.FewestRepeats) {
 			return
 		}
 		p.conflictEverywhere()
@@ -130,7 +127,7 @@ func (p *pool) add(e *Experiment) {
 	}
 	repeats := cmp.Or(e.MostRepeats, e.repeats())
 	p.weight.length = max(p.weight.length, time.Duration(repeats)*cmp.Or(e.Duration, time.Second))
-	p.weight.repeated = p.weight.repeated || median(p.totals, func(t total) int { return t.runs }) >= enoughRepeats
+	p.weight.repeated = p.weight.repeated || median(p.totals, func(t total) int { return t.runs }) >= e.FewestRepeats
 }
 
 // repeats returns the typical runs of a cell. The minimum would let a few failed runs disqualify
