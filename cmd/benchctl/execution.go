@@ -141,7 +141,9 @@ func (x *execution) onArchive(path string) *execution {
 
 // writeResults writes an experiment's reports, charts and histories, even after an interrupt.
 func (x *execution) writeResults(ctx context.Context, job *runner.Job, result *runner.Result) (err error) {
-	f, outcome, from := x.flags, result.Outcome, job.Archive()
+	f := x.flags
+	outcome := result.Outcome
+	from := job.Archive()
 	reading := context.WithoutCancel(ctx)
 	if result.Result != nil {
 		err = x.writeFiles(reading, from, result.Result, result.Finished, f)

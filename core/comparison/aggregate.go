@@ -184,7 +184,8 @@ func Of(m Measured) (*Comparison, error) {
 		if load.united == "" && selection.Varies(load.Runs, "experiment") {
 			load.mixture = newMixture(&m, load)
 		}
-		load.LeftOut, load.computed = messages(left), ranked(unsettled(load), warnClimbing(load), load.computed, left)
+		load.LeftOut = messages(left)
+		load.computed = ranked(unsettled(load), warnClimbing(load), load.computed, left)
 		intervals = intervals.and(counted[i])
 		if n := len(c.Workloads); n > 0 && c.Workloads[n-1].Name == load.Name && c.Workloads[n-1].Version == load.Version {
 			c.Workloads[n-1].namesake, load.namesake = true, true
@@ -331,7 +332,8 @@ func (m Measured) loadOf(rows []*Row, failures failureIndex) (*Workload, repeats
 	l.addFaults()
 	distinct := onePerConfiguration(runs)
 	counted := repeatsOf(l)
-	fewRepeats, mixture := counted.warnings(l), warnPooledExperiments(l)
+	fewRepeats := counted.warnings(l)
+	mixture := warnPooledExperiments(l)
 	l.Interval, l.FewRepeats, l.Mixture = counted.name(), lines(fewRepeats), lines(mixture)
 	l.computed = slices.Concat(fewRepeats, warnNoRateFound(l), ceilingWarnings(l), warnUnrecovered(l), timeoutOutages(l), warnOfNoFailover(l), failed(l, failures), unequal(distinct, len(l.Series)), mixedTransports(distinct), mixedTLS(distinct), unequalEffects(distinct), unlikeWork(l), mixture, drift(l), m.warnShortPhases(l), reusedClusters(l), stoppedEarly(l), sparseTails(l), runs[0].servers.caveats())
 	return l, counted

@@ -263,7 +263,8 @@ func (c Compared) setVerdict(decision stats.Decision, repeats func() int) {
 	case stats.Equal:
 		c.Outcome, c.Verdict = Equivalent, Same
 	default:
-		c.Outcome, c.Verdict, c.RepeatsNeeded = Inconclusive, Same, repeats()
+		c.Outcome, c.Verdict = Inconclusive, Same
+		c.RepeatsNeeded = repeats()
 		if !d.Enough {
 			c.Verdict = TooFew
 		}
