@@ -108,6 +108,7 @@ which an operation was due, and service time from the time at which it started.
 				return err
 			}
 			q := results.Query{Versus: versus, Criteria: criteria, Explain: explain, Require: require}
+			q.OverTime = !explain && len(metrics)+len(require) == 0 // these flags ask about runs
 			return a.compare(cmd.Context(), q, args, compareFlags{cmp.Or(by, listed), baseline, layout, asJSON})
 		},
 	}

@@ -59,6 +59,12 @@ func (f *runFlags) reportFlag() string {
 // printConclusion prints the results of an experiment. The steps of a search are a result even if it
 // has not ended.
 func (a *app) printConclusion(ctx context.Context, from *archive.Archive, r *results.Result, finished, asJSON bool) error {
+	if finished {
+		err := r.AddEarlierExecutions(ctx, from)
+		if err != nil { // an unreadable earlier experiment must not cost this one its answer
+			report.Notes(a.stderr, "!", []string{"cannot compare with earlier executions: " + err.Error()})
+		}
+	}
 	k := r.Plan.Kind()
 	if asJSON || !k.OnePager || !finished && !k.Search {
 		return a.printExperiment(ctx, from, r, asJSON)
@@ -107,7 +113,7 @@ func (a *app) writeExperimentReport(ctx context.Context, from *archive.Archive, 
 	if err != nil {
 		return err
 	}
-	q := results.Query{Selection: own, Contrast: true, Needs: kinds.NeedsOf(kinds.All...)}
+	q := results.Query{Selection: own, Contrast: true, Needs: kinds.NeedsOf(kinds.All...), OverTime: true}
 	r, err := results.Of(ctx, from, q)
 	if err == nil {
 		err = a.keepEarlierReport(ctx, from, dir, id)

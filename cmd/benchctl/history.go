@@ -41,6 +41,7 @@ judged by its ratio to that setup.`,
 		Args:        cobra.ArbitraryArgs,
 		Annotations: map[string]string{selects: "yes"},
 		RunE: func(cmd *cobra.Command, args []string) error {
+			postponeGC()
 			if err := checkGateFlags(failOn, accept, strict, layout, asJSON); err != nil {
 				return err
 			}

@@ -68,7 +68,7 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 			if len(names) > 0 && output == "" {
 				return usagef("--metric needs -o: to compare metrics in the terminal, use `benchctl compare`")
 			}
-			q := results.Query{Selection: expression, Contrast: output != "", Versus: versus, Require: require}
+			q := results.Query{Selection: expression, Contrast: output != "", Versus: versus, Require: require, OverTime: true}
 			if q.Criteria, err = criteriaOf(margin); err != nil {
 				return err
 			}

@@ -65,6 +65,7 @@ func (a *app) writeExperiment(ctx context.Context, from *archive.Archive, id int
 		return err
 	}
 	document := report.Document{Version: report.DocumentVersion, Experiment: id, Archive: a.archivePath, Decisions: decisions, Runs: accounts, Targets: c.Targets, Verdict: c.Verdict}
+	document.OverTime = c.OverTime
 	for _, l := range c.Workloads {
 		if l.Summary != nil {
 			document.Summary = append(document.Summary, l.Conclusion())

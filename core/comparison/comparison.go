@@ -8,6 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
 )
 
 // Comparison holds the aggregated results of the selected runs.
@@ -38,6 +39,8 @@ type Comparison struct {
 	Targets []TargetResult `json:"targets,omitempty"`
 	// Verdict is set by package results if thresholds or targets apply to the runs.
 	Verdict *FinalVerdict `json:"verdict,omitempty"`
+	// OverTime says what changed between experiments. It is set by package results.
+	OverTime overtime.Answer `json:"over_time,omitzero"`
 
 	selected    []*Run   // complete or not
 	rejected    []*Run   // by targets; see Comparison.restoreSeverities

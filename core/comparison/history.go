@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
@@ -27,6 +28,8 @@ type History struct {
 	Values []string         `json:"values,omitempty"`
 	Notes  []string         `json:"notes,omitempty"`
 	Series []*HistorySeries `json:"series"`
+	// OverTime says what changed between experiments. Package results sets it unless thresholds apply.
+	OverTime overtime.Answer `json:"over_time,omitzero"`
 	// Verdict is set if thresholds apply.
 	Verdict *FinalVerdict `json:"verdict,omitempty"`
 	// Attempts counts the newest runs that keep the verdict from being a pass, and Unaccepted names

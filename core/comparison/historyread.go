@@ -115,6 +115,7 @@ func (k Criteria) HistoryOf(m Measured, selected string) (*History, error) {
 // that was read with the criteria's Needs. A chart needs the comparison's caveats too.
 func (k Criteria) HistoryIn(c *Comparison) *History {
 	h := c.History(k.Margin)
+	h.OverTime = c.OverTime
 	h.Notes = append(h.Notes, finding.OmittedSearches(c.OmittedSearches)...)
 	for _, caveat := range c.Caveats {
 		if caveat.Code == warning.RunCorrupt.Code {

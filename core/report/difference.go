@@ -192,7 +192,7 @@ func thresholdsTable(checked []comparison.Checked) document.Block {
 // MarkdownDifferences is like PrintDifferences but prints Markdown, for example for a pull
 // request.
 func MarkdownDifferences(w io.Writer, all []*comparison.Differences, c *comparison.Comparison) error {
-	return Terminal{}.differences(all, c).Write(w, document.Markdown)
+	return Terminal{}.differencesOverTime(all, c).Write(w, document.Markdown)
 }
 
 // heading names a workload and its sides.

@@ -3,8 +3,11 @@ package report
 import (
 	"io"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -52,6 +55,11 @@ func (h History) document(limit func([]string) []string) (doc document.Document)
 	if h.RetireCommand != "" {
 		doc.Add(document.Paragraph("If the missing series are no longer measured on purpose, replace REASON and run:"), document.Command(h.RetireCommand))
 	}
+	tables := h.tablesOverTime()
+	doc.Add(overTimeDocument(tables, true))
+	if h.isAnsweredBy(tables) {
+		return append(doc, optionalList(rankFurtherFindings, "Notes:", h.Notes))
+	}
 	doc.Add(document.Heading(2, h.Headline))
 	for _, c := range h.Changes {
 		title := document.Heading(3, c.Sentence)
@@ -69,6 +77,25 @@ func (h History) document(limit func([]string) []string) (doc document.Document)
 		optionalList(rankFurtherFindings, "Notes:", h.Notes),
 	)
 	return doc
+}
+
+// tablesOverTime omits the tables of one side whose series are long enough for the list of changes.
+func (h History) tablesOverTime() []*overtime.Table {
+	return slices.DeleteFunc(slices.Clone(overtime.TablesOf(h.OverTime)), func(t *overtime.Table) bool {
+		return t.Reference == "" && !t.OfSizings() && len(t.Rows) >= stats.FewestForChanges
+	})
+}
+
+// isAnsweredBy reports whether some tables leave nothing to list: they have the primary metrics of all
+// workloads, and no series is long enough for a search.
+func (h History) isAnsweredBy(tables []*overtime.Table) bool {
+	for _, s := range h.Series {
+		covers := func(t *overtime.Table) bool { return strings.HasPrefix(t.Workload, s.Workload+"@") }
+		if !slices.ContainsFunc(tables, covers) || slices.ContainsFunc(s.Lines, func(l *comparison.HistoryLine) bool { return l.Searched }) {
+			return false
+		}
+	}
+	return len(tables) > 0
 }
 
 // optionalList returns a list that a page can reduce to its first items.

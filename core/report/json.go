@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
 )
 
 // DocumentVersion is the version of the JSON documents, which
@@ -25,6 +26,8 @@ type Document struct {
 	Verdict *comparison.FinalVerdict `json:"verdict,omitempty"` // set by run, if the experiment has a gate or targets
 
 	Summary []*comparison.Summary `json:"summary,omitempty"` // one per workload; set by run
+
+	OverTime overtime.Answer `json:"over_time,omitzero"` // set by run, for a suite that has run before
 }
 
 // WriteJSON prints a document.

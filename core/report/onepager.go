@@ -112,7 +112,9 @@ func (p OnePager) invalidating() (notes []string) {
 }
 
 // WriteText prints the report for a terminal.
-func (p OnePager) WriteText(w io.Writer) error { return p.document().Write(w, document.Text) }
+func (p OnePager) WriteText(w io.Writer) error {
+	return append(p.document(), sincePrevious(p.Comparison)).Write(w, document.Text)
+}
 
 // WriteMarkdown prints the report as Markdown, for example for a pull request.
 func (p OnePager) WriteMarkdown(w io.Writer) error { return p.document().Write(w, document.Markdown) }

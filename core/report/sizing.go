@@ -2,13 +2,13 @@ package report
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/views/document"
@@ -105,19 +105,9 @@ func candidatesTable(s *comparison.Sizing) Table {
 }
 
 func meetsCell(c *comparison.Candidate) string {
-	switch c.Result {
-	case comparison.StepPass:
-		return "yes"
-	case comparison.StepFail:
-		return "no"
-	case comparison.StepTooClose:
-		return "close"
-	case comparison.StepMixed:
-		runs := c.Stated().Runs
-		met := slices.DeleteFunc(slices.Clone(runs), func(r comparison.CapacityRun) bool { return r.Result != comparison.StepPass })
-		return fmt.Sprintf("%d of %d", len(met), len(runs))
-	}
-	return "unknown"
+	runs := c.Stated().Runs
+	met := slices.DeleteFunc(slices.Clone(runs), func(r comparison.CapacityRun) bool { return r.Result != comparison.StepPass })
+	return finding.Meets(string(c.Result), len(met), len(runs))
 }
 
 func worstCell(step comparison.CapacityStep, m comparison.CapacityMeasure) string {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/values/warning"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
@@ -21,13 +22,13 @@ func Print(w io.Writer, c *comparison.Comparison) error { return Terminal{}.Prin
 
 // Print prints the conclusion and the tables of each workload, followed by the notes.
 func (t Terminal) Print(w io.Writer, c *comparison.Comparison) error {
-	return writeText(w, t.results(c, false), t.shortenedNotice())
+	return writeText(w, overTimeOpening(c), t.results(c, false), sincePrevious(c), t.shortenedNotice())
 }
 
 // PrintWithTargets is like [Terminal.Print], followed by [PrintTargets]. If the findings state all
 // targets, it omits their table rather than overflow the screen.
 func (t Terminal) PrintWithTargets(w io.Writer, c *comparison.Comparison) error {
-	return writeText(w, t.results(c, true), t.shortenedNotice())
+	return writeText(w, overTimeOpening(c), t.results(c, true), sincePrevious(c), t.shortenedNotice())
 }
 
 // results returns the verdicts of searches, and then the results of the other workloads.
@@ -193,7 +194,26 @@ func PrintDifferences(w io.Writer, all []*comparison.Differences, c *comparison.
 // PrintDifferences prints the conclusion and the tables of judged differences, followed by
 // the notes.
 func (t Terminal) PrintDifferences(w io.Writer, all []*comparison.Differences, c *comparison.Comparison) error {
-	return writeText(w, t.differences(all, c), t.shortenedNotice())
+	return writeText(w, t.differencesOverTime(all, c), t.shortenedNotice())
+}
+
+// differencesOverTime is like differences, after the table of the experiments. That table replaces a
+// comparison of two experiments' runs if it has the leads, which those would lose, or if the runs are too few.
+func (t Terminal) differencesOverTime(all []*comparison.Differences, c *comparison.Comparison) document.Document {
+	opening := overTimeOpening(c)
+	tables := overtime.TablesOf(c.OverTime)
+	needed := func(d *comparison.Differences) bool {
+		i := slices.IndexFunc(tables, func(t *overtime.Table) bool { return t.Workload == d.Ref })
+		if i < 0 || !slices.Contains(d.By, "experiment") {
+			return true
+		}
+		tested := func(c comparison.Compared) bool { return c.Primary && c.Verdict != comparison.TooFew }
+		return tables[i].Reference == "" && slices.ContainsFunc(d.Compared(), tested)
+	}
+	if opening == nil || t.More == "" || slices.ContainsFunc(all, needed) {
+		return document.Document{opening, t.differences(all, c)}
+	}
+	return document.Document{opening, document.Facts("add " + t.More + " to compare the single runs too")}
 }
 
 // differences returns the document of a comparison of sides.

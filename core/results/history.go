@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/values/hint"
 )
 
@@ -32,8 +33,23 @@ func HistoryOf(ctx context.Context, from *archive.Archive, e *selection.Expressi
 	if err != nil {
 		return nil, err
 	}
+	if !gated && len(k.Metrics) == 0 { // the tables have only the primary metric
+		h.OverTime, err = overTimeOf(ctx, from, e)
+	}
+	if err != nil {
+		return nil, err
+	}
 	h.Notes = append(h.Notes, finding.OmittedSearches(source.omitted)...)
 	return &History{History: h, Missing: missing, acceptsInconclusive: !k.FailOnInconclusive, omitsSearches: len(source.omitted) > 0}, nil
+}
+
+func overTimeOf(ctx context.Context, from *archive.Archive, e *selection.Expression) (overtime.Answer, error) {
+	ids, _, err := comparison.Find(ctx, from, e)
+	if err != nil {
+		return overtime.Answer{}, err
+	}
+	tables, err := tablesOverTime(ctx, from, ids, e)
+	return overtime.NewAnswer(tables), err
 }
 
 // Err is like [Result.Err].

@@ -90,6 +90,8 @@ type Query struct {
 	Criteria comparison.Criteria
 	Require  []string // absolute targets, in addition to those of the workloads
 	Explain  bool     // rank the server metrics and functions that differ between the sides
+	// OverTime also compares the results of the selected experiments, unless the query has thresholds.
+	OverTime bool
 }
 
 // Of compares and judges the selected runs. If the query has thresholds, the verdict is about
@@ -132,6 +134,12 @@ func Of(ctx context.Context, from *archive.Archive, q Query) (*Result, error) {
 		}
 		r.reviseSummaries(experiments)
 		return r, nil
+	}
+	if q.OverTime && q.Baseline == nil {
+		err = r.addOverTime(ctx, from, q)
+		if err != nil {
+			return nil, err
+		}
 	}
 	r.allTargets = r.Targets
 	judged := newJudges(from, r.Comparison, q.Require)

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
 )
 
 // A search overloads a store on purpose, so its steps stay out of comparisons and histories, unless
@@ -78,6 +79,11 @@ func ForHistory(ctx context.Context, from *archive.Archive, ids []int64, e *sele
 		return c, err
 	}
 	c.OmittedSearches = source.omitted
+	tables, err := tablesOverTime(ctx, from, slices.Sorted(slices.Values(ids)), e)
+	if err != nil {
+		return c, err
+	}
+	c.OverTime = overtime.NewAnswer(tables)
 	searches, err := from.CapacitySearches(ctx)
 	hasSteps := func(l *comparison.Workload) bool {
 		return slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return slices.Contains(searches, r.Experiment) })
@@ -95,6 +101,7 @@ func (r *Result) AddSearches(ctx context.Context, from *archive.Archive, q Query
 		return nil
 	}
 	q.showSearches = true
+	q.OverTime = false
 	q.Criteria.Thresholds = nil
 	whole, err := Of(ctx, from, q)
 	if errors.Is(err, comparison.ErrSides) {

@@ -200,3 +200,18 @@ func joinFewNames(names []string) string {
 	}
 	return List(names)
 }
+
+// Meets says in a word whether a candidate meets its targets. `result` is as in JSON documents.
+func Meets(result string, runsMet, runs int) string {
+	switch result {
+	case "pass":
+		return "yes"
+	case "fail":
+		return "no"
+	case "too close":
+		return "close"
+	case "mixed":
+		return fmt.Sprintf("%d of %d", runsMet, runs)
+	}
+	return "unknown"
+}

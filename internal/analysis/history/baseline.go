@@ -67,7 +67,7 @@ func (s *Series) changesRoutinely() bool {
 // storeEvents returns the changes of the store's version and setup.
 func (s *Series) storeEvents() []Event {
 	return slices.DeleteFunc(slices.Clone(s.Events), func(e Event) bool {
-		return e.Kind != EventVersion && (e.Kind != EventSetup || eventKindOf(e.Key) != EventSetup || e.Key == "endpoints")
+		return e.Kind != EventVersion && (e.Kind != EventSetup || KindOf(e.Key) != EventSetup || e.Key == "endpoints")
 	})
 }
 

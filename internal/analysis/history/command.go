@@ -110,7 +110,7 @@ func termOf(runs []Run, key string) string {
 	values := selection.ValuesOf(runs, key)
 	unset := slices.Contains(values, "") && (key == "nodes" || selection.ValuesOfKey(key) != nil) // these keys reject ""
 	switch {
-	case key == kernelKey, unset && len(values) == 1:
+	case key == KernelKey, unset && len(values) == 1:
 		return ""
 	case unset, len(values) > most:
 		return quotedWord(key) + ":/.*/"

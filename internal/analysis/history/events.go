@@ -46,8 +46,8 @@ func (e Event) Breaks() bool { return e.Kind == EventWorkload || e.Kind == Event
 // A history treats the kernel apart from the hardware, although the selection key `machine`
 // covers both.
 const (
-	machineKey = "machine"
-	kernelKey  = "kernel"
+	MachineKey = "machine"
+	KernelKey  = "kernel"
 )
 
 // PlacementKey says whether clients were placed by role or by node number. It changes when benchctl is
@@ -57,19 +57,19 @@ const PlacementKey = "client-placement"
 // eventKinds lists the kinds of event in the order in which a sentence names them.
 var eventKinds = []EventKind{EventWorkload, EventMachine, EventVersion, EventSetup, EventKernel, EventLabel, EventPlugin}
 
-// eventKindOf returns the kind of event that a change of a key is, or "" if the key always
+// KindOf returns the kind of event that a change of a key is, or "" if the key always
 // separates series.
-func eventKindOf(key string) EventKind {
+func KindOf(key string) EventKind {
 	switch key {
 	case WorkloadKey:
 		return EventWorkload
-	case machineKey, "filesystem", "generators", "hosts", selection.NodeHosts:
+	case MachineKey, "filesystem", "generators", "hosts", selection.NodeHosts:
 		return EventMachine
 	case "store-version":
 		return EventVersion
 	case "durability", "held-by", "promised", "endpoints", PlacementKey:
 		return EventSetup
-	case kernelKey:
+	case KernelKey:
 		return EventKernel
 	case "plugin", "plugin-version":
 		return EventPlugin
@@ -87,9 +87,9 @@ func eventKindOf(key string) EventKind {
 // instead of numbering it, and tells workloads with the same version number apart.
 func (s *Setup) Value(key string) string {
 	switch key {
-	case machineKey:
+	case MachineKey:
 		return s.Host.hardware
-	case kernelKey:
+	case KernelKey:
 		return s.Host.kernel
 	case WorkloadKey:
 		return s.WorkloadSHA256
@@ -140,16 +140,31 @@ func eventsBetween(a, b *Setup, keys []string, at int) (events []Event) {
 	events = upgradesBetween(a, b, keys, at)
 	newSuite := slices.ContainsFunc(events, func(e Event) bool { return e.Key == SuiteKey })
 	for _, key := range keys {
-		if eventKindOf(key) == "" || newSuite && key == SuiteLabel {
+		if KindOf(key) == "" || newSuite && key == SuiteLabel {
 			continue
 		}
 		// A store that writes nothing to disk has no filesystem, on any machine.
 		if from, to := a.Value(key), b.Value(key); from != to && (key != "filesystem" || from != "" && to != "") {
-			e := Event{At: at, Kind: eventKindOf(key), Key: key, From: a.displayValue(key), To: b.displayValue(key)}
+			e := Event{At: at, Kind: KindOf(key), Key: key, From: a.displayValue(key), To: b.displayValue(key)}
 			events = append(events, e.withText(b.Store))
 		}
 	}
 	return events
+}
+
+// Conditions returns the description of a host by key: [MachineKey] and [KernelKey].
+func (h *Host) Conditions() map[string]string {
+	return map[string]string{MachineKey: h.hardware, KernelKey: h.kernel}
+}
+
+// DescribeEvent returns the [Event.Text] of a change.
+func DescribeEvent(key, store, from, to string) string {
+	return Event{Key: key, From: from, To: to}.withText(store).Text
+}
+
+// CompareCauses orders keys as a sentence names their events.
+func CompareCauses(a, b string) int {
+	return slices.Index(eventKinds, KindOf(a)) - slices.Index(eventKinds, KindOf(b))
 }
 
 // withText returns the event with its text.
@@ -170,9 +185,9 @@ func (e Event) withText(store string) Event {
 		subject = "the plugin's binary"
 	case "plugin-version":
 		subject = "the plugin"
-	case machineKey, kernelKey, "filesystem":
+	case MachineKey, KernelKey, "filesystem":
 		subject, unset = "the "+e.Key, "an unknown one"
-		if e.Key == machineKey && from != "" && to != "" {
+		if e.Key == MachineKey && from != "" && to != "" {
 			from, to = "("+from+")", "("+to+")"
 		}
 	}

@@ -27,7 +27,7 @@ func (s *Series) configuration() string {
 		values = append(values, last.Value(key))
 	}
 	for _, key := range s.Concurrent {
-		if eventKindOf(key) != EventMachine && key != kernelKey {
+		if KindOf(key) != EventMachine && key != KernelKey {
 			values = append(values, key, last.Value(key))
 		}
 	}

@@ -66,7 +66,7 @@ func SeriesOf(setups []*Setup, grouped bool) (all []*Series) {
 // of the latter is an event, unless their values were measured side by side.
 func classifyKeys(setups []*Setup, grouped bool) (fixed, changing []string) {
 	var versions []selection.Group[*Setup]
-	for _, name := range append(selection.KeysOf(setups), kernelKey, PlacementKey) {
+	for _, name := range append(selection.KeysOf(setups), KernelKey, PlacementKey) {
 		key, known := selection.Lookup(name)
 		switch {
 		case name == "threads" && grouped: // follows from the parameters
@@ -80,7 +80,7 @@ func classifyKeys(setups []*Setup, grouped bool) (fixed, changing []string) {
 			if slices.ContainsFunc(versions, func(g selection.Group[*Setup]) bool { return selection.Varies(g.Rows, name) }) {
 				fixed = append(fixed, name)
 			}
-		case eventKindOf(name) == "":
+		case KindOf(name) == "":
 			fixed = append(fixed, name)
 		default:
 			changing = append(changing, name)
@@ -150,7 +150,7 @@ func sideBySide(setups []*Setup, key string) (values int, concurrent bool) {
 func lanesBy(setups []*Setup, key string) (lanes [][]*Setup) {
 	groups := selection.GroupBy(setups, key)
 	slices.SortStableFunc(groups, func(a, b selection.Group[*Setup]) int { return a.Rows[0].Time.Compare(b.Rows[0].Time) })
-	kind := eventKindOf(key)
+	kind := KindOf(key)
 	succeeds := key != setupLabel && (kind == EventVersion || kind == EventLabel || kind == EventPlugin || kind == EventKernel)
 	for i, g := range groups {
 		best, longest := -1, -1
@@ -198,9 +198,9 @@ func commonPrefix(a, b string) (n int) {
 func laneName(setups []*Setup, key string) string {
 	first, last := setups[0].displayValue(key), setups[len(setups)-1].displayValue(key)
 	switch {
-	case eventKindOf(key) == "": // the series' name has the value
+	case KindOf(key) == "": // the series' name has the value
 		return ""
-	case key == machineKey:
+	case key == MachineKey:
 		return "machine " + setups[0].Run.Value(key)
 	case first != last:
 		return selection.Short(key) + " " + cmp.Or(first, "none") + " to " + cmp.Or(last, "none")
@@ -214,18 +214,21 @@ func laneName(setups []*Setup, key string) string {
 // each repeat its own timestamp.
 const sessionGap = time.Hour
 
+// StartsSession reports whether an imported run belongs to another session than the run before it.
+func StartsSession(previous, started time.Time) bool { return started.Sub(previous) >= sessionGap }
+
 // addPoints sets the points and events of a series. `keys` are the keys that vary among the setups.
 func (s *Series) addPoints(setups []*Setup, keys []string) {
 	// If all runs were imported from one session, each timestamp is a point.
 	sessions := false
 	for i := 1; i < len(setups) && !sessions; i++ {
-		sessions = setups[i].Time.Sub(setups[i-1].Time) >= sessionGap
+		sessions = StartsSession(setups[i-1].Time, setups[i].Time)
 	}
 	for i, setup := range setups {
 		if i > 0 {
 			previous := setups[i-1]
 			events := eventsBetween(previous, setup, keys, len(s.Points))
-			repeat := setup.sameOccasion(previous) || setup.Origin != nil && sessions && setup.Time.Sub(previous.Time) < sessionGap
+			repeat := setup.sameOccasion(previous) || setup.Origin != nil && sessions && !StartsSession(previous.Time, setup.Time)
 			if last := &s.Points[len(s.Points)-1]; repeat && len(events) == 0 {
 				last.Runs = append(last.Runs, setup.Runs...)
 				continue

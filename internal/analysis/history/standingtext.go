@@ -92,7 +92,7 @@ func (h *History) period(from, until time.Time) string {
 	switch {
 	case h.Date(from) == h.Date(until):
 		return h.Date(from)
-	case dateLayout(h.From, h.Until) != dayLayout || from.Year() != until.Year():
+	case dateLayout(h.From, h.Until) != DayLayout || from.Year() != until.Year():
 		return h.Date(from) + " to " + h.Date(until)
 	case from.Month() == until.Month():
 		return from.Format("2") + " to " + h.Date(until)

@@ -13,7 +13,8 @@ import (
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
-const dayLayout = "2 Jan 2006"
+// DayLayout formats a date.
+const DayLayout = "2 Jan 2006"
 
 // dateLayout returns the layout for the times in a period. It always has the year, so that a saved
 // report or chart stays unambiguous.
@@ -21,11 +22,11 @@ func dateLayout(from, until time.Time) string {
 	const fewDays = 72 * time.Hour
 	switch span := until.Sub(from); {
 	case span < time.Hour:
-		return dayLayout + " 15:04:05 UTC"
+		return DayLayout + " 15:04:05 UTC"
 	case span < fewDays:
-		return dayLayout + " 15:04 UTC"
+		return DayLayout + " 15:04 UTC"
 	}
-	return dayLayout
+	return DayLayout
 }
 
 // Date formats a time in UTC, as precisely as the history's length requires.

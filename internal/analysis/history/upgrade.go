@@ -196,7 +196,7 @@ func upgradesBetween(a, b *Setup, keys []string, at int) (events []Event) {
 		switch {
 		case strings.HasPrefix(key, selection.OptionPrefix):
 			options = options || a.Value(key) != b.Value(key)
-		case eventKindOf(key) != "", a.Value(key) == b.Value(key):
+		case KindOf(key) != "", a.Value(key) == b.Value(key):
 		case key == selection.Fsync, key == selection.Disk:
 			hardware = true
 		default:

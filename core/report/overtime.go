@@ -1,0 +1,281 @@
+package report
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/views/document"
+)
+
+// This file prints the tables that say what changed between experiments.
+
+// overTimeDocument returns the sentences and the table of each question. With `whole`, a table has all of
+// its rows wherever there is room. Of many tables, those without a change are reduced to their headline.
+func overTimeDocument(tables []*overtime.Table, whole bool) (doc document.Document) {
+	const mostInFull = 2
+	for i, t := range tables {
+		title := phrase.If(len(tables) > 1, t.Title()+": ")
+		if i >= mostInFull && len(t.Moves) == 0 && !t.OfSizings() {
+			doc.Add(optional(rankFurtherFindings, document.Paragraph(title+t.Sentences[0])))
+			continue
+		}
+		rows := document.Block(overTimeBlock(t, notableRows(t)))
+		if whole {
+			rows = document.Optional{Rank: rankMainTable, Full: overTimeBlock(t, allRows(t)), Short: rows}
+		}
+		sentences := slices.Clone(t.Sentences)
+		sentences[0] = title + sentences[0]
+		doc.Add(document.Sentences(sentences), rows, optional(rankFindings, document.Facts(t.Notes...)))
+	}
+	return doc
+}
+
+// overTimeOpening returns the tables that precede the conclusion about several experiments.
+func overTimeOpening(c *comparison.Comparison) document.Block {
+	if c.OverTime.IsZero() || overtime.IsOfSuite(c.OverTime) {
+		return nil
+	}
+	return overTimeDocument(overtime.TablesOf(c.OverTime), false)
+}
+
+// sincePrevious returns the sentence that ends the answer of a suite that has run before. Of several
+// workloads, it is about one whose newest result moved, if there is one.
+func sincePrevious(c *comparison.Comparison) document.Block {
+	if c == nil || c.OverTime.IsZero() || !overtime.IsOfSuite(c.OverTime) {
+		return nil
+	}
+	tables := overtime.TablesOf(c.OverTime)
+	i := slices.IndexFunc(tables, func(t *overtime.Table) bool {
+		return slices.ContainsFunc(t.Moves, func(m overtime.Move) bool { return m.Row == len(t.Rows)-1 })
+	})
+	t := tables[max(i, 0)]
+	return document.Paragraph(phrase.If(len(tables) > 1, t.Workload+": ") + t.SincePrevious)
+}
+
+func allRows(t *overtime.Table) []int {
+	rows := make([]int, len(t.Rows))
+	for i := range rows {
+		rows[i] = i
+	}
+	return rows
+}
+
+// notableRows returns all rows of a short table. Of a long one, it returns the first, the newest, and
+// those around the newest moves.
+func notableRows(t *overtime.Table) []int {
+	const most, newest = 12, 4
+	all := allRows(t)
+	if len(all) <= most {
+		return all
+	}
+	rows := append([]int{0}, all[len(all)-newest:]...)
+	for _, m := range slices.Backward(t.Moves) {
+		if len(rows)+2 <= most && m.Setup == t.Setup {
+			rows = append(rows, m.Row-1, m.Row)
+			slices.Sort(rows)
+			rows = slices.Compact(rows)
+		}
+	}
+	return rows
+}
+
+// overTimeBlock returns the widest layout of some rows that fits, with its caption.
+func overTimeBlock(t *overtime.Table, rows []int) document.Block {
+	caption := document.Paragraph(overTimeCaption(t, len(rows)) + ".")
+	if t.OfSizings() {
+		return document.Compact{sizingsOverTime(t, rows).keyedBlock(2), caption}
+	}
+	whole := overTimeLayout{Table: t, rows: rows, values: t.Operations, leads: t.Operations}
+	layouts := document.Layouts{document.Compact{whole.text(), caption}}
+	if t.Reference != "" && len(t.Operations) > 1 {
+		narrow := whole
+		narrow.values = t.Operations[:1]
+		var stacked document.Document
+		for _, op := range t.Operations {
+			own := []overtime.Operation{op}
+			stacked.Add(overTimeLayout{Table: t, rows: rows, values: own, leads: own}.text())
+		}
+		titled := narrow
+		titled.titled = true
+		layouts = append(layouts, document.Compact{narrow.text(), caption}, document.Compact{titled.text(), caption}, document.Compact{stacked, caption})
+	}
+	return document.Alternative{Text: layouts, Markdown: tablesDocument([]Named{namedOverTime(t, rows)})}
+}
+
+// namedOverTime returns some rows for a page.
+func namedOverTime(t *overtime.Table, rows []int) Named {
+	named := Named{Name: overTimeCaption(t, len(rows)), Folds: true}
+	if t.OfSizings() {
+		named.Table = sizingsOverTime(t, rows)
+		return named
+	}
+	named.Table = overTimeLayout{Table: t, rows: rows, values: t.Operations, leads: t.Operations}.table(" ")
+	return named
+}
+
+func overTimeCaption(t *overtime.Table, shown int) string {
+	text := "Each line has the figures of one experiment's own answer" + phrase.If(t.Reference != "", ", with confidence intervals") + ". Dates are in UTC"
+	if versions := t.Rows[0].Marker(); versions != "" && !t.OfSizings() {
+		text += ". The first has " + versions
+	}
+	if shown < len(t.Rows) {
+		text += ". Showing " + format.Integer(shown) + " of " + format.Count(len(t.Rows), "experiment") + "; `benchctl history --all` lists all"
+	}
+	return text
+}
+
+// overTimeLayout is one arrangement of a table with a line for each experiment.
+type overTimeLayout struct {
+	*overtime.Table
+	rows          []int
+	values, leads []overtime.Operation
+	titled        bool // the changes stand above their rows, instead of in a column
+}
+
+// table returns the table. `between` separates the two lines of a heading.
+func (y overTimeLayout) table(between string) Table {
+	t := Table{Columns: []Column{{"date", true}, {"exp", true}}}
+	for _, op := range y.values {
+		for _, side := range y.Sides {
+			t.Columns = append(t.Columns, Column{side + between + y.ValueHeading(op), true})
+		}
+	}
+	for _, op := range y.leads {
+		for _, rival := range y.Rivals() {
+			t.Columns = append(t.Columns, Column{Name: y.leadHeading(op, rival) + between + "in " + op.Name})
+		}
+	}
+	t.Columns = append(t.Columns, Column{Name: "changed"})
+	for _, i := range y.rows {
+		t.Rows = append(t.Rows, y.cells(i))
+	}
+	return t
+}
+
+func (y overTimeLayout) text() document.Table {
+	out := y.table("\n").withIntervalsJoined(true)
+	out.Keys = 2
+	last := len(out.Columns) - 1
+	if !y.titled && slices.ContainsFunc(out.Rows, func(row []string) bool { return row[last] != "" }) {
+		return out
+	}
+	out.Columns = out.Columns[:last]
+	out.Titles = map[int]string{}
+	for i, row := range out.Rows {
+		out.Titles[i] = phrase.If(row[last] != "", row[last]+":")
+		out.Rows[i] = row[:last]
+	}
+	return out
+}
+
+// soleLeader returns the side that is clearly ahead in every row that has a lead, or "".
+func (y overTimeLayout) soleLeader(op overtime.Operation, rival string) (leader string) {
+	for _, row := range y.Rows {
+		r := row.Case(y.Setup, op).Lead(y.Reference, rival)
+		ahead := y.Reference
+		if r.Value < 1 {
+			ahead = rival
+		}
+		switch {
+		case !r.Known():
+		case r.Outcome != finding.Differs && r.Bounded(), leader != "" && leader != ahead:
+			return ""
+		default:
+			leader = ahead
+		}
+	}
+	return leader
+}
+
+func (y overTimeLayout) leadHeading(op overtime.Operation, rival string) string {
+	leader := y.soleLeader(op, rival)
+	several := len(y.Sides) > 2
+	switch {
+	case leader == "" && several:
+		return y.Reference + " or " + rival
+	case leader == "":
+		return "lead"
+	case leader == rival:
+		rival = y.Reference
+	}
+	return leader + "'s lead" + phrase.If(several, " over "+rival)
+}
+
+func (y overTimeLayout) cells(i int) []string {
+	row := y.Rows[i]
+	cells := []string{y.ShortDate(i), format.Integer(row.Experiment)}
+	for _, op := range y.values {
+		for _, side := range y.Sides {
+			cells = append(cells, estimateCells(comparison.Unit(y.Metric.Unit), row.Case(y.Setup, op).Value(side))[0])
+		}
+	}
+	for _, op := range y.leads {
+		for _, rival := range y.Rivals() {
+			cells = append(cells, y.leadCell(row, op, rival))
+		}
+	}
+	if i == 0 {
+		row.Joined = nil // the caption has them
+	}
+	return append(cells, remarksOn(row))
+}
+
+func (y overTimeLayout) leadCell(row overtime.Row, op overtime.Operation, rival string) string {
+	r := row.Case(y.Setup, op).Lead(y.Reference, rival)
+	if !r.Known() {
+		return unknownCell
+	}
+	ahead := y.Reference
+	if r.Value < 1 {
+		r = r.Inverse()
+		ahead = rival
+	}
+	text := phrase.If(y.soleLeader(op, rival) == "", ahead+" ") + r.Factor()
+	interval := setupLayout{}.interval(r)
+	switch {
+	case !r.Bounded():
+		return text + " (too few runs)"
+	case r.Outcome == finding.Equivalent:
+		return "tied"
+	case r.Outcome != finding.Differs:
+		return text + interval + ", unclear"
+	}
+	return text + interval
+}
+
+func remarksOn(row overtime.Row) string {
+	return phrase.JoinNames(phrase.If(row.Invalid != "", "invalid"), phrase.If(row.Incomplete, "incomplete"), row.Marker())
+}
+
+// sizingsOverTime has a line for each candidate of each sizing.
+func sizingsOverTime(t *overtime.Table, rows []int) Table {
+	measure := t.Newest().Candidates
+	name := "value"
+	if len(measure) > 0 {
+		name = cmp.Or(measure[0].Measure, name)
+	}
+	table := Table{Columns: []Column{
+		{"candidate", false}, {"date", true}, {"exp", true}, {"meets", false}, {name, true}, {"headroom", true}, {"failover", true}, {"changed", false},
+	}}
+	for _, side := range t.Sides {
+		label := side
+		for _, i := range rows {
+			row := t.Rows[i]
+			at := slices.IndexFunc(row.Candidates, func(c overtime.Candidate) bool { return c.Side == side })
+			if at < 0 {
+				continue
+			}
+			c := row.Candidates[at]
+			value := strings.TrimSpace(phrase.If(c.Measure != name, c.Measure) + " " + c.Cells.Value)
+			table.Rows = append(table.Rows, []string{label, t.ShortDate(i), format.Integer(row.Experiment), c.Cells.Meets, value, c.Cells.Headroom, c.Cells.Failover, remarksOn(row.Of(c.Store))})
+			label = ""
+		}
+	}
+	return table
+}

@@ -1,0 +1,295 @@
+package results
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/sizing"
+)
+
+// This file copies the conclusion of one experiment into a plain value. It judges nothing itself.
+
+// resultBuilder converts a workload whose runs belong to one experiment.
+type resultBuilder struct {
+	*overtime.Result
+	workload *comparison.Workload
+	summary  *comparison.Summary
+	figure   workload.Figure
+	sideKey  string
+	setups   map[string]overtime.Setup // by the name of a series
+}
+
+func resultOf(l *comparison.Workload, environments []record.Environment) *overtime.Result {
+	s := l.Summarize()
+	b := resultBuilder{Result: newResult(l), workload: l, summary: s, figure: workload.Figure(s.Metric.Name), sideKey: "store"}
+	b.Metric = metric.Of(s.Metric.Name)
+	b.Paired = !slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return !r.Setup.Paired })
+	if len(s.Invalid) > 0 {
+		b.Invalid = s.Invalid[0].Code
+	}
+	if l.Contrast() == SetupKey {
+		b.sideKey = SetupKey
+	}
+	b.findSetups()
+	b.addValues(environments)
+	if d := s.Differences; d != nil && slices.Equal(d.By, []string{b.sideKey}) {
+		b.addRankings()
+	}
+	b.addSetupsClaim()
+	return b.Result
+}
+
+// newResult returns a result with the settings that all runs of a workload share.
+func newResult(l *comparison.Workload) *overtime.Result {
+	r := &overtime.Result{Workload: l.Name + "@" + strconv.Itoa(l.Version), Settings: map[string]string{}}
+	for _, run := range l.Runs {
+		r.Runs = append(r.Runs, run.ID)
+	}
+	for _, name := range selection.KeysOf(l.Runs) {
+		key, _ := selection.Lookup(name)
+		ofSizing := sizing.IsParam(strings.TrimPrefix(name, selection.ParamPrefix))
+		if key.Role != selection.Always && key.Role != selection.Single && !isCondition(name) && !ofSizing && !selection.Varies(l.Runs, name) {
+			r.Settings[name] = l.Runs[0].Value(name)
+		}
+	}
+	return r
+}
+
+// isCondition reports whether a table goes on when a key changes, and names that change.
+func isCondition(key string) bool {
+	switch key {
+	case selection.ParamPrefix + "duration", selection.ParamPrefix + "warmup", selection.Paired:
+		return true
+	}
+	return history.KindOf(key) != ""
+}
+
+func subjectOf(side string, r *comparison.Run, environments []record.Environment) overtime.Subject {
+	s := overtime.Subject{Side: side, Store: r.Store, Conditions: map[string]string{}}
+	s.Version = r.StoreVersion
+	name, number, named := strings.Cut(r.StoreVersion, " ")
+	if named && strings.EqualFold(name, r.Store) {
+		s.Version = number
+	}
+	for _, key := range selection.KeysOf([]*comparison.Run{r}) {
+		if isCondition(key) {
+			s.Conditions[key] = r.Value(key)
+		}
+	}
+	s.Conditions[overtime.VersionKey] = s.Version
+	local := r.Value(history.MachineKey) == r.Value("controller")
+	if i := slices.IndexFunc(environments, func(e record.Environment) bool { return e.ID == r.Environment }); local && i >= 0 {
+		for key, value := range history.HostOf(environments[i]).Conditions() {
+			s.Conditions[key] = value
+		}
+	}
+	return s
+}
+
+// findSetups describes the setup of each series by the keys that vary among the series of one side.
+func (b *resultBuilder) findSetups() {
+	runs := make([]*comparison.Run, len(b.workload.Series))
+	for i, s := range b.workload.Series {
+		runs[i] = s.Rows[0].Run
+	}
+	variesWithin := func(key string, groups ...string) bool {
+		return slices.ContainsFunc(selection.GroupBy(runs, groups...), func(g selection.Group[*comparison.Run]) bool { return selection.Varies(g.Rows, key) })
+	}
+	isShared := func(key string) bool { return variesWithin(key, b.sideKey) || !selection.Varies(runs, key) }
+	settings := slices.DeleteFunc(slices.Clone(b.workload.Keys), func(key string) bool { return !variesWithin(key, b.sideKey, "nodes", "threads") })
+	b.setups = map[string]overtime.Setup{}
+	for i, r := range runs {
+		var values []string
+		for _, key := range settings {
+			values = append(values, r.Value(key))
+		}
+		setup := overtime.Setup{Settings: selection.Name(settings, values)}
+		if isShared("nodes") {
+			setup.Nodes = r.Nodes
+		}
+		if isShared("threads") && !b.workload.Grouped() {
+			setup.Threads = r.Threads
+		}
+		b.setups[b.workload.Series[i].Name] = setup
+	}
+}
+
+func (b *resultBuilder) operationOf(p comparison.Part) overtime.Operation {
+	op := overtime.Operation{Phase: p.Phase, Group: p.Group, Op: p.Op, Name: p.Name}
+	if b.figure.OfPhase() {
+		op.Op = ""
+	}
+	return op
+}
+
+// caseOf returns the case of a series and a part, or nil.
+func (b *resultBuilder) caseOf(series string, p comparison.Part) *overtime.Case {
+	setup, known := b.setups[series]
+	i := slices.IndexFunc(b.Cases, func(c overtime.Case) bool { return c.Setup == setup && c.Is(b.operationOf(p)) })
+	if i < 0 || !known {
+		return nil
+	}
+	return &b.Cases[i]
+}
+
+func (b *resultBuilder) addValues(environments []record.Environment) {
+	const mostParts = 20 // imported benchmarks can have thousands
+	parts := b.workload.ResultsOf(b.figure)
+	for _, s := range b.workload.Series {
+		run := s.Rows[0].Run
+		subject := subjectOf(run.Value(b.sideKey), run, environments)
+		for _, p := range parts[:min(len(parts), mostParts)] {
+			estimate := s.Answer(b.figure, p)
+			if estimate.N == 0 {
+				continue
+			}
+			if b.caseOf(s.Name, p) == nil {
+				b.Cases = append(b.Cases, overtime.Case{Setup: b.setups[s.Name], Operation: b.operationOf(p)})
+			}
+			c := b.caseOf(s.Name, p)
+			c.Values = append(c.Values, overtime.Value{Subject: subject, Estimate: estimate})
+		}
+	}
+}
+
+// addRankings takes the leads from the rankings. The operations of a mixed phase share a case, which
+// gets the leads of the most frequent one.
+func (b *resultBuilder) addRankings() {
+	d := b.summary.Differences
+	names := map[string]string{}
+	for i, side := range d.Sides {
+		names[d.Label(i)] = side.Name
+	}
+	frequencies := map[*overtime.Case]float64{}
+	for _, r := range b.summary.Ranking {
+		c := b.caseOf(b.seriesOf(r), comparison.Part{Phase: r.Phase, Group: r.Group, Op: r.Op})
+		if c == nil || r.Metric != "" || r.Entries[0].Estimate.Value < frequencies[c] {
+			continue
+		}
+		frequencies[c] = r.Entries[0].Estimate.Value
+		c.Leads = nil
+		for _, e := range r.Entries {
+			if e.Ratio != nil {
+				c.Leads = append(c.Leads, leadOf(names[e.Versus], names[e.Side], *e.Ratio, e.Group > 0))
+			}
+		}
+		for _, p := range r.Pairs {
+			c.Leads = append(c.Leads, leadOf(names[p.Versus], names[p.Side], p.Ratio, false))
+		}
+	}
+}
+
+// seriesOf returns the name of a series that a ranking covers, or "".
+func (b *resultBuilder) seriesOf(r comparison.Ranking) string {
+	for _, s := range b.workload.Series {
+		if slices.EqualFunc(b.summary.Keys, r.Values, func(key, value string) bool { return s.Rows[0].Value(key) == value }) {
+			return s.Name
+		}
+	}
+	return ""
+}
+
+func leadOf(versus, side string, r comparison.Ratio, incomparable bool) overtime.Lead {
+	ratio := finding.Ratio{Value: r.Value, Low: r.Low, High: r.High, Confidence: r.Confidence, Outcome: finding.Outcome(r.Outcome)}
+	if ratio.Value < 1 {
+		return overtime.Lead{Ahead: side, Behind: versus, Ratio: ratio.Inverse(), Incomparable: incomparable}
+	}
+	return overtime.Lead{Ahead: versus, Behind: side, Ratio: ratio, Incomparable: incomparable}
+}
+
+// addSetupsClaim replaces the leads and names with those of the table of setups, if the answer has that table.
+func (b *resultBuilder) addSetupsClaim() {
+	claim, bySetup := finding.Of(b.summary).Claim.(finding.Setups)
+	if !bySetup {
+		return
+	}
+	var main overtime.Setup
+	for i, setup := range claim.All {
+		series := slices.Max(setup.Series) // any but ""
+		if i == claim.Main {
+			main = b.setups[series]
+		}
+		for _, r := range setup.Results {
+			first := r.Operations[0]
+			c := b.caseOf(series, comparison.Part{Phase: first.Phase, Op: first.Op})
+			if c == nil || r.Combined {
+				continue
+			}
+			if len(r.Operations) == 1 {
+				c.Name = first.Name
+			}
+			c.Leads = nil
+			for _, p := range r.Pairs {
+				c.Leads = append(c.Leads, overtime.Lead{Ahead: p.Ahead, Behind: p.Behind, Ratio: p.Ratio, Incomparable: p.Incomparable != ""})
+			}
+		}
+	}
+	others := slices.DeleteFunc(slices.Clone(b.Cases), func(c overtime.Case) bool { return c.Setup == main })
+	b.Cases = append(slices.DeleteFunc(b.Cases, func(c overtime.Case) bool { return c.Setup != main }), others...)
+}
+
+// resultOfSizing returns the candidates of a judged sizing that have one of some runs.
+func resultOfSizing(judged *Result, selected []int64, environments []record.Environment) *overtime.Result {
+	l := judged.Workloads[0]
+	s := judged.Verdict.Sizing
+	result := newResult(l)
+	result.Incomplete = judged.Remaining > 0
+	for _, c := range s.Candidates {
+		i := slices.IndexFunc(l.Runs, func(r *comparison.Run) bool {
+			return slices.Contains(c.Positions, r.Position) && slices.Contains(selected, r.ID)
+		})
+		if i < 0 && len(selected) < len(judged.runs) {
+			continue
+		}
+		candidate := candidateOf(s, c)
+		if i >= 0 {
+			candidate.Subject = subjectOf(c.Name(), l.Runs[i], environments)
+			candidate.Conditions[overtime.TargetKey] = strings.Join(judged.Plan.Require, ", ")
+		}
+		result.Candidates = append(result.Candidates, candidate)
+	}
+	return result
+}
+
+func candidateOf(s *comparison.Sizing, c *comparison.Candidate) overtime.Candidate {
+	candidate := overtime.Candidate{
+		Subject:  overtime.Subject{Side: c.Name(), Store: c.Store},
+		Nodes:    c.Nodes,
+		Result:   string(c.Result),
+		Headroom: c.Headroom,
+		MissedAt: c.MissedAt,
+		Crash:    outageOf(c.WorstOutage(comparison.LeaderCrash)),
+		Silence:  outageOf(c.WorstOutage(comparison.LeaderSilence)),
+		Cells:    overtime.CandidateCells{Value: "–", Headroom: c.FormatHeadroom(), Failover: c.FormatOutages()},
+	}
+	runs := c.Stated().Runs
+	met := slices.DeleteFunc(slices.Clone(runs), func(r comparison.CapacityRun) bool { return r.Result != comparison.StepPass })
+	candidate.Cells.Meets = finding.Meets(string(c.Result), len(met), len(runs))
+	i := slices.IndexFunc(s.Measures, func(m comparison.CapacityMeasure) bool { return metric.Of(m.Metric).Scope != metric.Fault })
+	if i < 0 {
+		return candidate
+	}
+	candidate.Measure = s.Measures[i].Name
+	value, known := c.Stated().Worst(s.Measures[i])
+	if known {
+		candidate.Value = &value
+		candidate.Cells.Value = s.Measures[i].Format(value)
+	}
+	return candidate
+}
+
+func outageOf(o *comparison.Outage) *overtime.Outage {
+	if o == nil {
+		return nil
+	}
+	return &overtime.Outage{Duration: o.Duration, AtLeast: o.AtLeast}
+}

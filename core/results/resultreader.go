@@ -1,0 +1,146 @@
+package results
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strconv"
+
+	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/execution/design"
+)
+
+// This file reads experiments one at a time, so that each has the same result as when it is selected alone.
+
+// resultReader reads the results of occasions. It reads what they share only once.
+type resultReader struct {
+	*archive.Archive
+	selection    *selection.Expression
+	environments []record.Environment
+	workloads    []record.Workload
+	hosts        map[int64][]record.Host
+}
+
+// newResultReader returns a reader of the operations that an expression selects, or of all if it is nil.
+func newResultReader(from *archive.Archive, e *selection.Expression) *resultReader {
+	if e == nil {
+		e, _ = selection.Parse("") // an empty selection is valid
+	}
+	return &resultReader{Archive: from, selection: e}
+}
+
+// Environments implements [comparison.Source].
+func (r *resultReader) Environments(ctx context.Context, ids ...int64) (_ []record.Environment, err error) {
+	if len(ids) > 0 {
+		return r.Archive.Environments(ctx, ids...)
+	}
+	if r.environments == nil {
+		r.environments, err = r.Archive.Environments(ctx)
+	}
+	return r.environments, err
+}
+
+// Workloads implements [comparison.Source].
+func (r *resultReader) Workloads(ctx context.Context) (_ []record.Workload, err error) {
+	if r.workloads == nil {
+		r.workloads, err = r.Archive.Workloads(ctx)
+	}
+	return r.workloads, err
+}
+
+// RemoteHosts is like [archive.Archive.RemoteHosts].
+func (r *resultReader) RemoteHosts(ctx context.Context) (_ map[int64][]record.Host, err error) {
+	if r.hosts == nil {
+		r.hosts, err = r.Archive.RemoteHosts(ctx)
+	}
+	return r.hosts, err
+}
+
+// Invocations returns nothing, because only a history gate needs them.
+func (*resultReader) Invocations(context.Context) ([]record.Invocation, error) { return nil, nil }
+
+// read returns a result for each workload of an occasion. A capacity search has none.
+func (r *resultReader) read(ctx context.Context, o *occasion) (all []*overtime.Result, err error) {
+	var ids []int64
+	for _, own := range o.runs {
+		ids = append(ids, own...)
+	}
+	if len(ids) == 0 {
+		return nil, nil
+	}
+	slices.Sort(ids)
+	environments, err := r.Environments(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if o.search {
+		return r.readSizing(ctx, o, ids, environments)
+	}
+	source := &attemptsSource{resultReader: r}
+	c, err := comparison.Again(ctx, source, ids, r.selection, comparison.Needs{Latency: true})
+	if _, corrupt := errors.AsType[*comparison.NoRuns](err); corrupt {
+		c = &comparison.Comparison{}
+	} else if err != nil {
+		return nil, err
+	}
+	for workload, runs := range o.runs {
+		result := &overtime.Result{Workload: workload}
+		for _, l := range c.Workloads {
+			if l.Name+"@"+strconv.Itoa(l.Version) == workload {
+				result = resultOf(l, environments)
+			}
+		}
+		result.Experiment = o.experiment
+		result.Started = o.started
+		result.Incomplete = len(result.Cases) == 0 || source.lacksResult(runs)
+		all = append(all, result)
+	}
+	return all, nil
+}
+
+// attemptsSource keeps the runs that a comparison reads, including those without a result.
+type attemptsSource struct {
+	*resultReader
+	runs []record.Run
+}
+
+// Compared implements [comparison.Source].
+func (s *attemptsSource) Compared(ctx context.Context, ids ...int64) ([]record.Run, error) {
+	runs, err := s.Archive.Compared(ctx, ids...)
+	s.runs = append(s.runs, runs...)
+	return runs, err
+}
+
+// lacksResult reports whether one of some runs is not complete, and was not repeated.
+func (s *attemptsSource) lacksResult(ids []int64) bool {
+	var attempts design.Attempts
+	for i := range s.runs {
+		attempts.Add(&s.runs[i])
+	}
+	return slices.ContainsFunc(s.runs, func(r record.Run) bool {
+		return (r.State != record.Complete || r.LostNodes > 0) && slices.Contains(ids, r.ID) && !attempts.Replaced(r.ID)
+	})
+}
+
+func (r *resultReader) readSizing(ctx context.Context, o *occasion, ids []int64, environments []record.Environment) ([]*overtime.Result, error) {
+	e, err := r.Experiment(ctx, o.experiment)
+	if err != nil {
+		return nil, err
+	}
+	plan, err := ParsePlan(ctx, r.Archive, e.ID, e.Plan)
+	if err != nil || plan.Sizing == nil {
+		return nil, err
+	}
+	judged, err := ofPlan(ctx, r.Archive, e.ID, plan)
+	if err != nil || len(judged.Workloads) == 0 {
+		return nil, err
+	}
+	result := resultOfSizing(judged, ids, environments)
+	result.Experiment = o.experiment
+	result.Started = o.started
+	return []*overtime.Result{result}, nil
+}

@@ -1,0 +1,144 @@
+package overtime
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/history"
+)
+
+// Change is a recorded difference between two experiments.
+type Change struct {
+	Store string `json:"store,omitempty"` // empty if it concerns all sides, as the machine does
+	Key   string `json:"key"`             // a selection key, "kernel" or TargetKey
+	From  string `json:"from"`            // empty if unset
+	To    string `json:"to"`
+	Text  string `json:"text"` // a clause, such as "etcd went from 3.5.21 to 3.6.4"
+	Label string `json:"-"`    // for a table or a chart, such as "etcd 3.6.4"
+
+	side string
+}
+
+// The keys of conditions that have a meaning of their own.
+const (
+	VersionKey = "store-version"
+	TargetKey  = "target" // of a sizing
+)
+
+// findChanges sets the sides, and compares each with the last row that has it.
+func (t *Table) findChanges() {
+	last := map[string]Subject{}
+	for i := range t.Rows {
+		row := &t.Rows[i]
+		for _, now := range row.subjects(t.Setup) {
+			before, seen := last[now.Side]
+			if !seen || now.Conditions != nil {
+				last[now.Side] = now
+			}
+			if seen {
+				row.Changed = addChanges(row.Changed, changesBetween(before, now)...)
+			} else {
+				row.Joined = append(row.Joined, now)
+			}
+		}
+		slices.SortStableFunc(row.Changed, func(a, b Change) int { return history.CompareCauses(a.Key, b.Key) })
+	}
+	t.Sides = slices.Sorted(maps.Keys(last))
+}
+
+// addChanges appends the changes that a list lacks.
+func addChanges(list []Change, more ...Change) []Change {
+	for _, c := range more {
+		if !slices.ContainsFunc(list, func(other Change) bool { return other.Text == c.Text }) {
+			list = append(list, c)
+		}
+	}
+	return list
+}
+
+func changesBetween(before, now Subject) (changes []Change) {
+	if before.Conditions == nil || now.Conditions == nil { // a candidate without a complete run
+		return nil
+	}
+	both := maps.Clone(before.Conditions)
+	maps.Copy(both, now.Conditions)
+	upgraded := before.Version != now.Version
+	for _, key := range slices.Sorted(maps.Keys(both)) {
+		from, to := before.Conditions[key], now.Conditions[key]
+		switch {
+		case from == to:
+		case upgraded && key == selection.OptionPrefix+"binary": // that is how the version was chosen
+		case key == "filesystem" && (from == "" || to == ""): // a store that writes nothing has none
+		case before.Conditions[history.MachineKey] != now.Conditions[history.MachineKey] && key == history.KernelKey:
+		default:
+			changes = append(changes, newChange(now, key, from, to))
+		}
+	}
+	return changes
+}
+
+func newChange(of Subject, key, from, to string) Change {
+	c := Change{Key: key, From: from, To: to}
+	c.Text = history.DescribeEvent(key, of.Store, from, to)
+	c.Label = selection.Short(key) + " " + cmp.Or(to, "unset")
+	switch history.KindOf(key) {
+	case history.EventVersion, history.EventSetup, history.EventPlugin:
+		c.Store = of.Store
+		c.side = of.Side
+	}
+	switch {
+	case key == VersionKey:
+		c.Label = of.Store + " " + cmp.Or(to, "of unknown version")
+	case key == history.MachineKey:
+		c.Label = "other machine"
+	case key == "plugin":
+		c.Text = "the plugin of " + of.Store + " was rebuilt"
+		c.Label = "rebuilt plugin"
+	case c.Store != "":
+		c.Text += " for " + of.Store
+		c.Label = of.Store + " " + c.Label
+	}
+	if c.Store != "" && !strings.HasPrefix(of.Side, of.Store) { // a named setup
+		c.Text += " in " + of.Side
+		c.Label = of.Side + ": " + c.Label
+	}
+	return c
+}
+
+// Marker lists what changed in a row, and the versions of the sides that it is the first to have.
+func (r Row) Marker() string {
+	var labels []string
+	for _, s := range r.Joined {
+		if s.Version != "" {
+			labels = append(labels, s.Store+" "+s.Version)
+		}
+	}
+	for _, c := range r.Changed {
+		labels = append(labels, c.Label)
+	}
+	var distinct []string
+	for _, label := range labels {
+		if !slices.Contains(distinct, label) {
+			distinct = append(distinct, label)
+		}
+	}
+	return strings.Join(distinct, ", ")
+}
+
+// Of returns the row without the changes and versions of other stores.
+func (r Row) Of(store string) Row {
+	r.Changed = slices.DeleteFunc(slices.Clone(r.Changed), func(c Change) bool { return c.Store != "" && c.Store != store })
+	r.Joined = slices.DeleteFunc(slices.Clone(r.Joined), func(s Subject) bool { return s.Store != store })
+	return r
+}
+
+// changedIn returns the changes of the rows after one row, up to and including another.
+func (t *Table) changedIn(after, upTo int) (changes []Change) {
+	for _, row := range t.Rows[after+1 : upTo+1] {
+		changes = addChanges(changes, row.Changed...)
+	}
+	return changes
+}

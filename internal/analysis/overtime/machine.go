@@ -1,0 +1,141 @@
+package overtime
+
+import (
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+)
+
+// This file tells a change of the machine from that of a store, by the sides' own values.
+
+// ownShift is the change of one side's own value at a move.
+type ownShift struct {
+	side    string
+	shift   float64 // a logarithm
+	moved   bool    // it is too large to be the usual variation
+	changed bool    // something recorded changed in the side
+}
+
+func (t *Table) ownShiftsAt(m Move) (all []ownShift) {
+	const least = 2 * assumedVariation
+	for _, l := range t.lines {
+		if l.op.Name != "" {
+			continue
+		}
+		shift, _, known := l.shiftAt(m)
+		if m.Gradual {
+			first, last := l.trend()
+			shift = last - first
+		}
+		if known || m.Gradual {
+			changed := slices.ContainsFunc(t.changedIn(max(m.Row-1, 0), m.Row), func(c Change) bool { return c.side == l.side })
+			all = append(all, ownShift{l.side, shift, math.Abs(shift) >= least, changed})
+		}
+	}
+	return all
+}
+
+// stateSize returns words such as "30 % slower".
+func (t *Table) stateSize(shift float64) string {
+	direction := map[bool]string{true: "higher", false: "lower"}[shift > 0]
+	if t.ofSpeed() {
+		direction = map[bool]string{true: "faster", false: "slower"}[shift > 0]
+	}
+	return format.Share(math.Abs(math.Expm1(shift))) + " " + direction + phrase.If(!t.ofSpeed(), " in "+t.Metric.Phrasing().Noun)
+}
+
+// together reports whether several sides all moved in the same direction.
+func together(shifts []ownShift) bool {
+	return len(shifts) > 1 && !slices.ContainsFunc(shifts, func(s ownShift) bool { return !s.moved || s.shift > 0 != (shifts[0].shift > 0) })
+}
+
+// stateOwnValues says which side is behind the move of a lead.
+func (t *Table) stateOwnValues(m Move) string {
+	shifts := t.ownShiftsAt(m)
+	if len(shifts) < 2 || !slices.ContainsFunc(shifts, func(s ownShift) bool { return s.moved }) {
+		return ""
+	}
+	var clauses []string
+	for _, s := range shifts {
+		if s.moved {
+			clauses = append(clauses, s.side+" became "+t.stateSize(s.shift))
+		} else {
+			clauses = append(clauses, s.side+" stayed within 10 %")
+		}
+	}
+	return finding.List(clauses) + phrase.If(suspectsMachine(shifts), ", so the machine probably changed too, which can move a lead on its own")
+}
+
+// suspectsMachine reports whether all sides moved, or all those in which nothing changed while another
+// side was changed.
+func suspectsMachine(shifts []ownShift) bool {
+	unchanged := slices.DeleteFunc(slices.Clone(shifts), func(s ownShift) bool { return s.changed })
+	if len(unchanged) == 0 {
+		return false
+	}
+	return together(unchanged) || len(unchanged) == 1 && len(shifts) > 1 && unchanged[0].moved
+}
+
+// stateMachine states the newest changes that all sides shared while no lead moved.
+func (t *Table) stateMachine(leads []Move) (sentences []string) {
+	for _, moves := range byRow(t.movesWhere(func(m Move) bool { return m.Name == "" })) {
+		m := moves[0]
+		withLead := slices.ContainsFunc(leads, func(lead Move) bool { return lead.Row == m.Row && lead.Gradual == m.Gradual })
+		shifts := t.ownShiftsAt(m)
+		if withLead || !together(shifts) || len(sentences) == mostStated {
+			continue
+		}
+		when := " on " + t.Date(m.Row)
+		if m.Gradual {
+			when = t.stateWhen(moves)
+		}
+		sentences = append(sentences, t.stateShared(shifts)+when+blameMachine(shifts))
+	}
+	return sentences
+}
+
+// stateMachineAt returns a clause on a change of the machine at one row, or "".
+func (t *Table) stateMachineAt(row int) string {
+	i := slices.IndexFunc(t.Moves, func(m Move) bool { return m.Row == row && m.Name == "" && !m.Gradual })
+	if i < 0 {
+		return ""
+	}
+	shifts := t.ownShiftsAt(t.Moves[i])
+	if together(shifts) {
+		return t.stateShared(shifts) + blameMachine(shifts)
+	}
+	return phrase.If(suspectsMachine(shifts), t.stateOwnValues(t.Moves[i]))
+}
+
+// blameMachine ends a sentence about sides that moved together.
+func blameMachine(shifts []ownShift) string {
+	return phrase.If(slices.ContainsFunc(shifts, func(s ownShift) bool { return !s.changed }), ", so that was probably the machine")
+}
+
+// stateShared returns a clause such as "alpha and beta both became about 30 % slower".
+func (t *Table) stateShared(shifts []ownShift) string {
+	var sides []string
+	mean := 0.0
+	for _, s := range shifts {
+		sides = append(sides, s.side)
+		mean += s.shift / float64(len(shifts))
+	}
+	all := "all"
+	if len(sides) == 2 {
+		all = "both"
+	}
+	return strings.Join([]string{finding.List(sides), all, "became about", t.stateSize(mean)}, " ")
+}
+
+// ValueHeading names the values of an operation in a table or on an axis, as in "writes/s".
+func (t *Table) ValueHeading(op Operation) string {
+	if t.Metric.Group == metric.Throughput {
+		return op.Name + "/s"
+	}
+	return op.Name + " " + t.Metric.Heading
+}

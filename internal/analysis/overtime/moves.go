@@ -1,0 +1,216 @@
+package overtime
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+)
+
+// These shares of the false positive rate add up to 5 %.
+const (
+	rateOfLeads     = 0.03 // in the table's setup
+	rateOfValues    = 0.01 // the sides' own values in that setup
+	rateOfElsewhere = 0.01 // all other setups and operations
+)
+
+// Move is a change of a lead, or of a side's own value.
+type Move struct {
+	Setup
+	Operation           // empty for a side's own value, which is that over the table's operations
+	Side       string   `json:"side"`
+	Rival      string   `json:"rival,omitempty"` // set if the side's lead over it moved
+	Row        int      `json:"index"`           // of the first experiment at the new level
+	Experiment int64    `json:"experiment"`
+	Gradual    bool     `json:"gradual,omitempty"` // it changed over all experiments, and Row is the last
+	Before     float64  `json:"before"`            // the lead, which is below 1 if the side is behind, or the value
+	After      float64  `json:"after"`
+	Changed    []Change `json:"changed,omitempty"` // what else changed then
+
+	line          *line
+	from, until   int // the rows of both levels
+	before, after finding.Ratio
+}
+
+// line follows a side's lead over a rival or, without a rival, its own value.
+type line struct {
+	setup       Setup
+	op          Operation
+	side, rival string
+	*levels
+}
+
+func (t *Table) isMain(l *line) bool {
+	return l.setup == t.Setup && (l.op == Operation{} || slices.ContainsFunc(t.Operations, l.op.Is))
+}
+
+// findMoves follows the leads in all setups, and each side's own value in the table's setup. Without
+// leads, it follows the values in all setups instead.
+func (t *Table) findMoves() {
+	var main, values, elsewhere []*line
+	for _, c := range t.allCases() {
+		for _, l := range t.linesOf(c) {
+			if t.isMain(l) {
+				main = append(main, l)
+			} else {
+				elsewhere = append(elsewhere, l)
+			}
+		}
+	}
+	if t.Reference != "" {
+		for _, side := range t.Sides {
+			values = append(values, &line{setup: t.Setup, side: side})
+		}
+	}
+	t.search(main, rateOfLeads)
+	t.search(values, rateOfValues)
+	t.search(elsewhere, rateOfElsewhere)
+	slices.SortStableFunc(t.Moves, func(a, b Move) int { return cmp.Compare(a.Row, b.Row) })
+}
+
+// allCases returns one case for each setup and operation.
+func (t *Table) allCases() (all []Case) {
+	for _, op := range t.Operations {
+		all = append(all, Case{Setup: t.Setup, Operation: op})
+	}
+	for _, row := range slices.Backward(t.Rows) {
+		for _, c := range row.Cases {
+			if !slices.ContainsFunc(all, func(other Case) bool { return other.Setup == c.Setup && other.Is(c.Operation) }) {
+				all = append(all, c)
+			}
+		}
+	}
+	return all
+}
+
+func (t *Table) linesOf(c Case) (lines []*line) {
+	for _, side := range t.Sides {
+		switch t.Reference {
+		case "":
+			lines = append(lines, &line{setup: c.Setup, op: c.Operation, side: side})
+		case side:
+		default:
+			lines = append(lines, &line{setup: c.Setup, op: c.Operation, side: t.Reference, rival: side})
+		}
+	}
+	return lines
+}
+
+// search finds the moves of those lines that have two results. The lines share a false positive rate.
+func (t *Table) search(lines []*line, rate float64) {
+	points := map[*line][]point{}
+	for _, l := range lines {
+		points[l] = t.pointsOf(l)
+	}
+	lines = slices.DeleteFunc(lines, func(l *line) bool { return len(points[l]) < 2 })
+	for _, l := range lines {
+		l.levels = findLevels(points[l], assumedVariation, rate/float64(len(lines)))
+		t.lines = append(t.lines, l)
+		t.addMoves(l)
+	}
+}
+
+// pointsOf omits invalid results, and those with too few runs to know their noise.
+func (t *Table) pointsOf(l *line) (points []point) {
+	for i, row := range t.Rows {
+		p, known := t.pointAt(l, i)
+		if known && row.Invalid == "" {
+			points = append(points, p)
+		}
+	}
+	return points
+}
+
+func (t *Table) pointAt(l *line, row int) (point, bool) {
+	if l.rival != "" {
+		r := t.Rows[row].Case(l.setup, l.op).Lead(l.side, l.rival)
+		if !r.Known() || !r.Bounded() {
+			return point{}, false
+		}
+		return pointOf(row, r.Value, r.Low, r.High, r.Confidence), true
+	}
+	operations := []Operation{l.op}
+	if l.op == (Operation{}) {
+		operations = t.Operations
+	}
+	mean := point{row: row}
+	for _, op := range operations {
+		const fewestRuns = 3
+		e := t.Rows[row].Case(l.setup, op).Value(l.side)
+		if e.N < fewestRuns || e.Value <= 0 || e.AtLeast {
+			return point{}, false
+		}
+		p := point{row, math.Log(e.Value), assumedVariation * assumedVariation}
+		if e.Known() && e.Low > 0 {
+			p = pointOf(row, e.Value, e.Low, e.High, stats.Confidence)
+		}
+		mean.value += p.value / float64(len(operations))
+		mean.variance += p.variance / float64(len(operations))
+	}
+	return mean, true
+}
+
+func (t *Table) addMoves(l *line) {
+	add := func(m Move) {
+		m.Setup = l.setup
+		m.Operation = l.op
+		m.Side, m.Rival = l.side, l.rival
+		m.Experiment = t.Rows[m.Row].Experiment
+		m.Before, m.After = m.before.Value, m.after.Value
+		m.line = l
+		t.Moves = append(t.Moves, m)
+	}
+	if l.gradual {
+		first, last := l.trend()
+		newest := l.points[len(l.points)-1].row
+		add(Move{Row: newest, Gradual: true, from: l.points[0].row, until: newest + 1, before: clearRatio(first), after: clearRatio(last)})
+	}
+	bounds := slices.Concat([]int{0}, l.steps, []int{len(l.points)})
+	for i, step := range l.steps {
+		m := Move{Row: l.points[step].row, from: l.points[bounds[i]].row, until: l.points[bounds[i+2]-1].row + 1}
+		m.before = t.levelOf(l, bounds[i], step)
+		m.after = t.levelOf(l, step, bounds[i+2])
+		m.Changed = slices.DeleteFunc(t.changedIn(l.points[step-1].row, m.Row), func(c Change) bool {
+			return c.side != "" && c.side != l.side && c.side != l.rival
+		})
+		add(m)
+	}
+}
+
+// levelOf returns the level of some points. That of a single lead is the experiment's own ratio.
+func (t *Table) levelOf(l *line, from, until int) finding.Ratio {
+	if l.rival != "" && until-from == 1 {
+		return t.Rows[l.points[from].row].Case(l.setup, l.op).Lead(l.side, l.rival)
+	}
+	g := l.between(from, until)
+	r := clearRatio(g.mean())
+	if l.rival != "" && math.Abs(g.mean()) < l.boundAt(1-stats.Confidence).known/math.Sqrt(g.weight) {
+		r.Outcome = finding.Inconclusive
+	}
+	return r
+}
+
+func clearRatio(logarithm float64) finding.Ratio {
+	return finding.Ratio{Value: math.Exp(logarithm), High: math.Inf(1), Outcome: finding.Differs}
+}
+
+// shiftAt returns the change of a line at a move's row, as a logarithm, and whether it is significant on
+// its own. It compares the results within both levels of the move that no step of the line separates.
+func (l *line) shiftAt(m Move) (shift float64, significant, known bool) {
+	from, until := m.from, m.until
+	for _, step := range l.steps {
+		row := l.points[step].row
+		if row < m.Row {
+			from = max(from, row)
+		} else if row > m.Row {
+			until = min(until, row)
+		}
+	}
+	before, after := l.inRows(from, m.Row), l.inRows(m.Row, until)
+	if before.count == 0 || after.count == 0 {
+		return 0, false, false
+	}
+	return after.mean() - before.mean(), l.strength(before, after, l.boundAt(1-stats.Confidence)) > 1, true
+}

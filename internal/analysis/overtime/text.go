@@ -1,0 +1,384 @@
+package overtime
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+)
+
+// mostStated is the number of dates for which the sentences state a move. The newest are stated.
+const mostStated = 3
+
+// describe writes the sentences and the notes.
+func (t *Table) describe() {
+	moves := t.movesWhere(func(m Move) bool { return t.isMain(m.line) && m.Name != "" })
+	dates := byRow(moves)
+	var sentences []string
+	for _, together := range dates[:min(len(dates), mostStated)] {
+		sentences = append(sentences, t.stateMoves(together)+t.stateWhen(together))
+	}
+	if len(dates) == 0 {
+		sentences = append(sentences, t.stateNoMove())
+	}
+	sentences[0] = t.opening() + sentences[0]
+	t.Headline = sentences[0]
+	if len(dates) > mostStated {
+		sentences = append(sentences, "The table shows "+format.Count(len(dates)-mostStated, "earlier change"))
+	}
+	if len(dates) > 0 {
+		sentences = append(sentences, t.stateUnmoved(moves), t.stateOwnValues(dates[0][0]), t.stateAlso(dates[0]))
+	}
+	sentences = append(sentences, t.stateElsewhere(moves))
+	sentences = append(sentences, t.stateMachine(moves)...)
+	for _, s := range sentences {
+		if s != "" {
+			t.Sentences = append(t.Sentences, t.capitalize(s)+".")
+		}
+	}
+	t.Headline = t.capitalize(t.Headline)
+	t.SincePrevious = t.stateSincePrevious(dates)
+	t.addNotes()
+}
+
+// capitalize leaves the name of a side as it is.
+func (t *Table) capitalize(sentence string) string {
+	if slices.ContainsFunc(t.Sides, func(side string) bool { return strings.HasPrefix(sentence, side) }) {
+		return sentence
+	}
+	return finding.Capitalize(sentence)
+}
+
+func (t *Table) opening() string { return phrase.If(t.Setup.String() != "", t.Setup.String()+", ") }
+
+func (t *Table) movesWhere(is func(Move) bool) []Move {
+	return slices.DeleteFunc(slices.Clone(t.Moves), func(m Move) bool { return !is(m) })
+}
+
+// byRow groups the moves that happened together, the newest first.
+func byRow(moves []Move) (dates [][]Move) {
+	for _, m := range moves {
+		i := slices.IndexFunc(dates, func(d []Move) bool { return d[0].Row == m.Row && d[0].Gradual == m.Gradual })
+		if i < 0 {
+			dates = slices.Insert(dates, 0, []Move{m})
+		} else {
+			dates[i] = append(dates[i], m)
+		}
+	}
+	return dates
+}
+
+// stateMoves returns a clause such as "beta's lead in writes fell from 2.0× to 1.5×".
+func (t *Table) stateMoves(together []Move) string {
+	const most = 4
+	together = slices.Clone(together)
+	slices.SortStableFunc(together, func(a, b Move) int { return strings.Compare(a.Side+a.Rival, b.Side+b.Rival) })
+	var clauses []string
+	var previousSubject, previousChange string
+	for _, m := range together[:min(len(together), most)] {
+		subject, change := t.stateMove(m)
+		switch {
+		case subject != previousSubject:
+			clauses = append(clauses, subject+" "+change+t.inOperation(m.Operation))
+		case change != previousChange:
+			clauses = append(clauses, change+t.inOperation(m.Operation))
+		default:
+			clauses = append(clauses, m.Name)
+		}
+		previousSubject, previousChange = subject, change
+	}
+	return strings.Join(clauses, " and ")
+}
+
+func (t *Table) inOperation(op Operation) string {
+	return phrase.If(len(t.Operations) > 1 || !t.Operations[0].Is(op), " in "+op.Name)
+}
+
+// stateMove returns the subject and the verb, and then the sizes.
+func (t *Table) stateMove(m Move) (subject, change string) {
+	verb := "rose"
+	if m.After < m.Before {
+		verb = "fell"
+	}
+	if m.Rival == "" {
+		return fmt.Sprintf("%s's %s %s", m.Side, t.Metric.Phrasing().Noun, verb), "from " + t.formatValue(m.Before) + " to " + t.formatValue(m.After)
+	}
+	was, before := leaderOf(m.before, m.Side, m.Rival)
+	is, after := leaderOf(m.after, m.Side, m.Rival)
+	if was == "" || was != is {
+		return t.nameLead("", m.Side, m.Rival) + " went", "from " + stateLeader(was, before) + " to " + stateLeader(is, after)
+	}
+	verb = "grew"
+	if after.Value < before.Value {
+		verb = "fell"
+	}
+	from, to := factor(before), factor(after)
+	if from == to {
+		from, to = fmt.Sprintf("%.2f×", before.Value), fmt.Sprintf("%.2f×", after.Value)
+	}
+	return t.nameLead(is, m.Side, m.Rival) + " " + verb, "from " + from + " to " + to
+}
+
+// factor formats a ratio for a sentence, which has no interval to justify a second decimal place.
+func factor(r finding.Ratio) string {
+	r.High = math.Inf(1)
+	return r.Factor()
+}
+
+// leaderOf returns the side that is clearly ahead, or "", and the ratio in its favour.
+func leaderOf(r finding.Ratio, side, rival string) (string, finding.Ratio) {
+	if r.Value < 1 {
+		r = r.Inverse()
+		side = rival
+	}
+	return phrase.If(r.Outcome == finding.Differs, side), r
+}
+
+func stateLeader(leader string, r finding.Ratio) string {
+	if leader == "" {
+		return "no clear leader"
+	}
+	return factor(r) + " for " + leader
+}
+
+// nameLead names the lead between two sides. `leader` is empty unless the same side leads throughout.
+func (t *Table) nameLead(leader, side, rival string) string {
+	of := phrase.If(!t.ofSpeed(), " in "+t.Metric.Phrasing().Noun)
+	if leader == "" {
+		return "the lead" + of + phrase.If(len(t.Sides) > 2, " between "+side+" and "+rival)
+	}
+	if leader == rival {
+		rival = side
+	}
+	return leader + "'s lead" + phrase.If(len(t.Sides) > 2, " over "+rival) + of
+}
+
+func (t *Table) ofSpeed() bool { return t.Metric.Group == metric.Throughput }
+
+func (t *Table) formatValue(value float64) string {
+	return t.Metric.Unit.Format(value) + phrase.If(t.Metric.Unit == metric.PerSecond, "/s")
+}
+
+// stateWhen returns the date of some moves, and what else changed then.
+func (t *Table) stateWhen(together []Move) string {
+	m := together[0]
+	if m.Gradual {
+		return ", gradually from " + t.Date(m.from) + " to " + t.Date(m.Row)
+	}
+	return " on " + t.Date(m.Row) + stateCause(changesOf(together))
+}
+
+func changesOf(together []Move) (changes []Change) {
+	for _, m := range together {
+		changes = addChanges(changes, m.Changed...)
+	}
+	return changes
+}
+
+func stateCause(changes []Change) string {
+	if len(changes) == 0 {
+		return ", when nothing recorded changed"
+	}
+	return ", when " + listChanges(changes)
+}
+
+func listChanges(changes []Change) string {
+	const most = 2
+	var texts []string
+	for _, c := range changes[:min(len(changes), most)] {
+		texts = append(texts, c.Text)
+	}
+	if len(changes) > most {
+		texts = append(texts, format.Count(len(changes)-most, "other thing")+" changed")
+	}
+	return finding.List(texts)
+}
+
+// mainLines returns the lines of the table's setup and operations.
+func (t *Table) mainLines() []*line {
+	return slices.DeleteFunc(slices.Clone(t.lines), func(l *line) bool { return !t.isMain(l) || l.op.Name == "" })
+}
+
+func (t *Table) stateNoMove() string {
+	lines := t.mainLines()
+	if len(lines) == 0 {
+		return "too few of the " + format.Count(len(t.Rows), "experiment") + " have a valid result with enough runs to tell a change from noise"
+	}
+	first, last := len(t.Rows), 0
+	for _, l := range lines {
+		first = min(first, l.points[0].row)
+		last = max(last, l.points[len(l.points)-1].row)
+	}
+	text := t.nameLines(lines) + " did not clearly change from " + t.Date(first) + " to " + t.Date(last)
+	changes := slices.DeleteFunc(t.changedIn(first, last), func(c Change) bool { return c.Store == "" })
+	if len(changes) > 0 {
+		text += ", although " + listChanges(changes)
+	}
+	return text
+}
+
+// nameLines returns a subject such as "beta's lead of 2.0× in writes and 1.9× in reads".
+func (t *Table) nameLines(lines []*line) string {
+	first := lines[0]
+	if first.rival == "" {
+		return "the " + t.Metric.Phrasing().Noun + " of " + finding.List(t.Sides)
+	}
+	var leaders, sizes []string
+	for _, l := range lines {
+		leader, r := leaderOf(t.levelOf(l, 0, len(l.points)), l.side, l.rival)
+		leaders = append(leaders, leader)
+		sizes = append(sizes, factor(r)+t.inOperation(l.op))
+	}
+	switch {
+	case slices.ContainsFunc(lines, func(l *line) bool { return l.rival != first.rival }):
+		return "the ratios between " + finding.List(t.Sides)
+	case leaders[0] == "" || len(slices.Compact(leaders)) > 1:
+		return "the ratio of " + first.side + " to " + first.rival
+	}
+	return t.nameLead(leaders[0], first.side, first.rival) + " of " + finding.List(sizes)
+}
+
+// stateUnmoved names the operations in which nothing moved.
+func (t *Table) stateUnmoved(moves []Move) string {
+	var names []string
+	for _, op := range t.Operations {
+		searched := slices.ContainsFunc(t.mainLines(), func(l *line) bool { return l.op.Is(op) })
+		if searched && !slices.ContainsFunc(moves, func(m Move) bool { return m.Is(op) }) {
+			names = append(names, op.Name)
+		}
+	}
+	return phrase.If(len(names) > 0, "there was no clear change in "+finding.List(names))
+}
+
+// stateAlso counts the other setups in which the first of some moves happened too.
+func (t *Table) stateAlso(together []Move) string {
+	m := together[0]
+	same, others := 0, 0
+	for _, l := range t.lines {
+		if m.Gradual || l.setup == t.Setup || !l.op.Is(m.Operation) || l.side != m.Side || l.rival != m.Rival {
+			continue
+		}
+		shift, significant, known := l.shiftAt(m)
+		if known {
+			others++
+		}
+		if significant && shift > 0 == (m.After > m.Before) {
+			same++
+		}
+	}
+	if others == 0 {
+		return ""
+	}
+	return fmt.Sprintf("the change%s also shows in %d of %s", t.inOperation(m.Operation), same, format.Count(others, "other setup"))
+}
+
+// stateElsewhere states the newest move that the table's setup and operations do not have.
+func (t *Table) stateElsewhere(main []Move) string {
+	moves := t.movesWhere(func(m Move) bool {
+		alike := func(other Move) bool {
+			return other.Gradual || other.Row == m.Row && other.After > other.Before == (m.After > m.Before)
+		}
+		return !t.isMain(m.line) && !slices.ContainsFunc(main, alike)
+	})
+	if len(moves) == 0 {
+		return ""
+	}
+	newest := moves[len(moves)-1:]
+	more := phrase.If(len(moves) > 1, "; that is 1 of "+format.Count(len(moves), "change")+" that the table does not show")
+	return phrase.JoinNames(newest[0].Setup.String(), t.stateMoves(newest)) + t.stateWhen(newest) + more
+}
+
+// stateSincePrevious compares the last two rows that have a result.
+func (t *Table) stateSincePrevious(dates [][]Move) string {
+	last := len(t.Rows) - 1
+	previous := -1
+	var lines []*line
+	for _, l := range t.mainLines() {
+		n := len(l.points)
+		if l.points[n-1].row == last {
+			lines = append(lines, l)
+			previous = max(previous, l.points[n-2].row)
+		}
+	}
+	if previous < 0 {
+		return fmt.Sprintf("This result cannot be compared with that of experiment %d, because one of them is invalid or has too few runs.", t.Rows[last-1].Experiment)
+	}
+	since := fmt.Sprintf("Since experiment %d (%s), ", t.Rows[previous].Experiment, t.Date(previous))
+	machine := t.stateMachineAt(last)
+	machine = phrase.If(machine != "", "; "+machine)
+	for _, together := range dates {
+		if together[0].Row != last {
+			continue
+		}
+		if together[0].Gradual {
+			return t.capitalize(t.stateMoves(together)+t.stateWhen(together)) + "."
+		}
+		return since + t.stateMoves(together) + stateCause(changesOf(together)) + machine + "."
+	}
+	subject := "the lead"
+	if t.Reference == "" {
+		subject = t.nameLines(lines)
+	}
+	changes := t.changedIn(previous, last)
+	return since + subject + " did not clearly change" + t.stateBoth(lines[0], previous, last) + phrase.If(len(changes) > 0, ", although "+listChanges(changes)) + machine + "."
+}
+
+// stateBoth gives a line's figures in two rows, in parentheses.
+func (t *Table) stateBoth(l *line, rows ...int) string {
+	var figures, leaders []string
+	for _, row := range rows {
+		c := t.Rows[row].Case(l.setup, l.op)
+		if l.rival == "" {
+			figures = append(figures, t.formatValue(c.Value(l.side).Value))
+		} else {
+			leader, r := leaderOf(c.Lead(l.side, l.rival), l.side, l.rival)
+			figures = append(figures, stateLeader(leader, r))
+			leaders = append(leaders, leader)
+		}
+	}
+	if len(slices.Compact(leaders)) == 1 {
+		figures[1] = strings.TrimSuffix(figures[1], " for "+leaders[0])
+	}
+	return " (" + strings.TrimSpace(t.inOperation(l.op)+" "+figures[0]) + " then, and " + figures[1] + " now)"
+}
+
+// addNotes says what limits the findings.
+func (t *Table) addNotes() {
+	var invalid, incomplete []string
+	var unpaired, unlike bool
+	for _, row := range t.Rows {
+		id := format.Integer(row.Experiment)
+		if row.Invalid != "" {
+			invalid = append(invalid, id+" ["+row.Invalid+"]")
+		} else if row.Incomplete {
+			incomplete = append(incomplete, id)
+		}
+		for _, c := range row.Cases {
+			unpaired = unpaired || len(c.Leads) > 0 && !row.Paired
+			unlike = unlike || c.Setup == t.Setup && slices.ContainsFunc(c.Leads, func(l Lead) bool { return l.Incomparable })
+		}
+	}
+	unnoticed := 0.0
+	for _, l := range t.mainLines() {
+		unnoticed = math.Max(unnoticed, l.unnoticed())
+	}
+	coincides := slices.ContainsFunc(t.Moves, func(m Move) bool { return len(m.Changed) > 0 })
+	t.Notes = slices.DeleteFunc([]string{
+		phrase.If(len(invalid) > 0, "The findings ignore the invalid "+nameExperiments(invalid)+"."),
+		phrase.If(len(incomplete) > 0, "Some runs failed or did not finish in "+nameExperiments(incomplete)+"."),
+		phrase.If(unlike, "The sides are not like for like, because their guarantees or transports differ."),
+		phrase.If(t.Reference == "", "No experiment compares two sides, so no ratio cancels the machine, which may be behind any change."),
+		phrase.If(unpaired, "The sides did not take turns in every experiment, so a lead may include some drift of the machine."),
+		phrase.If(coincides, "What changed on the same date is a suspect, and not a proven cause."),
+		phrase.If(unnoticed > 0, "Results vary between executions, so a change of less than "+format.Share(unnoticed)+" in the newest one can go unnoticed."),
+	}, func(note string) bool { return note == "" })
+}
+
+func nameExperiments(ids []string) string {
+	return "experiment" + phrase.If(len(ids) > 1, "s") + " " + phrase.JoinFew(ids, ", ")
+}
