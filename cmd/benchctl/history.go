@@ -16,11 +16,16 @@ func (a *app) historyCommand() *cobra.Command {
 	var strict, all, asJSON bool
 	cmd := &cobra.Command{
 		Use:   "history [SELECT]",
-		Short: "List when results changed, by how much, and what else changed then",
-		Long: `List the changes in the selected runs over time, most important first. Each entry
-has its date, its size with a confidence interval, what else changed at that
-point (the store's version, the plugin, an option, a label, the kernel, the
-machine or the workload), and a command that compares before and after.
+		Short: "Say when results changed, by how much, and what else changed then",
+		Long: `Say what changed between the selected experiments. From the second experiment on,
+a table has a line for each: the stores' values, the lead with its confidence
+interval, and the versions, options or machine that changed. A sentence above it
+says whether the lead moved. Sizings get a table of their verdicts.
+
+A longer history also lists the changes of each store's own metrics, the most
+important first. Each entry has its date, its size with a confidence interval,
+what else changed at that point, and a command that compares before and after.
+--metric and --fail-on print only this list.
 
 A result is the value of a series in one experiment, as in its report; --fail-on
 always takes the median. A level is the value at which consecutive results stay

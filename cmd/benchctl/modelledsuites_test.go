@@ -22,8 +22,9 @@ import (
 
 // modelledAnswer is the output of a suite.
 type modelledAnswer struct {
-	Verdict comparison.FinalVerdict
-	Summary []comparison.Summary
+	Verdict  comparison.FinalVerdict
+	Summary  []comparison.Summary
+	OverTime []tableOverTime `json:"over_time"`
 
 	archive string
 	dir     string // of the report
@@ -38,6 +39,9 @@ func runModelledSuite(t *testing.T, name string, stores map[string]storeModel, f
 		orFatal(t, os.WriteFile(filepath.Join(dir, protocol.BinaryPrefix+store), nil, 0o700))
 	}
 	archive := filepath.Join(dir, "a.db")
+	if i := slices.Index(flags, "--archive"); i >= 0 {
+		archive = flags[i+1]
+	}
 	variables := map[string]string{"BENCHCTL_PLUGIN_PATH": dir, "BENCHCTL_ARCHIVE": archive}
 	var stdout, stderr bytes.Buffer
 	synctest.Test(t, func(t *testing.T) {
@@ -55,7 +59,7 @@ func runModelledSuite(t *testing.T, name string, stores map[string]storeModel, f
 	newest, _, err := findSuite(name, false)
 	orFatal(t, err)
 	expectMentions(t, string(archiveOutput(t, archive, "sql", "select plan ->> '$.suite.ref' from experiments")), newest.Ref())
-	answer := modelledAnswer{archive: archive, dir: filepath.Join(dir, "a-"+name)}
+	answer := modelledAnswer{archive: archive, dir: filepath.Join(filepath.Dir(archive), "a-"+name)}
 	orFatal(t, json.Unmarshal(stdout.Bytes(), &answer))
 	return answer
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/basis"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -55,8 +56,7 @@ type Measured struct {
 	required *requirements       // nil if no target is required
 	// unaggregated omits series, estimates and caveats. A history forms its own series.
 	unaggregated bool
-	listed       bool     // the selection names experiments or runs
-	named        []string // the keys whose values the selection names
+	requested    basis.Request
 	// jobScope and setupScope are those of a history gate's selection, for the keys of history.NamesJob
 	// and history.NamesSetup.
 	jobScope, setupScope history.Scope
@@ -180,8 +180,8 @@ func Of(m Measured) (*Comparison, error) {
 		}
 		load := loads[i]
 		load.selected = g.Rows
-		load.named = m.named
-		if load.united == "" && selection.Varies(load.Runs, "experiment") {
+		load.named = m.requested.Named
+		if load.united == "" && load.mixesExperiments() {
 			load.mixture = newMixture(&m, load)
 		}
 		load.LeftOut = messages(left)

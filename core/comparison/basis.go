@@ -1,17 +1,18 @@
 package comparison
 
 import (
+	"cmp"
 	"iter"
 	"maps"
 	"math"
 	"slices"
 	"strings"
 	"sync"
-	"time"
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/basis"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/execution/design"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -42,7 +43,7 @@ type surveyedSetup struct {
 }
 
 func newMixture(input *Measured, l *Workload) *mixture {
-	return &mixture{input: input, all: l, subsets: map[string]*Workload{}, survey: sync.OnceValue(func() *survey { return l.surveyExperiments(input.listed) })}
+	return &mixture{input: input, all: l, subsets: map[string]*Workload{}, survey: sync.OnceValue(func() *survey { return l.surveyExperiments(input.requested) })}
 }
 
 // noteNamed records the keys whose values a selection names.
@@ -52,8 +53,11 @@ func (m *Measured) noteNamed(e *selection.Expression) {
 			continue
 		}
 		for _, key := range term.Keys() {
-			m.listed = m.listed || key == "experiment" || key == "run"
-			m.named = append(m.named, key)
+			if key == "experiment" || key == "run" {
+				m.requested.Listed = true
+				m.requested.Pooled = true
+			}
+			m.requested.Named = append(m.requested.Named, key)
 		}
 	}
 }
@@ -140,15 +144,14 @@ func (l *Workload) basisFor(q basis.Question) *Workload {
 	if l.mixture == nil || !areSettings(q.By) { // sides such as two experiments name their runs themselves
 		return l.Selected()
 	}
-	found := l.mixture.survey()
-	q.Named = l.mixture.input.named
-	choice := found.Choose(q)
-	reconciled := l.source != nil || len(found.Changes()) == 0
-	if reconciled && choice.Count() == len(l.Runs) {
+	choice := l.mixture.survey().Choose(q)
+	if choice.Count() == len(l.Runs) && !slices.ContainsFunc(l.Runs, notIn(choice.Runs())) {
 		return l
 	}
 	return l.mixture.chosen(choice)
 }
+
+func notIn(runs map[int64]bool) func(*Run) bool { return func(r *Run) bool { return !runs[r.ID] } }
 
 // isSetting reports whether runs that differ in a key have different designs.
 func isSetting(name string) bool {
@@ -168,11 +171,11 @@ func (l *Workload) weight() basis.Weight {
 	case l.mixture != nil:
 		return l.mixture.survey().Current().Weight()
 	}
-	return l.surveyExperiments(true).Current().Weight()
+	return l.surveyExperiments(basis.Request{Pooled: true}).Current().Weight()
 }
 
 // surveyExperiments describes the workload's runs to package basis.
-func (l *Workload) surveyExperiments(listed bool) *survey {
+func (l *Workload) surveyExperiments(request basis.Request) *survey {
 	distinct := onePerConfiguration(l.Runs)
 	var setups basis.Setups
 	setups.Keys = slices.DeleteFunc(selection.KeysOf(distinct), func(key string) bool { return !isSetting(key) || !selection.Varies(distinct, key) })
@@ -185,55 +188,65 @@ func (l *Workload) surveyExperiments(listed bool) *survey {
 		}
 	}
 	type place struct {
-		experiment int64
+		experiment *basis.Experiment
 		setup      *surveyedSetup
 	}
-	experiments, cells := map[int64]*basis.Experiment{}, map[place]*basis.Cell{}
+	var experiments []*basis.Experiment
+	cells := map[place]*basis.Cell{}
 	runs := make(map[*Run]*surveyedRun, len(l.Runs))
-	for _, r := range l.Runs {
-		e := experiments[r.Experiment]
-		if e == nil {
-			e = r.describeExperiment()
-			experiments[e.ID] = e
+	ordered := inSessionOrder(l.Runs)
+	for i, r := range ordered {
+		if i == 0 || !r.continues(ordered[i-1]) {
+			fewest := design.FewestRounds(r.Setup.Paired && r.budget > 0)
+			experiments = append(experiments, &basis.Experiment{ID: r.Experiment, Imported: r.Origin != nil, Paired: r.Setup.Paired, FewestRepeats: fewest})
 		}
+		e := experiments[len(experiments)-1]
 		e.Invalid = e.Invalid || r.isInvalid()
 		if r.StartedAt.After(e.Newest) {
 			e.Newest = r.StartedAt
 		}
-		at := place{e.ID, setupOf[r.configured()]}
+		at := place{e, setupOf[r.configured()]}
 		cell := cells[at]
 		if cell == nil {
 			cell = &basis.Cell{Setup: at.setup.number}
 			cells[at] = cell
 			e.Cells = append(e.Cells, cell)
 		}
-		run := &surveyedRun{basis.Run{ID: r.ID, Round: r.Repeat}, cell, at.setup}
-		cell.Runs = append(cell.Runs, &run.Run)
-		runs[r] = run
+		cell.Runs = append(cell.Runs, r.ID)
+		runs[r] = &surveyedRun{r.ID, cell, at.setup}
 	}
 	l.surveyResults(found.metric, runs)
-	found.Candidates = basis.New(setups, slices.Collect(maps.Values(experiments)), listed)
+	found.Candidates = basis.New(setups, experiments, request)
 	return found
 }
 
-// describeExperiment returns the properties that a run shares with the others of its experiment.
-func (r *Run) describeExperiment() *basis.Experiment {
-	e := &basis.Experiment{ID: r.Experiment, Imported: r.Origin != nil, Paired: r.Setup.Paired, MostRepeats: r.adaptive}
-	e.FewestRepeats = design.FewestRounds(r.Setup.Paired && r.budget > 0)
-	if r.planned != nil {
-		e.MostRepeats = r.planned.repeats
+func inSessionOrder(runs []*Run) []*Run {
+	return slices.SortedStableFunc(slices.Values(runs), func(a, b *Run) int {
+		return cmp.Or(cmp.Compare(a.Experiment, b.Experiment), a.StartedAt.Compare(b.StartedAt))
+	})
+}
+
+// continues reports whether a run belongs to the experiment, or the session of an import, of the run before it.
+func (r *Run) continues(previous *Run) bool {
+	return r.Experiment == previous.Experiment && (r.Origin == nil || !history.StartsSession(previous.StartedAt, r.StartedAt))
+}
+
+// mixesExperiments reports whether the runs come from several experiments. The sessions of an import
+// count as experiments if it has repeats of several stores.
+func (l *Workload) mixesExperiments() bool {
+	if l.Runs[0].Origin == nil || selection.Varies(l.Runs, "experiment") {
+		return selection.Varies(l.Runs, "experiment")
 	}
-	e.Duration, _ = time.ParseDuration(r.Params["duration"]) // not every workload has this parameter
-	return e
+	return history.StartsSession(l.From, l.Until) && len(l.stores()) > 1 && len(l.Runs) > len(l.Series)
 }
 
 type surveyedRun struct {
-	basis.Run
+	ID    int64
 	cell  *basis.Cell
 	setup *surveyedSetup
 }
 
-// surveyResults adds the values of the primary metric to the runs and their cells.
+// surveyResults adds the values of the primary metric to the cells.
 func (l *Workload) surveyResults(m Metric, runs map[*Run]*surveyedRun) {
 	rows := l.Rows
 	switch {
@@ -274,7 +287,6 @@ func (r *surveyedRun) add(part Part, value float64) {
 		r.cell.Results = append(r.cell.Results, make([]basis.Moments, len(r.setup.parts)-len(r.cell.Results))...)
 	}
 	r.cell.Results[i].Add(value)
-	r.Results.Add(value)
 }
 
 // isInvalid reports whether one of the run's warnings invalidates comparisons with it.

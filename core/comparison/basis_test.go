@@ -98,7 +98,7 @@ func TestBasisOfAConclusion(t *testing.T) {
 		want  []int64
 	}{
 		"a try-out":                       {plans: []plan{matrixPlan("abc"), simplePlan("c", 1)}, want: []int64{1}},
-		"a shorter copy":                  {plans: []plan{matrixPlan("ab").withParam("duration", "2s"), matrixPlan("ab").withParam("duration", "100ms")}, want: []int64{1}},
+		"a shorter copy":                  {plans: []plan{matrixPlan("ab").withParam("duration", "2s"), matrixPlan("ab").withParam("duration", "100ms")}, want: []int64{2}},
 		"a try-out with all stores":       {plans: []plan{matrixPlan("abc"), simplePlan("abc", 3)}, want: []int64{1}},
 		"try-outs that add up":            {plans: []plan{matrixPlan("abc"), simplePlan("abc", 3), simplePlan("abc", 3)}, want: []int64{1}},
 		"a trial of two of the stores":    {plans: []plan{matrixPlan("abc"), simplePlan("ab", 6)}, want: []int64{1}},
@@ -106,8 +106,8 @@ func TestBasisOfAConclusion(t *testing.T) {
 		"a newer matrix of other stores":  {plans: []plan{matrixPlan("abc"), matrixPlan("abd")}, want: []int64{2}},
 		"a newer matrix with a parameter": {plans: []plan{matrixPlan("abc"), matrixPlan("abc").withParam("size", "4096")}, want: []int64{2}},
 		"a sweep over that parameter":     {plans: []plan{matrixPlan("abc").withParam("size", "1"), simplePlan("c", 1), matrixPlan("abc").withParam("size", "2")}, by: []string{"param.size"}, want: []int64{1, 3}},
-		"repeats of one design":           {plans: []plan{matrixPlan("abc"), simplePlan("c", 1), matrixPlan("abc")}, want: []int64{1, 3}},
-		"a rebuilt plugin":                {plans: []plan{matrixPlan("ab"), matrixPlan("ab").with(func(r *comparisontest.Record) { r.Plugin = "fedcba9876543210" })}, want: []int64{1, 2}},
+		"repeats of one design":           {plans: []plan{matrixPlan("abc"), simplePlan("c", 1), matrixPlan("abc")}, want: []int64{3}},
+		"a rebuilt plugin":                {plans: []plan{matrixPlan("ab"), matrixPlan("ab").with(func(r *comparisontest.Record) { r.Plugin = "fedcba9876543210" })}, want: []int64{2}},
 		"an upgraded store":               {plans: []plan{matrixPlan("ab"), matrixPlan("ab").with(func(r *comparisontest.Record) { r.StoreVersion = "2" })}, want: []int64{2}},
 		"an invalid repeat":               {plans: []plan{matrixPlan("ab"), matrixPlan("ab").with(invalidate)}, want: []int64{1}},
 		"only invalid experiments":        {plans: []plan{matrixPlan("ab").with(invalidate), matrixPlan("abc").with(invalidate)}, want: []int64{2}},
@@ -115,7 +115,10 @@ func TestBasisOfAConclusion(t *testing.T) {
 		"nightly runs of one store":       {plans: []plan{matrixPlan("ab"), matrixPlan("a"), matrixPlan("a")}, want: []int64{1}},
 		"nightly runs with a commit":      {plans: nights, want: []int64{8}},
 		"those by commit":                 {plans: nights[:6], by: []string{"label.commit"}, want: []int64{1, 2, 3, 4, 5, 6}},
-		"two labelled disks":              {plans: []plan{simplePlan("ab", 5).withLabel("disk", "ssd"), simplePlan("ab", 5).withLabel("disk", "hdd")}, want: []int64{1, 2}},
+		"two labelled disks":              {plans: []plan{simplePlan("ab", 5).withLabel("disk", "ssd"), simplePlan("ab", 5).withLabel("disk", "hdd")}, want: []int64{2}},
+		"those by disk":                   {plans: []plan{simplePlan("ab", 5).withLabel("disk", "ssd"), simplePlan("ab", 5).withLabel("disk", "hdd")}, by: []string{"label.disk"}, want: []int64{1, 2}},
+		"a store that was dropped":        {plans: []plan{matrixPlan("abc"), matrixPlan("ab")}, want: []int64{2}},
+		"single runs":                     {plans: []plan{simplePlan("ab", 1), simplePlan("ab", 1), simplePlan("ab", 1)}, want: []int64{1, 2, 3}},
 		"one command for each store":      {plans: []plan{simplePlan("a", 5), simplePlan("b", 5), threads("a", 7).withParam("duration", "1s")}, want: []int64{1, 2}},
 		"a paired command for each store": {plans: []plan{matrixPlan("a"), matrixPlan("b"), simplePlan("b", 1)}, want: []int64{1, 2}},
 		"a store that is added later":     {plans: []plan{simplePlan("ab", 5), simplePlan("c", 5)}, want: []int64{1, 2}},
@@ -231,11 +234,11 @@ func TestLawSmallerExperimentsNeverChangeFindings(t *testing.T) {
 		const today = 10
 		own := matrixPlan(rapid.SampledFrom([]string{"ab", "abc"}).Draw(r, "matrix")).records(1, today)
 		all := slices.Clone(own)
-		room := len(own) / matrixPlan("").repeats
+		room := 8 // the matrix has four setups, and a third store adds nothing to its size
 		for i := range rapid.IntRange(1, 4).Draw(r, "others") {
 			p, day := drawIncomparable(r), rapid.IntRange(0, 2*today).Draw(r, "day")
 			// Experiments that are together as large as the matrix may take its place.
-			size := len(p.stores) * len(p.nodes) * len(p.threads)
+			size := min(2, len(p.stores)) * len(p.nodes) * len(p.threads)
 			if size >= room {
 				continue
 			}

@@ -143,7 +143,10 @@ func (l *Workload) describeBasis() finding.Basis {
 	if l.source == nil {
 		return b
 	}
-	for _, c := range l.contradictions() {
+	for i, c := range l.contradictions() {
+		if !l.source.survey().Changes()[i].EndsPool {
+			continue
+		}
 		result := l.source.survey().metric.noun() + " of " + cmp.Or(Part{Group: c.Group, Op: c.Op}.Label(), c.Phase)
 		b.Changes = append(b.Changes, finding.Contradiction{Before: c.Before, After: c.After, Series: c.Series, Result: result, Ratio: c.Ratio})
 	}

@@ -29,16 +29,15 @@ func TestContradictingExperimentsAreNotPooled(t *testing.T) {
 		series      int
 		changedWith int64
 	}{
-		"the last of four":                      {[]plan{ab, ab, ab, ab.withFasterA()}, []int64{4}, nil, 2, 4},
-		"confirmed since":                       {[]plan{ab, ab.withFasterA(), ab.withFasterA()}, []int64{2, 3}, nil, 2, 2},
-		"undone":                                {[]plan{ab, ab.withFasterA(), ab}, []int64{3}, nil, 2, 3},
-		"single runs":                           {[]plan{once, once, once, once.withFasterA()}, []int64{4}, nil, 2, 4},
-		"a command for each":                    {[]plan{simplePlan("a", 5), simplePlan("b", 5), simplePlan("a", 5).withFasterA()}, []int64{2, 3}, nil, 2, 3},
-		"a larger newer one":                    {[]plan{ab, simplePlan("abc", 5).withFasterA()}, []int64{2}, nil, 3, 2},
-		"a smaller newer one":                   {[]plan{ab, simplePlan("a", 5).withFasterA()}, []int64{1}, []int64{2}, 3, 2},
-		"a smaller reversal":                    {[]plan{simplePlan("abc", 5), ab.withFasterA()}, []int64{2}, []int64{1}, 4, 2},
-		"a smaller change that keeps the order": {[]plan{simplePlan("abc", 5).withFasterA(), ab.withSpeedOfA(16)}, []int64{1}, []int64{2}, 4, 2},
-		"too few newer repeats":                 {[]plan{ab, once.withFasterA()}, []int64{1}, []int64{2}, 4, 2},
+		"the last of four":      {[]plan{ab, ab, ab, ab.withFasterA()}, []int64{4}, nil, 2, 4},
+		"confirmed since":       {[]plan{ab, ab.withFasterA(), ab.withFasterA()}, []int64{3}, nil, 2, 0},
+		"undone":                {[]plan{ab, ab.withFasterA(), ab}, []int64{3}, nil, 2, 3},
+		"single runs":           {[]plan{once, once, once, once.withFasterA()}, []int64{4}, nil, 2, 4},
+		"a command for each":    {[]plan{simplePlan("a", 5), simplePlan("b", 5), simplePlan("a", 5).withFasterA()}, []int64{2, 3}, nil, 2, 3},
+		"a store joins":         {[]plan{ab, simplePlan("abc", 5).withFasterA()}, []int64{2}, nil, 3, 0},
+		"one store alone":       {[]plan{ab, simplePlan("a", 5).withFasterA()}, []int64{1, 2}, []int64{1}, 2, 0},
+		"a store leaves":        {[]plan{matrixPlan("abc"), matrixPlan("ab").withFasterA()}, []int64{2}, []int64{1}, 12, 0},
+		"too few newer repeats": {[]plan{ab, once.withFasterA()}, []int64{1}, []int64{2}, 2, 2},
 	} {
 		t.Run(name, func(t *testing.T) {
 			records := inOrder(c.plans...)
@@ -52,7 +51,8 @@ func TestContradictingExperimentsAreNotPooled(t *testing.T) {
 			if got := experimentsIn(l.Basis()); !slices.Equal(got, c.basis) || !slices.Equal(own, c.own) || len(l.Series) != c.series {
 				t.Errorf("basis %v, own findings %v and %d series; want %v, %v and %d", got, own, len(l.Series), c.basis, c.own, c.series)
 			}
-			if changes := l.Summary.Changes; len(changes) != 1 || changes[0].After != c.changedWith || changes[0].Series != "a" {
+			changes := l.Summary.Changes
+			if len(changes) != min(1, int(c.changedWith)) || len(changes) == 1 && (changes[0].After != c.changedWith || changes[0].Series != "a") {
 				t.Errorf("the changes are %+v", changes)
 			}
 			for _, s := range l.Series {
@@ -68,15 +68,14 @@ func TestContradictingExperimentsAreNotPooled(t *testing.T) {
 }
 
 func TestLawOnlyRealChangesEndPooling(t *testing.T) {
-	const archives, experiments, repeats = 100, 4, 6
+	const archives, experiments, repeats = 100, 4, 3 // too few repeats to stand alone
 	for name, c := range map[string]struct {
 		factor, runNoise, roundNoise float64
 		least, most                  int
 	}{
-		"no change":                   {1, 0.05, 0, 0, 5},
-		"no change and much noise":    {1, 0.25, 0.2, 0, 5},
-		"a change":                    {1.3, 0.05, 0, 95, archives},
-		"a change on a noisy machine": {1.3, 0.03, 0.3, 95, archives},
+		"no change":                {1, 0.05, 0, 0, 5},
+		"no change and much noise": {1, 0.25, 0.2, 0, 5},
+		"a change":                 {1.5, 0.03, 0, 95, archives},
 	} {
 		random, found := rand.New(rand.NewPCG(1, 2)), 0
 		for range archives {
@@ -89,7 +88,8 @@ func TestLawOnlyRealChangesEndPooling(t *testing.T) {
 				}
 				r.Throughput *= math.Exp(round + c.runNoise*random.NormFloat64())
 			})
-			if l := comparisontest.Workload(t, inOrder(slices.Repeat([]plan{p}, experiments)...)); l.Basis() != l {
+			l := comparisontest.Workload(t, inOrder(slices.Repeat([]plan{p}, experiments)...))
+			if l.Basis() != l {
 				found++
 			}
 		}

@@ -90,6 +90,7 @@ func (k Criteria) Needs(keys ...string) Needs {
 		names = append(names, t.metric)
 	}
 	needs := SidedBy(keys...)
+	needs.gated = len(k.Thresholds) > 0
 	needs.Metrics = strings.Join(names, ",")
 	needs.Targets = strings.Join(k.Targets, "\n")
 	return needs

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/basis"
 	"github.com/benchctl/benchctl/internal/execution/design"
 )
 
@@ -61,6 +62,8 @@ type Needs struct {
 	// Targets lists the targets that lead the conclusions and charts, one on each line. They replace
 	// those that the experiments required. See [Comparison.JudgeRequired].
 	Targets string
+
+	gated bool // thresholds apply, so repeats of an experiment are pooled
 }
 
 // NoRuns is the error for a selection that matches no run.
@@ -165,7 +168,7 @@ func Select(ctx context.Context, from Source, e *selection.Expression, needs Nee
 // only to filter their operations.
 func Again(ctx context.Context, from Source, ids []int64, e *selection.Expression, needs Needs) (*Comparison, error) {
 	of := Measured{Latency: needs.Latency, Lost: slices.Contains(e.Keys(), selection.Lost), Alike: needs.Alike}
-	of.listed = needs.Listed
+	of.requested = basis.Request{Listed: needs.Listed, Pooled: needs.Listed || needs.gated}
 	of.noteNamed(e)
 	if e.OfOperations() {
 		of.Keep = rowsOf(e)

@@ -57,6 +57,7 @@ func (k Criteria) Versus(ctx context.Context, from Source, a, b *selection.Expre
 	}
 	asked := slices.Concat(a.Keys(), b.Keys())
 	of := Measured{Latency: true, Lost: slices.Contains(asked, selection.Lost), Alike: SidedBy(asked...).Alike}
+	of.requested.Pooled = k.Needs().gated
 	of.noteNamed(a)
 	of.noteNamed(b)
 	if a.OfOperations() || b.OfOperations() {
@@ -70,8 +71,9 @@ func (k Criteria) Versus(ctx context.Context, from Source, a, b *selection.Expre
 		return nil, nil, err
 	}
 	c.Selection, c.Missing = fmt.Sprintf("(%s) and (%s)", a, b), missing
-	if !c.sharesSeries(side) { // otherwise the sides ask how that series changed
-		c = c.Reconciled()
+	current := c.Reconciled()
+	if !c.sharesSeries(side) && current.hasBothSides(side) { // otherwise the sides ask what changed
+		c = current
 	}
 	all, err := c.between(a.String(), b.String(), asked, side)
 	for _, d := range all {
@@ -109,6 +111,12 @@ func findSides(ctx context.Context, from Source, a, b *selection.Expression) ([]
 		}
 	}
 	return ids, missing, nil
+}
+
+func (c *Comparison) hasBothSides(side func(run int64) int) bool {
+	return slices.ContainsFunc(c.Workloads, func(l *Workload) bool {
+		return slices.ContainsFunc(l.Runs, func(r *Run) bool { return side(r.ID) != side(l.Runs[0].ID) })
+	})
 }
 
 // sharesSeries reports whether a series has runs on both sides.

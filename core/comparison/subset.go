@@ -1,7 +1,6 @@
 package comparison
 
 import (
-	"maps"
 	"slices"
 	"strconv"
 
@@ -9,28 +8,28 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/basis"
 )
 
-// Reconciled returns the comparison without the runs that a newer experiment has superseded. Other
-// experiments that contradict each other get separate series. It returns c itself if there is no
-// contradiction, or if one of the keys to compare by, such as the experiment, is not a setting.
+// Reconciled returns the comparison without the runs that a newer experiment has superseded. It returns
+// c itself if there are none, or if one of the keys to compare by, such as the experiment, is not a setting.
 func (c *Comparison) Reconciled(by ...string) *Comparison {
-	changed := func(l *Workload) bool {
-		return l.mixture != nil && l.source == nil && len(l.mixture.survey().Changes()) > 0
-	}
-	if !areSettings(by) || !slices.ContainsFunc(c.Workloads, changed) {
-		return c
-	}
-	runs := make(map[int64]string, len(c.selected))
-	for _, r := range c.selected {
-		if r.workload == nil || !changed(r.workload) {
-			runs[r.ID] = ""
-		}
-	}
 	var all *Measured
+	runs := make(map[int64]bool, len(c.selected))
+	for _, r := range c.selected {
+		runs[r.ID] = true
+	}
 	for _, l := range c.Workloads {
-		if changed(l) {
-			all = l.mixture.input
-			maps.Copy(runs, l.mixture.survey().Current().Runs())
+		if l.mixture == nil || l.source != nil || !areSettings(by) {
+			continue
 		}
+		current := l.mixture.survey().Current(by...).Runs()
+		for _, r := range l.Runs {
+			runs[r.ID] = current[r.ID]
+		}
+		if len(current) < len(l.Runs) {
+			all = l.mixture.input
+		}
+	}
+	if all == nil {
+		return c
 	}
 	current, err := Of(all.only(runs))
 	if err != nil { // impossible, because Of has decoded these runs before
@@ -56,20 +55,20 @@ func (m *mixture) chosen(choice basis.Choice) *Workload {
 
 // experiment aggregates the selected runs of one experiment. It returns nil if there are none.
 func (m *mixture) experiment(id int64) *Workload {
-	runs := map[int64]string{}
+	runs := map[int64]bool{}
 	for _, r := range m.all.Runs {
 		if r.Experiment == id {
-			runs[r.ID] = ""
+			runs[r.ID] = true
 		}
 	}
 	if len(runs) == 0 {
 		return nil
 	}
-	return m.subset(strconv.FormatInt(id, 10), nil, func() map[int64]string { return runs })
+	return m.subset(strconv.FormatInt(id, 10), nil, func() map[int64]bool { return runs })
 }
 
 // subset aggregates some runs as if nothing else were selected, and caches the result under a key.
-func (m *mixture) subset(key string, choice basis.Choice, list func() map[int64]string) *Workload {
+func (m *mixture) subset(key string, choice basis.Choice, list func() map[int64]bool) *Workload {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
 	if known := m.subsets[key]; known != nil {
@@ -78,7 +77,7 @@ func (m *mixture) subset(key string, choice basis.Choice, list func() map[int64]
 	runs, experiments := list(), map[int64]bool{}
 	var rejected []*Run
 	for _, r := range m.all.Runs {
-		if _, used := runs[r.ID]; used {
+		if runs[r.ID] {
 			experiments[r.Experiment] = true
 		}
 		if r.rejected {
@@ -87,7 +86,7 @@ func (m *mixture) subset(key string, choice basis.Choice, list func() map[int64]
 	}
 	for _, r := range m.all.selected {
 		if r.workload == nil && experiments[r.Experiment] { // a failed run causes a warning
-			runs[r.ID] = ""
+			runs[r.ID] = true
 		}
 	}
 	input := m.input.only(runs)
@@ -109,21 +108,16 @@ func (m *mixture) subset(key string, choice basis.Choice, list func() map[int64]
 	return part
 }
 
-// only returns the input for some of the runs: see [basis.Choice.Runs].
-func (m *Measured) only(runs map[int64]string) Measured {
+// only returns the input for some of the runs.
+func (m *Measured) only(runs map[int64]bool) Measured {
 	some := *m
 	some.Runs = make([]record.Run, 0, len(runs))
 	some.Summaries = make([]record.Summary, 0, len(runs)*len(m.Summaries)/len(m.Runs))
 	some.designs = map[int64]runDesign{}
 	sides := map[*plannedSide]*plannedSide{} // Of adds its runs to them, so they cannot be shared
-	for i := range m.Runs {
-		experiments, used := runs[m.Runs[i].ID]
-		if !used {
+	for _, r := range m.Runs {
+		if !runs[r.ID] {
 			continue
-		}
-		r := m.Runs[i]
-		if experiments != "" {
-			r.Labels = withExperimentLabel(r.Labels, experiments)
 		}
 		some.Runs = append(some.Runs, r)
 		d, known := m.designs[r.ID]
@@ -141,27 +135,12 @@ func (m *Measured) only(runs map[int64]string) Measured {
 	used := false
 	for i := range m.Summaries {
 		if id := m.Summaries[i].RunID; i == 0 || id != m.Summaries[i-1].RunID {
-			_, used = runs[id]
+			used = runs[id]
 		}
 		if used {
 			some.Summaries = append(some.Summaries, m.Summaries[i])
 		}
 	}
-	some.Failures = slices.DeleteFunc(slices.Clone(m.Failures), func(f record.Failure) bool {
-		_, used := runs[f.RunID]
-		return !used
-	})
+	some.Failures = slices.DeleteFunc(slices.Clone(m.Failures), func(f record.Failure) bool { return !runs[f.RunID] })
 	return some
-}
-
-// withExperimentLabel adds a label that gives a run a series of its own in every table and chart.
-func withExperimentLabel(labels map[string]string, experiments string) map[string]string {
-	const name = "experiment"
-	if given := labels[name]; given != "" {
-		experiments = given + " (" + experiments + ")"
-	}
-	all := map[string]string{}
-	maps.Copy(all, labels)
-	all[name] = experiments
-	return all
 }

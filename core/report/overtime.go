@@ -38,16 +38,25 @@ func overTimeDocument(tables []*overtime.Table, whole bool) (doc document.Docume
 
 // overTimeOpening returns the tables that precede the conclusion about several experiments.
 func overTimeOpening(c *comparison.Comparison) document.Block {
-	if c.OverTime.IsZero() || overtime.IsOfSuite(c.OverTime) {
+	tables := openingTables(c)
+	if len(tables) == 0 {
 		return nil
 	}
-	return overTimeDocument(overtime.TablesOf(c.OverTime), false)
+	return overTimeDocument(tables, false)
+}
+
+// openingTables omits the tables of experiments that merely have too few repeats, because the conclusion pools those.
+func openingTables(c *comparison.Comparison) []*overtime.Table {
+	return slices.DeleteFunc(slices.Clone(overtime.TablesOf(c.OverTime)), func(t *overtime.Table) bool {
+		flawed := slices.ContainsFunc(t.Rows, func(row overtime.Row) bool { return row.Invalid != "" || row.Incomplete })
+		return overtime.IsOfSuite(c.OverTime) || !t.Tested() && !flawed
+	})
 }
 
 // sincePrevious returns the sentence that ends the answer of a suite that has run before. Of several
 // workloads, it is about one whose newest result moved, if there is one.
 func sincePrevious(c *comparison.Comparison) document.Block {
-	if c == nil || c.OverTime.IsZero() || !overtime.IsOfSuite(c.OverTime) {
+	if c == nil || len(overtime.TablesOf(c.OverTime)) == 0 || !overtime.IsOfSuite(c.OverTime) {
 		return nil
 	}
 	tables := overtime.TablesOf(c.OverTime)
@@ -125,7 +134,7 @@ func overTimeCaption(t *overtime.Table, shown int) string {
 		text += ". The first has " + versions
 	}
 	if shown < len(t.Rows) {
-		text += ". Showing " + format.Integer(shown) + " of " + format.Count(len(t.Rows), "experiment") + "; `benchctl history --all` lists all"
+		text += ". Showing " + format.Integer(shown) + " of " + format.Count(len(t.Rows), "experiment")
 	}
 	return text
 }

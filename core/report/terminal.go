@@ -201,10 +201,10 @@ func (t Terminal) PrintDifferences(w io.Writer, all []*comparison.Differences, c
 // comparison of two experiments' runs if it has the leads, which those would lose, or if the runs are too few.
 func (t Terminal) differencesOverTime(all []*comparison.Differences, c *comparison.Comparison) document.Document {
 	opening := overTimeOpening(c)
-	tables := overtime.TablesOf(c.OverTime)
+	tables := openingTables(c)
 	needed := func(d *comparison.Differences) bool {
 		i := slices.IndexFunc(tables, func(t *overtime.Table) bool { return t.Workload == d.Ref })
-		if i < 0 || !slices.Contains(d.By, "experiment") {
+		if i < 0 || len(tables[i].Rows) > 2 || !slices.Contains(d.By, "experiment") {
 			return true
 		}
 		tested := func(c comparison.Compared) bool { return c.Primary && c.Verdict != comparison.TooFew }

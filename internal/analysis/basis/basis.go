@@ -2,15 +2,12 @@
 // rule in docs/guides/queries.md.
 //
 // A setup is one combination of settings, and a cell holds the runs that one experiment has of one
-// setup. Experiments with the same setups and consistent results form a pool. Pools that were
-// measured under the same conditions form a comparison.
+// setup. A pool is one experiment, or several that count as repeats of each other. A comparison is one
+// pool, or several that measured different setups under the same conditions.
 //
-// A quick test must not remove a finding. Invalid experiments, imports and experiments with too few
-// repeats are therefore combined only with their own kind, and come after the others whatever their
-// size. Any other smaller experiment takes over the conclusion only if it overturns the ranking.
-//
-// Tables and thresholds cover every selected series, and not only the basis. Absolute targets, exports
-// and histories also use the runs that a newer experiment has superseded.
+// Tables and thresholds cover every current series, and not only the basis. Absolute targets, exports
+// and histories also use the runs that a newer experiment has superseded. Package overtime compares
+// the experiments with each other.
 package basis
 
 import (
@@ -29,8 +26,6 @@ type Experiment struct {
 	Invalid  bool // a warning invalidates one of its runs
 	Cells    []*Cell
 
-	Duration    time.Duration // of a measured phase; 0 if unknown
-	MostRepeats int           // the limit of an experiment that can stop early, or 0
 	// FewestRepeats is the number of repeats with which two of its sides can differ significantly.
 	FewestRepeats int
 }
@@ -38,61 +33,74 @@ type Experiment struct {
 // Cell holds an experiment's runs of one setup.
 type Cell struct {
 	Setup int // an index in Setups.Values
-	Runs  []*Run
+	Runs  []int64
 	// Results summarizes the logarithms of the primary metric, for each operation. All cells of a
 	// setup have the operations in the same order.
 	Results []Moments
-
-	relative Moments // see Experiment.relateToRounds
 }
 
-// Run is one repeat of a cell.
-type Run struct {
-	ID      int64
-	Round   int
-	Results Moments // over its operations
+// Request says what a selection asks for.
+type Request struct {
+	Listed bool     // it names its experiments, so a conclusion uses all current runs
+	Pooled bool     // repeats of an experiment are pooled even if each has enough runs
+	Named  []string // the keys of which every selected value must be included
 }
 
-// Question says what the user asked to see.
+// Question says what the user wants to compare.
 type Question struct {
-	By    []string          // the keys to compare by; empty if any will do
-	Named []string          // the keys of which every selected value must be included
-	Base  map[string]string // the values of a baseline, which must be included
+	By   []string          // the keys to compare by; empty if any will do
+	Base map[string]string // the values of a baseline, which must be included
 }
 
 // Candidates holds the comparisons that a workload's experiments allow.
 type Candidates struct {
 	setups      Setups
-	listed      bool
-	pools       []*pool // in order of precedence, without those that are superseded
+	request     Request
+	repeats     []*pool // in order of precedence
+	pools       []*pool // those that no newer experiment has superseded
 	comparisons []Choice
 	changes     []Change
 }
 
-// New groups experiments. If `listed` is set, the user named them, so none is left out.
-func New(setups Setups, experiments []*Experiment, listed bool) *Candidates {
-	c := &Candidates{setups: setups, listed: listed}
+// New groups experiments.
+func New(setups Setups, experiments []*Experiment, request Request) *Candidates {
+	c := &Candidates{setups: setups, request: request}
 	for _, repeats := range byDesign(experiments) {
 		c.addPools(repeats)
 	}
-	slices.SortFunc(c.pools, func(a, b *pool) int { return b.weight.Compare(a.weight) })
-	c.separateOverlaps()
+	slices.SortFunc(c.repeats, func(a, b *pool) int { return a.weight.order(b.weight) })
 	slices.SortStableFunc(c.changes, func(a, b Change) int { return newerFirst(a.After, b.After) })
+	c.dropSuperseded()
 	c.combine()
 	return c
+}
+
+// by returns the candidates in which no value of some keys supersedes another.
+func (c *Candidates) by(keys []string) *Candidates {
+	if !slices.ContainsFunc(keys, changesOverTime) {
+		return c
+	}
+	other := *c
+	other.request.Named = slices.Concat(c.request.Named, keys)
+	other.dropSuperseded()
+	other.combine()
+	return &other
 }
 
 // Changes returns the contradictions between the experiments, the newest first.
 func (c *Candidates) Changes() []Change { return c.changes }
 
-// Current returns all runs that no newer experiment has superseded.
-func (c *Candidates) Current() Choice { return choiceOf(c.pools...) }
+// Current returns the runs of each setup in the first pool that has it. `by` names the keys to compare by.
+func (c *Candidates) Current(by ...string) Choice {
+	c = c.by(by)
+	return c.firstOfEach(choiceOf(c.pools...))
+}
 
 // Choose returns the runs that answer a question: the first comparison that has everything that the
-// question names, or else the first comparison together with the values that it lacks. A newer
-// comparison that overturns its ranking takes its place.
+// question names, or else the first comparison together with the values that it lacks.
 func (c *Candidates) Choose(q Question) Choice {
-	if c.listed {
+	c = c.by(q.By)
+	if c.request.Listed {
 		return c.Current()
 	}
 	wanted := c.wantedBy(q)
@@ -100,9 +108,6 @@ func (c *Candidates) Choose(q Question) Choice {
 	for _, choice := range answering {
 		lacks := func(w wish) bool { return !w.isMetBy(c.setups, choice) }
 		if choice.Weight().valid == answering[0].Weight().valid && !slices.ContainsFunc(wanted, lacks) {
-			if newer := c.overturning(choice, answering); newer != nil {
-				return c.complete(newer, wanted)
-			}
 			return choice
 		}
 	}
@@ -117,6 +122,7 @@ func (c *Candidates) Choose(q Question) Choice {
 
 // Alternatives yields the comparisons by some keys, and then the pools in them.
 func (c *Candidates) Alternatives(by []string) iter.Seq[Choice] {
+	c = c.by(by)
 	return func(yield func(Choice) bool) {
 		all := slices.Clone(c.comparisons)
 		for _, p := range c.pools {
@@ -171,7 +177,8 @@ func (c *Candidates) Separately(chosen Choice) (separate []Separate) {
 	slices.SortFunc(pools, func(a, b *pool) int { return newerFirst(a.experiments[0], b.experiments[0]) })
 	for _, p := range pools {
 		stated := used[p] && (len(used) == 1 || len(p.setups) == 1 || p.experiments[0].repeats() == 1)
-		if !stated && (len(separate) < mostRecent || p == largest) {
+		sameImport := !used[p] && p.experiments[0].ID == chosen[0].experiments[0].ID
+		if !stated && !sameImport && (len(separate) < mostRecent || p == largest) {
 			separate = append(separate, Separate{p.experiments[0], p == largest && unique})
 		}
 	}

@@ -12,9 +12,6 @@ import (
 const (
 	changeLevel = 0.01
 	leastChange = 1.1
-	// leastRelativeChange applies to a setup relative to the mean of its round. That mean takes up
-	// half of a change in one of two setups.
-	leastRelativeChange = 1.05
 	// grossChange needs no correction for the number of tests, which single runs could never pass.
 	grossChange = 2
 )
@@ -25,6 +22,7 @@ type Change struct {
 	Setup         int
 	Result        int     // an index in Cell.Results
 	Ratio         float64 // of the geometric means, after to before
+	EndsPool      bool    // the experiments would otherwise be pooled
 }
 
 // Moments summarizes some numbers.
@@ -65,14 +63,12 @@ func differ(a, b Moments, factor, level float64) bool {
 
 // total sums the cells of one setup.
 type total struct {
-	runs     int
-	results  []Moments
-	relative Moments
+	runs    int
+	results []Moments
 }
 
 func (t *total) add(c *Cell) {
 	t.runs += len(c.Runs)
-	t.relative.merge(c.relative)
 	t.results = append(t.results, make([]Moments, max(0, len(c.Results)-len(t.results)))...)
 	for i, result := range c.Results {
 		t.results[i].merge(result)
@@ -87,31 +83,6 @@ func (t *total) contradicts(other *total, level float64) bool {
 		}
 	}
 	return false
-}
-
-// relateToRounds summarizes each cell relative to the means of the complete rounds. Noise that
-// affects a whole round cancels, so a changed ratio of two stores shows on a noisy machine too.
-func (e *Experiment) relateToRounds() {
-	if e.Imported || len(e.Cells) == 1 {
-		return
-	}
-	rounds := map[int]Moments{}
-	for _, cell := range e.Cells {
-		for _, run := range cell.Runs {
-			if run.Results.n > 0 {
-				round := rounds[run.Round]
-				round.Add(run.Results.mean())
-				rounds[run.Round] = round
-			}
-		}
-	}
-	for _, cell := range e.Cells {
-		for _, run := range cell.Runs {
-			if round := rounds[run.Round]; int(round.n) == len(e.Cells) && run.Results.n > 0 {
-				cell.relative.Add(run.Results.mean() - round.mean())
-			}
-		}
-	}
 }
 
 // changeSince compares the pool with as many of the preceding experiments as give enough repeats.
@@ -129,7 +100,7 @@ func (p *pool) changeSince(older []*Experiment) (Change, bool) {
 	var changes []Change
 	for i := range p.totals {
 		now, then := &p.totals[i], &before.totals[i]
-		if now.contradicts(then, level) || differ(now.relative, then.relative, leastRelativeChange, level) {
+		if now.contradicts(then, level) {
 			changes = append(changes, changeBetween(member{before, i}, member{p, i}))
 		}
 	}
@@ -141,11 +112,8 @@ func (p *pool) changeSince(older []*Experiment) (Change, bool) {
 	return change, true
 }
 
-// changeBetween describes the operation that differs most between two pools in one setup.
+// changeBetween describes the operation that differs most from an older pool to a newer one in one setup.
 func changeBetween(a, b member) Change {
-	if newerFirst(a.experiments[0], b.experiments[0]) < 0 {
-		a, b = b, a
-	}
 	change := Change{Before: a.experiments[0], After: b.experiments[0], Setup: a.setup(), Ratio: 1}
 	before, after := a.total().results, b.total().results
 	for i := range min(len(before), len(after)) {

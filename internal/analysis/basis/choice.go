@@ -1,6 +1,7 @@
 package basis
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -34,7 +35,7 @@ func choiceOf(pools ...*pool) (choice Choice) {
 func (c Choice) Key() string {
 	members := make([]string, len(c))
 	for i, m := range c {
-		members[i] = fmt.Sprint(m.experiments[0].ID, m.index)
+		members[i] = fmt.Sprint(m.experiments[0].Cells[m.index].Runs[0], len(m.experiments))
 	}
 	slices.Sort(members)
 	return strings.Join(members, ",")
@@ -48,42 +49,30 @@ func (c Choice) Count() (runs int) {
 	return runs
 }
 
-// Runs returns the IDs of the runs. A run that must not share a series with other chosen runs of
-// its setup maps to the name of its experiments. Any other run maps to "".
-func (c Choice) Runs() map[int64]string {
-	pools := c.poolsBySetup()
-	runs := make(map[int64]string, c.Count())
+// Runs returns the IDs of the runs.
+func (c Choice) Runs() map[int64]bool {
+	runs := make(map[int64]bool, c.Count())
 	for _, m := range c {
-		name := ""
-		if m.conflicts[m.setup()] && pools[m.setup()] > 1 {
-			name = m.name()
-		}
 		for _, e := range m.experiments {
 			for _, run := range e.Cells[m.index].Runs {
-				runs[run.ID] = name
+				runs[run] = true
 			}
 		}
 	}
 	return runs
 }
 
-func (c Choice) poolsBySetup() map[int]int {
-	pools := map[int]int{}
-	for _, m := range c {
-		pools[m.setup()]++
-	}
-	return pools
-}
-
 // Weight returns the weight of the first pool, with the setups of all.
 func (c Choice) Weight() Weight {
 	weight := c[0].weight
-	weight.setups = len(c.poolsBySetup())
+	weight.setups = len(c)
 	return weight
 }
 
-// combine forms the comparisons, and sorts them by precedence.
+// combine forms the comparisons, and sorts them by precedence. Their size does not grow with a third
+// store, so an experiment that drops a store still takes over.
 func (c *Candidates) combine() {
+	c.comparisons = nil
 	conditions := c.setups.conditions()
 	store := c.setups.indexes(storeKey)
 	cases := c.setups.independentOf(store)
@@ -101,7 +90,7 @@ func (c *Candidates) combine() {
 			i, found = open[key]
 			joins = found
 		}
-		if joins && len(p.conflicts) == 0 {
+		if joins {
 			c.comparisons[i] = append(c.comparisons[i], own...)
 			continue
 		}
@@ -110,11 +99,14 @@ func (c *Candidates) combine() {
 		}
 		c.comparisons = append(c.comparisons, own)
 	}
-	weights := map[*pool]Weight{}
-	for _, choice := range c.comparisons {
-		weights[choice[0].pool] = choice.Weight()
+	sizes := map[*pool]int{}
+	for i, choice := range c.comparisons {
+		c.comparisons[i] = c.firstOfEach(choice)
+		sizes[choice[0].pool] = len(c.setups.distinct(c.comparisons[i], cases)) * min(2, len(c.setups.distinct(choice, store)))
 	}
-	slices.SortFunc(c.comparisons, func(a, b Choice) int { return weights[b[0].pool].Compare(weights[a[0].pool]) })
+	slices.SortStableFunc(c.comparisons, func(a, b Choice) int {
+		return cmp.Or(b[0].weight.grade()-a[0].weight.grade(), sizes[b[0].pool]-sizes[a[0].pool])
+	})
 }
 
 // isSelfContained reports whether a pool has findings that further setups would dissolve: it is
@@ -128,7 +120,7 @@ func (c *Candidates) isSelfContained(p *pool) bool {
 		}
 		return n
 	}
-	if p.experiments[0].repeats() == 1 || !p.weight.measured || len(p.setups) == 1 {
+	if p.experiments[0].repeats() == 1 || !p.weight.measured && !c.comparesStores(p) || len(p.setups) == 1 {
 		return false
 	}
 	return p.experiments[0].Paired || varying(setupKey) > 0 || varying(storeKey, "nodes", "threads")+varying(dimension.AxisKeys()...) > 1
@@ -158,7 +150,7 @@ func (c *Candidates) everyValueOf(names ...string) wish {
 }
 
 func (c *Candidates) wantedBy(q Question) (wanted []wish) {
-	for _, name := range q.Named {
+	for _, name := range c.request.Named {
 		wanted = append(wanted, c.everyValueOf(name))
 	}
 	keys := c.setups.indexes(slices.Sorted(maps.Keys(q.Base))...)

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 )
 
@@ -30,6 +31,9 @@ func IsCondition(key string) bool {
 	d := dimension.Find(key)
 	return d != nil && d.Location
 }
+
+// changesOverTime reports whether a key describes a version, an option, a label or a machine.
+func changesOverTime(key string) bool { return key != setupKey && history.KindOf(key) != "" }
 
 // conditions returns the keys in which the pools of a comparison must agree.
 func (s Setups) conditions() (keys []int) {

@@ -2,10 +2,8 @@ package basis
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 )
 
@@ -15,30 +13,26 @@ type pool struct {
 	setups      []int         // in ascending order, like the cells of each experiment
 	totals      []total       // for each setup
 	weight      Weight
-	// conflicts holds the setups in which the pool contradicts a pool that takes precedence.
-	conflicts map[int]bool
 }
 
-// Weight decides which of two comparisons takes precedence. Its fields count in their order.
+// Weight describes the evidence of a comparison.
 type Weight struct {
 	valid      bool
 	repeated   bool // often enough for a significance test
 	measured   bool // not imported
 	setups     int
-	length     time.Duration // the longest that one experiment planned to measure a setup
 	newest     time.Time
 	experiment int64
 }
 
-// Compare returns a positive number if w takes precedence, and a negative one if the other does.
+// Compare returns a positive number if w is the better or larger comparison, and a negative one if the other is.
 func (w Weight) Compare(other Weight) int {
-	return cmp.Or(
-		cmp.Compare(w.grade(), other.grade()),
-		cmp.Compare(w.setups, other.setups),
-		cmp.Compare(w.length, other.length),
-		w.newest.Compare(other.newest),
-		cmp.Compare(w.experiment, other.experiment),
-	)
+	return cmp.Or(cmp.Compare(w.grade(), other.grade()), cmp.Compare(w.setups, other.setups), other.order(w))
+}
+
+// order sorts by precedence: the best evidence first, and then the newest.
+func (w Weight) order(other Weight) int {
+	return cmp.Or(cmp.Compare(other.grade(), w.grade()), other.newest.Compare(w.newest), cmp.Compare(other.experiment, w.experiment))
 }
 
 // grade ranks the quality of the evidence, whatever its size.
@@ -62,7 +56,6 @@ func byDesign(experiments []*Experiment) (designs [][]*Experiment) {
 	known := map[string]int{}
 	for _, e := range slices.SortedFunc(slices.Values(experiments), newerFirst) {
 		slices.SortFunc(e.Cells, func(a, b *Cell) int { return cmp.Compare(a.Setup, b.Setup) })
-		e.relateToRounds()
 		design := strconv.AppendBool(nil, e.Invalid)
 		for _, cell := range e.Cells {
 			design = strconv.AppendInt(append(design, ' '), int64(cell.Setup), 10)
@@ -78,38 +71,36 @@ func byDesign(experiments []*Experiment) (designs [][]*Experiment) {
 	return designs
 }
 
-// addPools pools the experiments of one design, from the newest back to the last change. The older
-// ones are superseded, unless they are listed or only they have enough repeats.
+// addPools forms the pool of the newest experiment of one design. If that has too few repeats, the newest
+// experiment with enough gets a pool too. All others are superseded.
 func (c *Candidates) addPools(experiments []*Experiment) {
 	p := poolOf(experiments[:1])
-	c.pools = append(c.pools, p)
-	for i := 1; i < len(experiments); i++ {
-		e := experiments[i]
-		change, changed := p.changeSince(experiments[i:])
-		if !changed {
-			p.add(e)
-			continue
+	c.repeats = append(c.repeats, p)
+	for len(p.experiments) < len(experiments) {
+		older := experiments[len(p.experiments):]
+		change, changed := p.changeSince(older)
+		wanted := c.request.Pooled || !experiments[0].standsAlone() && !older[0].standsAlone()
+		if changed {
+			change.EndsPool = wanted
+			c.changes = append(c.changes, change)
 		}
-		c.changes = append(c.changes, change)
-		if !c.listed && (p.weight.repeated || e.repeats() < e.FewestRepeats) {
-			return
+		if changed || !wanted {
+			break
 		}
-		p.conflictEverywhere()
-		p = poolOf(experiments[i : i+1])
-		p.conflictEverywhere()
-		c.pools = append(c.pools, p)
+		p.add(older[0])
+	}
+	i := slices.IndexFunc(experiments, (*Experiment).standsAlone)
+	if i >= 0 && !p.weight.repeated {
+		c.repeats = append(c.repeats, poolOf(experiments[i:i+1]))
 	}
 }
 
-func (p *pool) conflictEverywhere() {
-	for _, setup := range p.setups {
-		p.conflicts[setup] = true
-	}
-}
+// standsAlone reports whether the experiment has enough repeats for a verdict.
+func (e *Experiment) standsAlone() bool { return e.repeats() >= e.FewestRepeats }
 
 func poolOf(experiments []*Experiment) *pool {
 	first := experiments[0]
-	p := &pool{totals: make([]total, len(first.Cells)), conflicts: map[int]bool{}}
+	p := &pool{totals: make([]total, len(first.Cells))}
 	p.weight = Weight{valid: !first.Invalid, measured: !first.Imported, setups: len(first.Cells), newest: first.Newest, experiment: first.ID}
 	for _, cell := range first.Cells {
 		p.setups = append(p.setups, cell.Setup)
@@ -125,8 +116,6 @@ func (p *pool) add(e *Experiment) {
 	for i, cell := range e.Cells {
 		p.totals[i].add(cell)
 	}
-	repeats := cmp.Or(e.MostRepeats, e.repeats())
-	p.weight.length = max(p.weight.length, time.Duration(repeats)*cmp.Or(e.Duration, time.Second))
 	p.weight.repeated = p.weight.repeated || median(p.totals, func(t total) int { return t.runs }) >= e.FewestRepeats
 }
 
@@ -145,44 +134,62 @@ func median[T any](items []T, count func(T) int) int {
 	return counts[len(counts)/2]
 }
 
-// name lists the pool's experiments, for the name of a series.
-func (p *pool) name() string {
-	const most = 3
-	var ids []string
-	for _, e := range slices.Backward(p.experiments) {
-		ids = append(ids, strconv.FormatInt(e.ID, 10))
+// slots returns a text for each setup of a pool, which is equal if two pools measured the same thing. In a
+// comparison of stores, that holds across versions, options, labels and machines, unless the request names them.
+func (c *Candidates) slots(p *pool) []string {
+	var all, lasting []int
+	for key, name := range c.setups.Keys {
+		all = append(all, key)
+		if !changesOverTime(name) || slices.Contains(c.request.Named, name) {
+			lasting = append(lasting, key)
+		}
 	}
-	if len(ids) > most {
-		return fmt.Sprintf("%d and %d earlier", p.experiments[0].ID, len(ids)-1)
+	keys, kind := all, "setup"
+	if c.comparesStores(p) && len(c.setups.distinct(choiceOf(p), lasting)) == len(p.setups) {
+		keys, kind = lasting, "store"
 	}
-	return strings.Join(ids, "+")
+	slots := make([]string, len(p.setups))
+	for i, setup := range p.setups {
+		slots[i] = kind + c.setups.project(setup, keys)
+	}
+	return slots
 }
 
-// separateOverlaps compares the pools that have only some setups in common. A pool is superseded
-// if it is contradicted, and newer pools that take precedence have all its setups.
-func (c *Candidates) separateOverlaps() {
-	first := map[int]member{} // by setup
-	var current []*pool
-	for _, p := range c.pools {
-		var changes []Change
-		replaced := !c.listed
-		for _, m := range choiceOf(p) {
-			other, shared := first[m.setup()]
-			replaced = replaced && shared && newerFirst(other.experiments[0], p.experiments[0]) < 0
-			switch {
-			case !shared:
-				first[m.setup()] = m
-			case !p.conflicts[m.setup()] && m.total().contradicts(other.total(), changeLevel/float64(len(p.setups))):
-				p.conflicts[m.setup()] = true
-				changes = append(changes, changeBetween(m, other))
+func (c *Candidates) comparesStores(p *pool) bool {
+	return len(c.setups.distinct(choiceOf(p), c.setups.indexes(storeKey))) > 1
+}
+
+// dropSuperseded sets the pools, without those whose setups were all measured again by better or equal experiments.
+func (c *Candidates) dropSuperseded() {
+	newest := map[string]*Experiment{}
+	c.pools = nil
+	for _, p := range c.repeats {
+		superseded := true
+		for _, slot := range c.slots(p) {
+			if newest[slot] == nil || newerFirst(p.experiments[0], newest[slot]) < 0 {
+				newest[slot] = p.experiments[0]
+				superseded = false
 			}
 		}
-		if len(changes) > 0 {
-			c.changes = append(c.changes, largest(changes))
-		}
-		if len(changes) == 0 || !replaced {
-			current = append(current, p)
+		if !superseded {
+			c.pools = append(c.pools, p)
 		}
 	}
-	c.pools = current
+}
+
+// firstOfEach removes the members whose setup an earlier pool of a choice has measured too.
+func (c *Candidates) firstOfEach(choice Choice) Choice {
+	slots := map[*pool][]string{}
+	taken := map[string]bool{}
+	measured := map[int]bool{}
+	return slices.DeleteFunc(slices.Clone(choice), func(m member) bool {
+		if slots[m.pool] == nil {
+			slots[m.pool] = c.slots(m.pool)
+		}
+		slot := slots[m.pool][m.index]
+		repeated := taken[slot] || measured[m.setup()]
+		taken[slot] = true
+		measured[m.setup()] = true
+		return repeated
+	})
 }

@@ -26,12 +26,13 @@ const (
 type point struct {
 	row             int
 	value, variance float64
+	rough           bool // it has too few runs to know the variance
 }
 
 // pointOf converts an estimate with a confidence interval.
 func pointOf(row int, value, low, high, confidence float64) point {
 	deviation := math.Log(high/low) / 2 / distuv.UnitNormal.Quantile((1+confidence)/2)
-	return point{row, math.Log(value), deviation * deviation}
+	return point{row: row, value: math.Log(value), variance: deviation * deviation}
 }
 
 // levels is a line of results, divided at its significant steps.
@@ -104,7 +105,7 @@ type bound struct{ known, observed float64 }
 func (l *levels) boundAt(rate float64) bound {
 	b := bound{known: distuv.UnitNormal.Quantile(1 - rate/2)}
 	if l.scatter > 0 {
-		b.observed = distuv.StudentsT{Sigma: 1, Nu: float64(len(l.points)) / 2}.Quantile(1 - rate/2)
+		b.observed = distuv.StudentsT{Sigma: 1, Nu: assumedResults + float64(len(l.points))/2}.Quantile(1 - rate/2)
 	}
 	return b
 }

@@ -23,6 +23,15 @@ type ownShift struct {
 
 func (t *Table) ownShiftsAt(m Move) (all []ownShift) {
 	const least = 2 * assumedVariation
+	for _, other := range t.Moves { // a small step of one side may show only in a lead
+		switch {
+		case m.Gradual || other.Gradual || !t.isMain(other.line):
+		case other.Row < m.Row:
+			m.from = max(m.from, other.Row)
+		case other.Row > m.Row:
+			m.until = min(m.until, other.Row)
+		}
+	}
 	for _, l := range t.lines {
 		if l.op.Name != "" {
 			continue

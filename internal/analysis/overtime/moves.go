@@ -112,24 +112,30 @@ func (t *Table) search(lines []*line, rate float64) {
 	}
 }
 
-// pointsOf omits invalid results, and those with too few runs to know their noise.
+// pointsOf omits invalid results. Results with too few runs to know their noise count only if they are so
+// many that their scatter shows it.
 func (t *Table) pointsOf(l *line) (points []point) {
+	rough := 0
 	for i, row := range t.Rows {
 		p, known := t.pointAt(l, i)
-		if known && row.Invalid == "" {
-			points = append(points, p)
+		if !known || row.Invalid != "" {
+			continue
+		}
+		points = append(points, p)
+		if p.rough {
+			rough++
 		}
 	}
-	return points
+	return slices.DeleteFunc(points, func(p point) bool { return p.rough && (rough < fewestForScatter || 2*rough < len(points)) })
 }
 
 func (t *Table) pointAt(l *line, row int) (point, bool) {
 	if l.rival != "" {
 		r := t.Rows[row].Case(l.setup, l.op).Lead(l.side, l.rival)
-		if !r.Known() || !r.Bounded() {
-			return point{}, false
+		if !r.Bounded() {
+			return point{row: row, value: math.Log(r.Value), rough: true}, r.Known()
 		}
-		return pointOf(row, r.Value, r.Low, r.High, r.Confidence), true
+		return pointOf(row, r.Value, r.Low, r.High, r.Confidence), r.Known()
 	}
 	operations := []Operation{l.op}
 	if l.op == (Operation{}) {
@@ -139,15 +145,16 @@ func (t *Table) pointAt(l *line, row int) (point, bool) {
 	for _, op := range operations {
 		const fewestRuns = 3
 		e := t.Rows[row].Case(l.setup, op).Value(l.side)
-		if e.N < fewestRuns || e.Value <= 0 || e.AtLeast {
+		if e.N == 0 || e.Value <= 0 || e.AtLeast {
 			return point{}, false
 		}
-		p := point{row, math.Log(e.Value), assumedVariation * assumedVariation}
+		p := point{value: math.Log(e.Value), variance: assumedVariation * assumedVariation}
 		if e.Known() && e.Low > 0 {
 			p = pointOf(row, e.Value, e.Low, e.High, stats.Confidence)
 		}
 		mean.value += p.value / float64(len(operations))
 		mean.variance += p.variance / float64(len(operations))
+		mean.rough = mean.rough || e.N < fewestRuns
 	}
 	return mean, true
 }

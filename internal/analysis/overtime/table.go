@@ -153,6 +153,9 @@ func newTable(results []*Result) *Table {
 // OfSizings reports whether the rows have candidates instead of cases.
 func (t *Table) OfSizings() bool { return len(t.Rows[0].Candidates) > 0 }
 
+// Tested reports whether enough results were valid and precise to look for a change.
+func (t *Table) Tested() bool { return t.OfSizings() || len(t.mainLines()) > 0 }
+
 // Newest returns the last row.
 func (t *Table) Newest() Row { return t.Rows[len(t.Rows)-1] }
 

@@ -274,7 +274,14 @@ func (t *Table) stateAlso(together []Move) string {
 	if others == 0 {
 		return ""
 	}
-	return fmt.Sprintf("the change%s also shows in %d of %s", t.inOperation(m.Operation), same, format.Count(others, "other setup"))
+	subject := "the change" + t.inOperation(m.Operation)
+	switch same {
+	case 0:
+		return subject + " shows in no other setup"
+	case others:
+		return subject + " also shows in every other setup"
+	}
+	return fmt.Sprintf("%s also shows in %d of the %d other setups", subject, same, others)
 }
 
 // stateElsewhere states the newest move that the table's setup and operations do not have.

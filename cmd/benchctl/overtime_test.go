@@ -1,0 +1,177 @@
+package main
+
+import (
+	"encoding/json"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/benchctl/benchctl/core/comparison"
+)
+
+// inventedWeek describes an import in which beta is twice as fast as alpha, unless alpha's speed is not 1.
+type inventedWeek struct {
+	version        string
+	alpha, machine float64
+}
+
+func (w inventedWeek) csv(week int) string {
+	const guarantees = `"{""durability"":""fsync"",""held_by"":""majority"",""reads"":""sequential"",""connections"":1}"`
+	random := rand.New(rand.NewPCG(uint64(week), 1))
+	var b strings.Builder
+	b.WriteString("store,store_version,nodes,threads,workload,op,ops,throughput,guarantees,started_at\n")
+	for repeat := range 4 {
+		started := time.Date(2026, 3, 2+7*week, 10, repeat, 0, 0, time.UTC).Format(time.RFC3339)
+		for _, threads := range []int{16, 64} {
+			for i, op := range []string{"put", "get"} {
+				rate := func() float64 { return float64(100*threads*(i+1)) * w.machine * (1 + 0.02*random.NormFloat64()) }
+				fmt.Fprintf(&b, "alpha,alpha %s,3,%d,kv,%s,1000,%.0f,%s,%s\n", w.version, threads, op, w.alpha*rate(), guarantees, started)
+				fmt.Fprintf(&b, "beta,beta 5.0,3,%d,kv,%s,1000,%.0f,%s,%s\n", threads, op, 2*rate(), guarantees, started)
+			}
+		}
+	}
+	return b.String()
+}
+
+// importUpgrade imports four weeks, with one command for each or for all. Alpha gains 30 % in the third
+// week, and the machine loses 30 % in the fourth.
+func importUpgrade(t *testing.T, separately bool) (archive string) {
+	t.Helper()
+	dir := t.TempDir()
+	archive = filepath.Join(dir, "weeks.db")
+	var files []string
+	for i, w := range []inventedWeek{{"1.0", 1, 1}, {"1.0", 1, 1}, {"1.1", 1.3, 1}, {"1.1", 1.3, 0.7}} {
+		files = append(files, filepath.Join(dir, fmt.Sprint("week", i, ".csv")))
+		orFatal(t, os.WriteFile(files[i], []byte(w.csv(i)), 0o600))
+		if separately {
+			archiveOutput(t, archive, "import", files[i])
+		}
+	}
+	if !separately {
+		archiveOutput(t, archive, append([]string{"import"}, files...)...)
+	}
+	return archive
+}
+
+// tableOverTime has the members of a JSON table that the tests read.
+type tableOverTime struct {
+	Headline      string
+	SincePrevious string `json:"since_previous"`
+	Experiments   []struct {
+		Experiment int64
+		Cases      json.RawMessage
+	}
+}
+
+// answerOverTime has the members of the JSON documents of report, compare and history that the tests read.
+type answerOverTime struct {
+	OverTime  []tableOverTime `json:"over_time"`
+	Compared  json.RawMessage
+	Workloads []struct{ Summary comparison.Summary }
+}
+
+func readOverTime(t *testing.T, archive string, args ...string) (answer answerOverTime) {
+	t.Helper()
+	orFatal(t, json.Unmarshal(archiveOutput(t, archive, append(args, "--json")...), &answer))
+	if args[0] == "compare" {
+		orFatal(t, json.Unmarshal(answer.Compared, &answer))
+	}
+	return answer
+}
+
+func TestReadingCommandsSayWhatChanged(t *testing.T) {
+	t.Parallel()
+	archive := importUpgrade(t, true)
+	upgrade := []string{"beta's lead fell from 2.0× to 1.", "when alpha went from 1.0 to 1.1"}
+	for command, facts := range map[string][]string{
+		"report 2,3":                         append(upgrade, "as fast as alpha"),
+		"report":                             append(upgrade, "probably the machine", "runs of experiment 4"),
+		"compare --by store 1..4 threads:16": append(upgrade, "with 16 threads", "about 30 % slower", "as fast as alpha"),
+		"compare 2 3":                        upgrade,
+		"compare previous last":              {"did not clearly change", "probably the machine"},
+		"compare previous last --format=markdown": {"did not clearly change", "| beta's lead in reads |"},
+		"history":       append(upgrade, "alpha 1.1", "in reads"),
+		"history alpha": {"alpha's throughput", "no ratio cancels the machine"},
+	} {
+		out := string(archiveOutput(t, archive, strings.Fields(command)...))
+		expectMentions(t, out, facts...)
+		for _, fault := range []string{"too much noise", "too few repeats", "Too few results", "as fast as beta"} {
+			if strings.Contains(out, fault) {
+				t.Errorf("%s says %q:\n%s", command, fault, out)
+			}
+		}
+		if !strings.Contains(command, "--format") && len(readOverTime(t, archive, strings.Fields(command)...).OverTime) != 1 {
+			t.Errorf("%s --json lacks the table", command)
+		}
+	}
+}
+
+func TestLawAnExperimentHasTheSameFiguresAmongOthers(t *testing.T) {
+	t.Parallel()
+	archive := importUpgrade(t, true)
+	whole := readOverTime(t, archive, "history").OverTime[0]
+	for _, selected := range []string{"2,3", "3,2", "4,1,3"} {
+		for _, row := range readOverTime(t, archive, "report", selected).OverTime[0].Experiments {
+			if diff := cmp.Diff(string(whole.Experiments[row.Experiment-1].Cases), string(row.Cases)); diff != "" {
+				t.Errorf("experiment %d in %s: %s", row.Experiment, selected, diff)
+			}
+		}
+	}
+	for _, row := range whole.Experiments {
+		var cases []struct {
+			Leads []struct{ Ratio, Low, High float64 }
+		}
+		orFatal(t, json.Unmarshal(row.Cases, &cases))
+		alone := readOverTime(t, archive, "report", fmt.Sprint(row.Experiment)).Workloads[0].Summary
+		main := alone.Setups[slices.IndexFunc(alone.Setups, func(r comparison.Ranking) bool { return r.Main })].Entries[1].Ratio
+		if lead := cases[0].Leads[0]; fmt.Sprintf("%.9f", lead) != fmt.Sprintf("{%.9f %.9f %.9f}", main.Value, main.Low, main.High) {
+			t.Errorf("experiment %d has the lead %v, and %+v on its own", row.Experiment, lead, main)
+		}
+	}
+	newest := readOverTime(t, archive, "report", "4").Workloads[0].Summary.Sentences
+	for name, from := range map[string]string{"four imports": archive, "one import": importUpgrade(t, false)} {
+		answer := readOverTime(t, from, "report")
+		if diff := cmp.Diff(newest, answer.Workloads[0].Summary.Sentences); diff != "" || answer.OverTime[0].Headline != whole.Headline {
+			t.Errorf("%s: the headline is %q, and the conclusion differs from the newest week's: %s", name, answer.OverTime[0].Headline, diff)
+		}
+	}
+}
+
+func TestListedRepeatsArePooled(t *testing.T) {
+	t.Parallel()
+	archive := importUpgrade(t, true)
+	for selected, runs := range map[string]int{"1,2": 8, "until:2026-03-10": 4, "3,4": 4, "2,3": 4} {
+		if got := readOverTime(t, archive, "report", selected).Workloads[0].Summary.Ranking[0].Entries[0].Estimate.N; got != runs {
+			t.Errorf("report %s rests on %d runs of each series, want %d", selected, got, runs)
+		}
+	}
+}
+
+func TestRepeatedSuiteComparesWithItsPreviousExecution(t *testing.T) {
+	t.Parallel()
+	const ms = time.Millisecond
+	stores := func(write time.Duration) map[string]storeModel {
+		return map[string]storeModel{
+			"alpha": {workers: 2, read: 20 * ms, write: map[int]time.Duration{3: write}},
+			"beta":  {workers: 2, read: 10 * ms, write: map[int]time.Duration{3: 10 * ms}},
+		}
+	}
+	flags := []string{"--nodes", "3", "--threads", "4"}
+	first := runModelledSuite(t, "compare-stores", stores(30*ms), flags...)
+	second := runModelledSuite(t, "compare-stores", stores(20*ms), append(flags, "--archive", first.archive)...)
+	if len(first.OverTime) != 0 || len(second.OverTime) != 1 {
+		t.Fatalf("the executions have %d and %d tables, want 0 and 1", len(first.OverTime), len(second.OverTime))
+	}
+	sentence := second.OverTime[0].SincePrevious
+	expectMentions(t, sentence, "Since experiment 1", "fell from 3.0× to 2.0× in writes")
+	if out := string(archiveOutput(t, first.archive, "report", "2")); !strings.HasSuffix(out, sentence+"\n") {
+		t.Errorf("the answer does not end with %q:\n%s", sentence, out)
+	}
+}

@@ -1,0 +1,251 @@
+package overtime_test
+
+import (
+	"encoding/json"
+	"math"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/values/metric"
+)
+
+// week describes an experiment in which beta is twice as fast as alpha, unless alpha's speed is not 1.
+type week struct {
+	version        string
+	alpha, machine float64
+	gamma          bool // a third store, which is as fast as beta
+	invalid, rough bool
+}
+
+var (
+	usual    = week{version: "1.0", alpha: 1, machine: 1}
+	upgraded = week{version: "1.1", alpha: 1.3, machine: 1}
+	slow     = week{version: "1.0", alpha: 1, machine: 0.7}
+	both     = week{version: "1.1", alpha: 1.3, machine: 0.7}
+	reversed = week{version: "2.0", alpha: 2.6, machine: 1}
+)
+
+// result returns the result of a week. `noise` gives the error of each ratio, as a logarithm.
+func (w week) result(number int, noise func(setup int) float64) *overtime.Result {
+	r := &overtime.Result{Experiment: int64(number), Workload: "kv@1", Metric: metric.Of("throughput"), Paired: true}
+	r.Started = time.Date(2026, 3, 2+7*number, 10, 0, 0, 0, time.UTC)
+	if w.invalid {
+		r.Invalid = "interference"
+	}
+	for i, threads := range []int{64, 16, 4, 1} {
+		for _, op := range []string{"writes", "reads"} {
+			c := overtime.Case{Setup: overtime.Setup{Nodes: 3, Threads: threads}, Operation: overtime.Operation{Phase: op, Name: op}}
+			w.addStore(&c, "alpha", w.version, w.alpha*math.Exp(noise(i)))
+			w.addStore(&c, "beta", "5.0", 2)
+			if w.gamma {
+				w.addStore(&c, "gamma", "9", 2)
+			}
+			r.Cases = append(r.Cases, c)
+		}
+	}
+	return r
+}
+
+func (w week) addStore(c *overtime.Case, store, version string, speed float64) {
+	value := 1000 * speed * w.machine
+	estimate := stats.Estimate{Value: value, Low: value / 1.05, High: value * 1.05, N: 4}
+	for _, other := range c.Values {
+		lead := overtime.Lead{Ahead: store, Behind: other.Side}
+		ratio := value / other.Estimate.Value
+		if ratio < 1 {
+			ratio = 1 / ratio
+			lead.Ahead, lead.Behind = lead.Behind, lead.Ahead
+		}
+		lead.Ratio = finding.Ratio{Value: ratio, Low: ratio / 1.05, High: ratio * 1.05, Confidence: 0.95, Outcome: finding.Differs}
+		if w.rough {
+			lead.Ratio = finding.Ratio{Value: ratio, High: math.Inf(1), Outcome: finding.Inconclusive}
+		}
+		c.Leads = append(c.Leads, lead)
+	}
+	if w.rough {
+		estimate.N = 1
+	}
+	subject := overtime.Subject{Side: store, Store: store, Version: version, Conditions: map[string]string{overtime.VersionKey: version}}
+	c.Values = append(c.Values, overtime.Value{Subject: subject, Estimate: estimate})
+}
+
+func resultsOf(weeks []week, noise func(int) float64) (all []*overtime.Result) {
+	for i, w := range weeks {
+		all = append(all, w.result(i+1, noise))
+	}
+	return all
+}
+
+func times(n int, w week) []week { return slices.Repeat([]week{w}, n) }
+
+func noNoise(int) float64 { return 0 }
+
+// leadMoves returns the experiments at which the lead in writes moved in the table's setup.
+func leadMoves(table *overtime.Table) (experiments []int64) {
+	for _, m := range table.Moves {
+		if m.Setup == table.Setup && m.Name == "writes" {
+			experiments = append(experiments, m.Experiment)
+		}
+	}
+	return experiments
+}
+
+func TestWhatChanged(t *testing.T) {
+	joined, invalid, rough := usual, reversed, reversed
+	joined.gamma = true
+	invalid.invalid = true
+	rough.rough = true
+	var drift []week
+	for i := range 12 {
+		drift = append(drift, week{version: "1.0", alpha: math.Pow(1.04, float64(i)), machine: 1})
+	}
+	for name, c := range map[string]struct {
+		weeks   []week
+		moves   []int64
+		machine bool
+		facts   []string
+	}{
+		"nothing in two weeks":     {times(2, usual), nil, false, []string{"did not clearly change"}},
+		"nothing in twelve":        {times(12, usual), nil, false, []string{"beta's lead of 2.0×"}},
+		"an upgrade in two":        {[]week{usual, upgraded}, []int64{2}, false, []string{"fell from 2.0× to 1.5×", "16 Mar 2026", "alpha went from 1.0 to 1.1", "alpha became 30 % faster", "every other setup"}},
+		"an upgrade in twelve":     {slices.Concat(times(6, usual), times(6, upgraded)), []int64{7}, false, []string{"20 Apr 2026"}},
+		"an upgrade in the last":   {append(times(11, usual), upgraded), []int64{12}, false, nil},
+		"an upgrade to no effect":  {[]week{usual, {version: "1.1", alpha: 1, machine: 1}}, nil, false, []string{"although alpha went"}},
+		"a slower machine in two":  {[]week{usual, slow}, nil, true, []string{"30 % slower"}},
+		"one slow week":            {slices.Concat(times(5, usual), times(1, slow), times(6, usual)), nil, true, []string{"30 % slower on 13 Apr"}},
+		"an upgrade, then that":    {[]week{usual, usual, upgraded, both}, []int64{3}, true, []string{"about 30 % slower"}},
+		"both at once":             {[]week{usual, both}, []int64{2}, true, []string{"fell from 2.0× to 1.5×", "beta became 30 % slower"}},
+		"a reversal":               {[]week{usual, reversed}, []int64{2}, false, []string{"2.0× for beta to 1.3× for alpha"}},
+		"a rollback":               {slices.Concat(times(4, usual), times(2, upgraded), times(4, usual)), []int64{5, 7}, false, []string{"grew from 1.5× to 2.0×"}},
+		"a slower store":           {[]week{usual, {version: "1.0", alpha: 0.7, machine: 1}}, []int64{2}, false, []string{"nothing recorded changed"}},
+		"a third store":            {slices.Concat(times(3, usual), times(3, joined)), nil, false, nil},
+		"an invalid result":        {[]week{usual, usual, invalid}, nil, false, nil},
+		"an interrupted one":       {[]week{usual, usual, rough}, nil, false, nil},
+		"an upgrade across that":   {[]week{usual, rough, reversed}, []int64{3}, false, []string{"alpha went from 1.0 to 2.0"}},
+		"nothing that can be used": {[]week{usual, invalid}, nil, false, []string{"too few"}},
+		"a drift":                  {drift, []int64{12}, false, []string{"gradually"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			tables := overtime.Tables(resultsOf(c.weeks, noNoise))
+			if len(tables) != 1 || len(tables[0].Rows) != len(c.weeks) {
+				t.Fatalf("got %d tables, want one with a row for each week", len(tables))
+			}
+			text := strings.Join(tables[0].Sentences, " ")
+			if got := leadMoves(tables[0]); !slices.Equal(got, c.moves) || strings.Contains(text, "machine") != c.machine {
+				t.Errorf("the lead moved in %v, want %v; the machine must be named: %t\n%s", got, c.moves, c.machine, text)
+			}
+			for _, fact := range c.facts {
+				if !strings.Contains(text, fact) {
+					t.Errorf("%q lacks %q", text, fact)
+				}
+			}
+		})
+	}
+}
+
+// Each execution has an error that all its setups share, in addition to that of its intervals.
+func TestLawFalseChangesAreRare(t *testing.T) {
+	const histories = 400
+	for _, c := range []struct {
+		weeks     int
+		variation float64
+		rough     bool
+	}{{2, 0, false}, {2, 0.05, false}, {5, 0.05, false}, {12, 0, false}, {12, 0.05, false}, {12, 0.15, false}, {12, 0.15, true}, {40, 0.1, false}} {
+		random := rand.New(rand.NewPCG(uint64(c.weeks), 1))
+		claims := 0
+		for range histories {
+			weeks := times(c.weeks, usual)
+			for i := range weeks {
+				weeks[i].alpha = math.Exp(c.variation * random.NormFloat64())
+				weeks[i].rough = c.rough
+			}
+			table := overtime.Tables(resultsOf(weeks, func(int) float64 { return 0.025 * random.NormFloat64() }))[0]
+			if slices.ContainsFunc(table.Moves, func(m overtime.Move) bool { return m.Rival != "" }) {
+				claims++
+			}
+		}
+		t.Logf("%+v: %d of %d histories claim a change", c, claims, histories)
+		if claims > histories/20 {
+			t.Errorf("%+v: %d of %d histories claim a change, want at most 5 %%", c, claims, histories)
+		}
+	}
+}
+
+func TestLawClearChangesAreFound(t *testing.T) {
+	const histories = 100
+	random := rand.New(rand.NewPCG(2, 2))
+	for _, c := range []struct{ before, after int }{{1, 1}, {3, 1}, {5, 1}, {6, 6}, {1, 11}, {11, 1}} {
+		found := 0
+		for range histories {
+			weeks := slices.Concat(times(c.before, usual), times(c.after, upgraded))
+			table := overtime.Tables(resultsOf(weeks, func(int) float64 { return 0.02 * random.NormFloat64() }))[0]
+			if slices.Equal(leadMoves(table), []int64{int64(c.before + 1)}) {
+				found++
+			}
+		}
+		t.Logf("%+v: found in %d of %d histories", c, found, histories)
+		if found < 85 {
+			t.Errorf("%+v: a gain of 30 %% was found in %d of %d histories", c, found, histories)
+		}
+	}
+}
+
+func TestLawOrderDoesNotMatter(t *testing.T) {
+	random := rand.New(rand.NewPCG(3, 3))
+	results := resultsOf([]week{usual, slow, both, upgraded, reversed, usual}, func(int) float64 { return 0.02 * random.NormFloat64() })
+	encode := func() string {
+		text, err := json.Marshal(overtime.NewAnswer(overtime.Tables(results)))
+		if err != nil {
+			t.Fatal(err)
+		}
+		return string(text)
+	}
+	want := encode()
+	for range 20 {
+		random.Shuffle(len(results), func(i, j int) { results[i], results[j] = results[j], results[i] })
+		if got := encode(); got != want {
+			t.Fatalf("got %s\nwant %s", got, want)
+		}
+	}
+}
+
+func TestOtherSettingsGetAnotherTable(t *testing.T) {
+	results := resultsOf(times(5, usual), noNoise)
+	for i, r := range results {
+		r.Settings = map[string]string{"param.size": []string{"1KB", "4KB", "1KB", "4KB", "9KB"}[i]}
+	}
+	tables := overtime.Tables(results)
+	if len(tables) != 2 || tables[0].Settings != "size 4KB" || tables[1].Settings != "size 1KB" {
+		t.Fatalf("got %d tables: %+v", len(tables), tables)
+	}
+}
+
+func TestSizingsOverTime(t *testing.T) {
+	sizing := func(id int64, version, meets string, headroom float64) *overtime.Result {
+		c := overtime.Candidate{Headroom: &headroom, MissedAt: new(2 * headroom), Cells: overtime.CandidateCells{Meets: meets}}
+		c.Subject = overtime.Subject{Side: "etcd (3 nodes)", Store: "etcd", Version: version, Conditions: map[string]string{overtime.VersionKey: version}}
+		return &overtime.Result{Experiment: id, Started: time.Unix(id*1e6, 0), Workload: "w@1", Candidates: []overtime.Candidate{c}}
+	}
+	unfinished := sizing(2, "1", "unknown", 1)
+	unfinished.Incomplete = true
+	for name, c := range map[string]struct {
+		newest *overtime.Result
+		want   string
+	}{
+		"the same":      {sizing(2, "1", "yes", 2), "no verdict changed"},
+		"a verdict":     {sizing(2, "2", "no", 0.5), `"yes" to "no", when etcd went from 1 to 2`},
+		"more headroom": {sizing(2, "2", "yes", 4), "the headroom of etcd (3 nodes)"},
+		"unfinished":    {unfinished, "cannot be compared"},
+	} {
+		got := overtime.Tables([]*overtime.Result{sizing(1, "1", "yes", 2), c.newest})[0].SincePrevious
+		if !strings.Contains(got, c.want) {
+			t.Errorf("%s: %q lacks %q", name, got, c.want)
+		}
+	}
+}
