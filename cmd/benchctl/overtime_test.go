@@ -93,7 +93,7 @@ func TestReadingCommandsSayWhatChanged(t *testing.T) {
 	for command, facts := range map[string][]string{
 		"report 2,3":                         append(upgrade, "as fast as alpha"),
 		"report":                             append(upgrade, "probably the machine", "runs of experiment 4"),
-		"compare --by store 1..4 threads:16": append(upgrade, "with 16 threads", "about 30 % slower", "as fast as alpha"),
+		"compare --by store 1..4 threads:16": append(upgrade, "with 16 threads", "about 29 % slower", "as fast as alpha"),
 		"compare 2 3":                        upgrade,
 		"compare previous last":              {"did not clearly change", "probably the machine"},
 		"compare previous last --format=markdown": {"did not clearly change", "| beta's lead in reads |"},

@@ -6,7 +6,6 @@ import (
 	"maps"
 	"math"
 	"slices"
-	"strings"
 	"sync"
 
 	"github.com/benchctl/benchctl/core/record"
@@ -44,22 +43,6 @@ type surveyedSetup struct {
 
 func newMixture(input *Measured, l *Workload) *mixture {
 	return &mixture{input: input, all: l, subsets: map[string]*Workload{}, survey: sync.OnceValue(func() *survey { return l.surveyExperiments(input.requested) })}
-}
-
-// noteNamed records the keys whose values a selection names.
-func (m *Measured) noteNamed(e *selection.Expression) {
-	for _, term := range e.Terms() {
-		if strings.HasPrefix(term.String(), "NOT ") {
-			continue
-		}
-		for _, key := range term.Keys() {
-			if key == "experiment" || key == "run" {
-				m.requested.Listed = true
-				m.requested.Pooled = true
-			}
-			m.requested.Named = append(m.requested.Named, key)
-		}
-	}
 }
 
 // Basis returns the part of the workload that a conclusion rests on: the largest comparison by the
@@ -141,7 +124,7 @@ func (l *Workload) valuesOfSide(keys []string, name string) map[string]string {
 }
 
 func (l *Workload) basisFor(q basis.Question) *Workload {
-	if l.mixture == nil || !areSettings(q.By) { // sides such as two experiments name their runs themselves
+	if l.mixture == nil || !basis.AreSettings(q.By) { // sides such as two experiments name their runs themselves
 		return l.Selected()
 	}
 	choice := l.mixture.survey().Choose(q)
@@ -152,16 +135,6 @@ func (l *Workload) basisFor(q basis.Question) *Workload {
 }
 
 func notIn(runs map[int64]bool) func(*Run) bool { return func(r *Run) bool { return !runs[r.ID] } }
-
-// isSetting reports whether runs that differ in a key have different designs.
-func isSetting(name string) bool {
-	key, known := selection.Lookup(name)
-	return known && key.Role != selection.Single && name != pluginKey
-}
-
-func areSettings(keys []string) bool {
-	return !slices.ContainsFunc(keys, func(key string) bool { return !isSetting(key) })
-}
 
 // weight returns the precedence of the workload's runs among those of other workloads.
 func (l *Workload) weight() basis.Weight {
@@ -178,7 +151,7 @@ func (l *Workload) weight() basis.Weight {
 func (l *Workload) surveyExperiments(request basis.Request) *survey {
 	distinct := onePerConfiguration(l.Runs)
 	var setups basis.Setups
-	setups.Keys = slices.DeleteFunc(selection.KeysOf(distinct), func(key string) bool { return !isSetting(key) || !selection.Varies(distinct, key) })
+	setups.Keys = slices.DeleteFunc(selection.KeysOf(distinct), func(key string) bool { return !basis.IsSetting(key) || !selection.Varies(distinct, key) })
 	found, setupOf := &survey{metric: l.Primary()}, map[*Run]*surveyedSetup{}
 	for i, g := range selection.GroupBy(distinct, setups.Keys...) {
 		setups.Values = append(setups.Values, g.Values)

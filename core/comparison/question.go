@@ -79,7 +79,7 @@ func (d *Differences) question() (q basis.Question, keyed bool) {
 			a, b := d.Sides[0].runs, d.Sides[1].runs
 			switch {
 			case !slices.Contains(d.By, key) || slices.Equal(selection.ValuesOf(a, key), selection.ValuesOf(b, key)):
-			case !isSetting(key) || selection.Varies(a, key) || selection.Varies(b, key):
+			case !basis.IsSetting(key) || selection.Varies(a, key) || selection.Varies(b, key):
 				return q, false
 			default:
 				q.By = append(q.By, key)
@@ -93,7 +93,7 @@ func (d *Differences) question() (q basis.Question, keyed bool) {
 // hasBasis reports whether the summary of d may use only some of its runs.
 func (d *Differences) hasBasis() bool {
 	q, keyed := d.question()
-	return keyed && !d.gated && areSettings(q.By)
+	return keyed && !d.gated && basis.AreSettings(q.By)
 }
 
 // nameSidesAsAsked gives the sides of the rankings the names of the two selections, so that they

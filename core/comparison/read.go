@@ -169,7 +169,7 @@ func Select(ctx context.Context, from Source, e *selection.Expression, needs Nee
 func Again(ctx context.Context, from Source, ids []int64, e *selection.Expression, needs Needs) (*Comparison, error) {
 	of := Measured{Latency: needs.Latency, Lost: slices.Contains(e.Keys(), selection.Lost), Alike: needs.Alike}
 	of.requested = basis.Request{Listed: needs.Listed, Pooled: needs.Listed || needs.gated}
-	of.noteNamed(e)
+	of.requested.Add(e)
 	if e.OfOperations() {
 		of.Keep = rowsOf(e)
 	}

@@ -58,8 +58,8 @@ func (k Criteria) Versus(ctx context.Context, from Source, a, b *selection.Expre
 	asked := slices.Concat(a.Keys(), b.Keys())
 	of := Measured{Latency: true, Lost: slices.Contains(asked, selection.Lost), Alike: SidedBy(asked...).Alike}
 	of.requested.Pooled = k.Needs().gated
-	of.noteNamed(a)
-	of.noteNamed(b)
+	of.requested.Add(a)
+	of.requested.Add(b)
 	if a.OfOperations() || b.OfOperations() {
 		of.Keep = func(r *Row) bool { return keep[side(r.RunID)](r) }
 	}

@@ -17,7 +17,7 @@ func (c *Comparison) Reconciled(by ...string) *Comparison {
 		runs[r.ID] = true
 	}
 	for _, l := range c.Workloads {
-		if l.mixture == nil || l.source != nil || !areSettings(by) {
+		if l.mixture == nil || l.source != nil || !basis.AreSettings(by) {
 			continue
 		}
 		current := l.mixture.survey().Current(by...).Runs()

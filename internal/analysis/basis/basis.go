@@ -14,7 +14,10 @@ import (
 	"cmp"
 	"iter"
 	"slices"
+	"strings"
 	"time"
+
+	"github.com/benchctl/benchctl/core/selection"
 )
 
 // Experiment describes the compared runs that one experiment has of one workload.
@@ -44,6 +47,22 @@ type Request struct {
 	Listed bool     // it names its experiments, so a conclusion uses all current runs
 	Pooled bool     // repeats of an experiment are pooled even if each has enough runs
 	Named  []string // the keys of which every selected value must be included
+}
+
+// Add notes the keys whose values a selection names.
+func (r *Request) Add(e *selection.Expression) {
+	for _, term := range e.Terms() {
+		if strings.HasPrefix(term.String(), "NOT ") {
+			continue
+		}
+		for _, key := range term.Keys() {
+			if key == "experiment" || key == "run" {
+				r.Listed = true
+				r.Pooled = true
+			}
+			r.Named = append(r.Named, key)
+		}
+	}
 }
 
 // Question says what the user wants to compare.

@@ -20,6 +20,17 @@ type Setups struct {
 	Values [][]string // for each setup and key
 }
 
+// IsSetting reports whether runs that differ in a key have different designs. A rebuilt plugin makes no difference.
+func IsSetting(name string) bool {
+	key, known := selection.Lookup(name)
+	return known && key.Role != selection.Single && name != "plugin"
+}
+
+// AreSettings reports whether each key [IsSetting].
+func AreSettings(keys []string) bool {
+	return !slices.ContainsFunc(keys, func(key string) bool { return !IsSetting(key) })
+}
+
 // IsCondition reports whether a key describes how or where runs were measured, and not their subject.
 func IsCondition(key string) bool {
 	switch key {
