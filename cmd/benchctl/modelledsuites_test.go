@@ -118,6 +118,11 @@ func TestSizingOnModelledStores(t *testing.T) {
 	expectMentions(t, answer.Verdict.Sizing.Recommendation, "alpha on 3 nodes", "beta on 3 nodes")
 	answer.expectSlides(t, "slide-1-target", "slide-2-headroom", "slide-3-failover")
 
+	verdicts := plainRows(t, answer.archive, "select verdict from sizings order by candidate")
+	if !slices.Equal(verdicts, []string{"pass", "fail", "pass", "pass"}) {
+		t.Errorf("the table sizings has the verdicts %q", verdicts)
+	}
+
 	// Each run gets its evidence when it ends, and the evidence serves a limit with many digits.
 	if lacking := queryRows(t, answer.archive, "select id from runs where id not in (select run_id from evidence)"); len(lacking) > 0 {
 		t.Errorf("runs %v have no evidence", lacking)
@@ -153,6 +158,10 @@ func TestCompareStoresOnModelledStores(t *testing.T) {
 		}
 	}
 	expectMentions(t, summary.Headline, "alpha", "beta", "writes", "reads")
+	leads := plainRows(t, answer.archive, "select format('%s %s %s %.0f', op, op_name, ahead, ratio) from leads where main_setup order by op")
+	if !slices.Equal(leads, []string{"get reads beta 3", "put writes alpha 2"}) {
+		t.Errorf("the table leads has %q", leads)
+	}
 	// Clear data stop the suite at once. Each phase has its rise.
 	const facts = `select max(repeat) + 1, count(*), (select count(*) from phase_values where name = 'throughput-rise') from runs`
 	if got := fmt.Sprint(queryRows(t, answer.archive, facts)); got != "[[3 30 60]]" {

@@ -36,11 +36,14 @@ func (a *app) sqlCommand() *cobra.Command {
 		Use:   "sql QUERY",
 		Short: "Query the archive with SQL",
 		Long: `Run a read-only SQL query on the archive. docs/format/archive.md lists the tables.
-The samples table has a row for every operation, decoded on demand. In addition to
-SQLite's functions, you can use median(x), percentile(x, p), stddev(x) and math
+leads and sizings have the conclusions of experiments, results has each run's
+metrics, and samples has a row for every operation, decoded on demand. In addition
+to SQLite's functions, you can use median(x), percentile(x, p), stddev(x) and math
 functions such as sqrt, pow, exp, ln and log. average(x, geometric) combines the
 runs of a series as reports do.`,
-		Example: `  benchctl sql "select series, store, nodes, threads, conditions,
+		Example: `  benchctl sql "select started_at, op_name, ahead, behind, ratio, low, high
+                from leads where main_setup order by started_at"
+  benchctl sql "select series, store, nodes, threads, conditions,
                        average(p99_ns, geometric)
                 from results group by series"`,
 		Args: cobra.ExactArgs(1),
@@ -94,6 +97,9 @@ func (a *app) printQuery(ctx context.Context, from *archive.Archive, query, form
 		return err
 	}
 	defer rows.Close()
+	if rows.Warning != "" {
+		a.printWarning(rows.Warning)
+	}
 	err = report.WriteRows(a.rowsOutput(format), rows, format)
 	if errors.Is(err, errGone) {
 		return nil // app.printed reports a real write error

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/core/results"
 )
 
 // writeArchive opens the archive for writing, creates it if necessary, and reports a
@@ -51,6 +52,8 @@ func (a *app) reportUpgrade(from int64) {
 	}
 }
 
+func (a *app) printWarning(text string) { report.Notes(a.stderr, "!", []string{text}) }
+
 func (a *app) upgradeCommand() *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
@@ -61,7 +64,9 @@ was killed: they are marked as interrupted and summarized from the saved samples
 
 Every command that writes to the archive does this automatically. Commands that
 only read leave the file unchanged. Older versions of benchctl cannot open a
-migrated archive.`,
+migrated archive.
+
+This command also rebuilds the SQL tables leads and sizings from the runs.`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			from, err := a.readArchive(cmd.Context()) // open read-only, because opening for writing would create a missing archive
 			if err != nil {
@@ -75,6 +80,10 @@ migrated archive.`,
 				return err
 			}
 			defer into.Close()
+			err = results.RebuildDerived(cmd.Context(), into, a.printWarning)
+			if err != nil {
+				return err
+			}
 			if asJSON {
 				return report.WriteJSON(a.json, struct {
 					Archive  string  `json:"archive"`

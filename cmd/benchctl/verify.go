@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/workload"
 )
 
@@ -23,7 +24,8 @@ func (a *app) verifyCommand() *cobra.Command {
 check that all results follow from the samples, that no run was modified after
 it ended, and that the latest database transactions were not lost. The command
 lists all corrupt data. Anything that it does not list is intact, except that
-it cannot check the acceptances of history accept, which have no checksum.
+it cannot check the acceptances of history accept, which have no checksum, nor
+the tables leads and sizings, which archive upgrade rebuilds.
 
 --repair removes the corrupt runs from the archive. It keeps the original under
 the archive's name plus .damaged, such as benchctl.db.damaged.`,
@@ -52,6 +54,7 @@ the archive's name plus .damaged, such as benchctl.db.damaged.`,
 				}
 				repaired, damaged = &done, nil
 				a.reportUpgrade(done.From)
+				a.deriveAfterRepair(cmd.Context())
 			}
 			if asJSON {
 				return errors.Join(report.WriteJSON(a.json, struct {
@@ -69,6 +72,17 @@ the archive's name plus .damaged, such as benchctl.db.damaged.`,
 	cmd.Flags().BoolVar(&repair, "repair", false, "remove corrupt runs, and keep the original archive with the suffix .damaged")
 	jsonFlag(cmd, &asJSON)
 	return cmd
+}
+
+// deriveAfterRepair fills the tables leads and sizings, which a repair does not copy.
+func (a *app) deriveAfterRepair(ctx context.Context) {
+	into, err := a.writeArchive(ctx, nil)
+	if err != nil {
+		a.printWarning("the SQL tables leads and sizings are empty: " + err.Error())
+		return
+	}
+	defer into.Close()
+	results.UpdateDerived(ctx, into, a.printWarning)
 }
 
 func (a *app) verified(ctx context.Context, progress func(done, total int64)) (archive.Verification, error) {

@@ -58,6 +58,8 @@ func TestDocumentedQueriesRunOnRealData(t *testing.T) {
 		select run_id, 0, name, 'kill', 'leader', '["node-1"]', 2e9, 1e9, 1e9 from phases where run_id = 2 limit 1`); err != nil {
 		t.Fatal(err)
 	}
+	mustExec(t, a, "update runs set workload = 'put-then-get' where workload = 'create-set-delete'; update summaries set op = 'put' where op = 'create'")
+	deriveAll(t, a)
 	_, section, _ := strings.Cut(page(t, "guides/queries.md"), "\n## SQL\n")
 	section, _, _ = strings.Cut(section, "\n## ")
 	answered := regexp.MustCompile("(?s)\n### ([^\n]+)\n[^#]*?```sql\n(.*?)```\n\n```\n([^\n]+)\n").FindAllStringSubmatch(section, -1)

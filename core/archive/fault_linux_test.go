@@ -159,7 +159,7 @@ func TestCorruptPageIsReported(t *testing.T) {
 		t.Fatal(err)
 	}
 	// The first pages hold the schema and the roots of the tables.
-	for i := 56 * 4096; i < len(data)-8*4096; i += 4096 {
+	for i := 64 * 4096; i < len(data)-8*4096; i += 4096 {
 		copy(data[i:], strings.Repeat("\xff", 64))
 	}
 	if err := os.WriteFile(path, data, 0o600); err != nil {

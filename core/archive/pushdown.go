@@ -28,7 +28,7 @@ var (
 var (
 	// besideChunks lists the words that a rewritable query may contain in addition to the
 	// aggregates.
-	besideChunks = strings.Fields("run_id phase thread where and or not in between is null group order by having asc desc limit offset as round")
+	besideChunks = strings.Fields("run_id phase thread warmup where and or not in between is null group order by having asc desc limit offset as round")
 	ofSamples    = strings.Fields("samples seq op status intended_ns start_ns latency_ns")
 	fromChunks   = map[string]string{
 		"count": "coalesce(sum(chunk_count), 0)", "min": "min(chunk_min)", "max": "max(chunk_max)",

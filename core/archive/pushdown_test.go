@@ -23,6 +23,7 @@ func TestPushdownGivesSameResults(t *testing.T) {
 		"select count(*) from samples where run_id in (select id from runs where store = 'memory' or threads = 2)":        true,
 		"select phase, count(*) from samples group by phase having count(*) > 400 limit 1":                                true,
 		"select count(*), max(latency_ns), avg(latency_ns), sum(latency_ns) from samples where run_id = 9":                true,
+		"select count(*), max(latency_ns) from samples where not warmup":                                                  true,
 		"select phase, max(latency_ns) from samples":                                                                      true,
 		"select count(*) from samples where op = 'get'":                                                                   false,
 		"select op, count(*) from samples group by op order by 1":                                                         false,

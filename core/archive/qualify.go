@@ -55,6 +55,28 @@ func qualifyFsync(query string, now tableColumns) string {
 	return qualify(query, before, now)
 }
 
+// hideWarmup rewrites a query that was written before the table samples had the column warmup. It hides the
+// column instead of qualifying the name, because the other warmup may come from a subquery.
+func hideWarmup(query string) string {
+	columns := "seq, op, status, intended_ns, start_ns, latency_ns"
+	tokens := tokenize(query)
+	if slices.ContainsFunc(tokens, func(t token) bool { return t.is("chunk_count", "chunk_min", "chunk_max", "chunk_sum") }) {
+		columns = "chunk_count, chunk_min, chunk_max, chunk_sum"
+	}
+	earlier := " samples as not materialized (select run_id, phase, thread, " + columns + " from main.samples)"
+	switch {
+	case strings.Contains(query, earlier):
+		return query
+	case tokens[0].is("select"):
+		return "with" + earlier + " " + query
+	case !tokens[0].is("with"):
+		return query
+	case tokens[1].is("recursive"):
+		return "with recursive" + earlier + "," + query[tokens[1].end():]
+	}
+	return "with" + earlier + "," + query[tokens[0].end():]
+}
+
 // qualify adds the table name to each column that was unambiguous in the schema `before`
 // and is ambiguous in the schema `now`. Result columns keep their headings.
 func qualify(statement string, before, now tableColumns) string {

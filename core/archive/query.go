@@ -16,7 +16,9 @@ import (
 // Rows is the result of a query.
 type Rows struct {
 	*sql.Rows
-	path string
+	// Warning says what the result lacks. It is normally empty.
+	Warning string
+	path    string
 }
 
 // Query runs one read-only SQL query, which cannot modify the archive or any other file.
@@ -30,18 +32,41 @@ func (a *Archive) Query(ctx context.Context, query string, args ...any) (*Rows, 
 	case !blank(rest):
 		return nil, queryError("found several SQL statements: run one query at a time")
 	}
-	rows, err := a.reader.QueryContext(ctx, byChunk(query), args...)
-	// SQLite has no error code for an ambiguous name.
-	if err != nil && strings.EqualFold(err.Error(), "ambiguous column name: "+fsyncColumn) {
-		var columns tableColumns
-		if columns, err = readColumns(ctx, a.reader); err == nil {
-			rows, err = a.reader.QueryContext(ctx, qualifyFsync(query, columns), args...)
-		}
+	statement, err := a.disambiguate(ctx, query)
+	if err != nil {
+		return nil, explainQuery(a.path, err)
 	}
+	warnings, err := a.checkDerived(ctx, statement, args)
+	if err != nil {
+		return nil, err
+	}
+	rows, err := a.reader.QueryContext(ctx, byChunk(statement), args...)
 	if err != nil {
 		return nil, cmp.Or(a.explainNames(ctx, query, err), explainQuery(a.path, err))
 	}
-	return &Rows{Rows: rows, path: a.path}, nil
+	return &Rows{Rows: rows, Warning: strings.Join(warnings, "; "), path: a.path}, nil
+}
+
+// disambiguate rewrites a query in which a column of a later release has made a name ambiguous. It leaves
+// any other error to the query's execution.
+func (a *Archive) disambiguate(ctx context.Context, query string) (string, error) {
+	for range 2 { // SQLite reports one name at a time
+		prepared, err := a.reader.PrepareContext(ctx, query)
+		if err == nil {
+			return query, prepared.Close()
+		}
+		switch strings.ToLower(err.Error()) { // SQLite has no error code for an ambiguous name
+		case "ambiguous column name: " + fsyncColumn:
+			columns, err := readColumns(ctx, a.reader)
+			if err != nil {
+				return "", err
+			}
+			query = qualifyFsync(query, columns)
+		case "ambiguous column name: warmup":
+			query = hideWarmup(query)
+		}
+	}
+	return query, nil
 }
 
 // Err returns the error that ended the iteration, if any.

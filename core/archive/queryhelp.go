@@ -24,6 +24,9 @@ func (a *Archive) explainNames(ctx context.Context, query string, cause error) e
 	if column == nil && table == nil {
 		return nil
 	}
+	if table != nil && a.schema < derivedSchema && slices.Contains([]string{leadTable.name, sizingTable.name}, strings.ToLower(table[1])) {
+		return a.underivedError("this archive")
+	}
 	columns, err := readColumns(ctx, a.reader)
 	if err != nil {
 		return nil

@@ -116,6 +116,7 @@ func TestResultsViewKeepsConfigurationsApart(t *testing.T) {
 			}
 			checked++
 			query = strings.Replace(query, "workload = 'put-then-get'", "true", 1) // the fixture has its own workloads
+			query = strings.Replace(query, "op = 'put'", "op = 'create'", 1)
 			var right []string
 			for column, want := range expectations {
 				if strings.Contains(query, " as "+column) {

@@ -114,8 +114,9 @@ func checkSchema(ctx context.Context, db *sql.DB, version int64) error {
 		select coalesce(sum(table_is and name in (select value from json_each(?1))), 0), coalesce(sum(not table_is), 0)
 		from (select name, type = 'table' and rootpage > 0 as table_is from main.sqlite_schema
 		      where name in (select value from json_each(?1)) or name in ('goose_db_version', 'verdicts', 'failures', 'faults', 'hosts', 'clocks', 'client_groups', 'group_summaries',
-		                    'server_metrics', 'server_seconds', 'server_phases', 'server_scrapes', 'profiles', 'phase_values', 'acceptances', 'evidence'))`,
-		`["`+strings.Join(tables, `","`)+`"]`).Scan(&found, &others)
+		                    'server_metrics', 'server_seconds', 'server_phases', 'server_scrapes', 'profiles', 'phase_values', 'acceptances', 'evidence')
+		         or ?2 and name in ('derivations', 'leads', 'sizings'))`,
+		`["`+strings.Join(tables, `","`)+`"]`, version >= derivedSchema).Scan(&found, &others)
 	switch {
 	case err != nil:
 		return err

@@ -35,6 +35,10 @@ func saveUserObjects(ctx context.Context, tx *sql.Tx, schema int64) (saved userO
 	if err != nil {
 		return saved, err
 	}
+	err = checkNewNames(ctx, tx, own)
+	if err != nil {
+		return saved, err
+	}
 	if saved.columns, err = readColumns(ctx, tx); err != nil {
 		return saved, err
 	}
@@ -58,6 +62,22 @@ func saveUserObjects(ctx context.Context, tx *sql.Tx, schema int64) (saved userO
 		}
 	}
 	return saved, nil
+}
+
+// checkNewNames fails if a user's object has the name of a table that the upgrade adds to the definitions `own`.
+func checkNewNames(ctx context.Context, tx *sql.Tx, own []definition) error {
+	current, err := definitions(ctx, Schema)
+	if err != nil {
+		return err
+	}
+	present, err := readDefinitions(ctx, tx)
+	for _, o := range present {
+		sameName := func(d definition) bool { return d.kind == "table" && strings.EqualFold(d.name, o.name) }
+		if o.kind != "trigger" && slices.ContainsFunc(current, sameName) && !slices.ContainsFunc(own, sameName) {
+			return &userObjectError{fmt.Sprintf("your %s %q has a name that schema %d needs", o.kind, o.name, Schema)}
+		}
+	}
+	return err
 }
 
 // restore recreates the objects after the migrations. It fails if an object that worked

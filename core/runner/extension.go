@@ -3,6 +3,7 @@ package runner
 import (
 	"context"
 
+	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/internal/execution/design"
 	"github.com/benchctl/benchctl/internal/execution/rerun"
 )
@@ -29,7 +30,11 @@ func (j *Job) archiveEnd(ctx context.Context) error {
 	if err := j.openArchive(ctx); err != nil {
 		return err
 	}
-	return j.claimExperiment(ctx)
+	err := j.claimExperiment(ctx)
+	if err == nil {
+		results.UpdateDerived(ctx, j.archive, j.runner.warn)
+	}
+	return err
 }
 
 // adviseEnd returns a clause on how to end an unfinished extension, or "". It ignores read errors,

@@ -104,6 +104,9 @@ func (j *Job) Execute(ctx context.Context) (*Result, error) {
 			return nil, err
 		}
 		result.Outcome, err = j.execute(ctx)
+		if !errors.Is(err, archive.ErrArchive) {
+			results.UpdateDerived(reading, j.archive, j.runner.warn)
+		}
 		result.Archive, err = j.rescue(reading, err)
 	}
 	switch {

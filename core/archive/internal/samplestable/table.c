@@ -18,7 +18,7 @@
 #include <string.h>
 
 // The columns of the table.
-enum { RUN, PHASE, THREAD, SEQ, OP, STATUS, INTENDED, START, LATENCY, COUNT, LEAST, MOST, SUM };
+enum { RUN, PHASE, THREAD, SEQ, OP, STATUS, INTENDED, START, LATENCY, WARMUP, COUNT, LEAST, MOST, SUM };
 
 // Column sets, in the format of SQLite's mask of used columns.
 #define OF_SAMPLES ((uint64_t)(1 << SEQ | 1 << OP | 1 << STATUS | 1 << INTENDED | 1 << START | 1 << LATENCY))
@@ -27,11 +27,11 @@ enum { RUN, PHASE, THREAD, SEQ, OP, STATUS, INTENDED, START, LATENCY, COUNT, LEA
 // The columns of the walk over the chunks.
 enum {
     CHUNK_ID, CHUNK_RUN, CHUNK_PHASE, CHUNK_THREAD, CHUNK_FIRST, CHUNK_COUNT, CHUNK_DATA,
-    PHASE_NAME, PHASE_SAMPLES, RUN_ENDED, WANTED
+    PHASE_NAME, PHASE_WARMUP, PHASE_SAMPLES, RUN_ENDED, WANTED
 };
 
 #define WALK \
-    "select c.id, c.run_id, c.phase, c.thread, c.first, c.count, c.data, p.name, p.samples, r.ended_at is not null"
+    "select c.id, c.run_id, c.phase, c.thread, c.first, c.count, c.data, p.name, p.warmup, p.samples, r.ended_at is not null"
 
 #define CHUNKS \
     " from chunks c left join phases p on p.run_id = c.run_id and p.phase = c.phase left join runs r on r.id = c.run_id"
@@ -71,6 +71,7 @@ typedef struct {
     int64_t met;                // phases with samples visited so far
     char *phase; // copied, because rows outlive the walk's current step
     int phase_size;
+    int64_t warmup;
     int at, count, room; // position, length and capacity of samples
     benchctl_sample *samples;
     int whole; // return one row per chunk
@@ -85,7 +86,7 @@ static int table_connect(sqlite3 *db, void *aux, int argc, const char *const *ar
     (void)aux, (void)argc, (void)argv, (void)message;
     int rc = sqlite3_declare_vtab(db,
         "create table samples(run_id integer, phase text, thread integer, seq integer,"
-        " op text, status text, intended_ns integer, start_ns integer, latency_ns integer,"
+        " op text, status text, intended_ns integer, start_ns integer, latency_ns integer, warmup integer,"
         " chunk_count integer hidden, chunk_min integer hidden, chunk_max integer hidden, chunk_sum integer hidden)");
     if (rc != SQLITE_OK) return rc;
     table *t = sqlite3_malloc64(sizeof *t);
@@ -214,6 +215,7 @@ static int follow(cursor *c) {
         if (!c->phase) return fail(c, SQLITE_NOMEM, 0);
         c->phase_size = (int)strlen(c->phase);
         c->phase_number = phase;
+        c->warmup = sqlite3_column_int64(c->walk, PHASE_WARMUP);
         c->counted = 0;
         c->said = sqlite3_column_int64(c->walk, RUN_ENDED) ? sqlite3_column_int64(c->walk, PHASE_SAMPLES) : -1;
     }
@@ -324,6 +326,7 @@ static int table_column(sqlite3_vtab_cursor *base, sqlite3_context *context, int
     case INTENDED: sqlite3_result_int64(context, s->intended); break;
     case START: sqlite3_result_int64(context, s->start); break;
     case LATENCY: sqlite3_result_int64(context, s->latency); break;
+    case WARMUP: sqlite3_result_int64(context, c->warmup); break;
     case COUNT: sqlite3_result_int64(context, c->latencies.count); break;
     case LEAST: sqlite3_result_int64(context, c->latencies.least); break;
     case MOST: sqlite3_result_int64(context, c->latencies.most); break;

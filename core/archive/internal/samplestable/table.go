@@ -1,7 +1,7 @@
 // Package samplestable exposes the samples in an archive's chunks as an SQLite virtual
 // table:
 //
-//	samples(run_id, phase, thread, seq, op, status, intended_ns, start_ns, latency_ns)
+//	samples(run_id, phase, thread, seq, op, status, intended_ns, start_ns, latency_ns, warmup)
 //
 // The table exists on every connection that this process opens after calling [Register].
 // It is read-only, and reads its data from the `chunks` and `phases` tables of the
@@ -11,7 +11,7 @@
 // The table also has four hidden columns that summarize a chunk. chunk_count is the number
 // of samples, and chunk_min, chunk_max and chunk_sum are the minimum, maximum and sum of
 // latency_ns. A query that uses a hidden column gets one row per chunk instead of one row
-// per sample. Such a query can also use run_id, phase and thread.
+// per sample. Such a query can also use run_id, phase, thread and warmup.
 package samplestable
 
 // #cgo CFLAGS: -std=gnu11 -O2 -DMAX_COUNT=65536

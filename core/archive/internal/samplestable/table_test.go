@@ -12,7 +12,7 @@ import (
 
 const schema = `
 	create table runs (id integer primary key, ended_at text, pruned_at text) strict;
-	create table phases (run_id integer, phase integer, name text, samples integer, primary key (run_id, phase)) strict;
+	create table phases (run_id integer, phase integer, name text, samples integer, warmup integer as (name = 'warm'), primary key (run_id, phase)) strict;
 	create table chunks (id integer primary key, run_id integer, phase integer, thread integer, first integer, count integer, data blob) strict;
 	create unique index chunks_order on chunks (run_id, phase, thread, first);
 	insert into runs values (1, 'then', null), (2, 'then', null);
@@ -89,7 +89,9 @@ func TestQueries(t *testing.T) {
 	db := open(t)
 	cases := []struct{ name, query, want string }{
 		{"columns", "select * from samples limit 3",
-			"1 warm 0 0 get ok 5 7 0|1 warm 0 1 get ok 5 7 1|1 warm 0 2 op-200 timeout 5 7 2"},
+			"1 warm 0 0 get ok 5 7 0 1|1 warm 0 1 get ok 5 7 1 1|1 warm 0 2 op-200 timeout 5 7 2 1"},
+		{"warm-up", "select warmup, count(*), min(latency_ns) from samples group by 1", "0 24 12|1 12 0"},
+		{"warm-up of whole chunks", "select sum(chunk_count) from samples where not warmup", "24"},
 		{"all", "select count(*), count(distinct rowid), sum(latency_ns) from samples", "36 36 630"},
 		{"run", "select count(*), min(latency_ns) from samples where run_id = 2", "12 24"},
 		{"run as text", "select count(*) from samples where run_id = '2'", "12"},

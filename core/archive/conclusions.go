@@ -1,0 +1,189 @@
+package archive
+
+import (
+	"context"
+	"database/sql"
+	"fmt"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/execution/derived"
+	"github.com/benchctl/benchctl/internal/execution/rerun"
+)
+
+// This file stores the tables leads and sizings, and tells queries when their rows are outdated.
+
+// derivedSchema is the version that added the tables derivations, leads and sizings.
+const derivedSchema = 20
+
+func sourceColumns[T any](of func(*T) *derived.Source) []column[T] {
+	return []column[T]{
+		{"experiment", func(t *T) any { return &of(t).Experiment }},
+		{"started_at", func(t *T) any { return moment{&of(t).Started} }},
+		{"workload", func(t *T) any { return &of(t).Workload }},
+		{"workload_version", func(t *T) any { return &of(t).WorkloadVersion }},
+		{"shared_settings", func(t *T) any { return encodedIn(&of(t).SharedSettings, map[string]string{}) }},
+		{"incomplete", func(t *T) any { return &of(t).Incomplete }},
+	}
+}
+
+var leadTable = table[derived.Lead]{"leads", append(sourceColumns(func(l *derived.Lead) *derived.Source { return &l.Source }), []column[derived.Lead]{
+	{"metric", func(l *derived.Lead) any { return &l.Metric }},
+	{"nodes", func(l *derived.Lead) any { return optional[int]{at: &l.Nodes} }},
+	{"threads", func(l *derived.Lead) any { return optional[int]{at: &l.Threads} }},
+	{"settings", func(l *derived.Lead) any { return &l.Settings }},
+	{"main_setup", func(l *derived.Lead) any { return &l.MainSetup }},
+	{"phase", func(l *derived.Lead) any { return &l.Phase }},
+	{"client_group", func(l *derived.Lead) any { return optional[string]{at: &l.Group} }},
+	{"op", func(l *derived.Lead) any { return optional[string]{at: &l.Op} }},
+	{"op_name", func(l *derived.Lead) any { return &l.OpName }},
+	{"ahead", func(l *derived.Lead) any { return &l.Ahead.Name }},
+	{"ahead_version", func(l *derived.Lead) any { return optional[string]{at: &l.Ahead.Version} }},
+	{"ahead_value", func(l *derived.Lead) any { return &l.Ahead.Value }},
+	{"behind", func(l *derived.Lead) any { return &l.Behind.Name }},
+	{"behind_version", func(l *derived.Lead) any { return optional[string]{at: &l.Behind.Version} }},
+	{"behind_value", func(l *derived.Lead) any { return &l.Behind.Value }},
+	{"ratio", func(l *derived.Lead) any { return optional[float64]{at: &l.Ratio} }},
+	{"low", func(l *derived.Lead) any { return optional[float64]{at: &l.Low} }},
+	{"high", func(l *derived.Lead) any { return optional[float64]{at: &l.High} }},
+	{"confidence", func(l *derived.Lead) any { return optional[float64]{at: &l.Confidence} }},
+	{"outcome", func(l *derived.Lead) any { return &l.Outcome }},
+	{"paired", func(l *derived.Lead) any { return &l.Paired }},
+	{"invalid", func(l *derived.Lead) any { return &l.Invalid }},
+	{"incomparable", func(l *derived.Lead) any { return &l.Incomparable }},
+}...)}
+
+var sizingTable = table[derived.Sizing]{"sizings", append(sourceColumns(func(s *derived.Sizing) *derived.Source { return &s.Source }), []column[derived.Sizing]{
+	{"candidate", func(s *derived.Sizing) any { return &s.Candidate }},
+	{"store", func(s *derived.Sizing) any { return &s.Store }},
+	{"version", func(s *derived.Sizing) any { return optional[string]{at: &s.Version} }},
+	{"nodes", func(s *derived.Sizing) any { return optional[int]{at: &s.Nodes} }},
+	{"verdict", func(s *derived.Sizing) any { return &s.Verdict }},
+	{"measure", func(s *derived.Sizing) any { return optional[string]{at: &s.Measure} }},
+	{"value", func(s *derived.Sizing) any { return &s.Value }},
+	{"headroom", func(s *derived.Sizing) any { return &s.Headroom }},
+	{"missed_at", func(s *derived.Sizing) any { return &s.MissedAt }},
+	{"crash_outage_ns", func(s *derived.Sizing) any { return &s.Crash.Duration }},
+	{"crash_at_least", func(s *derived.Sizing) any { return &s.Crash.AtLeast }},
+	{"silence_outage_ns", func(s *derived.Sizing) any { return &s.Silence.Duration }},
+	{"silence_at_least", func(s *derived.Sizing) any { return &s.Silence.AtLeast }},
+}...)}
+
+// A fingerprint changes when a run is added, ends or is removed, and when the plan is extended. A prune keeps it.
+const underivedQuery = `
+	select id, now, coalesce(owner, ''), (select count(distinct store || ' ' || coalesce(labels ->> 'setup', '')) from runs where experiment = e.id)
+	from (select id, owner, (select format('%d %d %s ', count(ended_at), sum(id), max(ended_at)) from runs where experiment = experiments.id)
+		|| coalesce(length(extension), 0) as now from experiments) e
+	where ? or now is not (select fingerprint from derivations where experiment = e.id) order by id desc`
+
+// Underived returns the experiments whose rows in the tables leads and sizings are missing or outdated, or all
+// experiments, the newest first. It omits those that another process is executing. They have an internal
+// type, and are meant for package results.
+func (a *Archive) Underived(ctx context.Context, all bool) ([]derived.Experiment, error) {
+	_, me, err := self(ctx)
+	if err != nil {
+		return nil, err
+	}
+	found, err := a.underived(ctx, all)
+	return slices.DeleteFunc(found, func(e derived.Experiment) bool { return e.Executor != "" && e.Executor != me }), err
+}
+
+func (a *Archive) underived(ctx context.Context, all bool) ([]derived.Experiment, error) {
+	const doing = "find experiments without leads and sizings"
+	rows, err := a.reader.QueryContext(ctx, underivedQuery, all)
+	if err != nil {
+		return nil, explain(a.path, doing, err)
+	}
+	found, err := collect(rows, func(e *derived.Experiment) error {
+		err := readRow(rows, &e.ID, &e.Fingerprint, &e.Executor, &e.Sides)
+		dead, unknown := a.gone(ctx, e.Executor)
+		if dead || unknown != nil {
+			e.Executor = ""
+		}
+		return err
+	})
+	return found, explain(a.path, doing, err)
+}
+
+// nameOperations gives a lead of a whole phase that phase's only operation, so that the same condition on
+// `op` works in leads and in results.
+const nameOperations = `
+	update leads set op = single.op
+	from (select workload, workload_version, phase, min(op) as op from runs join summaries on run_id = runs.id
+	      where experiment = ?1 group by 1, 2, 3 having count(distinct op) = 1) as single
+	where leads.experiment = ?1 and leads.op is null
+	  and (leads.workload, leads.workload_version, leads.phase) = (single.workload, single.workload_version, single.phase)`
+
+// StoreDerived replaces the rows of an experiment in the tables leads and sizings.
+func (a *Archive) StoreDerived(ctx context.Context, e derived.Experiment) error {
+	ctx, cancel := context.WithTimeout(ctx, busyTimeout)
+	defer cancel()
+	return a.commit(ctx, fmt.Sprintf("store the leads and sizings of experiment %d", e.ID), func(tx *sql.Tx) error {
+		for _, name := range []string{leadTable.name, sizingTable.name} {
+			_, err := tx.ExecContext(ctx, "delete from "+name+" where experiment = ?", e.ID)
+			if err != nil {
+				return err
+			}
+		}
+		_, err := tx.ExecContext(ctx, "insert or replace into derivations values (?, ?, nullif(?, ''))", e.ID, e.Fingerprint, e.Error)
+		if err == nil {
+			err = sizingTable.insertAll(ctx, tx, e.Sizings)
+		}
+		if err == nil {
+			err = leadTable.insertAll(ctx, tx, e.Leads)
+		}
+		if err == nil && len(e.Leads) > 0 {
+			_, err = tx.ExecContext(ctx, nameOperations, e.ID)
+		}
+		return err
+	})
+}
+
+// checkDerived rejects a query that would read outdated leads or sizings. It returns a warning for each
+// experiment that is in progress, or whose rows could not be derived.
+func (a *Archive) checkDerived(ctx context.Context, query string, args []any) (warnings []string, err error) {
+	if !a.readsDerived(ctx, query, args) {
+		return nil, nil
+	}
+	lacking, err := a.underived(ctx, false)
+	if err != nil {
+		return nil, err
+	}
+	for _, e := range lacking {
+		if e.Executor != "" {
+			warnings = append(warnings, fmt.Sprintf("experiment %d is in progress, and gets its leads and sizings when it ends", e.ID))
+		}
+	}
+	if ended := len(lacking) - len(warnings); ended > 0 {
+		return nil, a.underivedError(format.Count(ended, "experiment"))
+	}
+	failed, err := readTexts(ctx, a.reader, "select format('leads and sizings lack experiment %d: %s', experiment, error) from derivations where error is not null")
+	return append(warnings, failed...), explain(a.path, "read derivations", err)
+}
+
+func (a *Archive) underivedError(of string) error {
+	return queryError(fmt.Sprintf("query: the leads and sizings of %s have not been derived yet: run `%s`, on a copy if the archive is read-only",
+		of, rerun.OnArchive("benchctl archive upgrade", a.path)))
+}
+
+// readsDerived reports whether a query opens one of the tables. It asks SQLite, because the query's text
+// shows neither what a view reads, nor whether a name means the table. An invalid query opens nothing.
+func (a *Archive) readsDerived(ctx context.Context, query string, args []any) bool {
+	roots, err := readTexts(ctx, a.reader, `select rootpage from main.sqlite_schema where tbl_name in ('leads', 'sizings')
+		and exists (select 1 from goose_db_version where version_id = ?)`, derivedSchema)
+	if err != nil || len(roots) == 0 {
+		return false
+	}
+	rows, err := a.reader.QueryContext(ctx, "explain "+query, args...)
+	if err != nil {
+		return false
+	}
+	opens, _ := collect(rows, func(opens *bool) error {
+		var opcode, page, database string
+		var unused sql.NullString
+		err := rows.Scan(&unused, &opcode, &unused, &page, &database, &unused, &unused, &unused)
+		*opens = opcode == "OpenRead" && database == "0" && slices.Contains(roots, page)
+		return err
+	})
+	return slices.Contains(opens, true)
+}

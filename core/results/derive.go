@@ -1,0 +1,195 @@
+package results
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/analysis/matrix"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/execution/derived"
+	"github.com/benchctl/benchctl/internal/execution/rerun"
+)
+
+// This file copies the results of experiments into the tables leads and sizings.
+
+// mostDerived limits the experiments and imported sessions that a command judges in addition to its own work.
+const mostDerived = 500
+
+// UpdateDerived brings the tables leads and sizings up to date after runs were added or removed. The runs are
+// safe by then, so it only warns if it fails, or leaves a large amount of work to [RebuildDerived].
+func UpdateDerived(ctx context.Context, into *archive.Archive, warn func(string)) {
+	err := derive(ctx, into, false, warn)
+	if err != nil {
+		warn(fmt.Sprintf("the SQL tables leads and sizings are not up to date: %v; `%s` derives them", err, rerun.OnArchive("benchctl archive upgrade", into.Path())))
+	}
+}
+
+// RebuildDerived writes the rows of all experiments in the tables leads and sizings again. It only warns of
+// corruption, and of each experiment that cannot be judged.
+func RebuildDerived(ctx context.Context, into *archive.Archive, warn func(string)) error {
+	err := derive(ctx, into, true, warn)
+	if errors.Is(err, archive.ErrDamaged) {
+		warn("the SQL tables leads and sizings were not rebuilt: " + err.Error())
+		return nil
+	}
+	return err
+}
+
+func derive(ctx context.Context, into *archive.Archive, all bool, warn func(string)) error {
+	experiments, err := into.Underived(ctx, all)
+	if err != nil {
+		return err
+	}
+	occasions, err := occasionsWithRows(ctx, into, experiments)
+	if err != nil {
+		return err
+	}
+	reader := newResultReader(into, nil)
+	var judged, skipped int
+	for _, e := range experiments {
+		if !all && judged+len(occasions[e.ID]) > mostDerived {
+			skipped++
+			continue
+		}
+		judged += len(occasions[e.ID])
+		err = reader.addRows(ctx, &e, occasions[e.ID])
+		if ctx.Err() != nil || errors.Is(err, archive.ErrArchive) && !errors.Is(err, archive.ErrDamaged) {
+			return errors.Join(err, ctx.Err()) // a later attempt may succeed
+		}
+		if err != nil {
+			e = derived.Experiment{ID: e.ID, Fingerprint: e.Fingerprint, Error: err.Error()}
+			warn(fmt.Sprintf("the SQL tables leads and sizings lack experiment %d: %v", e.ID, err))
+		}
+		err = into.StoreDerived(ctx, e)
+		if err != nil {
+			return err
+		}
+	}
+	if skipped > 0 {
+		return fmt.Errorf("%s would take long to judge", format.Count(skipped, "experiment"))
+	}
+	return nil
+}
+
+// occasionsWithRows returns the occasions of those experiments that can have a lead or a candidate, the oldest first.
+func occasionsWithRows(ctx context.Context, from *archive.Archive, experiments []derived.Experiment) (map[int64][]*occasion, error) {
+	searches, err := from.CapacitySearches(ctx)
+	if err != nil {
+		return nil, err
+	}
+	wanted := map[int64][]*occasion{}
+	for _, e := range experiments {
+		if e.Sides > 1 || slices.Contains(searches, e.ID) {
+			wanted[e.ID] = nil
+		}
+	}
+	if len(wanted) == 0 {
+		return nil, nil
+	}
+	occasions, err := occasionsOf(ctx, from, nil)
+	for _, o := range slices.Backward(occasions) {
+		earlier, isWanted := wanted[o.experiment]
+		if isWanted {
+			wanted[o.experiment] = append(earlier, o)
+		}
+	}
+	return wanted, err
+}
+
+func (r *resultReader) addRows(ctx context.Context, e *derived.Experiment, occasions []*occasion) error {
+	for _, o := range occasions {
+		all, err := r.read(ctx, o)
+		if err != nil {
+			return err
+		}
+		slices.SortFunc(all, func(a, b *overtime.Result) int { return strings.Compare(a.Workload, b.Workload) })
+		for _, result := range all {
+			e.Leads = append(e.Leads, leadRows(result)...)
+			e.Sizings = append(e.Sizings, sizingRows(result)...)
+		}
+	}
+	return nil
+}
+
+func sourceOf(r *overtime.Result) derived.Source {
+	at := strings.LastIndexByte(r.Workload, '@')
+	version, _ := strconv.Atoi(r.Workload[at+1:]) // a result's workload always ends with its version
+	settings := maps.Clone(r.Settings)
+	maps.DeleteFunc(settings, func(key, value string) bool { return key == "workload" || value == "" })
+	return derived.Source{
+		Experiment: r.Experiment, Started: r.Started, Workload: r.Workload[:at], WorkloadVersion: version,
+		SharedSettings: settings, Incomplete: r.Incomplete,
+	}
+}
+
+func leadRows(r *overtime.Result) (rows []derived.Lead) {
+	cases := slices.DeleteFunc(slices.Clone(r.Cases), func(c overtime.Case) bool { return len(c.Leads) == 0 })
+	if len(cases) == 0 {
+		return nil
+	}
+	source := sourceOf(r)
+	main := slices.MinFunc(cases, func(a, b overtime.Case) int {
+		return matrix.MainFirst(matrix.Size{Nodes: a.Nodes, Threads: a.Threads}, matrix.Size{Nodes: b.Nodes, Threads: b.Threads})
+	})
+	for _, c := range cases {
+		for _, l := range c.Leads {
+			row := derived.Lead{
+				Source: source, Metric: r.Metric.Name,
+				Nodes: c.Nodes, Threads: c.Threads, Settings: c.Settings, MainSetup: c.Setup == main.Setup,
+				Phase: c.Phase, Group: c.Group, Op: c.Op, OpName: c.Name,
+				Ahead: leadSide(c, l.Ahead), Behind: leadSide(c, l.Behind), Outcome: string(l.Ratio.Outcome),
+				Paired: r.Paired, Invalid: r.Invalid != "", Incomparable: l.Incomparable,
+			}
+			if l.Ratio.Known() {
+				row.Ratio = l.Ratio.Value
+			}
+			if l.Ratio.Bounded() {
+				row.Low, row.High = l.Ratio.Low, l.Ratio.High
+				row.Confidence = l.Ratio.Confidence
+			}
+			rows = append(rows, row)
+		}
+	}
+	return rows
+}
+
+func leadSide(c overtime.Case, name string) derived.Side {
+	i := slices.IndexFunc(c.Values, func(v overtime.Value) bool { return v.Side == name })
+	if i < 0 {
+		return derived.Side{Name: name}
+	}
+	return derived.Side{Name: name, Version: c.Values[i].Version, Value: finiteOrNil(&c.Values[i].Estimate.Value)}
+}
+
+func finiteOrNil(value *float64) *float64 {
+	if value == nil || math.IsInf(*value, 0) || math.IsNaN(*value) {
+		return nil
+	}
+	return value
+}
+
+func sizingRows(r *overtime.Result) (rows []derived.Sizing) {
+	for _, c := range r.Candidates {
+		rows = append(rows, derived.Sizing{
+			Source: sourceOf(r), Candidate: c.Side, Store: c.Store, Version: c.Version, Nodes: c.Nodes,
+			Verdict: c.Result, Measure: c.Measure, Value: finiteOrNil(c.Value), Headroom: c.Headroom, MissedAt: c.MissedAt,
+			Crash: outageColumns(c.Crash), Silence: outageColumns(c.Silence),
+		})
+	}
+	return rows
+}
+
+func outageColumns(o *overtime.Outage) derived.Outage {
+	if o == nil {
+		return derived.Outage{}
+	}
+	return derived.Outage{Duration: &o.Duration, AtLeast: &o.AtLeast}
+}

@@ -1,0 +1,64 @@
+// Package derived defines the rows of the tables leads and sizings, which copy the conclusions of experiments
+// for SQL. Package results computes them and package archive stores them. No verdict reads them.
+// migrations/README.md describes the columns.
+package derived
+
+import "time"
+
+// Experiment is an experiment whose rows are to be written.
+type Experiment struct {
+	ID          int64
+	Fingerprint string // of its runs, taken before they were read
+	Sides       int    // the number of its stores and named setups
+	Executor    string // identifies the process that last ran it, if that is still alive
+
+	Leads   []Lead
+	Sizings []Sizing
+	Error   string // why it has no rows, if its runs could not be judged
+}
+
+// Source identifies the result that a row comes from.
+type Source struct {
+	Experiment      int64
+	Started         time.Time
+	Workload        string
+	WorkloadVersion int
+	SharedSettings  map[string]string
+	Incomplete      bool
+}
+
+// Lead is a row of the table leads. Its ratio and interval are 0 if they are unknown.
+type Lead struct {
+	Source
+	Metric                        string
+	Nodes, Threads                int
+	Settings                      string
+	MainSetup                     bool
+	Phase, Group, Op, OpName      string
+	Ahead, Behind                 Side
+	Ratio, Low, High, Confidence  float64
+	Outcome                       string
+	Paired, Invalid, Incomparable bool
+}
+
+// Side is one of the two sides of a lead.
+type Side struct {
+	Name, Version string
+	Value         *float64
+}
+
+// Sizing is a row of the table sizings.
+type Sizing struct {
+	Source
+	Candidate, Store, Version string
+	Nodes                     int
+	Verdict, Measure          string
+	Value, Headroom, MissedAt *float64
+	Crash, Silence            Outage
+}
+
+// Outage is the outage after one kind of failure. Both fields are nil if it was not measured.
+type Outage struct {
+	Duration *time.Duration
+	AtLeast  *bool
+}
