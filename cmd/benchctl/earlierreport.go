@@ -66,6 +66,9 @@ func experimentOfCharts(ctx context.Context, from *archive.Archive, dir string, 
 		if err != nil {
 			continue // a page
 		}
+		if isOverTime(drawn) {
+			continue // the slide on what changed also has the runs of earlier executions
+		}
 		for _, uid := range drawn.Runs {
 			if !seen[uid] {
 				uids = append(uids, uid)

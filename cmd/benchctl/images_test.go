@@ -25,12 +25,14 @@ const (
 type manualImage struct{ file, archive, plot string }
 
 // samples.db.gz is an experiment of the suite compare-stores, without server metrics and with the
-// samples of run 4 only. nights.db.gz is the import of docs/guides/history.md.
+// samples of run 4 only. nights.db.gz is the import of docs/guides/history.md. weeks.db.gz is twelve
+// invented weeks, in which the machine is 30 % slower in week 4, and alpha gains 30 % in week 7.
 var manualImages = []manualImage{
 	{"etcd-zookeeper.svg", "etcd-zookeeper.db.gz", "answers --brief --preset slide"},
 	{"etcd-zookeeper-threads.svg", "etcd-zookeeper.db.gz", "threads --brief --preset slide"},
 	{"hardware.svg", "readme.db.gz", "hardware"},
 	{"leader-kill-timeline.svg", "compat/2ea75c2/archive.db", "timeline run:7 --theme page"},
+	{"lead-over-time.svg", "weeks.db.gz", "history --preset slide"},
 	{"matrix.svg", "readme.db.gz", "threads"},
 	{"over-time.svg", "nights.db.gz", "history --metric p99"},
 	{"charts/boxplot.svg", "readme.db.gz", "boxplot " + mainOfTwoStores + " --theme page"},

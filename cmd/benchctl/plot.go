@@ -13,8 +13,10 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
+	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/spelling"
 )
 
@@ -47,6 +49,8 @@ changes that other flags make. Without -o, it overwrites CHART.`,
   benchctl plot sweep workload:read-write --over reads -o reads.svg
   benchctl plot verdict --by store --vs etcd workload:create-set-delete -o verdict.svg
   benchctl plot grid workload:read-write --over reads,size -o grid.svg
+  benchctl plot history --preset slide -o over-time.png
+  benchctl plot history --by threads -o threads-over-time.svg
   benchctl plot all workload:create-set-delete -o charts
   benchctl plot --from reads.svg --dark --size 1280x720 -o reads.png`,
 		Annotations: map[string]string{selects: "yes"},
@@ -120,6 +124,7 @@ changes that other flags make. Without -o, it overwrites CHART.`,
 			needs.Listed = from != "" && !listsOmittedRuns(from, drawn)
 			options.Basis = drawn.Basis
 			needs.Alike = needs.Alike || comparison.SidedBy(strings.Split(options.By, ",")...).Alike
+			drawn.Options = map[string]string{"by": options.By}
 			c, err := a.selectChartRuns(cmd.Context(), archive, kind.Name, drawn, from, needs)
 			if err != nil {
 				return err
@@ -149,7 +154,7 @@ changes that other flags make. Without -o, it overwrites CHART.`,
 	cmd.Flags().StringVar(&format, "format", "", "file `FORMAT` for plot all: svg, png or pdf (default svg)")
 	cmd.Flags().StringVar(&from, "from", "", "redraw `CHART` from the runs recorded in it")
 	cmd.Flags().StringVar(&options.Over, "over", "", "for sweep and tradeoff, the parameter `NAME`, threads, nodes or option.NAME to plot over; for grid, two of them as X,Y; for history, a label or key to plot over instead of time")
-	cmd.Flags().StringVar(&options.By, "by", "", "for verdict, group the runs by `KEY`, or by several keys separated by commas (default: the first key that varies)")
+	cmd.Flags().StringVar(&options.By, "by", "", "for verdict, group the runs by `KEY`, or by several keys separated by commas (default: the first key that varies); for history, draw a line for each store, for each number of threads, or for each series that changed (store, threads or series)")
 	cmd.Flags().StringVar(&options.Versus, "vs", "", "for verdict and grid, use the group with this `VALUE`, such as a store, as the baseline")
 	marginFlag(cmd, &options.Margin)
 	cmd.Flags().Lookup("margin").Usage += "; for history, mark only changes of at least that size"
@@ -259,7 +264,12 @@ func (a *app) selectChartRuns(ctx context.Context, from *archive.Archive, kind s
 		return nil, fmt.Errorf("%s has %d of the %d runs that %s was drawn from (%s is missing): use --archive to choose an archive that has them all",
 			a.archivePath, len(ids), len(of.Runs), file, missing[0])
 	}
-	c, err := comparison.Again(ctx, from, ids, expression, needs)
+	var c *comparison.Comparison
+	if isOverTime(of) {
+		c, err = historyAgain(ctx, from, ids, expression, needs)
+	} else {
+		c, err = comparison.Again(ctx, from, ids, expression, needs)
+	}
 	if err != nil {
 		return nil, asRequireError(err)
 	}
@@ -268,6 +278,38 @@ func (a *app) selectChartRuns(ctx context.Context, from *archive.Archive, kind s
 			of.Selection, file, a.archivePath)
 	}
 	return c, nil
+}
+
+// isOverTime reports whether a chart may show a table of experiments. Such a chart records its form.
+func isOverTime(p chart.Provenance) bool { return p.Kind == "history" && p.Options["by"] != "" }
+
+// historyAgain reads the history of a chart's runs. A chart records only complete runs, so it adds the
+// other selected runs of their experiments, which mark these as incomplete.
+func historyAgain(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression, needs comparison.Needs) (*comparison.Comparison, error) {
+	if e.OfOperations() { // a run without a result has no operation that could match
+		return results.ForHistory(ctx, from, ids, e, needs)
+	}
+	drawn := slices.Sorted(slices.Values(ids))
+	unfinished := map[string][]int64{}
+	experiments := map[string]bool{}
+	match := e.Matcher()
+	keys := e.Keys()
+	err := from.Values(ctx, append(keys, "experiment", "state"), func(id int64, values []string) {
+		experiment, state := values[len(keys)], values[len(keys)+1]
+		if _, found := slices.BinarySearch(drawn, id); found {
+			experiments[experiment] = true
+		} else if state != string(record.Complete) && match(values[:len(keys)]) {
+			unfinished[experiment] = append(unfinished[experiment], id)
+		}
+	})
+	if err != nil {
+		return nil, err
+	}
+	for experiment := range experiments {
+		ids = append(ids, unfinished[experiment]...)
+	}
+	slices.Sort(ids)
+	return results.ForHistory(ctx, from, ids, e, needs)
 }
 
 // judgedWorkload returns the only workload of a comparison, with the verdict of its gate.

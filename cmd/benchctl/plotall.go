@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/core/results"
 )
 
 // everyKind is the KIND argument that selects all charts.
@@ -79,7 +80,12 @@ func (a *app) plotAll(cmd *cobra.Command, selection, dir, format string, require
 				return err
 			}
 		}
-		figure, err := figureOf(ctx, from, kind, of, kinds.Options{})
+		var figure chart.Figure
+		if kind.Name == "history" && len(c.SelectedOf()) > 1 {
+			figure, err = a.historyOfAll(ctx, from, kind, selection, needs)
+		} else {
+			figure, err = figureOf(ctx, from, kind, of, kinds.Options{Selection: c.Selection})
+		}
 		file := filepath.Join(dir, kind.Name+"."+string(picture))
 		if err == nil {
 			addProvenance(&figure, selection, look.given(given))
@@ -116,6 +122,23 @@ func (a *app) plotAll(cmd *cobra.Command, selection, dir, format string, require
 		fmt.Fprintln(a.stderr, "show first:", strings.Join(first, ", "))
 	}
 	return nil
+}
+
+// historyOfAll builds the figure of `plot history`, which needs the tables of the experiments.
+func (a *app) historyOfAll(ctx context.Context, from *archive.Archive, kind kinds.Kind, selection string, needs comparison.Needs) (chart.Figure, error) {
+	expression, err := selected(ctx, from, []string{selection})
+	if err != nil {
+		return chart.Figure{}, err
+	}
+	ids, _, err := comparison.Find(ctx, from, expression)
+	if err != nil {
+		return chart.Figure{}, err
+	}
+	c, err := results.ForHistory(ctx, from, ids, expression, needs)
+	if err != nil {
+		return chart.Figure{}, err
+	}
+	return a.figureOfRuns(ctx, from, kind, c, kinds.Options{})
 }
 
 // firstToShow returns the few files that summarize a workload: its default chart, and then the

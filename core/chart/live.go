@@ -57,10 +57,7 @@ func (a area) value(at vg.Point, of look, place int, text string) {
 	if c == nil {
 		return
 	}
-	where := []string{a.of.YLabel, of.name}
-	if a.of.Title != "" {
-		where[0] = a.of.Title + ", " + where[0]
-	}
+	where := []string{joined([]string{a.of.Title, a.of.YLabel}), of.name}
 	if place >= 0 {
 		where = append(where, a.of.place(place))
 	}

@@ -70,7 +70,7 @@ const tickEvery = 34
 // label returns the y label, wrapped to the panel's width.
 func (p Panel) label(c draw.Canvas, theme Theme) []string {
 	label := p.YLabel
-	if p.Y.Log {
+	if p.Y.Log && !p.hasParity() {
 		label = said(label)
 	}
 	return wrapped(theme.Value, label, c.Size().X, mostLines)
@@ -150,6 +150,9 @@ func (p Panel) ticksWidth(c draw.Canvas, theme Theme, labels int) vg.Length {
 func (p Panel) tick(y scale, at float64) string {
 	if len(p.Rows) > 0 {
 		return p.Rows[int(at)]
+	}
+	if p.hasParity() && p.Y.From == nil && p.Y.To == nil {
+		return Factor.round(at)
 	}
 	return p.Y.Unit.roundLabels(y.ticks)(at)
 }
@@ -271,6 +274,9 @@ func (p Panel) scale(ticks int) scale {
 	s := newScale(low, max(high, low), p.Y.Log, ticks)
 	if p.Y.Unit == Bytes && !p.Y.Log {
 		s = sizeScale(low, max(high, low), ticks)
+	}
+	if p.hasParity() && low > 0 {
+		s = parityScale(low, high, p.Y.Log, ticks)
 	}
 	if p.Y.Unit == Percent && low >= -1 && s.low < -1 { // nothing can decrease by more than 100 %
 		s = fixedScale(-1, s.high, p.Y.Log, ticks)

@@ -132,10 +132,14 @@ func (c compared) choices() []choice {
 func (s *Server) review(ctx context.Context, c compared, inline bool) (report.Page, error) {
 	d := &review.Drawing{From: s.Archive, Program: s.Program, Selection: c.selected, By: c.by, Versus: c.base, Margin: c.margin, Metric: c.metric, Inline: inline}
 	if inline {
+		d.LinkSlide = linksOfSlide
 		d.Link = func(k kinds.Chosen, l *comparison.Workload) []report.Link {
 			k.Options.By, k.Options.Versus = "", ""
 			if k.Name == "verdict" {
 				k.Options.By, k.Options.Versus, k.Options.Margin, k.Options.Metric = c.by, c.base, c.margin, c.metric
+			}
+			if k.Name == "history" {
+				k.Options.By = bySeries
 			}
 			at := query(c.ofWorkload(l), k.Options)
 			return append(files(k.Name, at), report.Link{Name: "Open", Address: address("/charts/"+k.Name, at)})

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
+	"github.com/benchctl/benchctl/core/review"
 	"github.com/benchctl/benchctl/core/selection"
 )
 
@@ -29,7 +30,8 @@ func (s *Server) difference(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	result, err := results.Of(r.Context(), s.Archive, results.Query{Selection: baseline, Other: other, Criteria: criteria})
+	q := results.Query{Selection: baseline, Other: other, Criteria: criteria, Needs: comparison.Needs{Params: true}, OverTime: metrics == ""}
+	result, err := results.Of(r.Context(), s.Archive, q)
 	switch {
 	case errors.Is(err, comparison.ErrSides):
 		return &badRequest{err.Error()}
@@ -38,7 +40,13 @@ func (s *Server) difference(w http.ResponseWriter, r *http.Request) error {
 	}
 	before, after := baseline.String(), other.String()
 	links := []report.Link{{Name: "Runs before", Address: to("/", before)}, {Name: "Runs after", Address: to("/", after)}, {Name: "Charts of both", Address: to("/compare", either(baseline, other))}}
-	sections := append(report.DifferenceSections(result.Differences, result.Comparison, metrics),
+	d := &review.Drawing{From: s.Archive, Program: s.Program, Selection: either(baseline, other), Inline: true, LinkSlide: linksOfSlide}
+	sections, err := d.OverTime(r.Context(), s.Archive, result.Comparison, result.OverTime)
+	if err != nil {
+		return err
+	}
+	sections = append(sections, report.DifferenceSections(result.Differences, result.Comparison, metrics)...)
+	sections = append(sections,
 		report.Section{ID: "command", Title: "Command", Code: []string{s.withCriteria(s.commandLine("compare", before, after), margin, metrics)}})
 	return s.page(w, frame{Title: "Comparison", Here: "Compare"}, part{"links", links}, part{"sections", sections})
 }

@@ -66,6 +66,9 @@ func (s *Server) experiment(w http.ResponseWriter, r *http.Request) error {
 // summary returns the report's summary, linked to the pages that show its evidence.
 func (c compared) summary() report.Section {
 	section := report.SummarySection(c.Comparison)
+	if sentence := report.SincePrevious(c.Comparison); sentence != "" {
+		section.Conclusion.Others = append(section.Conclusion.Others, sentence)
+	}
 	results := func(l *comparison.Workload) string {
 		one := c
 		one.selected = c.ofWorkload(l)

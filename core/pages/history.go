@@ -15,9 +15,13 @@ import (
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/review"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
 )
 
 const historyPath = "/charts/history"
+
+// bySeries asks for the history chart of the series, instead of that of the experiments' table.
+const bySeries = "series"
 
 // historyList is the data of the template "changes".
 type historyList struct {
@@ -66,15 +70,34 @@ func (s *Server) history(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	workloads := workloadChoice(c, text, o)
-	if len(workloads.Links) > 1 && o.Change == 0 && len(h.Changes) > 0 {
+	d := &review.Drawing{From: s.Archive, Program: s.Program, Selection: text, Inline: true, LinkSlide: linksOfSlide}
+	var answered bool
+	if o.Metric == "" { // the tables have only the primary metric
+		var tables overtime.Answer
+		tables, answered = report.NewHistory(h).Tables()
+		sections, err := d.OverTime(r.Context(), s.Archive, c, tables)
+		if err == nil {
+			err = execute(w, "sections", sections)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	hasLead := slices.ContainsFunc(overtime.TablesOf(h.OverTime), func(t *overtime.Table) bool { return t.Reference != "" })
+	asked := o.By+o.Over != "" || o.Change != 0
+	if len(workloads.Links) > 1 && o.By == "" && o.Change == 0 && len(h.Changes) > 0 {
 		o.Change = 1 // a chart shows one workload
 	}
-	if err := execute(w, "changes", listOf(h, text, o)); err != nil {
-		return err
+	if !answered {
+		if err := execute(w, "changes", listOf(h, text, o)); err != nil {
+			return err
+		}
 	}
-	if len(workloads.Links) < 2 || o.Change != 0 {
+	if (len(workloads.Links) < 2 || o.Change != 0 || o.By != "") && (asked || !answered || !hasLead) {
+		if hasLead && !asked { // the page already has the slide
+			o.By = bySeries
+		}
 		figure, err := historyFigure(c, h, o)
-		d := &review.Drawing{From: s.Archive, Program: s.Program, Selection: text, Inline: true}
 		sections, err := sectionsOf(d, figure, err, c.Workloads[0], "history", o, text)
 		if err != nil {
 			return err
@@ -94,9 +117,15 @@ func (s *Server) history(w http.ResponseWriter, r *http.Request) error {
 	return s.end(w)
 }
 
+// linksOfSlide returns the downloads of a slide on what changed, and a link to its other form.
+func linksOfSlide(p chart.Provenance) []report.Link {
+	byThreads := address(historyPath, query(p.Selection, kinds.Options{By: "threads"})) + "#chart"
+	return append(files(p.Kind, query(p.Selection, kinds.OptionsOf(p))), report.Link{Name: "By nodes and threads", Address: byThreads})
+}
+
 // historyOptions reads and checks the options of a history.
 func historyOptions(r *http.Request) (o kinds.Options, err error) {
-	o = kinds.Options{Over: r.FormValue("over"), Margin: r.FormValue("margin"), Metric: r.FormValue("metric")}
+	o = kinds.Options{By: r.FormValue("by"), Over: r.FormValue("over"), Margin: r.FormValue("margin"), Metric: r.FormValue("metric")}
 	if text := r.FormValue("change"); text != "" {
 		if o.Change, err = strconv.Atoi(text); err != nil || o.Change < 1 {
 			return o, badRequestf("Invalid change %.20q: want its number in the list, from 1.", text)
@@ -112,12 +141,20 @@ func (s *Server) readHistory(ctx context.Context, e *selection.Expression, ids [
 	if err != nil {
 		return nil, nil, err
 	}
-	c, err := results.ForHistory(ctx, s.Archive, ids, e, criteria.Needs())
+	needs := criteria.Needs()
+	needs.Params = true // the subtitle gives their units
+	c, err := results.ForHistory(ctx, s.Archive, ids, e, needs)
 	if err != nil {
 		return nil, nil, explainNoRuns(err)
 	}
 	if len(c.Workloads) == 0 {
 		return nil, nil, &notFound{"There is nothing to draw: " + c.Nothing() + "."}
+	}
+	kind, _ := kinds.Find("history")
+	for _, l := range c.Workloads {
+		if err := kind.Read(ctx, s.Archive, l); err != nil {
+			return nil, nil, err
+		}
 	}
 	return c, criteria.HistoryIn(c), nil
 }

@@ -129,3 +129,37 @@ func TestHistoryPageRejectsBadParameters(t *testing.T) {
 		}
 	}
 }
+
+// twoWeeks returns two sessions in which b's lead over a falls from 2× to 1.25×.
+func twoWeeks() string {
+	csv := "workload,store,store_version,nodes,threads,op,ops,throughput,started_at\n"
+	for week, speed := range []int{1000, 1600} {
+		for repeat := range 6 {
+			started := fmt.Sprintf("2026-11-%02dT10:0%d:00Z", 2+7*week, repeat)
+			csv += fmt.Sprintf("kv,a,1.%d,3,8,set,9000,%d,%s\n", week, speed+3*repeat, started)
+			csv += fmt.Sprintf("kv,b,5.0,3,8,set,9000,%d,%s\n", 2000+5*repeat, started)
+		}
+	}
+	return csv
+}
+
+func TestPagesSayWhatChanged(t *testing.T) {
+	h := shown(t, imported(t, twoWeeks()), "")
+	for _, path := range []string{"/charts/history", "/compare", "/files/report.html"} {
+		body := get(h, "http://localhost"+path).Body.String()
+		_, first, _ := strings.Cut(body, "<section ")
+		first, _, _ = strings.Cut(first, "</section>")
+		if !strings.HasPrefix(first, `id="over-time"`) || !strings.Contains(first, "<svg") || !strings.Contains(first, "a 1.1</td>") || strings.Contains(body, `id="changes"`) {
+			t.Errorf("%s starts with %.300s", path, first)
+		}
+	}
+	for path, want := range map[string]string{
+		"/files/comparison.json":     `"over_time"`,
+		"/files/history.svg":         "b against a",
+		"/charts/history?by=threads": `id="chart"`,
+	} {
+		if !strings.Contains(get(h, "http://localhost"+path).Body.String(), want) {
+			t.Errorf("%s lacks %s", path, want)
+		}
+	}
+}

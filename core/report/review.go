@@ -33,17 +33,22 @@ type Review struct {
 	Draw func(l *comparison.Workload, suffix string) ([]Figure, error)
 	// Slides renders a workload's slides in the same way. It may be nil.
 	Slides func(l *comparison.Workload, suffix string) ([]Slide, error)
+	// Changes holds the [OverTimeSections] of the comparison.
+	Changes []Section
 }
 
 // NewPage builds the page: first the conclusion, then the evidence, and last the commands to
 // reproduce it.
-func NewPage(r Review) (Page, error) {
+func NewPage(r Review) (page Page, err error) {
 	r.Summarize(r.Differences, r.Experiments)
 	d := divide(r.Comparison)
 	if len(d.sized) > 0 {
-		return r.pageWithSizing(d.sized, d.unsized)
+		page, err = r.pageWithSizing(d.sized, d.unsized)
+	} else {
+		page, err = r.page()
 	}
-	return r.page()
+	r.addChanges(&page)
+	return page, err
 }
 
 // page builds the page of workloads that are not about sizing.

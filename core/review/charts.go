@@ -30,6 +30,8 @@ type Drawing struct {
 	Say func(error) string
 	// Link returns the links shown with a chart. It may be nil.
 	Link func(kinds.Chosen, *comparison.Workload) []report.Link
+	// LinkSlide is like Link, for the slides of [Drawing.OverTime] on a page without files.
+	LinkSlide func(chart.Provenance) []report.Link
 
 	glyphs map[string]bool // glyphs already defined in the page
 	slides []SlideFile
@@ -91,6 +93,7 @@ func (d *Drawing) drawKinds(ctx context.Context, l *comparison.Workload, suffix 
 		if chosen.Name == "verdict" {
 			chosen.Options.By, chosen.Options.Versus, chosen.Options.Margin, chosen.Options.Metric = d.By, d.Versus, d.Margin, d.Metric
 		}
+		chosen.Options.Selection = d.Selection
 		figure, err := chosen.Make(l, chosen.Options)
 		if errors.Is(err, kinds.ErrBy) || errors.Is(err, comparison.ErrSides) {
 			continue // there is only one group, or the groups have no setup in common

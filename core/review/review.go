@@ -36,9 +36,13 @@ func Page(ctx context.Context, from *archive.Archive, c *comparison.Comparison, 
 	if err := comparison.Explain(ctx, differences, from, nil); err != nil {
 		return report.Page{}, err
 	}
+	changes, err := d.OverTime(ctx, from, c, c.OverTime)
+	if err != nil {
+		return report.Page{}, err
+	}
 	return report.NewPage(report.Review{
 		Comparison: c, Differences: differences, Versus: asked.Versus, Title: asked.Title, Archive: asked.Archive, Command: asked.Command,
-		Experiments: experiments, Files: files,
+		Experiments: experiments, Files: files, Changes: changes,
 		Draw: func(l *comparison.Workload, suffix string) ([]report.Figure, error) {
 			return d.Workload(ctx, l, suffix)
 		},

@@ -18,12 +18,22 @@ import (
 // ErrHistory marks errors for options that do not suit a history.
 var ErrHistory = errors.New("history over")
 
-// History draws the history h of the comparison c. Unlike [Kind.Make], it continues across the
-// versions of a workload. If c has several workloads, [Options.Change] must select a change.
+// History draws the history h of the comparison c. If h has a table of experiments with a lead, it draws
+// that table, unless the options ask for more than a table has. Otherwise it draws the series. Unlike
+// [Kind.Make], it continues these across the versions of a workload, and if c has several workloads,
+// [Options.Change] must select a change.
 func History(c *comparison.Comparison, h *comparison.History, o Options) (chart.Figure, error) {
 	change, err := chosenChange(h, o)
 	if err != nil {
 		return chart.Figure{}, err
+	}
+	o.By, err = historyForm(o)
+	if err != nil {
+		return chart.Figure{}, err
+	}
+	o.Selection = c.Selection
+	if t := tableToDraw(c, h, o); t != nil {
+		return drawTable(c, t, o), nil
 	}
 	if len(c.Workloads) == 0 {
 		return chart.Figure{}, errkind.Errorf(ErrHistory, "there is nothing to draw: %s", c.Nothing())
@@ -215,10 +225,29 @@ func (v *historyView) missing() (lines []string) {
 	if len(v.unshown) > 0 {
 		lines = append(lines, "also changed: "+listFew(v.unshown))
 	}
+	if omitted := v.omittedParts(); len(omitted) > 0 {
+		lines = append(lines, "not shown: "+listFew(omitted))
+	}
 	if len(v.empty) > 0 {
 		lines = append(lines, "no value, because runs had too few samples or did not measure it: "+listFew(v.empty))
 	}
 	return append(lines, v.Notes...)
+}
+
+// omittedParts names the operations of the shown series that have no panel, unless a change or a metric was chosen.
+func (v *historyView) omittedParts() (names []string) {
+	if v.single || len(v.metrics) > 0 {
+		return nil
+	}
+	for _, s := range v.shown {
+		for _, line := range s.Lines {
+			drawn := slices.ContainsFunc(v.subjects, func(subject *comparison.HistoryLine) bool { return subject.Part == line.Part })
+			if !drawn && line.Part.Op != "" && hasValue(line) && !slices.Contains(names, line.Part.Name) {
+				names = append(names, line.Part.Name)
+			}
+		}
+	}
+	return names
 }
 
 // listFew joins the first few names, and counts the others.

@@ -71,7 +71,7 @@ func historyViewOf(l *comparison.Workload, h *comparison.History, o Options) (*h
 	if err != nil {
 		return nil, err
 	}
-	v.chooseSeries(key)
+	v.chooseSeries(key, o)
 	v.chooseSubjects(l)
 	v.axis = historyAxisOf(h, key, v.shown)
 	return v, nil
@@ -98,8 +98,8 @@ func (v *historyView) rankedEffects() []comparison.HistoryEffect {
 }
 
 // chooseSeries shows the series that changed, as far as they fit. It shows the other series only if
-// none changed. `over` is the key on the x axis.
-func (v *historyView) chooseSeries(over string) {
+// none changed, or if the options ask for them. `over` is the key on the x axis.
+func (v *historyView) chooseSeries(over string, o Options) {
 	var wanted []*comparison.HistorySeries // the most important first
 	for _, e := range v.rankedEffects() {
 		for _, shift := range append([]*comparison.HistoryShift{e.Typical}, e.Shifts...) {
@@ -108,15 +108,21 @@ func (v *historyView) chooseSeries(over string) {
 			}
 		}
 	}
-	if len(wanted) == 0 {
-		wanted = v.series
+	if len(wanted) == 0 || o.By == byThreads {
+		wanted = slices.Concat(wanted, v.series)
+	}
+	mostLines := mostHistoryLines
+	if namesStores(o.Selection) || o.By == byStore {
+		var stores int
+		wanted, stores = v.withEveryStore(wanted)
+		mostLines = max(mostLines, stores)
 	}
 	var by []string
 	if over != "nodes" && slices.ContainsFunc(v.series, func(s *comparison.HistorySeries) bool { return s.Nodes != v.series[0].Nodes }) {
 		by = []string{"nodes"}
 	}
-	v.slots = historySlots(wanted, by, over)
-	if finer := historySlots(wanted, append(by, "threads"), over); len(finer) > len(v.slots) {
+	v.slots = historySlots(wanted, by, over, mostLines)
+	if finer := historySlots(wanted, append(by, "threads"), over, mostLines); len(finer) > len(v.slots) {
 		v.slots = finer
 	}
 	for _, s := range v.series {
@@ -136,18 +142,38 @@ func (v *historyView) chooseSeries(over string) {
 	}
 }
 
+// withEveryStore follows each wanted series with those of the other stores in the same setup. It starts
+// with one series of each store, so that these always fit.
+func (v *historyView) withEveryStore(wanted []*comparison.HistorySeries) (all []*comparison.HistorySeries, stores int) {
+	for _, w := range wanted {
+		all = append(all, w)
+		for _, s := range v.series {
+			if s.Store != w.Store && s.Nodes == w.Nodes && s.Threads == w.Threads {
+				all = append(all, s)
+			}
+		}
+	}
+	var first []*comparison.HistorySeries
+	for _, s := range slices.Concat(all, v.series) {
+		if !slices.ContainsFunc(first, func(other *comparison.HistorySeries) bool { return other.Store == s.Store }) {
+			first = append(first, s)
+		}
+	}
+	return append(first, all...), len(first)
+}
+
 // entry returns the index of a shown series in the legend.
 func (v *historyView) entry(s *comparison.HistorySeries) int {
 	return slices.IndexFunc(v.legend, func(e chart.Series) bool { return slices.Equal(e.Words, v.slots[s].entry.Words) })
 }
 
 // historySlots assigns series to panels by some keys. It skips the series that do not fit.
-func historySlots(series []*comparison.HistorySeries, by []string, over string) map[*comparison.HistorySeries]historySlot {
+func historySlots(series []*comparison.HistorySeries, by []string, over string, mostLines int) map[*comparison.HistorySeries]historySlot {
 	slots, entries, panels := map[*comparison.HistorySeries]historySlot{}, map[string]bool{}, map[string]bool{}
 	for _, s := range series {
 		slot := historySlotOf(s, by, over)
 		entry := slot.entry.Name()
-		if (entries[entry] || len(entries) < mostHistoryLines) && (panels[slot.panel] || len(panels) < mostOfOneMetric) {
+		if (entries[entry] || len(entries) < mostLines) && (panels[slot.panel] || len(panels) < mostOfOneMetric) {
 			slots[s], entries[entry], panels[slot.panel] = slot, true, true
 		}
 	}

@@ -190,6 +190,8 @@ type Options struct {
 	Change int
 	// Basis repeats [chart.Provenance.Basis] in a chart that is redrawn from its own runs.
 	Basis string
+	// Selection is the text that selected the runs. A history omits no store if it names stores.
+	Selection string
 
 	servers *servers // set by Read
 
@@ -240,8 +242,8 @@ var All = []Kind{
 	{Name: "headroom", Help: "for a sizing experiment, each candidate's latency against\nmultiples of the load", ofSizing: true, described: true, fits: withSizing, make: headroom},
 	{Name: "heatmap", Help: "latency over time, as counts of operations by end time and latency",
 		Needs: []Input{Moments}, omits: ofIntervals, says: "each panel combines all runs of its setup", make: heatmap},
-	{Name: "history", Help: "the series and metrics that changed over time, with markers\nfor versions, builds and machines",
-		Flags: []string{"over", "margin", "metric", "change"}, Needs: []Input{Latency, Costs}, ofAnswers: true, described: true, make: history},
+	{Name: "history", Help: "each experiment's lead above the stores' own values or, without\na lead, the series that changed; with markers for versions,\nbuilds and machines",
+		Flags: []string{"by", "over", "margin", "metric", "change"}, Needs: []Input{Latency, Costs}, ofAnswers: true, described: true, make: history},
 	{Name: "latency", Help: "latency percentiles of each operation", Flags: []string{"floor", "brief"}, Needs: []Input{Latency}, make: latency, brief: briefLatency},
 	{Name: "outage", Help: "write downtime after a fault and time until throughput recovered,\nas bars with confidence intervals", Needs: []Input{Alike}, fits: withFaults, make: outage},
 	{Name: "recovery", Help: "the distribution of outage and recovery times of individual faults", Flags: []string{"published"}, Needs: []Input{Alike},

@@ -1,0 +1,65 @@
+package report
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/views/document"
+)
+
+// OverTimeSections returns a section for each table of an answer, in the same order. It has the
+// sentences, the table and the notes, but no slide.
+func OverTimeSections(a overtime.Answer) (sections []Section) {
+	const mostInFull, mostRows = 2, 24
+	tables := overtime.TablesOf(a)
+	for i, t := range tables {
+		s := Section{
+			ID:         "over-time" + phrase.If(i > 0, "-"+strconv.Itoa(i+1)),
+			Title:      "What changed" + phrase.If(len(tables) > 1, " in "+t.Title()),
+			Conclusion: &Conclusion{Findings: []Finding{{Text: t.Sentences[0], Aside: strings.Join(t.Sentences[1:], " ")}}},
+			Tables:     []Named{namedOverTime(t, allRows(t))},
+		}
+		if len(t.Notes) > 0 {
+			s.Groups = []Group{{Notes: t.Notes}}
+		}
+		if len(t.Rows) > mostRows || i >= mostInFull && len(t.Moves) == 0 {
+			s.Collapsed = "Show " + format.Count(len(t.Rows), "experiment")
+		}
+		sections = append(sections, s)
+	}
+	return sections
+}
+
+// addChanges puts the sections on what changed before the answer about several experiments, or after
+// that about one execution of a suite.
+func (r Review) addChanges(page *Page) {
+	if len(r.Changes) == 0 {
+		return
+	}
+	opening := len(page.Opening())
+	at := 0
+	if overtime.IsOfSuite(r.OverTime) {
+		at = opening
+	}
+	page.Sections = slices.Insert(page.Sections, at, r.Changes...)
+	for i := range opening + len(r.Changes) {
+		page.Sections[i].opens = true
+	}
+}
+
+// Tables returns the tables that precede the history's list of changes, and reports whether they replace it.
+func (h History) Tables() (_ overtime.Answer, replaceList bool) {
+	tables := h.tablesOverTime()
+	return overtime.NewAnswer(tables), h.isAnsweredBy(tables)
+}
+
+// SincePrevious returns the sentence that compares a suite's execution with the previous one, or "".
+func SincePrevious(c *comparison.Comparison) string {
+	sentence, _ := sincePrevious(c).(document.Paragraph)
+	return string(sentence)
+}
