@@ -40,6 +40,7 @@ var describedTypes = map[string]string{
 	"stats.Estimate":   "[estimate](json.md#estimates)",
 	"stats.Difference": "[difference](json.md#estimates)",
 	"comparison.Ratio": "[ratio](json.md#estimates)",
+	"overtime.Answer":  "[tables](json.md#what-changed)",
 	"sample.Op":        "string",
 	"workload.Figure":  "string",
 	"time.Time":        "time",

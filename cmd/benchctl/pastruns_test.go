@@ -146,9 +146,10 @@ func TestBinaryImprovedInPlace(t *testing.T) {
 	s.expectDrawn(t, "history", 64)
 	s.expectDrawn(t, "verdict --by experiment", 64)
 	s.expectExit(t, "benchctl compare --by store --vs etcd --fail-on 'throughput<-10%'", exitThreshold)
-	if both := s.pastReport(t, "experiment:3,4").Workloads[0]; len(both.Series) != 2*len(l.Series) || len(both.Summary.Experiments) != 2 {
-		t.Errorf("two named experiments are not shown separately: %+v", both)
+	if both := s.pastReport(t, "experiment:3,4").Workloads[0]; both.Summary.Headline != l.Summary.Headline {
+		t.Errorf("two named experiments that differ are pooled: %+v", both)
 	}
+	expectMentions(t, s.must(t, "benchctl report experiment:3,4"), "for redis to", "for etcd")
 }
 
 func TestTryOutAfterTheDemo(t *testing.T) {

@@ -97,9 +97,33 @@ func (r *resultReader) read(ctx context.Context, o *occasion) (all []*overtime.R
 		result.Experiment = o.experiment
 		result.Started = o.started
 		result.Incomplete = len(result.Cases) == 0 || source.lacksResult(runs)
+		if !result.Incomplete && hasUnevenRounds(result) {
+			result.Incomplete, err = r.wasStopped(ctx, o.experiment)
+		}
+		if err != nil {
+			return nil, err
+		}
 		all = append(all, result)
 	}
 	return all, nil
+}
+
+// hasUnevenRounds reports whether a result may be that of an experiment that was stopped between two runs.
+// It saves reading the plans of the others.
+func hasUnevenRounds(result *overtime.Result) bool {
+	rounds := result.Cases[0].Values[0].Estimate.N
+	return rounds < design.FewestRounds(result.Paired) || slices.ContainsFunc(result.Cases, func(c overtime.Case) bool {
+		return slices.ContainsFunc(c.Values, func(v overtime.Value) bool { return v.Estimate.N != rounds })
+	})
+}
+
+func (r *resultReader) wasStopped(ctx context.Context, id int64) (bool, error) {
+	e, err := r.Experiment(ctx, id)
+	if err != nil {
+		return false, err
+	}
+	remaining, err := (&Result{}).remainingOf(ctx, r.Archive, e)
+	return remaining > 0, err
 }
 
 // attemptsSource keeps the runs that a comparison reads, including those without a result.

@@ -13,6 +13,9 @@ import (
 
 // This file tells a change of the machine from that of a store, by the sides' own values.
 
+// leastShift is the smallest change of a value that a sentence names, as a logarithm. It is about 10 %.
+const leastShift = 2 * assumedVariation
+
 // ownShift is the change of one side's own value at a move.
 type ownShift struct {
 	side    string
@@ -22,7 +25,6 @@ type ownShift struct {
 }
 
 func (t *Table) ownShiftsAt(m Move) (all []ownShift) {
-	const least = 2 * assumedVariation
 	for _, other := range t.Moves { // a small step of one side may show only in a lead
 		switch {
 		case m.Gradual || other.Gradual || !t.isMain(other.line):
@@ -43,7 +45,7 @@ func (t *Table) ownShiftsAt(m Move) (all []ownShift) {
 		}
 		if known || m.Gradual {
 			changed := slices.ContainsFunc(t.changedIn(max(m.Row-1, 0), m.Row), func(c Change) bool { return c.side == l.side })
-			all = append(all, ownShift{l.side, shift, math.Abs(shift) >= least, changed})
+			all = append(all, ownShift{l.side, shift, math.Abs(shift) >= leastShift, changed})
 		}
 	}
 	return all
@@ -92,20 +94,46 @@ func suspectsMachine(shifts []ownShift) bool {
 
 // stateMachine states the newest changes that all sides shared while no lead moved.
 func (t *Table) stateMachine(leads []Move) (sentences []string) {
+	var shared []Move
 	for _, moves := range byRow(t.movesWhere(func(m Move) bool { return m.Name == "" })) {
 		m := moves[0]
 		withLead := slices.ContainsFunc(leads, func(lead Move) bool { return lead.Row == m.Row && lead.Gradual == m.Gradual })
-		shifts := t.ownShiftsAt(m)
-		if withLead || !together(shifts) || len(sentences) == mostStated {
-			continue
+		if !withLead && together(t.ownShiftsAt(m)) {
+			shared = append(shared, m)
 		}
-		when := " on " + t.Date(m.Row)
+	}
+	for ; len(shared) > 0 && len(sentences) < mostStated; shared = shared[1:] {
+		m := shared[0]
+		verb, when := "became", " on "+t.Date(m.Row)
 		if m.Gradual {
-			when = t.stateWhen(moves)
+			when = t.stateWhen(shared[:1])
+		} else if len(shared) > 1 && t.undoes(m, shared[1]) {
+			shared = shared[1:]
+			verb, when = "were", t.stateRows(shared[0].Row, m.Row-1)
 		}
-		sentences = append(sentences, t.stateShared(shifts)+when+blameMachine(shifts))
+		shifts := t.ownShiftsAt(shared[0])
+		sentences = append(sentences, t.stateShared(shifts, verb)+when+blameMachine(shifts))
 	}
 	return sentences
+}
+
+// undoes reports whether a shared move returns to the level before an earlier one.
+func (t *Table) undoes(m, earlier Move) bool {
+	return !earlier.Gradual && math.Abs(meanShift(t.ownShiftsAt(m))+meanShift(t.ownShiftsAt(earlier))) < leastShift
+}
+
+func (t *Table) stateRows(first, last int) string {
+	if first == last {
+		return " on " + t.Date(first)
+	}
+	return " from " + t.Date(first) + " to " + t.Date(last)
+}
+
+func meanShift(shifts []ownShift) (mean float64) {
+	for _, s := range shifts {
+		mean += s.shift / float64(len(shifts))
+	}
+	return mean
 }
 
 // stateMachineAt returns a clause on a change of the machine at one row, or "".
@@ -116,7 +144,7 @@ func (t *Table) stateMachineAt(row int) string {
 	}
 	shifts := t.ownShiftsAt(t.Moves[i])
 	if together(shifts) {
-		return t.stateShared(shifts) + blameMachine(shifts)
+		return t.stateShared(shifts, "became") + blameMachine(shifts)
 	}
 	return phrase.If(suspectsMachine(shifts), t.stateOwnValues(t.Moves[i]))
 }
@@ -127,18 +155,16 @@ func blameMachine(shifts []ownShift) string {
 }
 
 // stateShared returns a clause such as "alpha and beta both became about 30 % slower".
-func (t *Table) stateShared(shifts []ownShift) string {
+func (t *Table) stateShared(shifts []ownShift, verb string) string {
 	var sides []string
-	mean := 0.0
 	for _, s := range shifts {
 		sides = append(sides, s.side)
-		mean += s.shift / float64(len(shifts))
 	}
 	all := "all"
 	if len(sides) == 2 {
 		all = "both"
 	}
-	return strings.Join([]string{finding.List(sides), all, "became about", t.stateSize(mean)}, " ")
+	return strings.Join([]string{finding.List(sides), all, verb, "about", t.stateSize(meanShift(shifts))}, " ")
 }
 
 // ValueHeading names the values of an operation in a table or on an axis, as in "writes/s".

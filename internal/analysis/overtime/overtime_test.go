@@ -118,7 +118,7 @@ func TestWhatChanged(t *testing.T) {
 		"an upgrade in the last":   {append(times(11, usual), upgraded), []int64{12}, false, nil},
 		"an upgrade to no effect":  {[]week{usual, {version: "1.1", alpha: 1, machine: 1}}, nil, false, []string{"although alpha went"}},
 		"a slower machine in two":  {[]week{usual, slow}, nil, true, []string{"30 % slower"}},
-		"one slow week":            {slices.Concat(times(5, usual), times(1, slow), times(6, usual)), nil, true, []string{"30 % slower on 13 Apr"}},
+		"one slow week":            {slices.Concat(times(5, usual), times(1, slow), times(6, usual)), nil, true, []string{"were about 30 % slower on 13 Apr"}},
 		"an upgrade, then that":    {[]week{usual, usual, upgraded, both}, []int64{3}, true, []string{"about 30 % slower"}},
 		"both at once":             {[]week{usual, both}, []int64{2}, true, []string{"fell from 2.0× to 1.5×", "beta became 30 % slower"}},
 		"a reversal":               {[]week{usual, reversed}, []int64{2}, false, []string{"2.0× for beta to 1.3× for alpha"}},
