@@ -47,6 +47,35 @@ type Outage struct {
 	IsTimeout bool `json:"is_timeout,omitempty"`
 	// Clients is nil unless the experiment is pooled and the run has its evidence or its samples.
 	Clients *ClientImpact `json:"clients,omitempty"`
+	// Library is nil unless the driver can open clients as the store's own library sets them up.
+	Library *LibraryImpact `json:"library,omitempty"`
+	// SessionTimeout is that of the members' ephemeral keys, or 0 if it is not known.
+	SessionTimeout time.Duration `json:"session_timeout_ns,omitempty"`
+}
+
+// LibraryImpact describes what clients of the store's own library went through in one failover. They have
+// all endpoints, and reconnect only as the library does.
+type LibraryImpact struct {
+	Name string `json:"name"` // with its version, such as "clientv3 3.7.4"
+	// Settings names the departures from the library's defaults, such as "keep-alive pings every 10s".
+	Settings string `json:"settings,omitempty"`
+	// Remedy is the client setting that helps, in the library's own terms, and RemedyOption is the value of
+	// --option that measures it. Both are empty if the driver knows none, or if it is in use.
+	Remedy       string `json:"remedy,omitempty"`
+	RemedyOption string `json:"remedy_option,omitempty"`
+	// Back is the time from the failure until no more requests failed or stalled.
+	Back time.Duration `json:"back_ns"`
+	// AtLeast means that the clients had not recovered when the observation ended, after Back.
+	AtLeast bool `json:"at_least,omitempty"`
+	// Failed of the Requests that were due between the failure and Back were not served within the timeout.
+	Requests int64 `json:"requests"`
+	Failed   int64 `json:"failed"`
+	// MembersLost of the Members lost their ephemeral key. It is nil if that is unknown.
+	Members     int  `json:"members,omitempty"`
+	MembersLost *int `json:"members_lost,omitempty"`
+
+	// Served is the timeline of the requests that were served in time.
+	Served []ServedShare `json:"-"`
 }
 
 // ClientImpact describes what the clients of the stated load went through in one failover.
