@@ -41,9 +41,12 @@ func (c Curves) only(series []int) Mark {
 func (c Curves) has(series int) bool { return len(c.Series[series]) > 0 }
 
 func (c Curves) draw(a area) {
+	const fewCurves = 4
 	width := 1.6 * a.theme.scale
 	if c.Thin {
 		width /= 2
+	} else if !a.of.lacksKey() && len(a.looks) <= fewCurves { // the key states the results of these curves
+		width *= 1.7
 	}
 	for i, look := range a.looks {
 		a := c.areaOf(a, i, width)

@@ -114,7 +114,7 @@ func (p Panel) frame(c draw.Canvas, theme Theme, labels int) (bottom, top vg.Len
 	bottom, top = c.Min.Y+theme.Label.Font.Size*1.5, c.Max.Y
 	top -= theme.Panel.Font.Size * lineHigh * vg.Length(len(p.title(c, theme)))
 	top -= p.findingsHeight(c, theme)
-	top -= p.headroom(c, theme) + p.key(theme, c.Size().X).height(theme)
+	top -= p.headroom(c, theme) + p.key(theme, c.Size().X).height()
 	if labels > 0 {
 		top -= theme.Value.Font.Size * (2.3 + 1.3*vg.Length(labels-1))
 	} else {
@@ -168,7 +168,7 @@ func (p Panel) draw(c draw.Canvas, theme Theme, looks []look, labels int, ticks 
 	above -= p.findingsHeight(c, theme)
 	legend := p.key(theme, c.Size().X)
 	legend.draw(c, above, theme, looks)
-	above -= legend.height(theme)
+	above -= legend.height()
 	theme.lines(c, above, theme.Value, p.label(c, theme)) // above the axis, to avoid rotated text
 	if label := p.XLabel; label != "" {
 		if p.X != nil && p.X.Log {

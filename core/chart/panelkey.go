@@ -1,6 +1,8 @@
 package chart
 
 import (
+	"slices"
+
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 )
@@ -9,6 +11,7 @@ import (
 type panelKey struct {
 	points  Points
 	style   draw.TextStyle
+	size    vg.Length // of the font before it shrinks to fit
 	columns int
 }
 
@@ -25,10 +28,21 @@ func (p Panel) keyedPoints() Points {
 
 func (p Panel) lacksKey() bool { return p.keyedPoints().Key == nil }
 
+func (p Panel) hasCurves() bool {
+	return slices.ContainsFunc(p.Marks, func(m Mark) bool {
+		_, curves := m.(Curves)
+		return curves
+	})
+}
+
 // key lays out the panel's own legend. Many entries take two columns, if they stay legible.
 func (p Panel) key(theme Theme, width vg.Length) panelKey {
 	const mostRows, leastScale = 3, 0.7
 	k := panelKey{points: p.keyedPoints(), style: theme.Value, columns: 1}
+	if p.hasCurves() { // curves have no labels, so their key states the results
+		k.style = sized(theme.Label, 1.15)
+	}
+	k.size = k.style.Font.Size
 	widest := vg.Length(1)
 	for _, text := range k.points.Key {
 		widest = max(widest, k.style.Width(written(k.style, text)))
@@ -44,18 +58,18 @@ func (p Panel) key(theme Theme, width vg.Length) panelKey {
 func (k panelKey) rows() int { return (len(k.points.Key) + k.columns - 1) / k.columns }
 
 // height includes a gap below the entries. It does not depend on their font, so that panels line up.
-func (k panelKey) height(theme Theme) vg.Length {
+func (k panelKey) height() vg.Length {
 	if k.rows() == 0 {
 		return 0
 	}
-	return theme.Value.Font.Size * (lineHigh*vg.Length(k.rows()) + 0.5)
+	return k.size * (lineHigh*vg.Length(k.rows()) + 0.5)
 }
 
 func (k panelKey) draw(c draw.Canvas, top vg.Length, theme Theme, looks []look) {
 	width := c.Size().X / vg.Length(k.columns)
 	for i, text := range k.points.Key {
 		x := c.Min.X + width*vg.Length(i/k.rows())
-		y := top - theme.Value.Font.Size*lineHigh*(vg.Length(i%k.rows())+0.5)
+		y := top - k.size*lineHigh*(vg.Length(i%k.rows())+0.5)
 		k.points.key(c, theme, looks[i], x, y, keyWidth)
 		text = elided(k.style, text, width-keyWidth-keyGap)
 		theme.text(c, k.style, x+keyWidth+keyGap, y+k.style.Font.Size*centre, draw.XLeft, draw.YCenter, text)

@@ -78,6 +78,8 @@ type Candidate struct {
 
 	Positions []int `json:"-"` // of its runs in the plan
 
+	failovers // set by [Sizing.Verdict]
+
 	runs             []*targetRun
 	pooled           map[float64][]pooledRun // by multiple; nil unless the experiment is pooled
 	fatal            []float64               // the multiples at which a run failed or lost a node

@@ -31,10 +31,10 @@ func (s *Sizing) Headrooms() []string { return s.finding().Headrooms() }
 
 // Failovers returns a sentence on the outages. One on the failed nodes that each cluster size survives
 // follows, if that is known and equal for all stores.
-// If the clients were observed, a sentence for each store and failure follows instead.
+// If the clients were observed, it returns the finding about them, and the client settings that help.
 func (s *Sizing) Failovers() []string {
 	if found := s.failoverFinding(); len(found.Stores) > 0 {
-		return found.Sentences()
+		return append([]string{found.Headline()}, found.Remedies()...)
 	}
 	var all Candidate
 	byStore := map[string][]Outage{}

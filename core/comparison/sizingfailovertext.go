@@ -11,12 +11,9 @@ import (
 )
 
 // Clause returns the failure as in "the leader crashes".
-func (f LeaderFailure) Clause() string {
-	if f == LeaderSilence {
-		return "the leader goes silent"
-	}
-	return "the leader crashes"
-}
+func (f LeaderFailure) Clause() string { return finding.StateFailure(f == LeaderSilence) }
+
+type failovers = finding.Failing
 
 // storeAndSettings names a candidate without its size.
 func (c *Candidate) storeAndSettings() string {
@@ -43,35 +40,58 @@ func (s *Sizing) FailoverExamples() (examples []*Candidate) {
 
 func (s *Sizing) failoverFinding() (found finding.LeaderFailures) {
 	for _, c := range s.FailoverExamples() {
-		r := c.runs[0]
-		store := finding.FailingStore{
-			Name:    c.storeAndSettings(),
-			Setting: r.Guarantees.FailureDetection,
-			Crash:   c.WorstOutage(LeaderCrash).finding(),
-			Silence: c.WorstOutage(LeaderSilence).finding(),
-		}
-		if option := r.Guarantees.FailureDetectionOption; option != "" {
-			store.Option = c.Store + "." + option + "=" + r.Setup.Options[option]
-		}
-		found.Timeout = r.Setup.Timeout
-		found.Stores = append(found.Stores, store)
+		found.Stores = append(found.Stores, c.failures())
 	}
 	return found
 }
 
-func (o *Outage) finding() *finding.Recovery {
+func (c *Candidate) failures() finding.FailingStore {
+	store := finding.FailingStore{Name: c.storeAndSettings(), Crash: c.recovery(LeaderCrash), Silence: c.recovery(LeaderSilence)}
+	if store.Crash == nil && store.Silence == nil {
+		return store
+	}
+	r := c.runs[0]
+	store.Setting = r.Guarantees.FailureDetection
+	store.Timeout = r.Setup.Timeout
+	store.Disturbed = c.disturbedFailover()
+	if option := r.Guarantees.FailureDetectionOption; option != "" {
+		store.Option = c.Store + "." + option + "=" + r.Setup.Options[option]
+	}
+	return store
+}
+
+func (c *Candidate) recovery(failure LeaderFailure) *finding.Recovery {
+	o := c.WorstOutage(failure)
 	if o == nil || o.Clients == nil {
 		return nil
 	}
-	return &finding.Recovery{
-		Store:         finding.Wait{Time: o.Duration, AtLeast: o.AtLeast},
-		Clients:       finding.Wait{Time: o.Clients.Back, AtLeast: o.Clients.AtLeast},
-		Failed:        o.Clients.Failed,
-		Hung:          o.Clients.Hung,
-		WithoutReads:  o.Clients.WithoutReads,
-		ReadsTimedOut: o.Clients.ReadsTimedOut,
-		MembersLost:   o.Clients.MembersLost,
+	r := &finding.Recovery{
+		Store:          finding.Wait{Time: o.Duration, AtLeast: o.AtLeast},
+		Clients:        finding.Wait{Time: o.Clients.Back, AtLeast: o.Clients.AtLeast},
+		Failed:         o.Clients.Failed,
+		Hung:           o.Clients.Hung,
+		WithoutReads:   o.Clients.WithoutReads,
+		Members:        o.Clients.Members,
+		MembersLost:    o.Clients.MembersLost,
+		SessionTimeout: o.SessionTimeout,
 	}
+	for i, repeat := range c.Outages {
+		if l := repeat.Library; l != nil && repeat.Failure == failure {
+			r.Library = r.Library.Worse(&finding.Library{
+				Outage:       i,
+				Name:         l.Name,
+				Settings:     l.Settings,
+				Remedy:       l.Remedy,
+				RemedyOption: l.RemedyOption,
+				Back:         finding.Wait{Time: l.Back, AtLeast: l.AtLeast},
+				Requests:     l.Requests,
+				Failed:       l.Failed,
+				Members:      l.Members,
+				MembersLost:  l.MembersLost,
+			})
+		}
+	}
+	return r
 }
 
 // FailoverAdvice returns the sentences on the settings that govern the failovers of a pooled experiment.
@@ -83,7 +103,7 @@ func (s *Sizing) FailoverNotes() []string {
 	for i := range found.Stores {
 		found.Stores[i].Option = "" // an audience needs only the setting
 	}
-	return slices.Concat(found.KeptMembers(), found.Advice())
+	return found.Advice()
 }
 
 // formatBothOutages returns the longest outages after a crash and after silence, as in "1.2/13 s".

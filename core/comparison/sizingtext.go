@@ -26,6 +26,7 @@ import (
 func (s *Sizing) Verdict(violated int) *FinalVerdict {
 	attempts := Attempts{Violated: violated}
 	for _, c := range s.Candidates {
+		c.failovers = finding.NewFailing(c.failures())
 		if len(c.needed(s.Measures, c.unattempted)) > 0 {
 			attempts.Missing++
 		}
@@ -42,7 +43,7 @@ func (s *Sizing) Verdict(violated int) *FinalVerdict {
 	v := &FinalVerdict{
 		Status:    statuses[found.Status],
 		Headline:  found.Headline(),
-		Findings:  slices.Concat(s.WhoMeets(), found.Shares()),
+		Findings:  slices.Concat(s.WhoMeets(), found.Shares(), s.failoverFinding().Warnings()),
 		Obstacles: Attempts{Violated: violated}.Obstacles(),
 		Sizing:    s,
 	}
@@ -98,13 +99,31 @@ func (s *Sizing) finding() finding.Sizing {
 			Met:            c.Stated().count(StepPass),
 			Name:           c.Name(),
 			Status:         c.status(),
-			Headroom:       c.headroom(),
+			Headroom:       orZero(c.Headroom),
 			MachineLimited: c.MachineLimited,
 			CloseAt:        closeAt,
 			PassedAbove:    passedAbove,
+			MissedAt:       orZero(c.MissedAt),
+			Failures:       c.failures(),
+			Usage:          c.usage(s.Latency()),
 		})
 	}
 	return found
+}
+
+// usage returns the latency and the resource usage at the stated load. Memory that an option reserves
+// says little about the store, so it counts as unknown.
+func (c *Candidate) usage(latency CapacityMeasure) []finding.Usage {
+	slowest, _ := c.Stated().Worst(latency)
+	cores, memory := orZero(c.Cores), orZero(c.Memory)
+	if len(c.runs) > 0 && c.runs[0].ReservedMemory() != "" {
+		memory = 0
+	}
+	return []finding.Usage{
+		{Name: latency.Name, Value: slowest, Text: latency.Format(slowest)},
+		{Name: "memory", Value: memory, Text: format.Size(int64(memory))},
+		{Name: "CPU", Value: cores, Text: fmt.Sprintf("%.2f cores", cores)},
+	}
 }
 
 // passAboveClose returns the first multiple from the stated load on that is too close to call, and the highest
@@ -132,12 +151,7 @@ func (c *Candidate) Unsteady() bool {
 	return slices.ContainsFunc(c.runs, func(r *targetRun) bool { return r.warned(warning.WarmUpNotSteady.Code).Code != "" })
 }
 
-func (c *Candidate) headroom() float64 {
-	if c.Headroom == nil {
-		return 0
-	}
-	return *c.Headroom
-}
+func orZero(value *float64) float64 { return *cmp.Or(value, new(0.0)) }
 
 // Target returns the target of a measure in words, such as "p99 < 50 ms".
 func (s *Sizing) Target(m CapacityMeasure) string {
@@ -164,7 +178,7 @@ func (s *Sizing) targetStatuses() (found finding.Targets) {
 		named := finding.Candidate{Store: c.Store, Settings: settings, Statuses: map[string]gate.Status{}}
 		named.Size[finding.Nodes] = strconv.Itoa(c.Nodes)
 		if c.Result == StepPass {
-			named.Headroom = c.headroom()
+			named.Headroom = orZero(c.Headroom)
 		}
 		deciding := CapacityStep{Runs: slices.Concat(c.Stated().deciding(), c.Failover)}
 		specific := slices.ContainsFunc(s.Measures, deciding.Misses)

@@ -142,7 +142,7 @@ func VerdictSection(v *comparison.FinalVerdict) Section {
 			s.verdict.Lines = append(s.verdict.Lines, v.Sizing.Recommendation)
 		}
 		s.Tables = []Named{{Name: describeCandidatesTable(v.Sizing), Table: candidatesTable(v.Sizing)}}
-		s.Tables = append(s.Tables, failoverTables(v.Sizing, v.Sizing.Candidates)...)
+		s.Tables = append(s.Tables, failoverTables(v.Sizing, v.Sizing.Candidates, true)...)
 		s.Groups = []Group{{"Notes", slices.Concat(sizingConditions(v.Sizing), v.Sizing.Details, v.Notes)}}
 		if v.Sizing.Command != "" {
 			s.Groups[0].Notes = append(s.Groups[0].Notes, introduceCommand(v.Sizing))

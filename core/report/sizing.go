@@ -35,7 +35,7 @@ func describeSizingSteps(s *comparison.Sizing) string {
 func sizingDocument(s *comparison.Sizing, notes []string) document.Block {
 	return document.Document{
 		document.Compact{candidatesTable(s).keyedBlock(2), document.Paragraph(describeCandidatesTable(s))},
-		failoverBlock(s, s.FailoverExamples()),
+		failoverBlock(s, s.FailoverExamples(), false),
 		document.Compact{document.Notes(slices.Concat(sizingConditions(s), notes), shortList(s.Details))},
 		remoteHostsAdvice(s),
 		document.Paragraph(s.Recommendation),

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -19,36 +20,65 @@ func describeFailoverColumn(s *comparison.Sizing) string {
 }
 
 // failoverBlock shows what the clients of some candidates went through.
-func failoverBlock(s *comparison.Sizing, candidates []*comparison.Candidate) document.Block {
-	tables := failoverTables(s, candidates)
-	if len(tables) == 0 {
-		return nil
+func failoverBlock(s *comparison.Sizing, candidates []*comparison.Candidate, full bool) document.Block {
+	var doc document.Document
+	for _, t := range failoverTables(s, candidates, full) {
+		doc.Add(document.Compact{t.keyedBlock(1), document.Paragraph(t.Name)})
 	}
-	return document.Compact{tables[0].keyedBlock(1), document.Paragraph(tables[0].Name)}
+	return doc
 }
 
-// failoverTables returns one table, or none if no clients were observed in a failover.
-func failoverTables(s *comparison.Sizing, candidates []*comparison.Candidate) []Named {
-	if len(s.FailoverExamples()) == 0 {
+// failoverTables returns a table for the clients of the stores' libraries, and one for benchctl's clients.
+// Unless it is `full`, the second has only the failovers that the first lacks. Empty tables are omitted.
+func failoverTables(s *comparison.Sizing, candidates []*comparison.Candidate, full bool) (tables []Named) {
+	examples := finding.FailuresOf(s.FailoverExamples())
+	if len(examples.Stores) == 0 {
 		return nil
 	}
-	t := Table{Columns: []Column{{"leader failure", false}, {"store back", true}, {"clients back", true}, {"failed", true}, {"reads", false}, {"members", true}}}
+	first := Column{"leader failure", false}
 	sameSetup := !slices.ContainsFunc(candidates, func(c *comparison.Candidate) bool { return c.Setup != candidates[0].Setup })
 	if sameSetup {
-		t.Columns[0] = Column{"leader of " + candidates[0].Setup, false}
+		first.Name = "leader of " + candidates[0].Setup
 	}
-	for _, c := range candidates {
+	shown := finding.FailuresOf(candidates)
+	libraries := Table{Columns: []Column{first, {"store back", true}, {shown.NameClients(), true}, {"failed", true}, {"members", true}, {"benchctl", true}}}
+	own := Table{Columns: []Column{first, {"store back", true}, {"clients back", true}, {"failed", true}, {"reads", false}, {"members", true}}}
+	for i, c := range candidates {
 		name := c.Name()
 		if sameSetup {
 			name = c.Store
 		}
 		for _, failure := range []comparison.LeaderFailure{comparison.LeaderCrash, comparison.LeaderSilence} {
-			if o := c.WorstOutage(failure); o != nil && o.Clients != nil {
-				t.Rows = append(t.Rows, failoverRow(name, o))
+			r := shown.Stores[i].After(failure == comparison.LeaderSilence)
+			if r != nil && r.Library != nil {
+				libraries.Rows = append(libraries.Rows, libraryRow(name+", "+string(failure), r))
+			}
+			if r != nil && (r.Library == nil || full) {
+				own.Rows = append(own.Rows, failoverRow(name, c.WorstOutage(failure)))
 			}
 		}
 	}
-	return []Named{{Name: strings.Join(s.FailoverAdvice(), " "), Table: t}}
+	if len(libraries.Rows) > 0 {
+		caption := "These are " + cmp.Or(examples.Libraries(), shown.Libraries()) + ", until they are back. The last column is the time for " + examples.OwnClients() + "."
+		tables = append(tables, Named{Name: caption, Table: libraries})
+	}
+	if len(own.Rows) > 0 {
+		tables = append(tables, Named{Name: "These are " + examples.OwnClients() + ". A library's default clients can fare worse.", Table: own})
+	}
+	if len(tables) == 0 {
+		return nil
+	}
+	last := &tables[len(tables)-1]
+	last.Name = strings.Join(slices.Concat([]string{strings.TrimSpace(last.Name + " " + examples.Sessions())}, s.FailoverAdvice()), " ")
+	return tables
+}
+
+func libraryRow(name string, r *finding.Recovery) []string {
+	members := unknownCell
+	if lost := r.Library.MembersLost; lost != nil {
+		members = fmt.Sprintf("%d/%d lost", *lost, r.Library.Members)
+	}
+	return []string{name, r.Store.String(), r.Library.Back.String(), cmp.Or(r.Library.FailedShare(), unknownCell), members, r.Clients.String()}
 }
 
 func failoverRow(name string, o *comparison.Outage) []string {

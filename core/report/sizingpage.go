@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -72,8 +73,9 @@ func (t Terminal) withSizing(c *comparison.Comparison, sized []sizedWorkload, re
 		v := l.verdict
 		doc.Add(searchSection(c, sizingHeading(c, l), v), optional(rankFurtherFindings, document.Sentences(otherExperiments(l.Workload))))
 		if t.More == "" {
-			if len(v.Sizing.FailoverExamples()) < len(v.Sizing.Candidates) {
-				doc.Add(failoverBlock(v.Sizing, v.Sizing.Candidates))
+			examples := v.Sizing.FailoverExamples()
+			if len(examples) < len(v.Sizing.Candidates) || finding.FailuresOf(examples).Libraries() != "" {
+				doc.Add(failoverBlock(v.Sizing, v.Sizing.Candidates, true))
 			}
 			doc.Add(document.Paragraph(describeSizingSteps(v.Sizing)), sizingStepsTable(v.Sizing).keyedBlock(2), resultsBlock(l.Workload, l.Summarize(), nil))
 		}

@@ -194,12 +194,12 @@ func TestFailuresAreSpreadOverTheRuns(t *testing.T) {
 }
 
 func TestTheFailoverTimelineFitsASlide(t *testing.T) {
-	for _, count := range []int{2, 3, 18} {
+	for _, count := range []int{1, 2, 4, 18} {
 		t.Run(fmt.Sprint(count), func(t *testing.T) {
 			c := sizeFailing(t, slices.Repeat([]failingStore{{crash: time.Second, silence: 12 * time.Second}}, count), 1, "outage<20s")
 			check(t, c.Workloads[0].JudgeSizings(func(int64) (*comparison.FinalVerdict, error) { return c.Verdict, nil }))
 			f := drawSlidesOf(t, c.Workloads[0], kinds.OfSizing()[2:])[0]
-			if len(f.Series) != count || len(f.Panels) != 4 || !strings.Contains(f.Subtitle, "shorter") {
+			if len(f.Series) != count || len(f.Panels) != 2 || !strings.Contains(f.Subtitle, "benchctl's clients") || !strings.Contains(f.Findings[0], "shorter") {
 				t.Errorf("%d series in %d panels: %s", len(f.Series), len(f.Panels), f.Subtitle)
 			}
 		})

@@ -60,8 +60,10 @@ func drawSlidesOf(t *testing.T, l *comparison.Workload, slides []kinds.Chosen) (
 				t.Errorf("%s names the parameter %s", chosen.Name, sizing.Param)
 			}
 			if dir := os.Getenv("CHART_PICTURES"); dir != "" {
-				name := picture.FileName(filepath.Base(t.Name()) + "-" + chosen.Name + ".svg")
-				check(t, os.WriteFile(filepath.Join(dir, name), svg.Bytes(), 0o600))
+				name := picture.FileName(filepath.Base(t.Name()) + "-" + chosen.Name + ".png")
+				var png bytes.Buffer
+				check(t, picture.Render(&png, chart.PNG, chart.SlidePreset))
+				check(t, os.WriteFile(filepath.Join(dir, name), png.Bytes(), 0o600))
 			}
 		}
 	}

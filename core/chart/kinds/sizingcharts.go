@@ -166,8 +166,8 @@ func isOpen(result comparison.StepResult) bool {
 	return result == comparison.StepNotJudged || result == comparison.StepTooClose
 }
 
-// drawnSteps returns the steps of a candidate that describe the store. Above the stated load, they end with
-// the first that did not pass, or before it if this machine was the limit. The slide's findings say so.
+// drawnSteps returns the steps of a candidate up to the first from the stated load on that did not pass,
+// whatever the reason.
 // A step that is too close to call does not hide a higher one that passed.
 func drawnSteps(s *comparison.Sizing, c *comparison.Candidate) []comparison.CapacityStep {
 	highestPass := 0.0
@@ -180,11 +180,8 @@ func drawnSteps(s *comparison.Sizing, c *comparison.Candidate) []comparison.Capa
 		passedAbove := step.Result == comparison.StepTooClose && step.Size < highestPass
 		return step.Size >= sizing.Stated && step.Result != comparison.StepPass && !passedAbove
 	})
-	switch {
-	case !s.Pooled || end < 0:
+	if !s.Pooled || end < 0 {
 		return c.Steps
-	case c.Steps[end].Size > sizing.Stated && c.Steps[end].MachineLimited():
-		return c.Steps[:end]
 	}
 	return c.Steps[:end+1]
 }

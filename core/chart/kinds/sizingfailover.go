@@ -2,7 +2,6 @@ package kinds
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/benchctl/benchctl/core/chart"
@@ -11,50 +10,45 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 )
 
-// failoverTimeline draws the share of the requests that were served in time around each failure. Writes and
-// reads have their own panels, because many reads would hide an outage of the writes.
+// failoverTimeline draws the share of the requests that were served in time around each failure. Its thick
+// lines are the clients of the stores' libraries, or else the writes of benchctl's clients.
 func failoverTimeline(l *comparison.Workload) chart.Figure {
 	s := l.Verdict.Sizing
 	examples := s.FailoverExamples()
-	subtitle := "The load is " + describeMeasuredLoad(s) + ". " + strings.Join(s.FailoverNotes(), " ")
-	f := sizingFigure(l, s.Failovers(), subtitle, describeFailovers(s))
-	f.ListFindings = true
+	found := finding.FailuresOf(examples)
+	f := sizingFigure(l, s.Failovers(), "", describeFailovers(s))
+	f.Subtitle = "Thick lines are writes and thin lines are reads of " + found.OwnClients() + ". " + found.Sessions()
+	if found.Libraries() != "" {
+		f.Subtitle = "Thick lines and figures: " + found.Libraries() + ". Thin lines: writes of " + found.OwnClients() + ". " + found.Sessions()
+	}
+	f.SlideFooter = slices.Insert(f.SlideFooter, 1, describeMeasuredLoad(s))
+	f.Notes = append(f.Notes, "a silent leader stops answering, as when its machine loses power")
+	if found.Sessions() != "" {
+		f.Notes = append(f.Notes, "a member is a client with an ephemeral key")
+	}
+	if s.BriefLoad() != "" {
+		f.SlideFooter = slices.Insert(f.SlideFooter, len(f.SlideFooter)-1, s.BriefLoad())
+	}
+	advice := s.FailoverNotes()
+	if len(f.Findings) == 0 && len(advice) > 0 {
+		f.Findings, advice = advice[:1], advice[1:]
+	}
+	f.Notes = append(f.Notes, advice...)
 	f.Warnings = slices.Concat(s.OutageDoubts(), f.Warnings)
 	for _, c := range examples {
 		f.Series = append(f.Series, candidateSeries(c))
 	}
-	var inTime time.Duration
-	for _, failure := range []comparison.LeaderFailure{comparison.LeaderCrash, comparison.LeaderSilence} {
-		writes := make([][]chart.Point, len(examples))
-		reads := make([][]chart.Point, len(examples))
-		back := make([][]chart.Point, len(examples))
-		for i, c := range examples {
-			o := c.WorstOutage(failure)
-			if o == nil || o.Clients == nil {
-				f.Missing = append(f.Missing, c.Name()+" was not measured when "+failure.Clause())
-				continue
-			}
-			writes[i] = servedPoints(o.Clients.Writes)
-			reads[i] = servedPoints(o.Clients.Reads)
-			if !o.Clients.AtLeast {
-				back[i] = []chart.Point{{X: o.Clients.Back.Seconds(), Y: 1}}
-			}
-			inTime = o.Clients.InTime
-		}
-		when := capital(strings.TrimPrefix(failure.Clause(), "the "))
-		f.Panels = slices.Concat(f.Panels, servedPanel(when+": writes", writes, back), servedPanel(when+": reads", reads, back))
-	}
+	f.Panels = slices.Concat(servedPanel(examples, comparison.LeaderCrash), servedPanel(examples, comparison.LeaderSilence))
 	for _, c := range s.Candidates {
 		if !slices.ContainsFunc(examples, func(e *comparison.Candidate) bool { return e.Store == c.Store }) {
 			f.Missing = append(f.Missing, "no failover was measured for "+c.Name())
 		}
 	}
-	if len(f.Panels) > 0 {
-		f.Panels[0].YLabel = "share served within " + format.ExactDuration(inTime)
+	if len(f.Panels) == 1 {
+		f.Missing = append(f.Missing, "only one kind of failure was measured")
 	}
 	f.Columns = len(f.Panels)
-	f.XLabel = "seconds from the failure until a request was due; a marker shows when the last disrupted request ended"
-	f.Notes = append(f.Notes, "a silent leader stops answering, as when its machine loses power")
+	f.XLabel = "seconds after the failure; a marker shows when the last disrupted request ended"
 	return f
 }
 
@@ -90,21 +84,55 @@ func servedPoints(shares []comparison.ServedShare) (points []chart.Point) {
 	return points
 }
 
-// servedPanel returns one panel, or none if the load has no such requests.
-func servedPanel(title string, series, back [][]chart.Point) []chart.Panel {
-	all := slices.Concat(series...)
+// servedPanel returns the panel of one failure, or none if it was not measured.
+func servedPanel(examples []*comparison.Candidate, failure comparison.LeaderFailure) []chart.Panel {
+	found := finding.FailuresOf(examples)
+	withLibraries := found.Libraries() != ""
+	thick := make([][]chart.Point, len(examples))
+	thin := make([][]chart.Point, len(examples))
+	back := chart.Points{Series: make([][]chart.Point, len(examples))}
+	var inTime time.Duration
+	for i, c := range examples {
+		r := found.Stores[i].After(failure == comparison.LeaderSilence)
+		back.Key = append(back.Key, found.Stores[i].Name+": "+r.Label(withLibraries))
+		if r == nil {
+			continue
+		}
+		own := c.WorstOutage(failure).Clients
+		inTime = own.InTime
+		wait := r.Clients
+		if withLibraries {
+			thin[i] = servedPoints(own.Writes)
+		} else {
+			thick[i] = servedPoints(own.Writes)
+			thin[i] = servedPoints(own.Reads)
+		}
+		if r.Library != nil {
+			thick[i] = servedPoints(c.Outages[r.Library.Outage].Library.Served)
+			wait = r.Library.Back
+		}
+		if !wait.AtLeast {
+			back.Series[i] = []chart.Point{{X: wait.Time.Seconds(), Y: 1}}
+		}
+	}
+	all := slices.Concat(slices.Concat(thick, thin, back.Series)...)
 	if len(all) == 0 {
 		return nil
 	}
 	axis := &chart.Axis{Unit: chart.Count, Low: -1, High: 1}
-	for _, p := range slices.Concat(all, slices.Concat(back...)) {
+	for _, p := range all {
 		axis.Low = min(axis.Low, p.X)
 		axis.High = max(axis.High, p.X)
 	}
 	return []chart.Panel{{
-		Title: title,
-		X:     axis,
-		Y:     chart.Scale{Unit: chart.Share, High: 1},
-		Marks: []chart.Mark{chart.Curves{Series: series, Stepped: true, Apart: true}, chart.Points{Series: back}},
+		Title:  capital(failure.Clause()),
+		YLabel: "requests served within " + format.ExactDuration(inTime),
+		X:      axis,
+		Y:      chart.Scale{Unit: chart.Share, High: 1},
+		Marks: []chart.Mark{
+			chart.Curves{Series: thin, Stepped: true, Apart: true, Thin: true},
+			chart.Curves{Series: thick, Stepped: true, Apart: true},
+			back,
+		},
 	}}
 }

@@ -1,6 +1,7 @@
 package finding
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -37,28 +38,87 @@ func (w Wait) Brief() string {
 	return text
 }
 
-// Recovery describes one failover.
+func (w Wait) stateBack() string {
+	if w.AtLeast {
+		return "not back after " + Wait{Time: w.Time}.Brief() + " s"
+	}
+	return "back in " + w.String()
+}
+
+// compare orders waits by their length. One that had not ended is longer than any that had.
+func (w Wait) compare(other Wait) int {
+	switch {
+	case w.AtLeast == other.AtLeast:
+		return cmp.Compare(w.Time, other.Time)
+	case w.AtLeast:
+		return 1
+	}
+	return -1
+}
+
+// Recovery describes the worst failover after one kind of failure. Apart from Store and Library, its
+// figures are those of benchctl's clients.
 type Recovery struct {
 	Store, Clients Wait
 	Failed         int64
 	Hung           int64          // the requests that waited for their timeout although the store was back
 	WithoutReads   *time.Duration // nil if the load has no reads
-	ReadsTimedOut  int64
-	MembersLost    *int // nil if unknown
+	Members        int
+	MembersLost    *int          // nil if unknown
+	SessionTimeout time.Duration // 0 if unknown
+	Library        *Library      // nil if it was not measured
 }
 
 // FailingStore is a store with its failovers. One that was not measured is nil.
 type FailingStore struct {
 	Name           string
-	Setting        string // that governs the wait for a silent leader, such as "election timeout 1s"
-	Option         string // that changes it, such as "etcd.election=1s"
+	Setting        string        // that governs the wait for a silent leader, such as "election timeout 1s"
+	Option         string        // that changes it, such as "etcd.election=1s"
+	Timeout        time.Duration // of the clients
+	Disturbed      bool          // a busy machine may have prolonged a failover
 	Crash, Silence *Recovery
 }
 
+// After returns the failover after a silence, or else after a crash.
+func (s FailingStore) After(silence bool) *Recovery {
+	if silence {
+		return s.Silence
+	}
+	return s.Crash
+}
+
+// silenceFirst lists the arguments of [FailingStore.After], the harder failure first.
+var silenceFirst = []bool{true, false}
+
+func (s FailingStore) recoveries() []*Recovery {
+	return slices.DeleteFunc([]*Recovery{s.Silence, s.Crash}, func(r *Recovery) bool { return r == nil })
+}
+
+// StateFailure returns a failure as in "the leader crashes".
+func StateFailure(silence bool) string {
+	if silence {
+		return "the leader goes silent"
+	}
+	return "the leader crashes"
+}
+
 // LeaderFailures holds the failovers of some stores under one load.
-type LeaderFailures struct {
-	Stores  []FailingStore
-	Timeout time.Duration // of the clients
+type LeaderFailures struct{ Stores []FailingStore }
+
+// Failing lets a public type carry a [FailingStore] without exporting it: see [FailuresOf].
+type Failing struct{ store FailingStore }
+
+// NewFailing wraps the failovers of a store.
+func NewFailing(store FailingStore) Failing { return Failing{store} }
+
+func (f Failing) failingStore() FailingStore { return f.store }
+
+// FailuresOf returns the failovers of values that embed [Failing], in their order.
+func FailuresOf[T interface{ failingStore() FailingStore }](values []T) (f LeaderFailures) {
+	for _, v := range values {
+		f.Stores = append(f.Stores, v.failingStore())
+	}
+	return f
 }
 
 // noticeable is the shortest time without reads that counts as a stop.
@@ -79,86 +139,128 @@ func StateReads(without Wait, timedOut int64) string {
 const clearLead = 2
 
 // beats reports whether a failover was clearly shorter than another, and no worse in any other respect.
+// If either has the figures of a library, only those count.
 func (r *Recovery) beats(other *Recovery) bool {
 	switch {
-	case r == nil || other == nil || r.Clients.AtLeast || r.Failed > other.Failed:
+	case r == nil || other == nil:
+		return false
+	case r.Library != nil || other.Library != nil:
+		return r.Library.beats(other.Library)
+	case r.Clients.AtLeast || r.Failed > other.Failed || exceeds(r.MembersLost, other.MembersLost):
 		return false
 	case r.WithoutReads != nil && other.WithoutReads != nil && *r.WithoutReads > max(*other.WithoutReads, noticeable):
-		return false
-	case r.MembersLost != nil && other.MembersLost != nil && *r.MembersLost > *other.MembersLost:
 		return false
 	}
 	return clearLead*r.Store.Time < other.Store.Time && r.Clients.Time < other.Clients.Time
 }
 
-// Headline names a store only if it leads in every figure of both failures.
+func exceeds(count, other *int) bool { return count != nil && other != nil && *count > *other }
+
+// Headline says which library's clients came to harm. If none did, it names a store only if it leads in
+// every figure of both failures.
 func (f LeaderFailures) Headline() string {
+	if harm := f.harm(); harm != "" {
+		return harm
+	}
 	if len(f.Stores) == 1 {
-		return "What the clients of " + f.Stores[0].Name + " see when its leader fails."
+		return f.Stores[0].slowest()
 	}
 	for _, s := range f.Stores {
 		rival := func(other FailingStore) bool {
 			return other.Name != s.Name && (!s.Crash.beats(other.Crash) || !s.Silence.beats(other.Silence))
 		}
 		if !slices.ContainsFunc(f.Stores, rival) {
-			return s.Name + " recovers first, whether the leader crashes or goes silent."
+			return "With " + f.NameClients() + ", " + s.Name + " recovers first, whether the leader crashes or goes silent."
 		}
 	}
 	return "When the leader fails, no store is clearly ahead in every respect."
 }
 
-// Sentences returns the headline, and a sentence for each store and failure unless they are too many for a slide.
-func (f LeaderFailures) Sentences() []string {
-	const mostStores = 3
-	sentences := []string{f.Headline()}
-	if len(f.Stores) > mostStores {
-		return sentences
-	}
-	for _, s := range f.Stores {
-		if s.Crash != nil {
-			sentences = append(sentences, s.Name+", crash: "+s.Crash.describe()+".")
+// slowest states the failover after which the clients were back last.
+func (s FailingStore) slowest() (sentence string) {
+	var longest Wait
+	for _, silence := range silenceFirst {
+		r := s.After(silence)
+		if r == nil {
+			continue
 		}
-		if s.Silence != nil {
-			sentences = append(sentences, s.Name+", silent: "+s.Silence.describe()+".")
+		who, back := ownClients, r.Clients
+		if r.Library != nil {
+			who, back = r.Library.kind(), r.Library.Back
+		}
+		if sentence == "" || back.compare(longest) > 0 {
+			longest = back
+			sentence = "When " + StateFailure(silence) + ", " + who + " of " + s.Name + " are " + back.stateBack() + "."
 		}
 	}
-	return sentences
+	return cmp.Or(sentence, "The clients of "+s.Name+" were not observed in its longest failover.")
 }
 
-func (r *Recovery) describe() string {
-	if r.Store.AtLeast {
+// Label states the key figures of a failover for a chart: those of the library's clients if there are
+// any. `amongLibraries` means that the chart is about such clients.
+func (r *Recovery) Label(amongLibraries bool) string {
+	switch {
+	case r == nil:
+		return "not measured"
+	case r.Store.AtLeast:
 		return "no failover within " + Wait{Time: r.Store.Time}.String()
+	case r.Library != nil:
+		return r.Library.label()
+	case amongLibraries:
+		return join(", ", ownClients+" "+r.Clients.stateBack(), stateLost(r.MembersLost, r.Members))
 	}
-	clauses := []string{
-		"store back in " + r.Store.String() + ", all clients in " + r.Clients.String(),
-		format.Count(int(r.Failed), "failed request"),
-	}
-	if r.WithoutReads != nil {
-		clauses = append(clauses, "reads "+StateReads(Wait{Time: *r.WithoutReads}, r.ReadsTimedOut))
-	}
-	if r.MembersLost != nil && *r.MembersLost > 0 {
-		clauses = append(clauses, format.Count(*r.MembersLost, "membership")+" lost")
-	}
-	return strings.Join(clauses, "; ")
+	return join(", ", r.Clients.stateBack()+" (store: "+r.Store.String()+")", stateLost(r.MembersLost, r.Members))
 }
 
-// KeptMembers returns a sentence if every client is known to have kept its membership.
-func (f LeaderFailures) KeptMembers() []string {
+func stateLost(lost *int, members int) string {
+	if lost == nil {
+		return ""
+	}
+	return format.Integer(*lost) + " of " + format.Count(members, "member") + " lost"
+}
+
+const ownClients = "benchctl's clients"
+
+// OwnClients names benchctl's clients with the condition under which their figures hold.
+func (f LeaderFailures) OwnClients() string {
+	return ownClients + ", which move to another node after a timeout of " + format.ExactDuration(f.Stores[0].Timeout)
+}
+
+// Sessions states the session timeouts behind the counts of lost members, or returns "" if there is no count.
+func (f LeaderFailures) Sessions() string {
+	var each, timeouts []string
 	for _, s := range f.Stores {
-		for _, r := range []*Recovery{s.Crash, s.Silence} {
-			if r != nil && (r.MembersLost == nil || *r.MembersLost > 0) {
-				return nil
-			}
+		counted := slices.IndexFunc(s.recoveries(), func(r *Recovery) bool {
+			return r.MembersLost != nil || r.Library != nil && r.Library.MembersLost != nil
+		})
+		if counted >= 0 {
+			timeout := s.recoveries()[counted].sessionTimeout()
+			timeouts = append(timeouts, timeout)
+			each = append(each, s.Name+" "+timeout)
 		}
 	}
-	return []string{"No client lost its membership."}
+	switch len(slices.Compact(timeouts)) {
+	case 0:
+		return ""
+	case 1:
+		return "The members' session timeout is " + timeouts[0] + "."
+	}
+	return "Lost members are not like for like: the session timeouts are " + List(each) + "."
 }
 
-// Advice states the clients' timeout, whether a shorter one would help, and the stores' own settings.
+func (r *Recovery) sessionTimeout() string {
+	if r.SessionTimeout == 0 {
+		return "unknown"
+	}
+	return format.ExactDuration(r.SessionTimeout)
+}
+
+// Advice says whether a shorter timeout would help benchctl's clients, where only those were measured,
+// and states the stores' own settings.
 func (f LeaderFailures) Advice() []string {
 	var hanging, settings []string
 	for _, s := range f.Stores {
-		if s.Crash != nil && s.Crash.Hung > 0 || s.Silence != nil && s.Silence.Hung > 0 {
+		if slices.ContainsFunc(s.recoveries(), func(r *Recovery) bool { return r.Hung > 0 && r.Library == nil }) {
 			hanging = append(hanging, s.Name)
 		}
 		if s.Setting != "" {
@@ -166,12 +268,8 @@ func (f LeaderFailures) Advice() []string {
 			settings = append(settings, s.Name+"'s "+setting+phrase.If(s.Option != "", " (option "+s.Option+")"))
 		}
 	}
-	timeout := "The clients' timeout is " + format.ExactDuration(f.Timeout)
-	if len(hanging) > 0 {
-		timeout += "; a shorter one would help with " + joinFewNames(hanging) + ", where requests still hang after the store is back"
-	}
-	if len(settings) == 0 {
-		return []string{timeout + "."}
-	}
-	return []string{timeout + ".", "The wait for a silent leader is set by " + List(settings) + "."}
+	return nonEmpty(
+		textIf(hanging != nil, "A shorter client timeout would help with "+joinFewNames(hanging)+", where requests still hang after the store is back."),
+		textIf(settings != nil, "The wait for a silent leader is set by "+List(settings)+"."),
+	)
 }

@@ -30,3 +30,61 @@ func TestAFailoverHeadlineNeedsALeadInEveryFigure(t *testing.T) {
 		}
 	}
 }
+
+// withLibrary returns a store that is back after `store` seconds, like benchctl's clients.
+func withLibrary(name string, store time.Duration, l *Library) FailingStore {
+	wait := Wait{Time: store * time.Second}
+	r := &Recovery{Store: wait, Clients: wait, Members: 50, MembersLost: new(0), SessionTimeout: 10 * time.Second, Library: l}
+	return FailingStore{Name: name, Crash: r, Silence: r}
+}
+
+func backIn(seconds time.Duration, lost int) *Library {
+	return &Library{Name: "lib 1.0", Remedy: "pings", Back: Wait{Time: seconds * time.Second}, Members: 50, MembersLost: &lost}
+}
+
+func notBack() *Library {
+	l := backIn(16, 0)
+	l.Back.AtLeast = true
+	l.MembersLost = nil
+	return l
+}
+
+func TestALibrarysClientsDecideTheHeadline(t *testing.T) {
+	for name, c := range map[string]struct {
+		alpha, beta *Library // of stores that are back in 1 s and 9 s
+		says        string
+		remedies    int
+	}{
+		"no library":       {nil, nil, "With benchctl's clients, alpha recovers first", 0},
+		"as benchctl's":    {backIn(2, 0), backIn(10, 0), "With default clients, alpha recovers first", 0},
+		"the reverse":      {backIn(25, 0), backIn(10, 0), "With default clients, beta recovers first", 1},
+		"alike":            {backIn(9, 0), backIn(10, 0), "no store is clearly ahead", 1},
+		"different kinds":  {nil, backIn(10, 0), "no store is clearly ahead", 0},
+		"lost members":     {backIn(1, 41), backIn(10, 0), "of alpha lose members", 1},
+		"not back":         {notBack(), backIn(10, 3), "of alpha are not back after 16 s", 2},
+		"neither are back": {notBack(), notBack(), "of alpha and beta are not back", 2},
+	} {
+		f := LeaderFailures{Stores: []FailingStore{withLibrary("alpha", 1, c.alpha), withLibrary("beta", 9, c.beta)}}
+		if !strings.Contains(f.Headline(), c.says) || len(f.Remedies()) != c.remedies || len(f.Warnings()) != c.remedies {
+			t.Errorf("%s: %s %q", name, f.Headline(), f.Warnings())
+		}
+	}
+}
+
+func TestUnknownMembersAreNotCounted(t *testing.T) {
+	s := withLibrary("alpha", 1, notBack())
+	if text := s.Silence.Label(true) + (LeaderFailures{Stores: []FailingStore{s}}).Warnings()[0]; strings.Contains(text, "lost") {
+		t.Error(text)
+	}
+}
+
+func TestTheWorstRepeatOfALibraryCounts(t *testing.T) {
+	ascending := []*Library{backIn(1, 0), backIn(9, 0), backIn(2, 5), notBack()}
+	for i, better := range ascending {
+		for _, worse := range ascending[i+1:] {
+			if better.Worse(worse) != worse || worse.Worse(better) != worse {
+				t.Errorf("%+v counts as worse than %+v", better, worse)
+			}
+		}
+	}
+}

@@ -34,3 +34,47 @@ func TestRecommendationIsTheSmallestClusterThatSurvives(t *testing.T) {
 		}
 	}
 }
+
+func TestRecommendationNamesOnlyClearDifferences(t *testing.T) {
+	const none = "No clear difference"
+	for name, c := range map[string]struct {
+		change func(a, b *SizedCandidate)
+		says   string
+	}{
+		"equal": {func(_, _ *SizedCandidate) {}, none},
+		"stuck clients of the faster store": {
+			func(a, _ *SizedCandidate) { a.Failures = withLibrary("a", 1, notBack()) }, "default clients when the leader goes silent (b 9.0 s, a not back after 16 s)",
+		},
+		"a store's lead that its clients miss": {func(a, _ *SizedCandidate) { a.Failures = withLibrary("a", 1, backIn(9, 0)) }, none},
+		"lost members":                         {func(a, _ *SizedCandidate) { a.Failures = withLibrary("a", 9, backIn(9, 41)) }, "(b 0 of 50, a 41 of 50)"},
+		"lost members of shorter sessions": {func(a, _ *SizedCandidate) {
+			a.Failures = withLibrary("a", 9, backIn(9, 41))
+			a.Failures.Silence.SessionTimeout /= 2
+		}, none},
+		"another kind of client": {func(a, _ *SizedCandidate) { a.Failures = withLibrary("a", 1, nil) }, "differ in the store's outage"},
+		"a busy machine": {func(a, b *SizedCandidate) {
+			a.Failures = withLibrary("a", 1, nil)
+			b.Failures.Disturbed = true
+		}, none},
+		"an unmeasured step": {func(a, _ *SizedCandidate) { a.Headroom = 4 }, none},
+		"a missed step": {func(a, b *SizedCandidate) {
+			a.Headroom = 4
+			b.MissedAt = 4
+		}, "headroom (a at least 4×, b under 4×)"},
+		"a little memory": {func(a, _ *SizedCandidate) { a.Usage[0].Value = 6 }, none},
+		"much memory":     {func(a, _ *SizedCandidate) { a.Usage[0].Value = 4 }, "in memory"},
+		"unknown memory":  {func(a, _ *SizedCandidate) { a.Usage[0].Value = 0 }, none},
+	} {
+		s := Sizing{Status: gate.Passed}
+		for _, store := range []string{"a", "b"} {
+			s.Candidates = append(s.Candidates, SizedCandidate{
+				Store: store, Nodes: 3, Status: gate.Passed, Survives: true, Headroom: 2,
+				Failures: withLibrary(store, 9, backIn(9, 0)), Usage: []Usage{{Name: "memory", Value: 10, Text: "some"}},
+			})
+		}
+		c.change(&s.Candidates[0], &s.Candidates[1])
+		if text := s.Recommendation(); !strings.Contains(text, c.says) {
+			t.Errorf("%s: %s", name, text)
+		}
+	}
+}

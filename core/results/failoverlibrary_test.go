@@ -1,0 +1,111 @@
+package results_test
+
+import (
+	"bytes"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+	"unicode/utf8"
+
+	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/chart/kinds"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/report"
+)
+
+// libraryImpact returns clients of which a share is served until they are back.
+func libraryImpact(name string, back time.Duration, share float64, lost int) *comparison.LibraryImpact {
+	l := &comparison.LibraryImpact{Name: name, Back: back, Requests: 300, Failed: int64(300 * (1 - share)), Members: 50, MembersLost: &lost}
+	for at := -2 * time.Second; at < max(back+2*time.Second, 8*time.Second); at += 250 * time.Millisecond {
+		served := comparison.ServedShare{At: at, Share: 1}
+		if at >= 0 && at < back {
+			served.Share = share
+		}
+		l.Served = append(l.Served, served)
+	}
+	return l
+}
+
+// sizeWithLibraries returns a sizing in which etcd is back first, but its library's clients are not. Only the
+// first two stores have a library.
+func sizeWithLibraries(t *testing.T, count int, change func(etcd []comparison.Outage)) *comparison.Comparison {
+	const ms = time.Millisecond
+	stores := []failingStore{{crash: 1400 * ms, silence: 1000 * ms}, {crash: 800 * ms, silence: 10700 * ms}, {crash: 2700 * ms, silence: 3000 * ms}, {crash: 5000 * ms, silence: 7000 * ms}}
+	c := sizeFailing(t, stores[:count], 1, "outage<20s")
+	s := c.Verdict.Sizing
+	stuck := libraryImpact("clientv3 3.7.4", 16*time.Second, 0.667, 41)
+	stuck.AtLeast = true
+	stuck.Served = slices.DeleteFunc(stuck.Served, func(s comparison.ServedShare) bool { return s.At >= stuck.Back })
+	stuck.Remedy = "DialKeepAliveTime 10s"
+	stuck.RemedyOption = "etcd.keep-alive=10s"
+	libraries := [][2]*comparison.LibraryImpact{
+		{libraryImpact(stuck.Name, 6100*ms, 0.9, 0), stuck},
+		{libraryImpact("Java client", 1800*ms, 0, 0), libraryImpact("Java client", 16400*ms, 0, 0)},
+		{},
+		{},
+	}
+	for i, candidate := range s.Candidates {
+		candidate.Store = []string{"etcd", "zookeeper", "consul", "nats"}[i]
+		for j := range candidate.Outages {
+			o := &candidate.Outages[j]
+			o.Library = libraries[i][j]
+			o.SessionTimeout = 10 * time.Second
+			o.Clients.Members = 50
+			o.Clients.MembersLost = new(0)
+		}
+	}
+	change(s.Candidates[0].Outages)
+	c.Verdict = s.Verdict(0)
+	c.Verdict.Experiment = 1
+	check(t, c.Workloads[0].JudgeSizings(func(int64) (*comparison.FinalVerdict, error) { return c.Verdict, nil }))
+	return c
+}
+
+func TestTheAnswerLeadsWithTheLibrarysClients(t *testing.T) {
+	unchanged := func([]comparison.Outage) {}
+	tuned := func(etcd []comparison.Outage) {
+		for i := range etcd {
+			etcd[i].Library = libraryImpact("clientv3 3.7.4", 12*time.Second, 0.667, 0)
+			etcd[i].Library.Settings = "keep-alive pings every 10s"
+		}
+	}
+	older := func(etcd []comparison.Outage) {
+		for i := range etcd {
+			etcd[i].Library = nil
+			etcd[i].SessionTimeout = 5 * time.Second
+		}
+	}
+	stuck := []string{"default clients of etcd", "clientv3 3.7.4", "not back after 16 s", "41 of 50", "session timeout is 10 s", "DialKeepAliveTime", "--option etcd.keep-alive=10s"}
+	for name, c := range map[string]struct {
+		stores int
+		change func([]comparison.Outage)
+		says   []string // in the terminal and on the slide
+		omits  string
+	}{
+		"one store":    {1, unchanged, stuck, "They differ"},
+		"two stores":   {2, unchanged, stuck, "in the store's outage when the leader goes silent"},
+		"four stores":  {4, unchanged, stuck, "recovers first"},
+		"tuned":        {2, tuned, []string{"library clients", "with keep-alive pings every 10s"}, "default"},
+		"older plugin": {2, older, []string{"benchctl's clients, which move", "etcd 5 s and zookeeper 10 s"}, "recovers first"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			compared := sizeWithLibraries(t, c.stores, c.change)
+			var printed bytes.Buffer
+			check(t, report.OnePager{Comparison: compared}.WriteText(&printed))
+			f := drawSlidesOf(t, compared.Workloads[0], kinds.OfSizing()[2:])[0]
+			slide := slices.Concat([]string{f.Title, f.Subtitle}, f.Findings, f.Panels[1].Marks[2].(chart.Points).Key)
+			for _, text := range []string{printed.String(), strings.Join(slide, " ")} {
+				expectFacts(t, []string{text}, c.says...)
+				if strings.Contains(text, c.omits) {
+					t.Errorf("%q is in:\n%s", c.omits, text)
+				}
+			}
+			for line := range strings.Lines(printed.String()) {
+				if strings.HasPrefix(line, "─") && utf8.RuneCountInString(strings.TrimSpace(line)) > 80 {
+					t.Errorf("a table is wider than 80 columns:\n%s", &printed)
+				}
+			}
+		})
+	}
+}
