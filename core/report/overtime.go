@@ -104,7 +104,7 @@ func overTimeBlock(t *overtime.Table, rows []int) document.Block {
 	layouts := document.Layouts{document.Compact{whole.text(), caption}}
 	if t.Reference != "" && len(t.Operations) > 1 {
 		narrow := whole
-		narrow.values = t.Operations[:1]
+		narrow.values = []overtime.Operation{movedOperation(t)}
 		var stacked document.Document
 		for _, op := range t.Operations {
 			own := []overtime.Operation{op}
@@ -115,6 +115,17 @@ func overTimeBlock(t *overtime.Table, rows []int) document.Block {
 		layouts = append(layouts, document.Compact{narrow.text(), caption}, document.Compact{titled.text(), caption}, document.Compact{stacked, caption})
 	}
 	return document.Alternative{Text: layouts, Markdown: tablesDocument([]Named{namedOverTime(t, rows)})}
+}
+
+// movedOperation returns the first operation with the newest move of a lead, or else the first of all.
+func movedOperation(t *overtime.Table) overtime.Operation {
+	op, newest := t.Operations[0], 0
+	for _, m := range t.MainMoves() {
+		if m.Row > newest {
+			op, newest = m.Operation, m.Row
+		}
+	}
+	return op
 }
 
 // namedOverTime returns some rows for a page.

@@ -141,12 +141,10 @@ func (s *attemptsSource) Compared(ctx context.Context, ids ...int64) ([]record.R
 
 // lacksResult reports whether one of some runs is not complete, and was not repeated.
 func (s *attemptsSource) lacksResult(ids []int64) bool {
-	var attempts design.Attempts
-	for i := range s.runs {
-		attempts.Add(&s.runs[i])
-	}
+	isIntact := func(r record.Run) bool { return r.State == record.Complete && r.LostNodes == 0 }
 	return slices.ContainsFunc(s.runs, func(r record.Run) bool {
-		return (r.State != record.Complete || r.LostNodes > 0) && slices.Contains(ids, r.ID) && !attempts.Replaced(r.ID)
+		repeats := func(other record.Run) bool { return other.Position == r.Position && r.Position >= 0 && isIntact(other) }
+		return !isIntact(r) && slices.Contains(ids, r.ID) && !slices.ContainsFunc(s.runs, repeats)
 	})
 }
 

@@ -12,6 +12,8 @@ import (
 const (
 	changeLevel = 0.01
 	leastChange = 1.1
+	// evidentChange needs no test, if the newer experiment has enough repeats without the older.
+	evidentChange = 1.25
 	// grossChange needs no correction for the number of tests, which single runs could never pass.
 	grossChange = 2
 )
@@ -100,8 +102,9 @@ func (p *pool) changeSince(older []*Experiment) (Change, bool) {
 	var changes []Change
 	for i := range p.totals {
 		now, then := &p.totals[i], &before.totals[i]
-		if now.contradicts(then, level) {
-			changes = append(changes, changeBetween(member{before, i}, member{p, i}))
+		change := changeBetween(member{before, i}, member{p, i})
+		if now.contradicts(then, level) || p.experiments[0].standsAlone() && change.size() >= math.Log(evidentChange) {
+			changes = append(changes, change)
 		}
 	}
 	if len(changes) == 0 {

@@ -38,6 +38,9 @@ func (t *Table) ownShiftsAt(m Move) (all []ownShift) {
 		if l.op.Name != "" {
 			continue
 		}
+		if m.Rival != "" {
+			l = t.ownLineIn(l, m.Operation)
+		}
 		shift, _, known := l.shiftAt(m)
 		if m.Gradual {
 			first, last := l.trend()
@@ -49,6 +52,13 @@ func (t *Table) ownShiftsAt(m Move) (all []ownShift) {
 		}
 	}
 	return all
+}
+
+// ownLineIn narrows a side's own line to one operation.
+func (t *Table) ownLineIn(own *line, op Operation) *line {
+	l := &line{setup: own.setup, op: op, side: own.side}
+	l.levels = findLevels(t.pointsOf(l), assumedVariation, own.rate)
+	return l
 }
 
 // stateSize returns words such as "30 % slower".
@@ -79,7 +89,7 @@ func (t *Table) stateOwnValues(m Move) string {
 			clauses = append(clauses, s.side+" stayed within 10 %")
 		}
 	}
-	return finding.List(clauses) + phrase.If(suspectsMachine(shifts), ", so the machine probably changed too, which can move a lead on its own")
+	return phrase.JoinNames(strings.TrimSpace(t.inOperation(m.Operation)), finding.List(clauses)) + phrase.If(suspectsMachine(shifts), ", so the machine probably changed too, which can move a lead on its own")
 }
 
 // suspectsMachine reports whether all sides moved, or all those in which nothing changed while another

@@ -152,6 +152,9 @@ func (t *Table) pointAt(l *line, row int) (point, bool) {
 		if e.Known() && e.Low > 0 {
 			p = pointOf(row, e.Value, e.Low, e.High, stats.Confidence)
 		}
+		if t.Reference != "" { // what disturbs all sides alike is the machine, however unevenly it does so
+			p.variance = min(p.variance, assumedVariation*assumedVariation)
+		}
 		mean.value += p.value / float64(len(operations))
 		mean.variance += p.variance / float64(len(operations))
 		mean.rough = mean.rough || e.N < fewestRuns

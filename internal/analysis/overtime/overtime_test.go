@@ -215,6 +215,19 @@ func TestLawOrderDoesNotMatter(t *testing.T) {
 	}
 }
 
+func TestUnevenLoadIsStillTheMachine(t *testing.T) {
+	results := resultsOf([]week{usual, slow}, noNoise)
+	for _, c := range results[1].Cases {
+		for i := range c.Values {
+			e := &c.Values[i].Estimate
+			e.Low, e.High = e.Value/1.6, e.Value*1.6
+		}
+	}
+	if got := overtime.Tables(results)[0].SincePrevious; !strings.Contains(got, "probably the machine") {
+		t.Errorf("%q does not blame the machine", got)
+	}
+}
+
 func TestOtherSettingsGetAnotherTable(t *testing.T) {
 	results := resultsOf(times(5, usual), noNoise)
 	for i, r := range results {
