@@ -159,3 +159,11 @@ func TestAnUnsteadyWarmUpIsAWarningOnlyBesideAMiss(t *testing.T) {
 		t.Errorf("a pass has the warnings %q", slides[0].Warnings)
 	}
 }
+
+func TestTheHeadroomSlideDrawsAStepThatTheMachineLimited(t *testing.T) {
+	_, slides := pooledSlides(t, onMachine(1.5), carrying(1.5))
+	lines := slides[1].Panels[0].Marks[0].(chart.Lines)
+	if countFlags(lines.Unjudged[:1]) != 1 || countFlags(lines.Flags[1:]) != 1 {
+		t.Errorf("the undecided points are %v and the missed ones %v, want one for each store", lines.Unjudged, lines.Flags)
+	}
+}
