@@ -26,6 +26,11 @@ func (a *app) explainFlagError(cmd *cobra.Command, err error) error {
 			return usagef("%v: %s", err, advice)
 		}
 	}
+	if ok {
+		if flags := a.paramsAsFlags(cmd); strings.Contains(flags, unknown.GetSpecifiedName()+"=") {
+			return usagef("%v: it is a parameter of the workload, so use `%s`", err, flags)
+		}
+	}
 	if !ok || etcdctlFlags[unknown.GetSpecifiedName()] == "" || cmd.Flags().Lookup("endpoints") == nil {
 		return flagError(cmd, err)
 	}

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"strings"
@@ -109,7 +110,7 @@ func (a *app) prepare(cmd *cobra.Command, args []string) error {
 		return err
 	}
 	a.fallBackToDemo(cmd)
-	return a.checkClientsFlag(cmd)
+	return cmp.Or(a.checkClientsFlag(cmd), a.checkReadsFlag(cmd))
 }
 
 // helpCommand replaces cobra's help command, which exits with 0 for an unknown topic.

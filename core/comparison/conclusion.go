@@ -32,10 +32,13 @@ func (s *Summary) conclude(l *Workload) {
 		found.Claim = s.unranked(l)
 		s.Guarantees = finding.StateGuarantees(selection.ValuesOf(l.Runs, promiseWords))
 	}
+	if o, is := s.opening(l).(finding.Outage); is && l.lead.figure == "" {
+		found.Impact = &o
+	}
 	found.Concerns.Failures = l.unexpectedFailures(s.Differences)
 	s.addAnomalies(l, found)
 	s.carrier = finding.Carry(found)
-	s.Headline, s.Sentences = found.Headline(), found.Sentences()
+	s.Headline, s.Sentences = found.LeadingHeadline(), found.Sentences()
 	s.Brief = s.Headline + "."
 	s.averageMatrix(l, found)
 }

@@ -36,6 +36,10 @@ type Fault struct {
 	Stall     stats.Estimate `json:"stall_ns,omitzero"`
 	All       []record.Fault `json:"-"`
 
+	// LeaderChanges is the highest number of leader changes in the phase of any run. It is nil unless the
+	// servers' metrics show it for every run.
+	LeaderChanges *int `json:"leader_changes,omitempty"`
+
 	FailureDetection string `json:"failure_detection,omitempty"` // the store's setting, if it is known
 	// OutageIsTimeout and the next field report whether Outage and OfThread reflect the operation
 	// timeout rather than the store: see [OutageSettings.IsTimeout].
@@ -179,6 +183,7 @@ func faultOf(of Part, runs []*Run) Fault {
 	}
 	f.addPeriods(of, faulted)
 	f.addSettings(runs)
+	f.LeaderChanges = mostLeaderChanges(faulted, of.Phase)
 	f.Faults = len(f.All)
 	for _, one := range f.All {
 		if one.Recovery.FirstAck == nil {

@@ -26,7 +26,12 @@ func (s *Summary) opening(l *Workload) finding.Opening {
 	case len(periods) > 0 && s.Metric.Name != outages.Metric.Name:
 		return periods
 	case len(outages.Results) > 0 && !l.AboutAnomalies():
-		o := finding.Outage{Outages: outages}
+		o := finding.Outage{Periods: s.leadingPeriods(l), Outages: outages}
+		for _, series := range l.Series {
+			for _, f := range series.Faults {
+				o.LeaderChanges = append(o.LeaderChanges, f.LeaderChanges)
+			}
+		}
 		if !slices.ContainsFunc(l.Faults, func(p Part) bool { return p.Op != l.Faults[0].Op }) {
 			o.Fault = l.Faults[0].Op
 		}
@@ -38,6 +43,19 @@ func (s *Summary) opening(l *Workload) finding.Opening {
 		return finding.Search{Target: l.Bound, Rates: s.medians(l, workload.FigureRate)}
 	}
 	return nil
+}
+
+// leadingPeriods returns the results of the periods that precede the outage: see [metric.Metric.LeadsAfter].
+func (s *Summary) leadingPeriods(l *Workload) (periods []finding.Medians) {
+	for _, m := range metric.Periods() {
+		if !slices.ContainsFunc(l.Runs, func(r *Run) bool { return slices.ContainsFunc(r.Faults, m.LeadsAfter) }) {
+			continue
+		}
+		if medians := s.medians(l, workload.Figure(m.Name)); len(medians.Results) > 0 {
+			periods = append(periods, medians)
+		}
+	}
+	return periods
 }
 
 func (s *Summary) medians(l *Workload, f workload.Figure) finding.Medians {

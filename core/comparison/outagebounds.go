@@ -5,8 +5,10 @@ import (
 	"strings"
 	"time"
 
+	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
 	"github.com/benchctl/benchctl/internal/execution/evidence"
 	"github.com/benchctl/benchctl/internal/values/warning"
@@ -105,19 +107,29 @@ func (r *targetRun) probedValue(v targetValue, phase string, o Outage) targetVal
 func warnOfNoFailover(l *Workload) []Caveat {
 	var affects []Affected
 	var cases []string
+	var longest time.Duration
+	var flags string
 	for _, s := range l.Series {
 		for _, f := range s.Faults {
 			needed := func(r *Run) bool {
 				return r.Nodes > 1 && slices.ContainsFunc(r.ofFault(f.Phase, f.Fault), r.neededLeader)
 			}
-			if !f.OutageIsTimeout && slices.ContainsFunc(runsOf(s.Rows), needed) {
+			// The operation timeout explains an outage only if the store had the time to notice the fault.
+			tooShort := f.All[0].Lifted-f.All[0].Injected < 2*gate.DetectionTime(f.FailureDetection)
+			if (tooShort || !f.OutageIsTimeout) && slices.ContainsFunc(runsOf(s.Rows), needed) {
 				cases = append(cases, s.Name+", "+f.Fault)
 				affects = append(affects, Affected{Series: s.Name, Phase: f.Phase, Op: f.Fault})
+				r := s.Rows[0].Run
+				down := gate.DownTime(f.FailureDetection, f.All)
+				if down > longest && r.Guarantees.HeldBy != driver.Primary && l.definition != nil && l.united == "" {
+					longest = down
+					flags = finding.StateFlags(l.definition.LongerFault(r.Params, f.Phase, f.Fault, down))
+				}
 			}
 		}
 	}
 	if len(cases) == 0 || l.AboutAnomalies() {
 		return nil
 	}
-	return caveat(warning.NoFailover.New(warning.String("outages", joinFew(cases, "; "))), affects...)
+	return caveat(warning.NoFailover.New(warning.String("outages", joinFew(cases, "; ")), warning.String("flags", flags).If(flags != "")), affects...)
 }

@@ -364,6 +364,9 @@ func (m *Measured) complete(ctx context.Context, from Source, needs Needs, ids [
 	if m.Faults, err = from.Faults(ctx, ids...); err != nil {
 		return err
 	}
+	if err := m.readLeaderChanges(ctx, from); err != nil {
+		return err
+	}
 	if err := m.readUnsettled(ctx, from, ids); err != nil {
 		return err
 	}

@@ -59,6 +59,8 @@ type Run struct {
 	ceilings   []string                  // the phases whose rate search ended at its ceiling
 	timedOut   []string                  // the phases in which operations timed out
 
+	leaderChanges record.ServerReadings // empty unless the run has faults
+
 	phaseValues []record.PhaseValue // nil unless a metric needs them
 	evidence    []record.PhaseValue // for Series.Limit; see Measured.readEvidence
 	invocation  *record.Invocation  // nil if unknown

@@ -271,3 +271,42 @@ func undeclared(name string, catalog []record.ServerMetric) error {
 	slices.Sort(usual)
 	return fmt.Errorf("no server metric %.80q%s%s", name, meant, nameIf(len(usual) > 0, "; there are "+strings.Join(usual, ", ")))
 }
+
+// readLeaderChanges reads the servers' counts of leader changes in the runs with faults.
+func (m *Measured) readLeaderChanges(ctx context.Context, from Source) error {
+	source, has := from.(readingsSource)
+	if !has || len(m.Faults) == 0 || m.unaggregated {
+		return nil
+	}
+	var ids []int64
+	for _, f := range m.Faults {
+		ids = append(ids, f.RunID)
+	}
+	slices.Sort(ids)
+	found, err := source.ServerReadings(ctx, []string{metric.LeaderChanges}, slices.Compact(ids)...)
+	m.leaderChanges = map[int64]record.ServerReadings{}
+	for _, p := range found.Phases {
+		own := m.leaderChanges[p.RunID]
+		own.Phases = append(own.Phases, p)
+		m.leaderChanges[p.RunID] = own
+	}
+	for _, loss := range found.Losses {
+		own := m.leaderChanges[loss.RunID]
+		own.Losses = append(own.Losses, loss)
+		m.leaderChanges[loss.RunID] = own
+	}
+	return err
+}
+
+// mostLeaderChanges returns the highest number of leader changes in a phase, or nil unless all runs have one.
+func mostLeaderChanges(runs []*Run, phase string) *int {
+	most := 0
+	for _, r := range runs {
+		changes, known := metric.CountLeaderChanges(r.leaderChanges, r.Faults, phase)
+		if !known {
+			return nil
+		}
+		most = max(most, changes)
+	}
+	return &most
+}

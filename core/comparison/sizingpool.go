@@ -36,6 +36,7 @@ type pooledRun struct {
 	CapacityRun // judged without the limits on percentiles
 	step        sizingStep
 	tails       []targetValue
+	rise        string // see sizingStep.rise
 	// certain means that the run failed in a way that other runs cannot outweigh.
 	certain bool
 }
@@ -48,7 +49,7 @@ type pooledResult struct {
 }
 
 func newPooledRun(run CapacityRun, s sizingStep, targets []target.Target) pooledRun {
-	p := pooledRun{CapacityRun: run, step: s, certain: s.fatal}
+	p := pooledRun{CapacityRun: run, step: s, rise: s.rise(targets), certain: s.fatal}
 	for _, t := range targets {
 		countsEvents := t.Metric.Name == "max" || t.Metric.Anomaly || t.Metric.Group == metric.Errors
 		p.certain = p.certain || countsEvents && slices.Contains(run.Missed, measureName(t, s.targetRun))
@@ -144,9 +145,23 @@ func pool(runs []pooledRun) (result pooledResult) {
 			result.undecided = undecided
 		}
 	}
+	if result.Result == StepPass {
+		result.CapacityRun, result.undecided = poolRises(runs)
+	}
 	result.Missed = missed
 	result.Values = percentiles
 	return result
+}
+
+// poolRises judges runs that have met all targets, and reports whether another run may change the result.
+func poolRises(runs []pooledRun) (result CapacityRun, undecided bool) {
+	rising := slices.DeleteFunc(slices.Clone(runs), func(r pooledRun) bool { return r.rise == "" })
+	e := gate.Evidence{Position: gate.Within}
+	rises, undecided := headroom.JudgeRises(len(rising), len(runs))
+	if rises {
+		e.Rising = nameIf(len(runs) > 1, finding.InSomeRuns(len(rising), len(runs), "")) + rising[0].rise
+	}
+	return resultOf(e, ""), undecided
 }
 
 // poolOtherTargets combines what the runs have shown apart from percentiles. A miss in at most half of

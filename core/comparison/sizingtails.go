@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/headroom"
 	"github.com/benchctl/benchctl/internal/execution/evidence"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -23,7 +24,8 @@ type classTail struct {
 	target    target.Target
 	blocks    headroom.Tail
 	latencies stats.Histogram
-	inexact   bool // some requests are too close to the limit for the evidence to tell whether they were slow
+	inexact   bool   // some requests are too close to the limit for the evidence to tell whether they were slow
+	rise      string // describes a clear rise in latency, if there was one
 }
 
 func newClassTail(class target.Class, t target.Target, counted *evidence.Run) *classTail {
@@ -32,6 +34,7 @@ func newClassTail(class target.Class, t target.Target, counted *evidence.Run) *c
 	if t.OrEqual {
 		threshold++
 	}
+	var byBlock []stats.Histogram
 	for _, row := range counted.Rows {
 		if row.Phase != class.Phase() || !class.HasGroup(row.Group) || !class.Has(row.Op) {
 			continue
@@ -39,17 +42,43 @@ func newClassTail(class target.Class, t target.Target, counted *evidence.Run) *c
 		for i, block := range row.Blocks {
 			if i == len(tail.blocks) {
 				tail.blocks = append(tail.blocks, sizing.Block{})
+				byBlock = append(byBlock, stats.Histogram{})
 			}
 			requests := block.Latency
 			if t.Metric.Group == metric.ServiceTime {
 				requests = block.Service
 			}
-			requests.CountSlow(threshold, &tail.blocks[i], &tail.latencies)
+			requests.CountSlow(threshold, &tail.blocks[i], &byBlock[i])
 			exact := counted.Limits.Separates(requests.Succeeded, threshold) && counted.Limits.Separates(requests.Failed, threshold)
 			tail.inexact = tail.inexact || !exact
 		}
 	}
+	for i := range byBlock {
+		tail.latencies.Merge(&byBlock[i])
+	}
+	if rise, found := headroom.FindRise(byBlock, t.Metric.Percent, t.Limit); found {
+		tail.rise = finding.StateRise(class.Name, rise.Percent, rise.From, rise.To)
+	}
 	return tail
+}
+
+// rise describes a clear rise in a latency that a target limits, or returns "". Only the stated load is
+// held for long enough to tell.
+func (s sizingStep) rise(targets []target.Target) string {
+	if s.counted == nil || s.role.Added() || s.length < headroom.ShortestHold {
+		return ""
+	}
+	for _, t := range targets {
+		if t.Metric.Group != metric.Latency && t.Metric.Group != metric.ServiceTime {
+			continue
+		}
+		for _, tail := range s.tailsOf(t) {
+			if tail.rise != "" {
+				return tail.rise
+			}
+		}
+	}
+	return ""
 }
 
 // readTails gives the steps of a run their lengths and, if they are pooled, their evidence.

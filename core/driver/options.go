@@ -96,7 +96,7 @@ func FillOptions(store string, options []Option, given map[string]string) (map[s
 			continue
 		}
 		if family < 0 {
-			return nil, fmt.Errorf("store %s has no option %q%s; it has %s: see `benchctl plugin describe %s`", store, name, spelling.Meant(name, names), strings.Join(names, ", "), store)
+			return nil, fmt.Errorf("store %s has no option %q%s; it has %s: see `benchctl plugin describe %s`", store, name, spelling.MeantSetting(name, names), strings.Join(names, ", "), store)
 		}
 		var err error
 		if filled[name], err = options[family].resolveMember(name, given[name]); err != nil {

@@ -35,7 +35,7 @@ func faultsTable(l *comparison.Workload, notes *footnotes) estimatesTable {
 	for _, m := range periods {
 		t.Columns = append(t.Columns, Column{m.Heading, true}, intervalColumn)
 	}
-	t.Columns = append(t.Columns, Column{"faults", true}, Column{"runs", true})
+	t.Columns = append(t.Columns, Column{"leader changes", true}, Column{"faults", true}, Column{"runs", true})
 	detection := len(l.FailureDetection()) > 0
 	if detection {
 		t.Columns = append(t.Columns, Column{"failure detection", false})
@@ -60,7 +60,11 @@ func faultsTable(l *comparison.Workload, notes *footnotes) estimatesTable {
 				unended := slices.ContainsFunc(f.All, func(one record.Fault) bool { return one.Unended && m.AppliesTo(one) })
 				row = append(row, t.noteInterval(formatPeriod(f.Period(m.Name), unended, "not over"))...)
 			}
-			row = append(row, format.Integer(f.Faults), format.Integer(f.Runs))
+			changes := "unknown"
+			if f.LeaderChanges != nil {
+				changes = format.Integer(*f.LeaderChanges)
+			}
+			row = append(row, changes, format.Integer(f.Faults), format.Integer(f.Runs))
 			if detection {
 				row = append(row, cmp.Or(f.FailureDetection, "–"))
 			}
@@ -70,10 +74,11 @@ func faultsTable(l *comparison.Workload, notes *footnotes) estimatesTable {
 	return t
 }
 
-// periodsShown returns those of restart, catch-up and stall that are compared.
+// periodsShown returns those of restart, catch-up and stall that are compared, or that lead the result.
 func periodsShown(l *comparison.Workload) []metric.Metric {
 	return slices.DeleteFunc(metric.Periods(), func(m metric.Metric) bool {
-		return !slices.ContainsFunc(l.Metrics(), func(c comparison.Metric) bool { return c.Name == m.Name && len(c.Parts(l)) > 0 })
+		leads := slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return slices.ContainsFunc(r.Faults, m.LeadsAfter) })
+		return !leads && !slices.ContainsFunc(l.Metrics(), func(c comparison.Metric) bool { return c.Name == m.Name && len(c.Parts(l)) > 0 })
 	})
 }
 

@@ -48,10 +48,10 @@ func TestFaultsOfSeries(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := `
-fault        store      nodes  threads  outage           usual  thread outage         recovery time         time lost         faults  runs
-────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
-kill:leader  etcd           3       10  1.25 s ± 20 %  20.0 ms         1.25 s ± 20 %         1.26 s ± 20 %     1.25 s ± 20 %      12     6
-kill:leader  zookeeper      3       10  1.00 s         20.0 ms         1.00 s                1.01 s            1.00 s ± 0 %       12     6
+fault        store      nodes  threads  outage           usual  thread outage         recovery time         time lost         leader changes  faults  runs
+────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
+kill:leader  etcd           3       10  1.25 s ± 20 %  20.0 ms         1.25 s ± 20 %         1.26 s ± 20 %     1.25 s ± 20 %         unknown      12     6
+kill:leader  zookeeper      3       10  1.00 s         20.0 ms         1.00 s                1.01 s            1.00 s ± 0 %          unknown      12     6
 `
 	if diff := cmp.Diff(want, "\n"+b.String()); diff != "" {
 		t.Error(diff)
@@ -70,7 +70,7 @@ func TestMaintenanceOperationsShowDuration(t *testing.T) {
 	if err := Faults(comparisontest.Workload(t, records)).Write(&b); err != nil {
 		t.Fatal(err)
 	}
-	if columns := regexp.MustCompile(` time lost +done after +faults +runs\n(?s:.*)  4\.00 s +± 0 % +12 +6\n`); !columns.MatchString(b.String()) {
+	if columns := regexp.MustCompile(` time lost +done after +leader changes +faults +runs\n(?s:.*)  4\.00 s +± 0 % +unknown +12 +6\n`); !columns.MatchString(b.String()) {
 		t.Error(b.String())
 	}
 }
@@ -139,5 +139,34 @@ func TestOutagesAreShownWithTheirSettings(t *testing.T) {
 	}
 	if strings.Contains(got, "unequal") {
 		t.Error(got)
+	}
+}
+
+func TestTheHeadlineBeginsWithTheMetricThatFitsTheFault(t *testing.T) {
+	const long = 53 * time.Second
+	for _, c := range []struct {
+		fault record.Fault
+		want  string
+	}{
+		{record.Fault{Action: "defragment", Stall: long}, "the stall .* 53.0 s"},
+		{record.Fault{Action: "defragment", Stall: long, Unended: true}, "the stall"},
+		{record.Fault{Action: "defragment"}, "the outage"},
+		{record.Fault{Action: "replace-member", CatchUp: long}, "the catch-up time .* 53.0 s"},
+		{record.Fault{Action: "stop", Restart: long}, "the restart time .* 53.0 s"},
+		{record.Fault{Action: "kill", Restart: long}, "the outage"},
+		{record.Fault{Action: "pause"}, "the outage"},
+	} {
+		for _, records := range [][]comparisontest.Record{killed()[:6], killed()[:11]} {
+			for i, r := range records {
+				f := c.fault
+				f.Phase = "mix"
+				f.Recovery = r.Faults[0].Recovery
+				records[i].Faults = []record.Fault{f}
+			}
+			headline := comparisontest.Workload(t, records).Summarize().Headline
+			if !regexp.MustCompile("^([^;]*: )?" + c.want).MatchString(headline) {
+				t.Errorf("%+v: %s", c.fault, headline)
+			}
+		}
 	}
 }

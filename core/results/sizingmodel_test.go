@@ -46,6 +46,7 @@ type sampledArchive struct {
 	definition *workload.Definition
 	multiples  []float64
 	raised     bool
+	thorough   bool                          // two runs hold the load for ten minutes, and there may be four
 	hosts      func(run int64) []record.Host // nil for local runs
 	samples    map[int64][][]sample.Sample   // by run and phase
 }
@@ -81,6 +82,9 @@ func (a *sampledArchive) execute(t *testing.T, store sampledStore, repeat int, p
 	account.Store = store.name
 	account.Threads = 1000
 	account.Params = map[string]string{sizing.Param: sizing.Format(a.multiples), sizing.MethodParam: sizing.Method{Enough: 5 * time.Second}.String()}
+	if a.thorough {
+		account.Params[sizing.MethodParam] = sizing.Method{Hold: 5 * time.Minute}.String()
+	}
 	if w, warned := store.warned[repeat]; warned {
 		warning.Add(&account.Run, w)
 	}
@@ -125,6 +129,9 @@ func (a *sampledArchive) size(t *testing.T, stores []sampledStore, targets ...st
 	for {
 		s := plannedSizing(names, a.multiples)
 		s.Pooled = true
+		if a.thorough {
+			s.Candidates[0].Positions = []int{0, 1, 2, 3}
+		}
 		if a.raised {
 			s.Writes = 0.1
 			s.RaisedWrites = 100
@@ -200,4 +207,11 @@ func (s shape) store(random *rand.Rand) sampledStore {
 		}
 		return time.Duration(1e9 * deployment(r.at.Seconds()))
 	}}
+}
+
+// scaled returns the store with its latencies multiplied by a factor.
+func (s sampledStore) scaled(factor func(request) float64) sampledStore {
+	latency := s.latency
+	s.latency = func(r request) time.Duration { return time.Duration(float64(latency(r)) * factor(r)) }
+	return s
 }

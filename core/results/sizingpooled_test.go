@@ -60,6 +60,8 @@ func TestPooledSizingOfOneCandidate(t *testing.T) {
 	noFiles := warning.GeneratorLimit.New(warning.Phase("p"), warning.String("resource", "file descriptors"), warning.Detail("none left"))
 	firstRun := func(r request) bool { return r.run == 0 }
 	hundredth := func(r request) bool { return r.multiple == 1 && writesEvery(time.Second)(r) }
+	doubling := func(r request) float64 { return 1 + r.at.Seconds()/30 }
+	doublingOnce := func(r request) float64 { return max(doubling(r)-float64(r.run), 1) }
 	burst := func(r request) bool { return r.run == 0 && r.multiple == 1 && r.at < 100*time.Millisecond }
 	for name, c := range map[string]struct {
 		store    sampledStore
@@ -93,6 +95,11 @@ func TestPooledSizingOfOneCandidate(t *testing.T) {
 		"a mean missed on a busy one":   {carrying(0.7).with(stolen, 0, 1, 2), "mean<50ms", unknown, "≥ 0.5×", 2},
 		"a disturbed run is replaced":   {slowIf(func(r request) bool { return r.run == 0 && r.multiple == 1 }).with(stolen, 0), "p99<50ms", yes, "≥ 4×", 3},
 		"it excuses no other run":       {carrying(0.7).with(stolen, 0), "p99<50ms", no, "0.5–1×", 3},
+		"a rising latency":              {carrying(9).scaled(doubling), "p99<50ms", unknown, "≥ 0.5×", 2},
+		"a rising mean":                 {carrying(9).scaled(doubling), "mean<50ms", unknown, "≥ 0.5×", 2},
+		"a rise in one run":             {carrying(9).scaled(doublingOnce), "p99<50ms", yes, "≥ 4×", 3},
+		"a rise far below the limit":    {carrying(9).scaled(doubling), "p99<2s", yes, "≥ 4×", 2},
+		"a rise beyond the limit":       {carrying(9).scaled(doubling), "p50<9ms", no, "< 0.25×", 2},
 		"a missing value":               {carrying(9), "memory<1GiB", unknown, "–", 2},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -197,6 +204,63 @@ func TestSizingVerdictsOnSimulatedStores(t *testing.T) {
 			t.Logf("%+v at %v times the limit: %v", s, c.ratio, counts)
 			if counts[c.wrong] > c.tolerated*executions || i < 2 && counts[c.right] < 0.9*executions {
 				t.Errorf("%+v at %v times the limit has too many wrong or undecided results", s, c.ratio)
+			}
+		}
+	}
+}
+
+func TestARiseIsExplained(t *testing.T) {
+	store := carrying(9).scaled(func(r request) float64 { return 1 + r.at.Seconds()/30 })
+	v := newSampledArchive(t, sizing.Stated).size(t, []sampledStore{store}, "p99<50ms").Verdict
+	if !strings.Contains(fmt.Sprint(v.Sizing.Details), "rose from") || !strings.Contains(fmt.Sprint(v.Notes), "duration") {
+		t.Errorf("details %q, remedies %q", v.Sizing.Details, v.Notes)
+	}
+}
+
+// Every store starts with a p99 of half the limit.
+func TestSizingVerdictsOnChangingStores(t *testing.T) {
+	testenv.Slow(t)
+	testenv.WithoutRace(t)
+	const executions = 100
+	healthy := shape{hiccups: 1, spread: 0.5, deployments: 0.1}.withP99(shapeLimit / 2)
+	random := rand.New(rand.NewPCG(76, 8))
+	var stall time.Duration
+	var speed float64
+	for _, c := range []struct {
+		name            string
+		factor          func(request) float64
+		quick, thorough [2]int // the range of the number of passes
+	}{
+		{"steady", func(request) float64 { return 1 }, [2]int{90, 100}, [2]int{95, 100}},
+		{"warming up", func(r request) float64 { return 1 - min(r.at.Minutes(), 0.5) }, [2]int{90, 100}, [2]int{95, 100}},
+		{"one stall", func(r request) float64 {
+			if r.at == 0 {
+				stall = time.Duration(random.Int64N(int64(30 * time.Second)))
+			}
+			if r.run == 0 && r.at >= stall && r.at < stall+100*time.Millisecond {
+				return 30
+			}
+			return 1
+		}, [2]int{85, 100}, [2]int{95, 100}},
+		{"triples in ten minutes", func(r request) float64 { return 1 + r.at.Minutes()/5 }, [2]int{0, 100}, [2]int{0, 2}},
+		{"one deployment in three is bad", func(r request) float64 {
+			if r.at == 0 {
+				speed = []float64{1, 1, 4}[random.IntN(3)]
+			}
+			return speed
+		}, [2]int{0, 60}, [2]int{0, 60}},
+	} {
+		for form, want := range [][2]int{c.quick, c.thorough} {
+			counts := map[comparison.StepResult]int{}
+			for range executions {
+				a := newSampledArchive(t, sizing.Stated)
+				a.thorough = form == 1
+				v := a.size(t, []sampledStore{healthy.store(random).scaled(c.factor)}, "p99<50ms").Verdict
+				counts[v.Sizing.Candidates[0].Result]++
+			}
+			t.Logf("%s, thorough %v: %v", c.name, form == 1, counts)
+			if passes := counts[comparison.StepPass]; passes < want[0] || passes > want[1] {
+				t.Errorf("%s: %d passes, want %v", c.name, passes, want)
 			}
 		}
 	}

@@ -3,7 +3,9 @@ package spelling
 
 import (
 	"fmt"
+	"slices"
 	"strings"
+	"unicode"
 )
 
 // Nearest returns the known word that equals word ignoring case or, failing that, has the
@@ -34,6 +36,57 @@ func Meant(word string, known []string) string {
 		return fmt.Sprintf(" (did you mean %s?)", nearest)
 	}
 	return ""
+}
+
+// MeantSetting is like [Meant] for the name of an option or a parameter. Unless the name is a mere typo, it
+// suggests the known name whose words fit best, such as "election" for "election-timeout".
+func MeantSetting(name string, known []string) string {
+	if len(name) > longest {
+		return ""
+	}
+	const typo = 2
+	best := Nearest(name, known)
+	if best == "" || distance([]rune(strings.ToLower(name)), []rune(strings.ToLower(best))) > typo {
+		best = bestByWords(name, known)
+	}
+	if best == "" {
+		return ""
+	}
+	return fmt.Sprintf(" (did you mean %s?)", best)
+}
+
+// bestByWords returns the known name with the most shared words and the fewest others, or "". Of equals, it
+// prefers the one whose words come first in the given name. Many names end in the same word, such as
+// "timeout", so a name must share its first word, or else all the given words.
+func bestByWords(name string, known []string) (best string) {
+	given := wordsOf(name)
+	var bestScore, bestPlace int
+	for _, other := range known {
+		words := wordsOf(other)
+		shared := slices.DeleteFunc(slices.Clone(words), func(word string) bool { return placeOf(word, given) < 0 })
+		if len(shared) == 0 || shared[0] != words[0] && len(shared) < len(given) {
+			continue
+		}
+		score := 2*len(shared) - len(words)
+		place := placeOf(shared[0], given)
+		if best == "" || score > bestScore || score == bestScore && place < bestPlace {
+			best = other
+			bestScore, bestPlace = score, place
+		}
+	}
+	return best
+}
+
+func wordsOf(name string) []string {
+	return strings.FieldsFunc(strings.ToLower(name), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+}
+
+// placeOf returns the index of the first word that equals a word, abbreviates it or extends it, or -1.
+func placeOf(word string, words []string) int {
+	const shortest = 3
+	return slices.IndexFunc(words, func(other string) bool {
+		return word == other || min(len(word), len(other)) >= shortest && (strings.HasPrefix(word, other) || strings.HasPrefix(other, word))
+	})
 }
 
 // longest is the maximum length in bytes of a word that gets suggestions.

@@ -19,3 +19,19 @@ func TestTheNearestWord(t *testing.T) {
 		t.Errorf("%q", got)
 	}
 }
+
+func TestSettingsAreSuggestedByTheirWords(t *testing.T) {
+	known := []string{"session-timeout", "election", "heartbeat", "sync-interval", "snap-count", "tick-time", "tls", "tls-cert", "rate", "writes"}
+	for name, want := range map[string]string{
+		"election-timeout": "election", "electionTimeout": "election", "heartbeat_interval": "heartbeat", "snapshot-count": "snap-count",
+		"tickTime": "tick-time", "tls-certificate": "tls-cert", "sesion-timeout": "session-timeout", "timeout": "session-timeout",
+		"write-rate": "writes", "request-timeout": "", "": "", "-": "",
+	} {
+		if want != "" {
+			want = " (did you mean " + want + "?)"
+		}
+		if got := MeantSetting(name, known); got != want {
+			t.Errorf("%q: %q, want %q", name, got, want)
+		}
+	}
+}

@@ -15,6 +15,7 @@ import (
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
 )
@@ -32,13 +33,15 @@ func withFaults(l *comparison.Workload) error {
 
 const withoutWrites = "an outage is the longest time without an acknowledged write after a fault"
 
-// costsOfFaults lists the durations that the outage chart shows. Each entry's function
-// also returns the number of faults for which the duration never ended.
-var costsOfFaults = []struct {
+// faultCost is a duration that the outage chart shows. Its function also returns the number of faults for
+// which the duration never ended.
+type faultCost struct {
 	name   string
 	figure workload.Figure // empty if no target can limit the duration
 	of     func(*comparison.Fault) (e stats.Estimate, endless int)
-}{
+}
+
+var costsOfFaults = []faultCost{
 	{"outage", workload.FigureOutage, func(f *comparison.Fault) (stats.Estimate, int) { return f.Outage, f.Silent }},
 	{"outage of the worst thread", "", func(f *comparison.Fault) (stats.Estimate, int) { return f.OfThread, f.Silent }},
 	{"until throughput recovered", workload.FigureRecovery, func(f *comparison.Fault) (stats.Estimate, int) {
@@ -47,6 +50,22 @@ var costsOfFaults = []struct {
 		}
 		return f.Recovered, f.NotBack
 	}},
+}
+
+// leadingCosts returns the durations that precede the outage, such as the stall of a defragmentation.
+func leadingCosts(l *comparison.Workload) (costs []faultCost) {
+	impact := finding.Of(l.Summarize()).Impact
+	if impact == nil {
+		return nil
+	}
+	for _, period := range impact.Periods {
+		m := period.Metric
+		costs = append(costs, faultCost{m.Label, workload.Figure(m.Name), func(f *comparison.Fault) (stats.Estimate, int) {
+			unended := slices.DeleteFunc(slices.Clone(f.All), func(one measured.Fault) bool { return !one.Unended || !m.AppliesTo(one) })
+			return f.Period(m.Name), len(unended)
+		}})
+	}
+	return costs
 }
 
 // spans are the durations whose distributions the recovery chart shows.
@@ -64,9 +83,14 @@ var spans = [...]struct {
 func outage(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	f := figure("", withoutWrites, l)
 	stateHeadline(&f, l, workload.FigureOutage)
-	if f.Finding != nil { // the first bar of each panel is the outage
+	leading := leadingCosts(l)
+	costs := slices.Concat(leading, costsOfFaults)
+	if f.Finding != nil || len(leading) > 0 {
 		f.Title = "outage and recovery time"
-		observe(&f, l, rangeAt(0, "the outage"))
+		if len(leading) > 0 {
+			f.Title = leading[0].name + ", " + f.Title
+		}
+		observe(&f, l, rangeAt(0, "the "+costs[0].name))
 	}
 	f.Series = legend(l)
 	var endless, partly bool
@@ -75,7 +99,7 @@ func outage(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		panel := chart.Panel{Title: part.Name, YLabel: "duration, less is better", Y: chart.Scale{Unit: chart.Time}}
 		bars, flags := make(chart.Estimates, len(l.Series)), make(chart.Flags, len(l.Series))
 		some := false
-		for c, cost := range costsOfFaults {
+		for c, cost := range costs {
 			panel.Groups = append(panel.Groups, cost.name)
 			for i, s := range l.Series {
 				var e stats.Estimate
@@ -84,7 +108,7 @@ func outage(l *comparison.Workload, _ Options) (chart.Figure, error) {
 					if e, open = cost.of(found); e.N == 0 && open > 0 {
 						e = chart.Endless(found.Runs)
 					}
-					timeout = []bool{found.OutageIsTimeout, found.OfThreadIsTimeout, false}[c]
+					timeout = c == len(leading) && found.OutageIsTimeout || c == len(leading)+1 && found.OfThreadIsTimeout
 				}
 				ends := e.N > 0 && !math.IsInf(e.Value, 1)
 				some, partly, endless = some || ends, partly || ends && open > 0, endless || !ends && open > 0
@@ -99,7 +123,7 @@ func outage(l *comparison.Workload, _ Options) (chart.Figure, error) {
 			continue
 		}
 		panel.Marks = []chart.Mark{chart.Bars{Estimates: bars, Flags: flags}}
-		for place, cost := range costsOfFaults {
+		for place, cost := range costs {
 			for _, limit := range l.TargetLimits(cost.figure, part) {
 				addTarget(&panel, placedLimit{limit, []int{place}})
 			}

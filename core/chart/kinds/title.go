@@ -70,7 +70,11 @@ func summaryTitle(s *comparison.Summary) string {
 	if len(s.Ranking) == 0 || len(s.Invalid) > 0 {
 		return ""
 	}
-	return finding.Of(s).Title(s.Headline)
+	found := finding.Of(s)
+	if found.Impact != nil { // only the outage chart shows what the headline begins with
+		return found.Title(found.Headline())
+	}
+	return found.Title(s.Headline)
 }
 
 // nounOf names a metric within a sentence.

@@ -37,24 +37,65 @@ func (s Search) clause() string {
 
 // Outage quotes the impact of faults.
 type Outage struct {
-	Fault    string // such as kill:leader; empty if there are several kinds
+	Fault    string    // such as kill:leader; empty if there are several kinds
+	Periods  []Medians // those that describe the faults better than the outage
 	Outages  Medians
 	Recovery *Medians // nil if no phase waits for throughput to recover
+	// LeaderChanges holds the highest count of each series and fault, or nil where it is unknown.
+	LeaderChanges []*int
 }
 
 func (o Outage) clause() string {
-	text := fmt.Sprintf("the outage after %s is %s", describeFault(o.Fault), o.Outages.quote())
+	text := o.lead() + textIf(len(o.Periods) > 0, "; the outage is "+o.Outages.quote())
 	if o.Recovery != nil {
 		text += "; " + describeRecovery(*o.Recovery)
 	}
-	return text
+	return join("; ", text, o.describeLeaderChanges())
+}
+
+// lead quotes the metrics that fit the faults best.
+func (o Outage) lead() string {
+	if len(o.Periods) == 0 {
+		return fmt.Sprintf("the outage after %s is %s", describeFault(o.Fault), o.Outages.quote())
+	}
+	var clauses []string
+	for _, m := range o.Periods {
+		relation := " after "
+		if m.Metric.Name == metric.Stall {
+			relation = " caused by "
+		}
+		clauses = append(clauses, "the "+m.Metric.Label+textIf(o.Fault != "", relation+describeFault(o.Fault))+" is "+m.quote())
+	}
+	return strings.Join(clauses, "; ")
+}
+
+// describeLeaderChanges returns "" unless all counts are known. The table of faults shows which are not.
+func (o Outage) describeLeaderChanges() string {
+	if len(o.LeaderChanges) == 0 || slices.Contains(o.LeaderChanges, nil) {
+		return ""
+	}
+	most := *slices.MaxFunc(o.LeaderChanges, func(a, b *int) int { return *a - *b })
+	if most == 0 {
+		return "the leader did not change"
+	}
+	return "a phase had " + textIf(most > 1, "up to ") + format.Count(most, "leader change")
+}
+
+// LeadingHeadline is [Summary.Headline], preceded by the impact of the faults if the headline ranks by
+// another metric.
+func (s *Summary) LeadingHeadline() string {
+	_, quotes := s.Claim.(Unranked)
+	if s.Impact == nil || quotes || len(s.Impact.Periods) == 0 && s.Metric.Scope == metric.Fault {
+		return s.Headline()
+	}
+	return s.Impact.lead() + "; " + s.Headline()
 }
 
 // describeFault describes a fault in words that can follow "after".
 func describeFault(fault string) string {
 	action, target, _ := strings.Cut(fault, ":")
-	verb := map[string]string{"kill": "killing", "stop": "stopping", "pause": "pausing", "partition": "partitioning"}[action]
-	object := map[string]string{"leader": "the leader", "follower": "a follower", "all": "all nodes"}[target]
+	verb := map[string]string{"kill": "killing", "stop": "stopping", "pause": "pausing", "partition": "partitioning", "defragment": "defragmenting", "replace-member": "replacing"}[action]
+	object := map[string]string{"leader": "the leader", "follower": "a follower", "all": "all nodes", "any": "a node", "each": "each node"}[target]
 	if verb == "" || object == "" {
 		return cmp.Or(prefix("the fault ", fault), "a fault")
 	}

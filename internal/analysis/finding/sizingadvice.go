@@ -92,6 +92,12 @@ func (s SlowShare) String() string {
 	return text
 }
 
+// StateRise says that a percentile of a class of requests rose during a run. The latencies are in nanoseconds.
+func StateRise(class string, percent, from, to float64) string {
+	return fmt.Sprintf("the p%s of the %s rose from %s to %s while the load was held, so the target may be missed later",
+		format.Exact(percent), class, format.Duration(time.Duration(from)), format.Duration(time.Duration(to)))
+}
+
 // InSomeRuns says in how many runs something happened.
 func InSomeRuns(some, all int, what string) string {
 	return fmt.Sprintf("in %d of %d runs, %s", some, all, what)
@@ -104,7 +110,7 @@ func TooFewRequests(have, need int64, class, measure string) string {
 
 // StateObserved says for how long each candidate was measured at the stated load.
 func StateObserved(shortest, longest time.Duration) string {
-	return "Each candidate was measured for " + StateLengths(shortest, longest) + " at this load, which can miss rarer stalls."
+	return "Each candidate was measured for " + StateLengths(shortest, longest) + " at this load, which can miss rarer stalls, a slow rise in latency, or an occasional bad deployment."
 }
 
 // StateLengths returns a range of measured times, such as "60 s to 90 s".

@@ -14,6 +14,7 @@ import (
 
 // Summary is everything that was found about one workload.
 type Summary struct {
+	Impact *Outage       // nil without faults, or if a required target leads
 	Metric metric.Metric // the primary metric
 	Margin float64       // for equivalence, as a fraction
 	Sides  []string      // the name of each side, as the subject of a sentence
@@ -97,7 +98,11 @@ func (s *Summary) Statements() []Statement {
 	if s.Claim == nil {
 		return nil
 	}
-	all := slices.DeleteFunc(s.Claim.statements(s.writer()), func(st Statement) bool { return st.Text == "" })
+	all := s.Claim.statements(s.writer())
+	if _, bySetup := s.Claim.(Setups); bySetup && s.Impact != nil { // the other claims open with it
+		all = append(withoutTopics(Capitalize(s.Impact.clause())), all...)
+	}
+	all = slices.DeleteFunc(all, func(st Statement) bool { return st.Text == "" })
 	if len(all) > 0 {
 		all[0].Text = s.noteMemory(all[0].Text)
 	}

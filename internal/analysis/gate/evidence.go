@@ -26,6 +26,7 @@ type Evidence struct {
 	// SharedLoad holds those about outside load that hit both sides of paired runs alike.
 	SharedLoad []record.Warning
 	Unsettled  string // a sign of a regression that is neither confirmed nor refuted
+	Rising     string // the latency was still rising when the measurement ended
 }
 
 // Obstacle says why a result cannot be judged, and what the user can do about that.

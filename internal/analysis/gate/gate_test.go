@@ -29,6 +29,7 @@ var obstacles = []func(*Evidence){
 	func(e *Evidence) { e.Invalid = steal },
 	func(e *Evidence) { e.Failures = []Failures{{"set", 0.02}} },
 	func(e *Evidence) { e.Unsettled = "it was a regression" },
+	func(e *Evidence) { e.Rising = "the median rose" },
 }
 
 type example struct {

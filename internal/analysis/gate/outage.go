@@ -1,6 +1,12 @@
 package gate
 
-import "github.com/benchctl/benchctl/internal/values/metric"
+import (
+	"strings"
+	"time"
+
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/values/metric"
+)
 
 // The obstacles in this file take times in nanoseconds.
 
@@ -26,4 +32,25 @@ func OutageIsTimeout(timeout float64) Obstacle {
 		Reason: "the writers were waiting for their timeout of " + metric.Nanoseconds.Format(timeout) + ", so the store may have been back sooner",
 		Remedy: "shorten the operation timeout",
 	}
+}
+
+// DetectionTime returns the longest time in a store's declared setting, such as "election timeout 5s", or 0.
+func DetectionTime(detection string) (longest time.Duration) {
+	for word := range strings.FieldsSeq(detection) {
+		if timeout, err := time.ParseDuration(word); err == nil {
+			longest = max(longest, timeout)
+		}
+	}
+	return longest
+}
+
+// DownTime returns for how long a leader should stay down, after some faults were too short for a failover.
+// A randomized timeout lasts up to twice the detection time, and a split vote doubles that.
+func DownTime(detection string, faults []record.Fault) time.Duration {
+	const step = 5 * time.Second
+	down := max(3*step, 4*DetectionTime(detection))
+	for _, f := range faults {
+		down = max(down, 2*(f.Lifted-f.Injected))
+	}
+	return down.Round(step)
 }

@@ -33,6 +33,7 @@ const (
 	InvalidRun      Rule = "invalid measurement"
 	TooManyFailures Rule = "too many failures"
 	UnsettledAlarm  Rule = "unsettled regression"
+	RisingLatency   Rule = "rising latency"
 	AcrossLimit     Rule = "across the limit"
 	WithinLimit     Rule = "within the limit"
 )
@@ -57,6 +58,7 @@ var rules = []rule{
 	{InvalidRun, NotJudged, checkValidity},
 	{TooManyFailures, NotJudged, checkFailures},
 	{UnsettledAlarm, NotJudged, checkSettled},
+	{RisingLatency, NotJudged, checkSteady},
 	{AcrossLimit, Inconclusive, checkPosition(Across)},
 	{WithinLimit, Passed, checkPosition(Within)},
 }
@@ -184,4 +186,8 @@ func checkFailures(e Evidence) (Obstacle, bool) {
 
 func checkSettled(e Evidence) (Obstacle, bool) {
 	return Obstacle{e.Unsettled, collectMore(e)}, e.Unsettled != ""
+}
+
+func checkSteady(e Evidence) (Obstacle, bool) {
+	return Obstacle{e.Rising, "raise the workload's duration to see whether the latency levels off, and if it does, raise its warmup to cover the rise"}, e.Rising != ""
 }

@@ -2,6 +2,7 @@
 // its steps. With a [sizing.Method], the runs of a step are judged together:
 //
 //   - A limit on a percentile is judged by the share of slow requests: see [Locate].
+//   - A latency that rises during the stated load rules out a pass: see [FindRise].
 //   - Any other target is missed if most runs miss it. One run is enough to miss a limit on the
 //     maximum, on errors or on lost leases.
 //   - Requests that are too rare for the percentile are measured at a higher rate. A pass there is

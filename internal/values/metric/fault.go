@@ -53,3 +53,38 @@ func (m Metric) Unmeasured(f record.Fault) string {
 	}
 	return cmp.Or(f.Unmeasured, "it was not recorded")
 }
+
+// LeadsAfter reports whether one of the [Periods] describes a fault better than its outage does, and the
+// fault has a value of it. That holds for every planned action: a restart, a new member and a maintenance
+// operation. After a crash or any other failure, the outage leads.
+func (m Metric) LeadsAfter(f record.Fault) bool {
+	crash := f.Action == "kill" || f.Action == "power"
+	return slices.Contains(m.Actions, f.Action) && !crash && m.Unmeasured(f) == ""
+}
+
+// LeaderChanges is the server metric that counts the changes of the leader that a node has seen.
+const LeaderChanges = "leader_changes"
+
+// CountLeaderChanges returns the number of leader changes in a phase, from one run's faults and its readings
+// of [LeaderChanges]. A node that was down or cut off counts its own return as a change, so only the other
+// nodes can tell.
+func CountLeaderChanges(readings record.ServerReadings, faults []record.Fault, phase string) (changes int, known bool) {
+	var affected []string
+	for _, f := range faults {
+		if f.Phase == phase && !Of(Stall).AppliesTo(f) {
+			affected = append(affected, f.Nodes...)
+		}
+	}
+	for _, loss := range readings.Losses {
+		if loss.Phase == phase && (!loss.Restarted || affected == nil) {
+			return 0, false
+		}
+	}
+	for _, r := range readings.Phases {
+		if r.Phase == phase && !slices.Contains(affected, r.Node) {
+			changes = max(changes, int(r.Value))
+			known = true
+		}
+	}
+	return changes, known
+}

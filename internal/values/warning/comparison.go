@@ -102,10 +102,10 @@ var (
 	})
 	NoFailover = define(Kind{
 		Code: "no-failover", Scope: phase, Severity: caution,
-		Template: "these outages do not prove a failover, because benchctl brought the leader back before writes resumed: {outages}",
+		Template: "these outages do not prove a failover, because benchctl brought the leader back before writes resumed[ (keep it down with `{flags}`)]: {outages}",
 		Meaning:  "No write was acknowledged while the leader was down.",
 		Effect:   "The outage reflects the length of the fault. A failover takes longer, or never happens.",
-		Remedy:   "Lengthen the fault.",
+		Remedy:   "Lengthen the fault and its phase. The warning names the parameters, if the workload has them.",
 	})
 	OutageIsTimeout = define(Kind{
 		Code: "outage-is-timeout", Scope: phase, Severity: caution,
