@@ -189,8 +189,8 @@ func (f LeaderFailures) Remedies() (sentences []string) {
 func (s FailingStore) remedy() string {
 	for _, r := range s.recoveries() {
 		if l := r.Library; r.libraryFaresWorse() && l.Remedy != "" {
-			return "For " + s.Name + ", this client setting helps: " + l.Remedy +
-				textIf(l.RemedyOption != "", " (measure it with --option "+escape.Shell(l.RemedyOption)+")") + "."
+			return "In " + s.Name + " clients, set " + l.Remedy +
+				textIf(l.RemedyOption != "", " (measure with --option "+escape.Shell(l.RemedyOption)+")") + "."
 		}
 	}
 	return ""
