@@ -37,7 +37,7 @@ func sizeWithLibraries(t *testing.T, count int, change func(etcd []comparison.Ou
 	stuck := libraryImpact("clientv3 3.7.4", 16*time.Second, 0.667, 41)
 	stuck.AtLeast = true
 	stuck.Served = slices.DeleteFunc(stuck.Served, func(s comparison.ServedShare) bool { return s.At >= stuck.Back })
-	stuck.Remedy = "DialKeepAliveTime 10s and DialKeepAliveTimeout 2s"
+	stuck.Remedy = "DialKeepAliveTime 10s and DialKeepAliveTimeout 1s"
 	stuck.RemedyOption = "etcd.keep-alive=10s"
 	libraries := [][2]*comparison.LibraryImpact{
 		{libraryImpact(stuck.Name, 6100*ms, 0.9, 0), stuck},

@@ -146,7 +146,7 @@ func TestPrunedSizingIsNotJudged(t *testing.T) {
 	}
 }
 
-func TestPooledSlidesShowOnlyTheStore(t *testing.T) {
+func TestPooledSlidesMarkEveryResult(t *testing.T) {
 	for _, copies := range []int{1, 4} {
 		stores := slices.Repeat([]sampledStore{onMachine(1.5), onMachine(0.7), carrying(1.5), slowIf(func(r request) bool { return r.run == 0 }), carrying(0.7)}, copies)
 		for i := range stores {
@@ -162,8 +162,8 @@ func TestPooledSlidesShowOnlyTheStore(t *testing.T) {
 			t.Errorf("the bars are labelled %q, want %q", remarks, want)
 		}
 		lines := figures[1].Panels[0].Marks[0].(chart.Lines)
-		if missed, open := countFlags(lines.Flags), countFlags(lines.Unjudged); missed != 2*copies || open != 2*copies {
-			t.Errorf("%d points missed and %d are undecided, want %d of each", missed, open, 2*copies)
+		if missed, open := countFlags(lines.Flags), countFlags(lines.Unjudged); missed != 2*copies || open != 3*copies {
+			t.Errorf("%d points missed and %d are undecided, want %d and %d", missed, open, 2*copies, 3*copies)
 		}
 		for _, f := range figures {
 			if footer := strings.Join(f.SlideFooter, " "); !strings.Contains(footer, l.From.UTC().Format(time.DateOnly)) {

@@ -17,6 +17,7 @@ func failoverTimeline(l *comparison.Workload) chart.Figure {
 	examples := s.FailoverExamples()
 	found := finding.FailuresOf(examples)
 	f := sizingFigure(l, s.Failovers(), "", describeFailovers(s))
+	f.ListFindings = true
 	f.Subtitle = "Thick lines are writes and thin lines are reads of " + found.OwnClients() + ". " + found.Sessions()
 	if found.Libraries() != "" {
 		f.Subtitle = "Thick lines and figures: " + found.Libraries() + ". Thin lines: writes of " + found.OwnClients() + ". " + found.Sessions()
