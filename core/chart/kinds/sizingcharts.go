@@ -33,7 +33,7 @@ func againstTarget(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		findings = []string{s.Recommendation}
 	}
 	f := sizingFigure(l, slices.Concat([]string{l.Verdict.Headline}, findings), subtitle, describeObserved(stated, "bar"))
-	f.Notes = append(f.Notes, "rare stalls may have been missed")
+	f.Notes = append(f.Notes, "rare stalls, a slow rise or a bad deployment may have been missed")
 	f.Series = layout.series
 	for _, m := range measures {
 		bars := chart.Bars{
