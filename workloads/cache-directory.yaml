@@ -1,5 +1,5 @@
 name: cache-directory
-version: 2
+version: 3
 summary: The nodes of a distributed cache record and look up who holds which data
 source: distributed caches that keep their membership and their directory in a coordination store
 description: |
@@ -56,6 +56,9 @@ params:
   size:
     default: 200
     help: entry size in bytes
+  session-timeout:
+    default: 18s
+    help: when a silent client's ephemeral key expires, on every deployed store; the default is that of Kafka's zookeeper.session.timeout.ms
   in-flight:
     default: 1
     help: if above 1, requests use separate sessions, each shared by this many threads
@@ -69,6 +72,7 @@ params:
     default: auto
     help: how long the load runs before the measurement
 clients: $clients
+session-timeout: $session-timeout
 keys:
   space: shared
   choose: zipfian

@@ -56,6 +56,7 @@ func TestReleasedDefinitionsAreUnchanged(t *testing.T) {
 		"barrier@2":            "7ae1edd0f1cc648a86e3b73a37aa3049c38cd19b7f427153b75eea85cdd3d3b8",
 		"cache-directory@1":    "e03ada1505dab79407d7ea83bdabc0c64b3a375980d37561da9a64afa27b8a0e",
 		"cache-directory@2":    "60bc013ce9dfc25fc75b1a20442c936332821ff129501a2287857eeadaab664e",
+		"cache-directory@3":    "e393ecd01d3365eb222a22ea88d14d305fc6db6970543a7ad10e5c0f336994c0",
 		"compact-under-load@1": "66294bd58b9f2eb2bee6d445ed3c86434cf3e4577646ea161eaa76e2b0ed16b5",
 		"compaction@1":         "bf8e3b8be33454cfa976fc7735dee0671dbc41f33c6b6f94b0904ad1cb3136a1",
 		"compaction@2":         "68cf5fb34d35aa0c102bbaf341204101dde212ff161e9017d6dd44e68c5ef9be",

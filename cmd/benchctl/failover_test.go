@@ -41,9 +41,9 @@ func TestTheLeaderStaysDownUntilTheStoreIsBack(t *testing.T) {
 		driver driver.Driver
 		flags  string
 	}{
-		"all writers hang": {etcdSubject.driver, "--param max-threads=2"},
+		"all writers hang": {etcdSubject.driver, "--param max-threads=2 --param session-timeout=5s"},
 		"a slow election":  {consul.Driver(), "--option consul.raft-multiplier=5 --timeout 2s"},
-		"reads stop":       {zookeeperSubject.driver, "--option zookeeper.tick-time=500ms --option zookeeper.jvm-flags=" + quickCompiler},
+		"reads stop":       {zookeeperSubject.driver, "--option zookeeper.tick-time=500ms --param session-timeout=5s --timeout 3s --option zookeeper.jvm-flags=" + quickCompiler},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -54,6 +54,10 @@ func TestTheLeaderStaysDownUntilTheStoreIsBack(t *testing.T) {
 				t.Logf("%s: store %v, clients %+v", o.Failure, o.Duration, o.Clients)
 				if o.AtLeast || o.Clients == nil || got.Failover[i].Result != comparison.StepPass {
 					t.Errorf("%+v has the result %+v", o, got.Failover[i])
+				}
+				_, hasLibrary := c.driver.(driver.LibraryOpener)
+				if (o.Library != nil) != hasLibrary || hasLibrary && o.Library.Members != 6 || o.SessionTimeout == 0 {
+					t.Errorf("%+v has the library %+v", o, o.Library)
 				}
 			}
 			s.expect("select group_concat(action, ' ' order by fault) from faults f join phases p on p.name = f.phase where lifted_ns >= ended_ns", "kill pause")

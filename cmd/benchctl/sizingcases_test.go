@@ -70,7 +70,7 @@ func TestSizingTakesRealFigures(t *testing.T) {
 			if c.needs != nil {
 				c.needs(t)
 			}
-			s := start(t, filepath.Join(t.TempDir(), "a.db"), strings.Fields(lightSizing+few+c.flags)...)
+			s := start(t, filepath.Join(t.TempDir(), "a.db"), strings.Fields(lightSizing+"--param session-timeout=5s "+few+c.flags)...)
 			s.ends(name, exitDone, exitThreshold)
 			result := expectAllMeet(t, s, c.candidates)
 			if raised := result.RaisedWrites > result.Writes; raised != c.raised {

@@ -16,18 +16,28 @@ import (
 // Await waits until a condition holds for the node at endpoint, or ctx ends. It returns
 // errors.ErrUnsupported if the driver cannot tell.
 func (c *Client) Await(ctx context.Context, setup driver.Setup, until protocol.Condition, endpoint string) error {
-	setupJSON, err := json.Marshal(setup)
+	_, err := c.await(ctx, setup, &driverpb.OperateRequest{What: string(until), Endpoint: endpoint})
+	return err
+}
+
+// AwaitResult is like [Client.Await], for a condition whose arguments and result are JSON documents.
+func (c *Client) AwaitResult(ctx context.Context, setup driver.Setup, until protocol.Condition, arguments []byte) ([]byte, error) {
+	return c.await(ctx, setup, &driverpb.OperateRequest{What: string(until), ArgumentsJson: arguments})
+}
+
+func (c *Client) await(ctx context.Context, setup driver.Setup, request *driverpb.OperateRequest) (result []byte, err error) {
+	request.SetupJson, err = json.Marshal(setup)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	_, err = c.rpc.Operate(ctx, &driverpb.OperateRequest{SetupJson: setupJSON, What: string(until), Endpoint: endpoint})
+	reply, err := c.rpc.Operate(ctx, request)
 	switch {
 	case err == nil:
-		return nil
+		return reply.GetResultJson(), nil
 	case status.Code(err) == codes.Unimplemented:
-		return errors.ErrUnsupported
+		return nil, errors.ErrUnsupported
 	}
-	return c.coordinationError(ctx, string(until), err)
+	return nil, c.coordinationError(ctx, request.What, err)
 }
 
 // FaultsOver lets a phase with load.Phase.UntilRecovered end.

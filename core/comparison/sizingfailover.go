@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
@@ -123,9 +124,15 @@ func (j sizingJudge) noteFailover(c *Candidate, s sizingStep, run CapacityRun, t
 			continue
 		}
 		o.Failure = failureOf(s.role)
+		limit := inTimeLimit(slices.Concat(j.given, s.own))
 		if j.Pooled && !s.fatal && s.counted != nil {
-			o.Clients = s.clientImpact(f, o, inTimeLimit(slices.Concat(j.given, s.own)))
+			o.Clients = s.clientImpact(f, o, limit)
 		}
+		library, measured := s.libraries[f.Number]
+		if measured && !s.fatal {
+			o.Library = libraryImpact(library, limit)
+		}
+		o.SessionTimeout = cmp.Or(library.SessionTimeout, s.Setup.Duration(driver.OptionSessionTimeout))
 		c.Outages = append(c.Outages, o)
 	}
 }

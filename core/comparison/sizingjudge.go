@@ -222,6 +222,10 @@ func (r *targetRun) sizingSteps(ctx context.Context, from TargetSource) (steps [
 	if err != nil {
 		return nil, err
 	}
+	err = r.readLibraries(ctx, from)
+	if err != nil {
+		return nil, err
+	}
 	fatal, blamed := r.fatalPhase(phases)
 	if !blamed {
 		return nil, nil

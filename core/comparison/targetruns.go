@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/execution/evidence"
+	"github.com/benchctl/benchctl/internal/plugin/failover"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/target"
 )
@@ -23,6 +24,8 @@ type targetRun struct {
 	own      []target.Target // the workload's targets
 	input    metric.Input    // without a summary
 	counted  *evidence.Run   // nil unless a target needs it and it is available
+
+	libraries map[int]failover.LibraryReport // by fault; only in a sizing experiment
 
 	serverMetrics *serverMetrics // those that the targets name
 	firstStep     *targetRun     // the first run of the capacity search that the run belongs to, or nil

@@ -34,6 +34,7 @@
 //     [MemberReplacer].
 //   - Deploying the store: [Provisioner] and, for a few stores,
 //     [ServerFinder], [Initiator], [NodeController] and [Commander].
+//   - Clients of the store's own library in a failover: [LibraryOpener].
 //   - Profiling the deployed nodes: [Profiler].
 //
 // # Keys and values
@@ -80,7 +81,7 @@ const SDKVersion = "0.8.0"
 // A Driver implements one kind of store. It lives as long as the plugin's process.
 //
 // Optional interfaces: Provisioner, ServerFinder, NodeController, Initiator, Commander, LeaderMover,
-// Compactor, Defragmenter, Snapshotter, EndpointChecker, LeaderFinder.
+// Compactor, Defragmenter, Snapshotter, EndpointChecker, LeaderFinder, LibraryOpener.
 type Driver interface {
 	// Info describes the driver. It must work without a store.
 	Info() Info

@@ -23,6 +23,9 @@ type backlog struct {
 	writes     bool         // the thread's mix has writes
 	background bool         // its writes are too rare to wait for the next after a failure
 	waiting    bool         // the latest write got no answer, so it counts as unfinished
+
+	heard     time.Duration // start of the latest operation that got an answer; only the thread uses it
+	unchecked atomic.Bool   // see checkIdleSessions
 }
 
 // next notes the intended start of the thread's next operation.
@@ -40,6 +43,8 @@ func (b *backlog) done(op sample.Op, status sample.Status, start time.Duration) 
 	failed := status == sample.Timeout || status == sample.Unavailable
 	if failed {
 		b.failed.Store(int64(start))
+	} else {
+		b.heard = start
 	}
 	if !op.Writes() {
 		return
@@ -119,6 +124,9 @@ func (e *engine) endWhenRecovered(stage int, phase load.Phase, stop *atomic.Bool
 			case <-done:
 				return false
 			}
+		}
+		if phase.Failover {
+			e.checkIdleSessions()
 		}
 		tick := time.NewTicker(recoveredEvery)
 		defer tick.Stop()

@@ -368,6 +368,10 @@ func (w *worker) sleepUntil(ctx context.Context, at time.Duration, b bounds) boo
 		if b.stop.Load() || ctx.Err() != nil {
 			return false
 		}
+		if w.mustCheckSession() {
+			w.checkSession(ctx, b)
+			continue
+		}
 		if b.deadline > 0 && at >= b.deadline {
 			left = min(left, b.deadline-time.Since(w.zero))
 			if left <= 0 {

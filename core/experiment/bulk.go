@@ -11,8 +11,14 @@ import (
 // optionsFor returns a plugin's options with the defaults for a run.
 func (r Run) optionsFor(declared []driver.Option) []driver.Option {
 	options := driver.OptionsOn(r.Nodes, declared)
-	if (r.load.Bulk() || r.load.LargeData) && len(r.Endpoints) == 0 {
-		for i, o := range options {
+	if len(r.Endpoints) > 0 { // an existing cluster has its own limits
+		return options
+	}
+	for i, o := range options {
+		switch {
+		case o.Name == driver.OptionSessionTimeout && r.load.SessionTimeout > 0:
+			options[i].Default = r.load.SessionTimeout.String()
+		case r.load.Bulk() || r.load.LargeData:
 			options[i].Default = cmp.Or(o.BulkDefault, o.Default)
 		}
 	}

@@ -144,7 +144,7 @@ func (p *Plan) estimatePhase(run Run, phase load.Phase, fresh bool) time.Duratio
 		}
 		return min(took, cmp.Or(phase.TimeLimit, took))
 	case phase.Failover:
-		return estimateFailover(phase, p.Timeout)
+		return p.estimateFailover(run, phase)
 	case len(phase.Faults) > 0 && run.Nodes > 1:
 		return phase.For + typicalRecovery
 	case p.IsPaired(run) && !phase.Warmup:

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"time"
 
+	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
@@ -54,8 +55,10 @@ func (f *faults) awaitFailover(stage load.Stage, fault load.Fault, r record.Faul
 		writePhaseValue(f.writer, record.PhaseValue{Phase: stage.Name, Name: metric.StoreOutage, Value: float64(outage)})
 		f.allowEnd(stage)
 		<-f.coming.Done()
+		f.observeLibrary(r, outage, true)
 	default:
 		writePhaseValue(f.writer, record.PhaseValue{Phase: stage.Name, Name: metric.StoreOutageAtLeast, Value: float64(outage)})
+		f.observeLibrary(r, outage, false)
 	}
 }
 
@@ -78,12 +81,17 @@ const (
 	typicalDetection = 6 * time.Second // of a silent leader, in addition
 )
 
-// estimateFailover assumes that some requests wait for their timeout.
-func estimateFailover(phase load.Phase, timeout time.Duration) time.Duration {
+// estimateFailover assumes that some requests wait for their timeout, and that the clients of a
+// library do not recover from a silent leader.
+func (p *Plan) estimateFailover(run Run, phase load.Phase) time.Duration {
 	fault := phase.Faults[0]
 	outage := typicalElection
+	clients := p.Timeout + load.FailoverCalm
 	if fault.Do == load.Pause {
 		outage += typicalDetection
+		if p.plugins[run.Store].Has(driver.CapabilityLibraryClients) {
+			clients = failover.Observation(run.load.SessionTimeout, p.Timeout)
+		}
 	}
-	return min(fault.At+min(outage, fault.For)+timeout+load.FailoverCalm, phase.UntilRecovered) + typicalRecovery
+	return min(fault.At+min(outage, fault.For)+clients, phase.UntilRecovered) + typicalRecovery
 }

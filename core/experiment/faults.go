@@ -37,6 +37,8 @@ type faults struct {
 	each   sync.WaitGroup
 	report sync.WaitGroup // see reportOver
 
+	hasLibrary bool // the clients of the store's own library are open
+
 	mu          sync.Mutex
 	recorded    []record.Fault   // all faults so far, as they began
 	injections  []injection      // the faults that are over
@@ -116,6 +118,9 @@ func (f *faults) injectInOrder(stage load.Stage, began time.Time) {
 		if err := f.store.cluster.SyncDisks(); err != nil {
 			f.warn(warning.DiskSyncFailed.New(warning.Detail(err.Error())))
 		}
+	}
+	if stage.Failover {
+		f.openLibrary(stage)
 	}
 	var coming []*scheduledFault
 	for i, fault := range stage.Faults {

@@ -36,6 +36,8 @@ type Load struct {
 
 	// LargeData gives deployed servers the same default options as a bulk fill does. Plugins ignore it.
 	LargeData bool `json:"large_data,omitempty"`
+	// SessionTimeout, if set, is the default of the option session-timeout for deployed servers. Plugins ignore it.
+	SessionTimeout time.Duration `json:"session_timeout_ns,omitempty"`
 
 	// ClimbLimits apply to the phases with [Phase.Climbs]. benchctl derives them from the targets.
 	ClimbLimits []ClimbLimit `json:"climb_limits,omitempty"`

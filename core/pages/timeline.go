@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
 // timelineData is a run's timeline in the form that course.js draws: a limited number of time columns,
@@ -108,7 +109,7 @@ func faultMarks(faults []record.Fault, phases []record.Phase) []mark {
 func eventMarks(events []record.Event, most int) []mark {
 	marks := []mark{}
 	for _, e := range events {
-		if e.At >= 0 && e.Kind != "node-log" {
+		if e.At >= 0 && e.Kind != "node-log" && e.Kind != metric.LibraryEvent {
 			marks = append(marks, mark{Name: strings.TrimSpace(e.Kind + " " + e.Node), At: e.At.Seconds()})
 		}
 	}

@@ -10,10 +10,11 @@ import (
 	"github.com/benchctl/benchctl/internal/plugin/failover"
 )
 
-// prober holds the probe of the failover in progress.
+// prober holds the probe and the library's clients of the failover in progress.
 type prober struct {
-	mu    sync.Mutex
-	probe *failover.Probe
+	mu      sync.Mutex
+	probe   *failover.Probe
+	library *failover.Library
 }
 
 // await serves one of the probe's conditions.

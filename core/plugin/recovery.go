@@ -29,7 +29,11 @@ func (s *server) awaiter(c protocol.Condition) func(context.Context, driver.Setu
 
 // await serves a call of Operate that waits for a condition.
 func (s *server) await(ctx context.Context, request *driverpb.OperateRequest) (*driverpb.OperateReply, error) {
-	wait := s.awaiter(protocol.Condition(request.What))
+	condition := protocol.Condition(request.What)
+	if d, ok := s.driver.(driver.LibraryOpener); ok && (condition == protocol.LibraryOpened || condition == protocol.LibraryObserved) {
+		return s.serveLibrary(ctx, d, request)
+	}
+	wait := s.awaiter(condition)
 	if wait == nil {
 		return nil, status.Errorf(codes.Unimplemented, "the plugin does not support %s", request.What)
 	}

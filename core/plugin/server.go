@@ -205,6 +205,7 @@ func (s *server) Run(request *driverpb.RunRequest, stream driverpb.Driver_RunSer
 		return status.Error(codes.FailedPrecondition, "this plugin is already executing a run")
 	}
 	defer s.end()
+	defer s.prober.closeLibrary()
 	p.Recovered = s.listenForRecovery(len(p.Load.Stages()))
 	if !p.Alone() {
 		p.Lead = engine.NewLead(len(p.Load.Stages()))

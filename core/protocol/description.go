@@ -113,6 +113,9 @@ func Describe(d driver.Driver) Description {
 		description.Capabilities = append(description.Capabilities, driver.CapabilityProvision)
 	}
 	description.Capabilities = append(description.Capabilities, driver.OperationsOf(d)...)
+	if _, ok := d.(driver.LibraryOpener); ok {
+		description.Capabilities = append(description.Capabilities, driver.CapabilityLibraryClients)
+	}
 	_, description.FindsServers = d.(driver.ServerFinder)
 	_, description.FindsLeader = d.(driver.LeaderFinder)
 	_, description.ServerMetrics = d.(driver.MetricsProvider)

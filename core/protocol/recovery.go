@@ -16,3 +16,11 @@ const (
 	ProbeWritten Condition = "probe-written" // the store has acknowledged a new write
 	ProbeClosed  Condition = "probe-closed"
 )
+
+// The conditions of the clients of a driver.LibraryOpener. They have arguments instead of an endpoint.
+const (
+	LibraryOpened Condition = "library-opened" // the clients send requests to the healthy cluster
+	// LibraryObserved holds once the clients have recovered, or their sessions could have expired. It needs
+	// the open probe, closes the clients, and has their report as its result.
+	LibraryObserved Condition = "library-observed"
+)

@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/values/escape"
+	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/warning"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
@@ -339,8 +340,8 @@ func eventsAndFaults(r record.Account) []record.Event {
 func events(r record.Account) Table {
 	t := Table{Columns: []Column{{"at", true}, {"event", false}, {"node", false}, {"detail", false}}}
 	for _, e := range eventsAndFaults(r) {
-		if e.Kind == logKept {
-			continue // shown last
+		if e.Kind == logKept || e.Kind == metric.LibraryEvent {
+			continue // logs are shown last, and the answer of a sizing experiment presents the library's report
 		}
 		t.Rows = append(t.Rows, []string{format.Moment(e.At), e.Kind, e.Node, e.Detail})
 	}

@@ -41,6 +41,10 @@ func (b *binder) load() *load.Load {
 	}
 	l.Clients = int(b.integer(d.top, "clients", load.Limits.Watchers))
 	l.LargeData = d.largeData
+	l.SessionTimeout = b.duration(d.top, "session-timeout")
+	if f := d.top["session-timeout"]; f.given && l.SessionTimeout <= 0 {
+		b.fail(f.place, "%s: want a duration above 0, such as 18s", b.what("session-timeout", f))
+	}
 	b.groups(l)
 	for _, p := range d.phases {
 		if !b.included(p) {

@@ -33,6 +33,8 @@ type canonicalForm struct {
 
 	Timeout   int64 `json:"timeout_ns,omitempty"`
 	LargeData bool  `json:"large_data,omitempty"`
+
+	SessionTimeout string `json:"session_timeout,omitempty"`
 }
 
 type canonicalParam struct {
@@ -109,6 +111,7 @@ func (d *Definition) form() canonicalForm {
 		Clients:         d.top.used("clients", "0"),
 		Timeout:         d.Timeout.Nanoseconds(),
 		LargeData:       d.largeData,
+		SessionTimeout:  d.top.text("session-timeout", ""),
 		canonicalKeys:   d.keys.canonicalKeys(),
 		canonicalValues: d.values.canonical(),
 		Params:          []canonicalParam{}, Phases: []canonicalPhase{},

@@ -11,7 +11,7 @@ import (
 var fieldAdvice = map[string]string{"source": `, which says where its design comes from, such as a paper or "our own"`}
 
 func (p *reading) definition(node yamlfile.Node) {
-	top := p.Fields(node, "a definition", "name", "version", "summary", "source", "description", "seed", "params", "clients", "keys", "values", "phases", "answers", "require", "timeout", "large-data")
+	top := p.Fields(node, "a definition", "name", "version", "summary", "source", "description", "seed", "params", "clients", "keys", "values", "phases", "answers", "require", "timeout", "large-data", "session-timeout")
 	yamlfile.OmitEmpty(top, "params", "answers", "require")
 	required := func(names ...string) {
 		for _, name := range names {
@@ -23,7 +23,7 @@ func (p *reading) definition(node yamlfile.Node) {
 	required("name", "version", "summary", "source", "phases")
 	p.header(top)
 	p.paramsUnread = !p.Field(top, "params", p.params)
-	p.top = p.typedFields(top, []fieldType{{"clients", ParamInt, UnitNone}})
+	p.top = p.typedFields(top, []fieldType{{"clients", ParamInt, UnitNone}, {"session-timeout", ParamDuration, UnitDuration}})
 	if !p.Field(top, "keys", func(e yamlfile.Entry) { p.keys = p.readKeys(e) }) {
 		p.keys = fields{"space": p.unreadField(top["keys"].At)}
 	}

@@ -14,6 +14,7 @@ import (
 	"go.etcd.io/etcd/api/v3/version"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/clientlibrary"
 	"github.com/benchctl/benchctl/plugins/internal/clustertls"
 	"github.com/benchctl/benchctl/plugins/internal/installed"
 	"github.com/benchctl/benchctl/plugins/internal/pprofserver"
@@ -53,6 +54,7 @@ func (etcd) Info() driver.Info {
 			{Name: "quota", Type: driver.Int, Default: "8", Help: "maximum size of a node's database, in GiB"},
 			{Name: optionConnections, Type: driver.Int, Default: "0", Help: "number of connections shared by all threads; 0: one connection per thread"},
 			{Name: driver.OptionSessionTimeout, Type: driver.Duration, Default: "5s", Help: "lease TTL: ephemeral keys expire this long after their client's last keep-alive"},
+			{Name: optionKeepAlive, Type: driver.String, Help: "in a sizing's failovers, the interval of clientv3's keep-alive pings (DialKeepAliveTime), such as 10s; empty: none, the library's default"},
 			{Name: optionFlags, Type: driver.String, Help: "any other flag of the deployed servers, such as flag.snapshot-count=1000"},
 			clustertls.Option,
 		}, driver.ExternalOptions(name)...),
@@ -82,6 +84,10 @@ func (etcd) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarante
 		return g, fmt.Errorf("etcd.quota should be at least 1 and at most %d", maxQuota)
 	case setup.Duration(driver.OptionSessionTimeout) < 2*time.Second:
 		return g, errors.New("etcd.session-timeout should be at least 2s, the shortest lease that etcd grants")
+	}
+	err = clientlibrary.CheckSetting(setup, name, optionKeepAlive, shortestKeepAlive)
+	if err != nil {
+		return g, err
 	}
 	if installed.NeededHere(setup) {
 		if _, err := setup.Server(name, "binary", commandServer); err != nil {

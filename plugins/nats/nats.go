@@ -16,6 +16,7 @@ import (
 	"github.com/nats-io/nats-server/v2/server"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/clientlibrary"
 	"github.com/benchctl/benchctl/plugins/internal/installed"
 	"github.com/benchctl/benchctl/plugins/internal/pprofserver"
 )
@@ -40,6 +41,7 @@ func (natsDriver) Info() driver.Info {
 		Options: append([]driver.Option{
 			{Name: "binary", Type: driver.Program, Help: "nats-server to deploy (2.12 or later), as a path or a name on PATH; empty: the bundled server, " + server.VERSION},
 			{Name: "sync-interval", Type: driver.String, Default: always, Help: "when servers fsync: always (before each write is acknowledged), or at an interval such as 2m, the NATS default"},
+			{Name: optionPing, Type: driver.String, Help: "in a sizing's failovers, the interval of nats.go's pings (PingInterval), such as 2s; empty: 2m, the library's default"},
 		}, driver.ExternalOptions(name)...),
 		Session:  (*session)(nil),
 		Requests: map[string]string{"put": "a JetStream publish"},
@@ -48,6 +50,10 @@ func (natsDriver) Info() driver.Info {
 
 func (natsDriver) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
 	err := cmp.Or(checkSchemes(setup), setup.CheckEndpoints(4222), setup.CheckExternal(name), checkNodes(setup), setup.CheckReads(name, driver.Linearizable, driver.Sequential, driver.Stale))
+	if err != nil {
+		return driver.Guarantees{}, err
+	}
+	err = clientlibrary.CheckSetting(setup, name, optionPing, shortestPing)
 	if err != nil {
 		return driver.Guarantees{}, err
 	}

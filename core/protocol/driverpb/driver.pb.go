@@ -839,8 +839,9 @@ func (*ControlNodeReply) Descriptor() ([]byte, []int) {
 type OperateRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	SetupJson     []byte                 `protobuf:"bytes,1,opt,name=setup_json,json=setupJson,proto3" json:"setup_json,omitempty"`
-	What          string                 `protobuf:"bytes,2,opt,name=what,proto3" json:"what,omitempty"`         // a maintenance capability, such as move-leader, or a protocol.Condition to wait for
-	Endpoint      string                 `protobuf:"bytes,3,opt,name=endpoint,proto3" json:"endpoint,omitempty"` // of the target node; empty for the whole cluster
+	What          string                 `protobuf:"bytes,2,opt,name=what,proto3" json:"what,omitempty"`                                        // a maintenance capability, such as move-leader, or a protocol.Condition to wait for
+	Endpoint      string                 `protobuf:"bytes,3,opt,name=endpoint,proto3" json:"endpoint,omitempty"`                                // of the target node; empty for the whole cluster
+	ArgumentsJson []byte                 `protobuf:"bytes,4,opt,name=arguments_json,json=argumentsJson,proto3" json:"arguments_json,omitempty"` // only of the conditions library-opened and library-observed
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -896,8 +897,16 @@ func (x *OperateRequest) GetEndpoint() string {
 	return ""
 }
 
+func (x *OperateRequest) GetArgumentsJson() []byte {
+	if x != nil {
+		return x.ArgumentsJson
+	}
+	return nil
+}
+
 type OperateReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
+	ResultJson    []byte                 `protobuf:"bytes,1,opt,name=result_json,json=resultJson,proto3" json:"result_json,omitempty"` // only of the condition library-observed
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -930,6 +939,13 @@ func (x *OperateReply) ProtoReflect() protoreflect.Message {
 // Deprecated: Use OperateReply.ProtoReflect.Descriptor instead.
 func (*OperateReply) Descriptor() ([]byte, []int) {
 	return file_driver_proto_rawDescGZIP(), []int{15}
+}
+
+func (x *OperateReply) GetResultJson() []byte {
+	if x != nil {
+		return x.ResultJson
+	}
+	return nil
 }
 
 type RunRequest struct {
@@ -3785,13 +3801,16 @@ const file_driver_proto_rawDesc = "" +
 	"\fACTION_START\x10\x01\x12\x0f\n" +
 	"\vACTION_STOP\x10\x02\x12\x0f\n" +
 	"\vACTION_KILL\x10\x03\"\x12\n" +
-	"\x10ControlNodeReply\"_\n" +
+	"\x10ControlNodeReply\"\x86\x01\n" +
 	"\x0eOperateRequest\x12\x1d\n" +
 	"\n" +
 	"setup_json\x18\x01 \x01(\fR\tsetupJson\x12\x12\n" +
 	"\x04what\x18\x02 \x01(\tR\x04what\x12\x1a\n" +
-	"\bendpoint\x18\x03 \x01(\tR\bendpoint\"\x0e\n" +
-	"\fOperateReply\"\xf9\x02\n" +
+	"\bendpoint\x18\x03 \x01(\tR\bendpoint\x12%\n" +
+	"\x0earguments_json\x18\x04 \x01(\fR\rargumentsJson\"/\n" +
+	"\fOperateReply\x12\x1f\n" +
+	"\vresult_json\x18\x01 \x01(\fR\n" +
+	"resultJson\"\xf9\x02\n" +
 	"\n" +
 	"RunRequest\x12\x1d\n" +
 	"\n" +

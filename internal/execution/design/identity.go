@@ -26,6 +26,9 @@ func (r Run) ClusterKey(l *load.Load) string {
 	if l != nil && l.LargeData {
 		key += " large-data"
 	}
+	if l != nil && l.SessionTimeout > 0 {
+		key += " session-timeout=" + l.SessionTimeout.String()
+	}
 	return key
 }
 

@@ -1,5 +1,6 @@
-// Package failover measures a leader's failure in two ways. A probe finds out when the store accepts
-// writes again, whatever the load. The samples of the load show what its clients went through.
+// Package failover measures a leader's failure in three ways. A probe finds out when the store accepts
+// writes again, whatever the load. The samples of the load show what its clients went through, and clients of
+// the store's own library show what an application's would.
 package failover
 
 import (
@@ -34,6 +35,7 @@ type Probe struct {
 	survivors []int // the session numbers that avoid the leader
 	inFlight  chan struct{}
 	attempts  sync.WaitGroup
+	reader    driver.Session // of Present
 }
 
 // Open connects to a healthy cluster whose leader, at the given endpoint, is about to fail. It leaves
@@ -120,8 +122,45 @@ func (p *Probe) write(ctx context.Context, number int, acknowledged func()) erro
 	return err
 }
 
+// Present reports whether a key exists, according to the first surviving node that answers.
+func (p *Probe) Present(ctx context.Context, key string) (present bool, err error) {
+	for _, number := range p.survivors {
+		err = p.read(ctx, number, []byte(key))
+		if err == nil || errors.Is(err, driver.ErrNotFound) {
+			return err == nil, nil
+		}
+	}
+	return false, err
+}
+
+// read keeps its session for the next read, unless it fails.
+func (p *Probe) read(ctx context.Context, number int, key []byte) error {
+	if p.reader == nil {
+		opening, cancel := context.WithTimeout(ctx, longestAttempt)
+		defer cancel()
+		session, err := p.store.Session(opening, number)
+		if err != nil {
+			return err
+		}
+		p.reader = session
+	}
+	_, err := p.reader.Get(ctx, key)
+	if err != nil && !errors.Is(err, driver.ErrNotFound) {
+		p.closeReader()
+	}
+	return err
+}
+
+func (p *Probe) closeReader() {
+	if p.reader != nil {
+		_ = p.reader.Close() // it holds no keys
+		p.reader = nil
+	}
+}
+
 // Close waits for the attempts in flight, and closes the connections.
 func (p *Probe) Close() error {
 	p.attempts.Wait()
+	p.closeReader()
 	return p.store.Close()
 }

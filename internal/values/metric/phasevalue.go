@@ -52,6 +52,9 @@ const (
 	MembersLost        = "members-lost"          // those whose key was gone after the phase
 )
 
+// LibraryEvent is the kind of event that reports on the clients of the store's own library in a failover.
+const LibraryEvent = "library-clients"
+
 // UnitOfValue returns the unit of a record.PhaseValue. The values that describe the hardware are
 // no metrics, because they do not say whether a store is better.
 func UnitOfValue(name string) Unit {

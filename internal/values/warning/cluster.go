@@ -93,6 +93,13 @@ var (
 		Effect:   "The metric `restart` or `catch-up` has no value for this fault, so a target on that metric is not judged.",
 		Remedy:   "Implement `WriteAwaiter` and `CatchUpAwaiter` in the driver, or remove the target.",
 	})
+	LibraryUnmeasured = define(Kind{
+		Code: "library-unmeasured", Scope: phase, Severity: note,
+		Template: "the clients of the store's own library were not measured: {detail}",
+		Meaning:  "A sizing experiment adds clients of the store's own library to each failover. They could not connect to the healthy cluster, or their report did not arrive.",
+		Effect:   "The failover has only the results of benchctl's own clients, which may recover sooner.",
+		Remedy:   "Remove the cause that the message names, and repeat the experiment.",
+	})
 	FaultLateRecovery = define(Kind{
 		Code: "fault-late-recovery", Scope: phase, Severity: caution,
 		Template: "the nodes hit by {fault} did not become ready again until after the phase had ended",

@@ -60,6 +60,7 @@ var shipped = []Suite{
 	{Name: "etcd-release", Version: 4, Binaries: []string{"BASELINE", "CANDIDATE"}, WithoutDiskFaults: 3},
 	{Name: "sizing", Version: 1, TakesWorkload: true},
 	{Name: "sizing", Version: 2, TakesWorkload: true},
+	{Name: "sizing", Version: 3, TakesWorkload: true},
 }
 
 // Ref returns name@version.

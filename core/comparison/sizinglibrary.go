@@ -1,0 +1,69 @@
+package comparison
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"math"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/execution/evidence"
+	"github.com/benchctl/benchctl/internal/plugin/failover"
+	"github.com/benchctl/benchctl/internal/values/metric"
+)
+
+// readLibraries reads the reports on the clients of the store's own library, by the number of their fault.
+func (r *targetRun) readLibraries(ctx context.Context, from TargetSource) error {
+	detailed, ok := from.(Detailed)
+	if !ok || len(r.account.Faults) == 0 {
+		return nil
+	}
+	events, err := detailed.Events(ctx, r.ID)
+	if err != nil {
+		return err
+	}
+	r.libraries = map[int]failover.LibraryReport{}
+	for _, e := range events {
+		if e.Kind != metric.LibraryEvent {
+			continue
+		}
+		var report failover.LibraryReport
+		err = json.Unmarshal([]byte(e.Detail), &report)
+		if err != nil {
+			return fmt.Errorf("read the event %s of run %d: %w", e.Kind, r.ID, err)
+		}
+		r.libraries[report.Fault] = report
+	}
+	return nil
+}
+
+// libraryImpact converts a report. A request was served in time if it took at most `limit`.
+func libraryImpact(report failover.LibraryReport, limit time.Duration) *LibraryImpact {
+	impact := &LibraryImpact{
+		Name:         report.Name,
+		Settings:     report.Settings,
+		Remedy:       report.Remedy,
+		RemedyOption: report.RemedyOption,
+		Back:         report.Back,
+		AtLeast:      report.AtLeast,
+		Requests:     report.Requests,
+		Failed:       report.Failed,
+		Members:      report.Members,
+		MembersLost:  report.MembersLost,
+	}
+	var due, inTime float64 // in the latest interval
+	for n, microseconds := range report.Latencies {
+		intervals := float64(report.First+time.Duration(n)*report.Every) / float64(evidence.Interval)
+		at := time.Duration(math.Floor(intervals)) * evidence.Interval
+		if n == 0 || at != impact.Served[len(impact.Served)-1].At {
+			impact.Served = append(impact.Served, ServedShare{At: at})
+			due, inTime = 0, 0
+		}
+		due++
+		if microseconds != failover.NotServed && microseconds <= limit.Microseconds() {
+			inTime++
+		}
+		impact.Served[len(impact.Served)-1].Share = inTime / due
+	}
+	return impact
+}

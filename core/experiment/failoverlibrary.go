@@ -1,0 +1,77 @@
+package experiment
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"time"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/plugin/failover"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/warning"
+)
+
+// This file adds clients of the store's own library to a failover. They run in the first load generator.
+
+// libraryLoader is a Loader that can run such clients. *client.Client implements it.
+type libraryLoader interface {
+	AwaitResult(ctx context.Context, setup driver.Setup, until protocol.Condition, arguments []byte) ([]byte, error)
+}
+
+func (f *faults) askLibrary(ctx context.Context, until protocol.Condition, r failover.LibraryRequest) ([]byte, error) {
+	l, ok := f.loaders[0].(libraryLoader)
+	if !ok {
+		return nil, errors.ErrUnsupported
+	}
+	arguments, err := json.Marshal(r)
+	if err != nil {
+		return nil, err
+	}
+	return l.AwaitResult(ctx, f.store.setup, until, arguments)
+}
+
+// openLibrary opens the clients if the driver has them. The failure waits for that.
+func (f *faults) openLibrary(stage load.Stage) {
+	ctx, cancel := context.WithTimeout(f.coming, probeTimeout+failover.LongestJoin)
+	defer cancel()
+	request := failover.LibraryRequest{Members: stage.LiveClients, Silent: stage.Faults[0].Do == load.Pause}
+	_, err := f.askLibrary(ctx, protocol.LibraryOpened, request)
+	f.hasLibrary = err == nil
+	f.warnOfLibrary(err)
+}
+
+// observeLibrary archives the report on the clients. If they have not recovered, it returns only once their
+// sessions could have expired. The load has ended by then, so that its results do not depend on them.
+func (f *faults) observeLibrary(r record.Fault, outage time.Duration, storeBack bool) {
+	if !f.hasLibrary {
+		return
+	}
+	ctx, cancel := context.WithTimeout(f.running, failover.LongestObservation+2*probeTimeout)
+	defer cancel()
+	since := time.Since(f.zero.Add(r.Injected)) + f.transit.generator
+	result, err := f.askLibrary(ctx, protocol.LibraryObserved, failover.LibraryRequest{Since: since, Outage: outage, StoreBack: storeBack})
+	var report failover.LibraryReport
+	if err == nil {
+		err = json.Unmarshal(result, &report)
+	}
+	if err != nil {
+		f.warnOfLibrary(err)
+		return
+	}
+	report.Fault = r.Number
+	for _, text := range []*string{&report.Name, &report.Settings, &report.Remedy, &report.RemedyOption} {
+		*text = protocol.Line(*text)
+	}
+	detail, _ := json.Marshal(report)                                                                   // it has only strings and numbers
+	_ = f.writer.Event(record.Event{At: r.Injected, Kind: metric.LibraryEvent, Detail: string(detail)}) // see RunWriter
+}
+
+func (f *faults) warnOfLibrary(err error) {
+	if err != nil && !errors.Is(err, errors.ErrUnsupported) && f.running.Err() == nil {
+		f.warn(warning.LibraryUnmeasured.New(warning.Detail(err.Error())))
+	}
+}

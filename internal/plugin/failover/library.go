@@ -1,0 +1,177 @@
+package failover
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/benchctl/benchctl/core/driver"
+)
+
+// The load of a library's clients is small and fixed, so that it does not disturb the failover. They take
+// turns, which lets a single client that is stuck show within [load.FailoverCalm].
+const (
+	fewestClients = 50
+	mostClients   = 200
+	requestEvery  = 5 * time.Millisecond
+	writeEvery    = 11 // requests
+	valueSize     = 100
+	openingTime   = 500 * time.Millisecond // over which the clients connect, and over which they join
+)
+
+// LongestJoin limits the time over which the members create their keys.
+const LongestJoin = 10 * time.Second
+
+// Library is a group of clients of the store's own library. They share no key and no connection with the load.
+type Library struct {
+	about   driver.Library
+	timeout time.Duration
+	key     string // that all clients write and read
+	value   []byte
+	clients []driver.LibraryClient
+	members []driver.LibraryMember // the first clients
+
+	began   time.Time // when the first request was due
+	stop    context.CancelFunc
+	sending sync.WaitGroup
+
+	mu       sync.Mutex
+	outcomes []outcome     // of each request so far
+	paused   time.Duration // the longest time for which this process could not send
+}
+
+type outcome struct {
+	latency       time.Duration // from the intended start
+	ended, served bool
+}
+
+// OpenLibrary connects the clients to a healthy cluster, starts their requests, and lets the members among
+// them create their ephemeral keys. It leaves a key behind, so it rejects an existing cluster.
+func OpenLibrary(ctx context.Context, d driver.LibraryOpener, setup driver.Setup, r LibraryRequest) (*Library, error) {
+	if setup.External {
+		return nil, errors.New("the cluster is external")
+	}
+	l := &Library{
+		about:   d.Library(setup),
+		timeout: setup.Timeout,
+		key:     fmt.Sprintf("%s/failover-library-%d", setup.Root(), time.Now().UnixNano()),
+		value:   make([]byte, valueSize),
+		clients: make([]driver.LibraryClient, min(max(r.Members, fewestClients), mostClients)),
+	}
+	sending, stop := context.WithCancel(context.Background())
+	l.stop = stop
+	err := spread(ctx, len(l.clients), openingTime, func(ctx context.Context, number int) error { return l.connect(ctx, d, setup, number) })
+	if err == nil {
+		l.began = time.Now()
+		l.sending.Go(func() { l.send(sending) })
+		err = l.join(ctx, r)
+	}
+	if err != nil {
+		l.Close()
+		return nil, err
+	}
+	return l, nil
+}
+
+// spread starts n calls evenly over a period, and waits for them. It stops at the first error.
+func spread(ctx context.Context, n int, over time.Duration, call func(context.Context, int) error) error {
+	group, calling := errgroup.WithContext(ctx)
+	for i := 0; i < n && calling.Err() == nil; i++ {
+		group.Go(func() error { return call(calling, i) })
+		time.Sleep(over / time.Duration(n))
+	}
+	return cmp.Or(group.Wait(), ctx.Err())
+}
+
+// connect opens one client and tries it, because a client that never works would look like one that
+// never recovers.
+func (l *Library) connect(ctx context.Context, d driver.LibraryOpener, setup driver.Setup, number int) error {
+	client, err := d.OpenLibraryClient(ctx, setup)
+	if err != nil {
+		return fmt.Errorf("open a client: %w", err)
+	}
+	l.clients[number] = client
+	err = client.Put(ctx, l.key, l.value)
+	if err != nil {
+		return fmt.Errorf("write %s: %w", l.key, err)
+	}
+	// A read may lag behind the first write.
+	err = driver.PollRecovery(ctx, func(ctx context.Context) error { return client.Get(ctx, l.key) })
+	if err != nil {
+		return fmt.Errorf("read %s: %w", l.key, err)
+	}
+	return nil
+}
+
+// join creates the ephemeral keys. Whether a lease outlasts a silent leader depends on when it was last
+// renewed, so the members then join over a whole interval of renewals. Fresh leases would flatter the library.
+func (l *Library) join(ctx context.Context, r LibraryRequest) error {
+	for _, client := range l.clients {
+		if member, ok := client.(driver.LibraryMember); ok && len(l.members) < r.Members {
+			l.members = append(l.members, member)
+		}
+	}
+	over := openingTime
+	if r.Silent {
+		over = min(max(over, l.about.RenewalInterval), LongestJoin)
+	}
+	return spread(ctx, len(l.members), over, func(ctx context.Context, number int) error {
+		err := l.members[number].Join(ctx, l.memberKey(number))
+		if err != nil {
+			return fmt.Errorf("create an ephemeral key: %w", err)
+		}
+		return nil
+	})
+}
+
+func (l *Library) memberKey(number int) string { return fmt.Sprintf("%s-%d", l.key, number) }
+
+func (l *Library) due(request int) time.Time {
+	return l.began.Add(time.Duration(request) * requestEvery)
+}
+
+// send starts each request on time, however many are in flight.
+func (l *Library) send(ctx context.Context) {
+	for n := 0; ctx.Err() == nil; n++ {
+		l.mu.Lock()
+		l.outcomes = append(l.outcomes, outcome{})
+		l.paused = max(l.paused, time.Since(l.due(n)))
+		l.mu.Unlock()
+		l.sending.Go(func() { l.request(ctx, n) })
+		time.Sleep(time.Until(l.due(n + 1)))
+	}
+}
+
+func (l *Library) request(ctx context.Context, n int) {
+	ctx, cancel := context.WithDeadline(ctx, l.due(n).Add(l.timeout))
+	defer cancel()
+	client := l.clients[n%len(l.clients)]
+	var err error
+	if n%writeEvery == 0 {
+		err = client.Put(ctx, l.key, l.value)
+	} else {
+		err = client.Get(ctx, l.key)
+	}
+	latency := time.Since(l.due(n))
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.outcomes[n] = outcome{latency: latency, ended: true, served: err == nil && latency <= l.timeout}
+}
+
+// Close stops the requests and closes the clients.
+func (l *Library) Close() {
+	l.stop()
+	var closing sync.WaitGroup
+	for _, client := range l.clients {
+		if client != nil {
+			closing.Go(func() { _ = client.Close() }) // a session that cannot be ended expires
+		}
+	}
+	closing.Wait()
+	l.sending.Wait()
+}
