@@ -25,13 +25,17 @@ func overTimeDocument(tables []*overtime.Table, whole bool) (doc document.Docume
 			doc.Add(optional(rankFurtherFindings, document.Paragraph(title+t.Sentences[0])))
 			continue
 		}
-		rows := document.Block(overTimeBlock(t, notableRows(t)))
-		if whole {
-			rows = document.Optional{Rank: rankMainTable, Full: overTimeBlock(t, allRows(t)), Short: rows}
+		rank := rankMainTable
+		if i > 0 {
+			rank = rankFurtherFindings
 		}
-		sentences := slices.Clone(t.Sentences)
+		rows := optional(rank, overTimeBlock(t, notableRows(t)))
+		if whole {
+			rows = document.Optional{Rank: rank, Full: overTimeBlock(t, allRows(t)), Short: rows}
+		}
+		sentences := document.Sentences(slices.Clone(t.Sentences))
 		sentences[0] = title + sentences[0]
-		doc.Add(document.Sentences(sentences), rows, optional(rankFindings, document.Facts(t.Notes...)))
+		doc.Add(optional(rankHeadline, sentences), rows, optional(max(rank, rankFindings), document.Facts(t.Notes...)))
 	}
 	return doc
 }
