@@ -8,9 +8,9 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
 	"github.com/benchctl/benchctl/internal/execution/evidence"
+	"github.com/benchctl/benchctl/internal/execution/rerun"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -123,7 +123,7 @@ func warnOfNoFailover(l *Workload) []Caveat {
 				down := gate.DownTime(f.FailureDetection, f.All)
 				if down > longest && r.Guarantees.HeldBy != driver.Primary && l.definition != nil && l.united == "" {
 					longest = down
-					flags = finding.StateFlags(l.definition.LongerFault(r.Params, f.Phase, f.Fault, down))
+					flags = rerun.ParamFlags(l.definition.LongerFault(r.Params, f.Phase, f.Fault, down))
 				}
 			}
 		}

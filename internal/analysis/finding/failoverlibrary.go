@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/values/escape"
+	"github.com/benchctl/benchctl/internal/execution/rerun"
 )
 
 // This file has the sentences on the clients of the stores' own libraries.
@@ -190,7 +190,7 @@ func (s FailingStore) remedy() string {
 	for _, r := range s.recoveries() {
 		if l := r.Library; r.libraryFaresWorse() && l.Remedy != "" {
 			return "In " + s.Name + " clients, set " + l.Remedy +
-				textIf(l.RemedyOption != "", " (measure with --option "+escape.Shell(l.RemedyOption)+")") + "."
+				textIf(l.RemedyOption != "", " (measure with "+rerun.OptionFlag(l.RemedyOption)+")") + "."
 		}
 	}
 	return ""

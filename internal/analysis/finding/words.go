@@ -2,7 +2,6 @@ package finding
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -73,20 +72,4 @@ func (w writer) nameSides(sides []int) string {
 		names[i] = w.Sides[side]
 	}
 	return List(names)
-}
-
-// StateFlags returns the flags that set some parameters of a workload.
-func StateFlags(params map[string]string) string {
-	var flags []string
-	for _, name := range slices.Sorted(maps.Keys(params)) {
-		switch value := params[name]; name {
-		case "duration":
-			flags = append(flags, "--duration "+value)
-		case "faults":
-			flags = append(flags, "--fault "+strings.ReplaceAll(value, " ", " --fault "))
-		default:
-			flags = append(flags, "--param "+name+"="+value)
-		}
-	}
-	return strings.Join(flags, " ")
 }

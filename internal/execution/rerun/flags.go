@@ -1,0 +1,28 @@
+package rerun
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/values/escape"
+)
+
+// ParamFlags returns the flags that set some parameters of a workload.
+func ParamFlags(params map[string]string) string {
+	var flags []string
+	for _, name := range slices.Sorted(maps.Keys(params)) {
+		switch value := params[name]; name {
+		case "duration":
+			flags = append(flags, "--duration "+value)
+		case "faults":
+			flags = append(flags, "--fault "+strings.ReplaceAll(value, " ", " --fault "))
+		default:
+			flags = append(flags, "--param "+name+"="+value)
+		}
+	}
+	return strings.Join(flags, " ")
+}
+
+// OptionFlag returns the flag that sets an option, which has the form STORE.NAME=VALUE.
+func OptionFlag(option string) string { return "--option " + escape.Shell(option) }
