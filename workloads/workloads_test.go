@@ -191,6 +191,7 @@ func TestUnits(t *testing.T) {
 		"value-size": workload.UnitBytes, "max-wait": workload.UnitDuration, "restart": workload.UnitNone, "catch-up": workload.UnitNone, "stall": workload.UnitNone,
 		"history": workload.UnitNone, "load": workload.UnitNone, "depth": workload.UnitNone, "fan-out": workload.UnitNone,
 		"sessions": workload.UnitNone, "membership": workload.UnitNone, "changes": workload.UnitRate, "max-threads": workload.UnitNone,
+		"session-timeout": workload.UnitDuration,
 	}
 	definitions, err := All()
 	if err != nil {

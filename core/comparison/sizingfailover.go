@@ -101,6 +101,9 @@ type ClientImpact struct {
 	InTime        time.Duration `json:"-"`
 }
 
+// timelineStart gives all timelines the same start, although a failure may wait for the clients of a library.
+const timelineStart = -2 * time.Second
+
 // ServedShare is the fraction of the requests due in a short interval that were served in time.
 type ServedShare struct {
 	At    time.Duration // the start of the interval, relative to the failure
@@ -200,8 +203,9 @@ func (r *targetRun) clientImpact(f record.Fault, o Outage, limit time.Duration) 
 func servedShares(first time.Duration, timeline []evidence.Outcomes, limit time.Duration) (shares []ServedShare) {
 	for i, requests := range timeline {
 		due, inTime := requests.CountInTime(int64(limit))
-		if due > 0 {
-			shares = append(shares, ServedShare{At: first + time.Duration(i)*evidence.Interval, Share: float64(inTime) / float64(due)})
+		at := first + time.Duration(i)*evidence.Interval
+		if due > 0 && at >= timelineStart {
+			shares = append(shares, ServedShare{At: at, Share: float64(inTime) / float64(due)})
 		}
 	}
 	return shares

@@ -7,7 +7,6 @@ import (
 	"math"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/execution/evidence"
 	"github.com/benchctl/benchctl/internal/plugin/failover"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
@@ -51,11 +50,15 @@ func libraryImpact(report failover.LibraryReport, limit time.Duration) *LibraryI
 		Members:      report.Members,
 		MembersLost:  report.MembersLost,
 	}
-	var due, inTime float64 // in the latest interval
+	var due, inTime float64 // in the latest second
 	for n, microseconds := range report.Latencies {
-		intervals := float64(report.First+time.Duration(n)*report.Every) / float64(evidence.Interval)
-		at := time.Duration(math.Floor(intervals)) * evidence.Interval
-		if n == 0 || at != impact.Served[len(impact.Served)-1].At {
+		// A library takes its endpoints in turn, which would show as a ripple in shorter intervals.
+		seconds := (report.First + time.Duration(n)*report.Every).Seconds()
+		at := time.Duration(math.Floor(seconds)) * time.Second
+		if at < timelineStart {
+			continue
+		}
+		if impact.Served == nil || at != impact.Served[len(impact.Served)-1].At {
 			impact.Served = append(impact.Served, ServedShare{At: at})
 			due, inTime = 0, 0
 		}

@@ -25,6 +25,9 @@ func (p *prober) await(ctx context.Context, d driver.Driver, c protocol.Conditio
 		if p.probe == nil {
 			return errors.New("the probe is not open")
 		}
+		if p.library != nil {
+			p.library.LeaderFailed(leader)
+		}
 		return p.probe.AwaitWrite(ctx)
 	}
 	if p.probe != nil {

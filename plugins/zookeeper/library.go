@@ -3,7 +3,6 @@ package zookeeper
 import (
 	"context"
 	"errors"
-	"fmt"
 	"net"
 	"sync/atomic"
 	"time"
@@ -15,26 +14,12 @@ import (
 	"github.com/benchctl/benchctl/plugins/internal/rawsocket"
 )
 
-// A paused server still accepts connections, and go-zookeeper waits for its handshake for more than six
-// session timeouts. It has no setting for that wait, but a dialer can limit it.
-const (
-	optionHandshake  = "client-handshake"
-	advisedHandshake = 2 * time.Second
-)
-
 // Library describes go-zookeeper. Deployed servers grant the session timeout, or Guarantees rejects it.
 func (zookeeper) Library(setup driver.Setup) driver.Library {
-	l := driver.Library{
+	return driver.Library{
 		Name:           clientlibrary.Name("go-zookeeper", "github.com/go-zookeeper/zk"),
 		SessionTimeout: setup.Duration(driver.OptionSessionTimeout),
 	}
-	if limit := setup.Duration(optionHandshake); limit > 0 {
-		l.Settings = fmt.Sprintf("a handshake timeout of %v", limit)
-		return l
-	}
-	l.Remedy = fmt.Sprintf("a dialer (WithDialer) that limits the handshake to %v", advisedHandshake)
-	l.RemedyOption = fmt.Sprintf("%s.%s=%v", name, optionHandshake, advisedHandshake)
-	return l
 }
 
 // OpenLibraryClient opens a client that picks its servers at random.
@@ -44,12 +29,7 @@ func (zookeeper) OpenLibraryClient(_ context.Context, setup driver.Setup) (drive
 		return nil, err
 	}
 	dial := func(_, address string, timeout time.Duration) (net.Conn, error) {
-		conn, err := rawsocket.Dial(context.Background(), address, timeout, s.tls)
-		limit := setup.Duration(optionHandshake)
-		if err != nil || limit == 0 {
-			return conn, err
-		}
-		return answeredConn{Conn: conn, giveUp: time.AfterFunc(limit, func() { conn.Close() })}, nil
+		return rawsocket.Dial(context.Background(), address, timeout, s.tls)
 	}
 	c := &libraryClient{synced: setup.Reads == driver.Linearizable}
 	noteExpiry := func(e zk.Event) {
@@ -62,17 +42,6 @@ func (zookeeper) OpenLibraryClient(_ context.Context, setup driver.Setup) (drive
 		return nil, err
 	}
 	return c, nil
-}
-
-// answeredConn stops a timer when the server first answers.
-type answeredConn struct {
-	net.Conn
-	giveUp *time.Timer
-}
-
-func (c answeredConn) Read(b []byte) (int, error) {
-	defer c.giveUp.Stop()
-	return c.Conn.Read(b)
 }
 
 type libraryClient struct {

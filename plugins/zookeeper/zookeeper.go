@@ -13,7 +13,6 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/plugins/internal/clientlibrary"
 	"github.com/benchctl/benchctl/plugins/internal/clustertls"
 	"github.com/benchctl/benchctl/plugins/internal/installed"
 )
@@ -43,7 +42,6 @@ func (zookeeper) Info() driver.Info {
 			{Name: "snap-count", Type: driver.Int, Default: "100000", Help: "number of transactions between snapshots (snapCount)"},
 			{Name: "tick-time", Type: driver.Duration, Default: "2s", Help: "base time unit of the servers' heartbeats and timeouts (tickTime)"},
 			{Name: driver.OptionSessionTimeout, Type: driver.Duration, Default: defaultSessionTimeout.String(), Help: "a session and its ephemeral keys expire this long after the client's last request or ping"},
-			{Name: optionHandshake, Type: driver.String, Help: "in a sizing's failovers, how long go-zookeeper waits for a server's handshake, such as 2s; empty: the library's default"},
 			{Name: optionConfig, Type: driver.String, Help: "any other line of the deployed servers' zoo.cfg, such as config.commitLogCount=1000"},
 			clustertls.Option,
 		}, driver.ExternalOptions(name)...),
@@ -88,10 +86,6 @@ func (zookeeper) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gua
 		if d := setup.Duration(option); d%time.Millisecond != 0 || d > maxDuration {
 			return g, fmt.Errorf("zookeeper.%s should be whole milliseconds and at most %v", option, maxDuration)
 		}
-	}
-	err = clientlibrary.CheckSetting(setup, name, optionHandshake, minAttempt)
-	if err != nil {
-		return g, err
 	}
 	if installed.NeededHere(setup) {
 		if _, _, err := findInstallation(); err != nil {

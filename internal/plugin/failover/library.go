@@ -35,8 +35,10 @@ type Library struct {
 	value   []byte
 	clients []driver.LibraryClient
 	members []driver.LibraryMember // the first clients
+	silent  bool                   // the leader will go silent
 
-	began   time.Time // when the first request was due
+	began   time.Time       // when the first request was due
+	life    context.Context // ends with Close
 	stop    context.CancelFunc
 	sending sync.WaitGroup
 
@@ -59,16 +61,16 @@ func OpenLibrary(ctx context.Context, d driver.LibraryOpener, setup driver.Setup
 	l := &Library{
 		about:   d.Library(setup),
 		timeout: setup.Timeout,
+		silent:  r.Silent,
 		key:     fmt.Sprintf("%s/failover-library-%d", setup.Root(), time.Now().UnixNano()),
 		value:   make([]byte, valueSize),
 		clients: make([]driver.LibraryClient, min(max(r.Members, fewestClients), mostClients)),
 	}
-	sending, stop := context.WithCancel(context.Background())
-	l.stop = stop
+	l.life, l.stop = context.WithCancel(context.Background())
 	err := spread(ctx, len(l.clients), openingTime, func(ctx context.Context, number int) error { return l.connect(ctx, d, setup, number) })
 	if err == nil {
 		l.began = time.Now()
-		l.sending.Go(func() { l.send(sending) })
+		l.sending.Go(func() { l.send(l.life) })
 		err = l.join(ctx, r)
 	}
 	if err != nil {

@@ -1,0 +1,34 @@
+package failover
+
+import (
+	"net"
+	"testing"
+	"time"
+)
+
+func TestOnlyASilentLeadersBacklogIsFilled(t *testing.T) {
+	for _, silent := range []bool{false, true} {
+		leader, err := net.ListenTCP("tcp", &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)})
+		if err != nil {
+			t.Fatal(err)
+		}
+		l := &Library{life: t.Context(), silent: silent}
+		l.LeaderFailed(leader.Addr().String())
+		l.LeaderFailed(leader.Addr().String())
+		l.sending.Wait()
+		queued := 0
+		for {
+			_ = leader.SetDeadline(time.Now().Add(200 * time.Millisecond))
+			conn, err := leader.Accept()
+			if err != nil {
+				break
+			}
+			conn.Close()
+			queued++
+		}
+		leader.Close()
+		if (queued > 0) != silent || queued > mostQueued {
+			t.Errorf("silent %v: %d connections were queued", silent, queued)
+		}
+	}
+}
