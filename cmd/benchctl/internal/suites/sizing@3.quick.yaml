@@ -1,5 +1,5 @@
 name: sizing
-summary: Which stores and cluster sizes meet a target at your load, their headroom, and their failover
+summary: Which stores and sizes meet a target, their headroom and failover
 stores: [etcd, zookeeper]
 sizing: {multiples: [0.25, 0.5, 1, 2, 4]}
 repeat: 3

@@ -1,5 +1,5 @@
 name: sizing
-summary: Which stores and cluster sizes meet a target at your load, their headroom, and their failover
+summary: Which stores and sizes meet a target, their headroom and failover
 stores: [etcd, zookeeper]
 sizing: {multiples: [0.25, 0.5, 0.75, 1, 1.5, 2, 3, 4, 6, 8], hold: 10m}
 repeat: 4

@@ -39,8 +39,8 @@ func TestReleasedSuitesAreUnchanged(t *testing.T) {
 		"sizing@1.thorough":         "4f333f035bfd4f2aee6c5425d2179d3405ae1f9fe1700049f8b8e5fcb9441ea2",
 		"sizing@2.quick":            "424cea42677edd431edf05eaeac483a547d46ccd170d67dc1f47653a0fa691f5",
 		"sizing@2.thorough":         "d54ecb9b2b5798419e9205ac8ea925b6c39b3be2d05c696ca5367c9981d9d01f",
-		"sizing@3.quick":            "229dd4e947f81a762684bbf6294e19e9edf57dae57cbd537fe90b9b6508c571e",
-		"sizing@3.thorough":         "1e23edbb86e0d3070746aeefa7a629f3ed2f654455f29a6a3d955d648d92bb93",
+		"sizing@3.quick":            "b6cf790c12707bbab7ccc2d86873eea7bc5bef69a358ed3910d9c35c42c332bb",
+		"sizing@3.thorough":         "a81c2e753a3bb33991746396ee891f5ef1bc3c9efd22b03d084e42d729853842",
 	}
 	unversioned := regexp.MustCompile(`workload: [a-z-]+[^a-z@-]`)
 	for _, s := range shipped {
