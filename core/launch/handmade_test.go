@@ -37,9 +37,11 @@ func serveHandmade() error {
 	if err != nil {
 		return err
 	}
+	offset, _ := time.ParseDuration(os.Getenv(clockVariable))
+	now := func() time.Time { return time.Now().Add(offset) }
 	template := &x509.Certificate{
 		SerialNumber: big.NewInt(1), Subject: pkix.Name{CommonName: "localhost"}, DNSNames: []string{"localhost"},
-		NotBefore: time.Now().Add(-time.Minute), NotAfter: time.Now().Add(24 * time.Hour),
+		NotBefore: now().Add(-time.Minute), NotAfter: now().Add(24 * time.Hour),
 	}
 	certificate, err := x509.CreateCertificate(rand.Reader, template, template, key.Public(), key)
 	if err != nil {
@@ -56,9 +58,21 @@ func serveHandmade() error {
 	}
 	server := grpc.NewServer(grpc.Creds(credentials.NewTLS(&tls.Config{
 		Certificates: []tls.Certificate{{Certificate: [][]byte{certificate}, PrivateKey: key}},
-		ClientAuth:   tls.RequireAndVerifyClientCert, ClientCAs: trusted, MinVersion: tls.VersionTLS12,
+		ClientAuth:   tls.RequireAndVerifyClientCert, ClientCAs: trusted, MinVersion: tls.VersionTLS12, Time: now,
 	})))
 	driverpb.RegisterDriverServer(server, bare{})
+	switch os.Getenv(announceVariable) {
+	case "no":
+		certificate = nil
+	case "another":
+		key, err = ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
+		if err == nil {
+			certificate, err = x509.CreateCertificate(rand.Reader, template, template, key.Public(), key)
+		}
+		if err != nil {
+			return err
+		}
+	}
 	fmt.Printf("1|1|unix|%s|grpc|%s\n", socket, base64.RawStdEncoding.EncodeToString(certificate))
 	fmt.Fprintln(os.Stderr, "[WARN] made by hand")
 	return server.Serve(listener)

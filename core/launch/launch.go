@@ -108,6 +108,10 @@ func Launch(ctx context.Context, store, path string, options Options) (*Plugin, 
 // launch starts a plugin. If `driven` is not nil, it starts an engine for that plugin
 // instead.
 func launch(ctx context.Context, store string, open func(directory string) (*binary, error), driven *Plugin, options Options) (*Plugin, error) {
+	secure, certificate, err := newMutualTLS()
+	if err != nil {
+		return nil, client.Failf(err, "create a certificate for plugin %s: %v", store, err)
+	}
 	socket, err := newSocket(ctx)
 	if err != nil {
 		return nil, err
@@ -159,12 +163,12 @@ func launch(ctx context.Context, store string, open func(directory string) (*bin
 		},
 		RunnerFunc: func(_ hclog.Logger, cmd *exec.Cmd, unused string) (runner.Runner, error) {
 			options.Log.Debug("starting plugin", "path", runs.path, "sha256", runs.sha256)
-			p.process.cmd.Env = slices.Concat(environment, cmd.Env, []string{mark})
+			p.process.cmd.Env = slices.Concat(environment, cmd.Env, []string{certificate, mark})
 			return p.process, os.Remove(unused)
 		},
 		UnixSocketConfig: &plugin.UnixSocketConfig{TempDir: socket.directory},
 		SkipHostEnv:      true,
-		AutoMTLS:         true,
+		TLSConfig:        secure,
 		AllowedProtocols: []plugin.Protocol{plugin.ProtocolGRPC, protocol.Frames},
 		StartTimeout:     options.StartTimeout,
 		// go-plugin redirects the plugin's os.Stdout and os.Stderr here once it is
