@@ -33,14 +33,14 @@ const prologue = `say() { echo "benchctl""-host $*"; }; fail() { say error "$*";
 
 // overrides neutralize settings of the user's configuration that suit only interactive logins.
 var overrides = []string{
-	"ClearAllForwardings=yes", "ConnectTimeout=20", "PermitLocalCommand=no", "EscapeChar=none",
+	"ClearAllForwardings=yes", "PermitLocalCommand=no", "EscapeChar=none",
 	"ControlMaster=no", // use an existing control master, but do not become one for other sessions
 	"LogLevel=INFO",    // the last line of standard error must be the reason for a failure
 	"RemoteCommand=none", "SessionType=default", "StdinNull=no", "ForkAfterAuthentication=no",
 }
 
-// silenceTimeout is how long a host may make no progress. It is long enough for the user
-// to answer an ssh prompt. Tests shorten it.
+// silenceTimeout is how long a host may make no progress. The time at an ssh prompt
+// does not count. Tests shorten it.
 var silenceTimeout = 2 * time.Minute
 
 // session is a script that ssh runs on a host.
@@ -51,6 +51,8 @@ type session struct {
 	from     *bufio.Reader
 	printed  []byte // tail of the output that was not a reply
 	replied  bool
+	login    *login
+	patience time.Duration // added to silenceTimeout until the first reply
 	timer    *time.Timer
 	timedOut atomic.Bool
 	unwatch  func() bool // detaches the session from its context
@@ -58,16 +60,34 @@ type session struct {
 
 // open runs a script on a host and returns its first reply.
 func open(ctx context.Context, destination, script, arguments string) (*session, string, error) {
-	defer lockTerminal()()
-	options := slices.Clone(overrides)
+	asked := time.Now()
+	l, err := beginLogin(ctx)
+	if err != nil {
+		return nil, "", err
+	}
+	defer l.end()
+	config := readConfiguration(ctx, l, destination)
+	if config.timedOutSince(asked) {
+		return nil, "", fmt.Errorf("host %s was not tried, because a login through the same jump host or proxy has just timed out", destination)
+	}
+	options := slices.Concat(overrides, config.defaults())
 	for {
-		s, err := start(ctx, destination, options, "exec /bin/sh -c '"+prologue+script+"' sh"+arguments)
+		var args []string
+		for _, option := range options {
+			args = append(args, "-o", option)
+		}
+		s, err := start(ctx, l, destination, append(args, "--", destination, "exec /bin/sh -c '"+prologue+script+"' sh"+arguments))
 		if err != nil {
 			return nil, "", err
 		}
-		reply, err := s.reply()
+		s.patience = config.patience()
+		reply, err := l.await(s, s.reply)
 		if err == nil {
+			s.patience = 0
 			return s, reply, nil
+		}
+		if s.timedOut.Load() {
+			config.noteTimeout()
 		}
 		err = s.abort(ctx, err)
 		// An older OpenSSH rejects options that it does not know. Such an option needs no
@@ -85,19 +105,20 @@ func open(ctx context.Context, destination, script, arguments string) (*session,
 // start starts ssh. The ssh process ignores Ctrl-C, so that benchctl can shut the host
 // down gracefully. It stays attached to the terminal, because it may have to prompt the
 // user.
-func start(ctx context.Context, destination string, options []string, command string) (*session, error) {
+func start(ctx context.Context, l *login, destination string, arguments []string) (*session, error) {
+	if ctx.Err() != nil {
+		return nil, ctx.Err()
+	}
 	program, err := exec.LookPath("ssh")
 	if err != nil {
 		return nil, errors.New("ssh not found on PATH: install the OpenSSH client")
 	}
 	args := []string{"-c", `trap "" INT; exec "$@"`, "sh", program, "-T", "-a", "-x"}
-	for _, option := range options {
-		args = append(args, "-o", option)
-	}
-	s := &session{name: destination, cmd: exec.Command("/bin/sh", append(args, "--", destination, command)...)}
+	s := &session{name: destination, login: l, cmd: exec.Command("/bin/sh", append(args, arguments...)...)}
 	if s.Command, err = agent.StartCommand(s.cmd); err != nil {
 		return nil, fmt.Errorf("start ssh: %w", prereq.Shell(err))
 	}
+	l.follow(s.cmd.Process.Pid)
 	s.from = bufio.NewReader(s.Command)
 	s.unwatch = context.AfterFunc(ctx, s.kill)
 	s.timer = time.AfterFunc(silenceTimeout, func() {
@@ -110,6 +131,7 @@ func start(ctx context.Context, destination string, options []string, command st
 // kill kills ssh and interrupts a pending read, even if a control master keeps the pipe
 // open.
 func (s *session) kill() {
+	s.login.abandon()
 	s.Kill()
 	_ = s.Close() // the caller reports why the session ended
 }
@@ -183,7 +205,7 @@ func (s *session) failure() error {
 		if reason != "" && reason != s.cmd.ProcessState.String() {
 			sent += fmt.Sprintf(", and on standard error %q", reason)
 		}
-		return fmt.Errorf("host %s did not answer within %v; %s: check that `ssh %s true` returns without asking for input", s.name, silenceTimeout, sent, s.name)
+		return fmt.Errorf("host %s did not answer within %v; %s: check that `ssh %s true` returns without asking for input", s.name, silenceTimeout+s.patience, sent, s.name)
 	case s.replied:
 		return fmt.Errorf("host %s: benchctl's command failed: %s", s.name, reason)
 	case status != sshFailed:
