@@ -42,6 +42,8 @@ func AsSurveyor(h Host) (Surveyor, bool) {
 type Interface struct {
 	Name    string       `json:"name"`
 	Address netip.Prefix `json:"address"` // with the prefix length of its network
+	// PointToPoint is set for tunnels such as WireGuard and tun devices. Agents of earlier releases omit it.
+	PointToPoint bool `json:"point_to_point,omitempty"`
 }
 
 func (l *local) Interfaces(context.Context) ([]Interface, error) {
@@ -62,7 +64,7 @@ func (l *local) Interfaces(context.Context) ([]Interface, error) {
 		for _, a := range addresses {
 			address, err := netip.ParsePrefix(a.String())
 			if err == nil && address.Addr().IsGlobalUnicast() {
-				all = append(all, Interface{device.Name, routedNetwork(address, device.Name, string(routes))})
+				all = append(all, Interface{device.Name, routedNetwork(address, device.Name, string(routes)), device.Flags&net.FlagPointToPoint != 0})
 			}
 		}
 	}

@@ -49,15 +49,20 @@ func (j *Job) checkAllHosts(ctx context.Context, needs []hostNeed, optional []st
 	}
 	c.checkPrograms(ctx, needs, optional)
 	var warnings []string
+	network := ""
 	if !j.hosts.checked {
 		members := c.assignRoles()
 		c.checkDataDirs(ctx, members)
 		warnings = c.chooseAddresses(ctx, members)
+		network = hostcheck.DescribeNetwork(members)
 	}
 	c.tasks.Wait()
 	j.hosts.checked = true
 	if err := ctx.Err(); err != nil {
 		return err
+	}
+	if network != "" && c.report.Err() == nil && j.runner.Note != nil {
+		j.runner.Note("network: " + network)
 	}
 	for _, text := range warnings {
 		j.runner.warn(text)

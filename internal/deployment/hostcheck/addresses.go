@@ -43,7 +43,7 @@ var localBridge = regexp.MustCompile(`^(docker|br-[0-9a-f]{12}|podman|cni|virbr|
 // privateAddresses returns the host's addresses on private networks, lowest first.
 func (m *Member) privateAddresses() (addresses []netip.Prefix) {
 	for _, i := range m.interfaces {
-		if i.Address.Addr().IsPrivate() && !localBridge.MatchString(i.Name) {
+		if !isPublic(i.Address.Addr()) && !localBridge.MatchString(i.Name) {
 			addresses = append(addresses, i.Address)
 		}
 	}
@@ -61,21 +61,28 @@ func isPublic(address netip.Addr) bool {
 // assignment gives each member an address.
 type assignment map[*Member]netip.Addr
 
-// candidates returns the assignments to try, best first: the present addresses if they are private,
-// then each private network that all members share, and last the present addresses if they are public.
+// movable reports whether benchctl may choose the address of the host's nodes.
+func (m *Member) movable() bool { return m.Node && !m.Fixed }
+
+// candidates returns the assignments to try, in the order of their [networkKind]. Within a kind, the
+// present addresses come before the networks that all members share.
 func candidates(members []*Member) []assignment {
 	present := assignment{}
 	for _, m := range members {
 		present[m] = m.address()
 	}
-	movable := func(m *Member) bool { return m.Node && !m.Fixed }
 	shared := slices.DeleteFunc(sharedNetworks(members), func(a assignment) bool {
-		return !slices.ContainsFunc(members, func(m *Member) bool { return movable(m) && a[m] != present[m] })
+		return !slices.ContainsFunc(members, func(m *Member) bool { return m.movable() && a[m] != present[m] })
 	})
-	if slices.ContainsFunc(members, func(m *Member) bool { return movable(m) && isPublic(present[m]) }) {
-		return append(shared, present)
+	all := append([]assignment{present}, shared...)
+	byKind := func(a, b assignment) int { return cmp.Compare(a.kind(), b.kind()) }
+	if slices.MinFunc(all, byKind).kind() == tunnelNetwork {
+		if routed := acrossSubnets(members); routed != nil {
+			all = append(all, routed)
+		}
 	}
-	return append([]assignment{present}, shared...)
+	slices.SortStableFunc(all, byKind)
+	return all
 }
 
 // sharedNetworks returns an assignment for each private network that all members are on, lowest first.

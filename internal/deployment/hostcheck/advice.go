@@ -100,13 +100,17 @@ func warnOfPublic(nodes []*Member, problems []error) []string {
 		"let a firewall admit only the hosts of this experiment"
 	switch {
 	case len(problems) > 0:
-		var causes []string
-		for _, err := range problems {
-			causes = append(causes, err.Error())
-		}
-		text += ", or repair their private network: " + strings.Join(distinct(causes), "; ")
+		text += ", or repair their private network: " + joinProblems(problems)
 	case nodes[0].Host.About().Made == "":
 		text += ", or give private addresses, as in ssh:" + example
 	}
 	return []string{text}
+}
+
+func joinProblems(problems []error) string {
+	var causes []string
+	for _, err := range problems {
+		causes = append(causes, err.Error())
+	}
+	return strings.Join(distinct(causes), "; ")
 }

@@ -59,19 +59,29 @@ func TestConnect(t *testing.T) {
 		interfaces, blocked    string // SSH uses the first interface; N is the host's number
 		fixed, old             bool
 		want, warning, problem string
+		network                string
 	}{
-		"shared private network":  {interfaces: public + "eth1=10.7.0.N/24", want: "10.7.0.1"},
-		"lowest network":          {interfaces: public + "a=fd00::N/64 b=192.168.0.N/24 c=10.7.0.N/24", want: "10.7.0.1"},
-		"lowest that connects":    {interfaces: public + "b=192.168.0.N/24 c=10.7.0.N/24", blocked: `h4>10\.7\.0\.2`, want: "192.168.0.1"},
-		"private SSH address":     {interfaces: "eth0=192.168.N.5/24 eth1=10.7.0.N/24", want: "192.168.1.5"},
-		"same SSH address by NAT": {interfaces: "eth0=10.0.2.15/24 eth1=192.168.0.N/24", want: "192.168.0.1"},
-		"given address":           {interfaces: public + "eth1=10.7.0.N/24", fixed: true, want: "198.51.100.1", warning: "ssh:h1=10.7.0.1"},
-		"container bridges":       {interfaces: public + "docker0=172.17.0.N/16 other=10.88.0.1/16", want: "198.51.100.1", warning: "public address"},
-		"separate networks":       {interfaces: public + "eth1=10.N.0.1/24", want: "198.51.100.1", warning: "public address"},
-		"private one blocked":     {interfaces: public + "eth1=10.7.0.N/24", blocked: ">10", want: "198.51.100.1", warning: "public address.*cannot reach h1 at 10.7.0.1"},
-		"old agents":              {interfaces: "eth0=10.7.0.N/24", old: true, want: "10.7.0.1", warning: "not checked"},
-		"one host blocked":        {interfaces: "eth0=10.7.0.N/24", blocked: `>10\.7\.0\.2`, want: "10.7.0.1", problem: `^h1, h3, h4 cannot reach h2 at 10.7.0.2 \(`},
-		"all blocked":             {interfaces: public + "eth1=10.7.0.N/24", blocked: ">", want: "198.51.100.1", problem: "^h1, h2, h3, h4 cannot.*from 10.7.0.1, 10.7.0.2, 10.7.0.3, 10.7.0.4 only$"},
+		"shared private network":    {interfaces: public + "eth1=10.7.0.N/24", want: "10.7.0.1"},
+		"lowest network":            {interfaces: public + "a=fd00::N/64 b=192.168.0.N/24 c=10.7.0.N/24", want: "10.7.0.1"},
+		"lowest that connects":      {interfaces: public + "b=192.168.0.N/24 c=10.7.0.N/24", blocked: `h4>10\.7\.0\.2`, want: "192.168.0.1"},
+		"private SSH address":       {interfaces: "eth0=192.168.N.5/24 eth1=10.7.0.N/24", want: "192.168.1.5"},
+		"same SSH address by NAT":   {interfaces: "eth0=10.0.2.15/24 eth1=192.168.0.N/24", want: "192.168.0.1"},
+		"given address":             {interfaces: public + "eth1=10.7.0.N/24", fixed: true, want: "198.51.100.1", warning: "ssh:h1=10.7.0.1"},
+		"container bridges":         {interfaces: public + "docker0=172.17.0.N/16 other=10.88.0.1/16", want: "198.51.100.1", warning: "public address"},
+		"separate networks":         {interfaces: public + "eth1=10.N.0.1/24", want: "198.51.100.1", warning: "public address"},
+		"private one blocked":       {interfaces: public + "eth1=10.7.0.N/24", blocked: ">10", want: "198.51.100.1", warning: "public address.*cannot reach h1 at 10.7.0.1"},
+		"Tailscale":                 {interfaces: "tailscale0=100.64.0.N/32 eth1=192.168.0.N/24", want: "192.168.0.1", network: `^192.168.0.0/24 on eth1 \(h1 at 192.168.0.1, h2 at 192.168.0.2, h3 at 192.168.0.3\)$`},
+		"lower tunnel":              {interfaces: public + "wg0=10.1.0.N/24 eth1=192.168.0.N/24", want: "192.168.0.1"},
+		"point-to-point device":     {interfaces: "ptp=10.1.0.N/24 eth1=192.168.0.N/24", want: "192.168.0.1"},
+		"carrier-grade address":     {interfaces: "eth0=100.64.0.N/10 eth1=192.168.0.N/24", want: "192.168.0.1"},
+		"own carrier-grade network": {interfaces: "wg0=10.1.0.N/24 eth1=100.64.0.N/24", want: "100.64.0.1"},
+		"routed subnets":            {interfaces: "tailscale0=100.64.0.N/32 eth0=10.0.N.5/24", want: "10.0.1.5"},
+		"separate sites":            {interfaces: "tailscale0=100.64.0.N/32 eth0=10.0.N.5/24", blocked: `>10\.`, want: "100.64.0.1", warning: "through a tunnel.*cannot reach", network: `^the tunnel tailscale0 \(h1 at 100.64.0.1,`},
+		"tunnel before public":      {interfaces: public + "wg0=10.1.0.N/24", want: "10.1.0.1", warning: "through a tunnel"},
+		"given tunnel":              {interfaces: "wg0=10.1.0.N/24 eth1=192.168.0.N/24", fixed: true, want: "10.1.0.1", network: "the tunnel wg0.*h1 at 10.1.0.1"},
+		"old agents":                {interfaces: "eth0=10.7.0.N/24", old: true, want: "10.7.0.1", warning: "not checked", network: "^h1 at 10.7.0.1, h2"},
+		"one host blocked":          {interfaces: "eth0=10.7.0.N/24", blocked: `>10\.7\.0\.2`, want: "10.7.0.1", problem: `^h1, h3, h4 cannot reach h2 at 10.7.0.2 \(`},
+		"all blocked":               {interfaces: public + "eth1=10.7.0.N/24", blocked: ">", want: "198.51.100.1", problem: "^h1, h2, h3, h4 cannot.*from 10.7.0.1, 10.7.0.2, 10.7.0.3, 10.7.0.4 only$"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var members []*Member
@@ -79,7 +89,7 @@ func TestConnect(t *testing.T) {
 				h := &fakeHost{blocked: c.blocked, old: c.old}
 				for field := range strings.FieldsSeq(strings.ReplaceAll(c.interfaces, "N", number)) {
 					device, address, _ := strings.Cut(field, "=")
-					h.interfaces = append(h.interfaces, host.Interface{Name: device, Address: netip.MustParsePrefix(address)})
+					h.interfaces = append(h.interfaces, host.Interface{Name: device, Address: netip.MustParsePrefix(address), PointToPoint: device == "ptp"})
 				}
 				h.about = host.About{Name: "h" + number, Address: h.interfaces[0].Address.Addr().String()}
 				members = append(members, &Member{Host: h, Fixed: c.fixed && number == "1"})
@@ -91,6 +101,9 @@ func TestConnect(t *testing.T) {
 			var report Report
 			expect(t, strings.Join(Connect(t.Context(), members, &report), "\n"), c.warning)
 			expect(t, strings.TrimPrefix(fmt.Sprint(report.Err()), "<nil>"), c.problem)
+			if c.network != "" {
+				expect(t, DescribeNetwork(members), c.network)
+			}
 			first := members[0].Host.(*fakeHost)
 			if first.about.Address != c.want || first.listening.Load() != 0 {
 				t.Errorf("address %s, want %s; %d open listeners", first.about.Address, c.want, first.listening.Load())

@@ -30,7 +30,7 @@ func Connect(ctx context.Context, members []*Member, report *Report) (warnings [
 		problems := try(ctx, addresses)
 		if len(problems) == 0 {
 			apply(ctx, addresses, report)
-			return append(warnings, warnOfPublic(nodes, preferred)...)
+			return slices.Concat(warnings, warnOfPublic(nodes, preferred), warnOfTunnel(nodes, preferred))
 		}
 		if preferred == nil {
 			preferred = problems

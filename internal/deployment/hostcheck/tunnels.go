@@ -1,0 +1,116 @@
+package hostcheck
+
+import (
+	"net/netip"
+	"regexp"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/host"
+)
+
+// tunnelName matches the usual names of tunnels. It finds those that imitate Ethernet, and those
+// of hosts whose agent is of an earlier release.
+var tunnelName = regexp.MustCompile(`^(tailscale|wg|u?tun|tap|zt|nebula|vpn|ipsec|vxlan|gre)`)
+
+func isTunnel(i host.Interface) bool { return i.PointToPoint || tunnelName.MatchString(i.Name) }
+
+// interfaceAt returns the interface that has an address, or the zero value.
+func (m *Member) interfaceAt(address netip.Addr) host.Interface {
+	for _, i := range m.interfaces {
+		if i.Address.Addr() == address {
+			return i
+		}
+	}
+	return host.Interface{}
+}
+
+// networkKind orders networks from the best to the worst.
+type networkKind int
+
+const (
+	ownNetwork networkKind = iota
+	carrierGradeNetwork
+	tunnelNetwork
+	publicNetwork
+)
+
+func (m *Member) kindAt(address netip.Addr) networkKind {
+	switch {
+	case isPublic(address):
+		return publicNetwork
+	case isTunnel(m.interfaceAt(address)):
+		return tunnelNetwork
+	case carrierGrade.Contains(address):
+		return carrierGradeNetwork
+	}
+	return ownNetwork
+}
+
+// kind returns the worst kind among the addresses that benchctl may choose.
+func (a assignment) kind() (worst networkKind) {
+	for m, address := range a {
+		if m.movable() {
+			worst = max(worst, m.kindAt(address))
+		}
+	}
+	return worst
+}
+
+// acrossSubnets gives each node host its lowest private address outside the tunnels, because a
+// provider may route between subnets. It returns nil if a host has no such address.
+func acrossSubnets(members []*Member) assignment {
+	a := assignment{}
+	for _, m := range members {
+		a[m] = m.address()
+		if !m.movable() {
+			continue
+		}
+		own := m.privateAddresses()
+		i := slices.IndexFunc(own, func(address netip.Prefix) bool { return m.kindAt(address.Addr()) < tunnelNetwork })
+		if i < 0 {
+			return nil
+		}
+		a[m] = own[i].Addr()
+	}
+	return a
+}
+
+// warnOfTunnel warns if benchctl found nothing better than a tunnel. The problems are those of the
+// network that was tried first, if any.
+func warnOfTunnel(nodes []*Member, problems []error) []string {
+	if !slices.ContainsFunc(nodes, func(m *Member) bool { return m.movable() && m.kindAt(m.address()) == tunnelNetwork }) {
+		return nil
+	}
+	text := "the nodes will talk through a tunnel, which the results will include, because no other private network connects them and the load"
+	if len(problems) > 0 {
+		text += ": " + joinProblems(problems)
+	}
+	return []string{text}
+}
+
+// DescribeNetwork names the networks and the addresses of the node hosts after [Connect]. It returns
+// "" for pods, which have no choice.
+func DescribeNetwork(members []*Member) string {
+	var networks, addresses []string
+	for _, m := range members {
+		if !m.Node || m.Host.About().Made != "" || !m.address().IsValid() {
+			continue
+		}
+		addresses = append(addresses, m.name()+" at "+m.address().String())
+		i := m.interfaceAt(m.address())
+		network := i.Name
+		if isTunnel(i) {
+			network = "the tunnel " + network
+		}
+		if i.Address.IsValid() && !i.Address.IsSingleIP() {
+			network = i.Address.Masked().String() + " on " + network
+		}
+		if network != "" {
+			networks = append(networks, network)
+		}
+	}
+	if len(networks) == 0 {
+		return list(addresses)
+	}
+	return list(networks) + " (" + list(addresses) + ")"
+}
