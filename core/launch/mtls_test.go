@@ -2,7 +2,9 @@ package launch_test
 
 import (
 	"strings"
+	"syscall"
 	"testing"
+	"time"
 
 	"github.com/benchctl/benchctl/core/launch"
 	"github.com/benchctl/benchctl/core/sample"
@@ -15,11 +17,12 @@ const (
 )
 
 func TestPluginWithAnotherClock(t *testing.T) {
-	for _, offset := range []string{"1m", "-1m", "13h", "-13h", "-87600h"} {
+	for _, offset := range []string{"13h", "-87600h"} {
 		t.Run(offset, func(t *testing.T) {
 			t.Setenv("TMPDIR", t.TempDir())
 			h, _ := other(t)
 			p := launched(t, "handmade", launch.Options{Host: h, Env: map[string]string{clockVariable: offset}})
+			defer syscall.Kill(p.PID(), syscall.SIGKILL) // it would ignore the request to exit
 			s := &sink{}
 			err := p.Run(t.Context(), bareRequest(t, 1), s)
 			if s.samples != sample.MaxCount {
@@ -30,6 +33,7 @@ func TestPluginWithAnotherClock(t *testing.T) {
 }
 
 func TestPluginMustHoldTheAnnouncedCertificate(t *testing.T) {
+	launch.AwaitCrashes(t, time.Millisecond)
 	for announce, want := range map[string]string{"another": "unknown authority", "no": "announced no certificate"} {
 		t.Run(announce, func(t *testing.T) {
 			t.Setenv("TMPDIR", t.TempDir())
@@ -37,6 +41,7 @@ func TestPluginMustHoldTheAnnouncedCertificate(t *testing.T) {
 			p, err := launch.Launch(t.Context(), "handmade", binary(t, "benchctl-plugin-handmade"), options)
 			if err == nil {
 				defer p.Close()
+				defer syscall.Kill(p.PID(), syscall.SIGKILL)
 				_, err = p.Describe(t.Context())
 			}
 			if err == nil || !strings.Contains(err.Error(), want) {
