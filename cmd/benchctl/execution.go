@@ -35,6 +35,7 @@ func (a *app) newExecution(f *runFlags) *execution {
 		Archive: a.archivePath, Command: a.command(), Getenv: a.getenv, Locked: f.locked, Kube: a.kube, Log: a.logger(x.console),
 		Warn:     func(text string) { report.Notes(x.console, "!", []string{text}) },
 		Note:     func(text string) { fmt.Fprintln(x.console, text) },
+		Status:   func(text string) { x.console.status("%s", text) },
 		Analyzed: printAnalyses(x.console),
 		Observe:  x.observe,
 	}

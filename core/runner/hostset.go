@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/internal/commands/hosts"
 	"github.com/benchctl/benchctl/internal/commands/launcher"
+	"github.com/benchctl/benchctl/internal/deployment/upload"
 )
 
 // hostSet holds an experiment's remote hosts. The job shares it with the trial jobs that precede
@@ -18,6 +19,7 @@ type hostSet struct {
 	host.Pool
 	reacher   hosts.Reacher
 	nodeHosts launcher.NodeHosts
+	uploads   upload.Meter
 	addresses sync.Map // the address that the check has chosen, by host name
 
 	checked bool // the network and the data directories have been checked
@@ -26,6 +28,8 @@ type hostSet struct {
 
 func (r Runner) newHostSet() *hostSet {
 	s := &hostSet{reacher: hosts.Reacher{Search: r.search(), Kube: r.Kube}, started: map[hostTask]bool{}}
+	s.uploads.Status = r.Status
+	s.uploads.Note = r.Note
 	s.Reach = s.reach
 	s.nodeHosts.Hosts = s.Hosts
 	return s
@@ -36,7 +40,7 @@ func (s *hostSet) reach(ctx context.Context, name string) ([]host.Host, error) {
 	if model, modelled := launcher.ModelOf(ctx).(launcher.HostModel); modelled {
 		return []host.Host{model.Reach(name)}, nil
 	}
-	reached, err := s.reacher.Reach(ctx, name)
+	reached, err := s.reacher.Reach(upload.WithMeter(ctx, &s.uploads), name)
 	address, chosen := s.addresses.Load(name)
 	if err != nil || !chosen {
 		return reached, err

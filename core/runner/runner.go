@@ -39,8 +39,10 @@ type Runner struct {
 
 	// Warn receives the caveats that arise outside the runs, such as a skipped store.
 	Warn func(text string)
-	// Note receives lines that are not warnings: fair settings, and provisional results.
+	// Note receives lines that are not warnings: fair settings, slow uploads, and provisional results.
 	Note func(text string)
+	// Status receives the progress of a slow upload every second, and then "". Each line replaces the last.
+	Status func(text string)
 	// Observe is called when the archive is open and the runs are about to start. It returns
 	// the observer of their progress.
 	Observe func(context.Context, *Job) (experiment.Observer, error)

@@ -44,7 +44,7 @@ func served(t *testing.T, bytes int) (h host.Host, programs string, cut func()) 
 	programs = filepath.Join(t.TempDir(), "programs")
 	done := make(chan error, 1)
 	go func() { done <- agent.Serve(context.Background(), far, host.About{Address: "127.0.0.1"}, programs) }()
-	h, err := agent.Connect(t.Context(), "n1", &brittle{near, bytes})
+	h, err := agent.Connect(t.Context(), "n1", &wire{Conn: near, cutAt: int64(bytes)})
 	if err != nil {
 		t.Fatal(err)
 	}

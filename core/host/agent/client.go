@@ -19,6 +19,7 @@ import (
 	"github.com/benchctl/benchctl/core/machine"
 	"github.com/benchctl/benchctl/internal/deployment/freespace"
 	"github.com/benchctl/benchctl/internal/deployment/platform"
+	"github.com/benchctl/benchctl/internal/deployment/upload"
 )
 
 // remote is a host.Host backed by an agent at the other end of a stream.
@@ -27,6 +28,7 @@ type remote struct {
 	address atomic.Pointer[string] // if set, replaces about.Address
 	session *yamux.Session
 	reason  func() string // returns why the stream ended, if known
+	meter   *upload.Meter
 	closing sync.Once
 	closed  error
 }
@@ -35,14 +37,13 @@ type remote struct {
 // stream. If the stream has a Reason() string method, that method is used to explain a
 // lost connection. Closing the host closes the stream.
 func Connect(ctx context.Context, name string, stream io.ReadWriteCloser) (host.Host, error) {
-	session, err := yamux.Client(stream, settings())
+	l, err := newLink(stream, yamux.Client)
 	if err != nil {
 		return nil, err
 	}
-	r := &remote{session: session, reason: func() string { return "" }}
-	if s, ok := stream.(interface{ Reason() string }); ok {
-		r.reason = sync.OnceValue(s.Reason) // cached because it can take seconds and every failing call needs it
-	}
+	session := l.session
+	r := &remote{session: session, meter: upload.MeterOf(ctx)}
+	r.reason = sync.OnceValue(l.reason) // cached because it can take seconds and every failing call needs it
 	r.about.Name = name
 	err = r.ask(ctx, callAbout, struct{}{}, &r.about)
 	r.about.Name = name
@@ -192,11 +193,15 @@ func (r *remote) Activity(ctx context.Context, groups []string) (a machine.Activ
 }
 
 func (r *remote) Dial(ctx context.Context, network, address string) (net.Conn, error) {
-	stream, err := r.begin(ctx, callDial, dialled{network, address}, nil)
+	compressed := r.about.Compresses && network == "tcp" // the Unix sockets of plugins carry encrypted data
+	stream, err := r.begin(ctx, callDial, dialled{network, address, compressed}, nil)
 	if err != nil {
 		return nil, err
 	}
-	return connection{stream}, nil
+	if compressed {
+		return connection{stream, decompressed(stream)}, nil
+	}
+	return connection{stream, stream}, nil
 }
 
 func (r *remote) RoundTrip(ctx context.Context, address string) (took time.Duration, err error) {
@@ -216,18 +221,19 @@ func (r *remote) PlaceProgram(ctx context.Context, p *host.Program, path string)
 	}
 	defer file.Close()
 	there := false
-	stream, err := r.begin(ctx, callProgram, program{filepath.Base(p.Name), sum, size, path}, &there)
+	stream, err := r.begin(ctx, callProgram, program{filepath.Base(p.Name), sum, size, path, r.about.Compresses}, &there)
 	if err != nil {
 		return err
 	}
 	defer stream.Close()
 	defer context.AfterFunc(ctx, func() { _ = stream.SetDeadline(time.Unix(1, 0)) })()
 	if !there {
-		_, err = io.Copy(stream, file)
+		err = r.sendProgram(ctx, stream, upload.File{Host: r.about.Name, Name: p.Name, Content: file, Size: size})
+		if err != nil {
+			return err
+		}
 	}
-	if err == nil {
-		err = awaitReply(stream, nil)
-	}
+	err = awaitReply(stream, nil)
 	if err != nil {
 		return r.failed(ctx, err)
 	}

@@ -164,6 +164,28 @@ func TestSilentConnectionLoss(t *testing.T) {
 	}
 }
 
+func TestStoppedAgent(t *testing.T) {
+	cmd := command(t.TempDir())
+	stream, err := agent.StartCommand(cmd)
+	if err != nil {
+		t.Fatal(err)
+	}
+	h, err := agent.Connect(t.Context(), "n1", stream)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer h.Close()
+	err = cmd.Process.Signal(unix.SIGTERM)
+	if err != nil {
+		t.Fatal(err)
+	}
+	eventually(t, "the host is lost", func() bool { return host.Lost(t.Context(), h) })
+	err = h.CheckPorts(t.Context())
+	if want := "host n1 is no longer reachable: its agent was stopped, or has received nothing for 20s"; err.Error() != want {
+		t.Errorf("%v; want %s", err, want)
+	}
+}
+
 func TestKilledAgent(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		t.Skip("only Linux ends processes with the one that started them")
@@ -195,32 +217,6 @@ func TestKilledAgent(t *testing.T) {
 	if want := "host n1 is no longer reachable: signal: killed"; p.How() != want {
 		t.Errorf("the process has ended: %s; want %s", p.How(), want)
 	}
-}
-
-// brittle is a connection that closes after a number of bytes have been written.
-type brittle struct {
-	net.Conn
-	left int
-}
-
-func (b *brittle) Write(p []byte) (int, error) {
-	if b.left -= len(p); b.left < 0 {
-		b.Close()
-	}
-	return b.Conn.Write(p)
-}
-
-func TestStreamClosedDuringUpload(t *testing.T) {
-	large := filepath.Join(t.TempDir(), "program")
-	if err := os.WriteFile(large, make([]byte, 1<<20), 0o700); err != nil {
-		t.Fatal(err)
-	}
-	h, programs, _ := served(t, 1<<19)
-	err := h.PlaceProgram(t.Context(), &host.Program{Name: "program", Path: large}, filepath.Join(directory(t, h), "program"))
-	if !errors.Is(err, host.ErrLost) {
-		t.Errorf("half of a program: %v", err)
-	}
-	empty(t, programs)
 }
 
 // Uploads to a full disk fail with ENOSPC and leave nothing behind.

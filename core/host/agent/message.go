@@ -56,6 +56,8 @@ type (
 	about struct {
 		host.About
 		Machine uint16 `json:"machine"` // CPU architecture, as an ELF machine code
+		// Compresses means that the agent knows the field Compressed of requests, which 0.7.0 does not.
+		Compresses bool `json:"compresses,omitempty"`
 	}
 	written struct {
 		Path    string `json:"path"`
@@ -77,6 +79,9 @@ type (
 		SHA256 string `json:"sha256"`
 		Size   int64  `json:"size"`
 		Path   string `json:"path"` // where to make the program available
+		// If Compressed is set, a reply with an upload.Partial follows a cache miss. The client then
+		// sends the offset at which it continues, and the rest of the file as a zstd stream.
+		Compressed bool `json:"compressed,omitempty"`
 	}
 	// After a `command` request, the client may send signals. The agent replies and then
 	// sends `news` messages.
@@ -103,8 +108,9 @@ type (
 	}
 	// After a `dialled` request, the stream carries the connection's data.
 	dialled struct {
-		Network string `json:"network"`
-		Address string `json:"address"`
+		Network    string `json:"network"`
+		Address    string `json:"address"`
+		Compressed bool   `json:"compressed,omitempty"` // the agent sends a zstd stream
 	}
 )
 
@@ -189,18 +195,13 @@ var silence = Silence // tests shorten it
 
 const window = 4 << 20 // maximum bytes in flight per stream
 
-// settings returns the yamux configuration. The keepalive interval is a quarter of the
-// silence timeout. The timeout for a keepalive's response, and for any write, is three
-// quarters of the silence timeout.
-func settings() *yamux.Config {
-	c := yamux.DefaultConfig()
-	c.KeepAliveInterval, c.ConnectionWriteTimeout, c.MaxStreamWindowSize = silence/4, silence*3/4, window
-	c.LogOutput = io.Discard // failures surface as call errors
-	return c
+// connection is a stream that tunnels a socket.
+type connection struct {
+	*yamux.Stream
+	from io.Reader // the stream, decompressed if necessary
 }
 
-// connection is a stream that tunnels a socket.
-type connection struct{ *yamux.Stream }
+func (c connection) Read(p []byte) (int, error) { return c.from.Read(p) }
 
 // Close closes both directions, as closing a socket does.
 func (c connection) Close() error {

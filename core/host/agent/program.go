@@ -18,9 +18,11 @@ import (
 	"github.com/hashicorp/yamux"
 
 	"github.com/benchctl/benchctl/internal/deployment/owned"
+	"github.com/benchctl/benchctl/internal/deployment/upload"
 )
 
-// cache is a directory of uploaded programs, each stored as <SHA-256>/<name>.
+// cache is a directory of uploaded programs, each stored as <SHA-256>/<name>. The start of an
+// interrupted upload is <SHA-256>.part.
 type cache struct {
 	directory string
 	mu        sync.Mutex        // held during an upload, so that a program is uploaded only once
@@ -41,7 +43,7 @@ func (s *server) program(_ context.Context, call *yamux.Stream, of json.RawMessa
 		return err
 	}
 	if !there {
-		if err := c.take(p, io.LimitReader(call, p.Size)); err != nil {
+		if err := c.take(p, call); err != nil {
 			_ = reply(call, nil, fmt.Errorf("save the uploaded program %s: %w", p.Name, err))
 			_, _ = io.Copy(io.Discard, call) // the client reads the reply only after sending everything
 			return err
@@ -86,7 +88,7 @@ func sumOf(path string) (string, error) {
 
 // take stores a program in the cache. The file gets its final name only after it is
 // verified.
-func (c *cache) take(p program, from io.Reader) error {
+func (c *cache) take(p program, call io.ReadWriter) error {
 	if err := os.MkdirAll(c.directory, 0o700); err != nil {
 		return err
 	}
@@ -97,17 +99,21 @@ func (c *cache) take(p program, from io.Reader) error {
 	}
 	defer directory.Remove() //nolint:errcheck // what is left is removed by the next
 	beginning := filepath.Join(directory.Path, "program")
-	file, err := os.OpenFile(beginning, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o700)
+	kept := filepath.Join(c.directory, p.SHA256+".part")
+	_ = os.Rename(kept, beginning) // if it exists; other agents may share the cache, and only one gets it
+	err = receiveProgram(call, p, beginning)
+	if errors.Is(err, errInterrupted) {
+		_ = os.Rename(beginning, kept) // otherwise the next upload starts from the beginning
+	}
 	if err != nil {
 		return err
 	}
-	hash := sha256.New()
-	n, err := io.Copy(io.MultiWriter(file, hash), from)
-	if err = errors.Join(err, file.Close()); err != nil {
+	sum, err := sumOf(beginning)
+	if err != nil {
 		return err
 	}
-	if sum := hex.EncodeToString(hash.Sum(nil)); n != p.Size || sum != p.SHA256 {
-		return fmt.Errorf("incomplete or corrupt upload: received %d of %d bytes with SHA-256 %s", n, p.Size, sum)
+	if sum != p.SHA256 {
+		return fmt.Errorf("corrupt upload: received %d bytes with SHA-256 %s", p.Size, sum)
 	}
 	awaitWritten(beginning)
 	path := filepath.Join(c.directory, p.SHA256, filepath.Base(p.Name))
@@ -119,6 +125,43 @@ func (c *cache) take(p program, from io.Reader) error {
 	}
 	c.whole[p.SHA256] = path
 	return nil
+}
+
+var errInterrupted = errors.New("incomplete upload")
+
+// receiveProgram completes the file at a path, which may not exist yet.
+func receiveProgram(call io.ReadWriter, p program, path string) (err error) {
+	file, err := os.OpenFile(path, os.O_CREATE|os.O_RDWR|os.O_APPEND, 0o700)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, file.Close()) }()
+	var from int64
+	var content io.Reader = call
+	if p.Compressed {
+		hash := sha256.New()
+		size, err := io.Copy(hash, file)
+		if err != nil {
+			return err
+		}
+		err = reply(call, upload.Partial{Size: size, SHA256: hex.EncodeToString(hash.Sum(nil))}, nil)
+		if err == nil {
+			err = receive(call, &from)
+		}
+		if err != nil {
+			return fmt.Errorf("%w: %w", errInterrupted, err)
+		}
+		content = decompressed(call)
+	}
+	err = file.Truncate(from)
+	if err != nil {
+		return err
+	}
+	_, err = io.CopyN(file, content, p.Size-from)
+	if _, ofDisk := errors.AsType[*fs.PathError](err); err != nil && !ofDisk {
+		return fmt.Errorf("%w: %w", errInterrupted, err)
+	}
+	return err
 }
 
 // ownMachine returns the ELF machine code of this executable, or 0 if it is not an ELF

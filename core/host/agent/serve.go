@@ -38,10 +38,11 @@ type server struct {
 // is the cache directory for uploaded programs. Before returning, Serve kills the
 // processes that it started and removes the directories that it created.
 func Serve(ctx context.Context, stream io.ReadWriteCloser, me host.About, programs string) error {
-	session, err := yamux.Server(stream, settings())
+	l, err := newLink(stream, yamux.Server)
 	if err != nil {
 		return err
 	}
+	session := l.session
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	defer context.AfterFunc(ctx, func() { session.Close() })()
@@ -72,7 +73,7 @@ func (s *server) answer(ctx context.Context, call *yamux.Stream) {
 	}
 	surveyor, _ := host.AsSurveyor(s.Host) // a local host is one
 	does := map[string]func(context.Context, *yamux.Stream, json.RawMessage) error{
-		callAbout:     asked(func(context.Context, struct{}) (about, error) { return about{s.About(), ownMachine()}, nil }),
+		callAbout:     asked(func(context.Context, struct{}) (about, error) { return about{s.About(), ownMachine(), true}, nil }),
 		callMachine:   asked(s.Machine),
 		callMakeDir:   asked(s.MakeFolder),
 		callRemoveDir: told(s.RemoveFolder),
@@ -200,19 +201,26 @@ func (s *server) dial(ctx context.Context, call *yamux.Stream, of json.RawMessag
 	if said := reply(call, struct{}{}, err); err != nil {
 		return said
 	}
-	join(call, conn)
+	join(call, conn, d.Compressed)
 	return nil
 }
 
 // join copies data in both directions until either side closes.
-func join(call *yamux.Stream, conn net.Conn) {
+func join(call *yamux.Stream, conn net.Conn, compressed bool) {
 	sent := make(chan struct{})
 	go func() {
 		defer close(sent)
 		_, _ = io.Copy(conn, call) // the copy in the other direction sees the same failure
 		conn.Close()
 	}()
-	_, _ = io.Copy(call, conn)
+	if compressed {
+		c := newCompressor(call)
+		defer c.release()
+		_ = c.copyFrom(conn)
+		_ = c.Close()
+	} else {
+		_, _ = io.Copy(call, conn)
+	}
 	call.Close()
 	<-sent
 }

@@ -11,12 +11,12 @@ import (
 	"context"
 	"crypto/rand"
 	"fmt"
-	"io"
 	"net"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/host/agent"
+	"github.com/benchctl/benchctl/internal/deployment/upload"
 )
 
 // Target is a machine to connect to.
@@ -43,12 +43,12 @@ type Agents func(system, machine string) (*host.Program, error)
 
 // begin is a script that reports the host's platform and reads which agent to run. The
 // script then receives the agent's binary, unless it is cached, and executes the binary.
-const begin = `need uname sha256sum head mkdir chmod mv rm; say platform "$(uname -s)" "$(uname -m)"; ` +
-	`read -r name sum size upload || exit; agent="$cache/$sum/$name"; part="$agent.$upload"; ` +
+const begin = `need uname sha256sum head cat wc mkdir chmod mv rm; say platform "$(uname -s)" "$(uname -m)"; ` +
+	`read -r name sum upload || exit; agent="$cache/$sum/$name"; part="$agent.$upload"; ` +
 	`is() { [ "$(sha256sum <"$1")" = "$sum  -" ]; }; ` +
 	`if [ -x "$agent" ] && is "$agent"; then :; else ` +
 	`why=$(mkdir -p "$cache/$sum" 2>&1) || fail "its cache directory $cache is not writable:" $why; ` +
-	`say send; head -c "$size" >"$part" && is "$part" && chmod 700 "$part" && mv "$part" "$agent" || { rm -f "$part"; exit 1; }; ` +
+	receive +
 	`fi; ` +
 	`[ -x "$agent" ] || fail "its cache directory $cache is mounted noexec: set XDG_CACHE_HOME there to another directory"; ` +
 	`say serve; exec "$agent" -programs "$cache" "$@"`
@@ -63,7 +63,7 @@ func Connect(ctx context.Context, t Target, agents Agents) (host.Host, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := s.startAgent(platform, agents); err != nil {
+	if err := s.startAgent(platform, agents, upload.MeterOf(ctx)); err != nil {
 		return nil, s.abort(ctx, err)
 	}
 	s.established()
@@ -72,7 +72,7 @@ func Connect(ctx context.Context, t Target, agents Agents) (host.Host, error) {
 
 // startAgent runs the client side of the [begin] script. The argument `platform` is the
 // script's first reply.
-func (s *session) startAgent(platform string, agents Agents) error {
+func (s *session) startAgent(platform string, agents Agents, meter *upload.Meter) error {
 	var system, machine string
 	if _, err := fmt.Sscanf(platform, "platform %s %s", &system, &machine); err != nil {
 		return fmt.Errorf("host %s: unexpected reply %q", s.name, platform)
@@ -86,15 +86,16 @@ func (s *session) startAgent(platform string, agents Agents) error {
 		return err
 	}
 	defer file.Close()
-	upload := rand.Text() // hosts that share a home directory may have equal process IDs
-	_, err = fmt.Fprintln(input{s}, program.Name, sum, size, upload)
+	unique := rand.Text() // hosts that share a home directory may have equal process IDs
+	_, err = fmt.Fprintln(input{s}, program.Name, sum, unique)
 	if err != nil {
 		return s.failure()
 	}
 	reply, err := s.reply()
-	if err == nil && reply == "send" {
-		if _, err := io.Copy(input{s}, file); err != nil {
-			return s.failure()
+	if err == nil && strings.HasPrefix(reply, "send ") {
+		err = s.sendAgent(upload.File{Host: s.name, Name: program.Name, Content: file, Size: size}, reply, meter)
+		if err != nil {
+			return err
 		}
 		reply, err = s.reply()
 	}

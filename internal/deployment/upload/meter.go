@@ -1,0 +1,128 @@
+package upload
+
+import (
+	"context"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/benchctl/benchctl/core/format"
+)
+
+// The times of the permanent lines, in seconds.
+const (
+	firstNote = 5
+	noteEvery = 30
+)
+
+// Meter reports concurrent uploads as one line. It reports nothing about those that end within a second.
+type Meter struct {
+	Status func(line string) // called every second, and then with ""; may be nil
+	Note   func(line string) // called rarely; may be nil
+
+	mu      sync.Mutex
+	files   []*metered // since the link was last idle
+	active  int
+	seconds int
+	timer   *time.Timer
+}
+
+type metered struct {
+	File
+	from    int64
+	arrived atomic.Int64
+}
+
+type meterKey struct{}
+
+// WithMeter returns a context for connecting to hosts, all of whose uploads the meter then reports.
+func WithMeter(ctx context.Context, m *Meter) context.Context {
+	return context.WithValue(ctx, meterKey{}, m)
+}
+
+// MeterOf returns the meter of a context, or nil.
+func MeterOf(ctx context.Context) *Meter {
+	m, _ := ctx.Value(meterKey{}).(*Meter)
+	return m
+}
+
+// begin adds an upload, and returns the counter of the bytes that the host has.
+func (m *Meter) begin(f File, from int64) *atomic.Int64 {
+	file := &metered{File: f, from: from}
+	file.arrived.Store(from)
+	if m == nil {
+		return &file.arrived
+	}
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.files = append(m.files, file)
+	m.active++
+	if m.active == 1 {
+		m.timer = time.AfterFunc(time.Second, m.tick)
+	}
+	return &file.arrived
+}
+
+func (m *Meter) end() {
+	if m == nil {
+		return
+	}
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.active--
+	if m.active > 0 {
+		return
+	}
+	m.timer.Stop()
+	if m.seconds > 0 && m.Status != nil {
+		m.Status("")
+	}
+	m.files = nil
+	m.seconds = 0
+}
+
+func (m *Meter) tick() {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.active == 0 {
+		return
+	}
+	m.timer.Reset(time.Second)
+	m.seconds++
+	if m.Note != nil && m.seconds%noteEvery == firstNote {
+		m.Note(m.line())
+	}
+	if m.Status != nil {
+		m.Status(m.line())
+	}
+}
+
+// line describes the uploads. Its sizes are those before compression.
+func (m *Meter) line() string {
+	var names, hosts []string
+	var size, arrived, sent int64
+	for _, f := range m.files {
+		names = append(names, strings.TrimPrefix(filepath.Base(f.Name), "benchctl-"))
+		hosts = append(hosts, f.Host)
+		size += f.Size
+		arrived += f.arrived.Load()
+		sent += f.arrived.Load() - f.from
+	}
+	slices.Sort(names)
+	slices.Sort(hosts)
+	hosts = slices.Compact(hosts)
+	to := hosts[0]
+	if len(hosts) > 1 {
+		to = format.Count(len(hosts), "host")
+	}
+	line := fmt.Sprintf("uploading %s to %s: %d%% of %s", strings.Join(slices.Compact(names), ", "), to, 100*arrived/max(size, 1), format.Size(size))
+	if sent == 0 {
+		return line
+	}
+	left := time.Duration((size-arrived)*int64(m.seconds)/sent+1) * time.Second
+	return line + ", about " + format.ExactDuration(left) + " left"
+}
