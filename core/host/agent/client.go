@@ -300,7 +300,7 @@ func (p *process) How() string            { return p.how }
 
 // Signal ignores errors, which mean that the process has exited or the host is lost.
 func (p *process) Signal(s syscall.Signal) {
-	if err := send(p.stream, s); err != nil || s != syscall.SIGSTOP {
+	if err := send(p.stream, signals.toWire(s)); err != nil || s != syscall.SIGSTOP {
 		return
 	}
 	select {

@@ -47,7 +47,7 @@ type question struct {
 
 type answer struct {
 	Error string          `json:"error,omitempty"`
-	Errno syscall.Errno   `json:"errno,omitempty"` // system error code, if any
+	Errno int             `json:"errno,omitempty"` // system error code, if any: see errnos
 	Value json.RawMessage `json:"value,omitempty"`
 }
 
@@ -151,7 +151,8 @@ func reply(w io.Writer, value any, err error) error {
 	a := answer{}
 	if err != nil {
 		a.Error = err.Error()
-		_ = errors.As(err, &a.Errno) // otherwise Errno stays 0
+		errno, _ := errors.AsType[syscall.Errno](err) // otherwise it is 0
+		a.Errno = errnos.toWire(errno)
 	} else if a.Value, err = json.Marshal(value); err != nil {
 		return err
 	}
@@ -180,7 +181,7 @@ func awaitReply(r io.Reader, value any) error {
 		return err
 	}
 	if a.Error != "" {
-		return &refusal{a.Error, a.Errno}
+		return &refusal{a.Error, errnos.fromWire(a.Errno)}
 	}
 	if value == nil {
 		return nil

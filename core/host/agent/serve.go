@@ -146,11 +146,12 @@ func (s *server) start(ctx context.Context, call *yamux.Stream, of json.RawMessa
 	spoken.Unlock()
 	go func() {
 		for {
-			var signal syscall.Signal
-			if err := receive(call, &signal); err != nil {
+			var number int
+			if err := receive(call, &number); err != nil {
 				p.Signal(syscall.SIGKILL) // the client is gone, so do not leave the process running
 				return
 			}
+			signal := signals.fromWire(number)
 			p.Signal(signal)
 			if signal == syscall.SIGSTOP {
 				_ = send(call, news{Paused: true}) // fails only if the stream has ended
