@@ -112,14 +112,15 @@ endure:
 	STATS_TEST_LONG=1 go test -v -timeout 30m -run AdaptiveGates ./core/results
 	STATS_TEST_LONG=1 go test -v -timeout 30m -run ErrorRatesWithSharedNoise ./core/comparison
 
-# Format, lint with the import rules, go.mod tidy, the Go API compatible, generated code fresh.
-# The linter and the compiler that it calls would spend much of their time collecting garbage.
+# Format, lint with the import rules, the controller's types on macOS, go.mod tidy, the Go API compatible,
+# generated code fresh. The linter and the compiler that it calls would spend much of their time collecting garbage.
 SOURCES = .ci cmd core docs internal plugins migrations workloads
 check: export GOGC = off
 check: export GOMEMLIMIT = 4GiB
 check: $(TOOLS)/tools
 	test -z "$$(gofmt -l $(SOURCES))" || { gofmt -d $(SOURCES); exit 1; }
-	$(TOOLS)/golangci-lint run ./... ./.ci/testrun
+	$(TOOLS)/golangci-lint run ./... ./.ci/testrun ./.ci/typecheck
+	go run ./.ci/typecheck darwin arm64 ./cmd/benchctl
 	go mod tidy -diff
 	.ci/apidiff
 	$(TOOLS)/buf lint
