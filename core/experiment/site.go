@@ -33,10 +33,13 @@ func (e *execution) site(ctx context.Context, run Run) (s site, err error) {
 	s = site{dir: e.dataDir, environment: e.environment, writesAccurate: e.writesAccurate}
 	if run.Here() {
 		s.fsync, err = e.executor.Fsync(e.dataDir)
-		if e.plan.EmulatesDisksInMemory() && machine.KeptInMemory(e.environment.Filesystem) {
-			s.notes = append(s.notes, "the emulated disks kept their data in memory, so that no real disk delayed them")
-		} else {
+		switch {
+		case !e.plan.EmulatesDisksInMemory():
 			s.warnOfMemory("", e.environment.Filesystem)
+		case machine.KeptInMemory(e.environment.Filesystem):
+			s.notes = append(s.notes, "the emulated disks kept their data in memory, so that no real disk delayed them")
+		default:
+			s.notes = append(s.notes, "the emulated disks kept their data on a real disk, which may have delayed them, because /dev/shm was unusable or too small")
 		}
 		return s, err
 	}

@@ -99,14 +99,19 @@ func (j *Job) checkDataDir(ctx context.Context) error {
 	return err
 }
 
-// warnOfDataInMemory warns before the first run if local nodes will keep their data in memory.
+// warnOfDataInMemory warns before the first run if local nodes will keep their data in memory,
+// or on a disk although it is meant to be in memory.
 func (j *Job) warnOfDataInMemory(ctx context.Context) {
-	if !j.deploys || j.Plan.EmulatesDisksInMemory() {
+	if !j.deploys {
 		return
 	}
 	directory := j.Plan.DataHere()
 	e, err := machine.Read(ctx, directory) // an unusable directory is reported later
-	if err == nil && machine.KeptInMemory(e.Filesystem) {
+	switch inMemory := machine.KeptInMemory(e.Filesystem); {
+	case err != nil || inMemory == j.Plan.EmulatesDisksInMemory():
+	case !inMemory:
+		j.runner.warn(fmt.Sprintf("/dev/shm is unusable or too small for the emulated disks, so they will keep their data in %s, where a stall of the real disk can cause a miss", directory))
+	default:
 		j.runner.warn(fmt.Sprintf("the nodes will keep their data in memory (%s at %s), so the results will not describe a real disk", e.Filesystem, directory))
 	}
 }
