@@ -1,15 +1,17 @@
 package main
 
 import (
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
-// namedEndpoint matches STORE=URL. In a URL, a colon or a slash precedes any equals sign.
-var namedEndpoint = regexp.MustCompile(`^\s*([A-Za-z0-9][A-Za-z0-9_-]*)=(.*)$`)
+// namedEndpoint matches STORE=URL and STORE/NAME=URL. In a URL, a colon or a dot precedes any equals sign.
+var namedEndpoint = regexp.MustCompile(`^\s*(` + storename.Pattern + `)=(.*)$`)
 
 // splitEndpoints groups the values of --endpoints by store. STORE=URL begins a store's endpoints, and
 // those before the first name belong to the store "".
@@ -35,16 +37,24 @@ func (f *runFlags) applyEndpoints(spec *experiment.Spec, fromFile bool, given fu
 	switch {
 	case fromFile:
 		return usagef("--endpoints cannot be used with an experiment file: set `endpoints` per store in one of the file's setups")
+	case strings.Contains(strings.Join(f.endpoints, ""), "@"): // checked first, because a part of a password can look like a name
+		return usagef("an endpoint contains a user name or password: remove it and use the option %s.credentials", soleStore(*spec, given))
 	case unnamed && len(named) == 1 && len(spec.Stores) == 1:
 		named = spec.Stores
 		byStore = map[string][]string{named[0]: f.endpoints}
 	case unnamed && spec.Kind().Search:
 		return usagef("--endpoints applies to a single store: name exactly one with --store")
 	case unnamed:
-		return usagef("--endpoints does not say which store it is for: write --endpoints STORE=URL,... for each running store, or name exactly one with --store")
+		return usagef("--endpoints does not say which store it is for: write --endpoints STORE=URL,... for each running store, STORE/NAME=URL,... for each of several clusters of one store, or name exactly one with --store")
 	case !given("store"):
 		replaceStores(spec, named)
-		spec.Required = slices.Concat(spec.Required, named)
+	default:
+		spec.Stores = withClusters(spec.Stores, named)
+	}
+	spec.Required = slices.Concat(spec.Required, named)
+	if store := repeatedStore(f.endpoints); store != "" && spec.Suite != nil && !spec.Kind().Search {
+		base := storename.Driver(store)
+		return usagef("--endpoints has %s twice: to compare two clusters, name each, as in --endpoints %s/old=URL,... --endpoints %[2]s/new=URL,...; for one cluster, write %[1]s=URL,URL", store, base)
 	}
 	if spec.Kind().Search && len(spec.Stores) > 1 {
 		return usagef("--endpoints applies to a single store: name exactly one with --store")
@@ -53,7 +63,7 @@ func (f *runFlags) applyEndpoints(spec *experiment.Spec, fromFile bool, given fu
 	largest := 0
 	for _, store := range named {
 		if !slices.Contains(spec.Stores, store) {
-			return usagef("--endpoints names the store %s, but --store has only %s", store, strings.Join(spec.Stores, ", "))
+			return usagef("--endpoints names the store %s, but --store has only %s; to name a cluster, write STORE/NAME=URL,...", store, strings.Join(spec.Stores, ", "))
 		}
 		if err := experiment.CheckEndpoints(store, byStore[store]); err != nil {
 			return &usageError{err}
@@ -70,4 +80,61 @@ func (f *runFlags) applyEndpoints(spec *experiment.Spec, fromFile bool, given fu
 		spec.Setups[0].Nodes = []int{largest}
 	}
 	return nil
+}
+
+// soleStore returns the only store in --store, or a placeholder.
+func soleStore(spec experiment.Spec, given func(flag string) bool) string {
+	if given("store") && len(spec.Stores) == 1 {
+		return spec.Stores[0]
+	}
+	return "STORE"
+}
+
+// repeatedStore returns a store that the values of --endpoints name twice, or "". Not every driver
+// would notice that the endpoints belong to two clusters.
+func repeatedStore(values []string) string {
+	seen := map[string]bool{}
+	for _, value := range values {
+		parts := namedEndpoint.FindStringSubmatch(value)
+		if parts == nil {
+			continue
+		}
+		if seen[parts[1]] {
+			return parts[1]
+		}
+		seen[parts[1]] = true
+	}
+	return ""
+}
+
+// withClusters replaces each store with its existing clusters, unless the list names them itself.
+func withClusters(stores, clusters []string) (all []string) {
+	for _, store := range stores {
+		own := slices.DeleteFunc(slices.Clone(clusters), func(cluster string) bool {
+			return storename.Driver(cluster) != store || cluster != store && slices.Contains(stores, cluster)
+		})
+		if len(own) == 0 {
+			own = []string{store}
+		}
+		all = append(all, own...)
+	}
+	return all
+}
+
+// shareOptions gives each named cluster the options of its driver, except for those that it sets itself.
+func shareOptions(spec experiment.Spec) {
+	for _, setup := range spec.Setups {
+		given := maps.Clone(setup.Options)
+		for _, store := range spec.Stores {
+			base := storename.Driver(store)
+			if base == store || given[base] == nil {
+				continue
+			}
+			setup.Options[store] = maps.Clone(given[base])
+			maps.Copy(setup.Options[store], given[store])
+			if !slices.Contains(spec.Stores, base) {
+				delete(setup.Options, base)
+			}
+		}
+	}
 }

@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -131,7 +132,7 @@ func (w profileFiles) workload(ctx context.Context, from *archive.Archive, l *co
 // shortName names a series by its store, and by the values that distinguish it from the
 // store's other series.
 func shortName(l *comparison.Workload, s *comparison.Series) string {
-	name := s.Store
+	name := strings.ReplaceAll(s.Store, "/", "-") // a named cluster
 	for i, key := range l.Keys {
 		differs := func(other *comparison.Series) bool { return other.Store == s.Store && other.Values[i] != s.Values[i] }
 		if s.Values[i] != "" && slices.ContainsFunc(l.Series, differs) {

@@ -152,7 +152,7 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	inconclusiveFlag(flags, &f.strict)
 	flags.Uint64Var(&f.seed, "seed", 0, "use `N` as the random seed for the order of runs and for the operations (default: the workload's seed)")
 	flags.StringArrayVar(&f.options, "option", nil, "set a driver option, as `STORE.KEY=VALUE,...`; each value gets its own runs (repeatable)")
-	flags.StringSliceVar(&f.endpoints, "endpoints", nil, "use the existing cluster at these `URLS` instead of deploying one; with several stores, write STORE=URL,... for each one that is running")
+	flags.StringSliceVar(&f.endpoints, "endpoints", nil, "use the existing cluster at these `URLS` instead of deploying one; with several stores, write STORE=URL,... for each one that is running; STORE/NAME=URL,... names one of several clusters of a store")
 	registerKeyPrefix(flags, &f.keyPrefix)
 	registerAllow(flags, &f.allow)
 	flags.StringVar(&f.storageLimit, "storage-limit", "", "state a limit that an existing cluster does not publish, as `NAME=SIZE` pairs such as quota-backend-bytes=2GiB (see docs/guides/own-cluster.md); a SIZE without a name can only make benchctl write less (default: a published limit that is not on memory, or else a small budget)")

@@ -84,6 +84,7 @@ func (f *runFlags) override(spec experiment.Spec, fromFile bool, given func(flag
 	if err := f.applySetup(spec.Setups, given); err != nil {
 		return spec, err
 	}
+	shareOptions(spec)
 	return spec, f.applyParams(spec.Workloads, given)
 }
 

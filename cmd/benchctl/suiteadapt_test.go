@@ -61,6 +61,12 @@ func TestComparisonAdaptsOnlyItsDefaults(t *testing.T) {
 		"--endpoints a=,b=y:1":                "an endpoint of a is empty",
 		"--endpoints a=x:1,b=http://x:1":      "the same address",
 		"--endpoints a=http://me:hunter2@x:1": "contains a user name or password",
+		"--endpoints a=x:1,a=y:1":             "--endpoints a/old=URL,... --endpoints a/new=URL",
+		"--endpoints a/p=x:1,a/p=y:1":         "has a/p twice",
+		"--endpoints a/p=x:1,a/q=y:1":         "paired [1 4 16 64]",
+		"--endpoints a/p=x:1,a/q=http://x:1":  "the same address",
+		"--store a,a/p":                       "a/p has no endpoints",
+		"--store b --endpoints a/p=x:1":       "names the store a/p",
 	} {
 		tried, err := tryComparison(args)
 		if err != nil {

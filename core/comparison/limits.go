@@ -19,6 +19,7 @@ import (
 	"github.com/benchctl/benchctl/internal/execution/rerun"
 	"github.com/benchctl/benchctl/internal/values/hardware"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -371,5 +372,9 @@ func (l *Workload) resembling() (text, command string) {
 	case l.mostNodes() > 1:
 		text += ", and their round-trip time is unknown"
 	}
-	return text + ". To emulate that locally:", rerun.Resembling(selection.ValuesOf(l.Runs, "store"), l.mostNodes(), disk, roundTrip)
+	drivers := selection.ValuesOf(l.Runs, "store")
+	for i, store := range drivers {
+		drivers[i] = storename.Driver(store)
+	}
+	return text + ". To emulate that locally:", rerun.Resembling(drivers, l.mostNodes(), disk, roundTrip)
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/execution/design"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/secret"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // Document returns the plan as JSON for the archive. It contains everything needed to
@@ -92,7 +93,7 @@ func ParsePlan(document []byte, archived func(ref string) (*workload.Definition,
 }
 
 // storePattern restricts store names, because they become part of a file path.
-var storePattern = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9_-]*$`)
+var storePattern = regexp.MustCompile(`^` + storename.Pattern + `$`)
 
 // Outside returns the external resources that the plan refers to: file paths in options,
 // environment variables, endpoints, hosts and the data directory. Users should review them

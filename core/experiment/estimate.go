@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // Typical durations and rates on a machine with two cores.
@@ -67,7 +68,7 @@ func (p *Plan) Estimates(runs []Run) []RunEstimate {
 	estimates := make([]RunEstimate, len(runs))
 	deployed := map[string]bool{} // the clusters that later runs reuse
 	for i, run := range runs {
-		plugin, described := p.plugins[run.Store]
+		plugin, described := p.plugins[storename.Driver(run.Store)]
 		fresh := !run.Guest && len(run.Endpoints) == 0 && (!described || plugin.Has(driver.CapabilityProvision))
 		if fresh && p.ReuseClusters && !p.IsPaired(run) {
 			at := run.Deployment()
@@ -157,7 +158,7 @@ func (p *Plan) estimatePhase(run Run, phase load.Phase, fresh bool) time.Duratio
 
 // estimateWarmUp estimates an automatic warm-up from what the driver declares.
 func (p *Plan) estimateWarmUp(run Run, phase load.Phase, fresh bool) time.Duration {
-	plugin, described := p.plugins[run.Store]
+	plugin, described := p.plugins[storename.Driver(run.Store)]
 	least, typical := phase.Auto.Least, typicalWarmUp
 	later := followsWarmUp(run.load, phase)
 	fresh = fresh && (!later || !run.BriefWarmUp) // see withBriefWarmUp

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/plugin/failover"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -89,7 +90,7 @@ func (p *Plan) estimateFailover(run Run, phase load.Phase) time.Duration {
 	clients := p.Timeout + load.FailoverCalm
 	if fault.Do == load.Pause {
 		outage += typicalDetection
-		if p.plugins[run.Store].Has(driver.CapabilityLibraryClients) {
+		if p.plugins[storename.Driver(run.Store)].Has(driver.CapabilityLibraryClients) {
 			clients = failover.Observation(run.load.SessionTimeout, p.Timeout)
 		}
 	}

@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/hint"
 	"github.com/benchctl/benchctl/internal/values/limits"
 	"github.com/benchctl/benchctl/internal/values/secret"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // Terms are the settings shared by all runs of an experiment.
@@ -340,6 +341,11 @@ func (s Spec) checkSetup(setup Setup) error {
 	for _, nodes := range setup.Nodes {
 		if err := checkNumber("nodes", hint.ChangeNodes, nodes, protocol.MaxNodes); err != nil {
 			return err
+		}
+	}
+	for _, store := range s.Stores {
+		if storename.Driver(store) != store && len(setup.Endpoints[store]) == 0 {
+			return errkind.Errorf(ErrEndpoints, "%s has no endpoints, but only an existing cluster can have a name", store)
 		}
 	}
 	for store, endpoints := range setup.Endpoints {

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/plugin/quota"
 	"github.com/benchctl/benchctl/internal/values/hint"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // errGuard matches the failure of a run that the storage guard has stopped.
@@ -73,11 +74,11 @@ func allowance(admitted []Admission) (int64, error) {
 
 func (a Admission) policy() quota.Policy {
 	stated := quota.Statement{Named: a.terms.NamedLimits, Limit: a.terms.StorageLimit, Free: a.terms.FreeSpace}
-	return quota.Plan(a.Run.Store, a.cluster.Space, stated)
+	return quota.Plan(storename.Driver(a.Run.Store), a.cluster.Space, stated)
 }
 
 func (a Admission) resource() quota.Resource {
-	return quota.ResourceOf(a.Run.Store, a.cluster.Space)
+	return quota.ResourceOf(storename.Driver(a.Run.Store), a.cluster.Space)
 }
 
 func (a Admission) checkMemory() error {

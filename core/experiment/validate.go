@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/internal/deployment/variables"
 	"github.com/benchctl/benchctl/internal/values/errkind"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // CheckEnv rejects a variable that cannot be added to the environment of plugins and
@@ -75,7 +76,7 @@ func address(endpoint string) string {
 func (p *Plan) ResolveOptions(description protocol.Description) error {
 	for i := range p.Runs {
 		run := &p.Runs[i]
-		if run.Store != description.Name || len(run.Options) == 0 {
+		if storename.Driver(run.Store) != description.Name || len(run.Options) == 0 {
 			continue
 		}
 		filled, err := run.fillOptions(description, description.Options)

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/sizing"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // This file copies the conclusion of one experiment into a plain value. It judges nothing itself.
@@ -77,7 +78,7 @@ func subjectOf(side string, r *comparison.Run, environments []record.Environment
 	s := overtime.Subject{Side: side, Store: r.Store, Conditions: map[string]string{}}
 	s.Version = r.StoreVersion
 	name, number, named := strings.Cut(r.StoreVersion, " ")
-	if named && strings.EqualFold(name, r.Store) {
+	if named && strings.EqualFold(name, storename.Driver(r.Store)) {
 		s.Version = number
 	}
 	for _, key := range selection.KeysOf([]*comparison.Run{r}) {

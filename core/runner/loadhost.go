@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/launch"
 	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // This file examines existing clusters from the host of the first load generator. From this
@@ -141,7 +142,7 @@ func (p *remotePreparer) explain(err error) error {
 		return nil
 	}
 	where := "on " + p.job.loadHostName()
-	variable := driver.CredentialsVariable(p.run.Store)
+	variable := driver.CredentialsVariable(storename.Driver(p.run.Store))
 	if os.Getenv(variable) != "" {
 		where += ", to which $" + variable + " is not sent"
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/commands/launcher"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // largestTried is the largest cluster that replaces the default sizes if a store supports none of
@@ -153,7 +154,7 @@ func (r Runner) askSizes(ctx context.Context, plan *experiment.Plan, runs []expe
 	}
 	byProcess := byPluginProcess(runs)
 	for _, process := range slices.Sorted(maps.Keys(byProcess)) {
-		if _, err := probe.plugins.Search.Find(byProcess[process][0].Store); err != nil {
+		if _, err := probe.plugins.Search.Find(storename.Driver(byProcess[process][0].Store)); err != nil {
 			continue
 		}
 		found, err := probe.askPluginSizes(ctx, byProcess[process], sizes)

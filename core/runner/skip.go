@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/deployment/prereq"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // withoutUnsupported plans an experiment again, omitting stores that are not installed and
@@ -52,7 +53,7 @@ func (r Runner) withoutUnsupported(ctx context.Context, spec experiment.Spec, fu
 // that a broken plugin is not silently skipped.
 func (j *Job) unsupported(ctx context.Context, store string) (skips []experiment.Skip, cause, err error) {
 	if !slices.Contains(j.plugins.Search.Names(), store) {
-		_, cause = j.plugins.Search.Find(store)
+		_, cause = j.plugins.Search.Find(storename.Driver(store))
 		return nil, cause, prereq.Cause(cause)
 	}
 	type process struct{ workload, env string }

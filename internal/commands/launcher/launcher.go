@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/launch"
 	"github.com/benchctl/benchctl/internal/values/errkind"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // Plugins finds and launches plugins.
@@ -26,6 +27,7 @@ type Plugins struct {
 
 // Start starts a plugin on a host, or on this machine if the host is nil.
 func (l Plugins) Start(ctx context.Context, on host.Host, store string, env map[string]string) (*launch.Plugin, error) {
+	store = storename.Driver(store)
 	path, err := l.FindOn(on, store)
 	if err != nil {
 		return nil, err
@@ -42,6 +44,7 @@ func (l Plugins) Launch(ctx context.Context, store string, env map[string]string
 
 // LaunchOn is like Launch, but starts the plugin on the given host.
 func (l Plugins) LaunchOn(ctx context.Context, on host.Host, store string, env map[string]string) (experiment.Plugin, error) {
+	store = storename.Driver(store)
 	if model := ModelOf(ctx); model != nil {
 		return model.Launch(store), nil
 	}
@@ -78,6 +81,7 @@ func (l *Plugins) Lock(stores []string) error {
 		return err
 	}
 	for _, store := range stores {
+		store = storename.Driver(store)
 		path, err := l.Search.Find(store)
 		if err != nil {
 			return err

@@ -11,10 +11,12 @@ import (
 	"github.com/benchctl/benchctl/core/launch"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/internal/deployment/platform"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // FindOn returns the path of the plugin that runs on a host, or on this machine if the host is nil.
 func (l Plugins) FindOn(on host.Host, store string) (string, error) {
+	store = storename.Driver(store)
 	if on == nil {
 		return l.Search.Find(store)
 	}
@@ -37,6 +39,7 @@ func (l Plugins) admit(path, sha256 string) error {
 // CheckOn returns an error, with its remedy, unless a store's plugin starts on a host. A build
 // for another platform must also have the versions of the local plugin, which runs record.
 func (l Plugins) CheckOn(ctx context.Context, on host.Host, store string, env map[string]string) error {
+	store = storename.Driver(store)
 	about := on.About()
 	remote, err := l.versionOn(ctx, on, store, env)
 	if err != nil || platform.IsLocal(about.Platform) {
