@@ -25,13 +25,13 @@ func TestCompatDriverSource(t *testing.T) {
 	}
 }
 
-// TestCompatDriverUpgradeSteps applies the diffs in docs/development/upgrading.md to a driver that was
+// TestCompatDriverUpgradeSteps applies the diffs in CHANGELOG.md to a driver that was
 // written for the SDK of 0.1.0.
 func TestCompatDriverUpgradeSteps(t *testing.T) {
 	t.Parallel()
 	testenv.Slow(t)
 	source := string(releaseFile(t, "9202f77", "driver/main.go"))
-	for _, diff := range regexp.MustCompile("(?s)```diff\n(.*?)```").FindAllStringSubmatch(page(t, "development/upgrading.md"), -1) {
+	for _, diff := range regexp.MustCompile("(?s)```diff\n(.*?)```").FindAllStringSubmatch(page(t, "../CHANGELOG.md"), -1) {
 		var before, after string
 		for line := range strings.Lines(diff[1]) {
 			if line[0] != '+' {

@@ -175,6 +175,8 @@ func documentedShell(t *testing.T) shell {
 	const short = " --duration 20ms --warmup 20ms"
 	s.must(t, "benchctl run --nodes 1,3 --threads 1,10"+short)
 	s.must(t, "benchctl run read-write --param reads=0,50,100 --param keys=10 --threads 10 --label 'host=rack 7'"+short)
+	s.must(t, "benchctl run put-then-get --param keys=10 --nodes 1,3 --threads 2"+short)
+	s.must(t, "benchctl run put-get-mix --param reads=0,100 --param keys=10 --nodes 1 --threads 2"+short)
 	// Selections by store work equally well on runs whose store was merely renamed.
 	for _, store := range []string{"etcd", "zookeeper", "memory", "raftembed"} {
 		s.must(t, "benchctl run --nodes 1 --store memory"+short)
@@ -234,7 +236,7 @@ func TestDocumentedCommandLines(t *testing.T) {
 var (
 	synopsis       = regexp.MustCompile(`\[[A-Z-]|\b(NAME|FILE|DIR|SELECT|KIND|RUN|QUERY|EXPERIMENT)\b.*[…|\[]|…`)
 	remoteFlags    = regexp.MustCompile(`--endpoints (https://)?a:|--node-hosts (ssh:n1|kube:)`) // hosts that exist only in the docs
-	readersCluster = regexp.MustCompile(`--endpoints (\w+=)?(etcd\.example|https://127\.0\.0\.1):`)
+	readersCluster = regexp.MustCompile(`--endpoints ([\w/]+=)?((etcd|zk)\.example|https://127\.0\.0\.1):`)
 	checks         = regexp.MustCompile(`benchctl plugin check (.*)`)
 	runs           = regexp.MustCompile(`benchctl run\b`)
 	unjudgedGate   = regexp.MustCompile(`cannot be judged|too few results|cannot pass: not judged: `)

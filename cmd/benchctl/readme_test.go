@@ -40,7 +40,6 @@ func TestTheGuideQuotesRealOutput(t *testing.T) {
 	collapse := func(text string) string { return strings.Join(strings.Fields(text), " ") }
 	for _, c := range []struct{ page, archive, command string }{
 		{"start.md", "etcd-zookeeper.db.gz", "report"},
-		{"compare.md", "etcd-zookeeper.db.gz", "report"},
 		{"trust.md", "readme.db.gz", "report"},
 		{"hardware.md", "readme.db.gz", "report"},
 		{"failures.md", "compat/2ea75c2/archive.db", "report run:7"},

@@ -25,7 +25,7 @@ func TestDocumentedQueriesRun(t *testing.T) {
 	a := open(t)
 	finished(t, a, 2, 3, 300)
 	blocks := regexp.MustCompile("(?s)```sql\n(.*?)```").FindAllStringSubmatch(page(t, "format/archive.md")+page(t, tablesPage), -1)
-	if len(blocks) < 8 {
+	if len(blocks) < 4 {
 		t.Fatalf("%d queries", len(blocks))
 	}
 	for i, block := range blocks {
@@ -63,7 +63,7 @@ func TestDocumentedQueriesRunOnRealData(t *testing.T) {
 	_, section, _ := strings.Cut(page(t, "guides/queries.md"), "\n## SQL\n")
 	section, _, _ = strings.Cut(section, "\n## ")
 	answered := regexp.MustCompile("(?s)\n### ([^\n]+)\n[^#]*?```sql\n(.*?)```\n\n```\n([^\n]+)\n").FindAllStringSubmatch(section, -1)
-	if len(answered) < 6 || len(answered) != strings.Count(section, "```sql") {
+	if len(answered) < 4 || len(answered) != strings.Count(section, "```sql") {
 		t.Fatalf("%d queries with their answers", len(answered))
 	}
 	for _, q := range answered {

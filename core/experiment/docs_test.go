@@ -39,7 +39,6 @@ func TestExamplesInTheDocs(t *testing.T) {
 	runs := []int{
 		6 * ((2*3+2*1)*3*4 - 3*4 - 7*1), // excluded: zookeeper on 5 nodes, and one load with 50 threads on the other setups
 		2 * 3,
-		2,
 	}
 	if len(examples) != len(runs) {
 		t.Fatalf("%d examples", len(examples))
