@@ -102,7 +102,7 @@ func workloadOfTable(c *comparison.Comparison, t *overtime.Table) *comparison.Wo
 		l.Details = whole.Details
 		l.Runs = slices.DeleteFunc(slices.Clone(l.Runs), func(r *comparison.Run) bool { return !inTable[r.ID] })
 		l.Series = slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool {
-			return !slices.ContainsFunc(s.Rows, func(r *comparison.Row) bool { return inTable[r.Run.ID] })
+			return !slices.ContainsFunc(s.Rows, func(r *comparison.Row) bool { return inTable[r.ID] })
 		})
 		l.Compared = len(l.Runs)
 		l.From, l.Until = t.Rows[0].Started, t.Newest().Started

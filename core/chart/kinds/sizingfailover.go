@@ -25,7 +25,7 @@ func failoverTimeline(l *comparison.Workload) chart.Figure {
 	f.SlideFooter = slices.Insert(f.SlideFooter, 1, describeMeasuredLoad(s))
 	f.Notes = append(f.Notes, "a silent leader stops answering, as when its machine loses power")
 	if found.Sessions() != "" {
-		f.Notes = append(f.Notes, "a member is a client with an ephemeral key")
+		f.Notes = slices.Insert(f.Notes, 0, "a member is a client with an ephemeral key")
 	}
 	if s.BriefLoad() != "" {
 		f.SlideFooter = slices.Insert(f.SlideFooter, len(f.SlideFooter)-1, s.BriefLoad())

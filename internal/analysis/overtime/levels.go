@@ -71,7 +71,7 @@ func (l *levels) weigh(variation float64) {
 			differences = append(differences, math.Abs(p.value-l.points[i].value))
 			variances = append(variances, p.variance)
 		}
-		l.scatter = math.Pow(stats.Summarize(differences).Value/medianOfDifferences, 2)
+		l.scatter = square(stats.Summarize(differences).Value / medianOfDifferences)
 		observed := max(0, l.scatter-stats.Summarize(variances).Value)
 		worth := float64(n) / 2 // a median uses about half of the information
 		between = max(observed, (assumedResults*between+worth*observed)/(assumedResults+worth))
@@ -213,13 +213,15 @@ func (l *levels) fitsTrend() bool {
 		mean := l.between(from, bounds[level+1]).mean()
 		for i := from; i < bounds[level+1]; i++ {
 			onTrend := first + (last-first)*float64(i)/float64(len(l.points)-1)
-			ofTrend += math.Pow(l.points[i].value-onTrend, 2)
-			ofSteps += math.Pow(l.points[i].value-mean, 2)
+			ofTrend += square(l.points[i].value - onTrend)
+			ofSteps += square(l.points[i].value - mean)
 		}
 	}
 	moreParameters := float64(2*len(l.steps) - 1)
 	return ofTrend < ofSteps*math.Exp(2*moreParameters/float64(len(l.points)))
 }
+
+func square(x float64) float64 { return x * x }
 
 // unnoticed returns the size below which a step at the newest result is not reported, as a fraction.
 func (l *levels) unnoticed() float64 {

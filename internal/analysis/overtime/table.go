@@ -228,7 +228,7 @@ func (t *Table) chooseReference() {
 		wins := map[string]int{}
 		for _, l := range row.Case(t.Setup, t.Operations[0]).Leads {
 			wins[l.Ahead]++
-			wins[l.Behind] += 0
+			wins[l.Behind]--
 		}
 		for _, side := range slices.SortedFunc(maps.Keys(wins), func(a, b string) int { return cmp.Or(wins[b]-wins[a], strings.Compare(a, b)) }) {
 			counts[side]++

@@ -297,7 +297,7 @@ func (t *Table) stateElsewhere(main []Move) string {
 	}
 	newest := moves[len(moves)-1:]
 	more := phrase.If(len(moves) > 1, "; that is 1 of "+format.Count(len(moves), "change")+" that the table does not show")
-	return phrase.JoinNames(newest[0].Setup.String(), t.stateMoves(newest)) + t.stateWhen(newest) + more
+	return phrase.JoinNames(newest[0].String(), t.stateMoves(newest)) + t.stateWhen(newest) + more
 }
 
 // stateSincePrevious compares the last two rows that have a result.
