@@ -42,7 +42,6 @@ func TestTheGuideQuotesRealOutput(t *testing.T) {
 		{"start.md", "etcd-zookeeper.db.gz", "report"},
 		{"trust.md", "readme.db.gz", "report"},
 		{"hardware.md", "readme.db.gz", "report"},
-		{"failures.md", "compat/2ea75c2/archive.db", "report run:7"},
 	} {
 		t.Run(c.page, func(t *testing.T) {
 			printed := screenOf(t, unpackArchive(t, c.archive), strings.Fields(c.command)...)

@@ -124,7 +124,7 @@ func TestResultsViewKeepsConfigurationsApart(t *testing.T) {
 				}
 			}
 			key := "configuration"
-			if strings.Contains(query, "by series") {
+			if strings.Contains(query, "by series") || strings.Contains(query, "by experiment, series") {
 				key = "cast(series as integer)"
 			}
 			got := one[string](t, a, fmt.Sprintf("select sum(%s) || ' of ' || count(*) from (select *, %s as c from (%s))", strings.Join(right, " and "), key, query))

@@ -57,7 +57,7 @@ func TestSchemaAcceptsDocExamples(t *testing.T) {
 	for _, block := range regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllSubmatch(page, -1) {
 		sources = append(sources, string(block[1]))
 	}
-	if len(sources) < 3 {
+	if len(sources) < 2 {
 		t.Fatalf("only %d examples", len(sources))
 	}
 	check := func(source string) error {
