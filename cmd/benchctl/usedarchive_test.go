@@ -223,11 +223,11 @@ func TestUsedArchive(t *testing.T) {
 		t.Fatalf("the report of %q lacks the workload", selection)
 		return nil
 	}
-	headline := summaryOf(fmt.Sprintf("experiment:%d,%d", matrix[0], matrix[1])).Headline
+	headline := summaryOf(fmt.Sprint("experiment:", matrix[1])).Headline
 	if !strings.Contains(headline, "raftembed is") {
 		t.Fatalf("the matrix alone gives %q", headline)
 	}
-	basis := fmt.Sprintf("120 runs of experiments %d and %d", matrix[0], matrix[1])
+	basis := fmt.Sprint("60 runs of experiment ", matrix[1])
 	if all := summaryOf(""); all.Headline != headline || !strings.Contains(all.Basis, basis) {
 		t.Errorf("the whole archive gives %q, %q; want %q", all.Headline, all.Basis, headline)
 	}
@@ -255,7 +255,7 @@ func TestUsedArchive(t *testing.T) {
 	} {
 		wants(line, s.must(t, line), headline, basis)
 	}
-	wants("the latency chart", s.must(t, "benchctl plot latency workload:create-set-delete nodes:3 -o latency.svg && cat latency.svg"), "raftembed", "60 runs of experiments")
+	wants("the latency chart", s.must(t, "benchctl plot latency workload:create-set-delete nodes:3 -o latency.svg && cat latency.svg"), "raftembed", "30 runs of experiment")
 	wants("the list", s.must(t, fmt.Sprintf("benchctl experiments %d", matrix[0])), "raftembed is fastest")
 	wants("the list of all", s.must(t, "benchctl experiments last:100"), "bisection", "capacity search", "failed", "interrupted", "imported")
 	s.must(t, "benchctl history store:etcd")
@@ -270,7 +270,7 @@ func TestUsedArchive(t *testing.T) {
 		t.Errorf("two of the stores give %q", pair)
 	}
 	for _, arguments := range []string{"store:etcd store:nats", "store:nats store:etcd", "etcd nats", "--by store store:etcd,nats"} {
-		wants("compare "+arguments, s.must(t, "benchctl compare "+arguments), pair, "80 runs of experiments")
+		wants("compare "+arguments, s.must(t, "benchctl compare "+arguments), pair, "40 runs of experiment")
 	}
 
 	address := strings.TrimSuffix(served(t, filepath.Join(s.dir, "benchctl.db")), "/")

@@ -118,6 +118,7 @@ func TestBasisOfAConclusion(t *testing.T) {
 		"two labelled disks":              {plans: []plan{simplePlan("ab", 5).withLabel("disk", "ssd"), simplePlan("ab", 5).withLabel("disk", "hdd")}, want: []int64{2}},
 		"those by disk":                   {plans: []plan{simplePlan("ab", 5).withLabel("disk", "ssd"), simplePlan("ab", 5).withLabel("disk", "hdd")}, by: []string{"label.disk"}, want: []int64{1, 2}},
 		"a store that was dropped":        {plans: []plan{matrixPlan("abc"), matrixPlan("ab")}, want: []int64{2}},
+		"the main setup after an upgrade": {plans: []plan{matrixPlan("ab"), plan{"ab", []int{3}, []int{4}, 5, true, nil}.with(func(r *comparisontest.Record) { r.StoreVersion = "2" })}, want: []int64{2}},
 		"single runs":                     {plans: []plan{simplePlan("ab", 1), simplePlan("ab", 1), simplePlan("ab", 1)}, want: []int64{1, 2, 3}},
 		"one command for each store":      {plans: []plan{simplePlan("a", 5), simplePlan("b", 5), threads("a", 7).withParam("duration", "1s")}, want: []int64{1, 2}},
 		"a paired command for each store": {plans: []plan{matrixPlan("a"), matrixPlan("b"), simplePlan("b", 1)}, want: []int64{1, 2}},
@@ -239,7 +240,8 @@ func TestLawSmallerExperimentsNeverChangeFindings(t *testing.T) {
 			p, day := drawIncomparable(r), rapid.IntRange(0, 2*today).Draw(r, "day")
 			// Experiments that are together as large as the matrix may take its place.
 			size := min(2, len(p.stores)) * len(p.nodes) * len(p.threads)
-			if size >= room {
+			// So may a comparison of stores that measures its main setup again.
+			if size >= room || len(p.stores) > 1 && slices.Contains(p.nodes, 3) && slices.Contains(p.threads, 4) {
 				continue
 			}
 			room -= size

@@ -1,7 +1,6 @@
 package basis
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -69,8 +68,7 @@ func (c Choice) Weight() Weight {
 	return weight
 }
 
-// combine forms the comparisons, and sorts them by precedence. Their size does not grow with a third
-// store, so an experiment that drops a store still takes over.
+// combine forms the comparisons, and sorts them by precedence.
 func (c *Candidates) combine() {
 	c.comparisons = nil
 	conditions := c.setups.conditions()
@@ -99,14 +97,10 @@ func (c *Candidates) combine() {
 		}
 		c.comparisons = append(c.comparisons, own)
 	}
-	sizes := map[*pool]int{}
 	for i, choice := range c.comparisons {
 		c.comparisons[i] = c.firstOfEach(choice)
-		sizes[choice[0].pool] = len(c.setups.distinct(c.comparisons[i], cases)) * min(2, len(c.setups.distinct(choice, store)))
 	}
-	slices.SortStableFunc(c.comparisons, func(a, b Choice) int {
-		return cmp.Or(b[0].weight.grade()-a[0].weight.grade(), sizes[b[0].pool]-sizes[a[0].pool])
-	})
+	c.sortComparisons()
 }
 
 // isSelfContained reports whether a pool has findings that further setups would dissolve: it is

@@ -138,9 +138,9 @@ func median[T any](items []T, count func(T) int) int {
 // comparison of stores, that holds across versions, options, labels and machines, unless the request names them.
 func (c *Candidates) slots(p *pool) []string {
 	var all, lasting []int
-	for key, name := range c.setups.Keys {
+	for key := range c.setups.Keys {
 		all = append(all, key)
-		if !changesOverTime(name) || slices.Contains(c.request.Named, name) {
+		if c.lasts(key) {
 			lasting = append(lasting, key)
 		}
 	}

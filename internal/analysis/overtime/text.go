@@ -75,24 +75,32 @@ func byRow(moves []Move) (dates [][]Move) {
 
 // stateMoves returns a clause such as "beta's lead in writes fell from 2.0× to 1.5×".
 func (t *Table) stateMoves(together []Move) string {
-	const most = 4
-	together = slices.Clone(together)
-	slices.SortStableFunc(together, func(a, b Move) int { return strings.Compare(a.Side+a.Rival, b.Side+b.Rival) })
-	var clauses []string
-	var previousSubject, previousChange string
-	for _, m := range together[:min(len(together), most)] {
+	const mostSubjects = 2
+	type statement struct{ subject, change string }
+	var subjects []string
+	changes := map[string][]string{}
+	operations := map[statement][]string{}
+	for _, m := range together {
 		subject, change := t.stateMove(m)
-		switch {
-		case subject != previousSubject:
-			clauses = append(clauses, subject+" "+change+t.inOperation(m.Operation))
-		case change != previousChange:
-			clauses = append(clauses, change+t.inOperation(m.Operation))
-		default:
-			clauses = append(clauses, m.Name)
+		s := statement{subject, change}
+		if changes[subject] == nil {
+			subjects = append(subjects, subject)
 		}
-		previousSubject, previousChange = subject, change
+		if operations[s] == nil {
+			changes[subject] = append(changes[subject], change)
+		}
+		operations[s] = append(operations[s], m.Name)
 	}
-	return strings.Join(clauses, " and ")
+	named := t.inOperation(together[0].Operation) != ""
+	var clauses []string
+	for _, subject := range subjects[:min(len(subjects), mostSubjects)] {
+		var parts []string
+		for _, change := range changes[subject] {
+			parts = append(parts, change+phrase.If(named, " in "+finding.List(operations[statement{subject, change}])))
+		}
+		clauses = append(clauses, subject+" "+finding.List(parts))
+	}
+	return strings.Join(clauses, ", and ")
 }
 
 func (t *Table) inOperation(op Operation) string {

@@ -1,0 +1,53 @@
+package basis
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"github.com/benchctl/benchctl/internal/analysis/matrix"
+)
+
+// sortComparisons puts the best evidence first, then the largest comparison, and then the newest. A third
+// store adds nothing to the size, so an experiment that drops one still takes over. A comparison of stores
+// is as large as any older one whose main setup it has measured again.
+func (c *Candidates) sortComparisons() {
+	store := c.setups.indexes(storeKey)
+	cases := c.setups.independentOf(store)
+	lasting := slices.DeleteFunc(slices.Clone(cases), func(key int) bool { return !c.lasts(key) })
+	oldestFirst := slices.SortedStableFunc(slices.Values(c.comparisons), func(a, b Choice) int {
+		return newerFirst(b[0].experiments[0], a[0].experiments[0])
+	})
+	sizes := map[*pool]int{}
+	byMainSetup := map[string]int{}
+	for _, choice := range oldestFirst {
+		size := len(c.setups.distinct(choice, cases))
+		if len(c.setups.distinct(choice, store)) > 1 {
+			size *= 2
+			for setup := range c.setups.distinct(choice, lasting) {
+				size = max(size, byMainSetup[setup])
+			}
+			byMainSetup[c.setups.project(c.setups.mainOf(choice), lasting)] = size
+		}
+		sizes[choice[0].pool] = size
+	}
+	slices.SortStableFunc(c.comparisons, func(a, b Choice) int {
+		return cmp.Or(b[0].weight.grade()-a[0].weight.grade(), sizes[b[0].pool]-sizes[a[0].pool])
+	})
+}
+
+// lasts reports whether two experiments that differ in a key measured different things.
+func (c *Candidates) lasts(key int) bool {
+	name := c.setups.Keys[key]
+	return !changesOverTime(name) || slices.Contains(c.request.Named, name)
+}
+
+// mainOf returns the setup that a headline about a choice describes.
+func (s Setups) mainOf(choice Choice) int {
+	count := func(m member, name string) int {
+		n, _ := strconv.Atoi(s.project(m.setup(), s.indexes(name))) // 0 if the key does not vary
+		return n
+	}
+	size := func(m member) matrix.Size { return matrix.Size{Nodes: count(m, "nodes"), Threads: count(m, "threads")} }
+	return slices.MinFunc(choice, func(a, b member) int { return matrix.MainFirst(size(a), size(b)) }).setup()
+}
