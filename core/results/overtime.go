@@ -3,6 +3,7 @@ package results
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"maps"
 	"slices"
 	"strconv"
@@ -96,6 +97,7 @@ func tablesOf(ctx context.Context, from *archive.Archive, occasions []*occasion,
 	reader := newResultReader(from, e)
 	read := map[kind]int{}
 	var all []*overtime.Result
+	var unread []string
 	for _, o := range occasions {
 		most := mostResults
 		if o.search {
@@ -109,13 +111,17 @@ func tablesOf(ctx context.Context, from *archive.Archive, occasions []*occasion,
 			}
 		}
 		own, err := reader.read(ctx, o)
-		if err != nil {
-			return nil, err
+		if ctx.Err() != nil {
+			return nil, ctx.Err()
+		}
+		if err != nil { // the command that asked may not need this experiment
+			unread = append(unread, fmt.Sprintf("Experiment %d is left out, because it cannot be judged: %v.", o.experiment, err))
 		}
 		all = append(all, own...)
 	}
 	tables := overtime.Tables(all)
 	for _, t := range tables {
+		t.Notes = append(t.Notes, unread...)
 		if n := total[kind{t.Workload, t.OfSizings()}]; n > mostResults || t.OfSizings() && n > mostSizings {
 			t.Notes = append(t.Notes, "Older experiments of "+t.Workload+" are left out; select them with until:DATE.")
 		}
