@@ -117,6 +117,7 @@ func TestResultsViewKeepsConfigurationsApart(t *testing.T) {
 			checked++
 			query = strings.Replace(query, "workload = 'put-then-get'", "true", 1) // the fixture has its own workloads
 			query = strings.Replace(query, "op = 'put'", "op = 'create'", 1)
+			query = strings.Replace(query, "by experiment, series", "by series", 1) // its expectations cover all experiments
 			var right []string
 			for column, want := range expectations {
 				if strings.Contains(query, " as "+column) {
@@ -124,7 +125,7 @@ func TestResultsViewKeepsConfigurationsApart(t *testing.T) {
 				}
 			}
 			key := "configuration"
-			if strings.Contains(query, "by series") || strings.Contains(query, "by experiment, series") {
+			if strings.Contains(query, "by series") {
 				key = "cast(series as integer)"
 			}
 			got := one[string](t, a, fmt.Sprintf("select sum(%s) || ' of ' || count(*) from (select *, %s as c from (%s))", strings.Join(right, " and "), key, query))
