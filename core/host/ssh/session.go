@@ -14,6 +14,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/host/agent"
 	"github.com/benchctl/benchctl/internal/deployment/prereq"
+	"github.com/benchctl/benchctl/internal/deployment/upload"
 )
 
 // marker begins each reply of a script. Output of the login shell may precede it, even on
@@ -66,6 +67,10 @@ func open(ctx context.Context, destination, script, arguments string) (*session,
 		return nil, "", err
 	}
 	defer l.end()
+	if l.terminal != nil {
+		release := upload.MeterOf(ctx).Hold()
+		defer release()
+	}
 	config := readConfiguration(ctx, l, destination)
 	if config.timedOutSince(asked) {
 		return nil, "", fmt.Errorf("host %s was not tried, because a login through the same jump host or proxy has just timed out", destination)

@@ -28,6 +28,8 @@ type Meter struct {
 	files   []*metered // since the link was last idle
 	active  int
 	seconds int
+	noted   int // the value of seconds at the latest note
+	held    bool
 	timer   *time.Timer
 }
 
@@ -78,11 +80,43 @@ func (m *Meter) end() {
 		return
 	}
 	m.timer.Stop()
-	if m.seconds > 0 && m.Status != nil {
-		m.Status("")
-	}
+	m.clear()
 	m.files = nil
 	m.seconds = 0
+	m.noted = 0
+}
+
+// Hold keeps the meter silent until `release` is called, so that it overwrites no prompt. It first
+// prints a line unless it has just done so, because one hold may follow another.
+func (m *Meter) Hold() (release func()) {
+	if m == nil {
+		return func() {}
+	}
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.seconds >= m.noted+firstNote {
+		m.note()
+	}
+	m.clear()
+	m.held = true
+	return func() {
+		m.mu.Lock()
+		defer m.mu.Unlock()
+		m.held = false
+	}
+}
+
+func (m *Meter) clear() {
+	if m.seconds > 0 && !m.held && m.Status != nil {
+		m.Status("")
+	}
+}
+
+func (m *Meter) note() {
+	m.noted = m.seconds
+	if m.Note != nil {
+		m.Note(m.line())
+	}
 }
 
 func (m *Meter) tick() {
@@ -93,8 +127,11 @@ func (m *Meter) tick() {
 	}
 	m.timer.Reset(time.Second)
 	m.seconds++
-	if m.Note != nil && m.seconds%noteEvery == firstNote {
-		m.Note(m.line())
+	if m.held {
+		return
+	}
+	if m.seconds%noteEvery == firstNote {
+		m.note()
 	}
 	if m.Status != nil {
 		m.Status(m.line())

@@ -89,6 +89,26 @@ func TestMeter(t *testing.T) {
 	})
 }
 
+func TestMeterOverwritesNoPrompt(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		lines := make(chan string, 100)
+		show := func(line string) { lines <- line }
+		meter := &upload.Meter{Status: show, Note: show}
+		var sending sync.WaitGroup
+		sending.Go(func() { (&uplink{rate: 0.5e6}).send(t, 1, 15e6, meter) }) // 30 s
+		time.Sleep(2500 * time.Millisecond)
+		release := meter.Hold()
+		before := len(lines)
+		time.Sleep(20 * time.Second)
+		during := len(lines) - before
+		release()
+		sending.Wait()
+		if before != 3 || during != 0 || len(lines) < before+7 {
+			t.Errorf("%d lines before the prompt, %d during it, and %d in all", before, during, len(lines))
+		}
+	})
+}
+
 func TestResumesOnlyAfterAnIntactPart(t *testing.T) {
 	file := upload.File{Content: strings.NewReader("abcdef"), Size: 6}
 	for kept, want := range map[string]int64{"": 0, "abc": 3, "abcdef": 6, "abx": 0, "abcdefg": 0} {
