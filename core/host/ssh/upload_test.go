@@ -37,7 +37,7 @@ func TestUploadOfTheAgent(t *testing.T) {
 			t.Setenv("XDG_CACHE_HOME", dir)
 			// connect runs the host's script on this machine, behind a command that stands for the link.
 			connect := func(link string) error {
-				script := fmt.Sprintf("#!/bin/sh\nfor command; do :; done; %s | PATH='%s' /bin/sh -c \"$command\"\n", link, c.path)
+				script := fmt.Sprintf("#!/bin/sh\nfor command; do [ \"$command\" = -G ] && exit; done; %s | PATH='%s' /bin/sh -c \"$command\"\n", link, c.path)
 				err := os.WriteFile(filepath.Join(dir, "ssh"), []byte(script), 0o700)
 				if err != nil {
 					t.Fatal(err)
