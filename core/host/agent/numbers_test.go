@@ -46,12 +46,12 @@ func pretendMac(t *testing.T) {
 func TestSignalsOfAnotherPlatform(t *testing.T) {
 	pretendMac(t)
 	near, far := net.Pipe()
-	controller, err := yamux.Client(near, settings())
+	controller, err := yamux.Client(near, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer controller.Close()
-	agent, err := yamux.Server(far, settings())
+	agent, err := yamux.Server(far, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
