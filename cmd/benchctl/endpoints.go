@@ -1,6 +1,7 @@
 package main
 
 import (
+	"fmt"
 	"maps"
 	"regexp"
 	"slices"
@@ -52,9 +53,10 @@ func (f *runFlags) applyEndpoints(spec *experiment.Spec, fromFile bool, given fu
 		spec.Stores = withClusters(spec.Stores, named)
 	}
 	spec.Required = slices.Concat(spec.Required, named)
-	if store := repeatedStore(f.endpoints); store != "" && spec.Suite != nil && !spec.Kind().Search {
-		base := storename.Driver(store)
-		return usagef("--endpoints has %s twice: to compare two clusters, name each, as in --endpoints %s/old=URL,... --endpoints %[2]s/new=URL,...; for one cluster, write %[1]s=URL,URL", store, base)
+	repeated := repeatedStore(f.endpoints)
+	if repeated != "" && !spec.Kind().Search {
+		const note = "the endpoints of %s count as one cluster (to compare two, write --endpoints %s/old=URL,... --endpoints %[2]s/new=URL,...)"
+		spec.NoteAdaptation(fmt.Sprintf(note, repeated, storename.Driver(repeated)))
 	}
 	if spec.Kind().Search && len(spec.Stores) > 1 {
 		return usagef("--endpoints applies to a single store: name exactly one with --store")

@@ -61,8 +61,6 @@ func TestComparisonAdaptsOnlyItsDefaults(t *testing.T) {
 		"--endpoints a=,b=y:1":                "an endpoint of a is empty",
 		"--endpoints a=x:1,b=http://x:1":      "the same address",
 		"--endpoints a=http://me:hunter2@x:1": "contains a user name or password",
-		"--endpoints a=x:1,a=y:1":             "--endpoints a/old=URL,... --endpoints a/new=URL",
-		"--endpoints a/p=x:1,a/p=y:1":         "has a/p twice",
 		"--endpoints a/p=x:1,a/q=y:1":         "paired [1 4 16 64]",
 		"--endpoints a/p=x:1,a/q=http://x:1":  "the same address",
 		"--store a,a/p":                       "a/p has no endpoints",
@@ -114,4 +112,13 @@ func TestComparisonOfRunningServers(t *testing.T) {
 	report, err := os.ReadFile(filepath.Join(dir, "a-compare-stores", "report.md"))
 	orFatal(t, err)
 	expectMentions(t, string(report), lowered, "etcd on 3 nodes and zookeeper on 1 node", "slides/stores", "slides/threads")
+}
+
+func TestRepeatedStoreInEndpointsIsOneCluster(t *testing.T) {
+	tried, err := tryComparison("--endpoints a=x:1,a=y:1")
+	orFatal(t, err)
+	expectMentions(t, fmt.Sprint(tried.plan.Suite.Adapted), "one cluster", "--endpoints a/old=URL")
+	if got := tried.plan.Runs[0].Endpoints; len(got) != 2 {
+		t.Errorf("the cluster has the endpoints %q", got)
+	}
 }
