@@ -17,18 +17,18 @@ type compressor struct{ *zstd.Encoder }
 // compressors saves the tables of a compressor, because a probe opens many connections in a second.
 var compressors = sync.Pool{New: func() any {
 	encoder, _ := zstd.NewWriter(nil, zstd.WithEncoderConcurrency(1), zstd.WithWindowSize(history)) // the options are valid
-	return compressor{encoder}
+	return encoder
 }}
 
 func newCompressor(to io.Writer) compressor {
-	c := compressors.Get().(compressor)
+	c := compressor{compressors.Get().(*zstd.Encoder)}
 	c.Reset(to)
 	return c
 }
 
 func (c compressor) release() {
 	c.Reset(nil)
-	compressors.Put(c)
+	compressors.Put(c.Encoder)
 }
 
 // Write passes the data on without waiting for more.
