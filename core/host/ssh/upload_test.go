@@ -48,7 +48,7 @@ func TestUploadOfTheAgent(t *testing.T) {
 				}
 				return h.Close()
 			}
-			err := connect("stdbuf -o0 head -c 1000000")
+			err := connect("dd bs=512 count=1950 2>/dev/null")
 			parts, _ := filepath.Glob(filepath.Join(dir, "benchctl/*/*"))
 			if err == nil || len(parts) != 1 || fileSize(t, parts[0]) < 1<<19 {
 				t.Fatalf("an interrupted upload left %q: %v", parts, err)

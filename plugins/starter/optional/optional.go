@@ -252,6 +252,39 @@ func (mystore) Commands() []driver.Command {
 	return nil
 }
 
+// LibraryOpener: open clients as an application would, so that a sizing can show their failover.
+func (mystore) Library(setup driver.Setup) driver.Library {
+	return driver.Library{Name: "the library's name and version"}
+}
+
+func (mystore) OpenLibraryClient(ctx context.Context, setup driver.Setup) (driver.LibraryClient, error) {
+	return &libraryClient{}, errors.ErrUnsupported
+}
+
+// LibraryClient: one such client, with all endpoints and the library's own reconnection.
+type libraryClient struct{}
+
+func (c *libraryClient) Put(ctx context.Context, key string, value []byte) error {
+	return errors.ErrUnsupported
+}
+
+func (c *libraryClient) Get(ctx context.Context, key string) error {
+	return errors.ErrUnsupported
+}
+
+func (c *libraryClient) Close() error {
+	return nil
+}
+
+// LibraryMember: hold an ephemeral key, which the library keeps alive.
+func (c *libraryClient) Join(ctx context.Context, key string) error {
+	return errors.ErrUnsupported
+}
+
+func (c *libraryClient) Expired() bool {
+	return false
+}
+
 // Maintenance operations, which workloads can trigger during a measurement.
 
 // LeaderMover: transfer leadership to another node.

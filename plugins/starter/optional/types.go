@@ -22,7 +22,9 @@ var (
 		driver.LeaderFinder
 		driver.MetricsProvider
 		driver.Profiler
+		driver.LibraryOpener
 	} = mystore{}
+	_ driver.LibraryMember = (*libraryClient)(nil)
 	_ interface {
 		driver.Versioner
 		driver.Cleaner
