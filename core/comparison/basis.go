@@ -42,7 +42,8 @@ type surveyedSetup struct {
 }
 
 func newMixture(input *Measured, l *Workload) *mixture {
-	return &mixture{input: input, all: l, subsets: map[string]*Workload{}, survey: sync.OnceValue(func() *survey { return l.surveyExperiments(input.requested) })}
+	once := sync.OnceValue(func() *survey { return l.surveyExperiments(input.requested) })
+	return &mixture{input: input, all: l, subsets: map[string]*Workload{}, survey: once}
 }
 
 // Basis returns the part of the workload that a conclusion rests on: the largest comparison by the
@@ -151,7 +152,8 @@ func (l *Workload) weight() basis.Weight {
 func (l *Workload) surveyExperiments(request basis.Request) *survey {
 	distinct := onePerConfiguration(l.Runs)
 	var setups basis.Setups
-	setups.Keys = slices.DeleteFunc(selection.KeysOf(distinct), func(key string) bool { return !basis.IsSetting(key) || !selection.Varies(distinct, key) })
+	irrelevant := func(key string) bool { return !basis.IsSetting(key) || !selection.Varies(distinct, key) }
+	setups.Keys = slices.DeleteFunc(selection.KeysOf(distinct), irrelevant)
 	found, setupOf := &survey{metric: l.Primary()}, map[*Run]*surveyedSetup{}
 	for i, g := range selection.GroupBy(distinct, setups.Keys...) {
 		setups.Values = append(setups.Values, g.Values)
@@ -170,8 +172,9 @@ func (l *Workload) surveyExperiments(request basis.Request) *survey {
 	ordered := inSessionOrder(l.Runs)
 	for i, r := range ordered {
 		if i == 0 || !r.continues(ordered[i-1]) {
-			fewest := design.FewestRounds(r.Setup.Paired && r.budget > 0)
-			experiments = append(experiments, &basis.Experiment{ID: r.Experiment, Imported: r.Origin != nil, Paired: r.Setup.Paired, FewestRepeats: fewest})
+			next := &basis.Experiment{ID: r.Experiment, Imported: r.Origin != nil, Paired: r.Setup.Paired}
+			next.FewestRepeats = design.FewestRounds(r.Setup.Paired && r.budget > 0)
+			experiments = append(experiments, next)
 		}
 		e := experiments[len(experiments)-1]
 		e.Invalid = e.Invalid || r.isInvalid()

@@ -273,7 +273,8 @@ func (l *Workload) seconds(ctx context.Context, from Detailed) (map[*Series]*Cou
 	if c.Events, err = from.Events(ctx, run.ID); err != nil {
 		return nil, err
 	}
-	c.Events = slices.DeleteFunc(c.Events, func(e record.Event) bool { return e.Kind == metric.ScrapeCostEvent || e.Kind == metric.LibraryEvent }) // they sum up a period
+	sumsUpPeriod := func(e record.Event) bool { return e.Kind == metric.ScrapeCostEvent || e.Kind == metric.LibraryEvent }
+	c.Events = slices.DeleteFunc(c.Events, sumsUpPeriod)
 	if c.Nodes, err = from.NodeSeconds(ctx, run.ID); err != nil {
 		return nil, err
 	}
