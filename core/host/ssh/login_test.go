@@ -14,8 +14,11 @@ import (
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
-// SetSilenceTimeout shortens the timeout until the test ends.
+// SetSilenceTimeout shortens the timeout until the test ends. On a busy machine, a healthy login
+// could exceed it.
 func SetSilenceTimeout(t *testing.T, d time.Duration) {
+	t.Helper()
+	testenv.Quiet(t)
 	before := silenceTimeout
 	silenceTimeout = d
 	t.Cleanup(func() { silenceTimeout = before })

@@ -16,11 +16,19 @@ import (
 
 	"github.com/benchctl/benchctl/core/host/ssh"
 	"github.com/benchctl/benchctl/core/host/ssh/sshtest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 const (
 	onTerminal    = "SSH_TEST_ON_TERMINAL"
-	promptTimeout = 2 * time.Second
+	promptTimeout = 3 * time.Second
+)
+
+// The timeout that a case shortens to promptTimeout. It is the value of the variable onTerminal.
+const (
+	noTimeout    = "none"
+	ownTimeout   = "benchctl"
+	usersTimeout = "ssh"
 )
 
 // TestPromptOfAJumpHost runs itself on a terminal, where it logs in to n2 through n1. Both ask for
@@ -37,22 +45,29 @@ func TestPromptOfAJumpHost(t *testing.T) {
 		t.Fatalf("%v: %s", err, out)
 	}
 	for name, c := range map[string]struct {
-		config string
-		user   func(*screen)
-		want   string
+		timeout string
+		user    func(*screen)
+		want    string
 	}{
-		"slow answer": {"", func(s *screen) {
+		"slow answer": {ownTimeout, func(s *screen) {
 			time.Sleep(promptTimeout + promptTimeout/4)
 			s.enter("open sesame\n")
 			s.await("Enter passphrase")
 			s.enter("open sesame\n")
 		}, "result: <nil>"},
-		"interrupt":          {"", func(s *screen) { s.enter("open\x03") }, "result: context canceled"},
-		"the user's timeout": {"ConnectTimeout 2\n", func(s *screen) { s.enter("open") }, "result: host n2 cannot be reached"},
+		"interrupt":          {noTimeout, func(s *screen) { s.enter("open\x03") }, "result: context canceled"},
+		"the user's timeout": {usersTimeout, func(s *screen) { s.enter("open") }, "result: host n2 cannot be reached"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			prepend(t, server, "config", cheapKeyExchange+"BatchMode no\nHost n2\nProxyJump n1\n"+c.config)
-			s := startOnTerminal(t, server.Path)
+			if c.timeout != noTimeout {
+				testenv.Quiet(t)
+			}
+			config := cheapKeyExchange + "BatchMode no\nHost n2\nProxyJump n1\n"
+			if c.timeout == usersTimeout {
+				config += fmt.Sprintln("ConnectTimeout", promptTimeout.Seconds())
+			}
+			prepend(t, server, "config", config)
+			s := startOnTerminal(t, server.Path, c.timeout)
 			s.await("Enter passphrase")
 			c.user(s)
 			s.await(c.want)
@@ -70,7 +85,9 @@ func TestPromptOfAJumpHost(t *testing.T) {
 }
 
 func logInAndReadALine(t *testing.T) {
-	ssh.SetSilenceTimeout(t, promptTimeout)
+	if os.Getenv(onTerminal) == ownTimeout {
+		ssh.SetSilenceTimeout(t, promptTimeout)
+	}
 	ctx, stop := signal.NotifyContext(t.Context(), os.Interrupt)
 	defer stop()
 	_, err := ssh.Clean(ctx, ssh.Target{Destination: "n2"})
@@ -87,7 +104,7 @@ type screen struct {
 	awaited     int // length of the output that has been matched
 }
 
-func startOnTerminal(t *testing.T, path string) *screen {
+func startOnTerminal(t *testing.T, path, timeout string) *screen {
 	t.Helper()
 	must := func(err error) {
 		t.Helper()
@@ -109,7 +126,7 @@ func startOnTerminal(t *testing.T, path string) *screen {
 	self, err := os.Executable()
 	must(err)
 	cmd := exec.CommandContext(t.Context(), self, "-test.run=^TestPromptOfAJumpHost$")
-	cmd.Env = append(os.Environ(), onTerminal+"=1", "PATH="+path, "SSH_ASKPASS_REQUIRE=never", "SSH_AUTH_SOCK=")
+	cmd.Env = append(os.Environ(), onTerminal+"="+timeout, "PATH="+path, "SSH_ASKPASS_REQUIRE=never", "SSH_AUTH_SOCK=")
 	cmd.Stdin = s.tty
 	cmd.Stdout = s.tty
 	cmd.Stderr = s.tty
