@@ -60,7 +60,10 @@ func libraryImpact(report failover.LibraryReport, limit time.Duration) *LibraryI
 		}
 		if impact.Served == nil || at != impact.Served[len(impact.Served)-1].At {
 			impact.Served = append(impact.Served, ServedShare{At: at})
-			due, inTime = 0, 0
+			left := time.Duration(len(report.Latencies)-n) * report.Every
+			if left >= time.Second/2 { // a few last requests count together with the second before them
+				due, inTime = 0, 0
+			}
 		}
 		due++
 		if microseconds != failover.NotServed && microseconds <= limit.Microseconds() {

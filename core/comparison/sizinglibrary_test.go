@@ -16,3 +16,12 @@ func TestALibrarysTimelineCountsTheRequestsServedInTime(t *testing.T) {
 		t.Errorf("got %v, want %v", got, want)
 	}
 }
+
+func TestOneLastRequestIsNoShareOfItsOwn(t *testing.T) {
+	report := failover.LibraryReport{Every: 250 * time.Millisecond, Latencies: []int64{10, 10, 10, 10, failover.NotServed}}
+	want := []ServedShare{{0, 1}, {time.Second, 0.8}}
+	got := libraryImpact(report, time.Millisecond).Served
+	if !slices.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
+	}
+}

@@ -109,3 +109,15 @@ func TestTheAnswerLeadsWithTheLibrarysClients(t *testing.T) {
 		})
 	}
 }
+
+func TestTheFailoverSlideReachesTheTimeOfItsTitle(t *testing.T) {
+	compared := sizeWithLibraries(t, 1, func(etcd []comparison.Outage) { etcd[1].Library.Back = 21 * time.Second })
+	f := drawSlidesOf(t, compared.Workloads[0], kinds.OfSizing()[2:])[0]
+	expectFacts(t, []string{f.Title}, "not back after 21 s")
+	expectFacts(t, f.SlideFooter, "to 23 s around")
+	silence := f.Panels[1]
+	markers := silence.Marks[2].(chart.Points).Series[0]
+	if len(markers) != 1 || markers[0].X != 21 || markers[0].Y != 0.667 || silence.X.High < 21 {
+		t.Errorf("the markers are %+v, on an axis up to %v", markers, silence.X.High)
+	}
+}

@@ -49,7 +49,7 @@ func failoverTimeline(l *comparison.Workload) chart.Figure {
 		f.Missing = append(f.Missing, "only one kind of failure was measured")
 	}
 	f.Columns = len(f.Panels)
-	f.XLabel = "seconds after the failure; a marker shows when the last disrupted request ended"
+	f.XLabel = "request start, in seconds after the failure; a marker shows when the last disrupted request ended"
 	return f
 }
 
@@ -62,9 +62,9 @@ func describeFailovers(s *comparison.Sizing) string {
 			drawn = "the longest failover"
 		}
 		for _, o := range c.Outages {
-			if o.Clients != nil && len(o.Clients.Writes) > 0 {
-				served := o.Clients.Writes
-				lengths = append(lengths, served[len(served)-1].At-served[0].At)
+			length, ok := observedLength(o)
+			if ok {
+				lengths = append(lengths, length)
 			}
 		}
 	}
@@ -72,6 +72,19 @@ func describeFailovers(s *comparison.Sizing) string {
 		return drawn + " per line"
 	}
 	return "measured " + finding.StateLengths(slices.Min(lengths), slices.Max(lengths)) + " around " + drawn + " per line"
+}
+
+// observedLength returns the time from the first drawn request of a failover to the last that is known to have ended.
+func observedLength(o comparison.Outage) (time.Duration, bool) {
+	if o.Clients == nil || len(o.Clients.Writes) == 0 {
+		return 0, false
+	}
+	served := o.Clients.Writes
+	end := served[len(served)-1].At
+	if o.Library != nil && len(o.Library.Served) > 0 {
+		end = max(end, o.Library.Back, o.Library.Served[len(o.Library.Served)-1].At)
+	}
+	return end - served[0].At, true
 }
 
 func describeMeasuredLoad(s *comparison.Sizing) string {
@@ -112,8 +125,11 @@ func servedPanel(examples []*comparison.Candidate, failure comparison.LeaderFail
 			thick[i] = servedPoints(c.Outages[r.Library.Outage].Library.Served)
 			wait = r.Library.Back
 		}
-		if !wait.AtLeast {
+		switch {
+		case !wait.AtLeast:
 			back.Series[i] = []chart.Point{{X: wait.Time.Seconds(), Y: 1}}
+		case len(thick[i]) > 0: // the line ends earlier, by the time that its last request waited
+			back.Series[i] = []chart.Point{{X: wait.Time.Seconds(), Y: thick[i][len(thick[i])-1].Y}}
 		}
 	}
 	all := slices.Concat(slices.Concat(thick, thin, back.Series)...)
