@@ -175,3 +175,44 @@ func TestRepeatedSuiteComparesWithItsPreviousExecution(t *testing.T) {
 		t.Errorf("the answer does not end with %q:\n%s", sentence, out)
 	}
 }
+
+// importRandomWeeks imports two to five weeks, in which versions, speeds and the machine change at random.
+func importRandomWeeks(t *testing.T, random *rand.Rand) (archive string, weeks int) {
+	t.Helper()
+	dir := t.TempDir()
+	archive = filepath.Join(dir, "weeks.db")
+	weeks = 2 + random.IntN(4)
+	for _, i := range random.Perm(weeks) {
+		w := inventedWeek{version: fmt.Sprint("1.", random.IntN(3)), alpha: 0.5 + 3*random.Float64(), machine: 0.5 + random.Float64()}
+		file := filepath.Join(dir, fmt.Sprint("week", i, ".csv"))
+		orFatal(t, os.WriteFile(file, []byte(w.csv(i)), 0o600))
+		archiveOutput(t, archive, "import", file)
+	}
+	return archive, weeks
+}
+
+func TestLawNoStoreIsComparedWithItself(t *testing.T) {
+	t.Parallel()
+	random := rand.New(rand.NewPCG(4, 4))
+	for range 5 {
+		archive, weeks := importRandomWeeks(t, random)
+		pair := random.Perm(weeks)
+		listed := fmt.Sprintf("%d,%d", pair[0]+1, pair[1]+1)
+		for _, command := range []string{"report", "report " + listed, "compare --by store " + listed, fmt.Sprintf("compare --by store 1..%d threads:16", weeks)} {
+			answer := readOverTime(t, archive, strings.Fields(command)...)
+			summary := answer.Workloads[0].Summary
+			if len(summary.Ranking) == 0 {
+				t.Fatalf("%s ranks nothing", command)
+			}
+			for _, r := range slices.Concat(summary.Ranking, summary.Setups) {
+				named := map[string]bool{}
+				for _, e := range r.Entries {
+					if named[e.Side] || e.Versus == e.Side {
+						t.Errorf("%s compares %s with itself in %s", command, e.Side, r.Case)
+					}
+					named[e.Side] = true
+				}
+			}
+		}
+	}
+}
