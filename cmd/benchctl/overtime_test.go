@@ -113,6 +113,30 @@ func TestReadingCommandsSayWhatChanged(t *testing.T) {
 	}
 }
 
+func TestOneStoresSlideHasTheTablesFinding(t *testing.T) {
+	t.Parallel()
+	file := filepath.Join(t.TempDir(), "alpha.svg")
+	archiveOutput(t, importUpgrade(t, true), "plot", "history", "alpha", "1..3", "-o", file)
+	svg, err := os.ReadFile(file)
+	orFatal(t, err)
+	expectMentions(t, string(svg), "throughput rose", "Get/s", "Put/s")
+}
+
+func TestFailedRequestsQualifyAChange(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	archive := filepath.Join(dir, "weeks.db")
+	for i, failed := range []string{"0", "600"} {
+		header, rows, _ := strings.Cut(inventedWeek{"1.0", 1, 1}.csv(i), "\n")
+		file := filepath.Join(dir, failed+".csv")
+		orFatal(t, os.WriteFile(file, []byte(header+",errors\n"+strings.ReplaceAll(rows, "\n", ","+failed+"\n")), 0o600))
+		archiveOutput(t, archive, "import", file)
+	}
+	for _, command := range []string{"history", "history --json", "compare previous last"} {
+		expectMentions(t, string(archiveOutput(t, archive, strings.Fields(command)...)), "But in experiment 2, up to 37.5 %")
+	}
+}
+
 func TestLawAnExperimentHasTheSameFiguresAmongOthers(t *testing.T) {
 	t.Parallel()
 	archive := importUpgrade(t, true)

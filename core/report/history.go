@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
@@ -60,7 +59,7 @@ func (h History) document(limit func([]string) []string) (doc document.Document)
 	if h.isAnsweredBy(tables) {
 		return append(doc, optionalList(rankFurtherFindings, "Notes:", h.Notes))
 	}
-	doc.Add(document.Heading(2, h.Headline))
+	doc.Add(document.Heading(2, h.headlineBelow(tables)))
 	for _, c := range h.Changes {
 		title := document.Heading(3, c.Sentence)
 		full := document.Compact{title, document.Bullets("  ·", detailsOfChange(c, limit)...), document.Command(c.Command)}
@@ -81,9 +80,21 @@ func (h History) document(limit func([]string) []string) (doc document.Document)
 
 // tablesOverTime omits the tables of one side whose series are long enough for the list of changes.
 func (h History) tablesOverTime() []*overtime.Table {
-	return slices.DeleteFunc(slices.Clone(overtime.TablesOf(h.OverTime)), func(t *overtime.Table) bool {
-		return t.Reference == "" && !t.OfSizings() && len(t.Rows) >= stats.FewestForChanges
-	})
+	return slices.DeleteFunc(slices.Clone(overtime.TablesOf(h.OverTime)), (*overtime.Table).YieldsToSeries)
+}
+
+// headlineBelow returns the headline of the series, in words that do not deny a move of some tables.
+func (h History) headlineBelow(tables []*overtime.Table) string {
+	moved := slices.ContainsFunc(tables, func(t *overtime.Table) bool { return len(t.Moves) > 0 })
+	searched := slices.ContainsFunc(h.Series, isSearched)
+	if moved && searched && len(h.Changes)+len(h.Unconfirmed)+len(h.Recurring) == 0 {
+		return "The stricter search in each store's own series has not confirmed a change"
+	}
+	return h.Headline
+}
+
+func isSearched(s *comparison.HistorySeries) bool {
+	return slices.ContainsFunc(s.Lines, func(l *comparison.HistoryLine) bool { return l.Searched })
 }
 
 // isAnsweredBy reports whether some tables leave nothing to list: they have the primary metrics of all
@@ -91,7 +102,7 @@ func (h History) tablesOverTime() []*overtime.Table {
 func (h History) isAnsweredBy(tables []*overtime.Table) bool {
 	for _, s := range h.Series {
 		covers := func(t *overtime.Table) bool { return strings.HasPrefix(t.Workload, s.Workload+"@") }
-		if !slices.ContainsFunc(tables, covers) || slices.ContainsFunc(s.Lines, func(l *comparison.HistoryLine) bool { return l.Searched }) {
+		if !slices.ContainsFunc(tables, covers) || isSearched(s) {
 			return false
 		}
 	}

@@ -274,7 +274,7 @@ func (y overTimeLayout) leadCell(row overtime.Row, op overtime.Operation, rival 
 }
 
 func remarksOn(row overtime.Row) string {
-	return phrase.JoinNames(phrase.If(row.Invalid != "", "invalid"), phrase.If(row.Incomplete, "incomplete"), row.Marker())
+	return phrase.JoinNames(phrase.If(row.Invalid != "", "invalid"), phrase.If(row.Incomplete, "incomplete"), phrase.If(row.Failures != "", "failed requests"), row.Marker())
 }
 
 // sizingsOverTime has a line for each candidate of each sizing.

@@ -37,6 +37,10 @@ func resultOf(l *comparison.Workload, environments []record.Environment) *overti
 	if len(s.Invalid) > 0 {
 		b.Invalid = s.Invalid[0].Code
 	}
+	failures := finding.Of(s).Concerns.Failures
+	if failures != nil {
+		b.Failures = failures.String()
+	}
 	if l.Contrast() == SetupKey {
 		b.sideKey = SetupKey
 	}

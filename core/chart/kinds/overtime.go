@@ -55,6 +55,9 @@ func tableToDraw(c *comparison.Comparison, h *comparison.History, o Options) *ov
 	if o.By != "" && len(tables) > 0 {
 		return tables[max(i, 0)]
 	}
+	if i < 0 && len(tables) == 1 && tables[0].Tested() && !tables[0].YieldsToSeries() && len(storesOutside(c, tables[0])) == 0 {
+		return tables[0]
+	}
 	// Single runs give no interval, so that only the search in their series can find a change.
 	if i < 0 || len(h.Changes) > 0 && !hasInterval(tables[i]) || namesStores(o.Selection) && len(storesOutside(c, tables[i])) > 0 {
 		return nil
@@ -122,15 +125,17 @@ func drawTable(c *comparison.Comparison, t *overtime.Table, o Options) chart.Fig
 	v := newTableView(t)
 	f := figure(t.ShortHeadline(), "", l)
 	f.XLabel = v.axis.label()
+	setup := phrase.If(f.Title != t.Headline && t.Setup.String() != "", "The title's finding holds "+t.Setup.String()+". ")
 	if o.By == byThreads {
+		f.Title = t.HeadlineOfAllSetups()
+		setup = phrase.If(f.Title == t.ShortHeadline(), setup)
 		v.drawByThreads(&f)
 	} else {
 		o.By = byStore // so that the chart is redrawn in this form
 		v.drawByStore(&f)
 		keepSetup(l, t.Setup)
 	}
-	setup := phrase.If(f.Title != t.Headline && t.Setup.String() != "", "The title's finding holds "+t.Setup.String()+". ")
-	f.Subtitle = strings.TrimSpace(describeWorkload(l) + describeEmulation(l) + ". " + setup + t.AboutMachine())
+	f.Subtitle = strings.TrimSpace(describeWorkload(l) + describeEmulation(l) + ". " + setup + t.Remarks(f.Title))
 	// Each imported file has a caveat, and one fact can stand for them all.
 	l.Caveats = slices.DeleteFunc(l.Caveats, func(c comparison.Caveat) bool { return c.Code == warning.Imported.Code })
 	Kind{}.footerOf(&f, l, describesValues)

@@ -167,6 +167,27 @@ func TestHistoryByThreads(t *testing.T) {
 	}
 }
 
+func TestSlideOverTimeSaysWhatItsPanelsShow(t *testing.T) {
+	withFewThreads := func(week int, r *overtime.Result) {
+		if week >= 2 {
+			setSpeed(&overtime.Result{Cases: r.Cases[2:4]}, "3.5", 250)
+		}
+	}
+	const moved = "with 10 threads, zookeeper's lead grew from 2.0× to 4.0×"
+	f := drawnWeeks(t, 4, Options{By: byThreads}, withFewThreads)
+	if !strings.Contains(f.Title, moved) || strings.Contains(f.Subtitle, moved) {
+		t.Errorf("by threads, the title is %q and the subtitle %q", f.Title, f.Subtitle)
+	}
+	f = drawnWeeks(t, 4, Options{}, withFewThreads)
+	if !strings.Contains(f.Title, "did not clearly change") || !strings.Contains(f.Subtitle, moved) {
+		t.Errorf("the title is %q and the subtitle %q", f.Title, f.Subtitle)
+	}
+	f = drawnWeeks(t, 2, Options{}, func(_ int, r *overtime.Result) { r.Failures = "37 % of get operations failed" })
+	if !strings.Contains(f.Subtitle, "37 % of get operations failed") {
+		t.Errorf("the subtitle %q omits the failed requests", f.Subtitle)
+	}
+}
+
 func TestHistoryChartShowsEveryNamedStore(t *testing.T) {
 	var many []record
 	for i := range 9 {

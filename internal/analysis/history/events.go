@@ -181,6 +181,10 @@ func (e Event) withText(store string) Event {
 		subject = "the suite"
 	case PlacementKey:
 		subject = "client placement"
+	case "promised":
+		subject = "the read consistency"
+	case "held-by":
+		subject = "the nodes that hold a write"
 	case "plugin":
 		subject = "the plugin's binary"
 	case "plugin-version":

@@ -2,6 +2,7 @@ package overtime
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -28,25 +29,87 @@ const (
 	TargetKey  = "target" // of a sizing
 )
 
-// findChanges sets the sides, and compares each with the last row that has it.
-func (t *Table) findChanges() {
-	last := map[string]Subject{}
+// findSides sets the sides of the table's setup, and the rows in which they join.
+func (t *Table) findSides() {
 	for i := range t.Rows {
 		row := &t.Rows[i]
-		for _, now := range row.subjects(t.Setup) {
-			before, seen := last[now.Side]
-			if !seen || now.Conditions != nil {
-				last[now.Side] = now
+		for _, s := range row.subjects(t.Setup) {
+			if !slices.Contains(t.Sides, s.Side) {
+				t.Sides = append(t.Sides, s.Side)
+				row.Joined = append(row.Joined, s)
 			}
-			if seen {
-				row.Changed = addChanges(row.Changed, changesBetween(before, now)...)
-			} else {
-				row.Joined = append(row.Joined, now)
+		}
+	}
+	slices.Sort(t.Sides)
+}
+
+// measured is a side in one row.
+type measured struct {
+	Subject
+	row int
+}
+
+// findChanges compares each side with the last row that has it in one of the same setups. It prefers the
+// table's setup.
+func (t *Table) findChanges() {
+	type place struct {
+		side  string
+		setup Setup
+	}
+	last := map[place]measured{}
+	setups := slices.Insert(slices.DeleteFunc(t.Setups(), func(s Setup) bool { return s == t.Setup }), 0, t.Setup)
+	for i := range t.Rows {
+		row := &t.Rows[i]
+		before := map[string]measured{}
+		now := map[string]Subject{}
+		for _, setup := range setups {
+			for _, s := range row.subjects(setup) {
+				if s.Conditions == nil { // a candidate without a complete run
+					continue
+				}
+				earlier, seen := last[place{s.Side, setup}]
+				nearest, found := before[s.Side]
+				if seen && (!found || earlier.row > nearest.row) {
+					before[s.Side] = earlier
+					now[s.Side] = s
+				}
+				last[place{s.Side, setup}] = measured{s, i}
 			}
+		}
+		for _, side := range t.Sides {
+			row.Changed = addChanges(row.Changed, changesBetween(before[side].Subject, now[side])...)
 		}
 		slices.SortStableFunc(row.Changed, func(a, b Change) int { return history.CompareCauses(a.Key, b.Key) })
 	}
-	t.Sides = slices.Sorted(maps.Keys(last))
+}
+
+// conditionsOf returns a text for each row. Two are equal unless the machine differs, or a version or an
+// option of one of some sides.
+func (t *Table) conditionsOf(sides ...string) []string {
+	texts := make([]string, len(t.Rows))
+	first := map[string]string{}
+	differing := map[string]string{} // from the first row
+	for i, row := range t.Rows {
+		for _, c := range row.Changed {
+			kind := history.KindOf(c.Key)
+			if kind == history.EventLabel || kind == history.EventPlugin || c.side != "" && !slices.Contains(sides, c.side) {
+				continue
+			}
+			key := c.side + " " + c.Key
+			_, seen := first[key]
+			if !seen {
+				first[key] = c.From
+			}
+			differing[key] = c.To
+			if c.To == first[key] {
+				delete(differing, key)
+			}
+		}
+		if len(differing) > 0 {
+			texts[i] = fmt.Sprint(differing)
+		}
+	}
+	return texts
 }
 
 // addChanges appends the changes that a list lacks.
@@ -60,7 +123,7 @@ func addChanges(list []Change, more ...Change) []Change {
 }
 
 func changesBetween(before, now Subject) (changes []Change) {
-	if before.Conditions == nil || now.Conditions == nil { // a candidate without a complete run
+	if before.Conditions == nil {
 		return nil
 	}
 	both := maps.Clone(before.Conditions)
@@ -97,6 +160,9 @@ func newChange(of Subject, key, from, to string) Change {
 	case key == "plugin":
 		c.Text = "the plugin of " + of.Store + " was rebuilt"
 		c.Label = "rebuilt plugin"
+	case key == "promised":
+		c.Text += " for " + of.Store
+		c.Label = of.Store + " " + to + " reads"
 	case c.Store != "":
 		c.Text += " for " + of.Store
 		c.Label = of.Store + " " + c.Label

@@ -26,7 +26,8 @@ const (
 type point struct {
 	row             int
 	value, variance float64
-	rough           bool // it has too few runs to know the variance
+	rough           bool   // it has too few runs to know the variance
+	conditions      string // equal for two results of the same versions and options on the same machine
 }
 
 // pointOf converts an estimate with a confidence interval.
@@ -45,6 +46,7 @@ type levels struct {
 	rate          float64   // the accepted probability of a false step
 	weights, sums []float64 // cumulative
 	scatter       float64   // the observed variance of a result, or 0
+	worth         float64   // the number of results that the scatter is worth
 }
 
 // findLevels finds the steps in some points. `variation` is the assumed standard deviation between executions.
@@ -61,20 +63,55 @@ func findLevels(points []point, variation, rate float64) *levels {
 	return l
 }
 
-// weigh estimates the variation from the differences between neighbours, whose median ignores the steps.
+// differences returns those between results under the same conditions, because an upgrade is no noise. If
+// the conditions change most of the time, as a nightly build does, it returns those between neighbours.
+func differences(points []point) []float64 {
+	var repeated, neighbours []float64
+	last := map[string]float64{}
+	for i, p := range points {
+		earlier, seen := last[p.conditions]
+		if seen {
+			repeated = append(repeated, math.Abs(p.value-earlier))
+		}
+		if i > 0 {
+			neighbours = append(neighbours, math.Abs(p.value-points[i-1].value))
+		}
+		last[p.conditions] = p.value
+	}
+	if 3*len(repeated) < len(points) {
+		return neighbours
+	}
+	return repeated
+}
+
+// varianceOf estimates the variance of a result from some differences. It ignores those that stand out from
+// their median, which are steps.
+func varianceOf(differences []float64) float64 {
+	const farthest = 5 // medians, which is over three standard deviations
+	limit := farthest * stats.Summarize(differences).Value
+	var sum, count float64
+	for _, d := range differences {
+		if d <= limit {
+			sum += d * d / 2
+			count++
+		}
+	}
+	return sum / count
+}
+
+// weigh estimates the variation between executions, and sets the weights.
 func (l *levels) weigh(variation float64) {
-	const medianOfDifferences = 0.954 // in standard deviations of one result
 	between := variation * variation
-	if n := len(l.points); n >= fewestForScatter {
-		var differences, variances []float64
-		for i, p := range l.points[1:] {
-			differences = append(differences, math.Abs(p.value-l.points[i].value))
+	if len(l.points) >= fewestForScatter {
+		var variances []float64
+		for _, p := range l.points {
 			variances = append(variances, p.variance)
 		}
-		l.scatter = square(stats.Summarize(differences).Value / medianOfDifferences)
+		all := differences(l.points)
+		l.scatter = varianceOf(all)
+		l.worth = float64(len(all)+1) / 2 // differences overlap, and some are ignored
 		observed := max(0, l.scatter-stats.Summarize(variances).Value)
-		worth := float64(n) / 2 // a median uses about half of the information
-		between = max(observed, (assumedResults*between+worth*observed)/(assumedResults+worth))
+		between = max(observed, (assumedResults*between+l.worth*observed)/(assumedResults+l.worth))
 	}
 	l.weights = []float64{0}
 	l.sums = []float64{0}
@@ -105,7 +142,7 @@ type bound struct{ known, observed float64 }
 func (l *levels) boundAt(rate float64) bound {
 	b := bound{known: distuv.UnitNormal.Quantile(1 - rate/2)}
 	if l.scatter > 0 {
-		b.observed = distuv.StudentsT{Sigma: 1, Nu: assumedResults + float64(len(l.points))/2}.Quantile(1 - rate/2)
+		b.observed = distuv.StudentsT{Sigma: 1, Nu: assumedResults/2 + l.worth}.Quantile(1 - rate/2)
 	}
 	return b
 }

@@ -24,10 +24,11 @@ type ownShift struct {
 	changed bool    // something recorded changed in the side
 }
 
+// ownShiftsAt returns the changes of the sides' values in the operation of a move.
 func (t *Table) ownShiftsAt(m Move) (all []ownShift) {
 	for _, other := range t.Moves { // a small step of one side may show only in a lead
 		switch {
-		case m.Gradual || other.Gradual || !t.isMain(other.line):
+		case m.Gradual || other.Gradual || !t.shows(other.line):
 		case other.Row < m.Row:
 			m.from = max(m.from, other.Row)
 		case other.Row > m.Row:
@@ -35,11 +36,8 @@ func (t *Table) ownShiftsAt(m Move) (all []ownShift) {
 		}
 	}
 	for _, l := range t.lines {
-		if l.op.Name != "" {
+		if !l.own || !l.op.Is(m.Operation) {
 			continue
-		}
-		if m.Rival != "" {
-			l = t.ownLineIn(l, m.Operation)
 		}
 		shift, _, known := l.shiftAt(m)
 		if m.Gradual {
@@ -52,13 +50,6 @@ func (t *Table) ownShiftsAt(m Move) (all []ownShift) {
 		}
 	}
 	return all
-}
-
-// ownLineIn narrows a side's own line to one operation.
-func (t *Table) ownLineIn(own *line, op Operation) *line {
-	l := &line{setup: own.setup, op: op, side: own.side}
-	l.levels = findLevels(t.pointsOf(l), assumedVariation, own.rate)
-	return l
 }
 
 // stateSize returns words such as "30 % slower".
@@ -78,18 +69,37 @@ func together(shifts []ownShift) bool {
 // stateOwnValues says which side is behind the move of a lead.
 func (t *Table) stateOwnValues(m Move) string {
 	shifts := t.ownShiftsAt(m)
+	if m.line.own && len(shifts) < 2 {
+		return "no other side was measured both before and after that, so it may have been the machine"
+	}
 	if len(shifts) < 2 || !slices.ContainsFunc(shifts, func(s ownShift) bool { return s.moved }) {
 		return ""
 	}
-	var clauses []string
+	var clauses, steady []string
 	for _, s := range shifts {
 		if s.moved {
 			clauses = append(clauses, s.side+" became "+t.stateSize(s.shift))
 		} else {
-			clauses = append(clauses, s.side+" stayed within 10 %")
+			steady = append(steady, s.side)
 		}
 	}
+	clauses = firstFew(clauses, "others changed too")
+	if len(steady) > 1 {
+		steady = []string{"the other " + format.Integer(len(steady))}
+	}
+	if len(steady) > 0 {
+		clauses = append(clauses, steady[0]+" stayed within 10 %")
+	}
 	return phrase.JoinNames(strings.TrimSpace(t.inOperation(m.Operation)), finding.List(clauses)) + phrase.If(suspectsMachine(shifts), ", so the machine probably changed too, which can move a lead on its own")
+}
+
+// firstFew replaces the end of a long list with its number, followed by some words.
+func firstFew(items []string, others string) []string {
+	const most = 3
+	if len(items) <= most+1 {
+		return items
+	}
+	return append(slices.Clone(items[:most]), format.Integer(len(items)-most)+" "+others)
 }
 
 // suspectsMachine reports whether all sides moved, or all those in which nothing changed while another
@@ -102,34 +112,58 @@ func suspectsMachine(shifts []ownShift) bool {
 	return together(unchanged) || len(unchanged) == 1 && len(shifts) > 1 && unchanged[0].moved
 }
 
-// stateMachine states the newest changes that all sides shared while no lead moved.
-func (t *Table) stateMachine(leads []Move) (sentences []string) {
-	var shared []Move
-	for _, moves := range byRow(t.movesWhere(func(m Move) bool { return m.Name == "" })) {
-		m := moves[0]
-		withLead := slices.ContainsFunc(leads, func(lead Move) bool { return lead.Row == m.Row && lead.Gradual == m.Gradual })
-		if !withLead && together(t.ownShiftsAt(m)) {
-			shared = append(shared, m)
+// sharedShift is a change of all sides' values in one operation.
+type sharedShift struct {
+	Operation
+	shifts []ownShift
+}
+
+func (s sharedShift) mean() (mean float64) {
+	for _, own := range s.shifts {
+		mean += own.shift / float64(len(s.shifts))
+	}
+	return mean
+}
+
+// sharedAt returns the operations in which all sides moved together at a move, except those in which one of
+// some leads moved then.
+func (t *Table) sharedAt(m Move, leads []Move) (all []sharedShift) {
+	for _, op := range t.Operations {
+		m.Operation = op
+		shifts := t.ownShiftsAt(m)
+		withLead := slices.ContainsFunc(leads, func(lead Move) bool { return lead.Row == m.Row && lead.Gradual == m.Gradual && lead.Is(op) })
+		if !withLead && together(shifts) {
+			all = append(all, sharedShift{op, shifts})
 		}
 	}
-	for ; len(shared) > 0 && len(sentences) < mostStated; shared = shared[1:] {
-		m := shared[0]
+	return all
+}
+
+// stateMachine states the newest changes that all sides shared while no lead moved.
+func (t *Table) stateMachine(leads []Move) (sentences []string) {
+	var moves []Move
+	for _, same := range byRow(t.movesWhere(func(m Move) bool { return m.line.own })) {
+		if len(t.sharedAt(same[0], leads)) > 0 {
+			moves = append(moves, same[0])
+		}
+	}
+	for ; len(moves) > 0 && len(sentences) < mostStated; moves = moves[1:] {
+		m := moves[0]
 		verb, when := "became", " on "+t.Date(m.Row)
 		if m.Gradual {
-			when = t.stateWhen(shared[:1])
-		} else if len(shared) > 1 && t.undoes(m, shared[1]) {
-			shared = shared[1:]
-			verb, when = "were", t.stateRows(shared[0].Row, m.Row-1)
+			when = t.stateWhen(moves[:1])
+		} else if len(moves) > 1 && !moves[1].Gradual && undoes(t.sharedAt(m, leads), t.sharedAt(moves[1], leads)) {
+			moves = moves[1:]
+			verb, when = "were", t.stateRows(moves[0].Row, m.Row-1)
 		}
-		shifts := t.ownShiftsAt(shared[0])
-		sentences = append(sentences, t.stateShared(shifts, verb)+when+blameMachine(shifts))
+		sentences = append(sentences, t.stateShared(t.sharedAt(moves[0], leads), verb, when))
 	}
 	return sentences
 }
 
-// undoes reports whether a shared move returns to the level before an earlier one.
-func (t *Table) undoes(m, earlier Move) bool {
-	return !earlier.Gradual && math.Abs(meanShift(t.ownShiftsAt(m))+meanShift(t.ownShiftsAt(earlier))) < leastShift
+// undoes reports whether some shifts return to the levels before earlier ones.
+func undoes(later, earlier []sharedShift) bool {
+	return slices.EqualFunc(later, earlier, func(a, b sharedShift) bool { return a.Is(b.Operation) && math.Abs(a.mean()+b.mean()) < leastShift })
 }
 
 func (t *Table) stateRows(first, last int) string {
@@ -139,42 +173,44 @@ func (t *Table) stateRows(first, last int) string {
 	return " from " + t.Date(first) + " to " + t.Date(last)
 }
 
-func meanShift(shifts []ownShift) (mean float64) {
-	for _, s := range shifts {
-		mean += s.shift / float64(len(shifts))
-	}
-	return mean
-}
-
 // stateMachineAt returns a clause on a change of the machine at one row, or "".
 func (t *Table) stateMachineAt(row int) string {
-	i := slices.IndexFunc(t.Moves, func(m Move) bool { return m.Row == row && m.Name == "" && !m.Gradual })
-	if i < 0 {
+	moves := t.movesWhere(func(m Move) bool { return m.Row == row && m.line.own && !m.Gradual })
+	if len(moves) == 0 {
 		return ""
 	}
-	shifts := t.ownShiftsAt(t.Moves[i])
-	if together(shifts) {
-		return t.stateShared(shifts, "became") + blameMachine(shifts)
+	m := moves[0]
+	shared := t.sharedAt(m, nil)
+	if len(shared) > 0 {
+		return t.stateShared(shared, "became", "")
 	}
-	return phrase.If(suspectsMachine(shifts), t.stateOwnValues(t.Moves[i]))
+	shifts := t.ownShiftsAt(m)
+	return phrase.If(suspectsMachine(shifts) || len(shifts) < 2, t.stateOwnValues(m))
 }
 
-// blameMachine ends a sentence about sides that moved together.
-func blameMachine(shifts []ownShift) string {
-	return phrase.If(slices.ContainsFunc(shifts, func(s ownShift) bool { return !s.changed }), ", so that was probably the machine")
-}
-
-// stateShared returns a clause such as "alpha and beta both became about 30 % slower".
-func (t *Table) stateShared(shifts []ownShift, verb string) string {
-	var sides []string
-	for _, s := range shifts {
+// stateShared returns a sentence such as "alpha and beta both became about 30 % slower on 6 Apr 2026, so that
+// was probably the machine". It names the operations unless all of them changed alike.
+func (t *Table) stateShared(shared []sharedShift, verb, when string) string {
+	var sides, sizes []string
+	var mean float64
+	for _, s := range shared[0].shifts {
 		sides = append(sides, s.side)
+	}
+	for _, s := range shared {
+		sizes = append(sizes, t.stateSize(s.mean())+t.inOperation(s.Operation))
+		mean += s.mean() / float64(len(shared))
+	}
+	deviates := func(s sharedShift) bool { return math.Abs(s.mean()-mean) >= leastShift/2 }
+	if len(shared) == len(t.Operations) && !slices.ContainsFunc(shared, deviates) {
+		sizes = []string{t.stateSize(mean)}
 	}
 	all := "all"
 	if len(sides) == 2 {
 		all = "both"
 	}
-	return strings.Join([]string{finding.List(sides), all, verb, "about", t.stateSize(meanShift(shifts))}, " ")
+	unchanged := slices.ContainsFunc(shared[0].shifts, func(s ownShift) bool { return !s.changed })
+	text := strings.Join([]string{finding.List(firstFew(sides, "others")), all, verb, "about", finding.List(sizes)}, " ")
+	return text + when + phrase.If(unchanged, ", so that was probably the machine")
 }
 
 // ValueHeading names the values of an operation in a table or on an axis, as in "writes/s".

@@ -19,7 +19,7 @@ const (
 // Move is a change of a lead, or of a side's own value.
 type Move struct {
 	Setup
-	Operation           // empty for a side's own value, which is that over the table's operations
+	Operation
 	Side       string   `json:"side"`
 	Rival      string   `json:"rival,omitempty"` // set if the side's lead over it moved
 	Row        int      `json:"index"`           // of the first experiment at the new level
@@ -39,11 +39,40 @@ type line struct {
 	setup       Setup
 	op          Operation
 	side, rival string
+	own         bool // it is a value in a table that follows leads
 	*levels
 }
 
-func (t *Table) isMain(l *line) bool {
-	return l.setup == t.Setup && (l.op == Operation{} || slices.ContainsFunc(t.Operations, l.op.Is))
+func (l *line) lastRow() int { return l.points[len(l.points)-1].row }
+
+// shows reports whether the table has the figures of a line.
+func (t *Table) shows(l *line) bool {
+	return l.setup == t.Setup && slices.ContainsFunc(t.Operations, l.op.Is)
+}
+
+// mainLines returns the table's leads or, if it has none, its values.
+func (t *Table) mainLines() []*line {
+	return slices.DeleteFunc(slices.Clone(t.lines), func(l *line) bool { return !t.shows(l) || l.own })
+}
+
+// MainMoves returns the moves of the table's leads, and those of a value that neither a lead nor the
+// machine accounts for. They are in time order.
+func (t *Table) MainMoves() []Move {
+	return t.movesWhere(func(m Move) bool {
+		return t.shows(m.line) && (!m.line.own || !t.hasLeadAcross(m) && !together(t.ownShiftsAt(m)))
+	})
+}
+
+// hasLeadAcross reports whether the side of a move has a lead or a deficit both before and after it.
+func (t *Table) hasLeadAcross(m Move) bool {
+	return slices.ContainsFunc(t.mainLines(), func(l *line) bool {
+		spans := l.points[0].row < m.Row && l.lastRow() >= m.Row
+		return (spans || m.Gradual) && l.op.Is(m.Operation) && (l.side == m.Side || l.rival == m.Side)
+	})
+}
+
+func (t *Table) movesWhere(is func(Move) bool) []Move {
+	return slices.DeleteFunc(slices.Clone(t.Moves), func(m Move) bool { return !is(m) })
 }
 
 // findMoves follows the leads in all setups, and each side's own value in the table's setup. Without
@@ -52,7 +81,7 @@ func (t *Table) findMoves() {
 	var main, values, elsewhere []*line
 	for _, c := range t.allCases() {
 		for _, l := range t.linesOf(c) {
-			if t.isMain(l) {
+			if t.shows(l) {
 				main = append(main, l)
 			} else {
 				elsewhere = append(elsewhere, l)
@@ -61,7 +90,9 @@ func (t *Table) findMoves() {
 	}
 	if t.Reference != "" {
 		for _, side := range t.Sides {
-			values = append(values, &line{setup: t.Setup, side: side})
+			for _, op := range t.Operations {
+				values = append(values, &line{setup: t.Setup, op: op, side: side, own: true})
+			}
 		}
 	}
 	t.search(main, rateOfLeads)
@@ -116,11 +147,13 @@ func (t *Table) search(lines []*line, rate float64) {
 // many that their scatter shows it.
 func (t *Table) pointsOf(l *line) (points []point) {
 	rough := 0
+	conditions := t.conditionsOf(l.side, l.rival)
 	for i, row := range t.Rows {
 		p, known := t.pointAt(l, i)
 		if !known || row.Invalid != "" {
 			continue
 		}
+		p.conditions = conditions[i]
 		points = append(points, p)
 		if p.rough {
 			rough++
@@ -137,29 +170,20 @@ func (t *Table) pointAt(l *line, row int) (point, bool) {
 		}
 		return pointOf(row, r.Value, r.Low, r.High, r.Confidence), r.Known()
 	}
-	operations := []Operation{l.op}
-	if l.op == (Operation{}) {
-		operations = t.Operations
+	const fewestRuns = 3
+	e := t.Rows[row].Case(l.setup, l.op).Value(l.side)
+	if e.N == 0 || e.Value <= 0 || e.AtLeast {
+		return point{}, false
 	}
-	mean := point{row: row}
-	for _, op := range operations {
-		const fewestRuns = 3
-		e := t.Rows[row].Case(l.setup, op).Value(l.side)
-		if e.N == 0 || e.Value <= 0 || e.AtLeast {
-			return point{}, false
-		}
-		p := point{value: math.Log(e.Value), variance: assumedVariation * assumedVariation}
-		if e.Known() && e.Low > 0 {
-			p = pointOf(row, e.Value, e.Low, e.High, stats.Confidence)
-		}
-		if t.Reference != "" { // what disturbs all sides alike is the machine, however unevenly it does so
-			p.variance = min(p.variance, assumedVariation*assumedVariation)
-		}
-		mean.value += p.value / float64(len(operations))
-		mean.variance += p.variance / float64(len(operations))
-		mean.rough = mean.rough || e.N < fewestRuns
+	p := point{row: row, value: math.Log(e.Value), variance: assumedVariation * assumedVariation}
+	if e.Known() && e.Low > 0 {
+		p = pointOf(row, e.Value, e.Low, e.High, stats.Confidence)
 	}
-	return mean, true
+	if l.own { // what disturbs all sides alike is the machine, however unevenly it does so
+		p.variance = min(p.variance, assumedVariation*assumedVariation)
+	}
+	p.rough = e.N < fewestRuns
+	return p, true
 }
 
 func (t *Table) addMoves(l *line) {
@@ -174,7 +198,7 @@ func (t *Table) addMoves(l *line) {
 	}
 	if l.gradual {
 		first, last := l.trend()
-		newest := l.points[len(l.points)-1].row
+		newest := l.lastRow()
 		add(Move{Row: newest, Gradual: true, from: l.points[0].row, until: newest + 1, before: clearRatio(first), after: clearRatio(last)})
 	}
 	bounds := slices.Concat([]int{0}, l.steps, []int{len(l.points)})

@@ -5,6 +5,7 @@ import (
 	"math"
 	"math/rand/v2"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -21,6 +22,10 @@ type week struct {
 	alpha, machine float64
 	gamma          bool // a third store, which is as fast as beta
 	invalid, rough bool
+	alone          bool // without beta
+	slowDisk       bool // halves the writes of all stores
+	failing        bool
+	fewerThreads   bool
 }
 
 var (
@@ -38,11 +43,24 @@ func (w week) result(number int, noise func(setup int) float64) *overtime.Result
 	if w.invalid {
 		r.Invalid = "interference"
 	}
+	if w.failing {
+		r.Failures = "37 % of get operations failed"
+	}
+	machine := w.machine
 	for i, threads := range []int{64, 16, 4, 1} {
+		if w.fewerThreads && threads == 64 {
+			continue
+		}
 		for _, op := range []string{"writes", "reads"} {
+			w.machine = machine
+			if w.slowDisk && op == "writes" {
+				w.machine /= 2
+			}
 			c := overtime.Case{Setup: overtime.Setup{Nodes: 3, Threads: threads}, Operation: overtime.Operation{Phase: op, Name: op}}
 			w.addStore(&c, "alpha", w.version, w.alpha*math.Exp(noise(i)))
-			w.addStore(&c, "beta", "5.0", 2)
+			if !w.alone {
+				w.addStore(&c, "beta", "5.0", 2)
+			}
 			if w.gamma {
 				w.addStore(&c, "gamma", "9", 2)
 			}
@@ -89,7 +107,7 @@ func noNoise(int) float64 { return 0 }
 // leadMoves returns the experiments at which the lead in writes moved in the table's setup.
 func leadMoves(table *overtime.Table) (experiments []int64) {
 	for _, m := range table.Moves {
-		if m.Setup == table.Setup && m.Name == "writes" {
+		if m.Setup == table.Setup && m.Name == "writes" && m.Rival != "" {
 			experiments = append(experiments, m.Experiment)
 		}
 	}
@@ -101,6 +119,13 @@ func TestWhatChanged(t *testing.T) {
 	joined.gamma = true
 	invalid.invalid = true
 	rough.rough = true
+	alone := week{version: "1.1", alpha: 0.5, machine: 1, alone: true}
+	slowDisk := week{version: "1.0", alpha: 1, machine: 1, slowDisk: true}
+	failing := week{version: "1.1", alpha: 1.3, machine: 1, failing: true}
+	fewerThreads := week{version: "1.1", alpha: 1.3, machine: 1, fewerThreads: true}
+	worse := week{version: "1.2", alpha: 0.8, machine: 1}
+	better := week{version: "1.3", alpha: 1.3, machine: 1}
+	erratic := week{version: "1.0", alpha: 1.5, machine: 1}
 	var drift []week
 	for i := range 12 {
 		drift = append(drift, week{version: "1.0", alpha: math.Pow(1.04, float64(i)), machine: 1})
@@ -122,10 +147,17 @@ func TestWhatChanged(t *testing.T) {
 		"an upgrade, then that":    {[]week{usual, usual, upgraded, both}, []int64{3}, true, []string{"about 30 % slower"}},
 		"both at once":             {[]week{usual, both}, []int64{2}, true, []string{"fell from 2.0× to 1.5×", "beta became 30 % slower"}},
 		"a reversal":               {[]week{usual, reversed}, []int64{2}, false, []string{"2.0× for beta to 1.3× for alpha"}},
-		"a rollback":               {slices.Concat(times(4, usual), times(2, upgraded), times(4, usual)), []int64{5, 7}, false, []string{"grew from 1.5× to 2.0×"}},
+		"a rollback":               {slices.Concat(times(4, usual), times(2, upgraded), times(4, usual)), []int64{5, 7}, false, []string{"grew from 1.5× to 2.0×", "from 1.1 to 1.0. In writes, alpha became 23 % slower"}},
+		"three upgrades in six":    {[]week{usual, upgraded, upgraded, worse, better, better}, []int64{2, 4, 5}, false, nil},
+		"two versions in turn":     {slices.Repeat([]week{usual, reversed}, 3), []int64{2, 3, 4, 5, 6}, false, nil},
+		"erratic results":          {slices.Repeat([]week{usual, erratic}, 3), nil, false, []string{"varied between 1.3× and 2.0×"}},
+		"a slower disk":            {[]week{usual, slowDisk}, nil, true, []string{"both became about 50 % slower in writes on"}},
+		"failed requests":          {[]week{usual, failing}, []int64{2}, false, []string{"to 1.1. But in experiment 2, 37 % of get operations failed."}},
+		"other thread counts":      {slices.Concat(times(4, usual), times(2, fewerThreads)), []int64{5}, false, []string{"with 16 threads", "alpha went from 1.0 to 1.1"}},
+		"the rival leaves":         {[]week{usual, usual, alone}, nil, true, []string{"alpha's throughput fell from 1,000/s to 500/s", "alpha went from 1.0 to 1.1"}},
 		"a slower store":           {[]week{usual, {version: "1.0", alpha: 0.7, machine: 1}}, []int64{2}, false, []string{"nothing recorded changed"}},
 		"a third store":            {slices.Concat(times(3, usual), times(3, joined)), nil, false, nil},
-		"an invalid result":        {[]week{usual, usual, invalid}, nil, false, nil},
+		"an invalid result":        {[]week{usual, usual, invalid}, nil, false, []string{"newest experiment is not compared"}},
 		"an interrupted one":       {[]week{usual, usual, rough}, nil, false, nil},
 		"an upgrade across that":   {[]week{usual, rough, reversed}, []int64{3}, false, []string{"alpha went from 1.0 to 2.0"}},
 		"nothing that can be used": {[]week{usual, invalid}, nil, false, []string{"too few"}},
@@ -153,10 +185,14 @@ func TestWhatChanged(t *testing.T) {
 func TestLawFalseChangesAreRare(t *testing.T) {
 	const histories = 400
 	for _, c := range []struct {
-		weeks     int
-		variation float64
-		rough     bool
-	}{{2, 0, false}, {2, 0.05, false}, {5, 0.05, false}, {12, 0, false}, {12, 0.05, false}, {12, 0.15, false}, {12, 0.15, true}, {40, 0.1, false}} {
+		weeks        int
+		variation    float64
+		rough        bool
+		upgradeEvery int // weeks, without an effect
+	}{
+		{2, 0, false, 99}, {2, 0.05, false, 99}, {5, 0.05, false, 99}, {12, 0, false, 99}, {12, 0.05, false, 99}, {12, 0.15, false, 99}, {12, 0.15, true, 99},
+		{40, 0.1, false, 99}, {6, 0.05, false, 2}, {12, 0.05, false, 2}, {12, 0.1, false, 4}, {12, 0.15, false, 1},
+	} {
 		random := rand.New(rand.NewPCG(uint64(c.weeks), 1))
 		claims := 0
 		for range histories {
@@ -164,6 +200,7 @@ func TestLawFalseChangesAreRare(t *testing.T) {
 			for i := range weeks {
 				weeks[i].alpha = math.Exp(c.variation * random.NormFloat64())
 				weeks[i].rough = c.rough
+				weeks[i].version = strconv.Itoa(i / c.upgradeEvery)
 			}
 			table := overtime.Tables(resultsOf(weeks, func(int) float64 { return 0.025 * random.NormFloat64() }))[0]
 			if slices.ContainsFunc(table.Moves, func(m overtime.Move) bool { return m.Rival != "" }) {
@@ -225,6 +262,32 @@ func TestUnevenLoadIsStillTheMachine(t *testing.T) {
 	}
 	if got := overtime.Tables(results)[0].SincePrevious; !strings.Contains(got, "probably the machine") {
 		t.Errorf("%q does not blame the machine", got)
+	}
+}
+
+func TestSincePrevious(t *testing.T) {
+	for want, newest := range map[string]week{
+		"to 1.1; but 37 % of get operations failed now.": {version: "1.1", alpha: 1.3, machine: 1, failing: true},
+		"may have been the machine.":                     {version: "1.1", alpha: 0.5, machine: 1, alone: true},
+		"has no valid lead":                              {version: "1.0", alpha: 1, machine: 1, alone: true},
+		"about 50 % slower in writes, so":                {version: "1.0", alpha: 1, machine: 1, slowDisk: true},
+	} {
+		got := overtime.Tables(resultsOf([]week{usual, newest}, noNoise))[0].SincePrevious
+		if !strings.Contains(got, want) {
+			t.Errorf("%q lacks %q", got, want)
+		}
+	}
+}
+
+func TestAnUpgradeIsNamedInEverySetup(t *testing.T) {
+	newest := upgraded
+	newest.fewerThreads = true
+	results := resultsOf([]week{usual, usual, usual, newest}, noNoise)
+	results[3].Incomplete = true
+	table := overtime.Tables(results)[0]
+	text := strings.Join(table.Sentences, " ")
+	if table.Setup.Threads != 64 || table.Newest().Marker() != "alpha 1.1" || !strings.Contains(text, "when alpha went from 1.0 to 1.1") {
+		t.Errorf("the table is %s, with the marker %q: %s", table.Setup, table.Newest().Marker(), text)
 	}
 }
 

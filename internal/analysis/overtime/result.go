@@ -22,6 +22,8 @@ type Result struct {
 	Paired     bool      `json:"paired,omitempty"`     // its sides took turns
 	Invalid    string    `json:"invalid,omitempty"`    // the code of a warning that invalidates it
 	Incomplete bool      `json:"incomplete,omitempty"` // some of its runs failed or did not finish
+	// Failures states the highest rate of failed requests that no fault explains, as a clause.
+	Failures string `json:"failures,omitempty"`
 	// Cases starts with those of the main setup. It is empty for a sizing, and if no run has a result.
 	Cases      []Case      `json:"cases,omitempty"`
 	Candidates []Candidate `json:"candidates,omitempty"`
@@ -168,9 +170,11 @@ func (r *Result) subjects(setup Setup) (all []Subject) {
 		all = append(all, c.Subject)
 	}
 	for _, c := range r.Cases {
+		if c.Setup != setup {
+			continue
+		}
 		for _, v := range c.Values {
-			listed := slices.ContainsFunc(all, func(s Subject) bool { return s.Side == v.Side })
-			if c.Setup == setup && !listed {
+			if !slices.ContainsFunc(all, func(s Subject) bool { return s.Side == v.Side }) {
 				all = append(all, v.Subject)
 			}
 		}

@@ -8,11 +8,6 @@ import (
 
 // This file chooses the few sentences that a slide has room for.
 
-// MainMoves returns the moves in the table's setup and operations, in time order.
-func (t *Table) MainMoves() []Move {
-	return t.movesWhere(func(m Move) bool { return t.isMain(m.line) && m.Name != "" })
-}
-
 // ShortHeadline returns the headline if it fits two lines of a slide. Otherwise it omits the setup, and
 // all pairs of sides but one.
 func (t *Table) ShortHeadline() string {
@@ -29,18 +24,35 @@ func (t *Table) ShortHeadline() string {
 	return t.capitalize(t.stateMoves(ofPair) + t.stateWhen(ofPair))
 }
 
-// AboutMachine returns the newest of the sentences that suspect the machine, in time order, or "".
-func (t *Table) AboutMachine() string {
+// HeadlineOfAllSetups is like [Table.ShortHeadline], but prefers a move in any setup to none.
+func (t *Table) HeadlineOfAllSetups() string {
+	elsewhere := t.movesElsewhere(nil)
+	if len(t.MainMoves()) > 0 || len(elsewhere) == 0 {
+		return t.ShortHeadline()
+	}
+	return t.capitalize(t.stateInSetup(elsewhere[len(elsewhere)-1]))
+}
+
+// Remarks returns the two sentences that matter most beside a title. They are about failed requests, the
+// machine, a newest experiment that was not compared, and other setups.
+func (t *Table) Remarks(title string) string {
 	const most = 2
 	moves := t.MainMoves()
-	sentences := t.stateMachine(moves)
+	machine := t.stateMachine(moves)
+	machine = machine[:min(len(machine), most)]
+	slices.Reverse(machine)
 	dates := byRow(moves)
-	if len(dates) > 0 && suspectsMachine(t.ownShiftsAt(dates[0][0])) {
-		sentences = []string{t.stateOwnValues(dates[0][0])} // it continues the headline, and has no date of its own
+	if len(dates) > 0 && (dates[0][0].line.own || suspectsMachine(t.ownShiftsAt(dates[0][0]))) {
+		machine = []string{t.stateOwnValues(dates[0][0])} // it continues the headline, and has no date of its own
+	}
+	sentences := slices.Concat([]string{t.stateFailures()}, machine, []string{t.stateUncompared()})
+	elsewhere := t.movesElsewhere(moves)
+	if len(elsewhere) > 0 {
+		sentences = append(sentences, t.stateInSetup(elsewhere[len(elsewhere)-1]))
 	}
 	var kept []string
-	for _, s := range slices.Backward(sentences[:min(len(sentences), most)]) {
-		if s != "" {
+	for _, s := range sentences {
+		if s != "" && t.capitalize(s) != title && len(kept) < most {
 			kept = append(kept, t.capitalize(s)+".")
 		}
 	}

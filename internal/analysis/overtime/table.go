@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/matrix"
@@ -139,6 +140,7 @@ func newTable(results []*Result) *Table {
 		t.chooseSetup()
 		t.chooseOperations()
 	}
+	t.findSides()
 	t.findChanges()
 	if t.OfSizings() {
 		t.describeSizings()
@@ -154,7 +156,13 @@ func newTable(results []*Result) *Table {
 func (t *Table) OfSizings() bool { return len(t.Rows[0].Candidates) > 0 }
 
 // Tested reports whether enough results were valid and precise to look for a change.
-func (t *Table) Tested() bool { return t.OfSizings() || len(t.mainLines()) > 0 }
+func (t *Table) Tested() bool { return t.OfSizings() || len(t.mainLines())+len(t.MainMoves()) > 0 }
+
+// YieldsToSeries reports whether the table has no lead, and so many rows that the search in each series
+// says more.
+func (t *Table) YieldsToSeries() bool {
+	return t.Reference == "" && !t.OfSizings() && len(t.Rows) >= stats.FewestForChanges
+}
 
 // Newest returns the last row.
 func (t *Table) Newest() Row { return t.Rows[len(t.Rows)-1] }
@@ -179,7 +187,8 @@ func (t *Table) Setups() (all []Setup) {
 	return all
 }
 
-// chooseSetup applies the rule for an experiment's main setup to those that most experiments have.
+// chooseSetup applies the rule for an experiment's main setup to those that most experiments have. It
+// prefers those of the newest complete experiment.
 func (t *Table) chooseSetup() {
 	measured := map[Setup]int{}
 	compared := map[Setup]int{}
@@ -200,6 +209,16 @@ func (t *Table) chooseSetup() {
 	}
 	most := slices.Max(slices.Collect(maps.Values(counts)))
 	setups = slices.DeleteFunc(setups, func(s Setup) bool { return 2*counts[s] <= most })
+	for _, row := range slices.Backward(t.Rows) {
+		if row.Incomplete {
+			continue
+		}
+		current := slices.DeleteFunc(slices.Clone(setups), func(s Setup) bool { return len(row.subjects(s)) == 0 })
+		if len(current) > 0 {
+			setups = current
+		}
+		break
+	}
 	t.Setup = slices.MinFunc(setups, func(a, b Setup) int {
 		return matrix.MainFirst(matrix.Size{Nodes: a.Nodes, Threads: a.Threads}, matrix.Size{Nodes: b.Nodes, Threads: b.Threads})
 	})

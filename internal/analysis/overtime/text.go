@@ -1,6 +1,7 @@
 package overtime
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -17,25 +18,20 @@ const mostStated = 3
 
 // describe writes the sentences and the notes.
 func (t *Table) describe() {
-	moves := t.movesWhere(func(m Move) bool { return t.isMain(m.line) && m.Name != "" })
+	moves := t.MainMoves()
 	dates := byRow(moves)
-	var sentences []string
-	for _, together := range dates[:min(len(dates), mostStated)] {
-		sentences = append(sentences, t.stateMoves(together)+t.stateWhen(together))
-	}
-	if len(dates) == 0 {
-		sentences = append(sentences, t.stateNoMove())
-	}
-	sentences[0] = t.opening() + sentences[0]
-	t.Headline = sentences[0]
-	if len(dates) > mostStated {
-		sentences = append(sentences, "The table shows "+format.Count(len(dates)-mostStated, "earlier change"))
-	}
+	t.Headline = t.opening() + t.stateNoMove()
+	var details []string
 	if len(dates) > 0 {
-		sentences = append(sentences, t.stateUnmoved(moves), t.stateOwnValues(dates[0][0]), t.stateAlso(dates[0]))
+		newest := dates[0]
+		t.Headline = t.opening() + t.stateMoves(newest) + t.stateWhen(newest)
+		details = append(details, t.stateOwnValues(newest[0]), t.stateAlso(newest))
+		for _, together := range dates[1:min(len(dates), mostStated)] {
+			details = append(details, "before that, "+t.stateMoves(together)+t.stateWhen(together))
+		}
+		details = append(details, phrase.If(len(dates) > mostStated, "the table shows "+format.Count(len(dates)-mostStated, "earlier change")), t.stateUnmoved(moves))
 	}
-	sentences = append(sentences, t.stateElsewhere(moves))
-	sentences = append(sentences, t.stateMachine(moves)...)
+	sentences := slices.Concat([]string{t.Headline, t.stateFailures(), t.stateUncompared()}, details, []string{t.stateElsewhere(moves)}, t.stateMachine(moves))
 	for _, s := range sentences {
 		if s != "" {
 			t.Sentences = append(t.Sentences, t.capitalize(s)+".")
@@ -55,10 +51,6 @@ func (t *Table) capitalize(sentence string) string {
 }
 
 func (t *Table) opening() string { return phrase.If(t.Setup.String() != "", t.Setup.String()+", ") }
-
-func (t *Table) movesWhere(is func(Move) bool) []Move {
-	return slices.DeleteFunc(slices.Clone(t.Moves), func(m Move) bool { return !is(m) })
-}
 
 // byRow groups the moves that happened together, the newest first.
 func byRow(moves []Move) (dates [][]Move) {
@@ -207,27 +199,55 @@ func listChanges(changes []Change) string {
 	return finding.List(texts)
 }
 
-// mainLines returns the lines of the table's setup and operations.
-func (t *Table) mainLines() []*line {
-	return slices.DeleteFunc(slices.Clone(t.lines), func(l *line) bool { return !t.isMain(l) || l.op.Name == "" })
-}
-
 func (t *Table) stateNoMove() string {
 	lines := t.mainLines()
 	if len(lines) == 0 {
-		return "too few of the " + format.Count(len(t.Rows), "experiment") + " have a valid result with enough runs to tell a change from noise"
+		return "too few of the " + format.Count(len(t.Rows), "experiment") + " have a valid " + t.followed() + " with enough runs to tell a change from noise"
 	}
 	first, last := len(t.Rows), 0
 	for _, l := range lines {
 		first = min(first, l.points[0].row)
-		last = max(last, l.points[len(l.points)-1].row)
+		last = max(last, l.lastRow())
 	}
-	text := t.nameLines(lines) + " did not clearly change from " + t.Date(first) + " to " + t.Date(last)
+	period := " from " + t.Date(first) + " to " + t.Date(last)
+	scattered := slices.IndexFunc(lines, (*line).isScattered)
+	if scattered >= 0 {
+		return t.stateRange(lines[scattered]) + period + ", which is too much to tell a change from noise"
+	}
+	text := t.nameLines(lines) + " did not clearly change" + period
 	changes := slices.DeleteFunc(t.changedIn(first, last), func(c Change) bool { return c.Store == "" })
 	if len(changes) > 0 {
 		text += ", although " + listChanges(changes)
 	}
 	return text
+}
+
+// followed names what the main lines follow.
+func (t *Table) followed() string {
+	if t.Reference == "" {
+		return "result"
+	}
+	return "lead"
+}
+
+// isScattered reports whether the results of a line are so far apart that no single figure describes them.
+func (l *line) isScattered() bool { return l.scatter > square(4*assumedVariation) }
+
+// stateRange returns a clause such as "beta's lead in writes varied between 1.4× and 2.5×".
+func (t *Table) stateRange(l *line) string {
+	byValue := func(a, b point) int { return cmp.Compare(a.value, b.value) }
+	low := clearRatio(slices.MinFunc(l.points, byValue).value)
+	high := clearRatio(slices.MaxFunc(l.points, byValue).value)
+	varied := t.inOperation(l.op) + " varied between "
+	if l.rival == "" {
+		return l.side + "'s " + t.Metric.Phrasing().Noun + varied + t.formatValue(low.Value) + " and " + t.formatValue(high.Value)
+	}
+	first, low := leaderOf(low, l.side, l.rival)
+	second, high := leaderOf(high, l.side, l.rival)
+	if first == second {
+		return t.nameLead(first, l.side, l.rival) + varied + factor(low) + " and " + factor(high)
+	}
+	return t.nameLead("", l.side, l.rival) + varied + stateLeader(first, low) + " and " + stateLeader(second, high)
 }
 
 // nameLines returns a subject such as "beta's lead of 2.0× in writes and 1.9× in reads".
@@ -292,108 +312,25 @@ func (t *Table) stateAlso(together []Move) string {
 	return fmt.Sprintf("%s also shows in %d of the %d other setups", subject, same, others)
 }
 
-// stateElsewhere states the newest move that the table's setup and operations do not have.
-func (t *Table) stateElsewhere(main []Move) string {
-	moves := t.movesWhere(func(m Move) bool {
+// movesElsewhere returns the moves that the table's setup and operations do not have.
+func (t *Table) movesElsewhere(main []Move) []Move {
+	return t.movesWhere(func(m Move) bool {
 		alike := func(other Move) bool {
 			return other.Gradual || other.Row == m.Row && other.After > other.Before == (m.After > m.Before)
 		}
-		return !t.isMain(m.line) && !slices.ContainsFunc(main, alike)
+		return !t.shows(m.line) && !slices.ContainsFunc(main, alike)
 	})
+}
+
+// stateElsewhere states the newest of those moves.
+func (t *Table) stateElsewhere(main []Move) string {
+	moves := t.movesElsewhere(main)
 	if len(moves) == 0 {
 		return ""
 	}
-	newest := moves[len(moves)-1:]
-	more := phrase.If(len(moves) > 1, "; that is 1 of "+format.Count(len(moves), "change")+" that the table does not show")
-	return phrase.JoinNames(newest[0].String(), t.stateMoves(newest)) + t.stateWhen(newest) + more
+	return t.stateInSetup(moves[len(moves)-1]) + phrase.If(len(moves) > 1, "; that is 1 of "+format.Count(len(moves), "change")+" that the table does not show")
 }
 
-// stateSincePrevious compares the last two rows that have a result.
-func (t *Table) stateSincePrevious(dates [][]Move) string {
-	last := len(t.Rows) - 1
-	previous := -1
-	var lines []*line
-	for _, l := range t.mainLines() {
-		n := len(l.points)
-		if l.points[n-1].row == last {
-			lines = append(lines, l)
-			previous = max(previous, l.points[n-2].row)
-		}
-	}
-	if previous < 0 {
-		return fmt.Sprintf("This result cannot be compared with that of experiment %d, because one of them is invalid or has too few runs.", t.Rows[last-1].Experiment)
-	}
-	since := fmt.Sprintf("Since experiment %d (%s), ", t.Rows[previous].Experiment, t.Date(previous))
-	machine := t.stateMachineAt(last)
-	machine = phrase.If(machine != "", "; "+machine)
-	for _, together := range dates {
-		if together[0].Row != last {
-			continue
-		}
-		if together[0].Gradual {
-			return t.capitalize(t.stateMoves(together)+t.stateWhen(together)) + "."
-		}
-		return since + t.stateMoves(together) + stateCause(changesOf(together)) + machine + "."
-	}
-	subject := "the lead"
-	if t.Reference == "" {
-		subject = t.nameLines(lines)
-	}
-	changes := t.changedIn(previous, last)
-	return since + subject + " did not clearly change" + t.stateBoth(lines[0], previous, last) + phrase.If(len(changes) > 0, ", although "+listChanges(changes)) + machine + "."
-}
-
-// stateBoth gives a line's figures in two rows, in parentheses.
-func (t *Table) stateBoth(l *line, rows ...int) string {
-	var figures, leaders []string
-	for _, row := range rows {
-		c := t.Rows[row].Case(l.setup, l.op)
-		if l.rival == "" {
-			figures = append(figures, t.formatValue(c.Value(l.side).Value))
-		} else {
-			leader, r := leaderOf(c.Lead(l.side, l.rival), l.side, l.rival)
-			figures = append(figures, stateLeader(leader, r))
-			leaders = append(leaders, leader)
-		}
-	}
-	if len(slices.Compact(leaders)) == 1 {
-		figures[1] = strings.TrimSuffix(figures[1], " for "+leaders[0])
-	}
-	return " (" + strings.TrimSpace(t.inOperation(l.op)+" "+figures[0]) + " then, and " + figures[1] + " now)"
-}
-
-// addNotes says what limits the findings.
-func (t *Table) addNotes() {
-	var invalid, incomplete []string
-	var unpaired, unlike bool
-	for _, row := range t.Rows {
-		id := format.Integer(row.Experiment)
-		if row.Invalid != "" {
-			invalid = append(invalid, id+" ["+row.Invalid+"]")
-		} else if row.Incomplete {
-			incomplete = append(incomplete, id)
-		}
-		for _, c := range row.Cases {
-			unpaired = unpaired || len(c.Leads) > 0 && !row.Paired
-			unlike = unlike || c.Setup == t.Setup && slices.ContainsFunc(c.Leads, func(l Lead) bool { return l.Incomparable })
-		}
-	}
-	unnoticed := 0.0
-	for _, l := range t.mainLines() {
-		unnoticed = math.Max(unnoticed, l.unnoticed())
-	}
-	coincides := slices.ContainsFunc(t.Moves, func(m Move) bool { return len(m.Changed) > 0 })
-	t.Notes = slices.DeleteFunc([]string{
-		phrase.If(len(invalid) > 0, "The findings ignore the invalid "+nameExperiments(invalid)+"."),
-		phrase.If(len(incomplete) > 0, "Some runs failed or did not finish in "+nameExperiments(incomplete)+"."),
-		phrase.If(unlike, "The sides are not like for like, because their guarantees or transports differ."),
-		phrase.If(t.Reference == "", "No experiment compares two sides, so no ratio cancels the machine, which may be behind any change."),
-		phrase.If(unpaired, "The sides did not take turns in every experiment, so a lead may include some drift of the machine."),
-		phrase.If(coincides, "What changed on the same date is a suspect, and not a proven cause."),
-		phrase.If(unnoticed > 0, "Results vary between executions, so a change of less than "+format.Share(unnoticed)+" in the newest one can go unnoticed."),
-	}, func(note string) bool { return note == "" })
-}
-
-func nameExperiments(ids []string) string {
-	return "experiment" + phrase.If(len(ids) > 1, "s") + " " + phrase.JoinFew(ids, ", ")
+func (t *Table) stateInSetup(m Move) string {
+	return phrase.JoinNames(m.String(), t.stateMoves([]Move{m})) + t.stateWhen([]Move{m})
 }
