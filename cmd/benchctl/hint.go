@@ -36,6 +36,7 @@ var remedies = [hint.Count]string{
 	hint.MatchStore:          "change the endpoints, or use --store ",
 	hint.GiveTarget:          "pass it with --require",
 	hint.AllowOverload:       "give that duration with --duration, or pass --allow overload",
+	hint.ChangeTimeout:       "to limit the time of a request, pass --timeout",
 
 	hint.LongerRuns:     "lengthen the runs with --duration, or follow a metric that needs fewer operations, as with --metric throughput",
 	hint.InspectRun:     "`benchctl show RUN` gives the cause; if operations timed out, raise --timeout; to find where operations began to fail, pass --metric error-rate",

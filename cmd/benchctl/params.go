@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/values/hint"
 	"github.com/benchctl/benchctl/internal/values/input"
 )
 
@@ -78,8 +79,10 @@ func checkParams(d *workload.Definition, given map[string]param) error {
 			case err == nil:
 			case !errors.As(err, &mistake):
 				return &usageError{err}
+			case !d.Takes(name) && strings.Contains(name, "."):
+				return usagef("%s: workload %s has no such parameter; a store's option is set with --option", p.flag, d.Ref())
 			case !d.Takes(name):
-				return usagef("%s: %s", p.flag, mistake.Msg)
+				return hint.ForSetting(name, usagef("%s: %s", p.flag, mistake.Msg))
 			default:
 				return usagef("%s=%s: %s", p.flag, value, mistake.Cause)
 			}

@@ -311,6 +311,9 @@ func parseOptions(given []string) (map[string]map[string][]string, error) {
 	for _, o := range given {
 		key, values, ok := strings.Cut(o, "=")
 		store, name, dotted := strings.Cut(key, ".")
+		if ok && !dotted && key != "" {
+			return nil, usagef("--option %q should be store.key=value or store.key=value,value,…; a workload's parameter is set with --param", o)
+		}
 		if !ok || !dotted || store == "" || name == "" {
 			return nil, usagef("--option %q should be store.key=value or store.key=value,value,…", o)
 		}

@@ -60,8 +60,8 @@ type LibraryImpact struct {
 	Name string `json:"name"` // with its version, such as "clientv3 3.7.4"
 	// Settings names the departures from the library's defaults, such as "keep-alive pings every 10s".
 	Settings string `json:"settings,omitempty"`
-	// Remedy is the client setting that helps, in the library's own terms, and RemedyOption is the value of
-	// --option that measures it. Both are empty if the driver knows none, or if it is in use.
+	// Remedy is the client setting that helps, in the library's own terms, and RemedyOption has the values of
+	// --option that measure it, separated by spaces. Both are empty if the driver knows none, or if it is in use.
 	Remedy       string `json:"remedy,omitempty"`
 	RemedyOption string `json:"remedy_option,omitempty"`
 	// Back is the time from the failure until no more requests failed or stalled.

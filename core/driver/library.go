@@ -24,8 +24,8 @@ type Library struct {
 	Name string `json:"name"` // with its version, such as "clientv3 3.7.4"
 	// Settings names the departures from the library's defaults, such as "keep-alive pings every 10s".
 	Settings string `json:"settings,omitempty"`
-	// Remedy is the setting that helps in a failover, in the library's own terms. RemedyOption is the option
-	// that applies it, as store.name=value. Both are empty if there is none, or if it is in use.
+	// Remedy is the setting that helps in a failover, in the library's own terms. RemedyOption holds the options
+	// that apply it, as store.name=value and separated by spaces. Both are empty if there is none, or if it is in use.
 	Remedy       string `json:"remedy,omitempty"`
 	RemedyOption string `json:"remedy_option,omitempty"`
 	// SessionTimeout is the timeout that the servers grant for [OptionSessionTimeout], or 0 without sessions.

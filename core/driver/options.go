@@ -96,7 +96,12 @@ func FillOptions(store string, options []Option, given map[string]string) (map[s
 			continue
 		}
 		if family < 0 {
-			return nil, fmt.Errorf("store %s has no option %q%s; it has %s: see `benchctl plugin describe %s`", store, name, spelling.MeantSetting(name, names), strings.Join(names, ", "), store)
+			meant := spelling.MeantSetting(name, names)
+			own := optionInHelp(name, options)
+			if own != "" {
+				meant = " (did you mean " + own + "?)"
+			}
+			return nil, fmt.Errorf("store %s has no option %q%s; it has %s: see `benchctl plugin describe %s`", store, name, meant, strings.Join(names, ", "), store)
 		}
 		var err error
 		if filled[name], err = options[family].resolveMember(name, given[name]); err != nil {
@@ -104,6 +109,27 @@ func FillOptions(store string, options []Option, given map[string]string) (map[s
 		}
 	}
 	return filled, nil
+}
+
+// ownName matches a store's own name for a setting in the help of an option: in camel case, and with the
+// prefix of a family if it is an example of one.
+var ownName = regexp.MustCompile(`\b([a-z]+\.)?([A-Za-z][a-z]+(?:[A-Z][a-z]+)+)\b`)
+
+// optionInHelp returns the option whose help has a name, however that is written, or "".
+func optionInHelp(name string, options []Option) string {
+	name = strings.NewReplacer("-", "", "_", "").Replace(name)
+	for _, o := range options {
+		for _, match := range ownName.FindAllStringSubmatch(o.Help, -1) {
+			switch {
+			case !strings.EqualFold(match[2], name):
+			case match[1]+"*" == o.Name:
+				return match[0]
+			default:
+				return o.Name
+			}
+		}
+	}
+	return ""
 }
 
 // expandCount writes out a whole number of thousands or millions, such as 100k. It returns other

@@ -251,7 +251,7 @@ func (p *Plan) DriverSetup(description protocol.Description, run Run) (driver.Se
 func (p *Plan) SetupOf(description protocol.Description, run Run) (driver.Setup, error) {
 	options, err := run.fillOptions(description, run.optionsFor(description.Options))
 	if err != nil {
-		return driver.Setup{}, &Refused{err.Error()}
+		return driver.Setup{}, err
 	}
 	var hosts []string
 	if p.firstRemoteHost() != "" {

@@ -1,9 +1,12 @@
 package experiment
 
 import (
+	"slices"
+
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/internal/deployment/hostcheck"
+	"github.com/benchctl/benchctl/internal/values/hint"
 )
 
 // fillOptions is like driver.FillOptions, but leaves the search for programs to the node hosts if
@@ -12,7 +15,17 @@ func (r Run) fillOptions(description protocol.Description, options []driver.Opti
 	if description.FindsServers && !r.Here() {
 		options = driver.WithoutLookup(options, r.Options)
 	}
-	return driver.FillOptions(description.Name, options, r.Options)
+	filled, err := driver.FillOptions(description.Name, options, r.Options)
+	if err == nil {
+		return filled, nil
+	}
+	err = &Refused{err.Error()}
+	for name := range r.Options {
+		if !slices.ContainsFunc(options, func(o driver.Option) bool { return o.Name == name }) {
+			err = hint.ForSetting(name, err)
+		}
+	}
+	return nil, err
 }
 
 // noteServers records the versions of the servers on remote node hosts.

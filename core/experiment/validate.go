@@ -81,7 +81,7 @@ func (p *Plan) ResolveOptions(description protocol.Description) error {
 		}
 		filled, err := run.fillOptions(description, description.Options)
 		if err != nil {
-			return &Refused{err.Error()}
+			return err
 		}
 		run.Options = maps.Clone(run.Options) // other runs share the map
 		for name := range run.Options {

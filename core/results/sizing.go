@@ -132,6 +132,9 @@ func (r *Result) judgeSizing(ctx context.Context, from *archive.Archive) error {
 	if err != nil {
 		return err
 	}
+	if r.again != nil {
+		e.Command = rerun.WithTargets(e.Command, r.Plan.Require)
+	}
 	s.LongerCommand = rerun.Thorough(e.Command)
 	r.Attempts = comparison.Attempts{Violated: r.Attempts.Violated}
 	r.Attempts.Missing = len(s.Needed(func(int) bool { return true }))

@@ -2,6 +2,7 @@
 package spelling
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -47,7 +48,7 @@ func MeantSetting(name string, known []string) string {
 	const typo = 2
 	best := Nearest(name, known)
 	if best == "" || distance([]rune(strings.ToLower(name)), []rune(strings.ToLower(best))) > typo {
-		best = bestByWords(name, known)
+		best = cmp.Or(bestByWords(name, known), bestByWords(strings.Join(wordsOf(name), ""), known))
 	}
 	if best == "" {
 		return ""

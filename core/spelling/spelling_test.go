@@ -21,11 +21,11 @@ func TestTheNearestWord(t *testing.T) {
 }
 
 func TestSettingsAreSuggestedByTheirWords(t *testing.T) {
-	known := []string{"session-timeout", "election", "heartbeat", "sync-interval", "snap-count", "tick-time", "tls", "tls-cert", "rate", "writes"}
+	known := []string{"session-timeout", "election", "heartbeat", "sync-interval", "snap-count", "tick-time", "tls", "tls-cert", "rate", "writes", "client-keepalive"}
 	for name, want := range map[string]string{
 		"election-timeout": "election", "electionTimeout": "election", "heartbeat_interval": "heartbeat", "snapshot-count": "snap-count",
 		"tickTime": "tick-time", "tls-certificate": "tls-cert", "sesion-timeout": "session-timeout", "timeout": "session-timeout",
-		"write-rate": "writes", "request-timeout": "", "": "", "-": "",
+		"write-rate": "writes", "keep-alive": "client-keepalive", "request-timeout": "", "": "", "-": "",
 	} {
 		if want != "" {
 			want = " (did you mean " + want + "?)"

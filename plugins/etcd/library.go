@@ -3,6 +3,7 @@ package etcd
 import (
 	"context"
 	"fmt"
+	"strings"
 	"sync/atomic"
 	"time"
 
@@ -34,15 +35,21 @@ func (etcd) Library(setup driver.Setup) driver.Library {
 		SessionTimeout: time.Duration(max(leaseSeconds(setup), deployedLimits(setup).lease)) * time.Second,
 	}
 	l.RenewalInterval = l.SessionTimeout/3 + libraryPause
-	if every := setup.Duration(optionKeepAlive); every > 0 {
-		l.Settings = fmt.Sprintf("keep-alive pings every %v", every)
-		return l
+	var remedies, options []string
+	pings := setup.Duration(optionKeepAlive)
+	if pings > 0 {
+		l.Settings = fmt.Sprintf("keep-alive pings every %v", pings)
 	}
-	l.Remedy = fmt.Sprintf("DialKeepAliveTime %v and DialKeepAliveTimeout %v", shortestKeepAlive, pingTimeout)
+	if pings == 0 || pings > shortestKeepAlive {
+		remedies = append(remedies, fmt.Sprintf("DialKeepAliveTime %v and DialKeepAliveTimeout %v", shortestKeepAlive, pingTimeout))
+		options = append(options, fmt.Sprintf("%s.%s=%v", name, optionKeepAlive, shortestKeepAlive))
+	}
 	if l.SessionTimeout < safeLease {
-		l.Remedy += fmt.Sprintf(", with leases of at least %v", safeLease)
+		remedies = append(remedies, fmt.Sprintf("leases of at least %v", safeLease))
+		options = append(options, fmt.Sprintf("%s.%s=%v", name, driver.OptionSessionTimeout, safeLease))
 	}
-	l.RemedyOption = fmt.Sprintf("%s.%s=%v", name, optionKeepAlive, shortestKeepAlive)
+	l.Remedy = strings.Join(remedies, ", with ")
+	l.RemedyOption = strings.Join(options, " ")
 	return l
 }
 

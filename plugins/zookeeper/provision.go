@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/clustertls"
@@ -143,6 +144,15 @@ func mayBeIPv6(place driver.Place) bool {
 	return place.Host != "" && net.ParseIP(place.Host).To4() == nil
 }
 
+// longestTicks is ZooKeeper's default for maxSessionTimeout, in ticks.
+const longestTicks = 20
+
+// longestSession returns the maxSessionTimeout of deployed servers. It admits the session timeout, which the
+// servers would otherwise shorten.
+func longestSession(setup driver.Setup) time.Duration {
+	return max(longestTicks*setup.Duration("tick-time"), setup.Duration(driver.OptionSessionTimeout))
+}
+
 // configuration returns the zoo.cfg of the node at index. All other settings keep
 // ZooKeeper's defaults.
 func configuration(setup driver.Setup, places []driver.Place, index int) string {
@@ -151,6 +161,9 @@ func configuration(setup driver.Setup, places []driver.Place, index int) string 
 	set("tickTime", setup.Duration("tick-time").Milliseconds())
 	set("initLimit", initLimit(setup))
 	set("syncLimit", syncLimit)
+	if longestSession(setup) > longestTicks*setup.Duration("tick-time") {
+		set("maxSessionTimeout", longestSession(setup).Milliseconds())
+	}
 	set("dataDir", "./data") // relative, because Java could misread special characters in the full path
 	port := "clientPort"
 	if clustertls.Enabled(setup) {

@@ -59,3 +59,25 @@ func TestDeployWithTLSAndConfig(t *testing.T) {
 	}
 	drivertest.CheckMetrics(t, Driver(), deployed)
 }
+
+func TestDeployedServersAdmitTheSessionTimeout(t *testing.T) {
+	for timeout, want := range map[string]bool{"10s": false, "18s": true} {
+		options, err := driver.FillOptions(name, Driver().Info().Options, map[string]string{"tick-time": "500ms", driver.OptionSessionTimeout: timeout})
+		if err != nil {
+			t.Fatal(err)
+		}
+		config := configuration(driver.Setup{Nodes: 1, Options: options}, []driver.Place{{Ports: []int{1, 2, 3}}}, 0)
+		if strings.Contains(config, "maxSessionTimeout=18000\n") != want || !want && strings.Contains(config, "maxSessionTimeout") {
+			t.Errorf("with a session timeout of %s, zoo.cfg is:\n%s", timeout, config)
+		}
+	}
+}
+
+func TestZooKeepersOwnNamesLeadToTheOptions(t *testing.T) {
+	for given, want := range map[string]string{"syncLimit": "config.syncLimit", "sync-limit": "config.syncLimit", "forceSync": "sync", "snapCount": "snap-count"} {
+		_, err := driver.FillOptions(name, Driver().Info().Options, map[string]string{given: "2"})
+		if err == nil || !strings.Contains(err.Error(), "did you mean "+want+"?") {
+			t.Errorf("%s: %v, want %s", given, err, want)
+		}
+	}
+}

@@ -42,7 +42,7 @@ func (zookeeper) Info() driver.Info {
 			{Name: "snap-count", Type: driver.Int, Default: "100000", Help: "number of transactions between snapshots (snapCount)"},
 			{Name: "tick-time", Type: driver.Duration, Default: "2s", Help: "base time unit of the servers' heartbeats and timeouts (tickTime)"},
 			{Name: driver.OptionSessionTimeout, Type: driver.Duration, Default: defaultSessionTimeout.String(), Help: "a session and its ephemeral keys expire this long after the client's last request or ping"},
-			{Name: optionConfig, Type: driver.String, Help: "any other line of the deployed servers' zoo.cfg, such as config.commitLogCount=1000"},
+			{Name: optionConfig, Type: driver.String, Help: "any other line of the deployed servers' zoo.cfg, such as config.syncLimit=2 or config.commitLogCount=1000"},
 			clustertls.Option,
 		}, driver.ExternalOptions(name)...),
 		Session:        (*session)(nil),
@@ -69,14 +69,14 @@ func (zookeeper) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gua
 	}
 	timeout, tick := setup.Duration(driver.OptionSessionTimeout), setup.Duration("tick-time")
 	shortest := time.Duration(configInt(setup, "minSessionTimeout", int(2*tick.Milliseconds()))) * time.Millisecond
-	longest := time.Duration(configInt(setup, "maxSessionTimeout", int(20*tick.Milliseconds()))) * time.Millisecond
+	longest := time.Duration(configInt(setup, "maxSessionTimeout", int(longestSession(setup).Milliseconds()))) * time.Millisecond
 	switch {
 	case tick < 100*time.Millisecond:
 		return g, errors.New("zookeeper.tick-time should be at least 100ms")
-	case (timeout < shortest || timeout > longest) && (shortest != 2*tick || longest != 20*tick) && tick%time.Millisecond == 0:
+	case (timeout < shortest || timeout > longest) && (shortest != 2*tick || longest != longestSession(setup)) && tick%time.Millisecond == 0:
 		return g, fmt.Errorf("zookeeper.session-timeout should be between %v and %v (minSessionTimeout, maxSessionTimeout)", shortest, longest)
-	case !setup.External && (timeout < shortest || timeout > longest):
-		return g, fmt.Errorf("zookeeper.session-timeout should be 2 to 20 times zookeeper.tick-time (%v), the range that the servers allow", tick)
+	case !setup.External && timeout < shortest:
+		return g, fmt.Errorf("zookeeper.session-timeout should be at least twice zookeeper.tick-time (%v), the least that the servers allow", tick)
 	case setup.Int("snap-count") < 2 || setup.Int("snap-count") > math.MaxInt32:
 		return g, fmt.Errorf("zookeeper.snap-count should be at least 2 and at most %d", math.MaxInt32)
 	case setup.Duration("flush-delay") < 0:

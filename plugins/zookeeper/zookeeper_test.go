@@ -363,7 +363,7 @@ func TestRejectsInvalidSetups(t *testing.T) {
 		"zookeeper runs on 1, 3, 5 or 7 nodes": {Nodes: 4},
 		"not stale":                            {Nodes: 1, Reads: driver.Stale},
 		"tick-time should be at least 100ms":   {Nodes: 1, Options: map[string]string{"tick-time": "1ms"}},
-		"2 to 20 times zookeeper.tick-time":    {Nodes: 1, Options: map[string]string{"session-timeout": "1s"}},
+		"at least twice zookeeper.tick-time":   {Nodes: 1, Options: map[string]string{"session-timeout": "1s"}},
 		"snap-count should be at least 2":      {Nodes: 1, Options: map[string]string{"snap-count": "0"}},
 		"at most 2147483647":                   {Nodes: 1, Options: map[string]string{"snap-count": "3000000000"}},
 		"flush-delay should be whole milli":    {Nodes: 1, Options: map[string]string{"flush-delay": "500us"}},

@@ -173,7 +173,7 @@ func TestSlideOverTimeSaysWhatItsPanelsShow(t *testing.T) {
 			setSpeed(&overtime.Result{Cases: r.Cases[2:4]}, "3.5", 250)
 		}
 	}
-	const moved = "with 10 threads, zookeeper's lead grew from 2.0× to 4.0×"
+	const moved = "with 10 threads, zookeeper's lead grew from 2.0× to 4.0× in writes and reads"
 	f := drawnWeeks(t, 4, Options{By: byThreads}, withFewThreads)
 	if !strings.Contains(f.Title, moved) || strings.Contains(f.Subtitle, moved) {
 		t.Errorf("by threads, the title is %q and the subtitle %q", f.Title, f.Subtitle)

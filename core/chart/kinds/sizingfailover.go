@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	clients "github.com/benchctl/benchctl/internal/plugin/failover"
 )
 
 // failoverTimeline draws the share of the requests that were served in time around each failure. Its thick
@@ -23,9 +24,12 @@ func failoverTimeline(l *comparison.Workload) chart.Figure {
 		f.Subtitle = "Thick lines and figures: " + found.Libraries() + ". Thin lines: writes of " + found.OwnClients() + ". " + found.Sessions()
 	}
 	f.SlideFooter = slices.Insert(f.SlideFooter, 1, describeMeasuredLoad(s))
+	if found.Libraries() != "" {
+		f.SlideFooter = slices.Insert(f.SlideFooter, 2, "thick lines: "+clients.LibraryLoad())
+	}
 	f.Notes = append(f.Notes, "a silent leader stops answering, as when its machine loses power")
 	if found.Sessions() != "" {
-		f.Notes = slices.Insert(f.Notes, 0, "a member is a client with an ephemeral key")
+		f.Subtitle += " A member is a client with an ephemeral key."
 	}
 	if s.BriefLoad() != "" {
 		f.SlideFooter = slices.Insert(f.SlideFooter, len(f.SlideFooter)-1, s.BriefLoad())

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/benchctl/benchctl/internal/execution/rerun"
@@ -66,7 +67,7 @@ func (l *Library) FailedShare() string {
 }
 
 func (l *Library) label() string {
-	failing := textIf(l.Back.AtLeast && l.Failed > 0, l.FailedShare()+" fail")
+	failing := textIf(l.Failed > 0, l.FailedShare()+" fail"+textIf(!l.Back.AtLeast, "ed"))
 	return join(", ", l.Back.stateBack(), failing, stateLost(l.MembersLost, l.Members))
 }
 
@@ -189,8 +190,11 @@ func (f LeaderFailures) Remedies() (sentences []string) {
 func (s FailingStore) remedy() string {
 	for _, r := range s.recoveries() {
 		if l := r.Library; r.libraryFaresWorse() && l.Remedy != "" {
-			return "In " + s.Name + " clients, set " + l.Remedy +
-				textIf(l.RemedyOption != "", " (measure with "+rerun.OptionFlag(l.RemedyOption)+")") + "."
+			var flags []string
+			for option := range strings.FieldsSeq(l.RemedyOption) {
+				flags = append(flags, rerun.OptionFlag(option))
+			}
+			return "In " + s.Name + " clients, set " + l.Remedy + textIf(flags != nil, " (measure with "+strings.Join(flags, " ")+")") + "."
 		}
 	}
 	return ""

@@ -46,12 +46,17 @@ func TestRecommendationNamesOnlyClearDifferences(t *testing.T) {
 			func(a, _ *SizedCandidate) { a.Failures = withLibrary("a", 1, notBack()) }, "default clients when the leader goes silent (b 9.0 s, a not back after 16 s)",
 		},
 		"a store's lead that its clients miss": {func(a, _ *SizedCandidate) { a.Failures = withLibrary("a", 1, backIn(9, 0)) }, none},
-		"lost members":                         {func(a, _ *SizedCandidate) { a.Failures = withLibrary("a", 9, backIn(9, 41)) }, "(b 0 of 50, a 41 of 50)"},
+		"lost members":                         {func(a, _ *SizedCandidate) { a.Failures = withLibrary("a", 9, backIn(9, 41)) }, "(b 0 of 50, a 41 of 50; session timeout 10 s)"},
 		"lost members of shorter sessions": {func(a, _ *SizedCandidate) {
 			a.Failures = withLibrary("a", 9, backIn(9, 41))
 			a.Failures.Silence.SessionTimeout /= 2
 		}, none},
-		"another kind of client": {func(a, _ *SizedCandidate) { a.Failures = withLibrary("a", 1, nil) }, "differ in the store's outage"},
+		"another kind of client":                 {func(a, _ *SizedCandidate) { a.Failures = withLibrary("a", 1, nil) }, "differ in the store's outage"},
+		"the faster store's clients are unknown": {func(a, _ *SizedCandidate) { a.Failures = withLibrary("a", 1, nil) }, "The default clients of a were not measured."},
+		"stuck clients beside unknown ones": {func(a, b *SizedCandidate) {
+			a.Failures = withLibrary("a", 1, notBack())
+			b.Failures = withLibrary("b", 9, nil)
+		}, "default clients of a are not back after 16 s. The default clients of b were not measured."},
 		"a busy machine": {func(a, b *SizedCandidate) {
 			a.Failures = withLibrary("a", 1, nil)
 			b.Failures.Disturbed = true

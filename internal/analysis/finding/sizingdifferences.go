@@ -27,9 +27,10 @@ type score struct {
 }
 
 type respect struct {
-	name string
-	when string // the failure, if any
-	of   func(SizedCandidate) score
+	name      string
+	when      string // the failure, if any
+	of        func(SizedCandidate) score
+	condition string // that the results depend on, if any
 }
 
 // stateDifferences names the first two respects in which some clusters clearly differ. It names a respect for
@@ -41,14 +42,32 @@ func stateDifferences(clusters []SizedCandidate) string {
 	for _, r := range respectsOf(clusters) {
 		results := r.compare(clusters)
 		if results != "" && r.name != last.name && len(clauses) < most {
-			clauses = append(clauses, "in "+r.name+textIf(r.when != last.when, r.when)+textIf(r.when != "" && r.when == last.when, " then")+" ("+results+")")
+			clauses = append(clauses, "in "+r.name+textIf(r.when != last.when, r.when)+textIf(r.when != "" && r.when == last.when, " then")+" ("+join("; ", results, r.condition)+")")
 			last = r
 		}
 	}
+	harm, unmeasured := compareClientsOf(clusters)
 	if clauses == nil {
-		return "No clear difference between them was measured."
+		return join(" ", cmp.Or(harm, "No clear difference between them was measured."), unmeasured)
 	}
-	return "They differ " + List(clauses) + "."
+	return join(" ", "They differ "+List(clauses)+".", harm, unmeasured)
+}
+
+// compareClientsOf returns two sentences if only some clusters have the figures of a library's clients: the
+// harm that those came to, if any, and the clusters that lack such figures.
+func compareClientsOf(clusters []SizedCandidate) (harm, unmeasured string) {
+	var all LeaderFailures
+	var lacking []string
+	for _, c := range clusters {
+		all.Stores = append(all.Stores, c.Failures)
+		if c.Failures.library() == nil {
+			lacking = append(lacking, c.Store)
+		}
+	}
+	if len(lacking) == 0 || len(lacking) == len(clusters) {
+		return "", ""
+	}
+	return all.harm(), "The " + defaultClients + " of " + joinFewNames(lacking) + " were not measured."
 }
 
 // compare lists the known results, the best first, or returns "" if none is clearly better than another.
@@ -82,9 +101,9 @@ func respectsOf(clusters []SizedCandidate) (respects []respect) {
 		}
 	}
 	sameSessions := len(slices.Compact(timeouts)) == 1 && timeouts[0] > 0
-	add := func(name string, of func(FailingStore, *Recovery) score) {
+	add := func(name, condition string, of func(FailingStore, *Recovery) score) {
 		for _, silence := range silenceFirst {
-			respects = append(respects, respect{name: name, when: " when " + StateFailure(silence), of: func(c SizedCandidate) score {
+			respects = append(respects, respect{name: name, condition: condition, when: " when " + StateFailure(silence), of: func(c SizedCandidate) score {
 				if r := c.Failures.After(silence); r != nil {
 					return of(c.Failures, r)
 				}
@@ -92,13 +111,17 @@ func respectsOf(clusters []SizedCandidate) (respects []respect) {
 			}})
 		}
 	}
-	add("the recovery of "+clients, func(s FailingStore, r *Recovery) score {
+	add("the recovery of "+clients, "", func(s FailingStore, r *Recovery) score {
 		if r.Library == nil {
 			return score{}
 		}
 		return r.Library.Back.score(s.Disturbed)
 	})
-	add("the members that "+clients+" lose", func(_ FailingStore, r *Recovery) score {
+	sessions := ""
+	if sameSessions {
+		sessions = "session timeout " + format.ExactDuration(timeouts[0])
+	}
+	add("the members that "+clients+" lose", sessions, func(_ FailingStore, r *Recovery) score {
 		switch {
 		case sameSessions && r.Library != nil:
 			return lostScore(r.Library.MembersLost, r.Library.Members)
@@ -107,7 +130,7 @@ func respectsOf(clusters []SizedCandidate) (respects []respect) {
 		}
 		return score{}
 	})
-	add("the store's outage", func(s FailingStore, r *Recovery) score {
+	add("the store's outage", "", func(s FailingStore, r *Recovery) score {
 		if r.libraryFaresWorse() { // applications would not see the store's lead
 			return score{}
 		}

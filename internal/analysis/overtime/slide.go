@@ -30,7 +30,7 @@ func (t *Table) HeadlineOfAllSetups() string {
 	if len(t.MainMoves()) > 0 || len(elsewhere) == 0 {
 		return t.ShortHeadline()
 	}
-	return t.capitalize(t.stateInSetup(elsewhere[len(elsewhere)-1]))
+	return t.capitalize(t.stateNewest(elsewhere))
 }
 
 // Remarks returns the two sentences that matter most beside a title. They are about failed requests, the
@@ -48,7 +48,7 @@ func (t *Table) Remarks(title string) string {
 	sentences := slices.Concat([]string{t.stateFailures()}, machine, []string{t.stateUncompared()})
 	elsewhere := t.movesElsewhere(moves)
 	if len(elsewhere) > 0 {
-		sentences = append(sentences, t.stateInSetup(elsewhere[len(elsewhere)-1]))
+		sentences = append(sentences, t.stateNewest(elsewhere))
 	}
 	var kept []string
 	for _, s := range sentences {

@@ -328,9 +328,17 @@ func (t *Table) stateElsewhere(main []Move) string {
 	if len(moves) == 0 {
 		return ""
 	}
-	return t.stateInSetup(moves[len(moves)-1]) + phrase.If(len(moves) > 1, "; that is 1 of "+format.Count(len(moves), "change")+" that the table does not show")
+	others := len(moves) - len(newestInOneSetup(moves))
+	return t.stateNewest(moves) + phrase.If(others > 0, "; the table omits "+format.Count(others, "further change")+" too")
 }
 
-func (t *Table) stateInSetup(m Move) string {
-	return phrase.JoinNames(m.String(), t.stateMoves([]Move{m})) + t.stateWhen([]Move{m})
+// newestInOneSetup returns the last of some moves, and those that happened with it in its setup.
+func newestInOneSetup(moves []Move) []Move {
+	last := moves[len(moves)-1]
+	return slices.DeleteFunc(slices.Clone(moves), func(m Move) bool { return m.Setup != last.Setup || m.Row != last.Row || m.Gradual != last.Gradual })
+}
+
+func (t *Table) stateNewest(moves []Move) string {
+	newest := newestInOneSetup(moves)
+	return phrase.JoinNames(newest[0].String(), t.stateMoves(newest)) + t.stateWhen(newest)
 }

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/benchctl/benchctl/internal/values/escape"
 )
 
 // word matches one word of a command line that was quoted for a POSIX shell.
@@ -58,4 +60,18 @@ func WithoutShort(command string, params ...string) string {
 		kept = append(kept, words[i])
 	}
 	return strings.Join(kept, " ")
+}
+
+// WithTargets returns a command line that runs the same experiment with other targets. It returns "" if the
+// command did not run an experiment.
+func WithTargets(command string, targets []string) string {
+	words := word.FindAllString(command, -1)
+	if !slices.Contains(words, "run") || slices.Contains(words, "--") {
+		return ""
+	}
+	command = withoutFlags(command, "require")
+	for _, target := range targets {
+		command += " --require " + escape.Shell(target)
+	}
+	return command
 }

@@ -61,3 +61,15 @@ func TestAsComparisonSuite(t *testing.T) {
 		}
 	}
 }
+
+func TestWithTargets(t *testing.T) {
+	for command, want := range map[string]string{
+		"benchctl suite run sizing --require 'p99<50ms' --nodes 3 --require=outage<3s": "benchctl suite run sizing --nodes 3 --require 'p99<8ms'",
+		"benchctl import runs.csv": "",
+	} {
+		got := WithTargets(command, []string{"p99<8ms"})
+		if got != want {
+			t.Errorf("%s: got %q, want %q", command, got, want)
+		}
+	}
+}

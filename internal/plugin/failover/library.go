@@ -24,6 +24,11 @@ const (
 	openingTime   = 500 * time.Millisecond // over which the clients connect, and over which they join
 )
 
+// LibraryLoad describes that load.
+func LibraryLoad() string {
+	return fmt.Sprintf("%d requests/s, 1 in %d a write", time.Second/requestEvery, writeEvery)
+}
+
 // LongestJoin limits the time over which the members create their keys.
 const LongestJoin = 10 * time.Second
 

@@ -6,6 +6,7 @@
 package hint
 
 import (
+	"regexp"
 	"slices"
 )
 
@@ -39,6 +40,7 @@ const (
 	MatchStore       // the value is the store that answers at the endpoints
 	GiveTarget
 	AllowOverload
+	ChangeTimeout // of the clients' requests
 
 	// Remedies for a bisection.
 
@@ -93,6 +95,17 @@ func With(remedy Remedy, err error) error { return WithValue(remedy, "", err) }
 func WithValue(remedy Remedy, value string, err error) error {
 	return &hinted{err, Hint{remedy, value}}
 }
+
+// ForSetting attaches a remedy to the error about an unknown option or parameter, if its name means a
+// setting of the experiment.
+func ForSetting(name string, err error) error {
+	if timeoutName.MatchString(name) {
+		return With(ChangeTimeout, err)
+	}
+	return err
+}
+
+var timeoutName = regexp.MustCompile(`(?i)^((client|request|operation|op|command)[-_]?)?timeout$`)
 
 // Without hides the hints in err. Use it when the hints are known not to apply.
 func Without(err error) error { return &hidden{err} }
