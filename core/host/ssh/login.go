@@ -3,7 +3,6 @@ package ssh
 import (
 	"context"
 	"os"
-	"runtime"
 	"slices"
 	"strings"
 	"sync"
@@ -122,12 +121,12 @@ func (l *login) findProcesses() {
 }
 
 // prompts reports whether a process has the terminal open, or is an askpass program. Only Linux
-// shows open files, so elsewhere any process may be prompting.
+// shows open files, so elsewhere the time at a terminal's prompt counts against the timeout.
 func prompts(p *process.Process) bool {
 	files, _ := p.OpenFiles() // it may have exited
 	command, _ := p.Cmdline()
 	askpass := os.Getenv("SSH_ASKPASS")
-	return runtime.GOOS != "linux" || strings.Contains(command, "askpass") || askpass != "" && strings.Contains(command, askpass) ||
+	return strings.Contains(command, "askpass") || askpass != "" && strings.Contains(command, askpass) ||
 		slices.ContainsFunc(files, func(f process.OpenFilesStat) bool { return f.Path == terminalPath })
 }
 

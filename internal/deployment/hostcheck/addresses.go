@@ -37,6 +37,11 @@ func (m *Member) has(address netip.Addr) bool {
 	return address.IsLoopback() || slices.ContainsFunc(m.interfaces, func(i host.Interface) bool { return i.Address.Addr() == address })
 }
 
+// sharesAddress reports whether another machine has one of this host's addresses too.
+func (m *Member) sharesAddress(address netip.Addr, members []*Member) bool {
+	return slices.ContainsFunc(members, func(other *Member) bool { return !other.sameMachine(m) && other.has(address) })
+}
+
 // localBridge matches the interfaces that lead only to a host's own containers and virtual machines.
 var localBridge = regexp.MustCompile(`^(docker|br-[0-9a-f]{12}|podman|cni|virbr|lxcbr|lxdbr|incusbr|flannel|kube-)`)
 
@@ -76,8 +81,9 @@ func candidates(members []*Member) []assignment {
 	})
 	all := append([]assignment{present}, shared...)
 	byKind := func(a, b assignment) int { return cmp.Compare(a.kind(), b.kind()) }
-	if slices.MinFunc(all, byKind).kind() == tunnelNetwork {
-		if routed := acrossSubnets(members); routed != nil {
+	best := slices.MinFunc(all, byKind).kind()
+	for _, routed := range []assignment{acrossSubnets(members, false), acrossSubnets(members, true)} {
+		if routed != nil && best >= tunnelNetwork && routed.kind() < best {
 			all = append(all, routed)
 		}
 	}
@@ -102,7 +108,7 @@ func assignOn(network netip.Prefix, members []*Member) assignment {
 	for _, m := range members {
 		own := m.privateAddresses()
 		i := slices.IndexFunc(own, func(address netip.Prefix) bool { return address.Masked() == network })
-		if i < 0 || slices.ContainsFunc(members, func(other *Member) bool { return !other.sameMachine(m) && other.has(own[i].Addr()) }) {
+		if i < 0 || m.sharesAddress(own[i].Addr(), members) {
 			return nil
 		}
 		a[m] = own[i].Addr()

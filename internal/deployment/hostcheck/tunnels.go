@@ -56,9 +56,10 @@ func (a assignment) kind() (worst networkKind) {
 	return worst
 }
 
-// acrossSubnets gives each node host its lowest private address outside the tunnels, because a
-// provider may route between subnets. It returns nil if a host has no such address.
-func acrossSubnets(members []*Member) assignment {
+// acrossSubnets gives each node host its lowest private address that is in a tunnel, or that is not. A
+// provider may route between subnets, and a tunnel may give each host a single address. It returns nil if a
+// host has no such address of its own.
+func acrossSubnets(members []*Member, inTunnel bool) assignment {
 	a := assignment{}
 	for _, m := range members {
 		a[m] = m.address()
@@ -66,7 +67,9 @@ func acrossSubnets(members []*Member) assignment {
 			continue
 		}
 		own := m.privateAddresses()
-		i := slices.IndexFunc(own, func(address netip.Prefix) bool { return m.kindAt(address.Addr()) < tunnelNetwork })
+		i := slices.IndexFunc(own, func(address netip.Prefix) bool {
+			return (m.kindAt(address.Addr()) == tunnelNetwork) == inTunnel && !m.sharesAddress(address.Addr(), members)
+		})
 		if i < 0 {
 			return nil
 		}
