@@ -14,6 +14,13 @@ import (
 // namedEndpoint matches STORE=URL and STORE/NAME=URL. In a URL, a colon or a dot precedes any equals sign.
 var namedEndpoint = regexp.MustCompile(`^\s*(` + storename.Pattern + `)=(.*)$`)
 
+// clusterPrefix matches what begins like STORE/NAME=URL, whether or not the name is valid.
+var clusterPrefix = regexp.MustCompile(`^[^:/=?]+/[^:/=?]*=`)
+
+func hasInvalidName(value string) bool {
+	return clusterPrefix.MatchString(value) && !namedEndpoint.MatchString(value)
+}
+
 // splitEndpoints groups the values of --endpoints by store. STORE=URL begins a store's endpoints, and
 // those before the first name belong to the store "".
 func splitEndpoints(values []string) (stores []string, byStore map[string][]string) {
@@ -35,11 +42,15 @@ func splitEndpoints(values []string) (stores []string, byStore map[string][]stri
 func (f *runFlags) applyEndpoints(spec *experiment.Spec, fromFile bool, given func(flag string) bool) error {
 	named, byStore := splitEndpoints(f.endpoints)
 	unnamed := byStore[""] != nil
+	invalid := slices.IndexFunc(f.endpoints, hasInvalidName)
 	switch {
 	case fromFile:
 		return usagef("--endpoints cannot be used with an experiment file: set `endpoints` per store in one of the file's setups")
 	case strings.Contains(strings.Join(f.endpoints, ""), "@"): // checked first, because a part of a password can look like a name
 		return usagef("an endpoint contains a user name or password: remove it and use the option %s.credentials", soleStore(*spec, given))
+	case invalid >= 0:
+		name, _, _ := strings.Cut(f.endpoints[invalid], "=")
+		return usagef("--endpoints: invalid cluster name %q: want letters, digits, - and _, as in etcd/v3-6", name)
 	case unnamed && len(named) == 1 && len(spec.Stores) == 1:
 		named = spec.Stores
 		byStore = map[string][]string{named[0]: f.endpoints}
@@ -123,13 +134,15 @@ func withClusters(stores, clusters []string) (all []string) {
 	return all
 }
 
-// shareOptions gives each named cluster the options of its driver, except for those that it sets itself.
+// shareOptions gives each named cluster the options of its driver, except for those that it sets itself. The
+// options of a deployed store describe its own servers, so they are not shared.
 func shareOptions(spec experiment.Spec) {
 	for _, setup := range spec.Setups {
 		given := maps.Clone(setup.Options)
 		for _, store := range spec.Stores {
 			base := storename.Driver(store)
-			if base == store || given[base] == nil {
+			deployed := slices.Contains(spec.Stores, base) && len(setup.Endpoints[base]) == 0
+			if base == store || given[base] == nil || deployed {
 				continue
 			}
 			setup.Options[store] = maps.Clone(given[base])

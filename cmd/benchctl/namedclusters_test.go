@@ -16,6 +16,8 @@ func TestNamedClustersAreStores(t *testing.T) {
 		"--endpoints a=x:1,a/q=y:1 --store a":                                   "a [x:1] map[]; a/q [y:1] map[]",
 		"--endpoints a/p=x:1 --store a,b":                                       "a/p [x:1] map[]; b [] map[]",
 		"--endpoints a/p=x:1 --store a,a/p":                                     "a [] map[]; a/p [x:1] map[]",
+		"--endpoints a/p=x:1 --store a,a/p --option a.k=1":                      "a [] map[k:1]; a/p [x:1] map[]",
+		"--endpoints a=x:1,a/q=y:1 --option a.k=1":                              "a [x:1] map[k:1]; a/q [y:1] map[k:1]",
 		"--endpoints a/p=x:1,a/q=y:1 --option a/q.k=2":                          "a/p [x:1] map[]; a/q [y:1] map[k:2]",
 		"--endpoints a/p=x:1,a/q=y:1 --option a/q.k=2 --option a.k=1":           "a/p [x:1] map[k:1]; a/q [y:1] map[k:2]",
 		"--endpoints a/p=x:1,a/q=y:1 --option a/q.k=2 --option a.l=1 --store a": "a/p [x:1] map[l:1]; a/q [y:1] map[k:2 l:1]",
@@ -32,6 +34,16 @@ func TestNamedClustersAreStores(t *testing.T) {
 		slices.Sort(stores)
 		if got := strings.Join(slices.Compact(stores), "; "); got != want {
 			t.Errorf("%s: %s, want %s", args, got, want)
+		}
+	}
+}
+
+func TestAnInvalidClusterNameIsNoEndpoint(t *testing.T) {
+	t.Parallel()
+	for _, name := range []string{"a/v3.6", "a/", "a/ä", "a/-x"} {
+		_, err := tryComparison("--endpoints a/p=x:1," + name + "=y:1")
+		if !strings.Contains(fmt.Sprint(err), fmt.Sprintf("invalid cluster name %q", name)) {
+			t.Errorf("%s: %v", name, err)
 		}
 	}
 }
