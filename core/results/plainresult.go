@@ -274,6 +274,7 @@ func candidateOf(s *comparison.Sizing, c *comparison.Candidate) overtime.Candida
 		MissedAt: c.MissedAt,
 		Crash:    outageOf(c.WorstOutage(comparison.LeaderCrash)),
 		Silence:  outageOf(c.WorstOutage(comparison.LeaderSilence)),
+		Clients:  libraryOutageOf(c),
 		Cells:    overtime.CandidateCells{Value: "–", Headroom: c.FormatHeadroom(), Failover: c.FormatOutages()},
 	}
 	runs := c.Stated().Runs
@@ -290,6 +291,14 @@ func candidateOf(s *comparison.Sizing, c *comparison.Candidate) overtime.Candida
 		candidate.Cells.Value = s.Measures[i].Format(value)
 	}
 	return candidate
+}
+
+func libraryOutageOf(c *comparison.Candidate) *overtime.Outage {
+	back, known := finding.FailuresOf([]*comparison.Candidate{c}).Stores[0].LibraryBack()
+	if !known {
+		return nil
+	}
+	return &overtime.Outage{Duration: back.Time, AtLeast: back.AtLeast}
 }
 
 func outageOf(o *comparison.Outage) *overtime.Outage {

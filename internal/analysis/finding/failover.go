@@ -38,7 +38,8 @@ func (w Wait) Brief() string {
 	return text
 }
 
-func (w Wait) stateBack() string {
+// StateBack returns words such as "back in 1.2 s".
+func (w Wait) StateBack() string {
 	if w.AtLeast {
 		return "not back after " + Wait{Time: w.Time}.Brief() + " s"
 	}
@@ -190,7 +191,7 @@ func (s FailingStore) slowest() (sentence string) {
 		}
 		if sentence == "" || back.compare(longest) > 0 {
 			longest = back
-			sentence = "When " + StateFailure(silence) + ", " + who + " of " + s.Name + " are " + back.stateBack() + "."
+			sentence = "When " + StateFailure(silence) + ", " + who + " of " + s.Name + " are " + back.StateBack() + "."
 		}
 	}
 	return cmp.Or(sentence, "The clients of "+s.Name+" were not observed in its longest failover.")
@@ -207,9 +208,9 @@ func (r *Recovery) Label(amongLibraries bool) string {
 	case r.Library != nil:
 		return r.Library.label()
 	case amongLibraries:
-		return join(", ", ownClients+" "+r.Clients.stateBack(), stateLost(r.MembersLost, r.Members))
+		return join(", ", ownClients+" "+r.Clients.StateBack(), stateLost(r.MembersLost, r.Members))
 	}
-	return join(", ", r.Clients.stateBack()+" (store: "+r.Store.String()+")", stateLost(r.MembersLost, r.Members))
+	return join(", ", r.Clients.StateBack()+" (store: "+r.Store.String()+")", stateLost(r.MembersLost, r.Members))
 }
 
 func stateLost(lost *int, members int) string {

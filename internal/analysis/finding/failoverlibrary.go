@@ -68,7 +68,7 @@ func (l *Library) FailedShare() string {
 
 func (l *Library) label() string {
 	failing := textIf(l.Failed > 0, l.FailedShare()+" fail"+textIf(!l.Back.AtLeast, "ed"))
-	return join(", ", l.Back.stateBack(), failing, stateLost(l.MembersLost, l.Members))
+	return join(", ", l.Back.StateBack(), failing, stateLost(l.MembersLost, l.Members))
 }
 
 // clearlyBelow returns the time below which another recovery is clearly shorter.
@@ -103,6 +103,18 @@ func (s FailingStore) library() *Library {
 		}
 	}
 	return nil
+}
+
+// LibraryBack returns the longer recovery of the library's clients. It is unknown unless they were observed
+// after both failures, and the store was back.
+func (s FailingStore) LibraryBack() (longest Wait, known bool) {
+	for _, r := range []*Recovery{s.Crash, s.Silence} {
+		if r == nil || r.Library == nil || r.Store.AtLeast {
+			return Wait{}, false
+		}
+		longest = slices.MaxFunc([]Wait{longest, r.Library.Back}, Wait.compare)
+	}
+	return longest, true
 }
 
 // NameClients names the kind of client with which the answer leads.
@@ -150,7 +162,7 @@ func (f LeaderFailures) harm() string {
 			}
 			what := "lose members"
 			if shortest.AtLeast {
-				what = "are " + shortest.stateBack()
+				what = "are " + shortest.StateBack()
 			}
 			return "When " + StateFailure(silence) + ", " + those.NameClients() + " of " + joinFewNames(names) + " " + what + "."
 		}
@@ -173,7 +185,7 @@ func (f LeaderFailures) Warnings() (sentences []string) {
 			textIf(l.MembersLost != nil, stateLost(l.MembersLost, l.Members)+" (session timeout "+r.sessionTimeout()+")"),
 		)
 		text := fmt.Sprintf("When %s, %s of %s (%s) are %s%s.",
-			StateFailure(silenceFirst[i]), l.kind(), s.Name, l.name(), l.Back.stateBack(), prefix(", with ", List(effects)))
+			StateFailure(silenceFirst[i]), l.kind(), s.Name, l.name(), l.Back.StateBack(), prefix(", with ", List(effects)))
 		sentences = append(sentences, join(" ", text, s.remedy()))
 	}
 	return sentences

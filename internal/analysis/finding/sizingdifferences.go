@@ -149,7 +149,7 @@ func respectsOf(clusters []SizedCandidate) (respects []respect) {
 func (w Wait) score(disturbed bool) score {
 	switch {
 	case w.AtLeast:
-		return score{text: w.stateBack(), value: math.Inf(1), beaten: float64(w.clearlyBelow())}
+		return score{text: w.StateBack(), value: math.Inf(1), beaten: float64(w.clearlyBelow())}
 	case disturbed:
 		return score{text: w.String(), value: float64(w.Time)}
 	}

@@ -310,16 +310,22 @@ func TestSizingsOverTime(t *testing.T) {
 	}
 	unfinished := sizing(2, "1", "unknown", 1)
 	unfinished.Incomplete = true
+	recovering := sizing(2, "2", "yes", 2)
+	recovering.Candidates[0].Clients = &overtime.Outage{Duration: 11 * time.Second}
+	first := sizing(1, "1", "yes", 2)
+	first.Candidates[0].Clients = &overtime.Outage{Duration: 19 * time.Second, AtLeast: true}
 	for name, c := range map[string]struct {
 		newest *overtime.Result
 		want   string
 	}{
-		"the same":      {sizing(2, "1", "yes", 2), "no verdict changed"},
+		"the same":      {sizing(2, "1", "yes", 2), "no verdict changed."},
+		"an upgrade":    {sizing(2, "2", "yes", 2), "no verdict changed, although etcd went from 1 to 2"},
+		"the clients":   {recovering, `"not back after 19 s" to "back in 11.0 s"`},
 		"a verdict":     {sizing(2, "2", "no", 0.5), `"yes" to "no", when etcd went from 1 to 2`},
 		"more headroom": {sizing(2, "2", "yes", 4), "the headroom of etcd (3 nodes)"},
 		"unfinished":    {unfinished, "cannot be compared"},
 	} {
-		got := overtime.Tables([]*overtime.Result{sizing(1, "1", "yes", 2), c.newest})[0].SincePrevious
+		got := overtime.Tables([]*overtime.Result{first, c.newest})[0].SincePrevious
 		if !strings.Contains(got, c.want) {
 			t.Errorf("%s: %q lacks %q", name, got, c.want)
 		}

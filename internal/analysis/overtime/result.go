@@ -120,6 +120,8 @@ type Candidate struct {
 	MissedAt *float64 `json:"missed_at,omitempty"` // the next multiple, if it failed
 	Crash    *Outage  `json:"crash,omitempty"`
 	Silence  *Outage  `json:"silence,omitempty"`
+	// Clients is the longest time until the clients of the store's own library were back, after either failure.
+	Clients *Outage `json:"library_clients,omitempty"`
 	// Cells holds the same figures as the sizing's own table prints them.
 	Cells CandidateCells `json:"-"`
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
-// candidateChange is a candidate whose verdict or headroom differs from that of an earlier row.
+// candidateChange is a candidate whose verdict, headroom or recovery of clients differs from that of an earlier row.
 type candidateChange struct {
 	row, previous int
 	before, after Candidate
@@ -17,9 +17,21 @@ type candidateChange struct {
 
 func (c candidateChange) ofVerdict() bool { return c.before.Cells.Meets != c.after.Cells.Meets }
 
+// ofClients reports whether the library's clients recovered in only one of the two sizings.
+func (c candidateChange) ofClients() bool {
+	return c.before.Clients != nil && c.after.Clients != nil && c.before.Clients.AtLeast != c.after.Clients.AtLeast
+}
+
+func (o *Outage) stateBack() string {
+	return finding.Wait{Time: o.Duration, AtLeast: o.AtLeast}.StateBack()
+}
+
 func (c candidateChange) String() string {
 	if c.ofVerdict() {
 		return fmt.Sprintf("the verdict on %s went from %q to %q", c.after.Side, c.before.Cells.Meets, c.after.Cells.Meets)
+	}
+	if c.ofClients() {
+		return fmt.Sprintf("the library clients of %s went from %q to %q in a failover", c.after.Side, c.before.Clients.stateBack(), c.after.Clients.stateBack())
 	}
 	return fmt.Sprintf("the headroom of %s went from %s to %s", c.after.Side, c.before.Cells.Headroom, c.after.Cells.Headroom)
 }
@@ -41,7 +53,7 @@ func (t *Table) candidateChanges() (all []candidateChange) {
 			earlier, seen := last[c.Side]
 			change := candidateChange{row: i, previous: earlier.row, before: earlier.after, after: c}
 			last[c.Side] = change
-			if seen && (change.ofVerdict() || outgrows(c, change.before) || outgrows(change.before, c)) {
+			if seen && (change.ofVerdict() || change.ofClients() || outgrows(c, change.before) || outgrows(change.before, c)) {
 				own = append(own, change)
 			}
 		}
@@ -68,8 +80,9 @@ func (t *Table) describeSizings() {
 		return
 	}
 	previous := complete[len(complete)-2]
+	recorded := t.changedIn(previous, last)
 	since := fmt.Sprintf("Since experiment %d (%s), ", t.Rows[previous].Experiment, t.Date(previous))
-	t.SincePrevious = since + "no verdict changed."
+	t.SincePrevious = since + "no verdict changed" + phrase.If(len(recorded) > 0, ", although "+listChanges(recorded)) + "."
 	if t.Rows[last].Incomplete {
 		t.SincePrevious = "This sizing is incomplete, so it is not compared with earlier ones."
 	}
