@@ -265,6 +265,32 @@ func TestUnevenLoadIsStillTheMachine(t *testing.T) {
 	}
 }
 
+func TestLawEveryUpgradeAndFailureIsShown(t *testing.T) {
+	random := rand.New(rand.NewPCG(5, 5))
+	sometimes := func() bool { return random.IntN(4) == 0 }
+	for range 300 {
+		weeks := make([]week, 2+random.IntN(9))
+		for i := range weeks {
+			weeks[i] = []week{usual, upgraded, slow, both, reversed}[random.IntN(5)]
+			for _, flag := range []*bool{&weeks[i].gamma, &weeks[i].invalid, &weeks[i].rough, &weeks[i].alone, &weeks[i].slowDisk, &weeks[i].failing, &weeks[i].fewerThreads} {
+				*flag = sometimes()
+			}
+		}
+		table := overtime.Tables(resultsOf(weeks, func(int) float64 { return 0.02 * random.NormFloat64() }))[0]
+		for i, row := range table.Rows[1:] {
+			upgraded := weeks[i].version != weeks[i+1].version
+			if len(row.Changed) > 0 != upgraded {
+				t.Fatalf("row %d of %+v has the changes %+v", i+1, weeks, row.Changed)
+			}
+		}
+		for _, text := range []string{strings.Join(table.Sentences, " "), table.Remarks(table.HeadlineOfAllSetups())} {
+			if weeks[len(weeks)-1].failing && !strings.Contains(text, "operations failed") {
+				t.Fatalf("%+v hides its failed requests: %s", weeks, text)
+			}
+		}
+	}
+}
+
 func TestSincePrevious(t *testing.T) {
 	for want, newest := range map[string]week{
 		"to 1.1; but 37 % of get operations failed now.": {version: "1.1", alpha: 1.3, machine: 1, failing: true},
