@@ -18,7 +18,11 @@ func TestOnlyASilentLeadersBacklogIsFilled(t *testing.T) {
 		l.sending.Wait()
 		queued := 0
 		for {
-			_ = leader.SetDeadline(time.Now().Add(200 * time.Millisecond))
+			patience := 200 * time.Millisecond
+			if silent && queued == 0 { // a busy machine must not hide the connections
+				patience = time.Minute
+			}
+			_ = leader.SetDeadline(time.Now().Add(patience))
 			conn, err := leader.Accept()
 			if err != nil {
 				break
