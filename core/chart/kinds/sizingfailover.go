@@ -53,7 +53,7 @@ func failoverTimeline(l *comparison.Workload) chart.Figure {
 		f.Missing = append(f.Missing, "only one kind of failure was measured")
 	}
 	f.Columns = len(f.Panels)
-	f.XLabel = "request start, in seconds after the failure; a marker shows when the last disrupted request ended"
+	f.XLabel = "request start, in seconds after the failure; a marker shows when the disruption or the observation ended"
 	return f
 }
 
