@@ -42,7 +42,12 @@ func stateDifferences(clusters []SizedCandidate) string {
 	for _, r := range respectsOf(clusters) {
 		results := r.compare(clusters)
 		if results != "" && r.name != last.name && len(clauses) < most {
-			clauses = append(clauses, "in "+r.name+textIf(r.when != last.when, r.when)+textIf(r.when != "" && r.when == last.when, " then")+" ("+join("; ", results, r.condition)+")")
+			when := r.when
+			if when != "" && when == last.when {
+				when = " then"
+			}
+			figures := join("; ", results, r.condition)
+			clauses = append(clauses, "in "+r.name+when+" ("+figures+")")
 			last = r
 		}
 	}

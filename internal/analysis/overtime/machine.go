@@ -149,12 +149,14 @@ func (t *Table) stateMachine(leads []Move) (sentences []string) {
 	}
 	for ; len(moves) > 0 && len(sentences) < mostStated; moves = moves[1:] {
 		m := moves[0]
-		verb, when := "became", " on "+t.Date(m.Row)
+		verb := "became"
+		when := " on " + t.Date(m.Row)
 		if m.Gradual {
 			when = t.stateWhen(moves[:1])
 		} else if len(moves) > 1 && !moves[1].Gradual && undoes(t.sharedAt(m, leads), t.sharedAt(moves[1], leads)) {
 			moves = moves[1:]
-			verb, when = "were", t.stateRows(moves[0].Row, m.Row-1)
+			verb = "were"
+			when = t.stateRows(moves[0].Row, m.Row-1)
 		}
 		sentences = append(sentences, t.stateShared(t.sharedAt(moves[0], leads), verb, when))
 	}
@@ -163,7 +165,11 @@ func (t *Table) stateMachine(leads []Move) (sentences []string) {
 
 // undoes reports whether some shifts return to the levels before earlier ones.
 func undoes(later, earlier []sharedShift) bool {
-	return slices.EqualFunc(later, earlier, func(a, b sharedShift) bool { return a.Is(b.Operation) && math.Abs(a.mean()+b.mean()) < leastShift })
+	cancels := func(a, b sharedShift) bool {
+		remainder := math.Abs(a.mean() + b.mean())
+		return a.Is(b.Operation) && remainder < leastShift
+	}
+	return slices.EqualFunc(later, earlier, cancels)
 }
 
 func (t *Table) stateRows(first, last int) string {

@@ -29,9 +29,15 @@ func (t *Table) describe() {
 		for _, together := range dates[1:min(len(dates), mostStated)] {
 			details = append(details, "before that, "+t.stateMoves(together)+t.stateWhen(together))
 		}
-		details = append(details, phrase.If(len(dates) > mostStated, "the table shows "+format.Count(len(dates)-mostStated, "earlier change")), t.stateUnmoved(moves))
+		if len(dates) > mostStated {
+			details = append(details, "the table shows "+format.Count(len(dates)-mostStated, "earlier change"))
+		}
+		details = append(details, t.stateUnmoved(moves))
 	}
-	sentences := slices.Concat([]string{t.Headline, t.stateFailures(), t.stateUncompared()}, details, []string{t.stateElsewhere(moves)}, t.stateMachine(moves))
+	sentences := []string{t.Headline, t.stateFailures(), t.stateUncompared()}
+	sentences = append(sentences, details...)
+	sentences = append(sentences, t.stateElsewhere(moves))
+	sentences = append(sentences, t.stateMachine(moves)...)
 	for _, s := range sentences {
 		if s != "" {
 			t.Sentences = append(t.Sentences, t.capitalize(s)+".")
@@ -335,7 +341,10 @@ func (t *Table) stateElsewhere(main []Move) string {
 // newestInOneSetup returns the last of some moves, and those that happened with it in its setup.
 func newestInOneSetup(moves []Move) []Move {
 	last := moves[len(moves)-1]
-	return slices.DeleteFunc(slices.Clone(moves), func(m Move) bool { return m.Setup != last.Setup || m.Row != last.Row || m.Gradual != last.Gradual })
+	isApart := func(m Move) bool {
+		return m.Setup != last.Setup || m.Row != last.Row || m.Gradual != last.Gradual
+	}
+	return slices.DeleteFunc(slices.Clone(moves), isApart)
 }
 
 func (t *Table) stateNewest(moves []Move) string {
