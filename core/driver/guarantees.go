@@ -68,6 +68,10 @@ type Guarantees struct {
 	// workload has no put. A driver does not set this field.
 	PutRequest string `json:"put_request,omitempty"`
 
+	// ClientLibrary names the library that the sessions use, with its version, such as "clientv3 3.7.4".
+	// It only describes a run: comparisons and histories ignore it.
+	ClientLibrary string `json:"client_library,omitempty"`
+
 	// Notes are one-line remarks that are shown with every comparison.
 	Notes []string `json:"notes,omitempty"`
 }

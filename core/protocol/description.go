@@ -116,6 +116,9 @@ func Describe(d driver.Driver) Description {
 	if _, ok := d.(driver.LibraryOpener); ok {
 		description.Capabilities = append(description.Capabilities, driver.CapabilityLibraryClients)
 	}
+	if _, ok := d.(driver.ConnectionSharer); ok {
+		description.Capabilities = append(description.Capabilities, driver.CapabilitySharedConnections)
+	}
 	_, description.FindsServers = d.(driver.ServerFinder)
 	_, description.FindsLeader = d.(driver.LeaderFinder)
 	_, description.ServerMetrics = d.(driver.MetricsProvider)

@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/plugins/internal/clustertls"
 	"github.com/benchctl/benchctl/plugins/internal/installed"
 	"github.com/benchctl/benchctl/plugins/internal/pprofserver"
+	"github.com/benchctl/benchctl/plugins/internal/sharedconn"
 )
 
 const (
@@ -30,15 +31,14 @@ const (
 	// requestOverhead is the number of bytes reserved in a request for everything but the
 	// value.
 	requestOverhead = 1 << 10
-
-	optionConnections = "connections"
-	maxConnections    = 10_000
 )
 
 // Driver returns the etcd driver.
 func Driver() driver.Driver { return etcd{} }
 
 type etcd struct{}
+
+func (etcd) SharesConnections() {}
 
 func (etcd) Info() driver.Info {
 	return driver.Info{
@@ -52,7 +52,7 @@ func (etcd) Info() driver.Info {
 			{Name: "heartbeat", Type: driver.Duration, Default: "100ms", Help: "interval between the leader's heartbeats"},
 			{Name: "election", Type: driver.Duration, Default: "1s", Help: "election timeout: how long a node waits for the leader before it starts an election"},
 			{Name: "quota", Type: driver.Int, Default: "8", Help: "maximum size of a node's database, in GiB"},
-			{Name: optionConnections, Type: driver.Int, Default: "0", Help: "number of connections shared by all threads; 0: one connection per thread"},
+			sharedconn.Option,
 			{Name: driver.OptionSessionTimeout, Type: driver.Duration, Default: "5s", Help: "lease TTL: ephemeral keys expire this long after their client's last keep-alive"},
 			{Name: optionKeepAlive, Type: driver.String, Help: "in a sizing's failovers, the interval of clientv3's keep-alive pings (DialKeepAliveTime), such as 10s; empty: none, the library's default"},
 			{Name: optionFlags, Type: driver.String, Help: "any other flag of the deployed servers, such as flag.snapshot-count=1000"},
@@ -78,14 +78,13 @@ func (etcd) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarante
 		return g, errors.New("etcd.heartbeat and etcd.election should be whole milliseconds")
 	case setup.Duration("election") > maxElection:
 		return g, fmt.Errorf("etcd.election should be at most %v, the longest election timeout that etcd accepts", maxElection)
-	case setup.Int(optionConnections) < 0 || setup.Int(optionConnections) > maxConnections:
-		return g, fmt.Errorf("etcd.connections should be between 0 (one per thread) and %d", maxConnections)
 	case setup.Int("quota") < 1 || setup.Int("quota") > maxQuota:
 		return g, fmt.Errorf("etcd.quota should be at least 1 and at most %d", maxQuota)
 	case setup.Duration(driver.OptionSessionTimeout) < 2*time.Second:
 		return g, errors.New("etcd.session-timeout should be at least 2s, the shortest lease that etcd grants")
 	}
-	err = clientlibrary.CheckSetting(setup, name, optionKeepAlive, shortestKeepAlive)
+	g.ClientLibrary = libraryName()
+	err = cmp.Or(sharedconn.Declare(&g, setup, name), clientlibrary.CheckSetting(setup, name, optionKeepAlive, shortestKeepAlive))
 	if err != nil {
 		return g, err
 	}
@@ -96,9 +95,6 @@ func (etcd) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarante
 	}
 	if err := checkFlags(ctx, setup); err != nil {
 		return g, err
-	}
-	if shared := setup.Int(optionConnections); shared > 0 {
-		g.Connections, g.SharedConnections = 0, shared
 	}
 	var note string
 	limits := deployedLimits(setup)

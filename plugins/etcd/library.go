@@ -31,7 +31,7 @@ const (
 // Library describes clientv3.
 func (etcd) Library(setup driver.Setup) driver.Library {
 	l := driver.Library{
-		Name:           clientlibrary.Name("clientv3", "go.etcd.io/etcd/client/v3"),
+		Name:           libraryName(),
 		SessionTimeout: time.Duration(max(leaseSeconds(setup), deployedLimits(setup).lease)) * time.Second,
 	}
 	l.RenewalInterval = l.SessionTimeout/3 + libraryPause
@@ -115,3 +115,5 @@ func (c *libraryClient) Join(ctx context.Context, key string) error {
 func (c *libraryClient) Expired() bool { return c.expired.Load() }
 
 func (c *libraryClient) Close() error { return c.client.Close() }
+
+func libraryName() string { return clientlibrary.Name("clientv3", "go.etcd.io/etcd/client/v3") }

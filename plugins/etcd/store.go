@@ -48,7 +48,7 @@ type store struct {
 
 // newStore returns a store without connecting to the cluster.
 func newStore(setup driver.Setup) (*store, error) {
-	s := &store{setup: setup, shared: make([]connection, setup.Int(optionConnections)), gauges: make([]gauge, len(setup.Endpoints))}
+	s := &store{setup: setup, shared: make([]connection, setup.Int(driver.OptionConnections)), gauges: make([]gauge, len(setup.Endpoints))}
 	var err error
 	if s.tls, err = clustertls.Client(setup); err != nil {
 		return nil, err
