@@ -46,6 +46,7 @@ type side struct {
 
 	inSlices      slicedCPU
 	warmUpLatency time.Duration // the mean of the latest closed-loop warm-up, or 0 if unknown
+	warmUpBegan   time.Time     // only for the status
 
 	loading     context.Context // canceled when the side is withdrawn, or the round is aborted
 	stopLoading context.CancelFunc
@@ -316,12 +317,18 @@ func (o sideObserver) Detail(what string) {
 
 func (o sideObserver) PhaseStarted(phase load.Phase) {
 	if phase.Warmup {
+		o.warmUpBegan = time.Now()
 		o.Doing(phase.Name + " (" + o.name + ")")
 	}
 }
 
 func (o sideObserver) Progress(phase load.Phase, _ time.Duration, ops, _ int64) {
-	if phase.Warmup {
-		o.Doing(fmt.Sprintf("%s (%s), %s ops", phase.Name, o.name, format.Integer(ops)))
+	if phase.Warmup && ops > 0 {
+		o.showRate("warm-up", ops, time.Since(o.warmUpBegan))
 	}
+}
+
+// showRate puts the side's name last, because a narrow terminal cuts off the end.
+func (o sideObserver) showRate(activity string, ops int64, took time.Duration) {
+	o.Doing(fmt.Sprintf("%s %s/s (%s)", activity, format.Number(float64(ops)/took.Seconds()), o.name))
 }

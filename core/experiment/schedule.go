@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -43,7 +42,7 @@ const (
 	// deferredWarnRatio is the fraction of the cores that a side may use outside its slices
 	// without a warning.
 	deferredWarnRatio = 0.05
-	statusEvery       = 250 * time.Millisecond
+	statusEvery       = time.Second
 )
 
 // SlicesEvent is the kind of event that describes the slices of a phase of a paired run.
@@ -54,8 +53,9 @@ const SlicesEvent = "slices"
 // for every step and slice.
 type schedule struct {
 	*round
-	order *rand.Rand
-	shown time.Time // when the status was last updated
+	order   *rand.Rand
+	shown   time.Time // when the status was last updated
+	updates int       // of the status
 }
 
 func newSchedule(r *round) *schedule {
@@ -163,7 +163,7 @@ func (c *schedule) measure(ctx context.Context, phase load.Phase) error {
 				return err
 			}
 		}
-		c.show(phase, p.granted, p.tallies)
+		c.show(phase, p.tallies)
 	}
 	for _, t := range p.tallies {
 		if !t.withdrawn() {
@@ -406,19 +406,17 @@ func (t *tally) warnings(cores float64) (warnings []record.Warning) {
 	return warnings
 }
 
-// show updates the status with the throughput of all sides.
-func (c *schedule) show(phase load.Phase, granted time.Duration, tallies []*tally) {
-	if time.Since(c.shown) < statusEvery {
+// show updates the status with the throughput of one side, because a line has no room for all. It
+// alternates between the sides with the most threads.
+func (c *schedule) show(phase load.Phase, tallies []*tally) {
+	measured := slices.DeleteFunc(slices.Clone(tallies), func(t *tally) bool { return t.took <= 0 || t.withdrawn() })
+	if len(measured) == 0 || time.Since(c.shown) < statusEvery {
 		return
 	}
+	most := slices.MaxFunc(measured, func(a, b *tally) int { return a.run.Threads - b.run.Threads }).run.Threads
+	measured = slices.DeleteFunc(measured, func(t *tally) bool { return t.run.Threads < most })
+	t := measured[c.updates%len(measured)]
 	c.shown = time.Now()
-	status := phase.Name + " " + format.Duration(granted)
-	if phase.For > 0 {
-		status += " of " + format.ExactDuration(phase.For)
-	}
-	rates := make([]string, len(tallies))
-	for i, t := range tallies {
-		rates[i] = fmt.Sprintf("%s %s/s", t.name, format.Number(float64(t.ops)/max(t.took, 1).Seconds()))
-	}
-	c.execution.executor.Observer.Doing(status + ": " + strings.Join(rates, "; "))
+	c.updates++
+	sideObserver{t.side}.showRate(phase.Name, t.ops, t.took)
 }
