@@ -1,7 +1,7 @@
 package driver
 
-// OptionConnections names the option of a [ConnectionSharer]. It is an [Int] with the default 0, which
-// gives each session a connection of its own.
+// OptionConnections names the option of a [ConnectionSharer]. It is an [Int]. The value 0 gives each
+// session a connection of its own. The default is 0 or, to continue the history of a released driver, empty.
 const OptionConnections = "connections"
 
 // CapabilitySharedConnections belongs to a driver that is a [ConnectionSharer].

@@ -177,7 +177,9 @@ func (o Option) check(value string) error {
 	switch o.Type {
 	case String, Path, Program:
 	case Int:
-		_, err = strconv.Atoi(value)
+		if value != "" || o.Default != "" { // an option without a default is 0 unless the user sets it
+			_, err = strconv.Atoi(value)
+		}
 	case Bool:
 		if value != "" || o.Default != "" { // a boolean option without a default is off unless the user sets it
 			_, err = strconv.ParseBool(value)

@@ -38,3 +38,16 @@ func TestPathsAreMadeAbsolute(t *testing.T) {
 		}
 	}
 }
+
+func TestIntWithoutDefaultMayBeEmpty(t *testing.T) {
+	options := []Option{{Name: "unset", Type: Int}, {Name: "zero", Type: Int, Default: "0"}}
+	for _, test := range []struct {
+		option, given string
+		valid         bool
+	}{{"unset", "", true}, {"unset", "3", true}, {"unset", "x", false}, {"zero", "", false}} {
+		_, err := FillOptions("x", options, map[string]string{test.option: test.given})
+		if (err == nil) != test.valid {
+			t.Errorf("%s=%q: %v", test.option, test.given, err)
+		}
+	}
+}

@@ -2,6 +2,7 @@ package experiment
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/format"
@@ -39,6 +40,9 @@ func Lacking(l *load.Load, plugin protocol.Description, g driver.Guarantees) []L
 	}
 	if l.LiveClients() > 0 && !here.Can(sample.OpCreateEphemeral) {
 		add(sample.OpCreateEphemeral, "", "does not support it; it supports "+names(here.Ops))
+	}
+	if g.SharedConnections > 0 && here.Has(driver.CapabilitySharedConnections) && slices.Contains(l.Ops(), sample.OpOpenSession) {
+		add(sample.OpOpenSession, "", "opens no connection for a session")
 	}
 	if l.SharesSessions() && !here.Has(driver.CapabilityShare) {
 		lacks = append(lacks, Lack{"in-flight", "cannot have several requests in flight on a session"})

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/workload"
@@ -63,5 +64,17 @@ func TestRejectsOperationsUnsupportedBySetup(t *testing.T) {
 		if got != c.want {
 			t.Errorf("%+v: %q, want %q", c.guarantees, got, c.want)
 		}
+	}
+}
+
+// On a shared connection, open-session would time no connection at all.
+func TestOpenSessionNeedsItsOwnConnection(t *testing.T) {
+	l := &load.Load{Phases: []load.Phase{{Mix: []load.Share{{Op: sample.OpOpenSession, Weight: 1}}}}}
+	plugin := protocol.Description{Ops: sample.Ops(), Capabilities: []driver.Capability{driver.CapabilitySharedConnections}}
+	if lacks := Lacking(l, plugin, driver.Guarantees{Connections: 1}); len(lacks) != 0 {
+		t.Errorf("with a connection for each thread: %v", lacks)
+	}
+	if lacks := Lacking(l, plugin, driver.Guarantees{SharedConnections: 3}); len(lacks) != 1 || lacks[0].What != "open-session" {
+		t.Errorf("with shared connections: %v", lacks)
 	}
 }

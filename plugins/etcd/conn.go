@@ -14,52 +14,34 @@ import (
 	"github.com/benchctl/benchctl/plugins/internal/rawsocket"
 )
 
-// connection is a client connection that sessions may share. It stays open while at least
-// one session uses it.
+// connection is a client connection that sessions may share.
 type connection struct {
-	mu       sync.Mutex
-	client   *clientv3.Client
-	at       *dialer
-	sessions int
+	mu     sync.Mutex
+	client *clientv3.Client
+	at     *dialer
+	closed bool
 
 	store *store
 	first int          // index of the endpoint that gRPC tries first
 	moves atomic.Int64 // number of endpoint switches so far
 }
 
-// connection returns a session's connection and its index. Shared connections are assigned
-// round-robin; without them, each session gets a new connection.
-func (s *store) connection(session int) (*connection, int) {
-	if len(s.shared) == 0 {
-		return new(connection), session
+// newConnection dials the endpoint at index.
+func (s *store) newConnection(ctx context.Context, index int) (*connection, error) {
+	at := new(dialer)
+	client, err := s.dial(ctx, index, s.user, s.password, grpc.WithContextDialer(at.dial))
+	if err != nil {
+		return nil, simplify(err)
 	}
-	index := session % len(s.shared)
-	return &s.shared[index], index
+	return &connection{client: client, at: at, store: s, first: index}, nil
 }
 
-// join adds a session to the connection. The first session dials the endpoint at index.
-func (c *connection) join(ctx context.Context, s *store, index int) error {
+// Close closes the client.
+func (c *connection) Close() error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.sessions == 0 {
-		at := new(dialer)
-		client, err := s.dial(ctx, index, s.user, s.password, grpc.WithContextDialer(at.dial))
-		if err != nil {
-			return simplify(err)
-		}
-		c.client, c.at, c.store, c.first = client, at, s, index
-	}
-	c.sessions++
-	return nil
-}
-
-// leave removes a session from the connection. The last session closes it.
-func (c *connection) leave() {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if c.sessions--; c.sessions == 0 {
-		_ = c.client.Close() // the error only reports that the client is closed
-	}
+	c.closed = true
+	return c.client.Close()
 }
 
 // move switches to the next endpoint after a request has timed out. The caller passes the
@@ -70,7 +52,7 @@ func (c *connection) move(moves int64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	endpoints := c.store.endpoints
-	if len(endpoints) == 1 || c.sessions == 0 || c.moves.Load() != moves {
+	if len(endpoints) == 1 || c.closed || c.moves.Load() != moves {
 		return
 	}
 	if at := slices.IndexFunc(endpoints, c.at.is); at >= 0 {

@@ -52,7 +52,7 @@ func (etcd) Info() driver.Info {
 			{Name: "heartbeat", Type: driver.Duration, Default: "100ms", Help: "interval between the leader's heartbeats"},
 			{Name: "election", Type: driver.Duration, Default: "1s", Help: "election timeout: how long a node waits for the leader before it starts an election"},
 			{Name: "quota", Type: driver.Int, Default: "8", Help: "maximum size of a node's database, in GiB"},
-			sharedconn.Option,
+			sharedconn.Option("0"),
 			{Name: driver.OptionSessionTimeout, Type: driver.Duration, Default: "5s", Help: "lease TTL: ephemeral keys expire this long after their client's last keep-alive"},
 			{Name: optionKeepAlive, Type: driver.String, Help: "in a sizing's failovers, the interval of clientv3's keep-alive pings (DialKeepAliveTime), such as 10s; empty: none, the library's default"},
 			{Name: optionFlags, Type: driver.String, Help: "any other flag of the deployed servers, such as flag.snapshot-count=1000"},

@@ -21,6 +21,7 @@ type session struct {
 
 	store      *store
 	connection *connection
+	release    func()           // gives up the connection; nil in a handle
 	client     *clientv3.Client // copied from the field `connection`
 	at         *dialer          // copied from the field `connection`
 	kv         pb.KVClient
@@ -289,7 +290,7 @@ func (s *session) disconnect(releaseLease func() error) error {
 		err = releaseLease()
 		s.leave()
 		s.monitoring.Wait()
-		s.connection.leave()
+		s.release()
 	})
 	return err
 }

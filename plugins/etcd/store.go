@@ -23,6 +23,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/clustertls"
 	"github.com/benchctl/benchctl/plugins/internal/kubeshape"
+	"github.com/benchctl/benchctl/plugins/internal/sharedconn"
 )
 
 // connectParams replaces gRPC's exponential backoff with the fixed pause that all drivers
@@ -39,16 +40,16 @@ type store struct {
 	endpoints      []string // URLs including the scheme
 	tls            *tls.Config
 	user, password string
-	shared         []connection // shared by all sessions; empty if each session has its own
-	gauges         []gauge      // one for each endpoint
-	polled         atomic.Bool  // Space has been called
+	connections    sharedconn.Pool[*connection]
+	gauges         []gauge     // one for each endpoint
+	polled         atomic.Bool // Space has been called
 	leases         kubeshape.Leases
 	abandoned      abandonedLeases
 }
 
 // newStore returns a store without connecting to the cluster.
 func newStore(setup driver.Setup) (*store, error) {
-	s := &store{setup: setup, shared: make([]connection, setup.Int(driver.OptionConnections)), gauges: make([]gauge, len(setup.Endpoints))}
+	s := &store{setup: setup, gauges: make([]gauge, len(setup.Endpoints))}
 	var err error
 	if s.tls, err = clustertls.Client(setup); err != nil {
 		return nil, err
@@ -195,11 +196,13 @@ func (s *store) from(index int) []string {
 // Session opens a session. Connections are spread round-robin over the endpoints, and fail
 // over to the next available endpoint.
 func (s *store) Session(ctx context.Context, thread int) (driver.Session, error) {
-	l, index := s.connection(thread)
-	if err := l.join(ctx, s, index); err != nil {
+	l, release, err := s.connections.Join(ctx, s.setup, thread, func(index int) (*connection, error) { return s.newConnection(ctx, index) })
+	if err != nil {
 		return nil, err
 	}
-	return newSession(s, l), nil
+	opened := newSession(s, l)
+	opened.release = release
+	return opened, nil
 }
 
 // Version returns the version that the servers report.

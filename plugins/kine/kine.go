@@ -12,7 +12,9 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/clientlibrary"
 	"github.com/benchctl/benchctl/plugins/internal/installed"
+	"github.com/benchctl/benchctl/plugins/internal/sharedconn"
 )
 
 const (
@@ -38,6 +40,8 @@ func Driver() driver.Driver { return kine{} }
 
 type kine struct{}
 
+func (kine) SharesConnections() {}
+
 func (kine) Info() driver.Info {
 	return driver.Info{
 		Name:    name,
@@ -48,6 +52,7 @@ func (kine) Info() driver.Info {
 			{Name: optionBackend, Type: driver.String, Default: backendSQLite, Allowed: []string{backendSQLite, backendPostgres}, Help: "database to deploy with kine"},
 			{Name: optionSync, Type: driver.Bool, Default: "true", Help: "fsync the database's log before a write is acknowledged; on SQLite, kine's own default is false"},
 			{Name: optionPostgres, Type: driver.Program, Help: "PostgreSQL server to deploy; empty: postgres on PATH, or the newest in " + debianPostgres},
+			sharedconn.Option(""),
 		}, tlsOptions()...),
 		Session:  (*session)(nil),
 		Requests: map[string]string{"put": "Range plus Txn"},
@@ -63,10 +68,12 @@ func tlsOptions() []driver.Option {
 func (kine) Guarantees(_ context.Context, setup driver.Setup) (driver.Guarantees, error) {
 	g := driver.Guarantees{
 		Durability: driver.NotKnown, HeldBy: driver.NotKnown, Reads: driver.Linearizable, Connections: 1, LargestValue: largestValue,
-		Notes: []string{"set, put and delete take two requests: a read and a conditional write"},
+		Notes:         []string{"set, put and delete take two requests: a read and a conditional write"},
+		ClientLibrary: clientlibrary.Name("clientv3", "go.etcd.io/etcd/client/v3"),
 	}
 	_, err := setup.TLS()
-	if err := cmp.Or(err, checkSchemes(setup), setup.CheckEndpoints(2379)); err != nil || setup.External {
+	err = cmp.Or(err, checkSchemes(setup), setup.CheckEndpoints(2379), sharedconn.Declare(&g, setup, name))
+	if err != nil || setup.External {
 		return g, err
 	}
 	if setup.Nodes != 1 {

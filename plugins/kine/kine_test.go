@@ -44,6 +44,14 @@ func TestConformance(t *testing.T) {
 	drivertest.Run(t, Driver(), driver.Setup{})
 }
 
+func TestConformanceWithSharedConnections(t *testing.T) {
+	testenv.WithoutRace(t)
+	testenv.Slow(t)
+	t.Parallel()
+	drivertest.Needs(t, Driver())
+	drivertest.Run(t, Driver(), driver.Setup{Options: map[string]string{"connections": "1"}})
+}
+
 func TestConformanceOnPostgres(t *testing.T) {
 	testenv.WithoutRace(t)
 	t.Parallel()

@@ -26,11 +26,11 @@ import (
 type session struct {
 	*kubeshape.Requests
 
-	store  *store
-	client *clientv3.Client
-	kv     pb.KVClient
-	guard  *driver.Guard
-	shared bool // a handle from Share, which does not own the client
+	store   *store
+	client  *clientv3.Client
+	kv      pb.KVClient
+	guard   *driver.Guard
+	release func() // gives up the client
 
 	lastTick int64 // mod revision of the compaction key at the previous tick: see CompactHistory
 
@@ -45,14 +45,16 @@ func (s *store) open(ctx context.Context, number int) (*session, error) {
 	if err != nil {
 		return nil, err
 	}
-	opened := s.newHandle(client.Ctx(), client)
+	opened := s.newHandle(client.Ctx(), client, func() {
+		_ = client.Close() // the error only reports that the client is closed
+	})
 	opened.monitoring.Go(opened.monitorConnection)
 	return opened, nil
 }
 
-func (s *store) newHandle(parent context.Context, client *clientv3.Client) *session {
+func (s *store) newHandle(parent context.Context, client *clientv3.Client, release func()) *session {
 	conn := client.ActiveConnection()
-	handle := &session{store: s, client: client, kv: pb.NewKVClient(conn), guard: driver.NewGuard(s.setup.Timeout, nil)}
+	handle := &session{store: s, client: client, release: release, kv: pb.NewKVClient(conn), guard: driver.NewGuard(s.setup.Timeout, nil)}
 	handle.lifetime, handle.leave = context.WithCancel(parent)
 	handle.Requests = kubeshape.New(kubeshape.Config{
 		KV: handle.kv, Lease: pb.NewLeaseClient(conn), Leases: &s.leases, Begin: handle.guard.Begin, End: handle.end,
@@ -62,9 +64,7 @@ func (s *store) newHandle(parent context.Context, client *clientv3.Client) *sess
 
 // Share returns a handle that uses the session's connection.
 func (s *session) Share() (driver.Session, error) {
-	handle := s.store.newHandle(s.lifetime, s.client)
-	handle.shared = true
-	return handle, nil
+	return s.store.newHandle(s.lifetime, s.client, func() {}), nil
 }
 
 // monitorConnection reports an incident when the connection is lost or restored.
@@ -178,9 +178,7 @@ func (s *session) Close() error {
 		s.leave()
 		s.monitoring.Wait()
 		s.guard.Release()
-		if !s.shared {
-			_ = s.client.Close() // the error only reports that the client is closed
-		}
+		s.release()
 	})
 	return nil
 }

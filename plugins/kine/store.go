@@ -23,15 +23,17 @@ import (
 	"github.com/benchctl/benchctl/plugins/internal/clustertls"
 	"github.com/benchctl/benchctl/plugins/internal/kubeshape"
 	"github.com/benchctl/benchctl/plugins/internal/rawsocket"
+	"github.com/benchctl/benchctl/plugins/internal/sharedconn"
 )
 
 // store holds the client settings for the kine servers of one database.
 type store struct {
 	driver.Incidents
-	setup     driver.Setup
-	endpoints []string // URLs including the scheme
-	tls       *tls.Config
-	leases    kubeshape.Leases
+	setup       driver.Setup
+	endpoints   []string // URLs including the scheme
+	tls         *tls.Config
+	leases      kubeshape.Leases
+	connections sharedconn.Pool[*session]
 
 	mu        sync.Mutex
 	inspector *clientv3.Client // see inspection
@@ -119,13 +121,13 @@ func dialSocket(ctx context.Context, address string) (net.Conn, error) {
 	return rawsocket.Wrap(conn), nil
 }
 
-// Session opens a session with its own connection.
+// Session returns a handle on a session of the pool, which owns the connection.
 func (s *store) Session(ctx context.Context, number int) (driver.Session, error) {
-	opened, err := s.open(ctx, number)
+	owner, release, err := s.connections.Join(ctx, s.setup, number, func(index int) (*session, error) { return s.open(ctx, index) })
 	if err != nil {
 		return nil, err
 	}
-	return opened, nil
+	return s.newHandle(owner.lifetime, owner.client, release), nil
 }
 
 // Version returns the version and backend of a deployed server. An existing server reports

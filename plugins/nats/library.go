@@ -22,7 +22,7 @@ const (
 
 // Library describes nats.go.
 func (natsDriver) Library(setup driver.Setup) driver.Library {
-	l := driver.Library{Name: clientlibrary.Name("nats.go", "github.com/nats-io/nats.go")}
+	l := driver.Library{Name: libraryName()}
 	if every := setup.Duration(optionPing); every > 0 {
 		l.Settings = fmt.Sprintf("pings every %v", every)
 		return l
@@ -75,3 +75,5 @@ func (c libraryClient) Close() error {
 	c.conn.Close()
 	return nil
 }
+
+func libraryName() string { return clientlibrary.Name("nats.go", "github.com/nats-io/nats.go") }

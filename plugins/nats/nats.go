@@ -19,6 +19,7 @@ import (
 	"github.com/benchctl/benchctl/plugins/internal/clientlibrary"
 	"github.com/benchctl/benchctl/plugins/internal/installed"
 	"github.com/benchctl/benchctl/plugins/internal/pprofserver"
+	"github.com/benchctl/benchctl/plugins/internal/sharedconn"
 )
 
 const (
@@ -32,6 +33,8 @@ func Driver() driver.Driver { return natsDriver{} }
 
 type natsDriver struct{}
 
+func (natsDriver) SharesConnections() {}
+
 func (natsDriver) Info() driver.Info {
 	return driver.Info{
 		Name:         name,
@@ -41,6 +44,7 @@ func (natsDriver) Info() driver.Info {
 		Options: append([]driver.Option{
 			{Name: "binary", Type: driver.Program, Help: "nats-server to deploy (2.12 or later), as a path or a name on PATH; empty: the bundled server, " + server.VERSION},
 			{Name: "sync-interval", Type: driver.String, Default: always, Help: "when servers fsync: always (before each write is acknowledged), or at an interval such as 2m, the NATS default"},
+			sharedconn.Option(""),
 			{Name: optionPing, Type: driver.String, Help: "in a sizing's failovers, the interval of nats.go's pings (PingInterval), such as 2s; empty: 2m, the library's default"},
 		}, driver.ExternalOptions(name)...),
 		Session:  (*session)(nil),
@@ -49,6 +53,14 @@ func (natsDriver) Info() driver.Info {
 }
 
 func (natsDriver) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
+	g, err := serverGuarantees(ctx, setup)
+	g.ClientLibrary = libraryName()
+	err = cmp.Or(err, sharedconn.Declare(&g, setup, name))
+	return g, err
+}
+
+// serverGuarantees validates a setup, and returns the guarantees of its servers and streams.
+func serverGuarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
 	err := cmp.Or(checkSchemes(setup), setup.CheckEndpoints(4222), setup.CheckExternal(name), checkNodes(setup), setup.CheckReads(name, driver.Linearizable, driver.Sequential, driver.Stale))
 	if err != nil {
 		return driver.Guarantees{}, err

@@ -27,6 +27,13 @@ func TestConformance(t *testing.T) {
 	drivertest.Run(t, Driver(), driver.Setup{Timeout: time.Minute}) // contended transactions take seconds on a busy machine
 }
 
+func TestConformanceWithSharedConnections(t *testing.T) {
+	testenv.WithoutRace(t)
+	testenv.Slow(t)
+	t.Parallel()
+	drivertest.Run(t, Driver(), driver.Setup{Nodes: 3, Timeout: time.Minute, Options: map[string]string{"connections": "2"}})
+}
+
 // The test kills the bucket's leader during writes, and checks that no acknowledged write
 // is lost. It also checks that every server accepts writes as soon as Open returns.
 func TestSessionSurvivesLeaderFailure(t *testing.T) {

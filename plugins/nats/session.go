@@ -12,13 +12,14 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// session is one connection.
+// session is one client on a connection, which other sessions may share.
 type session struct {
-	store *store
-	conn  *nats.Conn
-	link  *link
-	js    jetstream.JetStream // for operations that involve several messages
-	guard *driver.Guard
+	store   *store
+	conn    *nats.Conn
+	link    *link
+	js      jetstream.JetStream // for operations that involve several messages
+	guard   *driver.Guard
+	release func() // gives up the connection
 
 	mu        sync.Mutex
 	consumers map[string]bool // names of the consumers that have not been deleted yet
@@ -191,7 +192,7 @@ func (s *session) Close() error {
 		s.leave()
 		s.stopConsumers()
 		s.guard.Release()
-		s.conn.Close()
+		s.release()
 	})
 	return nil
 }

@@ -13,18 +13,20 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/sharedconn"
 )
 
 // controlTimeout is the timeout of connections that inspect or clean a cluster. It is
 // independent of the timeout of measured operations, which may be very short.
 const controlTimeout = 3 * time.Second
 
-// store holds the client settings for one cluster. Each session has its own connection.
+// store holds the client settings for one cluster.
 type store struct {
 	driver.Incidents
 	setup          driver.Setup
 	tls            *tls.Config
 	user, password string
+	connections    sharedconn.Pool[*session]
 
 	layout  layout   // set by Open
 	created []string // the streams that Open has created on an external cluster
@@ -146,15 +148,18 @@ func (s *store) impossibleCount() *nats.Msg {
 
 // Session opens a session. Sessions are spread round-robin over the servers. A session
 // fails over to the next server if its server fails or stops responding.
-func (s *store) Session(_ context.Context, number int) (driver.Session, error) {
-	first := number % len(s.setup.Endpoints)
-	opened, err := s.session(slices.Concat(s.setup.Endpoints[first:], s.setup.Endpoints[:first]), s.setup.Timeout)
+func (s *store) Session(ctx context.Context, number int) (driver.Session, error) {
+	owner, release, err := s.connections.Join(ctx, s.setup, number, func(index int) (*session, error) {
+		first := index % len(s.setup.Endpoints)
+		return s.session(slices.Concat(s.setup.Endpoints[first:], s.setup.Endpoints[:first]), s.setup.Timeout)
+	})
 	if err != nil {
 		return nil, classify(err)
 	}
-	return opened, nil
+	return s.sessionOn(owner.js, owner.link, release), nil
 }
 
+// session opens a session that owns its connection.
 func (s *store) session(servers []string, timeout time.Duration) (*session, error) {
 	conn, link, err := s.connect(servers, timeout)
 	if err != nil {
@@ -165,9 +170,17 @@ func (s *store) session(servers []string, timeout time.Duration) (*session, erro
 		conn.Close()
 		return nil, err
 	}
-	opened := &session{store: s, conn: conn, link: link, js: js, guard: driver.NewGuard(timeout, link.unblock), consumers: map[string]bool{}}
+	return s.sessionOn(js, link, conn.Close), nil
+}
+
+// sessionOn returns a session on an open connection.
+func (s *store) sessionOn(js jetstream.JetStream, l *link, release func()) *session {
+	opened := &session{
+		store: s, conn: js.Conn(), link: l, js: js, release: release,
+		guard: driver.NewGuard(l.timeout, l.unblock), consumers: map[string]bool{},
+	}
 	opened.lifetime, opened.leave = context.WithCancel(context.Background())
-	return opened, nil
+	return opened
 }
 
 // control opens a connection for requests that are not measured.

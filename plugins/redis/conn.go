@@ -15,9 +15,13 @@ import (
 	"github.com/benchctl/benchctl/plugins/internal/rawsocket"
 )
 
-// bufferSize is the size of a connection's read and write buffers. The client library's
-// default of 512 KiB is meant for many concurrent requests.
-const bufferSize = 32 << 10
+// buffers holds the size of a connection's read and write buffers, and the base-2 logarithm of the
+// length of its request queue. The zero value means the client library's defaults.
+type buffers struct{ bytes, ringScale int }
+
+// smallBuffers suit a connection that is not shared. The library's default of 512 KiB is meant for
+// many concurrent requests.
+var smallBuffers = buffers{32 << 10, 8}
 
 // link is a client whose connections can be cut from another goroutine. After a failure,
 // the client library reconnects on the next request, and the link chooses the server.
@@ -26,11 +30,13 @@ type link struct {
 	store *store
 	// next returns the server for a new connection, given the previous server. If this
 	// field is nil, the link stays with its first server.
-	next func(ctx context.Context, previous string) string
+	next   func(ctx context.Context, previous string) string
+	shared bool // see share
 
 	mu      sync.Mutex
-	within  context.Context // limits dialling; for a session, the context of the operation in flight
-	address string          // server of the latest connection
+	within  context.Context    // limits dialling; for a session, the context of the operation in flight
+	endDial context.CancelFunc // ends the context `within` of a shared link
+	address string             // server of the latest connection
 	dialled bool
 	open    map[*conn]bool
 	reports bool // whether lost and resumed connections are reported as incidents
@@ -46,7 +52,7 @@ type conn struct {
 
 // connect opens a link with one connection. ctx limits this call, and also later dials
 // until setContext is called.
-func (s *store) connect(ctx context.Context, address string, next func(context.Context, string) string) (*link, error) {
+func (s *store) connect(ctx context.Context, address string, size buffers, next func(context.Context, string) string) (*link, error) {
 	l := &link{store: s, next: next, within: ctx, address: address, open: map[*conn]bool{}}
 	defer context.AfterFunc(ctx, l.cut)()
 	var err error
@@ -56,7 +62,7 @@ func (s *store) connect(ctx context.Context, address string, next func(context.C
 		Username: s.user, Password: s.password,
 		DialCtxFn: l.dial, Dialer: net.Dialer{Timeout: s.setup.Timeout, KeepAlive: -1}, // also disables the library's keep-alive pings
 		ConnWriteTimeout:   2 * s.setup.Timeout, // longer than the session's guard, so that the guard fires first
-		ReadBufferEachConn: bufferSize, WriteBufferEachConn: bufferSize, RingScaleEachConn: 8,
+		ReadBufferEachConn: size.bytes, WriteBufferEachConn: size.bytes, RingScaleEachConn: size.ringScale,
 		// Every watch and wait holds a pooled connection, and a full pool blocks without a timeout.
 		BlockingPoolSize: math.MaxInt32,
 	})
@@ -78,7 +84,7 @@ func withoutArguments(err error) error {
 // visit calls the function `use` with a new connection to one server. The connection is
 // cut when ctx ends.
 func (s *store) visit(ctx context.Context, address string, use func(rueidis.Client) error) error {
-	l, err := s.connect(ctx, address, nil)
+	l, err := s.connect(ctx, address, smallBuffers, nil)
 	if err != nil {
 		return err
 	}
@@ -91,6 +97,15 @@ func (l *link) setContext(ctx context.Context) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.within = ctx
+}
+
+// share prepares a new link for concurrent sessions. A dial then belongs to none of their operations,
+// so it lasts until the link is cut.
+func (l *link) share() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.shared = true
+	l.within, l.endDial = context.WithCancel(l.store.lifetime)
 }
 
 // report turns the incidents for lost and resumed connections on or off.
@@ -144,6 +159,10 @@ func (c *conn) Close() error {
 func (l *link) cut() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	if l.shared {
+		l.endDial()
+		l.within, l.endDial = context.WithCancel(l.store.lifetime)
+	}
 	for open := range l.open {
 		open.Conn.Close()
 	}
@@ -161,4 +180,9 @@ func (l *link) Close() {
 	l.report(false)
 	l.cut()
 	l.Client.Close()
+	if l.shared {
+		l.mu.Lock()
+		defer l.mu.Unlock()
+		l.endDial()
+	}
 }

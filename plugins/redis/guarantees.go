@@ -14,7 +14,9 @@ import (
 	"github.com/redis/rueidis"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/clientlibrary"
 	"github.com/benchctl/benchctl/plugins/internal/installed"
+	"github.com/benchctl/benchctl/plugins/internal/sharedconn"
 )
 
 // noSyncOnRewrite is the setting that suspends fsync while a server saves in the background.
@@ -41,6 +43,7 @@ type replicaSet struct {
 // tool's settings.
 func (redis) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
 	g := driver.Guarantees{HeldBy: driver.Primary, Reads: driver.Linearizable, Connections: 1, WatchConnections: 1, WatchCoalesces: true}
+	g.ClientLibrary = clientlibrary.Name("rueidis", "github.com/redis/rueidis")
 	err := cmp.Or(checkAddresses(setup), setup.CheckEndpoints(6379), setup.CheckExternal(name), setup.CheckReads(name, driver.Linearizable, driver.Sequential, driver.Stale))
 	if err != nil {
 		return g, err
@@ -73,7 +76,20 @@ func (redis) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarant
 	if replicas > 0 && setup.Reads == driver.Stale {
 		g.Reads, g.Connections = driver.Stale, 2
 	}
-	return g, nil
+	err = declareSharing(&g, setup)
+	return g, err
+}
+
+// declareSharing states whether sessions share connections, and what follows from that.
+func declareSharing(g *driver.Guarantees, setup driver.Setup) error {
+	err := sharedconn.Declare(g, setup, name)
+	if g.SharedConnections > 0 && copies(setup) > 0 {
+		g.Notes = append(g.Notes, "WAIT blocks a shared connection, so its threads wait for each other's writes")
+	}
+	if g.SharedConnections > 0 && g.Reads == driver.Stale {
+		g.Notes = append(g.Notes, "each shared connection to the primary has a second one for stale reads")
+	}
+	return err
 }
 
 // checkAddresses rejects endpoints that are URLs, although CheckEndpoints accepts them.

@@ -26,7 +26,7 @@ const testRoot = "/team/bench"
 // admin connects to a server as its default user.
 func admin(t *testing.T, endpoint string) rueidis.Client {
 	t.Helper()
-	client, err := (&store{setup: driver.Setup{Timeout: time.Minute}}).connect(t.Context(), endpoint, nil)
+	client, err := (&store{setup: driver.Setup{Timeout: time.Minute}}).connect(t.Context(), endpoint, smallBuffers, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

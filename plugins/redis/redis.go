@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/sharedconn"
 )
 
 const (
@@ -28,6 +29,8 @@ func Driver() driver.Driver { return redis{} }
 
 type redis struct{}
 
+func (redis) SharesConnections() {}
+
 func (redis) Info() driver.Info {
 	return driver.Info{
 		Name:    name,
@@ -37,6 +40,7 @@ func (redis) Info() driver.Info {
 			{Name: "binary", Type: driver.Program, Help: "server to deploy, as a path or a name on PATH; empty: redis-server, or else valkey-server"},
 			{Name: "appendfsync", Type: driver.String, Default: always, Allowed: []string{always, everysec, no}, Help: "when servers fsync the append-only file: before each write is acknowledged, every second (the Redis default), or never explicitly"},
 			{Name: "wait", Type: driver.String, Default: majority, Allowed: []string{majority, all, none}, Help: "nodes that must receive a write before it is acknowledged, counting the primary; none: only the primary"},
+			sharedconn.Option(""),
 			{Name: driver.OptionSessionTimeout, Type: driver.Duration, Default: "5s", Help: "ephemeral keys expire this long after their client's last keep-alive"},
 		}, driver.ExternalOptions(name)...),
 		Session:  (*session)(nil),

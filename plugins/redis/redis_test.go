@@ -27,6 +27,15 @@ func TestConformance(t *testing.T) {
 	drivertest.Run(t, Driver(), driver.Setup{})
 }
 
+func TestConformanceWithSharedConnections(t *testing.T) {
+	testenv.WithoutRace(t)
+	testenv.Slow(t)
+	t.Parallel()
+	drivertest.Needs(t, Driver())
+	drivertest.Run(t, Driver(), driver.Setup{Options: map[string]string{"connections": "1"}})
+	drivertest.Run(t, Driver(), driver.Setup{Nodes: 3, Reads: driver.Stale, Options: map[string]string{"connections": "2"}})
+}
+
 // open opens a store and one session, and closes them when the test ends.
 func open(t *testing.T, setup driver.Setup) (*store, *session) {
 	t.Helper()

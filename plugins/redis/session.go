@@ -15,15 +15,16 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// session is one connection to the primary.
+// session is one client of the primary.
 type session struct {
-	store  *store
-	client *link                // connection to the primary
-	reader *link                // connection to any node for stale reads; otherwise the same as the field `client`
-	active atomic.Pointer[link] // link of the operation in flight, which the guard cuts on a timeout
-	guard  *driver.Guard
-	value  []byte // buffer for the value being written, prefixed with its version
-	growth int64  // bytes that the next write may add to the server's memory
+	store   *store
+	client  *link                // connection to the primary
+	reader  *link                // connection to any node for stale reads; otherwise the same as the field `client`
+	active  atomic.Pointer[link] // link of the operation in flight, which the guard cuts on a timeout
+	guard   *driver.Guard
+	release func() // gives up the connections
+	value   []byte // buffer for the value being written, prefixed with its version
+	growth  int64  // bytes that the next write may add to the server's memory
 
 	ephemeral ephemeral
 	closing   sync.Once
@@ -202,10 +203,7 @@ func (s *session) disconnect(releaseKeys func() error) error {
 		s.ephemeral.keeping.Wait()
 		err = releaseKeys()
 		s.guard.Release()
-		s.client.Close()
-		if s.reader != s.client {
-			s.reader.Close()
-		}
+		s.release()
 	})
 	return err
 }
@@ -219,7 +217,9 @@ var background = context.Background()
 func (s *session) begin(ctx context.Context, over *link) error {
 	s.active.Store(over)
 	within := s.guard.Begin(ctx)
-	over.setContext(within)
+	if !over.shared {
+		over.setContext(within)
+	}
 	if within.Err() != nil {
 		return s.end(within.Err())
 	}

@@ -14,9 +14,10 @@ import (
 	"golang.org/x/sync/singleflight"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/sharedconn"
 )
 
-// store is a client of a primary and its replicas. Each session has its own connection.
+// store is a client of a primary and its replicas.
 type store struct {
 	driver.Incidents
 	setup          driver.Setup
@@ -25,6 +26,8 @@ type store struct {
 	copies         int64  // replicas that a write waits for
 	owners         string // prefix of the owner keys, which hold the session ID of each ephemeral key
 	counters       string // prefix of the sequence counters
+
+	connections sharedconn.Pool[links]
 
 	version  string
 	shared   *link           // connection to the primary, for keep-alives, subscriptions and cleaning
@@ -90,7 +93,7 @@ func (s *store) open(ctx context.Context) error {
 	if space, err := primary.space(s.replicaLimit); s.setup.External && err == nil && space.Limit > 0 {
 		s.memory = &memoryBudget{store: s}
 	}
-	s.shared, err = s.connect(ctx, primary.endpoint, func(context.Context, string) string {
+	s.shared, err = s.connect(ctx, primary.endpoint, smallBuffers, func(context.Context, string) string {
 		if !s.setup.External {
 			s.notifies.Store(false) // a restarted server has forgotten CONFIG SET
 		}
@@ -104,28 +107,13 @@ func (s *store) open(ctx context.Context) error {
 	return nil
 }
 
-// Session connects to the primary. For stale reads it also connects to a node chosen
-// round-robin.
+// Session opens a session on its own connections, or on shared ones.
 func (s *store) Session(ctx context.Context, number int) (driver.Session, error) {
-	client, err := s.connect(ctx, s.primary(), s.primaryAfter)
+	joined, release, err := s.connections.Join(ctx, s.setup, number, func(index int) (links, error) { return s.openLinks(ctx, index) })
 	if err != nil {
-		s.suspectPrimary()
 		return nil, classify(err)
 	}
-	opened := &session{store: s, client: client, reader: client}
-	if endpoints := s.setup.Endpoints; s.setup.Reads == driver.Stale && len(endpoints) > 1 {
-		for i := range endpoints {
-			if opened.reader, err = s.connect(ctx, endpoints[(number+i)%len(endpoints)], s.endpointAfter); err == nil {
-				break
-			}
-		}
-		if err != nil {
-			client.Close()
-			return nil, classify(err)
-		}
-	}
-	opened.client.report(true)
-	opened.reader.report(true)
+	opened := &session{store: s, client: joined.client, reader: joined.reader, release: release}
 	opened.guard = driver.NewGuard(s.setup.Timeout, func(bool) { opened.active.Load().cut() })
 	opened.ephemeral = ephemeral{session: opened, id: newID(), timeout: s.setup.Duration(driver.OptionSessionTimeout)}
 	opened.lifetime, opened.leave = context.WithCancel(background)

@@ -17,7 +17,7 @@ import (
 // Library describes go-zookeeper. Deployed servers grant the session timeout, or Guarantees rejects it.
 func (zookeeper) Library(setup driver.Setup) driver.Library {
 	return driver.Library{
-		Name:           clientlibrary.Name("go-zookeeper", "github.com/go-zookeeper/zk"),
+		Name:           libraryName(),
 		SessionTimeout: setup.Duration(driver.OptionSessionTimeout),
 	}
 }
@@ -100,3 +100,5 @@ func (c *libraryClient) Close() error {
 	c.conn.Close()
 	return nil
 }
+
+func libraryName() string { return clientlibrary.Name("go-zookeeper", "github.com/go-zookeeper/zk") }

@@ -21,7 +21,8 @@ import (
 // the same link.
 type session struct {
 	*link
-	handle bool // the session comes from Share, and does not own the link
+	handle bool   // the session does not own the link
+	leave  func() // gives up a link of the store's pool; nil otherwise
 	guard  *driver.Guard
 	queued atomic.Bool     // the operation in flight waits in the client library's queue
 	made   map[string]bool // parents known to exist
@@ -355,6 +356,9 @@ func (s *session) Sync(ctx context.Context) error {
 func (s *session) Close() error {
 	if s.handle {
 		s.guard.Release()
+		if s.leave != nil {
+			s.leave()
+		}
 		return nil
 	}
 	s.mu.Lock()

@@ -17,11 +17,12 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/clustertls"
 	"github.com/benchctl/benchctl/plugins/internal/rawsocket"
+	"github.com/benchctl/benchctl/plugins/internal/sharedconn"
 )
 
 const pollInterval = 50 * time.Millisecond
 
-// store holds the client settings for one ensemble. Each session has its own connection.
+// store holds the client settings for one ensemble.
 type store struct {
 	driver.Incidents
 	setup          driver.Setup
@@ -29,6 +30,7 @@ type store struct {
 	user, password string
 	acl            []zk.ACL // ACL of the znodes that sessions create
 	adminPort      int
+	connections    sharedconn.Pool[*session]
 	silent         sync.Map // the set of endpoints that sessions skip: see suspect
 	// transactionLimit is the maximum total size of the paths in one transaction, in
 	// bytes.
@@ -67,9 +69,18 @@ func (zookeeper) Open(ctx context.Context, setup driver.Setup) (driver.Store, er
 }
 
 // Session opens a session. Sessions are spread round-robin over the servers, and fail over
-// to the next server.
+// to the next server. If they share connections, each is a handle on a session of the pool.
 func (s *store) Session(ctx context.Context, thread int) (driver.Session, error) {
-	return s.session(ctx, thread)
+	if s.setup.Int(driver.OptionConnections) == 0 {
+		return s.session(ctx, thread)
+	}
+	owner, leave, err := s.connections.Join(ctx, s.setup, thread, func(index int) (*session, error) { return s.session(ctx, index) })
+	if err != nil {
+		return nil, err
+	}
+	handle := owner.newHandle()
+	handle.leave = leave
+	return handle, nil
 }
 
 func (s *store) session(ctx context.Context, first int) (*session, error) {

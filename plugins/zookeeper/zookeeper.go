@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/clustertls"
 	"github.com/benchctl/benchctl/plugins/internal/installed"
+	"github.com/benchctl/benchctl/plugins/internal/sharedconn"
 )
 
 const (
@@ -29,6 +30,8 @@ func Driver() driver.Driver { return zookeeper{} }
 
 type zookeeper struct{}
 
+func (zookeeper) SharesConnections() {}
+
 func (zookeeper) Info() driver.Info {
 	return driver.Info{
 		Name:    name,
@@ -41,6 +44,7 @@ func (zookeeper) Info() driver.Info {
 			{Name: "flush-delay", Type: driver.Duration, Default: "0s", Help: "how long a server waits for more writes to share an fsync (flushDelay)"},
 			{Name: "snap-count", Type: driver.Int, Default: "100000", Help: "number of transactions between snapshots (snapCount)"},
 			{Name: "tick-time", Type: driver.Duration, Default: "2s", Help: "base time unit of the servers' heartbeats and timeouts (tickTime)"},
+			sharedconn.Option(""),
 			{Name: driver.OptionSessionTimeout, Type: driver.Duration, Default: defaultSessionTimeout.String(), Help: "a session and its ephemeral keys expire this long after the client's last request or ping"},
 			{Name: optionConfig, Type: driver.String, Help: "any other line of the deployed servers' zoo.cfg, such as config.syncLimit=2 or config.commitLogCount=1000"},
 			clustertls.Option,
@@ -62,8 +66,14 @@ func (zookeeper) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gua
 		// A one-shot watch sees only the latest state when it is set again, not the
 		// intermediate changes.
 		WatchCoalesces: true,
+		ClientLibrary:  libraryName(),
 	}
 	err := cmp.Or(checkAddresses(setup), setup.CheckEndpoints(2181), setup.CheckExternal(name), clustertls.Check(name, setup), checkConfig(setup), setup.CheckQuorum(name), setup.CheckReads(name, driver.Linearizable, driver.Sequential))
+	if err != nil {
+		return g, err
+	}
+	// A connection is one ZooKeeper session, so ephemeral znodes would outlive the thread that owns them.
+	err = sharedconn.Declare(&g, setup, name, driver.CapabilityCreateEphemeral, driver.CapabilityEphemeralSequential, driver.CapabilityAbandon)
 	if err != nil {
 		return g, err
 	}

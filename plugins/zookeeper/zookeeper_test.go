@@ -93,6 +93,10 @@ func TestConformance(t *testing.T) {
 		setup.Reads = driver.Sequential
 		drivertest.Run(t, Driver(), setup, drivertest.EveryRead...)
 	})
+	t.Run("three nodes, shared connections", func(t *testing.T) {
+		t.Parallel()
+		drivertest.Run(t, Driver(), driver.Setup{Nodes: 3, Options: quick("config.syncLimit", "40", "connections", "2"), Reads: driver.Sequential})
+	})
 	// On an existing ensemble, each case ends with thousands of requests that evict its values. So
 	// this runs only the cases that treat such an ensemble differently.
 	t.Run("three existing nodes", func(t *testing.T) {

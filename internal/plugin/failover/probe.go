@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"math/bits"
 	"slices"
 	"sync"
@@ -45,6 +46,10 @@ func Open(ctx context.Context, d driver.Driver, setup driver.Setup, leader strin
 		return nil, errors.New("the cluster is external")
 	}
 	setup.Timeout = longestAttempt
+	if _, ok := d.(driver.ConnectionSharer); ok && setup.Int(driver.OptionConnections) > 0 { // each attempt needs a new connection
+		setup.Options = maps.Clone(setup.Options)
+		setup.Options[driver.OptionConnections] = "0"
+	}
 	guarantees, err := d.Guarantees(ctx, setup)
 	if err != nil {
 		return nil, err

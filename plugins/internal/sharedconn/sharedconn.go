@@ -9,10 +9,13 @@ import (
 
 const maxConnections = 10_000
 
-// Option is the declaration of driver.OptionConnections.
-var Option = driver.Option{
-	Name: driver.OptionConnections, Type: driver.Int, Default: "0",
-	Help: "number of connections shared by all threads; 0: one connection per thread",
+// Option declares driver.OptionConnections. Its default must be "" in a driver that was released without
+// the option, and otherwise stay as it was released: a history would take any other for a change of the setup.
+func Option(byDefault string) driver.Option {
+	return driver.Option{
+		Name: driver.OptionConnections, Type: driver.Int, Default: byDefault,
+		Help: "number of connections shared by all threads; 0, the default: one connection per thread",
+	}
 }
 
 // Declare validates the option. If sessions share connections, it states so in g, and adds the
