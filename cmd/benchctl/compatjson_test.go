@@ -39,6 +39,7 @@ func TestCompatJSONCommands(t *testing.T) {
 		"2021348d.db":     releaseFile(t, "2021348d", "archive.db"),
 		"c8679020.db":     releaseFile(t, "c8679020", "archive.db"),
 		"67b6055a.db":     releaseFile(t, "67b6055a", "archive.db"),
+		"ebc548c9.db":     releaseFile(t, "ebc548c9", "archive.db"),
 		"experiment.yaml": []byte("name: e\nstores: memory\nsetups: [{nodes: 1}]\nworkloads: [lock]\n"),
 	} {
 		if err := os.WriteFile(filepath.Join(dir, name), content, 0o600); err != nil {
@@ -93,6 +94,14 @@ func TestCompatJSONCommands(t *testing.T) {
 		"report experiment:1 --archive 67b6055a.db",
 		"report experiment:3 --archive 67b6055a.db",
 		"report experiment:8 --archive 67b6055a.db",
+		"experiments --archive ebc548c9.db",
+		"show 38 --archive ebc548c9.db",
+		"report experiment:2 --archive ebc548c9.db",
+		"report experiment:3 --archive ebc548c9.db",
+		"report experiment:7 --archive ebc548c9.db",
+		"compare 1 2 --archive ebc548c9.db",
+		"history experiment:3,4 --archive ebc548c9.db",
+		"history experiment:9 --archive ebc548c9.db",
 	} {
 		documents[line] = []byte(s.must(t, "benchctl "+line+" --json"))
 	}
