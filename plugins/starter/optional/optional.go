@@ -252,6 +252,9 @@ func (mystore) Commands() []driver.Command {
 	return nil
 }
 
+// ConnectionSharer: let all sessions share as many connections as the option `connections` says.
+func (mystore) SharesConnections() {}
+
 // LibraryOpener: open clients as an application would, so that a sizing can show their failover.
 func (mystore) Library(setup driver.Setup) driver.Library {
 	return driver.Library{Name: "the library's name and version"}

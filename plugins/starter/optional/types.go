@@ -23,6 +23,7 @@ var (
 		driver.MetricsProvider
 		driver.Profiler
 		driver.LibraryOpener
+		driver.ConnectionSharer
 	} = mystore{}
 	_ driver.LibraryMember = (*libraryClient)(nil)
 	_ interface {
