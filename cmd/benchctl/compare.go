@@ -229,6 +229,7 @@ func (a *app) compare(ctx context.Context, q results.Query, args []string, f com
 	}
 	a.warnOfUnmatched(ctx, from, r.Missing)
 	a.warnOfAbsentMetrics(r.Differences, q.Criteria.Metrics)
+	noteAge(r.Verdict, r.Until)
 	switch {
 	case f.asJSON:
 		err = r.AddSearches(ctx, from, q)

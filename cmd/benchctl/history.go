@@ -96,6 +96,7 @@ func (a *app) history(ctx context.Context, words []string, criteria comparison.C
 	if err != nil {
 		return err
 	}
+	noteAge(h.Verdict, h.Until)
 	a.setAcceptCommands(h.History, criteria)
 	for _, c := range h.Changes {
 		if c.ExtraMetric != "" {

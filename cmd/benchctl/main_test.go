@@ -36,6 +36,7 @@ import (
 
 func TestMain(m *testing.M) {
 	network.Main()
+	fixCalendar()
 	if !testenv.Alone() { // concurrent tests can stall a host for seconds
 		hostcheck.StallLimit = agent.Silence
 		hostcheck.FaultStallLimit = agent.Silence

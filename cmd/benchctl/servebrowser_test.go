@@ -121,14 +121,15 @@ func TestTheArchiveInABrowser(t *testing.T) {
 		}
 		do(t, zone("Asia/Tokyo"), chromedp.Navigate(address))
 		defer do(t, zone(""))
-		at, err := time.Parse(time.DateTime, utc)
-		if there := evaluated[string](ctx, t, first); err != nil || there != at.Add(9*time.Hour).Format(time.DateTime) {
-			t.Errorf("%s UTC is %s in Tokyo, %v", utc, there, err)
+		if again := evaluated[string](ctx, t, first); again != utc {
+			t.Errorf("the server's time is %s in Tokyo, want %s", again, utc)
 		}
 		do(t, chromedp.Focus(".zone button"), chromedp.KeyEvent(" "))
-		if again := evaluated[string](ctx, t, first); again != utc {
-			t.Errorf("in UTC it is %s, want %s", again, utc)
+		at, err := time.Parse(time.DateTime, utc)
+		if there := evaluated[string](ctx, t, first); err != nil || there != at.Add(9*time.Hour).Format(time.DateTime)+" UTC+09:00" {
+			t.Errorf("%s UTC is %s in Tokyo, %v", utc, there, err)
 		}
+		do(t, chromedp.KeyEvent(" "))
 	})
 	t.Run("without scripts", func(t *testing.T) {
 		do(t, scripts(false), chromedp.Navigate(address+"compare?select=store:memory"))

@@ -72,8 +72,12 @@ func calendarTicks(of scale) [][]tick {
 			continue
 		}
 		var ticks []tick
-		for t := step.floor(dateOf(of.low)); float64(t.Unix()) <= of.high; t = t.AddDate(0, step.months, step.days).Add(step.clock) {
-			if at := float64(t.Unix()); at >= of.low {
+		// The steps are counted on a wall clock without daylight saving time, so that all ticks are round.
+		last := inZone(dateOf(of.high), time.UTC)
+		for t := step.floor(inZone(dateOf(of.low), time.UTC)); !t.After(last); t = t.AddDate(0, step.months, step.days).Add(step.clock) {
+			local := inZone(t, time.Local)
+			skipped := step.clock > 0 && local.Hour() != t.Hour()
+			if at := float64(local.Unix()); at >= of.low && at <= of.high && !skipped {
 				ticks = append(ticks, tick{at, t.Format(step.layout(t, len(ticks) == 0))})
 			}
 		}
@@ -85,5 +89,10 @@ func calendarTicks(of scale) [][]tick {
 	return lists
 }
 
-// dateOf converts a value of the unit [Date] to a time in UTC.
-func dateOf(seconds float64) time.Time { return time.Unix(int64(math.Floor(seconds)), 0).UTC() }
+// dateOf converts a value of the unit [Date] to local time.
+func dateOf(seconds float64) time.Time { return time.Unix(int64(math.Floor(seconds)), 0) }
+
+// inZone returns the time at which a clock in another zone shows the same as t.
+func inZone(t time.Time, zone *time.Location) time.Time {
+	return time.Date(t.Year(), t.Month(), t.Day(), t.Hour(), t.Minute(), t.Second(), 0, zone)
+}

@@ -21,7 +21,7 @@ const (
 	// Factor is a ratio that is shown as a factor of at least 1 in both directions: 0.5 is 2×. A
 	// label must give the direction.
 	Factor
-	Date // seconds since 1970; an x axis gets calendar ticks in UTC
+	Date // seconds since 1970; an x axis gets calendar ticks in local time
 )
 
 // measured formats a measured value.

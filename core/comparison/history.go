@@ -211,5 +211,5 @@ func (l *Workload) History(margin float64) *History {
 	return h
 }
 
-// Date formats a time in UTC, as precisely as the history's length requires.
+// Date formats a time in local time, as precisely as the history's length requires.
 func (h *History) Date(t time.Time) string { return h.analysis.Date(t) }

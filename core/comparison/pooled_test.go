@@ -62,7 +62,7 @@ func TestWarnsOfMixedExperiments(t *testing.T) {
 		r.Experiment, r.Started = int64(i/3), time.Date(2026, 3, 1+20*(i/3), 12, 0, 0, 0, time.UTC)
 		records = append(records, r)
 	}
-	const want = "runs from up to 2 experiments are pooled in 1 row (started 2026-03-01 12:00 to 2026-03-21 12:00 UTC)"
+	const want = "runs from up to 2 experiments are pooled in 1 row (started 2026-03-01 12:00 UTC to 2026-03-21 12:00 UTC)"
 	if got := warnings(t, records); len(got) != 1 || !strings.HasPrefix(got[0], want) {
 		t.Errorf("%q", got)
 	}

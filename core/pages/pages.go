@@ -24,6 +24,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/values/input"
 	"github.com/benchctl/benchctl/internal/values/secret"
@@ -91,7 +92,7 @@ var pagesHTML string
 //go:embed static
 var static embed.FS
 
-var templates = template.Must(report.Template().Funcs(template.FuncMap{"time": timeOf}).Parse(pagesHTML))
+var templates = template.Must(report.Template().Funcs(template.FuncMap{"time": timeOf, "zone": currentZone}).Parse(pagesHTML))
 
 // Handler returns the HTTP handler. Its background work stops when ctx is cancelled.
 func (s *Server) Handler(ctx context.Context) http.Handler {
@@ -292,10 +293,11 @@ func execute(w io.Writer, name string, of any) error {
 	return err
 }
 
-// timeOf formats a time in UTC, as the page footer states. Scripts add the reader's local time.
+func currentZone() string { return calendar.Zone(time.Now()) }
+
+// timeOf formats a time in the server's time zone, which selections use too. Scripts add the reader's time.
 func timeOf(at time.Time) template.HTML {
-	at = at.UTC()
-	return template.HTML(fmt.Sprintf(`<time datetime="%s">%s</time>`, at.Format(time.RFC3339), at.Format(time.DateTime)))
+	return template.HTML(fmt.Sprintf(`<time datetime="%s">%s</time>`, at.UTC().Format(time.RFC3339), at.Local().Format(time.DateTime)))
 }
 
 // static serves the style sheets, scripts and icon.

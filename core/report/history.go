@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -36,7 +37,11 @@ func (t Terminal) PrintHistory(w io.Writer, h History) error {
 
 // WriteMarkdown prints the history as Markdown.
 func (h History) WriteMarkdown(w io.Writer) error {
-	return h.document(shortList).Write(w, document.Markdown)
+	doc := h.document(shortList)
+	if len(h.Series) > 0 { // a job's summary is read in other time zones
+		doc.Add(document.Paragraph("Dates are in " + calendar.Zones(h.From, h.Until) + "."))
+	}
+	return doc.Write(w, document.Markdown)
 }
 
 // document returns the history. `limit` chooses the items of a list that may be long.

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
@@ -144,7 +145,7 @@ func namedOverTime(t *overtime.Table, rows []int) Named {
 }
 
 func overTimeCaption(t *overtime.Table, shown int) string {
-	text := "Each line has the figures of one experiment's own answer" + phrase.If(t.Reference != "", ", with confidence intervals") + ". Dates are in UTC"
+	text := "Each line has the figures of one experiment's own answer" + phrase.If(t.Reference != "", ", with confidence intervals") + ". Dates are in " + calendar.Zones(t.Rows[0].Started, t.Newest().Started)
 	if versions := t.Rows[0].Marker(); versions != "" && !t.OfSizings() {
 		text += ". The first has " + versions
 	}

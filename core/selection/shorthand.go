@@ -139,11 +139,11 @@ func (x *expander) scanTerm() (key string, values []value, keyed, ok bool) {
 	}
 	if rest, found := strings.CutPrefix(x.scan.rest, ":"); found {
 		x.scan.rest = rest
-		values, err = x.scan.values()
+		values, err = x.scan.values(key)
 		return key, values, true, err == nil
 	}
 	x.scan.rest = before
-	values, err = x.scan.alternatives()
+	values, err = x.scan.alternatives("")
 	return "", values, false, err == nil && !slices.ContainsFunc(values, func(v value) bool { return v.regexp })
 }
 

@@ -87,7 +87,7 @@ func (t *translation) term() error {
 		return t.operator(key, plain)
 	}
 	t.rest = t.rest[1:]
-	values, err := t.values()
+	values, err := t.values(key)
 	if err != nil {
 		return fmt.Errorf("%s: %w", key, err)
 	}
@@ -290,15 +290,15 @@ func words() []string {
 
 // values parses the values after a colon: either comma-separated, or in parentheses and
 // separated by OR.
-func (t *translation) values() ([]value, error) {
+func (t *translation) values(key string) ([]value, error) {
 	if !strings.HasPrefix(t.rest, "(") {
-		return t.alternatives()
+		return t.alternatives(key)
 	}
 	t.rest = t.rest[1:]
 	var all []value
 	for {
 		t.rest = strings.TrimLeftFunc(t.rest, unicode.IsSpace)
-		some, err := t.alternatives()
+		some, err := t.alternatives(key)
 		if err != nil {
 			return nil, err
 		}
@@ -316,10 +316,10 @@ func (t *translation) values() ([]value, error) {
 	}
 }
 
-func (t *translation) alternatives() ([]value, error) {
+func (t *translation) alternatives(key string) ([]value, error) {
 	var all []value
 	for {
-		v, err := t.value()
+		v, err := t.value(key)
 		if err != nil {
 			return nil, err
 		}
@@ -332,7 +332,13 @@ func (t *translation) alternatives() ([]value, error) {
 	}
 }
 
-func (t *translation) value() (value, error) {
+func (t *translation) value(key string) (value, error) {
+	if takesDates(key) {
+		if date := spacedDate.FindString(t.rest); date != "" {
+			t.rest = t.rest[len(date):]
+			return value{text: date, plain: true}, nil
+		}
+	}
 	if strings.HasPrefix(t.rest, "/") {
 		end := endOfRegexp(t.rest)
 		if end < 0 {

@@ -3,6 +3,7 @@ package selection
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -107,7 +108,7 @@ func (v value) meaning(key string) (s span, ranged bool, err error) {
 	if known := ValuesOfKey(key); known != nil && !slices.Contains(known, v.text) {
 		return s, false, fmt.Errorf("%s:%s: %s must be one of %s%s", key, v.text, key, strings.Join(known, ", "), spelling.Meant(v.text, known))
 	}
-	if key == Started || key == Since || key == Until {
+	if takesDates(key) {
 		s, err = dates(key, v.text)
 		return s, true, err
 	}
@@ -136,6 +137,19 @@ type span struct{ from, to quantity }
 type quantity struct {
 	unit unit
 	size float64
+	// wallClock marks a reading of the local clock, whose size is counted as if that clock showed UTC. It
+	// is no instant, because daylight saving time skips some readings, even midnight, and repeats others.
+	wallClock bool
+}
+
+// sizeLike returns the size of q in a form that can be compared with that of another quantity.
+func (q quantity) sizeLike(other quantity) float64 {
+	if q.wallClock || !other.wallClock {
+		return q.size
+	}
+	at := time.UnixMilli(int64(math.Round(1000 * q.size)))
+	_, offset := at.Zone()
+	return momentOf(at.Add(time.Duration(offset) * time.Second)).size
 }
 
 type unit int
@@ -152,10 +166,10 @@ func (q quantity) known() bool { return q.unit != none }
 // quantityOf parses a number, a duration or an RFC 3339 timestamp.
 func quantityOf(text string) quantity {
 	if n, err := strconv.ParseFloat(text, 64); err == nil {
-		return quantity{number, n}
+		return quantity{unit: number, size: n}
 	}
 	if d, err := time.ParseDuration(text); err == nil {
-		return quantity{duration, d.Seconds()}
+		return quantity{unit: duration, size: d.Seconds()}
 	}
 	if at, err := time.Parse(time.RFC3339Nano, text); err == nil {
 		return momentOf(at)
@@ -163,73 +177,20 @@ func quantityOf(text string) quantity {
 	return quantity{}
 }
 
-func momentOf(at time.Time) quantity { return quantity{moment, float64(at.UnixMilli()) / 1000} }
+func momentOf(at time.Time) quantity {
+	return quantity{unit: moment, size: float64(at.UnixMilli()) / 1000}
+}
 
 func (s span) holds(value string) bool { return s.contains(quantityOf(value)) }
 
 func (s span) contains(q quantity) bool {
 	unit := cmp.Or(s.from.unit, s.to.unit)
-	return q.unit == unit && (!s.from.known() || q.size >= s.from.size) && (!s.to.known() || q.size <= s.to.size)
+	return q.unit == unit && (!s.from.known() || q.sizeLike(s.from) >= s.from.size) && (!s.to.known() || q.sizeLike(s.to) <= s.to.size)
 }
 
 func (s span) ordered(key, text string) error {
-	if s.from.known() && s.to.known() && s.from.size > s.to.size {
+	if s.from.known() && s.to.known() && s.from.sizeLike(s.to) > s.to.sizeLike(s.from) {
 		return fmt.Errorf("range %s:%s ends before it begins: write the lower bound first", key, text)
 	}
 	return nil
-}
-
-// dates parses a condition on the start time: a date, a timestamp or a range.
-func dates(key, text string) (s span, err error) {
-	from, to, ranged := strings.Cut(text, "..")
-	switch {
-	case key == Since && !ranged:
-		to = ""
-	case key == Until && !ranged:
-		from, to = "", text
-	case key == Started && !ranged:
-		to = text
-	case key == Started && (from != "" || to != ""):
-	default:
-		return s, fmt.Errorf("%s:%s: write a date, such as %s:2026-01-31 or %s:2026-01-31T15:04", key, text, key, key)
-	}
-	for _, end := range []struct {
-		text string
-		q    *quantity
-		last bool
-	}{{from, &s.from, false}, {to, &s.to, true}} {
-		if end.text == "" {
-			continue
-		}
-		first, next, ok := dateOf(end.text)
-		if !ok {
-			return s, fmt.Errorf("%s:%s: invalid date %q: want a value such as 2026-01-31, 2026-01-31T15:04 or 30d", key, text, end.text)
-		}
-		*end.q = momentOf(first)
-		if end.last {
-			*end.q = momentOf(next.Add(-time.Millisecond)) // the archive's resolution is 1 ms
-		}
-	}
-	return s, s.ordered(key, text)
-}
-
-// dateOf parses a year, month, day or time in the local time zone. It returns the start of
-// that period and the start of the next period.
-func dateOf(text string) (first, next time.Time, ok bool) {
-	for _, form := range []struct {
-		layout string
-		next   func(time.Time) time.Time
-	}{
-		{"2006", func(t time.Time) time.Time { return t.AddDate(1, 0, 0) }},
-		{"2006-01", func(t time.Time) time.Time { return t.AddDate(0, 1, 0) }},
-		{"2006-01-02", func(t time.Time) time.Time { return t.AddDate(0, 0, 1) }},
-		{"2006-01-02T15:04", func(t time.Time) time.Time { return t.Add(time.Minute) }},
-		{"2006-01-02T15:04:05", func(t time.Time) time.Time { return t.Add(time.Second) }},
-		{time.RFC3339Nano, func(t time.Time) time.Time { return t.Add(time.Millisecond) }},
-	} {
-		if at, err := time.ParseInLocation(form.layout, text, time.Local); err == nil {
-			return at, form.next(at), true
-		}
-	}
-	return first, next, false
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/average"
+	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/sizing"
 )
@@ -27,14 +28,14 @@ func figure(title, shows string, l *comparison.Workload) chart.Figure {
 		Title:      title,
 		Subtitle:   shows,
 		Conditions: []string{describeTestbed(l)},
-		Caption:    slices.Concat([]string{fmt.Sprintf("%s · %s · %s (UTC)", l.Ref(), format.Count(l.Compared, "run"), describeDates(l))}, sources(l), l.Guarantees, l.Verified),
+		Caption:    slices.Concat([]string{fmt.Sprintf("%s · %s · %s (%s)", l.Ref(), format.Count(l.Compared, "run"), describeDates(l), calendar.Zones(l.From, l.Until))}, sources(l), l.Guarantees, l.Verified),
 	}
 }
 
-// describeDates returns the days of the runs, in UTC.
+// describeDates returns the days of the runs, in local time.
 func describeDates(l *comparison.Workload) string {
-	first := l.From.UTC().Format(time.DateOnly)
-	last := l.Until.UTC().Format(time.DateOnly)
+	first := l.From.Local().Format(time.DateOnly)
+	last := l.Until.Local().Format(time.DateOnly)
 	if first == last {
 		return first
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/values/average"
+	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
 )
@@ -75,7 +76,7 @@ func historyAxisOf(h *comparison.History, key string, series []*comparison.Histo
 		p := &a.places[i]
 		switch a.index[p.value] = i; {
 		case a.timed():
-			p.name = strings.TrimSuffix(h.Date(p.first), " UTC")
+			p.name = strings.TrimSuffix(h.Date(p.first), " "+calendar.Zone(p.first))
 		case p.value == "":
 			p.name = "none"
 		case p.value == "none" && unset:
@@ -148,23 +149,26 @@ func (a *historyAxis) restricted(places []int) *chart.Axis {
 
 // label names the axis. For a calendar, it gives the date or the year that the ticks omit.
 func (a *historyAxis) label() string {
-	switch {
-	case !a.timed():
+	if !a.timed() {
 		return selection.Short(a.key) + ", in order of first measurement"
+	}
+	first, last := a.places[0].first.Local(), a.places[len(a.places)-1].first.Local()
+	zone := " (" + calendar.Zones(first, last) + ")"
+	switch {
 	case !a.calendar && a.key == "run":
-		return "runs in time order (UTC)"
+		return "runs in time order" + zone
 	case !a.calendar:
-		return "results in time order, evenly spaced (UTC)"
+		return "results in time order, evenly spaced" + zone
 	}
 	layout := "2006"
 	if a.length() < 7*24*time.Hour {
-		layout = "2 Jan 2006"
+		layout = calendar.DayLayout
 	}
-	from, until := a.places[0].first.UTC().Format(layout), a.places[len(a.places)-1].first.UTC().Format(layout)
+	from, until := first.Format(layout), last.Format(layout)
 	if from != until {
 		from += " to " + until
 	}
-	return from + " (UTC)"
+	return from + zone
 }
 
 // meaning says what a point of the chart is.

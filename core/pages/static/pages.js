@@ -1,34 +1,38 @@
 // Progressive enhancements: local times, selection autocomplete, copy buttons and live charts.
 // All pages work without this script.
 
-// The server writes times in UTC. A button switches between UTC and local time, and the browser
-// remembers the choice.
+// The server writes times in its own time zone, in which it also reads selections. A button switches
+// to the reader's time, and the browser remembers the choice. Those times name their offset, so that
+// they still select the right runs.
 const times = [...document.querySelectorAll("time")];
 const zone = document.querySelector(".zone");
-const here = Intl.DateTimeFormat().resolvedOptions().timeZone ?? "";
-if (times.length && zone && here !== "UTC") {
-  const inUTC = times.map((time) => time.textContent);
-  const two = (n) => String(n).padStart(2, "0");
-  const local = (at) => `${at.getFullYear()}-${two(at.getMonth() + 1)}-${two(at.getDate())} ${two(at.getHours())}:${two(at.getMinutes())}:${two(at.getSeconds())}`;
+const two = (n) => String(n).padStart(2, "0");
+const wallClock = (at) => `${at.getFullYear()}-${two(at.getMonth() + 1)}-${two(at.getDate())} ${two(at.getHours())}:${two(at.getMinutes())}:${two(at.getSeconds())}`;
+if (zone && times.some((time) => time.textContent !== wallClock(new Date(time.dateTime)))) {
+  const here = Intl.DateTimeFormat().resolvedOptions().timeZone ?? "your time zone";
+  const served = times.map((time) => time.textContent);
+  const servedZone = zone.textContent;
+  const offset = (minutes) => `UTC${minutes > 0 ? "-" : "+"}${two(Math.floor(Math.abs(minutes) / 60))}:${two(Math.abs(minutes) % 60)}`;
   const button = document.createElement("button");
   button.type = "button";
-  const write = (utc) => {
+  const write = (local) => {
     times.forEach((time, i) => {
-      const mine = local(new Date(time.dateTime));
-      time.textContent = utc ? inUTC[i] : mine;
-      time.title = utc ? `${mine} ${here}` : inUTC[i];
+      const at = new Date(time.dateTime);
+      const mine = `${wallClock(at)} ${offset(at.getTimezoneOffset())}`;
+      time.textContent = local ? mine : served[i];
+      time.title = local ? served[i] : mine;
     });
-    zone.firstChild.textContent = utc ? "Times are in UTC. " : `Times are in ${here}. `;
-    button.textContent = utc ? `Show them in ${here}` : "Show them in UTC";
+    zone.firstChild.textContent = local ? `Times are in ${here}. ` : `${servedZone} `;
+    button.textContent = local ? "Show the server's times" : `Show times in ${here}`;
   };
-  let utc = localStorage.getItem("utc") === "yes";
+  let local = localStorage.getItem("localTimes") === "yes";
   button.addEventListener("click", () => {
-    utc = !utc;
-    localStorage.setItem("utc", utc ? "yes" : "no");
-    write(utc);
+    local = !local;
+    localStorage.setItem("localTimes", local ? "yes" : "no");
+    write(local);
   });
   zone.append(button);
-  write(utc);
+  write(local);
 }
 
 // Autocomplete selections from the keys and values in the archive.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
@@ -88,11 +89,11 @@ func countNewest(n int) string {
 
 // period formats two times, and names a month that they share only once.
 func (h *History) period(from, until time.Time) string {
-	from, until = from.UTC(), until.UTC()
+	from, until = from.Local(), until.Local()
 	switch {
 	case h.Date(from) == h.Date(until):
 		return h.Date(from)
-	case dateLayout(h.From, h.Until) != DayLayout || from.Year() != until.Year():
+	case dateLayout(h.From, h.Until) != calendar.DayLayout || from.Year() != until.Year():
 		return h.Date(from) + " to " + h.Date(until)
 	case from.Month() == until.Month():
 		return from.Format("2") + " to " + h.Date(until)

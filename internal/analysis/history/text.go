@@ -9,12 +9,10 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
-
-// DayLayout formats a date.
-const DayLayout = "2 Jan 2006"
 
 // dateLayout returns the layout for the times in a period. It always has the year, so that a saved
 // report or chart stays unambiguous.
@@ -22,15 +20,18 @@ func dateLayout(from, until time.Time) string {
 	const fewDays = 72 * time.Hour
 	switch span := until.Sub(from); {
 	case span < time.Hour:
-		return DayLayout + " 15:04:05 UTC"
+		return calendar.DayLayout + " 15:04:05"
 	case span < fewDays:
-		return DayLayout + " 15:04 UTC"
+		return calendar.DayLayout + " 15:04"
 	}
-	return DayLayout
+	return calendar.DayLayout
 }
 
-// Date formats a time in UTC, as precisely as the history's length requires.
-func (h *History) Date(t time.Time) string { return t.UTC().Format(dateLayout(h.From, h.Until)) }
+// Date formats a time in local time, as precisely as the history's length requires.
+func (h *History) Date(t time.Time) string {
+	layout := dateLayout(h.From, h.Until)
+	return t.Local().Format(layout) + phrase.If(layout != calendar.DayLayout, " "+calendar.Zone(t))
+}
 
 // describe writes the sentences of a history.
 func (h *History) describe() {

@@ -12,8 +12,8 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/matrix"
+	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
@@ -269,20 +269,20 @@ func (s Setup) String() string {
 
 // ShortDate is like [Table.Date], without a year that all rows share.
 func (t *Table) ShortDate(row int) string {
-	year := t.Rows[0].Started.UTC().Year()
-	if year != t.Newest().Started.UTC().Year() {
+	year := t.Rows[0].Started.Local().Year()
+	if year != t.Newest().Started.Local().Year() {
 		return t.Date(row)
 	}
 	return strings.Replace(t.Date(row), " "+strconv.Itoa(year), "", 1)
 }
 
-// Date formats the start of a row in UTC. It has the time of day only if two rows share a day.
+// Date formats the start of a row in local time. It has the time of day only if two rows share a day.
 func (t *Table) Date(row int) string {
-	layout := history.DayLayout
+	layout := calendar.DayLayout
 	for i := 1; i < len(t.Rows); i++ {
-		if t.Rows[i].Started.UTC().Format(time.DateOnly) == t.Rows[i-1].Started.UTC().Format(time.DateOnly) {
-			layout = history.DayLayout + " 15:04"
+		if t.Rows[i].Started.Local().Format(time.DateOnly) == t.Rows[i-1].Started.Local().Format(time.DateOnly) {
+			layout = calendar.DayLayout + " 15:04"
 		}
 	}
-	return t.Rows[row].Started.UTC().Format(layout)
+	return t.Rows[row].Started.Local().Format(layout)
 }

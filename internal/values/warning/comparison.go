@@ -53,7 +53,7 @@ var (
 	})
 	MixedExperiments = define(Kind{
 		Code: "mixed-experiments", Scope: run, Severity: note,
-		Template: "runs from up to {experiments} experiments are pooled in {rows} (started {from} to {until} UTC)",
+		Template: "runs from up to {experiments} experiments are pooled in {rows} (started {from} UTC to {until} UTC)",
 		Meaning:  "Runs of several experiments have the same settings, so they form one series.",
 		Effect:   "Changes to the machine between the experiments widen the spread.",
 		Remedy:   "Select one experiment by its number.",
