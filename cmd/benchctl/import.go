@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"slices"
 	"strings"
@@ -137,8 +138,21 @@ func (a *app) readImport(ctx context.Context, files []string, as exchange.Format
 		}
 	}
 	runs, warnings, err := importer.Runs()
-	report.Notes(a.stderr, "!", warnings)
+	report.Notes(a.stderr, "!", append(warnings, unversionedWarnings(runs, archived)...))
 	return runs, err
+}
+
+// unversionedWarnings names the imported workloads that are unknown, although the archive has a
+// workload of the same name.
+func unversionedWarnings(runs []archive.External, archived map[string]record.Workload) (warnings []string) {
+	for _, w := range workloadsOf(runs) {
+		for _, ref := range slices.Sorted(maps.Keys(archived)) {
+			if w.Version == 0 && archived[ref].Name == w.Name && archived[ref].Version > 0 {
+				warnings = append(warnings, fmt.Sprintf("the results of %s will not be compared with measured runs of %s: if that is their workload, write %[2]s", w.Name, ref))
+			}
+		}
+	}
+	return warnings
 }
 
 func addImportFile(importer *exchange.Importer, file string, as exchange.Format, source string) error {

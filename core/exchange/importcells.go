@@ -141,6 +141,8 @@ func (r *cellReader) date(column string) time.Time {
 		r.warnOnce("future dates", "%s %s is in the future, so the run will count as the newest", column, input.Quote(r.row[column]))
 	case assumedUTC:
 		r.warnOnce("times without a zone", "%s %s has no time zone; such times are read as UTC", column, input.Quote(r.row[column]))
+	case !strings.Contains(r.row[column], ":") && t.Local().Day() != t.Day():
+		r.warnOnce("dates without a time", "%s %s is read as midnight in UTC, so it is shown and selected as %s in local time", column, input.Quote(r.row[column]), t.Local().Format(time.DateOnly))
 	}
 	return t
 }

@@ -33,6 +33,7 @@ type collector struct {
 
 	masker    secret.Cache
 	workloads map[string]record.Workload // keyed by the workload reference as written in the rows
+	parts     map[string][]part          // by workload and parameters
 	runs      []*importedRun
 	groups    map[groupKey]*repeats
 	uids      map[string]groupKey // the group of each run that keeps its UID
@@ -81,6 +82,7 @@ func (im *Importer) newCollector(file string) *collector {
 	return &collector{
 		Importer: im, file: file, once: map[string]bool{}, workloads: map[string]record.Workload{},
 		groups: map[groupKey]*repeats{}, uids: map[string]groupKey{}, rows: map[rowKey]rowState{}, warmup: map[phaseKey]bool{},
+		parts: map[string][]part{},
 	}
 }
 
@@ -192,6 +194,7 @@ func (c *collector) all(origin record.Origin) ([]archive.External, error) {
 			}
 			r.Copied, r.UID = r.UID, uidOf(content, seen[digest])
 		}
+		c.completeParts(r)
 		addImportWarnings(&r.Run, origin, r.threadsUnknown)
 		if r.threadsUnknown {
 			for i := range r.Summaries {

@@ -24,6 +24,9 @@ var ErrGiven = errors.New("invalid import")
 // Loads finds a workload by its name or by name@version.
 type Loads func(ref string) (record.Workload, bool)
 
+// convertToCSV is the advice for a file that may be the output of another load tool.
+const convertToCSV = "write another tool's results as CSV, with a header row such as store,op,throughput; see docs/format/export.md"
+
 // maxWarnings is how many warnings of one kind an import reports.
 const maxWarnings = 10
 
@@ -162,7 +165,7 @@ func (im *Importer) Runs() (runs []archive.External, warnings []string, err erro
 			err = c.readBenchfmt(f.text)
 		}
 		if err == nil && len(c.runs) == 0 {
-			err = errkind.Errorf(ErrGiven, "%s has no results in %s format: see docs/format/export.md", f.name, f.format)
+			err = errkind.Errorf(ErrGiven, "%s has no results in %s format: %s", f.name, f.format, convertToCSV)
 		}
 		if err != nil {
 			return nil, nil, err

@@ -199,7 +199,7 @@ const basic = "store,op,throughput"
 // rejected lists invalid files as name, content and expected error prefix.
 var rejected = [][3]string{
 	{"empty", "", "a.csv has no results in csv format"},
-	{"one-word", strings.Repeat("x", 5000), `a.csv: found no header row such as store,op,throughput; the file begins with "xxx`},
+	{"one-word", strings.Repeat("x", 5000), `a.csv: found no header row; the file begins with "xxx`},
 	{"misspelled-column", "store,opps\netcd,1\n", `a.csv:1: unknown column "opps" (did you mean ops?): `},
 	{"column-twice", "store,op,OP\netcd,set,get\n", `a.csv:1: column "OP" appears twice`},
 	{"unknown-dimension", basic + ",payload\ns,get,5,1\ns,get,9,2\n", `a.csv:3: this row differs from an earlier row in the unknown column "payload"`},

@@ -101,7 +101,7 @@ func (c *collector) readBenchfmt(text []byte) error {
 			cause, _, _ := strings.Cut(r.Msg, " of unit ") // the rest of the message quotes input of any length
 			c.warn("skipped lines", "%s:%d: skipped a line that is not a benchmark result (%.80s)", c.file, c.line, cause)
 			if malformed == nil {
-				malformed = at(c.file, c.line, fmt.Errorf("invalid benchmark result (%.80s), and the file has no valid one", cause))
+				malformed = at(c.file, c.line, fmt.Errorf("invalid benchmark result (%.80s), and the file has no valid one: %s", cause, convertToCSV))
 			}
 		case *benchfmt.Result:
 			if err := c.takeResult(r, names, omitted); err != nil {

@@ -232,7 +232,7 @@ func (c *collector) readCSV(text []byte) error {
 		if len(first) == 0 {
 			return nil
 		}
-		return inFile(c.file, fmt.Errorf("found no header row such as store,op,throughput; the file begins with %s", input.Quote(string(first))))
+		return inFile(c.file, fmt.Errorf("found no header row; the file begins with %s: %s", input.Quote(string(first)), convertToCSV))
 	}
 	columns, err := header.columns()
 	if err != nil {
