@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
@@ -51,6 +52,24 @@ func (s *Summary) comparesSetups(l *Workload) bool {
 	sequential := func(r *Run) bool { return r.planned != nil || r.adaptive > 0 && r.budget == 0 }
 	fixed := func(r *Row) bool { return r.fixedRate(r.Phase, r.Group) > 0 && l.ranks(r.part()) }
 	return !slices.ContainsFunc(l.Runs, sequential) && (!m.definition().Additive || !slices.ContainsFunc(l.Rows, fixed))
+}
+
+// variesOwnSettings reports whether a store has several versions, or varies a setting of its own
+// without a value that all stores share. Other stores that happen to agree in it have no setup
+// that this store lacks.
+func (d *Differences) variesOwnSettings() bool {
+	if slices.Contains(d.Keys, "store-version") { // equal versions of two stores are a coincidence
+		return true
+	}
+	own := slices.DeleteFunc(withoutKeys(d.Keys, followsNodes...), func(name string) bool {
+		key, _ := selection.Lookup(name)
+		given := strings.HasPrefix(name, selection.EnvPrefix) || strings.HasPrefix(name, selection.LabelPrefix)
+		return key.Role != selection.Property && !given && name != readMode
+	})
+	runs := onePerConfiguration(d.Workload.Runs)
+	stores := len(selection.ValuesOf(runs, "store"))
+	shared := func(g selection.Group[*Run]) bool { return len(selection.ValuesOf(g.Rows, "store")) == stores }
+	return !slices.ContainsFunc(selection.GroupBy(runs, own...), shared)
 }
 
 // newSetupGrid returns nil if a store has several series in one setup, or if the table of setups

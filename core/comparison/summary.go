@@ -249,7 +249,7 @@ func (d *Differences) Summarize() *Summary {
 func (d *Differences) summarize() *Summary {
 	l := d.Workload
 	s := l.summary(d)
-	if setup := l.varying()[bySetup]; len(s.Ranking) == 0 && len(setup) > 0 && slices.Equal(d.By, []string{"store"}) {
+	if setup := l.varying()[bySetup]; (len(s.Ranking) == 0 || d.variesOwnSettings()) && len(setup) > 0 && slices.Equal(d.By, []string{"store"}) {
 		// The stores have no setup in common, for example because one store's option is
 		// swept.
 		by := append([]string{"store"}, setup...)
