@@ -31,8 +31,8 @@ func TestCalendarTicksAreInLocalTime(t *testing.T) {
 				if at.Hour() == 0 {
 					names = append(names, at.Format("2 Jan"), at.Format("Jan"))
 				}
-				if at.Minute() != 0 || !slices.Contains(names, strings.TrimSuffix(tick.label, " 2026")) {
-					t.Errorf("%s: the tick at %s is %q", zone, at, tick.label)
+				if at.Minute() != 0 || !slices.Contains(names, strings.TrimSuffix(tick.name, " 2026")) {
+					t.Errorf("%s: the tick at %s is %q", zone, at, tick.name)
 				}
 			}
 		}
