@@ -33,20 +33,22 @@ func (a *app) sqlCommand() *cobra.Command {
 	var timeout time.Duration
 	var memory int64 // MiB
 	cmd := &cobra.Command{
-		Use:   "sql QUERY",
+		Use:   "sql [QUERY]",
 		Short: "Query the archive with SQL",
 		Long: `Run a read-only SQL query on the archive. docs/format/archive.md lists the tables.
 leads and sizings have the conclusions of experiments, results has each run's
 metrics, and samples has a row for every operation, decoded on demand. In addition
 to SQLite's functions, you can use median(x), percentile(x, p), stddev(x) and math
 functions such as sqrt, pow, exp, ln and log. average(x, geometric) combines the
-runs of a series as reports do.`,
+runs of a series as reports do.
+
+Without QUERY, or if it is -, the query is read from standard input.`,
 		Example: `  benchctl sql "select started_at, op_name, ahead, behind, ratio, low, high
                 from leads where main_setup order by started_at"
   benchctl sql "select series, store, nodes, threads, conditions,
                        average(p99_ns, geometric)
                 from results group by series"`,
-		Args: cobra.ExactArgs(1),
+		Args: cobra.MaximumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if !slices.Contains(report.Formats, format) {
 				return usagef("invalid --format %q: want one of %s", format, strings.Join(report.Formats, ", "))
@@ -56,6 +58,10 @@ runs of a series as reports do.`,
 					return usagef("--json cannot be used with --format %s", format)
 				}
 				format = "json"
+			}
+			query, err := a.readQuery(cmd, args)
+			if err != nil {
+				return err
 			}
 			from, err := a.readArchive(cmd.Context())
 			if err != nil {
@@ -73,7 +79,7 @@ runs of a series as reports do.`,
 			}
 			ctx, stop := machine.WithMemory(ctx, most)
 			defer stop()
-			err = a.printQuery(ctx, from, args[0], format)
+			err = a.printQuery(ctx, from, query, format)
 			switch {
 			case err != nil && errors.Is(context.Cause(ctx), machine.ErrMemory):
 				return tooLargeError(most)

@@ -25,7 +25,7 @@ type Rows struct {
 // The query can use the samples table and the functions in docs/format/archive.md. Errors
 // caused by the query match ErrQuery, and can also come later from Rows.Err.
 func (a *Archive) Query(ctx context.Context, query string, args ...any) (*Rows, error) {
-	query, rest := first(query)
+	query, rest := first(trimBlank(query)) // byChunk expects SELECT first
 	switch {
 	case query == "":
 		return nil, queryError("the query is empty: write one such as SELECT * FROM runs")
@@ -112,15 +112,18 @@ func quoted(text string) int {
 }
 
 // blank reports whether there is nothing but space, comments and semicolons.
-func blank(query string) bool {
+func blank(query string) bool { return trimBlank(query) == "" }
+
+// trimBlank removes leading space, comments and semicolons.
+func trimBlank(query string) string {
 	for i := 0; i < len(query); i++ {
 		if strings.HasPrefix(query[i:], "--") || strings.HasPrefix(query[i:], "/*") {
 			i += quoted(query[i:])
 		} else if !strings.ContainsRune(" \t\r\n\f;", rune(query[i])) {
-			return false
+			return query[i:]
 		}
 	}
-	return true
+	return ""
 }
 
 func explainQuery(path string, err error) error {

@@ -1,0 +1,67 @@
+package main
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"golang.org/x/term"
+
+	"github.com/benchctl/benchctl/internal/values/input"
+	"github.com/benchctl/benchctl/internal/values/limits"
+)
+
+// protectQuery puts a space before an argument of `sql` that begins with a comment, which would
+// otherwise be parsed as a flag.
+func protectQuery(root *cobra.Command, args []string) []string {
+	cmd, _, err := root.Find(args)
+	if err != nil || cmd.Name() != "sql" {
+		return args
+	}
+	args = slices.Clone(args)
+	for i := 0; i < len(args); i++ {
+		text, dashed := strings.CutPrefix(args[i], "--")
+		name, _, hasValue := strings.Cut(text, "=")
+		switch flag := cmd.Flag(name); {
+		case !dashed:
+		case flag == nil && (strings.HasPrefix(text, " ") || strings.Contains(text, "\n")):
+			args[i] = " " + args[i]
+		case flag != nil && !hasValue && flag.NoOptDefVal == "":
+			i++ // the flag's value
+		}
+	}
+	return args
+}
+
+// readQuery returns the query in the arguments, or else the one on standard input.
+func (a *app) readQuery(cmd *cobra.Command, args []string) (string, error) {
+	if len(args) == 1 && args[0] != "-" {
+		return args[0], nil
+	}
+	in := cmd.InOrStdin()
+	if f, isFile := in.(*os.File); isFile && term.IsTerminal(int(f.Fd())) {
+		fmt.Fprintln(a.stderr, "Type a query, and end it with Ctrl-D on a new line.")
+	}
+	var data bytes.Buffer
+	done := make(chan error, 1)
+	go func() { // a blocked read must not delay Ctrl-C
+		_, err := data.ReadFrom(io.LimitReader(in, limits.SQLValueSize.Max+1))
+		done <- err
+	}()
+	select {
+	case <-cmd.Context().Done():
+		return "", cmd.Context().Err()
+	case err := <-done:
+		text, notText := input.Decode(data.Bytes())
+		err = cmp.Or(err, limits.SQLValueSize.Check(int64(data.Len())), notText)
+		if err != nil {
+			return "", usagef("read the query from standard input: %w", err)
+		}
+		return string(text), nil
+	}
+}
