@@ -53,15 +53,19 @@ func (a *app) readQuery(cmd *cobra.Command, args []string) (string, error) {
 		_, err := data.ReadFrom(io.LimitReader(in, limits.SQLValueSize.Max+1))
 		done <- err
 	}()
+	var err error
 	select {
 	case <-cmd.Context().Done():
 		return "", cmd.Context().Err()
-	case err := <-done:
-		text, notText := input.Decode(data.Bytes())
-		err = cmp.Or(err, limits.SQLValueSize.Check(int64(data.Len())), notText)
-		if err != nil {
-			return "", usagef("read the query from standard input: %w", err)
-		}
-		return string(text), nil
+	case err = <-done:
 	}
+	text, notText := input.Decode(data.Bytes())
+	err = cmp.Or(err, limits.SQLValueSize.Check(int64(data.Len())), notText)
+	switch {
+	case err != nil:
+		return "", usagef("read the query from standard input: %w", err)
+	case len(text) == 0:
+		return "", usagef("the query is missing: give it as an argument or on standard input, as in `benchctl sql 'select * from runs'`")
+	}
+	return string(text), nil
 }
