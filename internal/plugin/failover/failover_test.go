@@ -220,3 +220,32 @@ func TestTransitIsNotPartOfAnOutage(t *testing.T) {
 		})
 	}
 }
+
+// sharing records the number of shared connections with which it is opened.
+type sharing struct {
+	planted
+	connections int
+}
+
+func (*sharing) SharesConnections() {}
+
+func (s *sharing) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+	s.connections = setup.Int(driver.OptionConnections)
+	return s.planted.Open(ctx, setup)
+}
+
+func TestProbeSharesNoConnections(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		d := &sharing{planted: planted{from: time.Now().Add(time.Hour)}, connections: -1}
+		setup := threeNodes
+		setup.Options = map[string]string{driver.OptionConnections: "3"}
+		probe, err := Open(t.Context(), d, setup, "a")
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer probe.Close()
+		if d.connections != 0 || setup.Int(driver.OptionConnections) != 3 {
+			t.Errorf("the probe shares %d connections, and the run's options are %v", d.connections, setup.Options)
+		}
+	})
+}
