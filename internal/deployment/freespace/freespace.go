@@ -38,6 +38,10 @@ func Here(dir string) (Reading, error) {
 	if err := syscall.Statfs(dir, &fs); err != nil {
 		return Reading{}, err
 	}
+	return readingOf(fs)
+}
+
+func readingOf(fs syscall.Statfs_t) (Reading, error) {
 	if fs.Blocks == 0 {
 		return Reading{}, errors.New("the file system reports no size")
 	}
@@ -45,7 +49,7 @@ func Here(dir string) (Reading, error) {
 	if syscall.Geteuid() == 0 { // root may use the reserved blocks
 		free = fs.Bfree
 	}
-	r := Reading{Bytes: int64(min(float64(free)*float64(fs.Bsize), 1<<61)), Inodes: math.MaxInt64}
+	r := Reading{Bytes: int64(min(float64(free)*blockSize(fs), 1<<61)), Inodes: math.MaxInt64}
 	if fs.Files > 0 {
 		r.Inodes = int64(min(fs.Ffree, 1<<61))
 	}
