@@ -85,7 +85,7 @@ func (a *app) clean(ctx context.Context, f *cleanFlags, named []string) error {
 	}
 	pool := host.Pool{Reach: hosts.Reacher{Search: a.plugins().Search, Kube: a.kube}.Reach}
 	defer pool.Close() //nolint:errcheck // a lost host cleans up after itself
-	from, err := reachOneHost(ctx, &pool, f.host)
+	from, err := reachOneHost(a.withHostNotes(ctx), &pool, f.host)
 	if err != nil {
 		return err
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/host/ssh"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/internal/commands/hosts"
+	"github.com/benchctl/benchctl/internal/deployment/upload"
 )
 
 func (a *app) hostsCommand() *cobra.Command {
@@ -59,7 +60,7 @@ func (a *app) cleanHosts(ctx context.Context, names []string, asJSON bool) error
 	}
 	var failed error // an unreachable host must not stop the others from being cleaned
 	for i, name := range names {
-		programs, err := ssh.Clean(ctx, targets[i])
+		programs, err := ssh.Clean(a.withHostNotes(ctx), targets[i])
 		if failed = errors.Join(failed, err); err != nil && ctx.Err() != nil {
 			break
 		}
@@ -78,6 +79,11 @@ func (a *app) cleanHosts(ctx context.Context, names []string, asJSON bool) error
 		return nil
 	}
 	return errors.Join(failed, t.Write(a.stdout))
+}
+
+// withHostNotes returns a context in which slow logins and uploads are reported on standard error.
+func (a *app) withHostNotes(ctx context.Context) context.Context {
+	return upload.WithMeter(ctx, &upload.Meter{Note: func(line string) { fmt.Fprintln(a.stderr, line) }})
 }
 
 // registerKube adds the flags that configure Kubernetes hosts such as kube:3.

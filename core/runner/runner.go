@@ -39,7 +39,7 @@ type Runner struct {
 
 	// Warn receives the caveats that arise outside the runs, such as a skipped store.
 	Warn func(text string)
-	// Note receives lines that are not warnings: fair settings, slow uploads, and provisional results.
+	// Note receives lines that are not warnings: fair settings, slow logins and uploads, and provisional results.
 	Note func(text string)
 	// Status receives the progress of a slow upload every second, and then "". Each line replaces the last.
 	Status func(text string)

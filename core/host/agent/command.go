@@ -2,6 +2,7 @@ package agent
 
 import (
 	"bytes"
+	"cmp"
 	"io"
 	"os"
 	"os/exec"
@@ -25,7 +26,7 @@ type Command struct {
 	ended  chan struct{}
 }
 
-// StartCommand starts cmd and returns it as a stream.
+// StartCommand starts cmd and returns it as a stream. If cmd.Stderr is set, it gets a copy of stderr.
 func StartCommand(cmd *exec.Cmd) (*Command, error) {
 	c := &Command{cmd: cmd, ended: make(chan struct{})}
 	var err error
@@ -38,7 +39,8 @@ func StartCommand(cmd *exec.Cmd) (*Command, error) {
 	}
 	defer written.Close()
 	c.output, cmd.Stdout = output, written
-	cmd.Stderr, cmd.WaitDelay = &c.said, time.Second // child processes may keep stderr open
+	cmd.Stderr = io.MultiWriter(&c.said, cmp.Or(cmd.Stderr, io.Discard))
+	cmd.WaitDelay = time.Second // child processes may keep stderr open
 	if err := cmd.Start(); err != nil {
 		output.Close()
 		return nil, err

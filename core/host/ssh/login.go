@@ -71,7 +71,8 @@ func (l *login) follow(pid int) {
 	l.processes = append(l.processes, p)
 }
 
-// await calls read, and keeps the session's timer from expiring while a prompt is open.
+// await calls read, and keeps the session's timer from expiring while a prompt is open. It shows
+// the notices that become due meanwhile.
 func (l *login) await(s *session, read func() (string, error)) (string, error) {
 	limit := silenceTimeout + s.patience
 	s.timer.Reset(limit)
@@ -88,10 +89,12 @@ func (l *login) await(s *session, read func() (string, error)) (string, error) {
 			}
 			l.mu.Lock()
 			l.findProcesses()
-			if slices.ContainsFunc(l.processes, prompts) {
+			prompting := slices.ContainsFunc(l.processes, prompts)
+			l.mu.Unlock()
+			if prompting {
 				s.timer.Reset(limit)
 			}
-			l.mu.Unlock()
+			s.notices.show(prompting)
 		}
 	})
 	text, err := read()

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os/exec"
 	"slices"
 	"strings"
@@ -53,6 +54,7 @@ type session struct {
 	printed  []byte // tail of the output that was not a reply
 	replied  bool
 	login    *login
+	notices  *notices
 	patience time.Duration // added to silenceTimeout until the first reply
 	timer    *time.Timer
 	timedOut atomic.Bool
@@ -120,11 +122,13 @@ func start(ctx context.Context, l *login, destination string, arguments []string
 	}
 	args := []string{"-c", `trap "" INT; exec "$@"`, "sh", program, "-T", "-a", "-x"}
 	s := &session{name: destination, login: l, cmd: exec.Command("/bin/sh", append(args, arguments...)...)}
+	s.notices = &notices{host: destination, say: upload.MeterOf(ctx).Say, began: time.Now()}
+	s.cmd.Stderr = s.notices
 	if s.Command, err = agent.StartCommand(s.cmd); err != nil {
 		return nil, fmt.Errorf("start ssh: %w", prereq.Shell(err))
 	}
 	l.follow(s.cmd.Process.Pid)
-	s.from = bufio.NewReader(s.Command)
+	s.from = bufio.NewReader(io.TeeReader(s.Command, s.notices))
 	s.unwatch = context.AfterFunc(ctx, s.kill)
 	s.timer = time.AfterFunc(silenceTimeout, func() {
 		s.timedOut.Store(true)

@@ -106,6 +106,16 @@ func (m *Meter) Hold() (release func()) {
 	}
 }
 
+// Say passes a line about connecting to a host to Note, even during a hold.
+func (m *Meter) Say(line string) {
+	if m == nil || m.Note == nil {
+		return
+	}
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.Note(line)
+}
+
 func (m *Meter) clear() {
 	if m.seconds > 0 && !m.held && m.Status != nil {
 		m.Status("")
