@@ -84,7 +84,7 @@ func (f *runFlags) applyEndpoints(spec *experiment.Spec, fromFile bool, given fu
 		all = append(all, byStore[store]...)
 		largest = max(largest, len(byStore[store]))
 	}
-	// Two stores on one server would each spend its whole storage budget.
+	// The same address under two names is a typing error, which would compare a server with itself.
 	if err := experiment.CheckEndpoints(strings.Join(named, " and "), all); err != nil {
 		return &usageError{err}
 	}

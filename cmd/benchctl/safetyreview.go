@@ -13,6 +13,9 @@ func printSafetyReviews(w io.Writer, reviews []experiment.SafetyReview) {
 	for _, r := range reviews {
 		fmt.Fprintf(w, "\n%s accepts benchctl's connection.\n", r.Cluster)
 		line := func(label, text string) { fmt.Fprintf(w, "  %-15s %s\n", label, text) }
+		for _, name := range r.OtherNames {
+			line("shared with:", name+", which counts as the same cluster")
+		}
 		line("members:", r.Members)
 		line("writes:", r.Writes)
 		line("storage:", r.Storage)

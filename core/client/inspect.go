@@ -17,7 +17,7 @@ import (
 )
 
 // inspectWithin exceeds the sum of the plugin's own timeouts for an inspection.
-const inspectWithin = 2 * time.Minute
+const inspectWithin = 150 * time.Second
 
 // Inspect examines an existing cluster without changing it. It fails if the store cannot be
 // opened. If `otherData` is set, the plugin also looks for the data of other clients.
@@ -59,6 +59,9 @@ func (c *Client) inspect(ctx context.Context, setup driver.Setup, otherData bool
 	}
 	if len(found.Members) > protocol.MaxNodes {
 		return protocol.Inspection{}, Failf(nil, "plugin %s reports %d members: the limit is %d", c.store, len(found.Members), protocol.MaxNodes)
+	}
+	if most := 2 * protocol.MaxNodes; len(found.ClusterIDs) > most {
+		return protocol.Inspection{}, Failf(nil, "plugin %s reports %d cluster IDs: the limit is %d", c.store, len(found.ClusterIDs), most)
 	}
 	for _, text := range []*string{&found.MembersError, &found.OtherDataError, &found.SpaceError} {
 		*text = protocol.Line(*text)

@@ -27,7 +27,7 @@
 //   - On a store: the server version ([Versioner]), session incidents
 //     ([Notifier]), and cleanup after a run ([Cleaner]).
 //   - Protecting an existing cluster: [SpaceReporter], [WriteCoster], [MemberLister],
-//     [DataInspector], [AccessChecker], [ConnectionLimiter].
+//     [ClusterIdentifier], [DataInspector], [AccessChecker], [ConnectionLimiter].
 //   - Checking one endpoint of an existing cluster: [EndpointChecker].
 //   - Finding the leader of an existing cluster: [LeaderFinder].
 //   - Maintenance operations: [LeaderMover], [Compactor], [Defragmenter], [Snapshotter],
@@ -99,7 +99,7 @@ type Driver interface {
 // A Store is an open connection to a store, shared by all threads of a run.
 //
 // Optional interfaces: Versioner, Notifier, Cleaner, SpaceReporter, WriteCoster,
-// MemberLister, DataInspector, AccessChecker, ConnectionLimiter.
+// MemberLister, ClusterIdentifier, DataInspector, AccessChecker, ConnectionLimiter.
 type Store interface {
 	// Session opens a session. The argument `number` is the session's index in the run,
 	// from 0; to spread sessions across nodes, take it modulo the node count. Session is

@@ -25,6 +25,16 @@ type Member struct {
 	NonVoting bool `json:"non_voting,omitempty"`
 }
 
+// A ClusterIdentifier is a store that can tell its cluster from others. If an experiment reaches one
+// cluster under several names, they share its storage and connections.
+type ClusterIdentifier interface {
+	// ClusterIDs returns IDs that other clusters are unlikely to have, such as those of the servers.
+	// Two clusters count as one if an ID of each matches. An ID is a path that begins with the
+	// store's name, and it matches itself and the paths below it. A user who sees only "etcd/7"
+	// therefore has the same cluster as one who sees "etcd/7/a", but "etcd/7/b" is another.
+	ClusterIDs(ctx context.Context) ([]string, error)
+}
+
 // A DataInspector is a store that can find out whether its cluster holds the data of other
 // clients. benchctl asks only if a run has an effect outside its prefix, such as compaction,
 // that the user has not allowed. This is the only call that may read outside [Setup.Root].

@@ -80,7 +80,7 @@ const storageHeadroom = 10
 // fitStorage lowers the thread counts and the repeats until the runs fit into every cluster.
 func (s *Spec) fitStorage(admitted []Admission) {
 	threads, repeats, limiting := "", "", ""
-	for _, cluster := range groupBy(admitted, func(a Admission) string { return clusterKey(a.Run) }) {
+	for _, cluster := range groupBy(admitted, Admission.clusterKey) {
 		chosen := s.largestExtent(cluster)
 		if !slices.Equal(chosen.threads, s.Threads) {
 			s.Threads = chosen.threads

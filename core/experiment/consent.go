@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/spelling"
+	"github.com/benchctl/benchctl/internal/plugin/quota"
 	"github.com/benchctl/benchctl/internal/values/hint"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -50,6 +51,30 @@ type Admission struct {
 	omitted []load.Effect
 	skipped []record.Warning // the optional phases that lack consent
 	terms   Terms
+	names   quota.Names // of the plan's clusters; later admissions add to them
+	paired  bool
+}
+
+// existingClusters holds what a plan has learned about its existing clusters. The name of a run's
+// cluster is [Run.where].
+type existingClusters struct {
+	names quota.Names
+	found map[string]protocol.Inspection // the latest, by name
+}
+
+// noteCluster records the inspection of a run's cluster. Names with a common endpoint are one
+// cluster too, because not every plugin reports an identity.
+func (p *Plan) noteCluster(run Run, found protocol.Inspection) {
+	if p.clusters.names == nil {
+		p.clusters = existingClusters{quota.Names{}, map[string]protocol.Inspection{}}
+		for _, planned := range p.Runs {
+			for _, endpoint := range planned.Endpoints {
+				p.clusters.names.Add(planned.where(), "endpoint/"+address(endpoint))
+			}
+		}
+	}
+	p.clusters.names.Add(run.where(), found.ClusterIDs...)
+	p.clusters.found[run.where()] = found
 }
 
 // NeedsConsent reports whether a run has effects on an existing cluster that the user has not
@@ -64,6 +89,9 @@ func (p *Plan) NeedsConsent(run Run) bool {
 //
 // If [protocol.Inspection.Forbidden] forbids an optional effect or phase, the run omits it. If it
 // forbids an essential effect, the run is rejected with a [Refused] error.
+//
+// The plan remembers the identity that the cluster reports. If it names several clusters, admit a run on
+// each before the first one starts, so that all names of one cluster share its resources from the start.
 func (p *Plan) Admit(ctx context.Context, run Run, description protocol.Description, plugin Plugin, setup driver.Setup) (Admission, error) {
 	run = run.WithSessionsOf(description)
 	a, omittedBefore := Admission{Run: run, terms: p.Terms}, len(run.omitted)
@@ -84,6 +112,9 @@ func (p *Plan) Admit(ctx context.Context, run Run, description protocol.Descript
 			return a, err
 		}
 	}
+	p.noteCluster(run, a.cluster)
+	a.names = p.clusters.names
+	a.paired = p.IsPaired(run)
 	run = p.withoutForbiddenPhases(run, a)
 	a.Run = run
 	a.skipped = run.omitted[omittedBefore:]
@@ -195,6 +226,9 @@ func (e *execution) admit(ctx context.Context, p *prepared, plugin Plugin) error
 	}
 	if err := e.admitResources(p, a); err != nil {
 		return err
+	}
+	if len(a.clusterNames()) > 1 {
+		e.announce(strings.Join(a.clusterNames(), " and ") + " count as one cluster, and share its storage and connections")
 	}
 	for _, w := range a.skipped {
 		p.warn(w)

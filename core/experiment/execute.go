@@ -181,7 +181,7 @@ type execution struct {
 	networkCost    *network.Cost // nil until measured
 	announced      sync.Map      // the lines that announce has shown
 	spent          spending
-	allowances     sync.Map // by clusterKey: see admitResources
+	allowances     sync.Map // by Admission.clusterKey: see admitResources
 
 	reached     map[string]host.Host // the remote hosts of the rounds so far
 	unreachable error                // set once reconnecting has timed out

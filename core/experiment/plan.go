@@ -216,6 +216,7 @@ type Plan struct {
 	unshuffled []int                           // of an archived plan: see design.Plan
 	cancelled  []Run                           // follow Runs, if an extension was ended
 	shortages  []string                        // see Spec.withSizingPhases
+	clusters   existingClusters                // see Admit
 }
 
 // NewPlan expands a spec into runs. Each repeat executes every combination once, in an

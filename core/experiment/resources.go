@@ -1,9 +1,11 @@
 package experiment
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/format"
@@ -36,31 +38,31 @@ func (p *Plan) CheckResources(admitted []Admission) error {
 // that can be shortened, or 0 if none is to be shortened.
 func allowance(admitted []Admission) (int64, error) {
 	for _, a := range admitted {
-		if err := a.checkConnections(); err != nil {
+		if err := cmp.Or(a.checkConnections(), a.checkMemory()); err != nil {
 			return 0, err
 		}
 	}
-	first := admitted[0]
-	if err := first.checkMemory(); err != nil {
-		return 0, err
-	}
+	first := strictest(admitted)
 	policy, space := first.policy(), first.cluster.Space
 	if policy.Full(space) {
 		reason := first.Run.where() + " is nearly full: " + policy.Usage(*space)
 		return 0, &Refused{reason + first.reclaim()}
 	}
 	var lasting, peak, least, flexible float64
+	together := 1.0 // the runs that hold their space at the same time, although it is freed afterwards
 	for _, a := range admitted {
 		w := a.writer()
 		v := w.Volume()
 		if !w.Cost.History {
-			peak = max(peak, v.Fixed+v.Transient)
+			sides := float64(a.sides())
+			together = max(together, sides)
+			peak = max(peak, sides*(v.Fixed+v.Transient))
 		} else if lasting, peak = lasting+v.Fixed, max(peak, v.Transient); v.Least > 0 {
 			flexible++
 		}
 		least = max(least, v.Least)
 	}
-	flexible = max(flexible, 1)
+	flexible = max(flexible, together)
 	room := float64(policy.Room(space))
 	if need := lasting + peak + flexible*least; need > room {
 		return 0, first.suggestLimit(&Refused{first.tooLittleRoom(len(admitted), need, lasting > 0)})
@@ -70,6 +72,41 @@ func allowance(admitted []Admission) (int64, error) {
 	}
 	spare := policy.Spare(space, lasting+peak)
 	return int64(max(spare/flexible, least)), nil
+}
+
+// strictest returns the admission with the least room. The names of one cluster can have different
+// users, of whom only some may see its limit.
+func strictest(admitted []Admission) Admission {
+	room := func(a Admission) int64 { return a.policy().Room(a.cluster.Space) }
+	return slices.MinFunc(admitted, func(a, b Admission) int { return cmp.Compare(room(a), room(b)) })
+}
+
+// clusterNames returns all names under which the plan uses the run's cluster.
+func (a Admission) clusterNames() []string { return a.names.Of(a.Run.where()) }
+
+func (a Admission) otherNames() []string {
+	own := a.Run.where()
+	return slices.DeleteFunc(a.clusterNames(), func(name string) bool { return name == own })
+}
+
+// clusterKey is equal for the admissions on one cluster.
+func (a Admission) clusterKey() string { return strings.Join(a.clusterNames(), "\n") }
+
+// where names the run's cluster, with its other names.
+func (a Admission) where() string {
+	others := a.otherNames()
+	if len(others) == 0 {
+		return a.Run.where()
+	}
+	return a.Run.where() + " (the same cluster as " + strings.Join(others, " and ") + ")"
+}
+
+// sides returns the most runs that use the cluster at the same time. A round has one run for each name.
+func (a Admission) sides() int {
+	if !a.paired {
+		return 1
+	}
+	return len(a.clusterNames())
 }
 
 func (a Admission) policy() quota.Policy {
@@ -114,13 +151,15 @@ func (a Admission) tooLittleRoom(runs int, need float64, adds bool) string {
 	who := "a run needs"
 	if runs > 1 && adds {
 		who = "the " + count(runs, "run") + " need"
+	} else if a.sides() > 1 {
+		who = "the " + count(a.sides(), "run") + " of a round need"
 	}
 	policy, space := a.policy(), a.cluster.Space
 	bound := a.budget(policy)
 	if policy.Limit > 0 {
 		bound = fmt.Sprintf("only %s can be written safely, with %s", format.Size(policy.Room(space)), policy.Usage(*space))
 	}
-	return fmt.Sprintf("%s up to %s of storage on %s, but %s: use less data, or fewer or shorter runs", who, format.Size(int64(min(need, 1<<62))), a.Run.where(), bound)
+	return fmt.Sprintf("%s up to %s of storage on %s, but %s: use less data, or fewer or shorter runs", who, format.Size(int64(min(need, 1<<62))), a.where(), bound)
 }
 
 // suggestLimit tells the user how to state the cluster's limit, if a default budget applies.
@@ -131,11 +170,11 @@ func (a Admission) suggestLimit(err error) error {
 	return hint.WithValue(hint.GiveStorageLimit, a.resource().Advice(a.cluster.Space), err)
 }
 
-// connections returns the cluster's connection limit, and what the run needs of it.
+// connections returns the cluster's connection limit, and what the run's round needs of it.
 func (a Admission) connections() (limit driver.ConnectionLimit, need int) {
 	limit = quota.ConnectionLimit(a.cluster.Connections, a.terms.ConnectionLimit)
 	hosts := len(slices.Compact(slices.Sorted(slices.Values(a.terms.Hosts))))
-	return limit, quota.Connections(limit, a.Run.load, a.Run.Threads, a.Run.usedEndpoints(), hosts)
+	return limit, a.sides() * quota.Connections(limit, a.Run.load, a.Run.Threads, a.Run.usedEndpoints(), hosts)
 }
 
 func describeConnectionLimit(limit driver.ConnectionLimit) string {
@@ -156,7 +195,7 @@ func (a Admission) checkConnections() error {
 		return nil
 	}
 	var err error = &Refused{fmt.Sprintf("workload %s needs %s to one server of %s, but to leave room for other clients benchctl takes %s: use fewer threads, watchers or clients",
-		a.Run.Workload, count(need, "connection"), a.Run.where(), describeConnectionLimit(limit))}
+		a.Run.Workload, count(need, "connection"), a.where(), describeConnectionLimit(limit))}
 	if params := a.fittingParams(); params != "" {
 		err = hint.WithValue(hint.FewerConnections, params, err)
 	}
@@ -182,7 +221,7 @@ func reviewConnections(admitted []Admission) string {
 // admitResources sets the allowance of a run. Before the first run on a cluster, it checks all of
 // the experiment's runs there. They all get the same allowance, so that they stay comparable.
 func (e *execution) admitResources(p *prepared, a Admission) error {
-	key := clusterKey(a.Run)
+	key := a.clusterKey()
 	own, err := allowance([]Admission{a})
 	if e.plan.Capacity != nil { // a step is never shortened
 		p.tooLarge = err
@@ -193,11 +232,16 @@ func (e *execution) admitResources(p *prepared, a Admission) error {
 		return err
 	}
 	var admitted []Admission
+	names := a.clusterNames()
 	for _, run := range e.earlier.Missing(e.plan) {
-		if clusterKey(run) != key {
+		if !slices.Contains(names, run.where()) {
 			continue
 		}
 		other := a
+		other.paired = e.plan.IsPaired(run)
+		if found, inspected := e.plan.clusters.found[run.where()]; inspected {
+			other.cluster = found
+		}
 		other.Run = e.plan.withoutForbiddenPhases(run.WithSessionsOf(p.description.Of(p.guarantees)), a)
 		_, optional := other.Run.load.Effects()
 		other.Run.load = other.Run.load.Without(a.cluster.Forbidden(optional, e.plan.Allow))

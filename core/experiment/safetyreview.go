@@ -17,10 +17,12 @@ import (
 // SafetyReview describes what an experiment will do to one existing cluster.
 type SafetyReview struct {
 	Cluster string `json:"cluster"`
-	Nodes   int    `json:"nodes,omitempty"` // the voting members, or 0 if they are unknown
-	Members string `json:"members"`
-	Writes  string `json:"writes"`
-	Storage string `json:"storage"` // the limit at which the experiment stops
+	// OtherNames lists the experiment's other names for the cluster. They all share its storage and connections.
+	OtherNames []string `json:"other_names,omitempty"`
+	Nodes      int      `json:"nodes,omitempty"` // the voting members, or 0 if they are unknown
+	Members    string   `json:"members"`
+	Writes     string   `json:"writes"`
+	Storage    string   `json:"storage"` // the limit at which the experiment stops
 	// Connections is empty if the cluster has no known connection limit.
 	Connections string   `json:"connections,omitempty"`
 	Remains     string   `json:"remains"`
@@ -30,14 +32,17 @@ type SafetyReview struct {
 }
 
 // Covers reports whether a run uses the reviewed cluster.
-func (r SafetyReview) Covers(run Run) bool { return r.Cluster == run.where() }
+func (r SafetyReview) Covers(run Run) bool {
+	return r.Cluster == run.where() || slices.Contains(r.OtherNames, run.where())
+}
 
 // ReviewSafety summarizes the admissions of all runs on one existing cluster.
 func ReviewSafety(admitted []Admission) SafetyReview {
-	first := admitted[0]
+	first := strictest(admitted)
 	review := SafetyReview{
 		Cluster: first.Run.where(), Nodes: first.cluster.Voters(), Members: first.members(), Writes: plannedWrites(admitted), Storage: first.storage(), Remains: first.remains(),
 		Connections: reviewConnections(admitted),
+		OtherNames:  first.otherNames(),
 	}
 	if slices.ContainsFunc(admitted, func(a Admission) bool { return a.writer().Volume().Least > 0 }) && first.terms.Capacity == nil {
 		review.Storage += "; a timed phase ends early if it has used its part"
@@ -50,7 +55,7 @@ func ReviewSafety(admitted []Admission) SafetyReview {
 	sessions, duration, untimed := 0, time.Duration(0), false
 	for _, a := range admitted {
 		timed, others := a.Run.load.Duration()
-		sessions = max(sessions, quota.Sessions(a.Run.load, a.Run.Threads))
+		sessions = max(sessions, a.sides()*quota.Sessions(a.Run.load, a.Run.Threads))
 		duration += timed
 		untimed = untimed || others
 	}
@@ -62,6 +67,9 @@ func ReviewSafety(admitted []Admission) SafetyReview {
 		lasts += ", plus any phase without a fixed duration"
 	}
 	add(fmt.Sprintf("the load of up to %s may slow them down %s", count(sessions, "session"), lasts))
+	if risk := first.resource().MemoryRisk(first.cluster.Space, first.terms.NamedLimits); risk != "" {
+		add(risk)
+	}
 	for _, a := range admitted {
 		essential, optional := a.Run.load.Effects()
 		for _, e := range slices.Concat(essential, optional) {

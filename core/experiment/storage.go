@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -79,6 +78,8 @@ func (a Admission) budget(policy quota.Policy) string {
 	who := "each run"
 	if keepsHistory(a.cluster) {
 		who = "the whole experiment"
+	} else if a.sides() > 1 {
+		who = "each round of " + count(a.sides(), "run")
 	}
 	text := fmt.Sprintf("%s, so %s keeps to a budget of %s", why, who, format.Size(policy.Budget))
 	switch {
@@ -115,19 +116,18 @@ type spending struct {
 	bytes map[string]int64
 }
 
-// add adds to the amount spent on a run's cluster, and returns the total.
-func (s *spending) add(run Run, bytes int64) int64 {
+// add adds to the amount spent on a run's cluster, and returns the total under all its names.
+func (s *spending) add(a Admission, bytes int64) (total int64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.bytes == nil {
 		s.bytes = map[string]int64{}
 	}
-	s.bytes[clusterKey(run)] += bytes
-	return s.bytes[clusterKey(run)]
-}
-
-func clusterKey(run Run) string {
-	return run.Store + " " + strings.Join(slices.Sorted(slices.Values(run.Endpoints)), " ")
+	s.bytes[a.Run.where()] += bytes
+	for _, name := range a.clusterNames() {
+		total += s.bytes[name]
+	}
+	return total
 }
 
 // executeWithinStorage executes the load under the storage policy of an existing cluster.
@@ -135,8 +135,8 @@ func (r *running) executeWithinStorage(ctx context.Context, p prepared, request 
 	if !p.setup.External {
 		return r.execute(ctx, request, into)
 	}
-	a := Admission{Run: r.run, cluster: p.cluster, terms: r.execution.plan.Terms}
-	policy, sides := a.policy(), r.sidesOnCluster()
+	a := Admission{Run: r.run, cluster: p.cluster, terms: r.execution.plan.Terms, names: r.execution.plan.clusters.names, paired: r.side != nil}
+	policy := a.policy()
 	terms := protocol.StorageTerms{Space: p.cluster.Space, Free: policy.Free, Allowance: p.allowance, Heartbeat: true}
 	// A plugin gets only the resulting bound, because it would trust any size from the user.
 	switch {
@@ -146,10 +146,7 @@ func (r *running) executeWithinStorage(ctx context.Context, p prepared, request 
 	case policy.Given:
 		terms.Limit = policy.Limit
 	}
-	if !keepsHistory(p.cluster) { // otherwise the allowance is already each run's own
-		terms.Allowance /= sides
-	}
-	allowed := max(policy.Budget-r.execution.spent.add(r.run, 0), 0) / sides
+	allowed := max(policy.Budget-r.execution.spent.add(a, 0), 0) / int64(a.sides())
 	terms.Spent, request.Storage = policy.Budget-allowed, &terms
 
 	ctx, stop := context.WithCancelCause(ctx)
@@ -181,22 +178,9 @@ func (r *running) executeWithinStorage(ctx context.Context, p prepared, request 
 		err = guardStop{a.suggestLimit(err)}
 	}
 	if keepsHistory(p.cluster) {
-		r.execution.spent.add(r.run, s.used.Bytes)
+		r.execution.spent.add(a, s.used.Bytes)
 	}
 	return err
-}
-
-// sidesOnCluster returns the number of runs that use this run's cluster at the same time.
-func (r *running) sidesOnCluster() (n int64) {
-	if r.side == nil {
-		return 1
-	}
-	for _, s := range r.side.round.sides {
-		if clusterKey(s.run) == clusterKey(r.run) {
-			n++
-		}
-	}
-	return n
 }
 
 // storageSink keeps account of a run's writes to an existing cluster.

@@ -37,6 +37,9 @@ func (s *server) Inspect(ctx context.Context, request *driverpb.InspectRequest) 
 	if found.Members, err = askStore(ctx, store, driver.MemberLister.Members); err != nil {
 		found.Members, found.MembersError = nil, err.Error()
 	}
+	if ids, err := askStore(ctx, store, driver.ClusterIdentifier.ClusterIDs); err == nil { // otherwise only the endpoints identify it
+		found.ClusterIDs = ids
+	}
 	if space, err := askStore(ctx, store, driver.SpaceReporter.Space); err != nil {
 		found.SpaceError = err.Error()
 	} else {

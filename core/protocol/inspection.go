@@ -11,6 +11,8 @@ import (
 // zero value means that nothing is known.
 type Inspection struct {
 	Members []driver.Member `json:"members,omitempty"`
+	// ClusterIDs is empty if the cluster's identity is unknown. See [driver.ClusterIdentifier].
+	ClusterIDs []string `json:"cluster_ids,omitempty"`
 	// OtherData is nil if the question was not asked or could not be answered.
 	OtherData *bool `json:"other_data,omitempty"`
 	// Space is nil if the storage usage could not be read.

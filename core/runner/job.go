@@ -169,6 +169,7 @@ func (j *Job) execute(ctx context.Context) (none experiment.Outcome, err error) 
 	if err != nil {
 		return none, err
 	}
+	j.identifyClusters(ctx)
 	j.hosts.nodeHosts.EndPlanning()
 	scheduler.Note = j.runner.Note
 	scheduler.Analyzed = j.runner.Analyzed

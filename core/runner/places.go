@@ -34,14 +34,15 @@ func (j *Job) Check(ctx context.Context) (reviews []experiment.SafetyReview, err
 	}
 	j.noteArchived(ctx)
 	var clusters []string
-	admitted, known := map[string][]experiment.Admission{}, map[int]experiment.Admission{}
+	var admitted []experiment.Admission
+	known := map[int]experiment.Admission{}
 	sides := j.Plan.Sides()
 	for _, run := range j.Runs {
 		run = j.Plan.Runs[run.Position] // with its options resolved
 		if len(run.Endpoints) == 0 {
 			continue
 		}
-		cluster := run.Store + " " + strings.Join(run.Endpoints, " ")
+		cluster := clusterName(run)
 		if !slices.Contains(clusters, cluster) {
 			clusters = append(clusters, cluster)
 			if j.declared[run.Deployment()].setup.Bool(driver.OptionSkipVerify) {
@@ -58,16 +59,40 @@ func (j *Job) Check(ctx context.Context) (reviews []experiment.SafetyReview, err
 			}
 			known[sides[run.Position]] = a
 		}
-		admitted[cluster] = append(admitted[cluster], a)
+		admitted = append(admitted, a)
 	}
 	j.noteLeftovers(ctx)
-	for _, cluster := range clusters {
-		if err := j.Plan.CheckResources(admitted[cluster]); err != nil {
+	for len(admitted) > 0 {
+		cluster := experiment.ReviewSafety(admitted[:1])
+		own := slices.DeleteFunc(slices.Clone(admitted), func(a experiment.Admission) bool { return !cluster.Covers(a.Run) })
+		admitted = slices.DeleteFunc(admitted, func(a experiment.Admission) bool { return cluster.Covers(a.Run) })
+		if err := j.Plan.CheckResources(own); err != nil {
 			return nil, launcher.AsUsage(err)
 		}
-		reviews = append(reviews, experiment.ReviewSafety(admitted[cluster]))
+		reviews = append(reviews, experiment.ReviewSafety(own))
 	}
 	return reviews, nil
+}
+
+func clusterName(run experiment.Run) string {
+	return run.Store + " " + strings.Join(run.Endpoints, " ")
+}
+
+// identifyClusters lets the plan find out which of its existing clusters are the same, before any of
+// them gets a budget.
+func (j *Job) identifyClusters(ctx context.Context) {
+	named := map[string]experiment.Run{}
+	for _, run := range j.Runs {
+		if usesExistingCluster(run) {
+			named[clusterName(run)] = j.Plan.Runs[run.Position] // with its options resolved
+		}
+	}
+	if len(named) < 2 {
+		return
+	}
+	for _, run := range named {
+		_, _ = j.admit(ctx, run) // each run is admitted again before it writes, and reports a failure then
+	}
 }
 
 // admit inspects a run's external cluster. Only the driver can check the protocol, the TLS

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"path"
 	"slices"
 	"strings"
 
@@ -42,28 +43,47 @@ func (s *store) ConnectionLimit(ctx context.Context) (driver.ConnectionLimit, er
 	return limit, nil
 }
 
-// Members returns the Raft peers. A client agent forwards the request to a server.
-func (s *store) Members(ctx context.Context) ([]driver.Member, error) {
-	var raft struct {
-		Servers []struct {
-			Address string
-			Voter   bool
-		}
-	}
-	var members []driver.Member
+// raftPeer is a server in the Raft configuration.
+type raftPeer struct {
+	ID      string // empty if the token may not see it
+	Address string
+	Voter   bool
+}
+
+// raftPeers returns the servers. A client agent forwards the request to a server.
+func (s *store) raftPeers(ctx context.Context) ([]raftPeer, error) {
+	var raft struct{ Servers []raftPeer }
 	err := s.get(ctx, "/v1/operator/raft/configuration", &raft)
-	for _, server := range raft.Servers {
-		members = append(members, driver.Member{Name: server.Address, NonVoting: !server.Voter})
-	}
 	if hasStatus(err, http.StatusForbidden) { // without operator:read, non-voters cannot be told apart
 		var peers []string
 		err = s.get(ctx, peersPath, &peers)
 		for _, address := range peers {
-			members = append(members, driver.Member{Name: address})
+			raft.Servers = append(raft.Servers, raftPeer{Address: address, Voter: true})
 		}
 	}
 	if err != nil {
 		return nil, fmt.Errorf("read the Raft peers: %w", err)
+	}
+	return raft.Servers, nil
+}
+
+// ClusterIDs returns the addresses of the Raft peers, with their IDs if the token may see them.
+func (s *store) ClusterIDs(ctx context.Context) (ids []string, err error) {
+	peers, err := s.raftPeers(ctx)
+	for _, peer := range peers {
+		ids = append(ids, path.Join("consul", peer.Address, peer.ID))
+	}
+	return ids, err
+}
+
+// Members returns the Raft peers.
+func (s *store) Members(ctx context.Context) (members []driver.Member, err error) {
+	peers, err := s.raftPeers(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for _, peer := range peers {
+		members = append(members, driver.Member{Name: peer.Address, NonVoting: !peer.Voter})
 	}
 	if !slices.ContainsFunc(members, func(m driver.Member) bool { return !m.NonVoting }) {
 		return nil, errors.New("the agent reports no voting server")

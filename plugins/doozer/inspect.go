@@ -32,6 +32,15 @@ func (s *store) Members(ctx context.Context) (members []driver.Member, err error
 	return members, err
 }
 
+// ClusterIDs returns the IDs of the members, which each server chooses at random.
+func (s *store) ClusterIDs(ctx context.Context) (ids []string, err error) {
+	members, err := s.Members(ctx)
+	for _, m := range members {
+		ids = append(ids, "doozer/"+m.Name)
+	}
+	return ids, err
+}
+
 // Space reports that Doozer has no quota. It does not publish its memory usage.
 func (*store) Space(context.Context) (driver.Space, error) {
 	return driver.Space{Unlimited: true}, nil

@@ -44,4 +44,7 @@ func TestMembersAreTheHoldersOfSlots(t *testing.T) {
 	if members, err := s.Members(t.Context()); err != nil || !slices.Equal(members, []driver.Member{{Name: "A"}, {Name: "B"}}) {
 		t.Errorf("members %v, error %v", members, err)
 	}
+	if ids, err := s.ClusterIDs(t.Context()); err != nil || !slices.Equal(ids, []string{"doozer/A", "doozer/B"}) {
+		t.Errorf("cluster IDs %v, error %v", ids, err)
+	}
 }

@@ -50,6 +50,30 @@ func (s *store) Members(ctx context.Context) ([]driver.Member, error) {
 	return members, err
 }
 
+// ClusterIDs returns the cluster's ID. All servers with the default peer URL have the same one, so
+// the members' client URLs are added, unless a proxy hides them.
+func (s *store) ClusterIDs(ctx context.Context) ([]string, error) {
+	client, err := s.connect(ctx, 0)
+	if err != nil {
+		return nil, simplify(err)
+	}
+	defer client.Close()
+	reply, err := pb.NewKVClient(client.ActiveConnection()).Range(ctx, &pb.RangeRequest{Key: s.probeKey(), CountOnly: true})
+	if err != nil {
+		return nil, simplify(err)
+	}
+	cluster := fmt.Sprintf("etcd/%x", reply.GetHeader().GetClusterId())
+	members, err := listMembers(ctx, client)
+	if err != nil {
+		return []string{cluster}, nil
+	}
+	var ids []string
+	for _, m := range members {
+		ids = append(ids, fmt.Sprint(cluster, "/", m.ClientURLs))
+	}
+	return ids, nil
+}
+
 // CheckAccess rejects a cluster that is out of space. Open accepts it, so that Clean can
 // still delete keys.
 func (s *store) CheckAccess(ctx context.Context) error {

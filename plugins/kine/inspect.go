@@ -71,13 +71,27 @@ func holdsOtherKeys(ctx context.Context, kv pb.KVClient, setup driver.Setup) (bo
 	return all.GetCount() > scanned.Count, err
 }
 
-// Space returns the size of the database, which only its disk limits.
-func (s *store) Space(ctx context.Context) (driver.Space, error) {
+func (s *store) status(ctx context.Context) (*pb.StatusResponse, error) {
 	conn, err := s.inspection(ctx)
 	if err != nil {
-		return driver.Space{}, err
+		return nil, err
 	}
-	status, err := pb.NewMaintenanceClient(conn).Status(ctx, &pb.StatusRequest{})
+	return pb.NewMaintenanceClient(conn).Status(ctx, &pb.StatusRequest{})
+}
+
+// ClusterIDs identifies an etcd cluster as the etcd driver does. kine itself reports no identity.
+func (s *store) ClusterIDs(ctx context.Context) ([]string, error) {
+	status, err := s.status(ctx)
+	id := status.GetHeader().GetClusterId()
+	if id == 0 {
+		return nil, err
+	}
+	return []string{fmt.Sprintf("etcd/%x", id)}, nil
+}
+
+// Space returns the size of the database, which only its disk limits.
+func (s *store) Space(ctx context.Context) (driver.Space, error) {
+	status, err := s.status(ctx)
 	if err != nil {
 		return driver.Space{}, fmt.Errorf("get the database size: %w", classify(err))
 	}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
 	"github.com/benchctl/benchctl/core/driver"
@@ -57,6 +58,36 @@ func (s *store) Members(ctx context.Context) (members []driver.Member, err error
 		return err
 	})
 	return members, err
+}
+
+// ClusterIDs returns the ID of a standalone server, or the name of a cluster. Clusters often have the
+// same name, so the members' addresses are added if the server advertises them.
+func (s *store) ClusterIDs(context.Context) (ids []string, err error) {
+	// The driver's other connections ignore the advertised addresses. This one never dials them.
+	conn, err := nats.Options{
+		Servers:   s.setup.Endpoints[:1],
+		User:      s.user,
+		Password:  s.password,
+		TLSConfig: s.tls,
+		Secure:    s.tls != nil,
+		Timeout:   controlTimeout,
+	}.Connect()
+	if err != nil {
+		return nil, err
+	}
+	defer conn.Close()
+	cluster := conn.ConnectedClusterName()
+	if cluster == "" {
+		return []string{"nats/server/" + conn.ConnectedServerId()}, nil
+	}
+	if len(conn.DiscoveredServers()) == 0 {
+		return []string{"nats/cluster/" + cluster}, nil
+	}
+	for _, url := range conn.Servers() {
+		_, address, _ := strings.Cut(url, "://")
+		ids = append(ids, "nats/cluster/"+cluster+"/"+address)
+	}
+	return ids, nil
 }
 
 // holders returns the servers that hold a stream. A standalone server may not name itself.

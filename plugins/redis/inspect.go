@@ -64,6 +64,15 @@ func (n *node) members() ([]driver.Member, error) {
 	return members, nil
 }
 
+// ClusterIDs returns the primary's run_id. The endpoints always include the primary.
+func (s *store) ClusterIDs(ctx context.Context) ([]string, error) {
+	fields, err := info(ctx, s.shared, "server")
+	if err != nil || fields["run_id"] == "" {
+		return nil, err
+	}
+	return []string{"redis/" + fields["run_id"]}, nil
+}
+
 const defaultMaxClients = 10_000
 
 // ConnectionLimit returns the primary's maxclients, which INFO shows since Redis 7.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
@@ -39,6 +40,48 @@ func (s *store) Members(ctx context.Context) ([]driver.Member, error) {
 		return nil, fmt.Errorf("read %s: %w", configZnode, err)
 	}
 	return parseMembers(string(config))
+}
+
+// ClusterIDs identifies each endpoint's server by its session IDs, and an ensemble by the quorum
+// addresses of its members. ZooKeeper has no ID for either.
+func (s *store) ClusterIDs(ctx context.Context) (ids []string, err error) {
+	standalone := false
+	for _, m := range s.members(ctx) {
+		standalone = standalone || m.mode == "standalone"
+		if m.sessionID != 0 {
+			ids = append(ids, sessionBases(m.sessionID)...)
+		}
+	}
+	if standalone {
+		return ids, nil
+	}
+	opened, err := s.session(ctx, 0)
+	if err != nil {
+		return nil, err
+	}
+	defer opened.Close()
+	config, _ := opened.Get(ctx, []byte(configZnode)) // if it is missing or hidden, the sessions must do
+	return append(ids, quorumAddresses(string(config))...), nil
+}
+
+// sessionBases returns the upper bits of a session ID, which hold the server's ID and start time. The
+// lowest 16 bits count sessions and carry into them, so a base that is about to follow is included.
+func sessionBases(id int64) []string {
+	const soon = 1 << 12 // sessions
+	return slices.Compact([]string{fmt.Sprint("zookeeper/", id>>16), fmt.Sprint("zookeeper/", (id+soon)>>16)})
+}
+
+// quorumAddresses returns an ID for each server of a configuration. It skips a wildcard address,
+// which a server in a container often has in its own line.
+func quorumAddresses(config string) (ids []string) {
+	for line := range strings.Lines(config) {
+		server, _, _ := strings.Cut(strings.TrimSpace(line), ";")
+		wildcard := strings.Contains(server, "=0.0.0.0:") || strings.Contains(server, "=[0:0:0:0:0:0:0:0]:")
+		if strings.HasPrefix(server, "server.") && !wildcard {
+			ids = append(ids, "zookeeper/"+server)
+		}
+	}
+	return ids
 }
 
 // parseMembers parses lines of the form server.ID=ADDRESSES:ROLE;CLIENT-ADDRESS, in which the

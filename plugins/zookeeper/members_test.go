@@ -52,3 +52,22 @@ func TestMembersBehindOneEndpoint(t *testing.T) {
 		checkGuarantees(t, setup, driver.NotKnown, driver.Sequential, "")
 	}
 }
+
+func TestIDsOfOneEnsembleOverlap(t *testing.T) {
+	const first = "server.1=0.0.0.0:2888:3888:participant;0.0.0.0:2181\nserver.2=b:2888:3888:participant;0.0.0.0:2181\nversion=0"
+	const base = 0x1000_1234_5678_0000
+	for name, c := range map[string]struct {
+		some, others []string
+		same         bool
+	}{
+		"a common member":      {quorumAddresses(first), quorumAddresses("server.2=b:2888:3888:participant"), true},
+		"only wildcards":       {quorumAddresses(first), quorumAddresses("server.1=0.0.0.0:2888:3888:participant\nversion=0"), false},
+		"consecutive sessions": {sessionBases(base + 1), sessionBases(base + 2), true},
+		"a carry":              {sessionBases(base - 1), sessionBases(base), true},
+		"another start time":   {sessionBases(base), sessionBases(base + 1<<16), false},
+	} {
+		if same := slices.ContainsFunc(c.some, func(id string) bool { return slices.Contains(c.others, id) }); same != c.same {
+			t.Errorf("%s: %q and %q", name, c.some, c.others)
+		}
+	}
+}

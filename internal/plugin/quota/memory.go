@@ -41,6 +41,14 @@ func (r Resource) CheckMemory(space *driver.Space, named map[string]int64) error
 		format.Size(heap), format.Size(jvmMemory(heap)), memoryLimit.name, format.Size(limit))
 }
 
+// MemoryRisk returns a warning if it is unknown whether the servers' memory can hold their heap, or "".
+func (r Resource) MemoryRisk(space *driver.Space, named map[string]int64) string {
+	if r.memory != memoryLimit || heapFits(heapSize(space, named), named[memoryLimit.name]) {
+		return ""
+	}
+	return "any load can kill a server whose Java heap exceeds the memory of its container, whatever the budget, and benchctl cannot see whether the heap fits"
+}
+
 // withinMemory lowers a policy to the memory that is known to exist.
 func (r Resource) withinMemory(policy Policy, space *driver.Space, named map[string]int64) Policy {
 	stated := named[r.memory.name]

@@ -82,3 +82,24 @@ func TestAdviceAsksForTheMemory(t *testing.T) {
 		}
 	}
 }
+
+func TestMemoryRiskLastsUntilBothSizesAreKnown(t *testing.T) {
+	published := &driver.Space{Used: 10 * mib, Limit: 750 * mib, Estimated: true}
+	for name, c := range map[string]struct {
+		store string
+		space *driver.Space
+		named map[string]int64
+		warns bool
+	}{
+		"nothing is known":      {"zookeeper", nil, nil, true},
+		"only the heap":         {"zookeeper", published, nil, true},
+		"only the memory":       {"zookeeper", nil, map[string]int64{"memory-limit": 4000 * mib}, true},
+		"a published heap fits": {"zookeeper", published, map[string]int64{"memory-limit": 4000 * mib}, false},
+		"a stated heap fits":    {"zookeeper", nil, map[string]int64{"heap": 1000 * mib, "memory-limit": 4000 * mib}, false},
+		"no Java heap":          {"redis", nil, nil, false},
+	} {
+		if risk := ResourceOf(c.store, c.space).MemoryRisk(c.space, c.named); (risk != "") != c.warns {
+			t.Errorf("%s: %q", name, risk)
+		}
+	}
+}

@@ -154,6 +154,11 @@ func (s *store) Members(ctx context.Context) ([]driver.Member, error) {
 	return nil, errors.ErrUnsupported
 }
 
+// ClusterIdentifier: identify an existing cluster, so that it gets one budget under all its addresses.
+func (s *store) ClusterIDs(ctx context.Context) ([]string, error) {
+	return nil, errors.ErrUnsupported
+}
+
 // DataInspector: find out whether other clients use an existing cluster. Without it,
 // compaction and maintenance operations always need the user's consent.
 func (s *store) HoldsOtherData(ctx context.Context) (bool, error) {

@@ -33,6 +33,7 @@ var (
 		driver.SpaceReporter
 		driver.WriteCoster
 		driver.MemberLister
+		driver.ClusterIdentifier
 		driver.DataInspector
 		driver.AccessChecker
 		driver.ConnectionLimiter
