@@ -12,11 +12,19 @@ import (
 
 func TestSessionFailsOverFromPausedOrDemotedPrimary(t *testing.T) {
 	t.Parallel()
+	for _, connections := range []string{"0", "1"} {
+		t.Run("connections="+connections, func(t *testing.T) { checkFailover(t, connections) })
+	}
+}
+
+func checkFailover(t *testing.T, connections string) {
+	t.Parallel()
 	deployed := deploy(t, 2, "notify-keyspace-events "+events)
 	endpoints, first := deployed.Endpoints(), deployed.Names()[0]
 	setup := external(t, "", endpoints...)
 	// The timeout also applies to the operations that must succeed on a busy machine.
 	setup.Timeout, setup.Options["wait"], setup.Options["session-timeout"] = 4*time.Second, none, "1m"
+	setup.Options[driver.OptionConnections] = connections
 	store, s := open(t, setup)
 	_, waiter := open(t, setup)
 	setup.Reads = driver.Stale
