@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/cmd/benchctl/internal/suites"
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/runner"
 	"github.com/benchctl/benchctl/internal/execution/rerun"
@@ -18,10 +19,13 @@ import (
 )
 
 // keptVersions holds the versions that the same command last ran in the archive. A name without a
-// version keeps them, so that an upgrade of benchctl does not change what a job measures.
+// version keeps them, so that an upgrade of benchctl does not change what a job measures. A new command
+// takes them from one that differs only by its options, so that the two can be compared.
 type keptVersions struct {
 	suite     string // name@version
 	workloads runner.Versions
+	// otherOptions means that they are those of a command with other options.
+	otherOptions bool
 }
 
 // readKeptVersions warns if the archive cannot be read, because the newest versions then apply.
@@ -34,7 +38,7 @@ func (a *app) readKeptVersions(ctx context.Context) keptVersions {
 	if err == nil {
 		defer from.Close()
 		from.OnDamage(func(archive.Problem) {}) // the commands that show results report corrupt runs
-		kept, err = lastVersions(ctx, from, rerun.Fingerprint(a.command()))
+		kept, err = lastVersions(ctx, from, a.command())
 	}
 	if err != nil && ctx.Err() == nil {
 		report.Notes(a.stderr, "!", []string{fmt.Sprintf("the versions that this command last ran are unknown, so a name without a version means the newest: %v", err)})
@@ -42,16 +46,24 @@ func (a *app) readKeptVersions(ctx context.Context) keptVersions {
 	return kept
 }
 
-// lastVersions reads the versions that the command with a fingerprint last ran. If that experiment had
+// lastVersions reads the versions that a command line last ran. If that experiment had
 // several versions of a workload, it returns the highest.
 func lastVersions(ctx context.Context, from *archive.Archive, command string) (kept keptVersions, _ error) {
 	invocations, err := from.Invocations(ctx)
 	if err != nil {
 		return kept, err
 	}
+	exact := rerun.Fingerprint(command)
+	withoutOptions := rerun.FingerprintWithoutOptions(command)
+	matches := func(v record.Invocation) bool { return v.Command == exact }
+	// A job's own versions come first, so that another job cannot change what it measures.
+	if !slices.ContainsFunc(invocations, matches) {
+		kept.otherOptions = true
+		matches = func(v record.Invocation) bool { return v.WithoutOptions == withoutOptions }
+	}
 	order := map[string]int{} // of the command's experiments, from 1
 	for _, v := range invocations {
-		if command != "" && v.Command == command {
+		if exact != "" && matches(v) {
 			order[strconv.FormatInt(v.Experiment, 10)] = len(order) + 1
 			kept.suite = v.Suite
 		}
@@ -100,5 +112,9 @@ func (k keptVersions) describe(spec experiment.Spec, arguments []string) string 
 	if len(older) == 0 {
 		return ""
 	}
-	return fmt.Sprintf("keeping %s, which this command last ran; to move on, name %s once", strings.Join(older, ", "), strings.Join(newer, ", "))
+	reason := "which this command last ran"
+	if k.otherOptions {
+		reason += " with other options"
+	}
+	return fmt.Sprintf("keeping %s, %s; to move on, name %s once", strings.Join(older, ", "), reason, strings.Join(newer, ", "))
 }

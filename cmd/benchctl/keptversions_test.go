@@ -43,6 +43,34 @@ func TestABareNameKeepsTheArchivedVersion(t *testing.T) {
 	nightsShell(t, "0.6.0+0.7.0").expectVersion(t, job, "compare-stores@2", newest.Version > 2)
 }
 
+func TestACommandWithOtherOptionsKeepsTheVersion(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	newest, err := suites.Find(rerun.ComparisonSuite)
+	orFatal(t, err)
+	const option = " --option etcd.heartbeat=50ms"
+	job := nightlyJobs(t)["0.7.0"][1]
+	s := nightsShell(t, "0.7.0")
+	s.expectVersion(t, job+option, "compare-stores@2", true)
+	s.expectVersion(t, strings.Replace(job, "--threads 2", "--threads 3", 1)+option, newest.Ref(), false)
+
+	// The last night becomes another job, which has an option and another version.
+	s.change(t, `update experiments set command = command || '`+option+`', plan = json_set(plan, '$.suite.ref', 'compare-stores@1') where id = 16`)
+	s.expectVersion(t, job, "compare-stores@2", true)
+	s.expectVersion(t, job+" --option etcd.election=2s", "compare-stores@1", true)
+	s.change(t, `update experiments set command = command || '`+option+`' where id < 16`)
+	s.expectVersion(t, job, "compare-stores@1", true)
+}
+
+func TestAWorkloadWithOtherOptionsKeepsTheVersion(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	const flags = " --store etcd --nodes 1"
+	s := nightsShell(t, "0.7.0")
+	s.change(t, `update experiments set command = 'benchctl run put-then-get`+flags+`' where id = 2`)
+	s.expectVersion(t, "benchctl run put-then-get"+flags+" --option etcd.heartbeat=50ms", "put-then-get@1", true)
+}
+
 func TestEveryVersionOfEverySuiteIsKept(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()

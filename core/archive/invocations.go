@@ -27,6 +27,7 @@ func (a *Archive) Invocations(ctx context.Context) ([]record.Invocation, error) 
 		var command string
 		err := readRow(rows, &v.Experiment, &command, &v.Suite, &v.Hardware, &v.Continues)
 		v.Command = rerun.Fingerprint(command)
+		v.WithoutOptions = rerun.FingerprintWithoutOptions(command)
 		return err
 	})
 	return all, explain(a.path, doing, err)

@@ -8,4 +8,6 @@ type Invocation struct {
 	Hardware   string // the dimension that named hardware set, if any: fsync or disk
 	// Continues means that a suite added the experiment, because of the results of the one before it.
 	Continues bool
+	// WithoutOptions is like Command, but is equal for commands that differ in their drivers' options.
+	WithoutOptions string
 }

@@ -29,7 +29,16 @@ var (
 // Fingerprint identifies the job of a command line of `run` or `suite run`: it omits the parts that may
 // change from night to night. It returns "" for any other command. docs/guides/history.md has the rule.
 func Fingerprint(command string) string {
+	return fingerprint(splitCommand(command))
+}
+
+// FingerprintWithoutOptions is like [Fingerprint], but is equal for commands that differ in their --option flags.
+func FingerprintWithoutOptions(command string) string {
 	arguments, flags := splitCommand(command)
+	return fingerprint(arguments, slices.DeleteFunc(flags, func(part string) bool { return strings.HasPrefix(part, "option ") }))
+}
+
+func fingerprint(arguments, flags []string) string {
 	subject := subjectOf(arguments)
 	if subject == nil {
 		return ""

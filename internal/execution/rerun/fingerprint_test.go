@@ -37,3 +37,18 @@ func TestFingerprint(t *testing.T) {
 		}
 	}
 }
+
+func TestFingerprintWithoutOptions(t *testing.T) {
+	plain := FingerprintWithoutOptions("benchctl run lock --threads 2")
+	for flags, same := range map[string]bool{
+		"--option etcd.a=1":                       true,
+		"--option=etcd.a=1,2 --option 'etcd.b=x'": true,
+		"--option etcd.a=1 --threads 3":           false,
+		"--param option=1":                        false,
+		"--env GOGC=400":                          false,
+	} {
+		if got := FingerprintWithoutOptions("benchctl run lock --threads 2 " + flags); (got == plain) != same {
+			t.Errorf("%s: want the same fingerprint: %t", flags, same)
+		}
+	}
+}
