@@ -53,6 +53,7 @@ type Estimate struct {
 	N         int     // number of repeats; 0 means no estimate
 	AtLeast   bool    // Value is a lower bound, because the measurement reached its ceiling
 	Geometric bool    // Value is the geometric mean instead of the median
+	Median    float64 // of the same repeats, if Value is their geometric mean; otherwise 0
 }
 
 // Known reports whether the confidence interval is finite.
@@ -77,7 +78,8 @@ func (e Estimate) MarshalJSON() ([]byte, error) {
 		N         int      `json:"n"`
 		AtLeast   bool     `json:"at_least,omitempty"`
 		Geometric bool     `json:"geometric,omitempty"`
-	}{Value: e.Value, N: e.N, AtLeast: e.AtLeast, Geometric: e.Geometric}
+		Median    float64  `json:"median,omitempty"`
+	}{Value: e.Value, N: e.N, AtLeast: e.AtLeast, Geometric: e.Geometric, Median: e.Median}
 	if e.Known() {
 		document.Low, document.High = &e.Low, &e.High
 	}

@@ -55,5 +55,6 @@ func GeometricMean(values []float64) Estimate {
 		logs[i] -= mean
 	}
 	d, value := CompareLogRatios(logs, alpha), math.Exp(mean)
-	return Estimate{Value: value, Low: value * (1 + d.Low), High: value * (1 + d.High), N: len(logs)}
+	median := moremath.Sample{Xs: values}.Quantile(0.5)
+	return Estimate{Value: value, Low: value * (1 + d.Low), High: value * (1 + d.High), N: len(logs), Median: median}
 }

@@ -36,6 +36,7 @@ func resourceUsage(l *comparison.Workload, _ Options) (chart.Figure, error) {
 			for i, s := range l.Series {
 				e := m.Estimate(inPhase(s, part.Phase))
 				e.Value, e.Low, e.High = e.Value/per, e.Low/per, e.High/per
+				e.Median /= per
 				bars[i] = append(bars[i], e)
 			}
 		}

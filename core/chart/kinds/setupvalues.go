@@ -149,6 +149,7 @@ func throughputAs(of workload.Figure, total stats.Estimate, s *comparison.Series
 	}
 	threads := float64(s.Rows[0].Threads)
 	total.Value /= threads
+	total.Median /= threads
 	total.Low, total.High = total.Low/threads, total.High/threads
 	return total
 }

@@ -1,6 +1,7 @@
 package average
 
 import (
+	"encoding/json"
 	"math"
 	"testing"
 )
@@ -26,5 +27,28 @@ func TestAnAverageAndItsName(t *testing.T) {
 	}
 	if kinds := KindsOf(Of([]float64{1, 2}, true), Of([]float64{3}, true)); kinds.Median {
 		t.Error("a single run counts as a median")
+	}
+}
+
+func TestJSONHasTheMedianBesideAGeometricMean(t *testing.T) {
+	for name, c := range map[string]struct {
+		values        []float64
+		geometric     bool
+		value, median float64
+	}{
+		"an odd count":  {[]float64{32, 1, 2}, true, 4, 2},
+		"an even count": {[]float64{64, 1, 4, 1}, true, 4, 2.5},
+		"a median":      {[]float64{32, 1, 2}, false, 2, 0},
+		"a zero":        {[]float64{32, 0, 2}, true, 2, 0},
+	} {
+		encoded, err := json.Marshal(Of(c.values, c.geometric))
+		if err != nil {
+			t.Fatal(err)
+		}
+		var got struct{ Value, Median float64 }
+		err = json.Unmarshal(encoded, &got)
+		if err != nil || math.Abs(got.Value-c.value) > 1e-12 || math.Abs(got.Median-c.median) > 1e-12 {
+			t.Errorf("%s: got %s (error: %v)", name, encoded, err)
+		}
 	}
 }
