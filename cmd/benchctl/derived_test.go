@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"database/sql"
 	"encoding/json"
 	"fmt"
@@ -76,6 +77,64 @@ func TestALargeImportLeavesItsLeadsToTheUpgrade(t *testing.T) {
 	archiveOutput(t, file, "archive", "upgrade")
 	if got := plainRows(t, file, "select ahead from leads"); len(got) != 501 {
 		t.Errorf("the upgrade derived %d rows", len(got))
+	}
+}
+
+func TestEveryWritingCommandFillsTheLeads(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	const query = "select format('%s %s %d %.3f', phase, ahead, threads, ratio) from leads where experiment = 1 order by 1"
+	upgraded := releaseArchive(t, "2021348d")
+	archiveOutput(t, upgraded, "archive", "upgrade")
+	want := plainRows(t, upgraded, query)
+	if len(want) == 0 {
+		t.Fatal("the upgrade derived no leads")
+	}
+	for name, args := range map[string][]string{
+		"prune":    {"archive", "prune", "experiment:2"},
+		"merge":    {"archive", "merge", releaseArchive(t, "9202f77")},
+		"import":   {"import", "--published", "zookeeper-vs-etcd"},
+		"accept":   {"history", "accept", "store:journal", "--fail-on", "p99>+20%", "--reason", "intended"},
+		"withdraw": {"history", "withdraw", "1071d377"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			file := releaseArchive(t, "2021348d")
+			archiveOutput(t, file, args...)
+			if diff := cmp.Diff(want, plainRows(t, file, query)); diff != "" {
+				t.Error(diff)
+			}
+		})
+	}
+}
+
+func TestLeadsAreFilledAfterAKillBehindTheLastRun(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	const query = "select format('%s %s %.3f', op, ahead, ratio) from leads where experiment = 13 order by 1"
+	file := releaseArchive(t, "ebc548c9")
+	archiveOutput(t, file, "archive", "upgrade")
+	want := plainRows(t, file, query)
+	if len(want) == 0 {
+		t.Fatal("the experiment has no leads")
+	}
+	resume := []string{"run", "--resume", "13", "--trust-plan"}
+	for _, args := range [][]string{resume, {"archive", "prune", "experiment:8"}} {
+		plainRows(t, file, "delete from leads where experiment = 13 returning op")
+		plainRows(t, file, "delete from derivations where experiment = 13 returning experiment")
+		archiveOutput(t, file, args...)
+		if diff := cmp.Diff(want, plainRows(t, file, query)); diff != "" {
+			t.Errorf("after %q: %s", args, diff)
+		}
+	}
+
+	before, err := os.ReadFile(file)
+	orFatal(t, err)
+	archiveOutput(t, file, resume...)
+	after, err := os.ReadFile(file)
+	orFatal(t, err)
+	if !bytes.Equal(before, after) {
+		t.Error("a resume with nothing to do changed the archive")
 	}
 }
 

@@ -17,7 +17,6 @@ import (
 	"github.com/benchctl/benchctl/core/published"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
-	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/spelling"
 	"github.com/benchctl/benchctl/internal/values/input"
 	"github.com/benchctl/benchctl/workloads"
@@ -60,7 +59,6 @@ Results that are already in the archive are skipped.`,
 			if err != nil {
 				return err
 			}
-			results.UpdateDerived(cmd.Context(), into, a.printWarning)
 			imported := imported{Archive: a.archivePath, Runs: append([]int64{}, ids...), Known: len(runs) - len(ids)}
 			if asJSON {
 				return report.WriteJSON(a.json, imported)

@@ -13,7 +13,6 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/report"
-	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/internal/values/hint"
 )
 
@@ -127,8 +126,6 @@ func (a *app) merge(ctx context.Context, others []*archive.Archive) ([]archive.M
 		}
 		all = append(all, merged)
 	}
-	line.clear()
-	results.UpdateDerived(ctx, into, a.printWarning)
 	return all, nil
 }
 

@@ -12,6 +12,19 @@ import (
 	"github.com/benchctl/benchctl/core/results"
 )
 
+// writtenArchive is an archive that a command has opened for writing.
+type writtenArchive struct {
+	*archive.Archive
+	updateDerived func()
+}
+
+// Close first brings the tables leads and sizings up to date. Any command can leave them outdated, even
+// one that fails, because opening the archive migrates it and finishes the runs of a killed process.
+func (w *writtenArchive) Close() error {
+	w.updateDerived()
+	return w.Archive.Close()
+}
+
 // writeArchive opens the archive for writing, creates it if necessary, and reports a
 // schema upgrade.
 //
@@ -19,7 +32,7 @@ import (
 // upgrade. If the archive needs an upgrade, writeArchive first opens it read-only and
 // passes it to `preflight`, which returns any error that the command would hit later.
 // `preflight` is nil if the caller has already checked everything.
-func (a *app) writeArchive(ctx context.Context, preflight func(old *archive.Archive) error) (*archive.Archive, error) {
+func (a *app) writeArchive(ctx context.Context, preflight func(old *archive.Archive) error) (*writtenArchive, error) {
 	if preflight != nil {
 		if err := a.beforeUpgrade(ctx, preflight); err != nil {
 			return nil, err
@@ -31,7 +44,7 @@ func (a *app) writeArchive(ctx context.Context, preflight func(old *archive.Arch
 	}
 	a.reportUpgrade(into.Changes().From)
 	a.warnOfLostLog(into)
-	return into, nil
+	return &writtenArchive{into, func() { results.UpdateDerived(context.WithoutCancel(ctx), into, a.printWarning) }}, nil
 }
 
 func (a *app) beforeUpgrade(ctx context.Context, preflight func(old *archive.Archive) error) error {
@@ -79,8 +92,8 @@ This command also rebuilds the SQL tables leads and sizings from the runs.`,
 			if err != nil {
 				return err
 			}
-			defer into.Close()
-			err = results.RebuildDerived(cmd.Context(), into, a.printWarning)
+			defer into.Archive.Close() // the rebuild replaces the update
+			err = results.RebuildDerived(cmd.Context(), into.Archive, a.printWarning)
 			if err != nil {
 				return err
 			}

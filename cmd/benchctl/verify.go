@@ -11,7 +11,6 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/report"
-	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/workload"
 )
 
@@ -81,8 +80,7 @@ func (a *app) deriveAfterRepair(ctx context.Context) {
 		a.printWarning("the SQL tables leads and sizings are empty: " + err.Error())
 		return
 	}
-	defer into.Close()
-	results.UpdateDerived(ctx, into, a.printWarning)
+	into.Close() // which fills them
 }
 
 func (a *app) verified(ctx context.Context, progress func(done, total int64)) (archive.Verification, error) {

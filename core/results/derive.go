@@ -23,7 +23,7 @@ import (
 // mostDerived limits the experiments and imported sessions that a command judges in addition to its own work.
 const mostDerived = 500
 
-// UpdateDerived brings the tables leads and sizings up to date after runs were added or removed. The runs are
+// UpdateDerived brings the tables leads and sizings up to date after a command has written to the archive. The runs are
 // safe by then, so it only warns if it fails, or leaves a large amount of work to [RebuildDerived].
 func UpdateDerived(ctx context.Context, into *archive.Archive, warn func(string)) {
 	err := derive(ctx, into, false, warn)

@@ -25,6 +25,7 @@ func (j *Job) claimExperiment(ctx context.Context) error {
 // archiveEnd archives the end of an extension, if a job without runs has one.
 func (j *Job) archiveEnd(ctx context.Context) error {
 	if j.extension.document == nil {
+		j.catchUpDerived(ctx)
 		return nil
 	}
 	if err := j.openArchive(ctx); err != nil {
@@ -35,6 +36,24 @@ func (j *Job) archiveEnd(ctx context.Context) error {
 		results.UpdateDerived(ctx, j.archive, j.runner.warn)
 	}
 	return err
+}
+
+// catchUpDerived stores the leads and sizings that are missing because a process was killed after its last
+// run. A job without runs otherwise only reads, so it upgrades no archive and fails on no read-only one.
+func (j *Job) catchUpDerived(ctx context.Context) {
+	if j.archive == nil || j.archive.NeedsUpgrade() {
+		return
+	}
+	lacking, err := j.archive.Underived(ctx, false)
+	if err == nil && len(lacking) == 0 {
+		return
+	}
+	err = j.openArchive(ctx)
+	if err != nil {
+		j.runner.warn("the SQL tables leads and sizings are not up to date: " + err.Error())
+		return
+	}
+	results.UpdateDerived(ctx, j.archive, j.runner.warn)
 }
 
 // adviseEnd returns a clause on how to end an unfinished extension, or "". It ignores read errors,

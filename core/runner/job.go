@@ -147,6 +147,9 @@ func (j *Job) openArchive(ctx context.Context) error {
 		_ = j.archive.Close() // read-only
 	}
 	j.archive = into
+	if into.Changes().From < archive.Schema { // the new tables would otherwise be empty until the experiment ends
+		results.UpdateDerived(ctx, into, j.runner.warn)
+	}
 	return nil
 }
 
