@@ -99,12 +99,12 @@ func newPool(c driver.Connector, connections int) *sql.DB {
 }
 
 // addition describes the changes in one schema version. It defines each new column as an
-// expression that uses the older columns, and each new table as a statement that creates
-// an empty stand-in.
+// expression that uses the older columns, and each new table by the columns of an empty
+// stand-in.
 type addition struct {
 	schema  int64
 	columns map[string][]string
-	tables  []string
+	tables  map[string]string
 }
 
 // since lists the additions of every schema version. The additions to the runs table come
@@ -119,7 +119,7 @@ var since = withRunColumns([]addition{
 			"p99_ns as service_p99_ns", "p999_ns as service_p999_ns", "max_ns as service_max_ns", "rowid",
 		},
 		"phases": {"0 as unstarted"},
-	}, []string{"create temp table verdicts (run_id, phase, property, result, checked, detail, history)"}},
+	}, map[string]string{"verdicts": "run_id, phase, property, result, checked, detail, history"}},
 	{4, map[string][]string{
 		"experiments": {uidOf("a", "created_at",
 			"coalesce((select zero_unix_ns from main.runs where experiment = experiments.id and zero_unix_ns is not null order by id limit 1), seed)") + " as uid"},
@@ -129,14 +129,14 @@ var since = withRunColumns([]addition{
 		"environments": {"0.0 as cpu_limit", "0 as memory_limit_bytes"},
 		"phases":       {"null as offered_rate", "null as bound", "null as idle_ns", "null as foreign_cpu_seconds", "null as stolen_cpu_seconds", "null as throttled_ns", "null as pressure_ns"},
 		"node_seconds": {"null as handed_bytes"},
-	}, []string{"create temp table failures (run_id, phase, warmup, op, status, count, first_ns, error)"}},
-	{8, nil, []string{`create temp table faults (run_id, fault, phase, action, target, nodes, detail, injected_ns, lifted_ns, undone_ns,
+	}, map[string]string{"failures": "run_id, phase, warmup, op, status, count, first_ns, error"}},
+	{8, nil, map[string]string{"faults": `run_id, fault, phase, action, target, nodes, detail, injected_ns, lifted_ns, undone_ns,
 		outage_ns, thread_outage_ns, outage_before_ns, first_ack_ns, recovered_ns, rate_before, lost_ops, failed, unknown, reads, sessions_lost, sessions_expired,
 		p99_before_ns, p99_during_ns, p99_after_ns, watches_missed, watches_late, watch_delay_ns, watch_delay_before_ns,
-		restart_ns, catch_up_ns, stall_ns, unended, unmeasured, ends_phase)`}},
-	{9, nil, []string{
-		"create temp table hosts (run_id, process, host, first_thread, threads, environment, round_trips_ns)",
-		"create temp table clocks (run_id, process, at_ns, least_ns, most_ns, round_trip_ns)",
+		restart_ns, catch_up_ns, stall_ns, unended, unmeasured, ends_phase`}},
+	{9, nil, map[string]string{
+		"hosts":  "run_id, process, host, first_thread, threads, environment, round_trips_ns",
+		"clocks": "run_id, process, at_ns, least_ns, most_ns, round_trip_ns",
 	}},
 	{10, map[string][]string{
 		"phases":       {"null as hosts"},
@@ -144,25 +144,25 @@ var since = withRunColumns([]addition{
 		"node_seconds": {"null as sent_bytes", "null as received_bytes"},
 		"faults":       {"null as lifted_ns", "null as watches_missed", "null as watches_late", "null as watch_delay_ns", "null as watch_delay_before_ns"},
 	}, nil},
-	{12, nil, []string{
-		"create temp table client_groups (" + groupTable.names() + ")",
-		"create temp table group_summaries (" + groupSummaryTable.names() + ")",
+	{12, nil, map[string]string{
+		"client_groups":   groupTable.names(),
+		"group_summaries": groupSummaryTable.names(),
 	}},
-	{13, nil, []string{
-		"create temp table server_metrics (" + serverMetricTable.names() + ")",
-		"create temp table server_seconds (" + serverSecondTable.names() + ")",
-		"create temp table server_phases (" + serverPhaseTable.names() + ")",
-		"create temp table server_scrapes (" + serverScrapeTable.names() + ")",
-		"create temp table profiles (" + profileTable.names() + ")",
+	{13, nil, map[string]string{
+		"server_metrics": serverMetricTable.names(),
+		"server_seconds": serverSecondTable.names(),
+		"server_phases":  serverPhaseTable.names(),
+		"server_scrapes": serverScrapeTable.names(),
+		"profiles":       profileTable.names(),
 	}},
 	{14, map[string][]string{
 		"experiments": {"null as extension"},
 	}, nil},
 	{16, map[string][]string{
 		"faults": {"null as restart_ns", "null as catch_up_ns", "null as stall_ns", "null as unended", "null as unmeasured", "null as ends_phase"},
-	}, []string{"create temp table phase_values (" + phaseValueTable.names() + ")"}},
-	{17, nil, []string{"create temp table acceptances (" + acceptanceTable.names() + ")"}},
-	{19, nil, []string{"create temp table evidence (" + evidenceTable.names() + ")"}},
+	}, map[string]string{"phase_values": phaseValueTable.names()}},
+	{17, nil, map[string]string{"acceptances": acceptanceTable.names()}},
+	{19, nil, map[string]string{"evidence": evidenceTable.names()}},
 })
 
 // born maps a table to the schema version that created it. It lists only tables that
@@ -194,8 +194,9 @@ func showCurrent(c *sqlite3.SQLiteConn) error {
 				added[table] = append(added[table], columns...)
 			}
 		}
-		for _, statement := range s.tables {
-			if _, err := c.Exec(statement, nil); err != nil {
+		for table, columns := range s.tables {
+			_, err := c.Exec("create temp table "+table+" ("+columns+")", nil)
+			if err != nil {
 				return err
 			}
 		}

@@ -64,17 +64,24 @@ func hideWarmup(query string) string {
 		columns = "chunk_count, chunk_min, chunk_max, chunk_sum"
 	}
 	earlier := " samples as not materialized (select run_id, phase, thread, " + columns + " from main.samples)"
-	switch {
-	case strings.Contains(query, earlier):
+	if strings.Contains(query, earlier) {
 		return query
-	case tokens[0].is("select"):
-		return "with" + earlier + " " + query
-	case !tokens[0].is("with"):
+	}
+	return withTable(query, earlier)
+}
+
+// withTable puts a common table expression before those of a query. It leaves other statements unchanged.
+func withTable(query, table string) string {
+	tokens := tokenize(query)
+	switch {
+	case tokens[0].is("select", "values"):
+		return "with" + table + " " + query
+	case !tokens[0].is("with") || len(tokens) == 1:
 		return query
 	case tokens[1].is("recursive"):
-		return "with recursive" + earlier + "," + query[tokens[1].end():]
+		return "with recursive" + table + "," + query[tokens[1].end():]
 	}
-	return "with" + earlier + "," + query[tokens[0].end():]
+	return "with" + table + "," + query[tokens[0].end():]
 }
 
 // qualify adds the table name to each column that was unambiguous in the schema `before`

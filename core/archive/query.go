@@ -32,7 +32,10 @@ func (a *Archive) Query(ctx context.Context, query string, args ...any) (*Rows, 
 	case !blank(rest):
 		return nil, queryError("found several SQL statements: run one query at a time")
 	}
-	statement, err := a.disambiguate(ctx, query)
+	statement, err := a.revealOwnTables(ctx, query)
+	if err == nil {
+		statement, err = a.disambiguate(ctx, statement)
+	}
 	if err != nil {
 		return nil, explainQuery(a.path, err)
 	}
@@ -40,7 +43,11 @@ func (a *Archive) Query(ctx context.Context, query string, args ...any) (*Rows, 
 	if err != nil {
 		return nil, err
 	}
-	rows, err := a.reader.QueryContext(ctx, byChunk(statement), args...)
+	faster := byChunk(statement)
+	if faster != statement && !a.hasOwnSamples(ctx) {
+		statement = faster
+	}
+	rows, err := a.reader.QueryContext(ctx, statement, args...)
 	if err != nil {
 		return nil, cmp.Or(a.explainNames(ctx, query, err), explainQuery(a.path, err))
 	}

@@ -1,8 +1,6 @@
 package archive
 
 import (
-	"context"
-	"database/sql"
 	"database/sql/driver"
 	_ "embed" // for the view's query
 	"fmt"
@@ -54,20 +52,12 @@ var resultsView = sync.OnceValue(func() string {
 	).Replace(strings.TrimSpace(resultsTemplate))
 })
 
+// isResultsView reports whether a stored definition is that of benchctl's view, in any release.
+func isResultsView(stored string) bool { return strings.HasPrefix(stored, createView+resultsHeader) }
+
 // needsResultsView reports whether the view is missing or outdated, given its stored definition.
 func needsResultsView(stored string) bool {
-	return stored == "" || strings.HasPrefix(stored, createView+resultsHeader) && stored != createView+resultsView()
-}
-
-// storeResultsView creates or replaces the stored view, if necessary.
-func storeResultsView(ctx context.Context, tx *sql.Tx) error {
-	var stored string
-	err := tx.QueryRowContext(ctx, storedResults).Scan(&stored)
-	if err != nil || !needsResultsView(stored) {
-		return err
-	}
-	_, err = tx.ExecContext(ctx, "drop view if exists results; "+createView+resultsView())
-	return err
+	return stored == "" || isResultsView(stored) && stored != createView+resultsView()
 }
 
 // showResultsView gives a reader the current view.

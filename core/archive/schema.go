@@ -6,8 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -109,14 +111,22 @@ func appliedSchema(ctx context.Context, db database.DBTxConn) (int64, error) {
 // file may have arbitrary objects under the tables' names.
 func checkSchema(ctx context.Context, db *sql.DB, version int64) error {
 	tables := []string{"environments", "workloads", "experiments", "runs", "phases", "chunks", "summaries", "thread_seconds", "node_seconds", "events"}
+	// The name of a table that only a later version has may belong to the user.
+	added := []string{"goose_db_version"}
+	for _, s := range since {
+		if s.schema <= version {
+			added = slices.AppendSeq(added, maps.Keys(s.tables))
+		}
+	}
+	if version >= derivedSchema {
+		added = append(added, "derivations", leadTable.name, sizingTable.name)
+	}
 	var found, others int
 	err := db.QueryRowContext(ctx, `
 		select coalesce(sum(table_is and name in (select value from json_each(?1))), 0), coalesce(sum(not table_is), 0)
 		from (select name, type = 'table' and rootpage > 0 as table_is from main.sqlite_schema
-		      where name in (select value from json_each(?1)) or name in ('goose_db_version', 'verdicts', 'failures', 'faults', 'hosts', 'clocks', 'client_groups', 'group_summaries',
-		                    'server_metrics', 'server_seconds', 'server_phases', 'server_scrapes', 'profiles', 'phase_values', 'acceptances', 'evidence')
-		         or ?2 and name in ('derivations', 'leads', 'sizings'))`,
-		`["`+strings.Join(tables, `","`)+`"]`, version >= derivedSchema).Scan(&found, &others)
+		      where name in (select value from json_each(?1)) or name in (select value from json_each(?2)))`,
+		`["`+strings.Join(tables, `","`)+`"]`, `["`+strings.Join(added, `","`)+`"]`).Scan(&found, &others)
 	switch {
 	case err != nil:
 		return err
@@ -180,9 +190,6 @@ func migrate(ctx context.Context, path string, db *sql.DB) (err error) {
 	}
 	err = applyMigrations(ctx, tx)
 	if err == nil {
-		err = storeResultsView(ctx, tx)
-	}
-	if err == nil {
 		err = tx.Commit()
 	}
 	if err == nil {
@@ -195,9 +202,9 @@ func migrate(ctx context.Context, path string, db *sql.DB) (err error) {
 	return fmt.Errorf("upgrade the schema to %d: %w", Schema, err)
 }
 
-// applyMigrations applies the missing migrations and restores the user's objects, all in
-// one transaction. It does not use goose, which commits after each migration, because an
-// interrupted upgrade would then lose the user's objects.
+// applyMigrations applies the missing migrations, renews the view results and restores the user's
+// objects, all in one transaction. It does not use goose, which commits after each migration,
+// because an interrupted upgrade would then lose the user's objects.
 func applyMigrations(ctx context.Context, tx *sql.Tx) error {
 	versions, err := database.NewStore(database.DialectSQLite3, goose.DefaultTablename)
 	if err != nil {
@@ -216,7 +223,12 @@ func applyMigrations(ctx context.Context, tx *sql.Tx) error {
 		return err
 	}
 	from, err := appliedSchema(ctx, tx)
-	if err != nil || from >= Schema { // no migration is missing, or another process has applied them
+	if err != nil {
+		return err
+	}
+	var view string
+	err = tx.QueryRowContext(ctx, storedResults).Scan(&view)
+	if err != nil || from > Schema || from == Schema && !needsResultsView(view) { // another process may have upgraded the archive
 		return err
 	}
 	saved, err := saveUserObjects(ctx, tx, from)
@@ -236,6 +248,12 @@ func applyMigrations(ctx context.Context, tx *sql.Tx) error {
 			return fmt.Errorf("migration %s: %w", names[version-1], err)
 		}
 		if err := versions.Insert(ctx, tx, database.InsertRequest{Version: version}); err != nil {
+			return err
+		}
+	}
+	if needsResultsView(view) {
+		_, err = tx.ExecContext(ctx, "drop view if exists results; "+createView+resultsView())
+		if err != nil {
 			return err
 		}
 	}

@@ -69,7 +69,10 @@ type reference struct {
 }
 
 // resultColumn is the range of tokens of one entry of a select list.
-type resultColumn struct{ first, last int }
+type resultColumn struct {
+	first, last int
+	scope       *scope
+}
 
 // unnamedExpression reports whether SQLite is certain to use the expression's text as the
 // column heading.
@@ -105,7 +108,7 @@ func scanSelects(tokens []token) (references []reference, results []resultColumn
 		t, previous, here := at(i), at(i-1), &stack[len(stack)-1]
 		beginsFrom := t.is("from") && !previous.is("distinct") // not "is distinct from"
 		if here.clause == "select" && (beginsFrom || t.is(",", ")") || t.is(afterFrom...) || t.is(afterSelect...)) {
-			column := resultColumn{here.first, i - 1}
+			column := resultColumn{here.first, i - 1, here.scope}
 			if column.last > column.first && !column.unnamedExpression(tokens) && !at(i-2).is(".") {
 				here.scope.aliases = append(here.scope.aliases, previous.name)
 			}

@@ -17,6 +17,7 @@ import (
 type userObjects struct {
 	objects []userObject // in the order in which they were created
 	columns tableColumns
+	own     []definition // benchctl's tables and indexes
 }
 
 type userObject struct {
@@ -31,11 +32,11 @@ func saveUserObjects(ctx context.Context, tx *sql.Tx, schema int64) (saved userO
 	if schema == 0 {
 		return saved, nil
 	}
-	own, err := definitions(ctx, schema)
+	saved.own, err = definitions(ctx, schema)
 	if err != nil {
 		return saved, err
 	}
-	err = checkNewNames(ctx, tx, own)
+	err = checkNewNames(ctx, tx, saved.own)
 	if err != nil {
 		return saved, err
 	}
@@ -51,7 +52,8 @@ func saveUserObjects(ctx context.Context, tx *sql.Tx, schema int64) (saved userO
 		return saved, err
 	}
 	for _, o := range all {
-		if !slices.ContainsFunc(own, func(d definition) bool { return d.kind == o.kind && d.name == o.name }) {
+		migrated := slices.ContainsFunc(saved.own, func(d definition) bool { return d.kind == o.kind && d.name == o.name })
+		if !migrated && !isResultsView(o.statement) {
 			o.probes = slices.DeleteFunc(o.uses(saved.columns), func(probe string) bool { return compile(ctx, tx, probe) != nil })
 			saved.objects = append(saved.objects, o)
 		}
@@ -64,7 +66,7 @@ func saveUserObjects(ctx context.Context, tx *sql.Tx, schema int64) (saved userO
 	return saved, nil
 }
 
-// checkNewNames fails if a user's object has the name of a table that the upgrade adds to the definitions `own`.
+// checkNewNames fails if a user's object has the name of a table or index that the upgrade adds to the definitions `own`.
 func checkNewNames(ctx context.Context, tx *sql.Tx, own []definition) error {
 	current, err := definitions(ctx, Schema)
 	if err != nil {
@@ -72,7 +74,7 @@ func checkNewNames(ctx context.Context, tx *sql.Tx, own []definition) error {
 	}
 	present, err := readDefinitions(ctx, tx)
 	for _, o := range present {
-		sameName := func(d definition) bool { return d.kind == "table" && strings.EqualFold(d.name, o.name) }
+		sameName := func(d definition) bool { return strings.EqualFold(d.name, o.name) }
 		if o.kind != "trigger" && slices.ContainsFunc(current, sameName) && !slices.ContainsFunc(own, sameName) {
 			return &userObjectError{fmt.Sprintf("your %s %q has a name that schema %d needs", o.kind, o.name, Schema)}
 		}
@@ -81,12 +83,16 @@ func checkNewNames(ctx context.Context, tx *sql.Tx, own []definition) error {
 }
 
 // restore recreates the objects after the migrations. It fails if an object that worked
-// before the upgrade no longer works.
+// before the upgrade no longer works, or may have another result.
 func (u userObjects) restore(ctx context.Context, tx *sql.Tx) error {
-	if len(u.objects) == 0 {
+	if u.columns == nil { // the archive is new
 		return nil
 	}
 	upgraded, err := readColumns(ctx, tx)
+	if err != nil {
+		return err
+	}
+	err = u.checkColumns(upgraded)
 	if err != nil {
 		return err
 	}
@@ -106,6 +112,33 @@ func (u userObjects) restore(ctx context.Context, tx *sql.Tx) error {
 	for _, o := range u.ofKind("view") { // Check views last, because a view may use another view that was created later.
 		if err := o.check(ctx, tx); err != nil {
 			return err
+		}
+	}
+	return u.checkMeanings(now)
+}
+
+// checkColumns fails if a migration has rebuilt a table without a column that the user had added to it.
+func (u userObjects) checkColumns(upgraded tableColumns) error {
+	for _, table := range u.own {
+		for _, column := range u.columns[table.name] {
+			if !slices.Contains(upgraded[table.name], column) {
+				return &userObjectError{fmt.Sprintf("your column %q of table %s would be lost in schema %d", column, table.name, Schema)}
+			}
+		}
+	}
+	return nil
+}
+
+// checkMeanings fails if a new column may change the result of a view or trigger. Unlike the probes, it also
+// covers an object that calls another program's functions.
+func (u userObjects) checkMeanings(now tableColumns) error {
+	for _, o := range slices.Concat(u.ofKind("view"), u.ofKind("trigger")) {
+		column := capturedColumn(qualify(o.statement, u.columns, now), u.columns, now)
+		if column == "" && o.kind == "view" {
+			column = repeatedColumn(o.name, u.columns, now)
+		}
+		if column != "" {
+			return &userObjectError{fmt.Sprintf("your %s %q uses the name %q, which schema %d gives to a new column", o.kind, o.name, column, Schema)}
 		}
 	}
 	return nil
@@ -181,9 +214,14 @@ type userObjectError struct{ text string }
 
 func (e *userObjectError) Error() string { return e.text }
 
+// preparer is a transaction or a pool of connections.
+type preparer interface {
+	PrepareContext(ctx context.Context, statement string) (*sql.Stmt, error)
+}
+
 // compile compiles a statement without executing it, and returns SQLite's error, if any.
-func compile(ctx context.Context, tx *sql.Tx, statement string) error {
-	prepared, err := tx.PrepareContext(ctx, statement)
+func compile(ctx context.Context, db preparer, statement string) error {
+	prepared, err := db.PrepareContext(ctx, statement)
 	if err != nil {
 		return err
 	}

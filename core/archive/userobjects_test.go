@@ -113,7 +113,9 @@ func TestUpgradeThatWouldBreakAUserObjectIsRolledBack(t *testing.T) {
 		`view "both"`: "create table copy as select * from runs; create view both as select * from runs union select * from copy",
 		`trigger "backup"`: `create table copy as select * from runs;
 			create trigger backup after insert on runs begin insert into copy select * from runs where id = new.id; end`,
-		`index "runs_uid"`: "create index runs_uid on runs (store)",
+		`index "runs_uid"`:         "create index runs_uid on runs (store)",
+		`table "leads_experiment"`: "create table leads_experiment (x)",
+		`column "note"`:            "alter table runs add column note text",
 	} {
 		t.Run(want, func(t *testing.T) {
 			path := withUserObjects(t, 3, statements)
@@ -126,5 +128,76 @@ func TestUpgradeThatWouldBreakAUserObjectIsRolledBack(t *testing.T) {
 				t.Error("the archive changed:", diff)
 			}
 		})
+	}
+}
+
+// rigs has a column that the view results gained after schema 18.
+const rigs = "create table rigs (machine integer, controller text); insert into rigs values (1, 'raid');"
+
+func TestANewColumnOfResultsKeepsViewsWorking(t *testing.T) {
+	views := map[string]string{
+		"ambiguous":    "select store, controller from results join rigs using (machine) order by 1",
+		"qualified":    "select store, rigs.controller from results join rigs using (machine) order by 1",
+		"inner column": "select store from results where machine in (select machine from rigs where controller = 'raid') order by 1",
+		"outer column": "select controller from rigs where machine in (select machine from results)",
+		"alias":        "select store as controller from results order by controller",
+		"subquery":     "select * from (select store as controller from results) where controller = 'etcd'",
+		"natural join": "select store from results natural join (select 1 as machine) order by 1",
+		"nested star":  "select controller from everything join rigs using (machine)",
+	}
+	statements := rigs + `create view everything as select * from results;
+		create trigger note instead of insert on results begin insert into rigs values (2, new.store); end;`
+	for name, query := range views {
+		statements += "create view " + quoteName(name) + " as " + query + ";"
+	}
+	old := withUserObjects(t, 18, statements)
+	upgraded := withUserObjects(t, 18, statements)
+	closeNow(t, openAt(t, upgraded))
+	for name := range views {
+		query := "select * from " + quoteName(name)
+		if diff := cmp.Diff(plainResult(t, old, query), plainResult(t, upgraded, query)); diff != "" {
+			t.Errorf("%s: %s", name, diff)
+		}
+	}
+	plainResult(t, upgraded, "select geometric from everything")
+	plainResult(t, upgraded, "select name from sqlite_schema where type = 'trigger' and name = 'note'")
+}
+
+func TestUpgradeThatWouldChangeAViewIsRolledBack(t *testing.T) {
+	for name, query := range map[string]string{
+		"natural join":     "select store from results natural join rigs",
+		"using":            "select store from results join rigs using (machine) join rigs other using (controller)",
+		"outer column":     "select machine from rigs where exists (select 1 from results where controller = 'raid')",
+		"through a star":   "select machine from rigs where exists (select 1 from (select * from results) where controller = 'raid')",
+		"alias":            "select store as controller, count(*) from results group by controller",
+		"string":           `select store from results where "geometric" = 'geometric'`,
+		"repeated name":    "select * from results join rigs using (machine)",
+		"subquery":         "select controller from results join (select * from rigs) using (machine)",
+		"another function": "select unknown(controller) from results join (select * from rigs) using (machine)",
+		"union":            "select * from results union select * from saved",
+	} {
+		t.Run(name, func(t *testing.T) {
+			path := withUserObjects(t, 18, rigs+"create table saved as select * from results; create view mine as "+query)
+			const objects = "select name, sql from sqlite_schema"
+			before := plainResult(t, path, objects)
+			_, err := Open(t.Context(), path)
+			if !errors.Is(err, ErrArchive) || !strings.Contains(err.Error(), `view "mine"`) {
+				t.Error(err)
+			}
+			if diff := cmp.Diff(before, plainResult(t, path, objects)); diff != "" {
+				t.Error("the archive changed:", diff)
+			}
+		})
+	}
+}
+
+func TestRenewingResultsWithoutAMigrationKeepsViewsWorking(t *testing.T) {
+	a := open(t)
+	finished(t, a, 1, 1, 10)
+	mustExec(t, a, "drop view results; "+createView+resultsHeader+"select 1 as machine;"+rigs+
+		"create view mine as select distinct controller from results join rigs using (machine)")
+	closeNow(t, a)
+	if got := one[string](t, openAt(t, a.Path()), "select controller from mine"); got != "raid" {
+		t.Errorf("the view has %q", got)
 	}
 }
