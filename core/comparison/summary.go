@@ -150,6 +150,7 @@ func (c *Comparison) Summarize(judged []*Differences, experiments []record.Exper
 			l.Summary = l.Summarize()
 		}
 		l.Summary.addExperiments(previous)
+		l.Summary.keepGoal(previous)
 		used := cmp.Or(l.Summary.of, l)
 		command := commands[used.Runs[0].Experiment]
 		other := func(r *Run) bool { return commands[r.Experiment] != command || r.Origin != nil }

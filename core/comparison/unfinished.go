@@ -2,6 +2,8 @@ package comparison
 
 import (
 	"fmt"
+
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 )
 
 // Unfinished identifies an experiment that has runs left to execute.
@@ -16,4 +18,14 @@ func (u *Unfinished) Advice() string {
 		return fmt.Sprintf("Experiment %d is still running.", u.Experiment)
 	}
 	return fmt.Sprintf("Experiment %d is unfinished. To resume it:", u.Experiment)
+}
+
+// keepGoal takes over the goal that package results has given to an earlier summary, which may be nil.
+func (s *Summary) keepGoal(previous *Summary) {
+	if previous == nil || finding.Of(previous).Goal.Precision == 0 {
+		return
+	}
+	found := finding.Of(s)
+	found.Goal = finding.Of(previous).Goal
+	s.Sentences = found.Sentences()
 }

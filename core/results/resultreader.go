@@ -122,8 +122,8 @@ func (r *resultReader) wasStopped(ctx context.Context, id int64) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	remaining, err := (&Result{}).remainingOf(ctx, r.Archive, e)
-	return remaining > 0, err
+	state, err := (&Result{}).stateOf(ctx, r.Archive, e)
+	return state != nil && state.Remaining > 0, err
 }
 
 // attemptsSource keeps the runs that a comparison reads, including those without a result.

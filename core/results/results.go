@@ -277,10 +277,12 @@ func (r *Result) summarize(ctx context.Context, from *archive.Archive, extendabl
 		return nil, nil
 	}
 	experiments, err := from.Experiments(ctx, ids...)
+	var goals headlineGoals
 	if err == nil && extendable {
-		err = r.noteUnfinished(ctx, from, experiments)
+		goals, err = r.noteUnfinished(ctx, from, experiments)
 	}
 	r.Summarize(r.Differences, experiments)
+	goals.addToSummaries()
 	if extendable {
 		r.adviseExtensions(ctx, from, experiments)
 	}

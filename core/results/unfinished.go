@@ -21,13 +21,18 @@ func countRemaining(ctx context.Context, from *archive.Archive, id int64, plan *
 	return r.countRemaining(ctx, from)
 }
 
-// countRemaining reuses the result's comparison, if it has one.
-func (r *Result) countRemaining(ctx context.Context, from *archive.Archive) (int, error) {
+// pending returns the planned runs that have not ended, whether or not they are needed.
+func (r *Result) pending() []experiment.Run {
 	ended := map[int]bool{}
 	for _, run := range r.runs {
 		ended[run.Position] = design.HasResult(run.State)
 	}
-	pending := slices.DeleteFunc(slices.Clone(r.Plan.Runs), func(run experiment.Run) bool { return ended[run.Position] })
+	return slices.DeleteFunc(slices.Clone(r.Plan.Runs), func(run experiment.Run) bool { return ended[run.Position] })
+}
+
+// countRemaining reuses the result's comparison, if it has one.
+func (r *Result) countRemaining(ctx context.Context, from *archive.Archive) (int, error) {
+	pending := r.pending()
 	if len(pending) == 0 {
 		return 0, nil
 	}
@@ -51,45 +56,54 @@ func describeUnfinished(ctx context.Context, from *archive.Archive, id int64) *c
 }
 
 // noteUnfinished marks each workload whose conclusion rests on an unfinished experiment. Of pooled
-// experiments, only the newest counts.
-func (r *Result) noteUnfinished(ctx context.Context, from *archive.Archive, experiments []record.Experiment) error {
+// experiments, only the newest counts. It returns the goals of the finished experiments.
+func (r *Result) noteUnfinished(ctx context.Context, from *archive.Archive, experiments []record.Experiment) (headlineGoals, error) {
 	workloads := map[int64][]*comparison.Workload{}
 	for _, l := range r.Workloads {
 		newest := slices.MaxFunc(l.Basis().Runs, func(a, b *comparison.Run) int { return cmp.Compare(a.Experiment, b.Experiment) })
 		workloads[newest.Experiment] = append(workloads[newest.Experiment], l)
 	}
+	goals := headlineGoals{}
 	for _, e := range experiments {
 		if workloads[e.ID] == nil {
 			continue
 		}
-		remaining, err := r.remainingOf(ctx, from, e)
+		state, err := r.stateOf(ctx, from, e)
 		if err != nil {
-			return err
+			return nil, err
 		}
-		if remaining == 0 {
+		if state == nil {
 			continue
 		}
 		for _, l := range workloads[e.ID] {
-			l.Unfinished = describeUnfinished(ctx, from, e.ID)
+			if state.Remaining > 0 {
+				l.Unfinished = describeUnfinished(ctx, from, e.ID)
+			} else if state.Plan.Precision > 0 && state.isBasisOf(l) {
+				goals[l] = state.goal()
+			}
 		}
 	}
-	return nil
+	return goals, nil
 }
 
-func (r *Result) remainingOf(ctx context.Context, from *archive.Archive, e record.Experiment) (int, error) {
+// stateOf returns a result that has at least an experiment's plan, runs and remaining runs. It returns
+// nil if the experiment cannot be resumed.
+func (r *Result) stateOf(ctx context.Context, from *archive.Archive, e record.Experiment) (*Result, error) {
 	if e.ID == r.Experiment {
-		return r.Remaining, nil
+		return r, nil
 	}
 	if design.CountRuns(e.Plan) == 0 { // an import
-		return 0, nil
+		return nil, nil
 	}
 	plan, err := ParsePlan(ctx, from, e.ID, e.Plan)
 	if err != nil {
-		return 0, ctx.Err() // it cannot be resumed
+		return nil, ctx.Err()
 	}
-	runs, err := from.RunsOf(ctx, e.ID)
+	state := &Result{Experiment: e.ID, Plan: plan}
+	state.runs, err = from.RunsOf(ctx, e.ID)
 	if err != nil {
-		return 0, err
+		return nil, err
 	}
-	return countRemaining(ctx, from, e.ID, plan, runs)
+	state.Remaining, err = state.countRemaining(ctx, from)
+	return state, err
 }
