@@ -66,6 +66,9 @@ func (a *app) printConclusion(ctx context.Context, from *archive.Archive, r *res
 		}
 	}
 	k := r.Plan.Kind()
+	if !asJSON && !k.Search && r.Remaining > 0 && len(r.Workloads) > 0 {
+		fmt.Fprintf(a.stdout, "Provisional result, from the complete %ss:\n\n", stepNoun(r.Plan))
+	}
 	if asJSON || !k.OnePager || !finished && !k.Search {
 		return a.printExperiment(ctx, from, r, asJSON)
 	}

@@ -119,8 +119,7 @@ func (x *execution) observe(ctx context.Context, job *runner.Job) (experiment.Ob
 // finish prints an experiment's results and, if runs are missing, the command to resume it.
 func (x *execution) finish(ctx context.Context, job *runner.Job, result *runner.Result) (err error) {
 	x = x.onArchive(result.Archive)
-	// The partial tables of all workloads of a suite would bury the command to resume.
-	if result.Result != nil && (job.Plan.Suite == nil || job.Plan.Kind().Search || ctx.Err() == nil || x.flags.asJSON) {
+	if result.Result != nil && x.showsResults(ctx, result) {
 		reading := context.WithoutCancel(ctx) // print the results even after an interrupt
 		err = x.printConclusion(reading, job.Archive(), result.Result, result.Finished, x.flags.asJSON)
 	}
@@ -129,6 +128,28 @@ func (x *execution) finish(ctx context.Context, job *runner.Job, result *runner.
 		x.adviseResume(job, result)
 	}
 	return err
+}
+
+// showsResults reports whether to print an experiment's results, and says why if it has none yet.
+func (x *execution) showsResults(ctx context.Context, result *runner.Result) bool {
+	plan := result.Plan
+	if ctx.Err() == nil || plan.Suite == nil || plan.Kind().Search {
+		return true
+	}
+	if result.Outcome.Complete == 0 {
+		fmt.Fprintf(x.stderr, "there are no results yet, because no %s is complete\n", stepNoun(plan))
+		return x.flags.asJSON
+	}
+	// The partial tables of several workloads would bury the command to resume.
+	return x.flags.asJSON || len(plan.Workloads()) == 1
+}
+
+// stepNoun names the unit in which an experiment gets its results.
+func stepNoun(plan *experiment.Plan) string {
+	if plan.IsPaired(plan.Runs[0]) {
+		return "round"
+	}
+	return "run"
 }
 
 // onArchive returns a copy that names another archive, because the web UI still reads the original.

@@ -23,7 +23,7 @@ func TestInterruptedSuitePrintsOnlyHowToResume(t *testing.T) {
 	if err := s.cmd.Process.Signal(syscall.SIGINT); err != nil {
 		t.Fatal(err)
 	}
-	if code := s.wait(); code != exitInterrupted || s.stdout.String() != "" || !strings.Contains(s.stderr.String(), "to resume: benchctl run --resume 1") {
+	if code := s.wait(); code != exitInterrupted || s.stdout.String() != "" || !strings.Contains(s.stderr.String(), "no run is complete\nto resume: benchctl run --resume 1") {
 		t.Errorf("exit code %d, output:\n%s\n%s", code, s.stdout.String(), s.stderr.String())
 	}
 }

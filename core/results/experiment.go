@@ -91,6 +91,9 @@ func (r *Result) conclude(ctx context.Context, from *archive.Archive, gate *comp
 		return err
 	}
 	j := comparison.Judgement{Title: Title(r.Plan), Comparison: r.Comparison, Differences: r.Differences, Gate: gate, Targets: r.Targets, Attempts: r.Attempts}
+	if gate == nil && r.Plan.StopsEarly() { // a gate has counted its remaining runs itself
+		j.Attempts.Missing += r.Remaining
+	}
 	r.Verdict = j.Verdict()
 	r.failure = failureOf(r.Verdict.Status, j)
 	r.Verdict.Experiment = r.Experiment

@@ -1,0 +1,171 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/core/node"
+	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/internal/commands/launcher"
+)
+
+// roundsLab compares two modelled stores in one setup, so each round deploys two clusters.
+type roundsLab struct {
+	t   *testing.T
+	dir string
+	// beforeRound may change the stores, or interrupt the command. Rounds count from 0.
+	beforeRound func(round int, stores map[string]storeModel, interrupt func())
+}
+
+const oneSetup = " --store alpha,beta --nodes 3 --threads 4 --warmup 1s --duration 2s --param keys=10 --seed 1"
+
+func newRoundsLab(t *testing.T) *roundsLab {
+	dir := t.ArtifactDir()
+	for _, store := range []string{"alpha", "beta"} {
+		orFatal(t, os.WriteFile(filepath.Join(dir, protocol.BinaryPrefix+store), nil, 0o700))
+	}
+	return &roundsLab{t: t, dir: dir, beforeRound: func(int, map[string]storeModel, func()) {}}
+}
+
+func storeWithLatency(latency time.Duration) storeModel {
+	return storeModel{workers: 4, read: latency, write: map[int]time.Duration{3: latency}}
+}
+
+// hookedMachine calls a function before each deployment, with the number of the earlier ones.
+type hookedMachine struct {
+	*modelledMachine
+	beforeDeploy func(earlier int)
+}
+
+func (m hookedMachine) Install(x *experiment.Executor) {
+	m.modelledMachine.Install(x)
+	deployed := 0
+	x.Deploy = func(ctx context.Context, d node.Deployment) (experiment.Cluster, error) {
+		m.beforeDeploy(deployed)
+		deployed++
+		return m.deploy(ctx, d)
+	}
+}
+
+func (l *roundsLab) run(command string, wantCode int) (stdout, stderr string) {
+	l.t.Helper()
+	stores := map[string]storeModel{"alpha": storeWithLatency(5 * time.Millisecond), "beta": storeWithLatency(20 * time.Millisecond)}
+	variables := map[string]string{"BENCHCTL_PLUGIN_PATH": l.dir, "BENCHCTL_ARCHIVE": filepath.Join(l.dir, "a.db"), "COLUMNS": "80"}
+	var out, errs bytes.Buffer
+	synctest.Test(l.t, func(t *testing.T) {
+		ctx, interrupt := context.WithCancel(t.Context())
+		defer interrupt()
+		machine := hookedMachine{
+			modelledMachine: &modelledMachine{t: t, stores: stores, clusters: map[string]*modelledCluster{}},
+			beforeDeploy:    func(earlier int) { l.beforeRound(earlier/2, stores, interrupt) },
+		}
+		code := run(launcher.WithModel(ctx, machine), environment{
+			args:   strings.Fields(command),
+			stdout: &out,
+			stderr: &errs,
+			getenv: func(name string) string { return variables[name] },
+		})
+		if code != wantCode {
+			t.Fatalf("%s: exit code %d, want %d:\n%s%s", command, code, wantCode, &out, &errs)
+		}
+	})
+	return out.String(), errs.String()
+}
+
+func (l *roundsLab) interruptAfter(rounds int) {
+	l.beforeRound = func(round int, _ map[string]storeModel, interrupt func()) {
+		if round == rounds {
+			interrupt()
+		}
+	}
+}
+
+func TestAnInterruptedComparisonPrintsItsTableSoFar(t *testing.T) {
+	t.Parallel()
+	l := newRoundsLab(t)
+	l.interruptAfter(2)
+	stdout, stderr := l.run("suite run compare-stores"+oneSetup, exitInterrupted)
+	if !strings.HasPrefix(stdout, "Provisional") || strings.Contains(stdout, "the goal was") {
+		t.Errorf("the answer is not marked as provisional:\n%s", stdout)
+	}
+	expectMentions(t, stdout, "alpha", "beta", "writes", "reads", "benchctl run --resume 1")
+	expectMentions(t, stderr, "to resume: benchctl run --resume 1")
+	stdout, _ = l.run("run --resume 1", exitDone)
+	if strings.Contains(stdout, "Provisional") || strings.Contains(stdout, "the goal was") {
+		t.Errorf("the answer of a finished and precise experiment is qualified:\n%s", stdout)
+	}
+}
+
+func TestAnInterruptInTheFirstRoundLeavesNoResults(t *testing.T) {
+	t.Parallel()
+	l := newRoundsLab(t)
+	l.interruptAfter(0)
+	stdout, stderr := l.run("suite run compare-stores"+oneSetup, exitInterrupted)
+	if stdout != "" {
+		t.Errorf("there is an answer:\n%s", stdout)
+	}
+	expectMentions(t, stderr, "no round is complete", "to resume: benchctl run --resume 1")
+	stdout, _ = l.run("run --resume 1 --json", exitInterrupted)
+	if !json.Valid([]byte(stdout)) {
+		t.Errorf("invalid JSON:\n%s", stdout)
+	}
+}
+
+func TestAnInterruptedComparisonDoesNotPassItsTarget(t *testing.T) {
+	t.Parallel()
+	l := newRoundsLab(t)
+	expectStatus := func(stdout string, want comparison.Status) {
+		t.Helper()
+		var answer modelledAnswer
+		orFatal(t, json.Unmarshal([]byte(stdout), &answer))
+		if answer.Verdict.Status != want {
+			t.Errorf("the verdict is %q, want %q", answer.Verdict.Headline, want)
+		}
+	}
+	l.interruptAfter(2)
+	stdout, _ := l.run("suite run compare-stores"+oneSetup+" --require p50<1s --json", exitInterrupted)
+	expectStatus(stdout, comparison.StatusNotJudged)
+	stdout, _ = l.run("report --json", exitDone)
+	expectStatus(stdout, comparison.StatusNotJudged)
+	stdout, _ = l.run("run --resume 1 --json", exitDone)
+	expectStatus(stdout, comparison.StatusPass)
+}
+
+func TestAMissedPrecisionIsStated(t *testing.T) {
+	t.Parallel()
+	for flags, want := range map[string]string{
+		"--repeat 3":   `The limit of 3 repeats allowed a precision of only ±[2-9]\d %; the goal was ±10 %\.`,
+		"--budget 45s": `The budget of 45 s allowed a precision of only ±\d\d %; the goal was ±10 %\.`,
+		"--budget 1s":  `The budget of 1 s allowed no usable confidence interval; the goal was ±10 %\.`,
+	} {
+		t.Run(flags, func(t *testing.T) {
+			l := newRoundsLab(t)
+			l.beforeRound = func(round int, stores map[string]storeModel, _ func()) {
+				stores["beta"] = storeWithLatency(time.Duration(20+4*(round%2)) * time.Millisecond)
+			}
+			answer, _ := l.run("suite run compare-stores@3"+oneSetup+" "+flags, exitDone)
+			later, _ := l.run("report", exitDone)
+			page, err := os.ReadFile(filepath.Join(l.dir, "a-compare-stores", "report.md"))
+			orFatal(t, err)
+			for view, text := range map[string]string{"the answer": answer, "report": later, "the page": string(page)} {
+				if !regexp.MustCompile(want).MatchString(strings.Join(strings.Fields(text), " ")) {
+					t.Errorf("%s lacks %s:\n%s", view, want, text)
+				}
+			}
+			part, _ := l.run("report repeat:0", exitDone)
+			if flags != "--budget 1s" && strings.Contains(part, "the goal was") {
+				t.Errorf("a part of the experiment is compared with its goal:\n%s", part)
+			}
+		})
+	}
+}
