@@ -64,7 +64,10 @@ func (a *app) bisect(ctx context.Context, f *bisectFlags, request bisect.Request
 		return stepProgress{p, shown}, err
 	}
 	request.Progress = func(line string) { fmt.Fprintln(x.console, line) }
-	request.Status = func(text string) { x.console.status("%s", text) }
+	request.Status = func(text string) {
+		x.console.clear() // the progress bar of the previous step
+		x.console.status("%s", text)
+	}
 	request.Resuming = func(steps int) {
 		fmt.Fprintf(x.console, "resuming from %s in %s; pass --fresh to start again\n", format.Count(steps, "step"), a.archivePath)
 	}
@@ -156,9 +159,7 @@ func (p stepProgress) ExperimentStarted(id int64, runs []experiment.Run) {
 		p.progress.ExperimentStarted(id, runs)
 		return
 	}
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.timeLeft.plan(runs, p.plan.Estimates(runs))
+	p.showBar(runs)
 }
 
 func (p stepProgress) RunEnded(run experiment.Run, id int64, state record.State, took time.Duration, failure error) {

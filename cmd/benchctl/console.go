@@ -5,21 +5,11 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"slices"
-	"strconv"
-	"strings"
 	"sync"
 	"time"
 
 	pretty "github.com/jedib0t/go-pretty/v6/text"
 	"golang.org/x/term"
-
-	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/experiment"
-	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/load"
-	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/core/report"
 )
 
 // console wraps standard error. On a terminal it also shows a status line, which each
@@ -29,7 +19,11 @@ type console struct {
 	text  *output
 	tty   io.Writer            // the unescaped stream; nil if it is not a terminal
 	width func() (columns int) // queried each time, since the terminal may be resized
-	shown bool                 // a status is on the screen
+
+	activity string      // the latest status
+	lead     string      // precedes the status: see console.animate
+	redraw   *time.Timer // nil unless the lead is animated
+	shown    string      // the line on the screen
 }
 
 func newConsole(text *output) *console {
@@ -46,8 +40,7 @@ func newConsole(text *output) *console {
 	return c
 }
 
-// status replaces the status line. It truncates the line, because a wrapped line cannot be
-// erased completely.
+// status replaces the status.
 func (c *console) status(format string, args ...any) {
 	if c.tty == nil {
 		return
@@ -55,8 +48,45 @@ func (c *console) status(format string, args ...any) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	line := newText(nil).escaped(fmt.Appendf(nil, format, args...))
-	fmt.Fprintf(c.tty, "\r\x1b[K%s", cut(string(bytes.ReplaceAll(line, []byte("\n"), []byte(" "))), c.width()-1))
-	c.shown = true
+	c.activity = string(bytes.ReplaceAll(line, []byte("\n"), []byte(" ")))
+	c.draw()
+}
+
+// redrawEvery is the interval at which an animated status line is updated.
+const redrawEvery = 500 * time.Millisecond
+
+// animate keeps the result of `lead` in front of every status, until the next call to [console.clear].
+func (c *console) animate(lead func(columns int) string) {
+	if c.tty == nil {
+		return
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	var timer *time.Timer
+	timer = time.AfterFunc(0, func() {
+		text := lead(c.width()) // without the lock, because its owner may be printing
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		if c.redraw == timer {
+			c.lead = text
+			c.draw()
+			timer.Reset(redrawEvery)
+		}
+	})
+	c.redraw = timer
+}
+
+// draw truncates the status line, because a wrapped line cannot be erased completely.
+func (c *console) draw() {
+	line := c.lead + c.activity
+	room := c.width() - 1
+	if cut(line, room) != line {
+		line = cut(cut(line, room-1)+"…", room)
+	}
+	if line != c.shown {
+		fmt.Fprintf(c.tty, "\r\x1b[K%s", line)
+		c.shown = line
+	}
 }
 
 // cut truncates a line to the given number of columns.
@@ -70,17 +100,19 @@ func cut(line string, columns int) string {
 	return line
 }
 
-// clear erases the status line.
+// clear erases the status line, and ends its animation.
 func (c *console) clear() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	c.redraw = nil
+	c.lead = ""
 	c.erase()
 }
 
 func (c *console) erase() {
-	if c.shown {
+	if c.shown != "" {
 		fmt.Fprint(c.tty, "\r\x1b[K")
-		c.shown = false
+		c.shown = ""
 	}
 }
 
@@ -90,218 +122,4 @@ func (c *console) Write(b []byte) (int, error) {
 	defer c.mu.Unlock()
 	c.erase()
 	return c.text.Write(b)
-}
-
-// progress displays an experiment's progress.
-type progress struct {
-	*console
-	plan    *experiment.Plan
-	archive string // the archive's path
-	verbose bool   // print details, and a line for each run of a round
-
-	mu       sync.Mutex
-	timeLeft timeLeft
-	number   string    // of the current run, such as "run 2 of 6"
-	name     string    // of the current run, after a colon; empty for a round
-	at       time.Time // when the phase began
-	round    roundProgress
-}
-
-// roundProgress collects the complete runs of a round of paired runs, which share one line.
-type roundProgress struct {
-	size     int     // 0 if the current run is not paired
-	complete []int64 // the IDs in the archive
-}
-
-func newProgress(c *console, plan *experiment.Plan, archive string) *progress {
-	return &progress{console: c, plan: plan, archive: archive}
-}
-
-func (p *progress) ExperimentStarted(id int64, runs []experiment.Run) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.timeLeft.plan(runs, p.plan.Estimates(runs))
-	if p.plan.Adaptive() {
-		p.timeLeft.deadline = time.Now().Add(p.plan.Gate.Budget)
-	}
-	fmt.Fprintf(p, "experiment %d: %s, %s, %s, archived in %s\n",
-		id, p.plan.Title(), formatPlannedRuns(p.plan, len(runs)), describeDuration(p.plan, p.timeLeft.remaining), p.archive)
-	if p.plan.Budget > 0 {
-		fmt.Fprintln(p, describeStoppingRule(p.plan))
-	}
-}
-
-func (p *progress) RunStarted(run experiment.Run) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.timeLeft.start(time.Now(), run)
-	p.round = roundProgress{}
-	p.number, p.name = fmt.Sprintf("run %d of %s%d", run.Position+1, atMost(p.plan), len(p.plan.Runs)), ": "+run.String()
-	p.status("%s", p.head())
-}
-
-func (p *progress) RoundStarted(runs []experiment.Run) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.timeLeft.start(time.Now(), runs...)
-	p.round = roundProgress{size: len(runs)}
-	p.number, p.name = fmt.Sprintf("runs %d-%d of %s%d", runs[0].Position+1, runs[len(runs)-1].Position+1, atMost(p.plan), len(p.plan.Runs)), ""
-	p.status("%s", p.head())
-}
-
-func (p *progress) Doing(what string) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.status("%s: %s", p.head(), what)
-}
-
-func (p *progress) Left(what string) { fmt.Fprintln(p, what) }
-
-// Detail prints a line only with --verbose.
-func (p *progress) Detail(what string) {
-	if p.verbose {
-		p.Left(what)
-	}
-}
-
-// Advise shows a caveat, and the flag that removes it.
-func (p *progress) Advise(caveat error) { p.Left(hinted(caveat)) }
-
-func (p *progress) PhaseStarted(phase load.Phase) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.at = time.Now()
-	p.status("%s: %s", p.head(), phase.Name)
-}
-
-func (p *progress) Progress(phase load.Phase, _ time.Duration, ops, failed int64) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	elapsed := time.Since(p.at)
-	of := ""
-	switch {
-	case phase.Auto != nil:
-		of = " of at most " + format.ExactDuration(phase.For)
-	case phase.UntilRecovered > 0:
-		of = " of at most " + format.ExactDuration(phase.UntilRecovered)
-	case phase.For > 0:
-		of = " of " + format.ExactDuration(phase.For)
-	}
-	apart := ""
-	if failed > 0 {
-		apart = fmt.Sprintf(", %s failed", format.Integer(failed))
-	}
-	p.status("%s: %s %s%s, %s ops, %s/s%s", p.head(), phase.Name, format.Duration(elapsed), of,
-		format.Integer(ops), format.Number(float64(ops)/elapsed.Seconds()), apart)
-}
-
-// locked reports that another process has locked or released the archive.
-func (p *progress) locked(locked bool) {
-	if !locked {
-		fmt.Fprintf(p, "archive %s is no longer locked\n", p.archive)
-		return
-	}
-	fmt.Fprintf(p, "archive %s is locked by another program: buffering results in memory until the lock is released\n", p.archive)
-}
-
-// head returns the start of the status line. The time that is left comes early, because a narrow
-// terminal cuts off the end.
-func (p *progress) head() string {
-	if left := p.timeLeft.at(time.Now()); left >= time.Second && len(p.plan.Runs) > 1 {
-		return fmt.Sprintf("%s, %s left%s", p.number, roughly(left), p.name)
-	}
-	return p.number + p.name
-}
-
-// longExperiment is the remaining time from which the permanent progress lines show it.
-const longExperiment = 2 * time.Minute
-
-func (p *progress) Looked(runs []experiment.Run) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.timeLeft.plan(runs, p.plan.Estimates(runs))
-}
-
-func (p *progress) RunEnded(run experiment.Run, id int64, state record.State, took time.Duration, failure error) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	now, left := time.Now(), ""
-	last := p.timeLeft.end(now, state == record.Complete)
-	if last && state == record.Complete && p.timeLeft.at(now) >= longExperiment {
-		bound := atMost(p.plan)
-		if bound == "" || p.plan.Kind().Grows {
-			bound = "about "
-		}
-		left = fmt.Sprintf("; %s%s left", bound, roughly(p.timeLeft.at(now)))
-	}
-	if p.round.size > 1 && !p.verbose && state == record.Complete {
-		p.round.complete = append(p.round.complete, id)
-	} else {
-		fmt.Fprintf(p, "run %d of %s%d (archived as %d): %s: %s in %s%s\n", run.Position+1, atMost(p.plan), len(p.plan.Runs), id, run, state, format.Duration(took), left)
-	}
-	if failure != nil && state == record.Failed && len(p.plan.Runs) > 1 { // a single run's failure is printed on exit
-		fmt.Fprintf(p, "  %s\n", hinted(failure))
-	}
-	if done := p.round.complete; last && len(done) > 0 {
-		outcome := "complete"
-		if len(done) < p.round.size {
-			outcome = fmt.Sprintf("%d of %d complete", len(done), p.round.size)
-		}
-		fmt.Fprintf(p, "%s (archived as %s): %s in %s%s\n", p.number, formatIDs(done), outcome, format.Duration(took), left)
-	}
-}
-
-// formatIDs formats run IDs as a range if they are consecutive, and otherwise as a list.
-func formatIDs(ids []int64) string {
-	ids = slices.Sorted(slices.Values(ids))
-	if n := len(ids); n > 1 && ids[n-1]-ids[0] == int64(n-1) {
-		return fmt.Sprintf("%d-%d", ids[0], ids[n-1])
-	}
-	texts := make([]string, len(ids))
-	for i, id := range ids {
-		texts[i] = strconv.FormatInt(id, 10)
-	}
-	return strings.Join(texts, ", ")
-}
-
-// printAnalyses returns a function that prints the results of an interim analysis that differ
-// from those of the previous one.
-func printAnalyses(w io.Writer) func([]comparison.Decided) {
-	printed := map[int]string{} // by pair
-	return func(decided []comparison.Decided) {
-		names, _ := report.NamesOf(decided)
-		for i, pair := range decided {
-			analyzed := slices.ContainsFunc(pair.Parts, func(look comparison.Look) bool { return look.Difference != nil })
-			if line := report.Looked(names[i], pair); analyzed && line != printed[i] {
-				printed[i] = line
-				fmt.Fprintf(w, "look: %s\n", line)
-			}
-		}
-	}
-}
-
-// withinBudget limits the estimated duration of an experiment with a budget.
-func withinBudget(plan *experiment.Plan, estimate time.Duration) time.Duration {
-	if plan.Adaptive() {
-		return min(estimate, plan.Gate.Budget)
-	}
-	if plan.Budget > 0 {
-		return min(estimate, plan.Budget)
-	}
-	if plan.Capacity != nil && plan.Capacity.Budget > 0 {
-		stores := map[string]bool{}
-		for _, run := range plan.Runs {
-			stores[run.Store] = true
-		}
-		return min(estimate, plan.Capacity.Budget*time.Duration(len(stores)))
-	}
-	return estimate
-}
-
-// atMost returns the prefix for the run count of an experiment that may stop early.
-func atMost(plan *experiment.Plan) string {
-	if !plan.StopsEarly() {
-		return ""
-	}
-	return "at most "
 }

@@ -58,9 +58,9 @@ func TestTheStatusFitsTheTerminal(t *testing.T) {
 		status, want string
 	}{
 		{80, "run 1 of 2: etcd", "run 1 of 2: etcd"},
-		{10, "run 1 of 2: etcd", "run 1 of "},
+		{10, "run 1 of 2: etcd", "run 1 of…"},
 		{20, "run 1 of 2: etcd", "run 1 of 2: etcd"},
-		{10, "界界界界界界", "界界界界"},
+		{10, "界界界界界界", "界界界界…"},
 		{1, "run", ""},
 		{0, "run", "run"}, // a terminal that reports no width
 		{30, "a\x1b[2Jb\nc\rd", `a\x1b[2Jb c\rd`},
@@ -74,6 +74,29 @@ func TestTheStatusFitsTheTerminal(t *testing.T) {
 	if n, err := screen.Read(buffer); err != nil || !regexp.MustCompile("^\r\x1b\\[K$").Match(buffer[:n]) {
 		t.Errorf("%q, %v", buffer[:n], err)
 	}
+}
+
+func TestTheBarPrecedesEveryStatusUntilItIsCleared(t *testing.T) {
+	screen, tty := terminal(t)
+	c := newConsole(newText(tty))
+	expectShown := func(want string) {
+		t.Helper()
+		got := make([]byte, len(want))
+		_, err := io.ReadFull(screen, got)
+		if err != nil || string(got) != want {
+			t.Fatalf("%q, %v, want %q", got, err, want)
+		}
+	}
+	const erase = "\r\x1b[K"
+	c.animate(func(columns int) string { return fmt.Sprint(columns, " columns ") })
+	expectShown(erase + "80 columns ")
+	c.status("writes")
+	expectShown(erase + "80 columns writes")
+	fmt.Fprint(c, "a line")
+	expectShown(erase + "a line" + erase + "80 columns writes")
+	c.clear()
+	c.status("building")
+	expectShown(erase + erase + "building")
 }
 
 // runOnTerminal is like [shell.run], with a small terminal as standard output.

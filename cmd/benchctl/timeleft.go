@@ -31,9 +31,10 @@ type timeLeft struct {
 	remaining experiment.RunEstimate   // of the pending runs
 	unknown   bool                     // too much of that is guessed
 	prior     time.Duration            // a mean run; it keeps one unusual run from setting the pace
-	deadline  time.Time                // of a gate with a budget; otherwise zero
+	deadline  time.Time                // of an experiment with a budget; otherwise zero
 
 	expected, took time.Duration // of the complete rounds
+	ended          int           // runs, complete or not
 
 	// The round in progress. A run that is not paired is a round of its own.
 	began   time.Time
@@ -59,6 +60,12 @@ func (t *timeLeft) plan(runs []experiment.Run, estimates []experiment.RunEstimat
 	}
 	t.sumPending()
 	t.prior = t.remaining.Typical / time.Duration(max(len(runs), 1))
+}
+
+// expects reports whether a run is one of those that remain.
+func (t *timeLeft) expects(run experiment.Run) bool {
+	_, pending := t.pending[run.Position]
+	return pending
 }
 
 func (t *timeLeft) estimate(run pendingRun) experiment.RunEstimate {
@@ -95,6 +102,7 @@ func (t *timeLeft) start(now time.Time, runs ...experiment.Run) {
 // end notes that a run has ended, and reports whether it was the last of its round.
 func (t *timeLeft) end(now time.Time, complete bool) (last bool) {
 	t.failed = t.failed || !complete
+	t.ended++
 	t.running--
 	if t.running > 0 {
 		return false
@@ -125,9 +133,10 @@ func (t *timeLeft) at(now time.Time) time.Duration {
 	}
 	pace := float64(t.took+t.prior+1) / float64(t.expected+t.prior+1)
 	scaled := func(d time.Duration) time.Duration { return time.Duration(pace * float64(d)) }
-	left := scaled(t.remaining.Typical) - min(now.Sub(t.began), scaled(t.round.Typical))
+	ofRound := max(scaled(t.round.Typical)-now.Sub(t.began), 0)
+	left := ofRound + scaled(t.remaining.Typical-t.round.Typical)
 	if !t.deadline.IsZero() {
-		left = min(left, max(t.deadline.Sub(now), 0))
+		left = min(left, max(t.deadline.Sub(now), ofRound)) // a budget does not cut a round short
 	}
 	return left
 }

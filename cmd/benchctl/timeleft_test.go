@@ -54,8 +54,8 @@ func TestOnlyALongExperimentLogsTheTimeLeft(t *testing.T) {
 		p := newProgress(newConsole(newText(&out)), plan, "a.db")
 		p.ExperimentStarted(1, plan.Runs)
 		p.RunStarted(plan.Runs[0])
-		if !strings.Contains(p.head(), " left") {
-			t.Errorf("status %q", p.head())
+		if bar := p.drawBar(usualWidth); !strings.Contains(bar, " left") {
+			t.Errorf("status %q", bar)
 		}
 		p.RunEnded(plan.Runs[0], 1, record.Complete, time.Second, nil)
 		if got := strings.HasSuffix(out.String(), " left\n"); got != want {

@@ -1,0 +1,246 @@
+package main
+
+import (
+	"fmt"
+	"io"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/report"
+)
+
+// progress displays an experiment's progress.
+type progress struct {
+	*console
+	plan    *experiment.Plan
+	archive string // the archive's path
+	verbose bool   // print details, and a line for each run of a round
+
+	mu       sync.Mutex
+	timeLeft timeLeft
+	bar      progressBar
+	name     string    // of the current run, in parentheses; empty for a round
+	at       time.Time // when the phase began
+	round    roundProgress
+}
+
+// roundProgress collects the complete runs of a round of paired runs, which share one line.
+type roundProgress struct {
+	title    string  // such as "runs 1-4 of 12"
+	size     int     // 0 if the current run is not paired
+	complete []int64 // the IDs in the archive
+}
+
+func newProgress(c *console, plan *experiment.Plan, archive string) *progress {
+	return &progress{console: c, plan: plan, archive: archive}
+}
+
+// showBar starts the progress bar, which covers the given runs.
+func (p *progress) showBar(runs []experiment.Run) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.timeLeft.plan(runs, p.plan.Estimates(runs))
+	now := time.Now()
+	if budget := withinBudget(p.plan, math.MaxInt64); budget < math.MaxInt64 {
+		p.timeLeft.deadline = now.Add(budget)
+	}
+	p.bar = newProgressBar(now, p.timeLeft.at(now))
+	p.animate(p.drawBar)
+}
+
+func (p *progress) ExperimentStarted(id int64, runs []experiment.Run) {
+	p.showBar(runs)
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	fmt.Fprintf(p, "experiment %d: %s, %s, %s, archived in %s\n",
+		id, p.plan.Title(), formatPlannedRuns(p.plan, len(runs)), describeDuration(p.plan, p.timeLeft.remaining), p.archive)
+	if p.plan.Budget > 0 {
+		fmt.Fprintln(p, describeStoppingRule(p.plan))
+	}
+}
+
+func (p *progress) RunStarted(run experiment.Run) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.timeLeft.start(time.Now(), run)
+	p.round = roundProgress{}
+	p.name = ""
+	if run.String() != "" {
+		p.name = " (" + run.String() + ")"
+	}
+}
+
+func (p *progress) RoundStarted(runs []experiment.Run) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.timeLeft.start(time.Now(), runs...)
+	title := fmt.Sprintf("runs %d-%d of %s%d", runs[0].Position+1, runs[len(runs)-1].Position+1, atMost(p.plan), len(p.plan.Runs))
+	p.round = roundProgress{title: title, size: len(runs)}
+	p.name = ""
+}
+
+// Doing puts the run's name last, because a narrow terminal cuts off the end.
+func (p *progress) Doing(what string) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.status("%s%s", what, p.name)
+}
+
+func (p *progress) Left(what string) { fmt.Fprintln(p, what) }
+
+// Detail prints a line only with --verbose.
+func (p *progress) Detail(what string) {
+	if p.verbose {
+		p.Left(what)
+	}
+}
+
+// Advise shows a caveat, and the flag that removes it.
+func (p *progress) Advise(caveat error) { p.Left(hinted(caveat)) }
+
+func (p *progress) PhaseStarted(phase load.Phase) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.at = time.Now()
+	p.status("%s%s", phase.Name, p.name)
+}
+
+func (p *progress) Progress(phase load.Phase, _ time.Duration, ops, failed int64) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	activity := phase.Name
+	if ops > 0 { // a verification reports none
+		activity += " " + format.Number(float64(ops)/time.Since(p.at).Seconds()) + "/s"
+	}
+	if failed > 0 {
+		activity += ", " + format.Integer(failed) + " failed"
+	}
+	p.status("%s%s", activity, p.name)
+}
+
+// locked reports that another process has locked or released the archive.
+func (p *progress) locked(locked bool) {
+	if !locked {
+		fmt.Fprintf(p, "archive %s is no longer locked\n", p.archive)
+		return
+	}
+	fmt.Fprintf(p, "archive %s is locked by another program: buffering results in memory until the lock is released\n", p.archive)
+}
+
+// drawBar returns the start of the status line.
+func (p *progress) drawBar(columns int) string {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.bar.advance(time.Now(), &p.timeLeft)
+	return p.bar.draw(columns, &p.timeLeft)
+}
+
+// longExperiment is the remaining time from which the permanent progress lines show it.
+const longExperiment = 2 * time.Minute
+
+func (p *progress) Looked(runs []experiment.Run) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	more := slices.ContainsFunc(runs, func(run experiment.Run) bool { return !p.timeLeft.expects(run) })
+	p.timeLeft.plan(runs, p.plan.Estimates(runs))
+	if more && !p.timeLeft.unknown {
+		now := time.Now()
+		p.bar.extend(now, p.timeLeft.at(now))
+	}
+}
+
+func (p *progress) RunEnded(run experiment.Run, id int64, state record.State, took time.Duration, failure error) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	now, left := time.Now(), ""
+	last := p.timeLeft.end(now, state == record.Complete)
+	if last {
+		p.status("")
+	}
+	if last && state == record.Complete && p.timeLeft.at(now) >= longExperiment {
+		bound := atMost(p.plan)
+		if bound == "" || p.plan.Kind().Grows {
+			bound = "about "
+		}
+		left = fmt.Sprintf("; %s%s left", bound, roughly(p.timeLeft.at(now)))
+	}
+	if p.round.size > 1 && !p.verbose && state == record.Complete {
+		p.round.complete = append(p.round.complete, id)
+	} else {
+		fmt.Fprintf(p, "run %d of %s%d (archived as %d): %s: %s in %s%s\n", run.Position+1, atMost(p.plan), len(p.plan.Runs), id, run, state, format.Duration(took), left)
+	}
+	if failure != nil && state == record.Failed && len(p.plan.Runs) > 1 { // a single run's failure is printed on exit
+		fmt.Fprintf(p, "  %s\n", hinted(failure))
+	}
+	if done := p.round.complete; last && len(done) > 0 {
+		outcome := "complete"
+		if len(done) < p.round.size {
+			outcome = fmt.Sprintf("%d of %d complete", len(done), p.round.size)
+		}
+		fmt.Fprintf(p, "%s (archived as %s): %s in %s%s\n", p.round.title, formatIDs(done), outcome, format.Duration(took), left)
+	}
+}
+
+// formatIDs formats run IDs as a range if they are consecutive, and otherwise as a list.
+func formatIDs(ids []int64) string {
+	ids = slices.Sorted(slices.Values(ids))
+	if n := len(ids); n > 1 && ids[n-1]-ids[0] == int64(n-1) {
+		return fmt.Sprintf("%d-%d", ids[0], ids[n-1])
+	}
+	texts := make([]string, len(ids))
+	for i, id := range ids {
+		texts[i] = strconv.FormatInt(id, 10)
+	}
+	return strings.Join(texts, ", ")
+}
+
+// printAnalyses returns a function that prints the results of an interim analysis that differ
+// from those of the previous one.
+func printAnalyses(w io.Writer) func([]comparison.Decided) {
+	printed := map[int]string{} // by pair
+	return func(decided []comparison.Decided) {
+		names, _ := report.NamesOf(decided)
+		for i, pair := range decided {
+			analyzed := slices.ContainsFunc(pair.Parts, func(look comparison.Look) bool { return look.Difference != nil })
+			if line := report.Looked(names[i], pair); analyzed && line != printed[i] {
+				printed[i] = line
+				fmt.Fprintf(w, "look: %s\n", line)
+			}
+		}
+	}
+}
+
+// withinBudget limits the estimated duration of an experiment with a budget.
+func withinBudget(plan *experiment.Plan, estimate time.Duration) time.Duration {
+	if plan.Adaptive() {
+		return min(estimate, plan.Gate.Budget)
+	}
+	if plan.Budget > 0 {
+		return min(estimate, plan.Budget)
+	}
+	if plan.Capacity != nil && plan.Capacity.Budget > 0 {
+		stores := map[string]bool{}
+		for _, run := range plan.Runs {
+			stores[run.Store] = true
+		}
+		return min(estimate, plan.Capacity.Budget*time.Duration(len(stores)))
+	}
+	return estimate
+}
+
+// atMost returns the prefix for the run count of an experiment that may stop early.
+func atMost(plan *experiment.Plan) string {
+	if !plan.StopsEarly() {
+		return ""
+	}
+	return "at most "
+}
