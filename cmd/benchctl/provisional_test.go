@@ -162,7 +162,7 @@ func TestAMissedPrecisionIsStated(t *testing.T) {
 					t.Errorf("%s lacks %s:\n%s", view, want, text)
 				}
 			}
-			part, _ := l.run("report repeat:0", exitDone)
+			part, _ := l.run("report run:1,2", exitDone)
 			if flags != "--budget 1s" && strings.Contains(part, "the goal was") {
 				t.Errorf("a part of the experiment is compared with its goal:\n%s", part)
 			}
