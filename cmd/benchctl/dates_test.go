@@ -61,6 +61,8 @@ func TestAPrintedDateSelectsItsNight(t *testing.T) {
 			night := s.must(t, benchctl+"runs --json started:2026-11-13T"+c.timeOfDay+"Z")
 			expectMentions(t, night, "2026-11-13T"+c.timeOfDay)
 			listed := regexp.MustCompile(`2026-11-\d\d \d\d:\d\d:\d\d`).FindString(s.must(t, benchctl+"runs run:25"))
+			first := regexp.MustCompile(`2026-\d\d-\d\d \d\d:\d\d`).FindString(s.must(t, benchctl+"experiments"))
+			expectMentions(t, s.must(t, benchctl+"runs --json started:'"+first+"'"), "2026-11-01T"+c.timeOfDay)
 			for _, command := range []string{
 				benchctl + "runs --json started:'" + c.day + "'",
 				benchctl + "runs --json started:'" + listed + "'",

@@ -100,8 +100,8 @@ func experimentTable(list []results.Listed, width int, complete func(string) str
 	t := report.Table{Columns: []report.Column{{Name: "id", Right: true}, {Name: "started"}, {Name: "state"}, {Name: "runs", Right: true}, {Name: "subject and finding"}}}
 	for _, e := range list {
 		started := "–"
-		if !e.CreatedAt.IsZero() {
-			started = e.CreatedAt.Local().Format("2006-01-02 15:04")
+		if !e.StartedAt.IsZero() {
+			started = e.StartedAt.Local().Format("2006-01-02 15:04")
 		}
 		t.Rows = append(t.Rows, []string{strconv.FormatInt(e.ID, 10), started, e.State, e.Progress(), ""})
 	}

@@ -56,8 +56,8 @@ func (s *Server) describeExperiments(ctx context.Context, ids []int64) (list []l
 			return nil, err
 		}
 		entry := listedExperiment{Listed: &e, Address: experimentAddress(id), Status: state(record.State(e.State))}
-		if !e.CreatedAt.IsZero() {
-			entry.Started = timeOf(e.CreatedAt)
+		if !e.StartedAt.IsZero() {
+			entry.Started = timeOf(e.StartedAt)
 		}
 		list = append(list, entry)
 	}

@@ -56,6 +56,9 @@ type Listed struct {
 	Findings []ListedFinding   `json:"findings,omitempty"`
 	// Error says why the experiment failed, or why it could not be read or judged.
 	Error string `json:"error,omitempty"`
+
+	// StartedAt is the start of the earliest run, which a selection finds, or else CreatedAt.
+	StartedAt time.Time `json:"-"`
 }
 
 // ListedFinding is the headline of an experiment's verdict, or of one workload's summary.
@@ -132,9 +135,13 @@ func (e *Listed) read(ctx context.Context, from *archive.Archive) error {
 		return err
 	}
 	e.UID, e.CreatedAt, e.Command = archived.UID, archived.CreatedAt, archived.Command
+	e.StartedAt = e.CreatedAt
 	runs, err := from.RunsOf(ctx, e.ID)
 	if err != nil {
 		return err
+	}
+	if len(runs) > 0 {
+		e.StartedAt = slices.MinFunc(runs, func(a, b record.Run) int { return a.StartedAt.Compare(b.StartedAt) }).StartedAt
 	}
 	e.describeRuns(runs)
 	if slices.ContainsFunc(runs, func(r record.Run) bool { return r.Origin != nil }) {

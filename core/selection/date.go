@@ -74,7 +74,7 @@ func periodOf(text string) (period, bool) {
 	}
 	text, offset, zoned := strings.Cut(text, " UTC")
 	for _, form := range dateForms {
-		at, err := time.Parse(form.layout+" Z07:00", text+" "+cmp.Or(offset, "Z"))
+		at, err := time.ParseInLocation(form.layout+" Z07:00", text+" "+cmp.Or(offset, "Z"), time.UTC)
 		if err != nil {
 			continue
 		}

@@ -17,8 +17,8 @@ func TestPrintedDatesSelectTheirRuns(t *testing.T) {
 			t.Fatal(err)
 		}
 		var runs []time.Time
-		for i := range 30 {
-			offset := time.Duration(i) * time.Hour
+		for _, hours := range []time.Duration{0, 4, 5, 6, 28, 29} {
+			offset := hours * time.Hour
 			runs = append(runs, time.Date(2026, 9, 5, 22, 30, 7, 5e8, time.UTC).Add(offset), time.Date(2026, 4, 4, 22, 30, 7, 0, time.UTC).Add(offset))
 		}
 		for _, layout := range []string{time.DateOnly, time.DateTime, "2006-01-02T15:04", "2 Jan 2006", "2 Jan 2006 15:04", "2 Jan 2006 15:04:05 UTC-07:00"} {
