@@ -21,36 +21,30 @@ type part struct{ phase, group, op string }
 func (p part) summaryOp() string { return strings.TrimPrefix(p.group+"/"+p.op, "/") }
 
 // measuredParts returns the results that benchctl's own runs of a run's workload have.
-func (c *collector) measuredParts(r *importedRun) []part {
-	key := fmt.Sprint(r.Load.SHA256, r.Params)
-	parts, known := c.parts[key]
-	if known {
-		return parts
+func (c *collector) measuredParts(r *importedRun) ([]part, error) {
+	d := c.definitions[r.Load.SHA256]
+	if d == nil {
+		var err error
+		d, err = workload.ParseArchived(r.Load.Name, r.Load.Source, r.Load.SHA256)
+		if err != nil {
+			return nil, err
+		}
+		c.definitions[r.Load.SHA256] = d
 	}
-	l, err := bind(r.Load, r.Params)
-	if err != nil {
-		c.warn("unknown phases", "%s: the phases of workload %s are unknown, so rows without a phase may not meet its measured runs: %v", c.file, r.Workload, err)
-	} else {
-		parts = partsOf(l)
-	}
-	c.parts[key] = parts
-	return parts
-}
-
-// bind applies the parameters that a workload has, or else its defaults. Another tool may spell a
-// parameter's value in its own way.
-func bind(w record.Workload, params map[string]string) (*load.Load, error) {
-	d, err := workload.ParseArchived(w.Name, w.Source, w.SHA256)
-	if err != nil {
-		return nil, err
-	}
-	params = maps.Clone(params)
+	params := maps.Clone(r.Params)
 	maps.DeleteFunc(params, func(name, _ string) bool { return !d.Takes(name) })
-	l, _, err := d.Bind(params)
-	if err != nil {
-		l, _, err = d.Bind(nil)
+	key := fmt.Sprint(r.Load.SHA256, params)
+	if c.parts[key] == nil {
+		l, _, err := d.Bind(params)
+		if err != nil { // another tool may spell a value in its own way
+			l, _, err = d.Bind(nil)
+		}
+		if err != nil {
+			return nil, err
+		}
+		c.parts[key] = partsOf(l)
 	}
-	return l, err
+	return c.parts[key], nil
 }
 
 func partsOf(l *load.Load) (parts []part) {
@@ -112,9 +106,9 @@ func (c *collector) completeParts(r *importedRun) {
 }
 
 func (c *collector) completePart(r *importedRun, s *record.Summary) {
-	parts := c.measuredParts(r)
+	parts, err := c.measuredParts(r)
 	group := strings.TrimSuffix(strings.TrimSuffix(s.Op, s.Phase), "/")
-	if len(parts) == 0 || slices.Contains(parts, part{s.Phase, group, s.Phase}) {
+	if slices.Contains(parts, part{s.Phase, group, s.Phase}) {
 		return
 	}
 	matches := slices.DeleteFunc(slices.Clone(parts), func(p part) bool { return p.group != group || p.op != s.Phase && p.phase != s.Phase })
@@ -123,6 +117,8 @@ func (c *collector) completePart(r *importedRun, s *record.Summary) {
 	}
 	var why string
 	switch {
+	case err != nil:
+		why = "the workload's phases are unknown: " + err.Error()
 	case len(matches) == 0:
 		why = "the workload measures only " + describeParts(parts)
 	case len(matches) > 1:

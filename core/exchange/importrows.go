@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/values/input"
 	"github.com/benchctl/benchctl/internal/values/limits"
 	"github.com/benchctl/benchctl/internal/values/secret"
@@ -33,12 +34,14 @@ type collector struct {
 
 	masker    secret.Cache
 	workloads map[string]record.Workload // keyed by the workload reference as written in the rows
-	parts     map[string][]part          // by workload and parameters
 	runs      []*importedRun
 	groups    map[groupKey]*repeats
 	uids      map[string]groupKey // the group of each run that keeps its UID
 	rows      map[rowKey]rowState
 	warmup    map[phaseKey]bool
+
+	definitions map[string]*workload.Definition // by hash
+	parts       map[string][]part               // by hash and parameters
 }
 
 // groupKey is a digest of the columns that describe a run.
@@ -82,7 +85,7 @@ func (im *Importer) newCollector(file string) *collector {
 	return &collector{
 		Importer: im, file: file, once: map[string]bool{}, workloads: map[string]record.Workload{},
 		groups: map[groupKey]*repeats{}, uids: map[string]groupKey{}, rows: map[rowKey]rowState{}, warmup: map[phaseKey]bool{},
-		parts: map[string][]part{},
+		definitions: map[string]*workload.Definition{}, parts: map[string][]part{},
 	}
 }
 

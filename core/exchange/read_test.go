@@ -136,7 +136,8 @@ func TestLookAlikeNamesAreReported(t *testing.T) {
 		"value-case": {"café", "CAFÉ", `a.csv:3: store "café" looks like "CAFÉ", but the names differ and are treated as separate`},
 		"nbsp":       {"Xeon Gold", "Xeon\u00a0Gold", `a.csv:3: cpu "Xeon Gold" looks like "Xeon\u00a0Gold", but the names differ and are treated as separate`},
 		"workload":   {"theirs", "Create-Set-delete", `a.csv:2: workload "Create-Set-delete" looks like "create-set-delete", but the names differ and are treated as separate`},
-		"operation":  {"theirs,set,", "read-write,SET,", `a.csv:3: op "SET" looks like "set", but the names differ and are treated as separate`},
+		"operation": {"theirs,set,", "read-write,SET,", `a.csv:3: op "SET" looks like "set", but the names differ and are treated as separate
+a.csv: "SET" will not be compared with measured runs of read-write, because the workload measures only get in phase mix, set in phase mix; give each row its phase and op`},
 	} {
 		if _, warnings, err := importText("a.csv", strings.Replace(cleanCSV, c[0], c[1], 1)); err != nil || warnings != c[2] {
 			t.Errorf("%s: got %q, %v", name, warnings, err)
