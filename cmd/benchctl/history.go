@@ -37,9 +37,10 @@ command lists any change is below 5 %.
 relative to a reference level. The reference is the best level that lasted for
 8 results, or the last one that you accepted with history accept. Write
 thresholds as for compare. The exit code is 1 if the newest result is missing
-or invalid or there are too few results, and 7 if one of the newest runs failed
-verification. A series that is measured together with a setup named baseline is
-judged by its ratio to that setup.`,
+or invalid, if there are too few results, or if nothing of the newest selected
+experiment can be judged. It is 7 if one of the newest runs failed verification.
+A series that is measured together with a setup named baseline is judged by its
+ratio to that setup.`,
 		Example: `  benchctl history
   benchctl history store:etcd since:2026-01-01 --margin 10%
   benchctl history --fail-on 'p99>+20%' --format markdown`,

@@ -132,6 +132,7 @@ func TestAGateDoesNotPassOnTheNightsBeforeANewVersion(t *testing.T) {
 		s.expectGate(t, selection, comparison.StatusPass)
 	}
 	s.must(t, "benchctl history accept --retire --reason 'the suite has moved on'")
-	s.expectGate(t, "", comparison.StatusPass)
+	s.expectGate(t, "", comparison.StatusNotJudged) // the new version has only one result
+	s.expectGate(t, "label.setup:baseline,candidate", comparison.StatusPass)
 	s.expectGate(t, "label.suite:compare-stores@1", comparison.StatusNotJudged)
 }

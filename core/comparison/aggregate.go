@@ -59,6 +59,7 @@ type Measured struct {
 	// unaggregated omits series, estimates and caveats. A history forms its own series.
 	unaggregated bool
 	requested    basis.Request
+	gated        bool // the thresholds of a query apply
 	// jobScope and setupScope are those of a history gate's selection, for the keys of history.NamesJob
 	// and history.NamesSetup.
 	jobScope, setupScope history.Scope
@@ -166,6 +167,9 @@ func Of(m Measured) (*Comparison, error) {
 	lost := m.warnLostNodes(runs)
 	c := &Comparison{Selected: len(runs), LeftOut: strings.Join(messages(lost), "; "), selected: runs, definitions: m.Definitions}
 	c.required = m.required
+	if m.gated {
+		c.gateInput = &m
+	}
 	c.From, c.Until = span(runs)
 	loads, counted := m.loadsOf(rows)
 	var intervals repeats

@@ -55,6 +55,8 @@ func (k Criteria) Against(ctx context.Context, baseline, from Archived, e *selec
 	}
 	of := both[1].with(both[0].offsetIDs(apartBy))
 	of.Latency, of.Lost = true, slices.Contains(e.Keys(), selection.Lost)
+	of.gated = k.Needs().gated
+	of.requested.Pooled = of.gated
 	if e.OfOperations() {
 		of.Keep = rowsOf(e)
 	}
@@ -63,6 +65,12 @@ func (k Criteria) Against(ctx context.Context, baseline, from Archived, e *selec
 		return nil, nil, err
 	}
 	c.Selection, c.Missing = e.String(), missing
+	if of.gated {
+		c = c.forGate(nil, sideOf)
+		for _, l := range c.Workloads {
+			l.source = nil // a summary cannot name the experiments of two archives
+		}
+	}
 	all, err := c.between(baseline.Name, from.Name, builds(c), sideOf)
 	return all, c, err
 }

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"math"
 	"slices"
+	"strconv"
 	"sync"
 
 	"github.com/benchctl/benchctl/core/record"
@@ -30,15 +31,23 @@ type mixture struct {
 // survey describes the experiments of a workload.
 type survey struct {
 	*basis.Candidates
-	metric Metric
-	setups []*surveyedSetup
+	metric      Metric
+	setups      []*surveyedSetup
+	settings    basis.Setups // of the same setups
+	experiments []*basis.Experiment
+	runs        map[*Run]*surveyedRun
 }
 
 type surveyedSetup struct {
 	number  int
 	series  *Series
 	parts   []Part // of basis.Cell.Results
-	indexes map[Part]int
+	indexes map[surveyedPart]int
+}
+
+type surveyedPart struct {
+	metric string
+	Part
 }
 
 func newMixture(input *Measured, l *Workload) *mixture {
@@ -150,16 +159,40 @@ func (l *Workload) weight() basis.Weight {
 
 // surveyExperiments describes the workload's runs to package basis.
 func (l *Workload) surveyExperiments(request basis.Request) *survey {
+	found := l.describeExperiments(nil)
+	l.surveyResults(found.metric, found.runs, func(r *Row) bool { return found.metric.fault || l.Answers.Of(r.Phase, r.Op) })
+	found.runs = nil
+	found.Candidates = basis.New(found.settings, found.experiments, request)
+	return found
+}
+
+// describeExperiments returns a survey without results. If `side` is not nil, each side has its own setups.
+func (l *Workload) describeExperiments(side func(run int64) int) *survey {
 	distinct := onePerConfiguration(l.Runs)
 	var setups basis.Setups
 	irrelevant := func(key string) bool { return !basis.IsSetting(key) || !selection.Varies(distinct, key) }
 	setups.Keys = slices.DeleteFunc(selection.KeysOf(distinct), irrelevant)
-	found, setupOf := &survey{metric: l.Primary()}, map[*Run]*surveyedSetup{}
-	for i, g := range selection.GroupBy(distinct, setups.Keys...) {
+	found := &survey{metric: l.Primary()}
+	groups := selection.GroupBy(distinct, setups.Keys...)
+	groupOf := map[*Run]int{}
+	for i, g := range groups {
 		setups.Values = append(setups.Values, g.Values)
-		found.setups = append(found.setups, &surveyedSetup{number: i, series: l.Series[g.Rows[0].group], indexes: map[Part]int{}})
+		found.setups = append(found.setups, &surveyedSetup{number: i, series: l.Series[g.Rows[0].group], indexes: map[surveyedPart]int{}})
 		for _, r := range g.Rows {
-			setupOf[r.configured()] = found.setups[i]
+			groupOf[r.configured()] = i
+		}
+	}
+	setupOf := func(r *Run) *surveyedSetup { return found.setups[groupOf[r.configured()]] }
+	if side != nil {
+		setups = basis.Setups{Keys: append(setups.Keys, basis.SideKey)}
+		known := map[[2]int]*surveyedSetup{}
+		setupOf = func(r *Run) *surveyedSetup {
+			id := [2]int{groupOf[r.configured()], side(r.ID)}
+			if known[id] == nil {
+				known[id] = &surveyedSetup{number: len(known), indexes: map[surveyedPart]int{}}
+				setups.Values = append(setups.Values, append(slices.Clone(groups[id[0]].Values), strconv.Itoa(id[1])))
+			}
+			return known[id]
 		}
 	}
 	type place struct {
@@ -181,7 +214,7 @@ func (l *Workload) surveyExperiments(request basis.Request) *survey {
 		if r.StartedAt.After(e.Newest) {
 			e.Newest = r.StartedAt
 		}
-		at := place{e, setupOf[r.configured()]}
+		at := place{e, setupOf(r)}
 		cell := cells[at]
 		if cell == nil {
 			cell = &basis.Cell{Setup: at.setup.number}
@@ -191,8 +224,9 @@ func (l *Workload) surveyExperiments(request basis.Request) *survey {
 		cell.Runs = append(cell.Runs, r.ID)
 		runs[r] = &surveyedRun{r.ID, cell, at.setup}
 	}
-	l.surveyResults(found.metric, runs)
-	found.Candidates = basis.New(setups, experiments, request)
+	found.settings = setups
+	found.experiments = experiments
+	found.runs = runs
 	return found
 }
 
@@ -222,8 +256,8 @@ type surveyedRun struct {
 	setup *surveyedSetup
 }
 
-// surveyResults adds the values of the primary metric to the cells.
-func (l *Workload) surveyResults(m Metric, runs map[*Run]*surveyedRun) {
+// surveyResults adds a metric's values in some rows to the cells.
+func (l *Workload) surveyResults(m Metric, runs map[*Run]*surveyedRun, counts func(*Row) bool) {
 	rows := l.Rows
 	switch {
 	case m.of == nil:
@@ -235,7 +269,7 @@ func (l *Workload) surveyResults(m Metric, runs map[*Run]*surveyedRun) {
 	var previous Part
 	for _, r := range rows {
 		value, known := m.of(r)
-		if !known || value <= 0 || !m.fault && !l.Answers.Of(r.Phase, r.Op) {
+		if !known || value <= 0 || !counts(r) {
 			continue
 		}
 		part := r.part()
@@ -248,16 +282,16 @@ func (l *Workload) surveyResults(m Metric, runs map[*Run]*surveyedRun) {
 			continue
 		}
 		previous = part
-		run.add(part, math.Log(value))
+		run.add(surveyedPart{m.Name, part}, math.Log(value))
 	}
 }
 
-func (r *surveyedRun) add(part Part, value float64) {
+func (r *surveyedRun) add(part surveyedPart, value float64) {
 	i, known := r.setup.indexes[part]
 	if !known {
 		i = len(r.setup.parts)
 		r.setup.indexes[part] = i
-		r.setup.parts = append(r.setup.parts, part)
+		r.setup.parts = append(r.setup.parts, part.Part)
 	}
 	if i >= len(r.cell.Results) {
 		r.cell.Results = append(r.cell.Results, make([]basis.Moments, len(r.setup.parts)-len(r.cell.Results))...)

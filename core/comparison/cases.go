@@ -40,6 +40,7 @@ type caseIndex struct {
 	sides         []*Side
 	places        map[*Run]runPlace
 	series        [][]string // the values of Differences.Keys, in order
+	rows          [][]int32  // in a gate, the series of each side in each row; see Differences.pairResults
 	byOp, byPhase cases      // computed on demand
 	totals        cases
 }
@@ -194,6 +195,38 @@ func (x *caseIndex) split(rows []*Row, byPhase bool) cases {
 	return all
 }
 
+// sidesIn returns the rows that each side has of a series and part, or nil.
+func sidesIn(all []cases, series int32, part Part, byPhase bool) []sideRows {
+	key := caseKey{series, part.key()}
+	if byPhase {
+		key.part = Part{Phase: part.Phase}
+	}
+	for _, c := range all {
+		if c[key] != nil {
+			return c[key]
+		}
+	}
+	return nil
+}
+
+// sidesOf is like sidesIn, for a row of the tables.
+func (x *caseIndex) sidesOf(all []cases, row int, part Part, byPhase bool) (sides []sideRows) {
+	if x.rows == nil {
+		return sidesIn(all, int32(row), part, byPhase)
+	}
+	for side, series := range x.rows[row] {
+		own := sidesIn(all, series, part, byPhase)
+		if own == nil {
+			continue
+		}
+		if sides == nil {
+			sides = make([]sideRows, len(x.sides))
+		}
+		sides[side] = own[side]
+	}
+	return sides
+}
+
 // addTables compares the sides in each metric.
 func (d *Differences) addTables(metrics []Metric) {
 	type table struct {
@@ -214,16 +247,12 @@ func (d *Differences) addTables(metrics []Metric) {
 		for i := range tables {
 			t := &tables[i]
 			for _, part := range t.parts {
-				key := caseKey{int32(series), part.key()}
-				if t.phase {
-					key.part = Part{Phase: part.Phase}
-				}
-				at := slices.IndexFunc(t.cases, func(c cases) bool { return c[key] != nil })
-				if at < 0 {
+				sides := d.index.sidesOf(t.cases, series, part, t.phase)
+				if sides == nil {
 					continue
 				}
 				c := &Cells{Values: append([]string{}, values...), Phase: part.Phase, Group: part.Group, Op: part.Op, Name: part.Name}
-				if c.fill(t.Metric, t.cases[at][key]) {
+				if c.fill(t.Metric, sides) {
 					t.Rows = append(t.Rows, c)
 				}
 				for side := 1; side < len(c.Cells); side++ {

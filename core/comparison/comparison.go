@@ -48,6 +48,9 @@ type Comparison struct {
 	definitions map[string]*workload.Definition
 	required    *requirements
 	failed      [][]*Run // the runs of each workload in which every run failed
+
+	gateInput    *Measured   // nil unless the runs were read for thresholds
+	unreconciled []*Workload // with all selected runs; nil if Workloads has them
 }
 
 // Stores returns the names of the stores that are compared.

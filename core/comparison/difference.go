@@ -33,7 +33,8 @@ type Differences struct {
 	// Explanations has one element for each side after the baseline, if --explain asked for it: see [Explain].
 	Explanations []Explanation `json:"explanations,omitempty"`
 
-	absent []*Differences // see noteAbsent
+	absent   []*Differences // see noteAbsent
+	gapCells []gapCell      // one for each of Gaps
 
 	primaryOnly bool // see Workload.judgePrimary
 	split       split
@@ -191,6 +192,12 @@ func compareSidesIn(l *Workload, metrics []Metric, sides []*Side, asked []string
 		// The guarantees differ only between setups that are not compared with each other.
 		d.Caveats = slices.DeleteFunc(d.Caveats, func(c Caveat) bool { return c.Code == warning.UnequalGuarantees.Code })
 	}
+	pools := func(c Compared) bool {
+		return selection.Varies(c.rowsOf(0), "experiment") || selection.Varies(c.rowsOf(c.Side), "experiment")
+	}
+	if l.gatedResults != nil && !slices.ContainsFunc(d.Compared(), pools) { // a gate can split a series
+		d.Caveats = slices.DeleteFunc(d.Caveats, func(c Caveat) bool { return c.Code == warning.MixedExperiments.Code })
+	}
 	return d
 }
 
@@ -203,6 +210,9 @@ func tabulate(l *Workload, metrics []Metric, sides []*Side, asked []string) *Dif
 	}
 	d.Keys = varyingKeys(sides, asked)
 	d.index = newCaseIndex(l, sides, d.Keys)
+	if l.gatedResults != nil {
+		d.pairResults()
+	}
 	d.addTables(metrics)
 	return d
 }

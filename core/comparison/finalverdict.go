@@ -174,6 +174,7 @@ func (j Judgement) Verdict() *FinalVerdict {
 		v.describeRequired(j.Targets)
 	}
 	if j.Comparison != nil {
+		v.noteSuperseded(j.Comparison, j.Gate)
 		v.rejected = j.Comparison.rejected
 		found.Failures = v.noteFailures(j.Comparison, j.Differences)
 	}
@@ -184,8 +185,31 @@ func (j Judgement) Verdict() *FinalVerdict {
 	return v
 }
 
-// conclude sets the status and the headline.
+// conclude sets the status and the headline, and names the selected results that were not judged. Every
+// gate ends here.
 func (v *FinalVerdict) conclude(t gate.Tally, found finding.Verdict) {
+	names := map[gate.Selected][]string{}
+	var causes []gate.Selected
+	for _, s := range t.Unaccounted() {
+		cause := gate.Selected{Obstacle: s.Obstacle, Young: s.Young}
+		if names[cause] == nil {
+			causes = append(causes, cause)
+		}
+		names[cause] = append(names[cause], s.Name)
+	}
+	for _, cause := range causes {
+		own := slices.Compact(slices.Sorted(slices.Values(names[cause])))
+		text := fmt.Sprintf("not judged: %s: %s", cause.Reason, joinFew(own, "; "))
+		if cause.Young && !t.FailOnInconclusive {
+			v.Notes = append(v.Notes, text)
+		} else {
+			v.Obstacles = append(v.Obstacles, text)
+		}
+		if cause.Young {
+			found.Young += len(own)
+		}
+		v.noteRemedies(cause.Remedy)
+	}
 	found.Status, found.FarBeyond = t.Status(), v.FarBeyond
 	v.Status, v.Headline = statuses[found.Status], found.Headline()
 	if t.Unusable > 0 {
@@ -207,6 +231,7 @@ func (v *FinalVerdict) noteRemedies(remedies ...string) {
 // tally collects the decisions on all thresholds and targets.
 func (j Judgement) tally() gate.Tally {
 	t := j.Attempts.tally()
+	t.Selected = j.selected()
 	for _, r := range j.Targets {
 		t.Results = append(t.Results, gate.Decision{Status: targetStatus(r.Result)})
 	}

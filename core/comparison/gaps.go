@@ -25,6 +25,13 @@ type Gap struct {
 	Name   string   `json:"-"` // names the series and its operation or phase
 }
 
+// gapCell locates a [Gap].
+type gapCell struct {
+	metric string
+	row    *Cells
+	side   int
+}
+
 // noteGaps records the sides of a row that could not be compared with the baseline.
 func (d *Differences) noteGaps(m Metric, row *Cells) {
 	baseline := row.Cells[0]
@@ -52,6 +59,7 @@ func (d *Differences) noteGaps(m Metric, row *Cells) {
 			reason = cmp.Or(whyUntested(m.Name, row.samples[0].rows), m.whyMissingOn(d.Sides[0].Name))
 		}
 		d.Gaps = append(d.Gaps, Gap{m.Name, row.Values, row.Phase, row.Group, row.Op, name, reason, d.rowName(row)})
+		d.gapCells = append(d.gapCells, gapCell{m.Name, row, side})
 	}
 }
 

@@ -141,6 +141,18 @@ func TestHistoryGateChoosesItsSeriesAndReference(t *testing.T) {
 			}
 		}
 	}
+	tryOut := func(night int, change func(*run)) func(int, *run) {
+		return func(n int, r *run) {
+			if n != night || r.Repeat != 3 {
+				return
+			}
+			r.Threads = 99
+			r.Experiment = 99
+			if change != nil {
+				change(r)
+			}
+		}
+	}
 	unchanged := during(0, 0, 1)
 	for name, c := range map[string]struct {
 		plant func(int, *run)
@@ -151,11 +163,10 @@ func TestHistoryGateChoosesItsSeriesAndReference(t *testing.T) {
 		"an improvement that was lost": {during(15, 30, 0.6), regression},
 		"a partial fix":                {func(n int, r *run) { during(15, 40, 1.5)(n, r); during(15, 25, 2)(n, r) }, regression},
 		"every third night":            {scale(func(n int) float64 { return 1 + 2*float64(min(n/16, 1)*(n%3/2)) }), regression},
-		"a try-out": {func(n int, r *run) {
-			if n == 39 && r.Repeat == 3 {
-				r.Threads, r.Experiment = 99, 99
-			}
-		}, pass},
+		"an earlier try-out":           {tryOut(38, nil), pass},
+		"a try-out as the newest":      {tryOut(39, nil), notJudged},
+		"a try-out that failed":        {tryOut(39, func(r *run) { r.State = record.Failed }), notJudged},
+		"an added series":              {tryOut(39, func(r *run) { r.Experiment = 40 }), comparison.StatusInconclusive},
 		"a replaced series": {func(n int, r *run) {
 			if n >= 36 {
 				r.Threads = 99

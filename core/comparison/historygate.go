@@ -28,7 +28,8 @@ type historyGate struct {
 	settled  time.Time
 	newest   map[int64]*Run // the newest runs, with the warnings computed for them
 	notes    []string
-	absences []string // why the series of History.Absent are not judged
+	reported []*HistorySeries // those that are missing or retired
+	absences []string         // why the series of History.Absent are not judged
 }
 
 func newHistoryGate(h *History, k Criteria, m *Measured) *historyGate {
@@ -49,8 +50,10 @@ func newHistoryGate(h *History, k Criteria, m *Measured) *historyGate {
 		case roles[i] == history.Current && missed[i] == "":
 			g.current = append(g.current, s)
 		case s.retired():
+			g.reported = append(g.reported, s)
 			why = "they were retired"
 		case missed[i] != "":
+			g.reported = append(g.reported, s)
 			h.Absent = append(h.Absent, s.proposal(h.nameOf(s)))
 			outdated[missed[i]] = append(outdated[missed[i]], h.nameOf(s))
 		case roles[i] == history.Absent && s.dependsOnResults():
@@ -210,6 +213,7 @@ func (g *historyGate) verdict(newest *Comparison, corrupt []corruptRun) *FinalVe
 	level := gate.Level(countShared(tests))
 	tally, unjudged := h.Attempts.tally(), map[string][]string{}
 	tally.FailOnInconclusive = g.criteria.FailOnInconclusive
+	tally.Selected = g.selectedOfNewest()
 	var reasons []string
 	for _, t := range slices.Concat(tests, g.dormantTests()) {
 		evidence, standing := g.evidence(t, level)

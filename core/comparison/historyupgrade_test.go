@@ -119,8 +119,13 @@ func TestOtherChangesAreNoUpgrade(t *testing.T) {
 		"unchanged part of suite": {meaning{suite: "a@1"}, meaning{suite: "a@2"}},
 	} {
 		m := measureNights(t, append(c.old.times(12), c.next), nil)
-		if v := historyOf(t, m, comparison.Criteria{}, "p99>+20%").Verdict; v.Status != comparison.StatusPass {
-			t.Errorf("%s: %#v", name, v)
+		h := historyOf(t, m, comparison.Criteria{}, "p99>+20%")
+		want, series := comparison.StatusNotJudged, 6 // the newest night begins new series
+		if name == "unchanged part of suite" {
+			want, series = comparison.StatusPass, 3
+		}
+		if h.Verdict.Status != want || len(h.Series) != series {
+			t.Errorf("%s: %d series, and %#v", name, len(h.Series), h.Verdict)
 		}
 	}
 }

@@ -170,6 +170,7 @@ func Again(ctx context.Context, from Source, ids []int64, e *selection.Expressio
 	of := Measured{Latency: needs.Latency, Lost: slices.Contains(e.Keys(), selection.Lost), Alike: needs.Alike}
 	of.requested = basis.Request{Listed: needs.Listed, Pooled: needs.Listed || needs.gated}
 	of.requested.Add(e)
+	of.gated = needs.gated
 	if e.OfOperations() {
 		of.Keep = rowsOf(e)
 	}

@@ -57,7 +57,8 @@ func (k Criteria) Versus(ctx context.Context, from Source, a, b *selection.Expre
 	}
 	asked := slices.Concat(a.Keys(), b.Keys())
 	of := Measured{Latency: true, Lost: slices.Contains(asked, selection.Lost), Alike: SidedBy(asked...).Alike}
-	of.requested.Pooled = k.Needs().gated
+	of.gated = k.Needs().gated
+	of.requested.Pooled = of.gated
 	of.requested.Add(a)
 	of.requested.Add(b)
 	if a.OfOperations() || b.OfOperations() {
@@ -71,8 +72,9 @@ func (k Criteria) Versus(ctx context.Context, from Source, a, b *selection.Expre
 		return nil, nil, err
 	}
 	c.Selection, c.Missing = fmt.Sprintf("(%s) and (%s)", a, b), missing
-	current := c.Reconciled()
-	if !c.sharesSeries(side) && current.hasBothSides(side) { // otherwise the sides ask what changed
+	if of.gated {
+		c = c.forGate(asked, side)
+	} else if current := c.Reconciled(); !c.sharesSeries(side) && current.hasBothSides(side) { // otherwise the sides ask what changed
 		c = current
 	}
 	all, err := c.between(a.String(), b.String(), asked, side)

@@ -10,12 +10,13 @@ import (
 
 // Reconciled returns the comparison without the runs that a newer experiment has superseded. It returns
 // c itself if there are none, or if one of the keys to compare by, such as the experiment, is not a setting.
+// If c was read for thresholds, only a repeat on the same side and under the same conditions supersedes a run.
 func (c *Comparison) Reconciled(by ...string) *Comparison {
-	var all *Measured
-	runs := make(map[int64]bool, len(c.selected))
-	for _, r := range c.selected {
-		runs[r.ID] = true
+	if c.gateInput != nil {
+		return c.forGate(by, nil)
 	}
+	var all *Measured
+	runs := c.selectedRuns()
 	for _, l := range c.Workloads {
 		if l.mixture == nil || l.source != nil || !basis.AreSettings(by) {
 			continue
@@ -31,6 +32,19 @@ func (c *Comparison) Reconciled(by ...string) *Comparison {
 	if all == nil {
 		return c
 	}
+	return c.restricted(all, runs)
+}
+
+func (c *Comparison) selectedRuns() map[int64]bool {
+	runs := make(map[int64]bool, len(c.selected))
+	for _, r := range c.selected {
+		runs[r.ID] = true
+	}
+	return runs
+}
+
+// restricted aggregates some of the comparison's runs again. They must include a run of each workload.
+func (c *Comparison) restricted(all *Measured, runs map[int64]bool) *Comparison {
 	current, err := Of(all.only(runs))
 	if err != nil { // impossible, because Of has decoded these runs before
 		return c
@@ -42,6 +56,7 @@ func (c *Comparison) Reconciled(by ...string) *Comparison {
 	}
 	current.Selection = c.Selection
 	current.Missing = c.Missing
+	current.unreconciled = c.Workloads
 	current.Selected = c.Selected
 	current.selected = c.selected // targets and verification concern every run
 	current.From, current.Until = c.From, c.Until
@@ -111,6 +126,7 @@ func (m *mixture) subset(key string, choice basis.Choice, list func() map[int64]
 // only returns the input for some of the runs.
 func (m *Measured) only(runs map[int64]bool) Measured {
 	some := *m
+	some.gated = false
 	some.Runs = make([]record.Run, 0, len(runs))
 	some.Summaries = make([]record.Summary, 0, len(runs)*len(m.Summaries)/len(m.Runs))
 	some.designs = map[int64]runDesign{}

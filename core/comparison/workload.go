@@ -64,6 +64,8 @@ type Workload struct {
 	source  *mixture     // set if the workload has only some of the selected runs, or is reconciled
 	choice  basis.Choice // those runs, if package basis chose them
 
+	gatedResults map[int64]int // nil unless a query's thresholds apply; see basis.ForGate
+
 	lead targetLead // empty unless targets are required
 
 	extension    *Extension      // see AdviseExtension

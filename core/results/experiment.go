@@ -95,7 +95,7 @@ func (r *Result) conclude(ctx context.Context, from *archive.Archive, gate *comp
 		j.Attempts.Missing += r.Remaining
 	}
 	r.Verdict = j.Verdict()
-	r.failure = failureOf(r.Verdict.Status, j)
+	r.failure = failureOf(r.Verdict, j)
 	r.Verdict.Experiment = r.Experiment
 	r.reviseSummaries(experiments)
 	return nil

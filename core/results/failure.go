@@ -26,9 +26,9 @@ var (
 // is no error.
 func (r *Result) Err() error { return r.failure }
 
-// failureOf returns the error that corresponds to the status of a judgement's verdict.
-func failureOf(status comparison.Status, j comparison.Judgement) error {
-	switch status {
+// failureOf returns the error that corresponds to a judgement's verdict.
+func failureOf(v *comparison.FinalVerdict, j comparison.Judgement) error {
+	switch v.Status {
 	case comparison.StatusPass:
 		return nil
 	case comparison.StatusRegression:
@@ -39,7 +39,15 @@ func failureOf(status comparison.Status, j comparison.Judgement) error {
 		}
 		return resultsError(ErrInconclusive, j.Gate.With(comparison.GateInconclusive))
 	}
-	return cmp.Or(errors.Join(gateObstacle(j), violation(j.Attempts)), missedTargets(j.Targets), missingRuns(j.Attempts), ErrNotJudged)
+	return cmp.Or(errors.Join(gateObstacle(j), violation(j.Attempts)), missedTargets(j.Targets), missingRuns(j.Attempts), obstacles(v))
+}
+
+// obstacles returns the error of a verdict that is not judged.
+func obstacles(v *comparison.FinalVerdict) error {
+	if len(v.Obstacles) == 0 {
+		return ErrNotJudged
+	}
+	return fmt.Errorf("%w: %s", ErrNotJudged, strings.Join(v.Obstacles, "; "))
 }
 
 func resultsError(kind error, results []comparison.GateResult) error {

@@ -158,7 +158,9 @@ func Of(ctx context.Context, from *archive.Archive, q Query) (*Result, error) {
 		}
 	}
 	if len(q.Require) > 0 {
-		r.judgeRequired(judged)
+		if err := r.judgeRequired(ctx, judged); err != nil {
+			return nil, err
+		}
 	}
 	r.reviseSummaries(experiments)
 	if plan != nil {
@@ -315,29 +317,6 @@ func (r *Result) judgeThresholds(ctx context.Context, from *archive.Archive, cri
 	}
 	r.Verdict = j.Verdict()
 	r.Verdict.Bisect = bisectCommand(ctx, from, j.Gate)
-	r.failure = failureOf(r.Verdict.Status, j)
+	r.failure = failureOf(r.Verdict, j)
 	return nil
-}
-
-// judgeRequired sets the verdict on a query's targets, unless the selection includes an
-// experiment that has not passed. A search is judged by its own rule, and its verdict comes first if
-// there are no other runs, or if only it fails.
-func (r *Result) judgeRequired(judged judges) {
-	r.failure = missedTargets(r.Targets)
-	if v := r.Verdict; v == nil || v.Status == comparison.StatusPass || v.Status == comparison.StatusInconclusive && r.failure != nil {
-		r.Verdict = comparison.Judgement{Title: r.Refs(), Comparison: r.Comparison, Targets: r.Targets}.Verdict()
-	}
-	for _, l := range r.Workloads {
-		v := l.SearchVerdict()
-		if v == nil || r.failure != nil {
-			continue
-		}
-		r.failure = judged.known[v.Experiment].failure
-		if r.failure == nil && v.Status != comparison.StatusPass {
-			r.failure = fmt.Errorf("experiment %d %w", v.Experiment, ErrTargetMissed)
-		}
-		if r.failure != nil || len(r.Targets) == 0 {
-			r.Verdict = v
-		}
-	}
 }

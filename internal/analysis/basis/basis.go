@@ -5,9 +5,9 @@
 // setup. A pool is one experiment, or several that count as repeats of each other. A comparison is one
 // pool, or several that measured different setups under the same conditions.
 //
-// Tables and thresholds cover every current series, and not only the basis. Absolute targets, exports
-// and histories also use the runs that a newer experiment has superseded. Package overtime compares
-// the experiments with each other.
+// Tables cover every current series, and not only the basis. Thresholds have a stricter rule: see
+// [ForGate]. Absolute targets, exports and histories also use the runs that a newer experiment has
+// superseded. Package overtime compares the experiments with each other.
 package basis
 
 import (
@@ -44,7 +44,7 @@ type Cell struct {
 
 // Request says what a selection asks for.
 type Request struct {
-	Listed bool     // it names its experiments, so a conclusion uses all current runs
+	Listed bool     // it names its experiments, so a conclusion uses all that it can
 	Pooled bool     // repeats of an experiment are pooled even if each has enough runs
 	Named  []string // the keys of which every selected value must be included
 }

@@ -86,8 +86,8 @@ func belongsToStore(name string) bool {
 	return key.Role == selection.Property || name == "endpoints" || name == "filesystem" || strings.HasPrefix(name, selection.EnvPrefix)
 }
 
-// follows reports whether a key can change merely because another key does.
-func follows(key, other string) bool {
+// Follows reports whether a key can change merely because another key does.
+func Follows(key, other string) bool {
 	switch key {
 	case other, "durability", "held-by", "promised", setupKey:
 		return true
@@ -103,7 +103,7 @@ func follows(key, other string) bool {
 // independentOf returns the keys that follow none of the given keys.
 func (s Setups) independentOf(keys []int) (others []int) {
 	for i, name := range s.Keys {
-		if !slices.ContainsFunc(keys, func(key int) bool { return follows(name, s.Keys[key]) }) {
+		if !slices.ContainsFunc(keys, func(key int) bool { return Follows(name, s.Keys[key]) }) {
 			others = append(others, i)
 		}
 	}

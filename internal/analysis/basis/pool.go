@@ -164,7 +164,7 @@ func (c *Candidates) dropSuperseded() {
 	newest := map[string]*Experiment{}
 	c.pools = nil
 	for _, p := range c.repeats {
-		superseded := true
+		superseded := !c.request.Listed
 		for _, slot := range c.slots(p) {
 			if newest[slot] == nil || newerFirst(p.experiments[0], newest[slot]) < 0 {
 				newest[slot] = p.experiments[0]
@@ -177,19 +177,28 @@ func (c *Candidates) dropSuperseded() {
 	}
 }
 
-// firstOfEach removes the members whose setup an earlier pool of a choice has measured too.
+// canPool reports whether another pool's runs of the same setup count as repeats.
+func (m member) canPool(other member) bool {
+	return m.weight.valid == other.weight.valid && !m.total().contradicts(other.total(), changeLevel)
+}
+
+// firstOfEach removes the members whose setup an earlier pool of a choice has measured too. Those of
+// listed experiments stay if they agree with that pool.
 func (c *Candidates) firstOfEach(choice Choice) Choice {
 	slots := map[*pool][]string{}
 	taken := map[string]bool{}
-	measured := map[int]bool{}
+	measured := map[int]member{}
 	return slices.DeleteFunc(slices.Clone(choice), func(m member) bool {
 		if slots[m.pool] == nil {
 			slots[m.pool] = c.slots(m.pool)
 		}
 		slot := slots[m.pool][m.index]
-		repeated := taken[slot] || measured[m.setup()]
+		repeated := taken[slot]
 		taken[slot] = true
-		measured[m.setup()] = true
+		if first, seen := measured[m.setup()]; seen {
+			return !c.request.Listed || !first.canPool(m)
+		}
+		measured[m.setup()] = m
 		return repeated
 	})
 }

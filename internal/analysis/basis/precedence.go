@@ -39,7 +39,7 @@ func (c *Candidates) sortComparisons() {
 // lasts reports whether two experiments that differ in a key measured different things.
 func (c *Candidates) lasts(key int) bool {
 	name := c.setups.Keys[key]
-	return !changesOverTime(name) || slices.Contains(c.request.Named, name)
+	return c.request.Listed || !changesOverTime(name) || slices.Contains(c.request.Named, name)
 }
 
 // mainOf returns the setup that a headline about a choice describes.

@@ -25,6 +25,7 @@ type Verdict struct {
 	Title     string // names what was judged; may be empty
 
 	Suspects  int      // the results that are significantly worse, but possibly within their threshold
+	Young     int      // the series whose history is too short to judge them
 	FarBeyond []string // the inconclusive results whose estimate is far beyond their threshold
 	Failures  string   // describes the worst case of failed operations
 	Ungated   string   // names a result that is worse, and has no threshold
@@ -81,6 +82,9 @@ func (v Verdict) concerns() (clauses []string) {
 		clauses = append(clauses, fmt.Sprintf("an inconclusive result is far beyond its threshold (%s)", v.FarBeyond[0]))
 	case n > 1:
 		clauses = append(clauses, fmt.Sprintf("%d inconclusive results are far beyond their thresholds (first, %s)", n, v.FarBeyond[0]))
+	}
+	if v.Young > 0 {
+		clauses = append(clauses, format.Integer(v.Young)+" new series could not be judged yet")
 	}
 	if v.Failures != "" {
 		clauses = append(clauses, v.Failures)

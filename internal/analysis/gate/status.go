@@ -37,6 +37,7 @@ func Worst(statuses ...Status) Status {
 // Tally holds everything that the status of a verdict depends on.
 type Tally struct {
 	Results  []Decision
+	Selected []Selected
 	Violated int // the runs that failed verification
 	Unusable int // the runs that are missing, failed or lost a node
 
@@ -44,7 +45,7 @@ type Tally struct {
 }
 
 // Status returns the status of the verdict. It is a pass only if a result has passed a limit that
-// the user set, and no estimate is beyond such a limit.
+// the user set, no estimate is beyond such a limit, and every selected result is accounted for.
 func (t Tally) Status() Status {
 	var statuses []Status
 	if t.Violated > 0 {
@@ -54,7 +55,11 @@ func (t Tally) Status() Status {
 		statuses = append(statuses, Incomplete)
 	}
 	somePassed := slices.ContainsFunc(t.Results, func(d Decision) bool { return d.Status == Passed && !d.Implied })
-	for _, d := range t.Results {
+	results := slices.Clone(t.Results)
+	for _, s := range t.Unaccounted() {
+		results = append(results, Decision{Status: s.Status(), EstimateBeyond: true})
+	}
+	for _, d := range results {
 		switch {
 		case d.Status == Inconclusive && t.FailOnInconclusive:
 			statuses = append(statuses, FailedInconclusive)

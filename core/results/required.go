@@ -1,0 +1,89 @@
+package results
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/basis"
+	"github.com/benchctl/benchctl/internal/values/sizing"
+)
+
+// judgeRequired sets the verdict on a query's targets, unless the selection includes an
+// experiment that has not passed. A search is judged by its own rule, and its verdict comes first if
+// there are no other runs, or if only it fails.
+func (r *Result) judgeRequired(ctx context.Context, judged judges) error {
+	own := comparison.Judgement{Title: r.Refs(), Comparison: r.Comparison, Targets: r.Targets}.Verdict()
+	r.failure = missedTargets(r.Targets)
+	if r.failure == nil && len(own.Obstacles) > 0 {
+		r.failure = obstacles(own)
+	}
+	if v := r.Verdict; v == nil || v.Status == comparison.StatusPass || v.Status == comparison.StatusInconclusive && r.failure != nil {
+		r.Verdict = own
+	}
+	for _, l := range r.Workloads {
+		verdicts, err := judged.searchesOf(ctx, l)
+		if err != nil {
+			return err
+		}
+		for i, v := range verdicts {
+			if r.failure != nil {
+				return nil
+			}
+			r.failure = judged.known[v.Experiment].failure
+			if r.failure == nil && v.Status != comparison.StatusPass {
+				r.failure = fmt.Errorf("experiment %d %w", v.Experiment, ErrTargetMissed)
+			}
+			if r.failure != nil || len(r.Targets) == 0 && i == 0 {
+				r.Verdict = v
+			}
+		}
+	}
+	return nil
+}
+
+// searchesOf returns the verdict of the search that is a workload's conclusion, if there is one. It is followed
+// by those of the workload's other searches, unless a newer one had the same conditions.
+func (j judges) searchesOf(ctx context.Context, l *comparison.Workload) ([]*comparison.FinalVerdict, error) {
+	first := l.SearchVerdict()
+	if first == nil {
+		return nil, nil
+	}
+	verdicts := []*comparison.FinalVerdict{first}
+	repeated := map[string]bool{}
+	for _, g := range slices.Backward(selection.GroupBy(l.Selected().Runs, "experiment")) {
+		v, err := j.verdictOf(ctx, g.Rows[0].Experiment)
+		if err != nil {
+			return nil, err
+		}
+		if v == nil || v.Sizing == nil && v.Capacities == nil {
+			continue
+		}
+		conditions := conditionsOfSearch(g.Rows, v)
+		if !repeated[conditions] && v.Experiment != first.Experiment {
+			verdicts = append(verdicts, v)
+		}
+		repeated[conditions] = true
+	}
+	return verdicts, nil
+}
+
+// conditionsOfSearch describes the settings of a search, apart from the steps that it happened to take.
+func conditionsOfSearch(runs []*comparison.Run, v *comparison.FinalVerdict) string {
+	steps := []string{selection.ParamPrefix + sizing.Param}
+	for _, search := range v.Capacities {
+		steps = append(steps, selection.ParamPrefix+search.Param)
+	}
+	if slices.ContainsFunc(runs, (*comparison.Run).Grouped) {
+		steps = append(steps, "threads") // follows from the parameters
+	}
+	values := map[string][]string{}
+	for _, key := range selection.KeysOf(runs) {
+		if basis.IsSetting(key) && !slices.Contains(steps, key) {
+			values[key] = selection.ValuesOf(runs, key)
+		}
+	}
+	return fmt.Sprintf("%q", values)
+}
