@@ -164,8 +164,33 @@ func TestCompareStoresOnModelledStores(t *testing.T) {
 	}
 	// Clear data stop the suite at once. Each phase has its rise.
 	const facts = `select max(repeat) + 1, count(*), (select count(*) from phase_values where name = 'throughput-rise') from runs`
-	if got := fmt.Sprint(queryRows(t, answer.archive, facts)); got != "[[3 30 60]]" {
+	if got := fmt.Sprint(queryRows(t, answer.archive, facts)); got != "[[3 26 52]]" {
 		t.Errorf("the rounds, runs and rises are %s", got)
 	}
+	answer.expectSlides(t, "slides/stores", "slides/replication", "slides/threads", "slides/latency")
+}
+
+func TestCompareStoresWithSharedConnections(t *testing.T) {
+	t.Parallel()
+	const ms = time.Millisecond
+	answer := runModelledSuite(t, "compare-stores", map[string]storeModel{
+		"alpha": {workers: 6, read: 12 * ms, write: map[int]time.Duration{1: 8 * ms, 3: 12 * ms}, shared: 0.75},
+		"beta":  {workers: 6, read: 4 * ms, write: map[int]time.Duration{1: 4 * ms, 3: 6 * ms}, shared: 1},
+	}, "--threads", "8,64")
+	leads := plainRows(t, answer.archive, `select format('%d×%d %s %s %.1f %d', nodes, threads, op, outcome, ratio, main_setup) from leads
+		where op = 'put' and ahead = 'beta' order by settings, nodes, threads`)
+	want := []string{"1×64 put different 2.0 0", "3×8 put different 2.0 0", "3×64 put different 2.0 1", "3×64 put different 1.5 0"}
+	if !slices.Equal(leads, want) {
+		t.Errorf("the table leads has %q, want %q", leads, want)
+	}
+	series := plainRows(t, answer.archive, `select format('%d×%d %d %.0f', nodes, threads, count(*), avg(seconds)) from results
+		where store = 'beta' and op = 'put' group by series order by 1`)
+	want = []string{"1×64 1 1", "3×64 3 6", "3×64 3 6", "3×8 3 1"}
+	if !slices.Equal(series, want) {
+		t.Errorf("the series have the runs and seconds %q, want %q", series, want)
+	}
+	expectMentions(t, answer.Summary[0].Sentences[0], "64 connections", "3 shared")
+	expectMentions(t, answer.read(t, "slides/stores.svg"), "64 connections", "3 shared connections", "go-alpha 1.0", "go-beta 1.0")
+	expectMentions(t, string(archiveOutput(t, answer.archive, "report")), "go-alpha 1.0", "go-beta 1.0")
 	answer.expectSlides(t, "slides/stores", "slides/replication", "slides/threads", "slides/latency")
 }

@@ -27,6 +27,8 @@ type storeModel struct {
 	write   map[int]time.Duration // by the number of nodes
 	// crash and silence are the outages after each failure of the leader.
 	crash, silence time.Duration
+	// shared multiplies the service time of requests on shared connections. It is 0 if the driver has none.
+	shared float64
 }
 
 // modelledMachine is an idle machine that runs modelled stores.
@@ -39,7 +41,11 @@ type modelledMachine struct {
 }
 
 func (m *modelledMachine) Launch(store string) experiment.Plugin {
-	c := drivertest.Serve(m.t, modelledDriver{m, store})
+	var d driver.Driver = modelledDriver{m, store}
+	if m.stores[store].shared > 0 {
+		d = sharingDriver{modelledDriver{m, store}}
+	}
+	c := drivertest.Serve(m.t, d)
 	return experiment.Plugin{
 		Identity: experiment.Identity{Path: store, SHA256: fmt.Sprintf("%064x", store)},
 		Setups:   c,
@@ -201,26 +207,55 @@ func (d modelledDriver) Open(ctx context.Context, setup driver.Setup) (driver.St
 	defer d.machine.mu.Unlock()
 	cluster := d.machine.clusters[setup.Endpoints[0]]
 	data, err := cluster.data.Open(ctx, driver.Setup{Options: map[string]string{"delay": "0s"}})
-	return modelledStore{data, cluster}, err
+	if setup.Int(driver.OptionConnections) > 0 {
+		return modelledStore{data, cluster, cluster.model.shared}, err
+	}
+	return modelledStore{data, cluster, 1}, err
+}
+
+type sharingDriver struct{ modelledDriver }
+
+func (sharingDriver) SharesConnections() {}
+
+func (d sharingDriver) Info() driver.Info {
+	info := d.modelledDriver.Info()
+	info.Options = []driver.Option{{Name: driver.OptionConnections, Type: driver.Int, Default: "0", Help: "shared connections"}}
+	return info
+}
+
+func (d sharingDriver) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
+	g, err := d.modelledDriver.Guarantees(ctx, setup)
+	g.ClientLibrary = "go-" + d.name + " 1.0"
+	g.SharedConnections = setup.Int(driver.OptionConnections)
+	if g.SharedConnections > 0 {
+		g.Connections = 0
+	}
+	return g, err
 }
 
 type modelledStore struct {
 	driver.Store
 	cluster *modelledCluster
+	slowdown float64
 }
 
 func (s modelledStore) Session(ctx context.Context, number int) (driver.Session, error) {
 	session, err := s.Store.Session(ctx, number)
-	return &modelledSession{session, s.cluster}, err
+	return &modelledSession{session, s.cluster, s.slowdown}, err
 }
 
 type modelledSession struct {
 	driver.Session
 	cluster *modelledCluster
+	slowdown float64
+}
+
+func (s *modelledSession) serve(ctx context.Context, mean time.Duration) error {
+	return s.cluster.serve(ctx, time.Duration(float64(mean)*s.slowdown))
 }
 
 func (s *modelledSession) write(ctx context.Context, apply func() error) error {
-	err := s.cluster.serve(ctx, s.cluster.model.write[len(s.cluster.names)])
+	err := s.serve(ctx, s.cluster.model.write[len(s.cluster.names)])
 	if err != nil {
 		return err
 	}
@@ -240,7 +275,7 @@ func (s *modelledSession) Delete(ctx context.Context, key []byte) error {
 }
 
 func (s *modelledSession) Get(ctx context.Context, key []byte) ([]byte, error) {
-	err := s.cluster.serve(ctx, s.cluster.model.read)
+	err := s.serve(ctx, s.cluster.model.read)
 	if err != nil {
 		return nil, err
 	}

@@ -9,3 +9,14 @@ func (m *Measured) RepeatUntilHeadline(budget time.Duration, repeats int) {
 		m.designs[r.ID] = runDesign{adaptive: repeats, budget: budget}
 	}
 }
+
+// Shorten marks a run as shorter than the main setup's, and as the only one of its combination if `once` is set.
+func (m *Measured) Shorten(run int64, to time.Duration, once bool) {
+	d := m.designs[run]
+	d.measureFor = to
+	d.once = once
+	if once {
+		d.adaptive = 1
+	}
+	m.designs[run] = d
+}

@@ -9,8 +9,9 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/matrix"
+	"github.com/benchctl/benchctl/internal/execution/design"
 	"github.com/benchctl/benchctl/internal/values/hardware"
+	"github.com/benchctl/benchctl/internal/values/sharing"
 )
 
 // This file arranges the series of a workload by setup and store, and chooses the main setup.
@@ -136,22 +137,22 @@ func (g *setupGrid) chooseMain() (planned finding.Position) {
 			}
 		}
 	}
-	describe := func(at size) matrix.Size {
-		return matrix.Size{Nodes: at.nodes, Threads: at.threads, Stores: len(stores[at])}
+	describe := func(at size) design.Size {
+		return design.Size{Nodes: at.nodes, Threads: at.threads, Stores: len(stores[at])}
 	}
 	candidates := slices.DeleteFunc(slices.Clone(g.setups), func(s *setupRow) bool { return len(g.stores) > 1 && len(testsOf(s.results)) == 0 })
 	if len(candidates) == 0 {
 		return planned
 	}
 	g.main = slices.MinFunc(candidates, func(a, b *setupRow) int {
-		order := matrix.MainFirst(describe(size{g.nodesOf(a.run), a.run.Threads}), describe(size{g.nodesOf(b.run), b.run.Threads}))
+		order := design.MainFirst(describe(size{g.nodesOf(a.run), a.run.Threads}), describe(size{g.nodesOf(b.run), b.run.Threads}))
 		return cmp.Or(order, hardware.Compare(a.run.latencies(), b.run.latencies()))
 	})
-	var sizes []matrix.Size
+	var sizes []design.Size
 	for at := range stores {
 		sizes = append(sizes, describe(at))
 	}
-	first := slices.MinFunc(sizes, matrix.MainFirst)
+	first := slices.MinFunc(sizes, design.MainFirst)
 	return sizeOf(first.Nodes, first.Threads)
 }
 
@@ -192,6 +193,7 @@ func (s *Summary) claimSetups(l *Workload) (claim finding.Setups, made bool) {
 	if planned != claim.MainSetup().Size {
 		claim.Planned = planned
 	}
+	claim.Sharing = g.sharing(claim.All)
 	s.mainTests = testsOf(g.main.results)
 	for _, dim := range []finding.Dimension{finding.Nodes, finding.Threads} {
 		scaling, tests := g.scaling(dim, claim.MainSetup())
@@ -213,11 +215,16 @@ func (s *Summary) claimSetups(l *Workload) (claim finding.Setups, made bool) {
 // describe converts a judged setup for package finding, and for JSON.
 func (g *setupGrid) describe(row *setupRow, emulated []string) (setup finding.Setup, rankings []Ranking) {
 	setup.Size = sizeOf(g.nodesOf(row.run), row.run.Threads)
-	if others := withoutKeys(g.settings, emulated...); len(others) > 0 {
+	if others := withoutKeys(g.namedSettings(), emulated...); len(others) > 0 {
 		setup.Settings = "with " + cmp.Or(selection.Name(others, row.values(others)), "the default settings")
 	}
 	if len(emulated) > 0 {
 		setup.Settings = joinNames(setup.Settings, axesOf(emulated, row.run).Name(row.run.latencies()))
+	}
+	if g.measuresBothWays() && row.run.sharesConnections() {
+		setup.Connections = row.run.Guarantees.SharedConnections
+		setup.Settings = joinNames(setup.Settings, "with "+sharing.Describe(row.run.Value(sharing.Key)))
+		setup.Unplanned = g.unplanned(row)
 	}
 	setup.Shared = joinNames(g.ownSizes, sharedEmulation(row.run, g.Workload.Keys))
 	setup.Subject = g.subject()
@@ -264,7 +271,7 @@ func (s *setupRow) values(keys []string) []string {
 // or nil if there is only one.
 func (g *setupGrid) overHardware(described []finding.Setup, emulated []string) *finding.Hardware {
 	h := &finding.Hardware{Axes: axesOf(emulated, g.main.run)}
-	others := withoutKeys(g.settings, emulated...)
+	others := withoutKeys(g.namedSettings(), emulated...)
 	h.Where = joinNames(sizeOf(g.nodesOf(g.main.run), g.main.run.Threads).String(), selection.Name(others, g.main.values(others)))
 	for _, row := range g.alongside(emulated...) {
 		sameStores := slices.EqualFunc(row.series, g.main.series, func(a, b *Series) bool { return (a == nil) == (b == nil) })

@@ -4,10 +4,12 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/sharing"
 )
 
-// This file names the operations behind the findings about setups.
+// This file names the operations and the connections behind the findings about setups.
 
 // splitsWritesAndReads reports whether the workload measures one phase of writes, and then one of reads.
 func (g *setupGrid) splitsWritesAndReads() bool {
@@ -44,4 +46,60 @@ func (g *setupGrid) subject() string {
 		}
 	}
 	return nameIf(len(g.units) == 1 && len(names) > 1, "a mix of ") + finding.List(names)
+}
+
+// measuresBothWays reports whether the stores are compared with shared connections, and without them.
+func (g *setupGrid) measuresBothWays() bool {
+	return len(g.stores) > 1 && slices.Contains(g.settings, sharing.Key) && slices.ContainsFunc(g.Workload.Runs, (*Run).sharesConnections)
+}
+
+// namedSettings returns the settings that are named by their keys and values.
+func (g *setupGrid) namedSettings() []string {
+	if g.measuresBothWays() {
+		return withoutKeys(g.settings, sharing.Key)
+	}
+	return g.settings
+}
+
+// unplanned reports for each store whether it has no run with shared connections, not even a failed one.
+func (g *setupGrid) unplanned(row *setupRow) []bool {
+	lacks := make([]bool, len(g.stores))
+	for i, store := range g.stores {
+		shares := func(r *Run) bool { return r.Store == store && r.Value(sharing.Key) != sharing.None }
+		lacks[i] = row.series[i] == nil && !slices.ContainsFunc(g.Workload.selected, shares)
+	}
+	return lacks
+}
+
+// sharing returns the main setup with shared connections, or nil unless there is exactly one.
+func (g *setupGrid) sharing(described []finding.Setup) *finding.Sharing {
+	both := g.alongside(sharing.Key)
+	if !g.measuresBothWays() || len(both) != 2 || both[0] != g.main || g.main.run.sharesConnections() {
+		return nil
+	}
+	s := &finding.Sharing{Setup: described[slices.Index(g.setups, both[1])], OnePerThread: true}
+	for _, series := range g.main.series {
+		if series == nil {
+			continue
+		}
+		declared := series.Rows[0].Guarantees
+		s.OnePerThread = s.OnePerThread && declared.Connections == 1
+		if declared.ClientLibrary != "" && !slices.Contains(s.Libraries, declared.ClientLibrary) {
+			s.Libraries = append(s.Libraries, declared.ClientLibrary)
+		}
+	}
+	slices.Sort(s.Libraries)
+	return s
+}
+
+// withoutSharing returns the workload without its series on shared connections, if it also has others.
+func (l *Workload) withoutSharing() *Workload {
+	own := *l
+	own.Runs = slices.DeleteFunc(slices.Clone(l.Runs), (*Run).sharesConnections)
+	if len(own.Runs) == 0 || len(own.Runs) == len(l.Runs) || !selection.Varies(l.Runs, "store") {
+		return l
+	}
+	own.Series = slices.DeleteFunc(slices.Clone(l.Series), func(s *Series) bool { return s.Rows[0].sharesConnections() })
+	own.Rows = slices.DeleteFunc(slices.Clone(l.Rows), (*Row).sharesConnections)
+	return &own
 }

@@ -31,6 +31,9 @@ type runDesign struct {
 	adaptive int
 	// budget is set if the experiment repeated until its headline was decided.
 	budget time.Duration
+	// measureFor and once are those of the planned run.
+	measureFor time.Duration
+	once       bool
 	// unreached is the planned repeats of the unfinished extension that added the run, or 0.
 	unreached int
 	// replaced means that a later attempt at the same planned run is selected too.
@@ -184,6 +187,8 @@ func (d designReader) read(archived record.Design) error {
 		} else if plan.Kind().StopsEarly && !plan.Kind().Search {
 			of.adaptive = side.repeats
 			of.budget = plan.Budget
+			of.measureFor = plan.Runs[r.Position].MeasureFor
+			of.once = plan.Runs[r.Position].Once
 		}
 		of.cancelled = r.Position >= plan.Len() && !design.HasResult(r.State)
 		d.into[r.ID] = of

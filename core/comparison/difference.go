@@ -147,6 +147,7 @@ type Cell struct {
 
 	untilHeadline bool         // the adaptive experiment is not a gate
 	ratios        *roundRatios // nil unless such an experiment has enough rounds for a verdict
+	onlyRound     *roundRatios // set if it planned a side for one round: see lendNoise
 }
 
 // MarshalJSON adds the adjusted p-value if it is known.

@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/execution/testbed"
 	"github.com/benchctl/benchctl/internal/values/dimension"
+	"github.com/benchctl/benchctl/internal/values/sharing"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -185,6 +186,8 @@ func (r *Run) Value(key string) string {
 			return r.Value(selection.Started)
 		}
 		return r.Value("experiment")
+	case sharing.Key:
+		return cmp.Or(r.Given().Value(key), sharing.None)
 	case workloadHash:
 		return r.WorkloadSHA256
 	}
@@ -192,6 +195,10 @@ func (r *Run) Value(key string) string {
 		return d.Of(r.Setup)
 	}
 	return r.Given().Value(key)
+}
+
+func (r *Run) sharesConnections() bool {
+	return r.Value(sharing.Key) != sharing.None && r.Guarantees.SharedConnections > 0
 }
 
 // placement says how the run's clients were assigned to its nodes.

@@ -100,6 +100,11 @@ func (g *setupGrid) compareCounts(key string, store int, a, b *setupRow) (pairs 
 	if len(g.stores) == 1 { // these tests are then the headline
 		looks = mostLooks(cellsOf(tests))
 	}
+	var lenders []Compared
+	for _, row := range g.setups {
+		lenders = append(lenders, cellsOf(testsOf(row.results))...)
+	}
+	lendNoise(lenders, cellsOf(tests))
 	judgeTests(tests, Significance/float64(looks))
 	for _, r := range results {
 		for _, p := range r.pairs([]string{a.run.Value(key), b.run.Value(key)}) {

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"time"
 
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/analysis/matrix"
 	"github.com/benchctl/benchctl/internal/analysis/moderated"
 	"github.com/benchctl/benchctl/internal/execution/design"
 )
@@ -24,7 +24,9 @@ type roundRatios struct {
 	rounds    []int
 	logs      []float64
 	tookTurns bool
-	looks     int // the interim analyses that the experiment could have made
+	limit     time.Duration // of the measured phases, or 0; shorter rows are noisier
+	seconds   float64       // of a measured phase
+	looks     int           // the interim analyses that the experiment could have made
 	estimate  moderated.Estimate
 }
 
@@ -35,6 +37,8 @@ func (c *Cell) noteRounds(unit Unit, baseline, side sampled) {
 	}
 	blocks := c.sharedBlocks()
 	r := &roundRatios{tookTurns: tookTurns(baseline.rows, side.rows)}
+	r.limit = max(baseline.rows[0].measureFor, side.rows[0].measureFor)
+	r.seconds = min(baseline.rows[0].Seconds, side.rows[0].Seconds)
 	for i, before := range blocks[0] {
 		after := blocks[1][i].Value
 		log := math.Log(after / before.Value)
@@ -43,6 +47,9 @@ func (c *Cell) noteRounds(unit Unit, baseline, side sampled) {
 		}
 		r.rounds = append(r.rounds, before.Block)
 		r.logs = append(r.logs, log)
+	}
+	if len(r.logs) == 1 && r.tookTurns && (baseline.rows[0].once || side.rows[0].once) {
+		c.onlyRound = r
 	}
 	fewest := design.FewestRounds(r.tookTurns)
 	if len(r.logs) < fewest {
@@ -93,7 +100,7 @@ func shareNoise(cells []Compared) {
 	groups := map[string][]*roundRatios{}
 	for _, c := range cells {
 		if c.ratios != nil {
-			key := fmt.Sprint(c.ratios.rounds, c.ratios.tookTurns)
+			key := fmt.Sprint(c.ratios.rounds, c.ratios.tookTurns, c.ratios.limit)
 			groups[key] = append(groups[key], c.ratios)
 		}
 	}
@@ -104,6 +111,36 @@ func shareNoise(cells []Compared) {
 		}
 		for i, estimate := range moderated.Estimates(rows, group[0].freedom()) {
 			group[i].estimate = estimate
+		}
+	}
+	lendNoise(cells, cells)
+}
+
+// lendNoise gives an interval to the borrowers that were planned for one round. They get the noise of the
+// lenders whose phases were as short. Failing those, they get that of the longer ones, scaled up.
+func lendNoise(lenders, borrowers []Compared) {
+	for _, c := range borrowers {
+		if c.onlyRound == nil {
+			continue
+		}
+		var alike, scaled []moderated.Estimate
+		for _, lender := range lenders {
+			switch r := lender.ratios; {
+			case r == nil || lender.onlyRound != nil:
+			case r.limit == c.onlyRound.limit:
+				alike = append(alike, r.estimate)
+			default:
+				noise := r.estimate
+				noise.Deviation *= math.Sqrt(max(r.seconds/c.onlyRound.seconds, 1))
+				scaled = append(scaled, noise)
+			}
+		}
+		if len(alike) == 0 {
+			alike = scaled
+		}
+		if len(alike) > 0 {
+			c.ratios = c.onlyRound
+			c.ratios.estimate = moderated.OfOneRound(c.ratios.logs[0], alike)
 		}
 	}
 }
@@ -152,13 +189,15 @@ func mostLooks(cells []Compared) int {
 
 // splitMain separates the cells of the main setup from the others.
 func splitMain(cells []Compared) (main, others []Compared) {
-	size := func(c Compared) matrix.Size {
+	size := func(c Compared) design.Size {
 		run := c.Row.samples[c.Side].rows[0]
-		return matrix.Size{Nodes: run.Nodes, Threads: run.Threads}
+		return design.Size{Nodes: run.Nodes, Threads: run.Threads}
 	}
-	first := slices.MinFunc(cells, func(a, b Compared) int { return matrix.MainFirst(size(a), size(b)) })
+	first := slices.MinFunc(cells, func(a, b Compared) int { return design.MainFirst(size(a), size(b)) })
+	shares := func(c Compared) bool { return c.Row.samples[c.Side].rows[0].sharesConnections() }
+	onlyShared := !slices.ContainsFunc(cells, func(c Compared) bool { return !shares(c) })
 	for _, c := range cells {
-		if size(c) == size(first) {
+		if size(c) == size(first) && shares(c) == onlyShared {
 			main = append(main, c)
 		} else {
 			others = append(others, c)

@@ -284,7 +284,7 @@ func (l *Workload) summary(d *Differences) *Summary {
 			s.addPerThread(l)
 			s.addGroupRankings(l)
 			if !metric.Of(s.Metric.Name).Anomaly { // a matrix consists of ratios, and these metrics are often zero
-				s.Matrix = l.matrix(d)
+				s.Matrix = l.withoutSharing().matrix(d)
 			}
 		}
 	}

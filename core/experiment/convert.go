@@ -84,6 +84,12 @@ func (r Run) toDesign() design.Run {
 		Paired: r.Paired, Span: string(r.Span), Guest: r.Guest, NoServerMetrics: r.NoServerMetrics, Axis: r.Axis,
 		BriefWarmUp:  r.BriefWarmUp,
 		EarlierLooks: r.EarlierLooks,
+
+		WarmUpFactor:      r.WarmUpFactor,
+		MeasureFor:        r.MeasureFor,
+		ShortReads:        r.ShortReads,
+		Once:              r.Once,
+		SharesConnections: r.SharesConnections,
 	}
 	copyToDesign(&run, &r)
 	return run
@@ -97,6 +103,12 @@ func runFromDesign(r design.Run) Run {
 		Paired: r.Paired, Span: Span(r.Span), Guest: r.Guest, NoServerMetrics: r.NoServerMetrics, Axis: r.Axis,
 		BriefWarmUp:  r.BriefWarmUp,
 		EarlierLooks: r.EarlierLooks,
+
+		WarmUpFactor:      r.WarmUpFactor,
+		MeasureFor:        r.MeasureFor,
+		ShortReads:        r.ShortReads,
+		Once:              r.Once,
+		SharesConnections: r.SharesConnections,
 	}
 	copyFromDesign(&run, &r)
 	return run

@@ -163,10 +163,18 @@ func (r *Run) restore(earlier []Run, find func(ref string) (*workload.Definition
 		return err
 	}
 	// Binding is slow, and neighbouring runs mostly have the same load.
-	if n := len(earlier); n > 0 && earlier[n-1].definition == r.definition && maps.Equal(earlier[n-1].Params, r.Params) {
+	if n := len(earlier); n > 0 && r.hasLoadOf(earlier[n-1]) {
 		r.load = earlier[n-1].load
 		return nil
 	}
 	r.load, r.Params, err = r.definition.Bind(r.Params)
-	return err
+	if err != nil {
+		return err
+	}
+	r.load = r.shorten(r.load)
+	return nil
+}
+
+func (r Run) hasLoadOf(other Run) bool {
+	return r.definition == other.definition && maps.Equal(r.Params, other.Params) && r.MeasureFor == other.MeasureFor && r.ShortReads == other.ShortReads
 }

@@ -16,6 +16,7 @@ const (
 	typicalPerGuest  = 600 * time.Millisecond  // launching the plugin, and verification
 	typicalRecovery  = 2 * time.Second         // for a killed node to become ready again
 	typicalWarmUp    = 10 * time.Second        // of a store whose driver declares none
+	typicalDecision  = time.Second             // from the minimum of a brief warm-up until it ends
 	typicalLatency   = 500 * time.Microsecond  // of an operation on an idle store
 	typicalOpsPerSec = 2500                    // of a closed loop that warms up a cluster
 	typicalKeysPerS  = 20_000                  // of a bulk load
@@ -159,6 +160,10 @@ func (p *Plan) estimatePhase(run Run, phase load.Phase, fresh bool) time.Duratio
 // estimateWarmUp estimates an automatic warm-up from what the driver declares.
 func (p *Plan) estimateWarmUp(run Run, phase load.Phase, fresh bool) time.Duration {
 	plugin, described := p.plugins[storename.Driver(run.Store)]
+	if run.WarmUpFactor > 0 && fresh && plugin.AutoWarmUp {
+		auto := run.focusedWarmUp(phase, plugin.MinWarmUp)
+		return min(max(auto.Least+typicalDecision, timeFor(float64(auto.Ops), typicalWarmUpRate(run, phase))), phase.For)
+	}
 	least, typical := phase.Auto.Least, typicalWarmUp
 	later := followsWarmUp(run.load, phase)
 	fresh = fresh && (!later || !run.BriefWarmUp) // see withBriefWarmUp
@@ -178,4 +183,16 @@ func (p *Plan) estimateWarmUp(run Run, phase load.Phase, fresh bool) time.Durati
 		least = max(least, timeFor(float64(plugin.MinWarmUp.Ops), cmp.Or(run.load.Offered(phase, run.Threads), typicalOpsPerSec)))
 	}
 	return min(max(least, typical), phase.For)
+}
+
+// typicalWarmUpRate returns the operations per second of a closed loop that warms up a JIT-compiled store.
+func typicalWarmUpRate(run Run, phase load.Phase) float64 {
+	const ofOneNode, ofMostThreads = 3, 1.5 // times typicalOpsPerSec
+	switch {
+	case run.Nodes == 1 || followsWarmUp(run.load, phase):
+		return ofOneNode * typicalOpsPerSec
+	case run.WarmUpFactor > run.Nodes:
+		return ofMostThreads * typicalOpsPerSec
+	}
+	return typicalOpsPerSec
 }

@@ -14,7 +14,7 @@ import (
 func (p *Plan) repeated(combinations []Run) (runs []Run) {
 	order := rand.New(rand.NewPCG(p.Seed, 0))
 	for repeat := 0; ; repeat++ {
-		block := slices.DeleteFunc(slices.Clone(combinations), func(run Run) bool { return repeat >= run.repeats })
+		block := slices.DeleteFunc(slices.Clone(combinations), func(run Run) bool { return !run.inRepeat(repeat) })
 		if len(block) == 0 {
 			return runs
 		}

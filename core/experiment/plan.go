@@ -141,6 +141,14 @@ type Spec struct {
 	// BriefSingleNode measures single nodes only to show what replication costs: with the most threads,
 	// and after a brief warm-up. It applies if every store also has a larger cluster.
 	BriefSingleNode bool
+	// OtherSetupsFor, unless it is 0, spends the time of a paired comparison on its main setup. The measured phases
+	// of the other setups last at most this long, and the main setup's reads half as long as its writes. Brief single
+	// nodes run in one repeat, and only JIT-compiled servers get a long warm-up.
+	OtherSetupsFor time.Duration
+	// ShareConnections asks the caller to list the stores whose threads can share connections in SharingStores.
+	// These also run the main setup of a paired comparison with one connection for each node.
+	ShareConnections bool
+	SharingStores    []string
 }
 
 // Setup describes how stores are deployed. Its lists are also part of the Cartesian
@@ -241,7 +249,7 @@ func newPlan(spec Spec) (*Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	left := spec.withBriefSingleNode(spec.included(combinations))
+	left := spec.withFocus(spec.withBriefSingleNode(spec.included(combinations)))
 	if len(left) == 0 {
 		return nil, errors.New("every run is excluded: nothing is left to run")
 	}

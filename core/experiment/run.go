@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/format"
@@ -49,6 +50,17 @@ type Run struct {
 	Guest bool `json:"guest,omitempty"`
 	// BriefWarmUp makes the run's automatic warm-ups brief: see [load.Auto].
 	BriefWarmUp bool `json:"brief_warm_up,omitempty"`
+	// WarmUpFactor, unless it is 0, makes the automatic warm-ups brief, and multiplies the driver's minimum of
+	// operations in the first.
+	WarmUpFactor int `json:"warm_up_factor,omitempty"`
+	// MeasureFor, unless it is 0, limits the duration of each measured phase.
+	MeasureFor time.Duration `json:"measure_for_ns,omitempty"`
+	// ShortReads halves each measured phase that only reads and follows one that writes. Reads are less noisy.
+	ShortReads bool `json:"short_reads,omitempty"`
+	// Once means that the run is the only one of its combination, although the others are repeated.
+	Once bool `json:"once,omitempty"`
+	// SharesConnections means that the plan added the option `connections`, which does not concern the cluster.
+	SharesConnections bool `json:"shares_connections,omitempty"`
 
 	NoServerMetrics bool `json:"no_server_metrics,omitempty"`
 

@@ -9,12 +9,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/load"
-	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/protocol"
-	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // Limits on the length of a slice. Shorter slices cancel out more of a machine's noise.
@@ -114,79 +110,115 @@ func (s *side) takeUnsliced(ctx context.Context, what string) (protocol.TurnResu
 	return s.take(ctx, protocol.Turn{})
 }
 
-// tally sums up the slices of one side in one phase.
-type tally struct {
-	*side
-	over   bool
-	slices int
-	ops    int64
-	took   time.Duration
-	trend  trend
-
-	// Totals from the end of each of this side's slices until the next slice on its cluster:
-	idle     time.Duration
-	deferred float64 // CPU seconds
-	// State at the end of this side's latest slice:
-	paused   time.Time // zero: the CPU time is not known
-	cpuSoFar float64
-}
-
-// measure executes a phase in cycles. In each cycle, every side gets slices of the same lengths.
+// measure executes a phase in cycles. Sides with a shorter phase have cycles of their own, which are spread
+// over those of the others.
 func (c *schedule) measure(ctx context.Context, phase load.Phase) error {
-	p := &slicedPhase{schedule: c, phase: phase, latest: map[*side]*tally{}, shortest: shortestSlice}
-	if !c.execution.plan.loadIsLocal() {
-		p.shortest = shortestRemoteSlice
+	shared := &handover{latest: map[*side]*tally{}}
+	var parts []*slicedPhase
+	var tallies []*tally
+	for _, sides := range groupBy(c.sides, func(s *side) string { return s.run.MeasureFor.String() }) {
+		part := c.newSlicedPhase(phase, sides, shared)
+		parts = append(parts, part)
+		tallies = append(tallies, part.tallies...)
 	}
-	for _, s := range c.sides {
-		p.tallies = append(p.tallies, &tally{side: s, over: s.withdrawn()})
-		// The sides of a gate have similar latencies, so short slices cost both the same.
-		if !s.withdrawn() && c.execution.plan.Gate == nil {
-			p.expect(s.warmUpLatency)
+	longest := slices.MaxFunc(parts, func(a, b *slicedPhase) int { return cmp.Compare(a.phase.For, b.phase.For) })
+	for {
+		parts = slices.DeleteFunc(parts, (*slicedPhase).isOver)
+		if len(parts) == 0 {
+			break
 		}
+		next := slices.MinFunc(parts, func(a, b *slicedPhase) int { return cmp.Compare(a.progress(), b.progress()) })
+		err := next.runCycle(ctx)
+		if err != nil {
+			return err
+		}
+		c.show(phase, longest.tallies)
 	}
-	groups := p.groups()
-	for cycle := 0; slices.ContainsFunc(p.tallies, func(t *tally) bool { return !t.over }); cycle++ {
-		// Every second cycle mirrors the one before, so that a steady trend, such as growing
-		// data, affects all groups equally.
-		if cycle%2 == 0 {
-			c.order.Shuffle(len(groups), func(i, j int) { groups[i], groups[j] = groups[j], groups[i] })
-		} else {
-			slices.Reverse(groups)
-		}
-		until := time.Duration(0)
-		if len(groups) > 1 {
-			until = cycleEnd(phase.For, cycle)
-		}
-		turns := p.nextTurns(until)
-		for _, group := range groups {
-			if err := p.alternate(ctx, group, turns); err != nil {
-				return err
-			}
-		}
-		c.show(phase, p.tallies)
-	}
-	for _, t := range p.tallies {
+	for _, t := range tallies {
 		if !t.withdrawn() {
 			t.archive(phase)
 		}
-		if !t.withdrawn() && t.stillWarming(p.tallies) {
+		if !t.withdrawn() && t.stillWarming(tallies) {
 			_ = archiveRise(t.writer, t.run, phase.Name, t.clock.Elapsed()) // see RunWriter
 		}
 	}
 	return nil
 }
 
-// slicedPhase is the state of a measured phase.
+// slicedPhase is the state of a measured phase, for the sides in which it has the same duration.
 type slicedPhase struct {
 	*schedule
+	*handover
 	phase    load.Phase
 	tallies  []*tally
-	shortest time.Duration    // limit on the length of a slice
-	granted  time.Duration    // to each side, including the current cycle
-	length   time.Duration    // of the latest slice
-	expected time.Duration    // the highest latency of the warm-ups, or 0
+	grouped  [][]*tally
+	cycles   int           // executed so far
+	shortest time.Duration // limit on the length of a slice
+	granted  time.Duration // to each side, including the current cycle
+	length   time.Duration // of the latest slice
+	expected time.Duration // the highest latency of the warm-ups, or 0
+}
+
+// handover records which sides used the clusters last.
+type handover struct {
 	previous *tally           // had the latest slice
-	latest   map[*side]*tally // by the cluster's owner, the side that used it last
+	latest   map[*side]*tally // by the cluster's owner
+}
+
+func (c *schedule) newSlicedPhase(phase load.Phase, sides []*side, shared *handover) *slicedPhase {
+	for _, stage := range sides[0].run.load.Stages() {
+		if stage.Name == phase.Name {
+			phase.For = stage.For
+		}
+	}
+	p := &slicedPhase{schedule: c, handover: shared, phase: phase, shortest: shortestSlice}
+	if !c.execution.plan.loadIsLocal() {
+		p.shortest = shortestRemoteSlice
+	}
+	for _, s := range sides {
+		p.tallies = append(p.tallies, &tally{side: s, over: s.withdrawn()})
+		// The sides of a gate have similar latencies, so short slices cost both the same.
+		if !s.withdrawn() && c.execution.plan.Gate == nil {
+			p.expect(s.warmUpLatency)
+		}
+	}
+	p.grouped = p.groups()
+	return p
+}
+
+func (p *slicedPhase) isOver() bool {
+	return !slices.ContainsFunc(p.tallies, func(t *tally) bool { return !t.over })
+}
+
+// progress returns the fraction of the phase that will have passed in the middle of the next cycle.
+func (p *slicedPhase) progress() float64 {
+	next := cycleEnd(p.phase.For, 0)
+	return (p.granted + next/2).Seconds() / max(p.phase.For, next).Seconds()
+}
+
+// runCycle gives every side slices of the same lengths.
+func (p *slicedPhase) runCycle(ctx context.Context) error {
+	groups := p.grouped
+	// Every second cycle mirrors the one before, so that a steady trend, such as growing
+	// data, affects all groups equally.
+	if p.cycles%2 == 0 {
+		p.order.Shuffle(len(groups), func(i, j int) { groups[i], groups[j] = groups[j], groups[i] })
+	} else {
+		slices.Reverse(groups)
+	}
+	until := time.Duration(0)
+	if len(groups) > 1 {
+		until = cycleEnd(p.phase.For, p.cycles)
+	}
+	p.cycles++
+	turns := p.nextTurns(until)
+	for _, group := range groups {
+		err := p.alternate(ctx, group, turns)
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // expect makes even the first slice long enough for a latency, but leaves time for a second.
@@ -198,8 +230,8 @@ func (p *slicedPhase) expect(latency time.Duration) {
 	p.length = latenciesInSlice * p.expected
 }
 
-// groups returns the sets of sides that alternate slice by slice. Each combination of threads and emulated
-// latencies is a group, and keeps the clusters for several slices, in two cases. A shared cluster must be
+// groups returns the sets of sides that alternate slice by slice. Each combination of threads, connections and
+// emulated latencies is a group, and keeps the clusters for several slices, in two cases. A shared cluster must be
 // scraped whenever it passes to another side, which costs too much to do for every slice. And a headline
 // compares sides with the same threads, so their slices should be close together.
 func (p *slicedPhase) groups() [][]*tally {
@@ -207,7 +239,7 @@ func (p *slicedPhase) groups() [][]*tally {
 	if !scraped && p.execution.plan.Precision == 0 {
 		return [][]*tally{p.tallies}
 	}
-	return groupBy(p.tallies, func(t *tally) string { return fmt.Sprint(t.run.Threads, t.run.latencies()) })
+	return groupBy(p.tallies, func(t *tally) string { return fmt.Sprint(t.run.Threads, t.run.SharesConnections, t.run.latencies()) })
 }
 
 // cycleEnd returns how long each side has been measured after a cycle with several groups.
@@ -298,112 +330,6 @@ func slowest(tallies []*tally) (latency time.Duration) {
 		}
 	}
 	return latency
-}
-
-// latency returns the mean latency so far, by Little's law.
-func (t *tally) latency() time.Duration {
-	return time.Duration(float64(t.took) * float64(t.run.Threads) / float64(max(t.ops, 1)))
-}
-
-func (t *tally) slice(ctx context.Context, phase string, turn protocol.Turn) error {
-	before := t.clock.Elapsed()
-	// Handing the cluster over is not part of the slice. If it fails, so does the turn.
-	metered := turn.Slice > 0 && !t.withdrawn() && t.prepareTurn(ctx, turn) == nil
-	var from usageReading
-	if metered {
-		from = t.readUsage(ctx)
-	}
-	result, err := t.take(ctx, turn)
-	if err != nil {
-		return err
-	}
-	if metered {
-		if used := t.used.add(phase, from, t.readUsage(ctx)); used.nodes+used.generator >= 0 && t.run.Here() {
-			t.inSlices.add(used.nodes+used.generator, used.wall)
-		}
-	}
-	t.over = !result.More
-	if turn.Slice > 0 {
-		t.slices, t.ops, t.took = t.slices+1, t.ops+result.Ops, t.took+result.At-before
-	}
-	// The first and the last turn also include the scrapes at the boundaries of the phase.
-	if measured, known := t.used.elapsed(phase, result.At); known {
-		t.took = min(t.took, measured)
-	}
-	if turn.Slice > 0 {
-		t.trend.add(t.took, t.ops)
-	}
-	return nil
-}
-
-// pause records a side's CPU time when a slice on another cluster begins.
-func (t *tally) pause(ctx context.Context) {
-	if t.over {
-		return
-	}
-	if used, known := t.cpuSeconds(ctx); known {
-		t.cpuSoFar, t.paused = used, time.Now()
-	}
-}
-
-// resume adds to the tally the CPU time that the side has used since the call to
-// [tally.pause]. t may be nil.
-func (t *tally) resume(ctx context.Context) {
-	if t == nil || t.paused.IsZero() {
-		return
-	}
-	paused := t.paused
-	t.paused = time.Time{}
-	if used, known := t.cpuSeconds(ctx); known {
-		t.deferred += max(0, used-t.cpuSoFar)
-		t.idle += time.Since(paused)
-	}
-}
-
-// cpuSeconds is the CPU time of the side's nodes and of its plugin, which may contain nodes.
-func (s *side) cpuSeconds(ctx context.Context) (float64, bool) {
-	d := s.deployment
-	cluster, _ := d.cluster.(*node.Cluster)
-	g := d.generator()
-	return node.CPUSeconds(ctx, cluster, g.on, g.Identity.PIDs)
-}
-
-// cores is how many cores the side's nodes may use.
-func (s *side) cores() (cores float64) {
-	if s.run.Here() {
-		return usable(s.execution.environment)
-	}
-	for _, name := range s.prepared.site.names {
-		cores += usable(s.execution.machines[name])
-	}
-	return cores
-}
-
-// archive records the slices of a phase, and warns if they may have distorted the result.
-func (t *tally) archive(phase load.Phase) {
-	detail := fmt.Sprintf("%s: %s of %s on average", phase.Name, count(t.slices, "slice"), format.Duration(t.meanSlice()))
-	if t.idle > 0 {
-		detail += fmt.Sprintf("; %.2f s of CPU time in the %.2f s between them", t.deferred, t.idle.Seconds())
-		if t.prepared.setup.External {
-			detail += ", not counting the external cluster"
-		}
-	}
-	_ = t.writer.Event(record.Event{At: t.clock.Elapsed(), Kind: SlicesEvent, Detail: detail}) // see RunWriter
-	warn(t.writer, t.run, inPhase(phase.Name, t.warnings(t.cores()))...)
-	t.trend.archiveHalves(t.writer, phase.Name, t.took, t.ops)
-}
-
-func (t *tally) meanSlice() time.Duration { return t.took / time.Duration(max(t.slices, 1)) }
-
-func (t *tally) warnings(cores float64) (warnings []record.Warning) {
-	// CPU time is counted in ticks of 10 ms, which makes short periods meaningless.
-	if used := t.deferred / t.idle.Seconds(); t.idle >= disturbedLeast && cores > 0 && used > deferredWarnRatio*cores {
-		warnings = append(warnings, warning.PairingDeferredWork.New(warning.Float("used", used), warning.Cores(cores), warning.Fraction(used/cores)))
-	}
-	if t.took >= disturbedLeast && t.meanSlice() < latenciesInSlice/2*t.latency() {
-		warnings = append(warnings, warning.PairingShortSlices.New(warning.Duration("latency_ns", t.latency()), warning.Duration("slice_ns", t.meanSlice())))
-	}
-	return warnings
 }
 
 // show updates the status with the throughput of one side, because a line has no room for all. It

@@ -39,15 +39,19 @@ func (r Run) PlannedLoad() *load.Load {
 	if !r.Guest {
 		return r.load
 	}
+	longest := guestWarmUp
+	if r.SharesConnections {
+		longest = sharingWarmUp
+	}
 	short := *r.load
 	short.Phases = slices.Clone(short.Phases)
 	for i, phase := range short.Phases {
 		if !onlyWarmsUp(r.load, phase) {
 			continue
 		}
-		short.Phases[i].For = min(phase.For, guestWarmUp)
+		short.Phases[i].For = min(phase.For, longest)
 		if phase.Auto != nil { // an automatic warm-up also keeps keys from accumulating
-			short.Phases[i].Auto = &load.Auto{Least: min(phase.Auto.Least, guestWarmUp)}
+			short.Phases[i].Auto = &load.Auto{Least: min(phase.Auto.Least, longest)}
 		}
 	}
 	return &short

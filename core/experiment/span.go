@@ -59,9 +59,10 @@ func (r Run) round() string {
 // loadKey returns a key that is equal for the runs of one workload with the same parameters.
 func (r Run) loadKey() string { return fmt.Sprintf("%q %q", r.Workload, r.Params) }
 
-// cluster returns a key that is equal for the runs of a round that differ only in threads and in
-// the values of emulated latencies.
+// cluster returns a key that is equal for the runs of a round that differ only in threads, in
+// shared connections and in the values of emulated latencies.
 func (r Run) cluster() string {
+	r.Options = r.serverOptions()
 	r.Disk = phrase.If(r.Disk != "", "any")
 	r.Fsync = phrase.If(r.Fsync != "", "any")
 	r.Distance = ""
@@ -70,7 +71,8 @@ func (r Run) cluster() string {
 
 // compareAsOwner orders the runs on a cluster by how fast they warm it up.
 func compareAsOwner(a, b Run) int {
-	return cmp.Or(a.Threads-b.Threads, hardware.Compare(b.latencies(), a.latencies()))
+	// A run with shared connections has one option more than the main setup.
+	return cmp.Or(a.Threads-b.Threads, hardware.Compare(b.latencies(), a.latencies()), len(b.Options)-len(a.Options))
 }
 
 // groupBy groups elements by a key, in the order of each key's first element.

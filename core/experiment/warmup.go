@@ -19,11 +19,15 @@ func (p *prepared) fitWarmUp(d *deployment) {
 	}
 	// An external cluster is assumed to be warm. So is a reused cluster that has already
 	// warmed up with this workload.
-	if least := p.description.MinWarmUp; p.deployed() && !d.warmed[p.run.Workload] {
-		l = l.WithMinimumWarmUp(least.Time, least.Ops)
+	var least driver.WarmUp
+	if p.deployed() && !d.warmed[p.run.Workload] {
+		least = p.description.MinWarmUp
 	}
-	l = p.run.withTypicalWarmUp(l, p.description)
-	if p.run.BriefWarmUp {
+	l = p.run.withTypicalWarmUp(l.WithMinimumWarmUp(least.Time, least.Ops), p.description)
+	switch {
+	case p.run.WarmUpFactor > 0:
+		l = p.run.withFocusedWarmUps(least)
+	case p.run.BriefWarmUp:
 		l = withBriefWarmUp(l, p.run.load)
 	}
 	if d.warmed == nil {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/execution/design"
 	"github.com/benchctl/benchctl/internal/execution/kind"
 )
@@ -33,8 +34,22 @@ func (r Review) planNotes() (notes []string) {
 				"A leader is named only after a correction for the many rows and for stopping early, so a confidence interval alone does not name one.",
 				design.FirstStop(plan.Paired, plan.Precision), design.DescribeGoal(plan.Precision)))
 		}
-		if slices.ContainsFunc(plan.Runs, func(run design.Run) bool { return run.BriefWarmUp }) {
-			add("An automatic warm-up of a single node ended at the store's minimum, unless throughput was clearly still changing.")
+		for _, run := range plan.Runs {
+			switch {
+			case run.WarmUpFactor > 0:
+				add("An automatic warm-up ended at the store's minimum, which is long only for a JVM, unless throughput was clearly still changing.")
+			case run.BriefWarmUp:
+				add("An automatic warm-up of a single node ended at the store's minimum, unless throughput was clearly still changing.")
+			}
+			if run.MeasureFor > 0 {
+				add(fmt.Sprintf("Outside the main setup, each phase was measured for at most %s.", format.ExactDuration(run.MeasureFor)))
+			}
+			if run.ShortReads {
+				add("In the main setup, a phase of reads after one of writes was measured for half of its duration.")
+			}
+			if run.Once {
+				add("Single nodes ran in one round. Their ratios come from that round, and their confidence intervals from the noise of the other setups.")
+			}
 		}
 	}
 	return notes

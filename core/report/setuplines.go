@@ -66,6 +66,7 @@ func setupValuesOf(s *comparison.Summary, notes *footnotes) *setupValues {
 		order := []string{finding.Writes, finding.Reads}
 		slices.SortStableFunc(v.lines, func(a, b setupLine) int { return slices.Index(order, a.name) - slices.Index(order, b.name) })
 	}
+	slices.SortStableFunc(v.lines, func(a, b setupLine) int { return a.setup.Connections - b.setup.Connections })
 	v.figures = slices.DeleteFunc(v.figures, func(f workload.Figure) bool { return !v.measured(f) })
 	return v
 }

@@ -45,7 +45,7 @@ func (v *setupValues) named() Named {
 	y := setupLayout{setupValues: v, stacked: v.stacks()}
 	t, _ := y.table()
 	name := y.caption()
-	if strings.HasSuffix(name, inParentheses) && slices.ContainsFunc(v.lines, setupLine.hasStricterLevel) {
+	if strings.Contains(name, inParentheses) && slices.ContainsFunc(v.lines, setupLine.hasStricterLevel) {
 		name += ". Confidence levels above 95 % allow for multiple tests"
 	}
 	return Named{Name: name, Table: t, Folds: true}
@@ -53,7 +53,7 @@ func (v *setupValues) named() Named {
 
 // block returns the table with its caption. A terminal gets the widest layout that fits.
 func (v *setupValues) block() document.Block {
-	y := setupLayout{setupValues: v, titled: v.varies(func(l setupLine) string { return l.setup.Size.String() })}
+	y := setupLayout{setupValues: v, titled: v.varies(func(l setupLine) string { return l.setup.Size.String() }) || v.Sharing != nil}
 	var layouts document.Layouts
 	for _, y.stacked = range slices.Compact([]bool{v.stacks(), true}) {
 		for narrowing := range 3 {
@@ -327,7 +327,8 @@ func (y setupLayout) caption() string {
 		text += " (operation: " + y.lines[0].name + ")"
 	}
 	text += phrase.If(y.lacksLatency(), ". A latency of – had too few samples")
-	return text + y.explainLeads() + phrase.If(y.showsWatches(), ". "+sentence(watchDelay))
+	libraries := y.Sharing.StateLibraries()
+	return text + y.explainLeads() + phrase.If(libraries != "", ". "+libraries) + phrase.If(y.showsWatches(), ". "+sentence(watchDelay))
 }
 
 func (y setupLayout) averages() (kinds average.Kinds) {

@@ -12,9 +12,9 @@ import (
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/internal/analysis/matrix"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/execution/derived"
+	"github.com/benchctl/benchctl/internal/execution/design"
 	"github.com/benchctl/benchctl/internal/execution/rerun"
 )
 
@@ -137,7 +137,7 @@ func leadRows(r *overtime.Result) (rows []derived.Lead) {
 	}
 	source := sourceOf(r)
 	main := slices.MinFunc(cases, func(a, b overtime.Case) int {
-		return matrix.MainFirst(matrix.Size{Nodes: a.Nodes, Threads: a.Threads}, matrix.Size{Nodes: b.Nodes, Threads: b.Threads})
+		return design.MainFirst(design.Size{Nodes: a.Nodes, Threads: a.Threads}, design.Size{Nodes: b.Nodes, Threads: b.Threads})
 	})
 	for _, c := range cases {
 		for _, l := range c.Leads {

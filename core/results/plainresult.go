@@ -13,6 +13,8 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/sharing"
 	"github.com/benchctl/benchctl/internal/values/sizing"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
@@ -115,7 +117,8 @@ func (b *resultBuilder) findSetups() {
 	for i, r := range runs {
 		var values []string
 		for _, key := range settings {
-			values = append(values, r.Value(key))
+			value := r.Value(key)
+			values = append(values, phrase.If(key != sharing.Key || value != sharing.None, value))
 		}
 		setup := overtime.Setup{Settings: selection.Name(settings, values)}
 		if isShared("nodes") {

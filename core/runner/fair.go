@@ -97,10 +97,13 @@ func withEntry[V any](m map[string]V, key string, value V) map[string]V {
 	return extended
 }
 
-// combinationsOf returns the runs of a plan's first repeat. The steps of a capacity search are not
+// isRepetition reports whether an earlier run of the plan has the same combination.
+func isRepetition(run experiment.Run) bool { return run.Repeat > 0 && !run.Once }
+
+// combinationsOf returns the first run of each combination. The steps of a capacity search are not
 // compared with each other, so it keeps only one for each setup.
 func combinationsOf(plan *experiment.Plan) []experiment.Run {
-	runs := slices.DeleteFunc(slices.Clone(plan.Runs), func(run experiment.Run) bool { return run.Repeat > 0 })
+	runs := slices.DeleteFunc(slices.Clone(plan.Runs), isRepetition)
 	if plan.Capacity != nil {
 		return withOneLoad(runs)
 	}

@@ -124,6 +124,13 @@ func (r Runner) Prepare(ctx context.Context, spec experiment.Spec) (*Job, error)
 		}
 		return r.Prepare(ctx, spec)
 	}
+	if spec.ShareConnections {
+		spec, err = r.withSharingStores(ctx, spec)
+		if err != nil {
+			return nil, err
+		}
+		return r.Prepare(ctx, spec)
+	}
 	spec, reduced, err := r.withSharedMembership(ctx, spec, plan)
 	if err != nil {
 		return nil, err

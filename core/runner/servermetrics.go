@@ -40,7 +40,7 @@ func (j *Job) CheckServerMetrics(ctx context.Context, wanted func(experiment.Run
 	checked := map[[2]string]bool{} // by store and metric
 	for _, run := range j.Plan.Runs {
 		declared, prepared := j.declared[run.Deployment()]
-		if run.Repeat > 0 || !prepared {
+		if isRepetition(run) || !prepared {
 			continue
 		}
 		var names []string

@@ -43,7 +43,7 @@ func (r Runner) withSupportedSizes(ctx context.Context, spec experiment.Spec, pl
 	spec.DefaultNodes = false
 	ownSizes := func(w experiment.Workload) bool { return len(w.Nodes) > 0 }
 	runs := slices.DeleteFunc(slices.Clone(plan.Runs), func(run experiment.Run) bool {
-		return run.Repeat > 0 || len(run.Endpoints) > 0 ||
+		return isRepetition(run) || len(run.Endpoints) > 0 ||
 			!slices.ContainsFunc(defaults, func(s *experiment.Setup) bool { return s.Name == run.Setup }) ||
 			!slices.ContainsFunc(spec.Workloads, func(w experiment.Workload) bool { return w.Definition.Ref() == run.Workload && !ownSizes(w) })
 	})

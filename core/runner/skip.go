@@ -60,7 +60,7 @@ func (j *Job) unsupported(ctx context.Context, store string) (skips []experiment
 	var order []process
 	runs := map[process][]experiment.Run{}
 	for _, run := range j.Plan.Runs {
-		if run.Store != store || run.Repeat > 0 {
+		if run.Store != store || isRepetition(run) {
 			continue
 		}
 		p := process{run.Workload, fmt.Sprintf("%q", run.Env)}

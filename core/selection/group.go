@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/values/dimension"
+	"github.com/benchctl/benchctl/internal/values/sharing"
 )
 
 // Row is an item that can be grouped.
@@ -260,6 +261,9 @@ func Name(keys, values []string) string {
 	for i, key := range keys {
 		if values[i] == "" || key == Origin && values[i] == Measured || key == Profile && values[i] == NotProfiled {
 			continue // unset for this series, or the default
+		}
+		if key == sharing.Key && values[i] == sharing.None && len(keys) > 1 {
+			continue
 		}
 		switch key {
 		case "store", "workload", Origin:

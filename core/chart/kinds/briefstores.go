@@ -2,6 +2,7 @@ package kinds
 
 import (
 	"slices"
+	"strconv"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
@@ -11,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/sharing"
 )
 
 // mostBars is the number of bars whose labels are legible across a slide.
@@ -18,28 +20,17 @@ const mostBars = 12
 
 const cpuTime workload.Figure = "cpu"
 
-// briefStores compares the stores in the main setup, and shows what their results cost. The other
-// setups replace that resource usage if they reverse the order of the stores.
+// briefStores compares the stores in the main setup.
 func briefStores(b *briefing, compared finding.Setups) (chart.Figure, error) {
 	if len(b.stores) < 2 {
 		return chart.Figure{}, errkind.Errorf(ErrBrief, "all compared runs are of %s, but this chart needs several stores", b.stores[0])
 	}
 	main := compared.MainSetup()
 	f := b.figure(capital(topic(b.l, b.primary)))
-	reversed := b.setupsThatReverse(compared)
-	drawn := []finding.Setup{main}
-	if len(main.Results) > 1 {
-		drawn = append(drawn, reversed...)
-	}
-	b.addLeads(&f, b.addSetups(&f, drawn...), drawn, nameBySize)
-	alike := finding.Setups{Stores: b.stores, All: setupsLikeMain(compared)}
-	switch {
-	case len(f.Panels) == 1 && len(alike.Reversals()) > 0:
-		b.addOtherSetups(&f, compared)
-	case len(f.Panels) == 1 && len(b.l.Phases) == 1:
-		b.addResourceUsage(&f, main)
-	case len(reversed) == 0:
-		b.captionCPUTime(&f, main)
+	if compared.Sharing != nil && len(compared.Sharing.Cases()) > 0 {
+		b.addBothWays(&f, main, compared.Sharing)
+	} else {
+		b.addMainSetup(&f, compared)
 	}
 	stateFinding(&f, b.l, "store")
 	s := validFindings(b.l)
@@ -52,6 +43,38 @@ func briefStores(b *briefing, compared finding.Setups) (chart.Figure, error) {
 	}
 	f.Findings = append(f.Findings, finding.Of(s).Qualifiers()...)
 	return f, nil
+}
+
+// addBothWays draws the main setup with a connection for each thread, and with shared connections.
+func (b *briefing) addBothWays(f *chart.Figure, main finding.Setup, shared *finding.Sharing) {
+	f.Title = capital(quantityOf(b.l, b.primary)) + " " + main.String() + ", as measured"
+	drawn := []finding.Setup{main, shared.Setup}
+	groups := []string{shared.NameOwnConnections(), sharing.Describe(strconv.Itoa(shared.Connections))}
+	b.addLeads(f, b.addSetups(f, drawn...), drawn, func(i int, _ finding.Setup) string { return groups[i] })
+	for i := range f.Panels {
+		f.Panels[i].Groups = groups
+	}
+}
+
+// addMainSetup draws the main setup, and what its results cost. The other setups replace that resource
+// usage if they reverse the order of the stores.
+func (b *briefing) addMainSetup(f *chart.Figure, compared finding.Setups) {
+	main := compared.MainSetup()
+	reversed := b.setupsThatReverse(compared)
+	drawn := []finding.Setup{main}
+	if len(main.Results) > 1 {
+		drawn = append(drawn, reversed...)
+	}
+	b.addLeads(f, b.addSetups(f, drawn...), drawn, nameBySize)
+	alike := finding.Setups{Stores: b.stores, All: setupsLikeMain(compared)}
+	switch {
+	case len(f.Panels) == 1 && len(alike.Reversals()) > 0:
+		b.addOtherSetups(f, compared)
+	case len(f.Panels) == 1 && len(b.l.Phases) == 1:
+		b.addResourceUsage(f, main)
+	case len(reversed) == 0:
+		b.captionCPUTime(f, main)
+	}
 }
 
 // setupsThatReverse returns the other node and thread counts at which a leader of the main setup is

@@ -41,6 +41,10 @@ func (b *briefing) describe(f *chart.Figure, drawn *comparison.Workload) {
 	if b.ratiosDepart {
 		f.Subtitle += ". " + ratiosOfRuns
 	}
+	libraries := setupsOf(b.l.Summarize()).Sharing.StateLibraries()
+	if libraries != "" && slices.ContainsFunc(b.setups, func(s finding.Setup) bool { return s.Connections > 0 }) {
+		f.Subtitle += ". " + libraries
+	}
 	noteRaftembed(f, drawn)
 }
 

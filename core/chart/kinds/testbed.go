@@ -118,7 +118,9 @@ func describeStore(runs []*comparison.Run, given map[string][]string, omittedKey
 	options, variables := map[string]bool{}, map[string]bool{}
 	for _, r := range runs {
 		for _, name := range given[optionsID(r)] {
-			options[name] = true
+			if !slices.Contains(omittedKeys, selection.OptionPrefix+name) {
+				options[name] = true
+			}
 		}
 		if r.ReservedMemory() != "" {
 			options[heapOption] = true

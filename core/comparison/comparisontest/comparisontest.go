@@ -147,6 +147,8 @@ func run(t testing.TB, r Record) record.Run {
 		t.Fatal(err)
 	}
 	guarantees, err := json.Marshal(driver.Guarantees{
+		SharedConnections: driver.Setup{Options: r.Options}.Int(driver.OptionConnections),
+
 		Durability: cmp.Or(r.Durability, driver.DurableFsync), HeldBy: cmp.Or(r.HeldBy, driver.Majority), Window: r.Window,
 		Reads: cmp.Or(r.Promised, r.Reads, driver.Linearizable), Connections: r.Connections, Notes: r.Notes, FailureDetection: r.FailureDetection,
 	})

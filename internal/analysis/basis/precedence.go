@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/benchctl/benchctl/internal/analysis/matrix"
+	"github.com/benchctl/benchctl/internal/execution/design"
 )
 
 // sortComparisons puts the best evidence first, then the largest comparison, and then the newest. A third
@@ -48,6 +48,6 @@ func (s Setups) mainOf(choice Choice) int {
 		n, _ := strconv.Atoi(s.project(m.setup(), s.indexes(name))) // 0 if the key does not vary
 		return n
 	}
-	size := func(m member) matrix.Size { return matrix.Size{Nodes: count(m, "nodes"), Threads: count(m, "threads")} }
-	return slices.MinFunc(choice, func(a, b member) int { return matrix.MainFirst(size(a), size(b)) }).setup()
+	size := func(m member) design.Size { return design.Size{Nodes: count(m, "nodes"), Threads: count(m, "threads")} }
+	return slices.MinFunc(choice, func(a, b member) int { return design.MainFirst(size(a), size(b)) }).setup()
 }

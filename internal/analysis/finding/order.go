@@ -67,6 +67,9 @@ func (m Setups) changesOfOrder() (all []orderChange) {
 // states reports whether the main setup has a property for the operation of a place. If the
 // hardware varies, it takes the main setup on the hardware of that place.
 func (m Setups) states(p place, has func(SetupResult) bool) bool {
+	if m.isSharing(p.setup) {
+		return true
+	}
 	main := m.MainSetup()
 	if m.Hardware != nil {
 		for _, c := range m.Hardware.Conditions {
@@ -106,11 +109,12 @@ func (m Setups) stateOrder(w writer) string {
 		if len(w.Concerns.Regressions) > 0 { // the previous sentence was about another metric
 			leads = "In " + w.words.Noun + ", " + leads
 		}
-		led := len(slices.DeleteFunc(slices.Clone(m.All), notLed))
-		if led == len(m.All) {
+		compared := slices.DeleteFunc(slices.Clone(m.All), func(s Setup) bool { return s.Connections > 0 && len(s.Cases()) == 0 || !s.expects(store) })
+		led := len(slices.DeleteFunc(slices.Clone(compared), notLed))
+		if led == len(compared) {
 			return leads + " in every setup"
 		}
-		return fmt.Sprintf("%s in %d of %s, and is clearly behind in none", leads, led, format.Count(len(m.All), "setup"))
+		return fmt.Sprintf("%s in %d of %s, and is clearly behind in none", leads, led, format.Count(len(compared), "setup"))
 	}
 	return ""
 }

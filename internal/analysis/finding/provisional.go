@@ -14,12 +14,23 @@ func (s *Summary) Provisional() string {
 	if len(claim.Stores) < 2 {
 		return s.Headline()
 	}
-	main := claim.MainSetup()
+	text := s.writer().stateProvisional(claim.MainSetup())
+	if text == "" {
+		return s.Headline()
+	}
+	if claim.Sharing != nil {
+		text += prefix("; "+claim.Sharing.Settings+", ", s.writer().stateProvisional(claim.Sharing.Setup))
+	}
+	return text
+}
+
+// stateProvisional returns a clause for each result of a setup, or "" if some result gives no order.
+func (w writer) stateProvisional(setup Setup) string {
 	var clauses []string
-	for _, r := range main.Results {
-		clause := s.writer().stateClosest(r.Pairs)
-		if clause == "" || len(main.Results) > 1 && !main.SplitsWritesAndReads() {
-			return s.Headline()
+	for _, r := range setup.Results {
+		clause := w.stateClosest(r.Pairs)
+		if clause == "" || len(setup.Results) > 1 && !setup.SplitsWritesAndReads() {
+			return ""
 		}
 		clauses = append(clauses, clause+prefix(" for ", r.Name))
 	}

@@ -17,6 +17,7 @@ type Setups struct {
 	Scalings []Scaling // of nodes and then of threads, as far as they vary
 	Hardware *Hardware // set if emulated latencies vary
 
+	Sharing *Sharing     // set if the main setup was also measured with shared connections
 	Latency *MainLatency // nil unless the latency of several stores was read
 
 	// Rising has each store's gain between the two highest thread counts, where it shows that the store was
@@ -35,6 +36,10 @@ type Setup struct {
 	Subject  string   // names all operations, if a finding must do so
 	Series   []string // the name of each store's series, or "" if the store has no complete run
 	Results  []SetupResult
+
+	// Connections is the number that the threads share, if those of other setups share none. Settings names it too.
+	Connections int
+	Unplanned   []bool // by store, in such a setup: the store cannot share connections
 }
 
 // SetupResult compares the stores in one operation or mixed phase, or in all operations if they agree.
@@ -128,6 +133,11 @@ func (m Setups) leaderVaries() bool {
 func (m Setups) MainPairs() (pairs []Pair) {
 	for _, r := range m.MainSetup().Results {
 		pairs = append(pairs, r.Pairs...)
+	}
+	if m.Sharing != nil {
+		for _, r := range m.Sharing.Results {
+			pairs = append(pairs, r.Pairs...)
+		}
 	}
 	if len(m.Stores) == 1 && len(m.Scalings) > 0 {
 		return m.Scalings[0].Pairs

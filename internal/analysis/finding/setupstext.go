@@ -56,7 +56,7 @@ func (s *Summary) TitleOf(key string) string {
 }
 
 func (m Setups) title(w writer) string {
-	text := m.MainSetup().title(w) + m.stateAbsent()
+	text := m.titleOfMain(w) + m.stateAbsent()
 	if changes := m.changesOfOrder(); len(changes) > 0 && changes[0].ofLeader {
 		text += "; " + changes[0].text
 	}
@@ -111,6 +111,9 @@ func (m Setups) stateAbsent() string {
 
 func (m Setups) statements(w writer) []Statement {
 	all := m.MainSetup().statements(w)
+	if m.Sharing.compares() {
+		all = []Statement{{Stores.Topic(), m.titleOfMain(w)}}
+	}
 	if m.Hardware != nil {
 		all = append(all, Statement{topicHardware, m.Hardware.state(w.withoutIntervals())})
 	}
@@ -157,7 +160,7 @@ func (m Setups) stateOmissions() string {
 		clauses = append(clauses, "there are too few results "+m.Planned.String()+", so the finding describes another setup")
 	}
 	for store, name := range m.Stores {
-		lacks := func(p place) bool { return p.result.Estimates[store].N == 0 }
+		lacks := func(p place) bool { return p.result.Estimates[store].N == 0 && p.setup.expects(store) }
 		if slices.ContainsFunc(m.places(), lacks) {
 			clauses = append(clauses, join(" ", "there is no result for "+name, m.describe(lacks, lacks)))
 		}

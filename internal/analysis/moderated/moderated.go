@@ -64,6 +64,17 @@ func Estimates(rows [][]float64, freedom int) []Estimate {
 	return estimates
 }
 
+// OfOneRound returns the estimate for a row with a single log-ratio. Its noise is the mean of that of other rows.
+func OfOneRound(log float64, others []Estimate) Estimate {
+	var variance, freedom float64
+	for _, e := range others {
+		variance += e.Deviation * e.Deviation
+		freedom += e.Freedom
+	}
+	n := float64(len(others))
+	return Estimate{Mean: log, Deviation: math.Sqrt(variance / n), Freedom: freedom / n, Rounds: 1}
+}
+
 // splitNoise returns the variance that the rows of a round have in common, and the typical variance of
 // a row beyond that. Neither depends much on the noisiest row, so one outlier widens only its own interval.
 func splitNoise(rows [][]float64, means []float64) (common, typical float64) {

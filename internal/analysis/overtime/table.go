@@ -12,7 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/matrix"
+	"github.com/benchctl/benchctl/internal/execution/design"
 	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -220,7 +220,7 @@ func (t *Table) chooseSetup() {
 		break
 	}
 	t.Setup = slices.MinFunc(setups, func(a, b Setup) int {
-		return matrix.MainFirst(matrix.Size{Nodes: a.Nodes, Threads: a.Threads}, matrix.Size{Nodes: b.Nodes, Threads: b.Threads})
+		return design.MainFirst(design.Size{Nodes: a.Nodes, Threads: a.Threads}, design.Size{Nodes: b.Nodes, Threads: b.Threads})
 	})
 }
 

@@ -19,23 +19,28 @@ import (
 const (
 	PlainVersion  = 1
 	MaskedVersion = 2 // has masked secrets
+	// FocusedVersion has runs with a warm-up factor or shared connections.
+	FocusedVersion = 5
 )
 
 var runDimensions = dimension.FieldsOf[Run]()
 
 // LatestVersion returns the highest version of the plan format. Each version after MaskedVersion
-// adds dimensions, and may have masked secrets.
+// adds dimensions or other fields of runs, and may have masked secrets.
 func LatestVersion() int {
-	latest := MaskedVersion
+	latest := FocusedVersion
 	for _, d := range dimension.All {
 		latest = max(latest, d.PlanVersion)
 	}
 	return latest
 }
 
-// RaiseVersion raises the plan's version to the lowest that has the dimensions of its runs.
+// RaiseVersion raises the plan's version to the lowest that has the settings of its runs.
 func (p *Plan) RaiseVersion() {
 	for i := range p.Runs {
+		if p.Runs[i].WarmUpFactor > 0 || p.Runs[i].SharesConnections {
+			p.Version = max(p.Version, FocusedVersion)
+		}
 		for _, d := range dimension.All {
 			if d.PlanVersion > p.Version && runDimensions.Value(&p.Runs[i], d) != d.Default {
 				p.Version = d.PlanVersion
@@ -132,6 +137,12 @@ type Run struct {
 	NoServerMetrics bool               `json:"no_server_metrics,omitempty"`
 	Axis            string             `json:"axis,omitempty"`
 	EarlierLooks    []int              `json:"earlier_looks,omitempty"`
+
+	WarmUpFactor      int           `json:"warm_up_factor,omitempty"`
+	MeasureFor        time.Duration `json:"measure_for_ns,omitempty"`
+	ShortReads        bool          `json:"short_reads,omitempty"`
+	Once              bool          `json:"once,omitempty"`
+	SharesConnections bool          `json:"shares_connections,omitempty"`
 }
 
 // Gate holds the thresholds by which a candidate is compared with a baseline.

@@ -1,0 +1,162 @@
+package experiment
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/internal/execution/design"
+)
+
+// This file plans the runs around the main setup of a comparison: see Spec.OtherSetupsFor and
+// Spec.SharingStores.
+
+const (
+	// JIT-compiled servers that share their cores with much load compile slowly, and their throughput pauses on
+	// the way up. Their first warm-up therefore needs the driver's minimum of operations once for each
+	// threadsPerWarmUpFactor, but at most once more than there are nodes.
+	threadsPerWarmUpFactor = 16
+
+	// sharingWarmUp is how long a guest with shared connections warms up. Its pipelined requests take
+	// other paths through the servers.
+	sharingWarmUp = time.Second
+)
+
+// withFocus adds the runs with shared connections to the main setup of each paired workload, and
+// shortens the other setups.
+func (s Spec) withFocus(combinations []Run) []Run {
+	var sharing []Run
+	for _, runs := range groupBy(pointersTo(combinations), (*Run).loadKey) {
+		if !runs[0].Paired || isUnsliceable(*runs[0]) {
+			continue
+		}
+		main := mainSize(runs)
+		for _, run := range runs {
+			inMain := run.Nodes == main.Nodes && run.Threads == main.Threads
+			if s.OtherSetupsFor > 0 {
+				s.focus(run, inMain)
+			}
+			if inMain && slices.Contains(s.SharingStores, run.Store) && run.canShareConnections() {
+				sharing = append(sharing, run.withSharedConnections())
+			}
+		}
+	}
+	return append(combinations, sharing...)
+}
+
+func pointersTo(runs []Run) []*Run {
+	pointers := make([]*Run, len(runs))
+	for i := range runs {
+		pointers[i] = &runs[i]
+	}
+	return pointers
+}
+
+// mainSize returns the size of the setup that the headline of some runs will describe.
+func mainSize(runs []*Run) design.Size {
+	var sizes []design.Size
+	for _, own := range groupBy(runs, (*Run).comparison) {
+		stores := groupBy(own, func(r *Run) string { return r.Store })
+		sizes = append(sizes, design.Size{Nodes: own[0].Nodes, Threads: own[0].Threads, Stores: len(stores)})
+	}
+	return slices.MinFunc(sizes, design.MainFirst)
+}
+
+func (s Spec) focus(run *Run, inMain bool) {
+	// A row of one round borrows its noise from the comparisons of the stores in the other rows.
+	canBorrow := s.Budget > 0 && len(s.Stores) > 1
+	run.Once = run.BriefWarmUp && !inMain && canBorrow && (s.Adaptable == nil || s.Adaptable.Repeat)
+	run.WarmUpFactor = min(max(run.Threads/threadsPerWarmUpFactor, 1), run.Nodes+1)
+	if s.Adaptable != nil && !s.Adaptable.Duration {
+		return
+	}
+	run.ShortReads = inMain
+	if !inMain {
+		run.MeasureFor = s.OtherSetupsFor
+	}
+	run.load = run.shorten(run.load)
+}
+
+// shorten applies [Run.MeasureFor] and [Run.ShortReads] to a copy of a load.
+func (r Run) shorten(l *load.Load) *load.Load {
+	if r.MeasureFor <= 0 && !r.ShortReads {
+		return l
+	}
+	short := *l
+	short.Phases = slices.Clone(l.Phases)
+	afterWrites := false
+	for i, phase := range l.Phases {
+		writes := slices.ContainsFunc(phase.Mix, func(s load.Share) bool { return s.Op.Writes() })
+		switch {
+		case phase.Warmup:
+		case r.MeasureFor > 0:
+			short.Phases[i].For = min(phase.For, r.MeasureFor)
+		case writes:
+			afterWrites = true
+		case afterWrites && len(phase.Mix) > 0:
+			short.Phases[i].For = phase.For / 2
+		}
+	}
+	return &short
+}
+
+// inRepeat reports whether a combination has a run in a repeat. One that runs once waits for the second
+// repeat, so that the first gives the headline sooner.
+func (r Run) inRepeat(repeat int) bool {
+	if r.Once {
+		return repeat == min(1, r.repeats-1)
+	}
+	return repeat < r.repeats
+}
+
+// canShareConnections reports whether one connection for each node would be another setup of the same load.
+func (r Run) canShareConnections() bool {
+	_, chosen := r.Options[driver.OptionConnections]
+	return !chosen && r.Threads > r.Nodes && len(r.Endpoints) == 0
+}
+
+func (r Run) withSharedConnections() Run {
+	options := map[string]string{driver.OptionConnections: strconv.Itoa(r.Nodes)}
+	maps.Copy(options, r.Options)
+	r.Options = options
+	r.SharesConnections = true
+	return r
+}
+
+// serverOptions returns the options that the run's cluster is deployed with.
+func (r Run) serverOptions() map[string]string {
+	if !r.SharesConnections {
+		return r.Options
+	}
+	options := maps.Clone(r.Options)
+	delete(options, driver.OptionConnections)
+	return options
+}
+
+// focusedWarmUp returns an automatic warm-up of a fresh cluster for a run with a [Run.WarmUpFactor]. It ends
+// at its minimums unless throughput is clearly still changing, so a store that declares none hardly waits.
+// After the first warm-up, a JIT compiler has only the code of another operation left.
+func (r Run) focusedWarmUp(phase load.Phase, least driver.WarmUp) *load.Auto {
+	if followsWarmUp(r.load, phase) {
+		least.Time = least.Time * 2 / 3
+	} else {
+		reachable := int64(phase.For.Seconds() * typicalOpsPerSec / 2)
+		least.Ops = max(least.Ops, min(least.Ops*int64(r.WarmUpFactor), reachable))
+	}
+	return &load.Auto{Least: max(phase.Auto.Least, least.Time), Ops: max(phase.Auto.Ops, least.Ops), Brief: true}
+}
+
+// withFocusedWarmUps applies focusedWarmUp to a copy of the run's load.
+func (r Run) withFocusedWarmUps(least driver.WarmUp) *load.Load {
+	focused := *r.load
+	focused.Phases = slices.Clone(r.load.Phases)
+	for i, phase := range r.load.Phases {
+		if phase.Auto != nil {
+			focused.Phases[i].Auto = r.focusedWarmUp(phase, least)
+		}
+	}
+	return &focused
+}

@@ -1,0 +1,22 @@
+// Package sharing names the setups whose threads share connections.
+package sharing
+
+import (
+	"github.com/benchctl/benchctl/core/driver"
+)
+
+const (
+	// Key selects runs by the number of connections that their threads share.
+	Key = "option." + driver.OptionConnections
+	// None is the value of Key if each thread has its own connection, which is also true of a run
+	// whose driver has no such option.
+	None = "0"
+)
+
+// Describe puts a value of Key other than None into words, such as "3 shared connections".
+func Describe(value string) string {
+	if value == "1" {
+		return "1 shared connection"
+	}
+	return value + " shared connections"
+}
