@@ -171,9 +171,15 @@ func TestLawAnExperimentHasTheSameFiguresAmongOthers(t *testing.T) {
 func TestListedRepeatsArePooled(t *testing.T) {
 	t.Parallel()
 	archive := importUpgrade(t, true)
-	for selected, runs := range map[string]int{"1,2": 8, "until:2026-03-10": 4, "3,4": 4, "2,3": 4} {
-		if got := readOverTime(t, archive, "report", selected).Workloads[0].Summary.Ranking[0].Entries[0].Estimate.N; got != runs {
-			t.Errorf("report %s rests on %d runs of each series, want %d", selected, got, runs)
+	// In experiment 3, one store has a new version, so only the other store's runs are repeats.
+	for selected, want := range map[string][]int{"1,2": {8, 8}, "until:2026-03-10": {4, 4}, "3,4": {4, 4}, "2,3": {4, 4, 8}} {
+		var runs []int
+		for _, e := range readOverTime(t, archive, "report", selected).Workloads[0].Summary.Ranking[0].Entries {
+			runs = append(runs, e.Estimate.N)
+		}
+		slices.Sort(runs)
+		if !slices.Equal(runs, want) {
+			t.Errorf("the series of report %s have %v runs, want %v", selected, runs, want)
 		}
 	}
 }

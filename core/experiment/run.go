@@ -50,6 +50,16 @@ type Run struct {
 	Guest bool `json:"guest,omitempty"`
 	// BriefWarmUp makes the run's automatic warm-ups brief: see [load.Auto].
 	BriefWarmUp bool `json:"brief_warm_up,omitempty"`
+
+	NoServerMetrics bool `json:"no_server_metrics,omitempty"`
+
+	// Axis names the axis of a step of a capacity search.
+	Axis string `json:"axis,omitempty"`
+
+	// EarlierLooks is set for a run that an extension added. It lists how many repeats of the
+	// combination were complete at each extension so far: see [Plan.Extend].
+	EarlierLooks []int `json:"earlier_looks,omitempty"`
+
 	// WarmUpFactor, unless it is 0, makes the automatic warm-ups brief, and multiplies the driver's minimum of
 	// operations in the first.
 	WarmUpFactor int `json:"warm_up_factor,omitempty"`
@@ -61,15 +71,6 @@ type Run struct {
 	Once bool `json:"once,omitempty"`
 	// SharesConnections means that the plan added the option `connections`, which does not concern the cluster.
 	SharesConnections bool `json:"shares_connections,omitempty"`
-
-	NoServerMetrics bool `json:"no_server_metrics,omitempty"`
-
-	// Axis names the axis of a step of a capacity search.
-	Axis string `json:"axis,omitempty"`
-
-	// EarlierLooks is set for a run that an extension added. It lists how many repeats of the
-	// combination were complete at each extension so far: see [Plan.Extend].
-	EarlierLooks []int `json:"earlier_looks,omitempty"`
 
 	repeats    int // of the combination; known only while a plan is built
 	listed     int // the combination's index before shuffling; known only in a new plan

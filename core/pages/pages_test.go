@@ -161,6 +161,7 @@ func TestAnEmptyArchive(t *testing.T) {
 	for at, want := range map[string]string{
 		"/": "no runs yet", "/experiments": "no experiments yet", "/compare": "no runs yet", "/charts/history": "no runs yet", "/plugins": "no runs yet",
 		"/runs/last": "no runs yet", "/files/runs.csv": "no runs yet", "/live": "No run in progress", "/workloads": "create-set-delete", "/sql?query=select+count(*)+from+runs": "1 row",
+		"/sql?query=--+why%0D%0A/*+c+*/select+6*7": "1 row",
 	} {
 		if w := get(h, "http://localhost"+at); w.Code >= 500 || !strings.Contains(w.Body.String(), want) {
 			t.Errorf("%s: %d %s", at, w.Code, text(w.Body))
@@ -182,23 +183,22 @@ func text(page io.Reader) string {
 func TestErrorPages(t *testing.T) {
 	h := served(t, "")
 	for at, want := range map[string]string{
-		"/nothing":                     "404 There is no such page.",
-		"/runs/77":                     "404 no run 77",
-		"/runs/x":                      "404 Invalid run ID",
-		"/?select=sotre:x":             "400 did you mean store",
-		"/compare?select=state:failed": "200 There is nothing to compare",
-		"/experiments/x":               "404 Invalid experiment ID",
-		"/experiments/999":             "404 ",
-		"/?select=last+999":            "400 last:999",
-		"/?select=999":                 "400 no experiment 999",
-		"/compare?by=op":               "400 unknown run key",
-		"/charts/pie":                  "404 Unknown chart",
-		"/files/throughput.gif":        "400 the chart file name must end in",
-		"/sql?query=attach+'x'+as+y":   "200 query rejected: only read-only access to this archive is allowed",
-		"/sql?query=--+why%0D%0A/*+c+*/select+6*7": "200 42",
-		"/sql?query=--+select%0Adelete+from+runs":  "200 query rejected",
-		"/workloads/x":                          "404 There is no such workload",
-		"/?select=" + strings.Repeat("x", 5000): "400 longer than",
+		"/nothing":                               "404 There is no such page.",
+		"/runs/77":                               "404 no run 77",
+		"/runs/x":                                "404 Invalid run ID",
+		"/?select=sotre:x":                       "400 did you mean store",
+		"/compare?select=state:failed":           "200 There is nothing to compare",
+		"/experiments/x":                         "404 Invalid experiment ID",
+		"/experiments/999":                       "404 ",
+		"/?select=last+999":                      "400 last:999",
+		"/?select=999":                           "400 no experiment 999",
+		"/compare?by=op":                         "400 unknown run key",
+		"/charts/pie":                            "404 Unknown chart",
+		"/files/throughput.gif":                  "400 the chart file name must end in",
+		"/sql?query=attach+'x'+as+y":             "200 query rejected: only read-only access to this archive is allowed",
+		"/sql?query=--+select%0Aattach+'x'+as+y": "200 query rejected",
+		"/workloads/x":                           "404 There is no such workload",
+		"/?select=" + strings.Repeat("x", 5000):  "400 longer than",
 	} {
 		w := get(h, "http://localhost"+at)
 		code, words, _ := strings.Cut(want, " ")

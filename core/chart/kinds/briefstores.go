@@ -50,7 +50,8 @@ func (b *briefing) addBothWays(f *chart.Figure, main finding.Setup, shared *find
 	f.Title = capital(quantityOf(b.l, b.primary)) + " " + main.String() + ", as measured"
 	drawn := []finding.Setup{main, shared.Setup}
 	groups := []string{shared.NameOwnConnections(), sharing.Describe(strconv.Itoa(shared.Connections))}
-	b.addLeads(f, b.addSetups(f, drawn...), drawn, func(i int, _ finding.Setup) string { return groups[i] })
+	labels := []string{groups[0], strconv.Itoa(shared.Connections) + " shared"}
+	b.addLeads(f, b.addSetups(f, drawn...), drawn, func(i int, _ finding.Setup) string { return labels[i] })
 	for i := range f.Panels {
 		f.Panels[i].Groups = groups
 	}

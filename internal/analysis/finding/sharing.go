@@ -78,6 +78,9 @@ func (m Setups) sharedFactors(w writer) (factors []string) {
 	for _, r := range m.Sharing.Results {
 		factors = append(factors, w.factors(r.Case.Rivals[0].Ratio))
 	}
+	if len(factors) == 2 && factors[0] == factors[1] {
+		return []string{factors[0] + " for both"}
+	}
 	return factors
 }
 
