@@ -226,7 +226,7 @@ func (g *setupGrid) describe(row *setupRow, emulated []string) (setup finding.Se
 		setup.Settings = joinNames(setup.Settings, "with "+sharing.Describe(row.run.Value(sharing.Key)))
 		setup.Unplanned = g.unplanned(row)
 	}
-	setup.Shared = joinNames(g.ownSizes, sharedEmulation(row.run, g.Workload.Keys))
+	setup.Shared = joinNames(g.ownSizes, sharedEmulation(row.run, g.Workload.Keys), g.commonSharing())
 	setup.Subject = g.subject()
 	setup.Series = make([]string, len(row.series))
 	for store, series := range row.series {

@@ -53,6 +53,13 @@ func (g *setupGrid) measuresBothWays() bool {
 	return len(g.stores) > 1 && slices.Contains(g.settings, sharing.Key) && slices.ContainsFunc(g.Workload.Runs, (*Run).sharesConnections)
 }
 
+// commonSharing names the connections if all runs of several stores shared the same number.
+func (g *setupGrid) commonSharing() string {
+	runs := g.Workload.Runs
+	common := len(g.stores) > 1 && runs[0].sharesConnections() && !selection.Varies(runs, sharing.Key)
+	return nameIf(common, "with "+sharing.Describe(runs[0].Value(sharing.Key)))
+}
+
 // namedSettings returns the settings that are named by their keys and values.
 func (g *setupGrid) namedSettings() []string {
 	if g.measuresBothWays() {

@@ -118,6 +118,14 @@ func TestTheHeadlineHasBothKindsOfConnections(t *testing.T) {
 	}
 }
 
+func TestASelectionOfSharedRowsNamesItsConnections(t *testing.T) {
+	shared := slices.DeleteFunc(focusedRecords(steadyRounds(1.3)), func(r comparisontest.Record) bool { return r.Options == nil })
+	headline := focusedSummary(t, shared, 6).Headline
+	if !strings.Contains(headline, "3 shared connections") {
+		t.Errorf("the headline is %q", headline)
+	}
+}
+
 func TestRowsOfOneRoundAreDecided(t *testing.T) {
 	s := focusedSummary(t, focusedRecords(steadyRounds(1.3)), 6)
 	for row, lead := range leadsOf(s) {

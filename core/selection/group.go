@@ -262,7 +262,7 @@ func Name(keys, values []string) string {
 		if values[i] == "" || key == Origin && values[i] == Measured || key == Profile && values[i] == NotProfiled {
 			continue // unset for this series, or the default
 		}
-		if key == sharing.Key && values[i] == sharing.None && len(keys) > 1 {
+		if sharing.Implied(keys, values, i) {
 			continue
 		}
 		switch key {

@@ -24,6 +24,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/secret"
+	"github.com/benchctl/benchctl/internal/values/sharing"
 )
 
 // Kind is a kind of chart.
@@ -458,7 +459,9 @@ func legend(l *comparison.Workload) []chart.Series {
 func words(keys, values []string) []string {
 	words := make([]string, len(keys))
 	for i := range keys {
-		words[i] = selection.Name(keys[i:i+1], values[i:i+1])
+		if !sharing.Implied(keys, values, i) {
+			words[i] = selection.Name(keys[i:i+1], values[i:i+1])
+		}
 	}
 	return words
 }
