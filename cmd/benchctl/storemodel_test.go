@@ -235,7 +235,7 @@ func (d sharingDriver) Guarantees(ctx context.Context, setup driver.Setup) (driv
 
 type modelledStore struct {
 	driver.Store
-	cluster *modelledCluster
+	cluster  *modelledCluster
 	slowdown float64
 }
 
@@ -246,7 +246,7 @@ func (s modelledStore) Session(ctx context.Context, number int) (driver.Session,
 
 type modelledSession struct {
 	driver.Session
-	cluster *modelledCluster
+	cluster  *modelledCluster
 	slowdown float64
 }
 
