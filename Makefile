@@ -19,7 +19,7 @@ build: export GOGC = off
 build: export GOMEMLIMIT = 1GiB
 build:
 	go list -export github.com/mattn/go-sqlite3 ./cmd/benchctl $(PROGRAMS) >/dev/null
-	go build -ldflags "$$(.ci/ldflags)" -o bin/ ./cmd/benchctl
+	go build -ldflags "-w $$(.ci/ldflags)" -o bin/ ./cmd/benchctl
 	.ci/build-static bin $(PROGRAMS)
 	cp plugins/pymap/benchctl-plugin-pymap bin/
 

@@ -116,7 +116,7 @@ func (a *app) writeExperimentReport(ctx context.Context, from *archive.Archive, 
 	if err != nil {
 		return err
 	}
-	q := results.Query{Selection: own, Contrast: true, Needs: kinds.NeedsOf(kinds.All...), OverTime: true}
+	q := results.Query{Selection: own, Contrast: true, Needs: kinds.NeedsOf(kinds.All...), OverTime: true, Review: true}
 	r, err := results.Of(ctx, from, q)
 	if err == nil {
 		err = a.keepEarlierReport(ctx, from, dir, id)

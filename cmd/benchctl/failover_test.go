@@ -55,12 +55,16 @@ func TestTheLeaderStaysDownUntilTheStoreIsBack(t *testing.T) {
 				if o.AtLeast || o.Clients == nil || got.Failover[i].Result != comparison.StepPass {
 					t.Errorf("%+v has the result %+v", o, got.Failover[i])
 				}
+				if o.PacketsDropped != (o.Failure == comparison.LeaderSilence) || (o.Remedied != nil) != (name == "all writers hang") {
+					t.Errorf("%+v has the remedy %+v", o, o.Remedied)
+				}
 				_, hasLibrary := c.driver.(driver.LibraryOpener)
 				if (o.Library != nil) != hasLibrary || hasLibrary && o.Library.Members != 6 || o.SessionTimeout == 0 {
 					t.Errorf("%+v has the library %+v", o, o.Library)
 				}
 			}
 			s.expect("select group_concat(action, ' ' order by fault) from faults f join phases p on p.name = f.phase where lifted_ns >= ended_ns", "kill pause")
+			s.expect("select targets, packets_dropped, silence_remedy_back_ns is not null from sizings", "outage<2m,1,"+map[bool]string{true: "1", false: "0"}[name == "all writers hang"])
 			// A leader that woke up could still end its clients' sessions.
 			s.expect("select group_concat(kind, ' ' order by at_ns) from events where kind in ('node-killed', 'node-paused', 'node-resumed')",
 				"node-killed node-paused node-killed")

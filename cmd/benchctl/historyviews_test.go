@@ -61,7 +61,8 @@ func TestHistoryChartAgreesWithTheCommand(t *testing.T) {
 		}
 		return out
 	}
-	for i, sentence := range append(sentences[:1:1], sentences...) { // without a number, the first change is the title
+	opening, _, _ := strings.Cut(string(archiveOutput(t, file, "history")), ".\n")
+	for i, sentence := range append([]string{opening}, sentences...) { // without a number, the chart follows the table
 		drawn := plot("history", "--change", strconv.Itoa(i))
 		for _, chart := range []string{drawn, plot("--from", drawn)} {
 			if svg, err := os.ReadFile(chart); err != nil || !strings.Contains(html.UnescapeString(string(svg)), "<title>"+sentence+"</title>") {

@@ -191,6 +191,6 @@ func TestCompareStoresWithSharedConnections(t *testing.T) {
 	}
 	expectMentions(t, answer.Summary[0].Sentences[0], "64 connections", "3 shared")
 	expectMentions(t, answer.read(t, "slides/stores.svg"), "64 connections", "3 shared connections", "go-alpha 1.0", "go-beta 1.0")
-	expectMentions(t, string(archiveOutput(t, answer.archive, "report")), "go-alpha 1.0", "go-beta 1.0")
+	expectMentions(t, string(archiveOutput(t, answer.archive, "report", "1")), "go-alpha 1.0", "go-beta 1.0")
 	answer.expectSlides(t, "slides/stores", "slides/replication", "slides/threads", "slides/latency")
 }

@@ -89,16 +89,16 @@ func readOverTime(t *testing.T, archive string, args ...string) (answer answerOv
 func TestReadingCommandsSayWhatChanged(t *testing.T) {
 	t.Parallel()
 	archive := importUpgrade(t, true)
-	upgrade := []string{"beta's lead fell from 2.0× to 1.", "when alpha went from 1.0 to 1.1"}
+	upgrade := []string{"when alpha went from 1.0 to 1.1, the throughput of alpha's", "rose by ", "% *"}
 	for command, facts := range map[string][]string{
 		"report 2,3":                         append(upgrade, "as fast as alpha"),
-		"report":                             append(upgrade, "probably the machine", "runs of experiment 4"),
-		"compare --by store 1..4 threads:16": append(upgrade, "with 16 threads", "about 29 % slower", "as fast as alpha"),
+		"report":                             append(upgrade, "runs of experiment 4"),
+		"compare --by store 1..4 threads:16": append(upgrade, "with 16 threads", "as fast as alpha"),
 		"compare 2 3":                        upgrade,
-		"compare previous last":              {"did not clearly change", "probably the machine"},
-		"compare previous last --format=markdown": {"did not clearly change", "| beta's lead in reads |"},
+		"compare previous last":              {"No change exceeds the noise", "−30 %"},
+		"compare previous last --format=markdown": {"No change exceeds the noise", "| beta: ops/s |"},
 		"history":       append(upgrade, "alpha 1.1", "in reads"),
-		"history alpha": {"alpha's throughput", "no ratio cancels the machine"},
+		"history alpha": {"the throughput of alpha's", "No other store is a control"},
 	} {
 		out := string(archiveOutput(t, archive, strings.Fields(command)...))
 		expectMentions(t, out, facts...)
@@ -119,7 +119,7 @@ func TestOneStoresSlideHasTheTablesFinding(t *testing.T) {
 	archiveOutput(t, importUpgrade(t, true), "plot", "history", "alpha", "1..3", "-o", file)
 	svg, err := os.ReadFile(file)
 	orFatal(t, err)
-	expectMentions(t, string(svg), "throughput rose", "Get/s", "Put/s")
+	expectMentions(t, string(svg), "rose by", "Get/s", "Put/s")
 }
 
 func TestFailedRequestsQualifyAChange(t *testing.T) {
@@ -133,7 +133,7 @@ func TestFailedRequestsQualifyAChange(t *testing.T) {
 		archiveOutput(t, archive, "import", file)
 	}
 	for _, command := range []string{"history", "history --json", "compare previous last"} {
-		expectMentions(t, string(archiveOutput(t, archive, strings.Fields(command)...)), "But in experiment 2, up to 37.5 %")
+		expectMentions(t, string(archiveOutput(t, archive, strings.Fields(command)...)), "up to 37.5 %")
 	}
 }
 
@@ -200,7 +200,11 @@ func TestRepeatedSuiteComparesWithItsPreviousExecution(t *testing.T) {
 		t.Fatalf("the executions have %d and %d tables, want 0 and 1", len(first.OverTime), len(second.OverTime))
 	}
 	sentence := second.OverTime[0].SincePrevious
-	expectMentions(t, sentence, "Since experiment 1", "fell from 3.0× to 2.0× in writes")
+	expectMentions(t, sentence, "alpha's writes rose by 50 %")
+	whole := readOverTime(t, first.archive, "history").OverTime[0].Headline
+	if whole+"." != sentence {
+		t.Errorf("the suite ends with %q, and history begins with %q", sentence, whole)
+	}
 	if out := string(archiveOutput(t, first.archive, "report", "2")); !strings.HasSuffix(out, sentence+"\n") {
 		t.Errorf("the answer does not end with %q:\n%s", sentence, out)
 	}

@@ -161,7 +161,8 @@ func (p *progress) Looked(runs []experiment.Run) {
 func (p *progress) RunEnded(run experiment.Run, id int64, state record.State, took time.Duration, failure error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	now, left := time.Now(), ""
+	now := time.Now()
+	left := ""
 	last := p.timeLeft.end(now, state == record.Complete)
 	if last {
 		p.status("")

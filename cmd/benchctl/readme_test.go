@@ -22,8 +22,8 @@ func screenOf(t *testing.T, file string, args ...string) string {
 	return string(archiveOutputWith(t, map[string]string{"COLUMNS": strconv.Itoa(usualWidth)}, file, args...))
 }
 
-// The archive is that of the README's experiment, without its samples and the per-second results of its
-// warm-ups and servers. Replace it whenever that experiment is run again.
+// The archive has the two comparisons of guides/history.md and the README's sizing. It is pruned, and has per-second
+// results only for the second comparison. Replace it whenever these experiments are run again.
 func TestPagesQuoteTheirArchives(t *testing.T) {
 	t.Parallel()
 	printed := screenOf(t, unpackArchive(t, "etcd-zookeeper.db.gz"), "report")
@@ -39,9 +39,11 @@ func TestTheGuideQuotesRealOutput(t *testing.T) {
 	t.Parallel()
 	collapse := func(text string) string { return strings.Join(strings.Fields(text), " ") }
 	for _, c := range []struct{ page, archive, command string }{
-		{"start.md", "etcd-zookeeper.db.gz", "report"},
-		{"trust.md", "readme.db.gz", "report"},
-		{"hardware.md", "readme.db.gz", "report"},
+		{"start.md", "etcd-zookeeper.db.gz", "report 2"},
+		{"history.md", "etcd-zookeeper.db.gz", "history workload:put-then-get"},
+		{"sizing.md", "etcd-zookeeper.db.gz", "report 3"},
+		{"trust.md", "readme.db.gz", "report last"},
+		{"hardware.md", "readme.db.gz", "report last"},
 	} {
 		t.Run(c.page, func(t *testing.T) {
 			printed := screenOf(t, unpackArchive(t, c.archive), strings.Fields(c.command)...)
@@ -55,21 +57,6 @@ func TestTheGuideQuotesRealOutput(t *testing.T) {
 				}
 			}
 		})
-	}
-}
-
-// The guide's experiment is judged from its samples, which are too large to keep. sizing.db.gz holds the
-// same command with sizing@1, in which the operations of each second are summed over all threads.
-func TestTheSizingGuideQuotesTheColumnsAndTheRecommendation(t *testing.T) {
-	t.Parallel()
-	printed := screenOf(t, unpackArchive(t, "sizing.db.gz"), "report")
-	for _, part := range []string{`(?m)^store +nodes .*`, `Recommended: [^.]+`} {
-		find := func(text string) string {
-			return strings.Join(strings.Fields(regexp.MustCompile(part).FindString(text)), " ")
-		}
-		if quoted := find(page(t, "guides/sizing.md")); quoted == "" || quoted != find(printed) {
-			t.Errorf("the guide quotes %q, and the report is:\n%s", quoted, printed)
-		}
 	}
 }
 
@@ -103,7 +90,7 @@ func TestAReportAndPlotDrawTheSameSlide(t *testing.T) {
 }
 
 // unpackArchive returns the path of a copy of an archive in testdata, which may be compressed.
-func unpackArchive(t *testing.T, name string) string {
+func unpackArchive(t testing.TB, name string) string {
 	t.Helper()
 	original, err := os.Open(filepath.Join("testdata", name))
 	orFatal(t, err)
@@ -125,7 +112,7 @@ func TestThreeRoundsOfAnArchiveGiveLeadsWithoutACaution(t *testing.T) {
 	archive := unpackArchive(t, "compare-stores-2.db.gz")
 	runs, _ := queryRows(t, archive, "select group_concat(id) from runs where repeat < 3")[0][0].(string)
 	screen := screenOf(t, archive, "report", "run:"+runs)
-	expectMentions(t, screen, "Geometric means of 3 runs", "confidence intervals", "zookeeper leads", "sequential reads", "shared cores")
+	expectMentions(t, screen, "Geometric means of 3 runs", "confidence intervals", "zookeeper leads", "shared 2 cores")
 	if strings.Contains(screen, "too few") || strings.Contains(screen, "±") {
 		t.Errorf("the leads have intervals, but the screen is:\n%s", screen)
 	}

@@ -50,11 +50,12 @@ func TestREADMEFromTopToBottom(t *testing.T) {
 	t.Parallel()
 	testenv.Slow(t)
 	drivertest.Needs(t, zookeeper.Driver())
+	testenv.NeedProgram(t, testenv.Etcd, "/usr/bin/etcd")
 	needNamespaces(t)
 	needSeccomp(t)
 	text := page(t, "../README.md")
-	// One cluster size saves time, Debian's etcd may be missing, and the tests have a plugin named mystore already.
-	adapt := strings.NewReplacer("--nodes 3,5", "--nodes 3", "mystore", "another", "--option etcd.binary=/usr/bin/etcd", "--nodes 3 --threads 64")
+	// One setup saves time, and the tests have a plugin named mystore already.
+	adapt := strings.NewReplacer("--nodes 3,5", "--nodes 3", "mystore", "another", "etcd/old,etcd", "etcd/old,etcd --nodes 3 --threads 64")
 	var lines []string
 	for _, d := range commandLines("README.md", text) {
 		lines = append(lines, adapt.Replace(d.line))

@@ -29,10 +29,11 @@ func (a *app) reportCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "report [SELECT] [-o DIR]",
 		Short: "Print a comparison of runs, or write a report for a design review",
-		Long: `Print a conclusion and a table for each workload, followed by the most severe
-warnings. With -o, write a report with rankings and charts to a directory, as a
-single HTML file and as Markdown. A comparison of stores, node counts or thread
-counts also gets slides, in DIR/slides, and a sizing gets its three.
+		Long: `Print one table that sets the stores side by side, from the newest execution of
+compare-stores and the newest sizing. For other runs, or if SELECT picks one
+experiment, print a conclusion and a table for each workload, followed by the
+most severe warnings. With -o, write a report with slides and an appendix to a
+directory, as a single HTML file and as Markdown.
 
 SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all complete runs.`,
 		Example: `  benchctl report
@@ -69,6 +70,7 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 				return usagef("--metric needs -o: to compare metrics in the terminal, use `benchctl compare`")
 			}
 			q := results.Query{Selection: expression, Contrast: output != "", Versus: versus, Require: require, OverTime: true}
+			q.Review = true
 			if q.Criteria, err = criteriaOf(margin); err != nil {
 				return err
 			}
@@ -86,6 +88,9 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 			case output != "":
 				err = a.writeReport(cmd.Context(), from, output, title, margin, q, r)
 			default:
+				if !asJSON && len(args) > 0 && len(r.SelectedOf()) == 1 { // the user has asked for one experiment's own answer
+					r.Review = nil
+				}
 				err = a.printReport(r, asJSON)
 			}
 			if err != nil {

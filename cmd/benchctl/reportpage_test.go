@@ -331,7 +331,7 @@ func expectOnFirstScreen(ctx context.Context, t *testing.T, selectors ...string)
 	t.Helper()
 	const visible = `(all => all.length > 0 && all.every(e => e.getBoundingClientRect().bottom <= innerHeight))`
 	for _, part := range selectors {
-		if !evaluated[bool](ctx, t, visible+`([...document.querySelectorAll("#summary `+part+`")])`) {
+		if !evaluated[bool](ctx, t, visible+`([...document.querySelectorAll(":is(#summary, #review) `+part+`")])`) {
 			t.Errorf("%s is not on the first screen", part)
 		}
 	}
@@ -361,14 +361,23 @@ func TestReportLayoutInABrowser(t *testing.T) {
 		archiveOutput(t, unpackArchive(t, "etcd-zookeeper.db.gz"), "report", "-o", dir)
 		open(t, "laptop", "file://"+filepath.Join(dir, "index.html"))
 		orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(1280, 720)))
-		expectOnFirstScreen(ctx, t, ".on-topic", ".ranking table", ".opening + .slide .light text:first-of-type")
+		expectOnFirstScreen(ctx, t, ".finding", ".scorecard tbody:first-of-type")
 		const visible = `[...document.querySelectorAll("figure")].filter(f => f.checkVisibility()).length`
-		slides := evaluated[float64](ctx, t, `document.querySelectorAll(".slide").length`)
-		if shown := evaluated[float64](ctx, t, visible); shown != slides {
+		slides := evaluated[float64](ctx, t, `document.querySelectorAll("main > section figure").length`)
+		shown := evaluated[float64](ctx, t, visible)
+		if shown != slides || slides < 7 {
 			t.Errorf("%v charts are in view, want only the %v slides", shown, slides)
 		}
-		if shown := evaluated[float64](ctx, t, `document.querySelector(".folded > summary").click(); `+visible); shown != slides+1 {
-			t.Errorf("%v charts are in view after a click on a title, want %v", shown, slides+1)
+		orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(390, 800)))
+		keepPicture(ctx, t, "layout-phone")
+		const cutOff = `[...document.querySelectorAll("html, main > section .chart, #review .scorecard > div")].filter(e => e.scrollWidth > e.clientWidth + 1).map(e => e.className)`
+		for _, class := range evaluated[[]string](ctx, t, cutOff) {
+			t.Errorf("a phone cuts off an element of the class %q", class)
+		}
+		orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(1280, 720)))
+		shown = evaluated[float64](ctx, t, `document.querySelector("#appendix > summary").click(); `+visible)
+		if shown <= slides {
+			t.Errorf("%v charts are in view after a click on the appendix, want more than %v", shown, slides)
 		}
 		expectTablesFit(ctx, t)
 	})

@@ -21,6 +21,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/benchctl/benchctl/core/archive/internal/quantiles"
 	"github.com/benchctl/benchctl/core/archive/internal/rowbatch"
 	"github.com/benchctl/benchctl/core/archive/internal/samplestable"
 	"github.com/benchctl/benchctl/core/record"
@@ -76,8 +77,10 @@ func Open(ctx context.Context, path string) (*Archive, error) {
 	return a, nil
 }
 
-// registerTables adds the virtual tables to every connection opened afterwards.
-func registerTables() error { return errors.Join(samplestable.Register(), rowbatch.Register()) }
+// registerTables adds the virtual tables and the aggregates in C to every connection opened afterwards.
+func registerTables() error {
+	return errors.Join(samplestable.Register(), rowbatch.Register(), quantiles.Register())
+}
 
 func openWriter(ctx context.Context, path string) (*Archive, error) {
 	if err := registerTables(); err != nil {

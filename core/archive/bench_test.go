@@ -93,9 +93,13 @@ func BenchmarkScan(b *testing.B) {
 		total += len(samples)
 	}
 	for name, query := range map[string]string{
-		"chunks":  "select max(latency_ns) + count(*) from samples where run_id = ?",
-		"samples": "select max(latency_ns) + count(*) from main.samples where run_id = ?",
-		"filter":  "select count(*) from samples where run_id = ? and op = 'get' and status = 'ok' and latency_ns > 1000000",
+		"chunks":     "select max(latency_ns) + count(*) from samples where run_id = ?",
+		"samples":    "select max(latency_ns) + count(*) from main.samples where run_id = ?",
+		"avg":        "select cast(avg(latency_ns) as integer) from main.samples where run_id = ?",
+		"percentile": "select percentile(latency_ns, 99) from main.samples where run_id = ?",
+		"median":     "select cast(median(latency_ns) as integer) from main.samples where run_id = ?",
+		"stddev":     "select cast(stddev(latency_ns) as integer) from main.samples where run_id = ?",
+		"filter":     "select count(*) from samples where run_id = ? and op = 'get' and status = 'ok' and latency_ns > 1000000",
 	} {
 		b.Run("sql "+name, func(b *testing.B) {
 			for b.Loop() {

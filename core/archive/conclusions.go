@@ -53,7 +53,7 @@ var leadTable = table[derived.Lead]{"leads", append(sourceColumns(func(l *derive
 	{"incomparable", func(l *derived.Lead) any { return &l.Incomparable }},
 }...)}
 
-var sizingTable = table[derived.Sizing]{"sizings", append(sourceColumns(func(s *derived.Sizing) *derived.Source { return &s.Source }), []column[derived.Sizing]{
+var sizingTable = table[derived.Sizing]{"sizings", slices.Concat(sourceColumns(func(s *derived.Sizing) *derived.Source { return &s.Source }), []column[derived.Sizing]{
 	{"candidate", func(s *derived.Sizing) any { return &s.Candidate }},
 	{"store", func(s *derived.Sizing) any { return &s.Store }},
 	{"version", func(s *derived.Sizing) any { return optional[string]{at: &s.Version} }},
@@ -67,7 +67,38 @@ var sizingTable = table[derived.Sizing]{"sizings", append(sourceColumns(func(s *
 	{"crash_at_least", func(s *derived.Sizing) any { return &s.Crash.AtLeast }},
 	{"silence_outage_ns", func(s *derived.Sizing) any { return &s.Silence.Duration }},
 	{"silence_at_least", func(s *derived.Sizing) any { return &s.Silence.AtLeast }},
-}...)}
+}, sizingClientColumns)}
+
+// sizingClientColumns are those that schema 21 added.
+var sizingClientColumns = slices.Concat(
+	[]column[derived.Sizing]{
+		{"targets", func(s *derived.Sizing) any { return optional[string]{at: &s.Targets} }},
+		{"library", func(s *derived.Sizing) any { return optional[string]{at: &s.Library} }},
+		{"remedy", func(s *derived.Sizing) any { return optional[string]{at: &s.Remedy} }},
+		{"packets_dropped", func(s *derived.Sizing) any { return &s.PacketsDropped }},
+	},
+	clientColumns("crash_clients", func(s *derived.Sizing) *derived.Clients { return &s.Crash.Clients }),
+	clientColumns("crash_remedy", func(s *derived.Sizing) *derived.Clients { return &s.Crash.Remedied }),
+	clientColumns("silence_clients", func(s *derived.Sizing) *derived.Clients { return &s.Silence.Clients }),
+	clientColumns("silence_remedy", func(s *derived.Sizing) *derived.Clients { return &s.Silence.Remedied }),
+)
+
+func clientColumns(prefix string, of func(*derived.Sizing) *derived.Clients) []column[derived.Sizing] {
+	return []column[derived.Sizing]{
+		{prefix + "_back_ns", func(s *derived.Sizing) any { return &of(s).Back }},
+		{prefix + "_at_least", func(s *derived.Sizing) any { return &of(s).AtLeast }},
+		{prefix + "_failed", func(s *derived.Sizing) any { return &of(s).Failed }},
+		{prefix + "_members_lost", func(s *derived.Sizing) any { return &of(s).MembersLost }},
+	}
+}
+
+// asNull defines columns for the readers of an older schema.
+func asNull[T any](columns []column[T]) (expressions []string) {
+	for _, c := range columns {
+		expressions = append(expressions, "null as "+c.name)
+	}
+	return expressions
+}
 
 // A fingerprint changes when a run is added, ends or is removed, and when the plan is extended. A prune keeps it.
 const underivedQuery = `

@@ -163,11 +163,12 @@ var since = withRunColumns([]addition{
 	}, map[string]string{"phase_values": phaseValueTable.names()}},
 	{17, nil, map[string]string{"acceptances": acceptanceTable.names()}},
 	{19, nil, map[string]string{"evidence": evidenceTable.names()}},
+	{21, map[string][]string{"sizings": asNull(sizingClientColumns)}, nil},
 })
 
 // born maps a table to the schema version that created it. It lists only tables that
 // gained columns in a later version.
-var born = map[string]int64{"faults": 8, "hosts": 9}
+var born = map[string]int64{"faults": 8, "hosts": 9, "sizings": derivedSchema}
 
 // uidOf returns an SQL expression for the uid that migration 4 assigns to a row, so that
 // the row has the same uid before and after the upgrade.
@@ -190,7 +191,7 @@ func showCurrent(c *sqlite3.SQLiteConn) error {
 			continue
 		}
 		for table, columns := range s.columns {
-			if born[table] <= version { // otherwise the table is created with all its columns
+			if born[table] <= version { // otherwise the table is absent, or is created with all its columns
 				added[table] = append(added[table], columns...)
 			}
 		}

@@ -140,6 +140,9 @@ func checkSchema(ctx context.Context, db *sql.DB, version int64) error {
 	var args []any
 	for _, s := range since {
 		for table, columns := range s.columns {
+			if born[table] > version { // the name may belong to the user
+				continue
+			}
 			name := columns[0][strings.LastIndexByte(columns[0], ' ')+1:]
 			query = append(query, "select ?, ?, count(*) from pragma_table_info(?, 'main') where name = ?")
 			args = append(args, s.schema, table, table, name)

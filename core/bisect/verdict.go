@@ -120,7 +120,8 @@ func (s *search) judge(ctx context.Context, baseline int, runs []int64) (verdict
 		gate = criteria.Gate(all)
 	}
 	attempts := c.Attempts(0)
-	v := verdict{status: comparison.Judgement{Comparison: c, Gate: gate, Attempts: attempts}.Verdict().Status, regressions: gate.With(comparison.GateRegressed)}
+	judged := comparison.Judgement{Comparison: c, Gate: gate, Attempts: attempts}.Verdict()
+	v := verdict{status: judged.Status, regressions: gate.With(comparison.GateRegressed)}
 	for _, r := range v.regressions {
 		v.causes = append(v.causes, r.String())
 	}

@@ -23,6 +23,9 @@ func (f Figure) description() string {
 	add("", f.Conditions...)
 	conditions := strings.Join(f.Conditions, separator)
 	add("", slices.DeleteFunc(slices.Clone(f.SlideFooter), func(fact string) bool { return strings.Contains(conditions, fact) })...)
+	for _, row := range f.Table {
+		add("", strings.Trim(strings.Join(row, ", "), ", "))
+	}
 	var panels, names []string
 	labels := numbering{}
 	for _, p := range f.Panels {

@@ -14,6 +14,7 @@ package chart
 import (
 	"errors"
 	"fmt"
+	"image"
 	"io"
 	"path/filepath"
 	"slices"
@@ -43,18 +44,20 @@ type Figure struct {
 	Conditions []string
 	Series     []Series // in legend order
 	Panels     []Panel
-	Tables     []Values // condensed tables for marks that have too many values to list
-	Columns    int      // panels per row; 0 means automatic
-	XLabel     string   // shared by all panels
-	Notes      []string // explanations of the marks
-	Caption    []string // describes the underlying data
-	Missing    []string // the data that could not be shown, and why
-	Warnings   []string // the caveats that could change the finding, the most severe first; drawn in red
-	Caveats    []string // all other caveats, the most important first; drawn in grey
+	// Table is drawn in place of panels. Its first row names the columns, and a row of one cell names a group.
+	Table    [][]string
+	Tables   []Values // condensed tables for marks that have too many values to list
+	Columns  int      // panels per row; 0 means automatic
+	XLabel   string   // shared by all panels
+	Notes    []string // explanations of the marks
+	Caption  []string // describes the underlying data
+	Missing  []string // the data that could not be shown, and why
+	Warnings []string // the caveats that could change the finding, the most severe first; drawn in red
+	Caveats  []string // all other caveats, the most important first; drawn in grey
 
 	// SlideFooter, if set, makes the figure a slide: its bars use the width of their panels, and its
 	// footer is short. It begins with these facts, the most important first, in place of Conditions. They
-	// take up to two lines, and no warning displaces them. The last line has the first warning, and as
+	// take one line in the slide preset, and otherwise up to two. The last line has the first warning, and as
 	// much of Missing, the remaining facts, Notes and Caveats as fits. It ends with the number of omitted
 	// texts, or else with the first caption.
 	SlideFooter []string
@@ -145,7 +148,7 @@ func (f Figure) Render(w io.Writer, format Format, theme Theme) error {
 		if err := sections.paint(shapingCanvas{canvas}); err != nil {
 			return err
 		}
-		return writePNG(w, canvas, f)
+		return writePNG(w, canvas.Image().(*image.RGBA), f)
 	case PDF:
 		canvas := newPDF(theme)
 		if err := sections.paint(canvas); err != nil {
@@ -167,6 +170,10 @@ var ErrSmall = errors.New("too small")
 
 // paint draws the figure, or fails if it does not fit.
 func (f Figure) paint(canvas draw.Canvas, theme Theme) error {
+	if f.Table != nil {
+		f.paintTable(canvas, theme)
+		return nil
+	}
 	a := f.arranged(canvas, theme)
 	// Drawing hundreds of panels is slow, so check the size of the tiles before drawing.
 	tiles := make([]vg.Rectangle, len(a.tiles))
@@ -192,7 +199,7 @@ func (f Figure) cramped(insides []vg.Rectangle, theme Theme) error {
 }
 
 func (f Figure) drawable() bool {
-	return slices.ContainsFunc(f.Panels, func(p Panel) bool { return !p.span().empty })
+	return f.Table != nil || slices.ContainsFunc(f.Panels, func(p Panel) bool { return !p.span().empty })
 }
 
 // withoutEmptyPanels drops the panels that have no value, unless nothing can be drawn at all.

@@ -37,6 +37,9 @@ func (f Figure) arranged(c draw.Canvas, theme Theme) arrangement {
 	width := area.Size().X
 	f = f.multiplied(theme, width).withoutEmptyPanels()
 	theme.wideBars = len(f.SlideFooter) > 0
+	if theme.wideBars && theme.shrinks {
+		f = f.withOneLineBelowTitle(theme, width)
+	}
 	a := arrangement{Figure: f, theme: theme, area: area}
 	a.theme.Title, a.title = fittedTitle(theme.Title, f.Title, width)
 	if f.ListFindings {
@@ -46,9 +49,7 @@ func (f Figure) arranged(c draw.Canvas, theme Theme) arrangement {
 			a.found = append(a.found, wrapped(a.foundStyle, finding, width, 2)...)
 		}
 	} else if len(f.Findings) > 0 {
-		style := theme.Label
-		style.Font.Size = theme.Title.Font.Size * 0.78
-		a.foundStyle, a.found = fitted(style, strings.Join(f.Findings, " "), width)
+		a.foundStyle, a.found = fitted(findingStyle(theme), strings.Join(f.Findings, " "), width)
 	}
 	a.theme.Subtitle, a.said = fitted(theme.Subtitle, f.Subtitle, width)
 	a.key = heading{}
@@ -67,6 +68,12 @@ func (f Figure) arranged(c draw.Canvas, theme Theme) arrangement {
 		return direct
 	}
 	return a
+}
+
+func findingStyle(theme Theme) draw.TextStyle {
+	style := theme.Label
+	style.Font.Size = theme.Title.Font.Size * 0.78
+	return style
 }
 
 // lineHigh is the line height as a multiple of the font size.

@@ -131,7 +131,16 @@ func (f Figure) bySeries() []subfigure {
 	if fits || len(f.Panels) == 0 || f.Panels[0].labelsRows() || f.ownHues() {
 		return []subfigure{{Figure: f}}
 	}
-	by, groups, cut := groupSeries(f.Series)
+	compared := f.titledStores()
+	by, groups, cut := groupSeries(f.Series, compared)
+	if len(compared) > 1 { // the first picture has the setup that the title names
+		isTitled := func(group []int) bool {
+			name, _ := f.Series[group[0]].split(by)
+			return !slices.ContainsFunc(strings.Split(name, ", "), func(word string) bool { return !strings.Contains(f.Title, word) })
+		}
+		titled := slices.DeleteFunc(slices.Clone(groups), func(group []int) bool { return !isTitled(group) })
+		groups = append(titled, slices.DeleteFunc(groups, isTitled)...)
+	}
 	together := max(mostPanels/len(f.Panels), 1)
 	if cut { // the groups have no distinct names
 		together = 1
@@ -153,6 +162,17 @@ func (f Figure) bySeries() []subfigure {
 		parts = append(parts, part)
 	}
 	return parts
+}
+
+// titledStores returns the stores that the title names.
+func (f Figure) titledStores() (stores []string) {
+	words := strings.FieldsFunc(f.Title, func(r rune) bool { return strings.ContainsRune(" ,;:()'", r) })
+	for _, s := range f.Series {
+		if slices.Contains(words, s.Store) && !slices.Contains(stores, s.Store) {
+			stores = append(stores, s.Store)
+		}
+	}
+	return stores
 }
 
 // rescale fits the y axes to the figure's own values. Panels that share a range keep sharing it.
@@ -248,8 +268,9 @@ func (p Panel) withSeries(series []int) Panel {
 }
 
 // groupSeries divides series into few groups that each fit a panel. It groups them by the words
-// at the indexes `by`, and reports whether it also had to cut groups that were too large.
-func groupSeries(series []Series) (by []int, groups [][]int, cut bool) {
+// at the indexes `by`, and reports whether it also had to cut groups that were too large. It keeps
+// the `compared` stores together if it can.
+func groupSeries(series []Series, compared []string) (by []int, groups [][]int, cut bool) {
 	words := dividing(series)
 	candidates := [][]int{nil, words}
 	for i, word := range words {
@@ -280,6 +301,12 @@ func groupSeries(series []Series) (by []int, groups [][]int, cut bool) {
 		}
 		if slices.ContainsFunc(fitting, func(group []int) bool { return sharesHues(chosen(series, group)) }) {
 			cost = 2*cost + 1
+		}
+		lacks := func(store string) bool {
+			return !slices.ContainsFunc(chosen(series, fitting[0]), func(s Series) bool { return s.Store == store })
+		}
+		if len(compared) > 1 && (isCut || slices.ContainsFunc(compared, lacks)) {
+			cost += 8 * len(series)
 		}
 		if groups == nil || cost < least {
 			by, groups, cut, least = candidate, fitting, isCut, cost

@@ -4,20 +4,17 @@ import (
 	"bytes"
 	"encoding/binary"
 	"hash/crc32"
+	"image"
 	"io"
 
+	"github.com/klauspost/compress/zlib"
 	"gonum.org/v1/plot/font"
 	"gonum.org/v1/plot/vg"
-	"gonum.org/v1/plot/vg/vgimg"
 )
 
 // A PNG (ISO/IEC 15948) is a signature followed by chunks. Each chunk has a length, a type,
-// content, and a checksum of the type and content. The first chunk is IHDR, with 13 bytes of
-// content.
-const (
-	pngSignature = "\x89PNG\r\n\x1a\n"
-	pngHeader    = len(pngSignature) + 4 + 4 + 13 + 4
-)
+// content, and a checksum of the type and content.
+const pngSignature = "\x89PNG\r\n\x1a\n"
 
 // keyword identifies the text chunk that holds a chart's provenance.
 const keyword = "benchctl"
@@ -25,36 +22,61 @@ const keyword = "benchctl"
 // shapingCanvas adds text in any script to an image canvas.
 type shapingCanvas struct{ vg.CanvasSizer }
 
-// FillString draws text.
+// FillString draws the outlines of the glyphs, which is faster than the canvas's own resampling of bitmaps.
 func (c shapingCanvas) FillString(face font.Face, at vg.Point, text string) {
-	if needsShaping(face, text) {
-		fillShaped(c, face, at, text)
-	} else {
-		c.CanvasSizer.FillString(face, at, text)
-	}
+	fillShaped(c, face, at, text)
 }
 
-// writePNG writes the image, inserting metadata text chunks after its header.
-func writePNG(w io.Writer, canvas vgimg.PngCanvas, f Figure) error {
-	var picture bytes.Buffer
-	if _, err := canvas.WriteTo(&picture); err != nil {
-		return err
-	}
+// writePNG writes an opaque image, with its metadata in text chunks. Package image/png would try five filters on
+// every row, which takes longer than drawing the chart. The difference from the row above suits charts well.
+func writePNG(w io.Writer, picture *image.RGBA, f Figure) error {
 	provenance, err := f.Provenance.json()
 	if err != nil {
 		return err
 	}
-	out := bytes.Clone(picture.Next(pngHeader))
-	for _, text := range [][2]string{{"Title", f.Title}, {"Description", f.description()}, {keyword, string(provenance)}} {
-		chunk := append([]byte("iTXt"), text[0]...)
-		chunk = append(chunk, 0, 0, 0, 0, 0) // uncompressed, with no language tag
-		chunk = append(chunk, text[1]...)
-		out = binary.BigEndian.AppendUint32(out, uint32(len(chunk)-4))
-		out = append(out, chunk...)
-		out = binary.BigEndian.AppendUint32(out, crc32.ChecksumIEEE(chunk))
+	pixels, err := compressPixels(picture)
+	if err != nil {
+		return err
 	}
-	_, err = w.Write(append(out, picture.Bytes()...))
+	header := binary.BigEndian.AppendUint32(nil, uint32(picture.Rect.Dx()))
+	header = binary.BigEndian.AppendUint32(header, uint32(picture.Rect.Dy()))
+	out := appendChunk([]byte(pngSignature), "IHDR", append(header, 8, 2, 0, 0, 0)) // 8 bits each of red, green and blue
+	for _, text := range [][2]string{{"Title", f.Title}, {"Description", f.description()}, {keyword, string(provenance)}} {
+		out = appendChunk(out, "iTXt", []byte(text[0]+"\x00\x00\x00\x00\x00"+text[1])) // uncompressed, with no language tag
+	}
+	out = appendChunk(out, "IDAT", pixels)
+	_, err = w.Write(appendChunk(out, "IEND", nil))
 	return err
+}
+
+func appendChunk(out []byte, kind string, content []byte) []byte {
+	out = binary.BigEndian.AppendUint32(out, uint32(len(content)))
+	start := len(out)
+	out = append(append(out, kind...), content...)
+	return binary.BigEndian.AppendUint32(out, crc32.ChecksumIEEE(out[start:]))
+}
+
+func compressPixels(picture *image.RGBA) ([]byte, error) {
+	const upFilter = 2
+	var compressed bytes.Buffer
+	z := zlib.NewWriter(&compressed)
+	width := picture.Rect.Dx()
+	above := make([]byte, 4*width)
+	line := make([]byte, 1+3*width)
+	line[0] = upFilter
+	for y := range picture.Rect.Dy() {
+		row := picture.Pix[y*picture.Stride:][:4*width]
+		for x := range width {
+			to, now, before := line[1+3*x:][:3], row[4*x:][:3], above[4*x:][:3]
+			to[0] = now[0] - before[0]
+			to[1] = now[1] - before[1]
+			to[2] = now[2] - before[2]
+		}
+		above = row
+		_, _ = z.Write(line) // Close returns the error
+	}
+	err := z.Close()
+	return compressed.Bytes(), err
 }
 
 // pngText finds the content of a text chunk by its keyword.

@@ -14,6 +14,8 @@ import (
 	"golang.org/x/text/width"
 	"gonum.org/v1/plot/font"
 	"gonum.org/v1/plot/vg"
+
+	"github.com/benchctl/benchctl/internal/values/memo"
 )
 
 // em is the size at which text is shaped. The results are scaled to the font's size.
@@ -142,6 +144,18 @@ func inPoints(distance fixed.Int26_6, face font.Face) vg.Length {
 
 // textWidth returns the width of a line in any script.
 func textWidth(face font.Face, text string) vg.Length {
+	return widths.Get(textInFont{face.Font, text}, func() vg.Length { return measureText(face, text) })
+}
+
+type textInFont struct {
+	font font.Font
+	text string
+}
+
+// widths saves time because a layout measures each text many times.
+var widths memo.Table[textInFont, vg.Length]
+
+func measureText(face font.Face, text string) vg.Length {
 	if !needsShaping(face, text) {
 		return face.Width(text)
 	}

@@ -33,13 +33,13 @@ func (l *textLine) add(alternatives ...string) bool {
 }
 
 // slideFooter lays out the lines that [Figure.SlideFooter] describes. The facts share their second line
-// with the other texts, unless one of them would then be omitted.
+// with the other texts. Outside the slide preset, they get it to themselves if one would be omitted.
 func (f Figure) slideFooter(theme Theme, width vg.Length) footer {
 	first, overflow := fillLine(theme, width, f.SlideFooter)
 	c := f.closingLine(theme, width, overflow)
 	c.above = []string{first}
 	isOmitted := func(fact string) bool { return !strings.Contains(c.notes, fact) }
-	if !slices.ContainsFunc(overflow, isOmitted) {
+	if theme.shrinks || !slices.ContainsFunc(overflow, isOmitted) {
 		return c
 	}
 	second, overflow := fillLine(theme, width, overflow)
@@ -97,4 +97,37 @@ func (f Figure) lastSlideLine(theme Theme, width vg.Length, facts []string) (c f
 	}
 	c.notes = line.text
 	return c, omitted
+}
+
+// withOneLineBelowTitle keeps the findings that fit one line, or else the sentences of the subtitle that do. The
+// first is never cut. The rest moves to the footer, where a subtitle's first sentence is a fact because it names the conditions.
+func (f Figure) withOneLineBelowTitle(theme Theme, width vg.Length) Figure {
+	const leastScale = 0.85
+	var subtitle []string
+	for sentence := range strings.SplitSeq(strings.TrimSuffix(strings.TrimSpace(f.Subtitle), "."), ". ") {
+		if sentence != "" {
+			subtitle = append(subtitle, sentence+".")
+		}
+	}
+	fitting := func(style draw.TextStyle, texts []string) (n int) {
+		n = min(len(texts), 1)
+		for n < len(texts) && leastScale*style.Width(written(style, strings.Join(texts[:n+1], " "))) <= width {
+			n++
+		}
+		return n
+	}
+	found := fitting(findingStyle(theme), f.Findings)
+	said := 0
+	if found == 0 {
+		said = fitting(theme.Subtitle, subtitle)
+	}
+	f.Notes = slices.Concat(f.Findings[found:], subtitle[said:], f.Notes)
+	if found > 0 && len(subtitle) > 0 {
+		f.Notes = slices.Delete(f.Notes, len(f.Findings)-found, len(f.Findings)-found+1)
+		f.SlideFooter = slices.Insert(slices.Clone(f.SlideFooter), 1, strings.TrimSuffix(subtitle[0], "."))
+	}
+	f.Findings = f.Findings[:found]
+	f.ListFindings = false
+	f.Subtitle = strings.Join(subtitle[:said], " ")
+	return f
 }

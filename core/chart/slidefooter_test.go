@@ -34,10 +34,14 @@ func TestLawASlideFooterIsShortAndCountsItsOmissions(t *testing.T) {
 		if theme.Caption.Width(c.above[0]) > width || c.notes != "" && c.indent()+theme.Caption.Width(c.notes) > width {
 			t.Errorf("too wide: %q, %q, %q", c.above, c.warning, c.notes)
 		}
+		if theme.shrinks && len(c.above) > 1 {
+			t.Errorf("a slide has more than two lines: %q", c.above)
+		}
 		quiet := Figure{SlideFooter: f.SlideFooter}.footer(theme, width)
 		for _, fact := range f.SlideFooter {
 			shows := func(c footer) bool { return strings.Contains(strings.Join(c.above, "")+c.notes, fact) }
-			if len(quiet.above) == 1 && shows(quiet) && !shows(c) {
+			entitled := strings.Contains(quiet.above[0], fact) || !theme.shrinks && len(quiet.above) == 1 && shows(quiet)
+			if entitled && !shows(c) {
 				t.Errorf("the other texts displace %q", fact)
 			}
 		}

@@ -23,6 +23,9 @@ type section struct {
 
 // stacked puts a figure's pictures below each other, between one title and one footer.
 func (f Figure) stacked(theme Theme) stack {
+	if f.Table != nil {
+		return stack{{f, theme}}
+	}
 	var pictures []Figure
 	var names []string
 	if !f.limited && !theme.sized && !theme.Live {

@@ -39,6 +39,8 @@ type Comparison struct {
 	Targets []TargetResult `json:"targets,omitempty"`
 	// Verdict is set by package results if thresholds or targets apply to the runs.
 	Verdict *FinalVerdict `json:"verdict,omitempty"`
+	// Review is set by package results for a report, if the runs include the comparison suite or a sizing.
+	Review *Review `json:"review,omitempty"`
 	// OverTime says what changed between experiments. It is set by package results.
 	OverTime overtime.Answer `json:"over_time,omitzero"`
 

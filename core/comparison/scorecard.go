@@ -65,6 +65,8 @@ type ScorecardCell struct {
 	Best         bool `json:"best,omitempty"`
 	Tied         bool `json:"tied,omitempty"`
 	Inconclusive bool `json:"inconclusive,omitempty"`
+	// Lead is the factor by which the best cell of a review is ahead of the next, such as "1.9×".
+	Lead string `json:"lead,omitempty"`
 	// Incomparable is the reason why the cell cannot be ranked against the largest group
 	// of comparable cells in its row. See [Cell.Incomparable].
 	Incomparable string  `json:"incomparable,omitempty"`

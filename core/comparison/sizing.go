@@ -27,12 +27,16 @@ type Sizing struct {
 	Pooled bool `json:"pooled,omitempty"`
 	// FailureRepeats is how often a pooled experiment measures each failure of a leader; 0 means once.
 	FailureRepeats int `json:"-"`
+	// LeastRuns is the number of runs that measure the stated load of a pooled experiment; 0 means two.
+	LeastRuns int `json:"-"`
 	// Recommendation is set by [Sizing.Verdict], once the experiment has ended.
 	Recommendation string `json:"recommendation,omitempty"`
 
 	Details []string `json:"details,omitempty"` // what qualifies the results of single candidates
 	// Conditions says what the results depend on, such as the read mode and emulated hardware.
 	Conditions []string `json:"conditions,omitempty"`
+	// Emulated names the emulated disk and network of all candidates, if any.
+	Emulated string `json:"-"`
 	// Machines describes the hosts of the nodes and of the load. It is empty for a local experiment.
 	Machines string `json:"machines,omitempty"`
 	// Command repeats the experiment on remote hosts, if this machine was the limit or the load was
@@ -87,6 +91,7 @@ type Candidate struct {
 	targetedFailures []LeaderFailure // those to which a target applies
 	judgedFailures   []LeaderFailure // one for each run in Failover
 	failureRepeats   int
+	leastRuns        int
 	violated         bool
 	unusable         map[int]string // by position, why a failed run says nothing about the store
 }
@@ -200,7 +205,7 @@ func (c *Candidate) status() gate.Status {
 
 // search returns the candidate's state, in which the given positions can still be executed.
 func (c *Candidate) search(measures []CapacityMeasure, pending []int) headroom.Search {
-	search := headroom.Search{RunsLeft: len(pending), Pooled: c.pooled != nil}
+	search := headroom.Search{RunsLeft: len(pending), Pooled: c.pooled != nil, LeastRuns: c.leastRuns}
 	if c.Nodes > 1 && !c.failoverFatal {
 		search.FailoversLeft = headroom.FailoversLeft(len(c.Outages))
 	}
@@ -235,12 +240,19 @@ type SizingRun struct {
 	Silence   bool      // the leader goes silent
 }
 
-// Needed returns those of the pending runs that can still change the answer, in the plan's order.
+// Needed returns those of the pending runs that can still change the answer. Those of the smallest clusters
+// come first, so that their verdict is known early, and otherwise they have the plan's order.
 func (s *Sizing) Needed(isPending func(position int) bool) (needed []SizingRun) {
+	nodes := map[int]int{} // by position
 	for _, c := range s.Candidates {
-		needed = append(needed, c.needed(s.Measures, isPending)...)
+		for _, run := range c.needed(s.Measures, isPending) {
+			nodes[run.Position] = c.Nodes
+			needed = append(needed, run)
+		}
 	}
-	slices.SortFunc(needed, func(a, b SizingRun) int { return cmp.Compare(a.Position, b.Position) })
+	slices.SortFunc(needed, func(a, b SizingRun) int {
+		return cmp.Or(cmp.Compare(nodes[a.Position], nodes[b.Position]), cmp.Compare(a.Position, b.Position))
+	})
 	return needed
 }
 

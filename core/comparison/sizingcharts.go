@@ -34,7 +34,7 @@ func (s *Sizing) Headrooms() []string { return s.finding().Headrooms() }
 // If the clients were observed, it returns the finding about them, and the client settings that help.
 func (s *Sizing) Failovers() []string {
 	if found := s.failoverFinding(); len(found.Stores) > 0 {
-		return append([]string{found.Headline()}, found.Remedies()...)
+		return slices.DeleteFunc([]string{found.Headline(), found.Remedies()}, func(s string) bool { return s == "" })
 	}
 	var all Candidate
 	byStore := map[string][]Outage{}

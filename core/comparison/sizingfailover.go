@@ -50,6 +50,13 @@ type Outage struct {
 	Clients *ClientImpact `json:"clients,omitempty"`
 	// Library is nil unless the driver can open clients as the store's own library sets them up.
 	Library *LibraryImpact `json:"library,omitempty"`
+	// Remedied describes a second group of such clients, which have the library's remedy, or is nil.
+	Remedied *LibraryImpact `json:"library_with_remedy,omitempty"`
+	// PacketsDropped means that the silent leader ignored all packets, as a machine without power does.
+	// Otherwise it was a frozen process, whose kernel still acknowledged them.
+	PacketsDropped bool `json:"packets_dropped,omitempty"`
+	// LeaderAccepted means that such a frozen process is known to have accepted new connections too.
+	LeaderAccepted bool `json:"leader_accepted,omitempty"`
 	// SessionTimeout is that of the members' ephemeral keys, or 0 if it is not known.
 	SessionTimeout time.Duration `json:"session_timeout_ns,omitempty"`
 }
@@ -64,7 +71,9 @@ type LibraryImpact struct {
 	// --option that measure it, separated by spaces. Both are empty if the driver knows none, or if it is in use.
 	Remedy       string `json:"remedy,omitempty"`
 	RemedyOption string `json:"remedy_option,omitempty"`
-	// Back is the time from the failure until no more requests failed or stalled.
+	// Caveat says how applications may fare differently, such as with another library.
+	Caveat string `json:"caveat,omitempty"`
+	// Back is the time from the failure until the last request that failed or stalled was due.
 	Back time.Duration `json:"back_ns"`
 	// AtLeast means that the clients had not recovered when the observation ended, after Back.
 	AtLeast bool `json:"at_least,omitempty"`
@@ -81,7 +90,7 @@ type LibraryImpact struct {
 
 // ClientImpact describes what the clients of the stated load went through in one failover.
 type ClientImpact struct {
-	// Back is the time from the failure until no more requests failed or stalled.
+	// Back is the time from the failure until the last request that failed or stalled was due.
 	Back time.Duration `json:"back_ns"`
 	// AtLeast means that the clients did not recover while the old leader was down.
 	AtLeast bool          `json:"at_least,omitempty"`
@@ -133,8 +142,14 @@ func (j sizingJudge) noteFailover(c *Candidate, s sizingStep, run CapacityRun, t
 		}
 		library, measured := s.libraries[f.Number]
 		if measured && !s.fatal {
+			library.Correct(o.Duration)
 			o.Library = libraryImpact(library, limit)
+			o.LeaderAccepted = library.LeaderAccepted
 		}
+		if o.Library != nil && library.Remedied != nil {
+			o.Remedied = libraryImpact(*library.Remedied, limit)
+		}
+		o.PacketsDropped = f.Detail == sizing.PacketsDropped
 		o.SessionTimeout = cmp.Or(library.SessionTimeout, s.Setup.Duration(driver.OptionSessionTimeout))
 		c.Outages = append(c.Outages, o)
 	}
@@ -176,7 +191,7 @@ func (r *targetRun) clientImpact(f record.Fault, o Outage, limit time.Duration) 
 	}
 	clients := r.counted.Failovers[index]
 	impact := &ClientImpact{
-		Back:    min(max(clients.Disrupted, o.Duration), clients.Observed),
+		Back:    min(max(lastDisturbed(clients), o.Duration), clients.Observed),
 		AtLeast: o.AtLeast || clients.Disrupted > clients.Observed-load.FailoverStall,
 		Timeout: r.Setup.Timeout,
 		Failed:  clients.Failed,
@@ -198,6 +213,19 @@ func (r *targetRun) clientImpact(f record.Fault, o Outage, limit time.Duration) 
 		impact.MembersLost = new(int(lost))
 	}
 	return impact
+}
+
+// lastDisturbed returns the end of the last interval in which a request was due that failed or stalled.
+func lastDisturbed(clients evidence.Failover) (last time.Duration) {
+	for _, timeline := range [][]evidence.Outcomes{clients.Writes, clients.Reads} {
+		for i, requests := range timeline {
+			due, inTime := requests.CountInTime(int64(load.FailoverStall))
+			if inTime < due {
+				last = max(last, clients.First+time.Duration(i+1)*evidence.Interval)
+			}
+		}
+	}
+	return min(last, clients.Disrupted)
 }
 
 func servedShares(first time.Duration, timeline []evidence.Outcomes, limit time.Duration) (shares []ServedShare) {

@@ -47,6 +47,7 @@ func (s *Sizing) failoverFinding() (found finding.LeaderFailures) {
 
 func (c *Candidate) failures() finding.FailingStore {
 	store := finding.FailingStore{Name: c.storeAndSettings(), Crash: c.recovery(LeaderCrash), Silence: c.recovery(LeaderSilence)}
+	store.Survives = c.survivesFailure()
 	if store.Crash == nil && store.Silence == nil {
 		return store
 	}
@@ -76,22 +77,33 @@ func (c *Candidate) recovery(failure LeaderFailure) *finding.Recovery {
 		SessionTimeout: o.SessionTimeout,
 	}
 	for i, repeat := range c.Outages {
-		if l := repeat.Library; l != nil && repeat.Failure == failure {
-			r.Library = r.Library.Worse(&finding.Library{
-				Outage:       i,
-				Name:         l.Name,
-				Settings:     l.Settings,
-				Remedy:       l.Remedy,
-				RemedyOption: l.RemedyOption,
-				Back:         finding.Wait{Time: l.Back, AtLeast: l.AtLeast},
-				Requests:     l.Requests,
-				Failed:       l.Failed,
-				Members:      l.Members,
-				MembersLost:  l.MembersLost,
-			})
+		if repeat.Failure != failure {
+			continue
 		}
+		r.Library = r.Library.Worse(libraryFinding(i, repeat.Library))
+		r.Remedied = r.Remedied.Worse(libraryFinding(i, repeat.Remedied))
+		r.Frozen = r.Frozen || failure == LeaderSilence && !repeat.PacketsDropped
+		r.LeaderAccepted = r.LeaderAccepted || repeat.LeaderAccepted
 	}
 	return r
+}
+
+// libraryFinding converts the clients of one of a candidate's outages. They may be nil.
+func libraryFinding(outage int, l *LibraryImpact) *finding.Library {
+	if l == nil {
+		return nil
+	}
+	return &finding.Library{
+		Outage:      outage,
+		Name:        l.Name,
+		Settings:    l.Settings,
+		Remedy:      l.Remedy,
+		Caveat:      l.Caveat,
+		Back:        finding.Wait{Time: l.Back, AtLeast: l.AtLeast},
+		Failed:      l.Failed,
+		Members:     l.Members,
+		MembersLost: l.MembersLost,
+	}
 }
 
 // FailoverAdvice returns the sentences on the settings that govern the failovers of a pooled experiment.

@@ -41,6 +41,7 @@ type sizingStep struct {
 func (j sizingJudge) judgeCandidate(ctx context.Context, c *Candidate, runs []*targetRun) error {
 	c.unusable = map[int]string{}
 	c.failureRepeats = j.FailureRepeats
+	c.leastRuns = j.LeastRuns
 	if j.Pooled {
 		c.pooled = map[float64][]pooledRun{}
 	}

@@ -43,6 +43,7 @@ func libraryImpact(report failover.LibraryReport, limit time.Duration) *LibraryI
 		Settings:     report.Settings,
 		Remedy:       report.Remedy,
 		RemedyOption: report.RemedyOption,
+		Caveat:       report.Caveat,
 		Back:         report.Back,
 		AtLeast:      report.AtLeast,
 		Requests:     report.Requests,
@@ -53,7 +54,7 @@ func libraryImpact(report failover.LibraryReport, limit time.Duration) *LibraryI
 	var due, inTime float64 // in the latest second
 	for n, microseconds := range report.Latencies {
 		// A library takes its endpoints in turn, which would show as a ripple in shorter intervals.
-		seconds := (report.First + time.Duration(n)*report.Every).Seconds()
+		seconds := report.Due(n).Seconds()
 		at := time.Duration(math.Floor(seconds)) * time.Second
 		if at < timelineStart {
 			continue

@@ -11,6 +11,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
@@ -103,27 +104,9 @@ func (s *Sizing) finding() finding.Sizing {
 			MachineLimited: c.MachineLimited,
 			CloseAt:        closeAt,
 			PassedAbove:    passedAbove,
-			MissedAt:       orZero(c.MissedAt),
-			Failures:       c.failures(),
-			Usage:          c.usage(s.Latency()),
 		})
 	}
 	return found
-}
-
-// usage returns the latency and the resource usage at the stated load. Memory that an option reserves
-// says little about the store, so it counts as unknown.
-func (c *Candidate) usage(latency CapacityMeasure) []finding.Usage {
-	slowest, _ := c.Stated().Worst(latency)
-	cores, memory := orZero(c.Cores), orZero(c.Memory)
-	if len(c.runs) > 0 && c.runs[0].ReservedMemory() != "" {
-		memory = 0
-	}
-	return []finding.Usage{
-		{Name: latency.Name, Value: slowest, Text: latency.Format(slowest)},
-		{Name: "memory", Value: memory, Text: format.Size(int64(memory))},
-		{Name: "CPU", Value: cores, Text: fmt.Sprintf("%.2f cores", cores)},
-	}
 }
 
 // passAboveClose returns the first multiple from the stated load on that is too close to call, and the highest
@@ -218,6 +201,8 @@ func (s *Sizing) describe(definitions map[string]*workload.Definition) {
 		s.Conditions = []string{describeSizedLoad(runs, nil), describeSizedGuarantees(runs)}
 		s.briefLoad = describeSizedLoad(runs, defaultParams(definitions[runs[0].WorkloadSHA256]))
 		s.Machines = summarizeRemote(runs)
+		varying := slices.DeleteFunc(slices.Clone(latencyKeys), func(key string) bool { return !selection.Varies(runs, key) })
+		s.Emulated = sharedEmulation(runs[0], varying)
 	}
 	if s.RaisedWrites+s.RaisedReads > 0 {
 		s.Conditions = slices.Insert(s.Conditions, 0, finding.StateRaised(s.RaisedWrites, s.RaisedReads))

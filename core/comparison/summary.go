@@ -290,6 +290,7 @@ func (l *Workload) summary(d *Differences) *Summary {
 	}
 	s.conclude(l)
 	s.addLimits(l)
+	s.addMainLimit(l)
 	s.noteReservedMemory(l)
 	s.Waits = l.waits()
 	s.pickCaveats(l, caveats)
@@ -308,7 +309,7 @@ func (l *Workload) lostNodes() bool {
 
 // pickCaveats finds the warnings that affect the primary metric. The main caveat is the
 // caution that affects the most results. Cautions that the summary's sentences already
-// state are not candidates.
+// state are not candidates. Nor, if there is a main setup, are those that could not change its order.
 func (s *Summary) pickCaveats(l *Workload, caveats []Caveat) {
 	parts := l.AnsweringOf(l.primaryFigure())
 	if !s.Metric.fault {
@@ -322,7 +323,7 @@ func (s *Summary) pickCaveats(l *Workload, caveats []Caveat) {
 		switch {
 		case c.Severity == record.SeverityInvalid && c.reach(l, parts, record.SeverityInvalid) > 0:
 			s.Invalid = append(s.Invalid, c)
-		case !stated && warning.Weight(c.Severity) >= warning.Weight(record.SeverityCaution):
+		case !stated && s.threatensHeadline(l, c) && warning.Weight(c.Severity) >= warning.Weight(record.SeverityCaution):
 			if n := c.reach(l, parts, record.SeverityCaution); n > widest {
 				s.Caveat, widest = &c, n
 			}

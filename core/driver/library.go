@@ -26,8 +26,11 @@ type Library struct {
 	Settings string `json:"settings,omitempty"`
 	// Remedy is the setting that helps in a failover, in the library's own terms. RemedyOption holds the options
 	// that apply it, as store.name=value and separated by spaces. Both are empty if there is none, or if it is in use.
+	// A second group of clients is opened with these options, so they must concern only the client.
 	Remedy       string `json:"remedy,omitempty"`
 	RemedyOption string `json:"remedy_option,omitempty"`
+	// Caveat is a clause on how applications may fare differently, such as with another library.
+	Caveat string `json:"caveat,omitempty"`
 	// SessionTimeout is the timeout that the servers grant for [OptionSessionTimeout], or 0 without sessions.
 	SessionTimeout time.Duration `json:"session_timeout_ns,omitempty"`
 	// RenewalInterval is the time between two renewals of a lease, or 0 if every request renews the session.

@@ -176,5 +176,6 @@ func (r *Run) restore(earlier []Run, find func(ref string) (*workload.Definition
 }
 
 func (r Run) hasLoadOf(other Run) bool {
-	return r.definition == other.definition && maps.Equal(r.Params, other.Params) && r.MeasureFor == other.MeasureFor && r.ShortReads == other.ShortReads
+	sameLengths := r.MeasureFor == other.MeasureFor && r.ShortReads == other.ShortReads
+	return sameLengths && r.definition == other.definition && maps.Equal(r.Params, other.Params)
 }

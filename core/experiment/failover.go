@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/plugin/failover"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/sizing"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -39,6 +40,16 @@ func (f *faults) closeProbe(leader string) {
 	ctx, cancel := context.WithTimeout(f.running, probeTimeout)
 	defer cancel()
 	_ = f.probe(ctx, protocol.ProbeClosed, leader) // the outage is already measured
+}
+
+// dropPackets turns a paused leader into one without power, and returns the fault's detail. Where that is
+// impossible, the detail is empty, and the results speak of a frozen process.
+func (f *faults) dropPackets(leader string) string {
+	dropper, ok := f.store.cluster.(interface{ DropPackets(name string) error })
+	if !ok || dropper.DropPackets(leader) != nil {
+		return ""
+	}
+	return sizing.PacketsDropped
 }
 
 // awaitFailover archives the store's outage, and returns when the leader may come back. If the store has

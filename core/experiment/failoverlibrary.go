@@ -63,11 +63,21 @@ func (f *faults) observeLibrary(r record.Fault, outage time.Duration, storeBack 
 		return
 	}
 	report.Fault = r.Number
-	for _, text := range []*string{&report.Name, &report.Settings, &report.Remedy, &report.RemedyOption} {
-		*text = protocol.Line(*text)
+	sanitizeLibrary(&report.Library)
+	if report.Remedied != nil {
+		sanitizeLibrary(&report.Remedied.Library)
+	}
+	if report.RemedyError != "" {
+		f.warnOfLibrary(errors.New("with the remedy: " + protocol.Line(report.RemedyError)))
 	}
 	detail, _ := json.Marshal(report)                                                                   // it has only strings and numbers
 	_ = f.writer.Event(record.Event{At: r.Injected, Kind: metric.LibraryEvent, Detail: string(detail)}) // see RunWriter
+}
+
+func sanitizeLibrary(l *driver.Library) {
+	for _, text := range []*string{&l.Name, &l.Settings, &l.Remedy, &l.RemedyOption, &l.Caveat} {
+		*text = protocol.Line(*text)
+	}
 }
 
 func (f *faults) warnOfLibrary(err error) {

@@ -236,6 +236,9 @@ func (f *faults) injectInto(stage load.Stage, fault load.Fault, nodes []string) 
 	}
 	r.Stall = stalled(err == nil)
 	r.Nodes, r.Detail = affected, f.store.detail(fault, affected)
+	if err == nil && stage.Failover && fault.Do == load.Pause {
+		r.Detail = f.dropPackets(nodes[0])
+	}
 	switch {
 	case r.Unended:
 		r.Nodes, r.Stall = nodes, done-r.Injected

@@ -3,9 +3,7 @@ package experiment
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
@@ -14,11 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/values/errkind"
-	"github.com/benchctl/benchctl/internal/values/hint"
-	"github.com/benchctl/benchctl/internal/values/limits"
 	"github.com/benchctl/benchctl/internal/values/secret"
-	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // Terms are the settings shared by all runs of an experiment.
@@ -134,10 +128,11 @@ type Spec struct {
 	// The options in Setups stay as they are, and so do all read modes if FixedReads is set.
 	Fair       bool
 	FixedReads bool
-	// SizingPooled makes a sizing experiment judge the runs of each step together. Its first two runs then
-	// measure the stated load for at least SizingHold in all, unless the workload is given a duration.
+	// SizingPooled makes a sizing experiment judge the runs of each step together. Its first SizingRuns
+	// runs, or two, then measure the stated load for at least SizingHold in all, unless the workload is given a duration.
 	SizingPooled bool
 	SizingHold   time.Duration
+	SizingRuns   int
 	// BriefSingleNode measures single nodes only to show what replication costs: with the most threads,
 	// and after a brief warm-up. It applies if every store also has a larger cluster.
 	BriefSingleNode bool
@@ -298,92 +293,6 @@ var (
 	ErrOption    = errors.New("option for a store that is not in the experiment")
 	ErrHosts     = errors.New("unusable load generator hosts")
 )
-
-func (s Spec) check() error {
-	if len(s.Stores) == 0 {
-		return hint.With(hint.NameStore, errkind.Errorf(ErrNoStore, "no store is given"))
-	}
-	if err := checkNumber("repeats", hint.ChangeRepeat, s.Repeat, limits.Runs.Int()); err != nil {
-		return err
-	}
-	if err := s.checkDecided(); err != nil {
-		return err
-	}
-	for _, threads := range s.Threads {
-		if err := checkNumber("threads", hint.ChangeThreads, threads, protocol.MaxThreads); err != nil {
-			return err
-		}
-	}
-	for _, setup := range s.Setups {
-		if err := s.checkSetup(setup); err != nil {
-			return err
-		}
-	}
-	if err := s.checkWorkloads(); err != nil {
-		return err
-	}
-	if err := s.checkKind(); err != nil {
-		return err
-	}
-	if err := s.checkValues(); err != nil {
-		return err
-	}
-	return checkRunCount(s.size())
-}
-
-// checkKind rejects a spec that mixes kinds of experiment, or that its kind cannot execute.
-func (s Spec) checkKind() error {
-	return cmp.Or(s.toDesign().Fields().Check(), s.checkHeadline(), s.checkGate(), s.checkCapacity(), s.checkSizing())
-}
-
-func checkNumber(of string, remedy hint.Remedy, n, most int) error {
-	switch {
-	case n < 1:
-		return hint.With(remedy, errkind.Errorf(ErrNumber, "invalid number of %s %d: want at least 1", of, n))
-	case n > most:
-		return hint.With(remedy, errkind.Errorf(ErrNumber, "invalid number of %s %d: want at most %d", of, n, most))
-	}
-	return nil
-}
-
-func (s Spec) checkSetup(setup Setup) error {
-	for _, nodes := range setup.Nodes {
-		if err := checkNumber("nodes", hint.ChangeNodes, nodes, protocol.MaxNodes); err != nil {
-			return err
-		}
-	}
-	for _, store := range s.Stores {
-		if storename.Driver(store) != store && len(setup.Endpoints[store]) == 0 {
-			return errkind.Errorf(ErrEndpoints, "%s has no endpoints, but only an existing cluster can have a name", store)
-		}
-	}
-	for store, endpoints := range setup.Endpoints {
-		if err := CheckEndpoints(store, endpoints); err != nil {
-			return err
-		}
-		if !s.allowsOtherSizes() && !slices.Equal(setup.Nodes, []int{len(endpoints)}) {
-			return hint.With(hint.ChangeNodes, errkind.Errorf(ErrEndpoints, "store %s has %s, so the number of nodes must be %d", store, count(len(endpoints), "endpoint"), len(endpoints)))
-		}
-	}
-	if err := setup.checkDimensions(); err != nil {
-		return err
-	}
-	if err := setup.checkHardware(); err != nil {
-		return err
-	}
-	if err := setup.checkNetwork(); err != nil {
-		return err
-	}
-	for store := range setup.Options {
-		if !slices.Contains(s.Stores, store) {
-			return hint.With(hint.ChangeOption, errkind.Errorf(ErrOption, "an option is set for store %s, but the experiment uses only %s", store, strings.Join(s.Stores, ", ")))
-		}
-	}
-	if _, taken := s.Labels[selection.SetupLabel]; taken && setup.Name != "" {
-		return fmt.Errorf("the label %q is reserved for setup names such as %q: rename your label", selection.SetupLabel, setup.Name)
-	}
-	return nil
-}
 
 // size returns the number of runs before exclusions. It is a float because the product
 // could overflow an integer.

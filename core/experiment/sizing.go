@@ -15,6 +15,8 @@ import (
 // sizingRepeats is the most runs of a candidate, unless the file sets `repeat`.
 const sizingRepeats = 3
 
+const mostSizingRuns = 100
+
 // sizing reads the field of that name.
 func (p *reading) sizing(top map[string]yamlfile.Entry) {
 	p.Field(top, "sizing", func(e yamlfile.Entry) {
@@ -24,17 +26,18 @@ func (p *reading) sizing(top map[string]yamlfile.Entry) {
 			p.multiples(e)
 		}
 		if _, given := top["repeat"]; !given {
-			p.Repeat = sizingRepeats
+			p.Repeat = max(sizingRepeats, p.SizingRuns)
 		}
 	})
 }
 
 func (p *reading) sizingSettings(e yamlfile.Entry) {
-	fields := p.Fields(e.Value, "sizing", "multiples", "hold")
+	fields := p.Fields(e.Value, "sizing", "multiples", "hold", "runs")
 	p.SizingPooled = true
 	p.Sizing = []float64{sizing.Stated}
 	p.Field(fields, "multiples", p.multiples)
 	p.Field(fields, "hold", func(e yamlfile.Entry) { p.SizingHold = p.duration(e) })
+	p.Field(fields, "runs", func(e yamlfile.Entry) { p.SizingRuns = int(p.Whole(e, sizing.ConfirmingRuns, mostSizingRuns)) })
 }
 
 func (p *reading) multiples(e yamlfile.Entry) {

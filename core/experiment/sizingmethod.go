@@ -40,12 +40,13 @@ func (s Spec) fitMethod() (method sizing.Method, warnings []string, err error) {
 		return method, nil, err
 	}
 	w := s.Workloads[0]
-	sharing := sizing.Sharing(s.of(w).Repeat)
+	sharing := sizing.Sharing(s.of(w).Repeat, s.SizingRuns)
+	method.Runs = sharing
 	if w.Params["duration"] == nil {
 		method.Hold = s.SizingHold / time.Duration(sharing)
 	}
 	if s.SizingHold > 0 {
-		method.Failovers = sharing
+		method.Failovers = min(sharing, sizing.ConfirmingRuns)
 	}
 	first := runs[0]
 	method, shortages := target.FitMethod(method, first.load, first.Threads, sharing, s.targetsOf(first))

@@ -33,7 +33,7 @@ func (s *Server) read(r *http.Request, e *selection.Expression, ids []int64) (co
 	if err != nil {
 		return of, err
 	}
-	q := results.Query{Selection: e, IDs: ids, Needs: kinds.NeedsOf(kinds.All...), Contrast: of.by == "", Versus: of.base, Criteria: criteria, OverTime: true}
+	q := results.Query{Selection: e, IDs: ids, Needs: kinds.NeedsOf(kinds.All...), Contrast: of.by == "", Versus: of.base, Criteria: criteria, OverTime: true, Review: true}
 	if of.by != "" {
 		q.By = strings.Split(of.by, ",")
 	}

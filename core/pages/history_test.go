@@ -88,7 +88,7 @@ func TestHistoryPageListsTheChanges(t *testing.T) {
 			t.Errorf("the chart of %q has the title %q", c.Sentence, title)
 		}
 		downloads := linksOf(t, links[0], drawn)
-		svg := slices.IndexFunc(downloads, func(to *url.URL) bool { return to.Path == "/files/history.svg" })
+		svg := slices.IndexFunc(downloads, func(to *url.URL) bool { return to.Path == "/files/history.svg" && to.Query().Has("change") })
 		if svg < 0 || !strings.Contains(html.UnescapeString(visit(downloads[svg])), "<title>"+c.Sentence+"</title>") {
 			t.Errorf("no chart file has the title %q", c.Sentence)
 		}
@@ -149,7 +149,7 @@ func TestPagesSayWhatChanged(t *testing.T) {
 		body := get(h, "http://localhost"+path).Body.String()
 		_, first, _ := strings.Cut(body, "<section ")
 		first, _, _ = strings.Cut(first, "</section>")
-		if !strings.HasPrefix(first, `id="over-time"`) || !strings.Contains(first, "<svg") || !strings.Contains(first, "a 1.1</td>") || strings.Contains(body, `id="changes"`) {
+		if !strings.HasPrefix(first, `id="over-time"`) || !strings.Contains(first, "<svg") || !strings.Contains(first, "a ops/s: 1.1</th>") || strings.Contains(body, `id="changes"`) {
 			t.Errorf("%s starts with %.300s", path, first)
 		}
 	}

@@ -59,7 +59,7 @@ func (h History) document(limit func([]string) []string) (doc document.Document)
 	if h.RetireCommand != "" {
 		doc.Add(document.Paragraph("If the missing series are no longer measured on purpose, replace REASON and run:"), document.Command(h.RetireCommand))
 	}
-	tables := h.tablesOverTime()
+	tables := overtime.TablesOf(h.OverTime)
 	doc.Add(overTimeDocument(tables, true))
 	if h.isAnsweredBy(tables) {
 		return append(doc, optionalList(rankFurtherFindings, "Notes:", h.Notes))
@@ -83,17 +83,12 @@ func (h History) document(limit func([]string) []string) (doc document.Document)
 	return doc
 }
 
-// tablesOverTime omits the tables of one side whose series are long enough for the list of changes.
-func (h History) tablesOverTime() []*overtime.Table {
-	return slices.DeleteFunc(slices.Clone(overtime.TablesOf(h.OverTime)), (*overtime.Table).YieldsToSeries)
-}
-
-// headlineBelow returns the headline of the series, in words that do not deny a move of some tables.
+// headlineBelow returns the headline of the series, in words that do not deny a mark of some tables.
 func (h History) headlineBelow(tables []*overtime.Table) string {
-	moved := slices.ContainsFunc(tables, func(t *overtime.Table) bool { return len(t.Moves) > 0 })
+	moved := slices.ContainsFunc(tables, (*overtime.Table).Marked)
 	searched := slices.ContainsFunc(h.Series, isSearched)
-	if moved && searched && len(h.Changes)+len(h.Unconfirmed)+len(h.Recurring) == 0 {
-		return "The stricter search in each store's own series has not confirmed a change"
+	if moved && searched && len(h.Changes) == 0 {
+		return "The gate's stricter search in each series has not confirmed this yet"
 	}
 	return h.Headline
 }

@@ -81,12 +81,13 @@ var superscripts = [mostNotes - 1]string{"¹", "²", "³", "⁴"}
 
 // footnotes are the few notes that the terminal shows below its tables.
 type footnotes struct {
-	warnings []footnote
-	facts    []string
-	hidden   int
-	unshown  int // the hidden notes that are warnings
-	brevity  brevity
-	several  bool // there are several workloads
+	warnings  []footnote
+	facts     []string
+	hidden    int
+	unshown   int // the hidden notes that are warnings
+	brevity   brevity
+	several   bool // there are several workloads
+	oneCaveat bool // see keepOnly
 }
 
 // footnote is a warning with the results that it marks.
@@ -199,6 +200,23 @@ func (f *footnotes) setAside(main []string) {
 	}
 	for i, w := range f.warnings {
 		f.warnings[i].aside = w.caveats[0].Severity != record.SeverityInvalid && !slices.ContainsFunc(w.caveats, concernsMain)
+	}
+}
+
+// keepOnly leaves every note but the main caveat to the full output, and the findings on nodes and threads too.
+func (f *footnotes) keepOnly(main *comparison.Caveat) {
+	f.oneCaveat = true
+	f.brevity = withoutReplication
+	f.hidden += len(f.facts)
+	f.facts = nil
+	for i, w := range slices.Backward(f.warnings) {
+		if w.caveats[0].Severity != record.SeverityInvalid && (main == nil || w.caveats[0].Code != main.Code) {
+			f.omitWarning(i)
+		}
+	}
+	if main != nil && !slices.ContainsFunc(f.warnings, func(w footnote) bool { return w.caveats[0].Code == main.Code }) {
+		f.warnings = append(f.warnings, footnote{note: note{[]comparison.Caveat{*main}}})
+		f.unshown--
 	}
 }
 

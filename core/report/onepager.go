@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/execution/rerun"
 	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
@@ -113,7 +114,12 @@ func (p OnePager) invalidating() (notes []string) {
 
 // WriteText prints the report for a terminal.
 func (p OnePager) WriteText(w io.Writer) error {
-	return append(p.document(), sincePrevious(p.Comparison)).Write(w, document.Text)
+	doc := p.document()
+	v := p.verdict()
+	if v != nil && v.Sizing != nil {
+		doc = document.Document{briefSizing(v, "`"+rerun.LookClosely(v.Experiment)+"` shows all steps, clients and conditions")}
+	}
+	return append(doc, sincePrevious(p.Comparison)).Write(w, document.Text)
 }
 
 // WriteMarkdown prints the report as Markdown, for example for a pull request.

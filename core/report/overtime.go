@@ -16,13 +16,13 @@ import (
 
 // This file prints the tables that say what changed between experiments.
 
-// overTimeDocument returns the sentences and the table of each question. With `whole`, a table has all of
-// its rows wherever there is room. Of many tables, those without a change are reduced to their headline.
+// overTimeDocument returns the comparisons of each question, each below its sentence. With `whole`, a line for each
+// experiment follows. Of many tables, those without a mark are reduced to their sentence.
 func overTimeDocument(tables []*overtime.Table, whole bool) (doc document.Document) {
 	const mostInFull = 2
 	for i, t := range tables {
 		title := phrase.If(len(tables) > 1, t.Title()+": ")
-		if i >= mostInFull && len(t.Moves) == 0 && !t.OfSizings() {
+		if i >= mostInFull && !t.Marked() && !t.OfSizings() {
 			doc.Add(optional(rankFurtherFindings, document.Paragraph(title+t.Sentences[0])))
 			continue
 		}
@@ -30,16 +30,35 @@ func overTimeDocument(tables []*overtime.Table, whole bool) (doc document.Docume
 		if i > 0 {
 			rank = rankFurtherFindings
 		}
-		rows := optional(rank, overTimeBlock(t, notableRows(t)))
-		if whole {
-			rows = document.Optional{Rank: rank, Full: overTimeBlock(t, allRows(t)), Short: rows}
+		if len(t.Comparisons) == 0 {
+			sentences := document.Sentences(slices.Clone(t.Sentences))
+			sentences[0] = title + sentences[0]
+			doc.Add(optional(rankHeadline, sentences))
 		}
-		sentences := document.Sentences(slices.Clone(t.Sentences))
-		sentences[0] = title + sentences[0]
-		doc.Add(optional(rankHeadline, sentences), rows, optional(max(rank, rankFindings), document.Facts(t.Notes...)))
+		for n, o := range t.Comparisons {
+			sentence, table := rankHeadline, rank
+			if n > 0 {
+				sentence, table = rankFindings, rankFurtherFindings
+			}
+			doc.Add(optional(sentence, document.Paragraph(title+o.Sentence)), optional(table, oldAndNew{o, t}.block()))
+		}
+		if len(t.Comparisons) > 0 {
+			rank = max(rank, rankTable)
+		}
+		rows := optional(rank, overTimeBlock(t, notableRows(t)))
+		switch {
+		case whole && hasTimeline(t):
+			doc.Add(document.Optional{Rank: rank, Full: overTimeBlock(t, allRows(t)), Short: rows})
+		case len(t.Comparisons) == 0:
+			doc.Add(rows)
+		}
+		doc.Add(optional(rankFindings, document.Facts(t.Notes...)))
 	}
 	return doc
 }
+
+// hasTimeline reports whether a line for each experiment adds to the comparisons.
+func hasTimeline(t *overtime.Table) bool { return len(t.Rows) > 2 || len(t.Comparisons) == 0 }
 
 // overTimeOpening returns the tables that precede the conclusion about several experiments.
 func overTimeOpening(c *comparison.Comparison) document.Block {
@@ -65,9 +84,7 @@ func sincePrevious(c *comparison.Comparison) document.Block {
 		return nil
 	}
 	tables := overtime.TablesOf(c.OverTime)
-	i := slices.IndexFunc(tables, func(t *overtime.Table) bool {
-		return slices.ContainsFunc(t.Moves, func(m overtime.Move) bool { return m.Row == len(t.Rows)-1 })
-	})
+	i := slices.IndexFunc(tables, func(t *overtime.Table) bool { return t.Marked() && t.Comparisons[0].After == len(t.Rows)-1 })
 	t := tables[max(i, 0)]
 	return document.Paragraph(phrase.If(len(tables) > 1, t.Workload+": ") + t.SincePrevious)
 }
@@ -81,7 +98,7 @@ func allRows(t *overtime.Table) []int {
 }
 
 // notableRows returns all rows of a short table. Of a long one, it returns the first, the newest, and
-// those around the newest moves.
+// those of the newest comparisons.
 func notableRows(t *overtime.Table) []int {
 	const most, newest = 12, 4
 	all := allRows(t)
@@ -89,9 +106,9 @@ func notableRows(t *overtime.Table) []int {
 		return all
 	}
 	rows := append([]int{0}, all[len(all)-newest:]...)
-	for _, m := range slices.Backward(t.Moves) {
-		if len(rows)+2 <= most && m.Setup == t.Setup {
-			rows = append(rows, m.Row-1, m.Row)
+	for _, o := range t.Comparisons {
+		if len(rows)+2 <= most {
+			rows = append(rows, o.Before, o.After)
 			slices.Sort(rows)
 			rows = slices.Compact(rows)
 		}
@@ -109,7 +126,7 @@ func overTimeBlock(t *overtime.Table, rows []int) document.Block {
 	layouts := document.Layouts{document.Compact{whole.text(), caption}}
 	if t.Reference != "" && len(t.Operations) > 1 {
 		narrow := whole
-		narrow.values = []overtime.Operation{movedOperation(t)}
+		narrow.values = t.Operations[:1]
 		var stacked document.Document
 		for _, op := range t.Operations {
 			own := []overtime.Operation{op}
@@ -120,17 +137,6 @@ func overTimeBlock(t *overtime.Table, rows []int) document.Block {
 		layouts = append(layouts, document.Compact{narrow.text(), caption}, document.Compact{titled.text(), caption}, document.Compact{stacked, caption})
 	}
 	return document.Alternative{Text: layouts, Markdown: tablesDocument([]Named{namedOverTime(t, rows)})}
-}
-
-// movedOperation returns the first operation with the newest move of a lead, or else the first of all.
-func movedOperation(t *overtime.Table) overtime.Operation {
-	op, newest := t.Operations[0], 0
-	for _, m := range t.MainMoves() {
-		if m.Row > newest {
-			op, newest = m.Operation, m.Row
-		}
-	}
-	return op
 }
 
 // namedOverTime returns some rows for a page.
@@ -145,7 +151,7 @@ func namedOverTime(t *overtime.Table, rows []int) Named {
 }
 
 func overTimeCaption(t *overtime.Table, shown int) string {
-	text := "Each line has the figures of one experiment's own answer" + phrase.If(t.Reference != "", ", with confidence intervals") + ". Dates are in " + calendar.Zones(t.Rows[0].Started, t.Newest().Started)
+	text := strings.TrimSpace("Each line has the figures of one experiment's own answer "+t.Setup.String()) + phrase.If(t.Reference != "", ", with confidence intervals") + ". Dates are in " + calendar.Zones(t.Rows[0].Started, t.Newest().Started)
 	if versions := t.Rows[0].Marker(); versions != "" && !t.OfSizings() {
 		text += ". The first has " + versions
 	}
@@ -168,7 +174,7 @@ func (y overTimeLayout) table(between string) Table {
 	t := Table{Columns: []Column{{"date", true}, {"exp", true}}}
 	for _, op := range y.values {
 		for _, side := range y.Sides {
-			t.Columns = append(t.Columns, Column{side + between + y.ValueHeading(op), true})
+			t.Columns = append(t.Columns, Column{side + between + overtime.ValueHeading(y.Metric, op), true})
 		}
 	}
 	for _, op := range y.leads {

@@ -15,19 +15,29 @@ import (
 // OverTimeSections returns a section for each table of an answer, in the same order. It has the
 // sentences, the table and the notes, but no slide.
 func OverTimeSections(a overtime.Answer) (sections []Section) {
-	const mostInFull, mostRows = 2, 24
+	const mostInFull, mostRows, mostComparisons = 2, 24, 3
 	tables := overtime.TablesOf(a)
 	for i, t := range tables {
 		s := Section{
 			ID:         "over-time" + phrase.If(i > 0, "-"+strconv.Itoa(i+1)),
 			Title:      "What changed" + phrase.If(len(tables) > 1, " in "+t.Title()),
-			Conclusion: &Conclusion{Findings: []Finding{{Text: t.Sentences[0], Aside: strings.Join(t.Sentences[1:], " ")}}},
-			Tables:     []Named{namedOverTime(t, allRows(t))},
+			Conclusion: &Conclusion{Findings: []Finding{{Text: t.Sentences[0]}}},
+		}
+		if t.OfSizings() {
+			s.Conclusion.Findings[0].Aside = strings.Join(t.Sentences[1:], " ")
+		}
+		for n, o := range t.Comparisons[:min(len(t.Comparisons), mostComparisons)] {
+			table := oldAndNew{o, t}.named()
+			table.Name = phrase.If(n > 0, o.Sentence+" ") + table.Name
+			s.Tables = append(s.Tables, table)
+		}
+		if hasTimeline(t) {
+			s.Tables = append(s.Tables, namedOverTime(t, allRows(t)))
 		}
 		if len(t.Notes) > 0 {
 			s.Groups = []Group{{Notes: t.Notes}}
 		}
-		if len(t.Rows) > mostRows || i >= mostInFull && len(t.Moves) == 0 {
+		if len(t.Rows) > mostRows || i >= mostInFull && !t.Marked() {
 			s.Collapsed = "Show " + format.Count(len(t.Rows), "experiment")
 		}
 		sections = append(sections, s)
@@ -54,8 +64,7 @@ func (r Review) addChanges(page *Page) {
 
 // Tables returns the tables that precede the history's list of changes, and reports whether they replace it.
 func (h History) Tables() (_ overtime.Answer, replaceList bool) {
-	tables := h.tablesOverTime()
-	return overtime.NewAnswer(tables), h.isAnsweredBy(tables)
+	return h.OverTime, h.isAnsweredBy(overtime.TablesOf(h.OverTime))
 }
 
 // SincePrevious returns the sentence that compares a suite's execution with the previous one, or "".

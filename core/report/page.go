@@ -22,6 +22,8 @@ type Page struct {
 	Title    string
 	Lead     string // one sentence beneath the title
 	Sections []Section
+
+	appendix bool // the sections after the opening ones are folded
 }
 
 // Section is a part of a page.
@@ -146,18 +148,20 @@ func hashed(text string) string {
 }
 
 var pageTemplate = template.Must(template.New("page").Funcs(template.FuncMap{
-	"svg":     func(picture []byte) template.HTML { return template.HTML(picture) }, // drawn by core/chart, whose texts are escaped
-	"style":   func() template.HTML { return template.HTML("<style>" + Style + "</style>") },
-	"script":  func() template.HTML { return template.HTML("<script>" + Script + "</script>") },
-	"policy":  func() string { return policy },
-	"coded":   coded,
-	"shell":   escape.ShellLine,
-	"split":   strings.Split,
-	"class":   class,
-	"shown":   shownCell,
-	"folded":  func(s Section) bool { return s.folded },
-	"isSlide": func(s Section) bool { return s.opens && s.Figure != nil },
-	"verdict": func(s Section) *verdictPanel { return s.verdict },
+	"svg":         func(picture []byte) template.HTML { return template.HTML(picture) }, // drawn by core/chart, whose texts are escaped
+	"style":       func() template.HTML { return template.HTML("<style>" + Style + "</style>") },
+	"script":      func() template.HTML { return template.HTML("<script>" + Script + "</script>") },
+	"policy":      func() string { return policy },
+	"coded":       coded,
+	"shell":       escape.ShellLine,
+	"split":       strings.Split,
+	"class":       class,
+	"shown":       shownCell,
+	"folded":      func(s Section) bool { return s.folded },
+	"hasAppendix": func(p Page) bool { return p.appendix },
+	"isReview":    func(s *Scorecard) bool { return s.review != nil },
+	"isSlide":     func(s Section) bool { return s.opens && s.Figure != nil },
+	"verdict":     func(s Section) *verdictPanel { return s.verdict },
 
 	"columnClasses": columnClasses,
 	"rankingPlace":  rankingPlace,
@@ -263,7 +267,10 @@ func (p Page) WriteHTML(w io.Writer) error {
 // WriteMarkdown writes the page as Markdown that references the charts' SVG files.
 func (p Page) WriteMarkdown(w io.Writer) error {
 	doc := document.Document{document.Heading(1, p.Title), document.Literal(p.Lead)}
-	for _, s := range p.Sections {
+	for i, s := range p.Sections {
+		if p.appendix && i == len(p.Opening()) {
+			doc.Add(document.Heading(1, "Appendix"))
+		}
 		doc.Add(s.document())
 	}
 	return doc.Write(w, document.Markdown)
@@ -294,7 +301,9 @@ func (s Section) document() (doc document.Document) {
 			doc.Add(document.Caption{Title: t.Name}, t.block())
 		}
 	}
-	if s.scorecard != nil {
+	if s.scorecard != nil && s.scorecard.review != nil {
+		doc.Add(s.scorecard.reviewDocument())
+	} else if s.scorecard != nil {
 		doc.Add(document.Heading(3, "Scorecard"), s.scorecard.document())
 	}
 	for _, text := range s.Text {

@@ -35,6 +35,8 @@ type Review struct {
 	Slides func(l *comparison.Workload, suffix string) ([]Slide, error)
 	// Changes holds the [OverTimeSections] of the comparison.
 	Changes []Section
+	// FirstSlides precede those of the workloads, if the comparison has a [comparison.Review].
+	FirstSlides []Slide
 }
 
 // NewPage builds the page: first the conclusion, then the evidence, and last the commands to
@@ -48,6 +50,9 @@ func NewPage(r Review) (page Page, err error) {
 		page, err = r.page()
 	}
 	r.addChanges(&page)
+	if err == nil && r.Review != nil {
+		r.addReview(&page)
+	}
 	return page, err
 }
 

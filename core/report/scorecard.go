@@ -22,7 +22,8 @@ type Scorecard struct {
 	// has no link.
 	Link func(row comparison.ScorecardRow, cell comparison.ScorecardCell) string
 
-	cautions bool // mark the cells' cautions, because no workload's section follows
+	cautions bool               // mark the cells' cautions, because no workload's section follows
+	review   *comparison.Review // set if the scorecard is that of a review
 }
 
 // lead states the conditions that all rows share.
@@ -193,7 +194,8 @@ func (s Scorecard) HTML() (template.HTML, error) {
 		row := scoreRowView{Name: r.Name, Source: s.source(r)}
 		for column, c := range r.Cells {
 			cell := scoreCellView{Column: s.Columns[column].Name, Text: c.Text, Address: s.address(r, c), Class: scoreClass(c), Marks: marks.of(c)}
-			if c.Estimate.N > 0 && c.Estimate.Known() && c.Estimate.Value > 0 && !c.Estimate.AtLeast {
+			cell.Spread = c.Lead
+			if s.review == nil && c.Estimate.N > 0 && c.Estimate.Known() && c.Estimate.Value > 0 && !c.Estimate.AtLeast {
 				cell.Spread = spread(c.Estimate, metric.Unit(r.Unit).Format)
 				intervals = true
 			}
@@ -205,14 +207,24 @@ func (s Scorecard) HTML() (template.HTML, error) {
 	if intervals {
 		lead += " " + scoreSpread
 	}
+	legend := marks.legend()
+	var notes []string
+	if s.review != nil {
+		lead = ""
+		legend = nil
+		notes = []string{strings.Join(s.reviewNotes(), " ")}
+	}
+	if s.review != nil && s.review.Command != "" {
+		notes = append(notes, toAddRows+" `"+s.review.Command+"`")
+	}
 	var b strings.Builder
 	err := scorecardTemplate.Execute(&b, struct {
-		Lead             string
-		Columns          []comparison.ScorecardColumn
-		Span             int
-		Groups           []scoreGroupView
-		Legend, Warnings []string
-	}{lead, s.Columns, len(s.Columns) + 1, groups, marks.legend(), s.warnings()})
+		Lead                    string
+		Columns                 []comparison.ScorecardColumn
+		Span                    int
+		Groups                  []scoreGroupView
+		Legend, Warnings, Notes []string
+	}{lead, s.Columns, len(s.Columns) + 1, groups, legend, s.warnings(), notes})
 	return template.HTML(b.String()), err
 }
 

@@ -56,6 +56,9 @@ func (s Scorecard) marks() scoreMarkList {
 		// With single runs, every number is inconclusive, and the lead says so once.
 		return !slices.ContainsFunc(cells, m.applies) || single && m.Name == "inconclusive"
 	})
+	if s.review != nil && len(marks) > 0 && marks[0].Name == "best" {
+		marks[0].Meaning = "clearly better than every other store"
+	}
 	var codes []string
 	for _, c := range cells {
 		code := c.Caution

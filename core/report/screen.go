@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -48,13 +49,30 @@ func compactConclusion(s *comparison.Summary, table document.Block, notes *footn
 		above = append(above, s.Guarantees)
 		guarantees = nil
 	}
+	above = append(above, stateLatencyOfVersions(s)...)
 	findings := document.Compact{unsaid(s.Targets), invalid, above, unsaid(s.Basis), optional(rankFurtherFindings, unsaid(s.OtherFindings()...))}
 	if notes != nil {
 		qualifications := slices.Concat(guarantees, unsaid(finding.Of(s).Limits))
+		if notes.oneCaveat {
+			qualifications = unsaid(phrase.If(s.Caveat == nil, finding.Of(s).MainLimit))
+		}
 		below := document.Compact{optional(rankFurtherFindings, scalings), optional(rankFindings, qualifications)}
 		return document.Document{findings, optionalTable(rankMainTable, table), below}
 	}
 	return document.Document{findings, table, append(scalings, guarantees...), tablesDocument(slices.Concat(setupDetails(s), waitsTables(s))), unsaid(s.Notes...)}
+}
+
+// stateLatencyOfVersions ranks the latency of stores that have the same driver. Between versions, it often changes most.
+func stateLatencyOfVersions(s *comparison.Summary) []string {
+	latency := finding.Of(s).OfLatency()
+	if latency == nil || len(s.Invalid) > 0 || !shareADriver(setupsOf(s).Stores) {
+		return nil
+	}
+	return []string{latency.Headline() + "."}
+}
+
+func shareADriver(stores []string) bool {
+	return len(stores) > 1 && !slices.ContainsFunc(stores, func(store string) bool { return storename.Driver(store) != storename.Driver(stores[0]) })
 }
 
 // splitFindings returns the sentences above and below the table. Only a comparison of stores by setup

@@ -300,9 +300,20 @@ func (y setupLayout) text() document.Table {
 			headings = append(headings, figureHeading(f))
 		}
 		headings[len(headings)-1] += strings.Repeat(" ", y.marksWidth(store))
-		out = out.Spanned(out.Keys+i, y.Stores[store], headings)
+		out = out.Spanned(out.Keys+i, y.nameColumn(store), headings)
 	}
 	return out
+}
+
+// nameColumn adds the version to the names of stores that have the same driver.
+func (y setupLayout) nameColumn(store int) string {
+	name := y.Stores[store]
+	for _, r := range y.summary.Differences.Workload.Runs {
+		if r.Store == name && shareADriver(y.Stores) {
+			return strings.TrimSpace(name + " " + r.StoreVersion[strings.LastIndexByte(r.StoreVersion, ' ')+1:])
+		}
+	}
+	return name
 }
 
 // caption explains the table. It mentions only what the table has.

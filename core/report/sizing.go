@@ -42,6 +42,48 @@ func sizingDocument(s *comparison.Sizing, notes []string) document.Block {
 	}
 }
 
+// briefSizing returns the answer of a sizing for one screen. `more` says how to see the rest.
+func briefSizing(v *comparison.FinalVerdict, more string) document.Block {
+	s := v.Sizing
+	lines := slices.DeleteFunc(v.Lines(), func(line string) bool {
+		repeats := line == v.Headline && len(v.Obstacles) == 0 && len(v.Findings) > 0
+		return repeats || slices.Contains(finding.FailuresOf(s.FailoverExamples()).Warnings(), line)
+	})
+	if len(lines) == 0 {
+		lines = []string{v.Headline}
+	}
+	panel := panelOf(v)
+	panel.Lines = nil
+	var conditions []string
+	if s.RaisedWrites+s.RaisedReads > 0 {
+		conditions = append(conditions, s.Conditions[0])
+	}
+	if !s.LikeForLike() {
+		conditions = append(conditions, s.Conditions[len(s.Conditions)-1])
+	}
+	if s.Remote() {
+		conditions = append(conditions, "Test bed: "+s.Machines+".")
+	}
+	var advice document.Block
+	unjudged := func(c *comparison.Candidate) bool { return c.MachineLimited && c.Result != comparison.StepPass }
+	if s.LoadTooFar() || slices.ContainsFunc(s.Candidates, unjudged) { // more headroom alone decides nothing
+		advice = remoteHostsAdvice(s)
+	}
+	caption := "The load is " + finding.StateLoad(s.Writes, s.Reads) + ". " + describeFailoverColumn(s) + "."
+	return document.Document{
+		document.Sentences(lines),
+		panel.document(),
+		document.Compact{candidatesTable(s).keyedBlock(2), document.Paragraph(caption)},
+		failoverBlock(s, s.FailoverExamples(), false),
+		document.Compact{
+			document.Paragraph(s.Recommendation),
+			document.Notes(slices.Concat(conditions, v.Notes), shortList(s.Details)),
+			advice,
+			document.Facts(more),
+		},
+	}
+}
+
 func sizingConditions(s *comparison.Sizing) []string {
 	if !s.Remote() {
 		return s.Conditions

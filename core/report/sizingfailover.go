@@ -9,6 +9,8 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/plugin/failover"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -41,26 +43,30 @@ func failoverTables(s *comparison.Sizing, candidates []*comparison.Candidate, fu
 		first.Name = "leader of " + candidates[0].Setup
 	}
 	shown := finding.FailuresOf(candidates)
-	libraries := Table{Columns: []Column{first, {"store back", true}, {shown.NameClients(), true}, {"failed", true}, {"members", true}, {"benchctl", true}}}
+	libraries := Table{Columns: []Column{first, {"store back", true}, {"clients back", true}, {"failed", true}, {"members lost", true}}}
 	own := Table{Columns: []Column{first, {"store back", true}, {"clients back", true}, {"failed", true}, {"reads", false}, {"members", true}}}
-	for i, c := range candidates {
-		name := c.Name()
-		if sameSetup {
-			name = c.Store
-		}
-		for _, failure := range []comparison.LeaderFailure{comparison.LeaderCrash, comparison.LeaderSilence} {
-			r := shown.Stores[i].After(failure == comparison.LeaderSilence)
-			if r != nil && r.Library != nil {
-				libraries.Rows = append(libraries.Rows, libraryRow(name+", "+string(failure), r))
+	for _, failure := range []comparison.LeaderFailure{comparison.LeaderCrash, comparison.LeaderSilence} {
+		for _, line := range shown.Lines(failure == comparison.LeaderSilence) {
+			if line.Recovery == nil {
+				continue
 			}
-			if r != nil && (r.Library == nil || full) {
+			c := candidates[line.Store]
+			name := c.Name()
+			if sameSetup {
+				name = c.Store
+			}
+			name = nameFailure(failure, line.Recovery) + ", " + name
+			if line.Library != nil {
+				libraries.Rows = append(libraries.Rows, libraryRow(name, line))
+			}
+			if !line.Remedied && (line.Library == nil || full) {
 				own.Rows = append(own.Rows, failoverRow(name, c.WorstOutage(failure)))
 			}
 		}
 	}
 	if len(libraries.Rows) > 0 {
-		caption := "These are " + cmp.Or(examples.Libraries(), shown.Libraries()) + ", until they are back. The last column is the time for " + examples.OwnClients() + "."
-		tables = append(tables, Named{Name: caption, Table: libraries})
+		caption := "These are " + cmp.Or(examples.Libraries(), shown.Libraries()) + ", at " + failover.LibraryLoad() + ". " + shown.Remedies()
+		tables = append(tables, Named{Name: strings.TrimSpace(caption), Table: libraries})
 	}
 	if len(own.Rows) > 0 {
 		tables = append(tables, Named{Name: "These are " + examples.OwnClients() + ". A library's default clients can fare worse.", Table: own})
@@ -69,16 +75,35 @@ func failoverTables(s *comparison.Sizing, candidates []*comparison.Candidate, fu
 		return nil
 	}
 	last := &tables[len(tables)-1]
-	last.Name = strings.Join(slices.Concat([]string{strings.TrimSpace(last.Name + " " + examples.Sessions())}, s.FailoverAdvice()), " ")
+	sentences := []string{last.Name}
+	if full || examples.SessionsDiffer() {
+		sentences = append(sentences, examples.Sessions())
+	}
+	for _, caveat := range shown.Caveats() {
+		sentences = append(sentences, finding.Capitalize(caveat)+".")
+	}
+	if full {
+		sentences = append(sentences, s.FailoverAdvice()...)
+	}
+	last.Name = strings.Join(strings.Fields(strings.Join(sentences, " ")), " ")
 	return tables
 }
 
-func libraryRow(name string, r *finding.Recovery) []string {
-	members := unknownCell
-	if lost := r.Library.MembersLost; lost != nil {
-		members = fmt.Sprintf("%d/%d lost", *lost, r.Library.Members)
+func nameFailure(failure comparison.LeaderFailure, r *finding.Recovery) string {
+	if r.Frozen {
+		return "freeze"
 	}
-	return []string{name, r.Store.String(), r.Library.Back.String(), cmp.Or(r.Library.FailedShare(), unknownCell), members, r.Clients.String()}
+	return string(failure)
+}
+
+func libraryRow(name string, line finding.FailoverLine) []string {
+	return []string{
+		name + phrase.If(line.Remedied, " + remedy"),
+		line.Recovery.Store.String(),
+		line.Back().String(),
+		line.Failed(),
+		cmp.Or(line.Lost(), unknownCell),
+	}
 }
 
 func failoverRow(name string, o *comparison.Outage) []string {
@@ -91,7 +116,7 @@ func failoverRow(name string, o *comparison.Outage) []string {
 		members = fmt.Sprintf("%d lost", *lost)
 	}
 	return []string{
-		name + ", " + string(o.Failure),
+		name,
 		finding.Wait{Time: o.Duration, AtLeast: o.AtLeast}.String(),
 		finding.Wait{Time: o.Clients.Back, AtLeast: o.Clients.AtLeast}.String(),
 		format.Integer(o.Clients.Failed),

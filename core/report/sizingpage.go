@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -71,12 +70,13 @@ func (t Terminal) withSizing(c *comparison.Comparison, sized []sizedWorkload, re
 	var doc document.Document
 	for _, l := range sized {
 		v := l.verdict
-		doc.Add(searchSection(c, sizingHeading(c, l), v), optional(rankFurtherFindings, document.Sentences(otherExperiments(l.Workload))))
+		answer := searchSection(c, sizingHeading(c, l), v)
+		if t.More != "" && sizingHeading(c, l) == "" {
+			answer = briefSizing(v, "add "+t.More+" to see all steps, clients and conditions")
+		}
+		doc.Add(answer, optional(rankFurtherFindings, document.Sentences(otherExperiments(l.Workload))))
 		if t.More == "" {
-			examples := v.Sizing.FailoverExamples()
-			if len(examples) < len(v.Sizing.Candidates) || finding.FailuresOf(examples).Libraries() != "" {
-				doc.Add(failoverBlock(v.Sizing, v.Sizing.Candidates, true))
-			}
+			doc.Add(failoverBlock(v.Sizing, v.Sizing.Candidates, true))
 			doc.Add(document.Paragraph(describeSizingSteps(v.Sizing)), sizingStepsTable(v.Sizing).keyedBlock(2), resultsBlock(l.Workload, l.Summarize(), nil))
 		}
 	}

@@ -3,9 +3,11 @@ package report
 import (
 	"io"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/execution/rerun"
 	"github.com/benchctl/benchctl/internal/values/warning"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
@@ -22,13 +24,21 @@ func Print(w io.Writer, c *comparison.Comparison) error { return Terminal{}.Prin
 
 // Print prints the conclusion and the tables of each workload, followed by the notes.
 func (t Terminal) Print(w io.Writer, c *comparison.Comparison) error {
-	return writeText(w, overTimeOpening(c), t.results(c, false), sincePrevious(c), t.shortenedNotice())
+	return t.print(w, c, false)
 }
 
 // PrintWithTargets is like [Terminal.Print], followed by [PrintTargets]. If the findings state all
 // targets, it omits their table rather than overflow the screen.
 func (t Terminal) PrintWithTargets(w io.Writer, c *comparison.Comparison) error {
-	return writeText(w, overTimeOpening(c), t.results(c, true), sincePrevious(c), t.shortenedNotice())
+	return t.print(w, c, true)
+}
+
+func (t Terminal) print(w io.Writer, c *comparison.Comparison, withTargets bool) error {
+	answers := document.Document{overTimeOpening(c), t.results(c, withTargets), sincePrevious(c), t.shortenedNotice()}
+	if c.Review != nil {
+		return writeText(w, t.withReview(c, answers))
+	}
+	return writeText(w, answers...)
 }
 
 // results returns the verdicts of searches, and then the results of the other workloads.
@@ -77,7 +87,14 @@ func (t Terminal) summarize(c *comparison.Comparison) ([]*comparison.Summary, *f
 	if onOneScreen(summaries, notes) {
 		notes.setAside(setupsOf(summaries[0]).MainSetup().Series)
 	}
+	if notes != nil && len(summaries) == 1 && isOfSuite(c.Workloads[0]) && len(setupsOf(summaries[0]).Stores) > 1 && len(summaries[0].Invalid) == 0 {
+		notes.keepOnly(summaries[0].Caveat)
+	}
 	return summaries, notes
+}
+
+func isOfSuite(l *comparison.Workload) bool {
+	return !slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return !strings.HasPrefix(r.Labels["suite"], rerun.ComparisonSuite+"@") })
 }
 
 // fitNotes returns as many of the notes as let a result fit on one screen. If the table is too
@@ -198,7 +215,7 @@ func (t Terminal) PrintDifferences(w io.Writer, all []*comparison.Differences, c
 }
 
 // differencesOverTime is like differences, after the table of the experiments. That table replaces a
-// comparison of two experiments' runs if it has the leads, which those would lose, or if the runs are too few.
+// comparison of two experiments' runs if it has a control, which those would lack, or if the runs are too few.
 func (t Terminal) differencesOverTime(all []*comparison.Differences, c *comparison.Comparison) document.Document {
 	opening := overTimeOpening(c)
 	tables := openingTables(c)

@@ -38,7 +38,10 @@ func TestVerdictsOfAnExperiment(t *testing.T) {
 
 func TestVerdictMentionsUnsteadyRuns(t *testing.T) {
 	m := comparisontest.Measured(t, measured(6, side{"a", 1, driver.DurableFsync, []int{1, 3}}, side{"b", 2, driver.DurableFsync, []int{1, 3}}))
-	m.Unsettled = map[int64]bool{m.Runs[0].ID: true} // store a on one node
+	m.Unsettled = map[int64]bool{}
+	for _, r := range m.Runs {
+		m.Unsettled[r.ID] = r.Store == "a"
+	}
 	c, err := comparison.Of(m)
 	if err != nil {
 		t.Fatal(err)

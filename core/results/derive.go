@@ -12,6 +12,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/execution/derived"
 	"github.com/benchctl/benchctl/internal/execution/design"
@@ -178,18 +179,39 @@ func finiteOrNil(value *float64) *float64 {
 
 func sizingRows(r *overtime.Result) (rows []derived.Sizing) {
 	for _, c := range r.Candidates {
-		rows = append(rows, derived.Sizing{
+		row := derived.Sizing{
 			Source: sourceOf(r), Candidate: c.Side, Store: c.Store, Version: c.Version, Nodes: c.Nodes,
 			Verdict: c.Result, Measure: c.Measure, Value: finiteOrNil(c.Value), Headroom: c.Headroom, MissedAt: c.MissedAt,
-			Crash: outageColumns(c.Crash), Silence: outageColumns(c.Silence),
-		})
+			Targets: c.Targets, Crash: outageColumns(c.Crash, c.Failures.Crash), Silence: outageColumns(c.Silence, c.Failures.Silence),
+		}
+		library := c.Failures.Library()
+		if library != nil {
+			row.Library = library.Describe()
+			row.Remedy = library.Remedy
+		}
+		if c.Failures.Silence != nil {
+			row.PacketsDropped = new(!c.Failures.Silence.Frozen)
+		}
+		rows = append(rows, row)
 	}
 	return rows
 }
 
-func outageColumns(o *overtime.Outage) derived.Outage {
-	if o == nil {
-		return derived.Outage{}
+func outageColumns(o *overtime.Outage, r *finding.Recovery) (columns derived.Outage) {
+	if o != nil {
+		columns.Duration = &o.Duration
+		columns.AtLeast = &o.AtLeast
 	}
-	return derived.Outage{Duration: &o.Duration, AtLeast: &o.AtLeast}
+	if r != nil {
+		columns.Clients = clientColumns(r.Library)
+		columns.Remedied = clientColumns(r.Remedied)
+	}
+	return columns
+}
+
+func clientColumns(l *finding.Library) derived.Clients {
+	if l == nil {
+		return derived.Clients{}
+	}
+	return derived.Clients{Back: &l.Back.Time, AtLeast: &l.Back.AtLeast, Failed: &l.Failed, MembersLost: l.MembersLost}
 }

@@ -183,7 +183,7 @@ func TestFailuresAreSpreadOverTheRuns(t *testing.T) {
 		var got []string
 		for _, o := range sizeFailing(t, []failingStore{{crash: time.Second, silence: time.Second}}, repeats, "outage<3s").Verdict.Sizing.Candidates[0].Outages {
 			got = append(got, fmt.Sprint(o.Run, " ", o.Failure))
-			if c := o.Clients; c.Back != time.Second+timedOut || c.AtLeast || c.Failed != 10 || c.Hung != 10 || *c.WithoutReads != 0 || c.MembersLost != nil {
+			if c := o.Clients; c.Back != 1250*time.Millisecond || c.AtLeast || c.Failed != 10 || c.Hung != 10 || *c.WithoutReads != 0 || c.MembersLost != nil {
 				t.Errorf("the clients went through %+v", c)
 			}
 		}
@@ -199,8 +199,8 @@ func TestTheFailoverTimelineFitsASlide(t *testing.T) {
 			c := sizeFailing(t, slices.Repeat([]failingStore{{crash: time.Second, silence: 12 * time.Second}}, count), 1, "outage<20s")
 			check(t, c.Workloads[0].JudgeSizings(func(int64) (*comparison.FinalVerdict, error) { return c.Verdict, nil }))
 			f := drawSlidesOf(t, c.Workloads[0], kinds.OfSizing()[2:])[0]
-			if len(f.Series) != count || len(f.Panels) != 2 || !strings.Contains(f.Subtitle, "benchctl's clients") || !strings.Contains(f.Findings[0], "shorter") {
-				t.Errorf("%d series in %d panels: %s", len(f.Series), len(f.Panels), f.Subtitle)
+			if len(f.Series) != count || len(f.Panels) != 2 || !strings.Contains(f.SlideFooter[0], "benchctl's clients") {
+				t.Errorf("%d series in %d panels: %s", len(f.Series), len(f.Panels), f.SlideFooter)
 			}
 		})
 	}

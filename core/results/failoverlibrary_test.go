@@ -50,11 +50,13 @@ func sizeWithLibraries(t *testing.T, count int, change func(etcd []comparison.Ou
 		for j := range candidate.Outages {
 			o := &candidate.Outages[j]
 			o.Library = libraries[i][j]
+			o.PacketsDropped = true
 			o.SessionTimeout = 10 * time.Second
 			o.Clients.Members = 50
 			o.Clients.MembersLost = new(0)
 		}
 	}
+	s.Candidates[0].Outages[1].Remedied = libraryImpact(stuck.Name, 6200*ms, 0.667, 0)
 	change(s.Candidates[0].Outages)
 	c.Verdict = s.Verdict(0)
 	c.Verdict.Experiment = 1
@@ -67,24 +69,26 @@ func TestTheAnswerLeadsWithTheLibrarysClients(t *testing.T) {
 	tuned := func(etcd []comparison.Outage) {
 		for i := range etcd {
 			etcd[i].Library = libraryImpact("clientv3 3.7.4", 12*time.Second, 0.667, 0)
+			etcd[i].Remedied = nil
 			etcd[i].Library.Settings = "keep-alive pings every 10s"
 		}
 	}
 	older := func(etcd []comparison.Outage) {
 		for i := range etcd {
 			etcd[i].Library = nil
+			etcd[i].Remedied = nil
 			etcd[i].SessionTimeout = 5 * time.Second
 		}
 	}
-	stuck := []string{"default clients of etcd", "clientv3 3.7.4", "not back after 16 s", "41 of 50", "session timeout is 10 s", "DialKeepAliveTime", "--option etcd.keep-alive=10s"}
+	stuck := []string{"default clients", "clientv3 3.7.4", "> 16.0 s", "41 of 50", "DialKeepAliveTime", "6.2 s", "1.0 s"}
 	for name, c := range map[string]struct {
 		stores int
 		change func([]comparison.Outage)
 		says   []string // in the terminal and on the slide
 		omits  string
 	}{
-		"one store":    {1, unchanged, stuck, "They differ"},
-		"two stores":   {2, unchanged, stuck, "in the store's outage when the leader goes silent"},
+		"one store":    {1, unchanged, stuck, "--option"},
+		"two stores":   {2, unchanged, stuck, "They differ"},
 		"four stores":  {4, unchanged, stuck, "recovers first"},
 		"tuned":        {2, tuned, []string{"library clients", "with keep-alive pings every 10s"}, "default"},
 		"older plugin": {2, older, []string{"benchctl's clients, which move", "etcd 5 s and zookeeper 10 s"}, "recovers first"},
@@ -94,7 +98,7 @@ func TestTheAnswerLeadsWithTheLibrarysClients(t *testing.T) {
 			var printed bytes.Buffer
 			check(t, report.OnePager{Comparison: compared}.WriteText(&printed))
 			f := drawSlidesOf(t, compared.Workloads[0], kinds.OfSizing()[2:])[0]
-			slide := slices.Concat([]string{f.Title, f.Subtitle}, f.Findings, f.Panels[1].Marks[2].(chart.Points).Key)
+			slide := slices.Concat([]string{f.Title, f.Subtitle}, f.Findings, f.SlideFooter, f.Panels[1].Marks[1].(chart.Points).Key)
 			for _, text := range []string{printed.String(), strings.Join(slide, " ")} {
 				expectFacts(t, []string{text}, c.says...)
 				if strings.Contains(text, c.omits) {
@@ -116,7 +120,7 @@ func TestTheFailoverSlideReachesTheTimeOfItsTitle(t *testing.T) {
 	expectFacts(t, []string{f.Title}, "not back after 21 s")
 	expectFacts(t, f.SlideFooter, "to 23 s around")
 	silence := f.Panels[1]
-	markers := silence.Marks[2].(chart.Points).Series[0]
+	markers := silence.Marks[1].(chart.Points).Series[0]
 	if len(markers) != 1 || markers[0].X != 21 || markers[0].Y != 0.667 || silence.X.High < 21 {
 		t.Errorf("the markers are %+v, on an axis up to %v", markers, silence.X.High)
 	}

@@ -32,12 +32,32 @@ func (s *Scheduler) headlineRuns(ctx context.Context, id int64, pending []experi
 		return nil, err
 	}
 	previous := s.needed
-	settled := summary != nil && !summary.Undecided() && finding.Of(summary).Precise(s.plan.Precision)
-	s.needed = s.plan.HeadlineRuns(pending, archived, settled)
+	s.needed = s.furtherRuns(pending, archived, summary)
 	if s.Note != nil && summary != nil && len(previous) > 0 && len(s.needed) > 0 {
 		s.Note(fmt.Sprintf("provisional, after %s: %s", format.Count(previous[0].Repeat+1, "repeat"), summary.Provisional()))
 	}
 	return s.needed, nil
+}
+
+// furtherRuns applies the stopping rule. A plan that focuses on its main setup is meant to be quick, so
+// it spends only the first half of its budget on the precision of a decided headline.
+func (s *Scheduler) furtherRuns(pending []experiment.Run, archived []record.Run, summary *comparison.Summary) []experiment.Run {
+	decided := summary != nil && !summary.Undecided()
+	settled := decided && finding.Of(summary).Precise(s.plan.Precision)
+	if settled || !decided || !isFocused(s.plan) {
+		return s.plan.HeadlineRuns(pending, archived, settled)
+	}
+	required := s.plan.HeadlineRuns(pending, archived, true)
+	if len(required) > 0 {
+		return required
+	}
+	refining := *s.plan
+	refining.Budget /= 2
+	return refining.HeadlineRuns(pending, archived, false)
+}
+
+func isFocused(plan *experiment.Plan) bool {
+	return slices.ContainsFunc(plan.Runs, func(run experiment.Run) bool { return run.WarmUpFactor > 0 })
 }
 
 // summarize returns the conclusion that the experiment would have if it ended now, or nil.

@@ -1,6 +1,7 @@
 package results
 
 import (
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -121,6 +122,9 @@ func (b *resultBuilder) findSetups() {
 			values = append(values, phrase.If(key != sharing.Key || value != sharing.None, value))
 		}
 		setup := overtime.Setup{Settings: selection.Name(settings, values)}
+		if slices.Equal(settings, []string{sharing.Key}) && values[0] != "" {
+			setup.Settings = sharing.Describe(values[0])
+		}
 		if isShared("nodes") {
 			setup.Nodes = r.Nodes
 		}
@@ -164,9 +168,43 @@ func (b *resultBuilder) addValues(environments []record.Environment) {
 				b.Cases = append(b.Cases, overtime.Case{Setup: b.setups[s.Name], Operation: b.operationOf(p)})
 			}
 			c := b.caseOf(s.Name, p)
-			c.Values = append(c.Values, overtime.Value{Subject: subject, Estimate: estimate})
+			value := overtime.Value{Subject: subject, Estimate: estimate, Runs: valuesOfRuns(s, b.figure, p)}
+			for _, op := range b.operationsOf(p) {
+				p99 := s.Answer(workload.FigureP99, op)
+				if p99.N > 0 && p99.Value > value.P99.Value {
+					value.P99 = p99
+					value.P99Runs = valuesOfRuns(s, workload.FigureP99, op)
+				}
+			}
+			c.Values = append(c.Values, value)
 		}
 	}
+}
+
+// operationsOf returns the operations that a value of the primary metric covers.
+func (b *resultBuilder) operationsOf(p comparison.Part) []comparison.Part {
+	if !b.figure.OfPhase() {
+		return []comparison.Part{p}
+	}
+	return slices.DeleteFunc(b.workload.Executed(), func(op comparison.Part) bool {
+		return op.Phase != p.Phase || p.Group != "" && op.Group != p.Group
+	})
+}
+
+// valuesOfRuns returns a metric of one operation in each run, or nil unless all are positive.
+func valuesOfRuns(s *comparison.Series, f workload.Figure, p comparison.Part) (values []float64) {
+	m, known := comparison.FindMetric(string(f))
+	op := s.Operation(p)
+	if !known || op == nil {
+		return nil
+	}
+	for _, v := range m.Values(op.Rows) {
+		if v <= 0 || math.IsInf(v, 0) || math.IsNaN(v) {
+			return nil
+		}
+		values = append(values, v)
+	}
+	return values
 }
 
 // addRankings takes the leads from the rankings. The operations of a mixed phase share a case, which
@@ -259,6 +297,7 @@ func resultOfSizing(judged *Result, selected []int64, environments []record.Envi
 			continue
 		}
 		candidate := candidateOf(s, c)
+		candidate.Targets = strings.Join(judged.Verdict.Required, ", ")
 		if i >= 0 {
 			candidate.Subject = subjectOf(c.Name(), l.Runs[i], environments)
 			candidate.Conditions[overtime.TargetKey] = strings.Join(judged.Plan.Require, ", ")
@@ -277,9 +316,10 @@ func candidateOf(s *comparison.Sizing, c *comparison.Candidate) overtime.Candida
 		MissedAt: c.MissedAt,
 		Crash:    outageOf(c.WorstOutage(comparison.LeaderCrash)),
 		Silence:  outageOf(c.WorstOutage(comparison.LeaderSilence)),
-		Clients:  libraryOutageOf(c),
+		Failures: finding.FailuresOf([]*comparison.Candidate{c}).Stores[0],
 		Cells:    overtime.CandidateCells{Value: "–", Headroom: c.FormatHeadroom(), Failover: c.FormatOutages()},
 	}
+	candidate.Clients = libraryOutageOf(candidate.Failures)
 	runs := c.Stated().Runs
 	met := slices.DeleteFunc(slices.Clone(runs), func(r comparison.CapacityRun) bool { return r.Result != comparison.StepPass })
 	candidate.Cells.Meets = finding.Meets(string(c.Result), len(met), len(runs))
@@ -296,8 +336,8 @@ func candidateOf(s *comparison.Sizing, c *comparison.Candidate) overtime.Candida
 	return candidate
 }
 
-func libraryOutageOf(c *comparison.Candidate) *overtime.Outage {
-	back, known := finding.FailuresOf([]*comparison.Candidate{c}).Stores[0].LibraryBack()
+func libraryOutageOf(failures finding.FailingStore) *overtime.Outage {
+	back, known := failures.LibraryBack()
 	if !known {
 		return nil
 	}

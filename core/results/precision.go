@@ -40,6 +40,7 @@ func (r *Result) goal() finding.Goal {
 	goal := finding.Goal{Precision: r.Plan.Precision, Repeats: plannedRepeats(r.Plan, r.Plan.Runs[0].Workload)}
 	if len(r.pending()) > 0 {
 		goal.Budget = r.Plan.Budget
+		goal.Half = isFocused(r.Plan)
 	}
 	return goal
 }

@@ -92,6 +92,8 @@ type Query struct {
 	Explain  bool     // rank the server metrics and functions that differ between the sides
 	// OverTime also compares the results of the selected experiments, unless the query has thresholds.
 	OverTime bool
+	// Review also builds the table with which a report begins, unless the query has thresholds.
+	Review bool
 }
 
 // Of compares and judges the selected runs. If the query has thresholds, the verdict is about
@@ -165,6 +167,9 @@ func Of(ctx context.Context, from *archive.Archive, q Query) (*Result, error) {
 	r.reviseSummaries(experiments)
 	if plan != nil {
 		err = r.addVerdicts(ctx, from, id, experiments)
+	}
+	if err == nil && q.Review && q.Baseline == nil {
+		err = r.addReview(ctx, from, q.Selection)
 	}
 	return r, err
 }

@@ -24,6 +24,8 @@ type Scheduler struct {
 	gate    *comparison.Gate
 	needed  []experiment.Run
 	limited []string // the candidates of a sizing experiment that exceed this machine
+
+	concluded int // the number of its candidates whose verdict was noted
 }
 
 // NewScheduler returns the scheduler of a plan.

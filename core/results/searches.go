@@ -102,6 +102,7 @@ func (r *Result) AddSearches(ctx context.Context, from *archive.Archive, q Query
 	}
 	q.showSearches = true
 	q.OverTime = false
+	q.Review = false
 	q.Criteria.Thresholds = nil
 	whole, err := Of(ctx, from, q)
 	if errors.Is(err, comparison.ErrSides) {

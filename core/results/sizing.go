@@ -36,7 +36,20 @@ func (s *Scheduler) sizingRuns(ctx context.Context, id int64, pending []experime
 	for _, run := range judged.Needed(func(position int) bool { return index(position) >= 0 }) {
 		needed = append(needed, pending[index(run.Position)].WithStepsAndFailures(run.Multiples, run.Failover, run.Silence))
 	}
+	if len(needed) > 0 {
+		s.noteSmallerClusters(*judged, needed[0].Nodes, r.Attempts.Violated)
+	}
 	return needed, nil
+}
+
+// noteSmallerClusters gives the verdict on the clusters below the size that comes next, once for each size.
+func (s *Scheduler) noteSmallerClusters(judged comparison.Sizing, next, violated int) {
+	judged.Candidates = slices.DeleteFunc(slices.Clone(judged.Candidates), func(c *comparison.Candidate) bool { return c.Nodes >= next })
+	if s.Note == nil || len(judged.Candidates) <= s.concluded {
+		return
+	}
+	s.concluded = len(judged.Candidates)
+	s.Note("before the larger clusters: " + judged.Verdict(violated).Headline)
 }
 
 // readSizing returns the experiment as it is in the archive, without a verdict.
@@ -102,6 +115,7 @@ func (r *Result) sizing(ctx context.Context, from *archive.Archive) (*comparison
 		return nil, err
 	}
 	s.FailureRepeats = method.Failovers
+	s.LeastRuns = method.Runs
 	for _, planned := range r.Plan.Candidates() {
 		if !r.again.selects(planned.Runs) {
 			continue

@@ -119,10 +119,12 @@ func TestSizingReportRepeatsTheSuitesAnswer(t *testing.T) {
 	check(t, report.OnePager{Comparison: c}.WriteText(&suite))
 	check(t, report.Terminal{More: "--notes"}.PrintWithTargets(&later, c))
 	check(t, report.Terminal{}.PrintWithTargets(&notes, c))
-	if later.String() != suite.String() {
+	answer, _, _ := strings.Cut(suite.String(), "· `benchctl report")
+	if !strings.HasPrefix(later.String(), answer+"· add --notes") {
 		t.Errorf("the report is\n%s\nand the suite printed\n%s", &later, &suite)
 	}
-	if !strings.HasPrefix(notes.String(), suite.String()) || !strings.Contains(notes.String(), "0.25×") {
+	sentence, _, _ := strings.Cut(answer, "\n\n")
+	if !strings.HasPrefix(notes.String(), sentence) || !strings.Contains(notes.String(), "0.25×") {
 		t.Errorf("the full report does not add the steps to the answer:\n%s", &notes)
 	}
 }

@@ -46,7 +46,7 @@ type sampledArchive struct {
 	definition *workload.Definition
 	multiples  []float64
 	raised     bool
-	thorough   bool                          // two runs hold the load for ten minutes, and there may be four
+	thorough   bool                          // four runs hold the load for ten minutes, and there may be six
 	hosts      func(run int64) []record.Host // nil for local runs
 	samples    map[int64][][]sample.Sample   // by run and phase
 }
@@ -83,7 +83,7 @@ func (a *sampledArchive) execute(t *testing.T, store sampledStore, repeat int, p
 	account.Threads = 1000
 	account.Params = map[string]string{sizing.Param: sizing.Format(a.multiples), sizing.MethodParam: sizing.Method{Enough: 5 * time.Second}.String()}
 	if a.thorough {
-		account.Params[sizing.MethodParam] = sizing.Method{Hold: 5 * time.Minute}.String()
+		account.Params[sizing.MethodParam] = sizing.Method{Hold: 150 * time.Second, Runs: 4}.String()
 	}
 	if w, warned := store.warned[repeat]; warned {
 		warning.Add(&account.Run, w)
@@ -130,7 +130,8 @@ func (a *sampledArchive) size(t *testing.T, stores []sampledStore, targets ...st
 		s := plannedSizing(names, a.multiples)
 		s.Pooled = true
 		if a.thorough {
-			s.Candidates[0].Positions = []int{0, 1, 2, 3}
+			s.Candidates[0].Positions = []int{0, 1, 2, 3, 4, 5}
+			s.LeastRuns = 4
 		}
 		if a.raised {
 			s.Writes = 0.1

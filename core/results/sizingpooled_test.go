@@ -248,7 +248,7 @@ func TestSizingVerdictsOnChangingStores(t *testing.T) {
 				speed = []float64{1, 1, 4}[random.IntN(3)]
 			}
 			return speed
-		}, [2]int{0, 60}, [2]int{0, 60}},
+		}, [2]int{0, 60}, [2]int{0, 30}},
 	} {
 		for form, want := range [][2]int{c.quick, c.thorough} {
 			counts := map[comparison.StepResult]int{}

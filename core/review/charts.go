@@ -6,6 +6,8 @@ import (
 	"errors"
 	"slices"
 
+	"golang.org/x/sync/errgroup"
+
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/chart/kinds"
@@ -33,8 +35,9 @@ type Drawing struct {
 	// LinkSlide is like Link, for the slides of [Drawing.OverTime] on a page without files.
 	LinkSlide func(chart.Provenance) []report.Link
 
-	glyphs map[string]bool // glyphs already defined in the page
-	slides []SlideFile
+	glyphs  map[string]bool // glyphs already defined in the page
+	slides  []*SlideFile
+	rasters *errgroup.Group
 }
 
 func (d *Drawing) errorText(err error) string {
@@ -161,14 +164,19 @@ func (d *Drawing) draw(figure chart.Figure, l *comparison.Workload, theme chart.
 
 // withFile returns a figure's texts and values, and the content of its file.
 func (d *Drawing) withFile(figure chart.Figure, theme chart.Theme) (shown report.Figure, err error) {
-	shown = report.Figure{Title: figure.Title, Alt: figure.Title + ": " + figure.Subtitle}
-	for _, v := range figure.Values() {
-		shown.Values = append(shown.Values, valuesTable(v))
-	}
+	shown = describe(figure)
 	if !d.Inline || d.WithSlides {
 		shown.SVG, _, err = renderToFit(figure, theme)
 	}
 	return shown, err
+}
+
+func describe(figure chart.Figure) report.Figure {
+	shown := report.Figure{Title: figure.Title, Alt: figure.Title + ": " + figure.Subtitle}
+	for _, v := range figure.Values() {
+		shown.Values = append(shown.Values, valuesTable(v))
+	}
+	return shown
 }
 
 // renderToFit renders a figure, increasing its height if it does not fit.

@@ -1,7 +1,6 @@
 package review
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"slices"
@@ -24,11 +23,16 @@ const mostOverTime = 4
 // OverTime returns the sections that say what changed between experiments, with their slides. `c` is the
 // comparison that gave the answer.
 func (d *Drawing) OverTime(ctx context.Context, from *archive.Archive, c *comparison.Comparison, answer overtime.Answer) ([]report.Section, error) {
+	sections, err := d.drawOverTime(ctx, from, c, answer)
+	return sections, d.finish(err)
+}
+
+func (d *Drawing) drawOverTime(ctx context.Context, from *archive.Archive, c *comparison.Comparison, answer overtime.Answer) ([]report.Section, error) {
 	sections := report.OverTimeSections(answer)
 	ofSuite := overtime.IsOfSuite(answer)
 	drawn := 0
 	for i, t := range overtime.TablesOf(answer) {
-		if drawn == mostOverTime || t.OfSizings() || t.Reference == "" && !ofSuite {
+		if drawn == mostOverTime || t.OfSizings() || t.Reference == "" && !ofSuite && !t.Marked() {
 			continue
 		}
 		figure, err := d.figureOverTime(ctx, from, c, t, ofSuite)
@@ -44,8 +48,7 @@ func (d *Drawing) OverTime(ctx context.Context, from *archive.Archive, c *compar
 		drawn++
 	}
 	for n := drawn; d.WithSlides && n < mostOverTime; n++ {
-		stem := "slides/" + nameOverTime(n)
-		d.slides = append(d.slides, SlideFile{Name: stem + ".png"}, SlideFile{Name: stem + ".svg"})
+		d.addFiles(linkSlide("", nameOverTime(n)), chart.Figure{}, nil)
 	}
 	return sections, nil
 }
@@ -120,17 +123,10 @@ func (d *Drawing) addSlide(to *report.Section, figure chart.Figure, name string)
 	if !d.WithSlides {
 		return d.addChart(to, figure, name)
 	}
-	shown, err := d.drawSlide(figure)
-	if err != nil {
-		return err
+	link := linkSlide("what changed", name)
+	err := d.publish(figure, &link)
+	if err == nil {
+		to.Conclusion.Slides = []report.Slide{link}
 	}
-	var png bytes.Buffer
-	err = figure.Render(&png, chart.PNG, chart.SlidePreset)
-	if err != nil {
-		return err
-	}
-	link := report.Slide{Topic: "what changed", PNG: "slides/" + name + ".png", SVG: "slides/" + name + ".svg", Figure: &shown}
-	d.slides = append(d.slides, SlideFile{link.PNG, png.Bytes()}, SlideFile{link.SVG, shown.SVG})
-	to.Conclusion.Slides = []report.Slide{link}
-	return nil
+	return err
 }

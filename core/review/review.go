@@ -25,6 +25,11 @@ type Asked struct {
 
 // Page builds the report for a comparison and the differences between its groups.
 func Page(ctx context.Context, from *archive.Archive, c *comparison.Comparison, differences []*comparison.Differences, asked Asked, d *Drawing) (report.Page, error) {
+	page, err := d.page(ctx, from, c, differences, asked)
+	return page, d.finish(err)
+}
+
+func (d *Drawing) page(ctx context.Context, from *archive.Archive, c *comparison.Comparison, differences []*comparison.Differences, asked Asked) (report.Page, error) {
 	experiments, err := from.Experiments(ctx, c.Experiments()...)
 	if err != nil {
 		return report.Page{}, err
@@ -36,13 +41,17 @@ func Page(ctx context.Context, from *archive.Archive, c *comparison.Comparison, 
 	if err := comparison.Explain(ctx, differences, from, nil); err != nil {
 		return report.Page{}, err
 	}
-	changes, err := d.OverTime(ctx, from, c, c.OverTime)
+	first, err := d.drawTable(c.Review)
+	if err != nil {
+		return report.Page{}, err
+	}
+	changes, err := d.drawOverTime(ctx, from, c, c.OverTime)
 	if err != nil {
 		return report.Page{}, err
 	}
 	return report.NewPage(report.Review{
 		Comparison: c, Differences: differences, Versus: asked.Versus, Title: asked.Title, Archive: asked.Archive, Command: asked.Command,
-		Experiments: experiments, Files: files, Changes: changes,
+		Experiments: experiments, Files: files, Changes: changes, FirstSlides: first,
 		Draw: func(l *comparison.Workload, suffix string) ([]report.Figure, error) {
 			return d.Workload(ctx, l, suffix)
 		},

@@ -2,9 +2,12 @@ package review
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"io"
+
+	"golang.org/x/sync/errgroup"
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/chart"
@@ -26,7 +29,47 @@ func (f SlideFile) Write(w io.Writer) error {
 }
 
 // SlideFiles returns the files of the slides that [Page] drew or omitted.
-func (d *Drawing) SlideFiles() []SlideFile { return d.slides }
+func (d *Drawing) SlideFiles() (files []SlideFile) {
+	for _, file := range d.slides {
+		files = append(files, *file)
+	}
+	return files
+}
+
+// addFiles adds the files of a slide, which is omitted if `svg` is nil. A PNG takes longer than all the
+// slide's SVGs, so it is drawn in the background. The caller must end with [Drawing.finish].
+func (d *Drawing) addFiles(link report.Slide, figure chart.Figure, svg []byte) {
+	png := &SlideFile{Name: link.PNG}
+	d.slides = append(d.slides, png, &SlideFile{link.SVG, svg})
+	if svg == nil {
+		return
+	}
+	if d.rasters == nil {
+		d.rasters = &errgroup.Group{}
+		d.rasters.SetLimit(mostRasters)
+	}
+	d.rasters.Go(func() error {
+		var content bytes.Buffer
+		err := figure.Render(&content, chart.PNG, chart.SlidePreset)
+		png.Content = content.Bytes()
+		return err
+	})
+}
+
+// mostRasters bounds the memory of the PNGs in progress.
+const mostRasters = 6
+
+// finish waits for the PNGs, and returns their error unless there is another.
+func (d *Drawing) finish(err error) error {
+	if d.rasters == nil {
+		return err
+	}
+	return cmp.Or(err, d.rasters.Wait())
+}
+
+func linkSlide(topic, name string) report.Slide {
+	return report.Slide{Topic: topic, PNG: "slides/" + name + ".png", SVG: "slides/" + name + ".svg"}
+}
 
 // drawSlides draws the slides of a workload, and returns those that apply.
 func (d *Drawing) drawSlides(ctx context.Context, l *comparison.Workload, suffix string) ([]report.Slide, error) {
@@ -35,38 +78,48 @@ func (d *Drawing) drawSlides(ctx context.Context, l *comparison.Workload, suffix
 	}
 	var links []report.Slide
 	for _, slide := range kinds.SlidesOf(l) {
-		png, shown, err := d.renderSlide(ctx, l, slide)
-		omitted := errors.Is(err, kinds.ErrBrief) || errors.Is(err, chart.ErrEmpty) || errors.Is(err, chart.ErrSmall) || errors.Is(err, archive.ErrPruned)
-		if err != nil && !omitted {
+		link := linkSlide(slide.Topic, slide.Topic+suffix)
+		err := d.renderSlide(ctx, l, slide, &link)
+		switch {
+		case errors.Is(err, kinds.ErrBrief) || errors.Is(err, chart.ErrEmpty) || errors.Is(err, chart.ErrSmall) || errors.Is(err, archive.ErrPruned):
+			d.addFiles(link, chart.Figure{}, nil)
+		case err != nil:
 			return nil, err
-		}
-		stem := "slides/" + slide.Topic + suffix
-		link := report.Slide{Topic: slide.Topic, PNG: stem + ".png", SVG: stem + ".svg", Figure: &shown}
-		d.slides = append(d.slides, SlideFile{link.PNG, png}, SlideFile{link.SVG, shown.SVG})
-		if !omitted {
+		default:
 			links = append(links, link)
 		}
 	}
 	return links, nil
 }
 
-func (d *Drawing) renderSlide(ctx context.Context, l *comparison.Workload, slide kinds.Slide) (png []byte, shown report.Figure, err error) {
-	err = slide.Read(ctx, d.From, l)
+func (d *Drawing) renderSlide(ctx context.Context, l *comparison.Workload, slide kinds.Slide, link *report.Slide) error {
+	err := slide.Read(ctx, d.From, l)
 	if err != nil {
-		return nil, shown, err
+		return err
 	}
 	figure, err := slide.Make(l, slide.Options)
 	if err != nil {
-		return nil, shown, err
+		return err
 	}
-	figure = d.stampSlide(figure)
-	var asPNG bytes.Buffer
-	err = figure.Render(&asPNG, chart.PNG, chart.SlidePreset)
+	return d.publish(d.stampSlide(figure), link)
+}
+
+// publish adds the files of a slide, and its figure to the link. A slide that does not fit is an error.
+func (d *Drawing) publish(figure chart.Figure, link *report.Slide) error {
+	var svg bytes.Buffer
+	err := figure.Render(&svg, chart.SVG, chart.SlidePreset)
 	if err != nil {
-		return nil, shown, err
+		return err
 	}
-	shown, err = d.drawSlide(figure)
-	return asPNG.Bytes(), shown, err
+	shown := describe(figure)
+	shown.SVG = svg.Bytes()
+	shown.Light, shown.Dark, err = d.inPage(figure, chart.SlidePreset)
+	if err != nil {
+		return err
+	}
+	link.Figure = &shown
+	d.addFiles(*link, figure, shown.SVG)
+	return nil
 }
 
 // stampSlide is like [Drawing.stamp] for the slide preset.

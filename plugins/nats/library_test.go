@@ -2,16 +2,19 @@ package nats
 
 import (
 	"cmp"
+	"context"
 	"testing"
 	"time"
+
+	"github.com/nats-io/nats.go/jetstream"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 )
 
-func TestLibraryClientUsesTheBucketOfTheSessions(t *testing.T) {
+func TestLibraryClientUsesTheBucketOfTheSessionsWithDirectGets(t *testing.T) {
 	t.Parallel()
-	setup := drivertest.Deploy(t, Driver(), driver.Setup{Timeout: 30 * time.Second, Options: map[string]string{optionPing: "2s"}}).Setup
+	setup := drivertest.Deploy(t, Driver(), driver.Setup{Nodes: 3, Timeout: 30 * time.Second, Options: map[string]string{optionPing: "2s"}}).Setup
 	store, err := Driver().Open(t.Context(), setup)
 	if err != nil {
 		t.Fatal(err)
@@ -26,9 +29,13 @@ func TestLibraryClientUsesTheBucketOfTheSessions(t *testing.T) {
 	if client.Get(t.Context(), key) == nil {
 		t.Error("an absent key was read")
 	}
-	err = cmp.Or(client.Put(t.Context(), key, []byte("v")), client.Get(t.Context(), key))
+	err = cmp.Or(client.Put(t.Context(), key, []byte("v")), driver.PollRecovery(t.Context(), func(ctx context.Context) error { return client.Get(ctx, key) }))
 	if err != nil {
 		t.Fatal(err)
+	}
+	status, err := client.(libraryClient).bucket.Status(t.Context())
+	if err != nil || !status.(*jetstream.KeyValueBucketStatus).StreamInfo().Config.AllowDirect {
+		t.Errorf("the bucket has no direct gets: %v", err)
 	}
 	if l := (natsDriver{}).Library(setup); l.Settings == "" || l.RemedyOption != "" {
 		t.Errorf("with its remedy, the library is %+v", l)

@@ -24,11 +24,12 @@ import (
 // figure returns a figure with the conditions and the caption that all kinds share. `shows` names
 // the plotted quantity; [Kind.Make] completes it to a subtitle.
 func figure(title, shows string, l *comparison.Workload) chart.Figure {
+	data := fmt.Sprintf("%s · %s · %s (%s)", l.Ref(), format.Count(l.Compared, "run"), describeDates(l), calendar.Zones(l.From, l.Until))
 	return chart.Figure{
 		Title:      title,
 		Subtitle:   shows,
 		Conditions: []string{describeTestbed(l)},
-		Caption:    slices.Concat([]string{fmt.Sprintf("%s · %s · %s (%s)", l.Ref(), format.Count(l.Compared, "run"), describeDates(l), calendar.Zones(l.From, l.Until))}, sources(l), l.Guarantees, l.Verified),
+		Caption:    slices.Concat([]string{data}, sources(l), l.Guarantees, l.Verified),
 	}
 }
 

@@ -152,7 +152,8 @@ func (a *historyAxis) label() string {
 	if !a.timed() {
 		return selection.Short(a.key) + ", in order of first measurement"
 	}
-	first, last := a.places[0].first.Local(), a.places[len(a.places)-1].first.Local()
+	first := a.places[0].first.Local()
+	last := a.places[len(a.places)-1].first.Local()
 	zone := " (" + calendar.Zones(first, last) + ")"
 	switch {
 	case !a.calendar && a.key == "run":

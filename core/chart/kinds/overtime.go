@@ -1,6 +1,7 @@
 package kinds
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -42,10 +43,12 @@ func namesStores(text string) bool {
 }
 
 // tableToDraw returns the newest table that suits the options, or nil if they need the series instead.
-// A table has only the primary metric, in time order.
+// A table chooses its metric itself, and is in time order.
 func tableToDraw(c *comparison.Comparison, h *comparison.History, o Options) *overtime.Table {
 	hasTargets := func(l *comparison.Workload) bool { return l.GivenTargets() != nil }
-	if o.By == bySeries || o.Metric+o.Over+o.Margin != "" || o.Change != 0 || o.By == "" && slices.ContainsFunc(c.Workloads, hasTargets) {
+	hasAcceptances := func(s *comparison.HistorySeries) bool { return len(s.Acceptances) > 0 }
+	judged := slices.ContainsFunc(c.Workloads, hasTargets) || slices.ContainsFunc(h.Series, hasAcceptances)
+	if o.By == bySeries || o.Metric+o.Over+o.Margin != "" || o.Change != 0 || o.By == "" && judged {
 		return nil
 	}
 	tables := slices.DeleteFunc(slices.Clone(overtime.TablesOf(h.OverTime)), func(t *overtime.Table) bool {
@@ -55,20 +58,13 @@ func tableToDraw(c *comparison.Comparison, h *comparison.History, o Options) *ov
 	if o.By != "" && len(tables) > 0 {
 		return tables[max(i, 0)]
 	}
-	if i < 0 && len(tables) == 1 && tables[0].Tested() && !tables[0].YieldsToSeries() && len(storesOutside(c, tables[0])) == 0 {
+	if i < 0 && len(tables) == 1 && tables[0].Tested() && len(storesOutside(c, tables[0])) == 0 {
 		return tables[0]
 	}
-	// Single runs give no interval, so that only the search in their series can find a change.
-	if i < 0 || len(h.Changes) > 0 && !hasInterval(tables[i]) || namesStores(o.Selection) && len(storesOutside(c, tables[i])) > 0 {
+	if i < 0 || len(h.Changes) > 0 && !tables[i].Tested() || namesStores(o.Selection) && len(storesOutside(c, tables[i])) > 0 {
 		return nil
 	}
 	return tables[i]
-}
-
-func hasInterval(t *overtime.Table) bool {
-	return slices.ContainsFunc(t.Rows, func(r overtime.Row) bool {
-		return slices.ContainsFunc(r.Case(t.Setup, t.Operations[0]).Leads, func(l overtime.Lead) bool { return l.Ratio.Bounded() })
-	})
 }
 
 // storesOfSides returns the store of each side of a table.
@@ -123,19 +119,21 @@ func workloadOfTable(c *comparison.Comparison, t *overtime.Table) *comparison.Wo
 func drawTable(c *comparison.Comparison, t *overtime.Table, o Options) chart.Figure {
 	l := withHistoryCaveats(workloadOfTable(c, t), len(t.Sides) > 1)
 	v := newTableView(t)
-	f := figure(t.ShortHeadline(), "", l)
+	f := figure(t.Headline, "", l)
 	f.XLabel = v.axis.label()
-	setup := phrase.If(f.Title != t.Headline && t.Setup.String() != "", "The title's finding holds "+t.Setup.String()+". ")
 	if o.By == byThreads {
-		f.Title = t.HeadlineOfAllSetups()
-		setup = phrase.If(f.Title == t.ShortHeadline(), setup)
 		v.drawByThreads(&f)
 	} else {
 		o.By = byStore // so that the chart is redrawn in this form
 		v.drawByStore(&f)
-		keepSetup(l, t.Setup)
+		keepSetup(l, v.Setup)
 	}
-	f.Subtitle = strings.TrimSpace(describeWorkload(l) + describeEmulation(l) + ". " + setup + t.Remarks(f.Title))
+	f.Subtitle = describeWorkload(l) + describeEmulation(l) + phrase.If(o.By == byStore && !t.Marked() && t.Setup.String() != "", ", "+t.Setup.String()) + "."
+	failing := slices.IndexFunc(t.Comparisons, func(o *overtime.OldAndNew) bool { return t.Rows[o.Before].Failures+t.Rows[o.After].Failures != "" })
+	if failing == 0 {
+		o := t.Comparisons[0]
+		f.Subtitle += " " + capital(cmp.Or(t.Rows[o.After].Failures, t.Rows[o.Before].Failures)) + "."
+	}
 	// Each imported file has a caveat, and one fact can stand for them all.
 	l.Caveats = slices.DeleteFunc(l.Caveats, func(c comparison.Caveat) bool { return c.Code == warning.Imported.Code })
 	Kind{}.footerOf(&f, l, describesValues)
@@ -147,7 +145,7 @@ func drawTable(c *comparison.Comparison, t *overtime.Table, o Options) chart.Fig
 	f.SlideFooter = append(facts, f.SlideFooter...)
 	f.Notes = t.Notes
 	f.Caption = append(f.Caption, t.Sentences...)
-	f.Missing = omittedFromTable(c, t, l)
+	f.Missing = omittedFromTable(c, v.Table, l)
 	f.Provenance = provenance("history", l, o, l)
 	return f
 }

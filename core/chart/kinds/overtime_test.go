@@ -51,7 +51,7 @@ func weekly(t *testing.T, weeks int, edit func(week int, r *overtime.Result)) (*
 func setSpeed(r *overtime.Result, version string, speed float64) {
 	value := func(store, version string, speed float64) overtime.Value {
 		subject := overtime.Subject{Side: store, Store: store, Version: version, Conditions: map[string]string{overtime.VersionKey: version}}
-		return overtime.Value{Subject: subject, Estimate: stats.Estimate{Value: speed, Low: 0.98 * speed, High: 1.02 * speed, N: 6}}
+		return overtime.Value{Subject: subject, Estimate: stats.Estimate{Value: speed, Low: 0.98 * speed, High: 1.02 * speed, N: 6}, Runs: []float64{0.99 * speed, speed, 1.01 * speed}}
 	}
 	lead := 1000 / speed
 	ratio := finding.Ratio{Value: lead, Low: 0.98 * lead, High: 1.02 * lead, Confidence: 0.95, Outcome: finding.Differs}
@@ -173,14 +173,22 @@ func TestSlideOverTimeSaysWhatItsPanelsShow(t *testing.T) {
 			setSpeed(&overtime.Result{Cases: r.Cases[2:4]}, "3.5", 250)
 		}
 	}
-	const moved = "with 10 threads, zookeeper's lead grew from 2.0× to 4.0× in writes and reads"
-	f := drawnWeeks(t, 4, Options{By: byThreads}, withFewThreads)
-	if !strings.Contains(f.Title, moved) || strings.Contains(f.Subtitle, moved) {
-		t.Errorf("by threads, the title is %q and the subtitle %q", f.Title, f.Subtitle)
+	f := drawnWeeks(t, 4, Options{}, withFewThreads)
+	values := f.Panels[2].Marks[0].(chart.Lines).Estimates[0]
+	if !strings.Contains(f.Title, "fell by 50 % on 3 nodes with 10 threads") || values[1].Value != 500 || values[2].Value != 250 {
+		t.Errorf("the title is %q, and etcd's values are %v", f.Title, values)
 	}
-	f = drawnWeeks(t, 4, Options{}, withFewThreads)
-	if !strings.Contains(f.Title, "did not clearly change") || !strings.Contains(f.Subtitle, moved) {
-		t.Errorf("the title is %q and the subtitle %q", f.Title, f.Subtitle)
+	f = drawnWeeks(t, 2, Options{}, func(week int, r *overtime.Result) {
+		for _, c := range r.Cases {
+			for i, p99 := range []float64{1e6 * float64(1+2*week), 1e6} {
+				c.Values[i].P99 = stats.Estimate{Value: p99, Low: p99, High: p99, N: 3}
+				c.Values[i].P99Runs = []float64{p99, p99, p99}
+			}
+		}
+	})
+	values = f.Panels[0].Marks[0].(chart.Lines).Estimates[0]
+	if !strings.Contains(f.Title, "p99") || len(f.Panels) != 2 || values[1].Value != 3e6 {
+		t.Errorf("the title is %q, and the first of %d panels has %v", f.Title, len(f.Panels), values)
 	}
 	f = drawnWeeks(t, 2, Options{}, func(_ int, r *overtime.Result) { r.Failures = "37 % of get operations failed" })
 	if !strings.Contains(f.Subtitle, "37 % of get operations failed") {

@@ -17,6 +17,7 @@ import (
 // tableView draws the panels of a table of experiments.
 type tableView struct {
 	*overtime.Table
+	metric int               // the index of the metric that is drawn
 	stores map[string]string // by side
 	axis   *historyAxis
 	x      *chart.Axis
@@ -30,6 +31,7 @@ type tableView struct {
 func newTableView(t *overtime.Table) *tableView {
 	const mostNamed = 16 // more experiments get the ticks of a calendar
 	v := &tableView{Table: t, stores: storesOfSides(t), axis: &historyAxis{}}
+	v.followHeadline()
 	var places []int
 	for i, row := range t.Rows {
 		places = append(places, i)
@@ -50,13 +52,31 @@ func newTableView(t *overtime.Table) *tableView {
 	return v
 }
 
-// markChanges labels the rows in which something changed. If there are too many, those of moves come
+// followHeadline chooses the setup, the operation and the metric that the title names. Only the primary metric has leads.
+func (v *tableView) followHeadline() {
+	if !v.Marked() {
+		return
+	}
+	line, metric := v.Comparisons[0].Largest()
+	shown := *v.Table
+	shown.Setup = line.Setup
+	if !slices.ContainsFunc(shown.Operations, line.Is) {
+		shown.Operations = []overtime.Operation{line.Operation}
+	}
+	if metric > 0 {
+		shown.Reference = ""
+	}
+	shown.Metric = shown.Metrics[metric]
+	v.Table = &shown
+	v.metric = metric
+}
+
+// markChanges labels the rows in which something changed. If there are too many, those with a marked change come
 // first, and then those of versions. The others get a notch.
 func (v *tableView) markChanges() {
 	const mostLabelled = 3
 	var moved, upgraded, changed []int
 	rowsOfKey := map[string]int{}
-	moves := v.MainMoves()
 	for i, row := range v.Rows {
 		if i == 0 || row.Marker() == "" {
 			continue
@@ -70,7 +90,7 @@ func (v *tableView) markChanges() {
 			rowsOfKey[key]++
 		}
 		switch {
-		case slices.ContainsFunc(moves, func(m overtime.Move) bool { return m.Row == i && !m.Gradual }):
+		case v.Marked() && slices.ContainsFunc(v.Comparisons, func(o *overtime.OldAndNew) bool { return o.After == i }):
 			moved = append(moved, i)
 		case keys[overtime.VersionKey] || len(row.Joined) > 0:
 			upgraded = append(upgraded, i)
@@ -173,7 +193,7 @@ func (v *tableView) leadPanel(op overtime.Operation, rival string, lines chart.L
 }
 
 func (v *tableView) valuePanel(op overtime.Operation, lines chart.Lines) chart.Panel {
-	return chart.Panel{Title: capital(v.ValueHeading(op)), X: v.x, Y: scaleOf(v.Metric.Unit), Marks: []chart.Mark{lines}}
+	return chart.Panel{Title: capital(overtime.ValueHeading(v.Metric, op)), X: v.x, Y: scaleOf(v.Metric.Unit), Marks: []chart.Mark{lines}}
 }
 
 // drawByStore draws a column for each operation, with the leads above the sides' own values. The lead over
@@ -200,7 +220,7 @@ func (v *tableView) drawByStore(f *chart.Figure) {
 			})))
 		}
 		values = append(values, v.valuePanel(op, v.lines(len(v.Sides), false, func(i int, row overtime.Row) stats.Estimate {
-			e := row.Case(v.Setup, op).Value(v.Sides[i])
+			e := row.Case(v.Setup, op).Estimate(v.Sides[i], v.metric)
 			if len(rivals) > 0 { // these intervals include the machine's drift, which the leads cancel
 				e.Low, e.High = math.Inf(-1), math.Inf(1)
 			}
@@ -262,7 +282,7 @@ func (v *tableView) threadsPanel(setup overtime.Setup, threads []int, op overtim
 		if ofLeads {
 			return v.lead(row.Case(setup, op), side)
 		}
-		return row.Case(setup, op).Value(side)
+		return row.Case(setup, op).Estimate(side, v.metric)
 	})
 	if ofLeads {
 		return v.leadPanel(op, side, lines)

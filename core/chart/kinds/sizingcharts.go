@@ -28,11 +28,7 @@ func againstTarget(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	unjudged := eachBar(layout, func(c *comparison.Candidate) bool { return isOpen(c.Result) })
 	measures := sizingMeasures(s, stated)
 	subtitle := "Each bar is " + describeSizingValue(s, measures, stated) + "." + explainPaleBars(s)
-	findings := s.WhoMeets()
-	if s.Pooled && s.Recommendation != "" { // the labels say who meets the targets
-		findings = []string{s.Recommendation}
-	}
-	f := sizingFigure(l, slices.Concat([]string{l.Verdict.Headline}, findings), subtitle, describeObserved(stated, "bar"))
+	f := sizingFigure(l, []string{l.Verdict.Headline}, subtitle, describeObserved(stated, "bar")) // the labels say who meets the targets
 	f.Notes = append(f.Notes, "rare stalls, a slow rise or a bad deployment may have been missed")
 	f.Series = layout.series
 	for _, m := range measures {

@@ -2,6 +2,7 @@ package kinds
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/benchctl/benchctl/core/chart"
@@ -9,39 +10,25 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	clients "github.com/benchctl/benchctl/internal/plugin/failover"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
-// failoverTimeline draws the share of the requests that were served in time around each failure. Its thick
-// lines are the clients of the stores' libraries, or else the writes of benchctl's clients.
+// failoverTimeline draws the share of the requests that were served in time around each failure, with a line
+// for each store and client setting.
 func failoverTimeline(l *comparison.Workload) chart.Figure {
 	s := l.Verdict.Sizing
 	examples := s.FailoverExamples()
 	found := finding.FailuresOf(examples)
 	f := sizingFigure(l, s.Failovers(), "", describeFailovers(s))
-	f.ListFindings = true
-	f.Subtitle = "Thick lines are writes and thin lines are reads of " + found.OwnClients() + ". " + found.Sessions()
-	if found.Libraries() != "" {
-		f.Subtitle = "Thick lines and figures: " + found.Libraries() + ". Thin lines: writes of " + found.OwnClients() + ". " + found.Sessions()
-	}
-	f.SlideFooter = slices.Insert(f.SlideFooter, 1, describeMeasuredLoad(s))
-	if found.Libraries() != "" {
-		f.SlideFooter = slices.Insert(f.SlideFooter, 2, "thick lines: "+clients.LibraryLoad())
-	}
-	f.Notes = append(f.Notes, "a silent leader stops answering, as when its machine loses power")
-	if found.Sessions() != "" {
-		f.Subtitle += " A member is a client with an ephemeral key."
-	}
-	if s.BriefLoad() != "" {
-		f.SlideFooter = slices.Insert(f.SlideFooter, len(f.SlideFooter)-1, s.BriefLoad())
-	}
-	advice := s.FailoverNotes()
-	if len(f.Findings) == 0 && len(advice) > 0 {
-		f.Findings, advice = advice[:1], advice[1:]
-	}
-	f.Notes = append(f.Notes, advice...)
+	f.Subtitle = ""
+	f.SlideFooter = slices.Concat(describeFailoverClients(found), found.Caveats(), f.SlideFooter)
+	f.SlideFooter = append(f.SlideFooter, "beside "+describeMeasuredLoad(s))
+	f.Caption = slices.Concat([]string{s.BriefLoad(), "A member is a client with an ephemeral key."}, s.FailoverNotes())
 	f.Warnings = slices.Concat(s.OutageDoubts(), f.Warnings)
-	for _, c := range examples {
-		f.Series = append(f.Series, candidateSeries(c))
+	for _, line := range found.Lines(false) {
+		series := candidateSeries(examples[line.Store])
+		series.Words = append(series.Words, phrase.If(line.Remedied, "with the remedy"))
+		f.Series = append(f.Series, series)
 	}
 	f.Panels = slices.Concat(servedPanel(examples, comparison.LeaderCrash), servedPanel(examples, comparison.LeaderSilence))
 	for _, c := range s.Candidates {
@@ -53,8 +40,18 @@ func failoverTimeline(l *comparison.Workload) chart.Figure {
 		f.Missing = append(f.Missing, "only one kind of failure was measured")
 	}
 	f.Columns = len(f.Panels)
-	f.XLabel = "request start, in seconds after the failure; a marker shows when the disruption or the observation ended"
+	f.XLabel = "seconds after the failure"
 	return f
+}
+
+// describeFailoverClients returns the facts about the clients that the lines show.
+func describeFailoverClients(found finding.LeaderFailures) []string {
+	lacksLibrary := func(s finding.FailingStore) bool { return s.Library() == nil }
+	return slices.DeleteFunc([]string{
+		phrase.If(found.Libraries() != "", found.Libraries()+" at "+clients.LibraryLoad()),
+		phrase.If(slices.ContainsFunc(found.Stores, lacksLibrary), "writes of "+found.OwnClients()),
+		strings.TrimSuffix(found.Sessions(), "."),
+	}, func(fact string) bool { return fact == "" })
 }
 
 // describeFailovers says how many failovers a line stands for, and how long their clients were observed.
@@ -105,38 +102,36 @@ func servedPoints(shares []comparison.ServedShare) (points []chart.Point) {
 // servedPanel returns the panel of one failure, or none if it was not measured.
 func servedPanel(examples []*comparison.Candidate, failure comparison.LeaderFailure) []chart.Panel {
 	found := finding.FailuresOf(examples)
-	withLibraries := found.Libraries() != ""
-	thick := make([][]chart.Point, len(examples))
-	thin := make([][]chart.Point, len(examples))
-	back := chart.Points{Series: make([][]chart.Point, len(examples))}
+	silence := failure == comparison.LeaderSilence
+	lines := found.Lines(silence)
+	curves := make([][]chart.Point, len(lines))
+	back := chart.Points{Series: make([][]chart.Point, len(lines))}
 	var inTime time.Duration
-	for i, c := range examples {
-		r := found.Stores[i].After(failure == comparison.LeaderSilence)
-		back.Key = append(back.Key, found.Stores[i].Name+": "+r.Label(withLibraries))
-		if r == nil {
+	for i, line := range lines {
+		back.Key = append(back.Key, found.Label(line))
+		if line.Recovery == nil {
 			continue
 		}
+		c := examples[line.Store]
 		own := c.WorstOutage(failure).Clients
 		inTime = own.InTime
-		wait := r.Clients
-		if withLibraries {
-			thin[i] = servedPoints(own.Writes)
-		} else {
-			thick[i] = servedPoints(own.Writes)
-			thin[i] = servedPoints(own.Reads)
+		switch {
+		case line.Remedied:
+			curves[i] = servedPoints(c.Outages[line.Library.Outage].Remedied.Served)
+		case line.Library != nil:
+			curves[i] = servedPoints(c.Outages[line.Library.Outage].Library.Served)
+		default:
+			curves[i] = servedPoints(own.Writes)
 		}
-		if r.Library != nil {
-			thick[i] = servedPoints(c.Outages[r.Library.Outage].Library.Served)
-			wait = r.Library.Back
-		}
+		wait := line.Back()
 		switch {
 		case !wait.AtLeast:
 			back.Series[i] = []chart.Point{{X: wait.Time.Seconds(), Y: 1}}
-		case len(thick[i]) > 0: // the line ends earlier, by the time that its last request waited
-			back.Series[i] = []chart.Point{{X: wait.Time.Seconds(), Y: thick[i][len(thick[i])-1].Y}}
+		case len(curves[i]) > 0: // the line ends earlier, by the time that its last request waited
+			back.Series[i] = []chart.Point{{X: wait.Time.Seconds(), Y: curves[i][len(curves[i])-1].Y}}
 		}
 	}
-	all := slices.Concat(slices.Concat(thick, thin, back.Series)...)
+	all := slices.Concat(slices.Concat(curves, back.Series)...)
 	if len(all) == 0 {
 		return nil
 	}
@@ -146,14 +141,10 @@ func servedPanel(examples []*comparison.Candidate, failure comparison.LeaderFail
 		axis.High = max(axis.High, p.X)
 	}
 	return []chart.Panel{{
-		Title:  capital(failure.Clause()),
+		Title:  capital(found.StateFailure(silence)),
 		YLabel: "requests served within " + format.ExactDuration(inTime),
 		X:      axis,
 		Y:      chart.Scale{Unit: chart.Share, High: 1},
-		Marks: []chart.Mark{
-			chart.Curves{Series: thin, Stepped: true, Apart: true, Thin: true},
-			chart.Curves{Series: thick, Stepped: true, Apart: true},
-			back,
-		},
+		Marks:  []chart.Mark{chart.Curves{Series: curves, Stepped: true, Apart: true}, back},
 	}}
 }

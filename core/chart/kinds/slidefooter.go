@@ -75,7 +75,6 @@ var shortCaveats = []struct {
 	{"the requests differ", []*warning.Kind{warning.SyncedReads, warning.NativeLock}},
 	{"some requests failed", []*warning.Kind{warning.OperationsFailed}},
 	{"some runs incomplete", []*warning.Kind{warning.RunsIncomplete}},
-	{"a store worked between its turns", []*warning.Kind{warning.PairingDeferredWork}},
 	{"CPU-bound", []*warning.Kind{warning.MachineSaturated}},
 }
 

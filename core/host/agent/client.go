@@ -254,14 +254,15 @@ func (r *remote) Close() error {
 // process is a process on a remote host.
 type process struct {
 	started
-	stream *yamux.Stream
-	paused chan struct{} // holds the agent's acknowledgement of SIGSTOP
-	ended  chan struct{}
-	how    string
+	stream  *yamux.Stream
+	paused  chan struct{} // holds the agent's acknowledgement of SIGSTOP
+	dropped chan string   // holds its answer to dropPackets
+	ended   chan struct{}
+	how     string
 }
 
 func (r *remote) Start(ctx context.Context, c host.Command) (host.Process, error) {
-	p := &process{paused: make(chan struct{}, 1), ended: make(chan struct{})}
+	p := &process{paused: make(chan struct{}, 1), dropped: make(chan string, 1), ended: make(chan struct{})}
 	var err error
 	if p.stream, err = r.begin(ctx, callStart, command{c.Args, c.Env, c.Dir, c.Log, c.Finally}, &p.started); err != nil {
 		return nil, err
@@ -278,6 +279,9 @@ func (r *remote) Start(ctx context.Context, c host.Command) (host.Process, error
 			p.how = n.How
 			if n.Paused && len(p.paused) == 0 {
 				p.paused <- struct{}{}
+			}
+			if n.Dropped != nil && len(p.dropped) == 0 {
+				p.dropped <- *n.Dropped
 			}
 			write(c.Stdout, n.Stdout)
 			write(c.Stderr, n.Stderr)
@@ -297,6 +301,26 @@ func (p *process) ID() int                { return p.started.ID }
 func (p *process) Logged() int64          { return p.started.Logged }
 func (p *process) Ended() <-chan struct{} { return p.ended }
 func (p *process) How() string            { return p.how }
+
+// DropPackets makes the stopped process ignore all packets.
+func (p *process) DropPackets() error {
+	if !p.Drops {
+		return errors.ErrUnsupported
+	}
+	err := send(p.stream, dropPackets)
+	if err != nil {
+		return err
+	}
+	select {
+	case failure := <-p.dropped:
+		if failure != "" {
+			return errors.New(failure)
+		}
+		return nil
+	case <-p.ended:
+		return errors.New("the process has ended")
+	}
+}
 
 // Signal ignores errors, which mean that the process has exited or the host is lost.
 func (p *process) Signal(s syscall.Signal) {

@@ -95,12 +95,15 @@ type (
 	started struct {
 		ID     int   `json:"id"`
 		Logged int64 `json:"logged"`
+		Drops  bool  `json:"drops,omitempty"` // the agent understands dropPackets
 	}
 	news struct {
 		Stdout []byte `json:"stdout,omitempty"`
 		Stderr []byte `json:"stderr,omitempty"`
 		How    string `json:"how,omitempty"`    // exit status; set once the process has exited
 		Paused bool   `json:"paused,omitempty"` // acknowledges SIGSTOP once it has taken effect
+		// Dropped answers dropPackets with its error, or with "".
+		Dropped *string `json:"dropped,omitempty"`
 	}
 	used struct {
 		Processes []int    `json:"processes"`
@@ -113,6 +116,16 @@ type (
 		Compressed bool   `json:"compressed,omitempty"` // the agent sends a zstd stream
 	}
 )
+
+// dropPackets is sent in place of a signal, to make a stopped process ignore all packets.
+const dropPackets = -1
+
+func newsOfDrop(err error) news {
+	if err != nil {
+		return news{Dropped: new(err.Error())}
+	}
+	return news{Dropped: new("")}
+}
 
 // longest is the maximum message size in bytes.
 const longest = 64 << 20

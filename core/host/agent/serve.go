@@ -142,7 +142,8 @@ func (s *server) start(ctx context.Context, call *yamux.Stream, of json.RawMessa
 		spoken.Unlock()
 		return reply(call, nil, missing(c.Args[0], err))
 	}
-	_ = reply(call, started{p.ID(), p.Logged()}, nil) // fails only if the stream has ended
+	dropper, drops := p.(interface{ DropPackets() error })
+	_ = reply(call, started{ID: p.ID(), Logged: p.Logged(), Drops: drops}, nil) // fails only if the stream has ended
 	spoken.Unlock()
 	go func() {
 		for {
@@ -150,6 +151,10 @@ func (s *server) start(ctx context.Context, call *yamux.Stream, of json.RawMessa
 			if err := receive(call, &number); err != nil {
 				p.Signal(syscall.SIGKILL) // the client is gone, so do not leave the process running
 				return
+			}
+			if number == dropPackets && drops {
+				_ = send(call, newsOfDrop(dropper.DropPackets())) // fails only if the stream has ended
+				continue
 			}
 			signal := signals.fromWire(number)
 			p.Signal(signal)

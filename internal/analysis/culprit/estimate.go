@@ -3,9 +3,6 @@ package culprit
 import (
 	"math"
 	"slices"
-	"sync"
-
-	"gonum.org/v1/gonum/stat/distuv"
 )
 
 // estimate is a location whose standard error is √(variance/n).
@@ -34,17 +31,3 @@ func estimateOf(values []float64) estimate {
 }
 
 func (e estimate) standardError() float64 { return math.Sqrt(e.variance / e.n) }
-
-// criticalValues caches critical, because each step repeats the analysis of all earlier steps.
-var criticalValues sync.Map
-
-// critical returns Student's two-sided critical value.
-func critical(df, level float64) float64 {
-	key := [2]float64{df, level}
-	if value, cached := criticalValues.Load(key); cached {
-		return value.(float64)
-	}
-	value := distuv.StudentsT{Sigma: 1, Nu: df}.Quantile(1 - level/2)
-	criticalValues.Store(key, value)
-	return value
-}

@@ -68,6 +68,9 @@ type Recovery struct {
 	MembersLost    *int          // nil if unknown
 	SessionTimeout time.Duration // 0 if unknown
 	Library        *Library      // nil if it was not measured
+	Remedied       *Library      // likewise; these clients have the library's remedy
+	// Frozen means that a silent leader's packets were not dropped. It may then have accepted connections too.
+	Frozen, LeaderAccepted bool
 }
 
 // FailingStore is a store with its failovers. One that was not measured is nil.
@@ -77,6 +80,7 @@ type FailingStore struct {
 	Option         string        // that changes it, such as "etcd.election=1s"
 	Timeout        time.Duration // of the clients
 	Disturbed      bool          // a busy machine may have prolonged a failover
+	Survives       bool          // a failed node
 	Crash, Silence *Recovery
 }
 
@@ -86,6 +90,11 @@ func (s FailingStore) After(silence bool) *Recovery {
 		return s.Silence
 	}
 	return s.Crash
+}
+
+// LosesMembersInACrash reports whether the library's clients are known to have lost an ephemeral key in a crash.
+func (s FailingStore) LosesMembersInACrash() bool {
+	return s.Crash != nil && s.Crash.Library != nil && s.Crash.Library.lost() > 0
 }
 
 // silenceFirst lists the arguments of [FailingStore.After], the harder failure first.
@@ -105,6 +114,16 @@ func StateFailure(silence bool) string {
 
 // LeaderFailures holds the failovers of some stores under one load.
 type LeaderFailures struct{ Stores []FailingStore }
+
+// StateFailure is like the function, but names a silence in which some packets were not dropped as what it was.
+func (f LeaderFailures) StateFailure(silence bool) string {
+	if silence && slices.ContainsFunc(f.Stores, FailingStore.froze) {
+		return "the leader's process freezes"
+	}
+	return StateFailure(silence)
+}
+
+func (s FailingStore) froze() bool { return s.Silence != nil && s.Silence.Frozen }
 
 // Failing lets a public type carry a [FailingStore] without exporting it: see [FailuresOf].
 type Failing struct{ store FailingStore }
@@ -171,7 +190,7 @@ func (f LeaderFailures) Headline() string {
 			return other.Name != s.Name && (!s.Crash.beats(other.Crash) || !s.Silence.beats(other.Silence))
 		}
 		if !slices.ContainsFunc(f.Stores, rival) {
-			return "With " + f.NameClients() + ", " + s.Name + " recovers first, whether the leader crashes or goes silent."
+			return "With " + f.NameClients() + ", " + s.Name + " recovers first, in both failures of the leader."
 		}
 	}
 	return "When the leader fails, no store is clearly ahead in every respect."
@@ -191,33 +210,10 @@ func (s FailingStore) slowest() (sentence string) {
 		}
 		if sentence == "" || back.compare(longest) > 0 {
 			longest = back
-			sentence = "When " + StateFailure(silence) + ", " + who + " of " + s.Name + " are " + back.StateBack() + "."
+			sentence = "When " + LeaderFailures{Stores: []FailingStore{s}}.StateFailure(silence) + ", " + who + " of " + s.Name + " are " + back.StateBack() + "."
 		}
 	}
 	return cmp.Or(sentence, "The clients of "+s.Name+" were not observed in its longest failover.")
-}
-
-// Label states the key figures of a failover for a chart: those of the library's clients if there are
-// any. `amongLibraries` means that the chart is about such clients.
-func (r *Recovery) Label(amongLibraries bool) string {
-	switch {
-	case r == nil:
-		return "not measured"
-	case r.Store.AtLeast:
-		return "no failover within " + Wait{Time: r.Store.Time}.String()
-	case r.Library != nil:
-		return r.Library.label()
-	case amongLibraries:
-		return join(", ", ownClients+" "+r.Clients.StateBack(), stateLost(r.MembersLost, r.Members))
-	}
-	return join(", ", r.Clients.StateBack()+" (store: "+r.Store.String()+")", stateLost(r.MembersLost, r.Members))
-}
-
-func stateLost(lost *int, members int) string {
-	if lost == nil {
-		return ""
-	}
-	return format.Integer(*lost) + " of " + format.Count(members, "member") + " lost"
 }
 
 const ownClients = "benchctl's clients"
@@ -229,7 +225,23 @@ func (f LeaderFailures) OwnClients() string {
 
 // Sessions states the session timeouts behind the counts of lost members, or returns "" if there is no count.
 func (f LeaderFailures) Sessions() string {
-	var each, timeouts []string
+	each, timeouts := f.sessionTimeouts()
+	switch len(timeouts) {
+	case 0:
+		return ""
+	case 1:
+		return "The members' session timeout is " + timeouts[0] + "."
+	}
+	return "Lost members are not like for like: the session timeouts are " + List(each) + "."
+}
+
+// SessionsDiffer reports whether the counts of lost members rest on several session timeouts.
+func (f LeaderFailures) SessionsDiffer() bool {
+	_, timeouts := f.sessionTimeouts()
+	return len(timeouts) > 1
+}
+
+func (f LeaderFailures) sessionTimeouts() (each, timeouts []string) {
 	for _, s := range f.Stores {
 		counted := slices.IndexFunc(s.recoveries(), func(r *Recovery) bool {
 			return r.MembersLost != nil || r.Library != nil && r.Library.MembersLost != nil
@@ -240,13 +252,7 @@ func (f LeaderFailures) Sessions() string {
 			each = append(each, s.Name+" "+timeout)
 		}
 	}
-	switch len(slices.Compact(timeouts)) {
-	case 0:
-		return ""
-	case 1:
-		return "The members' session timeout is " + timeouts[0] + "."
-	}
-	return "Lost members are not like for like: the session timeouts are " + List(each) + "."
+	return each, slices.Compact(timeouts)
 }
 
 func (r *Recovery) sessionTimeout() string {

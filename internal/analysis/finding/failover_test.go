@@ -57,24 +57,38 @@ func TestALibrarysClientsDecideTheHeadline(t *testing.T) {
 	}{
 		"no library":       {nil, nil, "With benchctl's clients, alpha recovers first", 0},
 		"as benchctl's":    {backIn(2, 0), backIn(10, 0), "With default clients, alpha recovers first", 0},
-		"the reverse":      {backIn(25, 0), backIn(10, 0), "With default clients, beta recovers first", 1},
-		"alike":            {backIn(9, 0), backIn(10, 0), "no store is clearly ahead", 1},
+		"the reverse":      {backIn(25, 0), backIn(10, 0), "With default clients, beta recovers first", 0},
+		"alike":            {backIn(9, 0), backIn(10, 0), "no store is clearly ahead", 0},
 		"different kinds":  {nil, backIn(10, 0), "no store is clearly ahead", 0},
 		"lost members":     {backIn(1, 41), backIn(10, 0), "of alpha lose members", 1},
 		"not back":         {notBack(), backIn(10, 3), "of alpha are not back after 16 s", 2},
 		"neither are back": {notBack(), notBack(), "of alpha and beta are not back", 2},
 	} {
 		f := LeaderFailures{Stores: []FailingStore{withLibrary("alpha", 1, c.alpha), withLibrary("beta", 9, c.beta)}}
-		if !strings.Contains(f.Headline(), c.says) || len(f.Remedies()) != c.remedies || len(f.Warnings()) != c.remedies {
+		if !strings.Contains(f.Headline(), c.says) || strings.Count(f.Remedies(), "pings") != c.remedies || len(f.Warnings()) != min(c.remedies, 1) {
 			t.Errorf("%s: %s %q", name, f.Headline(), f.Warnings())
 		}
 	}
 }
 
 func TestUnknownMembersAreNotCounted(t *testing.T) {
-	s := withLibrary("alpha", 1, notBack())
-	if text := s.Silence.Label(true) + (LeaderFailures{Stores: []FailingStore{s}}).Warnings()[0]; strings.Contains(text, "lost") {
-		t.Error(text)
+	f := LeaderFailures{Stores: []FailingStore{withLibrary("alpha", 1, notBack())}}
+	line := f.Lines(true)[0]
+	if line.Lost() != "" || strings.Contains(f.Label(line), "lost") {
+		t.Error(f.Label(line))
+	}
+}
+
+func TestAFrozenLeaderIsNotCalledSilent(t *testing.T) {
+	f := LeaderFailures{Stores: []FailingStore{withLibrary("alpha", 1, notBack()), withLibrary("beta", 9, backIn(9, 0))}}
+	if !strings.Contains(f.Headline(), "goes silent") || len(f.Caveats()) > 0 {
+		t.Errorf("with dropped packets: %s %q", f.Headline(), f.Caveats())
+	}
+	f.Stores[0].Silence.Frozen = true
+	f.Stores[0].Silence.LeaderAccepted = true
+	caveats := strings.Join(f.Caveats(), "; ")
+	if !strings.Contains(f.Headline(), "freezes") || strings.Count(caveats, "alpha") != 2 || strings.Contains(caveats, "beta") {
+		t.Errorf("%s %s", f.Headline(), caveats)
 	}
 }
 

@@ -2,34 +2,32 @@ package finding
 
 import (
 	"cmp"
-	"fmt"
 	"math"
 	"slices"
 	"strings"
 	"time"
-
-	"github.com/benchctl/benchctl/internal/execution/rerun"
 )
 
 // This file has the sentences on the clients of the stores' own libraries.
 
 // Library describes what the clients of a store's own library went through in one failover.
 type Library struct {
-	Outage               int    // the index among the candidate's outages
-	Name                 string // with its version
-	Settings             string // "" at its defaults
-	Remedy, RemedyOption string
-	Back                 Wait
-	Requests, Failed     int64
-	Members              int
-	MembersLost          *int // nil if unknown
+	Outage      int    // the index among the candidate's outages
+	Name        string // with its version
+	Settings    string // "" at its defaults
+	Remedy      string
+	Caveat      string
+	Back        Wait
+	Failed      int64
+	Members     int
+	MembersLost *int // nil if unknown
 }
 
-// Worse returns the worse of two repeats of a failover. The receiver may be nil.
+// Worse returns the worse of two repeats of a failover. Either may be nil.
 func (l *Library) Worse(other *Library) *Library {
 	switch {
-	case l == nil:
-		return other
+	case l == nil || other == nil:
+		return cmp.Or(l, other)
 	case l.Back.AtLeast == other.Back.AtLeast && l.lost() != other.lost():
 		return slices.MaxFunc([]*Library{l, other}, func(a, b *Library) int { return cmp.Compare(a.lost(), b.lost()) })
 	case other.Back.compare(l.Back) > 0:
@@ -53,50 +51,24 @@ func (l *Library) kind() string {
 	return defaultClients
 }
 
-func (l *Library) name() string { return l.Name + prefix(" with ", l.Settings) }
+// Describe names the library, and any departures from its defaults.
+func (l *Library) Describe() string { return l.Name + prefix(" with ", l.Settings) }
 
-// FailedShare returns the share of the requests that failed, as in "33 %", or "" if none was due.
-func (l *Library) FailedShare() string {
-	switch {
-	case l.Requests == 0:
-		return ""
-	case l.Failed > 0 && 100*l.Failed < l.Requests:
-		return "< 1 %"
+// ClearlyBefore reports whether one recovery was shorter than another by more than chance.
+func (w Wait) ClearlyBefore(other Wait) bool {
+	limit := other.Time - time.Second
+	if !other.AtLeast {
+		limit = min(limit, other.Time/clearLead)
 	}
-	return fmt.Sprintf("%.0f %%", 100*float64(l.Failed)/float64(l.Requests))
-}
-
-func (l *Library) label() string {
-	failing := textIf(l.Failed > 0, l.FailedShare()+" fail"+textIf(!l.Back.AtLeast, "ed"))
-	return join(", ", l.Back.StateBack(), failing, stateLost(l.MembersLost, l.Members))
-}
-
-// clearlyBelow returns the time below which another recovery is clearly shorter.
-func (w Wait) clearlyBelow() time.Duration {
-	if w.AtLeast {
-		return w.Time - time.Second
-	}
-	return min(w.Time/clearLead, w.Time-time.Second)
+	return !w.AtLeast && w.Time < limit
 }
 
 func (l *Library) beats(other *Library) bool {
-	return l != nil && other != nil && !l.Back.AtLeast && l.Back.Time < other.Back.clearlyBelow() && !exceeds(l.MembersLost, other.MembersLost)
+	return l != nil && other != nil && l.Back.ClearlyBefore(other.Back) && !exceeds(l.MembersLost, other.MembersLost)
 }
 
-// libraryFaresWorse reports whether the store was back, and the library's clients lost more members than
-// benchctl's or were back clearly later.
-func (r *Recovery) libraryFaresWorse() bool {
-	const margin = 2 * time.Second // both kinds of client saw the same election
-	if r == nil || r.Library == nil || r.Store.AtLeast {
-		return false
-	}
-	back := r.Library.Back
-	later := !r.Clients.AtLeast && (back.AtLeast || back.Time > r.Clients.Time+margin)
-	return later || r.Library.lost() > *cmp.Or(r.MembersLost, new(0))
-}
-
-// library returns the figures of some failover with the store's library, or nil.
-func (s FailingStore) library() *Library {
+// Library returns the figures of some failover with the store's library, or nil.
+func (s FailingStore) Library() *Library {
 	for _, r := range s.recoveries() {
 		if r.Library != nil {
 			return r.Library
@@ -121,7 +93,7 @@ func (s FailingStore) LibraryBack() (longest Wait, known bool) {
 func (f LeaderFailures) NameClients() string {
 	name := ownClients
 	for _, s := range f.Stores {
-		if l := s.library(); l != nil && name != libraryClients {
+		if l := s.Library(); l != nil && name != libraryClients {
 			name = l.kind()
 		}
 	}
@@ -133,8 +105,8 @@ func (f LeaderFailures) NameClients() string {
 func (f LeaderFailures) Libraries() string {
 	var each []string
 	for _, s := range f.Stores {
-		if l := s.library(); l != nil {
-			each = append(each, s.Name+": "+l.name())
+		if l := s.Library(); l != nil {
+			each = append(each, s.Name+": "+l.Describe())
 		}
 	}
 	return textIf(each != nil, f.NameClients()+" ("+joinFewClauses(each)+")")
@@ -164,50 +136,47 @@ func (f LeaderFailures) harm() string {
 			if shortest.AtLeast {
 				what = "are " + shortest.StateBack()
 			}
-			return "When " + StateFailure(silence) + ", " + those.NameClients() + " of " + joinFewNames(names) + " " + what + "."
+			return "When " + those.StateFailure(silence) + ", " + those.NameClients() + " of " + joinFewNames(names) + " " + what + "."
 		}
 	}
 	return ""
 }
 
-// Warnings returns, for each store whose library's clients fared worse than benchctl's, what they went
-// through and the client setting that helps.
-func (f LeaderFailures) Warnings() (sentences []string) {
-	for _, s := range f.Stores {
-		i := slices.IndexFunc(silenceFirst, func(silence bool) bool { return s.After(silence).libraryFaresWorse() })
-		if i < 0 {
-			continue
-		}
-		r := s.After(silenceFirst[i])
-		l := r.Library
-		effects := nonEmpty(
-			textIf(l.Failed > 0, l.FailedShare()+" of their requests failed"),
-			textIf(l.MembersLost != nil, stateLost(l.MembersLost, l.Members)+" (session timeout "+r.sessionTimeout()+")"),
-		)
-		text := fmt.Sprintf("When %s, %s of %s (%s) are %s%s.",
-			StateFailure(silenceFirst[i]), l.kind(), s.Name, l.name(), l.Back.StateBack(), prefix(", with ", List(effects)))
-		sentences = append(sentences, join(" ", text, s.remedy()))
-	}
-	return sentences
-}
+// Warnings says which library's clients came to harm, if any did.
+func (f LeaderFailures) Warnings() []string { return nonEmpty(f.harm()) }
 
-// Remedies returns the client settings that [LeaderFailures.Warnings] names.
-func (f LeaderFailures) Remedies() (sentences []string) {
+// Remedies names the client settings that were measured as a remedy. If a plugin could not measure one, it is
+// named only for clients that came to harm.
+func (f LeaderFailures) Remedies() string {
+	var sentences []string
 	for _, s := range f.Stores {
-		sentences = append(sentences, s.remedy())
-	}
-	return nonEmpty(sentences...)
-}
-
-func (s FailingStore) remedy() string {
-	for _, r := range s.recoveries() {
-		if l := r.Library; r.libraryFaresWorse() && l.Remedy != "" {
-			var flags []string
-			for option := range strings.FieldsSeq(l.RemedyOption) {
-				flags = append(flags, rerun.OptionFlag(option))
-			}
-			return "In " + s.Name + " clients, set " + l.Remedy + textIf(flags != nil, " (measure with "+strings.Join(flags, " ")+")") + "."
+		l := s.Library()
+		measured := s.hasRemedy()
+		harmed := LeaderFailures{Stores: []FailingStore{s}}.harm() != ""
+		if l != nil && l.Remedy != "" && (measured || harmed) {
+			sentences = append(sentences, "The remedy for "+s.Name+" clients is "+l.Remedy+textIf(!measured, " (not measured)")+".")
 		}
 	}
-	return ""
+	return strings.Join(sentences, " ")
+}
+
+// Caveats returns a clause for each condition of the failovers that favours or harms some store.
+func (f LeaderFailures) Caveats() []string {
+	var frozen, accepting, caveats []string
+	for _, s := range f.Stores {
+		if s.froze() {
+			frozen = append(frozen, s.Name)
+		}
+		if s.froze() && s.Silence.LeaderAccepted {
+			accepting = append(accepting, s.Name)
+		}
+		l := s.Library()
+		if l != nil && !slices.Contains(caveats, l.Caveat) {
+			caveats = append(caveats, l.Caveat)
+		}
+	}
+	return nonEmpty(slices.Concat([]string{
+		textIf(frozen != nil, "unlike a machine without power, the frozen leader"+textIf(len(frozen) < len(f.Stores), " of "+joinFewNames(frozen))+" still acknowledged packets"),
+		textIf(accepting != nil, "the frozen leader of "+joinFewNames(accepting)+" still accepted connections"),
+	}, caveats)...)
 }

@@ -2,6 +2,7 @@ package finding
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/values/hardware"
@@ -51,4 +52,15 @@ func StateLimits(all []Limited, shared bool) string {
 		}
 	}
 	return "The limit was " + List(clauses) + "."
+}
+
+// StateMainLimits names what is known to have limited some series of the main setup.
+func StateMainLimits(known []Limited, shared bool) string {
+	var limits []string
+	for _, limit := range hardware.Limits {
+		if slices.ContainsFunc(known, func(l Limited) bool { return l.Limit == limit }) {
+			limits = append(limits, NameLimit(limit, shared))
+		}
+	}
+	return "In the main setup, " + List(limits) + " limited the results, or some of them."
 }

@@ -109,7 +109,10 @@ func (m Setups) stateOrder(w writer) string {
 		if len(w.Concerns.Regressions) > 0 { // the previous sentence was about another metric
 			leads = "In " + w.words.Noun + ", " + leads
 		}
-		compared := slices.DeleteFunc(slices.Clone(m.All), func(s Setup) bool { return s.Connections > 0 && len(s.Cases()) == 0 || !s.expects(store) })
+		compared := slices.DeleteFunc(slices.Clone(m.All), func(s Setup) bool {
+			sharesAlone := s.Connections > 0 && len(s.Cases()) == 0
+			return sharesAlone || !s.expects(store)
+		})
 		led := len(slices.DeleteFunc(slices.Clone(compared), notLed))
 		if led == len(compared) {
 			return leads + " in every setup"

@@ -15,17 +15,21 @@ const widestPercent = 1000
 type Goal struct {
 	Precision float64       // a fraction; 0 if there is no goal
 	Budget    time.Duration // 0 if the experiment executed all its repeats
+	Half      bool          // only the first half of the budget may refine a decided headline
 	Repeats   int
 }
 
-// stateMissedGoal says how far the headline is from its goal, or returns "" if it is precise enough.
-func (s *Summary) stateMissedGoal() string {
+// StateMissedGoal says how far the headline is from its goal, or returns "" if it is precise enough.
+func (s *Summary) StateMissedGoal() string {
 	if s.Precise(s.Goal.Precision) {
 		return ""
 	}
 	limit := "limit of " + format.Count(s.Goal.Repeats, "repeat")
 	if s.Goal.Budget > 0 {
 		limit = "budget of " + format.ExactDuration(s.Goal.Budget)
+	}
+	if s.Goal.Half && !s.Undecided() {
+		limit = "first half of the " + limit
 	}
 	// This rounds up, so that a missed goal never looks as if it had been reached.
 	percent := 1 + sort.Search(widestPercent, func(i int) bool { return s.Precise(float64(i+1) / 100) })

@@ -33,10 +33,6 @@ type SizedCandidate struct {
 	MachineLimited bool    // the next multiple was not judged because of this machine
 	// PassedAbove is a multiple that passed although the lower multiple CloseAt is too close to call, or 0.
 	PassedAbove, CloseAt float64
-
-	MissedAt float64 // the multiple after Headroom if it is known to miss a target, or 0
-	Failures FailingStore
-	Usage    []Usage // with the same names for all candidates
 }
 
 // StateMultiple returns a multiple of the load in words, such as "twice this load".

@@ -13,19 +13,17 @@ import (
 // This file has the recommendation of a sizing experiment, and the sentences on its evidence.
 
 // Recommendation names the smallest cluster of each store that meets the targets and survives a failed
-// node, and says what differed between them. A last sentence covers the stores that have none.
+// node. A last sentence covers the stores that have none.
 func (s Sizing) Recommendation() string {
 	if s.Status == gate.Violated || s.Status == gate.Incomplete {
 		return ""
 	}
 	var chosen, fragile, unknown, missed []string
-	var clusters []SizedCandidate
 	for _, sizes := range s.byStore() {
 		store := sizes[0].Store
 		best := slices.IndexFunc(sizes, func(c SizedCandidate) bool { return c.passed() && c.Survives })
 		switch {
 		case best >= 0:
-			clusters = append(clusters, sizes[best])
 			smaller := slices.ContainsFunc(sizes[:best], func(c SizedCandidate) bool { return c.open() && c.Survives })
 			chosen = append(chosen, store+" on "+format.Count(sizes[best].Nodes, "node")+textIf(smaller, " (a smaller cluster is undecided)"))
 		case slices.ContainsFunc(sizes, SizedCandidate.passed):
@@ -42,7 +40,6 @@ func (s Sizing) Recommendation() string {
 		first = fmt.Sprintf("Recommended: %s, the smallest cluster that met %s and survives a failed node.", chosen[0], s.nameTargets())
 	case len(chosen) > 1:
 		first = fmt.Sprintf("Recommended: %s, the smallest clusters that met %s and survive a failed node.", joinFewNames(chosen), s.nameTargets())
-		first += " " + stateDifferences(clusters)
 	}
 	second := join("; ",
 		textIf(fragile != nil, joinFewNames(fragile)+" met "+s.nameTargets()+" only in a setup that is not known to survive a failed node"),

@@ -36,6 +36,8 @@ type Summary struct {
 	Stopping *Stopping
 	Goal     Goal   // set by package results
 	Limits   string // the result of [StateLimits], unless all limits are unknown
+	// MainLimit says what limited the main setup, or that all shared some cores. It is empty without a main setup.
+	MainLimit string
 
 	MoreThreads string // the command that goes on where [Setups.Rising] ends, or ""
 }
@@ -103,7 +105,7 @@ func (s *Summary) Statements() []Statement {
 	if _, bySetup := s.Claim.(Setups); bySetup && s.Impact != nil { // the other claims open with it
 		all = append(withoutTopics(Capitalize(s.Impact.clause())), all...)
 	}
-	all = append(all, Statement{Topic: "Precision", Text: s.stateMissedGoal()})
+	all = append(all, Statement{Topic: "Precision", Text: s.StateMissedGoal()})
 	all = slices.DeleteFunc(all, func(st Statement) bool { return st.Text == "" })
 	if len(all) > 0 {
 		all[0].Text = s.noteMemory(all[0].Text)

@@ -6,7 +6,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/sizing"
 )
 
-// nextPooled is [Search.Next] for steps whose runs are judged together. Two runs measure the stated
+// nextPooled is [Search.Next] for steps whose runs are judged together. At least two runs measure the stated
 // load, and further ones follow only while it is undecided. A run skips the remaining higher steps
 // after a miss, so it can be given all that may still pass.
 func (s Search) nextPooled() (choice sizing.Choice, needed bool) {
@@ -24,7 +24,7 @@ func (s Search) nextPooled() (choice sizing.Choice, needed bool) {
 			choice.Multiples = slices.Insert(choice.Multiples, 0, s.Steps[below].Multiple)
 		}
 	}
-	return choice, len(stated.Runs) < sizing.ConfirmingRuns || stated.Undecided
+	return choice, len(stated.Runs) < max(s.LeastRuns, sizing.ConfirmingRuns) || stated.Undecided
 }
 
 // unmeasuredBelow returns the lower steps that could show which share of the stated load passes.

@@ -49,6 +49,8 @@ type Search struct {
 	Steps []Step // in ascending order, including the stated load
 	// Pooled means that the runs have a [sizing.Method].
 	Pooled bool
+	// LeastRuns is the number of runs that measure the stated load, if that is more than [sizing.ConfirmingRuns].
+	LeastRuns int
 	// FailoversLeft is the number of further runs that should kill the leader.
 	FailoversLeft int
 	// RunsLeft is the number of planned runs that have no result.
@@ -156,17 +158,22 @@ func (s Search) lowerMultiples() (multiples []float64) {
 	return multiples
 }
 
-// Expected returns the runs that are likely to be needed: the next, and one more if a result will
+// Expected returns the runs that are likely to be needed: the next, and further ones if a result will
 // still be unconfirmed after it.
 func (s Search) Expected() (choices []sizing.Choice) {
 	next, needed := s.Next()
 	if !needed {
 		return nil
 	}
-	if len(s.Steps[s.stated()].Runs) == 0 && s.RunsLeft > 1 {
-		return []sizing.Choice{next, next}
+	measured := len(s.Steps[s.stated()].Runs)
+	choices = []sizing.Choice{next}
+	if measured == 0 && s.RunsLeft > 1 {
+		choices = append(choices, next)
 	}
-	return []sizing.Choice{next}
+	for len(choices) < min(s.LeastRuns-measured, s.RunsLeft) {
+		choices = append(choices, sizing.Choice{})
+	}
+	return choices
 }
 
 // Decide returns the status of a whole experiment from those of its candidates. One candidate that

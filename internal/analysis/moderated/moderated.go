@@ -15,6 +15,8 @@ import (
 	"gonum.org/v1/gonum/stat"
 	"gonum.org/v1/gonum/stat/distuv"
 
+	"github.com/benchctl/benchctl/internal/values/memo"
+
 	"github.com/benchctl/benchctl/core/stats"
 )
 
@@ -121,7 +123,16 @@ func (e Estimate) P() float64 {
 
 // HalfWidth returns half the width of the confidence interval at a significance level.
 func (e Estimate) HalfWidth(level float64) float64 {
-	return e.student().Quantile(1-level/2) * e.standardError()
+	return Critical(e.Freedom, level) * e.standardError()
+}
+
+var criticalValues memo.Table[[2]float64, float64]
+
+// Critical returns Student's two-sided critical value.
+func Critical(freedom, level float64) float64 {
+	return criticalValues.Get([2]float64{freedom, level}, func() float64 {
+		return distuv.StudentsT{Sigma: 1, Nu: freedom}.Quantile(1 - level/2)
+	})
 }
 
 // Detectable returns the smallest mean that a test at a significance level finds with [stats.Power].

@@ -78,10 +78,19 @@ func differences(points []point) []float64 {
 		}
 		last[p.conditions] = p.value
 	}
-	if 3*len(repeated) < len(points) {
+	if !oftenRepeated(points) {
 		return neighbours
 	}
 	return repeated
+}
+
+// oftenRepeated reports whether at least a third of the points have the conditions of an earlier one.
+func oftenRepeated(points []point) bool {
+	distinct := map[string]bool{}
+	for _, p := range points {
+		distinct[p.conditions] = true
+	}
+	return 3*(len(points)-len(distinct)) >= len(points)
 }
 
 // varianceOf estimates the variance of a result from some differences. It ignores those that stand out from
@@ -259,22 +268,3 @@ func (l *levels) fitsTrend() bool {
 }
 
 func square(x float64) float64 { return x * x }
-
-// unnoticed returns the size below which a step at the newest result is not reported, as a fraction.
-func (l *levels) unnoticed() float64 {
-	n := len(l.points)
-	from := 0
-	if len(l.steps) > 0 {
-		from = min(l.steps[len(l.steps)-1], n-2)
-	}
-	return math.Expm1(l.least(l.between(from, n-1), l.between(n-1, n), l.stepBound()))
-}
-
-// inRows returns the points of the rows from one up to another.
-func (l *levels) inRows(from, until int) group {
-	index := func(row int) int {
-		i, _ := slices.BinarySearchFunc(l.points, row, func(p point, row int) int { return p.row - row })
-		return i
-	}
-	return l.between(index(from), index(until))
-}

@@ -6,8 +6,9 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 )
+
+// This file finds the moves, which only the JSON field of that name still has. Every view prints [OldAndNew].
 
 // These shares of the false positive rate add up to 5 %.
 const (
@@ -28,10 +29,6 @@ type Move struct {
 	Before     float64  `json:"before"`            // the lead, which is below 1 if the side is behind, or the value
 	After      float64  `json:"after"`
 	Changed    []Change `json:"changed,omitempty"` // what else changed then
-
-	line          *line
-	from, until   int // the rows of both levels
-	before, after finding.Ratio
 }
 
 // line follows a side's lead over a rival or, without a rival, its own value.
@@ -43,36 +40,9 @@ type line struct {
 	*levels
 }
 
-func (l *line) lastRow() int { return l.points[len(l.points)-1].row }
-
 // shows reports whether the table has the figures of a line.
 func (t *Table) shows(l *line) bool {
 	return l.setup == t.Setup && slices.ContainsFunc(t.Operations, l.op.Is)
-}
-
-// mainLines returns the table's leads or, if it has none, its values.
-func (t *Table) mainLines() []*line {
-	return slices.DeleteFunc(slices.Clone(t.lines), func(l *line) bool { return !t.shows(l) || l.own })
-}
-
-// MainMoves returns the moves of the table's leads, and those of a value that neither a lead nor the
-// machine accounts for. They are in time order.
-func (t *Table) MainMoves() []Move {
-	return t.movesWhere(func(m Move) bool {
-		return t.shows(m.line) && (!m.line.own || !t.hasLeadAcross(m) && !together(t.ownShiftsAt(m)))
-	})
-}
-
-// hasLeadAcross reports whether the side of a move has a lead or a deficit both before and after it.
-func (t *Table) hasLeadAcross(m Move) bool {
-	return slices.ContainsFunc(t.mainLines(), func(l *line) bool {
-		spans := l.points[0].row < m.Row && l.lastRow() >= m.Row
-		return (spans || m.Gradual) && l.op.Is(m.Operation) && (l.side == m.Side || l.rival == m.Side)
-	})
-}
-
-func (t *Table) movesWhere(is func(Move) bool) []Move {
-	return slices.DeleteFunc(slices.Clone(t.Moves), func(m Move) bool { return !is(m) })
 }
 
 // findMoves follows the leads in all setups, and each side's own value in the table's setup. Without
@@ -138,7 +108,6 @@ func (t *Table) search(lines []*line, rate float64) {
 	lines = slices.DeleteFunc(lines, func(l *line) bool { return len(points[l]) < 2 })
 	for _, l := range lines {
 		l.levels = findLevels(points[l], assumedVariation, rate/float64(len(lines)))
-		t.lines = append(t.lines, l)
 		t.addMoves(l)
 	}
 }
@@ -192,20 +161,15 @@ func (t *Table) addMoves(l *line) {
 		m.Operation = l.op
 		m.Side, m.Rival = l.side, l.rival
 		m.Experiment = t.Rows[m.Row].Experiment
-		m.Before, m.After = m.before.Value, m.after.Value
-		m.line = l
 		t.Moves = append(t.Moves, m)
 	}
 	if l.gradual {
 		first, last := l.trend()
-		newest := l.lastRow()
-		add(Move{Row: newest, Gradual: true, from: l.points[0].row, until: newest + 1, before: clearRatio(first), after: clearRatio(last)})
+		add(Move{Row: l.points[len(l.points)-1].row, Gradual: true, Before: math.Exp(first), After: math.Exp(last)})
 	}
 	bounds := slices.Concat([]int{0}, l.steps, []int{len(l.points)})
 	for i, step := range l.steps {
-		m := Move{Row: l.points[step].row, from: l.points[bounds[i]].row, until: l.points[bounds[i+2]-1].row + 1}
-		m.before = t.levelOf(l, bounds[i], step)
-		m.after = t.levelOf(l, step, bounds[i+2])
+		m := Move{Row: l.points[step].row, Before: t.levelOf(l, bounds[i], step), After: t.levelOf(l, step, bounds[i+2])}
 		m.Changed = slices.DeleteFunc(t.changedIn(l.points[step-1].row, m.Row), func(c Change) bool {
 			return c.side != "" && c.side != l.side && c.side != l.rival
 		})
@@ -214,37 +178,9 @@ func (t *Table) addMoves(l *line) {
 }
 
 // levelOf returns the level of some points. That of a single lead is the experiment's own ratio.
-func (t *Table) levelOf(l *line, from, until int) finding.Ratio {
+func (t *Table) levelOf(l *line, from, until int) float64 {
 	if l.rival != "" && until-from == 1 {
-		return t.Rows[l.points[from].row].Case(l.setup, l.op).Lead(l.side, l.rival)
+		return t.Rows[l.points[from].row].Case(l.setup, l.op).Lead(l.side, l.rival).Value
 	}
-	g := l.between(from, until)
-	r := clearRatio(g.mean())
-	if l.rival != "" && math.Abs(g.mean()) < l.boundAt(1-stats.Confidence).known/math.Sqrt(g.weight) {
-		r.Outcome = finding.Inconclusive
-	}
-	return r
-}
-
-func clearRatio(logarithm float64) finding.Ratio {
-	return finding.Ratio{Value: math.Exp(logarithm), High: math.Inf(1), Outcome: finding.Differs}
-}
-
-// shiftAt returns the change of a line at a move's row, as a logarithm, and whether it is significant on
-// its own. It compares the results within both levels of the move that no step of the line separates.
-func (l *line) shiftAt(m Move) (shift float64, significant, known bool) {
-	from, until := m.from, m.until
-	for _, step := range l.steps {
-		row := l.points[step].row
-		if row < m.Row {
-			from = max(from, row)
-		} else if row > m.Row {
-			until = min(until, row)
-		}
-	}
-	before, after := l.inRows(from, m.Row), l.inRows(m.Row, until)
-	if before.count == 0 || after.count == 0 {
-		return 0, false, false
-	}
-	return after.mean() - before.mean(), l.strength(before, after, l.boundAt(1-stats.Confidence)) > 1, true
+	return math.Exp(l.between(from, until).mean())
 }

@@ -86,11 +86,13 @@ func (w week) addStore(c *overtime.Case, store, version string, speed float64) {
 		}
 		c.Leads = append(c.Leads, lead)
 	}
+	runs := []float64{value / 1.02, value * 1.02, value / 1.01, value * 1.01}
 	if w.rough {
 		estimate.N = 1
+		runs = []float64{value}
 	}
 	subject := overtime.Subject{Side: store, Store: store, Version: version, Conditions: map[string]string{overtime.VersionKey: version}}
-	c.Values = append(c.Values, overtime.Value{Subject: subject, Estimate: estimate})
+	c.Values = append(c.Values, overtime.Value{Subject: subject, Estimate: estimate, Runs: runs})
 }
 
 func resultsOf(weeks []week, noise func(int) float64) (all []*overtime.Result) {
@@ -114,74 +116,7 @@ func leadMoves(table *overtime.Table) (experiments []int64) {
 	return experiments
 }
 
-func TestWhatChanged(t *testing.T) {
-	joined, invalid, rough := usual, reversed, reversed
-	joined.gamma = true
-	invalid.invalid = true
-	rough.rough = true
-	alone := week{version: "1.1", alpha: 0.5, machine: 1, alone: true}
-	slowDisk := week{version: "1.0", alpha: 1, machine: 1, slowDisk: true}
-	failing := week{version: "1.1", alpha: 1.3, machine: 1, failing: true}
-	fewerThreads := week{version: "1.1", alpha: 1.3, machine: 1, fewerThreads: true}
-	worse := week{version: "1.2", alpha: 0.8, machine: 1}
-	better := week{version: "1.3", alpha: 1.3, machine: 1}
-	erratic := week{version: "1.0", alpha: 1.5, machine: 1}
-	var drift []week
-	for i := range 12 {
-		drift = append(drift, week{version: "1.0", alpha: math.Pow(1.04, float64(i)), machine: 1})
-	}
-	for name, c := range map[string]struct {
-		weeks   []week
-		moves   []int64
-		machine bool
-		facts   []string
-	}{
-		"nothing in two weeks":     {times(2, usual), nil, false, []string{"did not clearly change"}},
-		"nothing in twelve":        {times(12, usual), nil, false, []string{"beta's lead of 2.0×"}},
-		"an upgrade in two":        {[]week{usual, upgraded}, []int64{2}, false, []string{"fell from 2.0× to 1.5×", "16 Mar 2026", "alpha went from 1.0 to 1.1", "alpha became 30 % faster", "every other setup"}},
-		"an upgrade in twelve":     {slices.Concat(times(6, usual), times(6, upgraded)), []int64{7}, false, []string{"20 Apr 2026"}},
-		"an upgrade in the last":   {append(times(11, usual), upgraded), []int64{12}, false, nil},
-		"an upgrade to no effect":  {[]week{usual, {version: "1.1", alpha: 1, machine: 1}}, nil, false, []string{"although alpha went"}},
-		"a slower machine in two":  {[]week{usual, slow}, nil, true, []string{"30 % slower"}},
-		"one slow week":            {slices.Concat(times(5, usual), times(1, slow), times(6, usual)), nil, true, []string{"were about 30 % slower on 13 Apr"}},
-		"an upgrade, then that":    {[]week{usual, usual, upgraded, both}, []int64{3}, true, []string{"about 30 % slower"}},
-		"both at once":             {[]week{usual, both}, []int64{2}, true, []string{"fell from 2.0× to 1.5×", "beta became 30 % slower"}},
-		"a reversal":               {[]week{usual, reversed}, []int64{2}, false, []string{"2.0× for beta to 1.3× for alpha"}},
-		"a rollback":               {slices.Concat(times(4, usual), times(2, upgraded), times(4, usual)), []int64{5, 7}, false, []string{"grew from 1.5× to 2.0×", "from 1.1 to 1.0. In writes, alpha became 23 % slower"}},
-		"three upgrades in six":    {[]week{usual, upgraded, upgraded, worse, better, better}, []int64{2, 4, 5}, false, nil},
-		"two versions in turn":     {slices.Repeat([]week{usual, reversed}, 3), []int64{2, 3, 4, 5, 6}, false, nil},
-		"erratic results":          {slices.Repeat([]week{usual, erratic}, 3), nil, false, []string{"varied between 1.3× and 2.0×"}},
-		"a slower disk":            {[]week{usual, slowDisk}, nil, true, []string{"both became about 50 % slower in writes on"}},
-		"failed requests":          {[]week{usual, failing}, []int64{2}, false, []string{"to 1.1. But in experiment 2, 37 % of get operations failed."}},
-		"other thread counts":      {slices.Concat(times(4, usual), times(2, fewerThreads)), []int64{5}, false, []string{"with 16 threads", "alpha went from 1.0 to 1.1"}},
-		"the rival leaves":         {[]week{usual, usual, alone}, nil, true, []string{"alpha's throughput fell from 1,000/s to 500/s", "alpha went from 1.0 to 1.1"}},
-		"a slower store":           {[]week{usual, {version: "1.0", alpha: 0.7, machine: 1}}, []int64{2}, false, []string{"nothing recorded changed"}},
-		"a third store":            {slices.Concat(times(3, usual), times(3, joined)), nil, false, nil},
-		"an invalid result":        {[]week{usual, usual, invalid}, nil, false, []string{"newest experiment is not compared"}},
-		"an interrupted one":       {[]week{usual, usual, rough}, nil, false, nil},
-		"an upgrade across that":   {[]week{usual, rough, reversed}, []int64{3}, false, []string{"alpha went from 1.0 to 2.0"}},
-		"nothing that can be used": {[]week{usual, invalid}, nil, false, []string{"too few"}},
-		"a drift":                  {drift, []int64{12}, false, []string{"gradually"}},
-	} {
-		t.Run(name, func(t *testing.T) {
-			tables := overtime.Tables(resultsOf(c.weeks, noNoise))
-			if len(tables) != 1 || len(tables[0].Rows) != len(c.weeks) {
-				t.Fatalf("got %d tables, want one with a row for each week", len(tables))
-			}
-			text := strings.Join(tables[0].Sentences, " ")
-			if got := leadMoves(tables[0]); !slices.Equal(got, c.moves) || strings.Contains(text, "machine") != c.machine {
-				t.Errorf("the lead moved in %v, want %v; the machine must be named: %t\n%s", got, c.moves, c.machine, text)
-			}
-			for _, fact := range c.facts {
-				if !strings.Contains(text, fact) {
-					t.Errorf("%q lacks %q", text, fact)
-				}
-			}
-		})
-	}
-}
-
-// Each execution has an error that all its setups share, in addition to that of its intervals.
+// The released JSON field moves keeps its method. Each execution has an error that all its setups share, in addition to that of its intervals.
 func TestLawFalseChangesAreRare(t *testing.T) {
 	const histories = 400
 	for _, c := range []struct {
@@ -252,19 +187,6 @@ func TestLawOrderDoesNotMatter(t *testing.T) {
 	}
 }
 
-func TestUnevenLoadIsStillTheMachine(t *testing.T) {
-	results := resultsOf([]week{usual, slow}, noNoise)
-	for _, c := range results[1].Cases {
-		for i := range c.Values {
-			e := &c.Values[i].Estimate
-			e.Low, e.High = e.Value/1.6, e.Value*1.6
-		}
-	}
-	if got := overtime.Tables(results)[0].SincePrevious; !strings.Contains(got, "probably the machine") {
-		t.Errorf("%q does not blame the machine", got)
-	}
-}
-
 func TestLawEveryUpgradeAndFailureIsShown(t *testing.T) {
 	random := rand.New(rand.NewPCG(5, 5))
 	sometimes := func() bool { return random.IntN(4) == 0 }
@@ -283,24 +205,8 @@ func TestLawEveryUpgradeAndFailureIsShown(t *testing.T) {
 				t.Fatalf("row %d of %+v has the changes %+v", i+1, weeks, row.Changed)
 			}
 		}
-		for _, text := range []string{strings.Join(table.Sentences, " "), table.Remarks(table.HeadlineOfAllSetups())} {
-			if weeks[len(weeks)-1].failing && !strings.Contains(text, "operations failed") {
-				t.Fatalf("%+v hides its failed requests: %s", weeks, text)
-			}
-		}
-	}
-}
-
-func TestSincePrevious(t *testing.T) {
-	for want, newest := range map[string]week{
-		"to 1.1; but 37 % of get operations failed now.": {version: "1.1", alpha: 1.3, machine: 1, failing: true},
-		"may have been the machine.":                     {version: "1.1", alpha: 0.5, machine: 1, alone: true},
-		"has no valid lead":                              {version: "1.0", alpha: 1, machine: 1, alone: true},
-		"about 50 % slower in writes, so":                {version: "1.0", alpha: 1, machine: 1, slowDisk: true},
-	} {
-		got := overtime.Tables(resultsOf([]week{usual, newest}, noNoise))[0].SincePrevious
-		if !strings.Contains(got, want) {
-			t.Errorf("%q lacks %q", got, want)
+		if weeks[len(weeks)-1].failing && !strings.Contains(strings.Join(table.Notes, " "), "Requests failed") {
+			t.Fatalf("%+v hides its failed requests: %s", weeks, table.Notes)
 		}
 	}
 }

@@ -7,6 +7,7 @@ package overtime
 
 import (
 	"encoding/json"
+	"math"
 	"slices"
 	"time"
 
@@ -64,10 +65,28 @@ type Case struct {
 	Leads  []Lead  `json:"leads,omitempty"`
 }
 
-// Value is the primary metric of one side.
+// Value is the primary metric and the p99 of one side.
 type Value struct {
 	Subject
 	Estimate stats.Estimate `json:"estimate"`
+	P99      stats.Estimate `json:"p99,omitzero"` // of the slowest operation, if the case has several
+	// Runs and P99Runs hold the positive values of the single runs, in the order of their rounds.
+	Runs, P99Runs []float64 `json:"-"`
+}
+
+// series is one metric of a [Value].
+type series struct {
+	Estimate stats.Estimate
+	Runs     []float64
+}
+
+func (s series) usable() bool { return s.value() != nil && s.Estimate.Value > 0 && !s.Estimate.AtLeast }
+
+func (s series) value() *float64 {
+	if s.Estimate.N == 0 || math.IsInf(s.Estimate.Value, 0) || math.IsNaN(s.Estimate.Value) {
+		return nil
+	}
+	return &s.Estimate.Value
 }
 
 // Subject is a side or a candidate, as it was measured.
@@ -121,7 +140,9 @@ type Candidate struct {
 	Crash    *Outage  `json:"crash,omitempty"`
 	Silence  *Outage  `json:"silence,omitempty"`
 	// Clients is the longest time until the clients of the store's own library were back, after either failure.
-	Clients *Outage `json:"library_clients,omitempty"`
+	Clients  *Outage              `json:"library_clients,omitempty"`
+	Targets  string               `json:"-"` // as they were given
+	Failures finding.FailingStore `json:"-"`
 	// Cells holds the same figures as the sizing's own table prints them.
 	Cells CandidateCells `json:"-"`
 }
@@ -145,12 +166,34 @@ func (r *Result) Case(setup Setup, op Operation) Case {
 }
 
 // Value returns the estimate of a side. Its N is 0 if the side has none.
-func (c Case) Value(side string) stats.Estimate {
+func (c Case) Value(side string) stats.Estimate { return c.Estimate(side, 0) }
+
+// Estimate is like [Case.Value], for one of [Table.Metrics].
+func (c Case) Estimate(side string, metric int) stats.Estimate {
+	return c.series(side, metric).Estimate
+}
+
+func (c Case) series(side string, metric int) series {
 	i := slices.IndexFunc(c.Values, func(v Value) bool { return v.Side == side })
-	if i < 0 {
-		return stats.Estimate{}
+	switch {
+	case i < 0:
+		return series{}
+	case metric == 0:
+		return series{c.Values[i].Estimate, c.Values[i].Runs}
 	}
-	return c.Values[i].Estimate
+	return series{c.Values[i].P99, c.Values[i].P99Runs}
+}
+
+// Subject returns a side as it was measured. It is empty if the result has no value of that side.
+func (r *Result) Subject(side string) Subject {
+	for _, c := range r.Cases {
+		for _, v := range c.Values {
+			if v.Side == side {
+				return v.Subject
+			}
+		}
+	}
+	return Subject{}
 }
 
 // Lead returns how many times better one side is than another. The ratio is not known if the case has none.

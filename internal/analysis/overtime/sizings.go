@@ -9,6 +9,9 @@ import (
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
+// mostStated is the number of dates for which the sentences state a change. The newest are stated.
+const mostStated = 3
+
 // candidateChange is a candidate whose verdict, headroom or recovery of clients differs from that of an earlier row.
 type candidateChange struct {
 	row, previous int

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/execution/design"
 	"github.com/benchctl/benchctl/internal/values/calendar"
@@ -22,24 +21,29 @@ import (
 type Table struct {
 	Workload string `json:"workload"`           // name@version
 	Settings string `json:"settings,omitempty"` // tell it from the workload's other tables
-	// Headline is the main finding, without a full stop. Sentences states all findings, that one first.
+	// Headline is the first of the Sentences without its full stop. Each comparison has one.
 	Headline  string   `json:"headline"`
 	Sentences []string `json:"sentences"`
-	// SincePrevious compares the newest experiment with the one before it, in one sentence.
+	// SincePrevious ends the answer of the newest experiment.
 	SincePrevious string   `json:"since_previous"`
 	Notes         []string `json:"notes,omitempty"`
 
 	Metric     metric.Metric `json:"-"`
 	MetricName string        `json:"metric,omitempty"`
-	Setup      Setup         `json:"setup,omitzero"`       // the one that the sentences and the table describe
+	Setup      Setup         `json:"setup,omitzero"`       // the main one
 	Operations []Operation   `json:"operations,omitempty"` // the first few of that setup
 	Sides      []string      `json:"sides"`                // in alphabetical order
 	// Reference is the side whose lead over each of the others is followed. It is empty if there is no lead.
 	Reference string `json:"reference,omitempty"`
 	Moves     []Move `json:"moves,omitempty"` // in time order
 	Rows      []Row  `json:"experiments"`     // in time order
+	// Comparisons holds those with a mark, the newest first, or else that of the last two experiments.
+	Comparisons []*OldAndNew    `json:"comparisons,omitempty"`
+	Metrics     []metric.Metric `json:"-"` // of their cells: the primary metric, and the p99
 
-	lines []*line
+	cases      []Case // one for each setup and operation
+	observed   map[contrast]observations
+	lastTested int // the newest row that was tested for a change, or 0
 }
 
 // Row is the result of one experiment, and what was different from the one before it.
@@ -148,6 +152,7 @@ func newTable(results []*Result) *Table {
 	}
 	t.chooseReference()
 	t.findMoves()
+	t.findComparisons()
 	t.describe()
 	return t
 }
@@ -156,13 +161,10 @@ func newTable(results []*Result) *Table {
 func (t *Table) OfSizings() bool { return len(t.Rows[0].Candidates) > 0 }
 
 // Tested reports whether enough results were valid and precise to look for a change.
-func (t *Table) Tested() bool { return t.OfSizings() || len(t.mainLines())+len(t.MainMoves()) > 0 }
+func (t *Table) Tested() bool { return t.OfSizings() || t.lastTested > 0 }
 
-// YieldsToSeries reports whether the table has no lead, and so many rows that the search in each series
-// says more.
-func (t *Table) YieldsToSeries() bool {
-	return t.Reference == "" && !t.OfSizings() && len(t.Rows) >= stats.FewestForChanges
-}
+// Marked reports whether some change exceeds the noise.
+func (t *Table) Marked() bool { return len(t.Comparisons) > 0 && t.Comparisons[0].Marked() }
 
 // Newest returns the last row.
 func (t *Table) Newest() Row { return t.Rows[len(t.Rows)-1] }

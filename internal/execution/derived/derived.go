@@ -54,11 +54,23 @@ type Sizing struct {
 	Nodes                     int
 	Verdict, Measure          string
 	Value, Headroom, MissedAt *float64
+	Targets, Library, Remedy  string
+	PacketsDropped            *bool // nil if the leader did not go silent
 	Crash, Silence            Outage
 }
 
-// Outage is the outage after one kind of failure. Both fields are nil if it was not measured.
+// Outage is the outage after one kind of failure. Its fields are nil if they were not measured.
 type Outage struct {
 	Duration *time.Duration
 	AtLeast  *bool
+	// Clients are those of the store's own library, and Remedied are those with its remedy.
+	Clients, Remedied Clients
+}
+
+// Clients describes what one group of clients went through. Its fields are nil if they were not measured.
+type Clients struct {
+	Back        *time.Duration
+	AtLeast     *bool
+	Failed      *int64
+	MembersLost *int
 }

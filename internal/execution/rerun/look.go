@@ -2,6 +2,9 @@ package rerun
 
 import "strconv"
 
+// LookClosely returns the command line that shows all tables and notes of an experiment.
+func LookClosely(experiment int64) string { return Look([]int64{experiment}) + " --notes" }
+
 // Look returns the command line that shows the results of one experiment, or lists several.
 func Look(experiments []int64) string {
 	if len(experiments) == 1 {

@@ -9,6 +9,16 @@ import (
 // ComparisonSuite is the suite that compares stores until its headline is decided.
 const ComparisonSuite = "compare-stores"
 
+// Comparison returns the command line that compares some stores.
+func Comparison(stores []string) string {
+	return "benchctl suite run " + ComparisonSuite + " --store " + strings.Join(stores, ",")
+}
+
+// Sizing returns the command line that sizes some stores, with a placeholder for the target.
+func Sizing(stores []string) string {
+	return "benchctl suite run sizing --store " + strings.Join(stores, ",") + " --require TARGET"
+}
+
 // SuiteFlags are the flags of `run` that [AsComparisonSuite] passes on. Each takes a value.
 var SuiteFlags = []string{"store", "nodes", "threads", "option", "env", "reads", "hardware", "disk", "fsync", "distance",
 	"node-hosts", "node-cores", "clients", "label", "seed", "data-dir", "archive"}

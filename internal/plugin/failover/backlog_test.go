@@ -31,8 +31,8 @@ func TestOnlyASilentLeadersBacklogIsFilled(t *testing.T) {
 			queued++
 		}
 		leader.Close()
-		if (queued > 0) != silent || queued > mostQueued {
-			t.Errorf("silent %v: %d connections were queued", silent, queued)
+		if (queued > 0) != silent || queued > mostQueued || l.leaderAccepts.Load() != (queued == mostQueued) {
+			t.Errorf("silent %v: %d connections were queued, and the leader counts as accepting: %v", silent, queued, l.leaderAccepts.Load())
 		}
 	}
 }

@@ -5,7 +5,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
+	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -24,9 +27,9 @@ const (
 	openingTime   = 500 * time.Millisecond // over which the clients connect, and over which they join
 )
 
-// LibraryLoad describes that load.
+// LibraryLoad states the rate of that load.
 func LibraryLoad() string {
-	return fmt.Sprintf("%d requests/s, 1 in %d a write", time.Second/requestEvery, writeEvery)
+	return fmt.Sprintf("%d requests/s", time.Second/requestEvery)
 }
 
 // LongestJoin limits the time over which the members create their keys.
@@ -41,6 +44,10 @@ type Library struct {
 	clients []driver.LibraryClient
 	members []driver.LibraryMember // the first clients
 	silent  bool                   // the leader will go silent
+
+	remedied      *Library // a second group with the driver's remedy, or nil
+	remedyError   error    // why that group could not be opened
+	leaderAccepts atomic.Bool
 
 	began   time.Time       // when the first request was due
 	life    context.Context // ends with Close
@@ -58,16 +65,49 @@ type outcome struct {
 }
 
 // OpenLibrary connects the clients to a healthy cluster, starts their requests, and lets the members among
-// them create their ephemeral keys. It leaves a key behind, so it rejects an existing cluster.
+// them create their ephemeral keys. If the driver knows a remedy, a second group has it. OpenLibrary leaves
+// keys behind, so it rejects an existing cluster.
 func OpenLibrary(ctx context.Context, d driver.LibraryOpener, setup driver.Setup, r LibraryRequest) (*Library, error) {
 	if setup.External {
 		return nil, errors.New("the cluster is external")
 	}
+	var remedied *Library
+	var remedyError error
+	var opening sync.WaitGroup
+	remedy := d.Library(setup).RemedyOption
+	if remedy != "" {
+		opening.Go(func() { remedied, remedyError = openGroup(ctx, d, withOptions(setup, remedy), r, "remedy") })
+	}
+	l, err := openGroup(ctx, d, setup, r, "library")
+	opening.Wait()
+	if err != nil {
+		remedied.Close()
+		return nil, err
+	}
+	l.remedied = remedied
+	l.remedyError = remedyError
+	return l, nil
+}
+
+// withOptions applies options in the form of [driver.Library.RemedyOption].
+func withOptions(setup driver.Setup, options string) driver.Setup {
+	applied := map[string]string{}
+	maps.Copy(applied, setup.Options)
+	for option := range strings.FieldsSeq(options) {
+		_, option, _ = strings.Cut(option, ".")
+		name, value, _ := strings.Cut(option, "=")
+		applied[name] = value
+	}
+	setup.Options = applied
+	return setup
+}
+
+func openGroup(ctx context.Context, d driver.LibraryOpener, setup driver.Setup, r LibraryRequest, name string) (*Library, error) {
 	l := &Library{
 		about:   d.Library(setup),
 		timeout: setup.Timeout,
 		silent:  r.Silent,
-		key:     fmt.Sprintf("%s/failover-library-%d", setup.Root(), time.Now().UnixNano()),
+		key:     fmt.Sprintf("%s/failover-%s-%d", setup.Root(), name, time.Now().UnixNano()),
 		value:   make([]byte, valueSize),
 		clients: make([]driver.LibraryClient, min(max(r.Members, fewestClients), mostClients)),
 	}
@@ -170,10 +210,14 @@ func (l *Library) request(ctx context.Context, n int) {
 	l.outcomes[n] = outcome{latency: latency, ended: true, served: err == nil && latency <= l.timeout}
 }
 
-// Close stops the requests and closes the clients.
+// Close stops the requests and closes the clients. The receiver may be nil.
 func (l *Library) Close() {
+	if l == nil {
+		return
+	}
 	l.stop()
 	var closing sync.WaitGroup
+	closing.Go(l.remedied.Close)
 	for _, client := range l.clients {
 		if client != nil {
 			closing.Go(func() { _ = client.Close() }) // a session that cannot be ended expires

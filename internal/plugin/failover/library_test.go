@@ -15,34 +15,49 @@ import (
 // plantedLibrary has clients of which every fifth hangs for some time after the failure.
 type plantedLibrary struct {
 	hangs, session time.Duration
-	givesUp        bool // the hanging clients give up their sessions
-	refuses        bool // the seventh client cannot be opened
+	givesUp        bool   // the hanging clients give up their sessions
+	refuses        bool   // the seventh client cannot be opened
+	remedy         string // the option with which clients hang only for that time
+	loses          bool   // a request that hangs is never answered
 
 	failed       time.Time
 	opened, open atomic.Int64
 }
 
 func (p *plantedLibrary) Library(driver.Setup) driver.Library {
-	return driver.Library{Name: "planted", SessionTimeout: p.session, RenewalInterval: p.session / 3}
+	return driver.Library{Name: "planted", SessionTimeout: p.session, RenewalInterval: p.session / 3, RemedyOption: p.remedy}
 }
 
-func (p *plantedLibrary) OpenLibraryClient(context.Context, driver.Setup) (driver.LibraryClient, error) {
+func (p *plantedLibrary) OpenLibraryClient(_ context.Context, setup driver.Setup) (driver.LibraryClient, error) {
+	if setup.Options["hangs"] != "" {
+		hangs, err := time.ParseDuration(setup.Options["hangs"])
+		if err != nil {
+			return nil, err
+		}
+		p.open.Add(1)
+		return plantedClient{p, true, hangs}, nil
+	}
 	number := p.opened.Add(1) - 1
 	if p.refuses && number == 6 {
 		return nil, driver.ErrUnavailable
 	}
 	p.open.Add(1)
-	return plantedClient{p, number%5 == 0}, nil
+	return plantedClient{p, number%5 == 0, p.hangs}, nil
 }
 
 type plantedClient struct {
 	*plantedLibrary
 	stuck bool
+	hangs time.Duration
 }
 
 func (c plantedClient) Get(ctx context.Context, _ string) error {
 	if !c.stuck || time.Now().Before(c.failed) {
 		return nil
+	}
+	if c.loses && time.Since(c.failed) < c.hangs {
+		<-ctx.Done()
+		return ctx.Err()
 	}
 	select {
 	case <-time.After(time.Until(c.failed.Add(c.hangs))):
@@ -98,7 +113,7 @@ func TestLibraryClientsAreObservedUntilTheirFateIsKnown(t *testing.T) {
 				if got.MembersLost != nil {
 					lost = *got.MembersLost
 				}
-				if err != nil || got.Back != c.back || observed != c.observed || got.AtLeast != c.atLeast || lost != c.lost || got.Members != 50 {
+				if err != nil || got.Back > c.back || got.Back < c.back-600*time.Millisecond || observed != c.observed || got.AtLeast != c.atLeast || lost != c.lost || got.Members != 50 {
 					t.Errorf("after %v: back in %v (at least: %v), %d of %d lost: %v", observed, got.Back, got.AtLeast, lost, got.Members, err)
 				}
 				if got.Failed < c.failed || got.Failed > c.failed+1 || got.Requests <= got.Failed || p.open.Load() != 0 {
@@ -106,6 +121,59 @@ func TestLibraryClientsAreObservedUntilTheirFateIsKnown(t *testing.T) {
 				}
 			})
 		})
+	}
+}
+
+// observePlanted fails the leader of some clients, and reports on them.
+func observePlanted(t *testing.T, p *plantedLibrary, timeout time.Duration) (report LibraryReport) {
+	t.Helper()
+	synctest.Test(t, func(t *testing.T) {
+		const outage = time.Second
+		p.failed = time.Now().Add(2 * time.Second)
+		l, err := OpenLibrary(t.Context(), p, driver.Setup{Timeout: timeout}, LibraryRequest{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer l.Close()
+		time.Sleep(time.Until(p.failed.Add(outage)))
+		report, err = l.Observe(t.Context(), LibraryRequest{Since: outage, Outage: outage, StoreBack: true}, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+	})
+	if p.open.Load() != 0 {
+		t.Errorf("%d clients are left open", p.open.Load())
+	}
+	return report
+}
+
+func TestNoTimeoutIsAPartOfBack(t *testing.T) {
+	for _, disrupted := range []time.Duration{1700 * time.Millisecond, 14 * time.Second} {
+		for _, timeout := range []time.Duration{2 * time.Second, 5 * time.Second, 10 * time.Second} {
+			got := observePlanted(t, &plantedLibrary{hangs: disrupted, loses: true, session: 18 * time.Second}, timeout)
+			if got.AtLeast || (got.Back-disrupted).Abs() > 50*time.Millisecond {
+				t.Errorf("with a timeout of %v, a disruption of %v ends after %v (at least: %v)", timeout, disrupted, got.Back, got.AtLeast)
+			}
+			earlier := got
+			earlier.BackIsDue = false
+			earlier.Back += timeout
+			earlier.Correct(time.Second)
+			settled := got.Due(len(got.Latencies)) > got.Back // only then did an earlier release know the end
+			if settled && (earlier.Back != got.Back || earlier.Failed != got.Failed || earlier.Requests != got.Requests) {
+				t.Errorf("an earlier report is corrected to %v and %d failed, want %v and %d", earlier.Back, earlier.Failed, got.Back, got.Failed)
+			}
+		}
+	}
+}
+
+func TestTheRemedyIsMeasuredInTheSameFailover(t *testing.T) {
+	got := observePlanted(t, &plantedLibrary{hangs: time.Hour, loses: true, remedy: "planted.hangs=30s"}, 5*time.Second)
+	if !got.AtLeast || got.Remedied == nil || got.Remedied.AtLeast || got.Remedied.Back.Round(time.Second) != 30*time.Second {
+		t.Errorf("the default clients are back: %v, and those with the remedy: %+v", !got.AtLeast, got.Remedied)
+	}
+	got = observePlanted(t, &plantedLibrary{remedy: "planted.hangs=nonsense"}, 5*time.Second)
+	if got.AtLeast || got.Remedied != nil || got.RemedyError == "" {
+		t.Errorf("a remedy that cannot be opened gives %+v and the error %q", got.Remedied, got.RemedyError)
 	}
 }
 

@@ -14,6 +14,9 @@ const (
 	// LongestObservation limits the wait for a library's clients after the store is back.
 	LongestObservation = 2 * time.Minute
 	observeEvery       = 50 * time.Millisecond
+	// remedyObservation is the least wait for clients with a remedy. They are expected to recover, but those of
+	// nats.go can take over 30 s.
+	remedyObservation = 45 * time.Second
 )
 
 // LibraryRequest holds the arguments of the calls that open and observe a library's clients.
@@ -38,6 +41,14 @@ type LibraryReport struct {
 	Members     int           `json:"members,omitempty"`
 	MembersLost *int          `json:"members_lost,omitempty"`
 
+	// BackIsDue means that Back is when the last disturbed request was due. Before 0.9.0, it was when that
+	// request ended: see [LibraryReport.Correct].
+	BackIsDue bool `json:"back_is_due,omitempty"`
+	// LeaderAccepted means that the silent leader still accepted connections.
+	LeaderAccepted bool           `json:"leader_accepted,omitempty"`
+	Remedied       *LibraryReport `json:"with_remedy,omitempty"`
+	RemedyError    string         `json:"remedy_error,omitempty"`
+
 	// Latencies has the microseconds of the requests that were due at First and after each Every, or NotServed.
 	First     time.Duration `json:"first_ns"`
 	Every     time.Duration `json:"every_ns"`
@@ -57,13 +68,31 @@ func Observation(sessionTimeout, timeout time.Duration) time.Duration {
 // not wait if the store is still down. `present` is [Probe.Present].
 func (l *Library) Observe(ctx context.Context, r LibraryRequest, present func(context.Context, string) (bool, error)) (LibraryReport, error) {
 	failed := time.Now().Add(-r.Since)
-	limit := r.Outage + Observation(l.about.SessionTimeout, l.timeout)
-	report := LibraryReport{Library: l.about, Members: len(l.members)}
+	report, err := l.observe(ctx, r, failed, 0, present)
+	report.LeaderAccepted = l.leaderAccepts.Load()
+	if l.remedyError != nil {
+		report.RemedyError = l.remedyError.Error()
+	}
+	if err != nil || l.remedied == nil {
+		return report, err
+	}
+	remedied, err := l.remedied.observe(ctx, r, failed, remedyObservation, present)
+	report.Remedied = &remedied
+	return report, err
+}
+
+func (l *Library) observe(ctx context.Context, r LibraryRequest, failed time.Time, least time.Duration, present func(context.Context, string) (bool, error)) (LibraryReport, error) {
+	limit := r.Outage + max(Observation(l.about.SessionTimeout, l.timeout), least)
+	report := LibraryReport{Library: l.about, Members: len(l.members), BackIsDue: true}
 	for {
 		observed := time.Since(failed)
-		report.Back = max(l.lastDisruption(failed), r.Outage)
-		report.AtLeast = !r.StoreBack || observed < report.Back+load.FailoverCalm
-		if !r.StoreBack || !report.AtLeast || observed >= limit {
+		due, ended := l.lastDisruption(failed)
+		settled := observed >= max(ended, r.Outage)+load.FailoverCalm
+		report.Back = max(due, r.Outage)
+		// Disturbed requests may still wait for their timeout, while all later ones are served.
+		calm := observed >= report.Back+load.FailoverStall+load.FailoverCalm
+		report.AtLeast = !r.StoreBack || !settled && !calm
+		if !r.StoreBack || settled || observed >= limit {
 			break
 		}
 		select {
@@ -72,7 +101,8 @@ func (l *Library) Observe(ctx context.Context, r LibraryRequest, present func(co
 		case <-time.After(observeEvery):
 		}
 	}
-	l.countRequests(&report, failed)
+	l.noteLatencies(&report, failed)
+	report.countRequests()
 	outlasted := time.Since(failed) >= r.Outage+l.about.SessionTimeout+expirySlack
 	if len(l.members) > 0 && r.StoreBack && (!report.AtLeast || outlasted) {
 		report.MembersLost = l.lostMembers(ctx, present)
@@ -80,9 +110,9 @@ func (l *Library) Observe(ctx context.Context, r LibraryRequest, present func(co
 	return report, nil
 }
 
-// lastDisruption returns the time from the failure to the end of the last request that failed or stalled,
-// or until now if a request is still stalled.
-func (l *Library) lastDisruption(failed time.Time) (last time.Duration) {
+// lastDisruption returns the latest times after the failure at which a request that failed or stalled was due,
+// and at which one ended. A request that is still stalled ends now.
+func (l *Library) lastDisruption(failed time.Time) (due, ended time.Duration) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	now := time.Now()
@@ -91,19 +121,20 @@ func (l *Library) lastDisruption(failed time.Time) (last time.Duration) {
 			o.latency = now.Sub(l.due(n))
 		}
 		if o.ended && !o.served || o.latency > load.FailoverStall {
-			last = max(last, l.due(n).Add(o.latency).Sub(failed))
+			due = l.due(n).Sub(failed)
+			ended = max(ended, due+o.latency)
 		}
 	}
-	return last
+	return due, ended
 }
 
-// countRequests stops at the first request in flight. Of the later ones, only the quick have ended.
-func (l *Library) countRequests(report *LibraryReport, failed time.Time) {
+// noteLatencies stops at the first request in flight. Of the later ones, only the quick have ended.
+func (l *Library) noteLatencies(report *LibraryReport, failed time.Time) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	report.First = l.began.Sub(failed)
 	report.Every = requestEvery
-	for n, o := range l.outcomes {
+	for _, o := range l.outcomes {
 		if !o.ended {
 			return
 		}
@@ -112,15 +143,42 @@ func (l *Library) countRequests(report *LibraryReport, failed time.Time) {
 			latency = NotServed
 		}
 		report.Latencies = append(report.Latencies, latency)
-		due := l.due(n).Sub(failed)
-		if due < 0 || due > report.Back {
+	}
+}
+
+// Due returns the time after the failure at which one of the Latencies was due.
+func (r *LibraryReport) Due(request int) time.Duration {
+	return r.First + time.Duration(request)*r.Every
+}
+
+// countRequests counts the requests that were due between the failure and Back.
+func (r *LibraryReport) countRequests() {
+	r.Requests = 0
+	r.Failed = 0
+	for n, latency := range r.Latencies {
+		if r.Due(n) < 0 || r.Due(n) > r.Back {
 			continue
 		}
-		report.Requests++
-		if !o.served {
-			report.Failed++
+		r.Requests++
+		if latency == NotServed {
+			r.Failed++
 		}
 	}
+}
+
+// Correct gives Back today's meaning. `outage` is the store's.
+func (r *LibraryReport) Correct(outage time.Duration) {
+	if r.BackIsDue || len(r.Latencies) == 0 {
+		return
+	}
+	r.BackIsDue = true
+	r.Back = outage
+	for n, latency := range r.Latencies {
+		if latency == NotServed || latency > load.FailoverStall.Microseconds() {
+			r.Back = max(r.Back, r.Due(n))
+		}
+	}
+	r.countRequests()
 }
 
 // lostMembers counts the keys that are gone, or that will expire because the library has given them up. It

@@ -13,6 +13,9 @@ import (
 
 const silenceSuffix = "silence"
 
+// PacketsDropped is the detail of the fault of a silent leader whose kernel no longer acknowledged packets.
+const PacketsDropped = "packets dropped"
+
 // The leader stays down for at most usualWait, or else for the limit of a target, up to LongestWait.
 const (
 	usualWait   = 30 * time.Second

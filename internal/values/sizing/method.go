@@ -31,6 +31,8 @@ type Method struct {
 	Wait time.Duration
 	// Failovers is how often each failure of the leader is measured, if more than once.
 	Failovers int
+	// Runs is the least number of runs that measure the stated load, if more than [ConfirmingRuns].
+	Runs int
 }
 
 // The words of [MethodParam].
@@ -40,6 +42,7 @@ const (
 	enoughWord    = "enough"
 	waitWord      = "wait"
 	failoversWord = "failovers"
+	runsWord      = "runs"
 	raisePrefix   = "raise:"
 )
 
@@ -60,6 +63,9 @@ func (m Method) String() string {
 	}
 	if m.Failovers > 1 {
 		words = append(words, failoversWord+"="+strconv.Itoa(m.Failovers))
+	}
+	if m.Runs > ConfirmingRuns {
+		words = append(words, runsWord+"="+strconv.Itoa(m.Runs))
 	}
 	return strings.Join(words, " ")
 }
@@ -85,6 +91,9 @@ func ParseMethod(text string) (Method, error) {
 		case name == failoversWord:
 			m.Failovers, err = strconv.Atoi(value)
 			valid = m.Failovers > 1
+		case name == runsWord:
+			m.Runs, err = strconv.Atoi(value)
+			valid = m.Runs > ConfirmingRuns
 		case raises:
 			m.Raised[group], err = strconv.ParseFloat(value, 64)
 			valid = m.Raised[group] > 1 && !math.IsInf(m.Raised[group], 0)
@@ -100,7 +109,7 @@ func ParseMethod(text string) (Method, error) {
 const ConfirmingRuns = 2
 
 // Sharing returns the number of runs among which the time and the samples of the stated load are divided.
-func Sharing(repeats int) int { return min(repeats, ConfirmingRuns) }
+func Sharing(repeats, wanted int) int { return min(repeats, max(wanted, ConfirmingRuns)) }
 
 // A step at another multiple lasts a third as long as the stated load, within these limits. One with too
 // few samples lasts up to sparseStretch times as long.

@@ -1,4 +1,4 @@
-// Package storename reads the name of a store. An existing cluster can have a name of its own, as in
+// Package storename reads the name of a store. An existing cluster or a second build can have a name of its own, as in
 // etcd/staging. It then counts as a separate store everywhere, and shares only its driver with others.
 package storename
 

@@ -123,9 +123,9 @@ var (
 	})
 	PairingDeferredWork = define(Kind{
 		Code: "deferred-work", Scope: phase, Severity: caution, Rank: "fraction",
-		Template: "used {used} of {cores} during the other sides' slices, so pairing may favour it",
+		Template: "used {used} of {cores} during the other sides' slices, which may distort the ratio",
 		Meaning:  "In a paired run, the store used over 5 % of the cores during the other sides' slices, which together lasted at least 1 s. Typical causes are garbage collection, compaction and JIT compilation.",
-		Effect:   "The store does background work outside its own time slices, so it looks faster and the other sides look slower.",
+		Effect:   "The ratio can be off in either direction: the work slows the other sides down, but a store that is still busy with it is often slow in its own slices too.",
 		Remedy:   "Warm up for longer, or confirm the difference between the sides with unpaired runs.",
 	})
 	PairingShortSlices = define(Kind{

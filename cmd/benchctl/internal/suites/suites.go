@@ -62,6 +62,7 @@ var shipped = []Suite{
 	{Name: "sizing", Version: 1, TakesWorkload: true},
 	{Name: "sizing", Version: 2, TakesWorkload: true},
 	{Name: "sizing", Version: 3, TakesWorkload: true},
+	{Name: "sizing", Version: 4, TakesWorkload: true},
 }
 
 // Ref returns name@version.

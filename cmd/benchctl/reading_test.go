@@ -1,0 +1,30 @@
+package main
+
+import (
+	"io"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// BenchmarkReading measures the commands that read the README's experiments. It runs them in this process, so
+// that -cpuprofile works.
+func BenchmarkReading(b *testing.B) {
+	archive := unpackArchive(b, "etcd-zookeeper.db.gz")
+	for name, command := range map[string]string{
+		"page":        "report -o " + filepath.Join(b.TempDir(), "review"),
+		"report":      "report",
+		"history":     "history",
+		"experiments": "experiments",
+	} {
+		b.Run(name, func(b *testing.B) {
+			args := append(strings.Fields(command), "--archive", archive)
+			for b.Loop() {
+				code := run(b.Context(), environment{args: args, stdout: io.Discard, stderr: io.Discard, getenv: func(string) string { return "" }})
+				if code != exitDone {
+					b.Fatalf("exit code %d", code)
+				}
+			}
+		})
+	}
+}

@@ -1,0 +1,26 @@
+// Package quantiles adds the SQL aggregates median, percentile and stddev to every connection that this process
+// opens after calling [Register]. They are written in C, because a call into Go for each row costs over ten times
+// as much as reading a sample. docs/format/archive.md defines them.
+package quantiles
+
+// #cgo CFLAGS: -std=gnu11 -O2
+// #cgo LDFLAGS: -lm
+// #cgo darwin LDFLAGS: -Wl,-undefined,dynamic_lookup
+// int benchctl_quantiles_register(void);
+import "C"
+
+import (
+	"fmt"
+	"sync"
+
+	_ "github.com/mattn/go-sqlite3" // links the SQLite library that quantiles.c calls
+)
+
+// Register adds the aggregates to every connection opened afterwards. Further calls do nothing.
+var Register = sync.OnceValue(func() error {
+	code := C.benchctl_quantiles_register()
+	if code != 0 {
+		return fmt.Errorf("register the SQL aggregates: SQLite error %d", code)
+	}
+	return nil
+})

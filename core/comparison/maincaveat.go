@@ -1,0 +1,73 @@
+package comparison
+
+import (
+	"math"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/hardware"
+	"github.com/benchctl/benchctl/internal/values/warning"
+)
+
+// This file finds what changes the meaning of a headline about the stores in a main setup.
+
+// headlineSeries returns the names of the series on which such a headline rests, or nil for another headline.
+func (s *Summary) headlineSeries() []string {
+	claim, _ := finding.Of(s).Claim.(finding.Setups)
+	if len(claim.Stores) < 2 {
+		return nil
+	}
+	series := slices.Clone(claim.MainSetup().Series)
+	if claim.Sharing != nil {
+		series = append(series, claim.Sharing.Series...)
+	}
+	return series
+}
+
+func (s *Summary) threatensHeadline(l *Workload, c Caveat) bool {
+	series := s.headlineSeries()
+	if series == nil {
+		return true
+	}
+	lead := math.Inf(1)
+	for _, p := range finding.Of(s).Claim.(finding.Setups).MainSetup().Results {
+		for _, pair := range p.Pairs {
+			lead = min(lead, pair.Ratio.Low)
+		}
+	}
+	// The interval of a clear lead includes the effect of one odd run.
+	if lead > 1 && c.Runs == 1 && c.Severity == record.SeverityCaution {
+		return false
+	}
+	if lead > 1 && (c.Code == warning.NotSteady.Code || c.Code == warning.ThroughputRising.Code) {
+		return slices.ContainsFunc(selection.GroupBy(l.Runs, l.Keys...), func(g selection.Group[*Run]) bool {
+			return slices.Contains(series, selection.Name(l.Keys, g.Values)) && countUnsettled(g.Rows) > 1
+		})
+	}
+	concerns := func(a Affected) bool { return a.Series == "" || slices.Contains(series, a.Series) }
+	return (len(c.Affects) == 0 || slices.ContainsFunc(c.Affects, concerns)) && warning.Threatens(c.Warning, lead)
+}
+
+// addMainLimit names a limit of the main setup other than the shared cores, or else those cores.
+func (s *Summary) addMainLimit(l *Workload) {
+	series := s.headlineSeries()
+	cores := sharedCores(l.Runs)
+	var limited []finding.Limited
+	name := l.shortNames()
+	for _, one := range l.Series {
+		limit := hardware.Limit(s.Limits[one.Name])
+		if slices.Contains(series, one.Name) && limit != "" {
+			limited = append(limited, finding.Limited{Name: name(one), Limit: limit})
+		}
+	}
+	other := slices.ContainsFunc(limited, func(one finding.Limited) bool { return one.Limit != hardware.CPU || cores == 0 })
+	switch {
+	case other:
+		finding.Of(s).MainLimit = finding.StateMainLimits(limited, cores > 0)
+	case series != nil && cores > 0:
+		finding.Of(s).MainLimit = "All nodes shared " + format.Count(cores, "core") + " with the load, so the order may differ on separate machines."
+	}
+}

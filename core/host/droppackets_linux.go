@@ -1,0 +1,110 @@
+package host
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+
+	"golang.org/x/sys/unix"
+)
+
+// DropPackets makes the kernel ignore every packet for the network sockets of a stopped process group, as
+// if its machine had lost power. Socket filters need no privilege, only the permission to trace the
+// processes. They last until the processes exit.
+func (p *process) DropPackets() error {
+	entries, err := os.ReadDir("/proc")
+	if err != nil {
+		return err
+	}
+	total := 0
+	for _, entry := range entries {
+		pid, err := strconv.Atoi(entry.Name())
+		if err != nil || !inGroup(pid, p.ID()) {
+			continue
+		}
+		filtered, err := filterSockets(pid)
+		if err != nil {
+			return fmt.Errorf("filter the sockets of process %d: %w", pid, err)
+		}
+		total += filtered
+	}
+	if total == 0 { // a wrapper may have started the server elsewhere
+		return errors.New("the process has no network socket")
+	}
+	return nil
+}
+
+// filterSockets returns the number of a process's network sockets.
+func filterSockets(pid int) (filtered int, err error) {
+	handle, err := unix.PidfdOpen(pid, 0)
+	if err != nil {
+		return 0, err
+	}
+	defer unix.Close(handle)
+	dir := filepath.Join("/proc", strconv.Itoa(pid), "fd")
+	files, err := os.ReadDir(dir)
+	if err != nil {
+		return 0, err
+	}
+	for _, file := range files {
+		target, _ := os.Readlink(filepath.Join(dir, file.Name()))
+		number, err := strconv.Atoi(file.Name())
+		if err != nil || !strings.HasPrefix(target, "socket:") {
+			continue
+		}
+		isNetwork, err := filterSocket(handle, number)
+		if err != nil {
+			return filtered, err
+		}
+		if isNetwork {
+			filtered++
+		}
+	}
+	return filtered, nil
+}
+
+func filterSocket(handle, number int) (isNetwork bool, err error) {
+	socket, err := unix.PidfdGetfd(handle, number, 0)
+	if err != nil {
+		return false, err
+	}
+	defer unix.Close(socket)
+	domain, err := unix.GetsockoptInt(socket, unix.SOL_SOCKET, unix.SO_DOMAIN)
+	if err != nil || domain != unix.AF_INET && domain != unix.AF_INET6 {
+		return false, err
+	}
+	acceptNothing := unix.SockFprog{Len: 1, Filter: &unix.SockFilter{Code: unix.BPF_RET | unix.BPF_K}}
+	err = unix.SetsockoptSockFprog(socket, unix.SOL_SOCKET, unix.SO_ATTACH_FILTER, &acceptNothing)
+	listens, _ := unix.GetsockoptInt(socket, unix.SOL_SOCKET, unix.SO_ACCEPTCONN)
+	if errors.Is(err, unix.EOPNOTSUPP) && listens != 0 {
+		err = fillListener(socket, domain)
+	}
+	return true, err
+}
+
+// fillListener makes a listening socket ignore new connections, by shrinking its backlog to one and filling that.
+// Go listens with multipath TCP, whose sockets take no filter.
+func fillListener(listener, domain int) error {
+	const patience = 100 // milliseconds; the backlog may be full already
+	address, err := unix.Getsockname(listener)
+	if err == nil {
+		err = unix.Listen(listener, 0)
+	}
+	if err != nil {
+		return err
+	}
+	filler, err := unix.Socket(domain, unix.SOCK_STREAM|unix.SOCK_NONBLOCK|unix.SOCK_CLOEXEC, 0)
+	if err != nil {
+		return err
+	}
+	defer unix.Close(filler)
+	err = unix.Connect(filler, address)
+	if !errors.Is(err, unix.EINPROGRESS) {
+		return err
+	}
+	_, _ = unix.Poll([]unix.PollFd{{Fd: int32(filler), Events: unix.POLLOUT}}, patience) // a closed connection stays in the backlog
+	return nil
+}

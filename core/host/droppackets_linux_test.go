@@ -1,0 +1,62 @@
+package host
+
+import (
+	"errors"
+	"net"
+	"os"
+	"os/exec"
+	"syscall"
+	"testing"
+	"time"
+)
+
+// startHolding starts a process group that holds some files open.
+func startHolding(t *testing.T, files ...*os.File) *process {
+	t.Helper()
+	cmd := exec.CommandContext(t.Context(), "sleep", "600")
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
+	cmd.ExtraFiles = files
+	err := cmd.Start()
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = cmd.Wait() })
+	return &process{cmd: cmd}
+}
+
+func TestDroppedPacketsAreNeitherAcceptedNorRefused(t *testing.T) {
+	listener, err := net.ListenTCP("tcp", &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer listener.Close()
+	socket, err := listener.File()
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer socket.Close()
+	before, err := net.Dial("tcp", listener.Addr().String())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer before.Close()
+	err = startHolding(t, socket).DropPackets()
+	if errors.Is(err, syscall.EPERM) || errors.Is(err, syscall.ENOSYS) {
+		t.Log("this machine forbids it, which is reported:", err)
+		return
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, err = net.DialTimeout("tcp", listener.Addr().String(), 200*time.Millisecond)
+	var failure net.Error
+	if !errors.As(err, &failure) || !failure.Timeout() {
+		t.Errorf("a connection ends with %v, want a timeout", err)
+	}
+}
+
+func TestAProcessWithoutSocketsDropsNoPackets(t *testing.T) {
+	if startHolding(t).DropPackets() == nil {
+		t.Error("packets count as dropped")
+	}
+}

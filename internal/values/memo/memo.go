@@ -1,0 +1,31 @@
+// Package memo remembers the results of pure functions, which cannot become stale.
+package memo
+
+import "sync"
+
+// most bounds the memory of a long-running process, such as the web UI.
+const most = 1 << 14
+
+// Table holds results by their arguments. Its zero value is empty, and it is safe for concurrent use.
+type Table[K comparable, V any] struct {
+	mu     sync.Mutex
+	values map[K]V
+}
+
+// Get returns the remembered result for a key, or else computes it.
+func (t *Table[K, V]) Get(key K, compute func() V) V {
+	t.mu.Lock()
+	value, known := t.values[key]
+	t.mu.Unlock()
+	if known {
+		return value
+	}
+	value = compute()
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.values == nil || len(t.values) >= most {
+		t.values = map[K]V{}
+	}
+	t.values[key] = value
+	return value
+}
