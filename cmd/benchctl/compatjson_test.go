@@ -225,6 +225,10 @@ func jsonMembers(t *testing.T, document []byte) []string {
 // json-types.txtar still covers their types.
 var correctedMembers = regexp.MustCompile(`\.summary\.caveat\.(numbers|strings)\.`)
 
+// demotedCaveats lists the answers whose main caveat was a caution about another setup than the headline's. It is
+// now only among the workload's caveats.
+var demotedCaveats = []string{"report experiment:3 --archive 67b6055a.db", "report experiment:2 --archive ebc548c9.db"}
+
 // importedCaseMembers matches the keys that told an imported run from the measured ones in the
 // archive of 2ea75c2. The conclusion now leaves that run out, so it has one case and no keys.
 // json-types.txtar still covers their types.
@@ -249,7 +253,8 @@ func expectReleasedMembers(t *testing.T, name string, documents map[string][]byt
 			}
 			have := jsonMembers(t, document)
 			for line := range strings.Lines(string(section.Data)) {
-				if strings.HasSuffix(section.Name, "e1024905.db") && correctedMembers.MatchString(line) ||
+				corrected := strings.HasSuffix(section.Name, "e1024905.db") || slices.Contains(demotedCaveats, section.Name)
+				if corrected && correctedMembers.MatchString(line) ||
 					section.Name == "report experiment:1 --archive 2021348d.db" && adviceMembers.MatchString(line) ||
 					name == "json-commands.txtar" && section.Name == "report" && importedCaseMembers.MatchString(line) {
 					continue

@@ -102,7 +102,7 @@ func TestLawOneResultHasOneValueInEveryView(t *testing.T) {
 	dir := t.TempDir()
 	archiveOutput(t, archive, "report", "-o", dir)
 	views := map[string]string{
-		"screen":  screenOf(t, archive, "report"),
+		"screen":  screenOf(t, archive, "report", "last"),
 		"notes":   string(archiveOutput(t, archive, "report", "--notes")),
 		"compare": string(archiveOutput(t, archive, "compare", "--by", "store")),
 		"history": string(archiveOutput(t, archive, "history")),

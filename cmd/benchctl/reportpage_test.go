@@ -331,7 +331,7 @@ func expectOnFirstScreen(ctx context.Context, t *testing.T, selectors ...string)
 	t.Helper()
 	const visible = `(all => all.length > 0 && all.every(e => e.getBoundingClientRect().bottom <= innerHeight))`
 	for _, part := range selectors {
-		if !evaluated[bool](ctx, t, visible+`([...document.querySelectorAll(":is(#summary, #review) `+part+`")])`) {
+		if !evaluated[bool](ctx, t, visible+`([...document.querySelectorAll(":is(#summary, #review) `+part+`")].filter(e => !e.closest("#appendix")))`) {
 			t.Errorf("%s is not on the first screen", part)
 		}
 	}
@@ -358,7 +358,7 @@ func TestReportLayoutInABrowser(t *testing.T) {
 	})
 	t.Run("first screen of a laptop", func(t *testing.T) {
 		dir := t.TempDir()
-		archiveOutput(t, unpackArchive(t, "etcd-zookeeper.db.gz"), "report", "-o", dir)
+		archiveOutput(t, unpackArchive(t, "etcd-zookeeper.db.gz"), "report", "2,3", "-o", dir)
 		open(t, "laptop", "file://"+filepath.Join(dir, "index.html"))
 		orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(1280, 720)))
 		expectOnFirstScreen(ctx, t, ".finding", ".scorecard tbody:first-of-type")
@@ -375,7 +375,7 @@ func TestReportLayoutInABrowser(t *testing.T) {
 			t.Errorf("a phone cuts off an element of the class %q", class)
 		}
 		orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(1280, 720)))
-		shown = evaluated[float64](ctx, t, `document.querySelector("#appendix > summary").click(); `+visible)
+		shown = evaluated[float64](ctx, t, `for (const part of ["#appendix", ".folded"]) document.querySelector(part + " > summary").click(); `+visible)
 		if shown <= slides {
 			t.Errorf("%v charts are in view after a click on the appendix, want more than %v", shown, slides)
 		}

@@ -52,7 +52,7 @@ func overTimeDocument(tables []*overtime.Table, whole bool) (doc document.Docume
 		case len(t.Comparisons) == 0:
 			doc.Add(rows)
 		}
-		doc.Add(optional(rankFindings, document.Facts(t.Notes...)))
+		doc.Add(optional(rankFindings, document.Facts(t.Limits...)))
 	}
 	return doc
 }

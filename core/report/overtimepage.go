@@ -34,8 +34,8 @@ func OverTimeSections(a overtime.Answer) (sections []Section) {
 		if hasTimeline(t) {
 			s.Tables = append(s.Tables, namedOverTime(t, allRows(t)))
 		}
-		if len(t.Notes) > 0 {
-			s.Groups = []Group{{Notes: t.Notes}}
+		if len(t.Limits) > 0 {
+			s.Groups = []Group{{Notes: t.Limits}}
 		}
 		if len(t.Rows) > mostRows || i >= mostInFull && !t.Marked() {
 			s.Collapsed = "Show " + format.Count(len(t.Rows), "experiment")

@@ -68,7 +68,7 @@ func stateLatencyOfVersions(s *comparison.Summary) []string {
 	if latency == nil || len(s.Invalid) > 0 || !shareADriver(setupsOf(s).Stores) {
 		return nil
 	}
-	return []string{latency.Headline() + "."}
+	return []string{latency.LatencyTitle() + "."}
 }
 
 func shareADriver(stores []string) bool {

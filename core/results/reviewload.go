@@ -2,6 +2,7 @@ package results
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
@@ -17,7 +18,7 @@ func (b *reviewBuilder) addSizing(l *comparison.Workload, machines []string) {
 	v := l.Sizings()[0]
 	s := v.Sizing
 	columns := map[string]int{} // by the name of a store with its settings
-	shown := map[int]*comparison.Candidate{}
+	candidates := map[int][]*comparison.Candidate{}
 	for _, c := range s.Candidates {
 		i := slices.IndexFunc(l.Selected().Runs, func(r *comparison.Run) bool {
 			return r.Experiment == v.Experiment && slices.Contains(c.Positions, r.Position)
@@ -28,16 +29,14 @@ func (b *reviewBuilder) addSizing(l *comparison.Workload, machines []string) {
 		name := failuresOf(c).Name
 		column := b.column(name, l.Selected().Runs[i])
 		columns[name] = column
-		if shown[column] == nil || compareCandidates(c, shown[column]) < 0 {
-			shown[column] = c
-		}
+		candidates[column] = append(candidates[column], c)
 	}
 	b.Experiments = append(b.Experiments, v.Experiment)
 	b.Finding = v.Headline
 	for _, doubt := range slices.Concat(v.Doubts(), s.OutageDoubts()) {
 		b.Doubts = append(b.Doubts, "In the sizing, "+doubt+".")
 	}
-	b.addLoad(s, shown)
+	b.addLoad(s, candidates)
 	examples := finding.FailuresOf(s.FailoverExamples())
 	b.addFailure(examples, false, columns)
 	b.addFailure(examples, true, columns)
@@ -73,8 +72,16 @@ func compareCandidates(a, b *comparison.Candidate) int {
 	return cmp.Or(cmp.Compare(rank(a), rank(b)), cmp.Compare(a.Nodes, b.Nodes))
 }
 
-func (b *reviewBuilder) addLoad(s *comparison.Sizing, shown map[int]*comparison.Candidate) {
+// addLoad names each store's best cluster. The other rows compare clusters of one size, which is the largest of
+// those, unless a store lacks that size.
+func (b *reviewBuilder) addLoad(s *comparison.Sizing, candidates map[int][]*comparison.Candidate) {
 	b.group = "Your load: " + phrase.JoinNames(finding.StateLoad(s.Writes, s.Reads), s.Emulated)
+	shown := map[int]*comparison.Candidate{}
+	nodes := 0
+	for column, own := range candidates {
+		shown[column] = slices.MinFunc(own, compareCandidates)
+		nodes = max(nodes, shown[column].Nodes)
+	}
 	var targets []string
 	for _, m := range s.Measures {
 		targets = append(targets, s.Target(m))
@@ -89,9 +96,21 @@ func (b *reviewBuilder) addLoad(s *comparison.Sizing, shown map[int]*comparison.
 	add("meets "+finding.List(targets), func(c *comparison.Candidate) string {
 		return candidateOf(s, c).Cells.Meets + ", on " + format.Count(c.Nodes, "node")
 	})
-	add(candidateOf(s, s.Candidates[0]).Measure, func(c *comparison.Candidate) string { return candidateOf(s, c).Cells.Value })
-	add("headroom", (*comparison.Candidate).FormatHeadroom)
-	add("memory of all nodes", func(c *comparison.Candidate) string {
+	size := ""
+	alike := map[int]*comparison.Candidate{}
+	for column, own := range candidates {
+		i := slices.IndexFunc(own, func(c *comparison.Candidate) bool { return c.Nodes == nodes })
+		if i >= 0 {
+			alike[column] = own[i]
+		}
+	}
+	if len(alike) == len(shown) && !maps.Equal(alike, shown) {
+		shown = alike
+		size = " on " + format.Count(nodes, "node")
+	}
+	add(candidateOf(s, s.Candidates[0]).Measure+size, func(c *comparison.Candidate) string { return candidateOf(s, c).Cells.Value })
+	add("headroom"+size, (*comparison.Candidate).FormatHeadroom)
+	add("memory"+cmp.Or(size, " of all nodes"), func(c *comparison.Candidate) string {
 		if c.Memory == nil {
 			return ""
 		}

@@ -15,7 +15,7 @@ import (
 // This file shows the evidence for a title: its ratios with their confidence intervals. They are usually
 // the ratios of the drawn values. With many rounds or a missing run they are not, and the slide says why.
 
-const ratiosOfRuns = "Ratios come from the individual runs, so they differ from those of these averages"
+const ratiosOfRuns = "Ratios come from the individual runs, not these averages"
 
 // mostRatios is the number of ratios for which a panel has room.
 const mostRatios = 3

@@ -143,7 +143,7 @@ func drawTable(c *comparison.Comparison, t *overtime.Table, o Options) chart.Fig
 		facts = append(facts, "imported results")
 	}
 	f.SlideFooter = append(facts, f.SlideFooter...)
-	f.Notes = t.Notes
+	f.Notes = t.Limits
 	f.Caption = append(f.Caption, t.Sentences...)
 	f.Missing = omittedFromTable(c, v.Table, l)
 	f.Provenance = provenance("history", l, o, l)

@@ -26,13 +26,20 @@ func (t *Table) addNotes() {
 			unlike = unlike || c.Setup == t.Setup && slices.ContainsFunc(c.Leads, func(l Lead) bool { return l.Incomparable })
 		}
 	}
-	t.Notes = slices.DeleteFunc([]string{
+	t.Limits = slices.DeleteFunc([]string{
 		phrase.If(len(invalid) > 0, "The findings ignore the invalid "+nameExperiments(invalid)+"."),
 		phrase.If(len(incomplete) > 0, "Some runs failed or did not finish in "+nameExperiments(incomplete)+"."),
 		phrase.If(len(failing) > 0, "Requests failed in "+nameExperiments(failing)+", and the figures cover only those that succeeded."),
 		phrase.If(unlike, "The sides are not like for like, because their guarantees or transports differ."),
 		phrase.If(unpaired, "The sides did not take turns in every experiment, so a control may miss some drift of the machine."),
 	}, func(note string) bool { return note == "" })
+	t.Notes = slices.Clone(t.Limits)
+	if t.Reference == "" {
+		t.Notes = append(t.Notes, "No experiment compares two sides, so no ratio cancels the machine, which may be behind any change.")
+	}
+	if slices.ContainsFunc(t.Moves, func(m Move) bool { return len(m.Changed) > 0 }) {
+		t.Notes = append(t.Notes, "What changed on the same date is a suspect, and not a proven cause.")
+	}
 }
 
 func nameExperiments(ids []string) string {

@@ -113,4 +113,5 @@ func (t *Table) addSizingNotes(complete int) {
 	if n := len(t.Rows) - complete; n > 0 {
 		t.Notes = append(t.Notes, "The findings ignore "+format.Count(n, "sizing")+" that "+phrase.If(n == 1, "is")+phrase.If(n > 1, "are")+" incomplete.")
 	}
+	t.Limits = t.Notes
 }

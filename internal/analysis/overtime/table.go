@@ -27,6 +27,7 @@ type Table struct {
 	// SincePrevious ends the answer of the newest experiment.
 	SincePrevious string   `json:"since_previous"`
 	Notes         []string `json:"notes,omitempty"`
+	Limits        []string `json:"-"` // the notes that views print
 
 	Metric     metric.Metric `json:"-"`
 	MetricName string        `json:"metric,omitempty"`
