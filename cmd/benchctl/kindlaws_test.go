@@ -201,6 +201,9 @@ func (m measuredExample) checkOneConclusion() {
 	for name, text := range views {
 		for i, headline := range want.headlines() {
 			inFull := want.Verdict == nil && states(text, want.Workloads[i].Summary.Sentences[0])
+			if want.Verdict != nil && want.Verdict.Sizing != nil && name == "run" { // it has the verdict's longer form instead
+				inFull = len(want.Verdict.Findings) > 0 && states(text, want.Verdict.Findings[0])
+			}
 			if !inFull && !states(text, headline) {
 				m.t.Errorf("%s lacks the conclusion %q:\n%s", name, headline, text)
 			}

@@ -13,6 +13,8 @@ type Review struct {
 	// Notes names the machines, the clients and their settings, the most important first.
 	Notes       []string `json:"notes,omitempty"`
 	Experiments []int64  `json:"experiments"`
+	// Unfinished is set if one of these experiments has runs left.
+	Unfinished *Unfinished `json:"unfinished,omitempty"`
 	// Command adds the rows that nothing has measured. Its words in capitals are placeholders.
 	Command string `json:"command,omitempty"`
 }

@@ -89,6 +89,10 @@ func reviewConclusion(r *comparison.Review) *Conclusion {
 	for _, doubt := range shortList(r.Doubts) {
 		c.Alerts = append(c.Alerts, Alert{Text: doubt})
 	}
+	if r.Unfinished != nil {
+		c.Advice = r.Unfinished.Advice()
+		c.Command = r.Unfinished.Command
+	}
 	if r.Caveat != "" {
 		c.Alerts = append(c.Alerts, Alert{Text: r.Caveat})
 	}
@@ -102,6 +106,9 @@ func (t Terminal) withReview(c *comparison.Comparison, answers document.Block) d
 	doc := document.Document{document.Headline(r.Title), opening, reviewTable(r).reviewDocument()}
 	if t.More == "" {
 		return append(doc, answers)
+	}
+	if r.Unfinished != nil {
+		doc.Add(suggestionsDocument([]comparison.Suggestion{{Text: r.Unfinished.Advice(), Command: r.Unfinished.Command}}))
 	}
 	if c.Verdict != nil && c.Verdict.Sizing == nil { // no row has the verdict of a gate or of other targets
 		doc = slices.Insert(doc, 0, verdictWithNotes(c.Verdict))

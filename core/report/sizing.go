@@ -46,7 +46,7 @@ func sizingDocument(s *comparison.Sizing, notes []string) document.Block {
 func briefSizing(v *comparison.FinalVerdict, more string) document.Block {
 	s := v.Sizing
 	lines := slices.DeleteFunc(v.Lines(), func(line string) bool {
-		repeats := line == v.Headline && len(v.Obstacles) == 0 && len(v.Findings) > 0
+		repeats := line == v.Headline && v.Status == comparison.StatusPass && len(v.Obstacles) == 0 && len(v.Findings) > 0
 		return repeats || slices.Contains(finding.FailuresOf(s.FailoverExamples()).Warnings(), line)
 	})
 	if len(lines) == 0 {

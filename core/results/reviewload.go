@@ -33,6 +33,7 @@ func (b *reviewBuilder) addSizing(l *comparison.Workload, machines []string) {
 	}
 	b.Experiments = append(b.Experiments, v.Experiment)
 	b.Finding = v.Headline
+	b.Unfinished = cmp.Or(l.Unfinished, b.Unfinished)
 	for _, doubt := range slices.Concat(v.Doubts(), s.OutageDoubts()) {
 		b.Doubts = append(b.Doubts, "In the sizing, "+doubt+".")
 	}

@@ -69,6 +69,7 @@ func (s speedRows) addDoubts(l *comparison.Workload) {
 		s.Doubts = append(s.Doubts, "The speeds are invalid: "+s.summary.Invalid[0].Text+".")
 	}
 	if l.Unfinished != nil {
+		s.Unfinished = l.Unfinished
 		s.Doubts = append(s.Doubts, fmt.Sprintf("The speeds are provisional, because experiment %d is unfinished.", l.Runs[0].Experiment))
 	}
 	if found.Concerns.Failures != nil {
