@@ -139,7 +139,7 @@ func (f Figure) bySeries() []subfigure {
 			return !slices.ContainsFunc(strings.Split(name, ", "), func(word string) bool { return !strings.Contains(f.Title, word) })
 		}
 		titled := slices.DeleteFunc(slices.Clone(groups), func(group []int) bool { return !isTitled(group) })
-		groups = append(titled, slices.DeleteFunc(groups, isTitled)...)
+		groups = slices.Concat(titled, slices.DeleteFunc(groups, isTitled))
 	}
 	together := max(mostPanels/len(f.Panels), 1)
 	if cut { // the groups have no distinct names
