@@ -50,7 +50,8 @@ func (o *outcome) Verdict(_ int, v record.Verdict) error {
 
 func (o *outcome) Finished(f protocol.Finished) error {
 	for _, warning := range f.Warnings {
-		if !strings.Contains(warning, "load generator") && !strings.Contains(warning, "to be encoded") { // these depend on the test machine's load
+		mentions := func(text string) bool { return strings.Contains(warning, text) }
+		if !slices.ContainsFunc([]string{"load generator", "to be encoded", " stalled"}, mentions) { // these depend on the test machine's load
 			o.problems = append(o.problems, warning)
 		}
 	}
@@ -112,7 +113,6 @@ func TestAnExternalServer(t *testing.T) {
 	t.Run("many ephemeral keys leave a log that the server can read", func(t *testing.T) {
 		const keys = 400 // the paths total more than twice jute.maxbuffer, and so does a list response
 		problems := runAndClean(t, setup, keys, sample.OpCreateEphemeral)
-		problems = slices.DeleteFunc(problems, func(p string) bool { return strings.Contains(p, " stalled") }) // depends on the machine's load
 		if len(problems) != 1 || !strings.Contains(problems[0], " extra session") {
 			t.Errorf("%q", problems)
 		}
