@@ -124,13 +124,13 @@ func TestSizingFindsPlantedLimits(t *testing.T) {
 const briefSizing = " --store etcd --threads 8 --param rate=40 --param keys=10 --duration 500ms --warmup 100ms --repeat 2 --require max<1m"
 
 func TestSizingOnRemoteHosts(t *testing.T) {
-	t.Parallel()
+	testenv.Quiet(t) // on a busy machine, the restarted node misses the read-back
 	_, servers := machines(t, 0)
 	// The nodes' addresses exist only in the test's network, so the load generator must be there too.
 	first := onMachines(t, servers, strings.Fields("suite run sizing latency-at-rate --hosts ssh:n4"+briefSizing)...)
 	interruptAfterOneRun(t, first)
 	s := startIn(t, "", []string{"PATH=" + servers[0].Path}, first.archive, "run", "--resume", "1")
-	s.ends("the resume", exitDone, exitThreshold) // other tests may invalidate a step
+	s.ends("the resume", exitDone, exitThreshold) // CPU steal may invalidate a step
 	t.Logf("%s", &s.stdout)
 	s.expect("select count(*), min(f.action), min(r.setup ->> '$.node_hosts[2]') from runs r join faults f on f.run_id = r.id where state = 'complete'", "2,kill,ssh:n3")
 }

@@ -49,7 +49,9 @@ func TestSettingsAreCheckedAndChangeGuarantees(t *testing.T) {
 func TestDeployWithTLSAndConfig(t *testing.T) {
 	t.Parallel()
 	ctx := t.Context()
-	deployed := deploy(t, Driver(), driver.Setup{Nodes: 3, Timeout: hangThreshold, Options: quick("tls", "true", "config.maxClientCnxns", "77")})
+	// With the limits of short ticks, a busy machine makes the leader drop a follower.
+	options := quick("tls", "true", "config.maxClientCnxns", "77", "config.syncLimit", "120", "config.initLimit", "120")
+	deployed := deploy(t, Driver(), driver.Setup{Nodes: 3, Timeout: hangThreshold, Options: options})
 	if _, err := deployed.Leader(ctx); err != nil {
 		t.Error(err)
 	}
