@@ -46,9 +46,13 @@ func (a *Archive) RunsOf(ctx context.Context, experiment int64) ([]record.Run, e
 	}
 	// The + avoids the index that countRuns uses. An experiment's runs lie close together, so any
 	// that the index has lost are within the margin around the others.
-	found, err := a.runs(ctx, doing, `where +experiment = ?1 and id between
+	scanned := "main.runs"
+	if a.schema >= indexedSchema {
+		scanned += " indexed by runs_keys" // it is much smaller than the table
+	}
+	found, err := a.runs(ctx, doing, `where +experiment = ?1 and id in (select id from `+scanned+` where +experiment = ?1 and id between
 		coalesce((select min(id) from main.runs where experiment = ?1) - 1000, 0) and
-		coalesce((select max(id) from main.runs where experiment = ?1) + 1000, 1 << 62) order by id`, []any{experiment})
+		coalesce((select max(id) from main.runs where experiment = ?1) + 1000, 1 << 62)) order by id`, []any{experiment})
 	if err != nil {
 		return nil, err
 	}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"compress/gzip"
 	"context"
+	"crypto/sha256"
 	"encoding/json"
 	"errors"
 	"maps"
@@ -11,6 +12,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/values/limits"
+	"github.com/benchctl/benchctl/internal/values/memo"
 	"github.com/benchctl/benchctl/internal/values/secret"
 )
 
@@ -66,8 +68,18 @@ func hideInWarnings(hide func(string) string, warnings []record.Warning) []recor
 	return warnings
 }
 
+// plainPlans says by its hash whether a plan has no secrets. The executions of one command have equal plans.
+var plainPlans memo.Table[[sha256.Size]byte, bool]
+
 func (m *masker) experiment(e *record.Experiment) {
-	e.Plan, e.Command = m.cache.JSON(e.Plan), m.cache.Set.Command(e.Command)
+	plain := m.cache.Set.Empty() && plainPlans.Get(sha256.Sum256(e.Plan), func() bool {
+		own := secret.Cache{Set: new(secret.Set)}
+		return bytes.Equal(own.JSON(e.Plan), e.Plan) && own.Set.Empty()
+	})
+	if !plain {
+		e.Plan = m.cache.JSON(e.Plan)
+	}
+	e.Command = m.cache.Set.Command(e.Command)
 }
 
 // secretsOf returns the secrets in the setups of the runs that the given rows belong to.

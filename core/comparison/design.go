@@ -147,9 +147,9 @@ type boundLoad struct {
 }
 
 func (d designReader) read(archived record.Design) error {
-	plan, err := design.Decode(archived.Plan)
-	if err != nil {
-		return fmt.Errorf("%w: the plan of experiment %d: %w", ErrDocument, archived.Experiment, err)
+	plan := parsePlan(archived.Plan)
+	if plan.err != nil {
+		return fmt.Errorf("%w: the plan of experiment %d: %w", ErrDocument, archived.Experiment, plan.err)
 	}
 	var runs []*record.Run
 	used := map[string]bool{}
@@ -203,13 +203,16 @@ func replacedCluster(r *record.Run) bool {
 
 // sidesOf returns the side of each position of a plan. `used` holds the hashes of the
 // experiment's workloads.
-func (d designReader) sidesOf(plan *design.Plan, used map[string]bool) []*plannedSide {
+func (d designReader) sidesOf(plan parsedPlan, used map[string]bool) []*plannedSide {
 	test := &sequentialTest{margin: plan.UntilDecided}
 	sides, known, rivals := make([]*plannedSide, len(plan.Runs)), map[string]*plannedSide{}, map[string]int{}
 	tests, countable := 0, true
 	for position, r := range plan.Runs {
 		test.most = max(test.most, r.Repeat+1)
-		id := plan.SeriesKey(position)
+		id := plan.series[position]
+		if known[id] == nil && !plan.ReuseClusters && !plan.Kind().Sequential { // only its repeats matter
+			known[id] = &plannedSide{}
+		}
 		if known[id] == nil {
 			bound, comparison := d.bind(r, used), r.ComparisonKey()
 			known[id] = &plannedSide{test: test, comparison: comparison}
@@ -244,7 +247,8 @@ func (d designReader) bind(r design.Run, used map[string]bool) boundLoad {
 	if known {
 		return bound
 	}
-	if definition, err := workload.ParseArchived(found.Name, found.Source, found.SHA256); err == nil {
+	definition := parseWorkload(found)
+	if definition != nil {
 		if l, _, err := definition.Bind(r.Params); err == nil {
 			bound = boundLoad{definition, l}
 		}

@@ -331,8 +331,8 @@ func (m *Measured) complete(ctx context.Context, from Source, needs Needs, ids [
 			continue
 		}
 		// A workload that cannot be parsed gets the default metric and no parameter descriptions.
-		d, err := workload.ParseArchived(w.Name, w.Source, w.SHA256)
-		if err != nil {
+		d := parseWorkload(w)
+		if d == nil {
 			continue
 		}
 		m.Definitions[w.SHA256] = d

@@ -51,11 +51,15 @@ func warnClimbing(l *Workload) (caveats []Caveat) {
 // does not count as far as the other stores shared it in the same slices, because the machine then became faster.
 func climbOf(runs, all []*Run, phase string) (rise float64, climbs bool) {
 	var own, relative []float64
+	byExperiment := map[int64][]*Run{}
+	for _, r := range all {
+		byExperiment[r.Experiment] = append(byExperiment[r.Experiment], r)
+	}
 	for _, r := range runs {
 		log := r.logRise(phase)
 		if !math.IsNaN(log) {
 			own = append(own, log)
-			relative = append(relative, log-r.sharedRise(all, phase))
+			relative = append(relative, log-r.sharedRise(byExperiment[r.Experiment], phase))
 		}
 	}
 	if len(own) < climbRuns {

@@ -69,6 +69,9 @@ func (r *Result) judgeComparison(ctx context.Context, from *archive.Archive) (er
 	if err != nil {
 		return err
 	}
+	if r.interim != nil && len(r.Targets) == 0 && len(r.Plan.Require) == 0 { // only targets change a summary
+		r.Workloads[0].Summary = r.interim
+	}
 	r.Deciding, err = Deciding(r.Plan)
 	if err != nil {
 		return err
@@ -146,7 +149,21 @@ func (r *Result) readAttempts(ctx context.Context, from *archive.Archive, needs 
 }
 
 func (r *Result) readLatest(ctx context.Context, from *archive.Archive) (*comparison.Comparison, error) {
-	return comparison.Experiment(ctx, from, r.Experiment, comparison.Needs{Latency: true, Lost: true})
+	return comparison.Experiment(ctx, withRuns{from, r}, r.Experiment, comparison.Needs{Latency: true, Lost: true})
+}
+
+// withRuns is an archive that does not read the runs of a result again.
+type withRuns struct {
+	*archive.Archive
+	of *Result
+}
+
+// RunsOf implements [comparison.Source].
+func (w withRuns) RunsOf(ctx context.Context, experiment int64) ([]record.Run, error) {
+	if experiment == w.of.Experiment {
+		return slices.Clone(w.of.runs), nil
+	}
+	return w.Archive.RunsOf(ctx, experiment)
 }
 
 func (r *Result) readScorecard(ctx context.Context, from *archive.Archive) (*comparison.Comparison, error) {

@@ -69,7 +69,11 @@ func (s *Scheduler) summarize(ctx context.Context, id int64) (*comparison.Summar
 	if err != nil || len(c.Workloads) == 0 {
 		return nil, err
 	}
-	return c.Workloads[0].Summarize(), nil
+	summary := c.Workloads[0].Summarize()
+	if s.read != nil && s.read.Comparison == c {
+		s.read.interim = summary
+	}
+	return summary, nil
 }
 
 func (s *Scheduler) runs(ctx context.Context, id int64) ([]record.Run, error) {

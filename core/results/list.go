@@ -8,6 +8,7 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/benchctl/benchctl/core/archive"
@@ -16,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/values/dimension"
+	"github.com/benchctl/benchctl/internal/values/memo"
 )
 
 // Listing is a list of experiments, the oldest first.
@@ -95,8 +97,9 @@ func List(ctx context.Context, from *archive.Archive, selected *selection.Expres
 		return nil, cmp.Or(err, error(&comparison.NoRuns{}))
 	}
 	list.Total = len(ids)
+	plans := &planCache{Most: 16}
 	for _, id := range slices.Backward(ids[:min(len(ids), cmp.Or(selected.Last(), limit))]) {
-		e := Describe(ctx, from, id)
+		e := describe(ctx, from, id, plans)
 		if err := ctx.Err(); err != nil {
 			return nil, err
 		}
@@ -107,8 +110,16 @@ func List(ctx context.Context, from *archive.Archive, selected *selection.Expres
 
 // Describe returns the entry of one experiment in a [Listing].
 func Describe(ctx context.Context, from *archive.Archive, id int64) Listed {
+	return describe(ctx, from, id, &planCache{})
+}
+
+// planCache holds parsed plans by their document and their runs' workloads. The executions of a command share one.
+type planCache = memo.Table[[2]string, *experiment.Plan]
+
+func describe(ctx context.Context, from *archive.Archive, id int64, plans *planCache) Listed {
 	e := Listed{ID: id, State: stateUnknown}
-	if err := e.read(ctx, from); err != nil {
+	err := e.read(ctx, from, plans)
+	if err != nil {
 		e.Error = err.Error()
 	}
 	return e
@@ -129,7 +140,7 @@ func keepSelected(ctx context.Context, from *archive.Archive, selected *selectio
 }
 
 // read fills in as much as can be read.
-func (e *Listed) read(ctx context.Context, from *archive.Archive) error {
+func (e *Listed) read(ctx context.Context, from *archive.Archive, plans *planCache) error {
 	archived, err := from.Experiment(ctx, e.ID)
 	if err != nil {
 		return err
@@ -147,7 +158,17 @@ func (e *Listed) read(ctx context.Context, from *archive.Archive) error {
 	if slices.ContainsFunc(runs, func(r record.Run) bool { return r.Origin != nil }) {
 		return e.readImport(ctx, from, runs)
 	}
-	plan, err := parsePlanOf(ctx, from, e.ID, archived.Plan, runs)
+	var workloads []string
+	for _, r := range runs {
+		workloads = insertSorted(workloads, r.WorkloadSHA256)
+	}
+	plan := plans.Get([2]string{string(archived.Plan), strings.Join(workloads, " ")}, func() *experiment.Plan {
+		parsed, _ := parsePlanOf(ctx, from, e.ID, archived.Plan, runs) // its error names the experiment
+		return parsed
+	})
+	if plan == nil {
+		plan, err = parsePlanOf(ctx, from, e.ID, archived.Plan, runs)
+	}
 	if err != nil {
 		return err
 	}
@@ -179,7 +200,7 @@ func (e *Listed) readImport(ctx context.Context, from *archive.Archive, runs []r
 	if err != nil {
 		return err
 	}
-	q := Query{Selection: own}
+	q := Query{Selection: own, oneImport: true}
 	for _, run := range runs {
 		q.IDs = append(q.IDs, run.ID)
 	}

@@ -40,6 +40,7 @@ type Result struct {
 	allTargets []comparison.TargetResult // including those on the steps of searches
 	again      *rejudging                // nil unless a search is judged by other targets
 	sized      *comparison.Sizing        // the judged candidates of a sizing experiment, until they get a verdict
+	interim    *comparison.Summary       // of the first workload, if counting the remaining runs needed it
 	failure    error
 	newest     *comparison.FinalVerdict // of an experiment that does not speak for the selection
 }
@@ -77,6 +78,7 @@ type Query struct {
 	IDs []int64
 	// showSearches keeps the steps of searches among other runs.
 	showSearches bool
+	oneImport    bool // see withoutSearches
 	// Needs is the data to read in addition to what the criteria need.
 	Needs comparison.Needs
 

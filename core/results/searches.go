@@ -21,6 +21,16 @@ type withoutSearches struct {
 	hide    bool
 	invert  bool    // hide the other runs instead
 	omitted []int64 // the experiments whose runs were hidden
+
+	oneImport bool // it has no command to compare with others
+}
+
+// Invocations is like [archive.Archive.Invocations].
+func (a *withoutSearches) Invocations(ctx context.Context) ([]record.Invocation, error) {
+	if a.oneImport {
+		return nil, nil
+	}
+	return a.Archive.Invocations(ctx)
 }
 
 // namesRuns reports whether one of some selection keys picks experiments or runs.
@@ -58,7 +68,7 @@ func (q Query) compareOutsideSearches(ctx context.Context, from *archive.Archive
 		keys = slices.Concat(keys, q.Other.Keys())
 	}
 	hide := (q.Other != nil || q.Baseline != nil || len(q.By) > 0) && !namesRuns(keys) && !q.showSearches
-	own := &withoutSearches{Archive: from, hide: hide}
+	own := &withoutSearches{Archive: from, hide: hide, oneImport: q.oneImport}
 	baseline := &withoutSearches{Archive: q.Baseline, hide: hide}
 	all, c, err := q.compare(ctx, own, baseline)
 	if errors.Is(err, comparison.ErrSides) && len(own.omitted)+len(baseline.omitted) > 0 {

@@ -15,9 +15,8 @@ import (
 	"gonum.org/v1/gonum/stat"
 	"gonum.org/v1/gonum/stat/distuv"
 
-	"github.com/benchctl/benchctl/internal/values/memo"
-
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/values/memo"
 )
 
 // Test is the name of the test.
@@ -131,13 +130,30 @@ var criticalValues memo.Table[[2]float64, float64]
 // Critical returns Student's two-sided critical value.
 func Critical(freedom, level float64) float64 {
 	return criticalValues.Get([2]float64{freedom, level}, func() float64 {
-		return distuv.StudentsT{Sigma: 1, Nu: freedom}.Quantile(1 - level/2)
+		return upperQuantile(freedom, level/2)
 	})
+}
+
+// upperQuantile returns the value of Student's t that a tail below one half lies above. Newton's method needs a
+// fraction of the time of the library's search. It converges from below, because the tail is convex.
+func upperQuantile(freedom, tail float64) float64 {
+	const mostSteps, precision = 30, 1e-13
+	student := distuv.StudentsT{Sigma: 1, Nu: freedom}
+	t := distuv.UnitNormal.Quantile(1 - tail)
+	t += (t*t*t + t) / (4 * freedom)
+	for range mostSteps {
+		step := (student.Survival(t) - tail) / student.Prob(t)
+		t += step
+		if math.Abs(step) < precision*t {
+			return t
+		}
+	}
+	return student.Quantile(1 - tail)
 }
 
 // Detectable returns the smallest mean that a test at a significance level finds with [stats.Power].
 func (e Estimate) Detectable(level float64) float64 {
-	return e.HalfWidth(level) + e.student().Quantile(stats.Power)*e.standardError()
+	return e.HalfWidth(level) + upperQuantile(e.Freedom, 1-stats.Power)*e.standardError()
 }
 
 // RoundsToDecide estimates the rounds in total with which an interval at a significance level would

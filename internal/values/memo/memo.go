@@ -1,13 +1,18 @@
 // Package memo remembers the results of pure functions, which cannot become stale.
 package memo
 
-import "sync"
+import (
+	"cmp"
+	"sync"
+)
 
 // most bounds the memory of a long-running process, such as the web UI.
 const most = 1 << 14
 
 // Table holds results by their arguments. Its zero value is empty, and it is safe for concurrent use.
 type Table[K comparable, V any] struct {
+	Most int // the number of results that it holds, if they are large
+
 	mu     sync.Mutex
 	values map[K]V
 }
@@ -23,7 +28,7 @@ func (t *Table[K, V]) Get(key K, compute func() V) V {
 	value = compute()
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if t.values == nil || len(t.values) >= most {
+	if t.values == nil || len(t.values) >= cmp.Or(t.Most, most) {
 		t.values = map[K]V{}
 	}
 	t.values[key] = value
