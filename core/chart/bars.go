@@ -23,6 +23,8 @@ type Bars struct {
 	Remarks [][]string
 	// Captions stand below the bars, by series and then by x position. It may be nil.
 	Captions [][]string
+	// Leads has a text for each group of bars, which stands below the captions. It may be nil.
+	Leads []string
 	// Runs holds the values behind each estimate, by series and then by x position. They are drawn
 	// as dots. It may be nil.
 	Runs [][][]float64
@@ -37,6 +39,7 @@ func (b Bars) only(series []int) Mark {
 		Unjudged:  chosen(b.Unjudged, series),
 		Remarks:   chosen(b.Remarks, series),
 		Captions:  chosen(b.Captions, series),
+		Leads:     b.Leads,
 		Runs:      chosen(b.Runs, series),
 	}
 }
@@ -114,6 +117,7 @@ func (b Bars) draw(a area) {
 	}
 	a.end()
 	b.drawCaptions(a)
+	b.drawLeads(a)
 }
 
 // barGap returns the space on each side of a bar.

@@ -15,7 +15,7 @@ type Curves struct {
 	Series  [][]Point
 	Stepped bool
 	Thin    bool
-	// Apart shifts each curve by about the width of its line, so that equal curves lie side by side.
+	// Apart draws each curve thinner than the one before, so that equal curves do not hide each other.
 	Apart bool
 }
 
@@ -49,7 +49,7 @@ func (c Curves) draw(a area) {
 		width *= 1.7
 	}
 	for i, look := range a.looks {
-		a := c.areaOf(a, i, width)
+		width := c.widthOf(i, width)
 		a.begin(look)
 		out := leaving{area: a, style: draw.LineStyle{Color: look.color}}
 		var line []vg.Point
@@ -72,19 +72,13 @@ func (c Curves) draw(a area) {
 	a.end()
 }
 
-// areaOf returns the area in which a series is drawn. The shifts are centred on the true position, and
-// shrink if there are many series, so that no value is misread.
-func (c Curves) areaOf(a area, series int, width vg.Length) area {
-	const widest = 4 // line widths between the first and the last curve
-	gaps := vg.Length(len(a.looks) - 1)
-	if !c.Apart || gaps == 0 {
-		return a
+// widthOf returns the width of a series' line.
+func (c Curves) widthOf(series int, usual vg.Length) vg.Length {
+	const first, last = 1.4, 0.8
+	if !c.Apart || len(c.Series) == 1 {
+		return usual
 	}
-	shift := (vg.Length(series) - gaps/2) * width * min(1.2, widest/gaps)
-	x := a.x
-	a.x = func(value float64) vg.Length { return x(value) + shift }
-	a.Rectangle = a.Add(vg.Point{X: shift, Y: shift})
-	return a
+	return usual * (first - (first-last)*vg.Length(series)/vg.Length(len(c.Series)-1))
 }
 
 // curve draws one unbroken part of a series' curve.

@@ -54,7 +54,7 @@ func (p Panel) named() string { return strings.Trim(p.Title+", "+p.YLabel, ", ")
 func (f Figure) values() []string {
 	var said []string
 	for _, p := range f.Panels {
-		for _, entry := range slices.Concat(p.Findings, p.keyedPoints().Key) {
+		for _, entry := range slices.Concat(p.Findings, p.bars().Leads, p.keyedPoints().Key) {
 			said = append(said, joined([]string{p.Title, entry})+".")
 		}
 		if p.labelsRows() {

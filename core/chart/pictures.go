@@ -136,7 +136,7 @@ func (f Figure) bySeries() []subfigure {
 	if len(compared) > 1 { // the first picture has the setup that the title names
 		isTitled := func(group []int) bool {
 			name, _ := f.Series[group[0]].split(by)
-			return !slices.ContainsFunc(strings.Split(name, ", "), func(word string) bool { return !strings.Contains(f.Title, word) })
+			return !slices.ContainsFunc(strings.Split(name, ", "), func(word string) bool { return !strings.Contains(" "+f.Title, " "+word) })
 		}
 		titled := slices.DeleteFunc(slices.Clone(groups), func(group []int) bool { return !isTitled(group) })
 		groups = slices.Concat(titled, slices.DeleteFunc(groups, isTitled))

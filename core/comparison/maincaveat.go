@@ -39,16 +39,26 @@ func (s *Summary) threatensHeadline(l *Workload, c Caveat) bool {
 		}
 	}
 	// The interval of a clear lead includes the effect of one odd run.
-	if lead > 1 && c.Runs == 1 && c.Severity == record.SeverityCaution {
+	if lead > 1 && l.concernsOneRun(c, series) {
 		return false
-	}
-	if lead > 1 && (c.Code == warning.NotSteady.Code || c.Code == warning.ThroughputRising.Code) {
-		return slices.ContainsFunc(selection.GroupBy(l.Runs, l.Keys...), func(g selection.Group[*Run]) bool {
-			return slices.Contains(series, selection.Name(l.Keys, g.Values)) && countUnsettled(g.Rows) > 1
-		})
 	}
 	concerns := func(a Affected) bool { return a.Series == "" || slices.Contains(series, a.Series) }
 	return (len(c.Affects) == 0 || slices.ContainsFunc(c.Affects, concerns)) && warning.Threatens(c.Warning, lead)
+}
+
+// concernsOneRun reports whether a caution is about a single run, or about at most one unsteady run in each of
+// some series. nil stands for all series.
+func (l *Workload) concernsOneRun(c Caveat, series []string) bool {
+	if c.Code != warning.NotSteady.Code && c.Code != warning.ThroughputRising.Code {
+		return c.Runs == 1 && c.Severity == record.SeverityCaution
+	}
+	most := 0
+	for _, g := range selection.GroupBy(l.Runs, l.Keys...) {
+		if series == nil || slices.Contains(series, selection.Name(l.Keys, g.Values)) {
+			most = max(most, countUnsettled(g.Rows))
+		}
+	}
+	return most == 1 || most == 0 && series != nil
 }
 
 // addMainLimit names a limit of the main setup other than the shared cores, or else those cores.

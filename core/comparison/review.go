@@ -1,7 +1,6 @@
 package comparison
 
-// Review is the scorecard with which a report begins. It has a column for each version of a store, and a row for
-// each question that the newest comparison and the newest sizing answer. Package results builds it.
+// Review is the scorecard with which a report begins.
 type Review struct {
 	Scorecard
 	Title   string `json:"title"`

@@ -316,7 +316,11 @@ func (s *Summary) pickCaveats(l *Workload, caveats []Caveat) {
 		parts = append(parts, l.Suffered()...) // the sentences also give the outage
 	}
 	widest := 0
+	found := finding.Of(s)
 	for _, c := range caveats {
+		if l.concernsOneRun(c, nil) {
+			found.OfOneRun = append(found.OfOneRun, c.Code)
+		}
 		stated := c.Code == warning.UnequalGuarantees.Code || c.Code == warning.DifferentTransports.Code || c.Code == warning.MixedTLS.Code ||
 			warning.UnlikeWork(c.Code) && s.Guarantees != "" ||
 			c.Code == warning.FewRepeats.Code && len(s.Ranking) > 0 // ratios have their own intervals

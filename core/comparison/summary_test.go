@@ -61,10 +61,10 @@ func TestSummarySentences(t *testing.T) {
 	}{
 		"two stores": {sweep{2, 6, one, set, 1e-4, growing, 0}, "On 1 node with 1 thread, s1 is 2.00× as fast as s0 (CI). Both" + same},
 		"eight stores": {sweep{8, 6, []int{1, 3}, []string{"set", "delete"}, 1e-4, growing, 0},
-			"On 3 nodes with 1 thread, s7 is fastest: 1.14× s6 and at least 1.33× the other 6. s7 leads in every setup. " +
+			"On 3 nodes with 1 thread, s7 is fastest: 1.14× s6 and at least 1.33× the other 6. " +
 				"With 1 thread, 3 nodes give 1.00× the throughput of one node, on 2 shared cores. All" + same},
 		"tied at one setting": {sweep{2, 6, []int{1, 3}, set, 1e-4, func(store, nodes int) float64 { return 1 + float64(store*(nodes-1))/5 }, 0},
-			"On 3 nodes with 1 thread, s1 is 1.40× as fast as s0 (CI). s1 leads in 1 of 2 setups, and is clearly behind in none. " +
+			"On 3 nodes with 1 thread, s1 is 1.40× as fast as s0 (CI). " +
 				"With 1 thread, 3 nodes give 1.00× (s0) to 1.40× (s1) the throughput of one node, on 2 shared cores. Both" + same},
 		"one repeat": {sweep{2, 1, one, set, 0, growing, 0},
 			"On 1 node with 1 thread, too few runs (1 each) to decide; as measured, s1 is 2.0× as fast as s0. Both" + same},

@@ -153,7 +153,7 @@ func (y setupLayout) rowsOf(line setupLine) (rows [][]string) {
 		for _, store := range y.stores {
 			row = append(row, y.cells(line, store)...)
 		}
-		return [][]string{append(row, y.lead(line.ranking()))}
+		return [][]string{append(row, line.ranking().FormatLead(y.Stores, y.noIntervals))}
 	}
 	for _, store := range y.byRank(line.ranking()) {
 		row := append([]string{y.Stores[store]}, y.cells(line, store)...)
@@ -230,35 +230,7 @@ func milliseconds(ns float64) string {
 
 // interval formats a ratio's confidence interval in parentheses, after a space.
 func (y setupLayout) interval(r finding.Ratio) string {
-	text := r.Interval()
-	return phrase.If(text != "" && !r.TooWide() && !y.noIntervals, " ("+strings.Replace(text, " to ", "–", 1)+")")
-}
-
-// lead names the leader of a ranking with its lead over the runner-up, or else the contenders.
-func (y setupLayout) lead(c *finding.Case) string {
-	if c == nil {
-		return ""
-	}
-	contenders := []string{y.Stores[c.Leader]}
-	for _, r := range c.Rivals {
-		if !r.Ratio.Behind() {
-			contenders = append(contenders, y.Stores[r.Side])
-		}
-	}
-	const narrow = 18 // characters
-	names := strings.Join(contenders, " or ")
-	next := c.Rivals[0].Ratio
-	switch open := len(contenders) > len(c.Rivals); {
-	case c.Outcome() == finding.Differs && next.Known():
-		return contenders[0] + " " + next.Factor() + y.interval(next)
-	case !open && (!y.noIntervals || len(contenders) == 1 || len(names) <= narrow):
-		return names
-	case open && c.Outcome() == finding.Equivalent:
-		return "tied"
-	case !next.Bounded():
-		return "too few runs"
-	}
-	return "no clear leader"
+	return phrase.If(!y.noIntervals, r.ShortInterval())
 }
 
 // gap compares a store with the first of a ranking.

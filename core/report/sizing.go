@@ -49,8 +49,12 @@ func briefSizing(v *comparison.FinalVerdict, more string) document.Block {
 		repeats := line == v.Headline && v.Status == comparison.StatusPass && len(v.Obstacles) == 0 && len(v.Findings) > 0
 		return repeats || slices.Contains(finding.FailuresOf(s.FailoverExamples()).Warnings(), line)
 	})
-	if len(lines) == 0 {
+	unknown := func(c *comparison.Candidate) bool { return c.Result == comparison.StepNotJudged }
+	switch {
+	case len(lines) == 0:
 		lines = []string{v.Headline}
+	case v.Status == comparison.StatusPass && len(v.Obstacles) == 0 && len(s.Measures) == 1 && !slices.ContainsFunc(s.Candidates, unknown):
+		lines = lines[:1] // the others repeat cells
 	}
 	panel := panelOf(v)
 	panel.Lines = nil
@@ -69,11 +73,17 @@ func briefSizing(v *comparison.FinalVerdict, more string) document.Block {
 	if s.LoadTooFar() || slices.ContainsFunc(s.Candidates, unjudged) { // more headroom alone decides nothing
 		advice = remoteHostsAdvice(s)
 	}
-	caption := "The load is " + finding.StateLoad(s.Writes, s.Reads) + ". " + describeFailoverColumn(s) + "."
+	limitsOutage := slices.ContainsFunc(s.Measures, func(m comparison.CapacityMeasure) bool { return metric.Of(m.Metric).Scope == metric.Fault })
+	withFailover := limitsOutage || len(s.FailoverExamples()) == 0 // otherwise the second table has it
+	caption := "The load is " + finding.StateLoad(s.Writes, s.Reads) + "." + phrase.If(withFailover, " "+describeFailoverColumn(s)+".")
+	table := candidatesTable(s)
+	if !withFailover {
+		table = table.without("failover")
+	}
 	return document.Document{
 		document.Sentences(lines),
 		panel.document(),
-		document.Compact{candidatesTable(s).keyedBlock(2), document.Paragraph(caption)},
+		document.Compact{table.keyedBlock(2), document.Paragraph(caption)},
 		failoverBlock(s, s.FailoverExamples(), false),
 		document.Compact{
 			document.Paragraph(s.Recommendation),
@@ -144,6 +154,16 @@ func candidatesTable(s *comparison.Sizing) Table {
 		t.Rows = append(t.Rows, slices.Concat(row, []string{c.FormatHeadroom(), c.FormatOutages()}, resourceCells(c)))
 	}
 	return t
+}
+
+// without returns the table without one of its columns.
+func (t Table) without(column string) Table {
+	i := slices.IndexFunc(t.Columns, func(c Column) bool { return c.Name == column })
+	fewer := Table{Columns: slices.Concat(t.Columns[:i], t.Columns[i+1:])}
+	for _, row := range t.Rows {
+		fewer.Rows = append(fewer.Rows, slices.Concat(row[:i], row[i+1:]))
+	}
+	return fewer
 }
 
 func meetsCell(c *comparison.Candidate) string {

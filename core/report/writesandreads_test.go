@@ -110,7 +110,7 @@ func TestLawNoWarningDisplacesTheQualificationsOfAHeadline(t *testing.T) {
 			}
 		}
 		s, screen := printScreen(t, records, screenColumns)
-		want := []string{"leads in every setup", s.Guarantees, "cores"}
+		want := []string{s.Guarantees, "cores"}
 		if inMain && len(kinds) > 0 {
 			want = append(want, "[caution: "+kinds[len(kinds)-1].Code+"]")
 		}

@@ -135,7 +135,7 @@ func (b *reviewBuilder) note(texts ...string) {
 	}
 }
 
-// addFeatures takes the scorecard's rows on the three features that most often decide.
+// addFeatures takes the scorecard's rows on the three features that most often decide, and names the clients.
 func (b *reviewBuilder) addFeatures() {
 	b.group = "Features"
 	for _, name := range []string{"Ephemeral keys", "Sequential keys", "Watches"} {
@@ -150,6 +150,11 @@ func (b *reviewBuilder) addFeatures() {
 		}
 		b.addRow(strings.ToLower(name), cells)
 	}
+	libraries := map[int]comparison.ScorecardCell{}
+	for column, r := range b.runs {
+		libraries[column] = measured(r.Guarantees.ClientLibrary)
+	}
+	b.addRow("measured client library", libraries)
 }
 
 // finish fills the cells that nothing has measured, and names the command for the rows that are missing.

@@ -122,14 +122,17 @@ func (b *reviewBuilder) addLoad(s *comparison.Sizing, candidates map[int][]*comp
 // addFailure adds the rows of one failure of the leader. The clients' rows need the stores' own libraries.
 func (b *reviewBuilder) addFailure(f finding.LeaderFailures, silence bool, columns map[string]int) {
 	b.group = finding.Capitalize(f.StateFailure(silence))
-	store, clients, remedied := map[int]finding.Wait{}, map[int]finding.Wait{}, map[int]finding.Wait{}
-	failed, lost := map[int]comparison.ScorecardCell{}, map[int]comparison.ScorecardCell{}
+	store := map[int]finding.Wait{}
+	clients := map[int]finding.Wait{}
+	failed := map[int]comparison.ScorecardCell{}
+	lost := map[int]comparison.ScorecardCell{}
+	remedied := map[int]comparison.ScorecardCell{}
 	for _, line := range f.Lines(silence) {
 		column, selected := columns[f.Stores[line.Store].Name]
 		switch {
 		case line.Recovery == nil || !selected:
 		case line.Remedied:
-			remedied[column] = line.Back()
+			remedied[column] = measured(phrase.JoinNames(line.Back().String(), phrase.If(line.Lost() != "", line.Lost()+" lost")))
 		case line.Library == nil:
 			store[column] = line.Recovery.Store
 		default:
@@ -144,10 +147,10 @@ func (b *reviewBuilder) addFailure(f finding.LeaderFailures, silence bool, colum
 	b.addRow(f.NameClients()+" back", waitCells(clients, ranked && len(clients) == len(columns)))
 	b.addRow("requests failed", failed)
 	if silence || slices.ContainsFunc(f.Stores, finding.FailingStore.LosesMembersInACrash) {
-		b.addRow("members lost", lost)
+		b.addRow("members (ephemeral keys) lost", lost)
 	}
 	if silence {
-		b.addRow("clients back, with the remedy", waitCells(remedied, false))
+		b.addRow("clients back, with the remedy", remedied)
 	}
 }
 

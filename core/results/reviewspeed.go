@@ -49,8 +49,8 @@ func (b *reviewBuilder) addComparison(r *Result) {
 	if s.summary.Caveat != nil {
 		b.Caveat = "Caution: " + s.summary.Caveat.Text + "."
 	}
-	b.note(describeMachines(r.Machines), s.claim.Sharing.StateLibraries(), found.StateMissedGoal())
-	b.note(phrase.If(s.summary.Caveat != nil, found.MainLimit), phrase.If(s.summary.LikeForLike(), s.summary.Guarantees))
+	b.note(describeMachines(r.Machines), found.StateMissedGoal())
+	b.note(phrase.If(s.summary.Caveat != nil, found.MainLimit), phrase.If(s.summary.LikeForLike() && len(s.columns) > 1, s.summary.Guarantees))
 }
 
 // describeMachines keeps the processor, the cores and the memory of the first machine.
@@ -92,12 +92,18 @@ func (s speedRows) addPrimary() {
 			s.addRow(phrase.JoinNames(name, connections), cells)
 		}
 	}
-	if s.claim.Sharing == nil {
-		add(s.claim.MainSetup(), "")
-		return
+	add(s.claim.MainSetup(), s.nameOwnConnections())
+	if s.claim.Sharing != nil {
+		add(s.claim.Sharing.Setup, sharing.Describe(strconv.Itoa(s.claim.Sharing.Connections)))
 	}
-	add(s.claim.MainSetup(), s.claim.Sharing.NameOwnConnections())
-	add(s.claim.Sharing.Setup, sharing.Describe(strconv.Itoa(s.claim.Sharing.Connections)))
+}
+
+// nameOwnConnections names the connections of the main setup, if other rows have shared ones.
+func (s speedRows) nameOwnConnections() string {
+	if s.claim.Sharing == nil {
+		return ""
+	}
+	return s.claim.Sharing.NameOwnConnections()
 }
 
 // cell marks the value of a store that is clearly ahead of all others, and gives its lead over the next.
@@ -110,7 +116,7 @@ func (s speedRows) cell(m metric.Metric, r finding.SetupResult, store int) compa
 	cell.Estimate = e
 	cell.Invalid = len(s.summary.Invalid) > 0
 	c := r.Case
-	if c != nil && !cell.Invalid && !c.Incomparable && c.Leader == store && c.Outcome() == finding.Differs {
+	if c != nil && !cell.Invalid && !c.Incomparable && !c.Incomplete && c.Leader == store && c.Outcome() == finding.Differs {
 		cell.Best = true
 		cell.Lead = phrase.If(c.Rivals[0].Ratio.Known(), c.Rivals[0].Ratio.Factor())
 	}
@@ -141,7 +147,7 @@ func (s speedRows) addLatency() {
 		for store, column := range s.columns {
 			cells[column] = s.cell(p99, r, store)
 		}
-		s.addRow("p99 of "+op.Name, cells)
+		s.addRow(phrase.JoinNames("p99 of "+op.Name, s.nameOwnConnections()), cells)
 	}
 }
 
@@ -177,6 +183,6 @@ func (s speedRows) addReplication() {
 				cells[column] = measured(scaling.FormatGain(finding.Of(s.summary), p))
 			}
 		}
-		s.addRow(strings.TrimSpace(operation+" on "+finding.Nodes.Name(scaling.More)+" against "+scaling.Fewer), cells)
+		s.addRow(strings.TrimSpace(operation+", "+finding.Nodes.Name(scaling.More)+" against "+finding.Nodes.Name(scaling.Fewer)), cells)
 	}
 }

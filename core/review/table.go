@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // drawTable returns the slide of a review's table, or none if there is no review.
@@ -20,7 +21,16 @@ func (d *Drawing) drawTable(r *comparison.Review) ([]report.Slide, error) {
 		d.addFiles(link, chart.Figure{}, nil)
 		return nil, nil
 	}
-	figure := chart.Figure{Title: r.Title, Subtitle: r.Caveat, Table: report.ReviewCells(r), Warnings: r.Doubts}
+	title := strings.TrimSuffix(r.Finding, ".")
+	unnamed := func(c comparison.ScorecardColumn) bool { return !strings.Contains(title, c.Name) }
+	if slices.ContainsFunc(r.Columns, unnamed) {
+		title = r.Title + phrase.If(!strings.HasSuffix(r.Title, "?"), ":") + " " + title
+	}
+	const longestTitle = 170 // a third line would squeeze the table
+	if len(title) > longestTitle {
+		title = r.Title
+	}
+	figure := chart.Figure{Title: title, Subtitle: r.Caveat, Table: report.ReviewCells(r), Warnings: r.Doubts}
 	marked := slices.ContainsFunc(figure.Table, func(row []string) bool { return strings.Contains(strings.Join(row, ""), "★") })
 	if marked {
 		figure.SlideFooter = []string{"◄ clearly better"}

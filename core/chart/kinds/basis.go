@@ -77,7 +77,7 @@ func (k Kind) candidates(l *comparison.Workload, o Options) iter.Seq[*comparison
 func (k Kind) spansComparisons(l *comparison.Workload) bool {
 	switch k.Name {
 	case "sweep", "tradeoff", "grid":
-		return !slices.ContainsFunc(l.Keys, basis.IsCondition)
+		return !slices.ContainsFunc(l.Keys, basis.IsCondition) && !slices.Contains(l.Current().Keys, versionKey)
 	case "throughput", "answers":
 		published := 0
 		for _, r := range l.Runs {

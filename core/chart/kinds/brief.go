@@ -4,6 +4,7 @@ import (
 	"errors"
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
@@ -51,7 +52,8 @@ type briefing struct {
 	source *setupValues
 
 	primary     workload.Figure
-	latencyLead float64 // see claim.lead; 0 unless the title ranks the latencies
+	round       *comparison.Run // if set, the bars show only the round of this run
+	latencyLead float64         // see claim.lead; 0 unless the title ranks the latencies
 
 	atOwnRates     bool // the latencies come from closed loops
 	ratioIntervals bool // the ratios behind the title are shown with their confidence intervals
@@ -75,7 +77,6 @@ func (k Kind) makeBrief(l *comparison.Workload, o Options) (chart.Figure, error)
 	if err != nil {
 		return f, err
 	}
-	b.fitRatios(&f)
 	b.omitSpread(&f)
 	f, empty := f.WithoutEmpty()
 	for _, s := range empty {
@@ -84,7 +85,8 @@ func (k Kind) makeBrief(l *comparison.Workload, o Options) (chart.Figure, error)
 	f.Finding = nil
 	noteOmissions(&f, l.Summarize())
 	drawn := b.narrowedTo(b.setups)
-	drawn.Runs = b.narrowedTo(slices.Concat(b.setups, setupsLikeMain(compared))).Runs // all slides give one fsync time
+	isShared := func(s finding.Setup) bool { return compared.Sharing != nil && s.Connections > 0 }
+	drawn.Runs = b.narrowedTo(slices.DeleteFunc(slices.Concat(b.setups, setupsLikeMain(compared)), isShared)).Runs // all slides give one fsync time
 	b.describe(&f, drawn)
 	stateTargets(&f, l, true)
 	omitTitledSetup(&f, compared.MainSetup())
@@ -98,13 +100,20 @@ func (k Kind) makeBrief(l *comparison.Workload, o Options) (chart.Figure, error)
 	if b.latencyLead > 0 {
 		title.lead = b.latencyLead
 	}
+	if b.ratioIntervals {
+		title.included = finding.Of(l.Summarize()).OfOneRun
+		f.Notes = append(f.Notes, "confidence intervals in parentheses")
+	}
 	if !b.noSpread {
 		k.omits = ofIntervals
 	}
 	k.footerOf(&f, withCaveatsOf(l, drawn.Series), title)
 	useSlideFooter(&f, drawn)
+	if compared.Sharing != nil && !slices.ContainsFunc(b.setups, isShared) {
+		f.SlideFooter = slices.Insert(f.SlideFooter, 1, "no shared connections")
+	}
 	if f.Provenance.Basis != "" {
-		f.SlideFooter = slices.Insert(f.SlideFooter, 1, "see the report for the runs used")
+		f.SlideFooter = slices.Insert(f.SlideFooter, 1, "only experiment "+strings.Join(selection.ValuesOf(drawn.Runs, "experiment"), ", "))
 	}
 	return f, nil
 }
@@ -123,10 +132,6 @@ func briefLatency(b *briefing, compared finding.Setups) (chart.Figure, error) {
 		shown = []workload.Figure{workload.FigureP50, workload.FigureP99}
 	}
 	operations := len(b.source.split(series, shown[0]))
-	rivals := mostRatios
-	if operations > 1 {
-		rivals = 1
-	}
 	if ranked != nil && operations > 2 && operations*len(shown)*len(b.stores) > mostBars {
 		shown = []workload.Figure{workload.Figure(ranked.Metric.Name)}
 	}
@@ -153,7 +158,7 @@ func briefLatency(b *briefing, compared finding.Setups) (chart.Figure, error) {
 		}
 		if ranked != nil {
 			result, _ := resultWith(compared.Latency.Setup.Results, operation.parts[0])
-			panel.Findings = b.stateLeads(ranked, result, "", rivals)
+			b.addLead(&panel, max(slices.Index(shown, workload.Figure(ranked.Metric.Name)), 0), ranked, result)
 		}
 		f.Panels = append(f.Panels, panel)
 	}
@@ -271,9 +276,13 @@ func (b *briefing) seriesIn(setup finding.Setup, store string) *comparison.Serie
 func (b *briefing) addSetups(f *chart.Figure, setups ...finding.Setup) []panelValues {
 	var panels []chart.Panel
 	all := b.source.split(b.seriesOf(setups), b.primary)
-	for _, values := range all {
+	for i, values := range all {
 		var groups []string
 		bars := b.noBars()
+		if b.round != nil {
+			values.of = b.inRound(values.parts[0])
+			all[i] = values
+		}
 		for _, setup := range setups {
 			groups = append(groups, setupLabel(finding.Setup{Size: setup.Size}))
 			b.addGroup(bars, setup, b.primary, values)

@@ -3,22 +3,17 @@ package kinds
 import (
 	"math"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
-	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // This file shows the evidence for a title: its ratios with their confidence intervals. They are usually
 // the ratios of the drawn values. With many rounds or a missing run they are not, and the slide says why.
 
-const ratiosOfRuns = "Ratios come from the individual runs, not these averages"
-
-// mostRatios is the number of ratios for which a panel has room.
-const mostRatios = 3
+const ratiosOfRuns = "Ratios compare runs of the same round"
 
 func appendOnce(texts []string, text string) []string {
 	if slices.Contains(texts, text) {
@@ -35,44 +30,28 @@ func leadOf(better string, ahead, behind stats.Estimate) float64 {
 	return behind.Value / ahead.Value
 }
 
-// stateLeads returns the ratios between the first store of a result and its closest rivals, each after a
-// label, which may be empty. It omits a ratio that has no interval and follows from the bars.
-func (b *briefing) stateLeads(of *finding.Summary, r finding.SetupResult, label string, rivals int) (lines []string) {
+// addLead puts the lead of a result below one group of bars.
+func (b *briefing) addLead(p *chart.Panel, place int, of *finding.Summary, r finding.SetupResult) {
 	if r.Case == nil {
-		return nil
+		return
 	}
-	for _, rival := range r.Case.Rivals[:min(len(r.Case.Rivals), rivals)] {
+	for _, rival := range r.Case.Rivals {
 		drawn := rival.Ratio
 		drawn.Value = leadOf(of.Metric.Better, r.Estimates[r.Case.Leader], r.Estimates[rival.Side])
-		departs := rival.Ratio.Known() && drawn.Factor() != rival.Ratio.Factor()
-		b.ratiosDepart = b.ratiosDepart || departs
-		if departs || rival.Ratio.HasInterval() {
-			lines = append(lines, phrase.If(label != "", label+": ")+of.StateRival(*r.Case, rival))
-		}
-		b.noteInterval(rival.Ratio)
+		b.ratiosDepart = b.ratiosDepart || rival.Ratio.Behind() && rival.Ratio.Known() && drawn.Factor() != rival.Ratio.Factor()
 	}
-	return lines
+	b.noteInterval(r.Case.Rivals[0].Ratio)
+	bars, _ := p.Marks[0].(chart.Bars)
+	if bars.Leads == nil {
+		bars.Leads = make([]string, len(p.Groups))
+	}
+	bars.Leads[place] = r.Case.FormatLead(b.stores, false)
+	p.Marks[0] = bars
 }
 
 // noteInterval records whether a ratio behind the title is shown with its confidence interval.
 func (b *briefing) noteInterval(r finding.Ratio) {
 	b.ratioIntervals = b.ratioIntervals || r.HasInterval()
-}
-
-// fitRatios shortens the ratios of a figure whose panels take several rows.
-func (b *briefing) fitRatios(f *chart.Figure) {
-	const mostRows = 2
-	rows := (len(f.Panels) + f.Columns - 1) / max(f.Columns, 1)
-	for i, p := range f.Panels {
-		switch {
-		case rows < 2 || len(p.Findings) == 0:
-		case rows <= mostRows && f.Columns == 1:
-			f.Panels[i].Findings = []string{strings.Join(p.Findings, "; ")}
-		default:
-			f.Panels[i].Findings = nil
-			b.ratioIntervals = false
-		}
-	}
 }
 
 // omitSpread removes the whiskers and dots of stores that took turns, if their ratios have intervals. That

@@ -2,11 +2,13 @@ package kinds
 
 import (
 	"fmt"
+	"math"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/errkind"
@@ -52,6 +54,7 @@ func briefScaling(dim finding.Dimension) func(*briefing, finding.Setups) (chart.
 // addBars draws a group of bars for each count, with the title's ratios below the higher count.
 func (s scalingSlide) addBars(f *chart.Figure) {
 	setups := s.scaling.Setups
+	s.round = s.onlyRound()
 	panels := s.addSetups(f, setups...)
 	if len(setups) > 2 { // there is no room for the count that they share
 		for _, panel := range f.Panels {
@@ -67,11 +70,39 @@ func (s scalingSlide) addBars(f *chart.Figure) {
 		s.caption(&f.Panels[i], func(store string, place int) string {
 			return phrase.If(setups[place].Size[s.scaling.Dimension] == s.scaling.More, s.ratioOf(store, values))
 		})
-		for _, store := range s.sortedStores() {
-			if interval := s.intervalOf(store, values); interval != "" {
-				f.Panels[i].Findings = append(f.Panels[i].Findings, fmt.Sprintf("%s: %s (%s)", store, s.ratioOf(store, values), interval))
-			}
+	}
+}
+
+// onlyRound returns a run of the one round in which the smallest setup ran, if the others ran in more. The ratios
+// then come from that round.
+func (s scalingSlide) onlyRound() *comparison.Run {
+	smallest := s.seriesOf(s.scaling.Setups[:1])
+	all := s.seriesOf(s.scaling.Setups)
+	if len(s.scaling.Pairs) == 0 || len(smallest) == 0 || !slices.ContainsFunc(all, func(one *comparison.Series) bool { return one.Runs > 1 }) {
+		return nil
+	}
+	run := smallest[0].Rows[0].Run
+	elsewhere := func(one *comparison.Series) bool { return one.Runs > 1 || !inSameRound(one.Rows[0].Run, run) }
+	combined := func(v panelValues) bool { return len(v.parts) != 1 }
+	if slices.ContainsFunc(smallest, elsewhere) || slices.ContainsFunc(s.source.split(all, s.primary), combined) {
+		return nil
+	}
+	return run
+}
+
+func inSameRound(a, b *comparison.Run) bool {
+	return a.Experiment == b.Experiment && a.Repeat == b.Repeat
+}
+
+// inRound returns the function that gives a series' value in the briefing's round.
+func (b *briefing) inRound(part comparison.Part) func(*comparison.Series) stats.Estimate {
+	return func(s *comparison.Series) stats.Estimate {
+		rows := slices.DeleteFunc(slices.Clone(s.Rows), func(r *comparison.Row) bool { return !inSameRound(r.Run, b.round) })
+		values := repeats(b.primary, part, rows)
+		if len(values) != 1 {
+			return stats.Estimate{}
 		}
+		return stats.Estimate{Value: values[0], Low: math.Inf(-1), High: math.Inf(1), N: 1}
 	}
 }
 
@@ -92,7 +123,7 @@ func (s scalingSlide) pairOf(store string, values panelValues) (finding.Pair, bo
 	return finding.Pair{}, false
 }
 
-// ratioOf returns a store's ratio in a panel as the title writes it, or "" if there is none. It records
+// ratioOf returns a store's ratio in a panel with its confidence interval, or "" if there is none. It records
 // whether the panel's values give another ratio.
 func (s scalingSlide) ratioOf(store string, values panelValues) string {
 	p, found := s.pairOf(store, values)
@@ -101,21 +132,17 @@ func (s scalingSlide) ratioOf(store string, values panelValues) string {
 	}
 	summary := finding.Of(s.l.Summarize())
 	stated := s.scaling.FormatGain(summary, p)
-	p.Ratio.Value = leadOf(summary.Metric.Better, values.of(s.seriesAt(store, p.Ahead)), values.of(s.seriesAt(store, p.Behind)))
-	if s.scaling.FormatGain(summary, p) != stated {
+	drawn := p
+	drawn.Ratio.Value = leadOf(summary.Metric.Better, values.of(s.seriesAt(store, p.Ahead)), values.of(s.seriesAt(store, p.Behind)))
+	if s.scaling.FormatGain(summary, drawn) != stated {
 		s.ratiosDepart = true
 	}
-	return stated
-}
-
-// intervalOf returns the confidence interval of a store's ratio, or "" if it has none or there is no room.
-func (s scalingSlide) intervalOf(store string, values panelValues) string {
-	p, found := s.pairOf(store, values)
-	if !found || len(s.stores) > mostRatios {
-		return ""
+	const mostIntervals = 3 // further stores leave no room
+	if len(s.stores) > mostIntervals {
+		return stated
 	}
 	s.noteInterval(p.Ratio)
-	return s.scaling.FormatInterval(finding.Of(s.l.Summarize()), p)
+	return stated + s.scaling.FormatInterval(summary, p)
 }
 
 // hasCurves reports whether the finding is about throughput, and every operation has some store with
@@ -219,6 +246,5 @@ func (s scalingSlide) describeCurve(store string, throughput panelValues) string
 	}
 	at := func(count string) string { return format.Number(throughput.of(s.seriesAt(store, count)).Value) }
 	unit := "ops/s" + phrase.If(s.l.Mixed(), " of the mix")
-	ratio = phrase.JoinNames(ratio, s.intervalOf(store, throughput))
-	return fmt.Sprintf("%s: %s → %s %s (%s)", store, at(s.scaling.Fewer), at(s.scaling.More), unit, ratio)
+	return fmt.Sprintf("%s: %s → %s %s, %s", store, at(s.scaling.Fewer), at(s.scaling.More), unit, ratio)
 }

@@ -132,11 +132,13 @@ func annotationsOf(f chart.Figure) string {
 	return strings.Join(texts, "; ")
 }
 
-// ratiosOf returns the findings of all panels.
+// ratiosOf returns the leads of all panels.
 func ratiosOf(f chart.Figure) string {
 	var texts []string
 	for _, p := range f.Panels {
-		texts = append(texts, p.Findings...)
+		for _, bars := range marksOfType[chart.Bars](p) {
+			texts = append(texts, bars.Leads...)
+		}
 	}
 	return strings.Join(texts, "; ")
 }
@@ -152,7 +154,7 @@ func TestASlideShowsRatiosWithIntervalsInPlaceOfWhiskers(t *testing.T) {
 	} {
 		for topic, f := range slidesOf(t, comparisontest.Workload(t, cases[name])) {
 			shown := ratiosOf(f) + annotationsOf(f)
-			if strings.Contains(shown, "% CI ") != c.intervals || f.Intervals() != c.whiskers {
+			if regexp.MustCompile(`\([\d.]+–[\d.]+\)`).MatchString(shown) != c.intervals || f.Intervals() != c.whiskers {
 				t.Errorf("%s, %s: whiskers: %v, ratios: %q", name, topic, f.Intervals(), shown)
 			}
 			if !regexp.MustCompile(`\d{4}-\d\d-\d\d`).MatchString(f.SlideFooter[0]) {

@@ -50,8 +50,7 @@ func (b *briefing) addBothWays(f *chart.Figure, main finding.Setup, shared *find
 	f.Title = capital(quantityOf(b.l, b.primary)) + " " + main.String() + ", as measured"
 	drawn := []finding.Setup{main, shared.Setup}
 	groups := []string{shared.NameOwnConnections(), sharing.Describe(strconv.Itoa(shared.Connections))}
-	labels := []string{groups[0], strconv.Itoa(shared.Connections) + " shared"}
-	b.addLeads(f, b.addSetups(f, drawn...), drawn, func(i int, _ finding.Setup) string { return labels[i] })
+	b.addRanked(f, drawn...)
 	for i := range f.Panels {
 		f.Panels[i].Groups = groups
 	}
@@ -66,7 +65,7 @@ func (b *briefing) addMainSetup(f *chart.Figure, compared finding.Setups) {
 	if len(main.Results) > 1 {
 		drawn = append(drawn, reversed...)
 	}
-	b.addLeads(f, b.addSetups(f, drawn...), drawn, nameBySize)
+	b.addRanked(f, drawn...)
 	alike := finding.Setups{Stores: b.stores, All: setupsLikeMain(compared)}
 	switch {
 	case len(f.Panels) == 1 && len(alike.Reversals()) > 0:
@@ -96,25 +95,17 @@ func (b *briefing) reverses(s, main finding.Setup) bool {
 	})
 }
 
-func nameBySize(_ int, s finding.Setup) string { return setupLabel(finding.Setup{Size: s.Size}) }
-
-// addLeads gives the figure's last panels the ratios between the stores in some setups. If the figure has
-// several setups, each gets only the runner-up, after its name.
-func (b *briefing) addLeads(f *chart.Figure, panels []panelValues, setups []finding.Setup, name func(int, finding.Setup) string) {
+// addRanked is like addSetups, with the lead in each setup.
+func (b *briefing) addRanked(f *chart.Figure, setups ...finding.Setup) {
+	panels := b.addSetups(f, setups...)
 	s := validFindings(b.l)
 	if s == nil {
 		return
 	}
-	several := len(b.setups) > 1
-	rivals := mostRatios
-	if several {
-		rivals = 1
-	}
 	for i, values := range panels {
-		p := &f.Panels[len(f.Panels)-len(panels)+i]
-		for place, setup := range setups[:min(len(setups), mostRatios)] {
+		for place, setup := range setups {
 			result, _ := resultWith(setup.Results, values.parts[0])
-			p.Findings = append(p.Findings, b.stateLeads(finding.Of(s), result, phrase.If(several, name(place, setup)), rivals)...)
+			b.addLead(&f.Panels[len(f.Panels)-len(panels)+i], place, finding.Of(s), result)
 		}
 	}
 }
@@ -128,9 +119,7 @@ func (b *briefing) addOtherSetups(f *chart.Figure, compared finding.Setups) {
 	if !agree || len(others) == 0 || len(others)*len(b.stores) > mostBars {
 		return
 	}
-	values := b.addSetups(f, others...)
-	sameLeader := func(s finding.Setup) bool { return !b.reverses(s, compared.MainSetup()) }
-	b.addLeads(f, values, slices.DeleteFunc(slices.Clone(others), sameLeader), nameBySize)
+	b.addRanked(f, others...)
 	f.Columns = 2
 	f.Panels[1].Title = "other setups"
 	f.Panels[1].Wide = len(others) > 1
@@ -197,7 +186,7 @@ func briefHardware(b *briefing, compared finding.Setups) (chart.Figure, error) {
 		groups = append(groups, h.Name(c.Latencies))
 	}
 	f := b.figure(capital(quantityOf(b.l, b.primary)) + " " + h.Where + ", as measured")
-	b.addLeads(&f, b.addSetups(&f, setups...), setups, func(i int, _ finding.Setup) string { return groups[i] })
+	b.addRanked(&f, setups...)
 	for i := range f.Panels {
 		f.Panels[i].Groups = groups
 	}

@@ -56,7 +56,9 @@ func addFindings(f *chart.Figure, l *comparison.Workload) {
 		return
 	}
 	for _, scaling := range claim.Scalings {
-		f.Findings = append(f.Findings, scaling.Title(finding.Of(s))+".")
+		if selection.Varies(l.Runs, finding.MatrixKeys[scaling.Dimension]) {
+			f.Findings = append(f.Findings, scaling.Title(finding.Of(s))+".")
+		}
 	}
 }
 
@@ -84,7 +86,7 @@ func titleOf(s *comparison.Summary, key string) string {
 	found := finding.Of(s)
 	switch claim := setupsOf(s); {
 	case key == "store" && claim.Hardware != nil: // the chart lacks the other latencies
-		return found.Title(claim.MainSetup().Title(found))
+		return mainTitle(s)
 	case key == "store" && len(claim.Stores) > 1:
 		return found.Title(found.TitleOf(key))
 	}

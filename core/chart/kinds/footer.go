@@ -55,7 +55,7 @@ func addCaveats(f *chart.Figure, l *comparison.Workload, title claim, caveats []
 		switch {
 		case invalidates(c, l):
 			invalid = append(invalid, invalidResult+line)
-		case w.Severity == "":
+		case w.Severity == "" || slices.Contains(title.included, c.Code):
 			unrelated = append(unrelated, line)
 		case warning.Threatens(w, title.lead):
 			f.Warnings = append(f.Warnings, line)
@@ -89,6 +89,8 @@ func isUnshownTail(f chart.Figure, c comparison.Caveat) bool {
 type claim struct {
 	series []string // nil for all
 	lead   float64  // see [warning.Threatens]
+	// included has the codes of the cautions whose effect lies within the confidence intervals that are shown.
+	included []string
 }
 
 // describesValues is the claim of a title that states no comparison.
@@ -122,14 +124,17 @@ func claimOf(f chart.Figure, s *comparison.Summary) claim {
 	for _, scaling := range setups.Scalings {
 		if states(titleOf(s, finding.MatrixKeys[scaling.Dimension])) || states(scaling.Title(finding.Of(s))) {
 			stated = append(stated, setupsAlong(setups, scaling.Dimension)...)
+			differs := slices.ContainsFunc(scaling.Pairs, func(p finding.Pair) bool { return p.Ratio.Behind() })
 			for _, p := range scaling.Pairs {
-				found.lead = min(found.lead, p.Ratio.Low)
+				if p.Ratio.Behind() || !differs { // beside clear differences, the other ratios claim none
+					found.lead = min(found.lead, p.Ratio.Low)
+				}
 			}
 		}
 	}
 	headline := states(summaryTitle(s)) || states(titleOf(s, "hardware"))
 	switch {
-	case !headline && !states(titleOf(s, "store")):
+	case !headline && !states(titleOf(s, "store")) && !states(mainTitle(s)):
 	case len(setups.Stores) < 2 || len(setups.Reversals()) > 0 || headline && setups.Hardware != nil:
 		return claim{lead: min(found.lead, leadOfRankings(s))}
 	default:

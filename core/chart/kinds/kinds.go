@@ -79,9 +79,17 @@ func (k Kind) build(l *comparison.Workload, o Options) (chart.Figure, error) {
 			return chart.Figure{}, err
 		}
 	}
+	selected := l
+	key := k.lineKey(l, o)
+	if key != "" {
+		l = withoutLonePoints(l, key)
+	}
 	f, err := k.make(l, o)
 	if err != nil {
 		return f, err
+	}
+	if l != selected {
+		f.Notes = append(f.Notes, "setups that were measured at only one value of "+keyPhrase(key)+" are not drawn")
 	}
 	basis := f.Provenance.Basis
 	if k.ofSizing {
@@ -107,7 +115,7 @@ func (k Kind) build(l *comparison.Workload, o Options) (chart.Figure, error) {
 	if o.asSlide && f.SlideFooter == nil {
 		useSlideFooter(&f, l)
 	}
-	f.Provenance = provenance(k.Name, l, o, l)
+	f.Provenance = provenance(k.Name, selected, o, selected)
 	f.Provenance.Basis = basis
 	return f, nil
 }
@@ -450,7 +458,7 @@ func ideal(threads []float64, throughput chart.Estimates) chart.Proportions {
 func legend(l *comparison.Workload) []chart.Series {
 	names := make([]chart.Series, len(l.Series))
 	for i, s := range l.Series {
-		names[i] = chart.Series{Words: words(l.Keys, s.Values), Store: s.Store}
+		names[i] = chart.Series{Words: words(l.Keys, s.Values), Store: hueOwner(l, s.Rows[0].Run)}
 	}
 	return names
 }

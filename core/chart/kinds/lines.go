@@ -3,6 +3,7 @@ package kinds
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
@@ -16,6 +17,7 @@ type lines struct {
 	values []string // the key's values, in ascending order
 	keys   []string // the keys that distinguish the series
 	series []selection.Group[*comparison.Run]
+	of     *comparison.Workload
 }
 
 func linesOver(l *comparison.Workload, key string) lines {
@@ -23,7 +25,7 @@ func linesOver(l *comparison.Workload, key string) lines {
 	keys := slices.DeleteFunc(slices.Clone(l.Keys), func(k string) bool { return k == key })
 	values := selection.ValuesOf(runs, key)
 	slices.SortStableFunc(values, func(a, b string) int { return l.Order([]string{key}, []string{a}, []string{b}) })
-	return lines{key: key, values: values, keys: keys, series: selection.GroupBy(runs, keys...)}
+	return lines{key: key, values: values, keys: keys, series: selection.GroupBy(runs, keys...), of: l}
 }
 
 // legend returns the legend entries for the series.
@@ -31,8 +33,27 @@ func (ls lines) legend() []chart.Series {
 	names := make([]chart.Series, len(ls.series))
 	for i, s := range ls.series {
 		names[i] = chart.Series{Words: words(ls.keys, s.Values), Store: s.Values[0]}
+		if slices.Contains(ls.keys, versionKey) {
+			names[i].Store = hueOwner(ls.of, s.Rows[0])
+		}
 	}
 	return names
+}
+
+const versionKey = "store-version"
+
+// hueOwner returns the name that determines a run's colour. The highest version of a store has the store's
+// hue in every chart, and each other version has a hue of its own.
+func hueOwner(l *comparison.Workload, r *comparison.Run) string {
+	if !slices.Contains(l.Keys, versionKey) {
+		return r.Store
+	}
+	own := slices.DeleteFunc(slices.Clone(l.Runs), func(other *comparison.Run) bool { return other.Store != r.Store })
+	versions := selection.ValuesOf(own, versionKey)
+	if r.StoreVersion == versions[len(versions)-1] {
+		return r.Store
+	}
+	return strings.TrimSpace(r.Store + " " + r.StoreVersion[strings.LastIndexByte(r.StoreVersion, ' ')+1:])
 }
 
 // each calls the function `of` for every series of the workload, and arranges the results

@@ -22,7 +22,7 @@ func replication(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	if !selection.Differs(l.Runs, "nodes") {
 		return chart.Figure{}, hint.With(hint.RunNodeCounts, errkind.Errorf(ErrOneNumber, "all selected runs have %s, but this chart needs several cluster sizes", format.Count(l.Runs[0].Nodes, "node")))
 	}
-	if isMatrix(l) {
+	if isMatrix(l) || omitsSetups(l) {
 		f := matrix(l, "nodes", "threads", workload.FigureThroughput, workload.FigureP99)
 		if primary := workload.Figure(l.Primary().Name); primary == workload.FigureThroughput || primary == workload.FigureP99 {
 			stateFinding(&f, l, "nodes")

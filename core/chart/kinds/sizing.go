@@ -75,13 +75,13 @@ func describeObserved(steps []comparison.CapacityStep, mark string) string {
 }
 
 // noteUnsteady names the candidates whose warm-up was not steady. A cold store looks slower than it is, so
-// that is a warning only if one of its drawn steps did not pass.
+// that is a warning only if one of its drawn steps did not pass, unless the machine ended its headroom.
 func noteUnsteady(f *chart.Figure, s *comparison.Sizing, steps func(*comparison.Candidate) []comparison.CapacityStep) {
 	var doubtful, passed []string
 	for _, c := range s.Candidates {
 		switch {
 		case !c.Unsteady():
-		case slices.ContainsFunc(steps(c), isMissed), slices.ContainsFunc(steps(c), isUnjudged):
+		case slices.ContainsFunc(steps(c), isMissed), slices.ContainsFunc(steps(c), isUnjudged) && (!c.MachineLimited || c.Headroom == nil):
 			doubtful = append(doubtful, c.Name())
 		default:
 			passed = append(passed, c.Name())

@@ -135,13 +135,15 @@ func headroom(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		axis.Names = append(axis.Names, format.Exact(multiple)+"×")
 	}
 	measures := sizingMeasures(s, steps)
-	subtitle := "Each point is " + describeSizingValue(s, measures, steps) + "."
-	subtitle += phrase.If(slices.ContainsFunc(steps, isMissed), " A circled point missed a target.")
-	subtitle += phrase.If(slices.ContainsFunc(steps, isUnjudged), " A pale point with ? is undecided.")
-	f := sizingFigure(l, s.Headrooms(), subtitle, describeObserved(steps, "point"))
+	f := sizingFigure(l, s.Headrooms(), "", describeObserved(steps, "point"))
+	f.Subtitle = phrase.If(slices.ContainsFunc(steps, isMissed), "A circled point missed a target. ") +
+		phrase.If(slices.ContainsFunc(steps, isUnjudged), "A pale point with ? is undecided. ") +
+		f.Subtitle + "Each point is " + describeSizingValue(s, measures, steps) + "."
 	f.XLabel = "multiple of the required load (1× is " + finding.StateLoad(s.Writes, s.Reads) + ")"
 	for _, c := range s.Candidates {
-		f.Series = append(f.Series, candidateSeries(c))
+		series := candidateSeries(c)
+		series.Words[1] += ": " + c.FormatHeadroom() + explainLastStep(s, c)
+		f.Series = append(f.Series, series)
 	}
 	for _, m := range measures {
 		f.Panels = append(f.Panels, headroomPanel(s, m, axis))
@@ -150,6 +152,18 @@ func headroom(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	f.Missing = missingValues(s, drawn)
 	noteUnsteady(&f, s, drawn)
 	return f, nil
+}
+
+// explainLastStep says why a candidate's highest drawn step is undecided, if it is.
+func explainLastStep(s *comparison.Sizing, c *comparison.Candidate) string {
+	steps := slices.DeleteFunc(slices.Clone(drawnSteps(s, c)), func(step comparison.CapacityStep) bool { return len(step.Runs) == 0 })
+	switch {
+	case len(steps) == 0 || !isUnjudged(steps[len(steps)-1]):
+		return ""
+	case c.MachineLimited:
+		return ", then " + finding.NameTestbed(s.Remote()) + " was saturated"
+	}
+	return phrase.If(steps[len(steps)-1].Result == comparison.StepTooClose, ", then too close to call")
 }
 
 func isMissed(step comparison.CapacityStep) bool {

@@ -23,7 +23,7 @@ func failoverTimeline(l *comparison.Workload) chart.Figure {
 	f.Subtitle = ""
 	f.SlideFooter = slices.Concat(describeFailoverClients(found), found.Caveats(), f.SlideFooter)
 	f.SlideFooter = append(f.SlideFooter, "beside "+describeMeasuredLoad(s))
-	f.Caption = slices.Concat([]string{s.BriefLoad(), "A member is a client with an ephemeral key."}, s.FailoverNotes())
+	f.Caption = slices.Concat([]string{s.BriefLoad()}, s.FailoverNotes())
 	f.Warnings = slices.Concat(s.OutageDoubts(), f.Warnings)
 	for _, line := range found.Lines(false) {
 		series := candidateSeries(examples[line.Store])
@@ -40,7 +40,7 @@ func failoverTimeline(l *comparison.Workload) chart.Figure {
 		f.Missing = append(f.Missing, "only one kind of failure was measured")
 	}
 	f.Columns = len(f.Panels)
-	f.XLabel = "seconds after the failure"
+	f.XLabel = "seconds after the failure; a marker shows when the clients were back"
 	return f
 }
 
@@ -92,9 +92,13 @@ func describeMeasuredLoad(s *comparison.Sizing) string {
 	return finding.StateLoad(max(s.Writes, s.RaisedWrites), max(s.Reads, s.RaisedReads))
 }
 
+// servedPoints begins a second before the failure. Earlier, the libraries' clients are still connecting, which
+// can slow a small machine down.
 func servedPoints(shares []comparison.ServedShare) (points []chart.Point) {
 	for _, served := range shares {
-		points = append(points, chart.Point{X: served.At.Seconds(), Y: served.Share})
+		if served.At >= -time.Second {
+			points = append(points, chart.Point{X: served.At.Seconds(), Y: served.Share})
+		}
 	}
 	return points
 }
@@ -128,7 +132,9 @@ func servedPanel(examples []*comparison.Candidate, failure comparison.LeaderFail
 		case !wait.AtLeast:
 			back.Series[i] = []chart.Point{{X: wait.Time.Seconds(), Y: 1}}
 		case len(curves[i]) > 0: // the line ends earlier, by the time that its last request waited
-			back.Series[i] = []chart.Point{{X: wait.Time.Seconds(), Y: curves[i][len(curves[i])-1].Y}}
+			end := curves[i][len(curves[i])-1]
+			end.Label = wait.StateBack()
+			back.Series[i] = []chart.Point{end}
 		}
 	}
 	all := slices.Concat(slices.Concat(curves, back.Series)...)

@@ -11,7 +11,6 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/values/sharing"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -44,7 +43,7 @@ func describeSharing(l *comparison.Workload) string {
 }
 
 // describeStoresBriefly describes the stores that have a version or settings. It omits a read mode
-// that all runs requested, if a panel's title names it, and shared connections that label the bars.
+// that all runs requested, if a panel's title names it.
 func describeStoresBriefly(f chart.Figure, l *comparison.Workload) (texts []string) {
 	var omitted []string
 	namesMode := func(p chart.Panel) bool {
@@ -52,10 +51,6 @@ func describeStoresBriefly(f chart.Figure, l *comparison.Workload) (texts []stri
 	}
 	if len(l.Runs) > 0 && !selection.Varies(l.Runs, "reads") && slices.ContainsFunc(f.Panels, namesMode) {
 		omitted = []string{"reads"}
-	}
-	shared := selection.ValuesOf(l.Runs, sharing.Key)
-	if len(shared) == 2 && len(f.Panels) > 0 && slices.Contains(f.Panels[0].Groups, sharing.Describe(shared[1])) {
-		omitted = append(omitted, sharing.Key)
 	}
 	for _, g := range selection.GroupBy(l.Runs, "store") {
 		text := describeStore(g.Rows, l.Details.GivenOptions, omitted...)

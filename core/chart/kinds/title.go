@@ -24,22 +24,32 @@ func stateHeadline(f *chart.Figure, l *comparison.Workload, shown ...workload.Fi
 		return
 	}
 	s := l.Summarize()
-	if title := summaryTitle(s); title != "" {
+	title := summaryTitle(s)
+	if title != "" && omitsSetups(l) {
+		title = mainTitle(s)
+	}
+	if title != "" {
 		f.Title = title
-		f.Finding = onlyInMainPart(title, setupsOf(s), f.Finding)
+		f.Finding = onlyInMainPart(title, s, f.Finding)
 	}
 }
 
 // onlyInMainPart gives the headline to the parts of a chart whose series include the main setup, and
 // another title to the rest. It returns nil if the headline applies to every part.
-func onlyInMainPart(headline string, claim finding.Setups, other func(chart.Figure, string) string) func(chart.Figure, string) string {
+func onlyInMainPart(headline string, s *comparison.Summary, other func(chart.Figure, string) string) func(chart.Figure, string) string {
+	claim := setupsOf(s)
 	if len(claim.All) < 2 || other == nil {
 		return nil
 	}
 	return func(shown chart.Figure, part string) string {
-		isMain := func(s chart.Series) bool { return slices.Contains(claim.MainSetup().Series, s.Name()) }
-		if part == "" || slices.ContainsFunc(shown.Series, isMain) {
+		shows := func(setup finding.Setup) bool {
+			return slices.ContainsFunc(shown.Series, func(s chart.Series) bool { return slices.Contains(setup.Series, s.Name()) })
+		}
+		switch {
+		case part == "", shows(claim.MainSetup()) && (claim.Sharing == nil || shows(claim.Sharing.Setup)):
 			return headline
+		case shows(claim.MainSetup()):
+			return mainTitle(s)
 		}
 		return other(shown, part)
 	}
@@ -75,6 +85,15 @@ func summaryTitle(s *comparison.Summary) string {
 		return found.Title(found.Headline())
 	}
 	return found.Title(s.Headline)
+}
+
+// mainTitle states the order of the stores in the main setup alone, or returns "" if there is none.
+func mainTitle(s *comparison.Summary) string {
+	claim := setupsOf(s)
+	if len(claim.Stores) < 2 {
+		return ""
+	}
+	return finding.Of(s).Title(claim.MainSetup().Title(finding.Of(s)))
 }
 
 // nounOf names a metric within a sentence.

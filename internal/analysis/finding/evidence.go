@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
@@ -45,36 +44,44 @@ func (s *Summary) LatencyTitle() string {
 // HasInterval reports whether the ratio has a confidence interval that is worth showing.
 func (r Ratio) HasInterval() bool { return r.Known() && r.Bounded() && !r.TooWide() }
 
-// StateRival states the ratio between the first side of a case and a rival, with its confidence interval.
-// Only the outcome says whether that is a lead, because it allows for the other tests.
-func (s *Summary) StateRival(c Case, rival Rival) string {
-	w := s.writer()
-	w.bare = !rival.Ratio.HasInterval()
-	ahead, behind := s.Sides[c.Leader], s.Sides[rival.Side]
-	r := rival.Ratio
-	if r.Value < 1 {
-		ahead, behind = behind, ahead
-		r = r.Inverse()
-	}
-	switch r.Outcome {
-	case Differs:
-		return ahead + " " + w.words.Verb + " " + w.compareWith(behind, r)
-	case Equivalent:
-		return "tied: " + ahead + " measured " + w.compareWith(behind, r)
-	}
-	return "no clear lead: " + ahead + " measured " + w.compareWith(behind, r)
+// ShortInterval formats the confidence interval as in " (1.9–2.3)", or returns "" if there is none to show.
+func (r Ratio) ShortInterval() string {
+	return textIf(r.Interval() != "" && !r.TooWide(), " ("+strings.Replace(r.Interval(), " to ", "–", 1)+")")
 }
 
-// FormatInterval formats the confidence interval of [Scaling.FormatGain], as in "95 % CI 44 to 61 %". It
-// returns "" if there is none.
-func (s Scaling) FormatInterval(of *Summary, p Pair) string {
-	gain := s.gain(of, p)
-	if !gain.HasInterval() {
+// FormatLead names the leader with its lead over the runner-up, or else the contenders. Tables and slides
+// both print it. A narrow text has no confidence interval.
+func (c *Case) FormatLead(stores []string, narrow bool) string {
+	if c == nil {
 		return ""
 	}
-	interval := gain.Interval()
-	if s.inPercent(of) {
-		interval = strings.TrimSuffix(formatFraction(Ratio{Value: gain.Low}), " %") + " to " + formatFraction(Ratio{Value: gain.High})
+	contenders := []string{stores[c.Leader]}
+	for _, r := range c.Rivals {
+		if !r.Ratio.Behind() {
+			contenders = append(contenders, stores[r.Side])
+		}
 	}
-	return fmt.Sprintf("%s CI %s", format.Confidence(gain.Confidence), interval)
+	const narrowWidth = 18 // characters
+	names := strings.Join(contenders, " or ")
+	next := c.Rivals[0].Ratio
+	switch open := len(contenders) > len(c.Rivals); {
+	case c.Outcome() == Differs && next.Known():
+		return contenders[0] + " " + next.Factor() + textIf(!narrow, next.ShortInterval())
+	case !open && (!narrow || len(contenders) == 1 || len(names) <= narrowWidth):
+		return names
+	case open && c.Outcome() == Equivalent:
+		return "tied"
+	case !next.Bounded():
+		return "too few runs"
+	}
+	return "no clear leader"
+}
+
+// FormatInterval formats the confidence interval of [Scaling.FormatGain] as in " (44–61)", or returns "".
+func (s Scaling) FormatInterval(of *Summary, p Pair) string {
+	gain := s.gain(of, p)
+	if gain.HasInterval() && s.inPercent(of) {
+		return fmt.Sprintf(" (%.0f–%.0f)", 100*gain.Low, 100*gain.High)
+	}
+	return textIf(gain.Known(), gain.ShortInterval())
 }

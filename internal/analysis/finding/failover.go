@@ -179,8 +179,9 @@ func exceeds(count, other *int) bool { return count != nil && other != nil && *c
 // Headline says which library's clients came to harm. If none did, it names a store only if it leads in
 // every figure of both failures.
 func (f LeaderFailures) Headline() string {
-	if harm := f.harm(); harm != "" {
-		return harm
+	harm := f.harm()
+	if harm != "" {
+		return cmp.Or(f.compareStuckClients(), harm)
 	}
 	if len(f.Stores) == 1 {
 		return f.Stores[0].slowest()
@@ -230,7 +231,7 @@ func (f LeaderFailures) Sessions() string {
 	case 0:
 		return ""
 	case 1:
-		return "The members' session timeout is " + timeouts[0] + "."
+		return "Members hold an ephemeral key, with a session timeout of " + timeouts[0] + "."
 	}
 	return "Lost members are not like for like: the session timeouts are " + List(each) + "."
 }

@@ -142,6 +142,29 @@ func (f LeaderFailures) harm() string {
 	return ""
 }
 
+// compareStuckClients gives the figures of both stores after a silence, if the clients of one of two are not back
+// although their store is. Otherwise it returns "".
+func (f LeaderFailures) compareStuckClients() string {
+	var stuck, back []string
+	for _, s := range f.Stores {
+		r := s.Silence
+		switch {
+		case r == nil || r.Library == nil || r.Store.AtLeast:
+			return ""
+		case r.Library.Back.AtLeast && r.Remedied != nil:
+			stuck = append(stuck, s.Name+" are "+r.Library.Back.StateBack()+" ("+r.Remedied.Back.String()+" with the remedy)")
+		case r.Library.Back.AtLeast:
+			stuck = append(stuck, s.Name+" are "+r.Library.Back.StateBack())
+		default:
+			back = append(back, s.Name+" are "+r.Library.Back.StateBack())
+		}
+	}
+	if len(stuck) != 1 || len(back) != 1 {
+		return ""
+	}
+	return "When " + f.StateFailure(true) + ", " + f.NameClients() + " of " + stuck[0] + ", and those of " + back[0] + "."
+}
+
 // Warnings says which library's clients came to harm, if any did.
 func (f LeaderFailures) Warnings() []string { return nonEmpty(f.harm()) }
 

@@ -1,7 +1,6 @@
 package finding
 
 import (
-	"fmt"
 	"math/bits"
 	"slices"
 	"strings"
@@ -83,43 +82,13 @@ func (m Setups) states(p place, has func(SetupResult) bool) bool {
 	})
 }
 
-// stateOrder says how far the finding about the main setup holds in the others.
-func (m Setups) stateOrder(w writer) string {
+// stateOrder names the other setups in which the order differs from that of the main setup.
+func (m Setups) stateOrder() string {
 	var clauses []string
 	for _, c := range m.changesOfOrder() {
 		clauses = append(clauses, c.text)
 	}
-	switch {
-	case len(clauses) > 0 && len(m.Reversals()) > 0:
-		return "The order depends on the setup: " + joinClauses(clauses)
-	case len(clauses) > 0:
-		return joinClauses(clauses)
-	case len(m.All) == 1 || m.Hardware != nil || w.Incomparable:
-		return ""
-	}
-	for store, name := range m.Stores {
-		notLed := func(s Setup) bool {
-			return slices.ContainsFunc(s.Results, func(r SetupResult) bool { return !r.ledBy(store) })
-		}
-		if notLed(m.MainSetup()) {
-			continue
-		}
-		setApart := m.anywhere(func(r SetupResult) bool { return r.Case != nil && len(r.Case.Outsiders) > 0 })
-		leads := name + " leads" + textIf(setApart, " the comparable stores")
-		if len(w.Concerns.Regressions) > 0 { // the previous sentence was about another metric
-			leads = "In " + w.words.Noun + ", " + leads
-		}
-		compared := slices.DeleteFunc(slices.Clone(m.All), func(s Setup) bool {
-			sharesAlone := s.Connections > 0 && len(s.Cases()) == 0
-			return sharesAlone || !s.expects(store)
-		})
-		led := len(slices.DeleteFunc(slices.Clone(compared), notLed))
-		if led == len(compared) {
-			return leads + " in every setup"
-		}
-		return fmt.Sprintf("%s in %d of %s, and is clearly behind in none", leads, led, format.Count(len(compared), "setup"))
-	}
-	return ""
+	return textIf(len(clauses) > 0 && len(m.Reversals()) > 0, "The order depends on the setup: ") + joinClauses(clauses)
 }
 
 // pattern matches places by their nodes, threads, other settings and operation. Each element is a

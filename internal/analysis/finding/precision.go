@@ -24,12 +24,12 @@ func (s *Summary) StateMissedGoal() string {
 	if s.Precise(s.Goal.Precision) {
 		return ""
 	}
-	limit := "limit of " + format.Count(s.Goal.Repeats, "repeat")
+	limit := "The limit of " + format.Count(s.Goal.Repeats, "repeat")
 	if s.Goal.Budget > 0 {
-		limit = "budget of " + format.ExactDuration(s.Goal.Budget)
+		limit = "The budget of " + format.ExactDuration(s.Goal.Budget)
 	}
 	if s.Goal.Half && !s.Undecided() {
-		limit = "first half of the " + limit
+		limit = "Half " + lowerFirst(limit)
 	}
 	// This rounds up, so that a missed goal never looks as if it had been reached.
 	percent := 1 + sort.Search(widestPercent, func(i int) bool { return s.Precise(float64(i+1) / 100) })
@@ -37,5 +37,5 @@ func (s *Summary) StateMissedGoal() string {
 	if percent > widestPercent {
 		reached = "no usable confidence interval"
 	}
-	return fmt.Sprintf("The %s allowed %s; the goal was ±%.3g %%", limit, reached, 100*s.Goal.Precision)
+	return fmt.Sprintf("%s allowed %s; the goal was ±%.3g %%", limit, reached, 100*s.Goal.Precision)
 }

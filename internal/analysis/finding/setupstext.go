@@ -123,7 +123,7 @@ func (m Setups) statements(w writer) []Statement {
 	}
 	cautions := []Statement{
 		{topicConcerns, w.stateConcerns(w.Concerns.Regressions)},
-		{topicOrder, m.stateOrder(w)},
+		{topicOrder, m.stateOrder()},
 		{topicOmitted, m.stateOmissions()},
 	}
 	if len(m.Stores) == 1 {

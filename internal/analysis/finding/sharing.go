@@ -47,10 +47,9 @@ func (m Setups) titleOfMain(w writer) string {
 	}
 	w = w.withoutIntervals()
 	connections := sharing.Describe(strconv.Itoa(m.Sharing.Connections))
-	factors := m.sharedFactors(w)
-	if len(factors) > 0 {
-		ones := strings.Replace(connections, "connection", "one", 1)
-		return fmt.Sprintf("%s with %s, and %s with %s", main.title(w), m.Sharing.NameOwnConnections(), List(factors), ones)
+	leads := m.stateSharedLeads(w, strings.Replace(connections, "connection", "one", 1))
+	if leads != "" {
+		return fmt.Sprintf("%s with %s, %s", main.title(w), m.Sharing.NameOwnConnections(), leads)
 	}
 	shared := main
 	shared.Results = m.Sharing.Results
@@ -62,26 +61,38 @@ func (m Setups) titleOfMain(w writer) string {
 	return main.title(w) + "; " + lowerFirst(shared.title(w))
 }
 
-// sharedFactors returns the lead in each result with shared connections. It returns nil unless one store
-// leads all results both ways, against the same runner-up.
-func (m Setups) sharedFactors(w writer) (factors []string) {
+// stateSharedLeads returns a clause on the leads with shared connections. It returns "" unless one of two stores
+// leads all results of the main setup, and the other leads none with shared connections.
+func (m Setups) stateSharedLeads(w writer, connections string) string {
 	main := m.MainSetup()
 	if len(main.Results) != len(m.Sharing.Results) || len(main.Results) > 1 && !main.SplitsWritesAndReads() || main.Results[0].Case == nil {
-		return nil
+		return ""
 	}
 	first := main.Results[0].Case
-	for _, r := range slices.Concat(main.Results, m.Sharing.Results) {
-		if !r.ledBy(first.Leader) || len(r.Case.Rivals) > 1 || r.Case.Rivals[0].Side != first.Rivals[0].Side || !r.Case.Rivals[0].Ratio.Known() {
-			return nil
+	var factors, led, open []string
+	for i, r := range slices.Concat(main.Results, m.Sharing.Results) {
+		shared := i >= len(main.Results)
+		switch {
+		case r.Case == nil || r.Case.Incomparable || len(r.Case.Rivals) > 1 || !r.Case.Rivals[0].Ratio.Known():
+			return ""
+		case shared && r.Case.Outcome() != Differs:
+			open = append(open, r.Name)
+		case !r.ledBy(first.Leader) || r.Case.Rivals[0].Side != first.Rivals[0].Side:
+			return ""
+		case shared:
+			factors = append(factors, w.factors(r.Case.Rivals[0].Ratio))
+			led = append(led, r.Name)
 		}
 	}
-	for _, r := range m.Sharing.Results {
-		factors = append(factors, w.factors(r.Case.Rivals[0].Ratio))
+	switch {
+	case len(factors) == 0:
+		return "but has no clear lead with " + connections
+	case len(open) > 0:
+		return fmt.Sprintf("and %s for %s with %s (no clear lead for %s)", factors[0], led[0], connections, open[0])
+	case len(factors) == 2 && factors[0] == factors[1]:
+		return "and " + factors[0] + " for both with " + connections
 	}
-	if len(factors) == 2 && factors[0] == factors[1] {
-		return []string{factors[0] + " for both"}
-	}
-	return factors
+	return "and " + List(factors) + " with " + connections
 }
 
 // isSharing reports whether a setup is the one that the headline states as [Setups.Sharing].

@@ -8,34 +8,34 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 )
 
-// Headrooms says up to which load the candidates passed, starting with the largest, and then where
-// this machine was the limit.
+// Headrooms says up to which load the candidates passed, starting with the largest.
 func (s Sizing) Headrooms() (sentences []string) {
 	var multiples []float64
 	for _, c := range s.Candidates {
 		multiples = append(multiples, c.Headroom)
 	}
 	slices.SortFunc(multiples, func(a, b float64) int { return cmp.Compare(b, a) })
-	for _, multiple := range slices.Compact(multiples) {
+	var clauses, without []string
+	multiples = slices.Compact(multiples)
+	for i, multiple := range multiples {
 		who, n := s.name(func(c SizedCandidate) bool { return c.Headroom == multiple && (multiple > 0 || c.PassedAbove == 0) })
-		load := strings.Replace(StateMultiple(multiple), "this load", "the required load", 1)
+		if i > 0 && i == len(multiples)-1 && n > 2 && multiple > 0 {
+			who = "the others"
+		}
 		switch {
 		case n == 0:
 		case multiple > 0:
-			sentences = append(sentences, who+" "+[2]string{"passes", "pass"}[min(n-1, 1)]+" up to at least "+load+".")
+			clauses = append(clauses, format.Exact(multiple)+"×"+textIf(i == 0, " the required one")+" for "+strings.Replace(who, allCandidates, "all candidates", 1))
 		case n == len(s.Candidates):
-			sentences = append(sentences, "No candidate is known to pass at any load.")
+			without = append(without, "No candidate is known to pass at any load.")
 		default:
-			sentences = append(sentences, "No load is known to pass for "+who+".")
+			without = append(without, "No load is known to pass for "+who+".")
 		}
 	}
-	sentences = append(sentences, s.passesAboveHeadroom()...)
-	who, n := s.name(func(c SizedCandidate) bool { return c.MachineLimited })
-	if n > 0 {
-		who = strings.Replace(who, allCandidates, "all candidates", 1)
-		sentences = append(sentences, "For "+who+", "+NameTestbed(s.Remote)+"'s cores were saturated at the next step, so the true limit may be higher.")
+	if clauses != nil {
+		sentences = append(sentences, "The highest load known to pass is "+strings.Join(clauses, ", and ")+".")
 	}
-	return sentences
+	return slices.Concat(sentences, without, s.passesAboveHeadroom())
 }
 
 // StateUnsteady says that some candidates were measured before their performance had settled.

@@ -38,6 +38,8 @@ type Summary struct {
 	Limits   string // the result of [StateLimits], unless all limits are unknown
 	// MainLimit says what limited the main setup, or that all shared some cores. It is empty without a main setup.
 	MainLimit string
+	// OfOneRun has the codes of the cautions that concern one run of a series. An interval includes their effect.
+	OfOneRun []string
 
 	MoreThreads string // the command that goes on where [Setups.Rising] ends, or ""
 }
