@@ -112,7 +112,7 @@ func TestThreeRoundsOfAnArchiveGiveLeadsWithoutACaution(t *testing.T) {
 	archive := unpackArchive(t, "compare-stores-2.db.gz")
 	runs, _ := queryRows(t, archive, "select group_concat(id) from runs where repeat < 3")[0][0].(string)
 	screen := screenOf(t, archive, "report", "run:"+runs)
-	expectMentions(t, screen, "Geometric means of 3 runs", "confidence intervals", "zookeeper leads", "shared 2 cores")
+	expectMentions(t, screen, "Geometric means of 3 runs", "confidence intervals", "zookeeper is 1.8× as fast", "shared 2 cores")
 	if strings.Contains(screen, "too few") || strings.Contains(screen, "±") {
 		t.Errorf("the leads have intervals, but the screen is:\n%s", screen)
 	}

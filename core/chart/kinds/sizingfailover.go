@@ -133,6 +133,7 @@ func servedPanel(examples []*comparison.Candidate, failure comparison.LeaderFail
 			back.Series[i] = []chart.Point{{X: wait.Time.Seconds(), Y: 1}}
 		case len(curves[i]) > 0: // the line ends earlier, by the time that its last request waited
 			end := curves[i][len(curves[i])-1]
+			end.X = wait.Time.Seconds()
 			end.Label = wait.StateBack()
 			back.Series[i] = []chart.Point{end}
 		}
