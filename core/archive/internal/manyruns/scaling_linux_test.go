@@ -179,14 +179,14 @@ func TestLargeArchives(t *testing.T) {
 		}
 	}
 
-	// The front page adds the findings of the newest experiments, for which it reads about 2,400
-	// database pages in any archive. That number varies by a few percent with the width of the rows,
-	// so its limit is a ratio. One scan of all runs would add more than half.
+	// The front page adds the findings of the newest experiments, which take the same in any archive, apart from a
+	// few percent that vary with the width of the rows. Even a scan of the index runs_keys would exceed its limit.
+	const mostPerRun = 40
 	from := usageOf(t, small, page("/"))
 	to := usageOf(t, large, page("/"))
 	t.Logf("front page: %+.0f bytes with %d runs, %+.0f with %d", from, few, to, many)
-	if to.read > 1.1*from.read || to.allocated > 1.1*from.allocated {
-		t.Errorf("the front page takes over 10 %% more with %d times the runs", many/few)
+	if to.read > from.read+mostPerRun*(many-few) || to.allocated > 1.1*from.allocated {
+		t.Errorf("the front page takes too much more with %d times the runs", many/few)
 	}
 
 	a, err := archive.OpenReadOnly(ctx, large)
