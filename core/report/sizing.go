@@ -73,8 +73,7 @@ func briefSizing(v *comparison.FinalVerdict, more string) document.Block {
 	if s.LoadTooFar() || slices.ContainsFunc(s.Candidates, unjudged) { // more headroom alone decides nothing
 		advice = remoteHostsAdvice(s)
 	}
-	limitsOutage := slices.ContainsFunc(s.Measures, func(m comparison.CapacityMeasure) bool { return metric.Of(m.Metric).Scope == metric.Fault })
-	withFailover := limitsOutage || len(s.FailoverExamples()) == 0 // otherwise the second table has it
+	withFailover := slices.ContainsFunc(s.Measures, isOfFault) || len(s.FailoverExamples()) == 0 // otherwise the second table has it
 	caption := "The load is " + finding.StateLoad(s.Writes, s.Reads) + "." + phrase.If(withFailover, " "+describeFailoverColumn(s)+".")
 	table := candidatesTable(s)
 	if !withFailover {
@@ -122,6 +121,8 @@ func describeCandidatesTable(s *comparison.Sizing) string {
 		phrase.If(s.ReservedMemory() != "", ", with the memory that "+s.ReservedMemory()+" reserves") + "."
 }
 
+func isOfFault(m comparison.CapacityMeasure) bool { return metric.Of(m.Metric).Scope == metric.Fault }
+
 func isBracketed(c *comparison.Candidate) bool { return c.Headroom != nil && c.MissedAt != nil }
 
 // candidatesTable has a row for each candidate. Of several targets, it shows the values of the first
@@ -130,7 +131,7 @@ func candidatesTable(s *comparison.Sizing) Table {
 	var shown []comparison.CapacityMeasure
 	for _, m := range s.Measures {
 		missed := slices.ContainsFunc(s.Candidates, func(c *comparison.Candidate) bool { return c.Stated().Misses(m) })
-		if metric.Of(m.Metric).Scope != metric.Fault && (len(shown) == 0 || missed) {
+		if !isOfFault(m) && (len(shown) == 0 || missed) {
 			shown = append(shown, m)
 		}
 	}
@@ -197,7 +198,7 @@ func resourceCells(c *comparison.Candidate) []string {
 // sizingStepsTable has a row for each step that was measured.
 func sizingStepsTable(s *comparison.Sizing) Table {
 	t := Table{Columns: []Column{{"candidate", false}, {"load", true}, {"runs", false}}}
-	measures := slices.DeleteFunc(slices.Clone(s.Measures), func(m comparison.CapacityMeasure) bool { return metric.Of(m.Metric).Scope == metric.Fault })
+	measures := slices.DeleteFunc(slices.Clone(s.Measures), isOfFault)
 	for _, m := range measures {
 		t.Columns = append(t.Columns, Column{m.Name, true})
 	}
