@@ -307,7 +307,7 @@ func (r *runner) command(ctx context.Context, j job) (*exec.Cmd, error) {
 		stage = testenv.QuietStage
 		args = append(args, "-test.parallel=1")
 	} else {
-		args = append(args, "-test.parallel=8")
+		args = append(args, "-test.parallel=5")
 	}
 	if j.short {
 		args = append(args, "-test.short")

@@ -35,8 +35,7 @@ const fewClients = " --param clients=6 --param writes=10 --param reads=100"
 
 func TestTheLeaderStaysDownUntilTheStoreIsBack(t *testing.T) {
 	t.Parallel()
-	testenv.Slow(t)
-	testenv.WithoutRace(t)
+	testenv.Quiet(t) // the probe and the libraries' clients need a core to keep their rates and their leases
 	for name, c := range map[string]struct {
 		driver driver.Driver
 		flags  string

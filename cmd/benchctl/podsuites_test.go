@@ -75,6 +75,7 @@ func runSuitesInPods(t *testing.T, compareFlags, sizingFlags string) {
 		s.expect("select count(distinct store), min(setup ->> 'paired') from runs where state = 'complete'", "2,1")
 	})
 	t.Run("sizing", func(t *testing.T) {
+		testenv.Quiet(t) // a host that stalls during a failover voids the run
 		// The verdict depends on this machine.
 		s := laptop.runSuite(t, "sizing --store etcd "+sizingFlags, exitDone, exitThreshold)
 		s.expect("select distinct workload from runs where state = 'complete'", "cache-directory")
