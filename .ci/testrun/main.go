@@ -27,7 +27,7 @@ func main() {
 	race := flag.String("race", "", "`packages` to test with the race detector")
 	strict := flag.Bool("strict", false, "fail if the rest tier skips any test but those that need Doozer's server")
 	flag.StringVar(&r.cover, "cover", "", "write coverage data to this `directory`")
-	flag.IntVar(&r.atOnce, "p", 3, "`number` of packages to test concurrently")
+	flag.IntVar(&r.atOnce, "p", 0, "`number` of packages to test concurrently (default: by tier)")
 	flag.IntVar(&r.rounds, "rounds", 10, "`number` of times that new runs each test")
 	flag.BoolVar(&r.onlyShort, "short", false, "limit new to the short tier")
 	flag.Parse()

@@ -88,10 +88,23 @@ type job struct {
 	quiet   bool // run one test at a time, with nothing else running
 }
 
+// concurrency returns how many packages run at once in the job's stage, and how many tests of each.
+// The full tier keeps two cores busy with fewer tests, and more would starve its servers for seconds.
+func (j job) concurrency() (packages, tests int) {
+	switch {
+	case j.quiet:
+		return 1, 1
+	case j.short:
+		return 6, 8
+	default:
+		return 3, 5
+	}
+}
+
 type runner struct {
 	dir    string // keeps the test binaries, so that an unchanged one is not linked again
 	cover  string
-	atOnce int
+	atOnce int // packages at once, or 0 for the default of the stage
 	racing []pkg
 
 	rounds    int  // how often changed tests run
@@ -200,11 +213,15 @@ func (r *runner) buildAll(ctx context.Context, jobs []job) error {
 
 // runAll runs jobs that have been built. Tests that decline the race detector then run without it.
 func (r *runner) runAll(ctx context.Context, jobs []job) ([]result, error) {
+	if len(jobs) == 0 {
+		return nil, nil
+	}
+	packages, _ := jobs[0].concurrency()
 	// The largest packages start first, so that no core is idle at the end.
 	slices.SortStableFunc(jobs, func(a, b job) int { return cmp.Compare(len(b.files()), len(a.files())) })
 	byJob := make([][]result, len(jobs))
 	var group errgroup.Group
-	group.SetLimit(r.atOnce)
+	group.SetLimit(cmp.Or(r.atOnce, packages))
 	for i, j := range jobs {
 		group.Go(func() error {
 			results, err := r.run(ctx, j)
@@ -305,10 +322,9 @@ func (r *runner) command(ctx context.Context, j job) (*exec.Cmd, error) {
 	stage := testenv.ParallelStage
 	if j.quiet {
 		stage = testenv.QuietStage
-		args = append(args, "-test.parallel=1")
-	} else {
-		args = append(args, "-test.parallel=5")
 	}
+	_, tests := j.concurrency()
+	args = append(args, fmt.Sprintf("-test.parallel=%d", tests))
 	if j.short {
 		args = append(args, "-test.short")
 	}
