@@ -124,8 +124,7 @@ func (s sharedStore) runCatalogue(t *testing.T, endpoints []string) (ran int) {
 	for _, d := range definitions {
 		l, _, err := d.Bind(nil)
 		orFatal(t, err)
-		essential, _ := l.Effects()
-		if len(essential) == 0 && !slices.ContainsFunc(l.Groups, load.Group.Aimed) && len(experiment.Lacking(l, protocol.Describe(s.Driver), driver.Guarantees{})) == 0 {
+		if runsOnSharedCluster(l, s.Driver) {
 			together = append(together, d)
 		} else if alone := s.startBriefly(t, endpoints, d); alone.wait() == exitUsage {
 			alone.expectNoRun()
@@ -135,7 +134,23 @@ func (s sharedStore) runCatalogue(t *testing.T, endpoints []string) (ran int) {
 	}
 	all := s.startBriefly(t, endpoints, together...)
 	all.waitWithin(20 * time.Minute)
+	if verifiedWithBystander(s.Driver) {
+		all.expectVerified()
+	}
 	return ran + all.expectComplete(len(together))
+}
+
+// runsOnSharedCluster reports whether a load must run on any existing cluster of a store, without consent.
+func runsOnSharedCluster(l *load.Load, d driver.Driver) bool {
+	essential, _ := l.Effects()
+	lacking := experiment.Lacking(l, protocol.Describe(d), driver.Guarantees{})
+	return len(essential) == 0 && len(lacking) == 0 && !slices.ContainsFunc(l.Groups, load.Group.Aimed)
+}
+
+// verifiedWithBystander reports whether TestShippedDefinitionsRunOnEveryStore relies on a store's
+// runs in TestBystanderNoticesNothing.
+func verifiedWithBystander(d driver.Driver) bool {
+	return slices.Contains([]string{"etcd", "zookeeper"}, d.Info().Name)
 }
 
 // briefParams holds the parameter values that shorten a workload. The compaction interval is short

@@ -231,7 +231,12 @@ var observedFaults = []observedFault{
 	{"full-disk", writes(0, "No space left on device")},
 }
 
-// TestFaultsAreVisibleToKernel injects each fault in turn into a node of every store.
+// storeSpecificFaults depend on how a driver configures its server: the server must restart from its
+// data, and must use its host's address and disk. The other faults work alike for any process.
+var storeSpecificFaults = []string{"stop", "power", "partition", "fail-disk", "full-disk"}
+
+// TestFaultsAreVisibleToKernel injects each fault in turn into a node of etcd, and the
+// [storeSpecificFaults] into a node of the other stores.
 func TestFaultsAreVisibleToKernel(t *testing.T) {
 	t.Parallel()
 	testenv.NeedRoot(t) // to enter the namespaces of a node
@@ -239,7 +244,11 @@ func TestFaultsAreVisibleToKernel(t *testing.T) {
 		t.Run(store.name(), func(t *testing.T) {
 			t.Parallel()
 			drivertest.Needs(t, store.driver)
-			witnessFaults(t, store, observedFaults)
+			faults := slices.Clone(observedFaults)
+			if store.name() != etcdSubject.name() {
+				faults = slices.DeleteFunc(faults, func(f observedFault) bool { return !slices.Contains(storeSpecificFaults, f.fault) })
+			}
+			witnessFaults(t, store, faults)
 		})
 	}
 }

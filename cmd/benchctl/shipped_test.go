@@ -29,7 +29,7 @@ import (
 
 // TestShippedDefinitionsRunOnEveryStore briefly runs each built-in workload, with
 // verification, on three nodes of each store. Workloads with faults take longer, so each
-// runs on one store. TestFaultsAreVisibleToKernel covers every fault on every store.
+// runs on one store. It omits the runs that TestBystanderNoticesNothing verifies.
 func TestShippedDefinitionsRunOnEveryStore(t *testing.T) {
 	t.Parallel()
 	definitions, err := workloads.All()
@@ -69,7 +69,12 @@ func TestShippedDefinitionsRunOnEveryStore(t *testing.T) {
 			if err == nil && len(l.Features()) > 0 && len(experiment.Lacking(l, protocol.Describe(store.Driver), driver.Guarantees{})) > 0 {
 				continue
 			}
-			runs[i], supported = append(runs[i], d), true
+			supported = true
+			// A cluster with a bystander is never compacted.
+			if err == nil && !l.Compacts() && verifiedWithBystander(store.Driver) && runsOnSharedCluster(l, store.Driver) {
+				continue
+			}
+			runs[i] = append(runs[i], d)
 		}
 		if !supported {
 			t.Errorf("no store runs %s", d.Ref())
@@ -136,11 +141,18 @@ func shippedDefinitionsRun(t *testing.T, definitions []*workload.Definition, sto
 		t.Fatalf("exit code %d:\n%s", code, s.stderr.String())
 	}
 	s.expect("select count(*), count(distinct workload) from runs where state = 'complete'", fmt.Sprintf("%d,%[1]d", len(definitions)))
+	s.expectVerified()
+}
+
+// expectVerified checks that every kind of operation has succeeded, that every verification has
+// passed, that the archive is intact, and that no process or file is left.
+func (s *started) expectVerified() {
+	s.t.Helper()
 	if got := s.ask("select group_concat(distinct workload || ': ' || op || ' ' || errors) from runs join summaries on run_id = runs.id where not warmup and ops = 0"); got != "" {
-		t.Errorf("operations of which none succeeded: %s", got)
+		s.t.Errorf("operations of which none succeeded: %s", got)
 	}
 	if got := s.ask("select group_concat(workload || ': ' || property || ' ' || result || ': ' || detail) from runs join verdicts on run_id = runs.id where result <> 'held'"); got != "" {
-		t.Errorf("verdicts: %s", got)
+		s.t.Errorf("verdicts: %s", got)
 	}
 	s.expectSums()
 	s.verify()

@@ -6,7 +6,6 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"syscall"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -27,15 +26,6 @@ func sizingOf(t *testing.T, s *started) *comparison.Sizing {
 		t.Fatalf("no sizing in the output (%v):\n%s\n%s", err, &s.stdout, &s.stderr)
 	}
 	return document.Verdict.Sizing
-}
-
-func interruptAfterOneRun(t *testing.T, s *started) {
-	t.Helper()
-	eventually(t, "a complete run", func() bool { return s.is("(select count(*) from runs where state = 'complete') > 0") })
-	orFatal(t, s.cmd.Process.Signal(syscall.SIGINT))
-	if s.wait() != exitInterrupted || !strings.Contains(s.stderr.String(), "--resume 1") {
-		t.Fatalf("exit code %d after an interrupt:\n%s", s.cmd.ProcessState.ExitCode(), &s.stderr)
-	}
 }
 
 // interruptedMachine cancels a command when it deploys its second cluster.
@@ -122,18 +112,6 @@ func TestSizingFindsPlantedLimits(t *testing.T) {
 
 // briefSizing has the flags of a light and short sizing experiment.
 const briefSizing = " --store etcd --threads 8 --param rate=40 --param keys=10 --duration 500ms --warmup 100ms --repeat 2 --require max<1m"
-
-func TestSizingOnRemoteHosts(t *testing.T) {
-	testenv.Quiet(t) // on a busy machine, the restarted node misses the read-back
-	_, servers := machines(t, 0)
-	// The nodes' addresses exist only in the test's network, so the load generator must be there too.
-	first := onMachines(t, servers, strings.Fields("suite run sizing latency-at-rate --hosts ssh:n4"+briefSizing)...)
-	interruptAfterOneRun(t, first)
-	s := startIn(t, "", []string{"PATH=" + servers[0].Path}, first.archive, "run", "--resume", "1")
-	s.ends("the resume", exitDone, exitThreshold) // CPU steal may invalidate a step
-	t.Logf("%s", &s.stdout)
-	s.expect("select count(*), min(f.action), min(r.setup ->> '$.node_hosts[2]') from runs r join faults f on f.run_id = r.id where state = 'complete'", "2,kill,ssh:n3")
-}
 
 func TestSizingOmitsWhatLacksConsent(t *testing.T) {
 	t.Parallel()

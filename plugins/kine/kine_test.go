@@ -49,7 +49,9 @@ func TestConformanceWithSharedConnections(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	drivertest.Needs(t, Driver())
-	drivertest.Run(t, Driver(), driver.Setup{Options: map[string]string{"connections": "1"}})
+	// The requests are those of TestConformance. In these cases, one session could disturb another.
+	drivertest.Run(t, Driver(), driver.Setup{Options: map[string]string{"connections": "1"}},
+		"guarantees", "share", "isolation", "cancellation", "close-twice", "watch", "watch-ends", "await-many", "await-cancelled")
 }
 
 func TestConformanceOnPostgres(t *testing.T) {

@@ -10,19 +10,16 @@ import (
 
 func TestConformance(t *testing.T) {
 	testenv.WithoutRace(t)
-	for name, setup := range map[string]driver.Setup{
-		"embedded, one node":                      {},
-		"embedded, three nodes, sequential reads": {Nodes: 3, Reads: driver.Sequential},
-	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			if setup.Nodes > 1 {
-				testenv.Slow(t)
-			}
-			setup.Options = steady(setup.Nodes, embedded)
-			drivertest.Run(t, Driver(), setup)
-		})
-	}
+	t.Run("embedded, one node", func(t *testing.T) {
+		t.Parallel()
+		drivertest.Run(t, Driver(), driver.Setup{Options: steady(1, embedded)})
+	})
+	t.Run("embedded, three nodes, sequential reads", func(t *testing.T) {
+		t.Parallel()
+		testenv.Slow(t)
+		setup := driver.Setup{Nodes: 3, Reads: driver.Sequential, Options: steady(3, embedded)}
+		drivertest.Run(t, Driver(), setup, drivertest.EveryRead...)
+	})
 	t.Run("processes, three nodes", func(t *testing.T) {
 		t.Parallel()
 		testenv.Slow(t)

@@ -32,7 +32,9 @@ func TestConformanceWithSharedConnections(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	drivertest.Needs(t, Driver())
-	drivertest.Run(t, Driver(), driver.Setup{Options: map[string]string{"connections": "1"}})
+	// Only without stale reads does one shared connection carry both reads and writes.
+	drivertest.Run(t, Driver(), driver.Setup{Options: map[string]string{"connections": "1"}},
+		"consistency", "guarantees", "isolation", "cancellation", "close-twice")
 	drivertest.Run(t, Driver(), driver.Setup{Nodes: 3, Reads: driver.Stale, Options: map[string]string{"connections": "2"}})
 }
 

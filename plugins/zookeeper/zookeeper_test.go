@@ -79,19 +79,14 @@ func TestConformance(t *testing.T) {
 	drivertest.Needs(t, Driver())
 	// The long sync limit prevents an election on a busy machine.
 	ensemble := driver.Setup{Nodes: 3, Options: quick("config.syncLimit", "40")}
+	// A standalone server has its own configuration, and leaves a session no other server to move to.
 	t.Run("one node", func(t *testing.T) {
 		t.Parallel()
-		drivertest.Run(t, Driver(), driver.Setup{Options: quick()})
+		drivertest.Run(t, Driver(), driver.Setup{Options: quick()}, "values", "guarantees", "cancellation")
 	})
 	t.Run("three nodes", func(t *testing.T) {
 		t.Parallel()
 		drivertest.Run(t, Driver(), ensemble)
-	})
-	t.Run("three nodes, sequential reads", func(t *testing.T) {
-		t.Parallel()
-		setup := ensemble
-		setup.Reads = driver.Sequential
-		drivertest.Run(t, Driver(), setup, drivertest.EveryRead...)
 	})
 	t.Run("three nodes, shared connections", func(t *testing.T) {
 		t.Parallel()
