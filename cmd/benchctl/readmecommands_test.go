@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
@@ -48,14 +49,19 @@ var queryCommand = regexp.MustCompile(`^benchctl (compare|experiments|history|pl
 // TestREADMEFromTopToBottom types the queries directly after the demo, and then every command in order.
 func TestREADMEFromTopToBottom(t *testing.T) {
 	t.Parallel()
-	testenv.Slow(t)
+	testenv.Quiet(t) // the sizing has real failovers
 	drivertest.Needs(t, zookeeper.Driver())
 	testenv.NeedProgram(t, testenv.Etcd, "/usr/bin/etcd")
 	needNamespaces(t)
 	needSeccomp(t)
 	text := page(t, "../README.md")
-	// One setup saves time, and the tests have a plugin named mystore already.
-	adapt := strings.NewReplacer("--nodes 3,5", "--nodes 3", "mystore", "another", "etcd/old,etcd", "etcd/old,etcd --nodes 3 --threads 64")
+	// Fewer setups and shorter timeouts save time, and the tests have a plugin named mystore already.
+	adapt := strings.NewReplacer(
+		"--nodes 3,5", "--nodes 3 --param session-timeout=5s",
+		"etcd,zookeeper", "etcd,zookeeper --option zookeeper.tick-time=500ms --option zookeeper.jvm-flags="+quickCompiler,
+		"etcd/old,etcd", "etcd/old,etcd --nodes 3 --threads 64",
+		"mystore", "another",
+	)
 	var lines []string
 	for _, d := range commandLines("README.md", text) {
 		lines = append(lines, adapt.Replace(d.line))
@@ -65,6 +71,8 @@ func TestREADMEFromTopToBottom(t *testing.T) {
 		t.Fatalf("the README lacks the demo or its queries: %q", lines)
 	}
 	s := newcomerShell(t, withShortRuns)
+	// No assertion depends on a measured value, so a short stall need not void a run (see TestMain).
+	s.env = append(s.env, testenv.StageVariable+"=")
 	s.must(t, makeDemo)
 	s.typeLines(t, queries...)
 	s.must(t, "test ! -e benchctl.db && rm -r review *.svg *.png")
@@ -76,13 +84,14 @@ func TestREADMEFromTopToBottom(t *testing.T) {
 func (s shell) typeLines(t *testing.T, lines ...string) {
 	t.Helper()
 	for _, line := range lines {
+		began := time.Now()
 		stdout, stderr, code, err := s.runOnTerminal(t, line)
 		missed := code == exitThreshold && strings.Contains(line, "--require") // that depends on the machine
 		if err != nil || code != exitDone && !missed {
 			t.Errorf("%s\nexits with %d, %v:\n%s%s", line, code, err, stdout, stderr)
 		}
 		height := strings.Count(stdout+stderr, "\n")
-		t.Logf("exit code %d, %d lines: %.60s", code, height, line)
+		t.Logf("exit code %d, %d lines, %.0f s: %.60s", code, height, time.Since(began).Seconds(), line)
 		if !queryCommand.MatchString(line) {
 			continue
 		}
