@@ -32,19 +32,15 @@ func TestCompatJSONCommands(t *testing.T) {
 	t.Parallel()
 	testenv.Slow(t)
 	dir := filepath.Dir(releaseArchive(t, "2ea75c2"))
-	for name, content := range map[string][]byte{
+	files := map[string][]byte{
 		"other.db":        releaseFile(t, "9202f77", "archive.db"),
-		"e1024905.db":     releaseFile(t, "e1024905", "archive.db"),
-		"fe603a43.db":     releaseFile(t, "fe603a43", "archive.db"),
-		"2021348d.db":     releaseFile(t, "2021348d", "archive.db"),
-		"c8679020.db":     releaseFile(t, "c8679020", "archive.db"),
-		"67b6055a.db":     releaseFile(t, "67b6055a", "archive.db"),
-		"ebc548c9.db":     releaseFile(t, "ebc548c9", "archive.db"),
 		"experiment.yaml": []byte("name: e\nstores: memory\nsetups: [{nodes: 1}]\nworkloads: [lock]\n"),
-	} {
-		if err := os.WriteFile(filepath.Join(dir, name), content, 0o600); err != nil {
-			t.Fatal(err)
-		}
+	}
+	for _, release := range releasesSince("e1024905") {
+		files[release+".db"] = releaseFile(t, release, "archive.db")
+	}
+	for name, content := range files {
+		orFatal(t, os.WriteFile(filepath.Join(dir, name), content, 0o600))
 	}
 	s := shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=benchctl.db", "TMPDIR="+dir, "XDG_DATA_HOME="+dir)}
 	documents := map[string][]byte{}
@@ -102,6 +98,12 @@ func TestCompatJSONCommands(t *testing.T) {
 		"compare 1 2 --archive ebc548c9.db",
 		"history experiment:3,4 --archive ebc548c9.db",
 		"history experiment:9 --archive ebc548c9.db",
+		"experiments --archive 5cb01816.db",
+		"show 93 --archive 5cb01816.db",
+		"report --archive 5cb01816.db",
+		"report experiment:6 --archive 5cb01816.db",
+		"report experiment:10 --archive 5cb01816.db",
+		"history experiment:8,9 --archive 5cb01816.db",
 	} {
 		documents[line] = []byte(s.must(t, "benchctl "+line+" --json"))
 	}
@@ -239,10 +241,11 @@ var importedCaseMembers = regexp.MustCompile(`\.summary\.(keys\[\] |ranking\[\]\
 var adviceMembers = regexp.MustCompile(`\.summary\.(command|repeats_needed) `)
 
 // expectReleasedMembers compares documents with the baseline file of that name in every release.
+// A baseline holds only the members that its release added.
 func expectReleasedMembers(t *testing.T, name string, documents map[string][]byte) {
 	t.Helper()
 	if *recordRelease != "" {
-		recordMembers(t, filepath.Join(compatDir, *recordRelease, name), documents)
+		recordMembers(t, *recordRelease, name, documents)
 	}
 	for _, release := range releasesSince("2ea75c2") {
 		for _, section := range txtar.Parse(releaseFile(t, release, name)).Files {
@@ -270,17 +273,39 @@ func expectReleasedMembers(t *testing.T, name string, documents map[string][]byt
 // machineDependent matches the members that a new run has only on some machines, or by chance.
 var machineDependent = regexp.MustCompile(`\.(warning|caveat|invalid|fsync_ns)`)
 
-// recordMembers writes a baseline. It never replaces an existing file.
-func recordMembers(t *testing.T, path string, documents map[string][]byte) {
+// membersBefore returns the members of each document in the baselines that precede a release.
+func membersBefore(t *testing.T, release, name string) map[string][]string {
 	t.Helper()
+	recorded := releasesSince("2ea75c2")
+	position := slices.Index(recorded, release)
+	if position < 0 {
+		t.Fatalf("add %s to releases in compat_test.go", release)
+	}
+	members := map[string][]string{}
+	for _, earlier := range recorded[:position] {
+		for _, section := range txtar.Parse(releaseFile(t, earlier, name)).Files {
+			members[section.Name] = append(members[section.Name], strings.Split(string(section.Data), "\n")...)
+		}
+	}
+	return members
+}
+
+// recordMembers writes a baseline with the members that earlier releases lack. It never replaces an existing file.
+func recordMembers(t *testing.T, release, name string, documents map[string][]byte) {
+	t.Helper()
+	earlier := membersBefore(t, release, name)
 	var baseline txtar.Archive
-	for _, name := range slices.Sorted(maps.Keys(documents)) {
-		members := jsonMembers(t, documents[name])
-		if strings.HasPrefix(name, "run ") && strings.HasSuffix(path, "json-commands.txtar") {
+	for _, command := range slices.Sorted(maps.Keys(documents)) {
+		members := jsonMembers(t, documents[command])
+		members = slices.DeleteFunc(members, func(member string) bool { return slices.Contains(earlier[command], member) })
+		if strings.HasPrefix(command, "run ") && name == "json-commands.txtar" {
 			members = slices.DeleteFunc(members, machineDependent.MatchString)
 		}
-		baseline.Files = append(baseline.Files, txtar.File{Name: name, Data: []byte(strings.Join(members, "\n"))})
+		if len(members) > 0 {
+			baseline.Files = append(baseline.Files, txtar.File{Name: command, Data: []byte(strings.Join(members, "\n"))})
+		}
 	}
+	path := filepath.Join(compatDir, release, name)
 	file, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
 	if err != nil {
 		t.Fatal(err)
