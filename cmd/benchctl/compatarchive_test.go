@@ -84,7 +84,7 @@ func TestCompatArchivesSurviveADump(t *testing.T) {
 			restored := filepath.Join(filepath.Dir(file), "copy.db")
 			var want releaseReadings
 			decodeExact(t, releaseFile(t, release, "expected.json"), &want)
-			want.check(t, restored)
+			want.checkTables(t, restored) // TestCompatArchives checks the answers from these rows
 
 			archiveOutput(t, restored, "import", "--published", "zookeeper-vs-etcd")
 			if got := s.must(t, "sqlite3 copy.db 'pragma integrity_check; pragma journal_mode; pragma application_id'"); got != "ok\nwal\n1651401576\n" {
@@ -106,30 +106,32 @@ func TestCompatExitCodes(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	for _, release := range releasesSince("e1024905") {
-		var want releaseReadings
-		decodeExact(t, releaseFile(t, release, "expected.json"), &want)
-		if len(want.Commands) == 0 {
-			t.Fatalf("expected.json of %s lacks commands", release)
-		}
-		file := releaseArchive(t, release)
-		for _, command := range want.Commands {
-			cmd := exec.CommandContext(t.Context(), "benchctl", command.Args...)
-			cmd.Dir = filepath.Dir(file) // some commands write to relative paths
-			cmd.Env = append(cmd.Environ(), "BENCHCTL_ARCHIVE="+file)
-			out, err := cmd.CombinedOutput()
-			if code, ok := correctedExitCodes[strings.Join(command.Args, " ")]; ok {
-				command.Exit = code
+		t.Run(release, func(t *testing.T) {
+			t.Parallel()
+			var want releaseReadings
+			decodeExact(t, releaseFile(t, release, "expected.json"), &want)
+			if len(want.Commands) == 0 {
+				t.Fatalf("expected.json of %s lacks commands", release)
 			}
-			if code := cmd.ProcessState.ExitCode(); code != command.Exit {
-				t.Errorf("benchctl %q: exit code %d (error: %v), want %d for the archive of %s\n%s", command.Args, code, err, command.Exit, release, out)
+			file := releaseArchive(t, release)
+			for _, command := range want.Commands {
+				cmd := exec.CommandContext(t.Context(), "benchctl", command.Args...)
+				cmd.Dir = filepath.Dir(file) // some commands write to relative paths
+				cmd.Env = append(cmd.Environ(), "BENCHCTL_ARCHIVE="+file)
+				out, err := cmd.CombinedOutput()
+				if code, ok := correctedExitCodes[strings.Join(command.Args, " ")]; ok {
+					command.Exit = code
+				}
+				if code := cmd.ProcessState.ExitCode(); code != command.Exit {
+					t.Errorf("benchctl %q: exit code %d (error: %v), want %d for the archive of %s\n%s", command.Args, code, err, command.Exit, release, out)
+				}
 			}
-		}
+		})
 	}
 }
 
-// check reads an archive with the current commands and compares the results with the
-// release's results.
-func (want releaseReadings) check(t *testing.T, file string) {
+// checkTables verifies an archive and compares the rows of its tables with the release's rows.
+func (want releaseReadings) checkTables(t *testing.T, file string) {
 	t.Run("verify", func(t *testing.T) { archiveOutput(t, file, "archive", "verify") })
 	for name, table := range want.Tables {
 		t.Run("table "+name, func(t *testing.T) {
@@ -144,6 +146,12 @@ func (want releaseReadings) check(t *testing.T, file string) {
 			}
 		})
 	}
+}
+
+// check reads an archive with the current commands and compares the results with the
+// release's results.
+func (want releaseReadings) check(t *testing.T, file string) {
+	want.checkTables(t, file)
 	for i, query := range want.Queries {
 		t.Run(fmt.Sprint("query ", i), func(t *testing.T) {
 			if diff := cmp.Diff(query.Rows, queryRows(t, file, query.SQL), cmpopts.EquateEmpty(), cmp.Comparer(sameNumber)); diff != "" {

@@ -17,6 +17,7 @@ func TestCompatDriverSource(t *testing.T) {
 	testenv.Slow(t)
 	for _, release := range releasesSince("2ea75c2") {
 		t.Run(release, func(t *testing.T) {
+			t.Parallel()
 			s := expectWorkingPlugin(t, string(releaseFile(t, release, "driver/main.go")))
 			if slices.Contains(releasesSince("e1024905"), release) {
 				expectWorkingRange(t, s)

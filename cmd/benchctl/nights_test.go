@@ -19,6 +19,9 @@ import (
 // shortNight holds the flags that record.sh adds to each job.
 const shortNight = " --nodes 1 --threads 2 --repeat 1 --param warmup=20ms --param duration=100ms"
 
+// nightsWithSet lists the releases in which every job measures the operation set.
+var nightsWithSet = []string{"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0"}
+
 // nightlyJobs returns the commands of each release.
 func nightlyJobs(t *testing.T) map[string][]string {
 	t.Helper()
@@ -85,6 +88,7 @@ func TestTheNightlyJobsOfEveryReleaseAreJudged(t *testing.T) {
 	all := nightlyJobs(t)
 	for _, release := range slices.Sorted(maps.Keys(all)) {
 		t.Run(release, func(t *testing.T) {
+			t.Parallel()
 			s := nightsShell(t, release)
 			jobs := all[release]
 			const versions = `benchctl sql "select distinct workload, workload_version, labels ->> 'suite' from runs order by 1, 2, 3"`
@@ -98,7 +102,7 @@ func TestTheNightlyJobsOfEveryReleaseAreJudged(t *testing.T) {
 			s.must(t, "benchctl archive prune --older-than 7d && benchctl archive verify")
 			s.steadyNights(t, len(jobs))
 			selections := []string{"", "store:etcd nodes:1"}
-			if release <= "0.6.0" {
+			if slices.Contains(nightsWithSet, release) {
 				selections = append(selections, "op:set")
 			}
 			for _, selection := range selections {
