@@ -69,12 +69,13 @@ RACING   = ./core/driver/... ./core/protocol ./core/engine/... ./core/plugin ./c
 	./core/node ./core/machine ./core/network ./core/experiment ./core/archive \
 	$(sort $(dir $(shell grep -rlE --include='*.go' '$(SHARING)' ./internal))) \
 	$(filter-out $(EMBEDDED),$(addsuffix ...,$(sort $(dir $(wildcard ./plugins/*/*.go)))) ./plugins/internal/...)
-TESTRUN  = go run ./.ci/testrun $(if $(RACE),-race '$(RACING)') $(TESTFLAGS)
+TESTRUN  = go run ./.ci/testrun $(if $(RACE),-race '$(RACING)') $(if $(PART),-part '$(PART)') $(TESTFLAGS)
 
 test:
 	$(TESTRUN) short $(PACKAGES)
 
 # Also the tests that need root or installed programs, as far as this machine has them.
+# PART narrows them to one part of .ci/parts.txt.
 test-all: test
 	$(MAKE) test-rest
 

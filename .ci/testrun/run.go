@@ -107,6 +107,11 @@ type runner struct {
 	atOnce int // packages at once, or 0 for the default of the stage
 	racing []pkg
 
+	partsFile string
+	rules     partition
+	part      string              // empty for all
+	omitted   map[string][]string // the subtests that belong to other parts, by import path
+
 	rounds    int  // how often changed tests run
 	onlyShort bool // whether changed tests of the full tier are skipped
 
@@ -173,7 +178,7 @@ func (r *runner) rest(ctx context.Context, skipped []result) ([]result, error) {
 	var results []result
 	noCluster := exec.CommandContext(ctx, ".ci/kubernetes", "--check").Run() != nil
 	for _, s := range skipped {
-		if s.Needs == testenv.Kubernetes && noCluster {
+		if s.Needs == testenv.QuietMachine || s.Needs == testenv.Kubernetes && noCluster {
 			results = append(results, s)
 			continue
 		}
@@ -330,6 +335,9 @@ func (r *runner) command(ctx context.Context, j job) (*exec.Cmd, error) {
 	}
 	if len(j.tests) > 0 {
 		args = append(args, "-test.run="+pattern(j.tests))
+	}
+	if len(r.omitted[j.ImportPath]) > 0 {
+		args = append(args, "-test.skip="+pattern(r.omitted[j.ImportPath]))
 	}
 	// By default every process built with the race detector sleeps for a second at exit.
 	env := append(os.Environ(), "GORACE=atexit_sleep_ms=0", "PWD="+filepath.Join(root, j.Dir), testenv.StageVariable+"="+stage)

@@ -14,6 +14,7 @@ import (
 
 // TestEachTestRunsInOneTier runs both tiers on a package whose tests record that they ran.
 func TestEachTestRunsInOneTier(t *testing.T) {
+	testenv.Slow(t)
 	ran := filepath.Join(t.TempDir(), "ran")
 	t.Setenv("TESTRUN_RAN", ran)
 	t.Chdir("../..")
@@ -22,15 +23,24 @@ func TestEachTestRunsInOneTier(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer os.RemoveAll(dir)
+	parts := writePartition(t, "change one\n\t.ci TestOmitted/a TestAlone\nrelease other\n\t*\n")
+	const unexpected = "1 tests were skipped that must run here"
 	for _, step := range []struct {
-		args            []string
-		ran, prints, is string
+		args                  []string
+		part, ran, prints, is string
 	}{
-		{[]string{"short", "./.ci/testrun/testdata/tiers"}, "TestPlain TestStores/bundled", "2  redis        apt-get install redis-server", ""},
-		{[]string{"rest"}, "TestPlain TestStores/bundled TestOmitted TestStores/installed_(1+1) TestAlone", "1  redis ", "1 tests were skipped that must run here"},
+		{[]string{"short", "./.ci/testrun/testdata/tiers"}, "one", "TestPlain TestStores/bundled", "2  redis        apt-get install redis-server", ""},
+		{[]string{"rest"}, "", "TestOmitted/a TestOmitted/b TestStores/installed_(1+1) TestAlone", "1  redis ", unexpected},
+		{[]string{"rest"}, "one", "TestOmitted/a TestAlone", "0 skipped", ""},
+		{[]string{"rest"}, "other", "TestOmitted/b TestStores/installed_(1+1)", "1  redis ", unexpected},
+		{[]string{"rest"}, "third", "", "", "unknown part third; the parts are: one other"},
 	} {
+		err := os.WriteFile(ran, nil, 0o600)
+		if err != nil {
+			t.Fatal(err)
+		}
 		var out strings.Builder
-		r := &runner{dir: dir, out: &out, atOnce: 1}
+		r := &runner{dir: dir, partsFile: parts, part: step.part, out: &out, atOnce: 1}
 		var is string
 		if err := r.tier(t.Context(), step.args, nil, true); err != nil {
 			is = err.Error()

@@ -4,4 +4,7 @@ package tiers
 
 import "testing"
 
-func TestOmitted(t *testing.T) { record(t) }
+func TestOmitted(t *testing.T) {
+	t.Run("a", record)
+	t.Run("b", record)
+}
