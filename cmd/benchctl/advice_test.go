@@ -19,6 +19,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/values/hint"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -298,6 +299,7 @@ func TestFixedAdviceParses(t *testing.T) {
 
 // TestDerivedCommandsPlan checks that a command that is derived from a valid one is valid too.
 func TestDerivedCommandsPlan(t *testing.T) {
+	testenv.Slow(t)
 	for _, start := range []string{"run", "suite run compare-stores", "suite run sizing --require 'p99<1s'"} {
 		for _, flags := range []string{"", "--notes --repeat=2", "--hardware local", "--disk 0s", "--fsync 0s", "--node-cores 1", "--reads stale --label 'a=b c'"} {
 			command := "benchctl " + start + " --store etcd,nats " + flags

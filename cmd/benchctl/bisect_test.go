@@ -232,6 +232,7 @@ func TestBisectRejectsBeforeMeasuring(t *testing.T) {
 }
 
 func TestBisectDefaults(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	b := newBisector(t)
 	list := b.binaries(failingServer(2, ""), failingServer(20, ""))

@@ -4,6 +4,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 func TestKineIsNotTakenForEtcd(t *testing.T) {
@@ -15,6 +17,7 @@ func TestKineIsNotTakenForEtcd(t *testing.T) {
 }
 
 func TestOpenFileLimitIsCheckedBeforeTheRun(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	for args, want := range map[string]int{
 		"--threads 800":  exitDone,

@@ -12,6 +12,8 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // compatDir has a directory for each release, with files that the release produced. The
@@ -96,6 +98,7 @@ func TestCompatFlags(t *testing.T) {
 }
 
 func TestCompatRoutes(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	for _, release := range releasesSince("2ea75c2") {
 		t.Run(release, func(t *testing.T) { expectReleasedRoutes(t, release) })

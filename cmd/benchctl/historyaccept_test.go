@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 func (s shell) expectExit(t *testing.T, command string, want int) string {
@@ -37,6 +38,7 @@ func (s shell) importCSV(t *testing.T, text string) {
 }
 
 func TestAcceptanceSurvivesMaintenanceUntilItIsWithdrawn(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	s := historyShell(t)
 	s.importNights(t, "", nil, func(int) []string { return nil })

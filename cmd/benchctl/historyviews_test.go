@@ -9,6 +9,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // upgradedArchive imports 24 nights of two stores. The p99 of etcd rises at an upgrade, and the
@@ -51,6 +53,7 @@ func upgradedArchive(t *testing.T) (file string, sentences []string) {
 }
 
 func TestHistoryChartAgreesWithTheCommand(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	file, sentences := upgradedArchive(t)
 	plot := func(args ...string) string {

@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // expectExit runs a command on an archive in this process, and returns all its output.
@@ -37,6 +39,7 @@ func importLabelled(t *testing.T, label, first, second string, throughput int) (
 }
 
 func TestLabelsKeepSeriesApart(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	for _, c := range []struct {
 		label, first, second string

@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/internal/commands/launcher"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // modelledAnswer is the output of a suite.
@@ -86,6 +87,7 @@ func (a modelledAnswer) expectSlides(t *testing.T, stems ...string) {
 }
 
 func TestSizingOnModelledStores(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	const ms = time.Millisecond
 	stores := map[string]storeModel{
@@ -135,6 +137,7 @@ func TestSizingOnModelledStores(t *testing.T) {
 }
 
 func TestCompareStoresOnModelledStores(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	const ms = time.Millisecond
 	answer := runModelledSuite(t, "compare-stores", map[string]storeModel{
@@ -171,6 +174,7 @@ func TestCompareStoresOnModelledStores(t *testing.T) {
 }
 
 func TestCompareStoresWithSharedConnections(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	const ms = time.Millisecond
 	answer := runModelledSuite(t, "compare-stores", map[string]storeModel{

@@ -226,6 +226,7 @@ func TestAFailedContinuationLosesNothing(t *testing.T) {
 }
 
 func TestWhenTheSuiteMayAddThreads(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	l := newThreadsLab(t)
 	for command, want := range map[string]bool{
@@ -253,6 +254,7 @@ func TestWhenTheSuiteMayAddThreads(t *testing.T) {
 // In this archive, etcd and ZooKeeper shared two cores with the load. Their servers need about the same
 // CPU time for a read with up to 16 threads.
 func TestQualifiersOfARealComparison(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	file := unpackArchive(t, "compare-stores-2.db.gz")
 	const generator = "load generator explains most of zookeeper's lead over etcd for reads"

@@ -7,9 +7,12 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 func TestNamedClustersAreStores(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	for args, want := range map[string]string{
 		"--endpoints a/p=x:1,x:2,a/q=y:1,y:2":                                   "a/p [x:1 x:2] map[]; a/q [y:1 y:2] map[]",

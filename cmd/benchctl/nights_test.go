@@ -124,6 +124,7 @@ func TestTheNightlyJobsOfEveryReleaseAreJudged(t *testing.T) {
 
 // In this archive, experiment 18 is the first night of compare-stores@2. The odd experiments are another job.
 func TestAGateDoesNotPassOnTheNightsBeforeANewVersion(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	s := nightsShell(t, "0.6.0+0.7.0")
 	s.steadyNights(t, 2)

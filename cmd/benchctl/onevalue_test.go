@@ -37,6 +37,7 @@ func sqlResults(t *testing.T, archive, where string) (all []sqlResult) {
 }
 
 func TestLawSQLAndJSONAgreeOnEveryResult(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	for name, c := range map[string]struct {
 		archive, change string

@@ -14,6 +14,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // inventedWeek describes an import in which beta is twice as fast as alpha, unless alpha's speed is not 1.
@@ -87,6 +88,7 @@ func readOverTime(t *testing.T, archive string, args ...string) (answer answerOv
 }
 
 func TestReadingCommandsSayWhatChanged(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	archive := importUpgrade(t, true)
 	upgrade := []string{"when alpha went from 1.0 to 1.1, the throughput of alpha's", "rose by ", "% *"}
@@ -138,6 +140,7 @@ func TestFailedRequestsQualifyAChange(t *testing.T) {
 }
 
 func TestLawAnExperimentHasTheSameFiguresAmongOthers(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	archive := importUpgrade(t, true)
 	whole := readOverTime(t, archive, "history").OverTime[0]
@@ -185,6 +188,7 @@ func TestListedRepeatsArePooled(t *testing.T) {
 }
 
 func TestRepeatedSuiteComparesWithItsPreviousExecution(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	const ms = time.Millisecond
 	stores := func(write time.Duration) map[string]storeModel {
@@ -226,6 +230,7 @@ func importRandomWeeks(t *testing.T, random *rand.Rand) (archive string, weeks i
 }
 
 func TestLawNoStoreIsComparedWithItself(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	random := rand.New(rand.NewPCG(4, 4))
 	for range 5 {

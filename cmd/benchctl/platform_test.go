@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/launch"
 	"github.com/benchctl/benchctl/internal/commands/hosts"
 	"github.com/benchctl/benchctl/internal/commands/launcher"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 const foreignPlatform = "netbsd-riscv64"
@@ -50,6 +51,7 @@ func writeBuild(t *testing.T, store, path string) (sha256 string) {
 }
 
 func TestPluginsByPlatform(t *testing.T) {
+	testenv.Slow(t)
 	dir := t.TempDir()
 	t.Chdir(dir)
 	t.Setenv("BENCHCTL_PLUGIN_PATH", dir)

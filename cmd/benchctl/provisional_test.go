@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/internal/commands/launcher"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // roundsLab compares two modelled stores in one setup, so each round deploys two clusters.
@@ -91,6 +92,7 @@ func (l *roundsLab) interruptAfter(rounds int) {
 }
 
 func TestAnInterruptedComparisonPrintsItsTableSoFar(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	l := newRoundsLab(t)
 	l.interruptAfter(2)
@@ -122,6 +124,7 @@ func TestAnInterruptInTheFirstRoundLeavesNoResults(t *testing.T) {
 }
 
 func TestAnInterruptedComparisonDoesNotPassItsTarget(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	l := newRoundsLab(t)
 	expectStatus := func(stdout string, want comparison.Status) {
@@ -142,6 +145,7 @@ func TestAnInterruptedComparisonDoesNotPassItsTarget(t *testing.T) {
 }
 
 func TestAMissedPrecisionIsStated(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	for flags, want := range map[string]string{
 		"--repeat 3":   `The limit of 3 repeats allowed a precision of only ±[2-9]\d %; the goal was ±10 %\.`,

@@ -33,6 +33,7 @@ func verdictOf(t *testing.T, archive string, args ...string) string {
 }
 
 func TestVerdictsNeedNoSamples(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	questions := [][]string{
 		{"experiment:1"},
@@ -78,6 +79,7 @@ func TestVerdictsNeedNoSamples(t *testing.T) {
 
 // A limit with many digits is judged from the samples. Afterwards it is unknown if a request is too close.
 func TestPruneNeverGuessesAtAFineLimit(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	archive := unpackArchive(t, recordedSizings)
 	fastest := queryRows(t, archive, "select min(latency_ns) + 1 from samples where run_id = 1 and phase = 'load' and op = 'get'")

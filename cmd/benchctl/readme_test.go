@@ -25,6 +25,7 @@ func screenOf(t *testing.T, file string, args ...string) string {
 // The archive has the two comparisons of guides/history.md and the README's sizing. It is pruned, and has per-second
 // results only for the second comparison. Replace it whenever these experiments are run again.
 func TestPagesQuoteTheirArchives(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	printed := screenOf(t, unpackArchive(t, "etcd-zookeeper.db.gz"), "report")
 	excerpt := quotedOutput.FindStringSubmatch(page(t, "../README.md"))

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 func reviewOf(t *testing.T, archive string, selected ...string) *comparison.Review {
@@ -46,6 +47,7 @@ func expectOneScreen(t *testing.T, answer string) {
 }
 
 func TestAReportBeginsWithOneTable(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	const ms = time.Millisecond
 	stores := map[string]storeModel{
@@ -112,6 +114,7 @@ func TestAReportBeginsWithOneTable(t *testing.T) {
 }
 
 func TestAReviewNeverMixesVersions(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	const ms = time.Millisecond
 	model := storeModel{workers: 6, read: 4 * ms, write: map[int]time.Duration{3: 6 * ms}, crash: time.Second, silence: time.Second}

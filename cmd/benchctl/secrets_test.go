@@ -312,6 +312,7 @@ setups:
 }
 
 func TestRefusalsDoNotRepeatSecrets(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	c := newLeakCheck(t)
 	for _, args := range []string{

@@ -199,6 +199,7 @@ func TestDocumentedWorkloadsRun(t *testing.T) {
 // TestDocumentedWorkloadTable compares the table in the docs with the output of `workload list`
 // for each store. What a store supports can depend on its installed server.
 func TestDocumentedWorkloadTable(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	stores, lacking := exceptions(t, "reference/workloads.md", "workloads")
 	installable := map[string]driver.Driver{"zookeeper": zookeeper.Driver(), "redis": redis.Driver(), "consul": consul.Driver(), "kine": kine.Driver()}

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -17,6 +18,7 @@ func tryComparison(args string) (trial, error) {
 }
 
 func TestComparisonPlansEveryWorkload(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	all, err := workloads.All()
 	orFatal(t, err)
@@ -39,6 +41,7 @@ func TestComparisonPlansEveryWorkload(t *testing.T) {
 }
 
 func TestComparisonAdaptsOnlyItsDefaults(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	for args, want := range map[string]string{
 		"":                                    "paired [1 4 16 64]",

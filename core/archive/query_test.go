@@ -323,6 +323,7 @@ func change(t *testing.T, a *Archive, query string) {
 }
 
 func TestVerifyFindsProblems(t *testing.T) {
+	testenv.Slow(t)
 	testenv.WithoutRace(t)
 	const flip = "update chunks set data = cast(substr(data, 1, length(data) - 1) || x'5a' as blob) where run_id = 1 and phase = 1 and thread = 0 and first = 300"
 	cases := []struct{ name, change, want string }{

@@ -80,6 +80,7 @@ func variedArchive(t *testing.T) (a *Archive, configurations int64) {
 }
 
 func TestResultsViewKeepsConfigurationsApart(t *testing.T) {
+	testenv.Slow(t)
 	a, configurations := variedArchive(t)
 	for _, d := range dimension.All {
 		for _, spellings := range d.Examples {

@@ -18,6 +18,7 @@ import (
 	"gonum.org/v1/plot/vg/recorder"
 
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // estimate returns an estimate whose interval is ± a fraction of its value.
@@ -223,6 +224,7 @@ func TestLayoutEdgeCases(t *testing.T) {
 // TestRendersEdgeCasesInAllFormats renders edge cases in each format. With CHART_PICTURES=DIR,
 // it saves all of them, in more themes, for visual inspection.
 func TestRendersEdgeCasesInAllFormats(t *testing.T) {
+	testenv.Slow(t)
 	all := hardCases()
 	maps.Copy(all, markCases())
 	dir := os.Getenv("CHART_PICTURES")

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 const definitionHead = "name: w\nversion: 1\nsummary: x\nsource: here\nkeys: {space: shared, count: 10, choose: uniform}\nvalues: {size: 10}\nphases:\n  - name: set\n    mix: {set: 1}\n    for: 1s\n"
@@ -122,6 +123,7 @@ func generated(random *rand.Rand) []made {
 }
 
 func TestIntervalsVerdictsAndThresholdsAgree(t *testing.T) {
+	testenv.Slow(t)
 	random, seen := rand.New(rand.NewPCG(30, 4)), map[comparison.Outcome]int{}
 	for trial := range 150 {
 		all, err := comparisontest.Compare(t, generated(random)).By([]string{"store"}, "")

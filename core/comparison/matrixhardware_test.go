@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	archived "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -95,6 +96,7 @@ func TestALeaderIsNamedOnceDespiteAnException(t *testing.T) {
 }
 
 func TestEqualStoresDoNotDependOnTheHardware(t *testing.T) {
+	testenv.Slow(t)
 	const trials = 200
 	for name, stores := range map[string][]waiting{"equal": {{1, 2}, {1, 2}}, "equal on fast disks": {{1, 1}, {1, 2}}} {
 		found := 0

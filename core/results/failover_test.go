@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -194,6 +195,7 @@ func TestFailuresAreSpreadOverTheRuns(t *testing.T) {
 }
 
 func TestTheFailoverTimelineFitsASlide(t *testing.T) {
+	testenv.Slow(t)
 	for _, count := range []int{1, 2, 4, 18} {
 		t.Run(fmt.Sprint(count), func(t *testing.T) {
 			c := sizeFailing(t, slices.Repeat([]failingStore{{crash: time.Second, silence: 12 * time.Second}}, count), 1, "outage<20s")

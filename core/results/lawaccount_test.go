@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/testing/lawtest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
@@ -229,6 +230,7 @@ func drawMetric(r *rapid.T) string {
 }
 
 func TestLawAGateAccountsForEverySelectedResult(t *testing.T) {
+	testenv.Slow(t)
 	for _, name := range slices.Sorted(maps.Keys(jobGates)) {
 		t.Run(name, func(t *testing.T) {
 			lawtest.Check(t, 30, func(r *rapid.T) {

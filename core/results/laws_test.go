@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/internal/testing/lawtest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
@@ -125,6 +126,7 @@ func forEachJudge(t *testing.T, law func(*rapid.T, func(scenario) *comparison.Fi
 
 // This also shows that the generated runs have every metric, so that no law holds vacuously.
 func TestLawHealthyPassesAndRuinedFails(t *testing.T) {
+	testenv.Slow(t)
 	for _, name := range slices.Concat(gatedMetrics()) {
 		s := healthy(name, 5, 8)
 		for _, j := range judges {
@@ -149,6 +151,7 @@ func (s scenario) ruined() scenario {
 }
 
 func TestLawMoreHarmNeverLiftsARefusal(t *testing.T) {
+	testenv.Slow(t)
 	forEachJudge(t, func(t *rapid.T, verdict func(scenario) *comparison.FinalVerdict) {
 		s := drawAny(t)
 		harm, n := drawHarm(t, s), len(s.Candidate)
@@ -164,6 +167,7 @@ func TestLawMoreHarmNeverLiftsARefusal(t *testing.T) {
 }
 
 func TestLawSlowerRunsNeverTurnARefusalIntoAPass(t *testing.T) {
+	testenv.Slow(t)
 	forEachJudge(t, func(t *rapid.T, verdict func(scenario) *comparison.FinalVerdict) {
 		s := rapid.OneOf(rapid.Custom(drawRegression), rapid.Custom(drawAny)).Draw(t, "scenario")
 		slower := s.withSome(t, drawSlowdown(t))
@@ -270,6 +274,7 @@ func TestLawIrrelevantThingsChangeNoVerdict(t *testing.T) {
 }
 
 func TestLawRepeatedVoidRunsChangeNoVerdict(t *testing.T) {
+	testenv.Slow(t)
 	forEachJudge(t, func(t *rapid.T, verdict func(scenario) *comparison.FinalVerdict) {
 		s := drawAny(t)
 		want := verdict(s)

@@ -147,6 +147,7 @@ func TestPrunedSizingIsNotJudged(t *testing.T) {
 }
 
 func TestPooledSlidesMarkEveryResult(t *testing.T) {
+	testenv.Slow(t)
 	for _, copies := range []int{1, 4} {
 		stores := slices.Repeat([]sampledStore{onMachine(1.5), onMachine(0.7), carrying(1.5), slowIf(func(r request) bool { return r.run == 0 }), carrying(0.7)}, copies)
 		for i := range stores {

@@ -3,6 +3,8 @@ package stats
 import (
 	"math"
 	"testing"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 func TestBatchMeans(t *testing.T) {
@@ -36,6 +38,7 @@ func TestStudent(t *testing.T) {
 // With autocorrelation, treating seconds as independent gives intervals that are far too
 // narrow. Batch means stay close to the nominal coverage.
 func TestBatchMeansAccountForAutocorrelation(t *testing.T) {
+	testenv.Slow(t)
 	const trials = 1000
 	for kept, least := range map[float64]int{0: 930, 0.3: 920, 0.5: 900, 0.7: 850} {
 		for _, seconds := range []int{30, 60, 300} {

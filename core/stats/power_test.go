@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	moremath "github.com/aclements/go-moremath/stats"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // With six blocks, a shift is significant only if all six log-ratios have the same sign as
@@ -19,6 +21,7 @@ func TestSixBlocksHaveAClosedForm(t *testing.T) {
 // The detectable effect is found in 80% of trials when the spread is known, and nearly as
 // often when the spread is estimated from many runs with outliers.
 func TestDetectableEffectHas80PercentPower(t *testing.T) {
+	testenv.Slow(t)
 	const trials = 1000
 	for name, odd := range map[string]float64{"normal": 0, "outliers": 0.05} {
 		n := newNoise(21)

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	measured "github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // made makes a figure of a kind with options.
@@ -206,6 +207,7 @@ func hardRecords() map[string][]record {
 // TestEdgeCaseRunsAreDrawnOrRejected checks that each kind either draws a chart or explains why
 // it cannot.
 func TestEdgeCaseRunsAreDrawnOrRejected(t *testing.T) {
+	testenv.Slow(t)
 	for name, records := range hardRecords() {
 		for _, kind := range []string{"replication", "tradeoff", "boxplot", "cost", "history", "verdict", "grid"} {
 			f, err := made(t, kind, records, Options{})

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
@@ -133,6 +134,7 @@ var steadyShapes = map[string]shape{
 }
 
 func TestLawHistoriesWithoutAChangeRarelyHaveAMark(t *testing.T) {
+	testenv.Slow(t)
 	const histories = 190
 	shapes := map[string]shape{
 		"noisy runs":            {noise{store: 0.014, run: 0.12}, 2, 5, 3},
@@ -158,6 +160,7 @@ func TestLawHistoriesWithoutAChangeRarelyHaveAMark(t *testing.T) {
 }
 
 func TestLawTwoExperimentsRevealAChange(t *testing.T) {
+	testenv.Slow(t)
 	const histories = 200
 	for name, s := range steadyShapes {
 		for _, c := range []struct{ speed, p99, least float64 }{{1.15, 1, 0.8}, {0.85, 1, 0.8}, {1, 2, 0.95}} {
@@ -179,6 +182,7 @@ func TestLawTwoExperimentsRevealAChange(t *testing.T) {
 }
 
 func TestLawLaterResultsLeaveAChangeAsItIs(t *testing.T) {
+	testenv.Slow(t)
 	random := rand.New(rand.NewPCG(96, 3))
 	number := regexp.MustCompile(`\d+ %`)
 	for range 60 {

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
@@ -118,6 +119,7 @@ func leadMoves(table *overtime.Table) (experiments []int64) {
 
 // The released JSON field moves keeps its method. Each execution has an error that all its setups share, in addition to that of its intervals.
 func TestLawFalseChangesAreRare(t *testing.T) {
+	testenv.Slow(t)
 	const histories = 400
 	for _, c := range []struct {
 		weeks        int

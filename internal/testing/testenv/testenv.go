@@ -114,7 +114,7 @@ func Skip(t testing.TB, r Requirement, why string) {
 	t.Skipf("needs %s: %s", r, why)
 }
 
-// Slow leaves a test that takes more than a few seconds to the full tier.
+// Slow leaves a test that takes more than about a second of CPU time to the full tier.
 func Slow(t testing.TB) {
 	t.Helper()
 	Need(t, Time, func() error { return nil })

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 	"unicode/utf16"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 func utf16Of(text string, mark uint16) []byte {
@@ -36,6 +38,7 @@ func indented(levels int) string {
 }
 
 func TestRejectsBinaryAndOversizedInput(t *testing.T) {
+	testenv.Slow(t)
 	cases := map[string]struct{ source, want string }{
 		"nothing":              {"", "x:1:1: the file is empty: a definition begins with a: and b:"},
 		"only a mark":          {"\ufeff", "the file is empty"},
