@@ -68,7 +68,13 @@ func (s Scorecard) reviewDocument() document.Document {
 		}
 		markdown.Rows = append(markdown.Rows, row)
 	}
-	doc := document.Document{document.Alternative{Text: text, Markdown: markdown}, document.Paragraph(strings.Join(s.reviewNotes(), " "))}
+	table := optionalTable(rankMainTable, document.Alternative{Text: text, Markdown: markdown})
+	notes := document.Optional{
+		Rank:  rankFurtherFindings,
+		Full:  document.Paragraph(strings.Join(s.reviewNotes(), " ")),
+		Short: document.Sentences(s.marks().legend()),
+	}
+	doc := document.Document{table, notes}
 	if s.review.Command != "" {
 		doc.Add(document.Compact{document.Paragraph(toAddRows), document.Command(escape.ShellLine(s.review.Command))})
 	}
@@ -114,7 +120,7 @@ func (t Terminal) withReview(c *comparison.Comparison, answers document.Block) d
 		doc = slices.Insert(doc, 0, verdictWithNotes(c.Verdict))
 	}
 	for _, table := range openingTables(c) {
-		doc.Add(document.Paragraph(phrase.If(table.Marked(), table.Sentences[0])))
+		doc.Add(optional(rankFurtherFindings, document.Paragraph(phrase.If(table.Marked(), table.Sentences[0]))))
 	}
 	var commands []string
 	for _, id := range r.Experiments {
@@ -122,7 +128,7 @@ func (t Terminal) withReview(c *comparison.Comparison, answers document.Block) d
 	}
 	others := len(c.SelectedOf()) > len(r.Experiments) || len(overtime.TablesOf(c.OverTime)) > 0
 	details := "details: " + strings.Join(commands, ", ") + phrase.If(others, ", or add "+t.More+" for all experiments")
-	return append(doc, document.Facts(details))
+	return append(doc, document.Compact{optional(rankNextStep, document.Facts(details)), t.shortenedNotice()})
 }
 
 // addReview makes the review and the slides the page, and everything else its appendix.

@@ -183,6 +183,6 @@ func (s speedRows) addReplication() {
 				cells[column] = measured(scaling.FormatGain(finding.Of(s.summary), p))
 			}
 		}
-		s.addRow(strings.TrimSpace(operation+", "+finding.Nodes.Name(scaling.More)+" against "+finding.Nodes.Name(scaling.Fewer)), cells)
+		s.addRow(phrase.JoinNames(operation, finding.Nodes.Name(scaling.More)+" against "+finding.Nodes.Name(scaling.Fewer)), cells)
 	}
 }
