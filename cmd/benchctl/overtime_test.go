@@ -174,8 +174,8 @@ func TestLawAnExperimentHasTheSameFiguresAmongOthers(t *testing.T) {
 func TestListedRepeatsArePooled(t *testing.T) {
 	t.Parallel()
 	archive := importUpgrade(t, true)
-	// In experiment 3, one store has a new version, so only the other store's runs are repeats.
-	for selected, want := range map[string][]int{"1,2": {8, 8}, "until:2026-03-10": {4, 4}, "3,4": {4, 4}, "2,3": {4, 4, 8}} {
+	// In experiment 3, one store has a new version, so the ranking rests on that experiment.
+	for selected, want := range map[string][]int{"1,2": {8, 8}, "until:2026-03-10": {4, 4}, "3,4": {4, 4}, "2,3": {4, 4}} {
 		var runs []int
 		for _, e := range readOverTime(t, archive, "report", selected).Workloads[0].Summary.Ranking[0].Entries {
 			runs = append(runs, e.Estimate.N)

@@ -19,6 +19,8 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/review"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/basis"
 	"github.com/benchctl/benchctl/internal/values/escape"
 )
 
@@ -31,9 +33,9 @@ func (a *app) reportCommand() *cobra.Command {
 		Short: "Print a comparison of runs, or write a report for a design review",
 		Long: `Print one table that sets the stores side by side, from the newest execution of
 compare-stores and the newest sizing. For other runs, or if SELECT picks one
-experiment, print a conclusion and a table for each workload, followed by the
-most severe warnings. With -o, write a report with slides and an appendix to a
-directory, as a single HTML file and as Markdown.
+experiment or lists others, print a conclusion and a table for each workload,
+followed by the most severe warnings. With -o, write a report with slides and
+an appendix to a directory, as a single HTML file and as Markdown.
 
 SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all complete runs.`,
 		Example: `  benchctl report
@@ -88,7 +90,7 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 			case output != "":
 				err = a.writeReport(cmd.Context(), from, output, title, margin, q, r)
 			default:
-				if !asJSON && len(args) > 0 && len(r.SelectedOf()) == 1 { // the user has asked for one experiment's own answer
+				if !asJSON && len(args) > 0 && asksForOwnAnswers(expression, r) {
 					r.Review = nil
 				}
 				err = a.printReport(r, asJSON)
@@ -110,6 +112,14 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 	requireFlag(cmd.Flags(), &require)
 	jsonFlag(cmd, &asJSON)
 	return cmd
+}
+
+// asksForOwnAnswers reports whether a selection has only one experiment, or lists one that the review omits.
+func asksForOwnAnswers(e *selection.Expression, r *results.Result) bool {
+	var request basis.Request
+	request.Add(e)
+	experiments := len(r.SelectedOf())
+	return experiments == 1 || request.Listed && r.Review != nil && experiments > len(r.Review.Experiments)
 }
 
 func requireFlag(flags *pflag.FlagSet, targets *[]string) {

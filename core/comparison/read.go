@@ -56,6 +56,8 @@ type Needs struct {
 	Alike   bool // merge workloads that differ only in their faults
 	Alone   bool // if only one run is selected, include it in any state
 	Listed  bool // use every run, as if the selection listed their numbers
+	// SinceUpgrade bases a conclusion about listed comparisons of stores on each store's newest version and options.
+	SinceUpgrade bool
 	// Metrics is a comma-separated list of metrics to read and compare in addition to the
 	// default ones. It is not a slice, so that Needs stays comparable.
 	Metrics string
@@ -168,7 +170,7 @@ func Select(ctx context.Context, from Source, e *selection.Expression, needs Nee
 // only to filter their operations.
 func Again(ctx context.Context, from Source, ids []int64, e *selection.Expression, needs Needs) (*Comparison, error) {
 	of := Measured{Latency: needs.Latency, Lost: slices.Contains(e.Keys(), selection.Lost), Alike: needs.Alike}
-	of.requested = basis.Request{Listed: needs.Listed, Pooled: needs.Listed || needs.gated}
+	of.requested = basis.Request{Listed: needs.Listed, Pooled: needs.Listed || needs.gated, SinceUpgrade: needs.SinceUpgrade}
 	of.requested.Add(e)
 	of.gated = needs.gated
 	if e.OfOperations() {

@@ -255,6 +255,7 @@ func (q Query) split(ctx context.Context, from comparison.Source) (all []*compar
 		needs = q.Criteria.Needs(q.By...)
 		needs.Params, needs.Lost, needs.Alone = q.Needs.Params, q.Needs.Lost, q.Needs.Alone
 	}
+	needs.SinceUpgrade = len(q.Criteria.Thresholds) == 0
 	if q.IDs != nil {
 		c, err = comparison.Again(ctx, from, q.IDs, q.Selection, needs)
 	} else {

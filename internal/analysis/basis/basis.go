@@ -47,6 +47,8 @@ type Request struct {
 	Listed bool     // it names its experiments, so a conclusion uses all that it can
 	Pooled bool     // repeats of an experiment are pooled even if each has enough runs
 	Named  []string // the keys of which every selected value must be included
+	// SinceUpgrade exempts the listed comparisons that were repeated after a store's version or options changed.
+	SinceUpgrade bool
 }
 
 // Add notes the keys whose values a selection names.
@@ -120,7 +122,7 @@ func (c *Candidates) Current(by ...string) Choice {
 func (c *Candidates) Choose(q Question) Choice {
 	c = c.by(q.By)
 	if c.request.Listed {
-		return c.Current()
+		return c.listed()
 	}
 	wanted := c.wantedBy(q)
 	answering := slices.DeleteFunc(slices.Clone(c.comparisons), func(choice Choice) bool { return !c.compares(choice, q.By) })
