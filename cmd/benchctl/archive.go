@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/internal/values/calendar"
 )
 
 func (a *app) archiveCommand() *cobra.Command {
@@ -62,8 +63,8 @@ func (a *app) printInfo(info archive.Info) error {
 		add("samples dropped", "of "+format.Count(int(info.Pruned), "run"))
 	}
 	if !info.First.IsZero() {
-		add("first run", info.First.Local().Format(time.DateTime))
-		add("last run", info.Last.Local().Format(time.DateTime))
+		add("first run", calendar.Local(info.First).Format(time.DateTime))
+		add("last run", calendar.Local(info.Last).Format(time.DateTime))
 	}
 	if err := facts.Write(a.stdout); err != nil {
 		return err

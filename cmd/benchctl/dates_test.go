@@ -48,6 +48,7 @@ func TestAPrintedDateSelectsItsNight(t *testing.T) {
 		{"UTC", "22:00:00", "13 Nov 2026", "UTC"},
 		{"Asia/Tokyo", "22:00:00", "14 Nov 2026", "UTC+09:00"},
 		{"Pacific/Honolulu", "02:00:00", "12 Nov 2026", "UTC-10:00"},
+		{"America/New_York", "00:00:00", "13 Nov 2026", "UTC"}, // as a date without a time is archived
 	} {
 		t.Run(c.zone, func(t *testing.T) {
 			t.Parallel()

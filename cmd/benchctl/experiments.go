@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
+	"github.com/benchctl/benchctl/internal/values/calendar"
 )
 
 // listedExperiments is the number of experiments that a terminal shows without last:N.
@@ -101,7 +102,7 @@ func experimentTable(list []results.Listed, width int, complete func(string) str
 	for _, e := range list {
 		started := "–"
 		if !e.StartedAt.IsZero() {
-			started = e.StartedAt.Local().Format("2006-01-02 15:04")
+			started = calendar.Local(e.StartedAt).Format("2006-01-02 15:04")
 		}
 		t.Rows = append(t.Rows, []string{strconv.FormatInt(e.ID, 10), started, e.State, e.Progress(), ""})
 	}

@@ -71,6 +71,11 @@ func (a *Archive) Acceptances(ctx context.Context) ([]record.Acceptance, error) 
 		if err != nil && !errors.Is(err, sql.ErrNoRows) {
 			return nil, explain(a.path, doing, err)
 		}
+		renamed, err := a.readRenamings(ctx, all[i].Run)
+		if err != nil {
+			return nil, err
+		}
+		renamed.applyToAcceptance(&all[i])
 	}
 	return all, nil
 }

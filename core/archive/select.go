@@ -174,6 +174,18 @@ func (a *Archive) valuesOf(ctx context.Context, keys []string, ids []int64, take
 			return err
 		}
 	}
+	var renamed renamings
+	var stored resultName
+	if count != "" {
+		renamed, err = a.readRenamings(ctx, ids...)
+		if err != nil {
+			return err
+		}
+	}
+	if len(renamed) > 0 {
+		columns = append(columns, "coalesce(s.phase, '')", "coalesce(s.op, '')")
+		fields = append(fields, &stored.phase, &stored.op)
+	}
 	runs, found := 0, make(map[int64]int64, len(said))
 	var mask secret.Cache
 	query := "select " + strings.Join(columns, ", ") + " from " + from + whereIn("r.id", ids) + " order by r.id"
@@ -198,6 +210,7 @@ func (a *Archive) valuesOf(ctx context.Context, keys []string, ids []int64, take
 				row[i] = mask.Value(name, row[i])
 			}
 		}
+		renamed.applyToValues(run, stored, keys, row)
 		take(run, row)
 		return nil
 	})
@@ -296,6 +309,10 @@ func (a *Archive) readFigures(ctx context.Context, more table[record.Summary], i
 	if err != nil {
 		return nil, explain(a.path, doing, err)
 	}
+	renamed, err := a.readRenamings(ctx, ids...)
+	if err != nil {
+		return nil, err
+	}
 	found, rowids := listWithCapacity[record.Summary](expected), listWithCapacity[int64](expected)
 	var s record.Summary
 	var rowid int64
@@ -309,6 +326,7 @@ func (a *Archive) readFigures(ctx context.Context, more table[record.Summary], i
 		return nil, explain(a.path, doing, err)
 	}
 	figures := found.all()
+	renamed.applyToSummaries(figures)
 	sort.Sort(byRowid{figures, rowids.all()}) // "order by rowid" would bypass the index
 	return figures, a.agree(ctx, doing, said, operations(figures), measured)
 }

@@ -11,6 +11,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
+	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/input"
 	"github.com/benchctl/benchctl/internal/values/limits"
 )
@@ -141,8 +142,15 @@ func (r *cellReader) date(column string) time.Time {
 		r.warnOnce("future dates", "%s %s is in the future, so the run will count as the newest", column, input.Quote(r.row[column]))
 	case assumedUTC:
 		r.warnOnce("times without a zone", "%s %s has no time zone; such times are read as UTC", column, input.Quote(r.row[column]))
-	case !strings.Contains(r.row[column], ":") && t.Local().Day() != t.Day():
-		r.warnOnce("dates without a time", "%s %s is read as midnight in UTC, so it is shown and selected as %s in local time", column, input.Quote(r.row[column]), t.Local().Format(time.DateOnly))
+	}
+	return t
+}
+
+// distinctFromDate adds the archive's resolution to an evening west of Greenwich, such as 19:00-05:00, that
+// would otherwise be archived like the next day's date.
+func distinctFromDate(t time.Time) time.Time {
+	if calendar.IsDate(t) && t.Day() != t.UTC().Day() {
+		return t.Add(time.Millisecond)
 	}
 	return t
 }

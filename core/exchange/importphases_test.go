@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/exchange"
+	"github.com/benchctl/benchctl/internal/values/calendar"
 )
 
 // The expected warnings must not depend on the machine's time zone.
@@ -63,13 +64,23 @@ func TestACompletedPhaseKeepsTheUID(t *testing.T) {
 	}
 }
 
-func TestADateAloneWarnsWhereItIsAnotherDay(t *testing.T) {
+func TestARunKeepsTheDayOnWhichItWasWritten(t *testing.T) {
 	defer func() { time.Local = time.UTC }()
-	for hours, want := range map[int]bool{0: false, 9: false, -5: true} {
+	for hours := -12; hours <= 14; hours++ {
 		time.Local = time.FixedZone("", hours*3600)
-		_, warnings, err := importText("a.csv", "store,op,throughput,started_at\nother,get,5,2026-03-04\n")
-		if err != nil || strings.Contains(warnings, "2026-03-03") != want {
-			t.Errorf("at UTC%+d: %q, %v", hours, warnings, err)
+		dates := []string{"2026-03-04"}
+		for hour := range 24 {
+			dates = append(dates, time.Date(2026, 3, 4, hour, 0, 0, 0, time.Local).Format(time.RFC3339))
+		}
+		runs, warnings, err := importText("a.csv", "store,op,throughput,started_at\nother,get,5,"+strings.Join(dates, "\nother,get,5,"))
+		if err != nil || warnings != "" || len(runs) != len(dates) {
+			t.Fatalf("at UTC%+d: %d runs, %q, %v", hours, len(runs), warnings, err)
+		}
+		for i, r := range runs {
+			shown := calendar.Local(r.StartedAt.UTC())
+			if shown.Day() != 4 {
+				t.Errorf("at UTC%+d, %s is shown as %s", hours, dates[i], shown)
+			}
 		}
 	}
 }

@@ -17,7 +17,6 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/values/input"
 	"github.com/benchctl/benchctl/internal/values/limits"
 	"github.com/benchctl/benchctl/internal/values/secret"
@@ -39,9 +38,6 @@ type collector struct {
 	uids      map[string]groupKey // the group of each run that keeps its UID
 	rows      map[rowKey]rowState
 	warmup    map[phaseKey]bool
-
-	definitions map[string]*workload.Definition // by hash
-	parts       map[string][]part               // by hash and parameters
 }
 
 // groupKey is a digest of the columns that describe a run.
@@ -85,7 +81,6 @@ func (im *Importer) newCollector(file string) *collector {
 	return &collector{
 		Importer: im, file: file, once: map[string]bool{}, workloads: map[string]record.Workload{},
 		groups: map[groupKey]*repeats{}, uids: map[string]groupKey{}, rows: map[rowKey]rowState{}, warmup: map[phaseKey]bool{},
-		definitions: map[string]*workload.Definition{}, parts: map[string][]part{},
 	}
 }
 
@@ -214,6 +209,7 @@ func (c *collector) all(origin record.Origin) ([]archive.External, error) {
 		if r.StartedAt.IsZero() {
 			r.StartedAt = cmp.Or(r.date, c.now)
 		}
+		r.StartedAt = distinctFromDate(r.StartedAt)
 		r.EndedAt = r.StartedAt
 		all[i] = r.External
 	}

@@ -297,7 +297,7 @@ func currentZone() string { return calendar.Zone(time.Now()) }
 
 // timeOf formats a time in the server's time zone, which selections use too. Scripts add the reader's time.
 func timeOf(at time.Time) template.HTML {
-	return template.HTML(fmt.Sprintf(`<time datetime="%s">%s</time>`, at.UTC().Format(time.RFC3339), at.Local().Format(time.DateTime)))
+	return template.HTML(fmt.Sprintf(`<time datetime="%s">%s</time>`, at.UTC().Format(time.RFC3339), calendar.Local(at).Format(time.DateTime)))
 }
 
 // static serves the style sheets, scripts and icon.

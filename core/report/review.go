@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
@@ -326,8 +327,8 @@ func sentence(text string) string {
 
 // days formats the range of dates on which the runs started.
 func days(c *comparison.Comparison) string {
-	when := c.From.Local().Format(time.DateOnly)
-	if until := c.Until.Local().Format(time.DateOnly); until != when {
+	when := calendar.Local(c.From).Format(time.DateOnly)
+	if until := calendar.Local(c.Until).Format(time.DateOnly); until != when {
 		when += " to " + until
 	}
 	return when

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
@@ -75,10 +76,10 @@ func runList(lines iter.Seq[record.Line]) (Table, func(row []string, l record.Li
 		t.Columns = append(t.Columns, Column{Name: s.name})
 	}
 	previous, ref, experiment := record.Line{}, "@0", "0" // consecutive runs mostly share these cells
-	start, started := time.Time{}, time.Time{}.Local().Format(time.DateTime)
+	start, started := time.Time{}, calendar.Local(time.Time{}).Format(time.DateTime)
 	return t, func(row []string, l record.Line) []string {
 		if !l.StartedAt.Equal(start) {
-			start, started = l.StartedAt, l.StartedAt.Local().Format(time.DateTime)
+			start, started = l.StartedAt, calendar.Local(l.StartedAt).Format(time.DateTime)
 		}
 		if l.Workload != previous.Workload || l.WorkloadVersion != previous.WorkloadVersion || l.Experiment != previous.Experiment {
 			previous, ref, experiment = l, l.Workload+"@"+strconv.Itoa(l.WorkloadVersion), format.Integer(l.Experiment)

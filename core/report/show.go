@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/warning"
@@ -102,7 +103,7 @@ func facts(r record.Account) Table {
 		add("origin", "%s: %s", r.Origin.Kind, r.Origin.Source)
 	}
 	started, took := StartedRow(r)
-	add(started, "%s%s", r.StartedAt.Local().Format(time.DateTime), took)
+	add(started, "%s%s", calendar.Local(r.StartedAt).Format(time.DateTime), took)
 	if !r.PrunedAt.IsZero() {
 		add("samples", "dropped on %s", r.PrunedAt.Local().Format(time.DateOnly))
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/spelling"
+	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/secret"
 )
@@ -148,7 +149,7 @@ func (q quantity) sizeLike(other quantity) float64 {
 		return q.size
 	}
 	at := time.UnixMilli(int64(math.Round(1000 * q.size)))
-	_, offset := at.Zone()
+	_, offset := calendar.Local(at).Zone()
 	return momentOf(at.Add(time.Duration(offset) * time.Second)).size
 }
 

@@ -35,8 +35,8 @@ func figure(title, shows string, l *comparison.Workload) chart.Figure {
 
 // describeDates returns the days of the runs, in local time.
 func describeDates(l *comparison.Workload) string {
-	first := l.From.Local().Format(time.DateOnly)
-	last := l.Until.Local().Format(time.DateOnly)
+	first := calendar.Local(l.From).Format(time.DateOnly)
+	last := calendar.Local(l.Until).Format(time.DateOnly)
 	if first == last {
 		return first
 	}

@@ -43,6 +43,7 @@ type historyAxis struct {
 	index    map[string]int // of a place, by its value
 	imported bool           // some runs are not of experiments
 	calendar bool           // the places are drawn at their times, instead of evenly spaced
+	dates    bool           // no place has a time of day
 }
 
 // historyPlace is one x position: a point in time, or a value of the key.
@@ -86,6 +87,7 @@ func historyAxisOf(h *comparison.History, key string, series []*comparison.Histo
 		}
 	}
 	a.calendar = a.timed() && a.spreadOut()
+	a.dates = !slices.ContainsFunc(a.places, func(p historyPlace) bool { return !calendar.IsDate(p.first) })
 	return a
 }
 
@@ -129,10 +131,14 @@ func (a *historyAxis) placeOf(p comparison.HistoryPoint, r *comparison.Run) int 
 
 // x returns the coordinate of a place.
 func (a *historyAxis) x(place int) float64 {
-	if a.calendar {
-		return unixSeconds(a.places[place].first)
+	if !a.calendar {
+		return float64(place + 1)
 	}
-	return float64(place + 1)
+	at := calendar.Local(a.places[place].first)
+	if a.dates { // the ticks are always in local time
+		at = time.Date(at.Year(), at.Month(), at.Day(), at.Hour(), at.Minute(), 0, 0, time.Local)
+	}
+	return unixSeconds(at)
 }
 
 // restricted returns the axis of a panel that has values at only some places, in ascending order.
@@ -152,8 +158,8 @@ func (a *historyAxis) label() string {
 	if !a.timed() {
 		return selection.Short(a.key) + ", in order of first measurement"
 	}
-	first := a.places[0].first.Local()
-	last := a.places[len(a.places)-1].first.Local()
+	first := calendar.Local(a.places[0].first)
+	last := calendar.Local(a.places[len(a.places)-1].first)
 	zone := " (" + calendar.Zones(first, last) + ")"
 	switch {
 	case !a.calendar && a.key == "run":

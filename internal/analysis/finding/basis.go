@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/values/calendar"
 )
 
 // Basis names the runs that a conclusion rests on, and the compared runs that it leaves out.
@@ -62,8 +63,8 @@ func (b Basis) describeRuns() string {
 	if b.Omitted.Runs == 0 && len(b.Rebuilt) == 0 {
 		return ""
 	}
-	when := b.From.Local().Format(time.DateOnly)
-	if until := b.Until.Local().Format(time.DateOnly); until != when {
+	when := calendar.Local(b.From).Format(time.DateOnly)
+	if until := calendar.Local(b.Until).Format(time.DateOnly); until != when {
 		when += " to " + until
 	}
 	rebuilt := textIf(len(b.Rebuilt) > 0, ", with several plugin builds for "+List(b.Rebuilt))
@@ -86,7 +87,7 @@ type OfExperiment struct {
 }
 
 func (e OfExperiment) String() string {
-	about := join(", ", e.Started.Local().Format(time.DateOnly), format.Count(e.Runs, "run"), textIf(e.Invalid, "invalid result"))
+	about := join(", ", calendar.Local(e.Started).Format(time.DateOnly), format.Count(e.Runs, "run"), textIf(e.Invalid, "invalid result"))
 	return fmt.Sprintf("Experiment %d (%s): %s", e.ID, about, join(" ", textIf(e.Verdict != "", e.Verdict+"."), join(" ", e.Sentences...)))
 }
 

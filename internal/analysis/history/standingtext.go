@@ -89,7 +89,7 @@ func countNewest(n int) string {
 
 // period formats two times, and names a month that they share only once.
 func (h *History) period(from, until time.Time) string {
-	from, until = from.Local(), until.Local()
+	from, until = calendar.Local(from), calendar.Local(until)
 	switch {
 	case h.Date(from) == h.Date(until):
 		return h.Date(from)

@@ -31,7 +31,7 @@ func dateLayout(from, until time.Time) string {
 // Date formats a time in local time, as precisely as the history's length requires.
 func (h *History) Date(t time.Time) string {
 	layout := dateLayout(h.From, h.Until)
-	return t.Local().Format(layout) + phrase.If(layout != calendar.DayLayout, " "+calendar.Zone(t))
+	return calendar.Local(t).Format(layout) + phrase.If(layout != calendar.DayLayout, " "+calendar.Zone(t))
 }
 
 // describe writes the sentences of a history.

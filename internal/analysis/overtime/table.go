@@ -272,8 +272,8 @@ func (s Setup) String() string {
 
 // ShortDate is like [Table.Date], without a year that all rows share.
 func (t *Table) ShortDate(row int) string {
-	year := t.Rows[0].Started.Local().Year()
-	if year != t.Newest().Started.Local().Year() {
+	year := calendar.Local(t.Rows[0].Started).Year()
+	if year != calendar.Local(t.Newest().Started).Year() {
 		return t.Date(row)
 	}
 	return strings.Replace(t.Date(row), " "+strconv.Itoa(year), "", 1)
@@ -283,9 +283,9 @@ func (t *Table) ShortDate(row int) string {
 func (t *Table) Date(row int) string {
 	layout := calendar.DayLayout
 	for i := 1; i < len(t.Rows); i++ {
-		if t.Rows[i].Started.Local().Format(time.DateOnly) == t.Rows[i-1].Started.Local().Format(time.DateOnly) {
+		if calendar.Local(t.Rows[i].Started).Format(time.DateOnly) == calendar.Local(t.Rows[i-1].Started).Format(time.DateOnly) {
 			layout = calendar.DayLayout + " 15:04"
 		}
 	}
-	return t.Rows[row].Started.Local().Format(layout)
+	return calendar.Local(t.Rows[row].Started).Format(layout)
 }

@@ -9,10 +9,22 @@ import (
 // DayLayout formats a date in a sentence. Selections accept it.
 const DayLayout = "2 Jan 2006"
 
-// Zone names the local time zone at a time, as "UTC" or "UTC+09:00". Unlike an abbreviation such as
+// IsDate reports whether a time is exactly midnight in UTC, which is how a date without a time is archived.
+func IsDate(t time.Time) bool { return t.Equal(t.Truncate(24 * time.Hour)) }
+
+// Local returns a time in the zone in which it is printed and selected. That is the local zone, except that
+// a date without a time stays in UTC where it would otherwise become the day before.
+func Local(t time.Time) time.Time {
+	if IsDate(t) && t.Local().Day() != t.UTC().Day() {
+		return t.UTC()
+	}
+	return t.Local()
+}
+
+// Zone names the zone of [Local] at a time, as "UTC" or "UTC+09:00". Unlike an abbreviation such as
 // CST, an offset is unambiguous, so a selection can take it.
 func Zone(t time.Time) string {
-	offset := t.Local().Format("-07:00")
+	offset := Local(t).Format("-07:00")
 	if offset == "+00:00" {
 		return "UTC"
 	}
@@ -34,5 +46,5 @@ func AgeNote(newest, now time.Time) string {
 	if newest.IsZero() || days < 2 {
 		return ""
 	}
-	return fmt.Sprintf("the newest selected result is %d days old: it was measured on %s", days, newest.Local().Format(DayLayout))
+	return fmt.Sprintf("the newest selected result is %d days old: it was measured on %s", days, Local(newest).Format(DayLayout))
 }

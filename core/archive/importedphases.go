@@ -1,0 +1,107 @@
+package archive
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/execution/imported"
+)
+
+// Up to 0.8.0, an imported row without a phase or an operation was stored with the same name for both.
+// Selections and comparisons get the names that an import gives it now, so that its history continues.
+
+// resultName names a summary within its run.
+type resultName struct{ phase, op string }
+
+// renamings maps the stored names of summaries to their names in the workload, by run.
+type renamings map[int64]map[resultName]resultName
+
+func (r renamings) applyToSummaries(summaries []record.Summary) {
+	for i := range summaries {
+		s := &summaries[i]
+		name, renamed := r[s.RunID][resultName{s.Phase, s.Op}]
+		if renamed {
+			s.Phase, s.Op = name.phase, name.op
+		}
+	}
+}
+
+// applyToValues renames a summary in its values of some selection keys.
+func (r renamings) applyToValues(run int64, stored resultName, keys, values []string) {
+	name, renamed := r[run][stored]
+	if !renamed {
+		return
+	}
+	for i, key := range keys {
+		switch key {
+		case "phase":
+			values[i] = name.phase
+		case "op":
+			values[i] = name.op
+		}
+	}
+}
+
+// applyToAcceptance renames the part of an acceptance, which has no operation if it is a whole phase.
+func (r renamings) applyToAcceptance(a *record.Acceptance) {
+	for old, name := range r[a.Run] {
+		group := strings.TrimSuffix(strings.TrimSuffix(old.op, old.phase), "/")
+		switch a.Part {
+		case old.phase + "/" + group + "/":
+			a.Part = name.phase + "/" + group + "/"
+			return
+		case old.phase + "/" + group + "/" + old.phase, old.phase + "//" + old.op:
+			a.Part = name.phase + "/" + group + "/" + strings.TrimPrefix(name.op, group+"/")
+			return
+		}
+	}
+}
+
+// readRenamings returns the renamings of the given runs, or of all runs.
+func (a *Archive) readRenamings(ctx context.Context, ids ...int64) (renamings, error) {
+	const doing = "read the phases of imported runs"
+	type run struct {
+		id               int64
+		workload, params string
+	}
+	query := "select r.id, r.workload_sha256, r.params, s.phase, s.op, s.warmup from runs r cross join summaries s on s.run_id = r.id" +
+		whereInAnd("r.id", ids) + ` r.origin is not null and r.workload_version > 0
+		and exists (select 1 from summaries where run_id = r.id and warmup = 0 and instr(op, phase)) order by r.id, s.rowid`
+	var r run
+	var name resultName
+	var warmup int64
+	stored := map[run][]record.Summary{}
+	err := eachRow(ctx, a.reader, query, values(ids), []any{&r.id, &r.workload, &r.params, &name.phase, &name.op, &warmup}, func() error {
+		stored[r] = append(stored[r], record.Summary{Phase: name.phase, Op: name.op, Warmup: warmup != 0})
+		return nil
+	})
+	if err != nil || len(stored) == 0 {
+		return nil, explain(a.path, doing, err)
+	}
+	workloads, err := a.Workloads(ctx)
+	if err != nil {
+		return nil, err
+	}
+	all := renamings{}
+	for r, summaries := range stored {
+		var params map[string]string
+		err := json.Unmarshal([]byte(r.params), &params)
+		at := slices.IndexFunc(workloads, func(w record.Workload) bool { return w.SHA256 == r.workload })
+		if err != nil || at < 0 { // the run is corrupt, and keeps its names
+			continue
+		}
+		completed := slices.Clone(summaries)
+		imported.Complete(workloads[at], params, completed)
+		all[r.id] = map[resultName]resultName{}
+		for i, s := range summaries {
+			old, now := resultName{s.Phase, s.Op}, resultName{completed[i].Phase, completed[i].Op}
+			if old != now {
+				all[r.id][old] = now
+			}
+		}
+	}
+	return all, nil
+}
