@@ -54,6 +54,8 @@ type Measured struct {
 	servers  serverReadings
 	designs  map[int64]runDesign // by run
 	required *requirements       // nil if no target is required
+	// impliedOptions holds the result of implied.Options.
+	impliedOptions map[int64]map[string]string
 	// leaderChanges holds the readings of that server metric, by run.
 	leaderChanges map[int64]record.ServerReadings
 	// unaggregated omits series, estimates and caveats. A history forms its own series.
@@ -89,6 +91,7 @@ func Of(m Measured) (*Comparison, error) {
 		run.controller = run.machine
 		run.unsettled, run.groups, run.servers = m.Unsettled[r.ID], m.Groups[r.ID], servers
 		run.phaseValues = m.Values[r.ID]
+		run.impliedOptions = m.impliedOptions[r.ID]
 		run.leaderChanges = m.leaderChanges[r.ID]
 		if run.evidence = m.evidence[r.ID]; m.evidence == nil {
 			run.evidence = run.phaseValues

@@ -54,6 +54,10 @@ func (k Criteria) Against(ctx context.Context, baseline, from Archived, e *selec
 		}
 	}
 	of := both[1].with(both[0].offsetIDs(apartBy))
+	err := of.readImpliedOptions(ctx, from.Source, baseline.Source)
+	if err != nil {
+		return nil, nil, err
+	}
 	of.Latency, of.Lost = true, slices.Contains(e.Keys(), selection.Lost)
 	of.gated = k.Needs().gated
 	of.requested.Pooled = of.gated

@@ -59,9 +59,14 @@ type sequentialTest struct {
 	most   int // the maximum number of blocks
 }
 
-// readDesigns learns the design of the selected runs' experiments. It also reads their other
-// runs, because a failed run replaces a cluster, and a sequential test needs all its blocks.
+// readDesigns learns the design of the selected runs' experiments, and the options that their plans imply.
+// It also reads their other runs, because a failed run replaces a cluster, and a sequential test needs
+// all its blocks.
 func (m *Measured) readDesigns(ctx context.Context, from Source, ids []int64, workloads []record.Workload) error {
+	err := m.readImpliedOptions(ctx, from)
+	if err != nil {
+		return err
+	}
 	source, ok := from.(DesignSource)
 	if !ok {
 		return nil

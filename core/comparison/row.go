@@ -60,7 +60,8 @@ type Run struct {
 	ceilings   []string                  // the phases whose rate search ended at its ceiling
 	timedOut   []string                  // the phases in which operations timed out
 
-	leaderChanges record.ServerReadings // empty unless the run has faults
+	leaderChanges  record.ServerReadings // empty unless the run has faults
+	impliedOptions map[string]string     // by key, the defaults of options that the driver gained later
 
 	phaseValues []record.PhaseValue // nil unless a metric needs them
 	evidence    []record.PhaseValue // for Series.Limit; see Measured.readEvidence
@@ -194,7 +195,7 @@ func (r *Run) Value(key string) string {
 	if d := dimension.Find(key); d != nil {
 		return d.Of(r.Setup)
 	}
-	return r.Given().Value(key)
+	return cmp.Or(r.Given().Value(key), r.impliedOptions[key])
 }
 
 func (r *Run) sharesConnections() bool {

@@ -119,6 +119,10 @@ func tablesOf(ctx context.Context, from *archive.Archive, occasions []*occasion,
 		}
 		all = append(all, own...)
 	}
+	err := reader.addImpliedOptions(ctx, all)
+	if err != nil {
+		return nil, err
+	}
 	tables := overtime.Tables(all)
 	for _, t := range tables {
 		t.Notes = append(t.Notes, unread...)

@@ -82,7 +82,7 @@ func isCondition(key string) bool {
 }
 
 func subjectOf(side string, r *comparison.Run, environments []record.Environment) overtime.Subject {
-	s := overtime.Subject{Side: side, Store: r.Store, Conditions: map[string]string{}}
+	s := overtime.Subject{Side: side, Store: r.Store, Conditions: map[string]string{}, RunID: r.ID}
 	s.Version = r.StoreVersion
 	name, number, named := strings.Cut(r.StoreVersion, " ")
 	if named && strings.EqualFold(name, storename.Driver(r.Store)) {
@@ -94,6 +94,7 @@ func subjectOf(side string, r *comparison.Run, environments []record.Environment
 		}
 	}
 	s.Conditions[overtime.VersionKey] = s.Version
+	s.Conditions[sharing.Key] = r.Value(sharing.Key) // it has a value even if the driver lacks the option
 	local := r.Value(history.MachineKey) == r.Value("controller")
 	if i := slices.IndexFunc(environments, func(e record.Environment) bool { return e.ID == r.Environment }); local && i >= 0 {
 		for key, value := range history.HostOf(environments[i]).Conditions() {

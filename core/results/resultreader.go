@@ -1,8 +1,10 @@
 package results
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"maps"
 	"slices"
 	"strconv"
 
@@ -10,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/implied"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/execution/design"
 )
@@ -106,6 +109,38 @@ func (r *resultReader) read(ctx context.Context, o *occasion) (all []*overtime.R
 		all = append(all, result)
 	}
 	return all, nil
+}
+
+// addImpliedOptions gives older results the defaults of the options that their drivers gained later.
+func (r *resultReader) addImpliedOptions(ctx context.Context, all []*overtime.Result) error {
+	subjects := map[int64][]overtime.Subject{}
+	for _, result := range all {
+		for _, c := range result.Cases {
+			for _, v := range c.Values {
+				subjects[v.RunID] = append(subjects[v.RunID], v.Subject)
+			}
+		}
+		for _, c := range result.Candidates {
+			subjects[c.RunID] = append(subjects[c.RunID], c.Subject)
+		}
+	}
+	delete(subjects, 0)
+	if len(subjects) == 0 {
+		return nil
+	}
+	runs, err := r.Compared(ctx, slices.Sorted(maps.Keys(subjects))...)
+	if err != nil {
+		return err
+	}
+	options, err := implied.Options(ctx, r, runs)
+	for id, defaults := range options {
+		for _, s := range subjects[id] {
+			for key, value := range defaults {
+				s.Conditions[key] = cmp.Or(s.Conditions[key], value) // see subjectOf for connections
+			}
+		}
+	}
+	return err
 }
 
 // hasUnevenRounds reports whether a result may be that of an experiment that was stopped between two runs.

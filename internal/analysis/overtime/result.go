@@ -96,6 +96,7 @@ type Subject struct {
 	Version string `json:"version,omitempty"` // without the store's name
 	// Conditions holds the version, the options, the labels and the machine, by selection key.
 	Conditions map[string]string `json:"-"`
+	RunID      int64             `json:"-"` // the source of the conditions, or 0
 }
 
 // Lead is the ratio of two sides, as the experiment's own answer gives it.

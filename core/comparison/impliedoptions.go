@@ -1,0 +1,34 @@
+package comparison
+
+import (
+	"context"
+
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/implied"
+)
+
+// readImpliedOptions takes the source of the runs, followed by that of a baseline archive if they include its runs.
+func (m *Measured) readImpliedOptions(ctx context.Context, from ...Source) (err error) {
+	m.impliedOptions, err = implied.Options(ctx, planSources(from), m.Runs)
+	return err
+}
+
+// planSources reads experiments from sources whose IDs are offset by multiples of apartBy.
+type planSources []Source
+
+// Experiments implements [implied.Source].
+func (s planSources) Experiments(ctx context.Context, ids ...int64) (all []record.Experiment, _ error) {
+	for _, id := range ids {
+		at := min(max(id/apartBy, 0), int64(len(s)-1))
+		source, ok := s[at].(implied.Source)
+		if !ok {
+			continue
+		}
+		found, err := source.Experiments(ctx, id-at*apartBy)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, found...)
+	}
+	return all, nil
+}
