@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
@@ -16,7 +17,7 @@ import (
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
-// oldAndNew prints one side in two experiments.
+// oldAndNew prints one side before and after a step.
 type oldAndNew struct {
 	*overtime.OldAndNew
 	of *overtime.Table
@@ -28,15 +29,22 @@ type span struct {
 	headings []string
 }
 
-// versions names the columns of the two experiments.
+// versions names the columns of the two levels.
 func (y oldAndNew) versions() (before, after string) {
 	const longest = 12
-	before = y.of.Rows[y.Before].Subject(y.Side).Version
-	after = y.of.Rows[y.After].Subject(y.Side).Version
+	before = y.versionOf(y.OldLevel)
+	after = y.versionOf(y.NewLevel)
 	if before == after || min(len(before), len(after)) == 0 || max(len(before), len(after)) > longest {
 		return "before", "after"
 	}
 	return before, after
+}
+
+// versionOf returns the side's version in a level, or "" if it had several.
+func (y oldAndNew) versionOf(level []int) string {
+	version := y.of.Rows[level[0]].Subject(y.Side).Version
+	differs := func(row int) bool { return y.of.Rows[row].Subject(y.Side).Version != version }
+	return phrase.If(!slices.ContainsFunc(level, differs), version)
 }
 
 func (y oldAndNew) spans() (spans []span) {
@@ -122,14 +130,30 @@ func (y oldAndNew) block() document.Block {
 	return document.Alternative{Text: text, Markdown: tablesDocument([]Named{y.named()})}
 }
 
+// sources names the results that the cells come from.
+func (y oldAndNew) sources() string {
+	if len(y.OldLevel) > 1 || len(y.NewLevel) > 1 {
+		return "Geometric means of " + y.nameLevel(y.OldLevel) + " and of " + y.nameLevel(y.NewLevel)
+	}
+	before, after := y.OldLevel[0], y.NewLevel[0]
+	first, second := y.of.Rows[before].Experiment, y.of.Rows[after].Experiment
+	if first == second {
+		return fmt.Sprintf("The results of %s and %s", y.of.Date(before), y.of.Date(after))
+	}
+	return fmt.Sprintf("Experiments %d (%s) and %d (%s)", first, y.of.Date(before), second, y.of.Date(after))
+}
+
+func (y oldAndNew) nameLevel(level []int) string {
+	first, last := level[0], level[len(level)-1]
+	all := last - first + 1
+	count := phrase.If(len(level) < all, format.Integer(len(level))+" of the ") + format.Count(all, "result")
+	return count + " (" + phrase.If(first < last, y.of.ShortDate(first)+" to ") + y.of.Date(last) + ")"
+}
+
 func (y oldAndNew) caption() string {
 	rows := []overtime.Row{y.of.Rows[y.Before], y.of.Rows[y.After]}
-	sources := fmt.Sprintf("Experiments %d (%s) and %d (%s)", rows[0].Experiment, y.of.Date(y.Before), rows[1].Experiment, y.of.Date(y.After))
-	if rows[0].Experiment == rows[1].Experiment {
-		sources = fmt.Sprintf("The results of %s and %s", y.of.Date(y.Before), y.of.Date(y.After))
-	}
 	parts := []string{
-		sources,
+		y.sources(),
 		phrase.If(y.Marked(), "* marks a change that exceeds the noise"+phrase.If(len(y.Controls) > 0, ", beside that of "+y.NameControls())),
 		phrase.If(len(y.Controls) == 0, "No other store is a control, so a change may be the machine's"),
 	}

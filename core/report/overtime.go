@@ -78,14 +78,17 @@ func openingTables(c *comparison.Comparison) []*overtime.Table {
 }
 
 // sincePrevious returns the sentence that ends the answer of a suite that has run before. Of several
-// workloads, it is about one whose newest result moved, if there is one.
+// workloads, it is about the worst change of a newest result, if there is one.
 func sincePrevious(c *comparison.Comparison) document.Block {
 	if c == nil || len(overtime.TablesOf(c.OverTime)) == 0 || !overtime.IsOfSuite(c.OverTime) {
 		return nil
 	}
 	tables := overtime.TablesOf(c.OverTime)
-	i := slices.IndexFunc(tables, func(t *overtime.Table) bool { return t.Marked() && t.Comparisons[0].After == len(t.Rows)-1 })
-	t := tables[max(i, 0)]
+	moved := slices.DeleteFunc(slices.Clone(tables), func(t *overtime.Table) bool { return !t.Marked() || t.Comparisons[0].After < len(t.Rows)-1 })
+	t := tables[0]
+	if len(moved) > 0 {
+		t = slices.MinFunc(moved, func(a, b *overtime.Table) int { return overtime.WorstFirst(a.Comparisons[0], b.Comparisons[0]) })
+	}
 	return document.Paragraph(phrase.If(len(tables) > 1, t.Workload+": ") + t.SincePrevious)
 }
 

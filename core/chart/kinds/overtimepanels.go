@@ -57,7 +57,7 @@ func (v *tableView) followHeadline() {
 	if !v.Marked() {
 		return
 	}
-	line, metric := v.Comparisons[0].Largest()
+	line, metric := v.Comparisons[0].Main()
 	shown := *v.Table
 	shown.Setup = line.Setup
 	if !slices.ContainsFunc(shown.Operations, line.Is) {

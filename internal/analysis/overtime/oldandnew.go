@@ -2,21 +2,23 @@ package overtime
 
 import (
 	"cmp"
-	"math"
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
-// OldAndNew compares one side in two experiments. It is the table that says what changed.
+// OldAndNew compares one side before and after a step. It is the table that says what changed.
 type OldAndNew struct {
 	Side string `json:"side"`
 	// Controls are the sides whose change shows what the machine and chance did.
 	Controls []string `json:"controls,omitempty"`
 	Before   int      `json:"before_index"` // of an experiment
 	After    int      `json:"after_index"`
-	Changed  []Change `json:"changed,omitempty"` // what was recorded between the two
+	// OldLevel and NewLevel hold the indexes of the experiments whose geometric means are in the cells.
+	OldLevel []int    `json:"before_indexes"`
+	NewLevel []int    `json:"after_indexes"`
+	Changed  []Change `json:"changed,omitempty"` // what was recorded between Before and After
 	Sentence string   `json:"sentence"`
 	Lines    []Line   `json:"rows"`
 
@@ -28,6 +30,8 @@ type Line struct {
 	Setup
 	Operation
 	Cells []Cell `json:"cells"`
+
+	index int // of the case
 }
 
 // Cell holds one metric before and after. A value is nil if it is unknown, and changes are fractions.
@@ -37,43 +41,29 @@ type Cell struct {
 	After   *float64 `json:"after"`
 	Change  *float64 `json:"change"`
 	Control *float64 `json:"control"` // the geometric mean of the controls' changes
-	Marked  bool     `json:"marked"`  // the change exceeds the noise, beside that of each control
+	Marked  bool     `json:"marked"`  // the side itself moved, and differs from each control by more than the noise
+
+	differs    bool // the ratio to each control moved, which may be the controls' doing
+	movedAlone bool // the side's own change exceeds the noise, including that of the machine
+	loss       bool // the change is for the worse
 }
 
-// Largest returns the line and the metric of the largest marked change, or a nil line.
-func (o *OldAndNew) Largest() (line *Line, metric int) {
-	largest := -1.0
-	for i := range o.Lines {
-		for m, cell := range o.Lines[i].Cells {
-			if cell.Marked && cell.size() > largest {
-				largest = cell.size()
-				line = &o.Lines[i]
-				metric = m
+// cells returns the cells that meet a condition.
+func (o *OldAndNew) cells(meets func(Cell) bool) (found []Cell) {
+	for _, line := range o.Lines {
+		for _, cell := range line.Cells {
+			if meets(cell) {
+				found = append(found, cell)
 			}
 		}
 	}
-	return line, metric
+	return found
 }
 
-// size makes a halving as large as a doubling.
-func (c Cell) size() float64 { return math.Abs(math.Log1p(*c.Change)) }
+func (o *OldAndNew) differs() bool { return o.cells(func(c Cell) bool { return c.differs }) != nil }
 
-// Marked reports whether any change exceeds the noise.
-func (o *OldAndNew) Marked() bool {
-	line, _ := o.Largest()
-	return line != nil
-}
-
-func (o *OldAndNew) largestSize() float64 {
-	line, m := o.Largest()
-	if line == nil {
-		return 0
-	}
-	return line.Cells[m].size()
-}
-
-// findComparisons goes through the experiments in order, and compares each with those since the last marked change.
-// Without any such change, it compares the last two.
+// findComparisons goes through the experiments in order, and compares each with those since the last step.
+// Without any marked change, it compares the last two.
 func (t *Table) findComparisons() {
 	t.observed = map[contrast]observations{}
 	t.cases = t.allCases()
@@ -83,6 +73,7 @@ func (t *Table) findComparisons() {
 		t.Metrics = append(t.Metrics, p99)
 	}
 	var level []int
+	var periods []period
 	var unmarked *OldAndNew
 	for i, row := range t.Rows {
 		if row.Invalid != "" || row.isEmpty() {
@@ -92,18 +83,22 @@ func (t *Table) findComparisons() {
 			level = []int{i}
 			continue
 		}
-		marked, latest := t.compareWithLevel(level, i)
-		t.Comparisons = append(marked, t.Comparisons...)
+		differing, latest := t.compareWithLevel(level, i)
 		if latest != nil && (unmarked == nil || latest.tested || !unmarked.tested) {
 			unmarked = latest
 		}
 		if latest != nil && latest.tested {
 			t.lastTested = i
 		}
-		if marked != nil || t.changesMachine(level[0], i) {
+		if differing != nil || t.changesMachine(level[0], i) {
+			periods = append(periods, period{level, differing})
 			level = nil
 		}
 		level = append(level, i)
+	}
+	periods = append(periods, period{rows: level})
+	for i, next := range periods[1:] {
+		t.Comparisons = append(t.markStep(periods[i], next), t.Comparisons...)
 	}
 	if t.Comparisons == nil && unmarked != nil {
 		t.Comparisons = []*OldAndNew{unmarked}
@@ -131,29 +126,22 @@ func (t *Table) compareCases(a, b Case) int {
 	)
 }
 
-// compareWithLevel returns the comparisons of a row that have a mark, the largest first, and another one to show
-// if there is none. A side that was changed takes precedence over its controls, which mirror its marks.
-func (t *Table) compareWithLevel(level []int, after int) (marked []*OldAndNew, latest *OldAndNew) {
+// compareWithLevel returns the comparisons in which a row differs from a level, and one to show if nothing
+// gets a mark.
+func (t *Table) compareWithLevel(level []int, after int) (differing []*OldAndNew, latest *OldAndNew) {
 	for _, side := range t.Sides {
 		o := t.compareSide(side, level, after)
 		if o == nil {
 			continue
 		}
-		if o.Marked() {
-			marked = append(marked, o)
+		if o.differs() {
+			differing = append(differing, o)
 		}
 		if latest == nil || o.tested && !latest.tested || o.tested == latest.tested && o.wasChanged() && !latest.wasChanged() {
 			latest = o
 		}
 	}
-	if slices.ContainsFunc(marked, (*OldAndNew).wasChanged) {
-		marked = slices.DeleteFunc(marked, func(o *OldAndNew) bool { return !o.wasChanged() })
-	}
-	slices.SortStableFunc(marked, func(a, b *OldAndNew) int { return cmp.Compare(b.largestSize(), a.largestSize()) })
-	if len(marked) == 2 && slices.Equal(marked[0].Controls, []string{marked[1].Side}) {
-		marked = marked[:1]
-	}
-	return marked, latest
+	return differing, latest
 }
 
 func (o *OldAndNew) wasChanged() bool { return changesSide(o.Changed, o.Side) }
@@ -164,7 +152,7 @@ func changesSide(changes []Change, side string) bool {
 }
 
 // compareSide compares a row with the newest one of a level from which it differs, or else with the newest that
-// can be tested. A mark needs a difference from the whole level too. The result is nil if no row has the side.
+// can be tested. It must differ from the whole level too. The result is nil if no row has the side.
 func (t *Table) compareSide(side string, level []int, after int) (shown *OldAndNew) {
 	var fromLevel *OldAndNew
 	for _, before := range slices.Backward(level) {
@@ -175,42 +163,62 @@ func (t *Table) compareSide(side string, level []int, after int) (shown *OldAndN
 		if fromLevel == nil {
 			fromLevel = t.compare(side, level[:slices.Index(level, before)+1], after)
 		}
-		o.keepMarksOf(fromLevel)
-		if o.Marked() {
+		o.keepDifferencesOf(fromLevel)
+		if o.differs() {
 			return o
 		}
 		if shown == nil || o.tested && !shown.tested {
 			shown = o
 		}
-		if o.tested && !fromLevel.Marked() {
+		if o.tested && !fromLevel.differs() {
 			break
 		}
 	}
 	return shown
 }
 
-func (o *OldAndNew) keepMarksOf(other *OldAndNew) {
+func (o *OldAndNew) keepDifferencesOf(other *OldAndNew) {
 	for _, line := range o.Lines {
 		i := slices.IndexFunc(other.Lines, func(l Line) bool { return l.Setup == line.Setup && l.Is(line.Operation) })
 		for m := range line.Cells {
-			line.Cells[m].Marked = line.Cells[m].Marked && i >= 0 && other.Lines[i].Cells[m].Marked
+			line.Cells[m].differs = line.Cells[m].differs && i >= 0 && other.Lines[i].Cells[m].differs
 		}
 	}
 }
 
-// compare returns the cells of the last of some rows and of a later one. Their marks concern all those rows.
+// compare tests a side against the unchanged sides. If there is none, a side that was changed is tested by itself,
+// because two upgrades can do the same harm. The ratio to a changed side can only reveal a further difference.
 func (t *Table) compare(side string, before []int, after int) *OldAndNew {
-	o := &OldAndNew{Side: side, Before: before[len(before)-1], After: after}
+	last := before[len(before)-1]
+	changes := t.changedIn(last, after)
+	others := slices.DeleteFunc(slices.Clone(t.Sides), func(other string) bool {
+		return other == side || t.Rows[last].Subject(other).Side == "" || t.Rows[after].Subject(other).Side == ""
+	})
+	unchanged := slices.DeleteFunc(slices.Clone(others), func(other string) bool { return changesSide(changes, other) })
+	o := t.compareAgainst(side, unchanged, before, after)
+	if len(unchanged) > 0 || len(others) == 0 || o.wasChanged() && o.differs() {
+		return o
+	}
+	relative := t.compareAgainst(side, others, before, after)
+	if o.wasChanged() && !relative.differs() {
+		return o
+	}
+	return relative
+}
+
+// compareAgainst returns the unmarked cells of the last of some rows and of a later one. Its tests concern all those rows.
+func (t *Table) compareAgainst(side string, controls []string, before []int, after int) *OldAndNew {
+	o := &OldAndNew{Side: side, Controls: controls, Before: before[len(before)-1], After: after}
+	o.OldLevel, o.NewLevel = []int{o.Before}, []int{after}
 	o.Changed = t.changedIn(o.Before, after)
-	o.Controls = t.controlsOf(o)
-	marks := map[contrast][]bool{}
-	isMarked := func(c contrast, k int) bool {
-		if marks[c] == nil {
+	exceeding := map[contrast][]bool{}
+	exceeds := func(c contrast, k int) bool {
+		if exceeding[c] == nil {
 			found, tested := t.exceeding(c, before, after)
-			marks[c] = found
+			exceeding[c] = found
 			o.tested = o.tested || tested
 		}
-		return marks[c][k]
+		return exceeding[c][k]
 	}
 	for k, place := range t.cases {
 		old := t.Rows[o.Before].Case(place.Setup, place.Operation)
@@ -218,55 +226,16 @@ func (t *Table) compare(side string, before []int, after int) *OldAndNew {
 		if old.Value(side).N == 0 || now.Value(side).N == 0 {
 			continue
 		}
-		line := Line{Setup: place.Setup, Operation: place.Operation}
+		line := Line{Setup: place.Setup, Operation: place.Operation, index: k}
 		for m := range t.Metrics {
-			cell, controls := t.cellOf(o, old, now, m)
-			unmarked := func(control string) bool { return !isMarked(contrast{side, control, m}, k) }
-			cell.Marked = cell.Change != nil && !slices.ContainsFunc(controls, unmarked)
+			cell, known := t.cellOf(o, line, m)
+			agrees := func(control string) bool { return !exceeds(contrast{side, control, m}, k) }
+			cell.differs = cell.Change != nil && !slices.ContainsFunc(known, agrees)
 			line.Cells = append(line.Cells, cell)
 		}
 		o.Lines = append(o.Lines, line)
 	}
 	return o
-}
-
-// cellOf returns a cell without its mark, and the controls that have its metric, or else the empty one.
-func (t *Table) cellOf(o *OldAndNew, old, now Case, metric int) (cell Cell, controls []string) {
-	shiftOf := func(side string) (shift float64, known bool) {
-		before := old.series(side, metric)
-		after := now.series(side, metric)
-		return math.Log(after.Estimate.Value / before.Estimate.Value), before.usable() && after.usable()
-	}
-	cell = Cell{Metric: t.Metrics[metric].Name, Before: old.series(o.Side, metric).value(), After: now.series(o.Side, metric).value()}
-	own, known := shiftOf(o.Side)
-	if known {
-		cell.Change = new(math.Expm1(own))
-	}
-	sum := 0.0
-	for _, control := range o.Controls {
-		shift, known := shiftOf(control)
-		if known {
-			sum += shift
-			controls = append(controls, control)
-		}
-	}
-	if controls == nil {
-		return cell, []string{""}
-	}
-	cell.Control = new(math.Expm1(sum / float64(len(controls))))
-	return cell, controls
-}
-
-// controlsOf returns the other sides of both experiments. A side that was changed gets only the unchanged ones, if any.
-func (t *Table) controlsOf(o *OldAndNew) []string {
-	others := slices.DeleteFunc(slices.Clone(t.Sides), func(side string) bool {
-		return side == o.Side || t.Rows[o.Before].Subject(side).Side == "" || t.Rows[o.After].Subject(side).Side == ""
-	})
-	unchanged := slices.DeleteFunc(slices.Clone(others), func(side string) bool { return changesSide(o.Changed, side) })
-	if o.wasChanged() && len(unchanged) > 0 {
-		return unchanged
-	}
-	return others
 }
 
 func (t *Table) changesMachine(before, after int) bool {

@@ -1,7 +1,6 @@
 package overtime_test
 
 import (
-	"encoding/json"
 	"fmt"
 	"math"
 	"math/rand/v2"
@@ -49,7 +48,12 @@ func TestWhatChanged(t *testing.T) {
 		"an upgrade to no effect":  {[]week{usual, {version: "1.1", alpha: 1, machine: 1}}, nil, "although alpha went"},
 		"a slower machine":         {[]week{usual, slow}, nil, "No change"},
 		"a slower disk":            {[]week{usual, {version: "1.0", alpha: 1, machine: 1, slowDisk: true}}, nil, "No change"},
-		"both at once":             {[]week{usual, both}, []int64{2}, "fell by 9 % on 3 nodes with 1 thread, against −30 % for beta"},
+		"both at once":             {[]week{usual, both}, []int64{2}, "beta's writes fell by 30 % on 3 nodes with 1 thread, against −9 % for alpha"},
+		"a slow week before":       {[]week{usual, usual, slow, upgraded}, []int64{4}, "rose by 30 %"},
+		"a slow first week":        {[]week{usual, both, upgraded, upgraded}, []int64{2}, "rose by 30 %"},
+		"a slow week after":        {[]week{usual, upgraded, both}, []int64{2}, "rose by 30 %"},
+		"slow ever after":          {slices.Concat(times(3, usual), times(2, upgraded), times(7, both)), []int64{4}, "rose by 30 %"},
+		"one run after":            {[]week{usual, upgraded, rough}, []int64{2}, "rose by 30 %"},
 		"a rollback":               {slices.Concat(times(4, usual), times(2, upgraded), times(4, usual)), []int64{5, 7}, "from 1.1 to 1.0"},
 		"three upgrades in six":    {[]week{usual, upgraded, upgraded, worse, upgraded, upgraded}, []int64{2, 4, 5}, ""},
 		"two versions in turn":     {slices.Repeat([]week{usual, reversed}, 3), []int64{2, 3, 4, 5, 6}, ""},
@@ -168,7 +172,7 @@ func TestLawTwoExperimentsRevealAChange(t *testing.T) {
 			found := 0.0
 			for range histories {
 				o := overtime.Tables(append(s.unchanged(random, 1), s.execution(random, 2, c.speed, c.p99)))[0].Comparisons[0]
-				line, m := o.Largest()
+				line, m := o.Main()
 				if line != nil && o.Side == "alpha" && (m == 1) == (c.p99 > 1) {
 					found++
 				}
@@ -181,7 +185,7 @@ func TestLawTwoExperimentsRevealAChange(t *testing.T) {
 	}
 }
 
-func TestLawLaterResultsLeaveAChangeAsItIs(t *testing.T) {
+func TestLawLaterResultsWithdrawNoChange(t *testing.T) {
 	testenv.Slow(t)
 	random := rand.New(rand.NewPCG(96, 3))
 	number := regexp.MustCompile(`\d+ %`)
@@ -189,18 +193,20 @@ func TestLawLaterResultsLeaveAChangeAsItIs(t *testing.T) {
 		s := shape{noise{0.02, 0.02, 0.03}, 1 + random.IntN(3), 1 + random.IntN(3), []int{1, 3, 5}[random.IntN(3)]}
 		results := s.unchanged(random, 1+random.IntN(10))
 		speed, p99 := 0.5+random.Float64(), 0.5+2*random.Float64()
+		planted := len(results)
 		var earlier []string
 		for range 10 {
 			results = append(results, s.execution(random, len(results)+1, speed, p99))
 			table := overtime.Tables(results)[0]
 			var marked []string
 			for _, o := range table.Comparisons {
-				line, m := o.Largest()
+				line, m := o.Main()
 				if line == nil {
 					continue
 				}
-				text, _ := json.Marshal(o.Lines)
-				marked = append(marked, string(text))
+				if o.Before < planted && planted <= o.After { // later results may refute a false mark
+					marked = append(marked, fmt.Sprint(o.Side, o.Before, o.After))
+				}
 				cells := []string{overtime.FormatChange(line.Cells[m].Change), overtime.FormatChange(line.Cells[m].Control)}
 				for i, stated := range number.FindAllString(o.Sentence, -1) {
 					if strings.TrimLeft(cells[i], "+−") != stated {
@@ -209,7 +215,7 @@ func TestLawLaterResultsLeaveAChangeAsItIs(t *testing.T) {
 				}
 			}
 			if slices.ContainsFunc(earlier, func(text string) bool { return !slices.Contains(marked, text) }) {
-				t.Fatalf("%+v: result %d withdraws a change: %q", s, len(results), table.Sentences)
+				t.Fatalf("%+v: result %d withdraws one of %q: %q", s, len(results), earlier, marked)
 			}
 			earlier = marked
 		}

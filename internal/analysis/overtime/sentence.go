@@ -20,7 +20,7 @@ func (t *Table) describe() {
 	for _, o := range t.Comparisons {
 		o.Sentence = t.Headline + "."
 		if o.Marked() {
-			o.Sentence = t.stateLargest(o) + "."
+			o.Sentence = t.stateMain(o) + "."
 		} else if o.tested {
 			o.Sentence = t.stateNoMark(o) + "."
 		}
@@ -37,8 +37,8 @@ func (t *Table) describe() {
 	t.addNotes()
 }
 
-func (t *Table) stateLargest(o *OldAndNew) string {
-	line, m := o.Largest()
+func (t *Table) stateMain(o *OldAndNew) string {
+	line, m := o.Main()
 	cell := line.Cells[m]
 	when := "On " + t.Date(o.After)
 	if o.After > o.Before+1 {

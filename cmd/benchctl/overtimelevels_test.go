@@ -1,0 +1,14 @@
+package main
+
+import (
+	"testing"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+)
+
+func TestTheTableAndTheListGiveAChangeOneSize(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	out := string(archiveOutput(t, unpackArchive(t, "nights.db.gz"), "history"))
+	expectMentions(t, out, "set rose by 43 %", "+43 % *", "p99 of set rose 43 %", "12 results (1 Mar to 12 Mar 2026)")
+}

@@ -1,0 +1,170 @@
+package overtime
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/values/metric"
+)
+
+// A test shows only that the ratio of two sides moved. This file decides which side gets the mark, and which
+// mark comes first.
+
+// leastChange is the fraction by which a marked cell has moved, both by itself and relative to its controls.
+const leastChange = 0.05
+
+// period is the rows between two steps or changes of machine.
+type period struct {
+	rows []int
+	step []*OldAndNew // the comparisons in which the next row differs from these
+}
+
+// until returns the rows up to and including one.
+func (p period) until(row int) []int { return p.rows[:slices.Index(p.rows, row)+1] }
+
+// settled omits the last rows if the next step may have happened before them.
+func (p period) settled() []int {
+	if p.step == nil {
+		return p.rows
+	}
+	return p.until(slices.MaxFunc(p.step, func(a, b *OldAndNew) int { return a.Before - b.Before }).Before)
+}
+
+// markStep returns the comparisons of the sides that moved between two periods, the worst first.
+func (t *Table) markStep(before, after period) []*OldAndNew {
+	var marked, steady []*OldAndNew
+	for _, o := range before.step {
+		t.markLevels(o, before.until(o.Before), after.settled())
+		if o.Marked() {
+			marked = append(marked, o)
+		} else {
+			steady = append(steady, o)
+		}
+	}
+	// Sides that moved together hide each other's change, so they are compared with a side that stayed.
+	for _, stayed := range steady {
+		level := before.until(stayed.Before)
+		for _, side := range t.Sides {
+			if side == stayed.Side || hasSide(marked, side) || stayed.wasChanged() && changesSide(stayed.Changed, side) {
+				continue
+			}
+			o := t.compareAgainst(side, []string{stayed.Side}, level, stayed.After)
+			o.keepDifferencesOf(stayed)
+			t.markLevels(o, level, after.settled())
+			if o.Marked() {
+				marked = append(marked, o)
+			}
+		}
+	}
+	marked = withoutMirrors(marked)
+	slices.SortStableFunc(marked, WorstFirst)
+	return marked
+}
+
+func hasSide(all []*OldAndNew, side string) bool {
+	return slices.ContainsFunc(all, func(o *OldAndNew) bool { return o.Side == side })
+}
+
+// markLevels replaces the cells of two single rows with those of their levels, and marks them.
+func (t *Table) markLevels(o *OldAndNew, before, after []int) {
+	o.OldLevel, o.NewLevel = t.chooseLevels(o, before, after)
+	for m, measure := range t.Metrics {
+		movedAlone, _ := t.exceeding(contrast{side: o.Side, metric: m}, o.OldLevel, o.NewLevel[0])
+		for _, line := range o.Lines {
+			cell, _ := t.cellOf(o, line, m)
+			if line.Cells[m].differs && cell.Change != nil {
+				cell.differs = true
+				cell.movedAlone = movedAlone[line.index] && cell.size() > t.machineNoise(o, line, m)
+				cell.loss = (*cell.Change > 0) == (measure.Better == metric.Lower)
+				lostControls := len(o.Controls) == 0 && len(t.Sides) > 1
+				cell.Marked = cell.moved(o.wasChanged()) && (!lostControls || cell.size() > t.machineNoise(o, line, m))
+			}
+			line.Cells[m] = cell
+		}
+	}
+}
+
+// machineNoise returns the largest difference between a side's two levels that the scatter of its own results
+// around the step explains, as a logarithm. It is 0 if these are too few.
+func (t *Table) machineNoise(o *OldAndNew, line Line, metric int) float64 {
+	const later = 10   // results
+	const farthest = 4 // standard errors
+	variance := t.scatter(contrast{side: o.Side, metric: metric}, []int{line.index}, o.After+later, false)
+	return farthest * math.Sqrt(variance/float64(len(o.OldLevel))+variance/float64(len(o.NewLevel)))
+}
+
+// moved reports whether a difference from the controls is the side's own: it moved further than they did, or it
+// was changed and clearly moved in the other direction.
+func (c Cell) moved(wasChanged bool) bool {
+	control := 0.0
+	if c.Control != nil {
+		control = math.Log1p(*c.Control)
+	}
+	beyond := c.size() - control*math.Copysign(1, *c.Change)
+	if math.Abs(*c.Change) < leastChange || beyond < math.Log1p(leastChange) {
+		return false
+	}
+	return c.size() >= math.Abs(control) || wasChanged && c.movedAlone
+}
+
+// size makes a halving as large as a doubling.
+func (c Cell) size() float64 { return math.Abs(math.Log1p(*c.Change)) }
+
+// withoutMirrors omits a side whose marks may only reflect a control's change. When one side moves, noise
+// makes the other seem to have moved further in a few cells.
+func withoutMirrors(marked []*OldAndNew) (kept []*OldAndNew) {
+	count := func(o *OldAndNew) int { return len(o.cells(func(c Cell) bool { return c.Marked })) }
+	slices.SortStableFunc(marked, func(a, b *OldAndNew) int {
+		return cmp.Or(trueFirst(a.wasChanged(), b.wasChanged()), count(b)-count(a))
+	})
+	for _, o := range marked {
+		independent := len(o.Controls) == 0 || slices.ContainsFunc(o.Controls, func(side string) bool { return !hasSide(kept, side) })
+		if independent || o.cells(func(c Cell) bool { return c.Marked && c.movedAlone }) != nil {
+			kept = append(kept, o)
+		}
+	}
+	return kept
+}
+
+// Marked reports whether any change exceeds the noise.
+func (o *OldAndNew) Marked() bool {
+	line, _ := o.Main()
+	return line != nil
+}
+
+// Main returns the line and the metric of the largest marked loss, or else of the largest marked gain, or a nil line.
+func (o *OldAndNew) Main() (line *Line, metric int) {
+	for i := range o.Lines {
+		for m, cell := range o.Lines[i].Cells {
+			if cell.Marked && (line == nil || compareMarks(cell, line.Cells[metric]) < 0) {
+				line = &o.Lines[i]
+				metric = m
+			}
+		}
+	}
+	return line, metric
+}
+
+// WorstFirst orders marked comparisons by their main changes.
+func WorstFirst(a, b *OldAndNew) int {
+	mainOf := func(o *OldAndNew) Cell {
+		line, m := o.Main()
+		return line.Cells[m]
+	}
+	return compareMarks(mainOf(a), mainOf(b))
+}
+
+func compareMarks(a, b Cell) int {
+	return cmp.Or(trueFirst(a.loss, b.loss), cmp.Compare(b.size(), a.size()))
+}
+
+func trueFirst(a, b bool) int {
+	switch {
+	case a == b:
+		return 0
+	case a:
+		return -1
+	}
+	return 1
+}
