@@ -28,6 +28,7 @@ func TestExperimentsThatDifferAreAllJudged(t *testing.T) {
 
 	s.importCSV(t, "store,nodes,threads,workload,op,throughput\nredis,1,1,other,set,5\n")
 	s.expectExit(t, gate+"NOT workload:other", exitDone)
-	obstacles := s.failingGate(t, gate, exitFailed).Verdict.Obstacles
+	s.expectExit(t, gate, exitDone)
+	obstacles := s.failingGate(t, gate+"--fail-on-inconclusive ", exitThreshold).Verdict.Obstacles
 	expectMentions(t, strings.Join(obstacles, "\n"), "other", "experiment 4")
 }

@@ -32,7 +32,7 @@ var keyColumns = withRunKeys(withDimensions(map[string]string{
 	"promised":   "coalesce(nullif(r.guarantees ->> '$.reads', ''), r.setup ->> '$.reads')",
 	"machine":    controllerNumber, // see withTestbeds
 	"controller": controllerNumber,
-	"filesystem": "case when r.fsync_ns > 0 then (select e.filesystem from environments e where e.id = r.environment) end",
+	"filesystem": "case when r.fsync_ns > 0 or r.origin is not null then (select nullif(e.filesystem, '') from environments e where e.id = r.environment) end",
 	"phase":      "s.phase",
 	"op":         "s.op",
 	"group":      "g.client_group",

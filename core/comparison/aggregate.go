@@ -103,7 +103,7 @@ func Of(m Measured) (*Comparison, error) {
 		if coverage, ok := m.Sampled[r.ID]; ok {
 			run.noteSample(coverage)
 		}
-		if r.Fsync > 0 {
+		if r.Fsync > 0 || r.Origin != nil { // an import can name a filesystem without its fsync time
 			run.filesystem = m.Environments[r.Environment].Filesystem
 		}
 		configured.assign(run)

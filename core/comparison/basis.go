@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 	"sync"
+	"time"
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
@@ -185,9 +186,18 @@ func (l *Workload) describeExperiments(side func(run int64) int) *survey {
 	setupOf := func(r *Run) *surveyedSetup { return found.setups[groupOf[r.configured()]] }
 	if side != nil {
 		setups = basis.Setups{Keys: append(setups.Keys, basis.SideKey)}
-		known := map[[2]int]*surveyedSetup{}
+		known := map[[3]int]*surveyedSetup{}
+		repeated := map[int]time.Time{} // the newest run of each group that its plan repeats
+		for _, r := range l.Runs {
+			if group := groupOf[r.configured()]; !r.once && r.StartedAt.After(repeated[group]) {
+				repeated[group] = r.StartedAt
+			}
+		}
 		setupOf = func(r *Run) *surveyedSetup {
-			id := [2]int{groupOf[r.configured()], side(r.ID)}
+			id := [3]int{groupOf[r.configured()], side(r.ID)}
+			if r.once && r.StartedAt.After(repeated[id[0]]) {
+				id[2] = 1 // a gate excuses this run, so it must not supersede a result that can be judged
+			}
 			if known[id] == nil {
 				known[id] = &surveyedSetup{number: len(known), indexes: map[surveyedPart]int{}}
 				setups.Values = append(setups.Values, append(slices.Clone(groups[id[0]].Values), strconv.Itoa(id[1])))

@@ -20,3 +20,13 @@ func (m *Measured) Shorten(run int64, to time.Duration, once bool) {
 	}
 	m.designs[run] = d
 }
+
+// Skip marks the runs of a workload as those of a plan that skips it on a store.
+func (m *Measured) Skip(workload, store string) {
+	m.designs = map[int64]runDesign{}
+	for _, r := range m.Runs {
+		if r.Workload == workload {
+			m.designs[r.ID] = runDesign{skippedOn: []string{store}}
+		}
+	}
+}

@@ -34,6 +34,8 @@ type runDesign struct {
 	// measureFor and once are those of the planned run.
 	measureFor time.Duration
 	once       bool
+	// skippedOn lists the stores on which the plan skips the run's workload, because they cannot run it.
+	skippedOn []string
 	// unreached is the planned repeats of the unfinished extension that added the run, or 0.
 	unreached int
 	// replaced means that a later attempt at the same planned run is selected too.
@@ -194,6 +196,11 @@ func (d designReader) read(archived record.Design) error {
 			of.budget = plan.Budget
 			of.measureFor = plan.Runs[r.Position].MeasureFor
 			of.once = plan.Runs[r.Position].Once
+		}
+		for _, skip := range plan.Skipped {
+			if skip.Workload == plan.Runs[r.Position].Workload {
+				of.skippedOn = append(of.skippedOn, skip.Store)
+			}
 		}
 		of.cancelled = r.Position >= plan.Len() && !design.HasResult(r.State)
 		d.into[r.ID] = of

@@ -191,7 +191,7 @@ func (v *FinalVerdict) conclude(t gate.Tally, found finding.Verdict) {
 	names := map[gate.Selected][]string{}
 	var causes []gate.Selected
 	for _, s := range t.Unaccounted() {
-		cause := gate.Selected{Obstacle: s.Obstacle, Young: s.Young}
+		cause := gate.Selected{Obstacle: s.Obstacle, Excused: s.Excused}
 		if names[cause] == nil {
 			causes = append(causes, cause)
 		}
@@ -200,15 +200,15 @@ func (v *FinalVerdict) conclude(t gate.Tally, found finding.Verdict) {
 	for _, cause := range causes {
 		own := slices.Compact(slices.Sorted(slices.Values(names[cause])))
 		text := fmt.Sprintf("not judged: %s: %s", cause.Reason, joinFew(own, "; "))
-		if cause.Young && !t.FailOnInconclusive {
+		if cause.Excused && !t.FailOnInconclusive {
 			v.Notes = append(v.Notes, text)
 		} else {
 			v.Obstacles = append(v.Obstacles, text)
+			v.noteRemedies(cause.Remedy)
 		}
-		if cause.Young {
-			found.Young += len(own)
+		if cause.Excused {
+			found.Excused += len(own)
 		}
-		v.noteRemedies(cause.Remedy)
 	}
 	found.Status, found.FarBeyond = t.Status(), v.FarBeyond
 	v.Status, v.Headline = statuses[found.Status], found.Headline()

@@ -30,7 +30,13 @@ type Gate struct {
 	rejected  []*Run          // see Comparison.restoreSeverities
 	undecided map[string]bool // by workload
 	remedies  []string        // for the results that were not judged
+
+	uncompared []gate.Selected // the cells and gaps that have nothing to be compared with
+	shortfall
 }
+
+// shortfall lets package results advise a command: see [gate.RepeatsNeeded].
+type shortfall = gate.Shortfall
 
 // GateResult is one difference that a threshold applies to.
 type GateResult struct {
@@ -138,6 +144,7 @@ func (k Criteria) Gate(all []*Differences) *Gate {
 	for _, t := range g.tests {
 		checked := Checked{Threshold: t.threshold}
 		var unjudged []string
+		var uncompared []gate.Selected
 		for _, c := range t.cells {
 			cell, difference := *c.Cell, *c.Difference
 			cell.Difference, c.Cell = &difference, &cell
@@ -150,9 +157,14 @@ func (k Criteria) Gate(all []*Differences) *Gate {
 			if e.Position == gate.Across && !c.AtCeiling {
 				g.undecided[c.Of.Ref] = true
 			}
-			switch d := gate.Judge(e); d.Status {
-			case gate.Skipped:
-			case gate.NotJudged:
+			switch d := gate.Judge(e); {
+			case d.Status == gate.Skipped:
+			case d.Rule == gate.TooFewRepeats && c.plannedOnce():
+				uncompared = append(uncompared, c.uncompared(c.Table.Metric, measuredOnce))
+			case d.Status == gate.NotJudged:
+				if d.Rule == gate.TooFewRepeats {
+					g.noteShortfall(c)
+				}
 				unjudged = append(unjudged, t.prefix(c.Of)+c.where()+": "+d.Reason)
 				g.remedies = append(g.remedies, d.Remedy)
 				g.Unaccepted = append(g.Unaccepted, e.Unlike...)
@@ -166,16 +178,39 @@ func (k Criteria) Gate(all []*Differences) *Gate {
 				checked.add(result)
 			}
 		}
-		g.addChecked(t, checked, unjudged)
+		g.addChecked(t, checked, unjudged, uncompared)
 	}
 	g.Accepted = slices.Compact(slices.Sorted(slices.Values(g.Accepted)))
 	g.Unaccepted = slices.Compact(slices.Sorted(slices.Values(g.Unaccepted)))
 	return g
 }
 
+// noteShortfall records the newest experiment of each side of a cell that has too few repeats. It skips
+// those that no command can repeat.
+func (g *Gate) noteShortfall(c Compared) {
+	for _, runs := range [][]*Run{c.runsOf(0), c.runsOf(c.Side)} {
+		if len(runs) == 0 || len(runs) >= c.Difference.Needed || c.merged {
+			continue
+		}
+		newest := slices.MaxFunc(runs, func(a, b *Run) int { return a.StartedAt.Compare(b.StartedAt) })
+		if newest.Origin == nil && newest.Experiment < apartBy {
+			gate.NeedRepeats(&g.shortfall, newest.Experiment, c.Difference.Needed)
+		}
+	}
+}
+
 // addChecked adds a threshold whose cells are judged, with the results that have no cell.
-func (g *Gate) addChecked(t thresholdTest, checked Checked, unjudged []string) {
-	missing := t.gaps()
+func (g *Gate) addChecked(t thresholdTest, checked Checked, unjudged []string, uncompared []gate.Selected) {
+	missing, expected := t.gaps()
+	uncompared = append(uncompared, expected...)
+	if len(missing)+len(unjudged)+checked.Judged > 0 {
+		g.uncompared = append(g.uncompared, uncompared...)
+	} else { // nothing excuses a threshold that judged no result
+		for _, s := range uncompared {
+			unjudged = append(unjudged, s.Name+": "+s.Reason)
+			g.remedies = append(g.remedies, s.Remedy)
+		}
+	}
 	if len(missing)+len(unjudged)+checked.Judged == 0 {
 		missing = []string{"no comparison has this metric on both sides"}
 	}
@@ -272,19 +307,30 @@ func (t thresholdTest) prefix(d *Differences) string {
 	return ""
 }
 
-// gaps describes the results that the threshold names, but that could not be compared.
-func (t thresholdTest) gaps() (gaps []string) {
+// gaps describes the results that the threshold names, but that could not be compared. It returns
+// separately those that a healthy job lacks too.
+func (t thresholdTest) gaps() (gaps []string, expected []gate.Selected) {
 	for _, compared := range t.of {
 		for _, d := range append([]*Differences{compared}, compared.absent...) {
 			if !t.covers(d) {
 				continue
 			}
-			for _, gap := range t.threshold.gaps(d) {
+			for i, gap := range d.Gaps {
+				if gap.Metric != t.threshold.metric || !t.threshold.covers(Part{Phase: gap.Phase, Group: gap.Group, Op: gap.Op}) {
+					continue
+				}
+				if s, is := t.expectedGap(d, i); is {
+					expected = append(expected, s)
+				} else {
+					gaps = append(gaps, t.prefix(d)+gap.Name+": "+gap.Reason)
+				}
+			}
+			for _, gap := range t.threshold.unread(d) {
 				gaps = append(gaps, t.prefix(d)+gap)
 			}
 		}
 	}
-	return gaps
+	return gaps, expected
 }
 
 // evidence collects what is known about a cell that has the gate's interval.

@@ -15,16 +15,10 @@ import (
 
 // This file lists the results that a gate was asked about, for [gate.Tally.Unaccounted].
 
-var (
-	withoutCounterpart = gate.Obstacle{
-		Reason: "the baseline has no result under the same conditions",
-		Remedy: "measure both sides under the same conditions, or narrow the selection",
-	}
-	unreadable = gate.Obstacle{
-		Reason: "the archive could not be read",
-		Remedy: "check the archive with `benchctl archive verify`, or narrow the selection",
-	}
-)
+var unreadable = gate.Obstacle{
+	Reason: "the archive could not be read",
+	Remedy: "check the archive with `benchctl archive verify`, or narrow the selection",
+}
 
 // selected returns the results that the thresholds or targets must account for.
 func (j Judgement) selected() (all []gate.Selected) {
@@ -42,10 +36,16 @@ func (j Judgement) selected() (all []gate.Selected) {
 	if workloads == nil {
 		workloads = c.Workloads
 	}
-	for _, l := range workloads {
-		all = append(all, j.Gate.selectedOf(l)...)
+	current := map[int64]*Run{}
+	for _, l := range c.Workloads {
+		for _, r := range l.Runs {
+			current[r.ID] = r
+		}
 	}
-	return all
+	for _, l := range workloads {
+		all = append(all, j.Gate.selectedOf(l, current)...)
+	}
+	return append(all, j.Gate.uncompared...)
 }
 
 // noteSuperseded counts the selected runs that a gate, which may be nil, did not need.
@@ -65,8 +65,9 @@ type runPart struct {
 	part Part
 }
 
-// selectedOf returns the results of a workload that a threshold names.
-func (g *Gate) selectedOf(l *Workload) (all []gate.Selected) {
+// selectedOf returns the results of a workload that a threshold names. `current` holds the runs that
+// no newer experiment has superseded.
+func (g *Gate) selectedOf(l *Workload, current map[int64]*Run) (all []gate.Selected) {
 	conditions := conditionsOf(l.Runs)
 	ends := endsOfExperiments(l.Runs)
 	listed := map[gate.Selected]bool{}
@@ -87,11 +88,14 @@ func (g *Gate) selectedOf(l *Workload) (all []gate.Selected) {
 					Conditions: fmt.Sprint(l.SHA256, conditions[r.configured()], m.Name, part),
 					Time:       ends[r.Run],
 					Judged:     decided[runPart{r.ID, part}],
-					Obstacle:   withoutCounterpart,
+					Obstacle:   vanished,
+				}
+				if run := current[r.ID]; run != nil && !s.Judged {
+					s.Obstacle, s.Excused = excuse(withoutCounterpart, m, part, run)
 				}
 				if !listed[s] {
 					listed[s] = true
-					s.Name = fmt.Sprintf("%s [%s] in experiment %d", l.Name, r.series, r.Experiment%apartBy)
+					s.Name = fmt.Sprintf("%s of %s [%s] in experiment %d", cmp.Or(part.Label(), part.Phase), l.Name, r.series, r.Experiment%apartBy)
 					all = append(all, s)
 				}
 			}
@@ -193,9 +197,9 @@ func (g *historyGate) selectedOfNewest() (all []gate.Selected) {
 	}
 	for r := range runs {
 		s := gate.Selected{
-			Name:   fmt.Sprintf("%s in experiment %d", cmp.Or(names[r], r.Workload+" ["+r.Store+"]"), r.Experiment),
-			Judged: decided[r.ID] && (someJudged || r.workload == nil),
-			Young:  someJudged,
+			Name:    fmt.Sprintf("%s in experiment %d", cmp.Or(names[r], r.Workload+" ["+r.Store+"]"), r.Experiment),
+			Judged:  decided[r.ID] && (someJudged || r.workload == nil),
+			Excused: someJudged,
 		}
 		s.Reason = fmt.Sprintf("a new series needs %d results", stats.FewestForChanges)
 		switch {

@@ -254,7 +254,7 @@ func (g *historyGate) verdict(newest *Comparison, corrupt []corruptRun) *FinalVe
 		tally.Results = append(tally.Results, d)
 		v.Obstacles = append(v.Obstacles, fmt.Sprintf("not judged: %s: %s", t, d.Reason))
 	}
-	v.conclude(tally, finding.Verdict{Suspects: len(v.Suspects)})
+	v.conclude(tally, finding.Verdict{OverTime: true, Suspects: len(v.Suspects)})
 	v.Summary = "No result could be judged."
 	regressed, passed, inconclusive := tally.Count(gate.Regressed), tally.Count(gate.Passed), tally.Count(gate.Inconclusive)
 	if judged := regressed + passed + inconclusive; judged > 0 {

@@ -241,11 +241,16 @@ func judgeTogether(cells []Compared, rate float64, adjust func([]float64) []floa
 func (c Compared) concludeModerated(strictest float64) {
 	e := c.ratios.estimate
 	half := e.HalfWidth(Significance)
+	c.concludeEstimate(e, math.Expm1(e.Mean-half), math.Expm1(e.Mean+half), c.Adjusted <= Significance, strictest)
+}
+
+// concludeEstimate sets the cell's difference to an estimate with a given interval, and draws its verdict.
+func (c Compared) concludeEstimate(e moderated.Estimate, low, high float64, significant bool, strictest float64) {
 	d := c.Difference
 	d.Paired = true
 	d.A, d.B = e.Rounds, e.Rounds
 	d.Effect = math.Expm1(e.Mean)
-	d.Low, d.High = math.Expm1(e.Mean-half), math.Expm1(e.Mean+half)
+	d.Low, d.High = low, high
 	d.P = e.P()
 	d.Enough = true
 	d.Needed = design.FewestRounds(c.ratios.tookTurns)
@@ -257,7 +262,7 @@ func (c Compared) concludeModerated(strictest float64) {
 	margin := cmp.Or(c.Of.Margin, stats.DefaultMargin)
 	decision := stats.Undecided
 	switch {
-	case c.Adjusted <= Significance:
+	case significant:
 		decision = stats.Different
 	case -margin <= d.Low && d.High <= margin:
 		decision = stats.Equal

@@ -129,15 +129,9 @@ func Check(all []*Differences, thresholds []Threshold) (checked []Checked, err e
 	return g.Checked, g.Err()
 }
 
-// gaps describes the results that match the threshold but could not be compared.
-func (t Threshold) gaps(d *Differences) []string {
-	var gaps []string
-	for _, g := range d.Gaps {
-		if g.Metric == t.metric && t.covers(Part{Phase: g.Phase, Group: g.Group, Op: g.Op}) {
-			gaps = append(gaps, g.Name+": "+g.Reason)
-		}
-	}
-	// The metric was not read if the caller did not pass the threshold in Criteria.
+// unread describes the results that match the threshold, if its metric was not read. That happens if
+// the caller did not pass the threshold in Criteria.
+func (t Threshold) unread(d *Differences) (gaps []string) {
 	l := d.Workload
 	if m, _ := FindMetric(t.metric); m.phase || l == nil || slices.ContainsFunc(l.Metrics(), func(m Metric) bool { return m.Name == t.metric }) {
 		return gaps

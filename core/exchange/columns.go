@@ -169,7 +169,9 @@ var setupColumns = table[run]{
 	{described{"cores", integer}, func(r *run) value { return given(integerOf(r.machine.Cores), r.machine.Known()) }},
 	{described{"memory_bytes", integer}, func(r *run) value { return given(integerOf(r.machine.MemoryBytes), r.machine.Known()) }},
 	{described{"kernel", text}, func(r *run) value { return given(textOf(r.machine.Kernel), r.machine.Kernel != "") }},
-	{described{"filesystem", text}, func(r *run) value { return given(textOf(r.machine.Filesystem), r.Fsync > 0) }},
+	{described{"filesystem", text}, func(r *run) value {
+		return given(textOf(r.machine.Filesystem), r.Fsync > 0 || r.Origin != nil && r.machine.Filesystem != "")
+	}},
 	{described{"fsync_ns", integer}, func(r *run) value { return given(integerOf(r.Fsync), r.Fsync > 0) }},
 }
 

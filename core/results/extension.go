@@ -2,6 +2,8 @@ package results
 
 import (
 	"context"
+	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/archive"
@@ -9,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/gate"
 	"github.com/benchctl/benchctl/internal/execution/rerun"
 )
 
@@ -35,22 +38,59 @@ func (r *Result) adviseExtensions(ctx context.Context, from *archive.Archive, ex
 }
 
 // adviseGateExtension returns a note on how to double the repeats of a gate's inconclusive results.
-func (r *Result) adviseGateExtension(from *archive.Archive, gate *comparison.Gate) []string {
+func (r *Result) adviseGateExtension(from *archive.Archive, g *comparison.Gate) []string {
 	repeats := 0
 	for _, d := range r.Differences {
 		open := func(result comparison.GateResult) bool { return result.Of == d }
 		tooFew := func(c comparison.Compared) bool {
 			return c.Primary && c.Verdict == comparison.TooFew && c.RepeatsNeeded > 0
 		}
-		if slices.ContainsFunc(gate.With(comparison.GateInconclusive), open) || len(gate.Unjudged) > 0 && slices.ContainsFunc(d.Compared(), tooFew) {
+		if slices.ContainsFunc(g.With(comparison.GateInconclusive), open) || len(g.Unjudged) > 0 && slices.ContainsFunc(d.Compared(), tooFew) {
 			repeats = max(repeats, 2*plannedRepeats(r.Plan, d.Ref), stats.FewestBlocks)
 		}
 	}
 	if repeats == 0 || r.Remaining > 0 {
 		return nil
 	}
-	return []string{"to add repeats: " + rerun.WithRepeats(rerun.Resume(r.Experiment, from.Path()), repeats)}
+	return []string{toAddRepeats + rerun.WithRepeats(rerun.Resume(r.Experiment, from.Path()), repeats)}
 }
+
+// adviseRepeats returns a note for each experiment that has too few repeats for the thresholds of a query.
+func adviseRepeats(ctx context.Context, from *archive.Archive, g *comparison.Gate) (notes []string, err error) {
+	needed := gate.RepeatsNeeded(g)
+	if len(needed) == 0 {
+		return nil, nil
+	}
+	experiments, err := from.Experiments(ctx, slices.Sorted(maps.Keys(needed))...)
+	if err != nil {
+		return nil, err
+	}
+	for _, e := range experiments {
+		plan, err := ParsePlan(ctx, from, e.ID, e.Plan)
+		if err != nil || len(plan.Runs) == 0 {
+			continue // it cannot be resumed either
+		}
+		planned := plan.Runs[len(plan.Runs)-1].Repeat + 1
+		repeats := max(needed[e.ID], stats.FewestBlocks, planned)
+		var command string
+		switch {
+		case plan.Kind().Search:
+			notes = append(notes, fmt.Sprintf("experiment %d is %s, which repeats only the runs that its targets need: gate a benchmark of its workload instead", e.ID, plan.Kind().Noun))
+		case !plan.StopsEarly():
+			command = rerun.WithRepeats(rerun.Resume(e.ID, from.Path()), repeats)
+		case repeats > planned:
+			command = rerun.WithRepeats(e.Command, repeats)
+		default: // it cannot be extended, but a gate pools a second execution with it
+			command = e.Command
+		}
+		if command != "" && !slices.Contains(notes, toAddRepeats+command) {
+			notes = append(notes, toAddRepeats+command)
+		}
+	}
+	return notes, nil
+}
+
+const toAddRepeats = "to add repeats: "
 
 func plannedRepeats(plan *experiment.Plan, workload string) (n int) {
 	for _, run := range plan.Runs {

@@ -37,7 +37,7 @@ func failureOf(v *comparison.FinalVerdict, j comparison.Judgement) error {
 		if !j.Gate.FailOnInconclusive {
 			return nil
 		}
-		return resultsError(ErrInconclusive, j.Gate.With(comparison.GateInconclusive))
+		return resultsError(ErrInconclusive, j.Gate.With(comparison.GateInconclusive), v.Obstacles...)
 	}
 	return cmp.Or(errors.Join(gateObstacle(j), violation(j.Attempts)), missedTargets(j.Targets), missingRuns(j.Attempts), obstacles(v))
 }
@@ -50,12 +50,12 @@ func obstacles(v *comparison.FinalVerdict) error {
 	return fmt.Errorf("%w: %s", ErrNotJudged, strings.Join(v.Obstacles, "; "))
 }
 
-func resultsError(kind error, results []comparison.GateResult) error {
+func resultsError(kind error, results []comparison.GateResult, others ...string) error {
 	var described []string
 	for _, r := range results {
 		described = append(described, fmt.Sprintf("%s (%s)", r, r.Threshold))
 	}
-	return fmt.Errorf("%w: %s", kind, strings.Join(described, "; "))
+	return fmt.Errorf("%w: %s", kind, strings.Join(append(described, others...), "; "))
 }
 
 // gateObstacle returns the reason why a gate, which may be nil, could not be judged.

@@ -251,6 +251,9 @@ func TestLawAGateAccountsForEverySelectedResult(t *testing.T) {
 					harmed := slices.Clone(jobs)
 					harmed[i].Worse = worse
 					v := jobGates[name](t, harmed, text)
+					if jobs[i].Irregular == noBaseline && v.Status == comparison.StatusInconclusive && strings.Contains(v.Headline, "could not be compared") {
+						continue // without a baseline it is no regression, and the verdict does not claim it
+					}
 					if !refuses(v) || regular && v.Status == comparison.StatusNotJudged {
 						r.Fatalf("experiment %d is ten times worse: %s %q", i+1, v, v.Obstacles)
 					}
@@ -274,10 +277,34 @@ func TestAGateNamesAResultWithoutABaseline(t *testing.T) {
 	alone := job{Irregular: noBaseline}
 	alone.Sides[1].Threads = 5
 	for name, judge := range jobGates {
-		v := judge(t, []job{{}, alone}, "")
-		if name != "targets" && (v.Status != comparison.StatusNotJudged || len(v.Obstacles) != 1 || !strings.Contains(v.Obstacles[0], "9 threads")) {
-			t.Errorf("%s: %s %q", name, v, v.Obstacles)
+		if name == "targets" {
+			continue
 		}
+		changed := alone
+		changed.Worse = "p99"
+		for _, jobs := range [][]job{{{}, alone}, {alone, {}}, {{}, changed, alone}} {
+			v := judge(t, jobs, "")
+			if v.Status != comparison.StatusInconclusive || len(v.Obstacles) > 0 || !strings.Contains(strings.Join(v.Notes, ""), "9 threads") {
+				t.Errorf("%s, %+v: %s %q %q", name, jobs, v, v.Obstacles, v.Notes)
+			}
+		}
+		if v := judge(t, []job{{Worse: "p99"}, alone}, ""); v.Status != comparison.StatusRegression {
+			t.Errorf("%s, after a regression: %s", name, v)
+		}
+		if v := judge(t, []job{alone}, ""); v.Status != comparison.StatusNotJudged {
+			t.Errorf("%s, without any other result: %s", name, v)
+		}
+	}
+}
+
+func TestAnInvalidResultWithoutABaselineFailsAGate(t *testing.T) {
+	invalid := job{Irregular: invalidJob}
+	invalid.Sides[1].Threads = 5
+	judge := gateBy("store", "alpha", func(r *comparisontest.Record, side int) bool {
+		return asStores(r, side) && (side == 1 || r.Experiment == 1)
+	})
+	if v := judge(t, []job{{}, invalid}, ""); v.Status != comparison.StatusNotJudged {
+		t.Errorf("%s %q", v, v.Notes)
 	}
 }
 

@@ -326,5 +326,7 @@ func (r *Result) judgeThresholds(ctx context.Context, from *archive.Archive, cri
 	r.Verdict = j.Verdict()
 	r.Verdict.Bisect = bisectCommand(ctx, from, j.Gate)
 	r.failure = failureOf(r.Verdict, j)
-	return nil
+	advice, err := adviseRepeats(ctx, from, j.Gate)
+	r.Verdict.Notes = append(r.Verdict.Notes, advice...)
+	return err
 }

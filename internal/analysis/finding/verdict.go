@@ -23,9 +23,10 @@ type Verdict struct {
 	Status    gate.Status
 	Criterion Criterion
 	Title     string // names what was judged; may be empty
+	OverTime  bool   // the baselines are earlier results of the same series
 
 	Suspects  int      // the results that are significantly worse, but possibly within their threshold
-	Young     int      // the series whose history is too short to judge them
+	Excused   int      // the results or series that have nothing to be compared with
 	FarBeyond []string // the inconclusive results whose estimate is far beyond their threshold
 	Failures  string   // describes the worst case of failed operations
 	Ungated   string   // names a result that is worse, and has no threshold
@@ -83,8 +84,11 @@ func (v Verdict) concerns() (clauses []string) {
 	case n > 1:
 		clauses = append(clauses, fmt.Sprintf("%d inconclusive results are far beyond their thresholds (first, %s)", n, v.FarBeyond[0]))
 	}
-	if v.Young > 0 {
-		clauses = append(clauses, format.Integer(v.Young)+" new series could not be judged yet")
+	switch {
+	case v.Excused > 0 && v.OverTime:
+		clauses = append(clauses, format.Integer(v.Excused)+" new series could not be judged yet")
+	case v.Excused > 0:
+		clauses = append(clauses, format.Count(v.Excused, "result")+" could not be compared")
 	}
 	if v.Failures != "" {
 		clauses = append(clauses, v.Failures)
