@@ -43,7 +43,6 @@ type historyAxis struct {
 	index    map[string]int // of a place, by its value
 	imported bool           // some runs are not of experiments
 	calendar bool           // the places are drawn at their times, instead of evenly spaced
-	dates    bool           // no place has a time of day
 }
 
 // historyPlace is one x position: a point in time, or a value of the key.
@@ -87,7 +86,6 @@ func historyAxisOf(h *comparison.History, key string, series []*comparison.Histo
 		}
 	}
 	a.calendar = a.timed() && a.spreadOut()
-	a.dates = !slices.ContainsFunc(a.places, func(p historyPlace) bool { return !calendar.IsDate(p.first) })
 	return a
 }
 
@@ -135,8 +133,11 @@ func (a *historyAxis) x(place int) float64 {
 		return float64(place + 1)
 	}
 	at := calendar.Local(a.places[place].first)
-	if a.dates { // the ticks are always in local time
-		at = time.Date(at.Year(), at.Month(), at.Day(), at.Hour(), at.Minute(), 0, 0, time.Local)
+	if calendar.IsDate(at) { // it is drawn at its tick, which is in local time, unless it would pass the next place
+		tick := time.Date(at.Year(), at.Month(), at.Day(), at.Hour(), at.Minute(), 0, 0, time.Local)
+		if place == len(a.places)-1 || tick.Before(a.places[place+1].first) {
+			at = tick
+		}
 	}
 	return unixSeconds(at)
 }
