@@ -8,9 +8,11 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 func TestAGainedOptionIsAChangeOnlyIfItIsSet(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	s := historyShell(t)
 	const workload = "{name: mine, version: 1, summary: s, source: s, keys: {space: thread}, values: {size: 10}, phases: [{name: fill, mix: {create: 1}, ops: 10}]}"
@@ -42,6 +44,7 @@ func (s shell) importPuts(t *testing.T, month, throughput int) {
 }
 
 func TestRowsThatAnEarlierReleaseImportedKeepTheirHistory(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	for _, storedName := range []string{"put", "writes"} { // of a row without a phase, and of one without an operation
 		t.Run(storedName, func(t *testing.T) {
