@@ -169,6 +169,8 @@ func TestASingleRunHidesNoRegression(t *testing.T) {
 }
 
 func TestAGateSeparatesImportedConditions(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
 	for _, column := range []string{"filesystem", "kernel", "store_version"} {
 		t.Run(column, func(t *testing.T) {
 			j := newGatedJob(t)
