@@ -7,6 +7,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -20,7 +21,6 @@ import (
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/review"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/analysis/basis"
 	"github.com/benchctl/benchctl/internal/values/escape"
 )
 
@@ -116,10 +116,12 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 
 // asksForOwnAnswers reports whether a selection has only one experiment, or lists one that the review omits.
 func asksForOwnAnswers(e *selection.Expression, r *results.Result) bool {
-	var request basis.Request
-	request.Add(e)
+	listed := slices.ContainsFunc(e.Terms(), func(term *selection.Expression) bool {
+		numbered := slices.Contains(term.Keys(), "experiment") || slices.Contains(term.Keys(), "run")
+		return numbered && !strings.HasPrefix(term.String(), "NOT ")
+	})
 	experiments := len(r.SelectedOf())
-	return experiments == 1 || request.Listed && r.Review != nil && experiments > len(r.Review.Experiments)
+	return experiments == 1 || listed && r.Review != nil && experiments > len(r.Review.Experiments)
 }
 
 func requireFlag(flags *pflag.FlagSet, targets *[]string) {
