@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/execution/imported"
+	"github.com/benchctl/benchctl/internal/execution/importednames"
 )
 
 // Up to 0.8.0, an imported row without a phase or an operation was stored with the same name for both.
@@ -62,6 +62,9 @@ func (r renamings) applyToAcceptance(a *record.Acceptance) {
 
 // readRenamings returns the renamings of the given runs, or of all runs.
 func (a *Archive) readRenamings(ctx context.Context, ids ...int64) (renamings, error) {
+	if importednames.Complete == nil {
+		return nil, nil
+	}
 	const doing = "read the phases of imported runs"
 	type run struct {
 		id               int64
@@ -94,7 +97,7 @@ func (a *Archive) readRenamings(ctx context.Context, ids ...int64) (renamings, e
 			continue
 		}
 		completed := slices.Clone(summaries)
-		imported.Complete(workloads[at], params, completed)
+		importednames.Complete(workloads[at], params, completed)
 		all[r.id] = map[resultName]resultName{}
 		for i, s := range summaries {
 			old, now := resultName{s.Phase, s.Op}, resultName{completed[i].Phase, completed[i].Op}

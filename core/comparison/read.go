@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/basis"
 	"github.com/benchctl/benchctl/internal/execution/design"
+	_ "github.com/benchctl/benchctl/internal/execution/imported" // gives old imported results the phases of their workloads
 )
 
 // Source is the part of the archive that comparisons read.

@@ -11,9 +11,12 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/execution/importednames"
 	"github.com/benchctl/benchctl/internal/values/memo"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
+
+func init() { importednames.Complete = Complete }
 
 // Complete renames each summary of a run that has only one name, which serves as its phase and its
 // operation, to the phase and operation that it has in the workload. It returns why it could not, by index.

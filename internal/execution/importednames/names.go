@@ -1,0 +1,9 @@
+// Package importednames lets the archive rename imported results without linking the YAML parser, which
+// is needed to read their workloads.
+package importednames
+
+import "github.com/benchctl/benchctl/core/record"
+
+// Complete is the function of that name in package imported, which registers it. It is nil in a program
+// that neither imports nor compares results, and such a program reads the stored names.
+var Complete func(w record.Workload, params map[string]string, summaries []record.Summary) map[int]error
