@@ -15,7 +15,7 @@
 //
 // Every other feature is an optional interface, which is detected by type assertion. If a
 // workload needs a feature that the driver does not support, benchctl rejects it before
-// anything starts.
+// anything starts. `benchctl plugin check` names those that the review still needs.
 //
 //   - Session operations: [Putter], [CompareAndSetter], [Transactor],
 //     [SequentialCreator], [EphemeralCreator], [EphemeralSequentialCreator].
@@ -29,7 +29,7 @@
 //   - Protecting an existing cluster: [SpaceReporter], [WriteCoster], [MemberLister],
 //     [ClusterIdentifier], [DataInspector], [AccessChecker], [ConnectionLimiter].
 //   - Checking one endpoint of an existing cluster: [EndpointChecker].
-//   - Finding the leader of an existing cluster: [LeaderFinder].
+//   - Finding the leader, to make it fail or to place clients: [LeaderFinder] or [Node.Leads].
 //   - Maintenance operations: [LeaderMover], [Compactor], [Defragmenter], [Snapshotter],
 //     [MemberReplacer].
 //   - Deploying the store: [Provisioner] and, for a few stores,
