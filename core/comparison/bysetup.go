@@ -8,6 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/execution/design"
 	"github.com/benchctl/benchctl/internal/values/hardware"
@@ -184,6 +185,7 @@ func (s *Summary) claimSetups(l *Workload) (claim finding.Setups, made bool) {
 	}
 	g.judgeStores()
 	claim = finding.Setups{Stores: g.stores, Main: slices.Index(g.setups, g.main)}
+	claim.PerThread = l.Answers.Declared && l.Answers.Has(workload.FigurePerThread)
 	emulated := l.emulatedKeys()
 	for _, row := range g.setups {
 		setup, rankings := g.describe(row, emulated)

@@ -9,8 +9,8 @@ import (
 // This file implements Spec.BriefSingleNode.
 
 // withBriefSingleNode keeps the single nodes only at the most threads, and at one for [Spec.OtherSizesFor],
-// and shortens their warm-ups. It changes nothing in a workload for which some store has no larger cluster,
-// because single nodes are then where that store is compared.
+// which also keeps the thread counts that the user chose. It shortens their warm-ups. It changes nothing in a
+// workload for which some store has no larger cluster, because single nodes are then where that store is compared.
 func (s Spec) withBriefSingleNode(combinations []Run) []Run {
 	if !s.BriefSingleNode {
 		return combinations
@@ -27,11 +27,12 @@ func (s Spec) withBriefSingleNode(combinations []Run) []Run {
 			mostThreads[run.loadKey()] = max(mostThreads[run.loadKey()], run.Threads)
 		}
 	}
+	chosen := s.Adaptable != nil && !s.Adaptable.Threads
 	var kept []Run
 	for _, run := range combinations {
 		most, brief := mostThreads[run.loadKey()]
 		run.BriefWarmUp = brief && isSingle(run) && len(run.Endpoints) == 0
-		if !run.BriefWarmUp || run.Threads == most || run.Threads == 1 && s.OtherSizesFor > 0 {
+		if !run.BriefWarmUp || run.Threads == most || (run.Threads == 1 || chosen) && s.OtherSizesFor > 0 {
 			kept = append(kept, run)
 		}
 	}

@@ -88,6 +88,8 @@ type footnotes struct {
 	brevity   brevity
 	several   bool // there are several workloads
 	oneCaveat bool // see keepOnly
+
+	onlyMeans bool // see fitNotes
 }
 
 // footnote is a warning with the results that it marks.

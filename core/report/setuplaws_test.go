@@ -182,7 +182,7 @@ func TestLawNarrowingKeepsTheEstimate(t *testing.T) {
 		_, whole := printScreen(t, records, 0)
 		for _, at := range plantedSizes {
 			s, _ := printScreen(t, slices.DeleteFunc(slices.Clone(records), func(r comparisontest.Record) bool { return plantedSize{r.Nodes, r.Threads} != at }), 0)
-			row := regexp.MustCompile(fmt.Sprintf(`(?m)^ +%d +%d .*$`, at.nodes, at.threads)).FindString(whole)
+			row := regexp.MustCompile(fmt.Sprintf(`(?m)^ +%d +%d .*×.*$`, at.nodes, at.threads)).FindString(whole)
 			got, want := statedFactor.FindString(row), statedFactor.FindString(s.Headline)
 			if got != want {
 				t.Fatalf("%q, but the whole matrix has %q:\n%s", s.Headline, got, whole)
@@ -195,6 +195,18 @@ func TestLawNarrowingKeepsTheEstimate(t *testing.T) {
 	}
 }
 
+func TestLawEveryOperationHasARow(t *testing.T) {
+	forSeeds(lawSeeds/2, func(random *rand.Rand) {
+		_, screen := printScreen(t, interacting(random, 2, random.IntN(2) == 0).records(random), 80)
+		for _, op := range []string{"create", "set", "delete"} {
+			rows := regexp.MustCompile(`(?m)^ *\d.* `+op+` +\d`).FindAllString(screen, -1)
+			if len(rows) != len(plantedSizes) {
+				t.Fatalf("%s has %d rows:\n%s", op, len(rows), screen)
+			}
+		}
+	})
+}
+
 func TestLawAResultFitsOneScreen(t *testing.T) {
 	forSeeds(2*lawSeeds, func(random *rand.Rand) {
 		m := interacting(random, 3, random.IntN(2) == 0)
@@ -203,7 +215,8 @@ func TestLawAResultFitsOneScreen(t *testing.T) {
 		_, screen := printScreen(t, m.records(random), 80)
 		lines := strings.Split(strings.TrimSpace(screen), "\n")
 		tooWide := func(line string) bool { return utf8.RuneCountInString(line) > 80 }
-		if len(lines) > 30 || slices.ContainsFunc(lines, tooWide) || strings.Count(screen, "benchctl ") > 1 || !strings.Contains(screen, "p99") {
+		behindMeans := 3 * len(regexp.MustCompile(`(?m)^ *\d.* mean .*$`).FindAllString(screen, -1))
+		if len(lines)-behindMeans > 30 || slices.ContainsFunc(lines, tooWide) || strings.Count(screen, "benchctl ") > 1 || !strings.Contains(screen, "p99") {
 			t.Fatalf("%d lines:\n%s", len(lines), screen)
 		}
 		if m.rounds < 4 && regexp.MustCompile(`CI|[Cc]onfidence intervals|median and`).MatchString(screen) {

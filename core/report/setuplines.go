@@ -48,6 +48,9 @@ func setupValuesOf(s *comparison.Summary, notes *footnotes) *setupValues {
 	slices.SortFunc(v.stores, func(a, b int) int { return strings.Compare(claim.Stores[a], claim.Stores[b]) })
 	l := s.Differences.Workload
 	v.figures = []workload.Figure{workload.FigureThroughput}
+	if claim.PerThread {
+		v.figures = append(v.figures, workload.FigurePerThread)
+	}
 	for _, f := range slices.Concat([]workload.Figure{workload.FigureP50, workload.FigureP99}, l.Answers.Figures) {
 		if (f.OfLatency() || f == v.primary()) && !slices.Contains(v.figures, f) {
 			v.figures = append(v.figures, f)
@@ -79,14 +82,14 @@ func (v *setupValues) measured(f workload.Figure) bool {
 	})
 }
 
-// mainFigures returns the throughput, the primary metric and p99, or p50 if there is no p99.
+// mainFigures returns the throughputs, the primary metric and p99, or p50 if there is no p99.
 func (v *setupValues) mainFigures() []workload.Figure {
 	latency := workload.FigureP99
 	if !slices.Contains(v.figures, latency) {
 		latency = workload.FigureP50
 	}
 	return slices.DeleteFunc(slices.Clone(v.figures), func(f workload.Figure) bool {
-		return f != workload.FigureThroughput && f != v.primary() && f != latency
+		return f != workload.FigureThroughput && f != workload.FigurePerThread && f != v.primary() && f != latency
 	})
 }
 
@@ -98,10 +101,14 @@ type lineBuilder struct {
 	notes  *footnotes
 }
 
-// addResults gives a mixed phase one line for its throughput, and one for each operation's latency.
+// meanLine names the line that follows some operations with the one result that stands for all of them.
+const meanLine = "mean"
+
+// addResults gives each operation a line. A mixed phase has one more for its throughput.
 func (b lineBuilder) addResults() {
 	l := b.summary.Differences.Workload
-	throughput, latencies := b.figures[:1], b.figures[1:]
+	throughput := b.figures[:1]
+	latencies := slices.DeleteFunc(slices.Clone(b.figures[1:]), func(f workload.Figure) bool { return f == workload.FigurePerThread })
 	for i := range b.setup.Results {
 		r := &b.setup.Results[i]
 		first := r.Operations[0]
@@ -111,8 +118,13 @@ func (b lineBuilder) addResults() {
 			total = first.Phase
 		}
 		switch byThroughput := metric.Of(b.primary()).Additive; {
+		case r.Combined && b.notes != nil && b.notes.onlyMeans:
+			b.add(meanLine, r, b.figures, r.Operations...)
 		case r.Combined:
-			b.add("all", r, b.figures, r.Operations...)
+			for _, op := range r.Operations {
+				b.add(op.Name, nil, b.figures, op)
+			}
+			b.add(meanLine, r, throughput, r.Operations...)
 		case !mixed, byThroughput && len(r.Operations) == 1:
 			b.add(first.Name, r, b.figures, first)
 		case byThroughput:
@@ -146,6 +158,9 @@ func (b lineBuilder) add(name string, r *finding.SetupResult, figures []workload
 		if r != nil {
 			values[b.primary()] = r.Estimates[store]
 		}
+		if total, applies := values[workload.FigureThroughput]; applies && b.PerThread {
+			values[workload.FigurePerThread] = divideByThreads(total, b.series[series])
+		}
 		line.values = append(line.values, values)
 		marks := b.notes.marksOf(b.summary.Differences.Workload, parts, series)
 		line.marks = append(line.marks, phrase.If(series != "", marks))
@@ -153,6 +168,15 @@ func (b lineBuilder) add(name string, r *finding.SetupResult, figures []workload
 	if wanted {
 		b.lines = append(b.lines, line)
 	}
+}
+
+// divideByThreads divides the throughput of a series by its threads. The table shows no intervals of values.
+func divideByThreads(total stats.Estimate, s *comparison.Series) stats.Estimate {
+	if total.N == 0 || s.Rows[0].Threads == 0 {
+		return stats.Estimate{}
+	}
+	total.Value /= float64(s.Rows[0].Threads)
+	return total
 }
 
 // highest returns the highest value of some parts of a series. It is unknown if any of them is.

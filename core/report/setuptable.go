@@ -92,7 +92,11 @@ func (y setupLayout) shownFigures() []workload.Figure {
 	if y.stacked && !y.compact {
 		return y.figures
 	}
-	return y.mainFigures()
+	// A workload that asks for the throughput per thread keeps its stores side by side, at the cost of the latency.
+	spare := func(f workload.Figure) bool {
+		return y.PerThread && y.compact && !y.stacked && f.OfLatency() && f != y.primary()
+	}
+	return slices.DeleteFunc(y.mainFigures(), spare)
 }
 
 // table returns a table with one column for each number, and the titles between its rows.
@@ -121,6 +125,9 @@ func (y setupLayout) table() (t Table, titles map[int]string) {
 func figureHeading(f workload.Figure) string {
 	if f == workload.FigureThroughput {
 		return "ops/s"
+	}
+	if f == workload.FigurePerThread {
+		return "per thread"
 	}
 	return metric.Of(f).Heading
 }
@@ -297,15 +304,11 @@ func (y setupLayout) caption() string {
 	text += phrase.If(y.hasImports(), " with imported data")
 	latency := slices.ContainsFunc(y.shownFigures(), workload.Figure.OfLatency)
 	text += phrase.If(y.compact && latency, ", latency in ms")
-	combined := slices.IndexFunc(y.lines, func(l setupLine) bool { return l.result != nil && l.result.Combined })
+	combined := slices.ContainsFunc(y.lines, func(l setupLine) bool { return l.result != nil && l.result.Combined })
 	byName := y.varies(func(l setupLine) string { return l.name })
 	switch {
-	case combined >= 0:
-		var names []string
-		for _, op := range y.lines[combined].result.Operations {
-			names = append(names, op.Name)
-		}
-		text += fmt.Sprintf("; %sthe mean ops/s%s of %s", phrase.If(byName, `"all" has `), phrase.If(latency, " and the worst latency"), finding.List(names))
+	case combined:
+		text += `; a "` + meanLine + `" stands for operations that agree`
 	case !byName && y.lines[0].name != "all":
 		text += " (operation: " + y.lines[0].name + ")"
 	}

@@ -98,14 +98,16 @@ func isOfSuite(l *comparison.Workload) bool {
 }
 
 // fitNotes returns as many of the notes as let a result fit on one screen. If the table is too
-// long for that anyway, it returns all of them.
+// long for that anyway, it returns all of them. The operations behind a mean do not count.
 func fitNotes(notes *footnotes, result func(*footnotes) document.Block) (_ *footnotes, fits bool) {
 	fewer := *notes
+	fewer.onlyMeans = true
 	for document.Lines(result(&fewer), screenColumns) > screenLines {
 		if !fewer.shorten() {
 			return notes, false
 		}
 	}
+	fewer.onlyMeans = false
 	return &fewer, true
 }
 

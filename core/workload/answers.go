@@ -15,6 +15,8 @@ type Answers struct {
 	Figures []Figure    `json:"figures"`          // metrics, in display order
 	Phases  []string    `json:"phases,omitempty"` // phases that they apply to; empty means all measured phases
 	Ops     []sample.Op `json:"ops,omitempty"`    // operations that they apply to; empty means all
+
+	Declared bool `json:"-"` // the definition lists them; otherwise they are defaults
 }
 
 // Figure is the name of a metric.
@@ -80,7 +82,9 @@ func (a Answers) Of(phase, op string) bool {
 // faults, the primary metrics are throughput and latency.
 func (d *Definition) Answers() Answers {
 	if len(d.answers.Figures) > 0 {
-		return d.answers
+		declared := d.answers
+		declared.Declared = true
+		return declared
 	}
 	measured := slices.DeleteFunc(slices.Clone(d.phases), func(p phaseDefinition) bool { return p.warmup })
 	having := func(has func(phaseDefinition) bool) (names []string) {

@@ -55,7 +55,7 @@ func TestPrimaryMetricsDoNotAffectHash(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := workload.Answers{Figures: []workload.Figure{"p99", "throughput"}, Phases: []string{"busy"}, Ops: []sample.Op{sample.OpGet}}
+	want := workload.Answers{Figures: []workload.Figure{"p99", "throughput"}, Phases: []string{"busy"}, Ops: []sample.Op{sample.OpGet}, Declared: true}
 	if diff := cmp.Diff(want, d.Answers()); diff != "" {
 		t.Error(diff)
 	}
