@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/runner"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -221,7 +222,8 @@ func (a *app) showWorkload(ref string, asJSON bool) error {
 	if asJSON {
 		return report.WriteJSON(a.json, documentOf(d))
 	}
-	fmt.Fprintf(a.stdout, "%s: %s\nsource: %s\nsha256: %s\n", d.Ref(), d.Summary, d.Source, d.SHA256())
+	fmt.Fprintln(a.stdout, d.Ref()+phrase.If(d.Summary != "", ": "+d.Summary)+phrase.If(d.Source != "", "\nsource: "+d.Source))
+	fmt.Fprintln(a.stdout, "sha256:", d.SHA256())
 	if d.Description != "" {
 		fmt.Fprintf(a.stdout, "\n%s\n", d.Description)
 	}

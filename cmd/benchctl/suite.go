@@ -192,6 +192,10 @@ func (f *runFlags) suiteSpec(ref string, thorough bool, args []string, given fun
 	if err != nil {
 		return spec, err
 	}
+	err = suite.AddWarmUp(&spec)
+	if err != nil {
+		return spec, err
+	}
 	if err := suite.SetBinaries(&spec, binaries); err != nil {
 		return spec, &usageError{err}
 	}

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/workloads"
 )
@@ -123,5 +124,28 @@ func TestRepeatedStoreInEndpointsIsOneCluster(t *testing.T) {
 	expectMentions(t, fmt.Sprint(tried.plan.Suite.Adapted), "one cluster", "--endpoints a/old=URL")
 	if got := tried.plan.Runs[0].Endpoints; len(got) != 2 {
 		t.Errorf("the cluster has the endpoints %q", got)
+	}
+}
+
+func TestRunningClusterGetsOnlyARequestedWarmUp(t *testing.T) {
+	for flags, want := range map[string]bool{
+		"":                                      true,
+		"--endpoints a=x:1,b=y:1":               false,
+		"--store a,b --endpoints a=x:1":         false,
+		"--endpoints a=x:1,b=y:1 --warmup auto": true,
+	} {
+		tried, err := tryComparison("dbtester " + flags)
+		orFatal(t, err)
+		if got := tried.plan.Runs[0].Load().WarmsUpUntilSteady(); got != want {
+			t.Errorf("%q: warm-up is %t, want %t", flags, got, want)
+		}
+	}
+}
+
+func TestSingleNodeKeepsChosenThreads(t *testing.T) {
+	tried, err := tryComparison("create-set-delete --threads 10,40")
+	orFatal(t, err)
+	if !slices.ContainsFunc(tried.plan.Runs, func(r experiment.Run) bool { return r.Nodes == 1 && r.Threads == 10 }) {
+		t.Error("one node does not run with 10 threads")
 	}
 }

@@ -83,6 +83,7 @@ func (j *Job) checkPlugin(ctx context.Context, runs []experiment.Run) error {
 		return err
 	}
 	j.Plan.NotePlugin(description)
+	j.minWarmUps = withEntry(j.minWarmUps, store, description.MinWarmUp)
 	admitted, sides := map[int]experiment.Admission{}, j.Plan.Sides()
 	here, warned := readCapacity(j.Plan.DataHere()), false
 	for _, run := range runs {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/exchange"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/host"
@@ -35,6 +36,8 @@ type Job struct {
 	declared  map[string]declaration // by experiment.Run.Deployment
 	deploys   bool                   // some plugin starts nodes on this machine
 	extension extension
+
+	minWarmUps map[string]driver.WarmUp // by store
 
 	closed         bool
 	leftoversNoted bool

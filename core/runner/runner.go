@@ -180,6 +180,7 @@ func (r Runner) prepareJob(ctx context.Context, spec experiment.Spec, plan *expe
 			r.warn(warning)
 		}
 		j.warnOfUnlikeSides(ctx)
+		j.warnOfColdStore()
 		return j, nil
 	}
 	if launcher.IsRejection(err) && !spec.SkipUnsupported {

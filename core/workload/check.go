@@ -21,6 +21,7 @@ func (d *Definition) Check(params map[string]string) (warnings []string, err err
 	if err != nil {
 		return nil, err
 	}
+	l.Phases = slices.DeleteFunc(l.Phases, func(p load.Phase) bool { return strings.HasSuffix(p.Name, addedSuffix) })
 	fatal, partial := d.missingKeys(l)
 	warnings = slices.Clone(d.Notes)
 	for _, e := range partial {

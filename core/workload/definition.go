@@ -128,6 +128,9 @@ func (d *Definition) Bind(params map[string]string) (*load.Load, map[string]stri
 	}
 	l := b.load()
 	b.require()
+	if b.err() == nil {
+		b.addWarmUps(l)
+	}
 	if err := b.err(); err != nil {
 		return nil, nil, err
 	}
@@ -157,9 +160,10 @@ func (d *Definition) binder(params map[string]string) (*binder, error) {
 	return b, nil
 }
 
-// Takes reports whether the definition has the named parameter.
+// Takes reports whether the definition has the named parameter. One without a warm-up takes "warmup",
+// which adds warm-up phases.
 func (d *Definition) Takes(name string) bool {
-	return name == ParamFaults || slices.Contains(d.params(), name)
+	return name == ParamFaults || name == paramWarmUp && d.lacksWarmUp() || slices.Contains(d.params(), name)
 }
 
 // ParamValue validates a parameter's value and returns it in canonical form.
@@ -183,6 +187,9 @@ func (d *Definition) ParamValue(name, value string) (string, error) {
 			return "", d.invalidValue(name, value, err)
 		}
 		return spell(faults), nil
+	}
+	if name == paramWarmUp && d.lacksWarmUp() {
+		return d.addedWarmUpValue(value)
 	}
 	i := slices.IndexFunc(d.Params, func(p Param) bool { return p.Name == name })
 	if len(d.Params) == 0 {

@@ -7,20 +7,17 @@ import (
 	"github.com/benchctl/benchctl/internal/values/yamlfile"
 )
 
-// fieldAdvice explains the required fields whose names do not.
-var fieldAdvice = map[string]string{"source": `, which says where its design comes from, such as a paper or "our own"`}
-
 func (p *reading) definition(node yamlfile.Node) {
 	top := p.Fields(node, "a definition", "name", "version", "summary", "source", "description", "seed", "params", "clients", "keys", "values", "phases", "answers", "require", "timeout", "large-data", "session-timeout")
-	yamlfile.OmitEmpty(top, "params", "answers", "require")
+	yamlfile.OmitEmpty(top, "summary", "source", "params", "answers", "require")
 	required := func(names ...string) {
 		for _, name := range names {
 			if _, ok := top[name]; !ok {
-				p.Report(p.At(node), "the workload is missing the field %q%s", name, fieldAdvice[name])
+				p.Report(p.At(node), "the workload is missing the field %q", name)
 			}
 		}
 	}
-	required("name", "version", "summary", "source", "phases")
+	required("name", "version", "phases")
 	p.header(top)
 	p.paramsUnread = !p.Field(top, "params", p.params)
 	p.top = p.typedFields(top, []fieldType{{"clients", ParamInt, UnitNone}, {"session-timeout", ParamDuration, UnitDuration}})

@@ -13,8 +13,8 @@ func ParamFlags(params map[string]string) string {
 	var flags []string
 	for _, name := range slices.Sorted(maps.Keys(params)) {
 		switch value := params[name]; name {
-		case "duration":
-			flags = append(flags, "--duration "+value)
+		case "duration", "warmup":
+			flags = append(flags, "--"+name+" "+value)
 		case "faults":
 			flags = append(flags, "--fault "+strings.ReplaceAll(value, " ", " --fault "))
 		default:

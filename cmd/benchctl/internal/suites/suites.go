@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/runner"
 	"github.com/benchctl/benchctl/core/spelling"
+	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/input"
 	"github.com/benchctl/benchctl/workloads"
@@ -38,6 +39,8 @@ type Suite struct {
 	Binaries []string
 	// TakesWorkload means that an optional argument replaces the suite's workload.
 	TakesWorkload bool
+	// AddsWarmUp means that such a workload gets the suite's warm-up if it has none: see [Suite.AddWarmUp].
+	AddsWarmUp bool
 	// MixedWorkload, if set, replaces the suite's workload when the parameter [MixParam] is given.
 	MixedWorkload string
 	// WithoutDiskFaults, if set, is the version that the bare name means where disk faults
@@ -55,7 +58,7 @@ var shipped = []Suite{
 	{Name: "compare-stores", Version: 2, TakesWorkload: true, MixedWorkload: "put-get-mix@1"},
 	{Name: "compare-stores", Version: 3, TakesWorkload: true, MixedWorkload: "put-get-mix@1"},
 	{Name: "compare-stores", Version: 4, TakesWorkload: true, MixedWorkload: "put-get-mix@1"},
-	{Name: "compare-stores", Version: 5, TakesWorkload: true, MixedWorkload: "put-get-mix@1"},
+	{Name: "compare-stores", Version: 5, TakesWorkload: true, AddsWarmUp: true, MixedWorkload: "put-get-mix@1"},
 	{Name: "etcd-release", Version: 1, Binaries: []string{"BASELINE", "CANDIDATE"}},
 	{Name: "etcd-release", Version: 2, Binaries: []string{"BASELINE", "CANDIDATE"}},
 	{Name: "etcd-release", Version: 3, Binaries: []string{"BASELINE", "CANDIDATE"}},
@@ -64,6 +67,7 @@ var shipped = []Suite{
 	{Name: "sizing", Version: 2, TakesWorkload: true},
 	{Name: "sizing", Version: 3, TakesWorkload: true},
 	{Name: "sizing", Version: 4, TakesWorkload: true},
+	{Name: "sizing", Version: 5, TakesWorkload: true, AddsWarmUp: true},
 }
 
 // Ref returns name@version.
@@ -130,10 +134,38 @@ func (s Suite) SetWorkload(spec *experiment.Spec, args []string, versions runner
 	w.Definition = definition
 	w.Unversioned = args[0] == definition.Name
 	maps.DeleteFunc(w.Params, func(name string, _ []string) bool {
-		return !definition.Takes(name) || isOther && name != "duration"
+		return !declares(definition, name) || isOther && name != "duration"
 	})
 	spec.Seed = definition.Seed
 	return nil, nil
+}
+
+func declares(d *workload.Definition, param string) bool {
+	return slices.ContainsFunc(d.Params, func(p workload.Param) bool { return p.Name == param })
+}
+
+// AddWarmUp gives a workload without a warm-up that of the suite's own workload, unless the user has chosen
+// one. An existing cluster gets no load that the user has not asked for.
+func (s Suite) AddWarmUp(spec *experiment.Spec) error {
+	const param = "warmup"
+	w := &spec.Workloads[0]
+	if !s.AddsWarmUp || !w.Definition.Takes(param) || declares(w.Definition, param) || w.Params[param] != nil {
+		return nil
+	}
+	if len(spec.Setups[0].Endpoints) > 0 {
+		spec.NoteAdaptation("no warm-up, because the workload has none and a running cluster gets one only with --warmup auto")
+		return nil
+	}
+	own, err := s.Spec(spec.Suite.Form)
+	if err != nil {
+		return err
+	}
+	w.Params[param] = own.Workloads[0].Params[param]
+	if w.Params[param] == nil {
+		w.Params[param] = []string{workload.Auto}
+	}
+	spec.NoteAdaptation("a warm-up for each kind of operation, because the workload has none")
+	return nil
 }
 
 // MixParam is the parameter that asks for a mix with a percentage of reads.

@@ -47,6 +47,8 @@ func TestReleasedSuitesAreUnchanged(t *testing.T) {
 		"sizing@3.thorough":         "a81c2e753a3bb33991746396ee891f5ef1bc3c9efd22b03d084e42d729853842",
 		"sizing@4.quick":            "b6cf790c12707bbab7ccc2d86873eea7bc5bef69a358ed3910d9c35c42c332bb",
 		"sizing@4.thorough":         "936acb7df0e6173c8ddd05546f2348e06b0decfdb50019f17c413df270a2c392",
+		"sizing@5.quick":            "b6cf790c12707bbab7ccc2d86873eea7bc5bef69a358ed3910d9c35c42c332bb",
+		"sizing@5.thorough":         "936acb7df0e6173c8ddd05546f2348e06b0decfdb50019f17c413df270a2c392",
 	}
 	unversioned := regexp.MustCompile(`workload: [a-z-]+[^a-z@-]`)
 	for _, s := range shipped {
