@@ -138,11 +138,12 @@ func (a actor) warmUpClients(filled bool) load.Phase {
 // that would remove such keys, or add lasting ones, by create. An automatic warm-up turns every second
 // create into a delete.
 func (a actor) warmUpMix(filled bool) (mix []load.Share) {
+	overwrites := filled && a.sharesKeys()
 	var creates float64
 	for _, share := range a.Mix {
 		switch op := share.Op; {
 		case op == sample.OpExpire: // it mostly waits for a timeout
-		case op == sample.OpCreate, op.Numbered(), op.Target() == sample.TargetOldestKey, op == sample.OpPut && !(filled && a.sharesKeys()):
+		case op == sample.OpCreate, op.Numbered(), op.Target() == sample.TargetOldestKey, op == sample.OpPut && !overwrites:
 			creates += share.Weight
 		default:
 			mix = append(mix, share)

@@ -22,7 +22,7 @@ func outline(l *load.Load) string {
 			phases = append(phases, p.Name)
 			continue
 		}
-		text := fmt.Sprint((&load.Load{Phases: []load.Phase{p}}).Ops())
+		text := fmt.Sprintf("%v", (&load.Load{Phases: []load.Phase{p}}).Ops())
 		if rate := l.Offered(p, 1); rate > 0 {
 			text += fmt.Sprint("@", rate)
 		}
