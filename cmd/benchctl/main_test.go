@@ -51,7 +51,7 @@ func TestMain(m *testing.M) {
 		"benchctl-engine":           foreign.Serve,
 		"benchctl-plugin-consul":    func() { plugin.Serve(consul.Driver()) },
 		"benchctl-plugin-doozer":    func() { plugin.Serve(doozer.Driver()) },
-		"benchctl-plugin-etcd":      func() { plugin.Serve(noting(onTakenPorts(etcd.Driver()))) },
+		"benchctl-plugin-etcd":      func() { plugin.Serve(noting(onTakenPorts(probelessIfAsked(etcd.Driver())))) },
 		"benchctl-plugin-kine":      func() { plugin.Serve(kine.Driver()) },
 		"benchctl-plugin-nats":      func() { plugin.Serve(nats.Driver()) },
 		"benchctl-plugin-redis":     func() { plugin.Serve(redis.Driver()) },

@@ -25,6 +25,16 @@ func (c *Client) AwaitResult(ctx context.Context, setup driver.Setup, until prot
 	return c.await(ctx, setup, &driverpb.OperateRequest{What: string(until), ArgumentsJson: arguments})
 }
 
+// Leader asks a [driver.LeaderFinder] for the index of the leader's endpoint, which it does not check.
+// It returns errors.ErrUnsupported if the driver or its plugin cannot tell.
+func (c *Client) Leader(ctx context.Context, setup driver.Setup) (index int, err error) {
+	result, err := c.AwaitResult(ctx, setup, protocol.LeaderFound, nil)
+	if err == nil {
+		err = c.read("leader", result, &index)
+	}
+	return index, err
+}
+
 func (c *Client) await(ctx context.Context, setup driver.Setup, request *driverpb.OperateRequest) (result []byte, err error) {
 	request.SetupJson, err = json.Marshal(setup)
 	if err != nil {

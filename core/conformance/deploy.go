@@ -54,12 +54,16 @@ func Deploy(ctx context.Context, dir string, d driver.Driver, setup driver.Setup
 	if i, ok := d.(driver.Initiator); ok {
 		initiate = i.Initiate
 	}
+	var findLeader func(context.Context, driver.Setup) (int, error)
+	if f, ok := d.(driver.LeaderFinder); ok {
+		findLeader = f.Leader
+	}
 	ports, err := provisioner.Ports(ctx, setup)
 	if err != nil {
 		return nil, err
 	}
 	deployed.Cluster, err = node.Deploy(ctx, node.Deployment{
-		Dir: dir, Name: "cluster", Within: deployWithin, Setup: setup, Ports: ports, Inside: inside, Initiate: initiate, Report: report, Disks: disks,
+		Dir: dir, Name: "cluster", Within: deployWithin, Setup: setup, Ports: ports, Inside: inside, Initiate: initiate, FindLeader: findLeader, Report: report, Disks: disks,
 		Provision: func(ctx context.Context, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
 			nodes, err := provisioner.Provision(ctx, setup, places)
 			if err == nil && check != nil {

@@ -45,14 +45,17 @@ func (e *engine) leaderIndex(ctx context.Context, required bool) (int, error) {
 	case e.Load.Leader > 0:
 		return e.Load.Leader - 1, nil
 	case !finds:
-		return 0, errors.New("the driver cannot identify the leader of this cluster")
-	case required:
-		return finder.Leader(ctx, e.Setup)
+		return 0, errors.New("the driver is no LeaderFinder, so it cannot identify the leader of this cluster")
+	case !required: // dead endpoints must not use up the time for opening the sessions
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, answerWithin)
+		defer cancel()
 	}
-	// Dead endpoints must not use up the time for opening the sessions.
-	ctx, cancel := context.WithTimeout(ctx, answerWithin)
-	defer cancel()
-	return finder.Leader(ctx, e.Setup)
+	index, err := finder.Leader(ctx, e.Setup)
+	if err == nil && (index < 0 || index >= e.Setup.Nodes) {
+		err = fmt.Errorf("LeaderFinder returned the index %d for %d endpoints", index, e.Setup.Nodes)
+	}
+	return index, err
 }
 
 // sessionNumber returns the number with which to open the session of a thread or watcher.

@@ -137,3 +137,29 @@ func TestClientsArePlacedByRole(t *testing.T) {
 		}
 	}
 }
+
+// leaderAt is a driver that finds its leader at a fixed index.
+type leaderAt struct {
+	*threeNodes
+	index int
+}
+
+func (d leaderAt) Leader(context.Context, driver.Setup) (int, error) { return d.index, nil }
+
+func TestALeaderThatIsNoEndpointFailsTheRun(t *testing.T) {
+	l := &load.Load{
+		Name: "placed", Version: 1,
+		Keys:   load.Keys{Space: load.SpaceThread, Choose: load.ChooseSequential},
+		Phases: []load.Phase{{Name: "create", Ops: 1, Mix: []load.Share{{Op: sample.OpCreate, Weight: 1}}}},
+	}
+	for index, valid := range map[int]bool{-1: false, 0: true, 2: true, 3: false} {
+		d := leaderAt{&threeNodes{Driver: memory.Driver()}, index}
+		err := drivertest.Serve(t, d).Run(t.Context(), protocol.RunRequest{
+			Setup: driver.Setup{Nodes: 3, Clients: "leader", Timeout: time.Minute}, Load: l, Threads: 1,
+			KeyPrefix: "/bench", SpillDir: t.TempDir(), StartTimeout: time.Minute,
+		}, new(sink))
+		if (err == nil) != valid {
+			t.Errorf("index %d: got %v", index, err)
+		}
+	}
+}

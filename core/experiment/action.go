@@ -180,7 +180,7 @@ func toEach(do, undo func(Cluster, context.Context, string) error) func(context.
 // lacksData returns why a node's data cannot be removed, or "".
 func lacksData(n driver.Node) string {
 	if n.Data == "" {
-		return "the plugin does not report the node's data directory"
+		return "the plugin does not report the node's data directory in Node.Data"
 	}
 	return ""
 }

@@ -48,8 +48,8 @@ func (r Run) CheckFaults(ctx context.Context, plugin protocol.Description, nodes
 					return err
 				}
 			}
-			for i := 0; i < len(described) && why == ""; i++ {
-				why = whyNotOnNode(f, described[i], len(described), plugin)
+			if why == "" {
+				why = whyNotOnNodes(f, described, plugin, `: use the target "any" or a node number`)
 			}
 			if why != "" {
 				return &Refused{fmt.Sprintf("cannot inject %s into %s: %s", f, r.where(), why)}
@@ -99,16 +99,30 @@ func (r Run) whyNotInjectable(f load.Fault, plugin protocol.Description, setup d
 	return ""
 }
 
-// whyNotOnNode returns why a fault cannot be injected into node n of a cluster with the given
-// number of nodes. It returns "" if the fault can be injected.
-func whyNotOnNode(f load.Fault, n driver.Node, nodes int, plugin protocol.Description) string {
-	if asks := f.To == load.ToLeader || f.To == load.ToFollower; asks && nodes > 1 && n.Leads.Address == "" {
-		return "the plugin cannot identify the leader: use the target \"any\" or a node number"
+// whyNotOnNodes returns why a fault cannot be injected into the nodes of a cluster, or "" if it can be.
+// If the leader is unknown, the text ends in `retarget`.
+func whyNotOnNodes(f load.Fault, nodes []driver.Node, plugin protocol.Description, retarget string) string {
+	asks := len(nodes) > 1 && (f.To == load.ToLeader || f.To == load.ToFollower)
+	if lacks := lacksLeader(nodes, plugin); asks && lacks != "" {
+		return "the plugin cannot identify the leader (" + lacks + ")" + retarget
 	}
-	if lacks := lacksFor(faultHandlers[f.Do].lacks, n, plugin); lacks != "" {
-		return fmt.Sprintf("%s: %s", n.Name, lacks)
+	for _, n := range nodes {
+		if lacks := lacksFor(faultHandlers[f.Do].lacks, n, plugin); lacks != "" {
+			return fmt.Sprintf("%s: %s", n.Name, lacks)
+		}
 	}
 	return ""
+}
+
+// lacksLeader returns what a plugin needs to identify the leader of nodes that benchctl deploys, or "".
+func lacksLeader(nodes []driver.Node, plugin protocol.Description) string {
+	switch {
+	case plugin.FindsDeployedLeader, !slices.ContainsFunc(nodes, func(n driver.Node) bool { return n.Leads.Address == "" }):
+		return ""
+	case plugin.FindsLeader:
+		return "it needs Node.Leads, or a rebuild with the current SDK so that its LeaderFinder serves deployed nodes"
+	}
+	return "its driver needs LeaderFinder or Node.Leads"
 }
 
 // LackingFaults returns the fault actions that a load uses and that the plugin cannot

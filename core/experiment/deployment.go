@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/record"
@@ -171,10 +172,14 @@ func (k *deployments) start(ctx context.Context, d *deployment, name string, p p
 	if err != nil {
 		return err
 	}
+	var findLeader func(context.Context, driver.Setup) (int, error)
+	if finder, ok := d.generator().Loads.(driver.LeaderFinder); ok && p.description.FindsDeployedLeader {
+		findLeader = finder.Leader
+	}
 	d.cluster, err = k.deploy(ctx, node.Deployment{
 		Hosts: d.hosts(p.site), Dir: p.site.dir, Name: name, Setup: p.setup, Ports: p.ports,
 		Provision: d.plugin.Nodes.Provision, Own: d.plugin.Own, Initiate: d.generator().Nodes.Initiate, Inside: d.plugin.Nodes, Report: d.event, Within: k.terms.ReadyTimeout, Keep: k.terms.KeepData,
-		Disks: p.run.needsDisks(), Wrap: wrap,
+		Disks: p.run.needsDisks(), Wrap: wrap, FindLeader: findLeader,
 	})
 	return err
 }

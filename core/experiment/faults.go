@@ -179,7 +179,7 @@ func (f *faults) inject(stage load.Stage, d *scheduledFault) {
 	f.each.Go(func() {
 		leader, err := f.store.cluster.Leader(f.coming)
 		if err != nil {
-			f.skip(d.Fault, "there was no leader until the phase ended")
+			f.skip(d.Fault, "no leader was found: "+err.Error())
 			return
 		}
 		injectInto(leader)

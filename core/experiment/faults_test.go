@@ -133,7 +133,7 @@ func TestFaults(t *testing.T) {
 		"nobody leads": {
 			faults:   "{do: kill, to: leader, at: 1s}",
 			happens:  func(c *fakeCluster) { c.elect("", 0) },
-			warnings: "kill leader at 1s was skipped: there was no leader until the phase ended",
+			warnings: "kill leader at 1s was skipped: no leader was found: context canceled",
 		},
 		"a node that does not come back": {
 			faults:   "{do: kill, to: 2, at: 1s}, {do: kill, to: 2, at: 5s}",
@@ -340,7 +340,17 @@ func TestRejectsImpossibleFaults(t *testing.T) {
 		},
 		"who leads is not said": {
 			fault: "{do: kill, to: leader, at: 1s}", nodes: 3, node: mute,
-			want: "cannot inject kill leader at 1s into a with 3 nodes: the plugin cannot identify the leader: use the target \"any\" or a node number",
+			want: "cannot inject kill leader at 1s into a with 3 nodes: the plugin cannot identify the leader (its driver needs LeaderFinder or Node.Leads): use the target \"any\" or a node number",
+		},
+		"the driver finds the leader": {
+			fault: "{do: kill, to: leader, at: 1s}", nodes: 3, node: mute,
+			world: func(w *world) { w.description.FindsDeployedLeader = true },
+		},
+		"an older plugin finds only the leader of an existing cluster": {
+			fault: "{do: kill, to: follower, at: 1s}", nodes: 3, node: mute,
+			world: func(w *world) { w.description.FindsLeader = true },
+			want: "cannot inject kill follower at 1s into a with 3 nodes: the plugin cannot identify the leader " +
+				"(it needs Node.Leads, or a rebuild with the current SDK so that its LeaderFinder serves deployed nodes): use the target \"any\" or a node number",
 		},
 		"who leads need not be said": {fault: "{do: kill, to: leader, at: 1s}", nodes: 1, node: mute},
 		"a pause inside the plugin": {
@@ -386,7 +396,7 @@ func TestRejectsImpossibleFaults(t *testing.T) {
 		},
 		"data that is nowhere": {
 			fault: "{do: replace-member, to: 1, at: 1s}", nodes: 3, node: alone, world: replaces,
-			want: "cannot inject replace-member node 1 at 1s into a with 3 nodes: node-1: the plugin does not report the node's data directory",
+			want: "cannot inject replace-member node 1 at 1s into a with 3 nodes: node-1: the plugin does not report the node's data directory in Node.Data",
 		},
 		"a new member of others": {
 			fault: "{do: replace-member, to: 1, at: 1s}", nodes: 3, node: alone, world: replaces, setup: func(s *Setup) { s.Endpoints = map[string][]string{"a": {"h:1", "h:2", "h:3"}} },

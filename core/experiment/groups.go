@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // checkGroups rejects a client group whose target needs more nodes than the cluster has.
@@ -57,14 +58,14 @@ func (r Run) refuseTarget(why string) error {
 // checkLeader rejects a run or client group that targets specific nodes if the cluster's leader
 // cannot be identified. It does not start any node.
 func (r Run) checkLeader(ctx context.Context, plugin protocol.Description, nodes Provisioner, setup driver.Setup, ports int) error {
-	refusal := r.refuseTarget("cannot identify its leader")
-	if refusal == nil {
+	const why = "cannot identify its leader"
+	if r.refuseTarget(why) == nil {
 		return nil
 	}
 	if r.target() != load.AimAny && !plugin.PlacesClients {
 		return r.refuseOldPlugin("clients on the " + r.Clients)
 	}
-	identifies := plugin.FindsLeader
+	lacks := phrase.If(!plugin.FindsLeader, "its driver needs LeaderFinder")
 	if !setup.External && plugin.Has(driver.CapabilityProvision) {
 		described, err := node.Describe(ctx, node.Deployment{
 			Dir: os.TempDir(), Name: "described", Setup: setup, Ports: ports, Provision: nodes.Provision, Inside: nodes,
@@ -72,10 +73,10 @@ func (r Run) checkLeader(ctx context.Context, plugin protocol.Description, nodes
 		if err != nil {
 			return err
 		}
-		identifies = !slices.ContainsFunc(described, func(n driver.Node) bool { return n.Leads.Address == "" })
+		lacks = lacksLeader(described, plugin)
 	}
-	if identifies {
+	if lacks == "" {
 		return nil
 	}
-	return refusal
+	return r.refuseTarget(why + " (" + lacks + ")")
 }

@@ -73,10 +73,8 @@ func (r Run) whyOmitted(phase load.Phase, plugin protocol.Description, setup dri
 		} else if err != nil {
 			return "", err
 		}
-		for _, n := range described {
-			if why := whyNotOnNode(f, n, len(described), plugin); why != "" {
-				return why, nil
-			}
+		if why := whyNotOnNodes(f, described, plugin, ""); why != "" {
+			return why, nil
 		}
 	}
 	if phase.Failover && !slices.Contains(plugin.LoadFeatures, load.FeatureFailover) {

@@ -59,6 +59,8 @@ type Cluster struct {
 	allocation *allocation
 	disks      map[host.Host]*disk.Server // serve the nodes' directories; empty without disk faults
 
+	findLeader func(ctx context.Context, endpoints []string) (int, error) // see Deployment.FindLeader; may be nil
+
 	closing sync.Once
 	logs    map[string]string
 }

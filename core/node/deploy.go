@@ -38,11 +38,14 @@ type Deployment struct {
 	// Initiate forms the cluster once all nodes are ready. It is nil if the store needs no
 	// such step.
 	Initiate func(context.Context, driver.Setup, []driver.Place) error
-	Inside   Controller // see NewCluster
-	Report   func(Event)
-	Within   time.Duration // timeout for all nodes to become ready; 0 means ReadyWithin
-	Keep     bool          // never remove the directories
-	Disks    bool          // put the nodes' data on disks that support fault injection
+	// FindLeader is [driver.LeaderFinder.Leader], or nil. [Cluster.Leader] needs it unless every node has
+	// a leader probe.
+	FindLeader func(context.Context, driver.Setup) (int, error)
+	Inside     Controller // see NewCluster
+	Report     func(Event)
+	Within     time.Duration // timeout for all nodes to become ready; 0 means ReadyWithin
+	Keep       bool          // never remove the directories
+	Disks      bool          // put the nodes' data on disks that support fault injection
 	// Wrap, if not nil, returns the command line that replaces each of a node's command lines. It
 	// gets the node's index.
 	Wrap func(node int, command []string) []string
@@ -136,6 +139,9 @@ func (d Deployment) provision(ctx context.Context, g *allocation) (*Cluster, err
 		return nil, err
 	}
 	c.secret = d.Setup.Secret
+	if d.FindLeader != nil {
+		c.findLeader = d.findLeaderAmong
+	}
 	if err := d.placeOwn(ctx, c); err != nil {
 		return c, err
 	}
@@ -144,6 +150,11 @@ func (d Deployment) provision(ctx context.Context, g *allocation) (*Cluster, err
 		return c, nil
 	}
 	return c, c.layDisks(ctx)
+}
+
+func (d Deployment) findLeaderAmong(ctx context.Context, endpoints []string) (int, error) {
+	d.Setup.Endpoints = endpoints
+	return d.FindLeader(ctx, d.Setup)
 }
 
 // wrap applies Deployment.Wrap to the nodes that have processes of their own.

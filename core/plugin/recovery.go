@@ -33,6 +33,12 @@ func (s *server) await(ctx context.Context, request *driverpb.OperateRequest) (*
 	if d, ok := s.driver.(driver.LibraryOpener); ok && (condition == protocol.LibraryOpened || condition == protocol.LibraryObserved) {
 		return s.serveLibrary(ctx, d, request)
 	}
+	if d, ok := s.driver.(driver.LeaderFinder); ok && condition == protocol.LeaderFound {
+		return answerQuestion(ctx, s, request, d.Leader)
+	}
+	if condition == protocol.InterfacesFound {
+		return answerQuestion(ctx, s, request, s.findInterfaces)
+	}
 	wait := s.awaiter(condition)
 	if wait == nil {
 		return nil, status.Errorf(codes.Unimplemented, "the plugin does not support %s", request.What)

@@ -44,6 +44,8 @@ type Description struct {
 	LoadFeatures []load.Feature `json:"load_features,omitempty"`
 	// FindsLeader means that the driver is a driver.LeaderFinder.
 	FindsLeader bool `json:"finds_leader,omitempty"`
+	// FindsDeployedLeader means that the plugin serves LeaderFound. Plugins of earlier releases omit it.
+	FindsDeployedLeader bool `json:"finds_deployed_leader,omitempty"`
 	// FindsServers means that the driver is a driver.ServerFinder.
 	FindsServers bool `json:"finds_servers,omitempty"`
 	// PlacesClients means that the plugin's engine implements the fields Clients and ByRole of
@@ -121,6 +123,7 @@ func Describe(d driver.Driver) Description {
 	}
 	_, description.FindsServers = d.(driver.ServerFinder)
 	_, description.FindsLeader = d.(driver.LeaderFinder)
+	description.FindsDeployedLeader = description.FindsLeader
 	_, description.ServerMetrics = d.(driver.MetricsProvider)
 	_, description.Profiles = d.(driver.Profiler)
 	if _, ok := d.(engineless); ok {

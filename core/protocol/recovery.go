@@ -24,3 +24,15 @@ const (
 	// the open probe, closes the clients, and has their report as its result.
 	LibraryObserved Condition = "library-observed"
 )
+
+// The conditions that ask the driver a question. They have no endpoint and no arguments.
+const (
+	LeaderFound     Condition = "leader-found"     // the result is the index that a driver.LeaderFinder returns
+	InterfacesFound Condition = "interfaces-found" // the result is an Interfaces
+)
+
+// Interfaces reports the optional interfaces that only an open store or client reveals.
+type Interfaces struct {
+	Versioner     bool `json:"versioner"`      // false if the version is empty
+	LibraryMember bool `json:"library_member"` // false on an existing cluster, where no such client is opened
+}

@@ -181,7 +181,7 @@ func (mystore) CheckEndpoint(ctx context.Context, setup driver.Setup, endpoint s
 	return errors.ErrUnsupported
 }
 
-// LeaderFinder: find the leader of an existing cluster, so that a client group can be aimed at it.
+// LeaderFinder: find the leader, so that benchctl can measure a failover and place clients by role.
 func (mystore) Leader(ctx context.Context, setup driver.Setup) (int, error) {
 	return 0, errors.ErrUnsupported
 }
