@@ -22,6 +22,7 @@ import (
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/internal/commands/launcher"
+	"github.com/benchctl/benchctl/internal/commands/reviewrows"
 	"github.com/benchctl/benchctl/internal/values/limits"
 )
 
@@ -58,7 +59,8 @@ prints the operations that prove the failure, draws them in an HTML page, and
 exits with code 1. If the plugin crashes, the command prints the plugin's stack
 trace and exits with code 3.
 If all cases pass, it lists the bundled stores that the plugin can be ranked
-against, with the options that make the comparison fair.
+against, with the options that make the comparison fair. It ends with the rows of
+the review that the driver does not fill yet, and the interface or field for each.
 
 On an existing cluster, a case is skipped if it could fill the storage, or if it
 would compact other clients' history and --allow does not name compaction.`,
@@ -95,6 +97,8 @@ would compact other clients' history and --allow does not name compaction.`,
 type checked struct {
 	Plugin  string               `json:"plugin"`
 	Results []conformance.Result `json:"results"`
+	// Unfilled is nil unless every case ran and none failed.
+	Unfilled []reviewrows.Gap `json:"unfilled,omitzero"`
 
 	declared comparison.DeclaredSetup
 }
@@ -147,8 +151,9 @@ func (a *app) check(ctx context.Context, f *checkFlags, names []string) error {
 		fmt.Fprintln(a.stdout)
 		err = functionsTable(all).Write(a.stdout)
 		for _, c := range all {
-			if len(f.cases) == 0 && len(conformance.Violations(c.Results)) == 0 {
+			if c.Unfilled != nil {
 				a.printRivals(ctx, plugins, c)
+				a.printUnfilled(c)
 			}
 		}
 	}
@@ -180,11 +185,13 @@ func (a *app) checkOne(ctx context.Context, console *console, plugins launcher.P
 	if err != nil {
 		return err
 	}
+	var cluster *node.Cluster
 	if !setup.External && description.Has(driver.CapabilityProvision) {
 		console.status("%s: starting %s", name, format.Count(setup.Nodes, "node"))
-		cluster, err := node.Deploy(ctx, node.Deployment{
+		cluster, err = node.Deploy(ctx, node.Deployment{
 			Dir: f.dataDir, Name: "check-" + name, Setup: setup, Ports: ports,
 			Provision: launched.Provision, Own: launched.Own(), Initiate: launched.Initiate, Inside: launched, Report: func(node.Event) {}, Within: f.ready,
+			FindLeader: launched.Leader,
 		})
 		if err != nil {
 			return err
@@ -222,6 +229,10 @@ func (a *app) checkOne(ctx context.Context, console *console, plugins launcher.P
 	if err == nil && f.format == "table" {
 		fmt.Fprintf(a.stdout, "  %s\n", countVerdicts(c.Results))
 	}
+	if err != nil || len(f.cases) > 0 || len(conformance.Violations(c.Results)) > 0 {
+		return err
+	}
+	c.Unfilled, err = f.findUnfilled(ctx, reviewrows.Subject{Plugin: launched, Description: description, Setup: setup, Guarantees: guarantees, Cluster: cluster})
 	return err
 }
 

@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"slices"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/execution/design"
 	"github.com/benchctl/benchctl/internal/values/secret"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -138,18 +138,7 @@ func (p prepared) capabilities() []string {
 	if p.description.Name == "" {
 		return nil
 	}
-	description := p.description.Of(p.guarantees)
-	names := []string{}
-	for _, c := range description.Capabilities {
-		names = append(names, string(c))
-	}
-	for _, op := range description.Ops {
-		for _, c := range op.Needs() {
-			names = append(names, string(c))
-		}
-	}
-	slices.Sort(names)
-	return slices.Compact(names)
+	return design.Capabilities(p.description.Of(p.guarantees))
 }
 
 func (p *prepared) warn(warnings ...record.Warning) { p.warnings = append(p.warnings, warnings...) }

@@ -16,6 +16,8 @@ import (
 // feature is a row that tells a store's own features from those that its driver builds.
 type feature struct {
 	name       string
+	offeredBy  string            // the driver's interface
+	field      string            // of driver.Features
 	capability driver.Capability // with which a driver offers it
 	support    func(driver.Features) driver.Support
 	byDriver   string // the text for driver.ByDriver
@@ -24,12 +26,32 @@ type feature struct {
 const builtByDriver = "built by the driver"
 
 var features = []feature{
-	{"Ephemeral keys", driver.CapabilityCreateEphemeral, func(f driver.Features) driver.Support { return f.EphemeralKeys }, builtByDriver},
-	{"Sequential keys", driver.CapabilityCreateSequential, func(f driver.Features) driver.Support { return f.SequentialKeys }, builtByDriver},
-	{"Watches", driver.CapabilityWatch, func(f driver.Features) driver.Support { return f.Watches }, builtByDriver},
-	{"Compare-and-set", driver.CapabilityCompareAndSet, func(f driver.Features) driver.Support { return f.CompareAndSet }, builtByDriver},
-	{"Transactions", driver.CapabilityTransaction, func(f driver.Features) driver.Support { return f.Transactions }, builtByDriver},
-	{"Locks", driver.CapabilityEphemeralSequential, func(f driver.Features) driver.Support { return f.Locks }, "by a client recipe"},
+	{"Ephemeral keys", "EphemeralCreator", "EphemeralKeys", driver.CapabilityCreateEphemeral, func(f driver.Features) driver.Support { return f.EphemeralKeys }, builtByDriver},
+	{"Sequential keys", "SequentialCreator", "SequentialKeys", driver.CapabilityCreateSequential, func(f driver.Features) driver.Support { return f.SequentialKeys }, builtByDriver},
+	{"Watches", "Watcher", "Watches", driver.CapabilityWatch, func(f driver.Features) driver.Support { return f.Watches }, builtByDriver},
+	{"Compare-and-set", "CompareAndSetter", "CompareAndSet", driver.CapabilityCompareAndSet, func(f driver.Features) driver.Support { return f.CompareAndSet }, builtByDriver},
+	{"Transactions", "Transactor", "Transactions", driver.CapabilityTransaction, func(f driver.Features) driver.Support { return f.Transactions }, builtByDriver},
+	{"Locks", "EphemeralSequentialCreator", "Locks", driver.CapabilityEphemeralSequential, func(f driver.Features) driver.Support { return f.Locks }, "by a client recipe"},
+}
+
+// FeatureRow is a row of [Columns.Capabilities], with the Go names through which a driver fills it.
+type FeatureRow struct {
+	Name, Interface, Field string
+	Offered, Declared      func(*Run) bool // whether the run's driver has the interface, and the field
+}
+
+// FeatureRows describes every row that [Columns.Capabilities] can return.
+func FeatureRows() (rows []FeatureRow) {
+	for _, f := range features {
+		rows = append(rows, FeatureRow{
+			Name:      f.name,
+			Interface: f.offeredBy,
+			Field:     f.field,
+			Offered:   func(r *Run) bool { return f.cell([]*Run{r}, nil).State == Declared },
+			Declared:  func(r *Run) bool { return f.supportIn([]*Run{r}) != "" },
+		})
+	}
+	return rows
 }
 
 // ColumnsOf returns columns that the caller has formed. They yield only rows of words.
@@ -113,6 +135,11 @@ func (f feature) supportIn(runs []*Run) driver.Support {
 }
 
 func (r *Run) features() driver.Features { return bundled.Features(r.Run, r.Guarantees.Features) }
+
+// DeclaresReads reports whether the run has a value for both of the first rows of [Columns.ReadConsistency].
+func (r *Run) DeclaresReads() bool {
+	return weakness(r.features().StrongestReads) >= 0 && weakness(r.features().DefaultReads) >= 0
+}
 
 // ReadConsistency returns the rows for the strongest and the default reads of the stores. A third
 // row follows if some store was measured with weaker reads than its default.

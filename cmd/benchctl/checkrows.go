@@ -1,0 +1,45 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/internal/commands/reviewrows"
+)
+
+// findUnfilled returns the rows of the review that a checked driver cannot fill in the suites.
+func (f *checkFlags) findUnfilled(ctx context.Context, s reviewrows.Subject) ([]reviewrows.Gap, error) {
+	_, spec, err := findSuite("sizing", false)
+	if err != nil {
+		return nil, err
+	}
+	spec.Require = []string{"p99<1s"} // a sizing needs a target, but any will do
+	plan, err := experiment.NewPlan(spec)
+	if err != nil {
+		return nil, err
+	}
+	s.Deployed = func(nodes int) (driver.Setup, error) {
+		flags := setupFlags{nodes: nodes, variables: f.variables}
+		if !s.Setup.External { // the options of an existing cluster do not suit a deployed one
+			flags.byStore = f.byStore
+		}
+		return flags.of(s.Description, f.timeout)
+	}
+	return reviewrows.Examine(ctx, s, plan.Runs[0])
+}
+
+func (a *app) printUnfilled(c checked) {
+	if len(c.Unfilled) == 0 {
+		return
+	}
+	fmt.Fprintf(a.stdout, "\nTo fill more rows of the review, add these to %s's driver, as far as the store has the feature:\n", c.Plugin)
+	for _, gap := range c.Unfilled {
+		fmt.Fprintf(a.stdout, "  %-32s %s\n", gap.Rows, strings.Join(gap.Needs, ", "))
+		if gap.Detail != "" {
+			fmt.Fprintf(a.stdout, "      %s\n", gap.Detail)
+		}
+	}
+}

@@ -1,0 +1,22 @@
+package design
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/core/protocol"
+)
+
+// Capabilities returns a plugin's capabilities as runs archive them, with those that its operations imply.
+func Capabilities(description protocol.Description) []string {
+	names := []string{}
+	for _, c := range description.Capabilities {
+		names = append(names, string(c))
+	}
+	for _, op := range description.Ops {
+		for _, c := range op.Needs() {
+			names = append(names, string(c))
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
