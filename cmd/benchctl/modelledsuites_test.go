@@ -60,6 +60,9 @@ func runModelledSuite(t *testing.T, name string, stores map[string]storeModel, f
 	newest, _, err := findSuite(name, false)
 	orFatal(t, err)
 	expectMentions(t, string(archiveOutput(t, archive, "sql", "select plan ->> '$.suite.ref' from experiments")), newest.Ref())
+	if !slices.Contains(flags, "--archive") && !expectShortAnswer(t, archive, "1") {
+		t.Error("the experiment has no answer")
+	}
 	answer := modelledAnswer{archive: archive, dir: filepath.Join(filepath.Dir(archive), "a-"+name)}
 	orFatal(t, json.Unmarshal(stdout.Bytes(), &answer))
 	return answer
@@ -193,7 +196,7 @@ func TestCompareStoresWithSharedConnections(t *testing.T) {
 	if !slices.Equal(series, want) {
 		t.Errorf("the series have the runs and seconds %q, want %q", series, want)
 	}
-	expectMentions(t, answer.Summary[0].Sentences[0], "64 connections", "3 shared")
+	expectMentions(t, strings.Join(answer.Summary[0].Sentences[:3], " "), "With separate connections, beta", "64 connections", "3 shared")
 	expectMentions(t, answer.read(t, "slides/stores.svg"), "64 connections", "3 shared connections", "go-alpha 1.0", "go-beta 1.0")
 	expectMentions(t, string(archiveOutput(t, answer.archive, "report", "1")), "go-alpha 1.0", "go-beta 1.0")
 	answer.expectSlides(t, "slides/stores", "slides/replication", "slides/threads", "slides/latency")

@@ -91,7 +91,7 @@ func TestReadingCommandsSayWhatChanged(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	archive := importUpgrade(t, true)
-	upgrade := []string{"when alpha went from 1.0 to 1.1, the throughput of alpha's", "rose by ", "% *"}
+	upgrade := []string{"The throughput of alpha's", "when alpha went from 1.0 to 1.1", "rose by ", "% *"}
 	for command, facts := range map[string][]string{
 		"report 2,3":                         append(upgrade, "as fast as alpha"),
 		"report":                             append(upgrade, "runs of experiment 4"),
@@ -100,7 +100,7 @@ func TestReadingCommandsSayWhatChanged(t *testing.T) {
 		"compare previous last":              {"No change exceeds the noise", "−30 %"},
 		"compare previous last --format=markdown": {"No change exceeds the noise", "| beta: ops/s |"},
 		"history":       append(upgrade, "alpha 1.1", "in reads"),
-		"history alpha": {"the throughput of alpha's", "No other store is a control"},
+		"history alpha": {"The throughput of alpha's", "No other store is a control"},
 	} {
 		out := string(archiveOutput(t, archive, strings.Fields(command)...))
 		expectMentions(t, out, facts...)

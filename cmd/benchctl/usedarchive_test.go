@@ -239,7 +239,7 @@ func TestUsedArchive(t *testing.T) {
 				t.Errorf("%s lacks %q:\n%.3000s", source, fact, text)
 			}
 		}
-		if strings.Contains(text, "no clear leader") {
+		if strings.Contains(text, "no clear lead") {
 			t.Errorf("%s finds no leader", source)
 		}
 	}
@@ -256,7 +256,7 @@ func TestUsedArchive(t *testing.T) {
 		wants(line, s.must(t, line), headline, basis)
 	}
 	wants("the latency chart", s.must(t, "benchctl plot latency workload:create-set-delete nodes:3 -o latency.svg && cat latency.svg"), "raftembed", "30 runs of experiment")
-	wants("the list", s.must(t, fmt.Sprintf("benchctl experiments %d", matrix[0])), "raftembed is fastest")
+	wants("the list", s.must(t, fmt.Sprintf("benchctl experiments %d", matrix[0])), "as fast as the runner-up")
 	wants("the list of all", s.must(t, "benchctl experiments last:100"), "bisection", "capacity search", "failed", "interrupted", "imported")
 	s.must(t, "benchctl history store:etcd")
 	expectShortAnswers(t, s)

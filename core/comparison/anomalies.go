@@ -27,6 +27,12 @@ func mayHaveAnomalies(runs []record.Run) bool {
 	return false
 }
 
+// readMode is the key whose value is the requested read consistency.
+const readMode = "reads"
+
+// aboutFreshness reports whether stale reads are among the workload's primary metrics.
+func (l *Workload) aboutFreshness() bool { return l.Answers.Has(metric.StaleReads) }
+
 // AboutAnomalies reports whether a workload injects faults only to provoke lost leases or stale reads.
 func (l *Workload) AboutAnomalies() bool {
 	asked := func(m metric.Metric) bool { return l.Answers.Has(workload.Figure(m.Name)) }
@@ -107,10 +113,9 @@ func (s *Summary) anomaly(l *Workload, m metric.Metric) finding.Anomaly {
 // occurred becomes a concern.
 func (s *Summary) addAnomalies(l *Workload, found *finding.Summary) {
 	var claimed string
-	if modes := s.readModes(l); len(modes.Cases) > 0 {
-		found.Claim, claimed = modes, modes.Metric.Name
-	} else if m := found.Metric; m.Aggregation == metric.Worst {
-		found.Claim, claimed = s.anomaly(l, m), m.Name
+	if found.Metric.Aggregation == metric.Worst {
+		found.Claim = finding.Results{Opening: []finding.Quote{s.anomaly(l, found.Metric)}}
+		claimed = found.Metric.Name
 		s.RepeatsNeeded = 0
 	}
 	for _, m := range metric.Anomalies() {
@@ -120,7 +125,7 @@ func (s *Summary) addAnomalies(l *Workload, found *finding.Summary) {
 		if a := s.anomaly(l, m); a.Occurred() {
 			found.Concerns.Anomalies = append(found.Concerns.Anomalies, a)
 		} else if claimed == "" && m.Group == metric.Stale && l.Answers.Has(workload.Figure(m.Name)) {
-			found.Absent = append(found.Absent, finding.Absence{Metric: m, Measured: len(fromRegistry(m).Values(l.Rows)) > 0})
+			found.Absent = append(found.Absent, a)
 		}
 	}
 }

@@ -57,15 +57,18 @@ func TestHeadlineStatesAnomalies(t *testing.T) {
 		"primary":          {anomalyRuns(leases, leases, eightOf(0), eightOf(1)), "100 %", "s0"},
 		"18 series":        {anomalyRuns(leases, leases, slices.Repeat([][]float64{{0.5}}, 18)...), "17 other", "×"},
 		"never measured":   {anomalyRuns(leases, leases, eightOf(noValue)), "not be measured", "was lost"},
-		"one not measured": {anomalyRuns(leases, leases, eightOf(0), eightOf(noValue)), "unknown on s1", "s0"},
+		"one not measured": {anomalyRuns(leases, leases, eightOf(0), eightOf(noValue)), "unknown in some runs on s1", "s0"},
 		"stale":            {anomalyRuns("throughput", stale, eightOf(0), eightOf(0.02)), "40.0 ms", "lease"},
-		"read modes":       {modes(eightOf(0.02)), "3.00× as fast as linearizable reads, and 2.00 %", "but"},
+		"read modes":       {modes(eightOf(0.02)), "3.00× as fast as s with reads linearizable, but 2.00 %", "lease"},
 		"rarely stale":     {modes(eightOf(0, 0.02)), "up to 2.00 %", "none"},
-		"unknown if stale": {modes(eightOf(0, noValue)), "unknown", "none"},
 	} {
 		if got := comparisontest.Workload(t, c.records).Summarize().Headline; !strings.Contains(got, c.has) || strings.Contains(got, c.lacks) {
 			t.Errorf("%s: %q, want %q and not %q", name, got, c.has, c.lacks)
 		}
+	}
+	text := comparisontest.Workload(t, modes(eightOf(0, noValue))).Summarize().Text()
+	if !strings.Contains(text, "unknown in some runs") {
+		t.Errorf("a run without a count of stale reads is not named in %q", text)
 	}
 }
 

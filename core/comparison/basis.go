@@ -147,17 +147,6 @@ func (l *Workload) basisFor(q basis.Question) *Workload {
 
 func notIn(runs map[int64]bool) func(*Run) bool { return func(r *Run) bool { return !runs[r.ID] } }
 
-// weight returns the precedence of the workload's runs among those of other workloads.
-func (l *Workload) weight() basis.Weight {
-	switch {
-	case l.choice != nil:
-		return l.choice.Weight()
-	case l.mixture != nil:
-		return l.mixture.survey().Current().Weight()
-	}
-	return l.surveyExperiments(basis.Request{Pooled: true}).Current().Weight()
-}
-
 // surveyExperiments describes the workload's runs to package basis.
 func (l *Workload) surveyExperiments(request basis.Request) *survey {
 	found := l.describeExperiments(nil)

@@ -178,23 +178,14 @@ func TestGateConcludesFromAllRuns(t *testing.T) {
 	}
 }
 
-func TestOverallCoversWorkloadsThatBelongTogether(t *testing.T) {
+func TestOverallHasEveryHeadline(t *testing.T) {
 	of := func(workload string, p plan) plan {
 		return p.with(func(r *comparisontest.Record) { r.Workload = workload })
 	}
-	for name, c := range map[string]struct {
-		plans []plan
-		facts []string
-	}{
-		"the same stores": {[]plan{of("v", simplePlan("ab", 6)), of("w", simplePlan("ab", 6))}, []string{"b leads in 2 of 2"}},
-		"and another":     {[]plan{of("u", simplePlan("x", 6)), of("v", simplePlan("ab", 6)), of("w", simplePlan("ab", 6))}, []string{"b leads in 2 of 2", "One other"}},
-		"a later try-out": {[]plan{of("v", matrixPlan("ab")), of("w", simplePlan("xy", 1))}, []string{"v@1: On 3 nodes with 4 threads, b ", "One other"}},
-	} {
-		overall := comparisontest.Compare(t, inOrder(c.plans...)).Overall()
-		for _, fact := range c.facts {
-			if !strings.Contains(overall, fact) {
-				t.Errorf("%s: %q lacks %q", name, overall, fact)
-			}
+	c := comparisontest.Compare(t, inOrder(of("v", matrixPlan("ab")), of("w", simplePlan("xy", 1))))
+	for _, l := range c.Workloads {
+		if !strings.Contains(c.Overall(), l.Ref()+": "+l.Summarize().Headline) {
+			t.Errorf("%q lacks %s", c.Overall(), l.Ref())
 		}
 	}
 }

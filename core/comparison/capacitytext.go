@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/target"
 )
 
@@ -112,9 +113,9 @@ func otherMisses(n int) string {
 // describe sets the conclusion of a search whose steps are judged.
 func (c *Capacity) describe(omitted []record.Warning) {
 	best := c.search().Best()
-	c.Sentence = fmt.Sprintf("%s, %s passed no step", c.Where, c.Name())
+	c.Sentence = fmt.Sprintf("%s, %s passed no step", c.Where, storename.Label(c.Name()))
 	if c.Steps[0].count(StepFail) == 0 {
-		c.Sentence = fmt.Sprintf("%s, the capacity of %s is unknown", c.Where, c.Name())
+		c.Sentence = fmt.Sprintf("%s, the capacity of %s is unknown", c.Where, storename.Label(c.Name()))
 	}
 	if best >= 0 {
 		step := c.Steps[best]
@@ -123,7 +124,7 @@ func (c *Capacity) describe(omitted []record.Warning) {
 		if c.Noun != "" {
 			amount = c.Size(step.Size) + " " + c.Noun
 		}
-		c.Sentence = fmt.Sprintf("%s, %s carries at least %s", c.Where, c.Name(), amount)
+		c.Sentence = fmt.Sprintf("%s, %s carries at least %s", c.Where, storename.Label(c.Name()), amount)
 		if step.count(StepPass) < 2 {
 			c.Sentence += " (one run, not confirmed)"
 		}

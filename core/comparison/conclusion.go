@@ -3,10 +3,12 @@ package comparison
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // This file gathers the findings of a summary. Package finding writes their sentences.
@@ -27,13 +29,13 @@ func (s *Summary) conclude(l *Workload) {
 	}
 	if len(s.Ranking) > 0 {
 		s.claimRanking(l, found)
-		s.addNotes(l)
+		s.notePairing(l)
 	} else {
 		found.Claim = s.unranked(l)
 		s.Guarantees = finding.StateGuarantees(selection.ValuesOf(l.Runs, promiseWords))
 	}
-	if o, is := s.opening(l).(finding.Outage); is && l.lead.figure == "" {
-		found.Impact = &o
+	if l.lead.figure == "" {
+		_, found.Impact = s.opening(l)
 	}
 	found.Concerns.Failures = l.unexpectedFailures(s.Differences)
 	s.addAnomalies(l, found)
@@ -46,8 +48,13 @@ func (s *Summary) conclude(l *Workload) {
 // claimRanking makes the ranking the claim, and adds its conditions and the regressions it hides.
 func (s *Summary) claimRanking(l *Workload, found *finding.Summary) {
 	d, all := s.Differences, plainCases(s.Ranking)
+	found.Versions = d.versions()
 	for side := range d.Sides {
-		found.Sides = append(found.Sides, d.subject(side))
+		name := d.subject(side)
+		if found.Versions != nil {
+			name = storename.Driver(d.Sides[side].runs[0].Store) + " " + found.Versions[side]
+		}
+		found.Sides = append(found.Sides, storename.Label(name))
 	}
 	found.Incomparable = slices.ContainsFunc(all, func(c finding.Case) bool { return c.Incomparable })
 	found.Stopping = d.stopping()
@@ -67,13 +74,12 @@ func (s *Summary) claimRanking(l *Workload, found *finding.Summary) {
 		stated = plainCases(s.statedCases(l))
 		found.Opposed = finding.Opposed(stated)
 		s.RepeatsNeeded = finding.RepeatsNeeded(all)
+		claim := s.ranked(l, stated)
 		if all[0].Group != "" {
-			claim := finding.Grouped{Opening: s.opening(l), Cases: all, Omitted: s.primaryGaps(l)}
-			found.Claim, main = claim, claim.Findings(found)[0]
-		} else {
-			claim := s.ranked(l, stated)
-			found.Claim, main = claim, claim.Main()
+			claim.Cases = all
 		}
+		found.Claim = claim
+		main = claim.Main(found)
 	}
 	found.Concerns.Regressions = s.hiddenRegressions(allMetrics, found.Claim, main)
 	under := d.primaryConditions()
@@ -81,35 +87,63 @@ func (s *Summary) claimRanking(l *Workload, found *finding.Summary) {
 }
 
 // ranked returns the claim that goes case by case.
-func (s *Summary) ranked(l *Workload, cases []finding.Case) finding.Ranked {
-	claim := finding.Ranked{Opening: s.opening(l), Cases: cases}
+func (s *Summary) ranked(l *Workload, cases []finding.Case) finding.Results {
+	claim := finding.Results{Cases: cases}
+	claim.Opening, _ = s.opening(l)
 	if s.Metric.fault {
 		claim.Unrecovered = s.medians(l, workload.FigureOutage).Unmeasured()
-		return claim
-	}
-	for _, g := range s.Differences.Gaps {
-		if g.Metric == s.Metric.Name && (len(l.Answers.Phases) == 0 || slices.Contains(l.Answers.Phases, g.Phase)) {
-			claim.Omitted = append(claim.Omitted, finding.Omission{Name: g.Name, Reason: g.Reason})
-		}
+	} else {
+		claim.Omitted = s.primaryGaps(l)
 	}
 	return claim
 }
 
 // unranked returns the claim of a summary that ranks nothing.
-func (s *Summary) unranked(l *Workload) finding.Unranked {
-	claim := finding.Unranked{Opening: s.opening(l), Reason: finding.NoCommonCase}
+func (s *Summary) unranked(l *Workload) (claim finding.Results) {
+	claim.Opening, _ = s.opening(l)
 	if claim.Opening == nil {
-		claim.Opening = finding.Quantities{s.medians(l, workload.Figure(s.Metric.Name))}
+		claim.Opening = []finding.Quote{s.medians(l, workload.Figure(s.Metric.Name))}
 	}
 	switch {
 	case s.Differences == nil:
-		claim.Reason = finding.NoSides
 	case l.lostNodes():
-		claim.Reason = finding.LostNodes
+		claim.Unranked = "some runs lost a node"
 	case s.Differences.betweenLoads():
-		claim.Reason = finding.DifferentLoads
+		claim.Unranked = "the series have different offered loads"
+	default:
+		claim.Unranked = "no two setups have a comparable " + s.Metric.noun()
 	}
 	return claim
+}
+
+// notePairing records whether all sides were measured in alternating slices.
+func (s *Summary) notePairing(l *Workload) {
+	s.paired = !slices.ContainsFunc(l.Runs, func(r *Run) bool { return !r.Setup.Paired }) &&
+		!slices.ContainsFunc(s.Differences.Sides[1:], func(side *Side) bool { return side.Blocks == 0 })
+	if s.paired {
+		s.Notes = append(s.Notes, "Paired runs took turns in short slices, so that the machine's drift affects them alike.")
+	}
+}
+
+// versions returns the version of each side if the sides are distinct versions of one store, or else nil. The
+// version of an existing cluster is only one of its differences.
+func (d *Differences) versions() (all []string) {
+	if !slices.Equal(d.By, []string{"store"}) && !slices.Equal(d.By, []string{"store-version"}) {
+		return nil
+	}
+	driver := storename.Driver(d.Sides[0].runs[0].Store)
+	for _, side := range d.Sides {
+		first := side.runs[0]
+		version := storename.Version(first.Store, first.StoreVersion)
+		differs := func(r *Run) bool {
+			return storename.Driver(r.Store) != driver || r.StoreVersion != first.StoreVersion || r.Setup.External
+		}
+		if len(strings.Fields(version)) != 1 || slices.Contains(all, version) || slices.ContainsFunc(side.runs, differs) {
+			return nil
+		}
+		all = append(all, version)
+	}
+	return all
 }
 
 // sharedSize returns the node and thread counts that all runs share.

@@ -2,11 +2,15 @@ package comparison
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
+	"strings"
 	"time"
 
+	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/calendar"
 )
 
 // ExperimentFinding is the conclusion from the selected runs of one experiment.
@@ -19,8 +23,6 @@ type ExperimentFinding struct {
 	Invalid    bool      `json:"invalid,omitempty"`
 	// Verdict is set by package results if the experiment has a gate or targets.
 	Verdict *FinalVerdict `json:"verdict,omitempty"`
-
-	largest bool
 }
 
 // Contradiction is the largest difference between two experiments that measured the same setup, and
@@ -35,28 +37,15 @@ type Contradiction struct {
 	Ratio  float64 `json:"ratio"` // of the primary metric, after to before
 }
 
-// OtherFindings returns a line for each of the summary's Experiments.
+// OtherFindings returns a line for each of the summary's Experiments, with its verdict or else its headline.
 func (s *Summary) OtherFindings() (lines []string) {
 	for _, e := range s.Experiments {
-		f := finding.OfExperiment{ID: e.Experiment, Started: e.Started, Runs: e.Runs, Invalid: e.Invalid, Sentences: []string{e.Headline + "."}}
-		switch {
-		case e.Verdict != nil && e.Verdict.Gate != nil:
-			f.Sentences = nil // it would not be about the gate's thresholds
-		case e.Verdict != nil && e.Verdict.Sizing != nil:
-			f.Sentences = nil // they would mix the steps
-		case e.Verdict != nil && e.Verdict.Capacities != nil:
-			f.Sentences = nil
-			for _, c := range e.Verdict.Capacities {
-				f.Sentences = append(f.Sentences, c.Sentence)
-			}
-		case e.largest:
-			f.Sentences = e.Sentences
-		}
+		text := e.Headline
 		if e.Verdict != nil {
-			f.Sentences = slices.Concat(e.Verdict.Findings, f.Sentences)
-			f.Verdict = e.Verdict.Headline
+			text = e.Verdict.Headline
 		}
-		lines = append(lines, f.String())
+		about := joinNames(calendar.Local(e.Started).Format(time.DateOnly), format.Count(e.Runs, "run"), nameIf(e.Invalid, "invalid result"))
+		lines = append(lines, fmt.Sprintf("Experiment %d (%s): %s.", e.Experiment, about, strings.TrimSuffix(text, ".")))
 	}
 	return lines
 }
@@ -98,9 +87,7 @@ func (s *Summary) addExperiments(previous *Summary) {
 		chosen = m.survey().Current()
 	}
 	for _, e := range m.survey().Separately(chosen) {
-		f := m.experiment(e.ID).experimentFinding()
-		f.largest = e.Largest
-		s.Experiments = append(s.Experiments, f)
+		s.Experiments = append(s.Experiments, m.experiment(e.ID).experimentFinding())
 	}
 }
 

@@ -98,10 +98,10 @@ func TestTheHeadlineHasBothKindsOfConnections(t *testing.T) {
 		mentions []string
 		omits    []string
 	}{
-		"a smaller lead":       {focusedRecords(steadyRounds(1.3)), []string{"with 64 connections, and 1.", "with 3 shared ones"}, nil},
-		"the opposite order":   {focusedRecords(steadyRounds(0.5)), []string{"own connection, b is ", "; with 3 shared connections, a is "}, []string{"every setup"}},
-		"no lead":              {focusedRecords(steadyRounds(1)), []string{"with 64 connections, but has no clear lead with 3 shared ones"}, []string{"every setup"}},
-		"a store cannot share": {slices.DeleteFunc(focusedRecords(steadyRounds(1.3)), unplanned), []string{"b is "}, []string{"connection", "no result"}},
+		"a smaller lead":       {focusedRecords(steadyRounds(1.3)), []string{"With separate connections, b writes", "64 connections", "With 3 shared connections, b writes"}, nil},
+		"the opposite order":   {focusedRecords(steadyRounds(0.5)), []string{"The lead depends", "64 connections, b writes", "With 3 shared connections, a writes"}, []string{"every setup"}},
+		"no lead":              {focusedRecords(steadyRounds(1)), []string{"With separate connections, b writes", "With 3 shared connections, b and a are within"}, []string{"every setup"}},
+		"a store cannot share": {slices.DeleteFunc(focusedRecords(steadyRounds(1.3)), unplanned), []string{"b writes"}, []string{"connection", "no result"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := focusedSummary(t, c.records, 6)

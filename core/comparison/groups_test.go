@@ -66,7 +66,7 @@ func TestGroupsAreJudgedSeparately(t *testing.T) {
 	c := groupedRuns(t, groupedSide{"a", 2, 1, 6, 100}, groupedSide{"b", 2, 2, 2, 400})
 	l := c.Workloads[0]
 	got := strings.Join(l.Summarize().Sentences, " ")
-	want := "For leases, a has 2.00× lower p99 latency than b. For pods, b has 3.00× lower p99 latency than a. For lists, b is 4.00× as fast as a."
+	want := "For leases, a has 2.00× lower p99 latency than b; for pods, b has 3.00× lower p99 latency than a. Measured on 1 node with 10 threads. For lists, b is 4.00× as fast as a."
 	if got != want {
 		t.Errorf("got  %s\nwant %s", got, want)
 	}

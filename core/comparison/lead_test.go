@@ -2,12 +2,10 @@ package comparison_test
 
 import (
 	"math"
-	"slices"
 	"strings"
 	"testing"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/stats"
 )
 
@@ -34,21 +32,6 @@ func TestLeadNamesTheBetterSide(t *testing.T) {
 		effect, interval := pair.Lead(comparison.Look{Metric: c.metric, Difference: &stats.Difference{Effect: c.effect, Low: c.low, High: c.high}})
 		if !strings.HasPrefix(effect, c.subject+" ") || !strings.Contains(effect, c.factor) || interval != c.interval {
 			t.Errorf("%s: %q, %q", name, effect, interval)
-		}
-	}
-}
-
-func TestSummaryExplainsARatioThatIsNotThatOfTheMedians(t *testing.T) {
-	for leads, noted := range map[[6]float64]bool{{2, 2, 2, 2, 2, 2}: false, {2, 2, 2, 2, 3, 3}: true} {
-		var records []comparisontest.Record
-		for repeat, lead := range leads {
-			for store, rate := range map[string]float64{"a": 1000, "b": 1000 * lead} {
-				records = append(records, comparisontest.Record{Run: int64(len(records) + 1), Repeat: repeat, Store: store, Nodes: 1, Threads: 1, Phase: "set", Op: "set", Ops: 1000, Throughput: rate})
-			}
-		}
-		notes := comparisontest.Workload(t, records).Summarize().Notes
-		if slices.ContainsFunc(notes, func(note string) bool { return strings.Contains(note, "differ from the ratios") }) != noted {
-			t.Errorf("%v: %q", leads, notes)
 		}
 	}
 }

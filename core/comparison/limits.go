@@ -155,24 +155,21 @@ func (s *Summary) addLimits(l *Workload) {
 	if !l.hasEvidence() {
 		return
 	}
-	var all []finding.Limited
-	known, name := map[string]string{}, l.shortNames()
+	var all []hardware.Limit
+	known := map[string]string{}
 	for _, series := range l.Series {
-		limit := hardware.Unknown
-		if named := series.Limit(); named != "" {
-			limit, known[series.Name] = hardware.Limit(named), named
+		limit := series.Limit()
+		if limit != "" {
+			known[series.Name] = limit
 		}
-		all = append(all, finding.Limited{Name: name(series), Limit: limit})
+		all = append(all, hardware.Limit(limit))
 	}
 	if len(known) == 0 {
 		return
 	}
-	sentence := finding.StateLimits(all, sharedCores(l.Runs) > 0)
 	s.Limits = known
-	s.Notes = append(s.Notes, sentence)
-	if slices.ContainsFunc(all, func(one finding.Limited) bool { return one.Limit != hardware.Unknown }) {
-		finding.Of(s).Limits = sentence
-	}
+	finding.Of(s).Limits = finding.StateLimits(all, sharedCores(l.Runs) > 0, "")
+	s.Notes = append(s.Notes, cmp.Or(finding.Of(s).Limits, "No resource is known to have limited the results."))
 }
 
 // meanOf returns the mean of a value over some rows. It is NaN if any row lacks the value.

@@ -1,6 +1,7 @@
 package comparison
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -65,18 +66,18 @@ func (l *Workload) concernsOneRun(c Caveat, series []string) bool {
 func (s *Summary) addMainLimit(l *Workload) {
 	series := s.headlineSeries()
 	cores := sharedCores(l.Runs)
-	var limited []finding.Limited
-	name := l.shortNames()
+	var limits []hardware.Limit
 	for _, one := range l.Series {
-		limit := hardware.Limit(s.Limits[one.Name])
-		if slices.Contains(series, one.Name) && limit != "" && limit != hardware.Unknown {
-			limited = append(limited, finding.Limited{Name: name(one), Limit: limit})
+		if slices.Contains(series, one.Name) {
+			limits = append(limits, cmp.Or(hardware.Limit(s.Limits[one.Name]), hardware.Unknown))
 		}
 	}
-	other := slices.ContainsFunc(limited, func(one finding.Limited) bool { return one.Limit != hardware.CPU || cores == 0 })
+	other := slices.ContainsFunc(limits, func(limit hardware.Limit) bool {
+		return limit != hardware.Unknown && (limit != hardware.CPU || cores == 0)
+	})
 	switch {
 	case other:
-		finding.Of(s).MainLimit = finding.StateMainLimits(limited, cores > 0)
+		finding.Of(s).MainLimit = finding.StateLimits(limits, cores > 0, "in the main setup")
 	case series != nil && cores > 0:
 		finding.Of(s).MainLimit = "All nodes shared " + format.Count(cores, "core") + " with the load, so the order may differ on separate machines."
 	}

@@ -92,7 +92,7 @@ func TestMatrixHasThreeFindings(t *testing.T) {
 		if e.Rank != i+1 || e.Side != fmt.Sprint("s", 2-i) || i > 0 && math.Abs(m.Stores.Entries[0].Estimate.Value/e.Estimate.Value-e.Ratio.Value) > 1e-9 {
 			t.Errorf("entry %d has the wrong rank, or a ratio that is not that of the values: %+v", i, e)
 		}
-		if i > 0 && !strings.Contains(s.Headline, s.Setups[5].Entries[i].Ratio.Factor()) || len(m.Findings[i].Departures) > 0 {
+		if i == 1 && !strings.Contains(s.Headline, s.Setups[5].Entries[i].Ratio.Factor()) || len(m.Findings[i].Departures) > 0 {
 			t.Errorf("%s: %+v", s.Headline, m.Findings[i])
 		}
 	}
@@ -128,8 +128,8 @@ func TestMatrixReportsReversedOrder(t *testing.T) {
 			if !strings.Contains(s.Headline, "with 16 threads, s0 is 1.3") || !strings.Contains(s.Headline, "s1 leads with 1 thread") {
 				t.Errorf("%q omits one of the leaders", s.Headline)
 			}
-			if overall := comparisontest.Compare(t, records).Overall(); strings.Contains(overall, "leads") {
-				t.Error(overall)
+			if !strings.Contains(s.Sentences[0], "depends") {
+				t.Errorf("%q claims a general lead", s.Sentences[0])
 			}
 		})
 	}
@@ -146,8 +146,8 @@ func TestMatrixHeadlineIgnoresAReversalBehindTheLeader(t *testing.T) {
 	if f := s.Matrix.Findings[0]; !f.Departures[0].Reversed || strings.Contains(s.Headline, "1 thread") || !strings.Contains(s.Text(), "s1 is ahead of s0") || s.Headline != f.Headline || len(s.Headline) > 80 {
 		t.Errorf("%q, with %+v", s.Headline, f.Departures)
 	}
-	if overall := comparisontest.Compare(t, records).Overall(); !strings.Contains(overall, "s2 leads") {
-		t.Error(overall)
+	if !strings.HasPrefix(s.Sentences[0], "s2 is ") {
+		t.Errorf("%q does not name the leader", s.Sentences[0])
 	}
 }
 
@@ -175,10 +175,10 @@ func TestTheMainSetupComesFromThePlan(t *testing.T) {
 		failed int // the node count at which s1 has no complete run
 		want   []string
 	}{
-		"three nodes":           {[]int{1, 3, 5}, 0, []string{"On 3 nodes"}},
-		"the nearest size":      {[]int{1, 5, 7}, 0, []string{"On 5 nodes"}},
-		"the larger of two":     {[]int{2, 4}, 0, []string{"On 4 nodes"}},
-		"a failure is reported": {[]int{1, 3}, 3, []string{"On 1 node", "too few results on 3 nodes"}},
+		"three nodes":           {[]int{1, 3, 5}, 0, []string{"Measured on 3 nodes"}},
+		"the nearest size":      {[]int{1, 5, 7}, 0, []string{"Measured on 5 nodes"}},
+		"the larger of two":     {[]int{2, 4}, 0, []string{"Measured on 4 nodes"}},
+		"a failure is reported": {[]int{1, 3}, 3, []string{"Measured on 1 node", "too few results on 3 nodes"}},
 	} {
 		records := sweep{2, 4, c.nodes, []string{"set"}, 0.01, func(store, nodes int) float64 { return float64(1 + store*nodes) }, 0}.records(rand.New(rand.NewPCG(1, 2)))
 		s := summarizeMatrix(t, changed(records, func(r *comparisontest.Record) {
@@ -238,7 +238,7 @@ func TestMatrixSafeguards(t *testing.T) {
 			return s.RepeatsNeeded == 6 && !s.Matrix.Findings[1].Ratios[0].Ratio.Behind() && s.Matrix.Stores.Entries[2].Rank == 1
 		}},
 		"one store": {without(func(r record) bool { return r.Store != "s0" }), func(s *comparison.Summary) bool {
-			return s.Matrix.Stores == nil && len(s.Sentences) == 2 && strings.Contains(s.Headline, "16 threads")
+			return s.Matrix.Stores == nil && len(s.Sentences) == 3 && strings.Contains(s.Headline, "16 threads")
 		}},
 		"unequal guarantees": {changed(base, func(r *record) {
 			if r.Store == "s2" && r.Nodes == 3 {
@@ -252,7 +252,7 @@ func TestMatrixSafeguards(t *testing.T) {
 				r.Errors = 100
 			}
 		}), func(s *comparison.Summary) bool {
-			return strings.Contains(s.Headline, "failed") && strings.Contains(s.Sentences[1], "failed")
+			return strings.Contains(s.Headline, "failed") && strings.Contains(s.Sentences[2], "failed")
 		}},
 		"one operation is reversed": {changed(base, func(r *record) {
 			if r.Store == "s2" && r.Op == "delete" {
@@ -380,8 +380,6 @@ func TestSummaryNotes(t *testing.T) {
 		"paired":               {func(*comparisontest.Record) {}, "slices", true},
 		"unpaired":             {func(r *comparisontest.Record) { r.Paired = false }, "slices", false},
 		"separate experiments": {func(r *comparisontest.Record) { r.Experiment = int64(r.Store[1]) }, "slices", false},
-		"raftembed":            {func(r *comparisontest.Record) { r.Store = strings.Replace(r.Store, "s0", "raftembed", 1) }, "hashicorp/raft", true},
-		"other stores":         {func(*comparisontest.Record) {}, "hashicorp/raft", false},
 	} {
 		if notes := comparisontest.Workload(t, changed(base, c.change)).Summarize().Notes; strings.Contains(strings.Join(notes, " "), c.word) != c.noted {
 			t.Errorf("%s: %q", name, notes)

@@ -1,6 +1,7 @@
 package comparison
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/selection"
@@ -10,39 +11,40 @@ import (
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
-// opening returns the results that open the summary of a workload with faults or a rate search. It
-// returns nil for other workloads.
-func (s *Summary) opening(l *Workload) finding.Opening {
+// opening returns the results that open the summary of a workload with faults or a rate search, and the impact
+// of the faults if they are among them.
+func (s *Summary) opening(l *Workload) (quotes []finding.Quote, impact *finding.Outage) {
 	outages := s.medians(l, workload.FigureOutage)
-	var periods finding.Quantities
 	for _, m := range metric.Periods() {
-		if f := workload.Figure(m.Name); l.Answers.Has(f) {
-			if medians := s.medians(l, f); len(medians.Results) > 0 {
-				periods = append(periods, medians)
-			}
+		if !l.Answers.Has(workload.Figure(m.Name)) || s.Metric.Name == outages.Metric.Name {
+			continue
+		}
+		medians := s.medians(l, workload.Figure(m.Name))
+		if len(medians.Results) > 0 {
+			quotes = append(quotes, medians)
 		}
 	}
 	switch {
-	case len(periods) > 0 && s.Metric.Name != outages.Metric.Name:
-		return periods
+	case len(quotes) > 0:
 	case len(outages.Results) > 0 && !l.AboutAnomalies():
-		o := finding.Outage{Periods: s.leadingPeriods(l), Outages: outages}
-		for _, series := range l.Series {
-			for _, f := range series.Faults {
-				o.LeaderChanges = append(o.LeaderChanges, f.LeaderChanges)
-			}
+		fault := nameIf(!slices.ContainsFunc(l.Faults, func(p Part) bool { return p.Op != l.Faults[0].Op }), l.Faults[0].Op)
+		impact = &finding.Outage{Outages: outages.After(fault)}
+		for _, period := range s.leadingPeriods(l) {
+			impact.Periods = append(impact.Periods, period.After(fault))
+			quotes = append(quotes, period.After(fault))
 		}
-		if !slices.ContainsFunc(l.Faults, func(p Part) bool { return p.Op != l.Faults[0].Op }) {
-			o.Fault = l.Faults[0].Op
-		}
+		quotes = append(quotes, impact.Outages)
 		if len(l.AnsweringOf(workload.FigureRecovery)) > 0 {
-			o.Recovery = new(s.medians(l, workload.FigureRecovery))
+			recovery := s.medians(l, workload.FigureRecovery)
+			recovery.Metric.Phrases.Missing = "unknown or longer than the phase"
+			quotes = append(quotes, recovery)
 		}
-		return o
 	case s.Metric.definition().Group == metric.Search:
-		return finding.Search{Target: l.Bound, Rates: s.medians(l, workload.FigureRate)}
+		rates := s.medians(l, workload.FigureRate)
+		rates.Quantity = "highest rate that meets " + cmp.Or(l.Bound, "the latency target")
+		quotes = append(quotes, rates)
 	}
-	return nil
+	return quotes, impact
 }
 
 // leadingPeriods returns the results of the periods that precede the outage: see [metric.Metric.LeadsAfter].

@@ -244,7 +244,4 @@ func TestFailedWorkloadIsShown(t *testing.T) {
 	if cells, _ := scoredRow(t, c.Scorecard(), "Workload broken@1"); cells != "all runs failed | not measured" {
 		t.Errorf("cells: %s", cells)
 	}
-	if got, want := c.Overall(), "b leads in 1 of 3 workloads; 1 is tied and 1 is without a complete run."; got != want {
-		t.Errorf("got %s, want %s", got, want)
-	}
 }

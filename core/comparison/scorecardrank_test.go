@@ -57,12 +57,8 @@ func TestFalseStarsAreRare(t *testing.T) {
 		c := comparisontest.Compare(t, runs)
 		c.Summarize(nil, nil)
 		cells, _ := scoredRow(t, c.Scorecard(), "Throughput, set")
-		starred := strings.Contains(cells, "best")
-		if starred {
+		if strings.Contains(cells, "best") {
 			stars++
-		}
-		if led := !strings.HasPrefix(c.Overall(), "There is no clear leader"); led != starred {
-			t.Fatalf("the cells are %q, but the summary is %q", cells, c.Overall())
 		}
 	}
 	t.Logf("%d false stars in %d experiments", stars, experiments)

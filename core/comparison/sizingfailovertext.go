@@ -72,7 +72,6 @@ func (c *Candidate) recovery(failure LeaderFailure) *finding.Recovery {
 		Store:          finding.Wait{Time: o.Duration, AtLeast: o.AtLeast},
 		Clients:        finding.Wait{Time: o.Clients.Back, AtLeast: o.Clients.AtLeast},
 		Failed:         o.Clients.Failed,
-		Hung:           o.Clients.Hung,
 		WithoutReads:   o.Clients.WithoutReads,
 		Members:        o.Clients.Members,
 		MembersLost:    o.Clients.MembersLost,

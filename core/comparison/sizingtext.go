@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/headroom"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/sizing"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/target"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -44,7 +45,7 @@ func (s *Sizing) Verdict(violated int) *FinalVerdict {
 	v := &FinalVerdict{
 		Status:    statuses[found.Status],
 		Headline:  found.Headline(),
-		Findings:  slices.Concat(s.WhoMeets(), found.Shares(), s.failoverFinding().Warnings()),
+		Findings:  slices.Concat(s.WhoMeets(), found.Limited(), s.failoverFinding().Warnings()),
 		Obstacles: Attempts{Violated: violated}.Obstacles(),
 		Sizing:    s,
 	}
@@ -91,14 +92,10 @@ func (s *Sizing) finding() finding.Sizing {
 	for _, c := range s.Candidates {
 		closeAt, passedAbove := c.passAboveClose()
 		found.Candidates = append(found.Candidates, finding.SizedCandidate{
-			Store:          c.storeAndSettings(),
+			Store:          storename.Label(c.storeAndSettings()),
 			Nodes:          c.Nodes,
 			Survives:       c.survivesFailure(),
-			TooClose:       c.Result == StepTooClose,
-			Borderline:     c.Result == StepMixed,
-			Runs:           len(c.Stated().Runs),
-			Met:            c.Stated().count(StepPass),
-			Name:           c.Name(),
+			Name:           storename.Label(c.Name()),
 			Status:         c.status(),
 			Headroom:       orZero(c.Headroom),
 			MachineLimited: c.MachineLimited,
@@ -142,10 +139,7 @@ func (s *Sizing) Target(m CapacityMeasure) string {
 }
 
 // WhoMeets returns the sentences on who meets the targets at the stated load.
-func (s *Sizing) WhoMeets() []string {
-	found := s.targetStatuses()
-	return append(found.Sentences(), s.finding().Borderline(found.Names)...)
-}
+func (s *Sizing) WhoMeets() []string { return s.targetStatuses().Sentences() }
 
 // targetStatuses returns the status of each target for each candidate that has a result.
 func (s *Sizing) targetStatuses() (found finding.Targets) {
@@ -160,15 +154,12 @@ func (s *Sizing) targetStatuses() (found finding.Targets) {
 		_, settings, _ := strings.Cut(c.Setup, ", ")
 		named := finding.Candidate{Store: c.Store, Settings: settings, Statuses: map[string]gate.Status{}}
 		named.Size[finding.Nodes] = strconv.Itoa(c.Nodes)
-		if c.Result == StepPass {
-			named.Headroom = orZero(c.Headroom)
-		}
 		deciding := CapacityStep{Runs: slices.Concat(c.Stated().deciding(), c.Failover)}
 		specific := slices.ContainsFunc(s.Measures, deciding.Misses)
 		for _, m := range s.Measures {
 			status := c.status()
-			if c.Result == StepMixed || c.Result == StepTooClose {
-				status = gate.Inconclusive // it gets a sentence of its own
+			if c.Result == StepTooClose {
+				status = gate.Inconclusive
 			} else if specific && !deciding.Misses(m) {
 				status = gate.TargetNotJudged // the misses decide
 			}
@@ -253,7 +244,7 @@ func (s *Sizing) noteOmitted(w record.Warning) {
 
 // details returns what the table of candidates cannot show.
 func (c *Candidate) details() (details []string) {
-	add := func(detail string) { details = append(details, c.Name()+": "+detail+".") }
+	add := func(detail string) { details = append(details, storename.Label(c.Name())+": "+detail+".") }
 	stated := c.Stated()
 	switch {
 	case c.violated:

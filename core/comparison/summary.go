@@ -22,8 +22,8 @@ type Summary struct {
 	// Targets says who meets the required targets and who does not. It precedes the sentences. It is
 	// set once the targets have been judged.
 	Targets    string   `json:"targets,omitempty"`
-	Headline   string   `json:"headline"`   // the main finding without intervals or a full stop, for a title
-	Sentences  []string `json:"sentences"`  // the conclusion, with one sentence for each finding
+	Headline   string   `json:"headline"`   // the main finding with its conditions, without intervals or a full stop
+	Sentences  []string `json:"sentences"`  // the conclusion; the first sentence is short, and the next has its conditions
 	Guarantees string   `json:"guarantees"` // one sentence on the guarantees that the workload uses
 	// Basis names the runs that the conclusion rests on, the selected runs that it omits, and
 	// how to see those. It is empty if the conclusion rests on all compared runs.

@@ -54,29 +54,28 @@ func TestSummarySentences(t *testing.T) {
 	one, set := []int{1}, []string{"set"}
 	growing := func(store, _ int) float64 { return float64(1 + store) }
 	const same = " have the same guarantees: writes acknowledged after fsync on a majority."
-	interval := regexp.MustCompile(` \(([0-9.]+ % CI|at least [0-9.]+× with [0-9.]+ % confidence)[^)]*\)`)
 	for name, c := range map[string]struct {
 		sweep
 		want string
 	}{
-		"two stores": {sweep{2, 6, one, set, 1e-4, growing, 0}, "On 1 node with 1 thread, s1 is 2.00× as fast as s0 (CI). Both" + same},
+		"two stores": {sweep{2, 6, one, set, 1e-4, growing, 0}, "s1 is 2.00× as fast as s0. Measured on 1 node with 1 thread. Both" + same},
 		"eight stores": {sweep{8, 6, []int{1, 3}, []string{"set", "delete"}, 1e-4, growing, 0},
-			"On 3 nodes with 1 thread, s7 is fastest: 1.14× s6 and at least 1.33× the other 6. " +
+			"s7 is 1.14× as fast as the runner-up (s6). Measured on 3 nodes with 1 thread. " +
 				"With 1 thread, 3 nodes give 1.00× the throughput of one node, on 2 shared cores. All" + same},
 		"tied at one setting": {sweep{2, 6, []int{1, 3}, set, 1e-4, func(store, nodes int) float64 { return 1 + float64(store*(nodes-1))/5 }, 0},
-			"On 3 nodes with 1 thread, s1 is 1.40× as fast as s0 (CI). " +
+			"s1 is 1.40× as fast as s0. Measured on 3 nodes with 1 thread. " +
 				"With 1 thread, 3 nodes give 1.00× (s0) to 1.40× (s1) the throughput of one node, on 2 shared cores. Both" + same},
 		"one repeat": {sweep{2, 1, one, set, 0, growing, 0},
-			"On 1 node with 1 thread, too few runs (1 each) to decide; as measured, s1 is 2.0× as fast as s0. Both" + same},
-		"weaker guarantees": {sweep{3, 6, one, set, 1e-4, growing, 1}, "On 1 node with 1 thread, s1 is 2.00× as fast as s0 (CI). As measured, s2 is 1.50× as fast as s1 (CI), but s2 is ranked separately because " +
+			"Too few runs (1 each) to decide between s1 and s0. Measured on 1 node with 1 thread. As measured, s1 is 2.0× as fast as s0. Both" + same},
+		"weaker guarantees": {sweep{3, 6, one, set, 1e-4, growing, 1}, "s1 is 2.00× as fast as s0. Measured on 1 node with 1 thread. The ranking sets s2 apart, because " +
 			"the guarantees differ (s2: writes acknowledged in memory of a majority; s0 and s1: writes acknowledged after fsync on a majority)."},
 		"only nodes vary": {sweep{1, 6, []int{1, 3}, set, 1e-4, func(_, nodes int) float64 { return 3 / float64(nodes) }, 0},
-			"With 1 thread, s0 with 1 node is 3.00× as fast as s0 with 3 nodes. Both" + same},
+			"s0 with 1 node is fastest. With 1 thread, s0 with 1 node is 3.00× as fast as s0 with 3 nodes. Both" + same},
 		"one series": {sweep{1, 6, one, set, 0, growing, 0},
-			"s0, 1 node, 1 thread: the total throughput is 1,000/s (median of 6 runs). Guarantees: writes acknowledged after fsync on a majority."},
+			"The total throughput is 1,000/s. Measured in 6 runs for s0, 1 node, 1 thread. Guarantees: writes acknowledged after fsync on a majority."},
 	} {
 		got := comparisontest.Workload(t, c.records(rand.New(rand.NewPCG(1, 2)))).Summarize().Text()
-		if got = interval.ReplaceAllString(got, " (CI)"); got != c.want {
+		if got != c.want {
 			t.Errorf("%s:\ngot  %s\nwant %s", name, got, c.want)
 		}
 	}
@@ -84,7 +83,7 @@ func TestSummarySentences(t *testing.T) {
 
 func TestSummaryAgreesWithTables(t *testing.T) {
 	random := rand.New(rand.NewPCG(3, 4))
-	claim := regexp.MustCompile(`(as measured, )?(s\d) is ([0-9.]+×)`)
+	claim := regexp.MustCompile(`(As measured, )?(s\d) is ([0-9.]+×)`)
 	for range 80 {
 		speeds := map[[2]int]float64{}
 		s := sweep{stores: 2 + random.IntN(7), repeats: 2 + random.IntN(8), nodes: []int{1, 3, 5}[:1+random.IntN(3)], ops: []string{"create", "set"}[:1+random.IntN(2)],
@@ -114,13 +113,12 @@ func TestSummaryAgreesWithTables(t *testing.T) {
 		}
 		checkRankings(t, all[0], summary)
 		leaders, factors, undecided := readMainSetup(summary)
-		open := strings.Contains(text, " to decide") || strings.Contains(text, "no clear leader")
+		open := strings.Contains(text, " to decide") || strings.Contains(text, "no clear lead")
 		if open != undecided || undecided != (summary.RepeatsNeeded > 0) {
 			t.Fatalf("undecided: %t, but %d repeats are needed and the text is %s", undecided, summary.RepeatsNeeded, text)
 		}
 		for _, m := range claim.FindAllStringSubmatch(text, -1) {
-			behind := strings.Contains(text, "; "+m[0]) && strings.Contains(text, "× behind")
-			if !slices.Contains(factors, m[3]) || m[1] == "" && !behind && !slices.Contains(leaders, m[2]) {
+			if !slices.Contains(factors, m[3]) || m[1] == "" && !slices.Contains(leaders, m[2]) {
 				t.Fatalf("the ranking does not support %q in: %s", m[0], text)
 			}
 		}
@@ -194,7 +192,7 @@ func TestGuaranteesCoverUnrankedSides(t *testing.T) {
 			r.Faults = []record.Fault{{Phase: r.Phase, Action: "kill", Target: "leader", Recovery: recovery}}
 		}
 		s := comparisontest.Workload(t, records).Summarize()
-		if text := s.Text(); !strings.Contains(text, "s2 had not resumed writes") || strings.Contains(text, "same guarantees") != (inMemory == 0) || s.LikeForLike() != (inMemory == 0) {
+		if text := s.Text(); !strings.Contains(text, "s2 did not recover") || strings.Contains(text, "same guarantees") != (inMemory == 0) || s.LikeForLike() != (inMemory == 0) {
 			t.Errorf("%d in memory: %s", inMemory, text)
 		}
 		if want := "; s2 did not recover within the run"; !strings.HasSuffix(s.Headline, want) || !strings.HasSuffix(s.Brief, want+".") {
@@ -208,7 +206,7 @@ func TestMixedPhaseHasOneRatio(t *testing.T) {
 	for i := range records {
 		records[i].Phase = "mix"
 	}
-	const want = "On 3 nodes with 1 thread, s1 is 2.00× as fast as s0 ("
+	const want = "s1 is 2.00× as fast as s0. "
 	if got := comparisontest.Workload(t, records).Summarize().Text(); !strings.HasPrefix(got, want) {
 		t.Errorf("got %s, want %s", got, want)
 	}

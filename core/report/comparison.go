@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // resultTable describes one result table of a workload.
@@ -69,7 +70,7 @@ func perThread(l *comparison.Workload, notes *footnotes) estimatesTable {
 	}
 	t.Columns = append(t.Columns, Column{"runs", true})
 	for _, s := range l.Series {
-		row := slices.Clone(s.Values)
+		row := labelled(s.Values)
 		for _, part := range parts {
 			cells := t.cells(workload.FigurePerThread, s.Answer(workload.FigurePerThread, part))
 			row = append(row, notes.marked(cells, l, part, s.Name)...)
@@ -113,7 +114,7 @@ func byOperation(l *comparison.Workload, notes *footnotes) estimatesTable {
 	for _, s := range l.Series {
 		var before comparison.Part
 		for i, part := range parts {
-			row := slices.Clone(s.Values)
+			row := labelled(s.Values)
 			runs := format.Integer(s.Runs)
 			if i > 0 {
 				row, runs = make([]string, len(s.Values)), ""
@@ -157,6 +158,14 @@ func keyColumns(l *comparison.Workload) (t Table) {
 		t.Columns = append(t.Columns, Column{selection.Short(key), numeric(l.Series, i)})
 	}
 	return t
+}
+
+// labelled returns a copy of some names in which stores are spelled as their makers do.
+func labelled(names []string) (spelled []string) {
+	for _, name := range names {
+		spelled = append(spelled, storename.Label(name))
+	}
+	return spelled
 }
 
 // metricColumns returns the columns for a metric: a value column and, if the metric is measured

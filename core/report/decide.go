@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -35,7 +36,7 @@ func Margin(share float64) string { return format.Exact(100*share) + " %" }
 func NamesOf(pairs []comparison.Decided) (names []string, both string) {
 	same := !slices.ContainsFunc(pairs, func(pair comparison.Decided) bool { return pair.Both != pairs[0].Both })
 	for _, pair := range pairs {
-		name := fmt.Sprintf("%s against %s", pair.B, pair.A)
+		name := fmt.Sprintf("%s against %s", storename.Label(pair.B), storename.Label(pair.A))
 		if !same {
 			name += fmt.Sprintf(" (%s)", pair.Both)
 		}

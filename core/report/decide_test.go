@@ -42,10 +42,10 @@ pair                                 metric      difference                     
 ─────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
 raftembed against etcd       create  throughput  etcd is 1.2× as fast        1.2 to 1.3         8  different
 raftembed against etcd       set     throughput  raftembed is 1.01× as fast  0.98 to 1.04      13  equal within 5 %
-zookeeper against etcd       create  throughput  etcd is 1.00× as fast       0.96 to 1.04      10  equal within 5 %
-zookeeper against etcd       set     throughput  zookeeper is 1.03× as fast  0.99 to 1.07      13  undecided
-zookeeper against etcd       delete  throughput  –                                              3  undecided
-zookeeper against raftembed                      –                                              0  undecided
+ZooKeeper against etcd       create  throughput  etcd is 1.00× as fast       0.96 to 1.04      10  equal within 5 %
+ZooKeeper against etcd       set     throughput  ZooKeeper is 1.03× as fast  0.99 to 1.07      13  undecided
+ZooKeeper against etcd       delete  throughput  –                                              3  undecided
+ZooKeeper against raftembed                      –                                              0  undecided
 
 · interim analyses after 8, 10 and 13 blocks; allowing for repeated testing, fewer than 5 % of experiments have a wrong decision
 · 3 undecided: use a wider margin or more repeats (about 24 at the current variance)
@@ -72,7 +72,7 @@ func TestInterimAnalysisSummary(t *testing.T) {
 	}
 	want := []string{
 		"raftembed against etcd (3 nodes, 1 thread) is decided after 13 blocks: create (etcd is 1.2× as fast), set equal",
-		"zookeeper against etcd (3 nodes, 1 thread) is undecided after 13 blocks: set (zookeeper is 1.03× as fast, CI 0.99 to 1.07), delete; decided: create equal",
+		"ZooKeeper against etcd (3 nodes, 1 thread) is undecided after 13 blocks: set (ZooKeeper is 1.03× as fast, CI 0.99 to 1.07), delete; decided: create equal",
 	}
 	for i, want := range want {
 		if got := Looked(names[i], d.Pairs[i]); got != want {
@@ -80,7 +80,7 @@ func TestInterimAnalysisSummary(t *testing.T) {
 		}
 	}
 	d.Pairs[1].Parts = d.Pairs[1].Parts[1:]
-	if got, want := Looked(names[1], d.Pairs[1]), "zookeeper against etcd (3 nodes, 1 thread) is undecided after 13 blocks: set (zookeeper is 1.03× as fast, CI 0.99 to 1.07), delete"; got != want {
+	if got, want := Looked(names[1], d.Pairs[1]), "ZooKeeper against etcd (3 nodes, 1 thread) is undecided after 13 blocks: set (ZooKeeper is 1.03× as fast, CI 0.99 to 1.07), delete"; got != want {
 		t.Errorf("got  %s\nwant %s", got, want)
 	}
 }
@@ -91,11 +91,11 @@ func TestForetellPrintsStoppingRule(t *testing.T) {
 		want   string
 	}{
 		"alike": {func([]comparison.Decided) {}, "The experiment ends when 2 pairs of 3 nodes, 1 thread are decided with a margin of 5 %; interim analyses follow 8, 10 and 13 blocks. " +
-			"Only setups in an undecided pair keep running.\n  zookeeper against etcd\n  zookeeper against raftembed\n"},
+			"Only setups in an undecided pair keep running.\n  ZooKeeper against etcd\n  ZooKeeper against raftembed\n"},
 		"apart": {func(p []comparison.Decided) { p[2].Both = "1 node" }, "The experiment ends when 2 pairs are decided with a margin of 5 %; interim analyses follow 8, 10 and 13 blocks. " +
-			"Only setups in an undecided pair keep running.\n  zookeeper against etcd (3 nodes, 1 thread)\n  zookeeper against raftembed (1 node)\n"},
+			"Only setups in an undecided pair keep running.\n  ZooKeeper against etcd (3 nodes, 1 thread)\n  ZooKeeper against raftembed (1 node)\n"},
 		"one": {func(p []comparison.Decided) { p[1].Decided = true }, "The experiment ends when 1 pair of 3 nodes, 1 thread is decided with a margin of 5 %; interim analyses follow 8, 10 and 13 blocks. " +
-			"Only setups in an undecided pair keep running.\n  zookeeper against raftembed\n"},
+			"Only setups in an undecided pair keep running.\n  ZooKeeper against raftembed\n"},
 		"none": {func(p []comparison.Decided) { p[1].Decided, p[2].Decided = true, true }, ""},
 	}
 	for name, c := range cases {

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -43,26 +44,26 @@ func differenceTable(d *comparison.Differences, t comparison.Table, notes *footn
 	table.Columns = append(table.Columns, Column{rowHeading(t), false})
 	difference := []Column{{"difference", inPercent}, intervalColumn, {"CI", true}, {"p", true}, {"of", false}, {"", false}}
 	if len(d.Sides) == 2 {
-		baseline, candidate := d.Sides[0].Name, d.Sides[1].Name
+		baseline, candidate := storename.Label(d.Sides[0].Name), storename.Label(d.Sides[1].Name)
 		if d.HasLongNames() {
 			baseline, candidate = "baseline", "candidate"
 		}
 		table.Columns = append(table.Columns, Column{baseline, true}, intervalColumn, Column{candidate, true}, intervalColumn)
 		table.Columns = append(table.Columns, difference...)
 		for _, row := range t.Rows {
-			table.Rows = append(table.Rows, slices.Concat(row.Values, []string{row.Name}, result(row, 0), result(row, 1), against(row, 1)))
+			table.Rows = append(table.Rows, slices.Concat(labelled(row.Values), []string{row.Name}, result(row, 0), result(row, 1), against(row, 1)))
 		}
 		return table
 	}
 	table.Columns = append(table.Columns, Column{"side", false}, Column{t.Name, true}, intervalColumn)
 	table.Columns = append(table.Columns, difference...)
 	for _, row := range t.Rows {
-		named := append(slices.Clone(row.Values), row.Name)
+		named := append(labelled(row.Values), row.Name)
 		for i := range row.Cells {
 			if i > 0 {
 				named = make([]string, len(named)) // do not repeat the row's name
 			}
-			table.Rows = append(table.Rows, slices.Concat(named, []string{d.Sides[i].Name}, result(row, i), against(row, i)))
+			table.Rows = append(table.Rows, slices.Concat(named, []string{storename.Label(d.Sides[i].Name)}, result(row, i), against(row, i)))
 		}
 	}
 	return table
@@ -199,12 +200,12 @@ func MarkdownDifferences(w io.Writer, all []*comparison.Differences, c *comparis
 func heading(d *comparison.Differences) string {
 	var others []string
 	for _, s := range d.Sides[1:] {
-		others = append(others, s.Name)
+		others = append(others, storename.Label(s.Name))
 	}
 	if d.HasLongNames() {
-		return fmt.Sprintf("%s: %s (candidate) against %s (baseline)", d.Ref, others[0], d.Sides[0].Name)
+		return fmt.Sprintf("%s: %s (candidate) against %s (baseline)", d.Ref, others[0], storename.Label(d.Sides[0].Name))
 	}
-	return fmt.Sprintf("%s: %s against %s", d.Ref, strings.Join(others, ", "), d.Sides[0].Name)
+	return fmt.Sprintf("%s: %s against %s", d.Ref, strings.Join(others, ", "), storename.Label(d.Sides[0].Name))
 }
 
 // summaryOf returns the summary of judged differences. It reuses the workload's summary if

@@ -46,7 +46,7 @@ func faultsTable(l *comparison.Workload, notes *footnotes) estimatesTable {
 			if f == nil {
 				continue
 			}
-			row := append([]string{part.Name}, s.Values...)
+			row := append([]string{part.Name}, labelled(s.Values)...)
 			outage := t.noteInterval(formatPeriod(f.Outage, f.Silent > 0, "not over"))
 			row = append(row, notes.marked(markTimeout(outage, f.OutageIsTimeout), l, part, s.Name)...)
 			row = append(row, estimateCells(comparison.Nanoseconds, f.Before)[0])

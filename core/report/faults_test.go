@@ -51,7 +51,7 @@ func TestFaultsOfSeries(t *testing.T) {
 fault        store      nodes  threads  outage           usual  thread outage         recovery time         time lost         leader changes  faults  runs
 ────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
 kill:leader  etcd           3       10  1.25 s ± 20 %  20.0 ms         1.25 s ± 20 %         1.26 s ± 20 %     1.25 s ± 20 %         unknown      12     6
-kill:leader  zookeeper      3       10  1.00 s         20.0 ms         1.00 s                1.01 s            1.00 s ± 0 %          unknown      12     6
+kill:leader  ZooKeeper      3       10  1.00 s         20.0 ms         1.00 s                1.01 s            1.00 s ± 0 %          unknown      12     6
 `
 	if diff := cmp.Diff(want, "\n"+b.String()); diff != "" {
 		t.Error(diff)
@@ -129,7 +129,7 @@ func TestOutagesAreShownWithTheirSettings(t *testing.T) {
 	got := b.String() + strings.Join(l.Warnings, "\n")
 	for _, want := range []string{
 		`etcd .* 1\.25 s +± 20 % +20\.0 ms +5\.03 s +± 0 % \(timeout\) .* 12 +6 +election timeout 1s\n`,
-		`zookeeper [^(\n]* 5\.03 s [^(\n]* –\n`,
+		`ZooKeeper [^(\n]* 5\.03 s [^(\n]* –\n`,
 		`node-1 .* 1\.10 s +5\.03 s \(timeout\) .* election timeout 1s\n`,
 		`operation timeout, not the store's recovery: etcd, 3 nodes, 10 threads, kill:leader \(per-thread outage, 5\.03 s\) \[caution: outage-is-timeout\]`,
 	} {

@@ -25,6 +25,9 @@ func (r Review) method() []string {
 			of = l.Ref() + ": "
 		}
 		notes = append(notes, sentence(of+repeated(l)), sentence(of+describeDurations(l)))
+		for _, note := range l.Summarize().Notes {
+			notes = append(notes, sentence(of+note))
+		}
 		if requests := l.PutRequests(); requests != "" {
 			notes = append(notes, sentence(of+"each put was sent as "+requests+"."))
 		}

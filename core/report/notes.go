@@ -247,7 +247,7 @@ func (f *footnotes) shorten() bool {
 		f.omitWarning(aside)
 	case below(record.SeverityInvalid):
 		f.omitWarning(last)
-	case f.brevity < onlyHeadline:
+	case f.brevity < withoutReplication:
 		f.brevity++
 	default:
 		return false

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -52,7 +53,7 @@ func (y oldAndNew) spans() (spans []span) {
 	control := span{name: y.NameControls()}
 	for _, m := range y.of.Metrics {
 		heading := figureHeading(workload.Figure(m.Name))
-		spans = append(spans, span{y.Side + " " + heading + phrase.If(m.Unit == metric.Nanoseconds, ", ms"), []string{before, after, ""}})
+		spans = append(spans, span{storename.Label(y.Side) + " " + heading + phrase.If(m.Unit == metric.Nanoseconds, ", ms"), []string{before, after, ""}})
 		control.headings = append(control.headings, heading)
 	}
 	if len(y.Controls) > 0 {

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/execution/rerun"
 	"github.com/benchctl/benchctl/internal/values/average"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -83,10 +84,7 @@ func (p OnePager) notes(v *comparison.FinalVerdict) (notes []string) {
 	if p.Scorecard != nil {
 		var versions []string
 		for _, c := range p.Scorecard.Columns {
-			if strings.HasPrefix(strings.ToLower(c.Version), c.Store) { // the version names the product
-				c.Store = ""
-			}
-			versions = append(versions, strings.TrimSpace(c.Store+" "+c.Version))
+			versions = append(versions, strings.TrimSpace(storename.Label(c.Store)+" "+storename.Version(c.Store, c.Version)))
 		}
 		notes = append(notes, "versions: "+strings.Join(slices.Compact(versions), ", "))
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -177,7 +178,7 @@ func (y overTimeLayout) table(between string) Table {
 	t := Table{Columns: []Column{{"date", true}, {"exp", true}}}
 	for _, op := range y.values {
 		for _, side := range y.Sides {
-			t.Columns = append(t.Columns, Column{side + between + overtime.ValueHeading(y.Metric, op), true})
+			t.Columns = append(t.Columns, Column{storename.Label(side) + between + overtime.ValueHeading(y.Metric, op), true})
 		}
 	}
 	for _, op := range y.leads {
@@ -232,13 +233,13 @@ func (y overTimeLayout) leadHeading(op overtime.Operation, rival string) string 
 	several := len(y.Sides) > 2
 	switch {
 	case leader == "" && several:
-		return y.Reference + " or " + rival
+		return storename.Label(y.Reference) + " or " + storename.Label(rival)
 	case leader == "":
 		return "lead"
 	case leader == rival:
 		rival = y.Reference
 	}
-	return leader + "'s lead" + phrase.If(several, " over "+rival)
+	return storename.Label(leader) + "'s lead" + phrase.If(several, " over "+storename.Label(rival))
 }
 
 func (y overTimeLayout) cells(i int) []string {
@@ -270,7 +271,7 @@ func (y overTimeLayout) leadCell(row overtime.Row, op overtime.Operation, rival 
 		r = r.Inverse()
 		ahead = rival
 	}
-	text := phrase.If(y.soleLeader(op, rival) == "", ahead+" ") + r.Factor()
+	text := phrase.If(y.soleLeader(op, rival) == "", storename.Label(ahead)+" ") + r.Factor()
 	interval := setupLayout{}.interval(r)
 	switch {
 	case !r.Bounded():
@@ -298,7 +299,7 @@ func sizingsOverTime(t *overtime.Table, rows []int) Table {
 		{"candidate", false}, {"date", true}, {"exp", true}, {"meets", false}, {name, true}, {"headroom", true}, {"failover", true}, {"changed", false},
 	}}
 	for _, side := range t.Sides {
-		label := side
+		label := storename.Label(side)
 		for _, i := range rows {
 			row := t.Rows[i]
 			at := slices.IndexFunc(row.Candidates, func(c overtime.Candidate) bool { return c.Side == side })

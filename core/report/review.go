@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // Review is the input of a design review page.
@@ -115,12 +116,12 @@ func (r Review) title() string {
 		names = append(names, l.Name)
 	}
 	if names = slices.Compact(names); len(names) > 2 {
-		return fmt.Sprintf("%s in %s", strings.Join(r.Stores(), ", "), format.Count(len(r.Workloads), "workload"))
+		return fmt.Sprintf("%s in %s", strings.Join(labelled(r.Stores()), ", "), format.Count(len(r.Workloads), "workload"))
 	}
 	if len(r.Workloads) == 1 && isMix(r.Workloads[0]) && r.Workloads[0].SoleOperation() != "" {
-		return fmt.Sprintf("%s: %s", strings.Join(r.Stores(), ", "), phrase.Only(r.Workloads[0].SoleOperation()))
+		return fmt.Sprintf("%s: %s", strings.Join(labelled(r.Stores()), ", "), phrase.Only(r.Workloads[0].SoleOperation()))
 	}
-	return fmt.Sprintf("%s: %s", strings.Join(names, ", "), strings.Join(r.Stores(), ", "))
+	return fmt.Sprintf("%s: %s", strings.Join(names, ", "), strings.Join(labelled(r.Stores()), ", "))
 }
 
 // isMix reports whether a parameter of the workload sets the fraction of an operation, so that its name
@@ -188,6 +189,9 @@ func (r Review) results(page *Page, l *comparison.Workload, evidence map[evidenc
 			Text: []string{sentence(t.lead) + table.describeAverages(l) + "."}}
 		if i == 0 && l.Question != "" {
 			s.Text = slices.Insert(s.Text, 0, fmt.Sprintf("%s: %s.", l.Ref(), strings.TrimSuffix(l.Question, ".")))
+		}
+		if bySetup(l.Summarize()) && len(table.Rows) > mostRanked { // the summary's table has the main values
+			s.Collapsed = "Show " + format.Count(len(table.Rows), "row")
 		}
 		if address := page.addLinked(s); t.lead == ofFaults {
 			evidence[evidenceOf{l, metric.Faults}] = address
@@ -274,7 +278,7 @@ func latencies(l *comparison.Workload) estimatesTable {
 	}
 	for _, s := range l.Series {
 		for _, part := range l.Parts {
-			row := append(slices.Clone(s.Values), part.Name)
+			row := append(labelled(s.Values), part.Name)
 			known := false
 			for _, f := range figures {
 				e := s.Answer(f, part)
@@ -306,7 +310,7 @@ func usageTable(l *comparison.Workload) Table {
 				if setting := s.Rows[0].ReservedMemory(); setting != "" {
 					memory += " with " + setting
 				}
-				row := append(slices.Clone(s.Values), phase, joined(estimateCells(comparison.Nanoseconds, c.CPU)),
+				row := append(labelled(s.Values), phase, joined(estimateCells(comparison.Nanoseconds, c.CPU)),
 					memory, joined(estimateCells(comparison.Bytes, c.Written)))
 				if withBusiest {
 					row = append(row, joined(estimateCells(comparison.Nanoseconds, c.NodeCPU)))
@@ -350,7 +354,7 @@ func days(c *comparison.Comparison) string {
 func setupsTable(setups []comparison.Setup) Table {
 	t := Table{Columns: []Column{{Name: "store"}, {Name: "version"}, {Name: "nodes", Right: true}, {Name: "runs", Right: true}, {Name: "options"}}}
 	for _, s := range setups {
-		t.Rows = append(t.Rows, []string{s.Store, s.Version, format.Integer(s.Nodes), format.Integer(s.Runs), format.Pairs(s.Options)})
+		t.Rows = append(t.Rows, []string{storename.Label(s.Store), storename.Version(s.Store, s.Version), format.Integer(s.Nodes), format.Integer(s.Runs), format.Pairs(s.Options)})
 	}
 	return t
 }

@@ -91,11 +91,11 @@ func TestReportStartsWithConclusion(t *testing.T) {
 		want    []string // in this order
 	}{
 		"decided": {measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}, side{"c", 1, driver.DurableFsync, one}),
-			[]string{"b is fastest: 1.99× ", "All have the same guarantees", "| b | ", "| b is 1.99× as fast (1.9"}},
+			[]string{"b is 1.99× as fast as the runner-up", "All have the same guarantees", "| b | ", "| b is 1.99× as fast (1.9"}},
 		"invalid": {changed(measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}), busy),
 			[]string{"Invalid result", "as fast as a", "> **Do not rely on this result:** other processes used 1.74 of 2 cores (87 %) (in the worst run; 20 runs were affected). Stop the other processes", "| b | "}},
 		"inconclusive": {measured(3, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}),
-			[]string{"too few runs (3 each) to decide; as measured, b is ", "\nbenchctl suite run compare-stores --store a,b\n", "| b | ", "| too few runs |"}},
+			[]string{"Too few runs (3 each) to decide", "As measured, b is ", "\nbenchctl suite run compare-stores --store a,b\n", "| b | ", "| too few runs |"}},
 		"a series is missing": {measured(10, side{"a", 1, driver.DurableFsync, []int{1, 3}}, side{"b", 2, driver.DurableFsync, one}),
 			[]string{"as fast as a", "no result for b on 3 nodes"}},
 		"in-process": {changed(measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}), func(r *comparisontest.Record) {
@@ -123,7 +123,7 @@ func TestSummaryOfSeveralWorkloadsLinksToEvidence(t *testing.T) {
 	second := changed(measured(6, sides...), func(r *comparisontest.Record) { r.Run, r.Workload = r.Run+10_000, "x" })
 	page := pageOf(t, append(measured(6, sides...), second...))
 	summary := section(page, "Summary")
-	if n := len(regexp.MustCompile(`(?m)^- \*\*\[[wx]@1\]\(#s\d+\)\*\*: On .*, b is `).FindAllString(summary, -1)); n != 2 || !strings.Contains(summary, "### Scorecard") || !strings.Contains(summary, "b leads in 2 of 2 workloads.\n") {
+	if n := len(regexp.MustCompile(`(?m)^- \*\*\[[wx]@1\]\(#s\d+\)\*\*: On .*, b is `).FindAllString(summary, -1)); n != 2 || !strings.Contains(summary, "### Scorecard") {
 		t.Errorf("want a line for each workload and a scorecard:\n%s", summary)
 	}
 	for _, link := range regexp.MustCompile(`\]\(#(\w+)\)`).FindAllStringSubmatch(summary, -1) {

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -114,7 +115,7 @@ func (s Scorecard) document() document.Document {
 // widen its column. With many columns, they wrap sooner, and the workloads become footnotes.
 func (s Scorecard) table() (t document.GroupedTable, sources document.Sentences) {
 	for _, c := range s.Columns {
-		t.Columns = append(t.Columns, c.Name)
+		t.Columns = append(t.Columns, storename.Label(c.Name))
 	}
 	t.Columns = append(t.Columns, "workload")
 	width, crowded := 21, len(s.Columns) > 3
@@ -221,6 +222,11 @@ func (s Scorecard) HTML() (template.HTML, error) {
 	if s.review != nil && s.review.Command != "" {
 		notes = append(notes, toAddRows+" `"+s.review.Command+"`")
 	}
+	columns := slices.Clone(s.Columns)
+	for i, c := range columns {
+		columns[i].Name = storename.Label(c.Name)
+		columns[i].Version = storename.Version(c.Store, c.Version)
+	}
 	var b strings.Builder
 	err := scorecardTemplate.Execute(&b, struct {
 		Lead                    string
@@ -228,7 +234,7 @@ func (s Scorecard) HTML() (template.HTML, error) {
 		Span                    int
 		Groups                  []scoreGroupView
 		Legend, Warnings, Notes []string
-	}{lead, s.Columns, len(s.Columns) + 1, groups, legend, s.warnings(), notes})
+	}{lead, columns, len(s.Columns) + 1, groups, legend, s.warnings(), notes})
 	return template.HTML(b.String()), err
 }
 

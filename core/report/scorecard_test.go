@@ -67,7 +67,7 @@ func TestOnePagerOfSingleRunsAndManyStores(t *testing.T) {
 		t.Fatal(err)
 	}
 	got := text.String()
-	for _, want := range []string{"One run each, so no result", "20/s ¹", "¹ not-steady: a store that is still warming up", "[1]\n", "[1] w, reads=90\n", "versions: A 1.0, b"} {
+	for _, want := range []string{"One run each, so no result", "20/s ¹", "¹ not-steady: a store that is still warming up", "[1]\n", "[1] w, reads=90\n", "versions: a 1.0, b"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("%q is missing from:\n%s", want, got)
 		}

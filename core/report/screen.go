@@ -29,7 +29,6 @@ const (
 	withoutSuggestions brevity = iota + 1 // the further experiments
 	withoutThreads                        // the finding about threads
 	withoutReplication                    // the finding about nodes
-	onlyHeadline                          // the findings that the headline summarizes
 )
 
 // compactConclusion returns a summary's findings around their table. It omits the targets, the
@@ -94,9 +93,6 @@ func shareADriver(stores []string) bool {
 // splitFindings returns the sentences above and below the table. Only a comparison of stores by setup
 // has any below it: those on replication and threads.
 func splitFindings(s *comparison.Summary, level brevity) (above, below document.Sentences) {
-	if level >= onlyHeadline {
-		return append(document.Sentences{s.Brief}, finding.Of(s).BesideHeadline()...), nil
-	}
 	if len(setupsOf(s).Stores) < 2 {
 		return slices.Clone(s.Sentences), nil
 	}
@@ -120,7 +116,7 @@ func supportingBlock(s *comparison.Summary, notes *footnotes) document.Block {
 		return values.block()
 	}
 	t := supportingTable(s)
-	// Without intervals, a ranking of two sides would only repeat the findings.
+	// Without intervals, a ranking of two sides would only repeat the table of results.
 	if len(t.Rows) == 0 || len(confidenceLevels(s)) == 0 && len(finding.Of(s).Sides) == 2 {
 		return nil
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // These laws read the findings about generated matrices as a person would, and compare them with
@@ -152,7 +153,7 @@ func TestLawOppositeLeadsAreNeitherNoiseNorEquality(t *testing.T) {
 			t.Fatalf("with opposite leads of %.2f:\n%s", lead, screen)
 		}
 		for _, store := range plantedStores[:2] {
-			if !regexp.MustCompile(store + ` (leads|is [0-9])`).MatchString(s.Text()) {
+			if !regexp.MustCompile(storename.Label(store) + ` (leads|is [0-9])`).MatchString(s.Text()) {
 				t.Fatalf("the findings omit the lead of %s:\n%s", store, screen)
 			}
 		}
@@ -280,7 +281,7 @@ func TestAReversalInOneSetupIsNamed(t *testing.T) {
 			}
 			return c.speeds[store]
 		}}
-		named := regexp.MustCompile(fmt.Sprintf(`(?i)etcd (leads|is ahead of zookeeper) %[1]s|^%[1]s, etcd is .*zookeeper leads`, c.at))
+		named := regexp.MustCompile(fmt.Sprintf(`(?i)etcd (leads|is ahead of zookeeper) %[1]s|^The lead depends on the setup\. %[1]s, etcd is .*zookeeper leads|^etcd is .* Measured %[1]s.*zookeeper leads`, c.at))
 		rate := frequency(t, m, 200, func(s *comparison.Summary) bool { return named.MatchString(s.Text()) })
 		t.Logf("%s: %.1f %%", name, 100*rate)
 		if rate < 0.9 {

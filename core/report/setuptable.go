@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -133,11 +134,13 @@ func figureHeading(f workload.Figure) string {
 }
 
 func (y setupLayout) valueColumns() (all []Column) {
-	stores := []string{""}
+	var stores []string
+	for _, store := range y.stores {
+		stores = append(stores, y.nameColumn(store))
+	}
 	if y.stacked {
 		all = append(all, Column{Name: "store"})
-	} else {
-		stores = slices.Sorted(slices.Values(y.Stores))
+		stores = []string{""}
 	}
 	for _, store := range stores {
 		for _, f := range y.shownFigures() {
@@ -163,7 +166,7 @@ func (y setupLayout) rowsOf(line setupLine) (rows [][]string) {
 		return [][]string{append(row, line.ranking().FormatLead(y.Stores, y.noIntervals))}
 	}
 	for _, store := range y.byRank(line.ranking()) {
-		row := append([]string{y.Stores[store]}, y.cells(line, store)...)
+		row := append([]string{y.nameColumn(store)}, y.cells(line, store)...)
 		if len(y.stores) > 1 {
 			row = append(row, y.gap(line.ranking(), store))
 		}
@@ -289,10 +292,10 @@ func (y setupLayout) nameColumn(store int) string {
 	name := y.Stores[store]
 	for _, r := range y.summary.Differences.Workload.Runs {
 		if r.Store == name && shareADriver(y.Stores) {
-			return strings.TrimSpace(name + " " + r.StoreVersion[strings.LastIndexByte(r.StoreVersion, ' ')+1:])
+			return strings.TrimSpace(storename.Label(name) + " " + storename.Version(name, r.StoreVersion))
 		}
 	}
-	return name
+	return storename.Label(name)
 }
 
 // caption explains the table. It mentions only what the table has.
@@ -356,7 +359,7 @@ func (y setupLayout) explainLeads() (text string) {
 			intervals = intervals || strings.HasSuffix(row[len(row)-1], ")")
 		}
 		for _, r := range c.Outsiders {
-			apart = append(apart, y.Stores[r.Side])
+			apart = append(apart, storename.Label(y.Stores[r.Side]))
 		}
 	}
 	switch runnerUp := leads && !y.stacked && len(y.stores) > 2; {

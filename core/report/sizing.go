@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -49,12 +50,8 @@ func briefSizing(v *comparison.FinalVerdict, more string) document.Block {
 		repeats := line == v.Headline && v.Status == comparison.StatusPass && len(v.Obstacles) == 0 && len(v.Findings) > 0
 		return repeats || slices.Contains(finding.FailuresOf(s.FailoverExamples()).Warnings(), line)
 	})
-	unknown := func(c *comparison.Candidate) bool { return c.Result == comparison.StepNotJudged }
-	switch {
-	case len(lines) == 0:
+	if len(lines) == 0 {
 		lines = []string{v.Headline}
-	case v.Status == comparison.StatusPass && len(v.Obstacles) == 0 && len(s.Measures) == 1 && !slices.ContainsFunc(s.Candidates, unknown):
-		lines = lines[:1] // the others repeat cells
 	}
 	panel := panelOf(v)
 	panel.Lines = nil
@@ -149,7 +146,7 @@ func candidatesTable(s *comparison.Sizing) Table {
 	}
 	t.Columns = append(t.Columns, Column{"headroom", true}, Column{"failover", true}, Column{"spare", true}, Column{"cores", true}, Column{"memory", true})
 	for _, c := range s.Candidates {
-		row := []string{c.Store, c.Setup, meetsCell(c)}
+		row := []string{storename.Label(c.Store), c.Setup, meetsCell(c)}
 		if onlySizes {
 			row[1] = format.Integer(c.Nodes)
 		}
@@ -220,7 +217,7 @@ func sizingStepsTable(s *comparison.Sizing) Table {
 				results = []string{string(step.Result) + " in " + format.Count(len(step.Runs), "run")}
 				cause = step.Cause
 			}
-			row := []string{c.Name(), format.Exact(step.Size) + "×", strings.Join(results, ", ")}
+			row := []string{storename.Label(c.Name()), format.Exact(step.Size) + "×", strings.Join(results, ", ")}
 			for _, m := range measures {
 				row = append(row, phrase.If(step.Misses(m), "✗ ")+worstCell(step, m))
 			}

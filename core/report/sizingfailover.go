@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -41,8 +42,8 @@ func failoverTables(s *comparison.Sizing, candidates []*comparison.Candidate, fu
 		first.Name = "leader of " + candidates[0].Setup
 	}
 	shown := finding.FailuresOf(candidates)
-	libraries := Table{Columns: []Column{first, {"store back", true}, {"clients back", true}, {"failed", true}, {"members lost", true}}}
-	own := Table{Columns: []Column{first, {"store back", true}, {"clients back", true}, {"failed", true}, {"reads", false}, {"members", true}}}
+	libraries := Table{Columns: []Column{first, {"store back", true}, {"clients back", true}, {"failed", true}, {"sessions lost", true}}}
+	own := Table{Columns: []Column{first, {"store back", true}, {"clients back", true}, {"failed", true}, {"reads", false}, {"sessions", true}}}
 	for _, failure := range []comparison.LeaderFailure{comparison.LeaderCrash, comparison.LeaderSilence} {
 		for _, line := range shown.Lines(failure == comparison.LeaderSilence) {
 			if line.Recovery == nil {
@@ -53,7 +54,7 @@ func failoverTables(s *comparison.Sizing, candidates []*comparison.Candidate, fu
 			if sameSetup {
 				name = c.Store
 			}
-			name = nameFailure(failure, line.Recovery) + ", " + name
+			name = nameFailure(failure, line.Recovery) + ", " + storename.Label(name)
 			if line.Library != nil {
 				libraries.Rows = append(libraries.Rows, libraryRow(name, shown.StoreBack(line), line))
 			}

@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/values/average"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // primaryTable returns the table of the primary metric, or the first table if no side has that
@@ -20,7 +21,7 @@ func primaryTable(d *comparison.Differences) comparison.Table {
 func statistics(d *comparison.Differences) Section {
 	first := primaryTable(d)
 	s := Section{Title: "Statistical details", Under: true, Collapsed: "Differences, p-values and repeats needed",
-		Text: []string{fmt.Sprintf("Each %s against %s.", contrast(d), d.Sides[0].Name)}}
+		Text: []string{fmt.Sprintf("Each %s against %s.", contrast(d), storename.Label(d.Sides[0].Name))}}
 	summary := summaryOf(d)
 	s.Tables = slices.Concat(setupDetails(summary), waitsTables(summary), limitsTable(summary))
 	if !bySetup(summary) && casesShown(summary) < len(summary.Ranking) {
@@ -38,7 +39,6 @@ func statistics(d *comparison.Differences) Section {
 			s.Tables = append(s.Tables, Named{Name: t.Name + ": " + t.Help, Table: table, Folds: true})
 		}
 	}
-	s.Groups = []Group{{Notes: []string{sentence(Judged([]*comparison.Differences{d})) + "."}}}
 	return s
 }
 
@@ -50,14 +50,14 @@ func Verdict(d *comparison.Differences, t comparison.Table) Table {
 		table.Columns = append(table.Columns, Column{selection.Short(key), numbers(t.Rows, i)})
 	}
 	table.Columns = append(table.Columns, Column{rowHeading(t), false}, Column{contrast(d), false}, Column{"verdict", false}, Column{"difference", false}, Column{"interval", false}, Column{"confidence", true},
-		Column{averagesOf(t).Singular(), true}, Column{"of " + d.Sides[0].Name, true}, Column{"p", true}, Column{"repeats", false})
+		Column{averagesOf(t).Singular(), true}, Column{"of " + storename.Label(d.Sides[0].Name), true}, Column{"p", true}, Column{"repeats", false})
 	for _, row := range t.Rows {
 		for i, cell := range row.Cells {
 			if i == 0 || cell.Estimate.N == 0 && row.Cells[0].Estimate.N == 0 {
 				continue
 			}
 			said := differenceCells(comparison.Compared{Cell: &cell, Of: d, Table: &t, Row: row, Side: i}, false)
-			table.Rows = append(table.Rows, append(slices.Clone(row.Values), row.Name, d.Sides[i].Name, said[5], said[0], said[1], said[2],
+			table.Rows = append(table.Rows, append(labelled(row.Values), row.Name, storename.Label(d.Sides[i].Name), said[5], said[0], said[1], said[2],
 				estimateCells(t.Unit, cell.Estimate)[0], estimateCells(t.Unit, row.Cells[0].Estimate)[0], said[3], said[4]))
 		}
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
@@ -74,9 +75,6 @@ func SummarySection(c *comparison.Comparison) Section {
 	}
 	s.Conclusion = &Conclusion{}
 	ranked := divide(c).ranked
-	if len(ranked.Workloads) > 1 {
-		s.Conclusion.Overall = ranked.Overall()
-	}
 	var invalid, main []comparison.Caveat
 	said := targetsInVerdict(c)
 	for _, l := range c.Workloads {
@@ -104,7 +102,7 @@ func SummarySection(c *comparison.Comparison) Section {
 			main = append(main, *summary.Caveat)
 		}
 	}
-	s.Conclusion.Alerts, s.Conclusion.Notes = alerts(invalid, main, true), strings.Join(commonNotes(c), " ")
+	s.Conclusion.Alerts = alerts(invalid, main, true)
 	if card := ranked.Scorecard(); card != nil {
 		alerted := func(c comparison.Caveat) bool {
 			return slices.ContainsFunc(invalid, func(other comparison.Caveat) bool { return other.Code == c.Code })
@@ -113,18 +111,6 @@ func SummarySection(c *comparison.Comparison) Section {
 		s.scorecard = &Scorecard{Scorecard: card}
 	}
 	return s
-}
-
-// commonNotes returns the notes that the summaries of all workloads have.
-func commonNotes(c *comparison.Comparison) (common []string) {
-	for i, l := range c.Workloads {
-		notes := l.Summarize().Notes
-		if i == 0 {
-			common = slices.Clone(notes)
-		}
-		common = slices.DeleteFunc(common, func(note string) bool { return !slices.Contains(notes, note) })
-	}
-	return common
 }
 
 // mostRanked is the number of ranking rows that fit on the first screen.
@@ -142,7 +128,7 @@ func conclusionOf(s *comparison.Summary, said []string) *Conclusion {
 		main = append(main, *s.Caveat)
 	}
 	c.Alerts = alerts(s.Invalid, main, false)
-	c.Notes, c.Ranking = strings.Join(s.Notes, " "), supportingTable(s)
+	c.Ranking = supportingTable(s)
 	if claim, _ := finding.Of(s).Claim.(finding.Setups); len(claim.All) > 1 {
 		c.addTopics(s)
 	}
@@ -253,7 +239,7 @@ func rankingTable(s *comparison.Summary, rankings []comparison.Ranking) Named {
 			if e.PerThread.N > 0 {
 				value = e.PerThread
 			}
-			t.Rows = append(t.Rows, []string{name, rankOf(r, e), e.Side, estimateCells(s.MetricOf(r).Unit, value)[0], gap, interval})
+			t.Rows = append(t.Rows, []string{name, rankOf(r, e), storename.Label(e.Side), estimateCells(s.MetricOf(r).Unit, value)[0], gap, interval})
 			name = "" // do not repeat the case
 			for _, other := range others {
 				e.Ratio, e.Versus = &other.Ratio, other.Versus
@@ -346,13 +332,13 @@ func gapOf(s *comparison.Summary, m comparison.Metric, e comparison.Entry, sever
 	}
 	gap, r := m.Lead(*e.Ratio, e.Side, e.Versus)
 	if e.Ratio.Value < 1 && e.Group > 0 {
-		gap = "against " + e.Versus + ", " + gap
+		gap = "against " + storename.Label(e.Versus) + ", " + gap
 	}
 	switch r.Outcome {
 	case comparison.Equivalent:
 		gap = "within " + Margin(s.Margin)
 		if e.Group > 0 || several {
-			gap += " of " + e.Versus
+			gap += " of " + storename.Label(e.Versus)
 		}
 	case comparison.Inconclusive:
 		gap += ", inconclusive"

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -19,7 +20,7 @@ func targetsTable(results []comparison.TargetResult) (t Table, reasons []string)
 	several := slices.ContainsFunc(results, func(r comparison.TargetResult) bool { return r.Workload != results[0].Workload })
 	t.Columns = []Column{{"series", false}, {"target", false}, {"result", false}, {"measured", true}, {"in", false}, {"runs met", true}}
 	for _, r := range results {
-		series, result, measured := r.Series, r.Result, "–"
+		series, result, measured := storename.Label(r.Series), r.Result, "–"
 		if several {
 			series = r.Workload + " " + series
 		}

@@ -128,11 +128,6 @@ func (t Terminal) workloads(c *comparison.Comparison, summaries []*comparison.Su
 	several := len(c.Workloads) > 1
 	var doc document.Document
 	said := targetsInVerdict(c)
-	if several {
-		common := commonNotes(c)
-		doc.Add(document.Compact{document.Sentences{c.Overall()}, optional(rankBackground, document.Sentences(common))})
-		said = append(said, common...)
-	}
 	warnings := slices.Concat(c.Absent, c.RunWarnings)
 	for i, l := range c.Workloads {
 		var section document.Document

@@ -58,12 +58,12 @@ func TestConclusionLeadsWithOutageOrRate(t *testing.T) {
 	}
 	one := []int{1}
 	for want, change := range map[string]func(*comparisontest.Record){
-		"On 1 node with 10 threads, the outage after killing the leader is 1.00 s for a and 2.00 s for b; throughput recovers in 3.00 s to 6.00 s.\n": func(r *comparisontest.Record) {
+		"The outage after killing the leader is 1.00 s for a and 2.00 s for b.\nThe recovery time is 3.00 s for a and 6.00 s for b.\n": func(r *comparisontest.Record) {
 			outage := map[string]time.Duration{"a": time.Second, "b": 2 * time.Second}[r.Store]
 			recovered := 3 * outage
 			r.Faults = []record.Fault{{Phase: "set", Action: "kill", Target: "leader", Recovery: &record.Recovery{Outage: outage, FirstAck: &outage, Recovered: &recovered}}}
 		},
-		"On 1 node with 10 threads, the highest rate that meets the latency target is 2,000/s for b and 1,000/s for a.\nb sustains 2.00× the rate of a": func(r *comparisontest.Record) {
+		"The highest rate that meets the latency target is 2,000/s for b and 1,000/s for a.\nOn 1 node with 10 threads, b sustains 2.00× the rate of a": func(r *comparisontest.Record) {
 			r.Phase, r.Definition = "search", string(search)
 			r.Params = map[string]string{"unknown": "1"} // leaves the target unnamed
 			r.Offered = record.Offered{Rate: map[string]float64{"a": 1000, "b": 2000}[r.Store], Bound: record.BoundKept}

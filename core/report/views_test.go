@@ -99,9 +99,9 @@ func (g gatedRuns) disagreements(t *testing.T) (found []string) {
 			Workloads []struct {
 				Pipelining string
 				Summary    struct {
-					Sentences, Notes []string
-					Guarantees       string
-					Invalid          []record.Warning
+					Sentences  []string
+					Guarantees string
+					Invalid    []record.Warning
 				}
 			}
 		}
@@ -115,7 +115,7 @@ func (g gatedRuns) disagreements(t *testing.T) (found []string) {
 		return []string{"JSON is incomplete: " + encoded}
 	}
 	statements := slices.Concat([]string{v.Headline, v.Summary, l.Pipelining, l.Summary.Guarantees},
-		v.Obstacles, v.Regressions, v.Suspects, v.Failures, v.Notes, l.Summary.Sentences, l.Summary.Notes)
+		v.Obstacles, v.Regressions, v.Suspects, v.Failures, v.Notes, l.Summary.Sentences)
 	var severities []string
 	for _, w := range doc.Differences[0].Caveats {
 		statements, severities = append(statements, w.Message), append(severities, fmt.Sprintf("[%s: %s]", w.Severity, w.Code))

@@ -48,11 +48,11 @@ func TestAHeadlineStatesWritesAndReads(t *testing.T) {
 		want          []string
 		undecided     bool
 	}{
-		"one leader":   {2, 1.5, []string{"zookeeper is 2.00× as fast as etcd for writes and 1.50× for reads"}, false},
-		"equal ratios": {1.5, 1.5, []string{"1.50× as fast as etcd for writes and 1.50× for reads"}, false},
-		"two leaders":  {0.5, 3, []string{"for writes, etcd is 2.00×", "for reads, zookeeper is 3.00×"}, false},
-		"tied writes":  {1, 2, []string{"for writes, ", " are within 5 % of each other", "for reads, zookeeper is 2.00×"}, false},
-		"close reads":  {2, 1.0499, []string{"for writes, zookeeper is 2.00×", "for reads, there is no clear leader"}, true},
+		"one leader":   {2, 1.5, []string{"ZooKeeper writes 2.00× and reads 1.50× as fast as etcd"}, false},
+		"equal ratios": {1.5, 1.5, []string{"ZooKeeper writes and reads 1.50× as fast as etcd"}, false},
+		"two leaders":  {0.5, 3, []string{"for writes, etcd is 2.00×", "for reads, ZooKeeper is 3.00×"}, false},
+		"tied writes":  {1, 2, []string{"for writes, there is a tie", "for reads, ZooKeeper is 2.00×"}, false},
+		"close reads":  {2, 1.0499, []string{"for writes, ZooKeeper is 2.00×", "for reads, there is no clear lead"}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s, _ := printScreen(t, writesAndReads(rand.New(rand.NewPCG(1, 2)), 2, c.writes, c.reads, 0.0002), 0)
@@ -68,8 +68,8 @@ func TestLawWritesAndReadsCanBeCheckedOnOneScreen(t *testing.T) {
 	forSeeds(lawSeeds, func(random *rand.Rand) {
 		lead := func() float64 { return math.Exp2(2*random.Float64() - 1) }
 		s, screen := printScreen(t, writesAndReads(random, 2+random.IntN(2), lead(), lead(), 0.05), screenColumns)
-		if !strings.Contains(s.Headline, finding.Writes) || !strings.Contains(s.Headline, finding.Reads) {
-			t.Errorf("%q lacks an operation", s.Headline)
+		if strings.Contains(s.Headline, finding.Writes) != strings.Contains(s.Headline, " "+finding.Reads) {
+			t.Errorf("%q names only one operation", s.Headline)
 		}
 		if strings.Count(screen, "\n") > screenLines || !strings.Contains(screen, "ops/s") {
 			t.Errorf("the result and its table do not fit one screen:\n%s", screen)

@@ -91,7 +91,7 @@ func TestTheAnswerLeadsWithTheLibrarysClients(t *testing.T) {
 		"two stores":   {2, unchanged, stuck, "They differ"},
 		"four stores":  {4, unchanged, stuck, "recovers first"},
 		"tuned":        {2, tuned, []string{"library clients", "with keep-alive pings every 10s"}, "default"},
-		"older plugin": {2, older, []string{"benchctl's clients, which move", "etcd 5 s and zookeeper 10 s"}, "recovers first"},
+		"older plugin": {2, older, []string{"benchctl's clients, which move", "etcd 5 s and ZooKeeper 10 s"}, "recovers first"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			compared := sizeWithLibraries(t, c.stores, c.change)

@@ -119,8 +119,13 @@ func (c contest) digest(s *comparison.Summary) []string {
 	lines := []string{fmt.Sprintf("%T, undecided: %t", found.Claim, found.Undecided())}
 	rankings := s.Ranking
 	switch claim := found.Claim.(type) {
-	case finding.Anomaly:
-		return append(lines, fmt.Sprint(claim.Cases[0].Worst()))
+	case finding.Results:
+		for _, quote := range claim.Opening {
+			anomaly, is := quote.(finding.Anomaly)
+			if is {
+				return append(lines, fmt.Sprint(anomaly.Cases[0].Worst()))
+			}
+		}
 	case finding.Setups:
 		rankings = s.Setups
 	}

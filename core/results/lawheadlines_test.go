@@ -21,9 +21,7 @@ import (
 var (
 	anyRatio = regexp.MustCompile(`[0-9]×|reach [0-9.]+ %`)
 	// statedPair matches "s0 is 2.0× as fast as s1", also with other verbs, a range or a lower bound.
-	statedPair = regexp.MustCompile(`(s\d) (?:is|has|sustains|resumes writes) (?:at least )?([0-9.,]+×)(?: to [0-9.,]+×)? [^×,;:]*?(s\d|runner-up|,|;|$)`)
-	// statedWin matches "s0 is fastest: 2.0× s1 and 2.1× s2", also with other verbs.
-	statedWin      = regexp.MustCompile(`(s\d) [^:,;×]+: [a-z ]*([0-9.,]+×) [a-z ]*(s\d) and [a-z ]*([0-9.,]+×) [a-z ]*(s\d|\d)`)
+	statedPair     = regexp.MustCompile(`(s\d) (?:is|has|sustains|resumes writes) (?:at least )?([0-9.,]+×)(?: to [0-9.,]+×)? [^×,;:]*?(s\d|runner-up|,|;|$)`)
 	statedGain     = regexp.MustCompile(`2 threads give ([0-9.,]+×)`)
 	statedFraction = regexp.MustCompile(`2 threads reach ([0-9.]+) %`)
 )
@@ -94,13 +92,9 @@ func checkClaims(text string, ratios []tableRatio, table string) (claims int, er
 			return r.factor == factor && (strings.Contains(table, factor) || !r.significant)
 		}
 	}
-	measured := strings.Contains(text, "as measured")
-	for _, m := range statedWin.FindAllStringSubmatch(text, -1) {
-		expect(m[1], m[3], true, shown(m[2]))
-		expect(m[1], m[5], true, shown(m[4]))
-	}
-	for _, m := range statedPair.FindAllStringSubmatch(statedWin.ReplaceAllString(text, ""), -1) {
-		if !strings.Contains(m[0], "× behind") && !strings.Contains(m[0], "× worse") {
+	measured := strings.Contains(text, "As measured")
+	for _, m := range statedPair.FindAllStringSubmatch(text, -1) {
+		if !strings.Contains(m[0], "× worse") {
 			expect(m[1], m[3], !measured, shown(m[2]))
 		}
 	}

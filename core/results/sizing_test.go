@@ -209,12 +209,12 @@ func TestSizingSaysWhoMeetsTheTarget(t *testing.T) {
 		status      comparison.Status
 		says        []string
 	}{
-		"all":        {modelledStore{}, modelledStore{capacity: 3}, comparison.StatusPass, []string{"up to at least 4 times", "up to at least twice", "speed need not decide"}},
+		"all":        {modelledStore{}, modelledStore{capacity: 3}, comparison.StatusPass, []string{"alpha and beta meet p99 < 50 ms.", "speed need not decide"}},
 		"one":        {modelledStore{capacity: 0.7}, modelledStore{}, comparison.StatusPass, []string{"beta meets p99 < 50 ms", "alpha misses", "Only beta (3 nodes) meets"}},
-		"borderline": {modelledStore{borderline: true}, modelledStore{}, comparison.StatusPass, []string{"alpha (3 nodes) met p99 < 50 ms in only 2 of 3 runs", "Only beta (3 nodes) meets"}},
-		"none":       {modelledStore{capacity: 0.7}, modelledStore{capacity: 0.1}, comparison.StatusTargetMissed, []string{"No candidate meets", "50 % of this load"}},
+		"borderline": {modelledStore{borderline: true}, modelledStore{}, comparison.StatusPass, []string{"alpha misses", "Only beta (3 nodes) meets"}},
+		"none":       {modelledStore{capacity: 0.7}, modelledStore{capacity: 0.1}, comparison.StatusTargetMissed, []string{"No candidate meets"}},
 		"the machine": {modelledStore{capacity: 0.1}, modelledStore{machine: 0.3}, comparison.StatusNotJudged,
-			[]string{"This machine is the limit for beta", "25 % of this load"}},
+			[]string{"This machine is the limit for beta"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c.alpha.name = "alpha"

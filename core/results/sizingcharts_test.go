@@ -146,10 +146,8 @@ func TestAPassAboveACloseStepIsStatedButNotCounted(t *testing.T) {
 	}
 	expectFacts(t, []string{slides[0].Title}, "alpha (3 nodes) meets", "beta (3 nodes) is undecided")
 	expectFacts(t, slides[0].SlideFooter, "60 s to 90 s")
-	expectFacts(t, v.Findings, "beta (3 nodes) passed at 2×")
-	if !slices.Equal(slides[1].Findings, v.Findings[len(v.Findings)-1:]) {
-		t.Errorf("the headroom slide says %q", slides[1].Findings)
-	}
+	expectFacts(t, v.Findings, "beta is too close to call")
+	expectFacts(t, slides[1].Findings, "beta (3 nodes) passed at 2×")
 }
 
 func TestAnUnsteadyWarmUpIsAWarningOnlyBesideAMiss(t *testing.T) {

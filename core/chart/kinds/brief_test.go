@@ -74,7 +74,7 @@ func TestTheTitleOfTheStoresSlideHasOnlyTheDrawnMetric(t *testing.T) {
 	if strings.Contains(f.Title, "p99") || len(f.Findings) != 1 || !strings.Contains(f.Findings[0], "of set on 3 nodes with 16 threads") {
 		t.Fatalf("title %q, findings %q", f.Title, f.Findings)
 	}
-	if !regexp.MustCompile(`worse on zookeeper \([\d.]+ ms against [\d.]+ ms\)`).MatchString(f.Findings[0]) {
+	if !regexp.MustCompile(`worse on ZooKeeper \([\d.]+ ms against [\d.]+ ms\)`).MatchString(f.Findings[0]) {
 		t.Errorf("%q lacks the values, which the slide does not draw", f.Findings[0])
 	}
 }

@@ -176,9 +176,9 @@ func TestTheLatencySlideNamesAWinnerOrNone(t *testing.T) {
 		})
 	}
 	for want, records := range map[string][]record{
-		`zookeeper has [\d.]+× lower p99 latency than etcd for writes and [\d.]+× for reads`: withTail(2 * time.Second),
-		`etcd has [\d.]+× lower p99 latency than zookeeper`:                                  withTail(-800 * time.Millisecond),
-		`^p99 latency: .* no clear leader`:                                                   withTail(0),
+		`ZooKeeper has [\d.]+× lower p99 latency than etcd`:    withTail(2 * time.Second),
+		`etcd has [\d.× to]+ lower p99 latency than ZooKeeper`: withTail(-800 * time.Millisecond),
+		`^p99 latency: .* no clear lead`:                       withTail(0),
 	} {
 		f := slidesOf(t, comparisontest.Workload(t, records))["latency"]
 		if !regexp.MustCompile(want).MatchString(f.Title) || strings.Contains(ratiosOf(f), "no clear lead") != strings.Contains(want, "no clear") {
@@ -317,7 +317,7 @@ func TestSlidesKeepWritesAndReadsApart(t *testing.T) {
 		if len(f.Panels) != 2 || f.Panels[0].Title != "writes (put)" || f.Panels[1].Title != "non-linearizable reads (get)" {
 			t.Errorf("%s has the panels %+v", topic, f.Panels)
 		}
-		if topic != "hardware" && (!strings.Contains(f.Title, "writes") || !strings.Contains(f.Title, "reads")) {
+		if topic != "hardware" && topic != "latency" && (!strings.Contains(f.Title, "writes") || !strings.Contains(f.Title, "reads")) {
 			t.Errorf("%s: %q does not name both operations", topic, f.Title)
 		}
 		err := f.Render(io.Discard, chart.SVG, chart.SlidePreset)

@@ -26,12 +26,12 @@ func TestTitleStatesOnlyWhatTheVerdictsShow(t *testing.T) {
 		records []record
 		want    string
 	}{
-		"different":   {at("90"), "zookeeper is 2.00× as fast as etcd"},
-		"unequal":     {unequal, "zookeeper is 2.00× as fast as etcd (not like for like)"},
+		"different":   {at("90"), "ZooKeeper is 2.00× as fast as etcd"},
+		"unequal":     {unequal, "ZooKeeper is 2.00× as fast as etcd (not like for like)"},
 		"equivalent":  {at("10"), "are within 5 % of each other in throughput"},
-		"noisy":       {at("50"), "no clear leader between"},
+		"noisy":       {at("50"), "no clear lead between"},
 		"one repeat":  {only(at("90"), func(r record) bool { return r.Repeat == 0 }), "too few runs (1 each) to decide between"},
-		"partly sure": {at("50", "90"), "with reads 50, there is no clear leader"},
+		"partly sure": {at("50", "90"), "with reads 50, there is no clear lead"},
 	} {
 		reported := comparisontest.Workload(t, c.records).Summarize().Headline
 		for _, kind := range []string{"verdict", "throughput", "answers"} {

@@ -175,15 +175,9 @@ func (c *Candidates) compares(choice Choice, by []string) bool {
 	return len(c.setups.distinct(choiceOf(choice[0].pool), keys)) > 1
 }
 
-// Separate is an experiment that gets a finding of its own.
-type Separate struct {
-	*Experiment
-	Largest bool // it has more setups than the experiments of any other pool
-}
-
 // Separately returns the experiments whose findings a conclusion from the chosen runs does not state:
 // the most recent ones and the largest. The newest experiment of a pool stands for that pool.
-func (c *Candidates) Separately(chosen Choice) (separate []Separate) {
+func (c *Candidates) Separately(chosen Choice) (separate []*Experiment) {
 	const mostRecent = 3
 	if len(c.pools) == 1 {
 		return nil
@@ -194,13 +188,13 @@ func (c *Candidates) Separately(chosen Choice) (separate []Separate) {
 	}
 	pools := slices.Clone(c.pools)
 	slices.SortStableFunc(pools, func(a, b *pool) int { return cmp.Compare(len(b.setups), len(a.setups)) })
-	largest, unique := pools[0], len(pools[0].setups) > len(pools[1].setups)
+	largest := pools[0]
 	slices.SortFunc(pools, func(a, b *pool) int { return newerFirst(a.experiments[0], b.experiments[0]) })
 	for _, p := range pools {
 		stated := used[p] && (len(used) == 1 || len(p.setups) == 1 || p.experiments[0].repeats() == 1)
 		sameImport := !used[p] && p.experiments[0].ID == chosen[0].experiments[0].ID
 		if !stated && !sameImport && (len(separate) < mostRecent || p == largest) {
-			separate = append(separate, Separate{p.experiments[0], p == largest && unique})
+			separate = append(separate, p.experiments[0])
 		}
 	}
 	return separate

@@ -3,10 +3,10 @@ package finding
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // Anomaly is a finding about a metric whose worst run counts, such as lost leases. It has no ratio,
@@ -48,57 +48,29 @@ func (c AnomalyCase) formatExtent(m metric.Metric) string {
 	return ", by up to " + metric.Of(m.Extent).Unit.Format(slices.Max(c.Extents))
 }
 
-func (c AnomalyCase) location() string { return prefix(" on ", c.Name) + prefix(" in phase ", c.Phase) }
-
-// clause describes the worst case.
-func (a Anomaly) clause() string {
-	words := a.Metric.Phrasing()
-	if !a.Occurred() {
-		return words.None
-	}
-	cases := slices.DeleteFunc(slices.Clone(a.Cases), func(c AnomalyCase) bool { return c.Worst() == 0 })
-	text := fmt.Sprintf(words.Occurred, cases[0].formatWorst(a.Metric)) + cases[0].location() + cases[0].formatExtent(a.Metric)
-	if len(cases) == 2 {
-		return text + " (and " + cases[1].formatWorst(a.Metric) + cases[1].location() + ")"
-	}
-	return text + textIf(len(cases) > 2, " (and some in "+format.Count(len(cases)-1, "other case")+")")
+func (c AnomalyCase) location() string {
+	return prefix(" on ", storename.Label(c.Name)) + prefix(" in phase ", c.Phase)
 }
 
-func (a Anomaly) headline(w writer) string { return w.qualifyHeadline(a.state(w)) }
-
-func (a Anomaly) state(w writer) string {
-	var unknown []string
-	for _, c := range a.Cases {
-		if c.Incomplete {
-			unknown = append(unknown, strings.TrimSpace(textIf(len(c.Values) > 0, "in some runs")+c.location()))
-		}
+// clause describes the worst case, and says if some result is unknown.
+func (a Anomaly) clause(short bool) string {
+	words := a.Metric.Phrasing()
+	if !slices.ContainsFunc(a.Cases, func(c AnomalyCase) bool { return len(c.Values) > 0 }) {
+		return words.Noun + " could not be measured"
 	}
-	text := a.clause()
+	text := words.None
+	worst := a.Cases[0]
 	switch {
-	case !slices.ContainsFunc(a.Cases, func(c AnomalyCase) bool { return len(c.Values) > 0 }):
-		text = w.words.Noun + " could not be measured"
-	case len(unknown) > 2:
-		text += "; the result is unknown in " + format.Count(len(unknown), "case")
-	case len(unknown) > 0:
-		text += "; the result is unknown " + List(unknown)
+	case a.Occurred() && short:
+		text = fmt.Sprintf(words.Occurred, "up to "+a.Metric.Unit.Format(worst.Worst()))
+	case a.Occurred():
+		others := len(slices.DeleteFunc(slices.Clone(a.Cases[1:]), func(c AnomalyCase) bool { return c.Worst() == 0 }))
+		text = fmt.Sprintf(words.Occurred, worst.formatWorst(a.Metric)) + worst.location() + worst.formatExtent(a.Metric)
+		text += textIf(others > 0, " (and some in "+format.Count(others, "other case")+")")
 	}
-	return w.nameSeries(text)
-}
-
-func (a Anomaly) statements(w writer) []Statement {
-	return withoutTopics(fmt.Sprintf("%s (%s)", a.state(w), format.Count(w.Runs, "run")), w.stateUncovered())
-}
-
-// Absence is an anomaly that a workload looked for and did not find.
-type Absence struct {
-	Metric   metric.Metric
-	Measured bool // in every run and phase
-}
-
-func (a Absence) sentence() string {
-	words := a.Metric.Phrasing()
-	if a.Measured {
-		return Capitalize(words.None)
+	unknown := slices.DeleteFunc(slices.Clone(a.Cases), func(c AnomalyCase) bool { return !c.Incomplete })
+	if len(unknown) == 0 {
+		return text
 	}
-	return Capitalize(words.Noun) + " were not measured in every run and phase"
+	return text + "; the result is unknown in some runs" + textIf(len(unknown) == 1 && !short, unknown[0].location())
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/execution/rerun"
 	"github.com/benchctl/benchctl/internal/values/calendar"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // Basis names the runs that a conclusion rests on, and the compared runs that it leaves out.
@@ -56,7 +57,7 @@ func (b Basis) describeChanges() string {
 	c := b.Changes[0]
 	more := textIf(len(b.Changes) > 1, ", after "+format.Count(len(b.Changes)-1, "earlier change"))
 	return fmt.Sprintf("The results changed between experiments %d and %d (%s: %s %s)%s, so these are not pooled.",
-		c.Before, c.After, c.Series, c.Result, format.Change(c.Ratio-1), more)
+		c.Before, c.After, storename.Label(c.Series), c.Result, format.Change(c.Ratio-1), more)
 }
 
 func (b Basis) describeRuns() string {
@@ -67,7 +68,7 @@ func (b Basis) describeRuns() string {
 	if until := calendar.Local(b.Until).Format(time.DateOnly); until != when {
 		when += " to " + until
 	}
-	rebuilt := textIf(len(b.Rebuilt) > 0, ", with several plugin builds for "+List(b.Rebuilt))
+	rebuilt := textIf(len(b.Rebuilt) > 0, ", with several plugin builds for "+List(labels(b.Rebuilt)))
 	used := fmt.Sprintf("Based on %s (%s)%s.", b.Used, when, rebuilt)
 	if b.Omitted.Runs == 0 {
 		return used
@@ -76,36 +77,10 @@ func (b Basis) describeRuns() string {
 	return fmt.Sprintf("%s Left out: %s%s; see `%s`.", used, b.Omitted, stores, rerun.Look(b.Omitted.Experiments))
 }
 
-// OfExperiment is the finding of one experiment among several.
-type OfExperiment struct {
-	ID        int64
-	Started   time.Time
-	Runs      int
-	Invalid   bool
-	Verdict   string // the headline of its verdict, if any
-	Sentences []string
-}
-
-func (e OfExperiment) String() string {
-	about := join(", ", calendar.Local(e.Started).Format(time.DateOnly), format.Count(e.Runs, "run"), textIf(e.Invalid, "invalid result"))
-	return fmt.Sprintf("Experiment %d (%s): %s", e.ID, about, join(" ", textIf(e.Verdict != "", e.Verdict+"."), join(" ", e.Sentences...)))
-}
-
 func listOrCount(names []string, noun string) string {
 	const most = 3
 	if len(names) > most {
 		return format.Count(len(names), noun)
 	}
-	return List(names)
-}
-
-// WithOthers adds to an overall finding the number of selected workloads that it does not cover.
-func WithOthers(overall string, others int) string {
-	switch others {
-	case 0:
-		return overall
-	case 1:
-		return overall + " One other workload was measured separately."
-	}
-	return overall + " " + format.Count(others, "other workload") + " were measured separately."
+	return List(labels(names))
 }

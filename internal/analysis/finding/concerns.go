@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // Concerns are the findings that a claim would otherwise hide.
@@ -26,7 +28,7 @@ func (f Failures) String() string {
 	if f.Several {
 		return "up to " + text
 	}
-	return text + prefix(" on ", f.On)
+	return text + prefix(" on ", storename.Label(f.On))
 }
 
 // Regression is a result in which one side is significantly worse than another.
@@ -45,14 +47,18 @@ func (r Regression) opposes(other Regression) bool {
 	return r.Worse == other.Better && r.Better == other.Worse && r.Covered == other.Covered
 }
 
-// qualifyHeadline adds the concerns to a headline that has at most one ratio.
+// qualifyHeadline adds the concerns to a headline.
 func (w writer) qualifyHeadline(headline string) string {
-	return headline + prefix(", but ", w.describeConcerns(w.Concerns.Regressions, false))
+	regressions := w.Concerns.Regressions
+	if Opposed(w.cases()) { // the two leaders take both ratios
+		regressions = nil
+	}
+	return headline + prefix(", but ", w.describeConcerns(regressions, false))
 }
 
 // forHeadline returns a writer that leaves room for the ratio of a regression.
 func (w writer) forHeadline() writer {
-	w.terse = len(w.Concerns.Regressions) > 0
+	w.terse = len(w.Concerns.Regressions) > 0 && !Opposed(w.cases())
 	return w
 }
 
@@ -65,13 +71,14 @@ func (w writer) stateUncovered() string {
 // StateConcerns returns a sentence on the concerns, or "". It has medians in place of confidence
 // intervals, for a chart that does not draw these results.
 func (s *Summary) StateConcerns() string {
-	w := s.writer().withoutIntervals()
+	w := s.writer()
 	w.medians = true
 	text := w.stateConcerns(s.Concerns.Regressions)
 	return textIf(text != "", text+".")
 }
 
 func (w writer) stateConcerns(regressions []Regression) string {
+	w.bare = w.medians // no table may have these confidence intervals
 	return prefix("But ", w.describeConcerns(regressions, true))
 }
 
@@ -80,7 +87,7 @@ func (w writer) stateConcerns(regressions []Regression) string {
 func (w writer) describeConcerns(regressions []Regression, bothSides bool) string {
 	var clauses []string
 	for _, a := range w.Concerns.Anomalies {
-		clauses = append(clauses, a.clause())
+		clauses = append(clauses, a.clause(false))
 	}
 	if f := w.Concerns.Failures; f != nil {
 		clauses = append(clauses, f.String())

@@ -2,7 +2,6 @@ package finding
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -29,7 +28,7 @@ func StateGuarantees(distinct []string) string {
 }
 
 // StateConditions returns the sentences on guarantees, transports and requests. If the cases rank a
-// side separately because of them, it gives that side's ratio.
+// side separately because of them, it names that side.
 func (s *Summary) StateConditions(c Conditions, cases []Case) string {
 	return s.writer().stateConditions(c, cases) + prefix(". The work differs: ", strings.Join(c.UnlikeWork, "; ")) + "."
 }
@@ -61,8 +60,15 @@ func (w writer) stateConditions(c Conditions, cases []Case) string {
 	default:
 		return "All have the same guarantees: " + c.Guarantees[0]
 	}
-	if measured, name := w.compareOutsider(cases); name != "" {
-		return "As measured, " + measured + ", but " + name + " is ranked separately because " + reason
+	var apart []int
+	for _, one := range cases {
+		for _, outsider := range one.Outsiders {
+			apart = append(apart, outsider.Side)
+		}
+	}
+	slices.Sort(apart)
+	if len(apart) > 0 {
+		return "The ranking sets " + w.nameSides(slices.Compact(apart)) + " apart, because " + reason
 	}
 	return "This is not like for like: " + reason
 }
@@ -91,37 +97,4 @@ func (w writer) listGuarantees(bySide map[int]string) string {
 		texts[i] = w.nameSides(sides[kind]) + ": " + cmp.Or(strings.Join(own, ", "), kind)
 	}
 	return " (" + strings.Join(texts, "; ") + ")"
-}
-
-// compareOutsider compares the best outsider with the leader, and returns
-// the outsider's name. The name is empty if the conclusion already covers all sides.
-func (w writer) compareOutsider(cases []Case) (measured, outsider string) {
-	var ratios []Ratio
-	side, versus := -1, ""
-	for _, r := range cases {
-		i := slices.IndexFunc(r.Outsiders, func(e Rival) bool { return side < 0 || e.Side == side })
-		if r.Metric != "" || i < 0 || r.Outsiders[i].Indirect {
-			continue
-		}
-		if name := w.Sides[r.Leader]; side < 0 {
-			versus = name
-		} else if name != versus {
-			versus = "the best of the others"
-		}
-		side, ratios = r.Outsiders[i].Side, append(ratios, r.Outsiders[i].Ratio)
-	}
-	if !allKnown(ratios) {
-		return "", ""
-	}
-	ahead, behind := versus, w.Sides[side]
-	if slices.MaxFunc(ratios, byValue).Value < 1 {
-		ahead, behind = behind, ahead
-		for i, r := range ratios {
-			ratios[i] = r.Inverse()
-		}
-	}
-	if slices.MinFunc(ratios, byValue).Value < 1 {
-		return fmt.Sprintf("%s is ahead of %s in some cases and behind in others", behind, ahead), w.Sides[side]
-	}
-	return fmt.Sprintf("%s %s %s", ahead, w.words.Verb, w.compareWith(behind, ratios...)), w.Sides[side]
 }

@@ -55,6 +55,7 @@ func (c *Case) FormatLead(stores []string, narrow bool) string {
 	if c == nil {
 		return ""
 	}
+	stores = labels(stores)
 	contenders := []string{stores[c.Leader]}
 	for _, r := range c.Rivals {
 		if !r.Ratio.Behind() {
@@ -74,7 +75,7 @@ func (c *Case) FormatLead(stores []string, narrow bool) string {
 	case !next.Bounded():
 		return "too few runs"
 	}
-	return "no clear leader"
+	return "no clear lead"
 }
 
 // FormatInterval formats the confidence interval of [Scaling.FormatGain] as in " (44–61)", or returns "".

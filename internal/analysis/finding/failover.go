@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // Wait is the time from a leader's failure until something had recovered.
@@ -63,7 +64,6 @@ type Recovery struct {
 	Store, Clients Wait
 	Repeats        int // the failovers of this kind
 	Failed         int64
-	Hung           int64          // the requests that waited for their timeout although the store was back
 	WithoutReads   *time.Duration // nil if the load has no reads
 	Members        int
 	MembersLost    *int          // nil if unknown
@@ -85,6 +85,8 @@ type FailingStore struct {
 	Survives       bool          // a failed node
 	Crash, Silence *Recovery
 }
+
+func (s FailingStore) label() string { return storename.Label(s.Name) }
 
 // After returns the failover after a silence, or else after a crash.
 func (s FailingStore) After(silence bool) *Recovery {
@@ -193,7 +195,7 @@ func (f LeaderFailures) Headline() string {
 			return other.Name != s.Name && (!s.Crash.beats(other.Crash) || !s.Silence.beats(other.Silence))
 		}
 		if !slices.ContainsFunc(f.Stores, rival) {
-			return "With " + f.NameClients() + ", " + s.Name + " recovers first, in both failures of the leader."
+			return "With " + f.NameClients() + ", " + s.label() + " recovers first, in both failures of the leader."
 		}
 	}
 	return "When the leader fails, no store is clearly ahead in every respect."
@@ -213,10 +215,10 @@ func (s FailingStore) slowest() (sentence string) {
 		}
 		if sentence == "" || back.compare(longest) > 0 {
 			longest = back
-			sentence = "When " + LeaderFailures{Stores: []FailingStore{s}}.StateFailure(silence) + ", " + who + " of " + s.Name + " are " + back.StateBack() + "."
+			sentence = "When " + LeaderFailures{Stores: []FailingStore{s}}.StateFailure(silence) + ", " + who + " of " + s.label() + " are " + back.StateBack() + "."
 		}
 	}
-	return cmp.Or(sentence, "The clients of "+s.Name+" were not observed in its longest failover.")
+	return cmp.Or(sentence, "The clients of "+s.label()+" were not observed in its longest failover.")
 }
 
 const ownClients = "benchctl's clients"
@@ -233,9 +235,9 @@ func (f LeaderFailures) Sessions() string {
 	case 0:
 		return ""
 	case 1:
-		return "Members hold an ephemeral key, with a session timeout of " + timeouts[0] + "."
+		return "Each session holds an ephemeral key, and has a timeout of " + timeouts[0] + "."
 	}
-	return "Lost members are not like for like: the session timeouts are " + List(each) + "."
+	return "Lost sessions are not like for like: their timeouts are " + List(each) + "."
 }
 
 // SessionsDiffer reports whether the counts of lost members rest on several session timeouts.
@@ -252,7 +254,7 @@ func (f LeaderFailures) sessionTimeouts() (each, timeouts []string) {
 		if counted >= 0 {
 			timeout := s.recoveries()[counted].sessionTimeout()
 			timeouts = append(timeouts, timeout)
-			each = append(each, s.Name+" "+timeout)
+			each = append(each, s.label()+" "+timeout)
 		}
 	}
 	return each, slices.Compact(timeouts)
@@ -265,17 +267,5 @@ func (r *Recovery) sessionTimeout() string {
 	return format.ExactDuration(r.SessionTimeout)
 }
 
-// Advice says whether a shorter timeout would help benchctl's clients, where only those were measured,
-// and states the stores' own settings.
-func (f LeaderFailures) Advice() []string {
-	var hanging []string
-	for _, s := range f.Stores {
-		if slices.ContainsFunc(s.recoveries(), func(r *Recovery) bool { return r.Hung > 0 && r.Library == nil }) {
-			hanging = append(hanging, s.Name)
-		}
-	}
-	return nonEmpty(
-		textIf(hanging != nil, "A shorter client timeout would help with "+joinFewNames(hanging)+", where requests still hang after the store is back."),
-		stateSettings(f.Stores),
-	)
-}
+// Advice states the stores' own settings.
+func (f LeaderFailures) Advice() []string { return nonEmpty(stateSettings(f.Stores)) }

@@ -60,7 +60,7 @@ func TestALibrarysClientsDecideTheHeadline(t *testing.T) {
 		"the reverse":      {backIn(25, 0), backIn(10, 0), "With default clients, beta recovers first", 0},
 		"alike":            {backIn(9, 0), backIn(10, 0), "no store is clearly ahead", 0},
 		"different kinds":  {nil, backIn(10, 0), "no store is clearly ahead", 0},
-		"lost members":     {backIn(1, 41), backIn(10, 0), "of alpha lose members", 1},
+		"lost members":     {backIn(1, 41), backIn(10, 0), "of alpha lose sessions", 1},
 		"not back":         {notBack(), backIn(10, 3), "of alpha are not back after 16 s, and those of beta are back in 10.0 s", 2},
 		"neither are back": {notBack(), notBack(), "of alpha and beta are not back", 2},
 	} {

@@ -119,7 +119,7 @@ func (f LeaderFailures) Libraries() string {
 	var each []string
 	for _, s := range f.Stores {
 		if l := s.Library(); l != nil {
-			each = append(each, s.Name+": "+l.Describe())
+			each = append(each, s.label()+": "+l.Describe())
 		}
 	}
 	return textIf(each != nil, f.NameClients()+" ("+joinFewClauses(each)+")")
@@ -138,14 +138,14 @@ func (f LeaderFailures) harm() string {
 			for _, s := range f.Stores {
 				if r := s.After(silence); r != nil && r.Library != nil && !r.Store.AtLeast && harmed(r.Library) {
 					those.Stores = append(those.Stores, s)
-					names = append(names, s.Name)
+					names = append(names, s.label())
 					shortest = slices.MinFunc([]Wait{shortest, r.Library.Back}, Wait.compare)
 				}
 			}
 			if names == nil {
 				continue
 			}
-			what := "lose members"
+			what := "lose sessions"
 			if shortest.AtLeast {
 				what = "are " + shortest.StateBack()
 			}
@@ -165,11 +165,11 @@ func (f LeaderFailures) compareStuckClients() string {
 		case r == nil || r.Library == nil || r.Store.AtLeast:
 			return ""
 		case r.Library.Back.AtLeast && r.Remedied != nil:
-			stuck = append(stuck, s.Name+" are "+r.Library.Back.StateBack()+" ("+r.Remedied.Back.String()+" if busy and with "+r.Library.RemedyName+")")
+			stuck = append(stuck, s.label()+" are "+r.Library.Back.StateBack()+" ("+r.Remedied.Back.String()+" if busy and with "+r.Library.RemedyName+")")
 		case r.Library.Back.AtLeast:
-			stuck = append(stuck, s.Name+" are "+r.Library.Back.StateBack())
+			stuck = append(stuck, s.label()+" are "+r.Library.Back.StateBack())
 		default:
-			back = append(back, s.Name+" are "+r.Library.Back.StateBack())
+			back = append(back, s.label()+" are "+r.Library.Back.StateBack())
 		}
 	}
 	if len(stuck) != 1 || len(back) != 1 {
@@ -192,12 +192,12 @@ func (f LeaderFailures) Remedies() string {
 		case l == nil || l.Remedy == "":
 		case remedied != nil:
 			condition := cmp.Or(textIf(remedied.Caveat != l.Caveat, remedied.Caveat), "clients that only watch may wait longer")
-			sentences = append(sentences, "For "+s.Name+", "+l.RemedyName+" means "+l.Remedy+"; "+condition+".")
+			sentences = append(sentences, "For "+s.label()+", "+l.RemedyName+" means "+l.Remedy+"; "+condition+".")
 		case LeaderFailures{Stores: []FailingStore{s}}.harm() != "":
-			sentences = append(sentences, "Clients of "+s.Name+" may recover sooner with "+l.Remedy+" (not measured).")
+			sentences = append(sentences, "Clients of "+s.label()+" may recover sooner with "+l.Remedy+" (not measured).")
 		}
 	}
-	return strings.Join(sentences, " ")
+	return strings.Join(slices.Compact(sentences), " ") // the sizes of one store follow each other
 }
 
 // Caveats returns a clause for each condition of the failovers that favours or harms some store.
@@ -205,10 +205,10 @@ func (f LeaderFailures) Caveats() []string {
 	var frozen, accepting, caveats []string
 	for _, s := range f.Stores {
 		if s.froze() {
-			frozen = append(frozen, s.Name)
+			frozen = append(frozen, s.label())
 		}
 		if s.froze() && s.Silence.LeaderAccepted {
-			accepting = append(accepting, s.Name)
+			accepting = append(accepting, s.label())
 		}
 		l := s.Library()
 		if l != nil && !slices.Contains(caveats, l.Caveat) {

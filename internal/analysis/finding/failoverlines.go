@@ -83,7 +83,7 @@ func (l FailoverLine) Lost() string {
 
 // Label states a line's figures for a chart.
 func (f LeaderFailures) Label(l FailoverLine) string {
-	name := f.Stores[l.Store].Name + prefix(" with ", l.Remedy) + ": "
+	name := f.Stores[l.Store].label() + prefix(" with ", l.Remedy) + ": "
 	switch {
 	case l.Recovery == nil:
 		return name + "not measured"
@@ -98,6 +98,6 @@ func (f LeaderFailures) Label(l FailoverLine) string {
 		textIf(!l.Remedied, "store "+f.StoreBack(l)),
 		clients+l.Back().String(),
 		textIf(l.Failed() != "" && !l.Back().AtLeast, l.Failed()+" failed"), // a lower bound would not fit
-		textIf(l.Lost() != "" && l.Lost()[0] != '0', l.Lost()+" members lost"),
+		textIf(l.Lost() != "" && l.Lost()[0] != '0', l.Lost()+" sessions lost"),
 	)
 }

@@ -78,10 +78,10 @@ func Group(cases []Case) []Finding {
 	return all
 }
 
-// leadersFirst is like [Group], but puts the findings that name a leader first.
-func leadersFirst(cases []Case) []Finding {
+// leadersFirst puts the findings that name a leader first.
+func leadersFirst(findings []Finding) []Finding {
 	var led, leaderless []Finding
-	for _, f := range Group(cases) {
+	for _, f := range findings {
 		if f.Outcome == Differs {
 			led = append(led, f)
 		} else {
@@ -93,49 +93,21 @@ func leadersFirst(cases []Case) []Finding {
 
 // Opposed reports whether different sides lead in different cases.
 func Opposed(cases []Case) bool {
-	findings := leadersFirst(cases)
+	findings := leadersFirst(Group(cases))
 	return len(findings) > 1 && findings[1].Outcome == Differs
 }
 
-// standing is how one side compares with the leader in the cases of a finding.
-type standing struct {
-	side   int
-	ratios []Ratio
-}
-
-// standings collects the ratios of the rivals that satisfy `keep`, the closest rival first.
-func (f Finding) standings(keep func(Ratio) bool) []standing {
-	var all []standing
-	known := map[int]int{}
-	for _, r := range f.Cases {
-		for _, e := range r.Rivals {
-			if !keep(e.Ratio) {
-				continue
-			}
-			if _, is := known[e.Side]; !is {
-				known[e.Side], all = len(all), append(all, standing{side: e.Side})
-			}
-			all[known[e.Side]].ratios = append(all[known[e.Side]].ratios, e.Ratio)
-		}
+// leads returns the ratio to the closest rival in each case.
+func (f Finding) leads() (ratios []Ratio) {
+	for _, c := range f.Cases {
+		ratios = append(ratios, c.Rivals[0].Ratio)
 	}
-	slices.SortStableFunc(all, func(a, b standing) int {
-		return cmp.Compare(slices.MinFunc(a.ratios, byValue).Value, slices.MinFunc(b.ratios, byValue).Value)
-	})
-	return all
+	return ratios
 }
 
-func pool(standings []standing) []Ratio {
-	var all []Ratio
-	for _, s := range standings {
-		all = append(all, s.ratios...)
-	}
-	return all
-}
-
-// leader returns the side that comes first in all cases of the finding, if there is one.
-func (f Finding) leader() (side int, ok bool) {
-	side = f.Cases[0].Leader
-	return side, !slices.ContainsFunc(f.Cases, func(r Case) bool { return r.Leader != side })
+// setsApart reports whether some side is not ranked against the leader, and may be better.
+func (f Finding) setsApart() bool {
+	return slices.ContainsFunc(f.Cases, func(c Case) bool { return c.Incomplete || len(c.Outsiders) > 0 })
 }
 
 // contenders returns the sides that come first, or are not behind, in some case of the finding.
@@ -143,9 +115,11 @@ func (f Finding) contenders() []int {
 	var sides []int
 	for _, r := range f.Cases {
 		sides = append(sides, r.Leader)
-	}
-	for _, s := range f.standings(notBehind) {
-		sides = append(sides, s.side)
+		for _, e := range r.Rivals {
+			if !e.Ratio.Behind() {
+				sides = append(sides, e.Side)
+			}
+		}
 	}
 	slices.Sort(sides)
 	return slices.Compact(sides)
@@ -153,7 +127,8 @@ func (f Finding) contenders() []int {
 
 // atCeiling reports whether the ceiling of a rate search keeps the finding from being decided.
 func (f Finding) atCeiling() bool {
-	return slices.ContainsFunc(pool(f.standings(Ratio.Undecided)), func(r Ratio) bool { return r.AtCeiling })
+	capped := func(r Rival) bool { return r.Ratio.Undecided() && r.Ratio.AtCeiling }
+	return slices.ContainsFunc(f.Cases, func(c Case) bool { return slices.ContainsFunc(c.Rivals, capped) })
 }
 
 // RepeatsNeeded estimates the repeats that would decide the inconclusive cases, or returns 0.

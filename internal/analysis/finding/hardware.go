@@ -37,7 +37,7 @@ type lead struct {
 }
 
 func (c Condition) lead() lead {
-	findings := leadersFirst(c.Setup.Cases())
+	findings := leadersFirst(Group(c.Setup.Cases()))
 	switch first := findings[0]; {
 	case Opposed(c.Setup.Cases()):
 		return lead{outcome: Inconclusive, opposed: true}
@@ -195,13 +195,13 @@ func (h *Hardware) state(w writer) string {
 			clauses = append(clauses, where+", "+w.Sides[s.leader]+" "+leads+operations)
 		}
 	}
-	return Finding{all[0].outcome, all[0].cases}.open(h.Where, strings.Join(clauses, "; "))
+	return w.sentence(join(", ", h.Where, strings.Join(clauses, "; ")))
 }
 
 // stateOpen states a stretch without a leader.
 func (s stretch) stateOpen(w writer) string {
 	if s.opposed {
-		return "the leader depends on the operation"
+		return "the lead depends on the operation"
 	}
-	return w.stateBriefly(Finding{s.outcome, s.cases})
+	return w.stateFinding(Finding{s.outcome, s.cases})
 }

@@ -1,24 +1,14 @@
 package finding
 
 import (
-	"fmt"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/values/hardware"
 )
 
-// Limited is a series, and what limited it.
-type Limited struct {
-	Name  string
-	Limit hardware.Limit
-}
-
-// NameLimit names a limit within a sentence. `shared` says that all processes shared the cores.
-func NameLimit(l hardware.Limit, shared bool) string {
+// nameLimit names a known limit within a sentence. `shared` says that all processes shared the cores.
+func nameLimit(l hardware.Limit, shared bool) string {
 	switch {
-	case l == hardware.Unknown:
-		return string(l)
 	case l == hardware.CPU && shared:
 		return "the shared cores"
 	case l == hardware.CPU:
@@ -27,40 +17,17 @@ func NameLimit(l hardware.Limit, shared bool) string {
 	return "the " + string(l)
 }
 
-// StateLimits returns a sentence on what limited some series.
-func StateLimits(all []Limited, shared bool) string {
-	var clauses []string
+// StateLimits returns a sentence on the known limits of some series, or "" if there is none. `where` may be empty.
+func StateLimits(all []hardware.Limit, shared bool, where string) string {
+	var names []string
 	for _, limit := range hardware.Limits {
-		var names []string
-		for _, l := range all {
-			if l.Limit == limit {
-				names = append(names, l.Name)
-			}
-		}
-		switch name := NameLimit(limit, shared); {
-		case len(names) == 0:
-		case len(names) == len(all) && limit == hardware.Unknown:
-			return "What limited the results is unknown."
-		case len(names) == len(all):
-			return "The results were limited by " + name + "."
-		case listable(len(all), all[0].Name):
-			clauses = append(clauses, name+" for "+List(names))
-		case len(clauses) == 0:
-			clauses = append(clauses, fmt.Sprintf("%s in %s of %s series", name, format.Integer(len(names)), format.Integer(len(all))))
-		default:
-			clauses = append(clauses, name+" in "+format.Integer(len(names)))
+		if limit != hardware.Unknown && slices.Contains(all, limit) {
+			names = append(names, nameLimit(limit, shared))
 		}
 	}
-	return "The limit was " + List(clauses) + "."
-}
-
-// StateMainLimits names what is known to have limited some series of the main setup.
-func StateMainLimits(known []Limited, shared bool) string {
-	var limits []string
-	for _, limit := range hardware.Limits {
-		if slices.ContainsFunc(known, func(l Limited) bool { return l.Limit == limit }) {
-			limits = append(limits, NameLimit(limit, shared))
-		}
+	if len(names) == 0 {
+		return ""
 	}
-	return "In the main setup, " + List(limits) + " limited the results, or some of them."
+	alike := every(all, func(l hardware.Limit) bool { return l == all[0] })
+	return Capitalize(join(", ", where, textIf(!alike, "some of ")+"the results were limited by "+List(names)+"."))
 }

@@ -2,93 +2,55 @@ package finding
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
-// Opening quotes results before any ranking: [Quantities], [Outage] or [Search].
-type Opening interface{ clause() string }
+// Quote states results without ranking them: [Medians] or an [Anomaly].
+type Quote interface {
+	// clause has at most two numbers if it is short.
+	clause(short bool) string
+}
 
-// Quantities quotes the medians of one or more metrics.
-type Quantities []Medians
-
-func (q Quantities) clause() string {
-	clauses := make([]string, len(q))
-	for i, m := range q {
-		clauses[i] = fmt.Sprintf("the %s is %s", m.Metric.Phrasing().Quantity, m.quote())
+func joinQuotes[Q Quote](quotes []Q) (text string) {
+	for _, q := range quotes {
+		text = join("; ", text, q.clause(false))
 	}
-	return strings.Join(clauses, "; ")
+	return text
 }
 
-// Search quotes the results of a rate search.
-type Search struct {
-	Target string // the latency target, if all runs have the same
-	Rates  Medians
-}
-
-func (s Search) clause() string {
-	return fmt.Sprintf("the highest rate that meets %s is %s", cmp.Or(s.Target, "the latency target"), s.Rates.quote())
-}
-
-// Outage quotes the impact of faults.
+// Outage is the impact of faults.
 type Outage struct {
-	Fault    string    // such as kill:leader; empty if there are several kinds
-	Periods  []Medians // those that describe the faults better than the outage
-	Outages  Medians
-	Recovery *Medians // nil if no phase waits for throughput to recover
-	// LeaderChanges holds the highest count of each series and fault, or nil where it is unknown.
-	LeaderChanges []*int
-}
-
-func (o Outage) clause() string {
-	text := o.lead() + textIf(len(o.Periods) > 0, "; the outage is "+o.Outages.quote())
-	if o.Recovery != nil {
-		text += "; " + describeRecovery(*o.Recovery)
-	}
-	return join("; ", text, o.describeLeaderChanges())
-}
-
-// lead quotes the metrics that fit the faults best.
-func (o Outage) lead() string {
-	if len(o.Periods) == 0 {
-		return fmt.Sprintf("the outage after %s is %s", describeFault(o.Fault), o.Outages.quote())
-	}
-	var clauses []string
-	for _, m := range o.Periods {
-		relation := " after "
-		if m.Metric.Name == metric.Stall {
-			relation = " caused by "
-		}
-		clauses = append(clauses, "the "+m.Metric.Label+textIf(o.Fault != "", relation+describeFault(o.Fault))+" is "+m.quote())
-	}
-	return strings.Join(clauses, "; ")
-}
-
-// describeLeaderChanges returns "" unless all counts are known. The table of faults shows which are not.
-func (o Outage) describeLeaderChanges() string {
-	if len(o.LeaderChanges) == 0 || slices.Contains(o.LeaderChanges, nil) {
-		return ""
-	}
-	most := *slices.MaxFunc(o.LeaderChanges, func(a, b *int) int { return *a - *b })
-	if most == 0 {
-		return "the leader did not change"
-	}
-	return "a phase had " + textIf(most > 1, "up to ") + format.Count(most, "leader change")
+	Periods []Medians // those that describe the faults better than the outage
+	Outages Medians
 }
 
 // LeadingHeadline is [Summary.Headline], preceded by the impact of the faults if the headline ranks by
 // another metric.
 func (s *Summary) LeadingHeadline() string {
-	_, quotes := s.Claim.(Unranked)
-	if s.Impact == nil || quotes || len(s.Impact.Periods) == 0 && s.Metric.Scope == metric.Fault {
+	switch {
+	case s.Impact == nil || len(s.cases()) == 0:
 		return s.Headline()
+	case len(s.Impact.Periods) > 0:
+		return joinQuotes(s.Impact.Periods) + "; " + s.Headline()
+	case s.Metric.Scope != metric.Fault:
+		return s.Impact.Outages.clause(false) + "; " + s.Headline()
 	}
-	return s.Impact.lead() + "; " + s.Headline()
+	return s.Headline()
+}
+
+// After names the fault that the results are about, such as kill:leader. It may be empty.
+func (m Medians) After(fault string) Medians {
+	relation := " after "
+	if m.Metric.Name == metric.Stall {
+		relation = " caused by "
+	}
+	m.Quantity = m.Metric.Label + textIf(fault != "", relation+describeFault(fault))
+	return m
 }
 
 // describeFault describes a fault in words that can follow "after".
@@ -97,32 +59,16 @@ func describeFault(fault string) string {
 	verb := map[string]string{"kill": "killing", "stop": "stopping", "pause": "pausing", "partition": "partitioning", "defragment": "defragmenting", "replace-member": "replacing"}[action]
 	object := map[string]string{"leader": "the leader", "follower": "a follower", "all": "all nodes", "any": "a node", "each": "each node"}[target]
 	if verb == "" || object == "" {
-		return cmp.Or(prefix("the fault ", fault), "a fault")
+		return "the fault " + fault
 	}
 	return verb + " " + object
 }
 
-// describeRecovery gives the range of recovery times in a clause.
-func describeRecovery(m Medians) string {
-	times := m.bestFirst()
-	if len(times) == 0 {
-		return "throughput was not seen to recover"
-	}
-	best, worst := times[0], times[len(times)-1]
-	text := "throughput recovers in " + m.format(best) + textIf(worst.Value > best.Value, " to "+m.format(worst))
-	switch without := m.Unmeasured(); {
-	case len(without) == 1 && !hasComma(without[0]):
-		text += ", except for " + without[0]
-	case len(without) > 0:
-		text += ", except in " + format.Count(len(without), "case")
-	}
-	return text
-}
-
 // Medians holds the results of one metric.
 type Medians struct {
-	Metric  metric.Metric
-	Results []Result
+	Metric   metric.Metric
+	Quantity string // replaces the metric's name for itself
+	Results  []Result
 }
 
 // Result is a median that a sentence may quote.
@@ -159,29 +105,32 @@ func (m Medians) format(r Result) string {
 	}
 }
 
-// quote lists a few results, or gives the range of many.
-func (m Medians) quote() string {
-	words, measured, without := m.Metric.Phrasing(), m.bestFirst(), m.Unmeasured()
+// clause lists a few results, or gives the range of many.
+func (m Medians) clause(short bool) string {
+	words := m.Metric.Phrasing()
+	subject := "the " + cmp.Or(m.Quantity, words.Quantity) + " is "
+	measured := m.bestFirst()
+	without := m.Unmeasured()
 	if len(measured) == 0 {
-		return words.Missing
+		return subject + words.Missing
 	}
-	if !listable(len(m.Results), m.Results[0].Name) {
-		best, worst := measured[0], measured[len(measured)-1]
-		text := fmt.Sprintf("between %s (%s) and %s (%s)", m.format(best), best.Name, m.format(worst), worst.Name)
-		if best.AtLeast && m.format(best) == m.format(worst) {
-			text = m.format(best) + " in " + format.Count(len(measured), "case")
+	if short || !listable(len(m.Results), m.Results[0].Name) {
+		best := m.format(measured[0])
+		worst := m.format(measured[len(measured)-1])
+		if short { // the quantity may name a target
+			subject = "the " + words.Quantity + " is "
 		}
-		return text + textIf(len(without) > 0, ", and "+words.Missing+" in "+format.Count(len(without), "case"))
+		return subject + textIf(best != worst, "between "+best+" and ") + worst + textIf(len(without) > 0, ", but "+words.Missing+" in some cases")
 	}
 	var texts []string
 	for _, r := range measured {
-		texts = append(texts, m.format(r)+prefix(" for ", r.Name))
+		texts = append(texts, m.format(r)+prefix(" for ", storename.Label(r.Name)))
 	}
 	switch {
 	case len(without) == 0:
-		return List(texts)
+		return subject + List(texts)
 	case words.Unended != "":
-		return List(texts) + ", while " + List(without) + " " + words.Unended
+		return subject + List(texts) + ", while " + List(labels(without)) + " " + words.Unended
 	}
-	return List(append(texts, words.Missing+" for "+List(without)))
+	return subject + List(append(texts, words.Missing+" for "+List(labels(without))))
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // This file says where the order of the stores differs from that of the main setup.
@@ -39,7 +40,7 @@ func (m Setups) changesOfOrder() (all []orderChange) {
 		holds := func(p place) bool { return leads(p.result) }
 		news := func(p place) bool { return holds(p) && !m.states(p, leads) }
 		if slices.ContainsFunc(places, news) {
-			all = append(all, orderChange{name + " leads " + m.describe(news, holds), true})
+			all = append(all, orderChange{storename.Label(name) + " leads " + m.describe(news, holds), true})
 		}
 	}
 	var minor []orderChange
@@ -52,7 +53,7 @@ func (m Setups) changesOfOrder() (all []orderChange) {
 		if !slices.ContainsFunc(places, news) {
 			continue
 		}
-		text := order.Ahead + " is ahead of " + order.Behind + " " + m.describe(news, holds)
+		text := storename.Label(order.Ahead) + " is ahead of " + storename.Label(order.Behind) + " " + m.describe(news, holds)
 		beaten := slices.Index(m.Stores, order.Behind)
 		if slices.ContainsFunc(m.MainSetup().Results, func(r SetupResult) bool { return r.ledBy(beaten) }) {
 			all = append(all, orderChange{text, true})
@@ -77,18 +78,51 @@ func (m Setups) states(p place, has func(SetupResult) bool) bool {
 			}
 		}
 	}
-	return slices.ContainsFunc(main.Results, func(r SetupResult) bool {
-		return has(r) && (r.Name == p.result.Name || r.Name == "" || p.result.Name == "")
-	})
+	return slices.ContainsFunc(main.Results, func(r SetupResult) bool { return has(r) && r.overlaps(p.result) })
+}
+
+// overlaps reports whether two results have an operation in common.
+func (r SetupResult) overlaps(other SetupResult) bool {
+	return r.Name == other.Name || r.Name == "" || other.Name == ""
+}
+
+// stateDependence returns the clause that replaces a finding about the main setup if that would mislead as a
+// general one: a store that leads there is behind elsewhere, or none leads there but one does elsewhere.
+func (m Setups) stateDependence() string {
+	const depends = "the lead depends on the "
+	if m.Hardware != nil && m.Hardware.Depends() {
+		return depends + "hardware"
+	}
+	main := m.MainSetup()
+	var leaders []string
+	for store, name := range m.Stores {
+		leads := func(r SetupResult) bool { return r.ledBy(store) }
+		for _, p := range m.places() {
+			beaten := slices.ContainsFunc(m.Stores, func(other string) bool { return p.result.shows(Pair{Ahead: other, Behind: name}) })
+			if beaten && slices.ContainsFunc(main.Results, func(r SetupResult) bool { return leads(r) && r.overlaps(p.result) }) {
+				return depends + "setup"
+			}
+		}
+		if m.anywhere(leads) {
+			leaders = append(leaders, name)
+		}
+	}
+	switch {
+	case len(leaders) == 0, slices.ContainsFunc(main.Cases(), func(c Case) bool { return c.Outcome() == Differs }):
+		return ""
+	case len(leaders) == 1:
+		return storename.Label(leaders[0]) + " has a clear lead only in some setups"
+	}
+	return depends + "setup"
 }
 
 // stateOrder names the other setups in which the order differs from that of the main setup.
-func (m Setups) stateOrder() string {
+func (m Setups) stateOrder(w writer) string {
 	var clauses []string
 	for _, c := range m.changesOfOrder() {
 		clauses = append(clauses, c.text)
 	}
-	return textIf(len(clauses) > 0 && len(m.Reversals()) > 0, "The order depends on the setup: ") + joinClauses(clauses)
+	return w.sentence(joinClauses(clauses))
 }
 
 // pattern matches places by their nodes, threads, other settings and operation. Each element is a

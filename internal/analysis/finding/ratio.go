@@ -58,22 +58,9 @@ func (r Ratio) onlyLowerBound() bool { return !r.TooWide() && r.Value >= 1 && r.
 
 func byValue(a, b Ratio) int { return cmp.Compare(a.Value, b.Value) }
 
-func notBehind(r Ratio) bool { return !r.Behind() }
-
-func anyRatio(Ratio) bool { return true }
-
 // allKnown reports whether there are ratios, and all of them are numbers.
 func allKnown(ratios []Ratio) bool {
 	return len(ratios) > 0 && !slices.ContainsFunc(ratios, func(r Ratio) bool { return !r.Known() })
-}
-
-// span returns the first ratio, with an interval that holds the confidence intervals of all.
-func span(ratios []Ratio) Ratio {
-	all := ratios[0]
-	for _, r := range ratios {
-		all.Low, all.High, all.Confidence = min(all.Low, r.Low), max(all.High, r.High), min(all.Confidence, r.Confidence)
-	}
-	return all
 }
 
 // lacksRepeats reports whether there are too few repeats for a confidence interval.

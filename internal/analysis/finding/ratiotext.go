@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // Factor formats the ratio, such as "1.38×".
@@ -89,33 +90,20 @@ func atLeast(ratios ...Ratio) string {
 
 // compareWith formats a comparison such as "1.38× as fast as b (95 % CI 1.13 to 1.68)".
 func (w writer) compareWith(other string, ratios ...Ratio) string {
-	return fmt.Sprintf("%s %s %s%s", w.factors(ratios...), w.words.Than, other, w.formatInterval(ratios...))
+	return fmt.Sprintf("%s %s %s%s", w.factors(ratios...), w.words.Than, other, textIf(len(ratios) == 1, w.formatInterval(ratios[0])))
 }
 
-// formatInterval formats, in parentheses, the range that holds the ratios' confidence intervals.
-func (w writer) formatInterval(ratios ...Ratio) string {
-	all := span(ratios)
-	switch {
-	case w.bare, all.AtCeiling:
-		return ""
-	case all.lacksRepeats():
-		return " (too few repeats for a confidence interval)"
-	case !all.Bounded():
-		return ""
-	case all.TooWide():
-		return " (" + format.NotEnoughData + ")"
-	case len(ratios) > 1 && all.Low > 1, all.onlyLowerBound():
-		return fmt.Sprintf(" (at least %s× with %s confidence)", LowerBound(all.Low), format.Confidence(all.Confidence))
-	case len(ratios) > 1:
-		return fmt.Sprintf(" (the %s CIs span %s)", format.Confidence(all.Confidence), all.Interval())
-	}
-	return fmt.Sprintf(" (%s CI %s)", format.Confidence(all.Confidence), all.Interval())
+// formatInterval formats a ratio's confidence interval in parentheses, or returns "".
+func (w writer) formatInterval(r Ratio) string {
+	return textIf(!w.bare && !r.AtCeiling && r.HasInterval(), fmt.Sprintf(" (%s CI %s)", format.Confidence(r.Confidence), r.Interval()))
 }
 
 // StateRatio states the ratio of `side` to `versus` in the form of a summary, such as "etcd is 1.38× as
 // fast": the better of the two is the subject, and the factor is at least 1. It also returns the
 // ratio in that direction.
 func StateRatio(m metric.Metric, r Ratio, side, versus string) (string, Ratio) {
+	side = storename.Label(side)
+	versus = storename.Label(versus)
 	if r.Value < 1 {
 		r, side, versus = r.Inverse(), versus, side
 	}

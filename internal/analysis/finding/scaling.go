@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // Scaling compares the main setup with one that differs only in its count of nodes or threads.
@@ -31,6 +32,23 @@ type Scaling struct {
 // Title states the finding without confidence intervals or a full stop.
 func (s Scaling) Title(of *Summary) string {
 	return Capitalize(s.clause(of.writer().withoutIntervals()) + s.stateSharedCores() + s.statePeaks())
+}
+
+// stateOrder says for the only store which of the two counts does better. The next sentence has the ratios.
+func (s Scaling) stateOrder(w writer, store string) string {
+	decided := slices.DeleteFunc(slices.Clone(s.Pairs), func(p Pair) bool { return !p.Ratio.Behind() })
+	counts := s.Dimension.Name(s.Fewer) + " and " + s.Dimension.Name(s.More)
+	if len(decided) == 0 || !every(decided, decided[0].Matches) || !every(decided, func(p Pair) bool { return p.Incomparable == "" }) {
+		return "the table compares " + store + " with " + counts
+	}
+	verb := cmp.Or(textIf(w.Metric.Additive, "is faster"), "has better "+w.words.Noun)
+	var operations []string
+	for _, p := range decided {
+		operations = append(operations, p.Operation)
+	}
+	text := join(" ", store, verb, s.Dimension.Place(decided[0].Ahead), "than", s.Dimension.Place(decided[0].Behind))
+	text += textIf(len(decided) < len(s.Pairs), " for "+List(operations))
+	return join(", ", textIf(s.SharedCores > 0, "on shared cores"), text)
 }
 
 // gain returns a pair's metric at the higher count relative to the lower.
@@ -87,7 +105,7 @@ func (s Scaling) stateWritesAndReads(w writer, writes, reads []Pair) string {
 	undecided := s.noteUndecided(w, writes) != "" && s.noteUndecided(w, reads) != ""
 	scope := func(pairs []Pair) string {
 		partial := len(pairs) < len(storesOf(s.Pairs))
-		return " for " + pairs[0].Operation + textIf(partial, " on "+List(storesOf(pairs))) + textIf(!undecided, s.noteUndecided(w, pairs))
+		return " for " + pairs[0].Operation + textIf(partial, " on "+List(labels(storesOf(pairs)))) + textIf(!undecided, s.noteUndecided(w, pairs))
 	}
 	first := s.stateAmount(w, s.formatShortRange(w, writes)) + scope(writes)
 	return first + " and " + s.formatShortRange(w, reads) + scope(reads) + textIf(undecided, " (both inconclusive)")
@@ -143,12 +161,12 @@ func (s Scaling) nameOperations() string {
 
 // distinguish names a pair by its store, unless the other pair has the same, and by its operation.
 func distinguish(p, other Pair) string {
-	return join(" ", textIf(p.At != other.At, p.At[Stores]), p.Operation)
+	return join(" ", textIf(p.At != other.At, storename.Label(p.At[Stores])), p.Operation)
 }
 
 // nameStores names the stores that the finding covers, unless it covers all.
 func (s Scaling) nameStores() string {
-	return textIf(s.Partial, Stores.Place(storesOf(s.Pairs)...))
+	return textIf(s.Partial, Stores.Place(labels(storesOf(s.Pairs))...))
 }
 
 func storesOf(pairs []Pair) (stores []string) {

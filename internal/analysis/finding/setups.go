@@ -75,6 +75,17 @@ func (p Pair) Mirrors(other Pair) bool { return p.Ahead == other.Behind && p.Beh
 // MostPaired is the largest number of sides of which a table shows every pair.
 const MostPaired = 4
 
+// The names of the results of a setup in which writes and reads were measured separately.
+const (
+	Writes = "writes"
+	Reads  = "reads"
+)
+
+// SplitsWritesAndReads reports whether the setup has one result for writes and one for reads.
+func (s Setup) SplitsWritesAndReads() bool {
+	return len(s.Results) == 2 && s.Results[0].Name == Writes && s.Results[1].Name == Reads
+}
+
 // String returns a phrase such as "on 3 nodes with 16 threads, on this disk".
 func (s Setup) String() string { return join(", ", s.Size.String(), s.Settings, s.Shared) }
 
@@ -123,14 +134,6 @@ func (m Setups) Reversals() (orders []Pair) {
 	return orders
 }
 
-// leaderVaries reports whether a store leads in some result, and is clearly behind in another.
-func (m Setups) leaderVaries() bool {
-	return slices.ContainsFunc(m.Reversals(), func(p Pair) bool {
-		store := slices.Index(m.Stores, p.Behind)
-		return m.anywhere(func(r SetupResult) bool { return r.ledBy(store) })
-	})
-}
-
 // MainPairs returns the pairs on which the headline rests.
 func (m Setups) MainPairs() (pairs []Pair) {
 	for _, r := range m.MainSetup().Results {
@@ -164,7 +167,7 @@ func (m Setups) undecided(*Summary) bool {
 		return !slices.ContainsFunc(m.MainPairs(), func(p Pair) bool { return !p.Ratio.Undecided() })
 	}
 	if m.MainSetup().SplitsWritesAndReads() {
-		return m.MainSetup().hasInconclusive()
+		return slices.ContainsFunc(m.MainSetup().Cases(), func(c Case) bool { return c.Outcome() == Inconclusive })
 	}
-	return leadersFirst(m.MainSetup().Cases())[0].Outcome == Inconclusive
+	return leadersFirst(Group(m.MainSetup().Cases()))[0].Outcome == Inconclusive
 }

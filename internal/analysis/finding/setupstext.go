@@ -1,8 +1,11 @@
 package finding
 
 import (
+	"cmp"
 	"slices"
 	"strings"
+
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // The topics of the statements about setups, in addition to those of the dimensions.
@@ -25,13 +28,10 @@ func (m Setups) headline(w writer) string {
 		if len(w.Concerns.Regressions) > 0 {
 			clauses = clauses[:1]
 		}
-		return w.qualifyHeadline(m.Stores[0] + ": " + strings.Join(clauses, "; "))
+		return w.qualifyHeadline(storename.Label(m.Stores[0]) + ": " + strings.Join(clauses, "; "))
 	}
 	if m.Hardware != nil {
 		return w.qualifyHeadline(m.Hardware.state(w) + m.stateAbsent())
-	}
-	if Opposed(m.MainSetup().Cases()) {
-		return m.title(w) + prefix(", but ", w.describeConcerns(nil, false)) // the two leaders take both ratios
 	}
 	return w.qualifyHeadline(m.title(w.forHeadline()))
 }
@@ -56,7 +56,11 @@ func (s *Summary) TitleOf(key string) string {
 }
 
 func (m Setups) title(w writer) string {
-	text := m.titleOfMain(w) + m.stateAbsent()
+	text := w.title(m.scopedMain())
+	if m.Sharing.compares() {
+		text += "; " + lowerUnlessNamed(w.title(m.Sharing.scoped()), nil)
+	}
+	text += m.stateAbsent()
 	if changes := m.changesOfOrder(); len(changes) > 0 && changes[0].ofLeader {
 		text += "; " + changes[0].text
 	}
@@ -65,23 +69,29 @@ func (m Setups) title(w writer) string {
 
 // Title states the order of the stores in one setup, without confidence intervals or a full stop.
 // The setup must have a ranking.
-func (s Setup) Title(of *Summary) string { return s.title(of.writer().withoutIntervals()) }
+func (s Setup) Title(of *Summary) string { return of.writer().withoutIntervals().title(s.scoped()) }
 
-func (s Setup) title(w writer) string {
-	if s.ranksWritesAndReads() {
-		return s.titleWritesAndReads(w)
+func (s Setup) scoped() scoped {
+	own := scoped{where: s.String(), cases: s.Cases()}
+	for _, r := range s.Results {
+		own.all = append(own.all, *cmp.Or(r.Case, &Case{Name: r.Name, Values: own.cases[0].Values}))
 	}
-	findings := leadersFirst(s.Cases())
-	first := findings[0]
-	scope := join(", ", s.String(), s.nameOperations(first))
-	switch {
-	case Opposed(s.Cases()):
-		w = w.tersely()
-		return first.open(scope, w.stateBriefly(first)) + "; " + s.nameOperations(findings[1]) + ", " + w.stateBriefly(findings[1])
-	case first.Outcome == Differs && !w.terse:
-		return first.open(scope, w.stateFully(first))
+	if len(Group(own.cases)) == 1 && len(own.cases) == len(own.all) {
+		own.where = join(", ", own.where, prefix("for ", s.Subject))
 	}
-	return first.open(scope, w.stateBriefly(first))
+	return own
+}
+
+// scopedMain returns the cases of the main setup. It names their connections if others were measured too.
+func (m Setups) scopedMain() scoped {
+	main := m.MainSetup()
+	if !m.Sharing.compares() {
+		return main.scoped()
+	}
+	own := main.scoped()
+	own.where = join(", ", join(" and ", main.Size.String(), m.Sharing.NameOwnConnections()), main.Settings, main.Shared, prefix("for ", main.Subject))
+	own.essential = textIf(m.Sharing.shrinks(main), "with separate connections")
+	return own
 }
 
 // nameOperations returns a phrase such as "for create and set", or "" if the finding covers all
@@ -103,49 +113,35 @@ func (m Setups) stateAbsent() string {
 	for store, name := range m.Stores {
 		measured := func(r SetupResult) bool { return r.Estimates[store].N > 0 }
 		if !slices.ContainsFunc(m.MainSetup().Results, measured) {
-			absent = append(absent, name)
+			absent = append(absent, storename.Label(name))
 		}
 	}
 	return prefix("; there is no result for ", List(absent))
 }
 
 func (m Setups) statements(w writer) []Statement {
-	all := m.MainSetup().statements(w)
-	if m.Sharing.compares() {
-		all = []Statement{{Stores.Topic(), m.titleOfMain(w)}}
-	}
-	if m.Hardware != nil {
-		all = append(all, Statement{topicHardware, m.Hardware.state(w.withoutIntervals())})
-	}
 	var scalings []Statement
 	for _, s := range m.Scalings {
 		scalings = append(scalings, Statement{s.Dimension.Topic(), s.Title(w.Summary)})
 	}
-	cautions := []Statement{
-		{topicConcerns, w.stateConcerns(w.Concerns.Regressions)},
-		{topicOrder, m.stateOrder()},
-		{topicOmitted, m.stateOmissions()},
-	}
+	cautions := append(m.qualifiers(),
+		Statement{topicConcerns, w.stateConcerns(w.Concerns.Regressions)},
+		Statement{topicOrder, m.stateOrder(w)},
+		Statement{topicOmitted, m.stateOmissions()},
+	)
 	if len(m.Stores) == 1 {
-		return slices.Concat(scalings, m.qualifiers(), cautions)
+		first := Statement{scalings[0].Topic, w.sentence(m.Scalings[0].stateOrder(w, storename.Label(m.Stores[0])))}
+		return slices.Concat([]Statement{first}, scalings, cautions)
 	}
-	return slices.Concat(all, m.qualifiers(), cautions, scalings)
-}
-
-// statements gives the first finding in full, and those about other operations briefly.
-func (s Setup) statements(w writer) (all []Statement) {
-	if s.ranksWritesAndReads() {
-		return s.stateWritesAndReads(w)
+	texts := w.answer(m.scopedMain(), m.stateDependence())
+	if m.Sharing.compares() {
+		texts = append(texts, w.title(m.Sharing.scoped()))
 	}
-	for i, f := range leadersFirst(s.Cases()) {
-		text := f.open(s.nameOperations(f), w.withoutIntervals().stateBriefly(f))
-		if i == 0 {
-			w.bare = len(f.Cases) > 1 || len(f.Cases[0].Rivals) > 1 || !f.Cases[0].Rivals[0].Ratio.Bounded()
-			text = f.open(join(", ", s.String(), s.nameOperations(f)), w.stateFully(f))
-		}
-		all = append(all, Statement{Stores.Topic(), text})
+	all := withTopic(Stores.Topic(), texts...)
+	if m.Hardware != nil {
+		all = append(all, Statement{topicHardware, m.Hardware.state(w)})
 	}
-	return all
+	return slices.Concat(all, cautions, scalings)
 }
 
 // Omissions returns a sentence on the results that are missing, or "".
@@ -162,7 +158,7 @@ func (m Setups) stateOmissions() string {
 	for store, name := range m.Stores {
 		lacks := func(p place) bool { return p.result.Estimates[store].N == 0 && p.setup.expects(store) }
 		if slices.ContainsFunc(m.places(), lacks) {
-			clauses = append(clauses, join(" ", "there is no result for "+name, m.describe(lacks, lacks)))
+			clauses = append(clauses, join(" ", "there is no result for "+storename.Label(name), m.describe(lacks, lacks)))
 		}
 	}
 	return Capitalize(joinClauses(clauses))
@@ -187,23 +183,5 @@ func (s *Summary) StateMeasured(dim Dimension, p Pair) string {
 	if dim != Stores && p.Ahead != "1" {
 		verb = w.words.PluralVerb
 	}
-	return dim.Name(p.Ahead) + " " + verb + " " + w.compareWith(dim.Name(p.Behind), p.Ratio)
-}
-
-// BesideHeadline returns the sentences that the headline does not summarize, including the [Summary.Qualifiers].
-func (s *Summary) BesideHeadline() (sentences []string) {
-	claim, bySetup := s.Claim.(Setups)
-	if !bySetup {
-		return nil
-	}
-	inHeadline := []string{Stores.Topic(), Nodes.Topic(), Threads.Topic(), topicConcerns, topicHardware}
-	if changes := claim.changesOfOrder(); len(changes) > 0 {
-		inHeadline = append(inHeadline, topicOrder) // it has any change of the leader, and the table has the rest
-	}
-	for _, st := range s.Statements() {
-		if !slices.Contains(inHeadline, st.Topic) {
-			sentences = append(sentences, st.Text)
-		}
-	}
-	return sentences
+	return storename.Label(dim.Name(p.Ahead)) + " " + verb + " " + w.compareWith(storename.Label(dim.Name(p.Behind)), p.Ratio)
 }

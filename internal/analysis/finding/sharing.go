@@ -1,16 +1,12 @@
 package finding
 
 import (
-	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/values/sharing"
 )
-
-// This file states the main setup both ways: with a connection for each thread, and with shared ones.
 
 // Sharing is the main setup with shared connections.
 type Sharing struct {
@@ -39,60 +35,28 @@ func (s *Sharing) NameOwnConnections() string {
 	return format.Count(threads, "connection")
 }
 
-// titleOfMain states the order of the stores in the main setup, and then with shared connections.
-func (m Setups) titleOfMain(w writer) string {
-	main := m.MainSetup()
-	if !m.Sharing.compares() {
-		return main.title(w)
-	}
-	w = w.withoutIntervals()
-	connections := sharing.Describe(strconv.Itoa(m.Sharing.Connections))
-	leads := m.stateSharedLeads(w, strings.Replace(connections, "connection", "one", 1))
-	if leads != "" {
-		return fmt.Sprintf("%s with %s, %s", main.title(w), m.Sharing.NameOwnConnections(), leads)
-	}
-	shared := main
-	shared.Results = m.Sharing.Results
-	if shared.title(w) == main.title(w) {
-		return main.title(w) + ", also with " + connections
-	}
-	main.Settings = join(", ", main.Settings, "each with its own connection")
-	shared = Setup{Settings: "with " + connections, Results: m.Sharing.Results}
-	return main.title(w) + "; " + lowerFirst(shared.title(w))
+// scoped returns the cases with shared connections, and names only how they differ from the main setup.
+func (s *Sharing) scoped() scoped {
+	own := s.Setup.scoped()
+	own.where = "with " + sharing.Describe(strconv.Itoa(s.Connections))
+	return own
 }
 
-// stateSharedLeads returns a clause on the leads with shared connections. It returns "" unless one of two stores
-// leads all results of the main setup, and the other leads none with shared connections.
-func (m Setups) stateSharedLeads(w writer, connections string) string {
-	main := m.MainSetup()
-	if len(main.Results) != len(m.Sharing.Results) || len(main.Results) > 1 && !main.SplitsWritesAndReads() || main.Results[0].Case == nil {
-		return ""
-	}
-	first := main.Results[0].Case
-	var factors, led, open []string
-	for i, r := range slices.Concat(main.Results, m.Sharing.Results) {
-		shared := i >= len(main.Results)
-		switch {
-		case r.Case == nil || r.Case.Incomparable || len(r.Case.Rivals) > 1 || !r.Case.Rivals[0].Ratio.Known():
-			return ""
-		case shared && r.Case.Outcome() != Differs:
-			open = append(open, r.Name)
-		case !r.ledBy(first.Leader) || r.Case.Rivals[0].Side != first.Rivals[0].Side:
-			return ""
-		case shared:
-			factors = append(factors, w.factors(r.Case.Rivals[0].Ratio))
-			led = append(led, r.Name)
+// shrinks reports whether a lead of the main setup is clearly smaller with shared connections.
+func (s *Sharing) shrinks(main Setup) bool {
+	for _, own := range main.Results {
+		for _, shared := range s.Results {
+			for _, lead := range own.Pairs {
+				smaller := func(p Pair) bool {
+					return p.Matches(lead) && p.Ratio.High < lead.Ratio.Low || p.Mirrors(lead) && p.Ratio.Inverse().High < lead.Ratio.Low
+				}
+				if own.overlaps(shared) && lead.Ratio.Behind() && slices.ContainsFunc(shared.Pairs, smaller) {
+					return true
+				}
+			}
 		}
 	}
-	switch {
-	case len(factors) == 0:
-		return "but has no clear lead with " + connections
-	case len(open) > 0:
-		return fmt.Sprintf("and %s for %s with %s (no clear lead for %s)", factors[0], led[0], connections, open[0])
-	case len(factors) == 2 && factors[0] == factors[1]:
-		return "and " + factors[0] + " for both with " + connections
-	}
-	return "and " + List(factors) + " with " + connections
+	return false
 }
 
 // isSharing reports whether a setup is the one that the headline states as [Setups.Sharing].

@@ -26,9 +26,6 @@ type SizedCandidate struct {
 	Nodes          int
 	Survives       bool // a failed node
 	Status         gate.Status
-	TooClose       bool
-	Borderline     bool // it met the targets in some runs, and missed them in others
-	Met, Runs      int
 	Headroom       float64 // the largest multiple of the load that passed, or 0
 	MachineLimited bool    // the next multiple was not judged because of this machine
 	// PassedAbove is a multiple that passed although the lower multiple CloseAt is too close to call, or 0.
@@ -121,16 +118,12 @@ func (s Sizing) Headline() string {
 
 // AllMeet is the headline for a page that also has stores that were not sized, if every candidate has passed.
 func (s Sizing) AllMeet(stores []string) string {
-	return List(stores) + " meet" + textIf(len(stores) == 1, "s") + " " + s.nameTargets() + " at " + StateLoad(s.Writes, s.Reads) + "."
+	return List(labels(stores)) + " meet" + textIf(len(stores) == 1, "s") + " " + s.nameTargets() + " at " + StateLoad(s.Writes, s.Reads) + "."
 }
 
-// Within limits a sentence to a scope, such as "In the sizing". The sentence may begin with one of the names, which keep their case.
-func Within(scope, sentence string, names []string) string {
-	named := slices.ContainsFunc(names, func(name string) bool { return strings.HasPrefix(sentence, name) })
-	if !named {
-		sentence = lowerFirst(sentence)
-	}
-	return scope + ", " + sentence
+// Within limits a sentence to a scope, such as "In the sizing". The sentence may begin with one of the stores, which keep their case.
+func Within(scope, sentence string, stores []string) string {
+	return scope + ", " + lowerUnlessNamed(sentence, slices.Concat(stores, labels(stores)))
 }
 
 func (s Sizing) nameTargets() string {
@@ -140,59 +133,10 @@ func (s Sizing) nameTargets() string {
 	return "the target"
 }
 
-// Borderline returns a sentence on the candidates that are too close to call, or that met the named
-// targets in only some runs.
-func (s Sizing) Borderline(targets []string) []string {
-	var clauses []string
-	what := (&targetWriter{Targets: Targets{Names: targets}}).nameTargets(targets)
-	for _, c := range s.Candidates {
-		if c.Borderline {
-			clauses = append(clauses, fmt.Sprintf("%s met %s in only %d of %d runs", c.Name, what, c.Met, c.Runs))
-		}
-	}
-	who, n := s.name(func(c SizedCandidate) bool { return c.TooClose })
-	if n > 0 {
-		clauses = append(clauses, who+[2]string{" is", " are"}[min(n-1, 1)]+" too close to call for "+what)
-	}
-	if clauses == nil {
-		return nil
-	}
-	return []string{joinFewClauses(clauses) + "."}
-}
-
-// Shares returns the sentences on this machine's limit. If no candidate meets the targets, they also
-// say which share of the load each has passed.
-func (s Sizing) Shares() (sentences []string) {
-	var limited, above, smaller []string
-	for _, c := range s.Candidates {
-		share := "no smaller load passed"
-		if c.Headroom > 0 {
-			share = StateMultiple(c.Headroom) + " passed"
-		}
-		switch {
-		case c.Headroom >= 1 && c.MachineLimited:
-			above = append(above, c.Name)
-		case c.Headroom >= 1:
-		case c.MachineLimited:
-			limited = append(limited, c.Name+", where "+share)
-		case c.Headroom > 0 && s.Status != gate.Passed:
-			smaller = append(smaller, "for "+c.Name+", "+share)
-		}
-	}
-	if len(smaller) > 0 {
-		sentences = append(sentences, Capitalize(joinFewClauses(smaller))+".")
-	}
-	if len(limited) > 0 {
-		sentences = append(sentences, Capitalize(NameTestbed(s.Remote))+" is the limit for "+joinFewClauses(limited)+".")
-	}
-	if len(above) > 0 {
-		who := joinFewNames(above)
-		if len(above) == len(s.Candidates) && len(above) > 1 {
-			who = "all candidates"
-		}
-		sentences = append(sentences, "Higher loads exceed "+NameTestbed(s.Remote)+" for "+who+".")
-	}
-	return append(sentences, s.passesAboveHeadroom()...)
+// Limited returns a sentence on the candidates for which the test bed cannot carry the stated load, if there are any.
+func (s Sizing) Limited() []string {
+	who, n := s.name(func(c SizedCandidate) bool { return c.MachineLimited && c.Headroom < 1 })
+	return nonEmpty(textIf(n > 0, Capitalize(NameTestbed(s.Remote))+" is the limit for "+strings.Replace(who, allCandidates, "all candidates", 1)+"."))
 }
 
 // passesAboveHeadroom returns a sentence on the passes that do not count as headroom.

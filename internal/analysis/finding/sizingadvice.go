@@ -12,41 +12,26 @@ import (
 
 // This file has the recommendation of a sizing experiment, and the sentences on its evidence.
 
-// Recommendation names the smallest cluster of each store that meets the targets and survives a failed
-// node. A last sentence covers the stores that have none.
+// Recommendation names the smallest cluster of each store that meets the targets and survives a failed node.
 func (s Sizing) Recommendation() string {
 	if s.Status == gate.Violated || s.Status == gate.Incomplete {
 		return ""
 	}
-	var chosen, fragile, unknown, missed []string
+	var chosen []string
 	for _, sizes := range s.byStore() {
-		store := sizes[0].Store
 		best := slices.IndexFunc(sizes, func(c SizedCandidate) bool { return c.passed() && c.Survives })
-		switch {
-		case best >= 0:
+		if best >= 0 {
 			smaller := slices.ContainsFunc(sizes[:best], func(c SizedCandidate) bool { return c.open() && c.Survives })
-			chosen = append(chosen, store+" on "+format.Count(sizes[best].Nodes, "node")+textIf(smaller, " (a smaller cluster is undecided)"))
-		case slices.ContainsFunc(sizes, SizedCandidate.passed):
-			fragile = append(fragile, store)
-		case slices.ContainsFunc(sizes, SizedCandidate.open):
-			unknown = append(unknown, store)
-		default:
-			missed = append(missed, store)
+			chosen = append(chosen, sizes[0].Store+" on "+format.Count(sizes[best].Nodes, "node")+textIf(smaller, " (a smaller cluster is undecided)"))
 		}
 	}
-	first := "No cluster can be recommended."
-	switch {
-	case len(chosen) == 1:
-		first = fmt.Sprintf("Recommended: %s, the smallest cluster that met %s and survives a failed node.", chosen[0], s.nameTargets())
-	case len(chosen) > 1:
-		first = fmt.Sprintf("Recommended: %s, the smallest clusters that met %s and survive a failed node.", joinFewNames(chosen), s.nameTargets())
+	switch len(chosen) {
+	case 0:
+		return "No cluster is known to meet " + s.nameTargets() + " and to survive a failed node."
+	case 1:
+		return fmt.Sprintf("Recommended: %s, the smallest cluster that met %s and survives a failed node.", chosen[0], s.nameTargets())
 	}
-	second := join("; ",
-		textIf(fragile != nil, joinFewNames(fragile)+" met "+s.nameTargets()+" only in a setup that is not known to survive a failed node"),
-		textIf(missed != nil, joinFewNames(missed)+" missed "+s.nameTargets()),
-		textIf(unknown != nil, joinFewNames(unknown)+" remained undecided"),
-	)
-	return join(" ", first, textIf(second != "", second+"."))
+	return fmt.Sprintf("Recommended: %s, the smallest clusters that met %s and survive a failed node.", joinFewNames(chosen), s.nameTargets())
 }
 
 func (c SizedCandidate) passed() bool { return c.Status == gate.Passed }

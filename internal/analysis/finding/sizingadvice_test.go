@@ -16,9 +16,9 @@ func TestRecommendationIsTheSmallestClusterThatSurvives(t *testing.T) {
 		"all meet":            {yes, yes, yes, "etcd on 3 nodes", "undecided"},
 		"three miss":          {yes, no, yes, "etcd on 5 nodes", "undecided"},
 		"three are undecided": {yes, open, yes, "etcd on 5 nodes (a smaller", "3 nodes"},
-		"only one node":       {no, no, yes, "not known to survive", "etcd on"},
-		"undecided":           {open, no, no, "undecided", "missed"},
-		"all miss":            {no, no, no, "missed", "etcd on"},
+		"only one node":       {no, no, yes, "No cluster is known", "etcd on"},
+		"undecided":           {open, no, no, "No cluster is known", "missed"},
+		"all miss":            {no, no, no, "No cluster is known", "etcd on"},
 	} {
 		s := Sizing{Status: gate.Passed, Candidates: []SizedCandidate{
 			{Store: "etcd", Nodes: 5, Status: c.five, Survives: true},

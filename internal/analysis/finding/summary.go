@@ -18,10 +18,12 @@ type Summary struct {
 	Metric metric.Metric // the primary metric
 	Margin float64       // for equivalence, as a fraction
 	Sides  []string      // the name of each side, as the subject of a sentence
-	Keys   []string      // the keys that distinguish the cases
-	Size   Position      // the node and thread counts that all runs share
-	Series string        // the name of the series, if there is only one
-	Runs   int
+	// Versions has the version of each side, if the sides are versions of one store.
+	Versions []string
+	Keys     []string // the keys that distinguish the cases
+	Size     Position // the node and thread counts that all runs share
+	Series   string   // the name of the series, if there is only one
+	Runs     int
 	// RunsInMemory counts the runs whose nodes kept their data on a filesystem in memory.
 	RunsInMemory int
 	// Incomparable is set if some case has no two sides with the same guarantees and transport.
@@ -32,7 +34,7 @@ type Summary struct {
 
 	Claim    Claim
 	Concerns Concerns
-	Absent   []Absence
+	Absent   []Anomaly // those that the workload looked for, and did not find
 	Stopping *Stopping
 	Goal     Goal   // set by package results
 	Limits   string // the result of [StateLimits], unless all limits are unknown
@@ -44,13 +46,14 @@ type Summary struct {
 	MoreThreads string // the command that goes on where [Setups.Rising] ends, or ""
 }
 
-// Claim is the main finding: [Ranked], [Grouped], [Setups], [Anomaly], [ReadModes] or [Unranked].
+// Claim is the main finding: [Setups] or [Results].
 type Claim interface {
 	// headline states the claim briefly, with the concerns that contradict it and without a full stop.
 	headline(writer) string
-	// statements states the claim in full, with the summary's concerns and without full stops. It may
-	// return empty statements.
+	// statements states the claim in full, with the summary's concerns and without full stops. The first is
+	// short, and others may be empty.
 	statements(writer) []Statement
+	undecided(*Summary) bool
 }
 
 // Statement is a finding in one sentence, which has one claim and at most two ratios.
@@ -59,17 +62,13 @@ type Statement struct {
 	Text  string
 }
 
-// withoutTopics turns sentences into statements.
-func withoutTopics(sentences ...string) []Statement {
-	all := make([]Statement, len(sentences))
-	for i, text := range sentences {
-		all[i].Text = text
+// withTopic turns sentences into statements.
+func withTopic(topic string, sentences ...string) (all []Statement) {
+	for _, text := range sentences {
+		all = append(all, Statement{topic, text})
 	}
 	return all
 }
-
-// ranking is a [Claim] that orders the sides.
-type ranking interface{ undecided(*Summary) bool }
 
 // writer puts the findings of a summary into words.
 type writer struct {
@@ -77,6 +76,7 @@ type writer struct {
 	words metric.Phrases
 	bare  bool // omit confidence intervals
 	terse bool // give one ratio in place of a range, because the sentence has another ratio
+	plain bool // give neither ratios nor rivals
 
 	medians bool // give the medians behind a regression
 }
@@ -85,11 +85,6 @@ func (s *Summary) writer() writer { return writer{Summary: s, words: s.Metric.Ph
 
 func (w writer) withoutIntervals() writer {
 	w.bare = true
-	return w
-}
-
-func (w writer) tersely() writer {
-	w.terse = true
 	return w
 }
 
@@ -103,17 +98,14 @@ func (s *Summary) Statements() []Statement {
 	if s.Claim == nil {
 		return nil
 	}
-	all := s.Claim.statements(s.writer())
-	if _, bySetup := s.Claim.(Setups); bySetup && s.Impact != nil { // the other claims open with it
-		all = append(withoutTopics(Capitalize(s.Impact.clause())), all...)
-	}
+	all := s.Claim.statements(s.writer().withoutIntervals())
 	all = append(all, Statement{Topic: "Precision", Text: s.StateMissedGoal()})
 	all = slices.DeleteFunc(all, func(st Statement) bool { return st.Text == "" })
 	if len(all) > 0 {
 		all[0].Text = s.noteMemory(all[0].Text)
 	}
 	for _, a := range s.Absent {
-		all = append(all, Statement{Text: a.sentence()})
+		all = append(all, Statement{Text: Capitalize(a.clause(false))})
 	}
 	if s.Stopping != nil {
 		all = append(all, Statement{Text: s.Stopping.sentence()})
@@ -132,37 +124,37 @@ func (s *Summary) Sentences() (sentences []string) {
 	return sentences
 }
 
+// cases returns the rankings on which the headline rests.
+func (s *Summary) cases() []Case {
+	m, bySetup := s.Claim.(Setups)
+	if bySetup {
+		return m.MainSetup().Cases()
+	}
+	results, _ := s.Claim.(Results)
+	return results.Cases
+}
+
 // Decided reports whether the claim orders the sides, or shows that the best are tied.
 func (s *Summary) Decided() bool {
-	claim, ranks := s.Claim.(ranking)
-	return ranks && !claim.undecided(s)
+	_, bySetup := s.Claim.(Setups)
+	return (bySetup || len(s.cases()) > 0) && !s.Undecided()
 }
 
 // Undecided reports whether the claim is that the best side could not be determined.
-func (s *Summary) Undecided() bool {
-	claim, ranks := s.Claim.(ranking)
-	return ranks && claim.undecided(s)
-}
+func (s *Summary) Undecided() bool { return s.Claim != nil && s.Claim.undecided(s) }
+
+const notLikeForLike = " (not like for like)"
 
 // Title completes the summary's headline for a chart, where it stands alone.
 func (s *Summary) Title(headline string) string {
-	claim, bySetup := s.Claim.(Setups)
-	namesLeader := bySetup && slices.ContainsFunc(claim.MainSetup().Cases(), func(c Case) bool { return c.Outcome() == Differs })
+	namesLeader := slices.ContainsFunc(s.cases(), func(c Case) bool { return c.Outcome() == Differs })
 	switch {
 	case s.Undecided() && !namesLeader: // such a headline does not name the metric
-		return Capitalize(s.Metric.Phrasing().ChartNoun) + ": " + lowerFirst(headline)
+		return Capitalize(s.Metric.Phrasing().ChartNoun) + ": " + lowerUnlessNamed(headline, s.names())
 	case s.Incomparable:
-		return headline + " (not like for like)"
+		return headline + notLikeForLike
 	}
 	return headline
-}
-
-// nameSeries turns a clause into a sentence that names the only series, if there is just one.
-func (w writer) nameSeries(clause string) string {
-	if w.Series != "" {
-		return w.Series + ": " + clause
-	}
-	return Capitalize(clause)
 }
 
 // Stopping describes the sequential test from which a claim comes.
@@ -178,4 +170,18 @@ func (s Stopping) sentence() string {
 		text = "The experiment stopped early, after %s of at most %d repeats; the verdict allows for that"
 	}
 	return fmt.Sprintf(text, CountRange(s.Repeats), s.Limit)
+}
+
+// names returns the names with which a sentence can begin. They keep their case.
+func (s *Summary) names() []string {
+	m, _ := s.Claim.(Setups)
+	return append(labels(m.Stores), s.Sides...)
+}
+
+// sentence capitalizes a clause, unless it begins with a name.
+func (w writer) sentence(clause string) string {
+	if beginsWithName(clause, w.names()) {
+		return clause
+	}
+	return Capitalize(clause)
 }

@@ -1,6 +1,7 @@
 package finding
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -26,7 +27,6 @@ type Candidate struct {
 	Size     Position
 	Settings string                 // the other settings that tell a store's setups apart, such as "size 1KB"
 	Statuses map[string]gate.Status // by the name of the target
-	Headroom float64                // the largest multiple of the load at which it meets them, if that was measured
 }
 
 // NewestJudged qualifies the sentences about the targets of several experiments.
@@ -78,156 +78,134 @@ func (c Candidate) outcome(targets []string) (worst gate.Status, names []string)
 
 // targetGroup holds the stores that have one status for the same targets in the same setups.
 type targetGroup struct {
-	stores   []string
-	targets  []string
-	setups   []targetSetup
-	measured []targetSetup // all setups of each of the stores
-	headroom float64       // the least of any setup
+	stores, targets []string
+	where           string // empty for all setups of each store
 }
 
-// groups returns the candidates that have a status, the groups with the most setups first.
+// groups returns the stores that have a status, first those that have it in all their setups.
 func (t Targets) groups(status gate.Status) (groups []targetGroup) {
-	var byStore []targetGroup
 	for _, c := range t.Candidates {
-		own, targets := c.outcome(t.Names)
-		if own != status {
+		worst, targets := c.outcome(t.Names)
+		if worst != status {
 			continue
 		}
-		i := slices.IndexFunc(byStore, func(g targetGroup) bool { return g.stores[0] == c.Store && slices.Equal(g.targets, targets) })
-		if i < 0 {
-			i = len(byStore)
-			byStore = append(byStore, targetGroup{stores: []string{c.Store}, targets: targets, measured: t.setupsOf(c.Store), headroom: c.Headroom})
-		}
-		byStore[i].headroom = min(byStore[i].headroom, c.Headroom)
-		byStore[i].setups = append(byStore[i].setups, c.setup())
-	}
-	for _, own := range byStore {
-		i := slices.IndexFunc(groups, func(g targetGroup) bool {
-			sameSetups := slices.Equal(g.setups, own.setups) && slices.Equal(g.measured, own.measured)
-			return sameSetups && slices.Equal(g.targets, own.targets) && g.headroom == own.headroom
+		own := slices.DeleteFunc(slices.Clone(t.Candidates), func(other Candidate) bool { return other.Store != c.Store })
+		alike := slices.DeleteFunc(slices.Clone(own), func(other Candidate) bool {
+			worst, names := other.outcome(t.Names)
+			return worst != status || !slices.Equal(names, targets)
 		})
+		where := describeSetups(alike, own)
+		i := slices.IndexFunc(groups, func(g targetGroup) bool { return g.where == where && slices.Equal(g.targets, targets) })
 		if i < 0 {
-			groups = append(groups, own)
-		} else {
-			groups[i].stores = append(groups[i].stores, own.stores...)
+			groups = append(groups, targetGroup{[]string{c.Store}, targets, where})
+		} else if !slices.Contains(groups[i].stores, c.Store) {
+			groups[i].stores = append(groups[i].stores, c.Store)
 		}
 	}
-	slices.SortStableFunc(groups, func(a, b targetGroup) int { return len(b.setups) - len(a.setups) })
+	slices.SortStableFunc(groups, func(a, b targetGroup) int { return min(len(a.where), 1) - min(len(b.where), 1) })
 	return groups
 }
 
-func (t Targets) setupsOf(store string) (setups []targetSetup) {
-	for _, c := range t.Candidates {
-		if c.Store == store {
-			setups = append(setups, c.setup())
-		}
+// sharedSize returns the node and thread counts that all candidates have.
+func sharedSize(all []Candidate) (size Position) {
+	for dim, value := range all[0].Size {
+		size[dim] = textIf(every(all, func(c Candidate) bool { return c.Size[dim] == value }), value)
 	}
-	return setups
+	return size
 }
 
-// Sentences says who meets all targets, then who misses any, and then who is not judged.
+// describeSetups names or counts some setups of a store. It returns "" for all of them.
+func describeSetups(some, all []Candidate) string {
+	if len(some) == len(all) {
+		return ""
+	}
+	for _, dim := range []Dimension{Nodes, Threads} {
+		values := exclusiveValues(some, all, func(c Candidate) string { return c.Size[dim] })
+		if values != nil {
+			return dim.Place(values...)
+		}
+	}
+	if len(some) > mostNamed {
+		return fmt.Sprintf("in %d of %d setups", len(some), len(all))
+	}
+	var names []string
+	for _, c := range some {
+		for dim, value := range sharedSize(all) {
+			c.Size[dim] = textIf(value == "", c.Size[dim])
+		}
+		names = append(names, join(" ", c.Size.String(), prefix("with ", c.Settings)))
+	}
+	return cmp.Or(List(nonEmpty(names...)), "in some setups")
+}
+
+// targetVerbs has the singular and the plural for each status, in the order of the sentences.
+var targetVerbs = []struct {
+	status gate.Status
+	verbs  [2]string
+	before string // precedes the targets, which need no repeating then
+}{
+	{gate.Passed, [2]string{"meets", "meet"}, ""},
+	{gate.TargetMissed, [2]string{"misses", "miss"}, ""},
+	{gate.Inconclusive, [2]string{"is too close to call", "are too close to call"}, "for "},
+	{gate.TargetNotJudged, [2]string{"is not judged", "are not judged"}, "against "},
+}
+
+// Sentences says who meets all targets and who does not, and then under which conditions. The first is short.
 func (t Targets) Sentences() (sentences []string) {
-	w := targetWriter{Targets: t}
+	var last []string
+	for _, v := range targetVerbs {
+		groups := t.groups(v.status)
+		for _, g := range groups[:min(len(groups), mostClauses)] {
+			targets := v.before + t.name(g.targets)
+			if slices.Equal(g.targets, last) {
+				targets = textIf(v.before == "", cmp.Or(textIf(len(last) == 1, "it"), "them"))
+			}
+			last = g.targets
+			sentences = append(sentences, join(" ", joinFewNames(labels(g.stores)), v.verbs[min(len(g.stores)-1, 1)], targets, g.where)+".")
+		}
+		if len(groups) > mostClauses {
+			sentences = append(sentences, "Further setups "+v.verbs[1]+" "+v.before+"targets too.")
+		}
+	}
+	if len(sentences) == 0 {
+		return nil
+	}
+	if !isShort(sentences[0]) || len(sentences) > 1 && t.count(gate.Passed) == 0 {
+		sentences = slices.Insert(sentences, 0, t.statePlainly())
+	}
+	conditions := join(", ", sharedSize(t.Candidates).String(), t.Shared, textIf(t.InMemory, "with data in memory"))
+	return nonEmpty(append(sentences, textIf(conditions != "", "Measured "+conditions+"."))...)
+}
+
+func (t Targets) count(status gate.Status) (n int) {
 	for _, c := range t.Candidates {
-		if !slices.Contains(w.setups, c.setup()) {
-			w.setups = append(w.setups, c.setup())
+		worst, _ := c.outcome(t.Names)
+		if worst == status {
+			n++
 		}
 	}
-	if len(t.groups(gate.TargetMissed)) > 1 && t.groups(gate.Passed) == nil && t.groups(gate.TargetNotJudged) == nil {
-		// A list of different misses would leave the reader to work this out.
-		sentences = append(sentences, "No setup meets "+textIf(len(t.Names) == 2, "both ")+w.nameTargets(t.Names)+".")
-		w.lastTargets = t.Names
-	}
-	for _, status := range []gate.Status{gate.Passed, gate.TargetMissed, gate.TargetNotJudged} {
-		var clauses []string
-		for _, g := range condensed(t.groups(status)) {
-			clauses = append(clauses, w.clause(status, g))
-		}
-		if len(clauses) > 0 {
-			sentences = append(sentences, strings.Join(clauses, "; ")+".")
-		}
-	}
-	return sentences
+	return n
 }
 
-// condensed merges the last of many groups into one that names only their stores. It has no setups,
-// and no targets unless they all have the same.
-func condensed(groups []targetGroup) []targetGroup {
-	if len(groups) <= mostNamed+1 {
-		return groups
+func (t Targets) statePlainly() string {
+	targets := " the target" + textIf(len(t.Names) > 1, "s") + "."
+	switch passed := t.count(gate.Passed); {
+	case passed == len(t.Candidates):
+		return "Every setup meets" + targets
+	case passed > 0:
+		return fmt.Sprintf("%d of %d setups meet%s", passed, len(t.Candidates), textIf(passed == 1, "s")+targets)
+	case t.count(gate.TargetMissed) == len(t.Candidates):
+		return "No setup meets" + targets
 	}
-	rest := targetGroup{targets: groups[mostNamed].targets}
-	for _, g := range groups[mostNamed:] {
-		rest.stores = append(rest.stores, g.stores...)
-		if !slices.Equal(g.targets, rest.targets) {
-			rest.targets = nil
-		}
-	}
-	slices.Sort(rest.stores)
-	rest.stores = slices.Compact(rest.stores)
-	return append(groups[:mostNamed:mostNamed], rest)
+	return "No setup is known to meet" + targets
 }
 
-// targetWriter remembers what the earlier clauses have named.
-type targetWriter struct {
-	Targets
-	setups []targetSetup // of all stores
-
-	started     bool
-	lastTargets []string
-	lastSetups  []targetSetup
-}
-
-func (w *targetWriter) clause(status gate.Status, g targetGroup) string {
-	verbs := [2]string{"meets", "meet"}
-	switch status {
-	case gate.TargetMissed:
-		verbs = [2]string{"misses", "miss"}
-	case gate.TargetNotJudged:
-		verbs = [2]string{"is not judged against", "are not judged against"}
-	}
-	where := describeSetups(g.setups, g.measured, w.setups)
+func (t Targets) name(targets []string) string {
 	switch {
-	case g.setups == nil:
-		where = textIf(len(w.setups) > 1, "in some setups")
-	case !w.started:
-		where = join(", ", where, w.Shared, textIf(w.InMemory, "with data in memory"))
-	case len(w.setups) == 1:
-		where = ""
-	case len(w.setups) == 2 && len(g.setups) == 2 && len(w.lastSetups) == 2:
-		where = "on both"
-	}
-	text := join(" ", listStores(g.stores), verbs[min(len(g.stores)-1, 1)], w.nameTargets(g.targets), where)
-	if g.headroom > 1 {
-		text += ", up to at least " + StateMultiple(g.headroom)
-	}
-	w.started = true
-	w.lastTargets = g.targets
-	w.lastSetups = g.setups
-	return text
-}
-
-func (w *targetWriter) nameTargets(targets []string) string {
-	repeated := slices.Equal(targets, w.lastTargets)
-	switch {
-	case targets == nil:
-		return "some targets"
-	case repeated && len(targets) == 1:
-		return "it"
-	case repeated:
-		return "them"
 	case len(targets) <= mostNamed:
 		return List(targets)
-	case len(targets) == len(w.Names):
+	case len(targets) == len(t.Names):
 		return fmt.Sprintf("all %d targets", len(targets))
 	}
 	return fmt.Sprintf("%s and %d other targets", targets[0], len(targets)-1)
-}
-
-func listStores(stores []string) string {
-	const most = 6
-	if len(stores) > most {
-		return fmt.Sprintf("%s and %d other stores", strings.Join(stores[:most-1], ", "), len(stores)-most+1)
-	}
-	return List(stores)
 }

@@ -30,19 +30,17 @@ func candidatesOf(text string) (t Targets) {
 
 func TestTargetSentences(t *testing.T) {
 	for name, c := range map[string]struct{ candidates, want string }{
-		"one store meets":   {"e/3/8/- e/5/8/- z/3/8/+ z/5/8/+", "z meets A on 3 and 5 nodes. e misses it on both."},
-		"all meet":          {"e/3/8/+ z/3/8/+", "e and z meet A on 3 nodes with 8 threads."},
-		"one store":         {"e/3/1/+ e/3/8/-", "e meets A with 1 thread. e misses it with 8 threads."},
-		"not judged":        {"e/3/8/? z/3/8/-", "z misses A on 3 nodes with 8 threads. e is not judged against it."},
-		"a gap":             {"e/3/8/+ e/5/8/+ z/3/8/+", "e meets A on 3 and 5 nodes; z meets it on 3 nodes."},
-		"a missing result":  {"e/3/8/+.", "e is not judged against B on 3 nodes with 8 threads."},
-		"a certain miss":    {"e/3/8/?-", "e misses B on 3 nodes with 8 threads."},
-		"different misses":  {"e/3/8/+- z/3/8/-+", "No setup meets both A and B. e misses B on 3 nodes with 8 threads; z misses A."},
+		"one store meets":   {"e/3/8/- e/5/8/- z/3/8/+ z/5/8/+", "z meets A. e misses it. Measured with 8 threads."},
+		"all meet":          {"e/3/8/+ z/3/8/+", "e and z meet A. Measured on 3 nodes with 8 threads."},
+		"one store":         {"e/3/1/+ e/3/8/-", "e meets A with 1 thread. e misses it with 8 threads. Measured on 3 nodes."},
+		"not judged":        {"e/3/8/? z/3/8/-", "No setup is known to meet the target. z misses A. e is not judged. Measured on 3 nodes with 8 threads."},
+		"a missing result":  {"e/3/8/+.", "e is not judged against B. Measured on 3 nodes with 8 threads."},
+		"a certain miss":    {"e/3/8/?-", "e misses B. Measured on 3 nodes with 8 threads."},
+		"different misses":  {"e/3/8/+- z/3/8/-+", "No setup meets the targets. e misses B. z misses A. Measured on 3 nodes with 8 threads."},
+		"a whole matrix":    {"e/1/1/+ e/1/8/+ e/3/1/+ e/3/8/+", "e meets A."},
 		"a row of a matrix": {"e/1/1/+ e/1/8/- e/3/1/+ e/3/8/-", "e meets A with 1 thread. e misses it with 8 threads."},
-		"a whole matrix":    {"e/1/1/+ e/1/8/+ e/3/1/+ e/3/8/+", "e meets A in all 4 setups."},
-		"one exception": {"e/1/1/+ e/1/8/+ e/3/1/+ e/3/8/-",
-			"e meets A in 3 of 4 setups (not on 3 nodes with 8 threads). e misses it on 3 nodes with 8 threads."},
-		"a diagonal": {"e/1/1/+ e/3/8/+", "e meets A on 1 node with 1 thread and on 3 nodes with 8 threads."},
+		"a diagonal": {"e/1/1/+ e/1/8/- e/3/1/- e/3/8/+",
+			"2 of 4 setups meet the target. e meets A on 1 node with 1 thread and on 3 nodes with 8 threads. e misses it on 1 node with 8 threads and on 3 nodes with 1 thread."},
 	} {
 		if got := strings.Join(candidatesOf(c.candidates).Sentences(), " "); got != c.want {
 			t.Errorf("%s:\n got %s\nwant %s", name, got, c.want)

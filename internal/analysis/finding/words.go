@@ -4,9 +4,11 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // mostNamed is the maximum number of items that a sentence names. For a longer list, the
@@ -36,9 +38,31 @@ func Capitalize(text string) string {
 	return strings.ToUpper(text[:1]) + text[1:]
 }
 
-func lowerFirst(text string) string {
-	n := min(1, len(text))
-	return strings.ToLower(text[:n]) + text[n:]
+func beginsWithName(text string, names []string) bool {
+	return slices.ContainsFunc(names, func(name string) bool {
+		rest, found := strings.CutPrefix(text, name)
+		return found && (rest == "" || !unicode.IsLetter(rune(rest[0])))
+	})
+}
+
+// lowerUnlessNamed turns a sentence into a clause.
+func lowerUnlessNamed(text string, names []string) string {
+	if text == "" || beginsWithName(text, names) {
+		return text
+	}
+	return strings.ToLower(text[:1]) + text[1:]
+}
+
+// labels spells the names of stores, or of their setups, for a sentence.
+func labels(names []string) (spelled []string) {
+	for _, name := range names {
+		spelled = append(spelled, storename.Label(name))
+	}
+	return spelled
+}
+
+func every[T any](all []T, holds func(T) bool) bool {
+	return !slices.ContainsFunc(all, func(one T) bool { return !holds(one) })
 }
 
 func textIf(needed bool, text string) string {

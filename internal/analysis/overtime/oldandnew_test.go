@@ -43,12 +43,12 @@ func TestWhatChanged(t *testing.T) {
 		says   string
 	}{
 		"nothing in twelve":        {times(12, usual), nil, "No change exceeds the noise from 9 Mar 2026 to 25 May 2026."},
-		"an upgrade in two":        {[]week{usual, upgraded}, []int64{2}, "On 16 Mar 2026, when alpha went from 1.0 to 1.1, the throughput of alpha's writes rose by 30 % on 3 nodes with 1 thread, against 0 % for beta."},
+		"an upgrade in two":        {[]week{usual, upgraded}, []int64{2}, "The throughput of alpha's writes rose by 30 %. That was on 16 Mar 2026, when alpha went from 1.0 to 1.1, on 3 nodes with 1 thread, against 0 % for beta."},
 		"an upgrade in twelve":     {slices.Concat(times(6, usual), times(6, upgraded)), []int64{7}, "20 Apr 2026"},
 		"an upgrade to no effect":  {[]week{usual, {version: "1.1", alpha: 1, machine: 1}}, nil, "although alpha went"},
 		"a slower machine":         {[]week{usual, slow}, nil, "No change"},
 		"a slower disk":            {[]week{usual, {version: "1.0", alpha: 1, machine: 1, slowDisk: true}}, nil, "No change"},
-		"both at once":             {[]week{usual, both}, []int64{2}, "beta's writes fell by 30 % on 3 nodes with 1 thread, against −9 % for alpha"},
+		"both at once":             {[]week{usual, both}, []int64{2}, "beta's writes fell by 30 %. That was on 16 Mar 2026, when alpha went from 1.0 to 1.1, on 3 nodes with 1 thread, against −9 % for alpha"},
 		"a slow week before":       {[]week{usual, usual, slow, upgraded}, []int64{4}, "rose by 30 %"},
 		"a slow first week":        {[]week{usual, both, upgraded, upgraded}, []int64{2}, "rose by 30 %"},
 		"a slow week after":        {[]week{usual, upgraded, both}, []int64{2}, "rose by 30 %"},
@@ -58,13 +58,13 @@ func TestWhatChanged(t *testing.T) {
 		"three upgrades in six":    {[]week{usual, upgraded, upgraded, worse, upgraded, upgraded}, []int64{2, 4, 5}, ""},
 		"two versions in turn":     {slices.Repeat([]week{usual, reversed}, 3), []int64{2, 3, 4, 5, 6}, ""},
 		"the rival leaves":         {[]week{usual, usual, alone}, []int64{3}, "fell by 50 %"},
-		"a slower store":           {[]week{usual, {version: "1.0", alpha: 0.7, machine: 1}}, []int64{2}, "nothing recorded changed, the throughput of alpha's"},
+		"a slower store":           {[]week{usual, {version: "1.0", alpha: 0.7, machine: 1}}, []int64{2}, "when nothing recorded changed"},
 		"a third store":            {slices.Concat(times(3, usual), times(3, joined)), nil, ""},
 		"an invalid result":        {[]week{usual, usual, invalid}, nil, "to 16 Mar 2026."},
 		"one run":                  {[]week{usual, usual, rough}, nil, "to 16 Mar 2026."},
-		"an upgrade across that":   {[]week{usual, rough, reversed}, []int64{3}, "From 9 Mar 2026 to 23 Mar 2026, when alpha went from 1.0 to 2.0"},
+		"an upgrade across that":   {[]week{usual, rough, reversed}, []int64{3}, "from 9 Mar 2026 to 23 Mar 2026, when alpha went from 1.0 to 2.0"},
 		"nothing that can be used": {[]week{usual, invalid}, nil, "Too few"},
-		"a drift":                  {drift, []int64{6}, "From "},
+		"a drift":                  {drift, []int64{6}, "That was from "},
 	} {
 		t.Run(name, func(t *testing.T) {
 			table := overtime.Tables(resultsOf(c.weeks, noNoise))[0]

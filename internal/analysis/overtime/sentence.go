@@ -10,26 +10,33 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
-// This file writes the one sentence above each comparison. It only repeats cells.
+// This file writes the text above each comparison. It only repeats cells.
 
 // describe writes the sentences and the notes.
 func (t *Table) describe() {
-	t.Headline = "Too few of the experiments have a valid result with enough runs to tell a change from noise"
+	const untested = "Too few of the experiments have a valid result with enough runs to tell a change from noise"
+	var headlines []string
 	for _, o := range t.Comparisons {
-		o.Sentence = t.Headline + "."
-		if o.Marked() {
-			o.Sentence = t.stateMain(o) + "."
-		} else if o.tested {
-			o.Sentence = t.stateNoMark(o) + "."
+		headline := untested
+		if o.tested {
+			headline = t.stateNoMark(o)
 		}
+		o.Sentence = headline + "."
+		if o.Marked() {
+			change, when, where := t.stateMain(o)
+			headline = finding.Capitalize(when) + ", " + change + where
+			o.Sentence = finding.Capitalize(change) + ". That was " + when + phrase.If(strings.HasPrefix(where, " "), ",") + where + "."
+		}
+		headlines = append(headlines, headline)
 		t.Sentences = append(t.Sentences, o.Sentence)
 	}
+	t.Headline = append(headlines, untested)[0]
 	if t.Sentences == nil {
-		t.Sentences = []string{t.Headline + "."}
+		t.Sentences = []string{untested + "."}
 	}
-	t.Headline = strings.TrimSuffix(t.Sentences[0], ".")
 	t.SincePrevious = t.Sentences[0]
 	if t.Tested() && t.lastTested < len(t.Rows)-1 {
 		t.SincePrevious = "This result is not compared with earlier ones, because it is invalid, has too few runs, or has no control on a new machine."
@@ -37,23 +44,24 @@ func (t *Table) describe() {
 	t.addNotes()
 }
 
-func (t *Table) stateMain(o *OldAndNew) string {
+// stateMain returns a clause on the main change, its date with the suspects, and its setup with the control.
+func (t *Table) stateMain(o *OldAndNew) (change, when, where string) {
 	line, m := o.Main()
 	cell := line.Cells[m]
-	when := "On " + t.Date(o.After)
+	when = "on " + t.Date(o.After)
 	if o.After > o.Before+1 {
-		when = "From " + t.Date(o.Before) + " to " + t.Date(o.After)
+		when = "from " + t.Date(o.Before) + " to " + t.Date(o.After)
 	}
 	verb := "rose"
 	if *cell.Change < 0 {
 		verb = "fell"
 	}
-	text := fmt.Sprintf("%s%s, the %s of %s's %s %s by %s", when, stateCause(o.Changed), t.Metrics[m].Phrasing().Noun, o.Side, line.Name, verb, format.Share(math.Abs(*cell.Change)))
-	text = strings.TrimSpace(text + " " + line.String())
-	if cell.Control == nil {
-		return text
+	change = fmt.Sprintf("the %s of %s's %s %s by %s", t.Metrics[m].Phrasing().Noun, storename.Label(o.Side), line.Name, verb, format.Share(math.Abs(*cell.Change)))
+	where = strings.TrimRight(" "+line.String(), " ")
+	if cell.Control != nil {
+		where += ", against " + FormatChange(cell.Control) + " for " + o.NameControls()
 	}
-	return text + ", against " + FormatChange(cell.Control) + " for " + o.NameControls()
+	return change, when + stateCause(o.Changed), where
 }
 
 func (t *Table) stateNoMark(o *OldAndNew) string {
@@ -65,7 +73,7 @@ func (t *Table) stateNoMark(o *OldAndNew) string {
 // NameControls names the column of the controls.
 func (o *OldAndNew) NameControls() string {
 	if len(o.Controls) == 1 {
-		return o.Controls[0]
+		return storename.Label(o.Controls[0])
 	}
 	return "the others"
 }
@@ -94,7 +102,7 @@ func listChanges(changes []Change) string {
 	const most = 2
 	var texts []string
 	for _, c := range changes[:min(len(changes), most)] {
-		texts = append(texts, c.Text)
+		texts = append(texts, storename.Label(c.Text))
 	}
 	if len(changes) > most {
 		texts = append(texts, "more changed")

@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // mostStated is the number of dates for which the sentences state a change. The newest are stated.
@@ -31,12 +32,12 @@ func (o *Outage) stateBack() string {
 
 func (c candidateChange) String() string {
 	if c.ofVerdict() {
-		return fmt.Sprintf("the verdict on %s went from %q to %q", c.after.Side, c.before.Cells.Meets, c.after.Cells.Meets)
+		return fmt.Sprintf("the verdict on %s went from %q to %q", storename.Label(c.after.Side), c.before.Cells.Meets, c.after.Cells.Meets)
 	}
 	if c.ofClients() {
-		return fmt.Sprintf("the library clients of %s went from %q to %q in a failover", c.after.Side, c.before.Clients.stateBack(), c.after.Clients.stateBack())
+		return fmt.Sprintf("the library clients of %s went from %q to %q in a failover", storename.Label(c.after.Side), c.before.Clients.stateBack(), c.after.Clients.stateBack())
 	}
-	return fmt.Sprintf("the headroom of %s went from %s to %s", c.after.Side, c.before.Cells.Headroom, c.after.Cells.Headroom)
+	return fmt.Sprintf("the headroom of %s went from %s to %s", storename.Label(c.after.Side), c.before.Cells.Headroom, c.after.Cells.Headroom)
 }
 
 // outgrows reports whether one candidate passed a load at which another failed.

@@ -1,0 +1,67 @@
+package main
+
+import (
+	"bytes"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+)
+
+var (
+	endOfSentence = regexp.MustCompile(`\.\s`)
+	versionNumber = regexp.MustCompile(`\d+(\.\d+){2,}`)
+	plainNumber   = regexp.MustCompile(`\b\d+([.,]\d+)*`)
+	driversWords  = regexp.MustCompile(`zookeeper|\bnats\b|clear leader|members|unknown limited`)
+)
+
+// expectShortAnswer checks the first sentence of an experiment's own answer, and reports whether it has one.
+func expectShortAnswer(t *testing.T, archive, experiment string) bool {
+	t.Helper()
+	var stdout, stderr bytes.Buffer
+	// A missed target or a violated guarantee has an answer too, so the exit code does not matter.
+	run(t.Context(), environment{args: []string{"report", experiment, "--archive", archive}, stdout: &stdout, stderr: &stderr, getenv: func(string) string { return "" }})
+	answer := stdout.String()
+	_, reference, invalid := strings.Cut(answer, "For reference only:\n")
+	if invalid {
+		answer = reference
+	}
+	firstLine, rest, _ := strings.Cut(answer, "\n")
+	if strings.HasPrefix(rest, "==") || strings.HasPrefix(rest, "--") { // a heading names a verdict or a workload
+		_, answer, _ = strings.Cut(rest, "\n\n")
+		firstLine, _, _ = strings.Cut(answer, "\n")
+	}
+	first := endOfSentence.Split(firstLine, 2)[0]
+	numbers := plainNumber.FindAllString(versionNumber.ReplaceAllString(first, ""), -1)
+	if len(numbers) > 2 || len(strings.Fields(first)) > 24 || driversWords.MatchString(first) {
+		t.Errorf("experiment %s begins with %q", experiment, first)
+	}
+	t.Log(experiment, first)
+	return first != ""
+}
+
+func TestRecordedAnswersBeginWithAShortSentence(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	archives := map[string]string{}
+	for _, name := range []string{"compare-stores-2", "compare-stores-5", "etcd-zookeeper", "readme", "samples", "sizing"} {
+		archives[name] = unpackArchive(t, name+".db.gz")
+	}
+	for _, release := range []string{"ebc548c9", "5cb01816"} {
+		archives[release] = releaseArchive(t, release)
+	}
+	for name, archive := range archives {
+		t.Run(name, func(t *testing.T) {
+			answers := 0
+			for _, id := range plainRows(t, archive, "select format('%d', id) from experiments") {
+				if expectShortAnswer(t, archive, id) {
+					answers++
+				}
+			}
+			if answers == 0 {
+				t.Error("no experiment has an answer")
+			}
+		})
+	}
+}
