@@ -271,14 +271,26 @@ func (p Page) WriteMarkdown(w io.Writer) error {
 		if p.appendix && i == len(p.Opening()) {
 			doc.Add(document.Heading(1, "Appendix"))
 		}
+		if p.appendix && i >= len(p.Opening()) {
+			s = s.abridged()
+		}
 		doc.Add(s.document())
 	}
 	return doc.Write(w, document.Markdown)
 }
 
+// abridged returns a section of the appendix for Markdown, which leaves the collapsed tables to the HTML page.
+func (s Section) abridged() Section {
+	if s.Collapsed != "" && s.verdict == nil {
+		s.Text = []string{"The tables are in index.html."}
+		s.Tables = nil
+	}
+	return s
+}
+
 func (s Section) document() (doc document.Document) {
 	if s.folded {
-		return document.Document{document.Folded{Label: s.Title, Block: document.Image{Alt: s.Figure.Alt, File: s.Figure.File}}}
+		return document.Document{document.List{{Term: document.Span{Text: s.Figure.File, Address: s.Figure.File}, Text: s.Figure.Kind + " chart"}}}
 	}
 	if s.linked {
 		doc.Add(document.Anchor(s.ID))

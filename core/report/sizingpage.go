@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -101,11 +103,13 @@ func (r Review) pageWithSizing(sized []sizedWorkload, rest *comparison.Compariso
 		}
 		page.Sections = append(page.Sections, answer...)
 		v := l.verdict
+		table := sizingStepsTable(v.Sizing)
 		steps = append(steps, Section{
-			ID:     fmt.Sprintf("steps-%d", v.Experiment),
-			Title:  strings.TrimSuffix("All steps: "+sizingHeading(r.Comparison, l), ": "),
-			Text:   []string{describeSizingSteps(v.Sizing)},
-			Tables: []Named{{Table: sizingStepsTable(v.Sizing)}},
+			ID:        fmt.Sprintf("steps-%d", v.Experiment),
+			Title:     strings.TrimSuffix("All steps: "+sizingHeading(r.Comparison, l), ": "),
+			Text:      []string{describeSizingSteps(v.Sizing)},
+			Tables:    []Named{{Table: table}},
+			Collapsed: phrase.If(r.Review != nil, "Show "+format.Count(len(table.Rows), "step")),
 		})
 	}
 	page.Sections = append(page.Sections, steps...)
