@@ -299,6 +299,8 @@ static int table_filter(sqlite3_vtab_cursor *base, int number, const char *text,
     if (rc == SQLITE_OK) rc = sqlite3_prepare_v2(t->db, phases, -1, &c->phases, 0);
     for (int i = 0; rc == SQLITE_OK && i < argc; i++) rc = sqlite3_bind_value(c->walk, i + 1, argv[i]);
     if (rc == SQLITE_OK && number & 1 << RUN) rc = sqlite3_bind_value(c->phases, 1, argv[0]);
+    // These statements are valid in every schema, so the user's query is not at fault.
+    if (rc == SQLITE_ERROR) return fail(c, SQLITE_CORRUPT_VTAB, sqlite3_mprintf("invalid schema: %s", sqlite3_errmsg(t->db)));
     if (rc != SQLITE_OK) return fail(c, rc, sqlite3_mprintf("%s", sqlite3_errmsg(t->db)));
     return load(c);
 }
