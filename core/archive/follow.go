@@ -53,7 +53,11 @@ func (a *Archive) NodeSecondsFrom(ctx context.Context, run int64, from int) ([]r
 		found.add(*s)
 		return nil
 	})
-	return found.all(), explain(a.path, "read node-seconds", err)
+	if err != nil {
+		return nil, explain(a.path, "read node-seconds", err)
+	}
+	seconds := found.all()
+	return seconds, a.clearUncountedWrites(ctx, run, seconds)
 }
 
 // Glimpse calls `take` with the samples of a run's chunks, one chunk at a time. It

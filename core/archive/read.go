@@ -274,6 +274,10 @@ func (a *Archive) NodeSeconds(ctx context.Context, id int64) ([]record.NodeSecon
 	if err != nil {
 		return nil, err
 	}
+	err = a.clearUncountedWrites(ctx, id, found)
+	if err != nil {
+		return nil, err
+	}
 	return found, a.soundIfSmall(ctx, doing, "node_seconds")
 }
 

@@ -22,7 +22,7 @@ func (a *Archive) Costs(ctx context.Context, ids ...int64) ([]record.Cost, error
 			where n.node <> ? and n.node not glob ?
 			group by w.run_id, w.name, n.node
 		)
-		select run_id, name, sum(cpu), sum(rss), case when count(*) = count(written) then sum(written) end,
+		select run_id, name, sum(cpu), sum(rss), case when count(*) = count(written) and not `+writesUncounted("used.run_id")+` then sum(written) end,
 			(select coalesce(sum(t.ops), 0) from thread_seconds t
 				where t.run_id = used.run_id and t.phase = used.name and t.second >= used.first and t.second < used.behind and t.op <> 'watch')
 		from used group by run_id, name order by run_id, name`, append(values(ids), record.ClientNode, record.ClientNode+"-[1-9]*")...)
@@ -36,4 +36,25 @@ func (a *Archive) Costs(ctx context.Context, ids ...int64) ([]record.Cost, error
 		return nil, explain(a.path, doing, err)
 	}
 	return costs, a.soundIfSmall(ctx, doing, "node_seconds")
+}
+
+// writesUncounted returns the SQL condition that a run's written bytes are zeros that mean unknown. The
+// kernel counts no write to tmpfs or to an emulated disk. Only an in-memory store can truly write nothing.
+func writesUncounted(run string) string {
+	return `exists (select 1 from runs r join environments e on e.id = r.environment where r.id = ` + run + `
+		and not exists (select 1 from node_seconds s where s.run_id = r.id and s.written_bytes > 0
+			and s.node <> '` + record.ClientNode + `' and s.node not glob '` + record.ClientNode + `-[1-9]*')
+		and (r.guarantees ->> '$.durability' is not 'memory' or instr(e.filesystem, 'tmpfs')))`
+}
+
+// clearUncountedWrites removes the written bytes from a run's rows if they are unknown.
+func (a *Archive) clearUncountedWrites(ctx context.Context, run int64, seconds []record.NodeSecond) error {
+	var uncounted bool
+	err := a.reader.QueryRowContext(ctx, "select "+writesUncounted("?"), run).Scan(&uncounted)
+	if uncounted {
+		for i := range seconds {
+			seconds[i].WrittenBytes = nil
+		}
+	}
+	return explain(a.path, "read node-seconds", err)
 }

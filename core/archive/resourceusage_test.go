@@ -1,6 +1,7 @@
 package archive
 
 import (
+	"errors"
 	"testing"
 	"time"
 
@@ -58,5 +59,40 @@ func TestResourceUsage(t *testing.T) {
 	}
 	if of, err := a.Costs(t.Context()); len(of) != 1 || err != nil {
 		t.Errorf("of all: %v, %v", of, err)
+	}
+}
+
+func TestUncountedWritesAreUnknown(t *testing.T) {
+	for name, c := range map[string]struct {
+		durability, filesystem string
+		before                 int // the bytes that the node wrote before the phase
+		known                  bool
+	}{
+		"emulated disk":               {"fsync", "ext4", 0, false},
+		"unsynced log on tmpfs":       {"memory", "tmpfs", 0, false},
+		"in-memory store":             {"memory", "ext4", 0, true},
+		"reads after a counted write": {"fsync", "ext4", 4096, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			a := open(t)
+			run, _ := finished(t, a, 1, 1, 20)
+			mustExec(t, a, "update runs set guarantees = json_object('durability', ?)", c.durability)
+			mustExec(t, a, "update environments set filesystem = ?", c.filesystem)
+			mustExec(t, a, "update phases set started_ns = 1e9, ended_ns = 2e9; delete from node_seconds")
+			mustExec(t, a, `insert into node_seconds (run_id, node, second, cpu_seconds, rss_bytes, read_bytes, written_bytes)
+				values (?1, 'node-1', 0, 1, 1, 0, ?2), (?1, 'node-1', 1, 1, 1, 0, 0), (?1, 'client', 1, 1, 1, 0, 512)`, run, c.before)
+			costs, errCosts := a.Costs(t.Context())
+			seconds, errSeconds := a.NodeSeconds(t.Context(), run)
+			followed, errFollowed := a.NodeSecondsFrom(t.Context(), run, 1)
+			err := errors.Join(errCosts, errSeconds, errFollowed)
+			if err != nil {
+				t.Fatal(err)
+			}
+			for i, written := range []*int64{costs[0].WrittenBytes, seconds[2].WrittenBytes, followed[1].WrittenBytes} {
+				if (written != nil) != c.known {
+					t.Errorf("reader %d returns %v", i, written)
+				}
+			}
+		})
 	}
 }

@@ -18,7 +18,7 @@ const (
 
 // CountsWrites reports whether the kernel accurately counts the bytes that a process
 // writes to storage in dir. With large folios in the page cache, the kernel overcounts: it
-// charges a whole folio for each small synced write.
+// charges a whole folio for each small synced write. On tmpfs, it counts nothing.
 func CountsWrites(dir string) bool {
 	file, err := os.CreateTemp(dir, "benchctl-written-*")
 	if err != nil {
@@ -44,7 +44,7 @@ func CountsWrites(dir string) bool {
 		}
 	}
 	after, ok := written()
-	return ok && after-before <= int64(probeWrites*probePages*os.Getpagesize())
+	return ok && after > before && after-before <= int64(probeWrites*probePages*os.Getpagesize())
 }
 
 // written returns the bytes that this thread has sent to storage.
