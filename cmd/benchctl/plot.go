@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/spelling"
+	"github.com/benchctl/benchctl/core/workload"
 )
 
 func (a *app) plotCommand() *cobra.Command {
@@ -80,6 +81,9 @@ changes that other flags make. Without -o, it overwrites CHART.`,
 				}
 				if err := restoreFlags(cmd.Flags(), drawn.Options); err != nil {
 					return fmt.Errorf("%s: %w", from, err)
+				}
+				if drawn.Kind == "throughput" && len(metrics) == 0 { // releases up to 0.9.0 drew only this metric
+					metrics = []string{string(workload.FigurePerThread)}
 				}
 				if output == "" {
 					output = from

@@ -113,23 +113,6 @@ func legendOf(figures []workload.Figure) string {
 	return strings.Join(legends, "; ")
 }
 
-// withMetrics returns the workload with the listed metrics in place of its `answers`.
-func withMetrics(l *comparison.Workload, list string) (*comparison.Workload, error) {
-	names, err := comparison.ParseMetrics(list)
-	if err != nil || len(names) == 0 {
-		return l, err
-	}
-	chosen := *l
-	chosen.Answers.Figures = nil
-	for _, name := range names {
-		chosen.Answers.Figures = append(chosen.Answers.Figures, workload.Figure(name))
-	}
-	if slices.ContainsFunc(chosen.Answers.Figures, workload.Figure.OfFaults) {
-		return &chosen, withFaults(l)
-	}
-	return &chosen, nil
-}
-
 // definitionOf defines a metric as the workload's runs do, because only they know a plugin's own
 // server metrics.
 func definitionOf(l *comparison.Workload, f workload.Figure) metric.Metric {

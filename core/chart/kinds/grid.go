@@ -27,7 +27,7 @@ func grid(l *comparison.Workload, o Options) (chart.Figure, error) {
 	if err != nil {
 		return chart.Figure{}, err
 	}
-	of, err := gridMetric(l, o.Metric)
+	of, err := oneMetric(l, o.Metric)
 	if err != nil {
 		return chart.Figure{}, err
 	}
@@ -111,24 +111,6 @@ func gridAxes(runs []*comparison.Run, over string) (x, y string, err error) {
 	}
 	return "", "", hint.WithValue(hint.ChooseOver, nameOf(keys[0])+","+nameOf(keys[1]),
 		errkind.Errorf(ErrManySwept, "the selected runs differ in %s, but a grid shows only one pair of them", nameAll(keys)))
-}
-
-// gridMetric returns the requested metric, or else the primary one.
-func gridMetric(l *comparison.Workload, list string) (workload.Figure, error) {
-	names, err := comparison.ParseMetrics(list)
-	switch {
-	case err != nil:
-		return "", err
-	case len(names) > 1:
-		return "", fmt.Errorf("a grid shows one metric, but %d are requested: %s", len(names), strings.Join(names, ", "))
-	case len(names) == 0:
-		return workload.Figure(l.Primary().Name), nil
-	}
-	of := workload.Figure(names[0])
-	if of.OfFaults() {
-		return of, withFaults(l)
-	}
-	return of, nil
 }
 
 // gridSides compares the sides that the keys define. It returns nil if there is only one side.

@@ -29,19 +29,22 @@ func withHardware(l *comparison.Workload) error {
 	return nil
 }
 
-// overHardware plots each store's primary metric against the emulated latencies.
-func overHardware(l *comparison.Workload, _ Options) (chart.Figure, error) {
+// overHardware plots each store's primary metric, or one requested metric, against the emulated latencies.
+func overHardware(l *comparison.Workload, o Options) (chart.Figure, error) {
 	h := hardwareOf(l)
 	if h == nil {
 		return chart.Figure{}, withHardware(l)
 	}
-	primary := workload.Figure(l.Primary().Name)
-	f := figure(topic(l, primary), "", l)
+	of, err := oneMetric(l, o.Metric)
+	if err != nil {
+		return chart.Figure{}, err
+	}
+	f := figure(topic(l, of), "", l)
 	stores := slices.Sorted(slices.Values(setupsOf(l.Summarize()).Stores))
 	for _, store := range stores {
 		f.Series = append(f.Series, chart.Series{Words: []string{store}, Store: store})
 	}
-	panel := chart.Panel{YLabel: label(l, primary), Set: string(primary), Y: scaleOf(definitionOf(l, primary).Unit)}
+	panel := chart.Panel{YLabel: label(l, of), Set: string(of), Y: scaleOf(definitionOf(l, of).Unit)}
 	axis := chart.Axis{Unit: chart.Time}
 	for _, c := range h.Conditions {
 		at := c.Storage()
@@ -62,7 +65,7 @@ func overHardware(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	}
 	series := slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool { return conditionOf(h, s) < 0 })
 	source := newSetupValues(l)
-	for _, shown := range source.split(series, primary) {
+	for _, shown := range source.split(series, of) {
 		values := make(chart.Estimates, len(stores))
 		for i := range values {
 			values[i] = make([]stats.Estimate, len(h.Conditions))
@@ -72,15 +75,15 @@ func overHardware(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		}
 		panel.Title = shown.operation
 		panel.Marks = []chart.Mark{chart.Lines{Estimates: values, Bands: true}}
-		shown.addTargets(&panel, l, primary)
+		shown.addTargets(&panel, l, of)
 		f.Panels = append(f.Panels, panel)
 	}
 	chart.Match(f.Panels)
 	f.Columns = columnsFor(len(f.Panels))
 	otherSettings := strings.TrimPrefix(h.Where, h.Conditions[0].Setup.Size.String())
-	f.Subtitle = source.describe([]workload.Figure{primary}) + otherSettings
-	stateHeadline(&f, l, primary)
-	if s := validFindings(l); s != nil {
+	f.Subtitle = source.describe([]workload.Figure{of}) + otherSettings
+	stateHeadline(&f, l, of)
+	if s := validFindings(l); s != nil && o.Metric == "" {
 		last := h.Conditions[len(h.Conditions)-1]
 		f.Findings = []string{last.Setup.Title(finding.Of(s)) + "."}
 		noteOmissions(&f, s)

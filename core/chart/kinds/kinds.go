@@ -74,6 +74,9 @@ func (k Kind) build(l *comparison.Workload, o Options) (chart.Figure, error) {
 	if o.Brief && k.brief != nil {
 		return k.makeBrief(l, o)
 	}
+	if k.Name == "throughput" && o.Metric == "" {
+		o.Metric = string(defaultThroughput(l, o)) // the provenance records the choice
+	}
 	if k.ofAnswers {
 		var err error
 		if l, err = withMetrics(l, o.Metric); err != nil {
@@ -242,24 +245,24 @@ var All = []Kind{
 	{Name: "boxplot", Help: "the repeats of each series, as a box plot with one point per repeat",
 		Flags: []string{"metric"}, Needs: []Input{Latency}, ofAnswers: true, omits: ofIntervals, says: "boxes show the quartiles and the median, and whiskers the minimum and maximum", make: boxplot},
 	{Name: "cdf", Help: "the latency distribution of each operation and, below it, the\nfraction of slower operations on a logarithmic axis", Needs: []Input{Quantiles}, omits: ofIntervals, make: cdf},
-	{Name: "cost", Help: "the servers' resource usage: CPU time, memory and bytes written", Needs: []Input{Costs}, make: resourceUsage},
+	{Name: "cost", Help: "the servers' resource usage: CPU time, memory and bytes written", Flags: []string{"metric"}, Needs: []Input{Costs}, make: resourceUsage},
 	{Name: "failover", Help: "for a sizing experiment, the requests served in time while\neach store's leader crashed or went silent", ofSizing: true, described: true, fits: withFailover, make: failover},
 	{Name: "fairness", Help: "each thread's fraction of the operations and its p99 latency,\nwith Jain's fairness index", Needs: []Input{Threads}, omits: ofIntervals, fits: severalThreads, make: fairness},
 	{Name: "grid", Help: "one metric against two swept parameters, as a grid of coloured\ncells for each store or setup, and their ratio to the baseline",
 		Flags: []string{"over", "vs", "margin", "metric"}, Needs: []Input{Latency, Params, Costs}, omits: ofIntervals, make: grid},
 	{Name: "hardware", Help: "each store's primary metric against the emulated disk,\nfsync latency or round-trip time",
-		Flags: []string{"brief"}, Needs: []Input{Latency}, fits: withHardware, make: overHardware, brief: briefHardware},
+		Flags: []string{"metric", "brief"}, Needs: []Input{Latency}, fits: withHardware, make: overHardware, brief: briefHardware},
 	{Name: "headroom", Help: "for a sizing experiment, each candidate's latency against\nmultiples of the load", ofSizing: true, described: true, fits: withSizing, make: headroom},
 	{Name: "heatmap", Help: "latency over time, as counts of operations by end time and latency",
 		Needs: []Input{Moments}, omits: ofIntervals, says: "each panel combines all runs of its setup", make: heatmap},
 	{Name: "history", Help: "each experiment's lead above the stores' own values or, without\na lead, the series that changed; with markers for versions,\nbuilds and machines",
 		Flags: []string{"by", "over", "margin", "metric", "change"}, Needs: []Input{Latency, Costs}, ofAnswers: true, described: true, make: history},
-	{Name: "latency", Help: "latency percentiles of each operation", Flags: []string{"floor", "brief"}, Needs: []Input{Latency}, make: latency, brief: briefLatency},
+	{Name: "latency", Help: "latency percentiles of each operation", Flags: []string{"floor", "metric", "brief"}, Needs: []Input{Latency}, make: latency, brief: briefLatency},
 	{Name: "outage", Help: "write downtime after a fault and time until throughput recovered,\nas bars with confidence intervals", Needs: []Input{Alike}, fits: withFaults, make: outage},
 	{Name: "recovery", Help: "the distribution of outage and recovery times of individual faults", Flags: []string{"published"}, Needs: []Input{Alike},
 		says: "each step is one fault", omits: ofIntervals, fits: withFaults, make: recovery},
 	{Name: "replication", Help: "throughput and latency against the number of nodes",
-		Flags: []string{"brief"}, Needs: []Input{Latency}, make: replication, brief: briefScaling(finding.Nodes)},
+		Flags: []string{"metric", "brief"}, Needs: []Input{Latency}, make: replication, brief: briefScaling(finding.Nodes)},
 	{Name: "stability", Help: "the throughput of each series over time, with its slowest second",
 		Needs: []Input{Latency, perSecond}, described: true, fits: withSeconds, make: stability},
 	{Name: "sweep", Help: "how the primary metrics change with one setting: a parameter,\nan emulated latency, threads or nodes",
@@ -267,10 +270,10 @@ var All = []Kind{
 	{Name: "target", Help: "for a sizing experiment, each candidate's latency at the\nrequired load, as bars against the target", ofSizing: true, described: true, fits: withSizing, make: againstTarget},
 	{Name: "threads", Help: "throughput against the number of threads; for a matrix, a panel\nfor each node count and a line for each store",
 		Flags: []string{"metric", "brief"}, Needs: []Input{Latency, Costs}, make: threads, brief: briefScaling(finding.Threads)},
-	{Name: "throughput", Help: "throughput per thread, as bars with confidence intervals", Flags: []string{"published"}, make: throughput},
+	{Name: "throughput", Help: "total throughput, or that per thread if the workload asks for\nit, as bars with confidence intervals", Flags: []string{"published", "metric"}, make: throughput},
 	{Name: "timeline", Help: "one run, second by second: throughput, latency and failures, then\nCPU, memory and disk usage of each node, with events and phases",
 		Flags: []string{"server-metric"}, Needs: []Input{Seconds, Alone}, omits: ofIntervals, says: "thin lines are p50 and thick lines p99", fits: oneRun, make: timeline},
-	{Name: "tradeoff", Help: "latency against throughput, with one point per load level", Flags: []string{"over"}, Needs: []Input{Latency}, make: tradeoff},
+	{Name: "tradeoff", Help: "latency against throughput, with one point per load level", Flags: []string{"over", "metric"}, Needs: []Input{Latency}, make: tradeoff},
 	{Name: "verdict", Help: "a forest plot: each group's primary metric as a ratio to the\nbaseline, with confidence intervals",
 		Flags: []string{"by", "vs", "margin", "metric"}, Needs: []Input{Latency, Costs}, omits: ofIntervals, says: "horizontal lines show confidence intervals", make: verdict},
 }
@@ -371,31 +374,6 @@ func (k Kind) Duplicates(l *comparison.Workload) string {
 		}
 	}
 	return ""
-}
-
-// throughput draws throughput per thread as bars, by operation and setup.
-func throughput(l *comparison.Workload, o Options) (chart.Figure, error) {
-	if slices.Contains(selection.ValuesOf(l.Runs, "threads"), "") {
-		return totalThroughput(l), nil
-	}
-	f := figure("", "successful operations per second per thread", l)
-	f.Series = legend(l)
-	panel, _ := bars(l, workload.FigurePerThread, l.Executed(), nil)
-	f.Panels = []chart.Panel{panel}
-	stateHeadline(&f, l, workload.FigurePerThread)
-	if o.Published {
-		return withPublished(f, l)
-	}
-	return f, nil
-}
-
-// totalThroughput replaces throughput if an imported run has no thread count.
-func totalThroughput(l *comparison.Workload) chart.Figure {
-	f := figure("", "successful operations per second, all threads together", l)
-	panel, _ := bars(l, workload.FigureThroughput, l.ResultsOf(workload.FigureThroughput), nil)
-	f.Series, f.Panels = legend(l), []chart.Panel{panel}
-	stateHeadline(&f, l, workload.FigureThroughput)
-	return f
 }
 
 // threads shows how each operation's throughput scales with the thread count. The upper

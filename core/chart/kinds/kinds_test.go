@@ -96,9 +96,8 @@ func figureOf(t *testing.T, kind string, records []record) chart.Figure {
 // TestGolden compares each kind's data, and a few rendered charts, with golden files.
 func TestGolden(t *testing.T) {
 	figures := map[string]chart.Figure{"sweep": sweepOfReads(t), "sweep-answers": sweepOfRates(t), "answers": figureOf(t, "answers", searched())}
-	for _, kind := range []string{"throughput", "threads"} {
-		figures[kind] = figureOf(t, kind, records())
-	}
+	figures["throughput"] = mustMake(t, "throughput", records(), Options{Metric: "throughput-per-thread"})
+	figures["threads"] = figureOf(t, "threads", records())
 	figures["latency"] = figureOf(t, "latency", only(records(), func(r record) bool { return r.Op == "set" }))
 	figures["threads-of-one-setup"] = figureOf(t, "threads", only(records(), func(r record) bool { return r.Store == "etcd" && r.Nodes == 3 }))
 	figures["latency-percentiles"] = figureOf(t, "latency", only(records(), func(r record) bool { return r.Threads == 10 }))

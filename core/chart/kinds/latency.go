@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 )
 
 // percentiles are the x positions of a latency chart.
@@ -17,6 +18,14 @@ var percentiles = []workload.Figure{workload.FigureP50, workload.FigureP90, work
 // latency shows the latency percentiles of successful operations, with a panel for each
 // operation. For a matrix, it shows p50 and p99 against the thread count instead.
 func latency(l *comparison.Workload, o Options) (chart.Figure, error) {
+	switch {
+	case o.Metric != "" && o.Floor:
+		return chart.Figure{}, errkind.Errorf(ErrFloor, "the fsync time is drawn only with all percentiles, and not with chosen metrics")
+	case o.Metric != "" && isMatrix(l):
+		return matrixOfMetrics(l, "threads", "nodes", o.Metric)
+	case o.Metric != "":
+		return barsOfMetrics(l, o)
+	}
 	if !o.Floor && isMatrix(l) {
 		if f := matrix(l, "threads", "nodes", workload.FigureP50, workload.FigureP99); len(f.Panels) > 0 {
 			if len(f.Pictures()) > 1 { // a slide has only the first part

@@ -24,19 +24,6 @@ func isMatrix(l *comparison.Workload) bool {
 	return m != nil && slices.ContainsFunc(m.Cells, func(c comparison.MatrixCell) bool { return c.Estimate.N > 0 })
 }
 
-// MetricsToRead returns the metrics of a comma-separated list that a comparison must read for the
-// kind. The kind "threads" also takes throughput per thread, which is always read.
-func (k Kind) MetricsToRead(list string) string {
-	if k.Name != "threads" {
-		return list
-	}
-	return strings.Join(slices.DeleteFunc(strings.Split(list, ","), isPerThread), ",")
-}
-
-func isPerThread(name string) bool {
-	return workload.Figure(strings.TrimSpace(name)) == workload.FigurePerThread
-}
-
 // threadsMatrix plots the primary metric, or the listed metrics, against the thread count.
 func threadsMatrix(l *comparison.Workload, list string) (chart.Figure, error) {
 	if list == "" {
@@ -49,30 +36,22 @@ func threadsMatrix(l *comparison.Workload, list string) (chart.Figure, error) {
 		addFindings(&f, l)
 		return f, nil
 	}
+	return matrixOfMetrics(l, "threads", "nodes", list)
+}
+
+// matrixOfMetrics is like [matrix], for the metrics of a comma-separated list.
+func matrixOfMetrics(l *comparison.Workload, x, panels, list string) (chart.Figure, error) {
 	if l.Grouped() {
 		return chart.Figure{}, errors.New("cannot summarize a metric over client groups: plot a sweep instead")
 	}
-	var figures []workload.Figure
-	for name := range strings.SplitSeq(list, ",") {
-		of := workload.FigurePerThread
-		if !isPerThread(name) {
-			names, err := comparison.ParseMetrics(name)
-			if err != nil {
-				return chart.Figure{}, err
-			}
-			if len(names) == 0 {
-				continue
-			}
-			of = workload.Figure(names[0])
-		}
-		if !slices.Contains(figures, of) {
-			figures = append(figures, of)
-		}
+	figures, err := requestedMetrics(l, list)
+	if err != nil {
+		return chart.Figure{}, err
 	}
 	if len(figures) == 0 {
-		return threadsMatrix(l, "")
+		figures = []workload.Figure{workload.Figure(l.Primary().Name)}
 	}
-	return matrix(l, "threads", "nodes", figures...), nil
+	return matrix(l, x, panels, figures...), nil
 }
 
 // matrix plots metrics against the key x. Each metric has a panel for each value of the key `panels`,

@@ -32,3 +32,69 @@ func TestMetricOptionReplacesPrimaryMetrics(t *testing.T) {
 		}
 	}
 }
+
+func TestOtherKindsDrawARequestedMetric(t *testing.T) {
+	for name, c := range map[string]struct {
+		kind, metric, label string
+		records             []record
+	}{
+		"replication":            {"replication", "p90", "p90 latency", records()},
+		"replication of a cost":  {"replication", "cpu", "CPU time per operation", costed()},
+		"replication per thread": {"replication", "throughput-per-thread", "ops/s per thread", records()},
+		"hardware":               {"hardware", "throughput-per-thread", "ops/s per thread", onTwoDisks()},
+		"latency of a matrix":    {"latency", "p90", "p90 latency", records()},
+		"latency of one load":    {"latency", "p90", "p90 latency", costed()},
+		"tradeoff":               {"tradeoff", "p90", "p90 latency", records()},
+		"cost":                   {"cost", "written", "bytes written per operation", costed()},
+		"cost of another metric": {"cost", "p90", "p90 latency", costed()},
+		"total throughput":       {"throughput", "throughput", "ops/s in total", costed()},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := mustMake(t, c.kind, c.records, Options{Metric: c.metric})
+			isOther := func(p chart.Panel) bool { return !strings.HasSuffix(p.YLabel, c.label) }
+			if len(f.Panels) == 0 || slices.ContainsFunc(f.Panels, isOther) {
+				t.Errorf("want only panels of %s: %+v", c.label, f.Panels)
+			}
+			kind, _ := Find(c.kind)
+			if !slices.Contains(kind.Flags, "metric") {
+				t.Error("the kind does not take the flag")
+			}
+		})
+	}
+	_, err := made(t, "tradeoff", records(), Options{Metric: "cpu"})
+	if err == nil {
+		t.Error("a tradeoff has CPU time as its latency")
+	}
+}
+
+func TestThroughputIsTheTotalUnlessTheWorkloadAsks(t *testing.T) {
+	const total, perThread = "ops/s in total", "ops/s per thread"
+	for name, c := range map[string]struct {
+		answers, metric string
+		stores          []string
+		want            string
+	}{
+		"declared total":      {"answers: {figures: [throughput, p99]},", "", []string{"etcd"}, total},
+		"declared per thread": {"answers: {figures: [throughput-per-thread]},", "", []string{"etcd", "zookeeper"}, perThread},
+		"two stores":          {"", "", []string{"etcd", "zookeeper"}, total},
+		"one store":           {"", "", []string{"etcd"}, perThread},
+		"requested":           {"", "throughput-per-thread", []string{"etcd", "zookeeper"}, perThread},
+	} {
+		t.Run(name, func(t *testing.T) {
+			some := only(costed(), func(r record) bool { return r.Op == "set" && slices.Contains(c.stores, r.Store) })
+			for i := range some {
+				some[i].Workload = "mine"
+				some[i].Definition = `{name: mine, version: 1, summary: s, source: t, keys: {space: shared, count: 10, choose: uniform}, values: {size: 10},` +
+					c.answers + `phases: [{name: set, mix: {set: 1}, for: 1s}]}`
+			}
+			f := mustMake(t, "throughput", some, Options{Metric: c.metric})
+			if len(f.Panels) != 1 || f.Panels[0].YLabel != c.want {
+				t.Errorf("want %s: %+v", c.want, f.Panels)
+			}
+			recorded := OptionsOf(f.Provenance).Metric
+			if recorded != map[string]string{total: "throughput", perThread: "throughput-per-thread"}[c.want] {
+				t.Errorf("the provenance has the metric %q", recorded)
+			}
+		})
+	}
+}

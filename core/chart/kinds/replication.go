@@ -17,10 +17,14 @@ import (
 var ErrOneNumber = errors.New("one number")
 
 // replication plots throughput and latency against the number of nodes, with a column for
-// each operation and a line for each setup. A matrix has a column for each thread count instead.
-func replication(l *comparison.Workload, _ Options) (chart.Figure, error) {
+// each operation and a line for each setup. A matrix, or a requested metric, has a column for each
+// thread count instead.
+func replication(l *comparison.Workload, o Options) (chart.Figure, error) {
 	if !selection.Differs(l.Runs, "nodes") {
 		return chart.Figure{}, hint.With(hint.RunNodeCounts, errkind.Errorf(ErrOneNumber, "all selected runs have %s, but this chart needs several cluster sizes", format.Count(l.Runs[0].Nodes, "node")))
+	}
+	if o.Metric != "" {
+		return matrixOfMetrics(l, "nodes", "threads", o.Metric)
 	}
 	if isMatrix(l) || omitsSetups(l) {
 		f := matrix(l, "nodes", "threads", workload.FigureThroughput, workload.FigureP99)

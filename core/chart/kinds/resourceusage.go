@@ -14,13 +14,24 @@ import (
 
 // resourceUsage shows the servers' resource usage by setup and phase: CPU time and bytes written per
 // successful operation, and total peak memory.
-func resourceUsage(l *comparison.Workload, _ Options) (chart.Figure, error) {
-	f := figure("resource usage of the servers", "totals of all server nodes, by phase; less is better", l)
+func resourceUsage(l *comparison.Workload, o Options) (chart.Figure, error) {
+	requested, err := requestedMetrics(l, o.Metric)
+	if err != nil {
+		return chart.Figure{}, err
+	}
+	if slices.ContainsFunc(requested, func(of workload.Figure) bool { return groupOf(of) != metric.Resources }) {
+		return barsOfMetrics(l, o)
+	}
+	scope := "totals of all server nodes"
+	if slices.Contains(requested, metric.NodeCPU) {
+		scope = "resource usage of the server nodes"
+	}
+	f := figure("resource usage of the servers", scope+", by phase; less is better", l)
 	f.Series = legend(l)
 	var shown []workload.Figure
 	var unmeasured []string // the series that lack a bar
 	for _, m := range l.Metrics() {
-		if metric.Of(m.Name).Group != metric.Resources {
+		if metric.Of(m.Name).Group != metric.Resources || requested != nil && !slices.Contains(requested, workload.Figure(m.Name)) {
 			continue
 		}
 		panel, per := chart.Panel{YLabel: metric.Of(m.Name).Label}, 1.0
@@ -64,7 +75,7 @@ func resourceUsage(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	if len(unmeasured) > 0 {
 		f.Missing = append(f.Missing, "a missing bar means not measured, not zero: "+strings.Join(unmeasured, "; "))
 	}
-	if len(f.Panels) == 0 {
+	if len(f.Panels) == 0 && requested == nil {
 		f.Missing = []string{"no servers were monitored: they ran remotely or in the same process as the load, or no phase covered a whole second of the run; measure for at least 2 s"}
 	}
 	return f, nil

@@ -2,6 +2,7 @@ package kinds
 
 import (
 	"errors"
+	"fmt"
 	"math"
 	"slices"
 
@@ -28,6 +29,16 @@ func tradeoff(l *comparison.Workload, o Options) (chart.Figure, error) {
 	if len(parts) > mostPanels {
 		figures = figures[1:]
 	}
+	if o.Metric != "" {
+		figures, err = requestedMetrics(l, o.Metric)
+		if err != nil {
+			return chart.Figure{}, err
+		}
+	}
+	isOther := func(of workload.Figure) bool { return !of.OfLatency() }
+	if len(figures) == 0 || slices.ContainsFunc(figures, isOther) {
+		return chart.Figure{}, fmt.Errorf("a tradeoff shows only latencies, such as p99: plot a sweep for %s", o.Metric)
+	}
 	f := figure("latency against throughput", "lower right is better; latency is "+measuredFrom(l, parts), l)
 	f.Series, f.XLabel = over.legend(), label(l, workload.FigureThroughput)
 	f.OnePerStore = isMatrix(l)
@@ -44,6 +55,8 @@ func tradeoff(l *comparison.Workload, o Options) (chart.Figure, error) {
 			points, flagged := pointsOf(l, over, of, part)
 			if len(slices.Concat(points.Series...)) == 0 {
 				without.add(l, of, part)
+			} else {
+				without.addSparse(l, of, part)
 			}
 			if flagged {
 				addRingNote(&f, chart.Flags{{true}})
@@ -64,7 +77,7 @@ func tradeoff(l *comparison.Workload, o Options) (chart.Figure, error) {
 		addVerticalTargets(&f.Panels[i], l, workload.FigureThroughput, answered(workload.FigureThroughput, parts[i%len(parts)])[0])
 	}
 	f.Missing = without.lines()
-	observe(&f, l, tradeoffOf(l, over, figures[0]), rangeOf(l, workload.FigureP99, workload.FigureP50))
+	observe(&f, l, tradeoffOf(l, over, figures[0]), rangeOf(l, workload.FigureP99, workload.FigureP50), rangeOf(l, figures...))
 	return f, nil
 }
 
