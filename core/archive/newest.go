@@ -63,11 +63,7 @@ func (a *Archive) CountRuns(ctx context.Context) (n int, err error) {
 
 // ValuesOf is like [Archive.Values] for the given runs. It fails if any of them is corrupt.
 func (a *Archive) ValuesOf(ctx context.Context, ids []int64, keys []string, take func(run int64, values []string)) error {
-	take, err := a.underAllVersions(ctx, keys, take)
-	if err != nil {
-		return err
-	}
-	take, err = a.withTestbeds(ctx, keys, take)
+	take, err := a.withDerivedValues(ctx, keys, take)
 	if err != nil {
 		return err
 	}

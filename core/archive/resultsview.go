@@ -10,7 +10,7 @@ import (
 	"github.com/mattn/go-sqlite3"
 
 	"github.com/benchctl/benchctl/internal/values/dimension"
-	"github.com/benchctl/benchctl/internal/values/warning"
+	"github.com/benchctl/benchctl/internal/values/sharing"
 )
 
 // The view `results` holds no data, and its columns follow the table of dimensions, so no migration
@@ -43,12 +43,12 @@ var resultsView = sync.OnceValue(func() string {
 		metrics = append(metrics, value+" as "+name)
 	}
 	const newLine = "\n       "
-	return resultsHeader + strings.NewReplacer(
+	return resultsHeader + variantTables("") + strings.NewReplacer(
 		"{dimensions}", strings.Join(dimensions, ","+newLine),
 		"{conditions}", strings.Join(conditions, newLine+"|| "),
 		"{metrics}", strings.Join(metrics, ","+newLine),
-		"{remote runs}", remoteRuns,
-		"{threads unknown}", warned(warning.ThreadsUnknown),
+		"{given connections}", givenConnections,
+		"{connections}", keyColumns[sharing.Key],
 	).Replace(strings.TrimSpace(resultsTemplate))
 })
 

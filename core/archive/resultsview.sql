@@ -1,32 +1,9 @@
-with machines as (
-    -- The usable memory differs a little between boots.
-    select id, filesystem, min(id) over (partition by cpu, cores, round(memory_bytes / 1073741824.0), kernel, os,
-                                                      virtualization, clock_source, cpu_limit, memory_limit_bytes) as machine
-    from environments
-), processes as (
-    -- The machine of a run with remote hosts stands for those of its nodes and its load.
-    select run_id, threads is null as node, environment as e,
-           coalesce(environment ->> '$.memory_limit_bytes', environment ->> '$.memory_bytes') as memory
-    from hosts where run_id in ({remote runs})
-), sizes as materialized (
-    select distinct memory from processes
-), shapes as (
-    select run_id, node, count(*) as n, count(*) over (partition by run_id, node) as kinds,
-           json_array(json_extract(e, '$.cpu', '$.virtualization', '$.kernel', '$.os', '$.clock_source'),
-                      min(e ->> '$.cores', coalesce(e ->> '$.cpu_limit', e ->> '$.cores')),
-                      (select min(memory) from sizes where memory * 1.02 >= processes.memory),
-                      coalesce(e ->> '$.cpu_limit', e ->> '$.memory_limit_bytes') is null) as shape
-    from processes group by run_id, node, shape
-), layouts as (
-    select distinct run_id, group_concat(node || shape || iif(kinds > 1, n, ''))
-        over (partition by run_id order by node, shape rows between unbounded preceding and unbounded following) as layout
-    from shapes
-), testbeds as (
-    select run_id, (select (max(id) / 1000 + 1) * 1000 from environments) + dense_rank() over (order by first_run) as testbed
-    from (select run_id, min(run_id) over (partition by layout) as first_run from layouts)
+, variants as materialized (
+    select distinct id, group_concat(iif(key glob '*[ :,()"]*', json_quote(key), key) || ':' || iif(value glob '*[ ,()"]*' or value glob '/*' or instr(value, '..'), json_quote(value), value), ' ')
+        over (partition by id order by part, key rows between unbounded preceding and unbounded following) as variant
+    from terms
 ), counted as (
-    select r.*, coalesce(testbed, machine) as machine, machine as controller, filesystem, iif({threads unknown}, null, r.threads) as known_threads
-    from runs r join machines on machines.id = r.environment left join testbeds on testbeds.run_id = r.id
+    select * from placed r
     where r.state = 'complete' and coalesce(r.lost_nodes, 0) = 0
       -- A resumed experiment may have repeated a complete run.
       and (r.position is null or r.id in (select max(id) from runs where state = 'complete' group by experiment, position))
@@ -54,7 +31,9 @@ select r.id as run_id, r.experiment, r.repeat, r.started_at,
        {metrics},
        controller,
        coalesce(r.setup ->> '$.paired', 0) or r.experiment in
-           (select id from experiments where instr(plan, '"budget_ns"') and plan ->> '$.budget_ns' > 0) as geometric
+           (select id from experiments where instr(plan, '"budget_ns"') and plan ->> '$.budget_ns' > 0) as geometric,
+       iif(r.origin is not null and coalesce({given connections}, '') = '', null, cast({connections} as integer)) as connections,
+       coalesce((select variant from variants where variants.id = r.id), '') as variant
 from configurations
 join runs r on r.id = configurations.id
 join summaries s on s.run_id = r.id and s.warmup = 0

@@ -143,7 +143,8 @@ func TestResultsViewKeepsConfigurationsApart(t *testing.T) {
 func TestResultsViewInPlainSQLite(t *testing.T) {
 	program := testenv.NeedProgram(t, testenv.SQLite, "sqlite3")
 	a, _ := variedArchive(t)
-	const query = "select group_concat(series || ' ' || conditions || ' ' || p99_ns || ' ' || invalid) from (select * from results order by run_id)"
+	mustExec(t, a, "update runs set experiment = 1, position = id")
+	const query = "select group_concat(series || ' ' || conditions || ' ' || p99_ns || ' ' || invalid || ' ' || variant) from (select * from results order by run_id)"
 	got, err := exec.CommandContext(t.Context(), program, "-readonly", a.Path(), query).CombinedOutput()
 	if want := one[string](t, a, query) + "\n"; err != nil || string(got) != want {
 		t.Errorf("sqlite3: %v\n%swant:\n%s", err, got, want)
@@ -181,5 +182,17 @@ func TestResultsViewIsRenewedButAUsersObjectStays(t *testing.T) {
 		if read != want || stored != want {
 			t.Errorf("after %q: a reader sees %d rows and a writer stores %d, want %d", statement, read, stored, want)
 		}
+	}
+}
+
+func TestVariantsMaskTheSecretsOfOldReleases(t *testing.T) {
+	a := open(t)
+	for _, password := range []string{"hunter2-one", "hunter2-two"} {
+		run, _ := finished(t, a, 1, 1, 20)
+		mustExec(t, a, "update runs set experiment = 1, position = id, setup = json_set(setup, '$.options.password', ?) where id = ?", password, run)
+	}
+	variants, err := a.Variants(t.Context())
+	if err != nil || len(variants) != 2 || strings.Contains(fmt.Sprint(variants), "hunter2") {
+		t.Error(variants, err)
 	}
 }

@@ -1,8 +1,14 @@
 package archive
 
 import (
+	"cmp"
 	"context"
+	"slices"
 	"strings"
+
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/execution/implied"
+	"github.com/benchctl/benchctl/internal/values/sharing"
 )
 
 // GivenKeys returns the sorted keys of all parameters, options, environment variables and
@@ -22,4 +28,39 @@ func (a *Archive) GivenKeys(ctx context.Context) ([]string, error) {
 		return nil, explain(a.path, doing, err)
 	}
 	return keys, nil
+}
+
+// withDerivedValues wraps the callback of [Archive.Values], and supplies the values that depend on other runs.
+func (a *Archive) withDerivedValues(ctx context.Context, keys []string, take func(int64, []string)) (func(int64, []string), error) {
+	take, err := a.underAllVersions(ctx, keys, take)
+	if err != nil {
+		return nil, err
+	}
+	take, err = a.withTestbeds(ctx, keys, take)
+	if err != nil {
+		return nil, err
+	}
+	return a.withImpliedOptions(ctx, keys, take)
+}
+
+// withImpliedOptions gives a run the default of an option that its driver gained later, as tables do.
+func (a *Archive) withImpliedOptions(ctx context.Context, keys []string, take func(int64, []string)) (func(int64, []string), error) {
+	mayBeImplied := func(key string) bool { return strings.HasPrefix(key, selection.OptionPrefix) && key != sharing.Key }
+	if !slices.ContainsFunc(keys, mayBeImplied) {
+		return take, nil
+	}
+	runs, err := a.Compared(ctx)
+	if err != nil {
+		return nil, err
+	}
+	defaults, err := implied.Options(ctx, a, runs)
+	if err != nil {
+		return nil, err
+	}
+	return func(run int64, values []string) {
+		for i, key := range keys {
+			values[i] = cmp.Or(values[i], defaults[run][key])
+		}
+		take(run, values)
+	}, nil
 }

@@ -9,6 +9,7 @@ import (
 	"errors"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/values/limits"
@@ -54,6 +55,20 @@ func (m *masker) run(r *record.Run) {
 	if len(r.Warnings) > 0 && !secrets.Empty() {
 		r.Warnings, r.WarningDetails = m.cache.Texts(r.Warnings), hideInWarnings(m.cache.Hide, r.WarningDetails)
 	}
+}
+
+// maskSetting masks a run's value of a selection key.
+func maskSetting(mask *secret.Cache, key, value string) string {
+	prefix, name, _ := strings.Cut(key, ".")
+	switch {
+	case key == "endpoints":
+		return mask.Value(key, value)
+	case name == "", prefix == "param":
+		return value
+	case prefix == "label":
+		return mask.Label(name, value)
+	}
+	return mask.Value(name, value)
 }
 
 func hideInWarnings(hide func(string) string, warnings []record.Warning) []record.Warning {

@@ -1,7 +1,6 @@
 package archive
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -9,11 +8,13 @@ import (
 	"sort"
 	"strings"
 
+	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/execution/importednames"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/secret"
+	"github.com/benchctl/benchctl/internal/values/sharing"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -26,7 +27,7 @@ var keyColumns = withRunKeys(withDimensions(map[string]string{
 	"held-by": `case when ` + warned(warning.ReplicationContradicted) + ` then 'not-known'
 		else coalesce(r.guarantees ->> '$.held_by', iif(r.guarantees ->> '$.durability' is null, 'not-known', 'majority')) end`,
 	"hosts":      "(select group_concat(value, ',') from json_each(r.setup, '$.hosts'))",
-	"endpoints":  "(select group_concat(value, ',' order by value) from json_each(r.setup, '$.endpoints') where r.setup ->> '$.external')",
+	"endpoints":  "(select group_concat(value, ',') from (select value from json_each(r.setup, '$.endpoints') where r.setup ->> '$.external' order by value))",
 	"paired":     "iif(r.setup ->> '$.paired', 'true', 'false')",
 	"profile":    "coalesce((select group_concat(value, '+') from json_each(r.setup, '$.profile')), 'none')",
 	"without":    "(select group_concat(value, '+') from json_each(r.setup, '$.without'))",
@@ -34,6 +35,7 @@ var keyColumns = withRunKeys(withDimensions(map[string]string{
 	"machine":    controllerNumber, // see withTestbeds
 	"controller": controllerNumber,
 	"filesystem": "case when r.fsync_ns > 0 or r.origin is not null then (select nullif(e.filesystem, '') from environments e where e.id = r.environment) end",
+	sharing.Key:  "coalesce(nullif(" + givenConnections + ", ''), '" + sharing.None + "')",
 	"phase":      "s.phase",
 	"op":         "s.op",
 	"group":      "g.client_group",
@@ -42,6 +44,8 @@ var keyColumns = withRunKeys(withDimensions(map[string]string{
 
 	"stored-phase": "s.phase", // unlike "phase", it is never renamed
 }))
+
+const givenConnections = "r.setup ->> '$.options." + driver.OptionConnections + "'"
 
 // controllerNumber is the SQL expression for the number of the machine that ran benchctl.
 const controllerNumber = `(select min(same.id) from environments e join environments same
@@ -104,10 +108,7 @@ func (a *Archive) Values(ctx context.Context, keys []string, take func(run int64
 	if err != nil {
 		return err
 	}
-	if take, err = a.underAllVersions(ctx, keys, take); err != nil {
-		return err
-	}
-	take, err = a.withTestbeds(ctx, keys, take)
+	take, err = a.withDerivedValues(ctx, keys, take)
 	if err != nil {
 		return err
 	}
@@ -141,7 +142,6 @@ func (a *Archive) valuesOf(ctx context.Context, keys []string, ids []int64, take
 	count := "" // the number of operations, if summaries are read
 	state := -1
 	var args []any
-	settings := make([]string, len(keys)) // the names of the keys that may hold a secret
 	for i, key := range keys {
 		column, path, err := keyColumn(key)
 		if err != nil {
@@ -152,9 +152,6 @@ func (a *Archive) valuesOf(ctx context.Context, keys []string, ids []int64, take
 		if strings.HasPrefix(column, "s.") {
 			from = "runs r left join summaries s on s.run_id = r.id"
 			count = "coalesce(s.ops + s.errors, 0)"
-		}
-		if prefix, name, _ := strings.Cut(key, "."); key == "endpoints" || name != "" && prefix != "param" {
-			settings[i] = cmp.Or(name, key)
 		}
 		if key == "state" {
 			// The subquery lets the index runs_keys cover the outer query.
@@ -204,14 +201,8 @@ func (a *Archive) valuesOf(ctx context.Context, keys []string, ids []int64, take
 		if said != nil {
 			found[run] += operations
 		}
-		for i, name := range settings {
-			switch {
-			case name == "":
-			case strings.HasPrefix(keys[i], "label."):
-				row[i] = mask.Label(name, row[i])
-			default:
-				row[i] = mask.Value(name, row[i])
-			}
+		for i, key := range keys {
+			row[i] = maskSetting(&mask, key, row[i])
 		}
 		renamed.applyToValues(run, stored, keys, row)
 		take(run, row)

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/analysis/implied"
+	"github.com/benchctl/benchctl/internal/execution/implied"
 )
 
 // readImpliedOptions takes the source of the runs, followed by that of a baseline archive if they include its runs.

@@ -190,8 +190,6 @@ func (r *Run) Value(key string) string {
 			return r.Value(selection.Started)
 		}
 		return r.Value("experiment")
-	case sharing.Key:
-		return cmp.Or(r.Given().Value(key), sharing.None)
 	case workloadHash:
 		return r.WorkloadSHA256
 	}

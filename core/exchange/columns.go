@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"time"
 
+	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/values/escape"
@@ -97,6 +98,9 @@ type run struct {
 	machine   record.Environment
 	summaries []record.Summary          // by client group, if the run has any
 	groups    map[string][]record.Group // by phase
+
+	connections, variant value
+	offered              map[string]record.Offered // by measured phase
 }
 
 // groupOf returns the name of a thread's client group, or "".
@@ -109,10 +113,26 @@ func (r *run) groupOf(phase string, thread int) string {
 	return ""
 }
 
-// groupColumn names the client group of a row. It is the last column of every export.
+// groupColumn names the client group of a row.
 var groupColumn = described{"client_group", text}
 
 func groupValue(name string) value { return given(textOf(name), name != "") }
+
+// variantColumns end every row, and are those of the view `results`. An import cannot set them.
+var variantColumns = []described{{"connections", integer}, {"variant", text}, {"offered_rate", float}}
+
+func (r *run) appendVariant(values []value, phase string) []value {
+	offered, open := r.offered[phase]
+	return append(values, r.connections, r.variant, given(floatOf(offered.Rate), open))
+}
+
+// connectionsOf returns the number of connections that a run's threads shared, or 0 if each had its own.
+func connectionsOf(r *record.Run) value {
+	var setup driver.Setup
+	err := json.Unmarshal(r.Setup, &setup)
+	known := err == nil && (r.Origin == nil || setup.Options[driver.OptionConnections] != "")
+	return given(integerOf(setup.Int(driver.OptionConnections)), known)
+}
 
 // values appends the run's columns, which are repeated in each of its rows.
 func (r *run) values(values []value, of Of) []value {
@@ -124,7 +144,9 @@ func (r *run) values(values []value, of Of) []value {
 }
 
 // columnsOf returns the columns of an export.
-func columnsOf(of Of) []described {
+func columnsOf(of Of) []described { return append(storedColumnsOf(of), variantColumns...) }
+
+func storedColumnsOf(of Of) []described {
 	if of.fromServers() {
 		return serverColumnsOf(of)
 	}

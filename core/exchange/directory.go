@@ -50,8 +50,12 @@ func Lay(ctx context.Context, from *archive.Archive, ids []int64, of Of, dir str
 	if err != nil {
 		return laid, err
 	}
+	runs, err := newSource(ctx, from, ids)
+	if err != nil {
+		return laid, err
+	}
 	m := newMeter(progress, len(ids), 1)
-	err = eachRun(ctx, from, ids, m, func(r *run) error {
+	err = eachRun(ctx, runs, ids, m, func(r *run) error {
 		file := fileOf(r.Run, of, dir)
 		_, missing := os.Lstat(file)
 		switch {
@@ -66,7 +70,7 @@ func Lay(ctx context.Context, from *archive.Archive, ids []int64, of Of, dir str
 			return nil
 		}
 		beginning := filepath.Join(begun.Path, string(of)+".parquet")
-		rows, err := writeRun(ctx, from, r.ID, of, beginning, m)
+		rows, err := writeRun(ctx, runs, r.ID, of, beginning, m)
 		switch {
 		case err != nil:
 			return fmt.Errorf("write %s: %w; earlier files are intact, so repeat the export to resume", file, cause(err))
@@ -98,7 +102,7 @@ func fileOf(r *record.Run, of Of, dir string) string {
 }
 
 // writeRun writes and syncs the file of one run.
-func writeRun(ctx context.Context, from *archive.Archive, id int64, of Of, path string, m *meter) (rows int64, err error) {
+func writeRun(ctx context.Context, from source, id int64, of Of, path string, m *meter) (rows int64, err error) {
 	f, err := os.Create(path)
 	if err != nil {
 		return 0, err

@@ -141,24 +141,39 @@ func Write(ctx context.Context, from *archive.Archive, ids []int64, of Of, forma
 	if err != nil {
 		return 0, err
 	}
+	runs, err := newSource(ctx, from, ids)
+	if err != nil {
+		return 0, err
+	}
 	if format == OpenMetrics {
 		m := newMeter(progress, len(ids), familiesOf(of))
-		err := writeOpenMetrics(ctx, from, ids, of, to, m)
+		err := writeOpenMetrics(ctx, runs, ids, of, to, m)
 		return m.rows, err
 	}
 	m := newMeter(progress, len(ids), 1)
 	if format == HDRLog {
-		err := writeHDRLog(ctx, from, ids, of, to, m)
+		err := writeHDRLog(ctx, runs, ids, of, to, m)
 		return m.rows, err
 	}
 	rows, err := newWriter(format, to, columnsOf(of))
 	if err != nil {
 		return 0, err
 	}
-	if err := writeRows(ctx, from, ids, of, warmups || !format.LeavesWarmups(of), rows, m); err != nil {
+	if err := writeRows(ctx, runs, ids, of, warmups || !format.LeavesWarmups(of), rows, m); err != nil {
 		return m.rows, err
 	}
 	return m.rows, rows.close()
+}
+
+// source is an archive with the variants of the exported runs, which depend on their whole experiments.
+type source struct {
+	*archive.Archive
+	variants map[int64]string
+}
+
+func newSource(ctx context.Context, from *archive.Archive, ids []int64) (source, error) {
+	variants, err := from.Variants(ctx, ids...)
+	return source{from, variants}, err
 }
 
 // writer writes rows with a fixed set of columns.
@@ -184,16 +199,17 @@ const batch = 256
 
 // writeRows writes the requested rows of each run. It skips warm-up summaries unless
 // warmups is set.
-func writeRows(ctx context.Context, from *archive.Archive, ids []int64, of Of, warmups bool, to writer, m *meter) error {
+func writeRows(ctx context.Context, from source, ids []int64, of Of, warmups bool, to writer, m *meter) error {
 	if of.fromServers() {
 		return writeServerRows(ctx, from, ids, of, to, m)
 	}
 	var values []value
 	return eachRun(ctx, from, ids, m, func(r *run) error {
 		beside := r.values(nil, of)
-		put := func(group string, more func([]value) []value) error {
+		put := func(phase, group string, more func([]value) []value) error {
 			m.row()
 			values = append(more(append(values[:0], beside...)), groupValue(group))
+			values = r.appendVariant(values, phase)
 			return to.row(values)
 		}
 		switch of {
@@ -203,7 +219,7 @@ func writeRows(ctx context.Context, from *archive.Archive, ids []int64, of Of, w
 				if s.Warmup && !warmups {
 					continue
 				}
-				if err := put(s.Group, func(v []value) []value { return summaryColumns.append(v, &s) }); err != nil {
+				if err := put(s.Phase, s.Group, func(v []value) []value { return summaryColumns.append(v, &s) }); err != nil {
 					return err
 				}
 			}
@@ -212,20 +228,20 @@ func writeRows(ctx context.Context, from *archive.Archive, ids []int64, of Of, w
 			seconds, err := from.ThreadSeconds(ctx, r.ID)
 			for i := range seconds {
 				s := &seconds[i]
-				if err := put(r.groupOf(s.Phase, s.Thread), func(v []value) []value { return secondColumns.append(v, s) }); err != nil {
+				if err := put(s.Phase, r.groupOf(s.Phase, s.Thread), func(v []value) []value { return secondColumns.append(v, s) }); err != nil {
 					return err
 				}
 			}
 			return err
 		}
 		return eachSample(ctx, from, r, func(s *executed) error {
-			return put(s.group, func(v []value) []value { return sampleColumns.append(v, s) })
+			return put(s.phase.Name, s.group, func(v []value) []value { return sampleColumns.append(v, s) })
 		})
 	})
 }
 
 // eachRun calls take for each run, with its machine and summaries.
-func eachRun(ctx context.Context, from *archive.Archive, ids []int64, m *meter, take func(*run) error) error {
+func eachRun(ctx context.Context, from source, ids []int64, m *meter, take func(*run) error) error {
 	machines := map[int64]record.Environment{}
 	environments, err := from.Environments(ctx)
 	if err != nil {
@@ -251,12 +267,19 @@ func eachRun(ctx context.Context, from *archive.Archive, ids []int64, m *meter, 
 		if err != nil {
 			return err
 		}
+		offered, err := from.Offered(ctx, some...)
+		if err != nil {
+			return err
+		}
 		for i := range runs {
 			if err := ctx.Err(); err != nil {
 				return err
 			}
 			r := &run{Run: &runs[i], machine: machines[runs[i].Environment], summaries: by[runs[i].ID], groups: groups[runs[i].ID]}
 			r.machine = measuredMachine(r.machine, remote[r.ID])
+			r.connections = connectionsOf(r.Run)
+			r.variant = textOf(from.variants[r.ID])
+			r.offered = offered[r.ID]
 			if err := take(r); err != nil {
 				return err
 			}
@@ -280,7 +303,7 @@ func measuredMachine(controller record.Environment, hosts []record.Host) record.
 
 // summariesOf returns the summaries, keyed by run. For a run with client groups it returns
 // only the per-group summaries, so that no operation is counted twice.
-func summariesOf(ctx context.Context, from *archive.Archive, ids []int64, groups map[int64]map[string][]record.Group) (map[int64][]record.Summary, error) {
+func summariesOf(ctx context.Context, from source, ids []int64, groups map[int64]map[string][]record.Group) (map[int64][]record.Summary, error) {
 	pooled, err := from.Summaries(ctx, ids...)
 	if err != nil {
 		return nil, err
@@ -297,7 +320,7 @@ func summariesOf(ctx context.Context, from *archive.Archive, ids []int64, groups
 }
 
 // eachSample calls take for each sample of a run, ordered by phase, thread and position.
-func eachSample(ctx context.Context, from *archive.Archive, r *run, take func(*executed) error) error {
+func eachSample(ctx context.Context, from source, r *run, take func(*executed) error) error {
 	phases, err := from.Phases(ctx, r.ID)
 	if err != nil {
 		return err

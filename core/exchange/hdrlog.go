@@ -40,7 +40,7 @@ type hdrLine struct {
 	text  []byte
 }
 
-func writeHDRLog(ctx context.Context, from *archive.Archive, ids []int64, of Of, to io.Writer, m *meter) error {
+func writeHDRLog(ctx context.Context, from source, ids []int64, of Of, to io.Writer, m *meter) error {
 	out := bufio.NewWriterSize(to, 1<<16)
 	l := &hdrLog{out: out, log: hdrhistogram.NewHistogramLogWriter(out), done: m}
 	waiting, starts, err := inOrderOfStart(ctx, from, ids)
@@ -57,6 +57,9 @@ func writeHDRLog(ctx context.Context, from *archive.Archive, ids []int64, of Of,
 	}
 	err = eachRun(ctx, from, waiting, m, func(r *run) error {
 		comment := fmt.Sprintf("run %d: %s, %d nodes, %d threads, %s@%d, %s", r.ID, r.Store, r.Nodes, r.Threads, r.Workload, r.WorkloadVersion, r.State)
+		if r.variant.text != "" {
+			comment += ", " + r.variant.text
+		}
 		if err := l.log.OutputComment(strings.Join(strings.Fields(format.Plain(comment)), " ")); err != nil {
 			return err
 		}
@@ -81,7 +84,7 @@ func writeHDRLog(ctx context.Context, from *archive.Archive, ids []int64, of Of,
 
 // inOrderOfStart returns the runs whose load began, the earliest first, and their start
 // times. After a merge, the run with the lowest id need not be the earliest.
-func inOrderOfStart(ctx context.Context, from *archive.Archive, ids []int64) (begun []int64, starts map[int64]time.Time, err error) {
+func inOrderOfStart(ctx context.Context, from source, ids []int64) (begun []int64, starts map[int64]time.Time, err error) {
 	starts = map[int64]time.Time{}
 	for some := range slices.Chunk(ids, batch) {
 		runs, err := from.Runs(ctx, some...)
@@ -130,7 +133,7 @@ func (l *hdrLog) head(start time.Time) error {
 }
 
 // summaries writes the latencies of each operation in a phase as one interval.
-func (l *hdrLog) summaries(ctx context.Context, from *archive.Archive, r *run) error {
+func (l *hdrLog) summaries(ctx context.Context, from source, r *run) error {
 	phases, err := from.Phases(ctx, r.ID)
 	if err != nil {
 		return err
@@ -167,7 +170,7 @@ type interval struct {
 // seconds writes one histogram per second, merged across threads, with operations counted
 // at their end time. Samples arrive ordered by thread, so all histograms of a run are
 // buffered first.
-func (l *hdrLog) seconds(ctx context.Context, from *archive.Archive, r *run) error {
+func (l *hdrLog) seconds(ctx context.Context, from source, r *run) error {
 	intervals := map[interval]*hdrhistogram.PackedHistogram{}
 	err := eachSample(ctx, from, r, func(e *executed) error {
 		s := e.sample

@@ -70,7 +70,7 @@ func TestCSVRoundTrip(t *testing.T) {
 	before, after := records(t, text), records(t, again)
 	for i, row := range before {
 		for j, name := range before[0] {
-			own := []string{"uid", "plugin_version", "origin", "warnings", "experiment", "repeat", "setup", "guarantees"} // columns that are local to an archive or are formatted differently
+			own := []string{"uid", "plugin_version", "origin", "warnings", "experiment", "repeat", "setup", "guarantees", "connections"} // columns that are local to an archive, are formatted differently or are unknown in an import
 			if i > 0 && !slices.Contains(own, name) && row[j] != after[i][j] {
 				t.Errorf("row %d: %s was %q and is %q", i, name, row[j], after[i][j])
 			}

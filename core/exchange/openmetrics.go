@@ -9,7 +9,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/values/escape"
@@ -75,7 +74,7 @@ func familiesOf(of Of) int {
 	return len(ofSummaries)
 }
 
-func writeOpenMetrics(ctx context.Context, from *archive.Archive, ids []int64, of Of, to io.Writer, done *meter) error {
+func writeOpenMetrics(ctx context.Context, from source, ids []int64, of Of, to io.Writer, done *meter) error {
 	m := &metrics{bufio.NewWriterSize(to, 1<<16), done}
 	write := m.summaries
 	if of == Seconds {
@@ -88,7 +87,7 @@ func writeOpenMetrics(ctx context.Context, from *archive.Archive, ids []int64, o
 	return m.out.Flush()
 }
 
-func (m *metrics) summaries(ctx context.Context, from *archive.Archive, ids []int64) error {
+func (m *metrics) summaries(ctx context.Context, from source, ids []int64) error {
 	for _, family := range ofSummaries {
 		m.family(family.name, family.kind, family.unit, family.help)
 		err := eachRun(ctx, from, ids, m.meter, func(r *run) error {
@@ -99,7 +98,7 @@ func (m *metrics) summaries(ctx context.Context, from *archive.Archive, ids []in
 			labels, stamp := labelsOf(r), seconds(at)
 			for j := range r.summaries {
 				if s := (&summary{&r.summaries[j], r.Origin != nil}); !s.Warmup {
-					family.write(m, family.name, labels+label("phase", s.Phase)+label(groupColumn.name, s.Group)+label("op", s.Op), stamp, s)
+					family.write(m, family.name, labels+labelsOfResult(r, s.Phase, s.Group, s.Op), stamp, s)
 				}
 			}
 			return nil
@@ -111,7 +110,7 @@ func (m *metrics) summaries(ctx context.Context, from *archive.Archive, ids []in
 	return nil
 }
 
-func (m *metrics) seconds(ctx context.Context, from *archive.Archive, ids []int64) error {
+func (m *metrics) seconds(ctx context.Context, from source, ids []int64) error {
 	for _, family := range ofSeconds {
 		m.family(family.name, "gauge", family.unit, family.help)
 		err := eachRun(ctx, from, ids, m.meter, func(r *run) error {
@@ -124,7 +123,7 @@ func (m *metrics) seconds(ctx context.Context, from *archive.Archive, ids []int6
 				s := &rows[j]
 				if value, known := family.value(s); known && !s.Warmup {
 					at := r.Zero.Add(time.Duration(s.Second+1) * time.Second)
-					of := label("phase", s.Phase) + label(groupColumn.name, r.groupOf(s.Phase, s.Thread)) + label("op", s.Op)
+					of := labelsOfResult(r, s.Phase, r.groupOf(s.Phase, s.Thread), s.Op)
 					m.sample(family.name, labels+of+label("thread", strconv.Itoa(s.Thread)), value, seconds(at))
 				}
 			}
@@ -163,6 +162,18 @@ func labelsOf(r *run) string {
 		label("params", format.Pairs(r.Params)) + label("labels", format.Pairs(r.Labels))
 	if r.Origin != nil {
 		all += label("origin", string(r.Origin.Kind))
+	}
+	if r.connections.kind != absent {
+		all += label("connections", strconv.FormatInt(r.connections.n, 10))
+	}
+	return all + label("variant", r.variant.text)
+}
+
+// labelsOfResult formats the labels that tell the results of one run apart.
+func labelsOfResult(r *run, phase, group, op string) string {
+	all := label("phase", phase) + label(groupColumn.name, group) + label("op", op)
+	if offered, open := r.offered[phase]; open {
+		all += label("offered_rate", strconv.FormatFloat(offered.Rate, 'g', -1, 64))
 	}
 	return all
 }

@@ -25,7 +25,7 @@ const headerSearch = 50
 // importColumns are the columns of exported summaries, by headerKey.
 var importColumns = func() map[string]described {
 	all := map[string]described{}
-	for _, c := range columnsOf(Summaries) {
+	for _, c := range storedColumnsOf(Summaries) {
 		all[headerKey(c.name)] = c
 	}
 	return all
@@ -241,8 +241,10 @@ func (c *collector) readCSV(text []byte) error {
 	if header.above > 0 {
 		c.warn("titles", "%s:%d: ignored the text above this header row", c.file, header.body.line)
 	}
+	exported := slices.Contains(header.cells, "setup")
 	for _, column := range columns {
-		if column.name == "" {
+		derived := exported && slices.ContainsFunc(variantColumns, func(d described) bool { return d.name == column.title })
+		if column.name == "" && !derived {
 			c.warn("ignored columns", "%s: ignored the unknown column %s; to keep it, name it label.NAME or param.NAME", c.file, input.Quote(column.title))
 		}
 		// Other column names ignore case, and results in another archive may use the usual spelling.

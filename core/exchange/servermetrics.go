@@ -4,7 +4,6 @@ import (
 	"context"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
@@ -54,7 +53,7 @@ func serverColumnsOf(of Of) []described {
 }
 
 // writeServerRows writes the server metrics of each run.
-func writeServerRows(ctx context.Context, from *archive.Archive, ids []int64, of Of, to writer, m *meter) error {
+func writeServerRows(ctx context.Context, from source, ids []int64, of Of, to writer, m *meter) error {
 	var values []value
 	return eachRun(ctx, from, ids, m, func(r *run) error {
 		metrics, err := from.ServerMetrics(ctx, r.ID)
@@ -66,7 +65,7 @@ func writeServerRows(ctx context.Context, from *archive.Archive, ids []int64, of
 			byName[own.Name] = own
 		}
 		ofRun := r.values(nil, of)
-		put := func(name string, more func([]value) []value) error {
+		put := func(name, phase string, more func([]value) []value) error {
 			m.row()
 			counter, ofScrapes := strings.CutSuffix(name, metric.ScrapeSuffix)
 			own := byName[counter]
@@ -74,12 +73,13 @@ func writeServerRows(ctx context.Context, from *archive.Archive, ids []int64, of
 				own.Label += " caused by scrapes"
 			}
 			values = more(serverMetricColumns.append(append(values[:0], ofRun...), &own))
+			values = r.appendVariant(values, phase)
 			return to.row(values)
 		}
 		if of == ServerPhases {
 			phases, err := from.ServerPhases(ctx, r.ID)
 			for i := range phases {
-				if err := put(phases[i].Metric, func(v []value) []value { return serverPhaseColumns.append(v, &phases[i]) }); err != nil {
+				if err := put(phases[i].Metric, phases[i].Phase, func(v []value) []value { return serverPhaseColumns.append(v, &phases[i]) }); err != nil {
 					return err
 				}
 			}
@@ -87,7 +87,7 @@ func writeServerRows(ctx context.Context, from *archive.Archive, ids []int64, of
 		}
 		seconds, err := from.ServerSeconds(ctx, r.ID)
 		for i := range seconds {
-			if err := put(seconds[i].Metric, func(v []value) []value { return serverSecondColumns.append(v, &seconds[i]) }); err != nil {
+			if err := put(seconds[i].Metric, "", func(v []value) []value { return serverSecondColumns.append(v, &seconds[i]) }); err != nil {
 				return err
 			}
 		}

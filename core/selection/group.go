@@ -32,6 +32,9 @@ func (g Given) Value(key string) string {
 	case ParamPrefix:
 		return g.Params[name]
 	case OptionPrefix:
+		if key == sharing.Key {
+			return cmp.Or(g.Options[name], sharing.None)
+		}
 		return g.Options[name]
 	case EnvPrefix:
 		return g.Env[name]

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/hardware"
 	"github.com/benchctl/benchctl/internal/values/input"
+	"github.com/benchctl/benchctl/internal/values/sharing"
 )
 
 // Runs are archived with the normal forms of their settings. This file lets a selection use any
@@ -46,6 +47,9 @@ func normalForms(key, text string) []string {
 		if normal, err := d.Normalize(text); err == nil {
 			return []string{normal}
 		}
+	}
+	if key == sharing.Key && text == "" {
+		return []string{sharing.None}
 	}
 	if name, isParam := strings.CutPrefix(key, ParamPrefix); isParam {
 		return workload.CanonicalValues(name, text)

@@ -162,7 +162,7 @@ func settingsOf(runs []*comparison.Run, names []string, omittedKeys ...string) [
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(options)) {
-		add(name, func(r *comparison.Run) string { return r.Setup.Options[name] })
+		add(name, func(r *comparison.Run) string { return r.Given().Value(selection.OptionPrefix + name) })
 	}
 	for _, name := range slices.Sorted(maps.Keys(variables)) {
 		add(name, func(r *comparison.Run) string { return r.Setup.Env[name] })

@@ -108,10 +108,6 @@ var plainValue = regexp.MustCompile(`^\w[\w.+-]*$`)
 func termOf(runs []Run, key string) string {
 	const most = 3
 	values := selection.ValuesOf(runs, key)
-	lacksOption := func(r Run) bool { return strings.HasPrefix(key, selection.OptionPrefix) && r.Given().Value(key) == "" }
-	if !slices.Contains(values, "") && slices.ContainsFunc(runs, lacksOption) { // the archive does not hold an implied default
-		values = append(values, "")
-	}
 	unset := slices.Contains(values, "") && (key == "nodes" || selection.ValuesOfKey(key) != nil) // these keys reject ""
 	switch {
 	case key == KernelKey, unset && len(values) == 1:
