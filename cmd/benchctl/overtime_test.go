@@ -205,8 +205,8 @@ func TestRepeatedSuiteComparesWithItsPreviousExecution(t *testing.T) {
 	}
 	sentence := second.OverTime[0].SincePrevious
 	expectMentions(t, sentence, "alpha's writes rose by 50 %")
-	whole := readOverTime(t, first.archive, "history").OverTime[0].Headline
-	if whole+"." != sentence {
+	whole := readOverTime(t, first.archive, "history").OverTime[0].SincePrevious
+	if whole != sentence {
 		t.Errorf("the suite ends with %q, and history begins with %q", sentence, whole)
 	}
 	if out := string(archiveOutput(t, first.archive, "report", "2")); !strings.HasSuffix(out, sentence+"\n") {

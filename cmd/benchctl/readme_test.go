@@ -87,7 +87,7 @@ func TestAReportAndPlotDrawTheSameSlide(t *testing.T) {
 			t.Errorf("the report lacks %q", want)
 		}
 	}
-	if regexp.MustCompile(`inconclusive[^|]*\| (zookeeper is [\d.]+× as fast|etcd is [\d.]+× lower)`).MatchString(markdown) {
+	if regexp.MustCompile(`inconclusive[^|]*\| (ZooKeeper is [\d.]+× as fast|etcd is [\d.]+× lower)`).MatchString(markdown) {
 		t.Errorf("the report has a second verdict on throughput, or one on reserved memory:\n%s", markdown)
 	}
 }
@@ -115,7 +115,7 @@ func TestThreeRoundsOfAnArchiveGiveLeadsWithoutACaution(t *testing.T) {
 	archive := unpackArchive(t, "compare-stores-2.db.gz")
 	runs, _ := queryRows(t, archive, "select group_concat(id) from runs where repeat < 3")[0][0].(string)
 	screen := screenOf(t, archive, "report", "run:"+runs)
-	expectMentions(t, screen, "Geometric means of 3 runs", "confidence intervals", "zookeeper is 1.8× as fast", "shared 2 cores")
+	expectMentions(t, screen, "Geometric means of 3 runs", "confidence intervals", "ZooKeeper writes 1.8× and", "shared 2 cores")
 	if strings.Contains(screen, "too few") || strings.Contains(screen, "±") {
 		t.Errorf("the leads have intervals, but the screen is:\n%s", screen)
 	}

@@ -295,7 +295,7 @@ func TestTheFirstSentenceNamesTheSizedStores(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	file := grownArchive(t, []int64{10, 9})
-	for selected, want := range map[string]string{"": "etcd 3.7.4 and zookeeper 3.8.0 meet", "store:etcd": "etcd (3 nodes) meets"} {
+	for selected, want := range map[string]string{"": "etcd 3.7.4 and ZooKeeper 3.8.0 meet", "store:etcd": "etcd (3 nodes) meets"} {
 		r := reviewOf(t, file, selected)
 		if !strings.HasPrefix(r.Finding, want) {
 			t.Errorf("the review of %q begins with %q, want %q", selected, r.Finding, want)

@@ -223,13 +223,14 @@ func TestUsedArchive(t *testing.T) {
 		t.Fatalf("the report of %q lacks the workload", selection)
 		return nil
 	}
-	headline := summaryOf(fmt.Sprint("experiment:", matrix[1])).Headline
-	if !strings.Contains(headline, "raftembed is") {
-		t.Fatalf("the matrix alone gives %q", headline)
+	whole := summaryOf(fmt.Sprint("experiment:", matrix[1])).Headline
+	_, headline, _ := strings.Cut(whole, " threads, ") // an answer names the setup in its second sentence
+	if !strings.HasPrefix(headline, "raftembed is") {
+		t.Fatalf("the matrix alone gives %q", whole)
 	}
 	basis := fmt.Sprint("60 runs of experiment ", matrix[1])
-	if all := summaryOf(""); all.Headline != headline || !strings.Contains(all.Basis, basis) {
-		t.Errorf("the whole archive gives %q, %q; want %q", all.Headline, all.Basis, headline)
+	if all := summaryOf(""); all.Headline != whole || !strings.Contains(all.Basis, basis) {
+		t.Errorf("the whole archive gives %q, %q; want %q", all.Headline, all.Basis, whole)
 	}
 	wants := func(source, text string, facts ...string) {
 		t.Helper()
@@ -265,8 +266,8 @@ func TestUsedArchive(t *testing.T) {
 		t.Errorf("the matrix chart has the parts %q, %v", parts, err)
 	}
 
-	pair := summaryOf("store:etcd,nats workload:create-set-delete").Headline
-	if !strings.Contains(pair, "nats is") {
+	_, pair, _ := strings.Cut(summaryOf("store:etcd,nats workload:create-set-delete").Headline, " threads, ")
+	if !strings.Contains(pair, "NATS is") {
 		t.Errorf("two of the stores give %q", pair)
 	}
 	for _, arguments := range []string{"store:etcd store:nats", "store:nats store:etcd", "etcd nats", "--by store store:etcd,nats"} {
@@ -295,7 +296,7 @@ func TestANewerReversalBecomesTheHeadline(t *testing.T) {
 	orFatal(t, into.Close())
 	for _, command := range []string{"report", "report etcd zookeeper", "compare etcd zookeeper", "compare --by store"} {
 		got := g.reported(strings.Fields(command)...).headlines()
-		if !strings.Contains(got[0], "zookeeper is ") {
+		if !strings.Contains(got[0], "ZooKeeper is ") {
 			t.Errorf("%s concludes %q", command, got)
 		}
 	}

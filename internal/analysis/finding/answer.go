@@ -28,7 +28,7 @@ const (
 	mostNumbers    = 2
 )
 
-var number = regexp.MustCompile(`\b\d[\d.,]*\b`)
+var number = regexp.MustCompile(`\b\d+([.,]\d+)*`)
 
 // isShort reports whether a text can be a first sentence. The settings in a side's name count as numbers, but
 // a version such as 3.7.4 does not.
