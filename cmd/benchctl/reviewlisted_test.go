@@ -30,8 +30,8 @@ func TestAReportAnswersForEveryListedExperiment(t *testing.T) {
 	archive := releaseArchive(t, "ebc548c9")
 	for listed, stores := range map[string][]string{
 		"2,9":   {"raftembed", "alpha"},     // the suite and an import
-		"2,5":   {"raftembed", "redis/old"}, // the suite on other stores
-		"2,3,6": {"raftembed", "zookeeper"}, // both suites and a plain run
+		"2,5":   {"raftembed", "Redis/old"}, // the suite on other stores
+		"2,3,6": {"raftembed", "ZooKeeper"}, // both suites and a plain run
 	} {
 		expectMentions(t, string(archiveOutput(t, archive, "report", listed)), stores...)
 	}

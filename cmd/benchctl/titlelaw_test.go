@@ -38,7 +38,7 @@ func checkTitle(t *testing.T, name string, f chart.Figure, stores []string) {
 	t.Helper()
 	labels := labelsIn(f)
 	for _, store := range stores {
-		if strings.Contains(f.Title, store) && !strings.Contains(labels, store) {
+		if strings.Contains(strings.ToLower(f.Title), store) && !strings.Contains(strings.ToLower(labels), store) {
 			t.Errorf("%s: %q does not draw %s, only %s", name, f.Title, store, labels)
 		}
 	}

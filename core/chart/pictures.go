@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // The limits of a readable picture.
@@ -168,7 +170,9 @@ func (f Figure) bySeries() []subfigure {
 func (f Figure) titledStores() (stores []string) {
 	words := strings.FieldsFunc(f.Title, func(r rune) bool { return strings.ContainsRune(" ,;:()'", r) })
 	for _, s := range f.Series {
-		if slices.Contains(words, s.Store) && !slices.Contains(stores, s.Store) {
+		// A title names a version of a store by its driver.
+		names := []string{s.Store, storename.Label(s.Store), storename.Label(storename.Driver(s.Store))}
+		if slices.ContainsFunc(words, func(word string) bool { return slices.Contains(names, word) }) && !slices.Contains(stores, s.Store) {
 			stores = append(stores, s.Store)
 		}
 	}

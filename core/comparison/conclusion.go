@@ -116,13 +116,15 @@ func (s *Summary) unranked(l *Workload) (claim finding.Results) {
 	return claim
 }
 
-// notePairing records whether all sides were measured in alternating slices.
+// notePairing records whether all sides were measured in alternating slices, and adds the note on that.
 func (s *Summary) notePairing(l *Workload) {
 	s.paired = !slices.ContainsFunc(l.Runs, func(r *Run) bool { return !r.Setup.Paired }) &&
 		!slices.ContainsFunc(s.Differences.Sides[1:], func(side *Side) bool { return side.Blocks == 0 })
+	note := "Ratios compare single runs, so they can differ from the ratios of the values."
 	if s.paired {
-		s.Notes = append(s.Notes, "Paired runs took turns in short slices, so that the machine's drift affects them alike.")
+		note = "Paired runs took turns in short slices, so that the machine's drift affects them alike."
 	}
+	s.Notes = append(s.Notes, note)
 }
 
 // versions returns the version of each side if the sides are distinct versions of one store, or else nil. The

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -67,7 +68,7 @@ func forestOf(l *comparison.Workload, d *comparison.Differences, keys []string, 
 		return chart.Figure{}, errkind.Errorf(ErrBy, "no two groups have a measurement in common: the runs also differ in %s; compare by that as well, or narrow the selection", strings.Join(d.Keys, ", "))
 	}
 	noun := nounOf(groups[0][0].Table.Name)
-	title := cmp.Or(forestTitle(l, d.Summarize()), fmt.Sprintf("%s relative to %s", capital(noun), d.Label(0)))
+	title := cmp.Or(forestTitle(l, d.Summarize()), fmt.Sprintf("%s relative to %s", capital(noun), storename.Label(d.Label(0))))
 	f := figure(title, fmt.Sprintf("compared with %s, from %s in all", d.Label(0), format.Count(l.Compared, "run")), l)
 	for i, side := range d.Sides[1:] {
 		store := l.Runs[0].Store
