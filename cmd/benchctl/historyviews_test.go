@@ -64,7 +64,7 @@ func TestHistoryChartAgreesWithTheCommand(t *testing.T) {
 		}
 		return out
 	}
-	opening, _, _ := strings.Cut(string(archiveOutput(t, file, "history")), ".\n")
+	opening := readOverTime(t, file, "history").OverTime[0].Headline
 	for i, sentence := range append([]string{opening}, sentences...) { // without a number, the chart follows the table
 		drawn := plot("history", "--change", strconv.Itoa(i))
 		for _, chart := range []string{drawn, plot("--from", drawn)} {

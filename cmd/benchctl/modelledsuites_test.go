@@ -186,13 +186,13 @@ func TestCompareStoresWithSharedConnections(t *testing.T) {
 	}, "--threads", "8,64")
 	leads := plainRows(t, answer.archive, `select format('%d×%d %s %s %.1f %d', nodes, threads, op, outcome, ratio, main_setup) from leads
 		where op = 'put' and ahead = 'beta' order by settings, nodes, threads`)
-	want := []string{"1×64 put different 2.0 0", "3×8 put different 2.0 0", "3×64 put different 2.0 1", "3×64 put different 1.5 0"}
+	want := []string{"1×8 put different 2.0 0", "1×64 put different 2.0 0", "3×8 put different 2.0 0", "3×64 put different 2.0 1", "3×64 put different 1.5 0"}
 	if !slices.Equal(leads, want) {
 		t.Errorf("the table leads has %q, want %q", leads, want)
 	}
 	series := plainRows(t, answer.archive, `select format('%d×%d %d %.0f', nodes, threads, count(*), avg(seconds)) from results
 		where store = 'beta' and op = 'put' group by series order by 1`)
-	want = []string{"1×64 1 3", "3×64 3 6", "3×64 3 6", "3×8 3 1"}
+	want = []string{"1×64 1 3", "1×8 1 1", "3×64 3 6", "3×64 3 6", "3×8 3 1"}
 	if !slices.Equal(series, want) {
 		t.Errorf("the series have the runs and seconds %q, want %q", series, want)
 	}

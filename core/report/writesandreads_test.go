@@ -68,8 +68,8 @@ func TestLawWritesAndReadsCanBeCheckedOnOneScreen(t *testing.T) {
 	forSeeds(lawSeeds, func(random *rand.Rand) {
 		lead := func() float64 { return math.Exp2(2*random.Float64() - 1) }
 		s, screen := printScreen(t, writesAndReads(random, 2+random.IntN(2), lead(), lead(), 0.05), screenColumns)
-		if strings.Contains(s.Headline, finding.Writes) != strings.Contains(s.Headline, " "+finding.Reads) {
-			t.Errorf("%q names only one operation", s.Headline)
+		if strings.Contains(s.Sentences[0], finding.Writes) != strings.Contains(s.Sentences[0], finding.Reads) {
+			t.Errorf("%q names only one operation", s.Sentences[0])
 		}
 		if strings.Count(screen, "\n") > screenLines || !strings.Contains(screen, "ops/s") {
 			t.Errorf("the result and its table do not fit one screen:\n%s", screen)

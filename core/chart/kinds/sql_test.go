@@ -168,7 +168,7 @@ func (o sqlOracle) expect(f chart.Figure, labels string, got float64) {
 	average := averageIn(f)
 	sides := regexp.MustCompile(`lead of (\w+) over (\w+)`).FindStringSubmatch(labels)
 	if sides == nil {
-		sides = regexp.MustCompile(`: (.+) (?:is|are) .* as fast as ([^,]+)`).FindStringSubmatch(labels)
+		sides = regexp.MustCompile(`: (.+) (?:is|are) .* as fast as ([^,]+)`).FindStringSubmatch(strings.ToLower(labels))
 	}
 	if sides == nil {
 		if want := average(o.runs(labels, average)); math.IsNaN(want) || math.Abs(got/want-1) > 1e-4 {

@@ -46,7 +46,7 @@ func onlyInMainPart(headline string, s *comparison.Summary, other func(chart.Fig
 			return slices.ContainsFunc(shown.Series, func(s chart.Series) bool { return slices.Contains(setup.Series, s.Name()) })
 		}
 		switch {
-		case part == "", shows(claim.MainSetup()) && (claim.Sharing == nil || shows(claim.Sharing.Setup)):
+		case part == "" && !slices.ContainsFunc(claim.All, shows), shows(claim.MainSetup()) && (claim.Sharing == nil || shows(claim.Sharing.Setup)):
 			return headline
 		case shows(claim.MainSetup()):
 			return mainTitle(s)
