@@ -15,7 +15,9 @@ import (
 
 const (
 	imagesDir    = "../../docs/images"
-	updateImages = "UPDATE=1 go test -run TestImagesAreFresh ./cmd/benchctl"
+	updateImages = "UPDATE=1 go test -run 'TestImagesAreFresh|FirstSlide' ./cmd/benchctl"
+	// firstSlideImage is drawn by `benchctl report`.
+	firstSlideImage = "review.svg"
 	// mainOfTwoStores selects one setup of two stores in readme.db.gz.
 	mainOfTwoStores = "store:etcd,zookeeper nodes:3 threads:16 fsync:0s"
 )
@@ -62,18 +64,24 @@ func TestImagesAreFresh(t *testing.T) {
 		t.Run(image.file, func(t *testing.T) {
 			file := filepath.Join(t.TempDir(), "chart.svg")
 			archiveOutput(t, archives[image.archive], slices.Concat([]string{"plot", "-o", file}, strings.Fields(image.plot))...)
-			drawn, err := os.ReadFile(file)
-			orFatal(t, err)
-			drawn = programVersion.ReplaceAll(drawn, []byte("$1"))
-			path := filepath.Join(imagesDir, image.file)
-			if os.Getenv("UPDATE") != "" {
-				orFatal(t, os.WriteFile(path, drawn, 0o644))
-			}
-			committed, err := os.ReadFile(path)
-			if err != nil || !bytes.Equal(committed, drawn) {
-				t.Errorf("docs/images/%s is stale or missing: run `%s`, and look at the image", image.file, updateImages)
-			}
+			expectFreshImage(t, file, image.file)
 		})
+	}
+}
+
+// expectFreshImage compares a chart with its copy in the manual.
+func expectFreshImage(t *testing.T, file, image string) {
+	t.Helper()
+	drawn, err := os.ReadFile(file)
+	orFatal(t, err)
+	drawn = programVersion.ReplaceAll(drawn, []byte("$1"))
+	path := filepath.Join(imagesDir, image)
+	if os.Getenv("UPDATE") != "" {
+		orFatal(t, os.WriteFile(path, drawn, 0o644))
+	}
+	committed, err := os.ReadFile(path)
+	if err != nil || !bytes.Equal(committed, drawn) {
+		t.Errorf("docs/images/%s is stale or missing: run `%s`, and look at the image", image, updateImages)
 	}
 }
 
@@ -81,7 +89,7 @@ func TestEveryImageHasACommand(t *testing.T) {
 	t.Parallel()
 	orFatal(t, fs.WalkDir(os.DirFS(imagesDir), ".", func(path string, entry fs.DirEntry, err error) error {
 		listed := slices.ContainsFunc(manualImages, func(image manualImage) bool { return image.file == path })
-		if err == nil && !entry.IsDir() && !listed {
+		if err == nil && !entry.IsDir() && !listed && path != firstSlideImage {
 			t.Errorf("docs/images/%s is not in manualImages, so nothing checks that it is fresh", path)
 		}
 		return err

@@ -22,29 +22,31 @@ func screenOf(t *testing.T, file string, args ...string) string {
 	return string(archiveOutputWith(t, map[string]string{"COLUMNS": strconv.Itoa(usualWidth)}, file, args...))
 }
 
-// The first archive has the two comparisons of guides/history.md and the README's sizing, and the second has the README's
-// comparison. Both are pruned. Replace them whenever these experiments are run again.
-func TestPagesQuoteTheirArchives(t *testing.T) {
+// readmeArchive returns the archive of the README's two suites, which are pruned. Replace their files whenever they are run again.
+func readmeArchive(t *testing.T) string {
+	t.Helper()
+	archive := unpackArchive(t, "compare-stores-5.db.gz")
+	archiveOutput(t, archive, "archive", "merge", unpackArchive(t, "sizing-5.db.gz"))
+	return archive
+}
+
+func TestTheREADMEShowsTheFirstSlide(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	archive := unpackArchive(t, "etcd-zookeeper.db.gz")
-	archiveOutput(t, archive, "archive", "merge", unpackArchive(t, "compare-stores-5.db.gz"))
-	printed := screenOf(t, archive, "report")
-	excerpt := quotedOutput.FindStringSubmatch(page(t, "../README.md"))
-	if excerpt == nil || !strings.HasPrefix(printed, excerpt[1]) {
-		t.Errorf("the excerpt in the README is not the start of the report:\n%s", printed)
-	}
+	dir := t.TempDir()
+	archiveOutput(t, readmeArchive(t), "report", "-o", dir)
+	expectFreshImage(t, filepath.Join(dir, "slides", "review.svg"), firstSlideImage)
 }
 
 // An excerpt marks each omission with "…".
-func TestTheGuideQuotesRealOutput(t *testing.T) {
+func TestPagesQuoteTheirArchives(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	collapse := func(text string) string { return strings.Join(strings.Fields(text), " ") }
 	for _, c := range []struct{ page, archive, command string }{
 		{"start.md", "compare-stores-5.db.gz", "report 1"},
 		{"history.md", "etcd-zookeeper.db.gz", "history workload:put-then-get"},
-		{"sizing.md", "etcd-zookeeper.db.gz", "report 3"},
+		{"sizing.md", "sizing-5.db.gz", "report"},
 		{"trust.md", "readme.db.gz", "report last"},
 		{"hardware.md", "readme.db.gz", "report last"},
 	} {
@@ -78,7 +80,7 @@ func TestAReportAndPlotDrawTheSameSlide(t *testing.T) {
 	description := regexp.MustCompile(`(?s)<desc>.*</desc>`)
 	slide := description.FindString(read("slides/stores.svg"))
 	plotted := description.FindString(read("plotted.svg"))
-	if slide != plotted || !strings.Contains(slide, "server CPU") || strings.Contains(slide, "peak memory") || strings.Contains(slide, "worse") {
+	if slide != plotted || !strings.Contains(slide, "Writes per second") {
 		t.Errorf("the report has\n%s\nand plot draws\n%s", slide, plotted)
 	}
 	markdown := read("report.md")

@@ -172,20 +172,19 @@ func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return fmt.Errorf("create the report directory: %w", err)
 	}
-	var slides []string
 	addresses := map[string]string{}
 	for _, file := range append(chartFiles(charts), drawing.SlideFiles()...) {
 		addresses[file.Name], err = a.writeReportFile(dir, file)
 		if err != nil {
 			return err
 		}
-		if path.Ext(addresses[file.Name]) == ".png" {
-			slides = append(slides, filepath.Join(dir, addresses[file.Name]))
-		}
 	}
-	a.listSlides(slides)
-	slidesErr := a.writeSizingSlides(ctx, from, c, dir)
+	err = removeOutdatedParts(dir, addresses)
+	if err != nil {
+		return err
+	}
 	relink(page, addresses)
+	page.Deck = addresses[page.Deck]
 	_, err = a.writeOwn(filepath.Join(dir, "report.md"), page.WriteMarkdown)
 	if err != nil {
 		return err
@@ -195,19 +194,26 @@ func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title
 		return err
 	}
 	fmt.Fprintln(a.stderr, "wrote", index)
-	return slidesErr
+	if page.Deck != "" {
+		fmt.Fprintln(a.stderr, "wrote", filepath.Join(dir, page.Deck))
+	}
+	return nil
 }
 
-// listSlides names the PNG files of some slides in one directory.
-func (a *app) listSlides(paths []string) {
-	if len(paths) == 0 {
-		return
+// removeOutdatedParts removes the further pages that a slide had in an earlier report, and no longer has.
+func removeOutdatedParts(dir string, addresses map[string]string) error {
+	for name := range addresses {
+		for _, file := range partFilesAfter(filepath.Join(dir, filepath.FromSlash(name)), 1) {
+			if addresses[path.Join(path.Dir(name), filepath.Base(file))] != "" {
+				continue
+			}
+			err := ownfile.Remove(file)
+			if err != nil {
+				return err
+			}
+		}
 	}
-	list := paths[0]
-	for _, other := range paths[1:] {
-		list += ", " + filepath.Base(other)
-	}
-	fmt.Fprintf(a.stderr, "wrote %s (also as SVG)\n", list)
+	return nil
 }
 
 func chartFiles(charts []report.Figure) (files []review.SlideFile) {

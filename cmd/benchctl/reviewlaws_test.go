@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"database/sql"
 	"errors"
 	"fmt"
@@ -18,6 +19,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // The laws use the archive of release 0.9.0. Its other experiments are a try-out and two imports.
@@ -180,7 +182,8 @@ func TestLawWhateverInvalidatesAnAnswerLeadsTheReview(t *testing.T) {
 			file := grownArchive(t, []int64{9, 10, 3})
 			changeArchive(t, file, fmt.Sprintf(c.change, fmt.Sprintf("%s from runs where experiment = %d and store = '%s'", c.runs, c.experiment, c.store)))
 			r := reviewOf(t, file)
-			expectMentions(t, r.Finding, c.says)
+			expectMentions(t, r.Finding, cmp.Or(phrase.If(c.says == "violated", c.says), "invalid"))
+			expectMentions(t, r.Doubts[0], c.says)
 			for column, of := range r.Columns {
 				marked := slices.ContainsFunc(r.Rows, func(row comparison.ScorecardRow) bool {
 					return row.Cells[column].Invalid || row.Cells[column].State == comparison.ScorecardFailed
@@ -295,7 +298,7 @@ func TestTheFirstSentenceNamesTheSizedStores(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	file := grownArchive(t, []int64{10, 9})
-	for selected, want := range map[string]string{"": "etcd 3.7.4 and ZooKeeper 3.8.0 meet", "store:etcd": "etcd (3 nodes) meets"} {
+	for selected, want := range map[string]string{"": "etcd and ZooKeeper meet", "store:etcd": "etcd meets"} {
 		r := reviewOf(t, file, selected)
 		if !strings.HasPrefix(r.Finding, want) {
 			t.Errorf("the review of %q begins with %q, want %q", selected, r.Finding, want)
@@ -303,7 +306,7 @@ func TestTheFirstSentenceNamesTheSizedStores(t *testing.T) {
 	}
 	for _, row := range reviewOf(t, file, "store:nats,zookeeper").Rows {
 		loneSpeed := row.Experiment == 9
-		if loneSpeed && !row.Omitted || row.Name == "store back" && row.Omitted {
+		if loneSpeed && !row.Omitted || row.Name == "store accepts writes after" && row.Omitted {
 			t.Errorf("the row %q of experiment %d is omitted: %v", row.Name, row.Experiment, row.Omitted)
 		}
 	}

@@ -45,9 +45,8 @@ type Figure struct {
 	Series     []Series // in legend order
 	Panels     []Panel
 	// Table is drawn in place of panels. Its first row names the columns, and a row of one cell names a group.
-	Table [][]string
-	// Emphasis sets some cells of Table apart, by their row and column.
-	Emphasis map[[2]int]Emphasis
+	Table    [][]string
+	Brief    *Brief   // nil for an ordinary chart
 	Tables   []Values // condensed tables for marks that have too many values to list
 	Columns  int      // panels per row; 0 means automatic
 	XLabel   string   // shared by all panels
@@ -57,7 +56,7 @@ type Figure struct {
 	Warnings []string // the caveats that could change the finding, the most severe first; drawn in red
 	Caveats  []string // all other caveats, the most important first; drawn in grey
 
-	// SlideFooter, if set, makes the figure a slide: its bars use the width of their panels, and its
+	// SlideFooter, if set without Brief, suits an ordinary chart to a slide: its bars use the width of their panels, and its
 	// footer is short. It begins with these facts, the most important first, in place of Conditions. They
 	// take one line in the slide preset, and otherwise up to two. The last line has the first warning, and as
 	// much of Missing, the remaining facts, Notes and Caveats as fits. It ends with the number of omitted
@@ -76,6 +75,7 @@ type Figure struct {
 	Provenance Provenance
 
 	limited bool   // the figure is a result of Pictures, and must stay within its limits
+	page    int    // of a slide, from 0
 	heading string // names the figure's series in a stack
 }
 
@@ -172,8 +172,8 @@ var ErrSmall = errors.New("too small")
 
 // paint draws the figure, or fails if it does not fit.
 func (f Figure) paint(canvas draw.Canvas, theme Theme) error {
-	if f.Table != nil {
-		f.paintTable(canvas, theme)
+	if f.isSlide() {
+		f.paintSlide(canvas, theme)
 		return nil
 	}
 	a := f.arranged(canvas, theme)

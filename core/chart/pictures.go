@@ -19,6 +19,9 @@ const (
 // in each. A figure within these limits is returned as the only element. Otherwise the texts and
 // the provenance number the pictures, and the first picture has the figure's Tables.
 func (f Figure) Pictures() []Figure {
+	if f.isSlide() {
+		return f.pages()
+	}
 	f.limited = true
 	pictures, names, titles := f.parts()
 	switch len(pictures) {

@@ -23,8 +23,8 @@ type section struct {
 
 // stacked puts a figure's pictures below each other, between one title and one footer.
 func (f Figure) stacked(theme Theme) stack {
-	if f.Table != nil {
-		return stack{{f, theme}}
+	if f.isSlide() {
+		return f.stackedPages(theme)
 	}
 	var pictures []Figure
 	var names []string
@@ -51,6 +51,17 @@ func (f Figure) stacked(theme Theme) stack {
 		own.Height += pictures[i].panelsHeight(own) - p.panelsHeight(own)
 		own.Height = vg.Length(math.Ceil(own.Height.Points())) // a fraction of a pixel would leave a seam
 		sections[i] = section{p, own}
+	}
+	return sections
+}
+
+// stackedPages returns the pages of a slide, or only the first if the theme has a fixed size.
+func (f Figure) stackedPages(theme Theme) (sections stack) {
+	for _, page := range f.pages() {
+		sections = append(sections, section{page, theme})
+	}
+	if theme.sized || theme.Live {
+		return sections[:1]
 	}
 	return sections
 }

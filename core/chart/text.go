@@ -156,7 +156,7 @@ func wrapped(style draw.TextStyle, text string, width vg.Length, most int) []str
 		line, long = word, more
 		for long > width && len(line) > 1 && len(lines) < most { // a word that is longer than a line
 			head := fitting(style, line, width)
-			if slash := strings.LastIndexByte(head, '/'); slash > 0 {
+			if slash := strings.LastIndexAny(head, "/-"); slash > 0 {
 				head = head[:slash+1] // as in group/operation
 			}
 			lines, line = append(lines, head), line[len(head):]
@@ -195,4 +195,9 @@ func withUnits(style draw.TextStyle, words []string, width vg.Length) (joined []
 func fitting(style draw.TextStyle, word string, width vg.Length) string {
 	runes := []rune(word)
 	return string(runes[:max(1, mostThatFit(len(runes), func(n int) bool { return style.Width(string(runes[:n])) <= width }))])
+}
+
+func bold(style draw.TextStyle, theme Theme) draw.TextStyle {
+	style.Font.Weight = theme.Panel.Font.Weight
+	return style
 }

@@ -6,9 +6,11 @@ import "time"
 type Review struct {
 	Scorecard
 	Title string `json:"title"`
-	// Finding is the first sentence of the sizing's answer, or else of the comparison's. If a guarantee was violated
-	// or a result is invalid, it is the first of the Doubts instead.
+	// Finding says who meets the target, or else it is the first sentence of the comparison's answer. A violated
+	// guarantee or an invalid result takes its place.
 	Finding string `json:"finding"`
+	// Topic is that of the rows on which the Finding rests, or "".
+	Topic string `json:"-"`
 	// Doubts holds the reasons not to rely on some cells, the most severe first.
 	Doubts []string `json:"doubts,omitempty"`
 	// Caveat is the condition that changes the meaning of the speeds most, unless there are Doubts.
@@ -37,6 +39,8 @@ type ReviewSource struct {
 	Status     Status    `json:"status,omitempty"` // of the experiment's verdict, if it has one
 	// Conditions says what the rows depend on.
 	Conditions []ReviewCondition `json:"conditions,omitempty"`
+	// Distrust holds the review's Doubts that name a violation or an invalid result of this source.
+	Distrust []string `json:"-"`
 	// Workload has only the selected runs of this experiment. It is nil if none of them is complete.
 	Workload *Workload `json:"-"`
 }

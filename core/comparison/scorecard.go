@@ -48,6 +48,10 @@ type ScorecardRow struct {
 	// Omitted means that a review does not print the row, because it would not help to choose: for
 	// example, only one of its stores has this speed, or a headroom only repeats the verdict.
 	Omitted bool `json:"omitted,omitempty"`
+	// Topic is a short name for the Group of a review's row.
+	Topic string `json:"-"`
+	// Detail orders a review's rows by how little they decide. The first slide omits the highest levels until the rest fits.
+	Detail int `json:"-"`
 }
 
 // The groups of rows, in the order in which they are shown.
@@ -73,6 +77,8 @@ type ScorecardCell struct {
 	// Lead is the factor by which the best cell of a review is ahead of the next, such as "1.9×". If the cell
 	// was not ranked against all other stores of its experiment, it is not best, and Lead names the next, as in "1.9× vs etcd".
 	Lead string `json:"lead,omitempty"`
+	// Undecided means that the cell is the first of a review's row, but has no clear lead.
+	Undecided bool `json:"-"`
 	// Incomparable is the reason why the cell cannot be ranked against the largest group
 	// of comparable cells in its row. See [Cell.Incomparable].
 	Incomparable string  `json:"incomparable,omitempty"`

@@ -22,6 +22,7 @@ type Page struct {
 	Title    string
 	Lead     string // one sentence beneath the title
 	Sections []Section
+	Deck     string // the address of the PDF with the slides, or ""
 
 	appendix bool // the sections after the opening ones are folded
 }
@@ -267,6 +268,9 @@ func (p Page) WriteHTML(w io.Writer) error {
 // WriteMarkdown writes the page as Markdown that references the charts' SVG files.
 func (p Page) WriteMarkdown(w io.Writer) error {
 	doc := document.Document{document.Heading(1, p.Title), document.Literal(p.Lead)}
+	if p.Deck != "" {
+		doc.Add(document.List{{Term: document.Span{Text: "The slides", Address: p.Deck}, Text: "each is also in slides/, as PNG and SVG"}})
+	}
 	for i, s := range p.Sections {
 		if p.appendix && i == len(p.Opening()) {
 			doc.Add(document.Heading(1, "Appendix"))

@@ -37,10 +37,9 @@ type Review struct {
 	Slides func(l *comparison.Workload, suffix string) ([]Slide, error)
 	// Changes holds the [OverTimeSections] of the comparison.
 	Changes []Section
-	// FirstSlides and SizingCharts follow the table, if the comparison has a [comparison.Review]. The slides of
+	// FirstSlides follow the table, if the comparison has a [comparison.Review]. The slides of
 	// other workloads are then in the appendix.
-	FirstSlides  []Slide
-	SizingCharts map[*comparison.ReviewSource][]Figure
+	FirstSlides []Slide
 }
 
 // NewPage builds the page: first the conclusion, then the evidence, and last the commands to

@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/reviewed"
 	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -26,6 +27,10 @@ const toAddRows = "To add the other rows, run:"
 func reviewTable(r *comparison.Review) *Scorecard {
 	printed := r.Scorecard
 	printed.Rows = reviewed.Rows(r)
+	printed.Columns = slices.Clone(r.Columns)
+	for i, c := range r.Columns {
+		printed.Columns[i].Name = storename.Label(c.Name)
+	}
 	return &Scorecard{Scorecard: &printed, review: r}
 }
 
@@ -34,7 +39,7 @@ func reviewTable(r *comparison.Review) *Scorecard {
 func ReviewCells(r *comparison.Review) (lines [][]string) {
 	s := reviewTable(r)
 	names := []string{""}
-	for _, c := range r.Columns {
+	for _, c := range s.Columns {
 		names = append(names, strings.TrimSpace(c.Name+" "+c.Version))
 	}
 	lines = append(lines, names)
@@ -182,7 +187,7 @@ func (r Review) addReview(page *Page) {
 	isFirst := func(slide Slide) bool {
 		return slices.ContainsFunc(r.FirstSlides, func(first Slide) bool { return first.PNG == slide.PNG })
 	}
-	var first, charts, changes, appendix []Section
+	var first, changes, appendix []Section
 	for _, s := range page.Sections {
 		s.opens = false
 		switch {
@@ -198,16 +203,10 @@ func (r Review) addReview(page *Page) {
 		}
 		appendix = append(appendix, s)
 	}
-	for _, source := range r.Review.Sources {
-		for _, s := range sizingSections(source.Experiment, r.SizingCharts[source]) {
-			s.Under = true
-			charts = append(charts, s)
-		}
-	}
 	table := Section{ID: "review", Title: "The stores side by side", Conclusion: reviewConclusion(r.Review), scorecard: reviewTable(r.Review), opens: true}
 	first = append(first, table)
-	if len(r.FirstSlides)+len(charts)+len(changes) > 0 {
+	if len(r.FirstSlides)+len(changes) > 0 {
 		first = append(first, Section{ID: "slides", Title: "Slides", Conclusion: &Conclusion{Slides: r.FirstSlides}, opens: true})
 	}
-	page.Sections = slices.Concat(first, charts, changes, appendix)
+	page.Sections = slices.Concat(first, changes, appendix)
 }

@@ -14,14 +14,12 @@ type Slide struct {
 }
 
 func slidesDocument(slides []Slide) (doc document.Document) {
-	var files document.List
 	for _, s := range slides {
 		if s.Figure != nil {
-			doc.Add(document.Image{Alt: s.Figure.Alt, File: s.SVG})
+			doc.Add(document.Image{Alt: s.Figure.Title, File: s.SVG})
 		}
-		files = append(files, document.Item{Term: document.Span{Text: "Slide on " + s.Topic, Address: s.PNG}, Text: "also as " + s.SVG})
 	}
-	return append(doc, files)
+	return doc
 }
 
 // coveredBySlides lists the kinds of chart that give the details of a slide's subject. Other kinds, such as

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/execution/rerun"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // This file builds the table with which a report begins. A cell has the same value as in its experiment's own
@@ -23,7 +24,9 @@ type reviewBuilder struct {
 	*comparison.Review
 	runs  [][]*comparison.Run // by column
 	parts []*reviewPart       // one for each source
-	group string              // of the next rows
+
+	// These describe the next rows.
+	group, topic string
 }
 
 // reviewPart is a source with what the builder knows about it.
@@ -35,6 +38,8 @@ type reviewPart struct {
 	runs    []*comparison.Run    // behind the rows
 	series  []*comparison.Series // of a comparison's main setup
 	finding string
+	decides string                        // the topic of the rows behind the finding
+	meets   map[int]comparison.StepResult // by column, for a sizing
 	caveat  string
 
 	violations, invalid, doubts []string
@@ -65,8 +70,12 @@ func (r *Result) addReview(ctx context.Context, from *archive.Archive, q Query) 
 			}
 		}
 	}
-	for _, p := range b.parts {
-		b.addRows(p)
+	for _, sizing := range []bool{true, false} { // a target decides more than a speed
+		for _, p := range b.parts {
+			if p.Sizing == sizing {
+				b.addRows(p)
+			}
+		}
 	}
 	if len(b.Rows) == 0 {
 		return nil
@@ -188,8 +197,10 @@ func (b *reviewBuilder) addRows(p *reviewPart) {
 	for i := first; i < len(b.Rows); i++ {
 		b.Rows[i].Experiment = p.Experiment
 		b.Rows[i].Group += phrase.If(alike, " ("+p.name+")")
+		b.Rows[i].Topic += phrase.If(alike, " ("+p.name+")")
 		markInvalid(b.Rows[i].Cells, p.distrusted)
 	}
+	p.finding = b.stateFinding(p, b.Rows[first:])
 	own := b.Notes
 	b.Notes = nil
 	for i, text := range own {
@@ -197,11 +208,7 @@ func (b *reviewBuilder) addRows(p *reviewPart) {
 			own[i] = b.within(p, text)
 		}
 	}
-	if p.Sizing { // a slide has room for only the first notes, and the failures depend most on theirs
-		b.note(slices.Concat(own, notes)...)
-	} else {
-		b.note(slices.Concat(notes, own)...)
-	}
+	b.note(slices.Concat(notes, own)...)
 }
 
 func (b *reviewBuilder) hasAlike(p *reviewPart) bool {
@@ -217,7 +224,15 @@ func (p *reviewPart) workloadName() string {
 
 // within limits a sentence to a source.
 func (b *reviewBuilder) within(p *reviewPart, sentence string) string {
-	return finding.Within("In "+p.name, sentence, b.stores())
+	return finding.Within("In "+p.name, sentence, b.properNames())
+}
+
+// properNames returns the words that keep their case within a sentence.
+func (b *reviewBuilder) properNames() (names []string) {
+	for _, store := range b.stores() {
+		names = append(names, store, storename.Label(store))
+	}
+	return names
 }
 
 func (b *reviewBuilder) stores() (stores []string) {
@@ -229,9 +244,17 @@ func (b *reviewBuilder) stores() (stores []string) {
 	return stores
 }
 
+// The levels of [comparison.ScorecardRow.Detail].
+const (
+	decisive = iota
+	useful
+	secondary
+	minor
+)
+
 // addRow adds a row with some cells by column, unless none has a text.
-func (b *reviewBuilder) addRow(name string, cells map[int]comparison.ScorecardCell) {
-	row := comparison.ScorecardRow{Group: b.group, Name: name}
+func (b *reviewBuilder) addRow(detail int, name string, cells map[int]comparison.ScorecardCell) {
+	row := comparison.ScorecardRow{Group: b.group, Topic: b.topic, Detail: detail, Name: name}
 	known := false
 	for column := range b.Columns {
 		cell := cells[column]
@@ -260,7 +283,7 @@ func (b *reviewBuilder) note(texts ...string) {
 }
 
 func nameColumn(c comparison.ScorecardColumn) string {
-	return strings.TrimSpace(c.Name + " " + c.Version)
+	return strings.TrimSpace(storename.Label(c.Name) + " " + c.Version)
 }
 
 // finish sets the title, and the command for the rows that some store lacks.

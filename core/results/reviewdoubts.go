@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/reviewed"
 	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // This file carries the violations, doubts and conditions of each source to the review.
@@ -26,7 +27,7 @@ func (b *reviewBuilder) addViolations(p *reviewPart, first int) {
 	cells := map[int]comparison.ScorecardCell{}
 	for _, store := range stores {
 		failed := "in " + format.Count(counts[store], "run")
-		p.violations = append(p.violations, fmt.Sprintf("In %s, %s violated a guarantee: verification failed %s.", p.name, store, failed))
+		p.violations = append(p.violations, fmt.Sprintf("In %s, %s violated a guarantee: verification failed %s.", p.name, storename.Label(store), failed))
 		for _, column := range b.columnsOf(p, store) {
 			cells[column] = comparison.ScorecardCell{State: comparison.ScorecardFailed, Text: failed}
 			p.distrusted = append(p.distrusted, column)
@@ -35,10 +36,12 @@ func (b *reviewBuilder) addViolations(p *reviewPart, first int) {
 	others := slices.Clone(b.Rows[first:])
 	b.Rows = b.Rows[:first]
 	b.group = "Guarantees"
+	b.topic = b.group
 	if len(others) > 0 {
 		b.group = others[0].Group
+		b.topic = others[0].Topic
 	}
-	b.addRow("violated a guarantee", cells)
+	b.addRow(decisive, "violated a guarantee", cells)
 	b.Rows = append(b.Rows, others...)
 }
 
@@ -49,6 +52,7 @@ func markInvalid(cells []comparison.ScorecardCell, distrusted []int) {
 		if len(distrusted) > 0 {
 			cell.Best = false
 			cell.Lead = ""
+			cell.Undecided = false
 		}
 		if slices.Contains(distrusted, i) && cell.State == comparison.ScorecardMeasured {
 			cell.Invalid = true
@@ -59,15 +63,16 @@ func markInvalid(cells []comparison.ScorecardCell, distrusted []int) {
 // addDoubts sets the first sentence and the doubts. The newest sizing speaks for the page, or else the newest comparison.
 func (b *reviewBuilder) addDoubts() {
 	var violations, invalid, doubts []string
-	var compared, sized string
+	var compared, sized *reviewPart
 	for _, p := range b.parts {
 		violations = append(violations, p.violations...)
 		invalid = append(invalid, p.invalid...)
 		doubts = append(doubts, p.doubts...)
-		if p.Sizing {
-			sized = cmp.Or(sized, p.finding)
-		} else {
-			compared = cmp.Or(compared, p.finding)
+		p.Distrust = slices.Concat(p.violations, p.invalid)
+		if p.finding != "" && p.Sizing {
+			sized = cmp.Or(sized, p)
+		} else if p.finding != "" {
+			compared = cmp.Or(compared, p)
 		}
 		if p.Workload != nil {
 			b.Unfinished = cmp.Or(b.Unfinished, p.Workload.Unfinished)
@@ -87,9 +92,11 @@ func (b *reviewBuilder) addDoubts() {
 			b.Doubts = append(b.Doubts, doubt)
 		}
 	}
-	b.Finding = cmp.Or(sized, compared)
-	if len(violations)+len(invalid) > 0 {
-		b.Finding = b.Doubts[0]
+	b.Finding = b.stateDistrust()
+	speaker := cmp.Or(sized, compared)
+	if b.Finding == "" && speaker != nil {
+		b.Finding = speaker.finding
+		b.Topic = speaker.decides
 	}
 	if len(b.Doubts) > 0 {
 		b.note(b.Caveat)

@@ -1,6 +1,7 @@
 package results
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -35,6 +36,10 @@ func describeFailureLoad(s *comparison.Sizing, f finding.LeaderFailures) string 
 // addFailure adds the rows of one failure of the leader. The clients' rows need the stores' own libraries.
 func (b *reviewBuilder) addFailure(f finding.LeaderFailures, silence, ranked bool, columns map[string]int) {
 	b.group = finding.Capitalize(f.StateFailure(silence))
+	b.topic = topicCrash
+	if silence {
+		b.topic = cmp.Or(phrase.If(f.StateFailure(true) == finding.StateFailure(true), topicSilence), topicFreeze)
+	}
 	store := map[int]finding.Wait{}
 	clients := map[int]finding.Wait{}
 	failed := map[int]comparison.ScorecardCell{}
@@ -52,7 +57,7 @@ func (b *reviewBuilder) addFailure(f finding.LeaderFailures, silence, ranked boo
 			if remedied[line.Remedy] == nil {
 				remedied[line.Remedy] = map[int]comparison.ScorecardCell{}
 			}
-			remedied[line.Remedy][column] = measured(phrase.JoinNames(line.Back().String(), phrase.If(line.Lost() != "", line.Lost()+" lost")))
+			remedied[line.Remedy][column] = measured(line.Back().InWords() + phrase.If(line.Lost() != "", " ("+line.Lost()+" lost)"))
 		case line.Library == nil:
 			store[column] = line.Recovery.Store
 		default:
@@ -62,15 +67,19 @@ func (b *reviewBuilder) addFailure(f finding.LeaderFailures, silence, ranked boo
 			lost[column] = measured(line.Lost())
 		}
 	}
-	b.addRow("store back", waitCells(store, timeouts, ranked && len(store) == len(columns)))
-	b.addRow(f.NameClients()+" back", waitCells(clients, nil, ranked && len(clients) == len(columns)))
-	b.addRow("requests failed", failed)
+	detail := decisive
+	if !silence && len(clients) == len(store) { // clients follow a crash closely
+		detail = minor
+	}
+	b.addRow(detail, "store accepts writes after", waitCells(store, timeouts, ranked && len(store) == len(columns)))
+	b.addRow(decisive, f.NameClients()+" recover after", waitCells(clients, nil, ranked && len(clients) == len(columns)))
+	b.addRow(minor, "requests failed", failed)
 	if silence || slices.ContainsFunc(f.Stores, finding.FailingStore.LosesMembersInACrash) {
-		b.addRow("members (ephemeral keys) lost", lost)
+		b.addRow(decisive, "their sessions lost", lost)
 	}
 	if silence {
 		for _, setting := range slices.Sorted(maps.Keys(remedied)) {
-			b.addRow("busy clients with "+setting, remedied[setting])
+			b.addRow(decisive, "busy clients with "+setting, remedied[setting])
 		}
 	}
 }
@@ -79,7 +88,7 @@ func (b *reviewBuilder) addFailure(f finding.LeaderFailures, silence, ranked boo
 func waitCells(waits map[int]finding.Wait, suffixes map[int]string, ranked bool) map[int]comparison.ScorecardCell {
 	cells := map[int]comparison.ScorecardCell{}
 	for column, w := range waits {
-		cell := measured(w.String() + suffixes[column])
+		cell := measured(w.InWords() + suffixes[column])
 		cell.Best = ranked && len(waits) > 1
 		for other, rival := range waits {
 			cell.Best = cell.Best && (other == column || w.ClearlyBefore(rival))

@@ -16,6 +16,7 @@ import (
 // addFeatures takes the scorecard's rows on the stores' features and reads, and names the clients.
 func (b *reviewBuilder) addFeatures() {
 	b.group = "Features"
+	b.topic = ""
 	runs := make([][]*scorecard.Run, len(b.runs))
 	libraries := map[int]comparison.ScorecardCell{}
 	for column, own := range b.runs {
@@ -37,9 +38,9 @@ func (b *reviewBuilder) addFeatures() {
 				cells[column] = comparison.ScorecardCell{State: comparison.ScorecardState(cell.State), Text: cell.Text}
 			}
 		}
-		b.addRow(strings.ToLower(p.Name), cells)
+		b.addRow(minor, strings.ToLower(p.Name), cells)
 	}
-	b.addRow("measured client library", libraries)
+	b.addRow(minor, "measured client library", libraries)
 }
 
 // watchDelayRow names the row of [watchDelay].

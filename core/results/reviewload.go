@@ -51,7 +51,7 @@ func (b *reviewBuilder) addSizing(p *reviewPart) {
 	v := p.selectedVerdict()
 	s := v.Sizing
 	p.Status = v.Status
-	p.finding = b.stateSized(p, v)
+	p.finding = v.Headline
 	candidates := map[int][]*comparison.Candidate{}
 	for _, c := range s.Candidates {
 		if len(runsOfCandidate(p.Workload, c)) > 0 {
@@ -69,9 +69,11 @@ func (b *reviewBuilder) addSizing(p *reviewPart) {
 		}
 	}
 	var unjudged []int
+	p.meets = map[int]comparison.StepResult{}
 	for _, column := range slices.Sorted(maps.Keys(candidates)) {
 		shown := slices.MinFunc(candidates[column], compareCandidates)
 		p.noteUnjudged(shown, candidates[column])
+		p.meets[column] = resultOfStore(candidates[column])
 		if shown.Stated().Result == comparison.StepNotJudged {
 			unjudged = append(unjudged, column)
 		}
@@ -83,25 +85,6 @@ func (b *reviewBuilder) addSizing(p *reviewPart) {
 	}
 	b.addFailures(s, p.columns)
 	b.note(phrase.If(s.ReservedMemory() != "", "memory includes what "+s.ReservedMemory()+" reserves"))
-}
-
-// stateSized returns the headline of a sizing. If the page has other stores too, it names those that were sized.
-func (b *reviewBuilder) stateSized(p *reviewPart, v *comparison.FinalVerdict) string {
-	var sized []string
-	for _, column := range slices.Sorted(maps.Values(p.columns)) {
-		sized = append(sized, nameColumn(b.Columns[column]))
-	}
-	s := v.Sizing
-	missed := slices.ContainsFunc(s.Candidates, func(c *comparison.Candidate) bool { return c.Result != comparison.StepPass })
-	switch {
-	case b.hasAlike(p):
-		return b.within(p, v.Headline)
-	case len(sized) == len(b.Columns):
-		return v.Headline
-	case v.Status == comparison.StatusPass && !missed:
-		return finding.Sizing{Targets: len(s.Measures), Writes: s.Writes, Reads: s.Reads}.AllMeet(sized)
-	}
-	return finding.Within("In the sizing of "+finding.List(sized), v.Headline, b.stores())
 }
 
 // noteUnjudged gives the cause for each of a column's candidates whose results were invalid at the stated load. That
@@ -151,6 +134,7 @@ func compareCandidates(a, b *comparison.Candidate) int {
 // those, unless a store lacks that size or has another result there.
 func (b *reviewBuilder) addLoad(l *comparison.Workload, s *comparison.Sizing, candidates map[int][]*comparison.Candidate) {
 	b.group = "Your load: " + phrase.JoinNames(finding.StateLoad(s.Writes, s.Reads), s.Emulated)
+	b.topic = topicTarget
 	shown := map[int]*comparison.Candidate{}
 	nodes := 0
 	for column, own := range candidates {
@@ -161,14 +145,14 @@ func (b *reviewBuilder) addLoad(l *comparison.Workload, s *comparison.Sizing, ca
 	for _, m := range s.Measures {
 		targets = append(targets, s.Target(m))
 	}
-	add := func(name string, text func(*comparison.Candidate) string) {
+	add := func(detail int, name string, text func(*comparison.Candidate) string) {
 		cells := map[int]comparison.ScorecardCell{}
 		for column, c := range shown {
 			cells[column] = measured(phrase.If(text(c) != "–", text(c)))
 		}
-		b.addRow(name, cells)
+		b.addRow(detail, name, cells)
 	}
-	add("meets "+finding.List(targets), func(c *comparison.Candidate) string {
+	add(decisive, "meets "+finding.List(targets), func(c *comparison.Candidate) string {
 		return candidateOf(s, c).Cells.Meets + ", on " + format.Count(c.Nodes, "node")
 	})
 	size := ""
@@ -183,11 +167,11 @@ func (b *reviewBuilder) addLoad(l *comparison.Workload, s *comparison.Sizing, ca
 		shown = alike
 		size = " on " + format.Count(nodes, "node")
 	}
-	add(candidateOf(s, s.Candidates[0]).Measure+size, func(c *comparison.Candidate) string { return candidateOf(s, c).Cells.Value })
-	add(watchDelayRow+size, func(c *comparison.Candidate) string { return watchDelay(l, c) })
+	add(decisive, candidateOf(s, s.Candidates[0]).Measure+size, func(c *comparison.Candidate) string { return candidateOf(s, c).Cells.Value })
+	add(secondary, watchDelayRow+size, func(c *comparison.Candidate) string { return watchDelay(l, c) })
 	addUnprinted := func(name string, text func(*comparison.Candidate) string) {
 		first := len(b.Rows)
-		add(name, text)
+		add(minor, name, text)
 		for i := first; i < len(b.Rows); i++ {
 			b.Rows[i].Omitted = true
 		}
@@ -196,11 +180,11 @@ func (b *reviewBuilder) addLoad(l *comparison.Workload, s *comparison.Sizing, ca
 		return finding.TellsHeadroom(c.Headroom, c.MissedAt, c.MachineLimited)
 	}
 	if slices.ContainsFunc(slices.Collect(maps.Values(shown)), tells) {
-		add("headroom"+size, func(c *comparison.Candidate) string { return phrase.If(tells(c), c.FormatHeadroom()) })
+		add(secondary, "headroom"+size, func(c *comparison.Candidate) string { return phrase.If(tells(c), c.FormatHeadroom()) })
 	} else {
 		addUnprinted("headroom"+size, (*comparison.Candidate).FormatHeadroom)
 	}
-	add("busiest node's cores"+size, func(c *comparison.Candidate) string { return finding.FormatCores(c.NodeCores) })
-	add("busiest node's memory"+size, func(c *comparison.Candidate) string { return finding.FormatMemory(c.NodeMemory) })
+	add(secondary, "busiest node's cores"+size, func(c *comparison.Candidate) string { return finding.FormatCores(c.NodeCores) })
+	add(useful, "busiest node's memory"+size, func(c *comparison.Candidate) string { return finding.FormatMemory(c.NodeMemory) })
 	addUnprinted("memory"+cmp.Or(size, " of all nodes"), func(c *comparison.Candidate) string { return finding.FormatMemory(c.Memory) })
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/sharing"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -83,6 +84,7 @@ func (b *reviewBuilder) addComparison(p *reviewPart) {
 		p.finding = b.within(p, p.finding)
 	}
 	s.addDoubts()
+	b.topic = topicSpeed
 	first := len(b.Rows)
 	if len(s.claim.All) > 0 {
 		b.group = strings.TrimSpace("Speed " + s.claim.MainSetup().String())
@@ -190,7 +192,7 @@ func (s speedRows) addPrimary() {
 			for store, column := range s.columns {
 				cells[column] = s.cell(m, r, store)
 			}
-			s.addRow(phrase.JoinNames(name, connections), cells)
+			s.addRow(decisive, phrase.JoinNames(name, connections), cells)
 		}
 	}
 	add(s.claim.MainSetup(), s.nameOwnConnections())
@@ -215,7 +217,8 @@ func (s speedRows) addOnlyStore() {
 			cell := measured(phrase.If(e.N > 0, m.Unit.Format(e.Value)))
 			cell.Estimate = e
 			name := overtime.ValueHeading(m, overtime.Operation{Name: part.Phase})
-			s.addRow(name, map[int]comparison.ScorecardCell{s.part.columns[series.Store]: cell})
+			s.topic = s.group
+			s.addRow(decisive, name, map[int]comparison.ScorecardCell{s.part.columns[series.Store]: cell})
 		}
 	}
 }
@@ -243,13 +246,17 @@ func (s speedRows) cell(m metric.Metric, r finding.SetupResult, store int) compa
 	if slices.ContainsFunc(c.Outsiders, func(o finding.Rival) bool { return o.Side == store }) {
 		cell.Incomparable = "not like for like"
 	}
-	if len(s.summary.Invalid) > 0 || c.Incomparable || c.Leader != store || c.Outcome() != finding.Differs || len(c.Rivals) == 0 {
+	if len(s.summary.Invalid) > 0 || c.Incomparable || c.Leader != store || len(c.Rivals) == 0 {
 		return cell
 	}
 	next := c.Rivals[0]
+	if c.Outcome() != finding.Differs {
+		cell.Undecided = c.Outcome() != finding.NotTested
+		return cell
+	}
 	cell.Best = len(c.Rivals) == len(s.part.columns)-1
 	if next.Ratio.Known() {
-		cell.Lead = next.Ratio.Factor() + phrase.If(!cell.Best, " vs "+s.claim.Stores[next.Side])
+		cell.Lead = next.Ratio.Factor() + phrase.If(!cell.Best, " vs "+storename.Label(s.claim.Stores[next.Side]))
 	}
 	return cell
 }
@@ -278,7 +285,7 @@ func (s speedRows) addLatency() {
 		for store, column := range s.columns {
 			cells[column] = s.cell(p99, r, store)
 		}
-		s.addRow(phrase.JoinNames("p99 of "+op.Name, s.nameOwnConnections()), cells)
+		s.addRow(secondary, phrase.JoinNames("p99 of "+op.Name, s.nameOwnConnections()), cells)
 	}
 }
 
@@ -315,7 +322,7 @@ func (s speedRows) addReplication() {
 			}
 		}
 		first := len(s.Rows)
-		s.addRow(phrase.JoinNames(operation, finding.Nodes.Name(scaling.More)+" against "+finding.Nodes.Name(scaling.Fewer)), cells)
+		s.addRow(minor, phrase.JoinNames(operation, finding.Nodes.Name(scaling.More)+" against "+finding.Nodes.Name(scaling.Fewer)), cells)
 		sizes := s.claim.Replication
 		if first < len(s.Rows) && sizes != nil && sizes.ByCost { // on shared cores, the costs take its place
 			s.Rows[first].Omitted = sizes.Results[0].Stores() >= len(cells)
@@ -331,6 +338,7 @@ func (s speedRows) addSizes() {
 	}
 	const then = " → "
 	s.group = "Replication: " + strings.Join(sizes.Nodes, then) + " nodes, with " + finding.Threads.Name(sizes.Threads)
+	s.topic = strings.Join(sizes.Nodes, then) + " nodes"
 	for _, result := range sizes.Results {
 		cells := map[int]comparison.ScorecardCell{}
 		for store, column := range s.columns {
@@ -340,7 +348,7 @@ func (s speedRows) addSizes() {
 			}
 			cells[column] = measured(phrase.If(result.Known(store), strings.Join(texts, then)))
 		}
-		s.addRow(result.Name(), cells)
+		s.addRow(minor, result.Name(), cells)
 	}
 	s.note(phrase.If(sizes.ByCost, sizes.Explanation()))
 	for size, nodes := range sizes.Nodes {

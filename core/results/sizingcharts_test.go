@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/internal/testing/slidetest"
 	"github.com/benchctl/benchctl/internal/values/sizing"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -50,12 +51,15 @@ func drawSlidesOf(t *testing.T, l *comparison.Workload, slides []kinds.Chosen) (
 	t.Helper()
 	for _, chosen := range slides {
 		check(t, chosen.Fits(l))
-		f, err := chosen.Make(l, kinds.Options{})
+		f, err := chosen.Make(l, chosen.Options)
 		check(t, err)
 		figures = append(figures, f)
 		for _, picture := range f.Pictures() {
 			var svg bytes.Buffer
 			check(t, picture.Render(&svg, chart.SVG, chart.SlidePreset))
+			if picture.Brief != nil {
+				slidetest.Check(t, chosen.Name, svg.Bytes())
+			}
 			if strings.Contains(svg.String(), sizing.Param) {
 				t.Errorf("%s names the parameter %s", chosen.Name, sizing.Param)
 			}
@@ -78,23 +82,23 @@ func TestSizingSlidesShowTheVerdict(t *testing.T) {
 	for name, c := range map[string]struct {
 		stores           []modelledStore
 		target           string
-		remarks          string
+		title, remarks   string
 		missed, unjudged int // points of the headroom chart
 		warned           bool
 	}{
-		"all":           {namedStores(modelledStore{}, modelledStore{capacity: 3}), "p99<50ms", "meets meets", 1, 0, false},
-		"one":           {namedStores(modelledStore{capacity: 0.7}, modelledStore{}), "p99<50ms", "misses meets", 3, 0, false},
-		"none":          {namedStores(modelledStore{capacity: 0.7}, modelledStore{capacity: 0.1}), "p99<50ms", "misses misses", 8, 0, false},
-		"machine":       {namedStores(modelledStore{machine: 0.7}, modelledStore{capacity: 3}), "p99<50ms", "not judged meets", 1, 3, false},
-		"outage":        {namedStores(modelledStore{}, modelledStore{}), "outage<900ms", "meets fails otherwise", 0, 0, false},
-		"a crashed run": {namedStores(modelledStore{firstFlaw: crashed}), "p99<50ms", "not judged", 0, 0, true},
-		"eighteen":      {namedStores(make([]modelledStore, 18)...), "p99<50ms", strings.TrimSpace(strings.Repeat("meets ", 18)), 0, 0, false},
+		"all":           {namedStores(modelledStore{}, modelledStore{capacity: 3}), "p99<50ms", "Both clusters meet the target", "meets meets", 1, 0, false},
+		"one":           {namedStores(modelledStore{capacity: 0.7}, modelledStore{}), "p99<50ms", "Only store2 (3 nodes) meets the target", "misses meets", 3, 0, false},
+		"none":          {namedStores(modelledStore{capacity: 0.7}, modelledStore{capacity: 0.1}), "p99<50ms", "No cluster meets the target", "misses misses", 8, 0, false},
+		"machine":       {namedStores(modelledStore{machine: 0.7}, modelledStore{capacity: 3}), "p99<50ms", "store2 (3 nodes) meets the target", "not judged meets", 1, 3, false},
+		"outage":        {namedStores(modelledStore{}, modelledStore{}), "outage<900ms", "Only store1 (3 nodes) meets the target", "meets fails otherwise", 0, 0, false},
+		"a crashed run": {namedStores(modelledStore{firstFlaw: crashed}), "p99<50ms", "No cluster is known to meet the target", "not judged", 0, 0, true},
+		"eighteen":      {namedStores(make([]modelledStore, 18)...), "p99<50ms", "All 18 clusters meet the target", strings.TrimSpace(strings.Repeat("meets ", 18)), 0, 0, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			compared := sizedComparison(t, c.stores, c.target)
 			figures := drawSlidesOf(t, compared.Workloads[0], kinds.OfSizing())
-			if got := figures[0].Title + "."; got != compared.Verdict.Headline {
-				t.Errorf("the title is %q, and the verdict %q", got, compared.Verdict.Headline)
+			if figures[0].Title != c.title {
+				t.Errorf("the title is %q, want %q", figures[0].Title, c.title)
 			}
 			bars := figures[0].Panels[0].Marks[0].(chart.Bars)
 			if got := strings.Join(slices.Concat(bars.Remarks...), " "); got != c.remarks {
@@ -144,10 +148,12 @@ func TestAPassAboveACloseStepIsStatedButNotCounted(t *testing.T) {
 	if beta := v.Sizing.Candidates[1]; beta.Result != comparison.StepTooClose || beta.Headroom != nil {
 		t.Errorf("beta is %q with the headroom %s", beta.Result, beta.FormatHeadroom())
 	}
-	expectFacts(t, []string{slides[0].Title}, "alpha (3 nodes) meets", "beta (3 nodes) is undecided")
-	expectFacts(t, slides[0].SlideFooter, "60 s to 90 s")
+	expectFacts(t, []string{slides[0].Title}, "alpha (3 nodes) meets")
+	expectFacts(t, slides[0].SlideFooter, "too close to call", "60 s to 90 s")
 	expectFacts(t, v.Findings, "beta is too close to call")
-	expectFacts(t, slides[1].Findings, "beta (3 nodes) passed at 2×")
+	if !strings.HasSuffix(slides[1].Title, "?") {
+		t.Errorf("the headroom slide claims %q", slides[1].Title)
+	}
 }
 
 func TestAnUnsteadyWarmUpIsAWarningOnlyBesideAMiss(t *testing.T) {

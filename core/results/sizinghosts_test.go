@@ -74,7 +74,7 @@ func TestSizingFromAfarNamesTheRoundTrip(t *testing.T) {
 		check(t, l.JudgeSizings(func(int64) (*comparison.FinalVerdict, error) { return v, nil }))
 		for _, f := range drawSlidesOf(t, l, kinds.OfSizing()[:2]) {
 			expectFacts(t, f.Warnings, "80.0 ms", gate.RemedyForDistance)
-			expectFacts(t, f.SlideFooter, "3 hosts", "Intel Xeon Platinum 8375C, 4 cores, 32 GiB", "1.40 ms", "310 µs", "AMD EPYC 7R13, 8 cores", "80.0 ms")
+			expectFacts(t, f.Conditions, "3 hosts", "Intel Xeon Platinum 8375C, 4 cores, 32 GiB", "1.40 ms", "310 µs", "AMD EPYC 7R13, 8 cores", "80.0 ms")
 		}
 	}
 }

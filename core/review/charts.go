@@ -35,10 +35,10 @@ type Drawing struct {
 	// LinkSlide is like Link, for the slides of [Drawing.OverTime] on a page without files.
 	LinkSlide func(chart.Provenance) []report.Link
 
-	glyphs  map[string]bool // glyphs already defined in the page
-	slides  []*SlideFile
-	aliases map[string]string // a second name for some of the slides' files
-	rasters *errgroup.Group
+	glyphs     map[string]bool // glyphs already defined in the page
+	files      []*namedFile
+	drawn      map[string]chart.Figure // the pages of the slides, by their PNG
+	background *errgroup.Group
 }
 
 func (d *Drawing) errorText(err error) string {
@@ -115,7 +115,7 @@ func (d *Drawing) drawKinds(ctx context.Context, l *comparison.Workload, suffix 
 			}
 			var shown report.Figure
 			if l.AboutSizing() {
-				shown, err = d.drawSlide(d.stampSlide(picture))
+				shown, err = d.drawWhole(d.stampSlide(picture))
 			} else {
 				shown, err = d.draw(picture, l, theme)
 			}

@@ -48,7 +48,7 @@ func (d *Drawing) drawOverTime(ctx context.Context, from *archive.Archive, c *co
 		drawn++
 	}
 	for n := drawn; d.WithSlides && n < mostOverTime; n++ {
-		d.addFiles(linkSlide("", nameOverTime(n)), chart.Figure{}, nil)
+		d.omit("slides/" + nameOverTime(n))
 	}
 	return sections, nil
 }
@@ -83,7 +83,7 @@ func (d *Drawing) figureOverTime(ctx context.Context, from *archive.Archive, c *
 		}
 	}
 	h := &comparison.History{OverTime: overtime.NewAnswer([]*overtime.Table{t})}
-	figure, err := kinds.History(c, h, kinds.Options{By: "store"})
+	figure, err := kinds.History(c, h, kinds.Options{By: "store", Brief: d.WithSlides})
 	figure = d.stampSlide(figure)
 	figure.Provenance.Selection = selected
 	return figure, err
@@ -123,10 +123,7 @@ func (d *Drawing) addSlide(to *report.Section, figure chart.Figure, name string)
 	if !d.WithSlides {
 		return d.addChart(to, figure, name)
 	}
-	link := linkSlide("what changed", name)
-	err := d.publish(figure, &link)
-	if err == nil {
-		to.Conclusion.Slides = []report.Slide{link}
-	}
+	var err error
+	to.Conclusion.Slides, err = d.publish(figure, "what changed", "slides/"+name)
 	return err
 }

@@ -50,12 +50,19 @@ func (d *Drawing) page(ctx context.Context, from *archive.Archive, c *comparison
 	if err != nil {
 		return report.Page{}, err
 	}
-	return report.NewPage(report.Review{
+	page, err := report.NewPage(report.Review{
 		Comparison: c, Differences: differences, Versus: asked.Versus, Title: asked.Title, Archive: asked.Archive, Command: asked.Command,
-		Experiments: experiments, Files: files, Changes: changes, FirstSlides: first.slides, SizingCharts: first.charts,
+		Experiments: experiments, Files: files, Changes: changes, FirstSlides: first.slides,
 		Draw: func(l *comparison.Workload, suffix string) ([]report.Figure, error) {
-			if l.AboutSizing() && reviewed.Source(c.Review, l, true) != nil {
-				return nil, nil // the review's charts have these files
+			source := reviewed.Source(c.Review, l, true)
+			if l.AboutSizing() && source != nil {
+				return first.timeline[source], nil
+			}
+			if l.AboutSizing() { // only the files, because the page shows these charts
+				_, err := d.drawSlides(ctx, l, nil, suffix)
+				if err != nil {
+					return nil, err
+				}
 			}
 			return d.Workload(ctx, l, suffix)
 		},
@@ -64,9 +71,13 @@ func (d *Drawing) page(ctx context.Context, from *archive.Archive, c *comparison
 			if source != nil {
 				return first.slidesOf[source], nil
 			}
-			return d.drawSlides(ctx, l, suffix)
+			return d.drawSlides(ctx, l, nil, suffix)
 		},
 	})
+	if err == nil && d.WithSlides {
+		d.addDeck(&page, c.Review != nil)
+	}
+	return page, err
 }
 
 // filesOf returns the files needed to repeat the experiments: experiment files, and

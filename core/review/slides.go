@@ -5,7 +5,9 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"io"
+	"slices"
 
 	"golang.org/x/sync/errgroup"
 
@@ -28,101 +30,167 @@ func (f SlideFile) Write(w io.Writer) error {
 	return err
 }
 
-// SlideFiles returns the files of the slides that [Page] drew or omitted.
+// namedFile is a file's content with all of its names.
+type namedFile struct {
+	names   []string
+	content []byte
+}
+
+// SlideFiles returns the files of the slides that [Page] drew or omitted, and the deck.
 func (d *Drawing) SlideFiles() (files []SlideFile) {
-	for _, file := range d.slides {
-		files = append(files, *file)
-		if alias := d.aliases[file.Name]; alias != "" {
-			files = append(files, SlideFile{Name: alias, Content: file.Content})
+	for _, file := range d.files {
+		for _, name := range file.names {
+			files = append(files, SlideFile{Name: name, Content: file.content})
 		}
 	}
 	return files
 }
 
-// addFiles adds the files of a slide, which is omitted if `svg` is nil. A PNG takes longer than all the
-// slide's SVGs, so it is drawn in the background. The caller must end with [Drawing.finish].
-func (d *Drawing) addFiles(link report.Slide, figure chart.Figure, svg []byte) {
-	png := &SlideFile{Name: link.PNG}
-	d.slides = append(d.slides, png, &SlideFile{link.SVG, svg})
-	if svg == nil {
-		return
+// omit records that some slides do not apply, so that their outdated files can be removed.
+func (d *Drawing) omit(stems ...string) {
+	for _, stem := range stems {
+		d.files = append(d.files, &namedFile{names: []string{stem + ".png", stem + ".svg"}})
 	}
-	if d.rasters == nil {
-		d.rasters = &errgroup.Group{}
-		d.rasters.SetLimit(mostRasters)
+}
+
+// renderLater renders a file in the background, because a PNG takes longer than all the slide's SVGs. The
+// caller must end with [Drawing.finish].
+func (d *Drawing) renderLater(names []string, render func(io.Writer) error) {
+	const mostAtOnce = 6 // bounds the memory
+	file := &namedFile{names: names}
+	d.files = append(d.files, file)
+	if d.background == nil {
+		d.background = &errgroup.Group{}
+		d.background.SetLimit(mostAtOnce)
 	}
-	d.rasters.Go(func() error {
+	d.background.Go(func() error {
 		var content bytes.Buffer
-		err := figure.Render(&content, chart.PNG, chart.SlidePreset)
-		png.Content = content.Bytes()
+		err := render(&content)
+		file.content = content.Bytes()
 		return err
 	})
 }
 
-// mostRasters bounds the memory of the PNGs in progress.
-const mostRasters = 6
-
-// finish waits for the PNGs, and returns their error unless there is another.
+// finish waits for the files, and returns their error unless there is another.
 func (d *Drawing) finish(err error) error {
-	if d.rasters == nil {
+	if d.background == nil {
 		return err
 	}
-	return cmp.Or(err, d.rasters.Wait())
+	return cmp.Or(err, d.background.Wait())
 }
 
-func linkSlide(topic, name string) report.Slide {
-	return report.Slide{Topic: topic, PNG: "slides/" + name + ".png", SVG: "slides/" + name + ".svg"}
+// addDeck adds one PDF with the slides that a page shows before its appendix.
+func (d *Drawing) addDeck(page *report.Page, withAppendix bool) {
+	const name = "slides.pdf"
+	sections := page.Sections
+	if withAppendix {
+		sections = page.Opening()
+	}
+	var deck []chart.Figure
+	for _, section := range sections {
+		for i := 0; section.Conclusion != nil && i < len(section.Conclusion.Slides); i++ {
+			deck = append(deck, d.drawn[section.Conclusion.Slides[i].PNG])
+		}
+	}
+	if deck == nil {
+		d.files = append(d.files, &namedFile{names: []string{name}})
+		return
+	}
+	page.Deck = name
+	title := page.Title
+	d.renderLater([]string{name}, func(w io.Writer) error { return chart.RenderDeck(w, title, deck) })
 }
 
-// drawSlides draws the slides of a workload, and returns those that apply.
-func (d *Drawing) drawSlides(ctx context.Context, l *comparison.Workload, suffix string) ([]report.Slide, error) {
+// sizingSlides returns the slides of a sizing, with their numbers in the file names of the report's own directory.
+func sizingSlides() (slides []kinds.Slide, numbers map[string]int) {
+	numbers = map[string]int{}
+	for i, chosen := range kinds.OfSizing() {
+		chosen.Options.Brief = slices.Contains(chosen.Flags, "brief")
+		slides = append(slides, kinds.Slide{Topic: chosen.Name, Chosen: chosen})
+		numbers[chosen.Name] = i + 1
+	}
+	return slides, numbers
+}
+
+// drawSlides draws the slides of a workload, and returns those that apply. Each has a file for every suffix.
+// `distrust` precedes their warnings.
+func (d *Drawing) drawSlides(ctx context.Context, l *comparison.Workload, distrust []string, suffixes ...string) (links []report.Slide, _ error) {
 	if !d.WithSlides {
 		return nil, nil
 	}
-	var links []report.Slide
-	for _, slide := range kinds.SlidesOf(l) {
-		link := linkSlide(slide.Topic, slide.Topic+suffix)
-		err := d.renderSlide(ctx, l, slide, &link)
+	slides, numbers := sizingSlides()
+	if !l.AboutSizing() {
+		slides = kinds.SlidesOf(l)
+	}
+	for _, slide := range slides {
+		var stems []string
+		for _, suffix := range suffixes {
+			stems = append(stems, "slides/"+slide.Topic+suffix)
+		}
+		last := suffixes[len(suffixes)-1]
+		if numbers[slide.Topic] > 0 {
+			stems = append(stems[:1], fmt.Sprintf("slide-%d-%s%s", numbers[slide.Topic], slide.Topic, last))
+		}
+		if slide.Fits(l) != nil {
+			d.omit(stems...)
+			continue
+		}
+		pages, err := d.drawSlide(ctx, l, slide, distrust, stems)
 		switch {
-		case errors.Is(err, kinds.ErrBrief) || errors.Is(err, chart.ErrEmpty) || errors.Is(err, chart.ErrSmall) || errors.Is(err, archive.ErrPruned):
-			d.addFiles(link, chart.Figure{}, nil)
+		case errors.Is(err, kinds.ErrBrief) || errors.Is(err, chart.ErrEmpty) || errors.Is(err, archive.ErrPruned):
+			d.omit(stems...)
 		case err != nil:
 			return nil, err
-		default:
-			links = append(links, link)
+		case numbers[slide.Topic] > 0 && !slide.Options.Brief: // this slide is the kind's only chart
+			d.files = append(d.files, &namedFile{names: []string{slide.Topic + last + ".svg"}, content: pages[0].Figure.SVG})
 		}
+		links = append(links, pages...)
 	}
 	return links, nil
 }
 
-func (d *Drawing) renderSlide(ctx context.Context, l *comparison.Workload, slide kinds.Slide, link *report.Slide) error {
+func (d *Drawing) drawSlide(ctx context.Context, l *comparison.Workload, slide kinds.Slide, distrust, stems []string) ([]report.Slide, error) {
 	err := slide.Read(ctx, d.From, l)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	figure, err := slide.Make(l, slide.Options)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	return d.publish(d.stampSlide(figure), link)
+	figure.Warnings = slices.Concat(distrust, figure.Warnings)
+	return d.publish(d.stampSlide(figure), slide.Topic, stems...)
 }
 
-// publish adds the files of a slide, and its figure to the link. A slide that does not fit is an error.
-func (d *Drawing) publish(figure chart.Figure, link *report.Slide) error {
-	var svg bytes.Buffer
-	err := figure.Render(&svg, chart.SVG, chart.SlidePreset)
-	if err != nil {
-		return err
+// publish adds the files of each page of a slide, and returns links to those with the first stem.
+func (d *Drawing) publish(figure chart.Figure, topic string, stems ...string) (links []report.Slide, _ error) {
+	for _, page := range figure.Pictures() {
+		var svgs, pngs []string
+		for _, stem := range stems {
+			svgs = append(svgs, page.FileName(stem+".svg"))
+			pngs = append(pngs, page.FileName(stem+".png"))
+		}
+		shown, err := d.withFile(page, chart.SlidePreset)
+		if err != nil {
+			return nil, err
+		}
+		link := report.Slide{Topic: topic, PNG: pngs[0], SVG: svgs[0]}
+		if page.Table == nil {
+			link.Figure = &shown
+			shown.Light, shown.Dark, err = d.inPage(page, chart.SlidePreset)
+		}
+		if err != nil {
+			return nil, err
+		}
+		d.files = append(d.files, &namedFile{names: svgs, content: shown.SVG})
+		d.renderLater(pngs, func(w io.Writer) error { return page.Render(w, chart.PNG, chart.SlidePreset) })
+		if d.drawn == nil {
+			d.drawn = map[string]chart.Figure{}
+		}
+		d.drawn[link.PNG] = page
+		links = append(links, link)
 	}
-	shown := describe(figure)
-	shown.SVG = svg.Bytes()
-	shown.Light, shown.Dark, err = d.inPage(figure, chart.SlidePreset)
-	if err != nil {
-		return err
-	}
-	link.Figure = &shown
-	d.addFiles(*link, figure, shown.SVG)
-	return nil
+	return links, nil
 }
 
 // stampSlide is like [Drawing.stamp] for the slide preset.
@@ -133,8 +201,8 @@ func (d *Drawing) stampSlide(figure chart.Figure) chart.Figure {
 	return figure
 }
 
-// drawSlide renders a slide. The page shows it with all its text, as an audience would see it.
-func (d *Drawing) drawSlide(figure chart.Figure) (report.Figure, error) {
+// drawWhole renders a chart in the slide preset. The page shows it with all its text, as an audience would see it.
+func (d *Drawing) drawWhole(figure chart.Figure) (report.Figure, error) {
 	shown, err := d.withFile(figure, chart.SlidePreset)
 	if err != nil {
 		return shown, err

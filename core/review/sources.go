@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
@@ -16,40 +17,61 @@ import (
 type opening struct {
 	slides   []report.Slide
 	slidesOf map[*comparison.ReviewSource][]report.Slide
-	charts   map[*comparison.ReviewSource][]report.Figure
+	timeline map[*comparison.ReviewSource][]report.Figure // of a sizing's failovers, for the appendix
 }
 
+// drawReview draws the slides in the order of the table's rows.
 func (d *Drawing) drawReview(ctx context.Context, c *comparison.Comparison) (o opening, err error) {
-	o.slides, err = d.drawTables(c.Review)
-	if err != nil || c.Review == nil {
+	r := c.Review
+	o.slides, err = d.drawTable(r, "the results", "review", resultsFigure)
+	if err != nil {
 		return o, err
 	}
 	o.slidesOf = map[*comparison.ReviewSource][]report.Slide{}
-	o.charts = map[*comparison.ReviewSource][]report.Figure{}
-	selected := d.Selection
-	defer func() { d.Selection = selected }()
-	for _, source := range c.Review.Sources {
-		if source.Workload == nil {
-			continue
-		}
-		if len(c.SelectedOf()) > 1 { // a slide's provenance must select its own runs
-			narrowed, err := selectExperiments(selected, []string{strconv.FormatInt(source.Experiment, 10)})
+	o.timeline = map[*comparison.ReviewSource][]report.Figure{}
+	for _, sizing := range []bool{true, false} {
+		for i := 0; r != nil && i < len(r.Sources); i++ {
+			if r.Sources[i].Sizing != sizing || r.Sources[i].Workload == nil {
+				continue
+			}
+			err = d.drawSource(ctx, c, r.Sources[i], &o)
 			if err != nil {
 				return o, err
 			}
-			d.Selection = narrowed.String()
-		}
-		err = d.drawSource(ctx, c, source, &o)
-		if err != nil {
-			return o, err
 		}
 	}
-	return o, nil
+	features, err := d.drawTable(r, "features", "features", featuresFigure)
+	o.slides = append(o.slides, features...)
+	return o, err
+}
+
+// drawTable draws a slide of a review's table, unless there is no review. The page has the table itself, so it
+// only links to the files.
+func (d *Drawing) drawTable(r *comparison.Review, topic, name string, build func(*comparison.Review) chart.Figure) ([]report.Slide, error) {
+	if !d.WithSlides {
+		return nil, nil
+	}
+	if r == nil {
+		d.omit("slides/" + name)
+		return nil, nil
+	}
+	figure := build(r)
+	figure.Provenance.Program = d.Program
+	return d.publish(figure, topic, "slides/"+name)
 }
 
 // drawSource gives the newest source of a workload the file names that depend on the selected workloads. The first
 // comparison's slides also have plain names, which a later experiment with another workload does not change.
 func (d *Drawing) drawSource(ctx context.Context, c *comparison.Comparison, source *comparison.ReviewSource, o *opening) (err error) {
+	selected := d.Selection
+	defer func() { d.Selection = selected }()
+	if len(c.SelectedOf()) > 1 { // a slide's provenance must select its own runs
+		narrowed, err := selectExperiments(selected, []string{strconv.FormatInt(source.Experiment, 10)})
+		if err != nil {
+			return err
+		}
+		d.Selection = narrowed.String()
+	}
 	among := c
 	if !source.Sizing {
 		_, among = c.SplitSizing()
@@ -59,31 +81,25 @@ func (d *Drawing) drawSource(ctx context.Context, c *comparison.Comparison, sour
 	if i >= 0 {
 		suffix = report.FileSuffix(among, among.Workloads[i])
 	}
-	if source.Sizing {
-		o.charts[source], err = d.Workload(ctx, source.Workload, suffix)
+	names := []string{suffix}
+	first := c.Review.Sources[slices.IndexFunc(c.Review.Sources, func(s *comparison.ReviewSource) bool { return s.Sizing == source.Sizing })]
+	if i >= 0 && suffix != "" && source == first {
+		names = []string{"", suffix}
+	}
+	o.slidesOf[source], err = d.drawSlides(ctx, source.Workload, source.Distrust, names...)
+	o.slides = append(o.slides, o.slidesOf[source]...)
+	if err != nil || !source.Sizing {
 		return err
 	}
-	if i >= 0 && suffix != "" && source == c.Review.Sources[0] {
-		d.aliases = map[string]string{}
-		for _, slide := range kinds.SlidesOf(source.Workload) {
-			plain := linkSlide(slide.Topic, slide.Topic)
-			named := linkSlide(slide.Topic, slide.Topic+suffix)
-			d.aliases[plain.PNG] = named.PNG
-			d.aliases[plain.SVG] = named.SVG
-		}
-		suffix = ""
+	charts := kinds.OfSizing()
+	timeline := len(charts) - 1
+	o.timeline[source], err = d.Kinds(ctx, source.Workload, suffix, charts[timeline])
+	if err != nil || d.WithSlides {
+		return err
 	}
-	o.slidesOf[source], err = d.drawSlides(ctx, source.Workload, suffix)
-	o.slides = append(o.slides, o.slidesOf[source]...)
+	figures, err := d.Kinds(ctx, source.Workload, suffix, charts[:timeline]...) // a page without files shows them in place of slides
+	for _, figure := range figures {
+		o.slides = append(o.slides, report.Slide{Topic: figure.Kind, Figure: &figure})
+	}
 	return err
-}
-
-// Sized returns a workload with only the runs of the sizing that a comparison's review shows. Without such a
-// sizing, it returns `l`.
-func Sized(c *comparison.Comparison, l *comparison.Workload) *comparison.Workload {
-	source := reviewed.Source(c.Review, l, true)
-	if source == nil {
-		return l
-	}
-	return source.Workload
 }

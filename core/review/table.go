@@ -1,128 +1,159 @@
 package review
 
 import (
-	"bytes"
+	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/reviewed"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/views/slide"
 )
 
-// drawTables returns the slides of a review's table, or none if there is no review. The page has the table
-// itself, so it only links to their files.
-func (d *Drawing) drawTables(r *comparison.Review) (slides []report.Slide, _ error) {
-	if !d.WithSlides {
-		return nil, nil
-	}
-	for _, table := range []struct {
-		link   report.Slide
-		figure func(*comparison.Review) chart.Figure
-	}{
-		{linkSlide("the results", "review"), resultsFigure},
-		{linkSlide("features", "features"), featuresFigure},
-	} {
-		if r == nil {
-			d.addFiles(table.link, chart.Figure{}, nil)
-			continue
-		}
-		figure := table.figure(r)
-		var svg bytes.Buffer
-		err := figure.Render(&svg, chart.SVG, chart.SlidePreset)
-		if err != nil {
-			return nil, err
-		}
-		d.addFiles(table.link, figure, svg.Bytes())
-		slides = append(slides, table.link)
-	}
-	return slides, nil
-}
+// This file builds the slides of a review's table.
 
-// slideMarks are the symbols that follow a cell's text on a slide, whose font has no star.
-var slideMarks = []struct {
-	symbol, meaning string
-	emphasis        chart.Emphasis
-	applies         func(comparison.ScorecardCell) bool
-}{
-	{"◄", "clearly the best in its row", chart.Strong, func(c comparison.ScorecardCell) bool { return c.Best }},
-	{"†", "not like for like", 0, func(c comparison.ScorecardCell) bool { return c.Incomparable != "" }},
-	{"!", "do not rely on it", chart.Distrusted, func(c comparison.ScorecardCell) bool { return c.Invalid || c.State == comparison.ScorecardFailed }},
+// mostRows is the number of rows that an audience can take in.
+const mostRows = 12
+
+// decidingRows omits the details until the measured rows fit the first slide, and then the last topics.
+func decidingRows(r *comparison.Review) (rows []comparison.ScorecardRow, omitted int) {
+	rows = slices.DeleteFunc(reviewed.Rows(r), func(row comparison.ScorecardRow) bool { return row.Experiment == 0 })
+	all := len(rows)
+	for len(rows) > mostRows {
+		least := slices.MaxFunc(rows, func(a, b comparison.ScorecardRow) int { return cmp.Compare(a.Detail, b.Detail) })
+		last := rows[len(rows)-1]
+		if least.Detail == 0 && last.Topic == rows[0].Topic {
+			return rows[:mostRows], all - mostRows
+		}
+		rows = slices.DeleteFunc(rows, func(row comparison.ScorecardRow) bool {
+			return row.Detail == least.Detail && (least.Detail > 0 || row.Topic == last.Topic)
+		})
+	}
+	return rows, all - len(rows)
 }
 
 func resultsFigure(r *comparison.Review) chart.Figure {
-	const longestTitle = 170 // a third line would squeeze the table
-	const mostDoubts = 5
-	title := strings.TrimSuffix(r.Finding, ".")
-	unnamed := func(c comparison.ScorecardColumn) bool { return !strings.Contains(title, c.Name) }
-	if slices.ContainsFunc(r.Columns, unnamed) {
-		title = r.Title + phrase.If(!strings.HasSuffix(r.Title, "?"), ":") + " " + title
+	rows, omitted := decidingRows(r)
+	f := tableFigure(r, rows)
+	f.Title = slide.Title(strings.TrimSuffix(r.Finding, "."), r.Title, "How do the stores compare?")
+	f.Brief.Highlighted = phrase.If(f.Title+"." == r.Finding, r.Topic)
+	f.Warnings = r.Doubts
+	emulated := slices.ContainsFunc(r.Sources, func(s *comparison.ReviewSource) bool {
+		return slices.ContainsFunc(s.Conditions, func(c comparison.ReviewCondition) bool { return c.Kind == "emulation" })
+	})
+	for _, source := range r.Sources {
+		i := slices.IndexFunc(rows, func(row comparison.ScorecardRow) bool { return row.Experiment == source.Experiment })
+		if i < 0 || source.Workload == nil {
+			continue
+		}
+		load, method := describeSource(source, rows[i], emulated)
+		if i == 0 {
+			f.Subtitle = load
+		} else {
+			f.SlideFooter = append(f.SlideFooter, load)
+		}
+		f.SlideFooter = append(f.SlideFooter, method)
 	}
-	doubts := reviewed.Doubts(r, r.Finding)
-	if len(title) > longestTitle {
-		title = r.Title
-		doubts = r.Doubts
+	all := allRuns(r)
+	_, stale := condition.ReadMode(all.Runs)
+	f.SlideFooter = append(f.SlideFooter, stale, phrase.If(omitted > 0, "The report has "+format.Count(omitted, "more row")+"."))
+	f.SlideFooter = slices.DeleteFunc(f.SlideFooter, func(text string) bool { return text == "" })
+	if len(all.Runs) > 0 {
+		f.Conditions = condition.OfSlide(all)
 	}
-	if len(doubts) > mostDoubts+1 {
-		doubts = append(slices.Clone(doubts[:mostDoubts]), "The report has more warnings.")
-	}
-	f := tableFigure(r, false)
-	f.Title = title
-	f.Subtitle = r.Caveat
-	f.Warnings = doubts
-	conditions, others := reviewed.Notes(r)
-	f.Conditions = conditions
-	f.SlideFooter = append(f.SlideFooter, others...)
+	f.Caption = r.Notes
 	return f
+}
+
+// describeSource returns a sentence on the load behind the rows that begin with `first`, and one on how often they were measured.
+func describeSource(source *comparison.ReviewSource, first comparison.ScorecardRow, besideEmulation bool) (load, method string) {
+	l := source.Workload.Basis()
+	if source.Sizing {
+		s := source.Workload.Sizings()[0].Sizing
+		repeats := finding.FailuresOf(s.FailoverExamples()).Repeats()
+		load = first.Topic + " is " + phrase.JoinNames(finding.StateLoad(s.Writes, s.Reads), s.Emulated) + "."
+		return load, phrase.If(repeats != "", finding.Capitalize(repeats)+".")
+	}
+	setup := ""
+	claim, _ := finding.Of(source.Workload.Summarize()).Claim.(finding.Setups)
+	if len(claim.All) > 0 {
+		setup = phrase.JoinNames(claim.MainSetup().Size.String(), claim.MainSetup().Settings)
+	}
+	native := !slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Setup.Disk+r.Setup.Fsync+r.Setup.Distance != "" })
+	hardware := cmp.Or(condition.Emulation(l), phrase.If(native && besideEmulation, ", and no emulation"))
+	return first.Topic + " is measured " + phrase.JoinNames(append([]string{setup}, condition.Shape(l)...)...) + hardware + ".", ""
+}
+
+// allRuns returns a workload that has only the runs of all sources, and their machines and options.
+func allRuns(r *comparison.Review) *comparison.Workload {
+	all := &comparison.Workload{}
+	given := map[string][]string{}
+	for _, source := range r.Sources {
+		if source.Workload == nil {
+			continue
+		}
+		runs := slices.Concat(all.Runs, source.Workload.Basis().Runs)
+		*all = *source.Workload
+		all.Runs = runs
+		maps.Copy(given, all.Details.GivenOptions)
+	}
+	all.Details.GivenOptions = given
+	return all
 }
 
 func featuresFigure(r *comparison.Review) chart.Figure {
-	f := tableFigure(r, true)
+	f := tableFigure(r, slices.DeleteFunc(reviewed.Rows(r), func(row comparison.ScorecardRow) bool { return row.Experiment != 0 }))
 	f.Title = "What does each store offer?"
-	f.Conditions = []string{"The drivers declare these features; they were not measured."}
-	return f
-}
-
-// tableFigure returns a figure with either the features or the measured rows.
-func tableFigure(r *comparison.Review, features bool) chart.Figure {
-	headings := []string{""}
+	f.Subtitle = "The drivers declare these features; they were not measured."
+	var stores []string
 	for _, c := range r.Columns {
-		headings = append(headings, strings.TrimSpace(c.Name+" "+c.Version))
+		stores = append(stores, strings.TrimSpace(storename.Label(c.Name)+" "+c.Version))
 	}
-	f := chart.Figure{Table: [][]string{headings}, Emphasis: map[[2]int]chart.Emphasis{}}
-	group := ""
-	for _, row := range reviewed.Rows(r) {
-		if features != (row.Experiment == 0) {
-			continue
+	f.Conditions = []string{"This applies to " + finding.List(stores) + "."}
+	return f
+}
+
+func tableFigure(r *comparison.Review, rows []comparison.ScorecardRow) chart.Figure {
+	f := chart.Figure{Table: [][]string{{""}}, Brief: &chart.Brief{}}
+	for _, c := range r.Columns {
+		otherVersion := func(other comparison.ScorecardColumn) bool {
+			return other.Version != c.Version && storename.Driver(other.Store) == storename.Driver(c.Store)
 		}
-		if row.Group != group {
-			group = row.Group
-			f.Table = append(f.Table, []string{group})
+		name := storename.Label(c.Name) + phrase.If(slices.ContainsFunc(r.Columns, otherVersion), " "+c.Version)
+		f.Table[0] = append(f.Table[0], name)
+		f.Series = append(f.Series, chart.Series{Words: []string{c.Name}, Store: c.Store})
+	}
+	topic := ""
+	for _, row := range rows {
+		if row.Topic != topic {
+			topic = row.Topic
+			f.Table = append(f.Table, []string{topic})
 		}
-		addRow(&f, row)
+		texts := []string{row.Name}
+		for _, c := range row.Cells {
+			if c.Invalid || c.State == comparison.ScorecardFailed {
+				f.Brief.Distrusted = append(f.Brief.Distrusted, [2]int{len(f.Table), len(texts)})
+			}
+			texts = append(texts, cellText(c))
+		}
+		f.Table = append(f.Table, texts)
 	}
 	return f
 }
 
-// addRow adds a row to a figure's table, and the legend of its marks to the footer.
-func addRow(f *chart.Figure, row comparison.ScorecardRow) {
-	texts := []string{row.Name}
-	for _, c := range row.Cells {
-		text := c.Text
-		for _, m := range slideMarks {
-			if !m.applies(c) {
-				continue
-			}
-			text += " " + m.symbol
-			f.Emphasis[[2]int{len(f.Table), len(texts)}] = m.emphasis
-			legend := m.symbol + " " + m.meaning
-			if !slices.Contains(f.SlideFooter, legend) {
-				f.SlideFooter = append(f.SlideFooter, legend)
-			}
-		}
-		texts = append(texts, strings.TrimSpace(text+" "+c.Lead))
+// cellText rounds a count to three digits, and adds the cell's standing.
+func cellText(c comparison.ScorecardCell) string {
+	text := c.Text
+	if c.Estimate.N > 0 && text == format.Number(c.Estimate.Value) {
+		text = format.Number(phrase.ThreeDigits(c.Estimate.Value))
 	}
-	f.Table = append(f.Table, texts)
+	standing := cmp.Or(c.Incomparable, c.Lead, phrase.If(c.Undecided, "no clear lead"))
+	return text + phrase.If(standing != "", " ("+standing+")")
 }

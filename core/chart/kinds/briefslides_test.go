@@ -1,8 +1,8 @@
 package kinds
 
 import (
+	"bytes"
 	"errors"
-	"io"
 	"maps"
 	"math"
 	"math/rand/v2"
@@ -17,7 +17,9 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/format"
 	measured "github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/testing/slidetest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -33,7 +35,7 @@ func writesAndReads(seed uint64, stores []string, rounds int) (all []record) {
 				r.Ops = 20000
 				for i, op := range []string{"put", "get"} {
 					r.Phase, r.Op = []string{"writes", "reads"}[i], op
-					r.Throughput = matrixRate(s, r.Nodes, r.Threads) * float64(1+i*(3+s)) * math.Exp(0.08*random.NormFloat64())
+					r.Throughput = matrixRate(s%len(sixStores), r.Nodes, r.Threads) * float64(1+i*(3+s)) * math.Exp(0.08*random.NormFloat64())
 					r.P50 = time.Duration(float64(r.Threads) / r.Throughput * 1e9)
 					r.P90 = 2 * r.P50
 					r.P99 = 4 * r.P50
@@ -75,6 +77,8 @@ func slideCases(seed uint64) map[string][]record {
 		"six stores":        writesAndReads(seed, sixStores, 6),
 		"many rounds":       writesAndReads(seed, threeStores[:2], 14),
 		"brief single node": only(writesAndReads(seed, threeStores[:2], 8), func(r record) bool { return r.Nodes > 1 || r.Repeat <= 4 }),
+		"long names":        writesAndReads(seed, []string{"etcd/" + strings.Repeat("production-", 5) + "a", "etcd/" + strings.Repeat("x", 58)}, 4),
+		"eighteen stores":   writesAndReads(seed, strings.Split("a b c d e f g h i j k l m n o p q r", " "), 3),
 		"inconclusive":      without(func(r record) bool { return r.Repeat > 2 }),
 		"one thread count":  without(func(r record) bool { return r.Threads < 64 }),
 		"only writes":       without(func(r record) bool { return r.Op == "get" }),
@@ -100,38 +104,6 @@ func slideCases(seed uint64) map[string][]record {
 	}
 }
 
-// ratiosOfValues returns the quotients of any two bars, or of any two throughputs, within a panel.
-func ratiosOfValues(f chart.Figure) (ratios []float64) {
-	for _, p := range f.Panels {
-		values := slices.Concat(valuesIn(p)...)
-		for _, points := range marksOfType[chart.Points](p) {
-			for i, point := range slices.Concat(points.Series...) {
-				values[i] = point.Across
-			}
-		}
-		for _, a := range values {
-			for _, b := range values {
-				ratios = append(ratios, a.Value/b.Value)
-			}
-		}
-	}
-	return ratios
-}
-
-// annotationsOf returns the captions and legend entries of all panels.
-func annotationsOf(f chart.Figure) string {
-	var texts []string
-	for _, p := range f.Panels {
-		for _, bars := range marksOfType[chart.Bars](p) {
-			texts = append(texts, slices.Concat(bars.Captions...)...)
-		}
-		for _, points := range marksOfType[chart.Points](p) {
-			texts = append(texts, points.Key...)
-		}
-	}
-	return strings.Join(texts, "; ")
-}
-
 // ratiosOf returns the leads of all panels.
 func ratiosOf(f chart.Figure) string {
 	var texts []string
@@ -141,27 +113,6 @@ func ratiosOf(f chart.Figure) string {
 		}
 	}
 	return strings.Join(texts, "; ")
-}
-
-func TestASlideShowsRatiosWithIntervalsInPlaceOfWhiskers(t *testing.T) {
-	cases := slideCases(1)
-	for name, c := range map[string]struct{ intervals, whiskers bool }{
-		"two stores":   {true, false},
-		"three stores": {true, false},
-		"emulated":     {true, false},
-		"unpaired":     {true, true},
-		"inconclusive": {false, false},
-	} {
-		for topic, f := range slidesOf(t, comparisontest.Workload(t, cases[name])) {
-			shown := ratiosOf(f) + annotationsOf(f)
-			if regexp.MustCompile(`\([\d.]+–[\d.]+\)`).MatchString(shown) != c.intervals || f.Intervals() != c.whiskers {
-				t.Errorf("%s, %s: whiskers: %v, ratios: %q", name, topic, f.Intervals(), shown)
-			}
-			if !regexp.MustCompile(`\d{4}-\d\d-\d\d`).MatchString(f.SlideFooter[0]) {
-				t.Errorf("%s, %s: %q has no date", name, topic, f.SlideFooter[0])
-			}
-		}
-	}
 }
 
 func TestTheLatencySlideNamesAWinnerOrNone(t *testing.T) {
@@ -176,12 +127,12 @@ func TestTheLatencySlideNamesAWinnerOrNone(t *testing.T) {
 		})
 	}
 	for want, records := range map[string][]record{
-		`ZooKeeper has [\d.]+× lower p99 latency than etcd`:    withTail(2 * time.Second),
-		`etcd has [\d.× to]+ lower p99 latency than ZooKeeper`: withTail(-800 * time.Millisecond),
-		`^p99 latency: .* no clear lead`:                       withTail(0),
+		`^ZooKeeper has the lower p99 latency, by [\d.]+×`: withTail(2 * time.Second),
+		`^etcd has the lower p99 latency, by [\d.]+×`:      withTail(-800 * time.Millisecond),
+		`^How long`: withTail(0),
 	} {
 		f := slidesOf(t, comparisontest.Workload(t, records))["latency"]
-		if !regexp.MustCompile(want).MatchString(f.Title) || strings.Contains(ratiosOf(f), "no clear lead") != strings.Contains(want, "no clear") {
+		if !regexp.MustCompile(want).MatchString(f.Title) || strings.Contains(ratiosOf(f), "no clear lead") != (want == `^How long`) {
 			t.Errorf("got %q with %q, want %s", f.Title, ratiosOf(f), want)
 		}
 	}
@@ -206,81 +157,24 @@ func TestAWarningOnASlideNamesASetupOfThatSlide(t *testing.T) {
 	}
 }
 
-func TestLawTheRatiosOfATitleCanBeReadFromItsSlide(t *testing.T) {
-	testenv.Slow(t)
-	ranges := regexp.MustCompile(`([\d.]+)–([\d.]+)(×| %)`)
-	exact := []string{"one store", "two stores", "three stores", "six stores", "only writes", "mixed", "latency", "three writes", "one write differs"}
-	checked := map[string]int{}
-	for seed := range uint64(2) {
-		for name, records := range slideCases(seed) {
-			for topic, f := range slidesOf(t, comparisontest.Workload(t, records)) {
-				excused := strings.Contains(f.Subtitle, ratiosOfRuns)
-				if excused && slices.Contains(exact, name) {
-					t.Errorf("%s, %s: the values do not give the ratios of %q", name, topic, f.Title)
-				}
-				title := ranges.ReplaceAllString(notARatio.ReplaceAllString(f.Title, ""), "$1$3 to $2$3")
-				for _, n := range numbersIn(title) {
-					if n.value >= float64(time.Microsecond) { // a duration
-						continue
-					}
-					checked[topic]++
-					follows := slices.ContainsFunc(ratiosOfValues(f), func(r float64) bool { return math.Abs(r-n.value) <= n.rounding })
-					drawn := slices.ContainsFunc(numbersIn(annotationsOf(f)), func(own printedNumber) bool { return n.matches(own.value) })
-					drawn = drawn || slices.ContainsFunc(numbersIn(ratiosOf(f)), func(own printedNumber) bool { return n.matches(own.value) })
-					if !drawn && (!follows || topic != "stores") {
-						t.Errorf("%s, %s: %g of %q is not on the slide, which has %q", name, topic, n.value, f.Title, annotationsOf(f))
-					}
-					if !follows && !excused && len(f.Missing) == 0 {
-						t.Errorf("%s, %s: %g of %q is no ratio of the values", name, topic, n.value, f.Title)
-					}
-				}
-			}
+// textsOf renders each page of a slide, and checks its layout.
+func textsOf(t *testing.T, name string, f chart.Figure) (texts []string) {
+	t.Helper()
+	for _, page := range f.Pictures() {
+		var svg bytes.Buffer
+		err := page.Render(&svg, chart.SVG, chart.SlidePreset)
+		if errors.Is(err, chart.ErrEmpty) {
+			return nil
 		}
+		if err != nil {
+			t.Fatalf("%s: %v", name, err)
+		}
+		texts = append(texts, slidetest.Check(t, name, svg.Bytes())...)
 	}
-	if min(checked["stores"], checked["replication"], checked["threads"]) == 0 {
-		t.Errorf("the ratios that were checked: %v", checked)
-	}
+	return texts
 }
 
-func TestTheValuesBehindATitleHaveLabels(t *testing.T) {
-	testenv.Slow(t)
-	theme := chart.SlidePreset
-	theme.Text = true
-	cases := slideCases(1)
-	for _, name := range []string{"two stores", "three stores", "six stores", "latency", "reversal"} {
-		for topic, f := range slidesOf(t, comparisontest.Workload(t, cases[name])) {
-			var svg strings.Builder
-			err := f.Render(&svg, chart.SVG, theme)
-			if err != nil {
-				t.Fatalf("%s, %s: %v", name, topic, err)
-			}
-			for _, want := range labelsOf(f) {
-				if !strings.Contains(svg.String(), ">"+want+"</text>") {
-					t.Errorf("%s, %s: %q is not drawn", name, topic, want)
-				}
-			}
-		}
-	}
-}
-
-// labelsOf returns the annotations of a figure, and the values of its bars.
-func labelsOf(f chart.Figure) []string {
-	labels := slices.DeleteFunc(strings.Split(annotationsOf(f), "; "), func(text string) bool { return text == "" })
-	for _, p := range f.Panels {
-		text := format.Number
-		if p.Y.Unit == chart.Time {
-			text = formatNanoseconds
-		}
-		for _, bars := range marksOfType[chart.Bars](p) {
-			for _, e := range slices.Concat(bars.Estimates...) {
-				labels = append(labels, text(e.Value))
-			}
-		}
-	}
-	return labels
-}
-
-func TestSlidesOfInterruptedAndFailingRunsCanBeDrawn(t *testing.T) {
+func TestLawASlideCanBeShownAsItIs(t *testing.T) {
 	testenv.Slow(t)
 	random := rand.New(rand.NewPCG(1, 4))
 	cases := slideCases(1)
@@ -292,18 +186,58 @@ func TestSlidesOfInterruptedAndFailingRunsCanBeDrawn(t *testing.T) {
 		}
 		failing := edited(all, func(r *record) {
 			if isVictim(*r) {
-				r.Ops, r.Errors = 0, r.Ops
+				r.Errors = r.Ops
+				r.Ops = 0
 				r.Throughput = 0
 			}
 		})
-		for _, records := range [][]record{all[:1+random.IntN(len(all)/2)], failing, slices.DeleteFunc(slices.Clone(all), isVictim)} {
+		for _, records := range [][]record{all, all[:1+random.IntN(len(all)/2)], failing, slices.DeleteFunc(slices.Clone(all), isVictim)} {
 			for topic, f := range slidesOf(t, comparisontest.Workload(t, records)) {
-				err := f.Render(io.Discard, chart.SVG, chart.SlidePreset)
-				texts := f.Title + annotationsOf(f)
-				if err != nil && !errors.Is(err, chart.ErrEmpty) || strings.Contains(texts, "NaN") || strings.Contains(texts, "Inf") {
-					t.Errorf("%s, %s: %v, %q", name, topic, err, texts)
+				expectEveryBarLabelled(t, name+", "+topic, f)
+			}
+		}
+	}
+}
+
+// expectEveryBarLabelled also expects the ratios of the title among the leads of the bars.
+func expectEveryBarLabelled(t *testing.T, name string, f chart.Figure) {
+	t.Helper()
+	texts := textsOf(t, name, f)
+	for _, p := range f.Panels {
+		label := func(x float64) string { return format.Number(phrase.ThreeDigits(x)) }
+		if p.Y.Unit == chart.Time {
+			label = formatNanoseconds
+		}
+		for _, bars := range marksOfType[chart.Bars](p) {
+			for _, e := range slices.Concat(bars.Estimates...) {
+				if e.N > 0 && !slices.Contains(texts, label(e.Value)) {
+					t.Errorf("%s: %s is not drawn", name, label(e.Value))
 				}
 			}
+		}
+	}
+	for _, ratio := range regexp.MustCompile(`[\d.]+×`).FindAllString(f.Title, -1) {
+		if !strings.Contains(ratiosOf(f), ratio) {
+			t.Errorf("%s: %s of %q is not among %q", name, ratio, f.Title, ratiosOf(f))
+		}
+	}
+}
+
+func TestATitleClaimsOnlyWhatItsSlideShows(t *testing.T) {
+	cases := slideCases(1)
+	for _, c := range []struct{ name, topic, title string }{
+		{"two stores", "stores", `^ZooKeeper leads by [\d.]+× to [\d.]+×$`},
+		{"two stores", "threads", `^ZooKeeper leads from 1 to 64 threads$`},
+		{"two stores", "replication", `^On 2 shared cores, more nodes lower the throughput$`},
+		{"one store", "threads", `^Throughput grows from 1 to 64 threads$`},
+		{"reversal", "threads", `^The number of threads decides which store leads$`},
+		{"emulated", "hardware", `^ZooKeeper leads on all hardware`},
+		{"inconclusive", "stores", `\?$`},
+		{"unequal reads", "stores", `\?$`},
+	} {
+		f := slidesOf(t, comparisontest.Workload(t, cases[c.name]))[c.topic]
+		if !regexp.MustCompile(c.title).MatchString(f.Title) {
+			t.Errorf("%s, %s: got %q, want %s", c.name, c.topic, f.Title, c.title)
 		}
 	}
 }
@@ -314,54 +248,30 @@ func TestSlidesKeepWritesAndReadsApart(t *testing.T) {
 		t.Fatalf("only %s are drawn", topicsWith(slides, hasValues))
 	}
 	for topic, f := range slides {
-		if len(f.Panels) != 2 || f.Panels[0].Title != "writes (put)" || f.Panels[1].Title != "non-linearizable reads (get)" {
+		if len(f.Panels) < 2 || !strings.HasPrefix(f.Panels[0].Title, "Writes") || !strings.HasPrefix(f.Panels[1].Title, "Local reads") {
 			t.Errorf("%s has the panels %+v", topic, f.Panels)
 		}
-		if topic != "hardware" && topic != "latency" && (!strings.Contains(f.Title, "writes") || !strings.Contains(f.Title, "reads")) {
-			t.Errorf("%s: %q does not name both operations", topic, f.Title)
-		}
-		err := f.Render(io.Discard, chart.SVG, chart.SlidePreset)
-		if err != nil {
-			t.Errorf("%s: %v", topic, err)
-		}
-	}
-	var cpu []float64
-	for _, n := range numbersIn(annotationsOf(slides["stores"])) {
-		cpu = append(cpu, n.value)
-	}
-	if !slices.Equal(cpu, []float64{400e3, 400e3, 50e3, 50e3}) {
-		t.Errorf("the CPU times %v are not those of the phases", cpu)
 	}
 }
 
-func TestTheThreadsSlideHasAPointForEachKnownLatency(t *testing.T) {
-	cases := slideCases(1)
-	for name, want := range map[string]string{"two stores": "1 4 16 64", "mixed": "1 4 16 64", "missing setups": "1 16 64", "few samples": "4 16 64"} {
-		f := slidesOf(t, comparisontest.Workload(t, cases[name]))["threads"]
-		var labels []string
-		for _, point := range marksOfType[chart.Points](f.Panels[1])[0].Series[0] {
-			labels = append(labels, point.Label)
-		}
-		if strings.Join(labels, " ") != want || (len(labels) < 4) != (len(f.Missing) > 0) {
-			t.Errorf("%s: got the points %q, want %s; missing: %q", name, labels, want, f.Missing)
-		}
-	}
-}
-
-func TestASlideFooterBeginsWithTheConditionsThatChangeItsMeaning(t *testing.T) {
+func TestASlideStatesTheConditionsThatChangeItsMeaning(t *testing.T) {
 	cases := slideCases(1)
 	w := warning.DataInMemory.New(warning.String("filesystem", "tmpfs"), warning.String("directory", "/d"))
-	cases["in memory"] = edited(cases["two stores"], func(r *record) { r.Warnings, r.WarningDetails = []string{w.Text}, []measured.Warning{w} })
+	cases["in memory"] = edited(cases["two stores"], func(r *record) {
+		r.Warnings = []string{w.Text}
+		r.WarningDetails = []measured.Warning{w}
+	})
 	for name, want := range map[string]string{
-		"two stores":     "",
-		"failures":       "some requests failed",
-		"unequal reads":  "not like for like",
-		"missing setups": "some values missing",
+		"two stores":     "geometric means of 4 runs",
+		"failures":       "Some requests failed.",
+		"unequal reads":  "not like for like.",
+		"missing setups": "no result",
 		"in memory":      "data in memory",
 	} {
 		for topic, f := range slidesOf(t, comparisontest.Workload(t, cases[name])) {
-			if !strings.Contains(f.SlideFooter[0], " 1 s ") || strings.Join(f.SlideFooter[1:], "; ") != want {
-				t.Errorf("%s, %s: got %q, want the measured time and %q", name, topic, f.SlideFooter, want)
+			texts := textsOf(t, name, f)
+			if !slidetest.Contains(texts[len(texts)-2:], want) {
+				t.Errorf("%s, %s: the footer %q lacks %q", name, topic, texts[len(texts)-2:], want)
 			}
 		}
 	}

@@ -1,84 +1,110 @@
 package kinds
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
-// describe writes the subtitle and the conditions. `drawn` has the series that the figure shows.
+// describe begins the subtitle with the conditions, and writes the footer. `drawn` has the series that the slide shows.
 func (b *briefing) describe(f *chart.Figure, drawn *comparison.Workload) {
-	f.Conditions = []string{condition.Testbed(drawn)}
-	f.Subtitle = describeWorkload(drawn) + condition.Emulation(drawn)
-	sole := drawn.SoleOperation()
-	switch {
-	case sole != "": // the workload's name may suggest a mix
-		f.Subtitle = capital(phrase.Only(sole)) + ". " + f.Subtitle
-	case len(b.l.Parts) == 1:
-		f.Subtitle += ": results of " + b.l.Parts[0].Op
+	var facts []string
+	for _, key := range []string{"nodes", "threads"} {
+		if !selection.Varies(drawn.Runs, key) {
+			facts = append(facts, formatCounts(drawn, key, strings.TrimSuffix(key, "s")))
+		}
 	}
+	otherSettings := func(s finding.Setup) bool { return s.Connections == 0 && s.Settings != b.MainSetup().Settings }
+	if b.drawn != nil && !slices.ContainsFunc(b.drawn, otherSettings) {
+		facts = append(facts, b.MainSetup().Settings)
+	}
+	if b.Sharing != nil && !slices.ContainsFunc(b.drawn, func(s finding.Setup) bool { return s.Connections > 0 }) {
+		facts = append(facts, "no shared connections")
+	}
+	facts = append(facts, condition.Shape(drawn)...)
+	f.Subtitle = strings.TrimSpace(asSentence(phrase.JoinNames(facts...)+condition.Emulation(drawn)) + " " + f.Subtitle)
+
+	_, stale := condition.ReadMode(drawn.Runs)
+	reads := slices.ContainsFunc(b.l.Answering(), func(p comparison.Part) bool { return accessOf(p.Op) == finding.Reads })
 	combination := b.source.combination()
-	if combination != "" {
-		f.Subtitle += ": " + combination
+	f.Subtitle += phrase.If(combination != "", " A value is "+combination+".")
+	method := []string{b.describeAverages(*f, drawn), phrase.If(reads, stale)}
+	method = slices.Insert(method, 1, b.notes...)
+	if f.Provenance.Basis != "" {
+		method = slices.Insert(method, 0, "This is only experiment "+strings.Join(selection.ValuesOf(drawn.Runs, "experiment"), ", ")+".")
 	}
-	f.Subtitle += ". " + b.describeAverages(*f, drawn)
-	if b.dotted {
-		f.Subtitle += "; each dot is a run"
+	if slices.Contains(b.Stores, "raftembed") { // the one store that a reader cannot look up
+		method = append(method, "raftembed is a minimal store on hashicorp/raft.")
 	}
-	if len(f.Panels) > 1 && f.Panels[0].YLabel == f.Panels[1].YLabel && f.Panels[0].Y.High == 0 {
-		f.Subtitle += ". The scales differ"
+	length := condition.PhaseLength(drawn)
+	useBriefFooter(f, drawn, append(method, phrase.If(length != "", "Each phase of a run lasted "+length+"."))...)
+}
+
+// useBriefFooter makes a finished figure a slide. The conditions that change the meaning of its values precede the method.
+func useBriefFooter(f *chart.Figure, drawn *comparison.Workload, method ...string) {
+	f.Brief = cmp.Or(f.Brief, &chart.Brief{})
+	f.Findings = nil
+	f.Finding = nil
+	f.Conditions = condition.OfSlide(drawn)
+	var caveats []string
+	for _, short := range caveatsOf(*f) {
+		caveats = append(caveats, short.sentence)
 	}
-	if b.atOwnRates {
-		f.Subtitle += ". Each store runs at its own throughput"
+	for _, text := range f.Missing {
+		caveats = append(caveats, strings.TrimSuffix(asSentence(text), ".")+".")
 	}
-	if b.ratiosDepart {
-		f.Subtitle += ". " + ratiosOfRuns
-	}
-	libraries := setupsOf(b.l.Summarize()).Sharing.StateLibraries()
-	if libraries != "" && slices.ContainsFunc(b.setups, func(s finding.Setup) bool { return s.Connections > 0 }) {
-		f.Subtitle += ". " + libraries
-	}
-	noteRaftembed(f, drawn)
+	closing := "The workload " + drawn.Name + " ran on " + describeDates(drawn) + "."
+	f.SlideFooter = slices.DeleteFunc(slices.Concat(caveats, method, []string{closing}), func(text string) bool { return text == "" })
+}
+
+func asSentence(text string) string {
+	return phrase.If(text != "", capital(strings.TrimPrefix(text, ", "))+".")
 }
 
 // describeAverages says how the runs were combined.
 func (b *briefing) describeAverages(f chart.Figure, drawn *comparison.Workload) string {
 	if f.Single() {
-		return "Each value is from one run"
+		return "Each value is from one run."
 	}
-	interval := strings.Replace(describeInterval(b.l), "confidence interval", "CI", 1)
-	return capital(average.KindsOf(f.Estimates()...).Plural()) + " of " + runsPerSeries(drawn) + phrase.If(f.Intervals(), ", with the "+interval)
+	text := "The values are " + average.KindsOf(f.Estimates()...).Plural() + " of " + runsPerSeries(drawn)
+	i := slices.IndexFunc(b.leads, func(c finding.Case) bool { return hasInterval(c) && c.Outcome() == finding.Differs })
+	if i < 0 {
+		return text + "."
+	}
+	return text + ", and the ratios have " + format.Confidence(b.leads[i].Rivals[0].Ratio.Confidence) + " confidence intervals."
 }
 
-// nameOperations returns the title of a panel, such as "writes (put)" or "stale reads (get)". A
-// part without an operation stands for its phase.
-func (b *briefing) nameOperations(parts []comparison.Part) string {
-	byAccess := map[string][]string{}
+// nameOperations names the operations of a panel, as in "Writes" or "Local reads". It names them one by one
+// if other panels have writes or reads too. A part without an operation stands for its phase.
+func (b *briefing) nameOperations(parts []comparison.Part) (title string, plural bool) {
+	var names []string
 	for _, p := range b.l.Answering() {
 		covers := func(own comparison.Part) bool {
 			return own.Phase == p.Phase && (own.Op == p.Op || own.Op == "" && p.Op != sample.OpWatch.String())
 		}
-		if slices.ContainsFunc(parts, covers) {
-			access := accessOf(p.Op)
-			byAccess[access] = append(byAccess[access], p.Name)
+		access := accessOf(p.Op)
+		alike := func(other comparison.Part) bool { return other != p && accessOf(other.Op) == access }
+		switch {
+		case !slices.ContainsFunc(parts, covers):
+		case access == "" || slices.ContainsFunc(b.l.Answering(), alike):
+			names = append(names, p.Name)
+			plural = false
+		default:
+			names = append(names, phrase.If(access == finding.Reads, b.readMode())+access)
+			plural = true
 		}
 	}
-	var names []string
-	for _, access := range []string{finding.Writes, finding.Reads} {
-		if byAccess[access] != nil {
-			names = append(names, phrase.If(access == finding.Reads, b.readMode())+access+" ("+strings.Join(byAccess[access], ", ")+")")
-		}
-	}
-	names = append(names, byAccess[""]...)
-	return phrase.If(len(parts) == 1 && len(names) > 1, "a mix of ") + finding.List(names)
+	return capital(finding.List(names)), plural
 }
 
 // accessOf returns "writes" or "reads" for an operation that does only that, and otherwise "".
@@ -93,43 +119,7 @@ func accessOf(operation string) string {
 	return phrase.If(op.Writes() && !op.Reads(), finding.Writes)
 }
 
-// nameBriefly returns "writes" or "reads" if that identifies a part, and otherwise the part's name.
-func (b *briefing) nameBriefly(part comparison.Part) string {
-	access := accessOf(part.Op)
-	alike := slices.DeleteFunc(b.l.Answering(), func(p comparison.Part) bool { return accessOf(p.Op) != access })
-	if access == "" || len(alike) > 1 {
-		return part.Name
-	}
-	return access
-}
-
-// readMode returns the read consistency of the main setup with a space after it, or "" if that of
-// any store is unknown.
 func (b *briefing) readMode() string {
-	runs := b.narrowedTo([]finding.Setup{setupsOf(b.l.Summarize()).MainSetup()}).Runs
-	if slices.ContainsFunc(runs, func(r *comparison.Run) bool { return r.Guarantees.Reads == "" }) {
-		return ""
-	}
-	return strings.Join(condition.Distinct(runs, func(r *comparison.Run) string { return nameReadMode(r.Guarantees.Reads) }), " or ") + " "
-}
-
-// nameReadMode avoids the words "sequential reads", which suggest an access pattern. "Sequentially
-// consistent" would promise too much, because some stores keep the order only on one node.
-func nameReadMode(mode driver.Consistency) string {
-	if mode == driver.Sequential {
-		return "non-linearizable"
-	}
-	return string(mode)
-}
-
-// omitTitledSetup removes the label below the bars, if all are of one setup that the title names.
-func omitTitledSetup(f *chart.Figure, setup finding.Setup) {
-	own := []string{setupLabel(finding.Setup{Size: setup.Size})}
-	hasOthers := func(p chart.Panel) bool { return !slices.Equal(p.Groups, own) }
-	if slices.ContainsFunc(f.Panels, hasOthers) || !strings.Contains(strings.ToLower(f.Title), setup.Size.String()) {
-		return
-	}
-	for i := range f.Panels {
-		f.Panels[i].Groups = []string{""}
-	}
+	adjective, _ := condition.ReadMode(b.narrowedTo(b.drawn).Runs)
+	return adjective
 }

@@ -1,6 +1,7 @@
 package kinds
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -32,8 +33,14 @@ func History(c *comparison.Comparison, h *comparison.History, o Options) (chart.
 		return chart.Figure{}, err
 	}
 	o.Selection = c.Selection
+	if o.Brief {
+		o.By = cmp.Or(o.By, byStore)
+	}
 	if t := tableToDraw(c, h, o); t != nil {
 		return drawTable(c, t, o), nil
+	}
+	if o.Brief {
+		return chart.Figure{}, errkind.Errorf(ErrHistory, "a brief history needs several experiments with the same workload and settings, and no other options")
 	}
 	if len(c.Workloads) == 0 {
 		return chart.Figure{}, errkind.Errorf(ErrHistory, "there is nothing to draw: %s", c.Nothing())

@@ -21,7 +21,6 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/secret"
@@ -40,7 +39,7 @@ type Kind struct {
 	make  func(*comparison.Workload, Options) (chart.Figure, error)
 
 	// brief builds the figure for [Options.Brief], if the kind takes that flag.
-	brief func(*briefing, finding.Setups) (chart.Figure, error)
+	brief func(*briefing) (chart.Figure, error)
 
 	ofAnswers bool // the kind shows the workload's `answers`, unless Options.Metric replaces them
 	described bool // make writes the subtitle and the footer itself
@@ -116,9 +115,6 @@ func (k Kind) build(l *comparison.Workload, o Options) (chart.Figure, error) {
 		basis = noteBasis(&f, l, o)
 		k.footer(&f, l)
 	}
-	if o.asSlide && f.SlideFooter == nil {
-		useSlideFooter(&f, l)
-	}
 	f.Provenance = provenance(k.Name, selected, o, selected)
 	f.Provenance.Basis = basis
 	return f, nil
@@ -189,7 +185,7 @@ type Options struct {
 	Margin    string // the margin of a verdict or history, such as 5%; empty means the default
 	Published bool   // add published results
 	Floor     bool   // add the machine's fsync time
-	Brief     bool   // state one finding about the main setup, as on a report's slides
+	Brief     bool   // draw the slide that a report has
 	// Metric is a comma-separated list of metrics. In a verdict chart they are shown in
 	// addition to the default metrics. In other charts they replace the workload's
 	// `answers`. The comparison must have been read with the same list in Needs.Metrics.
@@ -207,8 +203,6 @@ type Options struct {
 	Selection string
 
 	servers *servers // set by Read
-
-	asSlide bool // an ordinary chart stands in for a brief one, and gets its short footer
 }
 
 // given returns the options that are set, by name.
@@ -246,7 +240,7 @@ var All = []Kind{
 		Flags: []string{"metric"}, Needs: []Input{Latency}, ofAnswers: true, omits: ofIntervals, says: "boxes show the quartiles and the median, and whiskers the minimum and maximum", make: boxplot},
 	{Name: "cdf", Help: "the latency distribution of each operation and, below it, the\nfraction of slower operations on a logarithmic axis", Needs: []Input{Quantiles}, omits: ofIntervals, make: cdf},
 	{Name: "cost", Help: "the servers' resource usage: CPU time, memory and bytes written", Flags: []string{"metric"}, Needs: []Input{Costs}, make: resourceUsage},
-	{Name: "failover", Help: "for a sizing experiment, the requests served in time while\neach store's leader crashed or went silent", ofSizing: true, described: true, fits: withFailover, make: failover},
+	{Name: "failover", Help: "for a sizing experiment, the requests served in time while\neach store's leader crashed or went silent", Flags: []string{"brief"}, ofSizing: true, described: true, fits: withFailover, make: failover},
 	{Name: "fairness", Help: "each thread's fraction of the operations and its p99 latency,\nwith Jain's fairness index", Needs: []Input{Threads}, omits: ofIntervals, fits: severalThreads, make: fairness},
 	{Name: "grid", Help: "one metric against two swept parameters, as a grid of coloured\ncells for each store or setup, and their ratio to the baseline",
 		Flags: []string{"over", "vs", "margin", "metric"}, Needs: []Input{Latency, Params, Costs}, omits: ofIntervals, make: grid},
@@ -256,20 +250,20 @@ var All = []Kind{
 	{Name: "heatmap", Help: "latency over time, as counts of operations by end time and latency",
 		Needs: []Input{Moments}, omits: ofIntervals, says: "each panel combines all runs of its setup", make: heatmap},
 	{Name: "history", Help: "each experiment's lead above the stores' own values or, without\na lead, the series that changed; with markers for versions,\nbuilds and machines",
-		Flags: []string{"by", "over", "margin", "metric", "change"}, Needs: []Input{Latency, Costs}, ofAnswers: true, described: true, make: history},
+		Flags: []string{"by", "over", "margin", "metric", "change", "brief"}, Needs: []Input{Latency, Costs}, ofAnswers: true, described: true, make: history},
 	{Name: "latency", Help: "latency percentiles of each operation", Flags: []string{"floor", "metric", "brief"}, Needs: []Input{Latency}, make: latency, brief: briefLatency},
 	{Name: "outage", Help: "write downtime after a fault and time until throughput recovered,\nas bars with confidence intervals", Needs: []Input{Alike}, fits: withFaults, make: outage},
 	{Name: "recovery", Help: "the distribution of outage and recovery times of individual faults", Flags: []string{"published"}, Needs: []Input{Alike},
 		says: "each step is one fault", omits: ofIntervals, fits: withFaults, make: recovery},
 	{Name: "replication", Help: "throughput and latency against the number of nodes",
-		Flags: []string{"metric", "brief"}, Needs: []Input{Latency}, make: replication, brief: briefScaling(finding.Nodes)},
+		Flags: []string{"metric", "brief"}, Needs: []Input{Latency}, make: replication, brief: briefNodes},
 	{Name: "stability", Help: "the throughput of each series over time, with its slowest second",
-		Needs: []Input{Latency, perSecond}, described: true, fits: withSeconds, make: stability},
+		Flags: []string{"brief"}, Needs: []Input{Latency, perSecond}, described: true, fits: withSeconds, make: stability},
 	{Name: "sweep", Help: "how the primary metrics change with one setting: a parameter,\nan emulated latency, threads or nodes",
 		Flags: []string{"over", "metric"}, Needs: []Input{Latency, Params}, ofAnswers: true, make: sweep},
 	{Name: "target", Help: "for a sizing experiment, each candidate's latency at the\nrequired load, as bars against the target", ofSizing: true, described: true, fits: withSizing, make: againstTarget},
 	{Name: "threads", Help: "throughput against the number of threads; for a matrix, a panel\nfor each node count and a line for each store",
-		Flags: []string{"metric", "brief"}, Needs: []Input{Latency, Costs}, make: threads, brief: briefScaling(finding.Threads)},
+		Flags: []string{"metric", "brief"}, Needs: []Input{Latency, Costs}, make: threads, brief: briefThreads},
 	{Name: "throughput", Help: "total throughput, or that per thread if the workload asks for\nit, as bars with confidence intervals", Flags: []string{"published", "metric"}, make: throughput},
 	{Name: "timeline", Help: "one run, second by second: throughput, latency and failures, then\nCPU, memory and disk usage of each node, with events and phases",
 		Flags: []string{"server-metric"}, Needs: []Input{Seconds, Alone}, omits: ofIntervals, says: "thin lines are p50 and thick lines p99", fits: oneRun, make: timeline},

@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/warning"
+	"github.com/benchctl/benchctl/internal/views/slide"
 )
 
 // This file chooses the table of experiments that a history chart shows, and writes the chart's texts.
@@ -122,7 +123,7 @@ func drawTable(c *comparison.Comparison, t *overtime.Table, o Options) chart.Fig
 	v := newTableView(t)
 	f := figure(t.Headline, "", l)
 	f.XLabel = v.axis.label()
-	if o.By == byThreads {
+	if o.By == byThreads && !o.Brief {
 		v.drawByThreads(&f)
 	} else {
 		o.By = byStore // so that the chart is redrawn in this form
@@ -138,17 +139,39 @@ func drawTable(c *comparison.Comparison, t *overtime.Table, o Options) chart.Fig
 	// Each imported file has a caveat, and one fact can stand for them all.
 	l.Caveats = slices.DeleteFunc(l.Caveats, func(c comparison.Caveat) bool { return c.Code == warning.Imported.Code })
 	Kind{}.footerOf(&f, l, describesValues)
+	f.Missing = omittedFromTable(c, v.Table, l)
+	f.Provenance = provenance("history", l, o, l)
+	f.Caption = append(f.Caption, t.Sentences...)
+	if o.Brief {
+		v.makeBrief(&f, l)
+		return f
+	}
+	missing := f.Missing
+	f.Missing = nil // its own text says what is not shown
 	useSlideFooter(&f, l)
+	f.Missing = missing
 	facts := v.explainMarks(f)
 	if len(sources(l)) > 0 {
 		facts = append(facts, "imported results")
 	}
 	f.SlideFooter = append(facts, f.SlideFooter...)
 	f.Notes = t.Limits
-	f.Caption = append(f.Caption, t.Sentences...)
-	f.Missing = omittedFromTable(c, v.Table, l)
-	f.Provenance = provenance("history", l, o, l)
 	return f
+}
+
+// makeBrief keeps only the stores' own values, whose change the title states. The lines of the other stores are its control.
+func (v *tableView) makeBrief(f *chart.Figure, l *comparison.Workload) {
+	f.Panels = f.Panels[len(f.Panels)-len(v.Operations):]
+	for i := range f.Panels {
+		f.Panels[i].Marks = append(f.Panels[i].Marks[:1], v.rules)
+	}
+	f.Title = slide.Title(v.SlideTitle(), "What changed over time?")
+	f.Subtitle = v.Headline + "."
+	useBriefFooter(f, l,
+		phrase.If(len(sources(l)) > 0, "Some results are imported."),
+		phrase.If(v.pale || v.circled, "A hollow point is invalid or incomplete."),
+		phrase.If(v.Setup.String() != "", "The stores ran "+v.Setup.String()+condition.Emulation(l)+"."),
+		phrase.If(len(v.Sides) > 1, "If all lines move together, the cause is probably the machine."))
 }
 
 // keepSetup removes the series of other setups, and those of their caveats that invalidate nothing.

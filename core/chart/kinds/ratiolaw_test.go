@@ -126,6 +126,9 @@ func (setups plantedSetups) ratiosNamed(text string) (ratios []float64) {
 
 // titlesAndLabels returns the texts of a figure and of its pictures. A cell's label follows its position.
 func titlesAndLabels(f chart.Figure) (texts []string) {
+	if f.Brief != nil { // the line below the title names the setup, and a lead is over the runner-up
+		return []string{joinWords(firstIn(f.Subtitle, `^([^.]*(node|thread)s?)`), f.Title, "over the runner-up")}
+	}
 	for _, picture := range append(f.Pictures(), f) {
 		texts = slices.Concat(texts, []string{picture.Title}, picture.Findings)
 	}
@@ -194,7 +197,7 @@ func TestLawAChartHasTheRatiosOfTheSetupsItNames(t *testing.T) {
 			}
 		}
 	}
-	for _, kind := range []string{"answers", "grid", "replication", "sweep", "threads", "throughput", "tradeoff", "verdict", "brief stores", "brief replication", "brief threads"} {
+	for _, kind := range []string{"answers", "grid", "replication", "sweep", "threads", "throughput", "tradeoff", "verdict", "brief stores", "brief latency"} {
 		if checked[kind] == 0 {
 			t.Errorf("no ratio was recognized in the %s chart", kind)
 		}

@@ -2,7 +2,6 @@ package kinds
 
 import (
 	"errors"
-	"fmt"
 	"math"
 	"slices"
 	"strings"
@@ -16,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // This file has what the three charts of a sizing experiment share. They draw only the values of its verdict.
@@ -36,29 +36,28 @@ func withSizing(l *comparison.Workload) error {
 	return nil
 }
 
-// sizingFigure returns a figure with the conditions of a sizing experiment. The first sentence is its title,
-// and `measured` says how long its values were measured.
-func sizingFigure(l *comparison.Workload, sentences []string, subtitle, measured string) chart.Figure {
+// sizingSlide returns a figure with the conditions and the doubts of a sizing experiment.
+func sizingSlide(l *comparison.Workload, title, shows string) chart.Figure {
 	s := l.Verdict.Sizing
-	if s.RaisedWrites+s.RaisedReads > 0 {
-		subtitle = finding.StateRaised(s.RaisedWrites, s.RaisedReads) + " " + subtitle
-	}
-	subtitle = phrase.If(s.BriefLoad() != "", s.BriefLoad()+". ") + subtitle
-	f := figure(strings.TrimSuffix(sentences[0], "."), subtitle, l)
-	f.Findings = sentences[1:]
-	f.Caption = nil
+	f := figure(title, strings.TrimSpace(asSentence(shows)+" "+asSentence(s.BriefLoad())), l)
+	f.Caption = s.Conditions
 	f.Warnings = l.Verdict.Doubts()
-	f.Conditions = s.Conditions
-	useSlideFooter(&f, l)
-	f.SlideFooter[0] = measured + ", " + describeDates(l)
-	if i := slices.Index(f.SlideFooter, condition.Hardware(l)); i > 0 && s.Remote() { // the hosts are what was sized
-		f.SlideFooter = slices.Insert(slices.Delete(f.SlideFooter, i, i+1), 1, condition.Hardware(l))
-	}
-	if !s.LikeForLike() { // its warning is drawn only if it is the first
-		f.SlideFooter = slices.Insert(f.SlideFooter, 1, "not like for like")
-	}
-	f.SlideFooter = append(f.SlideFooter, fmt.Sprintf("experiment %d", l.Verdict.Experiment))
 	return f
+}
+
+// isUsable reports whether a title may state a sizing's results. They need not meet the targets.
+func isUsable(l *comparison.Workload) bool {
+	return l.Verdict.Status != comparison.StatusViolated
+}
+
+func useSizingFooter(f *chart.Figure, l *comparison.Workload, method ...string) {
+	s := l.Verdict.Sizing
+	_, stale := condition.ReadMode(l.Runs)
+	first := []string{
+		phrase.If(!s.LikeForLike(), "The stores are not like for like."),
+		phrase.If(s.RaisedWrites+s.RaisedReads > 0, finding.StateRaised(s.RaisedWrites, s.RaisedReads)),
+	}
+	useBriefFooter(f, l, slices.Concat(first, method, []string{phrase.If(s.Reads > 0, stale)})...)
 }
 
 // describeObserved says how long the steps behind each mark were measured.
@@ -70,9 +69,9 @@ func describeObserved(steps []comparison.CapacityStep, mark string) string {
 		}
 	}
 	if lengths == nil {
-		return "measured for an unknown time"
+		return ""
 	}
-	return "measured " + finding.StateLengths(slices.Min(lengths), slices.Max(lengths)) + " per " + mark
+	return "Each " + mark + " was measured for " + finding.StateLengths(slices.Min(lengths), slices.Max(lengths)) + "."
 }
 
 // noteUnsteady names the candidates whose warm-up was not steady. A cold store looks slower than it is, so
@@ -83,9 +82,9 @@ func noteUnsteady(f *chart.Figure, s *comparison.Sizing, steps func(*comparison.
 		switch {
 		case !c.Unsteady():
 		case slices.ContainsFunc(steps(c), isMissed), slices.ContainsFunc(steps(c), isUnjudged) && (!c.MachineLimited || c.Headroom == nil):
-			doubtful = append(doubtful, c.Name())
+			doubtful = append(doubtful, storename.Label(c.Name()))
 		default:
-			passed = append(passed, c.Name())
+			passed = append(passed, storename.Label(c.Name()))
 		}
 	}
 	if doubtful != nil {
@@ -118,7 +117,13 @@ func worstOf(step comparison.CapacityStep, m comparison.CapacityMeasure) stats.E
 	if !known {
 		return stats.Estimate{}
 	}
-	return stats.Estimate{Value: value, Low: math.Inf(-1), High: math.Inf(1), N: len(step.Runs)}
+	e := singleValue(value)
+	e.N = len(step.Runs)
+	return e
+}
+
+func singleValue(value float64) stats.Estimate {
+	return stats.Estimate{Value: value, Low: math.Inf(-1), High: math.Inf(1), N: 1}
 }
 
 func addSizingTarget(p *chart.Panel, s *comparison.Sizing, m comparison.CapacityMeasure) {

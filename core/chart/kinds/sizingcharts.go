@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -15,6 +16,8 @@ import (
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/sizing"
+	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/views/slide"
 )
 
 // againstTarget draws each candidate's worst value at the stated load as a bar.
@@ -27,9 +30,7 @@ func againstTarget(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	layout := layOutBars(s.Candidates)
 	unjudged := eachBar(layout, func(c *comparison.Candidate) bool { return isOpen(c.Result) })
 	measures := sizingMeasures(s, stated)
-	subtitle := "Each bar is " + describeSizingValue(s, measures, stated) + "." + explainPaleBars(s)
-	f := sizingFigure(l, []string{l.Verdict.Headline}, subtitle, describeObserved(stated, "bar")) // the labels say who meets the targets
-	f.Notes = append(f.Notes, "rare stalls, a slow rise or a bad deployment may have been missed")
+	f := sizingSlide(l, targetTitle(l), "At "+finding.StateLoad(s.Writes, s.Reads))
 	f.Series = layout.series
 	for _, m := range measures {
 		bars := chart.Bars{
@@ -38,7 +39,7 @@ func againstTarget(l *comparison.Workload, _ Options) (chart.Figure, error) {
 			Unjudged:  unjudged,
 		}
 		panel := chart.Panel{
-			YLabel: phrase.If(len(measures) > 1, m.Name),
+			Title:  nameMeasure(m),
 			Groups: layout.groups,
 			Y:      barScale(m, bars.Estimates),
 			Marks:  []chart.Mark{bars},
@@ -49,7 +50,31 @@ func againstTarget(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	drawn := func(c *comparison.Candidate) []comparison.CapacityStep { return []comparison.CapacityStep{c.Stated()} }
 	f.Missing = missingValues(s, drawn)
 	noteUnsteady(&f, s, drawn)
+	useSizingFooter(&f, l, explainPaleBars(s), "Each bar is "+describeSizingValue(s, measures, stated)+".", describeObserved(stated, "bar"),
+		"Rare stalls, a slow rise or a bad deployment may have been missed.")
 	return f, nil
+}
+
+func nameMeasure(m comparison.CapacityMeasure) string {
+	return capital(m.Name) + phrase.If(metric.Of(m.Metric).Percent > 0, " latency")
+}
+
+// targetTitle says which clusters meet the targets.
+func targetTitle(l *comparison.Workload) string {
+	const question = "Which cluster meets the target?"
+	var met []string
+	var missed, open int
+	for _, c := range l.Verdict.Sizing.Candidates {
+		switch c.Result {
+		case comparison.StepPass:
+			met = append(met, storename.Label(c.Name()))
+		case comparison.StepFail, comparison.StepMixed:
+			missed++
+		default:
+			open++
+		}
+	}
+	return slide.Title(phrase.If(isUsable(l), finding.WhoMeets("cluster", met, missed, open)), question)
 }
 
 // describeSizingValue says how the runs of a step give the value that is drawn.
@@ -71,11 +96,11 @@ func explainPaleBars(s *comparison.Sizing) string {
 	case len(pale) == 0:
 		return ""
 	case len(pale) == 1 && pale[0].Result == comparison.StepTooClose: // the bar alone may look far from the target
-		return " The pale bar is too close to call: " + pale[0].Stated().Cause + "."
+		return "The hollow bar is too close to call: " + pale[0].Stated().Cause + "."
 	case slices.ContainsFunc(pale, func(c *comparison.Candidate) bool { return !c.MachineLimited || !isUnjudged(c.Stated()) }):
-		return " A pale bar is undecided."
+		return "A hollow bar is undecided."
 	}
-	return " A pale bar is not judged: " + finding.NameTestbed(s.Remote()) + " was the limit."
+	return "A hollow bar is not judged: " + finding.NameTestbed(s.Remote()) + " was the limit."
 }
 
 // remarkOn returns a candidate's result, for the label of its bar.
@@ -135,15 +160,12 @@ func headroom(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		axis.Names = append(axis.Names, format.Exact(multiple)+"×")
 	}
 	measures := sizingMeasures(s, steps)
-	f := sizingFigure(l, s.Headrooms(), "", describeObserved(steps, "point"))
-	f.Subtitle = phrase.If(slices.ContainsFunc(steps, isMissed), "A circled point missed a target. ") +
-		phrase.If(slices.ContainsFunc(steps, isUnjudged), "A pale point with ? is undecided. ") +
-		f.Subtitle + "Each point is " + describeSizingValue(s, measures, steps) + "."
-	f.XLabel = "multiple of the required load (1× is " + finding.StateLoad(s.Writes, s.Reads) + ")"
+	f := sizingSlide(l, headroomTitle(l), "1× is "+finding.StateLoad(s.Writes, s.Reads))
+	f.XLabel = "multiple of the load"
+	saturated := false
 	for _, c := range s.Candidates {
-		series := candidateSeries(c)
-		series.Words[1] += ": " + c.FormatHeadroom() + explainLastStep(s, c)
-		f.Series = append(f.Series, series)
+		f.Series = append(f.Series, candidateSeries(c))
+		saturated = saturated || c.MachineLimited
 	}
 	for _, m := range measures {
 		f.Panels = append(f.Panels, headroomPanel(s, m, axis))
@@ -151,19 +173,23 @@ func headroom(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	drawn := func(c *comparison.Candidate) []comparison.CapacityStep { return drawnSteps(s, c) }
 	f.Missing = missingValues(s, drawn)
 	noteUnsteady(&f, s, drawn)
+	useSizingFooter(&f, l,
+		phrase.If(slices.ContainsFunc(steps, isMissed) || slices.ContainsFunc(steps, isUnjudged), "A hollow point missed the target or is undecided."),
+		phrase.If(saturated, capital(finding.NameTestbed(s.Remote()))+" was saturated at some steps, so a store may carry more."),
+		"Each point is "+describeSizingValue(s, measures, steps)+".", describeObserved(steps, "point"))
 	return f, nil
 }
 
-// explainLastStep says why a candidate's highest drawn step is undecided, if it is.
-func explainLastStep(s *comparison.Sizing, c *comparison.Candidate) string {
-	steps := slices.DeleteFunc(slices.Clone(drawnSteps(s, c)), func(step comparison.CapacityStep) bool { return len(step.Runs) == 0 })
-	switch {
-	case len(steps) == 0 || !isUnjudged(steps[len(steps)-1]):
-		return ""
-	case c.MachineLimited:
-		return ", then " + finding.NameTestbed(s.Remote()) + " was saturated"
+// headroomTitle states the load that all clusters are known to carry, if that is more than the required one.
+func headroomTitle(l *comparison.Workload) string {
+	least := math.Inf(1)
+	for _, c := range l.Verdict.Sizing.Candidates {
+		least = min(least, *cmp.Or(c.Headroom, new(0.0)))
 	}
-	return phrase.If(steps[len(steps)-1].Result == comparison.StepTooClose, ", then too close to call")
+	if !isUsable(l) || least <= sizing.Stated {
+		return "How much more load does a cluster carry?"
+	}
+	return "Every cluster still meets the target at " + finding.StateMultiple(least)
 }
 
 func isMissed(step comparison.CapacityStep) bool {
@@ -213,7 +239,7 @@ func headroomPanel(s *comparison.Sizing, m comparison.CapacityMeasure, axis *cha
 		lines.Flags = append(lines.Flags, missed)
 		lines.Unjudged = append(lines.Unjudged, unjudged)
 	}
-	panel := chart.Panel{YLabel: m.Name, Groups: axis.Names, X: axis, Y: scaleOf(metric.Unit(m.Unit)), Marks: []chart.Mark{lines}}
+	panel := chart.Panel{Title: nameMeasure(m), Groups: axis.Names, X: axis, Y: barScale(m, lines.Estimates), Marks: []chart.Mark{lines}}
 	addSizingTarget(&panel, s, m)
 	return panel
 }
@@ -228,10 +254,12 @@ func withFailover(l *comparison.Workload) error {
 	return errors.New("no failover was measured: it needs a valid run on several nodes that benchctl has started")
 }
 
-// failover draws the clients' timeline. Without one, as for pruned runs, it draws each candidate's
-// longest outage as a bar, with a whisker down to the shortest.
-func failover(l *comparison.Workload, _ Options) (chart.Figure, error) {
+// failover draws what the clients went through. If that is unknown, it draws each candidate's longest outage.
+func failover(l *comparison.Workload, o Options) (chart.Figure, error) {
 	s := l.Verdict.Sizing
+	if len(s.FailoverExamples()) > 0 && o.Brief {
+		return failoverBars(l), nil
+	}
 	if len(s.FailoverExamples()) > 0 {
 		return failoverTimeline(l), nil
 	}
@@ -246,14 +274,10 @@ func failover(l *comparison.Workload, _ Options) (chart.Figure, error) {
 			omitted = append(omitted, c.Name())
 		}
 	}
-	subtitle := fmt.Sprintf("Longest (bar) and shortest (whisker) of %s at %s: too few to rank the stores.",
-		countRange(counts, "failover"), finding.StateLoad(s.Writes, s.Reads))
-	if slices.Max(counts) == 1 {
-		subtitle = "Each bar is one failover at " + finding.StateLoad(s.Writes, s.Reads) + ": too few to rank the stores."
-	}
-	f := sizingFigure(l, s.Failovers(), subtitle, "measured "+countRange(counts, "failover")+" per bar")
+	f := sizingSlide(l, "How long do writes stop when the leader fails?", "Time without an acknowledged write, at "+finding.StateLoad(s.Writes, s.Reads))
+	method := []string{"Each bar is the longest of " + countRange(counts, "failover") + ", which are too few to rank the stores."}
 	for _, note := range l.FailureDetection() {
-		f.Subtitle += " " + capital(note) + ". A hung leader may take that long to replace."
+		method = append(method, capital(note)+". A hung leader may take that long to replace.")
 	}
 	f.Warnings = slices.Concat(s.OutageDoubts(), f.Warnings)
 	if len(omitted) > 0 {
@@ -265,7 +289,6 @@ func failover(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	layout := layOutBars(measured)
 	f.Series = layout.series
 	panel := chart.Panel{
-		YLabel: "time without an acknowledged write",
 		Groups: layout.groups,
 		Y:      chart.Scale{Unit: chart.Time},
 		Marks:  []chart.Mark{chart.Bars{Estimates: eachBar(layout, outageRange)}},
@@ -276,6 +299,7 @@ func failover(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		}
 	}
 	f.Panels = []chart.Panel{panel}
+	useSizingFooter(&f, l, method...)
 	return f, nil
 }
 

@@ -18,8 +18,16 @@ func failoverTimeline(l *comparison.Workload) chart.Figure {
 	s := l.Verdict.Sizing
 	examples := s.FailoverExamples()
 	found := finding.FailuresOf(examples)
-	f := sizingFigure(l, s.Failovers(), "", describeFailovers(s))
-	f.Subtitle = ""
+	sentences := s.Failovers()
+	f := figure(strings.TrimSuffix(sentences[0], "."), "", l)
+	f.Findings = sentences[1:]
+	f.Conditions = s.Conditions
+	f.Warnings = l.Verdict.Doubts()
+	useSlideFooter(&f, l)
+	f.SlideFooter[0] = describeFailovers(s) + ", " + describeDates(l)
+	if !s.LikeForLike() { // its warning is drawn only if it is the first
+		f.SlideFooter = slices.Insert(f.SlideFooter, 1, "not like for like")
+	}
 	f.SlideFooter = slices.Concat(describeFailoverClients(found), f.SlideFooter)
 	f.SlideFooter = append(f.SlideFooter, "beside "+describeMeasuredLoad(s))
 	f.Caption = slices.Concat([]string{s.BriefLoad()}, s.FailoverNotes())

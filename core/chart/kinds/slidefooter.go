@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -21,7 +22,7 @@ func useSlideFooter(f *chart.Figure, l *comparison.Workload) {
 		summarizeCaveats(*f),
 		condition.MemoryData(l),
 		[]string{describeSharing(l), condition.Hardware(l)},
-		describeStoresBriefly(*f, l),
+		describeStores(l),
 	)
 	f.SlideFooter = slices.DeleteFunc(facts, func(text string) bool { return text == "" })
 }
@@ -40,50 +41,41 @@ func describeSharing(l *comparison.Workload) string {
 	return "nodes and load on one machine"
 }
 
-// describeStoresBriefly describes the stores that have a version or settings. It omits a read mode
-// that all runs requested, if a panel's title names it.
-func describeStoresBriefly(f chart.Figure, l *comparison.Workload) (texts []string) {
-	var omitted []string
-	namesMode := func(p chart.Panel) bool {
-		return strings.Contains(p.Title, nameReadMode(l.Runs[0].Setup.Reads)+" reads")
-	}
-	if len(l.Runs) > 0 && !selection.Varies(l.Runs, "reads") && slices.ContainsFunc(f.Panels, namesMode) {
-		omitted = []string{"reads"}
-	}
+// describeStores describes the stores that have a version or settings.
+func describeStores(l *comparison.Workload) (texts []string) {
 	for _, g := range selection.GroupBy(l.Runs, "store") {
-		text := condition.Store(g.Rows, l.Details.GivenOptions, omitted...)
-		if text != g.Rows[0].Store {
-			texts = append(texts, text)
-		}
+		text := condition.Store(g.Rows, l.Details.GivenOptions)
+		texts = append(texts, phrase.If(text != g.Rows[0].Store, text))
 	}
 	return texts
 }
 
-// shortCaveats has the words for the warnings that a slide never omits.
-var shortCaveats = []struct {
-	text  string
-	kinds []*warning.Kind
-}{
-	{"not like for like", []*warning.Kind{warning.UnequalGuarantees, warning.DifferentTransports, warning.MixedTLS, warning.UnequalEffects}},
-	{"the requests differ", []*warning.Kind{warning.SyncedReads, warning.NativeLock}},
-	{"some requests failed", []*warning.Kind{warning.OperationsFailed}},
-	{"some runs incomplete", []*warning.Kind{warning.RunsIncomplete}},
-	{"CPU-bound", []*warning.Kind{warning.MachineSaturated}},
+// shortCaveat has the words for some warnings that a slide never omits.
+type shortCaveat struct {
+	text, sentence string
+	kinds          []*warning.Kind
 }
 
-// summarizeCaveats names the reasons why a figure's values may not mean what they seem to.
-func summarizeCaveats(f chart.Figure) (texts []string) {
+var shortCaveats = []shortCaveat{
+	{"not like for like", "The stores are not like for like.", []*warning.Kind{warning.UnequalGuarantees, warning.DifferentTransports, warning.MixedTLS, warning.UnequalEffects}},
+	{"the requests differ", "The stores got different requests.", []*warning.Kind{warning.SyncedReads, warning.NativeLock}},
+	{"some requests failed", "Some requests failed.", []*warning.Kind{warning.OperationsFailed}},
+	{"some runs incomplete", "Some runs are incomplete.", []*warning.Kind{warning.RunsIncomplete}},
+	{"CPU-bound", "", []*warning.Kind{warning.MachineSaturated}}, // a slide names the shared cores
+}
+
+// caveatsOf returns the reasons why a figure's values may not mean what they seem to.
+func caveatsOf(f chart.Figure) []shortCaveat {
 	lines := slices.Concat(f.Warnings, f.Caveats)
 	occurs := func(kind *warning.Kind) bool {
 		return slices.ContainsFunc(lines, func(line string) bool { return strings.HasSuffix(line, kind.Code+"]") })
 	}
-	for _, short := range shortCaveats {
-		if slices.ContainsFunc(short.kinds, occurs) {
-			texts = append(texts, short.text)
-		}
+	return slices.DeleteFunc(slices.Clone(shortCaveats), func(short shortCaveat) bool { return !slices.ContainsFunc(short.kinds, occurs) })
+}
+
+func summarizeCaveats(f chart.Figure) (texts []string) {
+	for _, short := range caveatsOf(f) {
+		texts = append(texts, short.text)
 	}
-	if len(f.Missing) > 0 {
-		texts = append(texts, "some values missing")
-	}
-	return texts
+	return append(texts, phrase.If(len(f.Missing) > 0, "some values missing"))
 }

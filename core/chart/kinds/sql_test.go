@@ -157,7 +157,7 @@ func geometricMeanOf(values []float64) float64 {
 
 // averageIn returns the average that a figure claims to show.
 func averageIn(f chart.Figure) func([]float64) float64 {
-	if strings.Contains(strings.ToLower(f.Subtitle), "geometric mean") {
+	if strings.Contains(strings.ToLower(f.Subtitle+strings.Join(f.SlideFooter, " ")), "geometric mean") {
 		return geometricMeanOf
 	}
 	return middleOf
@@ -238,7 +238,7 @@ func TestSlidesAgreeWithSQL(t *testing.T) {
 	o.selected = "true"
 	for _, slide := range Slides() {
 		f := o.drawWith(slide.Name, "kept", slide.Options)
-		setup := firstIn(f.Title, `(\d+ nodes?( with \d+ threads?)?)`)
+		setup := firstIn(f.Subtitle, `^([^.]*(node|thread)s?)`)
 		x := ""
 		if slide.Topic == "threads" {
 			x = " threads"
@@ -248,7 +248,7 @@ func TestSlidesAgreeWithSQL(t *testing.T) {
 				p.Title = ""
 			}
 			for labels, value := range drawnValues(f, p, x, "") {
-				o.expect(f, joinWords(labels, setup), value)
+				o.expect(f, strings.ToLower(joinWords(labels, setup)), value)
 			}
 		}
 	}

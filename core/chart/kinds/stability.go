@@ -39,19 +39,6 @@ func aboutStability(l *comparison.Workload) bool {
 	return l.Answers.Has(metric.SlowestSecond) && slices.ContainsFunc(l.Series, known)
 }
 
-// SlidesOf returns the [Slides], after one of throughput over time if the workload asks for the slowest second.
-func SlidesOf(l *comparison.Workload) []Slide {
-	slides := Slides()
-	for i, slide := range slides {
-		slides[i] = orPlainSlide(l, slide)
-	}
-	if !aboutStability(l.Charted()) {
-		return slides
-	}
-	kind, _ := Find("stability")
-	return slices.Insert(slides, 0, Slide{Topic: kind.Name, Chosen: Chosen{Kind: kind}})
-}
-
 // stability draws each series' throughput over time, and marks its slowest second.
 func stability(l *comparison.Workload, o Options) (chart.Figure, error) {
 	f := figure("throughput over time", "", l)
@@ -89,7 +76,17 @@ func stability(l *comparison.Workload, o Options) (chart.Figure, error) {
 	f.Notes = append(f.Notes, describeFailed(l))
 	f.Provenance.Basis = noteBasis(&f, l, o)
 	Kind{omits: ofIntervals}.footer(&f, l)
-	useSlideFooter(&f, l)
+	if !o.Brief {
+		useSlideFooter(&f, l)
+		return f, nil
+	}
+	f.Title = "How steady is the throughput?"
+	f.Subtitle = asSentence(conditions(l))
+	for i, p := range f.Panels {
+		f.Panels[i].Title = capital(p.YLabel)
+		f.Panels[i].Marks = p.Marks[:1]
+	}
+	useBriefFooter(&f, l, "Each line is the run with the median slowest second, and ends with its last value.")
 	return f, nil
 }
 

@@ -45,6 +45,15 @@ func WithUnit(value string, unit workload.Unit) string {
 
 // MeasuredTime says how long each measured phase of a run lasted.
 func MeasuredTime(l *comparison.Workload) string {
+	length := PhaseLength(l)
+	if length == "" {
+		return "measured for an unknown time"
+	}
+	return "measured " + length + " per run" + phrase.If(len(l.Phases) > 1, " and phase")
+}
+
+// PhaseLength returns the length of the measured phases, such as "2 s to 3 s", or "" if it is unknown.
+func PhaseLength(l *comparison.Workload) string {
 	var seconds []float64
 	for _, s := range l.Series {
 		for _, row := range s.Rows {
@@ -54,14 +63,14 @@ func MeasuredTime(l *comparison.Workload) string {
 		}
 	}
 	if len(seconds) == 0 || slices.Min(seconds) <= 0 {
-		return "measured for an unknown time"
+		return ""
 	}
 	const sameLength = 1.1 // phases of a fixed duration end a little late
 	text := formatRoughly(slices.Min(seconds))
 	if slices.Max(seconds) > sameLength*slices.Min(seconds) {
 		text += " to " + formatRoughly(slices.Max(seconds))
 	}
-	return "measured " + text + " per run" + phrase.If(len(l.Phases) > 1, " and phase")
+	return text
 }
 
 // formatRoughly formats a positive number of seconds with two significant digits.

@@ -1,6 +1,7 @@
 package overtime
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -116,4 +117,16 @@ func ValueHeading(m metric.Metric, op Operation) string {
 		return op.Name + "/s"
 	}
 	return op.Name + " " + m.Heading
+}
+
+// SlideTitle states the main cell of the newest comparison, or returns "" if none was tested.
+func (t *Table) SlideTitle() string {
+	if !t.Marked() {
+		return phrase.If(len(t.Comparisons) > 0 && t.Comparisons[0].tested, "No change exceeds the noise")
+	}
+	o := t.Comparisons[0]
+	line, m := o.Main()
+	change := *line.Cells[m].Change
+	verb := cmp.Or(phrase.If(change < 0, "fell"), "rose")
+	return fmt.Sprintf("The %s of %s's %s %s by %s", t.Metrics[m].Phrasing().Noun, storename.Label(o.Side), line.Name, verb, format.Share(math.Abs(change)))
 }

@@ -3,6 +3,7 @@ package phrase
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
@@ -38,4 +39,10 @@ func JoinFew(names []string, between string) string {
 		names = append(slices.Clone(names[:most]), "and "+format.Integer(more)+" more")
 	}
 	return strings.Join(names, between)
+}
+
+// ThreeDigits rounds a number to three significant digits.
+func ThreeDigits(x float64) float64 {
+	rounded, _ := strconv.ParseFloat(strconv.FormatFloat(x, 'g', 3, 64), 64) // it parses all that it formats
+	return rounded
 }

@@ -1,0 +1,109 @@
+package main
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/internal/testing/slidetest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+)
+
+// deckOf writes a report, checks the layout of all its slides, and returns their texts by the file's stem.
+func deckOf(t *testing.T, dir, archive string, args ...string) map[string][]string {
+	t.Helper()
+	var stdout, stderr bytes.Buffer
+	args = slices.Concat([]string{"report", "-o", dir, "--archive", archive}, args)
+	run(t.Context(), environment{args: args, stdout: &stdout, stderr: &stderr, getenv: func(string) string { return "" }}) // a verdict sets the exit code
+	written := regexp.MustCompile(`(?m)^wrote (.*)`).FindAllStringSubmatch(stderr.String(), -1)
+	if len(written) != 2 || filepath.Base(written[0][1]) != "index.html" || filepath.Base(written[1][1]) != "slides.pdf" {
+		t.Fatalf("the output should name the page and the deck:\n%s", &stderr)
+	}
+	files, err := filepath.Glob(filepath.Join(dir, "slides", "*.svg"))
+	orFatal(t, err)
+	deck := map[string][]string{}
+	for _, file := range files {
+		svg, err := os.ReadFile(file)
+		orFatal(t, err)
+		deck[strings.TrimSuffix(filepath.Base(file), ".svg")] = slidetest.Check(t, filepath.Base(file), svg)
+	}
+	return deck
+}
+
+func TestLawADeckCanBeShownAsItIs(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	const longName = "/production-cluster-in-eu-west-behind-the-proxy"
+	const violation = `update runs set state = 'failed', error = 'read-back violated' where id = (select max(id) from runs where experiment = 9);
+		update verdicts set result = 'violated' where run_id = (select max(id) from runs where experiment = 9)`
+	renamed := fmt.Sprintf(`update runs set store = store || '%s';
+		update experiments set plan = replace(replace(plan, '"store":"etcd"', '"store":"etcd%[1]s"'), '"store":"zookeeper"', '"store":"zookeeper%[1]s"')`, longName)
+	for name, c := range map[string]struct{ change, args, title string }{
+		"both suites":     {"", "", "etcd and ZooKeeper meet the target"},
+		"one store":       {"", "store:etcd", "etcd meets the target"},
+		"two versions":    {"", "6", "etcd"},
+		"four listed":     {"", "5,6,9,10", "meet the target"},
+		"interrupted":     {"", "7", ""},
+		"long names":      {renamed, "9,10", ""},
+		"a missed target": {"", "10 --require p50<1ms", "No store meets the target"},
+		"a violation":     {violation, "9,10", "violated a guarantee"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			file := releaseArchive(t, "5cb01816")
+			changeArchive(t, file, c.change)
+			first := deckOf(t, t.TempDir(), file, strings.Fields(c.args)...)["review"]
+			if len(first) == 0 || !strings.Contains(first[0], c.title) {
+				t.Errorf("the first slide is %q, want the title %q", first, c.title)
+			}
+		})
+	}
+}
+
+func TestTheDeckBeginsWithTheTarget(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	archive := readmeArchive(t)
+	dir := t.TempDir()
+	deck := deckOf(t, dir, archive)
+	first := deck["review"]
+	if slices.Index(first, "Target load") > slices.Index(first, "Speed") || !slices.Contains(first, "Leader silent") {
+		t.Errorf("the first slide is %q", first)
+	}
+	expectMentions(t, strings.Join(deck["failover"], " "), "need keepalive", "of the requests fail", "of no service", "Go clients")
+	pdf, err := os.ReadFile(filepath.Join(dir, "slides.pdf"))
+	orFatal(t, err)
+	pages := len(regexp.MustCompile(`/Type /Page\s`).FindAll(pdf, -1))
+	if pages != len(deck) || !bytes.Contains(pdf, []byte("/ToUnicode")) {
+		t.Errorf("the PDF has %d pages for %d slides, or no text", pages, len(deck))
+	}
+	for _, released := range []string{"slide-1-target-cache-directory-3.png", "slide-3-failover-cache-directory-3.svg", "headroom-cache-directory-3.svg"} {
+		_, err = os.Stat(filepath.Join(dir, released))
+		orFatal(t, err)
+	}
+	markdown, err := os.ReadFile(filepath.Join(dir, "report.md"))
+	orFatal(t, err)
+	words := len(strings.Fields(string(markdown)))
+	if words > 4000 {
+		t.Errorf("report.md has %d words", words)
+	}
+}
+
+func TestAReportRemovesThePagesThatASlideNoLongerHas(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	archive := unpackArchive(t, "readme.db.gz")
+	dir := t.TempDir()
+	changeArchive(t, archive, "update runs set store = store || '/production-cluster-in-eu-west' where store = 'etcd'")
+	if deckOf(t, dir, archive)["threads-part2"] == nil {
+		t.Fatal("three operations of a store with a long name fit one slide")
+	}
+	if deckOf(t, dir, archive, "op:set")["threads-part2"] != nil {
+		t.Error("the page of an earlier report is left")
+	}
+}

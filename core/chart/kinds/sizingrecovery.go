@@ -1,0 +1,115 @@
+package kinds
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/views/slide"
+)
+
+// This file draws the slide on the leader's failures.
+
+const failoverQuestion = "How long do clients wait when the leader fails?"
+
+// failoverBars draws the time until each group of clients had recovered, and says how deep the outage was.
+func failoverBars(l *comparison.Workload) chart.Figure {
+	s := l.Verdict.Sizing
+	examples := s.FailoverExamples()
+	found := finding.FailuresOf(examples)
+	var sizes []string
+	for _, c := range examples {
+		sizes = appendOnce(sizes, format.Count(c.Nodes, "node"))
+	}
+	title := failoverQuestion
+	if len(s.OutageDoubts()) == 0 && isUsable(l) {
+		title = slide.Title(append(found.SlideTitles(s.LikeForLike()), title)...)
+	}
+	f := sizingSlide(l, title, "Time until "+found.NameClients()+" are served again, on "+finding.List(sizes))
+	f.Warnings = slices.Concat(f.Warnings, s.OutageDoubts())
+	lines := found.Lines(false)
+	bars := chart.Bars{Estimates: make(chart.Estimates, len(lines)), Captions: make([][]string, len(lines))}
+	f.Brief = &chart.Brief{Labels: make([][]string, len(lines)), Captions: "sessions lost"}
+	for _, line := range lines {
+		name := found.Stores[line.Store].Name + phrase.If(line.Remedied, " with "+line.Remedy)
+		f.Series = append(f.Series, chart.Series{Words: []string{name}, Store: examples[line.Store].Store})
+	}
+	panel := chart.Panel{Y: chart.Scale{Unit: chart.Time}}
+	for _, silence := range []bool{false, true} {
+		failure := found.StateFailure(silence)
+		powerLoss := silence && failure == finding.StateFailure(true)
+		panel.Groups = append(panel.Groups, capital(failure)+phrase.If(powerLoss, ", as in a power loss"))
+		for i, line := range found.Lines(silence) {
+			var back stats.Estimate
+			label := phrase.If(!line.Remedied, "not measured")
+			lost := ""
+			if line.Recovery != nil && (silence || !line.Remedied) {
+				back = singleValue(float64(line.Back().Time))
+				back.AtLeast = line.Back().AtLeast
+				label = describeRecovery(found, line, silence, examples[line.Store])
+				lost = cmp.Or(line.Lost(), "unknown")
+			}
+			bars.Estimates[i] = append(bars.Estimates[i], back)
+			bars.Captions[i] = append(bars.Captions[i], lost)
+			f.Brief.Labels[i] = append(f.Brief.Labels[i], label)
+		}
+	}
+	panel.Marks = []chart.Mark{bars}
+	f.Panels = []chart.Panel{panel}
+	for _, c := range s.Candidates {
+		if !slices.ContainsFunc(examples, func(e *comparison.Candidate) bool { return e.Store == c.Store }) {
+			f.Missing = appendOnce(f.Missing, "no failover was measured for "+storename.Label(c.Store))
+		}
+	}
+	method := []string{phrase.If(found.SessionsDiffer(), found.Sessions()), asSentence(found.Repeats() + found.LibraryRate()), found.Remedies()}
+	for _, caveat := range found.Caveats() {
+		method = append(method, asSentence(caveat))
+	}
+	useSizingFooter(&f, l, append(method, found.OtherTimeouts(), phrase.If(!found.SessionsDiffer(), found.Sessions()))...)
+	return f
+}
+
+// describeRecovery labels a bar with its time. For a long outage, it adds the depth, and the timeout that explains it.
+func describeRecovery(found finding.LeaderFailures, line finding.FailoverLine, silence bool, c *comparison.Candidate) string {
+	const long = 3 * time.Second
+	back := line.Back()
+	text := back.InWords()
+	switch {
+	case line.Recovery.Store.AtLeast:
+		return text + "; no new leader took over"
+	case line.Library == nil:
+		return text + phrase.If(found.NameClients() != finding.OwnClients, ", for "+finding.OwnClients)
+	case back.Time < long:
+		return text
+	}
+	impact := c.Outages[line.Library.Outage].Library
+	if line.Remedied {
+		impact = c.Outages[line.Library.Outage].Remedied
+	}
+	stop := longestStop(impact.Served)
+	if stop >= back.Time/2 {
+		text += ", with " + finding.Wait{Time: stop}.Brief() + " s of no service"
+	} else if impact.Failed > 0 {
+		text += "; " + format.Share(float64(impact.Failed)/float64(impact.Requests)) + " of the requests fail"
+	}
+	return text + phrase.If(line.Recovery.Store.Time >= back.Time/2, found.Stores[line.Store].StateTimeout(silence))
+}
+
+// longestStop returns the longest time in which no request was served in time.
+func longestStop(served []comparison.ServedShare) (longest time.Duration) {
+	start := 0
+	for i := 1; i < len(served); i++ {
+		if served[i-1].Share > 0 {
+			start = i
+		}
+		longest = max(longest, served[i].At-served[start].At)
+	}
+	return longest
+}

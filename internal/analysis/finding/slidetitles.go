@@ -1,0 +1,255 @@
+package finding
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/values/metric"
+)
+
+// This file has the titles of the slides on a comparison. Each only repeats what its slide draws, and is empty if no
+// pattern holds. The line below a title names the setup.
+
+// Titles writes the titles for some stores.
+type Titles struct {
+	Setups
+	Metric metric.Metric
+	Names  []string // for readers, in the order of Setups.Stores
+}
+
+// soleLeader returns the store that is clearly ahead of all others in every result, and its leads over the next.
+func (t Titles) soleLeader(results ...SetupResult) (leader string, leads []Ratio) {
+	for _, r := range results {
+		c := r.Case
+		if c == nil || c.Incomparable || len(c.Rivals) != len(t.Stores)-1 || !r.ledBy(results[0].Case.Leader) || !c.Rivals[0].Ratio.Known() {
+			return "", nil
+		}
+		leader = t.Names[c.Leader]
+		leads = append(leads, c.Rivals[0].Ratio)
+	}
+	return leader, leads
+}
+
+// withOwnConnections limits a claim to the main setup's connections, if shared ones were measured too.
+func (t Titles) withOwnConnections(claim string) string {
+	switch {
+	case claim == "" || t.Sharing == nil:
+		return claim
+	case t.Sharing.OnePerThread:
+		return "With a connection each, " + claim
+	}
+	return "On separate connections, " + claim
+}
+
+// OfStores returns some titles for the main setup, the best first.
+func (t Titles) OfStores() []string {
+	results := t.MainSetup().Results
+	leader, leads := t.soleLeader(results...)
+	if leader == "" {
+		return []string{t.withoutSoleLeader(results)}
+	}
+	claim := leader + " leads by " + formatFactors(leads...)
+	contrast := t.contrastSharing(leader, leads)
+	if contrast == "" {
+		return []string{t.withOwnConnections(claim), t.withOwnConnections(leader + " leads")}
+	}
+	return []string{claim + contrast, leader + " leads" + contrast}
+}
+
+// contrastSharing returns a clause if shared connections take away at least half of every lead.
+func (t Titles) contrastSharing(leader string, leads []Ratio) string {
+	if !t.Sharing.compares() || len(t.Sharing.Results) != len(leads) {
+		return ""
+	}
+	kept := 0
+	for i, r := range t.Sharing.Results {
+		if r.Case == nil || r.Case.Incomparable || len(r.Case.Rivals) != len(t.Stores)-1 {
+			return ""
+		}
+		first := t.Names[r.Case.Leader]
+		lead := r.Case.Rivals[0].Ratio
+		switch {
+		case !lead.Bounded(), first == leader && lead.Value-1 > (leads[i].Value-1)/2:
+			return ""
+		case first == leader && r.Case.Outcome() == Differs:
+			kept++
+		}
+	}
+	if kept == 0 {
+		return ", but has no clear lead on shared connections"
+	}
+	return ", but by much less on shared connections"
+}
+
+// withoutSoleLeader names the leaders of one or two operations, or says that there is none.
+func (t Titles) withoutSoleLeader(results []SetupResult) string {
+	var leaders, operations []string
+	var leads []Ratio
+	open := true
+	for _, r := range results {
+		leader, lead := t.soleLeader(r)
+		if leader != "" {
+			leaders = append(leaders, leader)
+			operations = append(operations, r.Name)
+			leads = append(leads, lead...)
+		}
+		c := r.Case
+		open = open && c != nil && !c.Incomparable && len(c.Rivals) == len(t.Stores)-1 && c.Rivals[0].Ratio.Bounded() && c.Outcome() != Differs && c.Outcome() != NotTested
+	}
+	switch {
+	case open && t.Sharing == nil:
+		return "No store has a clear lead"
+	case open:
+		return t.withOwnConnections("no store has a clear lead")
+	case len(leaders) == 1:
+		return t.withOwnConnections(leaders[0] + " leads in " + operations[0] + ", by " + formatFactors(leads...))
+	case len(leaders) == 2 && leaders[0] == leaders[1]:
+		return t.withOwnConnections(leaders[0] + " leads in " + List(operations))
+	case len(leaders) == 2:
+		return t.withOwnConnections(leaders[0] + " leads in " + operations[0] + ", and " + leaders[1] + " in " + operations[1])
+	}
+	return ""
+}
+
+// OfLatency returns the title for the ranked percentile of the main setup.
+func (t Titles) OfLatency() string {
+	if t.Latency == nil {
+		return ""
+	}
+	results := t.Latency.Setup.Results
+	has := " has the " + cmp.Or(textIf(len(t.Stores) == 2, "lower "), "lowest ") + t.Latency.Metric.Name + " latency"
+	leader, leads := t.soleLeader(results...)
+	if leader != "" {
+		return leader + has + ", by " + formatFactors(leads...)
+	}
+	led := slices.DeleteFunc(slices.Clone(results), func(r SetupResult) bool { return r.Case == nil || r.Case.Outcome() != Differs })
+	leader, _ = t.soleLeader(led...)
+	if leader == "" || len(led) > 1 {
+		return ""
+	}
+	return leader + has + " for " + led[0].Name
+}
+
+// across returns the leader of all results of some setups, and whether some operation has different leaders in them.
+func (t Titles) across(setups []Setup) (leader string, changes bool) {
+	var all []SetupResult
+	leaders := map[string]string{}
+	for _, s := range setups {
+		all = append(all, s.Results...)
+		for _, r := range s.Results {
+			own, _ := t.soleLeader(r)
+			changes = changes || own != "" && leaders[r.Name] != "" && leaders[r.Name] != own
+			if own != "" {
+				leaders[r.Name] = own
+			}
+		}
+	}
+	leader, _ = t.soleLeader(all...)
+	return leader, changes
+}
+
+// OfHardware returns the title for the stores under each emulated latency.
+func (t Titles) OfHardware(setups []Setup) string {
+	leader, changes := t.across(setups)
+	if changes {
+		return "The hardware decides which store leads"
+	}
+	return textIf(leader != "", leader+" leads on all hardware that was tried")
+}
+
+// OfThreads returns the title for the stores with each number of threads. `ranked` has the scaling's setups with their cases.
+func (t Titles) OfThreads(s Scaling, ranked []Setup) string {
+	leader, changes := t.across(ranked)
+	span := " from " + s.Setups[0].Size[Threads] + " to " + Threads.Name(s.Setups[len(s.Setups)-1].Size[Threads])
+	if leader == "" && !changes {
+		leader = t.leaderInOneOperation(ranked)
+	} else if leader != "" {
+		leader += " leads"
+	}
+	switch {
+	case changes:
+		return "The number of threads decides which store leads"
+	case leader != "":
+		return t.withOwnConnections(leader + span)
+	case len(s.Peaks) == 0 && t.Metric.Group == metric.Throughput && s.allAhead(s.More, s.Pairs):
+		return "Throughput grows from " + s.Fewer + " to " + Threads.Name(s.More) + textIf(len(t.Stores) > 1, ", for every store")
+	}
+	return ""
+}
+
+// leaderInOneOperation returns a clause such as "etcd leads in writes" if that holds in all setups, and no
+// other store leads in any result.
+func (t Titles) leaderInOneOperation(setups []Setup) (clause string) {
+	leaders := map[string]bool{}
+	for i, r := range setups[0].Results {
+		var own []SetupResult
+		for _, s := range setups {
+			if len(s.Results) != len(setups[0].Results) {
+				return ""
+			}
+			leader, _ := t.soleLeader(s.Results[i])
+			leaders[leader] = true
+			own = append(own, s.Results[i])
+		}
+		leader, _ := t.soleLeader(own...)
+		clause = cmp.Or(clause, textIf(leader != "" && r.Name != "", leader+" leads in "+r.Name))
+	}
+	delete(leaders, "")
+	return textIf(len(leaders) == 1, clause)
+}
+
+// OfNodes returns the title for the primary metric on each cluster size.
+func (t Titles) OfNodes(s Scaling) string {
+	subject := "More nodes"
+	if s.SharedCores > 0 {
+		subject = "On " + format.Count(s.SharedCores, "shared core") + ", more nodes"
+	}
+	writes := slices.DeleteFunc(slices.Clone(s.Pairs), func(p Pair) bool { return p.Operation != Writes })
+	switch {
+	case t.Metric.Group != metric.Throughput:
+		return ""
+	case s.allAhead(s.Fewer, s.Pairs):
+		return subject + " lower the throughput"
+	case len(storesOf(writes)) == len(t.Stores) && s.allAhead(s.Fewer, writes):
+		return subject + " lower the throughput of writes"
+	}
+	return ""
+}
+
+// allAhead reports whether one count is clearly ahead in some pairs, and no store lacks a count.
+func (s Scaling) allAhead(count string, pairs []Pair) bool {
+	unclear := func(p Pair) bool { return p.Ahead != count || !p.Ratio.Behind() || p.Incomparable != "" }
+	return len(pairs) > 0 && !s.Partial && !slices.ContainsFunc(pairs, unclear)
+}
+
+// FormatLead returns the lead in one result, as in "2.0× (1.8–2.1)". Among two stores, the bars show whose it is.
+func (t Titles) FormatLead(r SetupResult) string {
+	if r.Case != nil && r.Case.Incomparable {
+		return "not like for like"
+	}
+	text := r.Case.FormatLead(t.Names, false)
+	if r.Case != nil && len(t.Stores) == 2 && r.Case.Outcome() == Differs {
+		return strings.TrimPrefix(text, t.Names[r.Case.Leader]+" ")
+	}
+	return text
+}
+
+// WhoMeets says which of some stores or clusters meet their target. `open` counts those that were not judged.
+func WhoMeets(noun string, met []string, missed, open int) string {
+	meet := " meet" + textIf(len(met) == 1, "s") + " the target"
+	switch all := len(met) + missed + open; {
+	case len(met) == 0 && open == 0:
+		return "No " + noun + " meets the target"
+	case len(met) == 0:
+		return "No " + noun + " is known to meet the target"
+	case len(met) == all && all == 2:
+		return "Both " + noun + "s" + meet
+	case len(met) == all && all > 2:
+		return "All " + format.Count(all, noun) + meet
+	case len(met) > 2:
+		return format.Integer(len(met)) + " of " + format.Count(all, noun) + meet
+	}
+	return textIf(missed > 0 && open == 0, "Only ") + List(met) + meet
+}

@@ -1,0 +1,78 @@
+// Package slidetest checks that a rendered slide can be shown as it is.
+package slidetest
+
+import (
+	"encoding/xml"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// Text is a line of text on a slide.
+type Text struct {
+	X      float64 `xml:"x,attr"`
+	Y      float64 `xml:"y,attr"` // of the baseline, from the top
+	Size   float64 `xml:"font-size,attr"`
+	Length float64 `xml:"textLength,attr"`
+	Text   string  `xml:",chardata"`
+}
+
+func (t Text) overlaps(other Text) bool {
+	const ascent, descent = 0.73, 0.2
+	beside := t.X+t.Length <= other.X || other.X+other.Length <= t.X
+	apart := t.Y+descent*t.Size <= other.Y-ascent*other.Size || other.Y+descent*other.Size <= t.Y-ascent*t.Size
+	return !beside && !apart
+}
+
+var (
+	notANumber = regexp.MustCompile(`\bp\d+(\.\d+)?\b|\d+\.\d+\.\d+|[A-Za-z][\w/-]*\d[\w/-]*`) // percentiles, versions and names
+	number     = regexp.MustCompile(`\d[\d,.]*`)
+	jargon     = regexp.MustCompile(`(?i)no clear leader|\bmembers\b|nats-server|NaN|\bInf\b|…`)
+)
+
+// Check fails the test unless an SVG in the slide preset keeps the rules of a deck. It returns the texts, of which the first is the title.
+func Check(t testing.TB, name string, svg []byte) (texts []string) {
+	t.Helper()
+	const width, height, margin, titleSize, footerSize = 1280, 720, 48, 32, 16
+	var document struct {
+		Texts []Text `xml:"g>text"`
+	}
+	err := xml.Unmarshal(svg, &document)
+	if err != nil || len(document.Texts) == 0 {
+		t.Fatalf("%s has no texts: %v", name, err)
+	}
+	footer := 0
+	for i, text := range document.Texts {
+		texts = append(texts, text.Text)
+		switch {
+		case (text.Size == titleSize) != (i == 0):
+			t.Errorf("%s: the title is not one line: %+v", name, text)
+		case !slices.Contains([]float64{footerSize, 18, 20, 22, titleSize}, text.Size):
+			t.Errorf("%s: %+v has a size of its own", name, text)
+		case text.X < margin-1 || text.X+text.Length > width-margin+3 || text.Y < text.Size || text.Y > height-footerSize:
+			t.Errorf("%s: %+v crosses the margin", name, text)
+		case jargon.MatchString(text.Text):
+			t.Errorf("%s has %q", name, text.Text)
+		}
+		other := slices.IndexFunc(document.Texts[:i], text.overlaps)
+		if other >= 0 {
+			t.Errorf("%s: %+v overlaps %+v", name, text, document.Texts[other])
+		}
+		if text.Size == footerSize && text.Y > height/2 {
+			footer++
+		}
+	}
+	if footer > 2 {
+		t.Errorf("%s has a footer of %d lines", name, footer)
+	}
+	if len(number.FindAllString(notANumber.ReplaceAllString(texts[0], ""), -1)) > 2 {
+		t.Errorf("%s: the title %q has more than two numbers", name, texts[0])
+	}
+	return texts
+}
+
+// Contains reports whether some text has a part.
+func Contains(texts []string, part string) bool {
+	return strings.Contains(strings.Join(texts, " "), part)
+}
