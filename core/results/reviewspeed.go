@@ -82,6 +82,8 @@ func (b *reviewBuilder) addComparison(p *reviewPart) {
 	p.finding = s.summary.Brief
 	if b.hasAlike(p) {
 		p.finding = b.within(p, p.finding)
+	} else {
+		p.decides = topicSpeed
 	}
 	s.addDoubts()
 	b.topic = topicSpeed

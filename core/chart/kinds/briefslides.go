@@ -24,7 +24,9 @@ func briefStores(b *briefing) (chart.Figure, error) {
 	if len(b.Stores) < 2 {
 		return chart.Figure{}, errkind.Errorf(ErrBrief, "all compared runs are of %s, but this chart needs several stores", b.Stores[0])
 	}
-	f := b.figure(storesQuestion, b.OfStores()...)
+	summary := b.l.Summarize()
+	ofVersions := phrase.If(finding.Of(summary).Versions != nil && b.Hardware == nil, summary.Headline)
+	f := b.figure(storesQuestion, append([]string{ofVersions}, b.OfStores()...)...)
 	b.drawn = []finding.Setup{b.MainSetup()}
 	groups := []string{""}
 	if b.Sharing != nil && len(b.Sharing.Cases()) > 0 {
@@ -35,8 +37,9 @@ func briefStores(b *briefing) (chart.Figure, error) {
 	b.addRanked(&f, groups)
 	b.claimed = b.MainSetup().Cases()
 	if b.valid {
-		found := finding.Of(b.l.Summarize())
-		b.notes = append(b.notes, phrase.If(len(b.Reversals()) > 0, "The order of the stores depends on the setup or the operation."), found.StateConcerns())
+		found := finding.Of(summary)
+		b.notes = append(b.notes, phrase.If(len(b.Reversals()) > 0, "The order of the stores depends on the setup or the operation."))
+		f.Subtitle = found.StateConcerns()
 		b.notes = append(b.notes, found.Qualifiers()...)
 	}
 	return f, nil

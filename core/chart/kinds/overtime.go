@@ -165,8 +165,12 @@ func (v *tableView) makeBrief(f *chart.Figure, l *comparison.Workload) {
 	for i := range f.Panels {
 		f.Panels[i].Marks = append(f.Panels[i].Marks[:1], v.rules)
 	}
-	f.Title = slide.Title(v.SlideTitle(), "What changed over time?")
-	f.Subtitle = v.Headline + "."
+	claim, conditions := v.SlideTexts()
+	f.Title = slide.Title(claim, "What changed over time?")
+	f.Subtitle = conditions
+	if f.Title != claim {
+		f.Subtitle = v.Sentences[0]
+	}
 	useBriefFooter(f, l,
 		phrase.If(len(sources(l)) > 0, "Some results are imported."),
 		phrase.If(v.pale || v.circled, "A hollow point is invalid or incomplete."),

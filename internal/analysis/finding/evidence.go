@@ -1,7 +1,6 @@
 package finding
 
 import (
-	"fmt"
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -76,13 +75,4 @@ func (c *Case) FormatLead(stores []string, narrow bool) string {
 		return "too few runs"
 	}
 	return "no clear lead"
-}
-
-// FormatInterval formats the confidence interval of [Scaling.FormatGain] as in " (44–61)", or returns "".
-func (s Scaling) FormatInterval(of *Summary, p Pair) string {
-	gain := s.gain(of, p)
-	if gain.HasInterval() && s.inPercent(of) {
-		return fmt.Sprintf(" (%.0f–%.0f)", 100*gain.Low, 100*gain.High)
-	}
-	return textIf(gain.Known(), gain.ShortInterval())
 }

@@ -22,25 +22,6 @@ func StateRange(quantity string, low, high Extreme) string {
 	return quantity + " ranges from " + low.String() + " to " + high.String()
 }
 
-// OperationRange is the range of a quantity over the stores, for one operation.
-type OperationRange struct {
-	Operation string
-	Low, High Extreme
-}
-
-// StateRanges states the range of a quantity for each of a few operations.
-func StateRanges(quantity string, ranges []OperationRange) string {
-	var clauses []string
-	for _, r := range ranges {
-		values := r.Low.Value
-		if r.Low.Value != r.High.Value {
-			values = r.Low.String() + " to " + r.High.String()
-		}
-		clauses = append(clauses, values+" for "+r.Operation)
-	}
-	return quantity + " is " + List(clauses)
-}
-
 // StateValues states a quantity for each of a few stores, or returns "" if there are none.
 func StateValues(quantity string, values []Extreme) string {
 	clauses := make([]string, len(values))

@@ -116,11 +116,6 @@ func (s Sizing) Headline() string {
 	return text + "."
 }
 
-// AllMeet is the headline for a page that also has stores that were not sized, if every candidate has passed.
-func (s Sizing) AllMeet(stores []string) string {
-	return List(labels(stores)) + " meet" + textIf(len(stores) == 1, "s") + " " + s.nameTargets() + " at " + StateLoad(s.Writes, s.Reads) + "."
-}
-
 // Within limits a sentence to a scope, such as "In the sizing". The sentence may begin with one of the stores, which keep their case.
 func Within(scope, sentence string, stores []string) string {
 	return scope + ", " + lowerUnlessNamed(sentence, slices.Concat(stores, labels(stores)))

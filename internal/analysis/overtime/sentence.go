@@ -1,7 +1,6 @@
 package overtime
 
 import (
-	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -119,14 +118,11 @@ func ValueHeading(m metric.Metric, op Operation) string {
 	return op.Name + " " + m.Heading
 }
 
-// SlideTitle states the main cell of the newest comparison, or returns "" if none was tested.
-func (t *Table) SlideTitle() string {
+// SlideTexts returns a short claim about the newest comparison, or "" if none was tested, and a sentence with its conditions.
+func (t *Table) SlideTexts() (claim, conditions string) {
 	if !t.Marked() {
-		return phrase.If(len(t.Comparisons) > 0 && t.Comparisons[0].tested, "No change exceeds the noise")
+		return phrase.If(len(t.Comparisons) > 0 && t.Comparisons[0].tested, "No change exceeds the noise"), t.Headline + "."
 	}
-	o := t.Comparisons[0]
-	line, m := o.Main()
-	change := *line.Cells[m].Change
-	verb := cmp.Or(phrase.If(change < 0, "fell"), "rose")
-	return fmt.Sprintf("The %s of %s's %s %s by %s", t.Metrics[m].Phrasing().Noun, storename.Label(o.Side), line.Name, verb, format.Share(math.Abs(change)))
+	change, _, _ := t.stateMain(t.Comparisons[0])
+	return finding.Capitalize(change), strings.TrimPrefix(t.Sentences[0], finding.Capitalize(change)+". ")
 }
