@@ -1,6 +1,7 @@
 package chart
 
 import (
+	"cmp"
 	"errors"
 	"io"
 	"math"
@@ -222,7 +223,7 @@ func (f Figure) slideGroups(p Panel, top float64) (groups []slide.Group) {
 
 func (b Bars) slideBar(series, place int, unit Unit, top float64) slide.Bar {
 	e := b.Estimates[series][place]
-	bar := slide.Bar{Text: "unknown", Pale: b.Unjudged.at(series, place)}
+	bar := slide.Bar{Pale: b.Unjudged.at(series, place)}
 	if e.N > 0 {
 		bar.Length = min(max(e.Value, 0)/top, 1)
 		bar.Open = e.AtLeast || e.Value > top
@@ -234,6 +235,7 @@ func (b Bars) slideBar(series, place int, unit Unit, top float64) slide.Bar {
 	if b.Remarks != nil {
 		bar.Text = joined([]string{bar.Text, b.Remarks[series][place]})
 	}
+	bar.Text = cmp.Or(bar.Text, "unknown")
 	return bar
 }
 

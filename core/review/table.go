@@ -36,14 +36,29 @@ func decidingRows(r *comparison.Review) (rows []comparison.ScorecardRow, omitted
 			return row.Detail == least.Detail && (least.Detail > 0 || row.Topic == last.Topic)
 		})
 	}
+	isDetail := func(row comparison.ScorecardRow) bool { return row.Detail > 0 }
+	if len(describedTable(r, rows).Pictures()) > 1 {
+		rows = slices.DeleteFunc(rows, isDetail)
+	}
 	return rows, all - len(rows)
 }
 
 func resultsFigure(r *comparison.Review) chart.Figure {
 	rows, omitted := decidingRows(r)
+	f := describedTable(r, rows)
+	f.SlideFooter = append(f.SlideFooter, phrase.If(omitted > 0, "The report has "+format.Count(omitted, "more row")+"."))
+	f.SlideFooter = slices.DeleteFunc(f.SlideFooter, func(text string) bool { return text == "" })
+	return f
+}
+
+// describedTable returns the first slide with some rows.
+func describedTable(r *comparison.Review, rows []comparison.ScorecardRow) chart.Figure {
 	f := tableFigure(r, rows)
-	f.Title = slide.Title(strings.TrimSuffix(r.Finding, "."), r.Title, "How do the stores compare?")
-	f.Brief.Highlighted = phrase.If(f.Title+"." == r.Finding, r.Topic)
+	question := phrase.If(len(r.Columns) > 1, strings.Join(f.Table[0][1:], " or ")+"?")
+	f.Title = slide.Title(strings.TrimSuffix(r.Finding, "."), question, "What was measured?")
+	if f.Title+"." == r.Finding && slices.ContainsFunc(rows, func(row comparison.ScorecardRow) bool { return row.Topic != r.Topic }) {
+		f.Brief.Highlighted = r.Topic
+	}
 	f.Warnings = r.Doubts
 	emulated := slices.ContainsFunc(r.Sources, func(s *comparison.ReviewSource) bool {
 		return slices.ContainsFunc(s.Conditions, func(c comparison.ReviewCondition) bool { return c.Kind == "emulation" })
@@ -63,8 +78,7 @@ func resultsFigure(r *comparison.Review) chart.Figure {
 	}
 	all := allRuns(r)
 	_, stale := condition.ReadMode(all.Runs)
-	f.SlideFooter = append(f.SlideFooter, stale, phrase.If(omitted > 0, "The report has "+format.Count(omitted, "more row")+"."))
-	f.SlideFooter = slices.DeleteFunc(f.SlideFooter, func(text string) bool { return text == "" })
+	f.SlideFooter = append(f.SlideFooter, stale)
 	if len(all.Runs) > 0 {
 		f.Conditions = condition.OfSlide(all)
 	}

@@ -104,7 +104,7 @@ func (k Kind) makeBrief(l *comparison.Workload, o Options) (chart.Figure, error)
 	f.Provenance = provenance(k.Name, l, o, l)
 	f.Provenance.Basis = noteBasis(&f, l, o)
 	title := claim{series: seriesOfSetups(b.drawn), lead: leadOfCases(b.claimed)}
-	if slices.ContainsFunc(b.claimed, hasInterval) {
+	if len(b.claimed)+len(b.gains) == 0 || slices.ContainsFunc(b.claimed, hasInterval) {
 		title.included = finding.Of(l.Summarize()).OfOneRun
 	}
 	for _, p := range b.gains {
@@ -170,11 +170,14 @@ func (b *briefing) addPlace(bars *chart.Bars, setup finding.Setup, values panelV
 	if bars.Estimates == nil {
 		bars.Estimates = make(chart.Estimates, len(b.Stores))
 		bars.Flags = make(chart.Flags, len(b.Stores))
+		bars.Remarks = make([][]string, len(b.Stores))
 	}
 	for i, store := range b.sortedStores() {
 		var value stats.Estimate
 		saturated := false
-		name := setup.Series[slices.Index(b.Stores, store)]
+		at := slices.Index(b.Stores, store)
+		name := setup.Series[at]
+		bars.Remarks[i] = append(bars.Remarks[i], phrase.If(setup.Unplanned != nil && setup.Unplanned[at], "not supported"))
 		for _, s := range b.l.Series {
 			if name != "" && s.Name == name {
 				value = values.of(s)

@@ -229,6 +229,9 @@ func (t Titles) FormatLead(r SetupResult) string {
 	if r.Case != nil && r.Case.Incomparable {
 		return "not like for like"
 	}
+	if r.Case != nil && r.Case.Outcome() == Inconclusive && r.Case.Rivals[0].Ratio.Bounded() {
+		return "no clear lead" // the names of the contenders would not fit
+	}
 	text := r.Case.FormatLead(t.Names, false)
 	if r.Case != nil && len(t.Stores) == 2 && r.Case.Outcome() == Differs {
 		return strings.TrimPrefix(text, t.Names[r.Case.Leader]+" ")

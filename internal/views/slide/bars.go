@@ -86,7 +86,7 @@ func (p Panel) headHeight() float64 {
 	return titleHeight - gap
 }
 
-// barPages moves the groups that do not fit to further pages. It divides only a group that fills a page.
+// barPages moves the groups that do not fit to further pages.
 func barPages(on *sheet, area box, panels []Panel) (bodies []body) {
 	pitch := lineHeight + 2.0
 	for _, p := range panels {
@@ -99,31 +99,42 @@ func barPages(on *sheet, area box, panels []Panel) (bodies []body) {
 	var pages [][]Panel
 	for _, p := range panels {
 		room := area.height() - p.headHeight()
-		left := 0.0
-		page := -1
-		for _, whole := range p.Groups {
-			for bars := range slices.Chunk(whole.Bars, max(int((room-whole.extraHeight())/pitch), 1)) {
-				g := whole
-				g.Bars = bars
-				needed := g.extraHeight() + pitch*float64(len(bars))
-				if needed > left {
-					page++
-					left = room
-					if page == len(pages) {
-						pages = append(pages, nil)
-					}
-					pages[page] = append(pages[page], Panel{Title: p.Title, Aside: p.Aside})
-				}
-				left -= needed
-				last := &pages[page][len(pages[page])-1]
-				last.Groups = append(last.Groups, g)
+		parts := p.divide(room, pitch)
+		for len(parts) > 1 && room > 2*pitch && len(p.divide(room-pitch, pitch)) == len(parts) { // evens out the pages
+			room -= pitch
+			parts = p.divide(room, pitch)
+		}
+		for i, part := range parts {
+			if i == len(pages) {
+				pages = append(pages, nil)
 			}
+			pages[i] = append(pages[i], part)
 		}
 	}
 	for _, page := range pages {
 		bodies = append(bodies, func(on *sheet, area box) { drawBars(on, area, page, panels, pitch) })
 	}
 	return bodies
+}
+
+// divide returns parts of at most some height. It divides only a group that fills a part.
+func (p Panel) divide(room, pitch float64) (parts []Panel) {
+	left := 0.0
+	for _, whole := range p.Groups {
+		for bars := range slices.Chunk(whole.Bars, max(int((room-whole.extraHeight())/pitch), 1)) {
+			g := whole
+			g.Bars = bars
+			needed := g.extraHeight() + pitch*float64(len(bars))
+			if needed > left {
+				left = room
+				parts = append(parts, Panel{Title: p.Title, Aside: p.Aside})
+			}
+			left -= needed
+			last := &parts[len(parts)-1]
+			last.Groups = append(last.Groups, g)
+		}
+	}
+	return parts
 }
 
 // barLayout is the same for all panels of a page, so that they can share a scale.
@@ -135,7 +146,7 @@ type barLayout struct {
 
 // drawBars draws a part of some panels, on the scale of the whole.
 func drawBars(on *sheet, area box, page, whole []Panel, leastPitch float64) {
-	const widestPitch = 72
+	const widestPitch = 84
 	y := barLayout{barColumns: measureBars(on, whole...), pitch: max(widestPitch, leastPitch+gap)}
 	room := area.column(0, len(page)).width() - y.labels - y.asides
 	y.full = room
@@ -160,7 +171,7 @@ func drawBars(on *sheet, area box, page, whole []Panel, leastPitch float64) {
 		y.pitch = min(y.pitch, (area.height()-extra)/bars)
 		used = max(used, extra+bars*y.pitch)
 	}
-	area.top += min((area.height()-used)/2, lineHeight)
+	area.top += min((area.height()-used)/3, 2*lineHeight)
 	for i, p := range page {
 		y.drawPanel(on, area.column(i, len(page)), p)
 	}
@@ -213,7 +224,7 @@ func (y barLayout) drawPanel(on *sheet, area box, p Panel) {
 
 func (y barLayout) drawBar(on *sheet, row box, bar Bar) {
 	middle := (row.top + row.bottom) / 2
-	half := min(0.4*y.pitch, 28)
+	half := min(0.4*y.pitch, 32)
 	start := row.left + y.labels
 	end := start + bar.Length*y.full
 	on.writeAround(plain, row.left, middle, on.wrap(plain, bar.Label, widestLabel)...)
