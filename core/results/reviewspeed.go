@@ -79,7 +79,7 @@ func (b *reviewBuilder) addComparison(p *reviewPart) {
 			s.columns[store] = column
 		}
 	}
-	p.finding = s.summary.Brief
+	p.finding = slices.Concat(s.summary.Sentences, []string{s.summary.Brief})[0]
 	if b.hasAlike(p) {
 		p.finding = b.within(p, p.finding)
 	} else {

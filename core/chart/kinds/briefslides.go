@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
@@ -25,8 +26,11 @@ func briefStores(b *briefing) (chart.Figure, error) {
 		return chart.Figure{}, errkind.Errorf(ErrBrief, "all compared runs are of %s, but this chart needs several stores", b.Stores[0])
 	}
 	summary := b.l.Summarize()
-	ofVersions := phrase.If(finding.Of(summary).Versions != nil && b.Hardware == nil, summary.Headline)
-	f := b.figure(storesQuestion, append([]string{ofVersions}, b.OfStores()...)...)
+	titles := b.OfStores()
+	if b.valid && finding.Of(summary).Versions != nil && b.Hardware == nil {
+		titles = slices.Insert(titles, 0, strings.TrimSuffix(summary.Sentences[0], "."))
+	}
+	f := b.figure(storesQuestion, titles...)
 	b.drawn = []finding.Setup{b.MainSetup()}
 	groups := []string{""}
 	if b.Sharing != nil && len(b.Sharing.Cases()) > 0 {
