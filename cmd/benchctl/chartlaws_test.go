@@ -68,7 +68,7 @@ func concludes(f chart.Figure) bool {
 func checkChartsOfSearch(t *testing.T, figures map[string]chart.Figure) {
 	t.Helper()
 	for name, f := range figures {
-		own := slices.ContainsFunc(kinds.OfSizing(), func(k kinds.Chosen) bool { return k.Name == name })
+		own := slices.ContainsFunc(kinds.OfSizing(), func(k kinds.Chosen) bool { return k.Name == strings.TrimSuffix(name, " --brief") })
 		if own || strings.HasPrefix(f.Title, "Capacity:") || name == "timeline" { // a timeline is about one run
 			continue
 		}

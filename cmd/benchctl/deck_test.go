@@ -70,7 +70,7 @@ func TestTheDeckBeginsWithTheTarget(t *testing.T) {
 	t.Parallel()
 	archive := readmeArchive(t)
 	dir := t.TempDir()
-	deck := deckOf(t, dir, archive)
+	deck := deckOf(t, dir, archive, "3,4")
 	first := deck["review"]
 	if slices.Index(first, "Target load") > slices.Index(first, "Speed") || !slices.Contains(first, "Leader silent") {
 		t.Errorf("the first slide is %q", first)

@@ -204,6 +204,9 @@ func (m measuredExample) checkOneConclusion() {
 			if want.Verdict != nil && want.Verdict.Sizing != nil && name == "run" { // it has the verdict's longer form instead
 				inFull = len(want.Verdict.Findings) > 0 && states(text, want.Verdict.Findings[0])
 			}
+			if want.Review != nil && name == "report" { // it begins with the review's shorter form
+				inFull = inFull || states(text, want.Review.Finding)
+			}
 			if !inFull && !states(text, headline) {
 				m.t.Errorf("%s lacks the conclusion %q:\n%s", name, headline, text)
 			}
@@ -220,7 +223,7 @@ func (m measuredExample) checkOneConclusion() {
 	}
 }
 
-// slidesOf returns the PNG files in the report that a command wrote, and checks that it named them.
+// slidesOf returns the PNG files in the report that a command wrote, and checks that it named their deck.
 func (g gateDir) slidesOf(s *started) map[string]string {
 	index := regexp.MustCompile(`wrote (.*)/index.html`).FindStringSubmatch(s.stderr.String())
 	if index == nil {
@@ -232,8 +235,8 @@ func (g gateDir) slidesOf(s *started) map[string]string {
 		if err != nil || filepath.Ext(name) != ".png" {
 			return err
 		}
-		if !strings.Contains(s.stderr.String(), filepath.Base(name)) {
-			g.t.Errorf("%s does not name %s", s.cmd.Args[1], name)
+		if !strings.Contains(s.stderr.String(), "slides.pdf") {
+			g.t.Errorf("%s does not name the deck with %s", s.cmd.Args[1], name)
 		}
 		content, err := fs.ReadFile(dir, name)
 		slides[name] = string(content)

@@ -22,11 +22,12 @@ func screenOf(t *testing.T, file string, args ...string) string {
 	return string(archiveOutputWith(t, map[string]string{"COLUMNS": strconv.Itoa(usualWidth)}, file, args...))
 }
 
-// readmeArchive returns the archive of the README's two suites, which are pruned. Replace their files whenever they are run again.
+// readmeArchive returns the archive of the README's two suites. The first file has the sizing, after the two comparisons
+// of guides/history.md. Both are pruned. Replace them whenever these experiments are run again.
 func readmeArchive(t *testing.T) string {
 	t.Helper()
-	archive := unpackArchive(t, "compare-stores-5.db.gz")
-	archiveOutput(t, archive, "archive", "merge", unpackArchive(t, "sizing-5.db.gz"))
+	archive := unpackArchive(t, "etcd-zookeeper.db.gz")
+	archiveOutput(t, archive, "archive", "merge", unpackArchive(t, "compare-stores-5.db.gz"))
 	return archive
 }
 
@@ -34,7 +35,7 @@ func TestTheREADMEShowsTheFirstSlide(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	dir := t.TempDir()
-	archiveOutput(t, readmeArchive(t), "report", "-o", dir)
+	archiveOutput(t, readmeArchive(t), "report", "3,4", "-o", dir)
 	expectFreshImage(t, filepath.Join(dir, "slides", "review.svg"), firstSlideImage)
 }
 
@@ -46,7 +47,7 @@ func TestPagesQuoteTheirArchives(t *testing.T) {
 	for _, c := range []struct{ page, archive, command string }{
 		{"start.md", "compare-stores-5.db.gz", "report 1"},
 		{"history.md", "etcd-zookeeper.db.gz", "history workload:put-then-get"},
-		{"sizing.md", "sizing-5.db.gz", "report"},
+		{"sizing.md", "etcd-zookeeper.db.gz", "report 3"},
 		{"trust.md", "readme.db.gz", "report last"},
 		{"hardware.md", "readme.db.gz", "report last"},
 	} {

@@ -3,6 +3,7 @@ package main
 import (
 	"encoding/json"
 	"fmt"
+	stdhtml "html"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -80,7 +81,7 @@ func TestAReportBeginsWithOneTable(t *testing.T) {
 	}
 	for _, row := range whole.Rows {
 		ahead := slices.IndexFunc(row.Cells, func(c comparison.ScorecardCell) bool { return c.Best })
-		want, ranked := map[string]int{"The leader crashes: store back": -1, "The leader's process freezes: store back": 0}[row.Group+": "+row.Name]
+		want, ranked := map[string]int{"The leader crashes: store accepts writes after": -1, "The leader's process freezes: store accepts writes after": 0}[row.Group+": "+row.Name]
 		if ranked && ahead != want || strings.HasPrefix(row.Name, "writes/s") && ahead != 1 {
 			t.Errorf("%s marks column %d: %+v", row.Name, ahead, row.Cells)
 		}
@@ -91,7 +92,7 @@ func TestAReportBeginsWithOneTable(t *testing.T) {
 	read := func(name string) string {
 		content, err := os.ReadFile(filepath.Join(dir, name))
 		orFatal(t, err)
-		return string(content)
+		return stdhtml.UnescapeString(string(content))
 	}
 	markdown, _, hasAppendix := strings.Cut(read("report.md"), "\n# Appendix")
 	html, _, isFolded := strings.Cut(read("index.html"), `<details id="appendix">`)
@@ -103,7 +104,10 @@ func TestAReportBeginsWithOneTable(t *testing.T) {
 		for _, row := range whole.Rows[:2] {
 			expectMentions(t, view, row.Name, row.Cells[0].Text, row.Cells[1].Text, row.Cells[1].Lead)
 		}
-		expectMentions(t, view, "store back", "headroom")
+		expectMentions(t, view, "store accepts writes after")
+	}
+	for _, view := range []string{markdown, html} {
+		expectMentions(t, view, "headroom")
 	}
 
 	archiveOutput(t, archive, "archive", "prune", "experiment:1,2")

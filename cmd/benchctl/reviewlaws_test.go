@@ -263,7 +263,8 @@ func TestLawTheSlidesHaveTheFiguresOfTheTable(t *testing.T) {
 					}
 					checked++
 					expectMentions(t, description.FindString(page.read(t, name)), ": "+cell.Text)
-					expectMentions(t, page.opening(t), ": "+cell.Text)
+					_, slides, _ := strings.Cut(page.opening(t), `id="slides"`)
+					expectMentions(t, slides, ">"+cell.Text)
 				}
 			}
 		}

@@ -14,7 +14,6 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/execution/design"
 )
 
 // Source reads experiments with their plans.
@@ -37,7 +36,7 @@ type store struct {
 // Options returns the defaults of the options that a run lacks and another run of its store has, by run and
 // selection key. It omits an option whose default no run shows. Runs can share a map.
 func Options(ctx context.Context, from Source, runs []record.Run) (map[int64]map[string]string, error) {
-	plans := planReader{from, map[int64][]design.Run{}}
+	plans := planReader{from, map[int64][]plannedRun{}}
 	all := map[int64]map[string]string{}
 	for _, s := range storesOf(runs) {
 		gained := s.gainedOptions()
@@ -125,10 +124,13 @@ func (s *store) bySimilarity(to run) []run {
 	return slices.Concat(sameLoad, sameNodes, others)
 }
 
+// plannedRun is a part of design.Run. That package links YAML and gRPC, which the archive must not.
+type plannedRun struct{ Options map[string]string }
+
 // planReader reads each plan at most once.
 type planReader struct {
 	from    Source
-	planned map[int64][]design.Run // by experiment
+	planned map[int64][]plannedRun // by experiment
 }
 
 // defaultsOf takes the default of each option from the first run that has the option without having set it.
@@ -159,7 +161,8 @@ func (p planReader) hasDefault(ctx context.Context, r run, option string) (bool,
 		if err != nil || len(experiments) == 0 {
 			return false, err
 		}
-		plan, err := design.Decode(experiments[0].Plan)
+		var plan struct{ Runs []plannedRun }
+		err = json.Unmarshal(experiments[0].Plan, &plan)
 		if err == nil { // otherwise any option may have been set
 			planned = plan.Runs
 		}
