@@ -131,6 +131,7 @@ func decodeOutput[T any](s *started) (document T) {
 
 // concluded is the part of a JSON document that states a conclusion.
 type concluded struct {
+	Review    *struct{ Finding string }
 	Verdict   *comparison.FinalVerdict
 	Workloads []struct {
 		Summary struct {
