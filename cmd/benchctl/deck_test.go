@@ -106,4 +106,7 @@ func TestAReportRemovesThePagesThatASlideNoLongerHas(t *testing.T) {
 	if deckOf(t, dir, archive, "op:set")["threads-part2"] != nil {
 		t.Error("the page of an earlier report is left")
 	}
+	if deckOf(t, dir, unpackArchive(t, "sizing.db.gz"))["stores"] != nil || deckOf(t, dir, archive)["target"] != nil {
+		t.Error("a slide of another kind of experiment is left")
+	}
 }

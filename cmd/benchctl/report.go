@@ -183,6 +183,7 @@ func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title
 	if err != nil {
 		return err
 	}
+	a.noteMissingSlides(c)
 	relink(page, addresses)
 	page.Deck = addresses[page.Deck]
 	_, err = a.writeOwn(filepath.Join(dir, "report.md"), page.WriteMarkdown)

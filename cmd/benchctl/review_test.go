@@ -92,7 +92,7 @@ func TestAReportBeginsWithOneTable(t *testing.T) {
 	read := func(name string) string {
 		content, err := os.ReadFile(filepath.Join(dir, name))
 		orFatal(t, err)
-		return stdhtml.UnescapeString(string(content))
+		return strings.ReplaceAll(stdhtml.UnescapeString(string(content)), `\<`, "<")
 	}
 	markdown, _, hasAppendix := strings.Cut(read("report.md"), "\n# Appendix")
 	html, _, isFolded := strings.Cut(read("index.html"), `<details id="appendix">`)

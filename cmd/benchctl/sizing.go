@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/archive"
@@ -30,4 +31,22 @@ func (a *app) sizingFigure(ctx context.Context, from *archive.Archive, kind kind
 		report.Notes(a.stderr, "!", []string{omitted})
 	}
 	return figureOf(ctx, from, kind, l, options)
+}
+
+// noteMissingSlides says why the review's sizing lacks a slide.
+func (a *app) noteMissingSlides(c *comparison.Comparison) {
+	if c.Review == nil {
+		return
+	}
+	for _, source := range c.Review.Sources {
+		if !source.Sizing || source.Workload == nil {
+			continue
+		}
+		for _, chosen := range kinds.OfSizing() {
+			err := chosen.Fits(source.Workload)
+			if err != nil {
+				fmt.Fprintf(a.stderr, "no %s slide: %s\n", chosen.Name, hinted(err))
+			}
+		}
+	}
 }

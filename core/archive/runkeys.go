@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/execution/implied"
 	"github.com/benchctl/benchctl/internal/values/sharing"
 )
@@ -45,7 +44,7 @@ func (a *Archive) withDerivedValues(ctx context.Context, keys []string, take fun
 
 // withImpliedOptions gives a run the default of an option that its driver gained later, as tables do.
 func (a *Archive) withImpliedOptions(ctx context.Context, keys []string, take func(int64, []string)) (func(int64, []string), error) {
-	mayBeImplied := func(key string) bool { return strings.HasPrefix(key, selection.OptionPrefix) && key != sharing.Key }
+	mayBeImplied := func(key string) bool { return strings.HasPrefix(key, implied.OptionPrefix) && key != sharing.Key }
 	if !slices.ContainsFunc(keys, mayBeImplied) {
 		return take, nil
 	}

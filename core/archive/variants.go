@@ -10,7 +10,8 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/execution/implied"
+	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/secret"
 	"github.com/benchctl/benchctl/internal/values/sharing"
 	"github.com/benchctl/benchctl/internal/values/warning"
@@ -19,29 +20,43 @@ import (
 //go:embed variants.sql
 var variantsTemplate string
 
+// These are the keys of package selection that can set runs apart. That package links YAML, which the archive must
+// not, so a test compares the lists.
+var observedKeys = []string{
+	"durability", "held-by", "promised", "store-version", "plugin-version", "plugin", "machine", "filesystem",
+	"generators", "hosts", "endpoints", "paired", "profile", "without", "origin",
+}
+
+func plannedKeys() []string {
+	keys := []string{"workload", "workload-version"}
+	for _, d := range dimension.All {
+		keys = append(keys, d.Key)
+	}
+	return keys
+}
+
+// membersOf returns the arguments of json_object for some keys.
+func membersOf(keys []string) (members []string) {
+	for _, key := range keys {
+		column := keyColumns[key]
+		if key == "machine" {
+			column = "r.machine"
+		}
+		members = append(members, fmt.Sprintf("'%s', cast(%s as text)", key, column))
+	}
+	return members
+}
+
 // variantTables returns the WITH clause that the view `results` and [Archive.Variants] share. Its table
 // `terms` has the settings in which a run differs from others of its experiment, store and workload.
 // `filter` is a WHERE clause on the runs r that keeps whole experiments, or "".
 func variantTables(filter string) string {
-	var planned, observed []string
-	for _, key := range selection.Keys {
-		column := keyColumns[key.Name]
-		if key.Name == "machine" {
-			column = "r.machine"
-		}
-		member := fmt.Sprintf("'%s', cast(%s as text)", key.Name, column)
-		switch {
-		case key.Role == selection.Always, key.Role == selection.Single:
-		case key.Planned:
-			planned = append(planned, member)
-		default:
-			observed = append(observed, member)
-		}
-	}
+	planned := membersOf(plannedKeys())
+	observed := membersOf(observedKeys)
 	for _, prefix := range slices.Sorted(maps.Keys(keyDocuments)) {
 		at := keyDocuments[prefix]
 		document := fmt.Sprintf("coalesce(%s -> '%s', '{}')", at.column, strings.TrimSuffix(at.path, "."))
-		if prefix+"." == selection.OptionPrefix {
+		if prefix+"." == implied.OptionPrefix {
 			document = fmt.Sprintf("json_set(%s, '$.%s', %s)", document, driver.OptionConnections, keyColumns[sharing.Key])
 		}
 		planned = append(planned, fmt.Sprintf("'%s', json(%s)", prefix, document))

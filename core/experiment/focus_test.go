@@ -138,7 +138,7 @@ func TestOtherSizes(t *testing.T) {
 		"the default":   {[]int{1, 3}, nil, "1×1/ 1s,1s guest 1; 1×64/ 3s,3s 1; " + three},
 		"three or five": {[]int{1, 3, 5}, nil, one + three + "; 5×1/ 1s,1s guest 0 1 2; 5×64/ 3s,3s 0 1 2"},
 		"the user's threads": {[]int{1, 3, 5}, &Adaptable{Duration: true, Repeat: true},
-			one + three + "; 5×1/ 1s,1s guest 0 1 2; 5×16/ 1s,1s guest 0 1 2; 5×64/ 3s,3s 0 1 2"},
+			"1×1/ 1s,1s guest 0 1 2; 1×16/ 1s,1s guest 0 1 2; 1×64/ 3s,3s 0 1 2; " + three + "; 5×1/ 1s,1s guest 0 1 2; 5×16/ 1s,1s guest 0 1 2; 5×64/ 3s,3s 0 1 2"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			plan := focusedPlan(t, func(s *Spec) {

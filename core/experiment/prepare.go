@@ -9,7 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/capabilities"
 	"github.com/benchctl/benchctl/internal/values/secret"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -138,7 +138,7 @@ func (p prepared) capabilities() []string {
 	if p.description.Name == "" {
 		return nil
 	}
-	return design.Capabilities(p.description.Of(p.guarantees))
+	return capabilities.Of(p.description.Of(p.guarantees))
 }
 
 func (p *prepared) warn(warnings ...record.Warning) { p.warnings = append(p.warnings, warnings...) }

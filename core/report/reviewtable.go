@@ -30,6 +30,7 @@ func reviewTable(r *comparison.Review) *Scorecard {
 	printed.Columns = slices.Clone(r.Columns)
 	for i, c := range r.Columns {
 		printed.Columns[i].Name = storename.Label(c.Name)
+		printed.Columns[i].Version = storename.Version(c.Store, c.Version)
 	}
 	return &Scorecard{Scorecard: &printed, review: r}
 }

@@ -101,7 +101,13 @@ func subjectOf(side string, r *comparison.Run, environments []record.Environment
 }
 
 // versionOf returns the version of a run's store, without the store's name.
-func versionOf(r *record.Run) string { return storename.Version(r.Store, r.StoreVersion) }
+func versionOf(r *record.Run) string {
+	name, number, named := strings.Cut(r.StoreVersion, " ")
+	if named && strings.EqualFold(name, storename.Driver(r.Store)) {
+		return number
+	}
+	return r.StoreVersion
+}
 
 // findSetups describes the setup of each series by the keys that vary among the series of one side.
 func (b *resultBuilder) findSetups() {

@@ -283,7 +283,7 @@ func (b *reviewBuilder) note(texts ...string) {
 }
 
 func nameColumn(c comparison.ScorecardColumn) string {
-	return strings.TrimSpace(storename.Label(c.Name) + " " + c.Version)
+	return strings.TrimSpace(storename.Label(c.Name) + " " + storename.Version(c.Store, c.Version))
 }
 
 // finish sets the title, and the command for the rows that some store lacks.

@@ -75,6 +75,7 @@ func (d *Drawing) page(ctx context.Context, from *archive.Archive, c *comparison
 		},
 	})
 	if err == nil && d.WithSlides {
+		d.omitOthers()
 		d.addDeck(&page, c.Review != nil)
 	}
 	return page, err

@@ -79,6 +79,17 @@ func (d *Drawing) finish(err error) error {
 	return cmp.Or(err, d.background.Wait())
 }
 
+// omitOthers records that the slides with plain names do not apply, unless they were drawn.
+func (d *Drawing) omitOthers() {
+	slides, _ := sizingSlides()
+	for _, slide := range slices.Concat(slides, kinds.Slides(), []kinds.Slide{{Topic: "stability"}}) {
+		stem := "slides/" + slide.Topic
+		if !slices.ContainsFunc(d.files, func(f *namedFile) bool { return slices.Contains(f.names, stem+".png") }) {
+			d.omit(stem)
+		}
+	}
+}
+
 // addDeck adds one PDF with the slides that a page shows before its appendix.
 func (d *Drawing) addDeck(page *report.Page, withAppendix bool) {
 	const name = "slides.pdf"

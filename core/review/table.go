@@ -128,7 +128,7 @@ func featuresFigure(r *comparison.Review) chart.Figure {
 	f.Subtitle = "The drivers declare these features; they were not measured."
 	var stores []string
 	for _, c := range r.Columns {
-		stores = append(stores, strings.TrimSpace(storename.Label(c.Name)+" "+c.Version))
+		stores = append(stores, strings.TrimSpace(storename.Label(c.Name)+" "+storename.Version(c.Store, c.Version)))
 	}
 	f.Conditions = []string{"This applies to " + finding.List(stores) + "."}
 	return f
@@ -140,7 +140,7 @@ func tableFigure(r *comparison.Review, rows []comparison.ScorecardRow) chart.Fig
 		otherVersion := func(other comparison.ScorecardColumn) bool {
 			return other.Version != c.Version && storename.Driver(other.Store) == storename.Driver(c.Store)
 		}
-		name := storename.Label(c.Name) + phrase.If(slices.ContainsFunc(r.Columns, otherVersion), " "+c.Version)
+		name := storename.Label(c.Name) + phrase.If(slices.ContainsFunc(r.Columns, otherVersion), " "+storename.Version(c.Store, c.Version))
 		f.Table[0] = append(f.Table[0], name)
 		f.Series = append(f.Series, chart.Series{Words: []string{c.Name}, Store: c.Store})
 	}

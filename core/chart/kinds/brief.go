@@ -69,6 +69,7 @@ type briefing struct {
 	claimed []finding.Case // those that a warning could overturn
 	gains   []finding.Pair // likewise, between two counts of nodes or threads
 	notes   []string       // the footer's sentences on this slide in particular
+	closing string         // follows the method
 }
 
 // makeBrief builds the brief form of a kind.

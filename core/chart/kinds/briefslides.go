@@ -37,6 +37,7 @@ func briefStores(b *briefing) (chart.Figure, error) {
 		b.drawn = append(b.drawn, b.Sharing.Setup)
 		own := cmp.Or(phrase.If(b.Sharing.OnePerThread, "A connection for each thread"), "Separate connections")
 		groups = []string{own, capital(sharing.Describe(strconv.Itoa(b.Sharing.Connections)))}
+		b.closing = asSentence(b.Sharing.StateLibraries())
 	}
 	b.addRanked(&f, groups)
 	b.claimed = b.MainSetup().Cases()

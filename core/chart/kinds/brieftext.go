@@ -43,6 +43,7 @@ func (b *briefing) describe(f *chart.Figure, drawn *comparison.Workload) {
 	if f.Provenance.Basis != "" {
 		method = slices.Insert(method, 0, "This is only experiment "+strings.Join(selection.ValuesOf(drawn.Runs, "experiment"), ", ")+".")
 	}
+	method = append(method, b.closing)
 	if slices.Contains(b.Stores, "raftembed") { // the one store that a reader cannot look up
 		method = append(method, "raftembed is a minimal store on hashicorp/raft.")
 	}

@@ -53,11 +53,10 @@ func versionsOf(runs []*comparison.Run) []string {
 // OfSlide returns the sentences on the test bed, the versions with the clients, and the settings. `l` is after [Read].
 func OfSlide(l *comparison.Workload) []string {
 	var stores, settings []string
-	names := Names(l.Runs)
 	for _, g := range selection.GroupBy(l.Runs, "store") {
-		name := names[g.Values[0]]
+		name := storename.Label(g.Values[0])
 		version := alternatives(versionsOf(g.Rows), "versions")
-		stores = append(stores, name+phrase.If(!strings.HasSuffix(name, version), " "+version))
+		stores = append(stores, strings.TrimSpace(name+" "+version))
 		given := slices.DeleteFunc(givenOptions(g.Rows, l.Details.GivenOptions), func(name string) bool {
 			labelsRows := name == driver.OptionConnections && selection.Varies(g.Rows, selection.OptionPrefix+name)
 			return labelsRows || name == sessionTimeout

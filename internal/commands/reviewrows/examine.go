@@ -17,7 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/analysis/scorecard"
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/capabilities"
 	"github.com/benchctl/benchctl/internal/values/sizing"
 )
 
@@ -60,7 +60,7 @@ func Examine(ctx context.Context, s Subject, sizingRun experiment.Run) ([]Gap, e
 		}
 	}
 	f.run = &scorecard.Run{
-		Run:        &record.Run{Store: s.Description.Name, Capabilities: design.Capabilities(s.Description)},
+		Run:        &record.Run{Store: s.Description.Name, Capabilities: capabilities.Of(s.Description)},
 		Guarantees: &s.Guarantees,
 	}
 	if s.Description.Has(driver.CapabilityProvision) {

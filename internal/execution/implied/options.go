@@ -13,8 +13,10 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/core/selection"
 )
+
+// OptionPrefix begins the selection key of an option.
+const OptionPrefix = "option."
 
 // Source reads experiments with their plans.
 type Source interface {
@@ -124,7 +126,7 @@ func (s *store) bySimilarity(to run) []run {
 	return slices.Concat(sameLoad, sameNodes, others)
 }
 
-// plannedRun is a part of design.Run. That package links YAML and gRPC, which the archive must not.
+// plannedRun is a part of design.Run. That package links YAML, which the archive must not.
 type plannedRun struct{ Options map[string]string }
 
 // planReader reads each plan at most once.
@@ -143,7 +145,7 @@ func (p planReader) defaultsOf(ctx context.Context, options []string, runs []run
 				return nil, err
 			}
 			if isDefault {
-				defaults[selection.OptionPrefix+name] = r.options[name]
+				defaults[OptionPrefix+name] = r.options[name]
 				break
 			}
 		}

@@ -1,4 +1,5 @@
-package design
+// Package capabilities names the capabilities of a plugin for the archive.
+package capabilities
 
 import (
 	"slices"
@@ -6,8 +7,8 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 )
 
-// Capabilities returns a plugin's capabilities as runs archive them, with those that its operations imply.
-func Capabilities(description protocol.Description) []string {
+// Of returns a plugin's capabilities as runs archive them, with those that its operations imply.
+func Of(description protocol.Description) []string {
 	names := []string{}
 	for _, c := range description.Capabilities {
 		names = append(names, string(c))

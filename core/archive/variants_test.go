@@ -1,0 +1,28 @@
+package archive
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/execution/implied"
+)
+
+func TestVariantsCoverTheKeysOfSelections(t *testing.T) {
+	var planned, observed []string
+	for _, key := range selection.Keys {
+		switch {
+		case key.Role == selection.Always, key.Role == selection.Single:
+		case key.Planned:
+			planned = append(planned, key.Name)
+		default:
+			observed = append(observed, key.Name)
+		}
+	}
+	if !slices.Equal(planned, plannedKeys()) || !slices.Equal(observed, observedKeys) {
+		t.Errorf("selections have the planned keys %q and the observed ones %q", planned, observed)
+	}
+	if implied.OptionPrefix != selection.OptionPrefix {
+		t.Errorf("options have the prefix %q", selection.OptionPrefix)
+	}
+}
