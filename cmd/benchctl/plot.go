@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -19,6 +20,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/spelling"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 func (a *app) plotCommand() *cobra.Command {
@@ -91,7 +93,7 @@ changes that other flags make. Without -o, it overwrites CHART.`,
 			}
 			kind, ok := kinds.Find(drawn.Kind)
 			if !ok {
-				return usagef("unknown chart %q%s; choose from %s", drawn.Kind, spelling.Meant(drawn.Kind, kinds.Names()), strings.Join(kinds.Names(), ", "))
+				return usagef("unknown chart %q%s; choose from %s", drawn.Kind, cmp.Or(suggestKind(drawn.Kind), spelling.Meant(drawn.Kind, kinds.Names())), strings.Join(kinds.Names(), ", "))
 			}
 			if err := checkKindFlags(kind, cmd.Flags().Changed); err != nil {
 				return err
@@ -171,6 +173,20 @@ changes that other flags make. Without -o, it overwrites CHART.`,
 	cmd.Flags().BoolVar(&options.Brief, "brief", false, "draw the slide that a report has, for answers, replication, threads, latency, hardware, stability, failover and history")
 	look.flags(cmd.Flags())
 	return cmd
+}
+
+// suggestKind names the chart that shows what a word stands for, or returns "".
+func suggestKind(word string) string {
+	switch word {
+	case "scaling", "scalability":
+		return " (`threads` draws the scaling by threads, and `replication` that by nodes)"
+	case "nodes":
+		return " (`replication` draws the results by nodes)"
+	case "cpu", "memory", "disk", "resources", "usage":
+		return " (`cost` draws the resource usage)"
+	}
+	_, err := comparison.ParseMetrics(word)
+	return phrase.If(err == nil && word != "", " (`answers --metric "+word+"` draws that metric)")
 }
 
 // chartMetrics checks the --metric flag. It returns the lists of metrics to draw and to read.

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
@@ -57,7 +58,7 @@ func (b *reviewBuilder) addFailure(f finding.LeaderFailures, silence, ranked boo
 			if remedied[line.Remedy] == nil {
 				remedied[line.Remedy] = map[int]comparison.ScorecardCell{}
 			}
-			remedied[line.Remedy][column] = measured(line.Back().InWords() + phrase.If(line.Lost() != "", " ("+line.Lost()+" lost)"))
+			remedied[line.Remedy][column] = measured(line.Back().StateBack() + stateLost(line.Library))
 		case line.Library == nil:
 			store[column] = line.Recovery.Store
 		default:
@@ -82,6 +83,13 @@ func (b *reviewBuilder) addFailure(f finding.LeaderFailures, silence, ranked boo
 			b.addRow(decisive, "busy clients with "+setting, remedied[setting])
 		}
 	}
+}
+
+func stateLost(clients *finding.Library) string {
+	if clients.MembersLost == nil {
+		return ""
+	}
+	return ", " + format.Integer(*clients.MembersLost) + " lost"
 }
 
 // waitCells marks a time that is clearly shorter than all others, if the row is ranked.

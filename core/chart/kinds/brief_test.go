@@ -119,7 +119,7 @@ func TestRedIsForWarningsThatCouldChangeTheFinding(t *testing.T) {
 		"another cold setup":        {warning.NotSteady.New(), fewThreads, "threads", "threads"},
 		"a cold setup in no title":  {warning.NotSteady.New(), neither, "", ""},
 		"a small disturbance":       {warning.PairingDeferredWork.New(warning.Fraction(0.1)), main, "", every},
-		"a large disturbance":       {warning.PairingDeferredWork.New(warning.Fraction(0.48)), main, every, every},
+		"a large disturbance":       {warning.PairingDeferredWork.New(warning.Fraction(0.48)), main, "stores replication latency", every},
 		"an invalid run of a setup": {warning.BackgroundLoad.New(warning.Fraction(0.9)), neither, every, every},
 	} {
 		l := comparisontest.Workload(t, all)

@@ -2,6 +2,7 @@ package kinds
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -14,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/sharing"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // This file builds the slides on a comparison.
@@ -170,20 +172,12 @@ func briefThreads(b *briefing) (chart.Figure, error) {
 	if err != nil {
 		return chart.Figure{}, err
 	}
-	ranked := setupsAlong(b.Setups, finding.Threads)
-	title := b.OfThreads(s, ranked)
+	title := b.OfThreads(s, b.withFirmLeads(setupsAlong(b.Setups, finding.Threads)))
 	f := b.figure("What do more threads change?", title)
 	f.XLabel = "threads"
 	var counts []string
 	for _, setup := range s.Setups {
 		counts = append(counts, setup.Size[finding.Threads])
-	}
-	for _, setup := range ranked {
-		for _, c := range setup.Cases() {
-			if f.Title == title && c.Outcome() == finding.Differs {
-				b.claimed = append(b.claimed, c)
-			}
-		}
 	}
 	if f.Title == title && len(b.Stores) == 1 {
 		b.gains = s.Pairs
@@ -208,6 +202,23 @@ func briefThreads(b *briefing) (chart.Figure, error) {
 	return f, nil
 }
 
+// withFirmLeads removes the leads that a disturbance of their own setup could erase, so that no title claims them.
+func (b *briefing) withFirmLeads(setups []finding.Setup) []finding.Setup {
+	for i, setup := range setups {
+		caveats := withCaveatsOf(b.l, b.seriesOf(setups[i:i+1])).Caveats
+		setups[i].Results = slices.Clone(setup.Results)
+		for j, r := range setup.Results {
+			erases := func(c comparison.Caveat) bool {
+				return warning.Threatens(c.Warning, leadOfCases([]finding.Case{*r.Case})) && !warning.Threatens(c.Warning, math.Inf(1))
+			}
+			if r.Case != nil && slices.ContainsFunc(caveats, erases) {
+				setups[i].Results[j].Case = nil
+			}
+		}
+	}
+	return setups
+}
+
 // briefNodes draws each store's results on every cluster size. On shared cores, these are costs.
 func briefNodes(b *briefing) (chart.Figure, error) {
 	s, err := b.along(finding.Nodes)
@@ -223,8 +234,8 @@ func briefNodes(b *briefing) (chart.Figure, error) {
 	f := b.figure(finding.ReplicationQuestion, title)
 	f.Brief.BySeries = true
 	if byCost {
-		f.Subtitle = "CPU time is that of the busiest node. Shorter is better."
-		b.notes = append(b.notes, "CPU time is a cost, and predicts no throughput.")
+		f.Subtitle = "The busiest node's CPU time for each operation of the cluster. Shorter is better."
+		b.notes = append(b.notes, "CPU time is a cost, and does not predict throughput.")
 	} else {
 		b.addSizes(&f, s)
 	}
@@ -250,7 +261,7 @@ func briefNodes(b *briefing) (chart.Figure, error) {
 			panel.Title = capital(result.Name())
 			latency = append(latency, panel)
 		} else if byCost {
-			panel.Title = "CPU time of a " + phrase.If(result.Operation == finding.ARead, b.readMode()) + result.Operation
+			panel.Title = "CPU time per " + phrase.If(result.Operation == finding.ARead, b.readMode()) + result.Operation
 			costs = append(costs, panel)
 		}
 	}

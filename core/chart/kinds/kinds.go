@@ -92,7 +92,7 @@ func (k Kind) build(l *comparison.Workload, o Options) (chart.Figure, error) {
 		return f, err
 	}
 	if l != selected {
-		f.Notes = append(f.Notes, "setups that were measured at only one value of "+keyPhrase(key)+" are not drawn")
+		f.Missing = append(f.Missing, "setups that were measured at only one value of "+keyPhrase(key)+" are not drawn")
 	}
 	basis := f.Provenance.Basis
 	if k.ofSizing {
