@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/internal/values/limits"
@@ -49,6 +50,9 @@ func recognizes(path string) bool {
 	p, err := chart.ReadProvenance(file)
 	if err == nil {
 		return !isNamedByUser(p, path)
+	}
+	if p.Kind == "" && strings.HasPrefix(p.Program, "benchctl ") { // a deck, or the slide of a table
+		return true
 	}
 	_, err = file.Seek(0, io.SeekStart)
 	return err == nil && filepath.Ext(path) == ".svg" && contains(file, firstChartMarker)
