@@ -52,7 +52,7 @@ changes that other flags make. Without -o, it overwrites CHART.`,
   benchctl plot sweep workload:read-write --over reads -o reads.svg
   benchctl plot verdict --by store --vs etcd workload:create-set-delete -o verdict.svg
   benchctl plot grid workload:read-write --over reads,size -o grid.svg
-  benchctl plot history --preset slide -o over-time.png
+  benchctl plot history --brief -o over-time.png
   benchctl plot history --by threads -o threads-over-time.svg
   benchctl plot all workload:create-set-delete -o charts
   benchctl plot --from reads.svg --dark --size 1280x720 -o reads.png`,

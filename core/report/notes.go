@@ -89,7 +89,7 @@ type footnotes struct {
 	several   bool // there are several workloads
 	oneCaveat bool // see keepOnly
 
-	onlyMeans bool // see fitNotes
+	onlyMeans bool // omits the operations behind a mean
 }
 
 // footnote is a warning with the results that it marks.

@@ -141,7 +141,10 @@ func conclusionOf(s *comparison.Summary, said []string) *Conclusion {
 // supportingTable returns the table below the findings, which has their confidence intervals and
 // the pairs that they do not name.
 func supportingTable(s *comparison.Summary) Named {
-	if values := setupValuesOf(s, nil); values != nil {
+	// The page has each operation in its next table, so the chart keeps its place on the first screen.
+	claim, _ := finding.Of(s).Claim.(finding.Setups)
+	values := setupValuesOf(s, &footnotes{onlyMeans: !claim.PerThread})
+	if values != nil {
 		return values.named()
 	}
 	cases := casesShown(s)
