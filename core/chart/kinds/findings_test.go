@@ -55,7 +55,8 @@ func TestMatrixChartsQualifyTheFindings(t *testing.T) {
 		if f := mustMake(t, kind, all, Options{}); len(f.Findings) > 0 || strings.Contains(f.Title, "×") {
 			t.Errorf("%s of an invalid run: %q, %q", kind, f.Title, f.Findings)
 		}
-		if f := mustMake(t, kind, incomplete, Options{}); len(f.Missing) != 1 {
+		f := mustMake(t, kind, incomplete, Options{})
+		if strings.Count(strings.Join(f.Missing, " "), "no result for etcd") != 1 {
 			t.Errorf("%s of a missing setup: %q", kind, f.Missing)
 		}
 	}

@@ -87,7 +87,7 @@ func namesIn(text string, pattern *regexp.Regexp) (names []string) {
 func (setups plantedSetups) ratiosNamed(text string) (ratios []float64) {
 	nodes := namesIn(text, namedNodes)
 	threads := namesIn(text, namedThreads)
-	stores := namesIn(text, namedStores)
+	stores := namesIn(strings.ToLower(text), namedStores)
 	if strings.Contains(text, "runner-up") {
 		stores = nil
 	}
