@@ -235,7 +235,7 @@ func briefNodes(b *briefing) (chart.Figure, error) {
 	f.Brief.BySeries = true
 	if byCost {
 		f.Subtitle = "The busiest node's CPU time for each operation of the cluster. Shorter is better."
-		b.notes = append(b.notes, "CPU time is a cost, and does not predict throughput.")
+		b.notes = append(b.notes, r.Explanation()+".")
 	} else {
 		b.addSizes(&f, s)
 	}
