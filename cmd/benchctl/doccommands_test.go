@@ -279,7 +279,7 @@ func (s shell) try(t *testing.T, line string) {
 				" --option etcd.heartbeat=10ms --option etcd.election=50ms --duration 100ms --warmup 20ms --archive grid.db")
 		}
 		s.must(t, line+" --archive grid.db")
-	case strings.Contains(line, "plot history --brief"): // needs a comparison that was repeated
+	case strings.Contains(line, "plot history --brief"), strings.Contains(line, "plot history --preset slide"): // needs a comparison that was repeated
 		s.must(t, line+" --archive "+unpackArchive(t, "weeks.db.gz"))
 	case strings.Contains(line, "plot headroom"): // needs a sizing experiment
 		s.must(t, line+" --archive "+unpackArchive(t, "sizing.db.gz"))
