@@ -10,6 +10,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/execution/implied"
 	"github.com/benchctl/benchctl/internal/execution/importednames"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -90,7 +91,7 @@ func keyColumn(key string) (expression string, path []any, err error) {
 	if column, ok := keyColumns[key]; ok {
 		return column, nil, nil
 	}
-	prefix, name, _ := strings.Cut(key, ".")
+	prefix, name, _ := strings.Cut(strings.TrimPrefix(key, implied.StoredPrefix), ".")
 	document, ok := keyDocuments[prefix]
 	if !ok {
 		return "", nil, fmt.Errorf("the archive has no key %q", key)

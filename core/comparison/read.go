@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/archivekeys"
 	"github.com/benchctl/benchctl/internal/analysis/basis"
 	"github.com/benchctl/benchctl/internal/execution/design"
 	_ "github.com/benchctl/benchctl/internal/execution/imported" // gives old imported results the phases of their workloads
@@ -141,7 +142,7 @@ func newestOf(ctx context.Context, from Source, ids []int64, n int) ([]int64, er
 func matching(ctx context.Context, from Source, e *selection.Expression, seen *selection.Seen) (ids []int64, runs int, err error) {
 	last := int64(0)
 	match := e.Matcher()
-	err = from.Values(ctx, e.Keys(), func(run int64, values []string) {
+	err = from.Values(ctx, archivekeys.Of(e), func(run int64, values []string) {
 		if run != last {
 			runs, last = runs+1, run
 		}

@@ -381,6 +381,8 @@ func TestDefaultOptionsSelectTheirRuns(t *testing.T) {
 		"NOT option.connections:0": {2},
 		"option.gained:8":          {1, 2, 4},
 		"NOT option.gained:8":      {3},
+		`option.gained:""`:         {1, 2, 3},
+		`NOT option.gained:""`:     {4},
 	} {
 		got := selectedBy(t, a, text)
 		if !slices.Equal(got, want) {

@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/archivekeys"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/memo"
 )
@@ -127,7 +128,9 @@ func describe(ctx context.Context, from *archive.Archive, id int64, plans *planC
 
 // keepSelected removes the experiments that have no selected run.
 func keepSelected(ctx context.Context, from *archive.Archive, selected *selection.Expression, ids []int64) ([]int64, []selection.Missing, error) {
-	keys, match, seen := selected.Keys(), selected.Matcher(), selected.Seen()
+	keys := archivekeys.Of(selected)
+	match := selected.Matcher()
+	seen := selected.Seen()
 	matches := map[int64]bool{}
 	err := from.Values(ctx, append(keys, "experiment"), func(_ int64, values []string) {
 		seen.Add(values)

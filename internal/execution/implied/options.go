@@ -18,6 +18,9 @@ import (
 // OptionPrefix begins the selection key of an option.
 const OptionPrefix = "option."
 
+// StoredPrefix precedes the key of an option to ask the archive for the recorded value, which is never implied.
+const StoredPrefix = "stored-"
+
 // Source reads experiments with their plans.
 type Source interface {
 	Experiments(ctx context.Context, ids ...int64) ([]record.Experiment, error)

@@ -1,0 +1,28 @@
+// Package archivekeys says which of an archive's values a selection is matched against.
+package archivekeys
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/execution/implied"
+	"github.com/benchctl/benchctl/internal/values/sharing"
+)
+
+// Of returns the archive's key for each key of an expression. A term such as option.NAME:"" needs the recorded
+// values, because it looks for the runs from before the driver had that option.
+func Of(e *selection.Expression) []string {
+	keys := slices.Clone(e.Keys())
+	for _, term := range e.Terms() {
+		own := term.Keys()
+		if len(own) != 1 || !strings.HasPrefix(own[0], implied.OptionPrefix) || own[0] == sharing.Key {
+			continue
+		}
+		negated := strings.HasPrefix(term.String(), "NOT ")
+		if term.Matcher()([]string{""}) != negated {
+			keys[slices.Index(e.Keys(), own[0])] = implied.StoredPrefix + own[0]
+		}
+	}
+	return keys
+}
