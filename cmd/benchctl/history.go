@@ -18,9 +18,8 @@ func (a *app) historyCommand() *cobra.Command {
 		Use:   "history [SELECT]",
 		Short: "Say when results changed, by how much, and what else changed then",
 		Long: `Say what changed between the selected experiments. From the second experiment on,
-a table has a line for each: the stores' values, the lead with its confidence
-interval, and the versions, options or machine that changed. A sentence above it
-says whether the lead moved. Sizings get a table of their verdicts.
+a table sets each store's old results against its new ones, and marks the changes
+that exceed the noise. Sizings get a table of their verdicts.
 
 A longer history also lists the changes of each store's own metrics, the most
 important first. Each entry has its date, its size with a confidence interval,

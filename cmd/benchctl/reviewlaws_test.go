@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"database/sql"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"html"
@@ -274,18 +275,29 @@ func TestLawTheSlidesHaveTheFiguresOfTheTable(t *testing.T) {
 	}
 }
 
-func TestATargetJudgesOnlyTheReviewedExperiments(t *testing.T) {
+func TestATryOutThatMissesATargetSetsOnlyTheExitCode(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	file := grownArchive(t, []int64{9, 1})
+	var output bytes.Buffer
 	exitCode := func(target string, args ...string) int {
-		var output bytes.Buffer
+		output.Reset()
 		args = append(args, "--require", target, "--archive", file)
 		return run(t.Context(), environment{args: args, stdout: &output, stderr: &output, getenv: func(string) string { return "" }})
 	}
 	const missedByTryOut = "p50<20ms"
-	if exitCode(missedByTryOut, "report") != exitDone {
-		t.Error("a try-out that was left out is judged")
+	if exitCode(missedByTryOut, "report", "9") != exitDone {
+		t.Error("a try-out that was not selected is judged")
+	}
+	if exitCode(missedByTryOut, "report") != 6 {
+		t.Error("a script passes a selected try-out that missed the target")
+	}
+	expectMentions(t, output.String(), "etcd and NATS meet p50 < 20 ms", "in an experiment that the table leaves out")
+	exitCode(missedByTryOut, "report", "--json")
+	var document struct{ Verdict comparison.FinalVerdict }
+	orFatal(t, json.NewDecoder(&output).Decode(&document))
+	if document.Verdict.Status == "" || document.Verdict.Status == comparison.StatusPass {
+		t.Errorf("the verdict in JSON is %q", document.Verdict.Status)
 	}
 	if exitCode(missedByTryOut, "report", "1,9") == exitDone || exitCode(missedByTryOut, "report", "1") == exitDone {
 		t.Error("a listed try-out is not judged")

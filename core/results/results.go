@@ -42,13 +42,16 @@ type Result struct {
 	sized      *comparison.Sizing        // the judged candidates of a sizing experiment, until they get a verdict
 	interim    *comparison.Summary       // of the first workload, if counting the remaining runs needed it
 	failure    error
-	newest     *comparison.FinalVerdict // of an experiment that does not speak for the selection
+
+	wholeVerdict *comparison.FinalVerdict // set if Verdict covers only the experiments of a review
+	newest       *comparison.FinalVerdict // of an experiment that does not speak for the selection
 }
 
 // ForJSON returns the comparison for a JSON document. If it has no verdict of its own, it gets the
 // newest verdict of a selected experiment, because scripts read that member.
 func (r *Result) ForJSON() *comparison.Comparison {
 	c := *r.Comparison
+	c.Verdict = cmp.Or(r.wholeVerdict, c.Verdict)
 	if r.allTargets != nil {
 		c.Targets = r.allTargets
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -185,7 +186,8 @@ func (e *reviewedExperiment) readAlone(ctx context.Context, from *archive.Archiv
 	return err
 }
 
-// judgeChosen judges a query's targets on the chosen experiments.
+// judgeChosen gives the page the verdict of a query's targets on the chosen experiments. The error and the JSON
+// still cover the whole selection, because a script must not pass a run that missed its target.
 // If a target names an operation that only other experiments have, it still applies to the whole selection.
 func (r *Result) judgeChosen(ctx context.Context, from *archive.Archive, q Query, chosen []*reviewedExperiment) error {
 	if len(q.Require) == 0 || len(r.Review.LeftOut) == 0 || r.Review.Listed {
@@ -198,10 +200,13 @@ func (r *Result) judgeChosen(ctx context.Context, from *archive.Archive, q Query
 	if err != nil {
 		return err
 	}
+	r.wholeVerdict = r.Verdict
 	r.Verdict = judged.Verdict
 	r.Targets = judged.Targets
-	r.allTargets = judged.allTargets
-	r.failure = judged.failure
+	if judged.failure == nil && r.failure != nil {
+		r.failure = fmt.Errorf("in an experiment that the table leaves out, %w", r.failure)
+	}
+	r.failure = cmp.Or(judged.failure, r.failure)
 	return nil
 }
 
