@@ -70,7 +70,7 @@ func TestTheDeckBeginsWithTheTarget(t *testing.T) {
 	t.Parallel()
 	archive := readmeArchive(t)
 	dir := t.TempDir()
-	deck := deckOf(t, dir, archive, "3,4")
+	deck := deckOf(t, dir, archive)
 	first := deck["review"]
 	if slices.Index(first, "Target load") > slices.Index(first, "Speed") || !slices.Contains(first, "Leader silent") {
 		t.Errorf("the first slide is %q", first)
@@ -108,5 +108,57 @@ func TestAReportRemovesThePagesThatASlideNoLongerHas(t *testing.T) {
 	}
 	if deckOf(t, dir, unpackArchive(t, "sizing.db.gz"))["stores"] != nil || deckOf(t, dir, archive)["target"] != nil {
 		t.Error("a slide of another kind of experiment is left")
+	}
+}
+
+func TestADeckShowsOnlyTheSelectedRuns(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	for _, c := range []struct{ selection, absent, slides, onFirst string }{
+		{"store:zookeeper", "etcd", "target failover replication threads latency", "writes/s, 3 shared connections"},
+		{"store:etcd nodes:3", "ZooKeeper", "target failover stores", "writes/s"},
+		{"experiment:1 store:etcd nodes:3", "threads, connections", "stores", "How does etcd perform?"},
+		{"experiment:1 option.connections:3", "64 connections", "stores", "etcd had connections=3; ZooKeeper had connections=3"},
+		{"nodes:5", "3 nodes", "target headroom", "(heap=512m)"},
+	} {
+		t.Run(c.selection, func(t *testing.T) {
+			t.Parallel()
+			deck := deckOf(t, t.TempDir(), readmeArchive(t), c.selection)
+			for name, texts := range deck {
+				if slidetest.Contains(texts, c.absent) {
+					t.Errorf("%s mentions %s: %q", name, c.absent, texts)
+				}
+			}
+			for name := range strings.FieldsSeq(c.slides) {
+				if deck[name] == nil {
+					t.Errorf("the deck lacks %s", name)
+				}
+			}
+			expectMentions(t, strings.Join(deck["review"], " "), c.onFirst)
+		})
+	}
+}
+
+func TestTwoBuildsHaveTheSameNamesOnEverySlide(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	deck := deckOf(t, t.TempDir(), releaseArchive(t, "5cb01816"), "6")
+	for name, texts := range deck {
+		if !slices.Contains(texts, "etcd 3.4.23") || slidetest.Contains(texts, "etcd/old") {
+			t.Errorf("%s has %q", name, texts)
+		}
+	}
+	if strings.Count(strings.Join(deck["features"], " "), "built by the driver") != 2 {
+		t.Errorf("the builds differ in their features: %q", deck["features"])
+	}
+}
+
+// etcd's clients were watched for 10 s, and ZooKeeper's needed 11.7 s.
+func TestTheFailoverSlideBlamesNoStoreForATimeThatItsRivalExceeds(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	texts := deckOf(t, t.TempDir(), releaseArchive(t, "5cb01816"), "10")["failover"]
+	if !slidetest.Contains(texts, "not within 10 s") || strings.Contains(texts[0], "10 s") {
+		t.Errorf("the slide has %q", texts)
 	}
 }

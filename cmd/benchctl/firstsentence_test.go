@@ -45,7 +45,7 @@ func TestRecordedAnswersBeginWithAShortSentence(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	archives := map[string]string{}
-	for _, name := range []string{"compare-stores-2", "compare-stores-5", "etcd-zookeeper", "readme", "samples", "sizing"} {
+	for _, name := range []string{"compare-stores-2", "review", "etcd-zookeeper", "readme", "samples", "sizing"} {
 		archives[name] = unpackArchive(t, name+".db.gz")
 	}
 	for _, release := range []string{"ebc548c9", "5cb01816"} {

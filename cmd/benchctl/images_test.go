@@ -30,8 +30,8 @@ type manualImage struct{ file, archive, plot string }
 // samples of run 4 only. nights.db.gz is the import of docs/guides/history.md. weeks.db.gz is twelve
 // invented weeks, in which the machine is 30 % slower in week 4, and alpha gains 30 % in week 7.
 var manualImages = []manualImage{
-	{"etcd-zookeeper.svg", "compare-stores-5.db.gz", "answers --brief --preset slide"},
-	{"etcd-zookeeper-threads.svg", "compare-stores-5.db.gz", "threads --brief --preset slide"},
+	{"etcd-zookeeper.svg", "review.db.gz", "answers experiment:1 --brief --preset slide"},
+	{"etcd-zookeeper-threads.svg", "review.db.gz", "threads experiment:1 --brief --preset slide"},
 	{"hardware.svg", "readme.db.gz", "hardware"},
 	{"leader-kill-timeline.svg", "compat/2ea75c2/archive.db", "timeline run:7 --theme page"},
 	{"lead-over-time.svg", "weeks.db.gz", "history --preset slide"},
@@ -45,7 +45,7 @@ var manualImages = []manualImage{
 	{"charts/heatmap.svg", "samples.db.gz", "heatmap run:4 --theme page"},
 	{"charts/latency.svg", "readme.db.gz", "latency " + mainOfTwoStores + " --theme page"},
 	{"charts/outage.svg", "sizing.db.gz", "outage nodes:3 phase:load_failover --theme page"},
-	{"charts/target.svg", "sizing.db.gz", "target --preset slide"},
+	{"charts/target.svg", "review.db.gz", "target experiment:2 --preset slide"},
 	{"charts/throughput.svg", "readme.db.gz", "throughput store:etcd,raftembed nodes:3 threads:16 fsync:0s --preset slide"},
 	{"charts/verdict.svg", "readme.db.gz", "verdict " + mainOfTwoStores + " --theme page"},
 }

@@ -22,20 +22,18 @@ func screenOf(t *testing.T, file string, args ...string) string {
 	return string(archiveOutputWith(t, map[string]string{"COLUMNS": strconv.Itoa(usualWidth)}, file, args...))
 }
 
-// readmeArchive returns the archive of the README's two suites. The first file has the sizing, after the two comparisons
-// of guides/history.md. Both are pruned. Replace them whenever these experiments are run again.
+// readmeArchive returns the archive of the README's two suites. It is pruned, and the thread_seconds of the
+// sizing are summed over its threads. Replace it whenever these experiments are run again.
 func readmeArchive(t *testing.T) string {
 	t.Helper()
-	archive := unpackArchive(t, "etcd-zookeeper.db.gz")
-	archiveOutput(t, archive, "archive", "merge", unpackArchive(t, "compare-stores-5.db.gz"))
-	return archive
+	return unpackArchive(t, "review.db.gz")
 }
 
 func TestTheREADMEShowsTheFirstSlide(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	dir := t.TempDir()
-	archiveOutput(t, readmeArchive(t), "report", "3,4", "-o", dir)
+	archiveOutput(t, readmeArchive(t), "report", "-o", dir)
 	expectFreshImage(t, filepath.Join(dir, "slides", "review.svg"), firstSlideImage)
 }
 
@@ -45,9 +43,9 @@ func TestPagesQuoteTheirArchives(t *testing.T) {
 	t.Parallel()
 	collapse := func(text string) string { return strings.Join(strings.Fields(text), " ") }
 	for _, c := range []struct{ page, archive, command string }{
-		{"start.md", "compare-stores-5.db.gz", "report 1"},
+		{"start.md", "review.db.gz", "report 1"},
 		{"history.md", "etcd-zookeeper.db.gz", "history workload:put-then-get"},
-		{"sizing.md", "etcd-zookeeper.db.gz", "report 3"},
+		{"sizing.md", "review.db.gz", "report 2"},
 		{"trust.md", "readme.db.gz", "report last"},
 		{"hardware.md", "readme.db.gz", "report last"},
 	} {

@@ -120,7 +120,7 @@ func TestLegendShowsCommonWordsOnce(t *testing.T) {
 		common, names string
 	}{
 		"one":     {words("etcd|1 node|10 threads"), "", "etcd, 1 node, 10 threads"},
-		"some":    {words("etcd|1 node|10 threads", "zookeeper|1 node|10 threads"), "1 node, 10 threads", "etcd; zookeeper"},
+		"some":    {words("etcd|1 node|10 threads", "zookeeper|1 node|10 threads"), "1 node, 10 threads", "etcd; ZooKeeper"},
 		"options": {words("etcd|1 node|sync on", "etcd|1 node|"), "etcd, 1 node", "sync on; "},
 		"none":    {words("a|b", "b|a"), "", "a, b; b, a"},
 	} {

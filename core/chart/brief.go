@@ -93,8 +93,8 @@ func (f Figure) slide() slide.Slide {
 	}
 	if len(f.Warnings) > 0 {
 		more := phrase.If(len(f.Warnings) > 1, " The report has "+format.Count(len(f.Warnings)-1, "more warning")+".")
-		for _, text := range clauses(warningCode.ReplaceAllString(f.Warnings[0], "")) {
-			s.Warning = append(s.Warning, "Warning: "+storename.Label(strings.TrimSuffix(text, "."))+"."+more)
+		for _, text := range wordingsOf(f.Warnings[0]) {
+			s.Warning = append(s.Warning, "Warning: "+strings.TrimSuffix(text, ".")+"."+more)
 		}
 		s.Warning = append(s.Warning, "The report has "+format.Count(len(f.Warnings), "warning")+" about these results.")
 	}

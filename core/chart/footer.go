@@ -8,6 +8,8 @@ import (
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
+
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // warningCode matches the severity and code of a warning. They appear in the chart's
@@ -82,11 +84,16 @@ func (f Figure) caveatTexts() (texts []string) {
 		}
 	}
 	for _, rest := range rests {
-		for _, text := range clauses(warningCode.ReplaceAllString(f.Caveats[0], "")) {
+		for _, text := range wordingsOf(f.Caveats[0]) {
 			texts = append(texts, "Note: "+text+rest)
 		}
 	}
 	return texts
+}
+
+// wordingsOf returns a warning for readers, and then ever fewer of its clauses.
+func wordingsOf(warning string) []string {
+	return clauses(storename.Label(warningCode.ReplaceAllString(warning, "")))
 }
 
 // codesOf returns the distinct codes of some caveats, or nil if one of them has none.
@@ -123,7 +130,7 @@ func (f Figure) warning(full draw.TextStyle, width vg.Length) (line string, styl
 	if len(f.Warnings) > 1 {
 		count = fmt.Sprintf(" (first of %d warnings)", len(f.Warnings))
 	}
-	texts := clauses(warningCode.ReplaceAllString(f.Warnings[0], ""))
+	texts := wordingsOf(f.Warnings[0])
 	texts = append(texts, finalAside.ReplaceAllString(texts[len(texts)-1], ""))
 	for _, text := range texts {
 		for _, scale := range []vg.Length{1, 0.92, 0.85} {

@@ -11,6 +11,7 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // key is a legend in list or grid form, or a heat map's colour bars.
@@ -195,9 +196,9 @@ func apart(series []Series) (common string, names []string) {
 		for _, i := range constant {
 			left[i] = ""
 		}
-		names = append(names, joined(left))
+		names = append(names, storename.Label(joined(left)))
 	}
-	return joined(shared), names
+	return storename.Label(joined(shared)), names
 }
 
 // distinguishing returns the series names with long common prefixes and suffixes of each word

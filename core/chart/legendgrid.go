@@ -6,6 +6,8 @@ import (
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
+
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // crossed is a legend laid out as a grid. It has a row for each value of the first word that
@@ -43,7 +45,7 @@ func (f Figure) crossed(theme Theme, width vg.Length) (crossed, bool) {
 		rest := chosen(s.Words, words[1:])
 		row, column := rowOf.number(s.Words[words[0]]), columnOf.number(strings.Join(rest, "\x00"))
 		if row == len(t.rows) {
-			t.rows = append(t.rows, s.Words[words[0]])
+			t.rows = append(t.rows, storename.Label(s.Words[words[0]]))
 		}
 		if column == len(columns) {
 			columns = append(columns, rest)

@@ -15,9 +15,9 @@ func TestManySeriesGetGridLegend(t *testing.T) {
 		width       vg.Length
 		rows, heads string // empty if no grid is expected
 	}{
-		"in one line":    {seriesOf(three, nodes, threads), 900, "etcd, raftembed, zookeeper", "1 node, 1 thread|1 node, 10 threads|3 nodes, 1 thread|3 nodes, 10 threads"},
-		"in two":         {seriesOf(three, nodes, threads), 420, "etcd, raftembed, zookeeper", "1 node||3 nodes|/1 thread|10 threads|1 thread|10 threads"},
-		"one is lacking": {seriesOf(three, nodes, threads)[1:], 900, "etcd, raftembed, zookeeper", "1 node, 10 threads|3 nodes, 1 thread|3 nodes, 10 threads|1 node, 1 thread"},
+		"in one line":    {seriesOf(three, nodes, threads), 900, "etcd, raftembed, ZooKeeper", "1 node, 1 thread|1 node, 10 threads|3 nodes, 1 thread|3 nodes, 10 threads"},
+		"in two":         {seriesOf(three, nodes, threads), 420, "etcd, raftembed, ZooKeeper", "1 node||3 nodes|/1 thread|10 threads|1 thread|10 threads"},
+		"one is lacking": {seriesOf(three, nodes, threads)[1:], 900, "etcd, raftembed, ZooKeeper", "1 node, 10 threads|3 nodes, 1 thread|3 nodes, 10 threads|1 node, 1 thread"},
 		"too narrow":     {seriesOf(three, nodes, threads), 150, "", ""},
 		"one word":       {seriesOf(three), 900, "", ""},
 	} {

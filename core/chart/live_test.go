@@ -38,9 +38,9 @@ func TestInteractiveSVGTagsSeriesAndValues(t *testing.T) {
 		values []string
 		parts  []string // the series that have drawn elements
 	}{
-		"bars":   {Panel{YLabel: "ops/s", Groups: groups, Marks: []Mark{Bars{Estimates: values}}}, []string{"ops/s · etcd, 1 node · create: 10.0 [9.00, 11.0]", "ops/s · zookeeper &lt;b&gt;, 3 nodes · create: 20.0 [18.0, 22.0]", "ops/s · zookeeper &lt;b&gt;, 3 nodes · set: 30.0 [27.0, 33.0]"}, []string{"0", "1"}},
-		"lines":  {Panel{Title: "all", YLabel: "ops/s", X: axis, Marks: []Mark{Lines{Estimates: values}}}, []string{"all, ops/s · etcd, 1 node · 1: 10.0 [9.00, 11.0]", "all, ops/s · zookeeper &lt;b&gt;, 3 nodes · 1: 20.0 [18.0, 22.0]", "all, ops/s · zookeeper &lt;b&gt;, 3 nodes · 10: 30.0 [27.0, 33.0]"}, []string{"0", "1"}},
-		"points": {Panel{YLabel: "p99", X: &Axis{High: 50}, Marks: []Mark{Points{Series: points}}}, []string{"p99 · etcd, 1 node: 1 thread, 20.0 at 10.0", "p99 · zookeeper &lt;b&gt;, 3 nodes: 50.0 at 40.0"}, []string{"0", "1"}},
+		"bars":   {Panel{YLabel: "ops/s", Groups: groups, Marks: []Mark{Bars{Estimates: values}}}, []string{"ops/s · etcd, 1 node · create: 10.0 [9.00, 11.0]", "ops/s · ZooKeeper &lt;b&gt;, 3 nodes · create: 20.0 [18.0, 22.0]", "ops/s · ZooKeeper &lt;b&gt;, 3 nodes · set: 30.0 [27.0, 33.0]"}, []string{"0", "1"}},
+		"lines":  {Panel{Title: "all", YLabel: "ops/s", X: axis, Marks: []Mark{Lines{Estimates: values}}}, []string{"all, ops/s · etcd, 1 node · 1: 10.0 [9.00, 11.0]", "all, ops/s · ZooKeeper &lt;b&gt;, 3 nodes · 1: 20.0 [18.0, 22.0]", "all, ops/s · ZooKeeper &lt;b&gt;, 3 nodes · 10: 30.0 [27.0, 33.0]"}, []string{"0", "1"}},
+		"points": {Panel{YLabel: "p99", X: &Axis{High: 50}, Marks: []Mark{Points{Series: points}}}, []string{"p99 · etcd, 1 node: 1 thread, 20.0 at 10.0", "p99 · ZooKeeper &lt;b&gt;, 3 nodes: 50.0 at 40.0"}, []string{"0", "1"}},
 		"curves": {Panel{X: &Axis{High: 50}, Marks: []Mark{Curves{Series: points}}}, nil, []string{"0", "1"}},
 		"boxes":  {Panel{YLabel: "p99", Groups: groups, Marks: []Mark{Boxes{Boxes: boxes}}}, []string{"p99 · etcd, 1 node · create: 3.00, IQR [2.00, 4.00], whiskers [1.00, 5.00]"}, []string{"0"}},
 	} {

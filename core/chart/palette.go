@@ -9,6 +9,8 @@ import (
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
+
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // palette holds the series colours for one background: a hue for each store, in three
@@ -211,7 +213,7 @@ func (p palette) looks(series []Series) []look {
 			of = ranked(len(members), usable)
 		}
 		for n, i := range members {
-			looks[i] = look{hue[of[n].shade], of[n].pattern, markers[i%len(markers)], i/len(markers)%2 == 1, i, series[i].Name()}
+			looks[i] = look{hue[of[n].shade], of[n].pattern, markers[i%len(markers)], i/len(markers)%2 == 1, i, storename.Label(series[i].Name())}
 		}
 	}
 	return looks

@@ -136,7 +136,7 @@ func TestSeriesAreLabelledDirectly(t *testing.T) {
 		for preset, theme := range presetsOfTests {
 			grown := f.grown(theme)
 			data := f.draw(canvasOf(&boxes{}, grown), grown)[0]
-			labels := slices.DeleteFunc(drawnTexts(t, name, f, theme), func(b box) bool { return !slices.Contains(three, b.text) })
+			labels := slices.DeleteFunc(drawnTexts(t, name, f, theme), func(b box) bool { return !slices.Contains([]string{"etcd", "raftembed", "ZooKeeper"}, b.text) })
 			if len(labels) != c.count*len(series) || slices.ContainsFunc(labels, func(b box) bool { return !c.near(b, data) }) {
 				t.Errorf("%s, %s: labels %v around %v", name, preset, labels, data)
 			}

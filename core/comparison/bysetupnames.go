@@ -48,9 +48,9 @@ func (g *setupGrid) subject() string {
 	return nameIf(len(g.units) == 1 && len(names) > 1, "a mix of ") + finding.List(names)
 }
 
-// measuresBothWays reports whether the stores are compared with shared connections, and without them.
+// measuresBothWays reports whether the stores were measured with shared connections, and without them.
 func (g *setupGrid) measuresBothWays() bool {
-	return len(g.stores) > 1 && slices.Contains(g.settings, sharing.Key) && slices.ContainsFunc(g.Workload.Runs, (*Run).sharesConnections)
+	return slices.Contains(g.settings, sharing.Key) && slices.ContainsFunc(g.Workload.Runs, (*Run).sharesConnections)
 }
 
 // commonSharing names the connections if all runs of several stores shared the same number.
@@ -100,13 +100,17 @@ func (g *setupGrid) sharing(described []finding.Setup) *finding.Sharing {
 }
 
 // withoutSharing returns the workload without its series on shared connections, if it also has others.
+// A single store keeps them if it has several, because the connections are then what is compared.
 func (l *Workload) withoutSharing() *Workload {
 	own := *l
 	own.Runs = slices.DeleteFunc(slices.Clone(l.Runs), (*Run).sharesConnections)
-	if len(own.Runs) == 0 || len(own.Runs) == len(l.Runs) || !selection.Varies(l.Runs, "store") {
+	if len(own.Runs) == 0 || len(own.Runs) == len(l.Runs) {
 		return l
 	}
 	own.Series = slices.DeleteFunc(slices.Clone(l.Series), func(s *Series) bool { return s.Rows[0].sharesConnections() })
+	if len(l.Series)-len(own.Series) > 1 && !selection.Varies(l.Runs, "store") {
+		return l
+	}
 	own.Rows = slices.DeleteFunc(slices.Clone(l.Rows), (*Row).sharesConnections)
 	return &own
 }

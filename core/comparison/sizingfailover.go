@@ -88,6 +88,8 @@ type LibraryImpact struct {
 
 	// Served is the timeline of the requests that were served in time.
 	Served []ServedShare `json:"-"`
+	// Stall is the longest time in which no client got an answer. Unlike Served, it does not depend on a target.
+	Stall time.Duration `json:"-"`
 }
 
 // ClientImpact describes what the clients of the stated load went through in one failover.

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"math"
+	"slices"
 	"time"
 
 	"github.com/benchctl/benchctl/internal/plugin/failover"
@@ -75,5 +76,23 @@ func libraryImpact(report failover.LibraryReport, limit time.Duration) *LibraryI
 		}
 		impact.Served[len(impact.Served)-1].Share = inTime / due
 	}
+	impact.Stall = longestWithoutAnswer(report)
 	return impact
+}
+
+// longestWithoutAnswer covers the time from the failure until the last request was due.
+func longestWithoutAnswer(report failover.LibraryReport) (longest time.Duration) {
+	end := max(report.Due(len(report.Latencies)-1), 0)
+	times := []time.Duration{0, end}
+	for n, microseconds := range report.Latencies {
+		answered := report.Due(n) + time.Duration(microseconds)*time.Microsecond
+		if microseconds != failover.NotServed && answered > 0 && answered < end {
+			times = append(times, answered)
+		}
+	}
+	slices.Sort(times)
+	for i := 1; i < len(times); i++ {
+		longest = max(longest, times[i]-times[i-1])
+	}
+	return longest
 }

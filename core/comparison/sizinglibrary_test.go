@@ -25,3 +25,23 @@ func TestOneLastRequestIsNoShareOfItsOwn(t *testing.T) {
 		t.Errorf("got %v, want %v", got, want)
 	}
 }
+
+func TestALibrarysStallDoesNotDependOnTheTarget(t *testing.T) {
+	const lost = failover.NotServed
+	for name, c := range map[string]struct {
+		latencies []int64
+		want      time.Duration
+	}{
+		"slow answers":   {[]int64{5000, 5000, 5000, 5000, 5000}, time.Second},
+		"a late answer":  {[]int64{0, lost, 500_000, 0, 0}, 2500 * time.Millisecond},
+		"never answered": {[]int64{lost, lost, lost, lost, lost}, 4 * time.Second},
+		"no requests":    {nil, 0},
+	} {
+		for _, limit := range []time.Duration{time.Millisecond, time.Second} {
+			got := libraryImpact(failover.LibraryReport{Every: time.Second, Latencies: c.latencies}, limit).Stall
+			if got != c.want {
+				t.Errorf("%s, with a target of %v: got %v, want %v", name, limit, got, c.want)
+			}
+		}
+	}
+}

@@ -3,6 +3,7 @@ package comparison
 import (
 	"slices"
 
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/basis"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
@@ -57,7 +58,8 @@ func (l *Workload) AboutSizing() bool {
 }
 
 // NewestSizing returns the workload with only the runs of the first of its Sizings, and with that
-// verdict. Its series and summary still cover all runs. Without such an experiment, it returns `l`.
+// verdict, which lists only the selected candidates. Its series and summary still cover all runs.
+// Without such an experiment, it returns `l`.
 func (l *Workload) NewestSizing() *Workload {
 	if len(l.sizings) == 0 {
 		return l
@@ -69,7 +71,22 @@ func (l *Workload) NewestSizing() *Workload {
 	own.From = slices.MinFunc(own.Runs, byStart).StartedAt
 	own.Until = slices.MaxFunc(own.Runs, byStart).StartedAt
 	own.Compared = len(own.Runs)
+	own.Verdict = own.Verdict.withCandidatesOf(own.Runs)
 	return &own
+}
+
+// withCandidatesOf omits the candidates whose complete runs are all outside a selection. One that has no complete
+// run stays, so that no claim passes over a cluster that failed.
+func (v *FinalVerdict) withCandidatesOf(selected []*Run) *FinalVerdict {
+	isComplete := func(r *targetRun) bool { return r.State == record.Complete }
+	narrowed := *v.Sizing
+	narrowed.Candidates = slices.DeleteFunc(slices.Clone(narrowed.Candidates), func(c *Candidate) bool {
+		isOwn := func(r *Run) bool { return slices.Contains(c.Positions, r.Position) }
+		return slices.ContainsFunc(c.runs, isComplete) && !slices.ContainsFunc(selected, isOwn)
+	})
+	verdict := *v
+	verdict.Sizing = &narrowed
+	return &verdict
 }
 
 // OmittedFromSizing returns a sentence on the selected stores that [Workload.NewestSizing] lacks, or "".

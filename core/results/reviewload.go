@@ -84,7 +84,6 @@ func (b *reviewBuilder) addSizing(p *reviewPart) {
 		markInvalid(row.Cells, unjudged)
 	}
 	b.addFailures(s, p.columns)
-	b.note(phrase.If(s.ReservedMemory() != "", "memory includes what "+s.ReservedMemory()+" reserves"))
 }
 
 // noteUnjudged gives the cause for each of a column's candidates whose results were invalid at the stated load. That
@@ -185,6 +184,12 @@ func (b *reviewBuilder) addLoad(l *comparison.Workload, s *comparison.Sizing, ca
 		addUnprinted("headroom"+size, (*comparison.Candidate).FormatHeadroom)
 	}
 	add(secondary, "busiest node's cores"+size, func(c *comparison.Candidate) string { return finding.FormatCores(c.NodeCores) })
-	add(useful, "busiest node's memory"+size, func(c *comparison.Candidate) string { return finding.FormatMemory(c.NodeMemory) })
+	add(useful, "busiest node's memory"+size, func(c *comparison.Candidate) string { return nodeMemory(l, c) })
 	addUnprinted("memory"+cmp.Or(size, " of all nodes"), func(c *comparison.Candidate) string { return finding.FormatMemory(c.Memory) })
+}
+
+// nodeMemory also names the setting that reserves the memory, because the value mostly reflects it.
+func nodeMemory(l *comparison.Workload, c *comparison.Candidate) string {
+	setting := runsOfCandidate(l, c)[0].ReservedMemory()
+	return finding.FormatMemory(c.NodeMemory) + phrase.If(c.NodeMemory != nil && setting != "", " ("+setting+")")
 }

@@ -12,8 +12,10 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/execution/design"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/sharing"
@@ -203,26 +205,39 @@ func (s speedRows) addPrimary() {
 	}
 }
 
-// addOnlyStore adds the primary metric of a store that had nothing to be ranked against.
+// addOnlyStore adds the primary metric of a store that had nothing to be ranked against. Of too many series, it
+// keeps those of the main size.
 func (s speedRows) addOnlyStore() {
 	const mostRows = 8
 	l := s.part.Workload.Basis()
 	m := metric.Of(s.summary.Metric.Name)
 	parts := l.ResultsOf(workload.Figure(m.Name))
-	if len(l.Series)*len(parts) > mostRows {
+	shown := l.Series
+	if len(shown)*len(parts) > mostRows {
+		shown = ofMainSize(shown)
+	}
+	if len(shown)*len(parts) > mostRows {
 		return
 	}
-	for _, series := range l.Series {
-		s.group = "Speed of " + series.Name
+	for _, series := range shown {
+		s.group = "Speed of " + condition.NameSeries(l, series)
+		s.topic = "Speed, " + condition.NameSeries(l, series, "store")
 		for _, part := range parts {
 			e := series.Answer(workload.Figure(m.Name), part)
 			cell := measured(phrase.If(e.N > 0, m.Unit.Format(e.Value)))
 			cell.Estimate = e
 			name := overtime.ValueHeading(m, overtime.Operation{Name: part.Phase})
-			s.topic = s.group
 			s.addRow(decisive, name, map[int]comparison.ScorecardCell{s.part.columns[series.Store]: cell})
 		}
 	}
+}
+
+func ofMainSize(all []*comparison.Series) []*comparison.Series {
+	sizeOf := func(s *comparison.Series) design.Size {
+		return design.Size{Nodes: s.Rows[0].Nodes, Threads: s.Rows[0].Threads, Stores: 1}
+	}
+	main := slices.MinFunc(all, func(a, b *comparison.Series) int { return design.MainFirst(sizeOf(a), sizeOf(b)) })
+	return slices.DeleteFunc(slices.Clone(all), func(s *comparison.Series) bool { return sizeOf(s) != sizeOf(main) })
 }
 
 // nameOwnConnections names the connections of the main setup, if other rows have shared ones.

@@ -54,8 +54,7 @@ func resultsFigure(r *comparison.Review) chart.Figure {
 // describedTable returns the first slide with some rows.
 func describedTable(r *comparison.Review, rows []comparison.ScorecardRow) chart.Figure {
 	f := tableFigure(r, rows)
-	question := phrase.If(len(r.Columns) > 1, strings.Join(f.Table[0][1:], " or ")+"?")
-	f.Title = slide.Title(strings.TrimSuffix(r.Finding, "."), question, "What was measured?")
+	f.Title = titleOfResults(r, f.Table[0][1:])
 	if f.Title+"." == r.Finding && slices.ContainsFunc(rows, func(row comparison.ScorecardRow) bool { return row.Topic != r.Topic }) {
 		f.Brief.Highlighted = r.Topic
 	}
@@ -86,23 +85,37 @@ func describedTable(r *comparison.Review, rows []comparison.ScorecardRow) chart.
 	return f
 }
 
+// titleOfResults prefers the review's finding. That on one store's speed compares setups, which the table does not.
+func titleOfResults(r *comparison.Review, columns []string) string {
+	claim := strings.TrimSuffix(r.Finding, ".")
+	if len(columns) > 1 {
+		return slide.Title(claim, strings.Join(columns, " or ")+"?", "How do the stores compare?")
+	}
+	judged := slices.ContainsFunc(r.Sources, func(s *comparison.ReviewSource) bool {
+		return s.Sizing || s.Status != "" || len(s.Distrust) > 0
+	})
+	return slide.Title(slices.Insert(finding.AskOfOneStore(columns[0]), 0, phrase.If(judged, claim))...)
+}
+
 // describeSource returns a sentence on the load behind the rows that begin with `first`, and one on how often they were measured.
 func describeSource(source *comparison.ReviewSource, first comparison.ScorecardRow, besideEmulation bool) (load, method string) {
 	l := source.Workload.Basis()
 	if source.Sizing {
-		s := source.Workload.Sizings()[0].Sizing
+		s := source.Workload.NewestSizing().Verdict.Sizing
 		repeats := finding.FailuresOf(s.FailoverExamples()).Repeats()
 		load = first.Topic + " is " + phrase.JoinNames(finding.StateLoad(s.Writes, s.Reads), s.Emulated) + "."
 		return load, phrase.If(repeats != "", finding.Capitalize(repeats)+".")
 	}
-	setup := ""
+	subject := "Speed"
+	setup := "with the workload " + l.Name
 	claim, _ := finding.Of(source.Workload.Summarize()).Claim.(finding.Setups)
 	if len(claim.All) > 0 {
+		subject = first.Topic
 		setup = phrase.JoinNames(claim.MainSetup().Size.String(), claim.MainSetup().Settings)
 	}
 	native := !slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Setup.Disk+r.Setup.Fsync+r.Setup.Distance != "" })
 	hardware := cmp.Or(condition.Emulation(l), phrase.If(native && besideEmulation, ", and no emulation"))
-	return first.Topic + " is measured " + phrase.JoinNames(append([]string{setup}, condition.Shape(l)...)...) + hardware + ".", ""
+	return subject + " is measured " + phrase.JoinNames(append([]string{setup}, condition.Shape(l)...)...) + hardware + ".", ""
 }
 
 // allRuns returns a workload that has only the runs of all sources, and their machines and options.
@@ -126,22 +139,39 @@ func featuresFigure(r *comparison.Review) chart.Figure {
 	f := tableFigure(r, slices.DeleteFunc(reviewed.Rows(r), func(row comparison.ScorecardRow) bool { return row.Experiment != 0 }))
 	f.Title = "What does each store offer?"
 	f.Subtitle = "The drivers declare these features; they were not measured."
+	if len(r.Columns) == 1 {
+		f.Title = slide.Title("What does "+f.Table[0][1]+" offer?", "What does the store offer?")
+		f.Subtitle = "Its driver declares these features; they were not measured."
+	}
 	var stores []string
 	for _, c := range r.Columns {
-		stores = append(stores, strings.TrimSpace(storename.Label(c.Name)+" "+storename.Version(c.Store, c.Version)))
+		stores = append(stores, condition.WithVersion(columnName(r, c), storename.Version(c.Store, c.Version)))
 	}
 	f.Conditions = []string{"This applies to " + finding.List(stores) + "."}
 	return f
 }
 
+// columnName names a store as the other slides do. It adds the version if the table has several of that driver.
+func columnName(r *comparison.Review, c comparison.ScorecardColumn) string {
+	name := storename.Label(c.Name)
+	otherVersion := func(other comparison.ScorecardColumn) bool {
+		return other.Version != c.Version && storename.Driver(other.Store) == storename.Driver(c.Store)
+	}
+	if !slices.ContainsFunc(r.Columns, otherVersion) {
+		return name
+	}
+	version := storename.Version(c.Store, c.Version)
+	byVersion := storename.Label(storename.Driver(c.Store)) + " " + version
+	if condition.Names(allRuns(r).Runs)[c.Name] == byVersion {
+		return byVersion
+	}
+	return name + " " + version
+}
+
 func tableFigure(r *comparison.Review, rows []comparison.ScorecardRow) chart.Figure {
 	f := chart.Figure{Table: [][]string{{""}}, Brief: &chart.Brief{}}
 	for _, c := range r.Columns {
-		otherVersion := func(other comparison.ScorecardColumn) bool {
-			return other.Version != c.Version && storename.Driver(other.Store) == storename.Driver(c.Store)
-		}
-		name := storename.Label(c.Name) + phrase.If(slices.ContainsFunc(r.Columns, otherVersion), " "+storename.Version(c.Store, c.Version))
-		f.Table[0] = append(f.Table[0], name)
+		f.Table[0] = append(f.Table[0], columnName(r, c))
 		f.Series = append(f.Series, chart.Series{Words: []string{c.Name}, Store: c.Store})
 	}
 	topic := ""

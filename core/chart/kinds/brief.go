@@ -145,7 +145,8 @@ func (b *briefing) sortedStores() []string { return slices.Sorted(slices.Values(
 func setupsAlong(compared finding.Setups, dim finding.Dimension) []finding.Setup {
 	main := compared.MainSetup()
 	line := main.Size.With(dim, "")
-	return slices.DeleteFunc(slices.Clone(compared.All), func(s finding.Setup) bool { return s.Settings != main.Settings || !line.Contains(s.Size) })
+	differs := func(s finding.Setup) bool { return s.Settings != main.Settings || !line.Contains(s.Size) }
+	return slices.DeleteFunc(slices.Clone(compared.All), differs)
 }
 
 // seriesOfSetups returns the names of the series that have results in some setups.

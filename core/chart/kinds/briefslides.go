@@ -9,13 +9,16 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/sharing"
 	"github.com/benchctl/benchctl/internal/values/warning"
+	"github.com/benchctl/benchctl/internal/views/slide"
 )
 
 // This file builds the slides on a comparison.
@@ -71,6 +74,13 @@ func (b *briefing) addRanked(f *chart.Figure, groups []string) {
 func briefSeries(b *briefing) (chart.Figure, error) {
 	f := b.figure(storesQuestion)
 	f.Series = legend(b.l)
+	if !selection.Varies(b.l.Runs, "store") {
+		f.Title = slide.Title(finding.AskOfOneStore(b.l.Runs[0].Store)...)
+	}
+	constant := slices.DeleteFunc([]string{"store", "nodes", "threads"}, func(key string) bool { return selection.Varies(b.l.Runs, key) })
+	for i, s := range b.l.Series {
+		f.Series[i].Words = []string{condition.NameSeries(b.l, s, constant...)}
+	}
 	of := b.primary
 	if len(b.l.Faults) > 0 && b.Metric.Actions == nil && !b.l.AboutAnomalies() {
 		of = "outage"
@@ -78,6 +88,9 @@ func briefSeries(b *briefing) (chart.Figure, error) {
 	for _, part := range partsOf(b.l, of) {
 		panel, _ := bars(b.l, of, []comparison.Part{part}, nil)
 		panel.Title = capital(part.Name) + ": " + quantityOf(b.l, of)
+		if of == workload.FigureThroughput {
+			panel.Title = capital(part.Name) + ": requests per second"
+		}
 		panel.Groups = []string{""}
 		f.Panels = append(f.Panels, panel)
 	}

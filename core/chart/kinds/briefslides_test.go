@@ -8,6 +8,7 @@ import (
 	"math/rand/v2"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -273,6 +274,64 @@ func TestASlideStatesTheConditionsThatChangeItsMeaning(t *testing.T) {
 			if !slidetest.Contains(texts[len(texts)-2:], want) {
 				t.Errorf("%s, %s: the footer %q lacks %q", name, topic, texts[len(texts)-2:], want)
 			}
+		}
+	}
+}
+
+func TestLawALeadFollowsFromItsBarsOrIsExplained(t *testing.T) {
+	testenv.Slow(t)
+	factor := regexp.MustCompile(`(\d+\.?(\d*))×`)
+	checked := map[bool]int{}
+	for seed := range uint64(3) {
+		for name, records := range slideCases(seed) {
+			f := slidesOf(t, comparisontest.Workload(t, records))["stores"]
+			for _, p := range f.Panels {
+				bars := marksOfType[chart.Bars](p)[0]
+				found := factor.FindStringSubmatch(strings.Join(bars.Leads, " "))
+				if found == nil {
+					continue
+				}
+				printed, err := strconv.ParseFloat(found[1], 64)
+				if err != nil {
+					t.Fatal(err)
+				}
+				follows := math.Abs(printed-drawnLead(bars, p.Y.Unit)) <= 0.51*math.Pow10(-len(found[2]))
+				checked[follows]++
+				if !follows && !slidetest.Contains(textsOf(t, name, f), ratiosOfRuns) {
+					t.Errorf("%s, seed %d: %s stands beside bars in the ratio %.3f", name, seed, found[0], drawnLead(bars, p.Y.Unit))
+				}
+			}
+		}
+	}
+	if checked[true] == 0 || checked[false] == 0 {
+		t.Errorf("the cases do not cover both outcomes: %v", checked)
+	}
+}
+
+// drawnLead returns the ratio of the two best bars of the first group.
+func drawnLead(bars chart.Bars, unit chart.Unit) float64 {
+	var values []float64
+	for _, series := range bars.Estimates {
+		values = append(values, series[0].Value)
+	}
+	slices.Sort(values)
+	if unit == chart.Time {
+		return values[1] / values[0]
+	}
+	return values[len(values)-1] / values[len(values)-2]
+}
+
+func TestTheSlideOnStoresSaysIfTheLeaderHasTheWorseTail(t *testing.T) {
+	healthy := writesAndReads(1, threeStores[:2], 8)
+	slow := edited(healthy, func(r *record) {
+		if r.Store == "zookeeper" {
+			r.P99 *= 20
+		}
+	})
+	for want, records := range map[bool][]record{false: healthy, true: slow} {
+		texts := textsOf(t, "stores", slidesOf(t, comparisontest.Workload(t, records))["stores"])
+		if slidetest.Contains(texts, "p99") != want {
+			t.Errorf("the tail is worse: %t, and the slide has %q", want, texts)
 		}
 	}
 }

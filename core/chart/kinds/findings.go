@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // setupsOf returns a summary's comparison of setups, which is empty if it makes another claim.
@@ -209,7 +210,7 @@ func scalingRows(s *comparison.Summary) (rows []findingRow) {
 		shared := claim.MainSetup()
 		shared.Size[scaling.Dimension] = ""
 		for _, p := range scaling.Pairs {
-			rows = append(rows, rowOf(s, scaling.Dimension, p, joinWords(p.At[finding.Stores], setupLabel(shared), p.Operation)))
+			rows = append(rows, rowOf(s, scaling.Dimension, p, joinWords(storename.Label(p.At[finding.Stores]), setupLabel(shared), p.Operation)))
 		}
 	}
 	return rows

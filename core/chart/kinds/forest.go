@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // forest is a scatter plot whose y values are row numbers. It is a separate type so that
@@ -56,7 +57,7 @@ func rowName(d *comparison.Differences, c comparison.Compared) string {
 	if name == "all" {
 		name = "all operations"
 	}
-	return chart.Series{Words: []string{d.Label(c.Side), selection.Name(d.Keys, c.Row.Values), name}}.Name()
+	return chart.Series{Words: []string{storename.Label(d.Label(c.Side)), storename.Label(selection.Name(d.Keys, c.Row.Values)), name}}.Name()
 }
 
 // doubt returns a row's verdict after a comma, unless the row's ratio already names the better side.
@@ -72,7 +73,9 @@ func doubt(c comparison.Compared) string {
 
 // directions labels an axis of factors with the side that is better towards each end.
 func directions(d *comparison.Differences, cells []comparison.Compared) string {
-	table, left, right := cells[0].Table, d.Label(0), d.Label(cells[0].Side)
+	table := cells[0].Table
+	left := storename.Label(d.Label(0))
+	right := storename.Label(d.Label(cells[0].Side))
 	if slices.ContainsFunc(cells, func(c comparison.Compared) bool { return c.Side != cells[0].Side }) {
 		right = "the other"
 	}
@@ -107,11 +110,11 @@ func forestPanel(d *comparison.Differences, cells []comparison.Compared) chart.P
 	if absolute { // the margin is relative, so it does not apply
 		panel.XLabel = fmt.Sprintf("%s minus that of %s (%s is better)", nounOf(table.Name), d.Label(0), table.Better)
 		panel.X = differenceAxis(all)
-		panel.Marks = []chart.Mark{forest{points}, chart.Rules{X: []chart.Rule{{At: 0, Label: d.Label(0)}}}}
+		panel.Marks = []chart.Mark{forest{points}, chart.Rules{X: []chart.Rule{{At: 0, Label: storename.Label(d.Label(0))}}}}
 		return panel
 	}
 	panel.X = ratioAxis(all, d.Margin)
-	panel.Marks = []chart.Mark{forest{points}, chart.Spans{{From: 1 - d.Margin, To: 1 + d.Margin}}, chart.Rules{X: []chart.Rule{{At: 1, Label: d.Label(0)}}}}
+	panel.Marks = []chart.Mark{forest{points}, chart.Spans{{From: 1 - d.Margin, To: 1 + d.Margin}}, chart.Rules{X: []chart.Rule{{At: 1, Label: storename.Label(d.Label(0))}}}}
 	return panel
 }
 

@@ -19,6 +19,7 @@ import (
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 var (
@@ -100,7 +101,7 @@ func TestMatrixChartHasAPanelPerNodeCountAndALinePerStore(t *testing.T) {
 				t.Errorf("%d bands, want 6", bands)
 			}
 			for i, s := range f.Series {
-				if labels := regexp.MustCompile(">"+s.Store+" [0-9][^<]*</text>").FindAllString(svg.String(), -1); len(labels) != 2 {
+				if labels := regexp.MustCompile(">"+storename.Label(s.Store)+" [0-9][^<]*</text>").FindAllString(svg.String(), -1); len(labels) != 2 {
 					t.Errorf("labels of %s: %q, want one in each panel", s.Store, labels)
 				}
 				for p, nodes := range []int{1, 3} {
@@ -139,7 +140,7 @@ func TestLineThatEndsEarlyHasNoValueAtTheLastPosition(t *testing.T) {
 	if err := f.Render(&svg, chart.SVG, chart.SlidePreset); err != nil {
 		t.Fatal(err)
 	}
-	for pattern, want := range map[string]bool{">etcd [0-9]": false, ">etcd<": true, ">zookeeper [0-9]": true} {
+	for pattern, want := range map[string]bool{">etcd [0-9]": false, ">etcd<": true, ">ZooKeeper [0-9]": true} {
 		if got := regexp.MustCompile(pattern).Match(svg.Bytes()); got != want {
 			t.Errorf("%s: found %t", pattern, got)
 		}

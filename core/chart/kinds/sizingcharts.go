@@ -189,7 +189,11 @@ func headroomTitle(l *comparison.Workload) string {
 	if !isUsable(l) || least <= sizing.Stated {
 		return "How much more load does a cluster carry?"
 	}
-	return "Every cluster still meets the target at " + finding.StateMultiple(least)
+	subject := "Every cluster"
+	if len(l.Verdict.Sizing.Candidates) == 1 {
+		subject = "The cluster"
+	}
+	return subject + " still meets the target at " + finding.StateMultiple(least)
 }
 
 func isMissed(step comparison.CapacityStep) bool {
@@ -248,7 +252,7 @@ func hasOutages(c *comparison.Candidate) bool { return len(c.Outages) > 0 }
 
 func withFailover(l *comparison.Workload) error {
 	err := withSizing(l)
-	if err != nil || slices.ContainsFunc(l.Sizings()[0].Sizing.Candidates, hasOutages) {
+	if err != nil || slices.ContainsFunc(l.NewestSizing().Verdict.Sizing.Candidates, hasOutages) {
 		return err
 	}
 	return errors.New("no failover was measured: it needs a valid run on several nodes that benchctl has started")

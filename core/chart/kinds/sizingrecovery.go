@@ -93,23 +93,10 @@ func describeRecovery(found finding.LeaderFailures, line finding.FailoverLine, s
 	if line.Remedied {
 		impact = c.Outages[line.Library.Outage].Remedied
 	}
-	stop := longestStop(impact.Served)
-	if stop >= back.Time/2 {
-		text += ", with " + finding.Wait{Time: stop}.Brief() + " s of no service"
+	if impact.Stall >= back.Time/2 {
+		text += ", with " + finding.Wait{Time: impact.Stall}.Brief() + " s of no service"
 	} else if impact.Failed > 0 {
 		text += "; " + format.Share(float64(impact.Failed)/float64(impact.Requests)) + " of the requests fail"
 	}
 	return text + phrase.If(line.Recovery.Store.Time >= back.Time/2, found.Stores[line.Store].StateTimeout(silence))
-}
-
-// longestStop returns the longest time in which no request was served in time.
-func longestStop(served []comparison.ServedShare) (longest time.Duration) {
-	start := 0
-	for i := 1; i < len(served); i++ {
-		if served[i-1].Share > 0 {
-			start = i
-		}
-		longest = max(longest, served[i].At-served[start].At)
-	}
-	return longest
 }

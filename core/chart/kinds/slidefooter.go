@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -45,7 +46,7 @@ func describeSharing(l *comparison.Workload) string {
 func describeStores(l *comparison.Workload) (texts []string) {
 	for _, g := range selection.GroupBy(l.Runs, "store") {
 		text := condition.Store(g.Rows, l.Details.GivenOptions)
-		texts = append(texts, phrase.If(text != g.Rows[0].Store, text))
+		texts = append(texts, phrase.If(text != storename.Label(g.Rows[0].Store), text))
 	}
 	return texts
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/sizing"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/target"
 )
 
@@ -37,7 +38,7 @@ func OfReview(l *comparison.Workload, definition *workload.Definition, others []
 	for _, g := range selection.GroupBy(l.Runs, "store") {
 		store := g.Values[0]
 		if len(promises) > 1 {
-			add("guarantees", store, store+": "+strings.Join(Distinct(g.Rows, describeGuarantees), " or "))
+			add("guarantees", store, storename.Label(store)+": "+strings.Join(Distinct(g.Rows, describeGuarantees), " or "))
 		}
 		names := slices.Concat(givenOptions(g.Rows, l.Details.GivenOptions), optionsThatDiffer(g.Rows[0], others))
 		omitted := []string{"reads"} // the guarantees state the read mode
@@ -47,7 +48,7 @@ func OfReview(l *comparison.Workload, definition *workload.Definition, others []
 			omitted = append(omitted, selection.OptionPrefix+sessionTimeout)
 		}
 		settings := settingsOf(g.Rows, names, omitted...)
-		add("options", store, phrase.If(len(settings) > 0, store+" with "+strings.Join(settings, ", ")))
+		add("options", store, phrase.If(len(settings) > 0, storename.Label(store)+" with "+strings.Join(settings, ", ")))
 	}
 	return all
 }

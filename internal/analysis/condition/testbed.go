@@ -22,6 +22,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/secret"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -112,15 +113,8 @@ const heapOption = "heap"
 
 // Store describes the runs of one store, as in "etcd 3.7.4 with sync=false".
 func Store(runs []*comparison.Run, given map[string][]string, omittedKeys ...string) string {
-	text := runs[0].Store
-	versions := Distinct(runs, func(r *comparison.Run) string { return r.StoreVersion })
-	switch {
-	case len(versions) == 0:
-	case strings.HasPrefix(strings.ToLower(versions[0]), text):
-		text = alternatives(versions, "versions of "+text)
-	default:
-		text += " (" + alternatives(versions, "versions") + ")"
-	}
+	versions := Distinct(runs, func(r *comparison.Run) string { return storename.Version(r.Store, r.StoreVersion) })
+	text := WithVersion(storename.Label(runs[0].Store), alternatives(versions, "versions"))
 	settings := settingsOf(runs, givenOptions(runs, given), omittedKeys...)
 	return text + phrase.If(len(settings) > 0, " with "+strings.Join(settings, ", "))
 }

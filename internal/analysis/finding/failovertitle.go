@@ -37,11 +37,15 @@ func (f LeaderFailures) SlideTitles(likeForLike bool) []string {
 	}
 	if len(stuck) == 1 {
 		r := stuck[0].Silence
+		asSlow := func(s FailingStore) bool {
+			return s.Silence != r && !s.Silence.Library.Back.ClearlyBefore(r.Library.Back)
+		}
+		standsOut := !slices.ContainsFunc(f.Stores, asSlow)
 		clients := after + storename.Label(stuck[0].Name) + "'s clients "
 		remedied := r.Remedied != nil && r.Remedied.Back.ClearlyBefore(r.Library.Back)
 		return []string{
 			textIf(remedied, clients+"need "+r.Library.RemedyName+" to recover quickly"),
-			clients + "do " + strings.Replace(r.Library.Back.InWords(), "not", "not recover", 1),
+			textIf(standsOut, clients+"do "+strings.Replace(r.Library.Back.InWords(), "not", "not recover", 1)),
 		}
 	}
 	for _, s := range f.Stores {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // This file has the titles of the slides on a comparison. Each only repeats what its slide draws, and is empty if no
@@ -237,6 +238,11 @@ func (t Titles) FormatLead(r SetupResult) string {
 		return strings.TrimPrefix(text, t.Names[r.Case.Leader]+" ")
 	}
 	return text
+}
+
+// AskOfOneStore returns the titles for the results of a store that has no rival, the best first.
+func AskOfOneStore(store string) []string {
+	return []string{"How does " + storename.Label(store) + " perform?", "How does the store perform?"}
 }
 
 // WhoMeets says which of some stores or clusters meet their target. `open` counts those that were not judged.

@@ -3,6 +3,7 @@ package bundled
 import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 const (
@@ -53,5 +54,5 @@ func Features(r *record.Run, declared driver.Features) driver.Features {
 	if declared != (driver.Features{}) || r.Origin != nil {
 		return declared
 	}
-	return undeclared[r.Store]
+	return undeclared[storename.Driver(r.Store)]
 }

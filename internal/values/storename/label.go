@@ -16,14 +16,17 @@ var products = map[string]string{
 	"zookeeper": "ZooKeeper",
 }
 
-var firstWord = regexp.MustCompile(`^` + word)
+var (
+	firstWord     = regexp.MustCompile(`^` + word)
+	optionOfStore = regexp.MustCompile(`^` + Pattern + `\.[a-z]`) // such as zookeeper.heap
+)
 
 // Label returns the name of a store, or of one of its setups, for a title or a label: "ZooKeeper/tuned, 5 nodes".
 // Commands and selections need the name itself.
 func Label(name string) string {
 	driver := firstWord.FindString(name)
 	product, known := products[driver]
-	if !known {
+	if !known || optionOfStore.MatchString(name) {
 		return name
 	}
 	return product + name[len(driver):]

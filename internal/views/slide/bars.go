@@ -206,45 +206,58 @@ func (y barLayout) drawPanel(on *sheet, area box, p Panel) {
 			area.top += groupHeight
 		}
 		end := area.top + y.pitch*float64(len(g.Bars))
+		for i, bar := range g.Bars {
+			y.drawBar(on, y.row(area, i), bar)
+		}
 		if g.Limit != nil {
 			x := area.left + y.labels + g.Limit.At*y.full
-			on.stroke(grey, 2, dashed, on.at(x, area.top), on.at(x, end))
+			on.stroke(black, 2, dashed, on.at(x, area.top), on.at(x, end))
 			half := on.widthOf(tick, g.Limit.Label) / 2
 			on.write(tick, max(min(x-half, area.right-2*half), area.left), end+lineHeight-4, g.Limit.Label)
 			end += lineHeight
 		}
-		for _, bar := range g.Bars {
-			area.bottom = area.top + y.pitch
-			y.drawBar(on, area, bar)
-			area.top = area.bottom
+		for i, bar := range g.Bars {
+			y.labelBar(on, y.row(area, i), bar)
 		}
 		area.top = end
 	}
 }
 
+// row returns the place of a bar in a group, which begins at the top of an area.
+func (y barLayout) row(area box, i int) box {
+	area.top += y.pitch * float64(i)
+	area.bottom = area.top + y.pitch
+	return area
+}
+
 func (y barLayout) drawBar(on *sheet, row box, bar Bar) {
+	if bar.Length <= 0 {
+		return
+	}
 	middle := (row.top + row.bottom) / 2
 	half := min(0.4*y.pitch, 32)
 	start := row.left + y.labels
-	end := start + bar.Length*y.full
+	end := start + max(bar.Length*y.full, 2)
+	shoulder := end
+	if bar.Open {
+		shoulder = max(end-arrowLength, start)
+	}
+	outline := []vg.Point{
+		on.at(start, middle-half), on.at(shoulder, middle-half), on.at(end, middle),
+		on.at(shoulder, middle+half), on.at(start, middle+half), on.at(start, middle-half),
+	}
+	if bar.Pale {
+		on.stroke(on.hues[bar.Store], 2, nil, outline...)
+	} else {
+		on.canvas.FillPolygon(on.colour(on.hues[bar.Store]), outline)
+	}
+}
+
+func (y barLayout) labelBar(on *sheet, row box, bar Bar) {
+	middle := (row.top + row.bottom) / 2
+	end := row.left + y.labels + bar.Length*y.full
 	on.writeAround(plain, row.left, middle, on.wrap(plain, bar.Label, widestLabel)...)
 	on.writeAround(plain, row.right-on.widthOf(plain, bar.Aside), middle, bar.Aside)
-	if bar.Length > 0 {
-		end = max(end, start+2)
-		shoulder := end
-		if bar.Open {
-			shoulder = max(end-arrowLength, start)
-		}
-		outline := []vg.Point{
-			on.at(start, middle-half), on.at(shoulder, middle-half), on.at(end, middle),
-			on.at(shoulder, middle+half), on.at(start, middle+half), on.at(start, middle-half),
-		}
-		if bar.Pale {
-			on.stroke(on.hues[bar.Store], 2, nil, outline...)
-		} else {
-			on.canvas.FillPolygon(on.colour(on.hues[bar.Store]), outline)
-		}
-	}
 	if bar.holdsText(on, y.full) && end+gap+on.widthOf(plain, bar.Text) > row.right-y.asides {
 		on.writeAround(strong.in(white), end-arrowLength-gap-on.widthOf(strong, bar.Text), middle, bar.Text)
 		return

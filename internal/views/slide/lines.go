@@ -119,13 +119,14 @@ func (p *Plot) draw(on *sheet, area box, first bool) {
 		top := f.top
 		if first {
 			top -= float64(lineHeight * (len(p.Events) - i))
-			on.write(tick, max(min(f.x(event.At), on.width-margin-on.widthOf(tick, event.Label)), margin), top+gap, event.Label)
+			on.write(tick, max(min(f.x(event.At), area.right-on.widthOf(tick, event.Label)), margin), top+gap, event.Label)
 		}
 		on.stroke(grey, 1.5, dashed, on.at(f.x(event.At), f.top-gap/2), on.at(f.x(event.At), f.bottom))
 	}
 	if p.Limit != nil {
 		on.stroke(grey, 2, dashed, on.at(grid.left, f.y(p.Limit.At)), on.at(grid.right, f.y(p.Limit.At)))
-		on.write(tick, grid.left+gap/2, f.y(p.Limit.At)-8, p.Limit.Label)
+		label := p.placeLimit(f, on.widthOf(tick, p.Limit.Label))
+		on.write(tick, label.left, label.bottom-8, p.Limit.Label)
 	}
 	var ends []lineEnd
 	patterns := [][]float64{nil, {12, 7}, {4, 5}}
@@ -138,6 +139,44 @@ func (p *Plot) draw(on *sheet, area box, first bool) {
 		}
 	}
 	labelEnds(on, f, ends)
+}
+
+// placeLimit returns the place for the target's label that is nearest to its rule, and that no line crosses.
+func (p *Plot) placeLimit(f frame, length float64) box {
+	const tall = lineHeight + 4
+	rule := f.y(p.Limit.At)
+	for away := 0.0; away < f.bottom-f.top; away += gap {
+		for _, top := range []float64{rule - away - tall, rule + away} {
+			for left := f.left - gap; left <= max(f.right-length, f.left); left += gap {
+				label := box{left: left, top: top, right: left + length, bottom: top + tall}
+				crosses := func(l Line) bool { return l.crosses(f, label) }
+				if label.top >= f.top-tall && label.bottom <= f.bottom && !slices.ContainsFunc(p.Lines, crosses) {
+					return label
+				}
+			}
+		}
+	}
+	return box{left: f.left, top: f.top - tall, right: f.left + length, bottom: f.top}
+}
+
+// crosses reports whether the line, or the dots that lead to its label, touch a box.
+func (l Line) crosses(f frame, b box) bool {
+	points := slices.DeleteFunc(slices.Clone(l.Points), func(p Point) bool { return math.IsNaN(p.Y) })
+	for i, from := range points {
+		to := Point{X: 1, Y: from.Y}
+		if i+1 < len(points) {
+			to = points[i+1]
+		}
+		left := max(f.x(from.X), b.left-gap)
+		right := min(f.x(to.X), b.right+gap)
+		slope := (f.y(to.Y) - f.y(from.Y)) / max(f.x(to.X)-f.x(from.X), 1)
+		enters := f.y(from.Y) + slope*(left-f.x(from.X))
+		leaves := f.y(from.Y) + slope*(right-f.x(from.X))
+		if left <= right && min(enters, leaves) <= b.bottom && max(enters, leaves) >= b.top {
+			return true
+		}
+	}
+	return false
 }
 
 // draw returns the line's last point, if it has any.

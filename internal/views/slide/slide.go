@@ -152,16 +152,15 @@ func (s Slide) drawHead(on *sheet) box {
 	return area
 }
 
-// footer returns the lines of the footer. The method and the test bed have a line each, unless one of their first
-// sentences needs more.
+// footer returns the lines of the footer. The method and the test bed have a line each, unless the test bed or
+// the method's first two sentences need more.
 func (s Slide) footer(on *sheet, room float64) []string {
-	const essential = 2
 	var method, testbed []string
 	lines := func(parts ...[]string) []string {
 		return on.wrap(small, strings.Join(slices.Concat(parts...), " "), room)
 	}
 	apart := func() bool { return len(lines(method)) <= 1 && len(lines(testbed)) <= 1 }
-	add := func(to *[]string, sentences []string, i int) {
+	add := func(to *[]string, sentences []string, i, essential int) {
 		if i >= len(sentences) {
 			return
 		}
@@ -172,8 +171,8 @@ func (s Slide) footer(on *sheet, room float64) []string {
 		}
 	}
 	for i := range max(len(s.Method), len(s.Testbed)) {
-		add(&testbed, s.Testbed, i)
-		add(&method, s.Method, i)
+		add(&testbed, s.Testbed, i, len(s.Testbed))
+		add(&method, s.Method, i, 2)
 	}
 	if apart() {
 		return slices.Concat(lines(method), lines(testbed))
