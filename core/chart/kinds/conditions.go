@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/sizing"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // figure returns a figure with the conditions and the caption that all kinds share. `shows` names
@@ -108,7 +109,7 @@ func conditions(l *comparison.Workload) string {
 	text := describeWorkload(l)
 	node := "node"
 	if !selection.Varies(l.Runs, "store") {
-		node = l.Runs[0].Store + " node"
+		node = storename.Label(l.Runs[0].Store) + " node"
 	}
 	if nodes := formatCounts(l, "nodes", node); nodes != "" {
 		text += " on " + nodes

@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // grid shows one metric against two swept keys. Any other keys that vary define the sides.
@@ -187,7 +188,7 @@ func (g plane) sides(keys []string, part comparison.Part) (panels []chart.Panel)
 		cells, known := sides[idOf(values)]
 		if !known {
 			var panel chart.Panel
-			panel, cells = g.panel(cmp.Or(selection.Name(keys, values), s.Store), scaleOf(definitionOf(g.l, g.of).Unit).Unit)
+			panel, cells = g.panel(storename.Label(cmp.Or(selection.Name(keys, values), s.Store)), scaleOf(definitionOf(g.l, g.of).Unit).Unit)
 			panels, sides[idOf(values)] = append(panels, panel), cells
 		}
 		column, row := slices.Index(g.columns, value(s, g.x)), slices.Index(g.rows, value(s, g.y))
@@ -239,7 +240,7 @@ func (g plane) leads(d *comparison.Differences, side int, compared []comparison.
 	if overall < 0 {
 		ahead, behind = behind, ahead
 	}
-	panel, cells := g.panel("lead of "+ahead+" over "+behind, chart.Factor)
+	panel, cells := g.panel("lead of "+storename.Label(ahead)+" over "+storename.Label(behind), chart.Factor)
 	for _, c := range compared {
 		column, row := place(d, c.Row, g.x, g.columns), place(d, c.Row, g.y, g.rows)
 		if column < 0 || row < 0 {

@@ -43,7 +43,7 @@ func gridded() []record {
 
 func TestGridShowsSidesAndTheirRatio(t *testing.T) {
 	f := mustMake(t, "grid", gridded(), Options{})
-	if len(f.Panels) != 3 || f.Panels[2].Title != "lead of zookeeper over etcd" {
+	if len(f.Panels) != 3 || f.Panels[2].Title != "lead of ZooKeeper over etcd" {
 		t.Fatalf("panels: %+v", f.Panels)
 	}
 	etcd, zookeeper, ratio := f.Panels[0].Marks[0].(chart.Grid), f.Panels[1].Marks[0].(chart.Grid), f.Panels[2].Marks[0].(chart.Grid)
@@ -61,7 +61,7 @@ func TestGridShowsSidesAndTheirRatio(t *testing.T) {
 	}
 	turned := mustMake(t, "grid", gridded(), Options{Over: "size,reads", Versus: "zookeeper", Metric: "p99"})
 	last := turned.Panels[len(turned.Panels)-1]
-	if got := last.Marks[0].(chart.Grid).Labels[0][2]; len(turned.Panels) != 6 || !strings.HasSuffix(last.Title, "lead of zookeeper over etcd") || !slices.Equal(last.Rows, []string{"10", "50", "90"}) || got != "2.00×" {
+	if got := last.Marks[0].(chart.Grid).Labels[0][2]; len(turned.Panels) != 6 || !strings.HasSuffix(last.Title, "lead of ZooKeeper over etcd") || !slices.Equal(last.Rows, []string{"10", "50", "90"}) || got != "2.00×" {
 		t.Errorf("%d panels, the last %+v", len(turned.Panels), last)
 	}
 }

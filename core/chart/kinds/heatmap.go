@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // heatmap shows latency over time. Each series, or each of its client groups, has one panel,
@@ -102,7 +103,7 @@ func distinctNames(series []chart.Series) (names []string) {
 	}
 	for _, s := range series {
 		s.Words = slices.DeleteFunc(slices.Clone(s.Words), func(word string) bool { return slices.Contains(shared, word) })
-		names = append(names, s.Name())
+		names = append(names, storename.Label(s.Name()))
 	}
 	return names
 }

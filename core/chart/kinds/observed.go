@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // observation reads a finding from the marks of a figure, so that it also holds for each of the
@@ -37,7 +38,7 @@ func observe(f *chart.Figure, l *comparison.Workload, observations ...observatio
 		}
 		text = cmp.Or(text, topic)
 		if part != "" {
-			return part + ": " + text
+			return storename.Label(part) + ": " + text
 		}
 		return capital(text)
 	}
@@ -155,7 +156,7 @@ func storeOf(f chart.Figure, series int) string {
 	if series >= len(f.Series) {
 		return ""
 	}
-	return f.Series[series].Store
+	return storename.Label(f.Series[series].Store)
 }
 
 // rangeIn states the range of the values in some panels.
@@ -408,5 +409,7 @@ func totalsOfRun(run *comparison.Run, c *comparison.Course) observation {
 			failed += p.Columns[i].Errors
 		}
 	}
-	return func(chart.Figure) string { return finding.StateRun(run.ID, run.Store, succeeded, failed) }
+	return func(chart.Figure) string {
+		return finding.StateRun(run.ID, storename.Label(run.Store), succeeded, failed)
+	}
 }

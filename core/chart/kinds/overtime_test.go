@@ -97,7 +97,7 @@ func TestSlideOverTimeHasLeadsAboveValues(t *testing.T) {
 				t.Errorf("week %d has the lead %+v and the values %v and %v", week, e, values[0][week], values[1][week])
 			}
 		}
-		if parity := top.Marks[1].(chart.Parity); !strings.Contains(parity.Above, "zookeeper") || !strings.Contains(parity.Below, "etcd") {
+		if parity := top.Marks[1].(chart.Parity); !strings.Contains(parity.Above, "ZooKeeper") || !strings.Contains(parity.Below, "etcd") {
 			t.Errorf("the sides of 1× are %+v", parity)
 		}
 		if rules := top.Marks[2].(chart.Rules).X; !slices.Equal(rules, []chart.Rule{{At: top.X.Places[3], Label: "etcd 3.6"}}) {

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // tableView draws the panels of a table of experiments.
@@ -180,12 +181,14 @@ func (v *tableView) lead(c overtime.Case, rival string) stats.Estimate {
 
 // leadPanel returns a panel of leads over one rival, or over several if `rival` is empty.
 func (v *tableView) leadPanel(op overtime.Operation, rival string, lines chart.Lines) chart.Panel {
-	parity := chart.Parity{Above: v.Reference + " ahead", Below: rival + " ahead"}
+	reference := storename.Label(v.Reference)
+	rival = storename.Label(rival)
+	parity := chart.Parity{Above: reference + " ahead", Below: rival + " ahead"}
 	if rival == "" {
-		parity.Below = v.Reference + " behind"
+		parity.Below = reference + " behind"
 	}
 	return chart.Panel{
-		Title: "Lead in " + op.Name + ": " + v.Reference + " against " + cmp.Or(rival, "the others"),
+		Title: "Lead in " + op.Name + ": " + reference + " against " + cmp.Or(rival, "the others"),
 		X:     v.x,
 		Y:     chart.Scale{Unit: chart.Ratio, Log: true},
 		Marks: []chart.Mark{lines, parity},

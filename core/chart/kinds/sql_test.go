@@ -119,7 +119,7 @@ func (o sqlOracle) runs(labels string, average func([]float64) float64) []float6
 	}
 	of := func(op string) []float64 {
 		return o.column("select " + column + " from kept join summaries on run_id = id where not warmup and op = '" + op + "' and emulated = '" + emulated +
-			"' and store = '" + firstIn(labels, storePattern) + "' and nodes = " + firstIn(labels, `(\d+) node`) + " and threads = " + firstIn(labels, `(\d+) thread`) + " order by id")
+			"' and store = '" + firstIn(strings.ToLower(labels), storePattern) + "' and nodes = " + firstIn(labels, `(\d+) node`) + " and threads = " + firstIn(labels, `(\d+) thread`) + " order by id")
 	}
 	if op := firstIn(labels, `\b(create|set|delete)\b`); op != "" {
 		return slices.Sorted(slices.Values(of(op)))

@@ -53,7 +53,7 @@ const (
 // named returns a query for the selected runs that a label names.
 func (o sqlOracle) named(label string) string {
 	return fmt.Sprintf("(select id from runs where %s and '%s' in ('', store) and '%s' in ('', coalesce(setup ->> '$.fsync', '0s')))",
-		o.selected, firstIn(label, storePattern), firstIn(label, `fsync (\w+)`))
+		o.selected, firstIn(strings.ToLower(label), storePattern), firstIn(label, `fsync (\w+)`))
 }
 
 // perRun executes a query for each run that a label names, with the run's id as the first argument.
@@ -397,7 +397,7 @@ func (o sqlOracle) checkHistory(f chart.Figure) {
 				if before > 0 {
 					o.states(level.Label, after/before-1)
 				}
-				if before > 0 && strings.Contains(f.Title, f.Series[i].Store) {
+				if before > 0 && strings.Contains(strings.ToLower(f.Title), f.Series[i].Store) {
 					titled = []float64{after/before - 1, before, after}
 				}
 				before = after

@@ -37,7 +37,7 @@ func (o sqlOracle) checkSizing(kind string, f chart.Figure) {
 	for i, line := range valuesIn(p) {
 		for j, e := range line {
 			labels := joinWords(f.Series[i].Name(), p.Groups[j])
-			runs := fmt.Sprintf("(select id from runs where store = '%s' and nodes = %s)", firstIn(labels, storePattern), firstIn(labels, `(\d+) node`))
+			runs := fmt.Sprintf("(select id from runs where store = '%s' and nodes = %s)", firstIn(strings.ToLower(labels), storePattern), firstIn(labels, `(\d+) node`))
 			phase := "load"
 			if kind == "headroom" && p.Groups[j] != "1×" {
 				phase += "_" + strings.Replace(p.Groups[j], "×", "x", 1)

@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/persecond"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // mostStated is the number of series whose values fit into a sentence.
@@ -187,10 +188,10 @@ func shortName(f chart.Figure, series int) string {
 	own := f.Series[series]
 	for i, other := range f.Series {
 		if i != series && other.Store == own.Store {
-			return own.Name()
+			return storename.Label(own.Name())
 		}
 	}
-	return own.Store
+	return storename.Label(own.Store)
 }
 
 // stateTails states the throughput and the p99.9 of a workload that has one operation and one series for each store.
@@ -210,7 +211,7 @@ func stateTails(l *comparison.Workload) (sentences []string) {
 			if e.N == 0 {
 				return
 			}
-			values = append(values, finding.Extreme{Value: metric.Of(of).Unit.Format(e.Value) + suffix, Of: s.Store})
+			values = append(values, finding.Extreme{Value: metric.Of(of).Unit.Format(e.Value) + suffix, Of: storename.Label(s.Store)})
 		}
 		sentences = append(sentences, finding.StateValues(quantity, values)+".")
 	}

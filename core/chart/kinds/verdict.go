@@ -69,7 +69,7 @@ func forestOf(l *comparison.Workload, d *comparison.Differences, keys []string, 
 	}
 	noun := nounOf(groups[0][0].Table.Name)
 	title := cmp.Or(forestTitle(l, d.Summarize()), fmt.Sprintf("%s relative to %s", capital(noun), storename.Label(d.Label(0))))
-	f := figure(title, fmt.Sprintf("compared with %s, from %s in all", d.Label(0), format.Count(l.Compared, "run")), l)
+	f := figure(title, fmt.Sprintf("compared with %s, from %s in all", storename.Label(d.Label(0)), format.Count(l.Compared, "run")), l)
 	for i, side := range d.Sides[1:] {
 		store := l.Runs[0].Store
 		if values, at := strings.Split(side.Name, ","), slices.Index(keys, "store"); at >= 0 && len(values) == len(keys) {
