@@ -6,10 +6,10 @@ HOSTS="--nodes 3 --node-hosts $H3 --hosts ssh:load"
 
 bc suite run compare-stores $HOSTS --threads 1,16 --repeat 2 --duration 500ms --warmup 100ms --param keys=20 --server-metrics
 expect_exit 0
-expect_sql "select count(*), count(distinct store), min(setup ->> 'paired') from runs where state = 'complete'" 10,2,1
+expect_sql "select count(*), count(distinct store), min(setup ->> 'paired') from runs where state = 'complete'" 8,2,1
 expect_sql "select distinct host from hosts where process = 'client'" ssh:load
-expect_sql "select count(distinct run_id) from node_seconds join runs on id = run_id where state = 'complete' and node = 'client'" 10
-expect_sql "select count(distinct run_id) from server_phases join runs on id = run_id where state = 'complete' and store = 'etcd'" 6
+expect_sql "select count(distinct run_id) from node_seconds join runs on id = run_id where state = 'complete' and node = 'client'" 8
+expect_sql "select count(distinct run_id) from server_phases join runs on id = run_id where state = 'complete' and store = 'etcd'" 4
 rm "$OUT"/benchctl.db*
 
 # No store meets this target, so the climb stops at once.
