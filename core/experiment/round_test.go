@@ -21,6 +21,7 @@ type pairedWorld struct {
 	*world
 	latency map[string]time.Duration // by store; default 1 ms
 	keysFor map[string]int           // slices after which a store runs out of keys
+	warmUp  time.Duration            // that passes on a run's clock
 }
 
 func newPairedWorld(t *testing.T) *pairedWorld {
@@ -61,8 +62,12 @@ func (p *turnTaker) Turn(ctx context.Context, turn protocol.Turn) (protocol.Turn
 		p.over <- err
 		return protocol.TurnResult{Finished: true}, nil
 	}
-	p.at += turn.Slice
-	result := protocol.TurnResult{At: p.at, Ops: int64(turn.Slice / max(p.paired.latency[p.store], time.Millisecond))}
+	took := turn.Slice
+	if step == "warm" {
+		took = p.paired.warmUp
+	}
+	p.at += took
+	result := protocol.TurnResult{At: p.at, Ops: int64(took / max(p.paired.latency[p.store], time.Millisecond))}
 	if turn.Slice > 0 {
 		p.slices++
 		result.More = !turn.Last && p.slices != p.paired.keysFor[p.store]
@@ -98,6 +103,12 @@ func pairedPlan(t *testing.T, change func(*Spec)) *Plan {
 }
 
 func TestSidesTakeEqualTurns(t *testing.T) {
+	warmUpFor := func(d time.Duration) func(*pairedWorld) {
+		return func(w *pairedWorld) {
+			w.latency["a"] = 25 * time.Millisecond
+			w.warmUp = d
+		}
+	}
 	for name, c := range map[string]struct {
 		change func(*pairedWorld)
 		want   []string // slices of each side
@@ -105,6 +116,8 @@ func TestSidesTakeEqualTurns(t *testing.T) {
 		"fast operations":       {func(*pairedWorld) {}, []string{"50ms", "50ms", "50ms", "50ms", "60ms"}},
 		"at most doubling":      {func(w *pairedWorld) { w.latency["a"] = 25 * time.Millisecond }, []string{"50ms", "100ms", "110ms"}},
 		"the slowest side sets": {func(w *pairedWorld) { w.latency["b"] = 3125 * time.Microsecond }, []string{"50ms", "62.5ms", "62.5ms", "85ms"}},
+		"a short warm-up tells": {warmUpFor(500 * time.Millisecond), []string{"130ms", "130ms"}},
+		"a moment does not":     {warmUpFor(100 * time.Millisecond), []string{"50ms", "100ms", "110ms"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newPairedWorld(t)
