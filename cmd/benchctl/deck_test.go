@@ -72,7 +72,7 @@ func TestTheDeckBeginsWithTheTarget(t *testing.T) {
 	dir := t.TempDir()
 	deck := deckOf(t, dir, archive)
 	first := deck["review"]
-	if slices.Index(first, "Target load") > slices.Index(first, "Speed") || !slices.Contains(first, "Leader silent") {
+	if slices.Index(first, "Target load") > slices.Index(first, "Speed") || !slices.Contains(first, "Leader silent") || slidetest.Contains(first, "Warning") {
 		t.Errorf("the first slide is %q", first)
 	}
 	expectMentions(t, strings.Join(deck["failover"], " "), "need keepalive", "of the requests fail", "of no service", "Go clients")
@@ -160,5 +160,15 @@ func TestTheFailoverSlideBlamesNoStoreForATimeThatItsRivalExceeds(t *testing.T) 
 	texts := deckOf(t, t.TempDir(), releaseArchive(t, "5cb01816"), "10")["failover"]
 	if !slidetest.Contains(texts, "not within 10 s") || strings.Contains(texts[0], "10 s") {
 		t.Errorf("the slide has %q", texts)
+	}
+}
+
+func TestTheFirstSlideWarnsOfItsSpeedsAsTheirOwnSlideDoes(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	for selection, want := range map[string]string{"6": "Warning: phases", "9,10": "Warning: under Speed, phases"} {
+		deck := deckOf(t, t.TempDir(), releaseArchive(t, "5cb01816"), selection)
+		expectMentions(t, strings.Join(deck["stores"], " "), "ran for under 1 s")
+		expectMentions(t, strings.Join(deck["review"], " "), want, "ran for under 1 s")
 	}
 }

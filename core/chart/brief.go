@@ -92,7 +92,7 @@ func (f Figure) slide() slide.Slide {
 		f.Brief = &Brief{}
 	}
 	if len(f.Warnings) > 0 {
-		more := phrase.If(len(f.Warnings) > 1, " The report has "+format.Count(len(f.Warnings)-1, "more warning")+".")
+		more := phrase.If(len(f.Warnings) > 1, " The report has more warnings.")
 		for _, text := range wordingsOf(f.Warnings[0]) {
 			s.Warning = append(s.Warning, "Warning: "+strings.TrimSuffix(text, ".")+"."+more)
 		}

@@ -93,7 +93,7 @@ func (f Figure) caveatTexts() (texts []string) {
 
 // wordingsOf returns a warning for readers, and then ever fewer of its clauses.
 func wordingsOf(warning string) []string {
-	return clauses(storename.Label(warningCode.ReplaceAllString(warning, "")))
+	return clauses(storename.LabelAll(warningCode.ReplaceAllString(warning, "")))
 }
 
 // codesOf returns the distinct codes of some caveats, or nil if one of them has none.

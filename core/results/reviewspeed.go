@@ -260,7 +260,7 @@ func (s speedRows) cell(m metric.Metric, r finding.SetupResult, store int) compa
 	if c == nil {
 		return cell
 	}
-	if slices.ContainsFunc(c.Outsiders, func(o finding.Rival) bool { return o.Side == store }) {
+	if r.SetsApart(store) {
 		cell.Incomparable = "not like for like"
 	}
 	if len(s.summary.Invalid) > 0 || c.Incomparable || c.Leader != store || len(c.Rivals) == 0 {

@@ -23,10 +23,6 @@ type opening struct {
 // drawReview draws the slides in the order of the table's rows.
 func (d *Drawing) drawReview(ctx context.Context, c *comparison.Comparison) (o opening, err error) {
 	r := c.Review
-	o.slides, err = d.drawTable(r, "the results", "review", resultsFigure)
-	if err != nil {
-		return o, err
-	}
 	o.slidesOf = map[*comparison.ReviewSource][]report.Slide{}
 	o.timeline = map[*comparison.ReviewSource][]report.Figure{}
 	for _, sizing := range []bool{true, false} {
@@ -40,9 +36,27 @@ func (d *Drawing) drawReview(ctx context.Context, c *comparison.Comparison) (o o
 			}
 		}
 	}
+	results, err := d.drawTable(r, "the results", "review", d.cautionsOf(o).resultsFigure)
+	if err != nil {
+		return o, err
+	}
 	features, err := d.drawTable(r, "features", "features", featuresFigure)
-	o.slides = append(o.slides, features...)
+	o.slides = slices.Concat(results, o.slides, features)
 	return o, err
+}
+
+// cautions holds, by experiment, the warnings of the slide that draws the table's speeds.
+type cautions map[int64][]string
+
+// cautionsOf skips the sources whose warnings are among the review's doubts.
+func (d *Drawing) cautionsOf(o opening) cautions {
+	found := cautions{}
+	for source, slides := range o.slidesOf {
+		if !source.Sizing && len(source.Distrust) == 0 && len(slides) > 0 {
+			found[source.Experiment] = d.drawn[slides[0].PNG].Warnings
+		}
+	}
+	return found
 }
 
 // drawTable draws a slide of a review's table, unless there is no review. The page has the table itself, so it

@@ -23,42 +23,49 @@ import (
 const mostRows = 12
 
 // decidingRows omits the details until the measured rows fit the first slide, and then the last topics.
-func decidingRows(r *comparison.Review) (rows []comparison.ScorecardRow, omitted int) {
+func (c cautions) decidingRows(r *comparison.Review) (rows []comparison.ScorecardRow, omitted int) {
 	rows = slices.DeleteFunc(reviewed.Rows(r), func(row comparison.ScorecardRow) bool { return row.Experiment == 0 })
 	all := len(rows)
 	for len(rows) > mostRows {
-		least := slices.MaxFunc(rows, func(a, b comparison.ScorecardRow) int { return cmp.Compare(a.Detail, b.Detail) })
+		finest := finestDetail(rows)
 		last := rows[len(rows)-1]
-		if least.Detail == 0 && last.Topic == rows[0].Topic {
+		if finest == 0 && last.Topic == rows[0].Topic {
 			return rows[:mostRows], all - mostRows
 		}
 		rows = slices.DeleteFunc(rows, func(row comparison.ScorecardRow) bool {
-			return row.Detail == least.Detail && (least.Detail > 0 || row.Topic == last.Topic)
+			return row.Detail == finest && (finest > 0 || row.Topic == last.Topic)
 		})
 	}
-	isDetail := func(row comparison.ScorecardRow) bool { return row.Detail > 0 }
-	if len(describedTable(r, rows).Pictures()) > 1 {
-		rows = slices.DeleteFunc(rows, isDetail)
+	for finestDetail(rows) > 0 && len(c.describedTable(r, rows).Pictures()) > 1 {
+		finest := finestDetail(rows)
+		rows = slices.DeleteFunc(rows, func(row comparison.ScorecardRow) bool { return row.Detail == finest })
 	}
 	return rows, all - len(rows)
 }
 
-func resultsFigure(r *comparison.Review) chart.Figure {
-	rows, omitted := decidingRows(r)
-	f := describedTable(r, rows)
+func finestDetail(rows []comparison.ScorecardRow) (finest int) {
+	for _, row := range rows {
+		finest = max(finest, row.Detail)
+	}
+	return finest
+}
+
+func (c cautions) resultsFigure(r *comparison.Review) chart.Figure {
+	rows, omitted := c.decidingRows(r)
+	f := c.describedTable(r, rows)
 	f.SlideFooter = append(f.SlideFooter, phrase.If(omitted > 0, "The report has "+format.Count(omitted, "more row")+"."))
 	f.SlideFooter = slices.DeleteFunc(f.SlideFooter, func(text string) bool { return text == "" })
 	return f
 }
 
 // describedTable returns the first slide with some rows.
-func describedTable(r *comparison.Review, rows []comparison.ScorecardRow) chart.Figure {
+func (c cautions) describedTable(r *comparison.Review, rows []comparison.ScorecardRow) chart.Figure {
 	f := tableFigure(r, rows)
 	f.Title = titleOfResults(r, f.Table[0][1:])
 	if f.Title+"." == r.Finding && slices.ContainsFunc(rows, func(row comparison.ScorecardRow) bool { return row.Topic != r.Topic }) {
 		f.Brief.Highlighted = r.Topic
 	}
-	f.Warnings = r.Doubts
+	f.Warnings = slices.Clone(r.Doubts)
 	emulated := slices.ContainsFunc(r.Sources, func(s *comparison.ReviewSource) bool {
 		return slices.ContainsFunc(s.Conditions, func(c comparison.ReviewCondition) bool { return c.Kind == "emulation" })
 	})
@@ -66,6 +73,9 @@ func describedTable(r *comparison.Review, rows []comparison.ScorecardRow) chart.
 		i := slices.IndexFunc(rows, func(row comparison.ScorecardRow) bool { return row.Experiment == source.Experiment })
 		if i < 0 || source.Workload == nil {
 			continue
+		}
+		for _, caution := range c[source.Experiment] {
+			f.Warnings = append(f.Warnings, phrase.If(len(r.Sources) > 1, "under "+rows[i].Topic+", ")+caution)
 		}
 		load, method := describeSource(source, rows[i], emulated)
 		if i == 0 {
@@ -89,7 +99,8 @@ func describedTable(r *comparison.Review, rows []comparison.ScorecardRow) chart.
 func titleOfResults(r *comparison.Review, columns []string) string {
 	claim := strings.TrimSuffix(r.Finding, ".")
 	if len(columns) > 1 {
-		return slide.Title(claim, strings.Join(columns, " or ")+"?", "How do the stores compare?")
+		last := len(columns) - 1
+		return slide.Title(claim, strings.Join(columns[:last], ", ")+" or "+columns[last]+"?", "How do the stores compare?")
 	}
 	judged := slices.ContainsFunc(r.Sources, func(s *comparison.ReviewSource) bool {
 		return s.Sizing || s.Status != "" || len(s.Distrust) > 0

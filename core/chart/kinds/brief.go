@@ -191,6 +191,15 @@ func (b *briefing) addPlace(bars *chart.Bars, setup finding.Setup, values panelV
 	}
 }
 
+// markUnranked labels the bars of the last group that its lead does not cover.
+func (b *briefing) markUnranked(bars *chart.Bars, setup finding.Setup) {
+	for i, store := range b.sortedStores() {
+		if setup.SetsApart(slices.Index(b.Stores, store)) {
+			bars.Remarks[i][len(bars.Remarks[i])-1] = "not like for like"
+		}
+	}
+}
+
 // lead returns the text beside a group of bars.
 func (b *briefing) lead(results []finding.SetupResult, values panelValues, better string) string {
 	r, _ := resultWith(results, values.parts[0])

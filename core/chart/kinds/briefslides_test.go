@@ -335,3 +335,32 @@ func TestTheSlideOnStoresSaysIfTheLeaderHasTheWorseTail(t *testing.T) {
 		}
 	}
 }
+
+// The odd store is by far the fastest, but like for like only on one node. The others are level.
+func TestALeadThatOmitsAStoreSaysSoAtItsBar(t *testing.T) {
+	const odd = "etcd"
+	records := edited(writesAndReads(1, threeStores, 6), func(r *record) {
+		r.Throughput = 1000 + math.Mod(r.Throughput, 300)
+		if r.Store == odd {
+			r.Throughput *= 7
+		}
+		if r.Store == odd && r.Nodes > 1 {
+			r.Promised = driver.Linearizable
+		}
+	})
+	l := comparisontest.Workload(t, records)
+	for _, topic := range []string{"stores", "latency"} {
+		f := slidesOf(t, l)[topic]
+		textsOf(t, topic, f)
+		reads := marksOfType[chart.Bars](f.Panels[1])[0]
+		for i, s := range f.Series {
+			if slices.Contains(reads.Remarks[i], "not like for like") != (s.Store == odd) {
+				t.Errorf("%s: the bars of %s have the remarks %q", topic, s.Store, reads.Remarks[i])
+			}
+		}
+	}
+	first := l.Summarize().Sentences[0]
+	if !strings.Contains(first, "no clear lead") {
+		t.Errorf("the first sentence is %q", first)
+	}
+}

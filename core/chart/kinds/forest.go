@@ -114,7 +114,9 @@ func forestPanel(d *comparison.Differences, cells []comparison.Compared) chart.P
 		return panel
 	}
 	panel.X = ratioAxis(all, d.Margin)
-	panel.Marks = []chart.Mark{forest{points}, chart.Spans{{From: 1 - d.Margin, To: 1 + d.Margin}}, chart.Rules{X: []chart.Rule{{At: 1, Label: storename.Label(d.Label(0))}}}}
+	margin := chart.Spans{{From: 1 - d.Margin, To: 1 + d.Margin}}
+	baseline := chart.Rules{X: []chart.Rule{{At: 1, Label: storename.Label(d.Label(0))}}}
+	panel.Marks = []chart.Mark{forest{points}, margin, baseline}
 	return panel
 }
 

@@ -103,7 +103,7 @@ func (m Setups) stateDependence() string {
 				return depends + "setup"
 			}
 		}
-		if m.anywhere(leads) {
+		if m.anywhere(leads) && !main.SetsApart(store) {
 			leaders = append(leaders, name)
 		}
 	}
@@ -114,6 +114,16 @@ func (m Setups) stateDependence() string {
 		return storename.Label(leaders[0]) + " has a clear lead only in some setups"
 	}
 	return depends + "setup"
+}
+
+// SetsApart reports whether a store is not ranked in a setup, because it is not like for like with those that are.
+func (s Setup) SetsApart(store int) bool {
+	return slices.ContainsFunc(s.Results, func(r SetupResult) bool { return r.SetsApart(store) })
+}
+
+// SetsApart is like [Setup.SetsApart] for one result.
+func (r SetupResult) SetsApart(store int) bool {
+	return r.Case != nil && slices.ContainsFunc(r.Case.Outsiders, func(o Rival) bool { return o.Side == store })
 }
 
 // stateOrder names the other setups in which the order differs from that of the main setup.

@@ -71,6 +71,10 @@ func TestWhatChanged(t *testing.T) {
 			if !slices.Equal(markedAt(table), c.marked) || !strings.Contains(table.Sentences[0], c.says) {
 				t.Errorf("the marks are in %v, want %v and %q:\n%s", markedAt(table), c.marked, c.says, table.Sentences)
 			}
+			title, subtitle := table.SlideTexts()
+			if title != "" && strings.Contains(subtitle, title) {
+				t.Errorf("the subtitle repeats the title: %s", subtitle)
+			}
 			newest := c.weeks[len(c.weeks)-1]
 			if (table.SincePrevious == table.Sentences[0]) == (table.Tested() && (newest.invalid || newest.rough)) {
 				t.Errorf("the newest answer ends with %q", table.SincePrevious)

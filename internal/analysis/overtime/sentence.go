@@ -64,10 +64,12 @@ func (t *Table) stateMain(o *OldAndNew) (change, when, where string) {
 	return change, when + stateCause(o.Changed), where
 }
 
+const noChange = "No change exceeds the noise"
+
 func (t *Table) stateNoMark(o *OldAndNew) string {
 	first := slices.IndexFunc(t.Rows, func(r Row) bool { return r.Invalid == "" && !r.isEmpty() })
 	changes := slices.DeleteFunc(t.changedIn(first, o.After), func(c Change) bool { return !changesSide([]Change{c}, c.side) || c.side == "" })
-	return "No change exceeds the noise from " + t.Date(first) + " to " + t.Date(o.After) + phrase.If(len(changes) > 0, ", although "+listChanges(changes))
+	return noChange + " from " + t.Date(first) + " to " + t.Date(o.After) + phrase.If(len(changes) > 0, ", although "+listChanges(changes))
 }
 
 // NameControls names the column of the controls.
@@ -121,7 +123,8 @@ func ValueHeading(m metric.Metric, op Operation) string {
 // SlideTexts returns a short claim about the newest comparison, or "" if none was tested, and a sentence with its conditions.
 func (t *Table) SlideTexts() (claim, conditions string) {
 	if !t.Marked() {
-		return phrase.If(len(t.Comparisons) > 0 && t.Comparisons[0].tested, "No change exceeds the noise"), t.Headline + "."
+		claim = phrase.If(len(t.Comparisons) > 0 && t.Comparisons[0].tested, noChange)
+		return claim, strings.Replace(t.Headline, noChange, "That holds", 1) + "."
 	}
 	change, _, _ := t.stateMain(t.Comparisons[0])
 	return finding.Capitalize(change), strings.TrimPrefix(t.Sentences[0], finding.Capitalize(change)+". ")

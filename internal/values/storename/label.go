@@ -32,6 +32,19 @@ func Label(name string) string {
 	return product + name[len(driver):]
 }
 
+// wordOrLiteral matches a word of a sentence, or what a user may have to type: a quotation, or a flag with its value.
+var wordOrLiteral = regexp.MustCompile("`[^`]*`" + `|"[^"]*"|--\S+ \S+|[^\s(]+`)
+
+// LabelAll applies [Label] to every store that a sentence names.
+func LabelAll(sentence string) string {
+	return wordOrLiteral.ReplaceAllStringFunc(sentence, func(text string) string {
+		if strings.Contains(text, "://") || strings.Contains(text, "=") {
+			return text
+		}
+		return Label(text)
+	})
+}
+
 // Version returns the version that a store's servers reported, without a product that only repeats the store's
 // name. Another product stays, such as Valkey behind the driver for Redis.
 func Version(store, reported string) string {
