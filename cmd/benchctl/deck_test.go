@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -75,6 +76,7 @@ func TestTheDeckBeginsWithTheTarget(t *testing.T) {
 	if slices.Index(first, "Target load") > slices.Index(first, "Speed") || !slices.Contains(first, "Leader silent") || slidetest.Contains(first, "Warning") {
 		t.Errorf("the first slide is %q", first)
 	}
+	expectMentions(t, strings.Join(first, " "), "measured once at 200 requests/s", "Local reads can be stale")
 	expectMentions(t, strings.Join(deck["failover"], " "), "need keepalive", "of the requests fail", "of no service", "Go clients")
 	pdf, err := os.ReadFile(filepath.Join(dir, "slides.pdf"))
 	orFatal(t, err)
@@ -170,5 +172,29 @@ func TestTheFirstSlideWarnsOfItsSpeedsAsTheirOwnSlideDoes(t *testing.T) {
 		deck := deckOf(t, t.TempDir(), releaseArchive(t, "5cb01816"), selection)
 		expectMentions(t, strings.Join(deck["stores"], " "), "ran for under 1 s")
 		expectMentions(t, strings.Join(deck["review"], " "), want, "ran for under 1 s")
+	}
+}
+
+func TestAValueJustBelowItsTargetStandsBeyondTheLine(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	dir := t.TempDir()
+	deckOf(t, dir, releaseArchive(t, "5cb01816"), "10", "--require", "p50<8ms")
+	svg, err := os.ReadFile(filepath.Join(dir, "slides", "target.svg"))
+	orFatal(t, err)
+	position := func(pattern string) float64 {
+		found := regexp.MustCompile(pattern).FindSubmatch(svg)
+		if found == nil {
+			t.Fatalf("nothing matches %s", pattern)
+		}
+		x, err := strconv.ParseFloat(string(found[1]), 64)
+		orFatal(t, err)
+		return x
+	}
+	line := position(`<path d="M([\d.]+),[^>]*dasharray`)
+	near := position(`<text x="([\d.]+)"[^>]*>7\.80`)
+	far := position(`<text x="([\d.]+)"[^>]*>5\.24`)
+	if near < line || far > line {
+		t.Errorf("the values begin at %g and %g, and the line is at %g", far, near, line)
 	}
 }

@@ -113,9 +113,10 @@ func describeSource(source *comparison.ReviewSource, first comparison.ScorecardR
 	l := source.Workload.Basis()
 	if source.Sizing {
 		s := source.Workload.NewestSizing().Verdict.Sizing
-		repeats := finding.FailuresOf(s.FailoverExamples()).Repeats()
+		failures := finding.FailuresOf(s.FailoverExamples())
+		repeats := failures.Repeats()
 		load = first.Topic + " is " + phrase.JoinNames(finding.StateLoad(s.Writes, s.Reads), s.Emulated) + "."
-		return load, phrase.If(repeats != "", finding.Capitalize(repeats)+".")
+		return load, phrase.If(repeats != "", finding.Capitalize(repeats)+failures.LibraryRate()+".")
 	}
 	subject := "Speed"
 	setup := "with the workload " + l.Name

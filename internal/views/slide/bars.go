@@ -79,6 +79,14 @@ func (g Group) extraHeight() float64 {
 	return extra
 }
 
+// limitAt returns the place of the group's target on the scale, or 0.
+func (g Group) limitAt() float64 {
+	if g.Limit == nil {
+		return 0
+	}
+	return g.Limit.At
+}
+
 func (p Panel) headHeight() float64 {
 	if p.Title == "" {
 		return 0
@@ -153,8 +161,9 @@ func drawBars(on *sheet, area box, page, whole []Panel, leastPitch float64) {
 	for _, p := range whole {
 		for _, g := range p.Groups {
 			for _, bar := range g.Bars {
-				if bar.Length > 0 && !bar.holdsText(on, 0.7*room) {
-					y.full = min(y.full, (room-gap-on.widthOf(plain, bar.Text))/bar.Length)
+				textAt := max(bar.Length, g.limitAt()) // at most
+				if textAt > 0 && !bar.holdsText(on, 0.7*room) {
+					y.full = min(y.full, (room-gap-on.widthOf(plain, bar.Text))/textAt)
 				}
 			}
 		}
@@ -217,7 +226,7 @@ func (y barLayout) drawPanel(on *sheet, area box, p Panel) {
 			end += lineHeight
 		}
 		for i, bar := range g.Bars {
-			y.labelBar(on, y.row(area, i), bar)
+			y.labelBar(on, y.row(area, i), bar, g.limitAt())
 		}
 		area.top = end
 	}
@@ -253,7 +262,7 @@ func (y barLayout) drawBar(on *sheet, row box, bar Bar) {
 	}
 }
 
-func (y barLayout) labelBar(on *sheet, row box, bar Bar) {
+func (y barLayout) labelBar(on *sheet, row box, bar Bar, limit float64) {
 	middle := (row.top + row.bottom) / 2
 	end := row.left + y.labels + bar.Length*y.full
 	on.writeAround(plain, row.left, middle, on.wrap(plain, bar.Label, widestLabel)...)
@@ -262,7 +271,9 @@ func (y barLayout) labelBar(on *sheet, row box, bar Bar) {
 		on.writeAround(strong.in(white), end-arrowLength-gap-on.widthOf(strong, bar.Text), middle, bar.Text)
 		return
 	}
-	text := box{left: end + gap - 4, top: middle - gap, right: end + gap + on.widthOf(plain, bar.Text), bottom: middle + gap}
-	on.fill(text, on.Background) // a target's line would cross it
+	line := row.left + y.labels + limit*y.full
+	if end < line && line < end+2*gap+on.widthOf(plain, bar.Text) { // the line would cross the text
+		end = line
+	}
 	on.writeAround(plain, end+gap-2, middle, bar.Text)
 }
