@@ -19,8 +19,8 @@ const (
 	deploymentsPerCore = 3
 	// coresPerProcess is what a node or a load generator can use to warm up at full speed.
 	coresPerProcess = 2
-	// shortestTellingWarmUp is long enough for its mean latency to say more than the time to connect.
-	shortestTellingWarmUp = 400 * time.Millisecond
+	// minWarmUpForLatency is the shortest warm-up whose mean latency sets the length of the first slice.
+	minWarmUpForLatency = 400 * time.Millisecond
 )
 
 func (r *round) cores() int { return max(1, int(usable(r.execution.environment))) }
@@ -88,7 +88,7 @@ func (c *schedule) warmUpInTurn(ctx context.Context, phase load.Phase, sides []*
 			return err
 		}
 		warmUp := tally{side: s, ops: result.Ops, took: result.At - before}
-		if !paced && phase.For > 0 && warmUp.ops > 0 && warmUp.took >= shortestTellingWarmUp {
+		if !paced && phase.For > 0 && warmUp.ops > 0 && warmUp.took >= minWarmUpForLatency {
 			s.warmUpLatency = warmUp.latency()
 		}
 	}

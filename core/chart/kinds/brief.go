@@ -192,9 +192,10 @@ func (b *briefing) addPlace(bars *chart.Bars, setup finding.Setup, values panelV
 }
 
 // markUnranked labels the bars of the last group that its lead does not cover.
-func (b *briefing) markUnranked(bars *chart.Bars, setup finding.Setup) {
+func (b *briefing) markUnranked(bars *chart.Bars, setup finding.Setup, values panelValues) {
+	result, _ := resultWith(setup.Results, values.parts[0])
 	for i, store := range b.sortedStores() {
-		if setup.SetsApart(slices.Index(b.Stores, store)) {
+		if result.SetsApart(slices.Index(b.Stores, store)) {
 			bars.Remarks[i][len(bars.Remarks[i])-1] = "not like for like"
 		}
 	}

@@ -61,7 +61,7 @@ func (b *briefing) addRanked(f *chart.Figure, groups []string) {
 		var bars chart.Bars
 		for _, setup := range b.drawn {
 			b.addPlace(&bars, setup, values)
-			b.markUnranked(&bars, setup)
+			b.markUnranked(&bars, setup, values)
 			bars.Leads = append(bars.Leads, b.lead(setup.Results, values, b.Metric.Better))
 		}
 		panel := b.panel(values)
@@ -140,7 +140,7 @@ func briefLatency(b *briefing) (chart.Figure, error) {
 			panel.Groups = append(panel.Groups, shortLabel(of)+" latency")
 			b.addPlace(&bars, b.MainSetup(), values)
 			if b.Latency != nil && b.Latency.Metric.Name == string(of) {
-				b.markUnranked(&bars, b.Latency.Setup)
+				b.markUnranked(&bars, b.Latency.Setup, values)
 				bars.Leads[place] = b.lead(b.Latency.Setup.Results, values, metric.Lower)
 			}
 			for _, limit := range placedLimits(b.l, of, values.parts) {

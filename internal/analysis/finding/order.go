@@ -103,7 +103,8 @@ func (m Setups) stateDependence() string {
 				return depends + "setup"
 			}
 		}
-		if m.anywhere(leads) && !main.SetsApart(store) {
+		unranked := slices.ContainsFunc(main.Results, func(r SetupResult) bool { return r.SetsApart(store) })
+		if m.anywhere(leads) && !unranked {
 			leaders = append(leaders, name)
 		}
 	}
@@ -116,12 +117,7 @@ func (m Setups) stateDependence() string {
 	return depends + "setup"
 }
 
-// SetsApart reports whether a store is not ranked in a setup, because it is not like for like with those that are.
-func (s Setup) SetsApart(store int) bool {
-	return slices.ContainsFunc(s.Results, func(r SetupResult) bool { return r.SetsApart(store) })
-}
-
-// SetsApart is like [Setup.SetsApart] for one result.
+// SetsApart reports whether a store is not ranked, because it is not like for like with those that are.
 func (r SetupResult) SetsApart(store int) bool {
 	return r.Case != nil && slices.ContainsFunc(r.Case.Outsiders, func(o Rival) bool { return o.Side == store })
 }
