@@ -163,7 +163,9 @@ func TestManySessions(t *testing.T) {
 func TestServerMetrics(t *testing.T) {
 	t.Parallel()
 	drivertest.Needs(t, Driver())
-	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Options: shortSession})
+	// Consul counts only the RPC requests that arrive over the network. A single server has none in its first
+	// two seconds, whereas several servers exchange some before they are ready.
+	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Nodes: 3, Options: shortSession})
 	drivertest.Run(t, Driver(), deployed.Setup, "create", "get", "put", "compare-and-set", "ephemeral-vanishes", "await") // some series appear on first use
 	drivertest.CheckMetrics(t, Driver(), deployed, "snapshot_save", "snapshots", "sessions_expired")
 }
