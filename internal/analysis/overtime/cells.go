@@ -14,17 +14,14 @@ import (
 
 // cellOf returns a cell without its mark, and the controls that have its metric, or else the empty one.
 func (t *Table) cellOf(o *OldAndNew, line Line, metric int) (cell Cell, controls []string) {
-	levelsOf := func(side string) (before, after series) {
-		return t.meanOf(o.OldLevel, line, side, metric), t.meanOf(o.NewLevel, line, side, metric)
-	}
-	before, after := levelsOf(o.Side)
+	before, after := t.meansOf(o, line, o.Side, metric)
 	cell = Cell{Metric: t.Metrics[metric].Name, Before: before.value(), After: after.value()}
 	if before.usable() && after.usable() {
 		cell.Change = new(math.Expm1(logRatio(before, after)))
 	}
 	var shifts []float64
 	for _, control := range o.Controls {
-		before, after := levelsOf(control)
+		before, after := t.meansOf(o, line, control, metric)
 		if before.usable() && after.usable() {
 			shifts = append(shifts, logRatio(before, after))
 			controls = append(controls, control)
@@ -35,6 +32,11 @@ func (t *Table) cellOf(o *OldAndNew, line Line, metric int) (cell Cell, controls
 	}
 	cell.Control = new(math.Expm1(stat.Mean(shifts, nil)))
 	return cell, controls
+}
+
+// meansOf returns a side's values in the two levels of a comparison.
+func (t *Table) meansOf(o *OldAndNew, line Line, side string, metric int) (before, after series) {
+	return t.meanOf(o.OldLevel, line, side, metric), t.meanOf(o.NewLevel, line, side, metric)
 }
 
 func logRatio(before, after series) float64 {

@@ -11,7 +11,8 @@ import (
 // A test shows only that the ratio of two sides moved. This file decides which side gets the mark, and which
 // mark comes first.
 
-// leastChange is the fraction by which a marked cell has moved, both by itself and relative to its controls.
+// leastChange is the fraction by which a marked cell has moved relative to its controls, and also by itself
+// unless the mark is only relative.
 const leastChange = 0.05
 
 // period is the rows between two steps or changes of machine.
@@ -76,9 +77,13 @@ func (t *Table) markLevels(o *OldAndNew, before, after []int) {
 			if line.Cells[m].differs && cell.Change != nil {
 				cell.differs = true
 				cell.movedAlone = movedAlone[line.index] && cell.size() > t.machineNoise(o, line, m)
-				cell.loss = (*cell.Change > 0) == (measure.Better == metric.Lower)
 				lostControls := len(o.Controls) == 0 && len(t.Sides) > 1
 				cell.Marked = cell.moved(o.wasChanged()) && (!lostControls || cell.size() > t.machineNoise(o, line, m))
+				if !cell.Marked && t.leftControls(o, line, m) {
+					cell.Marked = true
+					cell.relative = true
+				}
+				cell.loss = (cell.shift() > 0) == (measure.Better == metric.Lower)
 			}
 			line.Cells[m] = cell
 		}
@@ -108,8 +113,34 @@ func (c Cell) moved(wasChanged bool) bool {
 	return c.size() >= math.Abs(control) || wasChanged && c.movedAlone
 }
 
+// leftControls reports whether a changed side rose relative to each of several unchanged sides, or fell relative to
+// each. A single control may have moved by itself, but the movement that several share is the machine's.
+func (t *Table) leftControls(o *OldAndNew, line Line, metric int) bool {
+	own := logRatio(t.meansOf(o, line, o.Side, metric))
+	var gaps []float64
+	for _, control := range o.Controls {
+		before, after := t.meansOf(o, line, control, metric)
+		if before.usable() && after.usable() && !changesSide(o.Changed, control) {
+			gaps = append(gaps, own-logRatio(before, after))
+		}
+	}
+	if !o.wasChanged() || len(gaps) < 2 {
+		return false
+	}
+	least := math.Log1p(leastChange)
+	return slices.Min(gaps) >= least || slices.Max(gaps) <= -least
+}
+
+// shift returns the logarithm of the change that a mark stands for.
+func (c Cell) shift() float64 {
+	if c.relative {
+		return math.Log1p(*c.Change) - math.Log1p(*c.Control)
+	}
+	return math.Log1p(*c.Change)
+}
+
 // size makes a halving as large as a doubling.
-func (c Cell) size() float64 { return math.Abs(math.Log1p(*c.Change)) }
+func (c Cell) size() float64 { return math.Abs(c.shift()) }
 
 // withoutMirrors omits a side whose marks may only reflect a control's change. When one side moves, noise
 // makes the other seem to have moved further in a few cells.

@@ -48,7 +48,7 @@ func plant(results []*overtime.Result, effects ...effect) {
 	}
 }
 
-// plantedStep has the effects on alpha, beta and gamma, the sides with a mark in their order, and a part of the headline.
+// plantedStep has the effects on alpha, beta, gamma and delta, the sides with a mark in their order, and a part of the headline.
 type plantedStep struct {
 	effects      []effect
 	marked, says string
@@ -58,7 +58,11 @@ var plantedSteps = map[string]plantedStep{
 	"the control falls":          {[]effect{upgradedBy(1), movedBy(0.6)}, "beta", "fell"},
 	"the control rises":          {[]effect{upgradedBy(1), movedBy(1.6)}, "beta", "rose"},
 	"one of two controls falls":  {[]effect{upgradedBy(1), movedBy(0.6), movedBy(1)}, "beta", "for gamma"},
-	"both controls fall":         {[]effect{upgradedBy(1), movedBy(0.6), movedBy(0.4)}, "gamma beta", "fell"},
+	"two of three fall":          {[]effect{movedBy(1), movedBy(0.6), movedBy(0.4)}, "gamma beta", "fell"},
+	"one of two controls rises":  {[]effect{upgradedBy(1), movedBy(1.4), movedBy(1)}, "beta", "rose by"},
+	"the controls part":          {[]effect{upgradedBy(1), movedBy(0.6), movedBy(1.4)}, "beta gamma", "fell by"},
+	"two of three upgrades gain": {[]effect{upgradedBy(1), upgradedBy(2), upgradedBy(1.4)}, "beta gamma", "rose by"},
+	"the only control of two":    {[]effect{upgradedBy(1), upgradedBy(1), movedBy(1.4)}, "gamma", "rose by"},
 	"a control falls as well":    {[]effect{upgradedBy(0.4), movedBy(0.6), movedBy(1)}, "alpha beta", "fell"},
 	"two upgrades lose":          {[]effect{upgradedBy(0.5), upgradedBy(0.4)}, "beta alpha", "fell"},
 	"two upgrades and a control": {[]effect{upgradedBy(0.5), upgradedBy(0.4), movedBy(1)}, "beta alpha", "for gamma"},
@@ -71,9 +75,37 @@ var plantedSteps = map[string]plantedStep{
 	"each moves in other rows":   {[]effect{{"new", 1, 2, 1}, {"", 0.6, 1, 1}}, "beta alpha", "writes fell"},
 }
 
-func (p plantedStep) table(random *rand.Rand, n noise, before, after int) *overtime.Table {
+// machineSteps happen while the machine's speed changes, which two unchanged stores reveal.
+var machineSteps = map[string]struct {
+	machine effect
+	plantedStep
+}{
+	"an upgrade follows":        {movedBy(1.4), plantedStep{[]effect{upgradedBy(1), movedBy(1), movedBy(1)}, "", "No change"}},
+	"an upgrade gains nothing":  {movedBy(1.4), plantedStep{[]effect{upgradedBy(1 / 1.4), movedBy(1), movedBy(1)}, "alpha", "fell relative"}},
+	"an upgrade gains less":     {movedBy(2), plantedStep{[]effect{movedBy(1), upgradedBy(0.7), movedBy(1)}, "beta", "fell relative"}},
+	"an upgrade gains more":     {movedBy(1.4), plantedStep{[]effect{upgradedBy(1.4), movedBy(1), movedBy(1)}, "alpha", "rose by"}},
+	"an upgrade loses nothing":  {movedBy(0.6), plantedStep{[]effect{upgradedBy(1 / 0.6), movedBy(1), movedBy(1)}, "alpha", "rose relative"}},
+	"only its reads follow":     {movedBy(1.4), plantedStep{[]effect{{"new", 1 / 1.4, 1, 1}, movedBy(1), movedBy(1)}, "alpha", "writes fell relative"}},
+	"its p99 does not follow":   {effect{"", 1, 1, 0.5}, plantedStep{[]effect{{"new", 3, 3, 2}, movedBy(1), movedBy(1)}, "alpha", "p99 latency of alpha's reads rose relative"}},
+	"one control falls further": {movedBy(0.6), plantedStep{[]effect{upgradedBy(1 / 0.6), movedBy(1), movedBy(0.4 / 0.6)}, "gamma alpha", "for beta"}},
+	"one control rises further": {movedBy(1.4), plantedStep{[]effect{upgradedBy(1 / 1.4), movedBy(1), movedBy(1.4)}, "alpha gamma", "fell relative"}},
+	"two upgrades fall behind":  {movedBy(2), plantedStep{[]effect{upgradedBy(0.7), upgradedBy(0.5), movedBy(1), movedBy(1)}, "beta alpha", "fell relative"}},
+}
+
+// forEachStep visits the steps on a steady machine, and those on a machine that changes.
+func forEachStep(visit func(name string, step plantedStep, machine effect)) {
+	for name, step := range plantedSteps {
+		visit(name, step, movedBy(1))
+	}
+	for name, step := range machineSteps {
+		visit(name, step.plantedStep, step.machine)
+	}
+}
+
+func (p plantedStep) table(random *rand.Rand, n noise, machine effect, before, after int) *overtime.Table {
 	results := shape{n, len(p.effects), 2, 4}.unchanged(random, before+after)
 	plant(results[before:], p.effects...)
+	plant(results[before:], slices.Repeat([]effect{machine}, len(p.effects))...)
 	return overtime.Tables(results)[0]
 }
 
@@ -84,7 +116,7 @@ func (p plantedStep) check(table *overtime.Table) error {
 		if o.Marked() {
 			sides = append(sides, o.Side)
 		}
-		planted := p.effects[slices.Index(table.Sides, o.Side)]
+		planted := p.effects[slices.Index(storeNames, o.Side)]
 		for _, line := range o.Lines {
 			for m, cell := range line.Cells {
 				if cell.Marked && planted.factors(line.Name)[m] == 1 {
@@ -100,13 +132,22 @@ func (p plantedStep) check(table *overtime.Table) error {
 }
 
 func TestTheSideThatMovedIsMarked(t *testing.T) {
-	for name, step := range plantedSteps {
+	forEachStep(func(name string, step plantedStep, machine effect) {
 		for _, length := range []int{1, 4} {
-			err := step.check(step.table(rand.New(rand.NewPCG(7, 1)), noise{run: 0.015}, length, length))
+			err := step.check(step.table(rand.New(rand.NewPCG(7, 1)), noise{run: 0.015}, machine, length, length))
 			if err != nil {
 				t.Errorf("%s, with levels of %d: %v", name, length, err)
 			}
 		}
+	})
+}
+
+func TestARelativeMarkRepeatsBothCells(t *testing.T) {
+	step := machineSteps["an upgrade gains less"]
+	table := step.table(rand.New(rand.NewPCG(7, 1)), noise{}, step.machine, 1, 1)
+	const want = "+40 %, against +100 % for the others"
+	if !strings.HasSuffix(table.Headline, want) {
+		t.Errorf("got %q, want it to end with %q", table.Headline, want)
 	}
 }
 
@@ -119,7 +160,7 @@ func TestSidesThatHalveTogetherAreBothMarked(t *testing.T) {
 		{[]effect{movedBy(0.5), movedBy(0.5), movedBy(1)}, []string{"gamma"}},
 		{[]effect{upgradedBy(0.5), movedBy(0.5), movedBy(1)}, []string{"gamma"}},
 	} {
-		table := plantedStep{effects: c.effects}.table(rand.New(rand.NewPCG(7, 2)), noise{run: 0.015}, 1, 1)
+		table := plantedStep{effects: c.effects}.table(rand.New(rand.NewPCG(7, 2)), noise{run: 0.015}, movedBy(1), 1, 1)
 		wrong := func(o *overtime.OldAndNew) bool { return !slices.Equal(o.Controls, c.controls) }
 		if len(markedAt(table)) != 2 || slices.ContainsFunc(table.Comparisons, wrong) {
 			t.Errorf("%+v: %q", c, table.Sentences)
@@ -147,11 +188,11 @@ func TestCellsCompareTheLevels(t *testing.T) {
 func TestLawOnlyWhatMovedIsMarked(t *testing.T) {
 	testenv.Slow(t)
 	const histories = 100
-	for name, step := range plantedSteps {
+	forEachStep(func(name string, step plantedStep, machine effect) {
 		random := rand.New(rand.NewPCG(7, 4))
 		var faults []error
 		for i := range histories {
-			err := step.check(step.table(random, noise{store: 0.014, run: 0.02}, 1+i%10, 1+i/10))
+			err := step.check(step.table(random, noise{store: 0.014, run: 0.02}, machine, 1+i%10, 1+i/10))
 			if err != nil {
 				faults = append(faults, err)
 			}
@@ -160,7 +201,7 @@ func TestLawOnlyWhatMovedIsMarked(t *testing.T) {
 		if len(faults) > histories/20 {
 			t.Errorf("%s: want at most 5 %% wrong, got %v", name, faults)
 		}
-	}
+	})
 }
 
 // The machine varies by 10 % from night to night, so the two nights around the step often blame the control.
@@ -173,15 +214,18 @@ func TestLawLevelsShowWhatMovedOnAnUnsteadyMachine(t *testing.T) {
 		{[]effect{upgradedBy(0.75), upgradedBy(1)}, "alpha", "fell"},
 		{[]effect{upgradedBy(1), movedBy(1)}, "", "No change"},
 		{[]effect{upgradedBy(1), upgradedBy(1)}, "", "No change"},
+		{[]effect{upgradedBy(0.75), movedBy(1), movedBy(1)}, "alpha", "fell"},
+		{[]effect{upgradedBy(1), movedBy(0.75), movedBy(1)}, "beta", "fell"},
+		{[]effect{upgradedBy(1), movedBy(1), movedBy(1)}, "", "No change"},
 	} {
 		random := rand.New(rand.NewPCG(7, 5))
 		var faults []error
 		for range histories {
-			results := shape{noise{run: 0.02}, 2, 2, 4}.unchanged(random, 16)
+			results := shape{noise{run: 0.02}, len(step.effects), 2, 4}.unchanged(random, 16)
 			plant(results[8:], step.effects...)
 			for i := range results {
 				machine := movedBy(math.Exp(0.1 * random.NormFloat64()))
-				plant(results[i:i+1], machine, machine)
+				plant(results[i:i+1], slices.Repeat([]effect{machine}, len(step.effects))...)
 			}
 			err := step.check(overtime.Tables(results)[0])
 			if err != nil {

@@ -41,10 +41,11 @@ type Cell struct {
 	After   *float64 `json:"after"`
 	Change  *float64 `json:"change"`
 	Control *float64 `json:"control"` // the geometric mean of the controls' changes
-	Marked  bool     `json:"marked"`  // the side itself moved, and differs from each control by more than the noise
+	Marked  bool     `json:"marked"`  // the difference from each control exceeds the noise, and is attributed to the side
 
 	differs    bool // the ratio to each control moved, which may be the controls' doing
 	movedAlone bool // the side's own change exceeds the noise, including that of the machine
+	relative   bool // it is marked because the side did not follow its controls, whatever its own change
 	loss       bool // the change is for the worse
 }
 

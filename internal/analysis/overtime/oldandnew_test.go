@@ -86,6 +86,8 @@ func TestWhatChanged(t *testing.T) {
 // noise holds standard deviations of logarithms: of each store in a whole execution, in one of its rows, and in one run.
 type noise struct{ store, row, run float64 }
 
+var storeNames = []string{"alpha", "beta", "gamma", "delta"}
+
 // shape describes the executions of a history.
 type shape struct {
 	noise
@@ -110,7 +112,7 @@ func (s shape) execution(random *rand.Rand, number int, speed, p99 float64) *ove
 		op := []string{"writes", "reads"}[i%2]
 		r.Cases = append(r.Cases, overtime.Case{Setup: overtime.Setup{Nodes: 3, Threads: 1 << (i / 2)}, Operation: overtime.Operation{Phase: op, Name: op}})
 	}
-	for _, store := range []string{"alpha", "beta", "gamma"}[:s.stores] {
+	for _, store := range storeNames[:s.stores] {
 		level := math.Exp(s.store * random.NormFloat64())
 		version := fmt.Sprint(speed * p99)
 		for i := range r.Cases {

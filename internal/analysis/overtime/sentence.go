@@ -53,11 +53,17 @@ func (t *Table) stateMain(o *OldAndNew) (change, when, where string) {
 		when = "from " + t.Date(o.Before) + " to " + t.Date(o.After)
 	}
 	verb := "rose"
-	if *cell.Change < 0 {
+	if cell.shift() < 0 {
 		verb = "fell"
 	}
-	change = fmt.Sprintf("the %s of %s's %s %s by %s", t.Metrics[m].Phrasing().Noun, storename.Label(o.Side), line.Name, verb, format.Share(math.Abs(*cell.Change)))
+	change = fmt.Sprintf("the %s of %s's %s %s", t.Metrics[m].Phrasing().Noun, storename.Label(o.Side), line.Name, verb)
 	where = strings.TrimRight(" "+line.String(), " ")
+	if cell.relative {
+		change += " relative to " + o.NameControls()
+		where += ": it changed by " + FormatChange(cell.Change)
+	} else {
+		change += " by " + format.Share(math.Abs(*cell.Change))
+	}
 	if cell.Control != nil {
 		where += ", against " + FormatChange(cell.Control) + " for " + o.NameControls()
 	}
