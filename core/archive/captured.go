@@ -51,7 +51,7 @@ func (c newColumn) isAddedTo(table string) bool {
 func (c newColumn) entersScope(s *scope) bool { return len(s.filter(c.isAddedTo)) > 0 }
 
 func (c newColumn) captures(tokens []token) bool {
-	references, results := scanSelects(tokens)
+	references, results, _ := scanSelects(tokens)
 	references = slices.DeleteFunc(references, func(r reference) bool { return tokens[r.token].name != c.name })
 	hadMeaning := c.hadMeaning(tokens, references)
 	if slices.ContainsFunc(tokens, func(t token) bool { return t.is("natural") }) {

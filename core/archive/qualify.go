@@ -85,19 +85,25 @@ func withTable(query, table string) string {
 }
 
 // qualify adds the table name to each column that was unambiguous in the schema `before`
-// and is ambiguous in the schema `now`. Result columns keep their headings.
+// and is ambiguous in the schema `now`.
 func qualify(statement string, before, now tableColumns) string {
 	tokens := tokenize(statement)
-	references, results := scanSelects(tokens)
-	prefixes, suffixes := make([]string, len(tokens)), make([]string, len(tokens))
+	references, results, _ := scanSelects(tokens)
+	replacements := make([]string, len(tokens))
 	for _, r := range references {
 		if owner, ambiguous := r.scope.owner(tokens[r.token].name, before, now); ambiguous {
-			prefixes[r.token] = owner.alias + "."
+			replacements[r.token] = owner.alias + "." + tokens[r.token].text
 		}
 	}
+	return replaceTokens(statement, tokens, results, replacements)
+}
+
+// replaceTokens replaces each token whose replacement is not empty. Result columns keep their headings.
+func replaceTokens(statement string, tokens []token, results []resultColumn, replacements []string) string {
+	suffixes := make([]string, len(tokens))
 	for _, r := range results {
 		switch {
-		case cmp.Or(prefixes[r.first:r.last+1]...) == "":
+		case cmp.Or(replacements[r.first:r.last+1]...) == "":
 		case r.first == r.last: // keep the name, so that a union's ORDER BY still finds the column
 			suffixes[r.last] = " as " + quoteName(tokens[r.last].name)
 		case r.unnamedExpression(tokens):
@@ -107,7 +113,7 @@ func qualify(statement string, before, now tableColumns) string {
 	var out strings.Builder
 	done := 0
 	for i, t := range tokens {
-		out.WriteString(statement[done:t.begin] + prefixes[i] + t.text + suffixes[i])
+		out.WriteString(statement[done:t.begin] + cmp.Or(replacements[i], t.text) + suffixes[i])
 		done = t.end()
 	}
 	return out.String() + statement[done:]

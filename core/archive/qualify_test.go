@@ -121,6 +121,10 @@ func FuzzQualify(f *testing.F) {
 		if got := qualify(query, columns, columns); got != query {
 			t.Errorf("the same schema changed %q to %q", query, got)
 		}
+		redirected := redirectResults(query, "results_before")
+		if len(redirected) < len(query) {
+			t.Errorf("%q lost text: %q", query, redirected)
+		}
 		if got := qualifyFsync(query, columns); len(got) < len(query) {
 			t.Errorf("%q lost text: %q", query, got)
 		}

@@ -259,6 +259,10 @@ func applyMigrations(ctx context.Context, tx *sql.Tx) error {
 		if err != nil {
 			return err
 		}
+		err = saved.keepEarlierResults(ctx, tx)
+		if err != nil {
+			return err
+		}
 	}
 	return saved.restore(ctx, tx)
 }

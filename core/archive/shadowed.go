@@ -16,8 +16,7 @@ const shadowedQuery = `select standin.name from temp.sqlite_schema standin join 
 func (a *Archive) revealOwnTables(ctx context.Context, query string) (string, error) {
 	shadowed, err := readTexts(ctx, a.reader, shadowedQuery)
 	for _, name := range shadowed {
-		// SQLite also accepts a table's name as a string.
-		if !slices.ContainsFunc(tokenize(query), func(t token) bool { return t.name == name || t.is("'"+name+"'") }) {
+		if !slices.ContainsFunc(tokenize(query), func(t token) bool { return t.spells(name) }) {
 			continue
 		}
 		revealing := withTable(query, " "+name+" as not materialized (select * from main."+name+")")

@@ -17,6 +17,14 @@ func (t token) end() int { return t.begin + len(t.text) }
 // is reports whether the token is one of the given keywords or punctuation marks.
 func (t token) is(words ...string) bool { return slices.Contains(words, strings.ToLower(t.text)) }
 
+// spells reports whether the token can be the given name. SQLite also accepts a name as a string.
+func (t token) spells(name string) bool { return t.name == name || t.is("'"+name+"'") }
+
+// beginsAlias reports whether a token that follows a table's name gives the table an alias.
+func (t token) beginsAlias() bool {
+	return strings.HasPrefix(t.text, "'") || t.name != "" && !t.is(afterSource...)
+}
+
 func (t token) isOperator() bool {
 	return len(t.text) == 1 && strings.ContainsAny(t.text, "+-*/%<>=|&~")
 }
@@ -77,7 +85,12 @@ type resultColumn struct {
 // unnamedExpression reports whether SQLite is certain to use the expression's text as the
 // column heading.
 func (r resultColumn) unnamedExpression(tokens []token) bool {
-	return r.last > r.first && (tokens[r.last].is(")") || tokens[r.last-1].isOperator())
+	if r.last <= r.first {
+		return false
+	}
+	previous := tokens[r.last-1]
+	endsExpression := tokens[r.last].is(")", "null") || tokens[r.first].is("case") && tokens[r.last].is("end")
+	return endsExpression && !previous.is("as") || previous.isOperator() || previous.is("and", "or", "is", "not", "like", "glob")
 }
 
 var (
@@ -95,8 +108,8 @@ type nesting struct {
 }
 
 // scanSelects finds the unqualified names and the result columns of every SELECT in a
-// statement. It does not validate the statement.
-func scanSelects(tokens []token) (references []reference, results []resultColumn) {
+// statement, and the tokens that name the tables of its FROM clauses. It does not validate the statement.
+func scanSelects(tokens []token) (references []reference, results []resultColumn, tables []int) {
 	at := func(i int) token {
 		if i < 0 || i >= len(tokens) {
 			return token{text: ";"}
@@ -135,18 +148,21 @@ func scanSelects(tokens []token) (references []reference, results []resultColumn
 			here.first = i + 1
 		case t.is(afterSelect...):
 			*here = nesting{}
+		case here.scope == nil && beginsFrom && !previous.is("delete"): // UPDATE FROM
+			*here = nesting{scope: &scope{}, clause: "from"}
 		case here.scope == nil:
 		case here.clause != "" && (beginsFrom || t.is(afterFrom...)):
 			here.clause = strings.ToLower(t.text)
 		case isSource:
-			if at(i + 1).is(".") { // a schema's name
+			if at(i+1).is(".") && i+2 < len(tokens) { // a schema's name
 				i += 2
 			}
+			tables = append(tables, i)
 			from, alias := source{at(i).name, at(i).text}, at(i+1)
 			if alias.is("as") {
 				alias = at(i + 2)
 			}
-			if alias.name != "" && !alias.is(afterSource...) {
+			if alias.beginsAlias() {
 				from.alias = alias.text
 			}
 			here.scope.sources = append(here.scope.sources, from)
@@ -156,5 +172,5 @@ func scanSelects(tokens []token) (references []reference, results []resultColumn
 			references = append(references, reference{i, here.scope})
 		}
 	}
-	return references, results
+	return references, results, tables
 }

@@ -24,6 +24,8 @@ type userObject struct {
 	definition
 	table  string
 	probes []string // statements that use the object; each compiled successfully before the upgrade
+
+	missingColumn string // the column without which a probe did not compile, if any
 }
 
 // saveUserObjects records the user's objects in an archive with the given schema version.
@@ -54,7 +56,7 @@ func saveUserObjects(ctx context.Context, tx *sql.Tx, schema int64) (saved userO
 	for _, o := range all {
 		migrated := slices.ContainsFunc(saved.own, func(d definition) bool { return d.kind == o.kind && d.name == o.name })
 		if !migrated && !isResultsView(o.statement) {
-			o.probes = slices.DeleteFunc(o.uses(saved.columns), func(probe string) bool { return compile(ctx, tx, probe) != nil })
+			o.findProbes(ctx, tx, saved.columns)
 			saved.objects = append(saved.objects, o)
 		}
 	}
@@ -98,6 +100,9 @@ func (u userObjects) restore(ctx context.Context, tx *sql.Tx) error {
 	}
 	now := maps.Clone(u.columns) // Start from the old columns, because some views cannot be compiled until they are restored.
 	maps.Copy(now, upgraded)
+	if !slices.ContainsFunc(u.ofKind("view"), func(o userObject) bool { return strings.EqualFold(o.name, resultsName) }) {
+		now[resultsName] = u.columns[resultsName] // keepEarlierResults has hidden the new columns of benchctl's view
+	}
 	// Views come before triggers, as dropping a view drops its triggers.
 	for _, o := range slices.Concat(u.ofKind("index"), u.ofKind("view"), u.ofKind("trigger")) {
 		if err := o.create(ctx, tx, qualify(o.statement, u.columns, now)); err != nil {
@@ -148,6 +153,18 @@ func (u userObjects) ofKind(kind string) []userObject {
 	return slices.DeleteFunc(slices.Clone(u.objects), func(o userObject) bool { return o.kind != kind })
 }
 
+// findProbes records which uses of the object compile before the upgrade.
+func (o *userObject) findProbes(ctx context.Context, tx *sql.Tx, columns tableColumns) {
+	for _, probe := range o.uses(columns) {
+		err := compile(ctx, tx, probe)
+		if err == nil {
+			o.probes = append(o.probes, probe)
+		} else if o.missingColumn == "" {
+			o.missingColumn = missingColumn(err)
+		}
+	}
+}
+
 // uses returns statements that make SQLite resolve the names in a view or trigger. SQLite
 // does not resolve these names when the object is created.
 func (o userObject) uses(columns tableColumns) []string {
@@ -181,7 +198,7 @@ func (o userObject) create(ctx context.Context, tx *sql.Tx, statement string) er
 	if err != nil || slices.Contains(current, statement) {
 		return err
 	}
-	if o.kind == "view" {
+	if o.kind == "view" && len(current) > 0 {
 		if err := o.drop(ctx, tx); err != nil {
 			return err
 		}

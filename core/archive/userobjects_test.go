@@ -136,16 +136,37 @@ const rigs = "create table rigs (machine integer, controller text); insert into 
 
 func TestANewColumnOfResultsKeepsViewsWorking(t *testing.T) {
 	views := map[string]string{
-		"ambiguous":    "select store, controller from results join rigs using (machine) order by 1",
-		"qualified":    "select store, rigs.controller from results join rigs using (machine) order by 1",
-		"inner column": "select store from results where machine in (select machine from rigs where controller = 'raid') order by 1",
-		"outer column": "select controller from rigs where machine in (select machine from results)",
-		"alias":        "select store as controller from results order by controller",
-		"subquery":     "select * from (select store as controller from results) where controller = 'etcd'",
-		"natural join": "select store from results natural join (select 1 as machine) order by 1",
-		"nested star":  "select controller from everything join rigs using (machine)",
+		"ambiguous":                "select store, controller from results join rigs using (machine) order by 1",
+		"qualified":                "select store, rigs.controller from results join rigs using (machine) order by 1",
+		"inner column":             "select store from results where machine in (select machine from rigs where controller = 'raid') order by 1",
+		"outer column":             "select controller from rigs where machine in (select machine from results)",
+		"alias":                    "select store as controller from results order by controller",
+		"subquery":                 "select * from (select store as controller from results) where controller = 'etcd'",
+		"natural join":             "select store from results natural join (select 1 as machine) order by 1",
+		"nested star":              "select controller from everything join rigs using (machine)",
+		"star":                     "select * from results",
+		"natural join on the name": "select store from results natural join rigs",
+		"using":                    "select store from results join rigs using (machine) join rigs other using (controller)",
+		"correlated":               "select machine from rigs where exists (select 1 from results where controller = 'raid')",
+		"grouped alias":            "select op as Controller, count(*) from RESULTS group by controller",
+		"string":                   `select store from results where "geometric" = 'geometric'`,
+		"repeated name":            "select * from results join rigs using (machine)",
+		"alias after a star":       "with x as (select r.*, op as controller from results as r) select x.controller from x",
+		"union":                    "select * from results union select * from saved",
+		"schema name":              `select main.results.store, controller from rigs, main."results"`,
+		"names as strings":         "select r.store, controller from ('results' 'r' join rigs using (machine))",
+		"headings":                 "select controller, (select count(*) from results), case when exists (select * from results) then 1 end from rigs",
+		"own results":              "with results as (select op as controller from main.results group by controller) select controller from results",
+		"inner results":            "select controller from (with results as (select 7 as controller) select * from results), results",
+		"column named results":     "select controller, results from (select count(*) as results from results), rigs",
 	}
-	statements := rigs + `create view everything as select * from results;
+	statements := rigs + `create view early as select * from everything join rigs using (machine);
+		create view everything as select * from results;
+		create view unaffected as select count(*) from results;
+		create view waiting as select r.geometric from results r;
+		create view foreign_function as select unknown(controller) from results, (select * from rigs);
+		create table saved as select * from results;
+		create table results_before_controller (mine);
 		create trigger note instead of insert on results begin insert into rigs values (2, new.store); end;`
 	for name, query := range views {
 		statements += "create view " + quoteName(name) + " as " + query + ";"
@@ -153,31 +174,34 @@ func TestANewColumnOfResultsKeepsViewsWorking(t *testing.T) {
 	old := withUserObjects(t, 18, statements)
 	upgraded := withUserObjects(t, 18, statements)
 	closeNow(t, openAt(t, upgraded))
+	views["early"] = "" // created before the view that it reads
 	for name := range views {
 		query := "select * from " + quoteName(name)
 		if diff := cmp.Diff(plainResult(t, old, query), plainResult(t, upgraded, query)); diff != "" {
 			t.Errorf("%s: %s", name, diff)
 		}
 	}
-	plainResult(t, upgraded, "select geometric from everything")
+	plainResult(t, upgraded, "select geometric from waiting")
+	plainResult(t, upgraded, "select name from sqlite_schema where name = 'unaffected' and sql like '% from results'")
 	plainResult(t, upgraded, "select name from sqlite_schema where type = 'trigger' and name = 'note'")
 }
 
+// The table runs gained the column origin after schema 3.
 func TestUpgradeThatWouldChangeAViewIsRolledBack(t *testing.T) {
 	for name, query := range map[string]string{
-		"natural join":     "select store from results natural join rigs",
-		"using":            "select store from results join rigs using (machine) join rigs other using (controller)",
-		"outer column":     "select machine from rigs where exists (select 1 from results where controller = 'raid')",
-		"through a star":   "select machine from rigs where exists (select 1 from (select * from results) where controller = 'raid')",
-		"alias":            "select store as controller, count(*) from results group by controller",
-		"string":           `select store from results where "geometric" = 'geometric'`,
-		"repeated name":    "select * from results join rigs using (machine)",
-		"subquery":         "select controller from results join (select * from rigs) using (machine)",
-		"another function": "select unknown(controller) from results join (select * from rigs) using (machine)",
-		"union":            "select * from results union select * from saved",
+		"natural join":     "select store from runs natural join rigs",
+		"using":            "select store from runs join rigs using (threads) join rigs other using (origin)",
+		"outer column":     "select threads from rigs where exists (select 1 from runs where origin = 'raid')",
+		"through a star":   "select threads from rigs where exists (select 1 from (select * from runs) where origin = 'raid')",
+		"alias":            "select store as origin, count(*) from runs group by origin",
+		"string":           `select store from runs where "origin" = 'origin'`,
+		"repeated name":    "select * from runs join rigs using (threads)",
+		"subquery":         "select origin from runs join (select * from rigs) using (threads)",
+		"another function": "select unknown(origin) from runs join (select * from rigs) using (threads)",
+		"union":            "select * from runs union select * from saved",
 	} {
 		t.Run(name, func(t *testing.T) {
-			path := withUserObjects(t, 18, rigs+"create table saved as select * from results; create view mine as "+query)
+			path := withUserObjects(t, 3, "create table rigs (threads, origin); create table saved as select * from runs; create view mine as "+query)
 			const objects = "select name, sql from sqlite_schema"
 			before := plainResult(t, path, objects)
 			_, err := Open(t.Context(), path)
