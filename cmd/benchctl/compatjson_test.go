@@ -104,6 +104,10 @@ func TestCompatJSONCommands(t *testing.T) {
 		"report experiment:6 --archive 5cb01816.db",
 		"report experiment:10 --archive 5cb01816.db",
 		"history experiment:8,9 --archive 5cb01816.db",
+		"show 85 --archive edc2a411.db",
+		"report --archive edc2a411.db",
+		"report experiment:8 --archive edc2a411.db",
+		"history experiment:6,7 --archive edc2a411.db",
 	} {
 		documents[line] = []byte(s.must(t, "benchctl "+line+" --json"))
 	}
