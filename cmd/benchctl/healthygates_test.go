@@ -164,9 +164,14 @@ func TestASingleRunHidesNoRegression(t *testing.T) {
 	j.runSuite(suite)
 	j.expectGate("--vs alpha", exitThreshold)
 	j.expectGate("--vs alpha experiment:2 nodes:1", exitFailed)
-	j.expectGate("--vs alpha experiment:2 --fail-on-inconclusive", exitThreshold)
-	v := j.expectGate("--vs alpha experiment:2", exitDone)
+	j.expectGate("--vs alpha experiment:2", exitThreshold)
+	j.expectGate("--vs beta experiment:2 --fail-on-inconclusive", exitThreshold)
+	v := j.expectGate("--vs beta experiment:2", exitDone)
 	expectMentions(t, strings.Join(v.Notes, "\n"), "1 node, put", "1 node, get")
+
+	j.runSuite(suite + " --repeat 1")
+	j.expectGate("--vs alpha experiment:3", exitFailed)
+	j.expectGate("--vs beta experiment:3", exitFailed)
 }
 
 func TestAGateSeparatesImportedConditions(t *testing.T) {

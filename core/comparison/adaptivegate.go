@@ -7,7 +7,6 @@ import (
 
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
-	"github.com/benchctl/benchctl/internal/analysis/moderated"
 )
 
 // An adaptive gate is a gate with a time budget. It looks at its results after every repeat, and
@@ -37,6 +36,13 @@ func (c Compared) levelPerLook(level float64) float64 {
 // concludeGated is like conclude for a cell with a threshold. It returns the level at which the
 // cell was tested for a regression.
 func (c Compared) concludeGated(t Threshold, level float64) (tested float64) {
+	if c.ratios != nil {
+		tested = c.levelOfRound(level)
+		concluded := c.concludeSharingNoise(t.limit(), tested, (2*Significance-level)/float64(c.ratios.looks))
+		if concluded {
+			return tested
+		}
+	}
 	blocks := c.sharedBlocks()
 	if len(blocks[0]) == 0 {
 		c.conclude(level)
@@ -53,12 +59,6 @@ func (c Compared) concludeGated(t Threshold, level float64) (tested float64) {
 	decisive := decidingLook(first, last, look, func() bool { return t.limit().ExceededBy(t.difference(c).Effect) })
 	look(decisive)
 	c.Confidence = stats.Confidence
-	if c.ratios != nil && c.onlyRound == nil && last < c.firstLook() {
-		tested = c.cautious(strict, last)
-		if c.concludeFirstStop(t, tested, (2*Significance-level)/float64(c.ratios.looks)) {
-			return tested
-		}
-	}
 	if last < first {
 		for _, d := range []*stats.Difference{c.Difference, t.difference(c)} {
 			withdrawInterval(d, first)
@@ -66,25 +66,6 @@ func (c Compared) concludeGated(t Threshold, level float64) (tested float64) {
 	}
 	c.drawVerdict()
 	return c.cautious(strict, decisive)
-}
-
-// concludeFirstStop judges a cell of an experiment whose headline was decided before the first look of a
-// gate, with the levels of [Compared.lookAt]. So few rounds can miss a large regression. It therefore
-// returns false, and leaves the cell with too few repeats, if only the estimate is beyond the threshold.
-func (c Compared) concludeFirstStop(t Threshold, strict, lenient float64) (concluded bool) {
-	e := moderated.Estimates([][]float64{c.ratios.logs}, c.ratios.freedom())[0]
-	low, high := e.Mean-e.HalfWidth(strict), e.Mean+e.HalfWidth(strict)
-	if t.limit().OnDecrease() {
-		low = max(low, min(e.Mean-e.HalfWidth(lenient), 0))
-	} else {
-		high = min(high, max(e.Mean+e.HalfWidth(lenient), 0))
-	}
-	low, high = math.Expm1(low), math.Expm1(high)
-	if t.limit().ExceededBy(math.Expm1(e.Mean)) && t.limit().Locate(low, high, true) != gate.Beyond {
-		return false
-	}
-	c.concludeEstimate(e, low, high, low > 0 || high < 0, strict)
-	return true
 }
 
 // cautious lowers the level of the early looks, which use the t-test. Its far tail is too thin if

@@ -56,6 +56,11 @@ func focusedRecords(logs []focusedRound) (records []comparisontest.Record) {
 
 func focusedSummary(t *testing.T, records []comparisontest.Record, rounds int) *comparison.Summary {
 	t.Helper()
+	return focusedComparison(t, records, rounds).Workloads[0].Summarize()
+}
+
+func focusedComparison(t *testing.T, records []comparisontest.Record, rounds int) *comparison.Comparison {
+	t.Helper()
 	m := comparisontest.Measured(t, records)
 	m.Latency = false
 	m.RepeatUntilHeadline(time.Duration(rounds)*roundTakes, 10)
@@ -76,7 +81,7 @@ func focusedSummary(t *testing.T, records []comparisontest.Record, rounds int) *
 	if err != nil {
 		t.Fatal(err)
 	}
-	return c.Workloads[0].Summarize()
+	return c
 }
 
 // steadyRounds has a lead of 2 in every row but the shared ones, with little noise.

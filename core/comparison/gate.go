@@ -132,11 +132,14 @@ func CheckGate(all []*Differences, thresholds map[string][]Threshold) *Gate {
 
 // Gate checks the thresholds as one decision, and leaves the tables unchanged.
 //
-// A single result can fail a gate, so it controls the familywise error rate: each of the m
-// one-sided tests has the level Significance/m (Bonferroni). It also judges the error rate of
+// A single result can fail a gate, so it controls the familywise error rate: its m one-sided
+// tests have the mean level Significance/m (Bonferroni). It also judges the error rate of
 // every operation that has no threshold on it. A result that is missing, invalid or not
 // comparable never passes.
 func (k Criteria) Gate(all []*Differences) *Gate {
+	for _, d := range all {
+		shareNoiseInTables(d.Compared())
+	}
 	g := &Gate{FailOnInconclusive: k.FailOnInconclusive, tests: k.tests(all), undecided: map[string]bool{}}
 	level := gateLevel(g.tests)
 	g.Confidence = 1 - level
@@ -235,6 +238,7 @@ type thresholdTest struct {
 	ref       string // the workload; empty for all
 	of        []*Differences
 	cells     []Compared
+	weights   map[*roundRatios]float64 // see weighSetups
 	// unneeded counts the cells in which only the baseline had failures. They count towards the
 	// correction, or else one failure on the candidate would make every other test less sensitive.
 	unneeded int
@@ -262,6 +266,9 @@ func (k Criteria) tests(all []*Differences) (tests []thresholdTest) {
 			}
 		}
 	}
+	for i, t := range tests {
+		tests[i].weights = weighSetups(t.cells)
+	}
 	for _, d := range all {
 		tests = append(tests, defaultErrorTest(d, slices.Concat(k.Thresholds, k.ByWorkload[d.Ref])))
 	}
@@ -279,6 +286,9 @@ func (t thresholdTest) shares(c Compared) bool {
 
 // levelOf returns the significance level of a cell in a gate with the given level.
 func (t thresholdTest) levelOf(c Compared, level float64) float64 {
+	if weight, has := t.weights[c.ratios]; has {
+		return min(weight*level, Significance)
+	}
 	if t.shares(c) {
 		return level
 	}

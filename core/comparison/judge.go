@@ -124,6 +124,7 @@ func (k Criteria) Judge(all []*Differences) (tests int) {
 		if l := d.Workload; l != nil && l.Summary != nil && l.Summary.asked == d {
 			l.Summary.asked = nil // it is outdated
 		}
+		shareNoiseInTables(d.Compared())
 	}
 	thresholds, gated := k.tests(all), map[*Cell]bool{}
 	level := gateLevel(thresholds)
@@ -134,7 +135,8 @@ func (k Criteria) Judge(all []*Differences) (tests int) {
 				continue
 			}
 			gated[c.Cell], c.Adjusted = true, math.NaN()
-			if tested := c.concludeGated(t.threshold, level); c.Difference.Enough {
+			tested := c.concludeGated(t.threshold, t.levelOf(c, level))
+			if c.Difference.Enough {
 				c.Adjusted = min(1, c.Difference.P*Significance/tested)
 				tests++
 			}
@@ -146,9 +148,8 @@ func (k Criteria) Judge(all []*Differences) (tests int) {
 	return tests
 }
 
-// judgeUngated judges cells of one workload that have no threshold.
+// judgeUngated judges cells of one workload that have no threshold. They must have shared their noise.
 func judgeUngated(cells []Compared) (tests int) {
-	shareNoiseInTables(cells)
 	var primary, others []Compared
 	for _, c := range cells {
 		switch {

@@ -191,6 +191,7 @@ func (d *Differences) ratios(t *Table, pairs []pairing) map[pairing]Ratio {
 			family = append(family, Compared{cells[p], d, t, p.row, p.side})
 		}
 	}
+	shareNoiseInTables(family)
 	judgeUngated(family)
 	ratios := make(map[pairing]Ratio, len(cells))
 	for p, cell := range cells {

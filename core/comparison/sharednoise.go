@@ -48,14 +48,14 @@ func (c *Cell) noteRounds(unit Unit, baseline, side sampled) {
 		r.rounds = append(r.rounds, before.Block)
 		r.logs = append(r.logs, log)
 	}
-	if len(r.logs) == 1 && r.tookTurns && (baseline.rows[0].once || side.rows[0].once) {
-		c.onlyRound = r
-	}
 	fewest := design.FewestRounds(r.tookTurns)
+	r.looks = max(mostRounds(side.rows)-fewest+1, 1)
 	if len(r.logs) < fewest {
+		if len(r.logs) > 0 && r.tookTurns && (baseline.rows[0].once || side.rows[0].once) {
+			c.onlyRound = r // of each experiment, if two are pooled
+		}
 		return
 	}
-	r.looks = max(mostRounds(side.rows)-fewest+1, 1)
 	r.estimate = moderated.Estimates([][]float64{r.logs}, r.freedom())[0]
 	c.ratios = r
 }
@@ -99,7 +99,7 @@ func (r *roundRatios) freedom() int {
 func shareNoise(cells []Compared) {
 	groups := map[string][]*roundRatios{}
 	for _, c := range cells {
-		if c.ratios != nil {
+		if c.ratios != nil && c.onlyRound == nil {
 			key := fmt.Sprint(c.ratios.rounds, c.ratios.tookTurns, c.ratios.limit)
 			groups[key] = append(groups[key], c.ratios)
 		}
@@ -140,7 +140,7 @@ func lendNoise(lenders, borrowers []Compared) {
 		}
 		if len(alike) > 0 {
 			c.ratios = c.onlyRound
-			c.ratios.estimate = moderated.OfOneRound(c.ratios.logs[0], alike)
+			c.ratios.estimate = moderated.Borrow(c.ratios.logs, alike)
 		}
 	}
 }

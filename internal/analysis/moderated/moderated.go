@@ -65,15 +65,20 @@ func Estimates(rows [][]float64, freedom int) []Estimate {
 	return estimates
 }
 
-// OfOneRound returns the estimate for a row with a single log-ratio. Its noise is the mean of that of other rows.
-func OfOneRound(log float64, others []Estimate) Estimate {
+// Borrow returns the estimate for a row with too few log-ratios to know its noise. It gets the mean noise of
+// other rows, unless its own rounds show more.
+func Borrow(logs []float64, others []Estimate) Estimate {
 	var variance, freedom float64
 	for _, e := range others {
 		variance += e.Deviation * e.Deviation
 		freedom += e.Freedom
 	}
 	n := float64(len(others))
-	return Estimate{Mean: log, Deviation: math.Sqrt(variance / n), Freedom: freedom / n, Rounds: 1}
+	variance /= n
+	if len(logs) > 1 {
+		variance = max(variance, stat.Variance(logs, nil))
+	}
+	return Estimate{Mean: stat.Mean(logs, nil), Deviation: math.Sqrt(variance), Freedom: freedom / n, Rounds: len(logs)}
 }
 
 // splitNoise returns the variance that the rows of a round have in common, and the typical variance of

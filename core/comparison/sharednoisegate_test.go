@@ -1,0 +1,135 @@
+package comparison_test
+
+import (
+	"math"
+	"math/rand/v2"
+	"os"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/comparison/comparisontest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+)
+
+// The rows with the writes of a single node, and of a short setup that is repeated.
+const (
+	onceRow  = 0
+	shortRow = 2
+)
+
+// gatedSuite is a simulated compare-stores in which each run has 5 % noise.
+type gatedSuite struct {
+	truth  focusedRound
+	noisy  []int // the rows with three times the noise
+	rounds int
+	shares bool // it has the rows with shared connections
+}
+
+func (s gatedSuite) draw(random *rand.Rand) []comparisontest.Record {
+	const ofRatio = 0.05 * math.Sqrt2
+	logs := focusedShape{long: ofRatio, short: ofRatio}.draw(random, s.truth, s.rounds)
+	for round := range logs {
+		for _, row := range s.noisy {
+			logs[round][row] = s.truth[row] + 3*ofRatio*random.NormFloat64()
+		}
+	}
+	return slices.DeleteFunc(focusedRecords(logs), func(r comparisontest.Record) bool { return r.Options != nil && !s.shares })
+}
+
+func ratioIn(row int, ratio float64) (truth focusedRound) {
+	truth[row] = math.Log(ratio)
+	return truth
+}
+
+func TestLawAGateSeesWhatTheReportSees(t *testing.T) {
+	testenv.Slow(t)
+	testenv.WithoutRace(t)
+	trials := 200
+	if os.Getenv("STATS_TEST_LONG") != "" {
+		trials = 1000
+	}
+	found := func(regressed, _ int) bool { return regressed >= trials*90/100 }
+	sometimesFound := func(regressed, _ int) bool { return regressed >= trials*20/100 }
+	rarelyFound := func(regressed, _ int) bool { return regressed <= trials*5/100 }
+	rarelyRed := func(_, red int) bool { return red <= trials*5/100 }
+	alwaysRed := func(_, red int) bool { return red == trials }
+	halved := ratioIn(mainRow, 0.5)
+	atThreshold := focusedRound(slices.Repeat([]float64{math.Log(0.9)}, focusedRows))
+	for name, c := range map[string]struct {
+		suite gatedSuite
+		holds func(regressed, red int) bool
+	}{
+		"identical":                    {gatedSuite{rounds: 3}, rarelyRed},
+		"identical, shared":            {gatedSuite{rounds: 3, shares: true}, rarelyRed},
+		"identical, a noisy row":       {gatedSuite{rounds: 3, noisy: []int{shortRow}}, rarelyFound},
+		"halved":                       {gatedSuite{rounds: 3, truth: halved}, found},
+		"halved, shared":               {gatedSuite{rounds: 3, truth: halved, shares: true}, found},
+		"halved, four rounds":          {gatedSuite{rounds: 4, truth: halved}, found},
+		"halved, five rounds":          {gatedSuite{rounds: 5, truth: halved}, found},
+		"a short row is halved":        {gatedSuite{rounds: 3, truth: ratioIn(shortRow, 0.5)}, alwaysRed},
+		"the single node loses 90 %":   {gatedSuite{rounds: 3, truth: ratioIn(onceRow, 0.1)}, found},
+		"the single node is halved":    {gatedSuite{rounds: 3, truth: ratioIn(onceRow, 0.5)}, sometimesFound},
+		"threshold":                    {gatedSuite{rounds: 3, truth: atThreshold}, rarelyFound},
+		"threshold, noisy main row":    {gatedSuite{rounds: 3, truth: atThreshold, noisy: []int{mainRow}}, rarelyFound},
+		"threshold, noisy short row":   {gatedSuite{rounds: 3, truth: atThreshold, noisy: []int{shortRow}}, rarelyFound},
+		"threshold, noisy single node": {gatedSuite{rounds: 3, truth: atThreshold, noisy: []int{onceRow}}, rarelyFound},
+		"the same with six rounds":     {gatedSuite{rounds: 6, truth: atThreshold, noisy: []int{onceRow}}, rarelyFound},
+	} {
+		t.Run(name, func(t *testing.T) {
+			random := rand.New(rand.NewPCG(3, 5))
+			statuses := map[comparison.Status]int{}
+			for range trials {
+				statuses[verdictByStore(t, focusedComparison(t, c.suite.draw(random), 9)).Status]++
+			}
+			t.Logf("of %d gates: %v", trials, statuses)
+			red := trials - statuses[comparison.StatusPass] - statuses[comparison.StatusInconclusive]
+			if !c.holds(statuses[comparison.StatusRegression], red) {
+				t.Error("the rate is outside its bound")
+			}
+		})
+	}
+}
+
+func TestAGateHasTheNoiseOfTheReport(t *testing.T) {
+	threshold, err := comparison.ParseThreshold("put throughput<-10%")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, rounds := range []int{3, 4, 6} {
+		records := gatedSuite{rounds: rounds}.draw(rand.New(rand.NewPCG(1, 2)))
+		spreads := func(k comparison.Criteria) (all []float64) {
+			differences, err := k.Split(focusedComparison(t, records, 9), []string{"store"}, "")
+			if err != nil {
+				t.Fatal(err)
+			}
+			for _, c := range differences[0].Compared() {
+				if c.Primary && c.Difference.A == rounds {
+					all = append(all, c.Difference.Spread)
+				}
+			}
+			return all
+		}
+		gated := spreads(comparison.Criteria{Thresholds: []comparison.Threshold{threshold}})
+		reported := spreads(comparison.Criteria{})
+		if len(gated) == 0 || !slices.Equal(gated, reported) {
+			t.Errorf("%d rounds: the gate has %v, the report %v", rounds, gated, reported)
+		}
+	}
+}
+
+func TestASecondExperimentHidesNoLossOfTheSingleNode(t *testing.T) {
+	for ratio, want := range map[float64]comparison.Status{1: comparison.StatusInconclusive, 0.1: comparison.StatusRegression} {
+		first := gatedSuite{rounds: 3, truth: ratioIn(onceRow, ratio)}.draw(rand.New(rand.NewPCG(1, 2)))
+		second := changed(slices.Clone(first), func(r *comparisontest.Record) {
+			r.Experiment = 2
+			r.Run += 100
+			r.Started = r.Started.Add(time.Hour)
+		})
+		v := verdictByStore(t, focusedComparison(t, slices.Concat(first, second), 9))
+		if v.Status != want {
+			t.Errorf("a ratio of %v: %s, want %s", ratio, v, want)
+		}
+	}
+}
