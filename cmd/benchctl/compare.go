@@ -66,8 +66,9 @@ first: set p99>+10%. A threshold on the error rate may be in percentage points:
 error-rate>+0.1pp. Every use of --fail-on includes that threshold, unless you set
 another for error-rate. Every selected result is judged, unless a newer experiment
 repeated it under the same conditions. The exit code is 1 if a result is missing
-or invalid, and 7 if a run failed verification. A result that has nothing to be
-compared with is named, and counts as inconclusive.
+or invalid, and 7 if a run failed verification. It is also 1 if the newest result
+of a benchmark cannot be compared with the baseline's. A new benchmark is named,
+and counts as inconclusive.
 
 --metric and --fail-on accept the metrics below. Latency counts from the time at
 which an operation was due, and service time from the time at which it started.

@@ -70,13 +70,28 @@ func (k Criteria) Against(ctx context.Context, baseline, from Archived, e *selec
 	}
 	c.Selection, c.Missing = e.String(), missing
 	if of.gated {
-		c = c.forGate(nil, sideOf)
-		for _, l := range c.Workloads {
-			l.source = nil // a summary cannot name the experiments of two archives
-		}
+		c = c.forGateAgainst()
 	}
 	all, err := c.between(baseline.Name, from.Name, builds(c), sideOf)
 	return all, c, err
+}
+
+// forGateAgainst is [Comparison.forGate] for two archives.
+func (c *Comparison) forGateAgainst() *Comparison {
+	copied := c.copiedRuns()
+	c = c.forGate(nil, func(run int64) int {
+		if copied[run] && sideOf(run) > 0 {
+			return 2 // so that it adds no repeats to a newer result
+		}
+		return sideOf(run)
+	})
+	for _, l := range slices.Concat(c.Workloads, c.unreconciled) {
+		l.source = nil // a summary cannot name the experiments of two archives
+		for _, r := range l.Runs {
+			r.copied = copied[r.ID]
+		}
+	}
+	return c
 }
 
 // builds returns the labels that are constant within each archive, such as a build ID. These are

@@ -33,8 +33,9 @@ type Differences struct {
 	// Explanations has one element for each side after the baseline, if --explain asked for it: see [Explain].
 	Explanations []Explanation `json:"explanations,omitempty"`
 
-	absent   []*Differences // see noteAbsent
-	gapCells []gapCell      // one for each of Gaps
+	absent    []*Differences // see noteAbsent
+	everySide []*Side        // of all workloads, compared or not; see noteAbsent
+	gapCells  []gapCell      // one for each of Gaps
 
 	primaryOnly bool // see Workload.judgePrimary
 	split       split

@@ -313,7 +313,7 @@ func (v *FinalVerdict) summarizeGate(g *Gate) {
 	v.Summary = fmt.Sprintf("Of %s, %d regressed, %d %s and %d %s inconclusive.", format.Count(len(g.Results), "gated result"),
 		len(v.Regressions), len(g.With(GatePassed)), within, inconclusive, were)
 	if sides := g.Results[0].Of.Sides; len(sides) == 2 {
-		v.Summary += fmt.Sprintf(" The %s, and the %s.", sides[0].inRole("baseline"), sides[1].inRole("candidate"))
+		v.Summary += fmt.Sprintf(" The %s, and the %s.", g.judgedSide(0).inRole("baseline"), g.judgedSide(1).inRole("candidate"))
 	}
 	if inconclusive > 0 {
 		effect := "does not fail the gate, but"
@@ -362,6 +362,18 @@ func (v *FinalVerdict) noteFailures(c *Comparison, judged []*Differences) (claus
 	}
 	_, elsewhere := worstFailures(slices.DeleteFunc(all, func(f operationFailures) bool { return f.side == worst.side }))
 	return worst.clause() + nameIf(worst.side != "" && !elsewhere, " on "+worst.side)
+}
+
+// judgedSide returns a side of the first judged workload, without the builds that were not judged.
+func (g *Gate) judgedSide(side int) *Side {
+	d := g.Results[0].Of
+	judged := &Side{Name: d.Sides[side].Name}
+	for _, r := range g.Results {
+		if r.Of == d {
+			judged.runs = append(judged.runs, r.runsOf(side)...)
+		}
+	}
+	return judged
 }
 
 // inRole returns a clause that says which side has a role, and what it runs.

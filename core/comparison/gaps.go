@@ -175,6 +175,7 @@ func (c *Comparison) noteAbsent(all []*Differences, sidesOf func(*Workload) []*S
 	}
 	for _, l := range c.Workloads {
 		sides := sidesOf(l)
+		first.everySide = append(first.everySide, sides...)
 		if !moveToFront(sides, first.Sides[0].Name) {
 			continue
 		}

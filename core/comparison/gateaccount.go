@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/benchctl/benchctl/core/format"
@@ -42,8 +43,9 @@ func (j Judgement) selected() (all []gate.Selected) {
 			current[r.ID] = r
 		}
 	}
+	unpaired := sync.OnceValue(func() *unpairedResults { return j.Gate.newUnpairedResults(c.Workloads) })
 	for _, l := range workloads {
-		all = append(all, j.Gate.selectedOf(l, current)...)
+		all = append(all, j.Gate.selectedOf(l, current, unpaired)...)
 	}
 	return append(all, j.Gate.uncompared...)
 }
@@ -67,7 +69,7 @@ type runPart struct {
 
 // selectedOf returns the results of a workload that a threshold names. `current` holds the runs that
 // no newer experiment has superseded.
-func (g *Gate) selectedOf(l *Workload, current map[int64]*Run) (all []gate.Selected) {
+func (g *Gate) selectedOf(l *Workload, current map[int64]*Run, unpaired func() *unpairedResults) (all []gate.Selected) {
 	conditions := conditionsOf(l.Runs)
 	ends := endsOfExperiments(l.Runs)
 	listed := map[gate.Selected]bool{}
@@ -83,15 +85,23 @@ func (g *Gate) selectedOf(l *Workload, current map[int64]*Run) (all []gate.Selec
 			if !slices.ContainsFunc(tests, func(t thresholdTest) bool { return t.threshold.covers(part) }) {
 				continue
 			}
+			described := map[gate.Selected]gate.Uncompared{}
 			for _, r := range rows {
+				if r.copied { // a gap accounts for it, unless it is compared or is of an earlier build
+					continue
+				}
 				s := gate.Selected{
 					Conditions: fmt.Sprint(l.SHA256, conditions[r.configured()], m.Name, part),
 					Time:       ends[r.Run],
 					Judged:     decided[runPart{r.ID, part}],
-					Obstacle:   vanished,
 				}
 				if run := current[r.ID]; run != nil && !s.Judged {
-					s.Obstacle, s.Excused = excuse(withoutCounterpart, m, part, run)
+					if _, known := described[s]; !known {
+						described[s] = unpaired().describe(run, part)
+					}
+					s.Obstacle, s.Excused = excuse(described[s], m, part, run)
+				} else {
+					s.Obstacle, s.Excused = gate.Excuse(gate.Uncompared{Vanished: true})
 				}
 				if !listed[s] {
 					listed[s] = true

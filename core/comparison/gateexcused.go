@@ -7,39 +7,24 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/gate"
 )
 
-// This file tells the results that have nothing to be compared with from those that are missing: see
-// [gate.Selected.Excused].
+// This file describes the cells and gaps that have nothing to be compared with, for [gate.Excuse].
 
-var (
-	withoutCounterpart = gate.Obstacle{
-		Reason: "the baseline has no result under the same conditions",
-		Remedy: "measure both sides under the same conditions, or narrow the selection",
-	}
-	measuredOnce = gate.Obstacle{
-		Reason: "the plan has only one run for each side",
-		Remedy: "start a new experiment with an explicit number of repeats, or narrow the selection",
-	}
-	vanished = gate.Obstacle{
-		Reason: "a newer experiment under the same conditions has no usable result",
-		Remedy: "measure it again, or narrow the selection",
-	}
-)
+var measuredOnce = gate.Uncompared{PlannedOnce: true}
 
-// excuse returns why a result of some runs was not compared, and whether that spares the gate. An invalid
-// measurement does not.
-func excuse(why gate.Obstacle, m Metric, part Part, runs ...*Run) (_ gate.Obstacle, excused bool) {
+// excuse is [gate.Excuse] for a result of some runs.
+func excuse(facts gate.Uncompared, m Metric, part Part, runs ...*Run) (_ gate.Obstacle, excused bool) {
 	for _, r := range runs {
 		for _, w := range r.voidingOf(m, part) {
 			if r.inComparison(w).Severity == record.SeverityInvalid {
-				return gate.Disturbed(w), false
+				facts.Invalid = append(facts.Invalid, w)
 			}
 		}
 	}
-	return why, true
+	return gate.Excuse(facts)
 }
 
 // uncompared accounts for a cell that has nothing to be compared with.
-func (c Compared) uncompared(m Metric, why gate.Obstacle) gate.Selected {
+func (c Compared) uncompared(m Metric, why gate.Uncompared) gate.Selected {
 	s := gate.Selected{Name: c.Of.Workload.Name + ", " + c.where()}
 	s.Obstacle, s.Excused = excuse(why, m, c.Row.part(), c.runs()...)
 	return s
@@ -69,10 +54,21 @@ func (t thresholdTest) expectedGap(d *Differences, i int) (_ gate.Selected, expe
 	case c.plannedOnce():
 		return c.uncompared(m, measuredOnce), true
 	case len(c.rowsOf(c.Side)) == 0 && t.unsupported(c):
-		why := gate.Obstacle{Reason: d.Sides[c.Side].Name + " cannot run the same benchmark", Remedy: "narrow the selection"}
-		return c.uncompared(m, why), true
+		return c.uncompared(m, gate.Uncompared{Unsupported: true}), true
+	case c.onlyCopied():
+		return c.uncompared(m, gate.Uncompared{Copied: true}), true
 	}
 	return gate.Selected{}, false
+}
+
+// onlyCopied reports whether a cell is empty because its side has only the baseline's own runs of the setup.
+func (c Compared) onlyCopied() bool {
+	baseline := c.runsOf(0)
+	if !everyRun(baseline, func(r *Run) bool { return r.copied }) {
+		return false
+	}
+	x := c.Of.index
+	return !slices.ContainsFunc(x.rows, func(row []int32) bool { return row[0] == x.places[baseline[0]].series && row[c.Side] >= 0 })
 }
 
 // unsupported reports whether a cell is empty because its side is another store than the baseline, and

@@ -64,6 +64,7 @@ type sideResult struct {
 	series int32 // by the keys of the rows
 	runs   []*Run
 	newest *Run
+	parts  []Part
 }
 
 // resultPairs finds the results that a gate compares with each other.
@@ -82,7 +83,7 @@ func (d *Differences) pairResults() {
 	x.rows = nil
 	placed := make([]bool, len(p.results))
 	for i, r := range p.results {
-		if placed[i] {
+		if placed[i] || p.isCopy(r) {
 			continue
 		}
 		row := make([]int32, len(d.Sides))
@@ -99,6 +100,7 @@ func (d *Differences) pairResults() {
 		}
 		x.rows = append(x.rows, row)
 	}
+	p.pairBuilds()
 	for _, key := range slices.Concat(d.By, []string{"experiment"}) {
 		varies := func(s *Side) bool { return selection.Varies(s.runs, key) }
 		if !p.nameRows() && !slices.Contains(d.Keys, key) && slices.ContainsFunc(d.Sides, varies) {
@@ -123,12 +125,15 @@ func newResultPairs(d *Differences) *resultPairs {
 		for _, r := range slices.SortedStableFunc(slices.Values(s.runs), bySeries) {
 			at := places[r]
 			id := [2]int{int(at.series), d.Workload.gatedResults[r.ID]}
+			if side > 0 && r.copied {
+				id[1] = -1
+			}
 			i, seen := known[id]
 			if !seen {
 				i = len(p.results)
 				known[id] = i
 				p.results = append(p.results, sideResult{side: side, series: at.series, newest: r})
-				p.cases[p.caseOf(r)] = append(p.cases[p.caseOf(r)], int32(i))
+				p.cases[p.caseOf(r, p.Keys)] = append(p.cases[p.caseOf(r, p.Keys)], int32(i))
 			}
 			result := &p.results[i]
 			result.runs = append(result.runs, r)
@@ -142,9 +147,9 @@ func newResultPairs(d *Differences) *resultPairs {
 	return p
 }
 
-func (p *resultPairs) caseOf(r *Run) string {
+func (p *resultPairs) caseOf(r *Run, keys []string) string {
 	var values []string
-	for _, key := range p.Keys {
+	for _, key := range keys {
 		if !slices.Contains(p.owned, key) {
 			values = append(values, r.Value(key))
 		}
@@ -152,25 +157,30 @@ func (p *resultPairs) caseOf(r *Run) string {
 	return strings.Join(values, "\x00")
 }
 
-// counterpart returns the result of a side that another result is compared with, or -1. It prefers one
-// of the same experiment, then the most similar, and then the nearest in time.
+// counterpart returns the result of a side that was measured under the same conditions as another, or -1.
 func (p *resultPairs) counterpart(of int32, side int) int32 {
 	own := p.results[of]
 	if own.side == side {
 		return of
 	}
+	return p.closest(own, slices.DeleteFunc(slices.Clone(p.cases[p.caseOf(own.newest, p.Keys)]), func(i int32) bool {
+		other := p.results[i]
+		return other.side != side || p.isCopy(other) || !p.comparable(own, other, p.owned)
+	}))
+}
+
+// closest returns one of some results, or -1. It prefers one of the same experiment, then the most similar,
+// and then the nearest in time.
+func (p *resultPairs) closest(own sideResult, among []int32) int32 {
 	best := int32(-1)
 	var least []int64
-	for _, i := range p.cases[p.caseOf(own.newest)] {
+	for _, i := range among {
 		other := p.results[i]
-		if other.side != side || !p.comparable(own, other) {
-			continue
-		}
 		distance := []int64{0, 0, int64(own.newest.StartedAt.Sub(other.newest.StartedAt).Abs())}
 		if other.newest.Experiment != own.newest.Experiment {
 			distance[0]++
 		}
-		for _, key := range slices.Concat(p.owned, p.By) {
+		for _, key := range slices.Concat(p.Keys, p.By) {
 			if other.newest.Value(key) != own.newest.Value(key) {
 				distance[1]++
 			}
@@ -183,10 +193,10 @@ func (p *resultPairs) counterpart(of int32, side int) int32 {
 	return best
 }
 
-// comparable reports whether two results of one case differ only because their sides do. Two values of
-// an option that was swept are different measurements.
-func (p *resultPairs) comparable(a, b sideResult) bool {
-	for _, key := range p.owned {
+// comparable reports whether two results of one case differ in some keys only because their sides do. Two
+// values of an option that was swept are different measurements.
+func (p *resultPairs) comparable(a, b sideResult, keys []string) bool {
+	for _, key := range keys {
 		first, second := a.newest.Value(key), b.newest.Value(key)
 		chosen := strings.HasPrefix(key, selection.OptionPrefix) || strings.HasPrefix(key, selection.EnvPrefix)
 		switch {
@@ -202,7 +212,7 @@ func (p *resultPairs) comparable(a, b sideResult) bool {
 
 // swept reports whether a result's experiment has measured its side with another value of a key too.
 func (p *resultPairs) swept(r sideResult, key string) bool {
-	return slices.ContainsFunc(p.cases[p.caseOf(r.newest)], func(i int32) bool {
+	return slices.ContainsFunc(p.cases[p.caseOf(r.newest, p.Keys)], func(i int32) bool {
 		other := p.results[i]
 		return other.side == r.side && other.newest.Experiment == r.newest.Experiment && other.newest.Value(key) != r.newest.Value(key)
 	})

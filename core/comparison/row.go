@@ -55,6 +55,7 @@ type Run struct {
 	achieved   map[Part]float64          // throughput of all operations, by fixed-rate phase or client group
 	controller int64                     // the number of the machine that ran benchctl
 	rejected   bool                      // see Comparison.restoreSeverities
+	copied     bool                      // see Comparison.copiedRuns
 	unsettled  bool                      // the run was not measured at steady state
 	measured   bool                      // the run is compared, and has an operation in a measured phase
 	phases     map[string]bool           // the measured phases; nil unless the run has warnings

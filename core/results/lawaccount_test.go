@@ -251,7 +251,10 @@ func TestLawAGateAccountsForEverySelectedResult(t *testing.T) {
 					harmed := slices.Clone(jobs)
 					harmed[i].Worse = worse
 					v := jobGates[name](t, harmed, text)
-					if jobs[i].Irregular == noBaseline && v.Status == comparison.StatusInconclusive && strings.Contains(v.Headline, "could not be compared") {
+					sameWorkload := func(other int) bool { return jobs[other].Sides[1].Workload == jobs[i].Sides[1].Workload }
+					hasBaseline := func(other int) bool { return sameWorkload(other) && jobs[other].Irregular != noBaseline }
+					excused := slices.ContainsFunc(selected[n+1:], sameWorkload) || !slices.ContainsFunc(selected, hasBaseline)
+					if excused && jobs[i].Irregular == noBaseline && v.Status == comparison.StatusInconclusive && strings.Contains(v.Headline, "could not be compared") {
 						continue // without a baseline it is no regression, and the verdict does not claim it
 					}
 					if !refuses(v) || regular && v.Status == comparison.StatusNotJudged {
@@ -282,7 +285,12 @@ func TestAGateNamesAResultWithoutABaseline(t *testing.T) {
 		}
 		changed := alone
 		changed.Worse = "p99"
-		for _, jobs := range [][]job{{{}, alone}, {alone, {}}, {{}, changed, alone}} {
+		added := alone
+		added.Sides[1].Workload = "other"
+		if v := judge(t, []job{{}, alone}, ""); v.Status != comparison.StatusNotJudged || !strings.Contains(strings.Join(v.Obstacles, ""), "threads (9 against 4)") {
+			t.Errorf("%s, as the newest result: %s %q", name, v, v.Obstacles)
+		}
+		for _, jobs := range [][]job{{{}, added}, {alone, {}}, {changed, alone, {}}} {
 			v := judge(t, jobs, "")
 			if v.Status != comparison.StatusInconclusive || len(v.Obstacles) > 0 || !strings.Contains(strings.Join(v.Notes, ""), "9 threads") {
 				t.Errorf("%s, %+v: %s %q %q", name, jobs, v, v.Obstacles, v.Notes)

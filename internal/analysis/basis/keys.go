@@ -43,6 +43,15 @@ func IsCondition(key string) bool {
 	return d != nil && d.Location
 }
 
+// NamesBuild reports whether a key can differ merely because a store was built or installed again.
+func NamesBuild(key string) bool {
+	switch key {
+	case "store-version", "plugin-version", selection.OptionPrefix + "binary":
+		return true
+	}
+	return strings.HasPrefix(key, selection.LabelPrefix)
+}
+
 // changesOverTime reports whether a key describes a version, an option, a label or a machine.
 func changesOverTime(key string) bool { return key != setupKey && history.KindOf(key) != "" }
 

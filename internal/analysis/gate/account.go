@@ -11,7 +11,7 @@ type Selected struct {
 	Judged     bool      // a decision of the tally covers it
 	Obstacle             // why it may have no decision
 
-	// Excused marks a result that has nothing to be compared with, such as a new benchmark or a series whose
+	// Excused marks a result that has nothing to be compared with, as [Excuse] decides, or a series whose
 	// history is still too short. It makes the verdict inconclusive, which neither fails nor claims a pass.
 	Excused bool
 }

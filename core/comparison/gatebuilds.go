@@ -1,0 +1,175 @@
+package comparison
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/analysis/basis"
+)
+
+// This file lets a gate compare the newest build with the baseline, whichever other builds the sides have.
+
+// copiedRuns returns both IDs of each run that two archives share, if the candidate has measured one of
+// the baseline's benchmarks since. Such a run is no evidence for the newer build.
+func (c *Comparison) copiedRuns() map[int64]bool {
+	originals := map[string]*Run{}
+	workloads := map[string]bool{}
+	for _, r := range c.selected {
+		if sideOf(r.ID) == 0 && r.UID != "" {
+			originals[r.UID] = r
+			workloads[r.Workload] = true
+		}
+	}
+	var shared, own []*Run
+	for _, r := range c.selected {
+		original := originals[r.UID]
+		switch {
+		case sideOf(r.ID) == 0:
+		case original != nil && original.StartedAt.Equal(r.StartedAt): // imported rows without a time can be equal by chance
+			shared = append(shared, r)
+		case workloads[r.Workload]:
+			own = append(own, r)
+		}
+	}
+	if len(own) == 0 {
+		return nil
+	}
+	ends := endsOfExperiments(slices.Concat(shared, own))
+	order := func(a, b *Run) int { return olderFirst(ends, a, b) }
+	newest := slices.MaxFunc(own, order)
+	repeated := map[*Run]bool{}
+	for _, r := range own {
+		repeated[r.configured()] = true
+	}
+	copied := map[int64]bool{}
+	for _, r := range shared {
+		if age := order(r, newest); age < 0 || age == 0 && repeated[r.configured()] {
+			copied[r.ID] = true
+			copied[originals[r.UID].ID] = true
+		}
+	}
+	return copied
+}
+
+// olderFirst orders runs by their experiments, whose ends are those of [endsOfExperiments].
+func olderFirst(ends map[*Run]time.Time, a, b *Run) int {
+	return cmp.Or(ends[a].Compare(ends[b]), cmp.Compare(a.Experiment, b.Experiment))
+}
+
+// pairBuilds gives a baseline to the results that lack one only because they are of another build. Of the
+// builds that meet one result of the baseline, it takes the newest.
+func (p *resultPairs) pairBuilds() {
+	x := p.index
+	baselines := map[string][]int32{}
+	for i, r := range p.results {
+		if r.side == 0 {
+			settings := p.settingsOf(r)
+			baselines[settings] = append(baselines[settings], int32(i))
+		}
+	}
+	var unpaired []int32
+	for i, r := range p.results {
+		if r.side > 0 && !p.isCopy(r) && p.counterpart(int32(i), 0) < 0 {
+			unpaired = append(unpaired, int32(i))
+		}
+	}
+	p.noteParts()
+	ends := endsOfExperiments(p.Workload.Runs)
+	order := func(a, b int32) int { return olderFirst(ends, p.results[a].newest, p.results[b].newest) }
+	slices.SortStableFunc(unpaired, order)
+	for _, i := range slices.Backward(unpaired) {
+		own := p.results[i]
+		baseline := p.closestBuild(own, baselines[p.settingsOf(own)])
+		hasNewer := func(row []int32) bool {
+			other := row[own.side]
+			return row[0] == baseline && other >= 0 && order(other, i) > 0 && p.canReplace(p.results[other], own)
+		}
+		if baseline >= 0 && !slices.ContainsFunc(x.rows, hasNewer) {
+			p.place(i, baseline)
+		}
+	}
+	p.dropIdleRows()
+}
+
+func (p *resultPairs) noteParts() {
+	for _, r := range p.Workload.Rows {
+		at, sided := p.index.places[r.Run]
+		if sided && !p.results[at.series].has(r.part()) {
+			p.results[at.series].parts = append(p.results[at.series].parts, r.part())
+		}
+	}
+}
+
+func (r sideResult) has(part Part) bool { return slices.Contains(r.parts, part) }
+
+// canReplace reports whether a newer build has measured all that an older one has, and often enough.
+func (p *resultPairs) canReplace(newer, older sideResult) bool {
+	lacksPart := slices.ContainsFunc(older.parts, func(part Part) bool { return !newer.has(part) })
+	return !lacksPart && (p.isRepeated(newer) || !p.isRepeated(older))
+}
+
+// settingsOf is like [resultPairs.caseOf], but is equal for all builds.
+func (p *resultPairs) settingsOf(r sideResult) string {
+	return p.caseOf(r.newest, slices.DeleteFunc(slices.Clone(p.Keys), basis.NamesBuild))
+}
+
+func (p *resultPairs) isCopy(r sideResult) bool { return r.side > 0 && r.newest.copied }
+
+// isRepeated reports whether a result has enough repeats for a verdict.
+func (p *resultPairs) isRepeated(r sideResult) bool { return p.Workload.gatedResults[r.newest.ID] > 0 }
+
+// closestBuild returns the baseline for a result, or -1. It prefers those that have enough repeats.
+func (p *resultPairs) closestBuild(own sideResult, baselines []int32) int32 {
+	settings := slices.DeleteFunc(slices.Clone(p.owned), basis.NamesBuild)
+	baselines = slices.DeleteFunc(slices.Clone(baselines), func(i int32) bool {
+		return !p.comparable(own, p.results[i], settings) || !slices.ContainsFunc(own.parts, p.results[i].has)
+	})
+	repeated := slices.DeleteFunc(slices.Clone(baselines), func(i int32) bool { return !p.isRepeated(p.results[i]) })
+	if len(repeated) > 0 {
+		return p.closest(own, repeated)
+	}
+	return p.closest(own, baselines)
+}
+
+// place moves a result into a row of a baseline.
+func (p *resultPairs) place(result, baseline int32) {
+	x := p.index
+	side := p.results[result].side
+	for _, row := range x.rows {
+		if row[side] == result {
+			row[side] = -1
+		}
+	}
+	at := slices.IndexFunc(x.rows, func(row []int32) bool { return row[0] == baseline })
+	if x.rows[at][side] >= 0 {
+		x.rows = slices.Insert(x.rows, at, slices.Clone(x.rows[at]))
+	}
+	x.rows[at][side] = result
+}
+
+// dropIdleRows removes the empty rows, and those of the earlier builds that both archives have.
+func (p *resultPairs) dropIdleRows() {
+	x := p.index
+	hasCandidate := func(row []int32) bool { return slices.Max(row[1:]) >= 0 }
+	compared := map[string]time.Time{} // the newest baseline, by its settings
+	for _, row := range x.rows {
+		if row[0] < 0 || !hasCandidate(row) {
+			continue
+		}
+		baseline := p.results[row[0]]
+		if settings := p.settingsOf(baseline); baseline.newest.StartedAt.After(compared[settings]) {
+			compared[settings] = baseline.newest.StartedAt
+		}
+	}
+	x.rows = slices.DeleteFunc(x.rows, func(row []int32) bool {
+		if hasCandidate(row) {
+			return false
+		}
+		if row[0] < 0 {
+			return true
+		}
+		baseline := p.results[row[0]]
+		return baseline.newest.copied && baseline.newest.StartedAt.Before(compared[p.settingsOf(baseline)])
+	})
+}
