@@ -1,0 +1,60 @@
+// Package members writes and reads the note in which a run records the members of an existing cluster.
+package members
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/values/storename"
+)
+
+// notePrefix is in the archives of earlier releases, so it must not change.
+const notePrefix = "the cluster reports "
+
+// Note returns the entry of Guarantees.Notes that lists all members, whether or not they vote.
+func Note(all []driver.Member) string {
+	var names []string
+	for _, m := range all {
+		names = append(names, m.Name)
+	}
+	slices.Sort(names)
+	return notePrefix + format.Count(len(names), "member") + ": " + strings.Join(names, ", ")
+}
+
+// nouns holds the stores' own terms for a member that does not vote.
+var nouns = map[string]string{
+	"etcd":      "learner",
+	"redis":     "syncing replica",
+	"zookeeper": "observer",
+}
+
+// NonVoters describes the members that a run's node count omits, as in "2 observers". It returns ""
+// if there were none, or if the members are unknown.
+func NonVoters(r *record.Run, g *driver.Guarantees) string {
+	extra := count(g.Notes) - r.Nodes
+	if extra <= 0 {
+		return ""
+	}
+	noun, known := nouns[storename.Driver(r.Store)]
+	if !known {
+		noun = "non-voter"
+	}
+	return format.Count(extra, noun)
+}
+
+// count returns the number of members in a [Note], or 0 if there is no such note.
+func count(notes []string) int {
+	for _, note := range notes {
+		rest, found := strings.CutPrefix(note, notePrefix)
+		number, _, _ := strings.Cut(rest, " members: ")
+		n, err := strconv.Atoi(number)
+		if found && err == nil {
+			return n
+		}
+	}
+	return 0
+}
