@@ -56,7 +56,7 @@ var features = driver.Features{
 	SequentialKeys: driver.ByDriver, // a counter stream and a second request
 	Watches:        driver.BuiltIn,
 	CompareAndSet:  driver.BuiltIn,
-	Transactions:   driver.BuiltIn,    // atomic batches
+	Transactions:   driver.ByDriver,   // a bucket has none, so the driver sends an atomic batch to its stream
 	StrongestReads: driver.Sequential, // the leader answers without a quorum check
 	DefaultReads:   driver.Stale,      // any replica answers a direct get
 }

@@ -31,7 +31,7 @@ var undeclared = map[string]driver.Features{
 		StrongestReads: driver.Linearizable, DefaultReads: driver.Linearizable,
 	},
 	"nats": {
-		SequentialKeys: client, Watches: store, CompareAndSet: store, Transactions: store,
+		SequentialKeys: client, Watches: store, CompareAndSet: store, Transactions: client,
 		StrongestReads: driver.Sequential, DefaultReads: driver.Stale,
 	},
 	"raftembed": {
@@ -51,6 +51,9 @@ var undeclared = map[string]driver.Features{
 // Features returns the features that a run's driver declared, or else those that are known about a
 // bundled driver. An imported result had no driver, and may come from a very different version.
 func Features(r *record.Run, declared driver.Features) driver.Features {
+	if storename.Driver(r.Store) == "nats" && declared.Transactions == store {
+		declared.Transactions = client // release 0.10.0 took the batches of a stream for a feature of buckets
+	}
 	if declared != (driver.Features{}) || r.Origin != nil {
 		return declared
 	}
