@@ -178,7 +178,7 @@ func (l *Workload) tooShort() (params []string) {
 		switch c.Code {
 		case warning.ShortPhase.Code:
 			params = append(params, "duration", "warmup")
-		case warning.NotSteady.Code:
+		case warning.NotSteady.Code, warning.ColdStore.Code:
 			params = append(params, "warmup")
 		}
 	}

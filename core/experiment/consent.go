@@ -8,11 +8,11 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/spelling"
+	"github.com/benchctl/benchctl/internal/execution/members"
 	"github.com/benchctl/benchctl/internal/plugin/quota"
 	"github.com/benchctl/benchctl/internal/values/hint"
 	"github.com/benchctl/benchctl/internal/values/warning"
@@ -205,12 +205,13 @@ func joinEffects(effects []load.Effect) string { return strings.Join(effectNames
 
 // sizeWarnings returns the caveats about the members of the cluster.
 func (a Admission) sizeWarnings() (warnings []record.Warning) {
-	endpoints, members := len(a.Run.Endpoints), len(a.cluster.Members)
+	endpoints := len(a.Run.Endpoints)
+	size := len(a.cluster.Members)
 	switch {
 	case a.cluster.Voters() == 0:
 		warnings = append(warnings, warning.ClusterSizeUnknown.New(warning.Count("endpoints", endpoints, "endpoint"), warning.Detail(a.cluster.MembersError)))
-	case members > endpoints:
-		warnings = append(warnings, warning.MembersWithoutEndpoint.New(warning.Count("members", members, "member"), warning.Count("endpoints", endpoints, "endpoint")))
+	case size > endpoints:
+		warnings = append(warnings, warning.MembersWithoutEndpoint.New(warning.Count("members", size, "member"), warning.Count("endpoints", endpoints, "endpoint")))
 	}
 	return warnings
 }
@@ -240,12 +241,8 @@ func (e *execution) admit(ctx context.Context, p *prepared, plugin Plugin) error
 		e.announce(warning.Line(w))
 	}
 	p.run, p.cluster, p.setup.Without = a.Run, a.cluster, effectNames(a.omitted)
-	if n := a.cluster.Voters(); n > 0 {
-		var names []string
-		for _, m := range a.cluster.Members {
-			names = append(names, m.Name)
-		}
-		p.guarantees.Notes = append(p.guarantees.Notes, "the cluster reports "+format.Count(len(names), "member")+": "+strings.Join(slices.Sorted(slices.Values(names)), ", "))
+	if a.cluster.Voters() > 0 {
+		p.guarantees.Notes = append(p.guarantees.Notes, members.Note(a.cluster.Members))
 	}
 	for _, effect := range a.omitted {
 		w := warning.EffectOmitted.New(warning.String("effect", string(effect)), warning.Detail(a.shared()))

@@ -73,12 +73,12 @@ func TestThePlanInTheDocs(t *testing.T) {
 		t.Fatal(err)
 	}
 	// The page shows every field, and all of them survive a round trip.
-	if diff := cmp.Diff(members(t, examples[0]), members(t, document)); diff != "" {
+	if diff := cmp.Diff(memberNames(t, examples[0]), memberNames(t, document)); diff != "" {
 		t.Error(diff)
 	}
 }
 
-func members(t *testing.T, document []byte) any {
+func memberNames(t *testing.T, document []byte) any {
 	t.Helper()
 	var v any
 	if err := json.Unmarshal(document, &v); err != nil {

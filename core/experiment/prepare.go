@@ -99,6 +99,7 @@ func (e *execution) prepare(ctx context.Context, run Run, d *deployment) (prepar
 			return p, err
 		}
 	}
+	p.warnIfCold(e.plan, d)
 	p.fitWarmUp(d)
 	p.noteServers()
 	p.guarantees.PutRequest = putRequest(run.load, p.description.Of(p.guarantees))

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/execution/coldstart"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -39,6 +40,27 @@ func (p *prepared) fitWarmUp(d *deployment) {
 		p.warn(warning.FixedWarmUp.New(warning.String("plugin", p.run.Store), warning.Duration("duration_ns", fixedFor(p.run.load, l))))
 	}
 	p.run.load = l
+}
+
+// warnIfCold warns if a run measures a fresh JIT-compiled store without the warm-up that its driver asks for.
+func (p *prepared) warnIfCold(plan *Plan, d *deployment) {
+	least := p.description.MinWarmUp
+	if least == (driver.WarmUp{}) || !p.deployed() || d.cluster != nil {
+		return
+	}
+	facts := coldstart.Plan{Capacity: plan.Capacity != nil}
+	if plan.Suite != nil {
+		facts.Suite = plan.Suite.Ref
+	}
+	for _, run := range plan.Runs {
+		facts.Stores = append(facts.Stores, run.Store)
+	}
+	phase, needed := coldstart.FirstPhase(p.run.load, p.run.Threads, least)
+	reportsItself := needed > 0 && p.run.load.WarmsUpUntilSteady() // see sink.warmedUp
+	if phase == "" || reportsItself || !facts.Suffers() {
+		return
+	}
+	p.warn(warning.ColdStore.New(warning.Duration("duration_ns", least.Time), warning.Count("operations", int(least.Ops), "operation")))
 }
 
 // followsWarmUp reports whether an automatic warm-up is not the first of its load.

@@ -7,6 +7,8 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 func TestFitWarmUp(t *testing.T) {
@@ -39,5 +41,36 @@ func TestFitWarmUp(t *testing.T) {
 	}
 	if got := run.load.Phases[0].Auto; *got != (load.Auto{Least: time.Second}) {
 		t.Errorf("the load that runs share was changed: %+v", got)
+	}
+}
+
+func TestARunRecordsThatItsStoreWasCold(t *testing.T) {
+	compiled := driver.WarmUp{Time: 15 * time.Second, Ops: 500}
+	plan := &Plan{Runs: []Run{{Store: "a"}, {Store: "b"}}}
+	mix := []load.Share{{Op: sample.OpSet}}
+	for name, c := range map[string]struct {
+		warmUp         time.Duration
+		auto           *load.Auto
+		least          driver.WarmUp
+		external, want bool
+	}{
+		"too short":       {warmUp: time.Second, least: compiled, want: true},
+		"none":            {least: compiled, want: true},
+		"long enough":     {warmUp: compiled.Time, least: compiled},
+		"automatic":       {warmUp: time.Second, auto: &load.Auto{}, least: compiled},
+		"no JIT compiler": {},
+		"external":        {least: compiled, external: true},
+	} {
+		phases := []load.Phase{{Name: "warm-up", Warmup: true, For: c.warmUp, Auto: c.auto, Mix: mix}, {Name: "writes", For: time.Second, Mix: mix}}
+		p := prepared{
+			run:         Run{Threads: 1, load: &load.Load{Phases: phases}},
+			description: protocol.Description{Capabilities: []driver.Capability{driver.CapabilityProvision}, MinWarmUp: c.least},
+			setup:       driver.Setup{External: c.external},
+		}
+		p.warnIfCold(plan, &deployment{})
+		got := len(p.warnings) == 1 && p.warnings[0].Code == warning.ColdStore.Code
+		if got != c.want {
+			t.Errorf("%s: got the warnings %v", name, p.warnings)
+		}
 	}
 }

@@ -44,6 +44,13 @@ var (
 		Effect:   "A store that is still warming up, such as one on a JVM, looks slower than it is.",
 		Remedy:   "Raise the maximum time of the warm-up.",
 	})
+	ColdStore = define(Kind{
+		Code: "cold-store", Scope: run, Severity: caution,
+		Template: "the servers were measured cold: they need a warm-up of {duration_ns} and {operations}",
+		Meaning:  "A comparison or a sizing measured newly started JIT-compiled servers, such as ZooKeeper's, with less warm-up than their driver asks for.",
+		Effect:   "The store looks slower than it is.",
+		Remedy:   "Use an automatic warm-up with the same operations as the measurement.",
+	})
 	ThroughputRising = define(Kind{
 		Code: "throughput-rising", Scope: phase, Severity: caution,
 		Template: "throughput had not reached steady state: it rose during the measurement; warm up for longer",

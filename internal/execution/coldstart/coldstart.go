@@ -1,0 +1,63 @@
+// Package coldstart finds the phases that measure a JIT-compiled store before it is warm. A plan and its
+// runs warn by the same rule.
+package coldstart
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/execution/rerun"
+)
+
+// Plan holds the facts that decide whether a cold store matters to an experiment.
+type Plan struct {
+	Suite    string   // as NAME@VERSION, or ""
+	Stores   []string // of each run
+	Capacity bool
+}
+
+// Suffers reports whether a cold store would distort the plan's answer, and the user chooses the workload.
+func (p Plan) Suffers() bool {
+	if p.Suite != "" {
+		name, _, _ := strings.Cut(p.Suite, "@")
+		return name == rerun.ComparisonSuite || name == rerun.SizingSuite
+	}
+	return !p.Capacity && slices.ContainsFunc(p.Stores, func(store string) bool { return store != p.Stores[0] })
+}
+
+// FirstPhase returns the first measured phase whose writes or reads follow no sufficient warm-up, or "".
+// If they follow one that is too short, it also returns a maximum that would suffice.
+func FirstPhase(l *load.Load, threads int, least driver.WarmUp) (name string, needed time.Duration) {
+	const margin = 1.2 // for random arrivals
+	var tried, warm sample.Dependency
+	for _, phase := range l.Phases {
+		var kinds sample.Dependency
+		for _, share := range phase.Mix {
+			if share.Op != sample.OpExpire { // it mostly waits for a timeout
+				kinds |= share.Op.DependsOn()
+			}
+		}
+		enough := least.Time
+		offered := l.Offered(phase, threads)
+		if offered > 0 {
+			enough = max(enough, time.Duration(min(float64(least.Ops)/offered, 24*time.Hour.Seconds()))*time.Second)
+		}
+		switch cold := kinds &^ warm; {
+		case !phase.Warmup && cold&^tried != 0:
+			return phase.Name, 0
+		case !phase.Warmup && cold != 0:
+			return phase.Name, needed
+		case !phase.Warmup || phase.For == 0:
+		case phase.For >= enough:
+			warm |= kinds
+		default:
+			tried |= kinds
+			needed = max(needed, load.WarmUpMost, time.Duration(margin*float64(enough)).Round(time.Second))
+		}
+	}
+	return "", 0
+}
