@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/jvmheap"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
@@ -15,9 +16,10 @@ import (
 const reservedMemory = "reserved memory"
 
 // ReservedMemory returns the setting that reserves the servers' memory, such as "heap=512m", or "".
+// If a JVM flag overrides the option, the size is that of the flag.
 func (r *Run) ReservedMemory() string {
-	size := r.Setup.Options["heap"]
-	if size == "" || r.Setup.External {
+	size := jvmheap.Size(r.Setup)
+	if size == "" {
 		return ""
 	}
 	return "heap=" + size

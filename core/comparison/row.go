@@ -19,6 +19,7 @@ import (
 	"github.com/benchctl/benchctl/internal/execution/importednames"
 	"github.com/benchctl/benchctl/internal/execution/testbed"
 	"github.com/benchctl/benchctl/internal/values/dimension"
+	"github.com/benchctl/benchctl/internal/values/jvmheap"
 	"github.com/benchctl/benchctl/internal/values/sharing"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -305,7 +306,7 @@ func Declared(r record.Run) (setup, guarantees string) {
 	if run.Setup.External {
 		words = append(words, "external cluster at "+strings.Join(run.Setup.Endpoints, ", "))
 	}
-	options := maps.Clone(run.Setup.Options)
+	options := jvmheap.Options(run.Setup)
 	maps.DeleteFunc(options, func(_, value string) bool { return value == "" })
 	for _, given := range []map[string]string{options, run.Setup.Env} {
 		if len(given) > 0 {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/values/jvmheap"
 )
 
 // Setup is a store as it was deployed for some runs.
@@ -32,7 +33,7 @@ func setups(runs []*Run) []Setup {
 	}
 	known := map[string]*Setup{}
 	for d, n := range counts {
-		options := maps.Clone(d.setup.Options)
+		options := jvmheap.Options(d.setup)
 		maps.DeleteFunc(options, func(_, value string) bool { return value == "" })
 		for name, value := range d.setup.Env {
 			if options == nil {

@@ -1,0 +1,51 @@
+// Package jvmheap finds the heap that deployed servers had, because a JVM flag can override the option `heap`.
+package jvmheap
+
+import (
+	"maps"
+	"regexp"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/driver"
+)
+
+const option = "heap"
+
+var (
+	maxHeap  = regexp.MustCompile(`^(?:-Xmx|-XX:MaxHeapSize=)(.+)$`)
+	flagFile = regexp.MustCompile(`^(@|-XX:VMOptionsFile=)`)
+	unquote  = strings.NewReplacer(`"`, "", "'", "")
+)
+
+// Size returns the largest heap of a setup's servers, such as "1g" or "auto". It returns "unknown" if a file of
+// flags may have set it, and "" if benchctl started no JVM.
+func Size(setup *driver.Setup) string {
+	size := setup.Option(option)
+	if size == "" || setup.External {
+		return ""
+	}
+	// The last flag wins. The option's own -Xmx follows those of two variables, but `auto` has none.
+	flags := setup.Option("jvm-flags") + " " + setup.Env["_JAVA_OPTIONS"]
+	if size == "auto" {
+		flags = setup.Env["JAVA_TOOL_OPTIONS"] + " " + setup.Env["JDK_JAVA_OPTIONS"] + " " + flags
+	}
+	for flag := range strings.FieldsSeq(unquote.Replace(flags)) {
+		match := maxHeap.FindStringSubmatch(flag)
+		switch {
+		case match != nil:
+			size = match[1]
+		case flagFile.MatchString(flag):
+			size = "unknown"
+		}
+	}
+	return size
+}
+
+// Options returns a copy of a setup's options for display. It omits a `heap` that did not apply.
+func Options(setup *driver.Setup) map[string]string {
+	options := maps.Clone(setup.Options)
+	if Size(setup) != options[option] {
+		delete(options, option)
+	}
+	return options
+}

@@ -1,0 +1,31 @@
+package jvmheap
+
+import (
+	"testing"
+
+	"github.com/benchctl/benchctl/core/driver"
+)
+
+func TestTheLastFlagSetsTheHeap(t *testing.T) {
+	for _, c := range []struct{ heap, flags, variable, want string }{
+		{"512m", "-XX:+UseZGC -Dx=-Xmx9g", "", "512m"},
+		{"512m", "-Xmx3g -Xmx1g", "", "1g"},
+		{"512m", "-XX:MaxHeapSize=1g", "", "1g"},
+		{"512m", "-Xmx1g", "_JAVA_OPTIONS", "2g"},
+		{"512m", "", "JAVA_TOOL_OPTIONS", "512m"},
+		{"auto", "", "JDK_JAVA_OPTIONS", "2g"},
+		{"512m", "-Xmx1g @flags", "", "unknown"},
+		{"512m", "@flags -Xmx1g", "", "1g"},
+		{"", "", "_JAVA_OPTIONS", ""},
+	} {
+		setup := &driver.Setup{Options: map[string]string{"heap": c.heap, "jvm-flags": c.flags}, Env: map[string]string{c.variable: `"-Xmx2g"`}}
+		_, shown := Options(setup)["heap"]
+		if Size(setup) != c.want || shown != (c.heap == c.want) {
+			t.Errorf("%+v: got %q and %v", c, Size(setup), Options(setup))
+		}
+		setup.External = true
+		if Options(setup)["heap"] != "" {
+			t.Errorf("%+v: an existing cluster has %v", c, Options(setup))
+		}
+	}
+}
