@@ -20,6 +20,9 @@ func (s *store) ConnectionLimit(ctx context.Context) (driver.ConnectionLimit, er
 			continue // a server that is down gets no connections
 		}
 		answered = true
+		if fields(resp)[keeperForceSync] != "" {
+			continue // ClickHouse Keeper has no maxClientCnxns
+		}
 		most, err := strconv.Atoi(fields(resp)[limit.Setting])
 		if err != nil {
 			most = defaultMaxClientCnxns

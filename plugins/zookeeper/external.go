@@ -16,6 +16,7 @@ import (
 type member struct {
 	endpoint  string
 	mode      string // empty if the server is not ready
+	keeper    bool   // the server is ClickHouse Keeper
 	sessionID int64  // ID of a trial session; 0 if none was opened
 	granted   time.Duration
 	err       error
@@ -64,12 +65,19 @@ func (s *store) inspect(ctx context.Context, g *driver.Guarantees) (alone bool, 
 	if i := slices.IndexFunc(members, func(m member) bool { return m.mode != "" }); i >= 0 && !alone {
 		g.FailureDetection = s.configuredDetection(ctx, members[i].endpoint)
 	}
+	keeper := slices.ContainsFunc(members, func(m member) bool { return m.keeper })
+	if keeper {
+		g.Features.StrongestReads = "" // it depends on the setting quorum_reads
+	}
 	if !s.setup.Bool("sync") { // the user has declared that the servers do not fsync
 		g.Durability = driver.DurableMemory
 		return alone, nil
 	}
 	if i := slices.IndexFunc(members, func(m member) bool { return m.err != nil }); i >= 0 {
 		err = fmt.Errorf("probe %s: %w", members[i].endpoint, members[i].err)
+	} else if keeper {
+		all, _ := s.Members(ctx) // keeperDurability reports that they are unknown, if that matters
+		g.Durability, err = s.keeperDurability(ctx, members, all)
 	} else {
 		g.Durability, err = s.probeDurability(ctx)
 	}
@@ -89,7 +97,7 @@ func (s *store) members(ctx context.Context) []member {
 	for i, endpoint := range s.setup.Endpoints {
 		asking.Go(func() {
 			status, err := s.status(ctx, endpoint)
-			members[i] = member{endpoint: endpoint, mode: mode(status), err: err}
+			members[i] = member{endpoint: endpoint, mode: mode(status), keeper: fromKeeper(status), err: err}
 			if err != nil || members[i].mode == "" {
 				return
 			}

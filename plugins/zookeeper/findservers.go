@@ -16,9 +16,9 @@ import (
 )
 
 // FindServers implements driver.ServerFinder.
-func (zookeeper) FindServers(ctx context.Context, _ driver.Setup) []driver.InstalledServer {
+func (zookeeper) FindServers(ctx context.Context, setup driver.Setup) []driver.InstalledServer {
 	server := driver.InstalledServer{Name: "ZooKeeper"}
-	home, err := findHome()
+	home, err := findHome(setup)
 	if err != nil {
 		server.Missing = err.Error()
 	} else {
@@ -48,12 +48,12 @@ func javaNotes(ctx context.Context, setup driver.Setup) []string {
 
 // findInstallation returns the Java runtime and ZooKeeper's class path, or an error that explains
 // what to install.
-func findInstallation() (java, jars string, err error) {
+func findInstallation(setup driver.Setup) (java, jars string, err error) {
 	java, err = findJava()
 	if err != nil {
 		return "", "", err
 	}
-	jars, err = findJars()
+	jars, err = findJars(setup)
 	return java, jars, err
 }
 
@@ -72,13 +72,16 @@ func findJava() (string, error) {
 	return java, nil
 }
 
-// debianJars is the directory of the Debian package's libraries.
-const debianJars = "/usr/share/java"
+// These are the directories of the Debian package's libraries and scripts.
+const (
+	debianJars = "/usr/share/java"
+	debianHome = "/usr/share/zookeeper"
+)
 
 // findJars returns the class path of a release or of Debian's package. Debian's main jar
 // references all its dependencies except a logger and a Netty jar that TLS needs.
-func findJars() (string, error) {
-	home, err := findHome()
+func findJars(setup driver.Setup) (string, error) {
+	home, err := findHome(setup)
 	if err != nil {
 		return "", err
 	}
@@ -92,17 +95,40 @@ func findJars() (string, error) {
 	return strings.Join(jars, string(os.PathListSeparator)), nil
 }
 
-// findHome returns $ZOOKEEPER_HOME, or else the directory of Debian's package, or else that of an
-// unpacked release.
-func findHome() (string, error) {
+// optionBinary names an installation. It has the type of a program, so that a value without a slash, which
+// a resumed plan may have without the user's consent, never refers to the working directory.
+const optionBinary = "binary"
+
+// namedHome returns the directory of the jars that the option `binary` refers to.
+func namedHome(path string) (string, error) {
+	const setting = name + "." + optionBinary
+	if !filepath.IsAbs(path) { // a node host receives a bare name as it was given
+		return "", fmt.Errorf("%s is %s: give the absolute path of an unpacked release", setting, path)
+	}
+	if path == debianHome {
+		path = debianJars
+	}
+	return path, checkHome(setting, path)
+}
+
+func checkHome(setting, home string) error {
+	if strings.ContainsRune(home, os.PathListSeparator) {
+		return fmt.Errorf("%s is %s, but a directory on the class path cannot contain %q: move the release elsewhere", setting, home, os.PathListSeparator)
+	}
+	if len(serverJars(home)) == 0 {
+		return fmt.Errorf("%s is %s, which contains no zookeeper-*.jar: set it to the directory of an unpacked release, or unset it and install Debian's package with `apt-get install zookeeper`", setting, home)
+	}
+	return nil
+}
+
+// findHome returns the first of the installation that the setup names, $ZOOKEEPER_HOME, the directory of
+// Debian's package, and that of an unpacked release.
+func findHome(setup driver.Setup) (string, error) {
+	if named := setup.Option(optionBinary); named != "" {
+		return namedHome(named)
+	}
 	if home := os.Getenv("ZOOKEEPER_HOME"); home != "" {
-		if strings.ContainsRune(home, os.PathListSeparator) {
-			return "", fmt.Errorf("$ZOOKEEPER_HOME is %s, but a directory on the class path cannot contain %q: move the release elsewhere", home, os.PathListSeparator)
-		}
-		if len(serverJars(home)) == 0 {
-			return "", fmt.Errorf("$ZOOKEEPER_HOME is %s, which contains no zookeeper-*.jar: set it to the directory of an unpacked release, or unset it and install Debian's package with `apt-get install zookeeper`", home)
-		}
-		return home, nil
+		return home, checkHome("$ZOOKEEPER_HOME", home)
 	}
 	if _, err := os.Stat(filepath.Join(debianJars, "zookeeper.jar")); err == nil {
 		return debianJars, nil

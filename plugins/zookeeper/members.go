@@ -32,12 +32,16 @@ func (s *store) Members(ctx context.Context) ([]driver.Member, error) {
 	if mode(status) == "standalone" {
 		return []driver.Member{{Name: "standalone"}}, nil
 	}
-	config, err := opened.Get(ctx, []byte(configZnode))
-	if errors.Is(err, driver.ErrNotFound) {
+	znode := configZnode
+	if fromKeeper(status) {
+		znode = keeperConfigZnode
+	}
+	config, err := opened.Get(ctx, []byte(znode))
+	if errors.Is(err, driver.ErrNotFound) && znode == configZnode {
 		return nil, errors.New("servers before ZooKeeper 3.5 do not publish their members")
 	}
 	if err != nil {
-		return nil, fmt.Errorf("read %s: %w", configZnode, err)
+		return nil, fmt.Errorf("read %s: %w", znode, err)
 	}
 	return parseMembers(string(config))
 }
@@ -85,7 +89,7 @@ func quorumAddresses(config string) (ids []string) {
 }
 
 // parseMembers parses lines of the form server.ID=ADDRESSES:ROLE;CLIENT-ADDRESS, in which the
-// role and the client address are optional.
+// role and the client address are optional. ClickHouse Keeper writes server.ID=ADDRESS;ROLE;PRIORITY.
 func parseMembers(config string) ([]driver.Member, error) {
 	var members []driver.Member
 	voters := 0
@@ -94,11 +98,11 @@ func parseMembers(config string) ([]driver.Member, error) {
 		if !strings.HasPrefix(name, "server.") {
 			continue
 		}
-		addresses, _, _ := strings.Cut(value, ";")
+		addresses, rest, _ := strings.Cut(value, ";")
 		if !strings.Contains(addresses, ":") {
 			return nil, fmt.Errorf("invalid line %.60q in %s", line, configZnode)
 		}
-		observer := strings.HasSuffix(addresses, ":observer")
+		observer := strings.HasSuffix(addresses, ":observer") || strings.HasPrefix(rest, "learner;")
 		if !observer {
 			voters++
 		}

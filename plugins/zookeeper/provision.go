@@ -38,7 +38,7 @@ func (zookeeper) Ports(_ context.Context, setup driver.Setup) (int, error) {
 // fit on one machine. ZooKeeper's guide recommends a separate device for the log, but the other
 // stores get only one disk too. The admin server is off, because nodes cannot share its port.
 func (zookeeper) Provision(_ context.Context, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
-	java, jars, err := findInstallation()
+	java, jars, err := findInstallation(setup)
 	if err != nil {
 		return nil, err
 	}

@@ -1,6 +1,7 @@
 package zookeeper
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"regexp"
@@ -29,23 +30,35 @@ var ownedKeys = []struct {
 	{regexp.MustCompile(`^zookeeper\.`), "ZooKeeper adds the prefix `zookeeper.` to the keys of zoo.cfg, so omit it"},
 }
 
-// checkConfig rejects configuration lines that are reserved for benchctl, or that would
+// checkConfig rejects all configuration lines that are reserved for benchctl, or that would
 // not have the effect that the user expects.
 func checkConfig(setup driver.Setup) error {
-	config := setup.Family(optionConfig)
-	for _, key := range slices.Sorted(maps.Keys(config)) {
-		if setup.External {
-			return fmt.Errorf("zookeeper.config.%s applies only to clusters that benchctl deploys: omit it", key)
+	var rejected []string
+	for _, key := range slices.Sorted(maps.Keys(setup.Family(optionConfig))) {
+		err := checkConfigLine(setup, key)
+		if err != nil {
+			rejected = append(rejected, err.Error())
 		}
-		for _, owned := range ownedKeys {
-			if owned.names.MatchString(key) {
-				return fmt.Errorf("zookeeper.config.%s cannot be set: %s", key, owned.reason)
-			}
+	}
+	if rejected == nil {
+		return nil
+	}
+	return errors.New(strings.Join(rejected, "; "))
+}
+
+func checkConfigLine(setup driver.Setup, key string) error {
+	if setup.External {
+		return fmt.Errorf("zookeeper.config.%s applies only to clusters that benchctl deploys: omit it", key)
+	}
+	for _, owned := range ownedKeys {
+		if owned.names.MatchString(key) {
+			return fmt.Errorf("zookeeper.config.%s cannot be set: %s", key, owned.reason)
 		}
-		// ZooKeeper would ignore another spelling, and treats every value but "no" as "yes".
-		if value := config[key]; strings.EqualFold(key, "forceSync") && (key != "forceSync" || value != "yes" && value != "no") {
-			return fmt.Errorf("zookeeper.config.%s=%s would have no effect: write forceSync=yes or forceSync=no", key, value)
-		}
+	}
+	// ZooKeeper would ignore another spelling, and treats every value but "no" as "yes".
+	value := setup.Family(optionConfig)[key]
+	if strings.EqualFold(key, "forceSync") && (key != "forceSync" || value != "yes" && value != "no") {
+		return fmt.Errorf("zookeeper.config.%s=%s would have no effect: write forceSync=yes or forceSync=no", key, value)
 	}
 	return nil
 }

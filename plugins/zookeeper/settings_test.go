@@ -83,3 +83,17 @@ func TestZooKeepersOwnNamesLeadToTheOptions(t *testing.T) {
 		}
 	}
 }
+
+func TestOneErrorListsAllRejectedLines(t *testing.T) {
+	lines := map[string]bool{"config.dataDir": true, "config.server.1": true, "config.server.2": true, "config.tickTime": true, "config.forceSync": true, "config.syncLimit": false}
+	setup := driver.Setup{Options: map[string]string{}}
+	for key := range lines {
+		setup.Options[key] = "2"
+	}
+	err := checkConfig(setup)
+	for key, rejected := range lines {
+		if err == nil || strings.Contains(err.Error(), key) != rejected {
+			t.Errorf("%s: %v", key, err)
+		}
+	}
+}

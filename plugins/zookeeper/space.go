@@ -42,14 +42,22 @@ func (*store) WriteCost() driver.WriteCost {
 
 // Space estimates the heap usage of the data tree, and compares it with the smallest heap
 // among the endpoints. ZooKeeper keeps all data in memory, so a server crashes when its heap
-// is full.
+// is full. ClickHouse Keeper has no heap, so only its machine limits it.
 func (s *store) Space(ctx context.Context) (driver.Space, error) {
 	used, err := s.treeSize(ctx)
+	if err != nil && !s.sizeKnown.Load() && s.isKeeper(ctx) {
+		return driver.Space{Unlimited: true}, nil
+	}
 	if err != nil {
 		return driver.Space{}, err
 	}
+	s.sizeKnown.Store(true)
+	heap, err := s.smallestHeap(ctx)
+	if err != nil && s.isKeeper(ctx) {
+		return driver.Space{Used: used, Unlimited: true, Estimated: true}, nil
+	}
 	space := driver.Space{Used: used, Recover: "raise the quota of the key prefix (listquota, setquota)"}
-	if heap, err := s.smallestHeap(ctx); err != nil {
+	if err != nil {
 		space.Unknown = err.Error()
 	} else {
 		space.Limit, space.Setting, space.Estimated = heap/4*3, "three quarters of the JVM heap, -Xmx", true

@@ -36,7 +36,9 @@ type store struct {
 	// bytes.
 	transactionLimit int
 	heap             serverHeap
-	sizeSource       atomic.Uint32 // index of the endpoint that reports the data size, modulo their number
+	keeper           atomic.Pointer[bool] // see isKeeper
+	sizeKnown        atomic.Bool          // the data size has been read at least once
+	sizeSource       atomic.Uint32        // index of the endpoint that reports the data size, modulo their number
 }
 
 // newStore returns a store without connecting to the ensemble.

@@ -38,6 +38,7 @@ func (zookeeper) Info() driver.Info {
 		Version: version,
 		Summary: "Apache ZooKeeper, from Debian's package or $ZOOKEEPER_HOME",
 		Options: append([]driver.Option{
+			{Name: optionBinary, Type: driver.Program, Help: "ZooKeeper installation to deploy: the path of an unpacked release; empty: $ZOOKEEPER_HOME, or else Debian's package"},
 			{Name: "heap", Type: driver.String, Default: "512m", BulkDefault: heapAuto, Help: "heap of each server's JVM (-Xms and -Xmx); auto, the default for a workload with much data, lets a host's servers grow to 60 % of its memory"},
 			{Name: "jvm-flags", Type: driver.String, Help: "additional flags for each JVM, separated by spaces"},
 			{Name: "sync", Type: driver.Bool, Default: "true", Help: "fsync the log before a write is acknowledged (forceSync)"},
@@ -80,7 +81,7 @@ func (zookeeper) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gua
 		ClientLibrary:  libraryName(),
 		Features:       features,
 	}
-	err := cmp.Or(checkAddresses(setup), setup.CheckEndpoints(2181), setup.CheckExternal(name), clustertls.Check(name, setup), checkConfig(setup), setup.CheckQuorum(name), setup.CheckReads(name, driver.Linearizable, driver.Sequential))
+	err := cmp.Or(checkAddresses(setup), setup.CheckEndpoints(2181), setup.CheckExternal(name), clustertls.Check(name, setup), checkConfig(setup), checkHeap(setup), setup.CheckQuorum(name), setup.CheckReads(name, driver.Linearizable, driver.Sequential))
 	if err != nil {
 		return g, err
 	}
@@ -110,7 +111,7 @@ func (zookeeper) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gua
 		}
 	}
 	if installed.NeededHere(setup) {
-		if _, _, err := findInstallation(); err != nil {
+		if _, _, err := findInstallation(setup); err != nil {
 			return g, err
 		}
 	}

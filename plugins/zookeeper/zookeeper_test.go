@@ -352,7 +352,7 @@ func TestReportsMissingJavaOrJars(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(filepath.Dir(java), "zookeeper-3.9.9.jar"), nil, 0o644); err != nil {
 		t.Fatal(err)
 	}
-	if jars, err := findJars(); err != nil || !strings.Contains(jars, filepath.Join(filepath.Dir(java), "lib", "*")) {
+	if jars, err := findJars(setup); err != nil || !strings.Contains(jars, filepath.Join(filepath.Dir(java), "lib", "*")) {
 		t.Error(jars, err)
 	}
 }

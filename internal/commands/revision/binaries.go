@@ -2,7 +2,11 @@ package revision
 
 import (
 	"context"
+	"crypto/sha256"
+	"encoding/hex"
 	"fmt"
+	"io/fs"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -27,7 +31,7 @@ func OpenBinaries(paths []string) (Source, error) {
 		if err != nil {
 			return nil, err
 		}
-		sum, err := hashExecutable(path)
+		sum, err := hashBuild(path)
 		if err != nil {
 			return nil, errkind.Usagef("read binary: %w", err)
 		}
@@ -38,6 +42,27 @@ func OpenBinaries(paths []string) (Source, error) {
 		b.revisions[i].Short = name
 	}
 	return b, nil
+}
+
+// hashBuild returns the SHA-256 of an executable file, or of the jars in the directory of a Java server.
+func hashBuild(path string) (string, error) {
+	var jars []string
+	for _, pattern := range []string{"*.jar", "lib/*.jar"} {
+		found, _ := fs.Glob(os.DirFS(path), pattern) // the patterns are valid
+		jars = append(jars, found...)
+	}
+	if len(jars) == 0 {
+		return hashExecutable(path)
+	}
+	all := sha256.New()
+	for _, jar := range jars {
+		sum, err := hashFile(filepath.Join(path, jar))
+		if err != nil && !os.IsNotExist(err) { // the JVM ignores a dangling link too
+			return "", err
+		}
+		fmt.Fprintln(all, sum)
+	}
+	return hex.EncodeToString(all.Sum(nil)), nil
 }
 
 // shortNames returns a unique name for each path. It omits the leading and trailing elements
@@ -78,7 +103,7 @@ func (b *binaries) Notes() []string       { return nil }
 func (b *binaries) Close() error          { return nil }
 
 func (b *binaries) Binary(_ context.Context, i int) (Binary, error) {
-	sum, err := hashExecutable(b.paths[i])
+	sum, err := hashBuild(b.paths[i])
 	if err != nil {
 		return Binary{}, fmt.Errorf("read binary: %w", err)
 	}

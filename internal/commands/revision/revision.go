@@ -95,6 +95,10 @@ func hashExecutable(path string) (string, error) {
 	if err := checkExecutable(path); err != nil {
 		return "", err
 	}
+	return hashFile(path)
+}
+
+func hashFile(path string) (string, error) {
 	f, err := os.Open(path)
 	if err != nil {
 		return "", err

@@ -101,6 +101,9 @@ func lookUp(store string, space *driver.Space) (resource Resource, known bool) {
 		}
 		return etcdQuota, true
 	case "zookeeper":
+		if unlimited { // ClickHouse Keeper
+			return memoryAndDisk, true
+		}
 		return zooKeeperHeap, true
 	case "redis":
 		if unlimited {
