@@ -170,7 +170,7 @@ changes that other flags make. Without -o, it overwrites CHART.`,
 	cmd.Flags().StringSliceVar(&serverMetrics, "server-metric", nil, "for timeline, draw the server metrics with these `NAMES`, such as backend_commits, instead of resource usage")
 	cmd.Flags().BoolVar(&options.Published, "published", false, "add published results for the same workload")
 	cmd.Flags().BoolVar(&options.Floor, "floor", false, "for latency, add the measured time of one write and fsync on the nodes' disk, and show median latencies as multiples of it")
-	cmd.Flags().BoolVar(&options.Brief, "brief", false, "draw the slide that a report has, for answers, replication, threads, latency, hardware, stability, failover and history")
+	cmd.Flags().BoolVar(&options.Brief, "brief", false, "draw the slide that a report has, for answers, sweep, replication, threads, latency, hardware, stability, failover and history")
 	look.flags(cmd.Flags())
 	return cmd
 }

@@ -20,6 +20,13 @@ import (
 // followsNodes lists the keys that may differ between setups only because their sizes do.
 var followsNodes = []string{selection.NodeHosts, "endpoints", selection.Distance, "held-by", selection.LabelPrefix + selection.SetupLabel}
 
+// Beyond these counts, a table is too large to read.
+const (
+	mostUnits  = 12
+	mostStores = 20
+	mostSetups = 64
+)
+
 // setupGrid holds one series for each store in each setup.
 type setupGrid struct {
 	*Differences
@@ -39,6 +46,8 @@ type setupRow struct {
 	run     *Run      // any run of the setup
 	series  []*Series // by store; nil if the store has no complete run
 	results []*unitResult
+
+	otherRounds []int64 // the runs that alignRounds has omitted
 }
 
 // comparesSetups reports whether the sides are stores, or one store's sizes, whose results allow a
@@ -77,7 +86,6 @@ func (d *Differences) variesOwnSettings() bool {
 // newSetupGrid returns nil if a store has several series in one setup, or if the table of setups
 // would be too large to read.
 func newSetupGrid(d *Differences) *setupGrid {
-	const mostUnits, mostStores, mostSetups = 12, 20, 64
 	l := d.Workload
 	g := &setupGrid{Differences: d, table: d.table(d.Primary)}
 	if len(l.rankedParts()) > mostUnits || len(d.Sides) > mostStores {
@@ -93,17 +101,9 @@ func newSetupGrid(d *Differences) *setupGrid {
 	for i, s := range l.Series {
 		runs[i] = s.Rows[0].Run
 	}
-	identify := func(keys []string) bool {
-		return len(selection.GroupBy(runs, slices.Concat(finding.MatrixKeys[:], keys)...)) == len(runs)
-	}
-	g.settings = withoutKeys(d.Keys, finding.MatrixKeys[:]...)
-	for _, key := range followsNodes {
-		if fewer := withoutKeys(g.settings, key); identify(fewer) {
-			g.settings = fewer
-		}
-	}
+	g.settings = distinguishing(runs, d.Keys, followsNodes)
 	groups := selection.GroupBy(runs, slices.Concat(g.settings, g.sizeKeys())...)
-	if !identify(g.settings) || len(groups) > mostSetups {
+	if !identifies(runs, g.settings) || len(groups) > mostSetups {
 		return nil
 	}
 	for _, group := range groups {
@@ -119,6 +119,23 @@ func newSetupGrid(d *Differences) *setupGrid {
 		g.setups = append(g.setups, row)
 	}
 	return g
+}
+
+// identifies reports whether some settings tell apart all runs of the same store and size.
+func identifies(runs []*Run, settings []string) bool {
+	return len(selection.GroupBy(runs, slices.Concat(finding.MatrixKeys[:], settings)...)) == len(runs)
+}
+
+// distinguishing returns the settings among some keys, without the optional ones that the others imply.
+func distinguishing(runs []*Run, keys, optional []string) []string {
+	settings := withoutKeys(keys, finding.MatrixKeys[:]...)
+	for _, key := range optional {
+		fewer := withoutKeys(settings, key)
+		if len(fewer) < len(settings) && identifies(runs, fewer) {
+			settings = fewer
+		}
+	}
+	return settings
 }
 
 func withoutKeys(keys []string, omitted ...string) []string {
@@ -196,6 +213,7 @@ func (s *Summary) claimSetups(l *Workload) (claim finding.Setups, made bool) {
 		claim.Planned = planned
 	}
 	claim.Sharing = g.sharing(claim.All)
+	claim.Alternatives = g.alternatives(claim.All)
 	s.mainTests = testsOf(g.main.results)
 	for _, dim := range []finding.Dimension{finding.Nodes, finding.Threads} {
 		scaling, tests := g.scaling(dim, claim.MainSetup())
@@ -206,7 +224,7 @@ func (s *Summary) claimSetups(l *Workload) (claim finding.Setups, made bool) {
 			s.mainTests = tests
 		}
 	}
-	claim.Replication = g.replication()
+	claim.Replication = g.replication(claim.MainSetup())
 	if repeatsUntilHeadline(l.Rows) && g.table.definition().Additive {
 		claim.Rising = g.rising()
 		claim.GeneratorLeads = g.generatorLeads(claim.MainSetup())
@@ -231,12 +249,8 @@ func (g *setupGrid) describe(row *setupRow, emulated []string) (setup finding.Se
 	}
 	setup.Shared = joinNames(g.ownSizes, sharedEmulation(row.run, g.Workload.Keys), g.commonSharing())
 	setup.Subject = g.subject()
-	setup.Series = make([]string, len(row.series))
-	for store, series := range row.series {
-		if series != nil {
-			setup.Series[store] = series.Name
-		}
-	}
+	setup.Series = row.seriesNames()
+	setup.OtherRounds = row.otherRounds
 	for _, r := range row.results {
 		result := finding.SetupResult{Name: nameIf(len(row.results) > 1, r.label), Operations: r.operations, Combined: r.combined, Pairs: r.pairs(g.stores)}
 		result.Estimates = r.estimates()
@@ -260,6 +274,16 @@ func sharedEmulation(r *Run, varying []string) string {
 		return ""
 	}
 	return axesOf(keys, r).Name(r.latencies())
+}
+
+func (s *setupRow) seriesNames() []string {
+	names := make([]string, len(s.series))
+	for store, series := range s.series {
+		if series != nil {
+			names[store] = series.Name
+		}
+	}
+	return names
 }
 
 func (s *setupRow) values(keys []string) []string {

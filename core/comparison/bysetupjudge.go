@@ -105,7 +105,7 @@ func (g *setupGrid) compare(series []*Series) (results []*unitResult) {
 		r.label = r.Name
 		results = append(results, r)
 	}
-	if g.splitsWritesAndReads() {
+	if g.Workload.splitsWritesAndReads(g.units) {
 		labelWritesAndReads(results)
 		return results
 	}

@@ -7,10 +7,10 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 )
 
-// mainLatency ranks the stores of the main setup by their p99 latency, or else by their p50. It uses the
+// rankLatency ranks the stores of a setup by their p99 latency, or else by their p50. It uses the
 // cells of the tables, so that the two cannot disagree. It returns nil if there is nothing to rank.
-func (d *Differences) mainLatency(claim finding.Setups) *finding.MainLatency {
-	if len(claim.Stores) < 2 {
+func (d *Differences) rankLatency(of finding.Setup) *finding.MainLatency {
+	if len(of.Series) < 2 {
 		return nil
 	}
 	for _, f := range []workload.Figure{workload.FigureP99, workload.FigureP50} {
@@ -18,7 +18,7 @@ func (d *Differences) mainLatency(claim finding.Setups) *finding.MainLatency {
 		if t == nil {
 			continue
 		}
-		setup := claim.MainSetup()
+		setup := of
 		if t.Name != d.Primary {
 			setup.Results = d.resultsIn(t, setup)
 		}

@@ -12,15 +12,15 @@ import (
 // This file names the operations and the connections behind the findings about setups.
 
 // splitsWritesAndReads reports whether the workload measures one phase of writes, and then one of reads.
-func (g *setupGrid) splitsWritesAndReads() bool {
+func (l *Workload) splitsWritesAndReads(units []resultUnit) bool {
 	only := func(unit resultUnit, kind sample.Dependency) bool {
 		op, err := sample.ParseOp(unit[0].Op)
 		return len(unit) == 1 && err == nil && op.DependsOn() == kind && op.Writes() == (kind == sample.OnWrites)
 	}
-	if len(g.units) != 2 || g.Workload.Mixed() {
+	if len(units) != 2 || l.Mixed() {
 		return false
 	}
-	return only(g.units[0], sample.OnWrites) && only(g.units[1], sample.OnReads)
+	return only(units[0], sample.OnWrites) && only(units[1], sample.OnReads)
 }
 
 // labelWritesAndReads gives the two results of such a workload their names for people.
@@ -36,7 +36,7 @@ func labelWritesAndReads(results []*unitResult) {
 // subject names the operations of an experiment that runs until its headline is decided. A suite
 // usually chose them, so the reader cannot be assumed to know them.
 func (g *setupGrid) subject() string {
-	if !repeatsUntilHeadline(g.Workload.Rows) || g.splitsWritesAndReads() {
+	if !repeatsUntilHeadline(g.Workload.Rows) || g.Workload.splitsWritesAndReads(g.units) {
 		return ""
 	}
 	var names []string
@@ -97,6 +97,19 @@ func (g *setupGrid) sharing(described []finding.Setup) *finding.Sharing {
 	}
 	slices.Sort(s.Libraries)
 	return s
+}
+
+// alternatives returns the other setups of the main size, each with its results on shared connections.
+func (g *setupGrid) alternatives(described []finding.Setup) map[int]*finding.Alternative {
+	all := map[int]*finding.Alternative{}
+	for _, row := range g.alongside(g.namedSettings()...) {
+		if row != g.main {
+			around := *g
+			around.main = row
+			all[slices.Index(g.setups, row)] = &finding.Alternative{Sharing: around.sharing(described)}
+		}
+	}
+	return all
 }
 
 // withoutSharing returns the workload without its series on shared connections, if it also has others.

@@ -3,12 +3,12 @@ package comparison
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/values/target"
+	"github.com/benchctl/benchctl/internal/values/transport"
 )
 
 // DifferentTransports is the result of Cell.Incomparable in two cases: one side is called
@@ -101,15 +101,13 @@ func narrowGuarantees(runs []*Run, used usage) {
 
 // inProcess reports whether the store is called inside the load generator, without a network.
 func (r *Run) inProcess() bool {
-	return r.Guarantees.Connections == 0 && r.Guarantees.SharedConnections == 0
+	return transport.InProcess(r.Guarantees)
 }
 
 // encrypted reports whether the store is reached over TLS. Not every driver declares TLS, so
 // the options and endpoints of an existing cluster count too.
 func (r *Run) encrypted() bool {
-	return r.Guarantees.TLS || r.Setup.Option("tls-ca") != "" || r.Setup.Option("tls-cert") != "" ||
-		r.Setup.Option("tls-server-name") != "" || r.Setup.Bool(driver.OptionSkipVerify) ||
-		r.Setup.External && slices.ContainsFunc(r.Setup.Endpoints, func(e string) bool { return strings.HasPrefix(e, "https://") })
+	return transport.Encrypted(r.Setup, r.Guarantees)
 }
 
 // conditions holds the transports of a set of runs, and the guarantees that their workload

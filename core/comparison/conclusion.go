@@ -64,7 +64,10 @@ func (s *Summary) claimRanking(l *Workload, found *finding.Summary) {
 	setups, bySetup := s.claimSetups(l)
 	allMetrics := d.withAllMetrics()
 	if bySetup {
-		setups.Latency = allMetrics.mainLatency(setups)
+		setups.Latency = allMetrics.rankLatency(setups.MainSetup())
+		for i, other := range setups.Alternatives {
+			other.Latency = allMetrics.rankLatency(setups.All[i])
+		}
 		found.Claim = setups
 		s.NotAtLimit = setups.RisingStores()
 		found.Opposed = len(setups.Reversals()) > 0

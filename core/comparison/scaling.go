@@ -31,6 +31,7 @@ func (g *setupGrid) scaling(dim finding.Dimension, main finding.Setup) (s findin
 		main.Shared = "" // the finding about the stores has said it
 	}
 	s = finding.Scaling{Dimension: dim, Fewer: fewer.run.Value(key), More: more.run.Value(key), Where: main.String()}
+	line = g.Workload.alignRounds(line)
 	if !g.agreesAlong(line, fewer, more) {
 		separate := *g
 		separate.uncombined = true
@@ -69,12 +70,12 @@ func (g *setupGrid) agreesAlong(line []*setupRow, fewer, more *setupRow) bool {
 		return err == nil && op.DependsOn() == sample.OnReads
 	}
 	otherAccess := func(u resultUnit) bool { return reads(u) != reads(g.units[0]) }
-	disagrees := func(row *setupRow) bool { return len(row.results) > 1 }
+	disagrees := func(row *setupRow) bool { return len(g.compare(row.series)) > 1 }
 	if slices.ContainsFunc(g.units, otherAccess) || slices.ContainsFunc(line, disagrees) {
 		return false
 	}
 	for store := range g.stores {
-		if len(g.compare([]*Series{fewer.series[store], more.series[store]})) > 1 {
+		if len(g.compareSetups(store, fewer, more)) > 1 {
 			return false
 		}
 	}
@@ -83,23 +84,23 @@ func (g *setupGrid) agreesAlong(line []*setupRow, fewer, more *setupRow) bool {
 
 // describeValues describes a setup without comparing its stores.
 func (g *setupGrid) describeValues(row *setupRow) finding.Setup {
-	results := row.results
-	if g.uncombined && results[0].combined {
-		results = g.compare(row.series)
-	}
-	untested := setupRow{run: row.run, series: row.series}
-	for _, r := range results {
-		values := *r
-		values.tests = nil
-		untested.results = append(untested.results, &values)
+	untested := *row
+	untested.results = g.compare(row.series)
+	for _, r := range untested.results {
+		r.tests = nil
 	}
 	setup, _ := g.describe(&untested, g.Workload.emulatedKeys())
 	return setup
 }
 
+// compareSetups compares two setups of one store in the rounds that have both.
+func (g *setupGrid) compareSetups(store int, a, b *setupRow) []*unitResult {
+	return g.compare(g.Workload.inSameRounds([]*Series{a.series[store], b.series[store]}))
+}
+
 // compareCounts compares two setups of one store. It omits the operations that have no ratio.
 func (g *setupGrid) compareCounts(key string, store int, a, b *setupRow) (pairs []finding.Pair, tests []pairTest) {
-	results := g.compare([]*Series{a.series[store], b.series[store]})
+	results := g.compareSetups(store, a, b)
 	tests = testsOf(results)
 	looks := 1
 	if len(g.stores) == 1 { // these tests are then the headline
@@ -141,7 +142,7 @@ func (g *setupGrid) peak(key string, store int, rows []*setupRow) (best []findin
 }
 
 // replication returns the results of the main setup on each cluster size, or nil if no store has them on several.
-func (g *setupGrid) replication() *finding.Replication {
+func (g *setupGrid) replication(main finding.Setup) *finding.Replication {
 	const mostPhases = 3
 	sizes := slices.DeleteFunc(g.alongside("nodes"), func(r *setupRow) bool { return g.nodesOf(r.run) == 0 })
 	var phases []string
@@ -152,7 +153,7 @@ func (g *setupGrid) replication() *finding.Replication {
 	if len(sizes) < 2 || len(phases) > mostPhases || g.main.run.Threads == 0 {
 		return nil
 	}
-	r := &finding.Replication{Threads: g.main.run.Value("threads")}
+	r := &finding.Replication{Threads: g.main.run.Value("threads"), Settings: main.Settings}
 	for _, row := range sizes {
 		r.Nodes = append(r.Nodes, row.run.Value("nodes"))
 	}
@@ -191,10 +192,17 @@ func (g *setupGrid) resultsBySize(sizes []*setupRow, name workload.Figure, part 
 	operations := map[string]string{finding.Writes: finding.AWrite, finding.Reads: finding.ARead}
 	results := finding.SizeResults{Metric: metric.Of(name), Operation: cmp.Or(operations[part.Phase], part.Name, "operation")}
 	for store := range g.stores {
-		values := make([]stats.Estimate, len(sizes))
+		own := make([]*Series, len(sizes))
 		for i, row := range sizes {
-			if row != nil && row.series[store] != nil {
-				values[i] = row.series[store].Answer(name, part)
+			if row != nil {
+				own[i] = row.series[store]
+			}
+		}
+		values := make([]stats.Estimate, len(sizes))
+		for i, series := range g.Workload.inSameRounds(own) {
+			results.Narrowed = results.Narrowed || series != own[i]
+			if series != nil {
+				values[i] = series.Answer(name, part)
 			}
 		}
 		results.Values = append(results.Values, values)

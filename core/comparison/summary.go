@@ -289,6 +289,7 @@ func (l *Workload) summary(d *Differences) *Summary {
 		}
 	}
 	s.conclude(l)
+	s.addVariation(l)
 	s.addLimits(l)
 	s.addMainLimit(l)
 	s.noteReservedMemory(l)

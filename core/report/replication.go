@@ -16,7 +16,8 @@ func replicationTable(s *comparison.Summary) []Named {
 	if r == nil {
 		return nil
 	}
-	t := Named{Name: "Cluster sizes with " + finding.Threads.Name(r.Threads) + phrase.If(r.ByCost, ". "+r.Explanation())}
+	rounds := phrase.If(r.StateRounds() != "", ", in the same rounds")
+	t := Named{Name: "Cluster sizes with " + phrase.JoinNames(finding.Threads.Name(r.Threads), r.Settings) + rounds + phrase.If(r.ByCost, ". "+r.Explanation())}
 	t.Columns = []Column{{Name: "result"}, {Name: "store"}}
 	for _, nodes := range r.Nodes {
 		t.Columns = append(t.Columns, Column{finding.Nodes.Name(nodes), true})

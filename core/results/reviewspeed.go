@@ -26,11 +26,12 @@ import (
 // speedRows adds the rows of a comparison to a review.
 type speedRows struct {
 	*reviewBuilder
-	part    *reviewPart
-	summary *comparison.Summary
-	claim   finding.Setups
-	series  map[string]*comparison.Series
-	columns map[int]int // by the index of a store in the claim
+	part      *reviewPart
+	summary   *comparison.Summary
+	claim     finding.Setups
+	variation finding.Variation // empty if no setting varies
+	series    map[string]*comparison.Series
+	columns   map[int]int // by the index of a store in the claim
 }
 
 // setupsOf returns a workload's comparison of setups, which is empty if its answer makes another claim.
@@ -39,13 +40,18 @@ func setupsOf(l *comparison.Workload) finding.Setups {
 	return claim
 }
 
+func variationOf(l *comparison.Workload) finding.Variation {
+	return *cmp.Or(finding.Of(l.Summarize()).Variation, &finding.Variation{})
+}
+
 func (b *reviewBuilder) addComparedColumns(p *reviewPart) {
 	l := p.Workload.Basis()
 	for _, g := range selection.GroupBy(l.Runs, "store") {
 		b.addColumn(p, g.Values[0], g.Rows)
 	}
 	claim := setupsOf(p.Workload)
-	if len(claim.All) == 0 {
+	variants := variationOf(p.Workload).Variants
+	if len(claim.All)+len(variants) == 0 {
 		p.runs = l.Runs
 		return
 	}
@@ -55,8 +61,16 @@ func (b *reviewBuilder) addComparedColumns(p *reviewPart) {
 			likeMain = append(likeMain, setup.Series...)
 		}
 	}
+	var inRows []string
+	for _, variant := range variants {
+		inRows = append(inRows, variant.Series...)
+	}
+	if len(claim.All) > 0 {
+		inRows = append(inRows, claim.MainSetup().Series...)
+	}
+	likeMain = append(likeMain, inRows...)
 	for _, s := range l.Series {
-		if slices.Contains(claim.MainSetup().Series, s.Name) {
+		if slices.Contains(inRows, s.Name) {
 			p.series = append(p.series, s)
 		}
 		for _, row := range s.Rows {
@@ -69,7 +83,10 @@ func (b *reviewBuilder) addComparedColumns(p *reviewPart) {
 
 func (b *reviewBuilder) addComparison(p *reviewPart) {
 	l := p.Workload
-	s := speedRows{reviewBuilder: b, part: p, summary: l.Summarize(), claim: setupsOf(l)}
+	s := speedRows{reviewBuilder: b, part: p, summary: l.Summarize(), claim: setupsOf(l), variation: variationOf(l)}
+	if s.claim.Stores == nil {
+		s.claim.Stores = s.variation.Stores
+	}
 	s.series = map[string]*comparison.Series{}
 	s.columns = map[int]int{}
 	for _, one := range l.Basis().Series {
@@ -82,29 +99,34 @@ func (b *reviewBuilder) addComparison(p *reviewPart) {
 		}
 	}
 	p.finding = slices.Concat(s.summary.Sentences, []string{s.summary.Brief})[0]
+	if s.mainSettings() != "" && !s.variation.Emulated && s.claim.OpensWithMainSetup() { // a sentence names its hardware itself
+		p.finding = finding.Within("With "+s.mainSettings(), p.finding, b.properNames())
+	}
 	if b.hasAlike(p) {
 		p.finding = b.within(p, p.finding)
 	} else {
-		p.decides = topicSpeed
+		p.decides = phrase.JoinNames(topicSpeed, s.mainSettings())
 	}
 	s.addDoubts()
 	b.topic = topicSpeed
 	first := len(b.Rows)
-	if len(s.claim.All) > 0 {
-		b.group = strings.TrimSpace("Speed " + s.claim.MainSetup().String())
-		s.addPrimary()
-		s.addLatency()
+	switch {
+	case len(s.claim.All) > 0:
+		s.beginSetup(s.claim.MainSetup(), s.mainSettings())
+		s.addPrimary(s.claim.MainSetup(), s.claim.Sharing)
+		s.addLatency(s.claim.MainSetup(), s.claim.Latency)
 		s.addReplication()
-		s.addSizes()
-	} else if len(p.columns) == 1 {
+	case len(p.columns) == 1 && s.variation.Variants == nil:
 		s.addOnlyStore()
 	}
-	printed := false
-	for i := first; i < len(b.Rows); i++ {
-		b.Rows[i].Omitted = b.Rows[i].Omitted || len(b.stores()) > 1 && countMeasured(b.Rows[i]) == 1
-		printed = printed || !b.Rows[i].Omitted
+	if s.variation.Variants == nil { // a store's variants are compared with each other
+		s.omitLoneCells(first)
 	}
-	if !printed {
+	s.addVariants()
+	firstOfSizes := len(b.Rows)
+	s.addSizes()
+	s.omitLoneCells(firstOfSizes)
+	if !slices.ContainsFunc(b.Rows[first:], func(row comparison.ScorecardRow) bool { return !row.Omitted }) {
 		p.doubts = append(p.doubts, fmt.Sprintf("Experiment %d has no speeds to set side by side: see `benchctl report %[1]d`.", p.Experiment))
 		return
 	}
@@ -115,6 +137,13 @@ func (b *reviewBuilder) addComparison(p *reviewPart) {
 		b.note(found.MainLimit)
 	}
 	b.note(found.StateMissedGoal())
+}
+
+// omitLoneCells omits the rows from `first` on that have only one of several stores.
+func (s speedRows) omitLoneCells(first int) {
+	for i := first; i < len(s.Rows); i++ {
+		s.Rows[i].Omitted = s.Rows[i].Omitted || len(s.stores()) > 1 && countMeasured(s.Rows[i]) == 1
+	}
 }
 
 func countMeasured(row comparison.ScorecardRow) (n int) {
@@ -187,22 +216,29 @@ func (s speedRows) invalidates(c comparison.Caveat, store string) bool {
 	})
 }
 
-func (s speedRows) addPrimary() {
+func (s speedRows) addResults(detail int, setup finding.Setup, connections string) {
 	m := metric.Of(s.summary.Metric.Name)
-	add := func(setup finding.Setup, connections string) {
-		for _, r := range setup.Results {
-			name := overtime.ValueHeading(m, overtime.Operation{Name: cmp.Or(r.Name, phrase.If(len(r.Operations) == 1, r.Operations[0].Name), "ops")})
-			cells := map[int]comparison.ScorecardCell{}
-			for store, column := range s.columns {
-				cells[column] = s.cell(m, r, store)
-			}
-			s.addRow(decisive, phrase.JoinNames(name, connections), cells)
+	for _, r := range setup.Results {
+		name := overtime.ValueHeading(m, overtime.Operation{Name: cmp.Or(r.Name, phrase.If(len(r.Operations) == 1, r.Operations[0].Name), "ops")})
+		cells := map[int]comparison.ScorecardCell{}
+		for store, column := range s.columns {
+			cells[column] = s.cell(m, r, store)
 		}
+		s.addRow(detail, phrase.JoinNames(name, connections), cells)
 	}
-	add(s.claim.MainSetup(), s.nameOwnConnections())
-	if s.claim.Sharing != nil {
-		add(s.claim.Sharing.Setup, sharing.Describe(strconv.Itoa(s.claim.Sharing.Connections)))
+}
+
+// addPrimary adds the primary metric of a setup, and that on shared connections if it was measured.
+func (s speedRows) addPrimary(setup finding.Setup, shared *finding.Sharing) {
+	s.addResults(decisive, setup, s.nameOwnConnections())
+	if shared == nil {
+		return
 	}
+	detail := decisive
+	if s.variation.Variants != nil { // a full slide keeps the user's values instead
+		detail = useful
+	}
+	s.addResults(detail, shared.Setup, sharing.Describe(strconv.Itoa(shared.Connections)))
 }
 
 // addOnlyStore adds the primary metric of a store that had nothing to be ranked against. Of too many series, it
@@ -278,19 +314,17 @@ func (s speedRows) cell(m metric.Metric, r finding.SetupResult, store int) compa
 	return cell
 }
 
-// addLatency adds the p99 of each operation in the main setup, with the marks of the latency's own ranking.
-func (s speedRows) addLatency() {
+// addLatency adds the p99 of each operation in a setup, with the marks of the latency's own ranking if there is one.
+func (s speedRows) addLatency(setup finding.Setup, ranked *finding.MainLatency) {
 	p99 := metric.Of(workload.FigureP99)
-	main := s.claim.MainSetup()
 	if s.summary.Metric.Name == p99.Name {
 		return
 	}
-	for _, op := range operationsOf(main) {
+	for _, op := range operationsOf(setup) {
 		r := finding.SetupResult{}
-		for _, series := range main.Series {
+		for _, series := range setup.Series {
 			r.Estimates = append(r.Estimates, answerOf(s.series[series], workload.FigureP99, op))
 		}
-		ranked := s.claim.Latency
 		if ranked != nil && ranked.Metric.Name == p99.Name {
 			for _, own := range ranked.Setup.Results {
 				if len(own.Operations) == 1 && own.Operations[0].Phase == op.Phase && own.Operations[0].Op == op.Op {
@@ -354,8 +388,8 @@ func (s speedRows) addSizes() {
 		return
 	}
 	const then = " → "
-	s.group = "Replication: " + strings.Join(sizes.Nodes, then) + " nodes, with " + finding.Threads.Name(sizes.Threads)
-	s.topic = strings.Join(sizes.Nodes, then) + " nodes"
+	s.group = "Replication: " + strings.Join(sizes.Nodes, then) + " nodes, with " + phrase.JoinNames(finding.Threads.Name(sizes.Threads), s.mainSettings())
+	s.topic = phrase.JoinNames(strings.Join(sizes.Nodes, then)+" nodes", s.mainSettings())
 	for _, result := range sizes.Results {
 		cells := map[int]comparison.ScorecardCell{}
 		for store, column := range s.columns {
@@ -368,8 +402,6 @@ func (s speedRows) addSizes() {
 		s.addRow(minor, result.Name(), cells)
 	}
 	s.note(phrase.If(sizes.ByCost, sizes.Explanation()))
-	for size, nodes := range sizes.Nodes {
-		once := slices.ContainsFunc(sizes.Results[0].Values, func(values []stats.Estimate) bool { return values[size].N == 1 })
-		s.note(phrase.If(once && nodes != s.claim.MainSetup().Size[finding.Nodes], "the values on "+finding.Nodes.Name(nodes)+" are from one run"))
-	}
+	once := slices.ContainsFunc(slices.Concat(sizes.Results[0].Values...), func(e stats.Estimate) bool { return e.N == 1 })
+	s.note(cmp.Or(phrase.If(once, "the cluster sizes are compared in one round"), sizes.StateRounds()))
 }

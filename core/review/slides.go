@@ -82,7 +82,7 @@ func (d *Drawing) finish(err error) error {
 // omitOthers records that the slides with plain names do not apply, unless they were drawn.
 func (d *Drawing) omitOthers() {
 	slides, _ := sizingSlides()
-	for _, slide := range slices.Concat(slides, kinds.Slides(), []kinds.Slide{{Topic: "stability"}}) {
+	for _, slide := range slices.Concat(slides, kinds.Slides(), []kinds.Slide{{Topic: "stability"}, {Topic: "settings"}}) {
 		stem := "slides/" + slide.Topic
 		if !slices.ContainsFunc(d.files, func(f *namedFile) bool { return slices.Contains(f.names, stem+".png") }) {
 			d.omit(stem)

@@ -46,11 +46,20 @@ func Slides() []Slide {
 }
 
 // SlidesOf returns the [Slides], after one of throughput over time if the workload asks for the slowest second.
+// If a setting varies, its slide follows that of the stores.
 func SlidesOf(l *comparison.Workload) []Slide {
-	if aboutStability(l.Charted()) {
-		return slices.Insert(Slides(), 0, slideOf("stability", "stability"))
+	slides := Slides()
+	if needsSettingsSlide(l.Charted()) {
+		slides = slices.Insert(slides, 1, slideOf("settings", "sweep"))
 	}
-	return Slides()
+	if aboutStability(l.Charted()) {
+		slides = slices.Insert(slides, 0, slideOf("stability", "stability"))
+	}
+	return slides
+}
+
+func ofComparisonSuite(l *comparison.Workload) bool {
+	return slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return strings.HasPrefix(r.Labels["suite"], rerun.ComparisonSuite+"@") })
 }
 
 // ErrBrief marks errors for runs that lack the comparison of a brief chart.
@@ -70,6 +79,8 @@ type briefing struct {
 	gains   []finding.Pair // likewise, between two counts of nodes or threads
 	notes   []string       // the footer's sentences on this slide in particular
 	closing string         // follows the method
+
+	labelled string // the code of a warning that the labels of the bars replace
 }
 
 // makeBrief builds the brief form of a kind.
@@ -77,18 +88,16 @@ func (k Kind) makeBrief(l *comparison.Workload, o Options) (chart.Figure, error)
 	if o.Metric != "" || o.Published || o.Floor {
 		return chart.Figure{}, errors.New("a brief chart takes no other metrics or reference lines")
 	}
+	if o.Over != "" {
+		return chart.Figure{}, errors.New("a brief chart shows all varied settings, and has no axis to choose")
+	}
 	l = summarized(l)
 	b := &briefing{l: l, source: newSetupValues(l), primary: workload.Figure(l.Primary().Name), valid: validFindings(l) != nil}
-	b.Setups = setupsOf(l.Summarize())
+	b.use(setupsOf(l.Summarize()))
 	b.Metric = definitionOf(l, b.primary)
-	names := condition.Names(l.Runs)
-	for _, store := range b.Stores {
-		b.Names = append(b.Names, cmp.Or(names[store], store))
-	}
 	build := k.brief
-	if len(b.All) == 0 { // as with faults, client groups or a single series
-		ofSuite := func(r *comparison.Run) bool { return strings.HasPrefix(r.Labels["suite"], rerun.ComparisonSuite+"@") }
-		if k.Name != "answers" || !slices.ContainsFunc(l.Runs, ofSuite) {
+	if len(b.All) == 0 && k.Name != "sweep" { // as with faults, client groups or a single series
+		if k.Name != "answers" || !ofComparisonSuite(l) {
 			return chart.Figure{}, errkind.Errorf(ErrBrief, "a brief chart needs a comparison of stores, node counts or thread counts")
 		}
 		build = briefSeries
@@ -100,7 +109,7 @@ func (k Kind) makeBrief(l *comparison.Workload, o Options) (chart.Figure, error)
 	drawn := l
 	if b.drawn != nil {
 		drawn = b.narrowedTo(b.drawn)
-		noteOmissions(&f, l.Summarize())
+		b.noteOmissions(&f)
 	}
 	f.Provenance = provenance(k.Name, l, o, l)
 	f.Provenance.Basis = noteBasis(&f, l, o)
@@ -115,12 +124,52 @@ func (k Kind) makeBrief(l *comparison.Workload, o Options) (chart.Figure, error)
 		title.lead = 1
 	}
 	k.omits = ofIntervals // the footer counts the runs
-	k.footerOf(&f, withCaveatsOf(l, drawn.Series), title)
+	warned := withCaveatsOf(l, drawn.Series)
+	warned.Caveats = slices.DeleteFunc(warned.Caveats, func(c comparison.Caveat) bool { return b.labelled != "" && c.Code == b.labelled })
+	k.footerOf(&f, warned, title)
 	if !mayConclude(l) {
 		f.Warnings = slices.Insert(f.Warnings, 0, l.Verdict.Lines()[0])
 	}
 	b.describe(&f, drawn)
 	return f, nil
+}
+
+// use sets the setups that the slide chooses from.
+func (b *briefing) use(setups finding.Setups) {
+	b.Setups = setups
+	b.Names = nil
+	names := condition.Names(b.l.Runs)
+	for _, store := range b.Stores {
+		b.Names = append(b.Names, cmp.Or(names[store], store))
+	}
+}
+
+// noteOmissions names the missing results. A slide with only the main setup's settings is silent on other settings.
+func (b *briefing) noteOmissions(f *chart.Figure) {
+	summary := b.l.Summarize()
+	claim := setupsOf(summary)
+	if len(claim.All) == 0 {
+		return
+	}
+	main := claim.MainSetup()
+	other := func(s finding.Setup) bool {
+		return s.Settings != main.Settings && (claim.Sharing == nil || s.Settings != claim.Sharing.Settings)
+	}
+	if finding.Of(summary).Variation != nil && !slices.ContainsFunc(b.drawn, other) {
+		claim.All = slices.DeleteFunc(slices.Clone(claim.All), other)
+		claim.Main = slices.IndexFunc(claim.All, func(s finding.Setup) bool { return slices.Equal(s.Series, main.Series) })
+	}
+	text := claim.Omissions()
+	if text != "" {
+		f.Missing = appendOnce(f.Missing, text)
+	}
+}
+
+// noteSameRounds says so if the drawn values omit some rounds.
+func (b *briefing) noteSameRounds(compared string) {
+	if slices.ContainsFunc(b.drawn, func(s finding.Setup) bool { return s.OtherRounds != nil }) {
+		b.notes = append(b.notes, asSentence(finding.SameRounds(compared)))
+	}
 }
 
 func hasInterval(c finding.Case) bool { return c.Rivals[0].Ratio.HasInterval() }
@@ -176,19 +225,24 @@ func (b *briefing) addPlace(bars *chart.Bars, setup finding.Setup, values panelV
 	}
 	for i, store := range b.sortedStores() {
 		var value stats.Estimate
-		saturated := false
 		at := slices.Index(b.Stores, store)
 		name := setup.Series[at]
 		bars.Remarks[i] = append(bars.Remarks[i], phrase.If(setup.Unplanned != nil && setup.Unplanned[at], "not supported"))
 		for _, s := range b.l.Series {
 			if name != "" && s.Name == name {
 				value = values.of(s)
-				saturated = slices.ContainsFunc(b.l.Answering(), func(p comparison.Part) bool { return isSaturated(s, p) })
 			}
 		}
 		bars.Estimates[i] = append(bars.Estimates[i], value)
-		bars.Flags[i] = append(bars.Flags[i], saturated)
+		bars.Flags[i] = append(bars.Flags[i], b.saturates(name))
 	}
+}
+
+// saturates reports whether a series fell behind its load.
+func (b *briefing) saturates(series string) bool {
+	return slices.ContainsFunc(b.l.Series, func(s *comparison.Series) bool {
+		return s.Name == series && slices.ContainsFunc(b.l.Answering(), func(p comparison.Part) bool { return isSaturated(s, p) })
+	})
 }
 
 // markUnranked labels the bars of the last group that its lead does not cover.
@@ -251,11 +305,19 @@ func (b *briefing) panel(values panelValues) chart.Panel {
 func (b *briefing) narrowedTo(setups []finding.Setup) *comparison.Workload {
 	narrowed := *b.l
 	narrowed.Series = b.seriesOf(setups)
+	omitted := func(row *comparison.Row) bool {
+		return slices.ContainsFunc(setups, func(s finding.Setup) bool { return slices.Contains(s.OtherRounds, row.RunID) })
+	}
 	kept := map[*comparison.Run]bool{}
-	for _, s := range narrowed.Series {
+	for i, whole := range narrowed.Series {
+		s := *whole
+		s.Rows = slices.DeleteFunc(slices.Clone(s.Rows), omitted)
+		before := len(kept)
 		for _, row := range s.Rows {
 			kept[row.Run] = true
 		}
+		s.Runs = len(kept) - before
+		narrowed.Series[i] = &s
 	}
 	narrowed.Runs = slices.DeleteFunc(slices.Clone(b.l.Runs), func(r *comparison.Run) bool { return !kept[r] })
 	narrowed.Keys = slices.DeleteFunc(slices.Clone(b.l.Keys), func(key string) bool { return !selection.Varies(narrowed.Runs, key) })

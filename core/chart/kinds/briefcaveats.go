@@ -7,6 +7,8 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	measured "github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/values/transport"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -16,13 +18,21 @@ func withCaveatsOf(l *comparison.Workload, shown []*comparison.Series) *comparis
 	isElsewhere := func(a comparison.Affected) bool {
 		return a.Series != "" && !slices.ContainsFunc(shown, func(s *comparison.Series) bool { return s.Name == a.Series })
 	}
+	var rows []*comparison.Row
+	for _, s := range shown {
+		rows = append(rows, s.Rows...)
+	}
 	narrowed := *l
 	narrowed.Caveats = nil
 	for _, c := range l.Caveats {
 		if c.Code == warning.FewRepeats.Code && c.Severity == measured.SeverityNote { // the ratios have their intervals
 			continue
 		}
-		if !invalidates(c, l) && slices.ContainsFunc(c.Affects, isElsewhere) {
+		if !invalidates(c, l) && len(rows) < len(l.Rows) && !concerns(c, rows, l.Rows) {
+			continue
+		}
+		recount := c.Runs > 0 && len(c.Affects) > 0 && len(rows) < len(l.Rows)
+		if !invalidates(c, l) && (recount || slices.ContainsFunc(c.Affects, isElsewhere)) {
 			c.Affects = slices.DeleteFunc(slices.Clone(c.Affects), isElsewhere)
 			if len(c.Affects) == 0 {
 				continue
@@ -32,6 +42,29 @@ func withCaveatsOf(l *comparison.Workload, shown []*comparison.Series) *comparis
 		narrowed.Caveats = append(narrowed.Caveats, c)
 	}
 	return &narrowed
+}
+
+// concerns reports whether the shown rows have the difference or the runs that a caveat warns of.
+func concerns(c comparison.Caveat, shown, all []*comparison.Row) bool {
+	differIn := func(has func(*comparison.Row) bool) bool {
+		return slices.ContainsFunc(shown, func(r *comparison.Row) bool { return has(r) != has(shown[0]) })
+	}
+	switch c.Code {
+	case warning.MixedTLS.Code:
+		return differIn(func(r *comparison.Row) bool { return transport.Encrypted(r.Setup, r.Guarantees) })
+	case warning.DifferentTransports.Code:
+		return differIn(func(r *comparison.Row) bool { return transport.InProcess(r.Guarantees) })
+	case warning.UnequalEffects.Code:
+		return selection.Varies(shown, selection.Without)
+	case warning.UnequalGuarantees.Code:
+		return selection.Varies(shown, "promise") || slices.ContainsFunc(shown, func(r *comparison.Row) bool { return !r.Guarantees.Known() })
+	}
+	warned := func(r *comparison.Row) bool {
+		return slices.ContainsFunc(warning.Join(r.Warnings, r.WarningDetails), func(w measured.Warning) bool {
+			return warning.Group(w) == warning.Group(c.Warning)
+		})
+	}
+	return c.Runs == 0 || slices.ContainsFunc(shown, warned) || !slices.ContainsFunc(all, warned)
 }
 
 // restate describes a group of run warnings by the worst among some series. It leaves other caveats as they are.

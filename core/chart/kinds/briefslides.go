@@ -178,6 +178,7 @@ func (b *briefing) along(dim finding.Dimension) (finding.Scaling, error) {
 	}
 	b.drawn = s.Setups
 	b.source.use(s.Setups)
+	b.noteSameRounds(strings.TrimSuffix(finding.MatrixKeys[dim], "s") + " counts")
 	return s, nil
 }
 

@@ -22,6 +22,7 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/values/dimension"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/secret"
 	"github.com/benchctl/benchctl/internal/values/sharing"
@@ -56,6 +57,9 @@ func (k Kind) makeOf(whole, l *comparison.Workload, o Options) (chart.Figure, er
 		l = &narrowed
 	}
 	if searches := searchesOf(l, o.Over); k.Name == "sweep" && o.Metric == "" && len(searches) > 0 {
+		if o.Brief {
+			return chart.Figure{}, errkind.Errorf(ErrBrief, "the steps of a search have no brief chart")
+		}
 		f := capacitySweep(l, searches)
 		k.omits, f.Provenance = unrelatedToSteps, provenance(k.Name, l, o, l)
 		f.Provenance.Basis = cmp.Or(o.Basis, l.Summarize().Basis)
@@ -260,7 +264,7 @@ var All = []Kind{
 	{Name: "stability", Help: "the throughput of each series over time, with its slowest second",
 		Flags: []string{"brief"}, Needs: []Input{Latency, perSecond}, described: true, fits: withSeconds, make: stability},
 	{Name: "sweep", Help: "how the primary metrics change with one setting: a parameter,\nan emulated latency, threads or nodes",
-		Flags: []string{"over", "metric"}, Needs: []Input{Latency, Params}, ofAnswers: true, make: sweep},
+		Flags: []string{"over", "metric", "brief"}, Needs: []Input{Latency, Params}, ofAnswers: true, make: sweep, brief: briefSettings},
 	{Name: "target", Help: "for a sizing experiment, each candidate's latency at the\nrequired load, as bars against the target", ofSizing: true, described: true, fits: withSizing, make: againstTarget},
 	{Name: "threads", Help: "throughput against the number of threads; for a matrix, a panel\nfor each node count and a line for each store",
 		Flags: []string{"metric", "brief"}, Needs: []Input{Latency, Costs}, make: threads, brief: briefThreads},

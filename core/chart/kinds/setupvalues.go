@@ -22,8 +22,9 @@ type setupValues struct {
 
 // storeResults holds the results of a setup, and the index of one store in them.
 type storeResults struct {
-	results []finding.SetupResult
-	store   int
+	results  []finding.SetupResult
+	store    int
+	narrowed bool // the results omit some rounds of the series
 }
 
 // panelValues supplies the values of one panel.
@@ -53,7 +54,7 @@ func newSetupValues(l *comparison.Workload) *setupValues {
 func (v *setupValues) use(setups []finding.Setup) {
 	for _, setup := range setups {
 		for store, name := range setup.Series {
-			v.bySeries[name] = storeResults{setup.Results, store}
+			v.bySeries[name] = storeResults{setup.Results, store, setup.OtherRounds != nil}
 		}
 	}
 }
@@ -67,6 +68,13 @@ func resultWith(results []finding.SetupResult, part comparison.Part) (finding.Se
 		}
 	}
 	return finding.SetupResult{}, false
+}
+
+func partsOfResult(r finding.SetupResult) (parts []comparison.Part) {
+	for _, op := range r.Operations {
+		parts = append(parts, comparison.Part{Phase: op.Phase, Op: op.Op})
+	}
+	return parts
 }
 
 func isThroughput(of workload.Figure) bool {
@@ -85,10 +93,7 @@ func (v *setupValues) split(series []*comparison.Series, of workload.Figure) (pa
 	}
 	if (isThroughput(of) || of.OfLatency()) && !slices.ContainsFunc(series, v.disagrees) {
 		v.combined = append(v.combined, of)
-		var combined []comparison.Part
-		for _, op := range v.bySeries[series[0].Name].results[0].Operations {
-			combined = append(combined, comparison.Part{Phase: op.Phase, Op: op.Op})
-		}
+		combined := partsOfResult(v.bySeries[series[0].Name].results[0])
 		return []panelValues{{parts: combined, of: func(s *comparison.Series) stats.Estimate { return v.overall(s, of) }}}
 	}
 	for _, part := range parts {
@@ -131,6 +136,10 @@ func (v *setupValues) overall(s *comparison.Series, of workload.Figure) stats.Es
 func (v *setupValues) ofPart(s *comparison.Series, of workload.Figure, part comparison.Part) stats.Estimate {
 	own := v.bySeries[s.Name]
 	if !isThroughput(of) {
+		result, found := resultWith(own.results, part)
+		if found && own.narrowed && string(of) == v.l.Primary().Name {
+			return result.Estimates[own.store]
+		}
 		return answer(s, of, part)
 	}
 	total := s.Answer(workload.FigureThroughput, part)

@@ -13,7 +13,8 @@ type Replication struct {
 	Threads string
 	// ByCost means that the nodes shared their cores, so that the results are the CPU time of the busiest node.
 	// Throughput would then mostly show how the cores were divided.
-	ByCost bool
+	ByCost   bool
+	Settings string // those of the main setup, if others were measured too
 	// Results has the cost or else the primary metric of each phase. The latency of one thread's writes follows,
 	// because the cost leaves out all waiting.
 	Results []SizeResults
@@ -25,6 +26,7 @@ type SizeResults struct {
 	Operation string             // in the singular, such as "write"
 	OneThread bool               // the values are not those of the main setup's threads
 	Values    [][]stats.Estimate // by store and size
+	Narrowed  bool               // the values omit the rounds that some size lacks
 }
 
 // The operations of [SizeResults] that have their own phase.
@@ -113,4 +115,9 @@ const ReplicationQuestion = "What do more nodes cost?"
 // Explanation says how to read the costs. It has no full stop.
 func (r *Replication) Explanation() string {
 	return "CPU time is a cost and predicts no throughput, because a disk or the network can be the limit first"
+}
+
+// StateRounds says that some rounds were omitted, or returns "". It has no full stop.
+func (r *Replication) StateRounds() string {
+	return textIf(slices.ContainsFunc(r.Results, func(s SizeResults) bool { return s.Narrowed }), SameRounds("sizes"))
 }

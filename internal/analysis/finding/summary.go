@@ -32,6 +32,8 @@ type Summary struct {
 	// operations. No sentence then blames noise or calls the sides equal.
 	Opposed bool
 
+	Variation *Variation // nil unless a setting varies within a store
+
 	Claim    Claim
 	Concerns Concerns
 	Absent   []Anomaly // those that the workload looked for, and did not find

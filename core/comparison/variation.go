@@ -1,0 +1,183 @@
+package comparison
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/values/secret"
+	"github.com/benchctl/benchctl/internal/values/sharing"
+)
+
+// This file arranges the series of a workload by the settings that vary within a store.
+
+// variants holds one series for each store and combination of settings.
+type variants struct {
+	l      *Workload
+	runs   []*Run // one of each series
+	series map[*Run]*Series
+	stores []string
+	keys   []string
+}
+
+// addVariation adds the results under each value of the varied settings, if there are any.
+func (s *Summary) addVariation(l *Workload) {
+	if len(l.Faults) > 0 || l.Grouped() || len(l.Series) < 2 || len(l.rankedParts()) > mostUnits {
+		return
+	}
+	found := finding.Of(s)
+	claim, _ := found.Claim.(finding.Setups)
+	v := chooseVariants(l, claim)
+	if len(v.keys) == 0 || len(v.runs) > mostSetups*len(v.stores) {
+		return
+	}
+	described := &finding.Variation{Keys: v.keys, Stores: v.stores, Labels: map[string]string{}}
+	described.Emulated = len(withoutKeys(v.keys, l.emulatedKeys()...)) == 0
+	for _, r := range v.runs {
+		described.Labels[v.series[r].Name] = v.name(r, selection.Short)
+	}
+	for _, row := range l.alignRounds(v.rows()) {
+		described.Variants = append(described.Variants, v.describe(row, s.Metric))
+	}
+	found.Variation = described
+}
+
+// chooseVariants takes each combination of settings at the main size, or else at the best size that it has.
+func chooseVariants(l *Workload, claim finding.Setups) *variants {
+	v := &variants{l: l, series: map[*Run]*Series{}, stores: claim.Stores}
+	var all []*Run
+	for _, s := range l.Series {
+		r := s.Rows[0].Run
+		if claim.Sharing == nil || !r.sharesConnections() { // otherwise the claim has the shared connections
+			v.series[r] = s
+			all = append(all, r)
+		}
+	}
+	if v.stores == nil {
+		v.stores = selection.ValuesOf(all, "store")
+	}
+	settings := varyingInAStore(all, distinguishing(all, l.Keys, slices.Concat(followsNodes, []string{selection.OptionPrefix + "binary"})))
+	rank := func(r *Run) design.Size {
+		size := design.Size{Nodes: r.Nodes, Threads: r.Threads}
+		if len(claim.All) > 0 && claim.MainSetup().Size.Contains(sizeOf(r.Nodes, r.Threads)) {
+			size.Stores = len(v.stores)
+		}
+		return size
+	}
+	chosen := map[*Run]bool{}
+	for _, g := range selection.GroupBy(all, append([]string{"store"}, settings...)...) {
+		chosen[slices.MinFunc(g.Rows, func(a, b *Run) int { return design.MainFirst(rank(a), rank(b)) })] = true
+	}
+	v.runs = slices.DeleteFunc(all, func(r *Run) bool { return !chosen[r] })
+	v.keys = slices.Concat(settings, varyingInAStore(v.runs, []string{"nodes", "threads"}))
+	return v
+}
+
+func varyingInAStore(runs []*Run, keys []string) []string {
+	stores := selection.GroupBy(runs, "store")
+	return slices.DeleteFunc(keys, func(key string) bool {
+		return !slices.ContainsFunc(stores, func(g selection.Group[*Run]) bool { return selection.Varies(g.Rows, key) })
+	})
+}
+
+// storesWith returns the stores that have a setting.
+func (v *variants) storesWith(key string) (stores []string) {
+	for _, r := range v.runs {
+		if r.Value(key) != "" && !slices.Contains(stores, r.Store) {
+			stores = append(stores, r.Store)
+		}
+	}
+	return stores
+}
+
+func (v *variants) keysOf(store string) []string {
+	return slices.DeleteFunc(slices.Clone(v.keys), func(key string) bool { return !slices.Contains(v.storesWith(key), store) })
+}
+
+// rows returns a setup for each combination. A store that lacks a setting stands beside that setting's first value.
+func (v *variants) rows() (rows []*setupRow) {
+	keys := map[string][]string{}
+	for _, store := range v.stores {
+		keys[store] = v.keysOf(store)
+	}
+	mostKeysFirst := func(a, b *Run) int { return cmp.Compare(len(keys[b.Store]), len(keys[a.Store])) }
+	for _, r := range slices.SortedStableFunc(slices.Values(v.runs), mostKeysFirst) {
+		i := slices.IndexFunc(rows, func(row *setupRow) bool {
+			return !slices.ContainsFunc(keys[r.Store], func(key string) bool { return row.run.Value(key) != r.Value(key) })
+		})
+		if i < 0 {
+			i = len(rows)
+			rows = append(rows, &setupRow{run: r, series: make([]*Series, len(v.stores))})
+		}
+		rows[i].series[slices.Index(v.stores, r.Store)] = v.series[r]
+	}
+	return rows
+}
+
+// name lists the values that a run has for the varied settings.
+func (v *variants) name(r *Run, nameKey func(string) string) string {
+	var words, emulated []string
+	for _, key := range v.keysOf(r.Store) {
+		value := r.Value(key)
+		switch {
+		case slices.Contains(v.l.emulatedKeys(), key):
+			emulated = append(emulated, key)
+		case key == sharing.Key && value == sharing.None:
+			words = append(words, "no shared connections")
+		case key == sharing.Key && r.sharesConnections():
+			words = append(words, sharing.Describe(value))
+		case value == "":
+			words = append(words, nameKey(key)+" unset")
+		default:
+			words = append(words, nameKey(key)+"="+secret.Value(selection.Short(key), value))
+		}
+	}
+	if emulated != nil {
+		words = append(words, axesOf(emulated, r).Name(r.latencies()))
+	}
+	return joinNames(words...)
+}
+
+// qualify names a key, after its store if the other stores lack it.
+func (v *variants) qualify(key string) string {
+	stores := v.storesWith(key)
+	return nameIf(len(stores) == 1 && len(v.stores) > 1, stores[0]+".") + selection.Short(key)
+}
+
+func (v *variants) describe(row *setupRow, m Metric) finding.Setup {
+	setup := finding.Setup{Settings: v.name(row.run, v.qualify), Series: row.seriesNames(), OtherRounds: row.otherRounds}
+	setup.Shared = sharedEmulation(row.run, v.l.Keys)
+	setup.Size = sizeOf(row.run.Nodes, row.run.Threads)
+	for dim, key := range finding.MatrixKeys {
+		if selection.Varies(v.runs, key) {
+			setup.Size[dim] = ""
+		}
+	}
+	units := v.l.resultUnits(m)
+	for i, unit := range units {
+		if v.l.splitsWritesAndReads(units) {
+			unit[0].Name = []string{finding.Writes, finding.Reads}[i]
+		}
+		result := finding.SetupResult{Operations: unit}
+		result.Name = nameIf(len(units) > 1, cmp.Or(nameIf(len(unit) == 1, unit[0].Name), unit[0].Phase))
+		for _, s := range row.series {
+			result.Estimates = append(result.Estimates, unit.estimateIn(s, workload.Figure(m.Name)))
+		}
+		setup.Results = append(setup.Results, result)
+	}
+	return setup
+}
+
+func (u resultUnit) estimateIn(s *Series, f workload.Figure) stats.Estimate {
+	switch {
+	case s == nil:
+		return stats.Estimate{}
+	case f == workload.FigureThroughput: // without the phase's background load
+		return metricOf(f).Estimate(u.rowsIn(s))
+	}
+	return s.Answer(f, Part{Phase: u[0].Phase, Op: u[0].Op})
+}
