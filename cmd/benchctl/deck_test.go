@@ -120,7 +120,7 @@ func TestADeckShowsOnlyTheSelectedRuns(t *testing.T) {
 		{"store:zookeeper", "etcd", "target failover replication threads latency", "writes/s, 3 shared connections"},
 		{"store:etcd nodes:3", "ZooKeeper", "target failover stores", "writes/s"},
 		{"experiment:1 store:etcd nodes:3", "threads, connections", "stores", "How does etcd perform?"},
-		{"experiment:1 option.connections:3", "64 connections", "stores", "etcd had connections=3; ZooKeeper had connections=3"},
+		{"experiment:1 option.connections:3", "64 connections", "stores", "etcd 3.7.4 with connections=3; ZooKeeper 3.8.0 with connections=3"},
 		{"nodes:5", "3 nodes", "target headroom", "(heap=512m)"},
 	} {
 		t.Run(c.selection, func(t *testing.T) {

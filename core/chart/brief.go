@@ -21,8 +21,8 @@ import (
 // This file hands a figure to package slide.
 
 // Brief makes a figure a slide of a deck. Its [Bars] are then horizontal, its [Lines] and [Curves] are labelled
-// at their ends, and all scales start at zero. The footer has as many of the sentences in Figure.SlideFooter
-// and Figure.Conditions as fit. Of the other texts, only the title, the subtitle and the first warning are drawn.
+// at their ends, and all scales start at zero. The slide has all of Figure.Conditions, and as many sentences
+// of Figure.SlideFooter as fit. Of the other texts, only the title, the subtitle and the first warning are drawn.
 type Brief struct {
 	// BySeries gives each series a group of bars, instead of each x position.
 	BySeries bool

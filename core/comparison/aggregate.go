@@ -305,7 +305,9 @@ func (m Measured) loadOf(rows []*Row, failures failureIndex) (*Workload, repeats
 	l.leadWith(m.required)
 	l.Keys, l.Guarantees, l.Verified = seriesKeysOf(runs), guarantees(runs), verified(runs)
 	if d := m.Definitions[l.SHA256]; d != nil {
-		l.Question, l.definition = d.Summary, d
+		l.Question = d.Summary
+		l.definition = d
+		l.Details.Definition = d
 	}
 	l.Bound = m.bound(l)
 	l.Pipelining = m.pipelining(l)

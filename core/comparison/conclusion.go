@@ -3,6 +3,7 @@ package comparison
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/selection"
@@ -48,14 +49,7 @@ func (s *Summary) conclude(l *Workload) {
 // claimRanking makes the ranking the claim, and adds its conditions and the regressions it hides.
 func (s *Summary) claimRanking(l *Workload, found *finding.Summary) {
 	d, all := s.Differences, plainCases(s.Ranking)
-	found.Versions = d.versions()
-	for side := range d.Sides {
-		name := d.subject(side)
-		if found.Versions != nil {
-			name = storename.Driver(d.Sides[side].runs[0].Store) + " " + found.Versions[side]
-		}
-		found.Sides = append(found.Sides, storename.Label(name))
-	}
+	found.Sides, found.Versions = d.nameSides()
 	found.Incomparable = slices.ContainsFunc(all, func(c finding.Case) bool { return c.Incomparable })
 	found.Stopping = d.stopping()
 
@@ -130,25 +124,37 @@ func (s *Summary) notePairing(l *Workload) {
 	s.Notes = append(s.Notes, note)
 }
 
-// versions returns the version of each side if the sides are distinct versions of one store, or else nil. The
-// version of an existing cluster is only one of its differences.
-func (d *Differences) versions() (all []string) {
-	if !slices.Equal(d.By, []string{"store"}) && !slices.Equal(d.By, []string{"store-version"}) {
-		return nil
-	}
-	driver := storename.Driver(d.Sides[0].runs[0].Store)
-	for _, side := range d.Sides {
-		first := side.runs[0]
-		version := storename.Version(first.Store, first.StoreVersion)
-		differs := func(r *Run) bool {
-			return storename.Driver(r.Store) != driver || r.StoreVersion != first.StoreVersion || r.Setup.External
+// nameSides returns the subject of each side. It also returns their versions if they are named by nothing else.
+func (d *Differences) nameSides() (subjects, versions []string) {
+	byVersion := slices.Equal(d.By, []string{"store-version"})
+	storeOf := func(side int, r *Run) string {
+		if byVersion { // each version counts as a store
+			return storename.Driver(r.Store) + "/" + strconv.Itoa(side)
 		}
-		if len(strings.Fields(version)) != 1 || slices.Contains(all, version) || slices.ContainsFunc(side.runs, differs) {
-			return nil
-		}
-		all = append(all, version)
+		return r.Store
 	}
-	return all
+	var names storename.Names
+	for i, side := range d.Sides {
+		for _, r := range side.runs {
+			names.Add(storeOf(i, r), r.StoreVersion, r.Setup.External)
+		}
+	}
+	products := map[string]bool{}
+	for i, side := range d.Sides {
+		store := storeOf(i, side.runs[0])
+		release := names.Release(store)
+		subject := names.Side(d.subject(i), "")
+		if release != "" && (byVersion || slices.Equal(d.By, []string{"store"})) {
+			subject = names.Name(store)
+			versions = append(versions, release)
+			products[strings.TrimSuffix(subject, release)] = true
+		}
+		subjects = append(subjects, subject)
+	}
+	if len(versions) < len(subjects) || len(products) > 1 {
+		return subjects, nil
+	}
+	return subjects, versions
 }
 
 // sharedSize returns the node and thread counts that all runs share.

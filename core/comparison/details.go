@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/persecond"
 )
@@ -52,6 +53,8 @@ type Details struct {
 	// Environments and GivenOptions describe the testbed. Package chart/kinds reads them.
 	Environments []record.Environment
 	GivenOptions map[string][]string // the names of the options that the user set, by store and option values
+	// Definition has the defaults of the parameters. It is nil if it cannot be parsed.
+	Definition *workload.Definition
 }
 
 // Course is a timeline of one or more runs, in equally wide time columns measured from each

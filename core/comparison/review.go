@@ -43,11 +43,13 @@ type ReviewSource struct {
 	Distrust []string `json:"-"`
 	// Workload has only the selected runs of this experiment. It is nil if none of them is complete.
 	Workload *Workload `json:"-"`
+// Shown has only the runs behind the rows, and the series whose measured time is stated. It is nil without rows.
+Shown *Workload `json:"-"`
 }
 
 // ReviewCondition is one condition of a [ReviewSource].
 type ReviewCondition struct {
-	Kind  string `json:"kind"`            // load, values, time, machine, disk, emulation, guarantees or options
+	Kind  string `json:"kind"`            // load, values, time, machine, disk, emulation, guarantees, options or members
 	Store string `json:"store,omitempty"` // empty if it applies to all stores
 	Text  string `json:"text"`
 }

@@ -22,7 +22,7 @@ func NewHistory(h *comparison.History) History { return History{DocumentVersion,
 
 // WriteText prints the history for a terminal.
 func (h History) WriteText(w io.Writer) error {
-	return h.document(shortList).Write(w, document.Text)
+	return h.renamer().Document(h.document(shortList)).Write(w, document.Text)
 }
 
 // PrintHistory is like [History.WriteText], and says how to see what did not fit the screen. A page
@@ -32,12 +32,12 @@ func (t Terminal) PrintHistory(w io.Writer, h History) error {
 	if page, isPage := w.(document.Page); isPage && page.Height() == 0 {
 		limit = slices.Clone
 	}
-	return writeText(w, h.document(limit), t.shortenedNotice())
+	return writeText(w, h.renamer().Document(h.document(limit)), t.shortenedNotice())
 }
 
 // WriteMarkdown prints the history as Markdown.
 func (h History) WriteMarkdown(w io.Writer) error {
-	doc := h.document(shortList)
+	doc := h.renamer().Document(h.document(shortList))
 	if len(h.Series) > 0 { // a job's summary is read in other time zones
 		doc.Add(document.Paragraph("Dates are in " + calendar.Zones(h.From, h.Until) + "."))
 	}

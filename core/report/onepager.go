@@ -10,7 +10,6 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/execution/rerun"
 	"github.com/benchctl/benchctl/internal/values/average"
-	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -84,7 +83,7 @@ func (p OnePager) notes(v *comparison.FinalVerdict) (notes []string) {
 	if p.Scorecard != nil {
 		var versions []string
 		for _, c := range p.Scorecard.Columns {
-			versions = append(versions, strings.TrimSpace(storename.Label(c.Store)+" "+storename.Version(c.Store, c.Version)))
+			versions = append(versions, Scorecard{Scorecard: p.Scorecard}.names().Versioned(c.Store, c.Version))
 		}
 		notes = append(notes, "versions: "+strings.Join(slices.Compact(versions), ", "))
 	}
@@ -117,11 +116,13 @@ func (p OnePager) WriteText(w io.Writer) error {
 	if v != nil && v.Sizing != nil {
 		doc = document.Document{briefSizing(v, "`"+rerun.LookClosely(v.Experiment)+"` shows all steps, clients and conditions")}
 	}
-	return append(doc, sincePrevious(p.Comparison)).Write(w, document.Text)
+	return renamerOf(p.Comparison).Document(doc, sincePrevious(p.Comparison)).Write(w, document.Text)
 }
 
 // WriteMarkdown prints the report as Markdown, for example for a pull request.
-func (p OnePager) WriteMarkdown(w io.Writer) error { return p.document().Write(w, document.Markdown) }
+func (p OnePager) WriteMarkdown(w io.Writer) error {
+	return renamerOf(p.Comparison).Document(p.document()).Write(w, document.Markdown)
+}
 
 func (p OnePager) document() (doc document.Document) {
 	v := p.verdict()

@@ -56,6 +56,7 @@ func NewPage(r Review) (page Page, err error) {
 	if err == nil && r.Review != nil {
 		r.addReview(&page)
 	}
+	page.renameStores(r.Comparison)
 	return page, err
 }
 
@@ -115,12 +116,12 @@ func (r Review) title() string {
 		names = append(names, l.Name)
 	}
 	if names = slices.Compact(names); len(names) > 2 {
-		return fmt.Sprintf("%s in %s", strings.Join(labelled(r.Stores()), ", "), format.Count(len(r.Workloads), "workload"))
+		return fmt.Sprintf("%s in %s", strings.Join(renamerOf(r.Comparison).Each(r.Stores()), ", "), format.Count(len(r.Workloads), "workload"))
 	}
 	if len(r.Workloads) == 1 && isMix(r.Workloads[0]) && r.Workloads[0].SoleOperation() != "" {
-		return fmt.Sprintf("%s: %s", strings.Join(labelled(r.Stores()), ", "), phrase.Only(r.Workloads[0].SoleOperation()))
+		return fmt.Sprintf("%s: %s", strings.Join(renamerOf(r.Comparison).Each(r.Stores()), ", "), phrase.Only(r.Workloads[0].SoleOperation()))
 	}
-	return fmt.Sprintf("%s: %s", strings.Join(names, ", "), strings.Join(labelled(r.Stores()), ", "))
+	return fmt.Sprintf("%s: %s", strings.Join(names, ", "), strings.Join(renamerOf(r.Comparison).Each(r.Stores()), ", "))
 }
 
 // isMix reports whether a parameter of the workload sets the fraction of an operation, so that its name

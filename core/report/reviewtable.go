@@ -15,7 +15,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/reviewed"
 	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -27,11 +26,6 @@ const toAddRows = "To add the other rows, run:"
 func reviewTable(r *comparison.Review) *Scorecard {
 	printed := r.Scorecard
 	printed.Rows = reviewed.Rows(r)
-	printed.Columns = slices.Clone(r.Columns)
-	for i, c := range r.Columns {
-		printed.Columns[i].Name = storename.Label(c.Name)
-		printed.Columns[i].Version = storename.Version(c.Store, c.Version)
-	}
 	return &Scorecard{Scorecard: &printed, review: r}
 }
 
@@ -41,7 +35,7 @@ func ReviewCells(r *comparison.Review) (lines [][]string) {
 	s := reviewTable(r)
 	names := []string{""}
 	for _, c := range s.Columns {
-		names = append(names, strings.TrimSpace(c.Name+" "+c.Version))
+		names = append(names, s.names().Versioned(c.Name, c.Version))
 	}
 	lines = append(lines, names)
 	marks := s.marks()
@@ -150,6 +144,7 @@ func (t Terminal) withReview(c *comparison.Comparison, answers document.Block) d
 	doubts := shortList(reviewed.Doubts(r, r.Finding))
 	opening := document.Compact{document.Sentences{r.Finding}, document.Paragraph(r.Caveat), document.Warnings(doubts...)}
 	doc := document.Document{document.Headline(r.Title), opening, reviewTable(r).reviewDocument(), document.Paragraph(stateLeftOut(r))}
+	doc = renamerOfReview(r).Document(doc...)
 	if t.More == "" {
 		return append(doc, answers)
 	}

@@ -12,7 +12,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/metric"
-	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -115,7 +114,7 @@ func (s Scorecard) document() document.Document {
 // widen its column. With many columns, they wrap sooner, and the workloads become footnotes.
 func (s Scorecard) table() (t document.GroupedTable, sources document.Sentences) {
 	for _, c := range s.Columns {
-		t.Columns = append(t.Columns, storename.Label(c.Name))
+		t.Columns = append(t.Columns, s.names().Side(c.Name, c.Version))
 	}
 	t.Columns = append(t.Columns, "workload")
 	width, crowded := 21, len(s.Columns) > 3
@@ -223,9 +222,16 @@ func (s Scorecard) HTML() (template.HTML, error) {
 		notes = append(notes, toAddRows+" `"+s.review.Command+"`")
 	}
 	columns := slices.Clone(s.Columns)
+	names := s.names()
+	notes = document.Map(notes, names.Renamer())
 	for i, c := range columns {
-		columns[i].Name = storename.Label(c.Name)
-		columns[i].Version = storename.Version(c.Store, c.Version)
+		short := names.Side(c.Name, c.Version)
+		full := names.Versioned(c.Name, c.Version)
+		version, follows := strings.CutPrefix(full, short+" ")
+		columns[i] = comparison.ScorecardColumn{Name: full}
+		if follows {
+			columns[i] = comparison.ScorecardColumn{Name: short, Version: version}
+		}
 	}
 	var b strings.Builder
 	err := scorecardTemplate.Execute(&b, struct {

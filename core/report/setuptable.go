@@ -136,7 +136,7 @@ func figureHeading(f workload.Figure) string {
 func (y setupLayout) valueColumns() (all []Column) {
 	var stores []string
 	for _, store := range y.stores {
-		stores = append(stores, y.nameColumn(store))
+		stores = append(stores, y.heading(store))
 	}
 	if y.stacked {
 		all = append(all, Column{Name: "store"})
@@ -166,7 +166,7 @@ func (y setupLayout) rowsOf(line setupLine) (rows [][]string) {
 		return [][]string{append(row, line.ranking().FormatLead(y.Stores, y.noIntervals))}
 	}
 	for _, store := range y.byRank(line.ranking()) {
-		row := append([]string{y.nameColumn(store)}, y.cells(line, store)...)
+		row := append([]string{y.heading(store)}, y.cells(line, store)...)
 		if len(y.stores) > 1 {
 			row = append(row, y.gap(line.ranking(), store))
 		}
@@ -282,20 +282,19 @@ func (y setupLayout) text() document.Table {
 			headings = append(headings, figureHeading(f))
 		}
 		headings[len(headings)-1] += strings.Repeat(" ", y.marksWidth(store))
-		out = out.Spanned(out.Keys+i, y.nameColumn(store), headings)
+		out = out.Spanned(out.Keys+i, y.heading(store), headings)
 	}
 	return out
 }
 
-// nameColumn adds the version to the names of stores that have the same driver.
-func (y setupLayout) nameColumn(store int) string {
+// heading returns the name of a store. Clusters of one driver show their versions, which may explain a lead.
+func (y setupLayout) heading(store int) string {
+	names := storename.Of(y.summary.Differences.Workload.Runs)
 	name := y.Stores[store]
-	for _, r := range y.summary.Differences.Workload.Runs {
-		if r.Store == name && shareADriver(y.Stores) {
-			return strings.TrimSpace(storename.Label(name) + " " + storename.Version(name, r.StoreVersion))
-		}
+	if shareADriver(y.Stores) {
+		return names.Versioned(name, strings.Join(names.Versions(name), " or "))
 	}
-	return storename.Label(name)
+	return names.Side(name, "")
 }
 
 // caption explains the table. It mentions only what the table has.

@@ -67,7 +67,9 @@ func (a Alert) Label() string {
 // workload, the section has the ranking. For several workloads, it has one line per
 // workload and the scorecard. Call SummarySection after [comparison.Comparison.Summarize],
 // and render the section with the "sections" template.
-func SummarySection(c *comparison.Comparison) Section {
+func SummarySection(c *comparison.Comparison) Section { return summarySection(c).renamed(renamerOf(c)) }
+
+func summarySection(c *comparison.Comparison) Section {
 	s := Section{ID: "summary", Title: "Summary"}
 	if len(c.Workloads) == 1 {
 		s.Conclusion = workloadConclusion(c.Workloads[0], targetsInVerdict(c))

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/execution/rerun"
 	"github.com/benchctl/benchctl/internal/values/warning"
@@ -34,7 +35,7 @@ func (t Terminal) PrintWithTargets(w io.Writer, c *comparison.Comparison) error 
 }
 
 func (t Terminal) print(w io.Writer, c *comparison.Comparison, withTargets bool) error {
-	answers := document.Document{overTimeOpening(c), t.results(c, withTargets), sincePrevious(c), t.shortenedNotice()}
+	answers := renamerOf(c).Document(overTimeOpening(c), t.results(c, withTargets), sincePrevious(c), t.shortenedNotice())
 	if c.Review != nil {
 		return writeText(w, t.withReview(c, answers))
 	}
@@ -135,6 +136,7 @@ func (t Terminal) workloads(c *comparison.Comparison, summaries []*comparison.Su
 			section.Add(document.Heading(2, l.Ref()))
 		}
 		section.Add(compactConclusion(summaries[i], supportingBlock(summaries[i], notes), notes, said), document.Paragraph(pipeliningNote(l)))
+		section.Add(document.Facts(condition.Of(l).Texts(condition.Members)...))
 		said = append(said, summaries[i].Basis)
 		section.Add(resultsBlock(l, summaries[i], notes))
 		doc.Add(workloadSection(summaries[i], several, section))
@@ -225,9 +227,9 @@ func (t Terminal) differencesOverTime(all []*comparison.Differences, c *comparis
 		return tables[i].Reference == "" && slices.ContainsFunc(d.Compared(), tested)
 	}
 	if opening == nil || t.More == "" || slices.ContainsFunc(all, needed) {
-		return document.Document{opening, t.differences(all, c)}
+		return renamerOf(c).Document(opening, t.differences(all, c))
 	}
-	return document.Document{opening, document.Facts("add " + t.More + " to compare the single runs too")}
+	return renamerOf(c).Document(opening, document.Facts("add "+t.More+" to compare the single runs too"))
 }
 
 // differences returns the document of a comparison of sides.

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/reviewed"
 	"github.com/benchctl/benchctl/internal/execution/rerun"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
@@ -230,7 +231,7 @@ func (b *reviewBuilder) within(p *reviewPart, sentence string) string {
 // properNames returns the words that keep their case within a sentence.
 func (b *reviewBuilder) properNames() (names []string) {
 	for _, store := range b.stores() {
-		names = append(names, store, storename.Label(store))
+		names = append(names, store, storename.Label(store), reviewed.Names(b.Review).Name(store))
 	}
 	return names
 }
@@ -282,15 +283,11 @@ func (b *reviewBuilder) note(texts ...string) {
 	}
 }
 
-func nameColumn(c comparison.ScorecardColumn) string {
-	return strings.TrimSpace(storename.Label(c.Name) + " " + storename.Version(c.Store, c.Version))
-}
-
 // finish sets the title, and the command for the rows that some store lacks.
 func (b *reviewBuilder) finish() {
 	var names []string
 	for _, c := range b.Columns {
-		names = append(names, nameColumn(c))
+		names = append(names, reviewed.Names(b.Review).Versioned(c.Name, c.Version))
 	}
 	b.Title = names[len(names)-1]
 	if len(names) > 1 {

@@ -11,12 +11,10 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/reviewed"
 	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // This file carries the violations, doubts and conditions of each source to the review.
@@ -27,7 +25,7 @@ func (b *reviewBuilder) addViolations(p *reviewPart, first int) {
 	cells := map[int]comparison.ScorecardCell{}
 	for _, store := range stores {
 		failed := "in " + format.Count(counts[store], "run")
-		p.violations = append(p.violations, fmt.Sprintf("In %s, %s violated a guarantee: verification failed %s.", p.name, storename.Label(store), failed))
+		p.violations = append(p.violations, fmt.Sprintf("In %s, %s violated a guarantee: verification failed %s.", p.name, reviewed.Names(b.Review).Name(store), failed))
 		for _, column := range b.columnsOf(p, store) {
 			cells[column] = comparison.ScorecardCell{State: comparison.ScorecardFailed, Text: failed}
 			p.distrusted = append(p.distrusted, column)
@@ -98,6 +96,11 @@ func (b *reviewBuilder) addDoubts() {
 		b.Finding = speaker.finding
 		b.Topic = speaker.decides
 	}
+	rename := reviewed.Names(b.Review).Renamer()
+	b.Finding = rename(b.Finding)
+	for i, doubt := range b.Doubts {
+		b.Doubts[i] = rename(doubt)
+	}
 	if len(b.Doubts) > 0 {
 		b.note(b.Caveat)
 		b.Caveat = ""
@@ -106,34 +109,23 @@ func (b *reviewBuilder) addDoubts() {
 
 // addConditions sets the conditions of each source, and begins the notes with them.
 func (b *reviewBuilder) addConditions(ctx context.Context, from *archive.Archive) error {
-	archived, err := from.Workloads(ctx)
-	if err != nil {
-		return err
-	}
 	for _, p := range b.parts {
 		if len(p.runs) == 0 {
 			continue
 		}
-		err = condition.Read(ctx, from, p.Workload)
+		err := condition.Read(ctx, from, p.Workload)
 		if err != nil {
 			return err
-		}
-		var definition *workload.Definition
-		for _, w := range archived {
-			if w.SHA256 == p.Workload.SHA256 {
-				definition, _ = workload.ParseArchived(w.Name, w.Source, w.SHA256) // without it, every parameter is stated
-			}
-		}
-		var others []*comparison.Run
-		for _, other := range b.parts {
-			if other != p {
-				others = append(others, other.runs...)
-			}
 		}
 		shown := *p.Workload
 		shown.Runs = p.runs
 		shown.Series = p.series
-		p.Conditions = condition.OfReview(&shown, definition, others)
+		p.Shown = &shown
+	}
+	for _, source := range b.Sources {
+		if source.Shown != nil {
+			source.Conditions = condition.OfSource(b.Review, source).Released()
+		}
 	}
 	b.noteConditions()
 	return nil
@@ -153,13 +145,9 @@ func (b *reviewBuilder) noteConditions() {
 	}
 	var notes []string
 	for _, p := range b.parts {
-		rows := "Speed"
-		if p.Sizing {
-			rows = "Load and failures"
-		}
 		day := calendar.Local(p.Started).Format(time.DateOnly)
 		own := texts(p, false)
-		notes = append(notes, fmt.Sprintf("%s (experiment %d, %s)", rows, p.Experiment, day)+phrase.If(own != "", ": "+own))
+		notes = append(notes, fmt.Sprintf("%s (experiment %d, %s)", reviewed.Subject(p.ReviewSource), p.Experiment, day)+phrase.If(own != "", ": "+own))
 	}
 	shared := texts(b.parts[0], true)
 	if shared != "" {

@@ -6,7 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/analysis/reviewed"
 )
 
 // This file writes the first sentence of a review, which is also the title of its first slide. It only repeats cells.
@@ -30,7 +30,8 @@ func (b *reviewBuilder) stateFinding(p *reviewPart, rows []comparison.ScorecardR
 	for _, column := range slices.Sorted(maps.Keys(p.meets)) {
 		switch p.meets[column] {
 		case comparison.StepPass:
-			met = append(met, b.shortName(column))
+			c := b.Columns[column]
+			met = append(met, reviewed.Names(b.Review).Side(c.Name, c.Version))
 		case comparison.StepFail:
 			missed++
 		}
@@ -70,15 +71,6 @@ func resultOfStore(candidates []*comparison.Candidate) comparison.StepResult {
 	return result
 }
 
-// shortName names a column, with its version only if another column has the same name.
-func (b *reviewBuilder) shortName(column int) string {
-	own := b.Columns[column]
-	if slices.ContainsFunc(b.Columns, func(c comparison.ScorecardColumn) bool { return c != own && c.Name == own.Name }) {
-		return nameColumn(own)
-	}
-	return storename.Label(own.Name)
-}
-
 // stateDistrust names the stores that violated a guarantee, or else says that results are invalid. Otherwise it returns "".
 func (b *reviewBuilder) stateDistrust() string {
 	var violators []string
@@ -86,7 +78,7 @@ func (b *reviewBuilder) stateDistrust() string {
 	for _, p := range b.parts {
 		stores, _ := p.of.violators()
 		for _, store := range stores {
-			violators = append(violators, storename.Label(store))
+			violators = append(violators, reviewed.Names(b.Review).Name(store))
 		}
 		invalid = invalid || len(p.invalid) > 0
 	}

@@ -2,7 +2,7 @@ package review
 
 import (
 	"cmp"
-	"maps"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -13,7 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/reviewed"
 	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/views/document"
 	"github.com/benchctl/benchctl/internal/views/slide"
 )
 
@@ -66,9 +66,7 @@ func (c cautions) describedTable(r *comparison.Review, rows []comparison.Scoreca
 		f.Brief.Highlighted = r.Topic
 	}
 	f.Warnings = slices.Clone(r.Doubts)
-	emulated := slices.ContainsFunc(r.Sources, func(s *comparison.ReviewSource) bool {
-		return slices.ContainsFunc(s.Conditions, func(c comparison.ReviewCondition) bool { return c.Kind == "emulation" })
-	})
+	var shown []*comparison.ReviewSource
 	for _, source := range r.Sources {
 		i := slices.IndexFunc(rows, func(row comparison.ScorecardRow) bool { return row.Experiment == source.Experiment })
 		if i < 0 || source.Workload == nil {
@@ -77,20 +75,24 @@ func (c cautions) describedTable(r *comparison.Review, rows []comparison.Scoreca
 		for _, caution := range c[source.Experiment] {
 			f.Warnings = append(f.Warnings, phrase.If(len(r.Sources) > 1, "under "+rows[i].Topic+", ")+caution)
 		}
-		load, method := describeSource(source, rows[i], emulated)
-		if i == 0 {
-			f.Subtitle = load
-		} else {
-			f.SlideFooter = append(f.SlideFooter, load)
+		if source.Shown == nil {
+			continue
 		}
-		f.SlideFooter = append(f.SlideFooter, method)
+		shown = append(shown, source)
+		if source.Sizing {
+			f.SlideFooter = append(f.SlideFooter, describeRepeats(source))
+		}
+		if i == 0 {
+			subject := reviewed.Subject(source)
+			if source.Sizing || len(r.Sources) > 1 {
+				subject = rows[0].Topic
+			}
+			f.Subtitle = subject + ": " + describeLoad(r, source) + "."
+		}
 	}
-	all := allRuns(r)
-	_, stale := condition.ReadMode(all.Runs)
-	f.SlideFooter = append(f.SlideFooter, stale)
-	if len(all.Runs) > 0 {
-		f.Conditions = condition.OfSlide(all)
-	}
+	f.SlideFooter = slices.DeleteFunc(f.SlideFooter, func(text string) bool { return text == "" })
+	f.Conditions = footerOf(r, shown, f.Subtitle)
+	f.Warnings = document.Map(f.Warnings, reviewed.Names(r).Renamer())
 	f.Caption = r.Notes
 	return f
 }
@@ -108,43 +110,61 @@ func titleOfResults(r *comparison.Review, columns []string) string {
 	return slide.Title(slices.Insert(finding.AskOfOneStore(columns[0]), 0, phrase.If(judged, claim))...)
 }
 
-// describeSource returns a sentence on the load behind the rows that begin with `first`, and one on how often they were measured.
-func describeSource(source *comparison.ReviewSource, first comparison.ScorecardRow, besideEmulation bool) (load, method string) {
-	l := source.Workload.Basis()
+// describeLoad returns the size of the load behind a source's rows.
+func describeLoad(r *comparison.Review, source *comparison.ReviewSource) string {
 	if source.Sizing {
 		s := source.Workload.NewestSizing().Verdict.Sizing
-		failures := finding.FailuresOf(s.FailoverExamples())
-		repeats := failures.Repeats()
-		load = first.Topic + " is " + phrase.JoinNames(finding.StateLoad(s.Writes, s.Reads), s.Emulated) + "."
-		return load, phrase.If(repeats != "", finding.Capitalize(repeats)+failures.LibraryRate()+".")
+		return phrase.JoinNames(finding.StateLoad(s.Writes, s.Reads), s.Emulated)
 	}
-	subject := "Speed"
-	setup := "with the workload " + l.Name
-	claim, _ := finding.Of(source.Workload.Summarize()).Claim.(finding.Setups)
-	if len(claim.All) > 0 {
-		subject = first.Topic
-		setup = phrase.JoinNames(claim.MainSetup().Size.String(), claim.MainSetup().Settings)
+	main := *source.Shown
+	main.Runs = nil
+	for _, s := range main.Series {
+		main.Runs = append(main.Runs, s.Rows[0].Run)
 	}
-	native := !slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Setup.Disk+r.Setup.Fsync+r.Setup.Distance != "" })
-	hardware := cmp.Or(condition.Emulation(l), phrase.If(native && besideEmulation, ", and no emulation"))
-	return subject + " is measured " + phrase.JoinNames(append([]string{setup}, condition.Shape(l)...)...) + hardware + ".", ""
+	stated := condition.OfSource(r, source)
+	size := cmp.Or(condition.Of(&main).Phrase(condition.Nodes, condition.Threads), stated.Phrase(condition.Nodes, condition.Threads))
+	return phrase.JoinNames(size, stated.Phrase(condition.Connections, condition.Mix, condition.Values, condition.Emulated))
 }
 
-// allRuns returns a workload that has only the runs of all sources, and their machines and options.
-func allRuns(r *comparison.Review) *comparison.Workload {
-	all := &comparison.Workload{}
-	given := map[string][]string{}
-	for _, source := range r.Sources {
-		if source.Workload == nil {
-			continue
-		}
-		runs := slices.Concat(all.Runs, source.Workload.Basis().Runs)
-		*all = *source.Workload
-		all.Runs = runs
-		maps.Copy(given, all.Details.GivenOptions)
+// describeRepeats says how often a sizing's failures were measured, or returns "".
+func describeRepeats(source *comparison.ReviewSource) string {
+	failures := finding.FailuresOf(source.Workload.NewestSizing().Verdict.Sizing.FailoverExamples())
+	repeats := failures.Repeats()
+	return phrase.If(repeats != "", finding.Capitalize(repeats)+failures.LibraryRate()+".")
+}
+
+// footerOf states a condition for the whole slide only if every source has it, and otherwise for its own rows.
+func footerOf(r *comparison.Review, sources []*comparison.ReviewSource, subtitle string) (sentences []string) {
+	if len(sources) == 0 {
+		return nil
 	}
-	all.Details.GivenOptions = given
-	return all
+	common := condition.OfSource(r, sources[0])
+	if len(sources) == 1 {
+		return common.Footer(subtitle)
+	}
+	emulated := false
+	for _, source := range sources {
+		own := condition.OfSource(r, source)
+		common = common.Without(common.Without(own))
+		emulated = emulated || own.Only(condition.Emulated) != nil
+	}
+	for _, source := range sources {
+		own := condition.OfSource(r, source).Without(common)
+		load := describeLoad(r, source)
+		native := !slices.ContainsFunc(source.Shown.Runs, func(r *comparison.Run) bool { return r.Setup.Disk+r.Setup.Fsync+r.Setup.Distance != "" })
+		texts := []string{phrase.If(!strings.Contains(subtitle, load), load), phrase.If(native && emulated, "no emulation")}
+		texts = []string{phrase.JoinNames(append(texts, own.LoadBeyond(load)...)...)}
+		texts = append(texts, own.Texts(condition.Version, condition.Settings, condition.Members, condition.Reads, condition.Placement, condition.Memory, condition.Clients)...)
+		text := strings.TrimPrefix(strings.Join(texts, "; "), "; ")
+		subject := reviewed.Subject(source)
+		if slices.ContainsFunc(r.Sources, func(other *comparison.ReviewSource) bool { return other != source && other.Sizing == source.Sizing }) {
+			subject = fmt.Sprintf("Experiment %d", source.Experiment)
+		}
+		if text != "" {
+			sentences = append(sentences, subject+": "+text+".")
+		}
+	}
+	return append(common.Footer(""), sentences...)
 }
 
 func featuresFigure(r *comparison.Review) chart.Figure {
@@ -157,35 +177,19 @@ func featuresFigure(r *comparison.Review) chart.Figure {
 	}
 	var stores []string
 	for _, c := range r.Columns {
-		stores = append(stores, condition.WithVersion(columnName(r, c), storename.Version(c.Store, c.Version)))
+		stores = append(stores, reviewed.Names(r).Versioned(c.Name, c.Version))
 	}
 	f.Conditions = []string{"This applies to " + finding.List(stores) + "."}
 	return f
 }
 
-// columnName names a store as the other slides do. It adds the version if the table has several of that driver.
-func columnName(r *comparison.Review, c comparison.ScorecardColumn) string {
-	name := storename.Label(c.Name)
-	otherVersion := func(other comparison.ScorecardColumn) bool {
-		return other.Version != c.Version && storename.Driver(other.Store) == storename.Driver(c.Store)
-	}
-	if !slices.ContainsFunc(r.Columns, otherVersion) {
-		return name
-	}
-	version := storename.Version(c.Store, c.Version)
-	byVersion := storename.Label(storename.Driver(c.Store)) + " " + version
-	if condition.Names(allRuns(r).Runs)[c.Name] == byVersion {
-		return byVersion
-	}
-	return name + " " + version
-}
-
 func tableFigure(r *comparison.Review, rows []comparison.ScorecardRow) chart.Figure {
 	f := chart.Figure{Table: [][]string{{""}}, Brief: &chart.Brief{}}
 	for _, c := range r.Columns {
-		f.Table[0] = append(f.Table[0], columnName(r, c))
+		f.Table[0] = append(f.Table[0], reviewed.Names(r).Side(c.Name, c.Version))
 		f.Series = append(f.Series, chart.Series{Words: []string{c.Name}, Store: c.Store})
 	}
+	rename := reviewed.Names(r).Renamer()
 	topic := ""
 	for _, row := range rows {
 		if row.Topic != topic {
@@ -197,7 +201,7 @@ func tableFigure(r *comparison.Review, rows []comparison.ScorecardRow) chart.Fig
 			if c.Invalid || c.State == comparison.ScorecardFailed {
 				f.Brief.Distrusted = append(f.Brief.Distrusted, [2]int{len(f.Table), len(texts)})
 			}
-			texts = append(texts, cellText(c))
+			texts = append(texts, rename(cellText(c)))
 		}
 		f.Table = append(f.Table, texts)
 	}

@@ -18,10 +18,11 @@ import (
 
 // describe begins the subtitle with the conditions, and writes the footer. `drawn` has the series that the slide shows.
 func (b *briefing) describe(f *chart.Figure, drawn *comparison.Workload) {
+	stated := condition.Of(drawn)
 	var facts []string
-	for _, key := range []string{"nodes", "threads"} {
-		if !selection.Varies(drawn.Runs, key) {
-			facts = append(facts, formatCounts(drawn, key, strings.TrimSuffix(key, "s")))
+	for _, kind := range []condition.Kind{condition.Nodes, condition.Threads} {
+		if !selection.Varies(drawn.Runs, string(kind)) {
+			facts = append(facts, stated.Phrase(kind))
 		}
 	}
 	otherSettings := func(s finding.Setup) bool { return s.Connections == 0 && s.Settings != b.MainSetup().Settings }
@@ -31,15 +32,12 @@ func (b *briefing) describe(f *chart.Figure, drawn *comparison.Workload) {
 	if b.Sharing != nil && !slices.ContainsFunc(b.drawn, func(s finding.Setup) bool { return s.Connections > 0 }) {
 		facts = append(facts, "no shared connections")
 	}
-	facts = append(facts, condition.Shape(drawn)...)
-	f.Subtitle = strings.TrimSpace(asSentence(phrase.JoinNames(facts...)+condition.Emulation(drawn)) + " " + f.Subtitle)
+	facts = append(facts, stated.Texts(condition.Connections, condition.Mix, condition.Values, condition.Emulated)...)
+	f.Subtitle = strings.TrimSpace(asSentence(phrase.JoinNames(facts...)) + " " + f.Subtitle)
 
-	_, stale := condition.ReadMode(drawn.Runs)
-	reads := slices.ContainsFunc(b.l.Answering(), func(p comparison.Part) bool { return accessOf(p.Op) == finding.Reads })
 	combination := b.source.combination()
 	f.Subtitle += phrase.If(combination != "", " A value is "+combination+".")
-	method := []string{b.describeAverages(*f, drawn), phrase.If(reads, stale)}
-	method = slices.Insert(method, 1, b.notes...)
+	method := append([]string{b.describeAverages(*f, drawn)}, b.notes...)
 	if f.Provenance.Basis != "" {
 		method = slices.Insert(method, 0, "This is only experiment "+strings.Join(selection.ValuesOf(drawn.Runs, "experiment"), ", ")+".")
 	}
@@ -47,8 +45,7 @@ func (b *briefing) describe(f *chart.Figure, drawn *comparison.Workload) {
 	if slices.Contains(b.Stores, "raftembed") { // the one store that a reader cannot look up
 		method = append(method, "raftembed is a minimal store on hashicorp/raft.")
 	}
-	length := condition.PhaseLength(drawn)
-	useBriefFooter(f, drawn, append(method, phrase.If(length != "", "Each phase of a run lasted "+length+"."))...)
+	useBriefFooter(f, drawn, append(method, asSentence(stated.Phrase(condition.Time)))...)
 }
 
 // useBriefFooter makes a finished figure a slide. The conditions that change the meaning of its values precede the method.
@@ -56,7 +53,7 @@ func useBriefFooter(f *chart.Figure, drawn *comparison.Workload, method ...strin
 	f.Brief = cmp.Or(f.Brief, &chart.Brief{})
 	f.Findings = nil
 	f.Finding = nil
-	f.Conditions = condition.OfSlide(drawn)
+	f.Conditions = condition.Of(drawn).Footer(f.Subtitle)
 	var caveats []string
 	for _, short := range caveatsOf(*f) {
 		caveats = append(caveats, short.sentence)
@@ -64,7 +61,7 @@ func useBriefFooter(f *chart.Figure, drawn *comparison.Workload, method ...strin
 	for _, text := range f.Missing {
 		caveats = append(caveats, strings.TrimSuffix(asSentence(text), ".")+".")
 	}
-	closing := "The workload " + drawn.Name + " ran on " + describeDates(drawn) + "."
+	closing := "The runs are from " + describeDates(drawn) + "."
 	f.SlideFooter = slices.DeleteFunc(slices.Concat(caveats, method, []string{closing}), func(text string) bool { return text == "" })
 }
 

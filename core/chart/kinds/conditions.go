@@ -3,7 +3,6 @@ package kinds
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -17,18 +16,17 @@ import (
 	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/dimension"
-	"github.com/benchctl/benchctl/internal/values/sizing"
-	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // figure returns a figure with the conditions and the caption that all kinds share. `shows` names
 // the plotted quantity; [Kind.Make] completes it to a subtitle.
 func figure(title, shows string, l *comparison.Workload) chart.Figure {
 	data := fmt.Sprintf("%s · %s · %s (%s)", l.Ref(), format.Count(l.Compared, "run"), describeDates(l), calendar.Zones(l.From, l.Until))
+	testbed := condition.Of(l).Texts(condition.Version, condition.Settings, condition.Members, condition.Reads, condition.Machine, condition.Disk, condition.Memory)
 	return chart.Figure{
 		Title:      title,
 		Subtitle:   shows,
-		Conditions: []string{condition.Testbed(l)},
+		Conditions: []string{strings.Join(testbed, " · ")},
 		Caption:    slices.Concat([]string{data}, sources(l), l.Guarantees, l.Verified),
 	}
 }
@@ -71,7 +69,7 @@ func (k Kind) subtitle(f chart.Figure, l *comparison.Workload) string {
 	if k.Name == "hardware" {
 		l = withMainSize(l)
 	}
-	return fmt.Sprintf("%s. %s. %s.", conditions(l), capital(f.Subtitle), capital(combined))
+	return fmt.Sprintf("%s. %s. %s.", describeWorkload(l, condition.Nodes, condition.Threads), capital(f.Subtitle), capital(combined))
 }
 
 func describeInterval(l *comparison.Workload) string {
@@ -103,56 +101,10 @@ func runsPerSeries(l *comparison.Workload) string {
 	return format.Count(most, "run")
 }
 
-// conditions describes the load, as in "Workload read-write (reads 90) on 3 nodes with 10
-// client threads".
-func conditions(l *comparison.Workload) string {
-	text := describeWorkload(l)
-	node := "node"
-	if !selection.Varies(l.Runs, "store") {
-		node = storename.Label(l.Runs[0].Store) + " node"
-	}
-	if nodes := formatCounts(l, "nodes", node); nodes != "" {
-		text += " on " + nodes
-	}
-	if threads := formatCounts(l, "threads", "client thread"); threads != "" {
-		text += " with " + threads
-	}
-	return text + condition.Emulation(l)
-}
-
-func describeWorkload(l *comparison.Workload) string {
-	text := "Workload " + l.Name
-	if params := fixedParams(l); len(params) > 0 {
-		text += " (" + strings.Join(params, ", ") + ")"
-	}
-	return text
-}
-
-// fixedParams returns the parameters that shape the load and are equal in all runs.
-func fixedParams(l *comparison.Workload) []string {
-	var params []string
-	first := l.Runs[0].Params
-	for _, name := range slices.Sorted(maps.Keys(first)) {
-		if name != "duration" && name != "warmup" && !sizing.IsParam(name) && !slices.Contains(l.Keys, selection.ParamPrefix+name) {
-			params = append(params, name+"="+condition.WithUnit(first[name], l.Params[name].Unit))
-		}
-	}
-	return params
-}
-
-// formatCounts formats the values of a numeric key, such as "3 nodes" or "1 to 5 nodes". It returns
-// "" if no run has a value, as with some imported results.
-func formatCounts(l *comparison.Workload, key, noun string) string {
-	values := slices.DeleteFunc(selection.ValuesOf(l.Runs, key), func(v string) bool { return v == "" || v == "0" })
-	switch n := len(values); {
-	case n == 0:
-		return ""
-	case n == 1 && values[0] == "1":
-		return "1 " + noun
-	case n > 2:
-		return values[0] + " to " + values[n-1] + " " + noun + "s"
-	}
-	return strings.Join(values, " or ") + " " + noun + "s"
+// describeWorkload begins a subtitle with the load, and with some further kinds of condition.
+func describeWorkload(l *comparison.Workload, further ...condition.Kind) string {
+	kinds := slices.Concat([]condition.Kind{condition.Load, condition.Mix, condition.Values}, further, []condition.Kind{condition.Emulated})
+	return "Workload " + condition.Of(l).Phrase(kinds...)
 }
 
 // keyPhrase names a swept key within a sentence.

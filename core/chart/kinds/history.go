@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/warning"
@@ -37,7 +38,7 @@ func History(c *comparison.Comparison, h *comparison.History, o Options) (chart.
 		o.By = cmp.Or(o.By, byStore)
 	}
 	if t := tableToDraw(c, h, o); t != nil {
-		return drawTable(c, t, o), nil
+		return withNames(drawTable(c, t, o), workloadOfTable(c, t).Runs), nil
 	}
 	if o.Brief {
 		return chart.Figure{}, errkind.Errorf(ErrHistory, "a brief history needs several experiments with the same workload and settings, and no other options")
@@ -55,7 +56,7 @@ func History(c *comparison.Comparison, h *comparison.History, o Options) (chart.
 	l := joinVersions(versions)
 	f, err := buildOrdinary(l, l, func(l *comparison.Workload) (chart.Figure, error) { return drawHistory(l, h, o) })
 	f.Provenance = provenance("history", l, o, c.Workloads...) // all runs, because the other workloads affect the significance level
-	return f, err
+	return withNames(f, l.Runs), err
 }
 
 // history draws the history of one workload.
@@ -122,7 +123,7 @@ func drawHistory(l *comparison.Workload, h *comparison.History, o Options) (char
 	case n > 1:
 		f.Columns = min(n, 3)
 	}
-	f.Subtitle = conditions(l) + ". " + v.subtitle(average.KindsOf(f.Estimates()...))
+	f.Subtitle = describeWorkload(l, condition.Nodes, condition.Threads) + ". " + v.subtitle(average.KindsOf(f.Estimates()...))
 	f.Missing, f.Notes = v.missing(), marked.notes()
 	if len(v.Changes) == 0 && !v.searched() { // the headline then explains why there is no finding
 		f.Title, f.Missing = "results over time", slices.Insert(f.Missing, 0, v.Headline)

@@ -64,12 +64,14 @@ func (k Kind) makeOf(whole, l *comparison.Workload, o Options) (chart.Figure, er
 		k.omits, f.Provenance = unrelatedToSteps, provenance(k.Name, l, o, l)
 		f.Provenance.Basis = cmp.Or(o.Basis, l.Summarize().Basis)
 		k.footerOf(&f, l, claim{lead: 1}) // its targets must hold in every run
-		return f, nil
+		return withNames(f, l.Runs), nil
 	}
 	if k.ofSizing || k.Name == "timeline" { // a timeline only counts the operations of one run
-		return k.build(l, o)
+		f, err := k.build(l, o)
+		return withNames(f, l.Runs), err
 	}
-	return buildOrdinary(whole, l, func(l *comparison.Workload) (chart.Figure, error) { return k.build(l, o) })
+	f, err := buildOrdinary(whole, l, func(l *comparison.Workload) (chart.Figure, error) { return k.build(l, o) })
+	return withNames(f, l.Runs), err
 }
 
 // build builds the figure of all runs of a workload.
@@ -414,7 +416,7 @@ func threads(l *comparison.Workload, o Options) (chart.Figure, error) {
 	}
 	f.Notes = []string{"thin lines: ideal linear scaling from the lowest thread count"}
 	if len(over.values) == 1 {
-		f.Title, f.Notes = "throughput with "+formatCounts(l, "threads", "client thread"), []string{"only one thread count was measured, so scaling is unknown"}
+		f.Title, f.Notes = "throughput with "+condition.Of(l).Phrase(condition.Threads), []string{"only one thread count was measured, so scaling is unknown"}
 	}
 	observe(&f, l, trendOf(l, over, workload.FigureThroughput, workload.FigurePerThread), rangeOf(l, workload.FigureThroughput, workload.FigurePerThread))
 	return f, nil

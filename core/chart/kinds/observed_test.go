@@ -72,7 +72,7 @@ func TestConditionsNameVersionOptionsAndHardware(t *testing.T) {
 	if err := condition.Read(t.Context(), plannedSource{}, l); err != nil {
 		t.Fatal(err)
 	}
-	if got, want := condition.Testbed(l), "etcd 3.7.4 with sync=false, no fsync per write · Acme, 8 cores"; got != want {
+	if got, want := figure("", "", l).Conditions[0], "etcd 3.7.4 with sync=false, no fsync per write · Acme, 8 cores"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

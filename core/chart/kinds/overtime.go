@@ -10,7 +10,6 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -130,7 +129,7 @@ func drawTable(c *comparison.Comparison, t *overtime.Table, o Options) chart.Fig
 		v.drawByStore(&f)
 		keepSetup(l, v.Setup)
 	}
-	f.Subtitle = describeWorkload(l) + condition.Emulation(l) + phrase.If(o.By == byStore && !t.Marked() && t.Setup.String() != "", ", "+t.Setup.String()) + "."
+	f.Subtitle = describeWorkload(l) + phrase.If(o.By == byStore && !t.Marked() && t.Setup.String() != "", ", "+t.Setup.String()) + "."
 	failing := slices.IndexFunc(t.Comparisons, func(o *overtime.OldAndNew) bool { return t.Rows[o.Before].Failures+t.Rows[o.After].Failures != "" })
 	if failing == 0 {
 		o := t.Comparisons[0]
@@ -174,7 +173,7 @@ func (v *tableView) makeBrief(f *chart.Figure, l *comparison.Workload) {
 	useBriefFooter(f, l,
 		phrase.If(len(sources(l)) > 0, "Some results are imported."),
 		phrase.If(v.pale || v.circled, "A hollow point is invalid or incomplete."),
-		phrase.If(v.Setup.String() != "", "The stores ran "+v.Setup.String()+condition.Emulation(l)+"."),
+		phrase.If(v.Setup.String() != "", "The stores ran "+v.Setup.String()+"."),
 		phrase.If(len(v.Sides) > 1, "If all lines move together, the cause is probably the machine."))
 }
 

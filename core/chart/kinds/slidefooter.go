@@ -6,11 +6,8 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -18,37 +15,13 @@ import (
 // The measured time and the date are the first fact. The conditions that change the meaning of the values follow in
 // a few words each, so that they fit even if their warnings do not.
 func useSlideFooter(f *chart.Figure, l *comparison.Workload) {
+	stated := condition.Of(l)
 	facts := slices.Concat(
-		[]string{condition.MeasuredTime(l) + ", " + describeDates(l)},
+		[]string{phrase.JoinNames(stated.Phrase(condition.Time), describeDates(l))},
 		summarizeCaveats(*f),
-		condition.MemoryData(l),
-		[]string{describeSharing(l), condition.Hardware(l)},
-		describeStores(l),
+		stated.Texts(condition.Memory, condition.Placement, condition.Version, condition.Settings, condition.Members, condition.Reads, condition.Disk),
 	)
 	f.SlideFooter = slices.DeleteFunc(facts, func(text string) bool { return text == "" })
-}
-
-// describeSharing says whether the nodes and the load competed for one machine.
-func describeSharing(l *comparison.Workload) string {
-	if !condition.OnOneMachine(l) {
-		return ""
-	}
-	pinned := slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Setup.NodeCores > 0 })
-	for _, e := range l.Details.Environments {
-		if e.ID == l.Runs[0].Environment && e.Cores > 0 && e.CPULimit == 0 && !pinned {
-			return "nodes and load share " + format.Count(e.Cores, "core")
-		}
-	}
-	return "nodes and load on one machine"
-}
-
-// describeStores describes the stores that have a version or settings.
-func describeStores(l *comparison.Workload) (texts []string) {
-	for _, g := range selection.GroupBy(l.Runs, "store") {
-		text := condition.Store(g.Rows, l.Details.GivenOptions)
-		texts = append(texts, phrase.If(text != storename.Label(g.Rows[0].Store), text))
-	}
-	return texts
 }
 
 // shortCaveat has the words for some warnings that a slide never omits.

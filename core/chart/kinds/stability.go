@@ -62,7 +62,7 @@ func stability(l *comparison.Workload, o Options) (chart.Figure, error) {
 		f.Missing = append(f.Missing, "the slowest second is unknown for "+s.Name())
 	}
 	observe(&f, l, stateSlowest)
-	f.Subtitle = describeWorkload(l) + condition.Emulation(l) + ". Each line is one run"
+	f.Subtitle = describeWorkload(l) + ". Each line is one run"
 	if l.Compared > len(l.Series) {
 		f.Subtitle += ", the median by slowest second of " + runsPerSeries(l)
 	}
@@ -82,7 +82,7 @@ func stability(l *comparison.Workload, o Options) (chart.Figure, error) {
 		return f, nil
 	}
 	f.Title = "How steady is the throughput?"
-	f.Subtitle = asSentence(conditions(l))
+	f.Subtitle = asSentence(describeWorkload(l, condition.Nodes, condition.Threads))
 	for i, p := range f.Panels {
 		f.Panels[i].Title = capital(p.YLabel)
 		f.Panels[i].Marks = p.Marks[:1]

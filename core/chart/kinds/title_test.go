@@ -59,7 +59,7 @@ func TestInvalidatingWarningComesFirstAndWithholdsTheFinding(t *testing.T) {
 }
 
 func TestSubtitleStatesTheConditions(t *testing.T) {
-	const want = "Workload read-write (reads=90, size=256) on 3 nodes with 10 client threads. Successful operations per second, all threads together. " +
+	const want = "Workload read-write with reads=90, values of 256 B, 3 nodes, 10 threads. Successful operations per second, all threads together. " +
 		"Medians of 10 runs; whiskers show the 95 % confidence interval. The title's ratio compares individual runs, not these medians."
 	if got := figureOf(t, "throughput", at("90")).Subtitle; got != want {
 		t.Errorf("got %q", got)

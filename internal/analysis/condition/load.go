@@ -1,9 +1,11 @@
 package condition
 
 import (
+	"maps"
 	"math"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/benchctl/benchctl/core/comparison"
@@ -12,19 +14,140 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/sizing"
+	"github.com/benchctl/benchctl/internal/values/target"
 )
 
-// Emulation returns the conditions that all runs share, each after a comma.
-func Emulation(l *comparison.Workload) (text string) {
-	for _, d := range dimension.All {
-		if d.Condition == nil || selection.Varies(l.Runs, d.Key) {
-			continue
-		}
-		if condition := d.Condition(d.Of(l.Runs[0].Setup)); condition != "" {
-			text += ", " + condition
+const sizeParam = "size"
+
+// methodParams say how a load is measured. A suite adapts them to each run, so only a common value is the user's.
+var methodParams = []string{"duration", "warmup", "max-threads"}
+
+// describeLoad names the workload and the changed parameters that have no fact of their own.
+func describeLoad(l *comparison.Workload) string {
+	defaults := defaultsOf(l.Details.Definition)
+	var changed []string
+	for _, name := range slices.Sorted(maps.Keys(l.Runs[0].Params)) {
+		key := selection.ParamPrefix + name
+		varies := selection.Varies(l.Runs, key)
+		switch {
+		case sizing.IsParam(name), name == target.LimitParam, name == target.NoOutageParam:
+		case name == "warmup" && strings.HasPrefix(l.Runs[0].Params[name], "auto"): // it lasts until the load is steady
+		case name == sizeParam, describeShare(l, name) != "":
+		case slices.Contains(methodParams, name) && (varies || defaults == nil):
+		case varies || l.Runs[0].Params[name] != defaults[name]:
+			changed = append(changed, describeSetting(l.Runs, key))
 		}
 	}
-	return text
+	return l.Name + phrase.If(len(changed) > 0, " with "+phrase.JoinNames(changed...))
+}
+
+// defaultsOf returns nil if the defaults are unknown, so that every parameter is stated.
+func defaultsOf(definition *workload.Definition) map[string]string {
+	if definition == nil {
+		return nil
+	}
+	_, defaults, err := definition.Bind(nil)
+	if err != nil {
+		return nil
+	}
+	return defaults
+}
+
+func describeMix(l *comparison.Workload) string {
+	var texts []string
+	for _, name := range slices.Sorted(maps.Keys(l.Runs[0].Params)) {
+		texts = append(texts, describeShare(l, name))
+	}
+	return phrase.JoinNames(texts...)
+}
+
+// describeShare states a parameter that sets the mix or the rate of all runs, even if it has its default. It
+// returns "" for any other. A sizing states its rates with its target.
+func describeShare(l *comparison.Workload, name string) string {
+	unit := l.Params[name].Unit
+	value := WithUnit(l.Runs[0].Params[name], unit)
+	switch {
+	case l.AboutSizing() || selection.Varies(l.Runs, selection.ParamPrefix+name):
+		return ""
+	case unit == workload.UnitPercent:
+		return value + " " + name
+	}
+	return phrase.If(unit == workload.UnitWeight || unit == workload.UnitRate, name+"="+value)
+}
+
+// describeValues states the size of the values, or returns "" if it is unknown.
+func describeValues(l *comparison.Workload) string {
+	var sizes []string
+	for _, g := range selection.GroupBy(l.Runs, selection.ParamPrefix+sizeParam) {
+		size := WithUnit(g.Values[0], workload.UnitBytes)
+		if size == "" {
+			size = definedSize(l.Details.Definition, g.Rows)
+		}
+		if size == "" {
+			return ""
+		}
+		sizes = append(sizes, size)
+	}
+	return "values of " + separately(sizes)
+}
+
+// definedSize returns the size that a workload's definition gives to the values of all runs, or "".
+func definedSize(definition *workload.Definition, runs []*comparison.Run) string {
+	imported := func(r *comparison.Run) bool { return r.Origin != nil }
+	if definition == nil || slices.ContainsFunc(runs, imported) {
+		return ""
+	}
+	sizes := map[string]string{} // by parameters, because binding them is slow
+	return separately(Distinct(runs, func(r *comparison.Run) string {
+		id := format.Pairs(r.Params)
+		size, known := sizes[id]
+		if known {
+			return size
+		}
+		bound, _, err := definition.Bind(r.Params)
+		if err == nil && bound.Values.Largest() > 0 && len(bound.Groups) == 0 { // each group has its own values
+			size = phrase.If(bound.Values.Size != bound.Values.Largest(), "up to ") + format.ExactSize(float64(bound.Values.Largest()))
+		}
+		sizes[id] = size
+		return size
+	}))
+}
+
+func describeOrigin(runs []*comparison.Run) string {
+	sources := Distinct(runs, func(r *comparison.Run) string {
+		if r.Origin == nil {
+			return ""
+		}
+		return r.Origin.Source
+	})
+	return phrase.If(len(sources) > 0, "imported from "+alternatives(sources, "sources"))
+}
+
+// countOf formats the values of the key "nodes" or "threads", such as "3 nodes" or "1 to 5 nodes". It returns
+// "" if no run has a value, as with some imported results.
+func countOf(runs []*comparison.Run, key string) string {
+	values := slices.DeleteFunc(selection.ValuesOf(runs, key), func(v string) bool { return v == "" })
+	switch n := len(values); {
+	case n == 0:
+		return ""
+	case n == 1:
+		return selection.Name([]string{key}, values)
+	case n > 2:
+		return values[0] + " to " + values[n-1] + " " + key
+	}
+	return strings.Join(values, " or ") + " " + key
+}
+
+// describeEmulation returns the emulated hardware that all runs share.
+func describeEmulation(l *comparison.Workload) string {
+	var texts []string
+	for _, d := range dimension.All {
+		if d.Condition != nil && !selection.Varies(l.Runs, d.Key) {
+			texts = append(texts, d.Condition(d.Of(l.Runs[0].Setup)))
+		}
+	}
+	return phrase.JoinNames(texts...)
 }
 
 // WithUnit adds the unit to a parameter's value, if that is a bare number.
@@ -43,17 +166,17 @@ func WithUnit(value string, unit workload.Unit) string {
 	return value
 }
 
-// MeasuredTime says how long each measured phase of a run lasted.
-func MeasuredTime(l *comparison.Workload) string {
-	length := PhaseLength(l)
+// describeTime says how long each measured phase of a run lasted.
+func describeTime(l *comparison.Workload) string {
+	length := phaseLength(l)
 	if length == "" {
 		return "measured for an unknown time"
 	}
 	return "measured " + length + " per run" + phrase.If(len(l.Phases) > 1, " and phase")
 }
 
-// PhaseLength returns the length of the measured phases, such as "2 s to 3 s", or "" if it is unknown.
-func PhaseLength(l *comparison.Workload) string {
+// phaseLength returns the length of the measured phases, such as "2 s to 3 s", or "" if it is unknown.
+func phaseLength(l *comparison.Workload) string {
 	var seconds []float64
 	for _, s := range l.Series {
 		for _, row := range s.Rows {

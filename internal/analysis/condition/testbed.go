@@ -1,28 +1,22 @@
-// Package condition describes the conditions of a workload's runs, for charts and for the review: the machine,
-// the stores' settings and the load.
 package condition
 
 import (
 	"context"
 	"fmt"
 	"maps"
-	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/machine"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/execution/design"
-	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/values/secret"
-	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -79,109 +73,39 @@ func readPlannedRuns(ctx context.Context, from testbedSource, experiment int64) 
 
 func optionsID(r *comparison.Run) string { return r.Store + " " + format.Pairs(r.Setup.Options) }
 
-// Testbed returns one line with each store's version and settings, and the hardware.
-func Testbed(l *comparison.Workload) string {
-	parts := describeStores(l)
-	if hardware := Hardware(l); hardware != "" {
-		parts = append(parts, hardware)
+// cpuFamily finds the word by which a reader knows a CPU.
+var cpuFamily = regexp.MustCompile(`Xeon|EPYC|Ryzen|Neoverse|Cortex`)
+
+// describePlacement says whether the nodes and the load competed for one machine.
+func describePlacement(l *comparison.Workload) string {
+	pinned := slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Setup.NodeCores > 0 })
+	for _, e := range l.Details.Environments {
+		if e.ID == l.Runs[0].Environment && e.Cores > 0 && e.CPULimit == 0 && !pinned && OnOneMachine(l) {
+			core := strings.TrimSpace(cpuFamily.FindString(e.CPU) + " core")
+			return "all nodes and the load shared " + format.Count(e.Cores, core)
+		}
 	}
-	return strings.Join(append(parts, MemoryData(l)...), " · ")
+	machine := describeMachine(l)
+	switch {
+	case machine == "":
+		return "the test bed is unknown"
+	case OnOneMachine(l):
+		return "all nodes and the load shared one machine (" + machine + ")"
+	}
+	return "the test bed was " + machine
 }
 
-func describeStores(l *comparison.Workload) (stores []string) {
-	for _, g := range selection.GroupBy(l.Runs, "store") {
-		stores = append(stores, Store(g.Rows, l.Details.GivenOptions))
-	}
-	return stores
-}
-
-// MemoryData returns a clause if some nodes kept their data in memory.
-func MemoryData(l *comparison.Workload) []string {
+// describeMemory returns a clause if some nodes kept their data in memory.
+func describeMemory(l *comparison.Workload) string {
 	if !slices.ContainsFunc(l.Runs, inMemory) {
-		return nil
+		return ""
 	}
 	onDisk := func(r *comparison.Run) bool { return !inMemory(r) }
-	return []string{"data in memory" + phrase.If(slices.ContainsFunc(l.Runs, onDisk), " in some runs")}
+	return "data in memory" + phrase.If(slices.ContainsFunc(l.Runs, onDisk), " in some runs")
 }
 
 func inMemory(r *comparison.Run) bool {
 	return slices.ContainsFunc(r.WarningDetails, func(w record.Warning) bool { return w.Code == warning.DataInMemory.Code })
-}
-
-// heapOption is stated even if it has its default, because it largely decides a JVM's memory usage.
-const heapOption = "heap"
-
-// Store describes the runs of one store, as in "etcd 3.7.4 with sync=false".
-func Store(runs []*comparison.Run, given map[string][]string, omittedKeys ...string) string {
-	versions := Distinct(runs, func(r *comparison.Run) string { return storename.Version(r.Store, r.StoreVersion) })
-	text := WithVersion(storename.Label(runs[0].Store), alternatives(versions, "versions"))
-	settings := settingsOf(runs, givenOptions(runs, given), omittedKeys...)
-	return text + phrase.If(len(settings) > 0, " with "+strings.Join(settings, ", "))
-}
-
-// givenOptions returns the names of the options that were set for some runs.
-func givenOptions(runs []*comparison.Run, given map[string][]string) (names []string) {
-	for _, r := range runs {
-		names = append(names, given[optionsID(r)]...)
-	}
-	slices.Sort(names)
-	return slices.Compact(names)
-}
-
-// settingsOf returns the named options of one store's runs, and their other settings that are no defaults.
-func settingsOf(runs []*comparison.Run, names []string, omittedKeys ...string) []string {
-	options := map[string]bool{}
-	variables := map[string]bool{}
-	for _, r := range runs {
-		for _, name := range names {
-			if !slices.Contains(omittedKeys, selection.OptionPrefix+name) {
-				options[name] = true
-			}
-		}
-		if r.ReservedMemory() != "" {
-			options[heapOption] = true
-		}
-		for name := range r.Setup.Env {
-			variables[name] = true
-		}
-	}
-	var settings []string
-	add := func(name string, of func(*comparison.Run) string) {
-		values := Distinct(runs, func(r *comparison.Run) string { return shortSetting(name, of(r)) })
-		if len(values) > 0 && slices.ContainsFunc(runs, func(r *comparison.Run) bool { return of(r) == "" }) {
-			values = append(values, "default")
-		}
-		if len(values) > 0 {
-			settings = append(settings, name+"="+alternatives(values, "values"))
-		}
-	}
-	for _, name := range slices.Sorted(maps.Keys(options)) {
-		add(name, func(r *comparison.Run) string { return r.Given().Value(selection.OptionPrefix + name) })
-	}
-	for _, name := range slices.Sorted(maps.Keys(variables)) {
-		add(name, func(r *comparison.Run) string { return r.Setup.Env[name] })
-	}
-	for _, d := range dimension.All {
-		chosen := func(r *comparison.Run) bool { return d.Of(r.Setup) != "" && d.Of(r.Setup) != d.Default }
-		if d.Condition == nil && !d.Location && !slices.Contains(omittedKeys, d.Key) && slices.ContainsFunc(runs, chosen) {
-			add(d.Key, func(r *comparison.Run) string { return d.Of(r.Setup) })
-		}
-	}
-	// Some stores skip the fsync by default, which no option would reveal.
-	if !slices.ContainsFunc(runs, func(r *comparison.Run) bool {
-		return r.Guarantees.Durability != driver.DurableMemory && r.Guarantees.Durability != driver.DurableInterval
-	}) {
-		settings = append(settings, "no fsync per write")
-	}
-	return settings
-}
-
-// shortSetting masks a secret, and omits the directory of a file.
-func shortSetting(name, value string) string {
-	if filepath.IsAbs(value) {
-		value = filepath.Base(value)
-	}
-	return secret.Value(name, value)
 }
 
 // machinesOf describes each kind of machine on which benchctl executed the runs.
@@ -205,11 +129,6 @@ func usesOtherMachines(r *comparison.Run) bool {
 func OnOneMachine(l *comparison.Workload) bool {
 	elsewhere := func(r *comparison.Run) bool { return r.Origin != nil || usesOtherMachines(r) }
 	return len(machinesOf(l)) == 1 && !slices.ContainsFunc(l.Runs, elsewhere)
-}
-
-// Hardware describes the machine of the runs, or returns "" if it is unknown.
-func Hardware(l *comparison.Workload) string {
-	return phrase.JoinNames(describeMachine(l), describeDisk(l))
 }
 
 func describeMachine(l *comparison.Workload) string {

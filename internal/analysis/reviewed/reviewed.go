@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // Source returns the newest sizing or comparison of a workload in a review, or nil. The review may be nil.
@@ -48,4 +49,29 @@ func Shared(r *comparison.Review) []comparison.ReviewCondition {
 	return slices.DeleteFunc(slices.Clone(r.Sources[0].Conditions), func(c comparison.ReviewCondition) bool {
 		return slices.ContainsFunc(r.Sources, func(s *comparison.ReviewSource) bool { return !slices.Contains(s.Conditions, c) })
 	})
+}
+
+// Names returns the names of a review's stores.
+func Names(r *comparison.Review) storename.Names {
+	var runs []*comparison.Run
+	for _, source := range r.Sources {
+		if source.Workload != nil {
+			runs = append(runs, source.Workload.Runs...)
+		}
+	}
+	names := storename.Of(runs)
+	for _, c := range r.Columns {
+		if names.Versions(c.Store) == nil { // all its runs may have failed
+			names.Add(c.Store, c.Version, false)
+		}
+	}
+	return names
+}
+
+// Subject names the rows of a source.
+func Subject(source *comparison.ReviewSource) string {
+	if source.Sizing {
+		return "Load and failures"
+	}
+	return "Speed"
 }

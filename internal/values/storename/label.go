@@ -5,10 +5,11 @@ import (
 	"strings"
 )
 
-// products has the spelling that the makers of a store use, where it differs from the driver's name.
+// products has the spelling that the makers of a store use.
 var products = map[string]string{
 	"consul":    "Consul",
 	"doozer":    "Doozer",
+	"etcd":      "etcd",
 	"memcached": "Memcached",
 	"mongodb":   "MongoDB",
 	"nats":      "NATS",
@@ -30,19 +31,6 @@ func Label(name string) string {
 		return name
 	}
 	return product + name[len(driver):]
-}
-
-// wordOrLiteral matches a word of a sentence, or what a user may have to type: a quotation, or a flag with its value.
-var wordOrLiteral = regexp.MustCompile("`[^`]*`" + `|"[^"]*"|--\S+ \S+|[^\s(]+`)
-
-// LabelAll applies [Label] to every store that a sentence names.
-func LabelAll(sentence string) string {
-	return wordOrLiteral.ReplaceAllStringFunc(sentence, func(text string) string {
-		if strings.Contains(text, "://") || strings.Contains(text, "=") {
-			return text
-		}
-		return Label(text)
-	})
 }
 
 // Version returns the version that a store's servers reported, without a product that only repeats the store's

@@ -18,8 +18,8 @@ type Slide struct {
 	Title, Subtitle string
 	// Warning holds some wordings of one warning, the longest first. The first that fits is drawn.
 	Warning []string
-	// Testbed and Method are the sentences of the footer, each the most important first. Those that do
-	// not fit are omitted.
+	// Testbed and Method are the sentences of the footer. Those of Testbed that do not fit follow the subtitle, so
+	// none is lost. Method has the most important first, and those that do not fit are omitted.
 	Testbed, Method []string
 	Stores          []string // all that need a colour
 	Table           *Table
@@ -45,6 +45,7 @@ const (
 	titleHeight   = 46 // of a panel
 	mostPanels    = 3
 	mostLines     = 2 // of a warning, and of the footer
+	smallLine     = 22
 )
 
 // A body draws the part of one page between the conditions and the footer.
@@ -116,8 +117,9 @@ func (s Slide) Draw(c draw.Canvas, pen Pen, page int) {
 	on.fill(box{right: on.width, bottom: on.height}, pen.Background)
 	area := s.drawHead(on)
 	bodies[page](on, area)
-	for i, line := range s.footer(on, area.width()) {
-		on.write(small, margin, area.bottom+34+22*float64(i), line)
+	footer, _ := s.footer(on, area.width())
+	for i, line := range footer {
+		on.write(small, margin, area.bottom+34+smallLine*float64(i), line)
 	}
 	if len(bodies) > 1 {
 		on.writeBefore(small, area.right, 26, fmt.Sprintf("%d of %d", page+1, len(bodies)))
@@ -137,6 +139,11 @@ func (s Slide) drawHead(on *sheet) box {
 		y += 26
 		on.write(soft, margin, y, line)
 	}
+	_, overflow := s.footer(on, area.width())
+	for _, line := range overflow {
+		y += smallLine
+		on.write(small, margin, y, line)
+	}
 	for i, text := range s.Warning {
 		lines := on.wrap(warning, text, area.width())
 		if len(lines) > mostLines && i < len(s.Warning)-1 {
@@ -152,30 +159,31 @@ func (s Slide) drawHead(on *sheet) box {
 	return area
 }
 
-// footer returns the lines of the footer. The method and the test bed have a line each, unless the test bed or
-// the method's first two sentences need more.
-func (s Slide) footer(on *sheet, room float64) []string {
-	var method, testbed []string
+// footer returns the lines of the footer, and those of the test bed for which it has no room.
+func (s Slide) footer(on *sheet, room float64) (footer, overflow []string) {
+	const essential = 2 // sentences of the method, which displace the test bed
 	lines := func(parts ...[]string) []string {
 		return on.wrap(small, strings.Join(slices.Concat(parts...), " "), room)
 	}
-	apart := func() bool { return len(lines(method)) <= 1 && len(lines(testbed)) <= 1 }
-	add := func(to *[]string, sentences []string, i, essential int) {
-		if i >= len(sentences) {
-			return
-		}
-		mayFlow := i < essential || !apart()
-		*to = append(*to, sentences[i])
-		if !apart() && (!mayFlow || len(lines(method, testbed)) > mostLines) {
-			*to = (*to)[:len(*to)-1]
+	var method, testbed []string
+	addMethod := func(sentences []string) {
+		for _, sentence := range sentences {
+			if len(lines(method, []string{sentence}, testbed)) <= mostLines {
+				method = append(method, sentence)
+			}
 		}
 	}
-	for i := range max(len(s.Method), len(s.Testbed)) {
-		add(&testbed, s.Testbed, i, len(s.Testbed))
-		add(&method, s.Method, i, 2)
+	first := min(essential, len(s.Method))
+	addMethod(s.Method[:first])
+	testbed = s.Testbed
+	for len(lines(method, testbed)) > mostLines {
+		testbed = testbed[:len(testbed)-1]
 	}
-	if apart() {
-		return slices.Concat(lines(method), lines(testbed))
+	addMethod(s.Method[first:])
+	overflow = lines(s.Testbed[len(testbed):])
+	footer = slices.Concat(lines(method), lines(testbed))
+	if len(footer) > mostLines {
+		footer = lines(method, testbed)
 	}
-	return lines(method, testbed)
+	return footer, overflow
 }

@@ -1,0 +1,70 @@
+package kinds
+
+import (
+	"cmp"
+
+	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/views/document"
+)
+
+// withNames gives the stores of some runs their [storename.Names] in a finished figure.
+func withNames(f chart.Figure, runs []*comparison.Run) chart.Figure {
+	names := storename.Of(runs)
+	if names.OnlySpelling() { // package chart corrects that as it draws
+		return f
+	}
+	rename := document.Renamer(names.Renamer())
+	f.Title = rename(f.Title)
+	f.Subtitle = rename(f.Subtitle)
+	f.XLabel = rename(f.XLabel)
+	for _, texts := range []*[]string{&f.Findings, &f.Notes, &f.Caption, &f.Missing, &f.Warnings, &f.Caveats, &f.SlideFooter} {
+		*texts = rename.Each(*texts)
+	}
+	f.Table = document.Map(f.Table, rename.Each)
+	f.Panels = document.Map(f.Panels, func(p chart.Panel) chart.Panel { return renamePanel(p, rename) })
+	original := map[string]string{}
+	f.Series = renameSeries(f.Series, func(word string) string {
+		original[rename(word)] = word
+		return rename(word)
+	})
+	find := f.Finding
+	if find != nil {
+		f.Finding = func(shown chart.Figure, part string) string { // it identifies the series by their original words
+			shown.Series = renameSeries(shown.Series, func(word string) string { return cmp.Or(original[word], word) })
+			return rename(find(shown, part))
+		}
+	}
+	return f
+}
+
+func renameSeries(all []chart.Series, rename document.Renamer) []chart.Series {
+	return document.Map(all, func(s chart.Series) chart.Series {
+		s.Words = rename.Each(s.Words)
+		return s
+	})
+}
+
+func renamePanel(p chart.Panel, rename document.Renamer) chart.Panel {
+	p.Title = rename(p.Title)
+	p.YLabel = rename(p.YLabel)
+	p.XLabel = rename(p.XLabel)
+	p.Rows = rename.Each(p.Rows)
+	p.Groups = rename.Each(p.Groups)
+	p.Marks = document.Map(p.Marks, func(mark chart.Mark) chart.Mark {
+		switch m := mark.(type) {
+		case chart.Bars:
+			m.Leads = rename.Each(m.Leads)
+			return m
+		case chart.Rules:
+			m.X = document.Map(m.X, func(rule chart.Rule) chart.Rule {
+				rule.Label = rename(rule.Label)
+				return rule
+			})
+			return m
+		}
+		return mark
+	})
+	return p
+}

@@ -1,0 +1,45 @@
+package condition
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/execution/bundled"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+)
+
+// hasReads reports whether the read mode matters to a workload's results.
+func hasReads(l *comparison.Workload) bool {
+	return slices.ContainsFunc(l.Parts, func(p comparison.Part) bool {
+		op, err := sample.ParseOp(p.Op)
+		return err == nil && op.DependsOn()&sample.OnReads != 0
+	})
+}
+
+// readModeOf returns the adjective for a run's reads. Sequential reads go by the node that answers, if it is known.
+func readModeOf(r *comparison.Run) string {
+	return cmp.Or(string(bundled.SequentialReads(r.Run, r.Guarantees)), string(r.Guarantees.Reads))
+}
+
+var readClauses = map[bundled.ReadPath]string{
+	bundled.LocalReads:  "local reads can be stale",
+	bundled.LeaderReads: "the leader answers sequential reads",
+	bundled.SyncedReads: "reads follow a sync",
+}
+
+func describeReads(runs []*comparison.Run) string {
+	modes := separately(Distinct(runs, readModeOf))
+	return cmp.Or(readClauses[bundled.ReadPath(modes)], phrase.If(modes != "", modes+" reads"))
+}
+
+// ReadMode returns an adjective such as "local " if it holds for the reads of all runs.
+func ReadMode(runs []*comparison.Run) (adjective, caveat string) {
+	modes := Distinct(runs, func(r *comparison.Run) string { return readModeOf(r) + " " })
+	if len(modes) != 1 {
+		return "", ""
+	}
+	return strings.TrimLeft(modes[0], " "), ""
+}

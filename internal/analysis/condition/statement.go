@@ -1,0 +1,203 @@
+// Package condition states the conditions of a result: the stores and their settings, the load and the test bed.
+// [Of] words each condition once. A view only chooses which kinds it prints, and where.
+package condition
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
+)
+
+// Kind is the subject of a fact. Some values are released as [comparison.ReviewCondition.Kind].
+type Kind string
+
+// The kinds, each with an example.
+const (
+	Version     Kind = "version"     // etcd 3.7.4
+	Settings    Kind = "options"     // etcd with sync=false
+	Members     Kind = "members"     // ZooKeeper: 3 voters and 2 observers
+	Guarantees  Kind = "guarantees"  // writes acknowledged after fsync on a majority, sequential reads
+	Reads       Kind = "reads"       // local reads can be stale
+	Load        Kind = "load"        // put-then-get with keys=250
+	Origin      Kind = "origin"      // imported from runs.csv
+	Mix         Kind = "mix"         // 90 % reads
+	Values      Kind = "values"      // values of 100 B
+	Nodes       Kind = "nodes"       // 3 nodes
+	Threads     Kind = "threads"     // 64 threads
+	Connections Kind = "connections" // 3 shared connections
+	Clients     Kind = "clients"     // Go clients
+	Time        Kind = "time"        // measured 3 s per run
+	Emulated    Kind = "emulation"   // on emulated 1.4 ms disks
+	Placement   Kind = "placement"   // all nodes and the load shared 2 Xeon cores
+	Machine     Kind = "machine"     // Intel Xeon, 2 cores, 24 GiB of memory
+	Memory      Kind = "memory"      // data in memory
+	Disk        Kind = "disk"        // fsync 157 µs
+)
+
+// Fact is one condition.
+type Fact struct {
+	Kind Kind
+	// Store and Name identify the store for a program and for a reader. They are empty if the fact holds for all.
+	Store, Name string
+	Text        string
+}
+
+func (f Fact) String() string {
+	switch {
+	case f.Store == "" || f.Kind == Version:
+		return f.Text
+	case f.Kind == Settings:
+		return f.Name + " with " + f.Text
+	}
+	return f.Name + ": " + f.Text
+}
+
+// Statement holds the known conditions of some runs.
+type Statement []Fact
+
+// Of states the conditions of a workload's runs, after [Read]. `others` has the runs behind the rest of the same table.
+func Of(l *comparison.Workload, others ...*comparison.Run) (s Statement) {
+	if len(l.Runs) == 0 {
+		return nil
+	}
+	names := storename.Of(slices.Concat(l.Runs, others))
+	stores := selection.GroupBy(l.Runs, "store")
+	add := func(kind Kind, text string) { s = append(s, Fact{Kind: kind, Text: text}) }
+	addEach := func(kind Kind, describe func([]*comparison.Run) string) {
+		for _, g := range stores {
+			s = append(s, Fact{kind, g.Values[0], names.Name(g.Values[0]), describe(g.Rows)})
+		}
+	}
+	addOnceIfEqual := func(kind Kind, describe func([]*comparison.Run) string) {
+		common := describe(l.Runs)
+		if slices.ContainsFunc(stores, func(g selection.Group[*comparison.Run]) bool { return describe(g.Rows) != common }) {
+			addEach(kind, describe)
+		} else {
+			add(kind, common)
+		}
+	}
+	addEach(Version, func(runs []*comparison.Run) string { return describeVersions(names, runs) })
+	addEach(Settings, func(runs []*comparison.Run) string { return describeSettings(l, runs, others) })
+	addEach(Members, describeMembers)
+	addOnceIfEqual(Guarantees, describeGuarantees)
+	if hasReads(l) {
+		addOnceIfEqual(Reads, describeReads)
+	}
+	add(Load, describeLoad(l))
+	add(Origin, describeOrigin(l.Runs))
+	add(Mix, describeMix(l))
+	add(Values, describeValues(l))
+	add(Nodes, describeNodes(l.Runs))
+	add(Threads, countOf(l.Runs, "threads"))
+	add(Connections, commonSharing(l.Runs))
+	add(Clients, describeClients(l.Runs))
+	add(Time, phrase.If(len(l.Series) > 0, describeTime(l)))
+	add(Emulated, describeEmulation(l))
+	add(Placement, describePlacement(l))
+	add(Machine, describeMachine(l))
+	add(Memory, describeMemory(l))
+	add(Disk, describeDisk(l))
+	return slices.DeleteFunc(s, func(f Fact) bool { return f.Text == "" })
+}
+
+// Only returns the facts of some kinds, in the order of the kinds.
+func (s Statement) Only(kinds ...Kind) (chosen Statement) {
+	for _, kind := range kinds {
+		for _, f := range s {
+			if f.Kind == kind {
+				chosen = append(chosen, f)
+			}
+		}
+	}
+	return chosen
+}
+
+// Without returns the facts that another statement lacks.
+func (s Statement) Without(other Statement) Statement {
+	return slices.DeleteFunc(slices.Clone(s), func(f Fact) bool { return slices.Contains(other, f) })
+}
+
+// Texts returns the facts of some kinds. If a store's settings follow its version, the two share a text.
+func (s Statement) Texts(kinds ...Kind) (texts []string) {
+	versionAt := map[string]int{}
+	for _, f := range s.Only(kinds...) {
+		i, hasVersion := versionAt[f.Store]
+		if f.Kind == Settings && hasVersion {
+			f.Name = texts[i]
+			texts[i] = f.String()
+			continue
+		}
+		if f.Kind == Version {
+			versionAt[f.Store] = len(texts)
+		}
+		texts = append(texts, f.String())
+	}
+	return texts
+}
+
+// Phrase joins the facts of some kinds with commas.
+func (s Statement) Phrase(kinds ...Kind) string { return strings.Join(s.Texts(kinds...), ", ") }
+
+// LoadBeyond returns the facts about the load that a text, such as a subtitle, does not have.
+func (s Statement) LoadBeyond(stated string) []string {
+	return slices.DeleteFunc(s.Texts(Load, Mix, Values, Emulated), func(text string) bool {
+		return strings.Contains(strings.ToLower(stated), strings.ToLower(strings.TrimPrefix(text, "on ")))
+	})
+}
+
+// Footer returns the sentences that a slide never omits.
+func (s Statement) Footer(subtitle string) (sentences []string) {
+	load := s.LoadBeyond(subtitle)
+	reads := strings.Join(s.Texts(Reads), "; ")
+	if len(s.Only(Reads)) == 1 && s.Only(Reads)[0].Store == "" {
+		reads = finding.Capitalize(reads)
+	}
+	for _, text := range []string{
+		finding.Capitalize(s.Phrase(Placement, Memory)),
+		reads,
+		strings.Join(s.Texts(Version, Settings, Members, Clients), "; "),
+		phrase.If(len(load) > 0, "Workload: "+strings.Join(load, ", ")),
+	} {
+		if text != "" {
+			sentences = append(sentences, text+".")
+		}
+	}
+	return sentences
+}
+
+// Released returns the facts that a review's notes and its JSON have.
+func (s Statement) Released() (all []comparison.ReviewCondition) {
+	released := Statement{
+		{Kind: Load, Text: s.Phrase(Load, Mix, Origin)},
+		{Kind: Values, Text: s.Phrase(Values)},
+		{Kind: Time, Text: s.Phrase(Time)},
+		{Kind: Machine, Text: cmp.Or(s.Phrase(Machine), "an unknown machine")},
+		{Kind: Disk, Text: s.Phrase(Memory, Disk)},
+	}
+	for _, f := range append(released, s.Only(Emulated, Guarantees, Settings, Members)...) {
+		if f.Text != "" {
+			all = append(all, comparison.ReviewCondition{Kind: string(f.Kind), Store: f.Store, Text: f.String()})
+		}
+	}
+	return all
+}
+
+// OfSource states the conditions of some rows of a review.
+func OfSource(r *comparison.Review, source *comparison.ReviewSource) Statement {
+	if source.Shown == nil {
+		return nil
+	}
+	var others []*comparison.Run
+	for _, other := range r.Sources {
+		if other != source && other.Shown != nil {
+			others = append(others, other.Shown.Runs...)
+		}
+	}
+	return Of(source.Shown, others...)
+}

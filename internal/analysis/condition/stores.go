@@ -1,0 +1,215 @@
+package condition
+
+import (
+	"cmp"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/execution/members"
+	"github.com/benchctl/benchctl/internal/values/dimension"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/secret"
+	"github.com/benchctl/benchctl/internal/values/sharing"
+	"github.com/benchctl/benchctl/internal/values/storename"
+)
+
+// This file words the facts about one store's runs.
+
+const (
+	// heapOption is stated even if it has its default, because it largely decides a JVM's memory usage.
+	heapOption     = "heap"
+	sessionTimeout = "session-timeout"
+)
+
+func describeVersions(names storename.Names, runs []*comparison.Run) string {
+	store := runs[0].Store
+	return names.Versioned(store, alternatives(storename.Of(runs).Versions(store), "versions"))
+}
+
+func describeGuarantees(runs []*comparison.Run) string {
+	return separately(Distinct(runs, func(r *comparison.Run) string {
+		return phrase.JoinNames(cmp.Or(r.Value("promise"), "unknown guarantees"), phrase.If(r.Guarantees.TLS, "over TLS"))
+	}))
+}
+
+// separately lists the values of a condition that was varied.
+func separately(values []string) string {
+	return finding.List(values) + phrase.If(len(values) > 1, " in separate runs")
+}
+
+// statedOptions returns the names of the options that the user set, and of those that decide a result anyway.
+func statedOptions(l *comparison.Workload, runs, others []*comparison.Run) []string {
+	names := slices.DeleteFunc(optionsThatDiffer(runs[0], others), func(name string) bool {
+		return name == sessionTimeout // no session expires while speeds are measured
+	})
+	if l.AboutSizing() {
+		names = append(names, sessionTimeout)
+	}
+	seen := map[*driver.Setup]bool{}
+	for _, r := range runs {
+		if seen[r.Setup] {
+			continue
+		}
+		seen[r.Setup] = true
+		names = append(names, l.Details.GivenOptions[optionsID(r)]...)
+		if r.ReservedMemory() != "" {
+			names = append(names, heapOption)
+		}
+	}
+	slices.Sort(names)
+	return slices.DeleteFunc(slices.Compact(names), func(name string) bool {
+		return name == driver.OptionConnections && selection.Varies(runs, sharing.Key) // it names the rows
+	})
+}
+
+// optionsThatDiffer names the options for which another run of the same store had another value. Its plan does not
+// reveal these if a driver's default has changed.
+func optionsThatDiffer(r *comparison.Run, others []*comparison.Run) (names []string) {
+	for name, value := range r.Setup.Options {
+		differs := func(other *comparison.Run) bool {
+			otherValue, known := other.Setup.Options[name]
+			return other.Store == r.Store && known && otherValue != value
+		}
+		if slices.ContainsFunc(others, differs) {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// describeSettings lists the options, the environment variables and the dimensions that are no defaults.
+func describeSettings(l *comparison.Workload, runs, others []*comparison.Run) string {
+	var keys, variables, settings []string
+	for _, name := range statedOptions(l, runs, others) {
+		keys = append(keys, selection.OptionPrefix+name)
+	}
+	for _, r := range runs {
+		for name := range r.Setup.Env {
+			variables = append(variables, selection.EnvPrefix+name)
+		}
+	}
+	slices.Sort(variables)
+	keys = append(keys, slices.Compact(variables)...)
+	for _, d := range dimension.All {
+		chosen := func(r *comparison.Run) bool { return d.Of(r.Setup) != "" && d.Of(r.Setup) != d.Default }
+		hasOwnFact := d.Condition != nil || d.Location || d == dimension.Reads
+		if !hasOwnFact && slices.ContainsFunc(runs, chosen) {
+			keys = append(keys, d.Key)
+		}
+	}
+	for _, key := range keys {
+		text := describeSetting(runs, key)
+		if key == selection.OptionPrefix+heapOption && !selection.Varies(runs, key) { // a JVM flag can override it
+			text = cmp.Or(separately(Distinct(runs, (*comparison.Run).ReservedMemory)), text)
+		}
+		settings = append(settings, text)
+	}
+	// Some stores skip the fsync by default, which no option would reveal.
+	mayFsync := slices.ContainsFunc(runs, func(r *comparison.Run) bool {
+		return r.Guarantees.Durability != driver.DurableMemory && r.Guarantees.Durability != driver.DurableInterval
+	})
+	return phrase.JoinNames(append(settings, phrase.If(!mayFsync, "no fsync per write"))...)
+}
+
+// describeSetting returns NAME=VALUE, or "" if no run has a value. Each of several values names its stores or its
+// cluster sizes if it can, because a label may show only those.
+func describeSetting(runs []*comparison.Run, key string) string {
+	const mostValues = 8 // more are the axis of a sweep
+	name := selection.Short(key)
+	groups := selection.GroupBy(runs, key)
+	switch {
+	case len(groups) == 1 && groups[0].Values[0] == "":
+		return ""
+	case len(groups) > mostValues:
+		return format.Integer(len(groups)) + " values of " + name
+	}
+	follows := func(other string) bool {
+		return len(groups) > 1 && len(selection.GroupBy(runs, other)) == len(selection.GroupBy(runs, other, key))
+	}
+	byStore := follows("store")
+	byNodes := follows("nodes")
+	var texts []string
+	for _, g := range groups {
+		text := name + "=" + cmp.Or(shortSetting(name, g.Values[0]), "default")
+		switch {
+		case byStore:
+			text += " for " + storename.Of(runs).Renamer()(finding.List(selection.ValuesOf(g.Rows, "store")))
+		case byNodes:
+			text += " on " + countOf(g.Rows, "nodes")
+		}
+		texts = append(texts, text)
+	}
+	if byStore || byNodes {
+		return strings.Join(texts, ", ")
+	}
+	return separately(texts)
+}
+
+// shortSetting masks a secret, and omits the directory of a file.
+func shortSetting(name, value string) string {
+	if filepath.IsAbs(value) {
+		value = filepath.Base(value)
+	}
+	return secret.Value(name, value)
+}
+
+// describeMembers returns "" if all members vote, so that the node count says it all.
+func describeMembers(runs []*comparison.Run) string {
+	return separately(Distinct(runs, func(r *comparison.Run) string {
+		others := members.NonVoters(r.Run, r.Guarantees)
+		return phrase.If(others != "", format.Count(r.Nodes, "voter")+" and "+others)
+	}))
+}
+
+func describeNodes(runs []*comparison.Run) string {
+	text := countOf(runs, "nodes")
+	if describeMembers(runs) != "" {
+		return strings.Replace(text, "node", "voter", 1)
+	}
+	return text
+}
+
+func describeClients(runs []*comparison.Run) string {
+	// A driver in another language runs in a process of its own, and the hop to it is recorded.
+	if slices.ContainsFunc(runs, func(r *comparison.Run) bool { return r.Origin != nil || r.Client != nil && r.Client.Hop > 0 }) {
+		return "clients in other or unknown languages"
+	}
+	return "Go clients"
+}
+
+// commonSharing names the shared connections if all runs have the same, or returns "".
+func commonSharing(runs []*comparison.Run) string {
+	count := runs[0].Value(sharing.Key)
+	shared := count != sharing.None && runs[0].Guarantees.SharedConnections > 0
+	return phrase.If(shared && !selection.Varies(runs, sharing.Key), sharing.Describe(count))
+}
+
+// NameSeries names a series by the keys of its workload, except for some that the slide states elsewhere.
+func NameSeries(l *comparison.Workload, s *comparison.Series, omitted ...string) string {
+	var words []string
+	for i, key := range l.Keys {
+		switch {
+		case slices.Contains(omitted, key):
+		case key == sharing.Key:
+			words = append(words, phrase.If(s.Values[i] != sharing.None, sharing.Describe(s.Values[i])))
+		default:
+			words = append(words, selection.Name(l.Keys[i:i+1], s.Values[i:i+1]))
+		}
+	}
+	return storename.Of(l.Runs).Side(cmp.Or(phrase.JoinNames(words...), s.Store), "")
+}
+
+// Names returns the name of each store.
+func Names(runs []*comparison.Run) map[string]string {
+	names := map[string]string{}
+	for _, store := range selection.ValuesOf(runs, "store") {
+		names[store] = storename.Of(runs).Name(store)
+	}
+	return names
+}

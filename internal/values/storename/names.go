@@ -1,0 +1,179 @@
+package storename
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// Names names the stores of one answer for its reader. It is the only rule for that:
+//
+//  1. A store goes by the product that its servers report: "ZooKeeper", or "Valkey" behind the driver for Redis.
+//  2. Several stores of one product go by their versions, if these tell them all apart: "etcd 3.4.23".
+//  3. Otherwise they keep the names that the user gave them: "etcd/staging". So do existing clusters, because the
+//     version is only one of their differences.
+//
+// The zero value knows no versions, and only corrects the spelling.
+type Names struct{ stores map[string]*deployed }
+
+// deployed is what the runs of one store report.
+type deployed struct {
+	versions []string // sorted, after [Version]
+	existing bool
+}
+
+// Run has the values of the selection keys.
+type Run interface{ Value(key string) string }
+
+// Of returns the names for an answer on some runs.
+func Of[R Run](runs []R) (n Names) {
+	seen := map[[3]string]bool{}
+	for _, r := range runs {
+		id := [3]string{r.Value("store"), r.Value("store-version"), r.Value("endpoints")}
+		if !seen[id] {
+			seen[id] = true
+			n.Add(id[0], id[1], id[2] != "")
+		}
+	}
+	return n
+}
+
+// Add adds a store with the version that it reported, which may be empty.
+func (n *Names) Add(store, reported string, existing bool) {
+	if n.stores == nil {
+		n.stores = map[string]*deployed{}
+	}
+	if n.stores[store] == nil {
+		n.stores[store] = &deployed{}
+	}
+	d := n.stores[store]
+	d.existing = d.existing || existing
+	version := Version(store, reported)
+	if version != "" && !slices.Contains(d.versions, version) {
+		d.versions = append(d.versions, version)
+		slices.Sort(d.versions)
+	}
+}
+
+var productAndNumber = regexp.MustCompile(`^([A-Z][A-Za-z -]*) (v?\d+\.\d\S*)$`)
+
+// splitVersion returns the product and the release that a result of [Version] stands for. Only a known driver
+// is replaced by another product, because the name of any other store may be the user's own.
+func splitVersion(store, version string) (product, release string) {
+	driver := Driver(store)
+	version, _, _ = strings.Cut(version, " (") // without the libraries that it names
+	parts := productAndNumber.FindStringSubmatch(version)
+	switch {
+	case parts == nil || products[driver] == "":
+		return Label(driver), version
+	case strings.Contains(strings.ToLower(parts[1]), driver):
+		return Label(driver), parts[2]
+	}
+	return parts[1], parts[2]
+}
+
+// Versions returns the versions of a store's runs.
+func (n Names) Versions(store string) []string {
+	if n.stores[store] == nil {
+		return nil
+	}
+	return n.stores[store].versions
+}
+
+// product returns the product that all runs of a store report, or else that of its driver.
+func (n Names) product(store string) string {
+	var all []string
+	for _, version := range n.Versions(store) {
+		product, _ := splitVersion(store, version)
+		all = append(all, product)
+	}
+	if len(slices.Compact(all)) != 1 {
+		return Label(Driver(store))
+	}
+	return all[0]
+}
+
+// siblings returns the stores of the same product, including the given one.
+func (n Names) siblings(store string) (all []string) {
+	for other := range n.stores {
+		if n.product(other) == n.product(store) {
+			all = append(all, other)
+		}
+	}
+	return all
+}
+
+// Release returns the version that is a part of a store's name, or "".
+func (n Names) Release(store string) (own string) {
+	var releases []string
+	for _, other := range n.siblings(store) {
+		d := n.stores[other]
+		if d.existing || len(d.versions) != 1 {
+			return ""
+		}
+		_, release := splitVersion(other, d.versions[0])
+		if strings.Contains(release, " ") || slices.Contains(releases, release) {
+			return ""
+		}
+		releases = append(releases, release)
+		if other == store {
+			own = release
+		}
+	}
+	if len(releases) < 2 {
+		return ""
+	}
+	return own
+}
+
+// Name returns the name of a store.
+func (n Names) Name(store string) string {
+	product := n.product(store)
+	release := n.Release(store)
+	switch {
+	case release != "":
+		return product + " " + release
+	case product != Label(Driver(store)) && len(n.siblings(store)) == 1:
+		return product
+	}
+	return product + strings.TrimPrefix(store, Driver(store))
+}
+
+// Side names a store or one of its setups, such as "zookeeper, 5 nodes", in one version. The version is a
+// part of the name only if it tells sides apart.
+func (n Names) Side(side, reported string) string {
+	store, _, _ := strings.Cut(side, ", ")
+	versions := n.Versions(store)
+	if len(versions) > 1 && slices.Contains(versions, Version(store, reported)) {
+		return n.Versioned(side, reported)
+	}
+	return n.Name(store) + side[len(store):]
+}
+
+// Versioned is like [Names.Side], but always has the version. It is for headings and conditions.
+func (n Names) Versioned(side, reported string) string {
+	store, _, _ := strings.Cut(side, ", ")
+	product, release := splitVersion(store, Version(store, reported))
+	name := n.Name(store)
+	if product != n.product(store) && product != Label(Driver(store)) {
+		name = product + strings.TrimPrefix(store, Driver(store))
+	}
+	switch {
+	case release == "" || n.Release(store) != "":
+	case strings.Contains(release, " ") && (release[0] < '0' || release[0] > '9'):
+		name += " (" + release + ")"
+	default:
+		name += " " + release
+	}
+	return name + side[len(store):]
+}
+
+// OnlySpelling reports whether every name equals its [Label].
+func (n Names) OnlySpelling() bool {
+	for store := range n.stores {
+		if n.Name(store) != Label(store) {
+			return false
+		}
+	}
+	return true
+}

@@ -1,0 +1,64 @@
+package document
+
+// Renamer changes the names in a text.
+type Renamer func(text string) string
+
+// Each returns renamed copies of some texts.
+func (r Renamer) Each(texts []string) []string { return Map(texts, r) }
+
+// Map returns a changed copy of each element. A nil slice stays nil.
+func Map[S ~[]E, E any](all S, change func(E) E) S {
+	changed := all[:0:0]
+	for _, one := range all {
+		changed = append(changed, change(one))
+	}
+	return changed
+}
+
+// Document returns a renamed copy of some blocks. Commands, code and addresses stay as they are.
+func (r Renamer) Document(blocks ...Block) Document { return Map(blocks, r.block) }
+
+func (r Renamer) block(block Block) Block {
+	switch b := block.(type) {
+	case Document:
+		return Map(b, r.block)
+	case Compact:
+		return Map(b, r.block)
+	case Layouts:
+		return Map(b, r.block)
+	case Alternative:
+		return Alternative{r.block(b.Text), r.block(b.Markdown)}
+	case Optional:
+		b.Full = r.block(b.Full)
+		b.Short = r.block(b.Short)
+		return b
+	case heading:
+		return heading{b.level, r(b.text)}
+	case Headline:
+		return Headline(r(string(b)))
+	case Paragraph:
+		return Paragraph(r(string(b)))
+	case Literal:
+		return Literal(r(string(b)))
+	case Sentences:
+		return Map(b, r)
+	case Numbered:
+		return Map(b, r)
+	case Caption:
+		return Caption{r(b.Title), r(b.Rest)}
+	case Alert:
+		return Alert{b.Label, r(b.Text)}
+	case Topics:
+		return Map(b, func(t Topic) Topic { return Topic{t.Name, r(t.Text)} })
+	case List:
+		return Map(b, func(item Item) Item {
+			item.Text = r(item.Text)
+			return item
+		})
+	case Table:
+		b.Columns = Map(b.Columns, func(c Column) Column { return Column{r(c.Name), c.Right} })
+		b.Rows = Map(b.Rows, r.Each)
+		return b
+	}
+	return block
+}
