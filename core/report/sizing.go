@@ -153,8 +153,7 @@ func candidatesTable(s *comparison.Sizing) Table {
 		for _, m := range shown {
 			row = append(row, worstCell(c.Stated(), m))
 		}
-		headroom := cmp.Or(phrase.If(tellsHeadroom(c), c.FormatHeadroom()), unknownCell)
-		t.Rows = append(t.Rows, slices.Concat(row, []string{headroom, c.FormatOutages()}, resourceCells(c)))
+		t.Rows = append(t.Rows, slices.Concat(row, []string{c.FormatHeadroom(), c.FormatOutages()}, resourceCells(c)))
 	}
 	if !slices.ContainsFunc(s.Candidates, tellsHeadroom) {
 		return t.without("headroom")

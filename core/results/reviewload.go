@@ -179,7 +179,7 @@ func (b *reviewBuilder) addLoad(l *comparison.Workload, s *comparison.Sizing, ca
 		return finding.TellsHeadroom(c.Headroom, c.MissedAt, c.MachineLimited)
 	}
 	if slices.ContainsFunc(slices.Collect(maps.Values(shown)), tells) {
-		add(secondary, "headroom"+size, func(c *comparison.Candidate) string { return phrase.If(tells(c), c.FormatHeadroom()) })
+		add(secondary, "headroom"+size, (*comparison.Candidate).FormatHeadroom)
 	} else {
 		addUnprinted("headroom"+size, (*comparison.Candidate).FormatHeadroom)
 	}

@@ -28,7 +28,7 @@ type Line struct {
 // Point is a point of a line. One whose Y is NaN leaves a gap.
 type Point struct {
 	X, Y   float64
-	Hollow bool // the value decides nothing
+	Hollow bool // the value decides nothing or, if Y is 1, is above the scale
 }
 
 const (
@@ -44,9 +44,32 @@ func (p *Plot) margins(on *sheet) (left, right float64) {
 		left = max(left, on.widthOf(tick, t.Label)+gap)
 	}
 	for _, l := range p.Lines {
-		right = max(right, min(on.widthOf(strong, l.Label, l.Text), widestEndLabel)+2*gap)
+		right = max(right, min(on.widthOf(strong, l.Label, p.endText(l)), widestEndLabel)+2*gap)
 	}
 	return left, right
+}
+
+// measured returns the points without the gaps.
+func (l Line) measured() []Point {
+	return slices.DeleteFunc(slices.Clone(l.Points), func(p Point) bool { return math.IsNaN(p.Y) })
+}
+
+// endText returns the last value of a line. All labels stand at the end of the axis, so that of a shorter
+// line also says where the value was measured.
+func (p *Plot) endText(l Line) string {
+	points := l.measured()
+	if len(points) == 0 || len(p.X) == 0 {
+		return l.Text
+	}
+	end := points[len(points)-1].X
+	next := slices.IndexFunc(p.X, func(t Rule) bool { return t.At >= end })
+	switch {
+	case next < 0, end == p.X[len(p.X)-1].At:
+		return l.Text
+	case end == p.X[next].At:
+		return l.Text + " at " + p.X[next].Label
+	}
+	return l.Text + " before " + p.X[next].Label
 }
 
 // linesWidth returns the least width for the panel's lines.
@@ -135,7 +158,8 @@ func (p *Plot) draw(on *sheet, area box, first bool) {
 		last, found := l.draw(on, f, patterns[drawn[l.Store]%len(patterns)])
 		drawn[l.Store]++
 		if found {
-			ends = append(ends, lineEnd{Line: l, last: last, y: f.y(last.Y)})
+			l.Text = p.endText(l)
+			ends = append(ends, lineEnd{Line: l, y: f.y(last.Y)})
 		}
 	}
 	labelEnds(on, f, ends)
@@ -159,14 +183,11 @@ func (p *Plot) placeLimit(f frame, length float64) box {
 	return box{left: f.left, top: f.top - tall, right: f.left + length, bottom: f.top}
 }
 
-// crosses reports whether the line, or the dots that lead to its label, touch a box.
+// crosses reports whether the line touches a box.
 func (l Line) crosses(f frame, b box) bool {
-	points := slices.DeleteFunc(slices.Clone(l.Points), func(p Point) bool { return math.IsNaN(p.Y) })
+	points := l.measured()
 	for i, from := range points {
-		to := Point{X: 1, Y: from.Y}
-		if i+1 < len(points) {
-			to = points[i+1]
-		}
+		to := points[min(i+1, len(points)-1)]
 		left := max(f.x(from.X), b.left-gap)
 		right := min(f.x(to.X), b.right+gap)
 		slope := (f.y(to.Y) - f.y(from.Y)) / max(f.x(to.X)-f.x(from.X), 1)
@@ -191,13 +212,17 @@ func (l Line) draw(on *sheet, f frame, dashes []float64) (last Point, found bool
 			stretch = nil
 		}
 	}
-	for _, p := range l.Points {
-		if math.IsNaN(p.Y) {
-			continue
-		}
+	for _, p := range l.measured() {
 		last = p
 		found = true
 		dot := draw.GlyphStyle{Color: on.colour(on.hues[l.Store]), Radius: vg.Length(6 * on.scale), Shape: draw.CircleGlyph{}}
+		if p.Hollow && p.Y == 1 { // a dot would pass for a value at the top of the scale
+			x := f.x(p.X)
+			tip := on.at(x, f.top-20)
+			on.stroke(on.hues[l.Store], 3.5, nil, on.at(x, f.top), tip)
+			on.stroke(on.hues[l.Store], 3.5, nil, on.at(x-7, f.top-10), tip, on.at(x+7, f.top-10))
+			continue
+		}
 		if p.Hollow || len(l.Points) <= mostMarked {
 			on.canvas.DrawGlyphNoClip(dot, on.at(f.x(p.X), f.y(p.Y)))
 		}
@@ -213,11 +238,11 @@ func (l Line) draw(on *sheet, f frame, dashes []float64) (last Point, found bool
 // lineEnd is the label of a line.
 type lineEnd struct {
 	Line
-	last Point
-	y    float64 // of its middle
+	y float64 // of its middle
 }
 
-// labelEnds moves the labels apart, and joins each to its line if that ends elsewhere.
+// labelEnds moves the labels apart, in the order of their values. No stroke leads to a label, because it would
+// pass for a part of the line.
 func labelEnds(on *sheet, f frame, ends []lineEnd) {
 	slices.SortStableFunc(ends, func(a, b lineEnd) int { return cmp.Compare(a.y, b.y) })
 	above := f.top - lineHeight
@@ -236,9 +261,6 @@ func labelEnds(on *sheet, f frame, ends []lineEnd) {
 	for _, e := range ends {
 		hue := on.hues[e.Store]
 		x := f.right + 2*gap
-		if e.last.X < 1 || math.Abs(e.y-f.y(e.last.Y)) > lineHeight {
-			on.stroke(hue, 1, []float64{2, 3}, on.at(f.x(e.last.X)+8, f.y(e.last.Y)), on.at(f.right+8, f.y(e.last.Y)), on.at(x-3, e.y))
-		}
 		names := on.wrap(strong, e.Label, widestEndLabel)
 		on.writeAround(strong.in(hue), x, e.y-lineHeight/2, names...)
 		on.writeAround(plain.in(hue), x, e.y+float64(lineHeight*len(names))/2, e.Text)

@@ -1,6 +1,7 @@
 package slide
 
 import (
+	"math"
 	"math/rand/v2"
 	"testing"
 )
@@ -25,6 +26,21 @@ func TestLawNoLineCrossesTheLabelOfATarget(t *testing.T) {
 		}
 		if len(p.Lines) == 1 && min(f.y(p.Limit.At)-label.bottom, label.top-f.y(p.Limit.At)) < -3*lineHeight {
 			t.Errorf("the label at %v is far from its rule at %g", label, f.y(p.Limit.At))
+		}
+	}
+}
+
+func TestALineThatEndsEarlySaysWhere(t *testing.T) {
+	p := Plot{X: []Rule{{At: 0, Label: "1×"}, {At: 0.5, Label: "2×"}, {At: 1, Label: "4×"}}}
+	for want, points := range map[string][]Point{
+		"5 ms":           {{X: 0}, {X: 0.5, Y: math.NaN()}, {X: 1}},
+		"5 ms at 1×":     {{X: 0}},
+		"5 ms at 2×":     {{X: 0}, {X: 0.5}, {X: 1, Y: math.NaN()}},
+		"5 ms before 4×": {{X: 0}, {X: 0.7}},
+	} {
+		got := p.endText(Line{Text: "5 ms", Points: points})
+		if got != want {
+			t.Errorf("got %q, want %q", got, want)
 		}
 	}
 }
