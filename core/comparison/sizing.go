@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
 	"github.com/benchctl/benchctl/internal/analysis/headroom"
 	"github.com/benchctl/benchctl/internal/values/sizing"
@@ -48,8 +49,10 @@ type Sizing struct {
 	Measures   []CapacityMeasure `json:"measures"` // one for each target
 	Candidates []*Candidate      `json:"candidates"`
 
-	targets   map[string]target.Target // by the name of the measure
-	briefLoad string
+	targets     map[string]target.Target // by the name of the measure
+	briefLoad   string
+	definitions map[string]*workload.Definition // by hash
+	violated    int                             // the runs of any candidate that failed verification
 }
 
 // Candidate is one store and setup of a sizing experiment.
@@ -143,7 +146,8 @@ func (c *Comparison) JudgeSizing(ctx context.Context, from TargetSource, s *Sizi
 	for _, candidate := range s.Candidates {
 		candidate.conclude(s.Measures)
 	}
-	s.describe(c.definitions)
+	s.definitions = c.definitions
+	s.describe()
 	return nil
 }
 

@@ -25,7 +25,7 @@ func (l *Workload) JudgeSizings(verdictOf func(experiment int64) (*FinalVerdict,
 			return err
 		}
 		if v != nil && v.Sizing != nil {
-			l.sizings = append(l.sizings, v)
+			l.sizings = append(l.sizings, v.withCandidatesOf(runs))
 		}
 	}
 	if len(l.sizings) > 1 {
@@ -49,6 +49,7 @@ func (l *Workload) countNamed(experiment int64) (n int) {
 
 // Sizings returns the verdicts of the sizing experiments that have a selected run of the workload,
 // the newest first. An older one leads if it has more of the stores or settings that the selection names.
+// Each covers only the selected candidates.
 func (l *Workload) Sizings() []*FinalVerdict { return l.sizings }
 
 // AboutSizing reports whether the workload's conclusion is the verdict of a sizing experiment. It is
@@ -71,22 +72,36 @@ func (l *Workload) NewestSizing() *Workload {
 	own.From = slices.MinFunc(own.Runs, byStart).StartedAt
 	own.Until = slices.MaxFunc(own.Runs, byStart).StartedAt
 	own.Compared = len(own.Runs)
-	own.Verdict = own.Verdict.withCandidatesOf(own.Runs)
 	return &own
 }
 
 // withCandidatesOf omits the candidates whose complete runs are all outside a selection. One that has no complete
-// run stays, so that no claim passes over a cluster that failed.
+// run stays, so that no claim passes over a cluster that failed. No selection hides a violation.
 func (v *FinalVerdict) withCandidatesOf(selected []*Run) *FinalVerdict {
 	isComplete := func(r *targetRun) bool { return r.State == record.Complete }
 	narrowed := *v.Sizing
 	narrowed.Candidates = slices.DeleteFunc(slices.Clone(narrowed.Candidates), func(c *Candidate) bool {
-		isOwn := func(r *Run) bool { return slices.Contains(c.Positions, r.Position) }
+		isOwn := func(r *Run) bool { return r.Experiment == v.Experiment && slices.Contains(c.Positions, r.Position) }
 		return slices.ContainsFunc(c.runs, isComplete) && !slices.ContainsFunc(selected, isOwn)
 	})
-	verdict := *v
-	verdict.Sizing = &narrowed
-	return &verdict
+	if len(narrowed.Candidates) == len(v.Sizing.Candidates) || len(narrowed.Candidates) == 0 {
+		return v
+	}
+	narrowed.Details = nil
+	narrowed.describe()
+	if !narrowed.LoadTooFar() && !slices.ContainsFunc(narrowed.Candidates, func(c *Candidate) bool { return c.MachineLimited }) {
+		narrowed.Command = ""
+	}
+	verdict := narrowed.Verdict(narrowed.violated)
+	verdict.Experiment = v.Experiment
+	bySize := func(a, b *Candidate) int { return a.Nodes - b.Nodes }
+	if slices.MinFunc(narrowed.Candidates, bySize).Nodes > slices.MinFunc(v.Sizing.Candidates, bySize).Nodes {
+		narrowed.Recommendation = "" // it would call a larger cluster the smallest that passed
+	}
+	if len(verdict.Obstacles) > 0 {
+		verdict.Notes = v.Notes // they say how to resume the experiment
+	}
+	return verdict
 }
 
 // OmittedFromSizing returns a sentence on the selected stores that [Workload.NewestSizing] lacks, or "".

@@ -26,6 +26,7 @@ import (
 // Verdict returns the verdict of a sizing experiment, in which verification failed in `violated` runs.
 // It is a pass if the experiment has ended and some candidate meets the targets.
 func (s *Sizing) Verdict(violated int) *FinalVerdict {
+	s.violated = violated
 	attempts := Attempts{Violated: violated}
 	for _, c := range s.Candidates {
 		c.failovers = finding.NewFailing(c.failures())
@@ -177,7 +178,7 @@ func (s *Sizing) targetStatuses() (found finding.Targets) {
 }
 
 // describe sets the details and the conditions.
-func (s *Sizing) describe(definitions map[string]*workload.Definition) {
+func (s *Sizing) describe() {
 	var runs []*Run
 	for _, c := range s.Candidates {
 		s.Details = append(s.Details, c.details()...)
@@ -190,7 +191,7 @@ func (s *Sizing) describe(definitions map[string]*workload.Definition) {
 	}
 	if len(runs) > 0 {
 		s.Conditions = []string{describeSizedLoad(runs, nil), describeSizedGuarantees(runs)}
-		s.briefLoad = describeSizedLoad(runs, defaultParams(definitions[runs[0].WorkloadSHA256]))
+		s.briefLoad = describeSizedLoad(runs, defaultParams(s.definitions[runs[0].WorkloadSHA256]))
 		s.Machines = summarizeRemote(runs)
 		varying := slices.DeleteFunc(slices.Clone(latencyKeys), func(key string) bool { return !selection.Varies(runs, key) })
 		s.Emulated = sharedEmulation(runs[0], varying)

@@ -37,8 +37,9 @@ func (r *Result) judgeRequired(ctx context.Context, judged judges) error {
 			if r.failure != nil {
 				return nil
 			}
-			r.failure = judged.known[v.Experiment].failure
-			if r.failure == nil && v.Status != comparison.StatusPass {
+			whole := judged.known[v.Experiment]
+			r.failure = whole.failure
+			if r.failure == nil && whole.Verdict.Status != comparison.StatusPass {
 				r.failure = fmt.Errorf("experiment %d %w", v.Experiment, ErrTargetMissed)
 			}
 			if r.failure != nil || len(r.Targets) == 0 && i == 0 {

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // addFailures adds the rows and notes of both failures of the leader. `columns` has the column of each store.
@@ -20,9 +21,22 @@ func (b *reviewBuilder) addFailures(s *comparison.Sizing, columns map[string]int
 	for _, silence := range []bool{false, true} {
 		b.addFailure(examples, silence, s.LikeForLike() && examples.Comparable(silence), columns)
 	}
-	b.note(describeFailureLoad(s, examples), examples.OtherTimeouts())
+	b.note(describeFailureSizes(s), describeFailureLoad(s, examples), examples.OtherTimeouts())
 	b.note(examples.Remedies(), phrase.If(examples.SessionsDiffer(), examples.Sessions()))
 	b.note(examples.Caveats()...)
+}
+
+// describeFailureSizes names the clusters behind the rows on failures, unless they have the size that the rows on the load name.
+func describeFailureSizes(s *comparison.Sizing) string {
+	examples := s.FailoverExamples()
+	var names []string
+	differ := false
+	for _, c := range examples {
+		own := slices.DeleteFunc(slices.Clone(s.Candidates), func(other *comparison.Candidate) bool { return failuresOf(other).Name != failuresOf(c).Name })
+		differ = differ || c.Nodes != examples[0].Nodes || c != slices.MinFunc(own, compareCandidates)
+		names = append(names, storename.Label(c.Name()))
+	}
+	return phrase.If(differ, "the failures are those of "+finding.List(names))
 }
 
 // describeFailureLoad says how often the failures were measured, and at what rate.

@@ -154,6 +154,10 @@ func (r *Result) judgeSizing(ctx context.Context, from *archive.Archive) error {
 	r.Attempts.Missing = len(s.Needed(func(int) bool { return true }))
 	r.Verdict = s.Verdict(r.Attempts.Violated)
 	r.Verdict.Experiment = r.Experiment
+	smallest := slices.MinFunc(r.Plan.Runs, func(a, b experiment.Run) int { return a.Nodes - b.Nodes }).Nodes
+	if !slices.ContainsFunc(s.Candidates, func(c *comparison.Candidate) bool { return c.Nodes == smallest }) {
+		s.Recommendation = "" // the selection omits the clusters that it might have to name
+	}
 	switch {
 	case r.Attempts.Violated > 0:
 		r.failure = violation(r.Attempts)
