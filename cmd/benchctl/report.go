@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"path"
 	"path/filepath"
 	"strings"
 
@@ -172,49 +171,35 @@ func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return fmt.Errorf("create the report directory: %w", err)
 	}
+	out := reportDirectory{app: a, dir: dir}
+	out.unlisted = ownfile.AdoptReport(dir)
 	addresses := map[string]string{}
 	for _, file := range append(chartFiles(charts), drawing.SlideFiles()...) {
-		addresses[file.Name], err = a.writeReportFile(dir, file)
+		if file.Content == nil {
+			out.omitted = append(out.omitted, filepath.Join(dir, file.Name))
+			continue
+		}
+		addresses[file.Name], err = out.write(file.Name, file.Write)
 		if err != nil {
 			return err
 		}
 	}
-	err = removeOutdatedParts(dir, addresses)
-	if err != nil {
-		return err
-	}
 	a.noteMissingSlides(c)
 	relink(page, addresses)
 	page.Deck = addresses[page.Deck]
-	_, err = a.writeOwn(filepath.Join(dir, "report.md"), page.WriteMarkdown)
+	_, err = out.write("report.md", page.WriteMarkdown)
 	if err != nil {
 		return err
 	}
-	index, err := a.writeOwn(filepath.Join(dir, "index.html"), page.WriteHTML)
+	index, err := out.write("index.html", page.WriteHTML)
 	if err != nil {
 		return err
 	}
-	fmt.Fprintln(a.stderr, "wrote", index)
+	fmt.Fprintln(a.stderr, "wrote", filepath.Join(dir, index))
 	if page.Deck != "" {
 		fmt.Fprintln(a.stderr, "wrote", filepath.Join(dir, page.Deck))
 	}
-	return nil
-}
-
-// removeOutdatedParts removes the further pages that a slide had in an earlier report, and no longer has.
-func removeOutdatedParts(dir string, addresses map[string]string) error {
-	for name := range addresses {
-		for _, file := range partFilesAfter(filepath.Join(dir, filepath.FromSlash(name)), 1) {
-			if addresses[path.Join(path.Dir(name), filepath.Base(file))] != "" {
-				continue
-			}
-			err := ownfile.Remove(file)
-			if err != nil {
-				return err
-			}
-		}
-	}
-	return nil
+	return out.removeOutdated()
 }
 
 func chartFiles(charts []report.Figure) (files []review.SlideFile) {
@@ -222,21 +207,6 @@ func chartFiles(charts []report.Figure) (files []review.SlideFile) {
 		files = append(files, review.SlideFile{Name: figure.File, Content: figure.SVG})
 	}
 	return files
-}
-
-// writeReportFile writes a chart or slide, and returns its address relative to the page. It removes a
-// slide that no longer applies, so that none of an earlier report can pass for a result of this one.
-func (a *app) writeReportFile(dir string, file review.SlideFile) (string, error) {
-	target := filepath.Join(dir, filepath.FromSlash(file.Name))
-	if file.Content == nil {
-		return "", ownfile.Remove(target)
-	}
-	err := os.MkdirAll(filepath.Dir(target), 0o755)
-	if err != nil {
-		return "", fmt.Errorf("create the directory of the slides: %w", err)
-	}
-	written, err := a.writeOwn(target, file.Write)
-	return path.Join(path.Dir(file.Name), filepath.Base(written)), err
 }
 
 // relink points a page at the addresses that its charts and slides were written to.

@@ -51,11 +51,15 @@ func recognizes(path string) bool {
 	if err == nil {
 		return !isNamedByUser(p, path)
 	}
-	if p.Kind == "" && strings.HasPrefix(p.Program, "benchctl ") { // a deck, or the slide of a table
+	if isDeckOrTable(p) {
 		return true
 	}
 	_, err = file.Seek(0, io.SeekStart)
 	return err == nil && filepath.Ext(path) == ".svg" && contains(file, firstChartMarker)
+}
+
+func isDeckOrTable(p chart.Provenance) bool {
+	return p.Kind == "" && strings.HasPrefix(p.Program, "benchctl ")
 }
 
 func contains(file io.Reader, marker string) bool {

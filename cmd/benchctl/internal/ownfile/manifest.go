@@ -61,7 +61,10 @@ func Record(path, sum string) error {
 	if filepath.Ext(path) == manPage { // packagers install everything in that directory
 		return nil
 	}
-	dir, name := filepath.Split(path)
+	return record(filepath.Dir(path), filepath.Base(path), sum)
+}
+
+func record(dir, name, sum string) error {
 	m, err := readManifest(dir)
 	if err != nil {
 		return err

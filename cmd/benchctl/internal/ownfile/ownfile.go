@@ -80,16 +80,6 @@ func Prepare(path, sum string) (Claim, error) {
 	}
 }
 
-// Remove removes benchctl's own file at path, and those that it wrote instead of that path. It keeps a
-// copy of one that may have been edited.
-func Remove(path string) error {
-	err := remove(path)
-	if err != nil {
-		return err
-	}
-	return removeAlternatives(path, 1)
-}
-
 // removeAlternatives removes the files that were written instead of path, so that no outdated one
 // passes for the new one. It starts with the alternative `first`.
 func removeAlternatives(path string, first int) error {

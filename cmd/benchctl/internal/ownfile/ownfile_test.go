@@ -49,7 +49,7 @@ func TestOwnFilesAreReplacedAndRemoved(t *testing.T) {
 	if len(m["stores.png"]) > maxVersions || !Owns(other) {
 		t.Errorf("the manifest is %v", m)
 	}
-	must(t, Remove(path))
+	must(t, removeAlternatives(path, 0))
 	if exists(path) {
 		t.Error("the file was not removed")
 	}
@@ -73,7 +73,7 @@ func TestUsersFilesAreKept(t *testing.T) {
 					t.Errorf("wrote %s, want %s", got, want)
 				}
 			}
-			must(t, Remove(path))
+			must(t, removeAlternatives(path, 0))
 			if !exists(path) || exists(want) {
 				t.Errorf("the user's file exists: %t; benchctl's exists: %t", exists(path), exists(want))
 			}
@@ -93,7 +93,7 @@ func TestEveryEditedVersionIsKept(t *testing.T) {
 	}
 	write(t, path, page+"after an unedited night")
 	must(t, os.WriteFile(path, []byte(page+"c"), 0o600))
-	must(t, Remove(path))
+	must(t, removeAlternatives(path, 0))
 	want := map[string]string{".bak": "a", ".2.bak": "b", ".3.bak": "c"}
 	for suffix, edit := range want {
 		if text, err := os.ReadFile(path + suffix); string(text) != page+edit {
