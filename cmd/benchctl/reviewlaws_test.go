@@ -292,7 +292,7 @@ func TestATryOutThatMissesATargetSetsOnlyTheExitCode(t *testing.T) {
 	if exitCode(missedByTryOut, "report") != 6 {
 		t.Error("a script passes a selected try-out that missed the target")
 	}
-	expectMentions(t, output.String(), "etcd and NATS meet p50 < 20 ms", "in an experiment that the table leaves out")
+	expectMentions(t, output.String(), "etcd and NATS meet p50 < 20 ms", "in experiment 1 (", "which the table leaves out")
 	exitCode(missedByTryOut, "report", "--json")
 	var document struct{ Verdict comparison.FinalVerdict }
 	orFatal(t, json.NewDecoder(&output).Decode(&document))

@@ -46,6 +46,7 @@ type Review struct {
 // reproduce it.
 func NewPage(r Review) (page Page, err error) {
 	r.Summarize(r.Differences, r.Experiments)
+	r.Comparison = withOneVerdict(r.Comparison)
 	d := divide(r.Comparison)
 	if len(d.sized) > 0 {
 		page, err = r.pageWithSizing(d.sized, d.unsized)
@@ -66,14 +67,14 @@ func (r Review) page() (Page, error) {
 	evidence := map[evidenceOf]string{}
 	for i, l := range r.Workloads {
 		if len(r.Workloads) > 1 {
-			evidence[evidenceOf{l, ""}] = page.addLinked(Section{Title: l.Ref(), Conclusion: workloadConclusion(l, nil)})
+			evidence[evidenceOf{l, ""}] = page.addLinked(Section{Title: l.Ref(), Conclusion: workloadConclusion(l, targetsInReview(r.Comparison))})
 			page.Sections[0].Conclusion.Findings[i].Workload.Address = evidence[evidenceOf{l, ""}]
 		}
 		if err := r.results(&page, l, evidence); err != nil {
 			return page, err
 		}
 	}
-	page.addTargets(r.Targets)
+	page.addTargets(r.Comparison)
 	evidence[evidenceOf{}] = page.addLinked(Section{Title: "Guarantees", Text: []string{"The guarantees of each setup. Neither of two setups is called better if they differ in a guarantee that the workload uses, or if only one of them is called in-process or uses TLS."},
 		Groups: []Group{{Notes: slices.Concat(r.Guarantees, r.Verified)}}})
 	page.add(Section{Title: "Limits and warnings", Groups: r.limits()})

@@ -8,6 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/analysis/reviewed"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/document"
@@ -75,12 +76,34 @@ func statesAllTargets(c *comparison.Comparison) bool {
 	return len(c.Targets) > 0 && !slices.ContainsFunc(c.Targets, other)
 }
 
-// targetsInVerdict returns the summaries' findings about targets that the verdict states already. The
+// withOneVerdict returns the comparison without its verdict, if that is only about targets and the review judges them.
+func withOneVerdict(c *comparison.Comparison) *comparison.Comparison {
+	v := c.Verdict
+	if v == nil || v.Sizing != nil || v.Gate != nil || v.Capacities != nil || v.Status == comparison.StatusViolated || !reviewed.Judges(c.Review, v.Required) {
+		return c
+	}
+	shown := *c
+	shown.Verdict = nil
+	return &shown
+}
+
+// targetsInReview returns the summaries' findings about targets that the review judges instead.
+func targetsInReview(c *comparison.Comparison) (said []string) {
+	for _, l := range c.Workloads {
+		if reviewed.Judges(c.Review, l.RequiredTargets()) {
+			said = append(said, l.Summarize().Targets)
+		}
+	}
+	return said
+}
+
+// targetsInVerdict returns the summaries' findings about targets that the verdict or the review covers. The
 // verdict of a query covers all selected runs, and therefore all summaries.
 func targetsInVerdict(c *comparison.Comparison) (said []string) {
+	said = targetsInReview(c)
 	v := c.Verdict
 	if v == nil || len(v.Findings) == 0 {
-		return nil
+		return said
 	}
 	for _, l := range c.Workloads {
 		own := l.Summarize().Targets
@@ -93,12 +116,15 @@ func targetsInVerdict(c *comparison.Comparison) (said []string) {
 }
 
 // addTargets adds the results of absolute targets to a page, if there are any.
-func (p *Page) addTargets(results []comparison.TargetResult) {
-	if len(results) == 0 {
+func (p *Page) addTargets(c *comparison.Comparison) {
+	if len(c.Targets) == 0 {
 		return
 	}
-	t, reasons := targetsTable(results)
+	t, reasons := targetsTable(c.Targets)
 	s := Section{Title: "Targets", Text: []string{sentence(ofTargets) + ". A target passes only if every run meets it."}, Tables: []Named{{Table: t, Folds: true}}}
+	if c.Review != nil {
+		s.Title += " in " + c.Refs()
+	}
 	if len(reasons) > 0 {
 		s.Groups = []Group{{Notes: reasons}}
 	}

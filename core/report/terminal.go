@@ -35,6 +35,7 @@ func (t Terminal) PrintWithTargets(w io.Writer, c *comparison.Comparison) error 
 }
 
 func (t Terminal) print(w io.Writer, c *comparison.Comparison, withTargets bool) error {
+	c = withOneVerdict(c)
 	answers := renamerOf(c).Document(overTimeOpening(c), t.results(c, withTargets), sincePrevious(c), t.shortenedNotice())
 	if c.Review != nil {
 		return writeText(w, t.withReview(c, answers))

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/sizing"
 )
 
@@ -186,11 +187,68 @@ func (e *reviewedExperiment) readAlone(ctx context.Context, from *archive.Archiv
 	return err
 }
 
-// judgeChosen gives the page the verdict of a query's targets on the chosen experiments. The error and the JSON
+// judgeChosen judges a query's targets for the page. Of several experiments, the error names the one that
+// caused it, because the page's verdict may be that of another.
+func (r *Result) judgeChosen(ctx context.Context, from *archive.Archive, q Query, chosen []*reviewedExperiment) error {
+	if len(q.Require) == 0 {
+		return nil
+	}
+	err := r.narrowVerdict(ctx, from, q, chosen)
+	if err != nil || r.failure == nil || len(r.SelectedOf()) == 1 {
+		return err
+	}
+	choice, err := r.newReviewChoice(ctx, from, q)
+	if err != nil {
+		return err
+	}
+	leftOut := slices.DeleteFunc(choice.ranked(), func(e *reviewedExperiment) bool { return !slices.Contains(r.Review.LeftOut, e.Experiment) })
+	for _, e := range slices.Concat(chosen, leftOut) {
+		failure, err := choice.failureOf(ctx, e, q)
+		if err != nil {
+			return err
+		}
+		if failure != nil {
+			where := e.runs[0].Workload + phrase.If(slices.Contains(leftOut, e), ", which the table leaves out")
+			r.failure = causedFailure{fmt.Sprintf("in experiment %d (%s), %v", e.Experiment, where, failure), r.failure}
+			break
+		}
+	}
+	return nil
+}
+
+// causedFailure describes the failure of one experiment, but keeps the exit code of the whole selection.
+type causedFailure struct {
+	text  string
+	whole error
+}
+
+func (e causedFailure) Error() string { return e.text }
+func (e causedFailure) Unwrap() error { return e.whole }
+
+// failureOf returns the reason why an experiment does not pass a query's targets by itself, or nil.
+func (c *reviewChoice) failureOf(ctx context.Context, e *reviewedExperiment, q Query) (failure, err error) {
+	if e.own == nil {
+		_, err = c.readRuns(ctx, e)
+		if err != nil || len(e.selected) == 0 {
+			return nil, err
+		}
+		err = e.readAlone(ctx, c.from, q)
+		if err != nil {
+			return nil, err
+		}
+	}
+	whole := q.judged[e.Experiment]
+	if e.sizing && whole != nil { // its own targets count if none of the query's applies
+		return cmp.Or(e.own.failure, whole.failure), nil
+	}
+	return e.own.failure, nil
+}
+
+// narrowVerdict gives the page the verdict of a query's targets on the chosen experiments. The error and the JSON
 // still cover the whole selection, because a script must not pass a run that missed its target.
 // If a target names an operation that only other experiments have, it still applies to the whole selection.
-func (r *Result) judgeChosen(ctx context.Context, from *archive.Archive, q Query, chosen []*reviewedExperiment) error {
-	if len(q.Require) == 0 || len(r.Review.LeftOut) == 0 || r.Review.Listed {
+func (r *Result) narrowVerdict(ctx context.Context, from *archive.Archive, q Query, chosen []*reviewedExperiment) error {
+	if len(r.Review.LeftOut) == 0 || r.Review.Listed {
 		return nil
 	}
 	judged, err := Of(ctx, from, q.narrowedTo(chosen...))
@@ -203,9 +261,6 @@ func (r *Result) judgeChosen(ctx context.Context, from *archive.Archive, q Query
 	r.wholeVerdict = r.Verdict
 	r.Verdict = judged.Verdict
 	r.Targets = judged.Targets
-	if judged.failure == nil && r.failure != nil {
-		r.failure = fmt.Errorf("in an experiment that the table leaves out, %w", r.failure)
-	}
 	r.failure = cmp.Or(judged.failure, r.failure)
 	return nil
 }

@@ -90,7 +90,7 @@ func TestSizingSlidesShowTheVerdict(t *testing.T) {
 		"one":           {namedStores(modelledStore{capacity: 0.7}, modelledStore{}), "p99<50ms", "Only store2 (3 nodes) meets the target", "misses meets", 3, 0, false},
 		"none":          {namedStores(modelledStore{capacity: 0.7}, modelledStore{capacity: 0.1}), "p99<50ms", "No cluster meets the target", "misses misses", 8, 0, false},
 		"machine":       {namedStores(modelledStore{machine: 0.7}, modelledStore{capacity: 3}), "p99<50ms", "store2 (3 nodes) meets the target", "not judged meets", 1, 3, false},
-		"outage":        {namedStores(modelledStore{}, modelledStore{}), "outage<900ms", "Only store1 (3 nodes) meets the target", "meets fails otherwise", 0, 0, false},
+		"outage":        {namedStores(modelledStore{}, modelledStore{}), "outage<900ms", "How long does a request take at this load?", " fails in a failover", 0, 0, false},
 		"a crashed run": {namedStores(modelledStore{firstFlaw: crashed}), "p99<50ms", "No cluster is known to meet the target", "not judged", 0, 0, true},
 		"eighteen":      {namedStores(make([]modelledStore, 18)...), "p99<50ms", "All 18 clusters meet the target", strings.TrimSpace(strings.Repeat("meets ", 18)), 0, 0, false},
 	} {

@@ -30,7 +30,7 @@ func againstTarget(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	layout := layOutBars(s.Candidates)
 	unjudged := eachBar(layout, func(c *comparison.Candidate) bool { return isOpen(c.Result) })
 	measures := sizingMeasures(s, stated)
-	f := sizingSlide(l, targetTitle(l), "At "+finding.StateLoad(s.Writes, s.Reads))
+	f := sizingSlide(l, targetTitle(l, measures), "At "+finding.StateLoad(s.Writes, s.Reads))
 	f.Series = layout.series
 	for _, m := range measures {
 		bars := chart.Bars{
@@ -59,22 +59,54 @@ func nameMeasure(m comparison.CapacityMeasure) string {
 	return capital(m.Name) + phrase.If(metric.Of(m.Metric).Percent > 0, " latency")
 }
 
-// targetTitle says which clusters meet the targets.
-func targetTitle(l *comparison.Workload) string {
-	const question = "Which cluster meets the target?"
+const allTargets = "the target"
+
+// nameDrawnTargets names the targets that a slide with some measures may claim. It returns "" if it draws none.
+func nameDrawnTargets(s *comparison.Sizing, drawn []comparison.CapacityMeasure) string {
+	drawn = slices.DeleteFunc(slices.Clone(drawn), func(m comparison.CapacityMeasure) bool { return m.Limit == nil })
+	latencies := slices.DeleteFunc(slices.Clone(s.Measures), func(m comparison.CapacityMeasure) bool { return metric.Of(m.Metric).Group != metric.Latency })
+	switch {
+	case len(drawn) == len(s.Measures):
+		return allTargets
+	case len(drawn) == 0:
+		return ""
+	case len(drawn) > 1:
+		return "these targets"
+	case len(latencies) == 1:
+		return "the latency target"
+	}
+	return "the " + drawn[0].Name + " target"
+}
+
+// failsOnlyInFailover reports whether a candidate passed at the stated load, and failed when its leader did.
+func failsOnlyInFailover(c *comparison.Candidate) bool {
+	failed := func(r comparison.CapacityRun) bool { return r.Result == comparison.StepFail }
+	return c.Result == comparison.StepFail && c.Stated().Result == comparison.StepPass && slices.ContainsFunc(c.Failover, failed)
+}
+
+// targetTitle says which clusters meet the drawn targets.
+func targetTitle(l *comparison.Workload, drawn []comparison.CapacityMeasure) string {
+	s := l.Verdict.Sizing
+	targets := nameDrawnTargets(s, drawn)
+	if targets == "" {
+		return "How long does a request take at this load?"
+	}
+	drawsAll := targets == allTargets
 	var met []string
 	var missed, open int
-	for _, c := range l.Verdict.Sizing.Candidates {
-		switch c.Result {
-		case comparison.StepPass:
+	for _, c := range s.Candidates {
+		failed := c.Result == comparison.StepFail || c.Result == comparison.StepMixed
+		switch {
+		case c.Result == comparison.StepPass, !drawsAll && failsOnlyInFailover(c):
 			met = append(met, storename.Label(c.Name()))
-		case comparison.StepFail, comparison.StepMixed:
+		case failed && (drawsAll || slices.ContainsFunc(drawn, c.Stated().Misses)):
 			missed++
 		default:
 			open++
 		}
 	}
-	return slide.Title(phrase.If(isUsable(l), finding.WhoMeets("cluster", met, missed, open)), question)
+	claim := strings.TrimSuffix(finding.WhoMeets("cluster", met, missed, open), allTargets) + targets
+	return slide.Title(phrase.If(isUsable(l), claim), "Which cluster meets "+targets+"?")
 }
 
 // describeSizingValue says how the runs of a step give the value that is drawn.
@@ -107,13 +139,15 @@ func explainPaleBars(s *comparison.Sizing) string {
 func remarkOn(c *comparison.Candidate, m comparison.CapacityMeasure) string {
 	switch {
 	case c.Result == comparison.StepPass:
-		return "meets"
+		return phrase.If(m.Limit != nil, "meets")
 	case c.Result == comparison.StepNotJudged:
 		return "not judged"
 	case c.Result == comparison.StepTooClose:
 		return "too close"
 	case c.Stated().Misses(m):
 		return "misses"
+	case failsOnlyInFailover(c):
+		return "fails in a failover"
 	}
 	return "fails otherwise"
 }
@@ -160,7 +194,7 @@ func headroom(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		axis.Names = append(axis.Names, format.Exact(multiple)+"×")
 	}
 	measures := sizingMeasures(s, steps)
-	f := sizingSlide(l, headroomTitle(l), "1× is "+finding.StateLoad(s.Writes, s.Reads))
+	f := sizingSlide(l, headroomTitle(l, measures), "1× is "+finding.StateLoad(s.Writes, s.Reads))
 	f.XLabel = "multiple of the load"
 	saturated := false
 	for _, c := range s.Candidates {
@@ -181,19 +215,21 @@ func headroom(l *comparison.Workload, _ Options) (chart.Figure, error) {
 }
 
 // headroomTitle states the load that all clusters are known to carry, if that is more than the required one.
-func headroomTitle(l *comparison.Workload) string {
+func headroomTitle(l *comparison.Workload, drawn []comparison.CapacityMeasure) string {
+	targets := nameDrawnTargets(l.Verdict.Sizing, drawn)
 	least := math.Inf(1)
 	for _, c := range l.Verdict.Sizing.Candidates {
 		least = min(least, *cmp.Or(c.Headroom, new(0.0)))
 	}
-	if !isUsable(l) || least <= sizing.Stated {
-		return "How much more load does a cluster carry?"
+	const question = "How much more load does a cluster carry?"
+	if !isUsable(l) || targets == "" || least <= sizing.Stated {
+		return question
 	}
 	subject := "Every cluster"
 	if len(l.Verdict.Sizing.Candidates) == 1 {
 		subject = "The cluster"
 	}
-	return subject + " still meets the target at " + finding.StateMultiple(least)
+	return slide.Title(subject+" still meets "+targets+" at "+finding.StateMultiple(least), question)
 }
 
 func isMissed(step comparison.CapacityStep) bool {
