@@ -31,6 +31,8 @@ type Point struct {
 	Hollow bool // the value decides nothing or, if Y is 1, is above the scale
 }
 
+func (p Point) aboveScale() bool { return p.Hollow && p.Y == 1 }
+
 const (
 	widestEndLabel = 320
 	narrowestPlot  = 150
@@ -204,10 +206,11 @@ func (l Line) crosses(f frame, b box) bool {
 func (l Line) draw(on *sheet, f frame, dashes []float64) (last Point, found bool) {
 	var stretch []vg.Point
 	for i, p := range l.Points {
-		if !math.IsNaN(p.Y) {
+		joined := !math.IsNaN(p.Y) && !p.aboveScale() // the slope to a value that is cut off would be false
+		if joined {
 			stretch = append(stretch, on.at(f.x(p.X), f.y(p.Y)))
 		}
-		if math.IsNaN(p.Y) || i == len(l.Points)-1 {
+		if !joined || i == len(l.Points)-1 {
 			on.stroke(on.hues[l.Store], 3.5, dashes, stretch...)
 			stretch = nil
 		}
@@ -216,7 +219,7 @@ func (l Line) draw(on *sheet, f frame, dashes []float64) (last Point, found bool
 		last = p
 		found = true
 		dot := draw.GlyphStyle{Color: on.colour(on.hues[l.Store]), Radius: vg.Length(6 * on.scale), Shape: draw.CircleGlyph{}}
-		if p.Hollow && p.Y == 1 { // a dot would pass for a value at the top of the scale
+		if p.aboveScale() { // a dot would pass for a value at the top of the scale
 			x := f.x(p.X)
 			tip := on.at(x, f.top-20)
 			on.stroke(on.hues[l.Store], 3.5, nil, on.at(x, f.top), tip)
