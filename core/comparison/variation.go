@@ -32,7 +32,7 @@ func (s *Summary) addVariation(l *Workload) {
 	found := finding.Of(s)
 	claim, _ := found.Claim.(finding.Setups)
 	v := chooseVariants(l, claim)
-	if len(v.keys) == 0 || len(v.runs) > mostSetups*len(v.stores) {
+	if len(v.keys) == 0 || v.onlyAddsSharing() || len(v.runs) > mostSetups*len(v.stores) {
 		return
 	}
 	described := &finding.Variation{Keys: v.keys, Stores: v.stores, Labels: map[string]string{}}
@@ -75,6 +75,12 @@ func chooseVariants(l *Workload, claim finding.Setups) *variants {
 	v.runs = slices.DeleteFunc(all, func(r *Run) bool { return !chosen[r] })
 	v.keys = slices.Concat(settings, varyingInAStore(v.runs, []string{"nodes", "threads"}))
 	return v
+}
+
+// onlyAddsSharing reports whether the only other variant has the shared connections that a suite adds by itself.
+func (v *variants) onlyAddsSharing() bool {
+	counts := selection.ValuesOf(v.runs, sharing.Key)
+	return slices.Equal(v.keys, []string{sharing.Key}) && len(counts) == 2 && slices.Contains(counts, sharing.None)
 }
 
 func varyingInAStore(runs []*Run, keys []string) []string {

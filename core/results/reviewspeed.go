@@ -183,7 +183,11 @@ func (s speedRows) addDoubts() {
 		add(failures.String())
 	}
 	if !s.summary.LikeForLike() {
-		add("the stores are not like for like" + s.explainUnlike())
+		sides := "stores"
+		if len(p.columns) == 1 {
+			sides = "setups"
+		}
+		add("the " + sides + " are not like for like" + s.explainUnlike())
 	}
 	v := p.of.own.Verdict
 	switch {

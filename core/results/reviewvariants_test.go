@@ -245,3 +245,15 @@ func TestLawASlowRoundChangesNoRatio(t *testing.T) {
 		}
 	}
 }
+
+func TestTheSharedConnectionsOfASuiteAreNoVariedSetting(t *testing.T) {
+	var setups []comparisontest.Record
+	for i, count := range []string{"0", "3", "6"} {
+		setups = append(setups, comparisontest.Record{Store: "etcd", Nodes: 3, Threads: 16, Options: map[string]string{"connections": count}})
+		_, rows, slides := speedViews(t, pairedRounds(1, setups))
+		_, drawn := slides["settings"]
+		if drawn != (i == 2) || len(rows) < 2*len(setups) {
+			t.Errorf("up to %s connections: got %d rows, and the slide is drawn: %t", count, len(rows), drawn)
+		}
+	}
+}
