@@ -152,7 +152,7 @@ func (t Terminal) withReview(c *comparison.Comparison, answers document.Block) d
 		doc.Add(suggestionsDocument([]comparison.Suggestion{{Text: r.Unfinished.Advice(), Command: r.Unfinished.Command}}))
 	}
 	if leadsReview(c.Verdict, r) {
-		doc = slices.Insert(doc, 0, verdictWithNotes(c.Verdict))
+		doc = append(renamerOf(c).Document(verdictWithNotes(c.Verdict)), doc...)
 	}
 	for _, table := range openingTables(c) {
 		doc.Add(optional(rankFurtherFindings, document.Paragraph(phrase.If(table.Marked() && endsInReview(table, r), table.Sentences[0]))))

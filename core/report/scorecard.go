@@ -185,16 +185,18 @@ const scoreSpread = "± and [low, high] both give the value's confidence interva
 
 // HTML returns the scorecard as a fragment of a page, without a heading.
 func (s Scorecard) HTML() (template.HTML, error) {
+	names := s.names()
+	rename := names.Renamer()
 	var groups []scoreGroupView
 	lead, marks, intervals := s.lead(), s.marks(), false
 	for i, r := range s.Rows {
 		if s.starts(i) {
-			groups = append(groups, scoreGroupView{Name: r.Group})
+			groups = append(groups, scoreGroupView{Name: rename(r.Group)})
 		}
 		row := scoreRowView{Name: r.Name, Source: s.source(r)}
 		for column, c := range r.Cells {
-			cell := scoreCellView{Column: s.Columns[column].Name, Text: c.Text, Address: s.address(r, c), Class: scoreClass(c), Marks: marks.of(c)}
-			cell.Spread = c.Lead
+			cell := scoreCellView{Column: names.Side(s.Columns[column].Name, s.Columns[column].Version), Text: c.Text, Address: s.address(r, c), Class: scoreClass(c), Marks: marks.of(c)}
+			cell.Spread = rename(c.Lead)
 			if s.review == nil && c.Estimate.N > 0 && c.Estimate.Known() && c.Estimate.Value > 0 && !c.Estimate.AtLeast {
 				cell.Spread = spread(c.Estimate, metric.Unit(r.Unit).Format)
 				intervals = true
@@ -222,8 +224,7 @@ func (s Scorecard) HTML() (template.HTML, error) {
 		notes = append(notes, toAddRows+" `"+s.review.Command+"`")
 	}
 	columns := slices.Clone(s.Columns)
-	names := s.names()
-	notes = document.Map(notes, names.Renamer())
+	notes = document.Map(notes, rename)
 	for i, c := range columns {
 		short := names.Side(c.Name, c.Version)
 		full := names.Versioned(c.Name, c.Version)

@@ -186,8 +186,9 @@ func featuresFigure(r *comparison.Review) chart.Figure {
 func tableFigure(r *comparison.Review, rows []comparison.ScorecardRow) chart.Figure {
 	f := chart.Figure{Table: [][]string{{""}}, Brief: &chart.Brief{}}
 	for _, c := range r.Columns {
-		f.Table[0] = append(f.Table[0], reviewed.Names(r).Side(c.Name, c.Version))
-		f.Series = append(f.Series, chart.Series{Words: []string{c.Name}, Store: c.Store})
+		name := reviewed.Names(r).Side(c.Name, c.Version)
+		f.Table[0] = append(f.Table[0], name)
+		f.Series = append(f.Series, chart.Series{Words: []string{name}, Store: c.Store})
 	}
 	rename := reviewed.Names(r).Renamer()
 	topic := ""

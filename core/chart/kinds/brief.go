@@ -1,7 +1,6 @@
 package kinds
 
 import (
-	"cmp"
 	"errors"
 	"slices"
 	"strings"
@@ -11,12 +10,12 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/execution/rerun"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/slide"
 )
 
@@ -138,9 +137,9 @@ func (k Kind) makeBrief(l *comparison.Workload, o Options) (chart.Figure, error)
 func (b *briefing) use(setups finding.Setups) {
 	b.Setups = setups
 	b.Names = nil
-	names := condition.Names(b.l.Runs)
+	names := storename.Of(b.l.Runs)
 	for _, store := range b.Stores {
-		b.Names = append(b.Names, cmp.Or(names[store], store))
+		b.Names = append(b.Names, names.Side(store, ""))
 	}
 }
 

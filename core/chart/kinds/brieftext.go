@@ -118,6 +118,5 @@ func accessOf(operation string) string {
 }
 
 func (b *briefing) readMode() string {
-	adjective, _ := condition.ReadMode(b.narrowedTo(b.drawn).Runs)
-	return adjective
+	return condition.ReadMode(b.narrowedTo(b.drawn).Runs)
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/document"
+	"github.com/benchctl/benchctl/internal/views/slide"
 )
 
 // withNames gives the stores of some runs their [storename.Names] in a finished figure.
@@ -23,6 +24,12 @@ func withNames(f chart.Figure, runs []*comparison.Run) chart.Figure {
 		*texts = rename.Each(*texts)
 	}
 	f.Table = document.Map(f.Table, rename.Each)
+	f.Tables = document.Map(f.Tables, func(v chart.Values) chart.Values {
+		v.Title = rename(v.Title)
+		v.Columns = rename.Each(v.Columns)
+		v.Rows = document.Map(v.Rows, rename.Each)
+		return v
+	})
 	f.Panels = document.Map(f.Panels, func(p chart.Panel) chart.Panel { return renamePanel(p, rename) })
 	original := map[string]string{}
 	f.Series = renameSeries(f.Series, func(word string) string {
@@ -67,4 +74,9 @@ func renamePanel(p chart.Panel, rename document.Renamer) chart.Panel {
 		return mark
 	})
 	return p
+}
+
+// slideTitle is like [slide.Title], and measures the titles with the names that they will have.
+func slideTitle(l *comparison.Workload, titles ...string) string {
+	return slide.Title(document.Map(titles, storename.Of(l.Runs).Renamer())...)
 }

@@ -11,7 +11,6 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -52,12 +51,11 @@ func isUsable(l *comparison.Workload) bool {
 
 func useSizingFooter(f *chart.Figure, l *comparison.Workload, method ...string) {
 	s := l.Verdict.Sizing
-	_, stale := condition.ReadMode(l.Runs)
 	first := []string{
 		phrase.If(!s.LikeForLike(), "The stores are not like for like."),
 		phrase.If(s.RaisedWrites+s.RaisedReads > 0, finding.StateRaised(s.RaisedWrites, s.RaisedReads)),
 	}
-	useBriefFooter(f, l, slices.Concat(first, method, []string{phrase.If(s.Reads > 0, stale)})...)
+	useBriefFooter(f, l, slices.Concat(first, method)...)
 }
 
 // describeObserved says how long the steps behind each mark were measured.

@@ -17,7 +17,6 @@ import (
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/sizing"
 	"github.com/benchctl/benchctl/internal/values/storename"
-	"github.com/benchctl/benchctl/internal/views/slide"
 )
 
 // againstTarget draws each candidate's worst value at the stated load as a bar.
@@ -106,7 +105,7 @@ func targetTitle(l *comparison.Workload, drawn []comparison.CapacityMeasure) str
 		}
 	}
 	claim := strings.TrimSuffix(finding.WhoMeets("cluster", met, missed, open), allTargets) + targets
-	return slide.Title(phrase.If(isUsable(l), claim), "Which cluster meets "+targets+"?")
+	return slideTitle(l, phrase.If(isUsable(l), claim), "Which cluster meets "+targets+"?")
 }
 
 // describeSizingValue says how the runs of a step give the value that is drawn.
@@ -229,7 +228,7 @@ func headroomTitle(l *comparison.Workload, drawn []comparison.CapacityMeasure) s
 	if len(l.Verdict.Sizing.Candidates) == 1 {
 		subject = "The cluster"
 	}
-	return slide.Title(subject+" still meets "+targets+" at "+finding.StateMultiple(least), question)
+	return slideTitle(l, subject+" still meets "+targets+" at "+finding.StateMultiple(least), question)
 }
 
 func isMissed(step comparison.CapacityStep) bool {

@@ -12,7 +12,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
-	"github.com/benchctl/benchctl/internal/views/slide"
 )
 
 // This file draws the slide on the leader's failures.
@@ -30,7 +29,7 @@ func failoverBars(l *comparison.Workload) chart.Figure {
 	}
 	title := failoverQuestion
 	if len(s.OutageDoubts()) == 0 && isUsable(l) {
-		title = slide.Title(append(found.SlideTitles(s.LikeForLike()), title)...)
+		title = slideTitle(l, append(found.SlideTitles(s.LikeForLike()), title)...)
 	}
 	f := sizingSlide(l, title, "Time until "+found.NameClients()+" are served again, on "+finding.List(sizes))
 	f.Warnings = slices.Concat(f.Warnings, s.OutageDoubts())

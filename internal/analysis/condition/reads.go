@@ -36,10 +36,10 @@ func describeReads(runs []*comparison.Run) string {
 }
 
 // ReadMode returns an adjective such as "local " if it holds for the reads of all runs.
-func ReadMode(runs []*comparison.Run) (adjective, caveat string) {
+func ReadMode(runs []*comparison.Run) string {
 	modes := Distinct(runs, func(r *comparison.Run) string { return readModeOf(r) + " " })
 	if len(modes) != 1 {
-		return "", ""
+		return ""
 	}
-	return strings.TrimLeft(modes[0], " "), ""
+	return strings.TrimLeft(modes[0], " ")
 }

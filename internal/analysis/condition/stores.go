@@ -204,12 +204,3 @@ func NameSeries(l *comparison.Workload, s *comparison.Series, omitted ...string)
 	}
 	return storename.Of(l.Runs).Side(cmp.Or(phrase.JoinNames(words...), s.Store), "")
 }
-
-// Names returns the name of each store.
-func Names(runs []*comparison.Run) map[string]string {
-	names := map[string]string{}
-	for _, store := range selection.ValuesOf(runs, "store") {
-		names[store] = storename.Of(runs).Name(store)
-	}
-	return names
-}
