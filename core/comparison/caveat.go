@@ -73,7 +73,16 @@ func (l *Workload) own(caveats []Caveat) []Caveat {
 // ranked joins lists of caveats and sorts them, the most severe first. Caveats of equal
 // severity keep their order.
 func ranked(lists ...[]Caveat) []Caveat {
-	all := slices.Concat(lists...)
+	// A cold store comes first within its severity, because it certainly biases one side.
+	var cold, others []Caveat
+	for _, c := range slices.Concat(lists...) {
+		if c.Code == warning.ColdStore.Code {
+			cold = append(cold, c)
+		} else {
+			others = append(others, c)
+		}
+	}
+	all := slices.Concat(cold, others)
 	slices.SortStableFunc(all, func(a, b Caveat) int { return warning.Weight(b.Severity) - warning.Weight(a.Severity) })
 	return all
 }

@@ -129,7 +129,15 @@ func (c *Candidate) passAboveClose() (closeAt, passed float64) {
 
 // Unsteady reports whether some run's warm-up ended before the store's performance had settled.
 func (c *Candidate) Unsteady() bool {
-	return slices.ContainsFunc(c.runs, func(r *targetRun) bool { return r.warned(warning.WarmUpNotSteady.Code).Code != "" })
+	return slices.ContainsFunc(c.runs, func(r *targetRun) bool { return r.warmUpWarning().Code != "" })
+}
+
+func (r *targetRun) warmUpWarning() record.Warning {
+	cold := r.warned(warning.ColdStore.Code)
+	if cold.Code != "" {
+		return cold
+	}
+	return r.warned(warning.WarmUpNotSteady.Code)
 }
 
 func orZero(value *float64) float64 { return *cmp.Or(value, new(0.0)) }
@@ -271,7 +279,7 @@ func (c *Candidate) details() (details []string) {
 		add(doubt)
 	}
 	for _, r := range c.runs {
-		if w := r.warned(warning.WarmUpNotSteady.Code); w.Code != "" && stated.Result != StepPass {
+		if w := r.warmUpWarning(); w.Code != "" && stated.Result != StepPass {
 			add(w.Message)
 			break
 		}

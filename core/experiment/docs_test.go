@@ -73,12 +73,12 @@ func TestThePlanInTheDocs(t *testing.T) {
 		t.Fatal(err)
 	}
 	// The page shows every field, and all of them survive a round trip.
-	if diff := cmp.Diff(memberNames(t, examples[0]), memberNames(t, document)); diff != "" {
+	if diff := cmp.Diff(decoded(t, examples[0]), decoded(t, document)); diff != "" {
 		t.Error(diff)
 	}
 }
 
-func memberNames(t *testing.T, document []byte) any {
+func decoded(t *testing.T, document []byte) any {
 	t.Helper()
 	var v any
 	if err := json.Unmarshal(document, &v); err != nil {

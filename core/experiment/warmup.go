@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/execution/coldstart"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -60,7 +61,10 @@ func (p *prepared) warnIfCold(plan *Plan, d *deployment) {
 	if phase == "" || reportsItself || !facts.Suffers() {
 		return
 	}
-	p.warn(warning.ColdStore.New(warning.Duration("duration_ns", least.Time), warning.Count("operations", int(least.Ops), "operation")))
+	p.warn(warning.ColdStore.New(
+		warning.String("product", storename.Label(storename.Driver(p.run.Store))),
+		warning.Duration("duration_ns", least.Time),
+		warning.Count("operations", int(least.Ops), "operation")))
 }
 
 // followsWarmUp reports whether an automatic warm-up is not the first of its load.

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/internal/execution/rerun"
 	"github.com/benchctl/benchctl/internal/values/dimension"
+	"github.com/benchctl/benchctl/internal/values/jvmheap"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -23,6 +24,9 @@ func bisectCommand(ctx context.Context, from *archive.Archive, gate *comparison.
 		return ""
 	}
 	bad := regression.Bad
+	if jvmheap.Size(bad.Setup) != "" { // the command builds one executable, which a Java server is not
+		return ""
+	}
 	e, err := from.Experiment(ctx, bad.Experiment)
 	if err != nil {
 		return ""
