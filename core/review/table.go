@@ -36,7 +36,7 @@ func (c cautions) decidingRows(r *comparison.Review) (rows []comparison.Scorecar
 			return row.Detail == finest && (finest > 0 || row.Topic == last.Topic)
 		})
 	}
-	for finestDetail(rows) > 0 && len(c.describedTable(r, rows).Pictures()) > 1 {
+	for finestDetail(rows) > 0 && len(c.describedTable(r, rows, all-len(rows)).Pictures()) > 1 {
 		finest := finestDetail(rows)
 		rows = slices.DeleteFunc(rows, func(row comparison.ScorecardRow) bool { return row.Detail == finest })
 	}
@@ -52,14 +52,11 @@ func finestDetail(rows []comparison.ScorecardRow) (finest int) {
 
 func (c cautions) resultsFigure(r *comparison.Review) chart.Figure {
 	rows, omitted := c.decidingRows(r)
-	f := c.describedTable(r, rows)
-	f.SlideFooter = append(f.SlideFooter, phrase.If(omitted > 0, "The report has "+format.Count(omitted, "more row")+"."))
-	f.SlideFooter = slices.DeleteFunc(f.SlideFooter, func(text string) bool { return text == "" })
-	return f
+	return c.describedTable(r, rows, omitted)
 }
 
 // describedTable returns the first slide with some rows.
-func (c cautions) describedTable(r *comparison.Review, rows []comparison.ScorecardRow) chart.Figure {
+func (c cautions) describedTable(r *comparison.Review, rows []comparison.ScorecardRow, omitted int) chart.Figure {
 	f := tableFigure(r, rows)
 	f.Title = titleOfResults(r, f.Table[0][1:])
 	if f.Title+"." == r.Finding && slices.ContainsFunc(rows, func(row comparison.ScorecardRow) bool { return row.Topic != r.Topic }) {
@@ -90,6 +87,7 @@ func (c cautions) describedTable(r *comparison.Review, rows []comparison.Scoreca
 			f.Subtitle = subject + ": " + describeLoad(r, source) + "."
 		}
 	}
+	f.SlideFooter = append(f.SlideFooter, phrase.If(omitted > 0, "The report has "+format.Count(omitted, "more row")+"."))
 	f.SlideFooter = slices.DeleteFunc(f.SlideFooter, func(text string) bool { return text == "" })
 	f.Conditions = footerOf(r, shown, f.Subtitle)
 	f.Warnings = document.Map(f.Warnings, reviewed.Names(r).Renamer())
