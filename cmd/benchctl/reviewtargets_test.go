@@ -70,7 +70,7 @@ func TestLawAReportHasOneVerdictOnATarget(t *testing.T) {
 		}
 		expectOneVerdict(t, strings.Join(texts, "\n"), meets)
 		expectOneVerdict(t, writtenReview(dir).read(t, "report.md"), meets)
-		expectOneVerdict(t, writtenReview(dir).opening(t), meets)
+		expectOneVerdict(t, writtenReview(dir).read(t, "index.html"), meets)
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/internal/analysis/reviewed"
 )
 
 // Drawing draws the charts of one page.
@@ -35,7 +36,8 @@ type Drawing struct {
 	// LinkSlide is like Link, for the slides of [Drawing.OverTime] on a page without files.
 	LinkSlide func(chart.Provenance) []report.Link
 
-	glyphs     map[string]bool // glyphs already defined in the page
+	glyphs     map[string]bool    // glyphs already defined in the page
+	review     *comparison.Review // of the page, or nil
 	files      []*namedFile
 	drawn      map[string]chart.Figure // the pages of the slides, by their PNG
 	background *errgroup.Group
@@ -98,7 +100,7 @@ func (d *Drawing) drawKinds(ctx context.Context, l *comparison.Workload, suffix 
 			chosen.Options.By, chosen.Options.Versus, chosen.Options.Margin, chosen.Options.Metric = d.By, d.Versus, d.Margin, d.Metric
 		}
 		chosen.Options.Selection = d.Selection
-		figure, err := chosen.Make(l, chosen.Options)
+		figure, err := d.makeChart(l, chosen)
 		if errors.Is(err, kinds.ErrBy) || errors.Is(err, comparison.ErrSides) {
 			continue // there is only one group, or the groups have no setup in common
 		}
@@ -134,6 +136,14 @@ func (d *Drawing) drawKinds(ctx context.Context, l *comparison.Workload, suffix 
 		}
 	}
 	return figures, nil
+}
+
+// makeChart builds a chart of a page. Its title leaves it to the review to say who meets the targets of a sizing.
+func (d *Drawing) makeChart(l *comparison.Workload, chosen kinds.Chosen) (chart.Figure, error) {
+	if l.SearchVerdict() == nil && reviewed.Judges(d.review, l.RequiredTargets()) && chosen.Fits(l.WithoutTargets()) == nil {
+		l = l.WithoutTargets()
+	}
+	return chosen.Make(l, chosen.Options)
 }
 
 // stamp completes a figure's provenance, which is the information needed to draw the

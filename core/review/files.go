@@ -61,7 +61,7 @@ func (d *Drawing) Files(c *comparison.Comparison, page report.Page) ([]report.Fi
 			if slices.ContainsFunc(files, func(f report.Figure) bool { return f.File == file }) {
 				continue
 			}
-			figure, err := chosen.Make(l, chosen.Options)
+			figure, err := d.makeChart(l, chosen)
 			if err != nil {
 				return nil, err
 			}

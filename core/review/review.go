@@ -42,6 +42,7 @@ func (d *Drawing) page(ctx context.Context, from *archive.Archive, c *comparison
 	if err := comparison.Explain(ctx, differences, from, nil); err != nil {
 		return report.Page{}, err
 	}
+	d.review = c.Review
 	first, err := d.drawReview(ctx, c)
 	if err != nil {
 		return report.Page{}, err
