@@ -35,6 +35,14 @@ var (
 	tint  = ink{0xeef3fb, 0x222a36}
 )
 
+// Inks are the colours of everything but the stores.
+type Inks struct{ Black, Grey, Red, White, Faint, Tint color.RGBA }
+
+// InksOn returns the inks for a light or a dark background.
+func InksOn(dark bool) Inks {
+	return Inks{black.on(dark), grey.on(dark), red.on(dark), white.on(dark), faint.on(dark), tint.on(dark)}
+}
+
 // hues has no red, which is for results that must not be trusted. The first two are only for their own stores.
 var hues = []ink{
 	{0x2563c9, 0x6ea1f5}, {0xd9730d, 0xf5a343}, {0x108060, 0x4dd5aa}, {0x8a3ab0, 0xd398f0}, {0x8f7400, 0xd6bc4a},
@@ -76,6 +84,15 @@ func huesOf(stores []string) map[string]ink {
 	return chosen
 }
 
+// The sizes of type, in the coordinates of a slide.
+const (
+	TitleSize   = 32
+	HeadingSize = 22
+	TextSize    = 20
+	TickSize    = 18
+	SmallSize   = 16
+)
+
 // face is a style of text.
 type face struct {
 	size float64
@@ -84,14 +101,14 @@ type face struct {
 }
 
 var (
-	title   = face{32, true, black}
-	heading = face{22, true, black}
-	strong  = face{20, true, black}
-	plain   = face{20, false, black}
-	soft    = face{20, false, grey}
-	warning = face{18, true, red}
-	tick    = face{18, false, grey}
-	small   = face{16, false, grey}
+	title   = face{TitleSize, true, black}
+	heading = face{HeadingSize, true, black}
+	strong  = face{TextSize, true, black}
+	plain   = face{TextSize, false, black}
+	soft    = face{TextSize, false, grey}
+	warning = face{TickSize, true, red}
+	tick    = face{TickSize, false, grey}
+	small   = face{SmallSize, false, grey}
 )
 
 func (f face) in(colour ink) face {
@@ -127,10 +144,12 @@ func newSheet(pen Pen, stores []string, c *draw.Canvas) *sheet {
 	return s
 }
 
-func (s *sheet) colour(of ink) color.Color {
-	hex := of[0]
-	if s.Dark {
-		hex = of[1]
+func (s *sheet) colour(of ink) color.Color { return of.on(s.Dark) }
+
+func (i ink) on(dark bool) color.RGBA {
+	hex := i[0]
+	if dark {
+		hex = i[1]
 	}
 	return color.RGBA{R: uint8(hex >> 16), G: uint8(hex >> 8), B: uint8(hex), A: 0xff}
 }
