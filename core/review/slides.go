@@ -116,7 +116,7 @@ func (d *Drawing) addDeck(page *report.Page, withAppendix bool) {
 func sizingSlides() (slides []kinds.Slide, numbers map[string]int) {
 	numbers = map[string]int{}
 	for i, chosen := range kinds.OfSizing() {
-		chosen.Options.Brief = slices.Contains(chosen.Flags, "brief")
+		chosen.Options.Brief = chosen.Name == "failover" // the other two are their own slides
 		slides = append(slides, kinds.Slide{Topic: chosen.Name, Chosen: chosen})
 		numbers[chosen.Name] = i + 1
 	}

@@ -16,15 +16,48 @@ import (
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
-// describe begins the subtitle with the conditions, and writes the footer. `drawn` has the series that the slide shows.
-func (b *briefing) describe(f *chart.Figure, drawn *comparison.Workload) {
+// describe finishes a figure that has its warnings. It begins the subtitle with the conditions that all drawn runs
+// share and any further `facts`. The footer has the method and the figure's notes.
+func describe(f *chart.Figure, drawn *comparison.Workload, facts []string, method ...string) {
 	stated := condition.Of(drawn)
-	var facts []string
+	var size []string
 	for _, kind := range []condition.Kind{condition.Nodes, condition.Threads} {
 		if !selection.Varies(drawn.Runs, string(kind)) {
-			facts = append(facts, stated.Phrase(kind))
+			size = append(size, stated.Phrase(kind))
 		}
 	}
+	facts = slices.Concat(size, facts, stated.Texts(condition.Connections, condition.Mix, condition.Values, condition.Emulated))
+	f.Subtitle = joinSentences(slices.Concat([]string{phrase.JoinNames(facts...), f.Subtitle}, f.Findings)...)
+	if f.Provenance.Basis != "" {
+		method = slices.Insert(method, 0, "This is only experiment "+strings.Join(selection.ValuesOf(drawn.Runs, "experiment"), ", ")+".")
+	}
+	for _, note := range f.Notes {
+		method = append(method, asSentence(note))
+	}
+	if slices.Contains(selection.ValuesOf(drawn.Runs, "store"), "raftembed") { // the one store that a reader cannot look up
+		method = append(method, "raftembed is a minimal store on hashicorp/raft.")
+	}
+	f.Findings = nil
+	writeFooter(f, drawn, append(method, asSentence(stated.Phrase(condition.Time)))...)
+}
+
+func joinSentences(texts ...string) (joined string) {
+	for _, text := range texts {
+		joined = strings.TrimSpace(joined + " " + asSentence(text))
+	}
+	return joined
+}
+
+// describeAverages says how the runs were combined.
+func (k Kind) describeAverages(f chart.Figure, drawn *comparison.Workload) string {
+	if f.Single() || len(drawn.Runs) == len(drawn.Series) {
+		return "Each value is from one run."
+	}
+	return asSentence(k.averagesIn(f, drawn).Plural() + " of " + runsPerSeries(drawn))
+}
+
+func (b *briefing) describe(f *chart.Figure, drawn *comparison.Workload) {
+	var facts []string
 	otherSettings := func(s finding.Setup) bool { return s.Connections == 0 && s.Settings != b.MainSetup().Settings }
 	if b.drawn != nil && !slices.ContainsFunc(b.drawn, otherSettings) {
 		facts = append(facts, b.MainSetup().Settings)
@@ -32,41 +65,35 @@ func (b *briefing) describe(f *chart.Figure, drawn *comparison.Workload) {
 	if b.Sharing != nil && !slices.ContainsFunc(b.drawn, func(s finding.Setup) bool { return s.Connections > 0 }) {
 		facts = append(facts, "no shared connections")
 	}
-	facts = append(facts, stated.Texts(condition.Connections, condition.Mix, condition.Values, condition.Emulated)...)
-	f.Subtitle = strings.TrimSpace(asSentence(phrase.JoinNames(facts...)) + " " + f.Subtitle)
-
 	combination := b.source.combination()
 	f.Subtitle += phrase.If(combination != "", " A value is "+combination+".")
-	method := append([]string{b.describeAverages(*f, drawn)}, b.notes...)
-	if f.Provenance.Basis != "" {
-		method = slices.Insert(method, 0, "This is only experiment "+strings.Join(selection.ValuesOf(drawn.Runs, "experiment"), ", ")+".")
-	}
-	method = append(method, b.closing)
-	if slices.Contains(b.Stores, "raftembed") { // the one store that a reader cannot look up
-		method = append(method, "raftembed is a minimal store on hashicorp/raft.")
-	}
-	useBriefFooter(f, drawn, append(method, asSentence(stated.Phrase(condition.Time)))...)
+	describe(f, drawn, facts, slices.Concat([]string{b.describeAverages(*f, drawn)}, b.notes, []string{b.closing})...)
 }
 
-// useBriefFooter makes a finished figure a slide. The conditions that change the meaning of its values precede the method.
+// useBriefFooter makes a finished figure a slide.
 func useBriefFooter(f *chart.Figure, drawn *comparison.Workload, method ...string) {
 	f.Brief = cmp.Or(f.Brief, &chart.Brief{})
 	f.Findings = nil
 	f.Finding = nil
+	writeFooter(f, drawn, method...)
+}
+
+// writeFooter states the test bed and the method. The conditions that change the meaning of the values come first.
+func writeFooter(f *chart.Figure, drawn *comparison.Workload, method ...string) {
 	f.Conditions = condition.Of(drawn).Footer(f.Subtitle)
 	var caveats []string
 	for _, short := range caveatsOf(*f) {
 		caveats = append(caveats, short.sentence)
 	}
 	for _, text := range f.Missing {
-		caveats = append(caveats, strings.TrimSuffix(asSentence(text), ".")+".")
+		caveats = append(caveats, asSentence(text))
 	}
 	closing := "The runs are from " + describeDates(drawn) + "."
 	f.SlideFooter = slices.DeleteFunc(slices.Concat(caveats, method, []string{closing}), func(text string) bool { return text == "" })
 }
 
 func asSentence(text string) string {
-	return phrase.If(text != "", capital(strings.TrimPrefix(text, ", "))+".")
+	return phrase.If(text != "", capital(strings.Trim(text, ",. "))+".")
 }
 
 // describeAverages says how the runs were combined.

@@ -18,16 +18,14 @@ import (
 	"github.com/benchctl/benchctl/internal/values/dimension"
 )
 
-// figure returns a figure with the conditions and the caption that all kinds share. `shows` names
-// the plotted quantity; [Kind.Make] completes it to a subtitle.
+// figure returns a figure with the caption that all kinds share. The title is a claim, or "" for the kind's
+// question. `shows` follows the conditions in the subtitle.
 func figure(title, shows string, l *comparison.Workload) chart.Figure {
 	data := fmt.Sprintf("%s · %s · %s (%s)", l.Ref(), format.Count(l.Compared, "run"), describeDates(l), calendar.Zones(l.From, l.Until))
-	testbed := condition.Of(l).Texts(condition.Version, condition.Settings, condition.Members, condition.Reads, condition.Machine, condition.Disk, condition.Memory)
 	return chart.Figure{
-		Title:      title,
-		Subtitle:   shows,
-		Conditions: []string{strings.Join(testbed, " · ")},
-		Caption:    slices.Concat([]string{data}, sources(l), l.Guarantees, l.Verified),
+		Title:    title,
+		Subtitle: shows,
+		Caption:  slices.Concat([]string{data}, sources(l), l.Guarantees, l.Verified),
 	}
 }
 
@@ -39,41 +37,6 @@ func describeDates(l *comparison.Workload) string {
 		return first
 	}
 	return first + " to " + last
-}
-
-// subtitle states the conditions, the plotted quantity and how runs were combined. The
-// subtitle must make sense without the title, because a report shows the title elsewhere.
-func (k Kind) subtitle(f chart.Figure, l *comparison.Workload) string {
-	combined := k.says
-	kinds := k.averagesIn(f, l)
-	averages := kinds.Plural() + " of " + runsPerSeries(l)
-	interval := describeInterval(l)
-	switch {
-	case k.Name == "verdict" && !forestHasIntervals(f):
-		combined = "the points are estimates without confidence intervals"
-	case combined != "":
-	case f.Single() || l.Compared == len(l.Series):
-		combined = "each value is from one run"
-	case f.Intervals():
-		marks := "whiskers"
-		if hasBands(f) {
-			marks = "bands"
-		}
-		combined = averages + "; " + marks + " show the " + interval
-	default:
-		combined = averages
-	}
-	if k.Name != "verdict" && !kinds.Geometric && isRatioTitle(f, l) {
-		combined += ". The title's ratio compares individual runs, not these medians"
-	}
-	if k.Name == "hardware" {
-		l = withMainSize(l)
-	}
-	return fmt.Sprintf("%s. %s. %s.", describeWorkload(l, condition.Nodes, condition.Threads), capital(f.Subtitle), capital(combined))
-}
-
-func describeInterval(l *comparison.Workload) string {
-	return strings.Replace(l.Interval, "% interval", "% confidence interval", 1)
 }
 
 // averagesIn returns the kinds of average that a figure shows.

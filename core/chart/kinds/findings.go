@@ -50,7 +50,6 @@ func addFindings(f *chart.Figure, l *comparison.Workload) {
 		return
 	}
 	noteOmissions(f, s)
-	noteRaftembed(f, l)
 	f.Findings = append(f.Findings, finding.Of(s).Qualifiers()...)
 	claim := setupsOf(s)
 	if len(claim.Stores) == 1 { // the title has all other findings
@@ -60,13 +59,6 @@ func addFindings(f *chart.Figure, l *comparison.Workload) {
 		if selection.Varies(l.Runs, finding.MatrixKeys[scaling.Dimension]) {
 			f.Findings = append(f.Findings, scaling.Title(finding.Of(s))+".")
 		}
-	}
-}
-
-// noteRaftembed explains the one store that a reader cannot look up.
-func noteRaftembed(f *chart.Figure, l *comparison.Workload) {
-	if slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return s.Store == "raftembed" }) {
-		f.Subtitle += ". raftembed is a minimal store on hashicorp/raft"
 	}
 }
 

@@ -12,11 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
-// mostNotes is the number of notes that a footer has room for.
-const mostNotes = 2
-
-// footer adds a workload's caveats to a figure that has its final title. Notes that do not fit move to
-// the caption. The chart file's description has the full caption.
+// footer adds a workload's caveats to a figure that has its final title.
 func (k Kind) footer(f *chart.Figure, l *comparison.Workload) {
 	k.footerOf(f, l, claimOf(*f, l.Summarize()))
 }
@@ -36,9 +32,6 @@ func (k Kind) footerOf(f *chart.Figure, l *comparison.Workload, title claim) {
 	isOmitted := func(line string) bool { return slices.Contains(omitted, line) }
 	f.Warnings = slices.DeleteFunc(f.Warnings, isOmitted)
 	f.Caveats = slices.DeleteFunc(f.Caveats, isOmitted)
-	if len(f.Notes) > mostNotes {
-		f.Notes, f.Caption = f.Notes[:mostNotes], slices.Concat(f.Caption, f.Notes[mostNotes:])
-	}
 }
 
 // addCaveats decides the colour of each caveat that a figure does not have yet. A caveat that could change

@@ -88,22 +88,12 @@ func overHardware(l *comparison.Workload, o Options) (chart.Figure, error) {
 		f.Findings = []string{last.Setup.Title(finding.Of(s)) + "."}
 		noteOmissions(&f, s)
 	}
-	noteRaftembed(&f, l)
 	return f, nil
 }
 
 // conditionOf returns the index of the condition that a series belongs to, or -1.
 func conditionOf(h *finding.Hardware, s *comparison.Series) int {
 	return slices.IndexFunc(h.Conditions, func(c finding.Condition) bool { return slices.Contains(c.Setup.Series, s.Name) })
-}
-
-// withMainSize returns a workload whose Runs have the node and thread counts of the main setup.
-func withMainSize(l *comparison.Workload) *comparison.Workload {
-	h := hardwareOf(l)
-	main := l.Series[slices.IndexFunc(l.Series, func(s *comparison.Series) bool { return conditionOf(h, s) >= 0 })].Rows[0]
-	narrowed := *l
-	narrowed.Runs = slices.DeleteFunc(slices.Clone(l.Runs), func(r *comparison.Run) bool { return r.Nodes != main.Nodes || r.Threads != main.Threads })
-	return &narrowed
 }
 
 // underLowest returns the series with the lowest emulated latencies, and words that say so. These are

@@ -21,6 +21,7 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -34,10 +35,12 @@ type Kind struct {
 	Help  string
 	Flags []string // in addition to the flags that all kinds take
 	Needs []Input
-	says  string                              // explains the values in the subtitle; empty for averages with whiskers
-	omits func(*comparison.Workload) []string // returns warnings that do not apply to this kind
-	fits  func(*comparison.Workload) error    // rejects unsuitable workloads; nil accepts all
-	make  func(*comparison.Workload, Options) (chart.Figure, error)
+
+	question string                              // the title if the figure has no claim that fits one line
+	says     string                              // explains the values in the footer; empty for averages
+	omits    func(*comparison.Workload) []string // returns warnings that do not apply to this kind
+	fits     func(*comparison.Workload) error    // rejects unsuitable workloads; nil accepts all
+	make     func(*comparison.Workload, Options) (chart.Figure, error)
 
 	// brief builds the figure for [Options.Brief], if the kind takes that flag.
 	brief func(*briefing) (chart.Figure, error)
@@ -79,6 +82,10 @@ func (k Kind) build(l *comparison.Workload, o Options) (chart.Figure, error) {
 	if o.Brief && k.brief != nil {
 		return k.makeBrief(l, o)
 	}
+	selected := l
+	if o.Brief && !k.ofSizing && k.Name != "history" {
+		l = withMainSetup(l, k.sweptKeys(l, o)...)
+	}
 	if k.Name == "throughput" && o.Metric == "" {
 		o.Metric = string(defaultThroughput(l, o)) // the provenance records the choice
 	}
@@ -88,7 +95,7 @@ func (k Kind) build(l *comparison.Workload, o Options) (chart.Figure, error) {
 			return chart.Figure{}, err
 		}
 	}
-	selected := l
+	whole := l
 	key := k.lineKey(l, o)
 	if key != "" {
 		l = withoutLonePoints(l, key)
@@ -97,7 +104,7 @@ func (k Kind) build(l *comparison.Workload, o Options) (chart.Figure, error) {
 	if err != nil {
 		return f, err
 	}
-	if l != selected {
+	if l != whole {
 		f.Missing = append(f.Missing, "setups that were measured at only one value of "+keyPhrase(key)+" are not drawn")
 	}
 	basis := f.Provenance.Basis
@@ -113,14 +120,14 @@ func (k Kind) build(l *comparison.Workload, o Options) (chart.Figure, error) {
 		if f, empty = f.WithoutEmpty(); len(f.Series) > 0 { // otherwise f.Missing already covers all series
 			f.Missing = append(f.Missing, emptySeriesNotes(l, all, empty)...)
 		}
-		if f.Finding != nil { // the panels may have changed since the finding was stated
-			f.Title = f.Finding(f, "")
-		}
 		stateTargets(&f, l, k.Name != "timeline")
-		f.Subtitle = k.subtitle(f, l)
+		f.Title = slideTitle(l, f.Title, k.question)
 		basis = noteBasis(&f, l, o)
+		f.Provenance.Basis = basis
 		k.footer(&f, l)
+		describe(&f, l, nil, cmp.Or(asSentence(k.says), k.describeAverages(f, l)))
 	}
+	f.Title = cmp.Or(f.Title, k.question)
 	f.Provenance = provenance(k.Name, selected, o, selected)
 	f.Provenance.Basis = basis
 	return f, nil
@@ -191,7 +198,7 @@ type Options struct {
 	Margin    string // the margin of a verdict or history, such as 5%; empty means the default
 	Published bool   // add published results
 	Floor     bool   // add the machine's fsync time
-	Brief     bool   // draw the slide that a report has
+	Brief     bool   // narrow the chart to the main setup, as on the slide of a report
 	// Metric is a comma-separated list of metrics. In a verdict chart they are shown in
 	// addition to the default metrics. In other charts they replace the workload's
 	// `answers`. The comparison must have been read with the same list in Needs.Metrics.
@@ -239,43 +246,73 @@ func OptionsOf(p chart.Provenance) Options {
 }
 
 // All lists the kinds, sorted by name.
-var All = []Kind{
-	{Name: "answers", Help: "the workload's primary metrics, as bars with confidence intervals",
-		Flags: []string{"published", "metric", "brief"}, Needs: []Input{Latency}, ofAnswers: true, make: answers, brief: briefStores},
-	{Name: "boxplot", Help: "the repeats of each series, as a box plot with one point per repeat",
+var All = withBriefFlag([]Kind{
+	{Name: "answers", question: "How do the stores compare?",
+		Help:  "the workload's primary metrics, as bars with confidence intervals",
+		Flags: []string{"published", "metric"}, Needs: []Input{Latency}, ofAnswers: true, make: answers, brief: briefStores},
+	{Name: "boxplot", question: "How much do repeated runs differ?",
+		Help:  "the repeats of each series, as a box plot with one point per repeat",
 		Flags: []string{"metric"}, Needs: []Input{Latency}, ofAnswers: true, omits: ofIntervals, says: "boxes show the quartiles and the median, and whiskers the minimum and maximum", make: boxplot},
-	{Name: "cdf", Help: "the latency distribution of each operation and, below it, the\nfraction of slower operations on a logarithmic axis", Needs: []Input{Quantiles}, omits: ofIntervals, make: cdf},
-	{Name: "cost", Help: "the servers' resource usage: CPU time, memory and bytes written", Flags: []string{"metric"}, Needs: []Input{Costs}, make: resourceUsage},
-	{Name: "failover", Help: "for a sizing experiment, the requests served in time while\neach store's leader crashed or went silent", Flags: []string{"brief"}, ofSizing: true, described: true, fits: withFailover, make: failover},
-	{Name: "fairness", Help: "each thread's fraction of the operations and its p99 latency,\nwith Jain's fairness index", Needs: []Input{Threads}, omits: ofIntervals, fits: severalThreads, make: fairness},
-	{Name: "grid", Help: "one metric against two swept parameters, as a grid of coloured\ncells for each store or setup, and their ratio to the baseline",
+	{Name: "cdf", question: "How long does a request take?",
+		Help: "the latency distribution of each operation and, below it, the\nfraction of slower operations on a logarithmic axis", Needs: []Input{Quantiles}, omits: ofIntervals, make: cdf},
+	{Name: "cost", question: "Which resources do the servers use?",
+		Help: "the servers' resource usage: CPU time, memory and bytes written", Flags: []string{"metric"}, Needs: []Input{Costs}, make: resourceUsage},
+	{Name: "failover", question: "What happens when the leader fails?",
+		Help: "for a sizing experiment, the requests served in time while\neach store's leader crashed or went silent", ofSizing: true, described: true, fits: withFailover, make: failover},
+	{Name: "fairness", question: "Do all threads get an even share?",
+		Help: "each thread's fraction of the operations and its p99 latency,\nwith Jain's fairness index", Needs: []Input{Threads}, omits: ofIntervals, fits: severalThreads, make: fairness},
+	{Name: "grid", question: "What do the two parameters change?",
+		Help:  "one metric against two swept parameters, as a grid of coloured\ncells for each store or setup, and their ratio to the baseline",
 		Flags: []string{"over", "vs", "margin", "metric"}, Needs: []Input{Latency, Params, Costs}, omits: ofIntervals, make: grid},
-	{Name: "hardware", Help: "each store's primary metric against the emulated disk,\nfsync latency or round-trip time",
-		Flags: []string{"metric", "brief"}, Needs: []Input{Latency}, fits: withHardware, make: overHardware, brief: briefHardware},
-	{Name: "headroom", Help: "for a sizing experiment, each candidate's latency against\nmultiples of the load", ofSizing: true, described: true, fits: withSizing, make: headroom},
-	{Name: "heatmap", Help: "latency over time, as counts of operations by end time and latency",
+	{Name: "hardware", question: "Does the hardware change the order of the stores?",
+		Help:  "each store's primary metric against the emulated disk,\nfsync latency or round-trip time",
+		Flags: []string{"metric"}, Needs: []Input{Latency}, fits: withHardware, make: overHardware, brief: briefHardware},
+	{Name: "headroom", question: "How much load can each cluster take?",
+		Help: "for a sizing experiment, each candidate's latency against\nmultiples of the load", ofSizing: true, described: true, fits: withSizing, make: headroom},
+	{Name: "heatmap", question: "How does the latency change during a run?",
+		Help:  "latency over time, as counts of operations by end time and latency",
 		Needs: []Input{Moments}, omits: ofIntervals, says: "each panel combines all runs of its setup", make: heatmap},
-	{Name: "history", Help: "each experiment's lead above the stores' own values or, without\na lead, the series that changed; with markers for versions,\nbuilds and machines",
-		Flags: []string{"by", "over", "margin", "metric", "change", "brief"}, Needs: []Input{Latency, Costs}, ofAnswers: true, described: true, make: history},
-	{Name: "latency", Help: "latency percentiles of each operation", Flags: []string{"floor", "metric", "brief"}, Needs: []Input{Latency}, make: latency, brief: briefLatency},
-	{Name: "outage", Help: "write downtime after a fault and time until throughput recovered,\nas bars with confidence intervals", Needs: []Input{Alike}, fits: withFaults, make: outage},
-	{Name: "recovery", Help: "the distribution of outage and recovery times of individual faults", Flags: []string{"published"}, Needs: []Input{Alike},
+	{Name: "history", question: "How have the results changed over time?",
+		Help:  "each experiment's lead above the stores' own values or, without\na lead, the series that changed; with markers for versions,\nbuilds and machines",
+		Flags: []string{"by", "over", "margin", "metric", "change"}, Needs: []Input{Latency, Costs}, ofAnswers: true, described: true, make: history},
+	{Name: "latency", question: "How long does a request take?",
+		Help: "latency percentiles of each operation", Flags: []string{"floor", "metric"}, Needs: []Input{Latency}, make: latency, brief: briefLatency},
+	{Name: "outage", question: "How long does a fault stop the writes?",
+		Help: "write downtime after a fault and time until throughput recovered,\nas bars with confidence intervals", Needs: []Input{Alike}, fits: withFaults, make: outage},
+	{Name: "recovery", question: "How long does each recovery take?",
+		Help: "the distribution of outage and recovery times of individual faults", Flags: []string{"published"}, Needs: []Input{Alike},
 		says: "each step is one fault", omits: ofIntervals, fits: withFaults, make: recovery},
-	{Name: "replication", Help: "throughput and latency against the number of nodes",
-		Flags: []string{"metric", "brief"}, Needs: []Input{Latency}, make: replication, brief: briefNodes},
-	{Name: "stability", Help: "the throughput of each series over time, with its slowest second",
-		Flags: []string{"brief"}, Needs: []Input{Latency, perSecond}, described: true, fits: withSeconds, make: stability},
-	{Name: "sweep", Help: "how the primary metrics change with one setting: a parameter,\nan emulated latency, threads or nodes",
-		Flags: []string{"over", "metric", "brief"}, Needs: []Input{Latency, Params}, ofAnswers: true, make: sweep, brief: briefSettings},
-	{Name: "target", Help: "for a sizing experiment, each candidate's latency at the\nrequired load, as bars against the target", ofSizing: true, described: true, fits: withSizing, make: againstTarget},
-	{Name: "threads", Help: "throughput against the number of threads; for a matrix, a panel\nfor each node count and a line for each store",
-		Flags: []string{"metric", "brief"}, Needs: []Input{Latency, Costs}, make: threads, brief: briefThreads},
-	{Name: "throughput", Help: "total throughput, or that per thread if the workload asks for\nit, as bars with confidence intervals", Flags: []string{"published", "metric"}, make: throughput},
-	{Name: "timeline", Help: "one run, second by second: throughput, latency and failures, then\nCPU, memory and disk usage of each node, with events and phases",
+	{Name: "replication", question: finding.ReplicationQuestion,
+		Help:  "throughput and latency against the number of nodes",
+		Flags: []string{"metric"}, Needs: []Input{Latency}, make: replication, brief: briefNodes},
+	{Name: "stability", question: "How steady is the throughput?",
+		Help:  "the throughput of each series over time, with its slowest second",
+		Needs: []Input{Latency, perSecond}, described: true, fits: withSeconds, make: stability},
+	{Name: "sweep", question: "What do the settings change?",
+		Help:  "how the primary metrics change with one setting: a parameter,\nan emulated latency, threads or nodes",
+		Flags: []string{"over", "metric"}, Needs: []Input{Latency, Params}, ofAnswers: true, make: sweep, brief: briefSettings},
+	{Name: "target", question: "Which clusters meet the target?",
+		Help: "for a sizing experiment, each candidate's latency at the\nrequired load, as bars against the target", ofSizing: true, described: true, fits: withSizing, make: againstTarget},
+	{Name: "threads", question: "What do more threads change?",
+		Help:  "throughput against the number of threads; for a matrix, a panel\nfor each node count and a line for each store",
+		Flags: []string{"metric"}, Needs: []Input{Latency, Costs}, make: threads, brief: briefThreads},
+	{Name: "throughput", question: "How do the stores compare?",
+		Help: "total throughput, or that per thread if the workload asks for\nit, as bars with confidence intervals", Flags: []string{"published", "metric"}, make: throughput},
+	{Name: "timeline", question: "What happened during the run?",
+		Help:  "one run, second by second: throughput, latency and failures, then\nCPU, memory and disk usage of each node, with events and phases",
 		Flags: []string{"server-metric"}, Needs: []Input{Seconds, Alone}, omits: ofIntervals, says: "thin lines are p50 and thick lines p99", fits: oneRun, make: timeline},
-	{Name: "tradeoff", Help: "latency against throughput, with one point per load level", Flags: []string{"over", "metric"}, Needs: []Input{Latency}, make: tradeoff},
-	{Name: "verdict", Help: "a forest plot: each group's primary metric as a ratio to the\nbaseline, with confidence intervals",
+	{Name: "tradeoff", question: "How much latency does more throughput cost?",
+		Help: "latency against throughput, with one point per load level", Flags: []string{"over", "metric"}, Needs: []Input{Latency}, make: tradeoff},
+	{Name: "verdict", question: "How large are the differences?",
+		Help:  "a forest plot: each group's primary metric as a ratio to the\nbaseline, with confidence intervals",
 		Flags: []string{"by", "vs", "margin", "metric"}, Needs: []Input{Latency, Costs}, omits: ofIntervals, says: "horizontal lines show confidence intervals", make: verdict},
+})
+
+func withBriefFlag(all []Kind) []Kind {
+	for i := range all {
+		all[i].Flags = append(all[i].Flags, "brief")
+	}
+	return all
 }
 
 // ofIntervals returns the warnings about too few repeats, which do not apply to charts without

@@ -1,7 +1,6 @@
 package kinds
 
 import (
-	"cmp"
 	"math"
 	"slices"
 	"strings"
@@ -21,29 +20,8 @@ import (
 // figure's pictures. It returns "" if the figure does not show what it looks for.
 type observation func(chart.Figure) string
 
-// observe titles a figure with the first observation that applies. The present title remains the
-// fallback, and also stays if results are invalid, or unless [mayConclude].
-func observe(f *chart.Figure, l *comparison.Workload, observations ...observation) {
-	topic := f.Title
-	f.Title = capital(topic)
-	if !mayConclude(l) || slices.ContainsFunc(l.Caveats, func(c comparison.Caveat) bool { return invalidates(c, l) }) {
-		return
-	}
-	f.Finding = func(shown chart.Figure, part string) string {
-		text := ""
-		for _, o := range observations {
-			if text == "" {
-				text = o(shown)
-			}
-		}
-		text = cmp.Or(text, topic)
-		if part != "" {
-			return storename.Label(part) + ": " + text
-		}
-		return capital(text)
-	}
-	f.Title = f.Finding(*f, "")
-}
+// observe leaves the title to the kind's question.
+func observe(f *chart.Figure, _ *comparison.Workload, _ ...observation) { f.Title = "" }
 
 // within prefixes an observation with the condition that it is limited to, if any.
 func within(condition string, o observation) observation {

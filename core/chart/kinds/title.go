@@ -2,7 +2,6 @@ package kinds
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
@@ -98,17 +97,3 @@ func mainTitle(s *comparison.Summary) string {
 
 // nounOf names a metric within a sentence.
 func nounOf(name string) string { return metric.Of(name).Phrasing().ChartNoun }
-
-// isRatioTitle reports whether a figure's title is a finding of the summary that one side is ahead.
-func isRatioTitle(f chart.Figure, l *comparison.Workload) bool {
-	s := l.Summarize()
-	if f.Title == titleOf(s, "nodes") || f.Title == titleOf(s, "store") && strings.Contains(f.Title, "×") {
-		return true
-	}
-	if setupsOf(s).Hardware != nil { // the headline names only the leaders
-		return false
-	}
-	return f.Title == summaryTitle(s) && slices.ContainsFunc(s.Ranking, func(r comparison.Ranking) bool {
-		return slices.ContainsFunc(r.Entries, func(e comparison.Entry) bool { return e.Ratio != nil && e.Ratio.Behind() })
-	})
-}

@@ -1,0 +1,77 @@
+package kinds
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/execution/design"
+)
+
+// withMainSetup narrows a workload to the series that differ from the main setup only in the store and in some keys.
+func withMainSetup(l *comparison.Workload, free ...string) *comparison.Workload {
+	if len(l.Series) < 2 {
+		return l
+	}
+	l = summarized(l)
+	main := mainSeries(l)
+	fixed := slices.DeleteFunc(slices.Clone(l.Keys), func(key string) bool { return slices.Contains(free, key) })
+	return withSeries(l, func(s *comparison.Series) bool {
+		return slices.ContainsFunc(main, func(m *comparison.Series) bool {
+			return !slices.ContainsFunc(fixed, func(key string) bool { return valueOf(l, s, key) != valueOf(l, m, key) })
+		})
+	})
+}
+
+// mainSeries returns the series of the main setup. If the summary compares no setups, these are all series of the main size.
+func mainSeries(l *comparison.Workload) []*comparison.Series {
+	compared := setupsOf(l.Summarize())
+	if len(compared.All) > 0 {
+		return slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool { return !slices.Contains(compared.MainSetup().Series, s.Name) })
+	}
+	var sizes []design.Size
+	for _, g := range selection.GroupBy(l.Runs, "nodes", "threads") {
+		sizes = append(sizes, design.Size{Nodes: g.Rows[0].Nodes, Threads: g.Rows[0].Threads, Stores: len(selection.ValuesOf(g.Rows, "store"))})
+	}
+	main := slices.MinFunc(sizes, design.MainFirst)
+	return slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool {
+		return s.Rows[0].Nodes != main.Nodes || s.Rows[0].Threads != main.Threads && !l.Grouped()
+	})
+}
+
+// withSeries returns a workload with only some series, their runs and their caveats. It keeps the summary of all series.
+func withSeries(l *comparison.Workload, keep func(*comparison.Series) bool) *comparison.Workload {
+	series := slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool { return !keep(s) })
+	if len(series) == len(l.Series) || len(series) == 0 {
+		return l
+	}
+	kept := map[*comparison.Run]bool{}
+	for _, s := range series {
+		for _, row := range s.Rows {
+			kept[row.Run] = true
+		}
+	}
+	narrowed := withCaveatsOf(summarized(l), series)
+	narrowed.Series = series
+	narrowed.Runs = slices.DeleteFunc(slices.Clone(l.Runs), func(r *comparison.Run) bool { return !kept[r] })
+	narrowed.Rows = slices.DeleteFunc(slices.Clone(l.Rows), func(r *comparison.Row) bool { return !kept[r.Run] })
+	narrowed.Compared = len(narrowed.Runs)
+	return narrowed
+}
+
+// sweptKeys returns the keys that a chart needs to vary, even if it is narrowed to the main setup.
+func (k Kind) sweptKeys(l *comparison.Workload, o Options) []string {
+	keys := k.axes(l, o)
+	switch {
+	case len(keys) > 0:
+		return keys
+	case k.Name == "verdict":
+		return []string{l.Contrast()}
+	case k.Name == "grid":
+		return l.Keys
+	case k.Name == "sweep" || k.Name == "tradeoff":
+		key, _ := swept(l.Runs, "") // the kind reports the error
+		return []string{key}
+	}
+	return nil
+}
