@@ -5,18 +5,9 @@ import (
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
-)
 
-// bars returns the panel's bars, or the zero value.
-func (p Panel) bars() Bars {
-	for _, m := range p.Marks {
-		bars, found := m.(Bars)
-		if found {
-			return bars
-		}
-	}
-	return Bars{}
-}
+	"github.com/benchctl/benchctl/internal/views/slide"
+)
 
 // captionsHeight returns the height of the lines of [Bars.Captions] and [Bars.Leads].
 func (p Panel) captionsHeight(theme Theme) vg.Length {
@@ -53,4 +44,40 @@ func (b Bars) drawCaptions(a area) {
 			}
 		}
 	}
+}
+
+// slideTop returns the upper end of a panel's scale. It ignores the confidence intervals, which are not drawn.
+func (p Panel) slideTop() float64 {
+	if p.Y.To != nil {
+		return *p.Y.To
+	}
+	top := p.Y.High
+	for _, m := range p.Marks {
+		switch m := m.(type) {
+		case Target:
+			top = max(top, m.At*targetMargin)
+		case Curves:
+			top = max(top, m.span().high)
+		}
+	}
+	for _, e := range (Figure{Panels: []Panel{p}}).Estimates() {
+		if !endless(e) {
+			top = max(top, e.Value)
+		}
+	}
+	if top <= 0 {
+		return 1
+	}
+	return top
+}
+
+// slideLimit returns the target at an x position, or nil.
+func (p Panel) slideLimit(place int, top float64) *slide.Rule {
+	for _, m := range p.Marks {
+		target, is := m.(Target)
+		if is && (target.Places == nil || slices.Contains(target.Places, place)) {
+			return &slide.Rule{At: target.At / top, Label: target.Label}
+		}
+	}
+	return nil
 }

@@ -4,117 +4,196 @@ import (
 	"cmp"
 	"slices"
 
+	"gonum.org/v1/plot/vg"
+	"gonum.org/v1/plot/vg/draw"
+
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/slide"
 )
 
-// This file hands bars to package slide.
-
-// barPanel converts a panel that has [Bars].
-func (f Figure) barPanel(p Panel) slide.Panel {
-	if f.Brief == nil {
-		f.Brief = &Brief{}
-	}
-	return slide.Panel{Title: p.Title, Aside: f.Brief.Captions, Groups: f.slideGroups(p, p.slideTop())}
+// rowMark is a mark that package slide draws, with a row for each place.
+type rowMark interface {
+	// asBars returns the central values and the texts.
+	asBars() Bars
+	// bar returns a value that exists, and its tooltip.
+	bar(series, place int, unit Unit, on scale) (slide.Bar, string)
 }
 
-// slideTop returns the upper end of a panel's scale. It ignores the confidence intervals, which are not drawn.
-func (p Panel) slideTop() float64 {
-	if p.Y.To != nil {
-		return *p.Y.To
-	}
-	top := p.Y.High
+// rowMark returns the mark that gives a panel rows instead of two axes, or nil.
+func (p Panel) rowMark() rowMark {
 	for _, m := range p.Marks {
-		switch m := m.(type) {
-		case Target:
-			top = max(top, m.At*targetMargin)
-		case Curves:
-			top = max(top, m.span().high)
-		}
-	}
-	for _, e := range (Figure{Panels: []Panel{p}}).Estimates() {
-		if !endless(e) {
-			top = max(top, e.Value)
-		}
-	}
-	if top <= 0 {
-		return 1
-	}
-	return top
-}
-
-// slideLimit returns the target at an x position, or nil.
-func (p Panel) slideLimit(place int, top float64) *slide.Rule {
-	for _, m := range p.Marks {
-		target, is := m.(Target)
-		if is && (target.Places == nil || slices.Contains(target.Places, place)) {
-			return &slide.Rule{At: target.At / top, Label: target.Label}
+		rows, found := m.(rowMark)
+		if found {
+			return rows
 		}
 	}
 	return nil
 }
 
+// bars returns the values of a panel with rows, or else the zero value.
+func (p Panel) bars() Bars {
+	if p.rowMark() == nil {
+		return Bars{}
+	}
+	return p.rowMark().asBars()
+}
+
+// barPanel converts a panel that has a [rowMark].
+func (f Figure) barPanel(p Panel) slide.Panel {
+	brief := cmp.Or(f.Brief, &Brief{})
+	bars := p.bars()
+	if f.Brief != nil || bars.Leads != nil {
+		p = p.withoutWhiskers()
+	}
+	on := p.rowScale()
+	panel := slide.Panel{Title: p.Title, Aside: brief.Captions, Lead: bars.LeadsTitle}
+	for _, at := range on.ticks {
+		panel.Ticks = append(panel.Ticks, slide.Rule{At: on.share(at), Label: p.Y.Unit.roundLabels(on.ticks)(at)})
+	}
+	looks := f.looks(Theme{})
+	if brief.BySeries {
+		for _, look := range looks {
+			panel.Groups = append(panel.Groups, slide.Group{Name: look.name, Ink: look.ink, Limits: p.limits(0, on)})
+		}
+	}
+	for place, name := range p.places() {
+		if !brief.BySeries {
+			panel.Groups = append(panel.Groups, slide.Group{Name: name, Lead: textAt(bars.Leads, place), Limits: p.limits(place, on)})
+		}
+		for i, look := range looks {
+			bar := p.slideBar(bars, look, place, on)
+			if brief.Labels != nil {
+				bar.Text = brief.Labels[i][place]
+			}
+			group := place
+			if brief.BySeries {
+				bar.Label = name
+				group = i
+			}
+			if bar.Text != "" {
+				panel.Groups[group].Bars = append(panel.Groups[group].Bars, bar)
+			}
+		}
+	}
+	return panel
+}
+
+func (p Panel) slideBar(bars Bars, of look, place int, on scale) (bar slide.Bar) {
+	tooltip := ""
+	if bars.Estimates[of.entry][place].N > 0 {
+		bar, tooltip = p.rowMark().bar(of.entry, place, p.Y.Unit, on)
+	}
+	bar.Label = of.name
+	bar.Ink = of.ink
+	if bars.Captions != nil {
+		bar.Aside = bars.Captions[of.entry][place]
+	}
+	if bars.Remarks != nil {
+		bar.Text = joined([]string{bar.Text, bars.Remarks[of.entry][place]})
+	}
+	bar.Text = cmp.Or(bar.Text, notMeasured)
+	bar.Tag = func(c draw.Canvas, value vg.Point) func() {
+		a := area{Canvas: c, of: p}
+		a.begin(of)
+		if tooltip != "" {
+			a.value(value, of, place, tooltip)
+		}
+		return a.end
+	}
+	return bar
+}
+
+// plainBars are drawn without their confidence intervals.
+type plainBars struct{ Bars }
+
+func (b plainBars) span() span {
+	s := b.Bars.span()
+	s.least, s.most = s.low, s.high
+	s.floor = s.above
+	return s.and(Bars{Runs: b.Runs}.span())
+}
+
+func (b plainBars) bar(series, place int, unit Unit, on scale) (slide.Bar, string) {
+	bar, tooltip := b.Bars.bar(series, place, unit, on)
+	bar.Low, bar.High = 0, 0
+	return bar, tooltip
+}
+
+func (p Panel) withoutWhiskers() Panel {
+	p.Marks = slices.Clone(p.Marks)
+	for i, m := range p.Marks {
+		bars, found := m.(Bars)
+		if found {
+			p.Marks[i] = plainBars{bars}
+		}
+	}
+	return p
+}
+
+// rowScale returns the scale of a panel with rows. Bars that start at zero need no ticks, and so no round end.
+func (p Panel) rowScale() scale {
+	const ticks = 4
+	s := p.scale(ticks)
+	switch p.rowMark().(type) {
+	case Bars, plainBars:
+		if !s.log && s.low == 0 {
+			_, high := p.span().within(false)
+			high = cmp.Or(max(high, p.Y.High), 1)
+			return scale{high: *cmp.Or(p.Y.To, &high)}
+		}
+	}
+	return s
+}
+
+// limits returns the lines that cross a row.
+func (p Panel) limits(place int, on scale) (rules []slide.Rule) {
+	add := func(at float64, label string) {
+		rule := slide.Rule{At: on.share(at), Label: label}
+		if label != "" && (rule.At < 0 || rule.At > 1) {
+			rule.Label += ", off the scale"
+		}
+		rules = append(rules, rule)
+	}
+	for _, m := range p.Marks {
+		switch m := m.(type) {
+		case Target:
+			if m.Places == nil || slices.Contains(m.Places, place) {
+				add(m.At, m.Label)
+			}
+		case Rules:
+			for _, rule := range m.Y {
+				add(rule.At, rule.Label)
+			}
+		case References:
+			for _, reference := range m {
+				if reference.Place == place {
+					add(reference.At, reference.Label+": "+p.Y.Unit.exact(reference.At))
+				}
+			}
+		}
+	}
+	slices.SortStableFunc(rules, func(a, b slide.Rule) int { return cmp.Compare(a.At, b.At) })
+	return rules
+}
+
 func (u Unit) onSlide(e stats.Estimate) string {
-	if u == Count {
+	if u == Count && !endless(e) {
 		e.Value = phrase.ThreeDigits(e.Value)
 	}
 	return u.median(e)
 }
 
-func (f Figure) slideGroups(p Panel, top float64) (groups []slide.Group) {
-	bars := p.bars()
-	if f.Brief.BySeries {
-		for _, s := range f.Series {
-			groups = append(groups, slide.Group{Name: storename.Label(s.Name()), Store: s.Store, Limit: p.slideLimit(0, top)})
-		}
-	}
-	for place, name := range p.Groups {
-		if !f.Brief.BySeries {
-			groups = append(groups, slide.Group{Name: name, Lead: textAt(bars.Leads, place), Limit: p.slideLimit(place, top)})
-		}
-		for i, s := range f.Series {
-			bar := bars.slideBar(i, place, p.Y.Unit, top)
-			if f.Brief.Labels != nil {
-				bar.Text = f.Brief.Labels[i][place]
-			}
-			bar.Store = s.Store
-			bar.Label = storename.Label(s.Name())
-			group := place
-			if f.Brief.BySeries {
-				bar.Label = name
-				group = i
-			}
-			if bar.Text != "" {
-				groups[group].Bars = append(groups[group].Bars, bar)
-			}
-		}
-	}
-	return groups
-}
-
-func (b Bars) slideBar(series, place int, unit Unit, top float64) slide.Bar {
-	e := b.Estimates[series][place]
-	bar := slide.Bar{Pale: b.Unjudged.at(series, place)}
-	if e.N > 0 {
-		bar.Length = min(max(e.Value, 0)/top, 1)
-		bar.Open = e.AtLeast || e.Value > top
-		bar.Text = unit.onSlide(e) + phrase.If(b.Flags.at(series, place), ", overloaded")
-	}
-	if b.Captions != nil {
-		bar.Aside = b.Captions[series][place]
-	}
-	if b.Remarks != nil {
-		bar.Text = joined([]string{bar.Text, b.Remarks[series][place]})
-	}
-	bar.Text = cmp.Or(bar.Text, "unknown")
-	return bar
-}
-
 func textAt(texts []string, i int) string {
-	if texts == nil {
+	if i >= len(texts) {
 		return ""
 	}
 	return texts[i]
+}
+
+func (s scale) shares(values []float64) (shares []float64) {
+	for _, value := range values {
+		shares = append(shares, s.share(value))
+	}
+	return shares
 }

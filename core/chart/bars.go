@@ -8,39 +8,67 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/views/slide"
 )
 
-// Bars draws a group of bars at each x position. A bar must start at zero, so if the y
-// axis is logarithmic or does not start at zero, points are drawn instead. Either all bars
-// have value labels or none does. An [Endless] estimate is drawn as a dashed line that
-// leaves the panel. A missing estimate is labelled as not measured.
+// Bars draws a row of horizontal bars for each place, and labels them with their values. A bar must start at
+// zero, so if [Panel.Y] is logarithmic or does not start at zero, points are drawn instead. An [Endless]
+// estimate is an arrow across the panel, and a missing one is labelled as not measured.
 type Bars struct {
 	Estimates
+	// Flags selects bars that are labelled as overloaded.
 	Flags Flags
-	// Unjudged selects bars that are drawn pale, because their values decide nothing.
+	// Unjudged selects bars that are hollow, because their values decide nothing.
 	Unjudged Flags
-	// Remarks follow the value labels, by series and then by x position, if all of them fit. It may be nil.
+	// Remarks follow the values, by series and then by place. It may be nil.
 	Remarks [][]string
-	// Captions stand below the bars, by series and then by x position. It may be nil.
+	// Captions form a column after the bars, by series and then by place. It may be nil.
 	Captions [][]string
-	// Leads has a text for each group of bars, which stands below the captions. It may be nil.
+	// Leads has a text for each row, which replaces the whiskers of its confidence intervals. It may be nil.
 	Leads []string
-	// Runs holds the values behind each estimate, by series and then by x position. They are drawn
+	// LeadsTitle names the column of Leads.
+	LeadsTitle string
+	// Runs holds the values behind each estimate, by series and then by place. They are drawn
 	// as dots. It may be nil.
 	Runs [][][]float64
+}
+
+func (b Bars) asBars() Bars { return b }
+
+func (b Bars) bar(series, place int, unit Unit, on scale) (slide.Bar, string) {
+	e := b.Estimates[series][place]
+	bar := slide.Bar{Shape: slide.Solid, Length: on.share(e.Value), Text: unit.onSlide(e), Pale: b.Unjudged.at(series, place)}
+	if math.IsNaN(e.Value) {
+		return slide.Bar{Text: "unknown"}, ""
+	}
+	bar.Open = e.AtLeast || e.Value > on.high
+	if on.log || on.low != 0 {
+		bar.Shape = slide.Dot
+	}
+	if e.Known() && !bar.Open {
+		bar.Low, bar.High = on.share(e.Low), on.share(e.High)
+	}
+	if b.Runs != nil {
+		bar.Runs = on.shares(b.Runs[series][place])
+	}
+	if b.Flags.at(series, place) {
+		bar.Text += ", overloaded"
+	}
+	return bar, unit.estimated(e)
 }
 
 func (Bars) layer() layer { return standing }
 
 func (b Bars) only(series []int) Mark {
 	return Bars{
-		Estimates: b.Estimates.only(series),
-		Flags:     chosen(b.Flags, series),
-		Unjudged:  chosen(b.Unjudged, series),
-		Remarks:   chosen(b.Remarks, series),
-		Captions:  chosen(b.Captions, series),
-		Leads:     b.Leads,
-		Runs:      chosen(b.Runs, series),
+		Estimates:  b.Estimates.only(series),
+		Flags:      chosen(b.Flags, series),
+		Unjudged:   chosen(b.Unjudged, series),
+		Remarks:    chosen(b.Remarks, series),
+		Captions:   chosen(b.Captions, series),
+		Leads:      b.Leads,
+		LeadsTitle: b.LeadsTitle,
+		Runs:       chosen(b.Runs, series),
 	}
 }
 

@@ -141,7 +141,6 @@ var backgrounds = map[string]struct {
 const (
 	leastContrast = 3 // for series colours, as WCAG requires for graphics
 	leastOfText   = 4.5
-	leastShades   = 13 // between consecutive shades of one store
 	leastStores   = 12 // between stores with dedicated hues, when each store has one series
 	leastHues     = 10 // between all hues
 
@@ -160,51 +159,38 @@ func TestColoursContrastWithBackground(t *testing.T) {
 		if got := contrast(g.Axis, g.Background); got < leastContrast {
 			t.Errorf("%s: axes have a contrast of %.2f", name, got)
 		}
-		for hue, s := range g.palette.all() {
-			for i, c := range s {
-				if got := contrast(c, g.Background); got < leastContrast {
-					t.Errorf("%s: shade %d of %s has a contrast of %.2f", name, i, hue, got)
-				}
+		for _, l := range g.palette.looks(everyHue) {
+			if got := contrast(l.color, g.Background); got < leastContrast {
+				t.Errorf("%s: %s has a contrast of %.2f", name, l.name, got)
 			}
 		}
 	}
 }
 
-func (p palette) all() map[string]shades {
-	all := map[string]shades{}
-	for store, s := range p.stores {
-		all[store] = s
+// everyHue begins with the four stores that must differ by leastStores.
+var everyHue = seriesOf([]string{"etcd", "zookeeper", "raftembed", "memory", "consul", "nats", "kine", "redis", "a", "b"})
+
+func (p palette) hues(series []Series, stores ...string) (hues []color.RGBA) {
+	for _, l := range p.looks(series, stores...) {
+		hues = append(hues, l.color)
 	}
-	for i, s := range p.others {
-		all[fmt.Sprint("other ", i)] = s
-	}
-	return all
+	return hues
 }
 
 func TestColoursAreColourBlindSafe(t *testing.T) {
 	for name, g := range backgrounds {
-		all := g.palette.all()
+		all := g.palette.looks(everyHue)
 		closest := math.Inf(1)
-		for hue, s := range all {
-			for i, pair := range [][2]color.RGBA{{s[0], s[1]}, {s[1], s[2]}, {s[0], s[2]}} {
-				if d, of := apartFor(pair[0], pair[1]); d < leastShades {
-					t.Errorf("%s: pair %d of shades of %s differs by %.1f for %s", name, i, hue, d, of)
-				}
+		for i, a := range all {
+			want := float64(leastHues)
+			if i < 4 {
+				want = leastStores
 			}
-			for other, o := range all {
-				if other <= hue {
-					continue
-				}
-				want := float64(leastHues)
-				if _, known := g.palette.stores[hue]; known {
-					if _, known := g.palette.stores[other]; known {
-						want = leastStores
-					}
-				}
-				d, of := apartFor(s[1], o[1])
+			for _, b := range all[:i] {
+				d, of := apartFor(a.color, b.color)
 				closest = min(closest, d)
 				if d < want {
-					t.Errorf("%s: %s and %s differ by %.1f for %s", name, hue, other, d, of)
+					t.Errorf("%s: %s and %s differ by %.1f for %s", name, a.name, b.name, d, of)
 				}
 			}
 		}
@@ -212,8 +198,33 @@ func TestColoursAreColourBlindSafe(t *testing.T) {
 	}
 }
 
+func TestAStoreHasOneHueInADocument(t *testing.T) {
+	stores := []string{"etcd/new", "etcd/old", "zookeeper", "zookeeper/tuned", "a", "consul/b", "nats"}
+	series := seriesOf(stores)
+	together := onLight.hues(series)
+	for i, hue := range together {
+		alone := Figure{Series: series[i : i+1], Stores: stores}.looks(Slide)[0].color
+		if alone != hue || slices.Contains(together[:i], hue) {
+			t.Errorf("%s has %v alone, and the stores have %v", stores[i], alone, together)
+		}
+	}
+}
+
+func TestASetupHasOneStyleInAllStores(t *testing.T) {
+	series := slices.Delete(seriesOf(three, []string{"1 node", "3 nodes", "5 nodes"}), 3, 4)
+	looks := onLight.looks(series)
+	for i, a := range looks {
+		for j, b := range looks {
+			same := series[i].Words[1] == series[j].Words[1]
+			if (a.pattern == b.pattern) != same || (a.marker == b.marker) != same || (a.color == b.color) != (series[i].Store == series[j].Store) {
+				t.Errorf("%+v and %+v", a, b)
+			}
+		}
+	}
+}
+
 func TestAStoreHasOneHueInEveryChart(t *testing.T) {
-	stores := []string{"consul", "etcd", "memory", "nats", "raftembed", "redis", "zookeeper"}
+	stores := []string{"consul", "etcd", "kine", "memory", "nats", "raftembed", "redis", "zookeeper"}
 	var all []Series
 	for _, store := range stores {
 		all = append(all, Series{Store: store})
@@ -274,24 +285,11 @@ func TestSeriesAreDistinguishable(t *testing.T) {
 	}
 }
 
-func TestKineKeepsItsHueExceptBesideRedis(t *testing.T) {
-	alone := onLight.hues([]Series{{Store: "kine"}})[0]
-	if got := onLight.hues([]Series{{Store: "kine"}, {Store: "a"}, {Store: "nats"}, {Store: "consul"}})[0]; got != alone {
-		t.Error("kine has another hue alone than among others")
-	}
-	if both := onLight.hues([]Series{{Store: "kine"}, {Store: "redis"}}); both[0] == both[1] {
-		t.Error("kine has the hue of redis")
-	}
-}
-
 func TestStoresAreNotNearlyBlack(t *testing.T) {
 	const leastLightness = 30
-	words := []string{"a", "b", "c"}
-	for _, series := range [][]Series{seriesOf(three, words[:2], words[:1]), seriesOf(three, words, words[:1]), seriesOf(three, words[:2], words), seriesOf(three, words, words[:2])} {
-		for _, look := range onLight.looks(series) {
-			if got := visions["normal"].seen(look.color).l; got < leastLightness {
-				t.Errorf("%s of %d series has a lightness of %.0f", look.name, len(series), got)
-			}
+	for _, look := range onLight.looks(everyHue) {
+		if got := visions["normal"].seen(look.color).l; got < leastLightness {
+			t.Errorf("%s has a lightness of %.0f", look.name, got)
 		}
 	}
 }

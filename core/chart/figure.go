@@ -72,6 +72,10 @@ type Figure struct {
 	// replaced and no longer equals the finding of the whole figure.
 	Finding func(shown Figure, part string) string
 
+	// Stores lists all stores of the document that the figure is part of, so that each keeps its colour in a
+	// figure that lacks the others. It may be nil.
+	Stores []string
+
 	Provenance Provenance
 
 	limited bool   // the figure is a result of Pictures, and must stay within its limits

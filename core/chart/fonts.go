@@ -57,6 +57,22 @@ func drawable(face font.Face, r rune) bool {
 	return installed(face, r) != nil
 }
 
+// MissingGlyphs returns the characters of the figure's title, subtitle and series that no installed font has.
+// PNG and PDF files show them as escape sequences.
+func (f Figure) MissingGlyphs() (missing string) {
+	all := f.Title + f.Subtitle
+	for _, s := range f.Series {
+		all += s.Name()
+	}
+	face := font.DefaultCache.Lookup(Slide.Title.Font, Slide.Title.Font.Size)
+	for _, r := range format.Plain(all) {
+		if !unicode.IsSpace(r) && !drawable(face, r) && !strings.ContainsRune(missing, r) {
+			missing += string(r)
+		}
+	}
+	return missing
+}
+
 // fallback chooses the bundled font for the characters that it has, and else an installed font.
 type fallback struct{ face font.Face }
 

@@ -35,18 +35,6 @@ func TestManySeriesGetGridLegend(t *testing.T) {
 	}
 }
 
-// TestSameSettingHasSameStyleInAllStores checks that, in every store, one word of the
-// series name determines the shade and the other word determines the pattern.
-func TestSameSettingHasSameStyleInAllStores(t *testing.T) {
-	series := seriesOf(three, []string{"1 node", "3 nodes"}, []string{"1 thread", "10 threads", "50 threads"})
-	for i, l := range onLight.looks(series) {
-		hue, _ := onLight.of(series[i].Store)
-		if l.color != hue[1+i/3%2] || l.pattern != pattern(i%3) {
-			t.Errorf("%s has the colour %v and the pattern %v", series[i].Name(), l.color, l.pattern)
-		}
-	}
-}
-
 func TestPageThemeGrowsToFitPanels(t *testing.T) {
 	f := hardCases()["eighteen-threads"]
 	if got := f.grown(Slide).Height; got != Slide.Height {

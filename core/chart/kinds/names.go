@@ -63,6 +63,7 @@ func renamePanel(p chart.Panel, rename document.Renamer) chart.Panel {
 		switch m := mark.(type) {
 		case chart.Bars:
 			m.Leads = rename.Each(m.Leads)
+			m.LeadsTitle = rename(m.LeadsTitle)
 			return m
 		case chart.Rules:
 			m.X = document.Map(m.X, func(rule chart.Rule) chart.Rule {

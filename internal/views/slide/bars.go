@@ -1,28 +1,49 @@
 package slide
 
 import (
+	"math"
 	"slices"
 
 	"gonum.org/v1/plot/vg"
+	"gonum.org/v1/plot/vg/draw"
 )
 
-// Group is some bars below one name.
+// Group is some bars with one name.
 type Group struct {
-	Name  string
-	Store string // colours the name, if it is that of a store
-	Lead  string // stands opposite the name
-	Bars  []Bar
-	Limit *Rule // a target
+	Name   string
+	Ink    Ink    // colours the name, if it is that of a store
+	Lead   string // stands opposite the name
+	Bars   []Bar
+	Limits []Rule // such as a target, in ascending order
 }
 
-// Bar is a horizontal bar that starts at zero.
+// Shape is the way in which a [Bar] shows its value.
+type Shape int
+
+// The shapes.
+const (
+	Absent Shape = iota // there is no value
+	Solid               // from the start of the scale
+	Dot                 // for a scale that does not start at zero
+	Box                 // between the quartiles
+)
+
+// Bar is a value on a horizontal scale. Its numbers are fractions of the scale, and may lie beyond its ends.
 type Bar struct {
-	Label, Store string
-	Length       float64 // as a fraction of the scale
-	Text         string  // its value, or the reason why it has none
-	Aside        string
-	Open         bool // the true value lies beyond the bar's end
-	Pale         bool // the value decides nothing
+	Label      string
+	Ink        Ink
+	Shape      Shape
+	Length     float64
+	Low, High  float64 // the ends of a whisker, unless they are equal
+	Q1, Q3     float64
+	Runs       []float64
+	Text       string // its value, or the reason why it has none
+	Aside      string
+	Open       bool // the true value lies beyond the bar's end
+	Pale       bool // the value decides nothing
+	Distrusted bool
+	// Tag attributes all drawing to the bar, until its result is called.
+	Tag func(c draw.Canvas, value vg.Point) (end func())
 }
 
 // Rule is a dashed line with a label.
@@ -32,248 +53,342 @@ type Rule struct {
 }
 
 const (
-	gap          = 12  // between a text and what it labels
-	widestLabel  = 400 // a longer one is wrapped
-	shortestBars = 110
-	arrowLength  = 26
-	groupHeight  = 54 // of a name, and the space above it
+	arrowLength = 26
+	dotRadius   = 7
 )
 
-// barColumns holds the widths that all panels of a page share.
-type barColumns struct{ labels, texts, asides float64 }
-
-func measureBars(on *sheet, panels ...Panel) (c barColumns) {
-	for _, p := range panels {
-		for _, g := range p.Groups {
-			for _, bar := range g.Bars {
-				c.labels = max(c.labels, min(on.widthOf(plain, bar.Label), widestLabel)+2*gap)
-				c.texts = max(c.texts, on.widthOf(plain, bar.Text)+gap)
-				if p.Aside != "" {
-					c.asides = max(c.asides, on.widthOf(strong, p.Aside, bar.Aside)+2*gap)
-				}
-			}
-		}
+func (g Group) face(usual face) face {
+	if g.Ink == (Ink{}) {
+		return usual
 	}
-	return c
+	return strong.in(g.Ink)
 }
 
-// barsWidth returns the least width for the panel's bars.
-func (p Panel) barsWidth(on *sheet) float64 {
-	c := measureBars(on, p)
-	needed := c.labels + shortestBars + c.texts + c.asides
-	for _, g := range p.Groups {
-		needed = max(needed, on.widthOf(strong, g.Name)+gap+on.widthOf(strong, g.Lead))
-	}
-	return needed
-}
+func onScale(fraction float64) float64 { return min(max(fraction, 0), 1) }
 
-// extraHeight returns the height of a group without its bars.
-func (g Group) extraHeight() float64 {
-	extra := float64(gap)
-	if g.Name+g.Lead != "" {
-		extra = groupHeight
-	}
-	if g.Limit != nil {
-		extra += lineHeight
-	}
-	return extra
-}
-
-// limitAt returns the place of the group's target on the scale, or 0.
-func (g Group) limitAt() float64 {
-	if g.Limit == nil {
-		return 0
-	}
-	return g.Limit.At
-}
-
-func (p Panel) headHeight() float64 {
-	if p.Title == "" {
-		return 0
-	}
-	return titleHeight - gap
-}
-
-// barPages moves the groups that do not fit to further pages.
-func barPages(on *sheet, area box, panels []Panel) (bodies []body) {
-	pitch := lineHeight + 2.0
-	for _, p := range panels {
-		for _, g := range p.Groups {
-			for _, bar := range g.Bars {
-				pitch = max(pitch, float64(lineHeight*len(on.wrap(plain, bar.Label, widestLabel)))+2)
-			}
-		}
-	}
-	var pages [][]Panel
-	for _, p := range panels {
-		room := area.height() - p.headHeight()
-		parts := p.divide(room, pitch)
-		for len(parts) > 1 && room > 2*pitch && len(p.divide(room-pitch, pitch)) == len(parts) { // evens out the pages
-			room -= pitch
-			parts = p.divide(room, pitch)
-		}
-		for i, part := range parts {
-			if i == len(pages) {
-				pages = append(pages, nil)
-			}
-			pages[i] = append(pages[i], part)
-		}
-	}
-	for _, page := range pages {
-		bodies = append(bodies, func(on *sheet, area box) { drawBars(on, area, page, panels, pitch) })
-	}
-	return bodies
-}
-
-// divide returns parts of at most some height. It divides only a group that fills a part.
-func (p Panel) divide(room, pitch float64) (parts []Panel) {
-	left := 0.0
-	for _, whole := range p.Groups {
-		for bars := range slices.Chunk(whole.Bars, max(int((room-whole.extraHeight())/pitch), 1)) {
-			g := whole
-			g.Bars = bars
-			needed := g.extraHeight() + pitch*float64(len(bars))
-			if needed > left {
-				left = room
-				parts = append(parts, Panel{Title: p.Title, Aside: p.Aside})
-			}
-			left -= needed
-			last := &parts[len(parts)-1]
-			last.Groups = append(last.Groups, g)
-		}
-	}
-	return parts
-}
-
-// barLayout is the same for all panels of a page, so that they can share a scale.
-type barLayout struct {
-	barColumns
-	full  float64 // the length of the whole scale
-	pitch float64
-}
-
-// drawBars draws a part of some panels, on the scale of the whole.
-func drawBars(on *sheet, area box, page, whole []Panel, leastPitch float64) {
-	const widestPitch = 84
-	y := barLayout{barColumns: measureBars(on, whole...), pitch: max(widestPitch, leastPitch+gap)}
-	room := area.column(0, len(page)).width() - y.labels - y.asides
-	y.full = room
-	for _, p := range whole {
-		for _, g := range p.Groups {
-			for _, bar := range g.Bars {
-				textAt := max(bar.Length, g.limitAt()) // at most
-				if textAt > 0 && !bar.holdsText(on, 0.7*room) {
-					y.full = min(y.full, (room-gap-on.widthOf(plain, bar.Text))/textAt)
-				}
-			}
-		}
-	}
-	y.full = max(y.full, shortestBars)
-	used := 0.0
-	for _, p := range page {
-		extra := p.headHeight()
-		bars := 0.0
-		for _, g := range p.Groups {
-			extra += g.extraHeight()
-			bars += float64(len(g.Bars))
-		}
-		y.pitch = min(y.pitch, (area.height()-extra)/bars)
-		used = max(used, extra+bars*y.pitch)
-	}
-	area.top += min((area.height()-used)/3, 2*lineHeight)
-	for i, p := range page {
-		y.drawPanel(on, area.column(i, len(page)), p)
-	}
+// reach returns the fraction of the scale at which all marks of a bar have ended.
+func (b Bar) reach() float64 {
+	return onScale(slices.Max(append([]float64{b.Length, b.High}, b.Runs...)))
 }
 
 // holdsText reports whether a bar is an arrow with room for its text, on a scale of some length.
 func (b Bar) holdsText(on *sheet, full float64) bool {
-	return b.Open && !b.Pale && on.widthOf(strong, b.Text)+2*gap+arrowLength <= b.Length*full
+	bare := b.Shape == Solid && b.Low == b.High && b.Runs == nil
+	return bare && b.Open && !b.Pale && !b.Distrusted && on.widthOf(strong, b.Text)+2*gap+arrowLength <= b.reach()*full
 }
 
-func (y barLayout) drawPanel(on *sheet, area box, p Panel) {
-	on.write(heading, area.left, area.top+lineHeight, p.Title)
-	area.top += p.headHeight()
-	on.writeBefore(soft, area.right, area.top+groupHeight-20, p.Aside)
-	for _, g := range p.Groups {
-		name := soft
-		ruled := area.top + gap/2
-		if p.Title == "" { // the groups take the place of panels
-			name = heading
-			ruled = area.top + groupHeight - gap/2
+// scaleLength returns the greatest length that leaves room for every value. It is the same for all panels
+// and pages, so that they can share a scale.
+func (y barLayout) scaleLength(on *sheet) float64 {
+	room := y.room()
+	full := room
+	for _, p := range y.panels {
+		for _, g := range p.Groups {
+			for _, bar := range g.Bars {
+				textAt := bar.reach() // at most
+				for _, limit := range g.Limits {
+					textAt = max(textAt, onScale(limit.At))
+				}
+				if textAt > 0 && (y.table || !bar.holdsText(on, 0.7*room)) {
+					full = min(full, (room-gap-on.widthOf(y.text, y.value(on, bar)...))/textAt)
+				}
+			}
 		}
-		if g.Store != "" {
-			name = strong.in(on.hues[g.Store])
+	}
+	return max(full, gap)
+}
+
+// textSpan returns where a bar's value begins and ends, from the start of the scale.
+func (y barLayout) textSpan(on *sheet, g Group, bar Bar, full float64) (from, to float64) {
+	length := on.widthOf(y.text, y.value(on, bar)...)
+	from = bar.reach() * full
+	for _, limit := range g.Limits {
+		line := onScale(limit.At) * full
+		if from < line && line < from+1.5*gap+length { // the line would cross the text
+			from = line
 		}
-		if g.Name+g.Lead == "" {
-			on.rule(area, area.top+gap/2)
-			area.top += gap
+	}
+	from += gap
+	if bar.Shape == Solid {
+		from -= 4
+	}
+	return from, from + length
+}
+
+// labelsAt returns the place for the labels after the values and the limits of a group.
+func (y barLayout) labelsAt(on *sheet, g Group, full float64) (x float64) {
+	for _, bar := range g.Bars {
+		_, end := y.textSpan(on, g, bar, full)
+		x = max(x, end)
+	}
+	for _, limit := range g.Limits {
+		x = max(x, onScale(limit.At)*full)
+	}
+	return x + 2*gap
+}
+
+var inlineLabel = face{TickSize, true, black}
+
+func (y barLayout) labelsFit(on *sheet, g Group, full float64) bool {
+	room := y.room() - y.labelsAt(on, g, full)
+	return !slices.ContainsFunc(g.Bars, func(bar Bar) bool { return on.widthOf(inlineLabel, bar.Label) > room })
+}
+
+// drawBars draws some layouts one below the other, with the thickest bars that fit.
+func drawBars(on *sheet, area box, page []barLayout) {
+	spare := func(pitch float64) float64 {
+		left := area.height() + lineHeight
+		for _, y := range page {
+			left -= y.height(max(y.pitch, pitch)) + lineHeight
+		}
+		return left
+	}
+	pitch := float64(widestPitch)
+	if page[0].table {
+		pitch = 2 * lineHeight
+	}
+	for pitch > leastPitch && spare(pitch) < 0 {
+		pitch -= 0.5
+	}
+	area.top += min(max(spare(pitch)/3, 0), 2*lineHeight)
+	for _, y := range page {
+		y.pitch = max(y.pitch, pitch)
+		barPainter{y, on, y.scaleLength(on)}.draw(area)
+		area.top += y.height(y.pitch) + lineHeight
+	}
+}
+
+// barPainter draws a layout.
+type barPainter struct {
+	barLayout
+	on   *sheet
+	full float64 // the length of the scale
+}
+
+// x returns the coordinate of a fraction of a panel's scale.
+func (y barPainter) x(panel box, fraction float64) float64 {
+	return panel.left + y.indent() + onScale(fraction)*y.full
+}
+
+func (y barPainter) draw(area box) {
+	area.top += y.head
+	for i, p := range y.panels {
+		y.drawHeading(y.column(area, i), p)
+	}
+	for row, r := range y.rows {
+		above, below, labels := y.margins(row, y.pitch)
+		bars := area
+		bars.top += above
+		bars.bottom = bars.top + y.pitch*float64(r.bars)
+		if y.table {
+			y.drawStub(bars, row, area.top)
+		}
+		for i, p := range y.panels {
+			y.drawCaptions(y.column(bars, i), r.group(p), area.top)
+			y.drawGroup(y.column(bars, i), p, row, below)
+		}
+		area.top = bars.bottom + below + labels
+	}
+	for i, p := range y.panels {
+		y.drawTicks(y.column(area, i), p.Ticks)
+	}
+}
+
+// drawHeading draws above a panel.
+func (y barPainter) drawHeading(panel box, p Panel) {
+	baseline := panel.top - 14
+	lines := y.heading(y.on, p)
+	for i, line := range lines {
+		y.on.write(heading, panel.left, baseline-float64((lineHeight+2)*(len(lines)-1-i)), line)
+	}
+	y.on.writeBefore(tick, panel.right, baseline, p.Lead)
+	y.on.writeBefore(tick, panel.right-y.leadWidth(y.on, p), baseline, p.Aside)
+}
+
+// drawStub draws what the panels of a table share in a row.
+func (y barPainter) drawStub(bars box, row int, top float64) {
+	r := y.rows[row]
+	g := r.group(y.panels[0])
+	if row == 0 || r.section != y.rows[row-1].section || y.sections == 0 && y.labels > 0 {
+		y.on.rule(bars, top)
+		y.on.writeAround(strong, bars.left, bars.middle(), r.section)
+	}
+	y.on.writeAround(g.face(plain), bars.left+y.sections, bars.middle(), r.name...)
+	if !y.inline {
+		y.drawLabels(bars, g, y.sections+y.names)
+	}
+}
+
+func (b box) middle() float64 { return (b.top + b.bottom) / 2 }
+
+// level returns the middle of a group's ith bar.
+func (y barPainter) level(bars box, i int) float64 { return bars.top + y.pitch*(float64(i)+0.5) }
+
+func (y barPainter) drawLabels(bars box, g Group, offset float64) {
+	for i, bar := range g.Bars {
+		f := y.text
+		if y.inline {
+			f = inlineLabel.in(bar.Ink)
+		}
+		y.on.writeAround(f, bars.left+offset, y.level(bars, i), y.label(y.on, bar)...)
+	}
+}
+
+func (y barPainter) drawCaptions(bars box, g Group, top float64) {
+	name, lead := y.captions(y.on, g)
+	if y.table {
+		y.on.writeAround(y.text, bars.right-y.on.widthOf(y.text, lead...), bars.middle(), lead...)
+		return
+	}
+	if len(g.Bars) == 0 {
+		return
+	}
+	middle := (top+bars.top)/2 + 2
+	y.on.writeAround(y.nameFace(g), bars.left, middle, name...)
+	y.on.writeAround(strong, bars.right-y.on.widthOf(strong, lead...), middle, lead...)
+	y.drawLabels(bars, g, 0)
+	if y.panels[0].Title == "" {
+		top = bars.top - gap
+	}
+	y.on.rule(bars, top+gap/2)
+}
+
+func (y barPainter) drawGroup(bars box, p Panel, row int, space float64) {
+	on := y.on
+	g := y.rows[row].group(p)
+	for i, bar := range g.Bars {
+		level := y.level(bars, i)
+		end := bar.Tag(*on.canvas, on.at(y.x(bars, bar.Length), level))
+		y.drawBar(bars, level, bar)
+		y.drawValue(bars, level, g, bar)
+		end()
+	}
+	if y.inline && row == 0 && y.labelsFit(on, g, y.full) {
+		y.drawLabels(bars, g, y.labelsAt(on, g, y.full))
+	}
+	for _, limit := range g.Limits {
+		if limit.At == onScale(limit.At) {
+			x := y.x(bars, limit.At)
+			on.stroke(black, 1.5, dashed, on.at(x, bars.top-space+2), on.at(x, bars.bottom+space-2))
+		}
+	}
+	for i, limit := range y.named(p, row) {
+		on.write(tick, y.centred(bars, limit), bars.bottom+space+float64(lineHeight*(i+1))-6, limit.Label)
+	}
+}
+
+// centred returns where the label of a rule begins.
+func (y barPainter) centred(panel box, r Rule) float64 {
+	length := y.on.widthOf(tick, r.Label)
+	return max(min(y.x(panel, r.At)-length/2, panel.right-length), panel.left-gap, margin)
+}
+
+func (y barPainter) drawTicks(panel box, ticks []Rule) {
+	if ticks == nil {
+		return
+	}
+	y.on.rule(box{left: y.x(panel, 0), right: y.x(panel, 1)}, panel.top)
+	free := 0.0
+	for _, t := range ticks {
+		left := y.centred(panel, t)
+		if left >= free {
+			x := y.x(panel, t.At)
+			y.on.stroke(grey, 1.5, nil, y.on.at(x, panel.top), y.on.at(x, panel.top+5))
+			y.on.write(tick, left, panel.top+lineHeight, t.Label)
+			free = left + y.on.widthOf(tick, t.Label) + gap
+		}
+	}
+}
+
+func (y barPainter) drawValue(bars box, level float64, g Group, bar Bar) {
+	on := y.on
+	on.writeAround(y.text, bars.right-y.leads-on.widthOf(y.text, bar.Aside), level, bar.Aside)
+	from, to := y.textSpan(on, g, bar, y.full)
+	f := y.text
+	switch {
+	case to > y.room()+1 && bar.holdsText(on, y.full):
+		on.writeAround(strong.in(white), y.x(bars, bar.Length)-arrowLength-gap-on.widthOf(strong, bar.Text), level, bar.Text)
+		return
+	case bar.Distrusted:
+		f = f.in(red)
+	case bar.Shape == Absent:
+		f = f.in(grey)
+	}
+	on.writeAround(f, y.x(bars, 0)+from, level, y.value(on, bar)...)
+}
+
+func (y barPainter) drawBar(bars box, level float64, bar Bar) {
+	on := y.on
+	half := min(0.44*y.pitch, 32)
+	start, end := y.x(bars, 0), y.x(bars, bar.Length)
+	if bar.Shape == Dot || bar.Shape == Box {
+		on.rule(box{left: start, right: end}, level)
+		y.drawWhisker(bars, level, bar, bar.Ink)
+	}
+	switch {
+	case bar.Shape == Solid && bar.Length > 0:
+		end = max(end, start+2)
+		shoulder := end
+		if bar.Open {
+			shoulder = max(end-min(arrowLength, half), start)
+		}
+		outline := []vg.Point{
+			on.at(start, level-half), on.at(shoulder, level-half), on.at(end, level),
+			on.at(shoulder, level+half), on.at(start, level+half), on.at(start, level-half),
+		}
+		if bar.Pale {
+			on.stroke(bar.Ink, 2, nil, outline...)
 		} else {
-			on.rule(area, ruled)
-			on.write(name, area.left, area.top+groupHeight-18, g.Name)
-			on.writeBefore(strong, area.right, area.top+groupHeight-18, g.Lead)
-			area.top += groupHeight
+			on.canvas.FillPolygon(on.colour(bar.Ink), outline)
 		}
-		end := area.top + y.pitch*float64(len(g.Bars))
-		for i, bar := range g.Bars {
-			y.drawBar(on, y.row(area, i), bar)
-		}
-		if g.Limit != nil {
-			x := area.left + y.labels + g.Limit.At*y.full
-			on.stroke(black, 2, dashed, on.at(x, area.top), on.at(x, end))
-			half := on.widthOf(tick, g.Limit.Label) / 2
-			on.write(tick, max(min(x-half, area.right-2*half), area.left), end+lineHeight-4, g.Limit.Label)
-			end += lineHeight
-		}
-		for i, bar := range g.Bars {
-			y.labelBar(on, y.row(area, i), bar, g.limitAt())
-		}
-		area.top = end
+		y.drawWhisker(bars, level, bar, black)
+	case bar.Shape == Box:
+		half = min(half, 16)
+		on.fill(box{y.x(bars, bar.Q1) - 1, level - 0.8*half, y.x(bars, bar.Q3) + 1, level + 0.8*half}, on.colour(bar.Ink))
+		on.stroke(bar.Ink, 2.5, nil, on.at(end, level-half), on.at(end, level+half))
+	case bar.Shape == Dot && bar.Open:
+		y.drawArrow(end, level, dotRadius, bar.Ink)
+	case bar.Shape == Dot:
+		y.drawDot(bars, level, bar.Length, dotRadius, bar.Ink, bar.Pale)
+	}
+	for _, run := range bar.Runs {
+		y.drawDot(bars, level, run, 3.5, bar.Ink, true)
 	}
 }
 
-// row returns the place of a bar in a group, which begins at the top of an area.
-func (y barLayout) row(area box, i int) box {
-	area.top += y.pitch * float64(i)
-	area.bottom = area.top + y.pitch
-	return area
-}
-
-func (y barLayout) drawBar(on *sheet, row box, bar Bar) {
-	if bar.Length <= 0 {
+func (y barPainter) drawWhisker(bars box, level float64, bar Bar, with Ink) {
+	const half = 4
+	if bar.Low == bar.High {
 		return
 	}
-	middle := (row.top + row.bottom) / 2
-	half := min(0.4*y.pitch, 32)
-	start := row.left + y.labels
-	end := start + max(bar.Length*y.full, 2)
-	shoulder := end
-	if bar.Open {
-		shoulder = max(end-arrowLength, start)
-	}
-	outline := []vg.Point{
-		on.at(start, middle-half), on.at(shoulder, middle-half), on.at(end, middle),
-		on.at(shoulder, middle+half), on.at(start, middle+half), on.at(start, middle-half),
-	}
-	if bar.Pale {
-		on.stroke(on.hues[bar.Store], 2, nil, outline...)
-	} else {
-		on.canvas.FillPolygon(on.colour(on.hues[bar.Store]), outline)
+	y.on.stroke(with, 1.5, nil, y.on.at(y.x(bars, bar.Low), level), y.on.at(y.x(bars, bar.High), level))
+	for _, end := range []float64{bar.Low, bar.High} {
+		x := y.x(bars, end)
+		if end == onScale(end) {
+			y.on.stroke(with, 1.5, nil, y.on.at(x, level-half), y.on.at(x, level+half))
+		} else {
+			y.drawArrow(x, level, math.Copysign(half, end), with)
+		}
 	}
 }
 
-func (y barLayout) labelBar(on *sheet, row box, bar Bar, limit float64) {
-	middle := (row.top + row.bottom) / 2
-	end := row.left + y.labels + bar.Length*y.full
-	on.writeAround(plain, row.left, middle, on.wrap(plain, bar.Label, widestLabel)...)
-	on.writeAround(plain, row.right-on.widthOf(plain, bar.Aside), middle, bar.Aside)
-	if bar.holdsText(on, y.full) && end+gap+on.widthOf(plain, bar.Text) > row.right-y.asides {
-		on.writeAround(strong.in(white), end-arrowLength-gap-on.widthOf(strong, bar.Text), middle, bar.Text)
+// drawDot draws an arrow instead if the value lies beyond the scale.
+func (y barPainter) drawDot(bars box, level, value, radius float64, with Ink, hollow bool) {
+	x := y.x(bars, value)
+	if value != onScale(value) {
+		y.drawArrow(x, level, math.Copysign(radius, value), with)
 		return
 	}
-	line := row.left + y.labels + limit*y.full
-	if end < line && line < end+2*gap+on.widthOf(plain, bar.Text) { // the line would cross the text
-		end = line
+	dot := draw.GlyphStyle{Color: y.on.colour(with), Radius: vg.Length(radius * y.on.scale), Shape: draw.CircleGlyph{}}
+	y.on.canvas.DrawGlyphNoClip(dot, y.on.at(x, level))
+	if hollow {
+		dot.Color = y.on.Background
+		dot.Radius *= 0.6
+		y.on.canvas.DrawGlyphNoClip(dot, y.on.at(x, level))
 	}
-	on.writeAround(plain, end+gap-2, middle, bar.Text)
+}
+
+// drawArrow draws an arrowhead, which points to the left if its size is negative.
+func (y barPainter) drawArrow(x, level, size float64, with Ink) {
+	y.on.canvas.FillPolygon(y.on.colour(with), []vg.Point{y.on.at(x+size, level), y.on.at(x-size, level-size), y.on.at(x-size, level+size)})
 }

@@ -30,9 +30,10 @@ type Slide struct {
 type Panel struct {
 	Title  string
 	Groups []Group
-	// Aside names the column of [Bar.Aside].
-	Aside string
-	Plot  *Plot
+	// Aside and Lead name the columns of [Bar.Aside] and [Group.Lead].
+	Aside, Lead string
+	Ticks       []Rule // of the bars' scale
+	Plot        *Plot
 }
 
 // The geometry of a slide, in points from its top left corner.
@@ -85,6 +86,9 @@ func (s Slide) bodies(pen Pen) []body {
 	if s.Table != nil {
 		return s.Table.pages(ruler, area)
 	}
+	if s.Panels[0].Plot == nil {
+		return barPages(ruler, area, s.Panels)
+	}
 	var bodies []body
 	for panels := range slices.Chunk(s.Panels, s.panelsPerPage(ruler, area)) {
 		if panels[0].Plot != nil {
@@ -99,7 +103,7 @@ func (s Slide) bodies(pen Pen) []body {
 func (s Slide) panelsPerPage(ruler *sheet, area box) int {
 	needed := 0.0
 	for _, p := range s.Panels {
-		needed = max(needed, ruler.widthOf(heading, p.Title), p.barsWidth(ruler), p.linesWidth(ruler))
+		needed = max(needed, ruler.widthOf(heading, p.Title), p.linesWidth(ruler))
 	}
 	for n := min(len(s.Panels), mostPanels); n > 1; n-- {
 		leavesOneAlone := n == mostPanels && len(s.Panels)%n == 1
