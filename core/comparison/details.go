@@ -291,12 +291,16 @@ var widths = []time.Duration{10 * time.Millisecond, 20 * time.Millisecond, 50 * 
 // run. A column should hold enough operations to estimate a p99. If that would leave too
 // few columns, a column only has to hold enough operations to estimate a rate.
 func (l *Workload) widthOf(run *Run, end time.Duration) time.Duration {
-	const most, few, forP99, forRate = 50, 15, 150, 10
-	least := end / most
+	const most, forP99, forRate = 50, 150, 10
+	least, enough := end/most, end/15
+	if len(run.Faults) > 0 { // a wide column would average a short outage away
+		least /= 2
+		enough = least
+	}
 	for _, r := range l.Rows {
 		if r.RunID == run.ID && r.Throughput > 0 {
 			each := time.Duration(float64(time.Second) / r.Throughput)
-			least = max(least, forRate*each, min(forP99*each, end/few))
+			least = max(least, forRate*each, min(forP99*each, enough))
 		}
 	}
 	for _, width := range widths {

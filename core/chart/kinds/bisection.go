@@ -14,6 +14,9 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/culprit"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/views/slide"
 )
 
 // A Bisection is the data of a bisection's chart. Outcome, Reason, State and Skipped have the values
@@ -59,10 +62,12 @@ func (b Bisection) Figure() (chart.Figure, error) {
 		}
 	}
 	measured := slices.Concat(points...)
+	claim, details := b.finding()
 	f := chart.Figure{
-		Title: b.title(),
-		Subtitle: fmt.Sprintf("%s, %s, from %s to %s: %s of %s measured.",
-			b.Store, b.Workload, first.Name, last.Name, format.Integer(len(measured)), b.count(len(b.Revisions))),
+		Title:    slide.Title(claim, "Which "+b.noun()+" made the difference?"),
+		Subtitle: details,
+		Conditions: []string{fmt.Sprintf("%s ran %s on %s of the %s from %s to %s.",
+			storename.Label(b.Store), b.Workload, format.Integer(len(measured)), b.count(len(b.Revisions)), first.Name, last.Name)},
 		Series: series,
 		XLabel: ticks + ", oldest first, evenly spaced",
 		Panels: []chart.Panel{{
@@ -70,14 +75,22 @@ func (b Bisection) Figure() (chart.Figure, error) {
 			X:      axis, Y: b.scale(measured), Marks: append(marks, rules, chart.Points{Series: points}),
 		}},
 		Missing:    b.skipped(),
-		Notes:      []string{"whiskers: 95 % confidence intervals; values are corrected for drift by the ends' runs"},
 		Provenance: chart.Provenance{Kind: "bisect", Workload: b.Workload},
 	}
-	if slices.ContainsFunc(measured, func(p chart.Point) bool { return p.Y <= 0 }) { // such levels are not corrected
-		f.Notes = []string{"whiskers: 95 % confidence intervals"}
+	if f.Title != claim {
+		f.Subtitle = strings.TrimSpace(claim + ". " + details)
 	}
-	if !f.Intervals() {
-		f.Notes = []string{"each point is a single run"}
+	method := "Each point is one run."
+	if f.Intervals() {
+		corrected := !slices.ContainsFunc(measured, func(p chart.Point) bool { return p.Y <= 0 })
+		method = "Whiskers are 95 % confidence intervals." + phrase.If(corrected, " The ends' runs correct the values for drift.")
+	}
+	for _, text := range f.Missing {
+		f.SlideFooter = append(f.SlideFooter, asSentence(text))
+	}
+	f.SlideFooter = append(f.SlideFooter, method)
+	if f.Panels[0].Y.From != nil {
+		f.Panels[0].YLabel += ", not from zero"
 	}
 	return f, nil
 }
@@ -101,7 +114,7 @@ func (b Bisection) count(n int) string {
 	return format.Count(n, b.noun())
 }
 
-// bisectionReasons completes the title of a bisection that names no culprit.
+// bisectionReasons says why a bisection names no culprit.
 var bisectionReasons = map[culprit.Reason]string{
 	culprit.DoesNotBuild: "some do not build",
 	culprit.NotMeasured:  "some could not be measured",
@@ -111,33 +124,44 @@ var bisectionReasons = map[culprit.Reason]string{
 	culprit.NotConfirmed: "the suspect was not confirmed",
 }
 
-// title returns the answer.
-func (b Bisection) title() string {
+// finding returns the answer in one line, and its details.
+func (b Bisection) finding() (claim, details string) {
 	subject := strings.TrimSpace(b.Part + " " + cmp.Or(metric.Of(b.Metric.Name).Short, b.Metric.Name))
-	var title string
+	var by string
+	if hasEffect(b.Effect) {
+		by = " by " + format.Change(b.Effect.Effect)
+	}
+	effect := effectAfter("the estimate is ", b.Ends)
+	if b.located() {
+		effect = effectAfter("the change is ", b.Effect)
+	}
+	var place string
 	switch {
 	case b.is(culprit.Culprit):
-		return b.Revisions[b.Bad].Name + " changed " + subject + effectAfter(" by ", b.Effect)
+		claim = b.Revisions[b.Bad].Name + " changed " + subject + by
 	case b.is(culprit.NoDifference):
-		return "The ends do not differ in " + subject + effectAfter(": ", b.Ends)
+		claim = "The ends do not differ in " + subject
 	case b.is(culprit.Range):
-		title = fmt.Sprintf("%s changed%s in the %s after %s, up to %s",
-			subject, effectAfter(" by ", b.Effect), b.count(b.Bad-b.Good), b.Revisions[b.Good].Name, b.Revisions[b.Bad].Name)
+		claim = "A range of " + b.count(b.Bad-b.Good) + " changed " + subject + by
+		place = "it begins after " + b.Revisions[b.Good].Name + " and ends with " + b.Revisions[b.Bad].Name
 	case b.Reason == string(culprit.Invalid):
-		return "Not judged whether the ends differ in " + subject + "; the runs are failing, invalid or too few"
+		return "Do the ends differ in " + subject + "?", "Not judged: the runs are failing, invalid or too few."
 	default:
-		title = "Inconclusive whether the ends differ in " + subject + effectAfter(": ", b.Ends)
+		claim = "Do the ends differ in " + subject + "?"
+		place = "inconclusive"
 	}
-	if reason := bisectionReasons[culprit.Reason(b.Reason)]; reason != "" {
-		title += "; " + reason
-	}
-	return title
+	facts := []string{place, bisectionReasons[culprit.Reason(b.Reason)], effect}
+	return claim, asSentence(strings.Join(slices.DeleteFunc(facts, func(fact string) bool { return fact == "" }), "; "))
+}
+
+func hasEffect(d *stats.Difference) bool {
+	return d != nil && !math.IsNaN(d.Effect) && !math.IsInf(d.Effect, 0)
 }
 
 // effectAfter returns a prefix and an effect with its interval, or nothing if the effect is unknown.
 func effectAfter(prefix string, d *stats.Difference) string {
 	switch {
-	case d == nil || math.IsNaN(d.Effect) || math.IsInf(d.Effect, 0):
+	case !hasEffect(d):
 		return ""
 	case !d.Known():
 		return prefix + format.Change(d.Effect)
@@ -258,7 +282,6 @@ func (b Bisection) skipped() []string {
 
 // scale returns the y axis. It does not start at zero if that would hide a change of a few percent.
 func (b Bisection) scale(points []chart.Point) chart.Scale {
-	const wide = 6 // the ratio of values from which the axis is logarithmic
 	s := scaleOf(metric.Unit(b.Metric.Unit))
 	low, high, least, most := math.Inf(1), math.Inf(-1), math.Inf(1), math.Inf(-1)
 	for _, p := range points {
@@ -266,7 +289,7 @@ func (b Bisection) scale(points []chart.Point) chart.Scale {
 			least, most = min(least, p.Up.Low), max(most, p.Up.High)
 		}
 	}
-	s.Log = low > 0 && high > wide*low
+	s.Log = spansWidely([]float64{low, high})
 	reach := max(high-low, high/10) // wider intervals are clipped
 	low, high = min(low, max(least, low-reach)), max(high, min(most, high+reach))
 	if pad := max((high-low)/10, high/200); low > high/2 {

@@ -90,7 +90,7 @@ func TestBisectionPictures(t *testing.T) {
 		"gap":           {gap, 7, 0, 1, []float64{3.5, 5.5}, "4 commits"},
 		"spread":        {spread, 8, 0, 0, []float64{2.5, 5.5}, "750 commits"},
 		"no-difference": {same, 2, 0, 0, nil, "do not differ"},
-		"single-runs":   {single, 2, 0, 0, nil, "Inconclusive"},
+		"single-runs":   {single, 2, 0, 0, nil, "Do the ends differ"},
 		"binaries":      {zero, 3, 1, 0, []float64{0.5, 1.5}, "v3.5.15"},
 	} {
 		t.Run(name, func(t *testing.T) {

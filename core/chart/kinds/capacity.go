@@ -13,13 +13,12 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
-const (
-	mostCapacityPanels = 6
-	mostFindings       = 3
-)
+const mostCapacityPanels = 6
 
 // searchesOf returns the capacity searches over a key that the workload's runs belong to, or
 // those over the first such key if `over` is empty.
@@ -42,8 +41,9 @@ func searchesOf(l *comparison.Workload, over string) (searches []*comparison.Cap
 // capacitySweep is the sweep of capacity searches. It draws the values that their steps were judged
 // by, with each target as a line.
 func capacitySweep(l *comparison.Workload, searches []*comparison.Capacity) chart.Figure {
+	const mostStated = 3
 	first := searches[0]
-	f := figure("Capacity: the steps of the search against their targets", "Each value is the worst of a step's runs. Dashed lines are targets, and circled values miss them.", l)
+	f := figure(slideTitle(l, phrase.If(isUsable(l), stateCapacities(searches)), "How much does a cluster carry?"), "", l)
 	f.XLabel = cmp.Or(first.Noun, keyLabel(l, selection.ParamPrefix+first.Param))
 	if first.Unit == workload.UnitBytes {
 		f.XLabel = "size " + f.XLabel
@@ -51,8 +51,9 @@ func capacitySweep(l *comparison.Workload, searches []*comparison.Capacity) char
 	var sizes []float64
 	for _, c := range searches {
 		f.Series = append(f.Series, chart.Series{Words: []string{c.Store, c.Setup}, Store: c.Store})
-		if len(searches) <= mostFindings {
-			f.Findings = append(f.Findings, c.Sentence)
+		f.Caption = append(f.Caption, c.Sentence)
+		if len(searches) <= mostStated {
+			f.Subtitle = joinSentences(f.Subtitle, c.Sentence)
 		}
 		for _, s := range c.Steps {
 			if len(s.Runs) > 0 {
@@ -75,7 +76,29 @@ func capacitySweep(l *comparison.Workload, searches []*comparison.Capacity) char
 	if len(f.Panels) > mostPanels {
 		f.Columns = mostCapacityPanels / 2
 	}
+	Kind{omits: unrelatedToSteps}.footerOf(&f, l, claim{lead: 1}) // its targets must hold in every run
+	writeFooter(&f, l, "Each point is the worst of a step's runs, and a hollow one missed its target.")
 	return f
+}
+
+// stateCapacities states the size that every search passed, or returns "" if there is none.
+func stateCapacities(searches []*comparison.Capacity) string {
+	least := math.Inf(1)
+	for _, c := range searches {
+		if c.Carries == nil {
+			return ""
+		}
+		least = min(least, *c.Carries)
+	}
+	first := searches[0]
+	subject := "Every cluster"
+	if len(searches) == 1 {
+		subject = storename.Label(first.Store)
+	}
+	if first.Noun == "" {
+		return subject + " carries at least " + first.Param + "=" + first.Size(least)
+	}
+	return subject + " carries at least " + first.Size(least) + " " + first.Noun
 }
 
 // unrelatedToSteps returns the warnings that do not concern the values of a capacity search: notes,
@@ -132,10 +155,9 @@ func capacityPanel(searches []*comparison.Capacity, m comparison.CapacityMeasure
 		}
 		lines.Estimates, lines.Flags = append(lines.Estimates, estimates), append(lines.Flags, flags)
 	}
-	panel := chart.Panel{YLabel: m.Name, Groups: values, X: axis, Y: scaleOf(metric.Unit(m.Unit)), Marks: []chart.Mark{lines}}
+	panel := chart.Panel{Title: capital(m.Name), Groups: values, X: axis, Y: scaleFor(metric.Unit(m.Unit), lines.Estimates), Marks: []chart.Mark{lines}}
 	if m.Limit != nil {
-		panel.YLabel += " (target " + m.FormatLimit() + ")" // a label on the line would hide the values that cross it
-		panel.Marks = append(panel.Marks, chart.Rules{Y: []chart.Rule{{At: *m.Limit}}})
+		panel.Marks = append(panel.Marks, chart.Target{At: *m.Limit, Label: targetLabel + m.FormatLimit(), Short: "target"})
 	}
 	return panel
 }

@@ -26,36 +26,54 @@ type eventGroup struct {
 	label string
 }
 
-// events returns lines and descriptions for the events during the load, and the number of events
-// omitted.
+// participles name the faults that happen to a node.
+var participles = map[string]string{"kill": "killed", "stop": "stopped", "pause": "paused", "partition": "cut off", "power": "powered off"}
+
+// events returns a line for each moment at which something happened, descriptions of all events during the
+// load, and the number of events omitted. A line names only the cause. During a fault, sessions get no line.
 func (t timed) events() (rules chart.Rules, said []string, more int) {
 	for _, at := range t.loadEvents() {
 		if len(rules.X) >= mostEvents {
 			more += len(at)
 			continue
 		}
-		hasFaults := slices.ContainsFunc(at, func(e measured.Event) bool { return e.Kind == injected })
-		for i, h := range groupEvents(at) {
+		groups := groupEvents(at)
+		for _, h := range groups {
 			said = append(said, h.label+" at "+format.Moment(h.at))
-			if i > 0 && hasFaults {
-				continue // a consequence of the fault
-			}
-			at := float64(h.at)
-			if i > 0 { // share the first group's line
-				at = rules.X[len(rules.X)-1].At
-			}
-			rules.X = append(rules.X, chart.Rule{At: at, Label: h.label})
+		}
+		if slices.ContainsFunc(at, t.isCause) {
+			rules.X = append(rules.X, chart.Rule{At: float64(groups[0].at), Label: groups[0].label})
 		}
 	}
 	return rules, said, more
 }
 
+// isCause reports whether an event is more than a step or a consequence of a fault.
+func (t timed) isCause(e measured.Event) bool {
+	routine := strings.HasPrefix(e.Kind, "session-") || e.Kind == "node-started" || e.Kind == "node-ready"
+	return !routine || !slices.ContainsFunc(t.faults, func(f measured.Fault) bool { return f.Injected <= e.At && (f.Undone == 0 || e.At <= f.Undone) })
+}
+
+// eventsOf returns the beginning of a fault and, if it was undone, its end.
+func eventsOf(f measured.Fault) []measured.Event {
+	begin, end := comparison.FaultName(f), f.Action+" over"
+	if done := participles[f.Action]; done != "" && len(f.Nodes) > 0 {
+		nodes := strings.Join(f.Nodes, ", ")
+		begin, end = nodes+" "+done, nodes+" back"
+	}
+	events := []measured.Event{{At: f.Injected, Kind: injected, Detail: begin}}
+	if f.Undone > 0 {
+		events = append(events, measured.Event{At: f.Undone, Kind: injected, Detail: end})
+	}
+	return events
+}
+
 // loadEvents returns the events during the load, with nearly simultaneous ones grouped.
 func (t timed) loadEvents() [][]measured.Event {
-	end := t.runTimeline.Width * time.Duration(t.runTimeline.Columns)
+	end := t.end()
 	during := slices.Clone(t.runTimeline.Events)
 	for _, f := range t.faults {
-		during = append(during, measured.Event{At: f.Injected, Kind: injected, Detail: comparison.FaultName(f)})
+		during = append(during, eventsOf(f)...)
 	}
 	during = slices.DeleteFunc(during, func(e measured.Event) bool { return e.At < 0 || e.At > end })
 	slices.SortStableFunc(during, func(a, b measured.Event) int { return cmp.Compare(a.At, b.At) })

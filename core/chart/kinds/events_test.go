@@ -22,7 +22,7 @@ func TestSimultaneousEventsAreMerged(t *testing.T) {
 		event(7000, "session-lost", "127.0.0.1:23427"),
 	}}
 	rules, said, more := timed{runTimeline: runTimeline}.events()
-	if got, want := fmt.Sprint(rules.X), "[{2.909e+09 node-3 exited} {2.909e+09 2 sessions lost, 1 resumed} {7e+09 1 session lost}]"; got != want {
+	if got, want := fmt.Sprint(rules.X), "[{2.909e+09 node-3 exited} {7e+09 1 session lost}]"; got != want {
 		t.Errorf("marked are %s, want %s", got, want)
 	}
 	if got, want := fmt.Sprint(said), "[node-3 exited at 2.909 s 2 sessions lost, 1 resumed at 2.905 s 1 session lost at 7.000 s]"; got != want || more != 0 {

@@ -7,15 +7,18 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // heatmap shows latency over time. Each series, or each of its client groups, has one panel,
 // which counts the operations of all the series' runs by end time and latency.
 func heatmap(l *comparison.Workload, _ Options) (chart.Figure, error) {
-	f := figure("latency over time", "colour counts successful operations; latency is "+measuredFrom(l, l.Parts), l)
-	f.XLabel = "time since the measurement started"
+	f := figure("", "", l)
+	f.Columns = 1
+	axis := &chart.Axis{Unit: chart.Time}
 	edges := rowsOf(l)
 	most := 0.0
 	table := chart.Values{Title: "latency over time", Columns: []string{"series", "from", "operations", "p50", "p99", "max"}}
@@ -30,27 +33,24 @@ func heatmap(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		for _, column := range counts.Counts {
 			most = max(most, slices.Max(column))
 		}
-		begin, end := float64(c.Begin), float64(c.Begin+c.Width*time.Duration(c.Columns))
-		panel := chart.Panel{
-			Title: h.title, Set: h.store, YLabel: "latency", X: &chart.Axis{Unit: chart.Time, Low: begin, High: end}, Y: chart.Scale{Unit: chart.Time, Log: true},
-			Marks: []chart.Mark{counts},
-		}
-		if len(l.Phases) > 1 {
-			panel.Marks = append(panel.Marks, phaseMarkers(c, l.Phases))
-		}
+		axis.High = max(axis.High, counts.X[c.Columns])
+		panel := chart.Panel{Title: h.title, Set: h.store, YLabel: "latency", X: axis, Y: chart.Scale{Unit: chart.Time, Log: true}, Marks: []chart.Mark{counts}}
+		panel.Marks = append(panel.Marks, phaseMarkers(l, c))
 		addLatencyTargets(&panel, l, percentiles...)
 		f.Panels = append(f.Panels, panel)
 	}
-	if len(l.Phases) > 1 {
-		f.Notes = []string{"dashed lines start the phases of the first run; nothing is measured between phases, so gaps there are not outages"}
-	}
 	for _, p := range f.Panels { // all panels share one colour scale and one colour bar
 		counts := p.Marks[0].(chart.Cells)
-		counts.Most, counts.Of = most, "operations per cell (logarithmic)"
+		counts.Most = most
+		counts.Of = "requests per cell"
 		p.Marks[0] = counts
 	}
 	chart.Align(f.Panels)
-	observe(&f, l, tailOfCells)
+	f.Title = phrase.If(mayStateValues(l), stateTail(f.Panels))
+	f.Notes = []string{"latency is " + measuredFrom(l, l.Parts)}
+	if len(l.Phases) > 1 {
+		f.Subtitle = "gaps between phases are not outages"
+	}
 	if len(all) == 1 { // the chart already names the only series
 		table.Columns = table.Columns[1:]
 		for i, row := range table.Rows {
@@ -97,7 +97,7 @@ func distinctNames(series []chart.Series) (names []string) {
 	var shared []string
 	for i, word := range series[0].Words {
 		differs := func(s chart.Series) bool { return s.Words[i] != word }
-		if len(series) > 1 && word != "" && !slices.ContainsFunc(series, differs) {
+		if (len(series) > 1 || i > 0) && word != "" && !slices.ContainsFunc(series, differs) {
 			shared = append(shared, word)
 		}
 	}
@@ -172,13 +172,37 @@ func cells(c *comparison.Course, edges []float64) chart.Cells {
 	return of
 }
 
-// phaseMarkers returns a vertical line at the start of each named phase.
-func phaseMarkers(c *comparison.Course, names []string) chart.Rules {
-	var rules chart.Rules
+// phaseMarkers returns a line at the start of each phase, if there are several.
+func phaseMarkers(l *comparison.Workload, c *comparison.Course) (rules chart.Rules) {
 	for _, p := range c.Phases {
-		if p.Begun && slices.Contains(names, p.Name) {
+		if p.Begun && len(l.Phases) > 1 && slices.Contains(l.Phases, p.Name) {
 			rules.X = append(rules.X, chart.Rule{At: float64(p.Started), Label: p.Name})
 		}
 	}
 	return rules
+}
+
+// stateTail names the row below which every panel has 99 % of its operations, or returns "" if one has too few.
+func stateTail(panels []chart.Panel) string {
+	var bound float64
+	for _, p := range panels {
+		cells := p.Marks[0].(chart.Cells)
+		rows := make([]float64, len(cells.Y)-1)
+		total := 0.0
+		for _, column := range cells.Counts {
+			for row, n := range column {
+				rows[row] += n
+				total += n
+			}
+		}
+		if !stats.Carries(int64(total), 99) {
+			return ""
+		}
+		row := 0
+		for below := rows[0]; below < 0.99*total; below += rows[row] {
+			row++
+		}
+		bound = max(bound, cells.Y[row+1])
+	}
+	return phrase.If(bound > 0, "99 % of the successful requests took under "+format.Duration(time.Duration(bound))+phrase.If(len(panels) > 1, " in every setup"))
 }

@@ -10,10 +10,10 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/errkind"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -39,9 +39,6 @@ func History(c *comparison.Comparison, h *comparison.History, o Options) (chart.
 	}
 	if t := tableToDraw(c, h, o); t != nil {
 		return withNames(drawTable(c, t, o), workloadOfTable(c, t).Runs), nil
-	}
-	if o.Brief {
-		return chart.Figure{}, errkind.Errorf(ErrHistory, "a brief history needs several experiments with the same workload and settings, and no other options")
 	}
 	if len(c.Workloads) == 0 {
 		return chart.Figure{}, errkind.Errorf(ErrHistory, "there is nothing to draw: %s", c.Nothing())
@@ -102,7 +99,7 @@ func drawHistory(l *comparison.Workload, h *comparison.History, o Options) (char
 		return chart.Figure{}, err
 	}
 	l = withHistoryCaveats(l, slices.ContainsFunc(v.shown, func(s *comparison.HistorySeries) bool { return s.Store != v.shown[0].Store }))
-	f := figure(v.title(), "", l)
+	f := figure("", "", l)
 	f.Series, f.XLabel = v.legend, v.axis.label()
 	var marked historyMarks
 	for _, subject := range v.subjects {
@@ -114,7 +111,7 @@ func drawHistory(l *comparison.Workload, h *comparison.History, o Options) (char
 				row = append(row, panel)
 			}
 		}
-		shareHistoryScale(row)
+		chart.Match(row)
 		f.Panels = append(f.Panels, row...)
 	}
 	switch n := len(v.panels); {
@@ -123,16 +120,19 @@ func drawHistory(l *comparison.Workload, h *comparison.History, o Options) (char
 	case n > 1:
 		f.Columns = min(n, 3)
 	}
-	f.Subtitle = describeWorkload(l, condition.Nodes, condition.Threads) + ". " + v.subtitle(average.KindsOf(f.Estimates()...))
-	f.Missing, f.Notes = v.missing(), marked.notes()
-	if len(v.Changes) == 0 && !v.searched() { // the headline then explains why there is no finding
-		f.Title, f.Missing = "results over time", slices.Insert(f.Missing, 0, v.Headline)
-		observe(&f, l, rangeOf(l, v.metrics...), rangeOf(l, workload.Figure(l.Primary().Name)))
-	}
+	claims, details := v.finding()
+	f.Title = slideTitle(l, append(claims, historyQuestion)...)
+	f.Subtitle = joinSentences(details, v.countSeries())
+	f.Missing = v.missing()
 	for _, c := range v.changes {
 		f.Caption = append(f.Caption, c.Sentence)
 	}
 	Kind{}.footerOf(&f, l, describesValues)
+	method := []string{
+		phrase.If(len(sources(l)) > 0, "Some results are imported."),
+		"Each point is " + v.axis.meaning(average.KindsOf(f.Estimates()...)) + ".",
+	}
+	describe(&f, l, nil, append(method, marked.notes()...)...)
 	return f, nil
 }
 
@@ -158,19 +158,41 @@ func withHistoryCaveats(l *comparison.Workload, severalStores bool) *comparison.
 	return &kept
 }
 
-// title returns the finding.
-func (v *historyView) title() string {
-	if len(v.changes) == 0 {
-		if len(v.Changes) == 0 {
-			return v.Headline
-		}
-		return "No change is listed for " + topicOf(v.metrics) // only other metrics have changed
+const historyQuestion = "What changed over time?"
+
+// finding returns some wordings of the title, and a sentence with its details.
+func (v *historyView) finding() (claims []string, details string) {
+	switch {
+	case len(v.Changes) == 0 && !v.searched():
+		return nil, "There are too few results to find a change."
+	case len(v.Changes) == 0:
+		return nil, v.Headline + "."
+	case len(v.changes) == 0: // only other metrics have changed
+		return nil, "No change is listed for " + topicOf(v.metrics) + "."
 	}
 	c := v.changes[0]
-	if e := v.effects(c)[0]; e.Typical != c.Effects[0].Typical { // the sentence is about a metric that is not shown
-		return v.Date(c.Time) + ": " + e.Text + "; " + c.Cause
+	e := v.effects(c)[0]
+	details = c.Sentence + "."
+	if e.Typical != c.Effects[0].Typical { // the sentence is about a metric that is not shown
+		details = v.Date(c.Time) + ": " + e.Text + "; " + c.Cause + "."
 	}
-	return c.Sentence
+	for _, note := range c.Notes {
+		details += " " + asSentence(note)
+	}
+	line := e.Typical.Line
+	verb := " rose "
+	if e.After < e.Before {
+		verb = " fell "
+	}
+	movement := line.Subject() + verb + phrase.If(e.Effect != nil, "by ") + strings.TrimLeft(e.Typical.Label(), "+-")
+	ofOthers := func(s *comparison.HistoryShift) bool { return s.Line.Series.Store != line.Series.Store }
+	switch {
+	case c.Conditions:
+		return []string{"Under new conditions, the " + movement}, details
+	case slices.ContainsFunc(e.Shifts, ofOthers):
+		return []string{"The " + movement}, details
+	}
+	return []string{storename.Label(line.Series.Store) + "'s " + movement}, details
 }
 
 // searched reports whether any series has enough results to search for changes.
@@ -180,9 +202,8 @@ func (v *historyView) searched() bool {
 	})
 }
 
-// subtitle says what a point is, and which series are not shown.
-func (v *historyView) subtitle(averages average.Kinds) string {
-	text := "Each point is " + v.axis.meaning(averages) + "."
+// countSeries says how many series did not change, or are not shown.
+func (v *historyView) countSeries() string {
 	unchanged, unsearched := 0, 0
 	for _, s := range v.series {
 		switch {
@@ -210,17 +231,11 @@ func (v *historyView) subtitle(averages average.Kinds) string {
 	default:
 		counts = append(counts, fmt.Sprintf("the chart shows %d of %s series", len(v.shown), format.Integer(len(v.series))))
 	}
-	if len(counts) > 0 {
-		text += " " + capital(strings.Join(counts, "; ")) + "."
-	}
-	return text
+	return asSentence(strings.Join(counts, "; "))
 }
 
 // missing returns the history's own caveats, and the results that the chart does not show.
 func (v *historyView) missing() (lines []string) {
-	if len(v.changes) > 0 {
-		lines = append(lines, v.changes[0].Notes...)
-	}
 	if len(v.changes) > 1 {
 		lines = append(lines, "the title is the most important of "+format.Count(len(v.changes), "change"))
 	}

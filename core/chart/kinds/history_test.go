@@ -183,8 +183,8 @@ func TestHistoryChartShowsTheHistory(t *testing.T) {
 				t.Errorf("%d lines in a panel, %d pictures", len(f.Series), len(f.Pictures()))
 			}
 			title := h.Headline
-			if name == "one-experiment" && slices.Contains(f.Missing, h.Headline) { // the reason is a note, not the title
-				title = f.Finding(f, "")
+			if name == "one-experiment" {
+				title = "too few results"
 			}
 			var listed []string
 			for i, c := range h.Changes {
@@ -197,7 +197,8 @@ func TestHistoryChartShowsTheHistory(t *testing.T) {
 					}
 				}
 			}
-			if slices.Sort(listed); f.Title != title || !slices.Equal(labels, listed) {
+			slices.Sort(listed)
+			if !strings.Contains(f.Subtitle, title) || (f.Title == historyQuestion) != (len(h.Changes) == 0) || !slices.Equal(labels, listed) {
 				t.Errorf("the chart %q marks %q, but the history %q lists %q", f.Title, labels, title, listed)
 			}
 			if err := f.Render(discard{}, chart.SVG, chart.Slide); err != nil {
@@ -245,7 +246,7 @@ func TestHistoryChartNeverHasMoreThanSixLines(t *testing.T) {
 func TestHistoryChartOfOneChange(t *testing.T) {
 	records := historyCases()["builds"].records()
 	h, f := drawnHistory(t, records, Options{Change: 2})
-	if f.Title != h.Changes[1].Sentence || OptionsOf(f.Provenance).Change != 2 {
+	if !strings.Contains(f.Subtitle, h.Changes[1].Sentence) || OptionsOf(f.Provenance).Change != 2 {
 		t.Errorf("%q, %v", f.Title, f.Provenance.Options)
 	}
 	for _, number := range []int{-1, 3} {

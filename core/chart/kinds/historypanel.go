@@ -13,32 +13,20 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // historyMarks records which marks a history chart has, for its notes.
 type historyMarks struct {
-	levels, rings, whiskers bool
-	notched                 []string // the keys of unlabelled events
+	levels, rings bool
+	notched       []string // the keys of unlabelled events
 }
 
-func (m historyMarks) notes() (notes []string) {
-	var marks []string
-	if m.levels {
-		marks = append(marks, "dotted: levels")
+func (m historyMarks) notes() []string {
+	return []string{
+		phrase.If(m.levels, "Dotted lines are levels"+phrase.If(m.rings, ", and a ring marks a regression")+"."),
+		phrase.If(len(m.notched) > 0, "Ticks at the top mark another "+strings.Join(m.notched, " or ")+"."),
 	}
-	if m.rings {
-		marks = append(marks, "circled: a regression")
-	}
-	if len(m.notched) > 0 {
-		marks = append(marks, "ticks at the top: another "+strings.Join(m.notched, " or "))
-	}
-	if m.whiskers {
-		marks = append(marks, "whiskers, where there is room: 95 % confidence intervals")
-	}
-	if len(marks) == 0 {
-		return nil
-	}
-	return []string{strings.Join(marks, "; ")}
 }
 
 // panel draws one subject of the series in a panel, and reports whether there is any value.
@@ -68,7 +56,8 @@ func (v *historyView) panel(subject *comparison.HistoryLine, title string, marke
 		values[entry] = make([]stats.Estimate, len(places))
 		for j, place := range places {
 			if e := subject.Metric.Estimate(rows[place][entry]); e.N > 0 && !math.IsInf(e.Value, 0) {
-				values[entry][j], marked.whiskers = e, marked.whiskers || e.Known()
+				e.Low, e.High = math.Inf(-1), math.Inf(1) // the scatter of the points shows the noise
+				values[entry][j] = e
 			}
 		}
 	}
@@ -88,30 +77,20 @@ func (v *historyView) panel(subject *comparison.HistoryLine, title string, marke
 	}
 	rules, notches := v.markers(lines, marked)
 	return chart.Panel{
-		Title: title, Set: subject.Subject(), X: v.axis.restricted(places), Y: scaleOf(metric.Unit(subject.Metric.Unit)),
+		Title: title, Set: subject.Subject(), X: v.axis.restricted(places), Y: scaleFor(metric.Unit(subject.Metric.Unit), values),
 		Marks: []chart.Mark{levels, chart.Trends{Estimates: values}, rules, notches},
 	}, true
 }
 
-// shareHistoryScale gives panels a common y axis. It is logarithmic only if a linear axis would
-// flatten the lowest values.
-func shareHistoryScale(row []chart.Panel) {
-	const wide = 6
-	low, high := math.Inf(1), 0.0
-	for _, p := range row {
-		for _, m := range p.Marks {
-			trends, _ := m.(chart.Trends)
-			for _, e := range slices.Concat(trends.Estimates...) {
-				if e.N > 0 {
-					low, high = min(low, e.Value), max(high, e.Value)
-				}
-			}
+// scaleFor returns a linear axis, unless the values span too wide a range.
+func scaleFor(unit metric.Unit, values chart.Estimates) chart.Scale {
+	var known []float64
+	for _, e := range slices.Concat(values...) {
+		if e.N > 0 {
+			known = append(known, e.Value)
 		}
 	}
-	for i := range row {
-		row[i].Y.Log = low > 0 && high > wide*low
-	}
-	chart.Align(row)
+	return chart.Scale{Unit: scaleOf(unit).Unit, Log: spansWidely(known)}
 }
 
 // historyLevels returns the levels around the listed shifts of a line. `placeOf` maps a point to its

@@ -1,6 +1,7 @@
 package kinds
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strings"
@@ -117,6 +118,15 @@ func (v *historyView) chooseSeries(over string, o Options) {
 		wanted, stores = v.withEveryStore(wanted)
 		mostLines = max(mostLines, stores)
 	}
+	if o.Brief && len(wanted) > 0 {
+		main := wanted[0]
+		if len(v.changed) == 0 {
+			main = slices.MaxFunc(wanted, bySize)
+		}
+		wanted = slices.DeleteFunc(wanted, func(s *comparison.HistorySeries) bool {
+			return over != "nodes" && s.Nodes != main.Nodes || over != "threads" && s.Threads != main.Threads
+		})
+	}
 	var by []string
 	if over != "nodes" && slices.ContainsFunc(v.series, func(s *comparison.HistorySeries) bool { return s.Nodes != v.series[0].Nodes }) {
 		by = []string{"nodes"}
@@ -133,13 +143,15 @@ func (v *historyView) chooseSeries(over string, o Options) {
 			}
 		}
 	}
-	for _, s := range slices.SortedStableFunc(slices.Values(v.shown), func(a, b *comparison.HistorySeries) int {
-		return slices.Compare([]int{a.Nodes, a.Threads}, []int{b.Nodes, b.Threads})
-	}) {
+	for _, s := range slices.SortedStableFunc(slices.Values(v.shown), bySize) {
 		if title := v.slots[s].panel; !slices.Contains(v.panels, title) {
 			v.panels = append(v.panels, title)
 		}
 	}
+}
+
+func bySize(a, b *comparison.HistorySeries) int {
+	return cmp.Or(cmp.Compare(a.Nodes, b.Nodes), cmp.Compare(a.Threads, b.Threads))
 }
 
 // withEveryStore follows each wanted series with those of the other stores in the same setup. It starts

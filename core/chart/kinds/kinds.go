@@ -64,9 +64,8 @@ func (k Kind) makeOf(whole, l *comparison.Workload, o Options) (chart.Figure, er
 			return chart.Figure{}, errkind.Errorf(ErrBrief, "the steps of a search have no brief chart")
 		}
 		f := capacitySweep(l, searches)
-		k.omits, f.Provenance = unrelatedToSteps, provenance(k.Name, l, o, l)
+		f.Provenance = provenance(k.Name, l, o, l)
 		f.Provenance.Basis = cmp.Or(o.Basis, l.Summarize().Basis)
-		k.footerOf(&f, l, claim{lead: 1}) // its targets must hold in every run
 		return withNames(f, l.Runs), nil
 	}
 	if k.ofSizing || k.Name == "timeline" { // a timeline only counts the operations of one run
@@ -271,8 +270,8 @@ var All = withBriefFlag([]Kind{
 		Help: "for a sizing experiment, each candidate's latency against\nmultiples of the load", ofSizing: true, described: true, fits: withSizing, make: headroom},
 	{Name: "heatmap", question: "How does the latency change during a run?",
 		Help:  "latency over time, as counts of operations by end time and latency",
-		Needs: []Input{Moments}, omits: ofIntervals, says: "each panel combines all runs of its setup", make: heatmap},
-	{Name: "history", question: "How have the results changed over time?",
+		Needs: []Input{Moments}, omits: unrelatedToCourse, says: "a strip counts the successful requests of all its runs", make: heatmap},
+	{Name: "history", question: historyQuestion,
 		Help:  "each experiment's lead above the stores' own values or, without\na lead, the series that changed; with markers for versions,\nbuilds and machines",
 		Flags: []string{"by", "over", "margin", "metric", "change"}, Needs: []Input{Latency, Costs}, ofAnswers: true, described: true, make: history},
 	{Name: "latency", question: "How long does a request take?",
@@ -287,7 +286,7 @@ var All = withBriefFlag([]Kind{
 		Flags: []string{"metric"}, Needs: []Input{Latency}, make: replication, brief: briefNodes},
 	{Name: "stability", question: "How steady is the throughput?",
 		Help:  "the throughput of each series over time, with its slowest second",
-		Needs: []Input{Latency, perSecond}, described: true, fits: withSeconds, make: stability},
+		Needs: []Input{Latency, perSecond}, omits: unrelatedToCourse, says: "each line is one run", fits: withSeconds, make: stability},
 	{Name: "sweep", question: "What do the settings change?",
 		Help:  "how the primary metrics change with one setting: a parameter,\nan emulated latency, threads or nodes",
 		Flags: []string{"over", "metric"}, Needs: []Input{Latency, Params}, ofAnswers: true, make: sweep, brief: briefSettings},
@@ -300,7 +299,7 @@ var All = withBriefFlag([]Kind{
 		Help: "total throughput, or that per thread if the workload asks for\nit, as bars with confidence intervals", Flags: []string{"published", "metric"}, make: throughput},
 	{Name: "timeline", question: "What happened during the run?",
 		Help:  "one run, second by second: throughput, latency and failures, then\nCPU, memory and disk usage of each node, with events and phases",
-		Flags: []string{"server-metric"}, Needs: []Input{Seconds, Alone}, omits: ofIntervals, says: "thin lines are p50 and thick lines p99", fits: oneRun, make: timeline},
+		Flags: []string{"server-metric"}, Needs: []Input{Seconds, Alone}, described: true, fits: oneRun, make: timeline},
 	{Name: "tradeoff", question: "How much latency does more throughput cost?",
 		Help: "latency against throughput, with one point per load level", Flags: []string{"over", "metric"}, Needs: []Input{Latency}, make: tradeoff},
 	{Name: "verdict", question: "How large are the differences?",

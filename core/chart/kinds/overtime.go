@@ -14,7 +14,6 @@ import (
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/warning"
-	"github.com/benchctl/benchctl/internal/views/slide"
 )
 
 // This file chooses the table of experiments that a history chart shows, and writes the chart's texts.
@@ -120,16 +119,21 @@ func workloadOfTable(c *comparison.Comparison, t *overtime.Table) *comparison.Wo
 func drawTable(c *comparison.Comparison, t *overtime.Table, o Options) chart.Figure {
 	l := withHistoryCaveats(workloadOfTable(c, t), len(t.Sides) > 1)
 	v := newTableView(t)
-	f := figure(t.Headline, "", l)
+	f := figure("", "", l)
 	f.XLabel = v.axis.label()
 	if o.By == byThreads && !o.Brief {
 		v.drawByThreads(&f)
 	} else {
 		o.By = byStore // so that the chart is redrawn in this form
-		v.drawByStore(&f)
+		v.drawByStore(&f, !o.Brief)
 		keepSetup(l, v.Setup)
 	}
-	f.Subtitle = describeWorkload(l) + phrase.If(o.By == byStore && !t.Marked() && t.Setup.String() != "", ", "+t.Setup.String()) + "."
+	claim, conditions := v.SlideTexts()
+	f.Title = slideTitle(l, claim, historyQuestion)
+	f.Subtitle = conditions
+	if f.Title == historyQuestion {
+		f.Subtitle = v.Sentences[0]
+	}
 	failing := slices.IndexFunc(t.Comparisons, func(o *overtime.OldAndNew) bool { return t.Rows[o.Before].Failures+t.Rows[o.After].Failures != "" })
 	if failing == 0 {
 		o := t.Comparisons[0]
@@ -141,40 +145,16 @@ func drawTable(c *comparison.Comparison, t *overtime.Table, o Options) chart.Fig
 	f.Missing = omittedFromTable(c, v.Table, l)
 	f.Provenance = provenance("history", l, o, l)
 	f.Caption = append(f.Caption, t.Sentences...)
-	if o.Brief {
-		v.makeBrief(&f, l)
-		return f
-	}
-	missing := f.Missing
-	f.Missing = nil // its own text says what is not shown
-	useSlideFooter(&f, l)
-	f.Missing = missing
-	facts := v.explainMarks(f)
-	if len(sources(l)) > 0 {
-		facts = append(facts, "imported results")
-	}
-	f.SlideFooter = append(facts, f.SlideFooter...)
 	f.Notes = t.Limits
-	return f
-}
-
-// makeBrief keeps only the stores' own values, whose change the title states. The lines of the other stores are its control.
-func (v *tableView) makeBrief(f *chart.Figure, l *comparison.Workload) {
-	f.Panels = f.Panels[len(f.Panels)-len(v.Operations):]
-	for i := range f.Panels {
-		f.Panels[i].Marks = append(f.Panels[i].Marks[:1], v.rules)
-	}
-	claim, conditions := v.SlideTexts()
-	f.Title = slide.Title(claim, "What changed over time?")
-	f.Subtitle = conditions
-	if f.Title != claim {
-		f.Subtitle = v.Sentences[0]
-	}
-	useBriefFooter(f, l,
+	setup := v.Setup.String()
+	useBriefFooter(&f, l,
 		phrase.If(len(sources(l)) > 0, "Some results are imported."),
-		phrase.If(v.pale || v.circled, "A hollow point is invalid or incomplete."),
-		phrase.If(v.Setup.String() != "", "The stores ran "+v.Setup.String()+"."),
-		phrase.If(len(v.Sides) > 1, "If all lines move together, the cause is probably the machine."))
+		phrase.If(v.hollow, "A hollow point is invalid or incomplete."),
+		phrase.If(o.By == byStore && !strings.Contains(f.Subtitle, setup), "The stores ran "+setup+"."),
+		phrase.If(f.Intervals(), "The leads have confidence intervals."),
+		phrase.If(len(v.notches) > 0, "Ticks at the top mark other changes."),
+		phrase.If(o.By == byStore && len(v.Sides) > 1, "If all lines move together, the cause is probably the machine."))
+	return f
 }
 
 // keepSetup removes the series of other setups, and those of their caveats that invalidate nothing.

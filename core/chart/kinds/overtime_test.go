@@ -158,7 +158,7 @@ func TestHistoryByThreads(t *testing.T) {
 			r.Cases[i].Leads = nil
 		}
 	})
-	if e := alone.Panels[1].Marks[0].(chart.Lines).Estimates[0][0]; e.Value != 500 || !e.Known() {
+	if e := alone.Panels[1].Marks[0].(chart.Lines).Estimates[0][0]; e.Value != 500 {
 		t.Errorf("one store has %+v", e)
 	}
 	c, h := weekly(t, 2, reversedIn(1))
@@ -175,7 +175,7 @@ func TestSlideOverTimeSaysWhatItsPanelsShow(t *testing.T) {
 	}
 	f := drawnWeeks(t, 4, Options{}, withFewThreads)
 	values := f.Panels[2].Marks[0].(chart.Lines).Estimates[0]
-	if !strings.Contains(f.Title, "fell by 50 % on 3 nodes with 10 threads") || values[1].Value != 500 || values[2].Value != 250 {
+	if !strings.Contains(f.Title, "fell by 50 %") || !strings.Contains(f.Subtitle, "on 3 nodes with 10 threads") || values[1].Value != 500 || values[2].Value != 250 {
 		t.Errorf("the title is %q, and etcd's values are %v", f.Title, values)
 	}
 	f = drawnWeeks(t, 2, Options{}, func(week int, r *overtime.Result) {

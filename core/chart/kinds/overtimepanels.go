@@ -26,7 +26,7 @@ type tableView struct {
 	rules   chart.Rules
 	notches chart.Notches
 
-	pale, circled bool // some points are drawn that way
+	hollow bool // some points are drawn that way
 }
 
 func newTableView(t *overtime.Table) *tableView {
@@ -127,20 +127,6 @@ func (v *tableView) markers(first bool) []chart.Mark {
 	return []chart.Mark{lines}
 }
 
-// explainMarks returns a few words on each kind of mark that the figure has.
-func (v *tableView) explainMarks(f chart.Figure) []string {
-	marks := "whiskers"
-	if hasBands(f) {
-		marks = "bands"
-	}
-	return slices.DeleteFunc([]string{
-		phrase.If(f.Intervals(), marks+": confidence intervals"),
-		phrase.If(v.pale, "pale: invalid, or too few runs"),
-		phrase.If(v.circled, "circled: incomplete"),
-		phrase.If(len(v.notches) > 0, "ticks at the top: other changes"),
-	}, func(text string) bool { return text == "" })
-}
-
 // lines returns a line for each series. A row without an estimate leaves a gap.
 func (v *tableView) lines(series int, ofLeads bool, estimate func(series int, row overtime.Row) stats.Estimate) chart.Lines {
 	const mostWhiskers = 30
@@ -156,8 +142,10 @@ func (v *tableView) lines(series int, ofLeads bool, estimate func(series int, ro
 			}
 			pale[j] = row.Invalid != "" || ofLeads && !values[j].Known()
 			circled[j] = row.Incomplete
-			v.pale = v.pale || pale[j]
-			v.circled = v.circled || circled[j]
+			v.hollow = v.hollow || pale[j] || circled[j]
+			if !ofLeads { // these intervals include the machine's drift, which the leads cancel
+				values[j].Low, values[j].High = math.Inf(-1), math.Inf(1)
+			}
 		}
 		lines.Estimates = append(lines.Estimates, values)
 		lines.Unjudged = append(lines.Unjudged, pale)
@@ -188,7 +176,7 @@ func (v *tableView) leadPanel(op overtime.Operation, rival string, lines chart.L
 		parity.Below = reference + " behind"
 	}
 	return chart.Panel{
-		Title: "Lead in " + op.Name + ": " + reference + " against " + cmp.Or(rival, "the others"),
+		Title: "Lead in " + op.Name,
 		X:     v.x,
 		Y:     chart.Scale{Unit: chart.Ratio, Log: true},
 		Marks: []chart.Mark{lines, parity},
@@ -196,12 +184,12 @@ func (v *tableView) leadPanel(op overtime.Operation, rival string, lines chart.L
 }
 
 func (v *tableView) valuePanel(op overtime.Operation, lines chart.Lines) chart.Panel {
-	return chart.Panel{Title: capital(overtime.ValueHeading(v.Metric, op)), X: v.x, Y: scaleOf(v.Metric.Unit), Marks: []chart.Mark{lines}}
+	return chart.Panel{Title: capital(overtime.ValueHeading(v.Metric, op)), X: v.x, Y: scaleFor(v.Metric.Unit, lines.Estimates), Marks: []chart.Mark{lines}}
 }
 
 // drawByStore draws a column for each operation, with the leads above the sides' own values. The lead over
 // one rival has the colour of the reference, and those over several have the colours of the rivals.
-func (v *tableView) drawByStore(f *chart.Figure) {
+func (v *tableView) drawByStore(f *chart.Figure, withLeads bool) {
 	rivals := v.Rivals()
 	rivalOfLine := map[string]string{}
 	for _, rival := range rivals {
@@ -217,17 +205,13 @@ func (v *tableView) drawByStore(f *chart.Figure) {
 	}
 	var leads, values []chart.Panel
 	for _, op := range v.Operations {
-		if len(rivals) > 0 {
+		if withLeads && len(rivals) > 0 {
 			leads = append(leads, v.leadPanel(op, onlyRival, v.lines(len(v.Sides), true, func(i int, row overtime.Row) stats.Estimate {
 				return v.lead(row.Case(v.Setup, op), rivalOfLine[v.Sides[i]])
 			})))
 		}
 		values = append(values, v.valuePanel(op, v.lines(len(v.Sides), false, func(i int, row overtime.Row) stats.Estimate {
-			e := row.Case(v.Setup, op).Estimate(v.Sides[i], v.metric)
-			if len(rivals) > 0 { // these intervals include the machine's drift, which the leads cancel
-				e.Low, e.High = math.Inf(-1), math.Inf(1)
-			}
-			return e
+			return row.Case(v.Setup, op).Estimate(v.Sides[i], v.metric)
 		})))
 	}
 	chart.Align(leads)
@@ -272,7 +256,7 @@ func (v *tableView) drawByThreads(f *chart.Figure) {
 				p.Marks = append(p.Marks, v.markers(op == v.Operations[0])...)
 				panels = append(panels, p)
 			}
-			chart.Align(panels)
+			chart.Match(panels)
 			f.Panels = append(f.Panels, panels...)
 		}
 	}

@@ -91,9 +91,8 @@ func (s *servers) named(list string, run int64) ([]measured.ServerMetric, error)
 	return chosen, nil
 }
 
-// panel draws a metric with a line for each node, up to the time `end`. `before` is the
-// number of series that precede the nodes' series in the figure.
-func (s *servers) panel(m measured.ServerMetric, before int, end float64) chart.Panel {
+// panel returns a metric's empty panel, and a line for each node up to the time `end`.
+func (s *servers) panel(m measured.ServerMetric, end float64) (_ chart.Panel, lines [][]chart.Point) {
 	p, scale := chart.Panel{YLabel: m.Label}, 1.0
 	switch m.Kind {
 	case measured.Counter:
@@ -108,12 +107,11 @@ func (s *servers) panel(m measured.ServerMetric, before int, end float64) chart.
 	case "bytes":
 		p.YLabel, scale = p.YLabel+", MiB", 1.0/mebi
 	}
-	curves := chart.Curves{Series: make([][]chart.Point, before)}
+	p.YLabel = capital(p.YLabel)
 	for _, node := range s.nodes() {
-		curves.Series = append(curves.Series, s.line(node, m, scale, end))
+		lines = append(lines, s.line(node, m, scale, end))
 	}
-	p.Marks = []chart.Mark{curves}
-	return p
+	return p, lines
 }
 
 // line returns a point for each interval between two scrapes of a node.

@@ -6,7 +6,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/core/chart"
 	measured "github.com/benchctl/benchctl/core/record"
 )
 
@@ -29,18 +28,18 @@ func TestServerMetricPanels(t *testing.T) {
 		},
 	}
 	for name, want := range map[string]string{
-		"commits": "commits per second: |1s=5 3s=0 |",
-		"fsync":   "mean fsync time: |1s=2.5e+08 3s=NaN |",
-		"heap":    "heap, MiB: |2s=1 4s=2 |2s=3 ",
-		"idle":    "elections per second: |1s=0 3s=0 |",
+		"commits": "Commits per second: |1s=5 3s=0 |",
+		"fsync":   "Mean fsync time: |1s=2.5e+08 3s=NaN |",
+		"heap":    "Heap, MiB: |2s=1 4s=2 |2s=3 ",
+		"idle":    "Elections per second: |1s=0 3s=0 |",
 	} {
 		metrics, err := s.named(name+","+name, 1)
 		if err != nil || len(metrics) != 1 {
 			t.Fatalf("%s: %v, %v", name, metrics, err)
 		}
-		p := s.panel(metrics[0], 0, float64(4*time.Second))
+		p, lines := s.panel(metrics[0], float64(4*time.Second))
 		got := p.YLabel + ": "
-		for _, line := range p.Marks[0].(chart.Curves).Series {
+		for _, line := range lines {
 			got += "|"
 			for _, point := range line {
 				got += fmt.Sprintf("%v=%v ", time.Duration(point.X), point.Y)

@@ -296,11 +296,8 @@ func withFailover(l *comparison.Workload) error {
 // failover draws what the clients went through. If that is unknown, it draws each candidate's longest outage.
 func failover(l *comparison.Workload, o Options) (chart.Figure, error) {
 	s := l.Verdict.Sizing
-	if len(s.FailoverExamples()) > 0 && o.Brief {
-		return failoverBars(l), nil
-	}
 	if len(s.FailoverExamples()) > 0 {
-		return failoverTimeline(l), nil
+		return failoverOfClients(l, o.Brief), nil
 	}
 	var measured []*comparison.Candidate
 	var omitted []string

@@ -18,8 +18,8 @@ import (
 
 const failoverQuestion = "How long do clients wait when the leader fails?"
 
-// failoverBars draws the time until each group of clients had recovered, and says how deep the outage was.
-func failoverBars(l *comparison.Workload) chart.Figure {
+// failoverOfClients shows when each group of clients had recovered. A brief chart has only these times.
+func failoverOfClients(l *comparison.Workload, brief bool) chart.Figure {
 	s := l.Verdict.Sizing
 	examples := s.FailoverExamples()
 	found := finding.FailuresOf(examples)
@@ -33,13 +33,34 @@ func failoverBars(l *comparison.Workload) chart.Figure {
 	}
 	f := sizingSlide(l, title, "Time until "+found.NameClients()+" are served again, on "+finding.List(sizes))
 	f.Warnings = slices.Concat(f.Warnings, s.OutageDoubts())
-	lines := found.Lines(false)
-	bars := chart.Bars{Estimates: make(chart.Estimates, len(lines)), Captions: make([][]string, len(lines))}
-	f.Brief = &chart.Brief{Labels: make([][]string, len(lines)), Captions: "sessions lost"}
-	for _, line := range lines {
+	f.Caption = slices.Concat(f.Caption, s.Failovers(), s.FailoverNotes())
+	for _, line := range found.Lines(false) {
 		name := found.Stores[line.Store].Name + phrase.If(line.Remedied, " with "+line.Remedy)
 		f.Series = append(f.Series, chart.Series{Words: []string{name}, Store: examples[line.Store].Store})
 	}
+	if brief {
+		drawRecoveries(&f, examples)
+	} else {
+		drawServed(&f, examples)
+	}
+	for _, c := range s.Candidates {
+		if !slices.ContainsFunc(examples, func(e *comparison.Candidate) bool { return e.Store == c.Store }) {
+			f.Missing = appendOnce(f.Missing, "no failover was measured for "+storename.Label(c.Store))
+		}
+	}
+	method := []string{phrase.If(found.SessionsDiffer(), found.Sessions()), asSentence(found.Repeats() + found.LibraryRate()), found.Remedies()}
+	for _, caveat := range found.Caveats() {
+		method = append(method, asSentence(caveat))
+	}
+	useSizingFooter(&f, l, append(method, found.OtherTimeouts(), phrase.If(!found.SessionsDiffer(), found.Sessions()))...)
+	return f
+}
+
+// drawRecoveries draws a bar for each recovery, and says how deep the outage was.
+func drawRecoveries(f *chart.Figure, examples []*comparison.Candidate) {
+	found := finding.FailuresOf(examples)
+	bars := chart.Bars{Estimates: make(chart.Estimates, len(f.Series)), Captions: make([][]string, len(f.Series))}
+	f.Brief = &chart.Brief{Labels: make([][]string, len(f.Series)), Captions: "sessions lost"}
 	panel := chart.Panel{Y: chart.Scale{Unit: chart.Time}}
 	for _, silence := range []bool{false, true} {
 		failure := found.StateFailure(silence)
@@ -62,17 +83,6 @@ func failoverBars(l *comparison.Workload) chart.Figure {
 	}
 	panel.Marks = []chart.Mark{bars}
 	f.Panels = []chart.Panel{panel}
-	for _, c := range s.Candidates {
-		if !slices.ContainsFunc(examples, func(e *comparison.Candidate) bool { return e.Store == c.Store }) {
-			f.Missing = appendOnce(f.Missing, "no failover was measured for "+storename.Label(c.Store))
-		}
-	}
-	method := []string{phrase.If(found.SessionsDiffer(), found.Sessions()), asSentence(found.Repeats() + found.LibraryRate()), found.Remedies()}
-	for _, caveat := range found.Caveats() {
-		method = append(method, asSentence(caveat))
-	}
-	useSizingFooter(&f, l, append(method, found.OtherTimeouts(), phrase.If(!found.SessionsDiffer(), found.Sessions()))...)
-	return f
 }
 
 // describeRecovery labels a bar with its time. For a long outage, it adds the depth, and the timeout that explains it.

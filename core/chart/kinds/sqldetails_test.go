@@ -188,7 +188,6 @@ func (o sqlOracle) checkHeatmap(f chart.Figure) {
 		return slices.IndexFunc(edges, func(edge float64) bool { return edge > value }) - 1
 	}
 	var worst, bound float64
-	var slowest string
 	var tooFew bool
 	for _, p := range f.Panels {
 		drawn := marksOfType[chart.Cells](p)[0]
@@ -212,7 +211,6 @@ func (o sqlOracle) checkHeatmap(f chart.Figure) {
 		if p99 > worst {
 			worst = p99
 			bound = drawn.Y[bin(drawn.Y, p99)+1]
-			slowest = p.Title
 		}
 	}
 	if tooFew {
@@ -220,9 +218,6 @@ func (o sqlOracle) checkHeatmap(f chart.Figure) {
 		return
 	}
 	o.states(f.Title, 0.99, bound)
-	if !strings.Contains(f.Title, " on "+slowest) {
-		o.Errorf("%q: the slowest is %s", f.Title, slowest)
-	}
 }
 
 func (o sqlOracle) checkFairness(f chart.Figure) {
@@ -258,14 +253,11 @@ func (o sqlOracle) checkFairness(f chart.Figure) {
 }
 
 func (o sqlOracle) checkTimeline(f chart.Figure) {
-	width, err := time.ParseDuration(firstIn(f.Subtitle, `every (\d+) ms`) + "ms")
+	width, err := time.ParseDuration(firstIn(strings.Join(f.SlideFooter, " "), `every (\d+) ms`) + "ms")
 	o.must(err)
 	for _, p := range f.Panels {
 		for _, curves := range marksOfType[chart.Curves](p) {
 			quantity := p.YLabel
-			if curves.Thin {
-				quantity = "p50"
-			}
 			for i, curve := range curves.Series {
 				for _, point := range curve {
 					if math.IsNaN(point.Y) { // a break in the line
@@ -278,27 +270,35 @@ func (o sqlOracle) checkTimeline(f chart.Figure) {
 			}
 		}
 	}
-	counts := o.perRun("", "select count(*) from samples where run_id = ?1 and op in (select op from summaries where run_id = ?1 and not warmup) group by status <> 'ok' order by status <> 'ok'")[0]
-	if !strings.HasSuffix(f.Title, fmt.Sprintf("completed %g operations and %g failed", counts[0], counts[1])) {
-		o.Errorf("%q: SQL gives %g", f.Title, counts)
+	o.states(f.Title, o.perRun("", "select outage_ns from faults where run_id = ?1")[0]...)
+	failed := o.perRun("", "select count(*) from samples where run_id = ?1 and status <> 'ok'")[0][0]
+	if !strings.Contains(f.Subtitle, fmt.Sprintf(" %g requests failed", failed)) {
+		o.Errorf("%q: SQL gives %g", f.Subtitle, failed)
 	}
 }
 
 // timelineValue returns the value of an operation or a process in the interval around a time.
 func (o sqlOracle) timelineValue(quantity, series string, at, width time.Duration) (value, tolerance float64) {
-	usage := map[string]string{"CPU cores used": "cpu_seconds / seconds", "memory, MiB": "rss_bytes / 1048576.0", "disk writes, MiB/s": "written_bytes / 1048576.0 / seconds"}[quantity]
+	usage := map[string]string{"CPU cores": "cpu_seconds / seconds", "Memory, MiB": "rss_bytes / 1048576.0", "Disk writes, MiB/s": "written_bytes / 1048576.0 / seconds"}[quantity]
+	if series == "offered" {
+		return o.perRun("", "select offered_rate from phases where run_id = ?1 and not warmup")[0][0], floatError
+	}
 	if usage != "" {
+		series = strings.Replace(series, "load generator", "client", 1)
 		return middleOf(o.perRun("", "select "+usage+" from node_seconds where run_id = ? and node = ? and second = ?", series, int(at.Seconds()))[0]), floatError
 	}
 	const phase = " from phases where run_id = ?1 and ?2 between started_ns and ended_ns"
 	from := int64(at.Truncate(width))
 	to := from + int64(width)
-	took := o.perRun("", "select "+sampleLatency+" from samples where run_id = ?1 and phase = (select name"+phase+") and "+sampleEnd+" between ?3 and ?4 - 1 and op = ?5 and (status <> 'ok') = ?6",
-		int64(at), from, to, series, quantity == "failed ops/s")[0]
-	switch quantity {
-	case "p50":
+	took := o.perRun("", "select "+sampleLatency+" from samples where run_id = ?1 and phase = (select name"+phase+") and "+sampleEnd+" between ?3 and ?4 - 1 and (status <> 'ok') = ?5",
+		int64(at), from, to, series == "failed")[0]
+	switch series {
+	case "median":
 		return medianQuantile(0.5, took), bucketError
-	case "latency, p50 and p99":
+	case "p99":
+		if len(took) < 100 {
+			return slices.Max(took), bucketError
+		}
 		return medianQuantile(0.99, took), bucketError
 	}
 	seconds := o.perRun("", "select (min(ended_ns, ?4) - max(started_ns, ?3)) / 1e9"+phase, int64(at), from, to)[0][0]
@@ -398,7 +398,7 @@ func (o sqlOracle) checkHistory(f chart.Figure) {
 					o.states(level.Label, after/before-1)
 				}
 				if before > 0 && strings.Contains(strings.ToLower(f.Title), f.Series[i].Store) {
-					titled = []float64{after/before - 1, before, after}
+					titled = []float64{after/before - 1}
 				}
 				before = after
 			}

@@ -10,16 +10,12 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/persecond"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
-
-// mostStated is the number of series whose values fit into a sentence.
-const mostStated = 4
 
 // withSeconds rejects a workload in which no run can have a slowest second.
 func withSeconds(l *comparison.Workload) error {
@@ -41,10 +37,11 @@ func aboutStability(l *comparison.Workload) bool {
 }
 
 // stability draws each series' throughput over time, and marks its slowest second.
-func stability(l *comparison.Workload, o Options) (chart.Figure, error) {
-	f := figure("throughput over time", "", l)
+func stability(l *comparison.Workload, _ Options) (chart.Figure, error) {
+	f := figure("", describeFailed(l), l)
 	f.Series = legend(l)
-	f.XLabel = "time since the phase started"
+	f.Columns = 1
+	axis := &chart.Axis{Unit: chart.Time}
 	var phases []string
 	for _, part := range l.Answering() {
 		phases = append(phases, part.Phase)
@@ -52,54 +49,31 @@ func stability(l *comparison.Workload, o Options) (chart.Figure, error) {
 	phases = slices.Compact(phases)
 	drains := false
 	for _, phase := range phases {
-		drains = addStability(&f, l, phase) || drains
-	}
-	if len(phases) == 1 {
-		f.Columns = 1
+		drains = addStability(&f, l, phase, axis) || drains
 	}
 	f, empty := f.WithoutEmpty()
 	for _, s := range empty {
 		f.Missing = append(f.Missing, "the slowest second is unknown for "+s.Name())
 	}
-	observe(&f, l, stateSlowest)
-	f.Subtitle = describeWorkload(l) + ". Each line is one run"
-	if l.Compared > len(l.Series) {
-		f.Subtitle += ", the median by slowest second of " + runsPerSeries(l)
+	switch {
+	case len(l.Runs) > len(l.Series):
+		f.Notes = []string{"of " + runsPerSeries(l) + ", it has the median slowest second"}
+	case len(phases) == 1 && len(empty) == 0 && mayStateValues(l):
+		f.Title = stateSlowest(f)
 	}
-	f.Subtitle += "; the marker is its slowest second."
 	if drains {
-		f.Subtitle += " Thin: some threads had finished."
+		f.Notes = append(f.Notes, "where it is thin, some threads had finished")
 	}
-	if f.Finding != nil {
-		f.Findings = stateTails(l)
-		f.ListFindings = true
-	}
-	f.Notes = append(f.Notes, describeFailed(l))
-	f.Provenance.Basis = noteBasis(&f, l, o)
-	Kind{omits: ofIntervals}.footer(&f, l)
-	if !o.Brief {
-		useSlideFooter(&f, l)
-		return f, nil
-	}
-	f.Title = "How steady is the throughput?"
-	f.Subtitle = asSentence(describeWorkload(l, condition.Nodes, condition.Threads))
-	for i, p := range f.Panels {
-		f.Panels[i].Title = capital(p.YLabel)
-		f.Panels[i].Marks = p.Marks[:1]
-	}
-	useBriefFooter(&f, l, "Each line is the run with the median slowest second, and ends with its last value.")
 	return f, nil
 }
 
 // addStability adds a panel with the throughput of a phase, and one with its failures if there were any.
 // It reports whether any line includes a drain.
-func addStability(f *chart.Figure, l *comparison.Workload, phase string) (drains bool) {
+func addStability(f *chart.Figure, l *comparison.Workload, phase string, axis *chart.Axis) (drains bool) {
 	loaded := chart.Curves{Series: make([][]chart.Point, len(l.Series))}
 	whole := chart.Curves{Series: make([][]chart.Point, len(l.Series)), Thin: true}
 	failed := chart.Curves{Series: make([][]chart.Point, len(l.Series))}
-	slowest := chart.Points{Series: make([][]chart.Point, len(l.Series))}
 	table := chart.Values{Title: phase, Columns: []string{"series", "slowest second, ops/s", "from"}}
-	axis := &chart.Axis{Unit: chart.Time}
 	var failures int64
 	for i, s := range l.Series {
 		seconds := medianRun(l, s, phase)
@@ -119,19 +93,20 @@ func addStability(f *chart.Figure, l *comparison.Workload, phase string) (drains
 			loaded.Series[i] = append(loaded.Series[i], point)
 		}
 		at := persecond.Slowest(seconds)
-		marker := whole.Series[i][at]
-		marker.Label = format.Integer(seconds[at].Ops)
-		slowest.Series[i] = []chart.Point{marker}
-		table.Rows = append(table.Rows, []string{s.Name, marker.Label, format.ExactDuration(time.Duration(at) * time.Second)})
+		slowest := format.Integer(seconds[at].Ops)
+		// The result of several runs is their average, which a value of the drawn run would seem to contradict.
+		loaded.Series[i][at].Label = "slowest" + phrase.If(s.Runs == 1, ": "+slowest)
+		table.Rows = append(table.Rows, []string{s.Name, slowest, format.ExactDuration(time.Duration(at) * time.Second)})
 	}
 	if len(table.Rows) == 0 {
 		f.Missing = append(f.Missing, "phase "+phase+" has no slowest second")
 		return false
 	}
 	f.Tables = append(f.Tables, table)
-	f.Panels = append(f.Panels, chart.Panel{YLabel: phase + ", successful ops/s", X: axis, Marks: []chart.Mark{loaded, whole, slowest}})
+	during := phrase.If(len(l.Phases) > 1, ", phase "+phase)
+	f.Panels = append(f.Panels, chart.Panel{YLabel: "Requests per second" + during, X: axis, Marks: []chart.Mark{loaded, whole}})
 	if failures > 0 {
-		f.Panels = append(f.Panels, chart.Panel{YLabel: phase + ", failed ops/s", X: axis, Marks: []chart.Mark{failed}})
+		f.Panels = append(f.Panels, chart.Panel{YLabel: "Failed requests per second" + during, X: axis, Marks: []chart.Mark{failed}})
 	}
 	return drains
 }
@@ -161,63 +136,21 @@ func medianRun(l *comparison.Workload, s *comparison.Series, phase string) []per
 	return runs[(len(runs)-1)/2]
 }
 
-// stateSlowest states the markers of a figure that has one phase and few series.
+// stateSlowest states the marked points of the first panel, if it has one or two stores.
 func stateSlowest(f chart.Figure) string {
-	var markers []chart.Points
-	for _, panel := range f.Panels {
-		for _, mark := range panel.Marks {
-			if points, ok := mark.(chart.Points); ok {
-				markers = append(markers, points)
-			}
-		}
-	}
-	if len(markers) != 1 || len(f.Series) > mostStated {
+	if len(f.Panels) == 0 || len(f.Series) > 2 || len(f.Series) == 2 && f.Series[0].Store == f.Series[1].Store {
 		return ""
 	}
-	var values []finding.Extreme
-	for i, points := range markers[0].Series {
-		for _, p := range points {
-			values = append(values, finding.Extreme{Value: p.Label + "/s", Of: shortName(f, i)})
+	var values []string
+	for i, points := range f.Panels[0].Marks[0].(chart.Curves).Series {
+		slowest := points[slices.IndexFunc(points, func(p chart.Point) bool { return p.Label != "" })]
+		amount := format.Integer(int(slowest.Y))
+		if i == 0 {
+			amount = "served " + format.Count(int(slowest.Y), "request")
 		}
+		values = append(values, storename.Label(f.Series[i].Store)+" "+amount)
 	}
-	return finding.StateValues("throughput in the slowest second", values)
-}
-
-// shortName returns the store of a series, or its full name if the store has several series.
-func shortName(f chart.Figure, series int) string {
-	own := f.Series[series]
-	for i, other := range f.Series {
-		if i != series && other.Store == own.Store {
-			return storename.Label(own.Name())
-		}
-	}
-	return storename.Label(own.Store)
-}
-
-// stateTails states the throughput and the p99.9 of a workload that has one operation and one series for each store.
-func stateTails(l *comparison.Workload) (sentences []string) {
-	stores := map[string]bool{}
-	for _, s := range l.Series {
-		stores[s.Store] = true
-	}
-	parts := l.Answering()
-	if len(parts) != 1 || len(l.Series) > min(len(stores), mostStated) {
-		return nil
-	}
-	state := func(quantity string, of workload.Figure, suffix string) {
-		var values []finding.Extreme
-		for _, s := range l.Series {
-			e := s.Answer(of, parts[0])
-			if e.N == 0 {
-				return
-			}
-			values = append(values, finding.Extreme{Value: metric.Of(of).Unit.Format(e.Value) + suffix, Of: storename.Label(s.Store)})
-		}
-		sentences = append(sentences, finding.StateValues(quantity, values)+".")
-	}
-	state("Overall throughput", workload.FigureThroughput, "/s")
-	state("The p99.9 latency", workload.FigureP999, "")
-	return sentences
+	return "In its slowest second, " + finding.List(values)
 }
 
 // describeFailed counts the failed operations of all runs, including those that are not drawn.

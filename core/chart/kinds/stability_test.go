@@ -34,7 +34,7 @@ func (o sqlOracle) checkStability(f chart.Figure) {
 			}
 		}
 	}
-	if !strings.Contains(f.Title, " "+format.Integer(int64(slowest))+"/s") {
+	if !strings.Contains(f.Title, " "+format.Integer(int64(slowest))+" request") {
 		o.Errorf("%q: SQL gives %g", f.Title, slowest)
 	}
 }

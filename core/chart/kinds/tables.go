@@ -82,7 +82,7 @@ func (t timed) usedTable() chart.Values {
 	for _, node := range t.nodes {
 		var seconds []measured.NodeSecond
 		for _, n := range t.runTimeline.Nodes {
-			if n.Node == node && n.Second >= 0 && n.Seconds >= comparison.Covered && time.Duration(n.Second)*time.Second < t.runTimeline.Width*time.Duration(t.runTimeline.Columns) {
+			if n.Node == node && n.Second >= 0 && n.Seconds >= comparison.Covered && time.Duration(n.Second)*time.Second < t.end() {
 				seconds = append(seconds, n)
 			}
 		}

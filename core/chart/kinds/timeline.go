@@ -1,21 +1,20 @@
 package kinds
 
 import (
-	"cmp"
 	"errors"
-	"fmt"
 	"math"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	measured "github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/values/errkind"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // ErrSeveralRuns marks errors for a timeline of more than one run.
@@ -31,157 +30,223 @@ func oneRun(l *comparison.Workload) error {
 	return errkind.Errorf(ErrSeveralRuns, "a timeline shows one run, but %d are selected: select one, such as run:%d, or last:1 for the newest", l.Compared, l.Runs[len(l.Runs)-1].ID)
 }
 
-// timeline shows one run over time. The upper panels show the load, and the lower panels
-// show the processes' resource usage, or the requested server metrics.
+// timeline shows one run over time, in strips that share the time axis. The upper strips show the load, and
+// the lower strips the processes' resource usage, or the requested server metrics.
 func timeline(l *comparison.Workload, o Options) (chart.Figure, error) {
 	run, c := l.Runs[0], l.Details.Courses[l.Series[0]]
-	width := "second"
-	if c.Width != time.Second {
-		width = format.ExactDuration(c.Width)
-	}
-	f := figure(fmt.Sprintf("timeline of run %d", run.ID), fmt.Sprintf("run %d has one point every %s; latency is %s", run.ID, width, measuredFrom(l, l.Parts)), l)
-	f.XLabel = "time since the load started"
-	observe(&f, l, totalsOfRun(run, c))
-	t := timed{runTimeline: c, ops: operationsOf(c), nodes: nodesOf(c), faults: run.Faults}
-	var serverMetrics []measured.ServerMetric
-	if o.ServerMetric != "" {
-		var err error
-		if serverMetrics, err = o.servers.named(o.ServerMetric, run.ID); err != nil {
+	t := timed{runTimeline: c, nodes: nodesOf(c), faults: run.Faults}
+	f := figure("", "", l)
+	f.Columns = 1
+	f.Tables = t.tables()
+	drawn := &strips{store: run.Store}
+	t.addLoad(drawn, l)
+	if o.ServerMetric == "" {
+		t.addUsage(drawn)
+	} else {
+		metrics, err := o.servers.named(o.ServerMetric, run.ID)
+		if err != nil {
 			return f, err
 		}
-		t.nodes = o.servers.nodes()
-	}
-	for i, op := range t.ops {
-		f.Series = append(f.Series, chart.Series{Words: []string{op}, Hue: i + 1})
-	}
-	for _, node := range t.nodes {
-		process := chart.Series{Words: []string{node}, Store: run.Store}
-		if measured.IsClient(node) {
-			process.Hue = chart.Grey
-		}
-		f.Series = append(f.Series, process)
-	}
-	end := float64(c.Width) * float64(c.Columns)
-	axis := &chart.Axis{Unit: chart.Time, High: end}
-	throughput := t.load(func(p *comparison.Tally, seconds float64) float64 { return float64(p.Latency.N()) / seconds })
-	p50 := t.load(percentile(50))
-	p50.Thin = true
-	failed := t.load(func(p *comparison.Tally, seconds float64) float64 { return float64(p.Errors) / seconds })
-	if !t.failed() {
-		failed = chart.Curves{}
-		f.Notes = []string{"no operation failed"}
-	}
-	var hidden time.Duration // the highest latency in columns with too few samples for a p99, as during an outage
-	p99 := t.load(func(p *comparison.Tally, seconds float64) float64 {
-		value := percentile(99)(p, seconds)
-		if math.IsNaN(value) && p.Latency.N() > 0 {
-			hidden = max(hidden, time.Duration(p.Latency.Most()))
-		}
-		return value
-	})
-	if hidden > 0 {
-		f.Notes = append(f.Notes, "p99 is omitted for fewer than 100 operations; the slowest of them took "+format.Duration(hidden))
-	}
-	spans, bands := t.phases(), t.faultBands()
-	events, happened, more := t.events()
-	panels := []chart.Panel{
-		{YLabel: "successful ops/s", Marks: []chart.Mark{throughput}},
-		{YLabel: "latency, p50 and p99", Y: chart.Scale{Unit: chart.Time, Log: true}, Marks: []chart.Mark{p50, p99}},
-		{YLabel: "failed ops/s", Marks: []chart.Mark{failed}},
-	}
-	addLatencyTargets(&panels[1], l, workload.FigureP50, workload.FigureP99)
-	if executed := l.Executed(); len(executed) == 1 {
-		addTargets(&panels[0], l, workload.FigureThroughput, executed[0])
-	}
-	for _, m := range serverMetrics {
-		panels = append(panels, o.servers.panel(m, len(t.ops), end))
-	}
-	if len(serverMetrics) == 0 {
-		panels = append(panels, t.usagePanels()...)
-	}
-	for i, p := range panels {
-		if !measuredIn(p.Marks) {
-			if i >= len(panels)-len(serverMetrics) {
-				f.Missing = append(f.Missing, "no value was measured for "+p.YLabel)
+		for _, m := range metrics {
+			p, lines := o.servers.panel(m, float64(t.end()))
+			if !drawn.add(p, t.processCurves(o.servers.nodes(), lines)...) {
+				f.Missing = append(f.Missing, "no value was measured for "+m.Label)
 			}
-			continue
 		}
-		p.X = axis
-		backgroundMarks := []chart.Mark{spans}
-		if len(bands) > 0 {
-			backgroundMarks = append(backgroundMarks, bands)
-		}
-		p.Marks = slices.Concat(backgroundMarks, p.Marks, []chart.Mark{events})
-		f.Panels = append(f.Panels, p)
-		spans, events = unnamed(spans, events)
 	}
-	f.Columns = min((len(f.Panels)+1)/2, 3)
-	f.Tables = t.tables()
-	if len(bands) > 0 {
-		f.Notes = slices.Insert(f.Notes, 0, "shaded: fault active; lighter: until the nodes were ready again")
+	rules, happened, unmarked := t.events()
+	f.Series = drawn.series
+	f.Panels = drawn.finish(&chart.Axis{Unit: chart.Time, High: float64(t.end())}, t.phases(), t.outages(), rules)
+	f.Caption = append(f.Caption, happened...)
+	if unmarked > 0 {
+		f.Missing = append(f.Missing, "not marked: "+format.Count(unmarked, "event"))
 	}
-	if run.State != measured.Complete {
-		f.Warnings = append(f.Warnings, fmt.Sprintf("run %d is not complete (%s)", run.ID, run.State))
-	}
-	if len(happened) > 0 {
-		f.Notes = append(f.Notes, strings.Join(happened, "; "))
-	}
-	if more > 0 {
-		f.Notes = append(f.Notes, fmt.Sprintf("%s not marked", format.Count(more, "event")))
-	}
+	t.describe(&f, l)
 	return f, nil
 }
 
-// usagePanels returns the panels of the processes' resource usage.
-func (t timed) usagePanels() []chart.Panel {
-	perSecond := func(of func(measured.NodeSecond) float64) chart.Curves {
-		return t.used(func(n measured.NodeSecond) float64 { return of(n) / n.Seconds })
-	}
-	return []chart.Panel{
-		{YLabel: "CPU cores used", Marks: []chart.Mark{perSecond(func(n measured.NodeSecond) float64 { return n.CPUSeconds })}},
-		{YLabel: "memory, MiB", Marks: []chart.Mark{t.used(func(n measured.NodeSecond) float64 { return float64(n.RSSBytes) / mebi })}},
-		{YLabel: "disk writes, MiB/s", Marks: []chart.Mark{perSecond(written)}},
-	}
-}
-
-// measuredIn reports whether curves have any value.
-func measuredIn(marks []chart.Mark) bool {
-	return slices.ContainsFunc(marks, func(m chart.Mark) bool {
-		known := func(p chart.Point) bool { return !math.IsNaN(p.Y) }
-		curves, _ := m.(chart.Curves)
-		return slices.ContainsFunc(curves.Series, func(points []chart.Point) bool { return slices.ContainsFunc(points, known) })
-	})
-}
-
-// unnamed returns copies of spans and rules without labels, for panels other than the first.
-func unnamed(spans chart.Spans, rules chart.Rules) (chart.Spans, chart.Rules) {
-	spans, rules.X = slices.Clone(spans), slices.Clone(rules.X)
-	for i := range spans {
-		spans[i].Label = ""
-	}
-	for i := range rules.X {
-		rules.X[i].Label = ""
-	}
-	return spans, rules
-}
-
-// timed builds the curves of a timeline. The series are the operations followed by the nodes.
+// timed builds the parts of a timeline.
 type timed struct {
 	runTimeline *comparison.Course
-	ops, nodes  []string
+	nodes       []string
 	faults      []measured.Fault
 }
 
-// operationsOf returns the operations of the measured phases in order of first appearance.
-// Warm-ups have no other operations.
-func operationsOf(c *comparison.Course) []string {
-	var ops []string
-	for _, p := range c.Parts {
-		if !p.Warmup && !slices.Contains(ops, p.Label()) {
-			ops = append(ops, p.Label())
+func (t timed) end() time.Duration {
+	return t.runTimeline.Width * time.Duration(t.runTimeline.Columns)
+}
+
+// flow is some operations that share a line.
+type flow struct {
+	name     string
+	includes func(comparison.Part) bool
+}
+
+var (
+	allRequests = flow{"served", func(comparison.Part) bool { return true }}
+	allWrites   = flow{"writes", func(p comparison.Part) bool { return isWrite(p.Op) }}
+)
+
+func isWrite(operation string) bool {
+	op, err := sample.ParseOp(operation)
+	return err == nil && op.Writes()
+}
+
+// flowsOf adds up the operations of a run. Each keeps its own line if a sum would mislead: client groups have
+// loads of their own, watch events are not requests, and a target applies to each operation.
+func flowsOf(l *comparison.Workload) (flows []flow) {
+	var targets chart.Panel
+	addLatencyTargets(&targets, l, workload.FigureP50, workload.FigureP99)
+	for _, part := range l.Parts {
+		if !slices.ContainsFunc(flows, func(f flow) bool { return f.includes(part) }) {
+			flows = append(flows, flow{part.Label(), func(p comparison.Part) bool { return p.Label() == part.Label() }})
 		}
 	}
-	return ops
+	if len(flows) > 1 && (l.Grouped() || len(l.Executed()) < len(l.Parts) || hasTarget(targets)) {
+		return flows
+	}
+	return []flow{allRequests}
+}
+
+// addLoad adds the strips of throughput and latency.
+func (t timed) addLoad(to *strips, l *comparison.Workload) {
+	rate := func(c *comparison.Tally, seconds float64) float64 { return float64(c.Latency.N()) / seconds }
+	var rates, latencies []curve
+	flows := flowsOf(l)
+	for i, of := range flows {
+		served := curve{name: of.name, points: t.load(of, rate)}
+		tail := curve{name: "p99", points: t.load(of, tailLatency), thin: true}
+		median := curve{name: "median", points: t.load(of, percentile(50))}
+		if len(flows) > 1 {
+			for _, c := range []*curve{&served, &tail, &median} {
+				c.name = of.name
+				c.hue = i + 1
+			}
+		}
+		rates = append(rates, served)
+		latencies = append(latencies, median, tail)
+	}
+	if len(flows) == 1 && t.readsDuringOutage() {
+		rates = append(rates, curve{name: allWrites.name, points: t.load(allWrites, rate), thin: true})
+	}
+	requests := chart.Panel{YLabel: "Requests per second"}
+	requests.Y.To = t.clipCatchUp(rates)
+	if len(flows) == 1 {
+		rates = append(rates, t.offered(l))
+	}
+	if executed := l.Executed(); len(executed) == 1 {
+		addTargets(&requests, l, workload.FigureThroughput, executed[0])
+	}
+	to.add(requests, append(rates, t.failures())...)
+
+	latency := chart.Panel{YLabel: "Latency" + phrase.If(len(flows) > 1, ": median and p99 (thin)"), Y: chart.Scale{Unit: chart.Time}}
+	latency.Y.Log = spansWidely(heights(latencies))
+	addLatencyTargets(&latency, l, workload.FigureP50, workload.FigureP99)
+	to.add(latency, latencies...)
+}
+
+// readsDuringOutage reports whether the total throughput would hide an outage of the writes.
+func (t timed) readsDuringOutage() bool {
+	const visible = 0.05 // of the usual throughput
+	return slices.ContainsFunc(t.faults, func(f measured.Fault) bool {
+		return stoppedWrites(f) && float64(f.Recovery.Reads) > visible*f.Recovery.RateBefore*f.Recovery.Outage.Seconds()
+	})
+}
+
+// clipCatchUp returns the end of the axis if a peak would flatten the dip after a fault, and labels the peak.
+func (t timed) clipCatchUp(rates []curve) *float64 {
+	const room = 2
+	usual := 0.0
+	for _, f := range t.faults {
+		if f.Recovery != nil {
+			usual = max(usual, f.Recovery.RateBefore)
+		}
+	}
+	values := heights(rates)
+	if usual == 0 || len(values) == 0 {
+		return nil
+	}
+	slices.Sort(values)
+	top := room * max(usual, values[len(values)*3/4]) // a faster phase is not a peak
+	if values[len(values)-1] <= top {
+		return nil
+	}
+	peak := &chart.Point{Y: top}
+	for _, c := range rates {
+		for i, p := range c.points {
+			if p.Y > peak.Y && p.X > float64(t.faults[0].Injected) {
+				peak = &c.points[i]
+			}
+		}
+	}
+	peak.Label = "peak " + format.Number(peak.Y)
+	return &top
+}
+
+// offered returns the rate of the open-loop phases, unless only some of their operations are drawn.
+func (t timed) offered(l *comparison.Workload) curve {
+	line := curve{name: "offered", hue: chart.Grey, thin: true}
+	for _, p := range t.runTimeline.Phases {
+		var drawn int64
+		for _, row := range l.Rows {
+			if row.Phase == p.Name {
+				drawn += row.Ops + row.Errors
+			}
+		}
+		if p.Offered != nil && drawn > 0 && drawn >= p.Samples {
+			line.extend([]chart.Point{{X: float64(p.Started), Y: p.Offered.Rate}, {X: float64(p.Ended), Y: p.Offered.Rate}})
+		}
+	}
+	return line
+}
+
+// failures returns the rate of the failed requests, where there were any.
+func (t timed) failures() curve {
+	return curve{name: "failed", points: t.load(allRequests, func(c *comparison.Tally, seconds float64) float64 {
+		if c.Errors == 0 {
+			return math.NaN()
+		}
+		return float64(c.Errors) / seconds
+	})}
+}
+
+// addUsage adds the strips of the processes' resource usage.
+func (t timed) addUsage(to *strips) {
+	add := func(heading string, of func(measured.NodeSecond) float64) {
+		to.add(chart.Panel{YLabel: heading}, t.processCurves(t.nodes, t.used(of))...)
+	}
+	add("CPU cores", func(n measured.NodeSecond) float64 { return n.CPUSeconds / n.Seconds })
+	add("Memory, MiB", func(n measured.NodeSecond) float64 { return float64(n.RSSBytes) / mebi })
+	add("Disk writes, MiB/s", func(n measured.NodeSecond) float64 { return written(n) / n.Seconds })
+}
+
+// processCurves names the lines of some processes. A strip has room for few names, so in a larger
+// cluster only the nodes that a fault hit first keep theirs.
+func (t timed) processCurves(processes []string, lines [][]chart.Point) (curves []curve) {
+	const mostNames = 3
+	named := slices.DeleteFunc(slices.Clone(processes), measured.IsClient)
+	if len(named) > mostNames {
+		named = nil
+		for _, f := range t.faults {
+			for _, node := range f.Nodes {
+				named = appendOnce(named, node)
+			}
+		}
+		named = named[:min(len(named), mostNames-1)]
+	}
+	others := curve{name: phrase.If(len(named) > 0, "other ") + "nodes", thin: true}
+	generators := curve{name: "load generator", hue: chart.Grey, thin: true}
+	for i, process := range processes {
+		switch {
+		case measured.IsClient(process):
+			generators.extend(lines[i])
+		case slices.Contains(named, process):
+			curves = append(curves, curve{name: process, hue: len(curves) + 1, points: lines[i], thin: true})
+		default:
+			others.extend(lines[i])
+		}
+	}
+	return append(curves, others, generators)
 }
 
 // nodesOf returns a timeline's processes, with the load generators last.
@@ -215,47 +280,57 @@ func percentile(percent float64) func(*comparison.Tally, float64) float64 {
 	}
 }
 
-// load returns a curve for each operation, with a gap between phases. The function `of`
-// computes each value, and receives the number of seconds for which the phase overlapped
-// the column.
-func (t timed) load(of func(*comparison.Tally, float64) float64) chart.Curves {
-	curves := chart.Curves{Series: make([][]chart.Point, len(t.ops)+len(t.nodes))}
-	for _, p := range t.runTimeline.Parts {
-		i := slices.Index(t.ops, p.Label())
-		phase := t.runTimeline.Phase(p.Phase)
-		line := curves.Series[i]
-		if len(line) > 0 {
-			line = append(line, chart.Point{X: float64(phase.Started), Y: math.NaN()})
-		}
-		for column := range p.Columns {
-			from, seconds := t.runTimeline.Within(phase, column, 1)
-			if seconds == 0 {
-				continue
-			}
-			line = append(line, chart.Point{X: float64(from) + seconds*float64(time.Second)/2, Y: of(&p.Columns[column], seconds)})
-		}
-		curves.Series[i] = line
+// tailLatency returns a column's p99, which for fewer than 100 operations is the slowest. A gap would
+// hide the requests that waited through an outage.
+func tailLatency(c *comparison.Tally, seconds float64) float64 {
+	p99 := percentile(99)(c, seconds)
+	if math.IsNaN(p99) && c.Latency.N() > 0 {
+		return float64(max(c.Latency.Most(), 1))
 	}
-	return curves
+	return p99
+}
+
+// load returns the points of a flow, with a gap between phases. The function `value` receives the
+// number of seconds for which the phase overlapped the column.
+func (t timed) load(of flow, value func(*comparison.Tally, float64) float64) []chart.Point {
+	var line curve
+	for _, phase := range t.runTimeline.Phases {
+		var points []chart.Point
+		for column := range t.runTimeline.Columns {
+			var tallies []comparison.Tally
+			for _, p := range t.runTimeline.Parts {
+				if p.Phase == phase.Name && of.includes(p.Part) {
+					tallies = append(tallies, p.Columns[column])
+				}
+			}
+			from, seconds := t.runTimeline.Within(phase, column, 1)
+			if seconds > 0 && len(tallies) > 0 {
+				sum := summed(tallies)
+				points = append(points, chart.Point{X: float64(from) + seconds*float64(time.Second)/2, Y: value(&sum, seconds)})
+			}
+		}
+		line.extend(points)
+	}
+	return line.points
 }
 
 // used returns a curve for each process, with gaps where the process was not running.
-func (t timed) used(of func(measured.NodeSecond) float64) chart.Curves {
-	curves := chart.Curves{Series: make([][]chart.Point, len(t.ops)+len(t.nodes))}
+func (t timed) used(of func(measured.NodeSecond) float64) [][]chart.Point {
+	curves := make([][]chart.Point, len(t.nodes))
 	last := map[string]int{} // the previous second seen for each node
 	for _, n := range t.runTimeline.Nodes {
 		if n.Seconds < comparison.Covered {
 			continue
 		}
-		i := len(t.ops) + slices.Index(t.nodes, n.Node)
+		i := slices.Index(t.nodes, n.Node)
 		from := time.Duration(n.Second) * time.Second
-		to := min(from+time.Second, t.runTimeline.Width*time.Duration(t.runTimeline.Columns))
+		to := min(from+time.Second, t.end())
 		if before, seen := last[n.Node]; seen && float64(n.Second-before)-n.Seconds > 0.5 {
-			curves.Series[i] = append(curves.Series[i], chart.Point{X: float64(from), Y: math.NaN()})
+			curves[i] = append(curves[i], chart.Point{X: float64(from), Y: math.NaN()})
 		}
 		last[n.Node] = n.Second
 		if from < to {
-			curves.Series[i] = append(curves.Series[i], chart.Point{X: float64(from+to) / 2, Y: of(n)})
+			curves[i] = append(curves[i], chart.Point{X: float64(from+to) / 2, Y: of(n)})
 		}
 	}
 	return curves
@@ -271,34 +346,47 @@ func written(n measured.NodeSecond) float64 {
 	return float64(*n.WrittenBytes) / mebi
 }
 
-// phases returns a span for each phase that started.
-func (t timed) phases() chart.Spans {
-	var spans chart.Spans
+// phases returns a span for the warm-up, and one for each measured phase if there are several.
+func (t timed) phases() (spans chart.Spans) {
+	const warmUp = "warm-up"
 	for _, p := range t.runTimeline.Phases {
-		if p.Begun {
-			spans = append(spans, chart.Span{From: float64(p.Started), To: float64(max(p.Started, p.Ended)), Label: p.Name})
+		span := chart.Span{From: float64(p.Started), To: float64(max(p.Started, p.Ended)), Label: p.Name}
+		if p.Warmup {
+			span.Label = warmUp
 		}
+		switch last := len(spans) - 1; {
+		case !p.Begun:
+		case last >= 0 && spans[last].Label == span.Label:
+			spans[last].To = span.To
+		default:
+			spans = append(spans, span)
+		}
+	}
+	if len(spans) > 0 && slices.IndexFunc(spans, func(s chart.Span) bool { return s.Label != warmUp }) == len(spans)-1 {
+		return spans[:len(spans)-1]
 	}
 	return spans
 }
 
-// faultBands returns a band for each period in which a fault was active.
-func (t timed) faultBands() chart.Bands {
-	var bands chart.Bands
-	for _, f := range t.faults {
-		over := f.Undone
-		if over == 0 {
-			over = t.runTimeline.Phase(f.Phase).Ended
-		}
-		to := cmp.Or(f.Lifted, over)
-		bands = append(bands, chart.Band{From: float64(f.Injected), To: float64(max(to, f.Injected)), Over: float64(max(over, f.Injected))})
-	}
-	return bands
+// stoppedWrites reports whether a fault's outage stands out from the usual pauses between writes.
+func stoppedWrites(f measured.Fault) bool {
+	return f.Recovery != nil && f.Recovery.Outage > max(2*f.Recovery.OutageBefore, 50*time.Millisecond)
 }
 
-// failed reports whether any operation failed.
-func (t timed) failed() bool {
-	return slices.ContainsFunc(t.runTimeline.Parts, func(p comparison.CoursePart) bool {
-		return slices.ContainsFunc(p.Columns, func(c comparison.Tally) bool { return c.Errors > 0 })
-	})
+// outages returns a band for each outage that began with its fault. The archive does not say when any other began.
+func (t timed) outages() (bands chart.Bands) {
+	for _, f := range t.faults {
+		if !stoppedWrites(f) {
+			continue
+		}
+		length := t.runTimeline.Phase(f.Phase).Ended - f.Injected
+		if f.Recovery.FirstAck != nil {
+			length = *f.Recovery.FirstAck
+		}
+		if (length - f.Recovery.Outage).Abs() <= f.Recovery.Outage/10 {
+			end := float64(f.Injected + length)
+			bands = append(bands, chart.Band{From: float64(f.Injected), To: end, Over: end})
+		}
+	}
+	return bands
 }

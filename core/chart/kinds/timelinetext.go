@@ -1,0 +1,99 @@
+package kinds
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
+	measured "github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/values/warning"
+)
+
+// describe writes the texts of a timeline.
+func (t timed) describe(f *chart.Figure, l *comparison.Workload) {
+	run := l.Runs[0]
+	var total comparison.Tally
+	for _, p := range t.runTimeline.Parts {
+		total = summed(append([]comparison.Tally{total}, p.Columns...))
+	}
+	store := storename.Label(run.Store)
+	failed := cmp.Or(phrase.If(total.Errors > 0, format.Integer(total.Errors)), "none")
+	claims := t.stateOutage(l, store)
+	if len(t.faults) == 0 {
+		claims = []string{fmt.Sprintf("%s completed %s, and %s failed", store, format.Count(int(total.Latency.N()), "operation"), failed)}
+	}
+	if run.State != measured.Complete {
+		f.Warnings = append(f.Warnings, fmt.Sprintf("run %d is not complete (%s)", run.ID, run.State))
+	}
+	if run.State == measured.Complete && mayStateValues(l) {
+		f.Title = slideTitle(l, append(claims, "")...)
+	}
+	f.Title = cmp.Or(f.Title, "What happened to "+store+" during the run?")
+	if len(t.faults) == 1 && stoppedWrites(t.faults[0]) && t.faults[0].Recovery.Recovered != nil {
+		f.Subtitle += " Throughput was back after " + format.Duration(*t.faults[0].Recovery.Recovered) + "."
+	}
+	if len(t.faults) > 0 && total.Errors > 0 {
+		f.Subtitle += " " + format.Count(int(total.Errors), "request") + " failed."
+	}
+	Kind{omits: unrelatedToCourse}.footer(f, l)
+	describe(f, l, nil,
+		phrase.If(len(t.outages()) > 0, "Tinted: no writes."),
+		"Latency is "+measuredFrom(l, l.Parts)+", with a point every "+format.ExactDuration(t.runTimeline.Width)+".",
+		"The p99 of under 100 requests is the slowest.")
+	f.Subtitle = fmt.Sprintf("Run %d: %s", run.ID, f.Subtitle)
+}
+
+// stateOutage returns some wordings of the longest outage, or none if one is unknown or only reflects the timeout.
+func (t timed) stateOutage(l *comparison.Workload, store string) []string {
+	unknown := func(f measured.Fault) bool { return f.Recovery == nil }
+	if len(t.faults) == 0 || slices.ContainsFunc(t.faults, unknown) || outageIsTimeout(l) || !slices.ContainsFunc(l.Parts, allWrites.includes) {
+		return nil
+	}
+	worst := slices.MaxFunc(t.faults, func(a, b measured.Fault) int { return cmp.Compare(a.Recovery.Outage, b.Recovery.Outage) })
+	length := format.Duration(worst.Recovery.Outage)
+	effect := store + " accepted no writes for " + phrase.If(len(t.faults) > 1, "up to ") + length
+	switch {
+	case slices.ContainsFunc(t.faults, func(f measured.Fault) bool { return f.Recovery.FirstAck == nil }):
+		effect = store + " accepted no writes for at least " + length
+	case !stoppedWrites(worst):
+		effect = store + " paused writes for at most " + length
+	}
+	if len(t.faults) > 1 {
+		return []string{"In " + format.Count(len(t.faults), "fault") + ", " + effect}
+	}
+	victim := map[string]string{"leader": "its leader", "follower": "a follower", "any": "a node"}[worst.Target]
+	done := participles[worst.Action]
+	return []string{
+		phrase.If(victim != "" && done != "", "After "+victim+" was "+done+", "+effect),
+		"After " + comparison.FaultName(worst) + ", " + effect,
+		"After the fault, " + effect,
+	}
+}
+
+func outageIsTimeout(l *comparison.Workload) bool {
+	return slices.ContainsFunc(l.Series, func(s *comparison.Series) bool {
+		return slices.ContainsFunc(s.Faults, func(f comparison.Fault) bool { return f.OutageIsTimeout })
+	})
+}
+
+// unrelatedToCourse returns the warnings about values that no chart of a run's course has: confidence
+// intervals, and the outages of single threads.
+func unrelatedToCourse(l *comparison.Workload) []string {
+	lines := slices.Clone(l.FewRepeats)
+	for _, c := range l.Caveats {
+		if c.Code == warning.OutageIsTimeout.Code && !outageIsTimeout(l) {
+			lines = append(lines, c.String())
+		}
+	}
+	return lines
+}
+
+// mayStateValues reports whether a title may repeat the measured values.
+func mayStateValues(l *comparison.Workload) bool {
+	return mayConclude(l) && !slices.ContainsFunc(l.Caveats, func(c comparison.Caveat) bool { return invalidates(c, l) })
+}
