@@ -11,9 +11,8 @@ import (
 
 var (
 	// jvmSize matches the value of -Xmx, in lower case.
-	jvmSize     = regexp.MustCompile(`^([0-9]+)([kmgt]?)$`)
-	jvmUnits    = map[string]int64{"": 1, "k": 1 << 10, "m": 1 << 20, "g": 1 << 30, "t": 1 << 40}
-	maxHeapFlag = regexp.MustCompile(`(?:-Xmx|-XX:MaxHeapSize=)(\w+)`)
+	jvmSize  = regexp.MustCompile(`^([0-9]+)([kmgt]?)$`)
+	jvmUnits = map[string]int64{"": 1, "k": 1 << 10, "m": 1 << 20, "g": 1 << 30, "t": 1 << 40}
 	// heapOverride matches the JVM flags that may change the heap or its use, and files of flags.
 	heapOverride = regexp.MustCompile(`-Xmx|MaxHeapSize|commitLogCount|VMOptionsFile|(^|\s)@`)
 )
@@ -37,19 +36,4 @@ func deployedHeap(setup driver.Setup) *driver.Heap {
 		RecentCopies: committedLogCopies - 1, // the data tree shares the value of the decoded transaction
 		Advice:       fmt.Sprintf("benchctl starts the servers with zookeeper.heap=%s: pass --option zookeeper.heap=auto, or a larger size", option),
 	}
-}
-
-// checkHeap rejects a heap size in the environment that the option `heap` would silently override.
-func checkHeap(setup driver.Setup) error {
-	heap := setup.Option("heap")
-	if setup.External || heap == heapAuto {
-		return nil
-	}
-	for _, variable := range []string{"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"} {
-		flag := maxHeapFlag.FindStringSubmatch(setup.Env[variable])
-		if flag != nil && !strings.EqualFold(flag[1], heap) {
-			return fmt.Errorf("%s in %s would have no effect, because the command line overrides it: set zookeeper.heap=%s", flag[0], variable, flag[1])
-		}
-	}
-	return nil
 }

@@ -25,12 +25,3 @@ func TestDeployedHeap(t *testing.T) {
 		}
 	}
 }
-
-func TestAnIgnoredHeapSizeIsRejected(t *testing.T) {
-	for heap, rejected := range map[string]bool{"512m": true, "1G": false, heapAuto: false} {
-		err := checkHeap(driver.Setup{Options: map[string]string{"heap": heap}, Env: map[string]string{"JAVA_TOOL_OPTIONS": "-Xmx1g"}})
-		if (err != nil) != rejected {
-			t.Errorf("heap=%s: %v", heap, err)
-		}
-	}
-}
