@@ -141,7 +141,9 @@ func unwrapped(err error) error {
 // refer to open file descriptors.
 func plainFile(path string) (target string, plain bool) {
 	for range 40 {
-		if of, err := filepath.Abs(path); err != nil || strings.HasPrefix(of, "/dev/") || strings.HasPrefix(of, "/proc/") {
+		of, err := filepath.Abs(path)
+		device := strings.HasPrefix(of, "/dev/") && !strings.HasPrefix(of, "/dev/shm/")
+		if err != nil || device || strings.HasPrefix(of, "/proc/") {
 			return path, false
 		}
 		link, err := os.Readlink(path)

@@ -43,8 +43,8 @@ type ReviewSource struct {
 	Distrust []string `json:"-"`
 	// Workload has only the selected runs of this experiment. It is nil if none of them is complete.
 	Workload *Workload `json:"-"`
-// Shown has only the runs behind the rows, and the series whose measured time is stated. It is nil without rows.
-Shown *Workload `json:"-"`
+	// Shown has only the runs behind the rows, and the series whose measured time is stated. It is nil without rows.
+	Shown *Workload `json:"-"`
 }
 
 // ReviewCondition is one condition of a [ReviewSource].

@@ -45,15 +45,22 @@ func (d *Drawing) drawReview(ctx context.Context, c *comparison.Comparison) (o o
 	return o, err
 }
 
-// cautions holds, by experiment, the warnings of the slide that draws the table's speeds.
+// cautions holds, by experiment, the warnings of the slides that draw the table's speeds.
 type cautions map[int64][]string
 
 // cautionsOf skips the sources whose warnings are among the review's doubts.
 func (d *Drawing) cautionsOf(o opening) cautions {
 	found := cautions{}
 	for source, slides := range o.slidesOf {
-		if !source.Sizing && len(source.Distrust) == 0 && len(slides) > 0 {
-			found[source.Experiment] = d.drawn[slides[0].PNG].Warnings
+		if source.Sizing || len(source.Distrust) > 0 {
+			continue
+		}
+		for i, s := range slides {
+			for _, text := range d.drawn[s.PNG].Warnings {
+				if (i == 0 || s.Topic == "settings") && !slices.Contains(found[source.Experiment], text) {
+					found[source.Experiment] = append(found[source.Experiment], text)
+				}
+			}
 		}
 	}
 	return found

@@ -89,6 +89,9 @@ func restate(c comparison.Caveat, shown []*comparison.Series) comparison.Caveat 
 	if len(warned) == 0 {
 		return c
 	}
+	if c.Code == warning.ColdStore.Code { // it names the product, and is equally true of all its series
+		worst = warning.Named("", worst)
+	}
 	// The comparison may have lowered the severity that was archived.
 	bySeverity := func(a, b comparison.Affected) int { return warning.Weight(a.Severity) - warning.Weight(b.Severity) }
 	worst.Severity = slices.MaxFunc(c.Affects, bySeverity).Severity

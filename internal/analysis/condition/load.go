@@ -21,7 +21,7 @@ import (
 const sizeParam = "size"
 
 // methodParams say how a load is measured. A suite adapts them to each run, so only a common value is the user's.
-var methodParams = []string{"duration", "warmup", "max-threads"}
+var methodParams = []string{"warmup", "max-threads"}
 
 // describeLoad names the workload and the changed parameters that have no fact of their own.
 func describeLoad(l *comparison.Workload) string {
@@ -33,7 +33,7 @@ func describeLoad(l *comparison.Workload) string {
 		switch {
 		case sizing.IsParam(name), name == target.LimitParam, name == target.NoOutageParam:
 		case name == "warmup" && strings.HasPrefix(l.Runs[0].Params[name], "auto"): // it lasts until the load is steady
-		case name == sizeParam, describeShare(l, name) != "":
+		case name == sizeParam, name == "duration", describeShare(l, name) != "":
 		case slices.Contains(methodParams, name) && (varies || defaults == nil):
 		case varies || l.Runs[0].Params[name] != defaults[name]:
 			changed = append(changed, describeSetting(l.Runs, key))

@@ -20,7 +20,8 @@ type Kind string
 // The kinds, each with an example.
 const (
 	Version     Kind = "version"     // etcd 3.7.4
-	Settings    Kind = "options"     // etcd with sync=false
+	Settings    Kind = "settings"    // etcd with sync=false
+	Options     Kind = "options"     // ZooKeeper with heap=512m: the Settings, and the defaults that can decide a result
 	Members     Kind = "members"     // ZooKeeper: 3 voters and 2 observers
 	Guarantees  Kind = "guarantees"  // writes acknowledged after fsync on a majority, sequential reads
 	Reads       Kind = "reads"       // local reads can be stale
@@ -52,7 +53,7 @@ func (f Fact) String() string {
 	switch {
 	case f.Store == "" || f.Kind == Version:
 		return f.Text
-	case f.Kind == Settings:
+	case f.Kind == Settings || f.Kind == Options:
 		return f.Name + " with " + f.Text
 	}
 	return f.Name + ": " + f.Text
@@ -83,7 +84,8 @@ func Of(l *comparison.Workload, others ...*comparison.Run) (s Statement) {
 		}
 	}
 	addEach(Version, func(runs []*comparison.Run) string { return describeVersions(names, runs) })
-	addEach(Settings, func(runs []*comparison.Run) string { return describeSettings(l, runs, others) })
+	addEach(Settings, func(runs []*comparison.Run) string { return describeSettings(runs, changedOptions(l, runs, others)) })
+	addEach(Options, func(runs []*comparison.Run) string { return describeSettings(runs, decidingOptions(l, runs, others)) })
 	addEach(Members, describeMembers)
 	addOnceIfEqual(Guarantees, describeGuarantees)
 	if hasReads(l) {
@@ -158,10 +160,14 @@ func (s Statement) Footer(subtitle string) (sentences []string) {
 	if len(s.Only(Reads)) == 1 && s.Only(Reads)[0].Store == "" {
 		reads = finding.Capitalize(reads)
 	}
+	stores := strings.Join(s.Texts(Version, Settings, Members, Clients), "; ")
+	if s.Only(Settings, Members) == nil && s.Only(Version) != nil && s.Only(Clients) != nil {
+		stores = finding.List(s.Texts(Version)) + " ran with " + s.Phrase(Clients)
+	}
 	for _, text := range []string{
 		finding.Capitalize(s.Phrase(Placement, Memory)),
 		reads,
-		strings.Join(s.Texts(Version, Settings, Members, Clients), "; "),
+		stores,
 		phrase.If(len(load) > 0, "Workload: "+strings.Join(load, ", ")),
 	} {
 		if text != "" {
@@ -180,7 +186,7 @@ func (s Statement) Released() (all []comparison.ReviewCondition) {
 		{Kind: Machine, Text: cmp.Or(s.Phrase(Machine), "an unknown machine")},
 		{Kind: Disk, Text: s.Phrase(Memory, Disk)},
 	}
-	for _, f := range append(released, s.Only(Emulated, Guarantees, Settings, Members)...) {
+	for _, f := range append(released, s.Only(Emulated, Guarantees, Options, Members)...) {
 		if f.Text != "" {
 			all = append(all, comparison.ReviewCondition{Kind: string(f.Kind), Store: f.Store, Text: f.String()})
 		}

@@ -43,29 +43,42 @@ func separately(values []string) string {
 	return finding.List(values) + phrase.If(len(values) > 1, " in separate runs")
 }
 
-// statedOptions returns the names of the options that the user set, and of those that decide a result anyway.
-func statedOptions(l *comparison.Workload, runs, others []*comparison.Run) []string {
+// givenOptions returns the names of the options that a plan set, or that differ from those of the other runs.
+func givenOptions(l *comparison.Workload, runs, others []*comparison.Run) []string {
 	names := slices.DeleteFunc(optionsThatDiffer(runs[0], others), func(name string) bool {
 		return name == sessionTimeout // no session expires while speeds are measured
 	})
+	seen := map[*driver.Setup]bool{}
+	for _, r := range runs {
+		if !seen[r.Setup] {
+			seen[r.Setup] = true
+			names = append(names, l.Details.GivenOptions[optionsID(r)]...)
+		}
+	}
+	return slices.DeleteFunc(names, func(name string) bool {
+		return name == driver.OptionConnections && selection.Varies(runs, sharing.Key) // it names the rows
+	})
+}
+
+// changedOptions omits the given options that the version or the workload's parameter already states.
+func changedOptions(l *comparison.Workload, runs, others []*comparison.Run) []string {
+	r := runs[0]
+	return slices.DeleteFunc(givenOptions(l, runs, others), func(name string) bool {
+		stated := name == "binary" && r.StoreVersion != "" || name == sessionTimeout && r.Setup.Options[name] == r.Params[name]
+		return stated && !selection.Varies(runs, selection.OptionPrefix+name)
+	})
+}
+
+// decidingOptions adds the options that decide a result even with their defaults.
+func decidingOptions(l *comparison.Workload, runs, others []*comparison.Run) []string {
+	names := givenOptions(l, runs, others)
 	if l.AboutSizing() {
 		names = append(names, sessionTimeout)
 	}
-	seen := map[*driver.Setup]bool{}
-	for _, r := range runs {
-		if seen[r.Setup] {
-			continue
-		}
-		seen[r.Setup] = true
-		names = append(names, l.Details.GivenOptions[optionsID(r)]...)
-		if r.ReservedMemory() != "" {
-			names = append(names, heapOption)
-		}
+	if slices.ContainsFunc(runs, func(r *comparison.Run) bool { return r.ReservedMemory() != "" }) {
+		names = append(names, heapOption)
 	}
-	slices.Sort(names)
-	return slices.DeleteFunc(slices.Compact(names), func(name string) bool {
-		return name == driver.OptionConnections && selection.Varies(runs, sharing.Key) // it names the rows
-	})
+	return names
 }
 
 // optionsThatDiffer names the options for which another run of the same store had another value. Its plan does not
@@ -84,9 +97,9 @@ func optionsThatDiffer(r *comparison.Run, others []*comparison.Run) (names []str
 }
 
 // describeSettings lists the options, the environment variables and the dimensions that are no defaults.
-func describeSettings(l *comparison.Workload, runs, others []*comparison.Run) string {
+func describeSettings(runs []*comparison.Run, options []string) string {
 	var keys, variables, settings []string
-	for _, name := range statedOptions(l, runs, others) {
+	for _, name := range slices.Compact(slices.Sorted(slices.Values(options))) {
 		keys = append(keys, selection.OptionPrefix+name)
 	}
 	for _, r := range runs {
