@@ -21,11 +21,8 @@ type Axes struct {
 // ErrAxis marks errors for axis settings that do not suit a figure.
 var ErrAxis = errors.New("axes")
 
-// SetAxes applies axis overrides to the figure. A slide has no choice of axes, so it becomes an ordinary chart.
+// SetAxes applies axis overrides to the figure.
 func (f *Figure) SetAxes(a Axes) error {
-	if a != (Axes{}) && f.Table == nil {
-		f.Brief = nil
-	}
 	f.Panels = slices.Clone(f.Panels)
 	if a.XLog != nil {
 		if err := f.setX(*a.XLog); err != nil {

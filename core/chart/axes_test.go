@@ -3,11 +3,8 @@ package chart
 import (
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
-
-	"gonum.org/v1/plot/vg"
 )
 
 func TestSetAxes(t *testing.T) {
@@ -79,36 +76,14 @@ func TestWideIntervalDoesNotStretchAxis(t *testing.T) {
 	}
 }
 
-func TestLabelsAllBarsOrNone(t *testing.T) {
-	for name, want := range map[string]int{"six-bars": 18, "eighteen-bars": 0, "one-series-bars": 3} {
-		f := hardCases()[name]
-		canvas := &boxes{}
-		data := f.draw(canvasOf(canvas, Page), Page)
-		values := 0
-		for _, b := range canvas.all {
-			for _, e := range f.Panels[0].Marks[0].(Bars).Estimates {
-				for _, one := range e {
-					inside := slices.ContainsFunc(data, func(r vg.Rectangle) bool { return b.Min.X > r.Min.X && b.Min.Y > r.Min.Y && b.Max.X < r.Max.X })
-					if inside && b.text == Count.measured(one.Value) {
-						values++
-					}
-				}
-			}
-		}
-		if values != want {
-			t.Errorf("%s: %d bars have their value, want %d", name, values, want)
-		}
-	}
-}
-
 func TestRejectsTooSmallChart(t *testing.T) {
 	err := hardCases()["eighteen-threads"].Render(nil, PNG, Page.Sized(240, 240))
-	if !errors.Is(err, ErrSmall) || !strings.Contains(err.Error(), "240 by 240 points is too small for 6 panels and 18 legend labels") {
+	if !errors.Is(err, ErrSmall) || !strings.Contains(err.Error(), "240 by 240 points is too small for 6 panels and 18 series") {
 		t.Error(err)
 	}
 }
 
-func TestLegendShowsCommonWordsOnce(t *testing.T) {
+func TestLabelsOmitCommonWords(t *testing.T) {
 	words := func(all ...string) (series []Series) {
 		for _, one := range all {
 			series = append(series, Series{Words: strings.Split(one, "|")})
@@ -127,22 +102,6 @@ func TestLegendShowsCommonWordsOnce(t *testing.T) {
 		common, names := apart(c.series)
 		if common != c.common || strings.Join(names, "; ") != c.names {
 			t.Errorf("%s: %q and %q", name, common, names)
-		}
-	}
-}
-
-func TestManySeriesBecomeSmallMultiples(t *testing.T) {
-	for name, want := range map[string]struct{ panels, series int }{
-		"six-bars": {1, 6}, "eighteen-bars": {3, 6}, "sixty-bars": {15, 4}, "eighteen-lines": {9, 6}, "fourteen-long-bars": {1, 14}, "eighteen-threads": {12, 9},
-	} {
-		f := hardCases()[name].multiplied(Page, Page.Width-2*Page.Margin)
-		if len(f.Panels) != want.panels || len(f.Series) != want.series {
-			t.Errorf("%s: %d panels and %d series", name, len(f.Panels), len(f.Series))
-		}
-		for _, p := range f.Panels {
-			if len(f.Panels) > len(hardCases()[name].Panels) && (p.Y.High == 0 || !strings.Contains(p.YLabel, ": ")) {
-				t.Errorf("%s: %+v", name, p)
-			}
 		}
 	}
 }

@@ -45,7 +45,7 @@ func (b Bars) topOfRuns(a area, series, place int) vg.Length {
 func (b Bars) clearOfDots(a area, series, place int, bottom vg.Length) vg.Length {
 	for _, value := range slices.Sorted(slices.Values(b.runsAt(series, place))) {
 		y := a.height(value)
-		if y-a.dotRadius() < bottom+lineHigh*a.valueStyle().Font.Size {
+		if y-a.dotRadius() < bottom+1.3*a.valueStyle().Font.Size {
 			bottom = max(bottom, y+a.dotRadius())
 		}
 	}

@@ -92,61 +92,7 @@ func (b Bars) fitted(a area) Bars {
 	return b
 }
 
-func (b Bars) draw(a area) {
-	b = b.fitted(a)
-	width, begin := a.barred()
-	style, valued := b.values(a)
-	pointed := a.y.log || a.y.low != 0
-	radius := a.marker(width)
-	for i, look := range a.looks {
-		a.begin(look)
-		for j, e := range b.Estimates[i] {
-			left := a.at(j) + begin + width*vg.Length(i)
-			x := left + width/2
-			if e.N == 0 {
-				a.absent(x, a.Min.Y+3, draw.YBottom, vg.Point{X: width, Y: a.Size().Y})
-				continue
-			}
-			top := a.height(e.Value)
-			a.value(vg.Point{X: x, Y: top}, look, j, a.unit.estimated(e))
-			if endless(e) {
-				line := draw.LineStyle{Color: look.color, Width: 1.6, Dashes: []vg.Length{4, 3}}
-				a.StrokeLine2(line, x, a.Min.Y, x, a.Max.Y)
-				a.arrow(line, x, a.Max.Y, width*0.3, 1)
-				if valued {
-					a.theme.text(a.Canvas, style, x, b.label(a, i, j), draw.XCenter, draw.YBottom, b.text(a, i, j))
-				}
-				continue
-			}
-			direction, outside := a.off(e.Value)
-			look := look.paleIf(b.Unjudged.at(i, j), a.theme)
-			if pointed {
-				a.point(look, e, x, radius)
-			} else {
-				gap := a.barGap()
-				a.bar(look, vg.Rectangle{Min: vg.Point{X: left + gap, Y: a.Min.Y}, Max: vg.Point{X: left + width - gap, Y: top}})
-				a.interval(look, e, x, min(width*0.18, 5))
-				if outside {
-					a.arrow(draw.LineStyle{Color: a.theme.Axis}, x, top, min(width*0.3, 5), direction)
-				}
-			}
-			b.drawRuns(a, i, j)
-			if around := b.ringed(i, j, width); around > 0 {
-				a.ring(vg.Point{X: x, Y: top}, around)
-			}
-			switch y := b.label(a, i, j); {
-			case !valued:
-			case e.Known() && y < a.height(e.High), b.Remarks != nil: // a whisker or a grid line would cross it
-				a.drawOnBackground(style, x, y, draw.XCenter, b.text(a, i, j))
-			default:
-				a.theme.text(a.Canvas, style, x, y, draw.XCenter, draw.YBottom, b.text(a, i, j))
-			}
-		}
-	}
-	a.end()
-	b.drawCaptions(a)
-	b.drawLeads(a)
-}
+func (Bars) draw(area) {}
 
 // barGap returns the space on each side of a bar.
 func (a area) barGap() vg.Length {

@@ -1,27 +1,18 @@
 package chart
 
 import (
-	"errors"
 	"io"
-	"math"
 	"slices"
-	"strings"
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 
-	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/slide"
 )
 
-// This file hands a figure to package slide.
+// This file hands tables and bars to package slide.
 
-// Brief makes a figure a slide of a deck. Its [Bars] are then horizontal, its [Lines] and [Curves] are labelled
-// at their ends, and all scales start at zero. The slide has all of Figure.Conditions, and as many sentences
-// of Figure.SlideFooter as fit. Of the other texts, only the title, the subtitle and the first warning are drawn.
+// Brief holds the options of a table or of [Bars].
 type Brief struct {
 	// BySeries gives each series a group of bars, instead of each x position.
 	BySeries bool
@@ -35,20 +26,35 @@ type Brief struct {
 	Distrusted [][2]int
 }
 
-func (f Figure) isSlide() bool { return f.Brief != nil || f.Table != nil }
+// hasRows reports whether package slide draws the panel.
+func (p Panel) hasRows() bool { return p.rowMark() != nil }
 
-// pages returns a figure for each page of a slide.
-func (f Figure) pages() []Figure {
-	if f.limited || !f.drawable() {
+func (f Figure) hasRows() bool { return f.Table != nil || slices.ContainsFunc(f.Panels, Panel.hasRows) }
+
+// byForm separates the panels of bars from those with two axes, because they cannot share a page.
+func (f Figure) byForm() []Figure {
+	f = f.withoutEmptyPanels()
+	likeFirst := func(p Panel) bool { return p.hasRows() == f.Panels[0].hasRows() }
+	rest := f
+	rest.Panels = slices.DeleteFunc(slices.Clone(f.Panels), likeFirst)
+	if len(rest.Panels) == 0 || f.Table != nil {
 		return []Figure{f}
 	}
-	f.limited = true
-	pages := slices.Repeat([]Figure{f}, f.slide().Pages(SlidePreset.pen()))
+	f.Panels = slices.DeleteFunc(slices.Clone(f.Panels), func(p Panel) bool { return !likeFirst(p) })
+	return []Figure{f, rest}
+}
+
+// pages divides a table or bars at the size of a slide, so that a page is the same in every theme.
+func (f Figure) pages() []Figure {
+	size := SlidePreset.body(f.frame(SlidePreset))
+	size.Y = max(size.Y, leastBody)
+	pages := slices.Repeat([]Figure{f}, len(f.slide().Pages(SlidePreset.pen(), size)))
+	if len(pages) < 2 {
+		return []Figure{f}
+	}
 	for i := range pages {
 		pages[i].page = i
-		if len(pages) > 1 {
-			pages[i].Provenance.Picture = i + 1
-		}
+		pages[i].pageSize = size
 	}
 	return pages
 }
@@ -60,15 +66,15 @@ func RenderDeck(w io.Writer, title string, figures []Figure) error {
 	}
 	theme := SlidePreset.escaping()
 	canvas := newPDF(theme)
-	var err error
 	for i, f := range figures {
 		if i > 0 {
 			canvas.doc.AddPage()
 		}
-		err = errors.Join(err, f.paint(draw.New(canvas), theme))
-	}
-	if err != nil {
-		return err
+		page, err := f.stacked(theme)
+		if err != nil {
+			return err
+		}
+		page.paint(canvas)
 	}
 	return canvas.write(w, Figure{Title: title, Provenance: Provenance{Program: figures[0].Provenance.Program}})
 }
@@ -77,41 +83,24 @@ func (t Theme) pen() slide.Pen {
 	wrap := func(style draw.TextStyle, text string, width vg.Length) []string {
 		return wrapped(style, text, width, mostLines)
 	}
-	return slide.Pen{Style: t.Label, Background: t.Background, Dark: t.dark, Wrap: wrap}
+	return slide.Pen{
+		Style: t.Label, Background: t.Background, Dark: t.dark, Wrap: wrap,
+		Margin: t.Margin, Title: t.Title, Subtitle: t.Subtitle, Warning: t.Warning, Footer: t.Caption,
+	}
 }
 
-func (f Figure) paintSlide(c draw.Canvas, theme Theme) {
-	s := f.slide()
-	s.Draw(c, theme.pen(), min(f.page, s.Pages(theme.pen())-1))
-}
-
-func (f Figure) slide() slide.Slide {
-	s := slide.Slide{Title: f.Title, Subtitle: f.Subtitle, Method: f.SlideFooter, Testbed: f.Conditions}
+func (f Figure) slide() (s slide.Slide) {
 	if f.Brief == nil {
 		f.Brief = &Brief{}
 	}
-	if len(f.Warnings) > 0 {
-		more := phrase.If(len(f.Warnings) > 1, " The report has more warnings.")
-		for _, text := range wordingsOf(f.Warnings[0]) {
-			s.Warning = append(s.Warning, "Warning: "+strings.TrimSuffix(text, ".")+"."+more)
-		}
-		s.Warning = append(s.Warning, "The report has "+format.Count(len(f.Warnings), "warning")+" about these results.")
-	}
-	for _, series := range f.Series {
-		s.Stores = append(s.Stores, series.Store)
-	}
+	s.Stores = f.allStores()
 	if f.Table != nil {
 		s.Table = f.slideTable()
 		return s
 	}
-	for _, p := range f.withoutEmptyPanels().Panels {
-		panel := slide.Panel{Title: p.Title, Aside: f.Brief.Captions}
-		top := p.slideTop()
-		if p.bars().Estimates != nil {
-			panel = f.barPanel(p)
-		} else {
-			panel.Plot = f.slidePlot(p, top)
-		}
+	for _, p := range f.Panels {
+		panel := f.barPanel(p)
+		panel.Title = p.heading()
 		s.Panels = append(s.Panels, panel)
 	}
 	return s
@@ -144,60 +133,4 @@ func (f Figure) slideTable() *slide.Table {
 		t.Rows = append(t.Rows, row)
 	}
 	return t
-}
-
-func (f Figure) slidePlot(p Panel, top float64) *slide.Plot {
-	const ticks = 4
-	y := newScale(0, top, false, ticks)
-	if p.Y.Unit == Bytes {
-		y = sizeScale(0, top, ticks)
-	}
-	x := p.X.scale()
-	plot := &slide.Plot{XLabel: f.across(p), Limit: p.slideLimit(0, y.high)}
-	label := p.Y.Unit.roundLabels(y.ticks)
-	for _, at := range y.ticks {
-		plot.Y = append(plot.Y, slide.Rule{At: y.share(at), Label: label(at)})
-	}
-	named := p.X.wanted()
-	if named == nil {
-		named = p.X.candidates(x)[0]
-	}
-	for _, t := range named {
-		plot.X = append(plot.X, slide.Rule{At: x.share(t.at), Label: t.name})
-	}
-	for _, s := range f.Series {
-		plot.Lines = append(plot.Lines, slide.Line{Label: storename.Label(s.Name()), Store: s.Store})
-	}
-	add := func(series int, at float64, e stats.Estimate, hollow bool) {
-		line := &plot.Lines[series]
-		point := slide.Point{X: x.share(at), Y: math.NaN(), Hollow: hollow || e.Value > y.high}
-		if e.N > 0 && !math.IsNaN(e.Value) {
-			point.Y = min(e.Value/y.high, 1)
-			line.Text = p.Y.Unit.onSlide(e)
-		}
-		line.Points = append(line.Points, point)
-	}
-	for _, m := range p.Marks {
-		switch m := m.(type) {
-		case Lines:
-			for i, values := range m.Estimates {
-				for place, e := range values {
-					if e.N > 0 || !m.Bridge {
-						add(i, p.X.Places[place], e, m.Unjudged.at(i, place) || m.Flags.at(i, place))
-					}
-				}
-			}
-		case Curves:
-			for i, points := range m.Series {
-				for _, point := range points {
-					add(i, point.X, stats.Estimate{Value: point.Y, N: 1}, point.Flagged)
-				}
-			}
-		case Rules:
-			for _, rule := range m.X {
-				plot.Events = append(plot.Events, slide.Rule{At: x.share(rule.At), Label: rule.Label})
-			}
-		}
-	}
-	return plot
 }

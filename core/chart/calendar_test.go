@@ -33,7 +33,7 @@ func TestCalendarTicks(t *testing.T) {
 				axis.Places = append(axis.Places, float64(at.Unix()))
 			}
 			var got []string
-			for _, tick := range axis.named(axis.scale(), axis.placing(Slide, 0, c.width), Slide.Label.Width) {
+			for _, tick := range axis.named(axis.scale(), axis.placing(0, c.width), Slide.Label.Width) {
 				got = append(got, tick.name)
 			}
 			if !slices.Equal(got, c.want) {
@@ -47,7 +47,7 @@ func TestEveryPeriodHasCalendarTicks(t *testing.T) {
 	start := float64(time.Date(2026, 2, 3, 4, 5, 6, 0, time.UTC).Unix())
 	for long := 2.0; long < 7e10; long *= 1.3 {
 		axis := Axis{Unit: Date, Places: []float64{start - long, start}}
-		if ticks := axis.named(axis.scale(), axis.placing(Slide, 0, 250), Slide.Label.Width); len(ticks) < 2 {
+		if ticks := axis.named(axis.scale(), axis.placing(0, 250), Slide.Label.Width); len(ticks) < 2 {
 			t.Errorf("%.0f seconds have the ticks %v", long, ticks)
 		}
 	}

@@ -105,7 +105,5 @@ func shareOf(n, most float64) float64 {
 	return math.Log(max(n, 1)) / math.Log(most)
 }
 
-func (Cells) key(draw.Canvas, Theme, look, vg.Length, vg.Length, vg.Length) {}
-
 // heat returns the heat map colour for a fraction between 0 and 1.
 func (t Theme) heat(share float64) color.RGBA { return blend(t.palette.heat, share) }

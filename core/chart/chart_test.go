@@ -96,15 +96,15 @@ func TestMissingValueBreaksLine(t *testing.T) {
 func TestLogarithmicAxesAreLabelled(t *testing.T) {
 	for _, kind := range []string{"", "y", "x", "both"} {
 		for _, label := range []string{"", "named"} {
-			axis := Axis{Places: []float64{1, 1000}, Log: kind == "x" || kind == "both"}
+			axis := Axis{Low: 1, High: 1000, Log: kind == "x" || kind == "both"}
 			f := Figure{XLabel: label, Series: []Series{{}}}
 			for range 2 {
 				f.Panels = append(f.Panels, Panel{
 					YLabel: label, X: &axis, Y: Scale{Log: kind == "y" || kind == "both"},
-					Marks: []Mark{Lines{Estimates: Estimates{{{N: 1, Value: 1}, {N: 1, Value: 10}}}}},
+					Marks: []Mark{Curves{Series: [][]Point{{{X: 1, Y: 1}, {X: 1000, Y: 10}}}}},
 				})
 			}
-			want := map[string]int{"": 0, "x": 1, "y": 2, "both": 3}[kind]
+			want := map[string]int{"": 0, "x": 2, "y": 2, "both": 4}[kind]
 			for name, theme := range map[string]Theme{"slide": Slide, "page": Page} {
 				var b bytes.Buffer
 				if err := f.Render(&b, SVG, theme); err != nil {

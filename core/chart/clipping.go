@@ -24,13 +24,13 @@ func (a area) off(value float64) (direction vg.Length, outside bool) {
 
 // arrow draws an arrow that points up or down from the frame's edge.
 func (a area) arrow(style draw.LineStyle, x, y, half, direction vg.Length) {
-	half = min(max(half, 2.5), 5)
+	half = min(max(half, 5), 7)
 	a.FillPolygon(style.Color, []vg.Point{{X: x - half, Y: y}, {X: x + half, Y: y}, {X: x, Y: y + direction*half*1.5}})
 }
 
 // aside draws an arrow that points left or right from the frame's edge.
 func (a area) aside(style draw.LineStyle, x, y, half, direction vg.Length) {
-	half = min(max(half, 2.5), 5)
+	half = min(max(half, 5), 7)
 	a.FillPolygon(style.Color, []vg.Point{{X: x, Y: y - half}, {X: x, Y: y + half}, {X: x + direction*half*1.5, Y: y}})
 }
 

@@ -70,7 +70,7 @@ func TestClippedMarksEndInArrows(t *testing.T) {
 			Canvas: draw.Canvas{Canvas: canvas, Rectangle: frame}, theme: Slide, looks: Slide.palette.looks([]Series{{}}),
 			y: scale{low: 0, high: 100}, x: x, at: func(i int) vg.Length { return x(float64(i)) }, across: scale{low: 0, high: 4}, slot: 100, room: 10, of: Panel{X: &Axis{}},
 		})
-		const arrow = 8 // an arrow's height
+		const arrow = 11 // an arrow's height
 		if low, high, triangles := reach(canvas); triangles != c.arrows || low < frame.Min.Y-arrow || high > frame.Max.Y+arrow {
 			t.Errorf("%s: from %v to %v with %d arrows, want %d", name, low, high, triangles, c.arrows)
 		}

@@ -75,7 +75,7 @@ func (f Figure) colourBars(theme Theme, width vg.Length) colourBars {
 				next = vg.Point{Y: next.Y + b.line()}
 			}
 			b.scales, b.at = append(b.scales, s), append(b.at, next)
-			next.X += needs + 2*columnGap
+			next.X += needs + theme.Gap
 		}
 	}
 	return b
@@ -94,11 +94,16 @@ func (b colourBars) labels(s colourScale, width vg.Length) (before, after string
 	return elided(b.style, s.of, room) + before, after
 }
 
-func (b colourBars) line() vg.Length { return b.style.Font.Size * keyLine }
+func (b colourBars) line() vg.Length { return b.style.Font.Size * 1.5 }
 
-func (b colourBars) height() vg.Length { return b.at[len(b.at)-1].Y + b.line() }
+func (b colourBars) height() vg.Length {
+	if len(b.at) == 0 {
+		return 0
+	}
+	return b.at[len(b.at)-1].Y + b.line()
+}
 
-func (b colourBars) draw(area draw.Canvas, y vg.Length, theme Theme, _ []look, _ Mark) {
+func (b colourBars) draw(area draw.Canvas, y vg.Length, theme Theme) {
 	const steps = 31
 	size := b.style.Font.Size
 	for i, s := range b.scales {

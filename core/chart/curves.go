@@ -10,7 +10,7 @@ import (
 // Curves draws a line without markers for each series on a numeric x axis, such as a
 // metric over the course of a run. A Y value of NaN leaves a gap. If Stepped is set, each
 // value holds until the next, as in a CDF. Set Thin for secondary curves of the same
-// series.
+// series. A point with a label gets a marker, which is hollow if the point is flagged.
 type Curves struct {
 	Series  [][]Point
 	Stepped bool
@@ -41,36 +41,65 @@ func (c Curves) only(series []int) Mark {
 func (c Curves) has(series int) bool { return len(c.Series[series]) > 0 }
 
 func (c Curves) draw(a area) {
-	const fewCurves = 4
-	width := 1.6 * a.theme.scale
+	width := vg.Length(lineWidth)
 	if c.Thin {
-		width /= 2
-	} else if !a.of.lacksKey() && len(a.looks) <= fewCurves { // the key states the results of these curves
-		width *= 1.7
+		width = 1.5
+	} else if a.Size().Y < comfortablePlot {
+		width = 2.5
 	}
 	for i, look := range a.looks {
-		width := c.widthOf(i, width)
 		a.begin(look)
-		out := leaving{area: a, style: draw.LineStyle{Color: look.color}}
-		var line []vg.Point
-		for _, p := range c.Series[i] {
-			if math.IsNaN(p.Y) {
-				a.curve(look, width, line)
-				line = nil
-				continue
-			}
-			at := vg.Point{X: a.x(p.X), Y: a.beyond(p.Y)}
-			out.add(at.X, p.Y)
-			if n := len(line); c.Stepped && n > 0 {
-				line = append(line, vg.Point{X: at.X, Y: line[n-1].Y})
-			}
-			line = append(line, at)
+		for _, stretch := range c.stretches(a, i) {
+			a.curve(look, c.widthOf(i, width), stretch)
 		}
-		a.curve(look, width, line)
+		out := leaving{area: a, style: draw.LineStyle{Color: look.color}}
+		for _, p := range c.Series[i] {
+			out.add(a.x(p.X), p.Y)
+			_, outside := a.off(p.Y)
+			if (p.Label != "" || p.Flagged) && !outside && !math.IsNaN(p.Y) {
+				look.open = p.Flagged
+				look.point(a.Canvas, a.theme.Background, a.locate(p), markerRadius)
+			}
+		}
 		out.end()
 	}
 	a.end()
 }
+
+// stretches returns the unbroken parts of a series' curve.
+func (c Curves) stretches(a area, series int) (all [][]vg.Point) {
+	var line []vg.Point
+	for _, p := range c.Series[series] {
+		if math.IsNaN(p.Y) || math.IsInf(p.Y, 0) {
+			all = append(all, line)
+			line = nil
+			continue
+		}
+		at := vg.Point{X: a.x(p.X), Y: a.beyond(p.Y)}
+		if n := len(line); c.Stepped && n > 0 {
+			line = append(line, vg.Point{X: at.X, Y: line[n-1].Y})
+		}
+		line = append(line, at)
+	}
+	return append(all, line)
+}
+
+// strokes returns the lines and markers that labels must avoid.
+func (c Curves) strokes(a area) (all []segment) {
+	for i, points := range c.Series {
+		for _, stretch := range c.stretches(a, i) {
+			all = append(all, polyline(stretch, lineWidth/2)...)
+		}
+		for _, p := range points {
+			if p.Label != "" {
+				all = append(all, segment{a.locate(p), a.locate(p), markerRadius})
+			}
+		}
+	}
+	return all
+}
+
+func (c Curves) drawLabels(a area) { a.labelPoints(bold(a.theme.Value, a.theme), c.Series) }
 
 // widthOf returns the width of a series' line.
 func (c Curves) widthOf(series int, usual vg.Length) vg.Length {
@@ -85,13 +114,9 @@ func (c Curves) widthOf(series int, usual vg.Length) vg.Length {
 func (a area) curve(look look, width vg.Length, line []vg.Point) {
 	if len(line) == 1 { // an isolated point between two gaps
 		if a.Contains(line[0]) {
-			look.point(a.Canvas, a.theme.Background, line[0], 1.5)
+			look.point(a.Canvas, a.theme.Background, line[0], width)
 		}
 		return
 	}
 	a.stroke(lineOf(look, width), line)
-}
-
-func (Curves) key(c draw.Canvas, theme Theme, look look, x, y, width vg.Length) {
-	c.StrokeLine2(lineOf(look, lineWidth*theme.scale), x, y, x+width, y)
 }

@@ -21,7 +21,7 @@ func (f Figure) description() string {
 	add("", f.Findings...)
 	add("", f.Subtitle)
 	add("", f.Conditions...)
-	conditions := strings.Join(f.Conditions, separator)
+	conditions := strings.Join(f.Conditions, " ")
 	add("", slices.DeleteFunc(slices.Clone(f.SlideFooter), func(fact string) bool { return strings.Contains(conditions, fact) })...)
 	for _, row := range f.Table {
 		add("", strings.Trim(strings.Join(row, ", "), ", "))

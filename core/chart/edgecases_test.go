@@ -14,7 +14,6 @@ import (
 
 	"gonum.org/v1/plot/font"
 	"gonum.org/v1/plot/vg"
-	"gonum.org/v1/plot/vg/draw"
 	"gonum.org/v1/plot/vg/recorder"
 
 	"github.com/benchctl/benchctl/core/stats"
@@ -24,13 +23,6 @@ import (
 // estimate returns an estimate whose interval is ± a fraction of its value.
 func estimate(value, share float64) stats.Estimate {
 	return stats.Estimate{Value: value, Low: value * (1 - share), High: value * (1 + share), N: 6}
-}
-
-// draw draws a figure even if it does not fit, and returns the plot areas.
-func (f Figure) draw(c draw.Canvas, theme Theme) []vg.Rectangle {
-	fill(c, c.Rectangle, theme.Background)
-	a := f.arranged(c, theme)
-	return a.draw()
 }
 
 // seriesOf returns a series for every combination of words.
@@ -184,38 +176,14 @@ var (
 	themesOfPictures = map[string]Theme{"slide": Slide, "page": Page, "slide-dark": Slide.Dark(), "page-dark": Page.Dark()}
 )
 
-// leastData is the minimum fraction of a chart that the plot areas must cover. It is halved for
-// charts with many panels or 70 warnings.
-const leastData = 0.25
-
 func TestLayoutEdgeCases(t *testing.T) {
-	for name, f := range hardCases() {
+	all := hardCases()
+	maps.Copy(all, markCases())
+	for name, f := range all {
 		for size, theme := range themesOfTests {
-			theme = f.grown(theme)
-			canvas := &boxes{}
-			data := f.draw(canvasOf(canvas, theme), theme)
-			if err := f.cramped(data, theme); size == "small" && errors.Is(err, ErrSmall) {
-				continue
-			}
-			canvas.check(t, name+", "+size, theme)
-			share := vg.Length(0)
-			for _, r := range data {
-				if r.Size().X <= 0 || r.Size().Y <= 0 {
-					t.Errorf("%s, %s: a panel has no inside: %.0f", name, size, r)
-				}
-				share += r.Size().X * r.Size().Y / (theme.Width * theme.Height)
-			}
-			least := vg.Length(leastData)
-			switch {
-			case size == "small":
-				least = 0 // this chart only has to be legible
-			case len(data) >= 5 || name == "seventy-warnings":
-				least /= 2
-			case len(data) >= 3:
-				least *= 0.8
-			}
-			if share < least {
-				t.Errorf("%s, %s: data has %.0f %% of the picture", name, size, 100*share)
+			_, err := f.stacked(theme)
+			if size != "small" || !errors.Is(err, ErrSmall) {
+				drawnTexts(t, name+", "+size, f, theme)
 			}
 		}
 	}
@@ -240,7 +208,7 @@ func TestRendersEdgeCasesInAllFormats(t *testing.T) {
 				if err := f.Render(&b, format, theme); err != nil {
 					t.Errorf("%s, %s, %s: %v", name, size, format, err)
 				}
-				if n := b.Len() >> 10; n > mostKiB*len(f.stacked(theme)) {
+				if n := b.Len() >> 10; n > mostKiB*len(f.Pictures()) {
 					t.Errorf("%s, %s, %s: %d KiB", name, size, format, n)
 				}
 				if c, _, err := image.DecodeConfig(bytes.NewReader(b.Bytes())); format == PNG && (err != nil || c.Width != 2*int(theme.Width)) {
@@ -259,7 +227,3 @@ func TestRendersEdgeCasesInAllFormats(t *testing.T) {
 
 // mostKiB is the maximum size of a chart file.
 const mostKiB = 600
-
-func canvasOf(c vg.Canvas, theme Theme) draw.Canvas {
-	return draw.NewCanvas(c, theme.Width, theme.Height)
-}

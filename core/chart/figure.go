@@ -7,7 +7,7 @@
 // gonum/plot provides the canvases, fonts and marker shapes. Its plots, bar charts and
 // error bars are not used, because they have one legend per plot, rotated y labels, ticks
 // at values other than 1, 2 and 5 times a power of ten, and single-colour whiskers that
-// vanish on dark bars. In this package, panels share a legend and axis ranges, put the y
+// vanish on dark bars. In this package, panels label their series directly, put the y
 // label above the axis, and drop x labels that do not fit.
 package chart
 
@@ -21,34 +21,29 @@ import (
 	"strings"
 
 	"gonum.org/v1/plot/vg"
-	"gonum.org/v1/plot/vg/draw"
 	"gonum.org/v1/plot/vg/vgimg"
 
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/values/errkind"
-	"github.com/benchctl/benchctl/internal/values/hint"
 )
 
-// Figure describes a chart: a title, panels that share a legend, and a footer. The footer
-// is one line. It shows the first warning, and as much of Missing, Notes, Caveats and
-// Caption as fits, in that order. The rest of Missing and Caveats stands above it. The description
-// embedded in the chart file has all these texts in full.
+// Figure describes a chart: a title, a subtitle, the first warning, panels, and a footer of two lines. The
+// description embedded in the chart file has all texts in full.
 type Figure struct {
 	Title    string
-	Findings []string // sentences that are shown prominently below the title
+	Findings []string // sentences that precede the subtitle
 	Subtitle string
-	// ListFindings starts each finding on a new line.
+	// ListFindings has no effect.
 	ListFindings bool
-	// Conditions are lines above the footer that are always shown, such as the testbed.
+	// Conditions are sentences of the footer that are always shown, such as the testbed.
 	Conditions []string
-	Series     []Series // in legend order
+	Series     []Series
 	Panels     []Panel
 	// Table is drawn in place of panels. Its first row names the columns, and a row of one cell names a group.
 	Table    [][]string
-	Brief    *Brief   // nil for an ordinary chart
+	Brief    *Brief   // may be nil
 	Tables   []Values // condensed tables for marks that have too many values to list
-	Columns  int      // panels per row; 0 means automatic
+	Columns  int      // panels per row, if they fit; 0 means automatic
 	XLabel   string   // shared by all panels
 	Notes    []string // explanations of the marks
 	Caption  []string // describes the underlying data
@@ -56,11 +51,8 @@ type Figure struct {
 	Warnings []string // the caveats that could change the finding, the most severe first; drawn in red
 	Caveats  []string // all other caveats, the most important first; drawn in grey
 
-	// SlideFooter, if set without Brief, suits an ordinary chart to a slide: its bars use the width of their panels, and its
-	// footer is short. It begins with these facts, the most important first, in place of Conditions. They
-	// take one line in the slide preset, and otherwise up to two. The last line has the first warning, and as
-	// much of Missing, the remaining facts, Notes and Caveats as fits. It ends with the number of omitted
-	// texts, or else with the first caption.
+	// SlideFooter holds the sentences of the footer, the most important first. Those that do not fit are
+	// omitted. If it is empty, Missing, Notes, Caveats and Caption take its place.
 	SlideFooter []string
 
 	// OnePerStore asks [Figure.Pictures] to separate the series of a store even if all would fit
@@ -78,12 +70,14 @@ type Figure struct {
 
 	Provenance Provenance
 
-	limited bool   // the figure is a result of Pictures, and must stay within its limits
-	page    int    // of a slide, from 0
-	heading string // names the figure's series in a stack
+	limited  bool     // the figure is a result of Pictures, and must stay within its limits
+	number   string   // such as "2 of 3"
+	heading  string   // the words that select the series of a part
+	page     int      // of a table or of bars, from 0
+	pageSize vg.Point // at which the pages were divided; zero if there is only one
 }
 
-// Series is one entry of the legend.
+// Series is one line of each panel, or one bar of each group.
 type Series struct {
 	// Words are the components of the name. All series of a figure have the same number of words in
 	// the same order, with "" for one that does not apply. Words common to all series are shown
@@ -136,73 +130,34 @@ func (f Figure) Render(w io.Writer, format Format, theme Theme) error {
 	if format != SVG {
 		theme = theme.escaping()
 	}
-	sections := f.stacked(theme)
-	theme = sections[0].theme
-	theme.Height = sections.height()
-	if len(sections) > 1 && format != SVG && theme.Height > tallestStack {
-		return errkind.Errorf(ErrSmall, "a %s file is too small for %d parts: use SVG", strings.ToUpper(string(format)), len(sections))
+	page, err := f.stacked(theme)
+	if err != nil {
+		return err
+	}
+	theme.Height = page.height
+	theme.zoom = page.theme.zoom
+	if !theme.sized && format != SVG && theme.Height > tallestStack {
+		return errkind.Errorf(ErrSmall, "a %s file is too small for %d parts: use SVG", strings.ToUpper(string(format)), len(page.sections))
 	}
 	switch format {
 	case SVG:
 		canvas := newSVG(theme)
-		if err := sections.paint(canvas); err != nil {
-			return err
-		}
+		page.paint(canvas)
 		return canvas.write(w, f)
 	case PNG:
 		canvas := vgimg.PngCanvas{Canvas: vgimg.NewWith(vgimg.UseWH(theme.Width, theme.Height), vgimg.UseDPI(theme.DPI))}
-		if err := sections.paint(shapingCanvas{canvas}); err != nil {
-			return err
-		}
+		page.paint(shapingCanvas{canvas})
 		return writePNG(w, canvas.Image().(*image.RGBA), f)
 	case PDF:
 		canvas := newPDF(theme)
-		if err := sections.paint(canvas); err != nil {
-			return err
-		}
+		page.paint(canvas)
 		return canvas.write(w, f)
 	}
 	return fmt.Errorf("unknown format %q: want svg, png or pdf", format)
 }
 
-// The minimum size of a legible plot area, in points at Slide scale.
-const (
-	leastWide = 36
-	leastHigh = 24
-)
-
 // ErrSmall marks errors for a chart size that is too small for the figure.
 var ErrSmall = errors.New("too small")
-
-// paint draws the figure, or fails if it does not fit.
-func (f Figure) paint(canvas draw.Canvas, theme Theme) error {
-	if f.isSlide() {
-		f.paintSlide(canvas, theme)
-		return nil
-	}
-	a := f.arranged(canvas, theme)
-	// Drawing hundreds of panels is slow, so check the size of the tiles before drawing.
-	tiles := make([]vg.Rectangle, len(a.tiles))
-	for i, tile := range a.tiles {
-		tiles[i] = tile.Rectangle
-	}
-	if err := f.cramped(tiles, theme); err != nil {
-		return err
-	}
-	fill(canvas, canvas.Rectangle, theme.Background)
-	return f.cramped(a.draw(), theme)
-}
-
-// cramped returns an error if any plot area is too small to be legible.
-func (f Figure) cramped(insides []vg.Rectangle, theme Theme) error {
-	for _, inside := range insides {
-		if size := inside.Size(); size.X < leastWide*theme.scale || size.Y < leastHigh*theme.scale {
-			return hint.With(hint.LargerChart, errkind.Errorf(ErrSmall, "a chart of %g by %g points is too small for %s and %s",
-				theme.Width, theme.Height, format.Count(len(f.Panels), "panel"), format.Count(len(f.Series), "legend label")))
-		}
-	}
-	return nil
-}
 
 func (f Figure) drawable() bool {
 	return f.Table != nil || slices.ContainsFunc(f.Panels, func(p Panel) bool { return !p.span().empty })
@@ -216,14 +171,6 @@ func (f Figure) withoutEmptyPanels() Figure {
 		})
 	}
 	return f
-}
-
-// xLabel returns the x axis label that all panels share.
-func (f Figure) xLabel() string {
-	if slices.ContainsFunc(f.Panels, func(p Panel) bool { return p.X != nil && p.X.Log && p.XLabel == "" }) {
-		return said(f.XLabel)
-	}
-	return f.XLabel
 }
 
 // said marks an axis label as logarithmic.
@@ -290,4 +237,13 @@ func (f Figure) WithoutEmpty() (Figure, []Series) {
 		}
 	}
 	return f, empty
+}
+
+// allStores returns the stores that need a colour.
+func (f Figure) allStores() []string {
+	stores := slices.Clone(f.Stores)
+	for _, s := range f.Series {
+		stores = append(stores, s.Store)
+	}
+	return stores
 }

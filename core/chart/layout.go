@@ -1,324 +1,255 @@
 package chart
 
 import (
-	"math"
+	"cmp"
 	"slices"
-	"strings"
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// mostLegend is the fraction of a chart's base height that the legend may take.
-const mostLegend = 0.2
+// Distances between and within panels, in the coordinates of a slide.
+const (
+	labelGap      = 12 // between a text and what it labels
+	rowGap        = 12 // above a heading
+	narrowestPlot = 150
+	narrowestTile = 260
+	// The heights of a plot area.
+	lowestPlot      = 40
+	legiblePlot     = 90
+	comfortablePlot = 200
+)
 
-// arrangement is the computed layout of a figure.
+// arrangement is the layout of panels with two axes.
 type arrangement struct {
 	Figure
-	theme  Theme
-	area   draw.Canvas // within the margins
-	title  []string
-	found  []string // the lines of the findings
-	said   []string // the subtitle's lines
-	key    key
-	label  []string // the lines of the shared x label
-	foot   footer
-	tiles  []draw.Canvas
-	ends   vg.Length // the width of the series names at the ends of lines; 0 if there are none
-	labels int       // the largest number of lines in any panel's y label
-
-	endLabels  endLabels
-	foundStyle draw.TextStyle
+	theme   Theme
+	size    vg.Point
+	strips  bool // the panels are below each other, and share their x axis
+	bars    colourBars
+	tiles   []tile
+	rows    [][]tile // slices of tiles
+	form    labelForm
+	cramped bool // a plot area is too narrow, or a word is broken
 }
 
-// arranged lays out a figure from top to bottom.
-func (f Figure) arranged(c draw.Canvas, theme Theme) arrangement {
-	area := draw.Crop(c, theme.Margin, -theme.Margin, theme.Margin*0.8, -theme.Margin*0.9)
-	width := area.Size().X
-	f = f.multiplied(theme, width).withoutEmptyPanels()
-	theme.wideBars = len(f.SlideFooter) > 0
-	if theme.wideBars && theme.shrinks {
-		f = f.withOneLineBelowTitle(theme, width)
+// tile is the layout of one panel.
+type tile struct {
+	Panel
+	looks  []look
+	ends   []endLabel
+	labels labelColumn
+
+	headings, findings, xLabel []string // lines
+	categories                 categories
+	bare                       bool // a strip further down has the x ticks
+
+	left, right  vg.Length
+	ticks, aside vg.Length // the widths on either side of the plot area
+	above, below vg.Length // the heights around the plot area
+	headroom     vg.Length // the part of `above` that names events
+	least        vg.Length // the height of the plot area that its labels need
+}
+
+func (t tile) plotWidth() vg.Length { return t.right - t.left - t.ticks - t.aside }
+
+// arranged returns the best layout that fits the room. If none does, it returns a taller one.
+func (f Figure) arranged(theme Theme, room vg.Point) arrangement {
+	base := arrangement{Figure: f, theme: theme, size: room, bars: f.colourBars(theme, room.X)}
+	base.strips = f.Columns == 1 && len(f.Panels) > 1 && !slices.ContainsFunc(f.Panels, func(p Panel) bool { return !p.X.equal(f.Panels[0].X) })
+	base.measure()
+	legible, comfortable := vg.Length(legiblePlot), vg.Length(comfortablePlot)
+	if base.strips {
+		legible, comfortable = legible/2, comfortable/2
 	}
-	a := arrangement{Figure: f, theme: theme, area: area}
-	a.theme.Title, a.title = fittedTitle(theme.Title, f.Title, width)
-	if f.ListFindings {
-		a.foundStyle = theme.Label
-		a.foundStyle.Font.Size = theme.Title.Font.Size * 0.64
-		for _, finding := range f.Findings {
-			a.found = append(a.found, wrapped(a.foundStyle, finding, width, 2)...)
+	var tried []arrangement
+	for _, columns := range f.columnCounts(room.X) {
+		for form := range oncePerFigure {
+			a := base.tiled(columns, form)
+			if theme.Grows && !a.cramped {
+				return a.grown(comfortable)
+			}
+			if !a.cramped && a.height(legible) <= room.Y {
+				return a
+			}
+			tried = append(tried, a)
 		}
-	} else if len(f.Findings) > 0 {
-		a.foundStyle, a.found = fitted(findingStyle(theme), strings.Join(f.Findings, " "), width)
 	}
-	a.theme.Subtitle, a.said = fitted(theme.Subtitle, f.Subtitle, width)
-	a.key = heading{}
-	if slices.ContainsFunc(f.Panels, Panel.lacksKey) {
-		a.key = f.key(theme, width)
+	if theme.sized {
+		comfortable = lowestPlot
+		for _, columns := range f.columnCounts(room.X) {
+			tried = append(tried, base.tiled(columns, oncePerFigure))
+		}
 	}
-	a.label = wrapped(theme.Label, f.xLabel(), width, 2)
-	a.foot = f.footer(theme, width)
-	a.place()
-	if a.cut() {
-		a.Notes = append([]string{"arrow: extends beyond the axis"}, f.Notes...)
-		a.foot = a.footer(theme, width)
-		a.place()
+	return slices.MinFunc(tried, func(a, b arrangement) int { return cmp.Compare(a.cost(comfortable), b.cost(comfortable)) }).grown(comfortable)
+}
+
+// cost ranks layouts by the height that they lack. A cramped one is the last resort.
+func (a arrangement) cost(plot vg.Length) vg.Length {
+	if a.cramped {
+		return tallestStack*vg.Length(len(a.rows[0])) + a.height(plot)
 	}
-	if direct, ok := a.direct(); ok {
-		return direct
+	return max(a.height(plot), a.size.Y)
+}
+
+func (a arrangement) grown(plot vg.Length) arrangement {
+	a.size.Y = max(a.size.Y, a.height(plot))
+	return a
+}
+
+// columnCounts returns the numbers of panels in a row that are worth trying, the best first.
+func (f Figure) columnCounts(width vg.Length) (counts []int) {
+	n := len(f.Panels)
+	most := max(min(n, int(width/narrowestTile)), 1)
+	switch {
+	case f.Columns == 1:
+		return []int{1}
+	case f.Columns > 1:
+		counts = []int{min(f.Columns, most)}
+	case n == 4:
+		counts = []int{2}
+	}
+	for columns := most; columns > 0; columns-- {
+		rows := (n + columns - 1) / columns
+		even := (columns-1)*rows < n
+		if (even || columns == 1) && !slices.Contains(counts, columns) {
+			counts = append(counts, columns)
+		}
+	}
+	return counts
+}
+
+// measure makes the tiles, with all that does not depend on their size.
+func (a *arrangement) measure() {
+	looks := a.looks(a.theme)
+	if slices.ContainsFunc(a.Panels, Panel.hasHollowPoints) { // a hollow marker must have one meaning
+		for i := range looks {
+			looks[i].open = false
+		}
+	}
+	_, names := apart(a.Series)
+	for i, p := range a.Panels {
+		t := tile{Panel: p, looks: looks, ticks: p.ticksWidth(a.theme), bare: a.strips && i < len(a.Panels)-1}
+		if p.series != nil {
+			t.looks = chosen(looks, p.series)
+		}
+		if i > 0 && p.X.equal(a.Panels[0].X) {
+			t.Panel = p.withoutLabelsOf(a.Panels[0])
+		}
+		t.ends = p.endLabels(a.theme, t.looks, names)
+		a.tiles = append(a.tiles, t)
+	}
+}
+
+// tiled divides the width among the panels, and wraps their texts.
+func (a arrangement) tiled(columns int, form labelForm) arrangement {
+	a.form = form
+	a.tiles = slices.Clone(a.tiles)
+	a.rows = slices.Collect(slices.Chunk(a.tiles, columns))
+	shared := a.shareLabels()
+	for _, row := range a.rows {
+		shares := vg.Length(columns - len(row))
+		for _, t := range row {
+			shares += t.share()
+		}
+		each := (a.size.X - shared - a.theme.Gap*vg.Length(columns-1)) / shares
+		left := vg.Length(0)
+		for i := range row {
+			t := &row[i]
+			width := each * t.share()
+			t.left, t.right = left, left+width
+			left = t.right + a.theme.Gap
+			t.ticks = min(t.ticks, 0.6*width)
+			if form < oncePerRow {
+				t.labels = layOutLabels(a.theme, t.ends, form, min(0.42*width, width-t.ticks-narrowestPlot))
+				t.aside = t.labels.width
+			}
+		}
+	}
+	for i := range a.tiles {
+		t := &a.tiles[i]
+		for j := i % columns; j < len(a.tiles); j += columns { // the axes of a column line up
+			t.ticks = max(t.ticks, a.tiles[j].ticks)
+			t.aside = max(t.aside, a.tiles[j].aside)
+		}
+		label := a.across(t.Panel)
+		if i+columns >= len(a.tiles) || label != a.across(a.Panels[i+columns]) {
+			t.xLabel = wrapped(a.theme.Subtitle, t.X.label(label), t.right-t.left, mostLines)
+		}
+		t.wrap(a.theme, len(a.rows) == 1)
+		if form != oncePerFigure {
+			t.least = max(t.least, t.labels.height-t.overhang(a.theme)-labelGap)
+		}
+		a.cramped = a.cramped || t.plotWidth() < narrowestPlot-1 || t.labels.broken || t.categories.broken
 	}
 	return a
 }
 
-func findingStyle(theme Theme) draw.TextStyle {
-	style := theme.Label
-	style.Font.Size = theme.Title.Font.Size * 0.78
-	return style
+// shareLabels gives the last panel of each row, or of the first row, the labels of the others. It returns their width.
+func (a arrangement) shareLabels() (width vg.Length) {
+	for i, row := range a.rows {
+		last := &row[len(row)-1]
+		switch {
+		case a.form == oncePerRow:
+			last.labels = layOutLabels(a.theme, sharedLabels(*last, row), a.form, a.size.X/3)
+		case a.form == oncePerFigure && i == 0:
+			last.labels = layOutLabels(a.theme, sharedLabels(*last, a.tiles), a.form, a.size.X/3)
+		}
+		width = max(width, last.labels.width)
+	}
+	return width
 }
 
-// lineHigh is the line height as a multiple of the font size.
-const lineHigh = 1.3
-
-// place tiles the space between the legend and the x label with panels. It reserves the
-// same label height in each panel, so that the axes line up.
-func (a *arrangement) place() {
-	left := a.area
-	left.Max.Y = a.keyTop() - a.key.height() - 8*a.theme.scale
-	left.Min.Y += a.foot.height(a.theme) + 10*a.theme.scale + a.theme.Label.Font.Size*1.4*vg.Length(len(a.label))
-	left.Max.X -= a.ends
-	a.tiles, a.labels = a.Figure.tiles(left, a.theme), 0
-	for i := range a.tiles {
-		a.tiles[i].Max.X -= a.endLabels.width
+// rowHeights returns the heights above, of and below the plot areas of a row.
+func rowHeights(row []tile, least vg.Length) (above, plot, below vg.Length) {
+	for _, t := range row {
+		above = max(above, t.above)
+		plot = max(plot, t.least, least)
+		below = max(below, t.below)
 	}
-	a.fitTitles()
-	a.levelHeads()
-	for i, tile := range a.tiles {
-		a.labels = max(a.labels, len(a.Panels[i].label(tile, a.theme)))
-	}
+	return above, plot, below
 }
 
-// fitTitles shrinks the panel titles if that lets them all fit on one line, or else on two.
-func (a *arrangement) fitTitles() {
-	full := a.theme.restyled(a.theme.scale).Panel
-	for _, try := range fits {
-		a.theme.Panel = sized(full, try.scale)
-		most := 0
-		for i, tile := range a.tiles {
-			most = max(most, len(a.Panels[i].title(tile, a.theme)))
-		}
-		if most <= try.lines {
-			return
-		}
+// height returns the height of the layout if no plot area is lower than `least`.
+func (a arrangement) height(least vg.Length) (total vg.Length) {
+	for _, row := range a.rows {
+		above, plot, below := rowHeights(row, least)
+		total += above + plot + below
 	}
+	for _, t := range a.tiles {
+		total = max(total, t.labels.height)
+	}
+	return total + a.bars.height()
 }
 
-// keyTop returns the y coordinate of the top of the legend.
-func (a *arrangement) keyTop() vg.Length {
-	y := a.area.Max.Y - lineHigh*a.theme.Title.Font.Size*vg.Length(len(a.title)) - a.foundHeight()
-	if len(a.said) > 0 {
-		y -= 2 + lineHigh*a.theme.Subtitle.Font.Size*vg.Length(len(a.said))
+// plotAreas returns the plot area of each tile. They are equally high, unless labels need more.
+func (a arrangement) plotAreas(in vg.Rectangle) (areas []vg.Rectangle) {
+	level := mostThatFit(int(a.size.Y), func(n int) bool { return a.height(vg.Length(n)) <= a.size.Y })
+	top := in.Max.Y - a.bars.height()
+	for _, row := range a.rows {
+		above, plot, below := rowHeights(row, vg.Length(level))
+		for _, t := range row {
+			corner := vg.Point{X: in.Min.X + t.left + t.ticks, Y: top - above - plot}
+			areas = append(areas, vg.Rectangle{Min: corner, Max: corner.Add(vg.Point{X: t.plotWidth(), Y: plot})})
+		}
+		top -= above + plot + below
 	}
-	return y - 10*a.theme.scale - a.headingHeight()
+	return areas
 }
 
-// headingHeight returns the height of the heading above the legend, with a gap below it.
-func (a *arrangement) headingHeight() vg.Length {
-	if a.heading == "" {
-		return 0
-	}
-	return 26 * a.theme.scale
-}
+func (a arrangement) section() section { return section{a.size, a.draw} }
 
-// foundHeight returns the height of the findings, with a gap below them.
-func (a *arrangement) foundHeight() vg.Length {
-	return a.foundStyle.Font.Size * (lineHigh*vg.Length(len(a.found)) + 0.2)
-}
-
-// draw draws the figure, and returns the panels' plot areas.
-func (a *arrangement) draw() []vg.Rectangle {
-	theme, area := a.theme, a.area
-	y := theme.lines(area, area.Max.Y, theme.Title, a.title)
-	theme.lines(area, y, a.foundStyle, a.found)
-	theme.lines(area, y-a.foundHeight()-2, theme.Subtitle, a.said)
-	if a.heading != "" {
-		style := sized(theme.Panel, 1.25)
-		theme.lines(area, a.keyTop()+a.headingHeight(), style, wrapped(style, a.heading, area.Size().X, 1))
-	}
-	looks := theme.palette.looks(a.Series)
-	a.key.draw(area, a.keyTop(), theme, looks, a.keys())
-	a.foot.draw(area, theme)
-	for i, line := range a.label {
-		up := a.foot.height(theme) + 10*theme.scale + theme.Label.Font.Size*1.4*vg.Length(len(a.label)-1-i)
-		theme.text(area, theme.Label, (area.Min.X+area.Max.X)/2, area.Min.Y+up, draw.XCenter, draw.YBottom, line)
-	}
-	ticks := a.ticksWidths()
-	data := make([]vg.Rectangle, len(a.tiles))
-	for i, tile := range a.tiles {
-		of := looks
-		if p := a.Panels[i]; p.series != nil {
-			of = chosen(looks, p.series)
+func (a arrangement) draw(c draw.Canvas) {
+	a.bars.draw(c, c.Max.Y, a.theme)
+	for i, plot := range a.plotAreas(c.Rectangle) {
+		t := a.tiles[i]
+		bottom, top := plot.Min.Y-labelGap, plot.Max.Y+t.overhang(a.theme)
+		if a.form == oncePerFigure {
+			bottom, top = c.Min.Y, c.Max.Y-a.bars.height()
 		}
-		inside := a.Panels[i].draw(tile, theme, of, a.labels, ticks[i])
-		if a.ends > 0 && a.last(i) {
-			a.nameEnds(inside)
-		}
-		if a.endLabels.width > 0 {
-			a.endLabels.draw(inside)
-		}
-		data[i] = inside.Rectangle
+		t.above, _, _ = rowHeights(a.rows[i/len(a.rows[0])], 0)
+		t.labels.draw(t.draw(draw.Canvas{Canvas: c.Canvas, Rectangle: plot}, a.theme), bottom, top)
 	}
-	return data
-}
-
-// grown returns the theme with enough height for the figure's panels, unless the size was
-// set explicitly. If [Theme.Grows] is set, the theme always grows to a comfortable height.
-// Other themes grow only if the panels would be illegible.
-func (f Figure) grown(theme Theme) Theme {
-	if theme.shrinks {
-		return f.shrunk(theme)
-	}
-	for range 3 { // iterate, because the layout around the panels depends on the height
-		if theme.sized {
-			return theme
-		}
-		a := f.arranged(draw.Canvas{Rectangle: vg.Rectangle{Max: vg.Point{X: theme.Width, Y: theme.Height}}}, theme)
-		least, rows := a.lowest()
-		if !theme.Grows && least >= leastHeight*theme.scale {
-			return theme
-		}
-		theme.Height += max(((70+110/rows)*theme.scale-least)*rows, 0)
-	}
-	return theme
-}
-
-// shrunk returns the theme with the largest fonts that leave the panels a readable height.
-func (f Figure) shrunk(theme Theme) Theme {
-	full := theme.scale
-	for _, scale := range []vg.Length{1, 0.9, 0.8, 0.7, 0.6} {
-		theme = theme.restyled(full * scale)
-		a := f.arranged(draw.Canvas{Rectangle: vg.Rectangle{Max: vg.Point{X: theme.Width, Y: theme.Height}}}, theme)
-		// The first reductions cost little legibility, so they are also applied to panels
-		// that are readable but flat.
-		if least, _ := a.lowest(); least >= 1.5*leastHeight*theme.scale || scale <= 0.8 && least >= leastHeight*theme.scale {
-			break
-		}
-	}
-	return theme
-}
-
-// lowest returns the height of the shortest plot area, and the number of panel rows.
-func (a *arrangement) lowest() (height, rows vg.Length) {
-	height = vg.Length(math.Inf(1))
-	tops := map[vg.Length]bool{}
-	for i, tile := range a.tiles {
-		bottom, top, _ := a.Panels[i].frame(tile, a.theme, a.labels)
-		// A panel with rows needs a line of text for each of them.
-		extra := max(vg.Length(len(a.Panels[i].Rows))*a.theme.Label.Font.Size*lineHigh-leastHeight*a.theme.scale, 0)
-		height, tops[tile.Min.Y] = min(height, top-bottom-extra), true
-	}
-	return height, vg.Length(len(tops))
-}
-
-// cut reports whether any value or interval is clipped by an axis.
-func (a *arrangement) cut() bool {
-	for i, p := range a.Panels {
-		_, _, y := p.frame(a.tiles[i], a.theme, a.labels)
-		if p.beyond(y) {
-			return true
-		}
-	}
-	return false
-}
-
-// ticksWidths returns the width to reserve for y tick labels in each tile. Tiles in one column
-// get the same width, so that their axes line up.
-func (a *arrangement) ticksWidths() []vg.Length {
-	widest := map[[2]vg.Length]vg.Length{} // by the tile's left and right edges
-	for i, tile := range a.tiles {
-		sides := [2]vg.Length{tile.Min.X, tile.Max.X}
-		widest[sides] = max(widest[sides], a.Panels[i].ticksWidth(tile, a.theme, a.labels))
-	}
-	widths := make([]vg.Length, len(a.tiles))
-	for i, tile := range a.tiles {
-		widths[i] = widest[[2]vg.Length{tile.Min.X, tile.Max.X}]
-	}
-	return widths
-}
-
-// keys returns the mark that draws the legend's symbols.
-func (f Figure) keys() Mark {
-	p := f.Panels[0]
-	for _, m := range p.Marks {
-		if _, bars := m.(Bars); bars && p.pointed() {
-			return Points{}
-		}
-		if _, ofSeries := m.(interface{ has(series int) bool }); ofSeries {
-			return m
-		}
-	}
-	return Points{}
-}
-
-// tiles divides an area among the panels.
-func (f Figure) tiles(area draw.Canvas, theme Theme) []draw.Canvas {
-	columns := f.columns(area.Size(), theme)
-	rows := (len(f.Panels) + columns - 1) / columns
-	gap := theme.Gap
-	if !theme.Grows {
-		gap = min(gap, area.Size().Y/vg.Length(6*rows))
-	}
-	height := (area.Size().Y - gap*vg.Length(rows-1)) / vg.Length(rows)
-	var out []draw.Canvas
-	top := area.Max.Y
-	for row := range slices.Chunk(f.Panels, columns) {
-		shares := vg.Length(columns - len(row)) // units of width in this row, starting with the empty columns
-		for _, p := range row {
-			shares += p.share()
-		}
-		width := (area.Size().X - theme.Gap*vg.Length(columns-1)) / shares
-		left := area.Min.X
-		for _, p := range row {
-			right := left + width*p.share()
-			out = append(out, draw.Canvas{Canvas: area.Canvas, Rectangle: vg.Rectangle{
-				Min: vg.Point{X: left, Y: top - height}, Max: vg.Point{X: right, Y: top},
-			}})
-			left = right + theme.Gap
-		}
-		top -= height + gap
-	}
-	return out
-}
-
-// leastColumn is the plot area width below which panels wrap to a new row, in points at Slide
-// scale.
-const leastColumn = 120
-
-// columns chooses the number of panels per row. It maximizes the shorter side of the plot
-// areas. If the chart can grow, it instead fills the row with as many panels as remain
-// wide enough. It never adds a column that would break a word in an x label.
-func (f Figure) columns(size vg.Point, theme Theme) int {
-	if f.Columns > 0 {
-		return f.Columns
-	}
-	best, greatest := 1, vg.Length(-1)
-	for columns := 1; columns <= len(f.Panels); columns++ {
-		rows := (len(f.Panels) + columns - 1) / columns
-		width := (size.X-theme.Gap*vg.Length(columns-1))/vg.Length(columns) - theme.Label.Font.Size*4
-		if columns > 1 && (width <= 0 || narrow(f.Panels, theme, width)) {
-			break
-		}
-		if theme.Grows {
-			if width >= leastColumn*theme.scale && columns == (len(f.Panels)+rows-1)/rows {
-				best = columns
-			}
-			continue
-		}
-		height := (size.Y-theme.Gap*vg.Length(rows-1))/vg.Length(rows) - theme.Label.Font.Size*4
-		if side := min(width, height*1.5); side > greatest {
-			best, greatest = columns, side
-		}
-	}
-	return best
 }
 
 func (p Panel) share() vg.Length {

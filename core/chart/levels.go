@@ -107,5 +107,3 @@ func (l Levels) separated(a area, series int, at vg.Point, y vg.Length) bool {
 	}
 	return false
 }
-
-func (Levels) key(draw.Canvas, Theme, look, vg.Length, vg.Length, vg.Length) {}

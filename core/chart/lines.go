@@ -1,19 +1,23 @@
 package chart
 
 import (
+	"image/color"
 	"math"
+	"slices"
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
+
+	"github.com/benchctl/benchctl/core/stats"
 )
 
 // Lines connects each series' points at adjacent x positions. A missing value leaves a gap.
 type Lines struct {
 	Estimates
-	Flags  Flags
-	Bridge bool // connect points across missing values
-	Bands  bool // draw the intervals as bands instead of whiskers
-	// Unjudged selects points that are drawn pale and with a question mark, because their values decide nothing.
+	Flags  Flags // drawn hollow
+	Bridge bool  // connect points across missing values
+	Bands  bool  // draw the intervals as bands instead of whiskers
+	// Unjudged selects points that are drawn hollow, because their values decide nothing.
 	Unjudged Flags
 }
 
@@ -23,12 +27,16 @@ func (l Lines) only(series []int) Mark {
 	return Lines{l.Estimates.only(series), chosen(l.Flags, series), l.Bridge, l.Bands, chosen(l.Unjudged, series)}
 }
 
+// hasHollowPoints reports whether a line of the panel has a flagged or unjudged value.
+func (p Panel) hasHollowPoints() bool {
+	return slices.ContainsFunc(p.Marks, func(m Mark) bool {
+		l, _ := m.(Lines)
+		return slices.Contains(slices.Concat(slices.Concat(l.Flags, l.Unjudged)...), true)
+	})
+}
+
 func (l Lines) draw(a area) {
-	radius, width := min(4.2, max(a.room*0.6, min(3.2, a.slot*0.45), 2)), vg.Length(lineWidth)
-	if len(a.looks) > mostSeries { // use smaller markers and lines in a crowded panel
-		radius, width = 3, 1.3
-	}
-	radius, width = radius*a.theme.scale, width*a.theme.scale
+	const mostMarked = 30 // a line with more points marks only the special ones
 	banded := make(Flags, len(a.looks))
 	if l.Bands { // all bands lie behind all lines
 		for i, look := range a.looks {
@@ -38,54 +46,60 @@ func (l Lines) draw(a area) {
 	}
 	for i, look := range a.looks {
 		a.begin(look)
-		shift := a.shift(i)
-		if l.Bands {
-			shift = 0
+		values := l.Estimates[i]
+		stretches := l.stretches(a, i)
+		for _, stretch := range stretches {
+			a.join(look, lineWidth, stretch)
 		}
-		var joined []vg.Point
-		for j, e := range l.Estimates[i] {
-			if e.N == 0 {
-				if !l.Bridge {
-					a.join(look, width, joined)
-					joined = nil
-				}
+		marksAll := len(values) <= mostMarked || slices.ContainsFunc(stretches, func(s []vg.Point) bool { return len(s) == 1 })
+		radius := max(min(markerRadius, 0.4*a.Size().X/vg.Length(len(values))), lineWidth)
+		for j, e := range values {
+			if e.N == 0 || math.IsNaN(e.Value) {
 				continue
 			}
-			at := vg.Point{X: a.at(j) + shift, Y: a.beyond(e.Value)}
-			if len(joined) > 0 && (l.Unjudged.at(i, j) || l.Unjudged.at(i, j-1)) {
-				a.join(look, width, joined)
-				a.join(look.paleIf(true, a.theme), width, []vg.Point{joined[len(joined)-1], at})
-				joined = nil
-			}
-			joined = append(joined, at)
-		}
-		a.join(look, width, joined)
-		for j, e := range l.Estimates[i] {
-			if e.N == 0 {
-				continue
-			}
-			x := a.at(j) + shift
-			marked := e
+			a.value(vg.Point{X: a.at(j), Y: a.height(e.Value)}, look, j, a.unit.estimated(e))
 			if l.Bands && banded.at(i, j) {
-				marked.Low, marked.High = math.Inf(-1), math.Inf(1) // no whisker
+				e.Low, e.High = math.Inf(-1), math.Inf(1) // no whisker
 			}
-			a.point(look.paleIf(l.Unjudged.at(i, j), a.theme), marked, x, radius)
-			if l.Unjudged.at(i, j) {
-				a.theme.text(a.Canvas, a.theme.Value, x+radius+2, a.height(e.Value), draw.XLeft, draw.YCenter, "?")
-			}
-			a.value(vg.Point{X: x, Y: a.height(e.Value)}, look, j, a.unit.estimated(e))
-			if l.Flags.at(i, j) {
-				a.ring(vg.Point{X: x, Y: a.height(e.Value)}, radius+2.6)
+			_, outside := a.off(e.Value)
+			if l.Flags.at(i, j) || l.Unjudged.at(i, j) {
+				a.point(look.hollowed(), e, a.at(j), markerRadius)
+			} else if marksAll || outside || e.Known() {
+				a.point(look, e, a.at(j), radius)
 			}
 		}
 	}
 	a.end()
 }
 
-// shift returns a series' horizontal offset, which keeps equal values from hiding each other.
-func (a area) shift(series int) vg.Length {
-	shift := vg.Length(series) - vg.Length(len(a.looks)-1)/2
-	return shift * min(3, a.room/vg.Length(len(a.looks)))
+func (l look) hollowed() look {
+	l.open = true
+	return l
+}
+
+// stretches returns the unbroken parts of a series' line.
+func (l Lines) stretches(a area, series int) (all [][]vg.Point) {
+	var stretch []vg.Point
+	for j, e := range l.Estimates[series] {
+		switch {
+		case e.N > 0 && !endless(e) && !math.IsNaN(e.Value):
+			stretch = append(stretch, vg.Point{X: a.at(j), Y: a.beyond(e.Value)})
+		case e.N > 0 || !l.Bridge:
+			all = append(all, stretch)
+			stretch = nil
+		}
+	}
+	return append(all, stretch)
+}
+
+// strokes returns the lines that labels must avoid.
+func (l Lines) strokes(a area) (all []segment) {
+	for i := range l.Estimates {
+		for _, stretch := range l.stretches(a, i) {
+			all = append(all, polyline(stretch, markerRadius)...)
+		}
+	}
+	return all
 }
 
 // join draws a line through the points if there are at least two.
@@ -95,19 +109,39 @@ func (a area) join(look look, width vg.Length, points []vg.Point) {
 	}
 }
 
-const lineWidth = 2.2
+const (
+	lineWidth    = 3.5
+	markerRadius = 6
+)
 
 func lineOf(look look, width vg.Length) draw.LineStyle {
 	return draw.LineStyle{Color: look.color, Width: width, Dashes: look.pattern.dashes()}
 }
 
-func (Lines) key(c draw.Canvas, theme Theme, look look, x, y, width vg.Length) {
-	line := lineOf(look, lineWidth*theme.scale)
-	if look.pattern == solid {
-		c.StrokeLine2(line, x, y, x+width, y)
-	} else { // draw from both ends, so that the dashes show on each side of the marker
-		c.StrokeLine2(line, x, y, x+width/2, y)
-		c.StrokeLine2(line, x+width, y, x+width/2, y)
+// band shades the confidence intervals of a series between adjacent x positions. It returns
+// which estimates the band covers.
+func (a area) band(look look, values []stats.Estimate) (covered []bool) {
+	const opacity = 0x28
+	covered = make([]bool, len(values))
+	known := func(e stats.Estimate) bool { return e.N > 0 && e.Known() && !endless(e) }
+	for from := 0; from < len(values); from++ {
+		to := from
+		for to < len(values) && known(values[to]) {
+			to++
+		}
+		if to-from > 1 {
+			var upper, lower []vg.Point
+			for j := from; j < to; j++ {
+				upper = append(upper, vg.Point{X: a.at(j), Y: a.height(values[j].High)})
+				lower = append(lower, vg.Point{X: a.at(j), Y: a.height(values[j].Low)})
+				_, above := a.off(values[j].High)
+				_, below := a.off(values[j].Low)
+				covered[j] = !above && !below // a clipped interval needs its whisker's arrow
+			}
+			slices.Reverse(lower)
+			a.FillPolygon(color.NRGBA{R: look.color.R, G: look.color.G, B: look.color.B, A: opacity}, slices.Concat(upper, lower))
+		}
+		from = to
 	}
-	look.point(c, theme.Background, vg.Point{X: x + width/2, Y: y}, 4*theme.scale)
+	return covered
 }

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"gonum.org/v1/plot/vg"
-	"gonum.org/v1/plot/vg/draw"
 	"gonum.org/v1/plot/vg/vgsvg"
 
 	"github.com/benchctl/benchctl/core/stats"
@@ -25,15 +24,7 @@ type live interface {
 // live returns the underlying canvas, or nil if the canvas does not implement the [live]
 // interface.
 func (a area) live() live {
-	var c vg.Canvas = a.Canvas
-	for {
-		part, is := c.(draw.Canvas)
-		if !is {
-			break
-		}
-		c = part.Canvas
-	}
-	of, _ := c.(live)
+	of, _ := zoomedOf(a.Canvas).Canvas.(live)
 	return of
 }
 
@@ -116,6 +107,7 @@ func (c *svgCanvas) end() {
 
 func (c *svgCanvas) value(at vg.Point, text string) {
 	if c.theme.Live {
+		at = at.Scale(c.theme.zoom)
 		c.values = append(c.values, shown{c.current.series, vg.Point{X: at.X, Y: c.theme.Height - at.Y}, text})
 	}
 }

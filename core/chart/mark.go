@@ -15,8 +15,6 @@ type Mark interface {
 	span() span
 	layer() layer
 	draw(area)
-	// key draws a series' legend symbol.
-	key(c draw.Canvas, theme Theme, look look, x, y, width vg.Length)
 	// only returns the mark restricted to the series at these indexes.
 	only(series []int) Mark
 }
@@ -26,8 +24,8 @@ type layer int
 
 const (
 	backdrop layer = iota // drawn behind the grid lines
-	standing              // drawn in front of the grid lines and behind the x axis
-	over                  // drawn in front of the x axis; such marks get ticks at their x positions
+	standing              // drawn in front of the grid lines
+	over                  // drawn in front of all others
 )
 
 // area is the plot area of a panel.
@@ -159,8 +157,7 @@ func (es Estimates) has(series int) bool {
 	return slices.ContainsFunc(es[series], func(e stats.Estimate) bool { return e.N > 0 })
 }
 
-// Flags selects estimates, by series and then by x position, to be drawn with a ring. Nil
-// selects none.
+// Flags selects estimates, by series and then by x position, to be marked. Nil selects none.
 type Flags [][]bool
 
 func (f Flags) at(series, place int) bool { return f != nil && f[series][place] }

@@ -106,21 +106,6 @@ func markCases() map[string]Figure {
 	}
 }
 
-func TestMarkLabelsDoNotOverlap(t *testing.T) {
-	for name, f := range markCases() {
-		for size, theme := range themesOfTests {
-			theme = f.grown(theme)
-			canvas := &boxes{}
-			for _, r := range f.draw(canvasOf(canvas, theme), theme) {
-				if share := r.Size().X * r.Size().Y / (theme.Width * theme.Height); share < 0.2 && size != "small" {
-					t.Errorf("%s, %s: data has %.0f %% of the picture", name, size, 100*share)
-				}
-			}
-			canvas.check(t, name+", "+size, theme)
-		}
-	}
-}
-
 func TestNegativeValuesArePlotted(t *testing.T) {
 	p := markCases()["negative"].Panels[0]
 	s := p.scale(5)

@@ -60,8 +60,6 @@ func labelSide(a area, free *placer, label string, y, direction vg.Length) {
 	a.theme.text(a.Canvas, style, corner.X, corner.Y, draw.XLeft, draw.YBottom, label)
 }
 
-func (Parity) key(draw.Canvas, Theme, look, vg.Length, vg.Length, vg.Length) {}
-
 func (p Panel) hasParity() bool {
 	return slices.ContainsFunc(p.Marks, func(m Mark) bool {
 		_, is := m.(Parity)

@@ -7,6 +7,7 @@ import (
 	"unicode"
 
 	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/views/slide"
 )
 
 // The limits of a readable picture.
@@ -16,26 +17,34 @@ const (
 )
 
 // Pictures divides a figure into figures that have at most six panels, with at most six series
-// in each. A figure within these limits is returned as the only element. Otherwise the texts and
+// in each, or as many rows of bars or of a table as fit a slide.
+// A figure within these limits is returned as the only element. Otherwise the texts and
 // the provenance number the pictures, and the first picture has the figure's Tables.
 func (f Figure) Pictures() []Figure {
-	if f.isSlide() {
-		return f.pages()
+	if f.limited || !f.drawable() {
+		return []Figure{f}
 	}
 	f.limited = true
-	pictures, names, titles := f.parts()
+	var pictures []Figure
+	for _, form := range f.byForm() {
+		if form.hasRows() {
+			pictures = append(pictures, form.pages()...)
+		} else {
+			pictures = append(pictures, form.parts()...)
+		}
+	}
 	switch len(pictures) {
 	case 0:
 		return []Figure{f} // Render reports that it is empty
 	case 1:
+		pictures[0].Title = f.Title
 		return pictures
 	}
 	for i := range pictures {
 		p := &pictures[i]
-		number := fmt.Sprintf("part %d of %d", i+1, len(pictures))
-		p.Title = fmt.Sprintf("%s (%s)", f.Title, joined([]string{names[i], number}))
-		if titles != nil {
-			p.Title, p.Subtitle = titles[i], strings.TrimSpace(p.Subtitle+" This is "+number+".")
+		p.number = fmt.Sprintf("%d of %d", i+1, len(pictures))
+		if p.heading != "" {
+			p.Subtitle = strings.TrimSpace("This part: " + withFullStop(p.heading) + " " + p.Subtitle)
 		}
 		p.Provenance.Picture = i + 1
 		if i > 0 {
@@ -45,10 +54,8 @@ func (f Figure) Pictures() []Figure {
 	return pictures
 }
 
-// parts returns the figure's pictures without numbering them, the words that select the series of
-// each, and their own titles if the figure has a Finding.
-func (f Figure) parts() (pictures []Figure, names, titles []string) {
-	f.limited = true
+// parts divides a figure with two axes. The parts have their own titles if the figure has a Finding.
+func (f Figure) parts() (pictures []Figure) {
 	titled := f.Finding != nil && f.Finding(f, "") == f.Title
 	for _, part := range f.withThinnedPanels().bySeries() {
 		divided := part.withoutEmptyPanels().byPanels()
@@ -58,7 +65,8 @@ func (f Figure) parts() (pictures []Figure, names, titles []string) {
 			if !picture.drawable() {
 				continue
 			}
-			pictures, names = append(pictures, picture), append(names, part.name)
+			picture.heading = part.name
+			pictures = append(pictures, picture)
 			if part.undivided != nil {
 				picture = *part.undivided
 			}
@@ -69,10 +77,10 @@ func (f Figure) parts() (pictures []Figure, names, titles []string) {
 			if len(divided) > 1 && title != f.Title && strings.ContainsFunc(title, unicode.IsDigit) {
 				title += " in this part" // other pictures of the same series have other values
 			}
-			titles = append(titles, title)
+			pictures[len(pictures)-1].Title = slide.Title(title, f.Title)
 		}
 	}
-	return pictures, names, titles
+	return pictures
 }
 
 // ownHues reports whether the series are not setups, but the operations and nodes of one run.
@@ -128,12 +136,16 @@ type subfigure struct {
 	undivided *Figure
 }
 
+// fitsPanel reports whether all series can share a panel. Each row of a forest plot has its own label.
+func (f Figure) fitsPanel() bool {
+	few := len(f.Series) <= mostInPanel && (!f.OnePerStore || !sharesHues(f.Series))
+	return few || len(f.Panels) == 0 || f.Panels[0].labelsRows() || f.ownHues()
+}
+
 // bySeries divides a figure that has too many series. Groups of series share a picture as small
 // multiples if their panels fit.
 func (f Figure) bySeries() []subfigure {
-	// Each row of a forest plot has its own label.
-	fits := len(f.Series) <= mostInPanel && (!f.OnePerStore || !sharesHues(f.Series))
-	if fits || len(f.Panels) == 0 || f.Panels[0].labelsRows() || f.ownHues() {
+	if f.fitsPanel() {
 		return []subfigure{{Figure: f}}
 	}
 	compared := f.titledStores()
@@ -253,7 +265,9 @@ func (f *Figure) unflatten() {
 
 // withSeries returns the figure with only the given series. The axes keep their ranges.
 func (f Figure) withSeries(series []int) Figure {
-	f.Series, f.Panels = chosen(f.Series, series), slices.Clone(f.Panels)
+	f.Stores = f.allStores()
+	f.Series = chosen(f.Series, series)
+	f.Panels = slices.Clone(f.Panels)
 	for i, p := range f.Panels {
 		f.Panels[i] = p.withSeries(series)
 	}

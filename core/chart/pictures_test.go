@@ -139,7 +139,7 @@ func TestPicturesDoNotFlattenSmallValues(t *testing.T) {
 				values = append(values, []stats.Estimate{{Value: size, Low: size, High: size, N: 6}})
 			}
 		}
-		f.Panels = slices.Repeat([]Panel{{Groups: []string{"set"}, Marks: []Mark{Bars{Estimates: values}}}}, panels)
+		f.Panels = slices.Repeat([]Panel{{Groups: []string{"set"}, Marks: []Mark{Lines{Estimates: values}}}}, panels)
 		for _, picture := range f.Pictures() {
 			for _, p := range picture.Panels {
 				if y := p.scale(5); y.high > 2*p.span().high {
@@ -152,7 +152,7 @@ func TestPicturesDoNotFlattenSmallValues(t *testing.T) {
 
 func TestNarrowAxisKeepsTwoTicks(t *testing.T) {
 	a := Axis{Unit: Time, Log: true, Low: 1.1e6, High: 35e6}
-	if ticks := a.named(a.scale(), a.placing(Page, 0, 110), Page.Label.Width); len(ticks) < 2 {
+	if ticks := a.named(a.scale(), a.placing(0, 110), Page.Label.Width); len(ticks) < 2 {
 		t.Error(ticks)
 	}
 }

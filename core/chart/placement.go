@@ -35,9 +35,9 @@ type placer struct {
 	labels []vg.Rectangle
 }
 
-// placer collects the strokes of all marks in the panel.
+// placer collects the strokes of all marks in the panel, and the texts so far.
 func (a area) placer() *placer {
-	p := &placer{area: a}
+	p := &placer{area: a, labels: slices.Clone(zoomedOf(a.Canvas).texts)}
 	for _, m := range a.of.Marks {
 		if of, ok := m.(interface{ strokes(area) []segment }); ok {
 			p.lines = append(p.lines, of.strokes(a)...)
@@ -65,9 +65,7 @@ func (p *placer) place(size, wanted vg.Point, allowed func(centre vg.Point) bool
 			distance := math.Hypot(float64(i), 1.5*float64(j))
 			box, padded := around(centre, vg.Point{}), around(centre, vg.Point{X: gap, Y: gap})
 			inside := box.Min.X >= p.Min.X && box.Max.X <= p.Max.X && box.Min.Y >= p.Min.Y+gap && box.Max.Y <= p.Max.Y+size.Y/2
-			if distance < least && inside && allowed(centre) &&
-				!slices.ContainsFunc(p.labels, func(other vg.Rectangle) bool { return overlap(padded, other) }) &&
-				!slices.ContainsFunc(near, func(s segment) bool { return s.crosses(padded) }) {
+			if distance < least && inside && allowed(centre) && p.isFree(padded, near) {
 				best, least, found = box, distance, true
 			}
 		}
@@ -76,4 +74,18 @@ func (p *placer) place(size, wanted vg.Point, allowed func(centre vg.Point) bool
 		p.labels = append(p.labels, best)
 	}
 	return best, found
+}
+
+// polyline joins points by segments.
+func polyline(points []vg.Point, reach vg.Length) (lines []segment) {
+	for i, p := range points {
+		lines = append(lines, segment{points[max(i-1, 0)], p, reach})
+	}
+	return lines
+}
+
+// isFree reports whether a rectangle touches no label and none of some lines.
+func (p *placer) isFree(box vg.Rectangle, lines []segment) bool {
+	return !slices.ContainsFunc(p.labels, func(other vg.Rectangle) bool { return overlap(box, other) }) &&
+		!slices.ContainsFunc(lines, func(s segment) bool { return s.crosses(box) })
 }

@@ -54,7 +54,7 @@ func TestChangeLabelsAvoidLines(t *testing.T) {
 		}
 		panel := Panel{X: axis, Marks: []Mark{levels, trends, Rules{X: []Rule{{At: axis.Places[at]}, {At: axis.Places[at+1]}}}}}
 		canvas := &recorder.Canvas{}
-		inside := panel.draw(draw.NewCanvas(canvas, 880, 380), Slide, Slide.palette.looks(series), 0, 40)
+		inside := Figure{Series: series, Panels: []Panel{panel}}.arranged(SlidePreset, vg.Point{X: 1184, Y: 500}).tiles[0].draw(draw.NewCanvas(canvas, 1100, 480), SlidePreset)
 		labels := levels.labels(inside)
 		if len(labels) != len(series) {
 			t.Errorf("seed %d: %d labels", seed, len(labels))

@@ -1,6 +1,7 @@
 package chart
 
 import (
+	"math"
 	"slices"
 
 	"gonum.org/v1/plot/vg"
@@ -14,8 +15,7 @@ import (
 type Points struct {
 	Series [][]Point
 	Joined bool
-	// Key, if set, is a legend above the panel, with an entry for each series. Point labels then have
-	// the colour of their series, and among few lines they may cross one if they have no other place.
+	// Key, if set, replaces the label of each series.
 	Key []string
 }
 
@@ -66,58 +66,88 @@ func (p Points) wide(across scale) bool {
 
 func (p Points) has(series int) bool { return len(p.Series[series]) > 0 }
 
+// locate returns the place of a point, clamped to the axes.
+func (a area) locate(p Point) vg.Point { return vg.Point{X: a.x(p.X), Y: a.height(p.Y)} }
+
+// line returns the line through a series' points, if they are joined.
+func (p Points) line(a area, series int) []vg.Point {
+	if !p.Joined {
+		return nil
+	}
+	return slices.Concat(Curves{Series: p.Series}.stretches(a, series)...)
+}
+
 func (p Points) draw(a area) {
-	var taken []vg.Point // points on lines and markers, which labels must avoid
-	places := make([][]vg.Point, len(a.looks))
 	for i, look := range a.looks {
 		a.begin(look)
-		var line []vg.Point
+		a.join(look, lineWidth, p.line(a, i))
 		for _, at := range p.Series[i] {
-			places[i] = append(places[i], vg.Point{X: a.x(at.X), Y: a.height(at.Y)})
-			line = append(line, vg.Point{X: a.x(at.X), Y: a.beyond(at.Y)})
-		}
-		taken = append(taken, places[i]...)
-		for j, at := range p.Series[i] {
-			taken = append(taken, a.whiskers(at, places[i][j])...)
-		}
-		if p.Joined {
-			a.join(look, lineWidth*a.theme.scale, line)
-			taken = append(taken, between(places[i])...)
+			a.pointAt(look, at, a.locate(at))
 		}
 	}
-	for i, look := range a.looks {
-		a.begin(look)
-		for j, at := range p.Series[i] {
-			a.pointAt(look, at, places[i][j])
+	a.end()
+}
+
+// strokes returns the lines, markers and error bars that labels must avoid.
+func (p Points) strokes(a area) (all []segment) {
+	for i, points := range p.Series {
+		all = append(all, polyline(p.line(a, i), lineWidth/2)...)
+		for _, of := range points {
+			at := a.locate(of)
+			all = append(all, segment{at, at, markerRadius})
+			if known(of.Up) {
+				all = append(all, segment{vg.Point{X: at.X, Y: a.height(of.Up.Low)}, vg.Point{X: at.X, Y: a.height(of.Up.High)}, 1})
+			}
+			if known(of.Across) {
+				all = append(all, segment{vg.Point{X: a.x(of.Across.Low), Y: at.Y}, vg.Point{X: a.x(of.Across.High), Y: at.Y}, 1})
+			}
 		}
 	}
-	const fewLines = 3
-	var names []vg.Rectangle // the areas of the labels so far
+	return all
+}
+
+func (p Points) drawLabels(a area) { a.labelPoints(a.theme.Value, p.Series) }
+
+// labelPoints draws each label next to its point, or omits it if there is no free space.
+func (a area) labelPoints(style draw.TextStyle, series [][]Point) {
+	var free *placer
 	for i, look := range a.looks {
-		a.begin(look)
-		style := a.theme.Value
-		if p.Key != nil {
-			style = sized(a.theme.Panel, 0.8)
-			style.Color = look.color
-		}
-		for j, at := range p.Series[i] {
-			_, outside := a.off(at.Y)
-			if outside || at.Label == "" {
+		style.Color = look.color
+		for _, p := range slices.Backward(series[i]) {
+			if p.Label == "" || math.IsNaN(p.Y) {
 				continue
 			}
-			placed := len(names)
-			names = a.beside(style, places[i][j], at.Label, names, taken)
-			if len(names) == placed && p.Key != nil && len(p.Series) <= fewLines {
-				names = a.beside(style, places[i][j], at.Label, names, slices.Concat(places...))
+			if free == nil {
+				free = a.placer()
+			}
+			at := a.locate(p)
+			size := vg.Point{X: widest(style, p.Label), Y: style.Font.Size}
+			isNear := func(centre vg.Point) bool {
+				return segment{at, at, size.Y}.crosses(vg.Rectangle{Min: centre.Sub(size.Scale(0.5)), Max: centre.Add(size.Scale(0.5))})
+			}
+			box, found := free.place(size, at.Add(vg.Point{Y: sideOf(p, series) * size.Y}), isNear)
+			if found {
+				a.begin(look)
+				writeLines(a.Canvas, style, box.Min.X, box.Max.Y+2, draw.XLeft, p.Label)
 			}
 		}
 	}
 	a.end()
 }
 
+// sideOf returns -1 if a label belongs below its point, because another labelled point is above, and otherwise 1.
+func sideOf(p Point, series [][]Point) vg.Length {
+	for _, points := range series {
+		if slices.ContainsFunc(points, func(q Point) bool { return q.Label != "" && q.X == p.X && q.Y > p.Y }) {
+			return -1
+		}
+	}
+	return 1
+}
+
 // pointAt draws a point with its intervals.
 func (a area) pointAt(look look, of Point, at vg.Point) {
-	style := draw.LineStyle{Color: look.color, Width: 1.1}
+	style := draw.LineStyle{Color: look.color, Width: 1.5}
 	if direction, outside := a.off(of.Y); outside {
 		a.arrow(style, at.X, at.Y, 4, direction)
 		return
@@ -128,67 +158,20 @@ func (a area) pointAt(look look, of Point, at vg.Point) {
 	if known(of.Across) {
 		a.acrossAt(style, of.Across, at.Y)
 	}
-	look.point(a.Canvas, a.theme.Background, at, 4*a.theme.scale)
+	look.point(a.Canvas, a.theme.Background, at, markerRadius)
 	a.value(at, look, -1, of.said(a.of))
 	if of.Flagged {
-		a.ring(at, 6.6*a.theme.scale)
+		a.ring(at, markerRadius+4)
 	}
 }
 
-// whiskers returns sample points along a point's error bars.
-func (a area) whiskers(of Point, at vg.Point) []vg.Point {
-	var all []vg.Point
-	if known(of.Up) {
-		all = between([]vg.Point{{X: at.X, Y: a.height(of.Up.Low)}, {X: at.X, Y: a.height(of.Up.High)}})
-	}
-	if known(of.Across) {
-		all = append(all, between([]vg.Point{{X: a.x(of.Across.Low), Y: at.Y}, {X: a.x(of.Across.High), Y: at.Y}})...)
-	}
-	return all
-}
-
-// between returns closely spaced sample points along a polyline.
-func between(joined []vg.Point) []vg.Point {
-	const steps = 24
-	var all []vg.Point
-	for i := range max(len(joined)-1, 0) {
-		from, to := joined[i], joined[i+1]
-		for n := 1; n < steps; n++ {
-			all = append(all, from.Add(to.Sub(from).Scale(vg.Length(n)/steps)))
+// keyedPoints returns the panel's points if they have a Key.
+func (p Panel) keyedPoints() Points {
+	for _, m := range p.Marks {
+		points, _ := m.(Points)
+		if points.Key != nil {
+			return points
 		}
 	}
-	return all
-}
-
-// beside draws a label next to a point, on a side that is free of lines, points and other
-// labels. It omits the label if no side is free. It returns the areas of all labels so
-// far.
-func (a area) beside(style draw.TextStyle, at vg.Point, label string, names []vg.Rectangle, taken []vg.Point) []vg.Rectangle {
-	width, half, labelGap := style.Width(written(style, label)), style.Font.Size*0.5, 6*a.theme.scale
-	const gap = 3 // clearance from lines and points
-	free := func(room vg.Rectangle) bool {
-		inside := room.Min.X >= a.Min.X && room.Max.X <= a.Max.X && room.Min.Y >= a.Min.Y && room.Max.Y <= a.Max.Y
-		on := func(other vg.Rectangle) bool { return overlap(room, other) }
-		under := func(p vg.Point) bool {
-			return p.X > room.Min.X-gap && p.X < room.Max.X+gap && p.Y > room.Min.Y-gap && p.Y < room.Max.Y+gap
-		}
-		return inside && !slices.ContainsFunc(names, on) && !slices.ContainsFunc(taken, under)
-	}
-	for _, side := range []vg.Point{{X: 1}, {X: 1, Y: -1}, {X: -1, Y: 1}, {X: 1, Y: 1}, {X: -1}, {X: -1, Y: -1}} {
-		middle := vg.Point{X: at.X + side.X*(labelGap+width/2), Y: at.Y + side.Y*style.Font.Size*0.9}
-		room := vg.Rectangle{Min: vg.Point{X: middle.X - width/2, Y: middle.Y - half}, Max: vg.Point{X: middle.X + width/2, Y: middle.Y + half}}
-		if free(room) {
-			a.theme.text(a.Canvas, style, middle.X, middle.Y, draw.XCenter, draw.YCenter, label)
-			return append(names, room)
-		}
-	}
-	return names
-}
-
-func (p Points) key(c draw.Canvas, theme Theme, look look, x, y, width vg.Length) {
-	if p.Joined {
-		Lines{}.key(c, theme, look, x, y, width)
-		return
-	}
-	look.point(c, theme.Background, vg.Point{X: x + width/2, Y: y}, 4*theme.scale)
+	return Points{}
 }

@@ -1,26 +1,27 @@
 package chart
 
 import (
-	"maps"
 	"math"
-	"slices"
 	"strings"
 	"testing"
-
-	"gonum.org/v1/plot/vg"
 )
 
-var presetsOfTests = map[string]Theme{"slide": SlidePreset, "column": ColumnPreset}
+var presetsOfTests = map[string]Theme{"slide": Slide, "column": ColumnPreset}
 
 // drawnTexts draws a figure and returns its texts. It checks that the texts do not overlap
 // and stay inside the figure.
 func drawnTexts(t *testing.T, name string, f Figure, theme Theme) []box {
 	t.Helper()
-	theme = f.grown(theme)
-	canvas := &boxes{}
-	if err := f.cramped(f.draw(canvasOf(canvas, theme), theme), theme); err != nil {
-		t.Errorf("%s: %v", name, err)
+	page, err := f.stacked(theme)
+	if err != nil {
+		t.Fatalf("%s: %v", name, err)
 	}
+	if theme.sized && page.height != theme.Height {
+		t.Errorf("%s: the height has changed to %v", name, page.height)
+	}
+	theme.Height = page.height
+	canvas := &boxes{}
+	page.paint(canvas)
 	canvas.check(t, name, theme)
 	return canvas.all
 }
@@ -72,74 +73,11 @@ func TestPresetsShowWholeTexts(t *testing.T) {
 	}
 }
 
-func TestSlidePresetKeepsItsSize(t *testing.T) {
-	all := hardCases()
-	maps.Copy(all, markCases())
-	for name, f := range all {
-		if theme := f.grown(SlidePreset.Dark()); theme.Width != 1280 || theme.Height != 720 || theme.Background == Slide.Background {
-			t.Errorf("%s: %v by %v on %v", name, theme.Width, theme.Height, theme.Background)
-		}
-	}
-}
-
 func TestRatioColoursAreCentredOnOne(t *testing.T) {
 	s := gridFigure(Ratio).Panels[0].Marks[0].(Grid).colours()
 	for value, want := range map[float64]float64{0.25: 0, 0.5: 0.25, 1: 0.5, 2: 0.75, 4: 1} {
 		if got := s.share(value); math.Abs(got-want) > 1e-9 {
 			t.Errorf("%v is at %v of the scale, want %v", value, got, want)
-		}
-	}
-}
-
-func TestFooterIsOneLineOfWholeClauses(t *testing.T) {
-	filler := strings.Repeat("word ", 100)
-	for name, c := range map[string]struct {
-		figure         Figure
-		warning, notes string
-	}{
-		"short texts share a line":  {Figure{Notes: []string{"b"}, Missing: []string{"a"}, Caption: []string{"c"}}, "", "a · b · c"},
-		"a warning comes first":     {Figure{Notes: []string{"a"}, Warnings: []string{"busy", "few"}}, "! busy (first of 2 warnings)", "a"},
-		"other caveats are named":   {Figure{Caveats: []string{"slow [caution: drift]", "full [note: disk-reads]"}}, "", "Note: slow; also disk-reads"},
-		"a warning has no code":     {Figure{Warnings: []string{"busy [caution: background-load]"}}, "! busy", ""},
-		"cut after a clause":        {Figure{Warnings: []string{"busy (a; b); " + filler}, Notes: []string{"One. " + filler}}, "! busy (a; b)", "One"},
-		"a caption is all or first": {Figure{Caption: []string{"a", "b", filler}}, "", "a"},
-		"too long to show":          {Figure{Notes: []string{filler}, Caption: []string{"c"}}, "", "c"},
-	} {
-		for preset, theme := range presetsOfTests {
-			if got := c.figure.footer(theme, theme.Width-2*theme.Margin); got.warning != c.warning || got.notes != c.notes {
-				t.Errorf("%s, %s: %q and %q, want %q and %q", name, preset, got.warning, got.notes, c.warning, c.notes)
-			}
-		}
-	}
-	endless := Figure{Warnings: []string{filler, "few"}, Notes: []string{"a long note"}}.footer(Page, 500)
-	if !strings.HasPrefix(endless.warning, "! word") || !strings.HasSuffix(endless.warning, "… (first of 2 warnings)") ||
-		endless.warningStyle.Width(endless.warning) > 501 || endless.notes != "" {
-		t.Errorf("an endless warning: %q and %q", endless.warning, endless.notes)
-	}
-	if f := hardCases()["seventy-warnings"]; !strings.Contains(f.description(), f.Warnings[69]) {
-		t.Errorf("the description lacks a warning: %q", f.description())
-	}
-}
-
-func TestSeriesAreLabelledDirectly(t *testing.T) {
-	series := seriesOf(three)
-	values := valued(series, 2, 1.01, 0.01)
-	for name, c := range map[string]struct {
-		mark  Mark
-		count int
-		near  func(label box, data vg.Rectangle) bool
-	}{
-		"bars":  {Bars{Estimates: values}, 2, func(b box, data vg.Rectangle) bool { return b.Max.Y < data.Min.Y }},
-		"lines": {Lines{Estimates: values}, 1, func(b box, data vg.Rectangle) bool { return b.Min.X > data.Max.X && b.Min.Y < data.Max.Y }},
-	} {
-		f := Figure{Series: series, Panels: []Panel{{Groups: []string{"get", "set"}, Marks: []Mark{c.mark}}}}
-		for preset, theme := range presetsOfTests {
-			grown := f.grown(theme)
-			data := f.draw(canvasOf(&boxes{}, grown), grown)[0]
-			labels := slices.DeleteFunc(drawnTexts(t, name, f, theme), func(b box) bool { return !slices.Contains([]string{"etcd", "raftembed", "ZooKeeper"}, b.text) })
-			if len(labels) != c.count*len(series) || slices.ContainsFunc(labels, func(b box) bool { return !c.near(b, data) }) {
-				t.Errorf("%s, %s: labels %v around %v", name, preset, labels, data)
-			}
 		}
 	}
 }

@@ -28,9 +28,7 @@ func (p Proportions) draw(a area) {
 			x := a.across.low + (a.across.high-a.across.low)*float64(n)/steps
 			line = append(line, vg.Point{X: a.x(x), Y: a.beyond(p[i] * x)})
 		}
-		a.stroke(draw.LineStyle{Color: look.color, Width: 0.9, Dashes: []vg.Length{2, 3}}, line)
+		a.stroke(draw.LineStyle{Color: look.color, Width: 1.3, Dashes: []vg.Length{3, 5}}, line)
 	}
 	a.end()
 }
-
-func (Proportions) key(draw.Canvas, Theme, look, vg.Length, vg.Length, vg.Length) {}

@@ -101,5 +101,3 @@ func (a area) along(style draw.TextStyle, label string, middle, half, line vg.Le
 func overlap(a, b vg.Rectangle) bool {
 	return a.Min.X < b.Max.X && b.Min.X < a.Max.X && a.Min.Y < b.Max.Y && b.Min.Y < a.Max.Y
 }
-
-func (References) key(draw.Canvas, Theme, look, vg.Length, vg.Length, vg.Length) {}

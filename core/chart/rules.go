@@ -37,31 +37,20 @@ func (r Rules) only([]int) Mark { return r }
 
 // ruleLine returns the line style of rules.
 func ruleLine(theme Theme) draw.LineStyle {
-	return draw.LineStyle{Color: theme.Axis, Width: 1.2, Dashes: []vg.Length{4, 3}}
+	return draw.LineStyle{Color: theme.Axis, Width: 1.5, Dashes: []vg.Length{6, 5}}
 }
 
 func (r Rules) draw(a area) {
-	line, style := ruleLine(a.theme), a.theme.Caption
+	line := ruleLine(a.theme)
 	for _, rule := range r.X { // Panel.head draws their labels
 		a.StrokeLine2(line, a.x(rule.At), a.Min.Y, a.x(rule.At), a.Max.Y)
 	}
-	rules := ordered(r.Y)
-	for _, rule := range rules {
+	for _, rule := range r.Y { // they are labelled like the ends of lines
 		if direction, outside := a.off(rule.At); outside {
 			a.arrow(line, a.Max.X-4, a.height(rule.At), 3, direction)
 		} else {
 			a.StrokeLine2(line, a.Min.X, a.height(rule.At), a.Max.X, a.height(rule.At))
 		}
-	}
-	above := a.Min.Y - style.Font.Size // the top of the previous label
-	for _, rule := range rules {
-		if rule.Label == "" {
-			continue
-		}
-		label := rule.Label + ": " + a.unit.measured(rule.At)
-		base := max(min(a.height(rule.At)+2, a.Max.Y-style.Font.Size), above)
-		a.drawOnBackground(style, a.Max.X-10, base, draw.XRight, elided(style, label, a.Size().X-14))
-		above = base + style.Font.Size*1.2
 	}
 }
 
@@ -85,8 +74,6 @@ func (a area) drawOnBackground(style draw.TextStyle, x, y vg.Length, align draw.
 func ordered(rules []Rule) []Rule {
 	return slices.SortedStableFunc(slices.Values(rules), func(a, b Rule) int { return cmp.Compare(a.At, b.At) })
 }
-
-func (Rules) key(draw.Canvas, Theme, look, vg.Length, vg.Length, vg.Length) {}
 
 // Spans are ranges of a numeric x axis, such as the phases of a run. Alternate spans are
 // shaded. Spans belong to no series.
@@ -112,8 +99,6 @@ func (s Spans) draw(a area) {
 	}
 }
 
-func (Spans) key(draw.Canvas, Theme, look, vg.Length, vg.Length, vg.Length) {}
-
 // Bands are tinted, unlabelled ranges of a numeric x axis, such as the times when a fault was
 // active. They belong to no series.
 type Bands []Band
@@ -138,5 +123,3 @@ func (b Bands) draw(a area) {
 
 // leastBand is the minimum width of a band, in points.
 const leastBand = 2
-
-func (Bands) key(draw.Canvas, Theme, look, vg.Length, vg.Length, vg.Length) {}

@@ -53,7 +53,7 @@ func TestEveryScriptIsDrawn(t *testing.T) {
 			t.Errorf("%s: %d bytes with the names and %d without: %v", format, a.Len(), b.Len(), err)
 		}
 	}
-	if got := written(SlidePreset.escaping().restyled(1).Label, "שלום "+unassigned); got != `שלום a\u0378` {
+	if got := written(SlidePreset.escaping().unzoomed(1).Label, "שלום "+unassigned); got != `שלום a\u0378` {
 		t.Errorf("a character without a font is written %q", got)
 	}
 }

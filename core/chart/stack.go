@@ -1,96 +1,157 @@
 package chart
 
 import (
+	"cmp"
 	"math"
+	"slices"
 	"strings"
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
+
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/values/errkind"
+	"github.com/benchctl/benchctl/internal/values/hint"
+	"github.com/benchctl/benchctl/internal/views/slide"
 )
 
 // tallestStack is the largest page that PDF viewers accept, in points. It also bounds the memory
 // of a PNG.
 const tallestStack = 14_400
 
-// stack is the content of one file, from top to bottom.
-type stack []section
+const (
+	leastZoom     = 0.3 // below which no text is legible
+	leastBody     = 240 // the height below which a page of rows is useless
+	narrowestPage = 900
+)
 
-// section is a figure, with a theme that has the figure's height.
+// stack is the layout of one file: sections below each other, between one title and one footer.
+type stack struct {
+	theme    Theme // in the coordinates of a slide
+	frame    slide.Frame
+	sections []section
+	height   vg.Length // of the file
+}
+
+// section is the body of one picture, or the heading above it.
 type section struct {
-	figure Figure
-	theme  Theme
+	size vg.Point
+	draw func(draw.Canvas)
 }
 
-// stacked puts a figure's pictures below each other, between one title and one footer.
-func (f Figure) stacked(theme Theme) stack {
-	if f.isSlide() {
-		return f.stackedPages(theme)
+// stacked lays out a figure. The page grows if it may. Otherwise all of the figure is scaled down until it fits.
+func (f Figure) stacked(theme Theme) (stack, error) {
+	if theme.onePart {
+		f = f.Pictures()[0]
 	}
-	var pictures []Figure
-	var names []string
-	if !f.limited && !theme.sized && !theme.Live {
-		pictures, names, _ = f.parts()
+	zoom := theme.zoom
+	if theme.sized {
+		zoom = max(min(theme.Width/slide.Width, theme.Height/slide.Height), documentZoom)
 	}
-	if len(pictures) < 2 {
-		return stack{{f, f.grown(theme)}}
+	zoom = min(zoom, theme.Width/narrowestPage)
+	if f.Table != nil || f.pageSize.X > 0 {
+		zoom = min(zoom, theme.Width/slide.Width)
 	}
-	sections := make(stack, len(pictures))
-	for i, p := range pictures {
-		p.heading = names[i]
-		if i > 0 {
-			p.Title, p.Findings = "", nil
-			p.Subtitle = strings.TrimSpace(strings.TrimPrefix(p.Subtitle, f.Subtitle))
+	for least := min(zoom, leastZoom); zoom >= least && zoom > 0; zoom *= 0.9 {
+		s := stack{theme: theme.unzoomed(zoom), height: theme.Height}
+		s.frame = f.frame(s.theme)
+		room := s.theme.body(s.frame)
+		s.sections = f.sections(s.theme, room)
+		excess := s.size().Sub(room)
+		const rounding = 0.01
+		if excess.X > rounding || theme.sized && excess.Y > rounding {
+			continue
 		}
-		if i < len(pictures)-1 {
-			p.Notes, p.Caption, p.Missing, p.Warnings, p.Conditions = nil, nil, nil, nil, nil
-			p.Caveats = nil
-			p.SlideFooter = nil
+		s.height += vg.Length(math.Ceil(max((excess.Y-rounding)*zoom, 0).Points()))
+		return s, nil
+	}
+	return stack{}, hint.With(hint.LargerChart, errkind.Errorf(ErrSmall, "a chart of %g by %g points is too small for %s and %d series",
+		theme.Width, theme.Height, format.Count(len(f.Panels), "panel"), len(f.Series)))
+}
+
+// sections lays out the bodies of a figure's pictures. Each fills the room, or exceeds it.
+func (f Figure) sections(theme Theme, room vg.Point) (all []section) {
+	forms := f.byForm()
+	if theme.sized {
+		room.Y = (room.Y+theme.Gap)/vg.Length(len(forms)) - theme.Gap
+	}
+	room.Y = max(room.Y, leastBody)
+	for _, form := range forms {
+		switch {
+		case form.hasRows():
+			all = append(all, form.rowSections(theme, room)...)
+		case f.limited:
+			all = append(all, form.arranged(theme, room).section())
+		case theme.sized || theme.Live:
+			all = append(all, form.multiplied().arranged(theme, room).section())
+		default:
+			for _, part := range form.parts() {
+				all = append(all, part.arranged(theme, room).section().below(theme, part.headingIn(f)))
+			}
 		}
-		// A section's panels get the height that they have in a picture with a title and a footer.
-		own := pictures[i].grown(theme)
-		own.Height += pictures[i].panelsHeight(own) - p.panelsHeight(own)
-		own.Height = vg.Length(math.Ceil(own.Height.Points())) // a fraction of a pixel would leave a seam
-		sections[i] = section{p, own}
 	}
-	return sections
+	return all
 }
 
-// stackedPages returns the pages of a slide, or only the first if the theme has a fixed size.
-func (f Figure) stackedPages(theme Theme) (sections stack) {
-	for _, page := range f.pages() {
-		sections = append(sections, section{page, theme})
-	}
-	if theme.sized || theme.Live {
-		return sections[:1]
-	}
-	return sections
+// headingIn returns the words that set a part apart from the whole figure.
+func (f Figure) headingIn(whole Figure) string {
+	everywhere, _ := apart(whole.Series)
+	common, _ := apart(f.Series)
+	stated := strings.Split(everywhere+", "+f.heading, ", ")
+	words := slices.DeleteFunc(strings.Split(common, ", "), func(word string) bool { return slices.Contains(stated, word) })
+	remark := strings.TrimSpace(strings.TrimPrefix(f.Subtitle, whole.Subtitle))
+	return strings.Trim(joined(append(words, f.heading))+". "+remark, ". ")
 }
 
-// panelsHeight returns the height that the texts and the legend leave for the panels.
-func (f Figure) panelsHeight(theme Theme) vg.Length {
-	a := f.arranged(draw.Canvas{Rectangle: vg.Rectangle{Max: vg.Point{X: theme.Width, Y: theme.Height}}}, theme)
-	return a.tiles[0].Max.Y - a.tiles[len(a.tiles)-1].Min.Y
+// below returns the section below a ruled heading, unless that is empty.
+func (s section) below(theme Theme, heading string) section {
+	lines := wrapped(theme.Panel, heading, s.size.X, mostLines)
+	if lines == nil {
+		return s
+	}
+	height := heightOf(theme.Panel, lines) + labelGap
+	return section{s.size.Add(vg.Point{Y: height}), func(c draw.Canvas) {
+		y := writeLines(c, theme.Panel, c.Min.X, c.Max.Y, draw.XLeft, lines...) - labelGap/2
+		c.StrokeLine2(draw.LineStyle{Color: theme.Axis, Width: gridWidth}, c.Min.X, y, c.Max.X, y)
+		c.Max.Y -= height
+		s.draw(c)
+	}}
 }
 
-func (s stack) height() (total vg.Length) {
-	for _, section := range s {
-		total += section.theme.Height
+// rowSections returns the pages of a table or of bars.
+func (f Figure) rowSections(theme Theme, room vg.Point) (all []section) {
+	if !theme.sized { // whatever fits a slide stays in one piece
+		room.Y = max(room.Y, SlidePreset.body(f.frame(SlidePreset)).Y)
+	}
+	size := vg.Point{X: max(room.X, f.pageSize.X), Y: max(room.Y, f.pageSize.Y)}
+	for _, page := range f.slide().Pages(theme.pen(), cmp.Or(f.pageSize, room)) {
+		all = append(all, section{size, page})
+	}
+	if f.pageSize.X > 0 {
+		return all[min(f.page, len(all)-1):][:1]
+	}
+	return all
+}
+
+// size returns the room that the sections need.
+func (s stack) size() vg.Point {
+	total := vg.Point{Y: -s.theme.Gap}
+	for _, part := range s.sections {
+		total.X = max(total.X, part.size.X)
+		total.Y += part.size.Y + s.theme.Gap
 	}
 	return total
 }
 
-func (s stack) paint(c vg.CanvasSizer) error {
-	rest := draw.New(c)
-	if len(s) > 1 { // a scaled picture would otherwise show gaps between the sections
-		fill(rest, rest.Rectangle, s[0].theme.Background)
-	}
-	for i, section := range s {
-		area := rest
-		area.Min.Y = s[i+1:].height()
-		if err := section.figure.paint(area, section.theme); err != nil {
-			return err
+func (s stack) paint(c vg.Canvas) {
+	page := draw.NewCanvas(&zoomed{Canvas: c, by: s.theme.zoom}, s.theme.Width, s.height/s.theme.zoom)
+	fill(page, page.Rectangle, s.theme.Background)
+	s.frame.Draw(page, func() {
+		body := draw.Crop(page, s.theme.Margin, -s.theme.Margin, 0, -s.frame.Top)
+		for _, part := range s.sections {
+			body.Min.Y = body.Max.Y - part.size.Y
+			part.draw(body)
+			body.Max.Y = body.Min.Y - s.theme.Gap
 		}
-		rest.Max.Y = area.Min.Y
-	}
-	return nil
+	})
 }

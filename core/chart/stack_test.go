@@ -10,22 +10,22 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// storesFigure returns a figure with one bar for each of n stores.
+// storesFigure returns a figure with one point for each of n stores.
 func storesFigure(n int) Figure {
 	f := Figure{Title: "title", Notes: []string{"footnote"}}
-	var bars Bars
+	var lines Lines
 	for i := range n {
 		store := fmt.Sprint("store", i)
 		f.Series = append(f.Series, Series{Words: []string{store}, Store: store})
-		bars.Estimates = append(bars.Estimates, []stats.Estimate{{Value: 2, Low: 1, High: 3, N: 6}})
+		lines.Estimates = append(lines.Estimates, []stats.Estimate{{Value: 2, Low: 1, High: 3, N: 6}})
 	}
-	f.Panels = []Panel{{Groups: []string{"place"}, YLabel: "axis", Marks: []Mark{bars}}}
+	f.Panels = []Panel{{Groups: []string{"place"}, YLabel: "axis", Marks: []Mark{lines}}}
 	return f
 }
 
 func TestStackShowsEverySeries(t *testing.T) {
 	f := storesFigure(18)
-	want := map[string]int{"title": 1, "footnote": 1, "axis": 3}
+	want := map[string]int{"title": 1, "footnote.": 1, "axis": 3}
 	for _, s := range f.Series {
 		want[s.Name()] = 1
 	}

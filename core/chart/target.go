@@ -1,8 +1,6 @@
 package chart
 
 import (
-	"slices"
-
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 )
@@ -31,86 +29,55 @@ func (Target) layer() layer { return over }
 
 func (t Target) only([]int) Mark { return t }
 
-func (Target) key(draw.Canvas, Theme, look, vg.Length, vg.Length, vg.Length) {}
-
 func (t Target) draw(a area) {
-	style := a.theme.Value
-	style.Color = a.theme.Title.Color
-	line := draw.LineStyle{Color: style.Color, Width: 1.5, Dashes: []vg.Length{7, 4}}
-	pieces := t.strokes(a)
-	for _, piece := range a.aroundValueLabels(pieces) {
-		a.StrokeLine2(line, piece.from.X, piece.from.Y, piece.to.X, piece.to.Y)
-	}
-	if t.Label == "" || len(pieces) == 0 {
-		return
-	}
-	style = narrowed(style, t.Label, a.Size().X-4)
-	label := elided(style, t.Label, a.Size().X-4)
-	at, hidden := t.labelArea(a, style, label, pieces)
-	if hidden > 0 && t.Short != "" {
-		if smaller, fewer := t.labelArea(a, style, t.Short, pieces); fewer < hidden {
-			at = smaller
-			label = t.Short
+	line := ruleLine(a.theme)
+	line.Width = 2
+	direction, outside := a.off(t.At)
+	for _, piece := range t.strokes(a) {
+		if outside { // a line at the edge would pass for the limit
+			a.arrow(line, piece.from.X+markerRadius, piece.from.Y, markerRadius, direction)
+		} else {
+			a.StrokeLine2(line, piece.from.X, piece.from.Y, piece.to.X, piece.to.Y)
 		}
 	}
-	a.drawOnBackground(style, at.Min.X, at.Min.Y, draw.XLeft, label)
 }
 
-// aroundValueLabels interrupts horizontal lines where they would cross the label of a bar or a point.
-func (a area) aroundValueLabels(pieces []segment) []segment {
-	for _, m := range a.of.Marks {
-		var labels []vg.Rectangle
-		switch m := m.(type) {
-		case Bars:
-			labels = m.labelAreas(a)
-		case Lines:
-			labels = m.questionMarks(a)
+// drawLabels writes the label where it hides no line, or else where it at least hides no text.
+func (t Target) drawLabels(a area) {
+	style := a.theme.tick()
+	free := a.placer()
+	for _, reach := range []vg.Length{pitch(style), a.Size().Y, a.Size().Y} {
+		for _, label := range []string{t.Label, t.Short} {
+			lines := wrapped(style, label, a.Size().X-labelGap, mostLines)
+			box, found := t.place(free, vg.Point{X: widest(style, lines...) + labelGap, Y: heightOf(style, lines)}, reach)
+			if found && lines != nil {
+				writeLines(a.Canvas, style, box.Min.X+labelGap/2, box.Max.Y, draw.XLeft, lines...)
+				return
+			}
 		}
-		for _, label := range labels {
-			pieces = interrupt(pieces, label)
+		if reach == a.Size().Y {
+			free.lines = nil
 		}
 	}
-	return pieces
 }
 
-func (b Bars) labelAreas(a area) []vg.Rectangle {
-	b = b.fitted(a)
-	style, valued := b.values(a)
-	if !valued {
-		return nil
-	}
-	_, labels := b.areas(a, style)
-	return labels
-}
-
-// questionMarks approximates the areas of the marks next to unjudged points.
-func (l Lines) questionMarks(a area) (marks []vg.Rectangle) {
-	size := a.theme.Value.Font.Size
-	for i, series := range l.Estimates {
-		for place, e := range series {
-			if e.N > 0 && l.Unjudged.at(i, place) {
-				corner := vg.Point{X: a.at(place), Y: a.height(e.Value) - size/2}
-				marks = append(marks, vg.Rectangle{Min: corner, Max: corner.Add(vg.Point{X: 1.5 * size, Y: size})})
+// place returns the free rectangle that is nearest to the line, and at most `reach` away.
+func (t Target) place(free *placer, size vg.Point, reach vg.Length) (box vg.Rectangle, found bool) {
+	for away := vg.Length(3); away < reach; away += labelGap / 2 {
+		for _, piece := range t.strokes(free.area) {
+			for _, bottom := range []vg.Length{piece.from.Y + away, piece.from.Y - away - size.Y} {
+				last := piece.to.X - size.X
+				for left := max(min(piece.from.X, last), free.Min.X); left <= max(last, free.Min.X); left += labelGap {
+					box.Min = vg.Point{X: left, Y: bottom}
+					box.Max = box.Min.Add(size)
+					if bottom >= free.Min.Y && bottom <= free.Max.Y+labelGap/2 && free.isFree(box, free.lines) {
+						return box, true
+					}
+				}
 			}
 		}
 	}
-	return marks
-}
-
-// interrupt removes the parts of horizontal lines that lie in or next to a label.
-func interrupt(pieces []segment, label vg.Rectangle) (rest []segment) {
-	const gap = 2
-	for _, piece := range pieces {
-		if piece.from.Y < label.Min.Y-gap || piece.from.Y > label.Max.Y+gap {
-			rest = append(rest, piece)
-			continue
-		}
-		left, right := piece, piece
-		left.to.X = min(piece.to.X, label.Min.X-2*gap)
-		right.from.X = max(piece.from.X, label.Max.X+2*gap)
-		rest = append(rest, left, right)
-	}
-	return slices.DeleteFunc(rest, func(s segment) bool { return s.from.X >= s.to.X })
+	return box, false
 }
 
 // strokes returns the pieces of the line.
@@ -126,101 +93,4 @@ func (t Target) strokes(a area) (all []segment) {
 		all = append(all, between(a.at(place)-a.slot/2, a.at(place)+a.slot/2))
 	}
 	return all
-}
-
-// labelArea returns the position along the line where the label hides the fewest marks, and their
-// number. Of equal positions, it prefers those above the line and further right.
-func (t Target) labelArea(a area, style draw.TextStyle, label string, pieces []segment) (best vg.Rectangle, least int) {
-	const step, gap = 6, 3
-	size := vg.Point{X: style.Width(written(style, label)), Y: style.Font.Size}
-	lines, boxes := a.obstacles()
-	y := a.height(t.At)
-	least = -1
-	for _, bottom := range []vg.Length{y + gap, y - gap - size.Y} {
-		if bottom < a.Min.Y {
-			continue
-		}
-		for _, piece := range slices.Backward(pieces) {
-			first := max(piece.to.X-size.X-gap, a.Min.X+gap)
-			for x := first; x == first || x >= piece.from.X+gap; x -= step {
-				at := vg.Rectangle{Min: vg.Point{X: x, Y: bottom}, Max: vg.Point{X: x + size.X, Y: bottom + size.Y}}
-				hidden := countHidden(at, lines, boxes)
-				if least < 0 || hidden < least {
-					best = at
-					least = hidden
-				}
-			}
-		}
-	}
-	return best, least
-}
-
-func countHidden(label vg.Rectangle, lines []segment, boxes []vg.Rectangle) (n int) {
-	for _, line := range lines {
-		if line.crosses(label) {
-			n++
-		}
-	}
-	for _, box := range boxes {
-		if overlap(label, box) {
-			n++
-		}
-	}
-	return n
-}
-
-// obstacles approximates the areas that the marks of a panel cover.
-func (a area) obstacles() (lines []segment, boxes []vg.Rectangle) {
-	for _, m := range a.of.Marks {
-		switch m := m.(type) {
-		case Bars:
-			boxes = append(boxes, m.taken(a)...)
-		case Boxes:
-			for _, series := range m.Boxes {
-				for place, b := range series {
-					if b.N > 0 {
-						low := vg.Point{X: a.at(place) - a.slot*0.4, Y: a.height(b.Low) - 2}
-						high := vg.Point{X: a.at(place) + a.slot*0.4, Y: a.height(b.High) + 2}
-						boxes = append(boxes, vg.Rectangle{Min: low, Max: high})
-					}
-				}
-			}
-		case Lines:
-			for _, series := range m.Estimates {
-				var points []vg.Point
-				for place, e := range series {
-					if e.N > 0 {
-						points = append(points, vg.Point{X: a.at(place), Y: a.height(e.Value)})
-					}
-				}
-				lines = append(lines, polyline(points)...)
-			}
-		case Points:
-			lines = append(lines, a.polylines(m.Series)...)
-		case Curves:
-			lines = append(lines, a.polylines(m.Series)...)
-		case interface{ strokes(area) []segment }:
-			lines = append(lines, m.strokes(a)...)
-		}
-	}
-	return lines, boxes
-}
-
-func (a area) polylines(all [][]Point) (lines []segment) {
-	for _, series := range all {
-		points := make([]vg.Point, len(series))
-		for i, p := range series {
-			points[i] = vg.Point{X: a.x(p.X), Y: a.height(p.Y)}
-		}
-		lines = append(lines, polyline(points)...)
-	}
-	return lines
-}
-
-// polyline joins points by segments that are as thick as a marker.
-func polyline(points []vg.Point) (lines []segment) {
-	for i, p := range points {
-		lines = append(lines, segment{points[max(i-1, 0)], p, 4})
-	}
-	return lines
 }

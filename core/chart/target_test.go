@@ -4,8 +4,6 @@ import (
 	"bytes"
 	"strings"
 	"testing"
-
-	"gonum.org/v1/plot/vg"
 )
 
 func TestTargetIsInsideTheAxis(t *testing.T) {
@@ -35,15 +33,5 @@ func TestTargetIsLabelledAndIsNoValue(t *testing.T) {
 	}
 	if !strings.Contains(svg.String(), target.Label) {
 		t.Error("the label is missing")
-	}
-}
-
-func TestTargetLineAvoidsALabel(t *testing.T) {
-	label := vg.Rectangle{Min: vg.Point{X: 40, Y: 10}, Max: vg.Point{X: 60, Y: 20}}
-	for y, want := range map[vg.Length]int{0: 1, 10: 2, 15: 2, 20: 2, 30: 1} {
-		pieces := interrupt([]segment{{vg.Point{Y: y}, vg.Point{X: 100, Y: y}, 0.75}}, label)
-		if len(pieces) != want || countHidden(label, pieces, nil) > 0 {
-			t.Errorf("the line at %v has the pieces %v, want %d outside the label", y, pieces, want)
-		}
 	}
 }

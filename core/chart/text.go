@@ -47,15 +47,6 @@ func (t Theme) text(c draw.Canvas, style draw.TextStyle, x, y vg.Length, xAlign 
 	c.FillText(style, vg.Point{X: x, Y: y}, written(style, text))
 }
 
-// lines draws lines of text from y down, and returns where they end.
-func (t Theme) lines(c draw.Canvas, y vg.Length, style draw.TextStyle, lines []string) vg.Length {
-	for _, line := range lines {
-		t.text(c, style, c.Min.X, y, draw.XLeft, draw.YTop, line)
-		y -= style.Font.Size * 1.3
-	}
-	return y
-}
-
 // narrowed returns the style with its font reduced until the text fits a width, but to no
 // less than 70 % of the original size.
 func narrowed(style draw.TextStyle, text string, width vg.Length) draw.TextStyle {
@@ -65,36 +56,9 @@ func narrowed(style draw.TextStyle, text string, width vg.Length) draw.TextStyle
 	return style
 }
 
-// fits are the font scales and numbers of lines to try for a title, the best first.
-var fits = []struct {
-	scale vg.Length
-	lines int
-}{{1, 1}, {0.92, 1}, {0.84, 1}, {0.92, 2}, {0.84, 2}, {0.75, 2}}
-
 // mostLines limits the number of lines in a title or label, so that a text of any length
 // leaves room for the data. The texts that the chart kinds generate need far fewer lines.
 const mostLines = 8
-
-// fitted shrinks and wraps a title to a width.
-func fitted(full draw.TextStyle, text string, width vg.Length) (style draw.TextStyle, lines []string) {
-	for _, try := range fits {
-		style = sized(full, try.scale)
-		if lines = wrapped(style, text, width, mostLines); len(lines) <= try.lines {
-			break
-		}
-	}
-	return style, lines
-}
-
-// fittedTitle is like fitted, but shrinks a figure's title further to keep it on one line.
-func fittedTitle(full draw.TextStyle, text string, width vg.Length) (draw.TextStyle, []string) {
-	for _, scale := range []vg.Length{1, 0.92, 0.84, 0.77, 0.7} {
-		if line, fits := oneLine(sized(full, scale), text, width); fits {
-			return sized(full, scale), []string{line}
-		}
-	}
-	return fitted(full, text, width)
-}
 
 const ellipsis = "…"
 
@@ -200,4 +164,35 @@ func fitting(style draw.TextStyle, word string, width vg.Length) string {
 func bold(style draw.TextStyle, theme Theme) draw.TextStyle {
 	style.Font.Weight = theme.Panel.Font.Weight
 	return style
+}
+
+// centre is the upward shift that centres text optically, as a fraction of the font size.
+const centre = 0.09
+
+// pitch returns the distance between lines of text.
+func pitch(style draw.TextStyle) vg.Length { return style.Font.Size * 1.15 }
+
+// heightOf returns the height of some lines of text.
+func heightOf(style draw.TextStyle, lines []string) vg.Length {
+	return pitch(style) * vg.Length(len(lines))
+}
+
+// widest returns the width of the widest text.
+func widest(style draw.TextStyle, texts ...string) (width vg.Length) {
+	for _, text := range texts {
+		width = max(width, style.Width(written(style, text)))
+	}
+	return width
+}
+
+// writeLines draws lines of text from `top` down, and returns where they end.
+func writeLines(c draw.Canvas, style draw.TextStyle, x, top vg.Length, align draw.XAlignment, lines ...string) vg.Length {
+	face := font.DefaultCache.Lookup(style.Font, style.Font.Size)
+	for _, line := range lines {
+		line = written(style, line)
+		c.SetColor(style.Color)
+		c.FillString(face, vg.Point{X: x + vg.Length(align)*style.Width(line), Y: top - 0.92*style.Font.Size}, line)
+		top -= pitch(style)
+	}
+	return top
 }

@@ -8,6 +8,8 @@ import (
 	"gonum.org/v1/plot/font"
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
+
+	"github.com/benchctl/benchctl/internal/views/slide"
 )
 
 // Theme sets a figure's size in points, its colours and its fonts.
@@ -33,33 +35,36 @@ type Theme struct {
 	Glyphs map[string]bool
 
 	palette palette
-	scale   vg.Length // the font scale
-	least   vg.Length // the height before growing
+	zoom    vg.Length // the size of a slide's point on the page
+	scale   vg.Length // of markers and lines
 	sized   bool      // the size was set explicitly and must not change
-	shrinks bool      // the fonts shrink until the panels fit
+	onePart bool      // a file holds only the first of a figure's pictures
 	dark    bool
 	escapes bool // see escaping
 
-	wideBars bool // see Figure.SlideFooter
+	wideBars bool
 }
 
 // Slide is a 16:9 theme that is readable from the back of a room. It grows taller only if the
 // panels would otherwise be illegible.
-var Slide = newTheme(960, 540, 1, light)
+var Slide = newTheme(960, 540, 0.75)
 
 // Page is a theme for documents. It is narrower, has smaller fonts, and grows as tall as needed.
-var Page = growing(newTheme(640, 400, 0.8, light))
+var Page = growing(newTheme(640, 400, documentZoom))
 
-// SlidePreset fills a 16:9 slide exactly, with text that is large enough for a projector. If
-// the panels do not fit, the text shrinks.
-var SlidePreset = shrinking(newTheme(1280, 720, 1.5, light))
+// SlidePreset fills a 16:9 slide exactly, with the first of a figure's [Figure.Pictures].
+var SlidePreset = oneSlide(newTheme(slide.Width, slide.Height, 1))
 
 // ColumnPreset fits a column of a document, and grows as tall as needed.
-var ColumnPreset = growing(newTheme(480, 320, 0.7, light))
+var ColumnPreset = growing(newTheme(480, 320, documentZoom))
 
-func shrinking(t Theme) Theme {
-	t.sized, t.shrinks = true, true
-	return t.restyled(t.scale)
+// documentZoom gives the footer a size of 8 points.
+const documentZoom = 0.5
+
+func oneSlide(t Theme) Theme {
+	t.sized = true
+	t.onePart = true
+	return t
 }
 
 func growing(t Theme) Theme {
@@ -70,69 +75,73 @@ func growing(t Theme) Theme {
 // Dark returns the theme with a dark background.
 func (t Theme) Dark() Theme {
 	t.dark = true
-	return t.restyled(t.scale)
+	t.palette = onDark
+	return t.inked()
 }
 
-// restyled returns the theme with its styles rebuilt for a font scale.
-func (t Theme) restyled(scale vg.Length) Theme {
-	on := light
-	if t.dark {
-		on = dark
-	}
-	u := newTheme(t.Width, t.Height, scale, on)
-	u.DPI, u.Text, u.Live, u.Glyphs = t.DPI, t.Text, t.Live, t.Glyphs
-	u.Grows, u.least, u.sized, u.shrinks, u.dark = t.Grows, t.least, t.sized, t.shrinks, t.dark
-	if t.shrinks { // a slide has margins of its own
-		u.Margin, u.Gap = 24*scale, 20*scale
-	}
-	if t.escapes {
-		return u.escaping()
-	}
-	return u
-}
-
-// Sized returns the theme with a fixed size. Font sizes do not change.
+// Sized returns the theme with a fixed size, to which a figure is scaled as a whole.
 func (t Theme) Sized(width, height float64) Theme {
+	t.onePart = t.onePart && width == slide.Width && height == slide.Height
 	t.Width, t.Height = vg.Length(width), vg.Length(height)
-	t.least, t.Grows, t.sized = t.Height, false, true
+	t.Grows = false
+	t.sized = true
 	return t
 }
 
-// colours is a light or dark colour scheme.
-type colours struct {
-	background, ink, soft, warning, grid, axis color.Color
-	palette                                    palette
+// unzoomed returns the theme in the coordinates of a slide, for a page that shows them at some zoom.
+func (t Theme) unzoomed(zoom vg.Length) Theme {
+	for _, style := range []*draw.TextStyle{&t.Title, &t.Subtitle, &t.Panel, &t.Label, &t.Value, &t.Caption, &t.Warning} {
+		style.Font.Size /= t.zoom
+	}
+	t.Margin /= t.zoom
+	t.Gap /= t.zoom
+	t.Width /= zoom
+	t.Height /= zoom
+	t.zoom = zoom
+	return t
 }
 
-var (
-	light = colours{
-		background: color.White, ink: color.Gray{0x22}, soft: color.Gray{0x55}, warning: color.RGBA{0x9a, 0x34, 0x00, 0xff},
-		grid: color.Gray{0xdd}, axis: color.Gray{0x66}, palette: onLight,
-	}
-	dark = colours{
-		background: color.RGBA{0x16, 0x1a, 0x20, 0xff}, ink: color.Gray{0xe8}, soft: color.Gray{0xb4}, warning: color.RGBA{0xff, 0xb0, 0x70, 0xff},
-		grid: color.RGBA{0x34, 0x3a, 0x44, 0xff}, axis: color.Gray{0x9a}, palette: onDark,
-	}
-)
+// body returns the size that a frame leaves.
+func (t Theme) body(f slide.Frame) vg.Point {
+	return vg.Point{X: t.Width - 2*t.Margin, Y: t.Height - f.Top - f.Bottom}
+}
 
-func newTheme(width, height, scale vg.Length, on colours) Theme {
-	style := func(size vg.Length, c color.Color, weight stdfont.Weight) draw.TextStyle {
+// tick returns the style of the values along a y axis.
+func (t Theme) tick() draw.TextStyle {
+	t.Value.Color = t.Subtitle.Color
+	return t.Value
+}
+
+func (t Theme) inked() Theme {
+	inks := slide.InksOn(t.dark)
+	for _, style := range []*draw.TextStyle{&t.Title, &t.Panel, &t.Label, &t.Value} {
+		style.Color = inks.Black
+	}
+	t.Subtitle.Color = inks.Grey
+	t.Caption.Color = inks.Grey
+	t.Warning.Color = inks.Red
+	t.Background = inks.White
+	t.Grid = inks.Faint
+	t.Axis = inks.Grey
+	return t
+}
+
+func newTheme(width, height, zoom vg.Length) Theme {
+	style := func(size vg.Length, weight stdfont.Weight) draw.TextStyle {
 		return draw.TextStyle{
-			Color:   c,
-			Font:    font.Font{Typeface: "Liberation", Variant: "Sans", Size: size * scale, Weight: weight},
+			Font:    font.Font{Typeface: "Liberation", Variant: "Sans", Size: size * zoom, Weight: weight},
 			Handler: scriptHandler{Handler: plot.DefaultTextHandler},
 		}
 	}
 	return Theme{
-		Width: width, Height: height, DPI: 144, Margin: 36 * scale, Gap: 28 * scale,
-		Title:      style(24, on.ink, stdfont.WeightBold),
-		Subtitle:   style(14.5, on.soft, stdfont.WeightNormal),
-		Panel:      style(14.5, on.ink, stdfont.WeightBold),
-		Label:      style(13, on.ink, stdfont.WeightNormal),
-		Value:      style(11.5, on.ink, stdfont.WeightNormal),
-		Caption:    style(10.5, on.soft, stdfont.WeightNormal),
-		Warning:    style(10.5, on.warning, stdfont.WeightBold),
-		Background: on.background, Grid: on.grid, Axis: on.axis,
-		palette: on.palette, scale: scale, least: height,
-	}
+		Width: width, Height: height, DPI: 144, Margin: slide.Margin * zoom, Gap: 32 * zoom,
+		Title:    style(slide.TitleSize, stdfont.WeightBold),
+		Subtitle: style(slide.TextSize, stdfont.WeightNormal),
+		Panel:    style(slide.HeadingSize, stdfont.WeightBold),
+		Label:    style(slide.TextSize, stdfont.WeightNormal),
+		Value:    style(slide.TickSize, stdfont.WeightNormal),
+		Caption:  style(slide.SmallSize, stdfont.WeightNormal),
+		Warning:  style(slide.TickSize, stdfont.WeightBold),
+		palette:  onLight, zoom: zoom, scale: 1.5,
+	}.inked()
 }

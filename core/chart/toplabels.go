@@ -78,34 +78,46 @@ func (p Panel) heads(theme Theme, left, right vg.Length, x func(float64) vg.Leng
 // headLine returns the height of a row of labels.
 func (t Theme) headLine() vg.Length { return t.Caption.Font.Size * 1.25 }
 
-// headroom returns the height of the labels above a panel.
-func (p Panel) headroom(c draw.Canvas, theme Theme) vg.Length {
+// headroom returns the height of the labels above a plot area of some width.
+func (p Panel) headroom(theme Theme, width vg.Length) vg.Length {
 	if p.X == nil {
 		return 0
 	}
-	left := c.Min.X + theme.Label.Font.Size*4.5 // allow for tick labels of typical width
 	rows := 0
-	for _, h := range p.heads(theme, left, c.Max.X, p.X.placing(theme, left, c.Max.X)) {
+	for _, h := range p.heads(theme, 0, width, p.X.placing(0, width)) {
 		rows = max(rows, h.row+1)
 	}
-	return max(theme.headLine()*vg.Length(rows), p.above)
+	return theme.headLine() * vg.Length(rows)
 }
 
-// levelHeads gives the panels of each row the same headroom, so that their frames line up.
-func (a *arrangement) levelHeads() {
-	a.Panels = slices.Clone(a.Panels)
-	rows := map[vg.Length]vg.Length{} // by the row's bottom edge
-	findingLines := map[vg.Length]int{}
-	for i, tile := range a.tiles {
-		_, lines := a.Panels[i].findings(tile, a.theme)
-		findingLines[tile.Min.Y] = max(findingLines[tile.Min.Y], len(lines))
-		a.Panels[i].above = 0
-		rows[tile.Min.Y] = max(rows[tile.Min.Y], a.Panels[i].headroom(tile, a.theme))
+// withoutLabelsOf returns the panel without the names of the events and spans that another panel has.
+func (p Panel) withoutLabelsOf(other Panel) Panel {
+	p.Marks = slices.Clone(p.Marks)
+	for i, m := range p.Marks {
+		for _, named := range other.Marks {
+			switch m := m.(type) {
+			case Rules:
+				rules, _ := named.(Rules)
+				if slices.Equal(m.X, rules.X) {
+					m.X = slices.Clone(m.X)
+					for j := range m.X {
+						m.X[j].Label = ""
+					}
+					p.Marks[i] = m
+				}
+			case Spans:
+				spans, _ := named.(Spans)
+				if slices.Equal(m, spans) {
+					m = slices.Clone(m)
+					for j := range m {
+						m[j].Label = ""
+					}
+					p.Marks[i] = m
+				}
+			}
+		}
 	}
-	for i, tile := range a.tiles {
-		a.Panels[i].above = rows[tile.Min.Y]
-		a.Panels[i].findingLines = findingLines[tile.Min.Y]
-	}
+	return p
 }
 
 // head draws the labels that fit above a plot area.

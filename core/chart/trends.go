@@ -86,10 +86,6 @@ func (t Trends) strokes(a area) (all []segment) {
 	return all
 }
 
-func (Trends) key(c draw.Canvas, theme Theme, look look, x, y, width vg.Length) {
-	Lines{}.key(c, theme, look, x, y, width)
-}
-
 // Notches are short, unlabelled lines at the top of a panel with a numeric x axis. They mark
 // events that are too many for [Rules], and belong to no series.
 type Notches []float64
@@ -115,5 +111,3 @@ func (n Notches) strokes(a area) (all []segment) {
 	}
 	return all
 }
-
-func (Notches) key(draw.Canvas, Theme, look, vg.Length, vg.Length, vg.Length) {}

@@ -27,27 +27,42 @@ type tick struct {
 
 // Distances on a numeric axis, in points.
 const (
-	inset    = 14 // the margin that keeps the outermost positions clear of the y axis
+	inset    = 20 // the margin that keeps the outermost positions clear of the y axis
 	betweenX = 8  // the minimum gap between labels
 )
 
-// draw draws the ticks and labels below a plot area, and sets the area's x mapping.
-func (a Axis) draw(in *area) {
-	s := a.scale()
-	place := a.placing(in.theme, in.Min.X, in.Max.X)
-	line := draw.LineStyle{Color: in.theme.Axis, Width: 1}
-	all := a.distinct()
-	if a.Unit != Date {
-		for _, at := range all {
-			in.StrokeLine2(line, place(at), in.Min.Y, place(at), in.Min.Y-2)
+// equal reports whether two panels have the same numeric axis.
+func (a *Axis) equal(b *Axis) bool {
+	return a != nil && b != nil && a.Unit == b.Unit && a.Log == b.Log && a.Low == b.Low && a.High == b.High && slices.Equal(a.Places, b.Places)
+}
+
+// label marks an axis of values as logarithmic. One with a tick for each setting shows that by itself.
+func (a *Axis) label(text string) string {
+	if a != nil && a.Log && len(a.Places) == 0 {
+		return said(text)
+	}
+	return text
+}
+
+// drawTicks draws the labels below a plot area, between `left` and `right`.
+func (a Axis) drawTicks(in area, left, right vg.Length) {
+	style := in.theme.Label
+	width := func(name string) vg.Length { return widest(style, name) }
+	for _, t := range slices.Backward(a.named(in.across, in.x, width)) {
+		half := width(t.name) / 2
+		x := max(min(in.x(t.at), right-half), left+half)
+		if x+half <= right+1 && in.x(t.at) <= right+1 {
+			writeLines(in.Canvas, style, x, in.Min.Y-tickGap, draw.XCenter, t.name)
+			right = x - half - betweenX
 		}
 	}
-	for _, t := range a.named(s, place, in.theme.Label.Width) {
-		x := place(t.at)
-		in.StrokeLine2(line, x, in.Min.Y, x, in.Min.Y-4)
-		x = min(x, in.theme.Width-2-in.theme.Label.Width(t.name)/2) // a long last label must stay in the figure
-		in.theme.text(in.Canvas, in.theme.Label, x, in.Min.Y-5*max(in.theme.scale, 1), draw.XCenter, draw.YTop, t.name)
-	}
+}
+
+// attach sets the x mapping of a plot area.
+func (a Axis) attach(in *area) {
+	s := a.scale()
+	place := a.placing(in.Min.X, in.Max.X)
+	all := a.distinct()
 	in.x, in.across = place, s
 	in.at = func(i int) vg.Length { return place(a.Places[i]) }
 	in.slot = in.Size().X
@@ -58,15 +73,13 @@ func (a Axis) draw(in *area) {
 }
 
 // placing returns the function that maps values to coordinates between left and right.
-func (a Axis) placing(theme Theme, left, right vg.Length) func(float64) vg.Length {
-	s, edge := a.scale(), vg.Length(0)
+func (a Axis) placing(left, right vg.Length) func(float64) vg.Length {
+	s := a.scale()
 	if len(a.Places) > 0 {
-		edge = inset
+		left += inset
+		right -= markerRadius
 	}
-	if n := len(a.Names); n > 0 && a.Unit != Date { // keep the last label inside the panel
-		edge = max(edge, min(theme.Label.Width(a.Names[n-1])/2-4, (right-left)/6))
-	}
-	return func(x float64) vg.Length { return s.at(x, left+edge, right-edge) }
+	return func(x float64) vg.Length { return s.at(x, left, right) }
 }
 
 // distinct returns the distinct positions in ascending order.

@@ -280,7 +280,7 @@ func (y barPainter) drawGroup(bars box, p Panel, row int, space float64) {
 // centred returns where the label of a rule begins.
 func (y barPainter) centred(panel box, r Rule) float64 {
 	length := y.on.widthOf(tick, r.Label)
-	return max(min(y.x(panel, r.At)-length/2, panel.right-length), panel.left-gap, margin)
+	return max(min(y.x(panel, r.At)-length/2, panel.right-length), panel.left-gap, 0)
 }
 
 func (y barPainter) drawTicks(panel box, ticks []Rule) {

@@ -15,6 +15,10 @@ type Pen struct {
 	Style      draw.TextStyle // only its handler is used
 	Background color.Color
 	Dark       bool
+
+	Margin                           vg.Length
+	Title, Subtitle, Warning, Footer draw.TextStyle
+
 	// Wrap breaks a text into lines that the file format can draw.
 	Wrap func(style draw.TextStyle, text string, width vg.Length) []string
 }
@@ -62,21 +66,13 @@ func (f face) font(scale float64) font.Font {
 // sheet draws in the coordinates of a slide. Without a canvas, it only measures.
 type sheet struct {
 	Pen
-	canvas        *draw.Canvas
-	width, height float64
-	scale         float64
-	hues          map[string]Ink
+	canvas *draw.Canvas
+	scale  float64
+	hues   map[string]Ink
 }
 
 func newSheet(pen Pen, stores []string, c *draw.Canvas) *sheet {
-	s := &sheet{Pen: pen, canvas: c, width: width, height: height, scale: 1, hues: Hues(stores)}
-	if c != nil {
-		size := c.Size()
-		s.scale = min(size.X.Points()/width, size.Y.Points()/height)
-		s.width = size.X.Points() / s.scale
-		s.height = size.Y.Points() / s.scale
-	}
-	return s
+	return &sheet{Pen: pen, canvas: c, scale: 1, hues: Hues(stores)}
 }
 
 func (s *sheet) colour(of Ink) color.Color { return of.On(s.Dark) }
@@ -89,9 +85,10 @@ func (s *sheet) style(f face, scale float64) draw.TextStyle {
 	return draw.TextStyle{Color: s.colour(f.ink), Font: f.font(scale), Handler: s.Style.Handler}
 }
 
-// wrap allows for the rounding of a width that was measured from the same text.
+// tolerance allows for the rounding of a width that was measured from the same text.
+const tolerance = 2
+
 func (s *sheet) wrap(f face, text string, room float64) []string {
-	const tolerance = 2
 	return s.Wrap(s.style(f, 1), text, vg.Length(room+tolerance))
 }
 

@@ -1,0 +1,64 @@
+package chart
+
+import (
+	"slices"
+
+	"gonum.org/v1/plot/font"
+	"gonum.org/v1/plot/vg"
+	"gonum.org/v1/plot/vg/draw"
+)
+
+// zoomed is a canvas in the coordinates of a slide. It remembers where its texts are, so that labels can avoid them.
+type zoomed struct {
+	vg.Canvas
+	by    vg.Length
+	texts []vg.Rectangle
+}
+
+// zoomedOf returns the page of which a canvas is a part.
+func zoomedOf(c vg.Canvas) *zoomed {
+	switch c := c.(type) {
+	case draw.Canvas:
+		return zoomedOf(c.Canvas)
+	case *zoomed:
+		return c
+	}
+	return &zoomed{Canvas: c, by: 1}
+}
+
+func (z *zoomed) SetLineWidth(width vg.Length) { z.Canvas.SetLineWidth(width * z.by) }
+
+func (z *zoomed) SetLineDash(dashes []vg.Length, offset vg.Length) {
+	dashes = slices.Clone(dashes)
+	for i := range dashes {
+		dashes[i] *= z.by
+	}
+	z.Canvas.SetLineDash(dashes, offset*z.by)
+}
+
+func (z *zoomed) Stroke(path vg.Path) { z.Canvas.Stroke(z.scaled(path)) }
+
+func (z *zoomed) Fill(path vg.Path) { z.Canvas.Fill(z.scaled(path)) }
+
+// scaled handles lines and arcs, which are all that marks draw.
+func (z *zoomed) scaled(path vg.Path) vg.Path {
+	path = slices.Clone(path)
+	for i := range path {
+		path[i].Pos = path[i].Pos.Scale(z.by)
+		path[i].Radius *= z.by
+	}
+	return path
+}
+
+func (z *zoomed) FillString(face font.Face, at vg.Point, text string) {
+	const ascent, descent = 0.75, 0.22
+	if text == "" {
+		return
+	}
+	z.texts = append(z.texts, vg.Rectangle{
+		Min: vg.Point{X: at.X, Y: at.Y - descent*face.Font.Size},
+		Max: vg.Point{X: at.X + textWidth(face, text), Y: at.Y + ascent*face.Font.Size},
+	})
+	face.Font.Size *= z.by
+	z.Canvas.FillString(face, at.Scale(z.by), text)
+}
