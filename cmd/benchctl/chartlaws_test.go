@@ -9,7 +9,6 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/chart/kinds"
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -22,30 +21,19 @@ func drawnCharts(t *testing.T, file, selection string, some ...kinds.Kind) map[s
 	from, err := a.readArchive(ctx)
 	orFatal(t, err)
 	defer from.Close()
-	read := func(name string) *comparison.Comparison {
-		c, err := a.selectChartRuns(ctx, from, name, chart.Provenance{Selection: selection}, "", kinds.NeedsOf(some...))
-		orFatal(t, err)
-		return c
-	}
-	l, err := judgedWorkload(ctx, from, read(everyKind))
+	runs, err := a.selectChartRuns(ctx, from, chart.Provenance{Selection: selection}, "", kinds.NeedsOf(some...))
 	orFatal(t, err)
+	orFatal(t, runs.read(ctx))
 	figures := map[string]chart.Figure{}
-	add := func(name string, f chart.Figure, err error) {
-		if !isInapplicable(err) {
-			orFatal(t, err)
-			figures[name] = f
-		}
-	}
 	for _, k := range some {
-		f, err := figureOf(ctx, from, k, l, kinds.Options{})
-		add(k.Name, f, err)
-		if slices.Contains(k.Flags, "brief") {
-			f, err = figureOf(ctx, from, k, l, kinds.Options{Brief: true})
-			add(k.Name+" --brief", f, err)
-		}
-		if k.Name == "history" { // outside `plot all`, it reads the runs in its own way
-			f, err = a.figureOfRuns(ctx, from, k, read(k.Name), kinds.Options{})
-			add("history alone", f, err)
+		for name, brief := range map[string]bool{k.Name: false, k.Name + " --brief": true} {
+			_, err = runs.draw(ctx, kinds.Chosen{Kind: k, Options: kinds.Options{Brief: brief}}, func(f chart.Figure) error {
+				figures[name] = f
+				return nil
+			})
+			if !isInapplicable(err) {
+				orFatal(t, err)
+			}
 		}
 	}
 	return figures
@@ -69,7 +57,7 @@ func checkChartsOfSearch(t *testing.T, figures map[string]chart.Figure) {
 	t.Helper()
 	for name, f := range figures {
 		own := slices.ContainsFunc(kinds.OfSizing(), func(k kinds.Chosen) bool { return k.Name == strings.TrimSuffix(name, " --brief") })
-		if own || strings.HasPrefix(f.Title, "Capacity:") || name == "timeline" { // a timeline is about one run
+		if own || strings.HasPrefix(f.Title, "Capacity:") || strings.HasPrefix(name, "timeline") { // a timeline is about one run
 			continue
 		}
 		if concludes(f) {
@@ -94,7 +82,7 @@ func TestChartsOfSearchesDrawNoSecondConclusion(t *testing.T) {
 			t.Parallel()
 			file := unpackArchive(t, test.archive)
 			figures := drawnCharts(t, file, test.search, kinds.All...)
-			for _, kind := range []string{"answers", "history alone", "latency", "verdict"} {
+			for _, kind := range []string{"answers", "history", "latency", "verdict"} {
 				if _, drawn := figures[kind]; !drawn {
 					t.Errorf("plot %s does not apply", kind)
 				}

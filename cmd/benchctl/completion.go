@@ -14,7 +14,6 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/benchctl/benchctl/cmd/benchctl/internal/suites"
-	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/conformance"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/experiment"
@@ -368,7 +367,7 @@ func (a *app) plotWords(cmd *cobra.Command, args []string, begun string) ([]stri
 	if len(args) > 0 {
 		return a.selectWords(cmd, args, begun)
 	}
-	return withPrefix(append(kinds.Names(), everyKind), begun), cobra.ShellCompDirectiveNoFileComp
+	return withPrefix(append(kindNames(), everyKind), begun), cobra.ShellCompDirectiveNoFileComp
 }
 
 // runNumbers completes with the newest runs.

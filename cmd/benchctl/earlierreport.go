@@ -118,3 +118,6 @@ func moveFiles(files []string, from, to string) error {
 	}
 	return nil
 }
+
+// isOverTime reports whether a chart may show a table of experiments. Such a chart records its form.
+func isOverTime(p chart.Provenance) bool { return p.Kind == "history" && p.Options["by"] != "" }

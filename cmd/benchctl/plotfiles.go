@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -19,24 +18,11 @@ type emptyError struct{ why string }
 
 func (e *emptyError) Error() string { return "there is nothing to draw: " + e.why }
 
-// drawPictures renders a figure to a file that the user named.
-func (a *app) drawPictures(figure chart.Figure, file string, format chart.Format, look chart.Theme) error {
-	_, err := a.writePictures(writeNamed, figure, file, format, look)
-	return err
-}
-
 // writePictures renders a figure to a file, and returns the file's path. If the figure has several
 // parts, those after the first are also written to files of their own.
 func (a *app) writePictures(put fileWriter, figure chart.Figure, file string, format chart.Format, look chart.Theme) (written string, err error) {
 	parts := figure.Pictures()
-	whole := len(parts) > 1 && !isSlideSized(look)
-	if whole {
-		written, err = a.draw(put, figure, file, format, look)
-		whole = !errors.Is(err, chart.ErrSmall)
-	}
-	if !whole {
-		written, err = a.draw(put, parts[0], file, format, look)
-	}
+	written, whole, err := a.drawWhole(put, figure, parts[0], file, format, look)
 	if err != nil {
 		return "", err
 	}
@@ -47,7 +33,7 @@ func (a *app) writePictures(put fileWriter, figure chart.Figure, file string, fo
 		}
 	}
 	var notes []string
-	if len(parts) > 1 && !whole {
+	if !whole {
 		notes = append(notes, fmt.Sprintf("%s has only part 1 of %d: an SVG without --size or --preset slide holds all parts", written, len(parts)))
 	}
 	if stale := partFilesAfter(file, len(parts)); len(stale) > 0 {
@@ -57,19 +43,17 @@ func (a *app) writePictures(put fileWriter, figure chart.Figure, file string, fo
 	return written, nil
 }
 
-// omissionsOf returns a figure's notes on the runs and results that it does not show.
-func omissionsOf(figure chart.Figure) []string {
-	if figure.Provenance.Basis == "" {
-		return figure.Missing
+// drawWhole renders all parts of a figure to one file or, if the file cannot hold them, the given part.
+func (a *app) drawWhole(put fileWriter, figure, part chart.Figure, file string, format chart.Format, look chart.Theme) (written string, whole bool, err error) {
+	divided := part.Provenance.Picture > 0
+	if divided && !isSlideSized(look) {
+		written, err = a.draw(put, figure, file, format, look)
+		if !errors.Is(err, chart.ErrSmall) {
+			return written, true, err
+		}
 	}
-	return append([]string{figure.Provenance.Basis}, figure.Missing...)
-}
-
-// listsOmittedRuns reports whether a chart's provenance includes runs that it did not draw. One
-// release wrote such charts, and said so only in their text.
-func listsOmittedRuns(file string, p chart.Provenance) bool {
-	content, err := os.ReadFile(file)
-	return err == nil && p.Basis == "" && bytes.Contains(content, []byte(". Left out: "))
+	written, err = a.draw(put, part, file, format, look)
+	return written, !divided, err
 }
 
 // isSlideSized reports whether a theme has the size and the large text of the slide preset.
@@ -93,16 +77,6 @@ func partFilesAfter(file string, last int) (files []string) {
 	return files
 }
 
-// redrawPicture renders one of a figure's pictures, counting from 1.
-func (a *app) redrawPicture(figure chart.Figure, number int, file string, format chart.Format, look chart.Theme) error {
-	pictures := figure.Pictures()
-	if number < 1 || number > len(pictures) {
-		return usagef("the file is part %d of a chart that now ends with part %d: plot the chart without --from", number, len(pictures))
-	}
-	_, err := a.draw(writeNamed, pictures[number-1], file, format, look)
-	return err
-}
-
 // draw renders one picture to a file.
 func (a *app) draw(put fileWriter, figure chart.Figure, file string, picture chart.Format, look chart.Theme) (string, error) {
 	written, err := put(file, func(w io.Writer) error { return figure.Render(w, picture, look) })
@@ -112,8 +86,13 @@ func (a *app) draw(put fileWriter, figure chart.Figure, file string, picture cha
 		}
 		return "", &emptyError{"no operation of the selected runs succeeded: `benchctl runs` shows the error counts"}
 	}
-	if err == nil {
-		fmt.Fprintln(a.stderr, "wrote", written)
+	if err != nil {
+		return "", err
 	}
-	return written, err
+	fmt.Fprintln(a.stderr, "wrote", written)
+	missing := figure.MissingGlyphs()
+	if missing != "" && picture != chart.SVG {
+		report.Notes(a.stderr, "!", []string{fmt.Sprintf("no installed font has %q, so %s shows escape codes: install a font for that script, or write an SVG", missing, written)})
+	}
+	return written, nil
 }

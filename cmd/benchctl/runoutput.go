@@ -108,7 +108,8 @@ func (a *app) plotExperiment(ctx context.Context, from *archive.Archive, id int6
 		recorded["preset"] = preset
 	}
 	addProvenance(&figure, "", recorded)
-	return a.drawPictures(figure, file, picture, theme)
+	_, err = a.writePictures(writeNamed, figure, file, picture, theme)
+	return err
 }
 
 // writeHistories writes the evidence for each violation to a file in the archive's

@@ -234,6 +234,9 @@ func (c commands) Plot(kind, selection string, o kinds.Options) string {
 	if o.Published {
 		words = append(words, "--published")
 	}
+	if o.Brief {
+		words = append(words, "--brief")
+	}
 	if o.Floor {
 		words = append(words, "--floor")
 	}

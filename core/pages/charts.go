@@ -25,7 +25,16 @@ import (
 
 // options reads the chart options from a request.
 func options(r *http.Request) kinds.Options {
-	return kinds.Options{Over: r.FormValue("over"), By: r.FormValue("by"), Versus: r.FormValue("vs"), Margin: r.FormValue("margin"), Metric: r.FormValue("metric"), Published: r.FormValue("published") != "", Floor: r.FormValue("floor") != ""}
+	return kinds.Options{
+		Over:      r.FormValue("over"),
+		By:        r.FormValue("by"),
+		Versus:    r.FormValue("vs"),
+		Margin:    r.FormValue("margin"),
+		Metric:    r.FormValue("metric"),
+		Published: r.FormValue("published") != "",
+		Floor:     r.FormValue("floor") != "",
+		Brief:     r.FormValue("brief") != "",
+	}
 }
 
 // query encodes a selection and chart options as URL parameters.
@@ -42,7 +51,7 @@ func query(selected string, o kinds.Options) url.Values {
 	if o.Picture > 1 {
 		values.Set("picture", strconv.Itoa(o.Picture))
 	}
-	for name, is := range map[string]bool{"published": o.Published, "floor": o.Floor} {
+	for name, is := range map[string]bool{"published": o.Published, "floor": o.Floor, "brief": o.Brief} {
 		if is {
 			values.Set(name, "yes")
 		}
@@ -65,7 +74,7 @@ func kindOf(name string) (kinds.Kind, error) {
 }
 
 // labels are the form labels of the chart options.
-var labels = map[string]string{"over": "over", "by": "by", "vs": "against", "margin": "margin", "metric": "metric", "published": "show published results", "floor": "show fsync time"}
+var labels = map[string]string{"over": "over", "by": "by", "vs": "against", "margin": "margin", "metric": "metric", "published": "show published results", "floor": "show fsync time", "brief": "only the main setup"}
 
 // metricField returns a drop-down list of all metrics. It adds the requested value if that
 // is not a single metric name.
@@ -80,6 +89,7 @@ func metricField(chosen string) field {
 // needsOf returns what must be read for a chart, or an error if a metric is unknown.
 func needsOf(kind kinds.Kind, o kinds.Options) (comparison.Needs, error) {
 	needs := kinds.NeedsOf(kind)
+	needs.Costs = needs.Costs || o.Brief
 	needs.Metrics = kind.MetricsToRead(o.Metric)
 	return needs, checkMetrics(needs.Metrics)
 }
@@ -116,7 +126,7 @@ func (s *Server) chart(w http.ResponseWriter, r *http.Request) error {
 			continue // the run page has tables of server metrics instead
 		}
 		f := field{Name: name, Label: labels[name], Value: r.FormValue(name)}
-		if name == "published" || name == "floor" {
+		if name == "published" || name == "floor" || name == "brief" {
 			f.Values = []string{"", "yes"}
 		}
 		if name == "metric" {
@@ -221,7 +231,7 @@ func sectionsOf(d *review.Drawing, figure chart.Figure, err error, l *comparison
 	var sections []report.Section
 	pictures := figure.Pictures()
 	for i, picture := range pictures[:min(len(pictures), mostPictures)] {
-		section := report.Section{ID: l.FileName(), Title: picture.Title, Text: picture.Findings}
+		section := report.Section{ID: l.FileName(), Title: picture.Title}
 		if i > 0 {
 			section.ID += "-part" + strconv.Itoa(i+1)
 		}

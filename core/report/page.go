@@ -149,20 +149,20 @@ func hashed(text string) string {
 }
 
 var pageTemplate = template.Must(template.New("page").Funcs(template.FuncMap{
-	"svg":         func(picture []byte) template.HTML { return template.HTML(picture) }, // drawn by core/chart, whose texts are escaped
-	"style":       func() template.HTML { return template.HTML("<style>" + Style + "</style>") },
-	"script":      func() template.HTML { return template.HTML("<script>" + Script + "</script>") },
-	"policy":      func() string { return policy },
-	"coded":       coded,
-	"shell":       escape.ShellLine,
-	"split":       strings.Split,
-	"class":       class,
-	"shown":       shownCell,
-	"folded":      func(s Section) bool { return s.folded },
-	"hasAppendix": func(p Page) bool { return p.appendix },
-	"isReview":    func(s *Scorecard) bool { return s.review != nil },
-	"isSlide":     func(s Section) bool { return s.opens && s.Figure != nil },
-	"verdict":     func(s Section) *verdictPanel { return s.verdict },
+	"svg":          func(picture []byte) template.HTML { return template.HTML(picture) }, // drawn by core/chart, whose texts are escaped
+	"style":        func() template.HTML { return template.HTML("<style>" + Style + "</style>") },
+	"script":       func() template.HTML { return template.HTML("<script>" + Script + "</script>") },
+	"policy":       func() string { return policy },
+	"coded":        coded,
+	"shell":        escape.ShellLine,
+	"split":        strings.Split,
+	"class":        class,
+	"shown":        shownCell,
+	"folded":       func(s Section) bool { return s.folded },
+	"hasAppendix":  func(p Page) bool { return p.appendix },
+	"isReview":     func(s *Scorecard) bool { return s.review != nil },
+	"repeatsChart": func(s Section) bool { return s.Figure != nil && s.Figure.Title == s.Title },
+	"verdict":      func(s Section) *verdictPanel { return s.verdict },
 
 	"columnClasses": columnClasses,
 	"rankingPlace":  rankingPlace,

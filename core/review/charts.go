@@ -38,6 +38,7 @@ type Drawing struct {
 
 	glyphs     map[string]bool    // glyphs already defined in the page
 	review     *comparison.Review // of the page, or nil
+	stores     []string           // of the page, so that each has one colour in all charts
 	files      []*namedFile
 	drawn      map[string]chart.Figure // the pages of the slides, by their PNG
 	background *errgroup.Group
@@ -54,7 +55,7 @@ func (d *Drawing) errorText(err error) string {
 // each file.
 func (d *Drawing) Workload(ctx context.Context, l *comparison.Workload, suffix string) ([]report.Figure, error) {
 	const mostSeries = 24
-	figures, err := d.drawKinds(ctx, l, suffix, openingTheme(), kinds.ForPage(l))
+	figures, err := d.Kinds(ctx, l, suffix, kinds.ForPage(l)...)
 	ofLatency := func(f report.Figure) bool { return (f.Kind == "latency" || f.Kind == "cdf") && f.Missing == "" }
 	if err != nil || l.AboutSizing() || slices.ContainsFunc(figures, ofLatency) || len(l.Charted().Series) > mostSeries {
 		return figures, err
@@ -65,25 +66,10 @@ func (d *Drawing) Workload(ctx context.Context, l *comparison.Workload, suffix s
 	return append(figures, percentiles...), err
 }
 
-// openingTheme returns the theme of the chart below the findings. That chart spans the page, so
-// it must be wide and low to fit on the first screen.
-func openingTheme() chart.Theme {
-	theme := chart.Page
-	theme.Width, theme.Height = 1000, 320
-	return theme
-}
-
 // Kinds draws the given charts of a workload. It skips charts that do not apply to the
 // runs.
 func (d *Drawing) Kinds(ctx context.Context, l *comparison.Workload, suffix string, some ...kinds.Chosen) ([]report.Figure, error) {
-	return d.drawKinds(ctx, l, suffix, chart.Page, some)
-}
-
-// drawKinds draws charts. The first one that is not a verdict chart is embedded with the theme
-// `opening`, because [report.NewPage] puts it below the findings.
-func (d *Drawing) drawKinds(ctx context.Context, l *comparison.Workload, suffix string, opening chart.Theme, some []kinds.Chosen) ([]report.Figure, error) {
 	var figures []report.Figure
-	opens := func(f report.Figure) bool { return f.Kind != "verdict" && f.Missing == "" }
 	for _, chosen := range some {
 		if chosen.Fits(l) != nil {
 			continue
@@ -108,18 +94,11 @@ func (d *Drawing) drawKinds(ctx context.Context, l *comparison.Workload, suffix 
 			return nil, err
 		}
 		for _, picture := range figure.Pictures() {
-			theme := chart.Page
-			if chosen.Name != "verdict" && !slices.ContainsFunc(figures, opens) {
-				theme = opening
-				if picture.Columns > 0 && len(picture.Panels) > picture.Columns {
-					theme.Height = max(theme.Height, theme.Width/2)
-				}
-			}
 			var shown report.Figure
 			if l.AboutSizing() {
-				shown, err = d.drawWhole(d.stampSlide(picture))
+				shown, err = d.drawWhole(d.stampSlide(picture), chart.SlidePreset)
 			} else {
-				shown, err = d.draw(picture, l, theme)
+				shown, err = d.Draw(picture, l)
 			}
 			if errors.Is(err, chart.ErrEmpty) {
 				continue
@@ -149,28 +128,17 @@ func (d *Drawing) makeChart(l *comparison.Workload, chosen kinds.Chosen) (chart.
 // stamp completes a figure's provenance, which is the information needed to draw the
 // figure again.
 func (d *Drawing) stamp(figure *chart.Figure) {
-	p := &figure.Provenance
-	p.Program, p.Selection = d.Program, d.Selection
-	if p.Options == nil {
-		p.Options = map[string]string{}
+	figure.Provenance.Program = d.Program
+	figure.Provenance.Selection = d.Selection
+	if d.stores != nil {
+		figure.Stores = d.stores
 	}
-	p.Options["theme"] = "page"
 }
 
 // Draw renders a figure of a workload and the tables of its values.
-func (d *Drawing) Draw(figure chart.Figure, l *comparison.Workload) (report.Figure, error) {
-	return d.draw(figure, l, chart.Page)
-}
-
-// draw renders a figure. The theme applies to the embedded picture, and not to the file.
-func (d *Drawing) draw(figure chart.Figure, l *comparison.Workload, theme chart.Theme) (report.Figure, error) {
+func (d *Drawing) Draw(figure chart.Figure, _ *comparison.Workload) (report.Figure, error) {
 	d.stamp(&figure)
-	shown, err := d.withFile(figure, chart.Page)
-	if err != nil {
-		return shown, err
-	}
-	shown.Light, shown.Dark, err = d.inPage(withoutPageText(figure, l), theme)
-	return shown, err
+	return d.drawWhole(figure, chart.Slide)
 }
 
 // withFile returns a figure's texts and values, and the content of its file.
@@ -200,16 +168,6 @@ func renderToFit(figure chart.Figure, theme chart.Theme) ([]byte, chart.Theme, e
 		}
 		theme.Height += chart.Page.Height / 2
 	}
-}
-
-// withoutPageText returns a figure without the text that the page already shows.
-func withoutPageText(figure chart.Figure, l *comparison.Workload) chart.Figure {
-	said := slices.Concat(l.Guarantees, l.Verified)
-	figure.Title, figure.Findings = "", nil // the section's heading and text show them
-	figure.Caption = slices.DeleteFunc(slices.Clone(figure.Caption), func(line string) bool { return slices.Contains(said, line) })
-	figure.Warnings = nil
-	figure.Caveats = nil
-	return figure
 }
 
 // inPage renders a figure for embedding, in the light and dark themes.

@@ -67,7 +67,7 @@ func (d *Drawing) Files(c *comparison.Comparison, page report.Page) ([]report.Fi
 			}
 			d.stamp(&figure)
 			for _, picture := range figure.Pictures() {
-				svg, _, err := renderToFit(picture, chart.Page)
+				svg, _, err := renderToFit(picture, chart.Slide)
 				if errors.Is(err, chart.ErrEmpty) || errors.Is(err, chart.ErrSmall) {
 					continue // no values, or too many operations for bars
 				}

@@ -99,9 +99,9 @@ func selectExperiments(selected string, experiments []string) (*selection.Expres
 	return e, nil
 }
 
-// addChart makes a slide the chart of a section, without the title that the section already states.
+// addChart makes a slide the chart of a section.
 func (d *Drawing) addChart(to *report.Section, figure chart.Figure, name string) error {
-	shown, err := d.withFile(figure, chart.SlidePreset)
+	shown, err := d.drawWhole(figure, chart.SlidePreset)
 	if err != nil {
 		return err
 	}
@@ -110,12 +110,8 @@ func (d *Drawing) addChart(to *report.Section, figure chart.Figure, name string)
 	if d.LinkSlide != nil {
 		shown.Links = d.LinkSlide(figure.Provenance)
 	}
-	figure.Title = ""
-	shown.Light, shown.Dark, err = d.inPage(figure, chart.Slide)
-	if err == nil {
-		to.Figure = &shown
-	}
-	return err
+	to.Figure = &shown
+	return nil
 }
 
 // addSlide adds a slide to a section, and to the files of the slides if the page has any.

@@ -43,6 +43,7 @@ func (d *Drawing) page(ctx context.Context, from *archive.Archive, c *comparison
 		return report.Page{}, err
 	}
 	d.review = c.Review
+	d.stores = c.Stores()
 	first, err := d.drawReview(ctx, c)
 	if err != nil {
 		return report.Page{}, err

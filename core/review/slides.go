@@ -142,13 +142,9 @@ func (d *Drawing) drawSlides(ctx context.Context, l *comparison.Workload, distru
 		if numbers[slide.Topic] > 0 {
 			stems = append(stems[:1], fmt.Sprintf("slide-%d-%s%s", numbers[slide.Topic], slide.Topic, last))
 		}
-		if slide.Fits(l) != nil {
-			d.omit(stems...)
-			continue
-		}
 		pages, err := d.drawSlide(ctx, l, slide, distrust, stems)
 		switch {
-		case errors.Is(err, kinds.ErrBrief) || errors.Is(err, chart.ErrEmpty) || errors.Is(err, archive.ErrPruned):
+		case isOmitted(err):
 			d.omit(stems...)
 		case err != nil:
 			return nil, err
@@ -161,16 +157,28 @@ func (d *Drawing) drawSlides(ctx context.Context, l *comparison.Workload, distru
 }
 
 func (d *Drawing) drawSlide(ctx context.Context, l *comparison.Workload, slide kinds.Slide, distrust, stems []string) ([]report.Slide, error) {
-	err := slide.Read(ctx, d.From, l)
-	if err != nil {
-		return nil, err
-	}
-	figure, err := slide.Make(l, slide.Options)
+	figure, err := makeSlide(ctx, d.From, l, slide)
 	if err != nil {
 		return nil, err
 	}
 	figure.Warnings = slices.Concat(distrust, figure.Warnings)
 	return d.publish(d.stampSlide(figure), slide.Topic, stems...)
+}
+
+func makeSlide(ctx context.Context, from comparison.Detailed, l *comparison.Workload, slide kinds.Slide) (chart.Figure, error) {
+	if slide.Fits(l) != nil {
+		return chart.Figure{}, kinds.ErrBrief
+	}
+	err := slide.Read(ctx, from, l)
+	if err != nil {
+		return chart.Figure{}, err
+	}
+	return slide.Make(l, slide.Options)
+}
+
+// isOmitted reports whether an error means that a slide does not apply to the runs.
+func isOmitted(err error) bool {
+	return errors.Is(err, kinds.ErrBrief) || errors.Is(err, chart.ErrEmpty) || errors.Is(err, archive.ErrPruned)
 }
 
 // publish adds the files of each page of a slide, and returns links to those with the first stem.
@@ -207,17 +215,19 @@ func (d *Drawing) publish(figure chart.Figure, topic string, stems ...string) (l
 // stampSlide is like [Drawing.stamp] for the slide preset.
 func (d *Drawing) stampSlide(figure chart.Figure) chart.Figure {
 	d.stamp(&figure)
-	delete(figure.Provenance.Options, "theme")
+	if figure.Provenance.Options == nil {
+		figure.Provenance.Options = map[string]string{}
+	}
 	figure.Provenance.Options["preset"] = "slide"
 	return figure
 }
 
-// drawWhole renders a chart in the slide preset. The page shows it with all its text, as an audience would see it.
-func (d *Drawing) drawWhole(figure chart.Figure) (report.Figure, error) {
-	shown, err := d.withFile(figure, chart.SlidePreset)
+// drawWhole renders a chart. The page shows it with all its text, as an audience would see it.
+func (d *Drawing) drawWhole(figure chart.Figure, theme chart.Theme) (report.Figure, error) {
+	shown, err := d.withFile(figure, theme)
 	if err != nil {
 		return shown, err
 	}
-	shown.Light, shown.Dark, err = d.inPage(figure, chart.SlidePreset)
+	shown.Light, shown.Dark, err = d.inPage(figure, theme)
 	return shown, err
 }

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
@@ -36,11 +35,11 @@ func (d *Drawing) drawReview(ctx context.Context, c *comparison.Comparison) (o o
 			}
 		}
 	}
-	results, err := d.drawTable(r, "the results", "review", d.cautionsOf(o).resultsFigure)
+	results, err := d.drawTable(ctx, r, "the results", "review")
 	if err != nil {
 		return o, err
 	}
-	features, err := d.drawTable(r, "features", "features", featuresFigure)
+	features, err := d.drawTable(ctx, r, "features", "features")
 	o.slides = slices.Concat(results, o.slides, features)
 	return o, err
 }
@@ -49,26 +48,38 @@ func (d *Drawing) drawReview(ctx context.Context, c *comparison.Comparison) (o o
 type cautions map[int64][]string
 
 // cautionsOf skips the sources whose warnings are among the review's doubts.
-func (d *Drawing) cautionsOf(o opening) cautions {
+func cautionsOf(ctx context.Context, from comparison.Detailed, r *comparison.Review) (cautions, error) {
 	found := cautions{}
-	for source, slides := range o.slidesOf {
-		if source.Sizing || len(source.Distrust) > 0 {
+	for _, source := range r.Sources {
+		if source.Sizing || len(source.Distrust) > 0 || source.Workload == nil {
 			continue
 		}
-		for i, s := range slides {
-			for _, text := range d.drawn[s.PNG].Warnings {
-				if (i == 0 || s.Topic == "settings") && !slices.Contains(found[source.Experiment], text) {
+		first := true
+		for _, slide := range kinds.SlidesOf(source.Workload) {
+			if !first && slide.Topic != "settings" {
+				continue
+			}
+			figure, err := makeSlide(ctx, from, source.Workload, slide)
+			if isOmitted(err) {
+				continue
+			}
+			if err != nil {
+				return nil, err
+			}
+			first = false
+			for _, text := range figure.Warnings {
+				if !slices.Contains(found[source.Experiment], text) {
 					found[source.Experiment] = append(found[source.Experiment], text)
 				}
 			}
 		}
 	}
-	return found
+	return found, nil
 }
 
 // drawTable draws a slide of a review's table, unless there is no review. The page has the table itself, so it
 // only links to the files.
-func (d *Drawing) drawTable(r *comparison.Review, topic, name string, build func(*comparison.Review) chart.Figure) ([]report.Slide, error) {
+func (d *Drawing) drawTable(ctx context.Context, r *comparison.Review, topic, name string) ([]report.Slide, error) {
 	if !d.WithSlides {
 		return nil, nil
 	}
@@ -76,9 +87,11 @@ func (d *Drawing) drawTable(r *comparison.Review, topic, name string, build func
 		d.omit("slides/" + name)
 		return nil, nil
 	}
-	figure := build(r)
-	figure.Provenance.Program = d.Program
-	return d.publish(figure, topic, "slides/"+name)
+	figure, err := Table(ctx, d.From, r, name)
+	if err != nil {
+		return nil, err
+	}
+	return d.publish(d.stampSlide(figure), topic, "slides/"+name)
 }
 
 // drawSource gives the newest source of a workload the file names that depend on the selected workloads. The first

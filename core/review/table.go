@@ -2,6 +2,7 @@ package review
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -18,6 +19,48 @@ import (
 )
 
 // This file builds the slides of a review's table.
+
+// Table builds the slide "review", which has a review's results, or the slide "features".
+func Table(ctx context.Context, from comparison.Detailed, r *comparison.Review, name string) (f chart.Figure, _ error) {
+	switch name {
+	case "features":
+		f = featuresFigure(r)
+	case "review":
+		found, err := cautionsOf(ctx, from, r)
+		if err != nil {
+			return f, err
+		}
+		f = found.resultsFigure(r)
+	default:
+		return f, fmt.Errorf("unknown table %q: want review or features", name)
+	}
+	f.Provenance = provenanceOf(r, name)
+	return f, nil
+}
+
+// provenanceOf records a table's runs. A table without a complete run cannot be redrawn, and has no kind.
+func provenanceOf(r *comparison.Review, kind string) (p chart.Provenance) {
+	var targets []string
+	for _, source := range r.Sources {
+		l := source.Workload
+		if l == nil {
+			continue
+		}
+		p.Kind = kind
+		for _, run := range slices.Concat(l.Runs, l.UncomparedForTargets()) {
+			p.Runs = append(p.Runs, run.UID)
+		}
+		for _, target := range l.GivenTargets() {
+			if !slices.Contains(targets, target) {
+				targets = append(targets, target)
+			}
+		}
+	}
+	if targets != nil {
+		p.Options = map[string]string{"require": strings.Join(targets, " ")}
+	}
+	return p
+}
 
 // mostRows is the number of rows that an audience can take in.
 const mostRows = 12

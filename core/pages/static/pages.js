@@ -81,6 +81,7 @@ const course = document.querySelector("[data-course]");
 if (course) import("./course.js").then(({ charted }) => {
   const figure = document.querySelector("#timeline figure");
   figure.prepend(course);
+  document.querySelector("#timeline .in-chart")?.classList.remove("in-chart"); // the interactive chart has no title
   figure.querySelectorAll(".chart, .series").forEach((part) => part.classList.add("replaced"));
   charted(course).draw(JSON.parse(course.dataset.course));
 });

@@ -31,10 +31,9 @@ var (
 	jargon     = regexp.MustCompile(`(?i)no clear leader|\bmembers\b|nats-server|NaN|\bInf\b|…`)
 )
 
-// Check fails the test unless an SVG in the slide preset keeps the rules of a deck. It returns the texts, of which the first is the title.
-func Check(t testing.TB, name string, svg []byte) (texts []string) {
+// Texts returns the lines of text in an SVG, and fails the test if there are none.
+func Texts(t testing.TB, name string, svg []byte) []Text {
 	t.Helper()
-	const width, height, margin, titleSize, footerSize = 1280, 720, 48, 32, 16
 	var document struct {
 		Texts []Text `xml:"g>text"`
 	}
@@ -42,8 +41,16 @@ func Check(t testing.TB, name string, svg []byte) (texts []string) {
 	if err != nil || len(document.Texts) == 0 {
 		t.Fatalf("%s has no texts: %v", name, err)
 	}
+	return document.Texts
+}
+
+// Check fails the test unless an SVG in the slide preset keeps the rules of a deck. It returns the texts, of which the first is the title.
+func Check(t testing.TB, name string, svg []byte) (texts []string) {
+	t.Helper()
+	const width, height, margin, titleSize, footerSize = 1280, 720, 48, 32, 16
+	all := Texts(t, name, svg)
 	footer := 0
-	for i, text := range document.Texts {
+	for i, text := range all {
 		texts = append(texts, text.Text)
 		switch {
 		case (text.Size == titleSize) != (i == 0):
@@ -55,9 +62,9 @@ func Check(t testing.TB, name string, svg []byte) (texts []string) {
 		case jargon.MatchString(text.Text):
 			t.Errorf("%s has %q", name, text.Text)
 		}
-		other := slices.IndexFunc(document.Texts[:i], text.overlaps)
+		other := slices.IndexFunc(all[:i], text.overlaps)
 		if other >= 0 {
-			t.Errorf("%s: %+v overlaps %+v", name, text, document.Texts[other])
+			t.Errorf("%s: %+v overlaps %+v", name, text, all[other])
 		}
 		if text.Size == footerSize && text.Y > height/2 {
 			footer++

@@ -1,0 +1,142 @@
+package main
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/spf13/pflag"
+
+	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/chart/kinds"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/workload"
+)
+
+// This file redraws a chart from what its file records.
+
+// restore reads the chart that --from names, and completes the flags from it.
+func (f *plotFlags) restore(flags *pflag.FlagSet) (chart.Provenance, error) {
+	drawn, err := readChart(f.from)
+	if err != nil {
+		return drawn, err
+	}
+	err = restoreFlags(flags, drawn.Options)
+	if err != nil {
+		return drawn, fmt.Errorf("%s: %w", f.from, err)
+	}
+	if len(f.metrics) == 0 && !f.options.Brief {
+		f.metrics = unrecordedMetrics(drawn)
+	}
+	f.output = cmp.Or(f.output, f.from)
+	return drawn, nil
+}
+
+// unrecordedMetrics returns the metrics that an earlier release drew by default, unless they still are the default.
+func unrecordedMetrics(p chart.Provenance) []string {
+	switch {
+	case p.Kind == "throughput": // releases after 0.9.0 record the metric
+		return []string{string(workload.FigurePerThread)}
+	case p.Kind == "replication" && hasEarlierLayout(p):
+		return []string{string(workload.FigureThroughput), string(workload.FigureP99)}
+	}
+	return nil
+}
+
+// hasEarlierLayout reports whether a release up to 0.10 drew a chart. Those had other panels and parts.
+func hasEarlierLayout(p chart.Provenance) bool {
+	var minor int
+	_, err := fmt.Sscanf(strings.Replace(p.Program, "benchctl v", "benchctl ", 1), "benchctl 0.%d", &minor)
+	return err == nil && minor <= 10
+}
+
+// redrawPart renders the part of a figure that a file held. If the figure is now divided differently, it
+// renders all parts, so that the file loses no result.
+func (a *app) redrawPart(figure chart.Figure, drawn chart.Provenance, file string, format chart.Format, look chart.Theme) error {
+	if drawn.Picture < 1 {
+		return usagef("invalid part %d in the chart's metadata: plot the chart without --from", drawn.Picture)
+	}
+	parts := figure.Pictures()
+	if drawn.Picture <= len(parts) && !hasEarlierLayout(drawn) {
+		_, err := a.draw(writeNamed, parts[drawn.Picture-1], file, format, look)
+		return err
+	}
+	nearest := min(drawn.Picture, len(parts))
+	_, whole, err := a.drawWhole(writeNamed, figure, parts[nearest-1], file, format, look)
+	if err != nil {
+		return err
+	}
+	holds := "the whole chart"
+	if !whole {
+		holds = fmt.Sprintf("part %d of %d", nearest, len(parts))
+	}
+	report.Notes(a.stderr, "·", []string{fmt.Sprintf("the file was part %d of an earlier layout, and %s now has %s", drawn.Picture, file, holds)})
+	return nil
+}
+
+// restoreFlags restores the flags recorded in a chart file, except those given on the command
+// line.
+func restoreFlags(flags *pflag.FlagSet, options map[string]string) error {
+	for name, value := range options {
+		known := name == "require" || slices.Contains(lookFlags, name) || slices.ContainsFunc(kinds.All, func(k kinds.Kind) bool { return slices.Contains(k.Flags, name) })
+		if !known {
+			return usagef("the chart was drawn with option %q, which this version of benchctl does not support", name)
+		}
+		if flags.Changed(name) {
+			continue
+		}
+		values := []string{value}
+		if name == "require" {
+			values = strings.Fields(value)
+		}
+		for _, value := range values {
+			if err := flags.Set(name, value); err != nil {
+				return &usageError{err}
+			}
+		}
+	}
+	return nil
+}
+
+// withUnfinished adds the other selected runs of a chart's experiments. A chart records only complete
+// runs, but a history or a table marks the experiments that have others.
+func withUnfinished(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression) ([]int64, error) {
+	if e.OfOperations() { // a run without a result has no operation that could match
+		return ids, nil
+	}
+	drawn := slices.Sorted(slices.Values(ids))
+	unfinished := map[string][]int64{}
+	experiments := map[string]bool{}
+	match := e.Matcher()
+	keys := e.Keys()
+	err := from.Values(ctx, append(keys, "experiment", "state"), func(id int64, values []string) {
+		experiment, state := values[len(keys)], values[len(keys)+1]
+		if _, found := slices.BinarySearch(drawn, id); found {
+			experiments[experiment] = true
+		} else if state != string(record.Complete) && match(values[:len(keys)]) {
+			unfinished[experiment] = append(unfinished[experiment], id)
+		}
+	})
+	if err != nil {
+		return nil, err
+	}
+	for experiment := range experiments {
+		ids = append(ids, unfinished[experiment]...)
+	}
+	slices.Sort(ids)
+	return ids, nil
+}
+
+// listsOmittedRuns reports whether a chart's provenance includes runs that it did not draw. One
+// release wrote such charts, and said so only in their text.
+func listsOmittedRuns(file string, p chart.Provenance) bool {
+	content, err := os.ReadFile(file)
+	return err == nil && p.Basis == "" && bytes.Contains(content, []byte(". Left out: "))
+}

@@ -1,0 +1,264 @@
+package main
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/chart/kinds"
+	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/testing/slidetest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+)
+
+// chartedArchive is a selection of recorded runs, and the kinds that `plot all` of 0.10.0 drew for it.
+type chartedArchive struct{ name, archive, selection, kinds string }
+
+const everySelection = "answers boxplot history latency threads throughput "
+
+var chartedArchives = []chartedArchive{
+	{"comparison", "review.db.gz", "experiment:1", everySelection + "cdf cost grid replication sweep tradeoff verdict"},
+	{"one store", "review.db.gz", "experiment:1 store:etcd nodes:3", everySelection + "cdf cost sweep tradeoff verdict"},
+	{"matrix", "readme.db.gz", "", everySelection + "cdf grid hardware replication verdict"},
+	{"one run", "samples.db.gz", "run:4", everySelection + "cdf cost fairness heatmap timeline"},
+	{"fault", "compat/2ea75c2/archive.db", "run:7", everySelection + "cdf heatmap outage recovery stability timeline"},
+	{"sizing", "sizing.db.gz", "", everySelection + "cdf cost failover headroom outage recovery replication sweep target tradeoff verdict"},
+	{"weeks", "weeks.db.gz", "", everySelection + "grid replication sweep tradeoff verdict"},
+}
+
+func svgOf(t *testing.T, f chart.Figure, theme chart.Theme) []byte {
+	t.Helper()
+	var svg bytes.Buffer
+	err := f.Render(&svg, chart.SVG, theme)
+	if err != nil && !errors.Is(err, chart.ErrEmpty) {
+		t.Errorf("%s: %v", f.Provenance.Kind, err)
+	}
+	return svg.Bytes()
+}
+
+func TestEveryKindHasARecordedArchive(t *testing.T) {
+	t.Parallel()
+	for _, name := range kinds.Names() {
+		if !slices.ContainsFunc(chartedArchives, func(c chartedArchive) bool { return slices.Contains(strings.Fields(c.kinds), name) }) {
+			t.Errorf("no law checks the layout of %s", name)
+		}
+	}
+}
+
+func TestLawEveryChartCanBeShownAsItIs(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	for _, c := range chartedArchives {
+		t.Run(c.name, func(t *testing.T) {
+			t.Parallel()
+			drawn := map[string]bool{}
+			for name, figure := range drawnCharts(t, unpackArchive(t, c.archive), c.selection, kinds.All...) {
+				for i, part := range figure.Pictures() {
+					svg := svgOf(t, part, chart.SlidePreset)
+					if len(svg) == 0 {
+						continue
+					}
+					drawn[name] = true
+					title := slidetest.Check(t, fmt.Sprintf("%s, part %d", name, i+1), svg)[0]
+					if noClaim.MatchString(title) {
+						t.Errorf("%s: %q is neither a claim nor a question", name, title)
+					}
+				}
+			}
+			for name := range strings.FieldsSeq(c.kinds) {
+				if !drawn[name] {
+					t.Errorf("%s is no longer drawn", name)
+				}
+			}
+		})
+	}
+}
+
+var (
+	noClaim      = regexp.MustCompile(`(?i)too few runs|ranges? from|as measured`)
+	settingWords = regexp.MustCompile(`etcd|zookeeper|raftembed|\d+ (node|thread)|\b3 (shared )?connection|connections[ =]3|\b\d ?ms\b|\bat \S+`)
+)
+
+// countSetups counts the combinations of store, nodes, threads, connections and fsync that have a value.
+func countSetups(f chart.Figure) int {
+	setups := map[string]bool{}
+	for _, p := range f.Panels {
+		add := func(series, place int) {
+			name := p.Title + ", " + p.YLabel + ", " + f.Series[series].Name()
+			if p.X == nil {
+				name += ", " + p.Groups[place]
+			} else {
+				name += fmt.Sprint(", at ", place)
+			}
+			setups[strings.Join(settingWords.FindAllString(strings.ToLower(name), -1), ", ")] = true
+		}
+		for _, mark := range p.Marks {
+			for series, places := range placesOf(mark) {
+				for _, place := range places {
+					add(series, place)
+				}
+			}
+		}
+	}
+	return len(setups)
+}
+
+// placesOf returns, by series, the places at which a mark has a value.
+func placesOf(mark chart.Mark) map[int][]int {
+	switch m := mark.(type) {
+	case chart.Bars:
+		return placesWith(m.Estimates, func(_ int, e stats.Estimate) bool { return e.N > 0 })
+	case chart.Lines:
+		return placesWith(m.Estimates, func(_ int, e stats.Estimate) bool { return e.N > 0 })
+	case chart.Boxes:
+		return placesWith(m.Boxes, func(_ int, b chart.Box) bool { return b.N > 0 })
+	case chart.Points:
+		return placesWith(m.Series, func(int, chart.Point) bool { return true })
+	case chart.Curves: // a curve is one setup
+		return placesWith(m.Series, func(place int, _ chart.Point) bool { return place == 0 })
+	}
+	return nil
+}
+
+func placesWith[T any](values [][]T, counts func(place int, value T) bool) map[int][]int {
+	places := map[int][]int{}
+	for series, row := range values {
+		for place, value := range row {
+			if counts(place, value) {
+				places[series] = append(places[series], place)
+			}
+		}
+	}
+	return places
+}
+
+// The numbers of setups are those in the files of 0.10.0.
+func TestLawAFileHoldsEverySetup(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	for archive, setups := range map[string]map[string]int{
+		"review.db.gz": {"answers": 14, "boxplot": 14, "cdf": 14, "cost": 6, "latency": 12, "replication": 8, "sweep": 12, "threads": 12, "throughput": 14, "tradeoff": 12},
+		"readme.db.gz": {"answers": 36, "boxplot": 36, "cdf": 36, "hardware": 9, "latency": 12, "replication": 12, "threads": 12, "throughput": 36},
+	} {
+		t.Run(archive, func(t *testing.T) {
+			t.Parallel()
+			file := unpackArchive(t, archive)
+			dir := t.TempDir()
+			archiveOutput(t, file, "plot", "all", "experiment:1", "-o", dir)
+			figures := drawnCharts(t, file, "experiment:1", kinds.All...)
+			for kind, want := range setups {
+				got := countSetups(figures[kind])
+				if got < want {
+					t.Errorf("%s has %d setups, want %d", kind, got, want)
+				}
+				whole := textsOfChart(t, filepath.Join(dir, kind+".svg"))
+				for i, part := range figures[kind].Pictures() {
+					for _, text := range slidetest.Texts(t, kind, svgOf(t, part, chart.Slide)) {
+						if isLabel.MatchString(text.Text) && !slidetest.Contains(whole, text.Text) {
+							t.Errorf("%s.svg lacks %q of part %d", kind, text.Text, i+1)
+						}
+					}
+				}
+			}
+		})
+	}
+}
+
+// isLabel matches a value or the name of a setup, but no sentence.
+var isLabel = regexp.MustCompile(`^.{0,30}[^.?)]$`)
+
+func textsOfChart(t *testing.T, file string) (texts []string) {
+	t.Helper()
+	svg, err := os.ReadFile(file)
+	orFatal(t, err)
+	for _, text := range slidetest.Texts(t, file, svg) {
+		texts = append(texts, text.Text)
+	}
+	return texts
+}
+
+func TestLawAStoreHasOneColourThroughoutAReport(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	lightChart := regexp.MustCompile(`(?s)<div class="light">.*?</svg>`)
+	series := regexp.MustCompile(`(?s)<g data-series="\d+" data-name="([^",]+)[^>]*>(.*?)</g>`)
+	colour := regexp.MustCompile(`#[0-9a-f]{6}`)
+	for _, c := range []struct{ archive, selection, stores string }{
+		{"review.db.gz", "", "etcd,ZooKeeper"},
+		{"readme.db.gz", "", "etcd,raftembed,ZooKeeper"},
+		{"weeks.db.gz", "", "alpha,beta"},
+		{"compat/5cb01816/archive.db", "experiment:6", "etcd 3.4.23,etcd 3.7.4"},
+	} {
+		t.Run(c.archive, func(t *testing.T) {
+			t.Parallel()
+			dir := t.TempDir()
+			deckOf(t, dir, unpackArchive(t, c.archive), strings.Fields(c.selection)...)
+			page, err := os.ReadFile(filepath.Join(dir, "index.html"))
+			orFatal(t, err)
+			colours := map[string]map[string]int{}
+			for store := range strings.SplitSeq(c.stores, ",") {
+				colours[store] = map[string]int{}
+			}
+			for _, group := range series.FindAllStringSubmatch(strings.Join(lightChart.FindAllString(string(page), -1), ""), -1) {
+				for _, hex := range colour.FindAllString(strings.ToLower(group[2]), -1) {
+					grey := hex[1:3] == hex[3:5] && hex[3:5] == hex[5:]
+					if !grey && colours[group[1]] != nil {
+						colours[group[1]][hex]++
+					}
+				}
+			}
+			all := map[string]int{}
+			for store, used := range colours {
+				if len(used) != 1 {
+					t.Errorf("%s has the colours %v", store, used)
+				}
+				maps.Copy(all, used)
+			}
+			if len(all) < len(colours) {
+				t.Errorf("stores share a colour: %v", colours)
+			}
+		})
+	}
+}
+
+func TestLawPlotDrawsEachSlideByItsName(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	const violation = `update runs set state = 'failed', error = 'read-back violated' where id = (select max(id) from runs where experiment = 9);
+		update verdicts set result = 'violated' where run_id = (select max(id) from runs where experiment = 9)`
+	for _, c := range []struct{ name, archive, change, selection, slides string }{
+		{"both suites", "review.db.gz", "", "", "review features target headroom failover stores replication threads latency"},
+		{"a violation", "compat/5cb01816/archive.db", violation, "experiment:9,10", "review stores latency target"},
+		{"a warning", "compat/5cb01816/archive.db", "", "experiment:6", "review stores latency"},
+		{"weeks", "weeks.db.gz", "", "", "over-time stores"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			t.Parallel()
+			archive := unpackArchive(t, c.archive)
+			changeArchive(t, archive, c.change)
+			dir := t.TempDir()
+			deck := deckOf(t, dir, archive, strings.Fields(c.selection)...)
+			file := filepath.Join(t.TempDir(), "chart.svg")
+			for name := range strings.FieldsSeq(c.slides) {
+				for _, args := range [][]string{
+					{name, c.selection, "--brief", "--preset", "slide"},
+					{"--from", filepath.Join(dir, "slides", name+".svg")},
+				} {
+					archiveOutput(t, archive, append([]string{"plot", "-o", file}, args...)...)
+					got := textsOfChart(t, file)
+					if !slices.Equal(got, deck[name]) {
+						t.Errorf("plot %q has\n%q, but the slide has\n%q", args, got, deck[name])
+					}
+				}
+			}
+		})
+	}
+}

@@ -1,0 +1,361 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/chart/kinds"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/core/results"
+	"github.com/benchctl/benchctl/core/review"
+	"github.com/benchctl/benchctl/core/selection"
+)
+
+// chartRuns holds the selected runs, and finds among them those that a chart shows.
+type chartRuns struct {
+	app        *app
+	from       *archive.Archive
+	expression *selection.Expression
+	ids        []int64 // nil for all runs
+	needs      comparison.Needs
+	file       string // the chart that recorded the runs, if any
+	asInDeck   bool   // the review's experiment comes first, even if only one workload is selected
+
+	all        *comparison.Comparison
+	candidates []results.Candidate
+	judged     map[int64]*comparison.Comparison // by experiment; 0 stands for all runs
+}
+
+// chartNotes is what `plot` says about a chart.
+type chartNotes struct {
+	workload  *comparison.Workload // nil for a history or a table
+	omissions []string
+	warnings  []string
+}
+
+// selectChartRuns finds the selected runs or, when a chart file is redrawn, the runs recorded in that file.
+func (a *app) selectChartRuns(ctx context.Context, from *archive.Archive, of chart.Provenance, file string, needs comparison.Needs) (*chartRuns, error) {
+	expression, err := selected(ctx, from, []string{of.Selection})
+	if err != nil {
+		return nil, err
+	}
+	r := &chartRuns{app: a, from: from, expression: expression, needs: needs, file: file, judged: map[int64]*comparison.Comparison{}}
+	if file == "" {
+		var unmatched []selection.Missing
+		r.ids, unmatched, err = comparison.Find(ctx, from, expression)
+		if err != nil {
+			return nil, a.explainNoRuns(ctx, from, err)
+		}
+		a.warnOfUnmatched(ctx, from, unmatched)
+		return r, nil
+	}
+	var missing []string
+	r.ids, missing, err = from.Identified(ctx, of.Runs)
+	if err == nil && len(missing) > 0 {
+		return nil, fmt.Errorf("%s has %d of the %d runs that %s was drawn from (%s is missing): use --archive to choose an archive that has them all",
+			a.archivePath, len(r.ids), len(of.Runs), file, missing[0])
+	}
+	return r, err
+}
+
+// read reads all selected runs once.
+func (r *chartRuns) read(ctx context.Context) error {
+	if r.all != nil {
+		return nil
+	}
+	c, err := comparison.Again(ctx, r.from, r.ids, r.expression, r.needs)
+	return r.accept(ctx, c, err)
+}
+
+// accept checks the result of reading all selected runs, and keeps the first.
+func (r *chartRuns) accept(ctx context.Context, c *comparison.Comparison, err error) error {
+	if err != nil {
+		return r.app.explainNoRuns(ctx, r.from, asRequireError(err))
+	}
+	if r.all == nil && r.file == "" {
+		report.Notes(r.app.stderr, "!", c.Absent)
+	}
+	r.all = cmp.Or(r.all, c)
+	switch {
+	case len(c.Workloads) > 0:
+		return nil
+	case r.file != "" && r.expression.OfOperations():
+		return fmt.Errorf("the selection %q of %s matches no operation of these runs in %s: it uses numbers that differ between archives; plot the chart without --from",
+			r.expression, r.file, r.app.archivePath)
+	}
+	return fmt.Errorf("there is nothing to draw: %s", c.Nothing())
+}
+
+// draw builds a chart, and passes it to `write`.
+func (r *chartRuns) draw(ctx context.Context, chosen kinds.Chosen, write func(chart.Figure) error) (chartNotes, error) {
+	var figure chart.Figure
+	var choice string
+	var err error
+	switch {
+	case isTable(chosen.Kind):
+		figure, choice, err = r.table(ctx, chosen.Name)
+	case chosen.Name == "history":
+		figure, choice, err = r.history(ctx, chosen)
+	default:
+		return r.drawFirst(ctx, chosen, write)
+	}
+	if err != nil {
+		return chartNotes{}, err
+	}
+	if r.all != nil {
+		figure.Stores = r.all.Stores()
+	}
+	return notesOf(figure, nil, choice), write(figure)
+}
+
+// notesOf returns the notes on a figure. `choice` says which of the selected runs it shows, or is empty.
+func notesOf(figure chart.Figure, l *comparison.Workload, choice string) chartNotes {
+	omissions := append([]string{choice, figure.Provenance.Basis}, figure.Missing...)
+	omissions = slices.DeleteFunc(omissions, func(text string) bool { return text == "" || slices.Contains(figure.Warnings, text) })
+	return chartNotes{workload: l, omissions: omissions, warnings: figure.Warnings}
+}
+
+// drawFirst draws the first candidate to which a kind applies. If there is none, it returns the first one's reason.
+func (r *chartRuns) drawFirst(ctx context.Context, chosen kinds.Chosen, write func(chart.Figure) error) (chartNotes, error) {
+	candidates, err := r.candidatesFor(ctx, chosen.Kind)
+	if err != nil {
+		return chartNotes{}, err
+	}
+	var reason error
+	var first *comparison.Workload
+	for _, candidate := range candidates {
+		if candidate.Sizing && errors.Is(reason, kinds.ErrManySwept) {
+			break // the user must choose an axis, and does not want the steps of a search
+		}
+		c, err := r.judge(ctx, candidate)
+		if errors.Is(err, comparison.ErrTarget) {
+			reason = cmp.Or(reason, asRequireError(err))
+			continue
+		}
+		if err != nil {
+			return chartNotes{}, err
+		}
+		for _, l := range c.Workloads {
+			first = cmp.Or(first, l)
+			figure, err := figureOf(ctx, r.from, chosen.Kind, l, chosen.Options)
+			skipped := isInapplicable(err)
+			if err == nil {
+				figure.Stores = r.all.Stores()
+				err = write(figure)
+				skipped = errors.As(err, new(*emptyError))
+			}
+			if !skipped {
+				return notesOf(figure, l, describeChoice(candidate, l)), err
+			}
+			if candidate.Experiment != 0 {
+				err = fmt.Errorf("in experiment %d (%s), %w", candidate.Experiment, l.Name, err)
+			}
+			reason = cmp.Or(reason, err)
+		}
+	}
+	if errors.Is(reason, kinds.ErrSeveralRuns) {
+		return r.drawNewestRun(ctx, chosen, first, write)
+	}
+	return chartNotes{}, cmp.Or[error](reason, &emptyError{"no selected experiment has a complete run"})
+}
+
+func describeChoice(c results.Candidate, l *comparison.Workload) string {
+	if c.Experiment == 0 {
+		return ""
+	}
+	why := "the newest valid one to which the chart applies"
+	switch {
+	case c.Reviewed:
+		why = "as the report does"
+	case c.Invalid:
+		why = "because the chart applies to no valid one"
+	}
+	return fmt.Sprintf("drew experiment %d (%s), %s: add experiment:N or workload:NAME for another", c.Experiment, l.Name, why)
+}
+
+// candidatesFor returns the experiments that a kind may show, in order of preference. If there is nothing to
+// choose, it returns one candidate that stands for all selected runs.
+func (r *chartRuns) candidatesFor(ctx context.Context, kind kinds.Kind) ([]results.Candidate, error) {
+	whole := []results.Candidate{{}}
+	err := r.read(ctx)
+	if err != nil {
+		return nil, err
+	}
+	oneWorkload := len(r.all.Workloads) == 1
+	if r.file != "" || oneWorkload && (!r.asInDeck || len(r.all.SelectedOf()) == 1) {
+		return whole, nil
+	}
+	if r.candidates == nil {
+		r.candidates, err = results.Candidates(ctx, r.from, r.all, r.expression)
+		if err != nil {
+			return nil, err
+		}
+	}
+	var own, others []results.Candidate
+	for _, c := range r.candidates {
+		if c.Sizing == isOfSizing(kind) {
+			own = append(own, c)
+		} else {
+			others = append(others, c)
+		}
+	}
+	switch {
+	case oneWorkload && len(own) > 0 && own[0].Reviewed:
+		return slices.Concat(own[:1], whole), nil
+	case oneWorkload:
+		return whole, nil
+	}
+	return slices.Concat(own, others), nil
+}
+
+// judge returns the comparison of a candidate's runs, with the verdicts of their gates.
+func (r *chartRuns) judge(ctx context.Context, candidate results.Candidate) (c *comparison.Comparison, err error) {
+	c = r.judged[candidate.Experiment]
+	if c != nil {
+		return c, nil
+	}
+	c = r.all
+	if candidate.Experiment != 0 {
+		c, err = comparison.Again(ctx, r.from, candidate.Runs, r.expression, r.needs)
+		if err != nil {
+			return nil, err
+		}
+	}
+	err = results.JudgeGates(ctx, r.from, c)
+	if err != nil {
+		return nil, err
+	}
+	r.judged[candidate.Experiment] = c
+	return c, nil
+}
+
+// drawNewestRun draws a kind that shows a single run.
+func (r *chartRuns) drawNewestRun(ctx context.Context, chosen kinds.Chosen, of *comparison.Workload, write func(chart.Figure) error) (chartNotes, error) {
+	run := slices.MaxFunc(of.Runs, func(a, b *comparison.Run) int {
+		return cmp.Or(a.StartedAt.Compare(b.StartedAt), cmp.Compare(a.ID, b.ID))
+	})
+	c, err := comparison.Again(ctx, r.from, []int64{run.ID}, r.expression, r.needs)
+	if err != nil {
+		return chartNotes{}, err
+	}
+	l, err := onlyWorkload(c)
+	if err != nil {
+		return chartNotes{}, err
+	}
+	figure, err := figureOf(ctx, r.from, chosen.Kind, l, chosen.Options)
+	if err != nil {
+		return chartNotes{}, err
+	}
+	figure.Stores = r.all.Stores()
+	choice := fmt.Sprintf("drew run %d, the newest of experiment %d (%s): add run:N for another", run.ID, run.Experiment, l.Name)
+	return notesOf(figure, l, choice), write(figure)
+}
+
+// history builds the history of the selected runs or, if they have none together, that of the first candidate's workload.
+func (r *chartRuns) history(ctx context.Context, chosen kinds.Chosen) (figure chart.Figure, choice string, err error) {
+	c, err := r.readHistory(ctx, chosen.Options)
+	err = r.accept(ctx, c, err)
+	if err != nil {
+		return figure, "", err
+	}
+	figure, reason := historyFigure(ctx, r.from, c, chosen)
+	several := slices.ContainsFunc(r.all.Workloads, func(l *comparison.Workload) bool { return l.Name != r.all.Workloads[0].Name })
+	if !several || r.file != "" {
+		return figure, "", reason
+	}
+	if errors.Is(reason, kinds.ErrHistory) && chosen.Options.Change == 0 {
+		figure, reason = r.historyOfCandidate(ctx, chosen)
+	}
+	return figure, fmt.Sprintf("drew the experiments of %s: add workload:NAME for others", figure.Provenance.Workload), reason
+}
+
+func (r *chartRuns) readHistory(ctx context.Context, o kinds.Options) (*comparison.Comparison, error) {
+	if r.file != "" && o.By == "" { // a chart of a table of experiments records its form
+		return comparison.Again(ctx, r.from, r.ids, r.expression, r.needs)
+	}
+	ids, err := r.attempts(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return results.ForHistory(ctx, r.from, ids, r.expression, r.needs)
+}
+
+// historyOfCandidate builds the history of the first workload that has one, in the order of the candidates.
+func (r *chartRuns) historyOfCandidate(ctx context.Context, chosen kinds.Chosen) (chart.Figure, error) {
+	candidates, err := r.candidatesFor(ctx, chosen.Kind)
+	if err != nil {
+		return chart.Figure{}, err
+	}
+	workloads := map[int64]string{}
+	err = r.from.Values(ctx, []string{"workload"}, func(id int64, values []string) { workloads[id], _, _ = strings.Cut(values[0], "@") })
+	if err != nil {
+		return chart.Figure{}, err
+	}
+	var names []string
+	runs := map[string][]int64{}
+	for _, candidate := range candidates {
+		for _, id := range candidate.Runs {
+			name := workloads[id]
+			if runs[name] == nil {
+				names = append(names, name)
+			}
+			runs[name] = append(runs[name], id)
+		}
+	}
+	var reason error
+	for _, name := range names {
+		slices.Sort(runs[name])
+		c, err := results.ForHistory(ctx, r.from, runs[name], r.expression, r.needs)
+		if err != nil {
+			return chart.Figure{}, asRequireError(err)
+		}
+		figure, err := historyFigure(ctx, r.from, c, chosen)
+		if !isInapplicable(err) {
+			return figure, err
+		}
+		reason = cmp.Or(reason, err)
+	}
+	return chart.Figure{}, reason
+}
+
+// attempts returns the ids of the runs, including those that a chart file does not record.
+func (r *chartRuns) attempts(ctx context.Context) ([]int64, error) {
+	if r.file == "" {
+		return r.ids, nil
+	}
+	return withUnfinished(ctx, r.from, r.ids, r.expression)
+}
+
+// table builds a slide of the review's table.
+func (r *chartRuns) table(ctx context.Context, name string) (figure chart.Figure, choice string, err error) {
+	q := results.Query{Selection: r.expression, Needs: kinds.NeedsOf(kinds.All...), Contrast: true, Review: true}
+	q.Require = strings.FieldsFunc(r.needs.Targets, func(c rune) bool { return c == '\n' })
+	q.IDs, err = r.attempts(ctx)
+	if err != nil {
+		return figure, "", err
+	}
+	result, err := results.Of(ctx, r.from, q)
+	if err != nil {
+		return figure, "", r.app.explainNoRuns(ctx, r.from, asRequireError(err))
+	}
+	if result.Review == nil {
+		return figure, "", usagef("the %s slide needs an execution of the suite compare-stores or a sizing, but the selection has neither", name)
+	}
+	if len(result.Review.LeftOut) > 0 {
+		var drawn []string
+		for _, id := range result.Review.Experiments {
+			drawn = append(drawn, fmt.Sprintf("experiment %d", id))
+		}
+		choice = "drew " + strings.Join(drawn, " and ") + ", as the report does"
+	}
+	figure, err = review.Table(ctx, r.from, result.Review, name)
+	figure.Stores = result.Stores()
+	return figure, choice, err
+}
