@@ -111,7 +111,7 @@ func sharedCores(runs []*Run) int {
 	elsewhere := func(r *Run) bool {
 		return !r.deployedHere() || r.Setup.NodeCores > 0 || r.cores != runs[0].cores
 	}
-	if slices.ContainsFunc(runs, elsewhere) {
+	if len(runs) == 0 || slices.ContainsFunc(runs, elsewhere) {
 		return 0
 	}
 	return runs[0].cores

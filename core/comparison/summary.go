@@ -290,6 +290,8 @@ func (l *Workload) summary(d *Differences) *Summary {
 	}
 	s.conclude(l)
 	s.addVariation(l)
+	finding.Of(s).Rounds = roundAligner{l}
+	finding.Of(s).SharedCores = sharedCores(l.Runs)
 	s.addLimits(l)
 	s.addMainLimit(l)
 	s.noteReservedMemory(l)

@@ -187,3 +187,28 @@ func (u resultUnit) estimateIn(s *Series, f workload.Figure) stats.Estimate {
 	}
 	return s.Answer(f, Part{Phase: u[0].Phase, Op: u[0].Op})
 }
+
+// roundAligner implements [finding.Rounds].
+type roundAligner struct{ l *Workload }
+
+func (a roundAligner) Align(names []string) map[string]finding.Aligned {
+	whole := slices.DeleteFunc(slices.Clone(a.l.Series), func(s *Series) bool { return !slices.Contains(names, s.Name) })
+	if len(whole) < len(names) || len(a.l.Faults) > 0 || a.l.Grouped() { // an operation identifies no fault or client group
+		return nil
+	}
+	aligned := map[string]finding.Aligned{}
+	for i, s := range a.l.inSameRounds(whole) {
+		if s == whole[i] {
+			continue
+		}
+		s = cmp.Or(s, &Series{})
+		own := finding.Aligned{Value: func(name string, of finding.Operation) stats.Estimate {
+			return s.Answer(workload.Figure(name), Part{Phase: of.Phase, Op: of.Op})
+		}}
+		for _, row := range s.Rows {
+			own.Runs = append(own.Runs, row.RunID)
+		}
+		aligned[whole[i].Name] = own
+	}
+	return aligned
+}

@@ -7,47 +7,107 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
-// answers draws a workload's primary metrics: a bar panel for each metric, by operation and
-// setup.
-func answers(l *comparison.Workload, o Options) (chart.Figure, error) {
-	f := figure(topic(l, l.Answers.Figures[0]), meaningOf(l), l)
-	if slices.ContainsFunc(l.Answers.Figures, workload.Figure.OfLatency) {
-		f.Subtitle += "; latency is " + measuredFrom(l, l.Answering())
-	}
-	f.Series = legend(l)
-	var without missing
-	for _, figure := range l.Answers.Figures {
-		if groupOf(figure) == metric.Arrivals {
-			continue // the offered rate is configured, not measured
+// answers draws bars of a workload's primary metrics. The slide has the main setup, also with shared connections.
+func answers(b *briefing, f *chart.Figure) error {
+	if !selection.Varies(b.l.Runs, "store") {
+		if b.o.inDeck && (b.comparesSetups() || !ofComparisonSuite(b.l)) {
+			return errkind.Errorf(ErrBrief, "all compared runs are of %s, but this slide needs several stores", b.l.Runs[0].Store)
 		}
-		parts := partsOf(l, figure)
-		flags := saturated(l, parts)
-		if panel, measured := bars(l, figure, parts, flags); measured {
-			addRingNote(&f, flags)
-			f.Panels = append(f.Panels, panel)
-			noteWorstRun(&f, l, figure, parts)
+		b.question = slideTitle(b.l, finding.AskOfOneStore(b.l.Runs[0].Store)...)
+	}
+	figures := b.metrics(b.primaryMetrics()...)
+	if b.primary == workload.FigureThroughput && figures[0] == workload.FigurePerThread {
+		b.about = figures[0] // the stores of a row have the same number of threads
+	}
+	switch {
+	case len(b.Stores) > 1:
+		b.claimStores(f, slices.Contains(figures, b.about))
+	case ofComparisonSuite(b.l) && !b.comparesSetups():
+		b.choose(b.l, b.l)
+	default:
+		b.choose(withMainSetup(b.l), b.l)
+	}
+	if !b.comparesSetups() && len(b.slide.Series) == len(b.l.Series) {
+		b.claims = []string{decidedHeadline(b.l.Summary)}
+	}
+	rows := setupRowsOf(b.shown)
+	if b.o.Brief && b.Sharing != nil && b.Sharing.OnePerThread && len(rows.names) == 2 {
+		rows.names[0] = "A connection for each thread"
+	}
+	for _, of := range figures {
+		b.addBars(f, rows, of)
+		noteWorstRun(f, b.shown, of, partsOf(b.l, of))
+	}
+	if !b.o.Brief && len(f.Panels) > 1 {
+		f.Subtitle = joinSentences(f.Subtitle, "each column has its own scale")
+	}
+	b.explain(f, figures, b.l.Answering())
+	if b.o.Published {
+		return b.addPublished(f, rows)
+	}
+	return nil
+}
+
+// primaryMetrics returns the metric that ranks the stores. The full chart adds the workload's other `answers`.
+func (b *briefing) primaryMetrics() []workload.Figure {
+	figures := []workload.Figure{b.primary}
+	if b.o.Brief && len(b.l.Faults) > 0 && b.Metric.Actions == nil && !b.l.AboutAnomalies() {
+		return []workload.Figure{workload.FigureOutage}
+	}
+	if b.o.Published && b.l.Answers.Has(workload.FigurePerThread) {
+		figures[0] = workload.FigurePerThread
+	}
+	for _, of := range b.l.Answers.Figures {
+		implied := of == workload.FigurePerThread && !b.l.Answers.Declared
+		configured := groupOf(of) == metric.Arrivals
+		if !b.o.Brief && of != figures[0] && !implied && !configured {
+			figures = append(figures, of)
 		}
-		for _, p := range parts {
-			if !slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return answer(s, figure, p).N > 0 }) {
-				without.add(l, figure, p)
-			}
-		}
 	}
-	f.Missing = without.lines()
-	if o.Metric == "" { // a requested metric never counts as the primary metric, even if it is listed first
-		stateHeadline(&f, l, l.Answers.Figures...)
-	} else {
-		observe(&f, l, rangeOf(l, l.Answers.Figures...))
+	return figures
+}
+
+// claimStores chooses the main setup. If the chart has the `ranked` metric, it also states the order of the stores.
+func (b *briefing) claimStores(f *chart.Figure, ranked bool) {
+	setups := []finding.Setup{b.MainSetup()}
+	if b.Sharing != nil && len(b.Sharing.Cases()) > 0 {
+		setups = append(setups, b.Sharing.Setup)
+		f.Notes = append(f.Notes, phrase.If(b.o.Brief, b.Sharing.StateLibraries()))
 	}
-	if o.Published {
-		return withPublished(f, l)
+	b.choose(b.withSetups(setups...), b.l)
+	b.claimed = b.MainSetup().Cases()
+	if !ranked || !b.mayClaim() {
+		return
 	}
-	return f, nil
+	found := finding.Of(b.l.Summary)
+	b.claims = b.OfStores()
+	if found.Versions != nil && b.Hardware == nil && slices.ContainsFunc(b.claimed, hasInterval) {
+		b.claims = slices.Insert(b.claims, 0, strings.TrimSuffix(b.l.Summary.Sentences[0], "."))
+	}
+	f.Subtitle = found.StateConcerns()
+	b.notes = append(b.notes, phrase.If(len(b.Reversals()) > 0, "The order of the stores depends on the setup or the operation."))
+	b.notes = append(b.notes, found.Qualifiers()...)
+	if b.about != b.primary && b.MainSetup().Results[0].Combined {
+		b.notes = append(b.notes, "A lead is the mean over the operations.")
+	}
+}
+
+// decidedHeadline returns a summary's headline if it names a clear leader, and otherwise "".
+func decidedHeadline(s *comparison.Summary) string {
+	found := finding.Of(s)
+	if len(s.Ranking) == 0 || found.Undecided() || leadOfRankings(s) <= 1 {
+		return ""
+	}
+	return found.Title(found.Headline())
 }
 
 // noteWorstRun names the worst run that a bar of zero hides, if the metric's worst run counts.
@@ -69,37 +129,6 @@ func noteWorstRun(f *chart.Figure, l *comparison.Workload, of workload.Figure, p
 	if worst > 0 {
 		f.Subtitle += fmt.Sprintf(". A median of zero hides a run with %s %s (%s)", definition.Unit.Format(worst), definition.Label, where)
 	}
-}
-
-// meaningOf says what a workload's primary metrics measure.
-func meaningOf(l *comparison.Workload) string {
-	figures := l.Answers.Figures
-	switch legend := legendOf(figures); {
-	case legend != "":
-		return legend
-	case figures[0].OfFaults():
-		return withoutWrites
-	case l.Answers.Has(workload.FigureRate):
-		return "the highest request rate that met the latency target, and the latency at that rate"
-	}
-	return topicOf(figures) + " of successful operations"
-}
-
-// topicOf lists the metrics' groups, as in "throughput and latency".
-func topicOf(figures []workload.Figure) string {
-	var all []string
-	for _, figure := range figures {
-		of := string(metric.Of(figure).Group)
-		if (groupOf(figure) != metric.Arrivals || len(figures) == 1) && !slices.Contains(all, of) {
-			all = append(all, of)
-		}
-	}
-	last := len(all) - 1
-	title := all[last]
-	if last > 0 {
-		title = strings.Join(all[:last], ", ") + " and " + title
-	}
-	return title
 }
 
 // legendOf explains the metrics that the usual subtitles do not cover, or returns "".
@@ -181,24 +210,24 @@ func label(l *comparison.Workload, of workload.Figure) string {
 	return definitionOf(l, of).Label
 }
 
-// bars returns a metric's panel, with a bar for each part of each series. Flagged bars are
-// ringed.
-func bars(l *comparison.Workload, of workload.Figure, parts []comparison.Part, flags chart.Flags) (panel chart.Panel, measured bool) {
-	panel.YLabel, panel.Y = label(l, of), scaleOf(definitionOf(l, of).Unit)
-	for _, p := range parts {
-		panel.Groups = append(panel.Groups, p.Name)
+// defaultThroughput returns the metric that a workload's tables give: the total, or the throughput per
+// thread. Published results are per thread.
+func defaultThroughput(l *comparison.Workload, o Options) workload.Figure {
+	asked := l.Answers.Has(workload.FigurePerThread) && (l.Answers.Declared || !selection.Varies(l.Runs, "store"))
+	known := !slices.Contains(selection.ValuesOf(l.Runs, "threads"), "") // an import may lack the thread count
+	if known && (asked || o.Published) {
+		return workload.FigurePerThread
 	}
-	var bars chart.Estimates
-	for _, s := range l.Series {
-		values := make([]stats.Estimate, len(parts))
-		for i, p := range parts {
-			values[i] = answer(s, of, p)
-			measured = measured || values[i].N > 0
+	return workload.FigureThroughput
+}
+
+// topicOf lists the metrics' groups, as in "throughput and latency".
+func topicOf(figures []workload.Figure) string {
+	var all []string
+	for _, figure := range figures {
+		if groupOf(figure) != metric.Arrivals || len(figures) == 1 {
+			all = appendOnce(all, string(groupOf(figure)))
 		}
-		bars = append(bars, values)
 	}
-	panel.Y.Log = spansMagnitudes(bars)
-	panel.Marks = []chart.Mark{chart.Bars{Estimates: bars, Flags: flags}}
-	addTargets(&panel, l, of, answered(of, parts...)...)
-	return panel, measured
+	return finding.List(all)
 }

@@ -6,9 +6,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/warning"
@@ -20,49 +18,43 @@ func needsSettingsSlide(l *comparison.Workload) bool {
 	summary := l.Summarize()
 	v := finding.Of(summary).Variation
 	claim := setupsOf(summary)
-	if v == nil || len(claim.All) == 0 && !ofComparisonSuite(l) {
+	if v == nil || len(claim.All) == 0 && !ofComparisonSuite(l) && !isPlainSweep(l) {
 		return false
 	}
 	return !v.Emulated || claim.Hardware == nil || len(claim.Hardware.Conditions) < len(v.Variants)
 }
 
-// briefSettings draws a bar for each store and each value of the varied settings.
-func briefSettings(b *briefing) (chart.Figure, error) {
-	v := finding.Of(b.l.Summarize()).Variation
-	if v == nil {
-		return chart.Figure{}, errkind.Errorf(ErrBrief, "this chart needs a store with several values of a setting or parameter, and no faults or client groups")
-	}
-	b.use(finding.Setups{Stores: v.Stores, All: v.Variants, Sharing: b.Sharing})
-	b.drawn = v.Variants
-	b.noteSameRounds("values")
+// withVariants narrows the workload to the values of the varied settings, and takes their results.
+func (b *briefing) withVariants(v *finding.Variation) *comparison.Workload {
 	if slices.Contains(v.Keys, selection.OptionPrefix+"tls") {
 		b.labelled = warning.MixedTLS.Code
 	}
-	f := b.figure(askOfSettings(v.Keys))
-	f.Subtitle = phrase.If(b.Metric.Better == metric.Lower, "Shorter is better.")
-	f.Series = nil
-	bars := make([]chart.Bars, len(v.Variants[0].Results))
-	for _, store := range b.sortedStores() {
-		at := slices.Index(b.Stores, store)
+	b.source.use(v.Variants)
+	return b.withSetups(v.Variants...)
+}
+
+// drawSettings draws a bar for each store and each value of the varied settings, which need not have a scale.
+func (b *briefing) drawSettings(f *chart.Figure, v *finding.Variation) {
+	b.choose(b.withVariants(v), b.l)
+	b.question = askOfSettings(v.Keys)
+	rows := setupRows{names: []string{""}}
+	for _, store := range slices.Sorted(slices.Values(v.Stores)) {
+		var own []*comparison.Series
 		for _, variant := range v.Variants {
-			name := variant.Series[at]
-			if name == "" {
-				continue
-			}
-			f.Series = append(f.Series, chart.Series{Words: []string{phrase.JoinNames(b.Names[at], v.Labels[name])}, Store: store})
-			for i, result := range variant.Results {
-				bars[i].Estimates = append(bars[i].Estimates, []stats.Estimate{result.Estimates[at]})
-				bars[i].Flags = append(bars[i].Flags, []bool{b.saturates(name)})
+			for _, s := range b.shown.Series {
+				if s.Store == store && slices.Contains(variant.Series, s.Name) {
+					own = append(own, s)
+					rows.series = append(rows.series, []*comparison.Series{s})
+					rows.stores = append(rows.stores, chart.Series{Words: []string{phrase.JoinNames(store, v.Labels[s.Name])}, Store: store})
+				}
 			}
 		}
+		b.align(own, "values")
 	}
-	for i, result := range v.Variants[0].Results {
-		panel := b.panel(panelValues{parts: partsOfResult(result)})
-		panel.Groups = []string{""}
-		panel.Marks = append(panel.Marks, bars[i])
-		f.Panels = append(f.Panels, panel)
+	for _, of := range b.metrics(b.primary) {
+		b.addBars(f, rows, of)
 	}
-	return f, nil
+	f.Subtitle = phrase.If(len(b.requested) == 0 && b.Metric.Better == metric.Lower, "Shorter is better.")
 }
 
 func askOfSettings(keys []string) string {

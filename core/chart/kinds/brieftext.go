@@ -10,9 +10,9 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
@@ -53,21 +53,62 @@ func (k Kind) describeAverages(f chart.Figure, drawn *comparison.Workload) strin
 	if f.Single() || len(drawn.Runs) == len(drawn.Series) {
 		return "Each value is from one run."
 	}
-	return asSentence(k.averagesIn(f, drawn).Plural() + " of " + runsPerSeries(drawn))
+	return asSentence(k.averagesIn(f, drawn).Plural() + " of " + countRuns(drawn))
 }
 
-func (b *briefing) describe(f *chart.Figure, drawn *comparison.Workload) {
+// countRuns is like runsPerSeries, and names a cluster size that alone was measured only once.
+func countRuns(l *comparison.Workload) string {
+	i := slices.IndexFunc(l.Series, func(s *comparison.Series) bool { return s.Runs == 1 })
+	if i < 0 {
+		return runsPerSeries(l)
+	}
+	nodes := l.Series[i].Rows[0].Nodes
+	if slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return (s.Runs == 1) != (s.Rows[0].Nodes == nodes) }) {
+		return runsPerSeries(l)
+	}
+	repeated := *l
+	repeated.Series = slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool { return s.Runs == 1 })
+	return runsPerSeries(&repeated) + "; on " + format.Count(nodes, "node") + ", one run"
+}
+
+func (b *briefing) describe(f *chart.Figure, k Kind) {
+	drawn := b.source.withRunsDrawn(b.shown)
 	var facts []string
-	otherSettings := func(s finding.Setup) bool { return s.Connections == 0 && s.Settings != b.MainSetup().Settings }
-	if b.drawn != nil && !slices.ContainsFunc(b.drawn, otherSettings) {
+	if b.comparesSetups() && !b.showsAny(b.hasOtherSettings) {
 		facts = append(facts, b.MainSetup().Settings)
 	}
-	if b.Sharing != nil && !slices.ContainsFunc(b.drawn, func(s finding.Setup) bool { return s.Connections > 0 }) {
+	if b.Sharing != nil && b.o.Brief && !b.showsAny(func(s finding.Setup) bool { return s.Connections > 0 }) {
 		facts = append(facts, "no shared connections")
 	}
 	combination := b.source.combination()
-	f.Subtitle += phrase.If(combination != "", " A value is "+combination+".")
-	describe(f, drawn, facts, slices.Concat([]string{b.describeAverages(*f, drawn)}, b.notes, []string{b.closing})...)
+	f.Subtitle = joinSentences(phrase.If(f.Finding != nil, b.describeScope()), f.Subtitle, phrase.If(combination != "", "one value is "+combination))
+	method := []string{k.describeAverages(*f, drawn)}
+	i := slices.IndexFunc(b.leads, func(c finding.Case) bool { return hasInterval(c) && c.Outcome() == finding.Differs })
+	if i >= 0 {
+		method[0] += " The leads have " + format.Confidence(b.leads[i].Rivals[0].Ratio.Confidence) + " confidence intervals."
+	}
+	describe(f, drawn, facts, append(method, b.notes...)...)
+}
+
+// describeScope names the setup that the title is about, if the chart has others too.
+func (b *briefing) describeScope() string {
+	var names []string
+	for i, key := range b.l.Keys {
+		if selection.Varies(b.shown.Runs, key) && !selection.Varies(b.slide.Runs, key) {
+			names = append(names, words(b.l.Keys, b.slide.Series[0].Values)[i])
+		}
+	}
+	scope := joinWords(names...)
+	return phrase.If(scope != "", "the title is about "+scope)
+}
+
+// explain adds the definitions that the headings of some metrics need.
+func (b *briefing) explain(f *chart.Figure, figures []workload.Figure, parts []comparison.Part) {
+	f.Subtitle = joinSentences(f.Subtitle, legendOf(figures))
+	from := measuredFrom(b.l, parts)
+	if slices.ContainsFunc(figures, workload.Figure.OfLatency) && from != fromRequest && from != "" {
+		b.notes = append(b.notes, "Latency is measured "+from+".")
+	}
 }
 
 // useBriefFooter makes a finished figure a slide.
@@ -96,40 +137,35 @@ func asSentence(text string) string {
 	return phrase.If(text != "", capital(strings.Trim(text, ",. "))+".")
 }
 
-// describeAverages says how the runs were combined.
-func (b *briefing) describeAverages(f chart.Figure, drawn *comparison.Workload) string {
-	if f.Single() {
-		return "Each value is from one run."
-	}
-	text := "The values are " + average.KindsOf(f.Estimates()...).Plural() + " of " + runsPerSeries(drawn)
-	i := slices.IndexFunc(b.leads, func(c finding.Case) bool { return hasInterval(c) && c.Outcome() == finding.Differs })
-	if i < 0 {
-		return text + "."
-	}
-	return text + ", and the ratios have " + format.Confidence(b.leads[i].Rivals[0].Ratio.Confidence) + " confidence intervals."
-}
-
-// nameOperations names the operations of a panel, as in "Writes" or "Local reads". It names them one by one
+// nameOperations names the operations of a panel, as in "writes" or "local reads". It names them one by one
 // if other panels have writes or reads too. A part without an operation stands for its phase.
 func (b *briefing) nameOperations(parts []comparison.Part) (title string, plural bool) {
 	var names []string
-	for _, p := range b.l.Answering() {
+	all := b.l.Answering()
+	if parts[0].Op != "" {
+		all = b.l.Parts
+	}
+	for _, p := range all {
 		covers := func(own comparison.Part) bool {
-			return own.Phase == p.Phase && (own.Op == p.Op || own.Op == "" && p.Op != sample.OpWatch.String())
+			return own.Phase == p.Phase && (own.Group == "" || own.Group == p.Group) && (own.Op == p.Op || own.Op == "" && p.Op != sample.OpWatch.String())
 		}
 		access := accessOf(p.Op)
 		alike := func(other comparison.Part) bool { return other != p && accessOf(other.Op) == access }
 		switch {
 		case !slices.ContainsFunc(parts, covers):
-		case access == "" || slices.ContainsFunc(b.l.Answering(), alike):
+		case access == "" || p.Group != "" || slices.ContainsFunc(all, alike):
 			names = append(names, p.Name)
 			plural = false
 		default:
-			names = append(names, phrase.If(access == finding.Reads, b.readMode())+access)
+			names = append(names, phrase.If(access == finding.Reads, condition.ReadMode(b.shown.Runs))+access)
 			plural = true
 		}
 	}
-	return capital(finding.List(names)), plural
+	const mostNamed = 3
+	if len(names) == 0 || len(names) > mostNamed && len(parts) == 1 {
+		return parts[0].Name, false
+	}
+	return finding.List(names), plural
 }
 
 // accessOf returns "writes" or "reads" for an operation that does only that, and otherwise "".
@@ -142,8 +178,4 @@ func accessOf(operation string) string {
 		return finding.Reads
 	}
 	return phrase.If(op.Writes() && !op.Reads(), finding.Writes)
-}
-
-func (b *briefing) readMode() string {
-	return condition.ReadMode(b.narrowedTo(b.drawn).Runs)
 }

@@ -1,53 +1,101 @@
 package kinds
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/core/workload"
 )
 
-// cdf shows each operation's latency distribution as a CDF, and as a complementary CDF on a
-// logarithmic axis to expose the tail. It counts only successful operations.
-func cdf(l *comparison.Workload, _ Options) (chart.Figure, error) {
-	axis := &chart.Axis{Unit: chart.Time, Log: true, Low: math.Inf(1)}
-	var within, beyond []chart.Panel
+// cdf shows the latency of successful operations by percentile. The tail is stretched, as in HdrHistogram's plots.
+// Each setup has its own panels, and the main setup comes first.
+func cdf(b *briefing, f *chart.Figure) error {
+	b.claimLatency()
+	b.explain(f, percentiles, b.l.Parts)
+	rows := setupRowsOf(b.shown)
+	if len(rows.stores) == 1 { // its setups are compared instead
+		rows = setupRows{stores: legend(b.shown), names: []string{""}, series: slices.Collect(slices.Chunk(b.shown.Series, 1))}
+	}
+	f.Series = rows.stores
+	f.XLabel = "share of the requests that were faster"
+	var others []chart.Panel
 	var drawn []comparison.Part
-	var without missing
-	for _, part := range l.Parts {
-		faster, slower := chart.Curves{}, chart.Curves{}
-		empty := true
-		for _, s := range l.Series {
-			points := distribution(l, s, part)
-			tail := make([]chart.Point, len(points))
-			for i, p := range points {
-				axis.Low, axis.High = min(axis.Low, p.X*0.9), max(axis.High, p.X*1.1)
-				tail[i] = chart.Point{X: p.X, Y: 1 - p.Y}
+	for row, name := range rows.names {
+		var series []*comparison.Series
+		for _, own := range rows.series {
+			series = append(series, own[row])
+		}
+		isMain := slices.ContainsFunc(series, func(s *comparison.Series) bool { return slices.Contains(b.slide.Series, s) })
+		for _, part := range b.l.Parts {
+			panel := b.distributionPanel(series, part)
+			if panel.X == nil {
+				continue
 			}
-			empty = empty && len(points) == 0
-			faster.Series, slower.Series = append(faster.Series, points), append(slower.Series, tail)
-		}
-		if empty {
-			without.latency(l, "distribution of "+part.Name, part)
-			continue
-		}
-		drawn = append(drawn, part)
-		within = append(within, chart.Panel{YLabel: part.Name + ", share at or below", X: axis, Y: chart.Scale{Unit: chart.Share, High: 1}, Marks: []chart.Mark{faster}})
-		beyond = append(beyond, chart.Panel{YLabel: part.Name + ", share that took longer", X: axis, Y: chart.Scale{Unit: chart.Share, Log: true}, Marks: []chart.Mark{slower}})
-		for _, f := range percentiles {
-			addVerticalTargets(&within[len(within)-1], l, f, part)
-			addVerticalTargets(&beyond[len(beyond)-1], l, f, part)
+			drawn = append(drawn, part)
+			panel.YLabel = name
+			if isMain {
+				f.Panels = append(f.Panels, panel)
+				continue
+			}
+			panel.Set = name
+			others = append(others, panel)
 		}
 	}
-	chart.Align(beyond)
-	f := figure("latency distributions", "latency of successful operations, "+measuredFrom(l, drawn), l)
-	f.Series, f.XLabel, f.Missing = legend(l), "latency", without.lines()
-	f.Panels, f.Columns = arrangeInRows(within, beyond)
-	observe(&f, l, medianOfCurves("median latency", func(p chart.Panel) bool { return !p.Y.Log }))
-	return f, nil
+	f.Panels = append(f.Panels, others...)
+	for _, part := range b.l.Parts {
+		if !slices.Contains(drawn, part) {
+			b.without.latency(b.shown, "distribution of "+part.Name, part)
+		}
+	}
+	return nil
 }
+
+// distributionPanel draws some series, of which any may be nil. The panel has no x axis if none has a distribution.
+func (b *briefing) distributionPanel(series []*comparison.Series, part comparison.Part) chart.Panel {
+	const fewCurves = 2 // more have no room for labels at their medians
+	labelled := []workload.Figure{b.about}
+	if len(series) <= fewCurves {
+		labelled = []workload.Figure{workload.FigureP50, b.tail()}
+	}
+	panel := b.latencyPanel(part)
+	curves := chart.Curves{Series: make([][]chart.Point, len(series))}
+	var reach, upperHalf extremes
+	for i, s := range series {
+		if s != nil {
+			curves.Series[i] = distribution(b.l, s, part, labelled)
+		}
+		for _, p := range curves.Series[i] {
+			reach.add(p.X, "")
+			if p.X >= nines(50) {
+				upperHalf.add(p.Y, "")
+			}
+		}
+	}
+	if !reach.found {
+		return panel
+	}
+	panel.Y.Log = upperHalf.high > wideRange*upperHalf.low // the fastest requests would make most scales logarithmic
+	panel.X = &chart.Axis{High: max(reach.high, nines(50))}
+	for _, percent := range []float64{50, 90, 99, 99.9, 99.99, 99.999, 99.9999} {
+		if nines(percent) <= panel.X.High+1e-6 {
+			panel.X.Places = append(panel.X.Places, nines(percent))
+			panel.X.Names = append(panel.X.Names, format.Exact(percent)+" %")
+		}
+	}
+	panel.Marks = []chart.Mark{curves}
+	for _, of := range percentiles {
+		addTargets(&panel, b.l, of, part)
+	}
+	return panel
+}
+
+// nines returns the position of a percentile: 1 for p90, 2 for p99, and so on.
+func nines(percent float64) float64 { return math.Log10(100 / (100 - percent)) }
 
 // arrangeInRows arranges pairs of panels in two rows, or in two columns if a row would be too long.
 func arrangeInRows(above, below []chart.Panel) (panels []chart.Panel, columns int) {
@@ -66,7 +114,7 @@ func arrangeInRows(above, below []chart.Panel) (panels []chart.Panel, columns in
 // distribution returns the average across runs of each latency percentile. It stops at the first
 // percentile for which any run has too few samples, because an average of the remaining runs could
 // make the curve go backwards.
-func distribution(l *comparison.Workload, s *comparison.Series, of comparison.Part) []chart.Point {
+func distribution(l *comparison.Workload, s *comparison.Series, of comparison.Part, labelled []workload.Figure) []chart.Point {
 	o := s.Operation(of)
 	if o == nil {
 		return nil
@@ -78,7 +126,13 @@ func distribution(l *comparison.Workload, s *comparison.Series, of comparison.Pa
 			break
 		}
 		latency := comparison.Estimate(rows, func(r *comparison.Row) float64 { return float64(max(l.Details.Quantiles[r][i], 1)) })
-		points = append(points, chart.Point{X: latency.Value, Y: percent / 100})
+		point := chart.Point{X: nines(percent), Y: latency.Value}
+		for _, figure := range labelled {
+			if shortLabel(figure) == "p"+format.Exact(percent) {
+				point.Label = formatNanoseconds(cmp.Or(s.Answer(figure, of).Value, point.Y)) // the tables' value, which no histogram has rounded
+			}
+		}
+		points = append(points, point)
 	}
 	return points
 }

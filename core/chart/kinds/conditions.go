@@ -84,6 +84,9 @@ func keyPhrase(key string) string {
 
 // keyLabel returns the axis label of a swept key.
 func keyLabel(l *comparison.Workload, key string) string {
+	if key == "threads" || key == "nodes" {
+		return key
+	}
 	if name, isParam := strings.CutPrefix(key, selection.ParamPrefix); isParam {
 		return cmp.Or(l.Params[name].Help, name)
 	}

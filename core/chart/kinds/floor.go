@@ -19,19 +19,21 @@ import (
 // ErrFloor marks errors for runs that have no measured fsync time.
 var ErrFloor = errors.New("floor")
 
-// withFloor adds the machine's fsync time to latency panels, and reports each durable
+// addFloor adds the machine's fsync time to latency panels, and reports each durable
 // series' median latency as a multiple of that time. If a store acknowledges a write only
 // once a majority of nodes have it on disk, the write takes at least one fsync. With
 // several nodes the write also takes a round trip, which is not measured.
-func withFloor(f chart.Figure, l *comparison.Workload, parts []comparison.Part) (chart.Figure, error) {
+func (b *briefing) addFloor(f *chart.Figure, parts []comparison.Part) error {
+	l := b.shown
 	fsync := fsyncOf(l.Runs)
 	if fsync == 0 {
-		return f, errkind.Errorf(ErrFloor, "no fsync time was measured: the nodes of the selected runs stored no data on this machine")
+		return errkind.Errorf(ErrFloor, "no fsync time was measured: the nodes of the selected runs stored no data on this machine")
 	}
 	for i := range f.Panels {
 		f.Panels[i].Marks = append(f.Panels[i].Marks, chart.Rules{Y: []chart.Rule{{At: float64(fsync), Label: "fsync"}}})
+		f.Panels[i].Y.Log = true // equal multiples of the fsync time are then equally far from it
 	}
-	f.Notes = append(f.Notes, fmt.Sprintf("dashed: a small write and fsync in the data directory takes %s, without any round trip between nodes", format.Duration(fsync)))
+	f.Subtitle = joinSentences(f.Subtitle, fmt.Sprintf("dashed: a small write and fsync in the data directory takes %s, without any round trip between nodes", format.Duration(fsync)))
 	var multiples []string
 	for i, s := range l.Series {
 		runs := runsOf(s.Rows)
@@ -54,7 +56,7 @@ func withFloor(f chart.Figure, l *comparison.Workload, parts []comparison.Part) 
 	} else {
 		f.Notes = append(f.Notes, "no series guarantees that acknowledged writes are on disk, so none has to wait for an fsync")
 	}
-	return f, nil
+	return nil
 }
 
 // fsyncOf returns the median of the fsync times measured before the runs, or 0.

@@ -3,14 +3,13 @@ package kinds
 import (
 	"errors"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hardware"
 )
 
@@ -29,66 +28,74 @@ func withHardware(l *comparison.Workload) error {
 	return nil
 }
 
-// overHardware plots each store's primary metric, or one requested metric, against the emulated latencies.
-func overHardware(l *comparison.Workload, o Options) (chart.Figure, error) {
-	h := hardwareOf(l)
+// overHardware compares the stores in the main setup under each emulated latency. The slide has bars with their leads.
+func overHardware(b *briefing, f *chart.Figure) error {
+	h := b.Hardware
 	if h == nil {
-		return chart.Figure{}, withHardware(l)
+		return errkind.Errorf(ErrBrief, "this chart needs several stores under several emulated latencies")
 	}
-	of, err := oneMetric(l, o.Metric)
+	of, err := oneMetric(b.l, b.o.Metric)
 	if err != nil {
-		return chart.Figure{}, err
+		return err
 	}
-	f := figure(topic(l, of), "", l)
-	stores := slices.Sorted(slices.Values(setupsOf(l.Summarize()).Stores))
-	for _, store := range stores {
-		f.Series = append(f.Series, chart.Series{Words: []string{store}, Store: store})
+	var setups []finding.Setup
+	var rows setupRows
+	for _, c := range h.Conditions {
+		setups = append(setups, c.Setup)
+		rows.names = append(rows.names, capital(h.Name(c.Latencies)))
+		b.claimed = append(b.claimed, c.Setup.Cases()...)
 	}
-	panel := chart.Panel{YLabel: label(l, of), Set: string(of), Y: scaleOf(definitionOf(l, of).Unit)}
-	axis := chart.Axis{Unit: chart.Time}
+	main := b.withSetups(setups...)
+	b.choose(main, main)
+	b.claims = []string{b.OfHardware(setups)}
+	for _, store := range selection.ValuesOf(main.Runs, "store") {
+		own := make([]*comparison.Series, len(setups))
+		for _, s := range main.Series {
+			if s.Store == store {
+				own[conditionOf(h, s)] = s
+			}
+		}
+		rows.stores = append(rows.stores, chart.Series{Words: []string{store}, Store: store})
+		rows.series = append(rows.series, own)
+	}
+	b.explain(f, []workload.Figure{of}, b.l.Answering())
+	if b.o.Brief {
+		b.addBars(f, rows, of)
+		return nil
+	}
+	f.Series = rows.stores
+	axis, name := hardwareAxis(b.l, h)
+	f.XLabel = name
+	for _, values := range b.split(of) {
+		panel := b.linePanel(of, values, chart.Lines{Estimates: inRows(rows, values.of), Flags: inRows(rows, values.saturates)})
+		panel.Groups = axis.Names
+		if h.Disk != h.Network { // two latencies have no common scale
+			panel.X = &axis
+		}
+		f.Panels = append(f.Panels, panel)
+	}
+	return nil
+}
+
+func hardwareAxis(l *comparison.Workload, h *finding.Hardware) (axis chart.Axis, name string) {
+	axis.Unit = chart.Time
 	for _, c := range h.Conditions {
 		at := c.Storage()
 		if !h.Disk {
 			at = c.Distance
 		}
-		axis.Places, axis.Names = append(axis.Places, float64(at)), append(axis.Names, h.Label(c.Latencies))
+		axis.Places = append(axis.Places, float64(at))
+		axis.Names = append(axis.Names, h.Label(c.Latencies))
 	}
-	panel.Groups, f.XLabel = axis.Names, "emulated disk and network"
 	switch {
 	case !h.Network && l.Runs[0].Setup.Disk != "":
-		panel.X = &axis
-		f.XLabel = keyLabel(l, selection.Disk)
+		return axis, keyLabel(l, selection.Disk)
 	case !h.Network:
-		panel.X, f.XLabel = &axis, keyLabel(l, selection.Fsync)
+		return axis, keyLabel(l, selection.Fsync)
 	case !h.Disk:
-		panel.X, f.XLabel = &axis, "emulated "+keyLabel(l, selection.Distance)
+		return axis, "emulated " + keyLabel(l, selection.Distance)
 	}
-	series := slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool { return conditionOf(h, s) < 0 })
-	source := newSetupValues(l)
-	for _, shown := range source.split(series, of) {
-		values := make(chart.Estimates, len(stores))
-		for i := range values {
-			values[i] = make([]stats.Estimate, len(h.Conditions))
-		}
-		for _, s := range series {
-			values[slices.Index(stores, s.Store)][conditionOf(h, s)] = shown.of(s)
-		}
-		panel.Title = shown.operation
-		panel.Marks = []chart.Mark{chart.Lines{Estimates: values, Bands: true}}
-		shown.addTargets(&panel, l, of)
-		f.Panels = append(f.Panels, panel)
-	}
-	chart.Match(f.Panels)
-	f.Columns = columnsFor(len(f.Panels))
-	otherSettings := strings.TrimPrefix(h.Where, h.Conditions[0].Setup.Size.String())
-	f.Subtitle = source.describe([]workload.Figure{of}) + otherSettings
-	stateHeadline(&f, l, of)
-	if s := validFindings(l); s != nil && o.Metric == "" {
-		last := h.Conditions[len(h.Conditions)-1]
-		f.Findings = []string{last.Setup.Title(finding.Of(s)) + "."}
-		noteOmissions(&f, s)
-	}
-	return f, nil
+	return axis, "emulated disk and network"
 }
 
 // conditionOf returns the index of the condition that a series belongs to, or -1.
@@ -96,20 +103,19 @@ func conditionOf(h *finding.Hardware, s *comparison.Series) int {
 	return slices.IndexFunc(h.Conditions, func(c finding.Condition) bool { return slices.Contains(c.Setup.Series, s.Name) })
 }
 
-// underLowest returns the series with the lowest emulated latencies, and words that say so. These are
-// all series unless a matrix has a finding about the hardware.
-func underLowest(l *comparison.Workload) (series []*comparison.Series, only string) {
+// underLowest narrows a matrix that has a finding about the hardware to the lowest emulated latencies.
+func underLowest(l *comparison.Workload) *comparison.Workload {
 	h := hardwareOf(l)
 	if h == nil {
-		return l.Series, ""
+		return l
 	}
 	lowest := h.Conditions[0].Latencies
-	series = slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool {
+	narrowed := withSeries(l, func(s *comparison.Series) bool {
 		own := hardware.Parse(s.Rows[0].Setup.Disk, s.Rows[0].Setup.Fsync, s.Rows[0].Setup.Distance)
-		return h.Disk && own.Storage() != lowest.Storage() || h.Network && own.Distance != lowest.Distance
+		return (!h.Disk || own.Storage() == lowest.Storage()) && (!h.Network || own.Distance == lowest.Distance)
 	})
-	if !onePerCell(series) {
-		return l.Series, ""
+	if !onePerCell(narrowed.Series) {
+		return l
 	}
-	return series, h.Name(lowest)
+	return narrowed
 }

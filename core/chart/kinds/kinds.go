@@ -18,7 +18,6 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
@@ -42,8 +41,8 @@ type Kind struct {
 	fits     func(*comparison.Workload) error    // rejects unsuitable workloads; nil accepts all
 	make     func(*comparison.Workload, Options) (chart.Figure, error)
 
-	// brief builds the figure for [Options.Brief], if the kind takes that flag.
-	brief func(*briefing) (chart.Figure, error)
+	// compare replaces make in the kinds that share their code with the slides on a comparison.
+	compare func(*briefing, *chart.Figure) error
 
 	ofAnswers bool // the kind shows the workload's `answers`, unless Options.Metric replaces them
 	described bool // make writes the subtitle and the footer itself
@@ -60,7 +59,7 @@ func (k Kind) makeOf(whole, l *comparison.Workload, o Options) (chart.Figure, er
 		l = &narrowed
 	}
 	if searches := searchesOf(l, o.Over); k.Name == "sweep" && o.Metric == "" && len(searches) > 0 {
-		if o.Brief {
+		if o.inDeck {
 			return chart.Figure{}, errkind.Errorf(ErrBrief, "the steps of a search have no brief chart")
 		}
 		f := capacitySweep(l, searches)
@@ -78,15 +77,12 @@ func (k Kind) makeOf(whole, l *comparison.Workload, o Options) (chart.Figure, er
 
 // build builds the figure of all runs of a workload.
 func (k Kind) build(l *comparison.Workload, o Options) (chart.Figure, error) {
-	if o.Brief && k.brief != nil {
-		return k.makeBrief(l, o)
+	if k.compare != nil {
+		return k.buildComparison(l, o)
 	}
 	selected := l
 	if o.Brief && !k.ofSizing && k.Name != "history" {
 		l = withMainSetup(l, k.sweptKeys(l, o)...)
-	}
-	if k.Name == "throughput" && o.Metric == "" {
-		o.Metric = string(defaultThroughput(l, o)) // the provenance records the choice
 	}
 	if k.ofAnswers {
 		var err error
@@ -94,17 +90,9 @@ func (k Kind) build(l *comparison.Workload, o Options) (chart.Figure, error) {
 			return chart.Figure{}, err
 		}
 	}
-	whole := l
-	key := k.lineKey(l, o)
-	if key != "" {
-		l = withoutLonePoints(l, key)
-	}
 	f, err := k.make(l, o)
 	if err != nil {
 		return f, err
-	}
-	if l != whole {
-		f.Missing = append(f.Missing, "setups that were measured at only one value of "+keyPhrase(key)+" are not drawn")
 	}
 	basis := f.Provenance.Basis
 	if k.ofSizing {
@@ -215,6 +203,7 @@ type Options struct {
 	Selection string
 
 	servers *servers // set by Read
+	inDeck  bool     // the chart is one of the [Slides]
 }
 
 // given returns the options that are set, by name.
@@ -247,13 +236,14 @@ func OptionsOf(p chart.Provenance) Options {
 // All lists the kinds, sorted by name.
 var All = withBriefFlag([]Kind{
 	{Name: "answers", question: "How do the stores compare?",
-		Help:  "the workload's primary metrics, as bars with confidence intervals",
-		Flags: []string{"published", "metric"}, Needs: []Input{Latency}, ofAnswers: true, make: answers, brief: briefStores},
+		Help:  "the workload's primary metrics in each setup, as bars",
+		Flags: []string{"published", "metric"}, Needs: []Input{Latency, Costs}, compare: answers},
 	{Name: "boxplot", question: "How much do repeated runs differ?",
 		Help:  "the repeats of each series, as a box plot with one point per repeat",
 		Flags: []string{"metric"}, Needs: []Input{Latency}, ofAnswers: true, omits: ofIntervals, says: "boxes show the quartiles and the median, and whiskers the minimum and maximum", make: boxplot},
 	{Name: "cdf", question: "How long does a request take?",
-		Help: "the latency distribution of each operation and, below it, the\nfraction of slower operations on a logarithmic axis", Needs: []Input{Quantiles}, omits: ofIntervals, make: cdf},
+		Help:  "the latency distribution of each operation, with its tail",
+		Needs: []Input{Latency, Costs, Quantiles}, compare: cdf},
 	{Name: "cost", question: "Which resources do the servers use?",
 		Help: "the servers' resource usage: CPU time, memory and bytes written", Flags: []string{"metric"}, Needs: []Input{Costs}, make: resourceUsage},
 	{Name: "failover", question: "What happens when the leader fails?",
@@ -264,8 +254,8 @@ var All = withBriefFlag([]Kind{
 		Help:  "one metric against two swept parameters, as a grid of coloured\ncells for each store or setup, and their ratio to the baseline",
 		Flags: []string{"over", "vs", "margin", "metric"}, Needs: []Input{Latency, Params, Costs}, omits: ofIntervals, make: grid},
 	{Name: "hardware", question: "Does the hardware change the order of the stores?",
-		Help:  "each store's primary metric against the emulated disk,\nfsync latency or round-trip time",
-		Flags: []string{"metric"}, Needs: []Input{Latency}, fits: withHardware, make: overHardware, brief: briefHardware},
+		Help:  "the primary metric against emulated disks or networks",
+		Flags: []string{"metric"}, Needs: []Input{Latency, Costs}, fits: withHardware, compare: overHardware},
 	{Name: "headroom", question: "How much load can each cluster take?",
 		Help: "for a sizing experiment, each candidate's latency against\nmultiples of the load", ofSizing: true, described: true, fits: withSizing, make: headroom},
 	{Name: "heatmap", question: "How does the latency change during a run?",
@@ -275,33 +265,36 @@ var All = withBriefFlag([]Kind{
 		Help:  "each experiment's lead above the stores' own values or, without\na lead, the series that changed; with markers for versions,\nbuilds and machines",
 		Flags: []string{"by", "over", "margin", "metric", "change"}, Needs: []Input{Latency, Costs}, ofAnswers: true, described: true, make: history},
 	{Name: "latency", question: "How long does a request take?",
-		Help: "latency percentiles of each operation", Flags: []string{"floor", "metric"}, Needs: []Input{Latency}, make: latency, brief: briefLatency},
+		Help:  "latency percentiles of each operation",
+		Flags: []string{"floor", "metric"}, Needs: []Input{Latency, Costs}, compare: latency},
 	{Name: "outage", question: "How long does a fault stop the writes?",
 		Help: "write downtime after a fault and time until throughput recovered,\nas bars with confidence intervals", Needs: []Input{Alike}, fits: withFaults, make: outage},
 	{Name: "recovery", question: "How long does each recovery take?",
 		Help: "the distribution of outage and recovery times of individual faults", Flags: []string{"published"}, Needs: []Input{Alike},
 		says: "each step is one fault", omits: ofIntervals, fits: withFaults, make: recovery},
 	{Name: "replication", question: finding.ReplicationQuestion,
-		Help:  "throughput and latency against the number of nodes",
-		Flags: []string{"metric"}, Needs: []Input{Latency}, make: replication, brief: briefNodes},
+		Help:  "the speed of each cluster size or, on shared cores, its cost",
+		Flags: []string{"metric"}, Needs: []Input{Latency, Costs}, compare: replication},
 	{Name: "stability", question: "How steady is the throughput?",
 		Help:  "the throughput of each series over time, with its slowest second",
 		Needs: []Input{Latency, perSecond}, omits: unrelatedToCourse, says: "each line is one run", fits: withSeconds, make: stability},
 	{Name: "sweep", question: "What do the settings change?",
-		Help:  "how the primary metrics change with one setting: a parameter,\nan emulated latency, threads or nodes",
-		Flags: []string{"over", "metric"}, Needs: []Input{Latency, Params}, ofAnswers: true, make: sweep, brief: briefSettings},
+		Help:  "the primary metrics against one parameter or setting",
+		Flags: []string{"over", "metric"}, Needs: []Input{Latency, Costs, Params}, compare: sweep},
 	{Name: "target", question: "Which clusters meet the target?",
 		Help: "for a sizing experiment, each candidate's latency at the\nrequired load, as bars against the target", ofSizing: true, described: true, fits: withSizing, make: againstTarget},
-	{Name: "threads", question: "What do more threads change?",
-		Help:  "throughput against the number of threads; for a matrix, a panel\nfor each node count and a line for each store",
-		Flags: []string{"metric"}, Needs: []Input{Latency, Costs}, make: threads, brief: briefThreads},
+	{Name: "threads", question: threadsQuestion,
+		Help:  "throughput against the number of threads",
+		Flags: []string{"metric"}, Needs: []Input{Latency, Costs}, compare: threads},
 	{Name: "throughput", question: "How do the stores compare?",
-		Help: "total throughput, or that per thread if the workload asks for\nit, as bars with confidence intervals", Flags: []string{"published", "metric"}, make: throughput},
+		Help:  "the stores' throughput in each setup, as bars with leads",
+		Flags: []string{"published", "metric"}, Needs: []Input{Latency, Costs}, compare: answers},
 	{Name: "timeline", question: "What happened during the run?",
 		Help:  "one run, second by second: throughput, latency and failures, then\nCPU, memory and disk usage of each node, with events and phases",
 		Flags: []string{"server-metric"}, Needs: []Input{Seconds, Alone}, described: true, fits: oneRun, make: timeline},
 	{Name: "tradeoff", question: "How much latency does more throughput cost?",
-		Help: "latency against throughput, with one point per load level", Flags: []string{"over", "metric"}, Needs: []Input{Latency}, make: tradeoff},
+		Help:  "latency against throughput, with one point per load level",
+		Flags: []string{"over", "metric"}, Needs: []Input{Latency, Costs}, compare: tradeoff},
 	{Name: "verdict", question: "How large are the differences?",
 		Help:  "a forest plot: each group's primary metric as a ratio to the\nbaseline, with confidence intervals",
 		Flags: []string{"by", "vs", "margin", "metric"}, Needs: []Input{Latency, Costs}, omits: ofIntervals, says: "horizontal lines show confidence intervals", make: verdict},
@@ -410,63 +403,6 @@ func (k Kind) Duplicates(l *comparison.Workload) string {
 		}
 	}
 	return ""
-}
-
-// threads shows how each operation's throughput scales with the thread count. The upper
-// panels show throughput per thread, and the lower panels show total throughput. A matrix,
-// or a requested metric, has a panel for each node count instead.
-func threads(l *comparison.Workload, o Options) (chart.Figure, error) {
-	if o.Metric != "" || isMatrix(l) {
-		return threadsMatrix(l, o.Metric)
-	}
-	f := figure("throughput by the number of client threads", "successful operations per second, per thread and in total", l)
-	over := linesOver(l, "threads")
-	axis := axisOf(over.values, "")
-	f.Series, f.XLabel, f.Columns = over.legend(), keyLabel(l, "threads"), min(len(l.Executed()), mostPanels)
-	rows := []struct {
-		label  string
-		figure workload.Figure
-		of     func(*comparison.Operation) stats.Estimate
-	}{
-		{"ops/s per thread", workload.FigurePerThread, func(o *comparison.Operation) stats.Estimate { return o.PerThread }},
-		{"ops/s in total", workload.FigureThroughput, func(o *comparison.Operation) stats.Estimate { return o.Throughput }},
-	}
-	for _, row := range rows {
-		var panels []chart.Panel
-		for _, part := range l.Executed() {
-			values := each(over, l, func(s *comparison.Series) (e stats.Estimate) {
-				if o := s.Operation(part); o != nil {
-					e = row.of(o)
-				}
-				return e
-			})
-			panel := chart.Panel{YLabel: part.Name + ", " + row.label, Set: row.label, X: axis, Marks: []chart.Mark{chart.Lines{Estimates: values}}}
-			addTargets(&panel, l, row.figure, part)
-			if row.figure == workload.FigureThroughput && len(over.values) > 1 {
-				panel.Marks = append(panel.Marks, ideal(axis.Places, values))
-			}
-			panels = append(panels, panel)
-		}
-		chart.Match(panels)
-		f.Panels = append(f.Panels, panels...)
-	}
-	f.Notes = []string{"thin lines: ideal linear scaling from the lowest thread count"}
-	if len(over.values) == 1 {
-		f.Title, f.Notes = "throughput with "+condition.Of(l).Phrase(condition.Threads), []string{"only one thread count was measured, so scaling is unknown"}
-	}
-	observe(&f, l, trendOf(l, over, workload.FigureThroughput, workload.FigurePerThread), rangeOf(l, workload.FigureThroughput, workload.FigurePerThread))
-	return f, nil
-}
-
-// ideal returns each series' linear scaling, extrapolated from its first point.
-func ideal(threads []float64, throughput chart.Estimates) chart.Proportions {
-	slopes := make(chart.Proportions, len(throughput))
-	for i, values := range throughput {
-		if j := slices.IndexFunc(values, func(e stats.Estimate) bool { return e.N > 0 }); j >= 0 {
-			slopes[i] = values[j].Value / threads[j]
-		}
-	}
-	return slopes
 }
 
 // legend returns the legend entries for a workload's series.

@@ -7,84 +7,143 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/errkind"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // percentiles are the x positions of a latency chart.
 var percentiles = []workload.Figure{workload.FigureP50, workload.FigureP90, workload.FigureP99, workload.FigureP999, workload.FigureMax}
 
-// latency shows the latency percentiles of successful operations, with a panel for each
-// operation. For a matrix, it shows p50 and p99 against the thread count instead.
-func latency(l *comparison.Workload, o Options) (chart.Figure, error) {
+// latency shows the latency percentiles of successful operations, with a panel for each operation. One setup
+// has bars. A matrix has lines against the thread count, and other setups have lines through their percentiles.
+func latency(b *briefing, f *chart.Figure) error {
+	if len(b.requested) > 0 && b.o.Floor {
+		return errkind.Errorf(ErrFloor, "the fsync time is drawn only with all percentiles, and not with chosen metrics")
+	}
+	b.claimLatency()
+	parts := b.l.Parts
+	figures := b.metrics(percentiles...)
+	if b.o.Brief && !b.o.Floor {
+		parts = b.l.Answering()
+		figures = b.metrics(workload.FigureP50, b.tail())
+	}
+	b.explain(f, figures, parts)
+	rows := setupRowsOf(b.shown)
 	switch {
-	case o.Metric != "" && o.Floor:
-		return chart.Figure{}, errkind.Errorf(ErrFloor, "the fsync time is drawn only with all percentiles, and not with chosen metrics")
-	case o.Metric != "" && isMatrix(l):
-		return matrixOfMetrics(l, "threads", "nodes", o.Metric)
-	case o.Metric != "":
-		return barsOfMetrics(l, o)
-	}
-	if !o.Floor && isMatrix(l) {
-		if f := matrix(l, "threads", "nodes", workload.FigureP50, workload.FigureP99); len(f.Panels) > 0 {
-			if len(f.Pictures()) > 1 { // a slide has only the first part
-				f = matrix(l, "threads", "nodes", workload.FigureP99, workload.FigureP50)
-			}
-			f.Title = "latency by the number of client threads"
-			_, only := underLowest(l)
-			observe(&f, l, within(only, rangeOf(l, workload.FigureP99, workload.FigureP50)))
-			return f, nil
+	case b.o.Floor:
+		return b.addFloor(f, b.addPercentileLines(f, parts))
+	case !b.o.Brief && isMatrix(b.l):
+		b.chooseLines(f, b.slide, underLowest(b.l), "threads")
+		over := b.linesOver(f, "threads")
+		for _, of := range b.metrics(b.tail(), workload.FigureP50) {
+			b.addLines(f, over, of, b.known(of, b.source.separately(of, partsOf(b.l, of))))
 		}
-	}
-	var places []string
-	for _, f := range percentiles {
-		places = append(places, shortLabel(f))
-	}
-	var panels []chart.Panel
-	var drawn []comparison.Part
-	var without missing
-	for _, part := range l.Parts {
-		lines := make(chart.Estimates, len(l.Series))
-		carried := make([]bool, len(percentiles))
-		for i, s := range l.Series {
-			lines[i] = make([]stats.Estimate, len(percentiles))
-			for j, f := range percentiles {
-				lines[i][j] = s.Answer(f, part)
-				carried[j] = carried[j] || lines[i][j].N > 0
-			}
+	case len(b.requested) > 0:
+		for _, of := range figures {
+			b.addBars(f, rows, of)
 		}
-		for j, f := range percentiles {
-			if !carried[j] {
-				without.add(l, f, part)
-			} else {
-				without.addSparse(l, f, part)
-			}
-		}
-		if slices.Contains(carried, true) {
-			drawn = append(drawn, part)
-			panels = append(panels, chart.Panel{
-				Title: part.Name, YLabel: "latency", Groups: places, Y: chart.Scale{Unit: chart.Time, Log: true}, Marks: []chart.Mark{chart.Lines{Estimates: lines}},
-			})
-			for _, f := range percentiles {
-				addTargets(&panels[len(panels)-1], l, f, part)
-			}
-		}
+	case b.o.Brief || len(rows.names) == 1:
+		b.addPercentileBars(f, rows, parts, figures)
+	default:
+		b.addPercentileLines(f, parts)
 	}
-	chart.Align(panels)
-	f := figure("latency percentiles", "latency percentiles of successful operations, "+measuredFrom(l, drawn), l)
-	f.Series, f.Panels, f.Missing = legend(l), panels, without.lines()
-	observe(&f, l, rangeAt(slices.Index(percentiles, workload.FigureP99), "p99 latency"), rangeAt(0, "median latency"))
-	if o.Floor {
-		return withFloor(f, l, drawn)
+	if b.o.inDeck && len(f.Panels) == 0 {
+		return errkind.Errorf(ErrBrief, "this slide needs the latency of the main setup")
 	}
-	return f, nil
+	return nil
 }
+
+// claimLatency ranks the stores by one percentile of the main setup.
+func (b *briefing) claimLatency() {
+	b.choose(withMainSetup(b.l), b.l)
+	b.about = workload.FigureP99
+	if b.Latency != nil {
+		b.about = workload.Figure(b.Latency.Metric.Name)
+		b.claims = []string{b.OfLatency()}
+		b.claimed = b.Latency.Setup.Cases()
+	}
+	b.notes = append(b.notes, phrase.If(len(b.Stores) > 1 && b.Metric.Additive, "Each store ran at its own throughput."))
+}
+
+// tail returns the percentile that is shown with the median.
+func (b *briefing) tail() workload.Figure {
+	if b.about == workload.FigureP50 {
+		return workload.FigureP99
+	}
+	return b.about
+}
+
+// latencyPanel returns a panel for several percentiles of one operation.
+func (b *briefing) latencyPanel(part comparison.Part) chart.Panel {
+	name, _ := b.nameOperations([]comparison.Part{part})
+	return chart.Panel{Title: "Latency of " + name, Set: string(b.about), Y: chart.Scale{Unit: chart.Time}}
+}
+
+// addPercentileBars adds a row for each setup and percentile.
+func (b *briefing) addPercentileBars(f *chart.Figure, rows setupRows, parts []comparison.Part, figures []workload.Figure) {
+	f.Series = rows.stores
+	f.Subtitle = joinSentences(f.Subtitle, "shorter is better")
+	figures = slices.DeleteFunc(slices.Clone(figures), func(of workload.Figure) bool { return len(b.known(of, b.source.separately(of, parts))) == 0 })
+	for _, part := range parts {
+		panel := b.latencyPanel(part)
+		var bars chart.Bars
+		before := len(b.leads)
+		for row, setup := range rows.names {
+			for _, of := range figures {
+				var ranked []finding.SetupResult
+				if b.Latency != nil && of == b.about {
+					ranked = b.Latency.Setup.Results
+				}
+				b.addRow(&bars, rows, row, b.source.separately(of, []comparison.Part{part})[0], ranked, metric.Lower)
+				for _, limit := range b.l.TargetLimits(of, part) {
+					addTarget(&panel, placedLimit{limit, []int{len(panel.Groups)}})
+				}
+				panel.Groups = append(panel.Groups, joinWords(setup, shortLabel(of)))
+			}
+		}
+		b.nameLeads(&bars, b.leads[before:])
+		panel.Marks = slices.Insert(panel.Marks, 0, chart.Mark(bars))
+		if anyOf(bars.Estimates) {
+			f.Panels = append(f.Panels, panel)
+		}
+	}
+}
+
+// addPercentileLines adds a line for each series, and returns the parts that have a panel.
+func (b *briefing) addPercentileLines(f *chart.Figure, parts []comparison.Part) (drawn []comparison.Part) {
+	f.Series = legend(b.shown)
+	for _, part := range parts {
+		panel := b.latencyPanel(part)
+		all := make(chart.Estimates, len(b.shown.Series))
+		for _, of := range percentiles {
+			for _, values := range b.known(of, b.source.separately(of, []comparison.Part{part})) {
+				panel.Groups = append(panel.Groups, shortLabel(of))
+				for i, s := range b.shown.Series {
+					all[i] = append(all[i], withoutInterval(values.of(s)))
+				}
+			}
+		}
+		panel.Marks = []chart.Mark{chart.Lines{Estimates: all}}
+		for _, of := range percentiles {
+			addTargets(&panel, b.l, of, part)
+		}
+		if anyOf(all) {
+			drawn = append(drawn, part)
+			f.Panels = append(f.Panels, withOwnScale(panel))
+		}
+	}
+	return drawn
+}
+
+const fromRequest = "from request to reply"
 
 // measuredFrom describes when the latency measurement of the parts starts and ends. This
 // depends on the operation, and on whether the load is an open or a closed loop.
 func measuredFrom(l *comparison.Workload, parts []comparison.Part) string {
-	const answered, due = "from request to reply", "from intended start to reply"
+	const answered, due = fromRequest, "from intended start to reply"
 	const told, gone = "from write acknowledgement to watch event", "from session loss until its key is deleted"
 	type kind struct{ op, from string }
 	var kinds []kind

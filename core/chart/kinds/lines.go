@@ -2,12 +2,16 @@ package kinds
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 )
 
 // lines groups runs into series for a line chart. One key is on the x axis, and the other
@@ -94,3 +98,101 @@ func valueOf(l *comparison.Workload, s *comparison.Series, key string) string {
 
 // idOf makes a map key of a list of values.
 func idOf(values []string) string { return fmt.Sprintf("%q", values) }
+
+// linesOver groups the drawn series into lines, those of the slide first. It narrows each line to the rounds that
+// measured all of its points.
+func (b *briefing) linesOver(f *chart.Figure, key string) lines {
+	varied := *b.shown
+	varied.Keys = slices.DeleteFunc(slices.Clone(varied.Keys), func(k string) bool {
+		return k != "store" && k != key && !variesApartFrom(varied.Runs, k, key)
+	})
+	over := linesOver(&varied, key)
+	rank := func(line selection.Group[*comparison.Run]) int {
+		if slices.ContainsFunc(b.slide.Series, func(s *comparison.Series) bool { return slices.Contains(line.Rows, s.Rows[0].Run) }) {
+			return 0
+		}
+		return 1
+	}
+	slices.SortStableFunc(over.series, func(x, y selection.Group[*comparison.Run]) int { return rank(x) - rank(y) })
+	compared := "values"
+	if key == "threads" || key == "nodes" {
+		compared = strings.TrimSuffix(key, "s") + " counts"
+	}
+	for _, line := range each(over, b.shown, func(s *comparison.Series) *comparison.Series { return s }) {
+		b.align(line, compared)
+	}
+	f.Series = over.legend()
+	return over
+}
+
+// variesApartFrom reports whether a key must tell lines apart. A setting that merely follows the cluster size, such as
+// the hosts, need not.
+func variesApartFrom(runs []*comparison.Run, key, axis string) bool {
+	if axis == "nodes" && key != "threads" && key != versionKey && !strings.HasPrefix(key, selection.ParamPrefix) {
+		return len(selection.GroupBy(runs, "store", axis, key)) > len(selection.GroupBy(runs, "store", axis))
+	}
+	return selection.Varies(runs, key)
+}
+
+// align narrows some series to the rounds that measured all of them, and says so.
+func (b *briefing) align(series []*comparison.Series, compared string) {
+	if b.source.align(series) {
+		b.notes = appendOnce(b.notes, asSentence(finding.SameRounds(compared)))
+	}
+}
+
+// addLines adds panels with a line for each series.
+func (b *briefing) addLines(f *chart.Figure, over lines, of workload.Figure, panels []panelValues) {
+	f.XLabel = keyLabel(b.l, over.key)
+	for _, values := range panels {
+		panel := b.linePanel(of, values, chart.Lines{Estimates: each(over, b.shown, values.of), Flags: each(over, b.shown, values.saturates)})
+		panel.Groups = over.values
+		panel.X = axisOf(onScale(b.l, over.key, over.values), unitOf(b.l, over.key))
+		f.Panels = append(f.Panels, panel)
+	}
+}
+
+// linePanel returns a panel with a scale of its own.
+func (b *briefing) linePanel(of workload.Figure, values panelValues, mark chart.Lines) chart.Panel {
+	b.noteSaturation(mark.Flags)
+	for _, line := range mark.Estimates {
+		for i := range line {
+			line[i] = withoutInterval(line[i])
+		}
+	}
+	return withOwnScale(b.panel(of, values, mark))
+}
+
+// wideRange is the ratio of two values beyond which they need a logarithmic scale.
+const wideRange = 30
+
+// withOwnScale makes a panel's scale logarithmic if its values span a wide range.
+func withOwnScale(p chart.Panel) chart.Panel {
+	alone := []chart.Panel{p}
+	chart.Match(alone)
+	p.Y.Log = alone[0].Y.Log
+	return p
+}
+
+// matchLogScales makes all panels of a set logarithmic if one is, so that their shapes can be compared.
+func matchLogScales(panels []chart.Panel) {
+	for i, p := range panels {
+		isLog := func(other chart.Panel) bool { return other.Set == p.Set && other.Y.Log }
+		isZero := func(e stats.Estimate) bool { return e.N > 0 && e.Value <= 0 }
+		if slices.ContainsFunc(panels, isLog) && !slices.ContainsFunc(slices.Concat(valuesIn(p)...), isZero) {
+			panels[i].Y.Log = true
+		}
+	}
+}
+
+// withoutInterval hides an estimate's whiskers. They include the drift between rounds, which no comparison suffers from.
+func withoutInterval(e stats.Estimate) stats.Estimate {
+	e.Low, e.High = math.Inf(-1), math.Inf(1)
+	return e
+}
+
+func (b *briefing) noteSaturation(flags chart.Flags) {
+	if slices.Contains(slices.Concat(flags...), true) {
+		b.notes = appendOnce(b.notes, "At a hollow point, the store fell behind the load.")
+	}
+}

@@ -69,9 +69,6 @@ func (k Kind) sweptKeys(l *comparison.Workload, o Options) []string {
 		return []string{l.Contrast()}
 	case k.Name == "grid":
 		return l.Keys
-	case k.Name == "sweep" || k.Name == "tradeoff":
-		key, _ := swept(l.Runs, "") // the kind reports the error
-		return []string{key}
 	}
 	return nil
 }

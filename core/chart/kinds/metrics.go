@@ -56,15 +56,6 @@ func withMetrics(l *comparison.Workload, list string) (*comparison.Workload, err
 	return &chosen, nil
 }
 
-// barsOfMetrics draws the requested metrics as the kind "answers" does.
-func barsOfMetrics(l *comparison.Workload, o Options) (chart.Figure, error) {
-	l, err := withMetrics(l, o.Metric)
-	if err != nil {
-		return chart.Figure{}, err
-	}
-	return answers(l, o)
-}
-
 // oneMetric returns the requested metric, or else the primary one.
 func oneMetric(l *comparison.Workload, list string) (workload.Figure, error) {
 	figures, err := requestedMetrics(l, list)
@@ -77,4 +68,19 @@ func oneMetric(l *comparison.Workload, list string) (workload.Figure, error) {
 		return workload.Figure(l.Primary().Name), nil
 	}
 	return figures[0], nil
+}
+
+// barsOfMetrics draws the panels that the kind "answers" has for the requested metrics.
+func barsOfMetrics(l *comparison.Workload, o Options) (chart.Figure, error) {
+	b, err := newBriefing(l, o)
+	if err != nil {
+		return chart.Figure{}, err
+	}
+	b.choose(b.l, b.l)
+	f := figure("", legendOf(b.requested), l)
+	for _, of := range b.requested {
+		b.addBars(&f, setupRowsOf(l), of)
+	}
+	f.Missing = b.without.lines()
+	return f, nil
 }

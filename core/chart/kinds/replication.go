@@ -2,87 +2,139 @@ package kinds
 
 import (
 	"errors"
+	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/views/document"
 )
 
 // ErrOneNumber marks errors for runs that all have the same value on the chart's x axis.
 var ErrOneNumber = errors.New("one number")
 
-// replication plots throughput and latency against the number of nodes, with a column for
-// each operation and a line for each setup. A matrix, or a requested metric, has a column for each
-// thread count instead.
-func replication(l *comparison.Workload, o Options) (chart.Figure, error) {
-	if !selection.Differs(l.Runs, "nodes") {
-		return chart.Figure{}, hint.With(hint.RunNodeCounts, errkind.Errorf(ErrOneNumber, "all selected runs have %s, but this chart needs several cluster sizes", format.Count(l.Runs[0].Nodes, "node")))
+// replication draws each store's results on every cluster size. On shared cores, the busiest node's CPU time leads,
+// because throughput would mostly show how the cores were divided.
+func replication(b *briefing, f *chart.Figure) error {
+	s, err := b.along(f, finding.Nodes)
+	if err != nil {
+		return err
 	}
-	if o.Metric != "" {
-		return matrixOfMetrics(l, "nodes", "threads", o.Metric)
+	if !selection.Differs(b.l.Runs, "nodes") {
+		return hint.With(hint.RunNodeCounts, errkind.Errorf(ErrOneNumber, "all selected runs have %s, but this chart needs several cluster sizes", format.Count(b.l.Runs[0].Nodes, "node")))
 	}
-	if isMatrix(l) || omitsSetups(l) {
-		f := matrix(l, "nodes", "threads", workload.FigureThroughput, workload.FigureP99)
-		if primary := workload.Figure(l.Primary().Name); primary == workload.FigureThroughput || primary == workload.FigureP99 {
-			stateFinding(&f, l, "nodes")
-		}
-		return f, nil
-	}
-	f := figure("throughput and latency by cluster size", "total throughput, and latency "+measuredFrom(l, l.Executed()), l)
-	over := linesOver(l, "nodes")
-	f.Series, f.XLabel = over.legend(), keyLabel(l, "nodes")
-	axis := axisOf(over.values, "")
-	axis.Log = false // node counts are small, and their ratios do not matter
-	parts := l.Executed()
-	f.Columns = min(len(parts), mostPanels)
-	figures := []workload.Figure{workload.FigureThroughput, workload.FigureP99}
-	if len(parts) <= 2 {
-		figures = []workload.Figure{workload.FigureThroughput, workload.FigureP50, workload.FigureP99}
-	}
-	if len(parts) == 1 {
-		f.Columns = len(figures)
-	}
-	var without missing
+	b.claimNodes(s)
+	over := b.linesOver(f, "nodes")
+	f.Brief = &chart.Brief{BySeries: true}
+	figures := b.metrics(b.about)
 	for _, of := range figures {
-		row := make([]chart.Panel, 0, len(parts))
-		empty := 0
-		for _, part := range parts {
-			values := each(over, l, func(s *comparison.Series) (e stats.Estimate) {
-				if of.OfLatency() {
-					return answer(s, of, part)
-				}
-				if o := s.Operation(part); o != nil {
-					e = o.Throughput
-				}
-				return e
-			})
-			flags := each(over, l, func(s *comparison.Series) bool { return isSaturated(s, part) })
-			if !anyOf(values) {
-				without.add(l, of, part)
-				empty++
-			} else {
-				without.addSparse(l, of, part)
-				addRingNote(&f, flags)
-			}
-			panel := chart.Panel{YLabel: part.Name + ", " + label(l, of), Set: string(of), X: axis, Marks: []chart.Mark{chart.Lines{Estimates: values, Flags: flags}}}
-			if of.OfLatency() {
-				panel.Y = chart.Scale{Unit: chart.Time, Log: true}
-			}
-			addTargets(&panel, l, of, part)
-			row = append(row, panel)
+		b.addSizes(f, over, of, b.split(of))
+	}
+	if len(b.requested) == 0 && b.about == metric.NodeCPU {
+		shareScale(f.Panels)
+		f.Subtitle = "The busiest node's CPU time for each operation of the cluster. Shorter is better."
+		b.notes = append(b.notes, b.Replication.Explanation()+".")
+	} else {
+		b.explain(f, figures, b.l.Answering())
+		b.noteSharedCores(f)
+	}
+	if len(b.requested) == 0 {
+		b.addWriteLatency(f, over)
+	}
+	return nil
+}
+
+func (b *briefing) claimNodes(s finding.Scaling) {
+	switch {
+	case b.Replication != nil && b.Replication.ByCost:
+		b.about = metric.NodeCPU
+		b.claims = []string{b.Replication.Title()}
+	case b.comparesSetups():
+		b.claims = []string{b.OfNodes(s)}
+		if b.claims[0] != "" {
+			b.gains = slices.DeleteFunc(slices.Clone(s.Pairs), func(p finding.Pair) bool { return !p.Ratio.Behind() })
 		}
-		if empty == len(parts) {
+	case finding.Of(b.l.Summary).SharedCores > 0 && len(b.l.Faults) == 0 && !slices.ContainsFunc(b.slide.Series, b.lacksNodeCPU):
+		b.about = metric.NodeCPU
+	}
+}
+
+func (b *briefing) lacksNodeCPU(s *comparison.Series) bool {
+	return !slices.ContainsFunc(partsOf(b.l, metric.NodeCPU), func(p comparison.Part) bool { return s.Answer(metric.NodeCPU, p).N > 0 })
+}
+
+// noteSharedCores qualifies a chart that shows the speed of several cluster sizes.
+func (b *briefing) noteSharedCores(f *chart.Figure) {
+	if finding.Of(b.l.Summary).SharedCores > 0 && selection.Differs(b.shown.Runs, "nodes") {
+		f.Subtitle = joinSentences(f.Subtitle, "all cluster sizes had the same cores")
+	}
+}
+
+// addSizes adds panels with a bar for each cluster size.
+func (b *briefing) addSizes(f *chart.Figure, over lines, of workload.Figure, panels []panelValues) {
+	for _, values := range panels {
+		differs := func(s *comparison.Series) string {
+			return phrase.If(values.combined && b.source.disagrees(s), operationsDiffer)
+		}
+		panel := b.panel(of, values, chart.Bars{
+			Estimates: each(over, b.shown, values.of),
+			Flags:     each(over, b.shown, values.saturates),
+			Remarks:   each(over, b.shown, differs),
+		})
+		panel.Groups = document.Map(over.values, finding.Nodes.Name)
+		if of == metric.NodeCPU && len(b.requested) == 0 {
+			name, plural := b.nameOperations(values.parts)
+			if plural {
+				name = strings.NewReplacer(finding.Writes, finding.AWrite, finding.Reads, finding.ARead).Replace(name)
+			}
+			panel.Title = "CPU time per " + strings.Replace(name, " and ", " or ", 1)
+			panel.YLabel = ""
+		}
+		f.Panels = append(f.Panels, panel)
+	}
+}
+
+// addWriteLatency adds the median latency of writes, because a cost omits all waiting. The slide has that of one thread.
+func (b *briefing) addWriteLatency(f *chart.Figure, over lines) {
+	if !b.o.Brief || !b.comparesSetups() {
+		parts := b.l.Answering()
+		write := max(slices.IndexFunc(parts, func(p comparison.Part) bool { return accessOf(p.Op) == finding.Writes }), 0)
+		if len(parts) > 0 && b.about != workload.FigureP50 {
+			b.addSizes(f, over, workload.FigureP50, b.known(workload.FigureP50, b.source.separately(workload.FigureP50, parts[write:write+1])))
+		}
+		return
+	}
+	if b.Replication == nil {
+		return
+	}
+	for _, result := range b.Replication.Results {
+		if !result.OneThread {
 			continue
 		}
-		chart.Match(row)
-		f.Panels = append(f.Panels, row...)
+		var bars chart.Bars
+		for _, line := range over.series {
+			bars.Estimates = append(bars.Estimates, result.Values[slices.Index(b.Stores, line.Rows[0].Store)])
+		}
+		sizes := document.Map(b.Replication.Nodes, finding.Nodes.Name)
+		f.Panels = append(f.Panels, chart.Panel{Title: capital(result.Name()), Groups: sizes, Y: chart.Scale{Unit: chart.Time}, Marks: []chart.Mark{bars}})
 	}
-	f.Missing = without.lines()
-	observe(&f, l, trendOf(l, over, figures...), rangeOf(l, figures...))
-	return f, nil
+}
+
+// shareScale ends the scales of some panels at the highest of their values.
+func shareScale(panels []chart.Panel) {
+	highest := 0.0
+	for _, e := range (chart.Figure{Panels: panels}).Estimates() {
+		highest = max(highest, e.Value)
+	}
+	for i := range panels {
+		panels[i].Y.High = highest
+	}
 }

@@ -6,6 +6,11 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/sharing"
 )
 
 // setupRows arranges a workload's series as rows of bars, with a row for each setup and a bar for each store.
@@ -27,7 +32,7 @@ func setupRowsOf(l *comparison.Workload) (rows setupRows) {
 	for _, key := range l.Keys {
 		switch {
 		case key == "store" || !selection.Varies(runs, key):
-		case key == versionKey || len(selection.GroupBy(runs, "store", key)) == len(selection.GroupBy(runs, "store")):
+		case key == versionKey || len(selection.GroupBy(runs, "store", key)) == len(selection.GroupBy(runs, "store")): // the store implies it
 			stores.keys = append(stores.keys, key)
 		default:
 			keys = append(keys, key)
@@ -39,7 +44,7 @@ func setupRowsOf(l *comparison.Workload) (rows setupRows) {
 	slices.SortStableFunc(setups, func(a, b selection.Group[*comparison.Run]) int { return l.Order(keys, a.Values, b.Values) })
 	rowOf := map[*comparison.Run]int{}
 	for i, setup := range setups {
-		rows.names = append(rows.names, joinWords(words(keys, setup.Values)...))
+		rows.names = append(rows.names, nameRow(keys, setup.Values))
 		for _, r := range setup.Rows {
 			rowOf[r] = i
 		}
@@ -52,6 +57,19 @@ func setupRowsOf(l *comparison.Workload) (rows setupRows) {
 		rows.series = append(rows.series, own)
 	}
 	return rows
+}
+
+func nameRow(keys, values []string) string {
+	names := words(keys, values)
+	i := slices.Index(keys, sharing.Key)
+	switch {
+	case i < 0:
+	case values[i] != sharing.None:
+		names[i] = sharing.Describe(values[i])
+	case len(keys) == 1:
+		return "Separate connections"
+	}
+	return joinWords(names...)
 }
 
 // inRows calls a function for every series, and arranges the results by store and then by row.
@@ -67,3 +85,107 @@ func inRows[T any](rows setupRows, of func(*comparison.Series) T) [][]T {
 	}
 	return placed
 }
+
+// setupOfRow returns the setup that a row shows. It is empty if the row's series belong to no setup, or to several.
+func (b *briefing) setupOfRow(rows setupRows, row int) (setup finding.Setup) {
+	for _, own := range rows.series {
+		if own[row] == nil {
+			continue
+		}
+		if setup.Series != nil && !slices.Contains(setup.Series, own[row].Name) {
+			return finding.Setup{}
+		}
+		setup = b.setupOf(own[row])
+	}
+	return setup
+}
+
+// addRow appends a bar for each store. If `ranked` has the row's results in the drawn metric, it adds their lead.
+func (b *briefing) addRow(bars *chart.Bars, rows setupRows, row int, values panelValues, ranked []finding.SetupResult, better string) {
+	if bars.Estimates == nil {
+		bars.Estimates = make(chart.Estimates, len(rows.stores))
+		bars.Flags = make(chart.Flags, len(rows.stores))
+		bars.Remarks = make([][]string, len(rows.stores))
+	}
+	setup := b.setupOfRow(rows, row)
+	result, _ := resultWith(ranked, values.parts[0])
+	for i, own := range rows.series {
+		s := own[row]
+		var value stats.Estimate
+		if s != nil {
+			value = values.of(s)
+		}
+		store := slices.Index(b.Stores, rows.stores[i].Store)
+		remark := ""
+		switch {
+		case s == nil && store >= 0 && setup.Unplanned != nil && setup.Unplanned[store]:
+			remark = "not supported"
+		case s == nil:
+			remark = "no result"
+		case values.combined && b.source.disagrees(s):
+			remark = operationsDiffer
+		case store >= 0 && result.SetsApart(store):
+			remark = "not like for like"
+		}
+		bars.Estimates[i] = append(bars.Estimates[i], value)
+		bars.Flags[i] = append(bars.Flags[i], s != nil && values.saturates(s))
+		bars.Remarks[i] = append(bars.Remarks[i], remark)
+	}
+	bars.Leads = append(bars.Leads, b.lead(ranked, values, better))
+}
+
+// addBars adds a panel for each operation, with a row for each setup.
+func (b *briefing) addBars(f *chart.Figure, rows setupRows, of workload.Figure) {
+	f.Series = rows.stores
+	for _, values := range b.split(of) {
+		var bars chart.Bars
+		before := len(b.leads)
+		for row := range rows.names {
+			var ranked []finding.SetupResult
+			results := b.setupOfRow(rows, row).Results
+			result, _ := resultWith(results, values.parts[0])
+			if of == b.primary || isThroughput(of) && of == b.about && len(result.Operations) == 1 {
+				ranked = results
+			}
+			b.addRow(&bars, rows, row, values, ranked, b.Metric.Better)
+		}
+		b.nameLeads(&bars, b.leads[before:])
+		panel := b.panel(of, values, bars)
+		panel.Groups = rows.names
+		f.Panels = append(f.Panels, panel)
+	}
+}
+
+// nameLeads gives the column of leads its heading.
+func (b *briefing) nameLeads(bars *chart.Bars, leads []finding.Case) {
+	leads = slices.DeleteFunc(slices.Clone(leads), func(c finding.Case) bool { return c.Outcome() != finding.Differs })
+	other := func(c finding.Case) bool { return c.Leader != leads[0].Leader || c.Incomparable }
+	if !b.o.Brief && len(b.Stores) == 2 && len(leads) > 0 && !slices.ContainsFunc(leads, other) {
+		bars.LeadsTitle = b.Names[leads[0].Leader] + "'s lead"
+	}
+}
+
+// lead returns the text beside a group of bars.
+func (b *briefing) lead(results []finding.SetupResult, values panelValues, better string) string {
+	r, _ := resultWith(results, values.parts[0])
+	if !b.mayClaim() || r.Case == nil || r.Combined != values.combined {
+		return ""
+	}
+	b.leads = append(b.leads, *r.Case)
+	next := r.Case.Rivals[0]
+	drawn := next.Ratio
+	drawn.Value = r.Estimates[r.Case.Leader].Value / r.Estimates[next.Side].Value
+	if better != metric.Higher {
+		drawn.Value = 1 / drawn.Value
+	}
+	if next.Ratio.Behind() && next.Ratio.Known() && drawn.Factor() != next.Ratio.Factor() {
+		b.notes = appendOnce(b.notes, ratiosOfRuns)
+	}
+	return b.FormatLead(r)
+}
+
+// ratiosOfRuns explains a ratio that is not that of the drawn values, as with many rounds or a missing run.
+const ratiosOfRuns = "The ratios compare runs of the same round."
+
+// operationsDiffer replaces a bar that would stand for all operations.
+const operationsDiffer = "the operations differ"

@@ -2,8 +2,8 @@ package kinds
 
 import (
 	"cmp"
+	"maps"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
@@ -16,8 +16,9 @@ import (
 // setupValues gives a chart the same numbers as the table of setups.
 type setupValues struct {
 	l        *comparison.Workload
-	bySeries map[string]storeResults // empty unless the summary compares setups
-	combined []workload.Figure       // the metrics for which split has combined the operations
+	bySeries map[string]storeResults    // empty unless the summary compares setups
+	aligned  map[string]finding.Aligned // the series that omit some rounds
+	combined []workload.Figure          // the metrics for which split has combined the operations
 }
 
 // storeResults holds the results of a setup, and the index of one store in them.
@@ -29,9 +30,9 @@ type storeResults struct {
 
 // panelValues supplies the values of one panel.
 type panelValues struct {
-	operation string // empty if the panel covers all operations
-	of        func(*comparison.Series) stats.Estimate
-	parts     []comparison.Part // that each value is of, or is combined from
+	combined bool // a value stands for several operations that agree
+	of       func(*comparison.Series) stats.Estimate
+	parts    []comparison.Part // that each value is of, or is combined from
 }
 
 // addTargets draws the targets that apply to all parts behind the values.
@@ -45,7 +46,7 @@ func (v panelValues) addTargets(p *chart.Panel, l *comparison.Workload, of workl
 
 func newSetupValues(l *comparison.Workload) *setupValues {
 	l = summarized(l)
-	v := &setupValues{l: l, bySeries: map[string]storeResults{}}
+	v := &setupValues{l: l, bySeries: map[string]storeResults{}, aligned: map[string]finding.Aligned{}}
 	v.use(setupsOf(l.Summarize()).All)
 	return v
 }
@@ -72,7 +73,7 @@ func resultWith(results []finding.SetupResult, part comparison.Part) (finding.Se
 
 func partsOfResult(r finding.SetupResult) (parts []comparison.Part) {
 	for _, op := range r.Operations {
-		parts = append(parts, comparison.Part{Phase: op.Phase, Op: op.Op})
+		parts = append(parts, comparison.Part{Phase: op.Phase, Op: op.Op, Name: op.Name})
 	}
 	return parts
 }
@@ -81,33 +82,54 @@ func isThroughput(of workload.Figure) bool {
 	return of == workload.FigureThroughput || of == workload.FigurePerThread
 }
 
-// split returns one panel if the operations agree in the setups of all the series. Otherwise each
-// operation has a panel, because a line must not join values of different meanings.
-func (v *setupValues) split(series []*comparison.Series, of workload.Figure) (panels []panelValues) {
-	if len(series) == 0 {
-		return nil
+// align omits the rounds that some of the series lack, and reports whether there were any.
+func (v *setupValues) align(series []*comparison.Series) bool {
+	rounds := finding.Of(v.l.Summary).Rounds
+	if rounds == nil {
+		return false
 	}
-	parts := v.l.ResultsOf(of)
-	if isThroughput(of) {
-		parts = v.l.ResultsOf(workload.FigureThroughput)
+	var names []string
+	for _, s := range series {
+		if s != nil {
+			names = append(names, s.Name)
+		}
 	}
-	if (isThroughput(of) || of.OfLatency()) && !slices.ContainsFunc(series, v.disagrees) {
+	aligned := rounds.Align(names)
+	maps.Copy(v.aligned, aligned)
+	for name := range aligned {
+		if !v.bySeries[name].narrowed { // its results are those of all rounds
+			delete(v.bySeries, name)
+		}
+	}
+	return len(aligned) > 0
+}
+
+// split begins with one panel for all operations, if they agree in the series of the slide. If they disagree in any
+// drawn series, each operation has a panel, because a line must not join values of different meanings.
+func (v *setupValues) split(slide, shown []*comparison.Series, of workload.Figure) (panels []panelValues) {
+	ranked := string(of) == v.l.Primary().Name && (of == workload.FigureThroughput || of.OfLatency())
+	if ranked && len(slide) > 0 && !slices.ContainsFunc(slide, v.disagrees) {
 		v.combined = append(v.combined, of)
-		combined := partsOfResult(v.bySeries[series[0].Name].results[0])
-		return []panelValues{{parts: combined, of: func(s *comparison.Series) stats.Estimate { return v.overall(s, of) }}}
+		parts := partsOfResult(v.bySeries[slide[0].Name].results[0])
+		panels = []panelValues{{combined: true, parts: parts, of: func(s *comparison.Series) stats.Estimate { return v.overall(s, of) }}}
+		if !slices.ContainsFunc(shown, v.disagrees) {
+			return panels
+		}
 	}
+	return append(panels, v.separately(of, partsOf(v.l, of))...)
+}
+
+// separately returns a panel for each part.
+func (v *setupValues) separately(of workload.Figure, parts []comparison.Part) (panels []panelValues) {
 	for _, part := range parts {
-		panel := panelValues{of: func(s *comparison.Series) stats.Estimate { return v.ofPart(s, of, part) }}
-		panel.parts = answered(of, part)
-		if isThroughput(of) {
-			panel.parts = answered(workload.FigureThroughput, part)
-		}
-		if len(parts) > 1 {
-			panel.operation = part.Name
-		}
-		panels = append(panels, panel)
+		panels = append(panels, panelValues{parts: answered(of, part), of: func(s *comparison.Series) stats.Estimate { return v.ofPart(s, of, part) }})
 	}
 	return panels
+}
+
+// saturates reports whether a series fell behind its load.
+func (v panelValues) saturates(s *comparison.Series) bool {
+	return slices.ContainsFunc(v.parts, func(p comparison.Part) bool { return isSaturated(s, p) })
 }
 
 func (v *setupValues) disagrees(s *comparison.Series) bool {
@@ -119,12 +141,15 @@ func (v *setupValues) disagrees(s *comparison.Series) bool {
 // unknown if any operation's is.
 func (v *setupValues) overall(s *comparison.Series, of workload.Figure) stats.Estimate {
 	own := v.bySeries[s.Name]
+	if v.disagrees(s) {
+		return stats.Estimate{}
+	}
 	if isThroughput(of) {
-		return throughputAs(of, own.results[0].Estimates[own.store], s)
+		return own.results[0].Estimates[own.store]
 	}
 	var all []stats.Estimate
 	for _, op := range own.results[0].Operations {
-		e := s.Answer(of, comparison.Part{Phase: op.Phase, Op: op.Op})
+		e := v.ofPart(s, of, comparison.Part{Phase: op.Phase, Op: op.Op})
 		if e.N == 0 {
 			return e
 		}
@@ -135,53 +160,36 @@ func (v *setupValues) overall(s *comparison.Series, of workload.Figure) stats.Es
 
 func (v *setupValues) ofPart(s *comparison.Series, of workload.Figure, part comparison.Part) stats.Estimate {
 	own := v.bySeries[s.Name]
-	if !isThroughput(of) {
-		result, found := resultWith(own.results, part)
-		if found && own.narrowed && string(of) == v.l.Primary().Name {
-			return result.Estimates[own.store]
-		}
-		return answer(s, of, part)
+	result, found := resultWith(own.results, comparison.Part{Phase: part.Phase})
+	if found && !result.Combined && of == workload.FigureThroughput && string(of) == v.l.Primary().Name {
+		return result.Estimates[own.store] // it omits the operations that are only background load
 	}
-	total := s.Answer(workload.FigureThroughput, part)
-	for _, r := range own.results { // a result omits the operations that are only background load
-		if !r.Combined && r.Operations[0].Phase == part.Phase && isThroughput(workload.Figure(v.l.Primary().Name)) {
-			total = r.Estimates[own.store]
-		}
+	aligned, narrowed := v.aligned[s.Name]
+	if narrowed && groupOf(of) != metric.Search {
+		return aligned.Value(string(of), finding.Operation{Phase: part.Phase, Op: part.Op})
 	}
-	return throughputAs(of, total, s)
+	return answer(s, of, part)
 }
 
-// throughputAs divides a total by the thread count if the metric is per thread.
-func throughputAs(of workload.Figure, total stats.Estimate, s *comparison.Series) stats.Estimate {
-	if of != workload.FigurePerThread {
-		return total
+// withRunsDrawn returns a workload without the runs that align has omitted.
+func (v *setupValues) withRunsDrawn(l *comparison.Workload) *comparison.Workload {
+	narrowed := *l
+	narrowed.Series = nil
+	kept := map[*comparison.Run]bool{}
+	for _, whole := range l.Series {
+		s := *whole
+		aligned, omits := v.aligned[s.Name]
+		if omits && len(aligned.Runs) > 0 {
+			s.Rows = slices.DeleteFunc(slices.Clone(s.Rows), func(r *comparison.Row) bool { return !slices.Contains(aligned.Runs, r.RunID) })
+			s.Runs = len(runsOf(s.Rows))
+		}
+		for _, row := range s.Rows {
+			kept[row.Run] = true
+		}
+		narrowed.Series = append(narrowed.Series, &s)
 	}
-	threads := float64(s.Rows[0].Threads)
-	total.Value /= threads
-	total.Median /= threads
-	total.Low, total.High = total.Low/threads, total.High/threads
-	return total
-}
-
-// describe names the metrics, and says how the panels so far have treated the operations.
-func (v *setupValues) describe(figures []workload.Figure) string {
-	parts := v.l.Answering()
-	text := topicOf(figures)
-	if slices.Equal(figures, []workload.Figure{workload.FigureThroughput}) {
-		text = "successful operations per second of all threads"
-	}
-	if slices.ContainsFunc(figures, workload.Figure.OfLatency) {
-		text = strings.Replace(text, string(metric.Latency), "latency "+measuredFrom(v.l, parts), 1)
-	}
-	switch combination := v.combination(); {
-	case len(parts) == 1:
-		return text + " (" + parts[0].Name + ")"
-	case combination != "":
-		return text + " (" + combination + ", where they agree)"
-	case len(parts) > 1 && len(v.l.Phases) == 1 && slices.ContainsFunc(figures, isThroughput):
-		return text + " (the total throughput of " + listOperations(parts) + ")"
-	}
-	return text
+	narrowed.Runs = slices.DeleteFunc(slices.Clone(l.Runs), func(r *comparison.Run) bool { return !kept[r] })
+	return &narrowed
 }
 
 // combination says how the panels so far have combined several operations, or returns "".

@@ -11,8 +11,8 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
@@ -26,48 +26,36 @@ import (
 //
 // [Options.Over] names the key. If it is empty, exactly one of these keys other than the
 // node count must vary. The node count is used only if none of the others varies.
-func sweep(l *comparison.Workload, o Options) (chart.Figure, error) {
-	key, err := swept(l.Runs, o.Over)
+func sweep(b *briefing, f *chart.Figure) error {
+	v := finding.Of(b.l.Summary).Variation
+	if b.o.Brief && v != nil && b.o.Over == "" {
+		b.drawSettings(f, v)
+		return nil
+	}
+	if b.o.inDeck {
+		return errkind.Errorf(ErrBrief, "this slide needs a store with several values of a setting or parameter, and no faults or client groups")
+	}
+	key, err := swept(b.l.Runs, b.o.Over)
 	if err != nil {
-		return chart.Figure{}, err
+		return err
 	}
-	shown := shownOf(l, o)
-	f := figure(shown.topic+" by "+keyPhrase(key), shown.subtitle, l)
-	f.XLabel = keyLabel(l, key)
-	over := linesOver(l, key)
-	f.Series, f.OnePerStore = over.legend(), isMatrix(l)
-	axis := axisOf(onScale(l, key, over.values), unitOf(l, key))
-	var without missing
-	var of []workload.Figure // the metric of each panel
-	for _, a := range shown.figures {
-		values := each(over, l, func(s *comparison.Series) stats.Estimate { return answer(s, a.of, a.part) })
-		flags := each(over, l, func(s *comparison.Series) bool { return isSaturated(s, a.part) })
-		if !slices.ContainsFunc(slices.Concat(values...), func(e stats.Estimate) bool { return e.N > 0 }) {
-			without.add(l, a.of, a.part)
-			continue
-		}
-		without.addSparse(l, a.of, a.part)
-		addRingNote(&f, flags)
-		panel := chart.Panel{YLabel: label(l, a.of), Groups: over.values, X: axis, Marks: []chart.Mark{chart.Lines{Estimates: values, Flags: flags}}}
-		if !a.of.OfPhase() || a.part.Group != "" || len(l.Phases) > 1 {
-			panel.YLabel = a.part.Name + ", " + panel.YLabel
-		}
-		panel.Y = scaleOf(definitionOf(l, a.of).Unit)
-		addTargets(&panel, l, a.of, answered(a.of, a.part)...)
-		f.Panels, of = append(f.Panels, panel), append(of, a.of)
+	b.question = askOfSettings([]string{key})
+	main := withMainSetup(b.l, key)
+	if key == "threads" {
+		b.question = threadsQuestion
+		err = b.claimThreads(&chart.Figure{}) // a sweep omits fewer setups
+	} else if v != nil && slices.Equal(v.Keys, []string{key}) {
+		main = b.withVariants(v)
 	}
-	level(f.Panels, of)
-	if len(of) == 3 && !of[0].OfTime() && of[1].OfLatency() {
-		f.Panels[0].Wide = axis != nil
+	b.chooseLines(f, main, b.l, key)
+	over := b.linesOver(f, key)
+	figures := b.metrics(sweptMetrics(b.l)...)
+	for _, of := range figures {
+		b.addLines(f, over, of, b.split(of))
 	}
-	f.Missing = without.lines()
-	// The first panel of an open loop shows the achieved rate, which is not the topic.
-	about := slices.Clone(of)
-	if shown.topic == string(metric.Latency) {
-		about = slices.DeleteFunc(about, func(of workload.Figure) bool { return !of.OfLatency() })
-	}
-	observe(&f, l, trendOf(l, over, about...), rangeOf(l, about...))
-	return f, nil
+	b.explain(f, figures, b.l.Answering())
+	b.noteSharedCores(f)
+	return err
 }
 
 // onScale replaces the names of presets with their numbers, unless two values would coincide.
@@ -92,75 +80,29 @@ func unitOf(l *comparison.Workload, key string) (unit workload.Unit) {
 	return unit
 }
 
-// shown holds the topic, subtitle and metrics of a sweep.
-type shown struct {
-	topic, subtitle string
-	figures         []answering
-}
-
-type answering struct {
-	of   workload.Figure
-	part comparison.Part
-}
-
-// shownOf chooses the metrics to show, which are normally the primary metrics. If the only
-// primary metric is throughput per thread, it shows total throughput and p99 latency
-// instead, which are more informative.
-func shownOf(l *comparison.Workload, o Options) shown {
+// sweptMetrics returns the primary metrics, the latencies last. If the only one is throughput per thread, it returns
+// total throughput and p99 latency, which are more informative.
+func sweptMetrics(l *comparison.Workload) (figures []workload.Figure) {
 	if onlyPerThread(l) {
-		s := shown{topic: "throughput", subtitle: "successful operations per second of all threads, and p99 latency of each operation"}
-		var totals []comparison.Part
-		for _, phase := range l.Phases {
-			totals = append(totals, comparison.Part{Phase: phase, Name: phase})
-		}
-		if l.Grouped() {
-			totals = l.ResultsOf(workload.FigureThroughput)
-		}
-		for _, p := range totals {
-			s.figures = append(s.figures, answering{workload.FigureThroughput, p})
-		}
-		for _, p := range l.Parts {
-			s.figures = append(s.figures, answering{workload.FigureP99, p})
-		}
-		return s
+		return []workload.Figure{workload.FigureThroughput, workload.FigureP99}
 	}
-	s := shown{topic: "latency", subtitle: meaningOf(l)}
 	var latencies []workload.Figure
+	panels := 0
 	for _, of := range l.Answers.Figures {
 		switch {
 		case groupOf(of) == metric.Arrivals:
 			continue // the offered rate is configured, not measured
 		case of.OfLatency():
 			latencies = append(latencies, of)
-			continue
-		case of.OfFaults():
-			s.topic, s.subtitle = "fault impact", withoutWrites
-		case s.subtitle == withoutWrites: // keep the topic about faults
-		case groupOf(of) == metric.Search:
-			s.topic = "the sustainable rate"
-		case !l.Answers.Has(workload.FigureOffered) && !l.Answers.Has(workload.FigureRate):
-			s.topic = "throughput"
+		default:
+			figures = append(figures, of)
 		}
-		for _, p := range partsOf(l, of) {
-			s.figures = append(s.figures, answering{of, p})
-		}
+		panels += len(partsOf(l, of))
 	}
-	if legend := legendOf(l.Answers.Figures); legend != "" {
-		s.topic, s.subtitle = topicOf(l.Answers.Figures[:1]), legend
-	}
-	parts := l.Answering()
-	if len(s.figures)+len(parts)*len(latencies) > mostPanels && o.Metric == "" {
+	if panels > mostPanels {
 		latencies = keyLatencies(latencies)
 	}
-	for _, p := range parts {
-		for _, of := range latencies {
-			s.figures = append(s.figures, answering{of, p})
-		}
-	}
-	if len(latencies) > 0 {
-		s.subtitle += "; latency is " + measuredFrom(l, parts)
-	}
-	return s
+	return append(figures, latencies...)
 }
 
 // mostPanels is the maximum number of panels in a row.

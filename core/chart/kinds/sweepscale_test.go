@@ -3,8 +3,6 @@ package kinds
 import (
 	"slices"
 	"testing"
-
-	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 )
 
 func TestSweepPlacesPresetsOnTheirScale(t *testing.T) {
@@ -18,7 +16,7 @@ func TestSweepPlacesPresetsOnTheirScale(t *testing.T) {
 			Phase: "load", Op: "put", Ops: 1000, Throughput: 1000,
 		})
 	}
-	f, err := sweep(comparisontest.Workload(t, records), Options{})
+	f, err := made(t, "sweep", records, Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -109,7 +109,7 @@ func hasTarget(p chart.Panel) bool {
 // stateTargets explains the target lines of a figure. If `titled` is set, it also makes the finding
 // about the targets the title, if [mayConclude].
 func stateTargets(f *chart.Figure, l *comparison.Workload, titled bool) {
-	const longestTitle = 140
+	const longestRest = 140
 	if !slices.ContainsFunc(f.Panels, hasTarget) {
 		return
 	}
@@ -119,11 +119,12 @@ func stateTargets(f *chart.Figure, l *comparison.Workload, titled bool) {
 		return
 	}
 	n := len(sentences)
-	for n > 1 && len(strings.Join(sentences[:n], " ")) > longestTitle {
+	for n > 0 && slideTitle(l, strings.Join(sentences[:n], " "), "") == "" {
 		n--
 	}
 	f.Title = strings.TrimSuffix(strings.Join(sentences[:n], " "), ".")
-	if rest := sentences[n:]; len(strings.Join(rest, " ")) <= longestTitle {
+	rest := sentences[n:]
+	if len(strings.Join(rest, " ")) <= longestRest {
 		f.Findings = slices.Concat(rest, f.Findings)
 	} else {
 		f.Caption = slices.Concat(f.Caption, rest)

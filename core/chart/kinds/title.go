@@ -24,9 +24,6 @@ func stateHeadline(f *chart.Figure, l *comparison.Workload, shown ...workload.Fi
 	}
 	s := l.Summarize()
 	title := summaryTitle(s)
-	if title != "" && omitsSetups(l) {
-		title = mainTitle(s)
-	}
 	if title != "" {
 		f.Title = title
 		f.Finding = onlyInMainPart(title, s, f.Finding)

@@ -175,9 +175,14 @@ func (t Titles) OfThreads(s Scaling, ranked []Setup) string {
 	case leader != "":
 		return t.withOwnConnections(leader + span)
 	case len(s.Peaks) == 0 && t.Metric.Group == metric.Throughput && s.allAhead(s.More, s.Pairs):
-		return "Throughput grows from " + s.Fewer + " to " + Threads.Name(s.More) + textIf(len(t.Stores) > 1, ", for every store")
+		return StateGrowth(s.Fewer, s.More) + textIf(len(t.Stores) > 1, ", for every store")
 	}
 	return ""
+}
+
+// StateGrowth says that more threads clearly raise the throughput.
+func StateGrowth(fewer, more string) string {
+	return "Throughput grows from " + fewer + " to " + Threads.Name(more)
 }
 
 // leaderInOneOperation returns a clause such as "etcd leads in writes" if that holds in all setups, and no

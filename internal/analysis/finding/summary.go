@@ -33,6 +33,9 @@ type Summary struct {
 	Opposed bool
 
 	Variation *Variation // nil unless a setting varies within a store
+	Rounds    Rounds
+	// SharedCores counts the cores of the one machine that ran all nodes. It is 0 if there were several, or it is unknown.
+	SharedCores int
 
 	Claim    Claim
 	Concerns Concerns

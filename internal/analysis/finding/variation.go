@@ -1,5 +1,9 @@
 package finding
 
+import (
+	"github.com/benchctl/benchctl/core/stats"
+)
+
 // Variation holds the results under each value of the settings that vary within a store, apart from the
 // counts of nodes and threads.
 type Variation struct {
@@ -21,3 +25,15 @@ func SameRounds(compared string) string {
 
 // OpensWithMainSetup reports whether the first sentence is about the main setup alone.
 func (m Setups) OpensWithMainSetup() bool { return m.stateDependence() == "" }
+
+// Rounds lets a chart compare setups about which the summary has no finding.
+type Rounds interface {
+	// Align narrows some series to the rounds that measured all of them. It returns those that lose a run, by name.
+	Align(series []string) map[string]Aligned
+}
+
+// Aligned is a series without the rounds that another series lacks.
+type Aligned struct {
+	Runs  []int64 // those that remain
+	Value func(metric string, of Operation) stats.Estimate
+}

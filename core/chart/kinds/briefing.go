@@ -1,0 +1,298 @@
+package kinds
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/comparison"
+	measured "github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/errkind"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/values/warning"
+	"github.com/benchctl/benchctl/internal/views/slide"
+)
+
+// briefing builds a chart that compares setups. The title and the red warnings rest on the series of the
+// slide, and the full chart only adds other setups, so the two cannot disagree.
+type briefing struct {
+	finding.Titles
+	l         *comparison.Workload
+	o         Options
+	primary   workload.Figure
+	requested []workload.Figure // see Options.Metric
+	source    *setupValues
+	question  string
+
+	slide *comparison.Workload // has the series of the slide
+	shown *comparison.Workload // has the series that are drawn
+
+	claims  []string        // the best first
+	about   workload.Figure // the metric of the claims
+	leads   []finding.Case  // those that the chart prints
+	claimed []finding.Case  // those that a warning could overturn
+	gains   []finding.Pair  // likewise, between two counts of nodes or threads
+	notes   []string        // the footer's sentences on this chart in particular
+	without missing
+
+	labelled string // the code of a warning that the labels of the bars replace
+}
+
+func newBriefing(l *comparison.Workload, o Options) (*briefing, error) {
+	requested, err := requestedMetrics(l, o.Metric)
+	if err != nil {
+		return nil, err
+	}
+	l = summarized(l)
+	b := &briefing{l: l, o: o, requested: requested, source: newSetupValues(l)}
+	b.primary = workload.Figure(l.Primary().Name)
+	b.about = b.primary
+	b.Metric = definitionOf(l, b.primary)
+	b.Setups = setupsOf(l.Summary)
+	names := storename.Of(l.Runs)
+	for _, store := range b.Stores {
+		b.Names = append(b.Names, names.Side(store, ""))
+	}
+	return b, nil
+}
+
+// buildComparison builds the figure of a kind that has a briefing.
+func (k Kind) buildComparison(l *comparison.Workload, o Options) (chart.Figure, error) {
+	if k.Name == "throughput" && o.Metric == "" {
+		o.Metric = string(defaultThroughput(l, o)) // the provenance records the choice
+	}
+	b, err := newBriefing(l, o)
+	if err != nil {
+		return chart.Figure{}, err
+	}
+	b.question = k.question
+	ofSuite := ofComparisonSuite(l) && (k.Name == "answers" || k.Name == "sweep")
+	if o.inDeck && !b.comparesSetups() && !ofSuite && !isPlainSweep(l) {
+		return chart.Figure{}, errkind.Errorf(ErrBrief, "a slide needs a comparison of stores, or a sweep")
+	}
+	f := figure("", "", l)
+	err = k.compare(b, &f)
+	if err != nil {
+		return chart.Figure{}, err
+	}
+	matchLogScales(f.Panels)
+	b.noteMissing(&f)
+	b.setTitle(&f)
+	f.Provenance = provenance(k.Name, l, o, l)
+	f.Provenance.Basis = noteBasis(&f, b.l, o)
+	b.warn(&f)
+	b.describe(&f, k)
+	return f, nil
+}
+
+// comparesSetups is false with faults, with client groups, and for a sweep of one store.
+func (b *briefing) comparesSetups() bool { return len(b.All) > 0 }
+
+// mayClaim reports whether the results allow a claim or a lead.
+func (b *briefing) mayClaim() bool { return len(b.l.Summary.Invalid) == 0 && mayConclude(b.l) }
+
+// choose sets the series of the slide, and those of the full chart.
+func (b *briefing) choose(slide, full *comparison.Workload) {
+	b.slide = slide
+	b.shown = full
+	if b.o.Brief {
+		b.shown = slide
+	}
+}
+
+// withSetups narrows the workload to some setups.
+func (b *briefing) withSetups(setups ...finding.Setup) *comparison.Workload {
+	names := seriesOfSetups(setups)
+	return withSeries(b.l, func(s *comparison.Series) bool { return slices.Contains(names, s.Name) })
+}
+
+// metrics returns the requested metrics, or else the given ones.
+func (b *briefing) metrics(usual ...workload.Figure) []workload.Figure {
+	if len(b.requested) > 0 {
+		return b.requested
+	}
+	return usual
+}
+
+// showsClaim reports whether a figure, or a part of it, has the metric that the claims are about.
+func (b *briefing) showsClaim(f chart.Figure) bool {
+	return slices.ContainsFunc(f.Panels, func(p chart.Panel) bool { return p.Set == string(b.about) })
+}
+
+// setTitle takes the first claim that fits, or else the question. So does each part that shows the evidence.
+func (b *briefing) setTitle(f *chart.Figure) {
+	if !b.mayClaim() || !b.showsClaim(*f) {
+		b.claims = nil
+	}
+	f.Title = slide.Title(append(b.claims, b.question)...)
+	if b.o.Brief {
+		f.Brief = cmp.Or(f.Brief, &chart.Brief{})
+		return
+	}
+	title := f.Title
+	if title != b.question {
+		ofSlide := succeededSeries(b.slide)
+		f.Finding = func(part chart.Figure, _ string) string {
+			if b.showsClaim(part) && slices.ContainsFunc(part.Series, func(s chart.Series) bool { return ofSlide.include(s.Words) }) {
+				return title
+			}
+			return b.question
+		}
+	}
+	stateTargets(f, b.l, true)
+	f.Title = slide.Title(f.Title, b.question)
+}
+
+// warn adds the caveats. Those about setups that only the full chart has cannot change the title, and are never red.
+func (b *briefing) warn(f *chart.Figure) {
+	basis := b.slide
+	title := claim{lead: leadOfCases(b.claimed)}
+	if len(b.claimed)+len(b.gains) == 0 || slices.ContainsFunc(b.claimed, hasInterval) {
+		title.included = finding.Of(b.l.Summary).OfOneRun
+	}
+	for _, p := range b.gains {
+		title.lead = min(title.lead, p.Ratio.Low)
+	}
+	if !b.comparesSetups() && f.Title != b.question {
+		title.lead = leadOfRankings(b.l.Summary)
+	}
+	if slices.ContainsFunc(f.Panels, hasTarget) { // a target must hold in every run, so any disturbance counts
+		title.lead = 1
+		basis = b.shown
+	}
+	for _, s := range basis.Series {
+		title.series = append(title.series, s.Name)
+	}
+	caveatsOf := func(l *comparison.Workload) []comparison.Caveat {
+		return slices.DeleteFunc(slices.Clone(l.Caveats), func(c comparison.Caveat) bool {
+			counted := c.Code == warning.FewRepeats.Code && c.Severity == measured.SeverityNote || slices.Contains(l.FewRepeats, c.String())
+			return counted || isUnshownTail(*f, c) || b.labelled != "" && c.Code == b.labelled
+		})
+	}
+	own := slices.DeleteFunc(caveatsOf(basis), func(c comparison.Caveat) bool {
+		return c.Code == warning.FewTailSamples.Code && c.Strings["percentile"] != shortLabel(b.primary)
+	})
+	addCaveats(f, b.l, title, own)
+	for _, c := range caveatsOf(b.shown) {
+		if !slices.ContainsFunc(own, func(other comparison.Caveat) bool { return other.String() == c.String() }) {
+			f.Caveats = append(f.Caveats, c.String())
+		}
+	}
+	if !mayConclude(b.l) && b.l.Verdict.Headline != "" {
+		f.Warnings = slices.Insert(f.Warnings, 0, b.l.Verdict.Lines()[0])
+	}
+}
+
+// noteMissing names the missing results. A chart with only the main setup's settings is silent on other settings.
+func (b *briefing) noteMissing(f *chart.Figure) {
+	f.Missing = append(f.Missing, b.without.lines()...)
+	var failed []string
+	for _, s := range b.shown.Series {
+		if !anySucceeded(s) {
+			failed = append(failed, s.Name)
+		}
+	}
+	if len(failed) > 0 && len(failed) < len(b.shown.Series) { // if all series failed, the warnings already say so
+		f.Missing = append(f.Missing, noSuccess+strings.Join(failed, "; "))
+	}
+	_, empty := f.WithoutEmpty()
+	if len(failed) == 0 && len(f.Panels) > 0 {
+		f.Missing = append(f.Missing, emptySeriesNotes(b.shown, empty, empty)...)
+	}
+	if !b.comparesSetups() {
+		return
+	}
+	claim := b.Setups
+	if finding.Of(b.l.Summary).Variation != nil && !b.showsAny(b.hasOtherSettings) {
+		claim.All = slices.DeleteFunc(slices.Clone(claim.All), b.hasOtherSettings)
+		claim.Main = slices.IndexFunc(claim.All, func(s finding.Setup) bool { return slices.Equal(s.Series, b.MainSetup().Series) })
+	}
+	text := claim.Omissions()
+	if text != "" {
+		f.Missing = append(f.Missing, text)
+	}
+}
+
+func (b *briefing) hasOtherSettings(s finding.Setup) bool {
+	return s.Settings != b.MainSetup().Settings && (b.Sharing == nil || s.Settings != b.Sharing.Settings)
+}
+
+// showsAny reports whether a drawn setup has a property.
+func (b *briefing) showsAny(has func(finding.Setup) bool) bool {
+	return slices.ContainsFunc(b.shown.Series, func(s *comparison.Series) bool { return has(b.setupOf(s)) })
+}
+
+// setupOf returns the setup of a series, which is empty unless the summary compares setups.
+func (b *briefing) setupOf(s *comparison.Series) finding.Setup {
+	for _, setup := range b.All {
+		if slices.Contains(setup.Series, s.Name) {
+			return setup
+		}
+	}
+	return finding.Setup{}
+}
+
+// split returns the values of a metric in the drawn series, for each panel that has any.
+func (b *briefing) split(of workload.Figure) []panelValues {
+	return b.known(of, b.source.split(b.slide.Series, b.shown.Series, of))
+}
+
+// known omits the panels without a value, and notes the missing values.
+func (b *briefing) known(of workload.Figure, all []panelValues) (panels []panelValues) {
+	for _, values := range all {
+		if slices.ContainsFunc(b.shown.Series, func(s *comparison.Series) bool { return values.of(s).N > 0 }) {
+			b.without.addSparse(b.shown, of, values.parts[0])
+			panels = append(panels, values)
+		} else {
+			b.without.add(b.shown, of, values.parts[0])
+		}
+	}
+	return panels
+}
+
+// panel returns a panel with one mark, and with the targets on its metric.
+func (b *briefing) panel(of workload.Figure, values panelValues, mark chart.Mark) chart.Panel {
+	title, plural := b.nameOperations(values.parts)
+	p := chart.Panel{Title: capital(title), Set: string(of), Marks: []chart.Mark{mark}}
+	p.Y.Unit = scaleOf(definitionOf(b.l, of).Unit).Unit
+	switch {
+	case isThroughput(of):
+		p.Title += phrase.If(!plural, " requests") + " per second" + phrase.If(of == workload.FigurePerThread, " and thread")
+	case of.OfFaults():
+		p.Title = capital(values.parts[0].Name)
+		p.YLabel = label(b.l, of)
+	default:
+		p.YLabel = label(b.l, of)
+	}
+	values.addTargets(&p, b.l, of)
+	return p
+}
+
+func hasInterval(c finding.Case) bool { return c.Rivals[0].Ratio.HasInterval() }
+
+// setupsAlong returns the setups that differ from the main setup at most in one dimension.
+func setupsAlong(compared finding.Setups, dim finding.Dimension) []finding.Setup {
+	main := compared.MainSetup()
+	line := main.Size.With(dim, "")
+	differs := func(s finding.Setup) bool { return s.Settings != main.Settings || !line.Contains(s.Size) }
+	return slices.DeleteFunc(slices.Clone(compared.All), differs)
+}
+
+// seriesOfSetups returns the names of the series that have results in some setups.
+func seriesOfSetups(setups []finding.Setup) (names []string) {
+	for _, s := range setups {
+		names = append(names, s.Series...)
+	}
+	return slices.DeleteFunc(names, func(name string) bool { return name == "" })
+}
+
+func appendOnce(texts []string, text string) []string {
+	if slices.Contains(texts, text) {
+		return texts
+	}
+	return append(texts, text)
+}

@@ -1,0 +1,61 @@
+package kinds
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/execution/rerun"
+)
+
+// Slide is one of the charts that summarize a comparison of setups.
+type Slide struct {
+	Topic string // names the slide's files
+	Chosen
+}
+
+func slideOf(topic, name string) Slide {
+	kind, _ := Find(name)
+	return Slide{topic, Chosen{kind, Options{Brief: true, inDeck: true}}}
+}
+
+// Slides returns the slides in the order of a presentation. [Kind.Make] returns [ErrBrief] for a
+// slide whose setting does not vary.
+func Slides() []Slide {
+	return []Slide{
+		slideOf("stores", "answers"),
+		slideOf("replication", "replication"),
+		slideOf("threads", "threads"),
+		slideOf("latency", "latency"),
+		slideOf("hardware", "hardware"),
+	}
+}
+
+// SlidesOf returns the [Slides], after one of throughput over time if the workload asks for the slowest second.
+// If a setting varies, its slide follows that of the stores.
+func SlidesOf(l *comparison.Workload) []Slide {
+	slides := Slides()
+	if needsSettingsSlide(l.Charted()) {
+		slides = slices.Insert(slides, 1, slideOf("settings", "sweep"))
+	}
+	if aboutStability(l.Charted()) {
+		slides = slices.Insert(slides, 0, slideOf("stability", "stability"))
+	}
+	return slides
+}
+
+func ofComparisonSuite(l *comparison.Workload) bool {
+	return slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return strings.HasPrefix(r.Labels["suite"], rerun.ComparisonSuite+"@") })
+}
+
+// ErrBrief marks errors for runs that lack the comparison of a brief chart.
+var ErrBrief = errors.New("no brief chart")
+
+// isPlainSweep reports whether one store was measured with several thread counts, node counts or values of a parameter.
+func isPlainSweep(l *comparison.Workload) bool {
+	_, err := swept(l.Runs, "")
+	several := selection.Varies(l.Runs, "store") || slices.Contains(l.Keys, versionKey)
+	return !several && !errors.Is(err, ErrNothingSwept) && len(l.Faults) == 0 && !l.Grouped() && len(searchesOf(l, "")) == 0
+}

@@ -1,0 +1,175 @@
+package kinds
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/errkind"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/warning"
+)
+
+// threads draws the primary metric against the thread count. The slide has the main setup's cluster size.
+func threads(b *briefing, f *chart.Figure) error {
+	err := b.claimThreads(f)
+	if err != nil {
+		return err
+	}
+	figures := b.metrics(b.primary)
+	if !b.comparesSetups() {
+		figures = b.metrics(workload.FigureThroughput)
+	}
+	over := b.linesOver(f, "threads")
+	for _, of := range figures {
+		b.addLines(f, over, of, b.split(of))
+	}
+	b.explain(f, figures, b.l.Answering())
+	b.noteSharedCores(f)
+	if len(over.values) == 1 {
+		b.notes = append(b.notes, "Only one thread count was measured, so scaling is unknown.")
+	}
+	return nil
+}
+
+func (b *briefing) claimThreads(f *chart.Figure) error {
+	s, err := b.along(f, finding.Threads)
+	if err != nil {
+		return err
+	}
+	if len(s.Setups) < 2 {
+		b.claims = []string{b.stateGrowth()}
+		return nil
+	}
+	title := b.OfThreads(s, b.withFirmLeads(setupsAlong(b.Setups, finding.Threads)))
+	b.claims = []string{title}
+	if title != "" && len(b.Stores) == 1 {
+		b.gains = s.Pairs
+	}
+	b.notes = append(b.notes, phrase.If(b.mayClaim() && len(b.Rising) > 0, b.StateRising()+"."))
+	return nil
+}
+
+// stateGrowth returns the claim of a sweep of one store, if the most threads are clearly the fastest in every case.
+func (b *briefing) stateGrowth() string {
+	counts := selection.ValuesOf(b.slide.Runs, "threads")
+	if b.l.Contrast() != "threads" || b.primary != workload.FigureThroughput || len(counts) != len(b.l.Series) || decidedHeadline(b.l.Summary) == "" {
+		return ""
+	}
+	for _, part := range partsOf(b.l, b.primary) {
+		slower := func(x, y *comparison.Series) int {
+			return cmp.Compare(x.Answer(b.primary, part).Value, y.Answer(b.primary, part).Value)
+		}
+		if !slices.IsSortedFunc(b.l.Series, slower) {
+			return ""
+		}
+	}
+	return finding.StateGrowth(counts[0], counts[len(counts)-1])
+}
+
+// along gives the slide the setups that differ from the main setup only in one count.
+func (b *briefing) along(f *chart.Figure, dim finding.Dimension) (finding.Scaling, error) {
+	key := finding.MatrixKeys[dim]
+	s := finding.Scaling{Dimension: dim}
+	main := withMainSetup(b.l, key)
+	if b.comparesSetups() {
+		s.Setups = setupsAlong(b.Setups, dim)
+		main = b.withSetups(s.Setups...)
+	}
+	if b.o.inDeck && (len(s.Setups) == 1 || !selection.Differs(main.Runs, key)) {
+		return s, errkind.Errorf(ErrBrief, "this slide needs setups that differ from the main setup only in %s", keyPhrase(key))
+	}
+	for _, found := range b.Scalings {
+		if found.Dimension == dim {
+			s = found
+		}
+	}
+	b.source.use(s.Setups)
+	b.chooseLines(f, main, underLowest(b.l), key)
+	return s, nil
+}
+
+// chooseLines is like choose, for a chart over a key. It names the setups that the full chart omits.
+func (b *briefing) chooseLines(f *chart.Figure, slide, full *comparison.Workload, key string) {
+	if key == "threads" || key == "nodes" {
+		full = withoutLonePoints(full, key)
+	}
+	b.choose(slide, full)
+	if b.o.Brief || len(full.Series) == len(b.l.Series) {
+		return
+	}
+	var omitted []string
+	for _, k := range b.l.Keys {
+		drawn := selection.ValuesOf(full.Runs, k)
+		for _, value := range selection.ValuesOf(b.l.Runs, k) {
+			if !slices.Contains(drawn, value) {
+				omitted = append(omitted, nameRow([]string{k}, []string{value}))
+			}
+		}
+	}
+	f.Missing = append(f.Missing, "not drawn: "+cmp.Or(joinWords(omitted...), "setups with only one value of "+keyPhrase(key)))
+}
+
+// withoutLonePoints omits the setups that were measured at a single value of a key, because they would be
+// unconnected dots. It omits nothing if the main setup is among them, or if a store would have no line.
+func withoutLonePoints(l *comparison.Workload, key string) *comparison.Workload {
+	lone := map[*comparison.Run]bool{}
+	for _, line := range linesOver(l, key).series {
+		for _, r := range line.Rows {
+			lone[r] = !selection.Varies(line.Rows, key)
+		}
+	}
+	isLone := func(s *comparison.Series) bool { return lone[s.Rows[0].Run] }
+	connected := withSeries(l, func(s *comparison.Series) bool { return !isLone(s) })
+	stores := setupsOf(l.Summarize()).Stores
+	if len(stores) == 0 || slices.ContainsFunc(mainSeries(l), isLone) || len(selection.ValuesOf(connected.Runs, "store")) < len(stores) {
+		return l
+	}
+	return connected
+}
+
+// withFirmLeads removes the leads that a disturbance of their own setup could erase, so that no title claims them.
+func (b *briefing) withFirmLeads(setups []finding.Setup) []finding.Setup {
+	for i, setup := range setups {
+		caveats := b.withSetups(setup).Caveats
+		setups[i].Results = slices.Clone(setup.Results)
+		for j, r := range setup.Results {
+			erases := func(c comparison.Caveat) bool {
+				return warning.Threatens(c.Warning, leadOfCases([]finding.Case{*r.Case})) && !warning.Threatens(c.Warning, math.Inf(1))
+			}
+			if r.Case != nil && slices.ContainsFunc(caveats, erases) {
+				setups[i].Results[j].Case = nil
+			}
+		}
+	}
+	return setups
+}
+
+// isMatrix reports whether a workload is a matrix in which the thread count varies, and whose
+// primary metric can be summarized over the selected operations.
+func isMatrix(l *comparison.Workload) bool {
+	if !selection.Differs(l.Runs, "threads") {
+		return false
+	}
+	if underLowest(l) != l {
+		return true
+	}
+	m := l.Summarize().Matrix
+	return m != nil && slices.ContainsFunc(m.Cells, func(c comparison.MatrixCell) bool { return c.Estimate.N > 0 })
+}
+
+// onePerCell reports whether store, nodes and threads identify each series.
+func onePerCell(series []*comparison.Series) bool {
+	var runs []*comparison.Run
+	for _, s := range series {
+		runs = append(runs, s.Rows[0].Run)
+	}
+	return len(selection.GroupBy(runs, "store", "nodes", "threads")) == len(series)
+}
+
+const threadsQuestion = "What do more threads change?"
