@@ -1,7 +1,9 @@
 package chart
 
 import (
+	"image/color"
 	"math"
+	"slices"
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
@@ -119,4 +121,23 @@ func (a area) curve(look look, width vg.Length, line []vg.Point) {
 		return
 	}
 	a.stroke(lineOf(look, width), line)
+}
+
+// withFewestDashes returns looks that are dashed only if the panel has another curve of the same colour and weight.
+func (p Panel) withFewestDashes(looks []look) []look {
+	type stroke struct {
+		color color.RGBA
+		thin  bool
+	}
+	drawn := map[stroke]pattern{}
+	looks = slices.Clone(looks)
+	for i := range looks {
+		end := p.end(i)
+		if _, is := end.mark.(Curves); is {
+			like := stroke{looks[i].color, end.minor}
+			looks[i].pattern = drawn[like] % patterns
+			drawn[like]++
+		}
+	}
+	return looks
 }

@@ -50,13 +50,7 @@ func (p Panel) endLabels(theme Theme, looks []look, names []string) (labels []en
 		return nil
 	}
 	for i, look := range looks {
-		var label endLabel
-		for _, m := range p.Marks {
-			end := p.endOf(m, i)
-			if end.mark != nil && (label.mark == nil || label.minor && !end.minor) {
-				label = end
-			}
-		}
+		label := p.end(i)
 		label.look = look
 		label.name = cmp.Or(textAt(p.keyedPoints().Key, i), names[look.entry], look.name)
 		if label.mark != nil && label.name+label.value != "" {
@@ -76,7 +70,18 @@ func (p Panel) endLabels(theme Theme, looks []look, names []string) (labels []en
 	return labels
 }
 
-// endOf describes the end of a series. Its mark is nil if the series has no value.
+// end describes the end of a series' main line.
+func (p Panel) end(series int) (label endLabel) {
+	for _, m := range p.Marks {
+		end := p.endOf(m, series)
+		if end.mark != nil && (label.mark == nil || label.minor && !end.minor) {
+			label = end
+		}
+	}
+	return label
+}
+
+// endOf describes the end of a series in one mark. Its mark is nil if the series has no value.
 func (p Panel) endOf(m Mark, series int) endLabel {
 	var points []Point
 	end := endLabel{mark: m, apart: true}

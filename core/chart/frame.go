@@ -28,9 +28,9 @@ func (f Figure) frame(theme Theme) slide.Frame {
 func (f Figure) subtitle() string {
 	texts := append(slices.Clone(f.Findings), f.Subtitle)
 	stated := strings.Join(slices.Concat(texts, []string{f.Title}, f.Conditions), " ")
-	common, _ := apart(f.Series)
+	common, _ := f.labels()
 	unstated := slices.DeleteFunc(strings.Split(common, ", "), func(word string) bool { return mentions(stated, word) })
-	if len(unstated) > 0 && !f.hasRows() {
+	if len(unstated) > 0 && slices.ContainsFunc(f.Panels, func(p Panel) bool { return !p.hasRows() && p.Rows == nil }) {
 		texts = slices.Insert(texts, 0, withFullStop(joined(unstated)))
 	}
 	return strings.Join(texts, " ")
@@ -53,11 +53,13 @@ func (f Figure) method() []string {
 
 func withFullStop(text string) string { return strings.TrimSuffix(text, ".") + "." }
 
-// mentions reports whether a text has all the words of a name.
+// mentions reports whether a text has the words of a name, in a row.
 func mentions(text, name string) bool {
-	between := func(r rune) bool { return strings.ContainsRune(" ,.:;?'()", r) }
-	has := strings.FieldsFunc(strings.ToLower(text), between)
-	return !slices.ContainsFunc(strings.FieldsFunc(strings.ToLower(name), between), func(word string) bool { return !slices.Contains(has, word) })
+	words := func(s string) string {
+		isGap := func(r rune) bool { return strings.ContainsRune(" ,.:;?'()=", r) }
+		return " " + strings.Join(strings.FieldsFunc(strings.ToLower(s), isGap), " ") + " "
+	}
+	return name == "" || strings.Contains(words(text), words(name))
 }
 
 // warningCode matches the severity and code of a warning. They appear in the chart's

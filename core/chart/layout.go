@@ -36,6 +36,7 @@ type arrangement struct {
 // tile is the layout of one panel.
 type tile struct {
 	Panel
+	weight vg.Length // of its height
 	looks  []look
 	ends   []endLabel
 	labels labelColumn
@@ -47,6 +48,7 @@ type tile struct {
 	left, right  vg.Length
 	ticks, aside vg.Length // the widths on either side of the plot area
 	above, below vg.Length // the heights around the plot area
+	gap          vg.Length // the part of `above` that is above the heading
 	headroom     vg.Length // the part of `above` that names events
 	least        vg.Length // the height of the plot area that its labels need
 }
@@ -60,11 +62,15 @@ func (f Figure) arranged(theme Theme, room vg.Point) arrangement {
 	base.measure()
 	legible, comfortable := vg.Length(legiblePlot), vg.Length(comfortablePlot)
 	if base.strips {
-		legible, comfortable = legible/2, comfortable/2
+		legible, comfortable = 48, 80
+		base.theme.Panel.Font.Size = theme.Label.Font.Size
 	}
 	var tried []arrangement
 	for _, columns := range f.columnCounts(room.X) {
 		for form := range oncePerFigure {
+			if base.strips && len(f.Panels) > 2 && form == valueBelow {
+				continue
+			}
 			a := base.tiled(columns, form)
 			if theme.Grows && !a.cramped {
 				return a.grown(comfortable)
@@ -74,6 +80,9 @@ func (f Figure) arranged(theme Theme, room vg.Point) arrangement {
 			}
 			tried = append(tried, a)
 		}
+	}
+	if !theme.Grows && !base.strips {
+		comfortable = (legible + comfortable) / 2
 	}
 	if theme.sized {
 		comfortable = lowestPlot
@@ -127,11 +136,18 @@ func (a *arrangement) measure() {
 			looks[i].open = false
 		}
 	}
-	_, names := apart(a.Series)
+	_, names := a.labels()
 	for i, p := range a.Panels {
 		t := tile{Panel: p, looks: looks, ticks: p.ticksWidth(a.theme), bare: a.strips && i < len(a.Panels)-1}
 		if p.series != nil {
 			t.looks = chosen(looks, p.series)
+		}
+		if a.ownHues() {
+			t.looks = p.withFewestDashes(t.looks)
+		}
+		t.weight = 1
+		if a.strips && p.Wide {
+			t.weight = 1.6
 		}
 		if i > 0 && p.X.equal(a.Panels[0].X) {
 			t.Panel = p.withoutLabelsOf(a.Panels[0])
@@ -177,6 +193,13 @@ func (a arrangement) tiled(columns int, form labelForm) arrangement {
 			t.xLabel = wrapped(a.theme.Subtitle, t.X.label(label), t.right-t.left, mostLines)
 		}
 		t.wrap(a.theme, len(a.rows) == 1)
+		if i >= columns || len(a.rows) == 1 {
+			t.gap = rowGap
+		}
+		if i >= columns && !a.strips {
+			t.gap += labelGap / 2
+		}
+		t.above += t.gap
 		if form != oncePerFigure {
 			t.least = max(t.least, t.labels.height-t.overhang(a.theme)-labelGap)
 		}
@@ -204,7 +227,7 @@ func (a arrangement) shareLabels() (width vg.Length) {
 func rowHeights(row []tile, least vg.Length) (above, plot, below vg.Length) {
 	for _, t := range row {
 		above = max(above, t.above)
-		plot = max(plot, t.least, least)
+		plot = max(plot, t.least, t.weight*least)
 		below = max(below, t.below)
 	}
 	return above, plot, below

@@ -63,7 +63,7 @@ func (l Lines) draw(a area) {
 			}
 			_, outside := a.off(e.Value)
 			if l.Flags.at(i, j) || l.Unjudged.at(i, j) {
-				a.point(look.hollowed(), e, a.at(j), markerRadius)
+				a.point(look.hollowed(), e, a.at(j), markerRadius+1)
 			} else if marksAll || outside || e.Known() {
 				a.point(look, e, a.at(j), radius)
 			}

@@ -2,6 +2,7 @@ package chart
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
@@ -114,4 +115,13 @@ func apart(series []Series) (common string, names []string) {
 		names = append(names, storename.Label(joined(left)))
 	}
 	return storename.Label(joined(shared)), names
+}
+
+// labels is like [apart], but labels a figure's only series by its first word.
+func (f Figure) labels() (common string, names []string) {
+	if len(f.Series) != 1 {
+		return apart(f.Series)
+	}
+	name, rest, _ := strings.Cut(storename.Label(f.Series[0].Name()), ", ")
+	return rest, []string{name}
 }

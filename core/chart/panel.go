@@ -15,7 +15,7 @@ type Panel struct {
 	Findings []string
 	XLabel   string
 	YLabel   string
-	Wide     bool     // twice as wide as others in its row
+	Wide     bool     // twice as wide as others in its row, or taller than other strips
 	Groups   []string // the categories of a categorical x axis
 	X        *Axis    // a numeric x axis, used instead of Groups
 	Y        Scale

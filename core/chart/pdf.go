@@ -56,8 +56,12 @@ func (c *pdfCanvas) SetLineDash(dashes []vg.Length, offset vg.Length) {
 
 // SetColor sets the colour for subsequent drawing.
 func (c *pdfCanvas) SetColor(with color.Color) {
-	red, green, blue, _ := with.RGBA()
-	r, g, b := int(red>>8), int(green>>8), int(blue>>8)
+	plain := color.NRGBAModel.Convert(with).(color.NRGBA)
+	r, g, b := int(plain.R), int(plain.G), int(plain.B)
+	opacity := float64(plain.A) / 0xff
+	if current, _ := c.doc.GetAlpha(); current != opacity {
+		c.doc.SetAlpha(opacity, "Normal")
+	}
 	c.doc.SetDrawColor(r, g, b)
 	c.doc.SetFillColor(r, g, b)
 	c.doc.SetTextColor(r, g, b)

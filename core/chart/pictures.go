@@ -6,6 +6,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/slide"
 )
@@ -43,9 +44,7 @@ func (f Figure) Pictures() []Figure {
 	for i := range pictures {
 		p := &pictures[i]
 		p.number = fmt.Sprintf("%d of %d", i+1, len(pictures))
-		if p.heading != "" {
-			p.Subtitle = strings.TrimSpace("This part: " + withFullStop(p.heading) + " " + p.Subtitle)
-		}
+		p.Subtitle = p.partSubtitle()
 		p.Provenance.Picture = i + 1
 		if i > 0 {
 			p.Tables = nil
@@ -58,14 +57,14 @@ func (f Figure) Pictures() []Figure {
 func (f Figure) parts() (pictures []Figure) {
 	titled := f.Finding != nil && f.Finding(f, "") == f.Title
 	for _, part := range f.withThinnedPanels().bySeries() {
-		divided := part.withoutEmptyPanels().byPanels()
-		for _, panels := range divided {
+		part.heading = part.name
+		var divided []Figure
+		for _, panels := range part.withoutEmptyPanels().byPanels() {
 			picture := part.Figure
 			picture.Panels = panels
-			if !picture.drawable() {
-				continue
-			}
-			picture.heading = part.name
+			divided = append(divided, picture.halvedToFit()...)
+		}
+		for _, picture := range divided {
 			pictures = append(pictures, picture)
 			if part.undivided != nil {
 				picture = *part.undivided
@@ -81,6 +80,31 @@ func (f Figure) parts() (pictures []Figure) {
 		}
 	}
 	return pictures
+}
+
+func (f Figure) partSubtitle() string {
+	return strings.TrimSpace(phrase.If(f.heading != "", "This part: "+withFullStop(f.heading)) + " " + f.Subtitle)
+}
+
+// halvedToFit divides the panels of a picture whose texts are too long for a slide.
+func (f Figure) halvedToFit() (pictures []Figure) {
+	if !f.drawable() {
+		return nil
+	}
+	if len(f.Panels) == 1 || f.fitsSlide() {
+		return []Figure{f}
+	}
+	for _, panels := range evenChunks(f.Panels, (len(f.Panels)+1)/2) {
+		f.Panels = panels
+		pictures = append(pictures, f.halvedToFit()...)
+	}
+	return pictures
+}
+
+func (f Figure) fitsSlide() bool {
+	f.Subtitle = f.partSubtitle()
+	room := SlidePreset.body(f.frame(SlidePreset))
+	return f.arranged(SlidePreset, room).size.Y <= max(room.Y, leastBody)
 }
 
 // ownHues reports whether the series are not setups, but the operations and nodes of one run.
@@ -365,7 +389,11 @@ func (f Figure) byPanels() (pictures [][]Panel) {
 			chunks = slices.Collect(slices.Chunk(set, mostPanels/f.Columns*f.Columns))
 		}
 		last := len(pictures) - 1
-		if last >= 0 && len(pictures[last])+len(set) <= mostPanels && !set[0].Alone && !pictures[last][0].Alone {
+		most := mostPanels
+		if last == 0 { // the title is about the first set, so its panels get the whole height
+			most /= 2
+		}
+		if last >= 0 && len(pictures[last])+len(set) <= most && !set[0].Alone && !pictures[last][0].Alone {
 			pictures[last] = slices.Concat(pictures[last], set)
 		} else {
 			pictures = append(pictures, chunks...)

@@ -39,7 +39,7 @@ func newScale(low, high float64, log bool, ticks int) scale {
 
 // trimmed ends a linear scale just above the highest value if its last tick is far above it.
 func (s scale) trimmed(high float64) scale {
-	const leastFilled, margin, fewestTicks = 0.8, 1.1, 2
+	const leastFilled, margin, fewestTicks = 0.7, 1.1, 2
 	if s.log || s.low != 0 || high <= 0 || high >= leastFilled*s.high || len(s.ticks) <= fewestTicks {
 		return s
 	}

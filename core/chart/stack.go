@@ -95,8 +95,8 @@ func (f Figure) sections(theme Theme, room vg.Point) (all []section) {
 
 // headingIn returns the words that set a part apart from the whole figure.
 func (f Figure) headingIn(whole Figure) string {
-	everywhere, _ := apart(whole.Series)
-	common, _ := apart(f.Series)
+	everywhere, _ := whole.labels()
+	common, _ := f.labels()
 	stated := strings.Split(everywhere+", "+f.heading, ", ")
 	words := slices.DeleteFunc(strings.Split(common, ", "), func(word string) bool { return slices.Contains(stated, word) })
 	remark := strings.TrimSpace(strings.TrimPrefix(f.Subtitle, whole.Subtitle))

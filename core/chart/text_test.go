@@ -31,7 +31,7 @@ func TestLongNamesAreMeasuredInLinearTime(t *testing.T) {
 	for what, layOut := range map[string]func(Theme){
 		"elided":  func(theme Theme) { elided(theme.Label, name, width) },
 		"wrapped": func(theme Theme) { wrapped(theme.Label, name, width, 4) },
-		"label":   func(theme Theme) { layOutLabels(theme, []endLabel{{name: name}}, valueBelow, width) },
+		"label":   func(theme Theme) { wrapName(theme.Label, name, width) },
 	} {
 		theme, measured := Page, 0
 		theme.Label.Handler = countingHandler{theme.Label.Handler, &measured}

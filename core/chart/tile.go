@@ -1,6 +1,7 @@
 package chart
 
 import (
+	"slices"
 	"strings"
 
 	"gonum.org/v1/plot/vg"
@@ -25,7 +26,12 @@ func (t *tile) wrap(theme Theme, spacious bool) {
 	if spacious {
 		clearance = 28
 	}
-	t.above = rowGap + heightOf(theme.Panel, t.headings) + heightOf(theme.Value, t.findings) + max(t.headroom+4, clearance)
+	t.above = heightOf(theme.Panel, t.headings) + heightOf(theme.Value, t.findings)
+	if t.headroom > 0 && t.eventsClearHeading(theme) {
+		t.above = max(t.above+clearance, t.headroom)
+	} else {
+		t.above += max(t.headroom+4, clearance)
+	}
 	switch {
 	case t.X == nil:
 		t.categories = layOutCategories(theme, t.Groups, t.plotWidth())
@@ -41,16 +47,28 @@ func (t *tile) wrap(theme Theme, spacious bool) {
 	}
 }
 
+// headingWidth includes the findings.
+func (t tile) headingWidth(theme Theme) vg.Length {
+	return max(widest(theme.Panel, t.headings...), widest(theme.Value, t.findings...))
+}
+
+// eventsClearHeading reports whether the names of all events are to the right of the heading.
+func (t tile) eventsClearHeading(theme Theme) bool {
+	end := t.headingWidth(theme) - t.ticks + 2*labelGap
+	heads := t.heads(theme, 0, t.plotWidth(), t.X.placing(0, t.plotWidth()))
+	return !slices.ContainsFunc(heads, func(h head) bool { return h.left < end })
+}
+
 func (t tile) tickLines(theme Theme, name string) []string {
 	return wrapped(theme.Value, name, t.ticks-labelGap+2, mostLines)
 }
 
 // overhang returns how far the end labels may reach above the plot area.
 func (t tile) overhang(theme Theme) vg.Length {
-	if max(widest(theme.Panel, t.headings...), widest(theme.Value, t.findings...)) > t.ticks+t.plotWidth() {
+	if t.headingWidth(theme) > t.ticks+t.plotWidth() {
 		return labelGap
 	}
-	return t.above - rowGap - 8
+	return t.above - t.gap - 4
 }
 
 // draw draws a panel in and around its plot area.
@@ -58,7 +76,7 @@ func (t tile) draw(c draw.Canvas, theme Theme) area {
 	a := area{Canvas: c, theme: theme, unit: t.Y.Unit, looks: t.looks, of: t.Panel, headroom: t.headroom}
 	a.y = t.scale(min(int(c.Size().Y/tickEvery)+1, mostTicks))
 	left, right := c.Min.X-t.ticks, c.Max.X+t.aside
-	top := writeLines(c, theme.Panel, left, c.Max.Y+t.above-rowGap, draw.XLeft, t.headings...)
+	top := writeLines(c, theme.Panel, left, c.Max.Y+t.above-t.gap, draw.XLeft, t.headings...)
 	writeLines(c, theme.Value, left, top, draw.XLeft, t.findings...)
 	if t.X == nil {
 		t.categories.draw(&a)
@@ -118,7 +136,7 @@ func layOutCategories(theme Theme, names []string, width vg.Length) categories {
 	c := categories{style: theme.Label, names: make([][]string, len(names))}
 	slot := max(width, narrowestPlot) / vg.Length(max(len(names), 1))
 	if longestWord(c.style, names...)+betweenX > slot {
-		c.style.Font.Size = theme.Caption.Font.Size
+		c.style = theme.Value
 	}
 	step := int((longestWord(c.style, names...)+betweenX)/slot) + 1
 	if len(names) <= few {

@@ -47,9 +47,9 @@ func (a *Axis) label(text string) string {
 // drawTicks draws the labels below a plot area, between `left` and `right`.
 func (a Axis) drawTicks(in area, left, right vg.Length) {
 	style := in.theme.Label
-	width := func(name string) vg.Length { return widest(style, name) }
+	width := func(name string) vg.Length { return widest(style, name) + betweenX }
 	for _, t := range slices.Backward(a.named(in.across, in.x, width)) {
-		half := width(t.name) / 2
+		half := widest(style, t.name) / 2
 		x := max(min(in.x(t.at), right-half), left+half)
 		if x+half <= right+1 && in.x(t.at) <= right+1 {
 			writeLines(in.Canvas, style, x, in.Min.Y-tickGap, draw.XCenter, t.name)
