@@ -43,6 +43,9 @@ func (p Panel) bars() Bars {
 func (f Figure) barPanel(p Panel) slide.Panel {
 	brief := cmp.Or(f.Brief, &Brief{})
 	bars := p.bars()
+	if brief.Labels != nil {
+		bars.Texts = brief.Labels
+	}
 	if f.Brief != nil || bars.Leads != nil {
 		p = p.withoutWhiskers()
 	}
@@ -63,9 +66,6 @@ func (f Figure) barPanel(p Panel) slide.Panel {
 		}
 		for i, look := range looks {
 			bar := p.slideBar(bars, look, place, on)
-			if brief.Labels != nil {
-				bar.Text = brief.Labels[i][place]
-			}
 			group := place
 			if brief.BySeries {
 				bar.Label = name
@@ -93,10 +93,13 @@ func (p Panel) slideBar(bars Bars, of look, place int, on scale) (bar slide.Bar)
 		bar.Text = joined([]string{bar.Text, bars.Remarks[of.entry][place]})
 	}
 	bar.Text = cmp.Or(bar.Text, notMeasured)
+	if bars.Texts != nil {
+		bar.Text = bars.Texts[of.entry][place]
+	}
 	bar.Tag = func(c draw.Canvas, value vg.Point) func() {
 		a := area{Canvas: c, of: p}
-		a.begin(of)
 		if tooltip != "" {
+			a.begin(of)
 			a.value(value, of, place, tooltip)
 		}
 		return a.end
@@ -161,6 +164,10 @@ func (p Panel) limits(place int, on scale) (rules []slide.Rule) {
 			if m.Places == nil || slices.Contains(m.Places, place) {
 				add(m.At, m.Label)
 			}
+		case Differences:
+			add(m.Zero-m.Margin, "")
+			add(m.Zero, "no difference")
+			add(m.Zero+m.Margin, "")
 		case Rules:
 			for _, rule := range m.Y {
 				add(rule.At, rule.Label)
@@ -168,7 +175,7 @@ func (p Panel) limits(place int, on scale) (rules []slide.Rule) {
 		case References:
 			for _, reference := range m {
 				if reference.Place == place {
-					add(reference.At, reference.Label+": "+p.Y.Unit.exact(reference.At))
+					add(reference.At, reference.target(p.Y.Unit).Label)
 				}
 			}
 		}

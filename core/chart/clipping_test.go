@@ -41,11 +41,9 @@ func TestClippedMarksEndInArrows(t *testing.T) {
 	values := []float64{30, 200, 50, -100, 60}
 	var estimates []stats.Estimate
 	var points []Point
-	var boxed []Box
 	for i, y := range values {
 		estimates = append(estimates, stats.Estimate{Value: y, N: 1, Low: math.Inf(-1), High: math.Inf(1)})
 		points = append(points, Point{X: float64(i), Y: y})
-		boxed = append(boxed, Box{Low: y - 5, Q1: y - 1, Median: y, Q3: y + 1, High: y + 5, N: 6})
 	}
 	wide := []stats.Estimate{{Value: 50, Low: -100, High: 200, N: 6}}
 	for name, c := range map[string]struct {
@@ -57,8 +55,6 @@ func TestClippedMarksEndInArrows(t *testing.T) {
 		"points":      {Points{Series: [][]Point{points}, Joined: true}, 2},
 		"curves":      {Curves{Series: [][]Point{points}}, 2},
 		"steps":       {Curves{Series: [][]Point{points}, Stepped: true}, 2},
-		"boxes":       {Boxes{[][]Box{boxed}}, 4}, // both whiskers of each clipped box
-		"differences": {Differences{Estimates: Estimates{wide}}, 2},
 		"cells":       {Cells{X: []float64{0, 1, 2, 3, 4}, Y: []float64{-50, -20, 0, 50, 100, 150}, Counts: [][]float64{{1, 0, 1, 0, 0}, {0, 0, 0, 1, 2}, {1, 1, 0, 0, 0}, {0, 0, 0, 0, 0}}}, 3},
 		"rules":       {Rules{Y: []Rule{{At: 500}, {At: 50}}}, 1},
 		"proportions": {Proportions{100}, 0},

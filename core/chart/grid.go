@@ -4,9 +4,12 @@ import (
 	"image/color"
 	"math"
 	"slices"
+	"strings"
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
+
+	"github.com/benchctl/benchctl/core/stats"
 )
 
 // Grid is a heat map of one value on two categorical axes, [Panel.Groups] and
@@ -68,7 +71,7 @@ func (g Grid) text(column, row int) string {
 	case g.Labels != nil:
 		return g.Labels[column][row]
 	default:
-		return g.Unit.measured(value)
+		return g.Unit.onSlide(stats.Estimate{Value: value})
 	}
 }
 
@@ -77,7 +80,6 @@ const notMeasured = "not measured"
 func (g Grid) draw(a area) {
 	colours := g.colours()
 	size := vg.Point{X: a.slot, Y: a.Size().Y / vg.Length(max(len(a.of.Rows), 1))}
-	style, valued := g.style(a.theme, size)
 	for i, column := range g.Values {
 		for row, value := range column {
 			middle := vg.Point{X: a.at(i), Y: a.height(float64(row))}
@@ -85,32 +87,28 @@ func (g Grid) draw(a area) {
 			cell := vg.Rectangle{Min: middle.Sub(half), Max: middle.Add(half)}
 			if math.IsNaN(value) {
 				fill(a.Canvas, cell, a.theme.Background)
-				a.absent(middle.X, middle.Y, draw.YCenter, size)
+				if !a.writeCell(middle, size, a.theme.Caption.Color, notMeasured) {
+					a.writeCell(middle, size, a.theme.Caption.Color, "–")
+				}
 				continue
 			}
 			colour := colours.colour(a.theme, colours.share(value))
 			fill(a.Canvas, cell, colour)
-			if valued {
-				style.Color = inkOn(colour)
-				a.theme.text(a.Canvas, style, middle.X, middle.Y+style.Font.Size*centre, draw.XCenter, draw.YCenter, g.text(i, row))
-			}
+			a.writeCell(middle, size, inkOn(colour), g.text(i, row))
 		}
 	}
 }
 
-// style returns the largest text style in which every value fits a cell, and whether such a
-// style exists.
-func (g Grid) style(theme Theme, cell vg.Point) (style draw.TextStyle, valued bool) {
-	style = theme.Label
-	scale := min(1, cell.Y/(1.1*style.Font.Size))
-	for i, column := range g.Values {
-		for row, value := range column {
-			if !math.IsNaN(value) {
-				scale = min(scale, (cell.X-4)/style.Width(written(style, g.text(i, row))))
-			}
-		}
+// writeCell draws a text in the middle of a cell, if it fits.
+func (a area) writeCell(middle, size vg.Point, ink color.Color, text string) (fits bool) {
+	style := a.theme.Value
+	style.Color = ink
+	lines := wrapped(style, text, size.X-4, mostLines)
+	fits = heightOf(style, lines) <= size.Y && widest(style, strings.Fields(text)...) <= size.X-4
+	if fits {
+		writeLines(a.Canvas, style, middle.X, middle.Y+heightOf(style, lines)/2, draw.XCenter, lines...)
 	}
-	return sized(style, scale), scale >= 0.55
+	return fits
 }
 
 // inkOn returns black or white, whichever has more contrast with a colour.
@@ -120,25 +118,6 @@ func inkOn(c color.RGBA) color.Color {
 		return color.Black
 	}
 	return color.White
-}
-
-// absent labels a missing value, so that it cannot be read as zero. It uses the longest
-// wording that fits the given size.
-func (a area) absent(x, y vg.Length, align draw.YAlignment, room vg.Point) {
-	for _, lines := range [][]string{{notMeasured}, {"not", "measured"}, {"n/a"}, {"×"}} {
-		last := lines[len(lines)-1]
-		style := narrowed(a.theme.Caption, last, room.X-2)
-		line := style.Font.Size * 1.1
-		height := line * vg.Length(len(lines))
-		if style.Width(last) > room.X-2 || height > room.Y || last == notMeasured && style.Font.Size < a.theme.Caption.Font.Size {
-			continue
-		}
-		y += height * vg.Length(align)
-		for i, text := range lines {
-			a.theme.text(a.Canvas, style, x, y+line*vg.Length(len(lines)-1-i), draw.XCenter, draw.YBottom, text)
-		}
-		return
-	}
 }
 
 // table returns the grid's values, with the top row first.
@@ -153,5 +132,3 @@ func (g Grid) table(title string, p Panel) Values {
 	}
 	return v
 }
-
-func (Grid) key(draw.Canvas, Theme, look, vg.Length, vg.Length, vg.Length) {}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -59,6 +60,7 @@ func TestInteractiveSVGTagsSeriesAndValues(t *testing.T) {
 		for _, m := range regexp.MustCompile(`<g data-series="(\d)" data-name="[^"]+">`).FindAllStringSubmatch(picture, -1) {
 			parts = append(parts, m[1])
 		}
+		parts = slices.Compact(slices.Sorted(slices.Values(parts)))
 		if strings.Join(parts, " ") != strings.Join(c.parts, " ") {
 			t.Errorf("%s has parts of the series %q, want %q", name, parts, c.parts)
 		}

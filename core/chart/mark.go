@@ -178,3 +178,16 @@ func (thickRing) DrawGlyph(c *draw.Canvas, style draw.GlyphStyle, at vg.Point) {
 	p.Close()
 	c.Stroke(p)
 }
+
+// point draws an estimate as a marker with an error bar.
+func (a area) point(look look, e stats.Estimate, x, radius vg.Length) {
+	if e.Known() {
+		a.whisker(draw.LineStyle{Color: look.color, Width: 1.3}, e, x, radius/1.4)
+	}
+	y := a.height(e.Value)
+	if direction, outside := a.off(e.Value); outside {
+		a.arrow(draw.LineStyle{Color: look.color}, x, y, radius, direction)
+		return
+	}
+	look.point(a.Canvas, a.theme.Background, vg.Point{X: x, Y: y}, radius)
+}

@@ -5,9 +5,6 @@ import (
 	"math"
 	"testing"
 
-	"gonum.org/v1/plot/vg"
-	"gonum.org/v1/plot/vg/draw"
-
 	"github.com/benchctl/benchctl/core/stats"
 )
 
@@ -151,20 +148,5 @@ func TestHeatColoursAreMonotonic(t *testing.T) {
 		if before < 7 {
 			t.Errorf("%s: the most has a contrast of %.1f", name, before)
 		}
-	}
-}
-
-// TestDifferenceLabelStaysNearMarker covers a difference whose interval extends from the bottom
-// of the axis to far above it, and a line with a marker at its left end.
-func TestDifferenceLabelStaysNearMarker(t *testing.T) {
-	canvas := &boxes{}
-	a := area{Canvas: draw.NewCanvas(canvas, 200, 200), y: scale{low: -0.8, high: 0}, unit: Percent, theme: Slide}
-	a.said(Slide.Value, stats.Estimate{Value: -0.72, Low: -0.78, High: -0.05, N: 6}, 50, 4, true)
-	if at := canvas.all[0]; at.text != "-72 %" || at.Min.Y-a.height(-0.72) > 10 {
-		t.Errorf("%s stands at %.0f, its marker at %.0f", at.text, at.Min.Y, a.height(-0.72))
-	}
-	marker := vg.Rectangle{Min: vg.Point{X: 10, Y: 90}, Max: vg.Point{X: 20, Y: 110}}
-	if at := a.along(Slide.Caption, "etcd: 5", 100, 90, 100, []vg.Rectangle{marker}, nil); overlap(at, marker) || at.Min.X > 30 {
-		t.Errorf("the name of a line stands at %.0f", at)
 	}
 }

@@ -36,18 +36,16 @@ type look struct {
 	pattern pattern
 	marker  draw.GlyphDrawer
 	open    bool // the marker is hollow
-	entry   int  // index in the legend
+	entry   int  // index in Figure.Series
 	name    string
 }
 
-// pattern is a bar's fill pattern and a line's dash pattern.
+// pattern is a line's dash pattern.
 type pattern int
 
 const (
-	solid    pattern = iota
-	hollow           // dashed, for lines
-	striped          // dotted, for lines
-	patterns = 6
+	solid    pattern = 0
+	patterns         = 6
 )
 
 func (p pattern) dashes() []vg.Length {
@@ -64,20 +62,6 @@ func (l look) point(c draw.Canvas, backdrop color.Color, at vg.Point, radius vg.
 	if l.open {
 		c.DrawGlyphNoClip(draw.GlyphStyle{Color: backdrop, Radius: radius * 0.5, Shape: l.marker}, at)
 	}
-}
-
-// paleIf returns the look with its colour blended into the background, if `pale` is set.
-func (l look) paleIf(pale bool, theme Theme) look {
-	if !pale {
-		return l
-	}
-	const kept = 0.35
-	r, g, b, _ := theme.Background.RGBA()
-	blend := func(own uint8, background uint32) uint8 {
-		return uint8(kept*float64(own) + (1-kept)*float64(background>>8))
-	}
-	l.color = color.RGBA{R: blend(l.color.R, r), G: blend(l.color.G, g), B: blend(l.color.B, b), A: l.color.A}
-	return l
 }
 
 // looks returns the styles of the figure's series.

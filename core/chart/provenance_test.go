@@ -130,7 +130,7 @@ func TestSVGIsAccessible(t *testing.T) {
 			!strings.Contains(svg.Desc, "\nops/s per thread, etcd, 1 node, 10 threads, create: 987 (888 to 1,086).\n") {
 			t.Errorf("%q, %q, %q", svg.Role, svg.Title, svg.Desc)
 		}
-		for _, text := range []string{">Throughput per thread</text>", ">10 threads:</text>", ">ZooKeeper, 3 nodes</text>", ">create</text>"} {
+		for _, text := range []string{">Throughput per thread</text>", ">ZooKeeper, 3 nodes, 10 threads</text>", ">create</text>"} {
 			if !strings.Contains(b.String(), text) {
 				t.Errorf("%v: no %s", asText, text)
 			}

@@ -42,7 +42,6 @@ type Theme struct {
 	dark    bool
 	escapes bool // see escaping
 
-	wideBars bool
 }
 
 // Slide is a 16:9 theme that is readable from the back of a room. It grows taller only if the

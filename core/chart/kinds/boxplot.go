@@ -1,20 +1,23 @@
 package kinds
 
 import (
+	"math"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
 // boxplot shows the spread of each series' repeats in the workload's primary metrics. If
 // the only primary metric is throughput per thread, it also shows p99 latency.
 func boxplot(l *comparison.Workload, o Options) (chart.Figure, error) {
-	f := figure("variation between repeated runs", "each point is one run", l)
-	f.Series = legend(l)
+	f := figure("", "each dot is one run, and the number is their median", l)
+	setups := setupRowsOf(l)
+	f.Series = setups.stores
 	figures := slices.DeleteFunc(slices.Clone(l.Answers.Figures), func(of workload.Figure) bool { return groupOf(of) == metric.Arrivals })
 	switch {
 	case slices.Equal(figures, []workload.Figure{workload.FigurePerThread}):
@@ -24,32 +27,32 @@ func boxplot(l *comparison.Workload, o Options) (chart.Figure, error) {
 		figures = append(slices.DeleteFunc(figures, workload.Figure.OfLatency), keyLatencies(latencies)...)
 	}
 	var without missing
+	spread := 0.0
 	for _, of := range figures {
-		panel := chart.Panel{YLabel: label(l, of), Y: scaleOf(definitionOf(l, of).Unit)}
-		boxes := make([][]chart.Box, len(l.Series))
-		medians := make(chart.Estimates, len(l.Series))
 		for _, part := range partsOf(l, of) {
-			panel.Groups = append(panel.Groups, part.Name)
-			some := false
-			for i, s := range l.Series {
-				box := boxOf(repeats(of, part, s.Rows))
-				boxes[i] = append(boxes[i], box)
-				medians[i] = append(medians[i], stats.Estimate{Value: box.Median, N: box.N})
-				some = some || box.N > 0
+			boxes := inRows(setups, func(s *comparison.Series) chart.Box { return boxOf(repeats(of, part, s.Rows)) })
+			var medians []stats.Estimate
+			for _, box := range slices.Concat(boxes...) {
+				medians = append(medians, stats.Estimate{Value: box.Median, N: box.N})
+				if of == figures[0] && box.High > box.Low {
+					spread = max(spread, max(box.High-box.Median, box.Median-box.Low)/box.Median)
+				}
 			}
-			if !some {
+			if !anyOf(chart.Estimates{medians}) {
 				without.add(l, of, part)
+				continue
 			}
-		}
-		if anyOf(medians) {
-			panel.Y.Log = panel.Y.Log || spansMagnitudes(medians)
+			panel := chart.Panel{Title: part.Name, YLabel: label(l, of), Groups: setups.names, Y: scaleOf(definitionOf(l, of).Unit)}
+			panel.Y.Log = spansMagnitudes(chart.Estimates{medians})
 			panel.Marks = []chart.Mark{chart.Boxes{Boxes: boxes}}
-			addTargets(&panel, l, of, answered(of, partsOf(l, of)...)...)
+			addTargets(&panel, l, of, answered(of, part)...)
 			f.Panels = append(f.Panels, panel)
 		}
 	}
+	if spread > 0 && !math.IsInf(spread, 0) && mayStateValues(l) {
+		f.Title = capital(finding.StateSpread(quantityOf(l, figures[0]), spread))
+	}
 	f.Missing = without.lines()
-	observe(&f, l, spreadOf(l, figures))
 	return f, nil
 }
 

@@ -42,7 +42,8 @@ func describeDates(l *comparison.Workload) string {
 // averagesIn returns the kinds of average that a figure shows.
 func (k Kind) averagesIn(f chart.Figure, l *comparison.Workload) average.Kinds {
 	kinds := average.KindsOf(f.Estimates()...)
-	if k.Name == "cdf" || k.Name == "grid" { // their marks keep no estimates
+	if k.Name == "cdf" || k.Name == "grid" || k.Name == "verdict" && f.Tables == nil { // their marks keep no averages
+		kinds = average.KindsOf()
 		for _, s := range l.Series {
 			for _, o := range s.Operations {
 				kinds.Add(o.Throughput)

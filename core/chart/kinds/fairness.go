@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
 )
@@ -43,7 +44,7 @@ func fairness(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		}
 		drawn = append(drawn, part)
 		shares = append(shares, chart.Panel{YLabel: part.Name + ", share (1 = even split)", X: axis, Marks: []chart.Mark{fair, share}})
-		slowest = append(slowest, chart.Panel{YLabel: part.Name + ", p99 latency", X: axis, Y: chart.Scale{Unit: chart.Time, Log: true}, Marks: []chart.Mark{p99}})
+		slowest = append(slowest, chart.Panel{YLabel: part.Name + ", p99 latency", X: axis, Y: chart.Scale{Unit: chart.Time}, Marks: []chart.Mark{p99}})
 		addTargets(&slowest[len(slowest)-1], l, workload.FigureP99, part)
 	}
 	if axis.High < mostPlaces {
@@ -52,20 +53,37 @@ func fairness(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		}
 	}
 	chart.Align(shares)
-	chart.Align(slowest)
+	chart.Match(slowest)
 	if !slices.ContainsFunc(slowest, hasThreadP99) {
 		slowest, without.sparse = nil, nil
 		without.few = append(without.few, "per-thread p99")
 	}
-	f := figure("operations and latency of each client thread", "each thread's share of the operations, and its latency "+measuredFrom(l, drawn), l)
+	f := figure("", "each point is one thread", l)
+	if mayStateValues(l) {
+		f.Title = stateShares(shares)
+	}
 	f.Series, f.XLabel, f.Missing = legend(l), "client thread number", without.lines()
 	f.Panels, f.Columns = arrangeInRows(shares, slowest)
 	f.Notes = jainOf(l, drawn)
-	observe(&f, l, sharesOfThreads)
+	f.Notes = append(f.Notes, "latency is "+measuredFrom(l, drawn))
 	if alone > 0 {
 		f.Notes = append(f.Notes, format.Count(alone, "setup")+" with one thread omitted: nothing to compare")
 	}
 	return f, nil
+}
+
+// stateShares returns a title with the least and the greatest share of any thread, or "".
+func stateShares(panels []chart.Panel) string {
+	var all []float64
+	for _, p := range panels {
+		for _, point := range slices.Concat(p.Marks[len(p.Marks)-1].(chart.Points).Series...) {
+			all = append(all, point.Y)
+		}
+	}
+	if all == nil {
+		return ""
+	}
+	return capital(finding.StateShares(slices.Min(all), slices.Max(all)))
 }
 
 // severalThreads rejects a workload whose runs all have one thread.

@@ -1,23 +1,26 @@
 package kinds
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/published"
 	measured "github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
+	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/views/document"
 )
 
 // ErrNoFaults marks errors for a selection in which no fault was injected.
@@ -41,9 +44,11 @@ type faultCost struct {
 	of     func(*comparison.Fault) (e stats.Estimate, endless int)
 }
 
+const worstThread = "outage of the worst thread"
+
 var costsOfFaults = []faultCost{
 	{"outage", workload.FigureOutage, func(f *comparison.Fault) (stats.Estimate, int) { return f.Outage, f.Silent }},
-	{"outage of the worst thread", "", func(f *comparison.Fault) (stats.Estimate, int) { return f.OfThread, f.Silent }},
+	{worstThread, "", func(f *comparison.Fault) (stats.Estimate, int) { return f.OfThread, f.Silent }},
 	{"until throughput recovered", workload.FigureRecovery, func(f *comparison.Fault) (stats.Estimate, int) {
 		if f.LostOps.N == 0 { // without a pre-fault throughput, recovery is undefined
 			return f.Recovered, 0
@@ -70,175 +75,164 @@ func leadingCosts(l *comparison.Workload) (costs []faultCost) {
 
 // spans are the durations whose distributions the recovery chart shows.
 var spans = [...]struct {
-	name, ended string
-	figure      workload.Figure
-	of          func(measured.Fault) (float64, bool)
+	name   string
+	figure workload.Figure
+	of     func(measured.Fault) (float64, bool)
 }{
-	{"outage", "whose outage had ended", workload.FigureOutage, comparison.OutageOf},
-	{"throughput recovery", "after which throughput had recovered", workload.FigureRecovery, comparison.RecoveredOf},
+	{"outage", workload.FigureOutage, comparison.OutageOf},
+	{"throughput recovery", workload.FigureRecovery, comparison.RecoveredOf},
 }
 
-// outage shows the impact of faults on each series. It has a panel for each kind of fault, or a
-// single panel if each series had only one kind.
+// bar returns the duration after a fault, which may be nil, and any reason not to take it at face value.
+func (c faultCost) bar(f *comparison.Fault) (e stats.Estimate, remark string) {
+	if f == nil {
+		return e, ""
+	}
+	e, open := c.of(f)
+	switch {
+	case e.N == 0 && open > 0:
+		return chart.Endless(f.Runs), ""
+	case open > 0 && !math.IsInf(e.Value, 1):
+		remark = format.Integer(open) + " never ended"
+	}
+	if c.figure == workload.FigureOutage && f.OutageIsTimeout || c.name == worstThread && f.OfThreadIsTimeout {
+		remark = joinWords("client timeout", remark)
+	}
+	return e, remark
+}
+
+// outage has a panel for each duration, and a row for each kind of fault and setup.
 func outage(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	f := figure("", withoutWrites, l)
-	stateHeadline(&f, l, workload.FigureOutage)
-	leading := leadingCosts(l)
-	costs := slices.Concat(leading, costsOfFaults)
-	if f.Finding != nil || len(leading) > 0 {
-		f.Title = "outage and recovery time"
-		if len(leading) > 0 {
-			f.Title = leading[0].name + ", " + f.Title
-		}
-		observe(&f, l, rangeAt(0, "the "+costs[0].name))
-	}
-	f.Series = legend(l)
-	var endless, partly bool
-	var timeouts []string // the values that reflect the operation timeout
-	for _, part := range l.Suffered() {
-		panel := chart.Panel{Title: part.Name, YLabel: "duration, less is better", Y: chart.Scale{Unit: chart.Time}}
-		bars, flags := make(chart.Estimates, len(l.Series)), make(chart.Flags, len(l.Series))
-		some := false
-		for c, cost := range costs {
-			panel.Groups = append(panel.Groups, cost.name)
-			for i, s := range l.Series {
-				var e stats.Estimate
-				open, timeout := 0, false
-				if found := s.Fault(part); found != nil {
-					if e, open = cost.of(found); e.N == 0 && open > 0 {
-						e = chart.Endless(found.Runs)
-					}
-					timeout = c == len(leading) && found.OutageIsTimeout || c == len(leading)+1 && found.OfThreadIsTimeout
-				}
-				ends := e.N > 0 && !math.IsInf(e.Value, 1)
-				some, partly, endless = some || ends, partly || ends && open > 0, endless || !ends && open > 0
-				bars[i], flags[i] = append(bars[i], e), append(flags[i], ends && open > 0 || timeout)
-				if timeout {
-					timeouts = append(timeouts, format.Duration(time.Duration(e.Value)))
-				}
-			}
-		}
-		if !some {
-			f.Missing = append(f.Missing, part.Name+": did not finish in most runs")
-			continue
-		}
-		panel.Marks = []chart.Mark{chart.Bars{Estimates: bars, Flags: flags}}
-		for place, cost := range costs {
-			for _, limit := range l.TargetLimits(cost.figure, part) {
-				addTarget(&panel, placedLimit{limit, []int{place}})
-			}
-		}
+	rows := partRows{setupRowsOf(l), l.Suffered()}
+	f.Series = rows.stores
+	for _, cost := range slices.Concat(leadingCosts(l), costsOfFaults) {
+		var bars chart.Bars
+		bars.Estimates = inPartRows(rows, func(s *comparison.Series, part comparison.Part) stats.Estimate {
+			e, _ := cost.bar(s.Fault(part))
+			return e
+		})
+		bars.Remarks = inPartRows(rows, func(s *comparison.Series, part comparison.Part) string {
+			_, remark := cost.bar(s.Fault(part))
+			return remark
+		})
+		panel := rows.panel(capital(cost.name), chart.Time)
+		panel.Marks = []chart.Mark{bars}
+		rows.addTargets(&panel, l, cost.figure)
 		f.Panels = append(f.Panels, panel)
 	}
-	chart.Match(f.Panels)
-	if note := circleLegend(timeouts, partly); note != "" {
-		f.Notes = append(f.Notes, note)
+	chart.Align(f.Panels)
+	f.Title = "How long does a fault affect the store?"
+	if len(f.Panels) == len(costsOfFaults) {
+		f.Title = stateOutages(l, "Writes stopped for ", func(f *comparison.Fault) float64 { return f.Outage.Value })
 	}
-	if endless {
-		f.Notes = append(f.Notes, "dashed arrow: no recovery in at least half of the runs")
+	endless := func(e stats.Estimate) bool { return math.IsInf(e.Value, 1) }
+	if slices.ContainsFunc(f.Estimates(), endless) {
+		f.Notes = append(f.Notes, `"not recovered" holds for at least half of the runs`)
 	}
-	f.Notes = append(f.Notes, l.FailureDetection()...)
+	if len(slices.DeleteFunc(f.Estimates(), endless)) == 0 {
+		f.Missing = append(f.Missing, "the outage did not finish in most runs")
+	}
+	explainWhiskers(&f)
+	f.Notes = append(f.Notes, document.Map(l.FailureDetection(), storename.LabelAll)...)
 	return f, nil
 }
 
-// circleLegend explains the circled bars of the outage chart, or returns "" if there are none.
-func circleLegend(timeouts []string, partly bool) string {
-	var reasons []string
-	if slices.Sort(timeouts); len(timeouts) > 0 {
-		reasons = append(reasons, "operation timeout ("+strings.Join(slices.Compact(timeouts), ", ")+")")
-	}
-	if partly {
-		reasons = append(reasons, "no recovery in some runs")
-	}
-	if len(reasons) == 0 {
+// stateOutages returns a title with the outage of each of one or two stores, or "" if that needs more words.
+func stateOutages(l *comparison.Workload, opening string, of func(*comparison.Fault) float64) string {
+	if len(l.Suffered()) != 1 || len(l.Faults) != 1 || len(l.Series) > 2 || len(l.Series) > len(selection.ValuesOf(l.Runs, "store")) || !mayStateValues(l) {
 		return ""
 	}
-	return "circled: " + strings.Join(reasons, ", or else ")
+	var clauses []string
+	for _, s := range l.Series {
+		f := s.Fault(l.Suffered()[0])
+		if f == nil || f.Runs < 2 || f.Outage.N == 0 || f.Silent > 0 || f.OutageIsTimeout || math.IsInf(of(f), 0) {
+			return ""
+		}
+		clauses = append(clauses, formatNanoseconds(of(f))+" on "+storename.Label(s.Store))
+	}
+	return opening + strings.Join(clauses, " and ")
 }
 
-// recovery shows the CDF of outage and recovery times for each kind of fault, in the style of
-// Figure 16 of the Raft paper.
+// recovery shows the distributions of outage and recovery times for each kind of fault.
 func recovery(l *comparison.Workload, o Options) (chart.Figure, error) {
-	f := figure("distribution of outage and recovery times", withoutWrites, l)
-	observe(&f, l, medianOfCurves("the median outage", func(p chart.Panel) bool { return strings.HasSuffix(p.YLabel, spans[0].ended) }))
-	f.Series, f.XLabel = legend(l), "time since the fault"
-	var rows [len(spans)][]chart.Panel
-	var some [len(spans)]bool // whether any panel in the row has a curve
+	title := stateOutages(l, "The median outage is ", func(f *comparison.Fault) float64 { return medianOf(durationsOf(f, comparison.OutageOf)) })
+	f := figure(title, withoutWrites, l)
+	f.Series = legend(l)
+	f.XLabel = "share of the faults, from the shortest"
+	f.Columns = len(spans)
+	axis := &chart.Axis{Unit: chart.Share, High: 1, Places: []float64{0, 0.5, 1}, Names: []string{"0 %", "50 %", "100 %"}}
 	for _, part := range l.Suffered() {
-		axis := &chart.Axis{Unit: chart.Time, Log: true, Low: math.Inf(1)}
-		for row, span := range spans {
-			curves := chart.Curves{Stepped: true}
+		for _, span := range spans {
+			var curves chart.Curves
 			for _, s := range l.Series {
-				curves.Series = append(curves.Series, steps(s.Fault(part), span.of, axis))
+				times := durationsOf(s.Fault(part), span.of)
+				curves.Series = append(curves.Series, steps(times))
+				if slices.Contains(times, math.Inf(1)) {
+					f.Notes = appendOnce(f.Notes, "a line ends early, or is absent, if the other faults had no recovery")
+				}
 			}
-			if slices.ContainsFunc(curves.Series, func(of []chart.Point) bool { return len(of) > 0 }) {
-				some[row] = true
-			} else {
+			if len(slices.Concat(curves.Series...)) == 0 {
 				f.Missing = append(f.Missing, part.Name+", "+span.name+": did not finish after any fault")
+				continue
 			}
-			rows[row] = append(rows[row], chart.Panel{
-				Title: part.Name, YLabel: "share of faults " + span.ended, X: axis, Y: chart.Scale{Unit: chart.Share, High: 1}, Marks: []chart.Mark{curves},
-			})
-			addVerticalTargets(&rows[row][len(rows[row])-1], l, span.figure, part)
-		}
-		if o.Published && (killsLeaders(part) || part.Op == comparison.AnyFault && slices.ContainsFunc(l.Faults, killsLeaders)) {
-			var rules chart.Rules
-			for _, e := range published.Elections {
-				extendAxis(axis, float64(e.Took))
-				rules.X = append(rules.X, chart.Rule{At: float64(e.Took), Label: e.Label + " " + format.Duration(e.Took)})
+			panel := chart.Panel{YLabel: capital(span.name) + " after " + cmp.Or(part.Name, "the fault"), Set: part.Name, X: axis, Y: chart.Scale{Unit: chart.Time}, Marks: []chart.Mark{curves}}
+			addTargets(&panel, l, span.figure, part)
+			if o.Published && span.figure == workload.FigureOutage && (killsLeaders(part) || part.Op == comparison.AnyFault) {
+				panel.Marks = append(panel.Marks, publishedElections())
 			}
-			above := &rows[0][len(rows[0])-1]
-			above.Marks = append(above.Marks, rules)
+			f.Panels = append(f.Panels, panel)
+			chart.Match(f.Panels[len(f.Panels)-1:])
 		}
 	}
-	for row := range rows {
-		if !some[row] {
-			rows[row] = nil
-		}
-	}
-	f.Panels, f.Columns = arrangeInRows(rows[0], rows[1])
+	f.Notes = append(f.Notes, document.Map(l.FailureDetection(), storename.LabelAll)...)
 	if o.Published {
-		var err error
-		if f, err = ofOthers(f, l); err != nil {
-			return f, err
-		}
+		return ofOthers(f, l)
 	}
-	f.Notes = append(f.Notes, l.FailureDetection()...)
 	return f, nil
 }
 
-// steps returns the empirical CDF of a duration over all faults, and extends the axis to cover
-// it.
-func steps(f *comparison.Fault, of func(measured.Fault) (float64, bool), axis *chart.Axis) []chart.Point {
+// durationsOf returns a duration of each fault in ascending order. One that never ended is infinite.
+func durationsOf(f *comparison.Fault, of func(measured.Fault) (float64, bool)) (times []float64) {
 	if f == nil {
 		return nil
 	}
-	var times []float64 // only the durations that ended
 	for _, one := range f.All {
-		if t, over := of(one); over {
-			times = append(times, max(t, shortest))
+		t, over := of(one)
+		if !over {
+			t = math.Inf(1)
 		}
+		times = append(times, t)
 	}
 	slices.Sort(times)
-	var points []chart.Point
+	return times
+}
+
+func medianOf(sorted []float64) float64 {
+	return (sorted[(len(sorted)-1)/2] + sorted[len(sorted)/2]) / 2
+}
+
+// steps returns a level for each of some sorted durations that ended, and labels their median.
+func steps(times []float64) (points []chart.Point) {
+	n := len(times)
 	for i, t := range times {
-		extendAxis(axis, t)
-		if i == 0 {
-			points = append(points, chart.Point{X: t})
+		if !math.IsInf(t, 1) {
+			points = append(points, chart.Point{X: float64(i) / float64(n), Y: t}, chart.Point{X: float64(i+1) / float64(n), Y: t})
 		}
-		points = append(points, chart.Point{X: t, Y: float64(i+1) / float64(f.Faults)})
+	}
+	if len(points) > n {
+		median := medianOf(times)
+		points = slices.Insert(points, n, chart.Point{X: 0.5, Y: median, Label: formatNanoseconds(median)})
 	}
 	return points
 }
 
-// extendAxis extends an axis to include x.
-func extendAxis(axis *chart.Axis, x float64) {
-	axis.Low, axis.High = min(axis.Low, x*0.9), max(axis.High, x*1.1)
+func publishedElections() (rules chart.Rules) {
+	for _, e := range published.Elections {
+		rules.Y = append(rules.Y, chart.Rule{At: float64(e.Took), Label: e.Label + " " + format.Duration(e.Took)})
+	}
+	return rules
 }
-
-// shortest is the resolution of recovery times, in nanoseconds. It replaces zero on a
-// logarithmic axis.
-const shortest = 10e6
 
 func killsLeaders(part comparison.Part) bool { return part.Op == "kill:leader" }
 

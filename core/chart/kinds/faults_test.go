@@ -4,6 +4,7 @@ import (
 	"errors"
 	"math"
 	"math/rand/v2"
+	"slices"
 	"testing"
 	"time"
 
@@ -101,6 +102,22 @@ func TestUnendedOutagesAreReported(t *testing.T) {
 		}
 		if diff := cmp.Diff(c.missing, f.Missing); diff != "" || len(f.Panels) != c.panels {
 			t.Errorf("%d panels: %s", len(f.Panels), diff)
+		}
+	}
+}
+
+func TestATitleStatesOnlyOutagesThatEnded(t *testing.T) {
+	for omitted, want := range map[string]int{"zookeeper": 2, "raftembed": 0} {
+		all := only(faulted(), func(r record) bool { return r.Store != omitted })
+		for i := range all {
+			all[i].Faults = all[i].Faults[:1]
+		}
+		drawn := valuesIn(figureOf(t, "outage", all).Panels[0])
+		for _, kind := range []string{"outage", "recovery"} {
+			title := figureOf(t, kind, all).Title
+			if !slices.EqualFunc(numbersIn(title), []float64{drawn[0][0].Value, drawn[1][0].Value}[:want], printedNumber.matches) {
+				t.Errorf("%s without %s: %q", kind, omitted, title)
+			}
 		}
 	}
 }

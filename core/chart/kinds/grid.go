@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
@@ -38,11 +39,12 @@ func grid(l *comparison.Workload, o Options) (chart.Figure, error) {
 	if err != nil {
 		return chart.Figure{}, err
 	}
-	noun, m := nounOf(string(of)), definitionOf(l, of)
-	if m.Better != "" {
-		m.Help += " (" + m.Better + " is better)"
+	shows := "the cells show " + label(l, of)
+	better := definitionOf(l, of).Better
+	if better != "" {
+		shows += " (" + better + " is better)"
 	}
-	f := figure(fmt.Sprintf("%s by %s and %s", noun, selection.Short(x), selection.Short(y)), m.Help, l)
+	f := figure(fmt.Sprintf("How does %s change with %s and %s?", nounOf(string(of)), selection.Short(x), selection.Short(y)), shows, l)
 	f.XLabel = keyLabel(l, x)
 	parts := partsOf(l, of)
 	var without missing
@@ -59,6 +61,7 @@ func grid(l *comparison.Workload, o Options) (chart.Figure, error) {
 			row = append(row, ratios...)
 		}
 		row = slices.DeleteFunc(row, func(p chart.Panel) bool { return !filled(p) })
+		slices.SortStableFunc(row, func(a, b chart.Panel) int { return min(cellsIn(b), 2) - min(cellsIn(a), 2) }) // lone cells come last
 		for i := range row {
 			row[i].Set = part.Name
 			if len(parts) > 1 {
@@ -68,10 +71,9 @@ func grid(l *comparison.Workload, o Options) (chart.Figure, error) {
 		f.Panels, f.Columns = append(f.Panels, row...), min(len(row), mostGrids)
 	}
 	f.Missing = without.lines()
-	observe(&f, l, rangeOfGrids(l, of))
 	if d != nil {
-		f.Subtitle += fmt.Sprintf("; a lead compares individual runs, is inconclusive in parentheses, and ≈ means equivalent within %s %%", format.Exact(100*d.Margin))
-		addCaveats(&f, l, claim{lead: leadOfRankings(d.Summarize())}, sideCaveats(d, string(of)))
+		f.Notes = []string{"a lead in parentheses is inconclusive, and ≈ means equivalent within " + format.Exact(100*d.Margin) + " %"}
+		addCaveats(&f, l, claim{lead: leadOfRankings(d.Summarize()), included: finding.Of(l.Summarize()).OfOneRun}, sideCaveats(d, string(of)))
 	}
 	return f, nil
 }
@@ -165,7 +167,11 @@ func (g plane) panel(title string, unit chart.Unit) (chart.Panel, chart.Grid) {
 			cells.Labels = append(cells.Labels, make([]string, len(g.rows)))
 		}
 	}
-	return chart.Panel{Title: title, YLabel: "rows: " + keyLabel(g.l, g.y), Groups: g.names(g.x, g.columns), Rows: g.names(g.y, g.rows), Marks: []chart.Mark{cells}}, cells
+	var rows []string
+	for _, value := range g.rows {
+		rows = append(rows, selection.Name([]string{g.y}, []string{value}))
+	}
+	return chart.Panel{Title: title, Groups: g.names(g.x, g.columns), Rows: rows, Marks: []chart.Mark{cells}}, cells
 }
 
 // names returns the labels of a key's values.
@@ -295,9 +301,11 @@ func place(d *comparison.Differences, row *comparison.Cells, key string, values 
 	return -1
 }
 
-// filled reports whether a panel has any value.
-func filled(p chart.Panel) bool {
-	return slices.ContainsFunc(slices.Concat(p.Marks[0].(chart.Grid).Values...), func(v float64) bool { return !math.IsNaN(v) })
+func filled(p chart.Panel) bool { return cellsIn(p) > 0 }
+
+// cellsIn counts the values of a panel.
+func cellsIn(p chart.Panel) int {
+	return len(slices.DeleteFunc(slices.Concat(p.Marks[0].(chart.Grid).Values...), math.IsNaN))
 }
 
 // oneScale gives panels a common colour scale, and labels their colour bars.

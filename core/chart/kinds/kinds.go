@@ -295,9 +295,9 @@ var All = withBriefFlag([]Kind{
 	{Name: "tradeoff", question: "How much latency does more throughput cost?",
 		Help:  "latency against throughput, with one point per load level",
 		Flags: []string{"over", "metric"}, Needs: []Input{Latency, Costs}, compare: tradeoff},
-	{Name: "verdict", question: "How large are the differences?",
-		Help:  "a forest plot: each group's primary metric as a ratio to the\nbaseline, with confidence intervals",
-		Flags: []string{"by", "vs", "margin", "metric"}, Needs: []Input{Latency, Costs}, omits: ofIntervals, says: "horizontal lines show confidence intervals", make: verdict},
+	{Name: "verdict", question: verdictQuestion,
+		Help:  "each group's lead over the baseline in the primary metric,\nwith its confidence interval and verdict",
+		Flags: []string{"by", "vs", "margin", "metric"}, Needs: []Input{Latency, Costs}, omits: ofIntervals, make: verdict},
 })
 
 func withBriefFlag(all []Kind) []Kind {

@@ -192,7 +192,7 @@ func checkLimits(t *testing.T, kind Kind, details comparison.Detailed, l *compar
 		}
 		for _, p := range f.Panels {
 			left -= max(seriesIn(p), 1)
-			if seriesIn(p) > 6 || len(p.Rows) > mostForestRows {
+			if seriesIn(p) > 6 {
 				t.Errorf("%s has a panel with %d series and %d rows", file, seriesIn(p), len(p.Rows))
 			}
 		}

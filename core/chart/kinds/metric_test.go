@@ -45,7 +45,7 @@ func TestOtherKindsDrawARequestedMetric(t *testing.T) {
 		"latency of a matrix":    {"latency", "p90", "p90 latency", records()},
 		"latency of one load":    {"latency", "p90", "p90 latency", costed()},
 		"tradeoff":               {"tradeoff", "p90", "p90 latency", records()},
-		"cost":                   {"cost", "written", "bytes written per operation", costed()},
+		"cost":                   {"cost", "written", "Bytes written per operation", costed()},
 		"cost of another metric": {"cost", "p90", "p90 latency", costed()},
 		"total throughput":       {"throughput", "throughput", "ops/s in total", costed()},
 	} {

@@ -128,8 +128,6 @@ func saidOf(m chart.Mark) string {
 			}
 			b.WriteByte('\n')
 		}
-	case forest:
-		return saidOf(m.Points)
 	case chart.Grid:
 		fmt.Fprintf(&b, "  %.4g %q, %s from %.4g to %.4g\n", m.Values, m.Labels, m.Of, m.Low, m.High)
 	case chart.Boxes:
@@ -266,26 +264,24 @@ func TestHistoryOverLabelIsChronological(t *testing.T) {
 // medians.
 func TestVerdictChartMatchesComparison(t *testing.T) {
 	f := mustMake(t, "verdict", costed(), Options{By: "nodes", Versus: "1"})
-	if !strings.Contains(f.Title, " as fast as 3 nodes") || len(f.Series) != 1 || f.Series[0].Name() != "3 nodes" || len(f.Panels) != 1 {
-		t.Fatalf("%q: %v, %d panels", f.Title, f.Series, len(f.Panels))
+	if f.Title != "Throughput is better with 1 node" || len(f.Series) != 2 || f.Series[1].Name() != "3 nodes" || len(f.Panels) != 1 || len(f.Panels[0].Groups) != 6 {
+		t.Fatalf("%q: %v, %v", f.Title, f.Series, f.Panels)
 	}
-	p := f.Panels[0]
-	points := p.Marks[0].(forest).Series[0]
-	if len(points) != 6 {
-		t.Fatalf("rows %q", p.Rows)
-	}
-	for _, point := range points {
+	bars := f.Panels[0].Marks[0].(chart.Bars)
+	for i, row := range f.Panels[0].Groups {
 		// etcd's latencies are 200 µs and 600 µs; ZooKeeper's are 400 µs and 800 µs.
-		row, want := p.Rows[int(point.Y)], 1./2
+		want := 2.0
 		if strings.Contains(row, "etcd") {
-			want = 1. / 3
+			want = 3
 		}
-		if math.Abs(point.X/want-1) > 0.05 || !point.Across.Known() || !strings.Contains(row, ": 1 node is ") {
-			t.Errorf("%s: %+v; want %v", row, point, want)
+		lead := bars.Leads[i]
+		drawn := bars.Estimates[0][i].Value / bars.Estimates[1][i].Value
+		if math.Abs(drawn/want-1) > 0.05 || math.Abs(numbersIn(lead)[0].value/want-1) > 0.05 || !strings.HasPrefix(lead, "1 node is ") || !strings.Contains(lead, " to ") {
+			t.Errorf("%s: %v, %q; want %v", row, drawn, lead, want)
 		}
 	}
-	if more := mustMake(t, "verdict", costed(), Options{Metric: "p99,cpu"}); len(more.Panels) != 3 || len(more.Values()) != 3 {
-		t.Errorf("with two more metrics: %d panels, %d tables", len(more.Panels), len(more.Values()))
+	if more := mustMake(t, "verdict", costed(), Options{Metric: "p99,cpu"}); len(more.Panels) != 3 || len(more.Tables) != 3 {
+		t.Errorf("with two more metrics: %d panels, %d tables", len(more.Panels), len(more.Tables))
 	}
 }
 
@@ -319,7 +315,8 @@ func TestAFailedStoreHasNoVerdict(t *testing.T) {
 		}
 	}
 	f := mustMake(t, "verdict", all, Options{Versus: "etcd"})
-	if text := strings.Join(f.Missing, "\n"); !strings.Contains(text, "from or to zero") {
-		t.Errorf("missing: %q", text)
+	bars := f.Panels[0].Marks[0].(chart.Bars)
+	if f.Title != verdictQuestion || bars.Estimates[0][0].Value != 0 || strings.Contains(bars.Leads[0], "×") {
+		t.Errorf("%q: %+v", f.Title, bars)
 	}
 }

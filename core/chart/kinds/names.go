@@ -63,6 +63,8 @@ func renamePanel(p chart.Panel, rename document.Renamer) chart.Panel {
 		switch m := mark.(type) {
 		case chart.Bars:
 			m.Leads = rename.Each(m.Leads)
+			m.Texts = document.Map(m.Texts, rename.Each)
+			m.Captions = document.Map(m.Captions, rename.Each)
 			m.LeadsTitle = rename(m.LeadsTitle)
 			return m
 		case chart.Rules:

@@ -134,6 +134,9 @@ func titlesAndLabels(f chart.Figure) (texts []string) {
 	}
 	for _, p := range f.Panels {
 		texts = slices.Concat(texts, []string{p.Title}, p.Rows)
+		for text := range leadsIn(f, p) {
+			texts = append(texts, text)
+		}
 		for _, g := range marksOfType[chart.Grid](p) {
 			for x, column := range g.Labels {
 				for y, text := range column {

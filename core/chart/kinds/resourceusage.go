@@ -8,8 +8,8 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // resourceUsage shows the servers' resource usage by setup and phase: CPU time and bytes written per
@@ -22,59 +22,39 @@ func resourceUsage(l *comparison.Workload, o Options) (chart.Figure, error) {
 	if slices.ContainsFunc(requested, func(of workload.Figure) bool { return groupOf(of) != metric.Resources }) {
 		return barsOfMetrics(l, o)
 	}
-	scope := "totals of all server nodes"
-	if slices.Contains(requested, metric.NodeCPU) {
-		scope = "resource usage of the server nodes"
+	f := figure("", "", l)
+	metrics := slices.DeleteFunc(slices.Clone(l.Metrics()), func(m comparison.Metric) bool {
+		return metric.Of(m.Name).Group != metric.Resources || requested != nil && !slices.Contains(requested, workload.Figure(m.Name))
+	})
+	setups, unmeasured := setupRowsOf(l).filter(func(s *comparison.Series) bool {
+		return slices.ContainsFunc(metrics, func(m comparison.Metric) bool {
+			return slices.ContainsFunc(m.Parts(l), func(p comparison.Part) bool { return m.Estimate(inPhase(s, p.Phase)).N > 0 })
+		})
+	})
+	if unmeasured != nil && setups.names != nil {
+		f.Missing = []string{"not measured: " + strings.Join(unmeasured, "; ")}
 	}
-	f := figure("resource usage of the servers", scope+", by phase; less is better", l)
-	f.Series = legend(l)
-	var shown []workload.Figure
-	var unmeasured []string // the series that lack a bar
-	for _, m := range l.Metrics() {
-		if metric.Of(m.Name).Group != metric.Resources || requested != nil && !slices.Contains(requested, workload.Figure(m.Name)) {
-			continue
-		}
-		panel, per := chart.Panel{YLabel: metric.Of(m.Name).Label}, 1.0
-		switch {
-		case m.Unit == comparison.Nanoseconds:
-			panel.Y.Unit = chart.Time
-		case m.Unit == comparison.Bytes && metric.Of(m.Name).Peak:
-			panel.YLabel, per = nounOf(m.Name)+", MiB", 1<<20
-		}
-		bars := make(chart.Estimates, len(l.Series))
-		for _, part := range m.Parts(l) {
-			panel.Groups = append(panel.Groups, part.Name+" phase")
-			for i, s := range l.Series {
-				e := m.Estimate(inPhase(s, part.Phase))
-				e.Value, e.Low, e.High = e.Value/per, e.Low/per, e.High/per
-				e.Median /= per
-				bars[i] = append(bars[i], e)
-			}
-		}
+	f.Series = setups.stores
+	for _, m := range metrics {
+		of := metric.Of(m.Name)
+		rows := partRows{setups, m.Parts(l)}
+		bars := inPartRows(rows, func(s *comparison.Series, p comparison.Part) stats.Estimate { return m.Estimate(inPhase(s, p.Phase)) })
 		if !anyOf(bars) {
-			f.Missing = append(f.Missing, panel.YLabel+": unknown in all runs")
+			f.Missing = append(f.Missing, of.Label+": unknown in all runs")
 			continue
 		}
-		for i, s := range l.Series {
-			if !slices.Contains(unmeasured, s.Name) && slices.ContainsFunc(bars[i], func(e stats.Estimate) bool { return e.N == 0 }) {
-				unmeasured = append(unmeasured, s.Name)
-			}
-		}
-		panel.Y.Log = spansMagnitudes(bars)
+		panel := rows.panel(capital(phrase.If(of.Peak, "peak ")+of.Label), scaleOf(of.Unit).Unit)
 		panel.Marks = []chart.Mark{chart.Bars{Estimates: bars}}
-		for _, limit := range placedLimits(l, workload.Figure(m.Name), m.Parts(l)) {
-			limit.Value /= per
-			addTarget(&panel, limit)
+		rows.addTargets(&panel, l, workload.Figure(m.Name))
+		f.Panels = append(f.Panels, panel)
+		if m.Name == metric.Memory && l.ReservedMemory() != "" {
+			f.Subtitle = "a JVM's heap (" + l.ReservedMemory() + ") largely decides its memory usage"
 		}
-		f.Panels, shown = append(f.Panels, panel), append(shown, workload.Figure(m.Name))
 	}
-	observe(&f, l, rangeOf(l, shown...))
-	if slices.Contains(shown, metric.Memory) && !l.Ranks(metric.Memory) {
-		f.Notes = append(f.Notes, finding.StateReservedMemory(l.ReservedMemory()))
+	if !slices.Contains(requested, metric.NodeCPU) {
+		f.Subtitle = joinSentences("totals of all nodes", f.Subtitle)
 	}
-	if len(unmeasured) > 0 {
-		f.Missing = append(f.Missing, "a missing bar means not measured, not zero: "+strings.Join(unmeasured, "; "))
-	}
+	explainWhiskers(&f)
 	if len(f.Panels) == 0 && requested == nil {
 		f.Missing = []string{"no servers were monitored: they ran remotely or in the same process as the load, or no phase covered a whole second of the run; measure for at least 2 s, or draw the metric node-cpu, which short runs may have"}
 	}

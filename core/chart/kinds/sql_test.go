@@ -182,6 +182,23 @@ func (o sqlOracle) expect(f chart.Figure, labels string, got float64) {
 	}
 }
 
+// leadsIn returns the ratios in the verdict of a matrix, by sentences that repeat their labels.
+func leadsIn(f chart.Figure, p chart.Panel) map[string]float64 {
+	leads := map[string]float64{}
+	for _, bars := range marksOfType[chart.Bars](p) {
+		for i, texts := range bars.Texts {
+			for row, text := range texts {
+				store := f.Series[i].Name()
+				parts := regexp.MustCompile(`^(\S+×) (?:for (.+) )?over (.+)`).FindStringSubmatch(text)
+				if parts != nil {
+					leads[p.Groups[row]+": "+joinWords(parts[2], store)+" is "+parts[1]+" as fast as "+parts[3]+", "+store] = bars.Estimates[i][row].Value
+				}
+			}
+		}
+	}
+	return leads
+}
+
 // drawnValues returns the numbers of a panel by their labels. `x` and `y` follow the names of positions.
 func drawnValues(f chart.Figure, p chart.Panel, x, y string) map[string]float64 {
 	drawn := map[string]float64{}
@@ -191,11 +208,11 @@ func drawnValues(f chart.Figure, p chart.Panel, x, y string) map[string]float64 
 		}
 		return p.Groups[i] + x
 	}
+	leads := leadsIn(f, p)
+	if len(leads) > 0 {
+		return leads
+	}
 	switch m := p.Marks[0].(type) {
-	case forest:
-		for _, point := range m.Series[0] {
-			drawn[p.Rows[int(point.Y)]] = point.X
-		}
 	case chart.Grid:
 		for i, column := range m.Values {
 			for j, value := range column {
@@ -216,7 +233,7 @@ func drawnValues(f chart.Figure, p chart.Panel, x, y string) map[string]float64 
 		for i, boxes := range m.Boxes {
 			for j, box := range boxes {
 				if box.N > 0 {
-					drawn[joinWords(f.Series[i].Name(), place(j), p.YLabel)] = box.Median
+					drawn[joinWords(f.Series[i].Name(), p.Title, place(j), p.YLabel)] = box.Median
 				}
 			}
 		}

@@ -308,24 +308,22 @@ func (o sqlOracle) timelineValue(quantity, series string, at, width time.Duratio
 func (o sqlOracle) checkCost(f chart.Figure) {
 	const wholeSeconds = " join phases p using (run_id) where run_id = ?1 and p.name = ?2 and second * 1e9 >= started_ns and (second + 1) * 1e9 <= ended_ns"
 	const perOperation = " / (select total(ops) from thread_seconds" + wholeSeconds + ")"
-	for i, p := range f.Panels {
+	for _, p := range f.Panels {
 		ofNode := map[string]string{
 			"CPU time per operation":      "1e9 * sum(cpu_seconds)" + perOperation,
-			"bytes written per operation": "sum(written_bytes)" + perOperation,
-			"peak memory, MiB":            "max(rss_bytes) / 1048576.0",
+			"Bytes written per operation": "sum(written_bytes)" + perOperation,
+			"Peak memory":                 "max(rss_bytes)",
 		}[p.YLabel]
 		query := "select sum(used) from (select " + ofNode + " as used from node_seconds" + wholeSeconds + " and node <> 'client' group by node) having count(used) > 0"
-		medians := o.checkValues(f, p, func(series string, place int) []float64 {
-			runs := o.perRun(series, query, strings.TrimSuffix(p.Groups[place], " phase"))
+		o.checkValues(f, p, func(series string, place int) []float64 {
+			phase, setup, _ := strings.Cut(p.Groups[place], ", ")
+			runs := o.perRun(joinWords(series, setup), query, phase)
 			values := slices.Concat(runs...)
 			if len(values) < len(runs) { // a bar needs a value from every run
 				return nil
 			}
 			return values
 		})
-		if i == 0 {
-			o.statesRange(f, medians)
-		}
 	}
 }
 
@@ -338,42 +336,41 @@ func (o sqlOracle) checkOutage(f chart.Figure) {
 	columns := map[string]string{"outage": "outage_ns", "outage of the worst thread": "thread_outage_ns", "until throughput recovered": "recovered_ns"}
 	for _, p := range f.Panels {
 		o.checkValues(f, p, func(series string, place int) []float64 {
-			return o.faultValues(series, p.Title, columns[p.Groups[place]])
+			return o.faultValues(series, p.Groups[place], columns[strings.ToLower(p.YLabel)])
 		})
 	}
-	o.statesOutages(f)
+	o.statesOutages(f, f.Panels[0].Groups[0])
 }
 
 func (o sqlOracle) checkRecovery(f chart.Figure) {
 	for _, p := range f.Panels {
-		column := "recovered_ns"
-		if strings.Contains(p.YLabel, "outage") {
-			column = "outage_ns"
-		}
+		span, fault, _ := strings.Cut(p.YLabel, " after ")
+		column := map[string]string{"Outage": "outage_ns", "Throughput recovery": "recovered_ns"}[span]
 		for i, curve := range marksOfType[chart.Curves](p)[0].Series {
 			name := f.Series[i].Name()
-			want := o.faultValues(name, p.Title, column)
-			if len(curve) != len(want)+1 { // a curve starts at zero
-				o.Fatalf("%s, %s: drawn %v, SQL gives %g", p.Title, column, curve, want)
+			want := o.faultValues(name, fault, column)
+			faults := len(o.faultValues(name, fault, "fault"))
+			if len(curve) != 2*len(want)+1 { // both ends of each step, and the median
+				o.Fatalf("%s: drawn %v, SQL gives %g", p.YLabel, curve, want)
 			}
-			faults := len(o.faultValues(name, p.Title, "fault"))
-			for step, point := range curve {
-				o.agree(joinWords(name, p.Title, column), point.X, want[max(step-1, 0)], 0)
-				o.agree(joinWords(name, p.Title, p.YLabel), point.Y, float64(step)/float64(faults), floatError)
+			o.states(curve[faults].Label, middleOf(want))
+			for n, point := range slices.Concat(curve[:faults], curve[faults+1:]) {
+				o.agree(joinWords(name, p.YLabel), point.Y, want[n/2], 0)
+				o.agree(joinWords(name, p.YLabel), point.X, float64((n+1)/2)/float64(faults), floatError)
 			}
 		}
 	}
-	o.statesOutages(f)
+	o.statesOutages(f, f.Panels[0].Set)
 }
 
-func (o sqlOracle) statesOutages(f chart.Figure) {
+func (o sqlOracle) statesOutages(f chart.Figure, fault string) {
 	var medians []float64
-	for _, p := range f.Panels {
+	if !strings.HasSuffix(f.Title, "?") {
 		for _, series := range f.Series {
-			medians = append(medians, middleOf(o.faultValues(series.Name(), p.Title, "outage_ns")))
+			medians = append(medians, middleOf(o.faultValues(series.Name(), fault, "outage_ns")))
 		}
 	}
-	o.statesRange(f, medians)
+	o.states(f.Title, medians...)
 }
 
 // checkHistory expects a change in p99, and one x position for each start time.

@@ -57,14 +57,6 @@ func mayConclude(l *comparison.Workload) bool {
 	return l.Verdict == nil || l.Verdict.Status == comparison.StatusPass
 }
 
-// forestTitle returns the conclusion that titles a forest plot, or "" if there is none.
-func forestTitle(l *comparison.Workload, s *comparison.Summary) string {
-	if !mayConclude(l) {
-		return l.Verdict.Headline
-	}
-	return summaryTitle(s)
-}
-
 // topic is the title of a chart that may not state a finding.
 func topic(l *comparison.Workload, of workload.Figure) string {
 	return quantityOf(l, of) + ", as measured"

@@ -87,8 +87,11 @@ func TestCostNamesUnmeasuredSeries(t *testing.T) {
 			all[i].Cost = measured.Cost{}
 		}
 	}
-	if f := figureOf(t, "cost", all); !slices.Contains(f.Missing, "a missing bar means not measured, not zero: etcd, 1 node, 10 threads") {
-		t.Errorf("missing: %q", f.Missing)
+	p := figureOf(t, "cost", all).Panels[0]
+	for row, e := range valuesIn(p)[0] {
+		if (e.N == 0) != (p.Groups[row] == "set, 1 node") {
+			t.Errorf("%s: %+v", p.Groups[row], e)
+		}
 	}
 }
 

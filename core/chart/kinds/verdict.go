@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -21,7 +22,7 @@ import (
 // ErrBy marks errors for keys that runs cannot be compared by.
 var ErrBy = errors.New("compared by")
 
-// verdict draws the comparison tables' differences in the primary metric as a forest plot.
+// verdict draws the sides of a comparison as bars of the primary metric, with their leads.
 // [Options.Metric] adds a panel for each further metric. By default, a matrix shows its findings
 // instead of its many cells.
 func verdict(l *comparison.Workload, o Options) (chart.Figure, error) {
@@ -50,15 +51,18 @@ func verdict(l *comparison.Workload, o Options) (chart.Figure, error) {
 		return chart.Figure{}, err
 	}
 	if o.By == "" && o.Versus == "" && o.Metric == "" {
-		if s := all[0].Summarize(); hasMatrixFindings(s) && len(storeRows(s))+len(scalingRows(s)) > 0 {
-			return findingsForest(l, s), nil
+		s := all[0].Summarize()
+		if hasMatrixFindings(s) && len(storeFindings(s))+len(setupsOf(s).Scalings) > 0 {
+			return verdictOfMatrix(l, s), nil
 		}
 	}
-	return forestOf(l, all[0], keys, o)
+	return verdictOfSides(l, all[0], keys, o)
 }
 
-// forestOf draws judged differences.
-func forestOf(l *comparison.Workload, d *comparison.Differences, keys []string, o Options) (chart.Figure, error) {
+const verdictQuestion = "How large are the differences?"
+
+// verdictOfSides draws judged differences.
+func verdictOfSides(l *comparison.Workload, d *comparison.Differences, keys []string, o Options) (chart.Figure, error) {
 	requested, err := comparison.ParseMetrics(o.Metric)
 	if err != nil {
 		return chart.Figure{}, err
@@ -67,25 +71,26 @@ func forestOf(l *comparison.Workload, d *comparison.Differences, keys []string, 
 	if len(groups) == 0 {
 		return chart.Figure{}, errkind.Errorf(ErrBy, "no two groups have a measurement in common: the runs also differ in %s; compare by that as well, or narrow the selection", strings.Join(d.Keys, ", "))
 	}
-	noun := nounOf(groups[0][0].Table.Name)
-	title := cmp.Or(forestTitle(l, d.Summarize()), fmt.Sprintf("%s relative to %s", capital(noun), storename.Label(d.Label(0))))
-	f := figure(title, fmt.Sprintf("compared with %s, from %s in all", storename.Label(d.Label(0)), format.Count(l.Compared, "run")), l)
-	for i, side := range d.Sides[1:] {
-		store := l.Runs[0].Store
-		if values, at := strings.Split(side.Name, ","), slices.Index(keys, "store"); at >= 0 && len(values) == len(keys) {
-			store = values[at]
-		}
-		f.Series = append(f.Series, chart.Series{Words: []string{d.Label(i + 1)}, Store: store})
+	f := figure("", "", l)
+	if len(d.Sides) > 2 {
+		f.Subtitle = "each side is compared with " + storename.Label(d.Label(0))
 	}
-	undrawn := 0
+	for i, side := range d.Sides {
+		series := chart.Series{Words: []string{d.Label(i)}, Store: l.Runs[0].Store}
+		values := strings.Split(side.Name, ",")
+		switch at := slices.Index(keys, "store"); {
+		case at >= 0 && len(values) == len(keys):
+			series.Store = values[at]
+		case i == 0:
+			series.Hue = chart.Grey
+		case selection.Varies(l.Runs, "store"):
+			series.Hue = i
+		}
+		f.Series = append(f.Series, series)
+	}
 	for _, cells := range groups {
-		drawn := slices.DeleteFunc(slices.Clone(cells), func(c comparison.Compared) bool { return !drawable(c) })
-		if undrawn += len(cells) - len(drawn); len(drawn) > 0 {
-			f.Panels, f.Tables = append(f.Panels, forestPanels(d, drawn)...), append(f.Tables, forestTable(d, drawn))
-		}
-	}
-	if slices.ContainsFunc(f.Panels, func(p chart.Panel) bool { return p.Alone }) {
-		f.Columns = 1
+		f.Panels = append(f.Panels, sidesPanel(d, cells))
+		f.Tables = append(f.Tables, leadsTable(d, cells))
 	}
 	f.Notes = intervalCaption(d, slices.Concat(groups...))
 	gaps := slices.DeleteFunc(slices.Clone(d.Gaps), func(g comparison.Gap) bool { return g.Metric != d.Primary && !slices.Contains(requested, g.Metric) })
@@ -93,11 +98,65 @@ func forestOf(l *comparison.Workload, d *comparison.Differences, keys []string, 
 		g := gaps[0]
 		f.Missing = append(f.Missing, fmt.Sprintf("%s not compared, such as %s of %s: %s", format.Count(len(gaps), "result"), g.Metric, g.Name, g.Reason))
 	}
-	if undrawn > 0 {
-		f.Missing = append(f.Missing, format.Count(undrawn, "difference")+" from or to zero: no ratio to show")
-	}
-	addCaveats(&f, l, claimOf(f, d.Summarize()), sideCaveats(d, append(requested, groups[0][0].Table.Name)...))
+	s := d.Summarize()
+	titleVerdict(&f, l, s, sideTitles(d, groups[0])...)
+	addCaveats(&f, l, claim{lead: leadOfRankings(s), included: finding.Of(s).OfOneRun}, sideCaveats(d, append(requested, groups[0][0].Table.Name)...))
 	return f, nil
+}
+
+// titleVerdict chooses the first claim that fits. A verdict that is not a pass replaces all claims.
+func titleVerdict(f *chart.Figure, l *comparison.Workload, s *comparison.Summary, claims ...string) {
+	if len(s.Invalid) > 0 {
+		claims = nil
+	}
+	if !mayConclude(l) {
+		claims = []string{l.Verdict.Headline}
+	}
+	f.Title = slideTitle(l, append(claims, verdictQuestion)...)
+	if !mayConclude(l) && f.Title == verdictQuestion && l.Verdict.Headline != "" {
+		f.Warnings = append(f.Warnings, l.Verdict.Headline)
+	}
+}
+
+// sideTitles returns the claims that hold for all cells of a metric, the best first.
+func sideTitles(d *comparison.Differences, cells []comparison.Compared) []string {
+	table := cells[0].Table
+	if slices.ContainsFunc(d.Gaps, func(g comparison.Gap) bool { return g.Metric == table.Name }) {
+		return nil
+	}
+	equivalent := func(c comparison.Compared) bool { return c.Outcome == comparison.Equivalent && c.Incomparable() == "" }
+	if len(d.Sides) == 2 && len(slices.DeleteFunc(slices.Clone(cells), equivalent)) == 0 {
+		return []string{capital(nounOf(table.Name)) + " is the same within " + format.Exact(100*d.Margin) + " %"}
+	}
+	leader, _ := aheadIn(cells[0])
+	var leads []comparison.Ratio
+	for _, c := range cells {
+		side, lead := aheadIn(c)
+		if side != leader || !isDecided(c) || c.Absolute != nil || !lead.Known() {
+			return nil
+		}
+		leads = append(leads, lead)
+	}
+	name := storename.Label(d.Label(leader))
+	slices.SortFunc(leads, func(a, b comparison.Ratio) int { return cmp.Compare(a.Value, b.Value) })
+	factors := slices.Compact([]string{leads[0].Factor(), leads[len(leads)-1].Factor()})
+	title := name + " leads in " + nounOf(table.Name)
+	if strings.ContainsAny(name, "0123456789") { // as in "3 nodes", which needs another verb and leaves no room for numbers
+		return []string{capital(nounOf(table.Name)) + " is better with " + name}
+	}
+	return []string{title + ", by " + strings.Join(factors, " to "), title}
+}
+
+func isDecided(c comparison.Compared) bool {
+	return c.Verdict == comparison.Better || c.Verdict == comparison.Worse
+}
+
+// aheadIn returns the side that measured better, and its lead.
+func aheadIn(c comparison.Compared) (side int, lead comparison.Ratio) {
+	if c.Ratio().Value < 1 {
+		return c.Side, c.Ratio().Inverse()
+	}
+	return 0, c.Ratio()
 }
 
 // sideCaveats returns the caveats of a comparison of sides that concern a chart of the given metrics.
@@ -110,8 +169,7 @@ func sideCaveats(d *comparison.Differences, metrics ...string) []comparison.Cave
 
 // shownCells returns the differences to draw, grouped by metric: first the primary metric,
 // then the requested metrics. If the primary metric has no differences, the first metric
-// with differences replaces it. If none of these can be drawn, the first metric that can be
-// drawn is added.
+// with differences replaces it.
 func shownCells(d *comparison.Differences, requested []string) (groups [][]comparison.Compared) {
 	all := d.Compared()
 	if len(all) == 0 {
@@ -137,9 +195,6 @@ func shownCells(d *comparison.Differences, requested []string) (groups [][]compa
 			groups = append(groups, cells)
 		}
 	}
-	if i := slices.IndexFunc(all, drawable); i >= 0 && !slices.ContainsFunc(slices.Concat(groups...), drawable) {
-		groups = append(groups, of(all[i].Table.Name))
-	}
 	return groups
 }
 
@@ -151,10 +206,10 @@ func verdictName(c comparison.Cell) string {
 	return string(c.Verdict)
 }
 
-// noIntervals starts the note of a forest plot that has only points.
+// noIntervals starts the note of a verdict without intervals.
 const noIntervals = "no confidence intervals: "
 
-// intervalCaption explains the shaded band, and gives the confidence levels of the intervals.
+// intervalCaption gives the margin and the confidence levels of the intervals.
 func intervalCaption(d *comparison.Differences, cells []comparison.Compared) []string {
 	var levels []string
 	for _, c := range cells {
@@ -171,32 +226,70 @@ func intervalCaption(d *comparison.Differences, cells []comparison.Compared) []s
 		}
 		return []string{noIntervals + "the request rate is fixed, so throughput is not tested"}
 	}
-	return []string{fmt.Sprintf("shaded: equivalent, within ±%s %%; confidence level, corrected for the number of tests: %s", format.Exact(100*d.Margin), strings.Join(levels, ", "))}
+	return []string{
+		"the leads have " + strings.Join(levels, " or ") + " confidence intervals, corrected for the number of tests",
+		"equivalent means within " + format.Exact(100*d.Margin) + " %",
+	}
 }
 
-// mostForestRows is the number of rows that are legible on a slide.
-const mostForestRows = 18
-
-// forestPanels draws the differences in one metric. If there are too many for one picture, it
-// divides them among panels with a common axis, and keeps the rows of a side together if they fit.
-func forestPanels(d *comparison.Differences, cells []comparison.Compared) []chart.Panel {
-	whole := forestPanel(d, cells)
-	if len(cells) <= mostForestRows {
-		return []chart.Panel{whole}
-	}
-	var groups [][]comparison.Compared
-	for side := 1; side < len(d.Sides); side++ {
-		own := slices.DeleteFunc(slices.Clone(cells), func(c comparison.Compared) bool { return c.Side != side })
-		if last := len(groups) - 1; last >= 0 && len(groups[last])+len(own) <= mostForestRows {
-			groups[last] = slices.Concat(groups[last], own)
-		} else {
-			groups = slices.AppendSeq(groups, slices.Chunk(own, mostForestRows))
+// sidesPanel has a row for each result of one metric, and a bar for each side.
+func sidesPanel(d *comparison.Differences, cells []comparison.Compared) chart.Panel {
+	table := cells[0].Table
+	panel := chart.Panel{YLabel: table.Label(), Y: chart.Scale{Unit: scaleOf(metric.Unit(table.Unit)).Unit}}
+	bars := chart.Bars{Estimates: make(chart.Estimates, len(d.Sides))}
+	leads := make([][]string, len(d.Sides))
+	for i, c := range cells {
+		if i == 0 || c.Row != cells[i-1].Row {
+			panel.Groups = append(panel.Groups, resultName(d, c))
+			for side, cell := range c.Row.Cells {
+				bars.Estimates[side] = append(bars.Estimates[side], cell.Estimate)
+				leads[side] = append(leads[side], "")
+			}
 		}
+		leads[c.Side][len(panel.Groups)-1] = stateCell(c)
 	}
-	panels := make([]chart.Panel, len(groups))
-	for i, group := range groups {
-		panels[i] = forestPanel(d, group)
-		panels[i].X, panels[i].Alone = whole.X, true
+	bars.Leads = leads[0] // the baseline has none
+	bars.Captions = leads
+	if len(d.Sides) == 2 {
+		bars.Leads = leads[1]
+		bars.Captions = nil
 	}
-	return panels
+	bars.LeadsTitle = "lead"
+	panel.Marks = []chart.Mark{bars}
+	return panel
+}
+
+// resultName names a difference by the keys that vary within sides, and its operation.
+func resultName(d *comparison.Differences, c comparison.Compared) string {
+	name := c.Row.Name
+	if name == "all" {
+		name = "all operations"
+	}
+	return joinWords(storename.Label(selection.Name(d.Keys, c.Row.Values)), name)
+}
+
+// stateCell gives a lead with its interval, and its verdict unless the lead already names the better side.
+func stateCell(c comparison.Compared) string {
+	text, interval := c.Lead()
+	if interval != "" {
+		text += " (" + interval + ")"
+	}
+	switch {
+	case c.Verdict == comparison.Different && c.Incomparable() != "":
+		return joinWords(text, c.Incomparable())
+	case c.Absolute == nil && isDecided(c):
+		return text
+	}
+	return joinWords(text, verdictName(*c.Cell))
+}
+
+// leadsTable lists the differences of a panel.
+func leadsTable(d *comparison.Differences, cells []comparison.Compared) chart.Values {
+	table := chart.Values{Title: nounOf(cells[0].Table.Name), Words: 1, Columns: []string{"result", "verdict", "compared with " + d.Label(0), "confidence interval"}}
+	for _, c := range cells {
+		effect, interval := c.Lead()
+		name := joinWords(storename.Label(d.Label(c.Side)), resultName(d, c))
+		table.Rows = append(table.Rows, []string{name, verdictName(*c.Cell), effect, cmp.Or(interval, "–")})
+	}
+	return table
 }

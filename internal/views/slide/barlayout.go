@@ -8,7 +8,6 @@ import (
 const (
 	gap          = 12 // between a text and what it labels
 	barGutter    = 38 // between the panels of a table
-	widestLead   = 240
 	shortestBars = 110
 	leastPitch   = 22 // from one bar to the next
 	widestPitch  = 84
@@ -157,11 +156,13 @@ func padded(text float64) float64 {
 
 func (y barLayout) widestLabel() float64 { return 0.34 * y.width }
 
+func (y barLayout) widestLead() float64 { return max(y.widestLabel()/float64(len(y.panels)), 240) }
+
 func (y *barLayout) measureColumns(on *sheet) {
 	for _, p := range y.panels {
 		for _, g := range p.Groups {
 			if y.table && g.Lead != "" {
-				y.leads = max(y.leads, padded(min(on.widthOf(y.text, g.Lead), widestLead)))
+				y.leads = max(y.leads, padded(min(on.widthOf(y.text, g.Lead), y.widestLead())))
 			}
 			for _, bar := range g.Bars {
 				y.labels = max(y.labels, padded(min(on.widthOf(y.text, bar.Label), y.widestLabel())))
@@ -272,7 +273,7 @@ func (y barLayout) leadWidth(on *sheet, p Panel) float64 {
 // captions returns the lines of a group's name, if that stands above its bars, and those of its lead.
 func (y barLayout) captions(on *sheet, g Group) (name, lead []string) {
 	if y.table {
-		return nil, on.wrap(y.text, g.Lead, widestLead)
+		return nil, on.wrap(y.text, g.Lead, y.widestLead())
 	}
 	f := y.nameFace(g)
 	lead = on.wrap(strong, g.Lead, max(y.panelWidth()-on.widthOf(f, g.Name)-gap, y.panelWidth()/2))

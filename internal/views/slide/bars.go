@@ -30,18 +30,17 @@ const (
 
 // Bar is a value on a horizontal scale. Its numbers are fractions of the scale, and may lie beyond its ends.
 type Bar struct {
-	Label      string
-	Ink        Ink
-	Shape      Shape
-	Length     float64
-	Low, High  float64 // the ends of a whisker, unless they are equal
-	Q1, Q3     float64
-	Runs       []float64
-	Text       string // its value, or the reason why it has none
-	Aside      string
-	Open       bool // the true value lies beyond the bar's end
-	Pale       bool // the value decides nothing
-	Distrusted bool
+	Label     string
+	Ink       Ink
+	Shape     Shape
+	Length    float64
+	Low, High float64 // the ends of a whisker, unless they are equal
+	Q1, Q3    float64
+	Runs      []float64
+	Text      string // its value, or the reason why it has none
+	Aside     string
+	Open      bool // the true value lies beyond the bar's end
+	Pale      bool // the value decides nothing
 	// Tag attributes all drawing to the bar, until its result is called.
 	Tag func(c draw.Canvas, value vg.Point) (end func())
 }
@@ -74,7 +73,7 @@ func (b Bar) reach() float64 {
 // holdsText reports whether a bar is an arrow with room for its text, on a scale of some length.
 func (b Bar) holdsText(on *sheet, full float64) bool {
 	bare := b.Shape == Solid && b.Low == b.High && b.Runs == nil
-	return bare && b.Open && !b.Pale && !b.Distrusted && on.widthOf(strong, b.Text)+2*gap+arrowLength <= b.reach()*full
+	return bare && b.Open && !b.Pale && on.widthOf(strong, b.Text)+2*gap+arrowLength <= b.reach()*full
 }
 
 // scaleLength returns the greatest length that leaves room for every value. It is the same for all panels
@@ -237,7 +236,10 @@ func (y barPainter) drawLabels(bars box, g Group, offset float64) {
 func (y barPainter) drawCaptions(bars box, g Group, top float64) {
 	name, lead := y.captions(y.on, g)
 	if y.table {
-		y.on.writeAround(y.text, bars.right-y.on.widthOf(y.text, lead...), bars.middle(), lead...)
+		for i, line := range lead {
+			level := bars.middle() + leastPitch*(float64(i)-float64(len(lead)-1)/2)
+			y.on.writeAround(y.text, bars.right-y.on.widthOf(y.text, line), level, line)
+		}
 		return
 	}
 	if len(g.Bars) == 0 {
@@ -309,8 +311,6 @@ func (y barPainter) drawValue(bars box, level float64, g Group, bar Bar) {
 	case to > y.room()+1 && bar.holdsText(on, y.full):
 		on.writeAround(strong.in(white), y.x(bars, bar.Length)-arrowLength-gap-on.widthOf(strong, bar.Text), level, bar.Text)
 		return
-	case bar.Distrusted:
-		f = f.in(red)
 	case bar.Shape == Absent:
 		f = f.in(grey)
 	}

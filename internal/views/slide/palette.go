@@ -76,13 +76,19 @@ var hueOwners = []string{"etcd", "zookeeper", "memory", "raftembed", "consul", "
 // reservedHues is the number of hues that no other store borrows.
 const reservedHues = 3
 
-// Hue returns a colour for a series that is no store, counting from 1. A lower number gives grey.
+// RedHue is the number of the [Hue] for failures.
+const RedHue = -2
+
+// Hue returns a colour for a series that is no store, counting from 1. Other numbers give grey, except [RedHue].
 func Hue(n int) Ink {
-	if n < 1 {
+	switch {
+	case n == RedHue:
+		return red
+	case n < 1:
 		return hues[reservedHues-1]
 	}
-	others := hues[reservedHues:]
-	return others[(n-1)%len(others)]
+	order := []int{4, 5, 9, 7, 3, 6, 8} // the first few differ most on thin lines
+	return hues[order[(n-1)%len(order)]]
 }
 
 // Hues gives each store its own hue, as long as one is left. The order of the stores does not matter.

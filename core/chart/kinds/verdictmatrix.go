@@ -1,0 +1,140 @@
+package kinds
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/storename"
+)
+
+// findingRow is one lead of a matrix.
+type findingRow struct {
+	finding.Pair
+	setup, store string
+	over         string // says what is compared
+}
+
+// verdictOfMatrix draws the leads behind the findings of a matrix: those between stores, and then those
+// between the counts of nodes and of threads.
+func verdictOfMatrix(l *comparison.Workload, s *comparison.Summary) chart.Figure {
+	setups := setupsOf(s)
+	titles := finding.Titles{Setups: setups, Metric: definitionOf(l, workload.Figure(s.Metric.Name))}
+	f := figure("", "", l)
+	for _, store := range setups.Stores {
+		f.Series = append(f.Series, chart.Series{Words: []string{store}, Store: store})
+		titles.Names = append(titles.Names, storename.Label(store))
+	}
+	heading := "Lead in " + nounOf(s.Metric.Name)
+	addFindingsPanel(&f, heading, l.Compared, storeFindings(s))
+	for _, scaling := range setups.Scalings {
+		by := " by " + keyPhrase(finding.MatrixKeys[scaling.Dimension])
+		if scaling.SharedCores > 0 {
+			by += ", on " + format.Count(scaling.SharedCores, "shared core")
+		}
+		addFindingsPanel(&f, heading+by, l.Compared, scalingFindings(setups, scaling))
+	}
+	titleVerdict(&f, l, s, titles.OfStores()...)
+	title := describesValues
+	if f.Title != verdictQuestion && mayConclude(l) {
+		main := setups.MainSetup()
+		f.Subtitle = "the title is about " + setupLabel(main)
+		title = claim{series: seriesOfSetups([]finding.Setup{main}), lead: leadOfCases(main.Cases()), included: finding.Of(s).OfOneRun}
+	}
+	noteOmissions(&f, s)
+	Kind{omits: ofIntervals}.footerOf(&f, l, title)
+	addCaveats(&f, l, title, sideCaveats(s.Differences, s.Metric.Name))
+	return f
+}
+
+// addFindingsPanel draws each lead as one bar, in the colour of its store.
+func addFindingsPanel(f *chart.Figure, heading string, runs int, rows []findingRow) {
+	if len(rows) == 0 {
+		return
+	}
+	panel := chart.Panel{YLabel: heading, Y: chart.Scale{Unit: chart.Ratio}}
+	var bars chart.Bars
+	for range f.Series {
+		bars.Estimates = append(bars.Estimates, make([]stats.Estimate, len(rows)))
+		bars.Texts = append(bars.Texts, make([]string, len(rows)))
+		bars.Unjudged = append(bars.Unjudged, make([]bool, len(rows)))
+	}
+	for place, row := range rows {
+		e := stats.Estimate{Value: row.Ratio.Value, Low: math.Inf(-1), High: math.Inf(1), N: runs}
+		interval := ""
+		if row.Ratio.HasInterval() {
+			e.Low, e.High = row.Ratio.Low, row.Ratio.High
+			interval = row.Ratio.Interval()
+			bars.LeadsTitle = "confidence interval"
+			f.Notes = appendOnce(f.Notes, "the intervals are corrected for the number of tests")
+		}
+		i := slices.IndexFunc(f.Series, func(s chart.Series) bool { return s.Store == row.store })
+		bars.Estimates[i][place] = e
+		bars.Texts[i][place] = joinWords(row.Ratio.Factor()+" "+row.over, row.doubt())
+		bars.Unjudged[i][place] = row.doubt() != ""
+		bars.Leads = append(bars.Leads, interval)
+		panel.Groups = append(panel.Groups, row.setup)
+	}
+	panel.Marks = []chart.Mark{bars, chart.Rules{Y: []chart.Rule{{At: 1, Label: "equal"}}}}
+	f.Panels = append(f.Panels, panel)
+}
+
+// doubt returns any reasons why a ratio does not show a lead.
+func (r findingRow) doubt() string {
+	switch {
+	case r.Ratio.TooWide():
+		return joinWords(format.NotEnoughData, r.Incomparable)
+	case r.Ratio.Outcome != finding.Differs:
+		return joinWords(string(r.Ratio.Outcome), r.Incomparable)
+	}
+	return r.Incomparable
+}
+
+// storeFindings compares the best store of the main setup with each other store, and the best store
+// of every other setup with the runner-up.
+func storeFindings(s *comparison.Summary) (rows []findingRow) {
+	claim := setupsOf(s)
+	const fewSetups = 7 // beyond these, the main setup could be on a later page
+	setups, main := claim.All, claim.Main
+	if len(setups) > fewSetups {
+		setups = slices.Concat(setups[main:main+1], setups[:main], setups[main+1:])
+		main = 0
+	}
+	for i, setup := range setups {
+		for _, r := range setup.Results {
+			if r.Case == nil {
+				continue
+			}
+			rivals := slices.Concat(r.Case.Rivals, r.Case.Outsiders)
+			if i != main {
+				rivals = rivals[:1]
+			}
+			for _, rival := range rivals {
+				wanted := finding.Pair{Ahead: claim.Stores[r.Case.Leader], Behind: claim.Stores[rival.Side]}
+				for _, p := range r.Pairs {
+					if (p.Matches(wanted) || p.Mirrors(wanted)) && p.Ratio.Known() {
+						rows = append(rows, findingRow{p, joinWords(setupLabel(setup), r.Name), p.Ahead, "over " + storename.Label(p.Behind)})
+					}
+				}
+			}
+		}
+	}
+	return rows
+}
+
+// scalingFindings compares each store's main setup with its other count of nodes or threads.
+func scalingFindings(setups finding.Setups, scaling finding.Scaling) (rows []findingRow) {
+	shared := setups.MainSetup()
+	shared.Size[scaling.Dimension] = ""
+	for _, p := range scaling.Pairs {
+		over := "for " + scaling.Dimension.Name(p.Ahead) + " over " + scaling.Dimension.Name(p.Behind)
+		rows = append(rows, findingRow{p, joinWords(setupLabel(shared), p.Operation), cmp.Or(p.At[finding.Stores], setups.Stores[0]), over})
+	}
+	return rows
+}
