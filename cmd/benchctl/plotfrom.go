@@ -106,9 +106,9 @@ func restoreFlags(flags *pflag.FlagSet, options map[string]string) error {
 }
 
 // withUnfinished adds the other selected runs of a chart's experiments. A chart records only complete
-// runs, but a history or a table marks the experiments that have others.
+// runs, but it must still warn of the others, which may have violated a guarantee.
 func withUnfinished(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression) ([]int64, error) {
-	if e.OfOperations() { // a run without a result has no operation that could match
+	if e.OfOperations() || e.Last() > 0 { // such a selection cannot be matched against a run without a result
 		return ids, nil
 	}
 	drawn := slices.Sorted(slices.Values(ids))

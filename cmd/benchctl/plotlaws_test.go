@@ -190,6 +190,7 @@ func TestLawAStoreHasOneColourThroughoutAReport(t *testing.T) {
 	t.Parallel()
 	lightChart := regexp.MustCompile(`(?s)<div class="light">.*?</svg>`)
 	series := regexp.MustCompile(`(?s)<g data-series="\d+" data-name="([^",]+)[^>]*>(.*?)</g>`)
+	band := regexp.MustCompile(`<[^>]*opacity[^>]*>`)
 	colour := regexp.MustCompile(`#[0-9a-f]{6}`)
 	for _, c := range []struct{ archive, selection, stores string }{
 		{"review.db.gz", "", "etcd,ZooKeeper"},
@@ -208,7 +209,7 @@ func TestLawAStoreHasOneColourThroughoutAReport(t *testing.T) {
 				colours[store] = map[string]int{}
 			}
 			for _, group := range series.FindAllStringSubmatch(strings.Join(lightChart.FindAllString(string(page), -1), ""), -1) {
-				for _, hex := range colour.FindAllString(strings.ToLower(group[2]), -1) {
+				for _, hex := range colour.FindAllString(strings.ToLower(band.ReplaceAllString(group[2], "")), -1) {
 					grey := hex[1:3] == hex[3:5] && hex[3:5] == hex[5:]
 					if !grey && colours[group[1]] != nil {
 						colours[group[1]][hex]++
@@ -254,11 +255,17 @@ func TestLawPlotDrawsEachSlideByItsName(t *testing.T) {
 				} {
 					archiveOutput(t, archive, append([]string{"plot", "-o", file}, args...)...)
 					got := textsOfChart(t, file)
-					if !slices.Equal(got, deck[name]) {
+					if !slices.EqualFunc(got, deck[name], sameText) {
 						t.Errorf("plot %q has\n%q, but the slide has\n%q", args, got, deck[name])
 					}
 				}
 			}
 		})
 	}
+}
+
+// sameText ignores the words with which a deck of several experiments says which of them a warning is about.
+func sameText(a, b string) bool {
+	const within = "In the comparison, "
+	return strings.Replace(a, within, "", 1) == strings.Replace(b, within, "", 1)
 }

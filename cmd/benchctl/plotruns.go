@@ -14,7 +14,6 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
-	"github.com/benchctl/benchctl/core/review"
 	"github.com/benchctl/benchctl/core/selection"
 )
 
@@ -29,6 +28,7 @@ type chartRuns struct {
 	asInDeck   bool   // the review's experiment comes first, even if only one workload is selected
 
 	all        *comparison.Comparison
+	reviewed   *results.Result
 	candidates []results.Candidate
 	judged     map[int64]*comparison.Comparison // by experiment; 0 stands for all runs
 }
@@ -58,9 +58,15 @@ func (a *app) selectChartRuns(ctx context.Context, from *archive.Archive, of cha
 	}
 	var missing []string
 	r.ids, missing, err = from.Identified(ctx, of.Runs)
-	if err == nil && len(missing) > 0 {
+	if err != nil {
+		return nil, err
+	}
+	if len(missing) > 0 {
 		return nil, fmt.Errorf("%s has %d of the %d runs that %s was drawn from (%s is missing): use --archive to choose an archive that has them all",
 			a.archivePath, len(r.ids), len(of.Runs), file, missing[0])
+	}
+	if !needs.Alone {
+		r.ids, err = withUnfinished(ctx, from, r.ids, expression)
 	}
 	return r, err
 }
@@ -146,6 +152,9 @@ func (r *chartRuns) drawFirst(ctx context.Context, chosen kinds.Chosen, write fu
 			first = cmp.Or(first, l)
 			figure, err := figureOf(ctx, r.from, chosen.Kind, l, chosen.Options)
 			skipped := isInapplicable(err)
+			if err == nil {
+				err = r.addDistrust(ctx, &figure, l)
+			}
 			if err == nil {
 				figure.Stores = r.all.Stores()
 				err = write(figure)
@@ -280,11 +289,7 @@ func (r *chartRuns) readHistory(ctx context.Context, o kinds.Options) (*comparis
 	if r.file != "" && o.By == "" { // a chart of a table of experiments records its form
 		return comparison.Again(ctx, r.from, r.ids, r.expression, r.needs)
 	}
-	ids, err := r.attempts(ctx)
-	if err != nil {
-		return nil, err
-	}
-	return results.ForHistory(ctx, r.from, ids, r.expression, r.needs)
+	return results.ForHistory(ctx, r.from, r.ids, r.expression, r.needs)
 }
 
 // historyOfCandidate builds the history of the first workload that has one, in the order of the candidates.
@@ -323,39 +328,4 @@ func (r *chartRuns) historyOfCandidate(ctx context.Context, chosen kinds.Chosen)
 		reason = cmp.Or(reason, err)
 	}
 	return chart.Figure{}, reason
-}
-
-// attempts returns the ids of the runs, including those that a chart file does not record.
-func (r *chartRuns) attempts(ctx context.Context) ([]int64, error) {
-	if r.file == "" {
-		return r.ids, nil
-	}
-	return withUnfinished(ctx, r.from, r.ids, r.expression)
-}
-
-// table builds a slide of the review's table.
-func (r *chartRuns) table(ctx context.Context, name string) (figure chart.Figure, choice string, err error) {
-	q := results.Query{Selection: r.expression, Needs: kinds.NeedsOf(kinds.All...), Contrast: true, Review: true}
-	q.Require = strings.FieldsFunc(r.needs.Targets, func(c rune) bool { return c == '\n' })
-	q.IDs, err = r.attempts(ctx)
-	if err != nil {
-		return figure, "", err
-	}
-	result, err := results.Of(ctx, r.from, q)
-	if err != nil {
-		return figure, "", r.app.explainNoRuns(ctx, r.from, asRequireError(err))
-	}
-	if result.Review == nil {
-		return figure, "", usagef("the %s slide needs an execution of the suite compare-stores or a sizing, but the selection has neither", name)
-	}
-	if len(result.Review.LeftOut) > 0 {
-		var drawn []string
-		for _, id := range result.Review.Experiments {
-			drawn = append(drawn, fmt.Sprintf("experiment %d", id))
-		}
-		choice = "drew " + strings.Join(drawn, " and ") + ", as the report does"
-	}
-	figure, err = review.Table(ctx, r.from, result.Review, name)
-	figure.Stores = result.Stores()
-	return figure, choice, err
 }

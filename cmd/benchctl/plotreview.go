@@ -1,0 +1,97 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/chart/kinds"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/results"
+	"github.com/benchctl/benchctl/core/review"
+)
+
+// This file has what `plot` takes from the review of the selected runs.
+
+func (r *chartRuns) readReview(ctx context.Context) (*results.Result, error) {
+	if r.reviewed != nil {
+		return r.reviewed, nil
+	}
+	q := results.Query{Selection: r.expression, IDs: r.ids, Needs: kinds.NeedsOf(kinds.All...), Contrast: true, Review: true}
+	q.Require = strings.FieldsFunc(r.needs.Targets, func(c rune) bool { return c == '\n' })
+	result, err := results.Of(ctx, r.from, q)
+	if err != nil {
+		return nil, r.app.explainNoRuns(ctx, r.from, asRequireError(err))
+	}
+	r.reviewed = result
+	return result, nil
+}
+
+// addDistrust puts the review's doubts about a figure's experiment before its warnings, as on a slide. It
+// builds the review only for an experiment that may have any, because that takes longer than a chart.
+func (r *chartRuns) addDistrust(ctx context.Context, figure *chart.Figure, l *comparison.Workload) error {
+	uids := figure.Provenance.Runs
+	i := slices.IndexFunc(l.Runs, func(run *comparison.Run) bool { return len(uids) > 0 && run.UID == uids[0] })
+	if i < 0 {
+		return nil
+	}
+	experiment := l.Runs[i].Experiment
+	violated, err := hasViolation(ctx, r.from, experiment)
+	if err != nil {
+		return err
+	}
+	invalid := len(figure.Warnings) > 0 && !l.AboutSizing() && len(l.Summarize().Invalid) > 0
+	if !violated && !invalid {
+		return nil
+	}
+	result, err := r.readReview(ctx)
+	if err != nil || result.Review == nil {
+		return err
+	}
+	for _, source := range result.Review.Sources {
+		if source.Experiment == experiment && source.Workload != nil && source.Workload.SHA256 == l.SHA256 {
+			figure.Warnings = slices.Concat(source.Distrust, figure.Warnings)
+		}
+	}
+	return nil
+}
+
+func hasViolation(ctx context.Context, from *archive.Archive, experiment int64) (bool, error) {
+	var failed []int64
+	err := from.Values(ctx, []string{"experiment", "state"}, func(id int64, values []string) {
+		if values[0] == strconv.FormatInt(experiment, 10) && values[1] != string(record.Complete) {
+			failed = append(failed, id)
+		}
+	})
+	if err != nil || failed == nil {
+		return false, err
+	}
+	verified, err := from.Verified(ctx, failed...)
+	return slices.ContainsFunc(failed, func(id int64) bool { return verified[id] == record.Violated }), err
+}
+
+// table builds a slide of the review's table.
+func (r *chartRuns) table(ctx context.Context, name string) (figure chart.Figure, choice string, err error) {
+	result, err := r.readReview(ctx)
+	if err != nil {
+		return figure, "", err
+	}
+	if result.Review == nil {
+		return figure, "", usagef("the %s slide needs an execution of the suite compare-stores or a sizing, but the selection has neither", name)
+	}
+	if len(result.Review.LeftOut) > 0 {
+		var drawn []string
+		for _, id := range result.Review.Experiments {
+			drawn = append(drawn, fmt.Sprintf("experiment %d", id))
+		}
+		choice = "drew " + strings.Join(drawn, " and ") + ", as the report does"
+	}
+	figure, err = review.Table(ctx, r.from, result.Review, name)
+	figure.Stores = result.Stores()
+	return figure, choice, err
+}
