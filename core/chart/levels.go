@@ -27,8 +27,8 @@ func (Levels) layer() layer { return over }
 
 func (l Levels) only(series []int) Mark { return Levels(chosen(l, series)) }
 
-// changeRing is the radius of the ring around a regression, in points at [Slide] scale.
-const changeRing = 6.6
+// changeRing is the radius of the ring around a regression.
+const changeRing = markerRadius + 4
 
 func (l Levels) draw(a area) {
 	for i, look := range a.looks {
@@ -38,13 +38,16 @@ func (l Levels) draw(a area) {
 				a.StrokeLine2(draw.LineStyle{Color: look.color, Width: 1, Dashes: []vg.Length{2, 2}}, a.at(level.From), y, a.at(level.To), y)
 			}
 			if level.Worse {
-				a.ring(vg.Point{X: a.at(level.From), Y: a.height(level.First)}, changeRing*a.theme.scale)
+				a.ring(vg.Point{X: a.at(level.From), Y: a.height(level.First)}, changeRing)
 			}
 		}
 	}
+}
+
+func (l Levels) drawLabels(a area) {
 	for _, label := range l.labels(a) {
 		a.begin(label.look)
-		a.drawOnBackground(label.style, label.Min.X, label.Min.Y, draw.XLeft, label.text)
+		writeLines(a.Canvas, label.style, label.Min.X, label.Max.Y+2, draw.XLeft, label.text)
 	}
 	a.end()
 }
@@ -55,7 +58,7 @@ func (l Levels) strokes(a area) (all []segment) {
 		y := a.height(level.Value)
 		all = append(all, segment{vg.Point{X: a.at(level.From), Y: y}, vg.Point{X: a.at(level.To), Y: y}, 0.5})
 		if first := (vg.Point{X: a.at(level.From), Y: a.height(level.First)}); level.Worse {
-			all = append(all, segment{first, first, changeRing * a.theme.scale})
+			all = append(all, segment{first, first, changeRing})
 		}
 	}
 	return all
@@ -74,7 +77,7 @@ type levelLabel struct {
 func (l Levels) labels(a area) (placed []levelLabel) {
 	free := a.placer()
 	for i, look := range a.looks {
-		style := sized(a.theme.Panel, 0.85)
+		style := bold(a.theme.Value, a.theme)
 		style.Color = look.color
 		for n, level := range l[i] {
 			if _, outside := a.off(level.Value); outside || level.Label == "" {

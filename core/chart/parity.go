@@ -18,19 +18,19 @@ func (Parity) layer() layer { return standing }
 
 func (p Parity) only([]int) Mark { return p }
 
-// draw omits the label of a side that the axis hardly covers.
-func (p Parity) draw(a area) {
+func (Parity) draw(a area) {
+	if _, outside := a.off(1); !outside {
+		a.StrokeLine2(draw.LineStyle{Color: a.theme.Axis, Width: 1.5}, a.Min.X, a.height(1), a.Max.X, a.height(1))
+	}
+}
+
+// drawLabels omits the label of a side that the axis hardly covers.
+func (p Parity) drawLabels(a area) {
 	if _, outside := a.off(1); outside {
 		return
 	}
 	y := a.height(1)
-	a.StrokeLine2(draw.LineStyle{Color: a.theme.Label.Color, Width: 1.2 * a.theme.scale}, a.Min.X, y, a.Max.X, y)
 	free := a.placer()
-	for _, m := range a.of.Marks {
-		if lines, ok := m.(Lines); ok {
-			free.lines = append(free.lines, Trends{lines.Estimates}.strokes(a)...)
-		}
-	}
 	line := a.theme.Value.Font.Size * 1.1
 	if y+line <= a.Max.Y {
 		labelSide(a, free, p.Above, y, 1)
@@ -42,7 +42,7 @@ func (p Parity) draw(a area) {
 
 // labelSide draws a label above or below the height y, as far to the left as the lines allow.
 func labelSide(a area, free *placer, label string, y, direction vg.Length) {
-	style := a.theme.Value
+	style := a.theme.tick()
 	size := vg.Point{X: style.Width(written(style, label)), Y: style.Font.Size}
 	onSide := func(centre vg.Point) bool { return (centre.Y-y)*direction > 0.6*size.Y }
 	first := vg.Point{X: a.Min.X + 4 + size.X/2, Y: y + direction*0.7*size.Y}
@@ -57,7 +57,7 @@ func labelSide(a area, free *placer, label string, y, direction vg.Length) {
 			break
 		}
 	}
-	a.theme.text(a.Canvas, style, corner.X, corner.Y, draw.XLeft, draw.YBottom, label)
+	writeLines(a.Canvas, style, corner.X, corner.Y+size.Y+2, draw.XLeft, label)
 }
 
 func (p Panel) hasParity() bool {

@@ -2,6 +2,7 @@ package chart
 
 import (
 	"slices"
+	"strings"
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
@@ -19,24 +20,21 @@ type head struct {
 
 // mostHeads is the maximum number of label rows. If an event's label does not fit, the
 // event's line is still drawn.
-const mostHeads = 4
+const mostHeads = 3
 
-// leastHead is the length in characters that a shortened label must exceed to be useful.
-const leastHead = 4
-
-// heads places span labels in the lowest row and event labels above them. Each event label takes
-// the lowest row where it overlaps no other label or line.
+// heads places span labels in the lowest row. Each event label takes the lowest row where it overlaps
+// no other label or line. A label is never cut within a word.
 func (p Panel) heads(theme Theme, left, right vg.Length, x func(float64) vg.Length) []head {
-	style := theme.Caption
-	const gap = 4
+	style := theme.tick()
+	const gap = 6
 	var heads []head
-	first := 0 // the first row for event labels
 	for _, m := range p.Marks {
 		spans, _ := m.(Spans)
-		for _, s := range spans {
-			from, to := x(s.From), x(s.To)
-			if label := elided(style, s.Label, to-from-gap); s.Label != "" && (label == s.Label || len([]rune(label)) > leastHead) {
-				heads, first = append(heads, head{label: label, left: from + 1, right: from + 1 + style.Width(label)}), 1
+		for _, s := range slices.Backward(spans) { // a label may extend beyond its span, up to the next label
+			h := head{label: s.Label, left: x(s.From), right: x(s.From) + widest(style, s.Label)}
+			touches := func(other head) bool { return other.left < h.right+gap && h.left < other.right+gap }
+			if s.Label != "" && h.right <= right && !slices.ContainsFunc(heads, touches) {
+				heads = append(heads, h)
 			}
 		}
 	}
@@ -47,14 +45,21 @@ func (p Panel) heads(theme Theme, left, right vg.Length, x func(float64) vg.Leng
 			if moment.Label == "" {
 				continue
 			}
-			h := head{at: x(moment.At), row: first, ruled: true}
-			h.label = elided(style, moment.Label, max(right-h.at, h.at-left)-gap)
-			width := style.Width(h.label)
-			if h.left = h.at + 1; h.left+width <= right {
-				h.right = h.left + width
+			h := head{label: moment.Label, at: x(moment.At), ruled: true}
+			if widest(style, h.label) > right-left {
+				h.label, _, _ = strings.Cut(h.label, ", ")
+			}
+			width := widest(style, h.label)
+			if width > right-left {
+				continue
+			}
+			h.left = h.at + gap
+			h.right = h.left + width
+			if h.right <= right {
 				early = append(early, h)
 			} else {
-				h.left, h.right = h.at-width-3, h.at-3
+				h.left = max(h.at-width-gap, left)
+				h.right = h.left + width
 				late = append(late, h)
 			}
 		}
@@ -76,7 +81,7 @@ func (p Panel) heads(theme Theme, left, right vg.Length, x func(float64) vg.Leng
 }
 
 // headLine returns the height of a row of labels.
-func (t Theme) headLine() vg.Length { return t.Caption.Font.Size * 1.25 }
+func (t Theme) headLine() vg.Length { return pitch(t.tick()) }
 
 // headroom returns the height of the labels above a plot area of some width.
 func (p Panel) headroom(theme Theme, width vg.Length) vg.Length {
@@ -122,15 +127,15 @@ func (p Panel) withoutLabelsOf(other Panel) Panel {
 
 // head draws the labels that fit above a plot area.
 func (p Panel) head(a area) {
-	style := a.theme.Caption
+	style := a.theme.tick()
 	for _, h := range p.heads(a.theme, a.Min.X, a.Max.X, a.x) {
 		bottom := a.Max.Y + a.theme.headLine()*vg.Length(h.row)
 		if bottom+a.theme.headLine() > a.Max.Y+a.headroom+1 {
 			continue
 		}
-		if h.ruled {
+		if h.ruled && (h.at < h.left || h.at > h.right) {
 			a.StrokeLine2(ruleLine(a.theme), h.at, a.Max.Y, h.at, bottom+style.Font.Size*0.8)
 		}
-		a.theme.text(a.Canvas, style, h.left+1, bottom+style.Font.Size*0.25, draw.XLeft, draw.YBottom, h.label)
+		writeLines(a.Canvas, style, h.left, bottom+a.theme.headLine(), draw.XLeft, h.label)
 	}
 }

@@ -16,9 +16,8 @@ func (Trends) layer() layer { return over }
 func (t Trends) only(series []int) Mark { return Trends{t.Estimates.only(series)} }
 
 const (
-	trendWidth  = 1.6
-	trendMarker = 3.4 // the largest radius
-	leastMarked = 5   // the smallest average distance between markers
+	trendWidth  = 3.0
+	leastMarked = 8 // the smallest average distance between markers
 )
 
 // trend is the geometry of one series.
@@ -34,8 +33,8 @@ func (t Trends) trend(a area, series int) (of trend) {
 			of.places, of.line = append(of.places, j), append(of.line, vg.Point{X: a.at(j), Y: a.beyond(e.Value)})
 		}
 	}
-	if apart := a.Size().X / vg.Length(max(len(of.line), 1)); apart >= leastMarked*a.theme.scale {
-		of.radius = min(trendMarker*a.theme.scale, apart*0.36)
+	if apart := a.Size().X / vg.Length(max(len(of.line), 1)); apart >= leastMarked {
+		of.radius = min(markerRadius, apart*0.36)
 	}
 	return of
 }
@@ -45,9 +44,9 @@ func (t Trends) draw(a area) {
 		a.begin(look)
 		of := t.trend(a, i)
 		if of.radius > 0 {
-			a.join(look, trendWidth*a.theme.scale, of.line)
+			a.join(look, trendWidth, of.line)
 		} else {
-			a.join(look, a.theme.scale, of.line)
+			a.join(look, trendWidth/2, of.line)
 		}
 		clipped := leaving{area: a, style: draw.LineStyle{Color: look.color}}
 		tipped := vg.Length(math.Inf(-1)) // the position of the last tooltip
@@ -73,7 +72,7 @@ func (t Trends) strokes(a area) (all []segment) {
 	for i := range a.looks {
 		of := t.trend(a, i)
 		for n, at := range of.line {
-			all = append(all, segment{of.line[max(n-1, 0)], at, trendWidth * a.theme.scale / 2})
+			all = append(all, segment{of.line[max(n-1, 0)], at, trendWidth / 2})
 			if of.radius == 0 {
 				continue
 			}
@@ -106,7 +105,7 @@ func (n Notches) draw(a area) {
 func (n Notches) strokes(a area) (all []segment) {
 	for _, at := range n {
 		if x := a.x(at); len(all) == 0 || x-all[len(all)-1].from.X >= 2 {
-			all = append(all, segment{vg.Point{X: x, Y: a.Max.Y}, vg.Point{X: x, Y: a.Max.Y - 4*a.theme.scale}, 0.35})
+			all = append(all, segment{vg.Point{X: x, Y: a.Max.Y}, vg.Point{X: x, Y: a.Max.Y - 7}, 0.6})
 		}
 	}
 	return all

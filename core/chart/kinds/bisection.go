@@ -56,12 +56,14 @@ func (b Bisection) Figure() (chart.Figure, error) {
 	for _, end := range []struct {
 		label string
 		level stats.Estimate
-	}{{"good", first.Level}, {"bad", last.Level}} {
+	}{{"good end", first.Level}, {"bad end", last.Level}} {
 		if hasLevel(end.level) {
 			rules.Y = append(rules.Y, chart.Rule{At: end.level.Value, Label: end.label})
 		}
 	}
 	measured := slices.Concat(points...)
+	scale := scaleOf(metric.Unit(b.Metric.Unit))
+	scale.Log = spansWidely(heights([]curve{{points: measured}}))
 	claim, details := b.finding()
 	f := chart.Figure{
 		Title:    slide.Title(claim, "Which "+b.noun()+" made the difference?"),
@@ -72,7 +74,7 @@ func (b Bisection) Figure() (chart.Figure, error) {
 		XLabel: ticks + ", oldest first, evenly spaced",
 		Panels: []chart.Panel{{
 			YLabel: strings.TrimPrefix(b.Part+", "+cmp.Or(b.Metric.Label(), b.Metric.Name), ", "),
-			X:      axis, Y: b.scale(measured), Marks: append(marks, rules, chart.Points{Series: points}),
+			X:      axis, Y: scale, Marks: append(marks, rules, chart.Points{Series: points}),
 		}},
 		Missing:    b.skipped(),
 		Provenance: chart.Provenance{Kind: "bisect", Workload: b.Workload},
@@ -89,9 +91,6 @@ func (b Bisection) Figure() (chart.Figure, error) {
 		f.SlideFooter = append(f.SlideFooter, asSentence(text))
 	}
 	f.SlideFooter = append(f.SlideFooter, method)
-	if f.Panels[0].Y.From != nil {
-		f.Panels[0].YLabel += ", not from zero"
-	}
 	return f, nil
 }
 
@@ -139,6 +138,7 @@ func (b Bisection) finding() (claim, details string) {
 	switch {
 	case b.is(culprit.Culprit):
 		claim = b.Revisions[b.Bad].Name + " changed " + subject + by
+		place = phrase.If(b.Revisions[b.Bad].Subject != "", fmt.Sprintf("“%.100s”", b.Revisions[b.Bad].Subject))
 	case b.is(culprit.NoDifference):
 		claim = "The ends do not differ in " + subject
 	case b.is(culprit.Range):
@@ -192,7 +192,7 @@ func (b Bisection) points(places []int) (series []chart.Series, points [][]chart
 		state culprit.State
 		name  string
 		hue   int
-	}{{culprit.LikeGood, "like good", 1}, {culprit.LikeBad, "like bad", 3}, {culprit.Between, "in between", 2}, {culprit.Unknown, "undecided", chart.Grey}}
+	}{{culprit.LikeGood, "like good", 1}, {culprit.LikeBad, "like bad", 2}, {culprit.Between, "in between", 3}, {culprit.Unknown, "undecided", chart.Grey}}
 	byState := make([][]chart.Point, len(states))
 	for x, i := range places {
 		r, entry := b.Revisions[i], len(states)-1
@@ -216,11 +216,10 @@ func (b Bisection) points(places []int) (series []chart.Series, points [][]chart
 // axis returns the x axis, and says what its ticks are: names if they fit, and otherwise positions.
 func (b Bisection) axis(places []int) (axis *chart.Axis, ticks string) {
 	const (
-		room   = 76   // characters of all names
-		digits = 7    // of a commit's hash
-		margin = 0.16 // of the width, for the labels of the ends' levels
+		room   = 76 // characters of all names
+		digits = 7  // of a commit's hash
 	)
-	axis = &chart.Axis{Low: -0.5, High: float64(len(places))*(1+margin) - 0.5}
+	axis = &chart.Axis{Low: -0.5, High: float64(len(places)) - 0.5}
 	longest := 0
 	for x, i := range places {
 		name := []rune(b.Revisions[i].Name)
@@ -245,7 +244,7 @@ func (b Bisection) backdrop(places []int) (marks []chart.Mark, rules chart.Rules
 		from, to := float64(slices.Index(places, b.Good))+0.5, float64(slices.Index(places, b.Bad))+0.5
 		label := "range of " + b.count(b.Bad-b.Good)
 		if r := b.Revisions[b.Bad]; b.is(culprit.Culprit) {
-			label = strings.TrimSpace(r.Name + " " + r.Subject)
+			label = r.Name
 		}
 		marks, rules.X = append(marks, chart.Bands{{From: from, To: to, Over: to}}), []chart.Rule{{At: from, Label: label}}
 	}
@@ -277,23 +276,5 @@ func (b Bisection) skipped() []string {
 	if counts == nil {
 		return nil
 	}
-	return []string{"grey columns: " + strings.Join(counts, ", ")}
-}
-
-// scale returns the y axis. It does not start at zero if that would hide a change of a few percent.
-func (b Bisection) scale(points []chart.Point) chart.Scale {
-	s := scaleOf(metric.Unit(b.Metric.Unit))
-	low, high, least, most := math.Inf(1), math.Inf(-1), math.Inf(1), math.Inf(-1)
-	for _, p := range points {
-		if low, high = min(low, p.Y), max(high, p.Y); p.Up.Known() {
-			least, most = min(least, p.Up.Low), max(most, p.Up.High)
-		}
-	}
-	s.Log = spansWidely([]float64{low, high})
-	reach := max(high-low, high/10) // wider intervals are clipped
-	low, high = min(low, max(least, low-reach)), max(high, min(most, high+reach))
-	if pad := max((high-low)/10, high/200); low > high/2 {
-		s.From, s.To = new(low-pad), new(high+pad)
-	}
-	return s
+	return []string{"skipped: " + strings.Join(counts, ", ")}
 }

@@ -118,6 +118,7 @@ func TestBisectionPictures(t *testing.T) {
 			if points != c.points || ringed != c.ringed || shaded != c.shaded || !slices.Equal(band, c.band) || !strings.Contains(f.Title, c.title) {
 				t.Errorf("%q has %d points, %d rings, %d skipped columns and the band %v", f.Title, points, ringed, shaded, band)
 			}
+			checkFrame(t, f)
 			format, dir := chart.SVG, os.Getenv("CHART_PICTURES")
 			if dir != "" {
 				format = chart.PNG

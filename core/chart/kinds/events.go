@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/chart"
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	measured "github.com/benchctl/benchctl/core/record"
 )
@@ -50,13 +49,17 @@ func (t timed) events() (rules chart.Rules, said []string, more int) {
 
 // isCause reports whether an event is more than a step or a consequence of a fault.
 func (t timed) isCause(e measured.Event) bool {
-	routine := strings.HasPrefix(e.Kind, "session-") || e.Kind == "node-started" || e.Kind == "node-ready"
+	subject, _, _ := strings.Cut(e.Kind, "-")
+	if !slices.Contains([]string{injected, "node", "session", "cluster"}, subject) || e.Kind == "node-log" {
+		return false // benchctl's own records
+	}
+	routine := subject == "session" || e.Kind == "node-started" || e.Kind == "node-ready"
 	return !routine || !slices.ContainsFunc(t.faults, func(f measured.Fault) bool { return f.Injected <= e.At && (f.Undone == 0 || e.At <= f.Undone) })
 }
 
 // eventsOf returns the beginning of a fault and, if it was undone, its end.
 func eventsOf(f measured.Fault) []measured.Event {
-	begin, end := comparison.FaultName(f), f.Action+" over"
+	begin, end := f.Action, f.Action+" over"
 	if done := participles[f.Action]; done != "" && len(f.Nodes) > 0 {
 		nodes := strings.Join(f.Nodes, ", ")
 		begin, end = nodes+" "+done, nodes+" back"

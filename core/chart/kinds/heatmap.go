@@ -17,7 +17,6 @@ import (
 // which counts the operations of all the series' runs by end time and latency.
 func heatmap(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	f := figure("", "", l)
-	f.Columns = 1
 	axis := &chart.Axis{Unit: chart.Time}
 	edges := rowsOf(l)
 	most := 0.0
@@ -44,6 +43,11 @@ func heatmap(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		counts.Most = most
 		counts.Of = "requests per cell"
 		p.Marks[0] = counts
+	}
+	const mostStrips = 3 // more would be too low for their rows
+	f.Columns = 1
+	if len(f.Panels) > mostStrips {
+		f.Columns = 2
 	}
 	chart.Align(f.Panels)
 	f.Title = phrase.If(mayStateValues(l), stateTail(f.Panels))

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/errkind"
+	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
@@ -122,7 +123,15 @@ func drawHistory(l *comparison.Workload, h *comparison.History, o Options) (char
 	}
 	claims, details := v.finding()
 	f.Title = slideTitle(l, append(claims, historyQuestion)...)
-	f.Subtitle = joinSentences(details, v.countSeries())
+	if f.Title == historyQuestion {
+		details = joinSentences(append(claims, details)...)
+	}
+	if len(v.subjects) == 1 && len(f.Panels) > 2 { // narrow panels have no room to repeat it
+		details = joinSentences(details, "every panel shows "+f.Panels[0].YLabel)
+		for i := range f.Panels {
+			f.Panels[i].YLabel = ""
+		}
+	}
 	f.Missing = v.missing()
 	for _, c := range v.changes {
 		f.Caption = append(f.Caption, c.Sentence)
@@ -133,6 +142,7 @@ func drawHistory(l *comparison.Workload, h *comparison.History, o Options) (char
 		"Each point is " + v.axis.meaning(average.KindsOf(f.Estimates()...)) + ".",
 	}
 	describe(&f, l, nil, append(method, marked.notes()...)...)
+	f.Subtitle = joinSentences(details, f.Subtitle, v.countSeries())
 	return f, nil
 }
 
@@ -172,10 +182,16 @@ func (v *historyView) finding() (claims []string, details string) {
 	}
 	c := v.changes[0]
 	e := v.effects(c)[0]
-	details = c.Sentence + "."
-	if e.Typical != c.Effects[0].Typical { // the sentence is about a metric that is not shown
-		details = v.Date(c.Time) + ": " + e.Text + "; " + c.Cause + "."
+	unit := metric.Unit(e.Unit)
+	cause := strings.ReplaceAll(c.Cause, "…)", ")") // on a slide, an ellipsis would look like a cut text
+	when := " on " + v.Date(c.Time) + ", "
+	switch {
+	case e.Drift != 0:
+		when = " after " + v.Date(c.Time) + ", "
+	case len(c.Events) == 0:
+		when = " on " + v.Date(c.Time) + "; "
 	}
+	details = "It went from " + unit.Format(e.Before) + " to " + unit.Format(e.After) + phrase.If(len(v.series) > 1, " ("+e.Series[0]+")") + when + cause + "."
 	for _, note := range c.Notes {
 		details += " " + asSentence(note)
 	}
@@ -226,8 +242,8 @@ func (v *historyView) countSeries() string {
 	}
 	switch hidden := len(v.series) - len(v.shown); {
 	case hidden == 0:
-	case len(v.shown) == len(v.changed):
-		counts = append(counts, "the chart shows the "+format.Integer(len(v.shown))+" that changed")
+	case len(v.shown) == len(v.changed) && !slices.ContainsFunc(v.shown, func(s *comparison.HistorySeries) bool { return !v.changed[s] }):
+		counts = append(counts, "they are not drawn")
 	default:
 		counts = append(counts, fmt.Sprintf("the chart shows %d of %s series", len(v.shown), format.Integer(len(v.series))))
 	}

@@ -189,7 +189,7 @@ func TestHistoryChartShowsTheHistory(t *testing.T) {
 			var listed []string
 			for i, c := range h.Changes {
 				if i == 0 {
-					title = c.Sentence
+					title, _, _ = strings.Cut(c.Cause, "…")
 				}
 				for _, s := range c.Shifts {
 					if slices.ContainsFunc(f.Panels, func(p chart.Panel) bool { return p.Set == s.Line.Subject() }) {
@@ -201,9 +201,7 @@ func TestHistoryChartShowsTheHistory(t *testing.T) {
 			if !strings.Contains(f.Subtitle, title) || (f.Title == historyQuestion) != (len(h.Changes) == 0) || !slices.Equal(labels, listed) {
 				t.Errorf("the chart %q marks %q, but the history %q lists %q", f.Title, labels, title, listed)
 			}
-			if err := f.Render(discard{}, chart.SVG, chart.Slide); err != nil {
-				t.Error(err)
-			}
+			checkFrame(t, f)
 		})
 	}
 }
@@ -246,7 +244,7 @@ func TestHistoryChartNeverHasMoreThanSixLines(t *testing.T) {
 func TestHistoryChartOfOneChange(t *testing.T) {
 	records := historyCases()["builds"].records()
 	h, f := drawnHistory(t, records, Options{Change: 2})
-	if !strings.Contains(f.Subtitle, h.Changes[1].Sentence) || OptionsOf(f.Provenance).Change != 2 {
+	if !strings.Contains(f.Subtitle, h.Changes[1].Cause) || OptionsOf(f.Provenance).Change != 2 {
 		t.Errorf("%q, %v", f.Title, f.Provenance.Options)
 	}
 	for _, number := range []int{-1, 3} {
@@ -297,5 +295,14 @@ func TestHistoryChartNamesMissingValues(t *testing.T) {
 		if !strings.Contains(strings.Join(f.Missing, "\n"), "p99 of set") {
 			t.Errorf("%s: missing %q", name, f.Missing)
 		}
+	}
+}
+
+func TestBriefHistoryOnlyNarrows(t *testing.T) {
+	records := historyCases()["six-of-eighteen"].records()
+	_, whole := drawnHistory(t, records, Options{})
+	_, brief := drawnHistory(t, records, Options{Brief: true})
+	if brief.Title != whole.Title || len(brief.Panels) != 1 || !slices.Equal(brief.Warnings, whole.Warnings) {
+		t.Errorf("%q has %d panels and the warnings %q; the whole chart is %q", brief.Title, len(brief.Panels), brief.Warnings, whole.Title)
 	}
 }

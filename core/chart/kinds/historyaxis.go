@@ -74,7 +74,10 @@ func historyAxisOf(h *comparison.History, key string, series []*comparison.Histo
 	_, unset := a.index[""]
 	for i := range a.places {
 		p := &a.places[i]
-		switch a.index[p.value] = i; {
+		a.index[p.value] = i
+		switch {
+		case a.key == "run" && a.length() < 24*time.Hour && !calendar.IsDate(calendar.Local(p.first)):
+			p.name = calendar.Local(p.first).Format(time.TimeOnly)
 		case a.timed():
 			p.name = strings.TrimSuffix(h.Date(p.first), " "+calendar.Zone(p.first))
 		case p.value == "":

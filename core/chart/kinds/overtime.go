@@ -151,7 +151,7 @@ func drawTable(c *comparison.Comparison, t *overtime.Table, o Options) chart.Fig
 		phrase.If(len(sources(l)) > 0, "Some results are imported."),
 		phrase.If(v.hollow, "A hollow point is invalid or incomplete."),
 		phrase.If(o.By == byStore && !strings.Contains(f.Subtitle, setup), "The stores ran "+setup+"."),
-		phrase.If(f.Intervals(), "The leads have confidence intervals."),
+		phrase.If(f.Intervals(), "Whiskers or bands are confidence intervals."),
 		phrase.If(len(v.notches) > 0, "Ticks at the top mark other changes."),
 		phrase.If(o.By == byStore && len(v.Sides) > 1, "If all lines move together, the cause is probably the machine."))
 	return f

@@ -65,13 +65,11 @@ func drawnWeeks(t *testing.T, weeks int, o Options, edit func(int, *overtime.Res
 	t.Helper()
 	c, h := weekly(t, weeks, edit)
 	f, err := History(c, h, o)
-	if err == nil {
-		err = f.Render(discard{}, chart.SVG, chart.SlidePreset)
-	}
 	if err != nil {
 		t.Fatal(err)
 	}
 	keepPictures(t, t.Name(), f)
+	checkFrame(t, f)
 	return f
 }
 

@@ -176,7 +176,7 @@ func (v *tableView) leadPanel(op overtime.Operation, rival string, lines chart.L
 		parity.Below = reference + " behind"
 	}
 	return chart.Panel{
-		Title: "Lead in " + op.Name,
+		Title: reference + "'s lead in " + op.Name,
 		X:     v.x,
 		Y:     chart.Scale{Unit: chart.Ratio, Log: true},
 		Marks: []chart.Mark{lines, parity},
@@ -237,20 +237,26 @@ func (v *tableView) drawByThreads(f *chart.Figure) {
 	slices.SortStableFunc(columns, func(a, b overtime.Setup) int { return cmp.Compare(a.Nodes, b.Nodes) })
 	slices.Sort(threads)
 	threads = slices.Compact(threads)
-	for _, n := range threads {
-		name := cmp.Or(phrase.If(n > 0, format.Count(n, "thread")), "unknown threads")
-		f.Series = append(f.Series, chart.Series{Words: []string{name}, Store: v.stores[cmp.Or(v.Reference, v.Sides[0])]})
-	}
 	sides := v.Rivals()
 	if len(sides) == 0 {
 		sides = v.Sides
 	}
 	f.Columns = min(len(columns), mostPanels)
 	for _, side := range sides {
+		owner := side // the colours are those of drawByStore
+		if len(v.Rivals()) == 1 {
+			owner = v.Reference
+		}
+		for _, n := range threads {
+			name := cmp.Or(phrase.If(n > 0, format.Count(n, "thread")), "unknown threads")
+			f.Series = append(f.Series, chart.Series{Words: []string{owner, name}, Store: v.stores[owner]})
+		}
+	}
+	for _, side := range sides {
 		for _, op := range v.Operations {
 			var panels []chart.Panel
 			for _, column := range columns {
-				p := v.threadsPanel(column, threads, op, side)
+				p := v.threadsPanel(column, threads, op, sides, side)
 				p.Title = strings.TrimSpace(p.Title + " " + column.String())
 				p.Set = side
 				p.Marks = append(p.Marks, v.markers(op == v.Operations[0])...)
@@ -262,10 +268,13 @@ func (v *tableView) drawByThreads(f *chart.Figure) {
 	}
 }
 
-func (v *tableView) threadsPanel(setup overtime.Setup, threads []int, op overtime.Operation, side string) chart.Panel {
+func (v *tableView) threadsPanel(setup overtime.Setup, threads []int, op overtime.Operation, sides []string, side string) chart.Panel {
 	ofLeads := v.Reference != ""
-	lines := v.lines(len(threads), ofLeads, func(i int, row overtime.Row) stats.Estimate {
-		setup.Threads = threads[i]
+	lines := v.lines(len(sides)*len(threads), ofLeads, func(i int, row overtime.Row) stats.Estimate {
+		if sides[i/len(threads)] != side {
+			return stats.Estimate{}
+		}
+		setup.Threads = threads[i%len(threads)]
 		if ofLeads {
 			return v.lead(row.Case(setup, op), side)
 		}

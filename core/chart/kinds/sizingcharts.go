@@ -167,7 +167,7 @@ func missingValues(s *comparison.Sizing, steps func(*comparison.Candidate) []com
 			cause = "at " + multiples[0] + ", " + cause
 		}
 		if len(multiples) > 0 {
-			notes = append(notes, fmt.Sprintf("%s has no %s at %s; %s", c.Name(), m.Name, finding.List(multiples), cause))
+			notes = append(notes, fmt.Sprintf("%s has no %s at %s; %s", storename.Label(c.Name()), m.Name, finding.List(multiples), cause))
 		}
 	}
 	return notes

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // drawServed draws the share of the requests that were served in time, with a strip for each failure.
@@ -18,7 +19,7 @@ func drawServed(f *chart.Figure, examples []*comparison.Candidate) {
 		f.Missing = append(f.Missing, "only one kind of failure was measured")
 	}
 	f.Columns = 1
-	f.XLabel = "seconds after the failure"
+	f.XLabel = "seconds after the failure; a marker stands at the time in its label"
 }
 
 // servedPoints begins a second before the failure. Earlier, the libraries' clients of an older plugin are still
@@ -41,6 +42,7 @@ func servedPanel(examples []*comparison.Candidate, failure comparison.LeaderFail
 	back := chart.Points{Series: make([][]chart.Point, len(lines))}
 	var inTime time.Duration
 	for i, line := range lines {
+		back.Key = append(back.Key, nameClients(found, line))
 		if line.Recovery == nil {
 			continue
 		}
@@ -56,13 +58,13 @@ func servedPanel(examples []*comparison.Candidate, failure comparison.LeaderFail
 			curves[i] = servedPoints(own.Writes)
 		}
 		wait := line.Back()
+		back.Key[i] += ": " + wait.InWords() + phrase.If(line.Library == nil && found.NameClients() != finding.OwnClients, ", for "+finding.OwnClients)
 		switch {
 		case !wait.AtLeast:
-			back.Series[i] = []chart.Point{{X: wait.Time.Seconds(), Y: 1, Label: wait.InWords()}}
+			back.Series[i] = []chart.Point{{X: wait.Time.Seconds(), Y: 1}}
 		case len(curves[i]) > 0: // the line ends earlier, by the time that its last request waited
 			end := curves[i][len(curves[i])-1]
 			end.X = wait.Time.Seconds()
-			end.Label = wait.InWords()
 			back.Series[i] = []chart.Point{end}
 		}
 	}

@@ -35,8 +35,11 @@ func failoverOfClients(l *comparison.Workload, brief bool) chart.Figure {
 	f.Warnings = slices.Concat(f.Warnings, s.OutageDoubts())
 	f.Caption = slices.Concat(f.Caption, s.Failovers(), s.FailoverNotes())
 	for _, line := range found.Lines(false) {
-		name := found.Stores[line.Store].Name + phrase.If(line.Remedied, " with "+line.Remedy)
-		f.Series = append(f.Series, chart.Series{Words: []string{name}, Store: examples[line.Store].Store})
+		words := []string{found.Stores[line.Store].Name, phrase.If(line.Remedied, "with "+line.Remedy)}
+		if brief { // bars need no word of their own for the dash
+			words = []string{nameClients(found, line)}
+		}
+		f.Series = append(f.Series, chart.Series{Words: words, Store: examples[line.Store].Store})
 	}
 	if brief {
 		drawRecoveries(&f, examples)
@@ -54,6 +57,10 @@ func failoverOfClients(l *comparison.Workload, brief bool) chart.Figure {
 	}
 	useSizingFooter(&f, l, append(method, found.OtherTimeouts(), phrase.If(!found.SessionsDiffer(), found.Sessions()))...)
 	return f
+}
+
+func nameClients(found finding.LeaderFailures, line finding.FailoverLine) string {
+	return found.Stores[line.Store].Name + phrase.If(line.Remedied, " with "+line.Remedy)
 }
 
 // drawRecoveries draws a bar for each recovery, and says how deep the outage was.

@@ -57,7 +57,7 @@ func stability(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	}
 	switch {
 	case len(l.Runs) > len(l.Series):
-		f.Notes = []string{"of " + runsPerSeries(l) + ", it has the median slowest second"}
+		f.Notes = []string{"by that second, it is the median of " + runsPerSeries(l)}
 	case len(phases) == 1 && len(empty) == 0 && mayStateValues(l):
 		f.Title = stateSlowest(f)
 	}
@@ -104,7 +104,7 @@ func addStability(f *chart.Figure, l *comparison.Workload, phase string, axis *c
 	}
 	f.Tables = append(f.Tables, table)
 	during := phrase.If(len(l.Phases) > 1, ", phase "+phase)
-	f.Panels = append(f.Panels, chart.Panel{YLabel: "Requests per second" + during, X: axis, Marks: []chart.Mark{loaded, whole}})
+	f.Panels = append(f.Panels, chart.Panel{YLabel: "Requests per second" + during, Wide: true, X: axis, Marks: []chart.Mark{loaded, whole}})
 	if failures > 0 {
 		f.Panels = append(f.Panels, chart.Panel{YLabel: "Failed requests per second" + during, X: axis, Marks: []chart.Mark{failed}})
 	}

@@ -129,8 +129,8 @@ func (t timed) addLoad(to *strips, l *comparison.Workload) {
 	if len(flows) == 1 && t.readsDuringOutage() {
 		rates = append(rates, curve{name: allWrites.name, points: t.load(allWrites, rate), thin: true})
 	}
-	requests := chart.Panel{YLabel: "Requests per second"}
-	requests.Y.To = t.clipCatchUp(rates)
+	requests := chart.Panel{YLabel: "Requests per second", Wide: true}
+	t.clipCatchUp(&requests, heights(rates))
 	if len(flows) == 1 {
 		rates = append(rates, t.offered(l))
 	}
@@ -147,14 +147,14 @@ func (t timed) addLoad(to *strips, l *comparison.Workload) {
 
 // readsDuringOutage reports whether the total throughput would hide an outage of the writes.
 func (t timed) readsDuringOutage() bool {
-	const visible = 0.05 // of the usual throughput
+	const visible = 0.25 // of the usual throughput
 	return slices.ContainsFunc(t.faults, func(f measured.Fault) bool {
 		return stoppedWrites(f) && float64(f.Recovery.Reads) > visible*f.Recovery.RateBefore*f.Recovery.Outage.Seconds()
 	})
 }
 
-// clipCatchUp returns the end of the axis if a peak would flatten the dip after a fault, and labels the peak.
-func (t timed) clipCatchUp(rates []curve) *float64 {
+// clipCatchUp ends the axis below a peak that would flatten the dip after a fault. The heading then has the peak.
+func (t timed) clipCatchUp(p *chart.Panel, rates []float64) {
 	const room = 2
 	usual := 0.0
 	for _, f := range t.faults {
@@ -162,25 +162,15 @@ func (t timed) clipCatchUp(rates []curve) *float64 {
 			usual = max(usual, f.Recovery.RateBefore)
 		}
 	}
-	values := heights(rates)
-	if usual == 0 || len(values) == 0 {
-		return nil
+	if usual == 0 || len(rates) == 0 {
+		return
 	}
-	slices.Sort(values)
-	top := room * max(usual, values[len(values)*3/4]) // a faster phase is not a peak
-	if values[len(values)-1] <= top {
-		return nil
+	slices.Sort(rates)
+	top := room * max(usual, rates[len(rates)*3/4]) // a faster phase is not a peak
+	if peak := slices.Max(rates); peak > top {
+		p.Y.To = &top
+		p.YLabel += ", with a peak of " + format.Number(peak)
 	}
-	peak := &chart.Point{Y: top}
-	for _, c := range rates {
-		for i, p := range c.points {
-			if p.Y > peak.Y && p.X > float64(t.faults[0].Injected) {
-				peak = &c.points[i]
-			}
-		}
-	}
-	peak.Label = "peak " + format.Number(peak.Y)
-	return &top
 }
 
 // offered returns the rate of the open-loop phases, unless only some of their operations are drawn.
@@ -202,7 +192,8 @@ func (t timed) offered(l *comparison.Workload) curve {
 
 // failures returns the rate of the failed requests, where there were any.
 func (t timed) failures() curve {
-	return curve{name: "failed", points: t.load(allRequests, func(c *comparison.Tally, seconds float64) float64 {
+	const red = -2 // see [slide.Hue]
+	return curve{name: "failed", hue: red, points: t.load(allRequests, func(c *comparison.Tally, seconds float64) float64 {
 		if c.Errors == 0 {
 			return math.NaN()
 		}
@@ -212,12 +203,13 @@ func (t timed) failures() curve {
 
 // addUsage adds the strips of the processes' resource usage.
 func (t timed) addUsage(to *strips) {
-	add := func(heading string, of func(measured.NodeSecond) float64) {
-		to.add(chart.Panel{YLabel: heading}, t.processCurves(t.nodes, t.used(of))...)
+	add := func(p chart.Panel, of func(measured.NodeSecond) float64) {
+		to.add(p, t.processCurves(t.nodes, t.used(of))...)
 	}
-	add("CPU cores", func(n measured.NodeSecond) float64 { return n.CPUSeconds / n.Seconds })
-	add("Memory, MiB", func(n measured.NodeSecond) float64 { return float64(n.RSSBytes) / mebi })
-	add("Disk writes, MiB/s", func(n measured.NodeSecond) float64 { return written(n) / n.Seconds })
+	add(chart.Panel{YLabel: "CPU cores"}, func(n measured.NodeSecond) float64 { return n.CPUSeconds / n.Seconds })
+	add(chart.Panel{YLabel: "Memory, MiB"}, func(n measured.NodeSecond) float64 { return float64(n.RSSBytes) / mebi })
+	// A page has room for four strips.
+	add(chart.Panel{YLabel: "Disk writes, MiB/s", Alone: true}, func(n measured.NodeSecond) float64 { return written(n) / n.Seconds })
 }
 
 // processCurves names the lines of some processes. A strip has room for few names, so in a larger

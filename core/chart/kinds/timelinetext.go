@@ -40,11 +40,11 @@ func (t timed) describe(f *chart.Figure, l *comparison.Workload) {
 	if len(t.faults) > 0 && total.Errors > 0 {
 		f.Subtitle += " " + format.Count(int(total.Errors), "request") + " failed."
 	}
-	Kind{omits: unrelatedToCourse}.footer(f, l)
+	Kind{omits: shownByTimeline}.footer(f, l)
 	describe(f, l, nil,
-		phrase.If(len(t.outages()) > 0, "Tinted: no writes."),
+		phrase.If(len(t.outages()) > 0, "No write succeeded in the dark band."),
 		"Latency is "+measuredFrom(l, l.Parts)+", with a point every "+format.ExactDuration(t.runTimeline.Width)+".",
-		"The p99 of under 100 requests is the slowest.")
+		"The p99 of under 100 requests is their slowest.")
 	f.Subtitle = fmt.Sprintf("Run %d: %s", run.ID, f.Subtitle)
 }
 
@@ -70,7 +70,7 @@ func (t timed) stateOutage(l *comparison.Workload, store string) []string {
 	done := participles[worst.Action]
 	return []string{
 		phrase.If(victim != "" && done != "", "After "+victim+" was "+done+", "+effect),
-		"After " + comparison.FaultName(worst) + ", " + effect,
+		"After the " + worst.Action + " fault, " + effect,
 		"After the fault, " + effect,
 	}
 }
@@ -87,6 +87,17 @@ func unrelatedToCourse(l *comparison.Workload) []string {
 	lines := slices.Clone(l.FewRepeats)
 	for _, c := range l.Caveats {
 		if c.Code == warning.OutageIsTimeout.Code && !outageIsTimeout(l) {
+			lines = append(lines, c.String())
+		}
+	}
+	return lines
+}
+
+// shownByTimeline adds the warnings about the requests that a fault made fail, which are a timeline's result.
+func shownByTimeline(l *comparison.Workload) []string {
+	lines := unrelatedToCourse(l)
+	for _, c := range l.Caveats {
+		if c.Code == warning.OperationsFailed.Code && len(l.Runs[0].Faults) > 0 && !invalidates(c, l) {
 			lines = append(lines, c.String())
 		}
 	}

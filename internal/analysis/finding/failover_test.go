@@ -74,8 +74,8 @@ func TestALibrarysClientsDecideTheHeadline(t *testing.T) {
 func TestUnknownMembersAreNotCounted(t *testing.T) {
 	f := LeaderFailures{Stores: []FailingStore{withLibrary("alpha", 1, notBack())}}
 	line := f.Lines(true)[0]
-	if line.Lost() != "" || strings.Contains(f.Label(line), "lost") {
-		t.Error(f.Label(line))
+	if line.Lost() != "" {
+		t.Error(line.Lost())
 	}
 }
 

@@ -42,10 +42,8 @@ func TestAClientSettingIsNamedWithItsCondition(t *testing.T) {
 		f := LeaderFailures{Stores: []FailingStore{withLibrary("alpha", 1, stuck), withLibrary("beta", 9, backIn(9, 0))}}
 		f.Stores[0].Silence.Remedied = backIn(2, 0)
 		f.Stores[0].Silence.Remedied.Caveat = caveat
-		for _, text := range []string{f.Headline(), f.Label(f.Lines(true)[1])} {
-			if !strings.Contains(text, "keepalive") || !strings.Contains(text, "busy") {
-				t.Error(text)
-			}
+		if text := f.Headline(); !strings.Contains(text, "keepalive") || !strings.Contains(text, "busy") {
+			t.Error(text)
 		}
 		if !strings.Contains(f.Remedies(), want) || !strings.Contains(f.Remedies(), stuck.Remedy) {
 			t.Error(f.Remedies())

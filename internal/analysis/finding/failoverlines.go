@@ -80,24 +80,3 @@ func (l FailoverLine) Lost() string {
 	}
 	return format.Integer(*lost) + " of " + format.Integer(members)
 }
-
-// Label states a line's figures for a chart.
-func (f LeaderFailures) Label(l FailoverLine) string {
-	name := f.Stores[l.Store].label() + prefix(" with ", l.Remedy) + ": "
-	switch {
-	case l.Recovery == nil:
-		return name + "not measured"
-	case l.Recovery.Store.AtLeast:
-		return name + "no failover within " + Wait{Time: l.Recovery.Store.Time}.String()
-	}
-	clients := textIf(l.Remedied, "busy ") + "clients "
-	if l.Library == nil {
-		clients = ownClients + " "
-	}
-	return name + join(", ",
-		textIf(!l.Remedied, "store "+f.StoreBack(l)),
-		clients+l.Back().String(),
-		textIf(l.Failed() != "" && !l.Back().AtLeast, l.Failed()+" failed"), // a lower bound would not fit
-		textIf(l.Lost() != "" && l.Lost()[0] != '0', l.Lost()+" sessions lost"),
-	)
-}
