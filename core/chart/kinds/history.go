@@ -132,6 +132,7 @@ func drawHistory(l *comparison.Workload, h *comparison.History, o Options) (char
 			f.Panels[i].YLabel = ""
 		}
 	}
+	f.Subtitle = joinSentences(details, v.countSeries())
 	f.Missing = v.missing()
 	for _, c := range v.changes {
 		f.Caption = append(f.Caption, c.Sentence)
@@ -142,7 +143,6 @@ func drawHistory(l *comparison.Workload, h *comparison.History, o Options) (char
 		"Each point is " + v.axis.meaning(average.KindsOf(f.Estimates()...)) + ".",
 	}
 	describe(&f, l, nil, append(method, marked.notes()...)...)
-	f.Subtitle = joinSentences(details, f.Subtitle, v.countSeries())
 	return f, nil
 }
 
@@ -191,7 +191,7 @@ func (v *historyView) finding() (claims []string, details string) {
 	case len(c.Events) == 0:
 		when = " on " + v.Date(c.Time) + "; "
 	}
-	details = "It went from " + unit.Format(e.Before) + " to " + unit.Format(e.After) + phrase.If(len(v.series) > 1, " ("+e.Series[0]+")") + when + cause + "."
+	details = "The level went from " + unit.Format(e.Before) + " to " + unit.Format(e.After) + phrase.If(len(v.series) > 1, " ("+e.Series[0]+")") + when + cause + "."
 	for _, note := range c.Notes {
 		details += " " + asSentence(note)
 	}
@@ -232,7 +232,7 @@ func (v *historyView) countSeries() string {
 	}
 	var counts []string
 	if len(v.changes) > 0 && unchanged > 0 {
-		counts = append(counts, fmt.Sprintf("%s of %s series did not change", format.Integer(unchanged), format.Integer(len(v.series))))
+		counts = append(counts, fmt.Sprintf("in all, %s of %s series did not change", format.Integer(unchanged), format.Integer(len(v.series))))
 		if v.single {
 			counts[0] += " then"
 		}

@@ -60,7 +60,7 @@ func failoverOfClients(l *comparison.Workload, brief bool) chart.Figure {
 }
 
 func nameClients(found finding.LeaderFailures, line finding.FailoverLine) string {
-	return found.Stores[line.Store].Name + phrase.If(line.Remedied, " with "+line.Remedy)
+	return storename.Label(found.Stores[line.Store].Name) + phrase.If(line.Remedied, " with "+line.Remedy)
 }
 
 // drawRecoveries draws a bar for each recovery, and says how deep the outage was.

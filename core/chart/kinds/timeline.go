@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/views/slide"
 )
 
 // ErrSeveralRuns marks errors for a timeline of more than one run.
@@ -192,8 +193,7 @@ func (t timed) offered(l *comparison.Workload) curve {
 
 // failures returns the rate of the failed requests, where there were any.
 func (t timed) failures() curve {
-	const red = -2 // see [slide.Hue]
-	return curve{name: "failed", hue: red, points: t.load(allRequests, func(c *comparison.Tally, seconds float64) float64 {
+	return curve{name: "failed", hue: slide.RedHue, points: t.load(allRequests, func(c *comparison.Tally, seconds float64) float64 {
 		if c.Errors == 0 {
 			return math.NaN()
 		}
