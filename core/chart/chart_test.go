@@ -84,7 +84,7 @@ func TestMissingValueBreaksLine(t *testing.T) {
 		canvas := &recorder.Canvas{}
 		a := area{
 			Canvas: draw.NewCanvas(canvas, 100, 100), y: newScale(1, 10, false, 5), theme: Slide, looks: Slide.palette.looks([]Series{{}}),
-			at: func(place int) vg.Length { return vg.Length(10 * place) }, room: 10,
+			at: func(place int) vg.Length { return vg.Length(10 * place) },
 		}
 		Lines{Estimates: Estimates{values}}.draw(a)
 		if got := pointsOf(canvas); !slices.Equal(got, c.want) {

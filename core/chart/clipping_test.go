@@ -64,7 +64,7 @@ func TestClippedMarksEndInArrows(t *testing.T) {
 		x := func(x float64) vg.Length { return frame.Min.X + vg.Length(x)*100 }
 		c.mark.draw(area{
 			Canvas: draw.Canvas{Canvas: canvas, Rectangle: frame}, theme: Slide, looks: Slide.palette.looks([]Series{{}}),
-			y: scale{low: 0, high: 100}, x: x, at: func(i int) vg.Length { return x(float64(i)) }, across: scale{low: 0, high: 4}, slot: 100, room: 10, of: Panel{X: &Axis{}},
+			y: scale{low: 0, high: 100}, x: x, at: func(i int) vg.Length { return x(float64(i)) }, across: scale{low: 0, high: 4}, slot: 100, of: Panel{X: &Axis{}},
 		})
 		const arrow = 11 // an arrow's height
 		if low, high, triangles := reach(canvas); triangles != c.arrows || low < frame.Min.Y-arrow || high > frame.Max.Y+arrow {

@@ -52,6 +52,9 @@ func (p Panel) endLabels(theme Theme, looks []look, names []string) (labels []en
 	for i, look := range looks {
 		label := p.end(i)
 		label.look = look
+		if p.hasParity() { // its axis shows a ratio below 1 as the reciprocal
+			label.value = ""
+		}
 		label.name = cmp.Or(textAt(p.keyedPoints().Key, i), names[look.entry], look.name)
 		if label.mark != nil && label.name+label.value != "" {
 			labels = append(labels, label)
@@ -143,7 +146,9 @@ type labelColumn struct {
 
 func layOutLabels(theme Theme, ends []endLabel, form labelForm, width vg.Length) labelColumn {
 	c := labelColumn{plain: theme.Value}
-	if form == valueBelow {
+	const ample = 220
+	needsSymbol := func(l endLabel) bool { return l.needsSymbol(ends, form) }
+	if form == valueBelow && (width >= widestLabel || width >= ample && !slices.ContainsFunc(ends, needsSymbol)) {
 		c.plain = theme.Label
 	}
 	c.strong = bold(c.plain, theme)
@@ -152,7 +157,7 @@ func layOutLabels(theme Theme, ends []endLabel, form labelForm, width vg.Length)
 		if form >= nameOnly {
 			l.value = ""
 		}
-		l.symbol = l.needsSymbol(ends, form)
+		l.symbol = needsSymbol(l)
 		room := width - l.symbolWidth()
 		style := c.styleOf(l)
 		l.lines = wrapName(style, l.name, room)
@@ -196,7 +201,7 @@ func (l endLabel) needsSymbol(all []endLabel, form labelForm) bool {
 	return l.mark != nil && slices.ContainsFunc(all, func(other endLabel) bool {
 		alike := other.mark != nil && other.look.entry != l.look.entry && other.look.color == l.look.color
 		helps := !unmarked || other.look.pattern != l.look.pattern && other.minor == l.minor
-		return alike && helps && (l.apart || other.apart || form >= nameOnly || len(all) > 4)
+		return alike && helps && (l.apart || other.apart || form >= nameOnly)
 	})
 }
 

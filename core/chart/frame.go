@@ -46,7 +46,7 @@ func (f Figure) method() []string {
 	}
 	isClipped := func(p Panel) bool { return !p.hasRows() && p.beyond(p.scale(mostTicks)) }
 	if !strings.Contains(strings.Join(sentences, " "), "arrow") && slices.ContainsFunc(f.Panels, isClipped) {
-		sentences = append(sentences, "An arrow points beyond the axis.")
+		sentences = slices.Insert(sentences, min(len(sentences), 2), "An arrow points beyond the axis.")
 	}
 	return sentences
 }

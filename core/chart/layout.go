@@ -16,8 +16,8 @@ const (
 	narrowestTile = 260
 	// The heights of a plot area.
 	lowestPlot      = 40
-	legiblePlot     = 90
-	comfortablePlot = 200
+	legiblePlot     = 70
+	comfortablePlot = 160
 )
 
 // arrangement is the layout of panels with two axes.
@@ -81,9 +81,6 @@ func (f Figure) arranged(theme Theme, room vg.Point) arrangement {
 			tried = append(tried, a)
 		}
 	}
-	if !theme.Grows && !base.strips {
-		comfortable = (legible + comfortable) / 2
-	}
 	if theme.sized {
 		comfortable = lowestPlot
 		for _, columns := range f.columnCounts(room.X) {
@@ -110,11 +107,14 @@ func (a arrangement) grown(plot vg.Length) arrangement {
 func (f Figure) columnCounts(width vg.Length) (counts []int) {
 	n := len(f.Panels)
 	most := max(min(n, int(width/narrowestTile)), 1)
+	set := slices.IndexFunc(f.Panels, func(p Panel) bool { return p.Set != f.Panels[0].Set })
 	switch {
 	case f.Columns == 1:
 		return []int{1}
 	case f.Columns > 1:
 		counts = []int{min(f.Columns, most)}
+	case set > 1 && set <= most && n%set == 0:
+		counts = []int{set}
 	case n == 4:
 		counts = []int{2}
 	}
@@ -131,16 +131,15 @@ func (f Figure) columnCounts(width vg.Length) (counts []int) {
 // measure makes the tiles, with all that does not depend on their size.
 func (a *arrangement) measure() {
 	looks := a.looks(a.theme)
-	if slices.ContainsFunc(a.Panels, Panel.hasHollowPoints) { // a hollow marker must have one meaning
-		for i := range looks {
-			looks[i].open = false
-		}
-	}
+	flagged := slices.ContainsFunc(a.Panels, Panel.hasHollowPoints) // a hollow marker must have one meaning
 	_, names := a.labels()
 	for i, p := range a.Panels {
-		t := tile{Panel: p, looks: looks, ticks: p.ticksWidth(a.theme), bare: a.strips && i < len(a.Panels)-1}
+		t := tile{Panel: p, looks: slices.Clone(looks), ticks: p.ticksWidth(a.theme), bare: a.strips && i < len(a.Panels)-1}
 		if p.series != nil {
 			t.looks = chosen(looks, p.series)
+		}
+		for j, look := range t.looks {
+			t.looks[j].open = !flagged && (look.open || look.pattern != solid && p.lacksLine(j))
 		}
 		if a.ownHues() {
 			t.looks = p.withFewestDashes(t.looks)

@@ -35,8 +35,22 @@ func (p Panel) hasHollowPoints() bool {
 	})
 }
 
+// lacksLine reports whether a series of [Lines] has no two adjacent values.
+func (p Panel) lacksLine(series int) bool {
+	l, is := p.end(series).mark.(Lines)
+	if !is || l.Bridge {
+		return false
+	}
+	values := l.Estimates[series]
+	for i := 1; i < len(values); i++ {
+		if values[i-1].N > 0 && values[i].N > 0 {
+			return false
+		}
+	}
+	return true
+}
+
 func (l Lines) draw(a area) {
-	const mostMarked = 30 // a line with more points marks only the special ones
 	banded := make(Flags, len(a.looks))
 	if l.Bands { // all bands lie behind all lines
 		for i, look := range a.looks {
@@ -44,32 +58,42 @@ func (l Lines) draw(a area) {
 			banded[i] = a.band(look, l.Estimates[i])
 		}
 	}
-	for i, look := range a.looks {
-		a.begin(look)
-		values := l.Estimates[i]
-		stretches := l.stretches(a, i)
-		for _, stretch := range stretches {
-			a.join(look, lineWidth, stretch)
-		}
-		marksAll := len(values) <= mostMarked || slices.ContainsFunc(stretches, func(s []vg.Point) bool { return len(s) == 1 })
-		radius := max(min(markerRadius, 0.4*a.Size().X/vg.Length(len(values))), lineWidth)
-		for j, e := range values {
-			if e.N == 0 || math.IsNaN(e.Value) {
-				continue
-			}
-			a.value(vg.Point{X: a.at(j), Y: a.height(e.Value)}, look, j, a.unit.estimated(e))
-			if l.Bands && banded.at(i, j) {
-				e.Low, e.High = math.Inf(-1), math.Inf(1) // no whisker
-			}
-			_, outside := a.off(e.Value)
-			if l.Flags.at(i, j) || l.Unjudged.at(i, j) {
-				a.point(look.hollowed(), e, a.at(j), markerRadius+1)
-			} else if marksAll || outside || e.Known() {
-				a.point(look, e, a.at(j), radius)
+	for _, open := range []bool{true, false} { // an open marker would hide a filled one
+		for i, look := range a.looks {
+			if look.open == open {
+				l.drawSeries(a, i, banded)
 			}
 		}
 	}
 	a.end()
+}
+
+func (l Lines) drawSeries(a area, i int, banded Flags) {
+	const mostMarked = 30 // a line with more points marks only the special ones
+	look := a.looks[i]
+	a.begin(look)
+	values := l.Estimates[i]
+	stretches := l.stretches(a, i)
+	for _, stretch := range stretches {
+		a.join(look, lineWidth, stretch)
+	}
+	marksAll := len(values) <= mostMarked || slices.ContainsFunc(stretches, func(s []vg.Point) bool { return len(s) == 1 })
+	radius := max(min(markerRadius, 0.4*a.Size().X/vg.Length(len(values))), lineWidth)
+	for j, e := range values {
+		if e.N == 0 || math.IsNaN(e.Value) {
+			continue
+		}
+		a.value(vg.Point{X: a.at(j), Y: a.height(e.Value)}, look, j, a.unit.estimated(e))
+		if l.Bands && banded.at(i, j) {
+			e.Low, e.High = math.Inf(-1), math.Inf(1) // no whisker
+		}
+		_, outside := a.off(e.Value)
+		if look.open || l.Flags.at(i, j) || l.Unjudged.at(i, j) {
+			a.point(look.hollowed(), e, a.at(j), markerRadius+1.5)
+		} else if marksAll || outside || e.Known() {
+			a.point(look, e, a.at(j), radius)
+		}
+	}
 }
 
 func (l look) hollowed() look {

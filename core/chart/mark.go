@@ -40,7 +40,6 @@ type area struct {
 	x      func(float64) vg.Length   // the coordinate of a value on a numeric x axis
 	across scale                     // the scale of a numeric x axis
 	slot   vg.Length                 // the smallest distance between x positions
-	room   vg.Length                 // the width over which series spread out at one position
 
 	headroom vg.Length // the height of the labels above the frame
 }

@@ -60,7 +60,7 @@ var markers = []draw.GlyphDrawer{
 func (l look) point(c draw.Canvas, backdrop color.Color, at vg.Point, radius vg.Length) {
 	c.DrawGlyphNoClip(draw.GlyphStyle{Color: l.color, Radius: radius, Shape: l.marker}, at)
 	if l.open {
-		c.DrawGlyphNoClip(draw.GlyphStyle{Color: backdrop, Radius: radius * 0.5, Shape: l.marker}, at)
+		c.DrawGlyphNoClip(draw.GlyphStyle{Color: backdrop, Radius: radius * 0.62, Shape: l.marker}, at)
 	}
 }
 

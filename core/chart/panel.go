@@ -174,9 +174,6 @@ func (p Panel) scale(ticks int) scale {
 	return fixedScale(low, high, p.Y.Log, ticks)
 }
 
-// pointed reports whether bars are drawn as points because the axis does not start at zero.
-func (p Panel) pointed() bool { return p.Y.Log || p.scale(5).low != 0 }
-
 // beyond reports whether any value or interval is clipped by an axis.
 func (p Panel) beyond(s scale) bool {
 	span := p.span()
@@ -187,6 +184,3 @@ func (p Panel) beyond(s scale) bool {
 	}
 	return span.most > s.high*(1+1e-9) || span.least < s.low-1e-9*math.Abs(s.low)
 }
-
-// mostRoom is the maximum width over which series spread out at one x position, in points.
-const mostRoom = 14

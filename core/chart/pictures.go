@@ -162,7 +162,14 @@ type subfigure struct {
 
 // fitsPanel reports whether all series can share a panel. Each row of a forest plot has its own label.
 func (f Figure) fitsPanel() bool {
-	few := len(f.Series) <= mostInPanel && (!f.OnePerStore || !sharesHues(f.Series))
+	isCrowded := func(p Panel) bool {
+		drawn := 0
+		for i := range f.seriesOf(p) {
+			drawn += min(p.linesOf(i), 1)
+		}
+		return drawn > mostInPanel
+	}
+	few := (len(f.Series) <= mostInPanel || !slices.ContainsFunc(f.Panels, isCrowded)) && (!f.OnePerStore || !sharesHues(f.Series))
 	return few || len(f.Panels) == 0 || f.Panels[0].labelsRows() || f.ownHues()
 }
 

@@ -62,15 +62,6 @@ func (r Rules) strokes(a area) (all []segment) {
 	return all
 }
 
-// drawOnBackground draws text, with its bottom at y, on a background-coloured box so that no line runs
-// through it.
-func (a area) drawOnBackground(style draw.TextStyle, x, y vg.Length, align draw.XAlignment, text string) {
-	width := style.Width(written(style, text))
-	left := x + width*vg.Length(align)
-	fill(a.Canvas, vg.Rectangle{Min: vg.Point{X: left - 1, Y: y}, Max: vg.Point{X: left + width + 1, Y: y + style.Font.Size}}, a.theme.Background)
-	a.theme.text(a.Canvas, style, x, y, align, draw.YBottom, text)
-}
-
 func ordered(rules []Rule) []Rule {
 	return slices.SortedStableFunc(slices.Values(rules), func(a, b Rule) int { return cmp.Compare(a.At, b.At) })
 }

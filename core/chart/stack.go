@@ -85,7 +85,9 @@ func (f Figure) sections(theme Theme, room vg.Point) (all []section) {
 		case theme.sized || theme.Live:
 			all = append(all, form.multiplied().arranged(theme, room).section())
 		default:
-			for _, part := range form.parts() {
+			parts := form.parts()
+			theme.Grows = theme.Grows || len(parts) > 1
+			for _, part := range parts {
 				all = append(all, part.arranged(theme, room).section().below(theme, part.headingIn(f)))
 			}
 		}

@@ -36,24 +36,9 @@ func written(style draw.TextStyle, text string) string {
 	return b.String()
 }
 
-// sized returns the style with a scaled font size.
-func sized(style draw.TextStyle, scale vg.Length) draw.TextStyle {
-	style.Font.Size *= scale
-	return style
-}
-
 func (t Theme) text(c draw.Canvas, style draw.TextStyle, x, y vg.Length, xAlign draw.XAlignment, yAlign draw.YAlignment, text string) {
 	style.XAlign, style.YAlign = xAlign, yAlign
 	c.FillText(style, vg.Point{X: x, Y: y}, written(style, text))
-}
-
-// narrowed returns the style with its font reduced until the text fits a width, but to no
-// less than 70 % of the original size.
-func narrowed(style draw.TextStyle, text string, width vg.Length) draw.TextStyle {
-	if needs := style.Width(written(style, text)); needs > width {
-		return sized(style, max(0.99*width/needs, 0.7))
-	}
-	return style
 }
 
 // mostLines limits the number of lines in a title or label, so that a text of any length
@@ -66,7 +51,7 @@ const ellipsis = "…"
 // ends.
 func elided(style draw.TextStyle, text string, width vg.Length) string {
 	text = written(style, text)
-	if style.Width(text) <= width {
+	if lineLength(style, text) <= width {
 		return text
 	}
 	runes := []rune(text)
@@ -74,7 +59,7 @@ func elided(style draw.TextStyle, text string, width vg.Length) string {
 		head := (keep + 1) / 2
 		return string(runes[:head]) + ellipsis + tail(runes, keep-head)
 	}
-	if keep := mostThatFit(len(runes)-1, func(n int) bool { return style.Width(short(n)) <= width }); keep > 1 {
+	if keep := mostThatFit(len(runes)-1, func(n int) bool { return lineLength(style, short(n)) <= width }); keep > 1 {
 		return short(keep)
 	}
 	return ellipsis
@@ -104,12 +89,12 @@ func wrapped(style draw.TextStyle, text string, width vg.Length, most int) []str
 	}
 	var lines []string
 	line, long := "", vg.Length(0)
-	space := style.Width(" ")
+	space := lineLength(style, " ")
 	for _, word := range withUnits(style, strings.Fields(written(style, text)), width) {
 		if len(lines) >= most {
 			break // the rest is cut off
 		}
-		more := style.Width(word)
+		more := lineLength(style, word)
 		if line != "" && long+space+more <= width {
 			line, long = line+" "+word, long+space+more
 			continue
@@ -124,7 +109,7 @@ func wrapped(style draw.TextStyle, text string, width vg.Length, most int) []str
 				head = head[:slash+1] // as in group/operation
 			}
 			lines, line = append(lines, head), line[len(head):]
-			long = style.Width(line)
+			long = lineLength(style, line)
 		}
 	}
 	lines = append(lines, line)
@@ -136,7 +121,7 @@ func wrapped(style draw.TextStyle, text string, width vg.Length, most int) []str
 			}
 			return strings.TrimRight(string(runes[:keep]), " ,;:") + ellipsis
 		}
-		lines = append(lines[:most-1], short(mostThatFit(len(runes), func(n int) bool { return style.Width(short(n)) <= width })))
+		lines = append(lines[:most-1], short(mostThatFit(len(runes), func(n int) bool { return lineLength(style, short(n)) <= width })))
 	}
 	return lines
 }
@@ -145,8 +130,8 @@ func wrapped(style draw.TextStyle, text string, width vg.Length, most int) []str
 func withUnits(style draw.TextStyle, words []string, width vg.Length) (joined []string) {
 	for _, word := range words {
 		last := len(joined) - 1
-		isUnit := slices.Contains([]string{"µs", "ms", "s", "%"}, strings.TrimRight(word, ",.;:)"))
-		if isUnit && last >= 0 && style.Width(joined[last]+" "+word) <= width {
+		isUnit := slices.Contains([]string{"µs", "ms", "s", "%", "node", "nodes", "thread", "threads"}, strings.TrimRight(word, ",.;:)"))
+		if isUnit && last >= 0 && strings.ContainsFunc(joined[last], unicode.IsDigit) && lineLength(style, joined[last]+" "+word) <= width {
 			joined[last] += " " + word
 		} else {
 			joined = append(joined, word)
@@ -158,7 +143,7 @@ func withUnits(style draw.TextStyle, words []string, width vg.Length) (joined []
 // fitting returns the longest prefix of a word that fits a width, but at least one character.
 func fitting(style draw.TextStyle, word string, width vg.Length) string {
 	runes := []rune(word)
-	return string(runes[:max(1, mostThatFit(len(runes), func(n int) bool { return style.Width(string(runes[:n])) <= width }))])
+	return string(runes[:max(1, mostThatFit(len(runes), func(n int) bool { return lineLength(style, string(runes[:n])) <= width }))])
 }
 
 func bold(style draw.TextStyle, theme Theme) draw.TextStyle {
@@ -180,7 +165,7 @@ func heightOf(style draw.TextStyle, lines []string) vg.Length {
 // widest returns the width of the widest text.
 func widest(style draw.TextStyle, texts ...string) (width vg.Length) {
 	for _, text := range texts {
-		width = max(width, style.Width(written(style, text)))
+		width = max(width, lineLength(style, written(style, text)))
 	}
 	return width
 }
@@ -191,8 +176,18 @@ func writeLines(c draw.Canvas, style draw.TextStyle, x, top vg.Length, align dra
 	for _, line := range lines {
 		line = written(style, line)
 		c.SetColor(style.Color)
-		c.FillString(face, vg.Point{X: x + vg.Length(align)*style.Width(line), Y: top - 0.92*style.Font.Size}, line)
+		c.FillString(face, vg.Point{X: x + vg.Length(align)*lineLength(style, line), Y: top - 0.92*style.Font.Size}, line)
 		top -= pitch(style)
 	}
 	return top
+}
+
+// lineLength returns the width of one line. It is style.Width without the cost of measuring the height.
+func lineLength(style draw.TextStyle, line string) vg.Length {
+	if _, own := style.Handler.(scriptHandler); !own {
+		return style.Width(line)
+	}
+	return widths.Get(textInFont{style.Font, line}, func() vg.Length {
+		return measureText(font.DefaultCache.Lookup(style.Font, style.Font.Size), line)
+	})
 }

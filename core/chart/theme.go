@@ -36,7 +36,6 @@ type Theme struct {
 
 	palette palette
 	zoom    vg.Length // the size of a slide's point on the page
-	scale   vg.Length // of markers and lines
 	sized   bool      // the size was set explicitly and must not change
 	onePart bool      // a file holds only the first of a figure's pictures
 	dark    bool
@@ -141,6 +140,6 @@ func newTheme(width, height, zoom vg.Length) Theme {
 		Value:    style(slide.TickSize, stdfont.WeightNormal),
 		Caption:  style(slide.SmallSize, stdfont.WeightNormal),
 		Warning:  style(slide.TickSize, stdfont.WeightBold),
-		palette:  onLight, zoom: zoom, scale: 1.5,
+		palette:  onLight, zoom: zoom,
 	}.inked()
 }

@@ -68,7 +68,7 @@ func (t tile) overhang(theme Theme) vg.Length {
 	if t.headingWidth(theme) > t.ticks+t.plotWidth() {
 		return labelGap
 	}
-	return t.above - t.gap - 4
+	return max(t.above-t.gap-labelGap, labelGap)
 }
 
 // draw draws a panel in and around its plot area.
@@ -161,7 +161,6 @@ var wordBreaks = strings.NewReplacer("-", "- ", "/", "/ ")
 // draw draws the labels, and sets the area's x mapping.
 func (c categories) draw(a *area) {
 	a.slot = a.Size().X / vg.Length(max(len(c.names), 1))
-	a.room = min(mostRoom, a.slot/5)
 	a.at = func(place int) vg.Length { return a.Min.X + a.slot*(vg.Length(place)+0.5) }
 	for i, lines := range c.names {
 		writeLines(a.Canvas, c.style, a.at(i), a.Min.Y-tickGap, draw.XCenter, lines...)

@@ -47,7 +47,7 @@ func (a *Axis) label(text string) string {
 // drawTicks draws the labels below a plot area, between `left` and `right`.
 func (a Axis) drawTicks(in area, left, right vg.Length) {
 	style := in.theme.Label
-	width := func(name string) vg.Length { return widest(style, name) + betweenX }
+	width := func(name string) vg.Length { return widest(style, name) + betweenX/2 }
 	for _, t := range slices.Backward(a.named(in.across, in.x, width)) {
 		half := widest(style, t.name) / 2
 		x := max(min(in.x(t.at), right-half), left+half)
@@ -69,7 +69,6 @@ func (a Axis) attach(in *area) {
 	for i := range max(len(all)-1, 0) {
 		in.slot = min(in.slot, place(all[i+1])-place(all[i]))
 	}
-	in.room = min(mostRoom, in.slot/5)
 }
 
 // placing returns the function that maps values to coordinates between left and right.

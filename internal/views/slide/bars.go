@@ -379,7 +379,7 @@ func (y barPainter) drawDot(bars box, level, value, radius float64, with Ink, ho
 		y.drawArrow(x, level, math.Copysign(radius, value), with)
 		return
 	}
-	dot := draw.GlyphStyle{Color: y.on.colour(with), Radius: vg.Length(radius * y.on.scale), Shape: draw.CircleGlyph{}}
+	dot := draw.GlyphStyle{Color: y.on.colour(with), Radius: vg.Length(radius), Shape: draw.CircleGlyph{}}
 	y.on.canvas.DrawGlyphNoClip(dot, y.on.at(x, level))
 	if hollow {
 		dot.Color = y.on.Background

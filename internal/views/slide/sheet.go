@@ -45,7 +45,6 @@ var (
 	strong  = face{TextSize, true, black}
 	plain   = face{TextSize, false, black}
 	soft    = face{TextSize, false, grey}
-	warning = face{TickSize, true, red}
 	tick    = face{TickSize, false, grey}
 	small   = face{SmallSize, false, grey}
 )
@@ -55,8 +54,8 @@ func (f face) in(colour Ink) face {
 	return f
 }
 
-func (f face) font(scale float64) font.Font {
-	chosen := font.Font{Typeface: "Liberation", Variant: "Sans", Size: vg.Length(f.size * scale)}
+func (f face) font() font.Font {
+	chosen := font.Font{Typeface: "Liberation", Variant: "Sans", Size: vg.Length(f.size)}
 	if f.bold {
 		chosen.Weight = stdfont.WeightBold
 	}
@@ -67,29 +66,28 @@ func (f face) font(scale float64) font.Font {
 type sheet struct {
 	Pen
 	canvas *draw.Canvas
-	scale  float64
 	hues   map[string]Ink
 }
 
 func newSheet(pen Pen, stores []string, c *draw.Canvas) *sheet {
-	return &sheet{Pen: pen, canvas: c, scale: 1, hues: Hues(stores)}
+	return &sheet{Pen: pen, canvas: c, hues: Hues(stores)}
 }
 
 func (s *sheet) colour(of Ink) color.Color { return of.On(s.Dark) }
 
 func (s *sheet) at(x, y float64) vg.Point {
-	return vg.Point{X: s.canvas.Min.X + vg.Length(x*s.scale), Y: s.canvas.Max.Y - vg.Length(y*s.scale)}
+	return vg.Point{X: s.canvas.Min.X + vg.Length(x), Y: s.canvas.Max.Y - vg.Length(y)}
 }
 
-func (s *sheet) style(f face, scale float64) draw.TextStyle {
-	return draw.TextStyle{Color: s.colour(f.ink), Font: f.font(scale), Handler: s.Style.Handler}
+func (s *sheet) style(f face) draw.TextStyle {
+	return draw.TextStyle{Color: s.colour(f.ink), Font: f.font(), Handler: s.Style.Handler}
 }
 
 // tolerance allows for the rounding of a width that was measured from the same text.
 const tolerance = 2
 
 func (s *sheet) wrap(f face, text string, room float64) []string {
-	return s.Wrap(s.style(f, 1), text, vg.Length(room+tolerance))
+	return s.Wrap(s.style(f), text, vg.Length(room+tolerance))
 }
 
 const unlimited = 1e6
@@ -97,14 +95,14 @@ const unlimited = 1e6
 func (s *sheet) widthOf(f face, texts ...string) (widest float64) {
 	for _, text := range texts {
 		for _, line := range s.wrap(f, text, unlimited) {
-			widest = max(widest, s.style(f, 1).Width(line).Points())
+			widest = max(widest, s.style(f).Width(line).Points())
 		}
 	}
 	return widest
 }
 
 func titleWidth(text string) float64 {
-	return draw.TextStyle{Font: title.font(1), Handler: plot.DefaultTextHandler}.Width(text).Points()
+	return draw.TextStyle{Font: title.font(), Handler: plot.DefaultTextHandler}.Width(text).Points()
 }
 
 // write draws one line of text, whose baseline starts at a point.
@@ -112,7 +110,7 @@ func (s *sheet) write(f face, x, y float64, text string) {
 	if s.canvas == nil {
 		return
 	}
-	style := s.style(f, s.scale)
+	style := s.style(f)
 	for _, line := range s.wrap(f, text, unlimited) {
 		s.canvas.SetColor(style.Color)
 		s.canvas.FillString(font.DefaultCache.Lookup(style.Font, style.Font.Size), s.at(x, y), line)
@@ -135,9 +133,9 @@ func (s *sheet) fill(b box, with color.Color) {
 }
 
 func (s *sheet) stroke(with Ink, thickness float64, dashes []float64, points ...vg.Point) {
-	style := draw.LineStyle{Color: s.colour(with), Width: vg.Length(thickness * s.scale)}
+	style := draw.LineStyle{Color: s.colour(with), Width: vg.Length(thickness)}
 	for _, dash := range dashes {
-		style.Dashes = append(style.Dashes, vg.Length(dash*s.scale))
+		style.Dashes = append(style.Dashes, vg.Length(dash))
 	}
 	s.canvas.StrokeLines(style, points)
 }

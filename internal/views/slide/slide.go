@@ -39,7 +39,6 @@ const (
 	Margin        = 48
 	gutter        = 64 // between panels
 	lineHeight    = 24
-	titleHeight   = 46 // of a panel
 	mostPanels    = 3
 	mostLines     = 2 // of a warning, and of the footer
 	smallLine     = 22
