@@ -39,6 +39,31 @@ func (p Panel) bars() Bars {
 	return p.rowMark().asBars()
 }
 
+// withRowsApart gives each mark with values its own panel, if it shares one with a [rowMark].
+func (f Figure) withRowsApart() Figure {
+	hasValues := func(m Mark) bool { return !m.span().empty }
+	panels := f.Panels
+	f.Panels = nil
+	for _, p := range panels {
+		marks := p.Marks
+		limits := marks
+		if p.hasRows() {
+			limits = slices.DeleteFunc(slices.Clone(marks), hasValues)
+		}
+		if len(marks)-len(limits) < 2 {
+			f.Panels = append(f.Panels, p)
+			continue
+		}
+		for _, m := range marks {
+			if hasValues(m) {
+				p.Marks = append([]Mark{m}, limits...)
+				f.Panels = append(f.Panels, p)
+			}
+		}
+	}
+	return f
+}
+
 // barPanel converts a panel that has a [rowMark].
 func (f Figure) barPanel(p Panel) slide.Panel {
 	brief := cmp.Or(f.Brief, &Brief{})
@@ -50,7 +75,7 @@ func (f Figure) barPanel(p Panel) slide.Panel {
 		p = p.withoutWhiskers()
 	}
 	on := p.rowScale()
-	panel := slide.Panel{Title: p.Title, Aside: brief.Captions, Lead: bars.LeadsTitle}
+	panel := slide.Panel{Title: joined(append([]string{p.heading()}, p.Findings...)), Set: p.Set, Aside: brief.Captions, Lead: bars.LeadsTitle}
 	for _, at := range on.ticks {
 		panel.Ticks = append(panel.Ticks, slide.Rule{At: on.share(at), Label: p.Y.Unit.roundLabels(on.ticks)(at)})
 	}

@@ -127,3 +127,12 @@ func TestMissingGlyphs(t *testing.T) {
 		}
 	}
 }
+
+func TestLinesAmongBarsAreNotLost(t *testing.T) {
+	f := numberedBars(1, 2, 2)
+	f.Panels[0].Marks = append(f.Panels[0].Marks, Lines{Estimates: f.Panels[0].bars().Estimates}, Target{At: 1})
+	parts := f.Pictures()
+	if len(parts) != 2 || parts[1].hasRows() || len(parts[1].Estimates()) != 4 {
+		t.Errorf("%+v", parts)
+	}
+}

@@ -33,7 +33,7 @@ func (f Figure) hasRows() bool { return f.Table != nil || slices.ContainsFunc(f.
 
 // byForm separates the panels of bars from those with two axes, because they cannot share a page.
 func (f Figure) byForm() []Figure {
-	f = f.withoutEmptyPanels()
+	f = f.withRowsApart().withoutEmptyPanels()
 	likeFirst := func(p Panel) bool { return p.hasRows() == f.Panels[0].hasRows() }
 	rest := f
 	rest.Panels = slices.DeleteFunc(slices.Clone(f.Panels), likeFirst)
@@ -99,9 +99,7 @@ func (f Figure) slide() (s slide.Slide) {
 		return s
 	}
 	for _, p := range f.Panels {
-		panel := f.barPanel(p)
-		panel.Title = p.heading()
-		s.Panels = append(s.Panels, panel)
+		s.Panels = append(s.Panels, f.barPanel(p))
 	}
 	return s
 }

@@ -124,6 +124,9 @@ func setupsOf(series []Series) (numbers []int) {
 		}
 		numbers = append(numbers, slices.Index(setups, setup))
 	}
+	if len(setups) == len(series) { // no setup needs the same style in two colours
+		clear(numbers)
+	}
 	return numbers
 }
 

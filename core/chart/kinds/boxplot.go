@@ -42,7 +42,7 @@ func boxplot(l *comparison.Workload, o Options) (chart.Figure, error) {
 				without.add(l, of, part)
 				continue
 			}
-			panel := chart.Panel{Title: part.Name, YLabel: label(l, of), Groups: setups.names, Y: scaleOf(definitionOf(l, of).Unit)}
+			panel := chart.Panel{Title: part.Name, YLabel: label(l, of), Set: string(of), Groups: setups.names, Y: scaleOf(definitionOf(l, of).Unit)}
 			panel.Y.Log = spansMagnitudes(chart.Estimates{medians})
 			panel.Marks = []chart.Mark{chart.Boxes{Boxes: boxes}}
 			addTargets(&panel, l, of, answered(of, part)...)

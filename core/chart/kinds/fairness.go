@@ -59,12 +59,12 @@ func fairness(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		without.few = append(without.few, "per-thread p99")
 	}
 	f := figure("", "each point is one thread", l)
-	if mayStateValues(l) {
+	if mayStateValues(l) && l.Series[0].Runs > 1 {
 		f.Title = stateShares(shares)
 	}
 	f.Series, f.XLabel, f.Missing = legend(l), "client thread number", without.lines()
 	f.Panels, f.Columns = arrangeInRows(shares, slowest)
-	f.Notes = jainOf(l, drawn)
+	stateJain(&f, l, drawn)
 	f.Notes = append(f.Notes, "latency is "+measuredFrom(l, drawn))
 	if alone > 0 {
 		f.Notes = append(f.Notes, format.Count(alone, "setup")+" with one thread omitted: nothing to compare")
@@ -174,9 +174,8 @@ func jain(totals []comparison.ThreadTotal) float64 {
 	return min(sum*sum/(float64(len(totals))*squares), 1)
 }
 
-// jainOf formats each series' lowest Jain fairness index, in ascending order.
-func jainOf(l *comparison.Workload, parts []comparison.Part) []string {
-	const few = 6
+// stateJain puts the lowest Jain fairness index into the subtitle, and that of each series into the caption.
+func stateJain(f *chart.Figure, l *comparison.Workload, parts []comparison.Part) {
 	type index struct {
 		name  string
 		value float64
@@ -199,14 +198,11 @@ func jainOf(l *comparison.Workload, parts []comparison.Part) []string {
 	}
 	slices.SortStableFunc(all, func(a, b index) int { return cmp.Compare(a.value, b.value) })
 	var said []string
-	for _, i := range all[:min(len(all), few)] {
+	for _, i := range all {
 		said = append(said, fmt.Sprintf("%s %.3f", i.name, i.value))
 	}
-	if len(said) == 0 {
-		return nil
+	if len(all) > 0 {
+		f.Subtitle += fmt.Sprintf(". The lowest of Jain's fairness indexes is %.3f (1 = even)", all[0].value)
+		f.Caption = append(f.Caption, "Jain's fairness index of the least fair operation: "+strings.Join(said, "; "))
 	}
-	if len(all) > few {
-		said = append(said, fmt.Sprintf("all others up to %.3f", all[len(all)-1].value))
-	}
-	return []string{"Jain's fairness index (1 = even) of the least fair operation: " + strings.Join(said, "; ")}
 }

@@ -61,7 +61,7 @@ func TestGridShowsSidesAndTheirRatio(t *testing.T) {
 	}
 	turned := mustMake(t, "grid", gridded(), Options{Over: "size,reads", Versus: "zookeeper", Metric: "p99"})
 	last := turned.Panels[len(turned.Panels)-1]
-	if got := last.Marks[0].(chart.Grid).Labels[0][2]; len(turned.Panels) != 6 || !strings.HasSuffix(last.Title, "lead of ZooKeeper over etcd") || !slices.Equal(last.Rows, []string{"10", "50", "90"}) || got != "2.00×" {
+	if got := last.Marks[0].(chart.Grid).Labels[0][2]; len(turned.Panels) != 6 || !strings.HasSuffix(last.Title, "lead of ZooKeeper over etcd") || !slices.Equal(last.Rows, []string{"reads 10", "reads 50", "reads 90"}) || got != "2.00×" {
 		t.Errorf("%d panels, the last %+v", len(turned.Panels), last)
 	}
 }

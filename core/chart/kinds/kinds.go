@@ -103,6 +103,9 @@ func (k Kind) build(l *comparison.Workload, o Options) (chart.Figure, error) {
 	}
 	if !k.described {
 		all := f.Series
+		if slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return !anySucceeded(s) }) {
+			all = legend(l) // a figure's series may stand for several setups
+		}
 		var empty []chart.Series
 		if f, empty = f.WithoutEmpty(); len(f.Series) > 0 { // otherwise f.Missing already covers all series
 			f.Missing = append(f.Missing, emptySeriesNotes(l, all, empty)...)

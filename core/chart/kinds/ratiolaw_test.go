@@ -140,7 +140,7 @@ func titlesAndLabels(f chart.Figure) (texts []string) {
 		for _, g := range marksOfType[chart.Grid](p) {
 			for x, column := range g.Labels {
 				for y, text := range column {
-					texts = append(texts, joinWords(p.Title, p.Groups[x]+" threads", p.Rows[y]+" nodes", text))
+					texts = append(texts, joinWords(p.Title, p.Groups[x]+" threads", p.Rows[y], text))
 				}
 			}
 		}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -32,7 +33,8 @@ func resourceUsage(l *comparison.Workload, o Options) (chart.Figure, error) {
 		})
 	})
 	if unmeasured != nil && setups.names != nil {
-		f.Missing = []string{"not measured: " + strings.Join(unmeasured, "; ")}
+		f.Missing = []string{"not measured in " + format.Count(len(unmeasured), "other setup")}
+		f.Caption = append(f.Caption, "not measured: "+strings.Join(unmeasured, "; "))
 	}
 	f.Series = setups.stores
 	for _, m := range metrics {

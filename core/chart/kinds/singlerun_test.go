@@ -241,8 +241,8 @@ func TestAHeatMapHasEveryOperation(t *testing.T) {
 func TestJainsIndex(t *testing.T) {
 	f := ofTwo.drawn(t, "fairness")
 	// Two threads of four do half of what the others do: (2+1)²·4 ÷ (4·(2·1 + 2·¼)) = 0.9.
-	if want := "etcd, 3 nodes, 4 threads"; !strings.Contains(f.Notes[0], "etcd 0.9") && !strings.Contains(f.Notes[0], want) {
-		t.Errorf("%q", f.Notes)
+	if !strings.Contains(f.Subtitle, "indexes is 0.9") && !strings.Contains(f.Subtitle, "indexes is 0.89") {
+		t.Errorf("%q", f.Subtitle)
 	}
 	for _, c := range []struct {
 		ops  []int64

@@ -244,10 +244,12 @@ func (o sqlOracle) checkFairness(f chart.Figure) {
 			}
 		}
 	}
-	o.statesRange(f, shares)
+	if !strings.HasSuffix(f.Title, "?") {
+		o.statesRange(f, shares)
+	}
 	for name, values := range indexes {
-		if want := fmt.Sprintf("%s %.3f", name, slices.Min(values)); !strings.Contains(strings.Join(f.Notes, " "), want) {
-			o.Errorf("%q: SQL gives a Jain index of %s", f.Notes, want)
+		if want := fmt.Sprintf("%s %.3f", name, slices.Min(values)); !strings.Contains(strings.Join(f.Caption, " "), want) {
+			o.Errorf("%q: SQL gives a Jain index of %s", f.Caption, want)
 		}
 	}
 }

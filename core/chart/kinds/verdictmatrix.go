@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
@@ -32,13 +34,13 @@ func verdictOfMatrix(l *comparison.Workload, s *comparison.Summary) chart.Figure
 		titles.Names = append(titles.Names, storename.Label(store))
 	}
 	heading := "Lead in " + nounOf(s.Metric.Name)
-	addFindingsPanel(&f, heading, l.Compared, storeFindings(s))
+	addFindingsPanel(&f, heading, l, storeFindings(s))
 	for _, scaling := range setups.Scalings {
 		by := " by " + keyPhrase(finding.MatrixKeys[scaling.Dimension])
 		if scaling.SharedCores > 0 {
 			by += ", on " + format.Count(scaling.SharedCores, "shared core")
 		}
-		addFindingsPanel(&f, heading+by, l.Compared, scalingFindings(setups, scaling))
+		addFindingsPanel(&f, heading+by, l, scalingFindings(setups, scaling))
 	}
 	titleVerdict(&f, l, s, titles.OfStores()...)
 	title := describesValues
@@ -54,11 +56,15 @@ func verdictOfMatrix(l *comparison.Workload, s *comparison.Summary) chart.Figure
 }
 
 // addFindingsPanel draws each lead as one bar, in the colour of its store.
-func addFindingsPanel(f *chart.Figure, heading string, runs int, rows []findingRow) {
+func addFindingsPanel(f *chart.Figure, heading string, l *comparison.Workload, rows []findingRow) {
 	if len(rows) == 0 {
 		return
 	}
 	panel := chart.Panel{YLabel: heading, Y: chart.Scale{Unit: chart.Ratio}}
+	stated := "" // by the subtitle
+	if !selection.Varies(l.Runs, "nodes") {
+		stated = format.Count(l.Runs[0].Nodes, "node") + ", "
+	}
 	var bars chart.Bars
 	for range f.Series {
 		bars.Estimates = append(bars.Estimates, make([]stats.Estimate, len(rows)))
@@ -66,7 +72,7 @@ func addFindingsPanel(f *chart.Figure, heading string, runs int, rows []findingR
 		bars.Unjudged = append(bars.Unjudged, make([]bool, len(rows)))
 	}
 	for place, row := range rows {
-		e := stats.Estimate{Value: row.Ratio.Value, Low: math.Inf(-1), High: math.Inf(1), N: runs}
+		e := stats.Estimate{Value: row.Ratio.Value, Low: math.Inf(-1), High: math.Inf(1), N: l.Compared}
 		interval := ""
 		if row.Ratio.HasInterval() {
 			e.Low, e.High = row.Ratio.Low, row.Ratio.High
@@ -76,10 +82,10 @@ func addFindingsPanel(f *chart.Figure, heading string, runs int, rows []findingR
 		}
 		i := slices.IndexFunc(f.Series, func(s chart.Series) bool { return s.Store == row.store })
 		bars.Estimates[i][place] = e
-		bars.Texts[i][place] = joinWords(row.Ratio.Factor()+" "+row.over, row.doubt())
+		bars.Texts[i][place] = row.Ratio.Factor() + " " + row.over
 		bars.Unjudged[i][place] = row.doubt() != ""
-		bars.Leads = append(bars.Leads, interval)
-		panel.Groups = append(panel.Groups, row.setup)
+		bars.Leads = append(bars.Leads, joinWords(interval, row.doubt()))
+		panel.Groups = append(panel.Groups, strings.TrimPrefix(row.setup, stated))
 	}
 	panel.Marks = []chart.Mark{bars, chart.Rules{Y: []chart.Rule{{At: 1, Label: "equal"}}}}
 	f.Panels = append(f.Panels, panel)

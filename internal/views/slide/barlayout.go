@@ -68,6 +68,9 @@ func chooseLayout(on *sheet, area box, panels []Panel) barLayout {
 		if n == mostAcross && len(panels) == n+1 { // one would be left alone
 			continue
 		}
+		if n < len(panels) && panels[n].Set == panels[n-1].Set && panels[n].Set != panels[0].Set {
+			continue
+		}
 		alike := !slices.ContainsFunc(panels[:n], func(p Panel) bool { return !slices.EqualFunc(p.Groups, panels[0].Groups, Group.alike) })
 		stack := newBarLayout(on, area, panels[:n], false)
 		few := len(stack.rows) <= fewRows && stack.height(stack.pitch) <= area.height()
@@ -77,7 +80,7 @@ func chooseLayout(on *sheet, area box, panels []Panel) barLayout {
 		}
 		if alike {
 			table := newBarLayout(on, area, panels[:n], true)
-			if table.fits(on) {
+			if table.fits(on) || n == 1 && !few && table.room() >= shortestBars+0.6*table.texts { // long values take two lines
 				return table
 			}
 		}
@@ -126,11 +129,13 @@ func (y *barLayout) nameRows(on *sheet) (rows []barRow) {
 	}
 	groups := y.panels[0].Groups
 	var firsts []string
+	shared := true
 	for _, g := range groups {
-		first, _, _ := strings.Cut(g.Name, ", ")
+		first, _, divided := strings.Cut(g.Name, ", ")
+		shared = shared && divided
 		firsts = append(firsts, first)
 	}
-	shared := on.widthOf(strong, firsts...) < y.width/4 && len(slices.Compact(firsts)) < len(groups)
+	shared = shared && on.widthOf(strong, firsts...) < y.width/4 && len(slices.Compact(firsts)) < len(groups)
 	for i, g := range groups {
 		parts := strings.Split(g.Name, ", ")
 		if shared {
@@ -138,12 +143,26 @@ func (y *barLayout) nameRows(on *sheet) (rows []barRow) {
 			y.sections = max(y.sections, padded(on.widthOf(strong, parts[0])))
 			parts = parts[1:]
 		}
-		for line := range slices.Chunk(parts, max(len(parts)-1, 0)/max(len(g.Bars), 1)+1) {
-			rows[i].name = append(rows[i].name, on.wrap(g.face(plain), strings.Join(line, ", "), y.widestLabel())...)
-		}
+		rows[i].name = y.nameLines(on, g, parts)
 		y.names = max(y.names, padded(on.widthOf(g.face(plain), rows[i].name...)))
 	}
 	return rows
+}
+
+// nameLines breaks a long name at its commas. They stay, so that no line reads as the label of one bar.
+func (y barLayout) nameLines(on *sheet, g Group, parts []string) (lines []string) {
+	const short = 200
+	each := len(parts)
+	if on.widthOf(plain, strings.Join(parts, ", ")) > short {
+		each = (len(parts)-1)/max(len(g.Bars), 1) + 1
+	}
+	for line := range slices.Chunk(parts, each) {
+		if lines != nil {
+			lines[len(lines)-1] += ","
+		}
+		lines = append(lines, on.wrap(g.face(plain), strings.Join(line, ", "), y.widestLabel())...)
+	}
+	return lines
 }
 
 // padded returns the width of a column with a text of some width.
@@ -168,7 +187,7 @@ func (y *barLayout) measureColumns(on *sheet) {
 				y.labels = max(y.labels, padded(min(on.widthOf(y.text, bar.Label), y.widestLabel())))
 				y.texts = max(y.texts, on.widthOf(y.text, bar.Text)+gap)
 				if bar.Aside != "" {
-					y.asides = max(y.asides, padded(on.widthOf(y.text, p.Aside, bar.Aside)))
+					y.asides = max(y.asides, padded(on.widthOf(y.text, append(y.aside(on, bar), p.Aside)...)))
 				}
 			}
 		}
@@ -200,7 +219,7 @@ func (y *barLayout) measureRows(on *sheet, rows []barRow, room float64) {
 			rows[i].bars = max(rows[i].bars, len(g.Bars))
 			rows[i].lines = max(rows[i].lines, len(rows[i].name), len(name), len(lead))
 			for _, bar := range g.Bars {
-				y.pitch = max(y.pitch, float64(leastPitch*max(len(y.label(on, bar)), len(y.value(on, bar)))))
+				y.pitch = max(y.pitch, float64(leastPitch*max(len(y.label(on, bar)), len(y.value(on, bar)), len(y.aside(on, bar)))))
 			}
 		}
 	}
@@ -289,6 +308,10 @@ func (y barLayout) nameFace(g Group) face {
 
 func (y barLayout) label(on *sheet, bar Bar) []string {
 	return on.wrap(y.text, bar.Label, y.widestLabel())
+}
+
+func (y barLayout) aside(on *sheet, bar Bar) []string {
+	return on.wrap(y.text, bar.Aside, y.widestLabel())
 }
 
 func (y barLayout) value(on *sheet, bar Bar) []string {

@@ -103,7 +103,7 @@ func (y barLayout) textSpan(on *sheet, g Group, bar Bar, full float64) (from, to
 	from = bar.reach() * full
 	for _, limit := range g.Limits {
 		line := onScale(limit.At) * full
-		if from < line && line < from+1.5*gap+length { // the line would cross the text
+		if from < line && line < from+gap+length { // the line would cross the text
 			from = line
 		}
 	}
@@ -233,13 +233,17 @@ func (y barPainter) drawLabels(bars box, g Group, offset float64) {
 	}
 }
 
+func (y barPainter) writeFlushRight(right, middle float64, lines []string) {
+	for i, line := range lines {
+		level := middle + leastPitch*(float64(i)-float64(len(lines)-1)/2)
+		y.on.writeAround(y.text, right-y.on.widthOf(y.text, line), level, line)
+	}
+}
+
 func (y barPainter) drawCaptions(bars box, g Group, top float64) {
 	name, lead := y.captions(y.on, g)
 	if y.table {
-		for i, line := range lead {
-			level := bars.middle() + leastPitch*(float64(i)-float64(len(lead)-1)/2)
-			y.on.writeAround(y.text, bars.right-y.on.widthOf(y.text, line), level, line)
-		}
+		y.writeFlushRight(bars.right, bars.middle(), lead)
 		return
 	}
 	if len(g.Bars) == 0 {
@@ -304,7 +308,7 @@ func (y barPainter) drawTicks(panel box, ticks []Rule) {
 
 func (y barPainter) drawValue(bars box, level float64, g Group, bar Bar) {
 	on := y.on
-	on.writeAround(y.text, bars.right-y.leads-on.widthOf(y.text, bar.Aside), level, bar.Aside)
+	y.writeFlushRight(bars.right-y.leads, level, y.aside(on, bar))
 	from, to := y.textSpan(on, g, bar, y.full)
 	f := y.text
 	switch {

@@ -27,6 +27,7 @@ type Slide struct {
 // Panel is a column of a slide, with groups of bars.
 type Panel struct {
 	Title  string
+	Set    string // neighbours with the same one stay side by side if they fit
 	Groups []Group
 	// Aside and Lead name the columns of [Bar.Aside] and [Group.Lead].
 	Aside, Lead string

@@ -1,0 +1,70 @@
+package kinds
+
+import (
+	"bytes"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/internal/testing/slidetest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+)
+
+func TestAVerdictClaimsOnlyWhatAllRowsShow(t *testing.T) {
+	unequal := at("90")
+	for i, r := range unequal {
+		if r.Store == "zookeeper" {
+			unequal[i].Durability = "memory"
+		}
+	}
+	for name, c := range map[string]struct {
+		records     []record
+		title, lead string
+	}{
+		"different":   {at("90"), "ZooKeeper leads in throughput, by 2.00×", "is 2.00× as fast"},
+		"unequal":     {unequal, verdictQuestion, "unequal guarantees"},
+		"equivalent":  {at("10"), "Throughput is the same within 5 %", "equivalent"},
+		"noisy":       {at("50"), verdictQuestion, "inconclusive"},
+		"one repeat":  {only(at("90"), func(r record) bool { return r.Repeat == 0 }), verdictQuestion, "too few"},
+		"partly sure": {at("50", "90"), verdictQuestion, "inconclusive"},
+	} {
+		f := mustMake(t, "verdict", c.records, Options{By: "store"})
+		leads := f.Panels[0].Marks[0].(chart.Bars).Leads
+		if f.Title != c.title || !strings.Contains(leads[0], c.lead) {
+			t.Errorf("%s: %q, %q", name, f.Title, leads)
+		}
+	}
+}
+
+func TestLawRowsOfHardRunsAreLegible(t *testing.T) {
+	testenv.Slow(t)
+	theme := chart.SlidePreset
+	theme.Text = true
+	hard := hardRecords()
+	for _, c := range []struct {
+		kind    string
+		records [][]record
+	}{
+		{"verdict", [][]record{costed(), hard["eighteen"], hard["million"], hard["some-errors"]}},
+		{"boxplot", [][]record{hard["one-point"], hard["long-names"], hard["million"]}},
+		{"cost", [][]record{costed()}},
+		{"grid", [][]record{gridded(), hard["million"]}},
+		{"outage", [][]record{faulted(), heldApart()}},
+		{"recovery", [][]record{faulted(), heldApart()}},
+	} {
+		for i, records := range c.records {
+			f := figureOf(t, c.kind, records)
+			name := fmt.Sprint("rows-", c.kind, i)
+			keepPictures(t, name, f)
+			for _, picture := range f.Pictures() {
+				var svg bytes.Buffer
+				err := picture.Render(&svg, chart.SVG, theme)
+				if err != nil {
+					t.Fatal(err)
+				}
+				slidetest.Check(t, name, svg.Bytes())
+			}
+		}
+	}
+}
