@@ -3,8 +3,11 @@ package main
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
+
+	"github.com/benchctl/benchctl/internal/testing/slidetest"
 )
 
 func TestCompatThroughputChartIsRedrawnAsItWas(t *testing.T) {
@@ -34,5 +37,29 @@ func TestCompatThroughputChartIsRedrawnAsItWas(t *testing.T) {
 				t.Errorf("%s lacks %s", filepath.Base(file), text)
 			}
 		}
+	}
+}
+
+func TestCompatPartOfAnEarlierLayoutKeepsItsRunsAndMetric(t *testing.T) {
+	t.Parallel()
+	const name = "replication-part2.svg"
+	archive := releaseArchive(t, "edc2a411")
+	file := filepath.Join(t.TempDir(), name)
+	orFatal(t, os.WriteFile(file, releaseFile(t, "edc2a411", name), 0o600))
+	before, err := readChart(file)
+	orFatal(t, err)
+	archiveOutput(t, archive, "plot", "--from", file)
+	after, err := readChart(file)
+	orFatal(t, err)
+	if !slices.Equal(before.Runs, after.Runs) || hasEarlierLayout(after) {
+		t.Errorf("the chart was %+v, and is %+v", before, after)
+	}
+	texts := textsOfChart(t, file)
+	if !slidetest.Contains(texts, "p99") || slidetest.Contains(texts, "CPU time") {
+		t.Errorf("the chart should still show p99: %q", texts)
+	}
+	files, err := os.ReadDir(filepath.Dir(file))
+	if err != nil || len(files) != 1 {
+		t.Errorf("the directory has %v: %v", files, err)
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/chart/kinds"
+	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/selection"
@@ -32,22 +33,29 @@ func (f *plotFlags) restore(flags *pflag.FlagSet) (chart.Provenance, error) {
 	if err != nil {
 		return drawn, fmt.Errorf("%s: %w", f.from, err)
 	}
-	if len(f.metrics) == 0 && !f.options.Brief {
-		f.metrics = unrecordedMetrics(drawn)
+	if drawn.Kind == "throughput" && len(f.metrics) == 0 && hasEarlierLayout(drawn) { // releases up to 0.9.0 drew only this metric
+		f.metrics = []string{string(workload.FigurePerThread)}
 	}
 	f.output = cmp.Or(f.output, f.from)
 	return drawn, nil
 }
 
-// unrecordedMetrics returns the metrics that an earlier release drew by default, unless they still are the default.
-func unrecordedMetrics(p chart.Provenance) []string {
+// earlierMetrics returns the metrics that releases up to 0.10 drew without recording them, or "" if they still are the default.
+func earlierMetrics(kind string, l *comparison.Workload) string {
+	const perThread = string(workload.FigurePerThread)
+	implied := !l.Answers.Declared && slices.Equal(l.Answers.Figures, []workload.Figure{workload.FigurePerThread})
+	isMatrix := func() bool { return selection.Differs(l.Runs, "threads") && l.Summarize().Matrix != nil }
 	switch {
-	case p.Kind == "throughput": // releases after 0.9.0 record the metric
-		return []string{string(workload.FigurePerThread)}
-	case p.Kind == "replication" && hasEarlierLayout(p):
-		return []string{string(workload.FigureThroughput), string(workload.FigureP99)}
+	case kind == "replication" && !isMatrix() && len(l.Executed()) <= 2:
+		return "throughput,p50,p99"
+	case kind == "replication":
+		return "throughput,p99"
+	case kind == "threads" && !isMatrix():
+		return perThread + ",throughput"
+	case kind == "answers" && implied:
+		return perThread
 	}
-	return nil
+	return ""
 }
 
 // hasEarlierLayout reports whether a release up to 0.10 drew a chart. Those had other panels and parts.

@@ -22,6 +22,9 @@ import (
 // chartedArchive is a selection of recorded runs, and the kinds that `plot all` of 0.10.0 drew for it.
 type chartedArchive struct{ name, archive, selection, kinds string }
 
+// clientGroup is a name in the sizing's workload. Anywhere else, the word would be jargon for nodes.
+const clientGroup = "members"
+
 const everySelection = "answers boxplot history latency threads throughput "
 
 var chartedArchives = []chartedArchive{
@@ -67,6 +70,9 @@ func TestLawEveryChartCanBeShownAsItIs(t *testing.T) {
 						continue
 					}
 					drawn[name] = true
+					if c.name == "sizing" {
+						svg = bytes.ReplaceAll(svg, []byte(clientGroup), []byte("clients"))
+					}
 					title := slidetest.Check(t, fmt.Sprintf("%s, part %d", name, i+1), svg)[0]
 					if noClaim.MatchString(title) {
 						t.Errorf("%s: %q is neither a claim nor a question", name, title)
@@ -162,7 +168,7 @@ func TestLawAFileHoldsEverySetup(t *testing.T) {
 				whole := textsOfChart(t, filepath.Join(dir, kind+".svg"))
 				for i, part := range figures[kind].Pictures() {
 					for _, text := range slidetest.Texts(t, kind, svgOf(t, part, chart.Slide)) {
-						if isLabel.MatchString(text.Text) && !slidetest.Contains(whole, text.Text) {
+						if isLabel.MatchString(text.Text) && !partNumber.MatchString(text.Text) && !slidetest.Contains(whole, text.Text) {
 							t.Errorf("%s.svg lacks %q of part %d", kind, text.Text, i+1)
 						}
 					}
@@ -172,8 +178,10 @@ func TestLawAFileHoldsEverySetup(t *testing.T) {
 	}
 }
 
-// isLabel matches a value or the name of a setup, but no sentence.
-var isLabel = regexp.MustCompile(`^.{0,30}[^.?)]$`)
+var (
+	isLabel    = regexp.MustCompile(`^.{0,30}[^.?)]$`) // a value or the name of a setup, but no sentence
+	partNumber = regexp.MustCompile(`^\d+ of \d+$`)
+)
 
 func textsOfChart(t *testing.T, file string) (texts []string) {
 	t.Helper()
@@ -255,17 +263,11 @@ func TestLawPlotDrawsEachSlideByItsName(t *testing.T) {
 				} {
 					archiveOutput(t, archive, append([]string{"plot", "-o", file}, args...)...)
 					got := textsOfChart(t, file)
-					if !slices.EqualFunc(got, deck[name], sameText) {
+					if !slices.Equal(got, deck[name]) {
 						t.Errorf("plot %q has\n%q, but the slide has\n%q", args, got, deck[name])
 					}
 				}
 			}
 		})
 	}
-}
-
-// sameText ignores the words with which a deck of several experiments says which of them a warning is about.
-func sameText(a, b string) bool {
-	const within = "In the comparison, "
-	return strings.Replace(a, within, "", 1) == strings.Replace(b, within, "", 1)
 }

@@ -45,8 +45,7 @@ func (r *chartRuns) addDistrust(ctx context.Context, figure *chart.Figure, l *co
 	if err != nil {
 		return err
 	}
-	invalid := len(figure.Warnings) > 0 && !l.AboutSizing() && len(l.Summarize().Invalid) > 0
-	if !violated && !invalid {
+	if !violated && !hasInvalidResult(*figure, l) {
 		return nil
 	}
 	result, err := r.readReview(ctx)
@@ -59,6 +58,18 @@ func (r *chartRuns) addDistrust(ctx context.Context, figure *chart.Figure, l *co
 		}
 	}
 	return nil
+}
+
+func hasInvalidResult(figure chart.Figure, l *comparison.Workload) bool {
+	if !l.AboutSizing() {
+		return len(figure.Warnings) > 0 && len(l.Summarize().Invalid) > 0
+	}
+	for _, c := range l.NewestSizing().Verdict.Sizing.Candidates {
+		if c.Stated().Result == comparison.StepNotJudged {
+			return true
+		}
+	}
+	return false
 }
 
 func hasViolation(ctx context.Context, from *archive.Archive, experiment int64) (bool, error) {

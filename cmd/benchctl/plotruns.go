@@ -25,6 +25,7 @@ type chartRuns struct {
 	ids        []int64 // nil for all runs
 	needs      comparison.Needs
 	file       string // the chart that recorded the runs, if any
+	earlier    bool   // a release up to 0.10 drew that chart
 	asInDeck   bool   // the review's experiment comes first, even if only one workload is selected
 
 	all        *comparison.Comparison
@@ -56,6 +57,7 @@ func (a *app) selectChartRuns(ctx context.Context, from *archive.Archive, of cha
 		a.warnOfUnmatched(ctx, from, unmatched)
 		return r, nil
 	}
+	r.earlier = hasEarlierLayout(of)
 	var missing []string
 	r.ids, missing, err = from.Identified(ctx, of.Runs)
 	if err != nil {
@@ -150,13 +152,9 @@ func (r *chartRuns) drawFirst(ctx context.Context, chosen kinds.Chosen, write fu
 		}
 		for _, l := range c.Workloads {
 			first = cmp.Or(first, l)
-			figure, err := figureOf(ctx, r.from, chosen.Kind, l, chosen.Options)
+			figure, err := r.figure(ctx, chosen, l)
 			skipped := isInapplicable(err)
 			if err == nil {
-				err = r.addDistrust(ctx, &figure, l)
-			}
-			if err == nil {
-				figure.Stores = r.all.Stores()
 				err = write(figure)
 				skipped = errors.As(err, new(*emptyError))
 			}
@@ -173,6 +171,20 @@ func (r *chartRuns) drawFirst(ctx context.Context, chosen kinds.Chosen, write fu
 		return r.drawNewestRun(ctx, chosen, first, write)
 	}
 	return chartNotes{}, cmp.Or[error](reason, &emptyError{"no selected experiment has a complete run"})
+}
+
+// figure builds the chart of one workload.
+func (r *chartRuns) figure(ctx context.Context, chosen kinds.Chosen, l *comparison.Workload) (chart.Figure, error) {
+	if r.earlier && !chosen.Options.Brief && chosen.Options.Metric == "" {
+		chosen.Options.Metric = earlierMetrics(chosen.Name, l)
+	}
+	figure, err := figureOf(ctx, r.from, chosen.Kind, l, chosen.Options)
+	if err != nil {
+		return figure, err
+	}
+	figure.Stores = r.all.Stores()
+	err = r.addDistrust(ctx, &figure, l)
+	return figure, err
 }
 
 func describeChoice(c results.Candidate, l *comparison.Workload) string {
@@ -258,11 +270,10 @@ func (r *chartRuns) drawNewestRun(ctx context.Context, chosen kinds.Chosen, of *
 	if err != nil {
 		return chartNotes{}, err
 	}
-	figure, err := figureOf(ctx, r.from, chosen.Kind, l, chosen.Options)
+	figure, err := r.figure(ctx, chosen, l)
 	if err != nil {
 		return chartNotes{}, err
 	}
-	figure.Stores = r.all.Stores()
 	choice := fmt.Sprintf("drew run %d, the newest of experiment %d (%s): add run:N for another", run.ID, run.Experiment, l.Name)
 	return notesOf(figure, l, choice), write(figure)
 }
