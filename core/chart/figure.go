@@ -56,7 +56,7 @@ type Figure struct {
 	SlideFooter []string
 
 	// OnePerStore asks [Figure.Pictures] to separate the series of a store even if all would fit
-	// one panel, so that every line has its own colour.
+	// one panel, so that every line has its own colour. Sets of panels then share a picture only if they fit one row.
 	OnePerStore bool
 
 	// Finding, if set, returns the title for a figure with some of the series and panels. `part` has

@@ -380,7 +380,7 @@ func sharesHues(series []Series) bool {
 // together, and whole rows, as far as they fit.
 func (f Figure) byPanels() (pictures [][]Panel) {
 	alone := func(p Panel) bool { return p.Alone }
-	if len(f.Panels) <= mostPanels && !slices.ContainsFunc(f.Panels, alone) {
+	if len(f.Panels) <= mostPanels && !f.OnePerStore && !slices.ContainsFunc(f.Panels, alone) {
 		return [][]Panel{f.Panels}
 	}
 	var sets [][]Panel
@@ -397,7 +397,7 @@ func (f Figure) byPanels() (pictures [][]Panel) {
 		}
 		last := len(pictures) - 1
 		most := mostPanels
-		if last == 0 { // the title is about the first set, so its panels get the whole height
+		if last == 0 || f.OnePerStore { // the title is about the first set, so its panels get the whole height
 			most /= 2
 		}
 		if last >= 0 && len(pictures[last])+len(set) <= most && !set[0].Alone && !pictures[last][0].Alone {

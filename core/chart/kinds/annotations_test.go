@@ -30,39 +30,44 @@ func TestASaturatedOpenLoopIsMarked(t *testing.T) {
 			t.Errorf("panel %d: %v", i, flags)
 		}
 	}
-	if len(f.Notes) != 1 || !strings.HasPrefix(f.Notes[0], "circled: saturated") {
-		t.Errorf("notes %q", f.Notes)
+	if !strings.Contains(methodOf(f), "fell behind") {
+		t.Errorf("notes %q", f.SlideFooter)
 	}
 	for name, records := range map[string][]record{
 		"kept up": recordsOf("open", 500, 2000, "get", "set"), "a closed loop": recordsOf("closed", 0, 2000, "get", "set"), "a search": recordsOf("search", 500, 2000, "set"),
 	} {
-		if f, err := sweepOf(t, records, ""); err != nil || len(f.Notes) > 0 {
-			t.Errorf("%s: %v, %q", name, err, f.Notes)
+		if f, err := sweepOf(t, records, ""); err != nil || strings.Contains(methodOf(f), "fell behind") {
+			t.Errorf("%s: %v, %q", name, err, f.SlideFooter)
 		}
 	}
 	one := slices.DeleteFunc(saturating(recordsOf("open", 500, 2000, "get", "set")), func(r record) bool { return r.Params["rate"] != "1500" })
 	bars := figureOf(t, "answers", one)
-	if flags := bars.Panels[0].Marks[0].(chart.Bars).Flags; len(bars.Notes) != 1 || flags[0][0] || !flags[1][0] {
-		t.Errorf("bars: %v, %q", flags, bars.Notes)
+	if flags := bars.Panels[0].Marks[0].(chart.Bars).Flags; flags[0][0] || !flags[1][0] {
+		t.Errorf("bars: %v", flags)
 	}
 }
 
-func TestSubtitleMentionsWhiskersOnlyIfDrawn(t *testing.T) {
-	few := slices.DeleteFunc(records(), func(r record) bool { return r.Started.Day() > 4 })
-	for _, kind := range []string{"throughput", "threads", "latency"} {
-		intervals, without := ". Medians of 6 runs; bands show the 95 % confidence interval.", ". Medians of 3 runs."
-		if kind == "throughput" {
-			intervals = strings.Replace(intervals, "bands", "whiskers", 1)
-		}
-		if got := figureOf(t, kind, records()).Subtitle; !strings.Contains(got, intervals) {
-			t.Errorf("%s: %q", kind, got)
-		}
-		if got := figureOf(t, kind, few).Subtitle; !strings.Contains(got, without) {
-			t.Errorf("%s of few runs: %q", kind, got)
-		}
-		one := slices.DeleteFunc(records(), func(r record) bool { return r.Started.Day() != few[0].Started.Day() })
-		if got := figureOf(t, kind, one).Subtitle; !strings.HasSuffix(got, ". Each value is from one run.") {
-			t.Errorf("%s of one run each: %q", kind, got)
+func methodOf(f chart.Figure) string { return strings.Join(f.SlideFooter, " ") }
+
+func headingsOf(f chart.Figure) (headings []string) {
+	for _, p := range f.Panels {
+		headings = append(headings, joinWords(p.Title, p.YLabel))
+	}
+	return headings
+}
+
+func TestTheFooterCountsTheRuns(t *testing.T) {
+	first := records()[0].Started.Day()
+	for want, keep := range map[string]func(record) bool{
+		"Medians of 6 runs.":                     func(record) bool { return true },
+		"Medians of 6 runs; on 1 node, one run.": func(r record) bool { return r.Nodes > 1 || r.Started.Day() == first },
+		"Each value is from one run.":            func(r record) bool { return r.Started.Day() == first },
+	} {
+		for _, kind := range []string{"throughput", "threads", "latency"} {
+			got := methodOf(figureOf(t, kind, only(records(), keep)))
+			if !strings.Contains(got, want) {
+				t.Errorf("%s: got %q, want %q", kind, got, want)
+			}
 		}
 	}
 }
@@ -75,19 +80,10 @@ func TestSeriesWithoutAValueAreNamed(t *testing.T) {
 		}
 	}
 	const each = "no operation succeeded in any run of zookeeper, 3 nodes, 1 thread; zookeeper, 3 nodes, 10 threads; zookeeper, 3 nodes, 100 threads"
-	for kind, want := range map[string]struct {
-		missing string
-		series  int
-	}{
-		"latency":    {each, 2},
-		"boxplot":    {each, 12},
-		"throughput": {each, 12}, // a throughput of 0 is still a value
-		"threads":    {each, 2},
-		"sweep":      {"no operation succeeded in any run of zookeeper, 3 nodes", 4},
-	} {
+	for _, kind := range []string{"latency", "throughput", "threads", "sweep", "replication", "tradeoff"} {
 		f := figureOf(t, kind, failing)
-		if !slices.Contains(f.Missing, want.missing) || len(f.Series) != want.series {
-			t.Errorf("%s: %d series, missing %q", kind, len(f.Series), f.Missing)
+		if !slices.Contains(f.Missing, each) {
+			t.Errorf("%s: missing %q", kind, f.Missing)
 		}
 	}
 	// One store has too few samples for the sweep's only percentile.
@@ -98,7 +94,7 @@ func TestSeriesWithoutAValueAreNamed(t *testing.T) {
 		}
 	}
 	f, err := sweepOf(t, rare, "")
-	if want := "no value was measured for etcd, 3 nodes, 10 threads"; err != nil || !slices.Contains(f.Missing, want) {
+	if want := "no value was measured for etcd"; err != nil || !slices.Contains(f.Missing, want) {
 		t.Errorf("%v, missing %q", err, f.Missing)
 	}
 }

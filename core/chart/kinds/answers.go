@@ -1,6 +1,7 @@
 package kinds
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -40,8 +41,12 @@ func answers(b *briefing, f *chart.Figure) error {
 		b.claims = []string{decidedHeadline(b.l.Summary)}
 	}
 	rows := setupRowsOf(b.shown)
-	if b.o.Brief && b.Sharing != nil && b.Sharing.OnePerThread && len(rows.names) == 2 {
-		rows.names[0] = "A connection for each thread"
+	const barsOnPage = 15
+	if len(b.claims) > 0 && len(rows.names)*len(rows.stores) > barsOnPage { // the first part must have the title's evidence
+		rows = rows.startingWith(b.slide.Series)
+	}
+	if b.o.Brief && b.Sharing != nil && len(rows.names) == 2 {
+		rows.names[0] = cmp.Or(phrase.If(b.Sharing.OnePerThread, "A connection for each thread"), capital(rows.names[0]))
 	}
 	for _, of := range figures {
 		b.addBars(f, rows, of)
@@ -67,9 +72,8 @@ func (b *briefing) primaryMetrics() []workload.Figure {
 		figures[0] = workload.FigurePerThread
 	}
 	for _, of := range b.l.Answers.Figures {
-		implied := of == workload.FigurePerThread && !b.l.Answers.Declared
 		configured := groupOf(of) == metric.Arrivals
-		if !b.o.Brief && of != figures[0] && !implied && !configured {
+		if !b.o.Brief && of != figures[0] && !configured {
 			figures = append(figures, of)
 		}
 	}
@@ -93,12 +97,11 @@ func (b *briefing) claimStores(f *chart.Figure, ranked bool) {
 	if found.Versions != nil && b.Hardware == nil && slices.ContainsFunc(b.claimed, hasInterval) {
 		b.claims = slices.Insert(b.claims, 0, strings.TrimSuffix(b.l.Summary.Sentences[0], "."))
 	}
-	f.Subtitle = found.StateConcerns()
+	if b.o.Brief || b.l.TargetFindings() == nil { // otherwise the title is about the targets
+		f.Subtitle = found.StateConcerns()
+	}
 	b.notes = append(b.notes, phrase.If(len(b.Reversals()) > 0, "The order of the stores depends on the setup or the operation."))
 	b.notes = append(b.notes, found.Qualifiers()...)
-	if b.about != b.primary && b.MainSetup().Results[0].Combined {
-		b.notes = append(b.notes, "A lead is the mean over the operations.")
-	}
 }
 
 // decidedHeadline returns a summary's headline if it names a clear leader, and otherwise "".
@@ -127,7 +130,7 @@ func noteWorstRun(f *chart.Figure, l *comparison.Workload, of workload.Figure, p
 		}
 	}
 	if worst > 0 {
-		f.Subtitle += fmt.Sprintf(". A median of zero hides a run with %s %s (%s)", definition.Unit.Format(worst), definition.Label, where)
+		f.Subtitle = joinSentences(f.Subtitle, fmt.Sprintf("A median of zero hides a run with %s %s (%s)", definition.Unit.Format(worst), definition.Label, where))
 	}
 }
 

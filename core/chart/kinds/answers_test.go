@@ -83,16 +83,15 @@ func sweepOfRates(t *testing.T) chart.Figure {
 func TestSweepShowsPrimaryMetrics(t *testing.T) {
 	cases := map[string]struct {
 		ops    []string
-		title  string
 		labels string
 	}{
-		"closed":     {[]string{"get", "set"}, "throughput", "ops/s in total; set, p99 latency; get, p99 latency"},
-		"open":       {[]string{"get", "set"}, "latency", "ops/s achieved in total; set, p50 latency; set, p99 latency; get, p50 latency; get, p99 latency"},
-		"search":     {[]string{"set"}, "sustainable rate", "highest sustainable requests/s; set, p50 latency; set, p99 latency; set, p99.9 latency"},
-		"watchers":   {[]string{"set", "watch"}, "latency", "watch, p50 latency; watch, p99 latency; watch, maximum latency"},
-		"expiry":     {[]string{"expire"}, "latency", "expire, p50 latency; expire, maximum latency"},
-		"throughput": {[]string{"get", "set"}, "throughput", "ops/s in total; get, p99 latency"},
-		"per thread": {[]string{"set", "watch"}, "throughput", "set, ops/s per thread; set, maximum latency; watch, maximum latency"},
+		"closed":     {[]string{"get", "set"}, "Writes and linearizable reads per second; Writes, p99 latency; Linearizable reads, p99 latency"},
+		"open":       {[]string{"get", "set"}, "Writes and linearizable reads per second; Writes, p50 latency; Linearizable reads, p50 latency; Writes, p99 latency; Linearizable reads, p99 latency"},
+		"search":     {[]string{"set"}, "Writes, highest sustainable requests/s; Writes, p50 latency; Writes, p99 latency; Writes, p99.9 latency"},
+		"watchers":   {[]string{"set", "watch"}, "Watch, p50 latency; Watch, p99 latency; Watch, maximum latency"},
+		"expiry":     {[]string{"expire"}, "Expire, p50 latency; Expire, maximum latency"},
+		"throughput": {[]string{"get", "set"}, "Writes and linearizable reads per second; Linearizable reads, p99 latency"},
+		"per thread": {[]string{"set", "watch"}, "Writes per second and thread; Writes, maximum latency; Watch, maximum latency"},
 	}
 	for load := range loads {
 		c, ok := cases[load]
@@ -104,12 +103,9 @@ func TestSweepShowsPrimaryMetrics(t *testing.T) {
 			t.Errorf("%s: %v", load, err)
 			continue
 		}
-		var labels []string
-		for _, p := range f.Panels {
-			labels = append(labels, p.YLabel)
-		}
-		if got := strings.Join(labels, "; "); !strings.Contains(strings.ToLower(f.Title), c.title) || got != c.labels || len(f.Missing) > 0 {
-			t.Errorf("%s: %q with %s, missing %q; want %q with %s", load, f.Title, got, f.Missing, c.title, c.labels)
+		got := strings.Join(headingsOf(f), "; ")
+		if got != c.labels || len(f.Missing) > 0 {
+			t.Errorf("%s: got %s, missing %q; want %s", load, got, f.Missing, c.labels)
 		}
 	}
 }
@@ -145,9 +141,9 @@ func TestMissingMetricsAreListedInCaption(t *testing.T) {
 		missing []string
 	}{
 		"latency":                  {"latency", rare("open", 50, "set", "get"), 2, []string{"p99 of set, p99.9 of set: too few samples in some runs"}},
-		"latency of failures":      {"latency", rare("open", 0, "set", "get"), 1, []string{"p50 of set, p90 of set, p99 of set, p99.9 of set, max of set: no operation succeeded in any run"}},
+		"latency of failures":      {"latency", rare("open", 0, "set", "get"), 1, []string{"p50 of set, p90 of set, p99 of set, p99.9 of set, max of set: no operation succeeded in any run", "There is no result for etcd for set; there is no result for ZooKeeper for set."}},
 		"answers":                  {"answers", rare("open", 50, "set"), 2, []string{"p99 of set, p99.9 of set: too few samples in some runs"}},
-		"answers of one operation": {"answers", rare("open", 500, "set", "get"), 4, []string{"p99.9 of set: too few samples in some runs"}},
+		"answers of one operation": {"answers", rare("open", 500, "set", "get"), 6, []string{"p99.9 of set: too few samples in some runs"}},
 		"answers of failures":      {"answers", failed, 1, []string{"p50 of set, p99 of set, p99.9 of set: no operation succeeded in any run"}},
 		"sweep":                    {"sweep", rare("closed", 50, "set", "get"), 2, []string{"p99 of set: too few samples in some runs"}},
 		"sweep of answers":         {"sweep", rare("open", 50, "set", "get"), 4, []string{"p99 of set: too few samples in some runs"}},
@@ -182,7 +178,7 @@ func empty(p chart.Panel) bool {
 	return true
 }
 
-func TestSubtitleStatesHowLatencyIsMeasured(t *testing.T) {
+func TestTheFooterStatesHowLatencyIsMeasured(t *testing.T) {
 	const request, due = "from request to reply", "from intended start to reply"
 	const told, gone = "from write acknowledgement to watch event", "from session loss until its key is deleted"
 	cases := map[string]struct {
@@ -206,8 +202,8 @@ func TestSubtitleStatesHowLatencyIsMeasured(t *testing.T) {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}
 		f := figureOf(t, "latency", recordsOf(c.load, c.rate, 2000, c.ops...))
-		if !strings.Contains(f.Subtitle, ", "+c.want+". ") {
-			t.Errorf("%s: %q", name, f.Subtitle)
+		if strings.Contains(methodOf(f), c.want+".") == (c.want == request) {
+			t.Errorf("%s: %q", name, f.SlideFooter)
 		}
 	}
 }

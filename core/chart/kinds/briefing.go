@@ -82,7 +82,7 @@ func (k Kind) buildComparison(l *comparison.Workload, o Options) (chart.Figure, 
 	matchLogScales(f.Panels)
 	b.noteMissing(&f)
 	b.setTitle(&f)
-	f.Provenance = provenance(k.Name, l, o, l)
+	f.Provenance = provenance(k.Name, l, b.o, l)
 	f.Provenance.Basis = noteBasis(&f, b.l, o)
 	b.warn(&f)
 	b.describe(&f, k)

@@ -249,7 +249,7 @@ func TestSlidesKeepWritesAndReadsApart(t *testing.T) {
 		t.Fatalf("only %s are drawn", topicsWith(slides, hasValues))
 	}
 	for topic, f := range slides {
-		if len(f.Panels) < 2 || !strings.HasPrefix(f.Panels[0].Title, "Writes") || !strings.HasPrefix(f.Panels[1].Title, "Local reads") {
+		if len(f.Panels) < 2 || !strings.Contains(strings.ToLower(f.Panels[0].Title), "writes") || !strings.Contains(strings.ToLower(f.Panels[1].Title), "local reads") {
 			t.Errorf("%s has the panels %+v", topic, f.Panels)
 		}
 	}
@@ -263,7 +263,7 @@ func TestASlideStatesTheConditionsThatChangeItsMeaning(t *testing.T) {
 		r.WarningDetails = []measured.Warning{w}
 	})
 	for name, want := range map[string]string{
-		"two stores":     "geometric means of 4 runs",
+		"two stores":     "Geometric means of 4 runs",
 		"failures":       "Some requests failed.",
 		"unequal reads":  "not like for like.",
 		"missing setups": "no result",

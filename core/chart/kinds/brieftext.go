@@ -81,7 +81,7 @@ func (b *briefing) describe(f *chart.Figure, k Kind) {
 		facts = append(facts, "no shared connections")
 	}
 	combination := b.source.combination()
-	f.Subtitle = joinSentences(phrase.If(f.Finding != nil, b.describeScope()), f.Subtitle, phrase.If(combination != "", "one value is "+combination))
+	f.Subtitle = joinSentences(phrase.If(f.Finding != nil && k.Name != "cdf", b.describeScope()), f.Subtitle, phrase.If(combination != "", "one value is "+combination))
 	method := []string{k.describeAverages(*f, drawn)}
 	i := slices.IndexFunc(b.leads, func(c finding.Case) bool { return hasInterval(c) && c.Outcome() == finding.Differs })
 	if i >= 0 {
@@ -162,7 +162,7 @@ func (b *briefing) nameOperations(parts []comparison.Part) (title string, plural
 		}
 	}
 	const mostNamed = 3
-	if len(names) == 0 || len(names) > mostNamed && len(parts) == 1 {
+	if len(names) == 0 || len(parts) == 1 && (len(names) > mostNamed || parts[0].Group != "") {
 		return parts[0].Name, false
 	}
 	return finding.List(names), plural

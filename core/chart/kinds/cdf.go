@@ -17,36 +17,28 @@ import (
 func cdf(b *briefing, f *chart.Figure) error {
 	b.claimLatency()
 	b.explain(f, percentiles, b.l.Parts)
-	rows := setupRowsOf(b.shown)
+	rows := setupRowsOf(b.shown).startingWith(b.slide.Series)
 	if len(rows.stores) == 1 { // its setups are compared instead
 		rows = setupRows{stores: legend(b.shown), names: []string{""}, series: slices.Collect(slices.Chunk(b.shown.Series, 1))}
 	}
 	f.Series = rows.stores
 	f.XLabel = "share of the requests that were faster"
-	var others []chart.Panel
+	f.OnePerStore = len(rows.names) > 1
 	var drawn []comparison.Part
 	for row, name := range rows.names {
-		var series []*comparison.Series
-		for _, own := range rows.series {
-			series = append(series, own[row])
-		}
-		isMain := slices.ContainsFunc(series, func(s *comparison.Series) bool { return slices.Contains(b.slide.Series, s) })
 		for _, part := range b.l.Parts {
-			panel := b.distributionPanel(series, part)
+			panel := b.distributionPanel(rows.at(row), part)
 			if panel.X == nil {
 				continue
 			}
 			drawn = append(drawn, part)
 			panel.YLabel = name
-			if isMain {
-				f.Panels = append(f.Panels, panel)
-				continue
+			if row > 0 {
+				panel.Set = name
 			}
-			panel.Set = name
-			others = append(others, panel)
+			f.Panels = append(f.Panels, panel)
 		}
 	}
-	f.Panels = append(f.Panels, others...)
 	for _, part := range b.l.Parts {
 		if !slices.Contains(drawn, part) {
 			b.without.latency(b.shown, "distribution of "+part.Name, part)
@@ -70,17 +62,17 @@ func (b *briefing) distributionPanel(series []*comparison.Series, part compariso
 			curves.Series[i] = distribution(b.l, s, part, labelled)
 		}
 		for _, p := range curves.Series[i] {
-			reach.add(p.X, "")
+			reach.add(p.X)
 			if p.X >= nines(50) {
-				upperHalf.add(p.Y, "")
+				upperHalf.add(p.Y)
 			}
 		}
 	}
 	if !reach.found {
 		return panel
 	}
-	panel.Y.Log = upperHalf.high > wideRange*upperHalf.low // the fastest requests would make most scales logarithmic
-	panel.X = &chart.Axis{High: max(reach.high, nines(50))}
+	panel.Y.Log = upperHalf.high > wideRange*upperHalf.low             // the fastest requests would make most scales logarithmic
+	panel.X = &chart.Axis{Low: -0.2, High: max(reach.high, nines(50))} // with room for the labels of the medians
 	for _, percent := range []float64{50, 90, 99, 99.9, 99.99, 99.999, 99.9999} {
 		if nines(percent) <= panel.X.High+1e-6 {
 			panel.X.Places = append(panel.X.Places, nines(percent))
@@ -122,8 +114,15 @@ func distribution(l *comparison.Workload, s *comparison.Series, of comparison.Pa
 	rows := slices.DeleteFunc(slices.Clone(o.Rows), func(r *comparison.Row) bool { return l.Details.Quantiles[r] == nil })
 	var points []chart.Point
 	for i, percent := range comparison.Percentiles {
-		if len(rows) == 0 || slices.ContainsFunc(rows, func(r *comparison.Row) bool { return !stats.Carries(r.Ops, percent) }) {
+		tooFew := func(r *comparison.Row) bool {
+			const slower = 10 // beyond the percentiles of the tables, single requests must not shape the curve
+			return !stats.Carries(r.Ops, percent) || percent > 99.9 && !stats.Carries(r.Ops/slower, percent)
+		}
+		if len(rows) == 0 || slices.ContainsFunc(rows, tooFew) {
 			break
+		}
+		if percent < 10 { // the axis has no room for the fastest requests
+			continue
 		}
 		latency := comparison.Estimate(rows, func(r *comparison.Row) float64 { return float64(max(l.Details.Quantiles[r][i], 1)) })
 		point := chart.Point{X: nines(percent), Y: latency.Value}

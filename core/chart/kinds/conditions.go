@@ -11,7 +11,6 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/calendar"
@@ -63,12 +62,6 @@ func runsPerSeries(l *comparison.Workload) string {
 		return format.Integer(least) + " to " + format.Count(most, "run")
 	}
 	return format.Count(most, "run")
-}
-
-// describeWorkload begins a subtitle with the load, and with some further kinds of condition.
-func describeWorkload(l *comparison.Workload, further ...condition.Kind) string {
-	kinds := slices.Concat([]condition.Kind{condition.Load, condition.Mix, condition.Values}, further, []condition.Kind{condition.Emulated})
-	return "Workload " + condition.Of(l).Phrase(kinds...)
 }
 
 // keyPhrase names a swept key within a sentence.

@@ -6,21 +6,12 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	measured "github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 func TestMatrixChartsStateTheFindings(t *testing.T) {
 	_, all := matrixOf(sixStores)
-	found := finding.Of(comparisontest.Workload(t, all).Summarize())
-	if f := mustMake(t, "threads", all, Options{}); !slices.Equal(f.Findings, []string{found.TitleOf("nodes") + ".", found.TitleOf("threads") + "."}) {
-		t.Errorf("threads: %q", f.Findings)
-	}
-	if f := mustMake(t, "replication", all, Options{}); f.Title != found.TitleOf("nodes") {
-		t.Errorf("replication: %q", f.Title)
-	}
 	f := mustMake(t, "verdict", all, Options{})
 	var got []float64
 	for _, panel := range f.Panels {

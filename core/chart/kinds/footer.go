@@ -14,7 +14,7 @@ import (
 
 // footer adds a workload's caveats to a figure that has its final title.
 func (k Kind) footer(f *chart.Figure, l *comparison.Workload) {
-	k.footerOf(f, l, claimOf(*f, l.Summarize()))
+	k.footerOf(f, l, claimOf(*f))
 }
 
 // footerOf is like footer, for a title that makes the given claim.
@@ -103,41 +103,12 @@ func (cl claim) severityOf(c comparison.Caveat) (worst measured.Severity) {
 	return worst
 }
 
-// claimOf finds the statements of a summary in a figure's title and findings.
-func claimOf(f chart.Figure, s *comparison.Summary) claim {
+// claimOf returns the claim of a title that compares nothing, unless it says who meets a target.
+func claimOf(f chart.Figure) claim {
 	if slices.ContainsFunc(f.Panels, hasTarget) { // a target must hold in every run, so any disturbance counts
 		return claim{lead: 1}
 	}
-	setups := setupsOf(s)
-	states := func(text string) bool {
-		return text != "" && (f.Title == text || slices.Contains(f.Findings, text+"."))
-	}
-	found := describesValues
-	var stated []finding.Setup
-	for _, scaling := range setups.Scalings {
-		if states(titleOf(s, finding.MatrixKeys[scaling.Dimension])) || states(scaling.Title(finding.Of(s))) {
-			stated = append(stated, setupsAlong(setups, scaling.Dimension)...)
-			differs := slices.ContainsFunc(scaling.Pairs, func(p finding.Pair) bool { return p.Ratio.Behind() })
-			for _, p := range scaling.Pairs {
-				if p.Ratio.Behind() || !differs { // beside clear differences, the other ratios claim none
-					found.lead = min(found.lead, p.Ratio.Low)
-				}
-			}
-		}
-	}
-	headline := states(summaryTitle(s)) || states(titleOf(s, "hardware"))
-	switch {
-	case !headline && !states(titleOf(s, "store")) && !states(mainTitle(s)):
-	case len(setups.Stores) < 2 || len(setups.Reversals()) > 0 || headline && setups.Hardware != nil:
-		return claim{lead: min(found.lead, leadOfRankings(s))}
-	default:
-		stated = append(stated, setups.MainSetup())
-		found.lead = min(found.lead, leadOfCases(setups.MainSetup().Cases()))
-	}
-	if len(stated) > 0 && len(f.Pictures()) == 1 { // further pictures have titles about other series
-		found.series = seriesOfSetups(stated)
-	}
-	return found
+	return describesValues
 }
 
 func leadOfCases(cases []finding.Case) float64 {

@@ -26,7 +26,7 @@ func TestHardwareChart(t *testing.T) {
 	l := comparisontest.Workload(t, onTwoDisks())
 	kind, options := Fitting(l)
 	f, err := kind.Make(l, options)
-	if err != nil || f.Title != "On 3 nodes with 16 threads, raftembed leads on this disk; with emulated 3 ms fsyncs, ZooKeeper does" || ForPage(l)[0].Name != "threads" {
+	if err != nil || f.Title != "The hardware decides which store leads" || ForPage(l)[0].Name != "threads" {
 		t.Fatal(f.Title, err)
 	}
 	if len(f.Series) != 3 || !slices.Equal(f.Panels[0].X.Names, []string{"this disk", "3 ms"}) {
@@ -36,12 +36,12 @@ func TestHardwareChart(t *testing.T) {
 	threads, _ := Find("threads")
 	both, errBoth := threads.Make(l, Options{})
 	alone, errAlone := threads.Make(comparisontest.Workload(t, native), Options{})
-	if errBoth != nil || errAlone != nil || !strings.HasPrefix(both.Title, "On 3 nodes with 16 threads, on this disk, raftembed") {
+	if errBoth != nil || errAlone != nil || !strings.HasPrefix(both.Subtitle, "On this disk") {
 		t.Fatal(both.Title, errBoth, errAlone)
 	}
 	got, _ := both.Panels[0].Marks[0].(chart.Lines)
 	want, _ := alone.Panels[0].Marks[0].(chart.Lines)
-	if len(got.Estimates) != 3 || !slices.Equal(slices.Concat(got.Estimates...), slices.Concat(want.Estimates...)) {
+	if len(got.Estimates) != 6 || !slices.Equal(slices.Concat(got.Estimates...), slices.Concat(want.Estimates...)) {
 		t.Error("the chart over threads mixes the disks")
 	}
 	if kind.Fits(comparisontest.Workload(t, native)) == nil {

@@ -207,6 +207,7 @@ type Options struct {
 
 	servers *servers // set by Read
 	inDeck  bool     // the chart is one of the [Slides]
+	redrawn bool     // the options are those of a chart file, whose medians must not be lost
 }
 
 // given returns the options that are set, by name.
@@ -233,7 +234,7 @@ func (o Options) given() map[string]string {
 func OptionsOf(p chart.Provenance) Options {
 	o := p.Options
 	change, _ := strconv.Atoi(o["change"]) // 0 if it is not set
-	return Options{Basis: p.Basis, Change: change, Over: o["over"], By: o["by"], Versus: o["vs"], Margin: o["margin"], Metric: o["metric"], ServerMetric: o["server-metric"], Published: o["published"] == "true", Floor: o["floor"] == "true", Brief: o["brief"] == "true"}
+	return Options{redrawn: p.Program != "", Basis: p.Basis, Change: change, Over: o["over"], By: o["by"], Versus: o["vs"], Margin: o["margin"], Metric: o["metric"], ServerMetric: o["server-metric"], Published: o["published"] == "true", Floor: o["floor"] == "true", Brief: o["brief"] == "true"}
 }
 
 // All lists the kinds, sorted by name.
@@ -421,7 +422,9 @@ func legend(l *comparison.Workload) []chart.Series {
 func words(keys, values []string) []string {
 	words := make([]string, len(keys))
 	for i := range keys {
-		if !sharing.Implied(keys, values, i) {
+		if keys[i] == sharing.Key && values[i] != sharing.None {
+			words[i] = sharing.Describe(values[i])
+		} else if !sharing.Implied(keys, values, i) {
 			words[i] = selection.Name(keys[i:i+1], values[i:i+1])
 		}
 	}

@@ -38,7 +38,7 @@ func latency(b *briefing, f *chart.Figure) error {
 	case !b.o.Brief && isMatrix(b.l):
 		b.chooseLines(f, b.slide, underLowest(b.l), "threads")
 		over := b.linesOver(f, "threads")
-		for _, of := range b.metrics(b.tail(), workload.FigureP50) {
+		for _, of := range b.lineLatencies(b.tail(), b.l.Answering()) {
 			b.addLines(f, over, of, b.known(of, b.source.separately(of, partsOf(b.l, of))))
 		}
 	case len(b.requested) > 0:
@@ -74,6 +74,19 @@ func (b *briefing) tail() workload.Figure {
 		return workload.FigureP99
 	}
 	return b.about
+}
+
+// lineLatencies returns the percentiles of a chart with lines. The median joins the tail only if both fit one row, or
+// if some series has too few samples for the tail. The provenance records the choice.
+func (b *briefing) lineLatencies(tail workload.Figure, parts []comparison.Part) []workload.Figure {
+	lacksTail := func(s *comparison.Series) bool {
+		return slices.ContainsFunc(parts, func(p comparison.Part) bool { return s.Operation(p) != nil && s.Answer(tail, p).N == 0 })
+	}
+	if len(b.requested) > 0 || b.o.redrawn || len(parts) == 1 || b.primary == workload.FigureP50 || slices.ContainsFunc(b.shown.Series, lacksTail) {
+		return b.metrics(tail, workload.FigureP50)
+	}
+	b.o.Metric = string(tail)
+	return []workload.Figure{tail}
 }
 
 // latencyPanel returns a panel for several percentiles of one operation.

@@ -136,7 +136,11 @@ func variesApartFrom(runs []*comparison.Run, key, axis string) bool {
 
 // align narrows some series to the rounds that measured all of them, and says so.
 func (b *briefing) align(series []*comparison.Series, compared string) {
-	if b.source.align(series) {
+	narrowed, disjoint := b.source.align(series)
+	if disjoint {
+		b.notes = appendOnce(b.notes, "Some "+compared+" were measured in different rounds, and cannot be compared.")
+	}
+	if narrowed {
 		b.notes = appendOnce(b.notes, asSentence(finding.SameRounds(compared)))
 	}
 }

@@ -23,7 +23,7 @@ func TestMetricOptionReplacesPrimaryMetrics(t *testing.T) {
 			t.Errorf("%s: the provenance has the metrics %q", kind, got)
 		}
 	}
-	if f := mustMake(t, "answers", costed(), Options{Metric: "cpu,memory"}); len(f.Panels) != 2 || !strings.HasPrefix(f.Title, "CPU time") {
+	if f := mustMake(t, "answers", costed(), Options{Metric: "cpu,memory"}); f.Panels[0].Set != "cpu" || f.Panels[len(f.Panels)-1].Set != "memory" {
 		t.Errorf("%q has %d panels", f.Title, len(f.Panels))
 	}
 	for _, list := range []string{"p98", "outage"} {
@@ -40,18 +40,18 @@ func TestOtherKindsDrawARequestedMetric(t *testing.T) {
 	}{
 		"replication":            {"replication", "p90", "p90 latency", records()},
 		"replication of a cost":  {"replication", "cpu", "CPU time per operation", costed()},
-		"replication per thread": {"replication", "throughput-per-thread", "ops/s per thread", records()},
-		"hardware":               {"hardware", "throughput-per-thread", "ops/s per thread", onTwoDisks()},
+		"replication per thread": {"replication", "throughput-per-thread", "per second and thread", records()},
+		"hardware":               {"hardware", "throughput-per-thread", "per second and thread", onTwoDisks()},
 		"latency of a matrix":    {"latency", "p90", "p90 latency", records()},
 		"latency of one load":    {"latency", "p90", "p90 latency", costed()},
 		"tradeoff":               {"tradeoff", "p90", "p90 latency", records()},
 		"cost":                   {"cost", "written", "Bytes written per operation", costed()},
 		"cost of another metric": {"cost", "p90", "p90 latency", costed()},
-		"total throughput":       {"throughput", "throughput", "ops/s in total", costed()},
+		"total throughput":       {"throughput", "throughput", "per second", costed()},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := mustMake(t, c.kind, c.records, Options{Metric: c.metric})
-			isOther := func(p chart.Panel) bool { return !strings.HasSuffix(p.YLabel, c.label) }
+			isOther := func(p chart.Panel) bool { return !strings.HasSuffix(joinWords(p.Title, p.YLabel), c.label) }
 			if len(f.Panels) == 0 || slices.ContainsFunc(f.Panels, isOther) {
 				t.Errorf("want only panels of %s: %+v", c.label, f.Panels)
 			}
@@ -68,7 +68,7 @@ func TestOtherKindsDrawARequestedMetric(t *testing.T) {
 }
 
 func TestThroughputIsTheTotalUnlessTheWorkloadAsks(t *testing.T) {
-	const total, perThread = "ops/s in total", "ops/s per thread"
+	const total, perThread = "per second", "per second and thread"
 	for name, c := range map[string]struct {
 		answers, metric string
 		stores          []string
@@ -88,7 +88,7 @@ func TestThroughputIsTheTotalUnlessTheWorkloadAsks(t *testing.T) {
 					c.answers + `phases: [{name: set, mix: {set: 1}, for: 1s}]}`
 			}
 			f := mustMake(t, "throughput", some, Options{Metric: c.metric})
-			if len(f.Panels) != 1 || f.Panels[0].YLabel != c.want {
+			if len(f.Panels) != 1 || !strings.HasSuffix(f.Panels[0].Title, c.want) {
 				t.Errorf("want %s: %+v", c.want, f.Panels)
 			}
 			recorded := OptionsOf(f.Provenance).Metric

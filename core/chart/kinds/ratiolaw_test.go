@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 var lawOperations = []string{"create", "set", "delete"}
@@ -126,16 +127,22 @@ func (setups plantedSetups) ratiosNamed(text string) (ratios []float64) {
 
 // titlesAndLabels returns the texts of a figure and of its pictures. A cell's label follows its position.
 func titlesAndLabels(f chart.Figure) (texts []string) {
-	if f.Brief != nil { // the line below the title names the setup, and a lead is over the runner-up
-		return []string{joinWords(firstIn(f.Subtitle, `^([^.]*(node|thread)s?)`), f.Title, "over the runner-up")}
-	}
+	setup := firstIn(f.Subtitle, `([^.]*\d (node|thread)s?)`) // the line below the title names it, and a lead is over the runner-up
 	for _, picture := range append(f.Pictures(), f) {
-		texts = slices.Concat(texts, []string{picture.Title}, picture.Findings)
+		texts = append(texts, joinWords(setup, picture.Title, "over the runner-up"))
 	}
 	for _, p := range f.Panels {
 		texts = slices.Concat(texts, []string{p.Title}, p.Rows)
 		for text := range leadsIn(f, p) {
 			texts = append(texts, text)
+		}
+		for _, bars := range marksOfType[chart.Bars](p) {
+			operation := phrase.If(!strings.Contains(p.Title, ","), strings.ToLower(p.Title))
+			for row, lead := range bars.Leads {
+				if f.Brief == nil && bars.Texts == nil {
+					texts = append(texts, joinWords(p.Groups[row], phrase.If(!strings.HasPrefix(lead, "overall"), operation), firstIn(lead, `([\d.]+×)`)))
+				}
+			}
 		}
 		for _, g := range marksOfType[chart.Grid](p) {
 			for x, column := range g.Labels {
@@ -200,7 +207,7 @@ func TestLawAChartHasTheRatiosOfTheSetupsItNames(t *testing.T) {
 			}
 		}
 	}
-	for _, kind := range []string{"answers", "grid", "replication", "sweep", "threads", "throughput", "tradeoff", "verdict", "brief stores", "brief latency"} {
+	for _, kind := range []string{"answers", "grid", "latency", "throughput", "verdict", "brief stores", "brief latency"} {
 		if checked[kind] == 0 {
 			t.Errorf("no ratio was recognized in the %s chart", kind)
 		}

@@ -44,6 +44,8 @@ func replication(b *briefing, f *chart.Figure) error {
 		b.notes = append(b.notes, b.Replication.Explanation()+".")
 	} else {
 		b.explain(f, figures, b.l.Answering())
+	}
+	if len(b.requested) > 0 || b.about != metric.NodeCPU && b.gains == nil { // a claim names the shared cores itself
 		b.noteSharedCores(f)
 	}
 	if len(b.requested) == 0 {

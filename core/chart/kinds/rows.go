@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/sharing"
 )
 
@@ -59,15 +60,42 @@ func setupRowsOf(l *comparison.Workload) (rows setupRows) {
 	return rows
 }
 
+// startingWith moves the rows of some series to the top.
+func (rows setupRows) startingWith(series []*comparison.Series) setupRows {
+	moved := setupRows{stores: rows.stores, series: make([][]*comparison.Series, len(rows.series))}
+	for _, wanted := range []bool{true, false} {
+		for row, name := range rows.names {
+			if rows.has(row, series) != wanted {
+				continue
+			}
+			moved.names = append(moved.names, name)
+			for i, s := range rows.at(row) {
+				moved.series[i] = append(moved.series[i], s)
+			}
+		}
+	}
+	return moved
+}
+
+// at returns each store's series in a row.
+func (rows setupRows) at(row int) (series []*comparison.Series) {
+	for _, own := range rows.series {
+		series = append(series, own[row])
+	}
+	return series
+}
+
+// has reports whether a row has any of some series.
+func (rows setupRows) has(row int, series []*comparison.Series) bool {
+	return slices.ContainsFunc(rows.at(row), func(s *comparison.Series) bool { return slices.Contains(series, s) })
+}
+
+// nameRow names a setup. Among few keys, separate connections are named too, so that all names have the same parts.
 func nameRow(keys, values []string) string {
 	names := words(keys, values)
 	i := slices.Index(keys, sharing.Key)
-	switch {
-	case i < 0:
-	case values[i] != sharing.None:
-		names[i] = sharing.Describe(values[i])
-	case len(keys) == 1:
-		return "Separate connections"
+	if i >= 0 && values[i] == sharing.None && len(keys) <= 2 {
+		names[i] = "separate connections"
 	}
 	return joinWords(names...)
 }
@@ -137,7 +165,8 @@ func (b *briefing) addRow(bars *chart.Bars, rows setupRows, row int, values pane
 // addBars adds a panel for each operation, with a row for each setup.
 func (b *briefing) addBars(f *chart.Figure, rows setupRows, of workload.Figure) {
 	f.Series = rows.stores
-	for _, values := range b.split(of) {
+	panels := b.split(of)
+	for i, values := range panels {
 		var bars chart.Bars
 		before := len(b.leads)
 		for row := range rows.names {
@@ -148,6 +177,10 @@ func (b *briefing) addBars(f *chart.Figure, rows setupRows, of workload.Figure) 
 				ranked = results
 			}
 			b.addRow(&bars, rows, row, values, ranked, b.Metric.Better)
+			if result.Combined && !panels[0].combined && isThroughput(of) && of == b.about && i == len(panels)-1 {
+				lead := b.lead(results, panelValues{combined: true, parts: values.parts}, b.Metric.Better)
+				bars.Leads[row] = phrase.If(lead != "", "overall: "+lead)
+			}
 		}
 		b.nameLeads(&bars, b.leads[before:])
 		panel := b.panel(of, values, bars)

@@ -1,12 +1,8 @@
 package kinds
 
 import (
-	"fmt"
-	"slices"
-
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/format"
 )
 
 // keepsUp is the fraction of the offered rate below which an open loop counts as saturated.
@@ -29,11 +25,4 @@ func saturated(l *comparison.Workload, parts []comparison.Part) chart.Flags {
 		}
 	}
 	return flags
-}
-
-// addRingNote adds a note that explains the rings, if any value is flagged.
-func addRingNote(f *chart.Figure, flags chart.Flags) {
-	if slices.ContainsFunc(flags, func(of []bool) bool { return slices.Contains(of, true) }) {
-		f.Notes = appendOnce(f.Notes, fmt.Sprintf("circled: saturated, successful throughput was below %s of the offered load", format.Share(keepsUp)))
-	}
 }

@@ -82,11 +82,12 @@ func isThroughput(of workload.Figure) bool {
 	return of == workload.FigureThroughput || of == workload.FigurePerThread
 }
 
-// align omits the rounds that some of the series lack, and reports whether there were any.
-func (v *setupValues) align(series []*comparison.Series) bool {
+// align omits the rounds that some of the series lack, and reports whether there were any. Series that
+// have no round in common keep all of theirs, because they would otherwise not be drawn.
+func (v *setupValues) align(series []*comparison.Series) (narrowed, disjoint bool) {
 	rounds := finding.Of(v.l.Summary).Rounds
 	if rounds == nil {
-		return false
+		return false, false
 	}
 	var names []string
 	for _, s := range series {
@@ -95,13 +96,18 @@ func (v *setupValues) align(series []*comparison.Series) bool {
 		}
 	}
 	aligned := rounds.Align(names)
+	for name, a := range aligned {
+		if len(a.Runs) == 0 && !v.bySeries[name].narrowed {
+			return false, true
+		}
+	}
 	maps.Copy(v.aligned, aligned)
 	for name := range aligned {
 		if !v.bySeries[name].narrowed { // its results are those of all rounds
 			delete(v.bySeries, name)
 		}
 	}
-	return len(aligned) > 0
+	return len(aligned) > 0, false
 }
 
 // split begins with one panel for all operations, if they agree in the series of the slide. If they disagree in any

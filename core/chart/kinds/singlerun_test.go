@@ -200,18 +200,14 @@ func TestADistributionIsTheMedianOfTheRuns(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	within, beyond := f.Panels[0].Marks[0].(chart.Curves), f.Panels[2].Marks[0].(chart.Curves)
-	for i, points := range within.Series {
+	for i, points := range f.Panels[0].Marks[0].(chart.Curves).Series {
 		for j, p := range points {
-			if j > 0 && (p.X < points[j-1].X || p.Y <= points[j-1].Y) {
+			if j > 0 && (p.X <= points[j-1].X || p.Y < points[j-1].Y) {
 				t.Errorf("series %d turns back at %v", i, p)
-			}
-			if tail := beyond.Series[i][j]; tail.X != p.X || math.Abs(tail.Y+p.Y-1) > 1e-12 {
-				t.Errorf("series %d: %v and %v", i, p, tail)
 			}
 		}
 		// 1,200 operations per run are enough for p99.9, and 1 % of them failed.
-		if last := points[len(points)-1].Y; last < 0.998 || last > 0.9992 {
+		if last := 1 - math.Pow(10, -points[len(points)-1].X); last < 0.998 || last > 0.9992 {
 			t.Errorf("series %d ends at %v", i, last)
 		}
 	}

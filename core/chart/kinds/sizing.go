@@ -212,7 +212,7 @@ func barScale(m comparison.CapacityMeasure, values chart.Estimates) chart.Scale 
 	var drawn extremes
 	for _, e := range slices.Concat(values...) {
 		if e.N > 0 {
-			drawn.add(e.Value, "")
+			drawn.add(e.Value)
 		}
 	}
 	if m.Limit == nil || *m.Limit <= 0 {

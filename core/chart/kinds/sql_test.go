@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // runsWithGaps omits a store's larger cluster, one setup of another store, and some single runs.
@@ -107,19 +108,26 @@ const storePattern = `(etcd|zookeeper|raftembed|nats|redis|ledger|journal|diary)
 
 // runs returns each run's value in the setup that the labels name first, in ascending order.
 func (o sqlOracle) runs(labels string, average func([]float64) float64) []float64 {
+	labels = strings.Replace(strings.ToLower(labels), "create, set and delete", "", 1)
 	column := "throughput"
 	if percentile := firstIn(labels, `\b(p50|p90|p99)\b`); percentile != "" {
 		column = percentile + "_ns"
-	} else if strings.Contains(labels, "per thread") {
+	} else if strings.Contains(labels, "per thread") || strings.Contains(labels, "and thread") {
 		column = "throughput_per_thread"
 	}
 	emulated := "0s"
 	if ms := firstIn(labels, `([1-9]) ms`); ms != "" {
 		emulated = ms + "ms"
 	}
+	rounds := ""
+	fixed := firstIn(labels, `same (nodes|threads)`) // a line has only the rounds that measured all of its points
+	if fixed != "" {
+		line := " from kept k where k.store = kept.store and k.emulated = kept.emulated and k." + fixed + " = kept." + fixed
+		rounds = " and (select count(*)" + line + " and k.repeat = kept.repeat) = (select count(distinct k.nodes || ' ' || k.threads)" + line + ")"
+	}
 	of := func(op string) []float64 {
 		return o.column("select " + column + " from kept join summaries on run_id = id where not warmup and op = '" + op + "' and emulated = '" + emulated +
-			"' and store = '" + firstIn(strings.ToLower(labels), storePattern) + "' and nodes = " + firstIn(labels, `(\d+) node`) + " and threads = " + firstIn(labels, `(\d+) thread`) + " order by id")
+			"' and store = '" + firstIn(strings.ToLower(labels), storePattern) + "' and nodes = " + firstIn(labels, `(\d+) node`) + " and threads = " + firstIn(labels, `(\d+) thread`) + rounds + " order by id")
 	}
 	if op := firstIn(labels, `\b(create|set|delete)\b`); op != "" {
 		return slices.Sorted(slices.Values(of(op)))
@@ -222,11 +230,10 @@ func drawnValues(f chart.Figure, p chart.Panel, x, y string) map[string]float64 
 			}
 		}
 	case chart.Points:
-		operation := firstIn(p.YLabel, `^(\w+),`)
 		for i, points := range m.Series {
 			for _, point := range points {
 				drawn[joinWords(f.Series[i].Name(), p.Title, point.Label+x, p.YLabel)] = point.Y
-				drawn[joinWords(f.Series[i].Name(), p.Title, point.Label+x, operation)] = point.X
+				drawn[joinWords(f.Series[i].Name(), p.Title, point.Label+x)] = point.X
 			}
 		}
 	case chart.Boxes:
@@ -249,6 +256,9 @@ func drawnValues(f chart.Figure, p chart.Panel, x, y string) map[string]float64 
 	return drawn
 }
 
+// alongLines names what the points of a line have in common, by kind.
+var alongLines = map[string]string{"replication": "same threads", "threads": "same nodes", "sweep": "same nodes", "tradeoff": "same nodes", "latency": "same nodes"}
+
 func TestSlidesAgreeWithSQL(t *testing.T) {
 	testenv.Slow(t)
 	o := openArchive(t, "readme.db.gz")
@@ -261,11 +271,8 @@ func TestSlidesAgreeWithSQL(t *testing.T) {
 			x = " threads"
 		}
 		for _, p := range f.Panels {
-			if strings.Contains(p.Title, ",") { // combines all operations
-				p.Title = ""
-			}
 			for labels, value := range drawnValues(f, p, x, "") {
-				o.expect(f, strings.ToLower(joinWords(labels, setup)), value)
+				o.expect(f, joinWords(labels, setup, phrase.If(slide.Name != "latency", alongLines[slide.Name])), value)
 			}
 		}
 	}
@@ -282,7 +289,7 @@ func TestChartsAgreeWithSQL(t *testing.T) {
 		{"grid", all, "", " threads"},
 		{"hardware", all, "", ""},
 		{"latency", all, " threads", ""},
-		{"replication", all, " nodes", ""},
+		{"replication", all, "", ""},
 		{"sweep", native, " threads", ""},
 		{"threads", all, " threads", ""},
 		{"throughput", native, "", ""},
@@ -295,7 +302,7 @@ func TestChartsAgreeWithSQL(t *testing.T) {
 			f := o.draw(c.kind, "kept")
 			setup := ""
 			if c.kind == "hardware" {
-				setup = firstIn(f.Title, `(\d+ nodes? with \d+ threads?)`)
+				setup = firstIn(f.Subtitle, `(\d+ nodes?, \d+ threads?)`)
 			}
 			for _, p := range f.Panels {
 				drawn := drawnValues(f, p, c.x, c.y)
@@ -303,7 +310,7 @@ func TestChartsAgreeWithSQL(t *testing.T) {
 					t.Errorf("the panel %q, %q is empty", p.Title, p.YLabel)
 				}
 				for labels, value := range drawn {
-					o.expect(f, joinWords(labels, setup), value)
+					o.expect(f, joinWords(labels, setup, alongLines[c.kind]), value)
 				}
 			}
 		})

@@ -1,6 +1,7 @@
 package kinds
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"regexp"
@@ -159,27 +160,24 @@ func (o sqlOracle) checkValues(f chart.Figure, p chart.Panel, runs func(series s
 }
 
 func (o sqlOracle) checkCDF(f chart.Figure) {
-	var medians []float64
 	for _, p := range f.Panels {
-		op, _, _ := strings.Cut(p.YLabel, ",")
+		op := firstIn(p.Title, `(\S+)$`)
+		ops := cmp.Or(map[string]string{"writes": "'set', 'put', 'create'", "reads": "'get'"}[op], "'"+op+"'")
 		for i, curve := range marksOfType[chart.Curves](p)[0].Series {
-			runs := o.perRun(f.Series[i].Name(), "select "+sampleLatency+measuredSamples+" and op = ?2", op)
-			medians = append(medians, averageQuantile(averageIn(f), 0.5, runs))
+			name := joinWords(f.Series[i].Name(), p.YLabel, firstIn(f.Subtitle, `^([^.]*(node|thread)s?)`))
+			runs := o.perRun(name, "select "+sampleLatency+measuredSamples+" and op in ("+ops+")")
 			for _, point := range curve {
-				if strings.HasSuffix(p.YLabel, "took longer") {
-					point.Y = 1 - point.Y
-				}
+				quantile := 1 - math.Pow(10, -point.X)
 				// A rank that ends in .5 may be rounded either way.
 				const nudge = 1e-13
-				want := averageQuantile(averageIn(f), point.Y-nudge, runs)
-				if point.X > want*(1+hdrError) {
-					want = averageQuantile(averageIn(f), point.Y+nudge, runs)
+				want := averageQuantile(averageIn(f), quantile-nudge, runs)
+				if point.Y > want*(1+hdrError) {
+					want = averageQuantile(averageIn(f), quantile+nudge, runs)
 				}
-				o.agree(fmt.Sprintf("%s, %s, quantile %g", f.Series[i].Name(), op, point.Y), point.X, want, hdrError)
+				o.agree(fmt.Sprintf("%s, %s, quantile %g", name, op, quantile), point.Y, want, hdrError)
 			}
 		}
 	}
-	o.statesRange(f, medians)
 }
 
 func (o sqlOracle) checkHeatmap(f chart.Figure) {

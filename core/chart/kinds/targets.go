@@ -74,7 +74,7 @@ func addTarget(p *chart.Panel, limit placedLimit) {
 	var values extremes
 	for _, e := range slices.Concat(valuesIn(*p)...) {
 		if e.N > 0 {
-			values.add(e.Value, "")
+			values.add(e.Value)
 		}
 	}
 	switch {
@@ -113,7 +113,7 @@ func stateTargets(f *chart.Figure, l *comparison.Workload, titled bool) {
 	if !slices.ContainsFunc(f.Panels, hasTarget) {
 		return
 	}
-	f.Subtitle += ". A target must hold in every run"
+	f.Subtitle = joinSentences(f.Subtitle, "a target must hold in every run")
 	sentences := l.TargetFindings()
 	if !titled || len(sentences) == 0 || !mayConclude(l) {
 		return

@@ -48,7 +48,7 @@ func TestEveryPanelOfATargetsMetricDrawsIt(t *testing.T) {
 			f, err := kind.Make(l, Options{})
 			o.must(err)
 			for _, p := range f.Panels {
-				if !strings.HasSuffix(p.YLabel, c.axis) {
+				if p.Set != c.primary && !strings.HasSuffix(p.YLabel, c.axis) {
 					continue
 				}
 				panels++
@@ -80,13 +80,11 @@ func TestAScopedTargetLeadsOnlyItsOperation(t *testing.T) {
 	o.must(err)
 	var covered []string
 	for _, p := range f.Panels {
-		for _, line := range marksOfType[chart.Target](p) {
-			for _, place := range line.Places {
-				covered = append(covered, p.Groups[place])
-			}
+		if hasTarget(p) {
+			covered = append(covered, p.Title)
 		}
 	}
-	if !slices.Equal(covered, []string{"set"}) {
+	if !slices.Equal(covered, []string{"Set"}) {
 		t.Errorf("the line covers %v", covered)
 	}
 }

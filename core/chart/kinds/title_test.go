@@ -26,17 +26,17 @@ func TestTitleStatesOnlyWhatTheVerdictsShow(t *testing.T) {
 		records []record
 		want    string
 	}{
-		"different":   {at("90"), "ZooKeeper is 2.00× as fast as etcd"},
-		"unequal":     {unequal, "ZooKeeper is 2.00× as fast as etcd (not like for like)"},
-		"equivalent":  {at("10"), "are within 5 % of each other in throughput"},
-		"noisy":       {at("50"), "no clear lead between"},
-		"one repeat":  {only(at("90"), func(r record) bool { return r.Repeat == 0 }), "too few runs (1 each) to decide between"},
-		"partly sure": {at("50", "90"), "with reads 50, there is no clear lead"},
+		"different":   {at("90"), "ZooKeeper leads by 2.00×"},
+		"unequal":     {unequal, "How do the stores compare?"},
+		"equivalent":  {at("10"), "No store has a clear lead"},
+		"noisy":       {at("50"), "No store has a clear lead"},
+		"one repeat":  {only(at("90"), func(r record) bool { return r.Repeat == 0 }), "How do the stores compare?"},
+		"partly sure": {at("50", "90"), "No store has a clear lead"},
 	} {
-		reported := comparisontest.Workload(t, c.records).Summarize().Headline
-		for _, kind := range []string{"verdict", "throughput", "answers"} {
-			if got := figureOf(t, kind, c.records).Title; !strings.Contains(strings.ToLower(got), strings.ToLower(c.want)) || !strings.Contains(got, reported[1:]) {
-				t.Errorf("%s, %s: %q; want %q, as in %q", name, kind, got, c.want, reported)
+		for _, kind := range []string{"throughput", "answers"} {
+			got := figureOf(t, kind, c.records).Title
+			if got != c.want {
+				t.Errorf("%s, %s: got %q, want %q", name, kind, got, c.want)
 			}
 		}
 	}
@@ -59,9 +59,8 @@ func TestInvalidatingWarningComesFirstAndWithholdsTheFinding(t *testing.T) {
 }
 
 func TestSubtitleStatesTheConditions(t *testing.T) {
-	const want = "Workload read-write with reads=90, values of 256 B, 3 nodes, 10 threads. Successful operations per second, all threads together. " +
-		"Medians of 10 runs; whiskers show the 95 % confidence interval. The title's ratio compares individual runs, not these medians."
-	if got := figureOf(t, "throughput", at("90")).Subtitle; got != want {
+	const want = "3 nodes, 10 threads, values of 256 B. The title is about reads 50."
+	if got := figureOf(t, "throughput", at("50", "90")).Subtitle; got != want {
 		t.Errorf("got %q", got)
 	}
 }
@@ -95,10 +94,21 @@ func TestCostNamesUnmeasuredSeries(t *testing.T) {
 	}
 }
 
-func TestOnlyThePartWithTheMainSetupHasTheHeadline(t *testing.T) {
-	f := figureOf(t, "throughput", onTwoDisks())
-	parts := f.Pictures()
-	if len(parts) != 2 || !strings.HasPrefix(parts[0].Title, "1 node: ") || parts[1].Title != f.Title {
-		t.Errorf("%d parts, from %q to %q", len(parts), parts[0].Title, parts[len(parts)-1].Title)
+func TestOnlyThePartWithTheMainSetupHasTheClaim(t *testing.T) {
+	details, all := matrixOf(threeStores[:2])
+	l := comparisontest.Workload(t, all)
+	kind, _ := Find("cdf")
+	err := kind.Read(t.Context(), details, l)
+	if err != nil {
+		t.Fatal(err)
+	}
+	f, err := kind.Make(l, Options{})
+	if err != nil || len(f.Pictures()) != 6 || f.Panels[0].YLabel != "3 nodes, 16 threads" {
+		t.Fatalf("%q: %v", headingsOf(f), err)
+	}
+	for i, part := range f.Pictures() {
+		if strings.Contains(part.Title, "×") != (i == 0) {
+			t.Errorf("part %d has the title %q", i+1, part.Title)
+		}
 	}
 }

@@ -22,11 +22,11 @@ func tradeoff(b *briefing, f *chart.Figure) error {
 	} else if err != nil {
 		return err
 	}
-	figures := b.metrics(workload.FigureP99, workload.FigureP50)
-	if slices.ContainsFunc(figures, func(of workload.Figure) bool { return !of.OfLatency() }) {
+	if slices.ContainsFunc(b.requested, func(of workload.Figure) bool { return !of.OfLatency() }) {
 		return fmt.Errorf("a tradeoff shows only latencies, such as p99: plot a sweep for %s", b.o.Metric)
 	}
 	b.chooseLines(f, withMainSetup(b.l, key), b.l, key)
+	figures := b.lineLatencies(workload.FigureP99, b.l.Parts)
 	over := b.linesOver(f, key)
 	f.XLabel = "requests per second"
 	f.Subtitle = joinSentences("lower right is better", phrase.If(len(over.values) > 1, "a point's label is "+keyPhrase(key)))
