@@ -78,7 +78,7 @@ func (l Lines) drawSeries(a area, i int, banded Flags) {
 		a.join(look, lineWidth, stretch)
 	}
 	marksAll := len(values) <= mostMarked || slices.ContainsFunc(stretches, func(s []vg.Point) bool { return len(s) == 1 })
-	radius := max(min(markerRadius, 0.4*a.Size().X/vg.Length(len(values))), lineWidth)
+	radius := max(min(markerRadius, 0.2*a.Size().X/vg.Length(len(values))), lineWidth)
 	for j, e := range values {
 		if e.N == 0 || math.IsNaN(e.Value) {
 			continue

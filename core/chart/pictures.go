@@ -45,6 +45,9 @@ func (f Figure) Pictures() []Figure {
 		p := &pictures[i]
 		p.number = fmt.Sprintf("%d of %d", i+1, len(pictures))
 		p.Subtitle = p.partSubtitle()
+		if p.Title != f.Title { // the findings qualify the title of the whole
+			p.Findings = nil
+		}
 		p.Provenance.Picture = i + 1
 		if i > 0 {
 			p.Tables = nil

@@ -122,15 +122,16 @@ func (a area) labelPoints(style draw.TextStyle, series [][]Point) {
 			}
 			at := a.locate(p)
 			size := vg.Point{X: widest(style, p.Label), Y: style.Font.Size}
-			reach := size.Y
 			isNear := func(centre vg.Point) bool {
-				return segment{at, at, reach}.crosses(vg.Rectangle{Min: centre.Sub(size.Scale(0.5)), Max: centre.Add(size.Scale(0.5))})
+				return segment{at, at, size.Y}.crosses(vg.Rectangle{Min: centre.Sub(size.Scale(0.5)), Max: centre.Add(size.Scale(0.5))})
 			}
 			wanted := at.Add(vg.Point{Y: sideOf(p, series) * size.Y})
 			box, found := free.place(size, wanted, isNear)
 			if !found && size.X > 3*size.Y { // a steep line keeps a wide label further away
-				reach *= 3
-				box, found = free.place(size, wanted, isNear)
+				isInLine := func(centre vg.Point) bool {
+					return max(centre.X-at.X, at.X-centre.X) < size.X/2 && (centre.Y > at.Y) == (wanted.Y > at.Y)
+				}
+				box, found = free.place(size, wanted, isInLine)
 			}
 			if found {
 				a.begin(look)
