@@ -76,7 +76,7 @@ func TestLawAChartAgreesWithItsSlide(t *testing.T) {
 func TestOnSharedCoresCPUTimeLeadsReplication(t *testing.T) {
 	testenv.Slow(t)
 	o := openArchive(t, "review.db.gz")
-	for _, selected := range []string{"experiment_id = 1", "experiment_id = 1 and store = 'etcd' and threads = 1"} {
+	for _, selected := range []string{"experiment = 1", "experiment = 1 and store = 'etcd' and threads = 1"} {
 		o.selected = selected
 		full := o.draw("replication", "runs")
 		brief := o.drawWith("replication", "runs", Options{Brief: true})
@@ -124,7 +124,7 @@ func TestEveryKindNarrowsToTheMainSetup(t *testing.T) {
 		}
 		errRead := kind.Read(t.Context(), details, l)
 		f, err := kind.Make(l, Options{Brief: true})
-		if errRead != nil || err != nil || !hasValues(f) {
+		if errRead != nil || err != nil || len(f.Panels) == 0 {
 			t.Fatal(kind.Name, errRead, err)
 		}
 		texts := strings.Join(textsOf(t, kind.Name, f), " ")

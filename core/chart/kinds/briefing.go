@@ -256,7 +256,7 @@ func (b *briefing) known(of workload.Figure, all []panelValues) (panels []panelV
 
 // panel returns a panel with one mark, and with the targets on its metric.
 func (b *briefing) panel(of workload.Figure, values panelValues, mark chart.Mark) chart.Panel {
-	title, plural := b.nameOperations(values.parts)
+	title, plural := b.nameOperations(of, values.parts)
 	p := chart.Panel{Title: capital(title), Set: string(of), Marks: []chart.Mark{mark}}
 	p.Y.Unit = scaleOf(definitionOf(b.l, of).Unit).Unit
 	switch {

@@ -81,7 +81,7 @@ func (k Kind) build(l *comparison.Workload, o Options) (chart.Figure, error) {
 		return k.buildComparison(l, o)
 	}
 	selected := l
-	if o.Brief && !k.ofSizing && k.Name != "history" {
+	if o.Brief && !k.ofSizing && k.Name != "history" && k.Name != "grid" { // the cells of a grid are its setups
 		l = withMainSetup(l, k.sweptKeys(l, o)...)
 	}
 	if k.ofAnswers {
@@ -90,7 +90,12 @@ func (k Kind) build(l *comparison.Workload, o Options) (chart.Figure, error) {
 			return chart.Figure{}, err
 		}
 	}
-	f, err := k.make(l, o)
+	judged := l
+	if k.Name == "verdict" { // its tests allow for all setups, however few it draws
+		judged = selected
+		o.drawn = l
+	}
+	f, err := k.make(judged, o)
 	if err != nil {
 		return f, err
 	}
@@ -205,9 +210,10 @@ type Options struct {
 	// Selection is the text that selected the runs. A history omits no store if it names stores.
 	Selection string
 
-	servers *servers // set by Read
-	inDeck  bool     // the chart is one of the [Slides]
-	redrawn bool     // the options are those of a chart file, whose medians must not be lost
+	servers *servers             // set by Read
+	inDeck  bool                 // the chart is one of the [Slides]
+	redrawn bool                 // the options are those of a chart file, whose medians must not be lost
+	drawn   *comparison.Workload // the series that a brief verdict shows
 }
 
 // given returns the options that are set, by name.

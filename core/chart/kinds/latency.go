@@ -37,7 +37,8 @@ func latency(b *briefing, f *chart.Figure) error {
 		return b.addFloor(f, b.addPercentileLines(f, parts))
 	case !b.o.Brief && isMatrix(b.l):
 		b.chooseLines(f, b.slide, underLowest(b.l), "threads")
-		over := b.linesOver(f, "threads")
+		over := b.groupLines(f, "threads") // the title compares the stores at one point, in all of its rounds
+		b.noteUnequalRounds(over)
 		for _, of := range b.lineLatencies(b.tail(), b.l.Answering()) {
 			b.addLines(f, over, of, b.known(of, b.source.separately(of, partsOf(b.l, of))))
 		}
@@ -68,6 +69,15 @@ func (b *briefing) claimLatency() {
 	b.notes = append(b.notes, phrase.If(len(b.Stores) > 1 && b.Metric.Additive, "Each store ran at its own throughput."))
 }
 
+func (b *briefing) noteUnequalRounds(over lines) {
+	for _, line := range each(over, b.shown, func(s *comparison.Series) *comparison.Series { return s }) {
+		narrowed, disjoint := newSetupValues(b.l).align(line)
+		if narrowed || disjoint {
+			b.notes = appendOnce(b.notes, "Some rounds lack a thread count, so compare only the stores.")
+		}
+	}
+}
+
 // tail returns the percentile that is shown with the median.
 func (b *briefing) tail() workload.Figure {
 	if b.about == workload.FigureP50 {
@@ -91,7 +101,7 @@ func (b *briefing) lineLatencies(tail workload.Figure, parts []comparison.Part) 
 
 // latencyPanel returns a panel for several percentiles of one operation.
 func (b *briefing) latencyPanel(part comparison.Part) chart.Panel {
-	name, _ := b.nameOperations([]comparison.Part{part})
+	name, _ := b.nameOperations("", []comparison.Part{part})
 	return chart.Panel{Title: "Latency of " + name, Set: string(b.about), Y: chart.Scale{Unit: chart.Time}}
 }
 

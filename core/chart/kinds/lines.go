@@ -99,9 +99,8 @@ func valueOf(l *comparison.Workload, s *comparison.Series, key string) string {
 // idOf makes a map key of a list of values.
 func idOf(values []string) string { return fmt.Sprintf("%q", values) }
 
-// linesOver groups the drawn series into lines, those of the slide first. It narrows each line to the rounds that
-// measured all of its points.
-func (b *briefing) linesOver(f *chart.Figure, key string) lines {
+// groupLines groups the drawn series into lines, those of the slide first.
+func (b *briefing) groupLines(f *chart.Figure, key string) lines {
 	varied := *b.shown
 	varied.Keys = slices.DeleteFunc(slices.Clone(varied.Keys), func(k string) bool {
 		return k != "store" && k != key && !variesApartFrom(varied.Runs, k, key)
@@ -114,6 +113,13 @@ func (b *briefing) linesOver(f *chart.Figure, key string) lines {
 		return 1
 	}
 	slices.SortStableFunc(over.series, func(x, y selection.Group[*comparison.Run]) int { return rank(x) - rank(y) })
+	f.Series = over.legend()
+	return over
+}
+
+// linesOver is like groupLines, and narrows each line to the rounds that measured all of its points.
+func (b *briefing) linesOver(f *chart.Figure, key string) lines {
+	over := b.groupLines(f, key)
 	compared := "values"
 	if key == "threads" || key == "nodes" {
 		compared = strings.TrimSuffix(key, "s") + " counts"
@@ -121,7 +127,6 @@ func (b *briefing) linesOver(f *chart.Figure, key string) lines {
 	for _, line := range each(over, b.shown, func(s *comparison.Series) *comparison.Series { return s }) {
 		b.align(line, compared)
 	}
-	f.Series = over.legend()
 	return over
 }
 

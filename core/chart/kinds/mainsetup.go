@@ -39,7 +39,8 @@ func mainSeries(l *comparison.Workload) []*comparison.Series {
 	})
 }
 
-// withSeries returns a workload with only some series, their runs and their caveats. It keeps the summary of all series.
+// withSeries returns a workload with only some series, their runs and their caveats. It keeps the summary of all series,
+// and must not be judged again.
 func withSeries(l *comparison.Workload, keep func(*comparison.Series) bool) *comparison.Workload {
 	series := slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool { return !keep(s) })
 	if len(series) == len(l.Series) || len(series) == 0 {
@@ -67,8 +68,20 @@ func (k Kind) sweptKeys(l *comparison.Workload, o Options) []string {
 		return keys
 	case k.Name == "verdict":
 		return []string{l.Contrast()}
-	case k.Name == "grid":
-		return l.Keys
 	}
 	return nil
+}
+
+// cellsOfSeries keeps the differences whose baseline is among some series.
+func cellsOfSeries(d *comparison.Differences, groups [][]comparison.Compared, series []*comparison.Series) (kept [][]comparison.Compared) {
+	for _, cells := range groups {
+		cells = slices.DeleteFunc(cells, func(c comparison.Compared) bool {
+			names := d.SeriesOf(c.Row, 0)
+			return !slices.ContainsFunc(series, func(s *comparison.Series) bool { return slices.Contains(names, s.Name) })
+		})
+		if len(cells) > 0 {
+			kept = append(kept, cells)
+		}
+	}
+	return kept
 }

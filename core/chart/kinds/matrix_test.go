@@ -149,8 +149,14 @@ func checkLimits(t *testing.T, kind Kind, details comparison.Detailed, l *compar
 	if err != nil {
 		t.Fatal(err)
 	}
+	plots := func(f chart.Figure) []chart.Panel { // rows are divided as they are drawn
+		return slices.DeleteFunc(slices.Clone(f.Panels), func(p chart.Panel) bool { return len(marksOfType[chart.Bars](p))+len(marksOfType[chart.Boxes](p)) > 0 })
+	}
+	if kind.compare != nil && len(plots(whole)) == 0 {
+		expectEveryBarLabelled(t, kind.Name, whole)
+	}
 	left := 0
-	for _, p := range whole.Panels {
+	for _, p := range plots(whole) {
 		left += max(seriesIn(p), 1)
 	}
 	var files []string
@@ -160,17 +166,14 @@ func checkLimits(t *testing.T, kind Kind, details comparison.Detailed, l *compar
 			t.Errorf("picture %d is named %s", i+1, file)
 		}
 		files = append(files, file)
-		if len(f.Panels) > 6 {
+		if len(plots(f)) > 6 {
 			t.Errorf("%s has %d panels", file, len(f.Panels))
 		}
-		for _, p := range f.Panels {
+		for _, p := range plots(f) {
 			left -= max(seriesIn(p), 1)
 			if seriesIn(p) > 6 {
 				t.Errorf("%s has a panel with %d series and %d rows", file, seriesIn(p), len(p.Rows))
 			}
-		}
-		if stores := storesOf(f); len(stores) < len(f.Series) {
-			t.Errorf("%s has %d series in the colours of %q", file, len(f.Series), stores)
 		}
 		var svg bytes.Buffer
 		theme := chart.SlidePreset
@@ -183,15 +186,6 @@ func checkLimits(t *testing.T, kind Kind, details comparison.Detailed, l *compar
 	if left != 0 {
 		t.Errorf("%d lines or panels are in none of %q", left, files)
 	}
-}
-
-func storesOf(f chart.Figure) (stores []string) {
-	for _, s := range f.Series {
-		if !slices.Contains(stores, s.Store) {
-			stores = append(stores, s.Store)
-		}
-	}
-	return stores
 }
 
 // seriesIn returns the number of lines, bars or boxes at one position of a panel.

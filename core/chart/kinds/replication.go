@@ -93,7 +93,7 @@ func (b *briefing) addSizes(f *chart.Figure, over lines, of workload.Figure, pan
 		})
 		panel.Groups = document.Map(over.values, finding.Nodes.Name)
 		if of == metric.NodeCPU && len(b.requested) == 0 {
-			name, plural := b.nameOperations(values.parts)
+			name, plural := b.nameOperations(of, values.parts)
 			if plural {
 				name = strings.NewReplacer(finding.Writes, finding.AWrite, finding.Reads, finding.ARead).Replace(name)
 			}

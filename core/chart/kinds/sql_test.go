@@ -17,7 +17,6 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
-	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // runsWithGaps omits a store's larger cluster, one setup of another store, and some single runs.
@@ -257,7 +256,7 @@ func drawnValues(f chart.Figure, p chart.Panel, x, y string) map[string]float64 
 }
 
 // alongLines names what the points of a line have in common, by kind.
-var alongLines = map[string]string{"replication": "same threads", "threads": "same nodes", "sweep": "same nodes", "tradeoff": "same nodes", "latency": "same nodes"}
+var alongLines = map[string]string{"replication": "same threads", "threads": "same nodes", "sweep": "same nodes", "tradeoff": "same nodes"}
 
 func TestSlidesAgreeWithSQL(t *testing.T) {
 	testenv.Slow(t)
@@ -272,7 +271,7 @@ func TestSlidesAgreeWithSQL(t *testing.T) {
 		}
 		for _, p := range f.Panels {
 			for labels, value := range drawnValues(f, p, x, "") {
-				o.expect(f, joinWords(labels, setup, phrase.If(slide.Name != "latency", alongLines[slide.Name])), value)
+				o.expect(f, joinWords(labels, setup, alongLines[slide.Name]), value)
 			}
 		}
 	}

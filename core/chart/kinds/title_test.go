@@ -59,7 +59,7 @@ func TestInvalidatingWarningComesFirstAndWithholdsTheFinding(t *testing.T) {
 }
 
 func TestSubtitleStatesTheConditions(t *testing.T) {
-	const want = "3 nodes, 10 threads, values of 256 B. The title is about reads 50."
+	const want = "3 nodes, 10 threads, values of 256 B."
 	if got := figureOf(t, "throughput", at("50", "90")).Subtitle; got != want {
 		t.Errorf("got %q", got)
 	}

@@ -35,6 +35,7 @@ func tradeoff(b *briefing, f *chart.Figure) error {
 		for _, values := range b.known(of, b.source.separately(of, b.l.Parts)) {
 			panel := withOwnScale(b.panel(of, values, b.pointsOf(over, values)))
 			panel.X = throughputAxis(panel.Marks[0].(chart.Points))
+			panel.Marks = append(panel.Marks, unjoinGaps(over, panel.Marks[0].(chart.Points))...)
 			addVerticalTargets(&panel, b.l, workload.FigureThroughput, answered(workload.FigureThroughput, values.parts...)[0])
 			f.Panels = append(f.Panels, panel)
 		}
@@ -56,6 +57,19 @@ func (b *briefing) pointsOf(over lines, values panelValues) chart.Points {
 	}
 	b.noteSaturation(each(over, b.shown, values.saturates))
 	return points
+}
+
+// unjoinGaps moves the series that skip a load level to a mark without lines.
+func unjoinGaps(over lines, joined chart.Points) (marks []chart.Mark) {
+	apart := chart.Points{Series: make([][]chart.Point, len(joined.Series))}
+	for i, line := range joined.Series {
+		if len(line) > 1 && slices.Index(over.values, line[len(line)-1].Label)-slices.Index(over.values, line[0].Label) >= len(line) {
+			apart.Series[i] = line
+			joined.Series[i] = nil
+			marks = []chart.Mark{apart}
+		}
+	}
+	return marks
 }
 
 // throughputAxis starts at 0, or is logarithmic if the values span a wide range.

@@ -52,8 +52,8 @@ func verdict(l *comparison.Workload, o Options) (chart.Figure, error) {
 	}
 	if o.By == "" && o.Versus == "" && o.Metric == "" {
 		s := all[0].Summarize()
-		if hasMatrixFindings(s) && len(storeFindings(s))+len(setupsOf(s).Scalings) > 0 {
-			return verdictOfMatrix(l, s), nil
+		if hasMatrixFindings(s) && (len(storeFindings(setupsOf(s))) > 0 || len(setupsOf(s).Scalings) > 0 && !o.Brief) {
+			return verdictOfMatrix(l, s, o.Brief), nil
 		}
 	}
 	return verdictOfSides(l, all[0], keys, o)
@@ -68,6 +68,9 @@ func verdictOfSides(l *comparison.Workload, d *comparison.Differences, keys []st
 		return chart.Figure{}, err
 	}
 	groups := shownCells(d, requested)
+	if o.Brief && o.drawn != nil {
+		groups = cellsOfSeries(d, groups, o.drawn.Series)
+	}
 	if len(groups) == 0 {
 		return chart.Figure{}, errkind.Errorf(ErrBy, "no two groups have a measurement in common: the runs also differ in %s; compare by that as well, or narrow the selection", strings.Join(d.Keys, ", "))
 	}

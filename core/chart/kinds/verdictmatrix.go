@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
@@ -25,8 +26,12 @@ type findingRow struct {
 
 // verdictOfMatrix draws the leads behind the findings of a matrix: those between stores, and then those
 // between the counts of nodes and of threads.
-func verdictOfMatrix(l *comparison.Workload, s *comparison.Summary) chart.Figure {
+func verdictOfMatrix(l *comparison.Workload, s *comparison.Summary, brief bool) chart.Figure {
 	setups := setupsOf(s)
+	if brief {
+		setups = finding.Setups{Stores: setups.Stores, All: []finding.Setup{setups.MainSetup()}}
+		l = withMainSetup(l)
+	}
 	titles := finding.Titles{Setups: setups, Metric: definitionOf(l, workload.Figure(s.Metric.Name))}
 	f := figure("", "", l)
 	for _, store := range setups.Stores {
@@ -34,7 +39,7 @@ func verdictOfMatrix(l *comparison.Workload, s *comparison.Summary) chart.Figure
 		titles.Names = append(titles.Names, storename.Label(store))
 	}
 	heading := "Lead in " + nounOf(s.Metric.Name)
-	addFindingsPanel(&f, heading, l, storeFindings(s))
+	addFindingsPanel(&f, heading, l, storeFindings(setups))
 	for _, scaling := range setups.Scalings {
 		by := " by " + keyPhrase(finding.MatrixKeys[scaling.Dimension])
 		if scaling.SharedCores > 0 {
@@ -46,8 +51,11 @@ func verdictOfMatrix(l *comparison.Workload, s *comparison.Summary) chart.Figure
 	title := describesValues
 	if f.Title != verdictQuestion && mayConclude(l) {
 		main := setups.MainSetup()
-		f.Subtitle = "the title is about " + setupLabel(main)
+		f.Subtitle = phrase.If(!brief, "the title is about "+setupLabel(main))
 		title = claim{series: seriesOfSetups([]finding.Setup{main}), lead: leadOfCases(main.Cases()), included: finding.Of(s).OfOneRun}
+	}
+	if brief && setupsOf(s).Sharing != nil {
+		f.Subtitle = "no shared connections"
 	}
 	noteOmissions(&f, s)
 	Kind{omits: ofIntervals}.footerOf(&f, l, title)
@@ -104,8 +112,7 @@ func (r findingRow) doubt() string {
 
 // storeFindings compares the best store of the main setup with each other store, and the best store
 // of every other setup with the runner-up.
-func storeFindings(s *comparison.Summary) (rows []findingRow) {
-	claim := setupsOf(s)
+func storeFindings(claim finding.Setups) (rows []findingRow) {
 	const fewSetups = 7 // beyond these, the main setup could be on a later page
 	setups, main := claim.All, claim.Main
 	if len(setups) > fewSetups {

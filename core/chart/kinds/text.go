@@ -81,13 +81,17 @@ func (b *briefing) describe(f *chart.Figure, k Kind) {
 		facts = append(facts, "no shared connections")
 	}
 	combination := b.source.combination()
-	f.Subtitle = joinSentences(phrase.If(f.Finding != nil && k.Name != "cdf", b.describeScope()), f.Subtitle, phrase.If(combination != "", "one value is "+combination))
+	f.Subtitle = joinSentences(f.Subtitle, phrase.If(combination != "", "one value is "+combination))
 	method := []string{k.describeAverages(*f, drawn)}
 	i := slices.IndexFunc(b.leads, func(c finding.Case) bool { return hasInterval(c) && c.Outcome() == finding.Differs })
 	if i >= 0 {
 		method[0] += " The leads have " + format.Confidence(b.leads[i].Rivals[0].Ratio.Confidence) + " confidence intervals."
 	}
 	describe(f, drawn, facts, append(method, b.notes...)...)
+	scope := b.describeScope()
+	if f.Finding != nil && scope != "" && k.Name != "cdf" { // the headings of a cdf name the setup
+		f.Findings = []string{asSentence(scope)}
+	}
 }
 
 // describeScope names the setup that the title is about, if the chart has others too.
@@ -139,11 +143,11 @@ func asSentence(text string) string {
 
 // nameOperations names the operations of a panel, as in "writes" or "local reads". It names them one by one
 // if other panels have writes or reads too. A part without an operation stands for its phase.
-func (b *briefing) nameOperations(parts []comparison.Part) (title string, plural bool) {
+func (b *briefing) nameOperations(of workload.Figure, parts []comparison.Part) (title string, plural bool) {
 	var names []string
-	all := b.l.Answering()
-	if parts[0].Op != "" {
-		all = b.l.Parts
+	all := b.l.Parts
+	if of == b.primary && len(b.source.bySeries) > 0 { // these results omit the operations that are only background load
+		all = b.l.Answering()
 	}
 	for _, p := range all {
 		covers := func(own comparison.Part) bool {
