@@ -74,6 +74,10 @@ func historyViewOf(l *comparison.Workload, h *comparison.History, o Options) (*h
 	}
 	v.chooseSeries(key, o)
 	v.chooseSubjects(l)
+	if o.Brief && len(v.metrics)+len(v.changes) == 0 && len(v.subjects) > 0 { // other metrics must not fill the freed room
+		first := v.subjects[0].Metric.Name
+		v.subjects = slices.DeleteFunc(v.subjects, func(s *comparison.HistoryLine) bool { return s.Metric.Name != first })
+	}
 	v.axis = historyAxisOf(h, key, v.shown)
 	return v, nil
 }

@@ -125,6 +125,7 @@ func (s *servers) line(node string, m measured.ServerMetric, scale, end float64)
 	}
 	var line []chart.Point
 	last := time.Duration(-1)
+	longest := s.longestRegularInterval()
 	for _, second := range s.seconds {
 		to := float64(second.At)
 		from := max(to-second.Seconds*float64(time.Second), 0)
@@ -136,13 +137,27 @@ func (s *servers) line(node string, m measured.ServerMetric, scale, end float64)
 			if m.Kind != measured.Gauge {
 				x = (from + x) / 2
 			}
-			line, last = append(line, chart.Point{X: x, Y: unchanged}), second.At
+			line = append(line, chart.Point{X: x, Y: unchanged})
+			last = second.At
 		}
-		if second.Metric == m.Name {
+		switch {
+		case second.Seconds > longest: // a line would suggest that the node was working
+			line[len(line)-1].Y = math.NaN()
+		case second.Metric == m.Name:
 			line[len(line)-1].Y = scale * serverValue(m.Kind, second)
 		}
 	}
 	return line
+}
+
+// longestRegularInterval returns the seconds between two scrapes beyond which a node must have missed some.
+func (s *servers) longestRegularInterval() float64 {
+	var lengths []float64
+	for _, second := range s.seconds {
+		lengths = append(lengths, second.Seconds)
+	}
+	slices.Sort(lengths)
+	return 3 * max(lengths[len(lengths)/2], 1)
 }
 
 // serverValue returns a counter's rate, a histogram's mean or a gauge's value.

@@ -2,6 +2,7 @@ package kinds
 
 import (
 	"fmt"
+	"math"
 	"strings"
 	"testing"
 	"time"
@@ -51,5 +52,18 @@ func TestServerMetricPanels(t *testing.T) {
 	}
 	if _, err := s.named("lacking", 1); err == nil || !strings.HasSuffix(err.Error(), "choose from commits, fsync, heap, idle") {
 		t.Errorf("a metric that no node published: %v", err)
+	}
+}
+
+func TestServerMetricHasAGapWhileItsNodeIsDown(t *testing.T) {
+	s := &servers{}
+	var at time.Duration
+	for _, length := range []time.Duration{time.Second, 12 * time.Second, time.Second} {
+		at += length
+		s.seconds = append(s.seconds, measured.ServerSecond{Node: "a", Metric: "m", At: at, Seconds: length.Seconds(), Reading: measured.Reading{Value: 5}})
+	}
+	line := s.line("a", measured.ServerMetric{Name: "m", Kind: measured.Counter}, 1, float64(at))
+	if line[0].Y != 5 || !math.IsNaN(line[1].Y) || line[2].Y != 5 {
+		t.Errorf("got %v", line)
 	}
 }
