@@ -192,7 +192,7 @@ func (a arrangement) tiled(columns int, form labelForm) arrangement {
 			t.xLabel = wrapped(a.theme.Subtitle, t.X.label(label), t.right-t.left, mostLines)
 		}
 		t.wrap(a.theme, len(a.rows) == 1)
-		if i >= columns || len(a.rows) == 1 {
+		if i >= columns || len(a.rows) == 1 || a.bars.height() > 0 {
 			t.gap = rowGap
 		}
 		if i >= columns && !a.strips {

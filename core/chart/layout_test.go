@@ -176,3 +176,22 @@ func TestBandsAreTranslucentInAPDF(t *testing.T) {
 		t.Errorf("no fill is translucent: %v", err)
 	}
 }
+
+func TestTheFrameShowsWholeClausesAndAllConditions(t *testing.T) {
+	filler := strings.Repeat("filler ", 100)
+	f := storesFigure(2)
+	f.Warnings = []string{"busy (a; b); " + filler, "second warning"}
+	f.Missing = []string{"missing"}
+	f.Notes = []string{filler, "note"}
+	f.Caveats = []string{"slow [caution: drift]"}
+	f.Conditions = slices.Repeat([]string{"A condition of the runs."}, 20)
+	text := strings.Join(slideTexts(t, "frame", f), " ")
+	for part, want := range map[string]int{"busy (a; b).": 1, "missing.": 1, "condition": 20, "filler": 0, "drift": 0} {
+		if strings.Count(text, part) != want {
+			t.Errorf("want %q %d times in %q", part, want, text)
+		}
+	}
+	if !strings.Contains(f.description(), f.Warnings[1]) {
+		t.Errorf("the description lacks a warning: %q", f.description())
+	}
+}
