@@ -46,7 +46,7 @@ func TestBarsShowEveryField(t *testing.T) {
 	} {
 		to := 100.0
 		p := Panel{Groups: []string{"set"}, Y: Scale{From: &c.from, To: &to, Log: c.log}, Marks: []Mark{c.mark}}
-		got := Figure{Series: []Series{{}}}.barPanel(p).Groups[0].Bars[0]
+		got := Figure{Series: []Series{{}}, Panels: []Panel{p}}.slide().Panels[0].Groups[0].Bars[0]
 		got.Tag = nil
 		got.Ink = slide.Ink{}
 		if fmt.Sprintf("%+v", got) != fmt.Sprintf("%+v", c.want) {

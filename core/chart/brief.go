@@ -90,9 +90,6 @@ func (t Theme) pen() slide.Pen {
 }
 
 func (f Figure) slide() (s slide.Slide) {
-	if f.Brief == nil {
-		f.Brief = &Brief{}
-	}
 	s.Stores = f.allStores()
 	if f.Table != nil {
 		s.Table = f.slideTable()
@@ -105,6 +102,9 @@ func (f Figure) slide() (s slide.Slide) {
 }
 
 func (f Figure) slideTable() *slide.Table {
+	if f.Brief == nil {
+		f.Brief = &Brief{}
+	}
 	t := &slide.Table{}
 	if len(f.Table) == 0 || len(f.Table[0]) == 0 {
 		return t

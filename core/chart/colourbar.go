@@ -100,7 +100,7 @@ func (b colourBars) height() vg.Length {
 	if len(b.at) == 0 {
 		return 0
 	}
-	return b.at[len(b.at)-1].Y + b.line()
+	return b.at[len(b.at)-1].Y + b.line() + labelGap
 }
 
 func (b colourBars) draw(area draw.Canvas, y vg.Length, theme Theme) {

@@ -49,7 +49,8 @@ func boxplot(l *comparison.Workload, o Options) (chart.Figure, error) {
 			f.Panels = append(f.Panels, panel)
 		}
 	}
-	if spread > 0 && !math.IsInf(spread, 0) && mayStateValues(l) {
+	const leastSpread = 0.01 // a smaller one would be printed as zero
+	if spread >= leastSpread && !math.IsInf(spread, 0) && mayStateValues(l) {
 		f.Title = capital(finding.StateSpread(quantityOf(l, figures[0]), spread))
 	}
 	f.Missing = without.lines()

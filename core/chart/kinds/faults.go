@@ -93,7 +93,7 @@ func (c faultCost) bar(f *comparison.Fault) (e stats.Estimate, remark string) {
 	case e.N == 0 && open > 0:
 		return chart.Endless(f.Runs), ""
 	case open > 0 && !math.IsInf(e.Value, 1):
-		remark = format.Integer(open) + " never ended"
+		remark = format.Integer(open) + " unended"
 	}
 	if c.figure == workload.FigureOutage && f.OutageIsTimeout || c.name == worstThread && f.OfThreadIsTimeout {
 		remark = joinWords("client timeout", remark)
@@ -128,7 +128,7 @@ func outage(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	}
 	endless := func(e stats.Estimate) bool { return math.IsInf(e.Value, 1) }
 	if slices.ContainsFunc(f.Estimates(), endless) {
-		f.Notes = append(f.Notes, `"not recovered" holds for at least half of the runs`)
+		f.Notes = append(f.Notes, "an arrow means no recovery in at least half of the runs")
 	}
 	if len(slices.DeleteFunc(f.Estimates(), endless)) == 0 {
 		f.Missing = append(f.Missing, "the outage did not finish in most runs")

@@ -13,7 +13,6 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
@@ -73,7 +72,7 @@ func grid(l *comparison.Workload, o Options) (chart.Figure, error) {
 	f.Missing = without.lines()
 	if d != nil {
 		f.Notes = []string{"a lead in parentheses is inconclusive, and ≈ means equivalent within " + format.Exact(100*d.Margin) + " %"}
-		addCaveats(&f, l, claim{lead: leadOfRankings(d.Summarize()), included: finding.Of(l.Summarize()).OfOneRun}, sideCaveats(d, string(of)))
+		addCaveats(&f, l, describesValues, sideCaveats(d, string(of)))
 	}
 	return f, nil
 }

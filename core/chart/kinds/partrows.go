@@ -18,6 +18,9 @@ type partRows struct {
 func (r partRows) panel(heading string, unit chart.Unit) chart.Panel {
 	p := chart.Panel{YLabel: heading, Y: chart.Scale{Unit: unit}}
 	for _, part := range r.parts {
+		if part.Op == comparison.AnyFault && len(r.names) > 1 { // the setups name their faults
+			part.Name = ""
+		}
 		for _, setup := range r.names {
 			p.Groups = append(p.Groups, joinWords(part.Name, setup))
 		}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -56,13 +57,13 @@ func verdict(l *comparison.Workload, o Options) (chart.Figure, error) {
 			return verdictOfMatrix(l, s, o.Brief), nil
 		}
 	}
-	return verdictOfSides(l, all[0], keys, o)
+	return verdictOfSides(l, all[0], o)
 }
 
 const verdictQuestion = "How large are the differences?"
 
 // verdictOfSides draws judged differences.
-func verdictOfSides(l *comparison.Workload, d *comparison.Differences, keys []string, o Options) (chart.Figure, error) {
+func verdictOfSides(l *comparison.Workload, d *comparison.Differences, o Options) (chart.Figure, error) {
 	requested, err := comparison.ParseMetrics(o.Metric)
 	if err != nil {
 		return chart.Figure{}, err
@@ -78,24 +79,17 @@ func verdictOfSides(l *comparison.Workload, d *comparison.Differences, keys []st
 	if len(d.Sides) > 2 {
 		f.Subtitle = "each side is compared with " + storename.Label(d.Label(0))
 	}
-	for i, side := range d.Sides {
-		series := chart.Series{Words: []string{d.Label(i)}, Store: l.Runs[0].Store}
-		values := strings.Split(side.Name, ",")
-		switch at := slices.Index(keys, "store"); {
-		case at >= 0 && len(values) == len(keys):
-			series.Store = values[at]
-		case i == 0:
-			series.Hue = chart.Grey
-		case selection.Varies(l.Runs, "store"):
-			series.Hue = i
-		}
-		f.Series = append(f.Series, series)
+	for side := range d.Sides {
+		f.Series = append(f.Series, sideSeries(l, d, groups[0], side))
 	}
 	for _, cells := range groups {
 		f.Panels = append(f.Panels, sidesPanel(d, cells))
 		f.Tables = append(f.Tables, leadsTable(d, cells))
 	}
 	f.Notes = intervalCaption(d, slices.Concat(groups...))
+	if slices.ContainsFunc(slices.Concat(groups...), differsFromBars) {
+		f.Subtitle = joinSentences(f.Subtitle, "a lead compares single runs, so it can differ from the ratio of the bars")
+	}
 	gaps := slices.DeleteFunc(slices.Clone(d.Gaps), func(g comparison.Gap) bool { return g.Metric != d.Primary && !slices.Contains(requested, g.Metric) })
 	if len(gaps) > 0 {
 		g := gaps[0]
@@ -105,6 +99,23 @@ func verdictOfSides(l *comparison.Workload, d *comparison.Differences, keys []st
 	titleVerdict(&f, l, s, sideTitles(d, groups[0])...)
 	addCaveats(&f, l, claim{lead: leadOfRankings(s), included: finding.Of(s).OfOneRun}, sideCaveats(d, append(requested, groups[0][0].Table.Name)...))
 	return f, nil
+}
+
+// sideSeries gives a side the colour of its store, or one of its own if it has several stores.
+func sideSeries(l *comparison.Workload, d *comparison.Differences, cells []comparison.Compared, side int) chart.Series {
+	var names, stores []string
+	for _, c := range cells {
+		names = append(names, d.SeriesOf(c.Row, side)...)
+	}
+	for _, s := range l.Series {
+		if slices.Contains(names, s.Name) {
+			stores = appendOnce(stores, hueOwner(l, s.Rows[0].Run))
+		}
+	}
+	if len(stores) == 1 {
+		return chart.Series{Words: []string{d.Label(side)}, Store: stores[0]}
+	}
+	return chart.Series{Words: []string{d.Label(side)}, Hue: side + 1}
 }
 
 // titleVerdict chooses the first claim that fits. A verdict that is not a pass replaces all claims.
@@ -148,6 +159,12 @@ func sideTitles(d *comparison.Differences, cells []comparison.Compared) []string
 		return []string{capital(nounOf(table.Name)) + " is better with " + name}
 	}
 	return []string{title + ", by " + strings.Join(factors, " to "), title}
+}
+
+// differsFromBars reports whether a lead is not the ratio of the two averages, as when a side lacks some rounds.
+func differsFromBars(c comparison.Compared) bool {
+	const visible = 0.02
+	return math.Abs(c.Estimate.Value/c.Row.Cells[0].Estimate.Value/(1+c.Difference.Effect)-1) > visible
 }
 
 func isDecided(c comparison.Compared) bool {

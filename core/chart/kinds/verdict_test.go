@@ -56,7 +56,6 @@ func TestLawRowsOfHardRunsAreLegible(t *testing.T) {
 		for i, records := range c.records {
 			f := figureOf(t, c.kind, records)
 			name := fmt.Sprint("rows-", c.kind, i)
-			keepPictures(t, name, f)
 			for _, picture := range f.Pictures() {
 				var svg bytes.Buffer
 				err := picture.Render(&svg, chart.SVG, theme)
@@ -65,6 +64,17 @@ func TestLawRowsOfHardRunsAreLegible(t *testing.T) {
 				}
 				slidetest.Check(t, name, svg.Bytes())
 			}
+		}
+	}
+}
+
+func TestCostStatesTheHeapOfAJVM(t *testing.T) {
+	o := openArchive(t, "review.db.gz")
+	for store, want := range map[string]bool{"zookeeper": true, "etcd": false} {
+		o.selected = "experiment = 1 and store = '" + store + "'"
+		subtitle := o.draw("cost", "runs").Subtitle
+		if strings.Contains(subtitle, "heap=512m") != want {
+			t.Errorf("%s: %q", store, subtitle)
 		}
 	}
 }

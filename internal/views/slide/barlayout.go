@@ -211,7 +211,9 @@ func (y barLayout) coloursSuffice() bool {
 func (y *barLayout) measureRows(on *sheet, rows []barRow, room float64) {
 	for _, p := range y.panels {
 		lines := len(y.heading(on, p))
-		if lines > 0 || p.Lead+p.Aside != "" {
+		besideName := !y.table && len(p.Groups) > 0 && p.Groups[0].Name != "" && p.Groups[0].Lead == "" &&
+			on.widthOf(heading, p.Groups[0].Name+p.Lead+p.Aside)+gutter < y.panelWidth()
+		if lines > 0 || p.Lead+p.Aside != "" && !besideName {
 			y.head = max(y.head, float64(max(lines, 1)*(lineHeight+2))+gap)
 		}
 		for i, g := range p.Groups {
@@ -343,7 +345,7 @@ func (y barLayout) margins(row int, pitch float64) (above, below, labels float64
 	switch {
 	case y.table:
 		space := min(pitch-leastPitch+2, 6) * float64(min(r.bars, 2))
-		space += max(float64(leastPitch*r.lines)-pitch*float64(r.bars), 0) / 2
+		space += max(float64(leastPitch*r.lines+4*max(r.lines-2, 0))-pitch*float64(r.bars), 0) / 2
 		return space, space, labels
 	case r.lines == 0:
 		return gap, 0, labels

@@ -196,6 +196,9 @@ func (y barPainter) draw(area box) {
 // drawHeading draws above a panel.
 func (y barPainter) drawHeading(panel box, p Panel) {
 	baseline := panel.top - 14
+	if y.head == 0 { // the name of the first group shares the line
+		baseline += groupHeight - 4
+	}
 	lines := y.heading(y.on, p)
 	for i, line := range lines {
 		y.on.write(heading, panel.left, baseline-float64((lineHeight+2)*(len(lines)-1-i)), line)
@@ -356,7 +359,7 @@ func (y barPainter) drawBar(bars box, level float64, bar Bar) {
 		y.drawDot(bars, level, bar.Length, dotRadius, bar.Ink, bar.Pale)
 	}
 	for _, run := range bar.Runs {
-		y.drawDot(bars, level, run, 3.5, bar.Ink, true)
+		y.drawDot(bars, level, run, 2.5, black, false)
 	}
 }
 

@@ -2,6 +2,7 @@ package slide
 
 import (
 	"image/color"
+	"slices"
 
 	stdfont "golang.org/x/image/font"
 	"gonum.org/v1/plot"
@@ -65,12 +66,13 @@ func (f face) font() font.Font {
 // sheet draws in the coordinates of a slide. Without a canvas, it only measures.
 type sheet struct {
 	Pen
-	canvas *draw.Canvas
-	hues   map[string]Ink
+	canvas   *draw.Canvas
+	hues     map[string]Ink
+	measured map[styledText]measuredText
 }
 
 func newSheet(pen Pen, stores []string, c *draw.Canvas) *sheet {
-	return &sheet{Pen: pen, canvas: c, hues: Hues(stores)}
+	return &sheet{Pen: pen, canvas: c, hues: Hues(stores), measured: map[styledText]measuredText{}}
 }
 
 func (s *sheet) colour(of Ink) color.Color { return of.On(s.Dark) }
@@ -87,6 +89,10 @@ func (s *sheet) style(f face) draw.TextStyle {
 const tolerance = 2
 
 func (s *sheet) wrap(f face, text string, room float64) []string {
+	whole := s.measure(f, text)
+	if whole.width <= room {
+		return slices.Clone(whole.lines)
+	}
 	return s.Wrap(s.style(f), text, vg.Length(room+tolerance))
 }
 
@@ -94,11 +100,33 @@ const unlimited = 1e6
 
 func (s *sheet) widthOf(f face, texts ...string) (widest float64) {
 	for _, text := range texts {
-		for _, line := range s.wrap(f, text, unlimited) {
-			widest = max(widest, s.style(f).Width(line).Points())
-		}
+		widest = max(widest, s.measure(f, text).width)
 	}
 	return widest
+}
+
+type styledText struct {
+	face face
+	text string
+}
+
+// measuredText is a text as the file format draws it, without wrapping.
+type measuredText struct {
+	lines []string
+	width float64
+}
+
+// measure keeps its results, because a page tries several layouts of the same texts.
+func (s *sheet) measure(f face, text string) measuredText {
+	m, known := s.measured[styledText{f, text}]
+	if !known {
+		m.lines = s.Wrap(s.style(f), text, unlimited)
+		for _, line := range m.lines {
+			m.width = max(m.width, s.style(f).Width(line).Points())
+		}
+		s.measured[styledText{f, text}] = m
+	}
+	return m
 }
 
 func titleWidth(text string) float64 {
