@@ -82,9 +82,8 @@ func (b *briefing) primaryMetrics() []workload.Figure {
 
 // claimStores chooses the main setup. If the chart has the `ranked` metric, it also states the order of the stores.
 func (b *briefing) claimStores(f *chart.Figure, ranked bool) {
-	setups := []finding.Setup{b.MainSetup()}
-	if b.Sharing != nil && len(b.Sharing.Cases()) > 0 {
-		setups = append(setups, b.Sharing.Setup)
+	setups := mainSetups(b.Setups)
+	if len(setups) > 1 {
 		f.Notes = append(f.Notes, phrase.If(b.o.Brief, b.Sharing.StateLibraries()))
 	}
 	b.choose(b.withSetups(setups...), b.l)
@@ -102,6 +101,10 @@ func (b *briefing) claimStores(f *chart.Figure, ranked bool) {
 	}
 	b.notes = append(b.notes, phrase.If(len(b.Reversals()) > 0, "The order of the stores depends on the setup or the operation."))
 	b.notes = append(b.notes, found.Qualifiers()...)
+	main := b.MainSetup().Results[0]
+	if b.about != b.primary && main.Combined && main.Case != nil && main.Case.Outcome() == finding.Differs { // no panel has this lead
+		f.Subtitle = joinSentences(f.Subtitle, "over all operations, the lead is "+b.FormatLead(main))
+	}
 }
 
 // decidedHeadline returns a summary's headline if it names a clear leader, and otherwise "".

@@ -90,7 +90,7 @@ func TestSweepShowsPrimaryMetrics(t *testing.T) {
 		"search":     {[]string{"set"}, "Writes, highest sustainable requests/s; Writes, p50 latency; Writes, p99 latency; Writes, p99.9 latency"},
 		"watchers":   {[]string{"set", "watch"}, "Watch, p50 latency; Watch, p99 latency; Watch, maximum latency"},
 		"expiry":     {[]string{"expire"}, "Expire, p50 latency; Expire, maximum latency"},
-		"throughput": {[]string{"get", "set"}, "Linearizable reads per second; Linearizable reads, p99 latency"},
+		"throughput": {[]string{"get", "set"}, "Writes and linearizable reads per second; Linearizable reads, p99 latency"},
 		"per thread": {[]string{"set", "watch"}, "Writes per second and thread; Writes, maximum latency; Watch, maximum latency"},
 	}
 	for load := range loads {

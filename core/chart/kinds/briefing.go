@@ -178,7 +178,10 @@ func (b *briefing) warn(f *chart.Figure) {
 	})
 	addCaveats(f, b.l, title, own)
 	for _, c := range caveatsOf(b.shown) {
-		if !slices.ContainsFunc(own, func(other comparison.Caveat) bool { return other.String() == c.String() }) {
+		stated := func(other comparison.Caveat) bool { // a group of run warnings is worded anew for other series
+			return other.String() == c.String() || c.Runs > 0 && warning.Group(other.Warning) == warning.Group(c.Warning)
+		}
+		if !slices.ContainsFunc(own, stated) {
 			f.Caveats = append(f.Caveats, c.String())
 		}
 	}

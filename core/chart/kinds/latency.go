@@ -86,17 +86,23 @@ func (b *briefing) tail() workload.Figure {
 	return b.about
 }
 
-// lineLatencies returns the percentiles of a chart with lines. The median joins the tail only if both fit one row, or
-// if some series has too few samples for the tail. The provenance records the choice.
+// lineLatencies returns the percentiles of a chart with lines. The provenance records the choice.
 func (b *briefing) lineLatencies(tail workload.Figure, parts []comparison.Part) []workload.Figure {
-	lacksTail := func(s *comparison.Series) bool {
-		return slices.ContainsFunc(parts, func(p comparison.Part) bool { return s.Operation(p) != nil && s.Answer(tail, p).N == 0 })
-	}
-	if len(b.requested) > 0 || b.o.redrawn || len(parts) == 1 || b.primary == workload.FigureP50 || slices.ContainsFunc(b.shown.Series, lacksTail) {
+	if len(b.requested) > 0 || b.needsMedian(tail, parts) {
 		return b.metrics(tail, workload.FigureP50)
 	}
 	b.o.Metric = string(tail)
 	return []workload.Figure{tail}
+}
+
+// needsMedian reports whether the median joins the tail: if both fit one row, if it ranks the stores, or if some
+// series has too few samples for the tail.
+func (b *briefing) needsMedian(tail workload.Figure, parts []comparison.Part) bool {
+	lacksTail := func(s *comparison.Series) bool {
+		return slices.ContainsFunc(parts, func(p comparison.Part) bool { return s.Operation(p) != nil && s.Answer(tail, p).N == 0 })
+	}
+	ranks := b.primary == workload.FigureP50 || b.about == workload.FigureP50 || len(placedLimits(b.l, workload.FigureP50, parts)) > 0
+	return b.o.redrawn || len(parts) == 1 || ranks || slices.ContainsFunc(b.shown.Series, lacksTail)
 }
 
 // latencyPanel returns a panel for several percentiles of one operation.

@@ -5,6 +5,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/execution/design"
 )
 
@@ -84,4 +85,12 @@ func cellsOfSeries(d *comparison.Differences, groups [][]comparison.Compared, se
 		}
 	}
 	return kept
+}
+
+// mainSetups returns the main setup, and the same with shared connections if that compares stores.
+func mainSetups(all finding.Setups) []finding.Setup {
+	if all.Sharing == nil || len(all.Sharing.Cases()) == 0 {
+		return []finding.Setup{all.MainSetup()}
+	}
+	return []finding.Setup{all.MainSetup(), all.Sharing.Setup}
 }

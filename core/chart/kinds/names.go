@@ -67,6 +67,13 @@ func renamePanel(p chart.Panel, rename document.Renamer) chart.Panel {
 			m.Captions = document.Map(m.Captions, rename.Each)
 			m.LeadsTitle = rename(m.LeadsTitle)
 			return m
+		case chart.Points:
+			m.Key = rename.Each(m.Key)
+			return m
+		case chart.Parity:
+			m.Above = rename(m.Above)
+			m.Below = rename(m.Below)
+			return m
 		case chart.Rules:
 			m.X = document.Map(m.X, func(rule chart.Rule) chart.Rule {
 				rule.Label = rename(rule.Label)

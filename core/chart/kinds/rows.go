@@ -10,7 +10,6 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
-	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/sharing"
 )
 
@@ -165,8 +164,7 @@ func (b *briefing) addRow(bars *chart.Bars, rows setupRows, row int, values pane
 // addBars adds a panel for each operation, with a row for each setup.
 func (b *briefing) addBars(f *chart.Figure, rows setupRows, of workload.Figure) {
 	f.Series = rows.stores
-	panels := b.split(of)
-	for i, values := range panels {
+	for _, values := range b.split(of) {
 		var bars chart.Bars
 		before := len(b.leads)
 		for row := range rows.names {
@@ -177,10 +175,6 @@ func (b *briefing) addBars(f *chart.Figure, rows setupRows, of workload.Figure) 
 				ranked = results
 			}
 			b.addRow(&bars, rows, row, values, ranked, b.Metric.Better)
-			if result.Combined && !panels[0].combined && isThroughput(of) && of == b.about && i == len(panels)-1 {
-				lead := b.lead(results, panelValues{combined: true, parts: values.parts}, b.Metric.Better)
-				bars.Leads[row] = phrase.If(lead != "", "overall: "+lead)
-			}
 		}
 		b.nameLeads(&bars, b.leads[before:])
 		panel := b.panel(of, values, bars)

@@ -50,21 +50,17 @@ func sweep(b *briefing, f *chart.Figure) error {
 	b.chooseLines(f, main, b.l, key)
 	over := b.linesOver(f, key)
 	figures := b.metrics(sweptMetrics(b.l)...)
+	usual := []workload.Figure{workload.FigureThroughput, workload.FigureP50, workload.FigureP99}
+	if len(b.requested) == 0 && slices.Equal(figures, usual) && !b.needsMedian(workload.FigureP99, b.l.Answering()) {
+		figures = []workload.Figure{workload.FigureThroughput, workload.FigureP99}
+		b.o.Metric = "throughput,p99" // the provenance records the choice
+	}
 	for _, of := range figures {
 		b.addLines(f, over, of, b.split(of))
 	}
-	arrangeByOperation(f, len(figures))
 	b.explain(f, figures, b.l.Answering())
 	b.noteSharedCores(f)
 	return err
-}
-
-// arrangeByOperation gives each of two operations a row, if they have three metrics each.
-func arrangeByOperation(f *chart.Figure, metrics int) {
-	p := f.Panels
-	if metrics == 3 && len(p) == 6 && p[0].Set == p[1].Set && p[2].Set == p[3].Set && p[4].Set == p[5].Set {
-		f.Panels = []chart.Panel{p[0], p[2], p[4], p[1], p[3], p[5]}
-	}
 }
 
 // onScale replaces the names of presets with their numbers, unless two values would coincide.

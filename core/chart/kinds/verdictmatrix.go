@@ -29,8 +29,9 @@ type findingRow struct {
 func verdictOfMatrix(l *comparison.Workload, s *comparison.Summary, brief bool) chart.Figure {
 	setups := setupsOf(s)
 	if brief {
-		setups = finding.Setups{Stores: setups.Stores, All: []finding.Setup{setups.MainSetup()}}
-		l = withMainSetup(l)
+		setups.All = mainSetups(setups)
+		setups.Main = 0
+		setups.Scalings = nil
 	}
 	titles := finding.Titles{Setups: setups, Metric: definitionOf(l, workload.Figure(s.Metric.Name))}
 	f := figure("", "", l)
@@ -54,9 +55,7 @@ func verdictOfMatrix(l *comparison.Workload, s *comparison.Summary, brief bool) 
 		f.Subtitle = phrase.If(!brief, "the title is about "+setupLabel(main))
 		title = claim{series: seriesOfSetups([]finding.Setup{main}), lead: leadOfCases(main.Cases()), included: finding.Of(s).OfOneRun}
 	}
-	if brief && setupsOf(s).Sharing != nil {
-		f.Subtitle = "no shared connections"
-	}
+	f, _ = f.WithoutEmpty() // a store that never leads was measured all the same
 	noteOmissions(&f, s)
 	Kind{omits: ofIntervals}.footerOf(&f, l, title)
 	addCaveats(&f, l, title, sideCaveats(s.Differences, s.Metric.Name))
