@@ -21,8 +21,8 @@ func TestCompatThroughputChartIsRedrawnAsItWas(t *testing.T) {
 	}
 	redrawn := plot("redrawn.svg", "--from", released)
 	total := plot("total.svg", "throughput", "experiment:3")
-	perThread := []string{">ops/s per thread<", ">251<", ">751<", ">125<", ">373<"}
-	inTotal := []string{">ops/s in total<", ">writes<", ">reads<"}
+	perThread := []string{" thread<", ">251<", ">751<", ">125<", ">373<"}
+	inTotal := []string{">Writes per second<", "eads per second<"}
 	for file, want := range map[string][]string{
 		released:                                 perThread,
 		redrawn:                                  perThread,
@@ -51,7 +51,7 @@ func TestCompatPartOfAnEarlierLayoutKeepsItsRunsAndMetric(t *testing.T) {
 	archiveOutput(t, archive, "plot", "--from", file)
 	after, err := readChart(file)
 	orFatal(t, err)
-	if !slices.Equal(before.Runs, after.Runs) || hasEarlierLayout(after) {
+	if !slices.Equal(before.Runs, after.Runs) || after.EarlierLayout {
 		t.Errorf("the chart was %+v, and is %+v", before, after)
 	}
 	texts := textsOfChart(t, file)

@@ -102,10 +102,10 @@ func TestAReportRemovesThePagesThatASlideNoLongerHas(t *testing.T) {
 	archive := unpackArchive(t, "readme.db.gz")
 	dir := t.TempDir()
 	changeArchive(t, archive, "update runs set store = store || '/production-cluster-in-eu-west' where store = 'etcd'")
-	if deckOf(t, dir, archive)["threads-part2"] == nil {
+	if deckOf(t, dir, archive)["latency-part2"] == nil {
 		t.Fatal("three operations of a store with a long name fit one slide")
 	}
-	if deckOf(t, dir, archive, "op:set")["threads-part2"] != nil {
+	if deckOf(t, dir, archive, "op:set")["latency-part2"] != nil {
 		t.Error("the page of an earlier report is left")
 	}
 	if deckOf(t, dir, unpackArchive(t, "sizing.db.gz"))["stores"] != nil || deckOf(t, dir, archive)["target"] != nil {

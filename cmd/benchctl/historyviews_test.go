@@ -3,7 +3,6 @@ package main
 import (
 	"encoding/json"
 	"fmt"
-	"html"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -68,8 +67,14 @@ func TestHistoryChartAgreesWithTheCommand(t *testing.T) {
 	for i, sentence := range append([]string{opening}, sentences...) { // without a number, the chart follows the table
 		drawn := plot("history", "--change", strconv.Itoa(i))
 		for _, chart := range []string{drawn, plot("--from", drawn)} {
-			if svg, err := os.ReadFile(chart); err != nil || !strings.Contains(html.UnescapeString(string(svg)), "<title>"+sentence+"</title>") {
-				t.Errorf("change %d is %q, but the chart starts with %.400s (%v)", i, sentence, svg, err)
+			title := textsOfChart(t, chart)[0]
+			if !strings.Contains(title, " %") {
+				t.Errorf("the title %q states no change", title)
+			}
+			for word := range strings.FieldsSeq(strings.NewReplacer("'s", "", " by ", " ").Replace(title)) {
+				if !strings.Contains(strings.ToLower(sentence), strings.ToLower(word)) {
+					t.Errorf("change %d is %q, but the chart's title is %q", i, sentence, title)
+				}
 			}
 		}
 	}

@@ -33,7 +33,7 @@ func (f *plotFlags) restore(flags *pflag.FlagSet) (chart.Provenance, error) {
 	if err != nil {
 		return drawn, fmt.Errorf("%s: %w", f.from, err)
 	}
-	if drawn.Kind == "throughput" && len(f.metrics) == 0 && hasEarlierLayout(drawn) { // releases up to 0.9.0 drew only this metric
+	if drawn.Kind == "throughput" && len(f.metrics) == 0 && drawn.EarlierLayout { // releases up to 0.9.0 drew only this metric
 		f.metrics = []string{string(workload.FigurePerThread)}
 	}
 	f.output = cmp.Or(f.output, f.from)
@@ -58,13 +58,6 @@ func earlierMetrics(kind string, l *comparison.Workload) string {
 	return ""
 }
 
-// hasEarlierLayout reports whether a release up to 0.10 drew a chart. Those had other panels and parts.
-func hasEarlierLayout(p chart.Provenance) bool {
-	var minor int
-	_, err := fmt.Sscanf(strings.Replace(p.Program, "benchctl v", "benchctl ", 1), "benchctl 0.%d", &minor)
-	return err == nil && minor <= 10
-}
-
 // redrawPart renders the part of a figure that a file held. If the figure is now divided differently, it
 // renders all parts, so that the file loses no result.
 func (a *app) redrawPart(figure chart.Figure, drawn chart.Provenance, file string, format chart.Format, look chart.Theme) error {
@@ -72,7 +65,7 @@ func (a *app) redrawPart(figure chart.Figure, drawn chart.Provenance, file strin
 		return usagef("invalid part %d in the chart's metadata: plot the chart without --from", drawn.Picture)
 	}
 	parts := figure.Pictures()
-	if drawn.Picture <= len(parts) && !hasEarlierLayout(drawn) {
+	if drawn.Picture <= len(parts) && !drawn.EarlierLayout {
 		_, err := a.draw(writeNamed, parts[drawn.Picture-1], file, format, look)
 		return err
 	}

@@ -57,7 +57,7 @@ func (a *app) selectChartRuns(ctx context.Context, from *archive.Archive, of cha
 		a.warnOfUnmatched(ctx, from, unmatched)
 		return r, nil
 	}
-	r.earlier = hasEarlierLayout(of)
+	r.earlier = of.EarlierLayout
 	var missing []string
 	r.ids, missing, err = from.Identified(ctx, of.Runs)
 	if err != nil {

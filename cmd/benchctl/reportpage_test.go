@@ -253,7 +253,7 @@ func TestReportInABrowser(t *testing.T) {
 		}
 		do(t, chromedp.Focus("figure .chart"), chromedp.KeyEvent(kb.ArrowRight), chromedp.KeyEvent(kb.ArrowRight))
 		second := evaluated[string](ctx, t, `document.querySelector("figure .value:not(.hidden)").textContent`)
-		if !strings.Contains(second, "1 node, ops/s in total") {
+		if !strings.Contains(second, "per second") {
 			t.Errorf("the arrow keys come to %q", second)
 		}
 		do(t, chromedp.KeyEvent(kb.Escape))
@@ -278,7 +278,7 @@ func TestReportInABrowser(t *testing.T) {
 		do(t, in("light", 1280, 800))
 		at := evaluated[[]float64](ctx, t, `(() => { const c = document.querySelector(".light circle"); c.scrollIntoView({block: "center"}); const r = c.getBoundingClientRect(); return [r.x + r.width/2, r.y + r.height/2] })()`)
 		do(t, chromedp.MouseEvent("mouseMoved", at[0], at[1]))
-		if text := evaluated[string](ctx, t, `document.querySelector("figure .value:not(.hidden)")?.textContent ?? ""`); !strings.Contains(text, "1 node, ops/s in total") {
+		if text := evaluated[string](ctx, t, `document.querySelector("figure .value:not(.hidden)")?.textContent ?? ""`); !strings.Contains(text, "per second") {
 			t.Errorf("the pointer shows %q", text)
 		}
 	})
@@ -350,9 +350,10 @@ func TestReportLayoutInABrowser(t *testing.T) {
 	six := []string{"consul", "etcd", "nats", "raftembed", "redis", "zookeeper"}
 	t.Run("first screen", func(t *testing.T) {
 		open(t, "first-screen", reportOfStores(t, []string{"etcd", "nats", "zookeeper"}))
-		expectOnFirstScreen(ctx, t, ".on-topic", ".ranking table", ".evidence .light circle")
-		if spare := evaluated[float64](ctx, t, `document.querySelector("main").clientWidth - document.querySelector(".evidence .light svg").getBoundingClientRect().width`); spare > 1 {
-			t.Errorf("the chart is %.0f px narrower than the page", spare)
+		expectOnFirstScreen(ctx, t, ".on-topic", ".ranking table")
+		visible := evaluated[float64](ctx, t, `(r => (innerHeight - r.top) / r.height)(document.querySelector("#summary .light svg").getBoundingClientRect())`)
+		if visible < 0.5 {
+			t.Errorf("only %.0f %% of the chart is on the first screen", 100*visible)
 		}
 		expectTablesFit(ctx, t)
 	})

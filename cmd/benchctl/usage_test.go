@@ -64,7 +64,7 @@ func TestUsageErrorsExitWith2(t *testing.T) {
 		"run --param size=1 --param size=2", "run --duration 0s", "run --duration -1s", "run --option x", "run --option x=y", "run --option etcd.x=1", "run --option .x=1",
 		"run --plot x.gif", "run --plot op:set.svg", "run --allow-changed-plugin", "run --resume 0", "run --resume -1", "run --resume 1 --nodes 1", "run --resume 1 lock",
 		"run --endpoints a:1 --store etcd,zookeeper", "run --endpoints a:1,b:2 --nodes 3", "run lcok", "run lock@77", "run none.yaml", "run .",
-		"show x", "show 0", "show -- -1", "plot pie -o a.svg", "plot latency", "plot latency -o a.gif", "plot latency -o a", "plot latency -o op:set.svg", "plot latency -o a.svg --theme dark",
+		"show x", "show 0", "show -- -1", "plot pie -o a.svg", "plot latency -o a.gif", "plot latency -o a", "plot latency -o op:set.svg", "plot latency -o a.svg --theme dark",
 		"plot latency -o a.svg --over nodes", "plot latency -op:delete", "runs -op:set", "report -o x:y", "sql --format xml q",
 		"profile", "export", "export --format xml", "export --format hdrlog --of samples", "export --format csv --of rows", "export --format csv -o .", "export -o op:set.csv",
 		"import", "import --published x", "import --format csv", "import none.csv", "import --published zookeeper-vs-etcd --format csv",

@@ -26,14 +26,29 @@ type Provenance struct {
 	Runs      []string          `json:"runs"`              // the UIDs of the compared runs
 	Picture   int               `json:"picture,omitempty"` // from 1, if the chart has several pictures
 	Basis     string            `json:"basis,omitempty"`   // says which selected runs the chart omits
+
+	// EarlierLayout is set by [ReadProvenance] for a chart of a release up to 0.10.0. Those had other panels and parts.
+	EarlierLayout bool `json:"-"`
 }
+
+// embedded is a provenance as a file has it. Program cannot tell the layout, because a build may have a pseudo-version.
+type embedded struct {
+	Provenance
+	Layout int `json:"layout,omitempty"`
+}
+
+const currentLayout = 2
 
 // namespace is the XML namespace of the provenance element.
 const namespace = "https://github.com/benchctl/benchctl/chart"
 
 // json encodes the provenance as ASCII-only JSON, which all file formats preserve.
 func (p Provenance) json() ([]byte, error) {
-	document, err := json.Marshal(p)
+	e := embedded{Provenance: p}
+	if !p.EarlierLayout {
+		e.Layout = currentLayout
+	}
+	document, err := json.Marshal(e)
 	var plain []byte
 	for _, r := range string(document) {
 		if r < 0x7f {
@@ -90,11 +105,12 @@ func ReadProvenance(from io.Reader) (Provenance, error) {
 	case !found:
 		return Provenance{}, errkind.Errorf(ErrProvenance, "the chart has no provenance metadata: it was not created by benchctl, comes from an older version, or was rewritten by another program")
 	}
-	var p Provenance
+	var p embedded
 	if err := json.Unmarshal(document, &p); err != nil {
 		return Provenance{}, errkind.Errorf(ErrProvenance, "cannot read the chart's provenance metadata: %w", err)
 	}
-	return p, p.check()
+	p.EarlierLayout = p.Layout < currentLayout
+	return p.Provenance, p.check()
 }
 
 // check rejects a provenance from which no chart can be drawn.

@@ -246,6 +246,7 @@ func sectionsOf(d *review.Drawing, figure chart.Figure, err error, l *comparison
 			o.Picture = picture.Provenance.Picture
 			shown.Kind, shown.Links = kind, files(kind, query(selected, o))
 			section.Figure = &shown
+			section.Title = shown.Title
 		}
 		sections = append(sections, section)
 	}

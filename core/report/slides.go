@@ -32,6 +32,11 @@ func splitFolded(figures []Figure, slides []Slide) (shown, folded []Figure) {
 	covered := slices.Clone(coveredBySlides)
 	for _, s := range slides {
 		covered = append(covered, s.Topic)
+		for _, f := range figures {
+			if s.Figure != nil && s.Figure.Title == f.Title { // the slide is this chart's brief form
+				covered = append(covered, f.Kind)
+			}
+		}
 	}
 	if slices.ContainsFunc(figures, func(f Figure) bool { return f.Kind == "threads" }) {
 		covered = append(covered, "sweep") // beside that chart, a sweep is over the threads too

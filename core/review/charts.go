@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 
 	"golang.org/x/sync/errgroup"
@@ -152,6 +153,9 @@ func (d *Drawing) withFile(figure chart.Figure, theme chart.Theme) (shown report
 
 func describe(figure chart.Figure) report.Figure {
 	shown := report.Figure{Title: figure.Title, Alt: figure.Title + ": " + figure.Subtitle}
+	if figure.Provenance.Picture > 1 { // all parts have the same title
+		shown.Title += fmt.Sprintf(" (part %d)", figure.Provenance.Picture)
+	}
 	for _, v := range figure.Values() {
 		shown.Values = append(shown.Values, valuesTable(v))
 	}

@@ -66,7 +66,9 @@ func (d *Drawing) Files(c *comparison.Comparison, page report.Page) ([]report.Fi
 				return nil, err
 			}
 			d.stamp(&figure)
-			for _, picture := range figure.Pictures() {
+			pictures := figure.Pictures()
+			pictures[0] = figure // no page links to the later parts, so the first file has them all
+			for _, picture := range pictures {
 				svg, _, err := renderToFit(picture, chart.Slide)
 				if errors.Is(err, chart.ErrEmpty) || errors.Is(err, chart.ErrSmall) {
 					continue // no values, or too many operations for bars
