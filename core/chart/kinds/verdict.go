@@ -75,10 +75,7 @@ func verdictOfSides(l *comparison.Workload, d *comparison.Differences, o Options
 	if len(groups) == 0 {
 		return chart.Figure{}, errkind.Errorf(ErrBy, "no two groups have a measurement in common: the runs also differ in %s; compare by that as well, or narrow the selection", strings.Join(d.Keys, ", "))
 	}
-	f := figure("", "", l)
-	if len(d.Sides) > 2 {
-		f.Subtitle = "each side is compared with " + storename.Label(d.Label(0))
-	}
+	f := figure("", "compared with "+storename.Label(d.Label(0)), l)
 	for side := range d.Sides {
 		f.Series = append(f.Series, sideSeries(l, d, groups[0], side))
 	}

@@ -78,3 +78,12 @@ func TestCostStatesTheHeapOfAJVM(t *testing.T) {
 		}
 	}
 }
+
+func TestAStoreThatNeverLeadsIsNotMissing(t *testing.T) {
+	o := openArchive(t, "review.db.gz")
+	o.selected = "experiment = 1"
+	f := o.drawWith("verdict", "runs", Options{Brief: true})
+	if len(f.Missing) > 0 || len(f.Estimates()) == 0 {
+		t.Errorf("missing: %q, drawn: %v", f.Missing, f.Estimates())
+	}
+}

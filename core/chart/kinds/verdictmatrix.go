@@ -48,6 +48,8 @@ func verdictOfMatrix(l *comparison.Workload, s *comparison.Summary, brief bool) 
 		}
 		addFindingsPanel(&f, heading+by, l, scalingFindings(setups, scaling))
 	}
+	f.Stores = setups.Stores
+	f, _ = f.WithoutEmpty() // a store that never leads has no bar, but was measured
 	titleVerdict(&f, l, s, titles.OfStores()...)
 	title := describesValues
 	if f.Title != verdictQuestion && mayConclude(l) {

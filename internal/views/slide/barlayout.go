@@ -8,6 +8,7 @@ import (
 const (
 	gap          = 12 // between a text and what it labels
 	barGutter    = 38 // between the panels of a table
+	mostAcross   = 3  // panels
 	shortestBars = 110
 	leastPitch   = 22 // from one bar to the next
 	widestPitch  = 84
@@ -42,8 +43,13 @@ type barRow struct {
 func barPages(on *sheet, area box, panels []Panel) (bodies []body) {
 	var pages [][]barLayout
 	left := 0.0
+	across := mostAcross
+	several := func(p Panel) bool { return len(p.Groups) != 1 || len(p.Groups[0].Bars) > 1 }
+	if len(panels) <= mostAcross && !slices.ContainsFunc(panels, several) { // side by side, lone bars would leave the page empty
+		across = 1
+	}
 	for len(panels) > 0 {
-		whole := chooseLayout(on, area, panels)
+		whole := chooseLayout(on, area, panels, across)
 		panels = panels[len(whole.panels):]
 		for _, part := range whole.paginate(area.height()) {
 			needed := part.height(part.pitch)
@@ -62,9 +68,9 @@ func barPages(on *sheet, area box, panels []Panel) (bodies []body) {
 }
 
 // chooseLayout returns a layout for as many of the first panels as fit side by side.
-func chooseLayout(on *sheet, area box, panels []Panel) barLayout {
-	const mostAcross, fewRows = 3, 3
-	for n := min(len(panels), mostAcross); ; n-- {
+func chooseLayout(on *sheet, area box, panels []Panel, across int) barLayout {
+	const fewRows = 3
+	for n := min(len(panels), across); ; n-- {
 		if n == mostAcross && len(panels) == n+1 { // one would be left alone
 			continue
 		}
@@ -102,7 +108,7 @@ func newBarLayout(on *sheet, area box, panels []Panel, table bool) barLayout {
 	}
 	rows := y.nameRows(on)
 	y.measureColumns(on)
-	if table && y.labels > 0 {
+	if table && y.labels > 0 && len(rows) > 1 {
 		without := y
 		without.labels = 0
 		without.inline = true

@@ -152,7 +152,13 @@ func drawBars(on *sheet, area box, page []barLayout) {
 	area.top += min(max(spare(pitch)/3, 0), 2*lineHeight)
 	for _, y := range page {
 		y.pitch = max(y.pitch, pitch)
-		barPainter{y, on, y.scaleLength(on)}.draw(area)
+		full := y.scaleLength(on)
+		for _, other := range page {
+			if len(other.panels) == len(y.panels) { // they may share a scale
+				full = min(full, other.scaleLength(on))
+			}
+		}
+		barPainter{y, on, full}.draw(area)
 		area.top += y.height(y.pitch) + lineHeight
 	}
 }
@@ -351,7 +357,7 @@ func (y barPainter) drawBar(bars box, level float64, bar Bar) {
 		y.drawWhisker(bars, level, bar, black)
 	case bar.Shape == Box:
 		half = min(half, 16)
-		on.fill(box{y.x(bars, bar.Q1) - 1, level - 0.8*half, y.x(bars, bar.Q3) + 1, level + 0.8*half}, on.colour(bar.Ink))
+		on.fill(box{y.x(bars, bar.Q1) - 1, level - 0.65*half, y.x(bars, bar.Q3) + 1, level + 0.65*half}, on.colour(bar.Ink))
 		on.stroke(bar.Ink, 2.5, nil, on.at(end, level-half), on.at(end, level+half))
 	case bar.Shape == Dot && bar.Open:
 		y.drawArrow(end, level, dotRadius, bar.Ink)
