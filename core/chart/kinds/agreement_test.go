@@ -133,17 +133,3 @@ func TestEveryKindNarrowsToTheMainSetup(t *testing.T) {
 		}
 	}
 }
-
-func TestARedrawnChartHasTheSameMetrics(t *testing.T) {
-	records := writesAndReads(1, threeStores[:2], 4)
-	for _, kind := range []string{"latency", "tradeoff"} {
-		f := figureOf(t, kind, records)
-		f.Provenance.Program = "benchctl 0.10.0"
-		again := mustMake(t, kind, records, OptionsOf(f.Provenance))
-		delete(f.Provenance.Options, "metric") // as in the files of that release, which also had the medians
-		earlier := mustMake(t, kind, records, OptionsOf(f.Provenance))
-		if again.Title != f.Title || len(again.Panels) != 2 || len(earlier.Panels) != 4 {
-			t.Errorf("%s: %q, and from an earlier file %q", kind, headingsOf(again), headingsOf(earlier))
-		}
-	}
-}

@@ -212,7 +212,6 @@ type Options struct {
 
 	servers *servers             // set by Read
 	inDeck  bool                 // the chart is one of the [Slides]
-	redrawn bool                 // the options are those of a chart file, whose medians must not be lost
 	drawn   *comparison.Workload // the series that a brief verdict shows
 }
 
@@ -240,7 +239,7 @@ func (o Options) given() map[string]string {
 func OptionsOf(p chart.Provenance) Options {
 	o := p.Options
 	change, _ := strconv.Atoi(o["change"]) // 0 if it is not set
-	return Options{redrawn: p.Program != "", Basis: p.Basis, Change: change, Over: o["over"], By: o["by"], Versus: o["vs"], Margin: o["margin"], Metric: o["metric"], ServerMetric: o["server-metric"], Published: o["published"] == "true", Floor: o["floor"] == "true", Brief: o["brief"] == "true"}
+	return Options{Basis: p.Basis, Change: change, Over: o["over"], By: o["by"], Versus: o["vs"], Margin: o["margin"], Metric: o["metric"], ServerMetric: o["server-metric"], Published: o["published"] == "true", Floor: o["floor"] == "true", Brief: o["brief"] == "true"}
 }
 
 // All lists the kinds, sorted by name.

@@ -86,12 +86,11 @@ func (b *briefing) tail() workload.Figure {
 	return b.about
 }
 
-// lineLatencies returns the percentiles of a chart with lines. The provenance records the choice.
+// lineLatencies returns the percentiles of a chart with lines.
 func (b *briefing) lineLatencies(tail workload.Figure, parts []comparison.Part) []workload.Figure {
 	if len(b.requested) > 0 || b.needsMedian(tail, parts) {
 		return b.metrics(tail, workload.FigureP50)
 	}
-	b.o.Metric = string(tail)
 	return []workload.Figure{tail}
 }
 
@@ -102,7 +101,7 @@ func (b *briefing) needsMedian(tail workload.Figure, parts []comparison.Part) bo
 		return slices.ContainsFunc(parts, func(p comparison.Part) bool { return s.Operation(p) != nil && s.Answer(tail, p).N == 0 })
 	}
 	ranks := b.primary == workload.FigureP50 || b.about == workload.FigureP50 || len(placedLimits(b.l, workload.FigureP50, parts)) > 0
-	return b.o.redrawn || len(parts) == 1 || ranks || slices.ContainsFunc(b.shown.Series, lacksTail)
+	return len(parts) == 1 || ranks || slices.ContainsFunc(b.shown.Series, lacksTail)
 }
 
 // latencyPanel returns a panel for several percentiles of one operation.

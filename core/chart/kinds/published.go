@@ -44,6 +44,7 @@ func (b *briefing) addPublished(f *chart.Figure, rows setupRows) error {
 		}
 		f.Notes = append(f.Notes, fmt.Sprintf("dashed: published in %s: %d threads; %s", set.Source, threads, set.Lacks))
 	}
+	f.Subtitle = joinSentences(f.Subtitle, "the dashed lines are published results")
 	if !drawn {
 		return errkind.Errorf(ErrPublished, "no published result is comparable with these runs: results exist for %s", strings.Join(known, "; "))
 	}

@@ -34,9 +34,8 @@ func replication(b *briefing, f *chart.Figure) error {
 	b.claimNodes(s)
 	over := b.linesOver(f, "nodes")
 	f.Brief = &chart.Brief{BySeries: true}
-	targeted := len(placedLimits(b.l, b.primary, answered(b.primary, partsOf(b.l, b.primary)...))) > 0
-	if targeted && !b.o.Brief { // no cost shows who meets a target
-		b.requested = b.metrics(b.primary)
+	if !b.o.Brief { // no cost shows who meets a target
+		b.requested = b.metrics(targetedMetrics(b.l)...)
 	}
 	figures := b.metrics(b.about)
 	for _, of := range figures {

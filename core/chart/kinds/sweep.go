@@ -53,7 +53,6 @@ func sweep(b *briefing, f *chart.Figure) error {
 	usual := []workload.Figure{workload.FigureThroughput, workload.FigureP50, workload.FigureP99}
 	if len(b.requested) == 0 && slices.Equal(figures, usual) && !b.needsMedian(workload.FigureP99, b.l.Answering()) {
 		figures = []workload.Figure{workload.FigureThroughput, workload.FigureP99}
-		b.o.Metric = "throughput,p99" // the provenance records the choice
 	}
 	for _, of := range figures {
 		b.addLines(f, over, of, b.split(of))

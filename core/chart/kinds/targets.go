@@ -118,9 +118,9 @@ func stateTargets(f *chart.Figure, l *comparison.Workload, titled bool) {
 	if !titled || len(sentences) == 0 || !mayConclude(l) {
 		return
 	}
-	n := len(sentences)
-	for n > 0 && slideTitle(l, strings.Join(sentences[:n], " "), "") == "" {
-		n--
+	n := 1
+	if slideTitle(l, sentences[0], "") == "" {
+		n = 0
 	}
 	f.Title = strings.TrimSuffix(strings.Join(sentences[:n], " "), ".")
 	rest := sentences[n:]
@@ -130,4 +130,11 @@ func stateTargets(f *chart.Figure, l *comparison.Workload, titled bool) {
 		f.Caption = slices.Concat(f.Caption, rest)
 	}
 	f.Finding = nil
+}
+
+// targetedMetrics returns the measures of speed that have a target.
+func targetedMetrics(l *comparison.Workload) []workload.Figure {
+	return slices.DeleteFunc(append([]workload.Figure{workload.FigureThroughput}, percentiles...), func(of workload.Figure) bool {
+		return len(placedLimits(l, of, answered(of, partsOf(l, of)...))) == 0
+	})
 }

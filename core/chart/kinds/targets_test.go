@@ -47,6 +47,9 @@ func TestEveryPanelOfATargetsMetricDrawsIt(t *testing.T) {
 			kind, _ := Find(name)
 			f, err := kind.Make(l, Options{})
 			o.must(err)
+			if name == "replication" && !slices.ContainsFunc(f.Panels, hasTarget) {
+				t.Errorf("%s: replication has only %q", c.target, headingsOf(f))
+			}
 			for _, p := range f.Panels {
 				if p.Set != c.primary && !strings.HasSuffix(p.YLabel, c.axis) {
 					continue
