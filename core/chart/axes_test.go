@@ -29,9 +29,10 @@ func TestSetAxes(t *testing.T) {
 		"a percentage":       {"six-bars", Axes{Y: "-20%..20%"}, 0, 0, "fits no panel"},
 		"another unit":       {"six-bars", Axes{Y: "1s..2s"}, 0, 0, "fits no panel"},
 		"no number":          {"six-bars", Axes{Y: "NaN..Inf"}, 0, 0, "fits no panel"},
-		"logarithm of 0":     {"six-lines", Axes{Y: "0s..1s"}, 0, 0, "must start above 0"},
+		"logarithm of 0":     {"six-lines", Axes{Y: "0s..1s", YLog: &yes}, 0, 0, "must start above 0"},
+		"from 0":             {"six-lines", Axes{Y: "0s..1s"}, 0, 1e9, ""},
 		"of nothing above 0": {"all-errors", Axes{YLog: &yes}, 0, 0, "needs values above 0"},
-		"of words":           {"six-bars", Axes{XLog: &yes}, 0, 0, "shows categories"},
+		"along the bars":     {"six-bars", Axes{XLog: &yes}, 500, 10000, ""},
 	}
 	for name, c := range cases {
 		f := hardCases()[c.figure]
@@ -49,9 +50,15 @@ func TestSetAxes(t *testing.T) {
 		if s := f.Panels[0].scale(5); s.low != c.low || s.high != c.high {
 			t.Errorf("%s: from %v to %v", name, s.low, s.high)
 		}
-		if c.axes.XLog != nil && f.Panels[0].X.Log != *c.axes.XLog {
+		if c.axes.XLog != nil && f.Panels[0].X != nil && f.Panels[0].X.Log != *c.axes.XLog {
 			t.Errorf("%s: the x axis is as it was", name)
 		}
+	}
+	named := hardCases()["six-lines"]
+	named.Panels[0].X = nil
+	err := named.SetAxes(Axes{XLog: &yes})
+	if !errors.Is(err, ErrAxis) {
+		t.Errorf("lines over categories: %v", err)
 	}
 	differing := markCases()["differences"]
 	if err := differing.SetAxes(Axes{Y: "-50%..50%"}); err != nil || *differing.Panels[0].Y.To != 0.5 {
@@ -114,5 +121,28 @@ func TestALowLogarithmicAxisHasATickNearItsValues(t *testing.T) {
 		if got := fmt.Sprint(newScale(ends[0], ends[1], true, 2).ticks); got != want {
 			t.Errorf("from %g to %g there are ticks at %s, want %s", ends[0], ends[1], got, want)
 		}
+	}
+}
+
+func TestARangeAppliesWhereItFits(t *testing.T) {
+	const mib = 1 << 20
+	bars := func(value float64) Panel {
+		return Panel{Groups: []string{""}, Y: Scale{Unit: Bytes, RangeUnit: mib}, Marks: []Mark{Bars{Estimates: Estimates{{{Value: value, N: 1}}}}}}
+	}
+	tail := Panel{
+		X:     &Axis{Places: []float64{1, 2}, Names: []string{"90 %", "99 %"}},
+		Y:     Scale{Unit: Time},
+		Marks: []Mark{Curves{Series: [][]Point{{{X: 0.3, Y: 1}, {X: 1, Y: 2}, {X: 2, Y: 3}}}}},
+	}
+	f := Figure{Panels: []Panel{bars(100 * mib), bars(900 * mib), tail}}
+	err := errors.Join(f.SetAxes(Axes{Y: "0..500"}), f.SetAxes(Axes{Y: "90%..", XLog: new(true)}))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if *f.Panels[0].Y.To != 500*mib || f.Panels[1].Y.To != nil {
+		t.Errorf("the scales are %+v and %+v", f.Panels[0].Y, f.Panels[1].Y)
+	}
+	if p := f.Panels[2]; p.span().low != 2 || !p.Y.Log {
+		t.Errorf("the distribution has %+v on %+v", p.Marks, p.Y)
 	}
 }

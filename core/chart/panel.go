@@ -57,6 +57,8 @@ type Scale struct {
 	// From and To fix the ends of the axis. If either is nil, the marks determine that
 	// end.
 	From, To *float64
+	// RangeUnit multiplies the numbers of Axes.Y, for example if they are MiB. 0 means 1.
+	RangeUnit float64
 }
 
 // heading returns the one text above a panel.

@@ -25,7 +25,7 @@ func (k Kind) footerOf(f *chart.Figure, l *comparison.Workload, title claim) {
 		omitted = k.omits(l)
 	}
 	for _, c := range l.Caveats {
-		if isUnshownTail(*f, c) {
+		if isUnshownTail(*f, c) || c.Code == warning.OutageIsTimeout.Code && k.noOutages {
 			omitted = append(omitted, c.String())
 		}
 	}
@@ -73,7 +73,7 @@ func invalidates(c comparison.Caveat, l *comparison.Workload) bool {
 func isUnshownTail(f chart.Figure, c comparison.Caveat) bool {
 	percentile := c.Strings["percentile"]
 	shows := func(p chart.Panel) bool {
-		return strings.Contains(p.YLabel, percentile) || slices.Contains(p.Groups, percentile)
+		return strings.Contains(p.Title+p.YLabel+strings.Join(p.Groups, " "), percentile)
 	}
 	return c.Code == warning.FewTailSamples.Code && !slices.ContainsFunc(f.Panels, shows)
 }

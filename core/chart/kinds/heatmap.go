@@ -7,9 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
@@ -50,7 +48,6 @@ func heatmap(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		f.Columns = 2
 	}
 	chart.Align(f.Panels)
-	f.Title = phrase.If(mayStateValues(l), stateTail(f.Panels))
 	f.Notes = []string{"latency is " + measuredFrom(l, l.Parts)}
 	if len(l.Phases) > 1 {
 		f.Subtitle = "gaps between phases are not outages"
@@ -184,29 +181,4 @@ func phaseMarkers(l *comparison.Workload, c *comparison.Course) (rules chart.Rul
 		}
 	}
 	return rules
-}
-
-// stateTail names the row below which every panel has 99 % of its operations, or returns "" if one has too few.
-func stateTail(panels []chart.Panel) string {
-	var bound float64
-	for _, p := range panels {
-		cells := p.Marks[0].(chart.Cells)
-		rows := make([]float64, len(cells.Y)-1)
-		total := 0.0
-		for _, column := range cells.Counts {
-			for row, n := range column {
-				rows[row] += n
-				total += n
-			}
-		}
-		if !stats.Carries(int64(total), 99) {
-			return ""
-		}
-		row := 0
-		for below := rows[0]; below < 0.99*total; below += rows[row] {
-			row++
-		}
-		bound = max(bound, cells.Y[row+1])
-	}
-	return phrase.If(bound > 0, "99 % of the successful requests took under "+format.Duration(time.Duration(bound))+phrase.If(len(panels) > 1, " in every setup"))
 }

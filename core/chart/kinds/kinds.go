@@ -47,6 +47,7 @@ type Kind struct {
 	ofAnswers bool // the kind shows the workload's `answers`, unless Options.Metric replaces them
 	described bool // make writes the subtitle and the footer itself
 	ofSizing  bool // the kind shows the verdict of the newest sizing experiment among the runs
+	noOutages bool // the kind shows no outage, unless Options.Metric names one
 }
 
 // makeOf builds the figure of `l`, which is a part of the selected runs. Only a search's own charts state
@@ -77,6 +78,7 @@ func (k Kind) makeOf(whole, l *comparison.Workload, o Options) (chart.Figure, er
 
 // build builds the figure of all runs of a workload.
 func (k Kind) build(l *comparison.Workload, o Options) (chart.Figure, error) {
+	k.noOutages = k.noOutages && o.Metric == "" && !workload.Figure(l.Primary().Name).OfFaults()
 	if k.compare != nil {
 		return k.buildComparison(l, o)
 	}
@@ -250,14 +252,14 @@ var All = withBriefFlag([]Kind{
 	{Name: "boxplot", question: "How much do repeated runs differ?",
 		Help:  "the repeats of each series, as a box plot with one point per repeat",
 		Flags: []string{"metric"}, Needs: []Input{Latency}, ofAnswers: true, omits: ofIntervals, says: "boxes show the quartiles and the median, and whiskers the minimum and maximum", make: boxplot},
-	{Name: "cdf", question: "How long does a request take?",
+	{Name: "cdf", noOutages: true, question: "How long does a request take?",
 		Help:  "the latency distribution of each operation, with its tail",
 		Needs: []Input{Latency, Costs, Quantiles}, compare: cdf},
-	{Name: "cost", question: "Which resources do the servers use?",
+	{Name: "cost", noOutages: true, question: "Which resources do the servers use?",
 		Help: "the servers' resource usage: CPU time, memory and bytes written", Flags: []string{"metric"}, Needs: []Input{Costs}, make: resourceUsage},
 	{Name: "failover", question: "What happens when the leader fails?",
 		Help: "for a sizing experiment, the requests served in time while\neach store's leader crashed or went silent", ofSizing: true, described: true, fits: withFailover, make: failover},
-	{Name: "fairness", question: "Do all threads get an even share?",
+	{Name: "fairness", noOutages: true, question: "Do all threads get an even share?",
 		Help: "each thread's fraction of the operations and its p99 latency,\nwith Jain's fairness index", Needs: []Input{Threads}, omits: ofIntervals, fits: severalThreads, make: fairness},
 	{Name: "grid", question: "What do the two parameters change?",
 		Help:  "one metric against two swept parameters, as a grid of coloured\ncells for each store or setup, and their ratio to the baseline",
@@ -273,7 +275,7 @@ var All = withBriefFlag([]Kind{
 	{Name: "history", question: historyQuestion,
 		Help:  "each experiment's lead above the stores' own values or, without\na lead, the series that changed; with markers for versions,\nbuilds and machines",
 		Flags: []string{"by", "over", "margin", "metric", "change"}, Needs: []Input{Latency, Costs}, ofAnswers: true, described: true, make: history},
-	{Name: "latency", question: "How long does a request take?",
+	{Name: "latency", noOutages: true, question: "How long does a request take?",
 		Help:  "latency percentiles of each operation",
 		Flags: []string{"floor", "metric"}, Needs: []Input{Latency, Costs}, compare: latency},
 	{Name: "outage", question: "How long does a fault stop the writes?",
@@ -281,7 +283,7 @@ var All = withBriefFlag([]Kind{
 	{Name: "recovery", question: "How long does each recovery take?",
 		Help: "the distribution of outage and recovery times of individual faults", Flags: []string{"published"}, Needs: []Input{Alike},
 		says: "each step is one fault", omits: ofIntervals, fits: withFaults, make: recovery},
-	{Name: "replication", question: finding.ReplicationQuestion,
+	{Name: "replication", noOutages: true, question: finding.ReplicationQuestion,
 		Help:  "the speed of each cluster size or, on shared cores, its cost",
 		Flags: []string{"metric"}, Needs: []Input{Latency, Costs}, compare: replication},
 	{Name: "stability", question: "How steady is the throughput?",
@@ -292,16 +294,16 @@ var All = withBriefFlag([]Kind{
 		Flags: []string{"over", "metric"}, Needs: []Input{Latency, Costs, Params}, compare: sweep},
 	{Name: "target", question: "Which clusters meet the target?",
 		Help: "for a sizing experiment, each candidate's latency at the\nrequired load, as bars against the target", ofSizing: true, described: true, fits: withSizing, make: againstTarget},
-	{Name: "threads", question: threadsQuestion,
+	{Name: "threads", noOutages: true, question: threadsQuestion,
 		Help:  "throughput against the number of threads",
 		Flags: []string{"metric"}, Needs: []Input{Latency, Costs}, compare: threads},
-	{Name: "throughput", question: "How do the stores compare?",
+	{Name: "throughput", noOutages: true, question: "How do the stores compare?",
 		Help:  "the stores' throughput in each setup, as bars with leads",
 		Flags: []string{"published", "metric"}, Needs: []Input{Latency, Costs}, compare: answers},
 	{Name: "timeline", question: "What happened during the run?",
 		Help:  "one run, second by second: throughput, latency and failures, then\nCPU, memory and disk usage of each node, with events and phases",
 		Flags: []string{"server-metric"}, Needs: []Input{Seconds, Alone}, described: true, fits: oneRun, make: timeline},
-	{Name: "tradeoff", question: "How much latency does more throughput cost?",
+	{Name: "tradeoff", noOutages: true, question: "How much latency does more throughput cost?",
 		Help:  "latency against throughput, with one point per load level",
 		Flags: []string{"over", "metric"}, Needs: []Input{Latency, Costs}, compare: tradeoff},
 	{Name: "verdict", question: verdictQuestion,

@@ -46,6 +46,9 @@ func resourceUsage(l *comparison.Workload, o Options) (chart.Figure, error) {
 			continue
 		}
 		panel := rows.panel(capital(phrase.If(of.Peak, "peak ")+of.Label), scaleOf(of.Unit).Unit)
+		if of.Peak && panel.Y.Unit == chart.Bytes {
+			panel.Y.RangeUnit = 1 << 20
+		}
 		panel.Marks = []chart.Mark{chart.Bars{Estimates: bars}}
 		rows.addTargets(&panel, l, workload.Figure(m.Name))
 		f.Panels = append(f.Panels, panel)

@@ -77,7 +77,7 @@ func (b *briefing) describe(f *chart.Figure, k Kind) {
 	if b.comparesSetups() && !b.showsAny(b.hasOtherSettings) {
 		facts = append(facts, b.MainSetup().Settings)
 	}
-	if b.Sharing != nil && b.o.Brief && !b.showsAny(func(s finding.Setup) bool { return s.Connections > 0 }) {
+	if b.Sharing != nil && !b.showsAny(func(s finding.Setup) bool { return s.Connections > 0 }) {
 		facts = append(facts, "no shared connections")
 	}
 	combination := b.source.combination()
@@ -94,6 +94,8 @@ func (b *briefing) describe(f *chart.Figure, k Kind) {
 	}
 }
 
+const mainSetupIs = "the title holds for "
+
 // describeScope names the setup that the title is about, if the chart has others too.
 func (b *briefing) describeScope() string {
 	var names []string
@@ -103,7 +105,7 @@ func (b *briefing) describeScope() string {
 		}
 	}
 	scope := joinWords(names...)
-	return phrase.If(scope != "", "the title is about "+scope)
+	return phrase.If(scope != "", mainSetupIs+scope)
 }
 
 // explain adds the definitions that the headings of some metrics need.

@@ -35,7 +35,9 @@ func (t timed) describe(f *chart.Figure, l *comparison.Workload) {
 	}
 	f.Title = cmp.Or(f.Title, "What happened to "+store+" during the run?")
 	if len(t.faults) == 1 && stoppedWrites(t.faults[0]) && t.faults[0].Recovery.Recovered != nil {
-		f.Subtitle += " Throughput was back after " + format.Duration(*t.faults[0].Recovery.Recovered) + "."
+		f.Subtitle += " Throughput was back after " + format.Duration(*t.faults[0].Recovery.Recovered)
+		timedOut := slices.ContainsFunc(l.Caveats, func(c comparison.Caveat) bool { return c.Code == warning.OutageIsTimeout.Code })
+		f.Subtitle += phrase.If(timedOut, ", but threads waited for benchctl's timeout of "+format.ExactDuration(run.Setup.Timeout)) + "."
 	}
 	if len(t.faults) > 0 && total.Errors > 0 {
 		f.Subtitle += " " + format.Count(int(total.Errors), "request") + " failed."

@@ -54,7 +54,7 @@ func verdictOfMatrix(l *comparison.Workload, s *comparison.Summary, brief bool) 
 	title := describesValues
 	if f.Title != verdictQuestion && mayConclude(l) {
 		main := setups.MainSetup()
-		f.Subtitle = phrase.If(!brief, "the title is about "+setupLabel(main))
+		f.Subtitle = phrase.If(!brief, mainSetupIs+setupLabel(main))
 		title = claim{series: seriesOfSetups([]finding.Setup{main}), lead: leadOfCases(main.Cases()), included: finding.Of(s).OfOneRun}
 	}
 	f, _ = f.WithoutEmpty() // a store that never leads was measured all the same

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/execution/bundled"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -32,6 +33,7 @@ var readClauses = map[bundled.ReadPath]string{
 
 func describeReads(runs []*comparison.Run) string {
 	modes := separately(Distinct(runs, readModeOf))
+	modes = strings.Replace(modes, string(driver.Sequential), "sequentially consistent", 1) // not an order of access
 	return cmp.Or(readClauses[bundled.ReadPath(modes)], phrase.If(modes != "", modes+" reads"))
 }
 

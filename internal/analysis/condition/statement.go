@@ -143,6 +143,19 @@ func (s Statement) Texts(kinds ...Kind) (texts []string) {
 	return texts
 }
 
+// merged names together the stores that have equal facts.
+func (s Statement) merged() (merged Statement) {
+	for _, f := range s {
+		i := slices.IndexFunc(merged, func(other Fact) bool { return other.Kind == f.Kind && other.Text == f.Text })
+		if i < 0 {
+			merged = append(merged, f)
+		} else {
+			merged[i].Name += ", " + f.Name
+		}
+	}
+	return merged
+}
+
 // Phrase joins the facts of some kinds with commas.
 func (s Statement) Phrase(kinds ...Kind) string { return strings.Join(s.Texts(kinds...), ", ") }
 
@@ -156,7 +169,7 @@ func (s Statement) LoadBeyond(stated string) []string {
 // Footer returns the sentences that a slide never omits.
 func (s Statement) Footer(subtitle string) (sentences []string) {
 	load := s.LoadBeyond(subtitle)
-	reads := strings.Join(s.Texts(Reads), "; ")
+	reads := strings.Join(s.Only(Reads).merged().Texts(Reads), "; ")
 	if len(s.Only(Reads)) == 1 && s.Only(Reads)[0].Store == "" {
 		reads = finding.Capitalize(reads)
 	}
