@@ -44,7 +44,9 @@ func statesValue(title string) bool {
 	return strings.ContainsAny(namesSetup.ReplaceAllString(title, ""), "0123456789")
 }
 
-var namesSetup = regexp.MustCompile(`^.*, as measured$|p\d+|\d+ (node|thread|client thread)|(relative to|part) .*`)
+var statesCapacity = regexp.MustCompile(` carr(y|ies)`)
+
+var namesSetup = regexp.MustCompile(`p\d+|\d+ (node|thread|client thread)|(relative to|part) .*`)
 
 // concludes reports whether a chart's title or findings go beyond naming what it shows.
 func concludes(f chart.Figure) bool {
@@ -57,7 +59,7 @@ func checkChartsOfSearch(t *testing.T, figures map[string]chart.Figure) {
 	t.Helper()
 	for name, f := range figures {
 		own := slices.ContainsFunc(kinds.OfSizing(), func(k kinds.Chosen) bool { return k.Name == strings.TrimSuffix(name, " --brief") })
-		if own || strings.HasPrefix(f.Title, "Capacity:") || strings.HasPrefix(name, "timeline") { // a timeline is about one run
+		if own || strings.HasPrefix(name, "sweep") && statesCapacity.MatchString(f.Title) || strings.HasPrefix(name, "timeline") { // a timeline is about one run
 			continue
 		}
 		if concludes(f) {
@@ -90,8 +92,9 @@ func TestChartsOfSearchesDrawNoSecondConclusion(t *testing.T) {
 			checkChartsOfSearch(t, figures)
 			latency, _ := kinds.Find("latency")
 			f := drawnCharts(t, file, test.search+" "+test.step, latency)["latency"]
-			if !concludes(f) || strings.Contains(f.Subtitle, "steps of") {
-				t.Errorf("the chart of a selected step has no finding: %q, %q", f.Title, f.Subtitle)
+			ranks := test.archive != released // with one store, the title is a question
+			if concludes(f) != ranks || strings.Contains(f.Subtitle, "steps of") {
+				t.Errorf("the chart of a selected step has the wrong kind of title: %q, %q", f.Title, f.Subtitle)
 			}
 		})
 	}

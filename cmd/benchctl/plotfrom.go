@@ -43,19 +43,34 @@ func (f *plotFlags) restore(flags *pflag.FlagSet) (chart.Provenance, error) {
 // earlierMetrics returns the metrics that releases up to 0.10 drew without recording them, or "" if they still are the default.
 func earlierMetrics(kind string, l *comparison.Workload) string {
 	const perThread = string(workload.FigurePerThread)
-	implied := !l.Answers.Declared && slices.Equal(l.Answers.Figures, []workload.Figure{workload.FigurePerThread})
-	isMatrix := func() bool { return selection.Differs(l.Runs, "threads") && l.Summarize().Matrix != nil }
+	const withMedian = "throughput,p50,p99"
+	var names []string
+	for _, figure := range l.Answers.Figures {
+		if figure != workload.FigureOffered {
+			names = append(names, string(figure))
+		}
+	}
+	answers := strings.Join(names, ",")
 	switch {
-	case kind == "replication" && !isMatrix() && len(l.Executed()) <= 2:
-		return "throughput,p50,p99"
+	case kind == "sweep" && answers == withMedian && l.SearchVerdict() == nil:
+		return withMedian
+	case kind == "replication" && !isMatrix(l) && len(l.Executed()) <= 2:
+		return withMedian
 	case kind == "replication":
 		return "throughput,p99"
-	case kind == "threads" && !isMatrix():
+	case kind == "tradeoff", kind == "latency" && isMatrix(l):
+		return "p99,p50"
+	case kind == "threads" && !isMatrix(l):
 		return perThread + ",throughput"
-	case kind == "answers" && implied:
+	case kind == "answers" && answers == perThread && !l.Answers.Declared:
 		return perThread
 	}
 	return ""
+}
+
+func isMatrix(l *comparison.Workload) bool {
+	fitting, _ := kinds.Fitting(l)
+	return selection.Differs(l.Runs, "threads") && (fitting.Name == "hardware" || l.Summarize().Matrix != nil)
 }
 
 // redrawPart renders the part of a figure that a file held. If the figure is now divided differently, it

@@ -175,7 +175,7 @@ func (r *chartRuns) drawFirst(ctx context.Context, chosen kinds.Chosen, write fu
 
 // figure builds the chart of one workload.
 func (r *chartRuns) figure(ctx context.Context, chosen kinds.Chosen, l *comparison.Workload) (chart.Figure, error) {
-	if r.earlier && !chosen.Options.Brief && chosen.Options.Metric == "" {
+	if r.earlier && !chosen.Options.Brief && !chosen.Options.Floor && chosen.Options.Metric == "" {
 		chosen.Options.Metric = earlierMetrics(chosen.Name, l)
 	}
 	figure, err := figureOf(ctx, r.from, chosen.Kind, l, chosen.Options)

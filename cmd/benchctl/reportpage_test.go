@@ -203,7 +203,8 @@ func TestReportInABrowser(t *testing.T) {
 				t.Errorf("the page is %d wide", wide)
 			}
 			shown := evaluated[[]string](ctx, t, `[...document.querySelectorAll("figure svg")].filter(s => s.getBoundingClientRect().width > 0).map(s => s.parentElement.className)`)
-			if len(shown) != 8 || strings.Join(shown, "") != strings.Repeat(c.scheme, 8) {
+			figures := evaluated[int](ctx, t, `document.querySelectorAll("figure").length`)
+			if figures < 8 || strings.Join(shown, "") != strings.Repeat(c.scheme, figures) {
 				t.Errorf("pictures that are shown: %q", shown)
 			}
 			if missing := evaluated[[]string](ctx, t, `[...document.querySelectorAll("svg use")].map(u => u.getAttribute("xlink:href")).filter(h => !document.querySelector(h))`); len(missing) > 0 {

@@ -21,6 +21,9 @@ func labelsIn(f chart.Figure) string {
 	var labels []string
 	for _, s := range f.Series {
 		labels = append(labels, s.Name())
+		if f.Provenance.Kind == "timeline" { // only the title names the store of its one run
+			labels = append(labels, s.Store)
+		}
 	}
 	for _, p := range f.Panels {
 		labels = slices.Concat(labels, []string{p.Title, p.YLabel}, p.Groups, p.Rows)
@@ -69,11 +72,11 @@ func checkLines(t *testing.T, name string, f chart.Figure) {
 func checkPictures(t *testing.T, archive, selection string, stores []string) {
 	t.Helper()
 	figures := drawnCharts(t, archive, selection, kinds.All...)
-	_, ofComparison := figures["threads --brief"]
+	_, ofSizing := figures["target"]
 	for name, f := range figures {
 		for _, picture := range f.Pictures() {
 			checkTitle(t, name, picture, stores)
-			if ofComparison && slices.Contains([]string{"threads", "replication", "sweep"}, name) {
+			if !ofSizing && slices.Contains([]string{"threads", "replication", "sweep"}, name) {
 				checkLines(t, name, picture)
 			}
 		}

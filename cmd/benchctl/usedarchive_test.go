@@ -251,11 +251,12 @@ func TestUsedArchive(t *testing.T) {
 		"benchctl compare --by store --vs etcd workload:create-set-delete --format markdown",
 		"benchctl report -o review && cat review/index.html",
 		"cat review/report.md",
-		"benchctl plot threads workload:create-set-delete -o matrix.svg && cat matrix.svg",
-		"benchctl plot verdict workload:create-set-delete -o verdict.svg && cat verdict.svg",
 	} {
 		wants(line, s.must(t, line), headline, basis)
 	}
+	const leader = "raftembed leads"
+	wants("the threads chart", s.must(t, "benchctl plot threads workload:create-set-delete -o matrix.svg && cat matrix.svg"), leader, basis)
+	wants("the verdict chart", s.must(t, "benchctl plot verdict workload:create-set-delete -o verdict.svg && cat verdict.svg"), "raftembed", "2.00×", basis)
 	wants("the latency chart", s.must(t, "benchctl plot latency workload:create-set-delete nodes:3 -o latency.svg && cat latency.svg"), "raftembed", "30 runs of experiment")
 	wants("the list", s.must(t, fmt.Sprintf("benchctl experiments %d", matrix[0])), "as fast as the runner-up")
 	wants("the list of all", s.must(t, "benchctl experiments last:100"), "bisection", "capacity search", "failed", "interrupted", "imported")
@@ -278,7 +279,7 @@ func TestUsedArchive(t *testing.T) {
 	for path, fact := range map[string]string{
 		"/compare?select=workload:create-set-delete":          headline,
 		"/compare?select=workload:create-set-delete&by=store": headline,
-		"/charts/threads?select=workload:create-set-delete":   headline,
+		"/charts/threads?select=workload:create-set-delete":   leader,
 		fmt.Sprint("/experiments/", matrix[0]):                "raftembed is",
 	} {
 		wants(path, fetchPage(t, address+path), fact)

@@ -23,11 +23,11 @@ func TestChartPagesShowAMatrixAndEveryPicture(t *testing.T) {
 		code    int
 		has     string
 	}{
-		{"/compare", http.StatusOK, ">d 4,800<"},
-		{"/charts/threads?metric=throughput-per-thread", http.StatusOK, ">d 1,200<"},
+		{"/compare", http.StatusOK, ">4,800<"},
+		{"/charts/threads?metric=throughput-per-thread", http.StatusOK, ">1,200<"},
 		{"/charts/grid", http.StatusOK, "/files/grid.svg?picture=2"},
-		{"/files/grid.svg", http.StatusOK, "part 1 of 2"},
-		{"/files/grid.svg?picture=2", http.StatusOK, "part 2 of 2"},
+		{"/files/grid.svg", http.StatusOK, ">1 of 2<"},
+		{"/files/grid.svg?picture=2", http.StatusOK, ">2 of 2<"},
 		{"/files/grid.svg?picture=3", http.StatusBadRequest, ""},
 		{"/files/grid.svg?picture=x", http.StatusBadRequest, ""},
 	} {

@@ -41,9 +41,10 @@ func nights() string {
 }
 
 var (
-	entryPattern = regexp.MustCompile(`(?s)<p class="change[^"]*">(?:<strong>\w+</strong> )?(.*?)</p>.*?<p class="links">(.*?)</p>`)
-	ratioPattern = regexp.MustCompile(`data-of="difference">(?:before|after) is ([0-9.]+)×`)
-	titlePattern = regexp.MustCompile(`<h2 id="chart-title">(.*?)</h2>`)
+	entryPattern  = regexp.MustCompile(`(?s)<p class="change[^"]*">(?:<strong>\w+</strong> )?(.*?)</p>.*?<p class="links">(.*?)</p>`)
+	ratioPattern  = regexp.MustCompile(`data-of="difference">(?:before|after) is ([0-9.]+)×`)
+	changePattern = regexp.MustCompile(`(rose|fell) \d+ %`)
+	titlePattern  = regexp.MustCompile(`<h2 id="chart-title"[^>]*>(.*?)</h2>`)
 )
 
 func TestHistoryPageListsTheChanges(t *testing.T) {
@@ -84,12 +85,14 @@ func TestHistoryPageListsTheChanges(t *testing.T) {
 			t.Fatalf("entry %d is %q with %d links, want %q", i+1, sentence, len(links), c.Sentence)
 		}
 		drawn := visit(links[0])
-		if title := titlePattern.FindStringSubmatch(drawn); title == nil || html.UnescapeString(title[1]) != c.Sentence || !strings.Contains(drawn, "<svg") {
-			t.Errorf("the chart of %q has the title %q", c.Sentence, title)
+		change := strings.Replace(changePattern.FindString(c.Sentence), " ", " by ", 1)
+		title := titlePattern.FindStringSubmatch(drawn)
+		if title == nil || change == "" || !strings.Contains(title[1], change) || !strings.Contains(drawn, "<svg") {
+			t.Fatalf("the chart of %q has the title %q", c.Sentence, title)
 		}
 		downloads := linksOf(t, links[0], drawn)
 		svg := slices.IndexFunc(downloads, func(to *url.URL) bool { return to.Path == "/files/history.svg" && to.Query().Has("change") })
-		if svg < 0 || !strings.Contains(html.UnescapeString(visit(downloads[svg])), "<title>"+c.Sentence+"</title>") {
+		if svg < 0 || !strings.Contains(html.UnescapeString(visit(downloads[svg])), "<title>"+html.UnescapeString(title[1])+"</title>") {
 			t.Errorf("no chart file has the title %q", c.Sentence)
 		}
 		compared := visit(links[1])
@@ -155,7 +158,7 @@ func TestPagesSayWhatChanged(t *testing.T) {
 	}
 	for path, want := range map[string]string{
 		"/files/comparison.json":     `"over_time"`,
-		"/files/history.svg":         "b against a",
+		"/files/history.svg":         "s lead in ",
 		"/charts/history?by=threads": `id="chart"`,
 	} {
 		if !strings.Contains(get(h, "http://localhost"+path).Body.String(), want) {

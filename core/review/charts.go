@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"reflect"
 	"slices"
 
 	"golang.org/x/sync/errgroup"
@@ -40,6 +41,7 @@ type Drawing struct {
 	glyphs     map[string]bool    // glyphs already defined in the page
 	review     *comparison.Review // of the page, or nil
 	stores     []string           // of the page, so that each has one colour in all charts
+	values     []chart.Values     // of the previous chart
 	files      []*namedFile
 	drawn      map[string]chart.Figure // the pages of the slides, by their PNG
 	background *errgroup.Group
@@ -145,6 +147,12 @@ func (d *Drawing) Draw(figure chart.Figure, _ *comparison.Workload) (report.Figu
 // withFile returns a figure's texts and values, and the content of its file.
 func (d *Drawing) withFile(figure chart.Figure, theme chart.Theme) (shown report.Figure, err error) {
 	shown = describe(figure)
+	values := figure.Values()
+	repeated := figure.Provenance.Picture > 1 && reflect.DeepEqual(values, d.values) // the pages of bars share their tables
+	d.values = values
+	for i := 0; !repeated && i < len(values); i++ {
+		shown.Values = append(shown.Values, valuesTable(values[i]))
+	}
 	if !d.Inline || d.WithSlides {
 		shown.SVG, _, err = renderToFit(figure, theme)
 	}
@@ -155,9 +163,6 @@ func describe(figure chart.Figure) report.Figure {
 	shown := report.Figure{Title: figure.Title, Alt: figure.Title + ": " + figure.Subtitle}
 	if figure.Provenance.Picture > 1 { // all parts have the same title
 		shown.Title += fmt.Sprintf(" (part %d)", figure.Provenance.Picture)
-	}
-	for _, v := range figure.Values() {
-		shown.Values = append(shown.Values, valuesTable(v))
 	}
 	return shown
 }
@@ -190,10 +195,28 @@ func (d *Drawing) inPage(figure chart.Figure, theme chart.Theme) (light, dark []
 
 // valuesTable returns the data table shown under a chart.
 func valuesTable(v chart.Values) report.Named {
+	const mostColumns = 6
+	if v.Columns[0] == "series" && v.Words == 0 && len(v.Columns) > max(mostColumns, len(v.Rows)+1) {
+		v = transposed(v)
+	}
 	t := report.Named{Name: v.Title}
 	for i, name := range v.Columns {
 		t.Columns = append(t.Columns, report.Column{Name: name, Right: i > v.Words})
 	}
 	t.Rows = v.Rows
 	return t
+}
+
+// transposed returns a table with a column for each series, so that many setups fit the page.
+func transposed(v chart.Values) chart.Values {
+	var rows [][]string
+	for i, name := range v.Columns {
+		row := []string{name}
+		for _, series := range v.Rows {
+			row = append(row, series[i])
+		}
+		rows = append(rows, row)
+	}
+	rows[0][0] = "setup"
+	return chart.Values{Title: v.Title, Columns: rows[0], Rows: rows[1:]}
 }
