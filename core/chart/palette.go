@@ -43,10 +43,9 @@ type look struct {
 // pattern is a line's dash pattern.
 type pattern int
 
-const (
-	solid    pattern = 0
-	patterns         = 6
-)
+const solid pattern = 0
+
+const patterns = 6
 
 func (p pattern) dashes() []vg.Length {
 	return [patterns][]vg.Length{nil, {9, 5}, {3, 4}, {12, 4, 3, 4}, {18, 6}, {3, 3, 3, 10}}[p]

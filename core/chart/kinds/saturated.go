@@ -1,7 +1,6 @@
 package kinds
 
 import (
-	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 )
 
@@ -14,15 +13,4 @@ const keepsUp = 0.98
 func isSaturated(s *comparison.Series, of comparison.Part) bool {
 	p := s.Load(of)
 	return p.Offered.N > 0 && p.Searches == 0 && p.Throughput.Value+p.Slack < keepsUp*p.Offered.Value
-}
-
-// saturated flags the parts in which each series fell behind the offered rate.
-func saturated(l *comparison.Workload, parts []comparison.Part) chart.Flags {
-	flags := make(chart.Flags, len(l.Series))
-	for i, s := range l.Series {
-		for _, p := range parts {
-			flags[i] = append(flags[i], isSaturated(s, p))
-		}
-	}
-	return flags
 }

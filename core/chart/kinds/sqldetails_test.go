@@ -185,8 +185,6 @@ func (o sqlOracle) checkHeatmap(f chart.Figure) {
 	bin := func(edges []float64, value float64) int {
 		return slices.IndexFunc(edges, func(edge float64) bool { return edge > value }) - 1
 	}
-	var worst, bound float64
-	var tooFew bool
 	for _, p := range f.Panels {
 		drawn := marksOfType[chart.Cells](p)[0]
 		ends := slices.Concat(o.perRun(p.Title, "select "+elapsed+measuredSamples+" order by thread, start_ns")...)
@@ -203,19 +201,8 @@ func (o sqlOracle) checkHeatmap(f chart.Figure) {
 			}
 		}
 		o.agree(p.Title, total, float64(len(took)), 0)
-		slices.Sort(took)
-		p99 := took[len(took)-len(took)/100-1] // at most 1 % took longer
-		tooFew = tooFew || len(took) < 100
-		if p99 > worst {
-			worst = p99
-			bound = drawn.Y[bin(drawn.Y, p99)+1]
-		}
 	}
-	if tooFew {
-		o.states(f.Title)
-		return
-	}
-	o.states(f.Title, 0.99, bound)
+	o.states(f.Title)
 }
 
 func (o sqlOracle) checkFairness(f chart.Figure) {

@@ -47,7 +47,6 @@ var (
 	plain   = face{TextSize, false, black}
 	soft    = face{TextSize, false, grey}
 	tick    = face{TickSize, false, grey}
-	small   = face{SmallSize, false, grey}
 )
 
 func (f face) in(colour Ink) face {

@@ -36,13 +36,14 @@ type Panel struct {
 
 // The geometry of a slide, in points from its top left corner.
 const (
-	Width, Height = 1280, 720
-	Margin        = 48
-	gutter        = 64 // between panels
-	lineHeight    = 24
-	mostPanels    = 3
-	mostLines     = 2 // of a warning, and of the footer
-	smallLine     = 22
+	Width      = 1280
+	Height     = 720
+	Margin     = 48
+	gutter     = 64 // between panels
+	lineHeight = 24
+	mostPanels = 3
+	mostLines  = 2 // of a warning, and of the footer
+	smallLine  = 22
 )
 
 // A body draws the part of one page between the conditions and the footer.
@@ -53,14 +54,6 @@ type box struct{ left, top, right, bottom float64 }
 
 func (b box) width() float64  { return b.right - b.left }
 func (b box) height() float64 { return b.bottom - b.top }
-
-// column returns one of some equally wide parts.
-func (b box) column(i, of int) box {
-	each := (b.width() - gutter*float64(of-1)) / float64(of)
-	b.left += float64(i) * (each + gutter)
-	b.right = b.left + each
-	return b
-}
 
 // Title returns the first of some titles that fits one line, or else the last. It skips empty ones.
 func Title(titles ...string) string {
