@@ -80,7 +80,7 @@ func TestTheAnswerLeadsWithTheLibrarysClients(t *testing.T) {
 			etcd[i].SessionTimeout = 5 * time.Second
 		}
 	}
-	stuck := []string{"default clients", "clientv3 3.7.4", "> 16.0 s", "41 of 50", "DialKeepAliveTime", "6.2 s", "1.0 s", "with keep-alive", "measured once"}
+	stuck := []string{"default clients", "clientv3 3.7.4", "41 of 50", "DialKeepAliveTime", "6.2 s", "1.0 s", "with keep-alive", "measured once"}
 	for name, c := range map[string]struct {
 		stores int
 		change func([]comparison.Outage)
@@ -105,6 +105,15 @@ func TestTheAnswerLeadsWithTheLibrarysClients(t *testing.T) {
 					t.Errorf("%q is in:\n%s", c.omits, text)
 				}
 			}
+			if slices.Equal(c.says, stuck) {
+				expectFacts(t, []string{printed.String()}, "> 16.0 s")
+				expectFacts(t, slide, "etcd: not within 16 s")
+			}
+			if name == "tuned" {
+				brief := kinds.OfSizing()[2:]
+				brief[0].Options.Brief = true
+				expectFacts(t, []string{drawSlidesOf(t, compared.Workloads[0], brief)[0].Subtitle}, c.says...)
+			}
 			for line := range strings.Lines(printed.String()) {
 				if strings.HasPrefix(line, "─") && utf8.RuneCountInString(strings.TrimSpace(line)) > 80 {
 					t.Errorf("a table is wider than 80 columns:\n%s", &printed)
@@ -114,12 +123,12 @@ func TestTheAnswerLeadsWithTheLibrarysClients(t *testing.T) {
 	}
 }
 
-func TestTheFailoverSlideReachesTheTimeOfItsTitle(t *testing.T) {
+func TestTheFailoverSlideReachesTheTimeOfItsLabel(t *testing.T) {
 	compared := sizeWithLibraries(t, 1, func(etcd []comparison.Outage) { etcd[1].Library.Back = 21 * time.Second })
 	f := drawSlidesOf(t, compared.Workloads[0], kinds.OfSizing()[2:])[0]
-	expectFacts(t, []string{f.Title}, "not back after 21 s")
-	expectFacts(t, f.SlideFooter, "to 23 s around")
+	expectFacts(t, []string{f.Title}, "etcd's clients need keep-alive")
 	silence := f.Panels[1]
+	expectFacts(t, silence.Marks[1].(chart.Points).Key, "etcd: not within 21 s")
 	markers := silence.Marks[1].(chart.Points).Series[0]
 	if len(markers) != 1 || markers[0].X != 21 || markers[0].Y != 0.667 || silence.X.High < 21 {
 		t.Errorf("the markers are %+v, on an axis up to %v", markers, silence.X.High)

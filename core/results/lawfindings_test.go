@@ -7,6 +7,7 @@ import (
 	"html"
 	"math"
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -153,6 +154,14 @@ func TestLawEveryMetricHasAFinding(t *testing.T) {
 		if err := checkViews(c); err != nil {
 			t.Errorf("%s: %v", name, err)
 		}
+		for _, chart := range titledCharts {
+			kind, _ := kinds.Find(chart)
+			figure, err := kind.Make(l, kinds.Options{})
+			check(t, err)
+			if isQuestion(figure.Title) != (len(s.Invalid) > 0) {
+				t.Errorf("%s: chart %s has the title %q, but the headline is %q", name, chart, figure.Title, s.Headline)
+			}
+		}
 		kind, _ := kinds.Find("answers")
 		if figure, err := kind.Make(l, kinds.Options{Metric: name}); err != nil || figure.Title == "" || len(figure.Panels) == 0 {
 			t.Errorf("%s: its chart has the title %q and %d panels: %v", name, figure.Title, len(figure.Panels), err)
@@ -243,7 +252,7 @@ func TestLawEveryViewStatesTheFindings(t *testing.T) {
 	})
 }
 
-// checkViews returns an error unless every view has the sentences or the headline of the summary.
+// checkViews returns an error unless every view has the sentences of the summary, or a title that agrees with it.
 func checkViews(c *comparison.Comparison) error {
 	l := c.Workloads[0]
 	s := l.Summary
@@ -264,17 +273,66 @@ func checkViews(c *comparison.Comparison) error {
 			}
 		}
 	}
-	for _, name := range []string{"answers", "verdict"} {
+	for _, name := range titledCharts {
 		kind, _ := kinds.Find(name)
 		figure, err := kind.Make(l, kinds.Options{})
 		if err != nil {
 			return fmt.Errorf("chart %s: %w", name, err)
 		}
-		if stated := strings.Contains(strings.ToLower(figure.Title), strings.ToLower(s.Headline)); stated != (len(s.Invalid) == 0) {
+		if !isQuestion(figure.Title) && !supports(s, figure.Title) {
 			return fmt.Errorf("chart %s has the title %q, but the headline is %q", name, figure.Title, s.Headline)
 		}
 	}
 	return nil
+}
+
+var titledCharts = []string{"answers", "verdict"}
+
+func isQuestion(title string) bool { return strings.HasSuffix(title, "?") }
+
+var (
+	claimedLeader = regexp.MustCompile(`(s\d) leads|better with (s\d)`)
+	claimedFactor = regexp.MustCompile(`[\d.]+×`)
+)
+
+// supports reports whether a summary is valid, and has the leader and the factors of a title.
+func supports(s *comparison.Summary, title string) bool {
+	if len(s.Invalid) > 0 {
+		return false
+	}
+	if strings.Contains(strings.ToLower(title), strings.ToLower(s.Headline)) {
+		return true
+	}
+	found := finding.Of(s)
+	var cases []finding.Case
+	var sides []string
+	switch claim := found.Claim.(type) {
+	case finding.Setups:
+		cases = claim.MainSetup().Cases()
+		sides = claim.Stores
+	case finding.Results:
+		cases = claim.Cases
+		sides = found.Sides
+	}
+	leader := claimedLeader.FindStringSubmatch(title)
+	var factors []string
+	for _, c := range cases {
+		agrees := false
+		switch {
+		case leader != nil:
+			agrees = c.Outcome() == finding.Differs && sides[c.Leader] == leader[1]+leader[2]
+		case strings.Contains(title, "the same within"):
+			agrees = c.Outcome() == finding.Equivalent
+		case title == "No store has a clear lead":
+			agrees = c.Outcome() != finding.Differs
+		}
+		if !agrees {
+			return false
+		}
+		factors = append(factors, c.Rivals[0].Ratio.Factor())
+	}
+	unknown := func(factor string) bool { return !slices.Contains(factors, factor) }
+	return len(cases) > 0 && !slices.ContainsFunc(claimedFactor.FindAllString(title, -1), unknown)
 }
 
 // Generated contests seldom have these ties.

@@ -18,8 +18,23 @@ func drawServed(f *chart.Figure, examples []*comparison.Candidate) {
 	if len(f.Panels) == 1 {
 		f.Missing = append(f.Missing, "only one kind of failure was measured")
 	}
+	f.Subtitle = joinSentences(f.Subtitle, describeSilence(finding.FailuresOf(examples)))
 	f.Columns = 1
 	f.XLabel = "seconds after the failure; a marker stands at the time in its label"
+}
+
+// describeSilence gives the times of the stores themselves, which can be back long before their clients.
+func describeSilence(found finding.LeaderFailures) string {
+	var times []string
+	for _, line := range found.Lines(true) {
+		if line.Recovery != nil && !line.Remedied {
+			times = append(times, nameClients(found, line)+" "+line.Recovery.Store.InWords())
+		}
+	}
+	if times == nil {
+		return ""
+	}
+	return "Until a silent leader is replaced: " + finding.List(times)
 }
 
 // servedPoints begins a second before the failure. Earlier, the libraries' clients of an older plugin are still
@@ -59,6 +74,9 @@ func servedPanel(examples []*comparison.Candidate, failure comparison.LeaderFail
 		}
 		wait := line.Back()
 		back.Key[i] += ": " + wait.InWords() + phrase.If(line.Library == nil && found.NameClients() != finding.OwnClients, ", for "+finding.OwnClients)
+		if line.LostSome() {
+			back.Key[i] += ", " + line.Lost() + " sessions lost"
+		}
 		switch {
 		case !wait.AtLeast:
 			back.Series[i] = []chart.Point{{X: wait.Time.Seconds(), Y: 1}}

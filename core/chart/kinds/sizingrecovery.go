@@ -31,7 +31,7 @@ func failoverOfClients(l *comparison.Workload, brief bool) chart.Figure {
 	if len(s.OutageDoubts()) == 0 && isUsable(l) {
 		title = slideTitle(l, append(found.SlideTitles(s.LikeForLike()), title)...)
 	}
-	f := sizingSlide(l, title, "Time until "+found.NameClients()+" are served again, on "+finding.List(sizes))
+	f := sizingSlide(l, title, "Time until "+describeClients(found, brief)+" are served again, on "+finding.List(sizes))
 	f.Warnings = slices.Concat(f.Warnings, s.OutageDoubts())
 	f.Caption = slices.Concat(f.Caption, s.Failovers(), s.FailoverNotes())
 	for _, line := range found.Lines(false) {
@@ -52,11 +52,23 @@ func failoverOfClients(l *comparison.Workload, brief bool) chart.Figure {
 		}
 	}
 	method := []string{phrase.If(found.SessionsDiffer(), found.Sessions()), asSentence(found.Repeats() + found.LibraryRate()), found.Remedies()}
+	if slices.ContainsFunc(found.Stores, func(s finding.FailingStore) bool { return s.Library() == nil }) {
+		method = append(method, "Without a library, the times are those of "+found.OwnClients()+".")
+	}
 	for _, caveat := range found.Caveats() {
 		method = append(method, asSentence(caveat))
 	}
 	useSizingFooter(&f, l, append(method, found.OtherTimeouts(), phrase.If(!found.SessionsDiffer(), found.Sessions()))...)
 	return f
+}
+
+// describeClients names the clients with their libraries. A brief chart omits libraries at their defaults.
+func describeClients(found finding.LeaderFailures, brief bool) string {
+	tuned := func(s finding.FailingStore) bool { return s.Library() != nil && s.Library().Settings != "" }
+	if brief && !slices.ContainsFunc(found.Stores, tuned) {
+		return found.NameClients()
+	}
+	return cmp.Or(found.Libraries(), found.NameClients())
 }
 
 func nameClients(found finding.LeaderFailures, line finding.FailoverLine) string {

@@ -93,7 +93,12 @@ func verdictOfSides(l *comparison.Workload, d *comparison.Differences, o Options
 		f.Missing = append(f.Missing, fmt.Sprintf("%s not compared, such as %s of %s: %s", format.Count(len(gaps), "result"), g.Metric, g.Name, g.Reason))
 	}
 	s := d.Summarize()
-	titleVerdict(&f, l, s, sideTitles(d, groups[0])...)
+	claims := sideTitles(d, groups[0])
+	showsAll := len(groups[0]) == len(shownCells(d, nil)[0])
+	if showsAll && groups[0][0].Primary && metric.Of(d.Primary).Aggregation == metric.Worst { // anomalies seldom have a ratio
+		claims = []string{decidedHeadline(s)}
+	}
+	titleVerdict(&f, l, s, claims...)
 	addCaveats(&f, l, claim{lead: leadOfRankings(s), included: finding.Of(s).OfOneRun}, sideCaveats(d, append(requested, groups[0][0].Table.Name)...))
 	return f, nil
 }
@@ -143,7 +148,7 @@ func sideTitles(d *comparison.Differences, cells []comparison.Compared) []string
 	var leads []comparison.Ratio
 	for _, c := range cells {
 		side, lead := aheadIn(c)
-		if side != leader || !isDecided(c) || c.Absolute != nil || !lead.Known() {
+		if side != leader || !isDecided(c) || !lead.Known() {
 			return nil
 		}
 		leads = append(leads, lead)
@@ -154,6 +159,9 @@ func sideTitles(d *comparison.Differences, cells []comparison.Compared) []string
 	title := name + " leads in " + nounOf(table.Name)
 	if strings.ContainsAny(name, "0123456789") { // as in "3 nodes", which needs another verb and leaves no room for numbers
 		return []string{capital(nounOf(table.Name)) + " is better with " + name}
+	}
+	if cells[0].Absolute != nil { // the test is in percentage points, so it supports no factor
+		return []string{title}
 	}
 	return []string{title + ", by " + strings.Join(factors, " to "), title}
 }

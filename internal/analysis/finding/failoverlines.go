@@ -80,3 +80,11 @@ func (l FailoverLine) Lost() string {
 	}
 	return format.Integer(*lost) + " of " + format.Integer(members)
 }
+
+// LostSome reports whether these clients are known to have lost a session.
+func (l FailoverLine) LostSome() bool {
+	if l.Library != nil {
+		return l.Library.lost() > 0
+	}
+	return l.Recovery.MembersLost != nil && *l.Recovery.MembersLost > 0
+}
