@@ -236,6 +236,7 @@ func (s *Summary) claimSetups(l *Workload) (claim finding.Setups, made bool) {
 // describe converts a judged setup for package finding, and for JSON.
 func (g *setupGrid) describe(row *setupRow, emulated []string) (setup finding.Setup, rankings []Ranking) {
 	setup.Size = sizeOf(g.nodesOf(row.run), row.run.Threads)
+	setup.Voters = row.hasNonVoters()
 	if others := withoutKeys(g.namedSettings(), emulated...); len(others) > 0 {
 		setup.Settings = "with " + cmp.Or(selection.Name(others, row.values(others)), "the default settings")
 	}

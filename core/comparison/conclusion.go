@@ -21,6 +21,7 @@ type carrier = finding.Carrier
 func (s *Summary) conclude(l *Workload) {
 	found := &finding.Summary{Metric: s.Metric.definition(), Margin: s.Margin, Keys: s.Keys, Size: l.sharedSize(), Runs: l.Compared}
 	for _, r := range l.Runs {
+		found.Voters = found.Voters || r.hasNonVoters()
 		if r.dataInMemory() {
 			found.RunsInMemory++
 		}

@@ -183,7 +183,7 @@ func targetsFinding(results []TargetResult) (found finding.Targets) {
 	}
 	settings := distinguishingSettings(runs)
 	for _, run := range runs {
-		c := finding.Candidate{Store: run.Store, Size: sizeOf(run.Nodes, run.Threads), Statuses: map[string]gate.Status{}}
+		c := finding.Candidate{Store: run.Store, Size: sizeOf(run.Nodes, run.Threads), Voters: run.hasNonVoters(), Statuses: map[string]gate.Status{}}
 		if len(settings) > 0 {
 			values := make([]string, len(settings))
 			for i, key := range settings {

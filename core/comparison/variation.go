@@ -158,6 +158,7 @@ func (v *variants) describe(row *setupRow, m Metric) finding.Setup {
 	setup := finding.Setup{Settings: v.name(row.run, v.qualify), Series: row.seriesNames(), OtherRounds: row.otherRounds}
 	setup.Shared = sharedEmulation(row.run, v.l.Keys)
 	setup.Size = sizeOf(row.run.Nodes, row.run.Threads)
+	setup.Voters = row.hasNonVoters()
 	for dim, key := range finding.MatrixKeys {
 		if selection.Varies(v.runs, key) {
 			setup.Size[dim] = ""

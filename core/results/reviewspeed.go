@@ -392,8 +392,10 @@ func (s speedRows) addSizes() {
 		return
 	}
 	const then = " → "
-	s.group = "Replication: " + strings.Join(sizes.Nodes, then) + " nodes, with " + phrase.JoinNames(finding.Threads.Name(sizes.Threads), s.mainSettings())
-	s.topic = phrase.JoinNames(strings.Join(sizes.Nodes, then)+" nodes", s.mainSettings())
+	voters := slices.ContainsFunc(s.claim.All, func(setup finding.Setup) bool { return setup.Voters })
+	counts := finding.NameVoters(strings.Join(sizes.Nodes, then)+" nodes", voters)
+	s.group = "Replication: " + counts + ", with " + phrase.JoinNames(finding.Threads.Name(sizes.Threads), s.mainSettings())
+	s.topic = phrase.JoinNames(counts, s.mainSettings())
 	for _, result := range sizes.Results {
 		cells := map[int]comparison.ScorecardCell{}
 		for store, column := range s.columns {

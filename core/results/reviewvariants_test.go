@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/analysis/reviewed"
+	"github.com/benchctl/benchctl/internal/execution/members"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
@@ -143,9 +144,9 @@ func expectSeriesNamed(t *testing.T, l *comparison.Workload, s *comparison.Serie
 	}
 	for topic, f := range slides {
 		for i, values := range firstPanel(f) {
-			for _, e := range values {
+			for row, e := range values {
 				if e.Value == writes.Throughput.Value || e.Value == writes.Latency.P50.Value {
-					expect(topic, f.Subtitle+f.Series[i].Name())
+					expect(topic, f.Subtitle+f.Series[i].Name()+rowName(f.Panels[0], row))
 				}
 			}
 		}
@@ -154,6 +155,14 @@ func expectSeriesNamed(t *testing.T, l *comparison.Workload, s *comparison.Serie
 	if main && (!slices.Contains(places, "page") || !slices.Contains(places, "settings")) {
 		t.Errorf("%s is only in %q", s.Name, places)
 	}
+}
+
+// rowName returns "" if the panel has no rows.
+func rowName(p chart.Panel, row int) string {
+	if len(p.Groups) == 0 {
+		return ""
+	}
+	return p.Groups[row]
 }
 
 func firstPanel(f chart.Figure) chart.Estimates {
@@ -254,6 +263,22 @@ func TestTheSharedConnectionsOfASuiteAreNoVariedSetting(t *testing.T) {
 		_, drawn := slides["settings"]
 		if drawn != (i == 2) || len(rows) < 2*len(setups) {
 			t.Errorf("up to %s connections: got %d rows, and the slide is drawn: %t", count, len(rows), drawn)
+		}
+	}
+}
+
+func TestNodesAreCalledVotersBesideObservers(t *testing.T) {
+	for count, want := range map[int]string{3: "3 nodes", 5: "3 voters"} {
+		setups := []comparisontest.Record{
+			{Store: "etcd", Nodes: 3, Threads: 16},
+			{Store: "zookeeper", Nodes: 3, Threads: 16, Notes: []string{members.Note(make([]driver.Member, count))}},
+		}
+		l, rows, slides := speedViews(t, pairedRounds(1, setups))
+		alone, _, _ := speedViews(t, pairedRounds(1, setups[1:]))
+		for _, text := range []string{l.Summary.Text(), alone.Summary.Text(), rows[0].Group, slides["stores"].Subtitle} {
+			if !strings.Contains(text, want) {
+				t.Errorf("with %d members, %q lacks %q", count, text, want)
+			}
 		}
 	}
 }

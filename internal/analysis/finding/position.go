@@ -1,6 +1,8 @@
 package finding
 
 import (
+	"strings"
+
 	"github.com/benchctl/benchctl/core/selection"
 )
 
@@ -48,6 +50,17 @@ func (dim Dimension) Place(values ...string) string {
 		names[i] = dim.Name(value)
 	}
 	return [...]string{"for ", "on ", "with "}[dim] + List(names)
+}
+
+// describe is like [Position.String], but can call the nodes voters.
+func (p Position) describe(voters bool) string { return NameVoters(p.String(), voters) }
+
+// NameVoters rewords the node count in a text, if it counts only the voters among the members.
+func NameVoters(text string, voters bool) string {
+	if voters {
+		return strings.Replace(text, " node", " voter", 1)
+	}
+	return text
 }
 
 // String returns a phrase such as "on 3 nodes with 16 threads".

@@ -70,12 +70,12 @@ func (r Results) statements(w writer) []Statement {
 	}
 	switch {
 	case len(r.Cases) == 0:
-		series := prefix("for ", storename.Label(w.Series))
-		texts = append(texts, "Measured in "+join(" ", format.Count(w.Runs, "run"), series, textIf(series == "", w.Size.String())))
+		series := prefix("for ", NameVoters(storename.Label(w.Series), w.Voters))
+		texts = append(texts, "Measured in "+join(" ", format.Count(w.Runs, "run"), series, textIf(series == "", w.Size.describe(w.Voters))))
 	case len(r.Opening) == 0:
-		texts = w.answer(r.scoped(w, w.Size.String()), "")
+		texts = w.answer(r.scoped(w, w.Size.describe(w.Voters)), "")
 	default:
-		texts = append(texts, w.details(r.scoped(w, w.Size.String()))...)
+		texts = append(texts, w.details(r.scoped(w, w.Size.describe(w.Voters)))...)
 	}
 	texts = append(texts, r.stateUnrecovered(), w.stateUncovered(), prefix("Nothing is ranked, because ", r.Unranked))
 	if len(r.Omitted) > 0 {

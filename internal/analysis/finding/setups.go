@@ -41,6 +41,7 @@ type Alternative struct {
 // Setup is one combination of all settings but the store.
 type Setup struct {
 	Size     Position // the node and thread counts, as far as they are known
+	Voters   bool     // some cluster has further members, which do not vote
 	Settings string   // the other settings that vary, such as "with size 1KB" or "on this disk"
 	Shared   string   // the conditions of all setups that a finding must carry, such as an emulated disk
 	Subject  string   // names all operations, if a finding must do so
@@ -97,7 +98,7 @@ func (s Setup) SplitsWritesAndReads() bool {
 }
 
 // String returns a phrase such as "on 3 nodes with 16 threads, on this disk".
-func (s Setup) String() string { return join(", ", s.Size.String(), s.Settings, s.Shared) }
+func (s Setup) String() string { return join(", ", s.Size.describe(s.Voters), s.Settings, s.Shared) }
 
 // Cases returns the rankings of the setup's results.
 func (s Setup) Cases() (cases []Case) {

@@ -89,7 +89,7 @@ func (m Setups) scopedMain() scoped {
 		return main.scoped()
 	}
 	own := main.scoped()
-	own.where = join(", ", join(" and ", main.Size.String(), m.Sharing.NameOwnConnections()), main.Settings, main.Shared, prefix("for ", main.Subject))
+	own.where = join(", ", join(" and ", main.Size.describe(main.Voters), m.Sharing.NameOwnConnections()), main.Settings, main.Shared, prefix("for ", main.Subject))
 	own.essential = textIf(m.Sharing.shrinks(main), "with separate connections")
 	return own
 }

@@ -22,6 +22,7 @@ type Summary struct {
 	Versions []string
 	Keys     []string // the keys that distinguish the cases
 	Size     Position // the node and thread counts that all runs share
+	Voters   bool     // some cluster has further members, which do not vote
 	Series   string   // the name of the series, if there is only one
 	Runs     int
 	// RunsInMemory counts the runs whose nodes kept their data on a filesystem in memory.

@@ -25,6 +25,7 @@ type Targets struct {
 type Candidate struct {
 	Store    string
 	Size     Position
+	Voters   bool                   // the cluster has further members, which do not vote
 	Settings string                 // the other settings that tell a store's setups apart, such as "size 1KB"
 	Statuses map[string]gate.Status // by the name of the target
 }
@@ -133,7 +134,7 @@ func describeSetups(some, all []Candidate) string {
 		for dim, value := range sharedSize(all) {
 			c.Size[dim] = textIf(value == "", c.Size[dim])
 		}
-		names = append(names, join(" ", c.Size.String(), prefix("with ", c.Settings)))
+		names = append(names, join(" ", c.Size.describe(c.Voters), prefix("with ", c.Settings)))
 	}
 	return cmp.Or(List(nonEmpty(names...)), "in some setups")
 }
@@ -173,7 +174,8 @@ func (t Targets) Sentences() (sentences []string) {
 	if !isShort(sentences[0]) || len(sentences) > 1 && t.count(gate.Passed) == 0 {
 		sentences = slices.Insert(sentences, 0, t.statePlainly())
 	}
-	conditions := join(", ", sharedSize(t.Candidates).String(), t.Shared, textIf(t.InMemory, "with data in memory"))
+	voters := slices.ContainsFunc(t.Candidates, func(c Candidate) bool { return c.Voters })
+	conditions := join(", ", sharedSize(t.Candidates).describe(voters), t.Shared, textIf(t.InMemory, "with data in memory"))
 	return nonEmpty(append(sentences, textIf(conditions != "", "Measured "+conditions+"."))...)
 }
 
