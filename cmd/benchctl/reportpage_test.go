@@ -351,11 +351,7 @@ func TestReportLayoutInABrowser(t *testing.T) {
 	six := []string{"consul", "etcd", "nats", "raftembed", "redis", "zookeeper"}
 	t.Run("first screen", func(t *testing.T) {
 		open(t, "first-screen", reportOfStores(t, []string{"etcd", "nats", "zookeeper"}))
-		expectOnFirstScreen(ctx, t, ".on-topic", ".ranking table")
-		visible := evaluated[float64](ctx, t, `(r => (innerHeight - r.top) / r.height)(document.querySelector("#summary .light svg").getBoundingClientRect())`)
-		if visible < 0.5 {
-			t.Errorf("only %.0f %% of the chart is on the first screen", 100*visible)
-		}
+		expectOnFirstScreen(ctx, t, ".on-topic", ".ranking table", ".slide .light circle")
 		expectTablesFit(ctx, t)
 	})
 	t.Run("first screen of a laptop", func(t *testing.T) {
