@@ -303,6 +303,7 @@ func (s shell) try(t *testing.T, line string) {
 			t.Errorf("exits with %d, %v:\n%s", code, err, stderr)
 		}
 	case strings.Contains(line, "benchctl suite run"): // a suite takes minutes
+		line = regexp.MustCompile(`/opt/zookeeper-[0-9.]+`).ReplaceAllString(line, "/usr/share/zookeeper")
 		s.must(t, withoutComment(line)+" --dry-run")
 	case runs.MatchString(line):
 		s.tryRun(t, line)

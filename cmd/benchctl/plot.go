@@ -50,7 +50,7 @@ changes that other flags make. Without -o, it overwrites CHART.`,
 		Example: `  benchctl plot threads
   benchctl plot throughput workload:create-set-delete op:create,set -o writes.pdf
   benchctl plot sweep workload:read-write --over reads -o reads.svg
-  benchctl plot verdict --by store --vs etcd
+  benchctl plot verdict --by store --vs etcd workload:create-set-delete
   benchctl plot history --by threads
   benchctl plot all -o charts
   benchctl plot --from reads.svg --dark --size 1280x720 -o reads.png`,
