@@ -100,7 +100,8 @@ func (p Panel) endOf(m Mark, series int) endLabel {
 			if e.N > 0 && !math.IsNaN(e.Value) {
 				end.at = e.Value
 				end.apart = place < len(values)-1
-				end.value = p.Y.Unit.onSlide(e) + phrase.If(end.apart, p.whereIs(place))
+				where := p.whereIs(place)
+				end.value = p.Y.Unit.onSlide(e) + phrase.If(where != p.whereIs(len(values)-1), where)
 				return end
 			}
 		}

@@ -178,7 +178,7 @@ func (b *briefing) warn(f *chart.Figure) {
 	})
 	addCaveats(f, b.l, title, own)
 	for _, c := range caveatsOf(b.shown) {
-		stated := func(other comparison.Caveat) bool { // a group of run warnings is worded anew for other series
+		stated := func(other comparison.Caveat) bool { // a group of run warnings is reworded for other series
 			return other.String() == c.String() || c.Runs > 0 && warning.Group(other.Warning) == warning.Group(c.Warning)
 		}
 		if !slices.ContainsFunc(own, stated) {
@@ -264,7 +264,8 @@ func (b *briefing) panel(of workload.Figure, values panelValues, mark chart.Mark
 	p.Y.Unit = scaleOf(definitionOf(b.l, of).Unit).Unit
 	switch {
 	case isThroughput(of):
-		p.Title += phrase.If(!plural, " requests") + " per second" + phrase.If(of == workload.FigurePerThread, " and thread")
+		unit := phrase.If(values.parts[0].Group != "", ":") + " requests" // a client group's name may be a plural
+		p.Title += phrase.If(!plural, unit) + " per second" + phrase.If(of == workload.FigurePerThread, " and thread")
 	case of.OfFaults():
 		p.Title = capital(values.parts[0].Name)
 		p.YLabel = label(b.l, of)

@@ -42,6 +42,7 @@ func heatmap(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		counts.Of = "requests per cell"
 		p.Marks[0] = counts
 	}
+	f.Missing = append(f.Missing, withoutSamples(l.Runs)...)
 	const mostStrips = 3 // more would be too low for their rows
 	f.Columns = 1
 	if len(f.Panels) > mostStrips {

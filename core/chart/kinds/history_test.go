@@ -306,3 +306,24 @@ func TestBriefHistoryOnlyNarrows(t *testing.T) {
 		t.Errorf("%q has %d panels and the warnings %q; the whole chart is %q", brief.Title, len(brief.Panels), brief.Warnings, whole.Title)
 	}
 }
+
+func TestHistoryWithoutAChangeShowsEveryStore(t *testing.T) {
+	var records []record
+	const stores = 5
+	for _, r := range (planted{points: 3}).records() {
+		for setup := range 2 * stores {
+			r.Run = int64(len(records) + 1)
+			r.Store = fmt.Sprint("store", setup/2)
+			r.Params = map[string]string{"size": fmt.Sprint(1 + setup%2)}
+			records = append(records, r)
+		}
+	}
+	_, f := drawnHistory(t, records, Options{})
+	drawn := map[string]bool{}
+	for _, s := range f.Series {
+		drawn[s.Store] = true
+	}
+	if len(drawn) != stores {
+		t.Errorf("the chart has only the stores %v", drawn)
+	}
+}

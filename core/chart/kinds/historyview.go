@@ -10,6 +10,8 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/sharing"
 )
 
 // The limits of a history chart.
@@ -121,6 +123,8 @@ func (v *historyView) chooseSeries(over string, o Options) {
 		var stores int
 		wanted, stores = v.withEveryStore(wanted)
 		mostLines = max(mostLines, stores)
+	} else if len(v.changed) == 0 { // no store loses its line to the other setups of a rival
+		wanted, _ = v.withEveryStore(wanted)
 	}
 	if o.Brief && len(wanted) > 0 {
 		main := wanted[0]
@@ -216,7 +220,12 @@ func historySlotOf(s *comparison.HistorySeries, by []string, over string) histor
 		name = append(name, word)
 	}
 	rest = slices.DeleteFunc(rest, func(word string) bool { return strings.HasPrefix(word, selection.Short(over)+" ") })
-	return historySlot{strings.Join(title, ", "), chart.Series{Words: append(name, strings.Join(rest, ", ")), Store: s.Store}}
+	connections := s.Points[0].Runs[0].Value(sharing.Key)
+	i := slices.Index(rest, selection.Name([]string{sharing.Key}, []string{connections}))
+	if i >= 0 {
+		rest[i] = phrase.If(connections != sharing.None, sharing.Describe(connections))
+	}
+	return historySlot{strings.Join(title, ", "), chart.Series{Words: append(name, phrase.JoinNames(rest...)), Store: s.Store}}
 }
 
 // chooseSubjects shows the metrics that changed, and those that were requested. If there are none,

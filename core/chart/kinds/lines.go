@@ -194,7 +194,7 @@ func matchLogScales(panels []chart.Panel) {
 	}
 }
 
-// withoutInterval hides an estimate's whiskers. They include the drift between rounds, which no comparison suffers from.
+// withoutInterval hides an estimate's whiskers. They include the drift between rounds, which affects no comparison.
 func withoutInterval(e stats.Estimate) stats.Estimate {
 	e.Low, e.High = math.Inf(-1), math.Inf(1)
 	return e

@@ -158,3 +158,11 @@ func (index wordIndex) include(words []string) bool {
 
 // shortLabel returns a metric's short display name.
 func shortLabel(f workload.Figure) string { return metric.Of(f).Short }
+
+// withoutSamples explains why a chart of single requests is empty, if all its runs are imported.
+func withoutSamples(runs []*comparison.Run) []string {
+	if slices.ContainsFunc(runs, func(r *comparison.Run) bool { return r.Origin == nil }) {
+		return nil
+	}
+	return []string{"imported results have no samples"}
+}

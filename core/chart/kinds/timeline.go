@@ -59,6 +59,7 @@ func timeline(l *comparison.Workload, o Options) (chart.Figure, error) {
 	f.Series = drawn.series
 	f.Panels = drawn.finish(&chart.Axis{Unit: chart.Time, High: float64(t.end())}, t.phases(), t.outages(), rules)
 	f.Caption = append(f.Caption, happened...)
+	f.Missing = append(f.Missing, withoutSamples(l.Runs[:1])...)
 	if unmarked > 0 {
 		f.Missing = append(f.Missing, "not marked: "+format.Count(unmarked, "event"))
 	}
