@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -165,7 +166,31 @@ func (a *app) listWorkloads(ctx context.Context, stores []string, setup *setupFl
 	if format == "markdown" {
 		return t.WriteMarkdown(a.stdout)
 	}
+	t.Rows = commonFirst(t.Rows)
 	return t.Write(a.stdout)
+}
+
+// commonWorkloads are those that most users want.
+var commonWorkloads = []string{
+	"create-set-delete",
+	"put-then-get",
+	"read-write",
+	"latency-at-rate",
+	"find-max-rate",
+	"leader-kill",
+	"watch-fanout",
+	"kubernetes",
+}
+
+// commonFirst moves the rows of the common workloads to the top, above an empty row.
+func commonFirst(rows [][]string) (sorted [][]string) {
+	for _, name := range commonWorkloads {
+		i := slices.IndexFunc(rows, func(row []string) bool { return strings.HasPrefix(row[0], name+"@") })
+		sorted = append(sorted, rows[i])
+		rows = slices.Delete(rows, i, i+1)
+	}
+	sorted = append(sorted, make([]string, len(rows[0])))
+	return append(sorted, rows...)
 }
 
 // workloadDocument is the JSON form of a workload definition.

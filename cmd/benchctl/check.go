@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -149,7 +150,7 @@ func (a *app) check(ctx context.Context, f *checkFlags, names []string) error {
 		err = functionsTable(all).WriteMarkdown(a.stdout)
 	default:
 		fmt.Fprintln(a.stdout)
-		err = functionsTable(all).Write(a.stdout)
+		err = a.printFunctions(functionsTable(all))
 		for _, c := range all {
 			if c.Unfilled != nil {
 				a.printRivals(ctx, plugins, c)
@@ -216,7 +217,8 @@ func (a *app) checkOne(ctx context.Context, console *console, plugins launcher.P
 				fmt.Fprintf(a.stderr, "cannot visualize the failing history: %v\n", err)
 			}
 		}
-		if f.format == "table" || r.Verdict == conformance.Failed {
+		folded := r.Verdict == conformance.Lacking && r.Detail == "" && len(f.cases) == 0 && !a.verbose
+		if f.format == "table" && !folded || r.Verdict == conformance.Failed {
 			a.printResult(f.format, name, *r)
 		}
 		console.status("%s: finished %s", name, r.Case)
@@ -259,7 +261,7 @@ func (a *app) printResult(format, name string, r conformance.Result) {
 	case conformance.Failed:
 		sign, text = "✗", "FAILED"
 	case conformance.Lacking:
-		sign, text = "–", "not offered"
+		sign, text = "–", notOffered
 	case conformance.Skipped:
 		sign, text = "–", "skipped"
 	}
@@ -277,6 +279,28 @@ func (a *app) printResult(format, name string, r conformance.Result) {
 		fmt.Fprintf(out, "      visualization: %s\n", r.Picture)
 	}
 }
+
+// printFunctions folds the features that no plugin offers into one line.
+func (a *app) printFunctions(t report.Table) error {
+	var offered [][]string
+	var lacking []string
+	for _, row := range t.Rows {
+		if slices.ContainsFunc(row[1:], func(cell string) bool { return cell != notOffered }) {
+			offered = append(offered, row)
+		} else {
+			lacking = append(lacking, row[0])
+		}
+	}
+	if len(lacking) < 2 || offered == nil {
+		return t.Write(a.stdout)
+	}
+	t.Rows = offered
+	err := t.Write(a.stdout)
+	fmt.Fprintf(a.stdout, "\n%s: %s\n", notOffered, strings.Join(lacking, ", "))
+	return err
+}
+
+const notOffered = "not offered"
 
 // functionsTable returns the conformance results with a row per feature and a column per
 // plugin.

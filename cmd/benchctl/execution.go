@@ -112,6 +112,7 @@ func (x *execution) observe(ctx context.Context, job *runner.Job) (experiment.Ob
 	x.stopServing = stop
 	observer := newProgress(x.console, job.Plan, x.archivePath)
 	observer.verbose = x.verbose
+	observer.showThroughputs(ctx, into)
 	into.OnLock(observer.locked)
 	return observer, nil
 }

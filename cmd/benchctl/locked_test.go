@@ -50,7 +50,7 @@ func TestLockedArchiveLosesNoData(t *testing.T) {
 		t.Fatalf("exit code %d:\n%s", code, stderr())
 	}
 	said := stderr()
-	locked, free, complete := strings.Index(said, "is locked by another program"), strings.LastIndex(said, "is no longer locked"), strings.Index(said, ": complete in")
+	locked, free, complete := strings.Index(said, "is locked by another program"), strings.LastIndex(said, "is no longer locked"), strings.Index(said, "run 1 of 1")
 	if locked < 0 || free < locked || complete < free {
 		t.Errorf("standard error:\n%s", said)
 	}

@@ -1,12 +1,11 @@
 package main
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"math"
 	"slices"
-	"strconv"
-	"strings"
 	"sync"
 	"time"
 
@@ -22,26 +21,26 @@ import (
 type progress struct {
 	*console
 	plan    *experiment.Plan
-	archive string // the archive's path
-	verbose bool   // print details, and a line for each run of a round
+	archive string                                         // the archive's path
+	verbose bool                                           // print details
+	readRun func(id int64) (*comparison.Comparison, error) // nil if throughputs are not shown
 
 	mu       sync.Mutex
 	timeLeft timeLeft
 	bar      progressBar
 	name     string    // of the current run, in parentheses; empty for a round
 	at       time.Time // when the phase began
-	round    roundProgress
-}
-
-// roundProgress collects the complete runs of a round of paired runs, which share one line.
-type roundProgress struct {
-	title    string  // such as "runs 1-4 of 12"
-	size     int     // 0 if the current run is not paired
-	complete []int64 // the IDs in the archive
 }
 
 func newProgress(c *console, plan *experiment.Plan, archive string) *progress {
 	return &progress{console: c, plan: plan, archive: archive}
+}
+
+// showThroughputs makes each complete run print its throughput, even if an interrupt follows the run.
+func (p *progress) showThroughputs(ctx context.Context, from comparison.Source) {
+	p.readRun = func(id int64) (*comparison.Comparison, error) {
+		return comparison.Alone(context.WithoutCancel(ctx), from, id, comparison.Needs{})
+	}
 }
 
 // showBar starts the progress bar, which covers the given runs.
@@ -72,7 +71,6 @@ func (p *progress) RunStarted(run experiment.Run) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.timeLeft.start(time.Now(), run)
-	p.round = roundProgress{}
 	p.name = ""
 	if run.String() != "" {
 		p.name = " (" + run.String() + ")"
@@ -83,8 +81,6 @@ func (p *progress) RoundStarted(runs []experiment.Run) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.timeLeft.start(time.Now(), runs...)
-	title := fmt.Sprintf("runs %d-%d of %s%d", runs[0].Position+1, runs[len(runs)-1].Position+1, atMost(p.plan), len(p.plan.Runs))
-	p.round = roundProgress{title: title, size: len(runs)}
 	p.name = ""
 }
 
@@ -174,34 +170,31 @@ func (p *progress) RunEnded(run experiment.Run, id int64, state record.State, to
 		}
 		left = fmt.Sprintf("; %s%s left", bound, roughly(p.timeLeft.at(now)))
 	}
-	if p.round.size > 1 && !p.verbose && state == record.Complete {
-		p.round.complete = append(p.round.complete, id)
-	} else {
-		fmt.Fprintf(p, "run %d of %s%d (archived as %d): %s: %s in %s%s\n", run.Position+1, atMost(p.plan), len(p.plan.Runs), id, run, state, format.Duration(took), left)
-	}
+	fmt.Fprintln(p, p.describeEnd(run, id, state, took)+left)
 	if failure != nil && state == record.Failed && len(p.plan.Runs) > 1 { // a single run's failure is printed on exit
 		fmt.Fprintf(p, "  %s\n", hinted(failure))
 	}
-	if done := p.round.complete; last && len(done) > 0 {
-		outcome := "complete"
-		if len(done) < p.round.size {
-			outcome = fmt.Sprintf("%d of %d complete", len(done), p.round.size)
-		}
-		fmt.Fprintf(p, "%s (archived as %s): %s in %s%s\n", p.round.title, formatIDs(done), outcome, format.Duration(took), left)
-	}
 }
 
-// formatIDs formats run IDs as a range if they are consecutive, and otherwise as a list.
-func formatIDs(ids []int64) string {
-	ids = slices.Sorted(slices.Values(ids))
-	if n := len(ids); n > 1 && ids[n-1]-ids[0] == int64(n-1) {
-		return fmt.Sprintf("%d-%d", ids[0], ids[n-1])
+// describeEnd returns a run's progress line. That of a run without a valid result says where to look it up.
+func (p *progress) describeEnd(run experiment.Run, id int64, state record.State, took time.Duration) string {
+	title := fmt.Sprintf("run %d of %s%d", run.Position+1, atMost(p.plan), len(p.plan.Runs))
+	full := fmt.Sprintf("%s (archived as %d): %s: %s in %s", title, id, run, state, format.Duration(took))
+	if state != record.Complete || p.readRun == nil {
+		return full
 	}
-	texts := make([]string, len(ids))
-	for i, id := range ids {
-		texts[i] = strconv.FormatInt(id, 10)
+	archived, err := p.readRun(id)
+	if err != nil {
+		return full + ", but its results cannot be read: " + err.Error()
 	}
-	return strings.Join(texts, ", ")
+	text, valid := describeThroughput(archived)
+	switch {
+	case !valid:
+		return full + ", but " + text
+	case p.verbose:
+		return full + ": " + text
+	}
+	return title + distinguishRun(run, p.plan.Runs) + ": " + text
 }
 
 // printAnalyses returns a function that prints the results of an interim analysis that differ
