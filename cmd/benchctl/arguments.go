@@ -9,7 +9,7 @@ import (
 
 // wanted holds the advice for a wrong number of arguments, by command path.
 var wanted = map[string]string{
-	"benchctl run":              "name one workload or one file, as in `benchctl run read-write`; use flags for everything else",
+	"benchctl run":              "name one workload or file, and the stores either after it or in --store, as in `benchctl run read-write etcd`",
 	"benchctl suite run":        "name a suite, as in `benchctl suite run choose-a-store`; `benchctl suite list` lists them",
 	"benchctl suite show":       "name one suite, as in `benchctl suite show etcd-release`; `benchctl suite list` lists them",
 	"benchctl show":             "give a run number or \"last\", as in `benchctl show last`",
@@ -24,7 +24,7 @@ var wanted = map[string]string{
 	"benchctl history withdraw": "give the ID that `benchctl history` lists, as in `benchctl history withdraw 5f3a9c01`",
 	"benchctl bisect":           "name one workload, as in `benchctl bisect read-write --store etcd --binaries old/etcd,new/etcd`",
 	"benchctl plugin describe":  "name one plugin, as in `benchctl plugin describe etcd`; `benchctl plugin list` lists them",
-	"benchctl plugin new":       "name the store, as in `benchctl plugin new kv --module example.com/kv`",
+	"benchctl plugin new":       "name the store, as in `benchctl plugin new kv`",
 	"benchctl plugin install":   "name one file or one Go package with its version, as in `benchctl plugin install ./benchctl-plugin-mystore`",
 	"benchctl plugin check":     "name the plugins, as in `benchctl plugin check etcd zookeeper`; `benchctl plugin list` lists them",
 }

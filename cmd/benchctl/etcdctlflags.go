@@ -30,6 +30,9 @@ func (a *app) explainFlagError(cmd *cobra.Command, err error) error {
 		if flags := a.paramsAsFlags(cmd); strings.Contains(flags, unknown.GetSpecifiedName()+"=") {
 			return usagef("%v: it is a parameter of the workload, so use `%s`", err, flags)
 		}
+		if instead := a.flagInstead(cmd, unknown.GetSpecifiedName()); instead != "" {
+			return usagef("%v: use %s", err, instead)
+		}
 	}
 	if !ok || etcdctlFlags[unknown.GetSpecifiedName()] == "" || cmd.Flags().Lookup("endpoints") == nil {
 		return flagError(cmd, err)

@@ -67,7 +67,7 @@ func run(ctx context.Context, env environment) int {
 	secret.Input.Args(env.args) // errors and logs may repeat any argument
 	secret.Input.Environment(os.Environ())
 	root, a := newRoot(env)
-	root.SetArgs(protectQuery(root, env.args))
+	root.SetArgs(protectQuery(root, a.args))
 	root.SetOut(a.stdout)
 	root.SetErr(a.stderr)
 	err := checkWords(root, env.args)

@@ -41,6 +41,9 @@ func (a *app) measureWith(cmd *cobra.Command, f *runFlags, source specSource) {
 		}
 		f.kept = a.readKeptVersions(cmd.Context())
 		specs, err := source(args)
+		if err != nil && len(args) > 0 && cmd.Parent() == cmd.Root() {
+			return fmt.Errorf("%w%s", err, a.storeMeant(args[0]))
+		}
 		if err != nil {
 			return err
 		}

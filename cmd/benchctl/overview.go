@@ -108,7 +108,8 @@ Usage:
   %s
 
 Examples:
-  benchctl run --store etcd,nats --nodes 3 --paired --repeat 6
+  benchctl run put-then-get etcd --nodes 1 --warmup 1s --duration 3s  # in 10 s
+  benchctl run etcd,nats --nodes 3 --paired --repeat 6
   benchctl run read-write --param reads=0,50,100 --plot reads.svg
 
 Common flags (benchctl run --help lists all):

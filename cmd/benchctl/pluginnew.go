@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -18,7 +19,7 @@ func (a *app) pluginNewCommand() *cobra.Command {
 	var p starter.Plugin
 	var output string
 	cmd := &cobra.Command{
-		Use:   "new NAME --module PATH",
+		Use:   "new NAME",
 		Short: "Create a working plugin module to start from",
 		Long: `Create a plugin for the store NAME as a separate Go module. It contains a driver
 for a placeholder store, tests, a workload, a Makefile, a README and a CI
@@ -28,9 +29,7 @@ benchmarked as it is. Then replace the placeholder with your store.`,
 		Args:    cobra.ExactArgs(1),
 		RunE: func(_ *cobra.Command, args []string) error {
 			p.Name = args[0]
-			if p.Module == "" {
-				return usagef("give the plugin's Go module path with --module, such as example.com/%s", p.Name)
-			}
+			p.Module = cmp.Or(p.Module, "example.com/"+p.Name)
 			if err := p.Check(); err != nil {
 				return &usageError{err}
 			}
@@ -60,7 +59,7 @@ benchmarked as it is. Then replace the placeholder with your store.`,
 			return nil
 		},
 	}
-	cmd.Flags().StringVar(&p.Module, "module", "", "the Go module `PATH`, such as example.com/kv")
+	cmd.Flags().StringVar(&p.Module, "module", "", "the Go module `PATH` (default: example.com/NAME)")
 	cmd.Flags().StringVar(&p.Source, "source", "", "depend on benchctl's source in `DIR` (default: the published version, or else the source that was installed with this benchctl or that it was built from)")
 	cmd.Flags().StringVarP(&output, "output", "o", "", "write the module to `DIR`, which must be new or empty (default: NAME)")
 	return cmd

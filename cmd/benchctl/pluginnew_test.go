@@ -19,7 +19,7 @@ func TestNewPluginWorkflow(t *testing.T) {
 	dir, data := t.TempDir(), t.TempDir()
 	s := shell{dir, append(os.Environ(), "XDG_DATA_HOME="+data, "BENCHCTL_ARCHIVE=benchctl.db")}
 	began := time.Now()
-	s.must(t, "benchctl plugin new my-kv --module example.com/kv --output .")
+	s.must(t, "benchctl plugin new my-kv --output .")
 	s.must(t, "touch go.sum && make build") // `go get` also leaves a new but incomplete go.sum
 	s.must(t, "BENCHCTL_PLUGIN_PATH=$PWD/bin benchctl run my-kv.yaml --store my-kv --nodes 1 --threads 2 --param keys=10 --param duration=50ms --warmup 50ms")
 	t.Logf("%.1f s from `plugin new` to the first archived run", time.Since(began).Seconds())
@@ -35,7 +35,7 @@ func TestNewPluginWorkflow(t *testing.T) {
 	for line, want := range map[string]string{
 		"benchctl plugin new my-kv --module example.com/kv":              "a plugin for my-kv already exists at " + filepath.Join(data, "benchctl/plugins/benchctl-plugin-my-kv") + ": choose another name",
 		"benchctl plugin new KV --module example.com/kv":                 `invalid store name "KV": use lower-case letters, digits and hyphens, starting with a letter`,
-		"benchctl plugin new kv":                                         "give the plugin's Go module path with --module, such as example.com/kv",
+		"benchctl plugin new kv --module /kv":                            `invalid module path "/kv": want a path such as example.com/kv`,
 		"benchctl plugin new kv --module example.com/kv --output .":      "the directory . is not empty: choose another, or empty it first",
 		"benchctl plugin new kv --module example.com/kv --source /":      "/ is not benchctl's source directory: name the directory that contains its go.mod",
 		"benchctl plugin new kv --module example.com/kv --output go.mod": "write the plugin to go.mod: open go.mod: not a directory",

@@ -187,7 +187,7 @@ func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title
 	a.noteMissingSlides(c)
 	relink(page, addresses)
 	page.Deck = addresses[page.Deck]
-	_, err = out.write("report.md", page.WriteMarkdown)
+	markdown, err := out.write("report.md", page.WriteMarkdown)
 	if err != nil {
 		return err
 	}
@@ -199,6 +199,7 @@ func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title
 	if page.Deck != "" {
 		fmt.Fprintln(a.stderr, "wrote", filepath.Join(dir, page.Deck))
 	}
+	out.noteFileName(map[string]string{".pdf": page.Deck, ".html": index, ".md": markdown})
 	return out.removeOutdated()
 }
 

@@ -40,6 +40,17 @@ func (d *reportDirectory) write(name string, content func(io.Writer) error) (str
 	return path.Join(path.Dir(name), filepath.Base(written)), nil
 }
 
+// noteFileName points to the file that the user wanted, if the directory is named like one.
+func (d *reportDirectory) noteFileName(byExtension map[string]string) {
+	file, named := byExtension[strings.ToLower(filepath.Ext(d.dir))]
+	switch {
+	case file != "":
+		report.Notes(d.app.stderr, "·", []string{d.dir + " is a directory: open " + filepath.Join(d.dir, file)})
+	case named:
+		report.Notes(d.app.stderr, "·", []string{d.dir + " is a directory, and these runs have no slide deck"})
+	}
+}
+
 // removeOutdated names the files that it has to keep, so that none passes for a result of this report. It
 // removes nothing if a user's file was in the way, because the command then fails.
 func (d *reportDirectory) removeOutdated() error {

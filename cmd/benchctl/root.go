@@ -89,17 +89,18 @@ func newRoot(env environment) (*cobra.Command, *app) {
 	root.InitDefaultHelpCmd()
 	root.InitDefaultCompletionCmd()
 	for _, cmd := range root.Commands() {
-		usageArgs(cmd)
+		a.usageArgs(cmd)
 	}
 	root.Args = func(cmd *cobra.Command, args []string) error {
 		if len(args) == 0 {
 			return nil
 		}
-		return usagef("unknown command %q for %q%s: see `%s --help`", args[0], cmd.CommandPath(), spelling.Meant(args[0], subcommands(cmd)), cmd.CommandPath())
+		return usagef("unknown command %q for %q%s: see `%s --help`", args[0], cmd.CommandPath(), a.commandMeant(cmd, args[0]), cmd.CommandPath())
 	}
 	a.complete(root)
 	a.acceptShorthand(root)
 	acceptWrittenNumbers(root)
+	a.args = a.canonicalArguments(root, env.args)
 	return root, a
 }
 
@@ -157,7 +158,7 @@ func jsonFlag(cmd *cobra.Command, asJSON *bool) {
 }
 
 // usageArgs turns the argument errors of a command and its subcommands into usage errors.
-func usageArgs(cmd *cobra.Command) {
+func (a *app) usageArgs(cmd *cobra.Command) {
 	check := cmd.Args
 	if check == nil {
 		check = cobra.NoArgs
@@ -165,7 +166,7 @@ func usageArgs(cmd *cobra.Command) {
 	cmd.Args = checkArguments(check)
 	if cmd.HasParent() {
 		for _, sub := range cmd.Commands() {
-			usageArgs(sub)
+			a.usageArgs(sub)
 		}
 	}
 	if cmd.HasSubCommands() && cmd.Run == nil && cmd.RunE == nil {
@@ -173,7 +174,7 @@ func usageArgs(cmd *cobra.Command) {
 			if len(args) == 0 {
 				return usagef("%s needs one of: %s", cmd.CommandPath(), strings.Join(subcommands(cmd), ", "))
 			}
-			return usagef("%s has no command %q%s; it has: %s", cmd.CommandPath(), args[0], spelling.Meant(args[0], subcommands(cmd)), strings.Join(subcommands(cmd), ", "))
+			return usagef("%s has no command %q%s; it has: %s", cmd.CommandPath(), args[0], a.commandMeant(cmd, args[0]), strings.Join(subcommands(cmd), ", "))
 		}
 		cmd.Args = cobra.ArbitraryArgs
 	}

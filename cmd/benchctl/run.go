@@ -68,14 +68,15 @@ type runFlags struct {
 func (a *app) runCommand() *cobra.Command {
 	f := &runFlags{}
 	cmd := &cobra.Command{
-		Use:   "run [WORKLOAD[@VERSION] | FILE]",
+		Use:   "run [WORKLOAD[@VERSION] | FILE] [STORE...]",
 		Short: "Run a workload or an experiment and archive every operation",
 		Long: `Run a workload against one or more stores and archive every operation.
 
 Without arguments, this runs the workload create-set-delete on the bundled store
 raftembed, with one node and with three. Several flags take comma-separated
 lists. benchctl runs every combination of stores, nodes, threads and parameters
---repeat times, in shuffled order.
+--repeat times, in shuffled order. STORE is short for --store STORE, unless a
+workload or a file has that name.
 
 FILE is a workload file, or an experiment file with its own setups, workloads and
 exclusions (see docs/measuring/experiments.md). A flag such as --threads replaces

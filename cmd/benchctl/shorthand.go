@@ -44,6 +44,9 @@ func (a *app) acceptShorthand(cmd *cobra.Command) {
 		if err != nil {
 			return err
 		}
+		if cmd.Name() == "export" && (slices.Contains(args, selection.Last) || slices.Contains(args, "latest")) {
+			report.Notes(a.stderr, "·", []string{"to export one run instead of an experiment, write run:last or run:NUMBER"})
+		}
 		return run(cmd, append(slices.Clone(args[:arguments.first]), expanded[0].Text))
 	}
 }

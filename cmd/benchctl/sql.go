@@ -35,20 +35,26 @@ func (a *app) sqlCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "sql [QUERY]",
 		Short: "Query the archive with SQL",
-		Long: `Run a read-only SQL query on the archive. docs/format/archive.md lists the tables.
+		Long: `Run a read-only SQL query on the archive. .tables and .schema [TABLE] describe it.
 leads and sizings have the conclusions of experiments, results has each run's
 metrics, and samples has a row for every operation, decoded on demand. In addition
 to SQLite's functions, you can use median(x), percentile(x, p), stddev(x) and math
 functions such as sqrt, pow, exp, ln and log. average(x, geometric) combines the
 runs of a series as reports do.
 
-Without QUERY, or if it is -, the query is read from standard input.`,
+Without QUERY, or if it is -, the query is read from standard input. See also
+docs/format/archive.md.`,
 		Example: `  benchctl sql "select started_at, op_name, ahead, behind, ratio, low, high
                 from leads where main_setup order by started_at"
   benchctl sql "select series, store, nodes, threads, conditions,
                        average(p99_ns, geometric)
                 from results group by series"`,
-		Args: cobra.MaximumNArgs(1),
+		Args: func(cmd *cobra.Command, args []string) error {
+			if len(args) == 2 && strings.HasPrefix(args[0], ".") { // such as .schema runs
+				return nil
+			}
+			return cobra.MaximumNArgs(1)(cmd, args)
+		},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if !slices.Contains(report.Formats, format) {
 				return usagef("invalid --format %q: want one of %s", format, strings.Join(report.Formats, ", "))
@@ -60,6 +66,10 @@ Without QUERY, or if it is -, the query is read from standard input.`,
 				format = "json"
 			}
 			query, err := a.readQuery(cmd, args)
+			if err != nil {
+				return err
+			}
+			query, err = translateDotCommand(query)
 			if err != nil {
 				return err
 			}

@@ -38,10 +38,36 @@ func protectQuery(root *cobra.Command, args []string) []string {
 	return args
 }
 
+// listTables adds samples, because SQLite does not list an eponymous virtual table.
+const listTables = `select name from pragma_table_list where name not like 'sqlite%' and name not like 'goose%'
+	union select 'samples' order by name`
+
+// translateDotCommand returns the query for a command of the sqlite3 shell. It returns a query unchanged.
+func translateDotCommand(query string) (string, error) {
+	words := strings.Fields(strings.TrimRight(query, "; \r\n"))
+	if len(words) == 0 || !strings.HasPrefix(words[0], ".") {
+		return query, nil
+	}
+	tables := listTables
+	if len(words) == 2 {
+		pattern := strings.ReplaceAll(strings.Trim(words[1], `'"`), "'", "''")
+		tables = "select name from (" + listTables + ") where name like '" + pattern + "'"
+	}
+	switch {
+	case len(words) > 2:
+	case words[0] == ".tables":
+		return tables, nil
+	case words[0] == ".schema":
+		return `select t.name as "table", c.name as "column", c.type
+			from (` + tables + `) t, pragma_table_info(t.name) c order by t.name, c.cid`, nil
+	}
+	return "", usagef("of sqlite3's commands, only .tables and .schema [TABLE] work here; --format chooses the output")
+}
+
 // readQuery returns the query in the arguments, or else the one on standard input.
 func (a *app) readQuery(cmd *cobra.Command, args []string) (string, error) {
-	if len(args) == 1 && args[0] != "-" {
-		return args[0], nil
+	if len(args) > 0 && args[0] != "-" {
+		return strings.Join(args, " "), nil
 	}
 	in := cmd.InOrStdin()
 	if f, isFile := in.(*os.File); isFile && term.IsTerminal(int(f.Fd())) {

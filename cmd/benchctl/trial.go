@@ -20,7 +20,7 @@ type trial struct {
 // It starts no plugin and contacts no host.
 func tryArguments(args []string, getenv func(string) string) (trial, error) {
 	root, a := newRoot(environment{args: args, stdout: io.Discard, stderr: io.Discard, getenv: getenv})
-	cmd, rest, err := root.Find(args)
+	cmd, rest, err := root.Find(a.args)
 	t := trial{app: a, cmd: cmd}
 	if err != nil {
 		return t, err

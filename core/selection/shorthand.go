@@ -18,6 +18,7 @@ import (
 //	etcd nats       store:etcd,nats
 //	3               experiment:3
 //	last, previous  experiment:N, also as values of experiment and run
+//	yesterday       started:DATE, as do today and a date
 //	since:30d       since:TIMESTAMP
 //
 // The expansion keeps its meaning as time passes and the archive grows, so it can be recorded.
@@ -216,6 +217,7 @@ func (x *expander) note(text string) {
 
 var (
 	agePattern     = regexp.MustCompile(`^[\d.]+[a-zA-Z]+$`)
+	timePattern    = regexp.MustCompile(`^(today|yesterday|\d{4}-\d\d(-\d\d)?|\d+[hdw])($|\.\.)`)
 	numbersPattern = regexp.MustCompile(`^(\d+|last|latest|previous)(\.\.(\d+|last|latest|previous)?)?$`)
 )
 
@@ -285,9 +287,12 @@ func (x *expander) keyOf(v value) (string, error) {
 			return found[0], nil
 		}
 	}
+	if v.plain && timePattern.MatchString(v.text) {
+		return Started, nil
+	}
 	slices.Sort(all)
 	return "", shorthandErrorf("invalid term %q: the archive has no store, workload or setup of that name%s; write key:value, such as nodes:3, and quote a value that contains a space, such as 'label.host:\"a b\"'",
-		v.text, spelling.Meant(v.text, append(all, Last)))
+		v.text, spelling.Meant(v.text, append(all, Last, "today", "yesterday")))
 }
 
 // checkExperiment checks that a word without a key can be read as an experiment or a range of them.

@@ -47,6 +47,9 @@ func TestShorthandExpands(t *testing.T) {
 		"previous last":              "experiment:3,2",
 		"1..last":                    "experiment:1..2",
 		"experiment:(1 OR latest)":   "experiment:1,2",
+		"yesterday etcd":             "started:2026-03-30 store:etcd",
+		"yesterday today":            "started:2026-03-30,2026-03-31",
+		"2026-03-01..today":          "started:2026-03-01..2026-03-31",
 		"run:last":                   "run:40",
 		"since:30d":                  "since:2026-03-01T12:00:00Z",
 		"since:2w until:36h":         "since:2026-03-17T12:00:00Z until:2026-03-30T00:00:00Z",
@@ -80,6 +83,7 @@ func TestShorthandLeavesOtherSelectionsAlone(t *testing.T) {
 func TestShorthandRejectsUnclearWords(t *testing.T) {
 	for text, want := range map[string]string{
 		"ectd": "did you mean etcd", "queue": "store:queue or workload:queue", "etcd,lock": "store and workload",
+		"7d": "since:7d", "yesterdy": "did you mean yesterday",
 		"40": "run:40", "last 3": "last:3", "run:previous": "no previous run",
 		"since:6m": "26w", "since:1.5d": "90d", "until:99999999999w": "26w", "started:3d": "since:3d",
 	} {
