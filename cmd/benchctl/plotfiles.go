@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/report"
 )
 
@@ -46,10 +47,18 @@ func (a *app) writePictures(put fileWriter, figure chart.Figure, file string, fo
 // drawWhole renders all parts of a figure to one file or, if the file cannot hold them, the given part.
 func (a *app) drawWhole(put fileWriter, figure, part chart.Figure, file string, format chart.Format, look chart.Theme) (written string, whole bool, err error) {
 	divided := part.Provenance.Picture > 0
-	if divided && !isSlideSized(look) {
+	whole = true
+	if isSlideSized(look) {
+		if part.Provenance.Picture == 1 && !kinds.OptionsOf(part.Provenance).Brief {
+			figure, whole = figure.FirstSlide()
+		} else { // a brief chart has the pages of the deck
+			figure, whole = part, false
+		}
+	}
+	if divided {
 		written, err = a.draw(put, figure, file, format, look)
 		if !errors.Is(err, chart.ErrSmall) {
-			return written, true, err
+			return written, whole, err
 		}
 	}
 	written, err = a.draw(put, part, file, format, look)

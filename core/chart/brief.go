@@ -59,6 +59,51 @@ func (f Figure) pages() []Figure {
 	return pages
 }
 
+// FirstSlide returns the first of a figure's [Figure.Pictures], together with the rows and panels that it would have
+// if its text were smaller. It reports whether that is the whole figure.
+func (f Figure) FirstSlide() (first Figure, whole bool) {
+	pictures := f.Pictures()
+	first = pictures[0]
+	if len(pictures) == 1 || f.Table != nil {
+		return first, len(pictures) == 1
+	}
+	forms := f.byForm()
+	form := forms[0]
+	if form.hasRows() {
+		first.Panels = firstColumns(form.Panels)
+		first.pageSize = vg.Point{}
+		if len(first.pages()) == 1 {
+			return pictures[0], false
+		}
+		whole = len(first.Panels) == len(form.Panels)
+	} else {
+		bySeries := form.withThinnedPanels().bySeries()
+		byPanels := bySeries[0].withoutEmptyPanels().byPanels()
+		if !bySeries[0].drawable() || len(byPanels[0]) == len(first.Panels) {
+			return first, false
+		}
+		first.Panels = byPanels[0]
+		first.Title = f.Title
+		whole = len(bySeries) == 1 && len(byPanels) == 1
+	}
+	first.Provenance.Picture = 0 // it is none of the pictures
+	whole = whole && len(forms) == 1
+	if whole {
+		first.number = ""
+	}
+	return first, whole
+}
+
+// firstColumns returns the first panels of bars that have the same metric and rows, and can stand side by side.
+func firstColumns(panels []Panel) []Panel {
+	const most = 3
+	n := 1
+	for n < min(len(panels), most) && panels[n].Set == panels[0].Set && slices.Equal(panels[n].Groups, panels[0].Groups) {
+		n++
+	}
+	return panels[:n]
+}
+
 // RenderDeck writes one PDF with a page for each figure, in the slide preset.
 func RenderDeck(w io.Writer, title string, figures []Figure) error {
 	if len(figures) == 0 {

@@ -41,9 +41,6 @@ type section struct {
 
 // stacked lays out a figure. The page grows if it may. Otherwise all of the figure is scaled down until it fits.
 func (f Figure) stacked(theme Theme) (stack, error) {
-	if theme.onePart {
-		f = f.Pictures()[0]
-	}
 	zoom := theme.zoom
 	if theme.sized {
 		zoom = max(min(theme.Width/slide.Width, theme.Height/slide.Height), documentZoom)

@@ -47,3 +47,17 @@ func TestStackHasABoundedBitmap(t *testing.T) {
 		t.Errorf("got %v, want ErrSmall", err)
 	}
 }
+
+func TestSlidePresetDropsNoSeries(t *testing.T) {
+	f := storesFigure(8)
+	var svg strings.Builder
+	err := f.Render(&svg, SVG, SlidePreset)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, s := range f.Series {
+		if !strings.Contains(svg.String(), ">"+s.Name()+"</text>") {
+			t.Errorf("%s is not drawn", s.Name())
+		}
+	}
+}

@@ -37,7 +37,6 @@ type Theme struct {
 	palette palette
 	zoom    vg.Length // the size of a slide's point on the page
 	sized   bool      // the size was set explicitly and must not change
-	onePart bool      // a file holds only the first of a figure's pictures
 	dark    bool
 	escapes bool // see escaping
 
@@ -50,20 +49,14 @@ var Slide = newTheme(960, 540, 0.75)
 // Page is a theme for documents. It is narrower, has smaller fonts, and grows as tall as needed.
 var Page = growing(newTheme(640, 400, documentZoom))
 
-// SlidePreset fills a 16:9 slide exactly, with the first of a figure's [Figure.Pictures].
-var SlidePreset = oneSlide(newTheme(slide.Width, slide.Height, 1))
+// SlidePreset fills a 16:9 slide exactly. If the figure does not fit, its text shrinks.
+var SlidePreset = newTheme(slide.Width, slide.Height, 1).Sized(slide.Width, slide.Height)
 
 // ColumnPreset fits a column of a document, and grows as tall as needed.
 var ColumnPreset = growing(newTheme(480, 320, documentZoom))
 
 // documentZoom gives the footer a size of 8 points.
 const documentZoom = 0.5
-
-func oneSlide(t Theme) Theme {
-	t.sized = true
-	t.onePart = true
-	return t
-}
 
 func growing(t Theme) Theme {
 	t.Grows = true
@@ -79,7 +72,6 @@ func (t Theme) Dark() Theme {
 
 // Sized returns the theme with a fixed size, to which a figure is scaled as a whole.
 func (t Theme) Sized(width, height float64) Theme {
-	t.onePart = t.onePart && width == slide.Width && height == slide.Height
 	t.Width, t.Height = vg.Length(width), vg.Length(height)
 	t.Grows = false
 	t.sized = true
