@@ -41,8 +41,8 @@ explains why it skipped the others.
 
 A chart with more than six panels, more than six lines in a panel, or more bars
 than fit a page is split into parts. FILE holds all parts, below each other. With
---preset slide, it holds only the first. Each later part also gets its own file,
-such as cdf-part2.svg.
+--preset slide, it holds only the first, whose text shrinks until all its rows
+fit. Each later part also gets its own file, such as cdf-part2.svg.
 
 Every chart file records the runs that it was drawn from. --from CHART replaces
 KIND and SELECT: it redraws that chart from the same runs in the archive, with any
@@ -93,7 +93,7 @@ changes that other flags make. Without -o, it overwrites CHART.`,
 	cmd.Flags().StringSliceVar(&f.serverMetrics, "server-metric", nil, "for timeline, draw the server metrics with these `NAMES`, such as backend_commits, instead of resource usage")
 	cmd.Flags().BoolVar(&f.options.Published, "published", false, "add published results for the same workload")
 	cmd.Flags().BoolVar(&f.options.Floor, "floor", false, "for latency, add the measured time of one write and fsync on the nodes' disk, and show median latencies as multiples of it")
-	cmd.Flags().BoolVar(&f.options.Brief, "brief", false, "draw only the main setup, as a report's slide does")
+	cmd.Flags().BoolVar(&f.options.Brief, "brief", false, "draw only the main setup")
 	f.look.flags(cmd.Flags())
 	return cmd
 }
@@ -162,6 +162,7 @@ func (f *plotFlags) chart(asked chart.Provenance, given func(flag string) bool) 
 	}
 	options := f.options
 	options.Brief = options.Brief || chosen.Options.Brief
+	options.Over = cmp.Or(options.Over, chosen.Options.Over)
 	options.ServerMetric = strings.Join(f.serverMetrics, ",")
 	options.Basis = asked.Basis
 	needs = kinds.NeedsOf(chosen.Kind)

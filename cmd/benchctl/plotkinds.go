@@ -55,7 +55,11 @@ func findKind(name string) (kinds.Chosen, error) {
 	if !ok {
 		kind = kinds.Kind{Name: name, Flags: []string{"brief"}}
 	}
-	return kinds.Chosen{Kind: kind, Options: kinds.Options{Brief: true}}, nil
+	options := kinds.Options{Brief: true}
+	if name == "settings" {
+		options.Over = kinds.OverSettings
+	}
+	return kinds.Chosen{Kind: kind, Options: options}, nil
 }
 
 func isTable(kind kinds.Kind) bool {

@@ -7,6 +7,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"reflect"
 	"regexp"
 	"slices"
 	"strings"
@@ -178,6 +179,65 @@ func TestLawAFileHoldsEverySetup(t *testing.T) {
 	}
 }
 
+// A slide of 0.10.0 had up to 36 series of bars or boxes.
+func TestLawASlideHoldsEverySetup(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	for _, archive := range []string{"review.db.gz", "readme.db.gz"} {
+		file := unpackArchive(t, archive)
+		for _, kind := range []string{"answers", "boxplot", "throughput", "latency", "replication", "threads"} {
+			whole := filepath.Join(t.TempDir(), "whole.svg")
+			slide := filepath.Join(t.TempDir(), "slide.svg")
+			archiveOutput(t, file, "plot", kind, "experiment:1", "-o", whole)
+			archiveOutput(t, file, "plot", kind, "experiment:1", "--preset", "slide", "-o", slide)
+			texts := textsOfChart(t, slide)
+			for _, text := range textsOfChart(t, whole) {
+				if isLabel.MatchString(text) && settingWords.MatchString(text) && !strings.Contains(text, " ms") &&
+					!strings.Contains(text, "×") && !slidetest.Contains(texts, text) {
+					t.Errorf("%s of %s lacks %q on a slide", kind, archive, text)
+				}
+			}
+			archiveOutput(t, file, "plot", "--from", slide)
+			if !slices.Equal(textsOfChart(t, slide), texts) {
+				t.Errorf("%s of %s changes when it is redrawn", kind, archive)
+			}
+		}
+	}
+}
+
+func TestBriefNarrowsAChartAndKeepsItsForm(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	for _, c := range []struct{ archive, selection, kind, other string }{
+		{"readme.db.gz", "", "grid", "1 node"},
+		{"readme.db.gz", "threads:16", "sweep", "1 node"},
+		{"sizing.db.gz", "", "target", "5 nodes"},
+		{"sizing.db.gz", "", "headroom", "5 nodes"},
+	} {
+		kind, _ := kinds.Find(c.kind)
+		figures := drawnCharts(t, unpackArchive(t, c.archive), c.selection, kind)
+		full, brief := figures[c.kind], figures[c.kind+" --brief"]
+		if !strings.Contains(namesIn(full), c.other) || strings.Contains(namesIn(brief), c.other) {
+			t.Errorf("%s has %s, and with --brief %s; want %s only in the first", c.kind, namesIn(full), namesIn(brief), c.other)
+		}
+		got, want := reflect.TypeOf(brief.Panels[0].Marks[0]), reflect.TypeOf(full.Panels[0].Marks[0])
+		if got != want {
+			t.Errorf("%s --brief draws %v, want %v", c.kind, got, want)
+		}
+	}
+}
+
+func namesIn(f chart.Figure) string {
+	var names []string
+	for _, p := range f.Panels {
+		names = slices.Concat(names, []string{p.Title}, p.Groups)
+	}
+	for _, s := range f.Series {
+		names = append(names, s.Name())
+	}
+	return strings.Join(names, "; ")
+}
+
 var (
 	isLabel    = regexp.MustCompile(`^.{0,30}[^.?)]$`) // a value or the name of a setup, but no sentence
 	partNumber = regexp.MustCompile(`^\d+ of \d+$`)
@@ -257,8 +317,9 @@ func TestLawPlotDrawsEachSlideByItsName(t *testing.T) {
 			deck := deckOf(t, dir, archive, strings.Fields(c.selection)...)
 			file := filepath.Join(t.TempDir(), "chart.svg")
 			for name := range strings.FieldsSeq(c.slides) {
+				brief := name != "target" && name != "headroom" // these slides have every cluster
 				for _, args := range [][]string{
-					{name, c.selection, "--brief", "--preset", "slide"},
+					{name, c.selection, fmt.Sprint("--brief=", brief), "--preset", "slide"},
 					{"--from", filepath.Join(dir, "slides", name+".svg")},
 				} {
 					archiveOutput(t, archive, append([]string{"plot", "-o", file}, args...)...)

@@ -136,6 +136,10 @@ func (r *chartRuns) drawFirst(ctx context.Context, chosen kinds.Chosen, write fu
 	if err != nil {
 		return chartNotes{}, err
 	}
+	comparesGroups := chosen.Name == "verdict" || chosen.Options.Versus != ""
+	if comparesGroups && len(r.all.Workloads) > 1 { // each group may have an experiment of its own
+		candidates = append(candidates, results.Candidate{})
+	}
 	var reason error
 	var first *comparison.Workload
 	for _, candidate := range candidates {
@@ -150,7 +154,7 @@ func (r *chartRuns) drawFirst(ctx context.Context, chosen kinds.Chosen, write fu
 		if err != nil {
 			return chartNotes{}, err
 		}
-		for _, l := range c.Workloads {
+		for _, l := range newestWorkloadsFirst(c) {
 			first = cmp.Or(first, l)
 			figure, err := r.figure(ctx, chosen, l)
 			skipped := isInapplicable(err)
@@ -159,7 +163,7 @@ func (r *chartRuns) drawFirst(ctx context.Context, chosen kinds.Chosen, write fu
 				skipped = errors.As(err, new(*emptyError))
 			}
 			if !skipped {
-				return notesOf(figure, l, describeChoice(candidate, l)), err
+				return notesOf(figure, l, r.describeChoice(candidate, l)), err
 			}
 			if candidate.Experiment != 0 {
 				err = fmt.Errorf("in experiment %d (%s), %w", candidate.Experiment, l.Name, err)
@@ -187,7 +191,26 @@ func (r *chartRuns) figure(ctx context.Context, chosen kinds.Chosen, l *comparis
 	return figure, err
 }
 
-func describeChoice(c results.Candidate, l *comparison.Workload) string {
+func newestRun(l *comparison.Workload) *comparison.Run { return slices.MaxFunc(l.Runs, compareStarts) }
+
+func compareStarts(a, b *comparison.Run) int {
+	return cmp.Or(a.StartedAt.Compare(b.StartedAt), cmp.Compare(a.ID, b.ID))
+}
+
+// newestWorkloadsFirst sorts the workloads of several experiments. Those of one experiment keep their order.
+func newestWorkloadsFirst(c *comparison.Comparison) []*comparison.Workload {
+	if len(c.Workloads) == 1 || len(c.SelectedOf()) == 1 {
+		return c.Workloads
+	}
+	return slices.SortedFunc(slices.Values(c.Workloads), func(a, b *comparison.Workload) int {
+		return compareStarts(newestRun(b), newestRun(a))
+	})
+}
+
+func (r *chartRuns) describeChoice(c results.Candidate, l *comparison.Workload) string {
+	if c.Experiment == 0 && len(r.all.Workloads) > 1 && r.file == "" {
+		return fmt.Sprintf("drew the experiments of %s: add workload:NAME for others", l.Name)
+	}
 	if c.Experiment == 0 {
 		return ""
 	}
@@ -259,9 +282,7 @@ func (r *chartRuns) judge(ctx context.Context, candidate results.Candidate) (c *
 
 // drawNewestRun draws a kind that shows a single run.
 func (r *chartRuns) drawNewestRun(ctx context.Context, chosen kinds.Chosen, of *comparison.Workload, write func(chart.Figure) error) (chartNotes, error) {
-	run := slices.MaxFunc(of.Runs, func(a, b *comparison.Run) int {
-		return cmp.Or(a.StartedAt.Compare(b.StartedAt), cmp.Compare(a.ID, b.ID))
-	})
+	run := newestRun(of)
 	c, err := comparison.Again(ctx, r.from, []int64{run.ID}, r.expression, r.needs)
 	if err != nil {
 		return chartNotes{}, err

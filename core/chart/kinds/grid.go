@@ -32,7 +32,9 @@ func grid(l *comparison.Workload, o Options) (chart.Figure, error) {
 	if err != nil {
 		return chart.Figure{}, err
 	}
-	g := plane{l: l, of: of, x: x, y: y, columns: selection.ValuesOf(l.Runs, x), rows: selection.ValuesOf(l.Runs, y)}
+	drawn := cmp.Or(o.drawn, l)
+	g := plane{l: drawn, of: of, x: x, y: y, columns: selection.ValuesOf(drawn.Runs, x), rows: selection.ValuesOf(drawn.Runs, y)}
+	g.narrowed = len(drawn.Series) < len(l.Series)
 	keys := slices.DeleteFunc(slices.Clone(l.Keys), func(k string) bool { return k == x || k == y || !selection.Differs(l.Runs, k) })
 	d, err := gridSides(l, keys, o)
 	if err != nil {
@@ -155,6 +157,13 @@ type plane struct {
 	of            workload.Figure
 	x, y          string
 	columns, rows []string // the values of x and y
+	narrowed      bool     // l lacks some of the compared series
+}
+
+// shows reports whether the grid has the values of one side of a difference.
+func (g plane) shows(d *comparison.Differences, c comparison.Compared, side int) bool {
+	isOfSide := func(s *comparison.Series) bool { return slices.Contains(d.SeriesOf(c.Row, side), s.Name) }
+	return !g.narrowed || slices.ContainsFunc(g.l.Series, isOfSide)
 }
 
 // panel returns a panel whose cells are all empty, and its cells.
@@ -210,6 +219,9 @@ func (g plane) ratios(d *comparison.Differences, keys []string, part comparison.
 	bySetup := map[string][]comparison.Compared{}
 	for _, c := range d.Compared() {
 		if c.Table.Name != string(g.of) || c.Row.Phase != part.Phase || !g.covers(c.Row, part) || !c.Ratio().Known() {
+			continue
+		}
+		if !g.shows(d, c, 0) || !g.shows(d, c, c.Side) {
 			continue
 		}
 		setup := ""

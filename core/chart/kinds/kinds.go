@@ -39,7 +39,7 @@ type Kind struct {
 	says     string                              // explains the values in the footer; empty for averages
 	omits    func(*comparison.Workload) []string // returns warnings that do not apply to this kind
 	fits     func(*comparison.Workload) error    // rejects unsuitable workloads; nil accepts all
-	make     func(*comparison.Workload, Options) (chart.Figure, error)
+	make     maker
 
 	// compare replaces make in the kinds that share their code with the slides on a comparison.
 	compare func(*briefing, *chart.Figure) error
@@ -50,6 +50,8 @@ type Kind struct {
 	noOutages bool // the kind shows no outage, unless Options.Metric names one
 }
 
+type maker func(*comparison.Workload, Options) (chart.Figure, error)
+
 // makeOf builds the figure of `l`, which is a part of the selected runs. Only a search's own charts state
 // its verdict. Any other chart of its steps says what it shows, and draws no conclusion.
 func (k Kind) makeOf(whole, l *comparison.Workload, o Options) (chart.Figure, error) {
@@ -59,7 +61,7 @@ func (k Kind) makeOf(whole, l *comparison.Workload, o Options) (chart.Figure, er
 		narrowed.Details.GivenOptions = whole.Details.GivenOptions
 		l = &narrowed
 	}
-	if searches := searchesOf(l, o.Over); k.Name == "sweep" && o.Metric == "" && len(searches) > 0 {
+	if searches := searchesOf(l, o.axis()); k.Name == "sweep" && o.Metric == "" && len(searches) > 0 {
 		if o.inDeck {
 			return chart.Figure{}, errkind.Errorf(ErrBrief, "the steps of a search have no brief chart")
 		}
@@ -83,7 +85,7 @@ func (k Kind) build(l *comparison.Workload, o Options) (chart.Figure, error) {
 		return k.buildComparison(l, o)
 	}
 	selected := l
-	if o.Brief && !k.ofSizing && k.Name != "history" && k.Name != "grid" { // the cells of a grid are its setups
+	if o.Brief && !k.ofSizing && k.Name != "history" { // those choose their main setup themselves
 		l = withMainSetup(l, k.sweptKeys(l, o)...)
 	}
 	if k.ofAnswers {
@@ -93,7 +95,7 @@ func (k Kind) build(l *comparison.Workload, o Options) (chart.Figure, error) {
 		}
 	}
 	judged := l
-	if k.Name == "verdict" { // its tests allow for all setups, however few it draws
+	if k.Name == "verdict" || k.Name == "grid" { // their tests allow for all setups, however few they draw
 		judged = selected
 		o.drawn = l
 	}
@@ -214,7 +216,7 @@ type Options struct {
 
 	servers *servers             // set by Read
 	inDeck  bool                 // the chart is one of the [Slides]
-	drawn   *comparison.Workload // the series that a brief verdict shows
+	drawn   *comparison.Workload // the series that a brief verdict or grid shows
 }
 
 // given returns the options that are set, by name.
@@ -268,7 +270,7 @@ var All = withBriefFlag([]Kind{
 		Help:  "the primary metric against emulated disks or networks",
 		Flags: []string{"metric"}, Needs: []Input{Latency, Costs}, fits: withHardware, compare: overHardware},
 	{Name: "headroom", question: "How much load can each cluster take?",
-		Help: "for a sizing experiment, each candidate's latency against\nmultiples of the load", ofSizing: true, described: true, fits: withSizing, make: headroom},
+		Help: "for a sizing experiment, each candidate's latency against\nmultiples of the load", ofSizing: true, described: true, fits: withSizing, make: ofMainSize(headroom)},
 	{Name: "heatmap", question: "How does the latency change during a run?",
 		Help:  "latency over time, as counts of operations by end time and latency",
 		Needs: []Input{Moments}, omits: unrelatedToCourse, says: "a panel counts the successful requests of all its runs", make: heatmap},
@@ -293,7 +295,7 @@ var All = withBriefFlag([]Kind{
 		Help:  "the primary metrics against one parameter or setting",
 		Flags: []string{"over", "metric"}, Needs: []Input{Latency, Costs, Params}, compare: sweep},
 	{Name: "target", question: "Which clusters meet the target?",
-		Help: "for a sizing experiment, each candidate's latency at the\nrequired load, as bars against the target", ofSizing: true, described: true, fits: withSizing, make: againstTarget},
+		Help: "for a sizing experiment, each candidate's latency at the\nrequired load, as bars against the target", ofSizing: true, described: true, fits: withSizing, make: ofMainSize(againstTarget)},
 	{Name: "threads", noOutages: true, question: threadsQuestion,
 		Help:  "throughput against the number of threads",
 		Flags: []string{"metric"}, Needs: []Input{Latency, Costs}, compare: threads},

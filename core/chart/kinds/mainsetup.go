@@ -2,11 +2,15 @@ package kinds
 
 import (
 	"slices"
+	"strings"
 
+	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // withMainSetup narrows a workload to the series that differ from the main setup only in the store and in some keys.
@@ -30,14 +34,50 @@ func mainSeries(l *comparison.Workload) []*comparison.Series {
 	if len(compared.All) > 0 {
 		return slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool { return !slices.Contains(compared.MainSetup().Series, s.Name) })
 	}
-	var sizes []design.Size
-	for _, g := range selection.GroupBy(l.Runs, "nodes", "threads") {
-		sizes = append(sizes, design.Size{Nodes: g.Rows[0].Nodes, Threads: g.Rows[0].Threads, Stores: len(selection.ValuesOf(g.Rows, "store"))})
-	}
-	main := slices.MinFunc(sizes, design.MainFirst)
+	main := mainSize(l.Runs)
 	return slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool {
 		return s.Rows[0].Nodes != main.Nodes || s.Rows[0].Threads != main.Threads && !l.Grouped()
 	})
+}
+
+func mainSize(runs []*comparison.Run) design.Size {
+	var sizes []design.Size
+	for _, g := range selection.GroupBy(runs, "nodes", "threads") {
+		stores := len(selection.ValuesOf(g.Rows, "store"))
+		sizes = append(sizes, design.Size{Nodes: g.Rows[0].Nodes, Threads: g.Rows[0].Threads, Stores: stores})
+	}
+	return slices.MinFunc(sizes, design.MainFirst)
+}
+
+// ofMainSize narrows the brief form of a sizing's chart to the clusters of the main size.
+func ofMainSize(build maker) maker {
+	return func(l *comparison.Workload, o Options) (chart.Figure, error) {
+		if !o.Brief || len(l.Runs) == 0 {
+			return build(l, o)
+		}
+		nodes := mainSize(l.Runs).Nodes
+		sizing := *l.Verdict.Sizing
+		sizing.Candidates = nil
+		var omitted []string
+		for _, c := range l.Verdict.Sizing.Candidates {
+			if c.Nodes == nodes {
+				sizing.Candidates = append(sizing.Candidates, c)
+			} else {
+				omitted = append(omitted, storename.Label(c.Name()))
+			}
+		}
+		if omitted == nil || sizing.Candidates == nil {
+			return build(l, o)
+		}
+		verdict := *l.Verdict
+		verdict.Sizing = &sizing
+		narrowed := *l
+		narrowed.Verdict = &verdict
+		f, err := build(&narrowed, o)
+		f.Subtitle = joinSentences(f.Subtitle, "the title is about "+format.Count(nodes, "node"))
+		f.Missing = append(f.Missing, "left out: "+strings.Join(omitted, "; "))
+		return f, err
+	}
 }
 
 // withSeries returns a workload with only some series, their runs and their caveats. It keeps the summary of all series,
@@ -65,6 +105,9 @@ func withSeries(l *comparison.Workload, keep func(*comparison.Series) bool) *com
 func (k Kind) sweptKeys(l *comparison.Workload, o Options) []string {
 	keys := k.axes(l, o)
 	switch {
+	case k.Name == "grid":
+		x, y, _ := gridAxes(l.Runs, o.Over) // the chart itself reports an error
+		return []string{x, y}
 	case len(keys) > 0:
 		return keys
 	case k.Name == "verdict":

@@ -13,6 +13,14 @@ import (
 	"github.com/benchctl/benchctl/internal/views/slide"
 )
 
+// OverSettings is the value of [Options.Over] that turns a brief sweep into the slide of the varied settings.
+const OverSettings = "settings"
+
+func (o Options) ofSettings() bool { return o.Brief && o.Over == OverSettings }
+
+// axis returns the name of a sweep's key, or "" if the chart chooses it.
+func (o Options) axis() string { return phrase.If(!o.ofSettings(), o.Over) }
+
 // needsSettingsSlide reports whether a workload has slides, and varies a setting that the hardware's slide does not show.
 func needsSettingsSlide(l *comparison.Workload) bool {
 	summary := l.Summarize()
@@ -55,6 +63,18 @@ func (b *briefing) drawSettings(f *chart.Figure, v *finding.Variation) {
 		b.addBars(f, rows, of)
 	}
 	f.Subtitle = phrase.If(len(b.requested) == 0 && b.Metric.Better == metric.Lower, "Shorter is better.")
+}
+
+// drawOptions draws a bar for each value of some options. It needs no comparison of them, which runs with faults lack.
+func (b *briefing) drawOptions(f *chart.Figure, keys []string) {
+	b.choose(withMainSetup(b.l, keys...), b.l)
+	b.question = askOfSettings(keys)
+	figures := b.metrics(b.primaryMetrics()...)
+	for _, of := range figures {
+		b.addBars(f, setupRowsOf(b.shown), of)
+		noteWorstRun(f, b.shown, of, partsOf(b.l, of))
+	}
+	b.explain(f, figures, b.l.Answering())
 }
 
 func askOfSettings(keys []string) string {

@@ -38,7 +38,9 @@ func Slides() []Slide {
 func SlidesOf(l *comparison.Workload) []Slide {
 	slides := Slides()
 	if needsSettingsSlide(l.Charted()) {
-		slides = slices.Insert(slides, 1, slideOf("settings", "sweep"))
+		settings := slideOf("settings", "sweep")
+		settings.Options.Over = OverSettings
+		slides = slices.Insert(slides, 1, settings)
 	}
 	if aboutStability(l.Charted()) {
 		slides = slices.Insert(slides, 0, slideOf("stability", "stability"))

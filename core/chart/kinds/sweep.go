@@ -28,14 +28,19 @@ import (
 // node count must vary. The node count is used only if none of the others varies.
 func sweep(b *briefing, f *chart.Figure) error {
 	v := finding.Of(b.l.Summary).Variation
-	if b.o.Brief && v != nil && b.o.Over == "" {
+	if b.o.ofSettings() && v != nil {
 		b.drawSettings(f, v)
 		return nil
 	}
 	if b.o.inDeck {
 		return errkind.Errorf(ErrBrief, "this slide needs a store with several values of a setting or parameter, and no faults or client groups")
 	}
-	key, err := swept(b.l.Runs, b.o.Over)
+	key, err := swept(b.l.Runs, b.o.axis())
+	settings := sweptSettings(b.l.Runs)
+	if len(settings) > 0 && (b.o.ofSettings() || b.o.Brief && errors.Is(err, ErrNothingSwept)) {
+		b.drawOptions(f, settings)
+		return nil
+	}
 	if err != nil {
 		return err
 	}
