@@ -235,6 +235,7 @@ func TestReportInABrowser(t *testing.T) {
 		evaluated[bool](ctx, t, `document.querySelectorAll("svg").forEach(s => s.replaceChildren()), true`)
 		expectAccessible(ctx, t)
 	})
+	firstLine := "Create, set and delete requests per second · " + longName + ", 3 nodes"
 	t.Run("keyboard", func(t *testing.T) {
 		do(t, in("light", 1280, 800))
 		// The Tab key must reach every link, button, table and chart, with visible focus.
@@ -254,7 +255,7 @@ func TestReportInABrowser(t *testing.T) {
 		}
 		do(t, chromedp.Focus("figure .chart"), chromedp.KeyEvent(kb.ArrowRight), chromedp.KeyEvent(kb.ArrowRight))
 		second := evaluated[string](ctx, t, `document.querySelector("figure .value:not(.hidden)").textContent`)
-		if !strings.Contains(second, "per second") {
+		if second != firstLine+" · 10: 23,191" {
 			t.Errorf("the arrow keys come to %q", second)
 		}
 		do(t, chromedp.KeyEvent(kb.Escape))
@@ -279,7 +280,7 @@ func TestReportInABrowser(t *testing.T) {
 		do(t, in("light", 1280, 800))
 		at := evaluated[[]float64](ctx, t, `(() => { const c = document.querySelector(".light circle"); c.scrollIntoView({block: "center"}); const r = c.getBoundingClientRect(); return [r.x + r.width/2, r.y + r.height/2] })()`)
 		do(t, chromedp.MouseEvent("mouseMoved", at[0], at[1]))
-		if text := evaluated[string](ctx, t, `document.querySelector("figure .value:not(.hidden)")?.textContent ?? ""`); !strings.Contains(text, "per second") {
+		if text := evaluated[string](ctx, t, `document.querySelector("figure .value:not(.hidden)")?.textContent ?? ""`); text != firstLine+" · 1: 2,319" {
 			t.Errorf("the pointer shows %q", text)
 		}
 	})
