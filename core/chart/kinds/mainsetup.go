@@ -74,7 +74,7 @@ func ofMainSize(build maker) maker {
 		narrowed := *l
 		narrowed.Verdict = &verdict
 		f, err := build(&narrowed, o)
-		f.Subtitle = joinSentences(f.Subtitle, "the title is about "+format.Count(nodes, "node"))
+		f.Subtitle = joinSentences(f.Subtitle, "only clusters of "+format.Count(nodes, "node"))
 		f.Missing = append(f.Missing, "left out: "+strings.Join(omitted, "; "))
 		return f, err
 	}

@@ -35,12 +35,12 @@ func sweep(b *briefing, f *chart.Figure) error {
 	if b.o.inDeck {
 		return errkind.Errorf(ErrBrief, "this slide needs a store with several values of a setting or parameter, and no faults or client groups")
 	}
-	key, err := swept(b.l.Runs, b.o.axis())
 	settings := sweptSettings(b.l.Runs)
-	if len(settings) > 0 && (b.o.ofSettings() || b.o.Brief && errors.Is(err, ErrNothingSwept)) {
+	if len(settings) > 0 && b.o.ofSettings() {
 		b.drawOptions(f, settings)
 		return nil
 	}
+	key, err := swept(b.l.Runs, b.o.axis())
 	if err != nil {
 		return err
 	}
