@@ -79,20 +79,33 @@ changes that other flags make. Without -o, it overwrites CHART.`,
 			return a.plot(cmd, drawn, &f)
 		},
 	}
-	cmd.Flags().StringVarP(&f.output, "output", "o", "", "write to `FILE` (.svg, .png or .pdf), or for plot all to a directory (default KIND.png, or charts)")
+	cmd.Flags().StringVarP(&f.output, "output", "o", "",
+		"write to `FILE` (.svg, .png or .pdf), or for plot all to a directory (default KIND.png, or charts)")
 	cmd.Flags().StringVar(&f.format, "format", "", "file `FORMAT` for plot all: svg, png or pdf (default svg)")
 	cmd.Flags().StringVar(&f.from, "from", "", "redraw `CHART` from the runs recorded in it")
-	cmd.Flags().StringVar(&f.options.Over, "over", "", "for sweep and tradeoff, the parameter `NAME`, threads, nodes or option.NAME to plot over; for grid, two of them as X,Y; for history, a label or key to plot over instead of time")
-	cmd.Flags().StringVar(&f.options.By, "by", "", "for verdict, group the runs by `KEY`, or by several keys separated by commas (default: the first key that varies); for history, draw a line for each store, for each number of threads, or for each series that changed (store, threads or series)")
-	cmd.Flags().StringVar(&f.options.Versus, "vs", "", "for verdict and grid, use the group with this `VALUE`, such as a store, as the baseline")
+	cmd.Flags().StringVar(&f.options.Over, "over", "",
+		"for sweep and tradeoff, the parameter `NAME`, threads, nodes or option.NAME to plot over; for grid, two "+
+			"of them as X,Y; for history, a label or key to plot over instead of time")
+	cmd.Flags().StringVar(&f.options.By, "by", "",
+		"for verdict, group the runs by `KEY`, or by several keys separated by commas (default: the first key "+
+			"that varies); for history, draw a line for each store, for each number of threads, or for each series "+
+			"that changed (store, threads or series)")
+	cmd.Flags().StringVar(&f.options.Versus, "vs", "",
+		"for verdict and grid, use the group with this `VALUE`, such as a store, as the baseline")
 	marginFlag(cmd, &f.options.Margin)
 	cmd.Flags().Lookup("margin").Usage += "; for history, mark only changes of at least that size"
 	cmd.Flags().IntVar(&f.options.Change, "change", 0, "for history, draw only the `N`th change that benchctl history lists")
 	metricFlag(cmd, &f.metrics, "draw")
-	cmd.Flags().StringArrayVar(&f.require, "require", nil, "draw `TARGET`, such as 'p99<50ms', and say who meets it (repeatable; default: the targets of the runs' experiment)")
-	cmd.Flags().StringSliceVar(&f.serverMetrics, "server-metric", nil, "for timeline, draw the server metrics with these `NAMES`, such as backend_commits, instead of resource usage")
+	cmd.Flags().StringArrayVar(&f.require, "require", nil,
+		"draw `TARGET`, such as 'p99<50ms', and say who meets it (repeatable; default: the targets of the runs' "+
+			"experiment)")
+	cmd.Flags().StringSliceVar(&f.serverMetrics, "server-metric", nil,
+		"for timeline, draw the server metrics with these `NAMES`, such as backend_commits, instead of resource "+
+			"usage")
 	cmd.Flags().BoolVar(&f.options.Published, "published", false, "add published results for the same workload")
-	cmd.Flags().BoolVar(&f.options.Floor, "floor", false, "for latency, add the measured time of one write and fsync on the nodes' disk, and show median latencies as multiples of it")
+	cmd.Flags().BoolVar(&f.options.Floor, "floor", false,
+		"for latency, add the measured time of one write and fsync on the nodes' disk, and show median latencies "+
+			"as multiples of it")
 	cmd.Flags().BoolVar(&f.options.Brief, "brief", false, "draw only the main setup")
 	f.look.flags(cmd.Flags())
 	return cmd
@@ -191,7 +204,9 @@ func chartMetrics(kind kinds.Kind, given []string) (toDraw, toRead string, err e
 
 // figureOf builds a figure of the given kind, or returns a usage error if the kind does
 // not apply to the runs.
-func figureOf(ctx context.Context, from *archive.Archive, kind kinds.Kind, load *comparison.Workload, options kinds.Options) (chart.Figure, error) {
+func figureOf(
+	ctx context.Context, from *archive.Archive, kind kinds.Kind, load *comparison.Workload, options kinds.Options,
+) (chart.Figure, error) {
 	if err := kind.Fits(load); err != nil {
 		return chart.Figure{}, &usageError{err}
 	}

@@ -76,7 +76,10 @@ func (a *app) plotAll(cmd *cobra.Command, selection string, f *plotFlags) error 
 }
 
 // drawAll passes the chart of each kind that applies to `write`, and then prints each note once.
-func (a *app) drawAll(ctx context.Context, runs *chartRuns, options kinds.Options, write func(kind string, figure chart.Figure) (file string, err error)) error {
+func (a *app) drawAll(
+	ctx context.Context, runs *chartRuns, options kinds.Options,
+	write func(kind string, figure chart.Figure) (file string, err error),
+) error {
 	var warnings, omissions []string
 	var load *comparison.Workload
 	omitting := map[string][]string{} // the kinds that each omission applies to

@@ -21,7 +21,9 @@ func (e *emptyError) Error() string { return "there is nothing to draw: " + e.wh
 
 // writePictures renders a figure to a file, and returns the file's path. If the figure has several
 // parts, those after the first are also written to files of their own.
-func (a *app) writePictures(put fileWriter, figure chart.Figure, file string, format chart.Format, look chart.Theme) (written string, err error) {
+func (a *app) writePictures(
+	put fileWriter, figure chart.Figure, file string, format chart.Format, look chart.Theme,
+) (written string, err error) {
 	parts := figure.Pictures()
 	written, whole, err := a.drawWhole(put, figure, parts[0], file, format, look)
 	if err != nil {
@@ -35,7 +37,8 @@ func (a *app) writePictures(put fileWriter, figure chart.Figure, file string, fo
 	}
 	var notes []string
 	if !whole {
-		notes = append(notes, fmt.Sprintf("%s has only part 1 of %d: an SVG without --size or --preset slide holds all parts", written, len(parts)))
+		notes = append(notes, fmt.Sprintf(
+			"%s has only part 1 of %d: an SVG without --size or --preset slide holds all parts", written, len(parts)))
 	}
 	if stale := partFilesAfter(file, len(parts)); len(stale) > 0 {
 		notes = append(notes, "left over from an earlier chart, and not updated: "+strings.Join(stale, ", "))
@@ -45,7 +48,9 @@ func (a *app) writePictures(put fileWriter, figure chart.Figure, file string, fo
 }
 
 // drawWhole renders all parts of a figure to one file or, if the file cannot hold them, the given part.
-func (a *app) drawWhole(put fileWriter, figure, part chart.Figure, file string, format chart.Format, look chart.Theme) (written string, whole bool, err error) {
+func (a *app) drawWhole(
+	put fileWriter, figure, part chart.Figure, file string, format chart.Format, look chart.Theme,
+) (written string, whole bool, err error) {
 	divided := part.Provenance.Picture > 0
 	whole = true
 	if isSlideSized(look) {
@@ -101,7 +106,9 @@ func (a *app) draw(put fileWriter, figure chart.Figure, file string, picture cha
 	fmt.Fprintln(a.stderr, "wrote", written)
 	missing := figure.MissingGlyphs()
 	if missing != "" && picture != chart.SVG {
-		report.Notes(a.stderr, "!", []string{fmt.Sprintf("no installed font has %q, so %s shows escape codes: install a font for that script, or write an SVG", missing, written)})
+		report.Notes(a.stderr, "!", []string{fmt.Sprintf(
+			"no installed font has %q, so %s shows escape codes: install a font for that script, or write an SVG",
+			missing, written)})
 	}
 	return written, nil
 }

@@ -93,7 +93,8 @@ func (a *app) redrawPart(figure chart.Figure, drawn chart.Provenance, file strin
 	if !whole {
 		holds = fmt.Sprintf("part %d of %d", nearest, len(parts))
 	}
-	report.Notes(a.stderr, "·", []string{fmt.Sprintf("the file was part %d of an earlier layout, and %s now has %s", drawn.Picture, file, holds)})
+	report.Notes(a.stderr, "·", []string{fmt.Sprintf(
+		"the file was part %d of an earlier layout, and %s now has %s", drawn.Picture, file, holds)})
 	return nil
 }
 
@@ -101,7 +102,8 @@ func (a *app) redrawPart(figure chart.Figure, drawn chart.Provenance, file strin
 // line.
 func restoreFlags(flags *pflag.FlagSet, options map[string]string) error {
 	for name, value := range options {
-		known := name == "require" || slices.Contains(lookFlags, name) || slices.ContainsFunc(kinds.All, func(k kinds.Kind) bool { return slices.Contains(k.Flags, name) })
+		known := name == "require" || slices.Contains(lookFlags, name) ||
+			slices.ContainsFunc(kinds.All, func(k kinds.Kind) bool { return slices.Contains(k.Flags, name) })
 		if !known {
 			return usagef("the chart was drawn with option %q, which this version of benchctl does not support", name)
 		}

@@ -91,7 +91,8 @@ func TestLawEveryChartCanBeShownAsItIs(t *testing.T) {
 
 var (
 	noClaim      = regexp.MustCompile(`(?i)too few runs|ranges? from|as measured`)
-	settingWords = regexp.MustCompile(`etcd|zookeeper|raftembed|\d+ (node|thread)|\b3 (shared )?connection|connections[ =]3|\b\d ?ms\b|\bat \S+`)
+	settingWords = regexp.MustCompile(
+		`etcd|zookeeper|raftembed|\d+ (node|thread)|\b3 (shared )?connection|connections[ =]3|\b\d ?ms\b|\bat \S+`)
 )
 
 // countSetups counts the combinations of store, nodes, threads, connections and fsync that have a value.
@@ -152,8 +153,10 @@ func TestLawAFileHoldsEverySetup(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	for archive, setups := range map[string]map[string]int{
-		"review.db.gz": {"answers": 14, "boxplot": 14, "cdf": 14, "cost": 6, "latency": 12, "replication": 8, "sweep": 12, "threads": 12, "throughput": 14, "tradeoff": 12},
-		"readme.db.gz": {"answers": 36, "boxplot": 36, "cdf": 36, "hardware": 9, "latency": 12, "replication": 12, "threads": 12, "throughput": 36},
+		"review.db.gz": {"answers": 14, "boxplot": 14, "cdf": 14, "cost": 6, "latency": 12,
+			"replication": 8, "sweep": 12, "threads": 12, "throughput": 14, "tradeoff": 12},
+		"readme.db.gz": {"answers": 36, "boxplot": 36, "cdf": 36, "hardware": 9, "latency": 12,
+			"replication": 12, "threads": 12, "throughput": 36},
 	} {
 		t.Run(archive, func(t *testing.T) {
 			t.Parallel()
@@ -301,7 +304,8 @@ func TestLawAStoreHasOneColourThroughoutAReport(t *testing.T) {
 func TestLawPlotDrawsEachSlideByItsName(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	const violation = `update runs set state = 'failed', error = 'read-back violated' where id = (select max(id) from runs where experiment = 9);
+	const violation = `update runs set state = 'failed', error = 'read-back violated'
+		where id = (select max(id) from runs where experiment = 9);
 		update verdicts set result = 'violated' where run_id = (select max(id) from runs where experiment = 9)`
 	for _, c := range []struct{ name, archive, change, selection, slides string }{
 		{"both suites", "review.db.gz", "", "", "review features target headroom failover stores replication threads latency"},

@@ -93,7 +93,9 @@ func (r *chartRuns) table(ctx context.Context, name string) (figure chart.Figure
 		return figure, "", err
 	}
 	if result.Review == nil {
-		return figure, "", usagef("the %s slide needs an execution of the suite compare-stores or a sizing, but the selection has neither", name)
+		return figure, "", usagef(
+			"the %s slide needs an execution of the suite compare-stores or a sizing, but the selection has neither",
+			name)
 	}
 	if len(result.Review.LeftOut) > 0 {
 		var drawn []string

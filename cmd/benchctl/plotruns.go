@@ -42,7 +42,9 @@ type chartNotes struct {
 }
 
 // selectChartRuns finds the selected runs or, when a chart file is redrawn, the runs recorded in that file.
-func (a *app) selectChartRuns(ctx context.Context, from *archive.Archive, of chart.Provenance, file string, needs comparison.Needs) (*chartRuns, error) {
+func (a *app) selectChartRuns(
+	ctx context.Context, from *archive.Archive, of chart.Provenance, file string, needs comparison.Needs,
+) (*chartRuns, error) {
 	expression, err := selected(ctx, from, []string{of.Selection})
 	if err != nil {
 		return nil, err
@@ -64,7 +66,9 @@ func (a *app) selectChartRuns(ctx context.Context, from *archive.Archive, of cha
 		return nil, err
 	}
 	if len(missing) > 0 {
-		return nil, fmt.Errorf("%s has %d of the %d runs that %s was drawn from (%s is missing): use --archive to choose an archive that has them all",
+		return nil, fmt.Errorf(
+			"%s has %d of the %d runs that %s was drawn from (%s is missing): use --archive to choose an archive that"+
+				" has them all",
 			a.archivePath, len(r.ids), len(of.Runs), file, missing[0])
 	}
 	if !needs.Alone {
@@ -95,7 +99,9 @@ func (r *chartRuns) accept(ctx context.Context, c *comparison.Comparison, err er
 	case len(c.Workloads) > 0:
 		return nil
 	case r.file != "" && r.expression.OfOperations():
-		return fmt.Errorf("the selection %q of %s matches no operation of these runs in %s: it uses numbers that differ between archives; plot the chart without --from",
+		return fmt.Errorf(
+			"the selection %q of %s matches no operation of these runs in %s: it uses numbers that differ between "+
+				"archives; plot the chart without --from",
 			r.expression, r.file, r.app.archivePath)
 	}
 	return fmt.Errorf("there is nothing to draw: %s", c.Nothing())
@@ -281,7 +287,10 @@ func (r *chartRuns) judge(ctx context.Context, candidate results.Candidate) (c *
 }
 
 // drawNewestRun draws a kind that shows a single run.
-func (r *chartRuns) drawNewestRun(ctx context.Context, chosen kinds.Chosen, of *comparison.Workload, write func(chart.Figure) error) (chartNotes, error) {
+func (r *chartRuns) drawNewestRun(
+	ctx context.Context, chosen kinds.Chosen, of *comparison.Workload,
+	write func(chart.Figure) error,
+) (chartNotes, error) {
 	run := newestRun(of)
 	c, err := comparison.Again(ctx, r.from, []int64{run.ID}, r.expression, r.needs)
 	if err != nil {

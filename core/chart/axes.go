@@ -50,7 +50,8 @@ func (f *Figure) SetAxes(a Axes) error {
 func (p *Panel) setLog(log bool, remedy hint.Remedy) error {
 	values := p.span()
 	if log && !(values.high > 0) && !values.empty {
-		return hint.With(remedy, errkind.Errorf(ErrAxis, "a logarithmic y axis needs values above 0, and %q has none", cmp.Or(p.YLabel, p.Title)))
+		return hint.With(remedy, errkind.Errorf(ErrAxis,
+			"a logarithmic y axis needs values above 0, and %q has none", cmp.Or(p.YLabel, p.Title)))
 	}
 	p.Y.Log = log
 	return nil
@@ -71,7 +72,8 @@ func (f *Figure) setX(log bool) error {
 		axis := *p.X
 		axis.Log = log
 		if log && !(axis.scale().low > 0) {
-			return hint.With(hint.LinearX, errkind.Errorf(ErrAxis, "a logarithmic x axis cannot show %s", axis.Unit.exact(axis.scale().low)))
+			return hint.With(hint.LinearX, errkind.Errorf(ErrAxis,
+				"a logarithmic x axis cannot show %s", axis.Unit.exact(axis.scale().low)))
 		}
 		f.Panels[i].X = &axis
 	}
@@ -83,7 +85,8 @@ func (f *Figure) setX(log bool) error {
 func (f *Figure) setY(text string, automatic bool) error {
 	from, to, ranged := strings.Cut(text, "..")
 	if !ranged || from == "" && to == "" {
-		return hint.With(hint.ChangeYRange, errkind.Errorf(ErrAxis, "invalid y range %s: want FROM..TO with at least one end, such as 0..5000 or 1ms..1s", text))
+		return hint.With(hint.ChangeYRange, errkind.Errorf(ErrAxis,
+			"invalid y range %s: want FROM..TO with at least one end, such as 0..5000 or 1ms..1s", text))
 	}
 	set := false
 	var firstErr error
@@ -106,7 +109,9 @@ func (f *Figure) setY(text string, automatic bool) error {
 		return firstErr
 	}
 	if !set {
-		return hint.With(hint.ChangeYRange, errkind.Errorf(ErrAxis, "y range %s fits no panel: want numbers (0..5000), durations for latencies (1ms..1s), percentages (-20%%..20%%) or ratios (0.5x..2x)", text))
+		return hint.With(hint.ChangeYRange, errkind.Errorf(ErrAxis,
+			"y range %s fits no panel: want numbers (0..5000), durations for latencies (1ms..1s), percentages "+
+				"(-20%%..20%%) or ratios (0.5x..2x)", text))
 	}
 	return nil
 }
@@ -179,7 +184,9 @@ func (p *Panel) setRange(from, to *float64, text string) error {
 		return hint.With(hint.ChangeYRange, errkind.Errorf(ErrAxis, "y range %s is empty: the smaller end must come first", text))
 	}
 	if !values.empty && (values.high < s.low || values.low > s.high) {
-		return hint.With(hint.ChangeYRange, errkind.Errorf(errNoValue, "y range %s contains no value of %q, which ranges from %s to %s", text, cmp.Or(p.YLabel, p.Title), p.Y.Unit.measured(values.low), p.Y.Unit.measured(values.high)))
+		return hint.With(hint.ChangeYRange, errkind.Errorf(errNoValue,
+			"y range %s contains no value of %q, which ranges from %s to %s",
+			text, cmp.Or(p.YLabel, p.Title), p.Y.Unit.measured(values.low), p.Y.Unit.measured(values.high)))
 	}
 	return nil
 }

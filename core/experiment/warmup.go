@@ -58,7 +58,7 @@ func (p *prepared) warnIfCold(plan *Plan, d *deployment) {
 	}
 	phase, needed := coldstart.FirstPhase(p.run.load, p.run.Threads, least)
 	reportsItself := needed > 0 && p.run.load.WarmsUpUntilSteady() // see sink.warmedUp
-	if phase == "" || reportsItself || !facts.Suffers() {
+	if phase == "" || reportsItself || !facts.NeedsWarmStores() {
 		return
 	}
 	p.warn(warning.ColdStore.New(

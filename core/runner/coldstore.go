@@ -22,7 +22,7 @@ func (j *Job) warnOfColdStore() {
 	for _, run := range j.Plan.Runs {
 		facts.Stores = append(facts.Stores, run.Store)
 	}
-	if !facts.Suffers() {
+	if !facts.NeedsWarmStores() {
 		return
 	}
 	for _, run := range j.Plan.Runs {

@@ -20,8 +20,8 @@ type Plan struct {
 	Capacity bool
 }
 
-// Suffers reports whether a cold store would distort the plan's answer, and the user chooses the workload.
-func (p Plan) Suffers() bool {
+// NeedsWarmStores reports whether a cold store would distort the plan's answer, and the user chooses the workload.
+func (p Plan) NeedsWarmStores() bool {
 	if p.Suite != "" {
 		name, _, _ := strings.Cut(p.Suite, "@")
 		return name == rerun.ComparisonSuite || name == rerun.SizingSuite
