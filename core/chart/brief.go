@@ -60,7 +60,7 @@ func (f Figure) pages() []Figure {
 }
 
 // FirstSlide returns the first of a figure's [Figure.Pictures], together with the rows and panels that it would have
-// if its text were smaller. It reports whether that is the whole figure.
+// if its text were smaller, but still legible. It reports whether that is the whole figure.
 func (f Figure) FirstSlide() (first Figure, whole bool) {
 	pictures := f.Pictures()
 	first = pictures[0]
@@ -85,6 +85,10 @@ func (f Figure) FirstSlide() (first Figure, whole bool) {
 		first.Panels = byPanels[0]
 		first.Title = f.Title
 		whole = len(bySeries) == 1 && len(byPanels) == 1
+	}
+	page, err := first.stacked(SlidePreset)
+	if err != nil || page.theme.zoom < leastZoom {
+		return pictures[0], false
 	}
 	first.Provenance.Picture = 0 // it is none of the pictures
 	whole = whole && len(forms) == 1

@@ -49,7 +49,11 @@ func (f Figure) stacked(theme Theme) (stack, error) {
 	if f.Table != nil || f.pageSize.X > 0 {
 		zoom = min(zoom, theme.Width/slide.Width)
 	}
-	for least := min(zoom, leastZoom); zoom >= least && zoom > 0; zoom *= 0.9 {
+	least := min(zoom, leastZoom)
+	if theme.shrinks {
+		least /= 3
+	}
+	for ; zoom >= least && zoom > 0; zoom *= 0.9 {
 		s := stack{theme: theme.unzoomed(zoom), height: theme.Height}
 		s.frame = f.frame(s.theme)
 		room := s.theme.body(s.frame)

@@ -37,6 +37,7 @@ type Theme struct {
 	palette palette
 	zoom    vg.Length // the size of a slide's point on the page
 	sized   bool      // the size was set explicitly and must not change
+	shrinks bool      // tiny text is better than an error
 	dark    bool
 	escapes bool // see escaping
 
@@ -50,13 +51,19 @@ var Slide = newTheme(960, 540, 0.75)
 var Page = growing(newTheme(640, 400, documentZoom))
 
 // SlidePreset fills a 16:9 slide exactly. If the figure does not fit, its text shrinks.
-var SlidePreset = newTheme(slide.Width, slide.Height, 1).Sized(slide.Width, slide.Height)
+var SlidePreset = shrinking(newTheme(slide.Width, slide.Height, 1))
 
 // ColumnPreset fits a column of a document, and grows as tall as needed.
 var ColumnPreset = growing(newTheme(480, 320, documentZoom))
 
 // documentZoom gives the footer a size of 8 points.
 const documentZoom = 0.5
+
+func shrinking(t Theme) Theme {
+	t.sized = true
+	t.shrinks = true
+	return t
+}
 
 func growing(t Theme) Theme {
 	t.Grows = true
@@ -74,6 +81,7 @@ func (t Theme) Dark() Theme {
 func (t Theme) Sized(width, height float64) Theme {
 	t.Width, t.Height = vg.Length(width), vg.Length(height)
 	t.Grows = false
+	t.shrinks = false
 	t.sized = true
 	return t
 }
