@@ -91,7 +91,7 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 				if !asJSON && len(args) > 0 && asksForOwnAnswers(r) {
 					r.Review = nil
 				}
-				err = a.printReport(r, asJSON)
+				err = a.printReport(cmd.Context(), from, r, asJSON)
 			}
 			if err != nil {
 				return errors.Join(r.Err(), err) // a missed target keeps its exit code
@@ -137,12 +137,16 @@ func asRequireError(err error) error {
 }
 
 // printReport prints a comparison as tables or as JSON.
-func (a *app) printReport(r *results.Result, asJSON bool) error {
+func (a *app) printReport(ctx context.Context, from *archive.Archive, r *results.Result, asJSON bool) error {
 	c := r.Comparison
 	if asJSON {
 		return report.WriteJSON(a.json, report.Results{Comparison: r.ForJSON(), Scorecard: c.Scorecard()})
 	}
-	return a.terminal().PrintWithTargets(a.page(a.allNotes), c)
+	page := a.page(a.allNotes)
+	if len(c.SelectedOf()) == 1 && c.Review == nil && !a.allNotes {
+		page.defaultWidth = usualWidth // as `run` printed it
+	}
+	return a.terminalFor(ctx, from, c).PrintWithTargets(page, c)
 }
 
 // writeReport writes the report and its charts to a directory.

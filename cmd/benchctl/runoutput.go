@@ -15,6 +15,9 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/values/escape"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // printExperiment prints an experiment's results.
@@ -28,10 +31,13 @@ func (a *app) printExperiment(ctx context.Context, from *archive.Archive, r *res
 		return nil // the experiment ended before its first run
 	case asJSON:
 		return a.writeExperiment(ctx, from, r.Experiment, r.Comparison, decisions)
-	case decisions == nil:
-		return a.terminal().PrintWithTargets(a.screen(), r.Comparison)
 	}
-	if err := a.terminal().PrintDecided(a.screen(), r.Comparison, decisions); err != nil {
+	terminal := a.terminalFor(ctx, from, r.Comparison)
+	if decisions == nil {
+		return terminal.PrintWithTargets(a.screen(), r.Comparison)
+	}
+	err := terminal.PrintDecided(a.screen(), r.Comparison, decisions)
+	if err != nil {
 		return err
 	}
 	return report.PrintTargets(a.screen(), r.Targets)
@@ -48,6 +54,30 @@ func (a *app) terminal() report.Terminal {
 		return report.Terminal{}
 	}
 	return report.Terminal{More: "--notes"}
+}
+
+// terminalFor is like terminal, and adds what the answer to a single experiment needs.
+func (a *app) terminalFor(ctx context.Context, from *archive.Archive, c *comparison.Comparison) report.Terminal {
+	t := a.terminal()
+	if len(c.Workloads) != 1 || len(c.SelectedOf()) != 1 {
+		return t
+	}
+	l := c.Workloads[0]
+	err := condition.Read(ctx, from, l)
+	if err != nil {
+		report.Notes(a.stderr, "!", []string{"cannot name the options of the stores: " + err.Error()})
+	}
+	kind, options := kinds.Fitting(l)
+	picture := kind.Name + phrase.If(options.Over != "", " --over "+escape.Shell(options.Over))
+	switch {
+	case len(l.Runs) == 1 && len(l.Faults) > 0 && l.Runs[0].PrunedAt.IsZero():
+		picture = "timeline"
+	case options.Over == "threads":
+		picture = "threads"
+	}
+	t.Plot = fmt.Sprintf("benchctl plot %s %d%s", picture, l.Runs[0].Experiment, a.archiveFlag())
+	t.Bars = a.onTerminal()
+	return t
 }
 
 // writeExperiment prints all runs of an experiment as JSON.

@@ -24,7 +24,7 @@ import (
 // resultTable describes one result table of a workload.
 type resultTable struct {
 	title, lead string // the section title, and a description of the metrics
-	table       func(*comparison.Workload, *footnotes) estimatesTable
+	table       func(*comparison.Workload) estimatesTable
 }
 
 // tablesOf returns a workload's result tables, starting with its primary metric.
@@ -44,18 +44,18 @@ func tablesOf(l *comparison.Workload) []resultTable {
 
 // Answers returns the table of a workload's primary metrics by store and setup, as averages with
 // confidence intervals. Fault impact has its own table: see Faults.
-func Answers(l *comparison.Workload) Table { return answersTable(l, nil).Table }
+func Answers(l *comparison.Workload) Table { return answersTable(l).Table }
 
-func answersTable(l *comparison.Workload, notes *footnotes) estimatesTable {
+func answersTable(l *comparison.Workload) estimatesTable {
 	if slices.Equal(l.Answers.Figures, []workload.Figure{workload.FigurePerThread}) {
-		return perThread(l, notes)
+		return perThread(l)
 	}
-	return byOperation(l, notes)
+	return byOperation(l)
 }
 
 // perThread returns the table of throughput per thread. It has a column for each operation and,
 // for a mixed phase, one for the total.
-func perThread(l *comparison.Workload, notes *footnotes) estimatesTable {
+func perThread(l *comparison.Workload) estimatesTable {
 	t := estimatesTable{Table: keyColumns(l)}
 	var parts []comparison.Part
 	for _, part := range l.Executed() {
@@ -72,12 +72,10 @@ func perThread(l *comparison.Workload, notes *footnotes) estimatesTable {
 	for _, s := range l.Series {
 		row := labelled(s.Values)
 		for _, part := range parts {
-			cells := t.cells(workload.FigurePerThread, s.Answer(workload.FigurePerThread, part))
-			row = append(row, notes.marked(cells, l, part, s.Name)...)
+			row = append(row, t.cells(workload.FigurePerThread, s.Answer(workload.FigurePerThread, part))...)
 		}
 		if all {
-			cells := t.cells(workload.FigurePerThread, s.All.PerThread)
-			row = append(row, notes.marked(cells, l, comparison.Part{Phase: l.Phases[0]}, s.Name)...)
+			row = append(row, t.cells(workload.FigurePerThread, s.All.PerThread)...)
 		}
 		t.Rows = append(t.Rows, append(row, format.Integer(s.Runs)))
 	}
@@ -87,7 +85,7 @@ func perThread(l *comparison.Workload, notes *footnotes) estimatesTable {
 // byOperation returns a table with a row for each combination of a series and an operation
 // that the primary metrics cover. A value that applies to a whole client group, phase or series
 // appears only in its first row.
-func byOperation(l *comparison.Workload, notes *footnotes) estimatesTable {
+func byOperation(l *comparison.Workload) estimatesTable {
 	t := estimatesTable{Table: keyColumns(l)}
 	parts := l.Answering()
 	ofPhase := slices.DeleteFunc(slices.Clone(l.Answers.Figures), func(f workload.Figure) bool { return !f.OfPhase() })
@@ -124,14 +122,8 @@ func byOperation(l *comparison.Workload, notes *footnotes) estimatesTable {
 			}
 			for _, f := range ofPhase {
 				cells := t.cells(f, s.Answer(f, part))
-				covered := comparison.Part{Phase: part.Phase}
-				if comparison.OfGroups(f) {
-					covered.Group = part.Group
-				}
-				if part.Phase == before.Phase && (covered.Group == "" || part.Group == before.Group) {
+				if part.Phase == before.Phase && (!comparison.OfGroups(f) || part.Group == "" || part.Group == before.Group) {
 					cells = make([]string, len(cells))
-				} else if f != workload.FigureOffered {
-					cells = notes.marked(cells, l, covered, s.Name)
 				}
 				row = append(row, cells...)
 			}
@@ -140,8 +132,7 @@ func byOperation(l *comparison.Workload, notes *footnotes) estimatesTable {
 				row = append(row, part.Name)
 			}
 			for _, f := range ofPart {
-				cells := t.cells(f, s.Answer(f, part))
-				row = append(row, notes.marked(cells, l, part, s.Name)...)
+				row = append(row, t.cells(f, s.Answer(f, part))...)
 			}
 			t.Rows = append(t.Rows, append(row, runs))
 			if !several {
@@ -202,7 +193,7 @@ func lead(l *comparison.Workload) string {
 	a := l.Answers
 	var of []string
 	if a.Has(workload.FigureRate) {
-		of = append(of, "the highest arrival rate per second that met "+cmp.Or(l.Bound, "the latency target"))
+		of = append(of, rateLegend(l))
 	}
 	together := "all threads together"
 	if l.Grouped() {
@@ -219,16 +210,26 @@ func lead(l *comparison.Workload) string {
 	}
 	if slices.ContainsFunc(a.Figures, workload.Figure.OfLatency) {
 		of = append(of, "latency of successful operations")
-		if slices.ContainsFunc(l.Answering(), func(p comparison.Part) bool { return p.Op == sample.OpWatch.String() }) {
-			of = append(of, watchDelay)
-		}
 	}
-	for _, f := range a.Figures {
+	return strings.Join(append(of, legends(l)...), "; ")
+}
+
+func rateLegend(l *comparison.Workload) string {
+	return "the highest arrival rate per second that met " + cmp.Or(l.Bound, "the latency target")
+}
+
+// legends explains the primary metrics whose headings do not.
+func legends(l *comparison.Workload) (of []string) {
+	watches := slices.ContainsFunc(l.Answering(), func(p comparison.Part) bool { return p.Op == sample.OpWatch.String() })
+	if watches && slices.ContainsFunc(l.Answers.Figures, workload.Figure.OfLatency) {
+		of = append(of, watchDelay)
+	}
+	for _, f := range l.Answers.Figures {
 		if legend := metric.Of(f).Legend(); legend != "" {
 			of = append(of, legend)
 		}
 	}
-	return strings.Join(of, "; ")
+	return of
 }
 
 // spread formats an estimate's interval as ± a percentage of its value, or as bounds if that

@@ -19,15 +19,13 @@ const ofFaults = "fault impact; an outage is the longest time without an acknowl
 
 // Faults returns the fault impact table. It has a row for each kind of fault and series, grouped
 // by kind.
-func Faults(l *comparison.Workload) Table { return faultsTable(l, nil).Table }
+func Faults(l *comparison.Workload) Table { return faultsTable(l).Table }
 
-func faultsTable(l *comparison.Workload, notes *footnotes) estimatesTable {
+func faultsTable(l *comparison.Workload) estimatesTable {
 	t := estimatesTable{Table: Table{Columns: []Column{{"fault", false}}}}
 	t.Columns = append(t.Columns, keyColumns(l).Columns...)
 	t.Columns = append(t.Columns, Column{"outage", true}, intervalColumn, Column{"usual", true}, Column{"thread outage", true}, intervalColumn, Column{"recovery time", true}, intervalColumn, Column{"time lost", true}, intervalColumn)
-	done := slices.ContainsFunc(l.Series, func(s *comparison.Series) bool {
-		return slices.ContainsFunc(s.Faults, func(f comparison.Fault) bool { return f.Done.N > 0 })
-	})
+	done := hasMaintenance(l)
 	if done {
 		t.Columns = append(t.Columns, Column{"done after", true}, intervalColumn)
 	}
@@ -48,17 +46,16 @@ func faultsTable(l *comparison.Workload, notes *footnotes) estimatesTable {
 			}
 			row := append([]string{part.Name}, labelled(s.Values)...)
 			outage := t.noteInterval(formatPeriod(f.Outage, f.Silent > 0, "not over"))
-			row = append(row, notes.marked(markTimeout(outage, f.OutageIsTimeout), l, part, s.Name)...)
+			row = append(row, markTimeout(outage, f.OutageIsTimeout)...)
 			row = append(row, estimateCells(comparison.Nanoseconds, f.Before)[0])
 			row = append(row, markTimeout(t.noteInterval(formatPeriod(f.OfThread, f.Silent > 0, "not over")), f.OfThreadIsTimeout)...)
-			row = append(row, t.noteInterval(formatPeriod(f.Recovered, f.NotBack > 0 && f.LostOps.N > 0, "not recovered"))...)
+			row = append(row, t.noteInterval(recoveryCells(f))...)
 			row = append(row, t.noteInterval(estimateCells(comparison.Nanoseconds, f.LostTime))...)
 			if done {
 				row = append(row, t.noteInterval(estimateCells(comparison.Nanoseconds, f.Done))...)
 			}
 			for _, m := range periods {
-				unended := slices.ContainsFunc(f.All, func(one record.Fault) bool { return one.Unended && m.AppliesTo(one) })
-				row = append(row, t.noteInterval(formatPeriod(f.Period(m.Name), unended, "not over"))...)
+				row = append(row, t.noteInterval(periodCells(m, f))...)
 			}
 			changes := "unknown"
 			if f.LeaderChanges != nil {
@@ -72,6 +69,15 @@ func faultsTable(l *comparison.Workload, notes *footnotes) estimatesTable {
 		}
 	}
 	return t
+}
+
+func recoveryCells(f *comparison.Fault) []string {
+	return formatPeriod(f.Recovered, f.NotBack > 0 && f.LostOps.N > 0, "not recovered")
+}
+
+func periodCells(m metric.Metric, f *comparison.Fault) []string {
+	unended := slices.ContainsFunc(f.All, func(one record.Fault) bool { return one.Unended && m.AppliesTo(one) })
+	return formatPeriod(f.Period(m.Name), unended, "not over")
 }
 
 // periodsShown returns those of restart, catch-up and stall that are compared, or that lead the result.

@@ -121,7 +121,7 @@ func newFootnotes(c *comparison.Comparison, caveats []comparison.Caveat, facts [
 		}
 		// A mark on every cell would tell the reader nothing, unless the note invalidates
 		// the results.
-		if some, all := one.reach(c); some && (!all || n.caveats[0].Severity == record.SeverityInvalid) {
+		if some, all := one.reach(c); some && len(marks) > 0 && (!all || n.caveats[0].Severity == record.SeverityInvalid) {
 			one.mark, marks = marks[0], marks[1:]
 		}
 		f.warnings = append(f.warnings, one)
@@ -129,6 +129,13 @@ func newFootnotes(c *comparison.Comparison, caveats []comparison.Caveat, facts [
 	f.facts = facts[:min(len(facts), room-len(f.warnings))]
 	f.hidden += len(facts) - len(f.facts)
 	return f
+}
+
+// line returns the warning with its mark and its code.
+func (f footnote) line(nameWorkload bool) string {
+	worst := f.caveats[0].Warning
+	worst.Text = strings.TrimSpace(f.mark + " " + shortened(f.text(nameWorkload)))
+	return warning.Line(worst)
 }
 
 // affects reports whether the note applies to a result with the severity of the note's
@@ -197,12 +204,16 @@ func (f *footnotes) brevityOrNone() brevity {
 
 // setAside marks the warnings that are only about other series than those of the headline.
 func (f *footnotes) setAside(main []string) {
-	concernsMain := func(c comparison.Caveat) bool {
-		return len(c.Affects) == 0 || slices.ContainsFunc(c.Affects, func(a comparison.Affected) bool { return a.Series == "" || slices.Contains(main, a.Series) })
-	}
 	for i, w := range f.warnings {
-		f.warnings[i].aside = w.caveats[0].Severity != record.SeverityInvalid && !slices.ContainsFunc(w.caveats, concernsMain)
+		f.warnings[i].aside = w.caveats[0].Severity != record.SeverityInvalid && !w.concerns(main)
 	}
+}
+
+func (n note) concerns(series []string) bool {
+	named := func(a comparison.Affected) bool { return a.Series == "" || slices.Contains(series, a.Series) }
+	return slices.ContainsFunc(n.caveats, func(c comparison.Caveat) bool {
+		return len(c.Affects) == 0 || slices.ContainsFunc(c.Affects, named)
+	})
 }
 
 // keepOnly leaves every note but the main caveat to the full output, and the findings on nodes and threads too.
@@ -295,9 +306,7 @@ func (f *footnotes) block(more string) document.Block {
 func (f *footnotes) list(more string) document.List {
 	var warnings, facts []string
 	for _, n := range f.warnings {
-		worst := n.caveats[0].Warning
-		worst.Text = strings.TrimSpace(n.mark + " " + shortened(n.text(f.several)))
-		warnings = append(warnings, warning.Line(worst))
+		warnings = append(warnings, n.line(f.several))
 	}
 	for _, fact := range f.facts {
 		facts = append(facts, shortened(fact))

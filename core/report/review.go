@@ -185,7 +185,7 @@ func (r Review) results(page *Page, l *comparison.Workload, evidence map[evidenc
 	}
 	page.Sections[len(page.Sections)-1].Figure = take(func(f Figure) bool { return f.Missing == "" })
 	for i, t := range tablesOf(l) {
-		table := t.table(l, nil)
+		table := t.table(l)
 		s := Section{Title: t.title, Under: i > 0 || len(r.Workloads) > 1, Tables: []Named{{Table: table.Table}},
 			Text: []string{sentence(t.lead) + table.describeAverages(l) + "."}}
 		if i == 0 && l.Question != "" {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/workload"
@@ -126,16 +127,18 @@ func supportingBlock(s *comparison.Summary, notes *footnotes) document.Block {
 // resultsBlock returns a workload's result tables, unless the table of setups has shown them.
 func resultsBlock(l *comparison.Workload, s *comparison.Summary, notes *footnotes) (doc document.Document) {
 	if notes != nil {
-		l = withTotalsAndLatency(l)
 		further := func(f workload.Figure) bool {
-			return f != workload.FigureThroughput && f != workload.FigureOffered && !f.OfLatency()
+			return !comparison.OfGroups(f) && f != workload.FigurePerThread && !f.OfLatency()
 		}
 		if bySetup(s) && len(s.Differences.Workload.Series) == len(l.Series) && !slices.ContainsFunc(l.Answers.Figures, further) {
 			return nil
 		}
+		m := measurementsOf(l, notes)
+		table := document.Compact{m.table(false, false), document.Paragraph(m.countRuns() + ".")}
+		return document.Document{optionalTable(rankTable, m.faultImpact()), optionalTable(rankTable, table)}
 	}
 	for _, of := range tablesOf(l) {
-		t := of.table(l, notes)
+		t := of.table(l)
 		doc.Add(optionalTable(rankTable, document.Document{document.Paragraph(of.lead + t.describeAverages(l)), t.keyedBlock(len(l.Keys))}))
 	}
 	return doc
@@ -160,30 +163,27 @@ func bySetup(s *comparison.Summary) bool {
 	return is
 }
 
-// withTotalsAndLatency returns a workload whose table has the total throughput, in place of that per
-// thread, and some latency. A workload that is about neither stays as it is.
-func withTotalsAndLatency(l *comparison.Workload) *comparison.Workload {
-	own := l.Answers
-	latency := slices.ContainsFunc(own.Figures, workload.Figure.OfLatency)
-	if own.Has(workload.FigureRate) || !latency && !own.Has(workload.FigurePerThread) && !own.Has(workload.FigureThroughput) {
-		return l
+// withoutContest returns a summary that states the range of a sweep, instead of ranking its steps.
+func withoutContest(s *comparison.Summary) *comparison.Summary {
+	if !ranksAxis(s) || len(s.Differences.Workload.Faults) > 0 || bySetup(s) && finding.Of(s).Decided() {
+		return s
 	}
-	figures := slices.DeleteFunc(slices.Clone(own.Figures), func(f workload.Figure) bool { return f == workload.FigurePerThread })
-	if !own.Has(workload.FigureThroughput) {
-		figures = append(figures, workload.FigureThroughput)
+	l := s.Differences.Workload
+	ranges := measurementsOf(l, nil).ranges()
+	if len(ranges) == 0 {
+		return s
 	}
-	parts := l.Answering()
-	for _, f := range []workload.Figure{workload.FigureP50, workload.FigureP99} {
-		measured := func(s *comparison.Series) bool {
-			return slices.ContainsFunc(parts, func(p comparison.Part) bool { return s.Answer(f, p).N > 0 })
-		}
-		if !latency && slices.ContainsFunc(l.Series, measured) {
-			figures = append(figures, f)
-		}
+	found := *finding.Of(s)
+	found.Concerns.Regressions = nil
+	stated := *s
+	stated.Sentences = without(append(ranges, found.StateConcerns()), func(text string) bool { return text == "" })
+	stated.Brief = strings.Join(stated.Sentences, " ")
+	stated.Ranking = nil
+	if l.Unfinished == nil && s.LikeForLike() {
+		stated.RepeatsNeeded = 0
+		stated.Command = ""
 	}
-	shown := *l
-	shown.Answers.Figures = figures
-	return &shown
+	return &stated
 }
 
 // nextSteps returns the advice that ends the output. With footnotes, that is at most one command:

@@ -130,7 +130,7 @@ func figureHeading(f workload.Figure) string {
 	if f == workload.FigurePerThread {
 		return "per thread"
 	}
-	return metric.Of(f).Heading
+	return cmp.Or(metric.Of(f).Heading, string(f))
 }
 
 func (y setupLayout) valueColumns() (all []Column) {

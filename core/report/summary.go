@@ -84,6 +84,8 @@ func summarySection(c *comparison.Comparison) Section {
 		if l.SearchVerdict() != nil { // the verdict's own section names the steps that were not judged
 			summary.Invalid = nil
 			summary.Caveat = nil
+		} else {
+			summary = withoutContest(summary)
 		}
 		if l.Unfinished != nil {
 			s.Conclusion.Advice = l.Unfinished.Advice()
@@ -131,7 +133,7 @@ func conclusionOf(s *comparison.Summary, said []string) *Conclusion {
 	}
 	c.Alerts = alerts(s.Invalid, main, false)
 	c.Ranking = supportingTable(s)
-	if claim, _ := finding.Of(s).Claim.(finding.Setups); len(claim.All) > 1 {
+	if claim, _ := finding.Of(s).Claim.(finding.Setups); len(claim.All) > 1 && len(s.Ranking) > 0 {
 		c.addTopics(s)
 	}
 	if s.Targets != "" && !slices.Contains(said, s.Targets) {
@@ -392,7 +394,7 @@ func (c *Conclusion) document() document.Document {
 func workloadConclusion(l *comparison.Workload, said []string) *Conclusion {
 	s := l.Conclusion()
 	if l.SearchVerdict() == nil {
-		return conclusionOf(s, said)
+		return conclusionOf(withoutContest(s), said)
 	}
 	return &Conclusion{Findings: []Finding{{Text: s.Brief, Aside: s.Guarantees}}, Basis: s.Basis, Others: s.OtherFindings()}
 }

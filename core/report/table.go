@@ -58,6 +58,43 @@ func (t Table) keyedBlock(keys int) document.Block {
 	return document.Alternative{Text: text, Markdown: t.withIntervalsJoined(false)}
 }
 
+// whole returns a table that a terminal never cuts into pieces.
+func (t Table) whole() document.Table {
+	out := t.withIntervalsJoined(true)
+	out.Keys = len(out.Columns)
+	out.NoRule = true
+	return out
+}
+
+// onItsSide gives each cell a row, after the name of its column.
+func (t Table) onItsSide() document.Table {
+	wide := t.withIntervalsJoined(false)
+	out := document.Table{Columns: make([]document.Column, 2), Keys: 2}
+	for r, row := range wide.Rows {
+		if r > 0 {
+			out.Rows = append(out.Rows, []string{"", ""})
+		}
+		for i, cell := range row {
+			if cell != "" {
+				out.Rows = append(out.Rows, []string{wide.Columns[i].Name, cell})
+			}
+		}
+	}
+	return out
+}
+
+// narrow is like whole, with headings of two lines.
+func (t Table) narrow() document.Table {
+	t.Columns = document.Map(t.Columns, func(c Column) Column { return Column{strings.Replace(c.Name, " ", "\n", 1), c.Right} })
+	return t.whole()
+}
+
+func (t Table) withoutColumn(name string) Table {
+	i := slices.IndexFunc(t.Columns, func(c Column) bool { return c.Name == name })
+	rows := document.Map(t.Rows, func(row []string) []string { return slices.Concat(row[:i], row[i+1:]) })
+	return Table{slices.Concat(t.Columns[:i], t.Columns[i+1:]), rows}
+}
+
 // estimatesTable is a table of averages, which knows their kinds and whether any has a confidence interval.
 type estimatesTable struct {
 	Table

@@ -58,6 +58,21 @@ func targetsBlock(results []comparison.TargetResult) document.Block {
 	return document.Document{document.Paragraph(ofTargets), document.Compact{t.block(), document.Warnings(reasons...)}}
 }
 
+// briefTargets is like targetsBlock for one workload. It omits a long table that the findings repeat, and the
+// columns that do not fit.
+func briefTargets(c *comparison.Comparison, more string) document.Block {
+	const mostRows = 4
+	if len(c.Targets) > mostRows && statesAllTargets(c) && hasVerdict(c.Workloads[0].Summarize()) {
+		return omittedTargets(c.Targets, more)
+	}
+	t, reasons := targetsTable(c.Targets)
+	if len(c.Workloads[0].Series) == 1 && c.Compared == c.Selected {
+		t = t.withoutColumn("series")
+	}
+	layouts := document.Layouts{t.whole(), t.withoutColumn("in").whole()}
+	return document.Compact{document.Paragraph(ofTargets + ":"), layouts, document.Warnings(reasons...)}
+}
+
 // omittedTargets replaces the table of targets. It keeps the first reason for a missing value. `more`
 // names the option that shows the table.
 func omittedTargets(results []comparison.TargetResult, more string) document.Block {

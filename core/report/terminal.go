@@ -18,6 +18,10 @@ type Terminal struct {
 	// More names the option that shows all tables and notes. If it is set, only the main tables and
 	// the most severe notes are printed, and the cells that the notes affect are marked.
 	More string
+	// Bars adds bars to the table of a sweep.
+	Bars bool
+	// Plot is a command that draws the results. The short answer to a sweep or a fault ends with it.
+	Plot string
 }
 
 // Print is like [Terminal.Print], with all notes.
@@ -56,6 +60,9 @@ func (t Terminal) results(c *comparison.Comparison, withTargets bool) document.B
 	if len(d.searched) > 0 {
 		return document.Document{verdictWithNotes(c.Verdict), t.workloadsWithSearches(c, d), targets}
 	}
+	if t.More != "" && isPlain(c) {
+		return t.plain(c, withTargets)
+	}
 	summaries, notes := t.summarize(c)
 	if onOneScreen(summaries, notes) && withTargets && statesAllTargets(c) {
 		for _, table := range []document.Block{targetsBlock(c.Targets), omittedTargets(c.Targets, t.More)} {
@@ -83,6 +90,9 @@ func (t Terminal) summarize(c *comparison.Comparison) ([]*comparison.Summary, *f
 	summaries := make([]*comparison.Summary, len(c.Workloads))
 	for i, l := range c.Workloads {
 		summaries[i] = l.Summarize()
+		if t.More != "" {
+			summaries[i] = withoutContest(summaries[i])
+		}
 		caveats = append(caveats, sideCaveats(l, summaries[i])...)
 	}
 	notes := t.footnotes(c, caveats, 0, mostNotes)

@@ -34,11 +34,14 @@ func TestTerminalShowsTheMostSevereNotes(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+	notes := regexp.MustCompile(`(?m)^[!·] .*`).FindAllString(compare.String(), -1)
+	if len(notes) != mostNotes || !strings.HasPrefix(notes[0], "! ¹ other processes used") || len(notes[1]) > 180 || strings.Contains(notes[1], "…") || !strings.Contains(notes[4], "more warnings: add MORE") {
+		t.Errorf("notes:\n%s", &compare)
+	}
+	if !regexp.MustCompile(`\n\n! remark [^…\n]{1,170}\n· 5 more warnings: add MORE`).MatchString(report.String()) {
+		t.Errorf("notes:\n%s", &report)
+	}
 	for _, text := range []string{report.String(), compare.String()} {
-		notes := regexp.MustCompile(`(?m)^[!·] .*`).FindAllString(text, -1)
-		if len(notes) != mostNotes || !strings.HasPrefix(notes[0], "! ¹ other processes used") || len(notes[1]) > 180 || strings.Contains(notes[1], "…") || !strings.Contains(notes[4], "more warnings: add MORE") {
-			t.Errorf("notes:\n%s", text)
-		}
 		if !strings.Contains(text, "machine.\nFor reference only:\n"+c.Workloads[0].Summarize().Sentences[0]+"\n") || !strings.Contains(text, "Invalid result: other processes") {
 			t.Errorf("conclusion:\n%s", text)
 		}
@@ -90,7 +93,7 @@ func TestAMixedLoadHasOneThroughputAndALatencyForEachOperation(t *testing.T) {
 	}
 	for want, records := range map[string][]comparisontest.Record{
 		`3 +all +1,000 +2,000 +b 2.00×.*\n +3 +set +2.00 ms +2.00 ms\n +3 +get +1.00 ms +1.00 ms\n`: records,
-		`a +1 +4 +1,000 +set .*2.00 ms +1\n +get .*1.00 ms\n`:                                       records[:2],
+		`all +1,000 +250\nset +100 .*2.00 ms.*\nget +900 .*1.00 ms`:                                 records[:2],
 	} {
 		_, screen := printScreen(t, records, 80)
 		if !regexp.MustCompile(want).MatchString(screen) {

@@ -121,3 +121,11 @@ func (w writer) describeRegressions(all []Regression) string {
 	}
 	return text + prefix(", as are ", List(others))
 }
+
+// StateAnomalies returns a sentence on each anomaly that occurred, or that the workload looked for.
+func (s *Summary) StateAnomalies() (sentences []string) {
+	for _, a := range slices.Concat(s.Concerns.Anomalies, s.Absent) {
+		sentences = append(sentences, Capitalize(a.clause(false))+".")
+	}
+	return sentences
+}

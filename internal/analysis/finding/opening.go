@@ -49,12 +49,12 @@ func (m Medians) After(fault string) Medians {
 	if m.Metric.Name == metric.Stall {
 		relation = " caused by "
 	}
-	m.Quantity = m.Metric.Label + textIf(fault != "", relation+describeFault(fault))
+	m.Quantity = m.Metric.Label + textIf(fault != "", relation+DescribeFault(fault))
 	return m
 }
 
-// describeFault describes a fault in words that can follow "after".
-func describeFault(fault string) string {
+// DescribeFault describes a fault in words that can follow "after".
+func DescribeFault(fault string) string {
 	action, target, _ := strings.Cut(fault, ":")
 	verb := map[string]string{"kill": "killing", "stop": "stopping", "pause": "pausing", "partition": "partitioning", "defragment": "defragmenting", "replace-member": "replacing"}[action]
 	object := map[string]string{"leader": "the leader", "follower": "a follower", "all": "all nodes", "any": "a node", "each": "each node"}[target]

@@ -95,7 +95,7 @@ func (t Table) wrapped(width int) Table {
 
 // columns returns a copy of the first `keys` columns, and of those in a range.
 func (t Table) columns(keys, from, to int) Table {
-	out := Table{Columns: slices.Concat(t.Columns[:keys], t.Columns[from:to]), Titles: t.Titles, screen: t.screen}
+	out := Table{Columns: slices.Concat(t.Columns[:keys], t.Columns[from:to]), Titles: t.Titles, NoRule: t.NoRule, screen: t.screen}
 	for _, row := range t.Rows {
 		full := make([]string, len(t.Columns))
 		copy(full, row)

@@ -20,6 +20,7 @@ type Table struct {
 	Rows    [][]string
 	Keys    int            // the number of leading columns that identify a row, if it is more than 1
 	Titles  map[int]string // lines that a terminal shows above some rows
+	NoRule  bool           // omits the line below the header
 
 	screen int // the width to which the table was fitted, or 0
 }
@@ -124,6 +125,9 @@ func (t Table) WriteHeader(out *bufio.Writer, widths []int) {
 		names[i] = strings.Repeat("\n", breaks-strings.Count(c.Name, "\n")) + c.Name
 	}
 	t.WriteRow(out, names, widths)
+	if t.NoRule {
+		return
+	}
 	rule := totalWidth(widths) + gap
 	if t.screen > 0 {
 		rule = min(rule, t.screen)

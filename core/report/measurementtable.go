@@ -1,0 +1,220 @@
+package report
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/views/document"
+)
+
+// measuredRow identifies the results in one row of a table.
+type measuredRow struct {
+	point  []*comparison.Series // the series with the same values on the axes
+	series *comparison.Series
+	line   int
+}
+
+// measuredTable builds a table column by column.
+type measuredTable struct {
+	measurements
+	rows []measuredRow
+	out  Table
+}
+
+// table returns the arrangements of the table, of which a terminal shows the first that fits.
+func (m measurements) table(bars, ratios bool) document.Block {
+	const longBar, shortBar = 12, 5
+	all, main, least := m.figures()
+	perThread := func(f workload.Figure) bool { return f == workload.FigurePerThread }
+	totals := without(main, perThread)
+	var layouts document.Layouts
+	switch {
+	case len(m.sides) == 0 && len(m.axes) > 0 && len(m.lines) <= mostSideBySide:
+		figures := totals
+		if len(m.lines) == 1 {
+			figures = all
+		}
+		if bars {
+			layouts = append(layouts, m.linesSideBySide(figures, longBar), m.linesSideBySide(figures, shortBar))
+		}
+		layouts = append(layouts, m.linesSideBySide(figures, 0))
+	case m.hasFewSidesEverywhere() && len(m.lines)+len(m.axes) > 1:
+		layouts = document.Layouts{
+			m.sidesSideBySide(main, ratios),
+			m.sidesSideBySide(least, ratios),
+			m.sidesSideBySide(totals, ratios),
+			m.sidesSideBySide(totals, false),
+			m.sidesSideBySide(without(least, perThread), false),
+		}
+	}
+	for _, figures := range [][]workload.Figure{all, main, least} {
+		layouts = append(layouts, m.stacked(figures, ratios).whole())
+	}
+	layouts = append(layouts, m.stacked(least, ratios).narrow(), m.stacked(main, ratios).onItsSide())
+	explained := legends(m.Workload)
+	if m.Answers.Has(workload.FigureRate) {
+		explained = append(explained, figureHeading(workload.FigureRate)+" is "+rateLegend(m.Workload))
+	}
+	if m.lacksLatency(main) {
+		explained = append(explained, "a latency of – had too few samples")
+	}
+	return document.Compact{layouts, document.Facts(explained...)}
+}
+
+func (m measurements) hasFewSidesEverywhere() bool {
+	points := m.points()
+	differs := func(point []*comparison.Series) bool { return !slices.EqualFunc(point, points[0], m.sameSide) }
+	return len(points[0]) > 1 && len(points[0]) <= mostSideBySide && !slices.ContainsFunc(points, differs)
+}
+
+func (m measurements) sameSide(a, b *comparison.Series) bool {
+	return slices.Equal(m.valuesOf(a, m.sides), m.valuesOf(b, m.sides))
+}
+
+// newTable begins a table that has some lines for each value of some keys.
+func (m measurements) newTable(keys []string, lines int) *measuredTable {
+	t := &measuredTable{measurements: m}
+	for _, point := range m.points() {
+		shown := point
+		if len(keys) == len(m.axes) {
+			shown = point[:1]
+		}
+		for _, s := range shown {
+			for line := range lines {
+				t.rows = append(t.rows, measuredRow{point, s, line})
+			}
+		}
+	}
+	t.out.Rows = make([][]string, len(t.rows))
+	for _, key := range keys {
+		i := slices.Index(m.Keys, key)
+		t.add(Column{selection.Short(key), numeric(m.Series, i)}, func(r measuredRow) string {
+			return phrase.If(r.line == 0, cmp.Or(storename.Label(r.series.Values[i]), "–"))
+		})
+	}
+	return t
+}
+
+// add adds a column, unless it is empty.
+func (t *measuredTable) add(c Column, cell func(measuredRow) string) {
+	if !slices.ContainsFunc(t.rows, func(r measuredRow) bool { return cell(r) != "" }) {
+		return
+	}
+	t.out.Columns = append(t.out.Columns, c)
+	for i, r := range t.rows {
+		t.out.Rows[i] = append(t.out.Rows[i], cell(r))
+	}
+}
+
+// addValues adds a column of values, each of which may have a suffix.
+func (t *measuredTable) addValues(heading string, cell func(measuredRow) (value, suffix string)) {
+	t.add(Column{heading, true}, func(r measuredRow) string {
+		value, _ := cell(r)
+		return value
+	})
+	t.add(intervalColumn, func(r measuredRow) string {
+		_, suffix := cell(r)
+		return suffix
+	})
+}
+
+func (t *measuredTable) addOperations() {
+	t.add(Column{Name: "op"}, func(r measuredRow) string { return t.lines[r.line].Name })
+}
+
+func (m measurements) ratioHeading(base *comparison.Series) string {
+	return phrase.If(m.primary != workload.FigureThroughput, figureHeading(m.primary)+" ") + "÷ " + m.name(base, m.sides...)
+}
+
+// stacked gives each series rows of its own.
+func (m measurements) stacked(figures []workload.Figure, ratios bool) Table {
+	t := m.newTable(m.varied(), len(m.lines))
+	t.addOperations()
+	for _, f := range figures {
+		t.addValues(figureHeading(f), func(r measuredRow) (string, string) { return m.cell(r.series, r.line, f) })
+	}
+	t.add(Column{m.ratioHeading(m.Series[0]), true}, func(r measuredRow) string {
+		base := r.point[0]
+		return phrase.If(ratios && r.series != base && m.sameSide(base, m.Series[0]), m.ratio(r.series, base, r.line))
+	})
+	return t.out
+}
+
+// linesSideBySide gives each step of a sweep one row.
+func (m measurements) linesSideBySide(figures []workload.Figure, barWidth int) document.Table {
+	t := m.newTable(m.axes, 1)
+	for line, part := range m.lines {
+		inMix := part.Op != "" && slices.ContainsFunc(m.lines, func(p comparison.Part) bool {
+			return p.Op == "" && totalOf(p) == totalOf(part)
+		})
+		named := inMix || figures[0] != workload.FigureThroughput
+		for _, f := range figures {
+			heading := phrase.If(named && part.Op != "", part.Name+" ") + figureHeading(f)
+			if f == workload.FigureThroughput {
+				if inMix {
+					continue
+				}
+				heading = part.Name + "/s"
+			}
+			t.addValues(heading, func(r measuredRow) (string, string) { return m.cell(r.series, line, f) })
+			if f == m.primary && barWidth > 0 {
+				t.addBars(line, barWidth)
+			}
+		}
+	}
+	return t.out.whole()
+}
+
+// addBars draws the primary metric of a line, from zero to its highest value.
+func (t *measuredTable) addBars(line, width int) {
+	eighths := []string{"", "▏", "▎", "▍", "▌", "▋", "▊", "▉"}
+	most := 0.0
+	for _, s := range t.Series {
+		e, _ := t.estimate(s, line, t.primary)
+		most = max(most, e.Value)
+	}
+	t.add(Column{}, func(r measuredRow) string {
+		e, applies := t.estimate(r.series, line, t.primary)
+		fraction := e.Value / most
+		if !applies || e.N == 0 || fraction <= 0 || math.IsNaN(fraction) {
+			return ""
+		}
+		n := max(1, int(math.Round(fraction*float64(width*len(eighths)))))
+		return strings.Repeat("█", n/len(eighths)) + eighths[n%len(eighths)]
+	})
+}
+
+// sidesSideBySide gives each store or variant columns of its own, as the table of setups does.
+func (m measurements) sidesSideBySide(figures []workload.Figure, ratios bool) document.Table {
+	t := m.newTable(m.axes, len(m.lines))
+	t.addOperations()
+	sides := t.rows[0].point
+	starts := []int{len(t.out.Columns)}
+	for i := range sides {
+		for _, f := range figures {
+			t.addValues(figureHeading(f), func(r measuredRow) (string, string) { return m.cell(r.point[i], r.line, f) })
+		}
+		starts = append(starts, len(t.out.whole().Columns))
+	}
+	for i, s := range sides {
+		t.add(Column{m.name(s, m.sides...) + "\n" + m.ratioHeading(sides[0]), true}, func(r measuredRow) string {
+			return phrase.If(ratios && i > 0, m.ratio(r.point[i], r.point[0], r.line))
+		})
+	}
+	out := t.out.whole()
+	for i, s := range slices.Backward(sides) {
+		var headings []string
+		for _, c := range out.Columns[starts[i]:starts[i+1]] {
+			headings = append(headings, c.Name)
+		}
+		out = out.Spanned(starts[i], m.name(s, m.sides...), headings)
+	}
+	return out
+}

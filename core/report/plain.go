@@ -1,0 +1,222 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/average"
+	"github.com/benchctl/benchctl/internal/values/hardware"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/warning"
+	"github.com/benchctl/benchctl/internal/views/document"
+)
+
+// plainScreen is the short answer to one experiment: its conditions, its results, and then its doubts.
+type plainScreen struct {
+	Terminal
+	measurements
+	all     *comparison.Comparison
+	summary *comparison.Summary
+}
+
+// isPlain reports whether benchctl measured one workload in one experiment, other than a suite's comparison of stores.
+func isPlain(c *comparison.Comparison) bool {
+	if len(c.Workloads) != 1 || len(c.SelectedOf()) != 1 {
+		return false
+	}
+	l := c.Workloads[0]
+	return l.Runs[0].Origin == nil && (!isOfSuite(l) || len(c.Stores()) == 1)
+}
+
+// ranksAxis reports whether the sides of a summary are the steps of a sweep.
+func ranksAxis(s *comparison.Summary) bool {
+	return s.Differences != nil && slices.ContainsFunc(s.Differences.By, isAxis)
+}
+
+// hasVerdict reports whether stores or settings were repeated often enough for a test.
+func hasVerdict(s *comparison.Summary) bool {
+	bySetup := comparison.Summary{Ranking: slices.Concat(s.Ranking, s.Setups)}
+	return finding.Of(s).Stopping != nil || !ranksAxis(s) && len(confidenceLevels(&bySetup)) > 0
+}
+
+func (t Terminal) plain(c *comparison.Comparison, withTargets bool) document.Block {
+	l := c.Workloads[0]
+	s := l.Summarize()
+	p := plainScreen{Terminal: t, measurements: measurementsOf(l, nil), all: c, summary: s}
+	invalid, cautions := p.chooseWarnings()
+	var findings document.Sentences
+	if !slices.Contains(targetsInVerdict(c), s.Targets) {
+		findings = append(findings, s.Targets)
+	}
+	results := document.Document{p.faultImpact(), p.table(t.Bars, true)}
+	if hasVerdict(s) {
+		above, _ := splitFindings(s, withoutReplication)
+		findings = slices.Concat(findings, above, stateLatencyOfVersions(s))
+		results = document.Document{supportingBlock(s, p.notes), resultsBlock(l, s, p.notes)}
+	} else {
+		findings = append(findings, finding.Of(s).StateAnomalies()...)
+	}
+	findings = append(findings, phrase.If(!s.LikeForLike(), s.Guarantees), s.Basis)
+	var targets document.Block
+	if withTargets && len(c.Targets) > 0 {
+		targets = optionalTable(rankNextStep, briefTargets(c, t.More))
+	}
+	stated := document.Compact{invalid, document.Sentences(without(findings, func(text string) bool { return text == "" }))}
+	heading := document.Paragraph(condition.Heading(l))
+	var opening document.Block = document.Document{heading, verdictWithNotes(c.Verdict), stated}
+	if hasVerdict(s) && c.Verdict == nil { // many setups need every line of the screen
+		opening = document.Compact{heading, stated}
+	}
+	return document.Document{
+		opening,
+		optionalTable(rankMainTable, results),
+		targets,
+		document.Compact{cautions, document.Paragraph(pipeliningNote(l)), p.closing(), p.nextStep()},
+	}
+}
+
+// chooseWarnings returns all warnings that invalidate a result, and the main cautions. It sets their marks.
+func (p *plainScreen) chooseWarnings() (invalid document.Sentences, cautions document.List) {
+	caveats := without(slices.Concat(p.all.Caveats, sideCaveats(p.Workload, p.summary)), p.isStated)
+	// These explain results that the table lacks.
+	losses := []string{warning.RunsIncomplete.Code, warning.RunsLostNodes.Code, warning.OperationsFailed.Code}
+	var shown []comparison.Caveat
+	var others []note
+	for _, n := range merged(caveats) {
+		switch worst := n.caveats[0]; {
+		case worst.Severity == record.SeverityInvalid, slices.Contains(losses, worst.Code):
+			shown = append(shown, n.caveats...)
+		case worst.Severity != record.SeverityNote:
+			others = append(others, n)
+		}
+	}
+	var further []string
+	main := p.mainCaution(others)
+	for i, n := range others {
+		if i == main {
+			shown = append(shown, n.caveats...)
+		} else {
+			further = append(further, n.caveats[0].Code)
+		}
+	}
+	p.notes = newFootnotes(p.all, shown, nil, 0, len(shown))
+	for _, n := range p.notes.warnings {
+		if n.caveats[0].Severity == record.SeverityInvalid {
+			mark := phrase.If(n.mark != "", " "+n.mark)
+			n.mark = ""
+			invalid = append(invalid, "Invalid result: "+n.line(false)+mark+"."+n.remedy())
+		} else {
+			cautions = append(cautions, document.Warnings(n.line(false))...)
+		}
+	}
+	if len(further) > 0 {
+		more := format.Count(len(further), "more warning") + ": add " + p.More + " to see " + finding.List(slices.Compact(further))
+		cautions = append(cautions, document.Facts(more)...)
+	}
+	if len(p.summary.Invalid) > 0 {
+		invalid = append(invalid, "For reference only:")
+	}
+	return invalid, cautions
+}
+
+// mainCaution returns the index of the summary's main caveat, or else of the first caution about its main setup.
+func (p plainScreen) mainCaution(all []note) int {
+	s := p.summary
+	i := slices.IndexFunc(all, func(n note) bool { return s.Caveat != nil && n.caveats[0].Code == s.Caveat.Code })
+	if i < 0 && bySetup(s) {
+		i = slices.IndexFunc(all, func(n note) bool { return n.concerns(setupsOf(s).MainSetup().Series) })
+	}
+	return max(i, 0)
+}
+
+// isStated reports whether the screen makes a caution needless.
+func (p plainScreen) isStated(c comparison.Caveat) bool {
+	if c.Severity == record.SeverityInvalid {
+		return false
+	}
+	switch c.Code {
+	case warning.FewRepeats.Code, warning.OutageIsTimeout.Code:
+		return true
+	case warning.UnequalGuarantees.Code, warning.DifferentTransports.Code:
+		return !p.summary.LikeForLike()
+	case warning.ConnectionsLost.Code:
+		return len(p.Faults) > 0
+	case warning.OperationsFailed.Code:
+		return len(p.Faults) > 0 && finding.Of(p.summary).Concerns.Failures == nil
+	}
+	return false
+}
+
+// describeRuns says how often each series ran, and what limited it.
+func (p plainScreen) describeRuns() string {
+	found := finding.Of(p.summary)
+	if hasVerdict(p.summary) { // the caption counts the runs
+		return phrase.If(p.summary.LikeForLike(), p.summary.Guarantees+" ") + found.Limits
+	}
+	var limits []hardware.Limit
+	for _, s := range p.Series {
+		limits = append(limits, hardware.Limit(p.summary.Limits[s.Name]))
+	}
+	limit := finding.LimitedBy(limits, found.SharedCores)
+	doubt := phrase.If(len(p.sides) > 0, " Differences may be chance.")
+	return phrase.JoinNames(p.countRuns(), limit) + "." + doubt
+}
+
+// countRuns says what the values of the table are.
+func (m measurements) countRuns() string {
+	var runs []int
+	var kinds average.Kinds
+	intervals := false
+	for _, s := range m.Series {
+		runs = append(runs, s.Runs)
+		for line := range m.lines {
+			e, _ := m.estimate(s, line, m.primary)
+			kinds.Add(e)
+			intervals = intervals || e.Known()
+		}
+	}
+	each := phrase.If(len(runs) > 1, " each")
+	if slices.Max(runs) == 1 {
+		return "One run" + each
+	}
+	text := finding.Capitalize(kinds.Plural()) + " of " + finding.CountRange(runs) + " runs" + each
+	return text + phrase.If(intervals, " with the "+m.Interval)
+}
+
+// closing states the runs, the failed requests and the result of the verification.
+func (p plainScreen) closing() document.Block {
+	runs := strings.TrimSpace(p.describeRuns())
+	checks := cmp.Or(strings.Join(p.all.Verified, "; "), "nothing was verified")
+	complete := p.all.Compared == p.all.Selected
+	if complete {
+		checks = strings.TrimSuffix(checks, " in "+format.Integer(p.Compared)+" of "+format.Count(p.Compared, "run"))
+	}
+	switch {
+	case p.failed() > 0:
+		runs += " Rates and latencies omit " + format.Count(int(p.failed()), "failed request") + "."
+	case complete:
+		checks = "no measured request failed; " + checks
+	}
+	checks = fmt.Sprintf("%s. Archived as experiment %d.", finding.Capitalize(checks), p.Runs[0].Experiment)
+	return document.Compact{document.Paragraph(strings.TrimSpace(runs)), document.Paragraph(checks)}
+}
+
+func (p plainScreen) nextStep() document.Block {
+	s := p.summary
+	switch {
+	case p.Unfinished != nil, hasVerdict(s), !s.LikeForLike() && !ranksAxis(s):
+		return nextStep(p.all, []*comparison.Summary{s}, p.notes)
+	case len(p.sides) > 0 && s.Command != "" && !ranksAxis(s):
+		return suggestionsDocument([]comparison.Suggestion{{Text: "For a verdict:", Command: s.Command}})
+	case p.Plot == "" || len(p.Series) == 1 && len(p.Faults) == 0:
+		return nil
+	}
+	return document.InlineCommand{Label: "To draw it:", Command: p.Plot}
+}

@@ -1,0 +1,60 @@
+package condition
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+)
+
+// Heading names the stores of a workload, and the main conditions that all its series have in common.
+func Heading(l *comparison.Workload) string {
+	all := Of(withUnits(l))
+	for i, f := range all {
+		if f.Kind == Settings {
+			runs := slices.DeleteFunc(slices.Clone(l.Runs), func(r *comparison.Run) bool { return r.Store != f.Store })
+			varies := func(name string) bool { return selection.Varies(runs, selection.OptionPrefix+name) }
+			all[i].Text = describeSettings(runs, slices.DeleteFunc(changedOptions(l, runs, nil), varies))
+		}
+	}
+	varied := map[Kind]bool{
+		Nodes:   selection.Varies(l.Runs, "nodes"),
+		Threads: selection.Varies(l.Runs, "threads"),
+		Values:  selection.Varies(l.Runs, selection.ParamPrefix+sizeParam),
+		Reads:   ReadMode(l.Runs) == "",
+	}
+	all = slices.DeleteFunc(all, func(f Fact) bool { return f.Text == "" || varied[f.Kind] })
+	subject := finding.List(all.Texts(Version, Settings)) + phrase.If(all.Only(Nodes) != nil, " on "+all.Phrase(Nodes))
+	rest := phrase.JoinNames(
+		all.Phrase(Threads, Connections, Mix, Values),
+		phrase.If(writesWithFsync(l), "writes with fsync"),
+		all.Phrase(Reads, Emulated, Memory, Members),
+	)
+	return subject + phrase.If(rest != "", ": "+rest)
+}
+
+func writesWithFsync(l *comparison.Workload) bool {
+	writes := func(p comparison.Part) bool {
+		op, err := sample.ParseOp(p.Op)
+		return err == nil && op.Writes()
+	}
+	skips := func(r *comparison.Run) bool { return r.Guarantees.Durability != driver.DurableFsync }
+	return slices.ContainsFunc(l.Parts, writes) && !slices.ContainsFunc(l.Runs, skips)
+}
+
+// withUnits returns a copy of a workload that knows the units of its parameters, which only some queries ask for.
+func withUnits(l *comparison.Workload) *comparison.Workload {
+	if l.Params != nil || l.Details.Definition == nil {
+		return l
+	}
+	described := *l
+	described.Params = map[string]comparison.Param{}
+	for _, p := range l.Details.Definition.Params {
+		described.Params[p.Name] = comparison.Param{Unit: p.Unit}
+	}
+	return &described
+}
