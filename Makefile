@@ -45,6 +45,7 @@ dist:
 # Compares two bundled stores by cluster size and threads. Neither needs a long warm-up.
 # Each demo gets a new directory, so that it replaces nothing. Queries follow the link while
 # there is no benchctl.db. The programs that the demo does not need are built after its answer.
+# Its budget allows three rounds, but none for more precision. With --repeat, each would have the single nodes.
 COMPARE   = bin/benchctl suite run compare-stores --store etcd,raftembed
 DEMO_LINK = benchctl-demo.db
 demo: PROGRAMS = ./plugins/etcd/cmd/... ./plugins/raftembed/cmd/...
@@ -52,7 +53,7 @@ demo: build
 	@set -e; dir='$(DEMO:/=)'; n=1; \
 	while [ -e "$$dir" ] || [ -L "$$dir" ]; do n=$$((n + 1)); dir='$(DEMO:/=)'-$$n; done; \
 	mkdir -p "$$dir"; \
-	set -- $(COMPARE) --threads 1,8,64 --repeat 4 --warmup 500ms --duration 1s --archive "$$dir/benchctl.db" --report "$$dir/report"; \
+	set -- $(COMPARE) --threads 1,8,64 --budget 3m --warmup 300ms --duration 1s --archive "$$dir/benchctl.db" --report "$$dir/report"; \
 	echo "$$@"; "$$@"; \
 	if [ -L $(DEMO_LINK) ] || [ ! -e $(DEMO_LINK) ]; then ln -sfn "$$dir/benchctl.db" $(DEMO_LINK); fi
 	@echo 'Building the other plugins.'
