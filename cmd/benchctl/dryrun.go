@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"maps"
-	"math"
 	"slices"
 	"strings"
 	"time"
@@ -23,14 +22,6 @@ import (
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
-
-// totalEstimate adds up the estimates of runs.
-func totalEstimate(estimates []experiment.RunEstimate) (total experiment.RunEstimate) {
-	for _, e := range estimates {
-		total = total.Add(e)
-	}
-	return total
-}
 
 // dryRun checks what it can without executing a job, and prints the job's plan.
 func (x *execution) dryRun(ctx context.Context, job *runner.Job) error {
@@ -52,16 +43,16 @@ func (x *execution) dryRun(ctx context.Context, job *runner.Job) error {
 			strings.Join(phases, ", "), format.ExactDuration(recovery.Before), format.ExactDuration(recovery.After))})
 	}
 	report.Notes(a.stderr, "!", omittedPhases(runs))
-	estimates := plan.Estimates(job.Runs)
-	total := totalEstimate(estimates)
+	expected := expectedRuns(plan, job.Runs)
+	total := totalEstimate(plan, expected)
 	if f.asJSON {
 		document := report.Plan{
 			Version: report.DocumentVersion, Name: plan.Name, Experiment: resumed, Workload: strings.Join(plan.Workloads(), ", "),
-			Seed: plan.Seed, ExpectedSeconds: withinBudget(plan, total.Typical).Round(time.Second).Seconds(), Runs: runs, Faults: faultsOf(runs), Decisions: decisions,
+			Seed: plan.Seed, ExpectedSeconds: total.Typical.Round(time.Second).Seconds(), Runs: runs, Faults: faultsOf(runs), Decisions: decisions,
 			DurationUnknown: !total.Known(),
 		}
 		if slices.ContainsFunc(runs, func(r experiment.Run) bool { return r.Load().WarmsUpUntilSteady() }) {
-			document.LongestSeconds = withinBudget(plan, total.Longest).Round(time.Second).Seconds()
+			document.LongestSeconds = longestDuration(plan, expected).Round(time.Second).Seconds()
 		}
 		if known {
 			document.Foresight = &foreseen
@@ -72,10 +63,15 @@ func (x *execution) dryRun(ctx context.Context, job *runner.Job) error {
 			MayAddThreads bool                      `json:"may_add_threads,omitempty"`
 		}{document, reviews, x.continuable != nil})
 	}
+	listed := job.Runs
+	if plan.Kind().Grows {
+		listed = expected
+	}
+	runs = experiment.Masked(listed)
 	if a.verbose {
 		err = planTable(withClusterSizes(runs, reviews)).Write(a.stdout)
 	} else {
-		err = printCombinations(a.stdout, withClusterSizes(runs, reviews), estimates)
+		err = printCombinations(a.stdout, withClusterSizes(runs, reviews), plan.Estimates(listed))
 	}
 	if err != nil {
 		return err
@@ -86,9 +82,12 @@ func (x *execution) dryRun(ctx context.Context, job *runner.Job) error {
 		}
 		fmt.Fprintln(a.stdout, "faults in", faults)
 	}
-	fmt.Fprintf(a.stdout, "\n%s: %s, %s\n", plan.Title(), formatPlannedRuns(plan, len(runs)), describeDuration(plan, total))
+	fmt.Fprintf(a.stdout, "\n%s: %s\n", plan.Title(), describePlannedRuns(plan, job.Runs))
 	if rule := describeStoppingRule(plan); rule != "" {
 		fmt.Fprintln(a.stdout, rule)
+	}
+	if least := describeLeastTime(plan, job.Runs); least != "" {
+		fmt.Fprintln(a.stdout, least)
 	}
 	if x.continuable != nil {
 		fmt.Fprintln(a.stdout, "if throughput still rises at the most threads, it goes on with more, within the same budget")
@@ -272,14 +271,6 @@ func formatRunCount(runs, of int) string {
 	return fmt.Sprintf("%d of %s", runs, format.Count(of, "run"))
 }
 
-// formatPlannedRuns says how many of a plan's runs are about to be executed.
-func formatPlannedRuns(plan *experiment.Plan, runs int) string {
-	if plan.Kind().Grows {
-		return fmt.Sprintf("probably %d of at most %s", runs, format.Count(len(plan.Runs), "run"))
-	}
-	return atMost(plan) + formatRunCount(runs, len(plan.Runs))
-}
-
 // describeStoppingRule says when an experiment stops, or returns "".
 func describeStoppingRule(plan *experiment.Plan) string {
 	rule := plan.Kind().Rule
@@ -294,5 +285,5 @@ func describeStoppingRule(plan *experiment.Plan) string {
 	}
 	rule = strings.ReplaceAll(rule, "REPEATS", fmt.Sprintf("%d to %d", fewest, repeats))
 	rule = strings.ReplaceAll(rule, "GOAL", design.DescribeGoal(plan.Precision))
-	return strings.ReplaceAll(rule, "BUDGET", format.ExactDuration(withinBudget(plan, math.MaxInt64)))
+	return strings.ReplaceAll(rule, "BUDGET", format.ExactDuration(budgetOf(plan)))
 }

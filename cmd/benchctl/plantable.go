@@ -184,6 +184,8 @@ func roughly(d time.Duration) string {
 		return fmt.Sprintf("%.0f s", max(d, time.Second).Round(time.Second).Seconds())
 	case d <= 0:
 		return "0 s"
+	case d < 3*time.Minute && d.Round(10*time.Second)%time.Minute != 0: // whole minutes could be off by a quarter
+		return fmt.Sprintf("%.0f s", d.Round(10*time.Second).Seconds())
 	case d < 100*time.Minute:
 		return fmt.Sprintf("%.0f min", d.Minutes())
 	}

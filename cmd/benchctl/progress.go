@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"math"
 	"slices"
 	"sync"
 	"time"
@@ -47,9 +46,10 @@ func (p *progress) showThroughputs(ctx context.Context, from comparison.Source) 
 func (p *progress) showBar(runs []experiment.Run) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	runs = expectedRuns(p.plan, runs)
 	p.timeLeft.plan(runs, p.plan.Estimates(runs))
 	now := time.Now()
-	if budget := withinBudget(p.plan, math.MaxInt64); budget < math.MaxInt64 {
+	if budget := budgetOf(p.plan); p.plan.Capacity != nil && budget > 0 {
 		p.timeLeft.deadline = now.Add(budget)
 	}
 	p.bar = newProgressBar(now, p.timeLeft.at(now))
@@ -60,10 +60,13 @@ func (p *progress) ExperimentStarted(id int64, runs []experiment.Run) {
 	p.showBar(runs)
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	fmt.Fprintf(p, "experiment %d: %s, %s, %s, archived in %s\n",
-		id, p.plan.Title(), formatPlannedRuns(p.plan, len(runs)), describeDuration(p.plan, p.timeLeft.remaining), p.archive)
+	fmt.Fprintf(p, "experiment %d: %s, %s, archived in %s\n",
+		id, p.plan.Title(), describePlannedRuns(p.plan, runs), p.archive)
 	if p.plan.Budget > 0 {
 		fmt.Fprintln(p, describeStoppingRule(p.plan))
+	}
+	if least := describeLeastTime(p.plan, runs); least != "" {
+		fmt.Fprintln(p, least)
 	}
 }
 
@@ -146,6 +149,11 @@ const longExperiment = 2 * time.Minute
 func (p *progress) Looked(runs []experiment.Run) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	if awaitsFirstRepeat(p.plan, runs) { // the estimate still knows best which further repeats will fit
+		runs = slices.DeleteFunc(slices.Clone(runs), func(run experiment.Run) bool {
+			return run.Position != runs[0].Position && !p.timeLeft.expects(run)
+		})
+	}
 	more := slices.ContainsFunc(runs, func(run experiment.Run) bool { return !p.timeLeft.expects(run) })
 	p.timeLeft.plan(runs, p.plan.Estimates(runs))
 	if more && !p.timeLeft.unknown {
@@ -211,24 +219,6 @@ func printAnalyses(w io.Writer) func([]comparison.Decided) {
 			}
 		}
 	}
-}
-
-// withinBudget limits the estimated duration of an experiment with a budget.
-func withinBudget(plan *experiment.Plan, estimate time.Duration) time.Duration {
-	if plan.Adaptive() {
-		return min(estimate, plan.Gate.Budget)
-	}
-	if plan.Budget > 0 {
-		return min(estimate, plan.Budget)
-	}
-	if plan.Capacity != nil && plan.Capacity.Budget > 0 {
-		stores := map[string]bool{}
-		for _, run := range plan.Runs {
-			stores[run.Store] = true
-		}
-		return min(estimate, plan.Capacity.Budget*time.Duration(len(stores)))
-	}
-	return estimate
 }
 
 // atMost returns the prefix for the run count of an experiment that may stop early.

@@ -148,8 +148,8 @@ func TestAMissedPrecisionIsStated(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	for flags, want := range map[string]string{
-		"--repeat 3":   `The main ratios are known to ±[2-9]\d %; to sharpen them, run .benchctl suite run .* --budget 1h --repeat 12.\.`,
-		"--budget 45s": `The main ratios are known to ±\d\d %; to sharpen them, run .benchctl suite run .* --budget 3m.\.`,
+		"--repeat 3":   `The main ratios are known to ±[2-9]\d %; to sharpen them, run .benchctl suite run .* --seed 1 --repeat 12.\.`,
+		"--budget 45s": `The main ratios are known to ±\d\d %; to sharpen them, run .benchctl suite run .* --budget \dm --repeat 16.\.`,
 		"--budget 1s":  `The main ratios have no usable confidence interval\.`,
 	} {
 		t.Run(flags, func(t *testing.T) {

@@ -2,25 +2,10 @@ package main
 
 import (
 	"fmt"
-	"math"
 	"time"
 
 	"github.com/benchctl/benchctl/core/experiment"
 )
-
-const unknownDuration = "duration unknown"
-
-// describeDuration says how long some runs of a plan will take, if that can be known.
-func describeDuration(plan *experiment.Plan, total experiment.RunEstimate) string {
-	budget := withinBudget(plan, math.MaxInt64)
-	switch {
-	case total.Known():
-		return "about " + roughly(min(total.Typical, budget))
-	case budget < math.MaxInt64:
-		return "up to about " + roughly(budget)
-	}
-	return unknownDuration
-}
 
 // timeLeft predicts when an experiment ends. It scales the estimates of the remaining runs by
 // the ratio between the actual and the estimated duration of the complete runs. A run whose
@@ -31,7 +16,7 @@ type timeLeft struct {
 	remaining experiment.RunEstimate   // of the pending runs
 	unknown   bool                     // too much of that is guessed
 	prior     time.Duration            // a mean run; it keeps one unusual run from setting the pace
-	deadline  time.Time                // of an experiment with a budget; otherwise zero
+	deadline  time.Time                // of a capacity search with a budget; otherwise zero
 
 	expected, took time.Duration // of the complete rounds
 	ended          int           // runs, complete or not

@@ -4,8 +4,10 @@ import (
 	"slices"
 	"time"
 
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/execution/design"
 	"github.com/benchctl/benchctl/internal/execution/rerun"
 )
 
@@ -32,19 +34,23 @@ func repeatsUntilHeadline(rows []*Row) bool {
 	return slices.ContainsFunc(rows, func(r *Row) bool { return r.Run != nil && r.budget > 0 })
 }
 
-// withRepeats returns a command line that measures a workload's runs with n repeats. If a budget
-// ended those runs, it grows with the repeats.
-func (l *Workload) withRepeats(command string, n int) string {
-	repeats := 0
+// lengthenedBy is a generous guess of the time that a run gains when its phases get their default durations.
+const lengthenedBy = 30 * time.Second
+
+// withRepeats returns a command line that measures a workload's runs with n repeats, and whose budget allows them.
+func (l *Workload) withRepeats(command string, n int, lengthened bool) string {
+	var runs []*record.Run
 	for _, r := range l.Runs {
-		repeats = max(repeats, r.Repeat+1)
+		if r.Experiment == l.Runs[0].Experiment {
+			runs = append(runs, r.Run)
+		}
 	}
-	budget := l.Runs[0].budget
-	if budget == 0 || repeats == l.Runs[0].adaptive {
-		return rerun.WithRepeats(command, n)
+	size := l.Runs[0].repeatSize
+	each := design.RepeatTime(runs, size)
+	if lengthened {
+		each += time.Duration(size) * lengthenedBy
 	}
-	factor := (n + repeats - 1) / repeats
-	return rerun.WithRepeats(rerun.WithBudget(command, budget*time.Duration(factor)), max(n, l.Runs[0].adaptive))
+	return rerun.WithRepeatsAndBudget(command, n, each, l.Runs[0].budget)
 }
 
 // adviseSuite replaces the advice to add repeats if the command that compared the stores had too few

@@ -164,8 +164,9 @@ func (c *Comparison) Summarize(judged []*Differences, experiments []record.Exper
 			l.Summary.adviseFairSettings(used.Runs[0].Experiment, experiments)
 		}
 		if n := l.Summary.RepeatsNeeded; l.Summary.needsAdvice() && n <= practicalRepeats && !slices.ContainsFunc(used.Runs, other) {
-			l.Summary.Command = used.withRepeats(rerun.WithoutShort(command, used.tooShort()...), n)
-			l.Summary.lengthens = l.Summary.Command != used.withRepeats(command, n)
+			longer := rerun.WithoutShort(command, used.tooShort()...)
+			l.Summary.lengthens = rerun.WithRepeats(longer, n) != rerun.WithRepeats(command, n)
+			l.Summary.Command = used.withRepeats(longer, n, l.Summary.lengthens)
 			l.Summary.adviseSuite(command)
 			l.adviseExtension()
 		}

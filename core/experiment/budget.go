@@ -3,11 +3,11 @@ package experiment
 import (
 	"context"
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/execution/design"
 	"github.com/benchctl/benchctl/internal/execution/kind"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
@@ -80,10 +80,6 @@ func (s Spec) checkBudget() error {
 	return nil
 }
 
-// longestGap is the most time between two runs that counts towards a budget. A longer gap is the
-// pause before a resume.
-const longestGap = 10 * time.Second
-
 // step identifies runs that a gate executes all or none of: the sides of one repeat.
 type step struct {
 	repeat int
@@ -95,20 +91,15 @@ func (r Run) step() step { return step{r.Repeat, r.round()} }
 // timeSpent returns how long the archived runs have taken in total, and how long each step has.
 // Interrupted runs do not count.
 func (p *Plan) timeSpent(archived []record.Run) (total time.Duration, steps map[step]time.Duration) {
-	ended := slices.DeleteFunc(slices.Clone(archived), func(r record.Run) bool {
-		return r.State != record.Complete && r.State != record.Failed || r.Position < 0 || r.Position >= len(p.Runs)
-	})
-	slices.SortStableFunc(ended, func(a, b record.Run) int { return a.StartedAt.Compare(b.StartedAt) })
-	steps = map[step]time.Duration{}
-	var until time.Time
-	for i, r := range ended {
-		if i == 0 {
-			until = r.StartedAt
-		} else if r.StartedAt.Sub(until) > longestGap {
-			until = r.StartedAt.Add(-longestGap)
+	var planned []*record.Run
+	for i, r := range archived {
+		if r.Position >= 0 && r.Position < len(p.Runs) {
+			planned = append(planned, &archived[i])
 		}
-		took := max(r.EndedAt.Sub(until), 0) // the runs of a paired round overlap
-		until, total = until.Add(took), total+took
+	}
+	steps = map[step]time.Duration{}
+	for r, took := range design.TimeSpent(planned) {
+		total += took
 		steps[p.Runs[r.Position].step()] += took
 	}
 	return total, steps

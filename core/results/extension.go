@@ -79,7 +79,11 @@ func adviseRepeats(ctx context.Context, from *archive.Archive, g *comparison.Gat
 		case !plan.StopsEarly():
 			command = rerun.WithRepeats(rerun.Resume(e.ID, from.Path()), repeats)
 		case repeats > planned:
-			command = rerun.WithRepeats(e.Command, repeats)
+			runs, err := from.RunsOf(ctx, e.ID)
+			if err != nil {
+				return nil, err
+			}
+			command = withRepeats(e.Command, repeats, plan, runs)
 		default: // it cannot be extended, but a gate pools a second execution with it
 			command = e.Command
 		}

@@ -4,9 +4,11 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/execution/design"
 	"github.com/benchctl/benchctl/internal/execution/rerun"
 )
 
@@ -40,18 +42,32 @@ func (r *Result) isBasisOf(l *comparison.Workload) bool {
 // sharpening is the factor for the rounds that halves a confidence interval.
 const sharpening = 4
 
-// goal returns the goal of a finished experiment, which a command line has started. Only its budget can have
-// prevented a planned run. Such an experiment cannot be extended, so a sharper result needs a new one.
+// goal returns the goal of a finished experiment, which a command line has started. Such an experiment
+// cannot be extended, so a sharper result needs a new one.
 func (r *Result) goal(command string) finding.Goal {
 	goal := finding.Goal{Precision: r.Plan.Precision}
-	repeats := plannedRepeats(r.Plan, r.Plan.Runs[0].Workload)
-	longer := rerun.WithBudget(command, sharpening*r.Plan.Budget)
-	switch {
-	case rerun.WithRepeats(command, repeats) == "": // the command takes no flags
-	case len(r.pending()) > 0:
-		goal.Command = longer
-	case repeats < stats.MostLooks:
-		goal.Command = rerun.WithRepeats(longer, min(sharpening*repeats, stats.MostLooks))
+	repeats := 0
+	for _, run := range r.runs {
+		repeats = max(repeats, run.Repeat+1)
+	}
+	if repeats < stats.MostLooks {
+		goal.Command = withRepeats(command, min(sharpening*repeats, stats.MostLooks), r.Plan, r.runs)
 	}
 	return goal
+}
+
+// withRepeats returns the command line of an experiment with n repeats, and with a budget that allows them.
+func withRepeats(command string, n int, plan *experiment.Plan, archived []record.Run) string {
+	var runs []*record.Run
+	for i := range archived {
+		runs = append(runs, &archived[i])
+	}
+	each := design.RepeatTime(runs, design.RepeatSize(plan.Runs, func(r experiment.Run) int { return r.Repeat }))
+	if plan.Adaptive() {
+		return rerun.WithRepeatsAndBudget(command, n, each, plan.Gate.Budget)
+	}
+	if isFocused(plan) { // see Scheduler.furtherRuns
+		each *= 2
+	}
+	return rerun.WithRepeatsAndBudget(command, n, each, plan.Budget)
 }

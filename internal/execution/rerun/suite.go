@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/benchctl/benchctl/internal/execution/design"
 )
 
 // ComparisonSuite is the suite that compares stores until its headline is decided.
@@ -70,4 +72,13 @@ func WithBudget(command string, budget time.Duration) string {
 		text = strings.TrimSuffix(text, "0m")
 	}
 	return withoutFlags(command, "budget") + " --budget " + text
+}
+
+// WithRepeatsAndBudget is like [WithRepeats], but also raises the command's budget, if it has one, until it
+// allows n repeats of the given duration.
+func WithRepeatsAndBudget(command string, n int, each, budget time.Duration) string {
+	if needed := design.BudgetFor(n, each); budget > 0 && needed > budget {
+		command = WithBudget(command, needed)
+	}
+	return WithRepeats(command, n)
 }
