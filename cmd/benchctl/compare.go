@@ -14,9 +14,12 @@ import (
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/values/hint"
 )
@@ -38,17 +41,19 @@ func (a *app) compareCommand() *cobra.Command {
 	var failOn, accept, require []string
 	var self, explain, strict, asJSON bool
 	cmd := &cobra.Command{
-		Use:   "compare A B | compare --by KEY[,KEY] [--vs VALUE] [SELECT] | compare --baseline FILE [SELECT] | compare --self [SELECT]",
+		Use:   "compare [A B] | compare --by KEY[,KEY] [--vs VALUE] [SELECT] | compare --baseline FILE [SELECT] | compare --self [SELECT]",
 		Short: "Compare runs, with confidence intervals and significance tests",
 		Long: `Compare the runs of two selections, or group the runs of one selection by a key.
 A and B are selections, as in ` + "`benchctl runs`" + `. Each is one argument, so quote a
 selection that contains spaces. A name alone selects a store, workload or named
 setup, and a number selects an experiment. If you give more than two names, each
-becomes one group.
+becomes one group. Without A and B, compare takes the stores of the newest
+experiment, or of the one whose number you give.
 
 After the conclusion, each metric gets a table with the value of each group,
 its difference from the baseline (the first group) with a confidence interval,
-the p-value and a verdict. Use --notes for the parts that do not fit a terminal.
+the p-value and a verdict. Use --notes for the parts that do not fit a terminal,
+and for the table of throughput if the conclusion already has its values.
 The verdicts are:
 
   better, worse  the interval excludes zero
@@ -106,6 +111,14 @@ which an operation was due, and service time from the time at which it started.
 				return err
 			}
 			criteria.FailOnInconclusive = strict
+			// A gate must name its sides, so that an empty variable in a script cannot make it pass.
+			if by == "" && baseline == "" && len(failOn)+len(require) == 0 && meansOneExperiment(args) {
+				by = "store"
+				args, err = a.experimentWithStores(cmd.Context(), args)
+				if err != nil {
+					return err
+				}
+			}
 			args, listed, err := a.expandSides(cmd.Context(), args, by != "" || baseline != "", baseline != "")
 			if err != nil {
 				return err
@@ -130,6 +143,51 @@ which an operation was due, and service time from the time at which it started.
 	a.notesFlag(cmd)
 	jsonFlag(cmd, &asJSON)
 	return cmd
+}
+
+// meansOneExperiment reports whether the arguments are absent, or only a number or "last".
+func meansOneExperiment(args []string) bool {
+	_, err := parseNumber(strings.Join(args, " "))
+	return len(args) == 0 || err == nil
+}
+
+// experimentWithStores selects an experiment, by default the newest. It rejects one that has a single store.
+func (a *app) experimentWithStores(ctx context.Context, args []string) ([]string, error) {
+	from, err := a.openQuietly(ctx)
+	if err != nil {
+		return nil, err
+	}
+	defer from.Close()
+	from.OnDamage(func(archive.Problem) {}) // the comparison reports corrupt runs
+	word := cmp.Or(strings.Join(args, " "), selection.Last)
+	id, _ := parseNumber(word) // see meansOneExperiment
+	if id == newest {
+		_, id, err = from.Newest(ctx)
+		if err != nil {
+			return nil, err
+		}
+	}
+	runs, err := from.RunsOf(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	if len(runs) > 0 && !slices.ContainsFunc(runs, func(r record.Run) bool { return r.Store != runs[0].Store }) {
+		return nil, usagef("experiment %d has only the store %s: name two selections, or use --by KEY or --baseline FILE", id, runs[0].Store)
+	}
+	return []string{word}, nil
+}
+
+// omitRepeatedThroughput removes the table of throughput if the conclusion's table of setups has its results.
+func omitRepeatedThroughput(d *comparison.Differences) {
+	s := d.Workload.Summary
+	if s == nil || s.Differences != d || slices.Contains(d.By, "experiment") {
+		return
+	}
+	_, bySetup := finding.Of(s).Claim.(finding.Setups)
+	notInSetups := func(row *comparison.Cells) bool { return row.Op != "" && !d.Workload.Answers.Of(row.Phase, row.Op) }
+	d.Tables = slices.DeleteFunc(slices.Clone(d.Tables), func(t comparison.Table) bool {
+		return bySetup && t.Name == string(workload.FigureThroughput) && !slices.ContainsFunc(t.Rows, notInSetups)
+	})
 }
 
 // checkGateFlags rejects combinations of the flags that `compare` and `history` share.
@@ -242,7 +300,13 @@ func (a *app) compare(ctx context.Context, q results.Query, args []string, f com
 	case f.layout == "markdown":
 		err = report.MarkdownDifferences(a.stdout, r.Differences, r.Comparison)
 	default:
-		page := a.page(a.allNotes || q.Explain || len(q.Criteria.Metrics)+len(q.Criteria.Thresholds) > 0) // these flags ask for tables
+		wantsTables := a.allNotes || q.Explain || len(q.Criteria.Metrics)+len(q.Criteria.Thresholds) > 0
+		if !wantsTables && q.Versus == "" && r.Verdict == nil {
+			for _, d := range r.Differences {
+				omitRepeatedThroughput(d)
+			}
+		}
+		page := a.page(wantsTables)
 		err = a.terminal().PrintDifferences(page, r.Differences, r.Comparison)
 		if err == nil && len(q.Require) > 0 {
 			err = report.PrintTargets(page, r.Targets)

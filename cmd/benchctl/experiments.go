@@ -9,9 +9,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/internal/values/calendar"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // listedExperiments is the number of experiments that a terminal shows without last:N.
@@ -29,11 +31,10 @@ func (a *app) experimentsCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "experiments [SELECT]",
 		Short: "List experiments with their findings",
-		Long: `List experiments with their start time, state, number of complete runs, what
-they compared, and their finding.
+		Long: `List experiments with their start time, what they measured, and their finding.
 An experiment holds the runs of one benchmark, suite, gate, capacity search,
-bisection step or import. Its state is complete, failed, interrupted, running or
-imported, or unknown if it cannot be read.
+bisection step or import. Unless it is complete, the list gives its state:
+failed, interrupted, running, imported, or unknown if it cannot be read.
 
 SELECT is a selection, as in ` + "`benchctl runs`" + `. An experiment is listed if any of its
 runs matches, and its finding is about all of its runs. The oldest comes first.
@@ -67,7 +68,9 @@ A terminal shows as many of the 20 newest experiments as fit, unless you pass
 			if asJSON {
 				err = report.WriteJSON(a.json, experimentsDocument{report.DocumentVersion, a.archivePath, list})
 			} else {
-				list.Experiments, err = printExperiments(a.page(all || expression.Last() > 0), list.Experiments)
+				page := a.page(all || expression.Last() > 0)
+				page.defaultWidth = usualWidth // an entry has several lines anyway
+				list.Experiments, err = printExperiments(page, list.Experiments)
 			}
 			if shown := len(list.Experiments); shown < list.Total && expression.Last() == 0 {
 				report.Notes(a.stderr, "·", []string{fmt.Sprintf("these are the newest %d of %s; add last:%d to list all", shown, format.Count(list.Total, "experiment"), list.Total)})
@@ -95,62 +98,41 @@ func printExperiments(page screenOutput, list []results.Listed) ([]results.Liste
 	}
 }
 
-// experimentTable returns the list as a table whose last column wraps to fit. If that column would be
-// too narrow, its text goes below the other cells. `complete` is applied to that text.
+// experimentTable returns the list as a table whose last column wraps to fit. `complete` is applied to its text.
 func experimentTable(list []results.Listed, width int, complete func(string) string) report.Table {
-	t := report.Table{Columns: []report.Column{{Name: "id", Right: true}, {Name: "started"}, {Name: "state"}, {Name: "runs", Right: true}, {Name: "subject and finding"}}}
+	const layout = "2006-01-02 15:04" // selections accept it
+	const gaps = 6
+	t := report.Table{Columns: []report.Column{{Name: "id", Right: true}, {Name: "started"}, {Name: "what"}}}
+	idWidth := len("id")
+	for _, e := range list {
+		idWidth = max(idWidth, len(strconv.FormatInt(e.ID, 10)))
+	}
 	for _, e := range list {
 		started := "–"
 		if !e.StartedAt.IsZero() {
-			started = calendar.Local(e.StartedAt).Format("2006-01-02 15:04")
+			started = calendar.Local(e.StartedAt).Format(layout)
 		}
-		t.Rows = append(t.Rows, []string{strconv.FormatInt(e.ID, 10), started, e.State, e.Progress(), ""})
-	}
-	const gap, narrowest = 2, 56
-	last := len(t.Columns) - 1
-	room := width - gap
-	for i, column := range t.Columns[:last] {
-		widest := len(column.Name)
-		for _, row := range t.Rows {
-			widest = max(widest, len(row[i]))
-		}
-		room -= widest + gap
-	}
-	stacked := room < narrowest
-	if stacked {
-		t.Columns = []report.Column{t.Columns[0], {Name: "experiment and finding"}}
-		idWidth := len(t.Columns[0].Name)
-		for _, row := range t.Rows {
-			idWidth = max(idWidth, len(row[0]))
-		}
-		room = width - idWidth - 2*gap
-	}
-	for i, e := range list {
 		var lines []string
 		for _, text := range describeExperiment(e) {
-			lines = append(lines, wrapHanging(complete(text), room)...)
+			lines = append(lines, wrapHanging(complete(text), width-idWidth-len(layout)-gaps)...)
 		}
-		row := t.Rows[i]
-		row[last] = strings.Join(lines, "\n")
-		if stacked {
-			t.Rows[i] = []string{row[0], fmt.Sprintf("%s  %s  runs: %s\n%s", row[1], row[2], row[3], row[last])}
-		}
+		t.Rows = append(t.Rows, []string{strconv.FormatInt(e.ID, 10), started, strings.Join(lines, "\n")})
 	}
 	return t
 }
 
-// describeExperiment returns the subject of an experiment, followed by its findings and its error.
+// describeExperiment returns the subject of an experiment, followed by its error and its findings.
 func describeExperiment(e results.Listed) (lines []string) {
-	if subject := e.Subject(); subject != "" {
-		lines = append(lines, subject)
+	subject := e.Subject()
+	if e.State != string(record.Complete) {
+		state := e.State + phrase.If(e.Complete < e.Planned, ", "+e.Progress()+" runs")
+		subject = state + phrase.If(subject != "", ": "+subject)
 	}
-	for _, headline := range e.Headlines() {
-		lines = append(lines, "→ "+headline)
-	}
+	lines = append(lines, subject)
 	if e.Error != "" {
 		lines = append(lines, "! "+e.ShortError())
 	}
-	return lines
+	return append(lines, e.Headlines()...)
 }
 
 // wrapHanging wraps text at spaces, and indents the lines after the first.

@@ -36,7 +36,6 @@ func TestAPipeGetsEveryRowUnwrapped(t *testing.T) {
 	orFatal(t, os.Rename(releaseArchive(t, "2021348d"), filepath.Join(s.dir, defaultArchive)))
 	for command, whole := range map[string]string{
 		"runs":               "runs --all",
-		"experiments":        "experiments --all",
 		"history":            "history --all",
 		"report":             "report",
 		"compare --by store": "compare --by store",
@@ -45,6 +44,9 @@ func TestAPipeGetsEveryRowUnwrapped(t *testing.T) {
 		if want := s.mustOnTerminal(t, "COLUMNS=100000 LINES=100000 benchctl "+whole); piped != want {
 			t.Errorf("%s prints %d lines into a pipe, and %d on a huge terminal", command, strings.Count(piped, "\n"), strings.Count(want, "\n"))
 		}
+	}
+	if s.must(t, "COLUMNS= LINES=24 benchctl experiments") != s.mustOnTerminal(t, "COLUMNS=80 benchctl experiments --all") {
+		t.Error("a pipe does not get all experiments in 80 columns")
 	}
 	const runs = 118
 	if got := strings.Count(s.must(t, "benchctl runs"), "@"); got != runs {

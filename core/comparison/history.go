@@ -47,7 +47,10 @@ type History struct {
 
 	selected []*Run
 	analysis history.History
+	seriesCarrier
 }
+
+type seriesCarrier = history.Carrier
 
 // HistorySeries is one configuration of a workload over time. It continues across versions,
 // builds and machines, unless these were measured side by side.

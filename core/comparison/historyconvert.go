@@ -33,6 +33,7 @@ func (h *History) analyze(loads []*Workload, margin float64) {
 		loads = loads[n:]
 	}
 	h.analysis.Analyze()
+	h.seriesCarrier = h.analysis.Carrier()
 	h.copyFindings()
 	h.placeAcceptances()
 }

@@ -74,8 +74,13 @@ func (h History) document(limit func([]string) []string) (doc document.Document)
 	if len(h.Changes) > 0 || h.Verdict != nil {
 		values = limit(values)
 	}
+	first := h.firstResults()
+	if len(first) > 0 && h.Verdict == nil {
+		doc.Add(first)
+	} else {
+		doc.Add(optionalList(rankTable, "Results so far:", values))
+	}
 	doc.Add(
-		optionalList(rankTable, "Results so far:", values),
 		optionalList(rankFindings, "Bad results that recur:", limit(h.Recurring)),
 		optionalList(rankFindings, "Too recent to tell from an outlier:", limit(h.Unconfirmed)),
 		optionalList(rankFurtherFindings, "Notes:", h.Notes),

@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
@@ -30,17 +31,31 @@ func known[T ~int | ~int64](n T, of record.OriginKind) string {
 	return format.Integer(n)
 }
 
-// Show prints everything about a run.
+// Show prints everything about a run. Only the problems that invalidate its results precede them.
 func Show(w io.Writer, r record.Account) error {
-	doc := document.Document{document.Heading(2, fmt.Sprintf("run %d of experiment %d, %s", r.ID, r.Experiment, r.State)), facts(r).block()}
-	for _, p := range partsOf(r) {
-		doc.Add(p.table.block())
+	title := fmt.Sprintf("run %d of experiment %d, %s: %s on %s", r.ID, r.Experiment, r.State, r.Workload, storename.Label(r.Store))
+	var invalid, others []record.Warning
+	for _, found := range warning.OfRun(&r.Run) {
+		if found.Severity == record.SeverityInvalid {
+			invalid = append(invalid, found)
+		} else {
+			others = append(others, found)
+		}
 	}
-	problems := document.Warnings(warning.Lines(warning.OfRun(&r.Run))...)
+	problems := document.Warnings(warning.Lines(invalid)...)
 	if r.Error != "" {
 		problems = append(problems, document.Item{Bullet: "✗", Text: r.Error})
 	}
-	doc.Add(problems)
+	for _, v := range r.Verdicts {
+		if v.Result == record.Violated {
+			problems = append(problems, document.Item{Bullet: "✗", Text: v.Property + " was violated in phase " + v.Phase})
+		}
+	}
+	doc := document.Document{document.Heading(2, title), problems, mainResults(r)}
+	doc.Add(document.Warnings(warning.Lines(others)...), facts(r).block())
+	for _, p := range partsOf(r) {
+		doc.Add(p.table.block())
+	}
 	for _, v := range r.Verdicts {
 		if v.History != "" {
 			title := fmt.Sprintf("evidence that %s was violated in phase %s:", v.Property, v.Phase)
@@ -57,6 +72,26 @@ func Show(w io.Writer, r record.Account) error {
 		}
 	}
 	return doc.Write(w, document.Text)
+}
+
+// mainResults returns the columns of the measured phases that fit a screen, or nil if none was measured.
+func mainResults(r record.Account) document.Block {
+	isWarmup := func(s record.Summary) bool { return s.Warmup }
+	r.Summaries = slices.DeleteFunc(slices.Clone(r.Summaries), isWarmup)
+	r.GroupSummaries = slices.DeleteFunc(slices.Clone(r.GroupSummaries), isWarmup)
+	all := summaries(r)
+	if len(all.Rows) == 0 {
+		return nil
+	}
+	t := Table{Rows: make([][]string, len(all.Rows))}
+	for _, name := range []string{"phase", "op", "ops/s", "failed", "p50", "p99", "max"} {
+		at := slices.IndexFunc(all.Columns, func(c Column) bool { return c.Name == name })
+		t.Columns = append(t.Columns, all.Columns[at])
+		for i, row := range all.Rows {
+			t.Rows[i] = append(t.Rows[i], row[at])
+		}
+	}
+	return t.keyedBlock(2)
 }
 
 // accountPart is one table of a run's details.

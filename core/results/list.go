@@ -17,8 +17,10 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/archivekeys"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/memo"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // Listing is a list of experiments, the oldest first.
@@ -62,6 +64,9 @@ type Listed struct {
 
 	// StartedAt is the start of the earliest run, which a selection finds, or else CreatedAt.
 	StartedAt time.Time `json:"-"`
+
+	names  storename.Names
+	faults []string
 }
 
 // ListedFinding is the headline of an experiment's verdict, or of one workload's summary.
@@ -69,6 +74,9 @@ type ListedFinding struct {
 	Workload string `json:"workload,omitempty"` // empty for a verdict
 	Headline string `json:"headline"`
 	Invalid  string `json:"invalid,omitempty"` // the code of a warning that invalidates the finding
+
+	brief  string // replaces the headline in a list for people
+	failed int    // requests
 }
 
 const (
@@ -236,15 +244,6 @@ func importedFindings(l *comparison.Workload) (findings []ListedFinding) {
 	return findings
 }
 
-func findingOf(l *comparison.Workload) ListedFinding {
-	s := l.Summarize()
-	f := ListedFinding{Workload: l.Ref(), Headline: s.Headline}
-	if len(s.Invalid) > 0 {
-		f.Invalid = s.Invalid[0].Code
-	}
-	return f
-}
-
 func (e *Listed) describeRuns(runs []record.Run) {
 	e.Runs = len(runs)
 	firstOf := map[string]map[string]string{} // the parameters of each workload's first run
@@ -332,6 +331,11 @@ func insertSorted[T cmp.Ordered](set []T, value T) []T {
 }
 
 func (e *Listed) takeFindings(r *Result) {
+	var runs []*comparison.Run
+	for _, l := range r.Workloads {
+		runs = append(runs, l.Runs...)
+	}
+	e.names = storename.Of(runs)
 	if r.Verdict != nil {
 		e.Verdict = r.Verdict.Status
 		for _, line := range r.Verdict.Lines() {
@@ -347,6 +351,9 @@ func (e *Listed) takeFindings(r *Result) {
 	}
 	for _, l := range r.Workloads {
 		e.Findings = append(e.Findings, findingOf(l))
+		for _, fault := range l.Faults {
+			e.faults = insertSorted(e.faults, finding.DescribeFault(fault.Op))
+		}
 	}
 }
 

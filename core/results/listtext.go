@@ -1,11 +1,13 @@
 package results
 
 import (
+	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 )
 
@@ -17,10 +19,10 @@ func (e *Listed) Headlines() (lines []string) {
 		return []string{"see " + details}
 	}
 	for i, f := range e.Findings {
-		if i >= most && len(e.Findings) > most+1 && f.Invalid == "" {
+		if i >= most && len(e.Findings) > most+1 && f.Invalid == "" && f.failed == 0 {
 			continue
 		}
-		text := f.Headline
+		text := cmp.Or(f.brief, f.Headline)
 		if f.Invalid != "" {
 			text = "Invalid result [" + f.Invalid + "]. For reference only: " + text
 		}
@@ -56,11 +58,14 @@ func (e *Listed) Progress() string {
 	return "–"
 }
 
-// Subject says what an experiment compared, such as "lock on etcd, nats; 1, 3 nodes; 10 threads".
+// Subject says what an experiment compared, such as "lock on etcd and NATS, 1 and 3 nodes, 10 threads".
 func (e *Listed) Subject() string {
-	var parts []string
+	var parts, stores, varied []string
+	for _, store := range e.Stores {
+		stores = append(stores, e.names.Name(store))
+	}
 	if len(e.Stores) > 0 {
-		parts = append(parts, abridge(e.Workloads)+" on "+abridge(e.Stores))
+		parts = append(parts, abridge(e.Workloads)+" on "+abridge(stores))
 	}
 	if len(e.Setups) > 1 {
 		parts = append(parts, "setups "+abridge(e.Setups))
@@ -75,20 +80,30 @@ func (e *Listed) Subject() string {
 	}
 	for _, d := range dimension.All {
 		if values := e.Dimensions[d.Key]; len(values) > 0 {
-			parts = append(parts, d.Key+" "+strings.Join(values, ", "))
+			parts = append(parts, d.Key+" "+finding.List(values))
 		}
 	}
-	varied := slices.DeleteFunc(slices.Clone(e.Varied), func(key string) bool { return len(e.Dimensions[key]) > 1 })
+	if len(e.faults) > 0 {
+		parts = append(parts, abridge(e.faults))
+	}
+	for _, key := range e.Varied {
+		if len(e.Dimensions[key]) <= 1 {
+			varied = append(varied, selection.Short(key))
+		}
+	}
 	if len(varied) > 0 {
 		parts = append(parts, "by "+abridge(varied))
 	}
-	subject, title := strings.Join(parts, "; "), e.Name
+	subject := strings.Join(parts, ", ")
+	title := e.Name
 	switch e.Kind {
 	case "benchmark", "import":
 	case "bisection":
 		title = "bisection (" + strings.TrimPrefix(e.Name, "bisect: ") + ")"
 	default:
-		title = strings.TrimSpace(e.Kind + " " + e.Name)
+		if !strings.HasPrefix(e.Name, e.Kind+"@") {
+			title = strings.TrimSpace(e.Kind + " " + e.Name)
+		}
 	}
 	if title == "" || subject == "" {
 		return title + subject
@@ -98,22 +113,20 @@ func (e *Listed) Subject() string {
 
 // formatSizes formats the sizes before the largest, as the start of a list or of a range.
 func formatSizes(smaller []int) string {
-	const most = 3
-	if len(smaller) > most {
-		return format.Integer(smaller[0]) + " to "
+	switch len(smaller) {
+	case 0:
+		return ""
+	case 1:
+		return format.Integer(smaller[0]) + " and "
 	}
-	var b strings.Builder
-	for _, n := range smaller {
-		b.WriteString(format.Integer(n) + ", ")
-	}
-	return b.String()
+	return format.Integer(smaller[0]) + " to "
 }
 
 // abridge joins the first few names, and counts the others.
 func abridge(names []string) string {
 	const most = 4
 	if len(names) <= most+1 {
-		return strings.Join(names, ", ")
+		return finding.List(names)
 	}
 	return fmt.Sprintf("%s and %d more", strings.Join(names[:most], ", "), len(names)-most)
 }

@@ -43,6 +43,24 @@ func (s *Summary) LeadingHeadline() string {
 	return s.Headline()
 }
 
+// Unranked states the results without ordering the sides. `primary` has the results of the primary metric.
+func (s *Summary) Unranked(primary Medians) string {
+	if s.Impact != nil && len(s.Impact.Periods) == 0 {
+		outages := s.Impact.Outages
+		if len(outages.Results) == 1 && outages.Results[0].N > 0 && !outages.Results[0].AtLeast {
+			return "no write was accepted for " + outages.format(outages.Results[0])
+		}
+		return outages.clause(false)
+	}
+	claim, _ := s.Claim.(Results)
+	return cmp.Or(joinQuotes(claim.Opening), primary.clause(true))
+}
+
+// Qualify adds the anomalies and failures to a statement of results that ranks nothing.
+func (s *Summary) Qualify(results string) string {
+	return s.noteMemory(results + prefix(", but ", s.writer().describeConcerns(nil, false)))
+}
+
 // After names the fault that the results are about, such as kill:leader. It may be empty.
 func (m Medians) After(fault string) Medians {
 	relation := " after "

@@ -51,5 +51,5 @@ func (h *History) describeRecurring(l *Line) string {
 		return ""
 	}
 	return fmt.Sprintf("%s was about %s instead of %s in %d of the newest %d results of [%s], last on %s", h.Subject(l),
-		l.format(median(bad)), l.format(median(good)), len(bad), n, l.Series.Name, h.Date(l.Series.Points[points[last]].Time))
+		l.Format(median(bad)), l.Format(median(good)), len(bad), n, l.Series.Name, h.Date(l.Series.Points[points[last]].Time))
 }

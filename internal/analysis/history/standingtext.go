@@ -57,7 +57,7 @@ func (h *History) compareLevels(l *Line, s Standing) string {
 	}
 	all := l.Series.Points
 	return fmt.Sprintf("%s its %slevel of %s (%s to %s)", size, phrase.If(s.Accepted, "accepted "),
-		h.period(all[s.Reference.First].Time, all[s.Reference.Last].Time), l.format(before), l.format(after))
+		h.period(all[s.Reference.First].Time, all[s.Reference.Last].Time), l.Format(before), l.Format(after))
 }
 
 // causeSince names the cause of the results that are bad from a point on.

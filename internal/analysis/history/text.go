@@ -90,12 +90,16 @@ func (h *History) describe() {
 	}
 }
 
-// listValues lists the newest values of a series' primary metrics, or else of all its metrics.
+// Listed reports whether a line is primary or was asked for, or its series has no primary line.
+func (l *Line) Listed() bool {
+	return l.Primary || l.Named || !slices.ContainsFunc(l.Series.Lines, func(other *Line) bool { return other.Primary })
+}
+
+// listValues lists the newest values of a series.
 func (h *History) listValues(s *Series) {
-	anyPrimary := slices.ContainsFunc(s.Lines, func(l *Line) bool { return l.Primary })
 	first := max(0, len(s.Points)-stats.FewestForChanges)
 	for _, l := range s.Lines {
-		if anyPrimary && !l.Primary && !l.Named || l.Segments.Known(first, len(l.Values)) == 0 {
+		if !l.Listed() || l.Segments.Known(first, len(l.Values)) == 0 {
 			continue
 		}
 		var values []string
@@ -103,7 +107,7 @@ func (h *History) listValues(s *Series) {
 			if math.IsNaN(v) {
 				values = append(values, "unknown")
 			} else {
-				values = append(values, l.format(v))
+				values = append(values, l.Format(v))
 			}
 		}
 		h.Values = append(h.Values, fmt.Sprintf("%s in [%s], %s: %s", h.Subject(l), s.Name, h.period(s.Points[first].Time, s.Points[len(s.Points)-1].Time), strings.Join(values, ", ")))
@@ -118,7 +122,7 @@ func (h *History) describeChange(c *Change) {
 	for i := range c.Effects {
 		e := &c.Effects[i]
 		s := e.Typical
-		e.Text = fmt.Sprintf("%s %s (%s), %s to %s, in %s", h.Subject(s.Line), s.Movement(), s.Confidence(stats.Confidence), s.Line.format(s.Before), s.Line.format(s.After), e.seriesNames())
+		e.Text = fmt.Sprintf("%s %s (%s), %s to %s, in %s", h.Subject(s.Line), s.Movement(), s.Confidence(stats.Confidence), s.Line.Format(s.Before), s.Line.Format(s.After), e.seriesNames())
 	}
 	lead := c.Effects[0].Typical
 	points := lead.Line.Series.Points
@@ -139,7 +143,7 @@ func (h *History) describeChange(c *Change) {
 	if len(c.Events) == 0 {
 		pause = "; "
 	}
-	c.Sentence = fmt.Sprintf("%s: %s %s (%s to %s)%s%s%s", date, h.Subject(lead.Line), lead.Movement(), lead.Line.format(lead.Before), lead.Line.format(lead.After),
+	c.Sentence = fmt.Sprintf("%s: %s %s (%s to %s)%s%s%s", date, h.Subject(lead.Line), lead.Movement(), lead.Line.Format(lead.Before), lead.Line.Format(lead.After),
 		phrase.If(len(h.Series) > 1, " in "+where), pause, c.Cause)
 	if c.Conditions {
 		note := "the conditions changed, so this says nothing about the store"
@@ -182,7 +186,7 @@ func joinEvents(events []Event) string {
 
 func (h *History) describeRecent(e Effect) string {
 	s := e.Typical
-	text := fmt.Sprintf("%s %s (%s to %s) in the newest %s of %s, since %s", h.Subject(s.Line), s.Movement(), s.Line.format(s.Before), s.Line.format(s.After),
+	text := fmt.Sprintf("%s %s (%s to %s) in the newest %s of %s, since %s", h.Subject(s.Line), s.Movement(), s.Line.Format(s.Before), s.Line.Format(s.After),
 		countNewest(s.Until-s.At), e.seriesNames(), h.Date(s.Line.Series.Points[s.At].Time))
 	if events := s.Line.Series.CausesIn(s.At, s.At); len(events) > 0 {
 		text += ", " + CauseOf(events)
@@ -243,7 +247,8 @@ func (s *Shift) Confidence(level float64) string {
 	return format.Confidence(level) + " CI " + format.Change(s.Low) + " to " + format.Change(s.High)
 }
 
-func (l *Line) format(value float64) string {
+// Format writes a value with its unit.
+func (l *Line) Format(value float64) string {
 	unit := l.Metric.Unit
 	return unit.Format(value) + phrase.If(unit == metric.PerSecond, "/s")
 }

@@ -1,0 +1,92 @@
+package main
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/core/record"
+)
+
+// threadSweep measures 9.83 operations per second with 1 thread, and 19.6 with 4, if it is the first experiment.
+func threadSweep() pastWork {
+	return pastWork{speeds: map[string]float64{"etcd": 1}, nodes: []int{1}, threads: []int{1, 4}, repeats: 1, duration: "2s"}
+}
+
+func (s shell) unwrapped(t *testing.T, command string) string {
+	t.Helper()
+	return strings.Join(strings.Fields(s.must(t, "benchctl "+command)), " ")
+}
+
+func TestPastWorkStatesResultsAndRanksNoAxis(t *testing.T) {
+	t.Parallel()
+	repeated := threadSweep()
+	repeated.repeats = 6
+	once := twoStores()
+	once.repeats = 1
+	interrupted := threadSweep()
+	interrupted.stopAfter = 2
+	s := shellAfter(t, threadSweep(), repeated, once, twoStores(), interrupted)
+	expectFits(t, "experiments", s.must(t, "COLUMNS= benchctl experiments"), usualHeight)
+	for command, want := range map[string]string{
+		"experiments 1": "4 threads up to 19.6 creates, 19.6 sets and 19.6 deletes per second",
+		"experiments 2": "4 threads up to ",
+		"experiments 3": "per second; Redis: up to ",
+		"experiments 4": "× as fast as etcd",
+		"experiments 5": "interrupted, 1/2 runs: ",
+		"history 1":     "etcd, 1 node, 4 threads delete 19.6/s",
+	} {
+		expectMentions(t, s.unwrapped(t, command), want)
+	}
+	opening, _, _ := strings.Cut(s.unwrapped(t, "show 1"), "started")
+	expectMentions(t, opening, "create 9.83 0")
+}
+
+func TestPastWorkHidesNoInvalidResultOrFailure(t *testing.T) {
+	t.Parallel()
+	disturbed := threadSweep()
+	disturbed.warnings = []record.Warning{{Code: "clock-jumped", Severity: record.SeverityInvalid, Message: "clock jumped"}}
+	s := shellAfter(t, disturbed, threadSweep())
+	for _, command := range []string{"experiments 1", "history 1", "show 2"} {
+		before, _, found := strings.Cut(s.unwrapped(t, command), "19.6")
+		if !found || !strings.Contains(strings.ToLower(before), "invalid") {
+			t.Errorf("%s has no warning before its result: %s", command, before)
+		}
+	}
+	marks := map[string]string{"experiments 2": "failed", "history 2": "error rate"}
+	for command, mark := range marks {
+		text := s.unwrapped(t, command)
+		if strings.Contains(text, mark) || strings.Contains(strings.ToLower(text), "invalid") {
+			t.Errorf("%s doubts a valid result: %s", command, text)
+		}
+	}
+	s.change(t, `update summaries set errors = 1, ops = ops - 1, error_mean_ns = 1, error_max_ns = 1,
+		throughput = (ops - 1) / seconds, throughput_per_thread = (ops - 1) / seconds where run_id = 3`)
+	for command, mark := range marks {
+		expectMentions(t, s.unwrapped(t, command), mark)
+	}
+}
+
+func TestCompareTakesTheStoresOfOneExperiment(t *testing.T) {
+	t.Parallel()
+	s := shellAfter(t, threadSweep(), twoStores())
+	want := s.unwrapped(t, "compare --by store 2")
+	for _, command := range []string{"compare", "compare last", "compare 2"} {
+		got := s.unwrapped(t, command)
+		if got != want {
+			t.Errorf("%s prints\n%s\nwant\n%s", command, got, want)
+		}
+	}
+	const table = "throughput: successful"
+	if !strings.Contains(want, "ops/s") || strings.Contains(want, table) {
+		t.Errorf("want the throughputs once: %s", want)
+	}
+	for _, flags := range []string{"--notes", "--by store --vs redis 2", "--by store 2 --fail-on 'throughput<-5%'"} {
+		expectMentions(t, s.unwrapped(t, "compare "+flags), table)
+	}
+	for _, arguments := range []string{"1", "--fail-on 'throughput<-5%'"} {
+		_, stderr, code, err := s.run("benchctl compare " + arguments)
+		if err != nil || code != exitUsage {
+			t.Errorf("compare %s exits with %d, %v: %s", arguments, code, err, stderr)
+		}
+	}
+}

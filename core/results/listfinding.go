@@ -1,0 +1,92 @@
+package results
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
+)
+
+func findingOf(l *comparison.Workload) ListedFinding {
+	s := l.Summarize()
+	f := ListedFinding{Workload: l.Ref(), Headline: s.Headline, brief: briefFinding(l.Basis(), s)}
+	if len(s.Invalid) > 0 {
+		f.Invalid = s.Invalid[0].Code
+	}
+	for _, row := range l.Rows {
+		f.failed += int(row.Errors)
+	}
+	if f.failed > 0 && finding.Of(s).Concerns.Failures == nil {
+		f.brief += "; " + format.Count(f.failed, "request") + " failed"
+	}
+	return f
+}
+
+// briefFinding returns the headline if stores or settings were compared. Threads, nodes and parameters are
+// axes, and single runs decide nothing, so their results are stated without a ranking.
+func briefFinding(l *comparison.Workload, s *comparison.Summary) string {
+	found := finding.Of(s)
+	key := l.Contrast()
+	byThroughput := found.Metric.Group == metric.Throughput && len(l.Faults) == 0 && len(l.Answering()) <= mostRates
+	switch {
+	case key == "store" && byThroughput && l.Compared == len(l.Series):
+		return found.Qualify(ratesByStore(l)) + phrase.If(!s.LikeForLike(), " (not like for like)")
+	case key != "" && key != "nodes" && key != "threads" && !strings.HasPrefix(key, selection.ParamPrefix):
+		return storename.Of(l.Runs).Renamer()(s.Headline)
+	case byThroughput:
+		return found.Qualify(highestRates(l, l.Series))
+	}
+	primary := finding.Medians{Metric: found.Metric}
+	figure := workload.Figure(found.Metric.Name)
+	timedOut := false
+	for _, series := range l.Series {
+		timedOut = timedOut || slices.ContainsFunc(series.Faults, func(f comparison.Fault) bool { return f.OutageIsTimeout })
+		for _, part := range l.ResultsOf(figure) {
+			primary.Results = append(primary.Results, finding.Result{Estimate: series.Answer(figure, part)})
+		}
+	}
+	return found.Qualify(found.Unranked(primary) + phrase.If(timedOut, " (set by benchctl's timeout)"))
+}
+
+// mostRates is the number of operations whose throughput a list names.
+const mostRates = 4
+
+var requestNouns = map[string]string{"create": "creates", "set": "sets", "delete": "deletes", "put": "writes", "get": "reads"}
+
+// highestRates states the highest throughput of each operation in some series.
+func highestRates(l *comparison.Workload, series []*comparison.Series) string {
+	var rates []string
+	for _, part := range l.Answering() {
+		var values []float64
+		for _, s := range series {
+			op := s.Operation(part)
+			if op != nil && op.Throughput.N > 0 {
+				values = append(values, op.Throughput.Value)
+			}
+		}
+		rate := "an unknown number of"
+		if len(values) > 0 {
+			rate = format.Number(slices.Max(values))
+		}
+		rates = append(rates, rate+" "+cmp.Or(requestNouns[part.Name], part.Name+" operations"))
+	}
+	return phrase.If(len(series) > 1, "up to ") + finding.List(rates) + " per second"
+}
+
+func ratesByStore(l *comparison.Workload) string {
+	var texts []string
+	names := storename.Of(l.Runs)
+	for _, store := range selection.ValuesOf(l.Runs, "store") {
+		own := slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool { return s.Store != store })
+		texts = append(texts, names.Name(store)+": "+highestRates(l, own))
+	}
+	return strings.Join(texts, "; ")
+}
