@@ -30,7 +30,7 @@ func (a *app) reportCommand() *cobra.Command {
 		Short: "Print a comparison of runs, or write a report for a design review",
 		Long: `Print one table that sets the stores side by side, from the newest execution of
 compare-stores and the newest sizing. For other runs, or if SELECT picks one
-experiment or lists others, print a conclusion and a table for each workload,
+experiment or lists others, print the results of each workload as a table,
 followed by the most severe warnings.
 With -o, write a report with slides and an appendix to a directory, as a single
 HTML file and as Markdown.

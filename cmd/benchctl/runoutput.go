@@ -59,14 +59,20 @@ func (a *app) terminal() report.Terminal {
 // terminalFor is like terminal, and adds what the answer to a single experiment needs.
 func (a *app) terminalFor(ctx context.Context, from *archive.Archive, c *comparison.Comparison) report.Terminal {
 	t := a.terminal()
-	if len(c.Workloads) != 1 || len(c.SelectedOf()) != 1 {
+	if len(c.SelectedOf()) != 1 {
+		return t
+	}
+	t.Bars = a.onTerminal()
+	for _, l := range c.Workloads {
+		err := condition.Read(ctx, from, l)
+		if err != nil {
+			report.Notes(a.stderr, "!", []string{"cannot name the options of the stores: " + err.Error()})
+		}
+	}
+	if len(c.Workloads) != 1 {
 		return t
 	}
 	l := c.Workloads[0]
-	err := condition.Read(ctx, from, l)
-	if err != nil {
-		report.Notes(a.stderr, "!", []string{"cannot name the options of the stores: " + err.Error()})
-	}
 	kind, options := kinds.Fitting(l)
 	picture := kind.Name + phrase.If(options.Over != "", " --over "+escape.Shell(options.Over))
 	switch {
@@ -76,7 +82,6 @@ func (a *app) terminalFor(ctx context.Context, from *archive.Archive, c *compari
 		picture = "threads"
 	}
 	t.Plot = fmt.Sprintf("benchctl plot %s %d%s", picture, l.Runs[0].Experiment, a.archiveFlag())
-	t.Bars = a.onTerminal()
 	return t
 }
 

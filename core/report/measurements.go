@@ -53,6 +53,12 @@ func measurementsOf(l *comparison.Workload, notes *footnotes) measurements {
 			m.sides = append(m.sides, key)
 		}
 	}
+	setup := selection.LabelPrefix + selection.SetupLabel
+	names := without(m.sides, func(key string) bool { return key != "store" && key != setup })
+	count := func(keys []string) int { return len(selection.GroupBy(l.Runs, keys...)) }
+	if slices.Contains(names, setup) && count(names) == count(m.sides) {
+		m.sides = names // the name of a setup stands for its settings
+	}
 	operations := map[comparison.Part]int{}
 	for _, part := range l.Executed() {
 		operations[totalOf(part)]++

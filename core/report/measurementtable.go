@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/document"
@@ -36,7 +37,7 @@ func (m measurements) table(bars, ratios bool) document.Block {
 	totals := without(main, perThread)
 	var layouts document.Layouts
 	switch {
-	case len(m.sides) == 0 && len(m.axes) > 0 && len(m.lines) <= mostSideBySide:
+	case len(m.sides) == 0 && len(m.axes) > 0 && len(m.lines) <= mostSideBySide && !m.Grouped():
 		figures := totals
 		if len(m.lines) == 1 {
 			figures = all
@@ -95,7 +96,8 @@ func (m measurements) newTable(keys []string, lines int) *measuredTable {
 	t.out.Rows = make([][]string, len(t.rows))
 	for _, key := range keys {
 		i := slices.Index(m.Keys, key)
-		t.add(Column{selection.Short(key), numeric(m.Series, i)}, func(r measuredRow) string {
+		heading := phrase.If(slices.Contains(dimension.AxisKeys(), key), "emulated ") + selection.Short(key)
+		t.add(Column{heading, numeric(m.Series, i)}, func(r measuredRow) string {
 			return phrase.If(r.line == 0, cmp.Or(storename.Label(r.series.Values[i]), "–"))
 		})
 	}

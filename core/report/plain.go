@@ -26,13 +26,36 @@ type plainScreen struct {
 	summary *comparison.Summary
 }
 
-// isPlain reports whether benchctl measured one workload in one experiment, other than a suite's comparison of stores.
+// isPlain reports whether benchctl measured the runs in one experiment that has no answer of its own kind, as a
+// gate, a scorecard and a suite's comparison of stores have.
 func isPlain(c *comparison.Comparison) bool {
-	if len(c.Workloads) != 1 || len(c.SelectedOf()) != 1 {
+	if len(c.Workloads) == 0 || len(c.SelectedOf()) != 1 || c.Verdict != nil && c.Verdict.Gate != nil {
 		return false
 	}
-	l := c.Workloads[0]
-	return l.Runs[0].Origin == nil && (!isOfSuite(l) || len(c.Stores()) == 1)
+	first := c.Workloads[0]
+	if len(c.Workloads) > 1 && (c.Verdict != nil || len(c.Targets) > 0 || c.Scorecard() != nil) {
+		return false
+	}
+	return first.Runs[0].Origin == nil && (!isOfSuite(first) || len(c.Stores()) == 1)
+}
+
+// plainWorkloads gives each workload its own answer.
+func (t Terminal) plainWorkloads(c *comparison.Comparison, withTargets bool) (doc document.Document) {
+	if len(c.Workloads) == 1 {
+		return document.Document{t.plain(c, withTargets)}
+	}
+	for _, l := range c.Workloads {
+		own := *c
+		own.Workloads = []*comparison.Workload{l}
+		own.Verified = l.Verified
+		own.Caveats = slices.Concat(l.Caveats, without(c.Caveats, func(caveat comparison.Caveat) bool {
+			ofOneWorkload := caveat.Workload != "" || caveat.Runs > 0
+			return ofOneWorkload && caveat.Code != warning.WorkloadNotCompared.Code && caveat.Code != warning.RunCorrupt.Code
+		}))
+		section := document.Compact{document.Heading(2, l.Ref()), t.plain(&own, false)}
+		doc.Add(workloadSection(withoutContest(l.Summarize()), true, section))
+	}
+	return doc
 }
 
 // ranksAxis reports whether the sides of a summary are the steps of a sweep.
@@ -52,9 +75,6 @@ func (t Terminal) plain(c *comparison.Comparison, withTargets bool) document.Blo
 	p := plainScreen{Terminal: t, measurements: measurementsOf(l, nil), all: c, summary: s}
 	invalid, cautions := p.chooseWarnings()
 	var findings document.Sentences
-	if !slices.Contains(targetsInVerdict(c), s.Targets) {
-		findings = append(findings, s.Targets)
-	}
 	results := document.Document{p.faultImpact(), p.table(t.Bars, true)}
 	if hasVerdict(s) {
 		above, _ := splitFindings(s, withoutReplication)
@@ -70,11 +90,13 @@ func (t Terminal) plain(c *comparison.Comparison, withTargets bool) document.Blo
 	}
 	stated := document.Compact{invalid, document.Sentences(without(findings, func(text string) bool { return text == "" }))}
 	heading := document.Paragraph(condition.Heading(l))
-	var opening document.Block = document.Document{heading, verdictWithNotes(c.Verdict), stated}
-	if hasVerdict(s) && c.Verdict == nil { // many setups need every line of the screen
+	var opening document.Block = document.Document{heading, stated}
+	if hasVerdict(s) { // many setups need every line of the screen
 		opening = document.Compact{heading, stated}
 	}
 	return document.Document{
+		verdictWithNotes(c.Verdict),
+		document.Paragraph(phrase.If(!slices.Contains(targetsInVerdict(c), s.Targets), s.Targets)),
 		opening,
 		optionalTable(rankMainTable, results),
 		targets,
@@ -82,16 +104,25 @@ func (t Terminal) plain(c *comparison.Comparison, withTargets bool) document.Blo
 	}
 }
 
+// essentialCautions explain a missing result, or contradict the heading.
+var essentialCautions = []string{
+	warning.RunsIncomplete.Code,
+	warning.RunsLostNodes.Code,
+	warning.RunCorrupt.Code,
+	warning.WorkloadNotCompared.Code,
+	warning.OperationsFailed.Code,
+	warning.DurabilityContradicted.Code,
+	warning.ReplicationContradicted.Code,
+}
+
 // chooseWarnings returns all warnings that invalidate a result, and the main cautions. It sets their marks.
 func (p *plainScreen) chooseWarnings() (invalid document.Sentences, cautions document.List) {
 	caveats := without(slices.Concat(p.all.Caveats, sideCaveats(p.Workload, p.summary)), p.isStated)
-	// These explain results that the table lacks.
-	losses := []string{warning.RunsIncomplete.Code, warning.RunsLostNodes.Code, warning.OperationsFailed.Code}
 	var shown []comparison.Caveat
 	var others []note
 	for _, n := range merged(caveats) {
 		switch worst := n.caveats[0]; {
-		case worst.Severity == record.SeverityInvalid, slices.Contains(losses, worst.Code):
+		case worst.Severity == record.SeverityInvalid, slices.Contains(essentialCautions, worst.Code):
 			shown = append(shown, n.caveats...)
 		case worst.Severity != record.SeverityNote:
 			others = append(others, n)
@@ -218,5 +249,9 @@ func (p plainScreen) nextStep() document.Block {
 	case p.Plot == "" || len(p.Series) == 1 && len(p.Faults) == 0:
 		return nil
 	}
-	return document.InlineCommand{Label: "To draw it:", Command: p.Plot}
+	const label = "To draw it:"
+	if len(label+p.Plot) >= screenColumns {
+		return document.Compact{document.Paragraph(label), document.Command(p.Plot)}
+	}
+	return document.InlineCommand{Label: label, Command: p.Plot}
 }

@@ -66,21 +66,24 @@ func (t Table) whole() document.Table {
 	return out
 }
 
-// onItsSide gives each cell a row, after the name of its column.
-func (t Table) onItsSide() document.Table {
+// onItsSide exchanges rows and columns. If that is too wide as well, each cell gets a row.
+func (t Table) onItsSide() document.Block {
 	wide := t.withIntervalsJoined(false)
-	out := document.Table{Columns: make([]document.Column, 2), Keys: 2}
-	for r, row := range wide.Rows {
-		if r > 0 {
-			out.Rows = append(out.Rows, []string{"", ""})
-		}
+	turned := document.Table{Columns: []document.Column{{}}}
+	for _, c := range wide.Columns {
+		turned.Rows = append(turned.Rows, []string{c.Name})
+	}
+	list := document.Table{Columns: make([]document.Column, 2), Keys: 2}
+	for _, row := range wide.Rows {
+		turned.Columns = append(turned.Columns, document.Column{Right: true})
 		for i, cell := range row {
+			turned.Rows[i] = append(turned.Rows[i], cell)
 			if cell != "" {
-				out.Rows = append(out.Rows, []string{wide.Columns[i].Name, cell})
+				list.Rows = append(list.Rows, []string{wide.Columns[i].Name, cell})
 			}
 		}
 	}
-	return out
+	return document.Layouts{turned, list}
 }
 
 // narrow is like whole, with headings of two lines.

@@ -61,7 +61,7 @@ func (t Terminal) results(c *comparison.Comparison, withTargets bool) document.B
 		return document.Document{verdictWithNotes(c.Verdict), t.workloadsWithSearches(c, d), targets}
 	}
 	if t.More != "" && isPlain(c) {
-		return t.plain(c, withTargets)
+		return t.plainWorkloads(c, withTargets)
 	}
 	summaries, notes := t.summarize(c)
 	if onOneScreen(summaries, notes) && withTargets && statesAllTargets(c) {

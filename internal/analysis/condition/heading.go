@@ -17,8 +17,8 @@ func Heading(l *comparison.Workload) string {
 	for i, f := range all {
 		if f.Kind == Settings {
 			runs := slices.DeleteFunc(slices.Clone(l.Runs), func(r *comparison.Run) bool { return r.Store != f.Store })
-			varies := func(name string) bool { return selection.Varies(runs, selection.OptionPrefix+name) }
-			all[i].Text = describeSettings(runs, slices.DeleteFunc(changedOptions(l, runs, nil), varies))
+			varied := slices.DeleteFunc(slices.Clone(l.Keys), func(key string) bool { return !selection.Varies(runs, key) })
+			all[i].Text = describeSettings(runs, changedOptions(l, runs, nil), varied...)
 		}
 	}
 	varied := map[Kind]bool{

@@ -97,7 +97,7 @@ func optionsThatDiffer(r *comparison.Run, others []*comparison.Run) (names []str
 }
 
 // describeSettings lists the options, the environment variables and the dimensions that are no defaults.
-func describeSettings(runs []*comparison.Run, options []string) string {
+func describeSettings(runs []*comparison.Run, options []string, omittedKeys ...string) string {
 	var keys, variables, settings []string
 	for _, name := range slices.Compact(slices.Sorted(slices.Values(options))) {
 		keys = append(keys, selection.OptionPrefix+name)
@@ -116,6 +116,7 @@ func describeSettings(runs []*comparison.Run, options []string) string {
 			keys = append(keys, d.Key)
 		}
 	}
+	keys = slices.DeleteFunc(keys, func(key string) bool { return slices.Contains(omittedKeys, key) })
 	for _, key := range keys {
 		text := describeSetting(runs, key)
 		if key == selection.OptionPrefix+heapOption && !selection.Varies(runs, key) { // a JVM flag can override it
