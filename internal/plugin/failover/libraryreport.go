@@ -48,11 +48,20 @@ type LibraryReport struct {
 	LeaderAccepted bool           `json:"leader_accepted,omitempty"`
 	Remedied       *LibraryReport `json:"with_remedy,omitempty"`
 	RemedyError    string         `json:"remedy_error,omitempty"`
+	// Adapters are the other libraries that met the same failure, in the user's order.
+	Adapters []AdapterReport `json:"adapters,omitempty"`
 
 	// Latencies has the microseconds of the requests that were due at First and after each Every, or NotServed.
 	First     time.Duration `json:"first_ns"`
 	Every     time.Duration `json:"every_ns"`
 	Latencies []int64       `json:"latencies_us"`
+}
+
+// AdapterReport describes the clients that an adapter supplied in one failover.
+type AdapterReport struct {
+	Adapter string         `json:"adapter"`         // as the user named it
+	Error   string         `json:"error,omitempty"` // why it was not measured
+	Report  *LibraryReport `json:"report,omitempty"`
 }
 
 // NotServed replaces the latency of a request that failed or exceeded the timeout.
