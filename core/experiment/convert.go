@@ -90,6 +90,7 @@ func (r Run) toDesign() design.Run {
 		ShortReads:        r.ShortReads,
 		Once:              r.Once,
 		SharesConnections: r.SharesConnections,
+		Libraries:         r.Libraries,
 	}
 	copyToDesign(&run, &r)
 	return run
@@ -109,6 +110,7 @@ func runFromDesign(r design.Run) Run {
 		ShortReads:        r.ShortReads,
 		Once:              r.Once,
 		SharesConnections: r.SharesConnections,
+		Libraries:         r.Libraries,
 	}
 	copyFromDesign(&run, &r)
 	return run

@@ -182,6 +182,10 @@ type Setup struct {
 	NoServerMetrics bool
 	// DefaultNodes is like [Spec.DefaultNodes], for this setup only.
 	DefaultNodes bool
+	// Libraries lists, by store, the adapters of further client libraries for failovers: the names of shipped
+	// adapters, and the absolute paths of programs. Package runner moves the option `libraries` here,
+	// because it is neither a sweep nor a setting of the store.
+	Libraries map[string][]string
 }
 
 // Workload is a workload definition together with the parameter values to sweep.
@@ -386,6 +390,7 @@ func (s Spec) deployed(store string) []Run {
 						Store: store, Setup: setup.Name, Nodes: cmp.Or(len(setup.Endpoints[store]), nodes), Reads: reads,
 						Options: options, Env: setup.Env, Endpoints: setup.Endpoints[store],
 						NoServerMetrics: setup.NoServerMetrics,
+						Libraries:       setup.Libraries[store],
 					}
 					runs = append(runs, setup.sweep(run)...)
 				}

@@ -71,6 +71,8 @@ type Run struct {
 	Once bool `json:"once,omitempty"`
 	// SharesConnections means that the plan added the option `connections`, which does not concern the cluster.
 	SharesConnections bool `json:"shares_connections,omitempty"`
+	// Libraries lists the adapters whose clients also meet the run's failovers: see [Setup.Libraries].
+	Libraries []string `json:"libraries,omitempty"`
 
 	repeats    int // of the combination; known only while a plan is built
 	listed     int // the combination's index before shuffling; known only in a new plan

@@ -143,6 +143,7 @@ type Run struct {
 	ShortReads        bool          `json:"short_reads,omitempty"`
 	Once              bool          `json:"once,omitempty"`
 	SharesConnections bool          `json:"shares_connections,omitempty"`
+	Libraries         []string      `json:"libraries,omitempty"`
 }
 
 // Gate holds the thresholds by which a candidate is compared with a baseline.
