@@ -51,6 +51,16 @@ func ShippedNames(driver string) (names []string) {
 	return names
 }
 
+// DriverOf returns the driver of a shipped adapter, or "".
+func DriverOf(name string) string {
+	for _, s := range shippedAdapters {
+		if s.name == name {
+			return s.driver
+		}
+	}
+	return ""
+}
+
 // Shipped reports whether a name refers to one of benchctl's own adapters, and not to a program.
 func Shipped(driver, name string) bool { return slices.Contains(ShippedNames(driver), name) }
 
