@@ -4,14 +4,19 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"path/filepath"
+	"slices"
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/deployment/variables"
+	"github.com/benchctl/benchctl/internal/plugin/adapter"
 	"github.com/benchctl/benchctl/internal/plugin/failover"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -36,12 +41,36 @@ func (f *faults) askLibrary(ctx context.Context, until protocol.Condition, r fai
 
 // openLibrary opens the clients if the driver has them. The failure waits until they have settled.
 func (f *faults) openLibrary(stage load.Stage) {
-	ctx, cancel := context.WithTimeout(f.coming, probeTimeout+failover.LongestJoin+failover.LongestSettling)
-	defer cancel()
 	request := failover.LibraryRequest{Members: stage.LiveClients, Silent: stage.Faults[0].Do == load.Pause}
+	request.Adapters = f.findAdapters()
+	timeout := probeTimeout + failover.LongestJoin + failover.LongestSettling
+	if len(request.Adapters) > 0 {
+		timeout += failover.LongestAdapterDelay
+	}
+	ctx, cancel := context.WithTimeout(f.coming, timeout)
+	defer cancel()
 	_, err := f.askLibrary(ctx, protocol.LibraryOpened, request)
 	f.hasLibrary = err == nil
 	f.warnOfLibrary(err)
+}
+
+func (f *faults) findAdapters() (programs []adapter.Program) {
+	ctx, cancel := context.WithTimeout(f.coming, probeTimeout)
+	defer cancel()
+	store := storename.Driver(f.run.Store)
+	for _, name := range f.run.Libraries {
+		command, err := adapter.Command(ctx, store, name, variables.Make(f.run.Env))
+		program := adapter.Program{Name: filepath.Base(name), Command: command, Shipped: adapter.Shipped(store, name)}
+		namesake := func(other string) bool { return other != name && filepath.Base(other) == program.Name }
+		if slices.ContainsFunc(f.run.Libraries, namesake) {
+			program.Name = name
+		}
+		if err != nil {
+			program.Error = err.Error()
+		}
+		programs = append(programs, program)
+	}
+	return programs
 }
 
 // observeLibrary archives the report on the clients. If they have not recovered, it returns only once their
@@ -69,6 +98,15 @@ func (f *faults) observeLibrary(r record.Fault, outage time.Duration, storeBack 
 	}
 	if report.RemedyError != "" {
 		f.warnOfLibrary(errors.New("with " + report.Remedy + ": " + protocol.Line(report.RemedyError)))
+	}
+	for i := range report.Adapters {
+		a := &report.Adapters[i]
+		a.Adapter = protocol.Line(a.Adapter)
+		a.Error = protocol.Line(a.Error)
+		if a.Report != nil {
+			a.Report.Fault = r.Number
+			sanitizeLibrary(&a.Report.Library)
+		}
 	}
 	detail, _ := json.Marshal(report)                                                                   // it has only strings and numbers
 	_ = f.writer.Event(record.Event{At: r.Injected, Kind: metric.LibraryEvent, Detail: string(detail)}) // see RunWriter

@@ -27,7 +27,7 @@ func (s *server) serveLibrary(ctx context.Context, d driver.LibraryOpener, reque
 	}
 	reply := &driverpb.OperateReply{}
 	if protocol.Condition(request.What) == protocol.LibraryOpened {
-		err = s.prober.openLibrary(ctx, d, setup, arguments)
+		err = s.prober.openLibrary(ctx, s.driver, d, setup, arguments)
 	} else {
 		reply.ResultJson, err = s.prober.observeLibrary(ctx, arguments)
 	}
@@ -37,11 +37,11 @@ func (s *server) serveLibrary(ctx context.Context, d driver.LibraryOpener, reque
 	return reply, nil
 }
 
-func (p *prober) openLibrary(ctx context.Context, d driver.LibraryOpener, setup driver.Setup, r failover.LibraryRequest) (err error) {
+func (p *prober) openLibrary(ctx context.Context, store driver.Driver, d driver.LibraryOpener, setup driver.Setup, r failover.LibraryRequest) (err error) {
 	p.closeLibrary() // that of a fault that was skipped
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.library, err = failover.OpenLibrary(ctx, d, setup, r)
+	p.library, err = failover.OpenLibraries(ctx, store, d, setup, r)
 	return err
 }
 

@@ -14,7 +14,7 @@ import (
 type prober struct {
 	mu      sync.Mutex
 	probe   *failover.Probe
-	library *failover.Library
+	library *failover.Libraries
 }
 
 // await serves one of the probe's conditions.

@@ -101,6 +101,8 @@ func OpenLibrary(ctx context.Context, d driver.LibraryOpener, setup driver.Setup
 	return l, nil
 }
 
+var errUnsettled = fmt.Errorf("requests to the healthy cluster still failed or stalled after %v", LongestSettling)
+
 // settle waits until the clients have kept their rate for as long as a recovery requires. Otherwise the backlog
 // of their connecting would count as an effect of the failure.
 func (l *Library) settle(ctx context.Context, opened time.Time) error {
@@ -111,7 +113,7 @@ func (l *Library) settle(ctx context.Context, opened time.Time) error {
 			return nil
 		}
 		if waited >= LongestSettling {
-			return fmt.Errorf("requests to the healthy cluster still failed or stalled after %v", LongestSettling)
+			return errUnsettled
 		}
 		select {
 		case <-ctx.Done():
@@ -150,19 +152,9 @@ func NameRemedy(options string) string {
 }
 
 func openGroup(ctx context.Context, d driver.LibraryOpener, setup driver.Setup, r LibraryRequest, name string) (*Library, error) {
-	l := &Library{
-		about:   d.Library(setup),
-		timeout: setup.Timeout,
-		silent:  r.Silent,
-		key:     fmt.Sprintf("%s/failover-%s-%d", setup.Root(), name, time.Now().UnixNano()),
-		value:   make([]byte, valueSize),
-		clients: make([]driver.LibraryClient, min(max(r.Members, fewestClients), mostClients)),
-	}
-	l.life, l.stop = context.WithCancel(context.Background())
-	err := spread(ctx, len(l.clients), openingTime, func(ctx context.Context, number int) error { return l.connect(ctx, d, setup, number) })
+	l := newGroup(d.Library(setup), setup, r, name)
+	err := l.begin(ctx, d, setup)
 	if err == nil {
-		l.began = time.Now()
-		l.sending.Go(func() { l.send(l.life) })
 		err = l.join(ctx, r)
 	}
 	if err != nil {
@@ -170,6 +162,30 @@ func openGroup(ctx context.Context, d driver.LibraryOpener, setup driver.Setup, 
 		return nil, err
 	}
 	return l, nil
+}
+
+func newGroup(about driver.Library, setup driver.Setup, r LibraryRequest, name string) *Library {
+	l := &Library{
+		about:   about,
+		timeout: setup.Timeout,
+		silent:  r.Silent,
+		key:     fmt.Sprintf("%s/failover-%s-%d", setup.Root(), name, time.Now().UnixNano()),
+		value:   make([]byte, valueSize),
+		clients: make([]driver.LibraryClient, min(max(r.Members, fewestClients), mostClients)),
+	}
+	l.life, l.stop = context.WithCancel(context.Background())
+	return l
+}
+
+// begin connects the clients, and starts their requests.
+func (l *Library) begin(ctx context.Context, d driver.LibraryOpener, setup driver.Setup) error {
+	err := spread(ctx, len(l.clients), openingTime, func(ctx context.Context, number int) error { return l.connect(ctx, d, setup, number) })
+	if err != nil {
+		return err
+	}
+	l.began = time.Now()
+	l.sending.Go(func() { l.send(l.life) })
+	return nil
 }
 
 // spread starts n calls evenly over a period, and waits for them. It stops at the first error.

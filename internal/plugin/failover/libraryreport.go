@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/internal/plugin/adapter"
 )
 
 const (
@@ -23,6 +24,8 @@ const (
 type LibraryRequest struct {
 	Members int  `json:"members,omitempty"`
 	Silent  bool `json:"silent,omitempty"` // the leader will go silent
+
+	Adapters []adapter.Program `json:"adapters,omitempty"`
 
 	Since     time.Duration `json:"since_ns,omitempty"` // the failure
 	Outage    time.Duration `json:"outage_ns,omitempty"`
@@ -75,7 +78,7 @@ func Observation(sessionTimeout, timeout time.Duration) time.Duration {
 
 // Observe waits until the clients have recovered or their [Observation] is over, and reports on them. It does
 // not wait if the store is still down. `present` is [Probe.Present].
-func (l *Library) Observe(ctx context.Context, r LibraryRequest, present func(context.Context, string) (bool, error)) (LibraryReport, error) {
+func (l *Library) Observe(ctx context.Context, r LibraryRequest, present presence) (LibraryReport, error) {
 	failed := time.Now().Add(-r.Since)
 	report, err := l.observe(ctx, r, failed, 0, present)
 	report.LeaderAccepted = l.leaderAccepts.Load()
@@ -90,7 +93,19 @@ func (l *Library) Observe(ctx context.Context, r LibraryRequest, present func(co
 	return report, err
 }
 
-func (l *Library) observe(ctx context.Context, r LibraryRequest, failed time.Time, least time.Duration, present func(context.Context, string) (bool, error)) (LibraryReport, error) {
+func (l *Library) observe(ctx context.Context, r LibraryRequest, failed time.Time, least time.Duration, present presence) (LibraryReport, error) {
+	report, err := l.awaitRecovery(ctx, r, failed, least)
+	if err != nil {
+		return report, err
+	}
+	outlasted := time.Since(failed) >= r.Outage+l.about.SessionTimeout+expirySlack
+	if len(l.members) > 0 && r.StoreBack && (!report.AtLeast || outlasted) {
+		report.MembersLost = l.lostMembers(ctx, present)
+	}
+	return report, nil
+}
+
+func (l *Library) awaitRecovery(ctx context.Context, r LibraryRequest, failed time.Time, least time.Duration) (LibraryReport, error) {
 	limit := r.Outage + max(Observation(l.about.SessionTimeout, l.timeout), least)
 	report := LibraryReport{Library: l.about, Members: len(l.members), BackIsDue: true}
 	for {
@@ -112,16 +127,16 @@ func (l *Library) observe(ctx context.Context, r LibraryRequest, failed time.Tim
 	}
 	l.noteLatencies(&report, failed)
 	report.countRequests()
-	outlasted := time.Since(failed) >= r.Outage+l.about.SessionTimeout+expirySlack
-	if len(l.members) > 0 && r.StoreBack && (!report.AtLeast || outlasted) {
-		report.MembersLost = l.lostMembers(ctx, present)
-	}
 	return report, nil
 }
 
 // lastDisruption returns the latest times after the failure at which a request that failed or stalled was due,
 // and at which one ended. A request that is still stalled ends now.
 func (l *Library) lastDisruption(failed time.Time) (due, ended time.Duration) {
+	return l.lastDisruptionExcept(failed, func(time.Time) bool { return false })
+}
+
+func (l *Library) lastDisruptionExcept(failed time.Time, excused func(due time.Time) bool) (due, ended time.Duration) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	now := time.Now()
@@ -129,7 +144,8 @@ func (l *Library) lastDisruption(failed time.Time) (due, ended time.Duration) {
 		if !o.ended {
 			o.latency = now.Sub(l.due(n))
 		}
-		if o.ended && !o.served || o.latency > load.FailoverStall {
+		disrupted := o.ended && !o.served || o.latency > load.FailoverStall
+		if disrupted && !excused(l.due(n)) {
 			due = l.due(n).Sub(failed)
 			ended = max(ended, due+o.latency)
 		}
@@ -192,7 +208,7 @@ func (r *LibraryReport) Correct(outage time.Duration) {
 
 // lostMembers counts the keys that are gone, or that will expire because the library has given them up. It
 // returns nil if a key cannot be read, or if this process may have missed a renewal.
-func (l *Library) lostMembers(ctx context.Context, present func(context.Context, string) (bool, error)) *int {
+func (l *Library) lostMembers(ctx context.Context, present presence) *int {
 	lost := 0
 	for number, member := range l.members {
 		found, err := present(ctx, l.memberKey(number))

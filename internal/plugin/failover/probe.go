@@ -36,7 +36,7 @@ type Probe struct {
 	survivors []int // the session numbers that avoid the leader
 	inFlight  chan struct{}
 	attempts  sync.WaitGroup
-	reader    driver.Session // of Present
+	readers   chan driver.Session // the idle sessions of Present
 }
 
 // Open connects to a healthy cluster whose leader, at the given endpoint, is about to fail. It leaves
@@ -59,6 +59,7 @@ func Open(ctx context.Context, d driver.Driver, setup driver.Setup, leader strin
 		setup.Endpoints = slices.Concat(setup.Endpoints[next:], setup.Endpoints[:next])
 	}
 	p := &Probe{key: []byte(setup.Root() + "/failover-probe"), inFlight: make(chan struct{}, mostAttempts)}
+	p.readers = make(chan driver.Session, mostAttempts)
 	for number, endpoint := range setup.Endpoints {
 		if endpoint != leader {
 			p.survivors = append(p.survivors, number)
@@ -127,7 +128,7 @@ func (p *Probe) write(ctx context.Context, number int, acknowledged func()) erro
 	return err
 }
 
-// Present reports whether a key exists, according to the first surviving node that answers.
+// Present reports whether a key exists, according to the first surviving node that answers. Calls may overlap.
 func (p *Probe) Present(ctx context.Context, key string) (present bool, err error) {
 	for _, number := range p.survivors {
 		err = p.read(ctx, number, []byte(key))
@@ -140,32 +141,35 @@ func (p *Probe) Present(ctx context.Context, key string) (present bool, err erro
 
 // read keeps its session for the next read, unless it fails.
 func (p *Probe) read(ctx context.Context, number int, key []byte) error {
-	if p.reader == nil {
+	var reader driver.Session
+	var err error
+	select {
+	case reader = <-p.readers:
+	default:
 		opening, cancel := context.WithTimeout(ctx, longestAttempt)
 		defer cancel()
-		session, err := p.store.Session(opening, number)
+		reader, err = p.store.Session(opening, number)
 		if err != nil {
 			return err
 		}
-		p.reader = session
 	}
-	_, err := p.reader.Get(ctx, key)
-	if err != nil && !errors.Is(err, driver.ErrNotFound) {
-		p.closeReader()
+	_, err = reader.Get(ctx, key)
+	if err == nil || errors.Is(err, driver.ErrNotFound) {
+		select {
+		case p.readers <- reader:
+			return err
+		default:
+		}
 	}
+	_ = reader.Close() // it holds no keys
 	return err
-}
-
-func (p *Probe) closeReader() {
-	if p.reader != nil {
-		_ = p.reader.Close() // it holds no keys
-		p.reader = nil
-	}
 }
 
 // Close waits for the attempts in flight, and closes the connections.
 func (p *Probe) Close() error {
 	p.attempts.Wait()
-	p.closeReader()
+	for len(p.readers) > 0 {
+		_ = (<-p.readers).Close() // it holds no keys
+	}
 	return p.store.Close()
 }
