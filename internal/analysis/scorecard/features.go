@@ -37,6 +37,7 @@ var features = []feature{
 // FeatureRow is a row of [Columns.Capabilities], with the Go names through which a driver fills it.
 type FeatureRow struct {
 	Name, Interface, Field string
+	Capability             driver.Capability
 	Offered, Declared      func(*Run) bool // whether the run's driver has the interface, and the field
 }
 
@@ -44,11 +45,12 @@ type FeatureRow struct {
 func FeatureRows() (rows []FeatureRow) {
 	for _, f := range features {
 		rows = append(rows, FeatureRow{
-			Name:      f.name,
-			Interface: f.offeredBy,
-			Field:     f.field,
-			Offered:   func(r *Run) bool { return f.cell([]*Run{r}, nil).State == Declared },
-			Declared:  func(r *Run) bool { return f.supportIn([]*Run{r}) != "" },
+			Name:       f.name,
+			Interface:  f.offeredBy,
+			Field:      f.field,
+			Capability: f.capability,
+			Offered:    func(r *Run) bool { return f.cell([]*Run{r}, nil).State == Declared },
+			Declared:   func(r *Run) bool { return f.supportIn([]*Run{r}) != "" },
 		})
 	}
 	return rows

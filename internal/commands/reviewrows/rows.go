@@ -5,6 +5,7 @@ package reviewrows
 import (
 	"cmp"
 	"errors"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -16,13 +17,15 @@ import (
 // Gap is a topic of the review for which a driver lacks something.
 type Gap struct {
 	Rows   string   `json:"rows"`
-	Needs  []string `json:"needs"`            // in the Go names of package driver
+	Needs  []string `json:"needs"`            // in the Go names of package driver, or those of the frames protocol
 	Detail string   `json:"detail,omitempty"` // a refusal, or why a need could not be checked
 }
 
 // A requirement is something that a driver needs for the rows on one topic.
 type requirement struct {
 	rows, needs string
+	// frames replaces needs for a plugin in another language. It is empty if only Go can meet the requirement.
+	frames string
 	// replicated hides the requirement until the driver deploys a cluster that can fail over.
 	replicated bool
 	// check returns nil if the requirement is met. An error other than errMissing says why it is not.
@@ -42,6 +45,7 @@ func require(met bool) error {
 var requirements = slices.Concat([]requirement{
 	{
 		rows: "the store's version", needs: "Versioner",
+		frames: "`version` in the reply to `open`",
 		check: func(f *facts) error {
 			if f.description.StoreVersion != "" {
 				return nil
@@ -55,28 +59,34 @@ var requirements = slices.Concat([]requirement{
 	},
 	{
 		rows: "busiest node's CPU and memory", needs: "Provisioner with Node.Command",
+		frames: "the capability `provision` with each node's `command`",
 		check: func(f *facts) error {
 			return require(len(f.nodes) > 0 && !slices.ContainsFunc(f.nodes, func(n driver.Node) bool { return len(n.Command) == 0 }))
 		},
 	},
 	{
 		rows: "watch delay", needs: "Watcher with EphemeralCreator",
-		check: func(f *facts) error { return require(f.runsSizing) },
+		frames: "the capabilities `watch` and `create-ephemeral`",
+		check:  func(f *facts) error { return require(f.runsSizing) },
 	},
 	{
 		rows: "replication and leader failures", needs: "Provisioner for 3 nodes",
-		check: func(f *facts) error { return cmp.Or(f.noCluster, require(len(f.nodes) > 1)) },
+		frames: "the capability `provision` for 3 nodes",
+		check:  func(f *facts) error { return cmp.Or(f.noCluster, require(len(f.nodes) > 1)) },
 	},
 	{
 		rows: "leader failures", needs: "LeaderFinder or Node.Leads", replicated: true,
-		check: func(f *facts) error { return cmp.Or(f.noCrash, f.noLeader) },
+		frames: "each node's `leads`",
+		check:  func(f *facts) error { return cmp.Or(f.noCrash, f.noLeader) },
 	},
 	{
 		rows: "silent leader", needs: "Node.Command without Node.Cgroup", replicated: true,
-		check: func(f *facts) error { return f.noSilence },
+		frames: "each node's `command` without `cgroup`",
+		check:  func(f *facts) error { return f.noSilence },
 	},
 	{
 		rows: "timeout for a silent leader", needs: "Guarantees.FailureTimeout", replicated: true,
+		frames: "`guarantees.failure_timeout_ns`",
 		check: func(f *facts) error {
 			return require(finding.FailingStore{Detection: f.run.Guarantees.FailureTimeout}.StateTimeout(true) != "")
 		},
@@ -92,21 +102,30 @@ var requirements = slices.Concat([]requirement{
 }, featureRequirements(), []requirement{
 	{
 		rows: "read consistency", needs: "Guarantees.Features.StrongestReads and .DefaultReads",
-		check: func(f *facts) error { return require(f.run.DeclaresReads()) },
+		frames: "`guarantees.features.strongest_reads` and `.default_reads`",
+		check:  func(f *facts) error { return require(f.run.DeclaresReads()) },
 	},
 	{
 		rows: "client library", needs: "Guarantees.ClientLibrary",
-		check: func(f *facts) error { return require(f.run.Guarantees.ClientLibrary != "") },
+		frames: "`guarantees.client_library`",
+		check:  func(f *facts) error { return require(f.run.Guarantees.ClientLibrary != "") },
 	},
 })
 
 func featureRequirements() (all []requirement) {
 	for _, row := range scorecard.FeatureRows() {
 		name := strings.ToLower(row.Name)
-		all = append(all,
-			requirement{rows: name, needs: row.Interface, check: func(f *facts) error { return require(row.Offered(f.run)) }},
-			requirement{rows: name, needs: "Guarantees.Features." + row.Field, check: func(f *facts) error { return require(row.Declared(f.run)) }},
-		)
+		field, _ := reflect.TypeFor[driver.Features]().FieldByName(row.Field)
+		key, _, _ := strings.Cut(field.Tag.Get("json"), ",")
+		all = append(all, requirement{
+			rows: name, needs: row.Interface,
+			frames: "the capability `" + string(row.Capability) + "`",
+			check:  func(f *facts) error { return require(row.Offered(f.run)) },
+		}, requirement{
+			rows: name, needs: "Guarantees.Features." + row.Field,
+			frames: "`guarantees.features." + key + "`",
+			check:  func(f *facts) error { return require(row.Declared(f.run)) },
+		})
 	}
 	return all
 }
@@ -129,15 +148,19 @@ func (f *facts) revealed(found bool) error { return cmp.Or(f.noInterfaces, requi
 func (f *facts) gaps() []Gap {
 	gaps := []Gap{}
 	for _, r := range requirements {
+		needs := r.needs
+		if f.description.Engine != nil && !*f.description.Engine {
+			needs = r.frames
+		}
 		err := r.check(f)
-		if err == nil || r.replicated && len(f.nodes) < 2 {
+		if err == nil || needs == "" || r.replicated && len(f.nodes) < 2 {
 			continue
 		}
 		if len(gaps) == 0 || gaps[len(gaps)-1].Rows != r.rows {
 			gaps = append(gaps, Gap{Rows: r.rows})
 		}
 		gap := &gaps[len(gaps)-1]
-		gap.Needs = append(gap.Needs, r.needs)
+		gap.Needs = append(gap.Needs, needs)
 		if !errors.Is(err, errMissing) {
 			gap.Detail = err.Error()
 		}

@@ -110,6 +110,20 @@ func TestASingleNodeHasOneGapForAllFailures(t *testing.T) {
 	}
 }
 
+func TestAnotherLanguageIsNotAskedForGo(t *testing.T) {
+	f := complete()
+	f.description = protocol.Description{Engine: new(false)}
+	if got := needsOf(f); len(got) > 0 {
+		t.Errorf("a complete plugin needs %q", got)
+	}
+	without(driver.CapabilityCreateSequential)(f)
+	f.run.Guarantees.Features.CompareAndSet = ""
+	want := []string{"the capability `create-sequential`", "`guarantees.features.compare_and_set`"}
+	if got := needsOf(f); !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 func TestAnUncheckedInterfaceIsAGap(t *testing.T) {
 	f := complete()
 	f.noInterfaces = errors.New("too old")
