@@ -77,7 +77,7 @@ func TestADeckNamesTheProductAndItsObservers(t *testing.T) {
 	for name, texts := range views {
 		text := strings.Join(texts, " ")
 		expectMentions(t, text, "ClickHouse Keeper")
-		if strings.Contains(strings.ReplaceAll(text, "ZooKeeper's Java client", ""), "ZooKeeper") {
+		if strings.Contains(text, "ZooKeeper") {
 			t.Errorf("%s names ZooKeeper: %s", name, text)
 		}
 		if name != "features" {

@@ -70,6 +70,8 @@ func TestTheLeaderStaysDownUntilTheStoreIsBack(t *testing.T) {
 			s.expect("select group_concat(action, ' ' order by fault) from faults f join phases p on p.name = f.phase where lifted_ns >= ended_ns", "kill pause")
 			bit := map[bool]string{true: "1", false: "0"}
 			s.expect("select targets, packets_dropped, silence_remedy_back_ns is not null from sizings", "outage<2m,"+bit[mayDrop]+","+bit[name == "all writers hang"])
+			s.expect(`select count(*) > 0 from sizing_libraries l join sizings using (experiment, candidate)
+				where failure = 'silence' and l.remedy is not null and back_ns = silence_remedy_back_ns`, bit[name == "all writers hang"])
 			// A leader that woke up could still end its clients' sessions.
 			s.expect("select group_concat(kind, ' ' order by at_ns) from events where kind in ('node-killed', 'node-paused', 'node-resumed')",
 				"node-killed node-paused node-killed")

@@ -67,7 +67,17 @@ var sizingTable = table[derived.Sizing]{"sizings", slices.Concat(sourceColumns(f
 	{"crash_at_least", func(s *derived.Sizing) any { return &s.Crash.AtLeast }},
 	{"silence_outage_ns", func(s *derived.Sizing) any { return &s.Silence.Duration }},
 	{"silence_at_least", func(s *derived.Sizing) any { return &s.Silence.AtLeast }},
-}, sizingClientColumns)}
+}, sizingClientColumns, sizingLibraryColumns)}
+
+// librariesSchema is the version that added librariesView and the column behind it.
+const (
+	librariesSchema = 22
+	librariesView   = "sizing_libraries"
+)
+
+var sizingLibraryColumns = []column[derived.Sizing]{
+	{"library_rows", func(s *derived.Sizing) any { return encodedIf[[]derived.Library]{&s.Libraries} }},
+}
 
 // sizingClientColumns are those that schema 21 added.
 var sizingClientColumns = slices.Concat(

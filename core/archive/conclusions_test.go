@@ -135,3 +135,19 @@ func TestWarmupOfSamplesBreaksNoJoin(t *testing.T) {
 		}
 	}
 }
+
+func TestAUsersObjectStaysInThePlaceOfTheLibrariesView(t *testing.T) {
+	for _, kind := range []string{"table", "view"} {
+		path := ofSchema(t, librariesSchema-1)
+		db := plainly(t, path)
+		_, err := db.ExecContext(t.Context(), "create "+kind+" Sizing_Libraries as select 'mine' as note")
+		db.Close()
+		if err != nil {
+			t.Fatal(err)
+		}
+		notes, err := readTexts(t.Context(), openAt(t, path).reader, "select note from sizing_libraries")
+		if err != nil || len(notes) != 1 {
+			t.Errorf("after the upgrade, the %s has %q: %v", kind, notes, err)
+		}
+	}
+}

@@ -164,6 +164,7 @@ var since = withRunColumns([]addition{
 	{17, nil, map[string]string{"acceptances": acceptanceTable.names()}},
 	{19, nil, map[string]string{"evidence": evidenceTable.names()}},
 	{21, map[string][]string{"sizings": asNull(sizingClientColumns)}, nil},
+	{librariesSchema, map[string][]string{"sizings": asNull(sizingLibraryColumns)}, nil},
 })
 
 // born maps a table to the schema version that created it. It lists only tables that

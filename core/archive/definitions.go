@@ -4,6 +4,7 @@ import (
 	"context"
 	"database/sql"
 	"fmt"
+	"slices"
 	"sync"
 
 	"github.com/mattn/go-sqlite3"
@@ -39,6 +40,8 @@ func definitions(ctx context.Context, schema int64) ([]definition, error) {
 		return nil, fmt.Errorf("create schema %d: %w", schema, err)
 	}
 	made, err := readDefinitions(ctx, db)
+	// A user's object may stand in the place of this view.
+	made = slices.DeleteFunc(made, func(d definition) bool { return d.name == librariesView })
 	if err == nil {
 		definitionsOf[schema] = made
 	}

@@ -27,6 +27,9 @@ func (a *Archive) explainNames(ctx context.Context, query string, cause error) e
 	if table != nil && a.schema < derivedSchema && slices.Contains([]string{leadTable.name, sizingTable.name}, strings.ToLower(table[1])) {
 		return a.underivedError("this archive")
 	}
+	if table != nil && a.schema < librariesSchema && strings.EqualFold(table[1], librariesView) {
+		return a.underivedError("this archive")
+	}
 	columns, err := readColumns(ctx, a.reader)
 	if err != nil {
 		return nil

@@ -61,7 +61,15 @@ type Outage struct {
 	SessionTimeout time.Duration `json:"session_timeout_ns,omitempty"`
 }
 
-// LibraryImpact describes what clients of the store's own library went through in one failover. They have
+// AdapterImpact describes the clients that an adapter supplied in one failover.
+type AdapterImpact struct {
+	Adapter string `json:"adapter"` // as the user named it
+	// Library is nil if the clients were not measured, and Error then has the cause.
+	Library *LibraryImpact `json:"library,omitempty"`
+	Error   string         `json:"error,omitempty"`
+}
+
+// LibraryImpact describes what the clients of one library went through in one failover. They have
 // all endpoints, and reconnect only as the library does.
 type LibraryImpact struct {
 	Name string `json:"name"` // with its version, such as "clientv3 3.7.4"
@@ -85,6 +93,9 @@ type LibraryImpact struct {
 	// MembersLost of the Members lost their ephemeral key. It is nil if that is unknown.
 	Members     int  `json:"members,omitempty"`
 	MembersLost *int `json:"members_lost,omitempty"`
+	// Adapters has the other libraries that met the same failure, in the user's order. Only an outage's own
+	// library has them.
+	Adapters []AdapterImpact `json:"adapters,omitempty"`
 
 	// Served is the timeline of the requests that were served in time.
 	Served []ServedShare `json:"-"`
@@ -148,6 +159,7 @@ func (j sizingJudge) noteFailover(c *Candidate, s sizingStep, run CapacityRun, t
 		if measured && !s.fatal {
 			library.Correct(o.Duration)
 			o.Library = libraryImpact(library, limit)
+			o.Library.Adapters = adapterImpacts(library.Adapters, limit)
 			o.LeaderAccepted = library.LeaderAccepted
 		}
 		if o.Library != nil && library.Remedied != nil {

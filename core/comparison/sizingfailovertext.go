@@ -77,6 +77,8 @@ func (c *Candidate) recovery(failure LeaderFailure) *finding.Recovery {
 		MembersLost:    o.Clients.MembersLost,
 		SessionTimeout: o.SessionTimeout,
 	}
+	adapters := c.adapters()
+	r.Adapters = make([]*finding.Library, len(adapters))
 	for i, repeat := range c.Outages {
 		if repeat.Failure != failure {
 			continue
@@ -84,6 +86,9 @@ func (c *Candidate) recovery(failure LeaderFailure) *finding.Recovery {
 		r.Repeats++
 		r.Library = r.Library.Repeated(libraryFinding(i, repeat.Library))
 		r.Remedied = r.Remedied.Repeated(libraryFinding(i, repeat.Remedied))
+		for n, name := range adapters {
+			r.Adapters[n] = r.Adapters[n].Repeated(c.adapterFinding(i, name))
+		}
 		r.Frozen = r.Frozen || failure == LeaderSilence && !repeat.PacketsDropped
 		r.LeaderAccepted = r.LeaderAccepted || repeat.LeaderAccepted
 	}

@@ -1,6 +1,7 @@
 package comparison
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -8,9 +9,13 @@ import (
 	"slices"
 	"time"
 
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/plugin/failover"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
+
+// withdrawnCaveat is in the reports of older plugins. They did not measure it, and it is wrong for a frozen leader.
+const withdrawnCaveat = "ZooKeeper's Java client recovers later"
 
 // readLibraries reads the reports on the clients of the store's own library, by the number of their fault.
 func (r *targetRun) readLibraries(ctx context.Context, from TargetSource) error {
@@ -32,9 +37,58 @@ func (r *targetRun) readLibraries(ctx context.Context, from TargetSource) error 
 		if err != nil {
 			return fmt.Errorf("read the event %s of run %d: %w", e.Kind, r.ID, err)
 		}
+		if report.Caveat == withdrawnCaveat {
+			report.Caveat = ""
+		}
 		r.libraries[report.Fault] = report
 	}
 	return nil
+}
+
+func adapterImpacts(reports []failover.AdapterReport, limit time.Duration) (impacts []AdapterImpact) {
+	for _, r := range reports {
+		impact := AdapterImpact{Adapter: r.Adapter}
+		if r.Error == "" && r.Report != nil {
+			impact.Library = libraryImpact(*r.Report, limit)
+		} else {
+			impact.Error = cmp.Or(r.Error, finding.NoReport)
+		}
+		impacts = append(impacts, impact)
+	}
+	return impacts
+}
+
+func (o Outage) adapters() []AdapterImpact {
+	if o.Library == nil {
+		return nil
+	}
+	return o.Library.Adapters
+}
+
+// adapters returns the names of the adapters in any of a candidate's failovers.
+func (c *Candidate) adapters() (names []string) {
+	for _, o := range c.Outages {
+		for _, a := range o.adapters() {
+			if !slices.Contains(names, a.Adapter) {
+				names = append(names, a.Adapter)
+			}
+		}
+	}
+	return names
+}
+
+// adapterFinding converts an adapter's clients in one of a candidate's outages.
+func (c *Candidate) adapterFinding(outage int, name string) *finding.Library {
+	clients := &finding.Library{Unmeasured: finding.NoReport}
+	for _, a := range c.Outages[outage].adapters() {
+		if a.Adapter == name {
+			clients.Unmeasured = cmp.Or(a.Error, finding.NoReport)
+			clients = cmp.Or(libraryFinding(outage, a.Library), clients)
+			break
+		}
+	}
+	clients.Adapter = name
+	return clients
 }
 
 // libraryImpact converts a report. A request was served in time if it took at most `limit`.

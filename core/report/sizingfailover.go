@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
@@ -46,7 +47,8 @@ func failoverTables(s *comparison.Sizing, candidates []*comparison.Candidate, fu
 	own := Table{Columns: []Column{first, {"store back", true}, {"clients back", true}, {"failed", true}, {"reads", false}, {"sessions", true}}}
 	for _, failure := range []comparison.LeaderFailure{comparison.LeaderCrash, comparison.LeaderSilence} {
 		for _, line := range shown.Lines(failure == comparison.LeaderSilence) {
-			if line.Recovery == nil {
+			r := shown.Stores[line.Store].After(failure == comparison.LeaderSilence)
+			if r == nil || line.Recovery == nil && line.Remedied {
 				continue
 			}
 			c := candidates[line.Store]
@@ -54,17 +56,23 @@ func failoverTables(s *comparison.Sizing, candidates []*comparison.Candidate, fu
 			if sameSetup {
 				name = c.Store
 			}
-			name = nameFailure(failure, line.Recovery) + ", " + storename.Label(name)
-			if line.Library != nil {
+			name = nameFailure(failure, r) + ", " + storename.Label(name)
+			switch {
+			case !line.First():
+				libraries.Rows = append(libraries.Rows, groupRow(line))
+			case line.Label != "":
+				libraries.Rows = append(libraries.Rows, []string{name, shown.StoreBack(line), "", "", ""}, groupRow(line))
+			case line.Library != nil || len(r.Adapters) > 0: // the adapters' rows need a row above
 				libraries.Rows = append(libraries.Rows, libraryRow(name, shown.StoreBack(line), line))
 			}
-			if !line.Remedied && (line.Library == nil || full) {
+			if line.First() && (line.Library == nil || full) {
 				own.Rows = append(own.Rows, failoverRow(name, shown.StoreBack(line), c.WorstOutage(failure)))
 			}
 		}
 	}
 	if len(libraries.Rows) > 0 {
-		caption := "These are " + cmp.Or(examples.Libraries(), shown.Libraries()) + shown.LibraryRate() + ". " + shown.Remedies()
+		caption := "These are " + cmp.Or(examples.Libraries(), shown.Libraries(), shown.NameClients()) + shown.LibraryRate() + ". "
+		caption += strings.Join(append(shown.Unmeasured(), shown.Remedies()), " ")
 		tables = append(tables, Named{Name: strings.TrimSpace(caption), Table: libraries})
 	}
 	if len(own.Rows) > 0 {
@@ -97,10 +105,18 @@ func nameFailure(failure comparison.LeaderFailure, r *finding.Recovery) string {
 	return string(failure)
 }
 
+// groupRow returns the row of some clients that met the failover of a row above.
+func groupRow(line finding.FailoverLine) []string {
+	name := line.Label
+	if line.Remedied {
+		name = phrase.If(line.Label != "", "  ") + "with " + line.Remedy
+	}
+	return libraryRow("  "+name, "", line)
+}
+
 func libraryRow(name, storeBack string, line finding.FailoverLine) []string {
-	if line.Remedied { // this is the failover of the row above
-		name = "  with " + line.Remedy
-		storeBack = ""
+	if line.Library == nil {
+		return []string{name, storeBack, finding.NotMeasured, unknownCell, unknownCell}
 	}
 	return []string{
 		name,

@@ -1,6 +1,7 @@
 package results
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -11,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
@@ -184,6 +186,7 @@ func sizingRows(r *overtime.Result) (rows []derived.Sizing) {
 			Verdict: c.Result, Measure: c.Measure, Value: finiteOrNil(c.Value), Headroom: c.Headroom, MissedAt: c.MissedAt,
 			Targets: c.Targets, Crash: outageColumns(c.Crash, c.Failures.Crash), Silence: outageColumns(c.Silence, c.Failures.Silence),
 		}
+		row.Libraries = slices.Concat(libraryRows(c.Failures, false), libraryRows(c.Failures, true))
 		library := c.Failures.Library()
 		if library != nil {
 			row.Library = library.Describe()
@@ -191,6 +194,32 @@ func sizingRows(r *overtime.Result) (rows []derived.Sizing) {
 		}
 		if c.Failures.Silence != nil {
 			row.PacketsDropped = new(!c.Failures.Silence.Frozen)
+		}
+		rows = append(rows, row)
+	}
+	return rows
+}
+
+// libraryRows returns a row for each library's clients in one failure, if the cluster went through it.
+func libraryRows(store finding.FailingStore, silence bool) (rows []derived.Library) {
+	found := finding.LeaderFailures{Stores: []finding.FailingStore{store}}
+	if store.After(silence) == nil || store.Library() == nil && !found.HasAdapters() {
+		return nil
+	}
+	failure := comparison.LeaderCrash
+	if silence {
+		failure = comparison.LeaderSilence
+	}
+	for _, line := range found.Lines(silence) {
+		row := derived.Library{Failure: string(failure), Adapter: line.Adapter, Remedy: line.Remedy}
+		if line.Library == nil {
+			row.Error = cmp.Or(line.Unmeasured, finding.NoReport)
+		} else {
+			row.Name = line.Library.Name
+			row.Settings = line.Library.Settings
+			row.Repeats = line.Library.Repeats
+			row.Members = line.Library.Members
+			row.Clients = clientColumns(line.Library)
 		}
 		rows = append(rows, row)
 	}

@@ -134,3 +134,32 @@ func TestTheFailoverSlideReachesTheTimeOfItsLabel(t *testing.T) {
 		t.Errorf("the markers are %+v, on an axis up to %v", markers, silence.X.High)
 	}
 }
+
+func TestEachAdapterHasARow(t *testing.T) {
+	tuned := libraryImpact("etcd3 1.1.2", 4*time.Second, 0.5, 0)
+	tuned.Settings = "pings every 3s"
+	compared := sizeWithLibraries(t, 2, func(etcd []comparison.Outage) {
+		for i := range etcd {
+			etcd[i].Library.Adapters = []comparison.AdapterImpact{
+				{Adapter: "etcd3", Library: libraryImpact(tuned.Name, 9*time.Second, 0.5, 7)},
+				{Adapter: "/own/etcd3", Library: tuned},
+				{Adapter: "/own/an-adapter-with-a-long-name.py", Error: "it exited\nwith status 3"},
+			}
+		}
+	})
+	var printed bytes.Buffer
+	check(t, report.OnePager{Comparison: compared}.WriteText(&printed))
+	facts := []string{"etcd3 #1", "9.0 s", "etcd3 #2 (etcd3 1.1.2 with pings every 3s)", "4.0 s", "not measured: it exited with status 3"}
+	expectFacts(t, []string{printed.String()}, facts...)
+	for line := range strings.Lines(printed.String()) {
+		if strings.HasPrefix(line, "─") && utf8.RuneCountInString(strings.TrimSpace(line)) > 80 {
+			t.Errorf("a table is wider than 80 columns:\n%s", &printed)
+		}
+	}
+	drawSlidesOf(t, compared.Workloads[0], kinds.OfSizing()[2:])
+	brief := kinds.OfSizing()[2:]
+	brief[0].Options.Brief = true
+	f := drawSlidesOf(t, compared.Workloads[0], brief)[0]
+	expectFacts(t, append(slices.Concat(f.Brief.Labels...), f.Subtitle), facts...)
+	expectFacts(t, []string{f.Title}, "etcd's Go clients need keep-alive")
+}

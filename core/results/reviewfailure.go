@@ -2,8 +2,8 @@ package results
 
 import (
 	"cmp"
-	"maps"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
@@ -24,6 +24,10 @@ func (b *reviewBuilder) addFailures(s *comparison.Sizing, columns map[string]int
 	b.note(describeFailureSizes(s), describeFailureLoad(s, examples), examples.OtherTimeouts())
 	b.note(examples.Remedies(), phrase.If(examples.SessionsDiffer(), examples.Sessions()))
 	b.note(examples.Caveats()...)
+	if examples.HasAdapters() {
+		b.note(phrase.If(examples.Libraries() != "", "the failures were measured with "+examples.Libraries()))
+		b.note(examples.Unmeasured()...)
+	}
 }
 
 // describeFailureSizes names the clusters behind the rows on failures, unless they have the size that the rows on the load name.
@@ -60,23 +64,14 @@ func (b *reviewBuilder) addFailure(f finding.LeaderFailures, silence, ranked boo
 	failed := map[int]comparison.ScorecardCell{}
 	lost := map[int]comparison.ScorecardCell{}
 	timeouts := map[int]string{}
-	remedied := map[string]map[int]comparison.ScorecardCell{} // by the name of the setting
 	for _, line := range f.Lines(silence) {
 		column, selected := columns[f.Stores[line.Store].Name]
-		if line.Recovery == nil || !selected {
+		if line.Recovery == nil || !selected || !line.First() {
 			continue
 		}
 		timeouts[column] = f.Stores[line.Store].StateTimeout(silence)
-		switch {
-		case line.Remedied:
-			if remedied[line.Remedy] == nil {
-				remedied[line.Remedy] = map[int]comparison.ScorecardCell{}
-			}
-			remedied[line.Remedy][column] = measured(line.Back().StateBack() + stateLost(line.Library))
-		case line.Library == nil:
-			store[column] = line.Recovery.Store
-		default:
-			store[column] = line.Recovery.Store
+		store[column] = line.Recovery.Store
+		if line.Library != nil {
 			clients[column] = line.Back()
 			failed[column] = measured(line.Failed())
 			lost[column] = measured(line.Lost())
@@ -87,23 +82,74 @@ func (b *reviewBuilder) addFailure(f finding.LeaderFailures, silence, ranked boo
 		detail = minor
 	}
 	b.addRow(detail, "store accepts writes after", waitCells(store, timeouts, ranked && len(store) == len(columns)))
+	if f.HasAdapters() { // no single library then stands for a store, so none is ranked
+		b.addGroups(f, silence, columns)
+		b.addRow(minor, "requests of Go clients failed", failed)
+		return
+	}
 	b.addRow(decisive, f.NameClients()+" recover after", waitCells(clients, nil, ranked && len(clients) == len(columns)))
 	b.addRow(minor, "requests failed", failed)
 	if silence || slices.ContainsFunc(f.Stores, finding.FailingStore.LosesMembersInACrash) {
 		b.addRow(decisive, "their sessions lost", lost)
 	}
-	if silence {
-		for _, setting := range slices.Sorted(maps.Keys(remedied)) {
-			b.addRow(decisive, "busy clients with "+setting, remedied[setting])
+	b.addGroups(f, silence, columns)
+}
+
+// addGroups adds one row for each group of clients that has a remedy or a label.
+func (b *reviewBuilder) addGroups(f finding.LeaderFailures, silence bool, columns map[string]int) {
+	var own, remedied, adapted []string
+	cells := map[string]map[int]comparison.ScorecardCell{}
+	details := map[string]int{}
+	for _, line := range f.Lines(silence) {
+		store := f.Stores[line.Store]
+		column, selected := columns[store.Name]
+		wanted := line.Label != ""
+		name := line.Label + " clients recover after"
+		names := &own
+		switch {
+		case line.Remedied:
+			wanted = silence && line.Recovery != nil
+			name = strings.TrimSpace("busy "+line.Label) + " clients with " + line.Remedy
+			names = &remedied
+		case line.Adapter != "":
+			names = &adapted
 		}
+		if !wanted || !selected || store.After(silence) == nil {
+			continue
+		}
+		if cells[name] == nil {
+			*names = append(*names, name)
+			cells[name] = map[int]comparison.ScorecardCell{}
+			details[name] = minor
+		}
+		cells[name][column] = groupCell(line, silence)
+		if silence || line.First() || line.Recovery != nil && (line.Back().AtLeast || line.LostSome()) {
+			details[name] = decisive
+		}
+	}
+	slices.Sort(remedied)
+	for _, name := range slices.Concat(own, remedied, adapted) {
+		b.addRow(details[name], name, cells[name])
 	}
 }
 
-func stateLost(clients *finding.Library) string {
-	if clients.MembersLost == nil {
-		return ""
+// groupCell states the recovery of some clients and their lost sessions, which are rare in a crash.
+func groupCell(line finding.FailoverLine, silence bool) comparison.ScorecardCell {
+	if line.Recovery == nil {
+		return comparison.ScorecardCell{State: comparison.ScorecardNotMeasured, Text: finding.NotMeasured}
 	}
-	return ", " + format.Integer(*clients.MembersLost) + " lost"
+	text := line.Back().InWords()
+	if line.Label == "" {
+		text = line.Back().StateBack()
+	}
+	switch {
+	case line.Lost() == "":
+	case line.Label == "":
+		text += ", " + format.Integer(*line.Library.MembersLost) + " lost"
+	case silence || line.LostSome():
+		text += ", " + line.Lost() + " sessions lost"
+	}
+	return measured(text)
 }
 
 // waitCells marks a time that is clearly shorter than all others, if the row is ranked.

@@ -56,3 +56,23 @@ func TestOnlyASilenceShowsTheDeclaredTimeout(t *testing.T) {
 		}
 	}
 }
+
+func TestAnUnmeasuredRepeatLeavesAnAdapterWithoutFigures(t *testing.T) {
+	good := &finding.Library{Adapter: "kazoo", Back: finding.Wait{Time: time.Second}, Repeats: 1}
+	bad := &finding.Library{Adapter: "kazoo", Unmeasured: "it hung"}
+	for _, worst := range []*finding.Library{good.Repeated(bad), bad.Repeated(good)} {
+		store := silentFor("alpha", time.Second, 0)
+		store.Crash.Adapters = []*finding.Library{good.Repeated(good)}
+		store.Silence.Adapters = []*finding.Library{worst}
+		for _, silence := range []bool{false, true} {
+			row := failureRows(finding.LeaderFailures{Stores: []finding.FailingStore{store}}, silence, 1)[2]
+			if (row.Cells[0].State == comparison.ScorecardNotMeasured) != silence {
+				t.Errorf("silence %v: the review has %+v", silence, row)
+			}
+			stored := libraryRows(store, silence)[1]
+			if (stored.Back == nil) != silence || (stored.Error == bad.Unmeasured) != silence {
+				t.Errorf("silence %v: SQL has %+v", silence, stored)
+			}
+		}
+	}
+}

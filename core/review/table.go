@@ -69,11 +69,12 @@ const mostRows = 12
 func (c cautions) decidingRows(r *comparison.Review) (rows []comparison.ScorecardRow, omitted int) {
 	rows = slices.DeleteFunc(reviewed.Rows(r), func(row comparison.ScorecardRow) bool { return row.Experiment == 0 })
 	all := len(rows)
-	for len(rows) > mostRows {
+	most := mostRows + countAdapters(r.Sources) // the user asked for these rows in addition
+	for len(rows) > most {
 		finest := finestDetail(rows)
 		last := rows[len(rows)-1]
 		if finest == 0 && last.Topic == rows[0].Topic {
-			return rows[:mostRows], all - mostRows
+			return rows[:most], all - most
 		}
 		rows = slices.DeleteFunc(rows, func(row comparison.ScorecardRow) bool {
 			return row.Detail == finest && (finest > 0 || row.Topic == last.Topic)
@@ -167,9 +168,27 @@ func describeLoad(r *comparison.Review, source *comparison.ReviewSource) string 
 	return phrase.JoinNames(size, stated.Phrase(condition.Connections, condition.Mix, condition.Values, condition.Emulated))
 }
 
+func failuresOf(source *comparison.ReviewSource) finding.LeaderFailures {
+	if !source.Sizing || source.Workload == nil || source.Shown == nil {
+		return finding.LeaderFailures{}
+	}
+	return finding.FailuresOf(source.Workload.NewestSizing().Verdict.Sizing.FailoverExamples())
+}
+
+func countAdapters(sources []*comparison.ReviewSource) (count int) {
+	for _, source := range sources {
+		for _, line := range failuresOf(source).Lines(true) {
+			if line.Adapter != "" {
+				count++
+			}
+		}
+	}
+	return count
+}
+
 // describeRepeats says how often a sizing's failures were measured, or returns "".
 func describeRepeats(source *comparison.ReviewSource) string {
-	failures := finding.FailuresOf(source.Workload.NewestSizing().Verdict.Sizing.FailoverExamples())
+	failures := failuresOf(source)
 	repeats := failures.Repeats()
 	return phrase.If(repeats != "", finding.Capitalize(repeats)+failures.LibraryRate()+".")
 }
@@ -179,18 +198,24 @@ func footerOf(r *comparison.Review, sources []*comparison.ReviewSource, subtitle
 	if len(sources) == 0 {
 		return nil
 	}
-	common := condition.OfSource(r, sources[0])
+	conditionsOf := func(source *comparison.ReviewSource) condition.Statement {
+		if countAdapters(sources) > 0 {
+			return condition.OfSource(r, source).WithAdapters()
+		}
+		return condition.OfSource(r, source)
+	}
+	common := conditionsOf(sources[0])
 	if len(sources) == 1 {
 		return common.Footer(subtitle)
 	}
 	emulated := false
 	for _, source := range sources {
-		own := condition.OfSource(r, source)
+		own := conditionsOf(source)
 		common = common.Without(common.Without(own))
 		emulated = emulated || own.Only(condition.Emulated) != nil
 	}
 	for _, source := range sources {
-		own := condition.OfSource(r, source).Without(common)
+		own := conditionsOf(source).Without(common)
 		load := describeLoad(r, source)
 		native := !slices.ContainsFunc(source.Shown.Runs, func(r *comparison.Run) bool { return r.Setup.Disk+r.Setup.Fsync+r.Setup.Distance != "" })
 		texts := []string{phrase.If(!strings.Contains(subtitle, load), load), phrase.If(native && emulated, "no emulation")}

@@ -18,7 +18,6 @@ import (
 func (zookeeper) Library(setup driver.Setup) driver.Library {
 	return driver.Library{
 		Name:           libraryName(),
-		Caveat:         "ZooKeeper's Java client recovers later",
 		SessionTimeout: setup.Duration(driver.OptionSessionTimeout),
 	}
 }

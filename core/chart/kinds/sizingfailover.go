@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // drawServed draws the share of the requests that were served in time, with a strip for each failure.
@@ -27,8 +28,8 @@ func drawServed(f *chart.Figure, examples []*comparison.Candidate) {
 func describeSilence(found finding.LeaderFailures) string {
 	var times []string
 	for _, line := range found.Lines(true) {
-		if line.Recovery != nil && !line.Remedied {
-			times = append(times, nameClients(found, line)+" "+line.Recovery.Store.InWords())
+		if line.Recovery != nil && line.First() {
+			times = append(times, storename.Label(found.Stores[line.Store].Name)+" "+line.Recovery.Store.InWords())
 		}
 	}
 	if times == nil {
@@ -59,19 +60,17 @@ func servedPanel(examples []*comparison.Candidate, failure comparison.LeaderFail
 	for i, line := range lines {
 		back.Key = append(back.Key, nameClients(found, line))
 		if line.Recovery == nil {
+			back.Key[i] += phrase.If(line.Adapter != "", ": "+finding.NotMeasured)
 			continue
 		}
 		c := examples[line.Store]
 		own := c.WorstOutage(failure).Clients
 		inTime = own.InTime
-		switch {
-		case line.Remedied:
-			curves[i] = servedPoints(c.Outages[line.Library.Outage].Remedied.Served)
-		case line.Library != nil:
-			curves[i] = servedPoints(c.Outages[line.Library.Outage].Library.Served)
-		default:
-			curves[i] = servedPoints(own.Writes)
+		served := own.Writes
+		if line.Library != nil {
+			served = libraryImpact(c, line).Served
 		}
+		curves[i] = servedPoints(served)
 		wait := line.Back()
 		back.Key[i] += ": " + wait.InWords() + phrase.If(line.Library == nil && found.NameClients() != finding.OwnClients, ", for "+finding.OwnClients)
 		if line.LostSome() {

@@ -3,12 +3,14 @@ package kinds
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
@@ -31,11 +33,15 @@ func failoverOfClients(l *comparison.Workload, brief bool) chart.Figure {
 	if len(s.OutageDoubts()) == 0 && isUsable(l) {
 		title = slideTitle(l, append(found.SlideTitles(s.LikeForLike()), title)...)
 	}
-	f := sizingSlide(l, title, "Time until "+describeClients(found, brief)+" are served again, on "+finding.List(sizes))
+	clients := describeClients(found, brief)
+	f := sizingSlide(l, title, "Time until "+clients+" are served again, on "+finding.List(sizes))
+	if clients == found.NameClients() && found.Adapters() != "" {
+		f.Subtitle = joinSentences(f.Subtitle, found.Adapters())
+	}
 	f.Warnings = slices.Concat(f.Warnings, s.OutageDoubts())
-	f.Caption = slices.Concat(f.Caption, s.Failovers(), s.FailoverNotes())
+	f.Caption = slices.Concat(f.Caption, s.Failovers(), s.FailoverNotes(), found.Unmeasured())
 	for _, line := range found.Lines(false) {
-		words := []string{found.Stores[line.Store].Name, phrase.If(line.Remedied, "with "+line.Remedy)}
+		words := []string{found.Stores[line.Store].Name, nameLibrary(line)}
 		if brief { // bars need no word of their own for the dash
 			words = []string{nameClients(found, line)}
 		}
@@ -52,6 +58,9 @@ func failoverOfClients(l *comparison.Workload, brief bool) chart.Figure {
 		}
 	}
 	method := []string{phrase.If(found.SessionsDiffer(), found.Sessions()), asSentence(found.Repeats() + found.LibraryRate()), found.Remedies()}
+	if !brief {
+		method = append(found.Unmeasured(), method...)
+	}
 	if slices.ContainsFunc(found.Stores, func(s finding.FailingStore) bool { return s.Library() == nil }) {
 		method = append(method, "Without a library, the times are those of "+found.OwnClients()+".")
 	}
@@ -59,6 +68,9 @@ func failoverOfClients(l *comparison.Workload, brief bool) chart.Figure {
 		method = append(method, asSentence(caveat))
 	}
 	useSizingFooter(&f, l, append(method, found.OtherTimeouts(), phrase.If(!found.SessionsDiffer(), found.Sessions()))...)
+	if found.HasAdapters() {
+		f.Conditions = condition.Of(l).WithAdapters().Footer(f.Subtitle)
+	}
 	return f
 }
 
@@ -71,8 +83,27 @@ func describeClients(found finding.LeaderFailures, brief bool) string {
 	return cmp.Or(found.Libraries(), found.NameClients())
 }
 
+// nameLibrary tells the lines of a store apart.
+func nameLibrary(line finding.FailoverLine) string {
+	return strings.TrimSpace(line.Label + phrase.If(line.Remedied, " with "+line.Remedy))
+}
+
 func nameClients(found finding.LeaderFailures, line finding.FailoverLine) string {
-	return storename.Label(found.Stores[line.Store].Name) + phrase.If(line.Remedied, " with "+line.Remedy)
+	store := storename.Label(found.Stores[line.Store].Name)
+	return strings.TrimSpace(store + phrase.If(line.Label != "", ",") + " " + nameLibrary(line))
+}
+
+// libraryImpact returns the repeat behind a line that has a library's figures.
+func libraryImpact(c *comparison.Candidate, line finding.FailoverLine) *comparison.LibraryImpact {
+	o := c.Outages[line.Library.Outage]
+	switch {
+	case line.First():
+		return o.Library
+	case line.Remedied:
+		return o.Remedied
+	}
+	i := slices.IndexFunc(o.Library.Adapters, func(a comparison.AdapterImpact) bool { return a.Adapter == line.Adapter })
+	return o.Library.Adapters[i].Library
 }
 
 // drawRecoveries draws a bar for each recovery, and says how deep the outage was.
@@ -87,7 +118,7 @@ func drawRecoveries(f *chart.Figure, examples []*comparison.Candidate) {
 		panel.Groups = append(panel.Groups, capital(failure)+phrase.If(powerLoss, ", as in a power loss"))
 		for i, line := range found.Lines(silence) {
 			var back stats.Estimate
-			label := phrase.If(!line.Remedied, "not measured")
+			label := phrase.If(!line.Remedied, line.StateUnmeasured())
 			lost := ""
 			if line.Recovery != nil && (silence || !line.Remedied) {
 				back = singleValue(float64(line.Back().Time))
@@ -117,10 +148,7 @@ func describeRecovery(found finding.LeaderFailures, line finding.FailoverLine, s
 	case back.Time < long:
 		return text
 	}
-	impact := c.Outages[line.Library.Outage].Library
-	if line.Remedied {
-		impact = c.Outages[line.Library.Outage].Remedied
-	}
+	impact := libraryImpact(c, line)
 	if impact.Stall >= back.Time/2 {
 		text += ", with " + finding.Wait{Time: impact.Stall}.Brief() + " s of no service"
 	} else if impact.Failed > 0 {

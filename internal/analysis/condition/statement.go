@@ -190,6 +190,17 @@ func (s Statement) Footer(subtitle string) (sentences []string) {
 	return sentences
 }
 
+// WithAdapters limits the fact on the clients to the load, for a slide that also shows other libraries.
+func (s Statement) WithAdapters() Statement {
+	s = slices.Clone(s)
+	for i, f := range s {
+		if f.Kind == Clients {
+			s[i].Text = "a load from " + f.Text
+		}
+	}
+	return s
+}
+
 // Released returns the facts that a review's notes and its JSON have.
 func (s Statement) Released() (all []comparison.ReviewCondition) {
 	released := Statement{

@@ -70,6 +70,7 @@ type Recovery struct {
 	SessionTimeout time.Duration // 0 if unknown
 	Library        *Library      // nil if it was not measured
 	Remedied       *Library      // likewise; these clients have the library's remedy
+	Adapters       []*Library    // the same ones after either failure, in the user's order
 	// Frozen means that a silent leader's packets were not dropped. It may then have accepted connections too.
 	Frozen, LeaderAccepted bool
 }
@@ -187,8 +188,8 @@ func (f LeaderFailures) Headline() string {
 	if harm != "" {
 		return cmp.Or(f.compareStuckClients(), harm)
 	}
-	if len(f.Stores) == 1 {
-		return f.Stores[0].slowest()
+	if len(f.Stores) == 1 || f.HasAdapters() {
+		return f.slowest()
 	}
 	for _, s := range f.Stores {
 		rival := func(other FailingStore) bool {
@@ -201,24 +202,18 @@ func (f LeaderFailures) Headline() string {
 	return "When the leader fails, no store is clearly ahead in every respect."
 }
 
-// slowest states the failover after which the clients were back last.
-func (s FailingStore) slowest() (sentence string) {
+// slowest states the failover after which some clients were back last.
+func (f LeaderFailures) slowest() (sentence string) {
 	var longest Wait
 	for _, silence := range silenceFirst {
-		r := s.After(silence)
-		if r == nil {
-			continue
-		}
-		who, back := ownClients, r.Clients
-		if r.Library != nil {
-			who, back = r.Library.kind(), r.Library.Back
-		}
-		if sentence == "" || back.compare(longest) > 0 {
-			longest = back
-			sentence = "When " + LeaderFailures{Stores: []FailingStore{s}}.StateFailure(silence) + ", " + who + " of " + s.label() + " are " + back.StateBack() + "."
+		for _, line := range f.measuredLines(silence) {
+			if sentence == "" || line.Back().compare(longest) > 0 {
+				longest = line.Back()
+				sentence = f.stateOutcome(silence, []FailoverLine{line}, "are "+longest.StateBack())
+			}
 		}
 	}
-	return cmp.Or(sentence, "The clients of "+s.label()+" were not observed in its longest failover.")
+	return cmp.Or(sentence, "The clients of "+f.Stores[0].label()+" were not observed in its longest failover.")
 }
 
 const ownClients = "benchctl's clients"

@@ -2,7 +2,6 @@ package finding
 
 import (
 	"cmp"
-	"math"
 	"slices"
 	"strings"
 	"time"
@@ -10,9 +9,11 @@ import (
 
 // This file has the sentences on the clients of the stores' own libraries.
 
-// Library describes what the clients of a store's own library went through in one failover.
+// Library describes what the clients of one library went through in one failover.
 type Library struct {
 	Outage      int    // the index among the candidate's outages
+	Adapter     string // as the user named it; "" for the driver's own library
+	Unmeasured  string // the cause, if some repeat was not measured; the figures then mean nothing
 	Name        string // with its version
 	Settings    string // "" at its defaults
 	Remedy      string
@@ -31,6 +32,10 @@ func (l *Library) Worse(other *Library) *Library {
 	switch {
 	case l == nil || other == nil:
 		return cmp.Or(l, other)
+	case l.Unmeasured != "":
+		return l
+	case other.Unmeasured != "":
+		return other
 	case l.Back.AtLeast == other.Back.AtLeast && l.lost() != other.lost():
 		return slices.MaxFunc([]*Library{l, other}, func(a, b *Library) int { return cmp.Compare(a.lost(), b.lost()) })
 	case other.Back.compare(l.Back) > 0:
@@ -104,6 +109,9 @@ func (s FailingStore) LibraryBack() (longest Wait, known bool) {
 
 // NameClients names the kind of client with which the answer leads.
 func (f LeaderFailures) NameClients() string {
+	if f.HasAdapters() {
+		return "each library's clients"
+	}
 	name := ownClients
 	for _, s := range f.Stores {
 		if l := s.Library(); l != nil && name != libraryClients {
@@ -122,37 +130,60 @@ func (f LeaderFailures) Libraries() string {
 			each = append(each, s.label()+": "+l.Describe())
 		}
 	}
-	return textIf(each != nil, f.NameClients()+" ("+joinFewClauses(each)+")")
+	name := f.NameClients()
+	if f.HasAdapters() {
+		name = driverLanguage + " clients"
+	}
+	own := textIf(each != nil, name+" ("+joinFewClauses(each)+")")
+	return List(nonEmpty(append([]string{own}, f.describeAdapters()...)...))
 }
 
-// harm names the stores whose library's clients were not back although the store was. If there are none,
-// it names those whose library's clients lost members, or else it returns "".
+// harm names the libraries' clients that were not back although their store was. If there are none,
+// it names those that lost members, or else it returns "".
 func (f LeaderFailures) harm() string {
-	stuck := func(l *Library) bool { return l.Back.AtLeast }
-	lostMembers := func(l *Library) bool { return l.lost() > 0 }
-	for _, harmed := range []func(*Library) bool{stuck, lostMembers} {
+	for _, harmed := range []func(FailoverLine) bool{FailoverLine.stuck, FailoverLine.LostSome} {
 		for _, silence := range silenceFirst {
-			var those LeaderFailures
-			var names []string
-			shortest := Wait{Time: math.MaxInt64, AtLeast: true}
-			for _, s := range f.Stores {
-				if r := s.After(silence); r != nil && r.Library != nil && !r.Store.AtLeast && harmed(r.Library) {
-					those.Stores = append(those.Stores, s)
-					names = append(names, s.label())
-					shortest = slices.MinFunc([]Wait{shortest, r.Library.Back}, Wait.compare)
-				}
-			}
-			if names == nil {
+			lines := f.harmedLines(silence, harmed)
+			if len(lines) == 0 {
 				continue
 			}
-			what := "lose sessions"
+			shortest := shortestWait(lines)
 			if shortest.AtLeast {
-				what = "are " + shortest.StateBack()
+				return f.stateOutcome(silence, lines, "are "+shortest.StateBack())
 			}
-			return "When " + those.StateFailure(silence) + ", " + those.NameClients() + " of " + joinFewNames(names) + " " + what + "."
+			return f.stateOutcome(silence, lines, "lose sessions")
 		}
 	}
 	return ""
+}
+
+func (f LeaderFailures) harmedLines(silence bool, harmed func(FailoverLine) bool) []FailoverLine {
+	return slices.DeleteFunc(f.measuredLines(silence), func(l FailoverLine) bool {
+		return l.Library == nil || l.Recovery.Store.AtLeast || !harmed(l)
+	})
+}
+
+func shortestWait(lines []FailoverLine) Wait {
+	return slices.MinFunc(lines, func(a, b FailoverLine) int { return a.Back().compare(b.Back()) }).Back()
+}
+
+// stateOutcome returns a sentence on some groups of clients.
+func (f LeaderFailures) stateOutcome(silence bool, lines []FailoverLine, outcome string) string {
+	var those LeaderFailures
+	var stores, groups []string
+	for _, line := range lines {
+		those.Stores = append(those.Stores, f.Stores[line.Store])
+		stores = append(stores, f.Stores[line.Store].label())
+		groups = append(groups, f.nameGroup(line))
+	}
+	who := those.NameClients() + " of " + joinFewNames(stores)
+	switch {
+	case lines[0].Library == nil:
+		who = ownClients + " of " + joinFewNames(stores)
+	case f.HasAdapters():
+		who = joinFewNames(groups)
+	}
+	return "When " + those.StateFailure(silence) + ", " + who + " " + outcome + "."
 }
 
 // compareStuckClients gives the figures of both stores after a silence, if the clients of one of two are not back
@@ -162,7 +193,7 @@ func (f LeaderFailures) compareStuckClients() string {
 	for _, s := range f.Stores {
 		r := s.Silence
 		switch {
-		case r == nil || r.Library == nil || r.Store.AtLeast:
+		case r == nil || r.Library == nil || r.Store.AtLeast || f.HasAdapters():
 			return ""
 		case r.Library.Back.AtLeast && r.Remedied != nil:
 			stuck = append(stuck, s.label()+" are "+r.Library.Back.StateBack()+" ("+r.Remedied.Back.String()+" if busy and with "+r.Library.RemedyName+")")
@@ -193,11 +224,16 @@ func (f LeaderFailures) Remedies() string {
 		case remedied != nil:
 			condition := cmp.Or(textIf(remedied.Caveat != l.Caveat, remedied.Caveat), "clients that only watch may wait longer")
 			sentences = append(sentences, "For "+s.label()+", "+l.RemedyName+" means "+l.Remedy+"; "+condition+".")
-		case LeaderFailures{Stores: []FailingStore{s}}.harm() != "":
-			sentences = append(sentences, "Clients of "+s.label()+" may recover sooner with "+l.Remedy+" (not measured).")
+		case slices.ContainsFunc(s.recoveries(), (*Recovery).harmedOwnLibrary):
+			clients := Capitalize(textIf(f.HasAdapters(), driverLanguage+" ") + "clients of ")
+			sentences = append(sentences, clients+s.label()+" may recover sooner with "+l.Remedy+" (not measured).")
 		}
 	}
 	return strings.Join(slices.Compact(sentences), " ") // the sizes of one store follow each other
+}
+
+func (r *Recovery) harmedOwnLibrary() bool {
+	return r.Library != nil && !r.Store.AtLeast && (r.Library.Back.AtLeast || r.Library.lost() > 0)
 }
 
 // Caveats returns a clause for each condition of the failovers that favours or harms some store.

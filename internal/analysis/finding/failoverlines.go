@@ -1,6 +1,9 @@
 package finding
 
 import (
+	"cmp"
+	"slices"
+
 	"github.com/benchctl/benchctl/core/format"
 )
 
@@ -9,32 +12,74 @@ type FailoverLine struct {
 	Store    int    // its index
 	Remedied bool   // the clients have the library's remedy
 	Remedy   string // its name, if so
+	Adapter  string // as the user named it, if one supplied the clients
+	// Label tells the libraries of a store apart, as in "Go" or "kazoo". It is "" if no store has an adapter.
+	Label string
 	// Library is nil if these are benchctl's clients, because the driver has no others.
 	Library *Library
-	// Recovery is nil if the failure was not measured with these clients.
-	Recovery *Recovery
+	// Recovery is nil if the failure was not measured with these clients. Unmeasured then has the cause.
+	Recovery   *Recovery
+	Unmeasured string
 }
+
+// NoReport is the cause for clients on which a failover has recorded nothing.
+const NoReport = "the failover has no report on these clients"
 
 // Lines returns the same groups of clients for either failure.
 func (f LeaderFailures) Lines(silence bool) (lines []FailoverLine) {
 	for i, s := range f.Stores {
 		r := s.After(silence)
-		line := FailoverLine{Store: i, Recovery: r}
-		remedied := FailoverLine{Store: i, Remedied: true}
-		if r != nil {
-			line.Library = r.Library
+		groups := cmp.Or(r, &Recovery{})
+		label := textIf(f.HasAdapters() && s.Library() != nil, driverLanguage)
+		first := FailoverLine{Store: i, Label: label}.with(r, groups.Library)
+		if r != nil && r.Library == nil {
+			first = FailoverLine{Store: i, Recovery: r}
 		}
-		if r != nil && r.Remedied != nil {
-			remedied.Recovery = r
-			remedied.Library = r.Remedied
-		}
-		lines = append(lines, line)
+		lines = append(lines, first)
 		if s.remedied() != nil {
-			remedied.Remedy = s.Library().RemedyName
-			lines = append(lines, remedied)
+			line := FailoverLine{Store: i, Label: label, Remedied: true, Remedy: s.Library().RemedyName}
+			lines = append(lines, line.with(r, groups.Remedied))
+		}
+		for n, clients := range s.adapters() {
+			line := FailoverLine{Store: i, Label: s.labelAdapter(n), Adapter: clients.Adapter}
+			if r != nil {
+				clients = r.Adapters[n]
+			}
+			lines = append(lines, line.with(r, clients))
 		}
 	}
 	return lines
+}
+
+// with adds the figures of some clients, or the reason why there are none.
+func (l FailoverLine) with(r *Recovery, clients *Library) FailoverLine {
+	switch {
+	case r == nil:
+		l.Unmeasured = "no clients were observed in this failure"
+	case clients == nil:
+		l.Unmeasured = NoReport
+	case clients.Unmeasured != "":
+		l.Unmeasured = clients.Unmeasured
+	default:
+		l.Recovery = r
+		l.Library = clients
+	}
+	return l
+}
+
+// measuredLines returns the lines that have figures, except those with a remedy.
+func (f LeaderFailures) measuredLines(silence bool) []FailoverLine {
+	return slices.DeleteFunc(f.Lines(silence), func(l FailoverLine) bool { return l.Recovery == nil || l.Remedied })
+}
+
+// First reports whether this is the first line of its store. The others share its failover.
+func (l FailoverLine) First() bool { return !l.Remedied && l.Adapter == "" }
+
+func (l FailoverLine) stuck() bool { return l.Back().AtLeast }
+
+// nameGroup returns words such as "etcd's clients" or "ZooKeeper's kazoo clients".
+func (f LeaderFailures) nameGroup(l FailoverLine) string {
+	return f.Stores[l.Store].label() + "'s" + prefix(" ", l.Label) + " clients"
 }
 
 // remedied returns the figures of some failover with the library's remedy, or nil.

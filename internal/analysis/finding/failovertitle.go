@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
@@ -19,34 +20,24 @@ func (w Wait) InWords() string {
 	return w.String()
 }
 
-// SlideTitles name the one store whose clients stand out after a silent leader, if there is one. The best comes first.
+// SlideTitles name the clients that stand out after a silent leader, if any do. The best comes first.
 func (f LeaderFailures) SlideTitles(likeForLike bool) []string {
 	after := "After a silent leader, "
 	if f.StateFailure(true) != StateFailure(true) {
 		after = "After a frozen leader, "
 	}
-	var stuck []FailingStore
 	for _, s := range f.Stores {
 		r := s.Silence
 		if r == nil || r.Library == nil || r.Store.AtLeast {
 			return nil
 		}
-		if r.Library.Back.AtLeast {
-			stuck = append(stuck, s)
-		}
 	}
-	if len(stuck) == 1 {
-		r := stuck[0].Silence
-		asSlow := func(s FailingStore) bool {
-			return s.Silence != r && !s.Silence.Library.Back.ClearlyBefore(r.Library.Back)
-		}
-		standsOut := !slices.ContainsFunc(f.Stores, asSlow)
-		clients := after + storename.Label(stuck[0].Name) + "'s clients "
-		remedied := r.Remedied != nil && r.Remedied.Back.ClearlyBefore(r.Library.Back)
-		return []string{
-			textIf(remedied, clients+"need "+r.Library.RemedyName+" to recover quickly"),
-			textIf(standsOut, clients+"do "+strings.Replace(r.Library.Back.InWords(), "not", "not recover", 1)),
-		}
+	stuck := f.harmedLines(true, FailoverLine.stuck)
+	switch {
+	case len(stuck) == 1:
+		return f.titlesOfStuck(after, stuck[0])
+	case f.HasAdapters():
+		return []string{f.countStuck(after, stuck)}
 	}
 	for _, s := range f.Stores {
 		rival := func(other FailingStore) bool { return other.Name != s.Name && !s.Silence.beats(other.Silence) }
@@ -55,4 +46,32 @@ func (f LeaderFailures) SlideTitles(likeForLike bool) []string {
 		}
 	}
 	return nil
+}
+
+func (w Wait) stateNoRecovery() string {
+	return "do " + strings.Replace(w.InWords(), "not", "not recover", 1)
+}
+
+// titlesOfStuck names the only clients that did not recover. A remedy belongs to the driver's own library.
+func (f LeaderFailures) titlesOfStuck(after string, stuck FailoverLine) []string {
+	asSlow := func(l FailoverLine) bool { return l != stuck && !l.Back().ClearlyBefore(stuck.Back()) }
+	standsOut := !slices.ContainsFunc(f.measuredLines(true), asSlow)
+	clients := after + f.nameGroup(stuck) + " "
+	remedied := stuck.Recovery.Remedied
+	helps := stuck.First() && remedied != nil && remedied.Back.ClearlyBefore(stuck.Back())
+	return []string{
+		textIf(helps, clients+"need "+stuck.Library.RemedyName+" to recover quickly"),
+		textIf(standsOut, clients+stuck.Back().stateNoRecovery()),
+	}
+}
+
+// countStuck counts the libraries that were not back when the shortest observation of a stuck one ended.
+func (f LeaderFailures) countStuck(after string, stuck []FailoverLine) string {
+	if len(stuck) == 0 {
+		return ""
+	}
+	limit := shortestWait(stuck)
+	late := f.harmedLines(true, func(l FailoverLine) bool { return l.Back().Time >= limit.Time.Truncate(time.Second) })
+	count := strconv.Itoa(len(late)) + " of " + strconv.Itoa(len(f.measuredLines(true)))
+	return after + count + " measured libraries " + limit.stateNoRecovery()
 }

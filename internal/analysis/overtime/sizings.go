@@ -35,7 +35,13 @@ func (c candidateChange) String() string {
 		return fmt.Sprintf("the verdict on %s went from %q to %q", storename.Label(c.after.Side), c.before.Cells.Meets, c.after.Cells.Meets)
 	}
 	if c.ofClients() {
-		return fmt.Sprintf("the library clients of %s went from %q to %q in a failover", storename.Label(c.after.Side), c.before.Clients.stateBack(), c.after.Clients.stateBack())
+		kind := "library"
+		both := finding.LeaderFailures{Stores: []finding.FailingStore{c.before.Failures, c.after.Failures}}
+		if both.HasAdapters() {
+			kind = "Go"
+		}
+		return fmt.Sprintf("the %s clients of %s went from %q to %q in a failover",
+			kind, storename.Label(c.after.Side), c.before.Clients.stateBack(), c.after.Clients.stateBack())
 	}
 	return fmt.Sprintf("the headroom of %s went from %s to %s", storename.Label(c.after.Side), c.before.Cells.Headroom, c.after.Cells.Headroom)
 }

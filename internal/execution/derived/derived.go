@@ -57,6 +57,20 @@ type Sizing struct {
 	Targets, Library, Remedy  string
 	PacketsDropped            *bool // nil if the leader did not go silent
 	Crash, Silence            Outage
+	Libraries                 []Library
+}
+
+// Library is a row of the view sizing_libraries, which reads it from JSON.
+type Library struct {
+	Failure  string `json:"failure"`
+	Adapter  string `json:"adapter,omitempty"`
+	Remedy   string `json:"remedy,omitempty"`
+	Name     string `json:"library,omitempty"`
+	Settings string `json:"settings,omitempty"`
+	Repeats  int    `json:"repeats,omitempty"`
+	Members  int    `json:"members,omitempty"`
+	Error    string `json:"error,omitempty"`
+	Clients
 }
 
 // Outage is the outage after one kind of failure. Its fields are nil if they were not measured.
@@ -69,8 +83,8 @@ type Outage struct {
 
 // Clients describes what one group of clients went through. Its fields are nil if they were not measured.
 type Clients struct {
-	Back        *time.Duration
-	AtLeast     *bool
-	Failed      *int64
-	MembersLost *int
+	Back        *time.Duration `json:"back_ns"`
+	AtLeast     *bool          `json:"at_least"`
+	Failed      *int64         `json:"failed"`
+	MembersLost *int           `json:"members_lost"`
 }

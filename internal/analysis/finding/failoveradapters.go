@@ -1,0 +1,102 @@
+package finding
+
+import (
+	"path"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/format"
+)
+
+// This file names the libraries that adapters supplied.
+
+// driverLanguage labels a driver's own library next to those of adapters.
+const driverLanguage = "Go"
+
+// NotMeasured stands in the place of a figure.
+const NotMeasured = "not measured"
+
+// HasAdapters reports whether the user asked for further libraries. A claim must then name its library.
+func (f LeaderFailures) HasAdapters() bool {
+	return slices.ContainsFunc(f.Stores, func(s FailingStore) bool { return len(s.adapters()) > 0 })
+}
+
+func (s FailingStore) adapters() []*Library {
+	recoveries := s.recoveries()
+	if len(recoveries) == 0 {
+		return nil
+	}
+	return recoveries[0].Adapters
+}
+
+// labelAdapter returns an adapter's file name. If that is ambiguous or must be shortened, it adds the
+// adapter's position in the user's list. The library's name would not tell two settings apart.
+func (s FailingStore) labelAdapter(index int) string {
+	const longest = 16 // keeps the terminal's table within 80 columns
+	own := s.adapters()[index]
+	name := path.Base(own.Adapter)
+	namesake := func(other *Library) bool { return other != own && path.Base(other.Adapter) == name }
+	if len(name) <= longest && name != driverLanguage && !slices.ContainsFunc(s.adapters(), namesake) {
+		return format.Plain(name)
+	}
+	position := " #" + strconv.Itoa(index+1)
+	return shortLine(name, longest-len(position)) + position
+}
+
+// shortLine makes an adapter's text fit a line of some length.
+func shortLine(text string, most int) string {
+	letters := []rune(format.Plain(strings.Join(strings.Fields(text), " ")))
+	if len(letters) > most {
+		return string(letters[:most-1]) + "…"
+	}
+	return string(letters)
+}
+
+// describeAdapters returns the library, version and settings behind each label that has figures.
+func (f LeaderFailures) describeAdapters() (each []string) {
+	for _, line := range slices.Concat(f.measuredLines(false), f.measuredLines(true)) {
+		if line.Adapter == "" {
+			continue
+		}
+		text := shortLine(line.Library.Describe(), 160)
+		if !strings.HasPrefix(text, line.Label+" ") {
+			text = line.Label + " (" + text + ")"
+		}
+		if !slices.Contains(each, text) {
+			each = append(each, text)
+		}
+	}
+	return each
+}
+
+// Adapters returns a sentence that names the adapters' measured libraries, or "".
+func (f LeaderFailures) Adapters() string {
+	each := f.describeAdapters()
+	return textIf(each != nil, "Other libraries: "+List(each)+".")
+}
+
+// StateUnmeasured says that a line has no figures. For an adapter, it adds the start of the cause.
+func (l FailoverLine) StateUnmeasured() string {
+	return NotMeasured + textIf(l.Adapter != "", ": "+shortLine(l.Unmeasured, 50))
+}
+
+// Unmeasured returns a sentence with the cause for each adapter that lacks the figures of a failover.
+func (f LeaderFailures) Unmeasured() (sentences []string) {
+	state := func(line FailoverLine, failure string) {
+		if line.Adapter != "" && line.Unmeasured != "" {
+			cause := strings.TrimSuffix(shortLine(line.Unmeasured, 300), ".")
+			sentences = append(sentences, "In "+failure+", "+f.nameGroup(line)+" were "+NotMeasured+": "+cause+".")
+		}
+	}
+	silences := f.Lines(true)
+	for i, crash := range f.Lines(false) {
+		if crash.Unmeasured == silences[i].Unmeasured {
+			state(crash, "both failures")
+			continue
+		}
+		state(crash, "a crash")
+		state(silences[i], "a silence")
+	}
+	return slices.Compact(sentences)
+}
