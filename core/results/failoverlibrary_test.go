@@ -160,6 +160,6 @@ func TestEachAdapterHasARow(t *testing.T) {
 	brief := kinds.OfSizing()[2:]
 	brief[0].Options.Brief = true
 	f := drawSlidesOf(t, compared.Workloads[0], brief)[0]
-	expectFacts(t, append(slices.Concat(f.Brief.Labels...), f.Subtitle), facts...)
+	expectFacts(t, append(slices.Concat(f.Brief.Labels...), f.Conditions...), facts...)
 	expectFacts(t, []string{f.Title}, "etcd's Go clients need keep-alive")
 }

@@ -112,6 +112,7 @@ func (b *reviewBuilder) addGroups(f finding.LeaderFailures, silence bool, column
 			name = strings.TrimSpace("busy "+line.Label) + " clients with " + line.Remedy
 			names = &remedied
 		case line.Adapter != "":
+			name = line.Label + " clients"
 			names = &adapted
 		}
 		if !wanted || !selected || store.After(silence) == nil {

@@ -33,11 +33,7 @@ func failoverOfClients(l *comparison.Workload, brief bool) chart.Figure {
 	if len(s.OutageDoubts()) == 0 && isUsable(l) {
 		title = slideTitle(l, append(found.SlideTitles(s.LikeForLike()), title)...)
 	}
-	clients := describeClients(found, brief)
-	f := sizingSlide(l, title, "Time until "+clients+" are served again, on "+finding.List(sizes))
-	if clients == found.NameClients() && found.Adapters() != "" {
-		f.Subtitle = joinSentences(f.Subtitle, found.Adapters())
-	}
+	f := sizingSlide(l, title, "Time until "+describeClients(found, brief)+" are served again, on "+finding.List(sizes))
 	f.Warnings = slices.Concat(f.Warnings, s.OutageDoubts())
 	f.Caption = slices.Concat(f.Caption, s.Failovers(), s.FailoverNotes(), found.Unmeasured())
 	for _, line := range found.Lines(false) {
@@ -71,13 +67,17 @@ func failoverOfClients(l *comparison.Workload, brief bool) chart.Figure {
 	if found.HasAdapters() {
 		f.Conditions = condition.Of(l).WithAdapters().Footer(f.Subtitle)
 	}
+	if found.Adapters() != "" {
+		f.Conditions = append(f.Conditions, found.Adapters())
+	}
 	return f
 }
 
-// describeClients names the clients with their libraries. A brief chart omits libraries at their defaults.
+// describeClients names the clients with their libraries. A brief chart omits libraries at their
+// defaults, and so does one with adapters.
 func describeClients(found finding.LeaderFailures, brief bool) string {
 	tuned := func(s finding.FailingStore) bool { return s.Library() != nil && s.Library().Settings != "" }
-	if brief && !slices.ContainsFunc(found.Stores, tuned) {
+	if (brief || found.HasAdapters()) && !slices.ContainsFunc(found.Stores, tuned) {
 		return found.NameClients()
 	}
 	return cmp.Or(found.Libraries(), found.NameClients())

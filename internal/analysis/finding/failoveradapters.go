@@ -78,7 +78,7 @@ func (f LeaderFailures) Adapters() string {
 
 // StateUnmeasured says that a line has no figures. For an adapter, it adds the start of the cause.
 func (l FailoverLine) StateUnmeasured() string {
-	return NotMeasured + textIf(l.Adapter != "", ": "+shortLine(l.Unmeasured, 50))
+	return NotMeasured + textIf(l.Adapter != "", ": "+shortLine(l.Unmeasured, 32))
 }
 
 // Unmeasured returns a sentence with the cause for each adapter that lacks the figures of a failover.
