@@ -15,7 +15,9 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/runner"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/execution/libraries"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -54,7 +56,7 @@ func (a *app) workloadCommand() *cobra.Command {
 		Use:   "check FILE",
 		Short: "Validate a workload or experiment file",
 		Args:  cobra.ExactArgs(1),
-		RunE:  func(_ *cobra.Command, args []string) error { return a.checkFile(args[0], checkJSON) },
+		RunE:  func(cmd *cobra.Command, args []string) error { return a.checkFile(cmd.Context(), args[0], checkJSON) },
 	}
 	jsonFlag(check, &checkJSON)
 	var ofExperiments bool
@@ -77,7 +79,7 @@ func (a *app) workloadCommand() *cobra.Command {
 }
 
 // checkFile validates a workload or experiment file and prints a summary of it.
-func (a *app) checkFile(ref string, asJSON bool) error {
+func (a *app) checkFile(ctx context.Context, ref string, asJSON bool) error {
 	spec, fromFile, err := runner.Load(ref)
 	if err != nil {
 		return err
@@ -94,6 +96,7 @@ func (a *app) checkFile(ref string, asJSON bool) error {
 		fmt.Fprintf(a.stdout, "%s is valid, sha256 %s\n", d.Ref(), d.SHA256())
 		return nil
 	}
+	a.joinLibraries(ctx, spec)
 	plan, err := experiment.NewPlan(spec)
 	if err != nil {
 		return &usageError{err}
@@ -110,6 +113,22 @@ func (a *app) checkFile(ref string, asJSON bool) error {
 	}
 	fmt.Fprintf(a.stdout, "experiment %s is valid, %s\n", plan.Name, format.Count(len(plan.Runs), "run"))
 	return nil
+}
+
+// joinLibraries keeps a list of libraries from counting as a sweep. The adapters need not be installed.
+func (a *app) joinLibraries(ctx context.Context, spec experiment.Spec) {
+	for _, setup := range spec.Setups {
+		for store, options := range setup.Options {
+			values := options[libraries.Option]
+			if len(values) < 2 {
+				continue
+			}
+			plugins := a.describeAll(ctx, []string{storename.Driver(store)})
+			if !slices.ContainsFunc(plugins, libraries.DeclaredBy) {
+				options[libraries.Option] = []string{strings.Join(values, ",")}
+			}
+		}
+	}
 }
 
 // listWorkloads lists the built-in workloads with their summaries or, if stores are given,

@@ -40,6 +40,7 @@ var planColumns = slices.Concat([]planColumn{
 	{report.Column{Name: "nodes", Right: true}, true, func(r experiment.Run) string { return fmt.Sprint(r.Nodes) }},
 }, dimensionColumns(), []planColumn{
 	{report.Column{Name: "options"}, false, func(r experiment.Run) string { return format.Pairs(r.Options) }},
+	{report.Column{Name: "libraries"}, false, func(r experiment.Run) string { return strings.Join(r.Libraries, ",") }},
 	{report.Column{Name: "env"}, false, func(r experiment.Run) string { return format.Pairs(r.Env) }},
 	{report.Column{Name: "endpoints"}, false, func(r experiment.Run) string { return strings.Join(r.Endpoints, " ") }},
 	{report.Column{Name: "threads", Right: true}, true, func(r experiment.Run) string { return fmt.Sprint(r.Threads) }},
@@ -58,7 +59,8 @@ func dimensionColumns() (columns []planColumn) {
 }
 
 func (c planColumn) shown(runs []experiment.Run) bool {
-	if d := dimension.Find(c.Name); d != nil && d.Preset { // an emulated latency is shown even if all runs have it
+	d := dimension.Find(c.Name)
+	if d != nil && d.Preset || c.Name == "libraries" { // these are shown even if all runs have the same
 		return slices.ContainsFunc(runs, func(r experiment.Run) bool { return c.cell(r) != "" })
 	}
 	return c.always || slices.ContainsFunc(runs, func(r experiment.Run) bool { return c.cell(r) != c.cell(runs[0]) })

@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/runner"
 	"github.com/benchctl/benchctl/internal/commands/launcher"
+	"github.com/benchctl/benchctl/internal/execution/libraries"
 	"github.com/benchctl/benchctl/internal/execution/rerun"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/hint"
@@ -228,6 +229,7 @@ func (x *execution) prepareNewest(ctx context.Context, spec experiment.Spec, ear
 	switch {
 	case rejection == nil:
 		cause = job.UnmeasuredTarget()
+	case errors.Is(rejection, libraries.ErrUnusable): // no earlier version would help
 	case launcher.IsRejection(rejection), fallsBack(spec) && errors.Is(rejection, runner.ErrRejected) && !asksForOverload(rejection):
 		cause = rejection
 	}

@@ -107,5 +107,5 @@ func (s Spec) isSecondBuild(setup Setup, store string) bool {
 	isRival := func(other string) bool {
 		return other != store && storename.Driver(other) == storename.Driver(store) && len(setup.Endpoints[other]) == 0
 	}
-	return len(setup.Options[store]) > 0 && slices.ContainsFunc(s.Stores, isRival)
+	return len(setup.Options[store])+len(setup.Libraries[store]) > 0 && slices.ContainsFunc(s.Stores, isRival)
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/plugin/adapter"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/secret"
 	"github.com/benchctl/benchctl/internal/values/storename"
@@ -96,8 +97,8 @@ func ParsePlan(document []byte, archived func(ref string) (*workload.Definition,
 var storePattern = regexp.MustCompile(`^` + storename.Pattern + `$`)
 
 // Outside returns the external resources that the plan refers to: file paths in options,
-// environment variables, endpoints, hosts and the data directory. Users should review them
-// before executing someone else's plan.
+// adapter programs, environment variables, endpoints, hosts and the data directory. Users should
+// review them before executing someone else's plan.
 func (p *Plan) Outside() []string {
 	seen := map[string]bool{}
 	if p.DataDir != "" {
@@ -129,6 +130,11 @@ func (p *Plan) Outside() []string {
 		}
 		for _, name := range run.NodeHosts {
 			seen["nodes on "+name] = true
+		}
+		for _, name := range run.Libraries {
+			if !adapter.Shipped(storename.Driver(run.Store), name) {
+				seen[fmt.Sprintf("the adapter %q for %s", name, run.Store)] = true
+			}
 		}
 		for name, value := range run.Env {
 			seen[fmt.Sprintf("%s=%s in the environment of %s", name, value, run.Store)] = true

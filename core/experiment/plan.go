@@ -3,6 +3,7 @@ package experiment
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"slices"
 	"time"
 
@@ -343,17 +344,22 @@ func (s Spec) combinations() ([]Run, error) {
 		}
 	}
 	var runs []Run
-	seen := map[string]bool{}
+	var conflict error
+	index := map[string]int{}
 	add := func(run Run) {
-		if id := run.combination(); !seen[id] {
-			seen[id] = true
+		id := run.combination()
+		first, seen := index[id]
+		if !seen {
+			index[id] = len(runs)
 			runs = append(runs, run)
+		} else if !slices.Equal(runs[first].Libraries, run.Libraries) {
+			conflict = fmt.Errorf("two setups of %s differ only in their libraries: list them all in one", run.Store)
 		}
 	}
 	for _, b := range batches {
 		b.expand(add)
 	}
-	return runs, nil
+	return runs, conflict
 }
 
 // batch holds workloads and the settings that they run with.

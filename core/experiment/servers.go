@@ -1,11 +1,13 @@
 package experiment
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/internal/deployment/hostcheck"
+	"github.com/benchctl/benchctl/internal/execution/libraries"
 	"github.com/benchctl/benchctl/internal/values/hint"
 )
 
@@ -19,7 +21,10 @@ func (r Run) fillOptions(description protocol.Description, options []driver.Opti
 	if err == nil {
 		return filled, nil
 	}
-	err = &Refused{err.Error()}
+	// A misspelled name may also mean the option that benchctl adds.
+	description.Options = options
+	_, withAdded := driver.FillOptions(description.Name, libraries.AllOptions(description), r.Options)
+	err = &Refused{cmp.Or(withAdded, err).Error()}
 	for name := range r.Options {
 		if !slices.ContainsFunc(options, func(o driver.Option) bool { return o.Name == name }) {
 			err = hint.ForSetting(name, err)

@@ -55,6 +55,9 @@ type Description struct {
 	ServerMetrics bool `json:"server_metrics,omitempty"`
 	// Profiles means that the driver is a driver.Profiler.
 	Profiles bool `json:"profiles,omitempty"`
+	// RunsAdapters means that the driver is a driver.LibraryOpener, and that the plugin can run the adapters of
+	// other libraries in a failover. Plugins of earlier releases omit it.
+	RunsAdapters bool `json:"runs_adapters,omitempty"`
 	// Unsupported lists the features that the plugin does not implement. A plugin does not
 	// send this list: client.Describe fills it in by probing the plugin.
 	Unsupported []Feature `json:"unsupported,omitempty"`
@@ -117,6 +120,7 @@ func Describe(d driver.Driver) Description {
 	description.Capabilities = append(description.Capabilities, driver.OperationsOf(d)...)
 	if _, ok := d.(driver.LibraryOpener); ok {
 		description.Capabilities = append(description.Capabilities, driver.CapabilityLibraryClients)
+		description.RunsAdapters = true
 	}
 	if _, ok := d.(driver.ConnectionSharer); ok {
 		description.Capabilities = append(description.Capabilities, driver.CapabilitySharedConnections)

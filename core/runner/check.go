@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/host"
+	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/internal/commands/hosts"
 	"github.com/benchctl/benchctl/internal/commands/launcher"
 	"github.com/benchctl/benchctl/internal/values/errkind"
@@ -17,6 +18,7 @@ import (
 
 // declaration is a plugin's answer for one setup.
 type declaration struct {
+	plugin     protocol.Description
 	setup      driver.Setup
 	guarantees driver.Guarantees
 	ports      int
@@ -43,6 +45,10 @@ func (j *Job) checkRuns(ctx context.Context) error {
 			j.Runs[i] = planned
 		}
 	}
+	err = j.checkLibraries(ctx)
+	if err != nil {
+		return err
+	}
 	j.warnOfDataInMemory(ctx)
 	j.warnOfMixedVersions()
 	j.warnOfFreeze(host.CheckDropPackets)
@@ -60,6 +66,15 @@ func byPluginProcess(runs []experiment.Run) map[string][]experiment.Run {
 }
 
 func pluginProcess(run experiment.Run) string { return fmt.Sprintf("%q %q", run.Store, run.Env) }
+
+func (j *Job) describe(ctx context.Context, run experiment.Run) (protocol.Description, error) {
+	plugin, err := j.launch(ctx, run)
+	if err != nil {
+		return protocol.Description{}, err
+	}
+	defer func() { _ = plugin.Close() }() // no run used the plugin, so the error does not matter
+	return plugin.Setups.Describe(ctx)
+}
 
 func (j *Job) checkPlugin(ctx context.Context, runs []experiment.Run) error {
 	store := runs[0].Store
@@ -95,6 +110,7 @@ func (j *Job) checkPlugin(ctx context.Context, runs []experiment.Run) error {
 		}
 		of, asked := j.declared[run.Deployment()]
 		if !asked {
+			of.plugin = description
 			of.setup = setup
 			if of.guarantees, of.ports, err = plugin.Setups.Prepare(ctx, setup); err != nil {
 				return err

@@ -78,6 +78,10 @@ func (r Runner) resumedJob(ctx context.Context, from *archive.Archive, what Resu
 	if err := checkTrust(ctx, from, plan, what); err != nil {
 		return nil, err
 	}
+	err = checkLibraryPlaces(plan)
+	if err != nil {
+		return nil, err
+	}
 	earlier := experiment.Earlier{Experiment: what.Experiment, AllowChangedPlugin: what.AllowChangedPlugin}
 	if earlier.Complete, err = results.UsableRuns(ctx, from, what.Experiment, plan); err != nil {
 		return nil, err

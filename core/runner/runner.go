@@ -93,12 +93,20 @@ func (r Runner) Prepare(ctx context.Context, spec experiment.Spec) (*Job, error)
 	if r.hosts == nil {
 		return r.prepareWithHosts(ctx, spec)
 	}
+	spec, err := r.withLibraries(ctx, spec)
+	if err != nil {
+		return nil, err
+	}
 	spec = spec.Adapt()
 	plan, err := experiment.NewPlan(spec)
 	if err != nil {
 		return nil, errkind.MarkUsage(err)
 	}
 	warnings, err := plan.CheckWorkloads()
+	if err != nil {
+		return nil, err
+	}
+	err = checkLibraryPlaces(plan)
 	if err != nil {
 		return nil, err
 	}

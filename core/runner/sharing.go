@@ -37,11 +37,6 @@ func (r Runner) withSharingStores(ctx context.Context, spec experiment.Spec) (ex
 }
 
 func (j *Job) canShare(ctx context.Context, run experiment.Run) bool {
-	plugin, err := j.launch(ctx, run)
-	if err != nil {
-		return false
-	}
-	defer func() { _ = plugin.Close() }() // no run used the plugin, so the error does not matter
-	description, err := plugin.Setups.Describe(ctx)
+	description, err := j.describe(ctx, run)
 	return err == nil && description.Has(driver.CapabilitySharedConnections)
 }

@@ -21,6 +21,8 @@ const (
 	MaskedVersion = 2 // has masked secrets
 	// FocusedVersion has runs with a warm-up factor or shared connections.
 	FocusedVersion = 5
+	// LibrariesVersion has runs with adapters of client libraries.
+	LibrariesVersion = 6
 )
 
 var runDimensions = dimension.FieldsOf[Run]()
@@ -28,7 +30,7 @@ var runDimensions = dimension.FieldsOf[Run]()
 // LatestVersion returns the highest version of the plan format. Each version after MaskedVersion
 // adds dimensions or other fields of runs, and may have masked secrets.
 func LatestVersion() int {
-	latest := FocusedVersion
+	latest := LibrariesVersion
 	for _, d := range dimension.All {
 		latest = max(latest, d.PlanVersion)
 	}
@@ -40,6 +42,9 @@ func (p *Plan) RaiseVersion() {
 	for i := range p.Runs {
 		if p.Runs[i].WarmUpFactor > 0 || p.Runs[i].SharesConnections {
 			p.Version = max(p.Version, FocusedVersion)
+		}
+		if len(p.Runs[i].Libraries) > 0 {
+			p.Version = max(p.Version, LibrariesVersion)
 		}
 		for _, d := range dimension.All {
 			if d.PlanVersion > p.Version && runDimensions.Value(&p.Runs[i], d) != d.Default {

@@ -6,6 +6,8 @@ import (
 	"path"
 	"slices"
 	"strings"
+
+	"github.com/benchctl/benchctl/internal/execution/libraries"
 )
 
 // DefaultWorkload is the workload of `run` without an argument.
@@ -87,6 +89,10 @@ func flagParts(name, value string) (parts []string) {
 		return []string{name}
 	case slices.Contains(settings, name):
 		key, _, _ := strings.Cut(value, "=")
+		_, option, _ := strings.Cut(key, ".")
+		if name == "option" && option == libraries.Option {
+			return nil // it only adds results
+		}
 		return []string{name + " " + key}
 	case name == "param":
 		name, value, _ = strings.Cut(value, "=") // --duration is short for --param duration
