@@ -97,6 +97,9 @@ const (
 	typicalDetection = 6 * time.Second // of a silent leader, in addition
 )
 
+// typicalAdapterStart is the time by which each adapter delays a failure, until its clients have connected.
+const typicalAdapterStart = 2 * time.Second
+
 // estimateFailover assumes that some requests wait for their timeout, and that the clients of a
 // library do not recover from a silent leader.
 func (p *Plan) estimateFailover(run Run, phase load.Phase) time.Duration {
@@ -109,5 +112,9 @@ func (p *Plan) estimateFailover(run Run, phase load.Phase) time.Duration {
 			clients = failover.Observation(run.load.SessionTimeout, p.Timeout)
 		}
 	}
-	return min(fault.At+min(outage, fault.For)+clients, phase.UntilRecovered) + typicalRecovery
+	if len(run.Libraries) > 0 { // their keys get the time to expire, even after a crash
+		clients = failover.Observation(run.load.SessionTimeout, p.Timeout)
+	}
+	failure := fault.At + time.Duration(len(run.Libraries))*typicalAdapterStart
+	return min(failure+min(outage, fault.For)+clients, phase.UntilRecovered) + typicalRecovery
 }
