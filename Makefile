@@ -53,7 +53,7 @@ demo: build
 	@set -e; dir='$(DEMO:/=)'; n=1; \
 	while [ -e "$$dir" ] || [ -L "$$dir" ]; do n=$$((n + 1)); dir='$(DEMO:/=)'-$$n; done; \
 	mkdir -p "$$dir"; \
-	set -- $(COMPARE) --threads 1,8,64 --budget 3m --warmup 300ms --duration 1s --archive "$$dir/benchctl.db" --report "$$dir/report"; \
+	set -- $(COMPARE) --threads 1,8,64 --budget 3m --warmup 500ms --duration 1s --archive "$$dir/benchctl.db" --report "$$dir/report"; \
 	echo "$$@"; "$$@"; \
 	if [ -L $(DEMO_LINK) ] || [ ! -e $(DEMO_LINK) ]; then ln -sfn "$$dir/benchctl.db" $(DEMO_LINK); fi
 	@echo 'Building the other plugins.'
