@@ -57,7 +57,7 @@ func TestEstimateOfAnAutomaticWarmUp(t *testing.T) {
 		}
 		plan.NotePlugin(c.plugin)
 		plan.NoteArchived(runs, phases)
-		const rest = 3*typicalPerNode + 6*s
+		const rest = 3*typicalPerNode + 6*s + 3*s // three phases, and their read-backs
 		if got, want := plan.Estimates(plan.Runs)[0], (RunEstimate{Typical: rest + c.want, Longest: rest + 90*s, Archived: c.archived}); got != want {
 			t.Errorf("%s: %+v, want %+v", name, got, want)
 		}
@@ -70,7 +70,7 @@ func TestEstimateOfAnAutomaticWarmUp(t *testing.T) {
 		t.Fatal(err)
 	}
 	plan.NotePlugin(compiled)
-	if got, want := plan.Estimates(plan.Runs)[1].Typical, typicalPerGuest+typicalWarmUp+6*s; got != want {
+	if got, want := plan.Estimates(plan.Runs)[1].Typical, typicalPerGuest+typicalWarmUp+9*s; got != want {
 		t.Errorf("a run on a reused cluster takes %v, want %v", got, want)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
@@ -79,7 +80,7 @@ func (p *Plan) Estimates(runs []Run) []RunEstimate {
 		if fresh {
 			e.Typical = time.Duration(run.Nodes) * typicalPerNode
 		}
-		e.Typical = max(e.Typical, p.archivedOverhead(run))
+		e.Typical = max(e.Typical+estimateReadBacks(run), p.archivedOverhead(run))
 		e.Longest = e.Typical
 		for _, phase := range run.PlannedLoad().Phases {
 			took, archived := p.archivedDuration(run, phase)
@@ -96,6 +97,22 @@ func (p *Plan) Estimates(runs []Run) []RunEstimate {
 		estimates[i] = e
 	}
 	return estimates
+}
+
+// estimateReadBacks returns the time for reading back the keys that timed closed loops create, after each phase.
+// Reading takes about half as long as creating. The keys of a fill count as a part of the deployment.
+func estimateReadBacks(run Run) (total time.Duration) {
+	var creating time.Duration
+	for _, phase := range run.PlannedLoad().Phases {
+		if phase.Warmup {
+			continue
+		}
+		if len(phase.Mix) == 1 && phase.Has(sample.OpCreate) && run.load.Offered(phase, run.Threads) == 0 {
+			creating += phase.For
+		}
+		total += creating / 2
+	}
+	return total
 }
 
 // dependsOnSpeed reports whether a phase is a closed loop that ends after a count.

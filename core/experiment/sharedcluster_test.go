@@ -438,7 +438,7 @@ func TestAGuestShortensAWarmUpThatOverwritesFilledKeys(t *testing.T) {
 
 func TestEstimateCountsASharedClusterOnce(t *testing.T) {
 	all, highest := matrixPlan(t, repeated(1)), matrixPlan(t, func(s *Spec) { s.Threads = []int{16} })
-	if got, want := all.Estimate(all.Runs)-highest.Estimate(highest.Runs), 8*(typicalPerGuest+guestWarmUp+286*time.Millisecond); got != want {
+	if got, want := all.Estimate(all.Runs)-highest.Estimate(highest.Runs), 8*(typicalPerGuest+guestWarmUp+(286+130)*time.Millisecond); got != want { // phase and read-back
 		t.Errorf("eight guests add %v, want %v", got, want)
 	}
 }
