@@ -20,10 +20,9 @@ import (
 )
 
 const (
-	greeting     = "benchctl-adapter"
-	version      = "1"
-	longestLine  = 64 << 10
-	longestStart = 15 * time.Second // until the greeting
+	greeting    = "benchctl-adapter"
+	version     = "1"
+	longestLine = 64 << 10
 )
 
 // Adapter is the connection to a running adapter. It is a [driver.LibraryOpener].
@@ -46,15 +45,14 @@ type Adapter struct {
 func Attach(ctx context.Context, stdin io.Writer, stdout io.Reader) (*Adapter, error) {
 	a := &Adapter{requests: make(chan string), pinging: make(chan struct{}, 1), pending: map[string]chan error{}}
 	a.life, a.fail = context.WithCancelCause(context.Background())
+	began := time.Now()
 	greeted := make(chan error, 1)
 	go a.read(stdout, greeted)
 	var err error
 	select {
 	case err = <-greeted:
 	case <-ctx.Done():
-		err = ctx.Err()
-	case <-time.After(longestStart):
-		err = fmt.Errorf("the adapter printed no greeting within %v", longestStart)
+		err = fmt.Errorf("the adapter printed no greeting within %v", time.Since(began).Round(time.Second))
 	}
 	if err != nil {
 		a.fail(err)

@@ -18,9 +18,10 @@ import (
 )
 
 const (
-	longestExit = 5 * time.Second
-	keptStderr  = 16 << 10
-	mostStderr  = 64 << 20 // reading a flood would take CPU time from the other clients
+	longestCheck = time.Minute
+	longestExit  = 5 * time.Second
+	keptStderr   = 16 << 10
+	mostStderr   = 64 << 20 // reading a flood would take CPU time from the other clients
 )
 
 // Program describes how to start an adapter.
@@ -48,6 +49,8 @@ func Check(ctx context.Context, command, env []string) (driver.Library, error) {
 		return driver.Library{}, err
 	}
 	_ = p.stdin.Close() // nothing was written
+	ctx, cancel := context.WithTimeout(ctx, longestCheck)
+	defer cancel()
 	a, err := p.attach(ctx)
 	if err != nil {
 		return driver.Library{}, err
@@ -57,7 +60,7 @@ func Check(ctx context.Context, command, env []string) (driver.Library, error) {
 	if errors.Is(err, errExited) {
 		return a.about, nil
 	}
-	return driver.Library{}, errors.Join(ctx.Err(), err)
+	return driver.Library{}, err
 }
 
 func (a *Adapter) awaitExit(ctx context.Context, limit time.Duration) {

@@ -17,7 +17,7 @@ import (
 )
 
 const (
-	plantedOutage  = 2 * time.Second
+	plantedOutage = 2 * time.Second
 	plantedExpiry = 6 * time.Second
 )
 
@@ -159,8 +159,8 @@ func TestAnAdaptersTroubleIsNeverTheStores(t *testing.T) {
 		"abandons its leases":     {plantedAdapter{abandons: true, shipped: true}, 0, "back in 2s, 5 lost"},
 		"a hiccup in the outage":  {plantedAdapter{pauses: s}, 0, healthy},
 		"never closes":            {plantedAdapter{ignores: "close"}, 0, healthy},
-		"never greets":            {plantedAdapter{mute: true}, 15 * s, "no greeting"},
-		"never opens":             {plantedAdapter{ignores: "open"}, 20 * s, "open a client: the adapter did not reply"},
+		"never greets":            {plantedAdapter{mute: true}, 30 * s, "no greeting"},
+		"never opens":             {plantedAdapter{ignores: "open"}, 30 * s, "open a client: the adapter did not reply"},
 		"never joins":             {plantedAdapter{ignores: "join"}, 17 * s, "ephemeral key: the adapter did not reply"},
 		"cannot open":             {plantedAdapter{rejects: "open"}, 0, "open a client: no way"},
 		"rejects pings":           {plantedAdapter{rejects: "ping"}, 0, "rejected a ping"},

@@ -14,7 +14,7 @@ import (
 )
 
 const (
-	longestConnecting = 20 * time.Second // includes the adapter's start
+	longestConnecting = 30 * time.Second // includes the adapter's start
 	longestLag        = time.Second      // of a read behind an acknowledged write
 
 	// A pause of longestPause always spoils a result. Shorter ones may account for backTolerance of the time until
