@@ -15,6 +15,7 @@ depends:
   - libc6 (>= ${LIBC_VERSION})
 suggests:
   - python3
+  - python3-kazoo
   - redis-server
   - zookeeper
 contents:

@@ -303,6 +303,9 @@ func (s shell) try(t *testing.T, line string) {
 			t.Errorf("exits with %d, %v:\n%s", code, err, stderr)
 		}
 	case strings.Contains(line, "benchctl suite run"): // a suite takes minutes
+		if strings.Contains(line, ".libraries=") {
+			needAdapters(t, "zookeeper", "java", "kazoo")
+		}
 		line = regexp.MustCompile(`/opt/zookeeper-[0-9.]+`).ReplaceAllString(line, "/usr/share/zookeeper")
 		s.must(t, withoutComment(line)+" --dry-run")
 	case runs.MatchString(line):

@@ -43,6 +43,7 @@ const (
 	Nginx      Requirement = "nginx"
 	Chromium   Requirement = "chromium"
 	Python     Requirement = "python"
+	Adapters   Requirement = "adapters"
 	DuckDB     Requirement = "duckdb"
 	SQLite     Requirement = "sqlite3"
 	Kubernetes Requirement = "kubernetes"
@@ -83,6 +84,7 @@ var remedies = map[Requirement]string{
 	Nginx:      "apt-get install nginx-light",
 	Chromium:   "apt-get install chromium",
 	Python:     "apt-get install python3 python3-prometheus-client",
+	Adapters:   "install the client libraries in docs/reference/adapters.md",
 	DuckDB:     "put duckdb on PATH, from duckdb.org or conda-forge",
 	SQLite:     "apt-get install sqlite3",
 	Time:       "too slow for the short tier; needs nothing else",
