@@ -14,7 +14,6 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/protocol"
-	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/internal/commands/launcher"
 	"github.com/benchctl/benchctl/internal/execution/rerun"
 )
@@ -56,7 +55,11 @@ func TestLibrariesInThePlan(t *testing.T) {
 	for _, name := range []string{"a", "b"} {
 		orFatal(t, os.WriteFile(name, []byte("#!/bin/sh\necho benchctl-adapter 1 "+name+" 1.0\n"), 0o700))
 	}
-	dryRun := func(t *testing.T, want int, command string) (plan report.Plan, stderr string) {
+	type printedPlan struct {
+		Runs            []experiment.Run
+		ExpectedSeconds float64 `json:"expected_seconds"`
+	}
+	dryRun := func(t *testing.T, want int, command string) (plan printedPlan, stderr string) {
 		t.Helper()
 		var s started
 		machine := libraryMachine{&modelledMachine{t: t, stores: stores}}
