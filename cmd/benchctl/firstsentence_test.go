@@ -19,10 +19,18 @@ var (
 // expectShortAnswer checks the first sentence of an experiment's own answer, and reports whether it has one.
 func expectShortAnswer(t *testing.T, archive, experiment string) bool {
 	t.Helper()
-	var stdout, stderr bytes.Buffer
-	// A missed target or a violated guarantee has an answer too, so the exit code does not matter.
-	run(t.Context(), environment{args: []string{"report", experiment, "--archive", archive}, stdout: &stdout, stderr: &stderr, getenv: func(string) string { return "" }})
-	answer := stdout.String()
+	unwrapped := func(name string) string { return map[string]string{"COLUMNS": unwrappedColumns}[name] }
+	report := func(flags ...string) string {
+		var stdout, stderr bytes.Buffer
+		args := append([]string{"report", experiment, "--archive", archive}, flags...)
+		// A missed target or a violated guarantee has an answer too, so the exit code does not matter.
+		run(t.Context(), environment{args: args, stdout: &stdout, stderr: &stderr, getenv: unwrapped})
+		return stdout.String()
+	}
+	answer := report()
+	if strings.Contains(answer, "Archived as experiment") { // a plain answer begins with its conditions instead
+		answer = report("--notes")
+	}
 	_, reference, invalid := strings.Cut(answer, "For reference only:\n")
 	if invalid {
 		answer = reference

@@ -200,6 +200,13 @@ func (m measurements) name(s *comparison.Series, keys ...string) string {
 	return condition.NameSeries(m.Workload, s, omitted...)
 }
 
+// nameCommon names in parentheses, after a space, the values that have no column because all series share them.
+func (m measurements) nameCommon() string {
+	keys := without(m.Keys, func(key string) bool { return selection.Varies(m.Runs, key) })
+	name := selection.Name(keys, m.valuesOf(m.Series[0], keys))
+	return phrase.If(name != "", " ("+name+")")
+}
+
 func (m measurements) varied() []string { return slices.Concat(m.axes, m.sides) }
 
 func (m measurements) valuesOf(s *comparison.Series, keys []string) (values []string) {

@@ -134,7 +134,7 @@ func resultsBlock(l *comparison.Workload, s *comparison.Summary, notes *footnote
 			return nil
 		}
 		m := measurementsOf(l, notes)
-		table := document.Compact{m.table(false, false), document.Paragraph(m.countRuns() + ".")}
+		table := document.Compact{m.table(false, false), document.Paragraph(m.countRuns() + m.nameCommon() + ".")}
 		return document.Document{optionalTable(rankTable, m.faultImpact()), optionalTable(rankTable, table)}
 	}
 	for _, of := range tablesOf(l) {
@@ -170,7 +170,7 @@ func withoutContest(s *comparison.Summary) *comparison.Summary {
 	}
 	l := s.Differences.Workload
 	ranges := measurementsOf(l, nil).ranges()
-	if len(ranges) == 0 {
+	if len(ranges) == 0 || slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Threads == 0 }) {
 		return s
 	}
 	found := *finding.Of(s)
