@@ -27,7 +27,7 @@ func (m measurements) impactsOf(s *comparison.Series, part comparison.Part) []im
 	}
 	outage := m.notes.marked(formatPeriod(f.Outage, f.Silent > 0, "not over"), m.Workload, part, s.Name)
 	all := []impact{
-		{"outage", "no write was accepted for", outage, f.OutageIsTimeout},
+		{"outage", finding.OutageClause, outage, f.OutageIsTimeout},
 		{"recovery time", "throughput was back after", recoveryCells(f), false},
 		{"thread outage", "the slowest thread waited", formatPeriod(f.OfThread, f.Silent > 0, "not over"), f.OfThreadIsTimeout},
 	}

@@ -12,7 +12,6 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
@@ -32,12 +31,6 @@ const (
 	failedCount    workload.Figure = "failed"
 )
 
-// isAxis reports whether a key is an amount of load or hardware. Its values are never ranked.
-func isAxis(key string) bool {
-	amounts := append(dimension.AxisKeys(), "nodes", "threads", "node-cores")
-	return strings.HasPrefix(key, selection.ParamPrefix) || slices.Contains(amounts, key)
-}
-
 func measurementsOf(l *comparison.Workload, notes *footnotes) measurements {
 	m := measurements{Workload: l, notes: notes, primary: workload.Figure(l.Primary().Name)}
 	if m.primary.OfFaults() || m.primary == workload.FigurePerThread {
@@ -47,7 +40,7 @@ func measurementsOf(l *comparison.Workload, notes *footnotes) measurements {
 		differs := func(s *comparison.Series) bool { return s.Values[i] != l.Series[0].Values[i] }
 		switch {
 		case !slices.ContainsFunc(l.Series, differs):
-		case isAxis(key):
+		case condition.IsAxis(key):
 			m.axes = append(m.axes, key)
 		default:
 			m.sides = append(m.sides, key)

@@ -2,6 +2,7 @@ package report
 
 import (
 	"cmp"
+	"fmt"
 	"math"
 	"slices"
 	"strings"
@@ -165,32 +166,36 @@ func (m measurements) linesSideBySide(figures []workload.Figure, barWidth int) d
 				}
 				heading = part.Name + "/s"
 			}
-			t.addValues(heading, func(r measuredRow) (string, string) { return m.cell(r.series, line, f) })
+			cell := func(r measuredRow) (string, string) { return m.cell(r.series, line, f) }
 			if f == m.primary && barWidth > 0 {
-				t.addBars(line, barWidth)
+				cell = m.withBars(line, barWidth)
 			}
+			t.addValues(heading, cell)
 		}
 	}
 	return t.out.whole()
 }
 
-// addBars draws the primary metric of a line, from zero to its highest value.
-func (t *measuredTable) addBars(line, width int) {
+// withBars returns the cells of a line's primary metric with bars, from zero to its highest value. The interval
+// and the marks follow the bar, so that each bar begins next to its value.
+func (m measurements) withBars(line, width int) func(measuredRow) (value, suffix string) {
 	eighths := []string{"", "▏", "▎", "▍", "▌", "▋", "▊", "▉"}
 	most := 0.0
-	for _, s := range t.Series {
-		e, _ := t.estimate(s, line, t.primary)
+	for _, s := range m.Series {
+		e, _ := m.estimate(s, line, m.primary)
 		most = max(most, e.Value)
 	}
-	t.add(Column{}, func(r measuredRow) string {
-		e, applies := t.estimate(r.series, line, t.primary)
+	return func(r measuredRow) (value, suffix string) {
+		value, suffix = m.cell(r.series, line, m.primary)
+		e, applies := m.estimate(r.series, line, m.primary)
 		fraction := e.Value / most
 		if !applies || e.N == 0 || fraction <= 0 || math.IsNaN(fraction) {
-			return ""
+			return value, suffix
 		}
 		n := max(1, int(math.Round(fraction*float64(width*len(eighths)))))
-		return strings.Repeat("█", n/len(eighths)) + eighths[n%len(eighths)]
-	})
+		bar := strings.Repeat("█", n/len(eighths)) + eighths[n%len(eighths)]
+		return value, fmt.Sprintf("%s%-1s", bar+phrase.If(e.Known(), " "), suffix) // with room for one mark
+	}
 }
 
 // sidesSideBySide gives each store or variant columns of its own, as the table of setups does.

@@ -60,7 +60,7 @@ func (t Terminal) plainWorkloads(c *comparison.Comparison, withTargets bool) (do
 
 // ranksAxis reports whether the sides of a summary are the steps of a sweep.
 func ranksAxis(s *comparison.Summary) bool {
-	return s.Differences != nil && slices.ContainsFunc(s.Differences.By, isAxis)
+	return s.Differences != nil && slices.ContainsFunc(s.Differences.By, condition.IsAxis)
 }
 
 // hasVerdict reports whether stores or settings were repeated often enough for a test.

@@ -71,7 +71,7 @@ func TestAPlainRunGetsAShortAnswer(t *testing.T) {
 	}{
 		"one setup":      {plainPlan{1, 1, 1, 3, 1, false}, 9, `(?s)^etcd on 1 node: 1 thread,.*\nset +1,000 +1,000 +1.00 ms +8.00 ms +14.0 ms\n`},
 		"sweep":          {plainPlan{1, 1, 4, 2, 1, false}, 11, `\n +4 +4,000 +█{6} +8.00 ms +4,000 +█{6} +8.00 ms\n`},
-		"repeated sweep": {plainPlan{1, 1, 4, 2, 6, false}, 11, `\n +4 +4,00\d ± `},
+		"repeated sweep": {plainPlan{1, 1, 4, 2, 6, false}, 11, `\n +4 +4,00\d █{6} ± `},
 		"two axes":       {plainPlan{1, 2, 4, 3, 1, false}, 15, `\n +3 +8 +8,000 `},
 		"two stores":     {plainPlan{2, 2, 1, 3, 1, false}, 15, `÷ etcd\n +1 +create +1,000 .* 2,000 .* 2.00\n`},
 		"fault":          {plainPlan{1, 1, 1, 2, 1, true}, 14, `the leader:\n  no write was accepted for +1.60 s\n`},

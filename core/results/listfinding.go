@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -30,7 +31,7 @@ func findingOf(l *comparison.Workload) ListedFinding {
 	return f
 }
 
-// briefFinding returns the headline if stores or settings were compared. Threads, nodes and parameters are
+// briefFinding returns the headline if stores or settings were compared. Amounts of load and hardware are
 // axes, and single runs decide nothing, so their results are stated without a ranking.
 func briefFinding(l *comparison.Workload, s *comparison.Summary) string {
 	found := finding.Of(s)
@@ -39,7 +40,7 @@ func briefFinding(l *comparison.Workload, s *comparison.Summary) string {
 	switch {
 	case key == "store" && byThroughput && l.Compared == len(l.Series):
 		return found.Qualify(ratesByStore(l)) + phrase.If(!s.LikeForLike(), " (not like for like)")
-	case key != "" && key != "nodes" && key != "threads" && !strings.HasPrefix(key, selection.ParamPrefix):
+	case key != "" && !condition.IsAxis(key):
 		return storename.Of(l.Runs).Renamer()(s.Headline)
 	case byThroughput:
 		return found.Qualify(highestRates(l, l.Series))

@@ -2,14 +2,22 @@ package condition
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
+
+// IsAxis reports whether a key is an amount of load or hardware. Its values are never ranked.
+func IsAxis(key string) bool {
+	amounts := append(dimension.AxisKeys(), "nodes", "threads", "node-cores")
+	return strings.HasPrefix(key, selection.ParamPrefix) || slices.Contains(amounts, key)
+}
 
 // Heading names the stores of a workload, and the main conditions that all its series have in common.
 func Heading(l *comparison.Workload) string {

@@ -72,8 +72,18 @@ func describeShare(l *comparison.Workload, name string) string {
 		return ""
 	case unit == workload.UnitPercent:
 		return value + " " + name
+	case unit == workload.UnitRate && name == "rate" && offersInTotal(l, l.Runs[0].Params[name]):
+		return l.Runs[0].Params[name] + " requests/s"
 	}
 	return phrase.If(unit == workload.UnitWeight || unit == workload.UnitRate, name+"="+value)
+}
+
+// offersInTotal reports whether a rate is that of all threads together, and not of each thread or of a client group.
+func offersInTotal(l *comparison.Workload, rate string) bool {
+	differs := func(s *comparison.Series) bool {
+		return len(s.Phases) != 1 || strconv.FormatFloat(s.Phases[0].Offered.Value, 'f', -1, 64) != rate
+	}
+	return len(l.Series) > 0 && !l.Grouped() && !slices.ContainsFunc(l.Series, differs)
 }
 
 // describeValues states the size of the values, or returns "" if it is unknown.

@@ -43,12 +43,15 @@ func (s *Summary) LeadingHeadline() string {
 	return s.Headline()
 }
 
+// OutageClause precedes the length of an outage.
+const OutageClause = "no write was accepted for"
+
 // Unranked states the results without ordering the sides. `primary` has the results of the primary metric.
 func (s *Summary) Unranked(primary Medians) string {
 	if s.Impact != nil && len(s.Impact.Periods) == 0 {
 		outages := s.Impact.Outages
 		if len(outages.Results) == 1 && outages.Results[0].N > 0 && !outages.Results[0].AtLeast {
-			return "no write was accepted for " + outages.format(outages.Results[0])
+			return OutageClause + " " + outages.format(outages.Results[0])
 		}
 		return outages.clause(false)
 	}
