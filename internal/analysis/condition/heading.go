@@ -21,8 +21,13 @@ func IsAxis(key string) bool {
 
 // Heading names the stores of a workload, and the main conditions that all its series have in common.
 func Heading(l *comparison.Workload) string {
-	all := Of(withUnits(l))
+	l = withUnits(l)
+	all := Of(l)
+	rate := l.Runs[0].Params["rate"]
 	for i, f := range all {
+		if f.Kind == Mix && describeShare(l, "rate") != "" && offersInTotal(l, rate) {
+			all[i].Text = strings.Replace(f.Text, describeShare(l, "rate"), rate+" requests/s", 1)
+		}
 		if f.Kind == Settings {
 			runs := slices.DeleteFunc(slices.Clone(l.Runs), func(r *comparison.Run) bool { return r.Store != f.Store })
 			varied := slices.DeleteFunc(slices.Clone(l.Keys), func(key string) bool { return !selection.Varies(runs, key) })

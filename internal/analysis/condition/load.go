@@ -72,8 +72,6 @@ func describeShare(l *comparison.Workload, name string) string {
 		return ""
 	case unit == workload.UnitPercent:
 		return value + " " + name
-	case unit == workload.UnitRate && name == "rate" && offersInTotal(l, l.Runs[0].Params[name]):
-		return l.Runs[0].Params[name] + " requests/s"
 	}
 	return phrase.If(unit == workload.UnitWeight || unit == workload.UnitRate, name+"="+value)
 }
