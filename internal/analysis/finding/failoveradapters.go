@@ -41,7 +41,15 @@ func (s FailingStore) labelAdapter(index int) string {
 		return format.Plain(name)
 	}
 	position := " #" + strconv.Itoa(index+1)
-	return shortLine(name, longest-len(position)) + position
+	room := longest - len(position)
+	if len(name) > room {
+		end := strings.LastIndexAny(name[:room+1], "-_. ")
+		if end <= 0 {
+			end = room
+		}
+		name = strings.ToValidUTF8(name[:end], "")
+	}
+	return format.Plain(name) + position
 }
 
 // shortLine makes an adapter's text fit a line of some length.
@@ -76,9 +84,10 @@ func (f LeaderFailures) Adapters() string {
 	return textIf(each != nil, "Other libraries: "+List(each)+".")
 }
 
-// StateUnmeasured says that a line has no figures. For an adapter, it adds the start of the cause.
+// StateUnmeasured says that a line has no figures. For an adapter, it adds the first clause of the cause.
 func (l FailoverLine) StateUnmeasured() string {
-	return NotMeasured + textIf(l.Adapter != "", ": "+shortLine(l.Unmeasured, 32))
+	cause, _, _ := strings.Cut(l.Unmeasured, "; ")
+	return NotMeasured + textIf(l.Adapter != "", ": "+shortLine(cause, 100))
 }
 
 // Unmeasured returns a sentence with the cause for each adapter that lacks the figures of a failover.
