@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/launch"
@@ -28,6 +29,8 @@ type pluginDocument struct {
 	Capabilities []driver.Capability `json:"capabilities"`
 	SHA256       string              `json:"sha256,omitempty"`
 	Locked       bool                `json:"locked"` // the lock file pins the plugin to this SHA-256
+
+	undeployable string // why the plugin rejects its default setup, such as a missing server
 }
 
 func (a *app) pluginListCommand() *cobra.Command {
@@ -80,11 +83,18 @@ func (a *app) listed(ctx context.Context, f launch.Found, lock launch.Lock) plug
 	p.Version, p.Summary, p.Usable, p.Protocol, p.SHA256 = d.Version, d.Summary, true, d.ProtocolVersion, launched.SHA256()
 	p.Capabilities = append(p.Capabilities, d.Capabilities...)
 	p.Locked = lock.Check(f.Name, p.SHA256) == nil
+	var defaults setupFlags
+	defaults.register(&pflag.FlagSet{})
+	prepared, err := defaults.prepare(ctx, launched, d)
+	p.undeployable = prepared.Impossible
+	if err != nil {
+		p.undeployable = err.Error()
+	}
 	return p
 }
 
 // printPlugins prints a table of the usable plugins, followed by notes on the unusable
-// ones.
+// ones and on the stores that cannot be deployed.
 func printPlugins(out io.Writer, found []pluginDocument) error {
 	t := report.Table{Columns: []report.Column{{Name: "plugin"}, {Name: "version"}, {Name: "protocol", Right: true}, {Name: "locked"}, {Name: "capabilities"}, {Name: "path"}}}
 	var notes []string
@@ -92,6 +102,9 @@ func printPlugins(out io.Writer, found []pluginDocument) error {
 		if !p.Usable {
 			notes = append(notes, fmt.Sprintf("%s at %s: %s", p.Plugin, p.Path, p.Summary))
 			continue
+		}
+		if p.undeployable != "" {
+			notes = append(notes, fmt.Sprintf("%s cannot be deployed with its defaults: %s", p.Plugin, p.undeployable))
 		}
 		var capabilities []string
 		for some := range slices.Chunk(p.Capabilities, 3) { // three per line

@@ -154,6 +154,12 @@ func (f *setupFlags) ask(ctx context.Context, plugins launcher.Plugins, store st
 	if d.Description, err = launched.Describe(ctx); err != nil {
 		return d, err
 	}
+	return f.prepare(ctx, launched, d.Description)
+}
+
+// prepare asks a running plugin for the guarantees of the setup, or why it rejects the setup.
+func (f *setupFlags) prepare(ctx context.Context, launched *launch.Plugin, of protocol.Description) (described, error) {
+	d := described{Description: of}
 	setup, err := f.fitted(ctx, launched, d.Description).of(d.Description, experiment.Defaults().Timeout)
 	if err != nil {
 		return d, err
