@@ -248,12 +248,16 @@ func (r *chartRuns) candidatesFor(ctx context.Context, kind kinds.Kind) ([]resul
 			return nil, err
 		}
 	}
-	var own, others []results.Candidate
+	sweeps := r.threadSweeps()
+	var own, singlePoints, others []results.Candidate
 	for _, c := range r.candidates {
-		if c.Sizing == isOfSizing(kind) {
-			own = append(own, c)
-		} else {
+		switch {
+		case c.Sizing != isOfSizing(kind):
 			others = append(others, c)
+		case kind.Name == "threads" && !c.Reviewed && !sweeps[c.Experiment]: // the other sweeps reject a single value
+			singlePoints = append(singlePoints, c)
+		default:
+			own = append(own, c)
 		}
 	}
 	switch {
@@ -262,7 +266,20 @@ func (r *chartRuns) candidatesFor(ctx context.Context, kind kinds.Kind) ([]resul
 	case oneWorkload:
 		return whole, nil
 	}
-	return slices.Concat(own, others), nil
+	return slices.Concat(own, singlePoints, others), nil
+}
+
+// threadSweeps returns the selected experiments that measured a workload with several thread counts.
+func (r *chartRuns) threadSweeps() map[int64]bool {
+	sweeps := map[int64]bool{}
+	for _, l := range r.all.Workloads {
+		for _, g := range selection.GroupBy(l.Runs, "experiment") {
+			if selection.Differs(g.Rows, "threads") {
+				sweeps[g.Rows[0].Experiment] = true
+			}
+		}
+	}
+	return sweeps
 }
 
 // judge returns the comparison of a candidate's runs, with the verdicts of their gates.
