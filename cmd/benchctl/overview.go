@@ -46,7 +46,7 @@ var helpTopics = map[string]func(root *cobra.Command) string{
 }
 
 // commonRunFlags lists the flags that `run -h` shows.
-const commonRunFlags = "store nodes threads param option duration repeat paired endpoints label plot dry-run"
+const commonRunFlags = "store nodes threads param option duration repeat paired fault endpoints label plot dry-run"
 
 // flagSummaries describes flags in one line, for the output of -h.
 var flagSummaries = map[string]string{
@@ -55,6 +55,7 @@ var flagSummaries = map[string]string{
 	"dry-run":   "print the plan and its duration, and run nothing",
 	"duration":  "duration of each measured phase, such as 10s",
 	"endpoints": "use an existing cluster instead of deploying one",
+	"fault":     "kill:leader@5s kills and immediately restarts it",
 	"hardware":  "emulate local, cloud, slow-cloud or three-zones",
 	"label":     "label the runs, such as version=1.2",
 	"nodes":     "cluster sizes",

@@ -73,7 +73,10 @@ func TestLongRunHelpListsEveryFlag(t *testing.T) {
 			}
 		})
 	}
-	if flags := strings.Count(helpOf(t, "run", "-h"), "\n  --"); flags != 12 {
+	if flags := strings.Count(helpOf(t, "run", "-h"), "\n  --"); flags != 13 {
 		t.Errorf("run -h shows %d flags", flags)
+	}
+	for _, flag := range []string{"-h", "--help"} {
+		expectMentions(t, helpOf(t, "run", flag), "--fault", "kill:leader@5s", "restart", "immediately")
 	}
 }

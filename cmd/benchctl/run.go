@@ -140,7 +140,7 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	flags.IntSliceVar(&f.threads, "threads", defaults.Threads, "thread `COUNTS`")
 	flags.StringSliceVar(&f.hosts, "hosts", []string{experiment.Local}, "run a load generator on each of these `HOSTS` and divide the threads among them; local is this machine")
 	flags.StringArrayVar(&f.params, "param", nil, "set a workload parameter, as `KEY=VALUE,...`; each value gets its own runs (repeatable)")
-	flags.StringArrayVar(&f.faults, "fault", nil, "inject a fault in each measured phase, as `ACTION:TARGET@TIME`, such as kill:leader@5s to kill the leader 5 s into the phase; pause:any@5s+2s pauses one node for 2 s, and delay=50ms:any@5s+2s also gives the fault's size (repeatable; see docs/guides/failures.md)")
+	flags.StringArrayVar(&f.faults, "fault", nil, "inject a fault in each measured phase, as `ACTION:TARGET@TIME`, such as kill:leader@5s to kill the leader 5 s into the phase and restart it immediately; kill:any@5s+2s keeps one node down for 2 s, and delay=50ms:any@5s+2s also gives the fault's size (repeatable; see docs/guides/failures.md)")
 	flags.IntVar(&f.repeat, "repeat", defaults.Repeat, "run each combination `N` times; a verdict needs at least 4")
 	flags.StringVar(&f.untilDecided, "until-decided", "", "repeat until each pair of stores or setups is shown to differ or to be equivalent within `MARGIN`, such as 5%; --repeat is then the maximum")
 	flags.StringSliceVar(&f.profile, "profile", nil, "capture these `KINDS` of profile from the servers in each measured phase: cpu, heap, mutex, block (see docs/results/metrics.md)")
