@@ -46,12 +46,14 @@ func TestPastWorkHidesNoInvalidResultOrFailure(t *testing.T) {
 	disturbed := threadSweep()
 	disturbed.warnings = []record.Warning{{Code: "clock-jumped", Severity: record.SeverityInvalid, Message: "clock jumped"}}
 	s := shellAfter(t, disturbed, threadSweep())
-	for _, command := range []string{"experiments 1", "history 1", "show 2"} {
+	for _, command := range []string{"experiments 1", "history 1", "show 2", "runs run:2"} {
 		before, _, found := strings.Cut(s.unwrapped(t, command), "19.6")
 		if !found || !strings.Contains(strings.ToLower(before), "invalid") {
 			t.Errorf("%s has no warning before its result: %s", command, before)
 		}
 	}
+	expectMentions(t, s.unwrapped(t, "runs run:3"), " complete ")
+	expectMentions(t, s.unwrapped(t, "runs run:2 --json"), `"state": "complete"`)
 	marks := map[string]string{"experiments 2": "failed", "history 2": "error rate"}
 	for command, mark := range marks {
 		text := s.unwrapped(t, command)

@@ -83,7 +83,7 @@ func runColumnRank(name string, values []string) int {
 	switch {
 	case name == "state" && unusual(string(record.Complete)),
 		name == "failed" && unusual("0", "–"),
-		name == "verified" && unusual(string(record.Held), "–"):
+		name == "verified" && unusual("passed", "–"):
 		return essential
 	}
 	switch name {

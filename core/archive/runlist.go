@@ -82,14 +82,17 @@ func (a *Archive) readEntries(ctx context.Context, ids ...int64) ([]listEntry, e
 // entriesWithoutResults reads the fields of the runs table.
 func (a *Archive) entriesWithoutResults(ctx context.Context, ids []int64, expected int) ([]listEntry, error) {
 	columns := `id, experiment, started_at, case state when 'running' then owner else '' end, state, store, nodes, coalesce(` + knownThreads + `, 0),
-		workload, workload_version, coalesce(origin ->> '$.kind', ''), warnings, params, labels, setup`
+		workload, workload_version, coalesce(origin ->> '$.kind', ''), warnings, params, labels, setup,
+		coalesce(instr(warning_details, '"severity":"` + string(record.SeverityInvalid) + `"'), 0) > 0`
 	var common commonFields
 	var e listEntry
 	var started time.Time
 	var owner string
+	var invalid int64 // 0 or 1
 	var warnings []json.RawMessage
 	fields := []any{&e.id, &e.experiment, moment{&started}, &owner, &common.state, &common.store, &common.nodes, &common.threads,
-		&common.workload, &common.version, &common.origin, sharedIn(&warnings), sharedIn(&common.params), sharedIn(&common.labels), sharedIn(&common.setup)}
+		&common.workload, &common.version, &common.origin, sharedIn(&warnings), sharedIn(&common.params), sharedIn(&common.labels), sharedIn(&common.setup),
+		&invalid}
 	found, shared := listWithCapacity[listEntry](expected), map[commonFields]*record.Line{}
 	err := eachRow(ctx, a.reader, "select "+columns+" from runs r"+whereIn("id", ids)+" order by id", values(ids), fields, func() error {
 		if common.uncounted = owner != ""; common.uncounted {
@@ -98,6 +101,7 @@ func (a *Archive) entriesWithoutResults(ctx context.Context, ids []int64, expect
 			}
 		}
 		e.started, common.warnings = started.UnixMilli(), len(warnings)
+		common.invalid = invalid != 0
 		if e.shared = shared[common]; e.shared == nil {
 			e.shared = common.line()
 			shared[common] = e.shared
@@ -117,7 +121,7 @@ type commonFields struct {
 	nodes, threads, version, warnings int
 	params, labels                    *labelSet
 	setup                             *listedSetup
-	uncounted                         bool
+	uncounted, invalid                bool
 }
 
 // listedSetup is the part of a run's setup that the run list shows.
@@ -141,6 +145,7 @@ func (c commonFields) line() *record.Line {
 	l := &record.Line{
 		State: c.state, Origin: c.origin, Store: c.store, Workload: c.workload, Nodes: c.nodes, Threads: c.threads, WorkloadVersion: c.version,
 		Warnings: c.warnings, Uncounted: c.uncounted, Params: c.params.orEmpty(), Labels: c.labels.orEmpty(),
+		Invalid: c.invalid,
 	}
 	if c.setup != nil {
 		l.Options, l.Env = c.setup.Options.orEmpty(), c.setup.Env.orEmpty()

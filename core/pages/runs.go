@@ -187,7 +187,7 @@ func listed(lines []record.Line) report.Named {
 		case "setup":
 			return template.HTML(fmt.Sprintf(`%s <span class="settings">%s</span>`, template.HTMLEscapeString(cell), template.HTMLEscapeString(settings[row])))
 		case "state":
-			return state(l.State)
+			return state(record.State(cell))
 		case timelineData:
 			if l.State == record.Running || l.Ops == 0 || l.Origin != "" {
 				return ""

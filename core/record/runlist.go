@@ -18,6 +18,7 @@ type Line struct {
 	Uncounted       bool       // no totals yet, because the run is in progress or its process was killed
 	Verified        Result     // overall verification result; empty if verification was absent or incomplete
 	Warnings        int        // number of warnings
+	Invalid         bool       // a warning of the run invalidates its results
 	Origin          OriginKind // empty unless the run was imported
 
 	// Throughput is Ops per second over all measured phases, and WorstP99

@@ -88,8 +88,8 @@ func runList(lines iter.Seq[record.Line]) (Table, func(row []string, l record.Li
 		if l.Uncounted {
 			ops, failed = "–", "–"
 		}
-		row = append(row, format.Integer(l.ID), experiment, started, string(l.State),
-			l.Store, known(l.Nodes, l.Origin), known(l.Threads, l.Origin), ref, throughputCell(l), p99Cell(l), ops, failed, cmp.Or(string(l.Verified), "–"), format.Integer(l.Warnings))
+		row = append(row, format.Integer(l.ID), experiment, started, stateCell(l),
+			l.Store, known(l.Nodes, l.Origin), known(l.Threads, l.Origin), ref, throughputCell(l), p99Cell(l), ops, failed, verificationCell(l.Verified), format.Integer(l.Warnings))
 		if imported {
 			row = append(row, cmp.Or(string(l.Origin), "measured"))
 		}
@@ -98,6 +98,20 @@ func runList(lines iter.Seq[record.Line]) (Table, func(row []string, l record.Li
 		}
 		return row
 	}
+}
+
+func stateCell(l record.Line) string {
+	if l.State == record.Complete && l.Invalid {
+		return string(record.SeverityInvalid)
+	}
+	return string(l.State)
+}
+
+func verificationCell(r record.Result) string {
+	if r == record.Held {
+		return "passed"
+	}
+	return cmp.Or(string(r), "–")
 }
 
 func throughputCell(l record.Line) string {

@@ -280,7 +280,7 @@ func failures(r record.Account) Table {
 func verdicts(r record.Account) Table {
 	t := Table{Columns: []Column{{"phase", false}, {"verified", false}, {"result", false}, {"detail", false}}}
 	for _, v := range r.Verdicts {
-		t.Rows = append(t.Rows, []string{v.Phase, v.Property, string(v.Result), v.Detail})
+		t.Rows = append(t.Rows, []string{v.Phase, v.Property, verificationCell(v.Result), v.Detail})
 	}
 	return t
 }
