@@ -196,8 +196,8 @@ func (s *Summary) primaryGaps(l *Workload) (gaps []finding.Omission) {
 }
 
 // statedCases returns the cases that the sentences describe. The operations of a mixed
-// phase share one throughput, so only the most frequent operation is described. Its ratio
-// is the most precise.
+// phase share one throughput, so only their total is described or, if the table has none, the
+// most frequent operation.
 func (s *Summary) statedCases(l *Workload) []Ranking {
 	if !s.Metric.definition().Additive || !l.Mixed() {
 		return s.Ranking
@@ -210,7 +210,7 @@ func (s *Summary) statedCases(l *Workload) []Ranking {
 		}
 		mix := rest[:n]
 		rest = rest[n:]
-		most := mostFrequent(mix)
+		most := mostFrequent(slices.Concat(mix, s.Differences.rankTotal(mix[0])))
 		if n == 1 || slices.ContainsFunc(mix, func(r Ranking) bool { return !r.agrees(most) }) {
 			return s.Ranking
 		}
@@ -218,6 +218,14 @@ func (s *Summary) statedCases(l *Workload) []Ranking {
 		cases = append(cases, most)
 	}
 	return cases
+}
+
+// rankTotal ranks the sides in the row that adds up the phase of an operation, if there is such a row.
+func (d *Differences) rankTotal(op Ranking) []Ranking {
+	t := d.table(d.Primary)
+	return d.rankRows(t, slices.DeleteFunc(slices.Clone(t.Rows), func(row *Cells) bool {
+		return row.Op != "" || row.Phase != op.Phase || row.Group != op.Group || !slices.Equal(row.Values, op.Values)
+	}))
 }
 
 // mostFrequent returns the throughput ranking of the most frequent operation of a mixed phase.

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
@@ -198,14 +199,32 @@ func MarkdownDifferences(w io.Writer, all []*comparison.Differences, c *comparis
 
 // heading names a workload and its sides.
 func heading(d *comparison.Differences) string {
-	var others []string
-	for _, s := range d.Sides[1:] {
-		others = append(others, storename.Label(s.Name))
+	var names []string
+	for i, s := range d.Sides {
+		names = append(names, storename.Label(s.Name)+storeSuffix(d, i))
 	}
 	if d.HasLongNames() {
-		return fmt.Sprintf("%s: %s (candidate) against %s (baseline)", d.Ref, others[0], storename.Label(d.Sides[0].Name))
+		return fmt.Sprintf("%s: %s (candidate) against %s (baseline)", d.Ref, names[1], names[0])
 	}
-	return fmt.Sprintf("%s: %s against %s", d.Ref, strings.Join(others, ", "), storename.Label(d.Sides[0].Name))
+	return fmt.Sprintf("%s: %s against %s", d.Ref, strings.Join(names[1:], ", "), names[0])
+}
+
+// storeSuffix names a side's store if neither the sides nor the rows do, and the sides are runs or differ in it.
+func storeSuffix(d *comparison.Differences, side int) string {
+	named := slices.Contains(d.By, "store") || slices.Contains(d.Keys, "store")
+	if named || len(d.Tables) == 0 || !slices.Contains(d.By, "run") && !selection.Varies(d.Workload.Runs, "store") {
+		return ""
+	}
+	var stores []string
+	for _, row := range d.Tables[0].Rows {
+		own := d.SeriesOf(row, side)
+		for _, s := range d.Workload.Series {
+			if slices.Contains(own, s.Name) && !slices.Contains(stores, s.Rows[0].Store) {
+				stores = append(stores, s.Rows[0].Store)
+			}
+		}
+	}
+	return phrase.If(len(stores) > 0, " on "+strings.Join(labelled(stores), " and "))
 }
 
 // summaryOf returns the summary of judged differences. It reuses the workload's summary if
