@@ -163,7 +163,7 @@ func (b lineBuilder) add(name string, r *finding.SetupResult, figures []workload
 		}
 		line.values = append(line.values, values)
 		marks := b.notes.marksOf(b.summary.Differences.Workload, parts, series)
-		line.marks = append(line.marks, phrase.If(series != "", marks))
+		line.marks = append(line.marks, phrase.If(series != "" && marks != "", " "+marks)) // "ms²" would read as a unit
 	}
 	if wanted {
 		b.lines = append(b.lines, line)

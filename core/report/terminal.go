@@ -234,13 +234,18 @@ func (t Terminal) differencesOverTime(all []*comparison.Differences, c *comparis
 		if i < 0 || len(tables[i].Rows) > 2 || !slices.Contains(d.By, "experiment") {
 			return true
 		}
-		tested := func(c comparison.Compared) bool { return c.Primary && c.Verdict != comparison.TooFew }
-		return tables[i].Reference == "" && slices.ContainsFunc(d.Compared(), tested)
+		return tables[i].Reference == "" && hasTestedResult(d)
 	}
 	if opening == nil || t.More == "" || slices.ContainsFunc(all, needed) {
 		return renamerOf(c).Document(opening, t.differences(all, c))
 	}
 	return renamerOf(c).Document(opening, document.Facts("add "+t.More+" to compare the single runs too"))
+}
+
+// hasTestedResult reports whether any primary result has enough repeats for a test.
+func hasTestedResult(d *comparison.Differences) bool {
+	tested := func(c comparison.Compared) bool { return c.Primary && c.Verdict != comparison.TooFew }
+	return slices.ContainsFunc(d.Compared(), tested)
 }
 
 // differences returns the document of a comparison of sides.
@@ -257,7 +262,13 @@ func (t Terminal) differences(all []*comparison.Differences, c *comparison.Compa
 	// apply to their sides.
 	caveats := slices.DeleteFunc(slices.Clone(c.Caveats), func(caveat comparison.Caveat) bool { return caveat.Runs == 0 && caveat.Workload != "" })
 	caveats = append(computedCaveats(all), caveats...)
-	notes := t.footnotes(c, caveats, len(methodNotes(all)), mostNotes)
+	details := len(methodNotes(all))
+	if !slices.ContainsFunc(all, hasTestedResult) { // the tables already say how many repeats are needed
+		before := len(caveats)
+		caveats = slices.DeleteFunc(caveats, func(c comparison.Caveat) bool { return c.Code == warning.FewRepeats.Code })
+		details += min(1, before-len(caveats))
+	}
+	notes := t.footnotes(c, caveats, details, mostNotes)
 	said := targetsInVerdict(c)
 	var summaries []*comparison.Summary
 	for _, d := range all {
