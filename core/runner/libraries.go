@@ -113,7 +113,7 @@ func (j *Job) whyNoLibraries(run experiment.Run) string {
 	plugin := declared.plugin.Of(declared.guarantees)
 	measures := func(other experiment.Run) bool {
 		hasFailover := slices.ContainsFunc(other.Load().Phases, func(p load.Phase) bool { return p.Failover })
-		return hasFailover && other.Store == run.Store && slices.Equal(other.Libraries, run.Libraries)
+		return hasFailover && other.Nodes > 1 && other.Store == run.Store && slices.Equal(other.Libraries, run.Libraries)
 	}
 	switch {
 	case !plugin.Has(driver.CapabilityLibraryClients):
