@@ -144,12 +144,14 @@ func TestEachAdapterHasARow(t *testing.T) {
 				{Adapter: "etcd3", Library: libraryImpact(tuned.Name, 9*time.Second, 0.5, 7)},
 				{Adapter: "/own/etcd3", Library: tuned},
 				{Adapter: "/own/an-adapter-with-a-long-name.py", Error: "it exited\nwith status 3"},
+				{Adapter: "/own/etcd3-keepalive.js", Library: tuned},
 			}
 		}
 	})
 	var printed bytes.Buffer
 	check(t, report.OnePager{Comparison: compared}.WriteText(&printed))
 	facts := []string{"etcd3 #1", "9.0 s", "etcd3 #2 (etcd3 1.1.2 with pings every 3s)", "4.0 s", "not measured: it exited with status 3"}
+	facts = append(facts, "etcd3-keepalive (etcd3 1.1.2")
 	expectFacts(t, []string{printed.String()}, facts...)
 	for line := range strings.Lines(printed.String()) {
 		if strings.HasPrefix(line, "─") && utf8.RuneCountInString(strings.TrimSpace(line)) > 80 {

@@ -30,13 +30,17 @@ func (s FailingStore) adapters() []*Library {
 	return recoveries[0].Adapters
 }
 
-// labelAdapter returns an adapter's file name. If that is ambiguous or must be shortened, it adds the
-// adapter's position in the user's list. The library's name would not tell two settings apart.
+// labelAdapter returns an adapter's file name, without the extension if it is long. If that is ambiguous or still too
+// long, it adds the adapter's position in the user's list. The library's name would not tell two settings apart.
 func (s FailingStore) labelAdapter(index int) string {
 	const longest = 16 // keeps the terminal's table within 80 columns
 	own := s.adapters()[index]
-	name := path.Base(own.Adapter)
-	namesake := func(other *Library) bool { return other != own && path.Base(other.Adapter) == name }
+	nameOf := func(l *Library) string {
+		file := path.Base(l.Adapter)
+		return strings.TrimSuffix(file, textIf(len(file) > longest, path.Ext(file)))
+	}
+	name := nameOf(own)
+	namesake := func(other *Library) bool { return other != own && nameOf(other) == name }
 	if len(name) <= longest && name != driverLanguage && !slices.ContainsFunc(s.adapters(), namesake) {
 		return format.Plain(name)
 	}

@@ -159,7 +159,8 @@ func findJava(ctx context.Context, _ string, env []string) ([]string, error) {
 	if len(packages) > 0 {
 		return nil, fmt.Errorf("a JDK and %s are required: run `apt-get install %s`", debianJar, strings.Join(packages, " "))
 	}
-	return []string{java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", debianJar, "--source", "11"}, nil
+	const withoutLog = ":/usr/share/java/slf4j-nop.jar" // otherwise a complaint on stderr hides the cause of a failure
+	return []string{java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", debianJar + withoutLog, "--source", "11"}, nil
 }
 
 func findPython(ctx context.Context, script string, env []string) ([]string, error) {
