@@ -60,6 +60,7 @@ func TestREADMEFromTopToBottom(t *testing.T) {
 		"--nodes 3,5", "--nodes 3 --param session-timeout=5s",
 		"etcd,zookeeper", "etcd,zookeeper --option zookeeper.tick-time=500ms --option zookeeper.jvm-flags="+quickCompiler,
 		"etcd/old,etcd", "etcd/old,etcd --nodes 3 --threads 64",
+		"run etcd --nodes 1", "run etcd --nodes 1 --warmup 100ms --duration 500ms",
 		"mystore", "another",
 	)
 	var lines []string
