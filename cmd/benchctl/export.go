@@ -19,6 +19,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/execution/turns"
 )
 
 func (a *app) exportCommand() *cobra.Command {
@@ -147,6 +148,10 @@ func (e *export) write(ctx context.Context, from *archive.Archive, expression *s
 	if len(ids) == 0 {
 		return &comparison.NoRuns{}
 	}
+	err = e.checkTimes(ctx, from, ids)
+	if err != nil {
+		return err
+	}
 	line := newConsole(e.stderr)
 	defer line.clear()
 	progress := func(done, of int, rows int64) {
@@ -169,6 +174,38 @@ func (e *export) write(ctx context.Context, from *archive.Archive, expression *s
 		}
 		return err
 	})
+}
+
+// checkTimes warns of the runs that the export omits because their wall-clock times are unknown.
+// It returns an error if no run remains.
+func (e *export) checkTimes(ctx context.Context, from *archive.Archive, ids []int64) error {
+	timed := e.format == exchange.OpenMetrics || e.format == exchange.HDRLog
+	if !timed || e.of != exchange.Seconds {
+		return nil
+	}
+	omitted := 0
+	for _, id := range ids {
+		run, err := from.Run(ctx, id)
+		if err != nil {
+			return err
+		}
+		clock, err := turns.ReadClock(ctx, from, &run)
+		if err != nil {
+			return err
+		}
+		if clock == nil {
+			omitted++
+		}
+	}
+	problem := fmt.Sprintf("the seconds of %s, whose wall-clock times were not recorded: use csv, jsonl or parquet",
+		format.Count(omitted, "paired run"))
+	if omitted == len(ids) {
+		return errors.New("cannot export " + problem)
+	}
+	if omitted > 0 {
+		report.Notes(e.stderr, "!", []string{"omitted " + problem})
+	}
+	return nil
 }
 
 // compared exports the same runs that tables and charts compare. The formats that it

@@ -19,6 +19,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/execution/turns"
 	"github.com/benchctl/benchctl/internal/values/escape"
 )
 
@@ -132,9 +133,14 @@ func (l *hdrLog) head(start time.Time) error {
 	return l.log.OutputLegend()
 }
 
-// summaries writes the latencies of each operation in a phase as one interval.
+// summaries writes the latencies of each operation in a phase as one interval. If the time of the
+// phase is unknown, the interval is the whole run.
 func (l *hdrLog) summaries(ctx context.Context, from source, r *run) error {
 	phases, err := from.Phases(ctx, r.ID)
+	if err != nil {
+		return err
+	}
+	clock, err := turns.ReadClock(ctx, from, r.Run)
 	if err != nil {
 		return err
 	}
@@ -151,10 +157,14 @@ func (l *hdrLog) summaries(ctx context.Context, from source, r *run) error {
 		if err != nil {
 			return err
 		}
-		begin := r.Zero.Add(phases[i].Started)
+		begin, end := r.Zero, r.EndedAt
+		if clock != nil {
+			started := phases[i].Started
+			begin, end = clock.Period(started, started+time.Duration(s.Seconds*float64(time.Second)))
+		}
 		h.SetTag(tag(r.ID, s.Phase, s.Group, s.Op))
 		h.SetStartTimeMs(begin.UnixMilli())
-		h.SetEndTimeMs(begin.Add(time.Duration(s.Seconds * float64(time.Second))).UnixMilli())
+		h.SetEndTimeMs(end.UnixMilli())
 		return l.add(begin, func(w *hdrhistogram.HistogramLogWriter) error { return w.OutputIntervalHistogram(h) })
 	}, r.ID)
 }
@@ -171,8 +181,12 @@ type interval struct {
 // at their end time. Samples arrive ordered by thread, so all histograms of a run are
 // buffered first.
 func (l *hdrLog) seconds(ctx context.Context, from source, r *run) error {
+	clock, err := turns.ReadClock(ctx, from, r.Run)
+	if err != nil || clock == nil {
+		return err
+	}
 	intervals := map[interval]*hdrhistogram.PackedHistogram{}
-	err := eachSample(ctx, from, r, func(e *executed) error {
+	err = eachSample(ctx, from, r, func(e *executed) error {
 		s := e.sample
 		if s.Status != sample.OK {
 			return nil
@@ -190,10 +204,11 @@ func (l *hdrLog) seconds(ctx context.Context, from source, r *run) error {
 		return cmp.Or(cmp.Compare(a.second, b.second), cmp.Compare(a.phase.Index, b.phase.Index), cmp.Compare(a.group, b.group), cmp.Compare(a.op, b.op))
 	})
 	for _, at := range inOrder {
-		h, begin := intervals[at], r.Zero.Add(time.Duration(at.second)*time.Second)
+		h := intervals[at]
+		begin, end := clock.Second(at.second, *at.phase)
 		h.SetTag(tag(r.ID, at.phase.Name, at.group, at.op.String()))
 		h.SetStartTimeMs(begin.UnixMilli())
-		h.SetEndTimeMs(begin.Add(time.Second).UnixMilli())
+		h.SetEndTimeMs(end.UnixMilli())
 		if err := l.add(begin, func(w *hdrhistogram.HistogramLogWriter) error { return w.OutputIntervalPackedHistogram(h) }); err != nil {
 			return err
 		}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/execution/turns"
 	"github.com/benchctl/benchctl/internal/values/escape"
 )
 
@@ -114,6 +115,18 @@ func (m *metrics) seconds(ctx context.Context, from source, ids []int64) error {
 	for _, family := range ofSeconds {
 		m.family(family.name, "gauge", family.unit, family.help)
 		err := eachRun(ctx, from, ids, m.meter, func(r *run) error {
+			clock, err := turns.ReadClock(ctx, from, r.Run)
+			if err != nil || clock == nil {
+				return err
+			}
+			phases, err := from.Phases(ctx, r.ID)
+			if err != nil {
+				return err
+			}
+			byName := map[string]record.Phase{}
+			for _, p := range phases {
+				byName[p.Name] = p
+			}
 			rows, err := from.ThreadSeconds(ctx, r.ID)
 			if err != nil {
 				return err
@@ -122,7 +135,7 @@ func (m *metrics) seconds(ctx context.Context, from source, ids []int64) error {
 			for j := range rows {
 				s := &rows[j]
 				if value, known := family.value(s); known && !s.Warmup {
-					at := r.Zero.Add(time.Duration(s.Second+1) * time.Second)
+					_, at := clock.Second(int64(s.Second), byName[s.Phase])
 					of := labelsOfResult(r, s.Phase, r.groupOf(s.Phase, s.Thread), s.Op)
 					m.sample(family.name, labels+of+label("thread", strconv.Itoa(s.Thread)), value, seconds(at))
 				}

@@ -3,6 +3,7 @@ package experiment
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -14,7 +15,9 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/execution/turns"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -44,6 +47,7 @@ type side struct {
 	closing atomic.Bool               // set once the side is given its last turn
 	warm    atomic.Bool               // set once an automatic warm-up has found that throughput no longer rises
 
+	turns         []turnStart
 	inSlices      slicedCPU
 	warmUpLatency time.Duration // the mean of the latest closed-loop warm-up, or 0 if unknown
 	warmUpBegan   time.Time     // only for the status
@@ -54,6 +58,12 @@ type side struct {
 	waiting chan struct{}   // closed when the load is about to wait for its first turn
 	alive   context.Context // canceled when the load returns; nil if it was not started
 	failure error           // this side's own error; set before alive is canceled
+}
+
+// turnStart is the beginning of a turn, on the side's clock and on the wall clock.
+type turnStart struct {
+	at   time.Duration
+	wall time.Time
 }
 
 // executeRound launches, executes and archives the runs of a round, and returns their
@@ -150,6 +160,7 @@ func (r *round) load(ctx context.Context) bool {
 	r.abort()
 	r.awaitWithdrawn()
 	for _, s := range r.sides {
+		s.archiveTurns()
 		if s.sharesCluster() && !s.isGuest() && s.journal.begun() {
 			s.shared.archive()
 		}
@@ -207,8 +218,10 @@ func (s *side) executeTurn(ctx context.Context, turn protocol.Turn) (protocol.Tu
 	if err := s.prepareTurn(ctx, turn); err != nil {
 		return protocol.TurnResult{}, &turnError{err}
 	}
+	at := s.clock.Elapsed()
 	settleClock := s.startClock()
 	defer s.metrics.Load().duringTurn(turn)()
+	s.turns = append(s.turns, turnStart{at, time.Now().Add(s.transit.generator)})
 	result, err := s.deployment.generator().Loads.(TurnTaker).Turn(s.alive, turn)
 	settleClock()
 	switch {
@@ -232,6 +245,21 @@ func (s *side) executeTurn(ctx context.Context, turn protocol.Turn) (protocol.Tu
 		return result, ctx.Err()
 	}
 	return result, &turnError{cmp.Or(err, fmt.Errorf("plugin %s ended the run before its last turn", s.run.Store))}
+}
+
+// archiveTurns records when the side's turns began, so that exports can give wall-clock times.
+func (s *side) archiveTurns() {
+	zero := s.zero.Load()
+	if zero == nil {
+		return
+	}
+	var all []turns.Turn
+	for _, t := range s.turns {
+		// The first turn begins before the run start.
+		all = append(all, turns.Turn{At: t.at, Paused: max(0, t.wall.Sub(*zero)-t.at)})
+	}
+	detail, _ := json.Marshal(all)                                              // integers cannot fail
+	_ = s.writer.Event(record.Event{Kind: turns.Event, Detail: string(detail)}) // see RunWriter
 }
 
 // prepareTurn hands the cluster to the side. Only a measured slice has the side's own emulated

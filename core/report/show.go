@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/execution/turns"
 	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -376,8 +377,8 @@ func eventsAndFaults(r record.Account) []record.Event {
 func events(r record.Account) Table {
 	t := Table{Columns: []Column{{"at", true}, {"event", false}, {"node", false}, {"detail", false}}}
 	for _, e := range eventsAndFaults(r) {
-		if e.Kind == logKept || e.Kind == metric.LibraryEvent {
-			continue // logs are shown last, and the answer of a sizing experiment presents the library's report
+		if e.Kind == logKept || e.Kind == metric.LibraryEvent || e.Kind == turns.Event {
+			continue // logs are shown last, and the others hold JSON for sizings and exports
 		}
 		t.Rows = append(t.Rows, []string{format.Moment(e.At), e.Kind, e.Node, e.Detail})
 	}
