@@ -34,6 +34,7 @@ type jsonField struct {
 	optional bool
 	comment  string
 	expr     ast.Expr
+	embedded string // the embedded struct that supplies the field, if any
 }
 
 // parseCore parses the named packages of core, without their tests.
@@ -116,7 +117,11 @@ func (s goSource) fields(name string) []jsonField {
 	var fields []jsonField
 	for _, field := range object.Fields.List {
 		if len(field.Names) == 0 && field.Tag == nil {
-			fields = append(fields, s.fields(qualified(declared.pkg, field.Type))...)
+			embedded := qualified(declared.pkg, field.Type)
+			for _, promoted := range s.fields(embedded) {
+				promoted.embedded = embedded
+				fields = append(fields, promoted)
+			}
 		}
 		if len(field.Names) == 0 || field.Tag == nil {
 			continue

@@ -54,6 +54,7 @@ func TestJSONFieldsPage(t *testing.T) {
 		source:  parseCore(t, "bisect", "comparison", "conformance", "experiment", "load", "record", "report", "results", "stats", "workload"),
 		objects: slices.Clone(jsonDocuments),
 	}
+	page.render() // finds all objects, so that each can refer to later ones
 	want := page.render()
 	if os.Getenv("UPDATE") != "" {
 		err := os.WriteFile(jsonFieldsPage, []byte(want), 0o644)
@@ -94,6 +95,12 @@ func (p *fieldsPage) writeObject(b *strings.Builder, object string) {
 	fmt.Fprintf(b, "\n## %s\n\n%s %s\n\n", objectTitle(object), subject, p.prose(p.source.types[object].pkg, object, doc))
 	var names []string
 	for i, field := range fields {
+		if slices.Contains(p.objects, field.embedded) {
+			if i == 0 || fields[i-1].embedded != field.embedded {
+				fmt.Fprintf(b, "- all fields of %s\n", objectLink(field.embedded))
+			}
+			continue
+		}
 		name := "`" + field.name + "`"
 		if field.optional {
 			name += "?"
@@ -101,7 +108,7 @@ func (p *fieldsPage) writeObject(b *strings.Builder, object string) {
 		names = append(names, name)
 		kind := p.typeName(field.pkg, field.expr)
 		// Adjacent fields of one type share a line if they have no comments.
-		if i+1 < len(fields) {
+		if i+1 < len(fields) && !slices.Contains(p.objects, fields[i+1].embedded) {
 			next := fields[i+1]
 			if field.comment == "" && next.comment == "" && kind == p.typeName(next.pkg, next.expr) {
 				continue
@@ -129,6 +136,11 @@ func (p *fieldsPage) meaning(object string, field jsonField) string {
 }
 
 func objectTitle(object string) string { return strings.TrimPrefix(object, "comparison.") }
+
+func objectLink(object string) string {
+	title := objectTitle(object)
+	return fmt.Sprintf("[%s](#%s)", title, punctuation.ReplaceAllString(strings.ToLower(title), ""))
+}
 
 // typeName describes a type, and queues the structs in it for the page.
 func (p *fieldsPage) typeName(pkg string, expr ast.Expr) string {
@@ -158,8 +170,7 @@ func (p *fieldsPage) typeName(pkg string, expr ast.Expr) string {
 		if !slices.Contains(p.objects, name) {
 			p.objects = append(p.objects, name)
 		}
-		title := objectTitle(name)
-		return fmt.Sprintf("[%s](#%s)", title, punctuation.ReplaceAllString(strings.ToLower(title), ""))
+		return objectLink(name)
 	}
 	var values []string
 	for _, constant := range p.source.enums[name] {

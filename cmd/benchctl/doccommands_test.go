@@ -166,8 +166,7 @@ func documentedShell(t *testing.T) shell {
 			t.Fatal(err)
 		}
 	}
-	s := shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=benchctl.db", "TMPDIR="+dir, "BENCHCTL_PLUGIN_PATH="+filepath.Join(dir, "plugins", "pymap"),
-		"GODEBUG=madvdontneed=1")} // one documented command line forwards GODEBUG
+	s := shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=benchctl.db", "TMPDIR="+dir, "BENCHCTL_PLUGIN_PATH="+filepath.Join(dir, "plugins", "pymap"))}
 	s.must(t, "benchctl run latency-at-rate --nodes 3 --threads 2 --param rate=200 --param keys=10 --fault kill:leader@100ms --duration 1500ms --warmup 20ms --option raftembed.heartbeat=100ms --option raftembed.election=100ms")
 	for _, name := range []string{"leader-kill --param down=50ms", "leader-pause --param pause=50ms"} {
 		s.must(t, "benchctl run "+name+" --nodes 3 --threads 2 --param keys=10 --duration 500ms --warmup 20ms --option raftembed.placement=processes")
@@ -281,15 +280,11 @@ func (s shell) try(t *testing.T, line string) {
 		s.must(t, line+" --archive grid.db")
 	case strings.Contains(line, "plot history --brief"), strings.Contains(line, "plot history --preset slide"): // needs a comparison that was repeated
 		s.must(t, line+" --archive "+unpackArchive(t, "weeks.db.gz"))
-	case strings.Contains(line, "plot headroom"): // needs a sizing experiment
-		s.must(t, line+" --archive "+unpackArchive(t, "sizing.db.gz"))
 	case strings.Contains(line, "| benchstat"):
 		if out, err := exec.Command("go", "build", "-o", filepath.Join(s.dir, "benchstat"), "golang.org/x/perf/cmd/benchstat").CombinedOutput(); err != nil {
 			t.Fatalf("%v\n%s", err, out)
 		}
 		s.must(t, strings.ReplaceAll(line, "| benchstat", "| ./benchstat"))
-	case strings.Contains(line, "plugin new mystore"):
-		s.must(t, strings.ReplaceAll(line, "mystore", "another")) // mystore already exists, and later lines need it
 	case remoteFlags.MatchString(line):
 		// An empty network namespace keeps the line away from real hosts with these names. The only
 		// acceptable error is that they cannot be reached.
@@ -306,7 +301,6 @@ func (s shell) try(t *testing.T, line string) {
 		if strings.Contains(line, ".libraries=") {
 			needAdapters(t, "zookeeper", "java", "kazoo")
 		}
-		line = regexp.MustCompile(`/opt/zookeeper-[0-9.]+`).ReplaceAllString(line, "/usr/share/zookeeper")
 		s.must(t, withoutComment(line)+" --dry-run")
 	case runs.MatchString(line):
 		s.tryRun(t, line)

@@ -67,8 +67,8 @@ func TestHelpAndDocsListEveryExitCode(t *testing.T) {
 func commandReference(root *cobra.Command) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "# Command reference\n\n<!-- Generated from the help texts. Do not edit; run: %s -->\n\n", updateReference)
-	writeDescription(&b, root.Long+"\n\n"+exitCodesHelp)
-	b.WriteString("The [glossary](../glossary.md) explains the terms. `SELECT` is a [selection](selections.md) of runs, and `NAME@VERSION` picks one version of a workload or suite.\nA flag marked repeatable may be given several times. A setting is *swept* if it has several values, each with its own runs.\n\nEvery command accepts `--help` and these global flags:\n\n")
+	writeDescription(&b, root.Long+" See also its [exit codes](behaviour.md#exit-codes).")
+	b.WriteString("The [glossary](../glossary.md) explains the terms. `SELECT` is a [selection](selections.md) of runs, and `NAME@VERSION` picks one version of a workload or suite.\nA flag marked repeatable may be given several times. A setting is *swept* if it has several values, each with its own runs.\n\nEvery command accepts `--help`, which adds examples, and these global flags:\n\n")
 	root.PersistentFlags().VisitAll(func(flag *pflag.Flag) { b.WriteString(flagEntry(flag)) })
 	b.WriteString("\n")
 	commands := referenceCommands(root)
@@ -133,6 +133,11 @@ func flagHomes(commands []*cobra.Command) map[string]*cobra.Command {
 
 func flagKey(flag *pflag.Flag) string { return flag.Name + " " + flag.Usage }
 
+// isPlainJSON reports whether a flag, which may be nil, is the --json that most commands share.
+func isPlainJSON(flag *pflag.Flag) bool {
+	return flag != nil && flag.Name == "json" && strings.HasPrefix(flag.Usage, "print JSON (")
+}
+
 // writeFlags describes the flags whose home is a command, and links to the homes of its other flags.
 func writeFlags(b *strings.Builder, cmd *cobra.Command, homes map[string]*cobra.Command) {
 	var entries []string
@@ -144,6 +149,7 @@ func writeFlags(b *strings.Builder, cmd *cobra.Command, homes map[string]*cobra.
 			case flag.Hidden:
 			case home == cmd:
 				own += flagEntry(flag)
+			case isPlainJSON(flag): // the synopsis has it
 			default:
 				shared[referenceLink(home)] = append(shared[referenceLink(home)], "`--"+flag.Name+"`")
 			}
@@ -173,15 +179,16 @@ func writeCommand(b *strings.Builder, cmd *cobra.Command, homes map[string]*cobr
 		synopsis += " " + strings.Join(subcommands(cmd), "|")
 		description = ""
 	}
+	if isPlainJSON(cmd.LocalFlags().Lookup("json")) {
+		synopsis = strings.ReplaceAll(synopsis, "\n", " [--json]\n") + " [--json]"
+	}
 	if description == "" {
 		description = cmd.Short + "."
 	}
 	fmt.Fprintf(b, "## %s\n\n```\n%s\n```\n\n", referenceTitle(cmd), synopsis)
-	writeDescription(b, description)
+	// The top of the page says this once for all commands.
+	writeDescription(b, strings.ReplaceAll(description, "SELECT is a selection, as in `benchctl runs`. ", ""))
 	writeFlags(b, cmd, homes)
-	if cmd.HasExample() {
-		fmt.Fprintf(b, "Examples:\n\n```\n%s\n```\n\n", unindent(cmd.Example))
-	}
 }
 
 // writeDescription writes a help text, with its indented paragraphs as code blocks.
