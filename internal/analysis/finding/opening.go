@@ -136,12 +136,13 @@ func (m Medians) clause(short bool) string {
 		return subject + words.Missing
 	}
 	if short || !listable(len(m.Results), m.Results[0].Name) {
-		best := m.format(measured[0])
-		worst := m.format(measured[len(measured)-1])
+		byValue := func(a, b Result) int { return cmp.Compare(a.Value, b.Value) }
+		low := m.format(slices.MinFunc(measured, byValue))
+		high := m.format(slices.MaxFunc(measured, byValue))
 		if short { // the quantity may name a target
 			subject = "the " + words.Quantity + " is "
 		}
-		return subject + textIf(best != worst, "between "+best+" and ") + worst + textIf(len(without) > 0, ", but "+words.Missing+" in some cases")
+		return subject + textIf(low != high, "between "+low+" and ") + high + textIf(len(without) > 0, ", but "+words.Missing+" in some cases")
 	}
 	var texts []string
 	for _, r := range measured {
