@@ -195,7 +195,7 @@ func TestLawNamedValuesOfEveryDimensionAreDrawn(t *testing.T) {
 			s := shellAfter(t, larger, smaller)
 			s.expectDrawn(t, fmt.Sprintf("throughput '%s:%q,%q'", d.Key, values[0], values[1]), 24)
 			s.expectDrawn(t, "verdict --by "+d.Key, 24)
-			page := fetchPage(t, served(t, filepath.Join(s.dir, "benchctl.db")))
+			page := fetchPage(t, served(t, filepath.Join(s.dir, "benchctl.db"))+"runs")
 			for _, value := range values {
 				if !strings.Contains(page, d.Key+"="+value) {
 					t.Errorf("the web UI's run list lacks %s", value)

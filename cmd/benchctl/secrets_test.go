@@ -176,7 +176,7 @@ func (c leakCheck) display() {
 		c.run(0, nil, strings.Fields(command)...)
 	}
 	address := served(c.T, c.archive)
-	for _, page := range []string{"", "experiments", "experiments/1", "experiments/2", "runs/1", "runs/2", "runs/3", "runs/4", "compare", "compare?by=env.PGPASSWORD",
+	for _, page := range []string{"", "runs", "experiments", "experiments/1", "experiments/2", "runs/1", "runs/2", "runs/3", "runs/4", "compare", "compare?by=env.PGPASSWORD",
 		"charts/throughput", "files/report.html", "complete?select=env.PGPASSWORD:", "plugins", "live"} {
 		response, err := http.Get(address + page)
 		if err != nil {

@@ -9,7 +9,7 @@ import (
 )
 
 // served starts the web UI for an archive and returns its URL.
-func served(t *testing.T, file string) string {
+func served(t testing.TB, file string) string {
 	t.Helper()
 	_, a := newRoot(environment{stdout: t.Output(), stderr: t.Output(), getenv: func(string) string { return "" }})
 	a.archivePath = file

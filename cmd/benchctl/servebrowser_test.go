@@ -27,12 +27,36 @@ func TestListsOfAUsedArchiveFitTheScreen(t *testing.T) {
 	t.Parallel()
 	ctx := browser(t)
 	address := served(t, releaseArchive(t, "fe603a43"))
-	for i, page := range []string{"", "?page=2", "experiments", "experiments/1", "workloads", "plugins"} {
+	for i, page := range []string{"", "runs", "?page=2", "experiments", "experiments/1", "workloads", "plugins"} {
 		orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(1280, 800), chromedp.Navigate(address+page)))
 		keepPicture(ctx, t, fmt.Sprint("used-", i))
 		if evaluated[bool](ctx, t, tableScrolls+" || document.documentElement.scrollWidth > innerWidth") {
 			t.Errorf("/%s is too wide", page)
 		}
+	}
+}
+
+func TestTheFirstPageInABrowser(t *testing.T) {
+	t.Parallel()
+	ctx := browser(t)
+	for _, name := range []string{"review", "weeks"} { // the slides of twelve weeks load afterwards
+		address := served(t, unpackArchive(t, name+".db.gz"))
+		for _, width := range []int64{360, 1280} {
+			orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(width, 770), chromedp.Navigate(address)))
+			eventually(t, "the slides", func() bool { return evaluated[bool](ctx, t, `!!document.querySelector(".deck svg")`) })
+			keepPicture(ctx, t, fmt.Sprint("first-", name, "-", width))
+			evaluated[bool](ctx, t, `document.querySelector(".menu").open = true`)
+			if wide := evaluated[int64](ctx, t, `document.documentElement.scrollWidth`); wide > width {
+				t.Errorf("%s: the page is %d wide, and the screen %d", name, wide, width)
+			}
+			evaluated[bool](ctx, t, `document.body.click(); true`)
+			expectAccessible(ctx, t)
+		}
+	}
+	evaluated[bool](ctx, t, `document.querySelectorAll("[value='12'], [value='5']").forEach(e => e.click()); true`)
+	followLink(ctx, t, `document.querySelector(".buttons button")`)
+	if selected := evaluated[string](ctx, t, `document.querySelector("#select").value`); selected != "experiment:12,5" {
+		t.Errorf("the ticked experiments select %q", selected)
 	}
 }
 
@@ -52,7 +76,7 @@ func TestTheArchiveInABrowser(t *testing.T) {
 	}
 	const rows = `document.querySelectorAll("tbody tr td:first-child a").length`
 
-	for _, page := range []string{"", "experiments", "experiments/1", "runs/1", "compare", "charts/history", "sql?query=select+*+from+runs", "workloads", "plugins", "live"} {
+	for _, page := range []string{"", "runs", "experiments", "experiments/1", "runs/1", "compare", "charts/history", "sql?query=select+*+from+runs", "workloads", "plugins", "live"} {
 		name, _, _ := strings.Cut("serve-"+strings.ReplaceAll(page, "/", "-"), "?")
 		t.Run(name, func(t *testing.T) {
 			for _, c := range []struct {
@@ -76,7 +100,7 @@ func TestTheArchiveInABrowser(t *testing.T) {
 		})
 	}
 	t.Run("a selection", func(t *testing.T) {
-		do(t, chromedp.EmulateViewport(1280, 800), chromedp.Navigate(address))
+		do(t, chromedp.EmulateViewport(1280, 800), chromedp.Navigate(address+"runs"))
 		if n := evaluated[int](ctx, t, rows); n != 8 {
 			t.Fatalf("%d runs are listed", n)
 		}

@@ -46,7 +46,7 @@ type pastWork struct {
 }
 
 // archiveInto writes the experiment, and returns its number.
-func (p pastWork) archiveInto(t *testing.T, into *archive.Archive) int64 {
+func (p pastWork) archiveInto(t testing.TB, into *archive.Archive) int64 {
 	t.Helper()
 	ctx := t.Context()
 	d, err := workloads.Find("create-set-delete@2")
@@ -121,7 +121,7 @@ func (p pastWork) plan() (runs []plannedRun) {
 }
 
 // archiveRun writes a run whose operations all take the same number of seconds.
-func archiveRun(t *testing.T, into *archive.Archive, r record.Run, seconds float64, state record.State, warnings ...record.Warning) {
+func archiveRun(t testing.TB, into *archive.Archive, r record.Run, seconds float64, state record.State, warnings ...record.Warning) {
 	t.Helper()
 	const each = 40
 	ops, latency := []sample.Op{sample.OpCreate, sample.OpSet, sample.OpDelete}, int64(seconds*1e9)
@@ -189,7 +189,7 @@ func usedArchive(t *testing.T) (s shell, matrix []int64) {
 	return s, matrix
 }
 
-func fetchPage(t *testing.T, address string) string {
+func fetchPage(t testing.TB, address string) string {
 	t.Helper()
 	request, err := http.NewRequestWithContext(t.Context(), http.MethodGet, address, nil)
 	orFatal(t, err)

@@ -83,7 +83,7 @@ func (s *Server) workloads(w http.ResponseWriter, r *http.Request) error {
 		case column == 0:
 			return link("/workloads/"+d.sha256, d.Ref())
 		case column == 2 && d.runs > 0:
-			return link(to("/", of(d)), t.Rows[row][column])
+			return link(to("/runs", of(d)), t.Rows[row][column])
 		}
 		return ""
 	}
@@ -126,7 +126,7 @@ func (s *Server) workload(w http.ResponseWriter, r *http.Request) error {
 	}
 	parts := []part{{"sections", sections}}
 	if d.runs > 0 {
-		parts = append([]part{{"links", []report.Link{{Name: "Its " + format.Count(d.runs, "run"), Address: to("/", of(d))}, {Name: "Compare them", Address: to("/compare", of(d))}}}}, parts...)
+		parts = append([]part{{"links", []report.Link{{Name: "Its " + format.Count(d.runs, "run"), Address: to("/runs", of(d))}, {Name: "Compare them", Address: to("/compare", of(d))}}}}, parts...)
 	}
 	return s.page(w, frame{Title: d.Ref(), Lead: d.Summary, Here: "Workloads"}, parts...)
 }
@@ -163,7 +163,7 @@ func (s *Server) plugins(w http.ResponseWriter, r *http.Request) error {
 			if p.PluginSHA256 != "" {
 				selected += " " + term("plugin", fmt.Sprintf("%.12s", p.PluginSHA256))
 			}
-			return link(to("/", selected), t.Rows[row][column])
+			return link(to("/runs", selected), t.Rows[row][column])
 		case "last run":
 			return timeOf(p.Last)
 		}

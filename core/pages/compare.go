@@ -182,7 +182,11 @@ func (c compared) ofWorkload(l *comparison.Workload) string {
 
 // compare shows the results of the selected runs and their differences.
 func (s *Server) compare(w http.ResponseWriter, r *http.Request) error {
-	expression, err := s.selected(r)
+	selected := r.FormValue("select")
+	if ticked := r.Form["experiment"]; len(ticked) > 0 {
+		selected = withTerm(selected, "experiment:"+strings.Join(ticked, ","))
+	}
+	expression, err := s.parseSelection(r, selected)
 	if err != nil {
 		return err
 	}
@@ -223,7 +227,7 @@ func (s *Server) compare(w http.ResponseWriter, r *http.Request) error {
 	}
 	if err := execute(w, "links", []report.Link{
 		{Name: "HTML report", Address: c.address("/files/report.html", by, base)}, {Name: "JSON", Address: c.address("/files/comparison.json", by, base)},
-		{Name: "CSV", Address: c.address("/files/runs.csv", "", "")}, {Name: "Run list", Address: to("/", text)},
+		{Name: "CSV", Address: c.address("/files/runs.csv", "", "")}, {Name: "Run list", Address: to("/runs", text)},
 	}); err != nil {
 		return err
 	}

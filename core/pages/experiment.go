@@ -1,7 +1,6 @@
 package pages
 
 import (
-	"errors"
 	"fmt"
 	"net/http"
 	"slices"
@@ -10,12 +9,11 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
-	"github.com/benchctl/benchctl/core/selection"
 )
 
 func experimentAddress(id int64) string { return fmt.Sprintf("/experiments/%d", id) }
 
-// experiment shows an experiment's summary, with the scorecard if it has one, and its command.
+// experiment shows an experiment's slides, its table and its command.
 func (s *Server) experiment(w http.ResponseWriter, r *http.Request) error {
 	text := r.PathValue("experiment")
 	id, err := strconv.ParseInt(text, 10, 64)
@@ -27,40 +25,38 @@ func (s *Server) experiment(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	selected := fmt.Sprintf("experiment:%d", id)
-	expression, err := selection.Parse(selected)
-	if err != nil {
-		return err
-	}
-	var c compared
-	ids, _, err := comparison.Find(r.Context(), s.Archive, expression)
+	var top opening
+	var sections []report.Section
+	c, err := s.readSelected(r, selected)
 	if err == nil {
-		c, err = s.read(r, expression, ids)
+		const mostSlides = 12
+		top, err = s.openingOf(r.Context(), c, mostSlides)
+		top.Verdict, sections = c.answer(top.page)
+		top.Links = slices.Insert(top.Links, 0, report.Link{Name: "Charts", Address: fmt.Sprintf("/charts?experiment=%d", id)})
 	}
-	parts := []part{{"links", []report.Link{{Name: "Runs", Address: to("/", selected)}, {Name: "Charts and details", Address: to("/compare", selected)},
-		{Name: "HTML report", Address: to("/files/report.html", selected)}}}}
-	var noRuns *comparison.NoRuns
-	var noResults *notFound
-	switch {
-	case errors.As(err, &noRuns):
-		parts = []part{{"nothing", "The experiment has no runs."}}
-	case errors.As(err, &noResults):
-		parts = []part{{"links", []report.Link{{Name: "Runs", Address: to("/", selected)}}}, {"nothing", noResults.Error()}}
-	case err != nil:
-		return err
-	case c.Verdict != nil && c.Verdict.Sizing != nil:
-		page, err := s.review(r.Context(), c, true)
-		if err != nil {
-			return err
-		}
-		return s.page(w, frame{Title: fmt.Sprintf("Experiment %d", id), Here: "Experiments"}, append(parts, part{"sections", page.Sections})...)
-	default:
-		parts = append(parts, part{"sections", []report.Section{c.summary()}})
+	top.explain(err)
+	listed := s.describeExperiment(r.Context(), id)
+	if listed.Runs > 0 {
+		top.Links = slices.Insert(top.Links, 0, report.Link{Name: "Runs", Address: to("/runs", selected)})
+	} else if top.Nothing != "" {
+		top.Nothing = "The experiment has no runs."
 	}
-	if c.Comparison != nil && c.Verdict != nil {
-		parts = slices.Insert(parts, 0, part{"sections", []report.Section{report.VerdictSection(c.Verdict)}})
+	top.Title = fmt.Sprintf("Experiment %d", id)
+	top.Lead = listed.Subject()
+	top.Experiment = &listed
+	sections = append(sections, report.Section{ID: "command", Title: "Command", Code: []string{e.Command}})
+	title := frame{Title: top.Title, Here: "Results", OwnHeading: true}
+	return s.page(w, title, part{"opening", top}, part{"sections", sections})
+}
+
+// answer returns the sections above and below an experiment's slides. A sizing's first slide states its
+// verdict, whose section has its tables.
+func (c compared) answer(page report.Page) (above, below []report.Section) {
+	verdict := slices.DeleteFunc(page.Sections, func(s report.Section) bool { return s.ID != "verdict" })
+	if c.Verdict != nil && c.Verdict.Sizing != nil {
+		return nil, verdict
 	}
-	parts = append(parts, part{"sections", []report.Section{{ID: "command", Title: "Command", Code: []string{e.Command}}}})
-	return s.page(w, frame{Title: fmt.Sprintf("Experiment %d", id), Here: "Experiments"}, parts...)
+	return verdict, []report.Section{c.summary()}
 }
 
 // summary returns the report's summary, linked to the pages that show its evidence.
@@ -100,5 +96,5 @@ func runList(runs []int64) string {
 	for _, run := range runs[:min(len(runs), perPage)] {
 		ids = append(ids, strconv.FormatInt(run, 10))
 	}
-	return to("/", "run:"+strings.Join(ids, ","))
+	return to("/runs", "run:"+strings.Join(ids, ","))
 }

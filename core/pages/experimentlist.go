@@ -1,20 +1,75 @@
 package pages
 
 import (
+	"cmp"
 	"context"
 	"html/template"
 	"net/http"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/internal/values/escape"
 )
 
+// The first page shows this many experiments and slides.
+const (
+	firstExperiments = 10
+	firstSlides      = 5
+)
+
+// experimentList is a table of experiments, the newest first.
+type experimentList struct {
+	Rows  []listedExperiment
+	Total int // set if the list links to the other experiments
+}
+
 // listedExperiment is an entry of a list of experiments.
 type listedExperiment struct {
 	*results.Listed
 	Address, CommandLine string
-	Started, Status      template.HTML
+	Title, Setup         string        // the two parts of its subject
+	Started, Status      template.HTML // a complete experiment has no status
+}
+
+// firstPage shows the slides of the archive's report, and the newest experiments. The report reads every
+// run, so a page that cannot list all experiments does not wait for it.
+func (s *Server) firstPage(w http.ResponseWriter, r *http.Request) error {
+	asked := r.URL.Query()
+	if asked.Has("select") || asked.Has("page") { // earlier releases listed the runs here
+		return s.runs(w, r)
+	}
+	all, err := s.Archive.NewestExperiments(r.Context())
+	if err != nil {
+		return err
+	}
+	title := frame{Title: "Results", Here: "Results"}
+	if len(all) == 0 {
+		return s.page(w, title, part{"nothing", "The archive has no runs yet: start one with `benchctl run`."})
+	}
+	list, err := s.describeExperiments(r.Context(), all[:min(len(all), firstExperiments)])
+	if err != nil {
+		return err
+	}
+	if len(all) > firstExperiments {
+		list.Total = len(all)
+	}
+	top := opening{Deferred: true}
+	if list.Total == 0 || asked.Has("slides") {
+		top, err = s.openingOfArchive(r)
+		top.explain(err)
+	}
+	top.Title = cmp.Or(top.Title, title.Title)
+	title.OwnHeading = true
+	return s.page(w, title, part{"opening", top}, part{"recent", list})
+}
+
+func (s *Server) openingOfArchive(r *http.Request) (opening, error) {
+	c, err := s.readSelected(r, "")
+	if err != nil {
+		return opening{}, err
+	}
+	return s.openingOf(r.Context(), c, firstSlides)
 }
 
 // experiments lists experiments with their findings, the newest first.
@@ -32,34 +87,28 @@ func (s *Server) experiments(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	for i, e := range list {
-		list[i].CommandLine = escape.ShellLine(e.Command)
+	for i, e := range list.Rows {
+		list.Rows[i].CommandLine = escape.ShellLine(e.Command)
 	}
 	return s.page(w, title, part{"experiments", list}, part{"pager", pager})
 }
 
-// recentExperiments returns the opening of the first page.
-func (s *Server) recentExperiments(ctx context.Context) (part, error) {
-	const most = 5
-	all, err := s.Archive.NewestExperiments(ctx)
-	if err != nil {
-		return part{}, err
+func (s *Server) describeExperiments(ctx context.Context, ids []int64) (list experimentList, _ error) {
+	for _, id := range ids {
+		list.Rows = append(list.Rows, s.describeExperiment(ctx, id))
 	}
-	list, err := s.describeExperiments(ctx, all[:min(len(all), most)])
-	return part{"recent", list}, err
+	return list, ctx.Err()
 }
 
-func (s *Server) describeExperiments(ctx context.Context, ids []int64) (list []listedExperiment, err error) {
-	for _, id := range ids {
-		e := results.Describe(ctx, s.Archive, id)
-		if err := ctx.Err(); err != nil {
-			return nil, err
-		}
-		entry := listedExperiment{Listed: &e, Address: experimentAddress(id), Status: state(record.State(e.State))}
-		if !e.StartedAt.IsZero() {
-			entry.Started = timeOf(e.StartedAt)
-		}
-		list = append(list, entry)
+func (s *Server) describeExperiment(ctx context.Context, id int64) listedExperiment {
+	e := results.Describe(ctx, s.Archive, id)
+	entry := listedExperiment{Listed: &e, Address: experimentAddress(id)}
+	entry.Title, entry.Setup, _ = strings.Cut(e.Subject(), ": ")
+	if e.State != string(record.Complete) {
+		entry.Status = state(record.State(e.State))
 	}
-	return list, nil
+	if !e.StartedAt.IsZero() {
+		entry.Started = timeOf(e.StartedAt)
+	}
+	return entry
 }

@@ -100,7 +100,9 @@ func (s *Server) Handler(ctx context.Context) http.Handler {
 	s.live = newHub(ctx, s.Archive)
 	mux := http.NewServeMux()
 	for pattern, answer := range map[string]func(http.ResponseWriter, *http.Request) error{
-		"/{$}":                       s.runs,
+		"/{$}":                       s.firstPage,
+		"/runs":                      s.runs,
+		deckPath:                     s.deck,
 		"/experiments":               s.experiments,
 		"/experiments/{experiment}":  s.experiment,
 		"/runs/{run}":                s.run,
@@ -205,8 +207,6 @@ func (s *Server) fail(w *trackingWriter, r *http.Request, err error) {
 		status, title = http.StatusNotFound, "Not found"
 	case errors.As(err, &wrong):
 		status, title = http.StatusBadRequest, "Invalid request"
-	case errors.Is(err, context.DeadlineExceeded):
-		err = fmt.Errorf("the request took longer than %s: select fewer runs", format.ExactDuration(pageTimeout))
 	}
 	if !w.begun {
 		w.Header().Del("Content-Disposition")
@@ -217,10 +217,17 @@ func (s *Server) fail(w *trackingWriter, r *http.Request, err error) {
 			_ = execute(w, "choosing", selectionForm{Action: r.URL.Path, Select: text, Command: s.Commands.Runs(text), Button: "Retry"})
 		}
 	}
-	_ = execute(w, "failed", input.Shorten(secret.Input.Hide(err.Error())))
+	_ = execute(w, "failed", errorText(err))
 	if w.page {
 		_ = s.end(w)
 	}
+}
+
+func errorText(err error) string {
+	if errors.Is(err, context.DeadlineExceeded) {
+		return fmt.Sprintf("the request took longer than %s: select fewer runs", format.ExactDuration(pageTimeout))
+	}
+	return input.Shorten(secret.Input.Hide(err.Error()))
 }
 
 // frame holds the data for a page's header.
@@ -228,6 +235,7 @@ type frame struct {
 	Title, Lead string
 	Here        string // the active navigation entry
 	Archive     string
+	OwnHeading  bool // the page writes its h1 itself
 }
 
 // Place is an entry in the navigation bar.
@@ -235,7 +243,19 @@ type Place struct{ Name, Address string }
 
 // Places returns the entries of the navigation bar.
 func (frame) Places() []Place {
-	return []Place{{"Runs", "/"}, {"Experiments", "/experiments"}, {"Live", "/live"}, {"Compare", "/compare"}, {"History", "/charts/history"}, {"SQL", "/sql"}, {"Workloads", "/workloads"}, {"Plugins", "/plugins"}}
+	return []Place{{"Results", "/"}, {"Charts", "/charts"}, {"Runs", "/runs"}, {"SQL", "/sql"}}
+}
+
+// MorePlaces returns the entries of the navigation bar's menu.
+func (frame) MorePlaces() []Place {
+	return []Place{
+		{"Experiments", "/experiments"},
+		{"Live", "/live"},
+		{"Compare", "/compare"},
+		{"History", historyPath},
+		{"Workloads", "/workloads"},
+		{"Plugins", "/plugins"},
+	}
 }
 
 // begin writes the page header.

@@ -160,6 +160,7 @@ func TestAnEmptyArchive(t *testing.T) {
 	h := shown(t, file, "")
 	for at, want := range map[string]string{
 		"/": "no runs yet", "/experiments": "no experiments yet", "/compare": "no runs yet", "/charts/history": "no runs yet", "/plugins": "no runs yet",
+		"/runs": "no runs yet", "/files/slides.pdf": "no runs yet",
 		"/runs/last": "no runs yet", "/files/runs.csv": "no runs yet", "/live": "No run in progress", "/workloads": "create-set-delete", "/sql?query=select+count(*)+from+runs": "1 row",
 		"/sql?query=--+why%0D%0A/*+c+*/select+6*7": "1 row",
 	} {
@@ -217,7 +218,7 @@ func TestErrorPages(t *testing.T) {
 // be reflected as unescaped HTML.
 func FuzzQuery(f *testing.F) {
 	h := served(f, "")
-	paths := []string{"/", "/experiments", "/compare", "/charts/throughput", "/charts/history", "/charts/sweep", "/charts/verdict", "/files/latency.svg", "/files/runs.csv", "/sql", "/complete", "/difference"}
+	paths := []string{"/", "/experiments", "/compare", "/charts/throughput", "/charts/history", "/charts/sweep", "/charts/verdict", "/files/latency.svg", "/files/runs.csv", "/sql", "/complete", "/difference", "/files/slides.pdf"}
 	for _, value := range []string{"", "store:etcd", "(((", `label.x:"<script>alert(1)</script>"`, "last:5 OR", "nodes:1..3 NOT op:set", "/(/", "\x00\xff", "param.size:,"} {
 		f.Add(uint8(0), value, value, "2")
 		f.Add(uint8(2), value, "store", value)

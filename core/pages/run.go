@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/review"
 	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // run shows everything about a run.
@@ -47,18 +48,46 @@ func (s *Server) run(w http.ResponseWriter, r *http.Request) error {
 	if err := execute(w, "links", relatedLinks(account)); err != nil {
 		return err
 	}
-	// The run's settings and results go above the charts, and everything else below.
-	first := max(slices.IndexFunc(page.Sections, func(s report.Section) bool { return s.ID == "operations" })+1, 1)
-	if err := execute(w, "sections", page.Sections[:first]); err != nil {
+	above, below := arrangeRun(account, page.Sections)
+	if err := execute(w, "sections", above); err != nil {
 		return err
 	}
 	if err := s.streamCharts(w, r, account); err != nil {
 		return err
 	}
-	if err := execute(w, "sections", page.Sections[first:]); err != nil {
+	if err := execute(w, "sections", below); err != nil {
 		return err
 	}
 	return s.end(w)
+}
+
+// arrangeRun divides a run's sections, of which the configuration is the first, into those above and below its
+// charts. Only the problems that invalidate the results precede them.
+func arrangeRun(a record.Account, sections []report.Section) (above, below []report.Section) {
+	violated := slices.ContainsFunc(a.Verdicts, func(v record.Verdict) bool { return v.Result == record.Violated })
+	invalid := slices.ContainsFunc(warning.OfRun(&a.Run), func(w record.Warning) bool {
+		return w.Severity == record.SeverityInvalid
+	})
+	problems := sections[0].Groups
+	sections[0].Groups = nil
+	for _, section := range sections {
+		switch {
+		case section.ID == "verified" && violated:
+			above = slices.Insert(above, 0, section)
+		case section.ID == "operations", section.ID == "failures", section.ID == "faults", section.ID == "values":
+			above = append(above, section)
+		default:
+			below = append(below, section)
+		}
+	}
+	switch {
+	case len(problems) == 0:
+	case invalid || a.Error != "" || len(above) == 0:
+		above = slices.Insert(above, 0, report.Section{ID: "problems", Title: "Problems", Groups: problems})
+	default:
+		above[len(above)-1].Groups = problems
+	}
+	return above, below
 }
 
 // relatedLinks returns links to related runs: the run's experiment and the run's history.
@@ -72,7 +101,7 @@ func relatedLinks(a record.Account) []report.Link {
 	if a.Nodes > 0 {
 		series += fmt.Sprintf(" nodes:%d", a.Nodes)
 	}
-	links := []report.Link{{Name: "Runs in this experiment", Address: to("/", of)}, {Name: "Results of this experiment", Address: experimentAddress(a.Experiment)}, {Name: "History", Address: to("/charts/history", series)}}
+	links := []report.Link{{Name: "Runs in this experiment", Address: to("/runs", of)}, {Name: "Results of this experiment", Address: experimentAddress(a.Experiment)}, {Name: "History", Address: to("/charts/history", series)}}
 	if a.State == record.Running {
 		links = append([]report.Link{{Name: "Watch", Address: "/live"}}, links...)
 	}
@@ -80,7 +109,7 @@ func relatedLinks(a record.Account) []report.Link {
 }
 
 // ofRun lists the chart kinds on a run's page.
-var ofRun = []string{"heatmap", "timeline", "cdf", "fairness"}
+var ofRun = []string{"timeline", "heatmap", "cdf", "fairness"}
 
 // streamCharts streams a run's charts as they are drawn.
 func (s *Server) streamCharts(w http.ResponseWriter, r *http.Request, a record.Account) error {

@@ -84,7 +84,7 @@ func link(to, text string) template.HTML {
 	return template.HTML(fmt.Sprintf(`<a href="%s">%s</a>`, template.HTMLEscapeString(to), template.HTMLEscapeString(text)))
 }
 
-// runs lists runs, the newest first. The first page begins with the findings of the newest experiments.
+// runs lists runs, the newest first.
 func (s *Server) runs(w http.ResponseWriter, r *http.Request) error {
 	expression, err := s.selected(r)
 	if err != nil {
@@ -95,7 +95,7 @@ func (s *Server) runs(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	text := expression.String()
-	form := part{"choosing", selectionForm{Action: "/", Select: text, Command: s.Commands.Runs(text), Button: "List"}}
+	form := part{"choosing", selectionForm{Action: "/runs", Select: text, Command: s.Commands.Runs(text), Button: "List"}}
 	title := frame{Title: "Runs", Here: "Runs"}
 	if len(ids) == 0 {
 		return s.page(w, title, form, part{"nothing", "The archive has no runs yet: start one with `benchctl run`."})
@@ -106,14 +106,6 @@ func (s *Server) runs(w http.ResponseWriter, r *http.Request) error {
 	}
 	slices.SortFunc(lines, func(a, b record.Line) int { return cmp.Compare(slices.Index(ids, a.ID), slices.Index(ids, b.ID)) })
 	var parts []part
-	if text == "" && pager.skipped() == 0 {
-		recent, err := s.recentExperiments(r.Context())
-		if err != nil {
-			return err
-		}
-		title.Title = "Results"
-		parts = append(parts, recent)
-	}
 	parts = append(parts, form,
 		part{"links", []report.Link{{Name: "Compare these runs", Address: to("/compare", text)}, {Name: "History", Address: to("/charts/history", text)}, {Name: "All charts", Address: to("/charts/throughput", text)}}},
 		part{"table", listed(lines)}, part{"pager", pager})

@@ -38,6 +38,7 @@ type Drawing struct {
 	// LinkSlide is like Link, for the slides of [Drawing.OverTime] on a page without files.
 	LinkSlide func(chart.Provenance) []report.Link
 
+	onlyDeck   bool               // see [Drawing.Deck]
 	glyphs     map[string]bool    // glyphs already defined in the page
 	review     *comparison.Review // of the page, or nil
 	stores     []string           // of the page, so that each has one colour in all charts
@@ -74,7 +75,7 @@ func (d *Drawing) Workload(ctx context.Context, l *comparison.Workload, suffix s
 func (d *Drawing) Kinds(ctx context.Context, l *comparison.Workload, suffix string, some ...kinds.Chosen) ([]report.Figure, error) {
 	var figures []report.Figure
 	for _, chosen := range some {
-		if chosen.Fits(l) != nil {
+		if d.onlyDeck || chosen.Fits(l) != nil {
 			continue
 		}
 		err := chosen.Read(ctx, d.From, l)

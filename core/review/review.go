@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
@@ -28,6 +29,16 @@ type Asked struct {
 func Page(ctx context.Context, from *archive.Archive, c *comparison.Comparison, differences []*comparison.Differences, asked Asked, d *Drawing) (report.Page, error) {
 	page, err := d.page(ctx, from, c, differences, asked)
 	return page, d.finish(err)
+}
+
+// Deck returns the slides of a report's PDF, and the report without its charts. It is much quicker than [Page].
+func (d *Drawing) Deck(ctx context.Context, from *archive.Archive, c *comparison.Comparison,
+	differences []*comparison.Differences) (report.Page, []chart.Figure, error) {
+	own := *d
+	own.WithSlides = true
+	own.onlyDeck = true
+	page, err := own.page(ctx, from, c, differences, Asked{Versus: d.Versus, Archive: from.Path()})
+	return page, own.deckOf(page), err
 }
 
 func (d *Drawing) page(ctx context.Context, from *archive.Archive, c *comparison.Comparison, differences []*comparison.Differences, asked Asked) (report.Page, error) {
@@ -73,12 +84,15 @@ func (d *Drawing) page(ctx context.Context, from *archive.Archive, c *comparison
 			if source != nil {
 				return first.slidesOf[source], nil
 			}
+			if d.onlyDeck && c.Review != nil { // these would be in the appendix
+				return nil, nil
+			}
 			return d.drawSlides(ctx, l, nil, suffix)
 		},
 	})
-	if err == nil && d.WithSlides {
+	if err == nil && d.WithSlides && !d.onlyDeck {
 		d.omitOthers()
-		d.addDeck(&page, c.Review != nil)
+		d.addDeck(&page)
 	}
 	return page, err
 }

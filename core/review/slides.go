@@ -57,6 +57,9 @@ func (d *Drawing) omit(stems ...string) {
 // caller must end with [Drawing.finish].
 func (d *Drawing) renderLater(names []string, render func(io.Writer) error) {
 	const mostAtOnce = 6 // bounds the memory
+	if d.onlyDeck {
+		return
+	}
 	file := &namedFile{names: names}
 	d.files = append(d.files, file)
 	if d.background == nil {
@@ -90,19 +93,24 @@ func (d *Drawing) omitOthers() {
 	}
 }
 
-// addDeck adds one PDF with the slides that a page shows before its appendix.
-func (d *Drawing) addDeck(page *report.Page, withAppendix bool) {
-	const name = "slides.pdf"
+// deckOf returns the slides that a page shows before its appendix.
+func (d *Drawing) deckOf(page report.Page) (deck []chart.Figure) {
 	sections := page.Sections
-	if withAppendix {
+	if d.review != nil {
 		sections = page.Opening()
 	}
-	var deck []chart.Figure
 	for _, section := range sections {
 		for i := 0; section.Conclusion != nil && i < len(section.Conclusion.Slides); i++ {
 			deck = append(deck, d.drawn[section.Conclusion.Slides[i].PNG])
 		}
 	}
+	return deck
+}
+
+// addDeck adds one PDF with a page's slides.
+func (d *Drawing) addDeck(page *report.Page) {
+	const name = "slides.pdf"
+	deck := d.deckOf(*page)
 	if deck == nil {
 		d.files = append(d.files, &namedFile{names: []string{name}})
 		return
@@ -196,6 +204,8 @@ func (d *Drawing) publish(figure chart.Figure, topic string, stems ...string) (l
 		link := report.Slide{Topic: topic, PNG: pngs[0], SVG: svgs[0]}
 		if page.Table == nil {
 			link.Figure = &shown
+		}
+		if page.Table == nil && !d.onlyDeck {
 			shown.Light, shown.Dark, err = d.inPage(page, chart.SlidePreset)
 		}
 		if err != nil {

@@ -73,6 +73,22 @@ document.querySelectorAll("pre.command").forEach((command) => {
   command.after(button);
 });
 
+// The first page of a large archive arrives without its slides. If they cannot be loaded, the link to them stays.
+const deferred = document.querySelector(".deferred a");
+if (deferred) {
+  const label = deferred.textContent;
+  deferred.textContent = "Drawing the slides…";
+  fetch(deferred.href).then((answer) => answer.text()).then((text) => {
+    const page = new DOMParser().parseFromString(text, "text/html");
+    document.querySelector("#opening").replaceChildren(...page.querySelector("#opening").children);
+  }).catch(() => { deferred.textContent = label; });
+}
+
+// A menu closes at a click elsewhere, and with the Escape key.
+const closeMenus = (except) => document.querySelectorAll(".menu[open]").forEach((menu) => { menu.open = menu.contains(except); });
+addEventListener("click", (event) => closeMenus(event.target));
+addEventListener("keydown", (event) => event.key === "Escape" && closeMenus(null));
+
 const live = document.querySelector("#live");
 if (live) import("./live.js").then(({ follow }) => follow(live));
 

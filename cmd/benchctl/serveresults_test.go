@@ -1,0 +1,138 @@
+package main
+
+import (
+	"fmt"
+	"html"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+)
+
+const firstSlide = `id="slide-0"`
+
+// expectOnPage checks that a page has some texts, in this order.
+func expectOnPage(t *testing.T, address string, texts ...string) {
+	t.Helper()
+	rest := html.UnescapeString(fetchPage(t, address))
+	for i, text := range texts {
+		_, after, found := strings.Cut(rest, text)
+		if !found {
+			t.Errorf("%s lacks %q after %q", address, text, texts[:i])
+			return
+		}
+		rest = after
+	}
+}
+
+func TestTheWebUIHasTheDeckOfTheReport(t *testing.T) {
+	testenv.Slow(t)
+	testenv.WithoutRace(t)
+	t.Parallel()
+	for _, name := range []string{"review.db.gz", "weeks.db.gz"} {
+		file := unpackArchive(t, name)
+		dir := t.TempDir()
+		screenOf(t, file, "report", "-o", dir)
+		want, err := os.ReadFile(filepath.Join(dir, "slides.pdf"))
+		orFatal(t, err)
+		address := served(t, file)
+		if got := fetchPage(t, address+"files/slides.pdf"); got != string(want) {
+			t.Errorf("%s: the deck of %d bytes differs from the report's, which has %d", name, len(got), len(want))
+		}
+		button := fmt.Sprintf("All %d slides as PDF", strings.Count(string(want), "/Type /Page\n"))
+		expectOnPage(t, address+"?slides=yes", button, firstSlide, `class="experiments"`)
+		expectOnPage(t, address+"experiments/1", firstSlide, "<table")
+		expectOnPage(t, address+"experiments/2", firstSlide, "<table")
+	}
+}
+
+func TestPagesOfOnePlainRun(t *testing.T) {
+	t.Parallel()
+	one := pastWork{speeds: map[string]float64{"etcd": 1}, nodes: []int{1}, threads: []int{1}, repeats: 1, duration: "2s"}
+	address := served(t, filepath.Join(shellAfter(t, one).dir, "benchctl.db"))
+	expectOnPage(t, address, firstSlide, "create-set-delete on etcd", "per second")
+	expectOnPage(t, address+"runs/1", `id="operations"`, `id="timeline"`, `id="run"`)
+	for _, list := range []string{"runs", "?select=", "?select=store:etcd", "?page=1"} {
+		expectOnPage(t, address+list, `runs/1"`)
+	}
+	if strings.Contains(fetchPage(t, address), "alert invalid") {
+		t.Error("a valid run has an alert")
+	}
+}
+
+func TestProblemsPrecedeTheResultsOfAPage(t *testing.T) {
+	t.Parallel()
+	const jumped = "the clock jumped"
+	disturbed := twoStores()
+	disturbed.warnings = []record.Warning{{Code: "clock-jumped", Severity: record.SeverityInvalid, Text: jumped}}
+	failed := twoStores()
+	failed.state = record.Failed
+	s := shellAfter(t, disturbed, failed)
+	address := served(t, filepath.Join(s.dir, "benchctl.db"))
+	expectOnPage(t, address, jumped, firstSlide, "node-1 exited", "Invalid result")
+	expectOnPage(t, address+"experiments/1", jumped, firstSlide)
+	expectOnPage(t, address+"experiments/2", "node-1 exited")
+	expectOnPage(t, address+"runs/1", jumped, `id="operations"`)
+	expectOnPage(t, address+"runs/last", "node-1 exited", `id="operations"`)
+}
+
+func TestAViolationPrecedesTheSlides(t *testing.T) {
+	testenv.Slow(t)
+	testenv.WithoutRace(t)
+	t.Parallel()
+	for _, name := range []string{"review.db.gz", "readme.db.gz"} { // with and without a review
+		s := historyShell(t)
+		file := filepath.Join(s.dir, "benchctl.db")
+		orFatal(t, os.Rename(unpackArchive(t, name), file))
+		s.change(t, `update runs set state = 'failed', error = 'stopped' where id = 1;
+			update verdicts set result = 'violated' where run_id = 1`)
+		address := served(t, file)
+		expectOnPage(t, address, "violat", firstSlide)
+		expectOnPage(t, address+"experiments/1", "violat", firstSlide)
+		expectOnPage(t, address+"runs/1", `id="verified"`, `id="operations"`)
+	}
+}
+
+// BenchmarkFirstPage compares the web UI's first page with `experiments`, on an archive of 100 experiments.
+// A terminal lists only the newest 20. The slides load after the page.
+func BenchmarkFirstPage(b *testing.B) {
+	bin, err := built()
+	orFatal(b, err)
+	file := unpackArchive(b, "review.db.gz")
+	into, err := archive.Open(b.Context(), file)
+	orFatal(b, err)
+	for range 98 {
+		twoStores().archiveInto(b, into)
+	}
+	orFatal(b, into.Close())
+	for _, command := range []string{"experiments", "experiments last:20"} {
+		b.Run(command, func(b *testing.B) {
+			measured(b, filepath.Join(bin, "benchctl"), append(strings.Fields(command), "--archive", file)...)
+		})
+	}
+	address := served(b, file)
+	for _, c := range []struct{ name, query, want string }{
+		{"page", "", "All 100 experiments"},
+		{"slides", "?slides=yes", firstSlide},
+	} {
+		b.Run(c.name, func(b *testing.B) {
+			var took []time.Duration
+			for b.Loop() {
+				began := time.Now()
+				if !strings.Contains(fetchPage(b, address+c.query), c.want) {
+					b.Fatalf("the page lacks %s", c.want)
+				}
+				took = append(took, time.Since(began))
+			}
+			slices.Sort(took)
+			b.ReportMetric(0, "ns/op")
+			b.ReportMetric(took[len(took)/2].Seconds()*1e3, "ms")
+		})
+	}
+}
