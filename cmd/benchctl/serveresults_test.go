@@ -93,8 +93,8 @@ func TestAViolationPrecedesTheSlides(t *testing.T) {
 		s.change(t, `update runs set state = 'failed', error = 'stopped' where id = 1;
 			update verdicts set result = 'violated' where run_id = 1`)
 		address := served(t, file)
-		expectOnPage(t, address, "violat", firstSlide)
-		expectOnPage(t, address+"experiments/1", "violat", firstSlide)
+		expectOnPage(t, address, "violated a guarantee", firstSlide)
+		expectOnPage(t, address+"experiments/1", "violated a guarantee", firstSlide)
 		expectOnPage(t, address+"runs/1", `id="verified"`, `id="operations"`)
 	}
 }

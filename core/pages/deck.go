@@ -5,14 +5,18 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"net/http"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/review"
+	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/reviewed"
 )
 
@@ -23,6 +27,7 @@ type opening struct {
 	Title, Lead string
 	Links       []report.Link
 	PDF         report.Link // empty if there is no deck
+	Violated    report.Link // empty if no run violated a guarantee
 	Alerts      []report.Alert
 	Verdict     []report.Section
 	Slides      []report.Figure
@@ -34,13 +39,18 @@ type opening struct {
 	page report.Page
 }
 
-// readSelected compares the runs of a selection.
-func (s *Server) readSelected(r *http.Request, selected string) (compared, error) {
+func (s *Server) findSelected(r *http.Request, selected string) (*selection.Expression, []int64, error) {
 	expression, err := s.parseSelection(r, selected)
 	if err != nil {
-		return compared{}, err
+		return nil, nil, err
 	}
 	ids, err := s.find(r.Context(), expression)
+	return expression, ids, err
+}
+
+// readSelected compares the runs of a selection.
+func (s *Server) readSelected(r *http.Request, selected string) (compared, error) {
+	expression, ids, err := s.findSelected(r, selected)
 	if err != nil {
 		return compared{}, err
 	}
@@ -115,6 +125,21 @@ func invalidating(page report.Page, r *comparison.Review) (alerts []report.Alert
 		}
 	}
 	return slices.DeleteFunc(alerts, func(a report.Alert) bool { return !a.Invalid })
+}
+
+// violatedRuns links to the selected runs that violated a guarantee. They have failed, so no chart shows them.
+func (s *Server) violatedRuns(r *http.Request, selected string) (report.Link, error) {
+	_, ids, err := s.findSelected(r, selected)
+	if err != nil {
+		return report.Link{}, err
+	}
+	verified, err := s.Archive.Verified(r.Context(), ids...)
+	maps.DeleteFunc(verified, func(_ int64, result record.Result) bool { return result != record.Violated })
+	if err != nil || len(verified) == 0 {
+		return report.Link{}, err
+	}
+	runs := slices.Sorted(maps.Keys(verified))
+	return report.Link{Name: format.Count(len(runs), "run"), Address: runList(runs)}, nil
 }
 
 func drawInline(slides []chart.Figure) (figures []report.Figure, _ error) {

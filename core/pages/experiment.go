@@ -35,6 +35,8 @@ func (s *Server) experiment(w http.ResponseWriter, r *http.Request) error {
 		top.Links = slices.Insert(top.Links, 0, report.Link{Name: "Charts", Address: fmt.Sprintf("/charts?experiment=%d", id)})
 	}
 	top.explain(err)
+	top.Violated, err = s.violatedRuns(r, selected)
+	top.explain(err)
 	listed := s.describeExperiment(r.Context(), id)
 	if listed.Runs > 0 {
 		top.Links = slices.Insert(top.Links, 0, report.Link{Name: "Runs", Address: to("/runs", selected)})
@@ -53,6 +55,9 @@ func (s *Server) experiment(w http.ResponseWriter, r *http.Request) error {
 // verdict, whose section has its tables.
 func (c compared) answer(page report.Page) (above, below []report.Section) {
 	verdict := slices.DeleteFunc(page.Sections, func(s report.Section) bool { return s.ID != "verdict" })
+	if c.Verdict != nil && len(verdict) == 0 { // the slides could not be drawn
+		verdict = []report.Section{report.VerdictSection(c.Verdict)}
+	}
 	if c.Verdict != nil && c.Verdict.Sizing != nil {
 		return nil, verdict
 	}
