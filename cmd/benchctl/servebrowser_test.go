@@ -183,6 +183,8 @@ func TestTheArchiveInABrowser(t *testing.T) {
 		eventually(t, "how long the phase still takes", func() bool {
 			return evaluated[bool](ctx, t, `/^Phase \S+ has run for .* of 4m30s: .* left/.test(document.querySelector(".ends").innerText.trim())`)
 		})
+		expectOnPage(t, address, firstSlide, `live">running</a>, 0/`)
+		expectOnPage(t, address+"experiments/2", `live">running</a>, 0/`)
 		if err := s.cmd.Process.Signal(os.Interrupt); err != nil || s.wait() != exitInterrupted {
 			t.Fatal(err, s.stderr.String())
 		}

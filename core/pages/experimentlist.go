@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"strings"
 
+	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/internal/values/escape"
@@ -28,7 +29,9 @@ type experimentList struct {
 type listedExperiment struct {
 	*results.Listed
 	Address, CommandLine string
-	Title, Setup         string        // the two parts of its subject
+	Title, Setup         string // the two parts of its subject
+	Lines                []string
+	Details              string        // the sentences after the finding of a sizing that passed
 	Started, Status      template.HTML // a complete experiment has no status
 }
 
@@ -106,6 +109,11 @@ func (s *Server) describeExperiment(ctx context.Context, id int64) listedExperim
 	e := results.Describe(ctx, s.Archive, id)
 	entry := listedExperiment{Listed: &e, Address: experimentAddress(id)}
 	entry.Title, entry.Setup, _ = strings.Cut(e.Subject(), ": ")
+	entry.Lines = e.Headlines()
+	if e.Kind == "sizing" && e.Verdict == comparison.StatusPass && len(entry.Lines) > 1 {
+		entry.Details = strings.Join(entry.Lines[1:], " ")
+		entry.Lines = entry.Lines[:1]
+	}
 	if e.State != string(record.Complete) {
 		entry.Status = state(record.State(e.State))
 	}

@@ -74,8 +74,10 @@ func arrangeRun(a record.Account, sections []report.Section) (above, below []rep
 		switch {
 		case section.ID == "verified" && violated:
 			above = slices.Insert(above, 0, section)
-		case section.ID == "operations", section.ID == "failures", section.ID == "faults", section.ID == "values":
+		case section.ID == "operations", section.ID == "failures", section.ID == "faults":
 			above = append(above, section)
+		case section.ID == "values": // this long table would displace the timeline
+			below = slices.Insert(below, 0, section)
 		default:
 			below = append(below, section)
 		}
