@@ -42,10 +42,11 @@ func TestTheWebUIHasTheDeckOfTheReport(t *testing.T) {
 		want, err := os.ReadFile(filepath.Join(dir, "slides.pdf"))
 		orFatal(t, err)
 		address := served(t, file)
-		if got := fetchPage(t, address+"files/slides.pdf"); got != string(want) {
+		pages, _, _ := strings.Cut(string(want), "/Type /Font") // the fonts follow, in a random order
+		if got := fetchPage(t, address+"files/slides.pdf"); !strings.HasPrefix(got, pages) {
 			t.Errorf("%s: the deck of %d bytes differs from the report's, which has %d", name, len(got), len(want))
 		}
-		button := fmt.Sprintf("All %d slides as PDF", strings.Count(string(want), "/Type /Page\n"))
+		button := fmt.Sprintf("All %d slides as PDF", strings.Count(pages, "/Type /Page\n"))
 		expectOnPage(t, address+"?slides=yes", button, firstSlide, `class="experiments"`)
 		expectOnPage(t, address+"experiments/1", firstSlide, "<table")
 		expectOnPage(t, address+"experiments/2", firstSlide, "<table")
@@ -69,14 +70,15 @@ func TestPagesOfOnePlainRun(t *testing.T) {
 func TestProblemsPrecedeTheResultsOfAPage(t *testing.T) {
 	t.Parallel()
 	const jumped = "the clock jumped"
+	const alert = "Do not rely on this result"
 	disturbed := twoStores()
 	disturbed.warnings = []record.Warning{{Code: "clock-jumped", Severity: record.SeverityInvalid, Text: jumped}}
 	failed := twoStores()
 	failed.state = record.Failed
 	s := shellAfter(t, disturbed, failed)
 	address := served(t, filepath.Join(s.dir, "benchctl.db"))
-	expectOnPage(t, address, jumped, firstSlide, "node-1 exited", "Invalid result")
-	expectOnPage(t, address+"experiments/1", jumped, firstSlide)
+	expectOnPage(t, address, alert, firstSlide, "node-1 exited", "Invalid result")
+	expectOnPage(t, address+"experiments/1", alert, firstSlide)
 	expectOnPage(t, address+"experiments/2", "node-1 exited")
 	expectOnPage(t, address+"runs/1", jumped, `id="operations"`)
 	expectOnPage(t, address+"runs/last", "node-1 exited", `id="operations"`)

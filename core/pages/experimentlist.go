@@ -109,6 +109,9 @@ func (s *Server) describeExperiment(ctx context.Context, id int64) listedExperim
 	e := results.Describe(ctx, s.Archive, id)
 	entry := listedExperiment{Listed: &e, Address: experimentAddress(id)}
 	entry.Title, entry.Setup, _ = strings.Cut(e.Subject(), ": ")
+	if entry.Setup == "" { // the experiment has no name
+		entry.Title, entry.Setup, _ = strings.Cut(entry.Title, ", ")
+	}
 	entry.Lines = e.Headlines()
 	if e.Kind == "sizing" && e.Verdict == comparison.StatusPass && len(entry.Lines) > 1 {
 		entry.Details = strings.Join(entry.Lines[1:], " ")
