@@ -51,15 +51,17 @@ func (s *Server) experiment(w http.ResponseWriter, r *http.Request) error {
 	return s.page(w, title, part{"opening", top}, part{"sections", sections})
 }
 
-// answer returns the sections above and below an experiment's slides. A sizing's first slide states its
-// verdict, whose section has its tables.
+// answer returns the sections above and below an experiment's slides. A sizing's first slide states its verdict.
 func (c compared) answer(page report.Page) (above, below []report.Section) {
-	verdict := slices.DeleteFunc(page.Sections, func(s report.Section) bool { return s.ID != "verdict" })
+	withID := func(id string) []report.Section {
+		return slices.DeleteFunc(slices.Clone(page.Sections), func(s report.Section) bool { return s.ID != id })
+	}
+	verdict := withID("verdict")
 	if c.Verdict != nil && len(verdict) == 0 { // the slides could not be drawn
 		verdict = []report.Section{report.VerdictSection(c.Verdict)}
 	}
 	if c.Verdict != nil && c.Verdict.Sizing != nil {
-		return nil, verdict
+		return nil, append(withID("review"), verdict...)
 	}
 	return verdict, []report.Section{c.summary()}
 }
