@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/commands/plotting"
 )
 
 // applyAxes applies --raise and --axis.
@@ -66,7 +67,7 @@ func (a *app) drawCapacities(ctx context.Context, from *archive.Archive, r *resu
 				file := strings.TrimSuffix(reportFile, filepath.Ext(reportFile)) + "-" + format.FileName(axis.Name) + ".svg"
 				_, err = a.writePictures(a.writeOwn, figure, file, chart.SVG, chart.Slide)
 			}
-			if _, empty := errors.AsType[*emptyError](err); !empty {
+			if _, empty := errors.AsType[*plotting.EmptyError](err); !empty {
 				errs = append(errs, err)
 			}
 		}

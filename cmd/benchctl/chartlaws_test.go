@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/chart/kinds"
+	"github.com/benchctl/benchctl/internal/commands/plotting"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -23,15 +24,15 @@ func drawnCharts(t *testing.T, file, selection string, some ...kinds.Kind) map[s
 	defer from.Close()
 	runs, err := a.selectChartRuns(ctx, from, chart.Provenance{Selection: selection}, "", kinds.NeedsOf(some...))
 	orFatal(t, err)
-	orFatal(t, runs.read(ctx))
+	orFatal(t, runs.Read(ctx))
 	figures := map[string]chart.Figure{}
 	for _, k := range some {
 		for name, brief := range map[string]bool{k.Name: false, k.Name + " --brief": true} {
-			_, err = runs.draw(ctx, kinds.Chosen{Kind: k, Options: kinds.Options{Brief: brief}}, func(f chart.Figure) error {
+			_, err = runs.Draw(ctx, kinds.Chosen{Kind: k, Options: kinds.Options{Brief: brief}}, func(f chart.Figure) error {
 				figures[name] = f
 				return nil
 			})
-			if !isInapplicable(err) {
+			if !plotting.IsInapplicable(err) {
 				orFatal(t, err)
 			}
 		}

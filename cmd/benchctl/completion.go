@@ -24,6 +24,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/runner"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/commands/plotting"
 	"github.com/benchctl/benchctl/internal/execution/libraries"
 	"github.com/benchctl/benchctl/workloads"
 )
@@ -368,7 +369,7 @@ func (a *app) plotWords(cmd *cobra.Command, args []string, begun string) ([]stri
 	if len(args) > 0 {
 		return a.selectWords(cmd, args, begun)
 	}
-	return withPrefix(append(kindNames(), everyKind), begun), cobra.ShellCompDirectiveNoFileComp
+	return withPrefix(append(plotting.KindNames(), everyKind), begun), cobra.ShellCompDirectiveNoFileComp
 }
 
 // runNumbers completes with the newest runs.

@@ -14,6 +14,8 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/commands/plotting"
 )
 
 // plotFlags holds the flags of `plot`.
@@ -153,19 +155,19 @@ func (a *app) plot(cmd *cobra.Command, asked chart.Provenance, f *plotFlags) err
 	if err != nil {
 		return err
 	}
-	runs.asInDeck = chosen.Name != asked.Kind
-	notes, err := runs.draw(ctx, chosen, write)
+	runs.AsInDeck = chosen.Name != asked.Kind
+	notes, err := runs.Draw(ctx, chosen, write)
 	if err != nil {
-		return err
+		return a.explainNoRuns(ctx, from, asRequireError(err))
 	}
-	report.Notes(a.stderr, "·", notes.omissions)
-	report.Notes(a.stderr, "!", notes.warnings)
+	report.Notes(a.stderr, "·", notes.Omissions)
+	report.Notes(a.stderr, "!", notes.Warnings)
 	return nil
 }
 
 // chart checks the flags of a kind, and returns the chart to draw and the data that it needs.
 func (f *plotFlags) chart(asked chart.Provenance, given func(flag string) bool) (chosen kinds.Chosen, needs comparison.Needs, err error) {
-	chosen, err = findKind(asked.Kind)
+	chosen, err = plotting.FindKind(asked.Kind)
 	if err != nil {
 		return chosen, needs, err
 	}
@@ -174,95 +176,60 @@ func (f *plotFlags) chart(asked chart.Provenance, given func(flag string) bool) 
 		return chosen, needs, err
 	}
 	options := f.options
-	options.Brief = options.Brief || chosen.Options.Brief
-	options.Over = cmp.Or(options.Over, chosen.Options.Over)
+	options.Metric = strings.Join(f.metrics, ",")
 	options.ServerMetric = strings.Join(f.serverMetrics, ",")
 	options.Basis = asked.Basis
-	needs = kinds.NeedsOf(chosen.Kind)
-	needs.Costs = needs.Costs || options.Brief
+	chosen, needs, err = plotting.WithOptions(chosen, options)
+	if err != nil {
+		return chosen, needs, usagef("--metric: %v", err)
+	}
 	needs.Targets = strings.Join(f.require, "\n")
 	needs.Listed = f.from != "" && !listsOmittedRuns(f.from, asked)
-	needs.Alike = needs.Alike || comparison.SidedBy(strings.Split(options.By, ",")...).Alike
-	options.Metric, needs.Metrics, err = chartMetrics(chosen.Kind, f.metrics)
-	chosen.Options = options
-	return chosen, needs, err
-}
-
-// chartMetrics checks the --metric flag. It returns the lists of metrics to draw and to read.
-func chartMetrics(kind kinds.Kind, given []string) (toDraw, toRead string, err error) {
-	toDraw = strings.Join(given, ",")
-	if toRead = kind.MetricsToRead(toDraw); toRead != toDraw {
-		if _, err := comparison.ParseMetrics(toRead); err != nil {
-			return "", "", &usageError{err}
-		}
-		return toDraw, toRead, nil
-	}
-	names, err := parseMetrics(given)
-	toDraw = strings.Join(names, ",")
-	return toDraw, toDraw, err
-}
-
-// figureOf builds a figure of the given kind, or returns a usage error if the kind does
-// not apply to the runs.
-func figureOf(
-	ctx context.Context, from *archive.Archive, kind kinds.Kind, load *comparison.Workload, options kinds.Options,
-) (chart.Figure, error) {
-	if err := kind.Fits(load); err != nil {
-		return chart.Figure{}, &usageError{err}
-	}
-	if err := kind.Read(ctx, from, load); err != nil {
-		return chart.Figure{}, err
-	}
-	if err := options.Read(ctx, from, load); err != nil {
-		return chart.Figure{}, err
-	}
-	figure, err := kind.Make(load, options)
-	if err != nil {
-		return figure, &usageError{err}
-	}
-	return figure, nil
-}
-
-// historyFigure is like [figureOf] for a history, which may span several versions of a workload.
-func historyFigure(ctx context.Context, from *archive.Archive, c *comparison.Comparison, chosen kinds.Chosen) (chart.Figure, error) {
-	criteria, err := criteriaOf(chosen.Options.Margin)
-	if err != nil {
-		return chart.Figure{}, err
-	}
-	err = c.JudgeRequired(ctx, from)
-	if err != nil {
-		return chart.Figure{}, asRequireError(err)
-	}
-	for _, load := range c.Workloads {
-		err = chosen.Read(ctx, from, load)
-		if err != nil {
-			return chart.Figure{}, err
-		}
-	}
-	figure, err := kinds.History(c, criteria.HistoryIn(c), chosen.Options)
-	if err != nil {
-		return figure, &usageError{err}
-	}
-	return figure, nil
+	return chosen, needs, nil
 }
 
 // judgedWorkload returns the only workload of a comparison, with the verdict of its gate.
 func judgedWorkload(ctx context.Context, from *archive.Archive, c *comparison.Comparison) (*comparison.Workload, error) {
-	l, err := onlyWorkload(c)
+	l, err := plotting.OnlyWorkload(c)
 	if err != nil {
 		return nil, err
 	}
 	return l, asRequireError(results.JudgeGates(ctx, from, c))
 }
 
-// onlyWorkload returns the comparison's single workload. Runs of different workloads
-// cannot share a chart.
-func onlyWorkload(c *comparison.Comparison) (*comparison.Workload, error) {
-	switch len(c.Workloads) {
-	case 0:
-		return nil, fmt.Errorf("there is nothing to draw: %s", c.Nothing())
-	case 1:
-		return c.Workloads[0], nil
+// selectChartRuns finds the selected runs or, when a chart file is redrawn, the runs recorded in that file.
+func (a *app) selectChartRuns(
+	ctx context.Context, from *archive.Archive, of chart.Provenance, file string, needs comparison.Needs,
+) (*plotting.Runs, error) {
+	expression, err := selected(ctx, from, []string{of.Selection})
+	if err != nil {
+		return nil, err
 	}
-	return nil, usagef("the selected runs are of different workloads, %s: add workload:NAME to the selection", c.Refs())
+	r := &plotting.Runs{From: from, Expression: expression, Needs: needs, File: file}
+	if file == "" {
+		r.Warn = func(absent []string) { report.Notes(a.stderr, "!", absent) }
+		var unmatched []selection.Missing
+		r.IDs, unmatched, err = comparison.Find(ctx, from, expression)
+		if err != nil {
+			return nil, a.explainNoRuns(ctx, from, err)
+		}
+		a.warnOfUnmatched(ctx, from, unmatched)
+		return r, nil
+	}
+	r.Earlier = of.EarlierLayout
+	var missing []string
+	r.IDs, missing, err = from.Identified(ctx, of.Runs)
+	if err != nil {
+		return nil, err
+	}
+	if len(missing) > 0 {
+		return nil, fmt.Errorf(
+			"%s has %d of the %d runs that %s was drawn from (%s is missing): use --archive to choose an archive that"+
+				" has them all",
+			a.archivePath, len(r.IDs), len(of.Runs), file, missing[0])
+	}
+	if !needs.Alone {
+		r.IDs, err = withUnfinished(ctx, from, r.IDs, expression)
+	}
+	return r, err
 }

@@ -12,11 +12,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/internal/commands/plotting"
 )
 
 // everyKind is the KIND argument that selects all charts.
@@ -59,7 +59,7 @@ func (a *app) plotAll(cmd *cobra.Command, selection string, f *plotFlags) error 
 	needs.Targets = strings.Join(f.require, "\n")
 	runs, err := a.selectChartRuns(ctx, from, chart.Provenance{Selection: selection}, "", needs)
 	if err == nil {
-		err = runs.read(ctx)
+		err = a.explainNoRuns(ctx, from, asRequireError(runs.Read(ctx)))
 	}
 	if err != nil {
 		return err
@@ -68,7 +68,7 @@ func (a *app) plotAll(cmd *cobra.Command, selection string, f *plotFlags) error 
 	if err != nil {
 		return fmt.Errorf("create the chart directory: %w", err)
 	}
-	options := kinds.Options{Selection: runs.all.Selection, Brief: f.options.Brief}
+	options := kinds.Options{Selection: runs.Expression.String(), Brief: f.options.Brief}
 	return a.drawAll(ctx, runs, options, func(name string, figure chart.Figure) (string, error) {
 		addProvenance(&figure, selection, f.look.given(given))
 		return a.writePictures(a.writeOwn, figure, filepath.Join(dir, name+"."+string(picture)), picture, theme)
@@ -77,7 +77,7 @@ func (a *app) plotAll(cmd *cobra.Command, selection string, f *plotFlags) error 
 
 // drawAll passes the chart of each kind that applies to `write`, and then prints each note once.
 func (a *app) drawAll(
-	ctx context.Context, runs *chartRuns, options kinds.Options,
+	ctx context.Context, runs *plotting.Runs, options kinds.Options,
 	write func(kind string, figure chart.Figure) (file string, err error),
 ) error {
 	var warnings, omissions []string
@@ -86,26 +86,26 @@ func (a *app) drawAll(
 	drawn := map[string]string{}      // the file of each kind
 	for _, kind := range kinds.All {
 		var file string
-		notes, err := runs.draw(ctx, kinds.Chosen{Kind: kind, Options: options}, func(figure chart.Figure) (err error) {
+		notes, err := runs.Draw(ctx, kinds.Chosen{Kind: kind, Options: options}, func(figure chart.Figure) (err error) {
 			file, err = write(kind.Name, figure)
 			return err
 		})
-		if isInapplicable(err) {
-			fmt.Fprintf(a.stderr, "no %s: %s\n", kind.Name, hinted(err))
+		if plotting.IsInapplicable(err) {
+			fmt.Fprintf(a.stderr, "no %s: %s\n", kind.Name, hinted(asRequireError(err)))
 			continue
 		}
 		if err != nil {
-			return err
+			return a.explainNoRuns(ctx, runs.From, err)
 		}
 		drawn[kind.Name] = file
-		load = cmp.Or(load, notes.workload)
-		for _, text := range notes.omissions {
+		load = cmp.Or(load, notes.Workload)
+		for _, text := range notes.Omissions {
 			if omitting[text] == nil {
 				omissions = append(omissions, text)
 			}
 			omitting[text] = append(omitting[text], kind.Name)
 		}
-		for _, warning := range notes.warnings {
+		for _, warning := range notes.Warnings {
 			if !slices.Contains(warnings, warning) {
 				warnings = append(warnings, warning)
 			}
@@ -135,11 +135,4 @@ func firstToShow(load *comparison.Workload, drawn map[string]string) (files []st
 		}
 	}
 	return files
-}
-
-// isInapplicable reports whether err means that a chart does not apply to the runs.
-func isInapplicable(err error) bool {
-	var usage *usageError
-	var empty *emptyError
-	return errors.As(err, &usage) || errors.As(err, &empty) || errors.Is(err, chart.ErrSmall) || errors.Is(err, archive.ErrPruned)
 }

@@ -12,12 +12,8 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/internal/commands/plotting"
 )
-
-// emptyError is the error for a chart with no data.
-type emptyError struct{ why string }
-
-func (e *emptyError) Error() string { return "there is nothing to draw: " + e.why }
 
 // writePictures renders a figure to a file, and returns the file's path. If the figure has several
 // parts, those after the first are also written to files of their own.
@@ -94,14 +90,8 @@ func partFilesAfter(file string, last int) (files []string) {
 // draw renders one picture to a file.
 func (a *app) draw(put fileWriter, figure chart.Figure, file string, picture chart.Format, look chart.Theme) (string, error) {
 	written, err := put(file, func(w io.Writer) error { return figure.Render(w, picture, look) })
-	if errors.Is(err, chart.ErrEmpty) {
-		if len(figure.Missing) > 0 {
-			return "", &emptyError{strings.Join(figure.Missing, "; ")}
-		}
-		return "", &emptyError{"no operation of the selected runs succeeded: `benchctl runs` shows the error counts"}
-	}
 	if err != nil {
-		return "", err
+		return "", plotting.ExplainEmpty(figure, err)
 	}
 	fmt.Fprintln(a.stderr, "wrote", written)
 	missing := figure.MissingGlyphs()

@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/commands/plotting"
 	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
@@ -134,7 +135,7 @@ func (a *app) plotExperiment(ctx context.Context, from *archive.Archive, id int6
 		return err
 	}
 	kind, options := kinds.Fitting(load)
-	figure, err := figureOf(ctx, from, kind, load, options)
+	figure, err := plotting.FigureOf(ctx, from, kind, load, options)
 	if err != nil {
 		return err
 	}

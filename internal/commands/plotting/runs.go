@@ -1,4 +1,6 @@
-package main
+// Package plotting builds the chart of a kind from selected runs. The command `plot` and the web UI share it, so
+// that both draw the same.
+package plotting
 
 import (
 	"cmp"
@@ -12,21 +14,20 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/selection"
 )
 
-// chartRuns holds the selected runs, and finds among them those that a chart shows.
-type chartRuns struct {
-	app        *app
-	from       *archive.Archive
-	expression *selection.Expression
-	ids        []int64 // nil for all runs
-	needs      comparison.Needs
-	file       string // the chart that recorded the runs, if any
-	earlier    bool   // a release up to 0.10 drew that chart
-	asInDeck   bool   // the review's experiment comes first, even if only one workload is selected
+// Runs holds the selected runs, and finds among them those that a chart shows.
+type Runs struct {
+	From       *archive.Archive
+	Expression *selection.Expression
+	IDs        []int64 // nil for all runs
+	Needs      comparison.Needs
+	File       string                // the chart that recorded the runs, if any
+	Earlier    bool                  // a release up to 0.10 drew that chart
+	AsInDeck   bool                  // the review's experiment comes first, even if only one workload is selected
+	Warn       func(absent []string) // receives the notes on selected runs that have no result
 
 	all        *comparison.Comparison
 	reviewed   *results.Result
@@ -34,81 +35,46 @@ type chartRuns struct {
 	judged     map[int64]*comparison.Comparison // by experiment; 0 stands for all runs
 }
 
-// chartNotes is what `plot` says about a chart.
-type chartNotes struct {
-	workload  *comparison.Workload // nil for a history or a table
-	omissions []string
-	warnings  []string
+// Notes holds the remarks on a chart.
+type Notes struct {
+	Workload  *comparison.Workload // nil for a history or a table
+	Choice    string               // says which of the selected runs the chart shows, unless it shows all
+	Omissions []string             // begins with the choice
+	Warnings  []string
 }
 
-// selectChartRuns finds the selected runs or, when a chart file is redrawn, the runs recorded in that file.
-func (a *app) selectChartRuns(
-	ctx context.Context, from *archive.Archive, of chart.Provenance, file string, needs comparison.Needs,
-) (*chartRuns, error) {
-	expression, err := selected(ctx, from, []string{of.Selection})
-	if err != nil {
-		return nil, err
-	}
-	r := &chartRuns{app: a, from: from, expression: expression, needs: needs, file: file, judged: map[int64]*comparison.Comparison{}}
-	if file == "" {
-		var unmatched []selection.Missing
-		r.ids, unmatched, err = comparison.Find(ctx, from, expression)
-		if err != nil {
-			return nil, a.explainNoRuns(ctx, from, err)
-		}
-		a.warnOfUnmatched(ctx, from, unmatched)
-		return r, nil
-	}
-	r.earlier = of.EarlierLayout
-	var missing []string
-	r.ids, missing, err = from.Identified(ctx, of.Runs)
-	if err != nil {
-		return nil, err
-	}
-	if len(missing) > 0 {
-		return nil, fmt.Errorf(
-			"%s has %d of the %d runs that %s was drawn from (%s is missing): use --archive to choose an archive that"+
-				" has them all",
-			a.archivePath, len(r.ids), len(of.Runs), file, missing[0])
-	}
-	if !needs.Alone {
-		r.ids, err = withUnfinished(ctx, from, r.ids, expression)
-	}
-	return r, err
-}
-
-// read reads all selected runs once.
-func (r *chartRuns) read(ctx context.Context) error {
+// Read reads all selected runs once.
+func (r *Runs) Read(ctx context.Context) error {
 	if r.all != nil {
 		return nil
 	}
-	c, err := comparison.Again(ctx, r.from, r.ids, r.expression, r.needs)
-	return r.accept(ctx, c, err)
+	c, err := comparison.Again(ctx, r.From, r.IDs, r.Expression, r.Needs)
+	return r.accept(c, err)
 }
 
 // accept checks the result of reading all selected runs, and keeps the first.
-func (r *chartRuns) accept(ctx context.Context, c *comparison.Comparison, err error) error {
+func (r *Runs) accept(c *comparison.Comparison, err error) error {
 	if err != nil {
-		return r.app.explainNoRuns(ctx, r.from, asRequireError(err))
+		return err
 	}
-	if r.all == nil && r.file == "" {
-		report.Notes(r.app.stderr, "!", c.Absent)
+	if r.all == nil && r.Warn != nil {
+		r.Warn(c.Absent)
 	}
 	r.all = cmp.Or(r.all, c)
 	switch {
 	case len(c.Workloads) > 0:
 		return nil
-	case r.file != "" && r.expression.OfOperations():
+	case r.File != "" && r.Expression.OfOperations():
 		return fmt.Errorf(
 			"the selection %q of %s matches no operation of these runs in %s: it uses numbers that differ between "+
 				"archives; plot the chart without --from",
-			r.expression, r.file, r.app.archivePath)
+			r.Expression, r.File, r.From.Path())
 	}
-	return fmt.Errorf("there is nothing to draw: %s", c.Nothing())
+	return &EmptyError{c.Nothing()}
 }
 
-// draw builds a chart, and passes it to `write`.
-func (r *chartRuns) draw(ctx context.Context, chosen kinds.Chosen, write func(chart.Figure) error) (chartNotes, error) {
+// Draw builds a chart, and passes it to `write`.
+func (r *Runs) Draw(ctx context.Context, chosen kinds.Chosen, write func(chart.Figure) error) (Notes, error) {
 	var figure chart.Figure
 	var choice string
 	var err error
@@ -121,7 +87,7 @@ func (r *chartRuns) draw(ctx context.Context, chosen kinds.Chosen, write func(ch
 		return r.drawFirst(ctx, chosen, write)
 	}
 	if err != nil {
-		return chartNotes{}, err
+		return Notes{}, err
 	}
 	if r.all != nil {
 		figure.Stores = r.all.Stores()
@@ -130,17 +96,17 @@ func (r *chartRuns) draw(ctx context.Context, chosen kinds.Chosen, write func(ch
 }
 
 // notesOf returns the notes on a figure. `choice` says which of the selected runs it shows, or is empty.
-func notesOf(figure chart.Figure, l *comparison.Workload, choice string) chartNotes {
+func notesOf(figure chart.Figure, l *comparison.Workload, choice string) Notes {
 	omissions := append([]string{choice, figure.Provenance.Basis}, figure.Missing...)
 	omissions = slices.DeleteFunc(omissions, func(text string) bool { return text == "" || slices.Contains(figure.Warnings, text) })
-	return chartNotes{workload: l, omissions: omissions, warnings: figure.Warnings}
+	return Notes{Workload: l, Choice: choice, Omissions: omissions, Warnings: figure.Warnings}
 }
 
 // drawFirst draws the first candidate to which a kind applies. If there is none, it returns the first one's reason.
-func (r *chartRuns) drawFirst(ctx context.Context, chosen kinds.Chosen, write func(chart.Figure) error) (chartNotes, error) {
+func (r *Runs) drawFirst(ctx context.Context, chosen kinds.Chosen, write func(chart.Figure) error) (Notes, error) {
 	candidates, err := r.candidatesFor(ctx, chosen.Kind)
 	if err != nil {
-		return chartNotes{}, err
+		return Notes{}, err
 	}
 	comparesGroups := chosen.Name == "verdict" || chosen.Options.Versus != ""
 	if comparesGroups && len(r.all.Workloads) > 1 { // each group may have an experiment of its own
@@ -154,19 +120,19 @@ func (r *chartRuns) drawFirst(ctx context.Context, chosen kinds.Chosen, write fu
 		}
 		c, err := r.judge(ctx, candidate)
 		if errors.Is(err, comparison.ErrTarget) {
-			reason = cmp.Or(reason, asRequireError(err))
+			reason = cmp.Or(reason, err)
 			continue
 		}
 		if err != nil {
-			return chartNotes{}, err
+			return Notes{}, err
 		}
 		for _, l := range newestWorkloadsFirst(c) {
 			first = cmp.Or(first, l)
 			figure, err := r.figure(ctx, chosen, l)
-			skipped := isInapplicable(err)
+			skipped := IsInapplicable(err)
 			if err == nil {
 				err = write(figure)
-				skipped = errors.As(err, new(*emptyError))
+				skipped = errors.As(err, new(*EmptyError))
 			}
 			if !skipped {
 				return notesOf(figure, l, r.describeChoice(candidate, l)), err
@@ -180,15 +146,15 @@ func (r *chartRuns) drawFirst(ctx context.Context, chosen kinds.Chosen, write fu
 	if errors.Is(reason, kinds.ErrSeveralRuns) {
 		return r.drawNewestRun(ctx, chosen, first, write)
 	}
-	return chartNotes{}, cmp.Or[error](reason, &emptyError{"no selected experiment has a complete run"})
+	return Notes{}, cmp.Or[error](reason, &EmptyError{"no selected experiment has a complete run"})
 }
 
 // figure builds the chart of one workload.
-func (r *chartRuns) figure(ctx context.Context, chosen kinds.Chosen, l *comparison.Workload) (chart.Figure, error) {
-	if r.earlier && !chosen.Options.Brief && !chosen.Options.Floor && chosen.Options.Metric == "" {
+func (r *Runs) figure(ctx context.Context, chosen kinds.Chosen, l *comparison.Workload) (chart.Figure, error) {
+	if r.Earlier && !chosen.Options.Brief && !chosen.Options.Floor && chosen.Options.Metric == "" {
 		chosen.Options.Metric = earlierMetrics(chosen.Name, l)
 	}
-	figure, err := figureOf(ctx, r.from, chosen.Kind, l, chosen.Options)
+	figure, err := FigureOf(ctx, r.From, chosen.Kind, l, chosen.Options)
 	if err != nil {
 		return figure, err
 	}
@@ -213,8 +179,8 @@ func newestWorkloadsFirst(c *comparison.Comparison) []*comparison.Workload {
 	})
 }
 
-func (r *chartRuns) describeChoice(c results.Candidate, l *comparison.Workload) string {
-	if c.Experiment == 0 && len(r.all.Workloads) > 1 && r.file == "" {
+func (r *Runs) describeChoice(c results.Candidate, l *comparison.Workload) string {
+	if c.Experiment == 0 && len(r.all.Workloads) > 1 && r.File == "" {
 		return fmt.Sprintf("drew the experiments of %s: add workload:NAME for others", l.Name)
 	}
 	if c.Experiment == 0 {
@@ -232,18 +198,18 @@ func (r *chartRuns) describeChoice(c results.Candidate, l *comparison.Workload) 
 
 // candidatesFor returns the experiments that a kind may show, in order of preference. If there is nothing to
 // choose, it returns one candidate that stands for all selected runs.
-func (r *chartRuns) candidatesFor(ctx context.Context, kind kinds.Kind) ([]results.Candidate, error) {
+func (r *Runs) candidatesFor(ctx context.Context, kind kinds.Kind) ([]results.Candidate, error) {
 	whole := []results.Candidate{{}}
-	err := r.read(ctx)
+	err := r.Read(ctx)
 	if err != nil {
 		return nil, err
 	}
 	oneWorkload := len(r.all.Workloads) == 1
-	if r.file != "" || oneWorkload && (!r.asInDeck || len(r.all.SelectedOf()) == 1) {
+	if r.File != "" || oneWorkload && (!r.AsInDeck || len(r.all.SelectedOf()) == 1) {
 		return whole, nil
 	}
 	if r.candidates == nil {
-		r.candidates, err = results.Candidates(ctx, r.from, r.all, r.expression)
+		r.candidates, err = results.Candidates(ctx, r.From, r.all, r.Expression)
 		if err != nil {
 			return nil, err
 		}
@@ -270,7 +236,7 @@ func (r *chartRuns) candidatesFor(ctx context.Context, kind kinds.Kind) ([]resul
 }
 
 // threadSweeps returns the selected experiments that measured a workload with several thread counts.
-func (r *chartRuns) threadSweeps() map[int64]bool {
+func (r *Runs) threadSweeps() map[int64]bool {
 	sweeps := map[int64]bool{}
 	for _, l := range r.all.Workloads {
 		for _, g := range selection.GroupBy(l.Runs, "experiment") {
@@ -283,58 +249,61 @@ func (r *chartRuns) threadSweeps() map[int64]bool {
 }
 
 // judge returns the comparison of a candidate's runs, with the verdicts of their gates.
-func (r *chartRuns) judge(ctx context.Context, candidate results.Candidate) (c *comparison.Comparison, err error) {
+func (r *Runs) judge(ctx context.Context, candidate results.Candidate) (c *comparison.Comparison, err error) {
 	c = r.judged[candidate.Experiment]
 	if c != nil {
 		return c, nil
 	}
 	c = r.all
 	if candidate.Experiment != 0 {
-		c, err = comparison.Again(ctx, r.from, candidate.Runs, r.expression, r.needs)
+		c, err = comparison.Again(ctx, r.From, candidate.Runs, r.Expression, r.Needs)
 		if err != nil {
 			return nil, err
 		}
 	}
-	err = results.JudgeGates(ctx, r.from, c)
+	err = results.JudgeGates(ctx, r.From, c)
 	if err != nil {
 		return nil, err
+	}
+	if r.judged == nil {
+		r.judged = map[int64]*comparison.Comparison{}
 	}
 	r.judged[candidate.Experiment] = c
 	return c, nil
 }
 
 // drawNewestRun draws a kind that shows a single run.
-func (r *chartRuns) drawNewestRun(
+func (r *Runs) drawNewestRun(
 	ctx context.Context, chosen kinds.Chosen, of *comparison.Workload,
 	write func(chart.Figure) error,
-) (chartNotes, error) {
+) (Notes, error) {
 	run := newestRun(of)
-	c, err := comparison.Again(ctx, r.from, []int64{run.ID}, r.expression, r.needs)
+	c, err := comparison.Again(ctx, r.From, []int64{run.ID}, r.Expression, r.Needs)
 	if err != nil {
-		return chartNotes{}, err
+		return Notes{}, err
 	}
-	l, err := onlyWorkload(c)
+	l, err := OnlyWorkload(c)
 	if err != nil {
-		return chartNotes{}, err
+		return Notes{}, err
 	}
 	figure, err := r.figure(ctx, chosen, l)
 	if err != nil {
-		return chartNotes{}, err
+		return Notes{}, err
 	}
 	choice := fmt.Sprintf("drew run %d, the newest of experiment %d (%s): add run:N for another", run.ID, run.Experiment, l.Name)
 	return notesOf(figure, l, choice), write(figure)
 }
 
 // history builds the history of the selected runs or, if they have none together, that of the first candidate's workload.
-func (r *chartRuns) history(ctx context.Context, chosen kinds.Chosen) (figure chart.Figure, choice string, err error) {
+func (r *Runs) history(ctx context.Context, chosen kinds.Chosen) (figure chart.Figure, choice string, err error) {
 	c, err := r.readHistory(ctx, chosen.Options)
-	err = r.accept(ctx, c, err)
+	err = r.accept(c, err)
 	if err != nil {
 		return figure, "", err
 	}
-	figure, reason := historyFigure(ctx, r.from, c, chosen)
+	figure, reason := historyFigure(ctx, r.From, c, chosen)
 	several := slices.ContainsFunc(r.all.Workloads, func(l *comparison.Workload) bool { return l.Name != r.all.Workloads[0].Name })
-	if !several || r.file != "" {
+	if !several || r.File != "" {
 		return figure, "", reason
 	}
 	if errors.Is(reason, kinds.ErrHistory) && chosen.Options.Change == 0 {
@@ -343,21 +312,21 @@ func (r *chartRuns) history(ctx context.Context, chosen kinds.Chosen) (figure ch
 	return figure, fmt.Sprintf("drew the experiments of %s: add workload:NAME for others", figure.Provenance.Workload), reason
 }
 
-func (r *chartRuns) readHistory(ctx context.Context, o kinds.Options) (*comparison.Comparison, error) {
-	if r.file != "" && o.By == "" { // a chart of a table of experiments records its form
-		return comparison.Again(ctx, r.from, r.ids, r.expression, r.needs)
+func (r *Runs) readHistory(ctx context.Context, o kinds.Options) (*comparison.Comparison, error) {
+	if r.File != "" && o.By == "" { // a chart of a table of experiments records its form
+		return comparison.Again(ctx, r.From, r.IDs, r.Expression, r.Needs)
 	}
-	return results.ForHistory(ctx, r.from, r.ids, r.expression, r.needs)
+	return results.ForHistory(ctx, r.From, r.IDs, r.Expression, r.Needs)
 }
 
 // historyOfCandidate builds the history of the first workload that has one, in the order of the candidates.
-func (r *chartRuns) historyOfCandidate(ctx context.Context, chosen kinds.Chosen) (chart.Figure, error) {
+func (r *Runs) historyOfCandidate(ctx context.Context, chosen kinds.Chosen) (chart.Figure, error) {
 	candidates, err := r.candidatesFor(ctx, chosen.Kind)
 	if err != nil {
 		return chart.Figure{}, err
 	}
 	workloads := map[int64]string{}
-	err = r.from.Values(ctx, []string{"workload"}, func(id int64, values []string) { workloads[id], _, _ = strings.Cut(values[0], "@") })
+	err = r.From.Values(ctx, []string{"workload"}, func(id int64, values []string) { workloads[id], _, _ = strings.Cut(values[0], "@") })
 	if err != nil {
 		return chart.Figure{}, err
 	}
@@ -375,12 +344,12 @@ func (r *chartRuns) historyOfCandidate(ctx context.Context, chosen kinds.Chosen)
 	var reason error
 	for _, name := range names {
 		slices.Sort(runs[name])
-		c, err := results.ForHistory(ctx, r.from, runs[name], r.expression, r.needs)
+		c, err := results.ForHistory(ctx, r.From, runs[name], r.Expression, r.Needs)
 		if err != nil {
-			return chart.Figure{}, asRequireError(err)
+			return chart.Figure{}, err
 		}
-		figure, err := historyFigure(ctx, r.from, c, chosen)
-		if !isInapplicable(err) {
+		figure, err := historyFigure(ctx, r.From, c, chosen)
+		if !IsInapplicable(err) {
 			return figure, err
 		}
 		reason = cmp.Or(reason, err)

@@ -1,4 +1,4 @@
-package main
+package plotting
 
 import (
 	"context"
@@ -14,19 +14,20 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/review"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 )
 
-// This file has what `plot` takes from the review of the selected runs.
+// This file has what a chart takes from the review of the selected runs.
 
-func (r *chartRuns) readReview(ctx context.Context) (*results.Result, error) {
+func (r *Runs) readReview(ctx context.Context) (*results.Result, error) {
 	if r.reviewed != nil {
 		return r.reviewed, nil
 	}
-	q := results.Query{Selection: r.expression, IDs: r.ids, Needs: kinds.NeedsOf(kinds.All...), Contrast: true, Review: true}
-	q.Require = strings.FieldsFunc(r.needs.Targets, func(c rune) bool { return c == '\n' })
-	result, err := results.Of(ctx, r.from, q)
+	q := results.Query{Selection: r.Expression, IDs: r.IDs, Needs: kinds.NeedsOf(kinds.All...), Contrast: true, Review: true}
+	q.Require = strings.FieldsFunc(r.Needs.Targets, func(c rune) bool { return c == '\n' })
+	result, err := results.Of(ctx, r.From, q)
 	if err != nil {
-		return nil, r.app.explainNoRuns(ctx, r.from, asRequireError(err))
+		return nil, err
 	}
 	r.reviewed = result
 	return result, nil
@@ -34,14 +35,14 @@ func (r *chartRuns) readReview(ctx context.Context) (*results.Result, error) {
 
 // addDistrust puts the review's doubts about a figure's experiment before its warnings, as on a slide. It
 // builds the review only for an experiment that may have any, because that takes longer than a chart.
-func (r *chartRuns) addDistrust(ctx context.Context, figure *chart.Figure, l *comparison.Workload) error {
+func (r *Runs) addDistrust(ctx context.Context, figure *chart.Figure, l *comparison.Workload) error {
 	uids := figure.Provenance.Runs
 	i := slices.IndexFunc(l.Runs, func(run *comparison.Run) bool { return len(uids) > 0 && run.UID == uids[0] })
 	if i < 0 {
 		return nil
 	}
 	experiment := l.Runs[i].Experiment
-	violated, err := hasViolation(ctx, r.from, experiment)
+	violated, err := hasViolation(ctx, r.From, experiment)
 	if err != nil {
 		return err
 	}
@@ -87,13 +88,13 @@ func hasViolation(ctx context.Context, from *archive.Archive, experiment int64) 
 }
 
 // table builds a slide of the review's table.
-func (r *chartRuns) table(ctx context.Context, name string) (figure chart.Figure, choice string, err error) {
+func (r *Runs) table(ctx context.Context, name string) (figure chart.Figure, choice string, err error) {
 	result, err := r.readReview(ctx)
 	if err != nil {
 		return figure, "", err
 	}
 	if result.Review == nil {
-		return figure, "", usagef(
+		return figure, "", errkind.Usagef(
 			"the %s slide needs an execution of the suite compare-stores or a sizing, but the selection has neither",
 			name)
 	}
@@ -104,7 +105,7 @@ func (r *chartRuns) table(ctx context.Context, name string) (figure chart.Figure
 		}
 		choice = "drew " + strings.Join(drawn, " and ") + ", as the report does"
 	}
-	figure, err = review.Table(ctx, r.from, result.Review, name)
+	figure, err = review.Table(ctx, r.From, result.Review, name)
 	figure.Stores = result.Stores()
 	return figure, choice, err
 }

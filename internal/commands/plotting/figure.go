@@ -1,0 +1,129 @@
+package plotting
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/chart/kinds"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/values/errkind"
+)
+
+// EmptyError is the error for a chart with no data.
+type EmptyError struct{ why string }
+
+func (e *EmptyError) Error() string { return "there is nothing to draw: " + e.why }
+
+// ExplainEmpty adds the reason to the error of rendering a figure without values. [Runs.Draw] then tries other runs.
+func ExplainEmpty(figure chart.Figure, err error) error {
+	if !errors.Is(err, chart.ErrEmpty) {
+		return err
+	}
+	if len(figure.Missing) > 0 {
+		return &EmptyError{strings.Join(figure.Missing, "; ")}
+	}
+	return &EmptyError{"no operation of the selected runs succeeded: `benchctl runs` shows the error counts"}
+}
+
+// IsInapplicable reports whether err means that a chart does not apply to the runs.
+func IsInapplicable(err error) bool {
+	reasons := []error{errkind.ErrUsage, comparison.ErrTarget, chart.ErrSmall, archive.ErrPruned}
+	matches := func(reason error) bool { return errors.Is(err, reason) }
+	return errors.As(err, new(*EmptyError)) || slices.ContainsFunc(reasons, matches)
+}
+
+// FigureOf builds a figure of the given kind, or returns a usage error if the kind does
+// not apply to the runs.
+func FigureOf(
+	ctx context.Context, from *archive.Archive, kind kinds.Kind, load *comparison.Workload, options kinds.Options,
+) (chart.Figure, error) {
+	if err := kind.Fits(load); err != nil {
+		return chart.Figure{}, errkind.MarkUsage(err)
+	}
+	if err := kind.Read(ctx, from, load); err != nil {
+		return chart.Figure{}, err
+	}
+	if err := options.Read(ctx, from, load); err != nil {
+		return chart.Figure{}, err
+	}
+	figure, err := kind.Make(load, options)
+	if err != nil {
+		return figure, errkind.MarkUsage(err)
+	}
+	return figure, nil
+}
+
+// historyFigure is like [FigureOf] for a history, which may span several versions of a workload.
+func historyFigure(ctx context.Context, from *archive.Archive, c *comparison.Comparison, chosen kinds.Chosen) (chart.Figure, error) {
+	criteria, err := comparison.WithMargin(chosen.Options.Margin)
+	if err != nil {
+		return chart.Figure{}, errkind.MarkUsage(err)
+	}
+	err = c.JudgeRequired(ctx, from)
+	if err != nil {
+		return chart.Figure{}, err
+	}
+	for _, load := range c.Workloads {
+		err = chosen.Read(ctx, from, load)
+		if err != nil {
+			return chart.Figure{}, err
+		}
+	}
+	figure, err := kinds.History(c, criteria.HistoryIn(c), chosen.Options)
+	if err != nil {
+		return figure, errkind.MarkUsage(err)
+	}
+	return figure, nil
+}
+
+// OnlyWorkload returns the comparison's single workload. Runs of different workloads
+// cannot share a chart.
+func OnlyWorkload(c *comparison.Comparison) (*comparison.Workload, error) {
+	switch len(c.Workloads) {
+	case 0:
+		return nil, fmt.Errorf("there is nothing to draw: %s", c.Nothing())
+	case 1:
+		return c.Workloads[0], nil
+	}
+	return nil, errkind.Usagef("the selected runs are of different workloads, %s: add workload:NAME to the selection", c.Refs())
+}
+
+// earlierMetrics returns the metrics that releases up to 0.10 drew without recording them, or "" if they still are the default.
+func earlierMetrics(kind string, l *comparison.Workload) string {
+	const perThread = string(workload.FigurePerThread)
+	const withMedian = "throughput,p50,p99"
+	var names []string
+	for _, figure := range l.Answers.Figures {
+		if figure != workload.FigureOffered {
+			names = append(names, string(figure))
+		}
+	}
+	answers := strings.Join(names, ",")
+	switch {
+	case kind == "sweep" && answers == withMedian && l.SearchVerdict() == nil:
+		return withMedian
+	case kind == "replication" && !isMatrix(l) && len(l.Executed()) <= 2:
+		return withMedian
+	case kind == "replication":
+		return "throughput,p99"
+	case kind == "tradeoff", kind == "latency" && isMatrix(l):
+		return "p99,p50"
+	case kind == "threads" && !isMatrix(l):
+		return perThread + ",throughput"
+	case kind == "answers" && answers == perThread && !l.Answers.Declared:
+		return perThread
+	}
+	return ""
+}
+
+func isMatrix(l *comparison.Workload) bool {
+	fitting, _ := kinds.Fitting(l)
+	return selection.Differs(l.Runs, "threads") && (fitting.Name == "hardware" || l.Summarize().Matrix != nil)
+}

@@ -1,0 +1,100 @@
+package plotting
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/chart/kinds"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/spelling"
+	"github.com/benchctl/benchctl/internal/values/errkind"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+)
+
+// SlideKind is a slide whose name is not in [kinds.All].
+type SlideKind struct {
+	Name string
+	of   string // the kind whose brief form it is; empty for a table
+	Help string
+}
+
+// SlideKinds lists those slides.
+var SlideKinds = []SlideKind{
+	{"review", "", "the table with which a report begins"},
+	{"features", "", "the table of each store's features"},
+	{"stores", "answers", "the stores in the main setup"},
+	{"settings", "sweep", "the values of a varied setting"},
+	{"over-time", "history", "what changed between experiments"},
+}
+
+// KindNames returns every value of KIND.
+func KindNames() []string {
+	names := kinds.Names()
+	for _, slide := range SlideKinds {
+		names = append(names, slide.Name)
+	}
+	slices.Sort(names)
+	return names
+}
+
+// FindKind returns the chart with the name of a kind or of a slide.
+func FindKind(name string) (kinds.Chosen, error) {
+	kind, ok := kinds.Find(name)
+	if ok {
+		return kinds.Chosen{Kind: kind}, nil
+	}
+	i := slices.IndexFunc(SlideKinds, func(s SlideKind) bool { return s.Name == name })
+	if i < 0 {
+		suggestion := cmp.Or(suggestKind(name), spelling.Meant(name, KindNames()))
+		return kinds.Chosen{}, errkind.Usagef("unknown chart %q%s; choose from %s", name, suggestion, strings.Join(KindNames(), ", "))
+	}
+	kind, ok = kinds.Find(SlideKinds[i].of)
+	if !ok {
+		kind = kinds.Kind{Name: name, Flags: []string{"brief"}}
+	}
+	options := kinds.Options{Brief: true}
+	if name == "settings" {
+		options.Over = kinds.OverSettings
+	}
+	return kinds.Chosen{Kind: kind, Options: options}, nil
+}
+
+func isTable(kind kinds.Kind) bool {
+	return slices.ContainsFunc(SlideKinds, func(s SlideKind) bool { return s.Name == kind.Name && s.of == "" })
+}
+
+func isOfSizing(kind kinds.Kind) bool {
+	return slices.ContainsFunc(kinds.OfSizing(), func(k kinds.Chosen) bool { return k.Name == kind.Name })
+}
+
+// suggestKind names the chart that shows what a word stands for, or returns "".
+func suggestKind(word string) string {
+	switch word {
+	case "scaling", "scalability":
+		return " (`threads` draws the scaling by threads, and `replication` that by nodes)"
+	case "nodes":
+		return " (`replication` draws the results by nodes)"
+	case "cpu", "memory", "disk", "resources", "usage":
+		return " (`cost` draws the resource usage)"
+	}
+	_, err := comparison.ParseMetrics(word)
+	return phrase.If(err == nil && word != "", " (`answers --metric "+word+"` draws that metric)")
+}
+
+// WithOptions returns a chart with the user's options, and the data that it needs. It fails if a metric is unknown.
+func WithOptions(chosen kinds.Chosen, o kinds.Options) (kinds.Chosen, comparison.Needs, error) {
+	o.Brief = o.Brief || chosen.Options.Brief
+	o.Over = cmp.Or(o.Over, chosen.Options.Over)
+	needs := kinds.NeedsOf(chosen.Kind)
+	needs.Costs = needs.Costs || o.Brief
+	needs.Alike = needs.Alike || comparison.SidedBy(strings.Split(o.By, ",")...).Alike
+	needs.Metrics = chosen.MetricsToRead(o.Metric)
+	names, err := comparison.ParseMetrics(needs.Metrics)
+	if needs.Metrics == o.Metric {
+		o.Metric = strings.Join(names, ",") // without aliases
+		needs.Metrics = o.Metric
+	}
+	chosen.Options = o
+	return chosen, needs, err
+}
