@@ -81,7 +81,8 @@ func TestBehindNginxInABrowser(t *testing.T) {
 			if to := evaluated[string](ctx, t, `document.querySelector(".name a").href`); to != root {
 				t.Errorf("the link to the first page is %s", to)
 			}
-			if err := chromedp.Do(ctx, chromedp.Navigate(root+"runs"), chromedp.Focus("#select"), chromedp.KeyEvent("store:mem")); err != nil {
+			if err := chromedp.Do(ctx, chromedp.Navigate(root+"runs"), chromedp.Focus(".filters summary"), chromedp.KeyEvent(" "),
+				chromedp.Focus("#select"), chromedp.KeyEvent("store:mem")); err != nil {
 				t.Fatal(err)
 			}
 			eventually(t, "a completion", func() bool {

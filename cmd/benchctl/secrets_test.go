@@ -177,7 +177,7 @@ func (c leakCheck) display() {
 	}
 	address := served(c.T, c.archive)
 	for _, page := range []string{"", "runs", "experiments", "experiments/1", "experiments/2", "runs/1", "runs/2", "runs/3", "runs/4", "compare", "compare?by=env.PGPASSWORD",
-		"charts/throughput", "files/report.html", "complete?select=env.PGPASSWORD:", "plugins", "live"} {
+		"charts", "runs?filter=env.PGPASSWORD", "charts/throughput", "files/report.html", "complete?select=env.PGPASSWORD:", "plugins", "live"} {
 		response, err := http.Get(address + page)
 		if err != nil {
 			c.Fatal(err)

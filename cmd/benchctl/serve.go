@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -226,6 +227,11 @@ func (c commands) Report(selection, versus string) string {
 
 func (c commands) Plot(kind, selection string, o kinds.Options) string {
 	words := []string{"plot", kind, selection}
+	terms := strings.Split(selection, " ")
+	needsQuotes := func(term string) bool { return escape.Shell(term) != term || strings.HasPrefix(term, "-") }
+	if !slices.ContainsFunc(terms, needsQuotes) {
+		words = append(words[:2], terms...)
+	}
 	for _, flag := range []struct{ name, value string }{{"--over", o.Over}, {"--by", o.By}, {"--vs", o.Versus}, {"--margin", o.Margin}, {"--metric", o.Metric}} {
 		if flag.value != "" {
 			words = append(words, flag.name, flag.value)
@@ -240,5 +246,5 @@ func (c commands) Plot(kind, selection string, o kinds.Options) string {
 	if o.Floor {
 		words = append(words, "--floor")
 	}
-	return c.line(append(words, "-o", kind+".svg")...)
+	return c.line(append(words, "-o", kind+".png")...)
 }

@@ -76,7 +76,7 @@ func TestTheArchiveInABrowser(t *testing.T) {
 	}
 	const rows = `document.querySelectorAll("tbody tr td:first-child a").length`
 
-	for _, page := range []string{"", "runs", "experiments", "experiments/1", "runs/1", "compare", "charts/history", "sql?query=select+*+from+runs", "workloads", "plugins", "live"} {
+	for _, page := range []string{"", "runs", "experiments", "experiments/1", "runs/1", "compare", "charts", "charts/history", "sql?query=select+*+from+runs", "workloads", "plugins", "live"} {
 		name, _, _ := strings.Cut("serve-"+strings.ReplaceAll(page, "/", "-"), "?")
 		t.Run(name, func(t *testing.T) {
 			for _, c := range []struct {
@@ -104,6 +104,7 @@ func TestTheArchiveInABrowser(t *testing.T) {
 		if n := evaluated[int](ctx, t, rows); n != 8 {
 			t.Fatalf("%d runs are listed", n)
 		}
+		evaluated[bool](ctx, t, `document.querySelector(".filters details").open = true`)
 		do(t, chromedp.Focus("#select"), chromedp.KeyEvent("store:mem"))
 		eventually(t, "the store's whole name", func() bool {
 			return evaluated[bool](ctx, t, `[...document.querySelectorAll("datalist option")].some(o => o.value === "store:memory")`)

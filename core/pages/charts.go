@@ -4,7 +4,8 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
+	"io"
+	"maps"
 	"net/http"
 	"net/url"
 	"slices"
@@ -20,21 +21,36 @@ import (
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/review"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/commands/plotting"
 )
 
 // options reads the chart options from a request.
-func options(r *http.Request) kinds.Options {
+func options(r *http.Request) kinds.Options { return readOptions(r.FormValue) }
+
+func readOptions(value func(name string) string) kinds.Options {
 	return kinds.Options{
-		Over:      r.FormValue("over"),
-		By:        r.FormValue("by"),
-		Versus:    r.FormValue("vs"),
-		Margin:    r.FormValue("margin"),
-		Metric:    r.FormValue("metric"),
-		Published: r.FormValue("published") != "",
-		Floor:     r.FormValue("floor") != "",
-		Brief:     r.FormValue("brief") != "",
+		Over:      value("over"),
+		By:        value("by"),
+		Versus:    value("vs"),
+		Margin:    value("margin"),
+		Metric:    value("metric"),
+		Published: value("published") != "",
+		Floor:     value("floor") != "",
+		Brief:     value("brief") != "",
 	}
+}
+
+// optionsFor drops the options that a kind does not take, because `plot` would reject them.
+func optionsFor(kind string, o kinds.Options) kinds.Options {
+	given := query("", o)
+	maps.DeleteFunc(given, func(flag string, _ []string) bool { return !slices.Contains(flagsOf(kind), flag) })
+	return readOptions(given.Get)
+}
+
+func flagsOf(kind string) []string {
+	chosen, _ := plotting.FindKind(kind) // an unknown kind has none
+	return chosen.Flags
 }
 
 // query encodes a selection and chart options as URL parameters.
@@ -66,11 +82,41 @@ func files(kind string, at url.Values) []report.Link {
 
 // kindOf looks up a chart kind by name.
 func kindOf(name string) (kinds.Kind, error) {
-	kind, ok := kinds.Find(name)
-	if !ok {
-		return kind, &notFound{fmt.Sprintf("Unknown chart %q. Available charts: %s.", name, strings.Join(kinds.Names(), ", "))}
+	chosen, _, err := chartOf(name, kinds.Options{})
+	return chosen.Kind, err
+}
+
+// chartOf returns the chart with the name of a kind or a slide, and the data that it needs.
+func chartOf(name string, o kinds.Options) (chosen kinds.Chosen, needs comparison.Needs, err error) {
+	chosen, err = plotting.FindKind(name)
+	if err != nil {
+		return chosen, needs, &notFound{finding.Capitalize(err.Error()) + "."}
 	}
-	return kind, nil
+	chosen, needs, err = plotting.WithOptions(chosen, optionsFor(name, o))
+	if err != nil {
+		return chosen, needs, badRequestf("%s.", err)
+	}
+	return chosen, needs, nil
+}
+
+// chartRequest holds the arguments of `plot`, and the runs that they select.
+type chartRequest struct {
+	kind       string
+	options    kinds.Options
+	expression *selection.Expression
+	ids        []int64
+}
+
+// draw builds a chart as `plot` does, and passes it to `write`.
+func (s *Server) draw(ctx context.Context, asked chartRequest, write func(chart.Figure) error) (plotting.Notes, error) {
+	chosen, needs, err := chartOf(asked.kind, asked.options)
+	if err != nil {
+		return plotting.Notes{}, err
+	}
+	runs := plotting.Runs{From: s.Archive, Expression: asked.expression, IDs: asked.ids, Needs: needs}
+	runs.AsInDeck = chosen.Name != asked.kind
+	notes, err := runs.Draw(ctx, chosen, func(f chart.Figure) error { return plotting.ExplainEmpty(f, write(f)) })
+	return notes, explainNoRuns(err)
 }
 
 // labels are the form labels of the chart options.
@@ -86,105 +132,11 @@ func metricField(chosen string) field {
 	return f
 }
 
-// needsOf returns what must be read for a chart, or an error if a metric is unknown.
-func needsOf(kind kinds.Kind, o kinds.Options) (comparison.Needs, error) {
-	needs := kinds.NeedsOf(kind)
-	needs.Costs = needs.Costs || o.Brief
-	needs.Metrics = kind.MetricsToRead(o.Metric)
-	return needs, checkMetrics(needs.Metrics)
-}
-
 func checkMetrics(list string) error {
 	if _, err := comparison.ParseMetrics(list); err != nil {
 		return badRequestf("%s.", err)
 	}
 	return nil
-}
-
-// chart shows one kind of chart for each selected workload.
-func (s *Server) chart(w http.ResponseWriter, r *http.Request) error {
-	kind, err := kindOf(r.PathValue("kind"))
-	if err != nil {
-		return err
-	}
-	expression, err := s.selected(r)
-	if err != nil {
-		return err
-	}
-	ids, err := s.find(r.Context(), expression)
-	if err != nil {
-		return err
-	}
-	text, made := expression.String(), options(r)
-	needs, err := needsOf(kind, made)
-	if err != nil {
-		return err
-	}
-	form := selectionForm{Action: "/charts/" + kind.Name, Select: text, Button: "Draw", Command: s.Commands.Plot(kind.Name, text, made)}
-	for _, name := range kind.Flags {
-		if name == "server-metric" {
-			continue // the run page has tables of server metrics instead
-		}
-		f := field{Name: name, Label: labels[name], Value: r.FormValue(name)}
-		if name == "published" || name == "floor" || name == "brief" {
-			f.Values = []string{"", "yes"}
-		}
-		if name == "metric" {
-			f = metricField(f.Value)
-			if perThread := string(workload.FigurePerThread); kind.Name == "threads" && f.Value != perThread {
-				f.Values = append(f.Values, perThread)
-			}
-		}
-		form.Fields = append(form.Fields, f)
-	}
-	help := strings.ReplaceAll(kind.Help, "\n", " ")
-	if err := s.begin(w, frame{Title: "Chart: " + kind.Name, Lead: strings.ToUpper(help[:1]) + help[1:] + ".", Here: "Compare"}); err != nil {
-		return err
-	}
-	if err := execute(w, "choosing", form); err != nil {
-		return err
-	}
-	if err := flushWithProgress(w, "Drawing…"); err != nil {
-		return err
-	}
-	c, err := comparison.Again(r.Context(), s.Archive, ids, expression, needs)
-	if err == nil {
-		err = results.JudgeGates(r.Context(), s.Archive, c)
-	}
-	if err != nil {
-		return explainNoRuns(err)
-	}
-	sized := slices.ContainsFunc(c.Workloads, func(l *comparison.Workload) bool { return len(l.Sizings()) > 0 })
-	if err := execute(w, "choices", []choice{otherKinds(kind.Name, text, sized)}); err != nil {
-		return err
-	}
-	if len(c.Workloads) == 0 {
-		return &notFound{"There is nothing to draw: " + c.Nothing() + "."}
-	}
-	d := &review.Drawing{From: s.Archive, Program: s.Program, Selection: text, Inline: true}
-	const few = 6 // number of workloads
-	for _, l := range c.Workloads[:min(len(c.Workloads), few)] {
-		selected := compared{Comparison: c, selected: text}.ofWorkload(l)
-		figure, err := s.figureOf(r.Context(), kind, made, l)
-		sections, err := sectionsOf(d, figure, err, l, kind.Name, made, selected)
-		if err != nil {
-			return err
-		}
-		if len(c.Workloads) > 1 && len(sections) == 1 {
-			sections[0].Title = l.Ref()
-		} else if len(c.Workloads) > 1 {
-			sections[0].Title = l.Ref() + ": " + sections[0].Title
-		}
-		if err := execute(w, "sections", sections); err != nil {
-			return err
-		}
-	}
-	if more := len(c.Workloads) - few; more > 0 {
-		if err := execute(w, "nothing", fmt.Sprintf("%d more workloads are selected: add workload:NAME to see one of them.", more)); err != nil {
-			return err
-		}
-	}
-	return s.end(w)
 }
 
 // otherKinds returns links to the kinds of chart for the same runs. It omits those of a sizing
@@ -198,21 +150,6 @@ func otherKinds(here, selected string, sized bool) choice {
 		c.Links = append(c.Links, chosenLink{report.Link{Name: name, Address: to("/charts/"+name, selected)}, name == here})
 	}
 	return c
-}
-
-// figureOf builds a workload's chart. If the runs do not suit the kind, the error is a *mistake.
-func (s *Server) figureOf(ctx context.Context, kind kinds.Kind, o kinds.Options, l *comparison.Workload) (chart.Figure, error) {
-	if err := kind.Fits(l); err != nil {
-		return chart.Figure{}, &badRequest{err.Error()}
-	}
-	if err := kind.Read(ctx, s.Archive, l); err != nil {
-		return chart.Figure{}, err
-	}
-	figure, err := kind.Make(l, o)
-	if err != nil {
-		return figure, &badRequest{err.Error()}
-	}
-	return figure, nil
 }
 
 // mostPictures is the number of a chart's pictures that one page shows.
@@ -310,66 +247,108 @@ func (s *Server) file(w http.ResponseWriter, r *http.Request) error {
 	return page.WriteHTML(w)
 }
 
-// picture serves a chart file for the selected runs, or for a single run in any state.
+// allPictures is the value of the parameter `picture` for a file with all parts of a chart, as `plot` writes it.
+const allPictures = "all"
+
+var contentTypes = map[chart.Format]string{chart.SVG: "image/svg+xml", chart.PNG: "image/png", chart.PDF: "application/pdf"}
+
+// picture serves a chart, or its values as CSV.
 func (s *Server) picture(w http.ResponseWriter, r *http.Request, name string) error {
-	kindName, _, _ := strings.Cut(name, ".")
-	kind, err := kindOf(kindName)
+	kind, extension, _ := strings.Cut(name, ".")
+	_, err := kindOf(kind)
 	if err != nil {
 		return err
 	}
-	format, err := chart.ParseFormat(name)
-	if err != nil {
+	as, err := chart.ParseFormat(name)
+	if err != nil && extension != "csv" {
 		return &badRequest{err.Error()}
 	}
 	expression, err := s.selected(r)
 	if err != nil {
 		return err
 	}
-	figure, err := s.fileFigure(r, kind, expression)
-	if err != nil {
-		return err
-	}
-	figure.Provenance.Program, figure.Provenance.Selection = s.Program, expression.String()
-	pictures := figure.Pictures()
-	number, err := strconv.Atoi(cmp.Or(r.FormValue("picture"), "1"))
-	if err != nil || number < 1 || number > len(pictures) {
-		return badRequestf("Invalid picture %.20q: want a number from 1 to %d.", r.FormValue("picture"), len(pictures))
-	}
-	figure = pictures[number-1]
-	attach(w, figure.FileName(name), map[chart.Format]string{chart.SVG: "image/svg+xml", chart.PNG: "image/png", chart.PDF: "application/pdf"}[format])
-	err = figure.Render(w, format, chart.Slide)
-	if errors.Is(err, chart.ErrEmpty) || errors.Is(err, chart.ErrSmall) {
+	err = s.drawFile(r, chartRequest{kind: kind, options: options(r), expression: expression}, func(f chart.Figure) error {
+		f.Provenance.Program = s.Program
+		f.Provenance.Selection = expression.String()
+		if extension != "csv" {
+			return writePicture(w, f, name, as, cmp.Or(r.FormValue("picture"), "1"))
+		}
+		err := f.Pictures()[0].Render(io.Discard, chart.SVG, chart.Slide)
+		if errors.Is(err, chart.ErrEmpty) { // the values must be those of the runs that the picture shows
+			return err
+		}
+		attach(w, name, "text/csv; charset=utf-8")
+		return writeValues(w, f)
+	})
+	if errors.Is(err, chart.ErrEmpty) || plotting.IsInapplicable(err) {
 		return &badRequest{err.Error()}
 	}
 	return err
 }
 
-// fileFigure builds the figure for a chart file.
-func (s *Server) fileFigure(r *http.Request, kind kinds.Kind, expression *selection.Expression) (chart.Figure, error) {
-	run, none := strconv.ParseInt(r.FormValue("run"), 10, 64)
-	if kind.Name == "history" && none != nil {
-		return s.historyFile(r, expression)
+// writePicture sends one part of a chart, or all.
+func writePicture(w http.ResponseWriter, figure chart.Figure, name string, as chart.Format, part string) error {
+	if part == allPictures {
+		attach(w, name, contentTypes[as])
+		err := figure.Render(w, as, chart.Slide)
+		if !errors.Is(err, chart.ErrSmall) {
+			return err
+		}
+		part = "1" // it says how many parts there are
 	}
-	needs, err := needsOf(kind, options(r))
+	pictures := figure.Pictures()
+	number, err := strconv.Atoi(part)
+	if err != nil || number < 1 || number > len(pictures) {
+		return badRequestf("Invalid picture %.20q: want a number from 1 to %d.", part, len(pictures))
+	}
+	figure = pictures[number-1]
+	attach(w, figure.FileName(name), contentTypes[as])
+	return figure.Render(w, as, chart.Slide)
+}
+
+// drawFile builds the figure of a file, and passes it to `write`.
+func (s *Server) drawFile(r *http.Request, asked chartRequest, write func(chart.Figure) error) error {
+	var figure chart.Figure
+	run, err := strconv.ParseInt(r.FormValue("run"), 10, 64)
+	switch {
+	case err == nil:
+		figure, err = s.figureOfRun(r.Context(), asked, run)
+	case asked.kind == "history":
+		figure, err = s.historyFile(r, asked.expression)
+	default:
+		asked.ids, err = s.find(r.Context(), asked.expression)
+		if err == nil {
+			_, err = s.draw(r.Context(), asked, write)
+		}
+		return err
+	}
+	if err != nil {
+		return err
+	}
+	return write(figure)
+}
+
+// figureOfRun builds the chart of a single run in any state.
+func (s *Server) figureOfRun(ctx context.Context, asked chartRequest, run int64) (chart.Figure, error) {
+	chosen, needs, err := chartOf(asked.kind, asked.options)
 	if err != nil {
 		return chart.Figure{}, err
 	}
-	var c *comparison.Comparison
-	if none == nil {
-		c, err = comparison.Alone(r.Context(), s.Archive, run, needs)
-	} else {
-		c, err = comparison.Select(r.Context(), s.Archive, expression, needs)
+	if !slices.Contains(kinds.Names(), chosen.Name) {
+		return chart.Figure{}, badRequestf("The table %s cannot show a single run.", chosen.Name)
 	}
+	c, err := comparison.Alone(ctx, s.Archive, run, needs)
 	if err == nil {
-		err = results.JudgeGates(r.Context(), s.Archive, c)
+		err = results.JudgeGates(ctx, s.Archive, c)
 	}
 	if err != nil {
 		return chart.Figure{}, explainNoRuns(err)
 	}
-	if len(c.Workloads) != 1 {
-		return chart.Figure{}, badRequestf("A chart file shows one workload, but %d are selected: add workload:NAME.", len(c.Workloads))
+	l, err := plotting.OnlyWorkload(c)
+	if err != nil {
+		return chart.Figure{}, &badRequest{err.Error()}
 	}
-	return s.figureOf(r.Context(), kind, options(r), c.Workloads[0])
+	return plotting.FigureOf(ctx, s.Archive, chosen.Kind, l, chosen.Options)
 }
 
 // attach sets the headers that make the browser download the response.

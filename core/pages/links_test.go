@@ -68,6 +68,7 @@ func kindOf(link *url.URL) string {
 	}
 	query.Del("select")
 	query.Del("run")
+	query.Del("experiment")
 	return path + "?" + query.Encode()
 }
 

@@ -89,10 +89,13 @@ const (
 //go:embed pages.html
 var pagesHTML string
 
+//go:embed filters.html
+var filtersHTML string
+
 //go:embed static
 var static embed.FS
 
-var templates = template.Must(report.Template().Funcs(template.FuncMap{"time": timeOf, "zone": currentZone}).Parse(pagesHTML))
+var templates = template.Must(report.Template().Funcs(template.FuncMap{"time": timeOf, "zone": currentZone}).Parse(pagesHTML + filtersHTML))
 
 // Handler returns the HTTP handler. Its background work stops when ctx is cancelled.
 func (s *Server) Handler(ctx context.Context) http.Handler {
@@ -110,6 +113,7 @@ func (s *Server) Handler(ctx context.Context) http.Handler {
 		"/compare":                   s.compare,
 		"/difference":                s.difference,
 		historyPath:                  s.history,
+		"/charts":                    s.chart,
 		"/charts/{kind}":             s.chart,
 		"/files/{file}":              s.file,
 		"/sql":                       s.sql,
@@ -326,9 +330,10 @@ func (s *Server) static(w http.ResponseWriter, r *http.Request) {
 	switch name {
 	case "style.css":
 		own, _ := static.ReadFile("static/pages.css") // embedded files cannot fail to read
+		filters, _ := static.ReadFile("static/filters.css")
 		charts, _ := static.ReadFile("static/uplot/uPlot.min.css")
 		w.Header().Set("Content-Type", "text/css; charset=utf-8")
-		_, _ = io.WriteString(w, report.Style+string(charts)+string(own)) // fails only if the client has disconnected
+		_, _ = io.WriteString(w, report.Style+string(charts)+string(own)+string(filters)) // fails only if the client has disconnected
 	case "charts.js":
 		w.Header().Set("Content-Type", "text/javascript; charset=utf-8")
 		_, _ = io.WriteString(w, report.Script)

@@ -161,6 +161,7 @@ func TestAnEmptyArchive(t *testing.T) {
 	for at, want := range map[string]string{
 		"/": "no runs yet", "/experiments": "no experiments yet", "/compare": "no runs yet", "/charts/history": "no runs yet", "/plugins": "no runs yet",
 		"/runs": "no runs yet", "/files/slides.pdf": "no runs yet",
+		"/charts": "no runs yet", "/charts/threads": "no runs yet",
 		"/runs/last": "no runs yet", "/files/runs.csv": "no runs yet", "/live": "No run in progress", "/workloads": "create-set-delete", "/sql?query=select+count(*)+from+runs": "1 row",
 		"/sql?query=--+why%0D%0A/*+c+*/select+6*7": "1 row",
 	} {
@@ -194,6 +195,8 @@ func TestErrorPages(t *testing.T) {
 		"/?select=last+999":                      "400 last:999",
 		"/?select=999":                           "400 no experiment 999",
 		"/compare?by=op":                         "400 unknown run key",
+		"/charts?experiment=99":                  "404 no runs of experiment",
+		"/files/review.svg?run=1":                "400 single run",
 		"/charts/pie":                            "404 Unknown chart",
 		"/files/throughput.gif":                  "400 the chart file name must end in",
 		"/sql?query=attach+'x'+as+y":             "200 query rejected: only read-only access to this archive is allowed",
@@ -218,7 +221,7 @@ func TestErrorPages(t *testing.T) {
 // be reflected as unescaped HTML.
 func FuzzQuery(f *testing.F) {
 	h := served(f, "")
-	paths := []string{"/", "/experiments", "/compare", "/charts/throughput", "/charts/history", "/charts/sweep", "/charts/verdict", "/files/latency.svg", "/files/runs.csv", "/sql", "/complete", "/difference", "/files/slides.pdf"}
+	paths := []string{"/", "/experiments", "/compare", "/charts/throughput", "/charts/history", "/charts/sweep", "/charts/verdict", "/files/latency.svg", "/files/runs.csv", "/sql", "/complete", "/difference", "/files/slides.pdf", "/charts", "/files/threads.csv"}
 	for _, value := range []string{"", "store:etcd", "(((", `label.x:"<script>alert(1)</script>"`, "last:5 OR", "nodes:1..3 NOT op:set", "/(/", "\x00\xff", "param.size:,"} {
 		f.Add(uint8(0), value, value, "2")
 		f.Add(uint8(2), value, "store", value)
@@ -226,7 +229,7 @@ func FuzzQuery(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, path uint8, first, second, third string) {
 		at := paths[int(path)%len(paths)]
-		query := url.Values{"select": {first}, "by": {second}, "over": {second}, "query": {second}, "vs": {third}, "page": {third}, "baseline": {third}}
+		query := url.Values{"select": {first}, "by": {second}, "over": {second}, "query": {second}, "vs": {third}, "page": {third}, "baseline": {third}, "filter": {second}}
 		w := get(h, "http://localhost"+at+"?"+query.Encode())
 		if w.Code >= 500 {
 			t.Errorf("%s?%s: %d %s", at, query.Encode(), w.Code, text(w.Body))

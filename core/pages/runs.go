@@ -3,6 +3,7 @@ package pages
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"html/template"
 	"net/http"
@@ -45,10 +46,9 @@ func pagerOf(r *http.Request, length int, what string) pager {
 	from, to := (n-1)*perPage, min(n*perPage, length)
 	p := pager{From: min(from+1, length), To: to, Of: length, What: what}
 	at := func(n int) string {
-		query := url.Values{}
-		if selected := r.FormValue("select"); selected != "" {
-			query.Set("select", selected)
-		}
+		query := r.URL.Query()
+		query.Del("page")
+		query.Del(tokenWord)
 		if n > 1 {
 			query.Set("page", strconv.Itoa(n))
 		}
@@ -84,40 +84,61 @@ func link(to, text string) template.HTML {
 	return template.HTML(fmt.Sprintf(`<a href="%s">%s</a>`, template.HTMLEscapeString(to), template.HTMLEscapeString(text)))
 }
 
-// runs lists runs, the newest first.
+// runsPage is the data of the template "run-list".
+type runsPage struct {
+	Filters *filters
+	Nothing string // why no run is listed
+	Links   []report.Link
+	Table   report.Named
+	Pager   pager
+}
+
+// runs lists the runs that the filters select, the newest first.
 func (s *Server) runs(w http.ResponseWriter, r *http.Request) error {
-	expression, err := s.selected(r)
+	entries, err := s.experimentEntries(r.Context())
 	if err != nil {
 		return err
 	}
-	ids, pager, err := s.runsOnPage(r, expression)
-	if err != nil {
-		return err
-	}
-	text := expression.String()
-	form := part{"choosing", selectionForm{Action: "/runs", Select: text, Command: s.Commands.Runs(text), Button: "List"}}
 	title := frame{Title: "Runs", Here: "Runs"}
-	if len(ids) == 0 {
-		return s.page(w, title, form, part{"nothing", "The archive has no runs yet: start one with `benchctl run`."})
+	if len(entries) == 0 {
+		return s.page(w, title, part{"nothing", noRuns})
+	}
+	f, err := s.readFilters(r, entries, false, "workload", "store", "nodes", "threads", "state")
+	if err != nil {
+		return err
+	}
+	f.Home = "/runs"
+	f.Action = "/runs"
+	expression, chosen, err := s.filtered(r, f)
+	if errors.As(err, new(*notFound)) {
+		return s.page(w, title, part{"run-list", runsPage{Filters: f, Nothing: err.Error()}})
+	}
+	if err != nil {
+		return err
+	}
+	ids, pager, err := s.runsOnPage(r, chosen)
+	if err != nil {
+		return err
 	}
 	lines, err := s.Archive.Lines(r.Context(), ids...)
 	if err != nil {
 		return err
 	}
 	slices.SortFunc(lines, func(a, b record.Line) int { return cmp.Compare(slices.Index(ids, a.ID), slices.Index(ids, b.ID)) })
-	var parts []part
-	parts = append(parts, form,
-		part{"links", []report.Link{{Name: "Compare these runs", Address: to("/compare", text)}, {Name: "History", Address: to("/charts/history", text)}, {Name: "All charts", Address: to("/charts/throughput", text)}}},
-		part{"table", listed(lines)}, part{"pager", pager})
-	return s.page(w, title, parts...)
+	text := expression.String()
+	f.Command = s.Commands.Runs(text)
+	state := f.state()
+	state.Set("experiment", f.Experiment)
+	links := []report.Link{
+		{Name: "Charts of these runs", Address: address("/charts", state)},
+		{Name: "Compare these runs", Address: to("/compare", text)},
+		{Name: "History", Address: to(historyPath, text)},
+	}
+	return s.page(w, title, part{"run-list", runsPage{Filters: f, Links: links, Table: listed(lines), Pager: pager}})
 }
 
 // runsOnPage returns the selected runs on the requested page, most recently started first.
-func (s *Server) runsOnPage(r *http.Request, e *selection.Expression) ([]int64, pager, error) {
-	chosen, err := s.find(r.Context(), e)
-	if err != nil {
-		return nil, pager{}, err
-	}
+func (s *Server) runsOnPage(r *http.Request, chosen []int64) ([]int64, pager, error) {
 	if len(chosen) == 0 && len(s.Archive.LeftOut()) == 0 {
 		// After an error, the full read below skips the corrupt runs or fails in the same way.
 		if runs, err := s.Archive.CountRuns(r.Context()); err == nil {

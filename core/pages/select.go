@@ -60,6 +60,8 @@ func (s *Server) find(ctx context.Context, e *selection.Expression) ([]int64, er
 	return ids, explainNoRuns(err)
 }
 
+const noRuns = "The archive has no runs yet: start one with `benchctl run`."
+
 // explainNoRuns turns a NoRuns error into a message that explains why nothing matches.
 func explainNoRuns(err error) error {
 	var none *comparison.NoRuns
@@ -67,7 +69,7 @@ func explainNoRuns(err error) error {
 		return err
 	}
 	if none.Of == 0 {
-		return &notFound{"The archive has no runs yet: start one with `benchctl run`."}
+		return &notFound{noRuns}
 	}
 	var lacking, meant []string
 	for _, m := range none.Missing {
@@ -96,15 +98,19 @@ func withTerm(to, term string) string {
 	return strings.TrimSpace(to + " " + term)
 }
 
-// term formats key:value, with quotes where needed.
-func term(key, value string) string {
+// term formats key:value,value, with quotes where needed.
+func term(key string, values ...string) string {
 	if !plain.MatchString(key) || strings.Contains(key, ":") {
 		key = strconv.Quote(key)
 	}
-	if !plain.MatchString(value) || strings.Contains(value, "..") || strings.HasPrefix(value, "/") {
-		value = strconv.Quote(value)
+	var words []string
+	for _, value := range values {
+		if !plain.MatchString(value) || strings.Contains(value, "..") || strings.HasPrefix(value, "/") {
+			value = strconv.Quote(value)
+		}
+		words = append(words, value)
 	}
-	return key + ":" + value
+	return key + ":" + strings.Join(words, ",")
 }
 
 // selectionForm is the run selection form that several pages share.

@@ -1,5 +1,6 @@
 // Progressive enhancements: local times, selection autocomplete, copy buttons and live charts.
 // All pages work without this script.
+import "./filters.js";
 
 // The server writes times in its own time zone, in which it also reads selections. A button switches
 // to the reader's time, and the browser remembers the choice. Those times name their offset, so that
@@ -65,7 +66,7 @@ document.querySelectorAll("pre.command").forEach((command) => {
   const button = document.createElement("button");
   button.type = "button";
   button.className = "copy";
-  button.textContent = "Copy the command";
+  button.textContent = "Copy";
   button.addEventListener("click", async () => {
     await navigator.clipboard.writeText(command.textContent);
     button.textContent = "Copied";

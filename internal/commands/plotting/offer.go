@@ -1,0 +1,98 @@
+package plotting
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/chart/kinds"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/results"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/workload"
+)
+
+// Offer lists the kinds and the metrics for which some runs have values.
+type Offer struct {
+	Kinds   []string
+	Metrics []string
+	Primary string // the primary metric, if the runs have one workload
+	Dated   bool   // the runs are of several experiments or imported dates
+}
+
+// Offer finds the charts that apply to the runs, without reading their samples. It omits the history, which spans
+// other runs too.
+func (r *Runs) Offer(ctx context.Context) (Offer, error) {
+	var offer Offer
+	needs := kinds.NeedsOf(kinds.All...)
+	needs.Metrics = strings.Join(comparison.MetricNames(), ",")
+	c, err := comparison.Again(ctx, r.From, r.IDs, r.Expression, needs)
+	if err != nil {
+		return offer, err
+	}
+	err = results.JudgeGates(ctx, r.From, c)
+	if err != nil {
+		return offer, err
+	}
+	sampled := map[*comparison.Workload]bool{}
+	for _, l := range c.Workloads {
+		newest, err := r.From.Run(ctx, newestRun(l).ID)
+		if err != nil {
+			return offer, err
+		}
+		sampled[l] = newest.Origin == nil && newest.PrunedAt.IsZero()
+		offer.Dated = offer.Dated || selection.Varies(l.Selected().Runs, comparison.Occasion)
+	}
+	for _, kind := range kinds.All {
+		if slices.ContainsFunc(c.Workloads, func(l *comparison.Workload) bool { return applies(kind, l, sampled[l]) }) {
+			offer.Kinds = append(offer.Kinds, kind.Name)
+		}
+	}
+	for _, name := range append(comparison.MetricNames(), string(workload.FigurePerThread)) {
+		if slices.ContainsFunc(c.Workloads, func(l *comparison.Workload) bool { return hasMetric(l, name) }) {
+			offer.Metrics = append(offer.Metrics, name)
+		}
+	}
+	if len(c.Workloads) == 1 {
+		offer.Primary = c.Workloads[0].Primary().Name
+	}
+	return offer, nil
+}
+
+func applies(kind kinds.Kind, l *comparison.Workload, hasSamples bool) bool {
+	if l.AboutSizing() && !isOfSizing(kind) && kind.Name != "timeline" { // the others have a panel for each step
+		return false
+	}
+	err := kind.Fits(l)
+	if err != nil && !errors.Is(err, kinds.ErrSeveralRuns) { // Draw takes the newest run
+		return false
+	}
+	measured := func(run *comparison.Run) bool { return run.Origin == nil }
+	switch kind.Name {
+	case "history":
+		return false
+	case "threads":
+		return selection.Differs(l.Runs, "threads")
+	case "cdf":
+		return slices.ContainsFunc(l.Runs, measured)
+	case "fairness", "heatmap", "stability", "timeline":
+		return hasSamples
+	}
+	figure, err := kind.Make(l, kinds.Options{})
+	if err != nil {
+		return errors.Is(err, kinds.ErrManySwept) // the user only has to choose an axis
+	}
+	return len(figure.Panels) > 0 && len(figure.Series) > 0
+}
+
+func hasMetric(l *comparison.Workload, name string) bool {
+	for _, part := range l.ResultsOf(workload.Figure(name)) {
+		for _, series := range l.Series {
+			if series.Answer(workload.Figure(name), part).N > 0 {
+				return true
+			}
+		}
+	}
+	return false
+}
