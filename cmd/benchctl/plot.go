@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"strings"
 
@@ -157,6 +158,9 @@ func (a *app) plot(cmd *cobra.Command, asked chart.Provenance, f *plotFlags) err
 	}
 	runs.AsInDeck = chosen.Name != asked.Kind
 	notes, err := runs.Draw(ctx, chosen, write)
+	if errors.Is(err, plotting.ErrOtherNumbers) {
+		return fmt.Errorf("%w; plot the chart without --from", err)
+	}
 	if err != nil {
 		return a.explainNoRuns(ctx, from, asRequireError(err))
 	}
@@ -167,9 +171,9 @@ func (a *app) plot(cmd *cobra.Command, asked chart.Provenance, f *plotFlags) err
 
 // chart checks the flags of a kind, and returns the chart to draw and the data that it needs.
 func (f *plotFlags) chart(asked chart.Provenance, given func(flag string) bool) (chosen kinds.Chosen, needs comparison.Needs, err error) {
-	chosen, err = plotting.FindKind(asked.Kind)
-	if err != nil {
-		return chosen, needs, err
+	chosen, known := plotting.FindKind(asked.Kind)
+	if !known {
+		return chosen, needs, unknownKind(asked.Kind)
 	}
 	err = checkKindFlags(chosen.Kind, given)
 	if err != nil {

@@ -1,12 +1,16 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/chart/kinds"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/spelling"
 	"github.com/benchctl/benchctl/internal/commands/plotting"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // mainKinds lists the kinds that the help shows first.
@@ -57,4 +61,23 @@ func kindsWith(flag string) string {
 		}
 	}
 	return strings.Join(names, ", ")
+}
+
+func unknownKind(name string) error {
+	suggestion := cmp.Or(suggestKind(name), spelling.Meant(name, plotting.KindNames()))
+	return usagef("unknown chart %q%s; choose from %s", name, suggestion, strings.Join(plotting.KindNames(), ", "))
+}
+
+// suggestKind names the chart that shows what a word stands for, or returns "".
+func suggestKind(word string) string {
+	switch word {
+	case "scaling", "scalability":
+		return " (`threads` draws the scaling by threads, and `replication` that by nodes)"
+	case "nodes":
+		return " (`replication` draws the results by nodes)"
+	case "cpu", "memory", "disk", "resources", "usage":
+		return " (`cost` draws the resource usage)"
+	}
+	_, err := comparison.ParseMetrics(word)
+	return phrase.If(err == nil && word != "", " (`answers --metric "+word+"` draws that metric)")
 }

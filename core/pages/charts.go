@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"maps"
 	"net/http"
@@ -21,7 +22,6 @@ import (
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/review"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/commands/plotting"
 )
 
@@ -88,9 +88,10 @@ func kindOf(name string) (kinds.Kind, error) {
 
 // chartOf returns the chart with the name of a kind or a slide, and the data that it needs.
 func chartOf(name string, o kinds.Options) (chosen kinds.Chosen, needs comparison.Needs, err error) {
-	chosen, err = plotting.FindKind(name)
-	if err != nil {
-		return chosen, needs, &notFound{finding.Capitalize(err.Error()) + "."}
+	chosen, known := plotting.FindKind(name)
+	if !known {
+		names := strings.Join(plotting.KindNames(), ", ")
+		return chosen, needs, &notFound{fmt.Sprintf("Unknown chart %q. Available charts: %s.", name, names)}
 	}
 	chosen, needs, err = plotting.WithOptions(chosen, optionsFor(name, o))
 	if err != nil {

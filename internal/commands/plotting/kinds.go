@@ -7,9 +7,6 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/spelling"
-	"github.com/benchctl/benchctl/internal/values/errkind"
-	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // SlideKind is a slide whose name is not in [kinds.All].
@@ -39,15 +36,14 @@ func KindNames() []string {
 }
 
 // FindKind returns the chart with the name of a kind or of a slide.
-func FindKind(name string) (kinds.Chosen, error) {
+func FindKind(name string) (kinds.Chosen, bool) {
 	kind, ok := kinds.Find(name)
 	if ok {
-		return kinds.Chosen{Kind: kind}, nil
+		return kinds.Chosen{Kind: kind}, true
 	}
 	i := slices.IndexFunc(SlideKinds, func(s SlideKind) bool { return s.Name == name })
 	if i < 0 {
-		suggestion := cmp.Or(suggestKind(name), spelling.Meant(name, KindNames()))
-		return kinds.Chosen{}, errkind.Usagef("unknown chart %q%s; choose from %s", name, suggestion, strings.Join(KindNames(), ", "))
+		return kinds.Chosen{}, false
 	}
 	kind, ok = kinds.Find(SlideKinds[i].of)
 	if !ok {
@@ -57,7 +53,7 @@ func FindKind(name string) (kinds.Chosen, error) {
 	if name == "settings" {
 		options.Over = kinds.OverSettings
 	}
-	return kinds.Chosen{Kind: kind, Options: options}, nil
+	return kinds.Chosen{Kind: kind, Options: options}, true
 }
 
 func isTable(kind kinds.Kind) bool {
@@ -66,20 +62,6 @@ func isTable(kind kinds.Kind) bool {
 
 func isOfSizing(kind kinds.Kind) bool {
 	return slices.ContainsFunc(kinds.OfSizing(), func(k kinds.Chosen) bool { return k.Name == kind.Name })
-}
-
-// suggestKind names the chart that shows what a word stands for, or returns "".
-func suggestKind(word string) string {
-	switch word {
-	case "scaling", "scalability":
-		return " (`threads` draws the scaling by threads, and `replication` that by nodes)"
-	case "nodes":
-		return " (`replication` draws the results by nodes)"
-	case "cpu", "memory", "disk", "resources", "usage":
-		return " (`cost` draws the resource usage)"
-	}
-	_, err := comparison.ParseMetrics(word)
-	return phrase.If(err == nil && word != "", " (`answers --metric "+word+"` draws that metric)")
 }
 
 // WithOptions returns a chart with the user's options, and the data that it needs. It fails if a metric is unknown.

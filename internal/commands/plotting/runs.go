@@ -18,6 +18,9 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 )
 
+// ErrOtherNumbers means that the selection in a chart's file is valid only in the archive that it was drawn from.
+var ErrOtherNumbers = errors.New("it uses numbers that differ between archives")
+
 // Runs holds the selected runs, and finds among them those that a chart shows.
 type Runs struct {
 	From       *archive.Archive
@@ -66,9 +69,8 @@ func (r *Runs) accept(c *comparison.Comparison, err error) error {
 		return nil
 	case r.File != "" && r.Expression.OfOperations():
 		return fmt.Errorf(
-			"the selection %q of %s matches no operation of these runs in %s: it uses numbers that differ between "+
-				"archives; plot the chart without --from",
-			r.Expression, r.File, r.From.Path())
+			"the selection %q of %s matches no operation of these runs in %s: %w",
+			r.Expression, r.File, r.From.Path(), ErrOtherNumbers)
 	}
 	return &EmptyError{c.Nothing()}
 }
