@@ -15,7 +15,8 @@ import (
 
 func (a *app) archiveCommand() *cobra.Command {
 	cmd := &cobra.Command{Use: "archive", Short: "Inspect and maintain the archive"}
-	cmd.AddCommand(a.infoCommand(), a.verifyCommand(), a.upgradeCommand(), a.mergeCommand(), a.backupCommand(), a.pruneCommand())
+	cmd.AddCommand(a.infoCommand(), a.verifyCommand(), a.upgradeCommand(), a.mergeCommand(), a.backupCommand())
+	cmd.AddCommand(a.pruneCommand(), a.removeCommand())
 	return cmd
 }
 

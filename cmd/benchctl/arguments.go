@@ -21,6 +21,7 @@ var wanted = map[string]string{
 	"benchctl workload check":   "name one file, as in `benchctl workload check ./mine.yaml`",
 	"benchctl archive merge":    "name the archives to merge, as in `benchctl archive merge theirs.db`",
 	"benchctl archive backup":   "name the backup file, as in `benchctl archive backup copy.db`",
+	"benchctl archive remove":   "select whole experiments, as in experiment:3; `benchctl experiments` lists them",
 	"benchctl history withdraw": "give the ID that `benchctl history` lists, as in `benchctl history withdraw 5f3a9c01`",
 	"benchctl bisect":           "name one workload, as in `benchctl bisect read-write --store etcd --binaries old/etcd,new/etcd`",
 	"benchctl plugin describe":  "name one plugin, as in `benchctl plugin describe etcd`; `benchctl plugin list` lists them",

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/core/results"
 )
 
 // readable checks that the run list and the summaries can be read. The check reports any
@@ -25,33 +26,57 @@ func readable(ctx context.Context, from *archive.Archive) error {
 func (a *app) backupCommand() *cobra.Command {
 	var replace bool
 	cmd := &cobra.Command{
-		Use:   "backup FILE",
-		Short: "Copy the archive, even while runs are being recorded",
+		Use:   "backup FILE [SELECT]",
+		Short: "Copy the archive, or some of its experiments",
 		Long: `Write a consistent snapshot of the archive to FILE without blocking runs in
 progress. FILE appears only once the whole copy is on disk. A run in progress is
 marked as interrupted in the copy and keeps the samples recorded so far.
 
-Corrupt runs are copied unchanged. The backup warns only of corruption that
+With SELECT, FILE holds only those whole experiments, which must have ended.
+
+Corrupt runs are copied unchanged. A full backup warns only of corruption that
 prevents a run from being listed; ` + "`benchctl archive verify`" + ` checks the rest.`,
 		Example: `  benchctl archive backup backup.db
-  benchctl archive backup --replace backup.db`,
-		Args: cobra.ExactArgs(1),
+  benchctl archive backup --replace backup.db experiment:3`,
+		Args:        cobra.MinimumNArgs(1),
+		Annotations: map[string]string{selects: "yes"},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			from, err := a.readArchive(cmd.Context())
+			if isTerm(args[0]) {
+				return usagef("%s looks like SELECT: name the backup file first, or write ./%[1]s", args[0])
+			}
+			from, err := a.openQuietly(cmd.Context())
 			if err != nil {
 				return err
 			}
 			defer from.Close()
+			a.warnOfLostLog(from)
+			var experiments []int64
+			if len(args) > 1 {
+				experiments, err = a.wholeExperiments(cmd.Context(), from, args[1:])
+				if err != nil {
+					return err
+				}
+			}
 			from.OnDamage(func(p archive.Problem) {
-				report.Notes(a.stderr, "!", []string{fmt.Sprintf("run %d of %s is corrupt, and so is its copy in the backup (%s); run `benchctl archive verify` for details", p.RunID, a.archivePath, p.Text)})
+				report.Notes(a.stderr, "!", []string{fmt.Sprintf("run %d of %s is corrupt, and so is any copy in the backup (%s); run `benchctl archive verify` for details", p.RunID, a.archivePath, p.Text)})
 			})
 			if err := readable(cmd.Context(), from); err != nil {
 				return fmt.Errorf("nothing was copied: %w", err)
 			}
 			line := newConsole(a.stderr)
-			err = from.Backup(cmd.Context(), args[0], replace, func(done, total int) {
-				line.status("copied %s", format.Share(float64(done)/float64(max(total, 1))))
-			})
+			contents := ""
+			if len(args) > 1 {
+				contents = ", with " + format.Count(len(experiments), "experiment")
+				line.status("writing %s", args[0])
+				err = from.BackupExperiments(cmd.Context(), args[0], replace, experiments, func(into *archive.Archive) error {
+					line.clear()
+					return a.completeBackup(cmd.Context(), into)
+				})
+			} else {
+				err = from.Backup(cmd.Context(), args[0], replace, func(done, total int) {
+					line.status("copied %s", format.Share(float64(done)/float64(max(total, 1))))
+				})
+			}
 			line.clear()
 			if err != nil {
 				return err
@@ -60,10 +85,32 @@ prevents a run from being listed; ` + "`benchctl archive verify`" + ` checks the
 			if err != nil {
 				return err
 			}
-			fmt.Fprintf(a.stderr, "wrote %s, %s\n", args[0], format.Size(info.Size()))
+			fmt.Fprintf(a.stderr, "wrote %s, %s%s\n", args[0], format.Size(info.Size()), contents)
 			return nil
 		},
 	}
 	cmd.Flags().BoolVar(&replace, "replace", false, "overwrite FILE if it exists")
 	return cmd
+}
+
+// completeBackup derives the tables of a partial backup. It also verifies the runs, because their originals
+// may be removed next.
+func (a *app) completeBackup(ctx context.Context, backup *archive.Archive) error {
+	found, err := backup.Verify(ctx, nil)
+	if err != nil {
+		return err
+	}
+	if len(found.Problems) > 0 {
+		a.printWarning(fmt.Sprintf("the backup has corrupt runs, which a merge would skip (%s); "+
+			"run `benchctl archive verify` for details", found.Problems[0]))
+	}
+	return results.RebuildDerived(ctx, backup, a.printWarning)
+}
+
+// backupWords completes the file, and then the selection.
+func (a *app) backupWords(cmd *cobra.Command, args []string, begun string) ([]string, cobra.ShellCompDirective) {
+	if len(args) == 0 {
+		return files("db")(cmd, args, begun)
+	}
+	return a.selectWords(cmd, args[1:], begun)
 }

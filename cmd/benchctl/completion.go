@@ -202,7 +202,8 @@ func (a *app) argumentCompletions() map[string]completion {
 		"benchctl suite run": suiteArguments, "benchctl suite show": completeFirstArg(words(suites.Names()...)),
 		"benchctl explain":       completeFirstArg(warningCodes),
 		"benchctl help":          completeHelp,
-		"benchctl archive merge": files("db"), "benchctl archive backup": completeFirstArg(files("db")), "benchctl archive prune": a.selectWords,
+		"benchctl archive merge": files("db"), "benchctl archive backup": a.backupWords, "benchctl archive prune": a.selectWords,
+		"benchctl archive remove": a.selectWords,
 	}
 }
 

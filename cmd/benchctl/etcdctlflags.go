@@ -20,6 +20,9 @@ var etcdctlFlags = map[string]string{
 // benchmark tool.
 func (a *app) explainFlagError(cmd *cobra.Command, err error) error {
 	unknown, ok := errors.AsType[*pflag.NotExistError](err)
+	if words := cmd.Flags().Args(); ok && cmd.Name() == "archive" && len(words) > 0 {
+		return cmd.RunE(cmd, words) // reports the unknown subcommand, to which the flag may belong
+	}
 	isBenchmarkFlag := ok && slices.ContainsFunc(benchmarkFlags, func(f benchmarkFlag) bool { return f.name == unknown.GetSpecifiedName() })
 	if isBenchmarkFlag {
 		if advice := a.translateBenchmarkFlags(cmd); advice != "" {

@@ -102,6 +102,7 @@ func (a *app) storeMeant(arg string) string {
 type synonym struct{ names, instead string }
 
 var (
+	removeSynonyms  = []string{"remove", "rm", "delete", "del", "drop", "forget"}
 	commandSynonyms = []synonym{
 		{"list ls log status", "experiments"},
 		{"results summary", "report"},
@@ -150,6 +151,8 @@ func (a *app) commandMeant(cmd *cobra.Command, word string) string {
 	switch {
 	case noSuite == nil:
 		command = "suite run " + word + " -h" // some suites need more arguments
+	case slices.Contains(removeSynonyms, word) && (!cmd.HasParent() || cmd.Name() == "archive"):
+		command = "archive remove -h"
 	case cmd.HasParent():
 	case noWorkload == nil || a.namesStores(word):
 		command = "run " + word

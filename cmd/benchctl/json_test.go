@@ -47,6 +47,7 @@ func TestEveryCommandThatPrintsResultsPrintsJSON(t *testing.T) {
 		"archive upgrade": "archive upgrade",
 		"archive merge":   "archive merge b.db",
 		"archive prune":   "archive prune threads:1",
+		"archive remove":  "archive remove experiment:1 --dry-run",
 		"explain":         "explain cpu-steal",
 		"version":         "version",
 		"import":          "import --published zookeeper-vs-etcd",

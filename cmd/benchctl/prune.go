@@ -114,7 +114,11 @@ func (a *app) printPruned(p archive.Pruned, dryRun bool) {
 	if p.Freed > 0 {
 		fmt.Fprintf(a.stdout, "%s is smaller by %s\n", a.archivePath, format.Size(p.Freed))
 	}
+	a.warnOfUnusedSpace(p)
+}
+
+func (a *app) warnOfUnusedSpace(p archive.Pruned) {
 	if p.Unused > 0 {
-		report.Notes(a.stderr, "!", []string{format.Size(p.Unused) + " could not be freed because a run is in progress: later runs will reuse the space, or prune again afterwards to free it"})
+		report.Notes(a.stderr, "!", []string{format.Size(p.Unused) + " could not be freed because a run is in progress: later runs will reuse the space, or the next prune or removal frees it"})
 	}
 }

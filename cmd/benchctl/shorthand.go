@@ -23,6 +23,7 @@ var selectionArguments = map[string]struct {
 }{
 	"runs": {}, "experiments": {}, "report": {}, "history": {}, "export": {}, "profile": {},
 	"plot": {first: 1}, "archive prune": {keyedNumbers: true},
+	"archive backup": {first: 1}, "archive remove": {keyedNumbers: true},
 }
 
 // acceptShorthand expands the short forms in a selection before its command runs. The command

@@ -113,3 +113,18 @@ func (s shell) runOnTerminal(t *testing.T, line string) (stdout, stderr string, 
 	orFatal(t, tty.Close())
 	return strings.ReplaceAll(string(<-shown), "\r\n", "\n"), stderr, code, err
 }
+
+func TestARemovalNeedsAYesFromATerminal(t *testing.T) {
+	t.Parallel()
+	s := historyShell(t)
+	s.importPuts(t, 1, 1000)
+	const remove = "benchctl archive remove experiment:1"
+	s.expectExit(t, "echo y | "+remove, exitUsage)
+	screen, tty := terminal(t)
+	for _, no := range []string{"\n", "n\n", "\x04"} {
+		fmt.Fprint(screen, no)
+		s.expectExit(t, remove+" < "+tty.Name(), exitFailed)
+	}
+	fmt.Fprintln(screen, "y")
+	expectMentions(t, s.must(t, remove+" < "+tty.Name()), "removed 1 experiment")
+}

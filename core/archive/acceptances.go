@@ -59,17 +59,21 @@ func (a *Archive) Withdraw(ctx context.Context, id string) error {
 
 // Acceptances returns all acceptances, the oldest first. Run is 0 if the archive lacks the run.
 func (a *Archive) Acceptances(ctx context.Context) ([]record.Acceptance, error) {
-	const doing = "read acceptances"
 	rows, err := readAcceptances(ctx, a.reader)
 	if err != nil {
-		return nil, explain(a.path, doing, err)
+		return nil, explain(a.path, "read acceptances", err)
 	}
+	return a.resolveAcceptances(ctx, rows)
+}
+
+// resolveAcceptances gives the rows their runs' numbers, and their parts' current names.
+func (a *Archive) resolveAcceptances(ctx context.Context, rows []archivedAcceptance) ([]record.Acceptance, error) {
 	all := make([]record.Acceptance, len(rows))
 	for i, row := range rows {
 		all[i] = row.Acceptance
 		err := a.reader.QueryRowContext(ctx, "select id from runs where uid = ?", row.runUID).Scan(&all[i].Run)
 		if err != nil && !errors.Is(err, sql.ErrNoRows) {
-			return nil, explain(a.path, doing, err)
+			return nil, explain(a.path, "read acceptances", err)
 		}
 		renamed, err := a.readRenamings(ctx, all[i].Run)
 		if err != nil {

@@ -19,6 +19,7 @@ import (
 	"os"
 	"path/filepath"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/benchctl/benchctl/core/archive/internal/quantiles"
@@ -44,11 +45,16 @@ type Archive struct {
 	lost    string
 	watched *watchedFile // nil until WatchFile
 
-	onDamage func(Problem)
+	onDamage      func(Problem)
+	removedRanges atomic.Int64 // see noticeRemoval
 
 	mu   sync.Mutex
 	open map[*RunWriter]struct{}
 	left []int64 // corrupt runs that reads skip
+
+	// The shared rows that this process has stored for its runs: see restoreShared.
+	environments []record.Environment
+	workloads    []record.Workload
 }
 
 // Changes describes how Open modified an archive.
@@ -111,6 +117,7 @@ func openWriter(ctx context.Context, path string) (*Archive, error) {
 	if me, _, err := self(ctx); err == nil { // BeginRun reports the error
 		a.alive = me.holdLock(filepath.Dir(path))
 	}
+	a.noticeRemoval()
 	return a, nil
 }
 
@@ -179,6 +186,7 @@ func OpenReadOnly(ctx context.Context, path string) (*Archive, error) {
 		return nil, errors.Join(unopened(path, err), a.Close())
 	}
 	a.schema = version
+	a.noticeRemoval()
 	return a, nil
 }
 

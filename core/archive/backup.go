@@ -27,7 +27,12 @@ var backupPages = 1024 // tests lower it
 // so it never blocks runs in progress and uses little CPU. An existing file is overwritten
 // only if `replace` is set. The progress callback receives the number of pages copied and
 // the total.
-func (a *Archive) Backup(ctx context.Context, path string, replace bool, progress func(done, total int)) (err error) {
+func (a *Archive) Backup(ctx context.Context, path string, replace bool, progress func(done, total int)) error {
+	return a.writeBackup(path, replace, func(copied string) error { return a.copyTo(ctx, copied, progress) })
+}
+
+// writeBackup lets `write` create a temporary file, and renames it to path.
+func (a *Archive) writeBackup(path string, replace bool, write func(copied string) error) (err error) {
 	if replace {
 		tidy(path) // a killed reader may have left side files
 	}
@@ -41,7 +46,7 @@ func (a *Archive) Backup(ctx context.Context, path string, replace bool, progres
 	}
 	defer func() { err = errors.Join(err, directory.Remove()) }()
 	copied := filepath.Join(directory.Path, filepath.Base(path))
-	if err := a.copyTo(ctx, copied, progress); err != nil {
+	if err := write(copied); err != nil {
 		return a.explainBackup(path, err)
 	}
 	if err := errors.Join(a.confined(copied), synced(copied), a.vacant(path, replace)); err != nil { // path may have been created during the copy

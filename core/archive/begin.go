@@ -34,6 +34,12 @@ func (a *Archive) Environment(ctx context.Context, e record.Environment) (id int
 		id, err = environmentTable.insert(ctx, tx, e)
 		return err
 	})
+	e.ID = id
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if err == nil && !slices.Contains(a.environments, e) {
+		a.environments = append(a.environments, e)
+	}
 	return id, err
 }
 
@@ -41,6 +47,9 @@ func (a *Archive) Environment(ctx context.Context, e record.Environment) (id int
 // the archive has different content under the same name and version.
 func (a *Archive) Workload(ctx context.Context, w record.Workload) error {
 	doing := fmt.Sprintf("archive workload %s@%d", w.Name, w.Version)
+	a.mu.Lock()
+	a.workloads = append(a.workloads, w)
+	a.mu.Unlock()
 	return a.commit(ctx, doing, func(tx *sql.Tx) error { return a.addWorkload(ctx, tx, w) })
 }
 
@@ -156,6 +165,25 @@ func (a *Archive) checkOwner(ctx context.Context, from queryer, id int64, me own
 	}
 }
 
+// restoreShared stores a run's environment and workload again, if another process has removed them with
+// their last experiment since this process stored them.
+func (a *Archive) restoreShared(ctx context.Context, tx *sql.Tx, r record.Run) error {
+	var hasEnvironment, hasWorkload bool
+	err := tx.QueryRowContext(ctx, "select ? in (select id from environments), ? in (select sha256 from workloads)",
+		r.Environment, r.WorkloadSHA256).Scan(&hasEnvironment, &hasWorkload)
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	i := slices.IndexFunc(a.environments, func(e record.Environment) bool { return e.ID == r.Environment })
+	if err == nil && !hasEnvironment && i >= 0 {
+		_, err = environmentTable.insert(ctx, tx, a.environments[i])
+	}
+	i = slices.IndexFunc(a.workloads, func(w record.Workload) bool { return w.SHA256 == r.WorkloadSHA256 })
+	if err == nil && !hasWorkload && i >= 0 {
+		err = a.addWorkload(ctx, tx, a.workloads[i])
+	}
+	return err
+}
+
 // BeginRun records the start of a run with the given phases. The run's experiment,
 // workload and environment must already be in the archive.
 func (a *Archive) BeginRun(ctx context.Context, r record.Run, phases []record.Phase) (*RunWriter, error) {
@@ -172,6 +200,10 @@ func (a *Archive) BeginRun(ctx context.Context, r record.Run, phases []record.Ph
 	r.ID, r.State, r.StartedAt = 0, record.Running, time.Now()
 	newMasker(secret.Input).run(&r)
 	err = a.commitDurably(ctx, "begin run", func(tx *sql.Tx) (err error) {
+		err = a.restoreShared(ctx, tx, r)
+		if err != nil {
+			return err
+		}
 		if r.ID, err = runTable.insert(ctx, tx, archivedRun{Run: r, owner: identity}); err != nil {
 			return err
 		}

@@ -165,6 +165,7 @@ var since = withRunColumns([]addition{
 	{19, nil, map[string]string{"evidence": evidenceTable.names()}},
 	{21, map[string][]string{"sizings": asNull(sizingClientColumns)}, nil},
 	{librariesSchema, map[string][]string{"sizings": asNull(sizingLibraryColumns)}, nil},
+	{23, nil, map[string]string{removedTable.name: removedTable.names()}},
 })
 
 // born maps a table to the schema version that created it. It lists only tables that

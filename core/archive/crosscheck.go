@@ -18,6 +18,9 @@ import (
 
 // disagree returns the corruption error for a failed cross-check.
 func (a *Archive) disagree(doing, format string, args ...any) error {
+	if a.noticeRemoval() {
+		return a.removedMeanwhile(doing)
+	}
 	return damaged(a.path, doing, fmt.Errorf(format, args...))
 }
 

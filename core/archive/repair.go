@@ -206,8 +206,13 @@ func (done *Repaired) copySound(ctx context.Context, from *Archive, made string,
 	}
 	// Unreadable acceptances remain only in the copy, and their gates fail again.
 	acceptances, err := readAcceptances(ctx, from.reader)
-	if err != nil && !errors.Is(explain(from.path, "read", err), ErrDamaged) {
-		return explain(from.path, "read acceptances", err)
+	err = from.unlessCorrupt(err)
+	if err != nil {
+		return err
+	}
+	err = transact(ctx, into, func(tx *sql.Tx) error { return keepNumbers(ctx, from, tx, done.SetAside) })
+	if err != nil {
+		return err
 	}
 	return transact(ctx, into, func(tx *sql.Tx) error { return addAcceptances(ctx, tx, acceptances) })
 }
@@ -227,40 +232,37 @@ func transact(ctx context.Context, db *sql.DB, change func(*sql.Tx) error) error
 func copyRun(ctx context.Context, from queryer, tx *sql.Tx, id int64) error {
 	unsealed := part{table: evidenceTable.name, rows: "run_id = ?1"}
 	for _, p := range append(slices.Clip(parts), unsealed) {
-		rows, err := tx.QueryContext(ctx, "select name from pragma_table_info(?)", p.table)
-		if err != nil {
-			return err
-		}
-		columns, err := collect(rows, func(name *string) error { return readRow(rows, name) })
-		if err != nil {
-			return err
-		}
 		verb := "insert"
 		if p.shared {
 			verb = "insert or ignore"
 		}
-		names, marks := strings.Join(columns, ", "), strings.TrimSuffix(strings.Repeat("?, ", len(columns)), ", ")
-		insert, err := tx.PrepareContext(ctx, fmt.Sprintf("%s into %s (%s) values (%s)", verb, p.table, names, marks))
+		err := rowSet{p.table, p.rows}.copy(ctx, from, tx, verb, []int64{id})
 		if err != nil {
-			return err
-		}
-		if err := copyRows(ctx, from, insert, len(columns), "select "+names+" from "+p.table+" where "+p.rows, id); err != nil {
-			return errors.Join(err, insert.Close())
-		}
-		if err := insert.Close(); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func copyRows(ctx context.Context, from queryer, insert *sql.Stmt, columns int, query string, id int64) error {
-	rows, err := from.QueryContext(ctx, query, id)
+// copy copies the rows unchanged, without any columns that a user has added.
+func (s rowSet) copy(ctx context.Context, from queryer, tx *sql.Tx, verb string, ids []int64) error {
+	columns, err := readTexts(ctx, tx, "select name from pragma_table_info(?)", s.table)
+	if err != nil {
+		return err
+	}
+	names := strings.Join(columns, ", ")
+	marks := strings.TrimSuffix(strings.Repeat("?, ", len(columns)), ", ")
+	insert, err := tx.PrepareContext(ctx, fmt.Sprintf("%s into %s (%s) values (%s)", verb, s.table, names, marks))
+	if err != nil {
+		return err
+	}
+	defer insert.Close()
+	rows, err := from.QueryContext(ctx, "select "+names+" from "+s.table+" where "+s.where, values(ids)...)
 	if err != nil {
 		return err
 	}
 	defer rows.Close()
-	values, fields := make([]any, columns), make([]any, columns)
+	values, fields := make([]any, len(columns)), make([]any, len(columns))
 	for i := range values {
 		fields[i] = &values[i]
 	}

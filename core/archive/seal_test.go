@@ -118,7 +118,7 @@ func TestVerifyReportsEveryChange(t *testing.T) {
 	rows, err := db.Query(`select t.name, c.name, c.type,
 			(select group_concat(name, ', ') from pragma_table_info(t.name) where pk > 0)
 		from sqlite_schema t, pragma_table_info(t.name) c where t.type = 'table' and t.name not like 'sqlite%' and t.name not like 'goose%'
-			and t.name not in ('acceptances', 'evidence', 'derivations', 'leads', 'sizings')`) // they are added to sealed runs
+			and t.name not in ('acceptances', 'evidence', 'derivations', 'leads', 'sizings', 'removed_numbers')`) // they are added to sealed runs
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -176,7 +176,7 @@ func TestSealSurvivesRenumbering(t *testing.T) {
 			t.Fatal(err)
 		}
 		v := verification(t, copied)
-		if len(v.Problems) > 0 || !slices.Contains(v.Notes, "runs 1 to 100 were deleted: they are missing, but later runs exist") {
+		if len(v.Problems) > 0 || !slices.Contains(v.Notes, "runs 1 to 100 were deleted or lost: they are missing, and no removal is recorded") {
 			t.Error(v)
 		}
 	}

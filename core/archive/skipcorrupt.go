@@ -118,12 +118,8 @@ func findCorrupt(ids []int64, read func(ids ...int64) error, tries *int) (damage
 func (a *Archive) numbers(ctx context.Context) (ids []int64, err error) {
 	var errs []error
 	for _, from := range []string{"not indexed", "indexed by runs_experiment"} {
-		rows, err := a.reader.QueryContext(ctx, "select id from main.runs "+from)
-		if err == nil {
-			var found []int64
-			found, err = collect(rows, func(id *int64) error { return readRow(rows, id) })
-			ids = append(ids, found...)
-		}
+		found, err := readIDs(ctx, a.reader, "select id from main.runs "+from)
+		ids = append(ids, found...)
 		errs = append(errs, err)
 	}
 	slices.Sort(ids)

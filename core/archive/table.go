@@ -93,8 +93,14 @@ func (t table[T]) insertAll(ctx context.Context, tx *sql.Tx, records []T) error 
 }
 
 func (t table[T]) insertion(verb string) string {
-	marks := strings.TrimSuffix(strings.Repeat("?, ", len(t.columns)), ", ")
-	return verb + " into " + t.name + " (" + t.names() + ") values (" + marks + ")"
+	marks := make([]string, len(t.columns))
+	for i, c := range t.columns {
+		marks[i] = "?"
+		if c.name == "id" && slices.Contains(numberedTables, t.name) {
+			marks[i] = "coalesce(?, " + nextNumber(t.name) + ")"
+		}
+	}
+	return verb + " into " + t.name + " (" + t.names() + ") values (" + strings.Join(marks, ", ") + ")"
 }
 
 // each calls `take` for each row that matches `rest`, the SQL text after the FROM clause.

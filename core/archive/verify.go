@@ -60,10 +60,16 @@ func (a *Archive) Verify(ctx context.Context, progress func(done, total int64)) 
 	if progress == nil {
 		v.progress = func(int64, int64) {}
 	}
-	for _, step := range []func(context.Context) error{v.log, v.definitions, v.pages, v.references, v.states, v.runs, v.others, v.gaps} {
+	a.noticeRemoval()
+	ranges := a.removedRanges.Load()
+	for _, step := range []func(context.Context) error{v.log, v.definitions, v.pages, v.references, v.states, v.runs, v.others, v.removals, v.gaps} {
 		if err := v.damage(0, step(ctx)); err != nil {
 			return v.Verification, err
 		}
+	}
+	a.noticeRemoval()
+	if len(v.Problems) > 0 && a.removedRanges.Load() != ranges {
+		return Verification{}, a.removedMeanwhile("verify")
 	}
 	return v.Verification, nil
 }
@@ -339,11 +345,9 @@ func (v *verifier) others(ctx context.Context) error {
 
 func ignore[T any](*T) error { return nil }
 
-// gaps adds a note for each gap in the run ids. benchctl itself removes runs only in
-// Repair.
+// gaps adds a note for each gap in the run ids that benchctl has no record of.
 func (v *verifier) gaps(ctx context.Context) error {
-	rows, err := v.archive.reader.QueryContext(ctx, `
-		select first, last from (select lag(id, 1, 0) over (order by id) + 1 as first, id - 1 as last from runs) where first <= last`)
+	rows, err := v.archive.reader.QueryContext(ctx, unexplainedGaps(runTable.name))
 	if err != nil {
 		return err
 	}
@@ -351,10 +355,10 @@ func (v *verifier) gaps(ctx context.Context) error {
 	found, err := collect(rows, func(g *gap) error { return readRow(rows, &g.first, &g.last) })
 	for _, g := range found {
 		if g.first == g.last {
-			v.note("run %d was deleted: it is missing, but later runs exist", g.first)
+			v.note("run %d was deleted or lost: it is missing, and no removal is recorded", g.first)
 			continue
 		}
-		v.note("runs %d to %d were deleted: they are missing, but later runs exist", g.first, g.last)
+		v.note("runs %d to %d were deleted or lost: they are missing, and no removal is recorded", g.first, g.last)
 	}
 	return err
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 )
 
 // acceptanceSource is a Source that stores acceptances.
@@ -29,7 +30,7 @@ type HistoryAcceptance struct {
 
 // acceptedPart identifies the part of a line in an acceptance.
 func (l *HistoryLine) acceptedPart() string {
-	return l.Part.Phase + "/" + l.Part.Group + "/" + l.Part.Op
+	return history.AcceptedPart(l.Part.Phase, l.Part.Group, l.Part.Op)
 }
 
 func (l *HistoryLine) acceptedBy(a HistoryAcceptance) bool {
