@@ -130,9 +130,9 @@ func (r *removal) shortenAcceptances(ctx context.Context, from *archive.Archive,
 		return fmt.Errorf("read the accepted levels: %w", err)
 	}
 	for i, kept := range r.plan.Kept {
-		removed := history.AcceptedResultsIn(history.SeriesIn(h.History), kept, experiments)
-		if removed > 0 {
-			r.plan.Kept[i].Results -= removed
+		left := history.AcceptedResultsWithout(history.SeriesIn(h.History), kept, experiments)
+		if left < kept.Results {
+			r.plan.Kept[i].Results = left
 			r.Shortened = append(r.Shortened, r.plan.Kept[i])
 		}
 	}

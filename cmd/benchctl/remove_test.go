@@ -78,11 +78,13 @@ func TestLawARemovedExperimentNeverRan(t *testing.T) {
 	accept := []string{"history", "accept", "--fail-on", "throughput<-10%", "--reason", "slower disks"}
 	for name, c := range map[string]struct {
 		night, throughput int
+		slowerFrom        int
 		withdraws         bool
 	}{
-		"an outlier":                 {5, 100, false},
-		"within the accepted level":  {25, 4000, false},
-		"the newest accepted result": {31, 4000, true},
+		"an outlier":                 {5, 100, 22, false},
+		"within the accepted level":  {25, 4000, 22, false},
+		"within a short level":       {27, 4000, 26, false},
+		"the newest accepted result": {31, 4000, 22, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -91,7 +93,7 @@ func TestLawARemovedExperimentNeverRan(t *testing.T) {
 			tidied := filepath.Join(directory, "tidy.db")
 			part := filepath.Join(directory, "part.db")
 			for night := 2; night <= 30; night += 2 {
-				importNight(t, never, night, 8000-4000*(night/22))
+				importNight(t, never, night, 8000-4000*(night/c.slowerFrom))
 			}
 			archiveOutput(t, never, "archive", "backup", tidied)
 			importNight(t, tidied, c.night, c.throughput) // it comes last, so that the other numbers agree

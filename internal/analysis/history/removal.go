@@ -6,8 +6,9 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// AcceptedResultsIn counts the results of an accepted level that consist only of the given experiments' runs.
-func AcceptedResultsIn(all []*Series, a record.Acceptance, experiments []int64) (count int) {
+// AcceptedResultsWithout returns the number of results in an accepted level once some experiments are gone.
+// Earlier results take their place only if they follow the same regression.
+func AcceptedResultsWithout(all []*Series, a record.Acceptance, experiments []int64) int {
 	isAccepted := func(r Run) bool { return r.ID == a.Run }
 	isOther := func(r Run) bool { return !slices.Contains(experiments, r.Experiment) }
 	for _, s := range all {
@@ -16,16 +17,30 @@ func AcceptedResultsIn(all []*Series, a record.Acceptance, experiments []int64) 
 			if last < 0 || l.Metric.Name != a.Metric || AcceptedPart(l.Part.Phase, l.Part.Group, l.Part.Op) != a.Part {
 				continue
 			}
-			known := l.Known(last)
-			for _, at := range known[max(len(known)-max(a.Results, 0), 0):] {
-				if !slices.ContainsFunc(s.Points[at].Runs, isOther) {
-					count++
-				}
+			points := l.acceptedLevel(last, a.Results)
+			isGone := func(at int) bool { return !slices.ContainsFunc(s.Points[at].Runs, isOther) }
+			if slices.ContainsFunc(points, isGone) {
+				return min(len(slices.DeleteFunc(points, isGone)), a.Results)
 			}
-			return count
 		}
 	}
-	return 0
+	return a.Results
+}
+
+// acceptedLevel returns the points of the accepted results, and the earlier points since their regression.
+func (l *Line) acceptedLevel(last, results int) []int {
+	known := l.Known(last)
+	first := max(len(known)-max(results, 0), 0)
+	if results < FewestInLevel { // the regression was too recent to be a shift
+		return known[first:]
+	}
+	for _, s := range l.Shifts {
+		if s.Worse && s.At <= last && last < s.Until {
+			since, _ := slices.BinarySearch(known, s.At)
+			first = min(first, since)
+		}
+	}
+	return known[first:]
 }
 
 // AcceptedPart identifies the part of a line in an acceptance.
