@@ -126,6 +126,9 @@ func TestRemovalAndBackupAgreeOnTheArchiveOfEveryRelease(t *testing.T) {
 			before := queryRows(t, file, contents)
 			archiveOutput(t, file, "archive", "backup", file+".one", "experiment:2")
 			archiveOutput(t, file, "archive", "backup", file+".rest", "NOT", "experiment:2")
+			if len(plainRows(t, file, "select name from sqlite_schema where name = 'leads'")) > 0 {
+				archiveOutput(t, file, "archive", "upgrade") // earlier releases rounded the last digit differently
+			}
 			archiveOutput(t, file, "archive", "remove", "experiment:2", "--yes")
 			expectSameAnswers(t, file+".rest", file)
 			if free := plainRows(t, file, "pragma freelist_count"); free[0] != "0" {
