@@ -9,9 +9,12 @@ import (
 	"slices"
 	"time"
 
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/execution/libraries"
 	"github.com/benchctl/benchctl/internal/plugin/failover"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // withdrawnCaveat is in the reports of older plugins. They did not measure it, and it is wrong for a frozen leader.
@@ -65,7 +68,7 @@ func (o Outage) adapters() []AdapterImpact {
 	return o.Library.Adapters
 }
 
-// adapters returns the names of the adapters in any of a candidate's failovers.
+// adapters returns the names of the adapters in any of a candidate's failovers, or else the planned ones.
 func (c *Candidate) adapters() (names []string) {
 	for _, o := range c.Outages {
 		for _, a := range o.adapters() {
@@ -74,12 +77,17 @@ func (c *Candidate) adapters() (names []string) {
 			}
 		}
 	}
+	if len(names) == 0 && len(c.runs) > 0 {
+		return libraries.Names(c.runs[0].plannedAdapters)
+	}
 	return names
 }
 
 // adapterFinding converts an adapter's clients in one of a candidate's outages.
 func (c *Candidate) adapterFinding(outage int, name string) *finding.Library {
-	clients := &finding.Library{Unmeasured: finding.NoReport}
+	ofLibraries := func(w record.Warning) bool { return w.Code == warning.LibraryUnmeasured.Code }
+	cause := c.failoverWarning(c.Outages[outage].Failure, ofLibraries).Message
+	clients := &finding.Library{Unmeasured: cmp.Or(cause, finding.NoReport)}
 	for _, a := range c.Outages[outage].adapters() {
 		if a.Adapter == name {
 			clients.Unmeasured = cmp.Or(a.Error, finding.NoReport)

@@ -5,7 +5,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/plugin/failover"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 func TestALibrarysTimelineCountsTheRequestsServedInTime(t *testing.T) {
@@ -43,5 +45,17 @@ func TestALibrarysStallDoesNotDependOnTheTarget(t *testing.T) {
 				t.Errorf("%s, with a target of %v: got %v, want %v", name, limit, got, c.want)
 			}
 		}
+	}
+}
+
+func TestAPlannedAdapterWithoutAReportKeepsItsRow(t *testing.T) {
+	unsettled := warning.LibraryUnmeasured.New(warning.Detail("requests still stalled"))
+	unsettled.Phase = "load_failover"
+	run := &Run{Run: &record.Run{WarningDetails: []record.Warning{unsettled}}}
+	run.plannedAdapters = []string{"/own/mine.py"}
+	c := Candidate{runs: []*targetRun{{Run: run}}, Outages: []Outage{{Failure: LeaderCrash, Clients: &ClientImpact{}}}}
+	rows := c.recovery(LeaderCrash).Adapters
+	if len(rows) != 1 || rows[0].Adapter != "mine.py" || rows[0].Unmeasured != unsettled.Message {
+		t.Errorf("the adapters are %+v", rows)
 	}
 }

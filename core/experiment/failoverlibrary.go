@@ -4,8 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"path/filepath"
-	"slices"
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
@@ -13,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/deployment/variables"
+	"github.com/benchctl/benchctl/internal/execution/libraries"
 	"github.com/benchctl/benchctl/internal/plugin/adapter"
 	"github.com/benchctl/benchctl/internal/plugin/failover"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -58,13 +57,10 @@ func (f *faults) findAdapters() (programs []adapter.Program) {
 	ctx, cancel := context.WithTimeout(f.coming, probeTimeout)
 	defer cancel()
 	store := storename.Driver(f.run.Store)
-	for _, name := range f.run.Libraries {
+	names := libraries.Names(f.run.Libraries)
+	for i, name := range f.run.Libraries {
 		command, err := adapter.Command(ctx, store, name, variables.Make(f.run.Env))
-		program := adapter.Program{Name: filepath.Base(name), Command: command, Shipped: adapter.Shipped(store, name)}
-		namesake := func(other string) bool { return other != name && filepath.Base(other) == program.Name }
-		if slices.ContainsFunc(f.run.Libraries, namesake) {
-			program.Name = name
-		}
+		program := adapter.Program{Name: names[i], Command: command, Shipped: adapter.Shipped(store, name)}
 		if err != nil {
 			program.Error = err.Error()
 		}
