@@ -179,8 +179,7 @@ func (e *export) write(ctx context.Context, from *archive.Archive, expression *s
 // checkTimes warns of the runs that the export omits because their wall-clock times are unknown.
 // It returns an error if no run remains.
 func (e *export) checkTimes(ctx context.Context, from *archive.Archive, ids []int64) error {
-	timed := e.format == exchange.OpenMetrics || e.format == exchange.HDRLog
-	if !timed || e.of != exchange.Seconds {
+	if e.format != exchange.OpenMetrics || e.of != exchange.Seconds {
 		return nil
 	}
 	omitted := 0

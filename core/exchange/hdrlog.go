@@ -133,14 +133,19 @@ func (l *hdrLog) head(start time.Time) error {
 	return l.log.OutputLegend()
 }
 
-// summaries writes the latencies of each operation in a phase as one interval. If the time of the
-// phase is unknown, the interval is the whole run.
+// logClock returns the wall clock of a run, or its own clock if its turns were not recorded.
+func logClock(ctx context.Context, from source, r *run) (*turns.Clock, error) {
+	clock, err := turns.ReadClock(ctx, from, r.Run)
+	return cmp.Or(clock, turns.OwnClock(r.Run)), err
+}
+
+// summaries writes the latencies of each operation in a phase as one interval.
 func (l *hdrLog) summaries(ctx context.Context, from source, r *run) error {
 	phases, err := from.Phases(ctx, r.ID)
 	if err != nil {
 		return err
 	}
-	clock, err := turns.ReadClock(ctx, from, r.Run)
+	clock, err := logClock(ctx, from, r)
 	if err != nil {
 		return err
 	}
@@ -157,11 +162,8 @@ func (l *hdrLog) summaries(ctx context.Context, from source, r *run) error {
 		if err != nil {
 			return err
 		}
-		begin, end := r.Zero, r.EndedAt
-		if clock != nil {
-			started := phases[i].Started
-			begin, end = clock.Period(started, started+time.Duration(s.Seconds*float64(time.Second)))
-		}
+		started := phases[i].Started
+		begin, end := clock.Period(started, started+time.Duration(s.Seconds*float64(time.Second)))
 		h.SetTag(tag(r.ID, s.Phase, s.Group, s.Op))
 		h.SetStartTimeMs(begin.UnixMilli())
 		h.SetEndTimeMs(end.UnixMilli())
@@ -181,8 +183,8 @@ type interval struct {
 // at their end time. Samples arrive ordered by thread, so all histograms of a run are
 // buffered first.
 func (l *hdrLog) seconds(ctx context.Context, from source, r *run) error {
-	clock, err := turns.ReadClock(ctx, from, r.Run)
-	if err != nil || clock == nil {
+	clock, err := logClock(ctx, from, r)
+	if err != nil {
 		return err
 	}
 	intervals := map[interval]*hdrhistogram.PackedHistogram{}

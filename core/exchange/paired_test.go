@@ -86,8 +86,8 @@ func TestPairedRunsHaveWallClockTimes(t *testing.T) {
 func TestNoTimeIsInventedForUnrecordedTurns(t *testing.T) {
 	for _, event := range []record.Event{{Kind: "slices"}, {Kind: turns.Event, Detail: "[{"}} {
 		a, run := withPairedRun(t, event)
-		expectIntervals(t, a, exchange.Summaries, run.Zero, 0, run.EndedAt.Sub(run.Zero).Milliseconds())
-		expectIntervals(t, a, exchange.Seconds, run.Zero)
+		expectIntervals(t, a, exchange.Summaries, run.Zero, 600, 1200) // on the run's own clock
+		expectIntervals(t, a, exchange.Seconds, run.Zero, 0, 1000, 1000, 2000)
 		text := written(t, a, exchange.Seconds, exchange.OpenMetrics)
 		if strings.Contains(text, `run="3"`) || !strings.Contains(text, `run="2"`) {
 			t.Errorf("want only the runs that are not paired:\n%s", text)

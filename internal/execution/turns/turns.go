@@ -33,6 +33,9 @@ type Source interface {
 	Events(ctx context.Context, run int64) ([]record.Event, error)
 }
 
+// OwnClock returns a clock that omits a run's pauses.
+func OwnClock(run *record.Run) *Clock { return &Clock{zero: run.Zero} }
+
 // ReadClock returns a run's clock, or nil if the run is paired and its turns were not recorded.
 func ReadClock(ctx context.Context, from Source, run *record.Run) (*Clock, error) {
 	var setup driver.Setup
@@ -40,7 +43,7 @@ func ReadClock(ctx context.Context, from Source, run *record.Run) (*Clock, error
 	if err != nil {
 		return nil, fmt.Errorf("read the setup of run %d: %w", run.ID, err)
 	}
-	clock := &Clock{zero: run.Zero}
+	clock := OwnClock(run)
 	if !setup.Paired {
 		return clock, nil
 	}
