@@ -109,6 +109,7 @@ var flagsLeft = []string{
 	"core/disk/server.go",
 	"core/network/privileges_linux.go",
 	"internal/commands/revision",
+	"internal/plugin/adapter/shipped.go",
 	"internal/testing",
 }
 

@@ -11,7 +11,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/execution/libraries"
+	"github.com/benchctl/benchctl/internal/plugin/adapter"
 	"github.com/benchctl/benchctl/internal/plugin/failover"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/warning"
@@ -78,7 +78,7 @@ func (c *Candidate) adapters() (names []string) {
 		}
 	}
 	if len(names) == 0 && len(c.runs) > 0 {
-		return libraries.Names(c.runs[0].plannedAdapters)
+		return adapter.Names(c.runs[0].plannedAdapters)
 	}
 	return names
 }

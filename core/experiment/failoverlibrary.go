@@ -11,7 +11,6 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/deployment/variables"
-	"github.com/benchctl/benchctl/internal/execution/libraries"
 	"github.com/benchctl/benchctl/internal/plugin/adapter"
 	"github.com/benchctl/benchctl/internal/plugin/failover"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -57,7 +56,7 @@ func (f *faults) findAdapters() (programs []adapter.Program) {
 	ctx, cancel := context.WithTimeout(f.coming, probeTimeout)
 	defer cancel()
 	store := storename.Driver(f.run.Store)
-	names := libraries.Names(f.run.Libraries)
+	names := adapter.Names(f.run.Libraries)
 	for i, name := range f.run.Libraries {
 		command, err := adapter.Command(ctx, store, name, variables.Make(f.run.Env))
 		program := adapter.Program{Name: names[i], Command: command, Shipped: adapter.Shipped(store, name)}

@@ -42,7 +42,7 @@ func (w Wait) Brief() string {
 // StateBack returns words such as "back in 1.2 s".
 func (w Wait) StateBack() string {
 	if w.AtLeast {
-		return "not back after " + Wait{Time: w.Time}.Brief() + " s"
+		return "not back after " + Wait{Time: w.Time.Truncate(time.Second)}.Brief() + " s" // a bound is rounded down
 	}
 	return "back in " + w.String()
 }

@@ -17,7 +17,7 @@ import (
 )
 
 // Option is the option's name.
-const Option = "libraries"
+const Option = adapter.Option
 
 // ErrUnusable matches the errors for a plan that cannot measure its libraries.
 var ErrUnusable = errors.New("cannot measure the libraries")

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/execution/libraries"
+	"github.com/benchctl/benchctl/internal/plugin/adapter"
 )
 
 // DefaultWorkload is the workload of `run` without an argument.
@@ -90,7 +90,7 @@ func flagParts(name, value string) (parts []string) {
 	case slices.Contains(settings, name):
 		key, _, _ := strings.Cut(value, "=")
 		_, option, _ := strings.Cut(key, ".")
-		if name == "option" && option == libraries.Option {
+		if name == "option" && option == adapter.Option {
 			return nil // it only adds results
 		}
 		return []string{name + " " + key}

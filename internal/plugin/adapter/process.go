@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/internal/plugin/sanitize"
 )
 
 const (
@@ -211,7 +211,7 @@ func (t *tail) Write(text []byte) (int, error) {
 func (t *tail) lastLines() string {
 	var lines []string
 	for line := range strings.Lines(string(t.text)) {
-		clean := protocol.Line(line)
+		clean := sanitize.Line(line)
 		if clean != "" && line[0] != ' ' && line[0] != '\t' {
 			lines = append(lines, shorten(clean, 120))
 		}

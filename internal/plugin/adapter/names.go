@@ -1,9 +1,12 @@
-package libraries
+package adapter
 
 import (
 	"path/filepath"
 	"slices"
 )
+
+// Option is the name of the option that lists adapters.
+const Option = "libraries"
 
 // Names returns the names under which results list some adapters: a file's name, or its path if that is ambiguous.
 func Names(adapters []string) (names []string) {
