@@ -36,8 +36,6 @@ type runDesign struct {
 	// measureFor and once are those of the planned run.
 	measureFor time.Duration
 	once       bool
-	// plannedAdapters lists the adapters that the plan adds to the run's failovers.
-	plannedAdapters []string
 	// skippedOn lists the stores on which the plan skips the run's workload, because they cannot run it.
 	skippedOn []string
 	// unreached is the planned repeats of the unfinished extension that added the run, or 0.
@@ -184,7 +182,6 @@ func (d designReader) read(archived record.Design) error {
 	clusters := map[string]int64{} // the current cluster, by deployment
 	for _, r := range runs {
 		side, of := sides[r.Position], runDesign{looks: plan.Runs[r.Position].EarlierLooks, unreached: unreached[r.Position]}
-		of.plannedAdapters = plan.Runs[r.Position].Libraries
 		if side.deployment != "" {
 			if clusters[side.deployment] == 0 || replacedCluster(r) {
 				clusters[side.deployment] = r.ID

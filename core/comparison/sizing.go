@@ -86,7 +86,8 @@ type Candidate struct {
 	NodeCores  *float64 `json:"node_cpu_cores,omitempty"`
 	NodeMemory *float64 `json:"node_memory_bytes,omitempty"`
 
-	Positions []int `json:"-"` // of its runs in the plan
+	Positions []int    `json:"-"` // of its runs in the plan
+	Adapters  []string `json:"-"` // that the plan adds to its failovers
 
 	failovers // set by [Sizing.Verdict]
 

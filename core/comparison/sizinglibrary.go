@@ -77,8 +77,8 @@ func (c *Candidate) adapters() (names []string) {
 			}
 		}
 	}
-	if len(names) == 0 && len(c.runs) > 0 {
-		return adapter.Names(c.runs[0].plannedAdapters)
+	if len(names) == 0 {
+		return adapter.Names(c.Adapters)
 	}
 	return names
 }

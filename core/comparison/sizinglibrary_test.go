@@ -52,8 +52,8 @@ func TestAPlannedAdapterWithoutAReportKeepsItsRow(t *testing.T) {
 	unsettled := warning.LibraryUnmeasured.New(warning.Detail("requests still stalled"))
 	unsettled.Phase = "load_failover"
 	run := &Run{Run: &record.Run{WarningDetails: []record.Warning{unsettled}}}
-	run.plannedAdapters = []string{"/own/mine.py"}
 	c := Candidate{runs: []*targetRun{{Run: run}}, Outages: []Outage{{Failure: LeaderCrash, Clients: &ClientImpact{}}}}
+	c.Adapters = []string{"/own/mine.py"}
 	rows := c.recovery(LeaderCrash).Adapters
 	if len(rows) != 1 || rows[0].Adapter != "mine.py" || rows[0].Unmeasured != unsettled.Message {
 		t.Errorf("the adapters are %+v", rows)

@@ -122,6 +122,7 @@ func (r *Result) sizing(ctx context.Context, from *archive.Archive) (*comparison
 		}
 		c := &comparison.Candidate{Store: planned.Runs[0].Store, Setup: planned.Setup, Nodes: planned.Runs[0].Nodes}
 		c.Positions = r.again.positions(planned.Runs)
+		c.Adapters = planned.Runs[0].Libraries
 		for _, multiple := range sizing.Normalize(r.Plan.Sizing) {
 			c.Steps = append(c.Steps, comparison.CapacityStep{Size: multiple})
 		}
