@@ -18,8 +18,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/commands/screens"
 	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/values/hint"
 )
@@ -177,19 +176,6 @@ func (a *app) experimentWithStores(ctx context.Context, args []string) ([]string
 	return []string{word}, nil
 }
 
-// omitRepeatedThroughput removes the table of throughput if the conclusion's table of setups has its results.
-func omitRepeatedThroughput(d *comparison.Differences) {
-	s := d.Workload.Summary
-	if s == nil || s.Differences != d || slices.Contains(d.By, "experiment") {
-		return
-	}
-	_, bySetup := finding.Of(s).Claim.(finding.Setups)
-	notInSetups := func(row *comparison.Cells) bool { return row.Op != "" && !d.Workload.Answers.Of(row.Phase, row.Op) }
-	d.Tables = slices.DeleteFunc(slices.Clone(d.Tables), func(t comparison.Table) bool {
-		return bySetup && t.Name == string(workload.FigureThroughput) && !slices.ContainsFunc(t.Rows, notInSetups)
-	})
-}
-
 // checkGateFlags rejects combinations of the flags that `compare` and `history` share.
 func checkGateFlags(failOn, accept []string, strict bool, layout string, asJSON bool) error {
 	switch {
@@ -303,7 +289,7 @@ func (a *app) compare(ctx context.Context, q results.Query, args []string, f com
 		wantsTables := a.allNotes || q.Explain || len(q.Criteria.Metrics)+len(q.Criteria.Thresholds) > 0
 		if !wantsTables && q.Versus == "" && r.Verdict == nil {
 			for _, d := range r.Differences {
-				omitRepeatedThroughput(d)
+				screens.OmitRepeatedThroughput(d)
 			}
 		}
 		page := a.page(wantsTables)

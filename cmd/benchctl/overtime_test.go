@@ -209,7 +209,8 @@ func TestRepeatedSuiteComparesWithItsPreviousExecution(t *testing.T) {
 	if whole != sentence {
 		t.Errorf("the suite ends with %q, and history begins with %q", sentence, whole)
 	}
-	if out := string(archiveOutput(t, first.archive, "report", "2")); !strings.HasSuffix(out, sentence+"\n") {
+	out := string(archiveOutput(t, first.archive, "report", "2"))
+	if !strings.HasSuffix(strings.Join(strings.Fields(out), " "), sentence) {
 		t.Errorf("the answer does not end with %q:\n%s", sentence, out)
 	}
 }

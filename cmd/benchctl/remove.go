@@ -19,7 +19,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
-	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/commands/acceptances"
 )
 
 // removal is the JSON output of `archive remove`.
@@ -129,13 +129,7 @@ func (r *removal) shortenAcceptances(ctx context.Context, from *archive.Archive,
 	if err != nil {
 		return fmt.Errorf("read the accepted levels: %w", err)
 	}
-	for i, kept := range r.plan.Kept {
-		left := history.AcceptedResultsWithout(history.SeriesIn(h.History), kept, experiments)
-		if left < kept.Results {
-			r.plan.Kept[i].Results = left
-			r.Shortened = append(r.Shortened, r.plan.Kept[i])
-		}
-	}
+	r.Shortened = append(r.Shortened, acceptances.Shorten(r.plan.Kept, h, experiments)...)
 	return nil
 }
 

@@ -15,8 +15,8 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/commands/plotting"
+	"github.com/benchctl/benchctl/internal/commands/screens"
 	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
@@ -64,12 +64,7 @@ func (a *app) terminalFor(ctx context.Context, from *archive.Archive, c *compari
 		return t
 	}
 	t.Bars = a.onTerminal()
-	for _, l := range c.Workloads {
-		err := condition.Read(ctx, from, l)
-		if err != nil {
-			report.Notes(a.stderr, "!", []string{"cannot name the options of the stores: " + err.Error()})
-		}
-	}
+	report.Notes(a.stderr, "!", screens.ReadConditions(ctx, from, c))
 	if len(c.Workloads) != 1 {
 		return t
 	}

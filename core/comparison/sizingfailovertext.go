@@ -106,7 +106,7 @@ func libraryFinding(outage int, l *LibraryImpact) *finding.Library {
 		Settings:    l.Settings,
 		Remedy:      l.Remedy,
 		RemedyName:  failover.NameRemedy(l.RemedyOption),
-		Caveat:      l.Caveat,
+		Caveat:      phrase.If(l.Caveat != withdrawnCaveat, l.Caveat),
 		Rate:        l.Rate,
 		Repeats:     1,
 		Back:        finding.Wait{Time: l.Back, AtLeast: l.AtLeast},

@@ -18,6 +18,7 @@ import (
 )
 
 // withdrawnCaveat is in the reports of older plugins. They did not measure it, and it is wrong for a frozen leader.
+// Only JSON still has it, as a part of the archived report.
 const withdrawnCaveat = "ZooKeeper's Java client recovers later"
 
 // readLibraries reads the reports on the clients of the store's own library, by the number of their fault.
@@ -39,9 +40,6 @@ func (r *targetRun) readLibraries(ctx context.Context, from TargetSource) error 
 		err = json.Unmarshal([]byte(e.Detail), &report)
 		if err != nil {
 			return fmt.Errorf("read the event %s of run %d: %w", e.Kind, r.ID, err)
-		}
-		if report.Caveat == withdrawnCaveat {
-			report.Caveat = ""
 		}
 		r.libraries[report.Fault] = report
 	}
