@@ -40,7 +40,7 @@ func definitions(ctx context.Context, schema int64) ([]definition, error) {
 		return nil, fmt.Errorf("create schema %d: %w", schema, err)
 	}
 	made, err := readDefinitions(ctx, db)
-	// A user's object may stand in the place of this view.
+	// A user's own table or view may already have this name.
 	made = slices.DeleteFunc(made, func(d definition) bool { return d.name == librariesView })
 	if err == nil {
 		definitionsOf[schema] = made

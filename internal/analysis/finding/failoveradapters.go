@@ -14,7 +14,7 @@ import (
 // driverLanguage labels a driver's own library next to those of adapters.
 const driverLanguage = "Go"
 
-// NotMeasured stands in the place of a figure.
+// NotMeasured is printed instead of a missing figure.
 const NotMeasured = "not measured"
 
 // HasAdapters reports whether the user asked for further libraries. A claim must then name its library.
