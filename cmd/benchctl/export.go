@@ -148,7 +148,7 @@ func (e *export) write(ctx context.Context, from *archive.Archive, expression *s
 	if len(ids) == 0 {
 		return &comparison.NoRuns{}
 	}
-	err = e.checkTimes(ctx, from, ids)
+	err = e.warnOfUnknownTimes(ctx, from, ids)
 	if err != nil {
 		return err
 	}
@@ -176,13 +176,18 @@ func (e *export) write(ctx context.Context, from *archive.Archive, expression *s
 	})
 }
 
-// checkTimes warns of the runs that the export omits because their wall-clock times are unknown.
-// It returns an error if no run remains.
-func (e *export) checkTimes(ctx context.Context, from *archive.Archive, ids []int64) error {
-	if e.format != exchange.OpenMetrics || e.of != exchange.Seconds {
+// warnOfUnknownTimes counts the paired runs whose turns were not recorded, if the export has wall-clock times.
+func (e *export) warnOfUnknownTimes(ctx context.Context, from *archive.Archive, ids []int64) error {
+	var effect string
+	switch {
+	case e.format == exchange.HDRLog:
+		effect = "the log's times omit the pauses between them"
+	case e.format == exchange.OpenMetrics && e.of == exchange.Seconds:
+		effect = "each second has the label `second` and the time of its run's end"
+	default:
 		return nil
 	}
-	omitted := 0
+	unknown := 0
 	for _, id := range ids {
 		run, err := from.Run(ctx, id)
 		if err != nil {
@@ -193,16 +198,11 @@ func (e *export) checkTimes(ctx context.Context, from *archive.Archive, ids []in
 			return err
 		}
 		if clock == nil {
-			omitted++
+			unknown++
 		}
 	}
-	problem := fmt.Sprintf("the seconds of %s, whose wall-clock times were not recorded: use csv, jsonl or parquet",
-		format.Count(omitted, "paired run"))
-	if omitted == len(ids) {
-		return errors.New("cannot export " + problem)
-	}
-	if omitted > 0 {
-		report.Notes(e.stderr, "!", []string{"omitted " + problem})
+	if unknown > 0 {
+		e.printWarning(fmt.Sprintf("the turns of %s were not recorded, so %s", format.Count(unknown, "paired run"), effect))
 	}
 	return nil
 }

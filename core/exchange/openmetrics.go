@@ -88,15 +88,19 @@ func writeOpenMetrics(ctx context.Context, from source, ids []int64, of Of, to i
 	return m.out.Flush()
 }
 
+func summaryTime(r *run) time.Time {
+	if r.EndedAt.IsZero() {
+		return r.StartedAt
+	}
+	return r.EndedAt
+}
+
 func (m *metrics) summaries(ctx context.Context, from source, ids []int64) error {
 	for _, family := range ofSummaries {
 		m.family(family.name, family.kind, family.unit, family.help)
 		err := eachRun(ctx, from, ids, m.meter, func(r *run) error {
-			at := r.EndedAt
-			if at.IsZero() {
-				at = r.StartedAt
-			}
-			labels, stamp := labelsOf(r), seconds(at)
+			labels := labelsOf(r)
+			stamp := seconds(summaryTime(r))
 			for j := range r.summaries {
 				if s := (&summary{&r.summaries[j], r.Origin != nil}); !s.Warmup {
 					family.write(m, family.name, labels+labelsOfResult(r, s.Phase, s.Group, s.Op), stamp, s)
@@ -116,7 +120,7 @@ func (m *metrics) seconds(ctx context.Context, from source, ids []int64) error {
 		m.family(family.name, "gauge", family.unit, family.help)
 		err := eachRun(ctx, from, ids, m.meter, func(r *run) error {
 			clock, err := turns.ReadClock(ctx, from, r.Run)
-			if err != nil || clock == nil {
+			if err != nil {
 				return err
 			}
 			phases, err := from.Phases(ctx, r.ID)
@@ -134,11 +138,18 @@ func (m *metrics) seconds(ctx context.Context, from source, ids []int64) error {
 			labels := labelsOf(r)
 			for j := range rows {
 				s := &rows[j]
-				if value, known := family.value(s); known && !s.Warmup {
-					_, at := clock.Second(int64(s.Second), byName[s.Phase])
-					of := labelsOfResult(r, s.Phase, r.groupOf(s.Phase, s.Thread), s.Op)
-					m.sample(family.name, labels+of+label("thread", strconv.Itoa(s.Thread)), value, seconds(at))
+				value, known := family.value(s)
+				if !known || s.Warmup {
+					continue
 				}
+				of := labelsOfResult(r, s.Phase, r.groupOf(s.Phase, s.Thread), s.Op) + label("thread", strconv.Itoa(s.Thread))
+				at := summaryTime(r)
+				if clock == nil { // the second's time is unknown
+					of += label("second", strconv.Itoa(s.Second))
+				} else {
+					_, at = clock.Second(int64(s.Second), byName[s.Phase])
+				}
+				m.sample(family.name, labels+of, value, seconds(at))
 			}
 			return nil
 		})

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -89,8 +90,15 @@ func TestNoTimeIsInventedForUnrecordedTurns(t *testing.T) {
 		expectIntervals(t, a, exchange.Summaries, run.Zero, 600, 1200) // on the run's own clock
 		expectIntervals(t, a, exchange.Seconds, run.Zero, 0, 1000, 1000, 2000)
 		text := written(t, a, exchange.Seconds, exchange.OpenMetrics)
-		if strings.Contains(text, `run="3"`) || !strings.Contains(text, `run="2"`) {
-			t.Errorf("want only the runs that are not paired:\n%s", text)
+		end := strconv.FormatFloat(float64(run.EndedAt.UnixMilli())/1e3, 'f', 3, 64)
+		line := regexp.MustCompile(`benchctl_second_operations\{run="3".*op="get",thread="0"(.*)\} \d+ (.*)`)
+		var got []string
+		for _, match := range line.FindAllStringSubmatch(text, -1) {
+			got = append(got, match[1:]...)
+		}
+		want := []string{`,second="0"`, end, `,second="1"`, end}
+		if !slices.Equal(got, want) {
+			t.Errorf("the seconds have the labels and times %v, want %v", got, want)
 		}
 	}
 }
