@@ -82,7 +82,7 @@ type place struct {
 // interferenceWarnings returns warnings about background load, CPU steal and throttling during a
 // phase. If the cluster is external, the background load may be the store itself.
 func (p place) interferenceWarnings(s record.Surroundings, took time.Duration, external bool) (warnings []record.Warning) {
-	if took < disturbedLeast {
+	if took.Round(disturbedLeast/10) < disturbedLeast { // a phase that was planned for as long can end a little early
 		return nil
 	}
 	cores, seconds := float64(p.environment.Cores), took.Seconds()

@@ -37,3 +37,13 @@ func TestMoreCPUTimeThanCoresIsUnknownLoad(t *testing.T) {
 		}
 	}
 }
+
+func TestAPhaseOfOneSecondIsCheckedEvenIfItEndsEarly(t *testing.T) {
+	busy := record.Surroundings{ForeignCPUSeconds: 0.5}
+	for took, want := range map[time.Duration]int{999600 * time.Microsecond: 1, 900 * time.Millisecond: 0} {
+		warnings := place{environment: record.Environment{Cores: 2}}.interferenceWarnings(busy, took, false)
+		if len(warnings) != want {
+			t.Errorf("%s: %+v, want %d warnings", took, warnings, want)
+		}
+	}
+}
