@@ -9,7 +9,6 @@ import (
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
 )
 
@@ -58,7 +57,8 @@ prevents a run from being listed; ` + "`benchctl archive verify`" + ` checks the
 				}
 			}
 			from.OnDamage(func(p archive.Problem) {
-				report.Notes(a.stderr, "!", []string{fmt.Sprintf("run %d of %s is corrupt, and so is any copy in the backup (%s); run `benchctl archive verify` for details", p.RunID, a.archivePath, p.Text)})
+				a.printWarning(fmt.Sprintf("run %d of %s is corrupt, and so is any copy in the backup (%s); "+
+					"run `benchctl archive verify` for details", p.RunID, a.archivePath, p.Text))
 			})
 			if err := readable(cmd.Context(), from); err != nil {
 				return fmt.Errorf("nothing was copied: %w", err)

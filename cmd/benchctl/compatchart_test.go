@@ -43,7 +43,7 @@ func TestCompatThroughputChartIsRedrawnAsItWas(t *testing.T) {
 func TestCompatPartOfAnEarlierLayoutKeepsItsRunsAndMetric(t *testing.T) {
 	t.Parallel()
 	const name = "replication-part2.svg"
-	archive := readmeArchive(t)
+	archive := bothSuites(t)
 	file := filepath.Join(t.TempDir(), name)
 	orFatal(t, os.WriteFile(file, releaseFile(t, "edc2a411", name), 0o600))
 	before, err := readChart(file)

@@ -28,7 +28,7 @@ func TestLawAChangedSettingIsWhereverItsResultsAre(t *testing.T) {
 	t.Parallel()
 	for seed := range uint64(3) {
 		random := rand.New(rand.NewPCG(seed, 0))
-		file := readmeArchive(t)
+		file := bothSuites(t)
 		settings := map[int][]string{}
 		for experiment := 1; experiment <= 2; experiment++ {
 			draw := func(name string) string {
@@ -69,7 +69,7 @@ func TestLawAChangedSettingIsWhereverItsResultsAre(t *testing.T) {
 func TestADeckNamesTheProductAndItsObservers(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	file := readmeArchive(t)
+	file := bothSuites(t)
 	changeArchive(t, file, `update runs set store_version = 'ClickHouse Keeper 25.3.1.1' where store = 'zookeeper';
 		update runs set guarantees = json_set(guarantees, '$.notes', json_array('the cluster reports 5 members: a, b, c, d, e')) where store = 'zookeeper' and nodes = 3`)
 	views := deckOf(t, t.TempDir(), file)
@@ -89,7 +89,7 @@ func TestADeckNamesTheProductAndItsObservers(t *testing.T) {
 func TestReadsThatTheLeaderAnswersAreNotLocal(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	file := readmeArchive(t)
+	file := bothSuites(t)
 	changeArchive(t, file, `update runs set store = 'consul', store_version = 'Consul 1.20.0' where store = 'zookeeper';
 		update experiments set plan = replace(plan, '"store":"zookeeper"', '"store":"consul"')`)
 	text := strings.Join(deckOf(t, t.TempDir(), file, "1")["stores"], " ")

@@ -69,7 +69,7 @@ func TestLawADeckCanBeShownAsItIs(t *testing.T) {
 func TestTheDeckBeginsWithTheTarget(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	archive := readmeArchive(t)
+	archive := bothSuites(t)
 	dir := t.TempDir()
 	deck := deckOf(t, dir, archive)
 	first := deck["review"]
@@ -125,7 +125,7 @@ func TestADeckShowsOnlyTheSelectedRuns(t *testing.T) {
 	} {
 		t.Run(c.selection, func(t *testing.T) {
 			t.Parallel()
-			deck := deckOf(t, t.TempDir(), readmeArchive(t), c.selection)
+			deck := deckOf(t, t.TempDir(), bothSuites(t), c.selection)
 			for name, texts := range deck {
 				if slidetest.Contains(texts, c.absent) {
 					t.Errorf("%s mentions %s: %q", name, c.absent, texts)

@@ -114,7 +114,7 @@ func describeDuration(plan *experiment.Plan, total experiment.RunEstimate) strin
 func describePlannedRuns(plan *experiment.Plan, needed []experiment.Run) string {
 	expected := expectedRuns(plan, needed)
 	count := atMost(plan) + formatRunCount(len(needed), len(plan.Runs))
-	if plan.Kind().Grows {
+	if plan.Kind().Grows && len(plan.Runs) > 1 {
 		count = fmt.Sprintf("probably %d of at most %s", len(expected), format.Count(len(plan.Runs), "run"))
 	}
 	return count + ", " + describeDuration(plan, totalEstimate(plan, expected))

@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/benchctl/benchctl/core/client"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/launch"
 	"github.com/benchctl/benchctl/core/protocol"
@@ -87,7 +88,9 @@ func (a *app) listed(ctx context.Context, f launch.Found, lock launch.Lock) plug
 	defaults.register(&pflag.FlagSet{})
 	prepared, err := defaults.prepare(ctx, launched, d)
 	p.undeployable = prepared.Impossible
-	if err != nil {
+	if refused, ok := errors.AsType[*client.Refused](err); ok {
+		p.undeployable = refused.Reason
+	} else if err != nil {
 		p.undeployable = err.Error()
 	}
 	return p

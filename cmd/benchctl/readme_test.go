@@ -22,9 +22,9 @@ func screenOf(t *testing.T, file string, args ...string) string {
 	return string(archiveOutputWith(t, map[string]string{"COLUMNS": strconv.Itoa(usualWidth)}, file, args...))
 }
 
-// readmeArchive returns the archive of the README's two suites. It is pruned, and the thread_seconds of the
-// sizing are summed over its threads. Replace it whenever these experiments are run again.
-func readmeArchive(t *testing.T) string {
+// bothSuites returns an archive of a comparison and a sizing, from release 0.10.0. It is pruned, and the
+// thread_seconds of the sizing are summed over its threads.
+func bothSuites(t *testing.T) string {
 	t.Helper()
 	return unpackArchive(t, "review.db.gz")
 }
@@ -33,7 +33,7 @@ func TestTheREADMEShowsTheFirstSlide(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	dir := t.TempDir()
-	archiveOutput(t, readmeArchive(t), "report", "-o", dir)
+	archiveOutput(t, bothSuites(t), "report", "-o", dir)
 	expectFreshImage(t, filepath.Join(dir, "slides", "review.svg"), firstSlideImage)
 }
 

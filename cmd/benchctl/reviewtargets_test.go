@@ -45,7 +45,7 @@ func expectOneVerdict(t *testing.T, text string, meets map[string]bool) {
 func TestLawAReportHasOneVerdictOnATarget(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	file := readmeArchive(t)
+	file := bothSuites(t)
 	random := rand.New(rand.NewPCG(1, 5))
 	for _, least := range []int{5, 10, 22} { // no store meets the target, one does, and both do
 		target := fmt.Sprintf("p99<%dms", least+random.IntN(2))
@@ -77,7 +77,7 @@ func TestLawAReportHasOneVerdictOnATarget(t *testing.T) {
 func TestASizingAnswersOnlyForTheSelectedClusters(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	file := readmeArchive(t)
+	file := bothSuites(t)
 	for selected, c := range map[string]struct{ has, lacks string }{
 		"nodes:5":    {"leader of 5 nodes", "3 nodes"},
 		"nodes:3":    {"≥ 2×", "5 nodes"},
@@ -93,7 +93,7 @@ func TestASizingAnswersOnlyForTheSelectedClusters(t *testing.T) {
 func TestASlideOfLatenciesClaimsOnlyTheirTarget(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	deck := deckOf(t, t.TempDir(), readmeArchive(t), "2", "nodes:3", "--require", "p99<50ms", "--require", "outage<5s")
+	deck := deckOf(t, t.TempDir(), bothSuites(t), "2", "nodes:3", "--require", "p99<50ms", "--require", "outage<5s")
 	for name, title := range map[string]string{
 		"review":   "Only etcd meets the target",
 		"target":   "Both clusters meet the latency target",
@@ -108,7 +108,7 @@ func TestASlideOfLatenciesClaimsOnlyTheirTarget(t *testing.T) {
 func TestAReportRemovesOnlyWhatThePreviousOneWrote(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	file := readmeArchive(t)
+	file := bothSuites(t)
 	for _, ofOldRelease := range []bool{false, true} {
 		dir := t.TempDir()
 		in := func(name string) string { return filepath.Join(dir, name) }

@@ -101,6 +101,35 @@ func TestAViolationPrecedesTheSlides(t *testing.T) {
 	}
 }
 
+func TestARunningServerForgetsARemovedExperiment(t *testing.T) {
+	t.Parallel()
+	kept := pastWork{speeds: map[string]float64{"etcd": 1}, nodes: []int{1}, threads: []int{1}, repeats: 1, duration: "2s"}
+	removed := kept
+	removed.speeds = map[string]float64{"raftembed": 1}
+	file := filepath.Join(shellAfter(t, kept, removed).dir, "benchctl.db")
+	address := served(t, file)
+	pages := []string{"", "experiments", "runs", "charts", "charts?experiment="}
+	for _, page := range pages {
+		expectOnPage(t, address+page, "raftembed")
+	}
+	archiveOutput(t, file, "archive", "remove", "experiment:2", "--yes")
+	fresh := served(t, file)
+	for _, page := range pages {
+		got := tags.ReplaceAllString(fetchPage(t, address+page), "")
+		want := tags.ReplaceAllString(fetchPage(t, fresh+page), "")
+		if got != want || strings.Contains(got, "raftembed") {
+			t.Errorf("/%s shows\n%s\nand on a new server\n%s", page, got, want)
+		}
+	}
+}
+
+func TestAListHasOneShortFindingOfAComparison(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	const finding = "<p>With separate connections, ZooKeeper writes and reads 1.9× as fast as etcd</p>"
+	expectOnPage(t, served(t, bothSuites(t))+"experiments", finding)
+}
+
 // BenchmarkFirstPage compares the web UI's first page with `experiments`, on an archive of 100 experiments.
 // A terminal lists only the newest 20. The slides load after the page.
 func BenchmarkFirstPage(b *testing.B) {

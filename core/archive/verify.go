@@ -62,7 +62,10 @@ func (a *Archive) Verify(ctx context.Context, progress func(done, total int64)) 
 	}
 	a.noticeRemoval()
 	ranges := a.removedRanges.Load()
-	for _, step := range []func(context.Context) error{v.log, v.definitions, v.pages, v.references, v.states, v.runs, v.others, v.removals, v.gaps} {
+	steps := []func(context.Context) error{
+		v.log, v.definitions, v.pages, v.references, v.states, v.runs, v.others, v.removals, v.gaps,
+	}
+	for _, step := range steps {
 		if err := v.damage(0, step(ctx)); err != nil {
 			return v.Verification, err
 		}

@@ -126,7 +126,10 @@ func (s *Server) workload(w http.ResponseWriter, r *http.Request) error {
 	}
 	parts := []part{{"sections", sections}}
 	if d.runs > 0 {
-		parts = append([]part{{"links", []report.Link{{Name: "Its " + format.Count(d.runs, "run"), Address: to("/runs", of(d))}, {Name: "Compare them", Address: to("/compare", of(d))}}}}, parts...)
+		parts = append([]part{{"links", []report.Link{
+			{Name: "Its " + format.Count(d.runs, "run"), Address: to("/runs", of(d))},
+			{Name: "Compare them", Address: to("/compare", of(d))},
+		}}}, parts...)
 	}
 	return s.page(w, frame{Title: d.Ref(), Lead: d.Summary, Here: "Workloads"}, parts...)
 }

@@ -121,7 +121,16 @@ func (s *Server) draw(ctx context.Context, asked chartRequest, write func(chart.
 }
 
 // labels are the form labels of the chart options.
-var labels = map[string]string{"over": "over", "by": "by", "vs": "against", "margin": "margin", "metric": "metric", "published": "show published results", "floor": "show fsync time", "brief": "only the main setup"}
+var labels = map[string]string{
+	"over":      "over",
+	"by":        "by",
+	"vs":        "against",
+	"margin":    "margin",
+	"metric":    "metric",
+	"published": "show published results",
+	"floor":     "show fsync time",
+	"brief":     "only the main setup",
+}
 
 // metricField returns a drop-down list of all metrics. It adds the requested value if that
 // is not a single metric name.

@@ -148,10 +148,8 @@ func drawInline(slides []chart.Figure) (figures []report.Figure, _ error) {
 	theme.Glyphs = map[string]bool{}
 	for _, slide := range slides {
 		var light, dark bytes.Buffer
-		if err := slide.Render(&light, chart.SVG, theme); err != nil {
-			return nil, err
-		}
-		if err := slide.Render(&dark, chart.SVG, theme.Dark()); err != nil {
+		err := errors.Join(slide.Render(&light, chart.SVG, theme), slide.Render(&dark, chart.SVG, theme.Dark()))
+		if err != nil {
 			return nil, err
 		}
 		figures = append(figures, report.Figure{Light: light.Bytes(), Dark: dark.Bytes()})

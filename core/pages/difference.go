@@ -39,7 +39,11 @@ func (s *Server) difference(w http.ResponseWriter, r *http.Request) error {
 		return explainNoRuns(err)
 	}
 	before, after := baseline.String(), other.String()
-	links := []report.Link{{Name: "Runs before", Address: to("/runs", before)}, {Name: "Runs after", Address: to("/runs", after)}, {Name: "Charts of both", Address: to("/compare", either(baseline, other))}}
+	links := []report.Link{
+		{Name: "Runs before", Address: to("/runs", before)},
+		{Name: "Runs after", Address: to("/runs", after)},
+		{Name: "Charts of both", Address: to("/compare", either(baseline, other))},
+	}
 	d := &review.Drawing{From: s.Archive, Program: s.Program, Selection: either(baseline, other), Inline: true, LinkSlide: linksOfSlide}
 	sections, err := d.OverTime(r.Context(), s.Archive, result.Comparison, result.OverTime)
 	if err != nil {

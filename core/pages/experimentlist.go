@@ -54,6 +54,9 @@ func (s *Server) firstPage(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	for i := range list.Rows {
+		list.Rows[i].Details = "" // the page of all experiments has them
+	}
 	if len(all) > firstExperiments {
 		list.Total = len(all)
 	}
@@ -121,7 +124,7 @@ func (s *Server) describeExperiment(ctx context.Context, id int64) listedExperim
 		entry.Status = state(record.State(e.State))
 	}
 	if !e.StartedAt.IsZero() {
-		entry.Started = timeOf(e.StartedAt)
+		entry.Started = timeAs("2006-01-02 15:04", e.StartedAt)
 	}
 	return entry
 }

@@ -320,8 +320,11 @@ func execute(w io.Writer, name string, of any) error {
 func currentZone() string { return calendar.Zone(time.Now()) }
 
 // timeOf formats a time in the server's time zone, which selections use too. Scripts add the reader's time.
-func timeOf(at time.Time) template.HTML {
-	return template.HTML(fmt.Sprintf(`<time datetime="%s">%s</time>`, at.UTC().Format(time.RFC3339), calendar.Local(at).Format(time.DateTime)))
+func timeOf(at time.Time) template.HTML { return timeAs(time.DateTime, at) }
+
+func timeAs(layout string, at time.Time) template.HTML {
+	shown := calendar.Local(at).Format(layout)
+	return template.HTML(fmt.Sprintf(`<time datetime="%s">%s</time>`, at.UTC().Format(time.RFC3339), shown))
 }
 
 // static serves the style sheets, scripts and icon.

@@ -103,7 +103,11 @@ func relatedLinks(a record.Account) []report.Link {
 	if a.Nodes > 0 {
 		series += fmt.Sprintf(" nodes:%d", a.Nodes)
 	}
-	links := []report.Link{{Name: "Runs in this experiment", Address: to("/runs", of)}, {Name: "Results of this experiment", Address: experimentAddress(a.Experiment)}, {Name: "History", Address: to("/charts/history", series)}}
+	links := []report.Link{
+		{Name: "Runs in this experiment", Address: to("/runs", of)},
+		{Name: "Results of this experiment", Address: experimentAddress(a.Experiment)},
+		{Name: "History", Address: to("/charts/history", series)},
+	}
 	if a.State == record.Running {
 		links = append([]report.Link{{Name: "Watch", Address: "/live"}}, links...)
 	}

@@ -356,7 +356,13 @@ func setupsTable(setups []comparison.Setup) Table {
 	t := Table{Columns: []Column{{Name: "store"}, {Name: "version"}, {Name: "nodes", Right: true}, {Name: "runs", Right: true}, {Name: "options"}}}
 	for _, s := range setups {
 		selector := phrase.If(storename.Driver(s.Store) != s.Store, " (store:"+s.Store+")") // its name may not reveal it
-		t.Rows = append(t.Rows, []string{storename.Label(s.Store) + selector, storename.Version(s.Store, s.Version), format.Integer(s.Nodes), format.Integer(s.Runs), format.Pairs(s.Options)})
+		t.Rows = append(t.Rows, []string{
+			storename.Label(s.Store) + selector,
+			storename.Version(s.Store, s.Version),
+			format.Integer(s.Nodes),
+			format.Integer(s.Runs),
+			format.Pairs(s.Options),
+		})
 	}
 	return t
 }

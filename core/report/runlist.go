@@ -89,7 +89,8 @@ func runList(lines iter.Seq[record.Line]) (Table, func(row []string, l record.Li
 			ops, failed = "–", "–"
 		}
 		row = append(row, format.Integer(l.ID), experiment, started, stateCell(l),
-			l.Store, known(l.Nodes, l.Origin), known(l.Threads, l.Origin), ref, throughputCell(l), p99Cell(l), ops, failed, verificationCell(l.Verified), format.Integer(l.Warnings))
+			l.Store, known(l.Nodes, l.Origin), known(l.Threads, l.Origin), ref,
+			throughputCell(l), p99Cell(l), ops, failed, verificationCell(l.Verified), format.Integer(l.Warnings))
 		if imported {
 			row = append(row, cmp.Or(string(l.Origin), "measured"))
 		}

@@ -195,7 +195,13 @@ func (s Scorecard) HTML() (template.HTML, error) {
 		}
 		row := scoreRowView{Name: r.Name, Source: s.source(r)}
 		for column, c := range r.Cells {
-			cell := scoreCellView{Column: names.Side(s.Columns[column].Name, s.Columns[column].Version), Text: c.Text, Address: s.address(r, c), Class: scoreClass(c), Marks: marks.of(c)}
+			cell := scoreCellView{
+				Column:  names.Side(s.Columns[column].Name, s.Columns[column].Version),
+				Text:    c.Text,
+				Address: s.address(r, c),
+				Class:   scoreClass(c),
+				Marks:   marks.of(c),
+			}
 			cell.Spread = rename(c.Lead)
 			if s.review == nil && c.Estimate.N > 0 && c.Estimate.Known() && c.Estimate.Value > 0 && !c.Estimate.AtLeast {
 				cell.Spread = spread(c.Estimate, metric.Unit(r.Unit).Format)

@@ -70,10 +70,14 @@ func (e *Listed) Subject() string {
 	if len(e.Setups) > 1 {
 		parts = append(parts, "setups "+abridge(e.Setups))
 	}
+	threads := e.Threads
+	if e.Kind == "sizing" { // its threads only sustain the rate
+		threads = nil
+	}
 	for _, sizes := range []struct {
 		values []int
 		noun   string
-	}{{e.Nodes, "node"}, {e.Threads, "thread"}} {
+	}{{e.Nodes, "node"}, {threads, "thread"}} {
 		if n := len(sizes.values); n > 0 {
 			parts = append(parts, formatSizes(sizes.values[:n-1])+format.Count(sizes.values[n-1], sizes.noun))
 		}

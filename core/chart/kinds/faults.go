@@ -176,7 +176,13 @@ func recovery(l *comparison.Workload, o Options) (chart.Figure, error) {
 				f.Missing = append(f.Missing, part.Name+", "+span.name+": did not finish after any fault")
 				continue
 			}
-			panel := chart.Panel{YLabel: capital(span.name) + " after " + cmp.Or(part.Name, "the fault"), Set: part.Name, X: axis, Y: chart.Scale{Unit: chart.Time}, Marks: []chart.Mark{curves}}
+			panel := chart.Panel{
+				YLabel: capital(span.name) + " after " + cmp.Or(part.Name, "the fault"),
+				Set:    part.Name,
+				X:      axis,
+				Y:      chart.Scale{Unit: chart.Time},
+				Marks:  []chart.Mark{curves},
+			}
 			addTargets(&panel, l, span.figure, part)
 			if o.Published && span.figure == workload.FigureOutage && (killsLeaders(part) || part.Op == comparison.AnyFault) {
 				panel.Marks = append(panel.Marks, publishedElections())

@@ -36,6 +36,22 @@ func (m Setups) headline(w writer) string {
 	return w.qualifyHeadline(m.title(w.forHeadline()))
 }
 
+// ListedHeadline replaces the clause on shared connections by the condition of the answer's first sentence, for a
+// list of experiments. It returns "" if the headline cannot be shortened in this way.
+func (s *Summary) ListedHeadline() string {
+	m, _ := s.Claim.(Setups)
+	if len(m.Stores) < 2 || m.Hardware != nil || s.Impact != nil || m.stateDependence() != "" {
+		return ""
+	}
+	main := m.scopedMain()
+	if main.essential == "" {
+		return ""
+	}
+	main.where = main.essential
+	w := s.writer().withoutIntervals()
+	return s.noteMemory(w.qualifyHeadline(w.forHeadline().title(main) + m.stateAbsent()))
+}
+
 // TitleOf states the finding about a key of [MatrixKeys], or about "hardware", without confidence
 // intervals or a full stop. It returns "" if there is no such finding.
 func (s *Summary) TitleOf(key string) string {

@@ -122,7 +122,8 @@ func (h *History) describeChange(c *Change) {
 	for i := range c.Effects {
 		e := &c.Effects[i]
 		s := e.Typical
-		e.Text = fmt.Sprintf("%s %s (%s), %s to %s, in %s", h.Subject(s.Line), s.Movement(), s.Confidence(stats.Confidence), s.Line.Format(s.Before), s.Line.Format(s.After), e.seriesNames())
+		e.Text = fmt.Sprintf("%s %s (%s), %s to %s, in %s", h.Subject(s.Line), s.Movement(), s.Confidence(stats.Confidence),
+			s.Line.Format(s.Before), s.Line.Format(s.After), e.seriesNames())
 	}
 	lead := c.Effects[0].Typical
 	points := lead.Line.Series.Points
