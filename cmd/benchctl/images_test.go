@@ -15,9 +15,14 @@ import (
 
 const (
 	imagesDir    = "../../docs/images"
-	updateImages = "UPDATE=1 go test -run 'TestImagesAreFresh|FirstSlide' ./cmd/benchctl"
+	updateImages = "UPDATE=1 go test -run 'TestImagesAreFresh|FirstSlide|Screenshot' ./cmd/benchctl"
 	// firstSlideImage is drawn by `benchctl report`.
 	firstSlideImage = "review.svg"
+	// screenshot shows the web UI.
+	screenshot = "web-charts.png"
+	// manualArchive has the README's two suites. It is pruned, and the thread_seconds of the sizing are summed
+	// over its threads. Replace it whenever these experiments are run again.
+	manualArchive = "manual.db.gz"
 	// mainOfTwoStores selects one setup of two stores in readme.db.gz.
 	mainOfTwoStores = "store:etcd,zookeeper nodes:3 threads:16 fsync:0s"
 )
@@ -30,12 +35,12 @@ type manualImage struct{ file, archive, plot string }
 // samples of run 4 only. nights.db.gz is the import of docs/guides/history.md. weeks.db.gz is twelve
 // invented weeks, in which the machine is 30 % slower in week 4, and alpha gains 30 % in week 7.
 var manualImages = []manualImage{
-	{"etcd-zookeeper.svg", "review.db.gz", "answers experiment:1 --brief --preset slide"},
-	{"etcd-zookeeper-threads.svg", "review.db.gz", "threads experiment:1 --brief --preset slide"},
+	{"etcd-zookeeper.svg", manualArchive, "answers experiment:1 --brief --preset slide"},
+	{"etcd-zookeeper-threads.svg", manualArchive, "threads experiment:1 --brief --preset slide"},
 	{"hardware.svg", "readme.db.gz", "hardware"},
 	{"leader-kill-timeline.svg", "compat/2ea75c2/archive.db", "timeline run:7"},
 	{"lead-over-time.svg", "weeks.db.gz", "history --preset slide"},
-	{"matrix.svg", "review.db.gz", "threads"},
+	{"matrix.svg", manualArchive, "threads"},
 	{"over-time.svg", "nights.db.gz", "history --metric p99"},
 	{"charts/boxplot.svg", "readme.db.gz", "boxplot " + mainOfTwoStores + ""},
 	{"charts/cdf.svg", "samples.db.gz", "cdf nodes:3 threads:16"},
@@ -45,8 +50,8 @@ var manualImages = []manualImage{
 	{"charts/heatmap.svg", "samples.db.gz", "heatmap run:4"},
 	{"charts/latency.svg", "readme.db.gz", "latency " + mainOfTwoStores + ""},
 	{"charts/outage.svg", "sizing.db.gz", "outage nodes:3 phase:load_failover"},
-	{"charts/target.svg", "review.db.gz", "target experiment:2 --preset slide"},
-	{"charts/throughput.svg", "review.db.gz", "throughput"},
+	{"charts/target.svg", manualArchive, "target experiment:2 --preset slide"},
+	{"charts/throughput.svg", manualArchive, "throughput"},
 	{"charts/verdict.svg", "readme.db.gz", "verdict " + mainOfTwoStores + ""},
 }
 
@@ -89,7 +94,7 @@ func TestEveryImageHasACommand(t *testing.T) {
 	t.Parallel()
 	orFatal(t, fs.WalkDir(os.DirFS(imagesDir), ".", func(path string, entry fs.DirEntry, err error) error {
 		listed := slices.ContainsFunc(manualImages, func(image manualImage) bool { return image.file == path })
-		if err == nil && !entry.IsDir() && !listed && path != firstSlideImage {
+		if err == nil && !entry.IsDir() && !listed && path != firstSlideImage && path != screenshot {
 			t.Errorf("docs/images/%s is not in manualImages, so nothing checks that it is fresh", path)
 		}
 		return err

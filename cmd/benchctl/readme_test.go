@@ -33,7 +33,7 @@ func TestTheREADMEShowsTheFirstSlide(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	dir := t.TempDir()
-	archiveOutput(t, bothSuites(t), "report", "-o", dir)
+	archiveOutput(t, unpackArchive(t, manualArchive), "report", "-o", dir)
 	expectFreshImage(t, filepath.Join(dir, "slides", "review.svg"), firstSlideImage)
 }
 
@@ -42,20 +42,25 @@ func TestPagesQuoteTheirArchives(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	collapse := func(text string) string { return strings.Join(strings.Fields(text), " ") }
-	for _, c := range []struct{ page, archive, command string }{
-		{"start.md", "review.db.gz", "report 1"},
-		{"history.md", "etcd-zookeeper.db.gz", "history workload:put-then-get"},
-		{"sizing.md", "review.db.gz", "report 2"},
-		{"trust.md", "readme.db.gz", "report last"},
-		{"hardware.md", "readme.db.gz", "report last"},
+	for _, c := range []struct {
+		page             string
+		excerpt          int
+		archive, command string
+	}{
+		{"start.md", 0, manualArchive, "report 1"},
+		{"history.md", 0, "etcd-zookeeper.db.gz", "history workload:put-then-get"},
+		{"sizing.md", 0, manualArchive, "report 2"},
+		{"sizing.md", 1, manualArchive, "report 2"},
+		{"trust.md", 0, "readme.db.gz", "report last"},
+		{"hardware.md", 0, "readme.db.gz", "report last"},
 	} {
 		t.Run(c.page, func(t *testing.T) {
 			printed := screenOf(t, unpackArchive(t, c.archive), strings.Fields(c.command)...)
-			excerpt := quotedOutput.FindStringSubmatch(page(t, "guides/"+c.page))
-			if excerpt == nil {
+			excerpts := quotedOutput.FindAllStringSubmatch(page(t, "guides/"+c.page), -1)
+			if len(excerpts) <= c.excerpt {
 				t.Fatal("the page quotes no output")
 			}
-			for part := range strings.SplitSeq(excerpt[1], "…") {
+			for part := range strings.SplitSeq(excerpts[c.excerpt][1], "…") {
 				if !strings.Contains(collapse(printed), collapse(part)) {
 					t.Errorf("the page quotes\n%s\nand the output is\n%s", part, printed)
 				}
