@@ -133,3 +133,18 @@ func TestEveryKindNarrowsToTheMainSetup(t *testing.T) {
 		}
 	}
 }
+
+func TestTheBarsOfOneSetupShareTheirScale(t *testing.T) {
+	o := openArchive(t, "review.db.gz")
+	o.selected = "id = 1"
+	f := o.draw("throughput", "runs")
+	values := f.Estimates()
+	if len(f.Panels) != 2 || len(values) != 2 {
+		t.Fatalf("%d panels have the values %v", len(f.Panels), values)
+	}
+	for _, p := range f.Panels {
+		if p.Y.High != max(values[0].Value, values[1].Value) {
+			t.Errorf("the scale of %q ends at %g, with the values %v", p.Title, p.Y.High, values)
+		}
+	}
+}

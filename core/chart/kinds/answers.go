@@ -52,8 +52,12 @@ func answers(b *briefing, f *chart.Figure) error {
 		b.addBars(f, rows, of)
 		noteWorstRun(f, b.shown, of, partsOf(b.l, of))
 	}
-	if !b.o.Brief && len(f.Panels) > 1 {
+	switch {
+	case b.o.Brief || len(f.Panels) <= 1:
+	case !rows.hasOneBar():
 		f.Subtitle = joinSentences(f.Subtitle, "each column has its own scale")
+	case len(figures) > 1:
+		f.Subtitle = joinSentences(f.Subtitle, "each metric has its own scale")
 	}
 	b.explain(f, figures, b.l.Answering())
 	if b.o.Published {

@@ -164,6 +164,7 @@ func (b *briefing) addRow(bars *chart.Bars, rows setupRows, row int, values pane
 // addBars adds a panel for each operation, with a row for each setup.
 func (b *briefing) addBars(f *chart.Figure, rows setupRows, of workload.Figure) {
 	f.Series = rows.stores
+	first := len(f.Panels)
 	for _, values := range b.split(of) {
 		var bars chart.Bars
 		before := len(b.leads)
@@ -181,7 +182,12 @@ func (b *briefing) addBars(f *chart.Figure, rows setupRows, of workload.Figure) 
 		panel.Groups = rows.names
 		f.Panels = append(f.Panels, panel)
 	}
+	if rows.hasOneBar() { // each bar would fill its panel
+		shareScale(f.Panels[first:])
+	}
 }
+
+func (r setupRows) hasOneBar() bool { return len(r.names)*len(r.stores) == 1 }
 
 // nameLeads gives the column of leads its heading.
 func (b *briefing) nameLeads(bars *chart.Bars, leads []finding.Case) {
