@@ -58,7 +58,8 @@ func TestPagesOfOnePlainRun(t *testing.T) {
 	one := pastWork{speeds: map[string]float64{"etcd": 1}, nodes: []int{1}, threads: []int{1}, repeats: 1, duration: "2s"}
 	address := served(t, filepath.Join(shellAfter(t, one).dir, "benchctl.db"))
 	expectOnPage(t, address, firstSlide, "create-set-delete on etcd", "per second")
-	expectOnPage(t, address+"runs/1", `id="operations"`, `id="timeline"`, `id="run"`)
+	expectOnPage(t, address+"runs/1", `id="results"`, `id="timeline"`, `id="operations"`, `id="run"`)
+	expectOnPage(t, address+"experiments/1", firstSlide, "One run", "<table", "ops/s", "p99", "create", "set", "delete")
 	for _, list := range []string{"runs", "?select=", "?select=store:etcd", "?page=1"} {
 		expectOnPage(t, address+list, `runs/1"`)
 	}
@@ -80,8 +81,8 @@ func TestProblemsPrecedeTheResultsOfAPage(t *testing.T) {
 	expectOnPage(t, address, alert, firstSlide, "node-1 exited", "Invalid result")
 	expectOnPage(t, address+"experiments/1", alert, firstSlide)
 	expectOnPage(t, address+"experiments/2", "node-1 exited")
-	expectOnPage(t, address+"runs/1", jumped, `id="operations"`)
-	expectOnPage(t, address+"runs/last", "node-1 exited", `id="operations"`)
+	expectOnPage(t, address+"runs/1", jumped, `id="results"`)
+	expectOnPage(t, address+"runs/last", "node-1 exited", `id="results"`)
 }
 
 func TestAViolationPrecedesTheSlides(t *testing.T) {
@@ -97,7 +98,7 @@ func TestAViolationPrecedesTheSlides(t *testing.T) {
 		address := served(t, file)
 		expectOnPage(t, address, "violated a guarantee", firstSlide)
 		expectOnPage(t, address+"experiments/1", "violated a guarantee", firstSlide)
-		expectOnPage(t, address+"runs/1", `id="verified"`, `id="operations"`)
+		expectOnPage(t, address+"runs/1", `id="verified"`, `id="results"`)
 	}
 }
 

@@ -157,11 +157,17 @@ func drawInline(slides []chart.Figure) (figures []report.Figure, _ error) {
 	return figures, nil
 }
 
+// drawMainCharts adds the timeline if there is only one run.
 func (s *Server) drawMainCharts(ctx context.Context, c compared, most int) (figures []report.Figure, _ error) {
 	d := &review.Drawing{From: s.Archive, Program: s.Program, Selection: c.selected, Inline: true}
 	for _, l := range c.Workloads[:min(len(c.Workloads), most)] {
 		kind, options := kinds.Fitting(l)
-		drawn, err := d.Kinds(ctx, l, "", kinds.Chosen{Kind: kind, Options: options})
+		chosen := []kinds.Chosen{{Kind: kind, Options: options}}
+		if c.Compared == 1 && l.Runs[0].Origin == nil {
+			timeline, _ := kinds.Find("timeline")
+			chosen = append(chosen, kinds.Chosen{Kind: timeline})
+		}
+		drawn, err := d.Kinds(ctx, l, "", chosen...)
 		if err != nil {
 			return nil, err
 		}

@@ -70,18 +70,22 @@ func arrangeRun(a record.Account, sections []report.Section) (above, below []rep
 	})
 	problems := sections[0].Groups
 	sections[0].Groups = nil
-	for _, section := range sections {
-		switch {
-		case section.ID == "verified" && violated:
-			above = slices.Insert(above, 0, section)
-		case section.ID == "operations", section.ID == "failures", section.ID == "faults":
-			above = append(above, section)
-		case section.ID == "values": // this long table would displace the timeline
-			below = slices.Insert(below, 0, section)
-		default:
-			below = append(below, section)
+	take := func(ids ...string) (taken []report.Section) {
+		for _, id := range ids {
+			i := slices.IndexFunc(sections, func(s report.Section) bool { return s.ID == id })
+			if i >= 0 {
+				taken = append(taken, sections[i])
+				sections = slices.Delete(sections, i, i+1)
+			}
 		}
+		return taken
 	}
+	if violated {
+		above = take("verified")
+	}
+	above = append(above, take("results", "failures", "faults")...)
+	below = take("operations", "values") // these long tables would displace the timeline
+	below = append(below, sections...)
 	switch {
 	case len(problems) == 0:
 	case invalid || a.Error != "" || len(above) == 0:

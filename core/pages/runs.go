@@ -214,21 +214,28 @@ func listed(lines []record.Line) report.Named {
 
 // takeSettings replaces the columns of a run list that describe the setup by one column, so that the
 // table fits the page however many settings vary. That column names the store and its size. The
-// workload and the other settings are returned for each row.
+// workload and the other settings are returned for each row, without the options that all
+// runs of its store and workload share.
 func takeSettings(t *report.Table, lines []record.Line) (settings []string) {
 	column := func(name string) int {
 		return slices.IndexFunc(t.Columns, func(c report.Column) bool { return c.Name == name })
 	}
 	store, workload := column("store"), column("workload")
 	varying := column("warnings") + 1
-	for i, row := range t.Rows {
+	for _, row := range t.Rows {
 		words := []string{row[workload]}
 		for j := varying; j < len(row); j++ {
-			if row[j] != "" && row[j] != selection.Measured {
-				words = append(words, t.Columns[j].Name+"="+row[j])
+			differs := func(other []string) bool {
+				return other[store] == row[store] && other[workload] == row[workload] && other[j] != row[j]
+			}
+			isOption := strings.HasPrefix(t.Columns[j].Name, selection.OptionPrefix)
+			if row[j] != "" && row[j] != selection.Measured && (!isOption || slices.ContainsFunc(t.Rows, differs)) {
+				words = append(words, selection.Short(t.Columns[j].Name)+"="+row[j])
 			}
 		}
 		settings = append(settings, strings.Join(words, ", "))
+	}
+	for i, row := range t.Rows {
 		name := lines[i].Store
 		if lines[i].Nodes > 0 {
 			name += ", " + format.Count(lines[i].Nodes, "node")

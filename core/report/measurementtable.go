@@ -60,14 +60,19 @@ func (m measurements) table(bars, ratios bool) document.Block {
 		layouts = append(layouts, m.stacked(figures, ratios).whole())
 	}
 	layouts = append(layouts, m.stacked(least, ratios).narrow(), m.stacked(main, ratios).onItsSide())
+	return document.Compact{layouts, document.Facts(m.legends(main)...)}
+}
+
+// legends explains the cells of a table with some columns.
+func (m measurements) legends(figures []workload.Figure) []string {
 	explained := legends(m.Workload)
 	if m.Answers.Has(workload.FigureRate) {
 		explained = append(explained, figureHeading(workload.FigureRate)+" is "+rateLegend(m.Workload))
 	}
-	if m.lacksLatency(main) {
+	if m.lacksLatency(figures) {
 		explained = append(explained, "a latency of – had too few samples")
 	}
-	return document.Compact{layouts, document.Facts(explained...)}
+	return explained
 }
 
 func (m measurements) hasFewSidesEverywhere() bool {

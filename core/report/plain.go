@@ -104,6 +104,28 @@ func (t Terminal) plain(c *comparison.Comparison, withTargets bool) document.Blo
 	}
 }
 
+// showMeasurements gives the summary of a plain experiment the terminal's tables, unless it has a verdict to support.
+func (s *Section) showMeasurements(c *comparison.Comparison) {
+	l := c.Workloads[0]
+	if !isPlain(c) || l.SearchVerdict() != nil || hasVerdict(l.Summarize()) {
+		return
+	}
+	p := plainScreen{measurements: measurementsOf(l, nil), all: c, summary: l.Summarize()}
+	figures, _, _ := p.figures()
+	caption := append([]string{p.describeRuns()}, document.Map(p.legends(figures), fullSentence)...)
+	s.Conclusion.Ranking = Named{}
+	if len(l.Faults) > 0 {
+		s.Tables = append(s.Tables, Named{Table: p.impactTable(), Folds: true})
+	}
+	s.Tables = append(s.Tables, Named{Name: strings.Join(caption, " "), Table: p.stacked(figures, true), Folds: true})
+	main := p.summary.Caveat
+	if len(p.summary.Invalid) == 0 && main != nil && main.Code == warning.FewRepeats.Code { // the caption counts the runs
+		s.Conclusion.Alerts = nil
+	}
+}
+
+func fullSentence(text string) string { return sentence(text) + "." }
+
 // essentialCautions explain a missing result, or contradict the heading.
 var essentialCautions = []string{
 	warning.RunsIncomplete.Code,

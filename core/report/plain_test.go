@@ -3,6 +3,7 @@ package report
 import (
 	"math/rand/v2"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -120,6 +121,25 @@ func TestThePageOfASweepBeginsWithItsRange(t *testing.T) {
 		text := got.Findings[0].Text
 		if !regexp.MustCompile(`from 1,000/s .* to 8,000/s`).MatchString(text) || contest.MatchString(text) || got.Advice != "" {
 			t.Errorf("%+v", got)
+		}
+	}
+}
+
+func TestThePageOfAPlainExperimentHasTheTerminalsValues(t *testing.T) {
+	for _, stores := range []int{1, 2} {
+		records := plainPlan{stores, 1, 3, 2, 1, false}.records()
+		c := comparisontest.Compare(t, records)
+		c.Summarize(nil, nil)
+		table := SummarySection(c).Tables[0]
+		column := slices.IndexFunc(table.Columns, func(c Column) bool { return c.Name == "ops/s" })
+		if column < 0 || len(table.Rows) != len(records) || !strings.HasPrefix(table.Name, "One run each") {
+			t.Fatalf("%+v", table)
+		}
+		screen := printPlain(t, records)
+		for _, row := range table.Rows {
+			if !slices.Contains(strings.Fields(screen), row[column]) {
+				t.Errorf("the page has %q, and the terminal:\n%s", row, screen)
+			}
 		}
 	}
 }

@@ -95,7 +95,7 @@ func TestReportStartsWithConclusion(t *testing.T) {
 		"invalid": {changed(measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}), busy),
 			[]string{"Invalid result", "as fast as a", "> **Do not rely on this result:** other processes used 1.74 of 2 cores (87 %) (in the worst run; 20 runs were affected). Stop the other processes", "| b | "}},
 		"inconclusive": {measured(3, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}),
-			[]string{"Too few runs (3 each) to decide", "As measured, b is ", "\nbenchctl suite run compare-stores --store a,b\n", "| b | ", "| too few runs |"}},
+			[]string{"Too few runs (3 each) to decide", "As measured, b is ", "\nbenchctl suite run compare-stores --store a,b\n", "Differences may be chance", "| b | ", "| 1.94 |"}},
 		"a series is missing": {measured(10, side{"a", 1, driver.DurableFsync, []int{1, 3}}, side{"b", 2, driver.DurableFsync, one}),
 			[]string{"as fast as a", "no result for b on 3 nodes"}},
 		"in-process": {changed(measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}), func(r *comparisontest.Record) {

@@ -39,6 +39,10 @@ func NewAccount(r record.Account) Page {
 		}
 		add(part.id, part.title, s)
 	}
+	results := mainResults(r)
+	if len(results.Rows) > 0 {
+		add("results", "Results", Section{Tables: []Named{{Table: results}}})
+	}
 	if files := logs(r); len(files) > 0 {
 		add("logs", "Logs", Section{Files: files})
 	}

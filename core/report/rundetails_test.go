@@ -26,7 +26,7 @@ func TestRunDetailsPage(t *testing.T) {
 	for _, s := range page.Sections {
 		ids = append(ids, s.ID)
 	}
-	if want := []string{"run", "operations", "verified", "logs"}; !slices.Equal(ids, want) {
+	if want := []string{"run", "operations", "verified", "results", "logs"}; !slices.Equal(ids, want) {
 		t.Fatalf("sections %v, want %v", ids, want)
 	}
 	if groups := page.Sections[0].Groups; len(groups) != 2 || groups[0].Name != "Why it failed" || groups[1].Notes[0] != "a warning [caution: unclassified]" {

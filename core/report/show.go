@@ -52,7 +52,11 @@ func Show(w io.Writer, r record.Account) error {
 			problems = append(problems, document.Item{Bullet: "✗", Text: v.Property + " was violated in phase " + v.Phase})
 		}
 	}
-	doc := document.Document{document.Heading(2, title), problems, mainResults(r)}
+	doc := document.Document{document.Heading(2, title), problems}
+	results := mainResults(r)
+	if len(results.Rows) > 0 {
+		doc.Add(results.keyedBlock(2))
+	}
 	doc.Add(document.Warnings(warning.Lines(others)...), facts(r).block())
 	for _, p := range partsOf(r) {
 		doc.Add(p.table.block())
@@ -75,15 +79,12 @@ func Show(w io.Writer, r record.Account) error {
 	return doc.Write(w, document.Text)
 }
 
-// mainResults returns the columns of the measured phases that fit a screen, or nil if none was measured.
-func mainResults(r record.Account) document.Block {
+// mainResults returns the columns of the measured phases that fit a screen.
+func mainResults(r record.Account) Table {
 	isWarmup := func(s record.Summary) bool { return s.Warmup }
 	r.Summaries = slices.DeleteFunc(slices.Clone(r.Summaries), isWarmup)
 	r.GroupSummaries = slices.DeleteFunc(slices.Clone(r.GroupSummaries), isWarmup)
 	all := summaries(r)
-	if len(all.Rows) == 0 {
-		return nil
-	}
 	t := Table{Rows: make([][]string, len(all.Rows))}
 	for _, name := range []string{"phase", "op", "ops/s", "failed", "p50", "p99", "max"} {
 		at := slices.IndexFunc(all.Columns, func(c Column) bool { return c.Name == name })
@@ -92,7 +93,7 @@ func mainResults(r record.Account) document.Block {
 			t.Rows[i] = append(t.Rows[i], row[at])
 		}
 	}
-	return t.keyedBlock(2)
+	return t
 }
 
 // accountPart is one table of a run's details.

@@ -73,6 +73,7 @@ func summarySection(c *comparison.Comparison) Section {
 	s := Section{ID: "summary", Title: "Summary"}
 	if len(c.Workloads) == 1 {
 		s.Conclusion = workloadConclusion(c.Workloads[0], targetsInVerdict(c))
+		s.showMeasurements(c)
 		return s
 	}
 	s.Conclusion = &Conclusion{}
