@@ -43,13 +43,18 @@ func (a *app) warnOfUnmatched(ctx context.Context, from *archive.Archive, missin
 			notes = append(notes, fmt.Sprintf("other values that match no run: %d", len(missing)-most))
 			break
 		}
-		note := m.Text + " matches no run"
-		if word := suggestTerm(ctx, from, m); word != "" {
-			note += fmt.Sprintf("; did you mean %s?", word)
-		}
-		notes = append(notes, note)
+		notes = append(notes, describeUnmatched(ctx, from, m))
 	}
 	report.Notes(a.stderr, "!", notes)
+}
+
+func describeUnmatched(ctx context.Context, from *archive.Archive, m selection.Missing) string {
+	text := m.Text + " matches no run"
+	word := suggestTerm(ctx, from, m)
+	if word != "" {
+		text += fmt.Sprintf("; did you mean %s?", word)
+	}
+	return text
 }
 
 // suggestTerm suggests a correction for a term that matches no run, or returns "".

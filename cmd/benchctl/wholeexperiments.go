@@ -39,7 +39,10 @@ func (a *app) wholeExperiments(ctx context.Context, from *archive.Archive, words
 	if err != nil {
 		return nil, a.explainNoRuns(ctx, from, err)
 	}
-	a.warnOfUnmatched(ctx, from, missing)
+	err = rejectUnmatched(ctx, from, missing)
+	if err != nil {
+		return nil, err
+	}
 	slices.Sort(ids)
 	var experiments []int64
 	for _, id := range slices.Sorted(maps.Keys(runs)) {
@@ -77,8 +80,15 @@ func (a *app) experimentsByNumber(ctx context.Context, from *archive.Archive, e 
 	if experiments == nil {
 		return nil, fmt.Errorf("no experiment matches %q: `benchctl experiments%s` lists them", e, a.archiveFlag())
 	}
-	a.warnOfUnmatched(ctx, from, seen.Missing())
-	return experiments, nil
+	return experiments, rejectUnmatched(ctx, from, seen.Missing())
+}
+
+// rejectUnmatched fails on a term that matches no run. After NOT, a typo would select every experiment.
+func rejectUnmatched(ctx context.Context, from *archive.Archive, missing []selection.Missing) error {
+	if len(missing) == 0 {
+		return nil
+	}
+	return usagef("nothing was done, because %s", describeUnmatched(ctx, from, missing[0]))
 }
 
 // isTerm reports whether a word starts with a selection's key.
