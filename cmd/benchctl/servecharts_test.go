@@ -62,6 +62,22 @@ func TestLawThePrintedCommandDrawsThePagesChart(t *testing.T) {
 	})
 }
 
+func TestATabNeedsAnExperimentThatPlotWouldDraw(t *testing.T) {
+	t.Parallel()
+	small := pastWork{speeds: map[string]float64{"etcd": 1}, nodes: []int{1}, threads: []int{1}, repeats: 1, duration: "2s"}
+	large := small
+	large.nodes = []int{3}
+	file := filepath.Join(shellAfter(t, small, large).dir, "benchctl.db")
+	importNight(t, file, 1, 1000) // of another workload
+	address := served(t, file) + "charts?experiment="
+	for query, want := range map[string]bool{"": false, "&workload=create-set-delete": true} {
+		tabs := chartTabs.FindString(pageAt(t, address+query))
+		if strings.Contains(tabs, "Replication") != want || !strings.Contains(tabs, "Latency") {
+			t.Errorf("with the filter %q, the tabs are %s", query, tabs)
+		}
+	}
+}
+
 func expectSameChart(t *testing.T, file, address, path string) {
 	t.Helper()
 	page := pageAt(t, address+path)

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
 // Offer lists the kinds and the metrics for which some runs have values.
@@ -44,8 +45,16 @@ func (r *Runs) Offer(ctx context.Context) (Offer, error) {
 		sampled[l] = newest.Origin == nil && newest.PrunedAt.IsZero()
 		offer.Dated = offer.Dated || selection.Varies(l.Selected().Runs, comparison.Occasion)
 	}
+	chooser := Runs{From: r.From, Expression: r.Expression, Needs: needs, all: c}
 	for _, kind := range kinds.All {
-		if slices.ContainsFunc(c.Workloads, func(l *comparison.Workload) bool { return applies(kind, l, sampled[l]) }) {
+		found := slices.ContainsFunc(c.Workloads, func(l *comparison.Workload) bool { return applies(kind, l, sampled[l]) })
+		if found && len(c.Workloads) > 1 && kind.Name != "verdict" { // Draw chooses an experiment
+			found, err = chooser.appliesToACandidate(ctx, kind)
+		}
+		if err != nil {
+			return offer, err
+		}
+		if found {
 			offer.Kinds = append(offer.Kinds, kind.Name)
 		}
 	}
@@ -58,6 +67,26 @@ func (r *Runs) Offer(ctx context.Context) (Offer, error) {
 		offer.Primary = c.Workloads[0].Primary().Name
 	}
 	return offer, nil
+}
+
+func (r *Runs) appliesToACandidate(ctx context.Context, kind kinds.Kind) (bool, error) {
+	candidates, err := r.candidatesFor(ctx, kind)
+	if err != nil {
+		return false, err
+	}
+	for _, candidate := range candidates {
+		c, err := r.judge(ctx, candidate)
+		if errors.Is(err, comparison.ErrTarget) {
+			continue
+		}
+		if err != nil {
+			return false, err
+		}
+		if slices.ContainsFunc(c.Workloads, func(l *comparison.Workload) bool { return applies(kind, l, true) }) {
+			return true, nil
+		}
+	}
+	return false, nil
 }
 
 func applies(kind kinds.Kind, l *comparison.Workload, hasSamples bool) bool {
@@ -74,6 +103,8 @@ func applies(kind kinds.Kind, l *comparison.Workload, hasSamples bool) bool {
 		return false
 	case "threads":
 		return selection.Differs(l.Runs, "threads")
+	case "cost": // its default metrics are sampled together
+		return hasMetric(l, metric.Memory)
 	case "cdf":
 		return slices.ContainsFunc(l.Runs, measured)
 	case "fairness", "heatmap", "stability", "timeline":
