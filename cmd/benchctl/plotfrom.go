@@ -101,7 +101,8 @@ func withUnfinished(ctx context.Context, from *archive.Archive, ids []int64, e *
 	match := e.Matcher()
 	keys := e.Keys()
 	err := from.Values(ctx, append(keys, "experiment", "state"), func(id int64, values []string) {
-		experiment, state := values[len(keys)], values[len(keys)+1]
+		experiment := values[len(keys)]
+		state := values[len(keys)+1]
 		if _, found := slices.BinarySearch(drawn, id); found {
 			experiments[experiment] = true
 		} else if state != string(record.Complete) && match(values[:len(keys)]) {

@@ -262,7 +262,8 @@ func (s rowSet) copy(ctx context.Context, from queryer, tx *sql.Tx, verb string,
 		return err
 	}
 	defer rows.Close()
-	values, fields := make([]any, len(columns)), make([]any, len(columns))
+	values := make([]any, len(columns))
+	fields := make([]any, len(columns))
 	for i := range values {
 		fields[i] = &values[i]
 	}

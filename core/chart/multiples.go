@@ -103,7 +103,8 @@ func apart(series []Series) (common string, names []string) {
 	if len(series) > 1 {
 		for i, word := range series[0].Words {
 			if !slices.ContainsFunc(series, func(s Series) bool { return s.Words[i] != word }) {
-				shared, constant = append(shared, word), append(constant, i)
+				shared = append(shared, word)
+				constant = append(constant, i)
 			}
 		}
 	}

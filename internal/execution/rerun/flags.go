@@ -4,8 +4,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-
-	"github.com/benchctl/benchctl/internal/values/escape"
 )
 
 // ParamFlags returns the flags that set some parameters of a workload.
@@ -23,6 +21,3 @@ func ParamFlags(params map[string]string) string {
 	}
 	return strings.Join(flags, " ")
 }
-
-// OptionFlag returns the flag that sets an option, which has the form STORE.NAME=VALUE.
-func OptionFlag(option string) string { return "--option " + escape.Shell(option) }
