@@ -150,8 +150,9 @@ func TestTheArchiveInABrowser(t *testing.T) {
 			t.Errorf("the server's time is %s in Tokyo, want %s", again, utc)
 		}
 		do(t, chromedp.Focus(".zone button"), chromedp.KeyEvent(" "))
-		at, err := time.Parse(time.DateTime, utc)
-		if there := evaluated[string](ctx, t, first); err != nil || there != at.Add(9*time.Hour).Format(time.DateTime)+" UTC+09:00" {
+		const layout = "2006-01-02 15:04"
+		at, err := time.Parse(layout, utc)
+		if there := evaluated[string](ctx, t, first); err != nil || there != at.Add(9*time.Hour).Format(layout)+" UTC+09:00" {
 			t.Errorf("%s UTC is %s in Tokyo, %v", utc, there, err)
 		}
 		do(t, chromedp.KeyEvent(" "))

@@ -19,7 +19,7 @@ if (zone && times.some((time) => time.textContent !== wallClock(new Date(time.da
   const write = (local) => {
     times.forEach((time, i) => {
       const at = new Date(time.dateTime);
-      const mine = `${wallClock(at)} ${offset(at.getTimezoneOffset())}`;
+      const mine = `${wallClock(at).slice(0, served[i].length)} ${offset(at.getTimezoneOffset())}`;
       time.textContent = local ? mine : served[i];
       time.title = local ? served[i] : mine;
     });
