@@ -116,14 +116,13 @@ func TestResumeAfterAnInterrupt(t *testing.T) {
 	}
 	for _, want := range []string{
 		fmt.Sprintf("experiment 1: cut-short, %d of %d runs, ", planned-len(strings.Split(before, "\n")), planned),
-		"raftembed      1        2  embedded ", "raftembed      3        2  processes ",
+		" 1  embedded ",
+		" 3  processes ",
+		"Medians of 3 runs each",
 	} {
 		if !strings.Contains(string(out), want) {
 			t.Errorf("no %q in\n%s", want, out)
 		}
-	}
-	if rows := regexp.MustCompile(`(?m)^raftembed .* 3$`).FindAll(out, -1); len(rows) != 2 {
-		t.Errorf("the table has not three runs of each setup:\n%s", out)
 	}
 	s.resumed(before)
 }

@@ -232,7 +232,7 @@ func (m measurements) countRuns() string {
 		for line := range m.lines {
 			e, _ := m.estimate(s, line, m.primary)
 			kinds.Add(e)
-			intervals = intervals || e.Known()
+			intervals = intervals || e.N > 0 && e.Known()
 		}
 	}
 	each := phrase.If(len(runs) > 1, " each")
