@@ -36,7 +36,10 @@ func protected(files drivertest.Certificates) drivertest.Provisioned {
 				return nil, err
 			}
 			nodes[i].Files["consul.json"] = string(text)
-			nodes[i].Ready.Address = strings.Replace(nodes[i].Ready.Address, "http:", "https:", 1)
+			// The leader creates the token some time after its election.
+			withToken := strings.NewReplacer("http:", "https:", "/status/leader", "/acl/token/self?token="+token)
+			nodes[i].Ready.Address = withToken.Replace(nodes[i].Ready.Address)
+			nodes[i].Ready.Expect = "global-management"
 			nodes[i].Ready.TLS = driver.Files{CA: files.CA, Certificate: files.Certificate, Key: files.Key}
 		}
 		return nodes, err
