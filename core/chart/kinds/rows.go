@@ -187,7 +187,7 @@ func (b *briefing) addBars(f *chart.Figure, rows setupRows, of workload.Figure) 
 	}
 }
 
-func (r setupRows) hasOneBar() bool { return len(r.names)*len(r.stores) == 1 }
+func (rows setupRows) hasOneBar() bool { return len(rows.names)*len(rows.stores) == 1 }
 
 // nameLeads gives the column of leads its heading.
 func (b *briefing) nameLeads(bars *chart.Bars, leads []finding.Case) {
