@@ -64,9 +64,9 @@ func (s *Server) firstPage(w http.ResponseWriter, r *http.Request) error {
 	if list.Total == 0 || asked.Has("slides") {
 		top, err = s.openingOfArchive(r)
 		top.explain(err)
+		top.Violated, err = s.violatedRuns(r, "")
+		top.explain(err)
 	}
-	top.Violated, err = s.violatedRuns(r, "")
-	top.explain(err)
 	top.Title = cmp.Or(top.Title, title.Title)
 	title.OwnHeading = true
 	return s.page(w, title, part{"opening", top}, part{"recent", list})

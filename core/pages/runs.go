@@ -93,19 +93,33 @@ type runsPage struct {
 	Pager   pager
 }
 
+// runFilters returns the filters of the list of runs, or nil if the archive has no runs. Their values take a scan
+// of all runs, so the unfiltered list of a large archive only links to them.
+func (s *Server) runFilters(r *http.Request) (*filters, error) {
+	const mostScanned = 1000
+	asked := r.URL.Query()
+	asked.Del("page")
+	asked.Del(tokenWord)
+	count, err := s.Archive.CountRuns(r.Context())
+	if err == nil && count > mostScanned && len(asked) == 0 { // after an error, the scan names the corrupt runs
+		return &filters{}, nil
+	}
+	entries, err := s.experimentEntries(r.Context())
+	if err != nil || len(entries) == 0 {
+		return nil, err
+	}
+	return s.readFilters(r, entries, false, "workload", "store", "nodes", "threads", "state")
+}
+
 // runs lists the runs that the filters select, the newest first.
 func (s *Server) runs(w http.ResponseWriter, r *http.Request) error {
-	entries, err := s.experimentEntries(r.Context())
+	f, err := s.runFilters(r)
 	if err != nil {
 		return err
 	}
 	title := frame{Title: "Runs", Here: "Runs"}
-	if len(entries) == 0 {
+	if f == nil {
 		return s.page(w, title, part{"nothing", noRuns})
-	}
-	f, err := s.readFilters(r, entries, false, "workload", "store", "nodes", "threads", "state")
-	if err != nil {
-		return err
 	}
 	f.Home = "/runs"
 	f.Action = "/runs"

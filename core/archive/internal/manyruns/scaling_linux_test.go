@@ -14,6 +14,7 @@ import (
 	"runtime"
 	"runtime/debug"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/benchctl/benchctl/core/archive"
@@ -113,12 +114,12 @@ func TestLargeArchives(t *testing.T) {
 	ctx := t.Context()
 	small := generated(t, few)
 	large := generated(t, many)
-	page := func(path string) func(*archive.Archive) error {
+	page := func(path, want string) func(*archive.Archive) error {
 		return func(a *archive.Archive) error {
 			server := &pages.Server{Archive: a, Commands: commands{}}
 			response := httptest.NewRecorder()
 			server.Handler(ctx).ServeHTTP(response, httptest.NewRequest(http.MethodGet, "http://127.0.0.1"+path, nil))
-			if response.Code != http.StatusOK {
+			if response.Code != http.StatusOK || !strings.Contains(response.Body.String(), want) {
 				return fmt.Errorf("status %d: %s", response.Code, response.Body)
 			}
 			return nil
@@ -152,7 +153,8 @@ func TestLargeArchives(t *testing.T) {
 		{"last:5", usage{10, 10}, list("last:5")},
 		{"last:5 of a store", usage{10, 10}, list("store:etcd last:5")},
 		{"an experiment", usage{10, 10}, func(a *archive.Archive) error { _, err := a.RunsOf(ctx, 5); return err }},
-		{"a page of runs", usage{25, 10}, page("/?page=2")}, // counting the runs reads an index
+		{"a page of runs", usage{25, 10}, page("/?page=2", `runs?experiment="`)}, // counting the runs reads an index
+		{"a page with filters", usage{1200, 100}, page("/runs?experiment=", `name="store" value="etcd"`)},
 		{"selection", usage{200, 100}, func(a *archive.Archive) error {
 			_, _, err := comparison.Find(ctx, a, parse(t, "store:etcd nodes:3 label.build:b5 state:complete"))
 			return err
@@ -182,8 +184,8 @@ func TestLargeArchives(t *testing.T) {
 	// The front page adds the findings of the newest experiments, which take the same in any archive, apart from a
 	// few percent that vary with the width of the rows. Even a scan of the index runs_keys would exceed its limit.
 	const mostPerRun = 40
-	from := usageOf(t, small, page("/"))
-	to := usageOf(t, large, page("/"))
+	from := usageOf(t, small, page("/", "Experiments"))
+	to := usageOf(t, large, page("/", "Experiments"))
 	t.Logf("front page: %+.0f bytes with %d runs, %+.0f with %d", from, few, to, many)
 	if to.read > from.read+mostPerRun*(many-few) || to.allocated > 1.1*from.allocated {
 		t.Errorf("the front page takes too much more with %d times the runs", many/few)
