@@ -14,7 +14,7 @@ import (
 // The pixels of a screenshot depend on the browser and its fonts, so the test compares the page's text.
 func TestTheScreenshotIsFresh(t *testing.T) {
 	t.Parallel()
-	const textFile = "testdata/screenshot.txt"
+	const textFile = "testdata/screenshot.golden"
 	ctx := browser(t)
 	file := filepath.Join(t.TempDir(), defaultArchive)
 	orFatal(t, os.Rename(unpackArchive(t, manualArchive), file))
