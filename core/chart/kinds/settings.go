@@ -13,10 +13,10 @@ import (
 	"github.com/benchctl/benchctl/internal/views/slide"
 )
 
-// OverSettings is the value of [Options.Over] that turns a brief sweep into the slide of the varied settings.
-const OverSettings = "settings"
+// overSettings is the value of [Options.Over] that turns a brief sweep into the slide of the varied settings.
+const overSettings = "settings"
 
-func (o Options) ofSettings() bool { return o.Brief && o.Over == OverSettings }
+func (o Options) ofSettings() bool { return o.Brief && o.Over == overSettings }
 
 // axis returns the name of a sweep's key, or "" if the chart chooses it.
 func (o Options) axis() string { return phrase.If(!o.ofSettings(), o.Over) }

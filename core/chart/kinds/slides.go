@@ -39,7 +39,7 @@ func SlidesOf(l *comparison.Workload) []Slide {
 	slides := Slides()
 	if needsSettingsSlide(l.Charted()) {
 		settings := slideOf("settings", "sweep")
-		settings.Options.Over = OverSettings
+		settings.Options.Over = overSettings
 		slides = slices.Insert(slides, 1, settings)
 	}
 	if aboutStability(l.Charted()) {

@@ -51,7 +51,7 @@ func FindKind(name string) (kinds.Chosen, bool) {
 	}
 	options := kinds.Options{Brief: true}
 	if name == "settings" {
-		options.Over = kinds.OverSettings
+		options.Over = name // as with --over settings
 	}
 	return kinds.Chosen{Kind: kind, Options: options}, true
 }
