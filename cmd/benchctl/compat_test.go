@@ -21,7 +21,7 @@ import (
 const compatDir = "testdata/compat"
 
 // releases lists the releases, oldest first.
-var releases = []string{"9202f77", "2ea75c2", "e1024905", "fe603a43", "2021348d", "c8679020", "67b6055a", "ebc548c9", "5cb01816", "edc2a411"}
+var releases = []string{"9202f77", "2ea75c2", "e1024905", "fe603a43", "2021348d", "c8679020", "67b6055a", "ebc548c9", "5cb01816", "edc2a411", "3ae56f03"}
 
 // releasesSince returns `first` and all later releases.
 func releasesSince(first string) []string {

@@ -40,6 +40,27 @@ func TestCompatThroughputChartIsRedrawnAsItWas(t *testing.T) {
 	}
 }
 
+func TestCompatChartOfSeveralThreadCountsStaysPerThread(t *testing.T) {
+	t.Parallel()
+	archive := releaseArchive(t, "fe603a43")
+	released := filepath.Join(compatDir, "3ae56f03", "throughput-threads.svg")
+	redrawn := filepath.Join(t.TempDir(), "redrawn.svg")
+	twice := filepath.Join(t.TempDir(), "twice.svg")
+	archiveOutput(t, archive, "plot", "--from", released, "-o", redrawn)
+	archiveOutput(t, archive, "plot", "--from", redrawn, "-o", twice)
+	for _, file := range []string{released, redrawn, twice} {
+		drawn, err := readChart(file)
+		orFatal(t, err)
+		if metric := drawn.Options["metric"]; metric != "throughput-per-thread" {
+			t.Errorf("%s has the metric %q", filepath.Base(file), metric)
+		}
+		texts := textsOfChart(t, file)
+		if !slices.Contains(texts, "149") || !slices.Contains(texts, "115") { // two threads have 230 in total
+			t.Errorf("%s lacks the values per thread: %q", filepath.Base(file), texts)
+		}
+	}
+}
+
 func TestCompatPartOfAnEarlierLayoutKeepsItsRunsAndMetric(t *testing.T) {
 	t.Parallel()
 	const name = "replication-part2.svg"

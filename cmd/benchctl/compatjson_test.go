@@ -108,6 +108,11 @@ func TestCompatJSONCommands(t *testing.T) {
 		"report --archive edc2a411.db",
 		"report experiment:8 --archive edc2a411.db",
 		"history experiment:6,7 --archive edc2a411.db",
+		"show 47 --archive 3ae56f03.db",
+		"report --archive 3ae56f03.db",
+		"report experiment:1 --archive 3ae56f03.db",
+		"report experiment:8 --archive 3ae56f03.db",
+		"archive remove experiment:5 --dry-run --archive 3ae56f03.db",
 	} {
 		documents[line] = []byte(s.must(t, "benchctl "+line+" --json"))
 	}
@@ -130,6 +135,7 @@ func TestCompatJSONTypes(t *testing.T) {
 		"archive verify --repair, .repaired":   new(archive.Repaired),
 		"archive merge":                        new([]archive.Merged),
 		"archive prune":                        new(archive.Pruned),
+		"archive remove":                       new(removal),
 		"workload show":                        new(workloadDocument),
 		"plugin list":                          new([]pluginDocument),
 		"plugin describe":                      new(described),

@@ -124,12 +124,17 @@ func TestRemovalAndBackupAgreeOnTheArchiveOfEveryRelease(t *testing.T) {
 			const contents = `select runs.uid, e.uid, (select count(*) from chunks where run_id = runs.id)
 				from experiments e left join runs on e.id = experiment order by 1, 2`
 			before := queryRows(t, file, contents)
-			archiveOutput(t, file, "archive", "backup", file+".one", "experiment:2")
-			archiveOutput(t, file, "archive", "backup", file+".rest", "NOT", "experiment:2")
+			chosen := "experiment:2"
+			if strings.Contains(name, "3ae56f03") {
+				// Experiment 2 was removed. Experiment 3 is part of an accepted level, which a removal shortens and a backup does not.
+				chosen = "experiment:8"
+			}
+			archiveOutput(t, file, "archive", "backup", file+".one", chosen)
+			archiveOutput(t, file, "archive", "backup", file+".rest", "NOT", chosen)
 			if len(plainRows(t, file, "select name from sqlite_schema where name = 'leads'")) > 0 {
 				archiveOutput(t, file, "archive", "upgrade") // earlier releases rounded the last digit differently
 			}
-			archiveOutput(t, file, "archive", "remove", "experiment:2", "--yes")
+			archiveOutput(t, file, "archive", "remove", chosen, "--yes")
 			expectSameAnswers(t, file+".rest", file)
 			if free := plainRows(t, file, "pragma freelist_count"); free[0] != "0" {
 				t.Errorf("%s pages were not returned", free[0])
