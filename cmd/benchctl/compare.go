@@ -71,8 +71,8 @@ error-rate>+0.1pp. Every use of --fail-on includes that threshold, unless you se
 another for error-rate. Every selected result is judged, unless a newer experiment
 repeated it under the same conditions. The exit code is 1 if a result is missing
 or invalid, and 7 if a run failed verification. It is also 1 if the newest result
-of a benchmark cannot be compared with the baseline's. A new benchmark is named,
-and counts as inconclusive.
+of a benchmark cannot be compared with the baseline's, or if the baseline has all
+compared runs itself. A new benchmark is named, and counts as inconclusive.
 
 --metric and --fail-on accept the metrics below. Latency counts from the time at
 which an operation was due, and service time from the time at which it started.
@@ -254,6 +254,11 @@ func (a *app) compare(ctx context.Context, q results.Query, args []string, f com
 			return err
 		}
 		defer q.Baseline.Close()
+		q.BaselineSelection, err = selected(ctx, from, args[1:])
+		if err != nil {
+			return err
+		}
+		args = args[:1]
 	case f.by == "":
 		if q.Other, err = selected(ctx, from, args[1:]); err != nil {
 			return err

@@ -52,14 +52,9 @@ func (a *app) acceptShorthand(cmd *cobra.Command) {
 	}
 }
 
-// expand expands the short forms in selections, and prints what numbers and `last` stood for.
-func (a *app) expand(ctx context.Context, keyedNumbers bool, selections ...string) ([]selection.Expansion, error) {
+// shorthand returns the expander of short forms, which opens the archive if it needs it. The caller must call `done`.
+func (a *app) shorthand(ctx context.Context) (_ selection.Shorthand, done func()) {
 	var opened *archive.Archive
-	defer func() {
-		if opened != nil {
-			_ = opened.Close() // read-only, so the error does not matter
-		}
-	}()
 	open := sync.OnceValues(func() (*archive.Archive, error) {
 		from, err := a.openQuietly(ctx)
 		if err == nil {
@@ -68,37 +63,73 @@ func (a *app) expand(ctx context.Context, keyedNumbers bool, selections ...strin
 		}
 		return from, err
 	})
-	shorthand := results.Shorthand(ctx, open, a.now())
+	return results.Shorthand(ctx, open, a.now()), func() {
+		if opened != nil {
+			_ = opened.Close() // read-only, so the error does not matter
+		}
+	}
+}
+
+// expand expands the short forms in selections, and prints what numbers and `last` stood for.
+func (a *app) expand(ctx context.Context, keyedNumbers bool, selections ...string) ([]selection.Expansion, error) {
+	shorthand, done := a.shorthand(ctx)
+	defer done()
 	shorthand.KeyedNumbers = keyedNumbers
 	var all []selection.Expansion
 	var notes []string
 	for _, text := range selections {
 		expanded, err := shorthand.Expand(text)
-		if _, mistyped := errors.AsType[*selection.ShorthandError](err); mistyped {
-			return nil, usagef("selection %q: %w", text, err)
-		}
 		if err != nil {
-			return nil, err
+			return nil, expansionError(text, err)
 		}
-		all, notes = append(all, expanded), append(notes, expanded.Notes...)
+		all = append(all, expanded)
+		notes = append(notes, expanded.Notes...)
 	}
+	a.noteExpansions(notes)
+	return all, nil
+}
+
+// expandAgainst expands the arguments of `compare --baseline` into the selections of the candidate and the baseline.
+func (a *app) expandAgainst(ctx context.Context, args []string) ([]string, error) {
+	shorthand, done := a.shorthand(ctx)
+	defer done()
+	text := strings.Join(args, " ")
+	own, baseline, err := shorthand.ExpandAgainst(text)
+	if err != nil {
+		return nil, expansionError(text, err)
+	}
+	a.noteExpansions(own.Notes)
+	return []string{own.Text, baseline}, nil
+}
+
+func expansionError(text string, err error) error {
+	if _, mistyped := errors.AsType[*selection.ShorthandError](err); mistyped {
+		return usagef("selection %q: %w", text, err)
+	}
+	return err
+}
+
+func (a *app) noteExpansions(notes []string) {
 	if len(notes) > 0 {
 		report.Notes(a.stderr, "·", []string{strings.Join(slices.Compact(notes), "; ")})
 	}
-	return all, nil
 }
 
 // expandSides expands the arguments of `compare`, which are two selections unless a flag chooses
 // the sides. Other arguments that list several stores, experiments or the like, as in
 // `etcd nats redis nodes:3`, become one selection, and the key of that list is returned as `by`.
 func (a *app) expandSides(ctx context.Context, args []string, sidesChosen, twoArchives bool) (selections []string, by string, err error) {
+	if twoArchives {
+		selections, err = a.expandAgainst(ctx, args)
+		return selections, "", err
+	}
 	if !sidesChosen && len(args) == 3 && slices.Contains([]string{"vs", "vs.", "versus"}, args[1]) {
 		args = []string{args[0], args[2]}
 	}
 	if sidesChosen || len(args) != 2 {
 		args = []string{strings.Join(args, " ")}
 	}
-	expanded, err := a.expand(ctx, twoArchives, args...)
+	expanded, err := a.expand(ctx, false, args...)
 	if err != nil {
 		return nil, "", err
 	}

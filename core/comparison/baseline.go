@@ -1,6 +1,7 @@
 package comparison
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -15,6 +16,8 @@ import (
 type Archived struct {
 	Source
 	Name string
+	// Selection, if set, selects this archive's runs instead of the expression for both archives.
+	Selection *selection.Expression
 }
 
 // apartBy is added to the baseline archive's IDs so that they cannot collide with the IDs
@@ -33,7 +36,7 @@ func (k Criteria) Against(ctx context.Context, baseline, from Archived, e *selec
 	var both [2]Measured
 	var missing []selection.Missing
 	for i, archive := range []Archived{baseline, from} {
-		ids, lacking, err := Find(ctx, archive, e)
+		ids, lacking, err := Find(ctx, archive, cmp.Or(archive.Selection, e))
 		if err == nil {
 			both[i].Latency = true
 			err = both[i].read(ctx, archive.Source, k.Needs(), ids) // unwrap: Archived does not implement Lenient
@@ -62,7 +65,8 @@ func (k Criteria) Against(ctx context.Context, baseline, from Archived, e *selec
 	of.gated = k.Needs().gated
 	of.requested.Pooled = of.gated
 	if e.OfOperations() {
-		of.Keep = rowsOf(e)
+		keep := []func(*Row) bool{rowsOf(cmp.Or(baseline.Selection, e)), rowsOf(cmp.Or(from.Selection, e))}
+		of.Keep = func(r *Row) bool { return keep[sideOf(r.RunID)](r) }
 	}
 	c, err := of.compare(Sided)
 	if err != nil {
@@ -78,7 +82,8 @@ func (k Criteria) Against(ctx context.Context, baseline, from Archived, e *selec
 
 // forGateAgainst is [Comparison.forGate] for two archives.
 func (c *Comparison) forGateAgainst() *Comparison {
-	copied := c.copiedRuns()
+	originals := c.originals()
+	copied := c.copiedRuns(originals)
 	c = c.forGate(nil, func(run int64) int {
 		if copied[run] && sideOf(run) > 0 {
 			return 2 // so that it adds no repeats to a newer result
@@ -89,6 +94,7 @@ func (c *Comparison) forGateAgainst() *Comparison {
 		l.source = nil // a summary cannot name the experiments of two archives
 		for _, r := range l.Runs {
 			r.copied = copied[r.ID]
+			r.inBaseline = originals[r.ID] != 0
 		}
 	}
 	return c

@@ -47,7 +47,25 @@ func (j Judgement) selected() (all []gate.Selected) {
 	for _, l := range workloads {
 		all = append(all, j.Gate.selectedOf(l, current, unpaired)...)
 	}
-	return append(all, j.Gate.uncompared...)
+	return slices.Concat(j.Gate.selfCompared(), all, j.Gate.uncompared)
+}
+
+// selfCompared returns the compared results if the baseline's archive has all their runs too.
+func (g *Gate) selfCompared() (all []gate.Selected) {
+	for _, t := range g.tests {
+		if t.threshold.implied {
+			continue
+		}
+		for _, c := range t.cells {
+			if !everyRun(c.runsOf(c.Side), func(r *Run) bool { return r.inBaseline }) {
+				return nil
+			}
+			s := gate.Selected{Name: c.Of.Workload.Name + ", " + c.where()}
+			s.Obstacle, s.Excused = gate.Excuse(gate.Uncompared{NothingNew: true})
+			all = append(all, s)
+		}
+	}
+	return all
 }
 
 // noteSuperseded counts the selected runs that a gate, which may be nil, did not need.

@@ -10,23 +10,39 @@ import (
 
 // This file lets a gate compare the newest build with the baseline, whichever other builds the sides have.
 
+// originals returns the ID in the baseline's archive of each run that the candidate shares with it.
+func (c *Comparison) originals() map[int64]int64 {
+	baseline := map[string]*Run{}
+	for _, r := range c.selected {
+		if sideOf(r.ID) == 0 && r.UID != "" {
+			baseline[r.UID] = r
+		}
+	}
+	originals := map[int64]int64{}
+	for _, r := range c.selected {
+		original := baseline[r.UID]
+		// Imported rows without a time can be equal by chance.
+		if sideOf(r.ID) > 0 && original != nil && original.StartedAt.Equal(r.StartedAt) {
+			originals[r.ID] = original.ID
+		}
+	}
+	return originals
+}
+
 // copiedRuns returns both IDs of each run that two archives share, if the candidate has measured one of
 // the baseline's benchmarks since. Such a run is no evidence for the newer build.
-func (c *Comparison) copiedRuns() map[int64]bool {
-	originals := map[string]*Run{}
+func (c *Comparison) copiedRuns(originals map[int64]int64) map[int64]bool {
 	workloads := map[string]bool{}
 	for _, r := range c.selected {
 		if sideOf(r.ID) == 0 && r.UID != "" {
-			originals[r.UID] = r
 			workloads[r.Workload] = true
 		}
 	}
 	var shared, own []*Run
 	for _, r := range c.selected {
-		original := originals[r.UID]
 		switch {
 		case sideOf(r.ID) == 0:
-		case original != nil && original.StartedAt.Equal(r.StartedAt): // imported rows without a time can be equal by chance
+		case originals[r.ID] != 0:
 			shared = append(shared, r)
 		case workloads[r.Workload]:
 			own = append(own, r)
@@ -46,7 +62,7 @@ func (c *Comparison) copiedRuns() map[int64]bool {
 	for _, r := range shared {
 		if age := order(r, newest); age < 0 || age == 0 && repeated[r.configured()] {
 			copied[r.ID] = true
-			copied[originals[r.UID].ID] = true
+			copied[originals[r.ID]] = true
 		}
 	}
 	return copied

@@ -57,6 +57,7 @@ type Run struct {
 	controller int64                     // the number of the machine that ran benchctl
 	rejected   bool                      // see Comparison.restoreSeverities
 	copied     bool                      // see Comparison.copiedRuns
+	inBaseline bool                      // a gate's candidate shares the run with the baseline's archive
 	unsettled  bool                      // the run was not measured at steady state
 	measured   bool                      // the run is compared, and has an operation in a measured phase
 	phases     map[string]bool           // the measured phases; nil unless the run has warnings

@@ -92,6 +92,9 @@ type Query struct {
 	Other    *selection.Expression // Selection is the baseline, and this is the other side
 	Baseline *archive.Archive      // the selected runs of this archive are the baseline
 
+	// BaselineSelection, if set, replaces Selection in the Baseline archive.
+	BaselineSelection *selection.Expression
+
 	Versus   string // with Contrast or By, the name of the baseline
 	Criteria comparison.Criteria
 	Require  []string // absolute targets, in addition to those of the workloads
@@ -246,7 +249,8 @@ func (r *Result) addVerdicts(ctx context.Context, from *archive.Archive, newest 
 func (q Query) compare(ctx context.Context, from, baseline *withoutSearches) (all []*comparison.Differences, c *comparison.Comparison, err error) {
 	switch {
 	case q.Baseline != nil:
-		all, c, err = q.Criteria.Against(ctx, comparison.Archived{Source: baseline, Name: baseline.Path()}, comparison.Archived{Source: from, Name: from.Path()}, q.Selection)
+		old := comparison.Archived{Source: baseline, Name: baseline.Path(), Selection: q.BaselineSelection}
+		all, c, err = q.Criteria.Against(ctx, old, comparison.Archived{Source: from, Name: from.Path()}, q.Selection)
 	case q.Other != nil:
 		all, c, err = q.Criteria.Versus(ctx, from, q.Selection, q.Other)
 	default:

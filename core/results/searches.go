@@ -1,6 +1,7 @@
 package results
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -67,9 +68,9 @@ func (q Query) compareOutsideSearches(ctx context.Context, from *archive.Archive
 	if q.Other != nil {
 		keys = slices.Concat(keys, q.Other.Keys())
 	}
-	hide := (q.Other != nil || q.Baseline != nil || len(q.By) > 0) && !namesRuns(keys) && !q.showSearches
-	own := &withoutSearches{Archive: from, hide: hide, oneImport: q.oneImport}
-	baseline := &withoutSearches{Archive: q.Baseline, hide: hide}
+	hide := (q.Other != nil || q.Baseline != nil || len(q.By) > 0) && !q.showSearches
+	own := &withoutSearches{Archive: from, hide: hide && !namesRuns(keys), oneImport: q.oneImport}
+	baseline := &withoutSearches{Archive: q.Baseline, hide: hide && !namesRuns(cmp.Or(q.BaselineSelection, q.Selection).Keys())}
 	all, c, err := q.compare(ctx, own, baseline)
 	if errors.Is(err, comparison.ErrSides) && len(own.omitted)+len(baseline.omitted) > 0 {
 		return q.compare(ctx, &withoutSearches{Archive: from}, &withoutSearches{Archive: q.Baseline})

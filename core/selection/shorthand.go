@@ -72,14 +72,19 @@ type expander struct {
 	scan   translation
 	names  map[string]map[string]bool // by key; nil until a name is looked up
 	newest map[string][]int64
+
+	resolved int           // counts the relative words that became numbers
+	baseline *baselineText // nil unless the selection applies to two archives
 }
 
 // Expand returns the selection with its short forms expanded. It leaves syntax errors to [Parse].
-func (s Shorthand) Expand(text string) (Expansion, error) {
+func (s Shorthand) Expand(text string) (Expansion, error) { return s.expand(text, nil) }
+
+func (s Shorthand) expand(text string, baseline *baselineText) (Expansion, error) {
 	if limits.SelectionLength.Check(int64(len(text))) != nil {
 		return Expansion{Text: text}, nil
 	}
-	x := &expander{Shorthand: s, scan: translation{rest: text}, newest: map[string][]int64{}}
+	x := &expander{Shorthand: s, scan: translation{rest: text}, newest: map[string][]int64{}, baseline: baseline}
 	var out strings.Builder
 	open := "" // the key of the preceding term, if the next word may join its values
 	negated := false
@@ -93,8 +98,12 @@ func (s Shorthand) Expand(text string) (Expansion, error) {
 		written := before[:len(before)-len(x.scan.rest)]
 		if !ok {
 			out.WriteString(gap + before)
+			if baseline != nil {
+				baseline.add(gap, before, false)
+			}
 			break
 		}
+		resolved := x.resolved
 		term, err := written, error(nil)
 		switch {
 		case keyed:
@@ -114,6 +123,9 @@ func (s Shorthand) Expand(text string) (Expansion, error) {
 			x.Lists = append(x.Lists, key)
 		}
 		out.WriteString(gap + term)
+		if baseline != nil {
+			baseline.add(gap, term, x.resolved > resolved)
+		}
 		open = key
 		if negated {
 			open = ""
@@ -196,6 +208,7 @@ func (x *expander) resolveNumber(key, word string) (string, error) {
 	if index >= len(numbers) {
 		return "", shorthandErrorf("the archive has no %s %s", word, key)
 	}
+	x.resolved++
 	x.note(fmt.Sprintf("%s is %s %d", word, key, numbers[index]))
 	return strconv.FormatInt(numbers[index], 10), nil
 }
@@ -299,7 +312,7 @@ func (x *expander) keyOf(v value) (string, error) {
 func (x *expander) checkExperiment(word string) error {
 	_, relative := fromNewest[word]
 	switch {
-	case x.KeyedNumbers:
+	case x.KeyedNumbers, x.baseline != nil && !relative:
 		return shorthandErrorf("%q is ambiguous here: write experiment:%[1]s or run:%[1]s", word)
 	case relative:
 		return x.checkNoCount(word)

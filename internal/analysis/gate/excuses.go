@@ -6,6 +6,7 @@ import "github.com/benchctl/benchctl/core/record"
 // A benchmark is an operation of a workload, in any version of that workload.
 type Uncompared struct {
 	Invalid      []record.Warning // the warnings that invalidate its measurement
+	NothingNew   bool             // the baseline's archive has every run of the candidate that the gate compared
 	Vanished     bool             // a newer experiment under the same conditions lacks it
 	PlannedOnce  bool             // its plan has only one run for a side, by design
 	Unsupported  bool             // the candidate is another store, which cannot run the benchmark
@@ -29,6 +30,8 @@ var excuses = []struct {
 	excused bool
 	Obstacle
 }{
+	{func(u Uncompared) bool { return u.NothingNew }, false,
+		Obstacle{"nothing new was compared, because the baseline has the same runs", "save the baseline first, and then measure the candidate"}},
 	{func(u Uncompared) bool { return u.Vanished }, false,
 		Obstacle{"a newer experiment under the same conditions has no usable result", "measure it again, or " + narrowSelection}},
 	{func(u Uncompared) bool { return u.PlannedOnce }, true,

@@ -1,0 +1,81 @@
+package main
+
+import (
+	"strings"
+	"testing"
+)
+
+var newBuild = columns{"store_version": "1.1", "label.build": "b"}
+
+func TestAGateThatComparesNothingNewFails(t *testing.T) {
+	t.Parallel()
+	for name, prepare := range map[string]func(b *gatedBuilds){
+		"nothing was measured": func(b *gatedBuilds) {
+			b.measure(b.archive, healthyRate, 6, nil)
+			b.backUp()
+		},
+		"the copy has the slow build": func(b *gatedBuilds) {
+			b.measure(b.archive, healthyRate, 6, nil)
+			b.measure(b.archive, slowRate, 6, newBuild)
+			b.backUp()
+		},
+		"only another workload was measured": func(b *gatedBuilds) {
+			b.measure(b.archive, healthyRate, 6, nil)
+			b.backUp()
+			b.measure(b.archive, slowRate, 6, newBuild.with(columns{"workload": "other"}))
+		},
+		"the baseline was measured later": func(b *gatedBuilds) {
+			b.measure(b.archive, slowRate, 6, newBuild)
+			b.measure(b.archive, healthyRate, 6, nil)
+			expectExit(b.t, exitDone, b.archive, "archive", "backup", b.baseline, "label.build:a")
+		},
+		"the baseline was merged": func(b *gatedBuilds) {
+			b.measure(b.archive, slowRate, 6, newBuild)
+			b.measure(b.baseline, healthyRate, 6, nil)
+			expectExit(b.t, exitDone, b.archive, "archive", "merge", b.baseline)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := newGatedBuilds(t)
+			prepare(b)
+			expectMentions(t, b.expectGate("--baseline", exitFailed), "nothing new was compared")
+			expectExit(t, exitDone, b.archive, "compare", "--baseline", b.baseline)
+		})
+	}
+}
+
+func TestLastSelectsOnlyTheCandidateOfAGate(t *testing.T) {
+	t.Parallel()
+	for name, first := range map[string]columns{"workloads": {"workload": "other"}, "threads": {"threads": "64"}, "labels": {"label.role": "tls"}} {
+		for baseline, isCopy := range map[string]bool{"copy": true, "separate": false} {
+			t.Run(name+","+baseline, func(t *testing.T) {
+				b := newGatedBuilds(t)
+				gate := func(selection string, want int) {
+					t.Helper()
+					b.expectGate(strings.TrimSpace("--baseline "+b.baseline+" "+selection), want)
+				}
+				release := b.baseline
+				if isCopy {
+					release = b.archive
+				}
+				b.measure(release, healthyRate, 6, first)
+				b.measure(release, healthyRate, 6, nil)
+				if isCopy {
+					b.backUp()
+				}
+
+				b.measure(b.archive, slowRate, 6, newBuild.with(first))
+				b.measure(b.archive, healthyRate, 6, newBuild)
+				gate("", exitThreshold)
+				gate("previous last", exitThreshold)
+				gate("last", exitFailed)
+				gate("experiment:last", exitFailed)
+
+				b.measure(b.archive, healthyRate, 6, newBuild.with(first), newBuild)
+				gate("last", exitDone)
+				gate("experiment:last op:put", exitDone)
+				gate("1", exitUsage)
+			})
+		}
+	}
+}
