@@ -6,7 +6,9 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"math"
+	"slices"
 	"strings"
 	"time"
 
@@ -93,12 +95,45 @@ func (r External) isIn(ctx context.Context, tx *sql.Tx, results resultSet) (know
 	if result, ok := bundled.ResultOf(&r.Run); ok && results[result] {
 		return true, nil
 	}
+	uids := r.uids()
+	err = tx.QueryRowContext(ctx, "select exists (select 1 from runs where uid in (?"+strings.Repeat(", ?", len(uids)-1)+"))", uids...).Scan(&known)
+	return known, err
+}
+
+// uids returns the UIDs under which an archive may have the run, as the arguments of a query.
+func (r External) uids() []any {
 	uids := []any{r.UID, r.Copied}
 	for _, uid := range r.Aliases {
 		uids = append(uids, uid)
 	}
-	err = tx.QueryRowContext(ctx, "select exists (select 1 from runs where uid in (?"+strings.Repeat(", ?", len(uids)-1)+"))", uids...).Scan(&known)
-	return known, err
+	return uids
+}
+
+// ExperimentsHolding returns the experiments that hold the runs that Import would skip, in ascending order.
+func (a *Archive) ExperimentsHolding(ctx context.Context, runs []External) ([]int64, error) {
+	const doing = "look for imported runs"
+	var uids []any
+	wanted := resultSet{}
+	for _, r := range runs {
+		uids = append(uids, r.uids()...)
+		if result, ok := bundled.ResultOf(&r.Run); ok {
+			wanted[result] = true
+		}
+	}
+	archived, err := bundledResults(ctx, a.reader)
+	if err != nil {
+		return nil, explain(a.path, doing, err)
+	}
+	maps.DeleteFunc(archived, func(_ int64, result bundled.Result) bool { return !wanted[result] })
+	uidList, uidErr := json.Marshal(uids)
+	idList, idErr := json.Marshal(slices.Collect(maps.Keys(archived)))
+	err = errors.Join(uidErr, idErr)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", doing, err)
+	}
+	experiments, err := readIDs(ctx, a.reader, `select experiment from runs where uid in (select value from json_each(?))
+		union select experiment from runs where id in (select value from json_each(?)) order by 1`, string(uidList), string(idList))
+	return experiments, explain(a.path, doing, err)
 }
 
 // check rejects a run that could be written but not read back.

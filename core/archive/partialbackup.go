@@ -4,7 +4,10 @@ import (
 	"context"
 	"database/sql"
 	"errors"
+	"slices"
 	"time"
+
+	"github.com/benchctl/benchctl/core/record"
 )
 
 // BackupExperiments is like Backup, but builds a new archive from the rows of some experiments, so that the
@@ -28,6 +31,50 @@ func (a *Archive) BackupExperiments(ctx context.Context, path string, replace bo
 		}
 		return errors.Join(err, into.Close())
 	})
+}
+
+// InheritedWorkloads returns the workloads of some experiments whose text may come from another experiment.
+// An archive keeps the text with which a workload was first archived, so that is the case if an earlier
+// experiment has the workload too. A missing earlier experiment counts, because its workloads are unknown.
+func (a *Archive) InheritedWorkloads(ctx context.Context, experiments []int64) ([]record.Workload, error) {
+	inherited, err := readInheritedWorkloads(ctx, a.reader, experiments)
+	return inherited, explain(a.path, "read workloads", err)
+}
+
+func readInheritedWorkloads(ctx context.Context, from queryer, experiments []int64) ([]record.Workload, error) {
+	if len(experiments) == 0 {
+		return nil, nil
+	}
+	chosen := values(experiments)[0]
+	var needed []record.Workload
+	ofChosen := "where " + workloadUsedBy(chosenExperiments) + " or " + workloadAwaitedBy(chosenExperiments)
+	err := workloadTable.each(ctx, from, ofChosen+" order by name, version", []any{chosen}, func(w *record.Workload) error {
+		needed = append(needed, *w)
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	const earlier = "(select id from experiments where id < ?2 and id not in " + chosenExperiments + ")"
+	var inherited []record.Workload
+	for _, w := range needed {
+		// If no experiment has run the workload yet, any of them may be the first that planned it.
+		first, err := readIDs(ctx, from, "select coalesce(min(experiment), ?2)"+fromChosenRuns+" and workload_sha256 = ?3",
+			chosen, slices.Max(experiments), w.SHA256)
+		if err != nil {
+			return nil, err
+		}
+		found, err := readIDs(ctx, from, `select 1 from workloads where sha256 = ?3 and (
+			(select count(*) from experiments where id < ?2) < ?2 - 1 or `+workloadUsedBy(earlier)+" or "+workloadAwaitedBy(earlier)+")",
+			chosen, first[0], w.SHA256)
+		if err != nil {
+			return nil, err
+		}
+		if len(found) > 0 {
+			inherited = append(inherited, w)
+		}
+	}
+	return inherited, nil
 }
 
 // sharedBackupRows returns the rows of a partial backup that copyRun does not find from a run.

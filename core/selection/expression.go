@@ -29,6 +29,10 @@ type Expression struct {
 	// required holds terms that every match satisfies, for MatchAny.
 	required []required
 	last     int
+
+	exclusions []string
+	inclusions []string
+	dates      []extent // those that are not negated
 }
 
 // spanOf is a range condition on a key. benchproc has no ranges, so the filter tests a

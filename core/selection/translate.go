@@ -23,7 +23,7 @@ type translation struct {
 	*Expression
 	rest    string
 	out     strings.Builder
-	depth   int  // nesting of parentheses
+	groups  []openGroup
 	negated bool // the next term is negated
 	or      bool // there is an OR outside of parentheses
 }
@@ -53,12 +53,12 @@ func (t *translation) next() error {
 	case unicode.IsSpace(r):
 		t.emit(" ", size)
 	case r == '(':
-		t.depth++
+		t.openGroup()
 		t.negated = false
 		t.emit("(", size)
 	case r == ')':
-		t.depth--
 		t.emit(")", size)
+		t.closeGroup()
 	case r == '-':
 		t.negated = !t.negated
 		t.emit("-", size)
@@ -107,9 +107,10 @@ func (t *translation) term() error {
 	if err != nil {
 		return err
 	}
+	t.classify(key, values, text)
 	if t.negated {
 		text = "NOT " + text
-	} else if t.depth == 0 {
+	} else if len(t.groups) == 0 {
 		t.require(key, values)
 	}
 	t.negated = false
@@ -129,7 +130,7 @@ func (t *translation) operator(word string, plain bool) error {
 		t.out.WriteString("AND")
 		return nil
 	case word == "OR":
-		t.or = t.or || t.depth == 0
+		t.or = t.or || len(t.groups) == 0
 		t.out.WriteString("OR")
 		return nil
 	case word == "NOT":
@@ -167,7 +168,7 @@ func (t *translation) lastRuns(text string, values []value) error {
 	switch {
 	case n < 1:
 		return fmt.Errorf("%s: want the number of most recent runs, such as last:5", text)
-	case t.depth > 0 || t.negated:
+	case len(t.groups) > 0 || t.negated:
 		return fmt.Errorf("%s applies to the whole selection, so it cannot be inside parentheses or follow NOT", text)
 	case t.last > 0:
 		return fmt.Errorf("%s: last is given twice", text)
