@@ -4,12 +4,19 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/published"
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/results"
+	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/values/escape"
+	"github.com/benchctl/benchctl/workloads"
 )
 
 // readable checks that the run list and the summaries can be read. The check reports any
@@ -49,9 +56,9 @@ prevents a run from being listed; ` + "`benchctl archive verify`" + ` checks the
 			}
 			defer from.Close()
 			a.warnOfLostLog(from)
-			var experiments []int64
+			var choice experimentChoice
 			if len(args) > 1 {
-				experiments, err = a.wholeExperiments(cmd.Context(), from, args[1:])
+				choice, err = a.wholeExperiments(cmd.Context(), from, args[1:], strictDates)
 				if err != nil {
 					return err
 				}
@@ -63,12 +70,16 @@ prevents a run from being listed; ` + "`benchctl archive verify`" + ` checks the
 			if err := readable(cmd.Context(), from); err != nil {
 				return fmt.Errorf("nothing was copied: %w", err)
 			}
+			inherited, err := from.InheritedWorkloads(cmd.Context(), choice.whole)
+			if err != nil {
+				return fmt.Errorf("nothing was copied: %w", err)
+			}
 			line := newConsole(a.stderr)
 			contents := ""
 			if len(args) > 1 {
-				contents = ", with " + format.Count(len(experiments), "experiment")
+				contents = ", with " + format.Count(len(choice.whole), "experiment")
 				line.status("writing %s", args[0])
-				err = from.BackupExperiments(cmd.Context(), args[0], replace, experiments, func(into *archive.Archive) error {
+				err = from.BackupExperiments(cmd.Context(), args[0], replace, choice.whole, func(into *archive.Archive) error {
 					line.clear()
 					return a.completeBackup(cmd.Context(), into)
 				})
@@ -85,12 +96,45 @@ prevents a run from being listed; ` + "`benchctl archive verify`" + ` checks the
 			if err != nil {
 				return err
 			}
+			a.warnOfInheritedText(args[0], inherited)
 			fmt.Fprintf(a.stderr, "wrote %s, %s%s\n", args[0], format.Size(info.Size()), contents)
 			return nil
 		},
 	}
 	cmd.Flags().BoolVar(&replace, "replace", false, "overwrite FILE if it exists")
 	return cmd
+}
+
+// warnOfInheritedText warns of the user's own text among workloads that another experiment may have archived.
+func (a *app) warnOfInheritedText(file string, inherited []record.Workload) {
+	for _, w := range inherited {
+		if isUsersWorkload(w) && hasProse(w) {
+			a.printWarning(fmt.Sprintf("the summary and comments of workload %s@%d may come from an omitted or removed experiment; "+
+				"before you pass the backup on, read them with `benchctl sql --archive %s --format csv 'select source from workloads'`",
+				w.Name, w.Version, escape.Shell(file)))
+		}
+	}
+}
+
+// isUsersWorkload compares texts, because a commented copy of a shipped workload has the same hash.
+func isUsersWorkload(w record.Workload) bool {
+	isPlaceholder := w.Version == 0 // of an import
+	isPublished := slices.ContainsFunc(published.Sets, func(set published.Set) bool { return set.Definition == w.Source })
+	if isPlaceholder || isPublished {
+		return false
+	}
+	shipped, err := workloads.Find(fmt.Sprintf("%s@%d", w.Name, w.Version))
+	return err != nil || string(shipped.Text()) != w.Source
+}
+
+// hasProse reports whether a workload may have comments or descriptions, which its hash does not cover.
+func hasProse(w record.Workload) bool {
+	d, err := workload.ParseArchived(w.Name, w.Source, w.SHA256)
+	if err != nil || strings.Contains(w.Source, "#") {
+		return true
+	}
+	hasHelp := slices.ContainsFunc(d.Params, func(p workload.Param) bool { return p.Help != "" })
+	return hasHelp || d.Summary != "" || d.Description != "" || d.Source != ""
 }
 
 // completeBackup derives the tables of a partial backup. It also verifies the runs, because their originals

@@ -100,6 +100,11 @@ func printExperiments(page screenOutput, list []results.Listed) ([]results.Liste
 
 // experimentTable returns the list as a table whose last column wraps to fit. `complete` is applied to its text.
 func experimentTable(list []results.Listed, width int, complete func(string) string) report.Table {
+	return describedExperiments(list, width, complete, describeExperiment)
+}
+
+// describedExperiments is like experimentTable, but takes the lines of the last column from `describe`.
+func describedExperiments(list []results.Listed, width int, complete func(string) string, describe func(results.Listed) []string) report.Table {
 	const layout = "2006-01-02 15:04" // selections accept it
 	const gaps = 6
 	t := report.Table{Columns: []report.Column{{Name: "id", Right: true}, {Name: "started"}, {Name: "what"}}}
@@ -113,7 +118,7 @@ func experimentTable(list []results.Listed, width int, complete func(string) str
 			started = calendar.Local(e.StartedAt).Format(layout)
 		}
 		var lines []string
-		for _, text := range describeExperiment(e) {
+		for _, text := range describe(e) {
 			lines = append(lines, wrapHanging(complete(text), width-idWidth-len(layout)-gaps)...)
 		}
 		t.Rows = append(t.Rows, []string{strconv.FormatInt(e.ID, 10), started, strings.Join(lines, "\n")})

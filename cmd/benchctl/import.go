@@ -39,7 +39,8 @@ docs/format/export.md). --published SOURCE marks the results as published and
 records their source. Without FILE, --published names a set of published results
 bundled with benchctl: ` + strings.Join(published.Names(), ", ") + `.
 
-Results that are already in the archive are skipped.`,
+Results that are already in the archive are skipped, and stay in the experiment
+that holds them. The output names that experiment.`,
 		Example: `  benchctl import --published zookeeper-vs-etcd
   benchctl import results.csv --published 'A paper, table 2'`,
 		Args: cobra.ArbitraryArgs,
@@ -55,11 +56,20 @@ Results that are already in the archive are skipped.`,
 				return err
 			}
 			defer into.Close()
+			holders, err := into.ExperimentsHolding(cmd.Context(), runs)
+			if err != nil {
+				return err
+			}
 			ids, err := into.Import(cmd.Context(), a.command(), runs)
 			if err != nil {
 				return err
 			}
-			imported := imported{Archive: a.archivePath, Runs: append([]int64{}, ids...), Known: len(runs) - len(ids)}
+			imported := imported{
+				Archive: a.archivePath,
+				Runs:    append([]int64{}, ids...),
+				Known:   len(runs) - len(ids),
+				KnownIn: append([]int64{}, holders...),
+			}
 			if asJSON {
 				return report.WriteJSON(a.json, imported)
 			}
@@ -89,14 +99,18 @@ func workloadsOf(runs []archive.External) []record.Workload {
 // imported is the result of an import.
 type imported struct {
 	Archive string  `json:"archive"`
-	Runs    []int64 `json:"runs"`  // ids of the new runs
-	Known   int     `json:"known"` // number of runs that were already in the archive
+	Runs    []int64 `json:"runs"`     // ids of the new runs
+	Known   int     `json:"known"`    // number of runs that were already in the archive
+	KnownIn []int64 `json:"known_in"` // the experiments that hold those runs
 }
 
 func (i imported) String() string {
 	known := ""
 	if i.Known > 0 {
 		known = fmt.Sprintf("; %s already in the archive", format.Count(i.Known, "run"))
+	}
+	if len(i.KnownIn) > 0 {
+		known += "\nthe skipped runs stay in " + nameExperiments(i.KnownIn) + ", so repeat this import if you remove them"
 	}
 	return fmt.Sprintf("imported %s into %s%s", format.Count(len(i.Runs), "run"), i.Archive, known)
 }

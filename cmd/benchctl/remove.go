@@ -6,8 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -19,7 +21,9 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
+	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/commands/acceptances"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // removal is the JSON output of `archive remove`.
@@ -28,9 +32,12 @@ type removal struct {
 	Runs        []int64             `json:"runs"`
 	Withdrawn   []record.Acceptance `json:"withdrawn"`
 	Shortened   []record.Acceptance `json:"shortened"`
+	Split       []int64             `json:"split"` // the experiments that stay because a date splits them
 	Freed       int64               `json:"freed"`
 
-	plan *archive.Removal
+	plan     *archive.Removal
+	labels   map[int64]string // by experiment
+	warnings []string
 }
 
 func (r *removal) amount() string {
@@ -44,8 +51,12 @@ func (a *app) removeCommand() *cobra.Command {
 		Short: "Delete whole experiments",
 		Long: `List the selected experiments and their accepted changes, ask, and delete them
 for good. SELECT must match all runs of an experiment or none, and no selected
-experiment may be running. Their numbers are never used again.`,
-		Example:     "  benchctl archive remove experiment:3 --dry-run",
+experiment may be running. Their numbers are never used again.
+
+A date that is not negated may match nothing, and an experiment that it splits
+is kept.`,
+		Example: `  benchctl archive remove experiment:3 --dry-run
+  benchctl archive remove until:90d --yes`,
 		Args:        cobra.MinimumNArgs(1),
 		Annotations: map[string]string{selects: "yes"},
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -53,12 +64,16 @@ experiment may be running. Their numbers are never used again.`,
 			if err != nil {
 				return err
 			}
-			if !yes && !dryRun {
+			deletes := !dryRun && len(r.Experiments) > 0
+			switch {
+			case deletes && !yes:
 				err = a.confirmRemoval(cmd.Context(), cmd.InOrStdin(), r)
-			} else if !asJSON {
+			case asJSON || len(r.Experiments) == 0:
+				report.Notes(a.stderr, "!", r.warnings)
+			default:
 				err = a.printRemoval(a.stdout, r)
 			}
-			if err == nil && !dryRun {
+			if err == nil && deletes {
 				err = a.remove(cmd.Context(), r)
 			}
 			switch {
@@ -89,25 +104,94 @@ func (a *app) planRemoval(ctx context.Context, words []string) (*removal, error)
 		return nil, err
 	}
 	defer from.Close()
-	experiments, err := a.wholeExperiments(ctx, from, words)
-	if err != nil {
-		return nil, err
-	}
-	plan, err := from.PlanRemoval(ctx, experiments)
+	choice, err := a.wholeExperiments(ctx, from, words, retentionDates)
 	if err != nil {
 		return nil, err
 	}
 	r := &removal{ // no list is nil, so that JSON shows empty ones
-		Runs:      append([]int64{}, plan.Runs...),
-		Withdrawn: append([]record.Acceptance{}, plan.Withdrawn...),
-		Shortened: []record.Acceptance{},
-		plan:      plan,
+		Experiments: []results.Listed{},
+		Runs:        []int64{},
+		Withdrawn:   []record.Acceptance{},
+		Shortened:   []record.Acceptance{},
+		Split:       append([]int64{}, choice.split...),
+		labels:      map[int64]string{},
 	}
-	for _, id := range experiments {
+	for _, id := range choice.split {
+		r.warnings = append(r.warnings, fmt.Sprintf("experiment %d is kept, because the date selects only some of its runs", id))
+	}
+	if len(choice.whole) == 0 {
+		return r, nil
+	}
+	r.plan, err = from.PlanRemoval(ctx, choice.whole)
+	if err != nil {
+		return nil, err
+	}
+	r.Runs = append(r.Runs, r.plan.Runs...)
+	r.Withdrawn = append(r.Withdrawn, r.plan.Withdrawn...)
+	for _, id := range choice.whole {
 		r.Experiments = append(r.Experiments, results.Describe(ctx, from, id))
+		r.labels[id] = describeLabels(ctx, from, id)
 	}
 	from.OnDamage(func(archive.Problem) {}) // a history omits corrupt runs
-	return r, r.shortenAcceptances(ctx, from, experiments)
+	r.warnOfLaterImports(ctx, from, choice.whole)
+	return r, r.shortenAcceptances(ctx, from, choice.whole)
+}
+
+// describeLabels returns a line with the labels of an experiment's runs, or "" if they have none.
+func describeLabels(ctx context.Context, from *archive.Archive, experiment int64) string {
+	runs, err := from.RunsOf(ctx, experiment)
+	if err != nil { // a corrupt experiment can still be removed, and its entry shows the error
+		return "labels: unknown"
+	}
+	values := map[string][]string{}
+	for _, run := range runs {
+		for name, value := range run.Labels {
+			values[name] = append(values[name], value)
+		}
+	}
+	var labels []string
+	for _, name := range slices.Sorted(maps.Keys(values)) {
+		slices.Sort(values[name])
+		labels = append(labels, name+"="+phrase.JoinFew(slices.Compact(values[name]), ", "))
+	}
+	if labels == nil {
+		return ""
+	}
+	return "labels: " + strings.Join(labels, "; ")
+}
+
+// warnOfLaterImports warns if an import is removed, because later imports skipped the rows that it held.
+// The warning does not depend on finding one: an import that skipped all its rows left no experiment.
+func (r *removal) warnOfLaterImports(ctx context.Context, from *archive.Archive, removed []int64) {
+	first := slices.IndexFunc(r.Experiments, func(e results.Listed) bool { return e.Kind == "import" })
+	if first < 0 {
+		return
+	}
+	later := map[int64]bool{}
+	err := from.Values(ctx, []string{"experiment", selection.Origin}, func(_ int64, values []string) {
+		id, _ := strconv.ParseInt(values[0], 10, 64) // the column is an integer
+		_, isRemoved := slices.BinarySearch(removed, id)
+		if id > r.Experiments[first].ID && !isRemoved && values[1] != selection.Measured {
+			later[id] = true
+		}
+	})
+	imports := "later imports"
+	if err == nil && len(later) > 0 {
+		imports += " (" + nameExperiments(slices.Sorted(maps.Keys(later))) + ")"
+	}
+	r.warnings = append(r.warnings, imports+" may need repeating, because an import skips the rows that an earlier one holds")
+}
+
+// nameExperiments returns a phrase such as "experiments 1, 4".
+func nameExperiments(ids []int64) string {
+	if len(ids) == 1 {
+		return fmt.Sprintf("experiment %d", ids[0])
+	}
+	var numbers []string
+	for _, id := range ids {
+		numbers = append(numbers, strconv.FormatInt(id, 10))
+	}
+	return "experiments " + phrase.JoinFew(numbers, ", ")
 }
 
 // shortenAcceptances takes the experiments' results out of the accepted levels that remain.
@@ -134,7 +218,14 @@ func (r *removal) shortenAcceptances(ctx context.Context, from *archive.Archive,
 }
 
 func (a *app) printRemoval(out io.Writer, r *removal) error {
-	err := experimentTable(r.Experiments, a.screen().Width(), a.completeCommands).Write(out)
+	describe := func(e results.Listed) []string {
+		lines := describeExperiment(e)
+		if r.labels[e.ID] != "" {
+			lines = slices.Insert(lines, 1, r.labels[e.ID])
+		}
+		return lines
+	}
+	err := describedExperiments(r.Experiments, a.screen().Width(), a.completeCommands, describe).Write(out)
 	var notes []string
 	for _, one := range r.Withdrawn {
 		notes = append(notes, fmt.Sprintf("this withdraws acceptance %s for these runs' series: %s", one.ID, one.Reason))
@@ -144,6 +235,7 @@ func (a *app) printRemoval(out io.Writer, r *removal) error {
 	}
 	fmt.Fprintln(out)
 	report.Notes(out, "!", slices.Compact(notes))
+	report.Notes(a.stderr, "!", r.warnings)
 	return err
 }
 
