@@ -4,6 +4,9 @@
 // their rows hold: a column that is added is null in those that are there, and values
 // that were archived stay as they are. A file is executed whole, in the transaction of the
 // upgrade, so it has no Down section.
+//
+// Users add their own objects to archives. A new table, index, view or trigger therefore has
+// a name that begins with benchctl_, and no table or view of schema 23 gains a column.
 package migrations
 
 import "embed"

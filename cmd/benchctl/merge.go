@@ -7,17 +7,20 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/internal/values/hint"
 )
 
 func (a *app) mergeCommand() *cobra.Command {
 	var dryRun, asJSON bool
+	options := archive.MergeOptions{Shorten: shortenLevels}
 	cmd := &cobra.Command{
 		Use:   "merge FILE...",
 		Short: "Merge the runs of other archives into this one",
@@ -25,7 +28,10 @@ func (a *app) mergeCommand() *cobra.Command {
 their samples, experiments, workloads and machines. Copied runs get new numbers.
 A run that the target already has is skipped, whatever its number in the source.
 The source archives are never modified, even if their schema is older. To resume
-an interrupted merge, run the same command again.`,
+an interrupted merge, run the same command again.
+
+An experiment that you removed from the target is restored, with a warning,
+unless you add --skip-removed. Removals by benchctl 0.11.0 are not recognized.`,
 		Example: `  benchctl archive merge release.db new.db --archive all.db --dry-run
   benchctl archive merge release.db new.db --archive all.db`,
 		Args: cobra.MinimumNArgs(1),
@@ -41,11 +47,12 @@ an interrupted merge, run the same command again.`,
 			}
 			var merged []archive.Merged
 			if dryRun {
-				merged, err = a.previewMerge(cmd.Context(), others)
+				merged, err = a.previewMerge(cmd.Context(), others, options)
 			} else {
-				merged, err = a.merge(cmd.Context(), others)
+				merged, err = a.merge(cmd.Context(), others, options)
 			}
 			if err != nil {
+				a.printRemoved(merged, dryRun) // a resumed merge would not repeat what was already restored
 				return err
 			}
 			if asJSON {
@@ -56,6 +63,7 @@ an interrupted merge, run the same command again.`,
 				}
 				err = a.printMerged(merged)
 			}
+			a.printRemoved(merged, dryRun)
 			for _, m := range merged {
 				err = errors.Join(err, m.Err())
 			}
@@ -63,6 +71,7 @@ an interrupted merge, run the same command again.`,
 		},
 	}
 	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "report what would be merged, and change nothing")
+	cmd.Flags().BoolVar(&options.SkipRemoved, "skip-removed", false, "do not restore experiments that were removed from the target")
 	jsonFlag(cmd, &asJSON)
 	return cmd
 }
@@ -89,7 +98,7 @@ func (a *app) openSources(ctx context.Context, paths []string) ([]*archive.Archi
 }
 
 // previewMerge performs a dry run of the merge. The destination need not exist.
-func (a *app) previewMerge(ctx context.Context, others []*archive.Archive) ([]archive.Merged, error) {
+func (a *app) previewMerge(ctx context.Context, others []*archive.Archive, options archive.MergeOptions) ([]archive.Merged, error) {
 	if err := archive.CheckWritable(ctx, a.archivePath); err != nil {
 		return nil, err
 	}
@@ -101,10 +110,11 @@ func (a *app) previewMerge(ctx context.Context, others []*archive.Archive) ([]ar
 		return nil, err
 	}
 	defer into.Close()
-	return archive.Lacking(ctx, into, others...)
+	return archive.LackingWith(ctx, into, options, others...)
 }
 
-func (a *app) merge(ctx context.Context, others []*archive.Archive) ([]archive.Merged, error) {
+// merge also returns what it has merged before an error.
+func (a *app) merge(ctx context.Context, others []*archive.Archive, options archive.MergeOptions) ([]archive.Merged, error) {
 	into, err := a.writeArchive(ctx, func(old *archive.Archive) error {
 		_, err := archive.Lacking(ctx, old, others...)
 		return err
@@ -118,15 +128,22 @@ func (a *app) merge(ctx context.Context, others []*archive.Archive) ([]archive.M
 	into.OnLock(a.lockReporter(line))
 	var all []archive.Merged
 	for _, other := range others {
-		merged, err := into.Merge(ctx, other, func(done, total int) {
+		merged, err := into.MergeWith(ctx, other, options, func(done, total int) {
 			line.status("%s: merged %s of %s", other.Path(), format.Integer(done), format.Count(total, "run"))
 		})
-		if err != nil {
-			return nil, err
-		}
 		all = append(all, merged)
+		if err != nil {
+			return all, err
+		}
 	}
 	return all, nil
+}
+
+// shortenLevels gives accepted levels the lengths that they would have after a removal of the skipped experiments.
+func shortenLevels(ctx context.Context, from *archive.Archive, kept []record.Acceptance, skipped []int64) error {
+	from.OnDamage(func(archive.Problem) {}) // the merge itself reports corrupt runs
+	r := removal{plan: &archive.Removal{Kept: kept}}
+	return r.shortenAcceptances(ctx, from, skipped)
 }
 
 // lockReporter returns a callback that reports when the command waits for a locked archive.
@@ -156,6 +173,55 @@ func (a *app) printMerged(all []archive.Merged) error {
 	}
 	report.Notes(a.stderr, "!", notes)
 	return nil
+}
+
+// printRemoved warns of the experiments that had been removed from the destination.
+func (a *app) printRemoved(all []archive.Merged, dryRun bool) {
+	restored, skipped := "restored", "skipped"
+	if dryRun {
+		restored, skipped = "would restore", "would skip"
+	}
+	var notes []string
+	for _, m := range all {
+		for _, e := range m.Restored {
+			note := removedNote(m.From, e, restored)
+			if e.RestoredAs != 0 {
+				note += fmt.Sprintf(", now in experiment %d", e.RestoredAs)
+			}
+			notes = append(notes, note)
+		}
+		for _, e := range m.Skipped {
+			notes = append(notes, removedNote(m.From, e, skipped))
+		}
+		if len(m.PossiblyRestored) > 0 {
+			notes = append(notes, possiblyRestoredNote(m))
+		}
+	}
+	if slices.ContainsFunc(all, func(m archive.Merged) bool { return len(m.Restored) > 0 }) {
+		notes = append(notes, "to keep removed experiments out of the archive, merge with --skip-removed")
+	}
+	report.Notes(a.stderr, "!", notes)
+}
+
+func removedNote(from string, e archive.RemovedExperiment, action string) string {
+	what := format.Count(e.Runs, "run")
+	if e.Runs == 0 {
+		what = "an empty experiment"
+	}
+	return fmt.Sprintf("%s, experiment %d: %s %s that you had removed on %s", from, e.Experiment, action, what, e.RemovedAt.Format(time.DateOnly))
+}
+
+func possiblyRestoredNote(m archive.Merged) string {
+	var numbers []string
+	for _, id := range m.PossiblyRestored {
+		numbers = append(numbers, fmt.Sprint(id))
+	}
+	noun := "experiment"
+	if len(numbers) > 1 {
+		noun = "experiments"
+	}
+	return fmt.Sprintf("%s, %s %s: the new runs may be ones that you removed with benchctl 0.11.0, whose removals a merge cannot recognize",
+		m.From, noun, strings.Join(numbers, ", "))
 }
 
 // skippedRunNotes returns notes about the skipped runs, grouped by reason.

@@ -166,6 +166,7 @@ var since = withRunColumns([]addition{
 	{21, map[string][]string{"sizings": asNull(sizingClientColumns)}, nil},
 	{librariesSchema, map[string][]string{"sizings": asNull(sizingLibraryColumns)}, nil},
 	{23, nil, map[string]string{removedTable.name: removedTable.names()}},
+	{digestsSchema, nil, map[string]string{digestTable.name: digestTable.names()}},
 })
 
 // born maps a table to the schema version that created it. It lists only tables that

@@ -144,6 +144,7 @@ func (m *merger) bring(ctx context.Context, into *Archive, id int64) error {
 	default:
 		m.Runs++
 		m.Samples += samples
+		m.removed.count(id)
 	}
 	return nil
 }

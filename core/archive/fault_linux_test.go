@@ -152,14 +152,14 @@ func TestCorruptPageIsReported(t *testing.T) {
 	testenv.WithoutRace(t)
 	path := filepath.Join(t.TempDir(), "x.db")
 	a := openAt(t, path)
+	firstPages := one[int](t, a, "select page_count from pragma_page_count") // they hold the schema and the roots of the tables
 	run, _ := finished(t, a, 2, 20, 1000)
 	closeNow(t, a)
 	data, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
 	}
-	// The first pages hold the schema and the roots of the tables.
-	for i := 64 * 4096; i < len(data)-8*4096; i += 4096 {
+	for i := firstPages * 4096; i < len(data)-8*4096; i += 4096 {
 		copy(data[i:], strings.Repeat("\xff", 64))
 	}
 	if err := os.WriteFile(path, data, 0o600); err != nil {

@@ -21,6 +21,13 @@ type Merged struct {
 	Workloads    int       `json:"workloads"`
 	Environments int       `json:"environments"`
 	LeftOut      []LeftOut `json:"left_out"`
+
+	// Restored and Skipped list the experiments that had been removed from the destination.
+	Restored []RemovedExperiment `json:"restored"`
+	Skipped  []RemovedExperiment `json:"skipped"`
+	// PossiblyRestored lists the source's experiments whose added runs are older than a removal by benchctl
+	// 0.11.0, which did not record what it removed.
+	PossiblyRestored []int64 `json:"possibly_restored"`
 }
 
 // LeftOut is a run that a merge skipped.
@@ -51,7 +58,12 @@ func (m Merged) Err() error {
 // Each run is copied atomically, so an interrupted merge can be resumed by calling Merge
 // again. The progress callback receives the number of runs copied and the total.
 func (a *Archive) Merge(ctx context.Context, from *Archive, progress func(done, total int)) (Merged, error) {
-	m := newMerger(from)
+	return a.MergeWith(ctx, from, MergeOptions{}, progress)
+}
+
+// MergeWith is like Merge, with options.
+func (a *Archive) MergeWith(ctx context.Context, from *Archive, options MergeOptions, progress func(done, total int)) (Merged, error) {
+	m := newMerger(from, options)
 	err := a.commitDurably(ctx, "merge "+from.path, func(tx *sql.Tx) error {
 		here := newIndex()
 		if err := here.read(ctx, tx); err != nil {
@@ -60,31 +72,32 @@ func (a *Archive) Merge(ctx context.Context, from *Archive, progress func(done, 
 		if err := m.compare(ctx, here, tx); err != nil {
 			return err
 		}
-		acceptances, err := readAcceptances(ctx, from.reader)
-		if err != nil {
-			return m.theirs(err)
-		}
-		return addAcceptances(ctx, tx, acceptances)
+		return m.mergeAcceptances(ctx, here, tx)
 	})
 	if err != nil {
-		return m.Merged, err
+		return newMerger(from, options).Merged, err // nothing was copied
 	}
 	for i, id := range m.lacking {
 		began := time.Now()
 		if err := m.bring(ctx, a, id); err != nil {
-			return m.Merged, err
+			return m.result(), err
 		}
 		progress(i+1, len(m.lacking))
 		if err := yieldLock(ctx, began); err != nil {
-			return m.Merged, err
+			return m.result(), err
 		}
 	}
-	return m.Merged, a.addEvidence(ctx)
+	return m.result(), a.addEvidence(ctx)
 }
 
 // Lacking performs a dry run of merging each source archive in turn. `into` is nil if the
 // destination does not exist yet.
 func Lacking(ctx context.Context, into *Archive, from ...*Archive) ([]Merged, error) {
+	return LackingWith(ctx, into, MergeOptions{}, from...)
+}
+
+// LackingWith is like Lacking, with options.
+func LackingWith(ctx context.Context, into *Archive, options MergeOptions, from ...*Archive) ([]Merged, error) {
 	here := newIndex()
 	if into != nil {
 		if err := here.read(ctx, into.reader); err != nil {
@@ -93,7 +106,7 @@ func Lacking(ctx context.Context, into *Archive, from ...*Archive) ([]Merged, er
 	}
 	var all []Merged
 	for _, other := range from {
-		m := newMerger(other)
+		m := newMerger(other, options)
 		if err := m.compare(ctx, here, nil); err != nil {
 			return nil, err
 		}
@@ -103,7 +116,10 @@ func Lacking(ctx context.Context, into *Archive, from ...*Archive) ([]Merged, er
 				return nil, m.theirs(err)
 			}
 		}
-		all = append(all, m.Merged)
+		for _, id := range m.lacking {
+			m.removed.count(id)
+		}
+		all = append(all, m.result())
 	}
 	return all, nil
 }
@@ -128,10 +144,19 @@ type index struct {
 	environments map[archivedEnvironment]int64 // ids, by all other fields
 	results      resultSet
 	extensions   map[string]string // by the experiment's uid
+	removals     removalTimes
 }
 
 func newIndex() *index {
-	return &index{map[string]archivedRun{}, map[string]int64{}, map[string]int64{}, map[archivedEnvironment]int64{}, resultSet{}, map[string]string{}}
+	return &index{
+		runs:         map[string]archivedRun{},
+		experiments:  map[string]int64{},
+		workloads:    map[string]int64{},
+		environments: map[archivedEnvironment]int64{},
+		results:      resultSet{},
+		extensions:   map[string]string{},
+		removals:     removalTimes{},
+	}
 }
 
 var foreignRunTable = runTable.only("id", "uid", "experiment", "position", "state", "owner", "seal")
@@ -146,6 +171,7 @@ func (x *index) read(ctx context.Context, from queryer) error {
 		workloadTable.only("sha256").each(ctx, from, "", nil, func(w *record.Workload) error { x.workloads[w.SHA256] = 0; return nil }),
 		wholeEnvironmentTable.each(ctx, from, "", nil, func(e *archivedEnvironment) error { x.environments[e.unnumbered()] = e.ID; return nil }),
 		x.results.read(ctx, from),
+		x.removals.read(ctx, from),
 	)
 }
 
@@ -156,10 +182,21 @@ type merger struct {
 	lacking      []int64         // runs to copy
 	experiments  map[int64]int64 // maps source ids to destination ids
 	environments map[int64]int64
+	options      MergeOptions
+	removed      removedInSource
+	skippedUIDs  map[string]bool // of runs
 }
 
-func newMerger(from *Archive) *merger {
-	return &merger{Merged: Merged{From: from.path, LeftOut: []LeftOut{}}, from: from, experiments: map[int64]int64{}, environments: map[int64]int64{}}
+func newMerger(from *Archive, options MergeOptions) *merger {
+	return &merger{
+		// No list is nil, so that JSON shows empty ones.
+		Merged:       Merged{From: from.path, LeftOut: []LeftOut{}, Restored: []RemovedExperiment{}, Skipped: []RemovedExperiment{}, PossiblyRestored: []int64{}},
+		from:         from,
+		experiments:  map[int64]int64{},
+		environments: map[int64]int64{},
+		options:      options,
+		skippedUIDs:  map[string]bool{},
+	}
 }
 
 // compare finds the runs that are missing from the destination, and copies the shared rows
@@ -170,6 +207,17 @@ func (m *merger) compare(ctx context.Context, here *index, tx *sql.Tx) (err erro
 	if err != nil && !errors.Is(m.theirs(err), ErrDamaged) { // a corrupt run is reported when it is copied
 		return m.theirs(err)
 	}
+	isDuplicate := func(r *archivedRun) bool {
+		result, isBundled := results[r.ID]
+		return isBundled && here.results[result] // the UID and the wording may differ
+	}
+	err = m.findRemoved(ctx, here, func(r *archivedRun) bool {
+		_, present := here.runs[r.UID]
+		return present || isDuplicate(r)
+	})
+	if err != nil {
+		return m.theirs(err)
+	}
 	diverged, err := m.mergeExtensions(ctx, here, tx)
 	if err != nil {
 		return err
@@ -178,7 +226,7 @@ func (m *merger) compare(ctx context.Context, here *index, tx *sql.Tx) (err erro
 	err = foreignRunTable.each(ctx, m.from.reader, "order by id", nil, func(r *archivedRun) error {
 		known, present := here.runs[r.UID]
 		result, isBundled := results[r.ID]
-		duplicate := isBundled && here.results[result] // the UID and the wording may differ
+		duplicate := isDuplicate(r)
 		needed[r.Experiment] = needed[r.Experiment] || !duplicate
 		switch {
 		case duplicate:
@@ -187,6 +235,9 @@ func (m *merger) compare(ctx context.Context, here *index, tx *sql.Tx) (err erro
 			m.leave(r.ID, "the destination has a different copy of this run, which was kept: to use the source's copy instead, merge the source and then the destination into a new archive")
 		case present:
 			m.Present++
+		case m.skipsRun(r.ID):
+			m.removed.count(r.ID)
+			m.skippedUIDs[r.UID] = true
 		case diverged[r.Experiment] > 0 && r.Position >= diverged[r.Experiment]:
 			m.leave(r.ID, "its experiment was extended differently in the destination, which keeps its own plan")
 		case r.State == record.Running:
@@ -201,22 +252,23 @@ func (m *merger) compare(ctx context.Context, here *index, tx *sql.Tx) (err erro
 		return nil
 	})
 	if err == nil {
-		err = m.omitExperiments(ctx, here, needed)
+		err = errors.Join(m.omitExperiments(ctx, here, needed), m.findPossiblyRestored(ctx, here))
 	}
 	if err != nil {
 		return m.theirs(err)
 	}
-	m.Experiments, err = bringShared(ctx, m, tx, experimentTable, here.experiments, m.experiments,
+	experiments, workloads, environments := m.sharedToCopy()
+	m.Experiments, err = bringShared(ctx, m, tx, experimentTable, experiments, here.experiments, m.experiments,
 		func(e *archivedExperiment) (*int64, string) { return &e.ID, e.UID })
 	if err != nil {
 		return err
 	}
-	m.Workloads, err = bringShared(ctx, m, tx, workloadTable, here.workloads, map[int64]int64{},
+	m.Workloads, err = bringShared(ctx, m, tx, workloadTable, workloads, here.workloads, map[int64]int64{},
 		func(w *record.Workload) (*int64, string) { return new(int64), w.SHA256 })
 	if err != nil {
 		return err
 	}
-	m.Environments, err = bringShared(ctx, m, tx, wholeEnvironmentTable, here.environments, m.environments,
+	m.Environments, err = bringShared(ctx, m, tx, wholeEnvironmentTable, environments, here.environments, m.environments,
 		func(e *archivedEnvironment) (*int64, archivedEnvironment) { return &e.ID, e.unnumbered() })
 	return err
 }
@@ -228,6 +280,7 @@ func (m *merger) omitExperiments(ctx context.Context, here *index, needed map[in
 		need, listed := needed[e.ID]
 		if _, present := here.experiments[e.UID]; listed && !need && !present {
 			here.experiments[e.UID] = 0
+			delete(m.removed.experiments, e.ID)
 		}
 		return nil
 	})
@@ -260,11 +313,13 @@ func (m *merger) leaveRunning(ctx context.Context, r *archivedRun) error {
 }
 
 // bringShared copies the missing rows of a shared table, such as experiments, and returns
-// the number of rows copied. `tell` returns a pointer to a row's id, and the row's key.
-// `numbers` receives the mapping from source ids to destination ids.
-func bringShared[T any, K comparable](ctx context.Context, m *merger, tx *sql.Tx, from table[T], here map[K]int64, numbers map[int64]int64, tell func(*T) (*int64, K)) (lacking int, err error) {
+// the number of rows copied. `where` restricts the source's rows. `tell` returns a pointer to
+// a row's id, and the row's key. `numbers` receives the mapping from source ids to destination ids.
+func bringShared[T any, K comparable](ctx context.Context, m *merger, tx *sql.Tx, from table[T], where string,
+	here map[K]int64, numbers map[int64]int64, tell func(*T) (*int64, K),
+) (lacking int, err error) {
 	var rows []T
-	err = from.each(ctx, m.from.reader, "", nil, func(row *T) error {
+	err = from.each(ctx, m.from.reader, where, nil, func(row *T) error {
 		rows = append(rows, *row)
 		return nil
 	})

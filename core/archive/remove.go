@@ -76,8 +76,9 @@ func (r *Removal) read(ctx context.Context, a *Archive) error {
 }
 
 // Remove deletes experiments in one transaction, with the workloads and environments that only they use.
-// Their numbers are never used again. It returns ErrBusy if the experiments or the acceptances have changed
-// since PlanRemoval. A Prune of no runs then returns the space to the filesystem.
+// Their numbers are never used again, and a later merge recognizes them. It returns ErrBusy if the experiments
+// or the acceptances have changed since PlanRemoval. A Prune of no runs then returns the space to the
+// filesystem.
 func (a *Archive) Remove(ctx context.Context, r *Removal) error {
 	err := a.commitDurably(ctx, "remove experiments", func(tx *sql.Tx) error {
 		err := a.checkEnded(ctx, tx, r.experiments)
@@ -91,6 +92,10 @@ func (a *Archive) Remove(ctx context.Context, r *Removal) error {
 		if !slices.Equal(state, r.state) {
 			return archiveErrorf(ErrBusy,
 				"archive %s has changed in the meantime, so nothing was removed: run the command again", a.path)
+		}
+		err = a.recordDigests(ctx, tx, r)
+		if err != nil {
+			return err
 		}
 		return r.apply(ctx, tx)
 	})

@@ -44,14 +44,14 @@ func backupOf(t *testing.T, a *Archive, experiments ...int64) string {
 	return path
 }
 
-// allRows returns the rows of every table that the migrations create, except for the removed numbers.
+// allRows returns the rows of every table that the migrations create, except for the records of removals.
 func allRows(t *testing.T, a *Archive) map[string][]string {
 	t.Helper()
 	defined, err := definitions(t.Context(), Schema)
 	orFatal(t, err)
 	all := map[string][]string{}
 	for _, d := range defined {
-		if d.kind == "table" && d.name != removedTable.name {
+		if d.kind == "table" && d.name != removedTable.name && d.name != digestTable.name {
 			columns := one[string](t, a, "select group_concat('quote(' || name || ')') from pragma_table_info(?)", d.name)
 			all[d.name], err = readTexts(t.Context(), a.reader, "select json_array("+columns+") from "+d.name+" order by 1")
 			orFatal(t, err)

@@ -29,6 +29,10 @@ var Schema = lastMigration()
 // without them.
 const indexedSchema = 15
 
+// reservedPrefix begins the name of every table, index, view and trigger that was added after
+// schema 23, so that an upgrade does not collide with a user's own objects.
+const reservedPrefix = "benchctl_"
+
 // applicationID is the SQLite application_id in the header of every archive.
 const applicationID = 0x626e6368
 

@@ -283,7 +283,10 @@ func TestUpgradingLosesNothing(t *testing.T) {
 			if version < 3 {
 				columns["verdicts"] = []string{"*"}
 			}
-			for _, later := range []string{"failures", "faults", "hosts", "clocks", "client_groups", "group_summaries", "server_metrics", "server_seconds", "server_phases", "server_scrapes", "profiles", "phase_values", "acceptances", "evidence", "derivations", "leads", "sizings", "removed_numbers"} {
+			for _, later := range []string{
+				"failures", "faults", "hosts", "clocks", "client_groups", "group_summaries", "server_metrics", "server_seconds", "server_phases", "server_scrapes",
+				"profiles", "phase_values", "acceptances", "evidence", "derivations", "leads", "sizings", "removed_numbers", "benchctl_removed_digests",
+			} {
 				if columns[later] == nil {
 					columns[later] = []string{"*"}
 				}

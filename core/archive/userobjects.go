@@ -78,7 +78,11 @@ func checkNewNames(ctx context.Context, tx *sql.Tx, own []definition) error {
 	for _, o := range present {
 		sameName := func(d definition) bool { return strings.EqualFold(d.name, o.name) }
 		if o.kind != "trigger" && slices.ContainsFunc(current, sameName) && !slices.ContainsFunc(own, sameName) {
-			return &userObjectError{fmt.Sprintf("your %s %q has a name that schema %d needs", o.kind, o.name, Schema)}
+			text := fmt.Sprintf("your %s %q has a name that schema %d needs", o.kind, o.name, Schema)
+			if strings.HasPrefix(strings.ToLower(o.name), reservedPrefix) {
+				text += " (names that begin with " + reservedPrefix + " are reserved)"
+			}
+			return &userObjectError{text}
 		}
 	}
 	return err

@@ -56,6 +56,25 @@ func TestPublishedResultsAreArchivedOnce(t *testing.T) {
 	}
 }
 
+func TestRemovedPublishedResultsAreRecognizedInEveryRelease(t *testing.T) {
+	name := published.Names()[0]
+	old, fresh := opened(t), opened(t)
+	runs := imported(t, old, publishedAs(t, name, "2ea75c2"))
+	imported(t, fresh, publishedAs(t, name, "current"))
+	removal, err := fresh.PlanRemoval(t.Context(), []int64{1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	err = fresh.Remove(t.Context(), removal)
+	if err != nil {
+		t.Fatal(err)
+	}
+	m, err := fresh.MergeWith(t.Context(), old, archive.MergeOptions{SkipRemoved: true}, func(int, int) {})
+	if err != nil || m.Runs+m.Experiments+m.Workloads != 0 || len(m.Skipped) != 1 || m.Skipped[0].Runs != runs {
+		t.Errorf("merge: %+v, %v", m, err)
+	}
+}
+
 func TestPublishedResultsCountForBothVersions(t *testing.T) {
 	for _, c := range []struct {
 		name     string

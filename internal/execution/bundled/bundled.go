@@ -7,6 +7,7 @@
 package bundled
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -18,6 +19,11 @@ import (
 type Result struct {
 	set, workload, store, storeVersion string
 	nodes, threads                     int
+}
+
+// Key returns the result as a text. Archives store its digest, so the format must not change.
+func (r Result) Key() string {
+	return fmt.Sprintf("%q %q %q %q %d %d", r.set, r.workload, r.store, r.storeVersion, r.nodes, r.threads)
 }
 
 // ResultOf returns the bundled result that a run holds, if any.
