@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"regexp"
 	"strings"
 	"sync"
 	"syscall"
@@ -207,14 +208,27 @@ func (t *tail) Write(text []byte) (int, error) {
 	return len(text), nil
 }
 
-// lastLines omits indented lines, which are the frames of a stack trace in most languages.
+// namesCause matches the line with which most runtimes begin the report of an error.
+var namesCause = regexp.MustCompile(`(?i)(error|exception|panic|fatal)\b[^:(]*: `)
+
+// lastLines omits indented lines, which are the frames of a stack trace in most languages. Some runtimes
+// print much more after the cause, so the last line that names one is always kept.
 func (t *tail) lastLines() string {
 	var lines []string
+	cause := -1
 	for line := range strings.Lines(string(t.text)) {
 		clean := sanitize.Line(line)
-		if clean != "" && line[0] != ' ' && line[0] != '\t' {
-			lines = append(lines, shorten(clean, 120))
+		if clean == "" || line[0] == ' ' || line[0] == '\t' {
+			continue
 		}
+		if namesCause.MatchString(clean) {
+			cause = len(lines)
+		}
+		lines = append(lines, shorten(clean, 120))
 	}
-	return strings.Join(lines[max(len(lines)-3, 0):], " | ")
+	first := max(len(lines)-3, 0)
+	if cause >= 0 && cause < first {
+		return lines[cause] + " | … | " + lines[len(lines)-1]
+	}
+	return strings.Join(lines[first:], " | ")
 }

@@ -49,6 +49,23 @@ func TestCheckNamesTheLibraryOrTheCause(t *testing.T) {
 	}
 }
 
+func TestAnErrorKeepsItsCause(t *testing.T) {
+	for runtime, c := range map[string]struct{ before, cause, after string }{
+		"Node":          {"loader:1210\n  throw err;\n\n", "Error: Cannot find module 'x'", "\nRequire stack:\n- /a.js\n    at f {\n}\n\nNode.js v20\n"},
+		"Node's import": {"", "Error [ERR_MODULE_NOT_FOUND]: Cannot find package 'x'", "\n}\n}\nNode.js v20\n"},
+		"Go":            {"", "panic: no endpoints", "\n\ngoroutine 1 [running]:\nmain.handleError(0x1)\n\t/a.go:3\nmain.main()\n"},
+		"Java":          {"", `Exception in thread "main" java.io.IOException: refused`, "\n\tat A\nclosing\nclosing\nclosed\n"},
+		"Python":        {"KeyError: 1\nDuring handling\nTraceback:\n  File a\n", "ModuleNotFoundError: No module named 'x'", "\n"},
+		"a later exit":  {"error: retrying\n1\n2\n3\n", "giving up", "\n"},
+	} {
+		stderr := tail{text: []byte(c.before + c.cause + c.after)}
+		got := stderr.lastLines()
+		if !strings.Contains(got, c.cause) {
+			t.Errorf("%s: got %q, want %q in it", runtime, got, c.cause)
+		}
+	}
+}
+
 func TestAnAdapterGetsItsSetupAndRequests(t *testing.T) {
 	script := greets + `read id rest; echo $id ok; read id rest
 		echo $id error $rest $BENCHCTL_ENDPOINTS $BENCHCTL_SESSION_TIMEOUT_MS $BENCHCTL_READS; cat`
