@@ -2,6 +2,7 @@ package driver
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -53,6 +54,10 @@ type Guarantees struct {
 	// most that a workload can use.
 	LargestTransaction int `json:"largest_transaction,omitempty"`
 
+	// NoFailover means that no node takes over by itself if the leader or primary fails. Results then say so, and
+	// a sizing credits the setup with no spare node. Leave it false if that is unknown, as for an existing cluster
+	// that a separate tool may manage. It does not keep stores from being ranked.
+	NoFailover bool `json:"no_failover,omitempty"`
 	// FailureDetection is the setting that determines how soon the nodes replace an
 	// unresponsive leader, such as "election timeout 1s". It is shown next to outage
 	// times. It is empty if the setting is unknown or the store has no failover.
@@ -166,6 +171,8 @@ func (g Guarantees) Check() error {
 		return fmt.Errorf("invalid read consistency %q: want one of %v", g.Reads, Consistencies)
 	case (g.Durability == DurableInterval) != (g.Window > 0):
 		return fmt.Errorf("durability %s is declared with a window of %v: interval durability requires a window, and other kinds of durability must not have one", g.Durability, g.Window)
+	case g.NoFailover && (g.FailureDetection != "" || g.FailureTimeout != 0):
+		return errors.New("no_failover contradicts failure_detection and failure_timeout_ns, which say how soon a leader is replaced")
 	}
 	return g.Features.check()
 }

@@ -51,6 +51,7 @@ func (mystore) Guarantees(_ context.Context, setup driver.Setup) (driver.Guarant
 
 		LargestValue:     1_000_000, // in bytes; workloads with larger values are rejected
 		FailureDetection: "",        // such as "election timeout 1s", if the store fails over
+		NoFailover:       false,     // true if it has replicas, but none takes over by itself
 
 		// Reports print these. With each optional interface, also declare whether the store has the
 		// feature, as in Watches: driver.BuiltIn, or your driver builds it (driver.ByDriver).
