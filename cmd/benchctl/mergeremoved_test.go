@@ -43,7 +43,7 @@ func TestARoutineMergeDoesNotUndoARemovalSilently(t *testing.T) {
 func TestLawSkippingEqualsMergingAndRemoving(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	for name, night := range map[string]int{"before the accepted level": 5, "within it": 25, "its newest result": 31} {
+	for name, night := range map[string]int{"before the accepted level": 5, "within it": 27, "its newest result": 31} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			directory := t.TempDir()
@@ -55,7 +55,7 @@ func TestLawSkippingEqualsMergingAndRemoving(t *testing.T) {
 			archiveOutput(t, skipped, "archive", "merge", lab)
 			archiveOutput(t, skipped, "archive", "remove", "experiment:2", "--yes")
 			for night := 4; night <= 30; night += 2 {
-				importNight(t, lab, night, 8000-4000*(night/22))
+				importNight(t, lab, night, 8000-4000*(night/26))
 			}
 			archiveOutput(t, lab, "history", "accept", "--fail-on", "throughput<-10%", "--reason", "slower disks")
 			archiveOutput(t, skipped, "archive", "merge", lab, "--skip-removed")
