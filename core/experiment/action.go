@@ -44,6 +44,21 @@ func (v faultTarget) runs(name string) bool {
 	return v.cluster == nil || slices.Contains(v.cluster.Running(), name)
 }
 
+// processFinder is a Cluster that searches for the processes of a node ahead of a fault, so that
+// the search is not part of the outage. *node.Cluster implements it.
+type processFinder interface {
+	FindProcesses(name string) error
+}
+
+// finderFor returns the cluster's finder, or nil if it has none or the action needs none.
+func (v faultTarget) finderFor(action load.Action) processFinder {
+	if !faultHandlers[action].signals {
+		return nil
+	}
+	finder, _ := v.cluster.(processFinder)
+	return finder
+}
+
 // faultHandler is the handler of a fault action.
 type faultHandler struct {
 	// do injects the fault. It returns the affected nodes and a function, `end`, that
@@ -54,6 +69,8 @@ type faultHandler struct {
 	prepare func(ctx context.Context, v faultTarget, nodes []string) error
 	// takesDown is set if the nodes are down, or may go down, during the fault.
 	takesDown bool
+	// signals is set if the fault is injected by signals to the processes of its nodes.
+	signals bool
 	// operator marks a maintenance operation. The driver performs the operation if it has
 	// the capability with the action's name. Maintenance operations also work on external
 	// clusters, unless takesDown is set.
@@ -66,13 +83,14 @@ type faultHandler struct {
 
 // faultHandlers has a handler for every action in load.Actions.
 var faultHandlers = map[load.Action]faultHandler{
-	load.Kill: {do: toEach(Cluster.KillNode, Cluster.StartNode), takesDown: true},
-	load.Stop: {do: toEach(Cluster.StopNode, Cluster.StartNode), takesDown: true},
+	load.Kill: {do: toEach(Cluster.KillNode, Cluster.StartNode), takesDown: true, signals: true},
+	load.Stop: {do: toEach(Cluster.StopNode, Cluster.StartNode), takesDown: true, signals: true},
 	load.Pause: {
-		do:    toEach(pauseNode, Cluster.ResumeNode),
-		lacks: lacksProcess,
+		do:      toEach(pauseNode, Cluster.ResumeNode),
+		lacks:   lacksProcess,
+		signals: true,
 	},
-	load.Power:      {do: toEach(Cluster.LosePower, Cluster.StartNode), takesDown: true, lacks: lacksDisk},
+	load.Power:      {do: toEach(Cluster.LosePower, Cluster.StartNode), takesDown: true, signals: true, lacks: lacksDisk},
 	load.SlowDisk:   {do: onDisks(func(f load.Fault) disk.Fault { return disk.Fault{On: disk.Fsync, Delay: f.By.Time} }), lacks: lacksDisk},
 	load.HangDisk:   {do: onDisks(func(load.Fault) disk.Fault { return disk.Fault{On: disk.Fsync, Hang: true} }), lacks: lacksDisk},
 	load.FailDisk:   {do: onDisks(func(load.Fault) disk.Fault { return disk.Fault{On: disk.Fsync, Error: syscall.EIO} }), takesDown: true, lacks: lacksDisk},
@@ -86,7 +104,7 @@ var faultHandlers = map[load.Action]faultHandler{
 	load.Defragment: {do: operate, operator: true},
 	load.Snapshot:   {do: operate, operator: true},
 
-	load.ReplaceMember: {do: toEach(Cluster.LoseNode, Cluster.StartNode), prepare: addMembers, operator: true, takesDown: true, lacks: lacksData},
+	load.ReplaceMember: {do: toEach(Cluster.LoseNode, Cluster.StartNode), prepare: addMembers, operator: true, takesDown: true, signals: true, lacks: lacksData},
 }
 
 // handlerIn returns the handler of an action in a stage. The silent leader of a failover stands for

@@ -3,6 +3,7 @@ package experiment
 import (
 	"cmp"
 	"context"
+	"errors"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -11,6 +12,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/deployment/proctree"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -129,6 +131,9 @@ func (f *faults) injectInOrder(stage load.Stage, began time.Time) {
 	for len(coming) > 0 {
 		next := slices.MinFunc(coming, func(a, b *scheduledFault) int { return cmp.Compare(a.next, b.next) })
 		early := f.transit.headStart(stage, next.Fault, f.store.names())
+		if f.store.finderFor(next.Do) != nil {
+			early += 2 * f.transit.toNodes(f.store.names()) // a round trip finds the processes
+		}
 		if !sleepUntil(f.coming, began.Add(next.next-early)) {
 			for _, d := range coming {
 				if d.turn == 1 {
@@ -226,6 +231,9 @@ func (f *faults) injectInto(stage load.Stage, fault load.Fault, nodes []string) 
 	if stalls {
 		stalled = f.watchStall(nodes)
 	}
+	if finder := f.store.finderFor(fault.Do); finder != nil {
+		_, _ = all(nodes, finder.FindProcesses) // the fault searches again, and reports a failure
+	}
 	delay := f.transit.toInject(fault.Do, nodes)
 	r.Injected = time.Since(f.zero) + delay
 	affected, end, err := handler.do(doing, f.store, fault, nodes)
@@ -245,6 +253,9 @@ func (f *faults) injectInto(stage load.Stage, fault load.Fault, nodes []string) 
 		f.record(r)
 	case err != nil && len(affected) == 0:
 		return
+	case errors.Is(err, proctree.ErrSurvived):
+		f.revert(stage, fault, r, end)
+		return
 	case f.running.Err() != nil: // the nodes are about to be shut down anyway
 		f.record(r)
 	case end == nil:
@@ -256,6 +267,26 @@ func (f *faults) injectInto(stage load.Stage, fault load.Fault, nodes []string) 
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.injections = append(f.injections, injection{r, fault})
+}
+
+// revert restores the nodes of a fault that did not take effect on all of its targets. Such a
+// fault is not archived, so it has no outage.
+func (f *faults) revert(stage load.Stage, fault load.Fault, r record.Fault, end func(context.Context) error) {
+	if f.running.Err() != nil {
+		return
+	}
+	ending, cancel := f.within(stage, r)
+	defer cancel()
+	var err error
+	if prepare := faultHandlers[fault.Do].prepare; prepare != nil {
+		err = prepare(ending, f.store, r.Nodes)
+	}
+	if err == nil {
+		err = end(ending)
+	}
+	if err != nil && f.running.Err() == nil {
+		f.warn(warning.FaultNodesLost.New(warning.String("fault", fault.String()), warning.Detail(err.Error())))
+	}
 }
 
 // injectedIn returns the faults of a phase that has ended.

@@ -11,20 +11,12 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// DropPackets makes the kernel ignore every packet for the network sockets of a stopped process group, as
+// DropPackets makes the kernel ignore every packet for the network sockets of a stopped process tree, as
 // if its machine had lost power. That needs the permission to trace the processes, and on current kernels
 // CAP_NET_ADMIN in their network namespace. The filters last until the processes exit.
 func (p *process) DropPackets() error {
-	entries, err := os.ReadDir("/proc")
-	if err != nil {
-		return err
-	}
 	total := 0
-	for _, entry := range entries {
-		pid, err := strconv.Atoi(entry.Name())
-		if err != nil || !inGroup(pid, p.ID()) {
-			continue
-		}
+	for _, pid := range p.tree.Find() {
 		filtered, err := filterSockets(pid)
 		if err != nil {
 			return fmt.Errorf("filter the sockets of process %d: %w", pid, err)

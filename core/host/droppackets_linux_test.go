@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/benchctl/benchctl/internal/deployment/proctree"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -23,7 +24,7 @@ func startHolding(t *testing.T, files ...*os.File) *process {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = cmd.Wait() })
-	return &process{cmd: cmd}
+	return &process{cmd: cmd, tree: proctree.New(cmd.Process.Pid, "")}
 }
 
 func TestDroppedPacketsAreNeitherAcceptedNorRefused(t *testing.T) {

@@ -14,6 +14,7 @@ import (
 	"errors"
 	"io"
 	"net"
+	"sync"
 	"syscall"
 	"time"
 
@@ -136,16 +137,19 @@ type Command struct {
 	// Finally is a cleanup command. It runs in Dir after the process exits for any reason,
 	// even if benchctl was killed.
 	Finally []string
+	// Tree extends signals, cleanup and resource usage from the process group to all
+	// descendants, including orphans. It needs Linux.
+	Tree bool
 }
 
 // Process is a process that was started on a host.
 type Process interface {
 	ID() int       // process ID on the host
 	Logged() int64 // size of the log when the process started
-	// Signal sends a signal to the process group, unless the process has exited. After
-	// SIGSTOP it waits, for a few seconds at most, until the group has stopped.
+	// Signal sends a signal to the process group, or to the [Command.Tree], unless the
+	// process has exited. After SIGSTOP it waits, for a few seconds at most, until all have stopped.
 	Signal(s syscall.Signal)
-	// Ended returns a channel that is closed once the process group is gone and
+	// Ended returns a channel that is closed once those processes are gone and
 	// [Command.Finally] has run.
 	Ended() <-chan struct{}
 	// How returns the exit status in the format of os.ProcessState, such as "exit status
@@ -164,12 +168,14 @@ type Usage struct {
 
 // Kill kills processes and their children, and waits until they are gone.
 func Kill(processes ...Process) {
+	var killing sync.WaitGroup
 	for _, p := range processes {
-		p.Signal(syscall.SIGKILL)
+		killing.Go(func() {
+			p.Signal(syscall.SIGKILL)
+			<-p.Ended()
+		})
 	}
-	for _, p := range processes {
-		<-p.Ended()
-	}
+	killing.Wait()
 }
 
 // Stop sends SIGTERM to a process, and kills it if it does not exit in time.

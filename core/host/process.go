@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/deployment/prereq"
+	"github.com/benchctl/benchctl/internal/deployment/proctree"
 	"github.com/benchctl/benchctl/internal/deployment/variables"
 )
 
@@ -24,12 +25,16 @@ const (
 // process is a local process.
 type process struct {
 	cmd     *exec.Cmd
+	mark    proctree.Mark // empty without Command.Tree
+	tree    *proctree.Tree
 	log     string        // log file, if any
 	logged  int64         // size of the log at the start
 	keeper  *janitor      // janitor of the working directory, which kills the process if benchctl dies; may be nil
-	janitor *janitor      // runs Finally if benchctl dies; may be nil
-	gone    chan struct{} // closed once the process is reaped
+	janitor *janitor      // kills the tree and runs Finally if benchctl dies; may be nil
+	gone    chan struct{} // closed once the process has exited
 	ended   chan struct{} // closed once cleanup is complete
+
+	survivor error // names a process that outlived the cleanup; set before `ended` is closed
 }
 
 // Start starts a process from an OS thread that stays alive as long as the process,
@@ -51,11 +56,25 @@ func (l *local) Start(_ context.Context, c Command) (Process, error) {
 		}
 		cmd.Stdout, cmd.Stderr = log, log
 	}
-	if len(c.Finally) > 0 {
+	if len(c.Finally) > 0 || c.Tree && p.keeper == nil {
 		var err error
-		if p.janitor, err = startJanitor(c.Dir, cmd.Env, c.Finally, p.keeper); err != nil {
-			return nil, fmt.Errorf("start the /bin/sh watchdog that runs %s if benchctl is killed: %w", c.Finally[0], err)
+		p.janitor, err = startJanitor(c.Dir, cmd.Env, c.Finally, p.keeper)
+		if err != nil {
+			task := "kills " + c.Args[0]
+			if len(c.Finally) > 0 {
+				task = "runs " + c.Finally[0]
+			}
+			return nil, fmt.Errorf("start the /bin/sh watchdog that %s if benchctl is killed: %w", task, err)
 		}
+	}
+	if c.Tree {
+		p.mark = proctree.NewMark()
+		if file := p.mark.File(); file != nil {
+			defer file.Close()
+			cmd.ExtraFiles = []*os.File{file}
+		}
+		p.keeper.tellMark(p.mark)
+		p.janitor.tellMark(p.mark)
 	}
 	started := make(chan error)
 	go func() {
@@ -63,13 +82,7 @@ func (l *local) Start(_ context.Context, c Command) (Process, error) {
 		err := l.begin(p)
 		started <- err
 		if err == nil {
-			_ = cmd.Wait() // the exit status is in ProcessState
-			close(p.gone)
-			// Kill the process group so that no children are orphaned.
-			_ = syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL)
-			awaitExited(cmd.Process.Pid)
-			p.keeper.tell("ended", cmd.Process.Pid)
-			p.tidy(c.Finally)
+			p.finish(c.Finally)
 			l.forget(p)
 		}
 		if p.janitor != nil {
@@ -94,9 +107,31 @@ func (l *local) begin(p *process) error {
 	if err := p.cmd.Start(); err != nil {
 		return prereq.Exec(p.cmd.Path, err)
 	}
+	p.tree = proctree.New(p.ID(), p.mark)
 	l.processes[p] = true
 	p.keeper.tell("begun", p.ID())
 	return nil
+}
+
+// finish waits for the process to exit, kills the rest of its tree, and runs the Finally command.
+func (p *process) finish(finally []string) {
+	// Until the process is reaped, its ID is reserved, and the group with that ID is certainly its own.
+	// A process that writes to pipes is reaped first, so that its children can finish their output.
+	unreaped := (p.mark != "" || p.log != "") && p.tree.AwaitRoot()
+	if !unreaped {
+		_ = p.cmd.Wait() // the exit status is in ProcessState
+	}
+	close(p.gone)
+	p.survivor = p.tree.Signal(syscall.SIGKILL)
+	p.tree.Release()
+	p.keeper.tell("ended", p.ID())
+	if unreaped {
+		_ = p.cmd.Wait()
+	}
+	p.tidy(finally)
+	if p.survivor != nil && len(finally) > 0 { // the command may have more permissions
+		p.survivor = p.tree.Signal(syscall.SIGKILL)
+	}
 }
 
 func (l *local) forget(p *process) {
@@ -127,14 +162,36 @@ func (p *process) Logged() int64          { return p.logged }
 func (p *process) Ended() <-chan struct{} { return p.ended }
 func (p *process) How() string            { return p.cmd.ProcessState.String() }
 
-// Signal does nothing once the process is reaped, because its ID may have been reused.
-func (p *process) Signal(s syscall.Signal) {
+// Signal does nothing once the process has exited, because finish then kills the rest of its tree.
+func (p *process) Signal(s syscall.Signal) { _ = p.signal(s) }
+
+func (p *process) signal(s syscall.Signal) error {
 	select {
 	case <-p.gone:
+		return nil
 	default:
-		_ = syscall.Kill(-p.ID(), s)
-		if s == syscall.SIGSTOP {
-			awaitStopped(p.ID())
+		return p.tree.Signal(s)
+	}
+}
+
+// Deliver is like Signal, but fails if SIGSTOP or SIGKILL left a process running. After SIGKILL
+// it waits until the process has ended. Signal 0 only searches for the tree's processes.
+func (p *process) Deliver(s syscall.Signal) error {
+	if s == 0 {
+		p.tree.Find()
+		return nil
+	}
+	err := p.signal(s)
+	if s != syscall.SIGKILL {
+		return err
+	}
+	if err != nil {
+		select {
+		case <-p.gone:
+		case <-time.After(lastWords): // the process itself has survived
+			return err
 		}
 	}
+	<-p.ended
+	return p.survivor
 }

@@ -146,6 +146,7 @@ func (s system) allowed() func(id int) bool {
 // addProcesses adds the CPU time of this process's tree and of kernel threads.
 func (s system) addProcesses(a *Activity, self int) {
 	all := s.processes(func(int) bool { return true })
+	adopt(all, s.trees())
 	ours := families(all, []int{self}, self)
 	a.Kernel = map[int]float64{}
 	for _, p := range all {

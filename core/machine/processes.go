@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/benchctl/benchctl/internal/deployment/proctree"
 )
 
 // kernelThread is the PF_KTHREAD process flag.
@@ -66,6 +68,23 @@ func readInto(buffer []byte, dir *os.File, path string) (int, error) {
 	defer unix.Close(fd)
 	n, err := unix.Read(fd, buffer)
 	return max(n, 0), err
+}
+
+// trees maps the processes of nodes to their roots.
+func (s system) trees() map[int]int {
+	if s != here {
+		return nil
+	}
+	return proctree.Roots()
+}
+
+// adopt makes the processes of a node the children of its root, even if they are orphans.
+func adopt(all []process, trees map[int]int) {
+	for i, p := range all {
+		if root, found := trees[p.id]; found {
+			all[i].parent = root
+		}
+	}
 }
 
 // families maps each process to its nearest ancestor in `roots`, following both parents

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 )
 
 // Processes samples the resource usage of local processes. It remembers which processes
@@ -14,6 +15,7 @@ type Processes struct {
 	system    system
 	self      int
 	strangers map[int]bool
+	memory    map[int]memoryReading // by root
 }
 
 // NewProcesses returns a view of this machine's processes.
@@ -21,17 +23,19 @@ func NewProcesses() *Processes { return &Processes{system: here, self: os.Getpid
 
 // Usage returns the usage of each root process and its descendants, by process ID.
 // Descendants are found through their parent or, if they are orphaned, through their
-// process group. If one root descends from another, its usage is reported under its own ID
+// process group or the mark of their node. If one root descends from another, its usage is reported under its own ID
 // and is not added to the other root's. Roots that have exited are omitted.
 //
 // The usage of an exited process is lost unless another process in the same tree reaped
 // it.
 func (p *Processes) Usage(roots ...int) map[int]Usage {
 	living := map[int]bool{} // true for unrelated processes
+	trees := p.system.trees()
 	all := p.system.processes(func(id int) bool {
-		living[id] = p.strangers[id]
+		living[id] = p.strangers[id] && trees[id] == 0
 		return !living[id]
 	})
+	adopt(all, trees)
 	// Include this process's children, because a later call may ask for them.
 	of := families(all, append([]int{p.self}, roots...), p.self)
 	found := map[int]*family{}
@@ -48,16 +52,29 @@ func (p *Processes) Usage(roots ...int) map[int]Usage {
 	p.strangers = living
 
 	usages := map[int]Usage{}
+	memory := map[int]memoryReading{}
 	for _, root := range roots {
 		if f := found[root]; f != nil && f.private+f.shared > 0 {
-			usages[root] = f.usage()
+			u := f.usage()
+			if root != p.self && f.mayShare() { // this process's memory limit needs a current value
+				memory[root] = p.memory[root].refresh(p.system, f)
+				u.RSSBytes = memory[root].bytes
+			}
+			usages[root] = u
 		}
 	}
+	for root, reading := range p.memory {
+		if !slices.Contains(roots, root) && time.Now().Before(reading.expires) {
+			memory[root] = reading
+		}
+	}
+	p.memory = memory
 	return usages
 }
 
 // family sums the usage of a root process and its descendants.
 type family struct {
+	members               []residentSet
 	seconds               float64
 	private, shared       int64 // pages of memory
 	read, written, handed int64
@@ -73,6 +90,7 @@ func (f *family) add(s system, p process) {
 	resident, _ := strconv.ParseInt(memory[1], 10, 64)
 	shared, _ := strconv.ParseInt(memory[2], 10, 64)
 	f.seconds += s.preciseSeconds(p)
+	f.members = append(f.members, residentSet{dir, resident - shared, shared})
 	f.private += resident - shared
 	f.shared = max(f.shared, shared)
 	traffic := s.read(dir, "io")

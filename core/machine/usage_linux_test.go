@@ -50,6 +50,35 @@ func TestProcessTreeUsage(t *testing.T) {
 	}
 }
 
+func TestSharedMemoryCountsOnce(t *testing.T) {
+	kib := int64(os.Getpagesize()) >> 10                            // of a page
+	type memory struct{ resident, mapped, pss, anonymousPSS int64 } // in pages; without a PSS, the process hides it
+	for name, test := range map[string]struct {
+		processes []memory
+		want      int64
+	}{
+		"one process that shares its program": {[]memory{{1000, 300, 800, 700}}, 1000},
+		"below a small shell":                 {[]memory{{5, 4, 1, 1}, {1000, 300, 800, 700}}, 1001},
+		"forks":                               {[]memory{{1000, 100, 460, 450}, {1000, 100, 460, 450}}, 1000},
+		"different parts of shared memory":    {[]memory{{600, 500, 600, 100}, {600, 500, 600, 100}}, 1200},
+		"one is hidden":                       {[]memory{{1000, 100, 950, 900}, {500, 100, 0, 0}}, 1400},
+	} {
+		files := map[string]string{}
+		for i, m := range test.processes {
+			dir := fmt.Sprintf("proc/%d/", 71+i)
+			files[dir+"stat"] = fmt.Sprintf("%d (a) S %d 71 1 0 0 0 0 0 0 0 1 0 0 0 20 0\n", 71+i, 70+i)
+			files[dir+"statm"] = fmt.Sprintf("9999 %d %d 0 0 0 0\n", m.resident, m.mapped)
+			if m.pss > 0 {
+				files[dir+"smaps_rollup"] = fmt.Sprintf("Pss:     %d kB\nPss_Dirty:   1 kB\nPss_Anon:    %d kB\n", m.pss*kib, m.anonymousPSS*kib)
+			}
+		}
+		p := &Processes{system: made(t, files), self: 70}
+		if got := p.Usage(71)[71].RSSBytes >> 10 / kib; got != test.want {
+			t.Errorf("%s: %d pages, want %d", name, got, test.want)
+		}
+	}
+}
+
 func TestCgroupUsage(t *testing.T) {
 	number := func(n int64) *int64 { return &n }
 	for name, test := range map[string]struct {

@@ -243,14 +243,17 @@ func (c *Cluster) end(ctx context.Context, name string, kind EventKind) error {
 	case len(m.Command) == 0:
 		err = c.inside.StopNode(ctx, name)
 	case kind == Killed:
-		kill(processes)
+		err = kill(processes)
 	default:
 		m.pause(false)
 		for _, p := range slices.Backward(processes) {
-			p.stop()
+			err = errors.Join(err, p.stop())
 		}
 	}
 	if err != nil {
+		if len(m.Command) > 0 {
+			m.rest() // its other processes have ended
+		}
 		return fmt.Errorf("stop node %s: %w", name, err)
 	}
 	m.rest()
@@ -279,6 +282,7 @@ func (c *Cluster) LoseNode(ctx context.Context, name string) error {
 
 // PauseNode suspends a node with SIGSTOP, so its connections stay open but get no
 // response. It returns once the node has stopped. The node must have its own processes.
+// If one of them cannot be stopped, PauseNode resumes the others and fails.
 func (c *Cluster) PauseNode(name string) error {
 	m, err := c.member(name)
 	if err != nil {
@@ -291,11 +295,23 @@ func (c *Cluster) PauseNode(name string) error {
 		return fmt.Errorf("pause node %s: it has no running process", name)
 	}
 	m.pause(true)
-	for _, p := range processes {
-		p.Signal(syscall.SIGSTOP)
+	err = concurrently(processes, func(p *process) error { return p.deliver(syscall.SIGSTOP) })
+	if err != nil {
+		m.resume(processes)
+		return fmt.Errorf("pause node %s: %w", name, err)
 	}
 	c.event(Paused, name, "")
 	return nil
+}
+
+// FindProcesses searches for a node's processes, so that the signals of a fault that follows need not wait for that.
+func (c *Cluster) FindProcesses(name string) error {
+	m, err := c.member(name)
+	if err != nil {
+		return err
+	}
+	processes, _ := m.state()
+	return concurrently(processes, func(p *process) error { return p.deliver(0) })
 }
 
 // ResumeNode resumes a paused node and waits until it is ready.
@@ -307,10 +323,7 @@ func (c *Cluster) ResumeNode(ctx context.Context, name string) error {
 	m.control.Lock()
 	processes, running := m.state()
 	if running && len(processes) > 0 {
-		m.pause(false)
-		for _, p := range processes {
-			p.Signal(syscall.SIGCONT)
-		}
+		m.resume(processes)
 		c.event(Resumed, name, "")
 	}
 	m.control.Unlock()
@@ -360,13 +373,13 @@ func (c *Cluster) Close(keep bool) error {
 				_ = c.inside.KillNode(ctx, m.Name) // fails if the plugin has already exited
 			}
 		}
-		kill(all)
+		survivors := kill(all)
 		for _, m := range c.nodes {
 			m.removeAttachSockets(ctx)
 		}
 		err = c.closeDisks()
 		c.logs = c.readLogs()
-		err = errors.Join(err, c.allocation.leave(keep))
+		err = errors.Join(survivors, err, c.allocation.leave(keep))
 	})
 	return err
 }

@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"slices"
 	"sync"
+	"syscall"
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
@@ -107,6 +108,14 @@ func (m *member) pause(is bool) {
 	m.paused = is
 }
 
+// resume continues the node's processes after a pause.
+func (m *member) resume(processes []*process) {
+	m.pause(false)
+	for _, p := range processes {
+		p.Signal(syscall.SIGCONT)
+	}
+}
+
 // answers reports whether the node is running and not paused.
 func (m *member) answers() bool {
 	m.mu.Lock()
@@ -135,6 +144,12 @@ func (m *member) close() (processes []*process, running bool) {
 func (c *Cluster) launch(ctx context.Context, m *member) (*process, error) {
 	m.control.Lock()
 	defer m.control.Unlock()
+	if earlier, running := m.state(); !running {
+		err := kill(earlier) // waits for processes that are still exiting
+		if err != nil {
+			return nil, err
+		}
+	}
 	if err := m.begin(); err != nil {
 		return nil, err
 	}
@@ -154,7 +169,7 @@ func (c *Cluster) launch(ctx context.Context, m *member) (*process, error) {
 	p, err := c.launchProcesses(ctx, m)
 	if err != nil {
 		processes, _ := m.state()
-		kill(processes)
+		_ = kill(processes) // Close reports a survivor
 		m.rest()
 	}
 	return p, err
@@ -168,8 +183,7 @@ func (c *Cluster) launchProcesses(ctx context.Context, m *member) (p *process, e
 			return err
 		}
 		if err := m.add(p); err != nil {
-			kill([]*process{p})
-			return err
+			return errors.Join(err, kill([]*process{p}))
 		}
 		go c.watch(m, p)
 		return nil
@@ -208,7 +222,7 @@ func (c *Cluster) watch(m *member, p *process) {
 	if !first {
 		return
 	}
-	kill(left)
+	_ = kill(left) // a restart or Close reports a survivor
 	detail := p.How()
 	if p.name != mainProcess {
 		detail = p.name + ": " + detail

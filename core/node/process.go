@@ -8,7 +8,9 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"sync/atomic"
+	"syscall"
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
@@ -32,6 +34,7 @@ type process struct {
 func (m *member) start(ctx context.Context, what driver.Process, finally []string) (*process, error) {
 	started, err := m.host.Start(ctx, host.Command{
 		Args: what.Command, Env: what.Env, Dir: m.place.Dir, Log: m.logOf(what.Name), Finally: finally,
+		Tree: m.Cgroup == "", // otherwise another program manages the processes, and the cgroup counts their usage
 	})
 	if err != nil {
 		return nil, err
@@ -43,20 +46,58 @@ func (m *member) logOf(process string) string {
 	return filepath.Join(m.place.Dir, process+logEnding)
 }
 
-// kill kills processes and their children, and waits until they are gone.
-func kill(processes []*process) {
-	all := make([]host.Process, len(processes))
-	for i, p := range processes {
-		p.told.Store(true)
-		all[i] = p
+// deliver sends a signal. It fails if SIGSTOP or SIGKILL left a process running, provided that
+// the host can tell. Signal 0 makes the host search for the process's descendants.
+func (p *process) deliver(s syscall.Signal) error {
+	err := errors.ErrUnsupported
+	if d, ok := p.Process.(interface{ Deliver(syscall.Signal) error }); ok {
+		err = d.Deliver(s)
 	}
-	host.Kill(all...)
+	if !errors.Is(err, errors.ErrUnsupported) {
+		return err
+	}
+	if s != 0 {
+		p.Signal(s)
+	}
+	return nil
+}
+
+// concurrently calls `do` for all processes at the same time, so that none waits for another's search.
+func concurrently(processes []*process, do func(*process) error) error {
+	errs := make([]error, len(processes))
+	var doing sync.WaitGroup
+	for i, p := range processes {
+		doing.Go(func() { errs[i] = do(p) })
+	}
+	doing.Wait()
+	return errors.Join(errs...)
+}
+
+// kill kills processes and their descendants, and waits until they are gone. It fails if one
+// survives, also if that was known before.
+func kill(processes []*process) error {
+	for _, p := range processes {
+		p.told.Store(true)
+	}
+	return concurrently(processes, func(p *process) error {
+		err := p.deliver(syscall.SIGKILL)
+		if err == nil {
+			<-p.Ended()
+		}
+		return err
+	})
 }
 
 // stop shuts the process down gracefully, and kills it if it does not exit in time.
-func (p *process) stop() {
+func (p *process) stop() error {
 	p.told.Store(true)
-	host.Stop(p, stopGrace)
+	p.Signal(syscall.SIGTERM)
+	p.Signal(syscall.SIGCONT) // a paused process cannot handle SIGTERM
+	select {
+	case <-p.Ended():
+	case <-time.After(stopGrace):
+	}
+	return kill([]*process{p})
 }
 
 // readEnd returns the tail of a process's log after an offset.

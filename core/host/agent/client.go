@@ -19,6 +19,7 @@ import (
 	"github.com/benchctl/benchctl/core/machine"
 	"github.com/benchctl/benchctl/internal/deployment/freespace"
 	"github.com/benchctl/benchctl/internal/deployment/platform"
+	"github.com/benchctl/benchctl/internal/deployment/proctree"
 	"github.com/benchctl/benchctl/internal/deployment/upload"
 )
 
@@ -259,12 +260,16 @@ type process struct {
 	dropped chan string   // holds its answer to dropPackets
 	ended   chan struct{}
 	how     string
+
+	delivering sync.Mutex // held until the agent has answered `deliver`
+	delivered  chan error // holds that answer
+	survivor   error      // names a process that outlived this one; set before `ended` is closed
 }
 
 func (r *remote) Start(ctx context.Context, c host.Command) (host.Process, error) {
-	p := &process{paused: make(chan struct{}, 1), dropped: make(chan string, 1), ended: make(chan struct{})}
+	p := &process{paused: make(chan struct{}, 1), dropped: make(chan string, 1), delivered: make(chan error, 1), ended: make(chan struct{})}
 	var err error
-	if p.stream, err = r.begin(ctx, callStart, command{c.Args, c.Env, c.Dir, c.Log, c.Finally}, &p.started); err != nil {
+	if p.stream, err = r.begin(ctx, callStart, command{c.Args, c.Env, c.Dir, c.Log, c.Finally, c.Tree}, &p.started); err != nil {
 		return nil, err
 	}
 	go func() {
@@ -282,6 +287,11 @@ func (r *remote) Start(ctx context.Context, c host.Command) (host.Process, error
 			}
 			if n.Dropped != nil && len(p.dropped) == 0 {
 				p.dropped <- *n.Dropped
+			}
+			if n.How != "" {
+				p.survivor = survivorIn(n)
+			} else if n.Survivor != nil && len(p.delivered) == 0 {
+				p.delivered <- survivorIn(n)
 			}
 			write(c.Stdout, n.Stdout)
 			write(c.Stderr, n.Stderr)
@@ -332,4 +342,34 @@ func (p *process) Signal(s syscall.Signal) {
 	case <-p.ended:
 	case <-time.After(Silence): // an agent of an earlier release does not acknowledge
 	}
+}
+
+// Deliver is like Signal, but fails if SIGSTOP or SIGKILL left a process running. It is
+// unsupported if the agent is of an earlier release.
+func (p *process) Deliver(s syscall.Signal) error {
+	if !p.Delivers {
+		return errors.ErrUnsupported
+	}
+	p.delivering.Lock()
+	defer p.delivering.Unlock()
+	_ = send(p.stream, deliver+signals.toWire(s)) // fails only if the process is ending, or the host is lost
+	select {
+	case err := <-p.delivered:
+		return err
+	case <-p.ended:
+		return p.survivor
+	}
+}
+
+// survivor is the agent's report of a process that a signal left running.
+type survivor string
+
+func (s survivor) Error() string     { return string(s) }
+func (s survivor) Is(err error) bool { return err == proctree.ErrSurvived }
+
+func survivorIn(n news) error {
+	if n.Survivor == nil || *n.Survivor == "" {
+		return nil
+	}
+	return survivor(*n.Survivor)
 }

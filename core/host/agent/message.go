@@ -91,11 +91,14 @@ type (
 		Dir     string   `json:"dir"`
 		Log     string   `json:"log,omitempty"`
 		Finally []string `json:"finally,omitempty"`
+		Tree    bool     `json:"tree,omitempty"`
 	}
 	started struct {
 		ID     int   `json:"id"`
 		Logged int64 `json:"logged"`
 		Drops  bool  `json:"drops,omitempty"` // the agent understands dropPackets
+		// Delivers means that the agent understands Tree and `deliver`, which 0.11.0 does not.
+		Delivers bool `json:"delivers,omitempty"`
 	}
 	news struct {
 		Stdout []byte `json:"stdout,omitempty"`
@@ -104,6 +107,8 @@ type (
 		Paused bool   `json:"paused,omitempty"` // acknowledges SIGSTOP once it has taken effect
 		// Dropped answers dropPackets with its error, or with "".
 		Dropped *string `json:"dropped,omitempty"`
+		// Survivor answers `deliver` with its error, or with "". It also accompanies How.
+		Survivor *string `json:"survivor,omitempty"`
 	}
 	used struct {
 		Processes []int    `json:"processes"`
@@ -120,11 +125,15 @@ type (
 // dropPackets is sent in place of a signal, to make a stopped process ignore all packets.
 const dropPackets = -1
 
-func newsOfDrop(err error) news {
+// deliver is added to the number of a signal whose effect the agent must confirm.
+const deliver = 1 << 16
+
+// errorText returns the text of an error, or "" for nil.
+func errorText(err error) *string {
 	if err != nil {
-		return news{Dropped: new(err.Error())}
+		return new(err.Error())
 	}
-	return news{Dropped: new("")}
+	return new("")
 }
 
 // longest is the maximum message size in bytes.

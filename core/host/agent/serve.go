@@ -132,7 +132,7 @@ func (s *server) start(ctx context.Context, call *yamux.Stream, of json.RawMessa
 	}
 	spoken := &sync.Mutex{} // held until the reply is sent, so that no output precedes the reply
 	spoken.Lock()
-	told := host.Command{Args: c.Args, Env: c.Env, Dir: c.Dir, Log: c.Log, Finally: c.Finally}
+	told := host.Command{Args: c.Args, Env: c.Env, Dir: c.Dir, Log: c.Log, Finally: c.Finally, Tree: c.Tree}
 	if c.Log == "" {
 		told.Stdout = printer{spoken, func(p []byte) error { return send(call, news{Stdout: p}) }}
 		told.Stderr = printer{spoken, func(p []byte) error { return send(call, news{Stderr: p}) }}
@@ -143,7 +143,8 @@ func (s *server) start(ctx context.Context, call *yamux.Stream, of json.RawMessa
 		return reply(call, nil, missing(c.Args[0], err))
 	}
 	dropper, drops := p.(interface{ DropPackets() error })
-	_ = reply(call, started{ID: p.ID(), Logged: p.Logged(), Drops: drops}, nil) // fails only if the stream has ended
+	deliverer := p.(interface{ Deliver(syscall.Signal) error })                                 // a local process is one
+	_ = reply(call, started{ID: p.ID(), Logged: p.Logged(), Drops: drops, Delivers: true}, nil) // fails only if the stream has ended
 	spoken.Unlock()
 	go func() {
 		for {
@@ -153,7 +154,12 @@ func (s *server) start(ctx context.Context, call *yamux.Stream, of json.RawMessa
 				return
 			}
 			if number == dropPackets && drops {
-				_ = send(call, newsOfDrop(dropper.DropPackets())) // fails only if the stream has ended
+				_ = send(call, news{Dropped: errorText(dropper.DropPackets())}) // fails only if the stream has ended
+				continue
+			}
+			if number >= deliver {
+				failure := deliverer.Deliver(signals.fromWire(number - deliver))
+				_ = send(call, news{Survivor: errorText(failure)}) // fails only if the stream has ended
 				continue
 			}
 			signal := signals.fromWire(number)
@@ -164,7 +170,7 @@ func (s *server) start(ctx context.Context, call *yamux.Stream, of json.RawMessa
 		}
 	}()
 	<-p.Ended()
-	return send(call, news{How: p.How()})
+	return send(call, news{How: p.How(), Survivor: errorText(deliverer.Deliver(syscall.SIGKILL))})
 }
 
 // printer forwards a process's output.

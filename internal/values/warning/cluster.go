@@ -68,7 +68,7 @@ var (
 	FaultFailed = define(Kind{
 		Code: "fault-failed", Scope: phase, Severity: invalid,
 		Template: "{fault} failed: {detail}",
-		Meaning:  "Injecting a fault returned an error.",
+		Meaning:  "Injecting a fault returned an error, or a process of its node could not be stopped or ended.",
 		Effect:   "The fault did not happen, or hit only some of its targets, so the phase does not show its impact.",
 		Remedy:   "Fix the cause of the error, and repeat the run.",
 	})

@@ -1,0 +1,68 @@
+package machine
+
+import (
+	"os"
+	"time"
+)
+
+// Reading a proportional set size (PSS) walks the process's page tables. A family's reading
+// is therefore reused until it has cost only 1% of a core, but for a few seconds at most.
+const (
+	reuseFactor  = 100
+	longestReuse = 5 * time.Second
+)
+
+// residentSet is the resident memory of a process, in pages.
+type residentSet struct {
+	dir       string // below /proc
+	anonymous int64  // includes the pages that a fork shares with its parent
+	mapped    int64  // of files and shared memory
+}
+
+// mayShare reports whether shared pages can change a family's memory by more than 1%. That is
+// not so for one process, nor for a large server with a small shell as its parent.
+func (f *family) mayShare() bool {
+	var total, largest int64
+	for _, m := range f.members {
+		total += m.anonymous + m.mapped
+		largest = max(largest, m.anonymous+m.mapped)
+	}
+	return total-largest > largest/100
+}
+
+// memoryReading is a family's memory, in which each page counts once.
+type memoryReading struct {
+	bytes   int64
+	expires time.Time
+}
+
+// refresh returns a new reading if this one has expired.
+func (r memoryReading) refresh(s system, f *family) memoryReading {
+	began := time.Now()
+	if began.Before(r.expires) {
+		return r
+	}
+	bytes := f.proportionalBytes(s)
+	return memoryReading{bytes, began.Add(min(reuseFactor*time.Since(began), longestReuse))}
+}
+
+// proportionalBytes sums the PSS of a family. PSS also divides a program's pages among all
+// nodes that run it, so mapped pages count at least as much as they do for one of the processes.
+// A process that hides its PSS counts with all its anonymous pages.
+func (f *family) proportionalBytes(s system) int64 {
+	page := int64(os.Getpagesize())
+	var anonymous, mapped int64
+	for _, m := range f.members {
+		rollup := s.read(m.dir, "smaps_rollup")
+		total, hasTotal := entry(rollup, "Pss:")
+		own, hasOwn := entry(rollup, "Pss_Anon:")
+		switch {
+		case hasTotal && hasOwn:
+			anonymous += int64(own) << 10
+			mapped += int64(total-own) << 10
+		case s.read(m.dir, "statm") != "": // otherwise it has exited, and the others have its share
+			anonymous += m.anonymous * page
+		}
+	}
+	return anonymous + max(mapped, f.shared*page)
+}

@@ -1,0 +1,112 @@
+package proctree
+
+import (
+	"bytes"
+	"os"
+	"strconv"
+	"strings"
+	"syscall"
+)
+
+// process is an entry of the process table.
+type process struct {
+	id, parent, group int
+	name              string
+	started           uint64 // in clock ticks since boot
+}
+
+// listProcesses returns the IDs of all visible processes.
+func listProcesses() []int {
+	dir, err := os.Open("/proc")
+	if err != nil {
+		return nil
+	}
+	defer dir.Close()
+	names, _ := dir.Readdirnames(-1) // use whatever could be read
+	var ids []int
+	for _, name := range names {
+		id, err := strconv.Atoi(name)
+		if err == nil {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
+// readFile returns a file of a process, or nil if the process has exited or hides the file.
+func readFile(id int, name string) []byte {
+	content, _ := os.ReadFile("/proc/" + strconv.Itoa(id) + "/" + name)
+	return content
+}
+
+// splitStat returns the name in a stat file, and the fields that follow it, which begin with the state.
+func splitStat(stat []byte) (name string, fields []string) {
+	begin, end := bytes.IndexByte(stat, '('), bytes.LastIndexByte(stat, ')')
+	if begin < 0 || end < begin {
+		return "", nil
+	}
+	return string(stat[begin+1 : end]), strings.Fields(string(stat[end+1:]))
+}
+
+func readProcess(id int) (p process, found bool) {
+	// These are the field numbers of proc(5), less the three that precede fields[0].
+	const parent, group, started = 4 - 3, 5 - 3, 22 - 3
+	name, fields := splitStat(readFile(id, "stat"))
+	if len(fields) <= started {
+		return process{}, false
+	}
+	p = process{id: id, name: name}
+	p.parent, _ = strconv.Atoi(fields[parent])
+	p.group, _ = strconv.Atoi(fields[group])
+	p.started, _ = strconv.ParseUint(fields[started], 10, 64)
+	return p, true
+}
+
+func (p process) is(other process) bool { return p.id == other.id && p.started == other.started }
+
+// exists reports whether the process still has its ID.
+func (p process) exists() bool {
+	now, found := readProcess(p.id)
+	return found && now.is(p)
+}
+
+// signal never reaches a later process with the same ID: the handle is a pidfd, and the
+// start time is checked after it was opened.
+func (p process) signal(s syscall.Signal) error {
+	handle, err := os.FindProcess(p.id)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = handle.Release() }() // cannot fail on Unix
+	if !p.exists() {
+		return os.ErrProcessDone
+	}
+	return handle.Signal(s)
+}
+
+// threadStates returns the state letter of each thread, as in proc(5).
+func (p process) threadStates() string {
+	threads, _ := os.ReadDir("/proc/" + strconv.Itoa(p.id) + "/task") // the process may have exited
+	var states strings.Builder
+	for _, thread := range threads {
+		_, fields := splitStat(readFile(p.id, "task/"+thread.Name()+"/stat"))
+		if len(fields) > 0 {
+			states.WriteString(fields[0])
+		}
+	}
+	return states.String()
+}
+
+// exited reports whether the process has released its ports and files.
+func (p process) exited() bool { return strings.Trim(p.threadStates(), "ZX") == "" }
+
+// stopped reports whether the process cannot run after SIGSTOP. The kernel delivers the signal
+// to one thread, and the others keep running until that one is scheduled. A blocked thread (D)
+// cannot return to its code if another thread has stopped, or if it is the only one.
+func (p process) stopped() bool {
+	states := p.threadStates()
+	if states == "D" {
+		return p.signal(syscall.SIGSTOP) == nil // it may not have been signalled yet
+	}
+	return strings.Trim(states, "ZX") == "" || strings.ContainsAny(states, "Tt") && strings.Trim(states, "TtDZX") == ""
+}
