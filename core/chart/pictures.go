@@ -221,6 +221,9 @@ func (f Figure) titledStores() (stores []string) {
 	for _, s := range f.Series {
 		// A title names a version of a store by its driver.
 		names := []string{s.Store, storename.Label(s.Store), storename.Label(storename.Driver(s.Store))}
+		if len(s.Words) > 0 { // the product that its servers report
+			names = append(names, s.Words[0])
+		}
 		if slices.ContainsFunc(words, func(word string) bool { return slices.Contains(names, word) }) && !slices.Contains(stores, s.Store) {
 			stores = append(stores, s.Store)
 		}

@@ -180,9 +180,16 @@ func (s *Server) readGroups(r *http.Request, ids []int64, offered []string) ([]f
 	if err != nil {
 		return nil, &badRequest{err.Error()}
 	}
-	err = s.among(ids).Values(r.Context(), stored, func(_ int64, values []string) {
-		for i, value := range values {
-			seen[i][value] = true
+	var names storename.Names
+	reported := map[[2]string]bool{}
+	err = s.among(ids).Values(r.Context(), append(stored, "store", "store-version"), func(_ int64, values []string) {
+		for i := range stored {
+			seen[i][values[i]] = true
+		}
+		store := [2]string(values[len(stored):])
+		if !reported[store] {
+			reported[store] = true
+			names.Add(store[0], store[1], true) // a box selects by the user's name, and not by a version
 		}
 	})
 	var groups []filter
@@ -195,19 +202,19 @@ func (s *Server) readGroups(r *http.Request, ids []int64, offered []string) ([]f
 		order := func(a, b string) int { return selection.Order([]string{key}, []string{a}, []string{b}) }
 		for _, value := range slices.SortedFunc(maps.Keys(seen[i]), order) {
 			ticked := !narrowed || slices.Contains(r.Form[key], value)
-			group.Boxes = append(group.Boxes, option{value, boxLabel(key, value), ticked})
+			group.Boxes = append(group.Boxes, option{value, boxLabel(names, key, value), ticked})
 		}
 		groups = append(groups, group)
 	}
 	return groups, err
 }
 
-func boxLabel(key, value string) string {
+func boxLabel(names storename.Names, key, value string) string {
 	switch {
 	case value == "":
 		return "not set"
 	case key == "store":
-		return storename.Label(value)
+		return names.Name(value)
 	case key == sharing.Key && value == sharing.None:
 		return "one for each thread"
 	case key == sharing.Key:

@@ -34,7 +34,9 @@ func known[T ~int | ~int64](n T, of record.OriginKind) string {
 
 // Show prints everything about a run. Only the problems that invalidate its results precede them.
 func Show(w io.Writer, r record.Account) error {
-	title := fmt.Sprintf("run %d of experiment %d, %s: %s on %s", r.ID, r.Experiment, r.State, r.Workload, storename.Label(r.Store))
+	var names storename.Names
+	names.Add(r.Store, r.StoreVersion, false)
+	title := fmt.Sprintf("run %d of experiment %d, %s: %s on %s", r.ID, r.Experiment, r.State, r.Workload, names.Name(r.Store))
 	var invalid, others []record.Warning
 	for _, found := range warning.OfRun(&r.Run) {
 		if found.Severity == record.SeverityInvalid {

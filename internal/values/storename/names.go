@@ -8,10 +8,12 @@ import (
 
 // Names names the stores of one answer for its reader. It is the only rule for that:
 //
-//  1. A store goes by the product that its servers report: "ZooKeeper", or "Valkey" behind the driver for Redis.
+//  1. A store goes by the product that its servers report: "ZooKeeper", "PostgreSQL" behind a plugin, or "Valkey"
+//     behind the driver for Redis.
 //  2. Several stores of one product go by their versions, if these tell them all apart: "etcd 3.4.23".
 //  3. Otherwise they keep the names that the user gave them: "etcd/staging". So do existing clusters, because the
 //     version is only one of their differences.
+//  4. A store does not take a product's name that a store of another driver has too.
 //
 // The zero value knows no versions, and only corrects the spelling.
 type Names struct{ stores map[string]*deployed }
@@ -19,6 +21,7 @@ type Names struct{ stores map[string]*deployed }
 // deployed is what the runs of one store report.
 type deployed struct {
 	versions []string // sorted, after [Version]
+	products []string // distinct
 	existing bool
 }
 
@@ -53,23 +56,37 @@ func (n *Names) Add(store, reported string, existing bool) {
 		d.versions = append(d.versions, version)
 		slices.Sort(d.versions)
 	}
+	product, _ := splitVersion(store, reported)
+	if version != "" && !slices.Contains(d.products, product) {
+		d.products = append(d.products, product)
+	}
 }
 
-var productAndNumber = regexp.MustCompile(`^([A-Z][A-Za-z -]*) (v?\d+\.\d\S*)$`)
+var productAndNumber = regexp.MustCompile(`^([A-Z][\w-]*(?: [A-Za-z][\w-]*)*) (v?\d+\.\d\S*)$`)
 
-// splitVersion returns the product and the release that a result of [Version] stands for. Only a known driver
-// is replaced by another product, because the name of any other store may be the user's own.
+// splitVersion returns the product and the release that a reported version stands for. A product whose name
+// includes the driver's as a word goes by that word, so it loses a vendor's name such as "Apache".
 func splitVersion(store, version string) (product, release string) {
 	driver := Driver(store)
 	version, _, _ = strings.Cut(version, " (") // without the libraries that it names
 	parts := productAndNumber.FindStringSubmatch(version)
 	switch {
-	case parts == nil || products[driver] == "":
+	case parts == nil:
 		return Label(driver), version
-	case strings.Contains(strings.ToLower(parts[1]), driver):
+	case products[driver] != "" && spells(parts[1], driver):
 		return Label(driver), parts[2]
 	}
+	for word := range strings.FieldsSeq(parts[1]) {
+		if strings.EqualFold(word, driver) {
+			return word, parts[2]
+		}
+	}
 	return parts[1], parts[2]
+}
+
+// spells reports whether a product is the driver's own, as PostgreSQL is that of "postgres".
+func spells(product, driver string) bool {
+	return strings.Contains(strings.ToLower(product), strings.ToLower(driver))
 }
 
 // Versions returns the versions of a store's runs.
@@ -82,21 +99,27 @@ func (n Names) Versions(store string) []string {
 
 // product returns the product that all runs of a store report, or else that of its driver.
 func (n Names) product(store string) string {
-	var all []string
-	for _, version := range n.Versions(store) {
-		product, _ := splitVersion(store, version)
-		all = append(all, product)
-	}
-	if len(slices.Compact(all)) != 1 {
+	d := n.stores[store]
+	if d == nil || len(d.products) != 1 || n.contested(store, d.products[0]) {
 		return Label(Driver(store))
 	}
-	return all[0]
+	return d.products[0]
 }
 
-// siblings returns the stores of the same product, including the given one.
+// contested reports whether a product's name could also mean a store of another driver.
+func (n Names) contested(store, product string) bool {
+	for other, d := range n.stores {
+		if (strings.EqualFold(product, Driver(other)) || slices.Contains(d.products, product)) && Driver(other) != Driver(store) {
+			return true
+		}
+	}
+	return false
+}
+
+// siblings returns the stores of the same driver and product, including the given one.
 func (n Names) siblings(store string) (all []string) {
 	for other := range n.stores {
-		if n.product(other) == n.product(store) {
+		if Driver(other) == Driver(store) && n.product(other) == n.product(store) {
 			all = append(all, other)
 		}
 	}
@@ -131,12 +154,24 @@ func (n Names) Name(store string) string {
 	product := n.product(store)
 	release := n.Release(store)
 	switch {
-	case release != "":
-		return product + " " + release
-	case product != Label(Driver(store)) && len(n.siblings(store)) == 1:
+	case product == Label(Driver(store)) && n.hasDriver(product): // as an import may be called "ZooKeeper"
+		product = Driver(store)
+	case !spells(product, Driver(store)) && len(n.siblings(store)) == 1:
 		return product
 	}
+	if release != "" {
+		return product + " " + release
+	}
 	return product + strings.TrimPrefix(store, Driver(store))
+}
+
+func (n Names) hasDriver(driver string) bool {
+	for store := range n.stores {
+		if Driver(store) == driver {
+			return true
+		}
+	}
+	return false
 }
 
 // Side names a store or one of its setups, such as "zookeeper, 5 nodes", in one version. The version is a
@@ -155,7 +190,11 @@ func (n Names) Versioned(side, reported string) string {
 	store, _, _ := strings.Cut(side, ", ")
 	product, release := splitVersion(store, Version(store, reported))
 	name := n.Name(store)
-	if product != n.product(store) && product != Label(Driver(store)) {
+	switch {
+	case product == n.product(store) || product == Label(Driver(store)):
+	case n.contested(store, product):
+		release = product + " " + release
+	default:
 		name = product + strings.TrimPrefix(store, Driver(store))
 	}
 	switch {

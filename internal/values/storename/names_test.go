@@ -1,6 +1,7 @@
 package storename_test
 
 import (
+	"math/rand/v2"
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/values/storename"
@@ -32,7 +33,23 @@ func TestNames(t *testing.T) {
 		"another product": {true, []side{
 			{"zookeeper", "Apache ZooKeeper 3.8.0", "ZooKeeper", "ZooKeeper 3.8.0"},
 			{"zookeeper/k", "ClickHouse Keeper 25.3.1.1", "ClickHouse Keeper", "ClickHouse Keeper 25.3.1.1"},
-			{"mine", "PostgreSQL 16.1", "mine", "mine (PostgreSQL 16.1)"},
+			{"mine", "PostgreSQL 16.1", "PostgreSQL", "PostgreSQL 16.1"},
+		}},
+		"plugins": {true, []side{
+			{"postgres", "PostgreSQL 15.14 (Debian 15.14-0+deb12u1)", "PostgreSQL", "PostgreSQL 15.14"},
+			{"tikv/staging", "TiKV 8.1.0", "TiKV/staging", "TiKV/staging 8.1.0"},
+			{"cassandra", "Apache Cassandra 4.1.3", "Cassandra", "Cassandra 4.1.3"},
+			{"unnamed", "1.2.3", "unnamed", "unnamed 1.2.3"},
+		}},
+		"two builds behind a plugin": {false, []side{
+			{"postgres", "PostgreSQL 16.1", "PostgreSQL 16.1", "PostgreSQL 16.1"},
+			{"postgres/old", "PostgreSQL 15.4", "PostgreSQL 15.4", "PostgreSQL 15.4"},
+		}},
+		"two drivers of one product": {false, []side{
+			{"pg", "PostgreSQL 16.1", "pg", "pg (PostgreSQL 16.1)"},
+			{"postgres", "PostgreSQL 15.4", "postgres", "postgres (PostgreSQL 15.4)"},
+			{"zookeeper", "ZooKeeper 3.8.0", "ZooKeeper", "ZooKeeper 3.8.0"},
+			{"curator", "ZooKeeper 3.8.0", "curator", "curator (ZooKeeper 3.8.0)"},
 		}},
 		"one store with two products": {false, []side{
 			{"redis", "Redis 7.0.1", "Redis 7.0.1", "Redis 7.0.1"},
@@ -49,6 +66,30 @@ func TestNames(t *testing.T) {
 			if got != want || rename(got.name) != got.name || rename(got.versioned) != got.versioned {
 				t.Errorf("%s: got %q, renamed to %q and %q, want %q", name, got, rename(got.name), rename(got.versioned), want)
 			}
+		}
+	}
+}
+
+func TestNoTwoStoresShareAName(t *testing.T) {
+	stores := []string{"redis", "redis/b", "Redis", "valkey", "postgres", "postgres/b", "pg", "PostgreSQL", "tikv", "TiKV"}
+	versions := []string{"", "7.0", "Redis 7.0", "Valkey 8.0", "Valkey 8.1", "PostgreSQL 15.4", "PostgreSQL 16.1", "TiKV 8.0"}
+	random := rand.New(rand.NewPCG(1, 2))
+	for range 5000 {
+		var names storename.Names
+		reported := map[string][]string{}
+		for range 5 {
+			store := stores[random.IntN(len(stores))]
+			version := versions[random.IntN(len(versions))]
+			reported[store] = append(reported[store], version)
+			names.Add(store, version, random.IntN(4) == 0)
+		}
+		owners := map[string]string{}
+		for store := range reported {
+			name := names.Name(store)
+			if owners[name] != "" {
+				t.Fatalf("%s and %s are both called %s, with the versions %q", owners[name], store, name, reported)
+			}
+			owners[name] = store
 		}
 	}
 }

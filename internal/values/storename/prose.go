@@ -23,7 +23,9 @@ func (n Names) Renamer() func(text string) string {
 	var releases []string
 	for store, d := range n.stores {
 		names[store] = n.Name(store)
-		names[Label(store)] = names[store]
+		if n.stores[Label(store)] == nil {
+			names[Label(store)] = names[store]
+		}
 		for _, version := range d.versions {
 			_, release := splitVersion(store, version)
 			releases = append(releases, " "+release)

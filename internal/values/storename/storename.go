@@ -2,7 +2,10 @@
 // etcd/staging. It then counts as a separate store everywhere, and shares only its driver with others.
 package storename
 
-import "regexp"
+import (
+	"regexp"
+	"strings"
+)
 
 // Pattern matches a driver's name with an optional cluster name. It has no capturing groups.
 const Pattern = word + `(?:/` + word + `)?`
@@ -13,6 +16,9 @@ var named = regexp.MustCompile(`^(` + word + `)/` + word + `$`)
 
 // Driver returns the name of a store's driver.
 func Driver(store string) string {
+	if !strings.Contains(store, "/") {
+		return store
+	}
 	parts := named.FindStringSubmatch(store)
 	if parts == nil {
 		return store
