@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/launch"
 	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/commands/launcher"
 	"github.com/benchctl/benchctl/internal/execution/libraries"
 	"github.com/benchctl/benchctl/internal/values/limits"
@@ -180,6 +181,9 @@ func (d described) guaranteeRows() [][2]string {
 	}
 	g := d.Guarantees
 	facts := [][2]string{{"guarantees", g.String()}}
+	if g.NoFailover {
+		facts = append(facts, [2]string{"failover", finding.NoFailover})
+	}
 	if len(g.Lacks) > 0 {
 		var missing []string
 		for _, c := range g.Lacks {

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/execution/bundled"
 	"github.com/benchctl/benchctl/internal/execution/evidence"
 	"github.com/benchctl/benchctl/internal/execution/rerun"
 	"github.com/benchctl/benchctl/internal/values/warning"
@@ -20,6 +21,8 @@ const outageMetric = "outage"
 
 // removingActions take a node out of its cluster until benchctl brings it back.
 var removingActions = []load.Action{load.Kill, load.Stop, load.Pause, load.Power, load.Partition, load.ReplaceMember}
+
+func (r *Run) noFailover() bool { return bundled.NoFailover(r.Run, r.Setup, r.Guarantees) }
 
 // neededLeader reports whether writes resumed only after benchctl had begun to bring the leader back. A
 // minority that was chosen in another way counts as the leader if writes stopped for a second without it.
@@ -55,7 +58,7 @@ func (r *targetRun) phaseValue(phase, name string) (value float64, known bool) {
 // probedOutage returns the store's outage, if the fault's phase had a probe.
 func (r *targetRun) probedOutage(f record.Fault) (o Outage, known bool) {
 	outage, atLeast, known := evidence.ProbedOutage(r.account.PhaseValues, f.Phase)
-	return Outage{Run: r.ID, Duration: outage, AtLeast: atLeast}, known
+	return Outage{Run: r.ID, Duration: outage, AtLeast: atLeast || r.noFailover()}, known
 }
 
 // hasProbe reports whether a probe measured the outage of a phase.
@@ -121,7 +124,7 @@ func warnOfNoFailover(l *Workload) []Caveat {
 				affects = append(affects, Affected{Series: s.Name, Phase: f.Phase, Op: f.Fault})
 				r := s.Rows[0].Run
 				down := gate.DownTime(f.FailureDetection, f.All)
-				if down > longest && r.Guarantees.HeldBy != driver.Primary && l.definition != nil && l.united == "" {
+				if down > longest && r.Guarantees.HeldBy != driver.Primary && !r.noFailover() && l.definition != nil && l.united == "" {
 					longest = down
 					flags = rerun.ParamFlags(l.definition.LongerFault(r.Params, f.Phase, f.Fault, down))
 				}

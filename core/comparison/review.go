@@ -49,7 +49,7 @@ type ReviewSource struct {
 
 // ReviewCondition is one condition of a [ReviewSource].
 type ReviewCondition struct {
-	Kind  string `json:"kind"`            // load, values, time, machine, disk, emulation, guarantees, options or members
+	Kind  string `json:"kind"`            // load, values, time, machine, disk, emulation, guarantees, failover, options or members
 	Store string `json:"store,omitempty"` // empty if it applies to all stores
 	Text  string `json:"text"`
 }

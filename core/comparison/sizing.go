@@ -95,6 +95,7 @@ type Candidate struct {
 	pooled           map[float64][]pooledRun // by multiple; nil unless the experiment is pooled
 	fatal            []float64               // the multiples at which a run failed or lost a node
 	failoverFatal    bool
+	noFailover       bool            // its store does not fail over by itself
 	targetedFailures []LeaderFailure // those to which a target applies
 	judgedFailures   []LeaderFailure // one for each run in Failover
 	failureRepeats   int

@@ -165,9 +165,24 @@ func (j sizingJudge) noteFailover(c *Candidate, s sizingStep, run CapacityRun, t
 		if o.Library != nil && library.Remedied != nil {
 			o.Remedied = libraryImpact(*library.Remedied, limit)
 		}
+		if s.noFailover() {
+			o.Library.markUnrecovered()
+			o.Remedied.markUnrecovered()
+		}
 		o.PacketsDropped = f.Detail == sizing.PacketsDropped
 		o.SessionTimeout = cmp.Or(library.SessionTimeout, s.Setup.Duration(driver.OptionSessionTimeout))
 		c.Outages = append(c.Outages, o)
+	}
+}
+
+// markUnrecovered keeps the return of the old leader from counting as the recovery of some clients, which may be nil.
+func (l *LibraryImpact) markUnrecovered() {
+	if l == nil {
+		return
+	}
+	l.AtLeast = true
+	for _, a := range l.Adapters {
+		a.Library.markUnrecovered()
 	}
 }
 
@@ -178,8 +193,8 @@ func (r *targetRun) sampledOutage(f record.Fault) (o Outage, known bool) {
 	}
 	ended := f.Recovery.FirstAck != nil
 	o = Outage{Run: r.ID, Duration: f.Recovery.Outage}
-	o.IsTimeout = ended && r.outageSettings().IsTimeout(f.Phase, o.Duration)
-	o.AtLeast = !ended || r.neededLeader(f) && !o.IsTimeout
+	o.IsTimeout = ended && !r.noFailover() && r.outageSettings().IsTimeout(f.Phase, o.Duration)
+	o.AtLeast = !ended || r.noFailover() || r.neededLeader(f) && !o.IsTimeout
 	if o.AtLeast && f.Lifted > 0 { // the rest is the time that the node took to restart
 		o.Duration = min(o.Duration, f.Lifted-f.Injected)
 	}

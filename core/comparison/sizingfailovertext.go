@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/plugin/failover"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -44,6 +45,17 @@ func (s *Sizing) failoverFinding() (found finding.LeaderFailures) {
 		found.Stores = append(found.Stores, c.failures())
 	}
 	return found
+}
+
+// stateNoFailover returns a sentence for each store that does not fail over by itself.
+func (s *Sizing) stateNoFailover() (sentences []string) {
+	for _, c := range s.Candidates {
+		sentence := finding.StateNoFailover(storename.Label(c.Store)) + "."
+		if c.noFailover && !slices.Contains(sentences, sentence) {
+			sentences = append(sentences, sentence)
+		}
+	}
+	return sentences
 }
 
 func (c *Candidate) failures() finding.FailingStore {
@@ -91,6 +103,13 @@ func (c *Candidate) recovery(failure LeaderFailure) *finding.Recovery {
 		}
 		r.Frozen = r.Frozen || failure == LeaderSilence && !repeat.PacketsDropped
 		r.LeaderAccepted = r.LeaderAccepted || repeat.LeaderAccepted
+	}
+	r.Store.NoFailover = c.noFailover
+	r.Clients.NoFailover = c.noFailover
+	for _, l := range append([]*finding.Library{r.Library, r.Remedied}, r.Adapters...) {
+		if l != nil {
+			l.Back.NoFailover = c.noFailover
+		}
 	}
 	return r
 }

@@ -46,7 +46,7 @@ func (c *Candidate) changedHosts() bool {
 // sharedHosts returns a clause on nodes that shared their hosts, or "" if none did.
 func (c *Candidate) sharedHosts() string {
 	for _, r := range c.runs {
-		if r.bed != nil && c.Survives != nil && len(r.bed.NodesPerMachine()) < len(r.bed.Nodes) {
+		if r.bed != nil && c.Survives != nil && !r.noFailover() && len(r.bed.NodesPerMachine()) < len(r.bed.Nodes) {
 			return finding.StateSharedHosts(len(r.bed.Nodes), len(r.bed.NodesPerMachine()), *c.Survives)
 		}
 	}

@@ -84,6 +84,11 @@ func (j sizingJudge) judgeCandidate(ctx context.Context, c *Candidate, runs []*t
 // noteSetup notes what a run's cluster has declared.
 func (c *Candidate) noteSetup(r *targetRun) {
 	c.Nodes = r.Nodes // an existing cluster may have more members than endpoints
+	if r.noFailover() {
+		c.noFailover = true
+		c.Survives = new(0)
+		return
+	}
 	if r.Nodes == 1 && !r.Setup.External || r.Guarantees.HeldBy == driver.Majority && r.warned(warning.ClusterSizeUnknown.Code).Code == "" {
 		survives := (r.Nodes - 1) / 2
 		if r.bed != nil && len(r.bed.Nodes) > 0 {

@@ -46,7 +46,7 @@ func (s *Sizing) Verdict(violated int) *FinalVerdict {
 	v := &FinalVerdict{
 		Status:    statuses[found.Status],
 		Headline:  found.Headline(),
-		Findings:  slices.Concat(s.WhoMeets(), found.Limited(), s.failoverFinding().Warnings()),
+		Findings:  slices.Concat(s.WhoMeets(), s.stateNoFailover(), found.Limited(), s.failoverFinding().Warnings()),
 		Obstacles: Attempts{Violated: violated}.Obstacles(),
 		Sizing:    s,
 	}
@@ -296,6 +296,9 @@ func needsCause(r CapacityRun) bool {
 const restsOnOneRun = "the result rests on one run"
 
 func (c *Candidate) outageDoubts() (doubts []string) {
+	if c.noFailover { // its outages claim no time
+		return nil
+	}
 	if slices.ContainsFunc(c.Outages, func(o Outage) bool { return o.AtLeast }) {
 		doubts = append(doubts, "writes did not resume while the old leader was down")
 	}
@@ -415,6 +418,9 @@ func (c *Candidate) FormatHeadroom() string {
 // FormatOutages returns the range of the outages in seconds, as in "1.2–1.9 s". For a pooled experiment, it
 // returns the longest after a crash and the longest after silence, as in "1.2/13 s".
 func (c *Candidate) FormatOutages() string {
+	if c.noFailover {
+		return finding.NoFailoverCell
+	}
 	if len(c.Outages) == 0 {
 		return "–"
 	}

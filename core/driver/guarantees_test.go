@@ -40,7 +40,11 @@ func TestRejectsInvalidGuarantees(t *testing.T) {
 		`held_by ""`:              func(g *Guarantees) { g.HeldBy = "" },
 		`read consistency "good"`: func(g *Guarantees) { g.Reads = "good" },
 		"requires a window":       func(g *Guarantees) { g.Window = 0 },
-		"must not have one":       func(g *Guarantees) { g.Durability = DurableFsync },
+		"no_failover contradicts": func(g *Guarantees) {
+			g.NoFailover = true
+			g.FailureTimeout = time.Second
+		},
+		"must not have one": func(g *Guarantees) { g.Durability = DurableFsync },
 	} {
 		g := sound
 		change(&g)

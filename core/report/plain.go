@@ -83,7 +83,7 @@ func (t Terminal) plain(c *comparison.Comparison, withTargets bool) document.Blo
 	} else {
 		findings = append(findings, finding.Of(s).StateAnomalies()...)
 	}
-	findings = append(findings, phrase.If(!s.LikeForLike(), s.Guarantees), s.Basis)
+	findings = append(findings, stateFailover(s), phrase.If(!s.LikeForLike(), s.Guarantees), s.Basis)
 	var targets document.Block
 	if withTargets && len(c.Targets) > 0 {
 		targets = optionalTable(rankNextStep, briefTargets(c, t.More))

@@ -10,6 +10,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/analysis/reviewed"
@@ -124,7 +125,7 @@ func endsInReview(t *overtime.Table, r *comparison.Review) bool {
 
 // reviewConclusion returns what precedes the table.
 func reviewConclusion(r *comparison.Review) *Conclusion {
-	c := &Conclusion{Findings: []Finding{{Text: r.Finding}}, Basis: stateLeftOut(r)}
+	c := &Conclusion{Findings: []Finding{{Text: strings.TrimSpace(r.Finding + " " + condition.StateFailoverOfReview(r))}}, Basis: stateLeftOut(r)}
 	for _, doubt := range shortList(reviewed.Doubts(r, r.Finding)) {
 		c.Alerts = append(c.Alerts, Alert{Text: doubt})
 	}
@@ -142,7 +143,7 @@ func reviewConclusion(r *comparison.Review) *Conclusion {
 func (t Terminal) withReview(c *comparison.Comparison, answers document.Block) document.Block {
 	r := c.Review
 	doubts := shortList(reviewed.Doubts(r, r.Finding))
-	opening := document.Compact{document.Sentences{r.Finding}, document.Paragraph(r.Caveat), document.Warnings(doubts...)}
+	opening := document.Compact{document.Sentences{r.Finding}, document.Paragraph(condition.StateFailoverOfReview(r)), document.Paragraph(r.Caveat), document.Warnings(doubts...)}
 	doc := document.Document{document.Headline(r.Title), opening, reviewTable(r).reviewDocument(), document.Paragraph(stateLeftOut(r))}
 	doc = renamerOfReview(r).Document(doc...)
 	if t.More == "" {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
@@ -44,6 +45,7 @@ func compactConclusion(s *comparison.Summary, table document.Block, notes *footn
 		invalid = document.Sentences{fmt.Sprintf("Invalid result: %s.%s", shortened(worst.text(false)), worst.remedy()), "For reference only:"}
 	}
 	above, scalings := splitFindings(s, notes.brevityOrNone())
+	above = append(above, unsaid(stateFailover(s))...)
 	guarantees := document.Sentences{s.Guarantees}
 	if !s.LikeForLike() || len(setupsOf(s).Stores) < 2 {
 		above = append(above, s.Guarantees)
@@ -60,6 +62,19 @@ func compactConclusion(s *comparison.Summary, table document.Block, notes *footn
 		return document.Document{findings, optionalTable(rankMainTable, table), briefReplication(s, notes.brevityOrNone()), below}
 	}
 	return document.Document{findings, table, append(scalings, guarantees...), tablesDocument(slices.Concat(setupDetails(s), waitsTables(s))), unsaid(s.Notes...)}
+}
+
+// stateFailover names the compared stores that do not fail over by themselves, or returns "".
+func stateFailover(s *comparison.Summary) string {
+	if s.Differences == nil {
+		return ""
+	}
+	return condition.StateFailover(s.Differences.Workload.Runs)
+}
+
+// withFailover adds [stateFailover] to a finding.
+func withFailover(text string, s *comparison.Summary) string {
+	return strings.TrimSpace(text + " " + stateFailover(s))
 }
 
 func isReplicationACost(s *comparison.Summary) bool {

@@ -88,7 +88,7 @@ func qualifiedHeadline(s *comparison.Summary) string {
 	if len(s.Invalid) > 0 {
 		parts = append(parts, "Invalid result ["+merged(s.Invalid)[0].caveats[0].Code+"]. For reference only:")
 	}
-	parts = append(parts, s.Brief, phrase.If(!s.LikeForLike(), s.Guarantees), phrase.If(len(s.Changes) > 0, s.Basis))
+	parts = append(parts, s.Brief, stateFailover(s), phrase.If(!s.LikeForLike(), s.Guarantees), phrase.If(len(s.Changes) > 0, s.Basis))
 	parts = append(parts, finding.Of(s).Qualifiers()...)
 	return strings.Join(slices.DeleteFunc(parts, func(text string) bool { return text == "" }), " ")
 }

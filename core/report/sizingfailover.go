@@ -66,7 +66,7 @@ func failoverTables(s *comparison.Sizing, candidates []*comparison.Candidate, fu
 				libraries.Rows = append(libraries.Rows, libraryRow(name, shown.StoreBack(line), line))
 			}
 			if line.First() && (line.Library == nil || full) {
-				own.Rows = append(own.Rows, failoverRow(name, shown.StoreBack(line), c.WorstOutage(failure)))
+				own.Rows = append(own.Rows, failoverRow(name, shown.StoreBack(line), r.Clients, c.WorstOutage(failure)))
 			}
 		}
 	}
@@ -127,7 +127,7 @@ func libraryRow(name, storeBack string, line finding.FailoverLine) []string {
 	}
 }
 
-func failoverRow(name, storeBack string, o *comparison.Outage) []string {
+func failoverRow(name, storeBack string, clients finding.Wait, o *comparison.Outage) []string {
 	reads := unknownCell
 	if gap := o.Clients.WithoutReads; gap != nil {
 		reads = finding.StateReads(finding.Wait{Time: *gap, AtLeast: o.AtLeast}, o.Clients.ReadsTimedOut)
@@ -139,7 +139,7 @@ func failoverRow(name, storeBack string, o *comparison.Outage) []string {
 	return []string{
 		name,
 		storeBack,
-		finding.Wait{Time: o.Clients.Back, AtLeast: o.Clients.AtLeast}.String(),
+		clients.String(),
 		format.Integer(o.Clients.Failed),
 		reads,
 		members,

@@ -92,7 +92,7 @@ func summarySection(c *comparison.Comparison) Section {
 			s.Conclusion.Advice = l.Unfinished.Advice()
 			s.Conclusion.Command = l.Unfinished.Command
 		}
-		f := Finding{Workload: Link{Name: l.Ref()}, Text: summary.Brief}
+		f := Finding{Workload: Link{Name: l.Ref()}, Text: withFailover(summary.Brief, summary)}
 		switch {
 		case len(summary.Invalid) > 0:
 			f.Text = asInvalid(f.Text)
@@ -137,6 +137,7 @@ func conclusionOf(s *comparison.Summary, said []string) *Conclusion {
 	if claim, _ := finding.Of(s).Claim.(finding.Setups); len(claim.All) > 1 && len(s.Ranking) > 0 {
 		c.addTopics(s)
 	}
+	c.Findings[0].Text = withFailover(c.Findings[0].Text, s)
 	if s.Targets != "" && !slices.Contains(said, s.Targets) {
 		c.Findings = slices.Insert(c.Findings, 0, Finding{Topic: phrase.If(c.Findings[0].Topic != "", "Targets"), Text: s.Targets})
 	}
@@ -397,5 +398,5 @@ func workloadConclusion(l *comparison.Workload, said []string) *Conclusion {
 	if l.SearchVerdict() == nil {
 		return conclusionOf(withoutContest(s), said)
 	}
-	return &Conclusion{Findings: []Finding{{Text: s.Brief, Aside: s.Guarantees}}, Basis: s.Basis, Others: s.OtherFindings()}
+	return &Conclusion{Findings: []Finding{{Text: withFailover(s.Brief, s), Aside: s.Guarantees}}, Basis: s.Basis, Others: s.OtherFindings()}
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/reviewed"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
@@ -18,10 +19,14 @@ func (b *reviewBuilder) addFailures(s *comparison.Sizing, columns map[string]int
 	if len(examples.Stores) == 0 {
 		return
 	}
+	names := reviewed.Names(b.Review)
+	for i, c := range s.FailoverExamples() {
+		examples.Stores[i].Shown = names.Name(c.Store) + strings.TrimPrefix(examples.Stores[i].Name, c.Store)
+	}
 	for _, silence := range []bool{false, true} {
 		b.addFailure(examples, silence, s.LikeForLike() && examples.Comparable(silence), columns)
 	}
-	b.note(describeFailureSizes(s), describeFailureLoad(s, examples), examples.OtherTimeouts())
+	b.note(describeFailureSizes(s, names), describeFailureLoad(s, examples), examples.OtherTimeouts())
 	b.note(examples.Remedies(), phrase.If(examples.SessionsDiffer(), examples.Sessions()))
 	b.note(examples.Caveats()...)
 	if examples.HasAdapters() {
@@ -31,14 +36,14 @@ func (b *reviewBuilder) addFailures(s *comparison.Sizing, columns map[string]int
 }
 
 // describeFailureSizes names the clusters behind the rows on failures, unless they have the size that the rows on the load name.
-func describeFailureSizes(s *comparison.Sizing) string {
+func describeFailureSizes(s *comparison.Sizing, stores storename.Names) string {
 	examples := s.FailoverExamples()
 	var names []string
 	differ := false
 	for _, c := range examples {
 		own := slices.DeleteFunc(slices.Clone(s.Candidates), func(other *comparison.Candidate) bool { return failuresOf(other).Name != failuresOf(c).Name })
 		differ = differ || c.Nodes != examples[0].Nodes || c != slices.MinFunc(own, compareCandidates)
-		names = append(names, storename.Label(c.Name()))
+		names = append(names, stores.Name(c.Store)+strings.TrimPrefix(c.Name(), c.Store))
 	}
 	return phrase.If(differ, "the failures are those of "+finding.List(names))
 }

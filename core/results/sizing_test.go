@@ -32,6 +32,7 @@ type modelledStore struct {
 	crash      float64 // above this, a node exits
 	outage     time.Duration
 	noFailover bool // writes resume only after the restart
+	declared   bool // its driver declares that it has no failover
 	firstFlaw  flaw // of its first run
 }
 
@@ -53,6 +54,9 @@ func (a sizingArchive) execute(store modelledStore, planned comparison.SizingRun
 	run.Position = planned.Position
 	run.Store = store.name
 	run.Threads = 1000
+	if store.declared {
+		run.Guarantees = append([]byte(`{"no_failover":true,`), run.Guarantees[1:]...)
+	}
 	run.Params = map[string]string{sizing.Param: sizing.Format(sizingMultiples)}
 	if !slices.ContainsFunc(a.accounts, func(r record.Account) bool { return r.Store == store.name }) {
 		a.addFlaw(&run, store.firstFlaw)

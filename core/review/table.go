@@ -131,6 +131,7 @@ func (c cautions) describedTable(r *comparison.Review, rows []comparison.Scoreca
 			f.Subtitle = subject + ": " + describeLoad(r, source) + "."
 		}
 	}
+	f.Subtitle = strings.TrimSpace(f.Subtitle + " " + condition.StateFailoverOfReview(r))
 	f.SlideFooter = append(f.SlideFooter, phrase.If(omitted > 0, "The report has "+format.Count(omitted, "more row")+"."))
 	f.SlideFooter = slices.DeleteFunc(f.SlideFooter, func(text string) bool { return text == "" })
 	f.Conditions = footerOf(r, shown, f.Subtitle)
@@ -246,6 +247,7 @@ func featuresFigure(r *comparison.Review) chart.Figure {
 		stores = append(stores, reviewed.Names(r).Versioned(c.Name, c.Version))
 	}
 	f.Conditions = []string{"This applies to " + finding.List(stores) + "."}
+	f.Subtitle = strings.TrimSpace(f.Subtitle + " " + condition.StateFailoverOfReview(r))
 	return f
 }
 

@@ -83,7 +83,7 @@ func (redis) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarant
 		g.Reads = driver.Sequential
 		g.Notes = append(g.Notes, "after a failover a deposed primary may serve stale reads, and acknowledged writes may be lost")
 	default:
-		g.Notes = append(g.Notes, "no failover: no replica is promoted if the primary fails")
+		g.NoFailover = true
 	}
 	if replicas > 0 && setup.Reads == driver.Stale {
 		g.Reads, g.Connections = driver.Stale, 2

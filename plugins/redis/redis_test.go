@@ -189,7 +189,7 @@ func TestGuarantees(t *testing.T) {
 		{1, "", "writes acknowledged after fsync on a majority, linearizable reads, 1 connection per thread"},
 		{1, "appendfsync=everysec", "writes acknowledged in memory of a majority, synced every 1s, linearizable reads"},
 		{1, "appendfsync=no", "writes acknowledged in memory of a majority, linearizable reads"},
-		{3, "", "writes acknowledged after fsync on the primary, linearizable reads, 1 connection per thread; an acknowledged write is also in the memory of 1 of 2 replicas; no failover: no replica is promoted if the primary fails"},
+		{3, "", "writes acknowledged after fsync on the primary, linearizable reads, 1 connection per thread; an acknowledged write is also in the memory of 1 of 2 replicas"},
 		{3, "appendfsync=everysec", "writes acknowledged in memory of a majority, synced every 1s"},
 		{3, "appendfsync=no,wait=all", "writes acknowledged in memory of all nodes"},
 		{3, "appendfsync=no,wait=none", "writes acknowledged in memory of the primary"},
@@ -208,6 +208,9 @@ func TestGuarantees(t *testing.T) {
 			t.Fatal(err)
 		}
 		g, err := Driver().Guarantees(t.Context(), setup)
+		if err == nil && g.NoFailover != (p.nodes > 1) {
+			t.Errorf("%d nodes: NoFailover is %v", p.nodes, g.NoFailover)
+		}
 		got := g.Of(setup).String()
 		if err != nil {
 			got = err.Error()

@@ -28,7 +28,7 @@ func drawServed(f *chart.Figure, examples []*comparison.Candidate) {
 func describeSilence(found finding.LeaderFailures) string {
 	var times []string
 	for _, line := range found.Lines(true) {
-		if line.Recovery != nil && line.First() {
+		if line.Recovery != nil && line.First() && !line.Recovery.Store.NoFailover {
 			times = append(times, storename.Label(found.Stores[line.Store].Name)+" "+line.Recovery.Store.InWords())
 		}
 	}

@@ -141,6 +141,8 @@ func describeRecovery(found finding.LeaderFailures, line finding.FailoverLine, s
 	back := line.Back()
 	text := back.InWords()
 	switch {
+	case back.NoFailover:
+		return text
 	case line.Recovery.Store.AtLeast:
 		return text + "; no new leader took over"
 	case line.Library == nil:

@@ -127,6 +127,10 @@ func useBriefFooter(f *chart.Figure, drawn *comparison.Workload, method ...strin
 
 // writeFooter states the test bed and the method. The conditions that change the meaning of the values come first.
 func writeFooter(f *chart.Figure, drawn *comparison.Workload, method ...string) {
+	failover := condition.StateFailover(drawn.Runs)
+	if failover != "" { // it begins with a store's name, which keeps its case
+		f.Subtitle = strings.TrimSpace(asSentence(f.Subtitle) + " " + failover)
+	}
 	f.Conditions = condition.Of(drawn).Footer(f.Subtitle)
 	var caveats []string
 	for _, short := range caveatsOf(*f) {

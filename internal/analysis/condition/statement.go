@@ -24,6 +24,7 @@ const (
 	Options     Kind = "options"     // ZooKeeper with heap=512m: the Settings, and the defaults that can decide a result
 	Members     Kind = "members"     // ZooKeeper: 3 voters and 2 observers
 	Guarantees  Kind = "guarantees"  // writes acknowledged after fsync on a majority, sequential reads
+	Failover    Kind = "failover"    // PostgreSQL does not fail over by itself
 	Reads       Kind = "reads"       // local reads can be stale
 	Load        Kind = "load"        // put-then-get with keys=250
 	Origin      Kind = "origin"      // imported from runs.csv
@@ -55,6 +56,8 @@ func (f Fact) String() string {
 		return f.Text
 	case f.Kind == Settings || f.Kind == Options:
 		return f.Name + " with " + f.Text
+	case f.Kind == Failover:
+		return finding.StateNoFailover(f.Name)
 	}
 	return f.Name + ": " + f.Text
 }
@@ -88,6 +91,7 @@ func Of(l *comparison.Workload, others ...*comparison.Run) (s Statement) {
 	addEach(Options, func(runs []*comparison.Run) string { return describeSettings(runs, decidingOptions(l, runs, others)) })
 	addEach(Members, describeMembers)
 	addOnceIfEqual(Guarantees, describeGuarantees)
+	s = append(s, failoverFacts(names, l.Runs)...)
 	if hasReads(l) {
 		addOnceIfEqual(Reads, describeReads)
 	}
@@ -210,7 +214,7 @@ func (s Statement) Released() (all []comparison.ReviewCondition) {
 		{Kind: Machine, Text: cmp.Or(s.Phrase(Machine), "an unknown machine")},
 		{Kind: Disk, Text: s.Phrase(Memory, Disk)},
 	}
-	for _, f := range append(released, s.Only(Emulated, Guarantees, Options, Members)...) {
+	for _, f := range append(released, s.Only(Emulated, Guarantees, Failover, Options, Members)...) {
 		if f.Text != "" {
 			all = append(all, comparison.ReviewCondition{Kind: string(f.Kind), Store: f.Store, Text: f.String()})
 		}

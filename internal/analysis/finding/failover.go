@@ -16,10 +16,24 @@ import (
 type Wait struct {
 	Time    time.Duration
 	AtLeast bool // it had not recovered by then
+	// NoFailover means that the store does not fail over by itself. Time then only says how long benchctl waited.
+	NoFailover bool
 }
+
+// NoFailover is the predicate of a store that has declared it, and NoFailoverCell stands in place of its times.
+const (
+	NoFailover     = "does not fail over by itself"
+	NoFailoverCell = "no failover"
+)
+
+// StateNoFailover returns the clause on a store that does not fail over.
+func StateNoFailover(name string) string { return name + " " + NoFailover }
 
 // String returns the time in seconds, as in "1.2 s" or "> 30.0 s".
 func (w Wait) String() string {
+	if w.NoFailover {
+		return NoFailoverCell
+	}
 	digits := 1
 	if w.Time < 950*time.Millisecond {
 		digits = 2
@@ -41,6 +55,9 @@ func (w Wait) Brief() string {
 
 // StateBack returns words such as "back in 1.2 s".
 func (w Wait) StateBack() string {
+	if w.NoFailover {
+		return "not back without the old leader"
+	}
 	if w.AtLeast {
 		return "not back after " + Wait{Time: w.Time.Truncate(time.Second)}.Brief() + " s" // a bound is rounded down
 	}
@@ -78,6 +95,7 @@ type Recovery struct {
 // FailingStore is a store with its failovers. One that was not measured is nil.
 type FailingStore struct {
 	Name           string
+	Shown          string        // the name for a reader, if the caller knows more than its spelling
 	Setting        string        // that governs the wait for a silent leader, such as "election timeout 1s"
 	Detection      time.Duration // the length of that setting, or 0 if the driver did not declare it
 	Option         string        // that changes it, such as "etcd.election=1s"
@@ -87,7 +105,7 @@ type FailingStore struct {
 	Crash, Silence *Recovery
 }
 
-func (s FailingStore) label() string { return storename.Label(s.Name) }
+func (s FailingStore) label() string { return cmp.Or(s.Shown, storename.Label(s.Name)) }
 
 // After returns the failover after a silence, or else after a crash.
 func (s FailingStore) After(silence bool) *Recovery {

@@ -14,7 +14,7 @@ const OwnClients = ownClients
 
 // InWords returns a text such as "1.2 s" or "not within 22 s". It rounds such a bound down.
 func (w Wait) InWords() string {
-	if w.AtLeast {
+	if w.AtLeast && !w.NoFailover {
 		return "not within " + strconv.Itoa(int(w.Time.Seconds())) + " s"
 	}
 	return w.String()

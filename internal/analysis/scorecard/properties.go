@@ -8,6 +8,8 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/execution/bundled"
 )
 
 // Property is a row of words.
@@ -122,7 +124,12 @@ func (c *Columns) Guarantees(faults bool) (rows []Property) {
 		return strings.TrimPrefix(r.Reads, driver.NotKnown)
 	})
 	if faults {
-		declare("Failure detection", func(r *Run) string { return r.Guarantees.FailureDetection })
+		declare("Failure detection", func(r *Run) string {
+			if bundled.NoFailover(r.Run, r.Setup, r.Guarantees) {
+				return finding.NoFailoverCell
+			}
+			return r.Guarantees.FailureDetection
+		})
 	}
 	return rows
 }

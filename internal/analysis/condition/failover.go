@@ -1,0 +1,41 @@
+package condition
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/execution/bundled"
+	"github.com/benchctl/benchctl/internal/values/storename"
+)
+
+// StateFailover returns the sentences of the [Failover] facts of some runs, or "". They belong beside a result and
+// not in its footer, because equal guarantees rank such a store with those that pay for consensus.
+func StateFailover(runs []*comparison.Run) string {
+	var sentences []string
+	for _, f := range failoverFacts(storename.Of(runs), runs) {
+		sentences = append(sentences, f.String()+".")
+	}
+	return strings.Join(sentences, " ")
+}
+
+// StateFailoverOfReview is like [StateFailover], for the runs behind a review's table.
+func StateFailoverOfReview(r *comparison.Review) string {
+	var runs []*comparison.Run
+	for _, source := range r.Sources {
+		if source.Shown != nil {
+			runs = append(runs, source.Shown.Runs...)
+		}
+	}
+	return StateFailover(runs)
+}
+
+func failoverFacts(names storename.Names, runs []*comparison.Run) (s Statement) {
+	declared := slices.DeleteFunc(slices.Clone(runs), func(r *comparison.Run) bool { return !bundled.NoFailover(r.Run, r.Setup, r.Guarantees) })
+	for _, store := range selection.ValuesOf(declared, "store") {
+		s = append(s, Fact{Kind: Failover, Store: store, Name: names.Name(store), Text: finding.NoFailover})
+	}
+	return s
+}
