@@ -143,7 +143,8 @@ func reviewConclusion(r *comparison.Review) *Conclusion {
 func (t Terminal) withReview(c *comparison.Comparison, answers document.Block) document.Block {
 	r := c.Review
 	doubts := shortList(reviewed.Doubts(r, r.Finding))
-	opening := document.Compact{document.Sentences{r.Finding}, document.Paragraph(condition.StateFailoverOfReview(r)), document.Paragraph(r.Caveat), document.Warnings(doubts...)}
+	failover := document.Paragraph(condition.StateFailoverOfReview(r))
+	opening := document.Compact{document.Sentences{r.Finding}, failover, document.Paragraph(r.Caveat), document.Warnings(doubts...)}
 	doc := document.Document{document.Headline(r.Title), opening, reviewTable(r).reviewDocument(), document.Paragraph(stateLeftOut(r))}
 	doc = renamerOfReview(r).Document(doc...)
 	if t.More == "" {
