@@ -374,6 +374,9 @@ func (c *Cluster) Close(keep bool) error {
 			}
 		}
 		survivors := kill(all)
+		if survivors != nil {
+			survivors = fmt.Errorf("stop the nodes: %w", survivors)
+		}
 		for _, m := range c.nodes {
 			m.removeAttachSockets(ctx)
 		}
