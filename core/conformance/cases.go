@@ -70,6 +70,7 @@ var cases = []testCase{
 	{name: "isolation", function: Conduct, run: isolation},
 	{name: "cancellation", function: Conduct, run: cancellation, waits: true},
 	{name: "close-twice", function: Conduct, run: closeTwice},
+	{name: "reopen", function: Conduct, run: reopen},
 	{name: "failover", function: Conduct, needs: failsOver, run: failover, waits: true},
 	{name: "clean", function: Conduct, needs: knowsClean, run: cleans},
 	{name: "guarantees", function: Conduct, run: declares},

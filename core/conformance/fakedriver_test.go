@@ -52,11 +52,20 @@ func (w *whole) Guarantees(_ context.Context, setup driver.Setup) (driver.Guaran
 }
 
 func (w *whole) Open(_ context.Context, setup driver.Setup) (driver.Store, error) {
+	w.emptyIf("empties the store when it is opened")
 	store := &wholeStore{whole: w, setup: setup}
 	if strings.HasPrefix(string(w.broken), "cleans") {
 		return cleaner{store}, nil
 	}
 	return store, nil
+}
+
+func (w *whole) emptyIf(broken fault) {
+	if w.broken == broken {
+		w.state.mu.Lock()
+		defer w.state.mu.Unlock()
+		clear(w.state.keys)
+	}
 }
 
 // cleaner is a store with its own, incorrect, Clean method.
@@ -122,6 +131,7 @@ func (s *wholeStore) Close() error {
 	if s.closed && s.broken == "fails when its store is closed twice" {
 		return fmt.Errorf("closed already")
 	}
+	s.emptyIf("empties the store when it is closed")
 	s.closed = true
 	return nil
 }

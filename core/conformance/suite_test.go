@@ -95,6 +95,7 @@ var faults = map[string][]fault{
 	"isolation":           {"mixes sessions up"},
 	"cancellation":        {"does not survive a cancelled operation"},
 	"close-twice":         {"fails when a session is closed twice", "fails when its store is closed twice"},
+	"reopen":              {"empties the store when it is opened", "empties the store when it is closed"},
 	"clean":               {"cleans nothing", "cleans neighbours"},
 	"guarantees":          {"declares no durability", "does not say what it is"},
 	"counting":            {"loses an acknowledged create"},

@@ -41,6 +41,7 @@ var caseSuspects = map[string]string{
 	"isolation":                 "Store.Session, whose sessions must not share buffers",
 	"cancellation":              "the Session's methods, which can use a driver.Guard",
 	"close-twice":               "Session.Close and Store.Close",
+	"reopen":                    "Driver.Open and Store.Close",
 	"failover":                  "the Session's reconnection, as described at driver.ReconnectPause",
 	"clean":                     "Cleaner.Clean, or else Session.List and Session.Delete",
 	"guarantees":                "Driver.Guarantees",

@@ -93,6 +93,11 @@ type Driver interface {
 	// Open connects to the store. It returns once the store is ready or ctx ends. benchctl
 	// allows 30 seconds for Open and for opening the run's sessions together. ctx applies
 	// only to this call.
+	//
+	// benchctl opens a store again while it is in use, for example for a failover's probe,
+	// and possibly with another timeout or another order of the endpoints. That must change
+	// nothing for existing clients, including those of a LibraryOpener. So Open may create
+	// what is missing, but must not reset or reconfigure what exists.
 	Open(ctx context.Context, setup Setup) (Store, error)
 }
 
@@ -106,7 +111,8 @@ type Store interface {
 	// called concurrently, and several sessions may have the same number, even at the same
 	// time. ctx applies only to this call.
 	Session(ctx context.Context, number int) (Session, error)
-	// Close releases everything. It may be called twice.
+	// Close releases everything that this Store holds, and nothing that another Store of the
+	// same cluster uses. It may be called twice.
 	Close() error
 }
 

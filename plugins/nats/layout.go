@@ -34,14 +34,15 @@ type layout struct {
 
 // newLayout returns the streams that benchctl creates. The bucket has the same
 // configuration as one created by the JetStream clients, except that atomic batches are
-// enabled. Direct gets are enabled only for stale reads or a single replica.
+// enabled. A deployed bucket always allows direct gets, which the clients of libraries use. On an
+// external cluster, they are allowed only if the sessions use them: see [layout.readsDirect].
 func newLayout(setup driver.Setup) layout {
 	replicas := min(setup.Nodes, maxReplicas)
 	l := layout{
 		bucket: jetstream.StreamConfig{
 			Name: stream, Subjects: []string{subjects + ">"}, Replicas: replicas,
 			MaxMsgsPerSubject: 1, Discard: jetstream.DiscardNew, AllowRollup: true, DenyDelete: true,
-			AllowDirect: replicas == 1 || setup.Reads == driver.Stale, AllowAtomicPublish: true,
+			AllowDirect: !setup.External || replicas == 1 || setup.Reads == driver.Stale, AllowAtomicPublish: true,
 		},
 		counters: &jetstream.StreamConfig{
 			Name: counters, Subjects: []string{counterSubjects + ">"}, Replicas: replicas,

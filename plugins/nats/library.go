@@ -45,9 +45,6 @@ func (natsDriver) OpenLibraryClient(ctx context.Context, setup driver.Setup) (dr
 	c := libraryClient{conn: conn}
 	js, err := jetstream.New(conn)
 	if err == nil {
-		err = allowDirectGets(ctx, js)
-	}
-	if err == nil {
 		c.bucket, err = js.KeyValue(ctx, bucket)
 	}
 	if err != nil {
@@ -55,19 +52,6 @@ func (natsDriver) OpenLibraryClient(ctx context.Context, setup driver.Setup) (dr
 		return nil, err
 	}
 	return c, nil
-}
-
-// allowDirectGets makes the bucket answer reads as one that the library creates. A second bucket would not do,
-// because it may have another leader. Sessions still send their reads to the leader.
-func allowDirectGets(ctx context.Context, js jetstream.JetStream) error {
-	s, err := js.Stream(ctx, stream)
-	if err != nil || s.CachedInfo().Config.AllowDirect {
-		return err
-	}
-	config := s.CachedInfo().Config
-	config.AllowDirect = true
-	_, err = js.UpdateStream(ctx, config)
-	return err
 }
 
 type libraryClient struct {

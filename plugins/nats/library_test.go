@@ -3,6 +3,7 @@ package nats
 import (
 	"cmp"
 	"context"
+	"reflect"
 	"testing"
 	"time"
 
@@ -37,7 +38,39 @@ func TestLibraryClientUsesTheBucketOfTheSessionsWithDirectGets(t *testing.T) {
 	if err != nil || !status.(*jetstream.KeyValueBucketStatus).StreamInfo().Config.AllowDirect {
 		t.Errorf("the bucket has no direct gets: %v", err)
 	}
+	expectReopeningKeepsTheBucket(t, setup, client.(libraryClient), key)
 	if l := (natsDriver{}).Library(setup); l.Settings == "" || l.RemedyOption != "" {
 		t.Errorf("with its remedy, the library is %+v", l)
+	}
+}
+
+func expectReopeningKeepsTheBucket(t *testing.T, setup driver.Setup, client libraryClient, key string) {
+	t.Helper()
+	config := func() jetstream.StreamConfig {
+		status, err := client.bucket.Status(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		return status.(*jetstream.KeyValueBucketStatus).StreamInfo().Config
+	}
+	before := config()
+	for _, reads := range []driver.Consistency{driver.Stale, driver.Sequential} {
+		setup.Reads = reads
+		second, err := Driver().Open(t.Context(), setup)
+		if err != nil {
+			t.Fatal(err)
+		}
+		err = second.Close()
+		if err != nil {
+			t.Fatal(err)
+		}
+		after := config()
+		if !reflect.DeepEqual(after, before) {
+			t.Fatalf("opening the store for %s reads changed the bucket from\n%+v to\n%+v", reads, before, after)
+		}
+		err = client.Get(t.Context(), key)
+		if err != nil {
+			t.Fatalf("after opening the store for %s reads: %v", reads, err)
+		}
 	}
 }

@@ -84,11 +84,16 @@ func (s *store) checkReady(ctx context.Context) error {
 	return nil
 }
 
-// provide creates the streams of a cluster that benchctl has deployed.
+// provide creates the streams of a cluster that benchctl has deployed. It leaves existing ones as they are,
+// because other clients may be using them.
 func (s *store) provide(ctx context.Context, server *session) error {
 	s.layout = newLayout(s.setup)
 	for _, config := range []jetstream.StreamConfig{s.layout.bucket, *s.layout.counters} {
-		if _, err := server.js.CreateOrUpdateStream(ctx, config); err != nil {
+		_, err := server.js.Stream(ctx, config.Name)
+		if errors.Is(err, jetstream.ErrStreamNotFound) {
+			_, err = server.js.CreateStream(ctx, config)
+		}
+		if err != nil {
 			return err
 		}
 	}
