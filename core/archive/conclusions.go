@@ -3,12 +3,16 @@ package archive
 import (
 	"context"
 	"database/sql"
+	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/execution/derived"
 	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/plugin/failover"
+	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
 // This file stores the tables leads and sizings, and tells queries when their rows are outdated.
@@ -111,10 +115,11 @@ func asNull[T any](columns []column[T]) (expressions []string) {
 }
 
 // A fingerprint changes when a run is added, ends or is removed, and when the plan is extended. A prune keeps it.
+// That of a spoiled experiment has a mark, which outdates the rows that earlier releases derived.
 const underivedQuery = `
 	select id, now, coalesce(owner, ''), (select count(distinct store || ' ' || coalesce(labels ->> 'setup', '')) from runs where experiment = e.id)
 	from (select id, owner, (select format('%d %d %s ', count(ended_at), sum(id), max(ended_at)) from runs where experiment = experiments.id)
-		|| coalesce(length(extension), 0) as now from experiments) e
+		|| coalesce(length(extension), 0) || iif(id in (select value from json_each(?)), ' spoiled', '') as now from experiments) e
 	where ? or now is not (select fingerprint from derivations where experiment = e.id) order by id desc`
 
 // Underived returns the experiments whose rows in the tables leads and sizings are missing or outdated, or all
@@ -131,7 +136,11 @@ func (a *Archive) Underived(ctx context.Context, all bool) ([]derived.Experiment
 
 func (a *Archive) underived(ctx context.Context, all bool) ([]derived.Experiment, error) {
 	const doing = "find experiments without leads and sizings"
-	rows, err := a.reader.QueryContext(ctx, underivedQuery, all)
+	spoiled, err := a.spoiledExperiments(ctx)
+	if err != nil {
+		return nil, explain(a.path, doing, err)
+	}
+	rows, err := a.reader.QueryContext(ctx, underivedQuery, spoiled, all)
 	if err != nil {
 		return nil, explain(a.path, doing, err)
 	}
@@ -144,6 +153,30 @@ func (a *Archive) underived(ctx context.Context, all bool) ([]derived.Experiment
 		return err
 	})
 	return found, explain(a.path, doing, err)
+}
+
+// earlierNATSReports only narrows the search, so that few events have to be parsed.
+const earlierNATSReports = `
+	select experiment, detail from runs cross join events on run_id = runs.id
+	where store like 'nats%' and kind = ? and not instr(detail, '"has_baseline":true')`
+
+// spoiledExperiments returns, as a JSON array, the experiments in which an earlier plugin spoiled the results of NATS's clients.
+func (a *Archive) spoiledExperiments(ctx context.Context) (string, error) {
+	rows, err := a.reader.QueryContext(ctx, earlierNATSReports, metric.LibraryEvent)
+	if err != nil {
+		return "", err
+	}
+	var spoiled []string
+	_, err = collect(rows, func(experiment *string) error {
+		var detail []byte
+		err := rows.Scan(experiment, &detail)
+		var report failover.LibraryReport
+		if json.Unmarshal(detail, &report) == nil && report.LostDirectGets() { // judging the run reports a corrupt event
+			spoiled = append(spoiled, *experiment)
+		}
+		return err
+	})
+	return "[" + strings.Join(spoiled, ",") + "]", err
 }
 
 // nameOperations gives a lead of a whole phase that phase's only operation, so that the same condition on

@@ -52,6 +52,12 @@ type Outage struct {
 	Library *LibraryImpact `json:"library,omitempty"`
 	// Remedied describes a second group of such clients, which have the library's remedy, or is nil.
 	Remedied *LibraryImpact `json:"library_with_remedy,omitempty"`
+	// LibraryError says why there is no result for the library's clients, although the driver has them.
+	LibraryError string `json:"library_error,omitempty"`
+	// RemedyError says the same of the clients with the remedy.
+	RemedyError string `json:"remedy_error,omitempty"`
+	// Adapters has the other libraries if the driver's own was not measured. Otherwise its result has them.
+	Adapters []AdapterImpact `json:"adapters,omitempty"`
 	// PacketsDropped means that the silent leader ignored all packets, as a machine without power does.
 	// Otherwise it was a frozen process, whose kernel still acknowledged them.
 	PacketsDropped bool `json:"packets_dropped,omitempty"`
@@ -156,18 +162,19 @@ func (j sizingJudge) noteFailover(c *Candidate, s sizingStep, run CapacityRun, t
 			o.Clients = s.clientImpact(f, o, limit)
 		}
 		library, measured := s.libraries[f.Number]
-		if measured && !s.fatal {
-			library.Correct(o.Duration)
-			o.Library = libraryImpact(library, limit)
-			o.Library.Adapters = adapterImpacts(library.Adapters, limit)
-			o.LeaderAccepted = library.LeaderAccepted
-		}
-		if o.Library != nil && library.Remedied != nil {
-			o.Remedied = libraryImpact(*library.Remedied, limit)
+		switch {
+		case s.fatal:
+		case measured:
+			o.addLibraries(library, limit)
+		default:
+			o.LibraryError = s.libraryError(f.Phase)
 		}
 		if s.noFailover() {
 			o.Library.markUnrecovered()
 			o.Remedied.markUnrecovered()
+			for _, a := range o.Adapters {
+				a.Library.markUnrecovered()
+			}
 		}
 		o.PacketsDropped = f.Detail == sizing.PacketsDropped
 		o.SessionTimeout = cmp.Or(library.SessionTimeout, s.Setup.Duration(driver.OptionSessionTimeout))

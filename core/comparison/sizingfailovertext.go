@@ -1,6 +1,7 @@
 package comparison
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -98,6 +99,8 @@ func (c *Candidate) recovery(failure LeaderFailure) *finding.Recovery {
 		r.Repeats++
 		r.Library = r.Library.Repeated(libraryFinding(i, repeat.Library))
 		r.Remedied = r.Remedied.Repeated(libraryFinding(i, repeat.Remedied))
+		r.LibraryError = cmp.Or(r.LibraryError, repeat.LibraryError)
+		r.RemedyError = cmp.Or(r.RemedyError, repeat.RemedyError)
 		for n, name := range adapters {
 			r.Adapters[n] = r.Adapters[n].Repeated(c.adapterFinding(i, name))
 		}

@@ -46,13 +46,46 @@ func (r *targetRun) readLibraries(ctx context.Context, from TargetSource) error 
 	return nil
 }
 
+// libraryError returns why a phase has no report on the library's clients, or "" if the driver has none.
+func (r *targetRun) libraryError(phase string) string {
+	for _, w := range r.WarningDetails {
+		if w.Code == warning.LibraryUnmeasured.Code && w.Phase == phase {
+			return cmp.Or(w.Strings["detail"], w.Message)
+		}
+	}
+	return ""
+}
+
+// addLibraries adds each group of clients in a report, or the reason why it was not measured.
+func (o *Outage) addLibraries(report failover.LibraryReport, limit time.Duration) {
+	o.LeaderAccepted = report.LeaderAccepted
+	adapters := adapterImpacts(report.Adapters, limit)
+	o.LibraryError = report.Unmeasured()
+	if o.LibraryError == "" {
+		report.Correct(o.Duration)
+		o.Library = libraryImpact(report, limit)
+		o.Library.Adapters = adapters
+	} else {
+		o.Adapters = adapters
+	}
+	o.RemedyError = report.RemedyError
+	if report.Remedied == nil {
+		return
+	}
+	o.RemedyError = report.Remedied.Unmeasured()
+	if o.RemedyError == "" {
+		o.Remedied = libraryImpact(*report.Remedied, limit)
+	}
+}
+
 func adapterImpacts(reports []failover.AdapterReport, limit time.Duration) (impacts []AdapterImpact) {
 	for _, r := range reports {
-		impact := AdapterImpact{Adapter: r.Adapter}
+		impact := AdapterImpact{Adapter: r.Adapter, Error: cmp.Or(r.Error, finding.NoReport)}
 		if r.Error == "" && r.Report != nil {
+			impact.Error = r.Report.Unmeasured()
+		}
+		if impact.Error == "" {
 			impact.Library = libraryImpact(*r.Report, limit)
-		} else {
-			impact.Error = cmp.Or(r.Error, finding.NoReport)
 		}
 		impacts = append(impacts, impact)
 	}
@@ -61,7 +94,7 @@ func adapterImpacts(reports []failover.AdapterReport, limit time.Duration) (impa
 
 func (o Outage) adapters() []AdapterImpact {
 	if o.Library == nil {
-		return nil
+		return o.Adapters
 	}
 	return o.Library.Adapters
 }

@@ -30,10 +30,19 @@ func (f *faults) probe(ctx context.Context, until protocol.Condition, leader str
 	return l.Await(ctx, f.store.setup, until, f.store.endpoint(leader))
 }
 
+// openProbe opens the probe, and gives the clients of libraries the time to show that they still work.
 func (f *faults) openProbe(leader string) error {
 	ctx, cancel := context.WithTimeout(f.coming, probeTimeout)
 	defer cancel()
-	return f.probe(ctx, protocol.ProbeOpened, leader)
+	err := f.probe(ctx, protocol.ProbeOpened, leader)
+	if err != nil || !f.hasLibrary {
+		return err
+	}
+	if !sleepUntil(f.coming, time.Now().Add(failover.Baseline)) {
+		f.closeProbe(leader)
+		return f.coming.Err()
+	}
+	return nil
 }
 
 func (f *faults) closeProbe(leader string) {

@@ -87,9 +87,12 @@ func (f *faults) observeLibrary(r record.Fault, outage time.Duration, storeBack 
 		return
 	}
 	report.Fault = r.Number
-	sanitizeLibrary(&report.Library)
+	completeReport(&report)
+	if report.Unmeasured() != "" {
+		f.warnOfLibrary(errors.New(report.Unmeasured()))
+	}
 	if report.Remedied != nil {
-		sanitizeLibrary(&report.Remedied.Library)
+		completeReport(report.Remedied)
 	}
 	if report.RemedyError != "" {
 		f.warnOfLibrary(errors.New("with " + report.Remedy + ": " + protocol.Line(report.RemedyError)))
@@ -100,15 +103,17 @@ func (f *faults) observeLibrary(r record.Fault, outage time.Duration, storeBack 
 		a.Error = protocol.Line(a.Error)
 		if a.Report != nil {
 			a.Report.Fault = r.Number
-			sanitizeLibrary(&a.Report.Library)
+			completeReport(a.Report)
 		}
 	}
 	detail, _ := json.Marshal(report)                                                                   // it has only strings and numbers
 	_ = f.writer.Event(record.Event{At: r.Injected, Kind: metric.LibraryEvent, Detail: string(detail)}) // see RunWriter
 }
 
-func sanitizeLibrary(l *driver.Library) {
-	for _, text := range []*string{&l.Name, &l.Settings, &l.Remedy, &l.RemedyOption, &l.Caveat} {
+// completeReport notes the baseline in the report on one group of clients, and sanitizes the plugin's texts.
+func completeReport(l *failover.LibraryReport) {
+	l.HasBaseline = true
+	for _, text := range []*string{&l.Name, &l.Settings, &l.Remedy, &l.RemedyOption, &l.Caveat, &l.BaselineError} {
 		*text = protocol.Line(*text)
 	}
 }

@@ -48,7 +48,7 @@ func failoverTables(s *comparison.Sizing, candidates []*comparison.Candidate, fu
 	for _, failure := range []comparison.LeaderFailure{comparison.LeaderCrash, comparison.LeaderSilence} {
 		for _, line := range shown.Lines(failure == comparison.LeaderSilence) {
 			r := shown.Stores[line.Store].After(failure == comparison.LeaderSilence)
-			if r == nil || line.Recovery == nil && line.Remedied {
+			if r == nil || line.Recovery == nil && line.Remedied && !line.Attempted {
 				continue
 			}
 			c := candidates[line.Store]
@@ -62,7 +62,7 @@ func failoverTables(s *comparison.Sizing, candidates []*comparison.Candidate, fu
 				libraries.Rows = append(libraries.Rows, groupRow(line))
 			case line.Label != "":
 				libraries.Rows = append(libraries.Rows, []string{name, shown.StoreBack(line), "", "", ""}, groupRow(line))
-			case line.Library != nil || len(r.Adapters) > 0: // the adapters' rows need a row above
+			case line.Library != nil || line.Attempted || len(r.Adapters) > 0: // the adapters' rows need a row above
 				libraries.Rows = append(libraries.Rows, libraryRow(name, shown.StoreBack(line), line))
 			}
 			if line.First() && (line.Library == nil || full) {

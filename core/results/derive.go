@@ -203,7 +203,7 @@ func sizingRows(r *overtime.Result) (rows []derived.Sizing) {
 // libraryRows returns a row for each library's clients in one failure, if the cluster went through it.
 func libraryRows(store finding.FailingStore, silence bool) (rows []derived.Library) {
 	found := finding.LeaderFailures{Stores: []finding.FailingStore{store}}
-	if store.After(silence) == nil || store.Library() == nil && !found.HasAdapters() {
+	if store.After(silence) == nil || !store.HasLibrary() && !found.HasAdapters() {
 		return nil
 	}
 	failure := comparison.LeaderCrash

@@ -165,3 +165,52 @@ func TestEachAdapterHasARow(t *testing.T) {
 	expectFacts(t, append(slices.Concat(f.Brief.Labels...), f.Conditions...), facts...)
 	expectFacts(t, []string{f.Title}, "etcd's Go clients need keep-alive")
 }
+
+func TestClientsThatWereFailingBeforeTheFaultAreNotMeasured(t *testing.T) {
+	const cause = "they were failing already"
+	own := func(o *comparison.Outage) {
+		o.Library = nil
+		o.Remedied = nil
+		o.LibraryError = cause
+	}
+	for name, c := range map[string]struct {
+		stores int
+		change func(*comparison.Outage)
+		stays  string
+	}{
+		"one store":  {1, own, "1.4 s"},
+		"two stores": {2, own, "16.4 s"},
+		"with an adapter": {1, func(o *comparison.Outage) {
+			own(o)
+			o.Adapters = []comparison.AdapterImpact{{Adapter: "etcd3", Library: libraryImpact("etcd3 1.1.2", 9*time.Second, 0.5, 7)}}
+		}, "9.0 s"},
+		"only the remedy": {1, func(o *comparison.Outage) {
+			o.Remedied = nil
+			o.RemedyError = cause
+		}, "6.1 s"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			compared := sizeWithLibraries(t, c.stores, func(etcd []comparison.Outage) {
+				for i := range etcd {
+					c.change(&etcd[i])
+				}
+			})
+			var printed bytes.Buffer
+			check(t, report.OnePager{Comparison: compared}.WriteText(&printed))
+			expectFacts(t, []string{printed.String()}, "not measured: "+cause, c.stays)
+			for _, brief := range []bool{false, true} {
+				slides := kinds.OfSizing()[2:]
+				slides[0].Options.Brief = brief
+				f := drawSlidesOf(t, compared.Workloads[0], slides)[0]
+				texts := f.SlideFooter
+				if brief {
+					texts = slices.Concat(texts, slices.Concat(f.Brief.Labels...))
+				}
+				expectFacts(t, texts, "not measured: "+cause)
+				if strings.Contains(f.Title, "first") {
+					t.Errorf("the title ranks the stores: %s", f.Title)
+				}
+			}
+		})
+	}
+}

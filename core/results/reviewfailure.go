@@ -2,6 +2,7 @@ package results
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
@@ -31,8 +32,8 @@ func (b *reviewBuilder) addFailures(s *comparison.Sizing, columns map[string]int
 	b.note(examples.Caveats()...)
 	if examples.HasAdapters() {
 		b.note(phrase.If(examples.Libraries() != "", "the failures were measured with "+examples.Libraries()))
-		b.note(examples.Unmeasured()...)
 	}
+	b.note(examples.Unmeasured()...)
 }
 
 // describeFailureSizes names the clusters behind the rows on failures, unless they have the size that the rows on the load name.
@@ -68,14 +69,19 @@ func (b *reviewBuilder) addFailure(f finding.LeaderFailures, silence, ranked boo
 	clients := map[int]finding.Wait{}
 	failed := map[int]comparison.ScorecardCell{}
 	lost := map[int]comparison.ScorecardCell{}
+	unmeasured := map[int]comparison.ScorecardCell{}
 	timeouts := map[int]string{}
 	for _, line := range f.Lines(silence) {
 		column, selected := columns[f.Stores[line.Store].Name]
-		if line.Recovery == nil || !selected || !line.First() {
+		r := f.Stores[line.Store].After(silence)
+		if r == nil || !selected || !line.First() {
 			continue
 		}
 		timeouts[column] = f.Stores[line.Store].StateTimeout(silence)
-		store[column] = line.Recovery.Store
+		store[column] = r.Store
+		if line.Attempted {
+			unmeasured[column] = groupCell(line, silence)
+		}
 		if line.Library != nil {
 			clients[column] = line.Back()
 			failed[column] = measured(line.Failed())
@@ -92,7 +98,9 @@ func (b *reviewBuilder) addFailure(f finding.LeaderFailures, silence, ranked boo
 		b.addRow(minor, "requests of Go clients failed", failed)
 		return
 	}
-	b.addRow(decisive, f.NameClients()+" recover after", waitCells(clients, nil, ranked && len(clients) == len(columns)))
+	recoveries := waitCells(clients, nil, ranked && len(clients) == len(columns))
+	maps.Copy(recoveries, unmeasured)
+	b.addRow(decisive, f.NameClients()+" recover after", recoveries)
 	b.addRow(minor, "requests failed", failed)
 	if silence || slices.ContainsFunc(f.Stores, finding.FailingStore.LosesMembersInACrash) {
 		b.addRow(decisive, "their sessions lost", lost)
@@ -113,7 +121,7 @@ func (b *reviewBuilder) addGroups(f finding.LeaderFailures, silence bool, column
 		names := &own
 		switch {
 		case line.Remedied:
-			wanted = silence && line.Recovery != nil
+			wanted = silence && (line.Recovery != nil || line.Attempted)
 			name = strings.TrimSpace("busy "+line.Label) + " clients with " + line.Remedy
 			names = &remedied
 		case line.Adapter != "":

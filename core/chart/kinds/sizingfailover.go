@@ -13,13 +13,13 @@ import (
 )
 
 // drawServed draws the share of the requests that were served in time, with a strip for each failure.
-func drawServed(f *chart.Figure, examples []*comparison.Candidate) {
+func drawServed(f *chart.Figure, found finding.LeaderFailures, examples []*comparison.Candidate) {
 	axis := &chart.Axis{Unit: chart.Count, Low: -1, High: 1}
-	f.Panels = slices.Concat(servedPanel(examples, comparison.LeaderCrash, axis), servedPanel(examples, comparison.LeaderSilence, axis))
+	f.Panels = slices.Concat(servedPanel(found, examples, comparison.LeaderCrash, axis), servedPanel(found, examples, comparison.LeaderSilence, axis))
 	if len(f.Panels) == 1 {
 		f.Missing = append(f.Missing, "only one kind of failure was measured")
 	}
-	f.Subtitle = joinSentences(f.Subtitle, describeSilence(finding.FailuresOf(examples)))
+	f.Subtitle = joinSentences(f.Subtitle, describeSilence(found))
 	f.Columns = 1
 	f.XLabel = "seconds after the failure; a marker stands at the time in its label"
 }
@@ -27,9 +27,9 @@ func drawServed(f *chart.Figure, examples []*comparison.Candidate) {
 // describeSilence gives the times of the stores themselves, which can be back long before their clients.
 func describeSilence(found finding.LeaderFailures) string {
 	var times []string
-	for _, line := range found.Lines(true) {
-		if line.Recovery != nil && line.First() && !line.Recovery.Store.NoFailover {
-			times = append(times, storename.Label(found.Stores[line.Store].Name)+" "+line.Recovery.Store.InWords())
+	for _, s := range found.Stores {
+		if s.Silence != nil && !s.Silence.Store.NoFailover {
+			times = append(times, storename.Label(s.Name)+" "+s.Silence.Store.InWords())
 		}
 	}
 	if times == nil {
@@ -50,8 +50,7 @@ func servedPoints(shares []comparison.ServedShare) (points []chart.Point) {
 }
 
 // servedPanel returns the panel of one failure, or none if it was not measured.
-func servedPanel(examples []*comparison.Candidate, failure comparison.LeaderFailure, axis *chart.Axis) []chart.Panel {
-	found := finding.FailuresOf(examples)
+func servedPanel(found finding.LeaderFailures, examples []*comparison.Candidate, failure comparison.LeaderFailure, axis *chart.Axis) []chart.Panel {
 	silence := failure == comparison.LeaderSilence
 	lines := found.Lines(silence)
 	curves := make([][]chart.Point, len(lines))
@@ -60,7 +59,7 @@ func servedPanel(examples []*comparison.Candidate, failure comparison.LeaderFail
 	for i, line := range lines {
 		back.Key = append(back.Key, nameClients(found, line))
 		if line.Recovery == nil {
-			back.Key[i] += phrase.If(line.Adapter != "", ": "+finding.NotMeasured)
+			back.Key[i] += phrase.If(line.Attempted, ": "+finding.NotMeasured)
 			continue
 		}
 		c := examples[line.Store]

@@ -25,6 +25,11 @@ func failoverOfClients(l *comparison.Workload, brief bool) chart.Figure {
 	s := l.Verdict.Sizing
 	examples := s.FailoverExamples()
 	found := finding.FailuresOf(examples)
+	unmeasured := found.Unmeasured()
+	nothingToDraw := !found.HasFigures()
+	if nothingToDraw {
+		found = found.WithOwnClients()
+	}
 	var sizes []string
 	for _, c := range examples {
 		sizes = appendOnce(sizes, format.Count(c.Nodes, "node"))
@@ -35,7 +40,7 @@ func failoverOfClients(l *comparison.Workload, brief bool) chart.Figure {
 	}
 	f := sizingSlide(l, title, "Time until "+describeClients(found, brief)+" are served again, on "+finding.List(sizes))
 	f.Warnings = slices.Concat(f.Warnings, s.OutageDoubts())
-	f.Caption = slices.Concat(f.Caption, s.Failovers(), s.FailoverNotes(), found.Unmeasured())
+	f.Caption = slices.Concat(f.Caption, s.Failovers(), s.FailoverNotes(), unmeasured)
 	for _, line := range found.Lines(false) {
 		words := []string{found.Stores[line.Store].Name, nameLibrary(line)}
 		if brief { // bars need no word of their own for the dash
@@ -44,9 +49,9 @@ func failoverOfClients(l *comparison.Workload, brief bool) chart.Figure {
 		f.Series = append(f.Series, chart.Series{Words: words, Store: examples[line.Store].Store})
 	}
 	if brief {
-		drawRecoveries(&f, examples)
+		drawRecoveries(&f, found, examples)
 	} else {
-		drawServed(&f, examples)
+		drawServed(&f, found, examples)
 	}
 	for _, c := range s.Candidates {
 		if !slices.ContainsFunc(examples, func(e *comparison.Candidate) bool { return e.Store == c.Store }) {
@@ -54,10 +59,10 @@ func failoverOfClients(l *comparison.Workload, brief bool) chart.Figure {
 		}
 	}
 	method := []string{phrase.If(found.SessionsDiffer(), found.Sessions()), asSentence(found.Repeats() + found.LibraryRate()), found.Remedies()}
-	if !brief {
-		method = append(found.Unmeasured(), method...)
+	if !brief || nothingToDraw {
+		method = slices.Concat(unmeasured, method)
 	}
-	if slices.ContainsFunc(found.Stores, func(s finding.FailingStore) bool { return s.Library() == nil }) {
+	if slices.ContainsFunc(found.Stores, func(s finding.FailingStore) bool { return !s.HasLibrary() }) {
 		method = append(method, "Without a library, the times are those of "+found.OwnClients()+".")
 	}
 	for _, caveat := range found.Caveats() {
@@ -102,13 +107,16 @@ func libraryImpact(c *comparison.Candidate, line finding.FailoverLine) *comparis
 	case line.Remedied:
 		return o.Remedied
 	}
-	i := slices.IndexFunc(o.Library.Adapters, func(a comparison.AdapterImpact) bool { return a.Adapter == line.Adapter })
-	return o.Library.Adapters[i].Library
+	adapters := o.Adapters
+	if o.Library != nil {
+		adapters = o.Library.Adapters
+	}
+	i := slices.IndexFunc(adapters, func(a comparison.AdapterImpact) bool { return a.Adapter == line.Adapter })
+	return adapters[i].Library
 }
 
 // drawRecoveries draws a bar for each recovery, and says how deep the outage was.
-func drawRecoveries(f *chart.Figure, examples []*comparison.Candidate) {
-	found := finding.FailuresOf(examples)
+func drawRecoveries(f *chart.Figure, found finding.LeaderFailures, examples []*comparison.Candidate) {
 	bars := chart.Bars{Estimates: make(chart.Estimates, len(f.Series)), Captions: make([][]string, len(f.Series))}
 	f.Brief = &chart.Brief{Labels: make([][]string, len(f.Series)), Captions: "sessions lost"}
 	panel := chart.Panel{Y: chart.Scale{Unit: chart.Time}}
@@ -118,7 +126,7 @@ func drawRecoveries(f *chart.Figure, examples []*comparison.Candidate) {
 		panel.Groups = append(panel.Groups, capital(failure)+phrase.If(powerLoss, ", as in a power loss"))
 		for i, line := range found.Lines(silence) {
 			var back stats.Estimate
-			label := phrase.If(!line.Remedied, line.StateUnmeasured())
+			label := phrase.If(!line.Remedied || line.Attempted, line.StateUnmeasured())
 			lost := ""
 			if line.Recovery != nil && (silence || !line.Remedied) {
 				back = singleValue(float64(line.Back().Time))

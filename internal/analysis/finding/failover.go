@@ -88,6 +88,8 @@ type Recovery struct {
 	Library        *Library      // nil if it was not measured
 	Remedied       *Library      // likewise; these clients have the library's remedy
 	Adapters       []*Library    // the same ones after either failure, in the user's order
+	// LibraryError and RemedyError say why some repeat did not measure these clients. Another repeat may have.
+	LibraryError, RemedyError string
 	// Frozen means that a silent leader's packets were not dropped. It may then have accepted connections too.
 	Frozen, LeaderAccepted bool
 }
@@ -187,7 +189,7 @@ func (r *Recovery) beats(other *Recovery) bool {
 	switch {
 	case r == nil || other == nil:
 		return false
-	case r.Library != nil || other.Library != nil:
+	case r.hasLibrary() || other.hasLibrary():
 		return r.Library.beats(other.Library)
 	case r.Clients.AtLeast || r.Failed > other.Failed || exceeds(r.MembersLost, other.MembersLost):
 		return false

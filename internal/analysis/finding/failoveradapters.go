@@ -1,6 +1,7 @@
 package finding
 
 import (
+	"cmp"
 	"path"
 	"slices"
 	"strconv"
@@ -88,18 +89,20 @@ func (f LeaderFailures) Adapters() string {
 	return textIf(each != nil, "Other libraries: "+List(each)+".")
 }
 
-// StateUnmeasured says that a line has no figures. For an adapter, it adds the first clause of the cause.
+// StateUnmeasured says that a line has no figures. If they were attempted, it adds the first clause of the cause.
 func (l FailoverLine) StateUnmeasured() string {
 	cause, _, _ := strings.Cut(l.Unmeasured, "; ")
-	return NotMeasured + textIf(l.Adapter != "", ": "+shortLine(cause, 100))
+	return NotMeasured + textIf(l.Attempted, ": "+shortLine(cause, 100))
 }
 
-// Unmeasured returns a sentence with the cause for each adapter that lacks the figures of a failover.
+// Unmeasured returns a sentence with the cause for each group of clients that lacks the figures of a failover.
 func (f LeaderFailures) Unmeasured() (sentences []string) {
 	state := func(line FailoverLine, failure string) {
-		if line.Adapter != "" && line.Unmeasured != "" {
+		if line.Attempted && line.Unmeasured != "" {
+			line.Label = cmp.Or(line.Label, "library")
+			group := f.nameGroup(line) + prefix(" with ", line.Remedy)
 			cause := strings.TrimSuffix(shortLine(line.Unmeasured, 300), ".")
-			sentences = append(sentences, "In "+failure+", "+f.nameGroup(line)+" were "+NotMeasured+": "+cause+".")
+			sentences = append(sentences, "In "+failure+", "+group+" were "+NotMeasured+": "+cause+".")
 		}
 	}
 	silences := f.Lines(true)

@@ -41,8 +41,9 @@ func stateSettings(stores []FailingStore) string {
 func (f LeaderFailures) Repeats() string {
 	var counts []int
 	for _, line := range slices.Concat(f.Lines(false), f.Lines(true)) {
-		if line.Recovery != nil {
-			counts = append(counts, line.Recovery.Repeats)
+		r := f.Stores[line.Store].After(line.silence)
+		if r != nil {
+			counts = append(counts, r.Repeats)
 		}
 		if line.Library != nil {
 			counts = append(counts, line.Library.Repeats)

@@ -95,6 +95,13 @@ func (s FailingStore) Library() *Library {
 	return nil
 }
 
+// HasLibrary reports whether some failover had clients of the store's library, even if they were not measured.
+func (s FailingStore) HasLibrary() bool {
+	return slices.ContainsFunc(s.recoveries(), (*Recovery).hasLibrary)
+}
+
+func (r *Recovery) hasLibrary() bool { return r.Library != nil || r.LibraryError != "" }
+
 // LibraryBack returns the longer recovery of the library's clients. It is unknown unless they were observed
 // after both failures, and the store was back.
 func (s FailingStore) LibraryBack() (longest Wait, known bool) {
@@ -117,6 +124,9 @@ func (f LeaderFailures) NameClients() string {
 		if l := s.Library(); l != nil && name != libraryClients {
 			name = l.kind()
 		}
+	}
+	if name == ownClients && slices.ContainsFunc(f.Stores, FailingStore.HasLibrary) {
+		return libraryClients // their settings are not known
 	}
 	return name
 }

@@ -20,6 +20,10 @@ type FailoverLine struct {
 	// Recovery is nil if the failure was not measured with these clients. Unmeasured then has the cause.
 	Recovery   *Recovery
 	Unmeasured string
+	// Attempted means that the clients were to be measured, so that views state the cause if they were not.
+	Attempted bool
+
+	silence bool
 }
 
 // NoReport is the cause for clients on which a failover has recorded nothing.
@@ -30,18 +34,18 @@ func (f LeaderFailures) Lines(silence bool) (lines []FailoverLine) {
 	for i, s := range f.Stores {
 		r := s.After(silence)
 		groups := cmp.Or(r, &Recovery{})
-		label := textIf(f.HasAdapters() && s.Library() != nil, driverLanguage)
-		first := FailoverLine{Store: i, Label: label}.with(r, groups.Library)
-		if r != nil && r.Library == nil {
-			first = FailoverLine{Store: i, Recovery: r}
+		label := textIf(f.HasAdapters() && s.HasLibrary(), driverLanguage)
+		first := FailoverLine{Store: i, Label: label, silence: silence}.with(r, groups.Library).because(groups.LibraryError)
+		if r != nil && !r.hasLibrary() {
+			first = FailoverLine{Store: i, Recovery: r, silence: silence}
 		}
 		lines = append(lines, first)
-		if s.remedied() != nil {
-			line := FailoverLine{Store: i, Label: label, Remedied: true, Remedy: s.Library().RemedyName}
-			lines = append(lines, line.with(r, groups.Remedied))
+		if s.hasRemedy() {
+			line := FailoverLine{Store: i, Label: label, Remedied: true, Remedy: s.Library().RemedyName, silence: silence}
+			lines = append(lines, line.with(r, groups.Remedied).because(groups.RemedyError))
 		}
 		for n, clients := range s.adapters() {
-			line := FailoverLine{Store: i, Label: s.labelAdapter(n), Adapter: clients.Adapter}
+			line := FailoverLine{Store: i, Label: s.labelAdapter(n), Adapter: clients.Adapter, Attempted: true, silence: silence}
 			if r != nil {
 				clients = r.Adapters[n]
 			}
@@ -67,9 +71,41 @@ func (l FailoverLine) with(r *Recovery, clients *Library) FailoverLine {
 	return l
 }
 
+// because adds the cause, if there is one, to a line without figures.
+func (l FailoverLine) because(cause string) FailoverLine {
+	if l.Recovery == nil && cause != "" {
+		l.Unmeasured = cause
+		l.Attempted = true
+	}
+	return l
+}
+
 // measuredLines returns the lines that have figures, except those with a remedy.
 func (f LeaderFailures) measuredLines(silence bool) []FailoverLine {
 	return slices.DeleteFunc(f.Lines(silence), func(l FailoverLine) bool { return l.Recovery == nil || l.Remedied })
+}
+
+// HasFigures reports whether the clients of some line were measured.
+func (f LeaderFailures) HasFigures() bool {
+	return len(f.measuredLines(false)) > 0 || len(f.measuredLines(true)) > 0
+}
+
+// WithOwnClients returns a copy whose lines have benchctl's clients where those of the library were not measured.
+func (f LeaderFailures) WithOwnClients() (own LeaderFailures) {
+	forget := func(r *Recovery) *Recovery {
+		if r == nil {
+			return nil
+		}
+		copied := *r
+		copied.LibraryError = ""
+		return &copied
+	}
+	for _, s := range f.Stores {
+		s.Crash = forget(s.Crash)
+		s.Silence = forget(s.Silence)
+		own.Stores = append(own.Stores, s)
+	}
+	return own
 }
 
 // First reports whether this is the first line of its store. The others share its failover.
@@ -82,6 +118,12 @@ func (f LeaderFailures) nameGroup(l FailoverLine) string {
 	return f.Stores[l.Store].label() + "'s" + prefix(" ", l.Label) + " clients"
 }
 
+// hasRemedy reports whether the store has a line for clients with a remedy. Only a measured library names it.
+func (s FailingStore) hasRemedy() bool {
+	attempted := func(r *Recovery) bool { return r.Library != nil && r.RemedyError != "" }
+	return s.remedied() != nil || slices.ContainsFunc(s.recoveries(), attempted)
+}
+
 // remedied returns the figures of some failover with the library's remedy, or nil.
 func (s FailingStore) remedied() *Library {
 	for _, r := range s.recoveries() {
@@ -92,10 +134,11 @@ func (s FailingStore) remedied() *Library {
 	return nil
 }
 
-// StoreBack returns the time until the store was back, with the timeout that governs it.
+// StoreBack returns the time until the store was back, with the timeout that governs it. The line's clients
+// need not have been measured, but its failure must.
 func (f LeaderFailures) StoreBack(l FailoverLine) string {
 	s := f.Stores[l.Store]
-	return l.Recovery.Store.String() + s.StateTimeout(l.Recovery == s.Silence)
+	return s.After(l.silence).Store.String() + s.StateTimeout(l.silence)
 }
 
 // Back returns the time until the clients were back.

@@ -24,6 +24,7 @@ const (
 // plantedAdapter speaks the protocol in virtual time. Its times are relative to the failure.
 type plantedAdapter struct {
 	back     time.Duration // until which its library loses requests, if that is after the outage
+	early    time.Duration // by which it begins to lose requests before the failure
 	abandons bool          // its keys expire
 	shipped  bool
 	mute     bool   // it never greets
@@ -60,7 +61,7 @@ func (p plantedAdapter) serve(ctx context.Context, c *plantedCluster, stdin io.R
 		words := strings.Fields(lines.Text())
 		id, operation := words[0], words[1]
 		since := time.Since(c.failed)
-		down := !p.hasty && since >= 0 && since < max(p.back, plantedOutage)
+		down := !p.hasty && since >= -p.early && since < max(p.back, plantedOutage)
 		if operation == p.ignores || down && operation != "ping" {
 			continue
 		}

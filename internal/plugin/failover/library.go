@@ -62,6 +62,7 @@ type Library struct {
 type outcome struct {
 	latency       time.Duration // from the intended start
 	ended, served bool
+	err           error
 }
 
 // OpenLibrary connects the clients to a healthy cluster, starts their requests, and lets the members among
@@ -270,7 +271,7 @@ func (l *Library) request(ctx context.Context, n int) {
 	latency := time.Since(l.due(n))
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.outcomes[n] = outcome{latency: latency, ended: true, served: err == nil && latency <= l.timeout}
+	l.outcomes[n] = outcome{latency: latency, ended: true, served: err == nil && latency <= l.timeout, err: err}
 }
 
 // Close stops the requests and closes the clients. The receiver may be nil.

@@ -113,6 +113,9 @@ func (g *adapterGroup) settle(ctx context.Context, opened time.Time) error {
 
 func (g *adapterGroup) observe(ctx context.Context, r LibraryRequest, failed time.Time, present presence) (LibraryReport, error) {
 	report, err := g.clients.awaitRecovery(ctx, r, failed, 0)
+	if err == nil && report.Unmeasured() != "" {
+		return report, errors.New(report.Unmeasured())
+	}
 	if err == nil {
 		err = g.checkTiming(report, r.Outage, failed)
 	}

@@ -47,6 +47,10 @@ type LibraryReport struct {
 	// BackIsDue means that Back is when the last disturbed request was due. Before 0.9.0, it was when that
 	// request ended: see [LibraryReport.Correct].
 	BackIsDue bool `json:"back_is_due,omitempty"`
+	// HasBaseline means that the fault waited for the [Baseline]; benchctl sets it.
+	HasBaseline bool `json:"has_baseline,omitempty"`
+	// BaselineError is that of the last request that failed before the fault: see [LibraryReport.Unmeasured].
+	BaselineError string `json:"baseline_error,omitempty"`
 	// LeaderAccepted means that the silent leader still accepted connections.
 	LeaderAccepted bool           `json:"leader_accepted,omitempty"`
 	Remedied       *LibraryReport `json:"with_remedy,omitempty"`
@@ -127,6 +131,7 @@ func (l *Library) awaitRecovery(ctx context.Context, r LibraryRequest, failed ti
 	}
 	l.noteLatencies(&report, failed)
 	report.countRequests()
+	report.BaselineError = l.baselineError(failed)
 	return report, nil
 }
 

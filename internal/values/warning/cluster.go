@@ -96,7 +96,7 @@ var (
 	LibraryUnmeasured = define(Kind{
 		Code: "library-unmeasured", Scope: phase, Severity: note,
 		Template: "the clients of the store's own library were not measured: {detail}",
-		Meaning:  "A sizing experiment adds clients of the store's own library to each failover. They could not connect to the healthy cluster, or their report did not arrive.",
+		Meaning:  "A sizing experiment adds clients of the store's own library to each failover. They failed before the fault, or sent no report.",
 		Effect:   "The failover has only the results of benchctl's own clients, which may recover sooner.",
 		Remedy:   "Remove the cause that the message names, and repeat the experiment.",
 	})
