@@ -15,14 +15,13 @@ func (f Figure) description() string {
 	var said []string
 	add := func(before string, texts ...string) {
 		if text := strings.Join(texts, "; "); text != "" {
-			said = append(said, before+strings.TrimSuffix(text, ".")+".")
+			said = append(said, before+withFullStop(text))
 		}
 	}
 	add("", f.Findings...)
 	add("", f.Subtitle)
 	add("", f.Conditions...)
-	conditions := strings.Join(f.Conditions, " ")
-	add("", slices.DeleteFunc(slices.Clone(f.SlideFooter), func(fact string) bool { return strings.Contains(conditions, fact) })...)
+	add("", f.SlideFooter...)
 	for _, row := range f.Table {
 		add("", strings.Trim(strings.Join(row, ", "), ", "))
 	}

@@ -27,8 +27,9 @@ import (
 	"github.com/benchctl/benchctl/internal/values/errkind"
 )
 
-// Figure describes a chart: a title, a subtitle, the first warning, panels, and a footer of two lines. The
-// description embedded in the chart file has all texts in full.
+// Figure describes a chart: a title, a subtitle, the warnings, panels, and a footer of two lines. Notes and
+// conditions that do not fit the footer follow the subtitle. The description embedded in the chart
+// file has all texts in full.
 type Figure struct {
 	Title    string
 	Findings []string // sentences that precede the subtitle
@@ -45,14 +46,18 @@ type Figure struct {
 	Tables   []Values // condensed tables for marks that have too many values to list
 	Columns  int      // panels per row, if they fit; 0 means automatic
 	XLabel   string   // shared by all panels
-	Notes    []string // explanations of the marks
+	Notes    []string // explanations of the marks; always shown
 	Caption  []string // describes the underlying data
-	Missing  []string // the data that could not be shown, and why
-	Warnings []string // the caveats that could change the finding, the most severe first; drawn in red
-	Caveats  []string // all other caveats, the most important first; drawn in grey
+	Missing  []string // the data that could not be shown, and why; always shown
+	Warnings []string // about the drawn results, the most severe first; drawn in red
+	Caveats  []string // all other caveats, the most important first
 
-	// SlideFooter holds the sentences of the footer, the most important first. Those that do not fit are
-	// omitted. If it is empty, Missing, Notes, Caveats and Caption take its place.
+	// Wordings has a short sentence for some entries of Missing, Warnings and Caveats, which is drawn in their place.
+	// Several entries may share one, and an empty one is not drawn. A caveat that has a sentence is always shown, in grey.
+	Wordings map[string]string
+
+	// SlideFooter holds further sentences of the footer, the most important first. Those that do not fit are
+	// omitted. If it is empty in a figure without a Provenance, Caveats and Caption take its place.
 	SlideFooter []string
 
 	// OnePerStore asks [Figure.Pictures] to separate the series of a store even if all would fit
@@ -73,6 +78,7 @@ type Figure struct {
 	limited  bool     // the figure is a result of Pictures, and must stay within its limits
 	number   string   // such as "2 of 3"
 	heading  string   // the words that select the series of a part
+	stated   string   // the words that all series of the whole figure share, if its texts state them
 	page     int      // of a table or of bars, from 0
 	pageSize vg.Point // at which the pages were divided; zero if there is only one
 }

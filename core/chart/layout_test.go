@@ -177,16 +177,21 @@ func TestBandsAreTranslucentInAPDF(t *testing.T) {
 	}
 }
 
-func TestTheFrameShowsWholeClausesAndAllConditions(t *testing.T) {
-	filler := strings.Repeat("filler ", 100)
+func TestTheFrameShowsWholeWarningsAndAllNotesAndConditions(t *testing.T) {
 	f := storesFigure(2)
-	f.Warnings = []string{"busy (a; b); " + filler, "second warning"}
+	f.Warnings = []string{"busy; and slow", "second warning", "third warning"}
+	f.Caveats = []string{"slow [caution: drift]", "apart [caution: not-interleaved]"}
+	f.Wordings = map[string]string{f.Warnings[1]: "Short.", f.Warnings[2]: "Short.", f.Caveats[1]: "Measured separately."}
 	f.Missing = []string{"missing"}
-	f.Notes = []string{filler, "note"}
-	f.Caveats = []string{"slow [caution: drift]"}
-	f.Conditions = slices.Repeat([]string{"A condition of the runs."}, 20)
+	f.SlideFooter = []string{strings.Repeat("filler ", 100)}
+	for i := range 10 {
+		f.Notes = append(f.Notes, fmt.Sprintf("The meaning of marker %d.", i))
+		f.Conditions = append(f.Conditions, fmt.Sprintf("Condition %d of the runs.", i))
+	}
 	text := strings.Join(slideTexts(t, "frame", f), " ")
-	for part, want := range map[string]int{"busy (a; b).": 1, "missing.": 1, "condition": 20, "filler": 0, "drift": 0} {
+	for part, want := range map[string]int{
+		"busy; and slow.": 1, "Short.": 1, "separately": 1, "missing.": 1, "marker": 10, "Condition": 10, "filler": 0, "drift": 0, "more warning": 0,
+	} {
 		if strings.Count(text, part) != want {
 			t.Errorf("want %q %d times in %q", part, want, text)
 		}

@@ -26,6 +26,9 @@ func (f Figure) Pictures() []Figure {
 		return []Figure{f}
 	}
 	f.limited = true
+	if f.statesConditions() {
+		f.stated, _ = f.labels()
+	}
 	var pictures []Figure
 	for _, form := range f.byForm() {
 		if form.hasRows() {

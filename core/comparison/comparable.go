@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/target"
 	"github.com/benchctl/benchctl/internal/values/transport"
 )
@@ -114,6 +115,7 @@ func (r *Run) encrypted() bool {
 // depends on.
 type conditions struct {
 	promises                []string // sorted
+	drivers                 []string // nil for a setup that is only declared
 	unknown, unsettled      bool
 	inProcess, sockets, tls bool // sockets means without TLS
 }
@@ -122,15 +124,19 @@ func (c *conditions) add(r *Run) {
 	if i, found := slices.BinarySearch(c.promises, r.promise); !found {
 		c.promises = slices.Insert(c.promises, i, r.promise)
 	}
+	if r.Run != nil && !slices.Contains(c.drivers, storename.Driver(r.Store)) {
+		c.drivers = append(c.drivers, storename.Driver(r.Store))
+	}
 	c.unknown, c.unsettled = c.unknown || !r.known, c.unsettled || r.unsettled
 	c.inProcess, c.sockets = c.inProcess || r.inProcess(), c.sockets || !r.inProcess() && !r.encrypted()
 	c.tls = c.tls || r.encrypted()
 }
 
 // differ reports whether two sides differ in their guarantees, and whether they differ in
-// their transports.
+// their transports. Unknown guarantees differ, unless both sides are the same store.
 func (c conditions) differ(other conditions) (guarantees, transports bool) {
-	return c.unknown || other.unknown || !slices.Equal(c.promises, other.promises),
+	oneStore := len(c.drivers) == 1 && slices.Equal(c.drivers, other.drivers)
+	return (c.unknown || other.unknown) && !oneStore || !slices.Equal(c.promises, other.promises),
 		c.inProcess != other.inProcess || c.sockets != other.sockets || c.tls != other.tls
 }
 

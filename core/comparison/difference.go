@@ -141,6 +141,8 @@ type Cell struct {
 	fixed     bool              // the workload's request rate determines the value on both sides
 	ran, some bool              // ran: the side has runs in this row; some: at least one of those runs has a value
 
+	unknownGuarantees bool // of either side, which is enough to stop a gate
+
 	merged     bool              // the runs of a reused cluster count as one value
 	sequential *sequentialResult // set if the difference is that of an interim analysis
 	extended   *earlierLooks     // nil unless the experiment was extended
@@ -284,6 +286,7 @@ func (c *Cell) between(unit Unit, baseline, side sampled) {
 	c.fixed = baseline.fixed && side.fixed
 	c.ceilings, c.AtCeiling = [2]ceiling{baseline.ceiling, side.ceiling}, baseline.ceiling.reached || side.ceiling.reached
 	c.Unequal, c.OtherTransport = baseline.under.differ(side.under)
+	c.unknownGuarantees = baseline.under.unknown || side.under.unknown
 	c.ReservedBy = baseline.reserved.against(side.reserved)
 	if looks := looksAt(baseline.rows, side.rows, stats.Sizes{A: len(values[0]), B: len(values[1])}); len(looks) > 0 {
 		c.extended = new(looks)

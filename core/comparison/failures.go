@@ -113,11 +113,20 @@ func (m *Measured) compares(run *Run) bool {
 	return m.Whatever || run.State == record.Complete && !run.replaced && (run.LostNodes == 0 || m.Lost)
 }
 
-// incomplete warns of runs that are excluded because they did not complete.
+// incomplete warns of runs that are excluded because they did not complete. A run that was merely
+// interrupted and then repeated says nothing about the store, and leaves no result missing.
 func (m *Measured) incomplete(runs []*Run) []Caveat {
+	wasRepeated := func(run *Run) bool {
+		return run.Position >= 0 && slices.ContainsFunc(runs, func(other *Run) bool {
+			return other.Experiment == run.Experiment && other.Position == run.Position && other.ID > run.ID && m.compares(other)
+		})
+	}
 	counts := map[record.State]int{}
 	n, broken, first := 0, 0, ""
 	for _, run := range runs {
+		if run.State == record.Interrupted && run.Verified != record.Violated && run.LostNodes == 0 && wasRepeated(run) {
+			continue
+		}
 		if run.State != record.Complete && !m.compares(run) {
 			counts[run.State]++
 			n++

@@ -370,7 +370,7 @@ func (k Criteria) evidence(t thresholdTest, c Compared, level float64) gate.Evid
 
 // unlike names the aspects that keep the cell's sides from being like for like.
 func (c Compared) unlike() []string {
-	if !c.Unequal && !c.OtherTransport {
+	if !c.Unequal && !c.OtherTransport && !c.unknownGuarantees {
 		return nil
 	}
 	if differing := differingAspects(c.runs()); len(differing) > 0 {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -50,11 +51,12 @@ func describeIPCOverhead(times []time.Duration) string {
 // UnequalGuarantees is the result of Cell.Incomparable for sides whose guarantees differ.
 const UnequalGuarantees = "unequal guarantees"
 
-// unequal warns of series whose guarantees differ. Unknown guarantees never count as equal.
-func unequal(runs []*Run, series int) []Caveat {
+// unequal warns of series whose guarantees differ. Unknown guarantees count as equal only within one store.
+func unequal(runs []*Run) []Caveat {
 	promises := selection.GroupBy(runs, promiseWords)
 	unknown := slices.ContainsFunc(runs, func(r *Run) bool { return !r.known })
-	if len(promises) < 2 && (!unknown || series < 2) {
+	isOtherStore := func(r *Run) bool { return storename.Driver(r.Store) != storename.Driver(runs[0].Store) }
+	if len(promises) < 2 && (!unknown || !slices.ContainsFunc(runs, isOtherStore)) {
 		return nil
 	}
 	whole := map[string][]*Run{}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
@@ -44,8 +45,33 @@ func (d *Drawing) drawReview(ctx context.Context, c *comparison.Comparison) (o o
 	return o, err
 }
 
-// cautions holds, by experiment, the warnings of the slides that draw the table's speeds.
-type cautions map[int64][]string
+// cautions holds, by experiment, the warnings and caveats that are drawn on the slides of the table's speeds.
+type cautions map[int64][]caution
+
+type caution struct {
+	text, sentence string // in full, and as it is drawn
+	red            bool
+}
+
+// under limits a caution to one group of the table's rows.
+func (c caution) under(topic string) caution {
+	c.text = "under " + topic + ", " + c.text
+	if c.sentence != "" {
+		c.sentence = topic + ": " + c.sentence
+	}
+	return c
+}
+
+func (c caution) addTo(f *chart.Figure) {
+	if c.red {
+		f.Warnings = append(f.Warnings, c.text)
+	} else {
+		f.Caveats = append(f.Caveats, c.text)
+	}
+	if c.sentence != "" {
+		f.Wordings[c.text] = c.sentence
+	}
+}
 
 // cautionsOf skips the sources whose warnings are among the review's doubts.
 func cautionsOf(ctx context.Context, from comparison.Detailed, r *comparison.Review) (cautions, error) {
@@ -67,9 +93,10 @@ func cautionsOf(ctx context.Context, from comparison.Detailed, r *comparison.Rev
 				return nil, err
 			}
 			first = false
-			for _, text := range figure.Warnings {
-				if !slices.Contains(found[source.Experiment], text) {
-					found[source.Experiment] = append(found[source.Experiment], text)
+			for i, text := range slices.Concat(figure.Warnings, figure.Caveats) {
+				c := caution{text: text, sentence: figure.Wordings[text], red: i < len(figure.Warnings)}
+				if (c.red || c.sentence != "") && !slices.Contains(found[source.Experiment], c) {
+					found[source.Experiment] = append(found[source.Experiment], c)
 				}
 			}
 		}

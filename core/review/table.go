@@ -14,7 +14,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/reviewed"
 	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/views/document"
 	"github.com/benchctl/benchctl/internal/views/slide"
 )
 
@@ -107,21 +106,26 @@ func (c cautions) describedTable(r *comparison.Review, rows []comparison.Scoreca
 		f.Brief.Highlighted = r.Topic
 	}
 	f.Warnings = slices.Clone(r.Doubts)
+	f.Wordings = map[string]string{}
 	var shown []*comparison.ReviewSource
+	var inSubtitle *comparison.ReviewSource
 	for _, source := range r.Sources {
 		i := slices.IndexFunc(rows, func(row comparison.ScorecardRow) bool { return row.Experiment == source.Experiment })
 		if i < 0 || source.Workload == nil {
 			continue
 		}
 		for _, caution := range c[source.Experiment] {
-			f.Warnings = append(f.Warnings, phrase.If(len(r.Sources) > 1, "under "+rows[i].Topic+", ")+caution)
+			if len(r.Sources) > 1 {
+				caution = caution.under(rows[i].Topic)
+			}
+			caution.addTo(&f)
 		}
 		if source.Shown == nil {
 			continue
 		}
 		shown = append(shown, source)
 		if source.Sizing {
-			f.SlideFooter = append(f.SlideFooter, describeRepeats(source))
+			f.Notes = append(f.Notes, describeRepeats(source))
 		}
 		if i == 0 {
 			subject := reviewed.Subject(source)
@@ -129,13 +133,13 @@ func (c cautions) describedTable(r *comparison.Review, rows []comparison.Scoreca
 				subject = rows[0].Topic
 			}
 			f.Subtitle = subject + ": " + describeLoad(r, source) + "."
+			inSubtitle = source
 		}
 	}
 	f.Subtitle = strings.TrimSpace(f.Subtitle + " " + condition.StateFailoverOfReview(r))
-	f.SlideFooter = append(f.SlideFooter, phrase.If(omitted > 0, "The report has "+format.Count(omitted, "more row")+"."))
-	f.SlideFooter = slices.DeleteFunc(f.SlideFooter, func(text string) bool { return text == "" })
-	f.Conditions = footerOf(r, shown, f.Subtitle)
-	f.Warnings = document.Map(f.Warnings, reviewed.Names(r).Renamer())
+	f.Notes = append(f.Notes, phrase.If(omitted > 0, "The report has "+format.Count(omitted, "more row")+"."))
+	f.Notes = slices.DeleteFunc(f.Notes, func(text string) bool { return text == "" })
+	f.Conditions = footerOf(r, shown, inSubtitle)
 	f.Caption = r.Notes
 	return f
 }
@@ -169,6 +173,14 @@ func describeLoad(r *comparison.Review, source *comparison.ReviewSource) string 
 	return phrase.JoinNames(size, stated.Phrase(condition.Connections, condition.Mix, condition.Values, condition.Emulated))
 }
 
+// kindsOfLoad returns the conditions that describeLoad states.
+func kindsOfLoad(source *comparison.ReviewSource) []condition.Kind {
+	if source.Sizing {
+		return []condition.Kind{condition.Emulated}
+	}
+	return []condition.Kind{condition.Mix, condition.Values, condition.Emulated}
+}
+
 func failuresOf(source *comparison.ReviewSource) finding.LeaderFailures {
 	if !source.Sizing || source.Workload == nil || source.Shown == nil {
 		return finding.LeaderFailures{}
@@ -195,7 +207,8 @@ func describeRepeats(source *comparison.ReviewSource) string {
 }
 
 // footerOf states a condition for the whole slide only if every source has it, and otherwise for its own rows.
-func footerOf(r *comparison.Review, sources []*comparison.ReviewSource, subtitle string) (sentences []string) {
+// The subtitle has the load of one source.
+func footerOf(r *comparison.Review, sources []*comparison.ReviewSource, inSubtitle *comparison.ReviewSource) (sentences []string) {
 	if len(sources) == 0 {
 		return nil
 	}
@@ -206,8 +219,8 @@ func footerOf(r *comparison.Review, sources []*comparison.ReviewSource, subtitle
 		return condition.OfSource(r, source)
 	}
 	common := conditionsOf(sources[0])
-	if len(sources) == 1 {
-		return common.Footer(subtitle)
+	if len(sources) == 1 && sources[0] == inSubtitle {
+		return common.Footer(kindsOfLoad(inSubtitle)...)
 	}
 	emulated := false
 	for _, source := range sources {
@@ -219,8 +232,9 @@ func footerOf(r *comparison.Review, sources []*comparison.ReviewSource, subtitle
 		own := conditionsOf(source).Without(common)
 		load := describeLoad(r, source)
 		native := !slices.ContainsFunc(source.Shown.Runs, func(r *comparison.Run) bool { return r.Setup.Disk+r.Setup.Fsync+r.Setup.Distance != "" })
-		texts := []string{phrase.If(!strings.Contains(subtitle, load), load), phrase.If(native && emulated, "no emulation")}
-		texts = []string{phrase.JoinNames(append(texts, own.LoadBeyond(load)...)...)}
+		texts := []string{phrase.If(source != inSubtitle, load), phrase.If(native && emulated, "no emulation")}
+		texts = []string{phrase.JoinNames(append(texts, own.LoadBeyond(kindsOfLoad(source)...)...)...)}
+		texts = append(texts, own.Texts(condition.Origin)...)
 		texts = append(texts, own.Texts(condition.Version, condition.Settings, condition.Members, condition.Reads, condition.Placement, condition.Memory, condition.Clients)...)
 		text := strings.TrimPrefix(strings.Join(texts, "; "), "; ")
 		subject := reviewed.Subject(source)
@@ -231,7 +245,7 @@ func footerOf(r *comparison.Review, sources []*comparison.ReviewSource, subtitle
 			sentences = append(sentences, subject+": "+text+".")
 		}
 	}
-	return append(common.Footer(""), sentences...)
+	return append(common.Footer(), sentences...)
 }
 
 func featuresFigure(r *comparison.Review) chart.Figure {

@@ -29,7 +29,8 @@ func expectAgreement(t *testing.T, name string, l *comparison.Workload) (topics 
 			t.Fatal(name, s.Topic, err, errFull)
 		}
 		topics = append(topics, s.Topic)
-		if full.Title != brief.Title || !slices.Equal(full.Warnings, brief.Warnings) {
+		drawsMore := len(full.Estimates()) > len(brief.Estimates()) && len(full.Warnings) >= len(brief.Warnings) // and warns of it
+		if full.Title != brief.Title || !drawsMore && !slices.Equal(full.Warnings, brief.Warnings) {
 			t.Errorf("%s, %s: the chart has %q and %q, but the slide %q and %q", name, s.Topic, full.Title, full.Warnings, brief.Title, brief.Warnings)
 		}
 		values := full.Estimates()

@@ -47,7 +47,7 @@ func TestASaturatedOpenLoopIsMarked(t *testing.T) {
 	}
 }
 
-func methodOf(f chart.Figure) string { return strings.Join(f.SlideFooter, " ") }
+func methodOf(f chart.Figure) string { return strings.Join(slices.Concat(f.Notes, f.SlideFooter), " ") }
 
 func headingsOf(f chart.Figure) (headings []string) {
 	for _, p := range f.Panels {

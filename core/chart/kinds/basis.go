@@ -114,9 +114,6 @@ func (k Kind) axes(l *comparison.Workload, o Options) (keys []string) {
 func noteBasis(f *chart.Figure, l *comparison.Workload, o Options) string {
 	s := l.Summarize()
 	text := cmp.Or(o.Basis, s.Basis)
-	if text != "" {
-		f.Conditions = append(f.Conditions, strings.ReplaceAll(text, "`", ""))
-	}
 	if s.Differences == nil || !selection.Varies(l.Runs, "experiment") {
 		return text
 	}

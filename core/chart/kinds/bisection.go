@@ -88,9 +88,9 @@ func (b Bisection) Figure() (chart.Figure, error) {
 		method = "Whiskers are 95 % confidence intervals." + phrase.If(corrected, " The ends' runs correct the values for drift.")
 	}
 	for _, text := range f.Missing {
-		f.SlideFooter = append(f.SlideFooter, asSentence(text))
+		setWording(&f, text, asSentence(text))
 	}
-	f.SlideFooter = append(f.SlideFooter, method)
+	f.Notes = []string{method}
 	return f, nil
 }
 

@@ -104,7 +104,7 @@ func TestParametersHaveTheirUnits(t *testing.T) {
 	}
 }
 
-func TestRedIsForWarningsThatCouldChangeTheFinding(t *testing.T) {
+func TestRedIsForTheDrawnResultsThatCannotBeTrusted(t *testing.T) {
 	_, all := matrixOf(threeStores[:2]) // zookeeper leads by 1.7 everywhere
 	const main, fewThreads, neither = "etcd, 3 nodes, 16 threads", "etcd, 3 nodes, 1 thread", "etcd, 1 node, 1 thread"
 	const every = "stores replication threads latency"
@@ -119,7 +119,11 @@ func TestRedIsForWarningsThatCouldChangeTheFinding(t *testing.T) {
 		"another cold setup":        {warning.NotSteady.New(), fewThreads, "threads", "threads"},
 		"a cold setup in no title":  {warning.NotSteady.New(), neither, "", ""},
 		"a small disturbance":       {warning.PairingDeferredWork.New(warning.Fraction(0.1)), main, "", every},
-		"a large disturbance":       {warning.PairingDeferredWork.New(warning.Fraction(0.48)), main, "stores replication latency", every},
+		"a large disturbance":       {warning.PairingDeferredWork.New(warning.Fraction(0.48)), main, "", every},
+		"an overloaded setup":       {warning.RateNotReached.New(warning.Fraction(0.5)), fewThreads, "threads", "threads"},
+		"the last arrivals":         {warning.RateNotReached.New(warning.Fraction(0.001)), main, "", every},
+		"short phases":              {warning.ShortPhase.New(), main, "", every},
+		"separate measurements":     {warning.NotInterleaved.New(), "", "", every},
 		"an invalid run of a setup": {warning.BackgroundLoad.New(warning.Fraction(0.9)), neither, every, every},
 	} {
 		l := comparisontest.Workload(t, all)

@@ -17,7 +17,7 @@ import (
 	"github.com/benchctl/benchctl/internal/views/slide"
 )
 
-// briefing builds a chart that compares setups. The title and the red warnings rest on the series of the
+// briefing builds a chart that compares setups. The title rests on the series of the
 // slide, and the full chart only adds other setups, so the two cannot disagree.
 type briefing struct {
 	finding.Titles
@@ -84,7 +84,7 @@ func (k Kind) buildComparison(l *comparison.Workload, o Options) (chart.Figure, 
 	b.setTitle(&f)
 	f.Provenance = provenance(k.Name, l, b.o, l)
 	f.Provenance.Basis = noteBasis(&f, b.l, o)
-	b.warn(&f)
+	b.warn(&f, k)
 	b.describe(&f, k)
 	return f, nil
 }
@@ -147,10 +147,10 @@ func (b *briefing) setTitle(f *chart.Figure) {
 	f.Title = slide.Title(f.Title, b.question)
 }
 
-// warn adds the caveats. Those about setups that only the full chart has cannot change the title, and are never red.
-func (b *briefing) warn(f *chart.Figure) {
+// warn adds the caveats about the drawn series.
+func (b *briefing) warn(f *chart.Figure, k Kind) {
 	basis := b.slide
-	title := claim{lead: leadOfCases(b.claimed)}
+	title := claim{lead: leadOfCases(b.claimed), drawn: b.shown}
 	if len(b.claimed)+len(b.gains) == 0 || slices.ContainsFunc(b.claimed, hasInterval) {
 		title.included = finding.Of(b.l.Summary).OfOneRun
 	}
@@ -167,24 +167,10 @@ func (b *briefing) warn(f *chart.Figure) {
 	for _, s := range basis.Series {
 		title.series = append(title.series, s.Name)
 	}
-	caveatsOf := func(l *comparison.Workload) []comparison.Caveat {
-		return slices.DeleteFunc(slices.Clone(l.Caveats), func(c comparison.Caveat) bool {
-			counted := c.Code == warning.FewRepeats.Code && c.Severity == measured.SeverityNote || slices.Contains(l.FewRepeats, c.String())
-			return counted || isUnshownTail(*f, c) || b.labelled != "" && c.Code == b.labelled
-		})
-	}
-	own := slices.DeleteFunc(caveatsOf(basis), func(c comparison.Caveat) bool {
-		return c.Code == warning.FewTailSamples.Code && c.Strings["percentile"] != shortLabel(b.primary)
-	})
-	addCaveats(f, b.l, title, own)
-	for _, c := range caveatsOf(b.shown) {
-		stated := func(other comparison.Caveat) bool { // a group of run warnings is reworded for other series
-			return other.String() == c.String() || c.Runs > 0 && warning.Group(other.Warning) == warning.Group(c.Warning)
-		}
-		if !slices.ContainsFunc(own, stated) {
-			f.Caveats = append(f.Caveats, c.String())
-		}
-	}
+	addCaveats(f, b.l, title, slices.DeleteFunc(slices.Clone(b.shown.Caveats), func(c comparison.Caveat) bool {
+		counted := c.Code == warning.FewRepeats.Code && c.Severity == measured.SeverityNote || slices.Contains(b.l.FewRepeats, c.String())
+		return counted || k.isUnshown(*f, c) || b.labelled != "" && c.Code == b.labelled
+	}))
 	if !mayConclude(b.l) && b.l.Verdict.Headline != "" {
 		f.Warnings = slices.Insert(f.Warnings, 0, b.l.Verdict.Lines()[0])
 	}

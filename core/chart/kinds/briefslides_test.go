@@ -264,8 +264,6 @@ func TestASlideStatesTheConditionsThatChangeItsMeaning(t *testing.T) {
 	})
 	for name, want := range map[string]string{
 		"two stores":     "Geometric means of 4 runs",
-		"failures":       "Some requests failed.",
-		"unequal reads":  "not like for like.",
 		"missing setups": "no result",
 		"in memory":      "data in memory",
 	} {

@@ -77,7 +77,8 @@ func capacitySweep(l *comparison.Workload, searches []*comparison.Capacity) char
 		f.Columns = mostCapacityPanels / 2
 	}
 	Kind{omits: unrelatedToSteps}.footerOf(&f, l, claim{lead: 1}) // its targets must hold in every run
-	writeFooter(&f, l, "Each point is the worst of a step's runs, and a hollow one missed its target.")
+	f.Notes = append(f.Notes, "Each point is the worst of a step's runs, and a hollow one missed its target.")
+	writeFooter(&f, l)
 	return f
 }
 
@@ -102,11 +103,11 @@ func stateCapacities(searches []*comparison.Capacity) string {
 }
 
 // unrelatedToSteps returns the warnings that do not concern the values of a capacity search: notes,
-// and those about intervals, outages and percentiles that it does not show.
+// the overload that it causes on purpose, and those about intervals, outages and percentiles that it does not show.
 func unrelatedToSteps(l *comparison.Workload) []string {
 	lines := slices.Clone(l.FewRepeats)
 	for _, c := range l.Caveats {
-		if c.Severity == measured.SeverityNote || c.Code == warning.OutageIsTimeout.Code {
+		if c.Severity == measured.SeverityNote || c.Code == warning.OutageIsTimeout.Code || c.Code == warning.RateNotReached.Code {
 			lines = append(lines, c.String())
 		}
 	}

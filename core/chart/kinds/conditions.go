@@ -5,12 +5,12 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/calendar"
@@ -20,22 +20,16 @@ import (
 // figure returns a figure with the caption that all kinds share. The title is a claim, or "" for the kind's
 // question. `shows` follows the conditions in the subtitle.
 func figure(title, shows string, l *comparison.Workload) chart.Figure {
-	data := fmt.Sprintf("%s · %s · %s (%s)", l.Ref(), format.Count(l.Compared, "run"), describeDates(l), calendar.Zones(l.From, l.Until))
+	data := l.Ref() + " · " + format.Count(l.Compared, "run")
+	dates := condition.Dates(l)
+	if dates != "" {
+		data += fmt.Sprintf(" · %s (%s)", dates, calendar.Zones(l.From, l.Until))
+	}
 	return chart.Figure{
 		Title:    title,
 		Subtitle: shows,
 		Caption:  slices.Concat([]string{data}, sources(l), l.Guarantees, l.Verified),
 	}
-}
-
-// describeDates returns the days of the runs, in local time.
-func describeDates(l *comparison.Workload) string {
-	first := calendar.Local(l.From).Format(time.DateOnly)
-	last := calendar.Local(l.Until).Format(time.DateOnly)
-	if first == last {
-		return first
-	}
-	return first + " to " + last
 }
 
 // averagesIn returns the kinds of average that a figure shows.

@@ -1,6 +1,7 @@
 package kinds
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strings"
@@ -19,45 +20,58 @@ func (k Kind) footer(f *chart.Figure, l *comparison.Workload) {
 
 // footerOf is like footer, for a title that makes the given claim.
 func (k Kind) footerOf(f *chart.Figure, l *comparison.Workload, title claim) {
-	addCaveats(f, l, title, l.Caveats)
+	title.ofFaults = k.Name == "outage" || k.Name == "recovery"
 	var omitted []string
 	if k.omits != nil {
 		omitted = k.omits(l)
 	}
 	for _, c := range l.Caveats {
-		if isUnshownTail(*f, c) || c.Code == warning.OutageIsTimeout.Code && k.noOutages {
+		if k.isUnshown(*f, c) {
 			omitted = append(omitted, c.String())
 		}
 	}
 	isOmitted := func(line string) bool { return slices.Contains(omitted, line) }
+	addCaveats(f, l, title, slices.DeleteFunc(slices.Clone(l.Caveats), func(c comparison.Caveat) bool {
+		return isOmitted(c.String()) && !invalidates(c, l)
+	}))
 	f.Warnings = slices.DeleteFunc(f.Warnings, isOmitted)
 	f.Caveats = slices.DeleteFunc(f.Caveats, isOmitted)
 }
 
-// addCaveats decides the colour of each caveat that a figure does not have yet. A caveat that could change
-// the title's claim is a warning, and any other is a note. Those that invalidate the values come first.
+// addCaveats adds the caveats that a figure does not have yet, the most serious first. Those on one topic share a sentence.
 func addCaveats(f *chart.Figure, l *comparison.Workload, title claim, caveats []comparison.Caveat) {
-	var invalid, unrelated []string
+	var topics []topic
+	byTopic := map[topic][]comparison.Caveat{}
 	for _, c := range caveats {
 		line := c.String()
 		if slices.Contains(f.Warnings, line) || slices.Contains(f.Warnings, invalidResult+line) || slices.Contains(f.Caveats, line) {
 			continue
 		}
-		w := c.Warning
-		w.Severity = title.severityOf(c)
-		switch {
-		case invalidates(c, l):
-			invalid = append(invalid, invalidResult+line)
-		case w.Severity == "" || slices.Contains(title.included, c.Code):
-			unrelated = append(unrelated, line)
-		case warning.Threatens(w, title.lead):
-			f.Warnings = append(f.Warnings, line)
-		default:
-			f.Caveats = append(f.Caveats, line)
+		t := title.topicOf(c, l)
+		if byTopic[t] == nil {
+			topics = append(topics, t)
+		}
+		byTopic[t] = append(byTopic[t], c)
+	}
+	slices.SortStableFunc(topics, func(a, b topic) int { return cmp.Compare(a.concern, b.concern) })
+	var invalid []string
+	for _, t := range topics {
+		sentence := t.sentence(cmp.Or(title.drawn, l), byTopic[t])
+		for _, c := range byTopic[t] {
+			line := c.String()
+			switch {
+			case t.concern == ofInvalid:
+				line = invalidResult + line
+				invalid = appendOnce(invalid, line)
+			case t.concern < ofDoubt:
+				f.Warnings = appendOnce(f.Warnings, line)
+			default:
+				f.Caveats = appendOnce(f.Caveats, line)
+			}
+			setWording(f, line, sentence)
 		}
 	}
 	f.Warnings = slices.Concat(invalid, f.Warnings)
-	f.Caveats = slices.Concat(f.Caveats, unrelated)
 }
 
 const invalidResult = "Invalid result: "
@@ -67,6 +81,11 @@ func invalidates(c comparison.Caveat, l *comparison.Workload) bool {
 	return c.Severity == measured.SeverityInvalid && slices.ContainsFunc(l.Series, func(s *comparison.Series) bool {
 		return slices.ContainsFunc(l.Parts, func(p comparison.Part) bool { return c.SeverityFor(l.Ref(), s.Name, p) == measured.SeverityInvalid })
 	})
+}
+
+// isUnshown reports whether a caveat is about an outage or a percentile that the figure does not show.
+func (k Kind) isUnshown(f chart.Figure, c comparison.Caveat) bool {
+	return isUnshownTail(f, c) || c.Code == warning.OutageIsTimeout.Code && k.noOutages
 }
 
 // isUnshownTail reports whether a caveat is about a percentile that the figure does not show.
@@ -84,6 +103,8 @@ type claim struct {
 	lead   float64  // see [warning.Threatens]
 	// included has the codes of the cautions whose effect lies within the confidence intervals that are shown.
 	included []string
+	drawn    *comparison.Workload // has the series that are drawn; nil for all
+	ofFaults bool                 // the figure shows what faults did, so failed requests are expected
 }
 
 // describesValues is the claim of a title that states no comparison.

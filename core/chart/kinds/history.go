@@ -138,10 +138,7 @@ func drawHistory(l *comparison.Workload, h *comparison.History, o Options) (char
 		f.Caption = append(f.Caption, c.Sentence)
 	}
 	Kind{}.footerOf(&f, l, describesValues)
-	method := []string{
-		phrase.If(len(sources(l)) > 0, "Some results are imported."),
-		"Each point is " + v.axis.meaning(average.KindsOf(f.Estimates()...)) + ".",
-	}
+	method := []string{"Each point is " + v.axis.meaning(average.KindsOf(f.Estimates()...)) + "."}
 	describe(&f, l, nil, append(method, marked.notes()...)...)
 	return f, nil
 }

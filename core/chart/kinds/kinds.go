@@ -1,10 +1,9 @@
 // Package kinds builds chart figures from comparison results. Each Kind declares the data that
 // it needs, the flags that it takes and how to build its figure. Package chart does the drawing.
 //
-// A warning is drawn in red only if it could change the finding in the title. Variation that the
-// confidence intervals include is grey, and so is behaviour of the store that is part of the result.
-// A disturbance of known size is red if it could erase the lead: a lead of 1.25× survives the loss
-// of less than 20 % of the cores.
+// Red is for a drawn result that is invalid, not like for like, failing, overloaded or still warming up. Other
+// warnings go into the footer if they could change the finding in the title. A disturbance of known size
+// could if it could erase the lead: a lead of 1.25× survives the loss of less than 20 % of the cores.
 package kinds
 
 import (
@@ -59,6 +58,7 @@ func (k Kind) makeOf(whole, l *comparison.Workload, o Options) (chart.Figure, er
 		narrowed := *l
 		narrowed.Details.Environments = whole.Details.Environments
 		narrowed.Details.GivenOptions = whole.Details.GivenOptions
+		narrowed.Details.Undated = whole.Details.Undated
 		l = &narrowed
 	}
 	if searches := searchesOf(l, o.axis()); k.Name == "sweep" && o.Metric == "" && len(searches) > 0 {
@@ -108,7 +108,7 @@ func (k Kind) build(l *comparison.Workload, o Options) (chart.Figure, error) {
 		basis = cmp.Or(o.Basis, l.OmittedFromSizing())
 	}
 	if basis != "" {
-		f.Warnings = append(f.Warnings, basis)
+		f.Notes = append(f.Notes, asSentence(basis))
 	}
 	if !k.described {
 		all := f.Series

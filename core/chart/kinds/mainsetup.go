@@ -75,7 +75,9 @@ func ofMainSize(build maker) maker {
 		narrowed.Verdict = &verdict
 		f, err := build(&narrowed, o)
 		f.Subtitle = joinSentences(f.Subtitle, "only clusters of "+format.Count(nodes, "node"))
-		f.Missing = append(f.Missing, "left out: "+strings.Join(omitted, "; "))
+		leftOut := "left out: " + strings.Join(omitted, "; ")
+		f.Missing = append(f.Missing, leftOut)
+		setWording(&f, leftOut, "") // a slide names the size that it shows
 		return f, err
 	}
 }

@@ -23,6 +23,11 @@ func withNames(f chart.Figure, runs []*comparison.Run) chart.Figure {
 	for _, texts := range []*[]string{&f.Findings, &f.Notes, &f.Caption, &f.Missing, &f.Warnings, &f.Caveats, &f.SlideFooter} {
 		*texts = rename.Each(*texts)
 	}
+	wordings := map[string]string{}
+	for text, short := range f.Wordings {
+		wordings[rename(text)] = short
+	}
+	f.Wordings = wordings
 	f.Table = document.Map(f.Table, rename.Each)
 	f.Tables = document.Map(f.Tables, func(v chart.Values) chart.Values {
 		v.Title = rename(v.Title)

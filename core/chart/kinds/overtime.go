@@ -144,16 +144,18 @@ func drawTable(c *comparison.Comparison, t *overtime.Table, o Options) chart.Fig
 	Kind{}.footerOf(&f, l, describesValues)
 	f.Missing = omittedFromTable(c, v.Table, l)
 	f.Provenance = provenance("history", l, o, l)
-	f.Caption = append(f.Caption, t.Sentences...)
-	f.Notes = t.Limits
+	f.Caption = slices.Concat(f.Caption, t.Sentences, t.Limits)
 	setup := v.Setup.String()
-	useBriefFooter(&f, l,
-		phrase.If(len(sources(l)) > 0, "Some results are imported."),
+	f.Notes = []string{
 		phrase.If(v.hollow, "A hollow point is invalid or incomplete."),
 		phrase.If(o.By == byStore && !strings.Contains(f.Subtitle, setup), "The stores ran "+setup+"."),
 		phrase.If(f.Intervals(), "Whiskers or bands are confidence intervals."),
 		phrase.If(len(v.notches) > 0, "Ticks at the top mark other changes."),
-		phrase.If(o.By == byStore && len(v.Sides) > 1, "If all lines move together, the cause is probably the machine."))
+	}
+	if o.By == byStore && len(v.Sides) > 1 {
+		f.SlideFooter = []string{"If all lines move together, the cause is probably the machine."}
+	}
+	useBriefFooter(&f, l)
 	return f
 }
 

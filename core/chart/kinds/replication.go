@@ -44,7 +44,7 @@ func replication(b *briefing, f *chart.Figure) error {
 	if len(b.requested) == 0 && b.about == metric.NodeCPU {
 		shareScale(f.Panels)
 		f.Subtitle = "The busiest node's CPU time is a cost, and not a throughput."
-		b.notes = append(b.notes, b.Replication.Explanation()+".")
+		f.SlideFooter = append(f.SlideFooter, b.Replication.Explanation()+".")
 	} else {
 		b.explain(f, figures, b.l.Answering())
 	}

@@ -10,10 +10,11 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
-	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
@@ -41,6 +42,11 @@ func sizingSlide(l *comparison.Workload, title, shows string) chart.Figure {
 	f := figure(title, strings.TrimSpace(asSentence(shows)+" "+asSentence(s.BriefLoad())), l)
 	f.Caption = s.Conditions
 	f.Warnings = l.Verdict.Doubts()
+	if !s.LikeForLike() && selection.Varies(l.Runs, "promise") {
+		sides := describeUnequal(l)
+		f.Warnings = append(f.Warnings, sides)
+		setWording(&f, sides, asSentence(sides))
+	}
 	return f
 }
 
@@ -49,14 +55,21 @@ func isUsable(l *comparison.Workload) bool {
 	return l.Verdict.Status != comparison.StatusViolated
 }
 
+// useSizingFooter finishes a sizing's slide. The first two sentences of the method are never omitted.
 func useSizingFooter(f *chart.Figure, l *comparison.Workload, method ...string) {
 	s := l.Verdict.Sizing
-	first := []string{
-		phrase.If(!s.LikeForLike(), "The stores are not like for like."),
-		phrase.If(s.RaisedWrites+s.RaisedReads > 0, finding.StateRaised(s.RaisedWrites, s.RaisedReads)),
+	if s.RaisedWrites+s.RaisedReads > 0 {
+		f.Notes = append(f.Notes, finding.StateRaised(s.RaisedWrites, s.RaisedReads))
 	}
-	useBriefFooter(f, l, slices.Concat(first, method)...)
+	method = slices.DeleteFunc(method, func(text string) bool { return text == "" })
+	kept := min(len(method), 2)
+	f.Notes = slices.Concat(method[:kept], f.Notes)
+	f.SlideFooter = method[kept:]
+	useBriefFooter(f, l, statedBySizing...)
 }
+
+// statedBySizing lists the conditions that the subtitle of a sizing's slide has.
+var statedBySizing = []condition.Kind{condition.Load, condition.Emulated}
 
 // describeObserved says how long the steps behind each mark were measured.
 func describeObserved(steps []comparison.CapacityStep, mark string) string {

@@ -70,7 +70,7 @@ func failoverOfClients(l *comparison.Workload, brief bool) chart.Figure {
 	}
 	useSizingFooter(&f, l, append(method, found.OtherTimeouts(), phrase.If(!found.SessionsDiffer(), found.Sessions()))...)
 	if found.HasAdapters() {
-		f.Conditions = condition.Of(l).WithAdapters().Footer(f.Subtitle)
+		f.Conditions = condition.Of(l).WithAdapters().Footer(statedBySizing...)
 	}
 	if found.Adapters() != "" {
 		f.Conditions = append(f.Conditions, found.Adapters())

@@ -164,7 +164,7 @@ func geometricMeanOf(values []float64) float64 {
 
 // averageIn returns the average that a figure claims to show.
 func averageIn(f chart.Figure) func([]float64) float64 {
-	if strings.Contains(strings.ToLower(f.Subtitle+strings.Join(f.SlideFooter, " ")), "geometric mean") {
+	if strings.Contains(strings.ToLower(f.Subtitle+methodOf(f)), "geometric mean") {
 		return geometricMeanOf
 	}
 	return middleOf

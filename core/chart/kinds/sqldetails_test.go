@@ -240,7 +240,7 @@ func (o sqlOracle) checkFairness(f chart.Figure) {
 }
 
 func (o sqlOracle) checkTimeline(f chart.Figure) {
-	width, err := time.ParseDuration(firstIn(strings.Join(f.SlideFooter, " "), `every (\d+) ms`) + "ms")
+	width, err := time.ParseDuration(firstIn(methodOf(f), `every (\d+) ms`) + "ms")
 	o.must(err)
 	for _, p := range f.Panels {
 		for _, curves := range marksOfType[chart.Curves](p) {

@@ -14,10 +14,11 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/views/document"
 )
 
 // describe finishes a figure that has its warnings. It begins the subtitle with the conditions that all drawn runs
-// share and any further `facts`. The footer has the method and the figure's notes.
+// share and any further `facts`. The `method` precedes the figure's notes.
 func describe(f *chart.Figure, drawn *comparison.Workload, facts []string, method ...string) {
 	stated := condition.Of(drawn)
 	var size []string
@@ -26,19 +27,29 @@ func describe(f *chart.Figure, drawn *comparison.Workload, facts []string, metho
 			size = append(size, stated.Phrase(kind))
 		}
 	}
-	facts = slices.Concat(size, facts, stated.Texts(condition.Connections, condition.Mix, condition.Values, condition.Emulated))
+	load := []condition.Kind{condition.Connections, condition.Mix, condition.Values, condition.Emulated}
+	facts = slices.Concat(size, facts, stated.Texts(load...), sharedLabels(drawn))
 	f.Subtitle = joinSentences(slices.Concat([]string{phrase.JoinNames(facts...), f.Subtitle}, f.Findings)...)
 	if f.Provenance.Basis != "" {
 		method = slices.Insert(method, 0, "This is only experiment "+strings.Join(selection.ValuesOf(drawn.Runs, "experiment"), ", ")+".")
 	}
-	for _, note := range f.Notes {
-		method = append(method, asSentence(note))
-	}
-	if slices.Contains(selection.ValuesOf(drawn.Runs, "store"), "raftembed") { // the one store that a reader cannot look up
-		method = append(method, "raftembed is a minimal store on hashicorp/raft.")
-	}
+	f.Notes = slices.Concat(method, f.Notes)
 	f.Findings = nil
-	writeFooter(f, drawn, append(method, asSentence(stated.Phrase(condition.Time)))...)
+	if slices.Contains(selection.ValuesOf(drawn.Runs, "store"), "raftembed") { // the one store that a reader cannot look up
+		f.SlideFooter = append(f.SlideFooter, "raftembed is a minimal store on hashicorp/raft.")
+	}
+	f.SlideFooter = append(f.SlideFooter, asSentence(stated.Phrase(condition.Time)))
+	writeFooter(f, drawn, load...)
+}
+
+// sharedLabels returns the labels and faults that are part of the name of every series. No condition states them.
+func sharedLabels(l *comparison.Workload) (texts []string) {
+	for i, key := range l.Keys {
+		if len(l.Series) > 0 && (key == selection.Fault || strings.HasPrefix(key, selection.LabelPrefix)) && !selection.Varies(l.Runs, key) {
+			texts = append(texts, words(l.Keys, l.Series[0].Values)[i])
+		}
+	}
+	return texts
 }
 
 func joinSentences(texts ...string) (joined string) {
@@ -117,30 +128,39 @@ func (b *briefing) explain(f *chart.Figure, figures []workload.Figure, parts []c
 	}
 }
 
-// useBriefFooter makes a finished figure a slide.
-func useBriefFooter(f *chart.Figure, drawn *comparison.Workload, method ...string) {
+// useBriefFooter makes a finished figure a slide. Its subtitle has some kinds of conditions.
+func useBriefFooter(f *chart.Figure, drawn *comparison.Workload, stated ...condition.Kind) {
 	f.Brief = cmp.Or(f.Brief, &chart.Brief{})
 	f.Findings = nil
 	f.Finding = nil
-	writeFooter(f, drawn, method...)
+	writeFooter(f, drawn, stated...)
 }
 
-// writeFooter states the test bed and the method. The conditions that change the meaning of the values come first.
-func writeFooter(f *chart.Figure, drawn *comparison.Workload, method ...string) {
-	failover := condition.StateFailover(drawn.Runs)
-	if failover != "" { // it begins with a store's name, which keeps its case
-		f.Subtitle = strings.TrimSpace(asSentence(f.Subtitle) + " " + failover)
+// writeFooter adds the origin, the test bed and the date to a figure whose subtitle has some kinds of conditions.
+func writeFooter(f *chart.Figure, drawn *comparison.Workload, stated ...condition.Kind) {
+	for _, text := range []string{condition.StateOrigin(drawn.Runs), condition.StateFailover(drawn.Runs)} {
+		if text != "" { // it may begin with a store's name, which keeps its case
+			f.Subtitle = strings.TrimSpace(asSentence(f.Subtitle) + " " + text)
+		}
 	}
-	f.Conditions = condition.Of(drawn).Footer(f.Subtitle)
-	var caveats []string
-	for _, short := range caveatsOf(*f) {
-		caveats = append(caveats, short.sentence)
+	f.Conditions = condition.Of(drawn).Footer(stated...)
+	dates := condition.Dates(drawn)
+	if dates != "" {
+		f.SlideFooter = append(f.SlideFooter, "The runs are from "+dates+".")
 	}
 	for _, text := range f.Missing {
-		caveats = append(caveats, asSentence(text))
+		setWording(f, text, asSentence(text))
 	}
-	closing := "The runs are from " + describeDates(drawn) + "."
-	f.SlideFooter = slices.DeleteFunc(slices.Concat(caveats, method, []string{closing}), func(text string) bool { return text == "" })
+	isEmpty := func(text string) bool { return text == "" }
+	f.SlideFooter = slices.DeleteFunc(f.SlideFooter, isEmpty)
+	f.Notes = slices.DeleteFunc(document.Map(f.Notes, asSentence), isEmpty)
+}
+
+func setWording(f *chart.Figure, text, sentence string) {
+	if f.Wordings == nil {
+		f.Wordings = map[string]string{}
+	}
+	f.Wordings[text] = sentence
 }
 
 func asSentence(text string) string {

@@ -43,10 +43,10 @@ func (t timed) describe(f *chart.Figure, l *comparison.Workload) {
 		f.Subtitle += " " + format.Count(int(total.Errors), "request") + " failed."
 	}
 	Kind{omits: shownByTimeline}.footer(f, l)
+	f.SlideFooter = []string{"The p99 of under 100 requests is their slowest."}
 	describe(f, l, nil,
 		phrase.If(len(t.outages()) > 0, "No write succeeded in the dark band."),
-		"Latency is "+measuredFrom(l, l.Parts)+", with a point every "+format.ExactDuration(t.runTimeline.Width)+".",
-		"The p99 of under 100 requests is their slowest.")
+		"Latency is "+measuredFrom(l, l.Parts)+", with a point every "+format.ExactDuration(t.runTimeline.Width)+".")
 	f.Subtitle = fmt.Sprintf("Run %d: %s", run.ID, f.Subtitle)
 }
 

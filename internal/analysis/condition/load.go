@@ -122,16 +122,6 @@ func definedSize(definition *workload.Definition, runs []*comparison.Run) string
 	}))
 }
 
-func describeOrigin(runs []*comparison.Run) string {
-	sources := Distinct(runs, func(r *comparison.Run) string {
-		if r.Origin == nil {
-			return ""
-		}
-		return r.Origin.Source
-	})
-	return phrase.If(len(sources) > 0, "imported from "+alternatives(sources, "sources"))
-}
-
 // countOf formats the values of the key "nodes" or "threads", such as "3 nodes" or "1 to 5 nodes". It returns
 // "" if no run has a value, as with some imported results.
 func countOf(runs []*comparison.Run, key string) string {

@@ -9,7 +9,6 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/execution/bundled"
-	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // hasReads reports whether the read mode matters to a workload's results.
@@ -32,9 +31,17 @@ var readClauses = map[bundled.ReadPath]string{
 }
 
 func describeReads(runs []*comparison.Run) string {
-	modes := separately(Distinct(runs, readModeOf))
-	modes = strings.Replace(modes, string(driver.Sequential), "sequentially consistent", 1) // not an order of access
-	return cmp.Or(readClauses[bundled.ReadPath(modes)], phrase.If(modes != "", modes+" reads"))
+	modes := Distinct(runs, readModeOf)
+	if len(modes) == 1 && readClauses[bundled.ReadPath(modes[0])] != "" {
+		return readClauses[bundled.ReadPath(modes[0])]
+	}
+	for i, mode := range modes {
+		if mode == string(driver.Sequential) {
+			mode = "sequentially consistent" // not an order of access
+		}
+		modes[i] = mode + " reads"
+	}
+	return separately(modes)
 }
 
 // ReadMode returns an adjective such as "local " if it holds for the reads of all runs.

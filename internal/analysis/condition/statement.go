@@ -96,7 +96,7 @@ func Of(l *comparison.Workload, others ...*comparison.Run) (s Statement) {
 		addOnceIfEqual(Reads, describeReads)
 	}
 	add(Load, describeLoad(l))
-	add(Origin, describeOrigin(l.Runs))
+	s = append(s, originFacts(l.Runs)...)
 	add(Mix, describeMix(l))
 	add(Values, describeValues(l))
 	add(Nodes, describeNodes(l.Runs))
@@ -163,16 +163,17 @@ func (s Statement) merged() (merged Statement) {
 // Phrase joins the facts of some kinds with commas.
 func (s Statement) Phrase(kinds ...Kind) string { return strings.Join(s.Texts(kinds...), ", ") }
 
-// LoadBeyond returns the facts about the load that a text, such as a subtitle, does not have.
-func (s Statement) LoadBeyond(stated string) []string {
-	return slices.DeleteFunc(s.Texts(Load, Mix, Values, Emulated), func(text string) bool {
-		return strings.Contains(strings.ToLower(stated), strings.ToLower(strings.TrimPrefix(text, "on ")))
-	})
+// LoadBeyond returns the facts about the load, except those of some kinds that are stated elsewhere.
+func (s Statement) LoadBeyond(stated ...Kind) []string {
+	return s.Texts(slices.DeleteFunc([]Kind{Load, Mix, Values, Emulated}, func(kind Kind) bool { return slices.Contains(stated, kind) })...)
 }
 
-// Footer returns the sentences that a slide never omits.
-func (s Statement) Footer(subtitle string) (sentences []string) {
-	load := s.LoadBeyond(subtitle)
+// Footer returns the sentences that a slide never omits. Its subtitle states some kinds of facts about the load.
+func (s Statement) Footer(stated ...Kind) (sentences []string) {
+	for _, text := range s.Texts(Origin) {
+		sentences = append(sentences, finding.Capitalize(text)+".")
+	}
+	load := s.LoadBeyond(stated...)
 	reads := strings.Join(s.Only(Reads).merged().Texts(Reads), "; ")
 	if len(s.Only(Reads)) == 1 && s.Only(Reads)[0].Store == "" {
 		reads = finding.Capitalize(reads)

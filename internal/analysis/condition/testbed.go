@@ -56,7 +56,8 @@ func Read(ctx context.Context, from comparison.Detailed, l *comparison.Workload)
 	}
 	l.Details.Environments = environments
 	l.Details.GivenOptions = given
-	return nil
+	l.Details.Undated, err = readUndated(ctx, source, l.Runs)
+	return err
 }
 
 func readPlannedRuns(ctx context.Context, from testbedSource, experiment int64) ([]design.Run, error) {

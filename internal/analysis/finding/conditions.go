@@ -37,7 +37,7 @@ func (s *Summary) StateConditions(c Conditions, cases []Case) string {
 func (s *Summary) Obstacle(c Conditions) string {
 	w := writer{Summary: s}
 	switch {
-	case c.Unknown:
+	case c.Unknown && c.Unequal:
 		return "some guarantees are unknown"
 	case c.Unequal:
 		return "the guarantees differ" + w.listGuarantees(c.BySide)
@@ -53,6 +53,8 @@ func (w writer) stateConditions(c Conditions, cases []Case) string {
 	reason := w.Obstacle(c)
 	switch {
 	case reason != "":
+	case c.Unknown:
+		return "Some guarantees are unknown"
 	case len(c.Guarantees) > 1:
 		return "In each case the guarantees are the same"
 	case len(w.Sides) == 2:

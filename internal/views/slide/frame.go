@@ -8,6 +8,8 @@ import (
 	"gonum.org/v1/plot/font"
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
+
+	"github.com/benchctl/benchctl/core/format"
 )
 
 // Frame is the layout of the texts above and below the body of a slide.
@@ -39,7 +41,7 @@ func (s Slide) Frame(pen Pen, width vg.Length) (f Frame) {
 	add(pen.Title, 6, pen.Wrap(pen.Title, s.Title, room+tolerance))
 	f.Top += 10
 	footer, overflow := s.footer(pen, room+tolerance)
-	add(pen.Subtitle, 6, pen.Wrap(pen.Subtitle, s.Subtitle, room+tolerance))
+	add(pen.Subtitle, 6, pen.Wrap(pen.Subtitle, strings.Join(s.texts(Subject), " "), room+tolerance))
 	add(pen.Footer, 6, overflow)
 	add(pen.Warning, 8, s.warning(pen, room+tolerance))
 	f.Top += 22
@@ -76,43 +78,59 @@ func linesAllowed(room vg.Length) int {
 	return max(mostLines, int(math.Ceil(mostLines*(Width-2*Margin)/room.Points())))
 }
 
-// warning returns the lines of the first wording that fits, or else of the last.
-func (s Slide) warning(pen Pen, room vg.Length) (lines []string) {
-	for _, text := range s.Warning {
-		lines = pen.Wrap(pen.Warning, text, room)
-		if len(lines) <= linesAllowed(room) {
-			break
+// texts returns the facts that have a role, each once.
+func (s Slide) texts(role Role) (texts []string) {
+	for _, f := range s.Facts {
+		if f.Role == role && f.Text != "" && !slices.Contains(texts, f.Text) {
+			texts = append(texts, f.Text)
 		}
 	}
-	return lines
+	return texts
 }
 
-// footer returns the lines of the footer, and those of the test bed for which it has no room.
+// warning returns the red lines. If there are so many warnings that they would displace the body, it counts the last ones.
+func (s Slide) warning(pen Pen, room vg.Length) []string {
+	all := s.texts(Warning)
+	lines := func(texts []string) []string { return pen.Wrap(pen.Warning, strings.Join(texts, " "), room) }
+	shown := min(len(all), 1)
+	for shown < len(all) && len(lines(all[:shown+1])) <= 2*linesAllowed(room) {
+		shown++
+	}
+	if shown < len(all) {
+		return lines(append(all[:shown], "The file's description has "+format.Count(len(all)-shown, "more warning")+"."))
+	}
+	return lines(all)
+}
+
+// footer returns the lines of the footer, and those of the notes and conditions for which it has no room.
 func (s Slide) footer(pen Pen, room vg.Length) (footer, overflow []string) {
-	const essential = 2 // sentences of the method, which displace the test bed
 	most := linesAllowed(room)
 	lines := func(parts ...[]string) []string {
 		return pen.Wrap(pen.Footer, strings.Join(slices.Concat(parts...), " "), room)
 	}
-	var method, testbed []string
-	addMethod := func(sentences []string) {
-		for _, sentence := range sentences {
-			if len(lines(method, []string{sentence}, testbed)) <= most {
-				method = append(method, sentence)
-			}
+	var notes, conditions, displaced []string
+	for _, text := range s.texts(Note) {
+		if len(lines(notes, []string{text})) <= most {
+			notes = append(notes, text)
+		} else {
+			displaced = append(displaced, text)
 		}
 	}
-	first := min(essential, len(s.Method))
-	addMethod(s.Method[:first])
-	testbed = s.Testbed
-	for len(lines(method, testbed)) > most {
-		testbed = testbed[:len(testbed)-1]
+	for _, text := range s.texts(Condition) {
+		if len(lines(notes, conditions, []string{text})) <= most {
+			conditions = append(conditions, text)
+		} else {
+			displaced = append(displaced, text)
+		}
 	}
-	addMethod(s.Method[first:])
-	overflow = lines(s.Testbed[len(testbed):])
-	footer = slices.Concat(lines(method), lines(testbed))
+	for _, text := range s.texts(Detail) {
+		if len(lines(notes, []string{text}, conditions)) <= most {
+			notes = append(notes, text)
+		}
+	}
+	footer = slices.Concat(lines(notes), lines(conditions))
 	if len(footer) > most {
-		footer = lines(method, testbed)
+		footer = lines(notes, conditions)
 	}
-	return footer, overflow
+	return footer, lines(displaced)
 }

@@ -12,17 +12,31 @@ import (
 
 // Slide is the content of a slide. It has a table, panels, or only the frame.
 type Slide struct {
-	Title, Subtitle string
-	Number          string // such as "2 of 3"
-	// Warning holds some wordings of one warning, the longest first. The first that fits is drawn.
-	Warning []string
-	// Testbed and Method are the sentences of the footer. Those of Testbed that do not fit follow the subtitle, so
-	// none is lost. Method has the most important first, and those that do not fit are omitted.
-	Testbed, Method []string
-	Stores          []string // all that need a colour
-	Table           *Table
-	Panels          []Panel
+	Title  string
+	Number string   // such as "2 of 3"
+	Facts  []Fact   // in the order in which they are read
+	Stores []string // all that need a colour
+	Table  *Table
+	Panels []Panel
 }
+
+// Fact is a whole sentence in the frame of a slide.
+type Fact struct {
+	Role Role
+	Text string
+}
+
+// Role decides where a fact is drawn, and what happens if there is no room.
+type Role int
+
+// The roles. Notes and conditions that do not fit the footer follow the subtitle, so none is lost.
+const (
+	Subject   Role = iota // in the subtitle
+	Warning               // in the red line
+	Note                  // in the footer: how to read the values
+	Detail                // after the notes, if there is room
+	Condition             // at the end of the footer: the origin, the test bed and the settings
+)
 
 // Panel is a column of a slide, with groups of bars.
 type Panel struct {
@@ -42,7 +56,7 @@ const (
 	gutter     = 64 // between panels
 	lineHeight = 24
 	mostPanels = 3
-	mostLines  = 2 // of a warning, and of the footer
+	mostLines  = 2 // of the footer
 	smallLine  = 22
 )
 

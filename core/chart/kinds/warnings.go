@@ -1,0 +1,275 @@
+package kinds
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
+	measured "github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/values/warning"
+)
+
+// This file decides which caveats a chart shows, and words them.
+
+// concern is what a caveat means for the drawn results. Those before ofDoubt are red.
+type concern int
+
+const (
+	ofInvalid concern = iota
+	ofLostRuns
+	ofUnequal
+	ofFailures
+	ofOverload
+	ofWarmUp
+	ofDoubt   // in the footer
+	ofNothing // only in the file's description
+)
+
+// concernByKind lists the cautions that a chart shows whatever its title claims.
+var concernByKind = map[*warning.Kind]concern{
+	warning.RunsLostNodes:           ofLostRuns,
+	warning.UnequalGuarantees:       ofUnequal,
+	warning.DifferentTransports:     ofUnequal,
+	warning.MixedTLS:                ofUnequal,
+	warning.DurabilityContradicted:  ofUnequal,
+	warning.ReplicationContradicted: ofUnequal,
+	warning.OperationsFailed:        ofFailures,
+	warning.RateNotReached:          ofOverload,
+	warning.ColdStore:               ofWarmUp,
+	warning.NotSteady:               ofWarmUp,
+	warning.StoreClimbing:           ofWarmUp,
+	warning.ThroughputRising:        ofWarmUp,
+	warning.WarmUpNotSteady:         ofWarmUp,
+	warning.UnequalEffects:          ofDoubt,
+	warning.SyncedReads:             ofDoubt,
+	warning.NativeLock:              ofDoubt,
+	warning.RunsIncomplete:          ofDoubt,
+}
+
+// fixedSentences words the caveats that need none of their values on a chart.
+var fixedSentences = map[*warning.Kind]string{
+	warning.NotInterleaved:  "The sides were measured separately.",
+	warning.ShortPhase:      "Some phases ran for under 1 s.",
+	warning.RunsIncomplete:  "Some runs are incomplete.",
+	warning.OutageIsTimeout: "Some outages measure the operation timeout, not the store's recovery.",
+	warning.NoFailover:      "Some outages prove no failover, because the leader came back first.",
+}
+
+// topic identifies the caveats that share a sentence.
+type topic struct {
+	concern concern
+	code    string
+}
+
+func (cl claim) topicOf(c comparison.Caveat, l *comparison.Workload) topic {
+	t := topic{cl.concernOf(c, l), c.Code}
+	if t.concern == ofWarmUp {
+		t.code = ""
+	}
+	return t
+}
+
+func (cl claim) concernOf(c comparison.Caveat, l *comparison.Workload) concern {
+	kind := warning.Lookup(c.Code)
+	own, listed := concernByKind[kind]
+	affected := affectedSeries(cmp.Or(cl.drawn, l), c)
+	included := slices.Contains(cl.included, c.Code)
+	switch {
+	case invalidates(c, l):
+		return ofInvalid
+	case c.Severity == measured.SeverityInvalid && len(c.Affects) == 0:
+		return ofLostRuns
+	case own == ofFailures && (affected == nil || cl.ofFaults):
+		return ofDoubt
+	case own == ofWarmUp && included && !slices.ContainsFunc(affected, func(s *comparison.Series) bool { return s.Runs == 1 }):
+		return ofNothing
+	case listed && affected != nil:
+		return own
+	}
+	w := c.Warning
+	w.Severity = cl.severityOf(c)
+	if !listed && w.Severity != "" && !included && warning.Threatens(w, cl.lead) {
+		return ofDoubt
+	}
+	return ofNothing
+}
+
+// affectedSeries returns the series for which some caveats are more than a note.
+func affectedSeries(l *comparison.Workload, caveats ...comparison.Caveat) (affected []*comparison.Series) {
+	names := map[string]bool{} // "" stands for all
+	for _, c := range caveats {
+		if len(c.Affects) == 0 && c.Severity != measured.SeverityNote {
+			names[""] = true
+		}
+		for _, a := range c.Affects {
+			names[a.Series] = names[a.Series] || a.Severity != measured.SeverityNote
+		}
+	}
+	for _, s := range l.Series {
+		if names[""] || names[s.Name] {
+			affected = append(affected, s)
+		}
+	}
+	return affected
+}
+
+// sentence words the caveats on a topic, or returns "" if the chart does not show them.
+func (t topic) sentence(drawn *comparison.Workload, caveats []comparison.Caveat) string {
+	if t.concern == ofNothing {
+		return ""
+	}
+	worst := slices.MaxFunc(caveats, func(a, b comparison.Caveat) int { return warning.Compare(a.Warning, b.Warning) })
+	kind := warning.Lookup(worst.Code)
+	affected := affectedSeries(drawn, caveats...)
+	who := nameSeries(drawn, affected)
+	message := storename.Of(drawn.Runs).Renamer()(cmp.Or(worst.Message, worst.Text))
+	switch {
+	case t.concern == ofInvalid && kind == warning.OperationsFailed && affected != nil:
+		return invalidResult + describeFailures(who, affected)
+	case t.concern == ofInvalid:
+		return "Invalid result of " + who + ": " + message + "."
+	case kind == warning.RunsIncomplete && t.concern == ofLostRuns:
+		return format.Count(int(worst.Numbers["violations"]), "run") + " violated a guarantee, first " + storename.LabelAll(worst.Strings["first"]) + "."
+	case kind == warning.RunsLostNodes:
+		return "The chart omits " + format.Count(int(worst.Numbers["runs"]), "run") + " that lost a node."
+	case kind == warning.UnequalGuarantees:
+		return "Not like for like: " + describeUnequal(drawn) + "."
+	case kind == warning.OperationsFailed && affected == nil:
+		return "A few requests failed."
+	case kind == warning.OperationsFailed:
+		return capital(describeFailures(who, affected))
+	case t.concern == ofOverload:
+		return who + " " + warning.DidNotKeepUp + " with the rate."
+	case t.concern == ofWarmUp && slices.ContainsFunc(caveats, func(c comparison.Caveat) bool { return c.Code == warning.ColdStore.Code }):
+		return "Measured cold, or while still warming up: " + who + "."
+	case t.concern == ofWarmUp:
+		return "Still warming up: " + who + "."
+	case fixedSentences[kind] != "":
+		return fixedSentences[kind]
+	case worst.Runs > 0 && len(affected) > 0 && len(affected) < len(drawn.Series):
+		return "For " + who + ": " + message + "."
+	case kind == nil || strings.HasPrefix(kind.Template, "{"): // it may begin with a store's name, which keeps its case
+		return message + "."
+	}
+	return asSentence(message)
+}
+
+// describeFailures states the highest error rate among the operations of some series.
+func describeFailures(who string, series []*comparison.Series) string {
+	var worst float64
+	var text string
+	rates := map[string]bool{}
+	for _, s := range series {
+		for _, o := range s.Operations {
+			own, _ := warning.StateFailed(o.Errors, o.Ops+o.Errors)
+			rates[own] = true
+			rate := float64(o.Errors) / float64(max(o.Ops+o.Errors, 1))
+			if rate > worst {
+				worst = rate
+				text = own
+			}
+		}
+	}
+	if len(rates) > 1 {
+		text += " in the worst case"
+	}
+	return "of the requests to " + who + ", " + cmp.Or(text, "some failed") + "."
+}
+
+// describeUnequal names every side with the part of its guarantees in which the sides differ.
+func describeUnequal(l *comparison.Workload) string {
+	writes, reads := map[string]bool{}, map[string]bool{}
+	var promises []string
+	series := map[string][]*comparison.Series{}
+	for _, s := range l.Series {
+		for _, row := range s.Rows {
+			promise := row.Run.Value("promise")
+			if !slices.Contains(series[promise], s) {
+				promises = appendOnce(promises, promise)
+				series[promise] = append(series[promise], s)
+			}
+			ofWrites, ofReads := row.Guarantees.PromiseParts()
+			writes[ofWrites] = true
+			reads[ofReads] = true
+		}
+	}
+	if len(promises) < 2 {
+		return "some guarantees of " + nameSeries(l, l.Series) + " are unknown"
+	}
+	var sides []string
+	for _, promise := range promises {
+		text := cmp.Or(promise, "unknown guarantees")
+		own := series[promise]
+		rows := own[0].Rows
+		row := rows[slices.IndexFunc(rows, func(r *comparison.Row) bool { return r.Run.Value("promise") == promise })]
+		ofWrites, ofReads := row.Guarantees.PromiseParts()
+		switch {
+		case len(reads) == 1 && len(writes) > 1:
+			text = ofWrites
+		case len(writes) == 1 && len(reads) > 1:
+			text = ofReads
+		}
+		sides = append(sides, text+" for "+nameSeries(l, own))
+	}
+	return strings.Join(sides, "; ")
+}
+
+// nameSeries names some series of a workload by as few keys as set them apart from the others, or else counts them.
+func nameSeries(l *comparison.Workload, some []*comparison.Series) string {
+	const mostNamed = 4
+	if len(some) == 0 {
+		return "a setup that is not drawn"
+	}
+	choices := [][]string{nil}
+	var varying []string
+	for _, key := range l.Keys {
+		if key != "store" && selection.Varies(l.Runs, key) {
+			choices = append(choices, []string{key})
+			varying = append(varying, key)
+		}
+	}
+	setupOf := func(s *comparison.Series, keys []string) string {
+		var texts []string
+		for i, word := range words(l.Keys, s.Values) {
+			if slices.Contains(keys, l.Keys[i]) {
+				texts = append(texts, cmp.Or(word, "the default "+selection.Short(l.Keys[i])))
+			}
+		}
+		return joinWords(texts...)
+	}
+	names := storename.Of(l.Runs)
+	for _, keys := range append(choices, varying) {
+		var stores []string
+		setups := map[string][]string{}
+		for _, s := range some {
+			stores = appendOnce(stores, s.Store)
+			setups[s.Store] = appendOnce(setups[s.Store], setupOf(s, keys))
+		}
+		isMistaken := func(s *comparison.Series) bool {
+			return !slices.Contains(some, s) && slices.Contains(setups[s.Store], setupOf(s, keys))
+		}
+		var texts []string
+		named := 0
+		for _, store := range stores {
+			text := names.Name(store)
+			if keys != nil {
+				text += " with " + strings.Join(setups[store], " or ")
+			}
+			texts = append(texts, text)
+			named += len(setups[store])
+		}
+		if (keys == nil || named <= mostNamed) && !slices.ContainsFunc(l.Series, isMistaken) {
+			return finding.List(texts)
+		}
+	}
+	var stores []string
+	for _, s := range some {
+		stores = appendOnce(stores, names.Name(s.Store))
+	}
+	return format.Count(len(some), "setup") + " of " + finding.List(stores)
+}
