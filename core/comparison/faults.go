@@ -79,7 +79,7 @@ func ofThread(f record.Fault) (ns float64, over bool) {
 // firstAckOf returns the time until a write that started after a fault was acknowledged.
 func firstAckOf(f record.Fault) (ns float64, over bool) { return timeOf(f.Recovery.FirstAck) }
 
-// RecoveredOf returns how long throughput took to recover after a fault, and whether it did.
+// RecoveredOf returns how long writes and throughput took to recover after a fault, and whether they did.
 func RecoveredOf(f record.Fault) (ns float64, over bool) { return metric.Recovery(f) }
 
 func timeOf(d *time.Duration) (ns float64, over bool) {
@@ -189,7 +189,7 @@ func faultOf(of Part, runs []*Run) Fault {
 		if one.Recovery.FirstAck == nil {
 			f.Silent++
 		}
-		if one.Recovery.Recovered == nil && (!one.EndsPhase || one.Recovery.FirstAck == nil) {
+		if one.Recovery.FirstAck == nil || one.Recovery.Recovered == nil && !one.EndsPhase {
 			f.NotBack++
 		}
 	}

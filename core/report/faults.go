@@ -199,8 +199,11 @@ func faultImpactCells(f record.Fault, settings comparison.OutageSettings) []stri
 	}
 	if r.RateBefore > 0 {
 		lost = format.Integer(int64(math.Round(r.LostOps)))
-		if r.Recovered != nil || !f.EndsPhase {
-			back = formatObserved(r.Recovered)
+		ns, recovered := metric.Recovery(f)
+		if recovered {
+			back = format.Duration(time.Duration(ns))
+		} else if !f.EndsPhase {
+			back = formatObserved(nil)
 		}
 	}
 	latency := func(d time.Duration) string {

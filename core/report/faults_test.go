@@ -3,6 +3,7 @@ package report
 import (
 	"bytes"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -166,6 +167,32 @@ func TestTheHeadlineBeginsWithTheMetricThatFitsTheFault(t *testing.T) {
 			headline := comparisontest.Workload(t, records).Summarize().Headline
 			if !regexp.MustCompile("^([^;]*: )?" + c.want).MatchString(headline) {
 				t.Errorf("%+v: %s", c.fault, headline)
+			}
+		}
+	}
+}
+
+func TestTablesShowNoRecoveryBeforeTheEndOfItsOutage(t *testing.T) {
+	for _, c := range []struct {
+		firstAck        *time.Duration
+		ofSeries, ofRun string
+	}{
+		{new(1200 * time.Millisecond), "1.20 s", "1.20 s"},
+		{nil, "not recovered", "not seen"},
+	} {
+		one := killed()[0]
+		for _, f := range one.Faults {
+			f.Recovery.FirstAck = c.firstAck
+			f.Recovery.Recovered = new(30 * time.Millisecond)
+		}
+		tables := map[string]Table{
+			"series": Faults(comparisontest.Workload(t, []comparisontest.Record{one})),
+			"run":    faults(record.Account{Faults: one.Faults}),
+		}
+		for name, want := range map[string]string{"series": c.ofSeries, "run": c.ofRun} {
+			got := tables[name].Rows[0][slices.Index(tables[name].Columns, Column{"recovery time", true})]
+			if got != want {
+				t.Errorf("%s: %q, want %q", name, got, want)
 			}
 		}
 	}

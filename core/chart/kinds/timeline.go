@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/values/errkind"
+	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/views/slide"
 )
@@ -151,7 +152,7 @@ func (t timed) addLoad(to *strips, l *comparison.Workload) {
 func (t timed) readsDuringOutage() bool {
 	const visible = 0.25 // of the usual throughput
 	return slices.ContainsFunc(t.faults, func(f measured.Fault) bool {
-		return stoppedWrites(f) && float64(f.Recovery.Reads) > visible*f.Recovery.RateBefore*f.Recovery.Outage.Seconds()
+		return metric.StoppedWrites(f) && float64(f.Recovery.Reads) > visible*f.Recovery.RateBefore*f.Recovery.Outage.Seconds()
 	})
 }
 
@@ -361,15 +362,10 @@ func (t timed) phases() (spans chart.Spans) {
 	return spans
 }
 
-// stoppedWrites reports whether a fault's outage stands out from the usual pauses between writes.
-func stoppedWrites(f measured.Fault) bool {
-	return f.Recovery != nil && f.Recovery.Outage > max(2*f.Recovery.OutageBefore, 50*time.Millisecond)
-}
-
 // outages returns a band for each outage that began with its fault. The archive does not say when any other began.
 func (t timed) outages() (bands chart.Bands) {
 	for _, f := range t.faults {
-		if !stoppedWrites(f) {
+		if !metric.StoppedWrites(f) {
 			continue
 		}
 		length := t.runTimeline.Phase(f.Phase).Ended - f.Injected

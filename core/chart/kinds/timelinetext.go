@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	measured "github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
@@ -34,8 +35,9 @@ func (t timed) describe(f *chart.Figure, l *comparison.Workload) {
 		f.Title = slideTitle(l, append(claims, "")...)
 	}
 	f.Title = cmp.Or(f.Title, "What happened to "+store+" during the run?")
-	if len(t.faults) == 1 && stoppedWrites(t.faults[0]) && t.faults[0].Recovery.Recovered != nil {
-		f.Subtitle += " Throughput was back after " + format.Duration(*t.faults[0].Recovery.Recovered)
+	back, recovered := t.recoveryTime()
+	if recovered {
+		f.Subtitle += " Throughput was back after " + formatNanoseconds(back)
 		timedOut := slices.ContainsFunc(l.Caveats, func(c comparison.Caveat) bool { return c.Code == warning.OutageIsTimeout.Code })
 		f.Subtitle += phrase.If(timedOut, ", but threads waited for benchctl's timeout of "+format.ExactDuration(run.Setup.Timeout)) + "."
 	}
@@ -50,6 +52,14 @@ func (t timed) describe(f *chart.Figure, l *comparison.Workload) {
 	f.Subtitle = fmt.Sprintf("Run %d: %s", run.ID, f.Subtitle)
 }
 
+// recoveryTime returns the recovery time of a run's only fault, if that fault stopped the writes.
+func (t timed) recoveryTime() (ns float64, recovered bool) {
+	if len(t.faults) != 1 || !metric.StoppedWrites(t.faults[0]) {
+		return 0, false
+	}
+	return metric.Recovery(t.faults[0])
+}
+
 // stateOutage returns some wordings of the longest outage, or none if one is unknown or only reflects the timeout.
 func (t timed) stateOutage(l *comparison.Workload, store string) []string {
 	unknown := func(f measured.Fault) bool { return f.Recovery == nil }
@@ -62,7 +72,7 @@ func (t timed) stateOutage(l *comparison.Workload, store string) []string {
 	switch {
 	case slices.ContainsFunc(t.faults, func(f measured.Fault) bool { return f.Recovery.FirstAck == nil }):
 		effect = store + " accepted no writes for at least " + length
-	case !stoppedWrites(worst):
+	case !metric.StoppedWrites(worst):
 		effect = store + " paused writes for at most " + length
 	}
 	if len(t.faults) > 1 {

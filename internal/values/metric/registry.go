@@ -54,7 +54,7 @@ var registry = []Metric{
 		Phrases: Phrases{ChartNoun: "outage time", Missing: "longer than the rest of the phase", Unended: "had not resumed writes when the phase ended",
 			Verb: "resumes writes", PluralVerb: "resume writes", Than: "as fast as", Leads: "resumes writes first", Ahead: "as fast"},
 		Group: Faults, Unit: Nanoseconds, Better: Lower, Scope: Fault, Default: true, OfFault: Outage},
-	{Name: "recovery", Label: "recovery time", Short: "recovery time", Heading: "recovery time", Help: "time from a fault until throughput had recovered",
+	{Name: "recovery", Label: "recovery time", Short: "recovery time", Heading: "recovery time", Help: "time from a fault until writes and throughput had recovered",
 		Group: Faults, Unit: Nanoseconds, Better: Lower, Scope: Fault, Default: true, OfFault: Recovery},
 	period(Metric{Name: Restart, Label: "restart time", Short: "restart time", Heading: "restart", Help: "time from starting nodes again until they serve clients"},
 		func(f record.Fault) time.Duration { return f.Restart }, "kill", "stop", "power"),
@@ -191,12 +191,23 @@ func Outage(f record.Fault) (ns float64, over bool) {
 	return float64(f.Recovery.Outage), f.Recovery.FirstAck != nil
 }
 
-// Recovery returns how long throughput took to recover after a fault, and whether it did.
+// Recovery returns how long writes and throughput took to recover after a fault, and whether they did. The
+// stored time counts all operations, so local reads alone can restore it while no write succeeds.
 func Recovery(f record.Fault) (ns float64, over bool) {
-	if f.Recovery.Recovered == nil {
+	r := f.Recovery
+	if r.Recovered == nil || r.FirstAck == nil {
 		return 0, false
 	}
-	return float64(*f.Recovery.Recovered), true
+	back := max(*r.Recovered, r.Outage)
+	if StoppedWrites(f) { // otherwise the first acknowledgement only tells when the next write was due
+		back = max(back, *r.FirstAck)
+	}
+	return float64(back), true
+}
+
+// StoppedWrites reports whether a fault's outage stands out from the usual pauses between writes.
+func StoppedWrites(f record.Fault) bool {
+	return f.Recovery != nil && f.Recovery.Outage > max(2*f.Recovery.OutageBefore, 50*time.Millisecond)
 }
 
 // Memory is the name of the metric for the servers' peak memory.
