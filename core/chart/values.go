@@ -120,7 +120,10 @@ func (p Point) said(of Panel) string {
 		}
 		return of.Rows[row] + " (" + of.X.Unit.measured(p.Across.Low) + " to " + of.X.Unit.measured(p.Across.High) + ")"
 	}
-	text := of.Y.Unit.measured(p.Y) + " at " + of.X.Unit.measured(p.X)
+	text := of.Y.Unit.measured(p.Y)
+	if of.X.Names == nil || of.X.Unit != Count { // otherwise the position is no quantity
+		text += " at " + of.X.Unit.measured(p.X)
+	}
 	if p.Label != "" {
 		text = p.Label + ", " + text
 	}

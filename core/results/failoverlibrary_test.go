@@ -98,7 +98,11 @@ func TestTheAnswerLeadsWithTheLibrarysClients(t *testing.T) {
 			var printed bytes.Buffer
 			check(t, report.OnePager{Comparison: compared}.WriteText(&printed))
 			f := drawSlidesOf(t, compared.Workloads[0], kinds.OfSizing()[2:])[0]
-			slide := slices.Concat([]string{f.Title, f.Subtitle}, f.Findings, f.SlideFooter, f.Panels[1].Marks[1].(chart.Points).Key)
+			slide := slices.Concat([]string{f.Title, f.Subtitle}, f.Findings, f.SlideFooter)
+			for _, p := range f.Panels {
+				slide = append(slide, p.Title+": "+p.Marks[1].(chart.Points).Key[1])
+				slide = append(slide, p.Findings...)
+			}
 			for _, text := range []string{printed.String(), strings.Join(slide, " ")} {
 				expectFacts(t, []string{text}, c.says...)
 				if strings.Contains(text, c.omits) {
@@ -107,7 +111,7 @@ func TestTheAnswerLeadsWithTheLibrarysClients(t *testing.T) {
 			}
 			if slices.Equal(c.says, stuck) {
 				expectFacts(t, []string{printed.String()}, "> 16.0 s")
-				expectFacts(t, slide, "etcd: not within 16 s")
+				expectFacts(t, slide, "etcd: silence, not within 16 s")
 			}
 			if name == "tuned" {
 				brief := kinds.OfSizing()[2:]
@@ -127,11 +131,11 @@ func TestTheFailoverSlideReachesTheTimeOfItsLabel(t *testing.T) {
 	compared := sizeWithLibraries(t, 1, func(etcd []comparison.Outage) { etcd[1].Library.Back = 21 * time.Second })
 	f := drawSlidesOf(t, compared.Workloads[0], kinds.OfSizing()[2:])[0]
 	expectFacts(t, []string{f.Title}, "etcd's clients need keep-alive")
-	silence := f.Panels[1]
-	expectFacts(t, silence.Marks[1].(chart.Points).Key, "etcd: not within 21 s")
-	markers := silence.Marks[1].(chart.Points).Series[0]
-	if len(markers) != 1 || markers[0].X != 21 || markers[0].Y != 0.667 || silence.X.High < 21 {
-		t.Errorf("the markers are %+v, on an axis up to %v", markers, silence.X.High)
+	etcd := f.Panels[0]
+	expectFacts(t, etcd.Marks[1].(chart.Points).Key, "silence, not within 21 s")
+	markers := etcd.Marks[1].(chart.Points).Series[1]
+	if len(markers) != 1 || markers[0].X != 21 || markers[0].Y != 0.667 || etcd.X.High < 21 {
+		t.Errorf("the markers are %+v, on an axis up to %v", markers, etcd.X.High)
 	}
 }
 

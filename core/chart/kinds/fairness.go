@@ -21,7 +21,7 @@ import (
 // relative to an equal share, and each thread's p99 latency.
 func fairness(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	l, alone := multiThreaded(l)
-	axis := &chart.Axis{Low: -0.5}
+	axis, starts := threadAxis(l)
 	var shares, slowest []chart.Panel
 	var drawn []comparison.Part
 	var without missing
@@ -30,8 +30,7 @@ func fairness(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		share, p99 := chart.Points{}, chart.Points{}
 		empty := true
 		for i, s := range l.Series {
-			threads := threadsOf(l, s, part, 0.6*((float64(i)+0.5)/float64(len(l.Series))-0.5))
-			axis.High = max(axis.High, float64(len(threads.share))-0.5)
+			threads := threadsOf(l, s, part, starts[i])
 			share.Series, p99.Series = append(share.Series, threads.share), append(p99.Series, threads.p99)
 			empty = empty && len(threads.share) == 0
 			if len(threads.p99) < len(threads.share) {
@@ -46,11 +45,6 @@ func fairness(l *comparison.Workload, _ Options) (chart.Figure, error) {
 		shares = append(shares, chart.Panel{YLabel: part.Name + ", share (1 = even split)", X: axis, Marks: []chart.Mark{fair, share}})
 		slowest = append(slowest, chart.Panel{YLabel: part.Name + ", p99 latency", X: axis, Y: chart.Scale{Unit: chart.Time}, Marks: []chart.Mark{p99}})
 		addTargets(&slowest[len(slowest)-1], l, workload.FigureP99, part)
-	}
-	if axis.High < mostPlaces {
-		for thread := range int(axis.High + 0.5) {
-			axis.Places = append(axis.Places, float64(thread))
-		}
 	}
 	chart.Align(shares)
 	chart.Match(slowest)
@@ -112,15 +106,32 @@ func hasThreadP99(p chart.Panel) bool {
 	return slices.ContainsFunc(p.Marks[0].(chart.Points).Series, func(points []chart.Point) bool { return len(points) > 0 })
 }
 
-// mostPlaces is the thread count up to which each thread gets a tick.
-const mostPlaces = 50
+// threadAxis gives each series its own stretch of the axis, so that no series hides another. It returns
+// the position of each series' first thread.
+func threadAxis(l *comparison.Workload) (axis *chart.Axis, starts []float64) {
+	lasts := make([]int, len(l.Series))
+	for i, s := range l.Series {
+		for _, r := range s.Rows {
+			lasts[i] = max(lasts[i], r.Threads-1, len(l.Details.Threads[r])-1)
+		}
+	}
+	gap := max(slices.Max(lasts)/3, 1)
+	axis = &chart.Axis{}
+	start := 0
+	for _, last := range lasts {
+		starts = append(starts, float64(start))
+		axis.Places = append(axis.Places, float64(start), float64(start+last))
+		axis.Names = append(axis.Names, "0", format.Integer(last))
+		start += last + gap
+	}
+	return axis, starts
+}
 
 // byThread holds a series' per-thread results, as medians over its runs.
 type byThread struct{ share, p99 []chart.Point }
 
-// threadsOf computes a series' per-thread points. `shift` offsets the points horizontally,
-// so that equal values of different series do not hide each other.
-func threadsOf(l *comparison.Workload, s *comparison.Series, of comparison.Part, shift float64) byThread {
+// threadsOf computes a series' per-thread points. The first thread is at `start`.
+func threadsOf(l *comparison.Workload, s *comparison.Series, of comparison.Part, start float64) byThread {
 	var shares, p99s [][]float64 // by thread, and then by run
 	for _, totals := range totalsOf(l, s, of) {
 		ops := int64(0)
@@ -139,7 +150,7 @@ func threadsOf(l *comparison.Workload, s *comparison.Series, of comparison.Part,
 	}
 	var by byThread
 	for i := range shares {
-		x := float64(i) + shift
+		x := start + float64(i)
 		by.share = append(by.share, chart.Point{X: x, Y: stats.Summarize(shares[i]).Value})
 		if len(p99s[i]) == len(shares[i]) { // slow runs lack a p99, so a median of the others would be biased
 			by.p99 = append(by.p99, chart.Point{X: x, Y: stats.Summarize(p99s[i]).Value})

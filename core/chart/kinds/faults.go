@@ -19,6 +19,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
@@ -73,7 +74,7 @@ func leadingCosts(l *comparison.Workload) (costs []faultCost) {
 	return costs
 }
 
-// spans are the durations whose distributions the recovery chart shows.
+// spans are the durations that the recovery chart shows.
 var spans = [...]struct {
 	name   string
 	figure workload.Figure
@@ -126,16 +127,21 @@ func outage(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	if len(f.Panels) == len(costsOfFaults) {
 		f.Title = stateOutages(l, "Writes stopped for ", func(f *comparison.Fault) float64 { return f.Outage.Value })
 	}
+	explainEndless(&f, "an arrow means no recovery in at least half of the runs")
+	explainWhiskers(&f)
+	f.Notes = append(f.Notes, document.Map(l.FailureDetection(), storename.LabelAll)...)
+	return f, nil
+}
+
+// explainEndless adds a note if some bars never end, and says so if none does.
+func explainEndless(f *chart.Figure, note string) {
 	endless := func(e stats.Estimate) bool { return math.IsInf(e.Value, 1) }
 	if slices.ContainsFunc(f.Estimates(), endless) {
-		f.Notes = append(f.Notes, "an arrow means no recovery in at least half of the runs")
+		f.Notes = append(f.Notes, note)
 	}
 	if len(slices.DeleteFunc(f.Estimates(), endless)) == 0 {
 		f.Missing = append(f.Missing, "the outage did not finish in most runs")
 	}
-	explainWhiskers(&f)
-	f.Notes = append(f.Notes, document.Map(l.FailureDetection(), storename.LabelAll)...)
-	return f, nil
 }
 
 // stateOutages returns a title with the outage of each of one or two stores, or "" if that needs more words.
@@ -154,20 +160,96 @@ func stateOutages(l *comparison.Workload, opening string, of func(*comparison.Fa
 	return opening + strings.Join(clauses, " and ")
 }
 
-// recovery shows the distributions of outage and recovery times for each kind of fault.
+// recovery shows the outage and recovery time of every fault: as distributions, or as bars if the faults are few.
 func recovery(l *comparison.Workload, o Options) (chart.Figure, error) {
 	title := stateOutages(l, "The median outage is ", func(f *comparison.Fault) float64 { return medianOf(durationsOf(f, comparison.OutageOf)) })
 	f := figure(title, withoutWrites, l)
+	if slices.ContainsFunc(l.Series, distributed) {
+		drawDistributions(&f, l, o)
+	} else {
+		drawEachFault(&f, l, o)
+	}
+	f.Notes = append(f.Notes, document.Map(l.FailureDetection(), storename.LabelAll)...)
+	if o.Published {
+		return ofOthers(f, l)
+	}
+	return f, nil
+}
+
+// drawEachFault draws a bar for each fault, in the order of their injection.
+func drawEachFault(f *chart.Figure, l *comparison.Workload, o Options) {
+	rows := partRows{setupRowsOf(l), l.Suffered()}
+	f.Series = rows.stores
+	f.Notes = append(f.Notes, "each bar is one fault")
+	faults := inPartRows(rows, func(s *comparison.Series, part comparison.Part) []measured.Fault {
+		return cmp.Or(s.Fault(part), &comparison.Fault{}).All
+	})
+	for _, span := range spans {
+		panel := rows.panel(capital(span.name), chart.Time)
+		names := panel.Groups
+		panel.Groups = nil
+		bars := chart.Bars{Estimates: make(chart.Estimates, len(faults))}
+		var parts []comparison.Part
+		for row, name := range names {
+			most := 0
+			for _, own := range faults {
+				most = max(most, len(own[row]))
+			}
+			for n := range most {
+				panel.Groups = append(panel.Groups, joinWords(name, phrase.If(most > 1, "fault "+format.Integer(n+1))))
+				parts = append(parts, rows.parts[row/len(rows.names)])
+				for i, own := range faults {
+					bars.Estimates[i] = append(bars.Estimates[i], nthDuration(own[row], n, span.figure, span.of))
+				}
+			}
+		}
+		panel.Marks = []chart.Mark{bars}
+		addTargets(&panel, l, span.figure, parts...)
+		if o.Published && span.figure == workload.FigureOutage {
+			panel.Marks = append(panel.Marks, publishedElections())
+		}
+		f.Panels = append(f.Panels, panel)
+	}
+	chart.Align(f.Panels)
+	explainEndless(f, "an arrow means no recovery")
+}
+
+// nthDuration returns the bar of one fault. It is empty if there is no such fault, or if its recovery could not be observed.
+func nthDuration(faults []measured.Fault, n int, figure workload.Figure, of func(measured.Fault) (float64, bool)) stats.Estimate {
+	if n >= len(faults) {
+		return stats.Estimate{}
+	}
+	one := faults[n]
+	ns, over := of(one)
+	switch {
+	case over:
+		return singleValue(ns)
+	case figure == workload.FigureRecovery && one.Recovery.FirstAck != nil && (one.Recovery.RateBefore == 0 || one.EndsPhase):
+		return stats.Estimate{}
+	}
+	return chart.Endless(1)
+}
+
+// drawDistributions draws a panel for each duration and kind of fault. A series with few faults has a point for each.
+func drawDistributions(f *chart.Figure, l *comparison.Workload, o Options) {
 	f.Series = legend(l)
 	f.XLabel = "share of the faults, from the shortest"
 	f.Columns = len(spans)
+	f.Notes = append(f.Notes, "each step is one fault")
 	axis := &chart.Axis{Unit: chart.Share, High: 1, Places: []float64{0, 0.5, 1}, Names: []string{"0 %", "50 %", "100 %"}}
 	for _, part := range l.Suffered() {
 		for _, span := range spans {
 			var curves chart.Curves
 			for _, s := range l.Series {
 				times := durationsOf(s.Fault(part), span.of)
-				curves.Series = append(curves.Series, steps(times))
+				if len(times) >= fewestDistributed {
+					curves.Series = append(curves.Series, steps(times))
+				} else {
+					curves.Series = append(curves.Series, separatePoints(times))
+				}
+				if len(times) > 0 && len(times) < fewestDistributed {
+					f.Notes = appendOnce(f.Notes, "a point without a line is one fault")
+				}
 				if slices.Contains(times, math.Inf(1)) {
 					f.Notes = appendOnce(f.Notes, "a line ends early, or is absent, if the other faults had no recovery")
 				}
@@ -191,11 +273,17 @@ func recovery(l *comparison.Workload, o Options) (chart.Figure, error) {
 			chart.Match(f.Panels[len(f.Panels)-1:])
 		}
 	}
-	f.Notes = append(f.Notes, document.Map(l.FailureDetection(), storename.LabelAll)...)
-	if o.Published {
-		return ofOthers(f, l)
+}
+
+// separatePoints returns a labelled point for each of some sorted durations that ended, with gaps between them.
+func separatePoints(times []float64) (points []chart.Point) {
+	for i, t := range times {
+		if !math.IsInf(t, 1) {
+			x := (float64(i) + 0.5) / float64(len(times))
+			points = append(points, chart.Point{X: x, Y: t, Label: formatNanoseconds(t)}, chart.Point{X: x, Y: math.NaN()})
+		}
 	}
-	return f, nil
+	return points
 }
 
 // durationsOf returns a duration of each fault in ascending order. One that never ended is infinite.

@@ -4,14 +4,19 @@ import (
 	"errors"
 	"math"
 	"math/rand/v2"
+	"reflect"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	measured "github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/results"
 )
 
 // faulted returns ten repeats of three stores, in which the leader and then a follower are
@@ -119,5 +124,108 @@ func TestATitleStatesOnlyOutagesThatEnded(t *testing.T) {
 				t.Errorf("%s without %s: %q", kind, omitted, title)
 			}
 		}
+	}
+}
+
+func TestNoDrawnRecoveryPrecedesTheEndOfItsOutage(t *testing.T) {
+	for seed := range uint64(20) {
+		rng := rand.New(rand.NewPCG(seed, 3))
+		repeats := 1 + rng.IntN(4)
+		all := only(faulted(), func(r record) bool { return r.Repeat < repeats })
+		for _, r := range all {
+			for _, f := range r.Faults {
+				f.Recovery.Recovered = new(time.Duration(2 * rng.Float64() * float64(f.Recovery.Outage)))
+				if rng.IntN(8) == 0 { // reads keep the throughput up, but writes never resume
+					f.Recovery.FirstAck = nil
+				}
+			}
+		}
+		for _, kind := range []string{"outage", "recovery"} {
+			panels := figureOf(t, kind, all).Panels
+			outages := slices.Concat(valuesIn(panels[0])...)
+			for i, back := range slices.Concat(valuesIn(panels[len(panels)-1])...) {
+				if back.N == 0 || back.Value < outages[i].Value {
+					t.Errorf("seed %d, %s: recovery %+v, outage %+v", seed, kind, back, outages[i])
+				}
+			}
+		}
+	}
+}
+
+func TestRecoveryDrawsABarForEachOfFewFaults(t *testing.T) {
+	for repeats, rows := range map[int][]string{
+		1: {"kill:leader", "kill:follower"},
+		2: {"kill:leader, fault 1", "kill:leader, fault 2", "kill:follower, fault 1", "kill:follower, fault 2"},
+	} {
+		all := only(faulted(), func(r record) bool { return r.Store == "etcd" && r.Repeat < repeats })
+		all[0].Faults[0].Recovery.Recovered = nil
+		all[0].Faults[1].Recovery.Recovered = nil
+		all[0].Faults[1].EndsPhase = true
+		f := figureOf(t, "recovery", all)
+		if !slices.Equal(f.Panels[0].Groups, rows) {
+			t.Fatalf("rows %q, want %q", f.Panels[0].Groups, rows)
+		}
+		for i, e := range valuesIn(f.Panels[0])[0] {
+			want := all[i%repeats].Faults[i/repeats].Recovery.Outage
+			if e.Value != float64(want) {
+				t.Errorf("%s: %v, want %v", rows[i], e.Value, want)
+			}
+		}
+		back := valuesIn(f.Panels[1])[0]
+		if !math.IsInf(back[0].Value, 1) || back[repeats].N != 0 {
+			t.Errorf("want an endless recovery and one that was not measured, got %+v", back)
+		}
+	}
+}
+
+func TestRecoveryDrawsADistributionOnlyOfManyFaults(t *testing.T) {
+	all := only(faulted(), func(r record) bool {
+		return r.Store == "etcd" && r.Repeat < fewestDistributed || r.Store == "zookeeper" && r.Repeat == 0
+	})
+	var outages []float64
+	for _, r := range all {
+		outages = append(outages, float64(r.Faults[0].Recovery.Outage))
+	}
+	slices.Sort(outages[:fewestDistributed])
+	curves := marksOfType[chart.Curves](figureOf(t, "recovery", all).Panels[0])[0].Series
+	var want []chart.Point
+	for i, y := range outages[:fewestDistributed] {
+		want = append(want, chart.Point{X: float64(i) / fewestDistributed, Y: y}, chart.Point{X: float64(i+1) / fewestDistributed, Y: y})
+	}
+	want = slices.Insert(want, fewestDistributed, chart.Point{X: 0.5, Y: outages[2], Label: formatNanoseconds(outages[2])})
+	if !reflect.DeepEqual(want, curves[0]) {
+		t.Errorf("five faults: %v, want %v", curves[0], want)
+	}
+	if !slices.Equal(heights([]curve{{points: curves[1]}}), outages[fewestDistributed:]) {
+		t.Errorf("one fault: %v, want one point", curves[1])
+	}
+}
+
+func TestFailoverHasAPanelForEachLibrary(t *testing.T) {
+	o := openArchive(t, "manual.db.gz")
+	c, err := comparison.Experiment(o.Context(), o.archive, 2, NeedsOf(All...))
+	o.must(err)
+	o.must(results.JudgeGates(o.Context(), o.archive, c))
+	var got []string
+	for _, p := range failoverOfClients(c.Workloads[0], false).Panels {
+		texts := slices.Concat([]string{p.Title}, p.Findings)
+		back := marksOfType[chart.Points](p)[0]
+		for i, line := range marksOfType[chart.Curves](p)[0].Series {
+			if len(line) > 0 {
+				texts = append(texts, back.Key[i])
+			}
+		}
+		got = append(got, strings.Join(texts, " | "))
+	}
+	want := []string{
+		"etcd, Go | Silence: 19 of 50 sessions lost | crash, 1.3 s | silence, not within 21 s",
+		"etcd, Go with keepalive | crash, 1.3 s | silence, 1.5 s",
+		"ZooKeeper, Go | crash, 1.8 s | silence, 12.0 s",
+		"ZooKeeper, java | crash, 3.5 s | silence, 19.1 s",
+		"ZooKeeper, kazoo | Silence: 24 of 50 sessions lost | crash, 2.1 s | silence, not within 31 s",
+	}
+	diff := cmp.Diff(want, got)
+	if diff != "" {
+		t.Error(diff)
 	}
 }

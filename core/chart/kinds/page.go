@@ -64,10 +64,12 @@ func ForPage(l *comparison.Workload) []Chosen {
 	return chosen
 }
 
+// fewestDistributed is the number of faults of one kind from which a series has a distribution.
+const fewestDistributed = 5
+
 // distributed reports whether a series has enough faults of one kind to plot a distribution.
 func distributed(s *comparison.Series) bool {
-	const fewest = 5
-	return slices.ContainsFunc(s.Faults, func(f comparison.Fault) bool { return f.Faults >= fewest })
+	return slices.ContainsFunc(s.Faults, func(f comparison.Fault) bool { return f.Faults >= fewestDistributed })
 }
 
 // countWithUsage returns the number of series whose resource usage is known.

@@ -8,20 +8,60 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
-// drawServed draws the share of the requests that were served in time, with a strip for each failure.
+// drawServed draws the share of the requests that were served in time. Each group of clients has its own
+// panel, with a grey line for the crash and a line in the store's colour for the silence.
 func drawServed(f *chart.Figure, found finding.LeaderFailures, examples []*comparison.Candidate) {
+	silence := "silence"
+	if found.StateFailure(true) != finding.StateFailure(true) {
+		silence = "freeze"
+	}
+	f.Series = []chart.Series{{Words: []string{"", "crash"}, Hue: chart.Grey}}
+	for i, s := range found.Stores {
+		f.Series = append(f.Series, chart.Series{Words: []string{s.Name, silence}, Store: examples[i].Store})
+	}
 	axis := &chart.Axis{Unit: chart.Count, Low: -1, High: 1}
-	f.Panels = slices.Concat(servedPanel(found, examples, comparison.LeaderCrash, axis), servedPanel(found, examples, comparison.LeaderSilence, axis))
-	if len(f.Panels) == 1 {
+	silences := found.Lines(true)
+	var hasCrash, hasSilence bool
+	for i, crash := range found.Lines(false) {
+		panel := servedPanel{
+			Panel:     chart.Panel{Title: nameClients(found, crash), X: axis, Y: chart.Scale{Unit: chart.Share, High: 1}},
+			found:     found,
+			candidate: examples[crash.Store],
+			curves:    chart.Curves{Series: make([][]chart.Point, len(f.Series)), Stepped: true},
+			back:      chart.Points{Series: make([][]chart.Point, len(f.Series)), Key: make([]string, len(f.Series))},
+		}
+		if crash.Recovery != nil {
+			hasCrash = true
+			panel.add(0, "crash", crash, comparison.LeaderCrash)
+		}
+		if silences[i].Recovery != nil {
+			hasSilence = true
+			panel.add(1+crash.Store, silence, silences[i], comparison.LeaderSilence)
+		}
+		panel.Marks = []chart.Mark{panel.curves, panel.back}
+		f.Panels = append(f.Panels, panel.Panel)
+	}
+	if hasCrash != hasSilence {
 		f.Missing = append(f.Missing, "only one kind of failure was measured")
 	}
 	f.Subtitle = joinSentences(f.Subtitle, describeSilence(found))
-	f.Columns = 1
-	f.XLabel = "seconds after the failure; a marker stands at the time in its label"
+	f.XLabel = "seconds after the leader fails"
+	f.Notes = append(f.Notes, "a dot marks the labelled time")
+}
+
+// describeServed names the quantity on the y axes.
+func describeServed(examples []*comparison.Candidate) string {
+	for _, c := range examples {
+		for _, o := range c.Outages {
+			if o.Clients != nil {
+				return "Requests served within " + format.ExactDuration(o.Clients.InTime)
+			}
+		}
+	}
+	return "Requests served in time"
 }
 
 // describeSilence gives the times of the stores themselves, which can be back long before their clients.
@@ -49,54 +89,38 @@ func servedPoints(shares []comparison.ServedShare) (points []chart.Point) {
 	return points
 }
 
-// servedPanel returns the panel of one failure, or none if it was not measured.
-func servedPanel(found finding.LeaderFailures, examples []*comparison.Candidate, failure comparison.LeaderFailure, axis *chart.Axis) []chart.Panel {
-	silence := failure == comparison.LeaderSilence
-	lines := found.Lines(silence)
-	curves := make([][]chart.Point, len(lines))
-	back := chart.Points{Series: make([][]chart.Point, len(lines))}
-	var inTime time.Duration
-	for i, line := range lines {
-		back.Key = append(back.Key, nameClients(found, line))
-		if line.Recovery == nil {
-			back.Key[i] += phrase.If(line.Attempted, ": "+finding.NotMeasured)
-			continue
-		}
-		c := examples[line.Store]
-		own := c.WorstOutage(failure).Clients
-		inTime = own.InTime
-		served := own.Writes
-		if line.Library != nil {
-			served = libraryImpact(c, line).Served
-		}
-		curves[i] = servedPoints(served)
-		wait := line.Back()
-		back.Key[i] += ": " + wait.InWords() + phrase.If(line.Library == nil && found.NameClients() != finding.OwnClients, ", for "+finding.OwnClients)
-		if line.LostSome() {
-			back.Key[i] += ", " + line.Lost() + " sessions lost"
-		}
-		switch {
-		case !wait.AtLeast:
-			back.Series[i] = []chart.Point{{X: wait.Time.Seconds(), Y: 1}}
-		case len(curves[i]) > 0: // the line ends earlier, by the time that its last request waited
-			end := curves[i][len(curves[i])-1]
-			end.X = wait.Time.Seconds()
-			back.Series[i] = []chart.Point{end}
-		}
+// servedPanel collects the marks of one group of clients.
+type servedPanel struct {
+	chart.Panel
+	found     finding.LeaderFailures
+	candidate *comparison.Candidate
+	curves    chart.Curves
+	back      chart.Points
+}
+
+// add draws a failure that was measured.
+func (p *servedPanel) add(series int, name string, line finding.FailoverLine, failure comparison.LeaderFailure) {
+	served := p.candidate.WorstOutage(failure).Clients.Writes
+	if line.Library != nil {
+		served = libraryImpact(p.candidate, line).Served
+	} else if p.found.NameClients() != finding.OwnClients {
+		p.Findings = appendOnce(p.Findings, "For "+finding.OwnClients)
 	}
-	all := slices.Concat(slices.Concat(curves, back.Series)...)
-	if len(all) == 0 {
-		return nil
+	if line.LostSome() {
+		p.Findings = append(p.Findings, capital(name)+": "+line.Lost()+" sessions lost")
 	}
-	for _, p := range all {
-		axis.Low = min(axis.Low, p.X)
-		axis.High = max(axis.High, p.X)
+	wait := line.Back()
+	points := servedPoints(served)
+	p.curves.Series[series] = points
+	p.back.Key[series] = name + ", " + wait.InWords()
+	switch {
+	case !wait.AtLeast:
+		p.back.Series[series] = []chart.Point{{X: wait.Time.Seconds(), Y: 1}}
+	case len(points) > 0: // the line ends earlier, by the time that its last request waited
+		p.back.Series[series] = []chart.Point{{X: wait.Time.Seconds(), Y: points[len(points)-1].Y}}
 	}
-	return []chart.Panel{{
-		Title:  capital(found.StateFailure(silence)),
-		YLabel: "requests served within " + format.ExactDuration(inTime),
-		X:      axis,
-		Y:      chart.Scale{Unit: chart.Share, High: 1},
-		Marks:  []chart.Mark{chart.Curves{Series: curves, Stepped: true, Apart: true}, back},
-	}}
+	for _, point := range slices.Concat(points, p.back.Series[series]) {
+		p.X.Low = min(p.X.Low, point.X)
+		p.X.High = max(p.X.High, point.X)
+	}
 }

@@ -3,7 +3,6 @@ package kinds
 import (
 	"cmp"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/benchctl/benchctl/core/chart"
@@ -38,16 +37,13 @@ func failoverOfClients(l *comparison.Workload, brief bool) chart.Figure {
 	if len(s.OutageDoubts()) == 0 && isUsable(l) {
 		title = slideTitle(l, append(found.SlideTitles(s.LikeForLike()), title)...)
 	}
-	f := sizingSlide(l, title, "Time until "+describeClients(found, brief)+" are served again, on "+finding.List(sizes))
+	shows := "Time"
+	if !brief {
+		shows = describeServed(examples) + ", and the time"
+	}
+	f := sizingSlide(l, title, shows+" until "+describeClients(found, brief)+" are served again, on "+finding.List(sizes))
 	f.Warnings = slices.Concat(f.Warnings, s.OutageDoubts())
 	f.Caption = slices.Concat(f.Caption, s.Failovers(), s.FailoverNotes(), unmeasured)
-	for _, line := range found.Lines(false) {
-		words := []string{found.Stores[line.Store].Name, nameLibrary(line)}
-		if brief { // bars need no word of their own for the dash
-			words = []string{nameClients(found, line)}
-		}
-		f.Series = append(f.Series, chart.Series{Words: words, Store: examples[line.Store].Store})
-	}
 	if brief {
 		drawRecoveries(&f, found, examples)
 	} else {
@@ -88,14 +84,16 @@ func describeClients(found finding.LeaderFailures, brief bool) string {
 	return cmp.Or(found.Libraries(), found.NameClients())
 }
 
-// nameLibrary tells the lines of a store apart.
-func nameLibrary(line finding.FailoverLine) string {
-	return strings.TrimSpace(line.Label + phrase.If(line.Remedied, " with "+line.Remedy))
-}
-
+// nameClients tells the groups of clients apart.
 func nameClients(found finding.LeaderFailures, line finding.FailoverLine) string {
-	store := storename.Label(found.Stores[line.Store].Name)
-	return strings.TrimSpace(store + phrase.If(line.Label != "", ",") + " " + nameLibrary(line))
+	name := storename.Label(found.Stores[line.Store].Name)
+	if line.Label != "" {
+		name += ", " + line.Label
+	}
+	if line.Remedied {
+		name += " with " + line.Remedy
+	}
+	return name
 }
 
 // libraryImpact returns the repeat behind a line that has a library's figures.
@@ -117,6 +115,9 @@ func libraryImpact(c *comparison.Candidate, line finding.FailoverLine) *comparis
 
 // drawRecoveries draws a bar for each recovery, and says how deep the outage was.
 func drawRecoveries(f *chart.Figure, found finding.LeaderFailures, examples []*comparison.Candidate) {
+	for _, line := range found.Lines(false) {
+		f.Series = append(f.Series, chart.Series{Words: []string{nameClients(found, line)}, Store: examples[line.Store].Store})
+	}
 	bars := chart.Bars{Estimates: make(chart.Estimates, len(f.Series)), Captions: make([][]string, len(f.Series))}
 	f.Brief = &chart.Brief{Labels: make([][]string, len(f.Series)), Captions: "sessions lost"}
 	panel := chart.Panel{Y: chart.Scale{Unit: chart.Time}}

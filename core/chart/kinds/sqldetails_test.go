@@ -217,7 +217,7 @@ func (o sqlOracle) checkFairness(f chart.Figure) {
 			index := o.perRun(name, "select total(n) * total(n) / total(n * n) / "+threads+" from (select count(*) as n"+ofOperation+" group by thread)", op)
 			indexes[name] = append(indexes[name], middleOf(slices.Concat(index...)))
 			for _, point := range points {
-				thread := int(math.Round(point.X))
+				thread := int(point.X - p.X.Places[2*i])
 				where := fmt.Sprintf("%s, %s, thread %d", name, p.YLabel, thread)
 				if strings.Contains(p.YLabel, "p99") {
 					o.agree(where, point.Y, medianQuantile(0.99, o.perRun(name, "select "+sampleLatency+ofOperation+" and thread = ?3", op, thread)...), bucketError)
@@ -319,8 +319,11 @@ func (o sqlOracle) faultValues(series, fault, column string) []float64 {
 	return o.column("select "+column+" as value from faults where value is not null and action || ':' || target = ? and run_id in "+o.named(series)+" order by 1", fault)
 }
 
+// recoveryTime is the later of the throughput's recovery and the end of the outage.
+const recoveryTime = "max(recovered_ns, outage_ns, first_ack_ns * (outage_ns > max(2 * outage_before_ns, 50e6)))"
+
 func (o sqlOracle) checkOutage(f chart.Figure) {
-	columns := map[string]string{"outage": "outage_ns", "outage of the worst thread": "thread_outage_ns", "until throughput recovered": "recovered_ns"}
+	columns := map[string]string{"outage": "outage_ns", "outage of the worst thread": "thread_outage_ns", "until throughput recovered": recoveryTime}
 	for _, p := range f.Panels {
 		o.checkValues(f, p, func(series string, place int) []float64 {
 			return o.faultValues(series, p.Groups[place], columns[strings.ToLower(p.YLabel)])
@@ -329,25 +332,31 @@ func (o sqlOracle) checkOutage(f chart.Figure) {
 	o.statesOutages(f, f.Panels[0].Groups[0])
 }
 
+// checkRecovery expects so few faults that each has its own bar.
 func (o sqlOracle) checkRecovery(f chart.Figure) {
 	for _, p := range f.Panels {
-		span, fault, _ := strings.Cut(p.YLabel, " after ")
-		column := map[string]string{"Outage": "outage_ns", "Throughput recovery": "recovered_ns"}[span]
-		for i, curve := range marksOfType[chart.Curves](p)[0].Series {
-			name := f.Series[i].Name()
-			want := o.faultValues(name, fault, column)
-			faults := len(o.faultValues(name, fault, "fault"))
-			if len(curve) != 2*len(want)+1 { // both ends of each step, and the median
-				o.Fatalf("%s: drawn %v, SQL gives %g", p.YLabel, curve, want)
+		column := map[string]string{"Outage": "outage_ns", "Throughput recovery": recoveryTime}[p.YLabel]
+		for i, bars := range marksOfType[chart.Bars](p)[0].Estimates {
+			drawn := map[string][]float64{}
+			for place, e := range bars {
+				fault, _, _ := strings.Cut(p.Groups[place], ", fault ")
+				values := drawn[fault]
+				if e.N > 0 && !math.IsInf(e.Value, 1) {
+					values = append(values, e.Value)
+				}
+				drawn[fault] = values
 			}
-			o.states(curve[faults].Label, middleOf(want))
-			for n, point := range slices.Concat(curve[:faults], curve[faults+1:]) {
-				o.agree(joinWords(name, p.YLabel), point.Y, want[n/2], 0)
-				o.agree(joinWords(name, p.YLabel), point.X, float64((n+1)/2)/float64(faults), floatError)
+			for fault, values := range drawn {
+				slices.Sort(values)
+				want := o.faultValues(f.Series[i].Name(), fault, column)
+				if !slices.Equal(values, want) {
+					o.Errorf("%s, %s, %s: drawn %g, SQL gives %g", f.Series[i].Name(), fault, p.YLabel, values, want)
+				}
 			}
 		}
 	}
-	o.statesOutages(f, f.Panels[0].Set)
+	fault, _, _ := strings.Cut(f.Panels[0].Groups[0], ", fault ")
+	o.statesOutages(f, fault)
 }
 
 func (o sqlOracle) statesOutages(f chart.Figure, fault string) {
