@@ -21,7 +21,7 @@ func labelsIn(f chart.Figure) string {
 	var labels []string
 	for _, s := range f.Series {
 		labels = append(labels, s.Name())
-		if f.Provenance.Kind == "timeline" { // only the title names the store of its one run
+		if f.Provenance.Kind == "timeline" || s.Shade != 0 { // only the headings name the store of one run, or of its variants
 			labels = append(labels, s.Store)
 		}
 	}
@@ -92,16 +92,18 @@ func TestLawAChartDrawsTheStoresAndSetupsOfItsTitle(t *testing.T) {
 	}
 }
 
-func TestAVersionKeepsItsColour(t *testing.T) {
+func TestEachVersionHasAShadeOfItsStore(t *testing.T) {
 	t.Parallel()
 	answers, _ := kinds.Find("answers")
-	owners := map[string]string{}
+	var shades []float64
 	figures := drawnCharts(t, unpackArchive(t, "etcd-zookeeper.db.gz"), "experiment:1,2 nodes:3 threads:64", answers)
 	for _, s := range figures["answers"].Series {
-		owners[regexp.MustCompile(`3\.\d`).FindString(s.Name())] = s.Store
+		if s.Store == "etcd" {
+			shades = append(shades, s.Shade)
+		}
 	}
-	if owners["3.7"] != "etcd" || owners["3.4"] != "etcd 3.4.23" {
-		t.Errorf("the colours are those of %v", owners)
+	if len(shades) != 2 || shades[0] <= 0 || shades[1] != 0 {
+		t.Errorf("the series are %+v", figures["answers"].Series)
 	}
 }
 

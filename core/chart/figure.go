@@ -91,6 +91,8 @@ type Series struct {
 	Words []string
 	Store string // determines the colour
 	Hue   int    // a hue index (from 1) or [Grey] overrides the store's colour; 0 keeps it
+	// Shade tells variants of a store apart. It moves the colour towards the background (up to 1) or the text (down to -1).
+	Shade float64
 }
 
 // Grey is the Hue for a series that is shown only for context.

@@ -65,7 +65,8 @@ func (s Series) split(by []int) (title string, rest Series) {
 	for _, word := range by {
 		of[word], left[word] = s.Words[word], ""
 	}
-	return joined(of), Series{Words: left, Store: s.Store, Hue: s.Hue}
+	s.Words = left
+	return joined(of), s
 }
 
 // dividing returns the indexes of the words that vary between series, except the store.

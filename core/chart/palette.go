@@ -63,6 +63,9 @@ func (l look) point(c draw.Canvas, backdrop color.Color, at vg.Point, radius vg.
 	}
 }
 
+// faintestLine is the highest [Series.Shade] at which a line and its label are easy to read.
+const faintestLine = 0.35
+
 // looks returns the styles of the figure's series.
 func (f Figure) looks(theme Theme) []look { return theme.palette.looks(f.Series, f.Stores...) }
 
@@ -89,8 +92,8 @@ func (p palette) looks(series []Series, stores ...string) []look {
 		taken[ink] = append(taken[ink], style)
 		round := style / patterns
 		looks[i] = look{
-			ink:     ink,
-			color:   ink.On(p.dark),
+			ink:     ink.Shaded(s.Shade),
+			color:   ink.Shaded(min(s.Shade, faintestLine)).On(p.dark),
 			pattern: pattern(style % patterns),
 			marker:  markers[(style+round)%len(markers)],
 			open:    round%2 == 1,

@@ -34,8 +34,8 @@ type measuredTable struct {
 func (m measurements) table(bars, ratios bool) document.Block {
 	const longBar, shortBar = 12, 5
 	all, main, least := m.figures()
-	perThread := func(f workload.Figure) bool { return f == workload.FigurePerThread }
-	totals := without(main, perThread)
+	spare := func(f workload.Figure) bool { return f == workload.FigurePerThread && !m.Answers.Declared }
+	totals := without(main, spare)
 	var layouts document.Layouts
 	switch {
 	case len(m.sides) == 0 && len(m.axes) > 0 && len(m.lines) <= mostSideBySide && !m.Grouped():
@@ -53,7 +53,7 @@ func (m measurements) table(bars, ratios bool) document.Block {
 			m.sidesSideBySide(least, ratios),
 			m.sidesSideBySide(totals, ratios),
 			m.sidesSideBySide(totals, false),
-			m.sidesSideBySide(without(least, perThread), false),
+			m.sidesSideBySide(without(least, spare), false),
 		}
 	}
 	for _, figures := range [][]workload.Figure{all, main, least} {

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/stats"
@@ -15,6 +16,27 @@ import (
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
+
+// titlesAgree reports whether a chart repeats the title of its slide, perhaps after the slide's setup. A chart with
+// further setups may instead say who leads in those.
+func titlesAgree(full, brief chart.Figure) bool {
+	namesLeader := strings.Contains(full.Title, " lead") || strings.Contains(full.Title, " has the low")
+	repeats := strings.HasSuffix(strings.ToLower(full.Title), strings.ToLower(brief.Title))
+	return repeats || namesLeader && len(full.Estimates()) > len(brief.Estimates())
+}
+
+// ownedRatiosOf is like ratiosOf, and repeats the leader that the heading of some leads names.
+func ownedRatiosOf(f chart.Figure) string {
+	var texts []string
+	for _, p := range f.Panels {
+		for _, bars := range marksOfType[chart.Bars](p) {
+			for _, lead := range bars.Leads {
+				texts = append(texts, strings.TrimSuffix(bars.LeadsTitle, "'s lead")+" "+lead)
+			}
+		}
+	}
+	return strings.Join(texts, "; ")
+}
 
 // expectAgreement compares each slide of a workload with its full chart, and returns the slides' topics.
 func expectAgreement(t *testing.T, name string, l *comparison.Workload) (topics []string) {
@@ -30,7 +52,7 @@ func expectAgreement(t *testing.T, name string, l *comparison.Workload) (topics 
 		}
 		topics = append(topics, s.Topic)
 		drawsMore := len(full.Estimates()) > len(brief.Estimates()) && len(full.Warnings) >= len(brief.Warnings) // and warns of it
-		if full.Title != brief.Title || !drawsMore && !slices.Equal(full.Warnings, brief.Warnings) {
+		if !titlesAgree(full, brief) || !drawsMore && !slices.Equal(full.Warnings, brief.Warnings) {
 			t.Errorf("%s, %s: the chart has %q and %q, but the slide %q and %q", name, s.Topic, full.Title, full.Warnings, brief.Title, brief.Warnings)
 		}
 		values := full.Estimates()
@@ -47,7 +69,7 @@ func expectAgreement(t *testing.T, name string, l *comparison.Workload) (topics 
 			}
 		}
 		for lead := range strings.SplitSeq(ratiosOf(brief), "; ") {
-			if s.Topic == "stores" && !strings.Contains(ratiosOf(full), lead) {
+			if s.Topic == "stores" && !strings.Contains(ownedRatiosOf(full), lead) {
 				t.Errorf("%s: the chart lacks the slide's lead %s", name, lead)
 			}
 		}
@@ -81,7 +103,7 @@ func TestOnSharedCoresCPUTimeLeadsReplication(t *testing.T) {
 		o.selected = selected
 		full := o.draw("replication", "runs")
 		brief := o.drawWith("replication", "runs", Options{Brief: true})
-		if full.Panels[0].Set != metric.NodeCPU || full.Title != brief.Title || !slices.Equal(valuesIn(full.Panels[0])[0], valuesIn(brief.Panels[0])[0]) {
+		if full.Panels[0].Set != metric.NodeCPU || !titlesAgree(full, brief) || !slices.Equal(valuesIn(full.Panels[0])[0], valuesIn(brief.Panels[0])[0]) {
 			t.Errorf("%s: the chart has %q, and the slide %q", selected, headingsOf(full), headingsOf(brief))
 		}
 	}

@@ -96,8 +96,12 @@ func (b *briefing) claimStores(f *chart.Figure, ranked bool) {
 		return
 	}
 	found := finding.Of(b.l.Summary)
+	b.ranksStores = true
 	b.claims = b.OfStores()
-	if found.Versions != nil && b.Hardware == nil && slices.ContainsFunc(b.claimed, hasInterval) {
+	if len(b.shown.Series) > len(b.slide.Series) {
+		b.claimsOfAll = titlesOfAll(b.Titles, b.shown, b.drawnSetups())
+	}
+	if found.Versions != nil && b.Hardware == nil && b.OpensWithMainSetup() && slices.ContainsFunc(b.claimed, hasInterval) {
 		b.claims = slices.Insert(b.claims, 0, strings.TrimSuffix(b.l.Summary.Sentences[0], "."))
 	}
 	if b.o.Brief || b.l.TargetFindings() == nil { // otherwise the title is about the targets
@@ -107,7 +111,8 @@ func (b *briefing) claimStores(f *chart.Figure, ranked bool) {
 	b.notes = append(b.notes, found.Qualifiers()...)
 	main := b.MainSetup().Results[0]
 	if b.about != b.primary && main.Combined && main.Case != nil && main.Case.Outcome() == finding.Differs { // no panel has this lead
-		f.Subtitle = joinSentences(f.Subtitle, "over all operations, the lead is "+b.FormatLead(main))
+		lead := b.Limit(describeScope(b.shown, b.slide, false), "Over all operations, the lead is "+b.FormatLead(main))
+		f.Subtitle = joinSentences(f.Subtitle, lead)
 	}
 }
 
@@ -220,10 +225,10 @@ func label(l *comparison.Workload, of workload.Figure) string {
 	return definitionOf(l, of).Label
 }
 
-// defaultThroughput returns the metric that a workload's tables give: the total, or the throughput per
+// defaultThroughput returns the total, unless the workload itself lists the throughput per
 // thread. Published results are per thread.
 func defaultThroughput(l *comparison.Workload, o Options) workload.Figure {
-	asked := l.Answers.Has(workload.FigurePerThread) && (l.Answers.Declared || !selection.Varies(l.Runs, "store"))
+	asked := l.Answers.Declared && l.Answers.Has(workload.FigurePerThread)
 	known := !slices.Contains(selection.ValuesOf(l.Runs, "threads"), "") // an import may lack the thread count
 	if known && (asked || o.Published) {
 		return workload.FigurePerThread

@@ -17,8 +17,8 @@ import (
 	"github.com/benchctl/benchctl/internal/views/slide"
 )
 
-// briefing builds a chart that compares setups. The title rests on the series of the
-// slide, and the full chart only adds other setups, so the two cannot disagree.
+// briefing builds a chart that compares setups. The full chart only adds other setups to those of the
+// slide. Its title holds for all of them, or else names the slide's setup.
 type briefing struct {
 	finding.Titles
 	l         *comparison.Workload
@@ -31,7 +31,10 @@ type briefing struct {
 	slide *comparison.Workload // has the series of the slide
 	shown *comparison.Workload // has the series that are drawn
 
-	claims  []string        // the best first
+	claimsOfAll []string // about all drawn setups, the best first
+	ranksStores bool     // the claims say who leads, and name the connections but not the metric
+
+	claims  []string        // about the setups of the slide, the best first
 	about   workload.Figure // the metric of the claims
 	leads   []finding.Case  // those that the chart prints
 	claimed []finding.Case  // those that a warning could overturn
@@ -127,8 +130,9 @@ func (b *briefing) showsClaim(f chart.Figure) bool {
 func (b *briefing) setTitle(f *chart.Figure) {
 	if !b.mayClaim() || !b.showsClaim(*f) {
 		b.claims = nil
+		b.claimsOfAll = nil
 	}
-	f.Title = slide.Title(append(b.claims, b.question)...)
+	f.Title = slideTitle(b.l, append(b.titles(*f), b.question)...)
 	if b.o.Brief {
 		f.Brief = cmp.Or(f.Brief, &chart.Brief{})
 		return

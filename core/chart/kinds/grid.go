@@ -128,8 +128,12 @@ func gridSides(l *comparison.Workload, keys []string, o Options) (*comparison.Di
 	case len(keys) == 0:
 		return nil, nil
 	}
-	if by := storeKeys(l, keys); strings.Count(o.Versus, ",") < len(by) { // otherwise the baseline names a setup
+	by := sideKeys(l, keys)
+	if o.Versus == "" || strings.Count(o.Versus, ",") < len(by) { // otherwise the baseline names a setup
 		keys = by
+	}
+	if len(keys) == 0 {
+		return nil, nil
 	}
 	all, err := criteria.Split(&comparison.Comparison{Workloads: []*comparison.Workload{l}}, keys, o.Versus)
 	if errors.Is(err, comparison.ErrSides) && o.Versus == "" {
@@ -141,14 +145,17 @@ func gridSides(l *comparison.Workload, keys []string, o Options) (*comparison.Di
 	return all[0], nil
 }
 
-// storeKeys returns the store and the keys that only follow it, so that stores are compared in equal
-// setups. It returns all keys if there is one store.
-func storeKeys(l *comparison.Workload, keys []string) []string {
-	if !slices.Contains(keys, "store") {
-		return keys
+// sideKeys returns the keys whose values are compared in otherwise equal setups: the store and the keys that only follow
+// it, or else the variants of the only store, or else all keys that leave the load unchanged.
+func sideKeys(l *comparison.Workload, keys []string) []string {
+	if slices.Contains(keys, "store") {
+		return slices.DeleteFunc(slices.Clone(keys), func(key string) bool { return variesInAStore(l.Runs, key) })
 	}
-	stores := len(selection.ValuesOf(l.Runs, "store"))
-	return slices.DeleteFunc(slices.Clone(keys), func(key string) bool { return len(selection.GroupBy(l.Runs, "store", key)) > stores })
+	v := variantsOf(l, keys)
+	if len(v.keys) > 0 {
+		return v.keys
+	}
+	return slices.DeleteFunc(slices.Clone(keys), func(key string) bool { return key == "threads" || strings.HasPrefix(key, selection.ParamPrefix) })
 }
 
 // plane places the values of a metric on a grid.
@@ -194,7 +201,9 @@ func (g plane) names(key string, values []string) []string {
 func (g plane) sides(keys []string, part comparison.Part) (panels []chart.Panel) {
 	value := func(s *comparison.Series, key string) string { return valueOf(g.l, s, key) }
 	sides := map[string]chart.Grid{}
-	for _, s := range g.l.Series {
+	v := variantsOf(g.l, keys)
+	measuredFirst := func(a, b *comparison.Series) int { return v.index(a.Rows[0].Run) - v.index(b.Rows[0].Run) }
+	for _, s := range slices.SortedStableFunc(slices.Values(g.l.Series), measuredFirst) {
 		var values []string
 		for _, key := range keys {
 			values = append(values, value(s, key))
@@ -202,7 +211,8 @@ func (g plane) sides(keys []string, part comparison.Part) (panels []chart.Panel)
 		cells, known := sides[idOf(values)]
 		if !known {
 			var panel chart.Panel
-			panel, cells = g.panel(storename.Label(cmp.Or(selection.Name(keys, values), s.Store)), scaleOf(definitionOf(g.l, g.of).Unit).Unit)
+			name := v.series(s.Rows[0].Run, keys, values).Name()
+			panel, cells = g.panel(storename.Label(cmp.Or(name, s.Store)), scaleOf(definitionOf(g.l, g.of).Unit).Unit)
 			panels, sides[idOf(values)] = append(panels, panel), cells
 		}
 		column, row := slices.Index(g.columns, value(s, g.x)), slices.Index(g.rows, value(s, g.y))

@@ -421,8 +421,9 @@ func (k Kind) Duplicates(l *comparison.Workload) string {
 // legend returns the legend entries for a workload's series.
 func legend(l *comparison.Workload) []chart.Series {
 	names := make([]chart.Series, len(l.Series))
+	v := variantsOf(l, l.Keys)
 	for i, s := range l.Series {
-		names[i] = chart.Series{Words: words(l.Keys, s.Values), Store: hueOwner(l, s.Rows[0].Run)}
+		names[i] = v.series(s.Rows[0].Run, l.Keys, s.Values)
 	}
 	return names
 }

@@ -63,7 +63,7 @@ func (b *briefing) claimLatency() {
 	b.about = workload.FigureP99
 	if b.Latency != nil {
 		b.about = workload.Figure(b.Latency.Metric.Name)
-		b.claims = []string{b.OfLatency()}
+		b.claims = b.OfLatency()
 		b.claimed = b.Latency.Setup.Cases()
 	}
 	b.notes = append(b.notes, phrase.If(len(b.Stores) > 1 && b.Metric.Additive, "Each store ran at its own throughput."))

@@ -21,7 +21,8 @@ type lines struct {
 	values []string // the key's values, in ascending order
 	keys   []string // the keys that distinguish the series
 	series []selection.Group[*comparison.Run]
-	of     *comparison.Workload
+
+	variants variants
 }
 
 func linesOver(l *comparison.Workload, key string) lines {
@@ -29,35 +30,24 @@ func linesOver(l *comparison.Workload, key string) lines {
 	keys := slices.DeleteFunc(slices.Clone(l.Keys), func(k string) bool { return k == key })
 	values := selection.ValuesOf(runs, key)
 	slices.SortStableFunc(values, func(a, b string) int { return l.Order([]string{key}, []string{a}, []string{b}) })
-	return lines{key: key, values: values, keys: keys, series: selection.GroupBy(runs, keys...), of: l}
+	ls := lines{key: key, values: values, keys: keys, variants: variantsOf(l, keys)}
+	ls.group(runs)
+	return ls
+}
+
+// group divides some runs into the series. Those of a store's variants follow the order of the variants.
+func (ls *lines) group(runs []*comparison.Run) {
+	ls.series = selection.GroupBy(runs, ls.keys...)
+	slices.SortStableFunc(ls.series, func(a, b runGroup) int { return ls.variants.index(a.Rows[0]) - ls.variants.index(b.Rows[0]) })
 }
 
 // legend returns the legend entries for the series.
 func (ls lines) legend() []chart.Series {
 	names := make([]chart.Series, len(ls.series))
 	for i, s := range ls.series {
-		names[i] = chart.Series{Words: words(ls.keys, s.Values), Store: s.Values[0]}
-		if slices.Contains(ls.keys, versionKey) {
-			names[i].Store = hueOwner(ls.of, s.Rows[0])
-		}
+		names[i] = ls.variants.series(s.Rows[0], ls.keys, s.Values)
 	}
 	return names
-}
-
-const versionKey = "store-version"
-
-// hueOwner returns the name that determines a run's colour. The highest version of a store has the store's
-// hue in every chart, and each other version has a hue of its own.
-func hueOwner(l *comparison.Workload, r *comparison.Run) string {
-	if !slices.Contains(l.Keys, versionKey) {
-		return r.Store
-	}
-	own := slices.DeleteFunc(slices.Clone(l.Runs), func(other *comparison.Run) bool { return other.Store != r.Store })
-	versions := selection.ValuesOf(own, versionKey)
-	if r.StoreVersion == versions[len(versions)-1] {
-		return r.Store
-	}
-	return strings.TrimSpace(r.Store + " " + r.StoreVersion[strings.LastIndexByte(r.StoreVersion, ' ')+1:])
 }
 
 // each calls the function `of` for every series of the workload, and arranges the results

@@ -77,7 +77,8 @@ func TestThroughputIsTheTotalUnlessTheWorkloadAsks(t *testing.T) {
 		"declared total":      {"answers: {figures: [throughput, p99]},", "", []string{"etcd"}, total},
 		"declared per thread": {"answers: {figures: [throughput-per-thread]},", "", []string{"etcd", "zookeeper"}, perThread},
 		"two stores":          {"", "", []string{"etcd", "zookeeper"}, total},
-		"one store":           {"", "", []string{"etcd"}, perThread},
+		"one store":           {"", "", []string{"etcd"}, total},
+		"one store, declared": {"answers: {figures: [throughput-per-thread]},", "", []string{"etcd"}, perThread},
 		"requested":           {"", "throughput-per-thread", []string{"etcd", "zookeeper"}, perThread},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -61,7 +61,8 @@ func (b *briefing) claimNodes(s finding.Scaling) {
 	switch {
 	case b.Replication != nil && b.Replication.ByCost:
 		b.about = metric.NodeCPU
-		b.claims = []string{b.Replication.Title()}
+		title := b.Replication.Title()
+		b.claims = []string{phrase.If(title != finding.ReplicationQuestion, title)}
 	case b.comparesSetups():
 		b.claims = []string{b.OfNodes(s)}
 		if b.claims[0] != "" {

@@ -27,19 +27,24 @@ func setupRowsOf(l *comparison.Workload) (rows setupRows) {
 		runs = append(runs, s.Rows[0].Run)
 		seriesOf[s.Rows[0].Run] = s
 	}
-	stores := lines{keys: []string{"store"}, of: l}
+	stores := lines{keys: []string{"store"}, variants: variantsOf(l, l.Keys)}
 	var keys []string
 	for _, key := range l.Keys {
 		switch {
 		case key == "store" || !selection.Varies(runs, key):
-		case key == versionKey || len(selection.GroupBy(runs, "store", key)) == len(selection.GroupBy(runs, "store")): // the store implies it
+		case stores.variants.determine(key), !variesInAStore(runs, key):
 			stores.keys = append(stores.keys, key)
 		default:
 			keys = append(keys, key)
 		}
 	}
-	stores.series = selection.GroupBy(runs, stores.keys...)
+	stores.group(runs)
 	rows.stores = stores.legend()
+	if len(rows.stores) > 1 && !selection.Varies(runs, "store") { // the subtitle names it
+		for _, variant := range rows.stores {
+			variant.Words[0] = ""
+		}
+	}
 	setups := selection.GroupBy(runs, keys...)
 	slices.SortStableFunc(setups, func(a, b selection.Group[*comparison.Run]) int { return l.Order(keys, a.Values, b.Values) })
 	rowOf := map[*comparison.Run]int{}
@@ -189,12 +194,23 @@ func (b *briefing) addBars(f *chart.Figure, rows setupRows, of workload.Figure) 
 
 func (rows setupRows) hasOneBar() bool { return len(rows.names)*len(rows.stores) == 1 }
 
-// nameLeads gives the column of leads its heading.
+// nameLeads names the leader in the heading of its leads, and no longer beside each, if it is the same in all rows.
 func (b *briefing) nameLeads(bars *chart.Bars, leads []finding.Case) {
-	leads = slices.DeleteFunc(slices.Clone(leads), func(c finding.Case) bool { return c.Outcome() != finding.Differs })
-	other := func(c finding.Case) bool { return c.Leader != leads[0].Leader || c.Incomparable }
-	if !b.o.Brief && len(b.Stores) == 2 && len(leads) > 0 && !slices.ContainsFunc(leads, other) {
-		bars.LeadsTitle = b.Names[leads[0].Leader] + "'s lead"
+	decided := slices.DeleteFunc(slices.Clone(leads), func(c finding.Case) bool { return c.Outcome() != finding.Differs })
+	other := func(c finding.Case) bool { return c.Leader != decided[0].Leader || c.Incomparable }
+	if b.o.Brief || len(b.Stores) != 2 || len(decided) == 0 || slices.ContainsFunc(decided, other) {
+		return
+	}
+	bars.LeadsTitle = b.Names[decided[0].Leader] + "'s lead"
+	for row, text := range bars.Leads {
+		if text == "" {
+			continue
+		}
+		ratio := leads[0].Rivals[0].Ratio
+		if leads[0].Outcome() == finding.Differs && ratio.Known() {
+			bars.Leads[row] = ratio.Factor() + ratio.ShortInterval()
+		}
+		leads = leads[1:]
 	}
 }
 

@@ -57,6 +57,9 @@ func (b *briefing) drawSettings(f *chart.Figure, v *finding.Variation) {
 				}
 			}
 		}
+		for i := range own {
+			rows.stores[len(rows.stores)-len(own)+i].Shade = shadeAt(i, len(own))
+		}
 		b.align(own, "values")
 	}
 	for _, of := range b.metrics(b.primary) {

@@ -46,13 +46,20 @@ func sweep(b *briefing, f *chart.Figure) error {
 	}
 	b.question = askOfSettings([]string{key})
 	main := withMainSetup(b.l, key)
+	var scaling finding.Scaling
 	if key == "threads" {
 		b.question = threadsQuestion
-		err = b.claimThreads(&chart.Figure{}) // a sweep omits fewer setups
+		scaling, err = b.along(&chart.Figure{}, finding.Threads) // a sweep omits fewer setups
 	} else if v != nil && slices.Equal(v.Keys, []string{key}) {
 		main = b.withVariants(v)
 	}
 	b.chooseLines(f, main, b.l, key)
+	if key == "threads" {
+		b.claimThreads(scaling)
+	} else if len(b.Stores) > 1 {
+		b.ranksStores = true
+		b.claimsOfAll = []string{titleOfSweep(b.Titles, b.shown, b.drawnSetups(), key)}
+	}
 	over := b.linesOver(f, key)
 	figures := b.metrics(sweptMetrics(b.l)...)
 	usual := []workload.Figure{workload.FigureThroughput, workload.FigureP50, workload.FigureP99}

@@ -29,6 +29,7 @@ func describe(f *chart.Figure, drawn *comparison.Workload, facts []string, metho
 	}
 	load := []condition.Kind{condition.Connections, condition.Mix, condition.Values, condition.Emulated}
 	facts = slices.Concat(size, facts, stated.Texts(load...), sharedLabels(drawn))
+	f.Subtitle = joinSentences(describeVariants(*f, drawn), f.Subtitle)
 	f.Subtitle = joinSentences(slices.Concat([]string{phrase.JoinNames(facts...), f.Subtitle}, f.Findings)...)
 	if f.Provenance.Basis != "" {
 		method = slices.Insert(method, 0, "This is only experiment "+strings.Join(selection.ValuesOf(drawn.Runs, "experiment"), ", ")+".")
@@ -99,24 +100,6 @@ func (b *briefing) describe(f *chart.Figure, k Kind) {
 		method[0] += " The leads have " + format.Confidence(b.leads[i].Rivals[0].Ratio.Confidence) + " confidence intervals."
 	}
 	describe(f, drawn, facts, append(method, b.notes...)...)
-	scope := b.describeScope()
-	if f.Finding != nil && scope != "" && k.Name != "cdf" { // the headings of a cdf name the setup
-		f.Findings = []string{asSentence(scope)}
-	}
-}
-
-const mainSetupIs = "the title holds for "
-
-// describeScope names the setup that the title is about, if the chart has others too.
-func (b *briefing) describeScope() string {
-	var names []string
-	for i, key := range b.l.Keys {
-		if selection.Varies(b.shown.Runs, key) && !selection.Varies(b.slide.Runs, key) {
-			names = append(names, words(b.l.Keys, b.slide.Series[0].Values)[i])
-		}
-	}
-	scope := joinWords(names...)
-	return phrase.If(scope != "", mainSetupIs+scope)
 }
 
 // explain adds the definitions that the headings of some metrics need.

@@ -17,10 +17,11 @@ import (
 
 // threads draws the primary metric against the thread count. The slide has the main setup's cluster size.
 func threads(b *briefing, f *chart.Figure) error {
-	err := b.claimThreads(f)
+	s, err := b.along(f, finding.Threads)
 	if err != nil {
 		return err
 	}
+	b.claimThreads(s)
 	figures := b.metrics(b.primary)
 	if !b.comparesSetups() {
 		figures = b.metrics(workload.FigureThroughput)
@@ -37,22 +38,27 @@ func threads(b *briefing, f *chart.Figure) error {
 	return nil
 }
 
-func (b *briefing) claimThreads(f *chart.Figure) error {
-	s, err := b.along(f, finding.Threads)
-	if err != nil {
-		return err
-	}
+// claimThreads states who leads with each thread count, once the drawn series are chosen.
+func (b *briefing) claimThreads(s finding.Scaling) {
 	if len(s.Setups) < 2 {
 		b.claims = []string{b.stateGrowth()}
-		return nil
+		return
 	}
-	title := b.OfThreads(s, b.withFirmLeads(setupsAlong(b.Setups, finding.Threads)))
-	b.claims = []string{title}
+	line := b.withFirmLeads(setupsAlong(b.Setups, finding.Threads))
+	if len(b.Stores) > 1 {
+		drawn := b.drawnSetups()
+		b.claimsOfAll = []string{b.LeaderOverThreads(s, drawn), titleOfSweep(b.Titles, b.shown, drawn, "threads")}
+		b.claims = []string{b.LeaderOverThreads(s, line), titleOfSweep(b.Titles, b.slide, line, "threads")}
+		b.ranksStores = cmp.Or(b.claims...) != ""
+	}
+	title := b.OfThreads(s, line)
+	if !b.ranksStores || b.Sharing == nil { // it does not name the connections
+		b.claims = append(b.claims, title)
+	}
 	if title != "" && len(b.Stores) == 1 {
 		b.gains = s.Pairs
 	}
 	b.notes = append(b.notes, phrase.If(b.mayClaim() && len(b.Rising) > 0, b.StateRising()+"."))
-	return nil
 }
 
 // stateGrowth returns the claim of a sweep of one store, if the most threads are clearly the fastest in every case.

@@ -31,7 +31,7 @@ func TestTitleStatesOnlyWhatTheVerdictsShow(t *testing.T) {
 		"equivalent":  {at("10"), "No store has a clear lead"},
 		"noisy":       {at("50"), "No store has a clear lead"},
 		"one repeat":  {only(at("90"), func(r record) bool { return r.Repeat == 0 }), "How do the stores compare?"},
-		"partly sure": {at("50", "90"), "No store has a clear lead"},
+		"partly sure": {at("50", "90"), "ZooKeeper leads with reads 90"},
 	} {
 		for _, kind := range []string{"throughput", "answers"} {
 			got := figureOf(t, kind, c.records).Title

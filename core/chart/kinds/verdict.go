@@ -105,19 +105,26 @@ func verdictOfSides(l *comparison.Workload, d *comparison.Differences, o Options
 
 // sideSeries gives a side the colour of its store, or one of its own if it has several stores.
 func sideSeries(l *comparison.Workload, d *comparison.Differences, cells []comparison.Compared, side int) chart.Series {
-	var names, stores []string
+	var names []string
 	for _, c := range cells {
 		names = append(names, d.SeriesOf(c.Row, side)...)
 	}
-	for _, s := range l.Series {
-		if slices.Contains(names, s.Name) {
-			stores = appendOnce(stores, hueOwner(l, s.Rows[0].Run))
+	var own []chart.Series
+	for i, s := range legend(l) {
+		if slices.Contains(names, l.Series[i].Name) {
+			own = append(own, s)
 		}
 	}
-	if len(stores) == 1 {
-		return chart.Series{Words: []string{d.Label(side)}, Store: stores[0]}
+	series := chart.Series{Words: []string{d.Label(side)}}
+	if len(own) == 0 || slices.ContainsFunc(own, func(s chart.Series) bool { return s.Store != own[0].Store }) {
+		series.Hue = side + 1
+		return series
 	}
-	return chart.Series{Words: []string{d.Label(side)}, Hue: side + 1}
+	series.Store = own[0].Store
+	if !slices.ContainsFunc(own, func(s chart.Series) bool { return s.Shade != own[0].Shade }) {
+		series.Shade = own[0].Shade
+	}
+	return series
 }
 
 // titleVerdict chooses the first claim that fits. A verdict that is not a pass replaces all claims.

@@ -13,7 +13,6 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
@@ -50,12 +49,26 @@ func verdictOfMatrix(l *comparison.Workload, s *comparison.Summary, brief bool) 
 	}
 	f.Stores = setups.Stores
 	f, _ = f.WithoutEmpty() // a store that never leads has no bar, but was measured
-	titleVerdict(&f, l, s, titles.OfStores()...)
+	var ofAll []string
+	ofMain := titles.OfStores()
+	named := mainSetups(setups)
+	if len(setups.All) > len(named) && len(setups.Stores) > 1 {
+		ofAll = titlesOfAll(titles, l, setups.All)
+		names := seriesOfSetups(named)
+		main := withSeries(l, func(s *comparison.Series) bool { return slices.Contains(names, s.Name) })
+		ofMain = limitTitles(titles, describeScope(l, main, setups.Sharing != nil), ofMain)
+	}
+	titleVerdict(&f, l, s, append(ofAll, ofMain...)...)
 	title := describesValues
 	if f.Title != verdictQuestion && mayConclude(l) {
-		main := setups.MainSetup()
-		f.Subtitle = phrase.If(!brief, mainSetupIs+setupLabel(main))
-		title = claim{series: seriesOfSetups([]finding.Setup{main}), lead: leadOfCases(main.Cases()), included: finding.Of(s).OfOneRun}
+		claimed := []finding.Setup{setups.MainSetup()}
+		if slices.Contains(ofAll, f.Title) {
+			claimed = setups.All
+		}
+		title = claim{series: seriesOfSetups(claimed), lead: math.Inf(1), included: finding.Of(s).OfOneRun}
+		for _, setup := range claimed {
+			title.lead = min(title.lead, leadOfCases(setup.Cases()))
+		}
 	}
 	f, _ = f.WithoutEmpty() // a store that never leads was measured all the same
 	noteOmissions(&f, s)

@@ -3,7 +3,6 @@ package finding
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -11,7 +10,7 @@ import (
 )
 
 // This file has the titles of the slides on a comparison. Each only repeats what its slide draws, and is empty if no
-// pattern holds. The line below a title names the setup.
+// pattern holds. A chart with further setups names those of the title with [Titles.Limit].
 
 // Titles writes the titles for some stores.
 type Titles struct {
@@ -49,7 +48,7 @@ func (t Titles) OfStores() []string {
 	results := t.MainSetup().Results
 	leader, leads := t.soleLeader(results...)
 	if leader == "" {
-		return []string{t.withoutSoleLeader(results)}
+		return []string{t.withoutSoleLeader([]Setup{t.MainSetup()})}
 	}
 	claim := leader + " leads by " + formatFactors(leads...)
 	contrast := t.contrastSharing(leader, leads)
@@ -64,7 +63,7 @@ func (t Titles) contrastSharing(leader string, leads []Ratio) string {
 	if !t.Sharing.compares() || len(t.Sharing.Results) != len(leads) {
 		return ""
 	}
-	kept := 0
+	var kept, lost int
 	for i, r := range t.Sharing.Results {
 		if r.Case == nil || r.Case.Incomparable || len(r.Case.Rivals) != len(t.Stores)-1 {
 			return ""
@@ -76,36 +75,42 @@ func (t Titles) contrastSharing(leader string, leads []Ratio) string {
 			return ""
 		case first == leader && r.Case.Outcome() == Differs:
 			kept++
+		case r.Case.Outcome() == Differs:
+			lost++
 		}
 	}
 	if kept == 0 {
 		return ", but has no clear lead on shared connections"
 	}
-	return ", but by much less on shared connections"
+	return textIf(lost == 0, ", but by much less on shared connections")
 }
 
-// withoutSoleLeader names the leaders of one or two operations, or says that there is none.
-func (t Titles) withoutSoleLeader(results []SetupResult) string {
+// withoutSoleLeader names the stores that lead in one or two operations of all setups, or says that none leads.
+func (t Titles) withoutSoleLeader(setups []Setup) string {
 	var leaders, operations []string
 	var leads []Ratio
-	open := true
-	for _, r := range results {
-		leader, lead := t.soleLeader(r)
-		if leader != "" {
+	all := resultsOf(setups)
+	for _, r := range t.MainSetup().Results {
+		own := slices.DeleteFunc(slices.Clone(all), func(other SetupResult) bool { return !r.overlaps(other) })
+		leader, lead := t.soleLeader(own...)
+		if leader != "" && len(own) == len(setups) {
 			leaders = append(leaders, leader)
 			operations = append(operations, r.Name)
 			leads = append(leads, lead...)
 		}
-		c := r.Case
-		open = open && c != nil && !c.Incomparable && len(c.Rivals) == len(t.Stores)-1 && c.Rivals[0].Ratio.Bounded() && c.Outcome() != Differs && c.Outcome() != NotTested
 	}
+	open := every(all, func(r SetupResult) bool {
+		c := r.Case
+		ranked := c != nil && !c.Incomparable && len(c.Rivals) == len(t.Stores)-1
+		return ranked && c.Rivals[0].Ratio.Bounded() && c.Outcome() != Differs && c.Outcome() != NotTested
+	})
 	switch {
 	case open && t.Sharing == nil:
 		return "No store has a clear lead"
 	case open:
 		return t.withOwnConnections("no store has a clear lead")
 	case len(leaders) == 1:
-		return t.withOwnConnections(leaders[0] + " leads in " + operations[0] + ", by " + formatFactors(leads...))
+		return t.withOwnConnections(leaders[0] + " leads in " + operations[0] + textIf(haveEqualScope(all), ", by "+formatFactors(leads...)))
 	case len(leaders) == 2 && leaders[0] == leaders[1]:
 		return t.withOwnConnections(leaders[0] + " leads in " + List(operations))
 	case len(leaders) == 2:
@@ -114,23 +119,24 @@ func (t Titles) withoutSoleLeader(results []SetupResult) string {
 	return ""
 }
 
-// OfLatency returns the title for the ranked percentile of the main setup.
-func (t Titles) OfLatency() string {
+// OfLatency returns some titles for the ranked percentile of the main setup, the best first.
+func (t Titles) OfLatency() []string {
 	if t.Latency == nil {
-		return ""
+		return nil
 	}
 	results := t.Latency.Setup.Results
-	has := " has the " + cmp.Or(textIf(len(t.Stores) == 2, "lower "), "lowest ") + t.Latency.Metric.Name + " latency"
+	has := " has the " + cmp.Or(textIf(len(t.Stores) == 2, "lower "), "lowest ") + t.Latency.Metric.Name
 	leader, leads := t.soleLeader(results...)
 	if leader != "" {
-		return leader + has + ", by " + formatFactors(leads...)
+		by := ", by " + formatFactors(leads...)
+		return []string{leader + has + " latency" + by, leader + has + by, leader + has + " latency", leader + has}
 	}
 	led := slices.DeleteFunc(slices.Clone(results), func(r SetupResult) bool { return r.Case == nil || r.Case.Outcome() != Differs })
 	leader, _ = t.soleLeader(led...)
 	if leader == "" || len(led) > 1 {
-		return ""
+		return nil
 	}
-	return leader + has + " for " + led[0].Name
+	return []string{leader + has + " latency for " + led[0].Name, leader + has + " for " + led[0].Name}
 }
 
 // across returns the leader of all results of some setups, and whether some operation has different leaders in them.
@@ -160,20 +166,21 @@ func (t Titles) OfHardware(setups []Setup) string {
 	return textIf(leader != "", leader+" leads on all hardware that was tried")
 }
 
-// OfThreads returns the title for the stores with each number of threads. `ranked` has the scaling's setups with their cases.
-func (t Titles) OfThreads(s Scaling, ranked []Setup) string {
-	leader, changes := t.across(ranked)
+// LeaderOverThreads names the store that leads in all of some setups, which cover the thread counts of a scaling.
+func (t Titles) LeaderOverThreads(s Scaling, ranked []Setup) string {
+	ranked = t.onOwnConnections(ranked)
+	leader, _ := t.soleLeader(resultsOf(ranked)...)
+	clause := cmp.Or(textIf(leader != "", leader+" leads"), t.leaderInOneOperation(ranked))
 	span := " from " + s.Setups[0].Size[Threads] + " to " + Threads.Name(s.Setups[len(s.Setups)-1].Size[Threads])
-	if leader == "" && !changes {
-		leader = t.leaderInOneOperation(ranked)
-	} else if leader != "" {
-		leader += " leads"
-	}
+	return t.withOwnConnections(textIf(clause != "", clause+span))
+}
+
+// OfThreads returns the title for a scaling in which no store is known to lead throughout. `ranked` has its setups with their cases.
+func (t Titles) OfThreads(s Scaling, ranked []Setup) string {
+	_, changes := t.across(ranked)
 	switch {
 	case changes:
 		return "The number of threads decides which store leads"
-	case leader != "":
-		return t.withOwnConnections(leader + span)
 	case len(s.Peaks) == 0 && t.Metric.Group == metric.Throughput && s.allAhead(s.More, s.Pairs):
 		return StateGrowth(s.Fewer, s.More) + textIf(len(t.Stores) > 1, ", for every store")
 	}
@@ -189,6 +196,9 @@ func StateGrowth(fewer, more string) string {
 // other store leads in any result.
 func (t Titles) leaderInOneOperation(setups []Setup) (clause string) {
 	leaders := map[string]bool{}
+	if len(setups) == 0 {
+		return ""
+	}
 	for i, r := range setups[0].Results {
 		var own []SetupResult
 		for _, s := range setups {
@@ -216,12 +226,27 @@ func (t Titles) OfNodes(s Scaling) string {
 	switch {
 	case t.Metric.Group != metric.Throughput:
 		return ""
-	case s.allAhead(s.Fewer, s.Pairs):
+	case s.allAhead(s.Fewer, s.Pairs) && s.falls(""):
 		return subject + " lower the throughput"
-	case len(storesOf(writes)) == len(t.Stores) && s.allAhead(s.Fewer, writes):
+	case len(storesOf(writes)) == len(t.Stores) && s.allAhead(s.Fewer, writes) && s.falls(Writes):
 		return subject + " lower the throughput of writes"
 	}
 	return ""
+}
+
+// falls reports whether no store's value rises from one count to the next, in one operation or else in all.
+func (s Scaling) falls(operation string) bool {
+	for i := 1; i < len(s.Setups); i++ {
+		for j, r := range s.Setups[i].Results {
+			for store, e := range r.Estimates {
+				before := s.Setups[i-1].Results[j].Estimates[store]
+				if (operation == "" || r.Name == operation) && before.N > 0 && e.Value > before.Value {
+					return false
+				}
+			}
+		}
+	}
+	return true
 }
 
 // allAhead reports whether one count is clearly ahead in some pairs, and no store lacks a count.
@@ -230,7 +255,7 @@ func (s Scaling) allAhead(count string, pairs []Pair) bool {
 	return len(pairs) > 0 && !s.Partial && !slices.ContainsFunc(pairs, unclear)
 }
 
-// FormatLead returns the lead in one result, as in "2.0× (1.8–2.1)". Among two stores, the bars show whose it is.
+// FormatLead returns the lead in one result, as in "etcd 2.0× (1.8–2.1)".
 func (t Titles) FormatLead(r SetupResult) string {
 	if r.Case != nil && r.Case.Incomparable {
 		return "not like for like"
@@ -238,11 +263,7 @@ func (t Titles) FormatLead(r SetupResult) string {
 	if r.Case != nil && r.Case.Outcome() == Inconclusive && r.Case.Rivals[0].Ratio.Bounded() {
 		return "no clear lead" // the names of the contenders would not fit
 	}
-	text := r.Case.FormatLead(t.Names, false)
-	if r.Case != nil && len(t.Stores) == 2 && r.Case.Outcome() == Differs {
-		return strings.TrimPrefix(text, t.Names[r.Case.Leader]+" ")
-	}
-	return text
+	return r.Case.FormatLead(t.Names, false)
 }
 
 // AskOfOneStore returns the titles for the results of a store that has no rival, the best first.

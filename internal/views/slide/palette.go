@@ -3,6 +3,7 @@ package slide
 import (
 	"hash/fnv"
 	"image/color"
+	"math"
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/values/storename"
@@ -18,6 +19,21 @@ func (i Ink) On(dark bool) color.RGBA {
 		hex = i[1]
 	}
 	return color.RGBA{R: uint8(hex >> 16), G: uint8(hex >> 8), B: uint8(hex), A: 0xff}
+}
+
+// Shaded mixes the ink with a fraction of the background, or of the text's colour if the fraction is negative.
+func (i Ink) Shaded(fraction float64) (shaded Ink) {
+	other := white
+	if fraction < 0 {
+		other = black
+	}
+	for theme := range i {
+		for shift := 0; shift < 24; shift += 8 {
+			from, to := float64(uint8(i[theme]>>shift)), float64(uint8(other[theme]>>shift))
+			shaded[theme] |= uint32(math.Round(from+min(math.Abs(fraction), 1)*(to-from))) << shift
+		}
+	}
+	return shaded
 }
 
 var (

@@ -1,0 +1,29 @@
+package report
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/core/comparison/comparisontest"
+	"github.com/benchctl/benchctl/core/driver"
+)
+
+func TestOneStoreHasTheThroughputPerThreadOnlyIfItsWorkloadListsIt(t *testing.T) {
+	for answers, want := range map[string]bool{"": false, "answers: {figures: [throughput-per-thread]},": true} {
+		var records []comparisontest.Record
+		for _, r := range measured(1, side{"a", 1, driver.DurableFsync, []int{1, 3}}) {
+			r.Definition = "{name: w, version: 1, summary: s, source: t, keys: {space: shared, count: 10}, values: {size: 10}," + answers +
+				"phases: [{name: set, mix: {set: 1}, for: 1s}, {name: get, mix: {get: 1}, for: 1s}]}"
+			for _, op := range []string{"set", "get"} {
+				r.Phase, r.Op = op, op
+				r.Throughput = 4370
+				records = append(records, r)
+			}
+		}
+		var out strings.Builder
+		err := Terminal{More: "--notes"}.Print(&out, comparisontest.Compare(t, records))
+		if err != nil || !strings.Contains(out.String(), "4,370") || strings.Contains(out.String(), " 437 ") != want {
+			t.Errorf("%q: %v\n%s", answers, err, &out)
+		}
+	}
+}
