@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // mostSaid is the maximum number of values in a description, which is read aloud by screen
@@ -33,7 +35,7 @@ func (f Figure) description() string {
 		}
 	}
 	for _, s := range f.Series {
-		names = append(names, s.Name())
+		names = append(names, storename.Label(s.Name()))
 	}
 	add("Panels: ", panels...)
 	add("Series: ", names...)
@@ -77,7 +79,7 @@ func (f Figure) values() []string {
 					if len(said) == mostSaid {
 						return nil
 					}
-					text := joined([]string{p.named(), f.Series[p.entry(i)].Name(), p.place(place)}) + ": " + p.Y.Unit.median(e)
+					text := joined([]string{p.named(), storename.Label(f.Series[p.entry(i)].Name()), p.place(place)}) + ": " + p.Y.Unit.median(e)
 					if e.Known() {
 						text += fmt.Sprintf(" (%s to %s)", p.Y.Unit.measured(e.Low), p.Y.Unit.measured(e.High))
 					}

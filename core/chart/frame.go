@@ -27,7 +27,7 @@ func (f Figure) facts() (facts []slide.Fact) {
 	add(slide.Subject, f.Findings...)
 	add(slide.Subject, f.Subtitle)
 	for _, text := range f.Warnings {
-		add(slide.Warning, f.wording(text, "Warning: "+storename.LabelAll(text)))
+		add(slide.Warning, f.wording(text, "Warning: "+text))
 	}
 	for _, text := range f.Caveats {
 		add(slide.Note, f.wording(text, ""))

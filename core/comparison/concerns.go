@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/matrix"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // regression is a result in which a side is significantly worse than another. Either of them
@@ -174,6 +175,7 @@ func (l *Workload) unexpectedFailures(d *Differences) *finding.Failures {
 	} else if len(l.Series) > 1 {
 		f.On = l.shortNames()(worst.series)
 	}
+	f.On = storename.Of(l.Runs).Series(f.On)
 	return f
 }
 

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
@@ -20,14 +21,18 @@ type carrier = finding.Carrier
 // conclude determines the summary's findings, and sets its texts.
 func (s *Summary) conclude(l *Workload) {
 	found := &finding.Summary{Metric: s.Metric.definition(), Margin: s.Margin, Keys: s.Keys, Size: l.sharedSize(), Runs: l.Compared}
+	found.StoreNames = storename.Of(l.Runs)
 	for _, r := range l.Runs {
 		found.Voters = found.Voters || r.hasNonVoters()
+		if r.Verified == record.Held && !r.isSampled() {
+			found.Verified++
+		}
 		if r.dataInMemory() {
 			found.RunsInMemory++
 		}
 	}
 	if len(l.Series) == 1 {
-		found.Series = l.Series[0].Name
+		found.Series = found.StoreNames.Series(l.Series[0].Name)
 	}
 	if len(s.Ranking) > 0 {
 		s.claimRanking(l, found)
@@ -59,6 +64,7 @@ func (s *Summary) claimRanking(l *Workload, found *finding.Summary) {
 	setups, bySetup := s.claimSetups(l)
 	allMetrics := d.withAllMetrics()
 	if bySetup {
+		setups.StoreNames = found.StoreNames
 		setups.Latency = allMetrics.rankLatency(setups.MainSetup())
 		for i, other := range setups.Alternatives {
 			other.Latency = allMetrics.rankLatency(setups.All[i])
@@ -144,7 +150,7 @@ func (d *Differences) nameSides() (subjects, versions []string) {
 	for i, side := range d.Sides {
 		store := storeOf(i, side.runs[0])
 		release := names.Release(store)
-		subject := names.Side(d.subject(i), "")
+		subject := d.subject(i, names)
 		if release != "" && (byVersion || slices.Equal(d.By, []string{"store"})) {
 			subject = names.Name(store)
 			versions = append(versions, release)
@@ -171,15 +177,18 @@ func (l *Workload) sharedSize() (size finding.Position) {
 
 // subject returns a side's name as the subject of a sentence. A setting such as "3 nodes"
 // cannot be a subject, so the store's name precedes it.
-func (d *Differences) subject(side int) string {
+func (d *Differences) subject(side int, names storename.Names) string {
 	key, s := d.By, d.Sides[side]
-	if s.label == "" || len(key) != 1 || key[0] == "store" || key[0] == "workload" || selection.Varies(s.runs, "store") {
+	if slices.Equal(key, []string{"workload"}) {
 		return d.Label(side)
+	}
+	if s.label == "" || len(key) != 1 || key[0] == "store" || selection.Varies(s.runs, "store") {
+		return names.Side(d.Label(side), "")
 	}
 	if key[0] == selection.LabelPrefix+selection.SetupLabel {
 		return s.Name
 	}
-	return s.runs[0].Store + " with " + s.label
+	return names.Name(s.runs[0].Store) + " with " + s.label
 }
 
 // primaryGaps returns the results that could not be compared in their primary metric.

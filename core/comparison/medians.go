@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // opening returns the results that open the summary of a workload with faults or a rate search, and the impact
@@ -72,9 +73,10 @@ func (s *Summary) results(l *Workload, f workload.Figure) []finding.Result {
 		return s.resultsOfSides(f)
 	}
 	parts, shortName := l.ResultsOf(f), l.shortNames()
+	names := storename.Of(l.Runs)
 	var all []finding.Result
 	for _, series := range l.Series {
-		name := shortName(series)
+		name := names.Series(shortName(series))
 		for _, part := range parts {
 			if e := series.Answer(f, part); e.N > 0 || f.OfFaults() && series.Fault(part) != nil {
 				all = append(all, finding.Result{Name: joinNames(name, nameIf(len(parts) > 1 || !f.OfPhase() && !f.OfFaults(), part.Name)), Estimate: e})
@@ -122,11 +124,14 @@ func (s *Summary) resultsOfSides(f workload.Figure) []finding.Result {
 	}
 	rows := slices.DeleteFunc(slices.Clone(t.Rows), func(row *Cells) bool { return !t.fault && !row.Cells[1].Primary })
 	several := slices.ContainsFunc(rows, func(row *Cells) bool { return row.Name != rows[0].Name })
+	names := storename.Of(s.Differences.Workload.Runs)
 	var all []finding.Result
 	for _, row := range rows {
+		settings := selection.Name(s.Keys, names.Values(s.Keys, row.Values))
 		for side, cell := range row.Cells {
 			if cell.ran {
-				all = append(all, finding.Result{Name: joinNames(s.Differences.Label(side), selection.Name(s.Keys, row.Values), nameIf(several, row.Name)), Estimate: cell.Estimate})
+				name := joinNames(names.Series(s.Differences.Label(side)), settings, nameIf(several, row.Name))
+				all = append(all, finding.Result{Name: name, Estimate: cell.Estimate})
 			}
 		}
 	}

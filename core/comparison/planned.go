@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/execution/design"
 	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // This file applies the rule of comparability to runs that are only planned.
@@ -53,8 +54,9 @@ func ForeseeComparability(planned []PlannedRun) Comparability {
 		d.Keys = slices.DeleteFunc(d.Keys, func(key string) bool { return key != "store" && key != "nodes" })
 	}
 	found := &finding.Summary{}
+	var names storename.Names // planned runs have no versions yet
 	for side, s := range d.Sides {
-		found.Sides = append(found.Sides, d.subject(side))
+		found.Sides = append(found.Sides, d.subject(side, names))
 		for _, r := range s.runs {
 			r.group = side
 		}

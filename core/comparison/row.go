@@ -21,6 +21,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/jvmheap"
 	"github.com/benchctl/benchctl/internal/values/sharing"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -174,6 +175,11 @@ func (r *Run) Value(key string) string {
 			return selection.Measured
 		}
 		return string(r.Origin.Kind)
+	case storename.SourceKey:
+		if r.Origin == nil {
+			return ""
+		}
+		return r.Origin.Source
 	case "state":
 		return string(r.State)
 	case "lost":

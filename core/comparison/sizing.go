@@ -36,6 +36,8 @@ type Sizing struct {
 	Details []string `json:"details,omitempty"` // what qualifies the results of single candidates
 	// Conditions says what the results depend on, such as the read mode and emulated hardware.
 	Conditions []string `json:"conditions,omitempty"`
+	// Guarantees is the one of Conditions that says whether the candidates are like for like.
+	Guarantees string `json:"-"`
 	// Emulated names the emulated disk and network of all candidates, if any.
 	Emulated string `json:"-"`
 	// Machines describes the hosts of the nodes and of the load. It is empty for a local experiment.
@@ -51,6 +53,7 @@ type Sizing struct {
 
 	targets     map[string]target.Target // by the name of the measure
 	briefLoad   string
+	unlike      bool                            // the candidates differ in their guarantees or transports
 	definitions map[string]*workload.Definition // by hash
 	violated    int                             // the runs of any candidate that failed verification
 }

@@ -3,7 +3,6 @@ package comparison
 import (
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
@@ -67,10 +66,8 @@ func (s *Sizing) Failovers() []string {
 	return append(sentences, finding.StateSurvival(sizes, failures))
 }
 
-// LikeForLike reports whether the candidates have the same guarantees. Conditions has the details.
-func (s *Sizing) LikeForLike() bool {
-	return !slices.ContainsFunc(s.Conditions, func(text string) bool { return strings.HasPrefix(text, notLikeForLike) })
-}
+// LikeForLike reports whether the candidates have the same guarantees. Guarantees has the details.
+func (s *Sizing) LikeForLike() bool { return !s.unlike }
 
 // Doubts returns the reasons for which the verdict of a sizing experiment could change, or could
 // mislead. Overloaded steps and failures during the failover are expected, and are not among them.

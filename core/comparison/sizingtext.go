@@ -198,7 +198,8 @@ func (s *Sizing) describe() {
 		}
 	}
 	if len(runs) > 0 {
-		s.Conditions = []string{describeSizedLoad(runs, nil), describeSizedGuarantees(runs)}
+		s.Guarantees, s.unlike = describeSizedGuarantees(runs)
+		s.Conditions = []string{describeSizedLoad(runs, nil), s.Guarantees}
 		s.briefLoad = describeSizedLoad(runs, defaultParams(s.definitions[runs[0].WorkloadSHA256]))
 		s.Machines = summarizeRemote(runs)
 		varying := slices.DeleteFunc(slices.Clone(latencyKeys), func(key string) bool { return !selection.Varies(runs, key) })
@@ -377,10 +378,8 @@ func describeSizedLoad(runs []*Run, defaults map[string]string) string {
 	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), ", ") + "."
 }
 
-const notLikeForLike = "This is not like for like"
-
 // describeSizedGuarantees says whether the candidates are like for like.
-func describeSizedGuarantees(runs []*Run) string {
+func describeSizedGuarantees(runs []*Run) (sentence string, unlike bool) {
 	declared := func(r *Run) DeclaredSetup { return DeclaredSetup{Setup: *r.Setup, Guarantees: *r.Guarantees} }
 	compared := slices.DeleteFunc(slices.Clone(runs), func(r *Run) bool { return r.promise == "" })
 	if len(compared) == 0 {
@@ -397,9 +396,9 @@ func describeSizedGuarantees(runs []*Run) string {
 		}
 	}
 	if reason != "" {
-		return notLikeForLike + ", because of " + reason + ": " + strings.Join(guarantees(compared), "; ") + "."
+		return "This is not like for like, because of " + reason + ": " + strings.Join(guarantees(compared), "; ") + ".", true
 	}
-	return finding.StateGuarantees([]string{cmp.Or(compared[0].promise, declared(compared[0]).conditions().promises[0])})
+	return finding.StateGuarantees([]string{cmp.Or(compared[0].promise, declared(compared[0]).conditions().promises[0])}), false
 }
 
 // FormatHeadroom returns the bounds of the headroom, as in "2–4×" or "≥ 4×".

@@ -38,6 +38,9 @@ func (r *Run) noteSample(c record.Coverage) {
 	r.Run = &archived
 }
 
+// isSampled reports whether the run's read-back checked some values, but not all.
+func (r *Run) isSampled() bool { return r.sample != nil && r.sample.Checked > 0 }
+
 // verified returns a line with the number of runs that passed verification, or nil if no run was
 // verified. A sampled check does not count as a pass.
 func verified(runs []*Run) []string {
@@ -46,7 +49,7 @@ func verified(runs []*Run) []string {
 	var coverage record.Coverage
 	totalKnown := true
 	for _, r := range runs {
-		if r.sample == nil || r.sample.Checked == 0 || r.Verified != record.Held && r.Verified != record.Undecided {
+		if !r.isSampled() || r.Verified != record.Held && r.Verified != record.Undecided {
 			counts[r.Verified]++
 			continue
 		}

@@ -69,8 +69,9 @@ func perThread(l *comparison.Workload) estimatesTable {
 		t.Columns = append(t.Columns, Column{"all/s", true}, intervalColumn)
 	}
 	t.Columns = append(t.Columns, Column{"runs", true})
+	names := storename.Of(l.Runs)
 	for _, s := range l.Series {
-		row := labelled(s.Values)
+		row := names.Values(l.Keys, s.Values)
 		for _, part := range parts {
 			row = append(row, t.cells(workload.FigurePerThread, s.Answer(workload.FigurePerThread, part))...)
 		}
@@ -109,10 +110,11 @@ func byOperation(l *comparison.Workload) estimatesTable {
 		t.Columns = append(t.Columns, metricColumns(l, f, op)...)
 	}
 	t.Columns = append(t.Columns, Column{"runs", true})
+	names := storename.Of(l.Runs)
 	for _, s := range l.Series {
 		var before comparison.Part
 		for i, part := range parts {
-			row := labelled(s.Values)
+			row := names.Values(l.Keys, s.Values)
 			runs := format.Integer(s.Runs)
 			if i > 0 {
 				row, runs = make([]string, len(s.Values)), ""
@@ -149,14 +151,6 @@ func keyColumns(l *comparison.Workload) (t Table) {
 		t.Columns = append(t.Columns, Column{selection.Short(key), numeric(l.Series, i)})
 	}
 	return t
-}
-
-// labelled returns a copy of some names in which stores are spelled as their makers do.
-func labelled(names []string) (spelled []string) {
-	for _, name := range names {
-		spelled = append(spelled, storename.Label(name))
-	}
-	return spelled
 }
 
 // metricColumns returns the columns for a metric: a value column and, if the metric is measured

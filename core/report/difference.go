@@ -38,6 +38,8 @@ func differenceTable(d *comparison.Differences, t comparison.Table, notes *footn
 		}
 		return notes.marked(cells, d.Workload, comparison.Part{Phase: row.Phase, Group: row.Group, Op: row.Op}, d.SeriesOf(row, side)...)
 	}
+	names := storename.Of(d.Workload.Runs)
+	sides := sideNames(d)
 	var table Table
 	for i, key := range d.Keys {
 		table.Columns = append(table.Columns, Column{selection.Short(key), numbers(t.Rows, i)})
@@ -45,26 +47,26 @@ func differenceTable(d *comparison.Differences, t comparison.Table, notes *footn
 	table.Columns = append(table.Columns, Column{rowHeading(t), false})
 	difference := []Column{{"difference", inPercent}, intervalColumn, {"CI", true}, {"p", true}, {"of", false}, {"", false}}
 	if len(d.Sides) == 2 {
-		baseline, candidate := storename.Label(d.Sides[0].Name), storename.Label(d.Sides[1].Name)
+		baseline, candidate := sides[0], sides[1]
 		if d.HasLongNames() {
 			baseline, candidate = "baseline", "candidate"
 		}
 		table.Columns = append(table.Columns, Column{baseline, true}, intervalColumn, Column{candidate, true}, intervalColumn)
 		table.Columns = append(table.Columns, difference...)
 		for _, row := range t.Rows {
-			table.Rows = append(table.Rows, slices.Concat(labelled(row.Values), []string{row.Name}, result(row, 0), result(row, 1), against(row, 1)))
+			table.Rows = append(table.Rows, slices.Concat(names.Values(d.Keys, row.Values), []string{row.Name}, result(row, 0), result(row, 1), against(row, 1)))
 		}
 		return table
 	}
 	table.Columns = append(table.Columns, Column{"side", false}, Column{t.Name, true}, intervalColumn)
 	table.Columns = append(table.Columns, difference...)
 	for _, row := range t.Rows {
-		named := append(labelled(row.Values), row.Name)
+		named := append(names.Values(d.Keys, row.Values), row.Name)
 		for i := range row.Cells {
 			if i > 0 {
 				named = make([]string, len(named)) // do not repeat the row's name
 			}
-			table.Rows = append(table.Rows, slices.Concat(named, []string{storename.Label(d.Sides[i].Name)}, result(row, i), against(row, i)))
+			table.Rows = append(table.Rows, slices.Concat(named, []string{sides[i]}, result(row, i), against(row, i)))
 		}
 	}
 	return table
@@ -199,14 +201,31 @@ func MarkdownDifferences(w io.Writer, all []*comparison.Differences, c *comparis
 
 // heading names a workload and its sides.
 func heading(d *comparison.Differences) string {
-	var names []string
-	for i, s := range d.Sides {
-		names = append(names, storename.Label(s.Name)+storeSuffix(d, i))
+	names := sideNames(d)
+	for i := range names {
+		names[i] += storeSuffix(d, i)
 	}
 	if d.HasLongNames() {
 		return fmt.Sprintf("%s: %s (candidate) against %s (baseline)", d.Ref, names[1], names[0])
 	}
 	return fmt.Sprintf("%s: %s against %s", d.Ref, strings.Join(names[1:], ", "), names[0])
+}
+
+// sideNames returns the short name of each side.
+func sideNames(d *comparison.Differences) (sides []string) {
+	name := sideNamer(d)
+	for _, s := range d.Sides {
+		sides = append(sides, name(s.Name))
+	}
+	return sides
+}
+
+// sideNamer returns a function that names the store in the name of a side. The values of other keys are the user's.
+func sideNamer(d *comparison.Differences) func(side string) string {
+	if len(d.By) > 0 && d.By[0] != "store" {
+		return func(side string) string { return side }
+	}
+	return storename.Of(d.Workload.Runs).Series
 }
 
 // storeSuffix names a side's store if neither the sides nor the rows do, and the sides are runs or differ in it.
@@ -224,7 +243,7 @@ func storeSuffix(d *comparison.Differences, side int) string {
 			}
 		}
 	}
-	return phrase.If(len(stores) > 0, " on "+strings.Join(labelled(stores), " and "))
+	return phrase.If(len(stores) > 0, " on "+strings.Join(storename.Of(d.Workload.Runs).Each(stores), " and "))
 }
 
 // summaryOf returns the summary of judged differences. It reuses the workload's summary if
@@ -268,7 +287,7 @@ func allNotes(all []*comparison.Differences, c *comparison.Comparison) (facts, w
 			warnings, seen[line] = append(warnings, line), true
 		}
 	}
-	return slices.Concat(methodNotes(all), c.Guarantees, c.Verified, c.Machines), append(warnings, c.RunWarnings...)
+	return slices.Concat(methodNotes(all), guaranteesOf(c), c.Verified, c.Machines), append(warnings, c.RunWarnings...)
 }
 
 // SelfTable returns the table of false positive rates from A/A tests.

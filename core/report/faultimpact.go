@@ -70,7 +70,7 @@ func (m measurements) describeImpact(f *comparison.Fault) document.Block {
 	s := m.Series[0]
 	t := document.Table{Columns: []document.Column{{}, {Right: true}, {}}, Keys: 3}
 	for i, one := range m.impactsOf(s, m.Faults[0]) {
-		remark := phrase.If(i == 0 && f.FailureDetection != "", " ("+storename.Label(s.Store)+": "+f.FailureDetection+")")
+		remark := phrase.If(i == 0 && f.FailureDetection != "", " ("+storename.Of(m.Runs).Name(s.Store)+": "+f.FailureDetection+")")
 		if one.isTimeout {
 			remark = " (benchctl's timeout is " + format.ExactDuration(m.Runs[0].Setup.Timeout) + ")"
 		}

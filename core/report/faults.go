@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // ofFaults is the caption of the Faults table.
@@ -38,13 +39,14 @@ func faultsTable(l *comparison.Workload) estimatesTable {
 	if detection {
 		t.Columns = append(t.Columns, Column{"failure detection", false})
 	}
+	names := storename.Of(l.Runs)
 	for _, part := range l.Faults {
 		for _, s := range l.Series {
 			f := s.Fault(part)
 			if f == nil {
 				continue
 			}
-			row := append([]string{part.Name}, labelled(s.Values)...)
+			row := append([]string{part.Name}, names.Values(l.Keys, s.Values)...)
 			outage := t.noteInterval(formatPeriod(f.Outage, f.Silent > 0, "not over"))
 			row = append(row, markTimeout(outage, f.OutageIsTimeout)...)
 			row = append(row, estimateCells(comparison.Nanoseconds, f.Before)[0])

@@ -10,9 +10,9 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/execution/rerun"
 	"github.com/benchctl/benchctl/internal/values/escape"
-	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -34,7 +34,7 @@ func waitsTables(s *comparison.Summary) (tables []Named) {
 		}
 		for i, w := range waits {
 			if i == 0 || w.Store != waits[i-1].Store || w.Nodes != waits[i-1].Nodes {
-				t.Rows = append(t.Rows, append([]string{storename.Label(w.Store), format.Integer(w.Nodes)}, slices.Repeat([]string{"–"}, len(threads))...))
+				t.Rows = append(t.Rows, append([]string{finding.Of(s).StoreNames.Name(w.Store), format.Integer(w.Nodes)}, slices.Repeat([]string{"–"}, len(threads))...))
 			}
 			if at := slices.Index(threads, w.Threads); at >= 0 && w.From == waits[0].From && w.To == waits[0].To {
 				t.Rows[len(t.Rows)-1][2+at] = formatWait(w)
@@ -60,7 +60,7 @@ func limitsTable(s *comparison.Summary) (tables []Named) {
 	t := Named{Name: "What limited each setup"}
 	t.Columns = []Column{{"setup", false}, {"limit", false}}
 	for _, series := range s.Differences.Workload.Series {
-		t.Rows = append(t.Rows, []string{storename.Label(series.Name), cmp.Or(s.Limits[series.Name], "unknown")})
+		t.Rows = append(t.Rows, []string{finding.Of(s).StoreNames.Series(series.Name), cmp.Or(s.Limits[series.Name], "unknown")})
 	}
 	return []Named{t}
 }

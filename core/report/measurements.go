@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // measurements holds the results of a workload without ranking them. measurementtable.go arranges them.
@@ -196,7 +197,7 @@ func (m measurements) name(s *comparison.Series, keys ...string) string {
 // nameCommon names in parentheses, after a space, the values that have no column because all series share them.
 func (m measurements) nameCommon() string {
 	keys := without(m.Keys, func(key string) bool { return selection.Varies(m.Runs, key) })
-	name := selection.Name(keys, m.valuesOf(m.Series[0], keys))
+	name := selection.Name(keys, storename.Of(m.Runs).Values(keys, m.valuesOf(m.Series[0], keys)))
 	return phrase.If(name != "", " ("+name+")")
 }
 

@@ -100,11 +100,12 @@ func (m measurements) newTable(keys []string, lines int) *measuredTable {
 		}
 	}
 	t.out.Rows = make([][]string, len(t.rows))
+	names := storename.Of(m.Runs)
 	for _, key := range keys {
 		i := slices.Index(m.Keys, key)
 		heading := phrase.If(slices.Contains(dimension.AxisKeys(), key), "emulated ") + selection.Short(key)
 		t.add(Column{heading, numeric(m.Series, i)}, func(r measuredRow) string {
-			return phrase.If(r.line == 0, cmp.Or(storename.Label(r.series.Values[i]), "–"))
+			return phrase.If(r.line == 0, cmp.Or(names.Values(m.Keys, r.series.Values)[i], "–"))
 		})
 	}
 	return t

@@ -9,17 +9,28 @@ import (
 
 // This file gives the stores their [storename.Names] in a finished document or section.
 
-// renamerOf names the stores of a comparison, which may be nil.
-func renamerOf(c *comparison.Comparison) document.Renamer {
+func newRenamer(names storename.Names) document.Renamer {
+	return document.Renamer{Note: names.Renamer(), Text: names.ProseRenamer()}
+}
+
+// guaranteesOf returns a line on the guarantees of each store.
+func guaranteesOf(c *comparison.Comparison) []string {
+	return document.Map(c.Guarantees, namesOf(c).Series)
+}
+
+func renamerOf(c *comparison.Comparison) document.Renamer { return newRenamer(namesOf(c)) }
+
+// namesOf names the stores of a comparison, which may be nil.
+func namesOf(c *comparison.Comparison) storename.Names {
 	var runs []*comparison.Run
 	for i := 0; c != nil && i < len(c.Workloads); i++ {
 		runs = append(runs, c.Workloads[i].Selected().Runs...)
 	}
-	return storename.Of(runs).Renamer()
+	return storename.Of(runs)
 }
 
 // renamerOfReview disregards the experiments that a review leaves out.
-func renamerOfReview(r *comparison.Review) document.Renamer { return reviewed.Names(r).Renamer() }
+func renamerOfReview(r *comparison.Review) document.Renamer { return newRenamer(reviewed.Names(r)) }
 
 func (h History) renamer() document.Renamer {
 	var runs []*comparison.Run
@@ -28,7 +39,7 @@ func (h History) renamer() document.Renamer {
 			runs = append(runs, p.Runs...)
 		}
 	}
-	return storename.Of(runs).Renamer()
+	return newRenamer(storename.Of(runs))
 }
 
 func (s Scorecard) names() storename.Names {
@@ -57,8 +68,8 @@ func (p *Page) renameStores(c *comparison.Comparison) {
 }
 
 func (s Section) renamed(rename document.Renamer) Section {
-	group := func(g Group) Group { return Group{rename(g.Name), rename.Each(g.Notes)} }
-	s.Title = rename(s.Title)
+	group := func(g Group) Group { return Group{rename.Text(g.Name), document.Map(g.Notes, rename.Note)} }
+	s.Title = rename.Text(s.Title)
 	s.Text = rename.Each(s.Text)
 	s.Groups = document.Map(s.Groups, group)
 	s.Tables = document.Map(s.Tables, func(t Named) Named { return t.renamed(rename) })
@@ -75,30 +86,30 @@ func (s Section) renamed(rename document.Renamer) Section {
 }
 
 func (t Named) renamed(rename document.Renamer) Named {
-	t.Name = rename(t.Name)
-	t.Columns = document.Map(t.Columns, func(c Column) Column { return Column{rename(c.Name), c.Right} })
+	t.Name = rename.Text(t.Name)
+	t.Columns = document.Map(t.Columns, func(c Column) Column { return Column{rename.Text(c.Name), c.Right} })
 	t.Rows = document.Map(t.Rows, rename.Each)
 	return t
 }
 
 func (c Conclusion) renamed(rename document.Renamer) *Conclusion {
-	c.Overall = rename(c.Overall)
-	c.Basis = rename(c.Basis)
+	c.Overall = rename.Text(c.Overall)
+	c.Basis = rename.Text(c.Basis)
 	c.Others = rename.Each(c.Others)
-	c.Notes = rename(c.Notes)
-	c.Advice = rename(c.Advice)
+	c.Notes = rename.Text(c.Notes)
+	c.Advice = rename.Text(c.Advice)
 	c.Ranking = c.Ranking.renamed(rename)
 	c.Findings = document.Map(c.Findings, func(f Finding) Finding {
-		f.Text = rename(f.Text)
-		f.Aside = rename(f.Aside)
+		f.Text = rename.Text(f.Text)
+		f.Aside = rename.Text(f.Aside)
 		return f
 	})
 	c.Alerts = document.Map(c.Alerts, func(a Alert) Alert {
-		a.Text = rename(a.Text)
+		a.Text = rename.Note(a.Text)
 		return a
 	})
 	c.Suggestions = document.Map(c.Suggestions, func(s comparison.Suggestion) comparison.Suggestion {
-		s.Text = rename(s.Text)
+		s.Text = rename.Text(s.Text)
 		return s
 	})
 	return &c

@@ -248,8 +248,8 @@ func (p plainScreen) closing() document.Block {
 	runs := strings.TrimSpace(p.describeRuns())
 	checks := cmp.Or(strings.Join(p.all.Verified, "; "), "nothing was verified")
 	complete := p.all.Compared == p.all.Selected
-	if complete {
-		checks = strings.TrimSuffix(checks, " in "+format.Integer(p.Compared)+" of "+format.Count(p.Compared, "run"))
+	if complete && finding.Of(p.summary).Verified == p.Compared {
+		checks = "verification passed"
 	}
 	switch {
 	case p.failed() > 0:

@@ -6,7 +6,6 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // replicationTable returns the table of each store's results by cluster size, or none if the size does not vary.
@@ -25,7 +24,7 @@ func replicationTable(s *comparison.Summary) []Named {
 	for _, result := range r.Results {
 		name := result.Name()
 		for _, store := range slices.Sorted(slices.Values(claim.Stores)) {
-			row := []string{name, storename.Label(store)}
+			row := []string{name, claim.StoreNames.Name(store)}
 			for size := range r.Nodes {
 				row = append(row, result.Format(slices.Index(claim.Stores, store), size))
 			}

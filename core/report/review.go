@@ -76,7 +76,7 @@ func (r Review) page() (Page, error) {
 	}
 	page.addTargets(r.Comparison)
 	evidence[evidenceOf{}] = page.addLinked(Section{Title: "Guarantees", Text: []string{"The guarantees of each setup. Neither of two setups is called better if they differ in a guarantee that the workload uses, or if only one of them is called in-process or uses TLS."},
-		Groups: []Group{{Notes: slices.Concat(r.Guarantees, r.Verified)}}})
+		Groups: []Group{{Notes: slices.Concat(guaranteesOf(r.Comparison), r.Verified)}}})
 	page.add(Section{Title: "Limits and warnings", Groups: r.limits()})
 	failures := page.addLinked(r.failures())
 	if card := page.Sections[0].scorecard; card != nil {
@@ -97,7 +97,8 @@ func (r Review) page() (Page, error) {
 }
 
 func (r Review) environmentSection() Section {
-	return Section{Title: "Environment", Tables: []Named{{Name: "Stores", Table: setupsTable(r.Setups)}}, Groups: []Group{{"Machines", r.Machines}}}
+	stores := setupsTable(namesOf(r.Comparison), r.Setups)
+	return Section{Title: "Environment", Tables: []Named{{Name: "Stores", Table: stores}}, Groups: []Group{{"Machines", r.Machines}}}
 }
 
 // evidenceOf identifies the section that shows a group of a workload's metrics. If `group`
@@ -117,12 +118,12 @@ func (r Review) title() string {
 		names = append(names, l.Name)
 	}
 	if names = slices.Compact(names); len(names) > 2 {
-		return fmt.Sprintf("%s in %s", strings.Join(renamerOf(r.Comparison).Each(r.Stores()), ", "), format.Count(len(r.Workloads), "workload"))
+		return fmt.Sprintf("%s in %s", strings.Join(namesOf(r.Comparison).Each(r.Stores()), ", "), format.Count(len(r.Workloads), "workload"))
 	}
 	if len(r.Workloads) == 1 && isMix(r.Workloads[0]) && r.Workloads[0].SoleOperation() != "" {
-		return fmt.Sprintf("%s: %s", strings.Join(renamerOf(r.Comparison).Each(r.Stores()), ", "), phrase.Only(r.Workloads[0].SoleOperation()))
+		return fmt.Sprintf("%s: %s", strings.Join(namesOf(r.Comparison).Each(r.Stores()), ", "), phrase.Only(r.Workloads[0].SoleOperation()))
 	}
-	return fmt.Sprintf("%s: %s", strings.Join(names, ", "), strings.Join(renamerOf(r.Comparison).Each(r.Stores()), ", "))
+	return fmt.Sprintf("%s: %s", strings.Join(names, ", "), strings.Join(namesOf(r.Comparison).Each(r.Stores()), ", "))
 }
 
 // isMix reports whether a parameter of the workload sets the fraction of an operation, so that its name
@@ -277,9 +278,10 @@ func latencies(l *comparison.Workload) estimatesTable {
 	for _, f := range figures {
 		t.Columns = append(t.Columns, Column{metric.Of(f).Heading, true})
 	}
+	names := storename.Of(l.Runs)
 	for _, s := range l.Series {
 		for _, part := range l.Parts {
-			row := append(labelled(s.Values), part.Name)
+			row := append(names.Values(l.Keys, s.Values), part.Name)
 			known := false
 			for _, f := range figures {
 				e := s.Answer(f, part)
@@ -304,6 +306,7 @@ func usageTable(l *comparison.Workload) Table {
 	if withBusiest {
 		t.Columns = append(t.Columns, Column{"busiest node's CPU time per op", true})
 	}
+	names := storename.Of(l.Runs)
 	for _, s := range l.Series {
 		for _, phase := range l.Phases {
 			if c := s.Cost(phase); c.Known() || c.NodeCPU.N > 0 {
@@ -311,7 +314,7 @@ func usageTable(l *comparison.Workload) Table {
 				if setting := s.Rows[0].ReservedMemory(); setting != "" {
 					memory += " with " + setting
 				}
-				row := append(labelled(s.Values), phase, joined(estimateCells(comparison.Nanoseconds, c.CPU)),
+				row := append(names.Values(l.Keys, s.Values), phase, joined(estimateCells(comparison.Nanoseconds, c.CPU)),
 					memory, joined(estimateCells(comparison.Bytes, c.Written)))
 				if withBusiest {
 					row = append(row, joined(estimateCells(comparison.Nanoseconds, c.NodeCPU)))
@@ -352,12 +355,12 @@ func days(c *comparison.Comparison) string {
 }
 
 // setupsTable lists the stores' versions with their options.
-func setupsTable(setups []comparison.Setup) Table {
+func setupsTable(names storename.Names, setups []comparison.Setup) Table {
 	t := Table{Columns: []Column{{Name: "store"}, {Name: "version"}, {Name: "nodes", Right: true}, {Name: "runs", Right: true}, {Name: "options"}}}
 	for _, s := range setups {
 		selector := phrase.If(storename.Driver(s.Store) != s.Store, " (store:"+s.Store+")") // its name may not reveal it
 		t.Rows = append(t.Rows, []string{
-			storename.Label(s.Store) + selector,
+			names.Name(s.Store) + selector,
 			storename.Version(s.Store, s.Version),
 			format.Integer(s.Nodes),
 			format.Integer(s.Runs),

@@ -186,7 +186,7 @@ const scoreSpread = "± and [low, high] both give the value's confidence interva
 // HTML returns the scorecard as a fragment of a page, without a heading.
 func (s Scorecard) HTML() (template.HTML, error) {
 	names := s.names()
-	rename := names.Renamer()
+	rename := names.ProseRenamer()
 	var groups []scoreGroupView
 	lead, marks, intervals := s.lead(), s.marks(), false
 	for i, r := range s.Rows {

@@ -7,7 +7,6 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // addTopics gives each finding about several setups its topic.
@@ -42,7 +41,7 @@ func setupDetails(s *comparison.Summary) (tables []Named) {
 		t.Columns = []Column{{Name: "store"}, {Name: "ratio"}, {Name: "confidence interval"}}
 		for _, p := range scaling.Pairs {
 			text := phrase.JoinNames(finding.Of(s).StateMeasured(scaling.Dimension, p), phrase.If(p.Ratio.Undecided(), "inconclusive"), p.Incomparable)
-			t.Rows = append(t.Rows, []string{phrase.JoinNames(storename.Label(p.At[finding.Stores]), p.Operation), text, cmp.Or(p.Ratio.Interval(), "–")})
+			t.Rows = append(t.Rows, []string{phrase.JoinNames(finding.Of(s).StoreNames.Name(p.At[finding.Stores]), p.Operation), text, cmp.Or(p.Ratio.Interval(), "–")})
 		}
 		t.dropEmptyIntervals()
 		tables = append(tables, t)

@@ -18,7 +18,6 @@ import (
 	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -163,7 +162,7 @@ func (y setupLayout) rowsOf(line setupLine) (rows [][]string) {
 		for _, store := range y.stores {
 			row = append(row, y.cells(line, store)...)
 		}
-		return [][]string{append(row, line.ranking().FormatLead(y.Stores, y.noIntervals))}
+		return [][]string{append(row, line.ranking().FormatLead(y.StoreNames.Each(y.Stores), y.noIntervals))}
 	}
 	for _, store := range y.byRank(line.ranking()) {
 		row := append([]string{y.heading(store)}, y.cells(line, store)...)
@@ -253,7 +252,7 @@ func (y setupLayout) gap(c *finding.Case, store int) string {
 	if i < 0 {
 		return phrase.If(slices.ContainsFunc(c.Outsiders, is), "not comparable")
 	}
-	text, r := finding.StateRatio(finding.Of(y.summary).Metric, c.Rivals[i].Ratio, y.Stores[store], y.Stores[c.Leader])
+	text, r := finding.StateRatio(finding.Of(y.summary).Metric, c.Rivals[i].Ratio, y.StoreNames.Name(y.Stores[store]), y.StoreNames.Name(y.Stores[c.Leader]))
 	switch {
 	case r.Outcome == finding.Equivalent:
 		return "tied"
@@ -289,7 +288,7 @@ func (y setupLayout) text() document.Table {
 
 // heading returns the name of a store. Clusters of one driver show their versions, which may explain a lead.
 func (y setupLayout) heading(store int) string {
-	names := storename.Of(y.summary.Differences.Workload.Runs)
+	names := y.StoreNames
 	name := y.Stores[store]
 	if shareADriver(y.Stores) {
 		return names.Versioned(name, strings.Join(names.Versions(name), " or "))
@@ -358,7 +357,7 @@ func (y setupLayout) explainLeads() (text string) {
 			intervals = intervals || strings.HasSuffix(row[len(row)-1], ")")
 		}
 		for _, r := range c.Outsiders {
-			apart = append(apart, storename.Label(y.Stores[r.Side]))
+			apart = append(apart, y.StoreNames.Name(y.Stores[r.Side]))
 		}
 	}
 	switch runnerUp := leads && !y.stacked && len(y.stores) > 2; {

@@ -46,21 +46,21 @@ func sizingDocument(s *comparison.Sizing, notes []string) document.Block {
 // briefSizing returns the answer of a sizing for one screen. `more` says how to see the rest.
 func briefSizing(v *comparison.FinalVerdict, more string) document.Block {
 	s := v.Sizing
-	lines := slices.DeleteFunc(v.Lines(), func(line string) bool {
-		repeats := line == v.Headline && v.Status == comparison.StatusPass && len(v.Obstacles) == 0 && len(v.Findings) > 0
-		return repeats || slices.Contains(finding.FailuresOf(s.FailoverExamples()).Warnings(), line)
-	})
-	if len(lines) == 0 {
-		lines = []string{v.Headline}
+	brief := *v
+	belowTable := finding.FailuresOf(s.FailoverExamples()).Warnings()
+	brief.Findings = without(v.Findings, func(text string) bool { return slices.Contains(belowTable, text) })
+	lines := brief.Lines()
+	if v.Status == comparison.StatusPass && len(v.Obstacles) == 0 && len(brief.Findings) > 0 { // the headline would repeat them
+		lines = brief.Findings
 	}
 	panel := panelOf(v)
 	panel.Lines = nil
 	var conditions []string
 	if s.RaisedWrites+s.RaisedReads > 0 {
-		conditions = append(conditions, s.Conditions[0])
+		conditions = append(conditions, finding.StateRaised(s.RaisedWrites, s.RaisedReads))
 	}
 	if !s.LikeForLike() {
-		conditions = append(conditions, s.Conditions[len(s.Conditions)-1])
+		conditions = append(conditions, s.Guarantees)
 	}
 	if s.Remote() {
 		conditions = append(conditions, "Test bed: "+s.Machines+".")
@@ -72,10 +72,7 @@ func briefSizing(v *comparison.FinalVerdict, more string) document.Block {
 	}
 	withFailover := slices.ContainsFunc(s.Measures, isOfFault) || len(s.FailoverExamples()) == 0 // otherwise the second table has it
 	caption := "The load is " + finding.StateLoad(s.Writes, s.Reads) + ". " + ofBusiestNode + "." + phrase.If(withFailover, " "+describeFailoverColumn(s)+".")
-	table := candidatesTable(s)
-	if !withFailover {
-		table = table.without("failover")
-	}
+	table := candidatesTableWith(s, withFailover)
 	return document.Document{
 		document.Sentences(lines),
 		panel.document(),
@@ -128,7 +125,9 @@ func tellsHeadroom(c *comparison.Candidate) bool {
 
 // candidatesTable has a row for each candidate. Of several targets, it shows the values of the first
 // and of those that some candidate missed.
-func candidatesTable(s *comparison.Sizing) Table {
+func candidatesTable(s *comparison.Sizing) Table { return candidatesTableWith(s, true) }
+
+func candidatesTableWith(s *comparison.Sizing, withFailover bool) Table {
 	var shown []comparison.CapacityMeasure
 	for _, m := range s.Measures {
 		missed := slices.ContainsFunc(s.Candidates, func(c *comparison.Candidate) bool { return c.Stated().Misses(m) })
@@ -137,6 +136,7 @@ func candidatesTable(s *comparison.Sizing) Table {
 		}
 	}
 	onlySizes := !slices.ContainsFunc(s.Candidates, func(c *comparison.Candidate) bool { return strings.Contains(c.Setup, ",") })
+	withHeadroom := slices.ContainsFunc(s.Candidates, tellsHeadroom)
 	t := Table{Columns: []Column{{"store", false}, {"setup", false}, {"meets", false}}}
 	if onlySizes {
 		t.Columns[1] = Column{"nodes", true}
@@ -144,7 +144,13 @@ func candidatesTable(s *comparison.Sizing) Table {
 	for _, m := range shown {
 		t.Columns = append(t.Columns, Column{m.Name, true})
 	}
-	t.Columns = append(t.Columns, Column{"headroom", true}, Column{"failover", true}, Column{"spare", true}, Column{"cores", true}, Column{"memory", true})
+	if withHeadroom {
+		t.Columns = append(t.Columns, Column{"headroom", true})
+	}
+	if withFailover {
+		t.Columns = append(t.Columns, Column{"failover", true})
+	}
+	t.Columns = append(t.Columns, Column{"spare", true}, Column{"cores", true}, Column{"memory", true})
 	for _, c := range s.Candidates {
 		row := []string{storename.Label(c.Store), c.Setup, meetsCell(c)}
 		if onlySizes {
@@ -153,22 +159,15 @@ func candidatesTable(s *comparison.Sizing) Table {
 		for _, m := range shown {
 			row = append(row, worstCell(c.Stated(), m))
 		}
-		t.Rows = append(t.Rows, slices.Concat(row, []string{c.FormatHeadroom(), c.FormatOutages()}, resourceCells(c)))
-	}
-	if !slices.ContainsFunc(s.Candidates, tellsHeadroom) {
-		return t.without("headroom")
+		if withHeadroom {
+			row = append(row, c.FormatHeadroom())
+		}
+		if withFailover {
+			row = append(row, c.FormatOutages())
+		}
+		t.Rows = append(t.Rows, append(row, resourceCells(c)...))
 	}
 	return t
-}
-
-// without returns the table without one of its columns.
-func (t Table) without(column string) Table {
-	i := slices.IndexFunc(t.Columns, func(c Column) bool { return c.Name == column })
-	fewer := Table{Columns: slices.Concat(t.Columns[:i], t.Columns[i+1:])}
-	for _, row := range t.Rows {
-		fewer.Rows = append(fewer.Rows, slices.Concat(row[:i], row[i+1:]))
-	}
-	return fewer
 }
 
 func meetsCell(c *comparison.Candidate) string {

@@ -85,7 +85,7 @@ func (t Terminal) withSizing(c *comparison.Comparison, sized []sizedWorkload, re
 	if len(rest.Workloads) == 0 {
 		doc.Add(verdictWithNotes(rest.Verdict)) // on other runs of the sized workloads
 		if t.More == "" {
-			doc.Add(document.Paragraph(ofSizingWarnings), document.Notes(slices.Concat(c.Guarantees, c.Verified, c.Machines), slices.Concat(c.Absent, c.RunWarnings)))
+			doc.Add(document.Paragraph(ofSizingWarnings), document.Notes(slices.Concat(guaranteesOf(c), c.Verified, c.Machines), slices.Concat(c.Absent, c.RunWarnings)))
 		}
 		return doc
 	}
@@ -128,7 +128,7 @@ func (r Review) pageWithSizing(sized []sizedWorkload, rest *comparison.Compariso
 		page.Sections = append(page.Sections, following.Sections...)
 		return page, err
 	}
-	page.add(Section{Title: "Method", Groups: []Group{{Notes: slices.Concat([]string{ofSizingRuns, r.where()}, r.Guarantees, r.Verified)}}})
+	page.add(Section{Title: "Method", Groups: []Group{{Notes: slices.Concat([]string{ofSizingRuns, r.where()}, guaranteesOf(r.Comparison), r.Verified)}}})
 	warnings := slices.Concat(r.Absent, r.RunWarnings)
 	if len(warnings) > 0 {
 		page.add(Section{Title: "Warnings", Text: []string{ofSizingWarnings}, Groups: []Group{{Notes: warnings}}})

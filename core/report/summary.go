@@ -239,19 +239,26 @@ func rankingTable(s *comparison.Summary, rankings []comparison.Ranking) Named {
 		}
 	}
 	t.Columns = []Column{{"case", false}, {"rank", false}, {side, false}, {averages.Singular(), true}, {"against those above", false}, {"CI", false}}
+	names := storename.Of(s.Differences.Workload.Runs)
+	nameSide := sideNamer(s.Differences)
 	for _, r := range rankings {
 		name := r.Case
+		if len(s.Differences.Keys) > 0 && s.Differences.Keys[0] == "store" {
+			name = names.Series(name)
+		}
 		for _, e := range r.Entries {
 			others := slices.DeleteFunc(slices.Clone(r.Pairs), func(p comparison.Rivalry) bool { return p.Side != e.Side })
+			e.Side = nameSide(e.Side)
+			e.Versus = nameSide(e.Versus)
 			gap, interval := gapOf(s, s.MetricOf(r), e, len(others) > 0)
 			value := e.Estimate
 			if e.PerThread.N > 0 {
 				value = e.PerThread
 			}
-			t.Rows = append(t.Rows, []string{name, rankOf(r, e), storename.Label(e.Side), estimateCells(s.MetricOf(r).Unit, value)[0], gap, interval})
+			t.Rows = append(t.Rows, []string{name, rankOf(r, e), e.Side, estimateCells(s.MetricOf(r).Unit, value)[0], gap, interval})
 			name = "" // do not repeat the case
 			for _, other := range others {
-				e.Ratio, e.Versus = &other.Ratio, other.Versus
+				e.Ratio, e.Versus = &other.Ratio, nameSide(other.Versus)
 				gap, interval = gapOf(s, s.MetricOf(r), e, true)
 				t.Rows = append(t.Rows, []string{"", "", "", "", gap, interval})
 			}
@@ -341,13 +348,13 @@ func gapOf(s *comparison.Summary, m comparison.Metric, e comparison.Entry, sever
 	}
 	gap, r := m.Lead(*e.Ratio, e.Side, e.Versus)
 	if e.Ratio.Value < 1 && e.Group > 0 {
-		gap = "against " + storename.Label(e.Versus) + ", " + gap
+		gap = "against " + e.Versus + ", " + gap
 	}
 	switch r.Outcome {
 	case comparison.Equivalent:
 		gap = "within " + Margin(s.Margin)
 		if e.Group > 0 || several {
-			gap += " of " + storename.Label(e.Versus)
+			gap += " of " + e.Versus
 		}
 	case comparison.Inconclusive:
 		gap += ", inconclusive"

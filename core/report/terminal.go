@@ -171,7 +171,7 @@ func (t Terminal) workloads(c *comparison.Comparison, summaries []*comparison.Su
 	if notes != nil {
 		return append(doc, document.Compact{notes.block(t.More), nextStep(c, summaries, notes)})
 	}
-	return append(doc, document.Notes(slices.Concat(c.Guarantees, c.Verified, c.Machines), warnings), nextSteps(summaries, nil))
+	return append(doc, document.Notes(slices.Concat(guaranteesOf(c), c.Verified, c.Machines), warnings), nextSteps(summaries, nil))
 }
 
 // exclusions explains why a comparison has no workloads.

@@ -41,7 +41,7 @@ func briefFinding(l *comparison.Workload, s *comparison.Summary) string {
 	case key == "store" && byThroughput && l.Compared == len(l.Series):
 		return found.Qualify(ratesByStore(l)) + phrase.If(!s.LikeForLike(), " (not like for like)")
 	case key != "" && !condition.IsAxis(key):
-		return storename.Of(l.Runs).Renamer()(cmp.Or(found.ListedHeadline(), s.Headline))
+		return storename.Of(l.Runs).ProseRenamer()(cmp.Or(found.ListedHeadline(), s.Headline))
 	case byThroughput:
 		return found.Qualify(highestRates(l, l.Series))
 	}

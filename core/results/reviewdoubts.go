@@ -96,8 +96,9 @@ func (b *reviewBuilder) addDoubts() {
 		b.Finding = speaker.finding
 		b.Topic = speaker.decides
 	}
-	rename := reviewed.Names(b.Review).Renamer()
-	b.Finding = rename(b.Finding)
+	names := reviewed.Names(b.Review)
+	b.Finding = names.ProseRenamer()(b.Finding)
+	rename := names.Renamer()
 	for i, doubt := range b.Doubts {
 		b.Doubts[i] = rename(doubt)
 	}

@@ -101,8 +101,9 @@ func (c cautions) resultsFigure(r *comparison.Review) chart.Figure {
 // describedTable returns the first slide with some rows.
 func (c cautions) describedTable(r *comparison.Review, rows []comparison.ScorecardRow, omitted int) chart.Figure {
 	f := tableFigure(r, rows)
-	f.Title = titleOfResults(r, f.Table[0][1:])
-	if f.Title+"." == r.Finding && slices.ContainsFunc(rows, func(row comparison.ScorecardRow) bool { return row.Topic != r.Topic }) {
+	title, isFinding := titleOfResults(r, f.Table[0][1:])
+	f.Title = title
+	if isFinding && slices.ContainsFunc(rows, func(row comparison.ScorecardRow) bool { return row.Topic != r.Topic }) {
 		f.Brief.Highlighted = r.Topic
 	}
 	f.Warnings = slices.Clone(r.Doubts)
@@ -145,16 +146,18 @@ func (c cautions) describedTable(r *comparison.Review, rows []comparison.Scoreca
 }
 
 // titleOfResults prefers the review's finding. That on one store's speed compares setups, which the table does not.
-func titleOfResults(r *comparison.Review, columns []string) string {
+func titleOfResults(r *comparison.Review, columns []string) (title string, isFinding bool) {
 	claim := strings.TrimSuffix(r.Finding, ".")
 	if len(columns) > 1 {
 		last := len(columns) - 1
-		return slide.Title(claim, strings.Join(columns[:last], ", ")+" or "+columns[last]+"?", "How do the stores compare?")
+		title = slide.Title(claim, strings.Join(columns[:last], ", ")+" or "+columns[last]+"?", "How do the stores compare?")
+		return title, title == claim
 	}
 	judged := slices.ContainsFunc(r.Sources, func(s *comparison.ReviewSource) bool {
 		return s.Sizing || s.Status != "" || len(s.Distrust) > 0
 	})
-	return slide.Title(slices.Insert(finding.AskOfOneStore(columns[0]), 0, phrase.If(judged, claim))...)
+	title = slide.Title(slices.Insert(finding.AskOfOneStore(columns[0]), 0, phrase.If(judged, claim))...)
+	return title, title == claim
 }
 
 // describeLoad returns the size of the load behind a source's rows.
@@ -272,7 +275,7 @@ func tableFigure(r *comparison.Review, rows []comparison.ScorecardRow) chart.Fig
 		f.Table[0] = append(f.Table[0], name)
 		f.Series = append(f.Series, chart.Series{Words: []string{name}, Store: c.Store})
 	}
-	rename := reviewed.Names(r).Renamer()
+	rename := reviewed.Names(r).ProseRenamer()
 	topic := ""
 	for _, row := range rows {
 		if row.Topic != topic {

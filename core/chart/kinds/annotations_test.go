@@ -79,7 +79,7 @@ func TestSeriesWithoutAValueAreNamed(t *testing.T) {
 			failing[i].Ops, failing[i].Errors, failing[i].Throughput = 0, 10, 0
 		}
 	}
-	const each = "no operation succeeded in any run of zookeeper, 3 nodes, 1 thread; zookeeper, 3 nodes, 10 threads; zookeeper, 3 nodes, 100 threads"
+	const each = "no operation succeeded in any run of ZooKeeper, 3 nodes, 1 thread; ZooKeeper, 3 nodes, 10 threads; ZooKeeper, 3 nodes, 100 threads"
 	for _, kind := range []string{"latency", "throughput", "threads", "sweep", "replication", "tradeoff"} {
 		f := figureOf(t, kind, failing)
 		if !slices.Contains(f.Missing, each) {

@@ -15,6 +15,8 @@ import (
 	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/dimension"
+	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/views/document"
 )
 
 // figure returns a figure with the caption that all kinds share. The title is a claim, or "" for the kind's
@@ -28,7 +30,7 @@ func figure(title, shows string, l *comparison.Workload) chart.Figure {
 	return chart.Figure{
 		Title:    title,
 		Subtitle: shows,
-		Caption:  slices.Concat([]string{data}, sources(l), l.Guarantees, l.Verified),
+		Caption:  slices.Concat([]string{data}, sources(l), document.Map(l.Guarantees, storename.Of(l.Runs).Series), l.Verified),
 	}
 }
 

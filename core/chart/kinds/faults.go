@@ -21,7 +21,6 @@ import (
 	"github.com/benchctl/benchctl/internal/values/hint"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
-	"github.com/benchctl/benchctl/internal/views/document"
 )
 
 // ErrNoFaults marks errors for a selection in which no fault was injected.
@@ -129,7 +128,7 @@ func outage(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	}
 	explainEndless(&f, "an arrow means no recovery in at least half of the runs")
 	explainWhiskers(&f)
-	f.Notes = append(f.Notes, document.Map(l.FailureDetection(), storename.LabelAll)...)
+	f.Notes = append(f.Notes, l.FailureDetection()...)
 	return f, nil
 }
 
@@ -169,7 +168,7 @@ func recovery(l *comparison.Workload, o Options) (chart.Figure, error) {
 	} else {
 		drawEachFault(&f, l, o)
 	}
-	f.Notes = append(f.Notes, document.Map(l.FailureDetection(), storename.LabelAll)...)
+	f.Notes = append(f.Notes, l.FailureDetection()...)
 	if o.Published {
 		return ofOthers(f, l)
 	}

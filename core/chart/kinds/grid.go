@@ -212,7 +212,7 @@ func (g plane) sides(keys []string, part comparison.Part) (panels []chart.Panel)
 		if !known {
 			var panel chart.Panel
 			name := v.series(s.Rows[0].Run, keys, values).Name()
-			panel, cells = g.panel(storename.Label(cmp.Or(name, s.Store)), scaleOf(definitionOf(g.l, g.of).Unit).Unit)
+			panel, cells = g.panel(storename.Of(g.l.Runs).Series(cmp.Or(name, s.Store)), scaleOf(definitionOf(g.l, g.of).Unit).Unit)
 			panels, sides[idOf(values)] = append(panels, panel), cells
 		}
 		column, row := slices.Index(g.columns, value(s, g.x)), slices.Index(g.rows, value(s, g.y))
@@ -267,7 +267,8 @@ func (g plane) leads(d *comparison.Differences, side int, compared []comparison.
 	if overall < 0 {
 		ahead, behind = behind, ahead
 	}
-	panel, cells := g.panel("lead of "+storename.Label(ahead)+" over "+storename.Label(behind), chart.Factor)
+	names := storename.Of(g.l.Runs)
+	panel, cells := g.panel("lead of "+names.Series(ahead)+" over "+names.Series(behind), chart.Factor)
 	for _, c := range compared {
 		column, row := place(d, c.Row, g.x, g.columns), place(d, c.Row, g.y, g.rows)
 		if column < 0 || row < 0 {

@@ -13,21 +13,23 @@ import (
 // withNames gives the stores of some runs their [storename.Names] in a finished figure.
 func withNames(f chart.Figure, runs []*comparison.Run) chart.Figure {
 	names := storename.Of(runs)
-	if names.OnlySpelling() { // package chart corrects that as it draws
-		return f
-	}
-	rename := document.Renamer(names.Renamer())
-	f.Title = rename(f.Title)
-	f.Subtitle = rename(f.Subtitle)
-	f.XLabel = rename(f.XLabel)
-	for _, texts := range []*[]string{&f.Findings, &f.Notes, &f.Caption, &f.Missing, &f.Warnings, &f.Caveats, &f.SlideFooter} {
-		*texts = rename.Each(*texts)
+	renameNote := names.Renamer()
+	for _, texts := range []*[]string{&f.Notes, &f.Caption, &f.Missing, &f.Warnings, &f.Caveats, &f.SlideFooter} {
+		*texts = document.Map(*texts, renameNote)
 	}
 	wordings := map[string]string{}
 	for text, short := range f.Wordings {
-		wordings[rename(text)] = short
+		wordings[renameNote(text)] = short
 	}
 	f.Wordings = wordings
+	if names.OnlySpelling() { // package chart corrects that as it draws
+		return f
+	}
+	rename := renamer(names.ProseRenamer())
+	f.Title = rename(f.Title)
+	f.Subtitle = rename(f.Subtitle)
+	f.XLabel = rename(f.XLabel)
+	f.Findings = document.Map(f.Findings, rename)
 	f.Table = document.Map(f.Table, rename.Each)
 	f.Tables = document.Map(f.Tables, func(v chart.Values) chart.Values {
 		v.Title = rename(v.Title)
@@ -38,8 +40,9 @@ func withNames(f chart.Figure, runs []*comparison.Run) chart.Figure {
 	f.Panels = document.Map(f.Panels, func(p chart.Panel) chart.Panel { return renamePanel(p, rename) })
 	original := map[string]string{}
 	f.Series = renameSeries(f.Series, func(word string) string {
-		original[rename(word)] = word
-		return rename(word)
+		name := rename(names.Series(word))
+		original[name] = word
+		return name
 	})
 	find := f.Finding
 	if find != nil {
@@ -51,14 +54,20 @@ func withNames(f chart.Figure, runs []*comparison.Run) chart.Figure {
 	return f
 }
 
-func renameSeries(all []chart.Series, rename document.Renamer) []chart.Series {
+// renamer changes the names in a text.
+type renamer func(text string) string
+
+// Each returns renamed copies of some texts.
+func (r renamer) Each(texts []string) []string { return document.Map(texts, r) }
+
+func renameSeries(all []chart.Series, rename renamer) []chart.Series {
 	return document.Map(all, func(s chart.Series) chart.Series {
 		s.Words = rename.Each(s.Words)
 		return s
 	})
 }
 
-func renamePanel(p chart.Panel, rename document.Renamer) chart.Panel {
+func renamePanel(p chart.Panel, rename renamer) chart.Panel {
 	p.Title = rename(p.Title)
 	p.YLabel = rename(p.YLabel)
 	p.XLabel = rename(p.XLabel)
@@ -93,5 +102,5 @@ func renamePanel(p chart.Panel, rename document.Renamer) chart.Panel {
 
 // slideTitle is like [slide.Title], and measures the titles with the names that they will have.
 func slideTitle(l *comparison.Workload, titles ...string) string {
-	return slide.Title(document.Map(titles, storename.Of(l.Runs).Renamer())...)
+	return slide.Title(document.Map(titles, storename.Of(l.Runs).ProseRenamer())...)
 }

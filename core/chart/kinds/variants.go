@@ -131,6 +131,7 @@ func (v variants) series(r *comparison.Run, keys, values []string) chart.Series 
 func (v variants) word(r *comparison.Run, key string) string {
 	value := r.Value(key)
 	isLabel := strings.HasPrefix(key, selection.LabelPrefix)
+	likeStore := storename.Label(value) != value || slices.ContainsFunc(v.all, func(g runGroup) bool { return g.Rows[0].Store == value })
 	switch {
 	case value == "" && !slices.ContainsFunc(v.all, func(g runGroup) bool { return g.Rows[0].Store == r.Store && g.Rows[0].Value(key) != "" }):
 		return ""
@@ -142,7 +143,7 @@ func (v variants) word(r *comparison.Run, key string) string {
 		return "default " + selection.Short(key)
 	case key == versionKey:
 		return storename.Version(r.Store, value)
-	case isLabel && len(v.keys) == 1 && unicode.IsLetter([]rune(value)[0]) && storename.Label(value) == value:
+	case isLabel && len(v.keys) == 1 && unicode.IsLetter([]rune(value)[0]) && !likeStore:
 		return value
 	}
 	return selection.Name([]string{key}, []string{value})

@@ -13,7 +13,6 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // findingRow is one lead of a matrix.
@@ -36,7 +35,7 @@ func verdictOfMatrix(l *comparison.Workload, s *comparison.Summary, brief bool) 
 	f := figure("", "", l)
 	for _, store := range setups.Stores {
 		f.Series = append(f.Series, chart.Series{Words: []string{store}, Store: store})
-		titles.Names = append(titles.Names, storename.Label(store))
+		titles.Names = append(titles.Names, setups.StoreNames.Name(store))
 	}
 	heading := "Lead in " + nounOf(s.Metric.Name)
 	addFindingsPanel(&f, heading, l, storeFindings(setups))
@@ -146,7 +145,7 @@ func storeFindings(claim finding.Setups) (rows []findingRow) {
 				wanted := finding.Pair{Ahead: claim.Stores[r.Case.Leader], Behind: claim.Stores[rival.Side]}
 				for _, p := range r.Pairs {
 					if (p.Matches(wanted) || p.Mirrors(wanted)) && p.Ratio.Known() {
-						rows = append(rows, findingRow{p, joinWords(setupLabel(setup), r.Name), p.Ahead, "over " + storename.Label(p.Behind)})
+						rows = append(rows, findingRow{p, joinWords(setupLabel(setup), r.Name), p.Ahead, "over " + claim.StoreNames.Name(p.Behind)})
 					}
 				}
 			}

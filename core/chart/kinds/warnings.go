@@ -127,14 +127,15 @@ func (t topic) sentence(drawn *comparison.Workload, caveats []comparison.Caveat)
 	kind := warning.Lookup(worst.Code)
 	affected := affectedSeries(drawn, caveats...)
 	who := nameSeries(drawn, affected)
-	message := storename.Of(drawn.Runs).Renamer()(cmp.Or(worst.Message, worst.Text))
+	rename := storename.Of(drawn.Runs).Renamer()
+	message := rename(cmp.Or(worst.Message, worst.Text))
 	switch {
 	case t.concern == ofInvalid && kind == warning.OperationsFailed && affected != nil:
 		return invalidResult + describeFailures(who, affected)
 	case t.concern == ofInvalid:
 		return "Invalid result of " + who + ": " + message + "."
 	case kind == warning.RunsIncomplete && t.concern == ofLostRuns:
-		return format.Count(int(worst.Numbers["violations"]), "run") + " violated a guarantee, first " + storename.LabelAll(worst.Strings["first"]) + "."
+		return format.Count(int(worst.Numbers["violations"]), "run") + " violated a guarantee, first " + rename(worst.Strings["first"]) + "."
 	case kind == warning.RunsLostNodes:
 		return "The chart omits " + format.Count(int(worst.Numbers["runs"]), "run") + " that lost a node."
 	case kind == warning.UnequalGuarantees:

@@ -45,6 +45,7 @@ type Record struct {
 	Repeat, Position int
 	Paired           bool
 	Imported         bool
+	Source           string      // of an import; defaults to "a test"
 	Disk             string      // emulated
 	Fsync, Distance  string      // emulated
 	Cost             record.Cost // the phase's resource usage
@@ -170,7 +171,7 @@ func run(t testing.TB, r Record) record.Run {
 	}
 	var origin *record.Origin
 	if r.Imported {
-		origin = &record.Origin{Kind: record.External, Source: "a test"}
+		origin = &record.Origin{Kind: record.External, Source: cmp.Or(r.Source, "a test")}
 	}
 	return record.Run{
 		Experiment: r.Experiment, Repeat: r.Repeat, Position: r.Position, PluginSHA256: r.Plugin, Fsync: fsync, Origin: origin,

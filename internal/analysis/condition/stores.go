@@ -153,7 +153,7 @@ func describeSetting(runs []*comparison.Run, key string) string {
 		text := name + "=" + cmp.Or(shortSetting(name, g.Values[0]), "default")
 		switch {
 		case byStore:
-			text += " for " + storename.Of(runs).Renamer()(finding.List(selection.ValuesOf(g.Rows, "store")))
+			text += " for " + finding.List(storename.Of(runs).Each(selection.ValuesOf(g.Rows, "store")))
 		case byNodes:
 			text += " on " + countOf(g.Rows, "nodes")
 		}

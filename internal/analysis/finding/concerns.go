@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-
-	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // Concerns are the findings that a claim would otherwise hide.
@@ -28,7 +26,7 @@ func (f Failures) String() string {
 	if f.Several {
 		return "up to " + text
 	}
-	return text + prefix(" on ", storename.Label(f.On))
+	return text + prefix(" on ", f.On)
 }
 
 // Regression is a result in which one side is significantly worse than another.

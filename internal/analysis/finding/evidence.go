@@ -22,7 +22,7 @@ func (s *Summary) OfLatency() *Summary {
 	}
 	own := *s
 	own.Metric = claim.Latency.Metric
-	own.Claim = Setups{Stores: claim.Stores, All: []Setup{claim.Latency.Setup}}
+	own.Claim = Setups{Stores: claim.Stores, StoreNames: claim.StoreNames, All: []Setup{claim.Latency.Setup}}
 	own.Concerns = Concerns{}
 	return &own
 }

@@ -7,7 +7,6 @@ import (
 
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/values/metric"
-	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // Quote states results without ranking them: [Medians] or an [Anomaly].
@@ -146,13 +145,13 @@ func (m Medians) clause(short bool) string {
 	}
 	var texts []string
 	for _, r := range measured {
-		texts = append(texts, m.format(r)+prefix(" for ", storename.Label(r.Name)))
+		texts = append(texts, m.format(r)+prefix(" for ", r.Name))
 	}
 	switch {
 	case len(without) == 0:
 		return subject + List(texts)
 	case words.Unended != "":
-		return subject + List(texts) + ", while " + List(labels(without)) + " " + words.Unended
+		return subject + List(texts) + ", while " + List(without) + " " + words.Unended
 	}
-	return subject + List(append(texts, words.Missing+" for "+List(labels(without))))
+	return subject + List(append(texts, words.Missing+" for "+List(without)))
 }

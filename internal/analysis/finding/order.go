@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // This file says where the order of the stores differs from that of the main setup.
@@ -40,7 +39,7 @@ func (m Setups) changesOfOrder() (all []orderChange) {
 		holds := func(p place) bool { return leads(p.result) }
 		news := func(p place) bool { return holds(p) && !m.states(p, leads) }
 		if slices.ContainsFunc(places, news) {
-			all = append(all, orderChange{storename.Label(name) + " leads " + m.describe(news, holds), true})
+			all = append(all, orderChange{m.StoreNames.Name(name) + " leads " + m.describe(news, holds), true})
 		}
 	}
 	var minor []orderChange
@@ -53,7 +52,7 @@ func (m Setups) changesOfOrder() (all []orderChange) {
 		if !slices.ContainsFunc(places, news) {
 			continue
 		}
-		text := storename.Label(order.Ahead) + " is ahead of " + storename.Label(order.Behind) + " " + m.describe(news, holds)
+		text := m.StoreNames.Name(order.Ahead) + " is ahead of " + m.StoreNames.Name(order.Behind) + " " + m.describe(news, holds)
 		beaten := slices.Index(m.Stores, order.Behind)
 		if slices.ContainsFunc(m.MainSetup().Results, func(r SetupResult) bool { return r.ledBy(beaten) }) {
 			all = append(all, orderChange{text, true})
@@ -112,7 +111,7 @@ func (m Setups) stateDependence() string {
 	case len(leaders) == 0, slices.ContainsFunc(main.Cases(), func(c Case) bool { return c.Outcome() == Differs }):
 		return ""
 	case len(leaders) == 1:
-		return storename.Label(leaders[0]) + " has a clear lead only in some setups"
+		return m.StoreNames.Name(leaders[0]) + " has a clear lead only in some setups"
 	}
 	return depends + "setup"
 }

@@ -3,8 +3,6 @@ package finding
 import (
 	"fmt"
 	"slices"
-
-	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // This file states the findings that change the meaning of the headline about a main setup.
@@ -35,7 +33,7 @@ func (m Setups) StateRising() string {
 	if len(m.Rising) == 0 {
 		return ""
 	}
-	stores, operations := nameWithOperations(m.Rising, func(p Pair) string { return storename.Label(p.At[Stores]) })
+	stores, operations := nameWithOperations(m.Rising, func(p Pair) string { return m.StoreNames.Name(p.At[Stores]) })
 	claim := "were probably not at their limit"
 	if len(stores) == 1 {
 		claim = "was probably not at its limit"
@@ -52,13 +50,13 @@ func (m Setups) stateGeneratorLeads() (sentences []string) {
 		if len(leads) == 0 {
 			continue
 		}
-		rivals, operations := nameWithOperations(leads, func(p Pair) string { return storename.Label(p.Behind) })
+		rivals, operations := nameWithOperations(leads, func(p Pair) string { return m.StoreNames.Name(p.Behind) })
 		clients := "their clients need"
 		if len(rivals) == 1 {
-			clients = storename.Label(leads[0].Behind) + "'s client needs"
+			clients = m.StoreNames.Name(leads[0].Behind) + "'s client needs"
 		}
 		sentences = append(sentences, fmt.Sprintf("The load generator explains most of %s's lead over %s: %s %s as much CPU time per operation",
-			storename.Label(leader), join(" ", List(rivals), operations), clients, formatFactors(ratiosOfPairs(leads)...)))
+			m.StoreNames.Name(leader), join(" ", List(rivals), operations), clients, formatFactors(ratiosOfPairs(leads)...)))
 	}
 	return sentences
 }

@@ -7,7 +7,6 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/values/metric"
-	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // Results is the claim about any workload whose stores are not compared by setup. It quotes some results,
@@ -53,7 +52,7 @@ func (r Results) headline(w writer) string {
 		if w.Series == "" {
 			return w.qualifyHeadline(Capitalize(text))
 		}
-		return w.qualifyHeadline(storename.Label(w.Series) + ": " + text)
+		return w.qualifyHeadline(w.Series + ": " + text)
 	}
 	return w.qualifyHeadline(join("; ", w.forHeadline().title(r.scoped(w, "")), r.stateUnrecovered()))
 }
@@ -70,7 +69,7 @@ func (r Results) statements(w writer) []Statement {
 	}
 	switch {
 	case len(r.Cases) == 0:
-		series := prefix("for ", NameVoters(storename.Label(w.Series), w.Voters))
+		series := prefix("for ", NameVoters(w.Series, w.Voters))
 		texts = append(texts, "Measured in "+join(" ", format.Count(w.Runs, "run"), series, textIf(series == "", w.Size.describe(w.Voters))))
 	case len(r.Opening) == 0:
 		texts = w.answer(r.scoped(w, w.Size.describe(w.Voters)), "")

@@ -31,7 +31,7 @@ type Scaling struct {
 
 // Title states the finding without confidence intervals or a full stop.
 func (s Scaling) Title(of *Summary) string {
-	return Capitalize(s.clause(of.writer().withoutIntervals()) + s.stateSharedCores() + s.statePeaks())
+	return Capitalize(s.clause(of.writer().withoutIntervals()) + s.stateSharedCores() + s.statePeaks(of.StoreNames))
 }
 
 // stateOrder says for the only store which of the two counts does better. The next sentence has the ratios.
@@ -98,14 +98,14 @@ func (s Scaling) clause(w writer) string {
 	if i := slices.IndexFunc(s.Pairs, func(p Pair) bool { return p.Incomparable != "" }); i >= 0 {
 		text += ", with " + s.Pairs[i].Incomparable
 	}
-	return join(", ", join(" ", s.nameStores(), s.Where), text)
+	return join(", ", join(" ", s.nameStores(w), s.Where), text)
 }
 
 func (s Scaling) stateWritesAndReads(w writer, writes, reads []Pair) string {
 	undecided := s.noteUndecided(w, writes) != "" && s.noteUndecided(w, reads) != ""
 	scope := func(pairs []Pair) string {
 		partial := len(pairs) < len(storesOf(s.Pairs))
-		return " for " + pairs[0].Operation + textIf(partial, " on "+List(labels(storesOf(pairs)))) + textIf(!undecided, s.noteUndecided(w, pairs))
+		return " for " + pairs[0].Operation + textIf(partial, " on "+List(w.StoreNames.Each(storesOf(pairs)))) + textIf(!undecided, s.noteUndecided(w, pairs))
 	}
 	first := s.stateAmount(w, s.formatShortRange(w, writes)) + scope(writes)
 	return first + " and " + s.formatShortRange(w, reads) + scope(reads) + textIf(undecided, " (both inconclusive)")
@@ -136,7 +136,7 @@ func (s Scaling) formatRange(w writer) string {
 	case low == high:
 		return low
 	case s.gain(w.Summary, least).High < s.gain(w.Summary, most).Low, len(s.Pairs) == 2:
-		return fmt.Sprintf("%s (%s) to %s (%s)", low, distinguish(least, most), high, distinguish(most, least))
+		return fmt.Sprintf("%s (%s) to %s (%s)", low, w.distinguish(least, most), high, w.distinguish(most, least))
 	}
 	return low + " to " + high
 }
@@ -160,13 +160,13 @@ func (s Scaling) nameOperations() string {
 }
 
 // distinguish names a pair by its store, unless the other pair has the same, and by its operation.
-func distinguish(p, other Pair) string {
-	return join(" ", textIf(p.At != other.At, storename.Label(p.At[Stores])), p.Operation)
+func (w writer) distinguish(p, other Pair) string {
+	return join(" ", textIf(p.At != other.At, w.StoreNames.Name(p.At[Stores])), p.Operation)
 }
 
 // nameStores names the stores that the finding covers, unless it covers all.
-func (s Scaling) nameStores() string {
-	return textIf(s.Partial, Stores.Place(labels(storesOf(s.Pairs))...))
+func (s Scaling) nameStores(w writer) string {
+	return textIf(s.Partial, Stores.Place(w.StoreNames.Each(storesOf(s.Pairs))...))
 }
 
 func storesOf(pairs []Pair) (stores []string) {
@@ -178,13 +178,13 @@ func storesOf(pairs []Pair) (stores []string) {
 }
 
 // statePeaks names the stores that do best below the higher count, and that count if they share it.
-func (s Scaling) statePeaks() string {
+func (s Scaling) statePeaks(names storename.Names) string {
 	if len(s.Peaks) == 0 {
 		return ""
 	}
 	count := "at " + s.Dimension.Name(s.Peaks[0].Ahead)
 	operation := prefix("for ", s.Peaks[0].Operation)
-	stores := storesOf(s.Peaks)
+	stores := names.Each(storesOf(s.Peaks))
 	for _, p := range s.Peaks {
 		if p.Ahead != s.Peaks[0].Ahead {
 			count = "below " + s.Dimension.Name(s.More)

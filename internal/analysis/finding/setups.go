@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // Setups is the claim that compares the stores in each setup separately. It leads with the main
@@ -11,6 +12,7 @@ import (
 type Setups struct {
 	// Stores has the same order as Summary.Sides, unless there is only one store.
 	Stores      []string
+	StoreNames  storename.Names
 	All         []Setup
 	Main        int          // an index in All
 	Planned     Position     // the size of the main setup in the plan, if that size lacks the results for a comparison

@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"strings"
-
-	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // The topics of the statements about setups, in addition to those of the dimensions.
@@ -28,7 +26,7 @@ func (m Setups) headline(w writer) string {
 		if len(w.Concerns.Regressions) > 0 {
 			clauses = clauses[:1]
 		}
-		return w.qualifyHeadline(storename.Label(m.Stores[0]) + ": " + strings.Join(clauses, "; "))
+		return w.qualifyHeadline(m.StoreNames.Name(m.Stores[0]) + ": " + strings.Join(clauses, "; "))
 	}
 	if m.Hardware != nil {
 		return w.qualifyHeadline(m.Hardware.state(w) + m.stateAbsent())
@@ -129,7 +127,7 @@ func (m Setups) stateAbsent() string {
 	for store, name := range m.Stores {
 		measured := func(r SetupResult) bool { return r.Estimates[store].N > 0 }
 		if !slices.ContainsFunc(m.MainSetup().Results, measured) {
-			absent = append(absent, storename.Label(name))
+			absent = append(absent, m.StoreNames.Name(name))
 		}
 	}
 	return prefix("; there is no result for ", List(absent))
@@ -146,7 +144,7 @@ func (m Setups) statements(w writer) []Statement {
 		Statement{topicOmitted, m.stateOmissions()},
 	)
 	if len(m.Stores) == 1 {
-		first := Statement{scalings[0].Topic, w.sentence(m.Scalings[0].stateOrder(w, storename.Label(m.Stores[0])))}
+		first := Statement{scalings[0].Topic, w.sentence(m.Scalings[0].stateOrder(w, m.StoreNames.Name(m.Stores[0])))}
 		return slices.Concat([]Statement{first}, scalings, cautions)
 	}
 	texts := w.answer(m.scopedMain(), m.stateDependence())
@@ -174,7 +172,7 @@ func (m Setups) stateOmissions() string {
 	for store, name := range m.Stores {
 		lacks := func(p place) bool { return p.result.Estimates[store].N == 0 && p.setup.expects(store) }
 		if slices.ContainsFunc(m.places(), lacks) {
-			clauses = append(clauses, join(" ", "there is no result for "+storename.Label(name), m.describe(lacks, lacks)))
+			clauses = append(clauses, join(" ", "there is no result for "+m.StoreNames.Name(name), m.describe(lacks, lacks)))
 		}
 	}
 	return Capitalize(joinClauses(clauses))
@@ -199,5 +197,5 @@ func (s *Summary) StateMeasured(dim Dimension, p Pair) string {
 	if dim != Stores && p.Ahead != "1" {
 		verb = w.words.PluralVerb
 	}
-	return storename.Label(dim.Name(p.Ahead)) + " " + verb + " " + w.compareWith(storename.Label(dim.Name(p.Behind)), p.Ratio)
+	return s.StoreNames.Series(dim.Name(p.Ahead)) + " " + verb + " " + w.compareWith(s.StoreNames.Series(dim.Name(p.Behind)), p.Ratio)
 }

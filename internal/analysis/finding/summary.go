@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // Summary is everything that was found about one workload.
@@ -18,6 +19,8 @@ type Summary struct {
 	Metric metric.Metric // the primary metric
 	Margin float64       // for equivalence, as a fraction
 	Sides  []string      // the name of each side, as the subject of a sentence
+	// StoreNames names the stores of the summary's runs.
+	StoreNames storename.Names
 	// Versions has the version of each side, if the sides are versions of one store.
 	Versions []string
 	Keys     []string // the keys that distinguish the cases
@@ -25,6 +28,8 @@ type Summary struct {
 	Voters   bool     // some cluster has further members, which do not vote
 	Series   string   // the name of the series, if there is only one
 	Runs     int
+	// Verified counts the runs that passed a verification of all their values.
+	Verified int
 	// RunsInMemory counts the runs whose nodes kept their data on a filesystem in memory.
 	RunsInMemory int
 	// Incomparable is set if some case has no two sides with the same guarantees and transport.
@@ -181,7 +186,7 @@ func (s Stopping) sentence() string {
 // names returns the names with which a sentence can begin. They keep their case.
 func (s *Summary) names() []string {
 	m, _ := s.Claim.(Setups)
-	return append(labels(m.Stores), s.Sides...)
+	return append(s.StoreNames.Each(m.Stores), s.Sides...)
 }
 
 // sentence capitalizes a clause, unless it begins with a name.

@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/benchctl/benchctl/core/selection"
 )
 
 // Names names the stores of one answer for its reader. It is the only rule for that:
@@ -16,7 +18,10 @@ import (
 //  4. A store does not take a product's name that a store of another driver has too.
 //
 // The zero value knows no versions, and only corrects the spelling.
-type Names struct{ stores map[string]*deployed }
+type Names struct {
+	stores    map[string]*deployed
+	userWords func() map[string][]subject // nil without runs; only the renamers need them
+}
 
 // deployed is what the runs of one store report.
 type deployed struct {
@@ -25,11 +30,9 @@ type deployed struct {
 	existing bool
 }
 
-// Run has the values of the selection keys.
-type Run interface{ Value(key string) string }
-
 // Of returns the names for an answer on some runs.
-func Of[R Run](runs []R) (n Names) {
+func Of[R selection.Row](runs []R) (n Names) {
+	n.userWords = func() map[string][]subject { return userWords(runs) }
 	seen := map[[3]string]bool{}
 	for _, r := range runs {
 		id := [3]string{r.Value("store"), r.Value("store-version"), r.Value("endpoints")}
@@ -172,6 +175,38 @@ func (n Names) hasDriver(driver string) bool {
 		}
 	}
 	return false
+}
+
+// Each returns the names of some stores.
+func (n Names) Each(stores []string) (names []string) {
+	for _, store := range stores {
+		names = append(names, n.Name(store))
+	}
+	return names
+}
+
+// Values returns a copy of the values of some selection keys, in which the store has its name. All other values
+// are the user's, even if they equal the name of a store.
+func (n Names) Values(keys, values []string) []string {
+	named := slices.Clone(values)
+	for i, key := range keys {
+		if key == "store" {
+			named[i] = n.Name(values[i])
+		}
+	}
+	return named
+}
+
+var leadingStore = regexp.MustCompile(`^(` + Pattern + `)(?:$|,|: | \()`)
+
+// Series names the store with which the name of a series or a candidate begins, as in "zookeeper, 5 nodes" or
+// "zookeeper (5 nodes)". A name such as "config redis" begins with no store, and stays as it is.
+func (n Names) Series(name string) string {
+	parts := leadingStore.FindStringSubmatch(name)
+	if parts == nil {
+		return name
+	}
+	return n.Name(parts[1]) + name[len(parts[1]):]
 }
 
 // Side names a store or one of its setups, such as "zookeeper, 5 nodes", in one version. The version is a

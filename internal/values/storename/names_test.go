@@ -94,6 +94,16 @@ func TestNoTwoStoresShareAName(t *testing.T) {
 	}
 }
 
+func TestRenamerLeavesEnglishWords(t *testing.T) {
+	var names storename.Names
+	names.Add("old", "PostgreSQL 16.1", false)
+	got := names.Renamer()("The old leader of old, 3 nodes was too old, and etcd is 2× as fast as old.")
+	const want = "The old leader of PostgreSQL, 3 nodes was too old, and etcd is 2× as fast as PostgreSQL."
+	if got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 func TestRenamer(t *testing.T) {
 	var names storename.Names
 	names.Add("etcd", "etcd 3.7.4", false)

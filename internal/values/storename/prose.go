@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// Warnings are archived as text, and JSON keeps the names that select runs. So a view renames the stores last.
+// This file names the stores in a text that is already written, such as an archived warning.
 
 var (
 	// wordOrLiteral matches a word, or a text that must stay: a quotation, a flag with its value, a command, or
@@ -15,10 +15,26 @@ var (
 	// mention matches a word that is only a name with its punctuation, unlike an option, a selection or a path.
 	mention      = regexp.MustCompile(`^(` + Pattern + `)(?:'s)?[.,;:?)]*$`)
 	otherRelease = regexp.MustCompile(`^ v?\d+\.\d+\.\d`)
+	// modifier matches the end of a text that an adjective or a common noun follows, but never a name.
+	modifier = regexp.MustCompile(`(?i)(?:^|[ (])(?:the|an?|its|their|this|each|every|too|\S+× as) $`)
 )
 
-// Renamer returns a function that names every store in a text. Applying it twice changes nothing more.
-func (n Names) Renamer() func(text string) string {
+// Renamer returns a function that names the stores in a warning, and leaves the words that may be the user's.
+// Applying it twice changes nothing more.
+func (n Names) Renamer() func(text string) string { return n.renamer(subject.mayOwn) }
+
+// ProseRenamer is like [Names.Renamer] for any text, and so leaves every word that the user also gave to something else.
+// It serves the views whose writers do not call [Names.Name] yet.
+func (n Names) ProseRenamer() func(text string) string {
+	return n.renamer(func(subject, string, string) bool { return true })
+}
+
+// renamer leaves a word between two texts if a subject that has this word `owns` it there.
+func (n Names) renamer(owns func(s subject, before, after string) bool) func(text string) string {
+	var subjects map[string][]subject
+	if n.userWords != nil {
+		subjects = n.userWords()
+	}
 	names := map[string]string{}
 	var releases []string
 	for store, d := range n.stores {
@@ -49,13 +65,21 @@ func (n Names) Renamer() func(text string) string {
 			if parts == nil {
 				continue
 			}
-			b.WriteString(text[done:at[0]])
-			done = at[0] + len(parts[1])
-			b.WriteString(rename(parts[1], text[done:]))
+			word := parts[1]
+			before, after := text[:at[0]], text[at[0]+len(word):]
+			name := rename(word, after)
+			isUsers := func(s subject) bool { return owns(s, before, after) }
+			if name == word || isEnglish(before, word) || slices.ContainsFunc(subjects[word], isUsers) {
+				continue
+			}
+			b.WriteString(text[done:at[0]] + name)
+			done = at[0] + len(word)
 		}
 		return b.String() + text[done:]
 	}
 }
 
-// LabelAll applies [Label] to every store that a sentence names.
-func LabelAll(sentence string) string { return Names{}.Renamer()(sentence) }
+// isEnglish reports whether a word that a store may be called has its ordinary meaning, as in "the old leader".
+func isEnglish(before, word string) bool {
+	return word == Driver(word) && products[strings.ToLower(word)] == "" && modifier.MatchString(before)
+}

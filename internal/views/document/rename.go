@@ -1,10 +1,13 @@
 package document
 
-// Renamer changes the names in a text.
-type Renamer func(text string) string
+// Renamer changes the names in the texts of a document.
+type Renamer struct {
+	Note func(text string) string // for warnings and other items of lists
+	Text func(text string) string // for the rest
+}
 
 // Each returns renamed copies of some texts.
-func (r Renamer) Each(texts []string) []string { return Map(texts, r) }
+func (r Renamer) Each(texts []string) []string { return Map(texts, r.Text) }
 
 // Map returns a changed copy of each element. A nil slice stays nil.
 func Map[S ~[]E, E any](all S, change func(E) E) S {
@@ -33,30 +36,30 @@ func (r Renamer) block(block Block) Block {
 		b.Short = r.block(b.Short)
 		return b
 	case heading:
-		return heading{b.level, r(b.text)}
+		return heading{b.level, r.Text(b.text)}
 	case Headline:
-		return Headline(r(string(b)))
+		return Headline(r.Text(string(b)))
 	case Paragraph:
-		return Paragraph(r(string(b)))
+		return Paragraph(r.Text(string(b)))
 	case Literal:
-		return Literal(r(string(b)))
+		return Literal(r.Text(string(b)))
 	case Sentences:
-		return Map(b, r)
+		return Map(b, r.Text)
 	case Numbered:
-		return Map(b, r)
+		return Map(b, r.Text)
 	case Caption:
-		return Caption{r(b.Title), r(b.Rest)}
+		return Caption{r.Text(b.Title), r.Text(b.Rest)}
 	case Alert:
-		return Alert{b.Label, r(b.Text)}
+		return Alert{b.Label, r.Note(b.Text)}
 	case Topics:
-		return Map(b, func(t Topic) Topic { return Topic{t.Name, r(t.Text)} })
+		return Map(b, func(t Topic) Topic { return Topic{t.Name, r.Text(t.Text)} })
 	case List:
 		return Map(b, func(item Item) Item {
-			item.Text = r(item.Text)
+			item.Text = r.Note(item.Text)
 			return item
 		})
 	case Table:
-		b.Columns = Map(b.Columns, func(c Column) Column { return Column{r(c.Name), c.Right} })
+		b.Columns = Map(b.Columns, func(c Column) Column { return Column{r.Text(c.Name), c.Right} })
 		b.Rows = Map(b.Rows, r.Each)
 		return b
 	}
