@@ -201,8 +201,9 @@ func TestTheFailoverTimelineFitsASlide(t *testing.T) {
 			c := sizeFailing(t, slices.Repeat([]failingStore{{crash: time.Second, silence: 12 * time.Second}}, count), 1, "outage<20s")
 			check(t, c.Workloads[0].JudgeSizings(func(int64) (*comparison.FinalVerdict, error) { return c.Verdict, nil }))
 			f := drawSlidesOf(t, c.Workloads[0], kinds.OfSizing()[2:])[0]
-			if len(f.Series) != 1+count || len(f.Panels) != count || !strings.Contains(f.SlideFooter[1], "benchctl's clients") {
-				t.Errorf("%d series in %d panels: %s", len(f.Series), len(f.Panels), f.SlideFooter)
+			footer := strings.Join(slices.Concat(f.Notes, f.SlideFooter), " ")
+			if len(f.Series) != 1+count || len(f.Panels) != count || !strings.Contains(footer, "benchctl's clients") {
+				t.Errorf("%d series in %d panels: %s", len(f.Series), len(f.Panels), footer)
 			}
 		})
 	}

@@ -98,7 +98,7 @@ func TestTheAnswerLeadsWithTheLibrarysClients(t *testing.T) {
 			var printed bytes.Buffer
 			check(t, report.OnePager{Comparison: compared}.WriteText(&printed))
 			f := drawSlidesOf(t, compared.Workloads[0], kinds.OfSizing()[2:])[0]
-			slide := slices.Concat([]string{f.Title, f.Subtitle}, f.Findings, f.SlideFooter)
+			slide := slices.Concat([]string{f.Title, f.Subtitle}, f.Findings, f.Notes, f.SlideFooter)
 			for _, p := range f.Panels {
 				slide = append(slide, p.Title+": "+p.Marks[1].(chart.Points).Key[1])
 				slide = append(slide, p.Findings...)
@@ -206,7 +206,7 @@ func TestClientsThatWereFailingBeforeTheFaultAreNotMeasured(t *testing.T) {
 				slides := kinds.OfSizing()[2:]
 				slides[0].Options.Brief = brief
 				f := drawSlidesOf(t, compared.Workloads[0], slides)[0]
-				texts := f.SlideFooter
+				texts := slices.Concat(f.Notes, f.SlideFooter)
 				if brief {
 					texts = slices.Concat(texts, slices.Concat(f.Brief.Labels...))
 				}

@@ -149,7 +149,7 @@ func TestAPassAboveACloseStepIsStatedButNotCounted(t *testing.T) {
 		t.Errorf("beta is %q with the headroom %s", beta.Result, beta.FormatHeadroom())
 	}
 	expectFacts(t, []string{slides[0].Title}, "alpha (3 nodes) meets")
-	expectFacts(t, slides[0].SlideFooter, "too close to call", "60 s to 90 s")
+	expectFacts(t, slices.Concat(slides[0].Notes, slides[0].SlideFooter), "too close to call", "60 s to 90 s")
 	expectFacts(t, v.Findings, "beta is too close to call")
 	if !strings.HasSuffix(slides[1].Title, "?") {
 		t.Errorf("the headroom slide claims %q", slides[1].Title)
