@@ -71,7 +71,7 @@ func (f Figure) barPanel(p Panel) slide.Panel {
 	if brief.Labels != nil {
 		bars.Texts = brief.Labels
 	}
-	if f.Brief != nil || bars.Leads != nil {
+	if !bars.Ranges && (f.Brief != nil || bars.Leads != nil) {
 		p = p.withoutWhiskers()
 	}
 	on := p.rowScale()
@@ -117,7 +117,8 @@ func (p Panel) slideBar(bars Bars, of look, place int, on scale) (bar slide.Bar)
 	if bars.Remarks != nil {
 		bar.Text = joined([]string{bar.Text, bars.Remarks[of.entry][place]})
 	}
-	bar.Text = cmp.Or(bar.Text, notMeasured)
+	bar.Distrusted = bars.Alerts.at(of.entry, place) != ""
+	bar.Text = cmp.Or(joined([]string{bar.Text, bars.Alerts.at(of.entry, place)}), notMeasured)
 	if bars.Texts != nil {
 		bar.Text = bars.Texts[of.entry][place]
 	}

@@ -15,6 +15,10 @@ type Bars struct {
 	Estimates
 	// Flags selects bars that are labelled as overloaded.
 	Flags Flags
+	// Alerts follow the values, in red.
+	Alerts Alerts
+	// Ranges makes the whiskers show the range of the repeats instead of the confidence intervals.
+	Ranges bool
 	// Unjudged selects bars that are hollow, because their values decide nothing.
 	Unjudged Flags
 	// Texts replaces the values and remarks, by series and then by place. An empty one omits the bar. It may be nil.
@@ -23,7 +27,7 @@ type Bars struct {
 	Remarks [][]string
 	// Captions form a column after the bars, by series and then by place. It may be nil.
 	Captions [][]string
-	// Leads has a text for each row, which replaces the whiskers of its confidence intervals. It may be nil.
+	// Leads has a text for each row, which replaces the whiskers of its confidence intervals, but not those of Ranges. It may be nil.
 	Leads []string
 	// LeadsTitle names the column of Leads.
 	LeadsTitle string
@@ -31,6 +35,8 @@ type Bars struct {
 	// as dots. It may be nil.
 	Runs [][][]float64
 }
+
+func (b Bars) alerts() Alerts { return b.Alerts }
 
 func (b Bars) asBars() Bars { return b }
 
@@ -44,6 +50,11 @@ func (b Bars) bar(series, place int, unit Unit, on scale) (slide.Bar, string) {
 	if on.log || on.low != 0 {
 		bar.Shape = slide.Dot
 	}
+	tooltip := unit.estimated(e)
+	if b.Ranges {
+		tooltip = unit.ranged(e)
+		e = Estimates{{e}}.ranges()[0][0]
+	}
 	if e.Known() && !bar.Open {
 		bar.Low, bar.High = on.share(e.Low), on.share(e.High)
 	}
@@ -53,7 +64,7 @@ func (b Bars) bar(series, place int, unit Unit, on scale) (slide.Bar, string) {
 	if b.Flags.at(series, place) {
 		bar.Text += ", overloaded"
 	}
-	return bar, unit.estimated(e)
+	return bar, joined([]string{tooltip, b.Alerts.at(series, place)})
 }
 
 func (Bars) layer() layer { return standing }
@@ -64,6 +75,8 @@ func (b Bars) only(series []int) Mark {
 	return Bars{
 		Estimates:  b.Estimates.only(series),
 		Flags:      chosen(b.Flags, series),
+		Alerts:     chosen(b.Alerts, series),
+		Ranges:     b.Ranges,
 		Unjudged:   chosen(b.Unjudged, series),
 		Texts:      chosen(b.Texts, series),
 		Remarks:    chosen(b.Remarks, series),
@@ -77,6 +90,9 @@ func (b Bars) only(series []int) Mark {
 // span covers the individual values as it covers intervals.
 func (b Bars) span() span {
 	s := b.Estimates.span()
+	if b.Ranges {
+		s = b.ranges().span()
+	}
 	for _, places := range b.Runs {
 		for _, value := range slices.Concat(places...) {
 			s = s.reaching(value)

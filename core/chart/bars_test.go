@@ -35,6 +35,10 @@ func TestBarsShowEveryField(t *testing.T) {
 			mark: Bars{Estimates: one(50), Flags: set, Unjudged: set, Remarks: [][]string{{"r"}}, Captions: [][]string{{"c"}}, Runs: [][][]float64{{{25, 75}}}},
 			want: slide.Bar{Shape: slide.Solid, Length: 0.5, Pale: true, Text: "50.0, overloaded, r", Aside: "c", Runs: []float64{0.25, 0.75}},
 		},
+		"alert": {
+			mark: Bars{Estimates: one(50), Alerts: Alerts{{"40 % failed"}}},
+			want: slide.Bar{Shape: slide.Solid, Length: 0.5, Distrusted: true, Text: "50.0, 40 % failed"},
+		},
 		"difference": {
 			mark: Differences{Estimates: wide, Worse: set},
 			want: slide.Bar{Shape: slide.Dot, Length: 0.5, Low: 0.25, High: 2, Pale: true, Text: "+5,000 %, worse"},

@@ -17,6 +17,7 @@ type Box struct {
 	Outside                   []float64
 	Beside                    []float64 // individual values, drawn as dots
 	N                         int       // number of values
+	Alert                     string    // see [Bars.Alerts]
 }
 
 func (b Boxes) span() span {
@@ -52,12 +53,14 @@ func (Boxes) draw(area) {} // see [rowMark]
 
 func (b Boxes) asBars() Bars {
 	medians := make(Estimates, len(b.Boxes))
+	alerts := make(Alerts, len(b.Boxes))
 	for i, boxes := range b.Boxes {
 		for _, box := range boxes {
 			medians[i] = append(medians[i], stats.Estimate{Value: box.Median, N: box.N})
+			alerts[i] = append(alerts[i], box.Alert)
 		}
 	}
-	return Bars{Estimates: medians}
+	return Bars{Estimates: medians, Alerts: alerts}
 }
 
 func (b Boxes) bar(series, place int, unit Unit, on scale) (slide.Bar, string) {

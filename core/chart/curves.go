@@ -12,7 +12,8 @@ import (
 // Curves draws a line without markers for each series on a numeric x axis, such as a
 // metric over the course of a run. A Y value of NaN leaves a gap. If Stepped is set, each
 // value holds until the next, as in a CDF. Set Thin for secondary curves of the same
-// series. A point with a label gets a marker, which is hollow if the point is flagged.
+// series. A point with a label gets a marker, which is hollow if the point is flagged, and a
+// whisker if the point has an interval of Y.
 type Curves struct {
 	Series  [][]Point
 	Stepped bool
@@ -27,6 +28,9 @@ func (c Curves) span() span {
 		for _, at := range points {
 			if !math.IsNaN(at.Y) {
 				s = s.with(at.Y, at.Y, at.Y)
+			}
+			if known(at.Up) {
+				s = s.reaching(at.Up.Low).reaching(at.Up.High)
 			}
 		}
 	}
@@ -59,6 +63,9 @@ func (c Curves) draw(a area) {
 			out.add(a.x(p.X), p.Y)
 			_, outside := a.off(p.Y)
 			if (p.Label != "" || p.Flagged) && !outside && !math.IsNaN(p.Y) {
+				if known(p.Up) {
+					a.whisker(draw.LineStyle{Color: look.color, Width: whiskerWidth}, p.Up, a.x(p.X), markerRadius)
+				}
 				look.open = p.Flagged
 				look.point(a.Canvas, a.theme.Background, a.locate(p), markerRadius)
 			}
@@ -95,6 +102,9 @@ func (c Curves) strokes(a area) (all []segment) {
 		for _, p := range points {
 			if p.Label != "" {
 				all = append(all, segment{a.locate(p), a.locate(p), markerRadius})
+			}
+			if known(p.Up) {
+				all = append(all, a.whiskerStroke(p.Up, a.x(p.X)))
 			}
 		}
 	}

@@ -83,6 +83,9 @@ func (f Figure) values() []string {
 					if e.Known() {
 						text += fmt.Sprintf(" (%s to %s)", p.Y.Unit.measured(e.Low), p.Y.Unit.measured(e.High))
 					}
+					if marked, is := m.(interface{ alerts() Alerts }); is {
+						text = joined([]string{text, marked.alerts().at(i, place)})
+					}
 					if bars, _ := m.(Bars); bars.Captions != nil {
 						text = joined([]string{text, bars.Captions[i][place]})
 					}

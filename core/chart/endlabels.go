@@ -10,7 +10,7 @@ import (
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 
-	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/core/stats"
 )
 
 // labelForm is a way to label the ends of lines. Each needs less room than the one before.
@@ -31,12 +31,13 @@ const (
 
 // endLabel names a line, to the right of the plot area. No stroke leads to it, because that would pass for a part of the line.
 type endLabel struct {
-	look        look
-	name, value string
-	at          float64 // the last y value
-	mark        Mark    // nil for a rule
-	minor       bool
-	apart       bool // the line may not reach the label
+	look   look
+	name   string
+	values []string // one on each line
+	at     float64  // the last y value
+	mark   Mark     // nil for a rule
+	minor  bool
+	apart  bool // the line may not reach the label
 
 	lines  []string // of the name
 	beside bool     // the value follows the name's last line
@@ -53,10 +54,10 @@ func (p Panel) endLabels(theme Theme, looks []look, names []string) (labels []en
 		label := p.end(i)
 		label.look = look
 		if p.hasParity() { // its axis shows a ratio below 1 as the reciprocal
-			label.value = ""
+			label.values = nil
 		}
 		label.name = cmp.Or(textAt(p.keyedPoints().Key, i), names[look.entry], look.name)
-		if label.mark != nil && label.name+label.value != "" {
+		if label.mark != nil && (label.name != "" || label.values != nil) {
 			labels = append(labels, label)
 		}
 	}
@@ -100,8 +101,7 @@ func (p Panel) endOf(m Mark, series int) endLabel {
 			if e.N > 0 && !math.IsNaN(e.Value) {
 				end.at = e.Value
 				end.apart = place < len(values)-1
-				where := p.whereIs(place)
-				end.value = p.Y.Unit.onSlide(e) + phrase.If(where != p.whereIs(len(values)-1), where)
+				end.values = p.endValues(end.mark, values, place)
 				return end
 			}
 		}
@@ -113,6 +113,24 @@ func (p Panel) endOf(m Mark, series int) endLabel {
 		}
 	}
 	return endLabel{}
+}
+
+// endValues returns the values that label a line: those that the mark asks for, or else the last.
+func (p Panel) endValues(m Mark, values []stats.Estimate, last int) (texts []string) {
+	lines, _ := m.(Lines)
+	for _, place := range lines.Labelled {
+		if values[place].N > 0 {
+			texts = append(texts, p.place(place)+" "+p.Y.Unit.onSlide(values[place]))
+		}
+	}
+	if texts != nil {
+		return texts
+	}
+	where := p.whereIs(last)
+	if lines.Labelled == nil && where == p.whereIs(len(values)-1) {
+		where = ""
+	}
+	return []string{p.Y.Unit.onSlide(values[last]) + where}
 }
 
 // whereIs names the x position of a value whose label stands at the end of the axis.
@@ -156,20 +174,23 @@ func layOutLabels(theme Theme, ends []endLabel, form labelForm, width vg.Length)
 	width = max(min(width, widestLabel)-labelGap, 2*symbolWidth)
 	for _, l := range ends {
 		if form >= nameOnly {
-			l.value = ""
+			l.values = nil
+		}
+		if form == valueBeside && len(l.values) > 1 && widest(c.plain, joined(l.values)) <= width {
+			l.values = []string{joined(l.values)}
 		}
 		l.symbol = needsSymbol(l)
 		room := width - l.symbolWidth()
 		style := c.styleOf(l)
 		l.lines = wrapName(style, l.name, room)
-		name, value := widest(style, l.lines...), widest(c.plain, l.value)
+		name, value := widest(style, l.lines...), widest(c.plain, l.values...)
 		both := c.lastWidth(l) + labelGap/2 + value
-		l.beside = form == valueBeside && l.value != "" && l.lines != nil && both <= width
+		l.beside = form == valueBeside && len(l.values) == 1 && l.lines != nil && both <= width
 		l.height = heightOf(style, l.lines)
 		if l.beside {
 			value = both
-		} else if l.value != "" {
-			l.height += pitch(style)
+		} else {
+			l.height += pitch(style) * vg.Length(len(l.values))
 		}
 		if l.height > pitch(style) { // sets labels of several lines apart
 			l.height += 4
@@ -241,9 +262,9 @@ func (c labelColumn) draw(a area, bottom, top vg.Length) {
 		}
 		c.plain.Color = l.look.color
 		if l.beside {
-			writeLines(a.Canvas, c.plain, end+labelGap/2, y+pitch(c.plain), draw.XLeft, l.value)
+			writeLines(a.Canvas, c.plain, end+labelGap/2, y+pitch(c.plain), draw.XLeft, l.values...)
 		} else {
-			writeLines(a.Canvas, c.plain, left, y, draw.XLeft, l.value)
+			writeLines(a.Canvas, c.plain, left, y, draw.XLeft, l.values...)
 		}
 	}
 	a.end()

@@ -17,6 +17,8 @@ import (
 type Grid struct {
 	Values [][]float64 // by column, then by row; NaN is labelled as not measured
 	Labels [][]string  // optional texts to show instead of the formatted values
+	// Alerts follow the values, by column and then by row. Of one that does not fit, only an asterisk remains.
+	Alerts Alerts
 	// Unit formats the values. For [Ratio] and [Factor], the colour scale is diverging and centred on 1.
 	Unit Unit
 	// Low and High give a range that the colour scale must cover, so that panels can share
@@ -94,7 +96,13 @@ func (g Grid) draw(a area) {
 			}
 			colour := colours.colour(a.theme, colours.share(value))
 			fill(a.Canvas, cell, colour)
-			a.writeCell(middle, size, inkOn(colour), g.text(i, row))
+			text := g.text(i, row)
+			alert := g.Alerts.at(i, row)
+			if alert == "" {
+				a.writeCell(middle, size, inkOn(colour), text)
+			} else if !a.writeCell(middle, size, inkOn(colour), text+"* "+alert) {
+				a.writeCell(middle, size, inkOn(colour), text+"*")
+			}
 		}
 	}
 }
@@ -126,7 +134,7 @@ func (g Grid) table(title string, p Panel) Values {
 	for row, name := range slices.Backward(p.Rows) {
 		cells := []string{name}
 		for column := range g.Values {
-			cells = append(cells, g.text(column, row))
+			cells = append(cells, joined([]string{g.text(column, row), g.Alerts.at(column, row)}))
 		}
 		v.Rows = append(v.Rows, cells)
 	}

@@ -19,19 +19,41 @@ type Lines struct {
 	Bands  bool  // draw the intervals as bands instead of whiskers
 	// Unjudged selects points that are drawn hollow, because their values decide nothing.
 	Unjudged Flags
+	// Alerts make their points hollow, and stand beside them if there is room.
+	Alerts Alerts
+	// Ranges makes the whiskers show the range of the repeats instead of the confidence intervals.
+	Ranges bool
+	// Labelled lists the x positions whose names and values follow the name of a line. If it is nil, the last value does.
+	Labelled []int
 }
+
+// whiskers returns the estimates with the intervals that are drawn.
+func (l Lines) whiskers() Estimates {
+	if l.Ranges {
+		return l.ranges()
+	}
+	return l.Estimates
+}
+
+func (l Lines) alerts() Alerts { return l.Alerts }
+
+func (l Lines) span() span { return l.whiskers().span() }
 
 func (Lines) layer() layer { return over }
 
 func (l Lines) only(series []int) Mark {
-	return Lines{l.Estimates.only(series), chosen(l.Flags, series), l.Bridge, l.Bands, chosen(l.Unjudged, series)}
+	l.Estimates = l.Estimates.only(series)
+	l.Flags = chosen(l.Flags, series)
+	l.Unjudged = chosen(l.Unjudged, series)
+	l.Alerts = chosen(l.Alerts, series)
+	return l
 }
 
-// hasHollowPoints reports whether a line of the panel has a flagged or unjudged value.
+// hasHollowPoints reports whether a line of the panel has a flagged or unjudged value, or an alert.
 func (p Panel) hasHollowPoints() bool {
 	return slices.ContainsFunc(p.Marks, func(m Mark) bool {
 		l, _ := m.(Lines)
-		return slices.Contains(slices.Concat(slices.Concat(l.Flags, l.Unjudged)...), true)
+		return slices.Contains(slices.Concat(slices.Concat(l.Flags, l.Unjudged)...), true) || joined(slices.Concat(l.Alerts...)) != ""
 	})
 }
 
@@ -51,6 +73,7 @@ func (p Panel) lacksLine(series int) bool {
 }
 
 func (l Lines) draw(a area) {
+	l.Estimates = l.whiskers()
 	banded := make(Flags, len(a.looks))
 	if l.Bands { // all bands lie behind all lines
 		for i, look := range a.looks {
@@ -83,12 +106,17 @@ func (l Lines) drawSeries(a area, i int, banded Flags) {
 		if e.N == 0 || math.IsNaN(e.Value) {
 			continue
 		}
-		a.value(vg.Point{X: a.at(j), Y: a.height(e.Value)}, look, j, a.unit.estimated(e))
+		tooltip := a.unit.estimated(e)
+		if l.Ranges {
+			tooltip = a.unit.ranged(e)
+		}
+		alert := l.Alerts.at(i, j)
+		a.value(vg.Point{X: a.at(j), Y: a.height(e.Value)}, look, j, joined([]string{tooltip, alert}))
 		if l.Bands && banded.at(i, j) {
 			e.Low, e.High = math.Inf(-1), math.Inf(1) // no whisker
 		}
 		_, outside := a.off(e.Value)
-		if look.open || l.Flags.at(i, j) || l.Unjudged.at(i, j) {
+		if look.open || l.Flags.at(i, j) || l.Unjudged.at(i, j) || alert != "" {
 			a.point(look.hollowed(), e, a.at(j), markerRadius+1.5)
 		} else if marksAll || outside || e.Known() {
 			a.point(look, e, a.at(j), radius)
@@ -123,7 +151,40 @@ func (l Lines) strokes(a area) (all []segment) {
 			all = append(all, polyline(stretch, markerRadius)...)
 		}
 	}
+	if !l.Ranges {
+		return all
+	}
+	for _, values := range l.ranges() {
+		for j, e := range values {
+			if known(e) {
+				all = append(all, a.whiskerStroke(e, a.at(j)))
+			}
+		}
+	}
 	return all
+}
+
+// drawLabels writes each alert beside its point. Of adjacent points with the same alert, only the first needs it.
+func (l Lines) drawLabels(a area) {
+	if l.Alerts == nil {
+		return
+	}
+	free := a.placer()
+	style := bold(a.theme.Value, a.theme)
+	for i, look := range a.looks {
+		written := ""
+		for j, alert := range l.Alerts[i] {
+			e := l.Estimates[i][j]
+			if alert == written || e.N == 0 || math.IsNaN(e.Value) {
+				continue
+			}
+			written = ""
+			if alert != "" && free.label(style, look, vg.Point{X: a.at(j), Y: a.height(e.Value)}, 1, alert) {
+				written = alert
+			}
+		}
+	}
+	a.end()
 }
 
 // join draws a line through the points if there are at least two.

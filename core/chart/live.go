@@ -77,6 +77,14 @@ func (u Unit) estimated(e stats.Estimate) string {
 	return text
 }
 
+// ranged formats an estimate with the range of its repeats.
+func (u Unit) ranged(e stats.Estimate) string {
+	if e.Min == e.Max {
+		return u.median(e)
+	}
+	return fmt.Sprintf("%s, runs from %s to %s", u.median(e), u.measured(e.Min), u.measured(e.Max))
+}
+
 // part is a piece of the drawing that belongs to at most one series.
 type part struct {
 	series int // negative if there is none

@@ -59,6 +59,21 @@ func Endless(n int) stats.Estimate {
 
 func endless(e stats.Estimate) bool { return math.IsInf(e.Value, 1) }
 
+// ranges returns the estimates with the range of their repeats in place of their intervals.
+func (es Estimates) ranges() Estimates {
+	all := make(Estimates, len(es))
+	for i, values := range es {
+		for _, e := range values {
+			e.Low, e.High = math.Inf(-1), math.Inf(1)
+			if e.Min < e.Max {
+				e.Low, e.High = e.Min, e.Max
+			}
+			all[i] = append(all[i], e)
+		}
+	}
+	return all
+}
+
 // only returns the estimates of the given series.
 func (es Estimates) only(series []int) Estimates { return chosen(es, series) }
 
@@ -161,6 +176,17 @@ type Flags [][]bool
 
 func (f Flags) at(series, place int) bool { return f != nil && f[series][place] }
 
+// Alerts has a few words for each value that must be read with care, such as "40 % failed", by series and then
+// by x position. It may be nil.
+type Alerts [][]string
+
+func (a Alerts) at(series, place int) string {
+	if a == nil {
+		return ""
+	}
+	return a[series][place]
+}
+
 // ring draws a ring around a flagged value.
 func (a area) ring(at vg.Point, radius vg.Length) {
 	a.DrawGlyphNoClip(draw.GlyphStyle{Color: a.theme.Warning.Color, Radius: radius, Shape: thickRing{}}, at)
@@ -178,10 +204,12 @@ func (thickRing) DrawGlyph(c *draw.Canvas, style draw.GlyphStyle, at vg.Point) {
 	c.Stroke(p)
 }
 
+const whiskerWidth = 1.6
+
 // point draws an estimate as a marker with an error bar.
 func (a area) point(look look, e stats.Estimate, x, radius vg.Length) {
 	if e.Known() {
-		a.whisker(draw.LineStyle{Color: look.color, Width: 1.3}, e, x, radius/1.4)
+		a.whisker(draw.LineStyle{Color: look.color, Width: whiskerWidth}, e, x, radius)
 	}
 	y := a.height(e.Value)
 	if direction, outside := a.off(e.Value); outside {

@@ -5,6 +5,9 @@ import (
 	"slices"
 
 	"gonum.org/v1/plot/vg"
+	"gonum.org/v1/plot/vg/draw"
+
+	"github.com/benchctl/benchctl/core/stats"
 )
 
 // segment is a straight piece of a mark that labels must avoid.
@@ -74,6 +77,34 @@ func (p *placer) place(size, wanted vg.Point, allowed func(centre vg.Point) bool
 		p.labels = append(p.labels, best)
 	}
 	return best, found
+}
+
+// label writes a text in a series' colour near a point, above it if `side` is 1 and below it if it is -1. It reports
+// whether there was room.
+func (p *placer) label(style draw.TextStyle, of look, at vg.Point, side vg.Length, text string) bool {
+	style.Color = of.color
+	size := vg.Point{X: widest(style, text), Y: style.Font.Size}
+	isNear := func(centre vg.Point) bool {
+		return segment{at, at, size.Y}.crosses(vg.Rectangle{Min: centre.Sub(size.Scale(0.5)), Max: centre.Add(size.Scale(0.5))})
+	}
+	wanted := at.Add(vg.Point{Y: side * size.Y})
+	box, found := p.place(size, wanted, isNear)
+	if !found && size.X > 3*size.Y { // a steep line keeps a wide label further away
+		isInLine := func(centre vg.Point) bool {
+			return max(centre.X-at.X, at.X-centre.X) <= size.X/2+size.Y && (centre.Y > at.Y) == (wanted.Y > at.Y)
+		}
+		box, found = p.place(size, wanted, isInLine)
+	}
+	if found {
+		p.begin(of)
+		writeLines(p.Canvas, style, box.Min.X, box.Max.Y+2, draw.XLeft, text)
+	}
+	return found
+}
+
+// whiskerStroke returns the line of a vertical error bar.
+func (a area) whiskerStroke(e stats.Estimate, x vg.Length) segment {
+	return segment{vg.Point{X: x, Y: a.height(e.Low)}, vg.Point{X: x, Y: a.height(e.High)}, 1}
 }
 
 // polyline joins points by segments.

@@ -96,7 +96,7 @@ func (p Points) strokes(a area) (all []segment) {
 			at := a.locate(of)
 			all = append(all, segment{at, at, markerRadius})
 			if known(of.Up) {
-				all = append(all, segment{vg.Point{X: at.X, Y: a.height(of.Up.Low)}, vg.Point{X: at.X, Y: a.height(of.Up.High)}, 1})
+				all = append(all, a.whiskerStroke(of.Up, at.X))
 			}
 			if known(of.Across) {
 				all = append(all, segment{vg.Point{X: a.x(of.Across.Low), Y: at.Y}, vg.Point{X: a.x(of.Across.High), Y: at.Y}, 1})
@@ -112,7 +112,6 @@ func (p Points) drawLabels(a area) { a.labelPoints(a.theme.Value, p.Series) }
 func (a area) labelPoints(style draw.TextStyle, series [][]Point) {
 	var free *placer
 	for i, look := range a.looks {
-		style.Color = look.color
 		for _, p := range slices.Backward(series[i]) {
 			if p.Label == "" || math.IsNaN(p.Y) {
 				continue
@@ -120,23 +119,7 @@ func (a area) labelPoints(style draw.TextStyle, series [][]Point) {
 			if free == nil {
 				free = a.placer()
 			}
-			at := a.locate(p)
-			size := vg.Point{X: widest(style, p.Label), Y: style.Font.Size}
-			isNear := func(centre vg.Point) bool {
-				return segment{at, at, size.Y}.crosses(vg.Rectangle{Min: centre.Sub(size.Scale(0.5)), Max: centre.Add(size.Scale(0.5))})
-			}
-			wanted := at.Add(vg.Point{Y: sideOf(p, series) * size.Y})
-			box, found := free.place(size, wanted, isNear)
-			if !found && size.X > 3*size.Y { // a steep line keeps a wide label further away
-				isInLine := func(centre vg.Point) bool {
-					return max(centre.X-at.X, at.X-centre.X) < size.X/2 && (centre.Y > at.Y) == (wanted.Y > at.Y)
-				}
-				box, found = free.place(size, wanted, isInLine)
-			}
-			if found {
-				a.begin(look)
-				writeLines(a.Canvas, style, box.Min.X, box.Max.Y+2, draw.XLeft, p.Label)
-			}
+			free.label(style, look, a.locate(p), sideOf(p, series), p.Label)
 		}
 	}
 	a.end()
@@ -160,7 +143,7 @@ func (a area) pointAt(look look, of Point, at vg.Point) {
 		return
 	}
 	if known(of.Up) {
-		a.whisker(style, of.Up, at.X, 2.5)
+		a.whisker(style, of.Up, at.X, markerRadius)
 	}
 	if known(of.Across) {
 		a.acrossAt(style, of.Across, at.Y)

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -79,7 +78,7 @@ func (o *Operation) Repeats() [][]int {
 // Estimate returns the average of the metric's [Metric.Values] with its interval: see [Estimate]. Runs that
 // share a reused cluster count as one repeat.
 func (m Metric) Estimate(rows []*Row) stats.Estimate {
-	return average.Of(independent(m.Values(rows), m.reusingRuns(rows)), m.usesGeometricMean(rows))
+	return averageOfRuns(m.Values(rows), m.reusingRuns(rows), m.usesGeometricMean(rows))
 }
 
 // reusingRuns returns the run of each of the metric's values, or nil if no cluster was reused.

@@ -10,7 +10,6 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -267,7 +266,7 @@ func (c *Cells) fill(m Metric, sides []sideRows) bool {
 		c.samples[side].ceiling = ceilingOf(m, own.rows)
 		c.samples[side].reusing = m.reusingRuns(own.rows)
 		c.samples[side].noteSequential(m)
-		estimate := average.Of(independent(numbers(values), c.samples[side].reusing), m.usesGeometricMean(own.rows))
+		estimate := averageOfRuns(numbers(values), c.samples[side].reusing, m.usesGeometricMean(own.rows))
 		cell := Cell{Estimate: c.samples[side].ceiling.bound(m, estimate), ran: len(own.rows) > 0, some: some}
 		if side > 0 && len(c.samples[0].values) > 0 && len(values) > 0 {
 			cell.between(m.Unit, c.samples[0], c.samples[side])

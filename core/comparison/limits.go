@@ -115,9 +115,7 @@ func (r *Run) nodesCores() float64 {
 
 // overloadedIn reports whether a phase fell behind its fixed rate, or saturated the cores.
 func (r *Run) overloadedIn(phase string) bool {
-	fellBehind := func(w record.Warning) bool {
-		return w.Code == warning.RateNotReached.Code && w.Phase == phase && w.Numbers["fraction"] >= warning.RateNotReached.Grade.Caution
-	}
+	fellBehind := func(w record.Warning) bool { return warning.FellBehind(w, phase) }
 	return slices.ContainsFunc(r.WarningDetails, fellBehind) || hardware.Saturated(r.evidenceOf(phase, metric.CPUBusy))
 }
 

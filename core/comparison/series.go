@@ -121,14 +121,22 @@ func Estimate(rows []*Row, figure func(*Row) float64) stats.Estimate {
 	for i, r := range rows {
 		values[i] = figure(r)
 	}
+	var runs []*Run
 	if slices.ContainsFunc(rows, reusedCluster) {
-		runs := make([]*Run, len(rows))
-		for i, r := range rows {
-			runs[i] = r.Run
+		for _, r := range rows {
+			runs = append(runs, r.Run)
 		}
-		values = independent(values, runs)
 	}
-	return average.Of(values, usesGeometricMean(rows))
+	return averageOfRuns(values, runs, usesGeometricMean(rows))
+}
+
+// averageOfRuns averages the [independent] values of some runs. The range is still that of the single runs.
+func averageOfRuns(values []float64, runs []*Run, geometric bool) stats.Estimate {
+	e := average.Of(independent(values, runs), geometric)
+	if e.N > 1 && e.N < len(values) {
+		e.Min, e.Max = slices.Min(values), slices.Max(values)
+	}
+	return e
 }
 
 // usesGeometricMean reports whether some runs are summarized by their geometric mean. The ratio of two

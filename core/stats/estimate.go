@@ -25,6 +25,7 @@ package stats
 import (
 	"encoding/json"
 	"math"
+	"slices"
 
 	"golang.org/x/perf/benchmath"
 )
@@ -50,6 +51,7 @@ var RangeConfidence = 1 - math.Pow(2, 1-Fewest)
 type Estimate struct {
 	Value     float64
 	Low, High float64 // infinite with too few repeats
+	Min, Max  float64 // the range of the repeats; both are 0 if it is unknown
 	N         int     // number of repeats; 0 means no estimate
 	AtLeast   bool    // Value is a lower bound, because the measurement reached its ceiling
 	Geometric bool    // Value is the geometric mean instead of the median
@@ -104,5 +106,5 @@ func Summarize(values []float64) Estimate {
 		level = RangeConfidence
 	}
 	s := benchmath.AssumeNothing.Summary(benchmath.NewSample(values, &benchmath.DefaultThresholds), level)
-	return Estimate{Value: s.Center, Low: s.Lo, High: s.Hi, N: len(values)}
+	return Estimate{Value: s.Center, Low: s.Lo, High: s.Hi, Min: slices.Min(values), Max: slices.Max(values), N: len(values)}
 }

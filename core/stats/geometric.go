@@ -2,6 +2,7 @@ package stats
 
 import (
 	"math"
+	"slices"
 
 	moremath "github.com/aclements/go-moremath/stats"
 )
@@ -56,5 +57,8 @@ func GeometricMean(values []float64) Estimate {
 	}
 	d, value := CompareLogRatios(logs, alpha), math.Exp(mean)
 	median := moremath.Sample{Xs: values}.Quantile(0.5)
-	return Estimate{Value: value, Low: value * (1 + d.Low), High: value * (1 + d.High), N: len(logs), Median: median}
+	return Estimate{
+		Value: value, Low: value * (1 + d.Low), High: value * (1 + d.High),
+		Min: slices.Min(values), Max: slices.Max(values), N: len(logs), Median: median,
+	}
 }

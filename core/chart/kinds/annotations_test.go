@@ -6,46 +6,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/chart"
-	measured "github.com/benchctl/benchctl/core/record"
 )
-
-// TestASaturatedOpenLoopIsMarked simulates one store that falls behind at the highest
-// offered rate.
-func TestASaturatedOpenLoopIsMarked(t *testing.T) {
-	saturating := func(records []record) []record {
-		for i, r := range records {
-			if r.Store == "zookeeper" && r.Params["rate"] == "1500" {
-				records[i].Offered = measured.Offered{Rate: 1600}
-			}
-		}
-		return records
-	}
-	f, err := sweepOf(t, saturating(recordsOf("open", 500, 2000, "get", "set")), "")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for i, p := range f.Panels {
-		flags := p.Marks[0].(chart.Lines).Flags
-		if !slices.Equal(flags[0], []bool{false, false, false}) || !slices.Equal(flags[1], []bool{false, false, true}) {
-			t.Errorf("panel %d: %v", i, flags)
-		}
-	}
-	if !strings.Contains(methodOf(f), "fell behind") {
-		t.Errorf("notes %q", f.SlideFooter)
-	}
-	for name, records := range map[string][]record{
-		"kept up": recordsOf("open", 500, 2000, "get", "set"), "a closed loop": recordsOf("closed", 0, 2000, "get", "set"), "a search": recordsOf("search", 500, 2000, "set"),
-	} {
-		if f, err := sweepOf(t, records, ""); err != nil || strings.Contains(methodOf(f), "fell behind") {
-			t.Errorf("%s: %v, %q", name, err, f.SlideFooter)
-		}
-	}
-	one := slices.DeleteFunc(saturating(recordsOf("open", 500, 2000, "get", "set")), func(r record) bool { return r.Params["rate"] != "1500" })
-	bars := figureOf(t, "answers", one)
-	if flags := bars.Panels[0].Marks[0].(chart.Bars).Flags; flags[0][0] || !flags[1][0] {
-		t.Errorf("bars: %v", flags)
-	}
-}
 
 func methodOf(f chart.Figure) string { return strings.Join(slices.Concat(f.Notes, f.SlideFooter), " ") }
 

@@ -30,7 +30,11 @@ func boxplot(l *comparison.Workload, o Options) (chart.Figure, error) {
 	spread := 0.0
 	for _, of := range figures {
 		for _, part := range partsOf(l, of) {
-			boxes := inRows(setups, func(s *comparison.Series) chart.Box { return boxOf(repeats(of, part, s.Rows)) })
+			boxes := inRows(setups, func(s *comparison.Series) chart.Box {
+				box := boxOf(repeats(of, part, s.Rows))
+				box.Alert = troubleOf(s, answered(of, part)...).text()
+				return box
+			})
 			var medians []stats.Estimate
 			for _, box := range slices.Concat(boxes...) {
 				medians = append(medians, stats.Estimate{Value: box.Median, N: box.N})
@@ -49,7 +53,6 @@ func boxplot(l *comparison.Workload, o Options) (chart.Figure, error) {
 			f.Panels = append(f.Panels, panel)
 		}
 	}
-	const leastSpread = 0.01 // a smaller one would be printed as zero
 	if spread >= leastSpread && !math.IsInf(spread, 0) && mayStateValues(l) {
 		f.Title = capital(finding.StateSpread(quantityOf(l, figures[0]), spread))
 	}

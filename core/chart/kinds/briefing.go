@@ -83,6 +83,8 @@ func (k Kind) buildComparison(l *comparison.Workload, o Options) (chart.Figure, 
 		return chart.Figure{}, err
 	}
 	matchLogScales(f.Panels)
+	explainMarks(&f, b.shown)
+	b.noteOverlap()
 	b.noteMissing(&f)
 	b.setTitle(&f)
 	f.Provenance = provenance(k.Name, l, b.o, l)

@@ -129,9 +129,16 @@ func distribution(l *comparison.Workload, s *comparison.Series, of comparison.Pa
 		for _, figure := range labelled {
 			if shortLabel(figure) == "p"+format.Exact(percent) {
 				point.Label = formatNanoseconds(cmp.Or(s.Answer(figure, of).Value, point.Y)) // the tables' value, which no histogram has rounded
+				point.Up = withRange(latency)
 			}
 		}
 		points = append(points, point)
+	}
+	alert := troubleOf(s, of).text()
+	if alert != "" && len(points) > 0 {
+		last := &points[len(points)-1]
+		last.Label = joinWords(last.Label, alert)
+		last.Flagged = true
 	}
 	return points
 }

@@ -76,6 +76,7 @@ func grid(l *comparison.Workload, o Options) (chart.Figure, error) {
 		f.Notes = []string{"a lead in parentheses is inconclusive, and ≈ means equivalent within " + format.Exact(100*d.Margin) + " %"}
 		addCaveats(&f, l, describesValues, sideCaveats(d, string(of)))
 	}
+	explainCells(&f, drawn, of)
 	return f, nil
 }
 
@@ -178,6 +179,7 @@ func (g plane) panel(title string, unit chart.Unit) (chart.Panel, chart.Grid) {
 	cells := chart.Grid{Unit: unit}
 	for range g.columns {
 		cells.Values = append(cells.Values, slices.Repeat([]float64{math.NaN()}, len(g.rows)))
+		cells.Alerts = append(cells.Alerts, make([]string, len(g.rows)))
 		if unit == chart.Factor {
 			cells.Labels = append(cells.Labels, make([]string, len(g.rows)))
 		}
@@ -218,6 +220,7 @@ func (g plane) sides(keys []string, part comparison.Part) (panels []chart.Panel)
 		column, row := slices.Index(g.columns, value(s, g.x)), slices.Index(g.rows, value(s, g.y))
 		if e := answer(s, g.of, part); e.N > 0 && column >= 0 && row >= 0 {
 			cells.Values[column][row] = e.Value
+			cells.Alerts[column][row] = troubleOf(s, answered(g.of, part)...).text()
 		}
 	}
 	return panels

@@ -67,7 +67,7 @@ func overHardware(b *briefing, f *chart.Figure) error {
 	axis, name := hardwareAxis(b.l, h)
 	f.XLabel = name
 	for _, values := range b.split(of) {
-		panel := b.linePanel(of, values, chart.Lines{Estimates: inRows(rows, values.of), Flags: inRows(rows, values.saturates)})
+		panel := b.linePanel(of, values, chart.Lines{Estimates: inRows(rows, values.of), Alerts: inRows(rows, values.alert)})
 		panel.Groups = axis.Names
 		if h.Disk != h.Network { // two latencies have no common scale
 			panel.X = &axis

@@ -46,6 +46,7 @@ type Kind struct {
 	ofAnswers bool // the kind shows the workload's `answers`, unless Options.Metric replaces them
 	described bool // make writes the subtitle and the footer itself
 	ofSizing  bool // the kind shows the verdict of the newest sizing experiment among the runs
+	unmarked  bool // no mark stands for one result, so a note names the results with failures or a missed rate
 	noOutages bool // the kind shows no outage, unless Options.Metric names one
 }
 
@@ -118,6 +119,9 @@ func (k Kind) build(l *comparison.Workload, o Options) (chart.Figure, error) {
 		var empty []chart.Series
 		if f, empty = f.WithoutEmpty(); len(f.Series) > 0 { // otherwise f.Missing already covers all series
 			f.Missing = append(f.Missing, emptySeriesNotes(l, all, empty)...)
+		}
+		if k.unmarked {
+			noteTroubles(&f, l)
 		}
 		stateTargets(&f, l, k.Name != "timeline")
 		f.Title = slideTitle(l, f.Title, k.question)
@@ -261,7 +265,7 @@ var All = withBriefFlag([]Kind{
 		Help: "the servers' resource usage: CPU time, memory and bytes written", Flags: []string{"metric"}, Needs: []Input{Costs}, make: resourceUsage},
 	{Name: "failover", question: "What happens when the leader fails?",
 		Help: "for a sizing experiment, the requests served in time while\neach store's leader crashed or went silent", ofSizing: true, described: true, fits: withFailover, make: failover},
-	{Name: "fairness", noOutages: true, question: "Do all threads get an even share?",
+	{Name: "fairness", unmarked: true, noOutages: true, question: "Do all threads get an even share?",
 		Help: "each thread's fraction of the operations and its p99 latency,\nwith Jain's fairness index", Needs: []Input{Threads}, omits: ofIntervals, fits: severalThreads, make: fairness},
 	{Name: "grid", question: "What do the two parameters change?",
 		Help:  "one metric against two swept parameters, as a grid of coloured\ncells for each store or setup, and their ratio to the baseline",
@@ -271,7 +275,7 @@ var All = withBriefFlag([]Kind{
 		Flags: []string{"metric"}, Needs: []Input{Latency, Costs}, fits: withHardware, compare: overHardware},
 	{Name: "headroom", question: "How much load can each cluster take?",
 		Help: "for a sizing experiment, each candidate's latency against\nmultiples of the load", ofSizing: true, described: true, fits: withSizing, make: ofMainSize(headroom)},
-	{Name: "heatmap", question: "How does the latency change during a run?",
+	{Name: "heatmap", unmarked: true, question: "How does the latency change during a run?",
 		Help:  "latency over time, as counts of operations by end time and latency",
 		Needs: []Input{Moments}, omits: unrelatedToCourse, says: "a panel counts the successful requests of all its runs", make: heatmap},
 	{Name: "history", question: historyQuestion,
@@ -288,7 +292,7 @@ var All = withBriefFlag([]Kind{
 	{Name: "replication", noOutages: true, question: finding.ReplicationQuestion,
 		Help:  "the speed of each cluster size or, on shared cores, its cost",
 		Flags: []string{"metric"}, Needs: []Input{Latency, Costs}, compare: replication},
-	{Name: "stability", question: "How steady is the throughput?",
+	{Name: "stability", unmarked: true, question: "How steady is the throughput?",
 		Help:  "the throughput of each series over time, with its slowest second",
 		Needs: []Input{Latency, perSecond}, omits: unrelatedToCourse, says: "each line is one run, with a marker on its slowest second", fits: withSeconds, make: stability},
 	{Name: "sweep", question: "What do the settings change?",
@@ -308,7 +312,7 @@ var All = withBriefFlag([]Kind{
 	{Name: "tradeoff", noOutages: true, question: "How much latency does more throughput cost?",
 		Help:  "latency against throughput, with one point per load level",
 		Flags: []string{"over", "metric"}, Needs: []Input{Latency, Costs}, compare: tradeoff},
-	{Name: "verdict", question: verdictQuestion,
+	{Name: "verdict", unmarked: true, question: verdictQuestion,
 		Help:  "each group's lead over the baseline in the primary metric,\nwith its confidence interval and verdict",
 		Flags: []string{"by", "vs", "margin", "metric"}, Needs: []Input{Latency, Costs}, omits: ofIntervals, make: verdict},
 })

@@ -70,7 +70,7 @@ func (b *briefing) claimLatency() {
 }
 
 func (b *briefing) noteUnequalRounds(over lines) {
-	for _, line := range each(over, b.shown, func(s *comparison.Series) *comparison.Series { return s }) {
+	for _, line := range over.placed(b.shown) {
 		narrowed, disjoint := newSetupValues(b.l).align(line)
 		if narrowed || disjoint {
 			b.notes = appendOnce(b.notes, "Some rounds lack a thread count, so compare only the stores.")
@@ -145,20 +145,25 @@ func (b *briefing) addPercentileLines(f *chart.Figure, parts []comparison.Part) 
 	f.Series = legend(b.shown)
 	for _, part := range parts {
 		panel := b.latencyPanel(part)
-		all := make(chart.Estimates, len(b.shown.Series))
+		n := len(b.shown.Series)
+		mark := chart.Lines{Estimates: make(chart.Estimates, n), Alerts: make(chart.Alerts, n), Ranges: true, Labelled: []int{}}
 		for _, of := range percentiles {
 			for _, values := range b.known(of, b.source.separately(of, []comparison.Part{part})) {
+				if of == workload.FigureP50 || of == workload.FigureP99 {
+					mark.Labelled = append(mark.Labelled, len(panel.Groups))
+				}
 				panel.Groups = append(panel.Groups, shortLabel(of))
 				for i, s := range b.shown.Series {
-					all[i] = append(all[i], withoutInterval(values.of(s)))
+					mark.Estimates[i] = append(mark.Estimates[i], values.of(s))
+					mark.Alerts[i] = append(mark.Alerts[i], values.alert(s))
 				}
 			}
 		}
-		panel.Marks = []chart.Mark{chart.Lines{Estimates: all}}
+		panel.Marks = []chart.Mark{mark}
 		for _, of := range percentiles {
 			addTargets(&panel, b.l, of, part)
 		}
-		if anyOf(all) {
+		if anyOf(mark.Estimates) {
 			drawn = append(drawn, part)
 			f.Panels = append(f.Panels, withOwnScale(panel))
 		}

@@ -2,7 +2,6 @@ package kinds
 
 import (
 	"fmt"
-	"math"
 	"slices"
 	"strings"
 
@@ -77,6 +76,11 @@ func each[T any](ls lines, l *comparison.Workload, of func(*comparison.Series) T
 	return placed
 }
 
+// placed returns the series of a workload by line and then by x position. A missing one is nil.
+func (ls lines) placed(l *comparison.Workload) [][]*comparison.Series {
+	return each(ls, l, func(s *comparison.Series) *comparison.Series { return s })
+}
+
 // valueOf returns a series' value of a key. With client groups, the thread count may not
 // be one of the workload's keys, but it is still the same in all runs of a series.
 func valueOf(l *comparison.Workload, s *comparison.Series, key string) string {
@@ -114,7 +118,7 @@ func (b *briefing) linesOver(f *chart.Figure, key string) lines {
 	if key == "threads" || key == "nodes" {
 		compared = strings.TrimSuffix(key, "s") + " counts"
 	}
-	for _, line := range each(over, b.shown, func(s *comparison.Series) *comparison.Series { return s }) {
+	for _, line := range over.placed(b.shown) {
 		b.align(line, compared)
 	}
 	return over
@@ -144,7 +148,7 @@ func (b *briefing) align(series []*comparison.Series, compared string) {
 func (b *briefing) addLines(f *chart.Figure, over lines, of workload.Figure, panels []panelValues) {
 	f.XLabel = keyLabel(b.l, over.key)
 	for _, values := range panels {
-		panel := b.linePanel(of, values, chart.Lines{Estimates: each(over, b.shown, values.of), Flags: each(over, b.shown, values.saturates)})
+		panel := b.linePanel(of, values, chart.Lines{Estimates: each(over, b.shown, values.of), Alerts: each(over, b.shown, values.alert)})
 		panel.Groups = over.values
 		panel.X = axisOf(onScale(b.l, over.key, over.values), unitOf(b.l, over.key))
 		f.Panels = append(f.Panels, panel)
@@ -153,12 +157,7 @@ func (b *briefing) addLines(f *chart.Figure, over lines, of workload.Figure, pan
 
 // linePanel returns a panel with a scale of its own.
 func (b *briefing) linePanel(of workload.Figure, values panelValues, mark chart.Lines) chart.Panel {
-	b.noteSaturation(mark.Flags)
-	for _, line := range mark.Estimates {
-		for i := range line {
-			line[i] = withoutInterval(line[i])
-		}
-	}
+	mark.Ranges = true
 	return withOwnScale(b.panel(of, values, mark))
 }
 
@@ -181,17 +180,5 @@ func matchLogScales(panels []chart.Panel) {
 		if slices.ContainsFunc(panels, isLog) && !slices.ContainsFunc(slices.Concat(valuesIn(p)...), isZero) {
 			panels[i].Y.Log = true
 		}
-	}
-}
-
-// withoutInterval hides an estimate's whiskers. They include the drift between rounds, which affects no comparison.
-func withoutInterval(e stats.Estimate) stats.Estimate {
-	e.Low, e.High = math.Inf(-1), math.Inf(1)
-	return e
-}
-
-func (b *briefing) noteSaturation(flags chart.Flags) {
-	if slices.Contains(slices.Concat(flags...), true) {
-		b.notes = appendOnce(b.notes, "At a hollow point, the store fell behind the load.")
 	}
 }

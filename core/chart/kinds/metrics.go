@@ -81,6 +81,7 @@ func barsOfMetrics(l *comparison.Workload, o Options) (chart.Figure, error) {
 	for _, of := range b.requested {
 		b.addBars(&f, setupRowsOf(l), of)
 	}
+	explainMarks(&f, l)
 	f.Missing = b.without.lines()
 	return f, nil
 }

@@ -87,14 +87,15 @@ func (b *briefing) noteSharedCores(f *chart.Figure) {
 // addSizes adds panels with a bar for each cluster size.
 func (b *briefing) addSizes(f *chart.Figure, over lines, of workload.Figure, panels []panelValues) {
 	for _, values := range panels {
-		differs := func(s *comparison.Series) string {
-			return phrase.If(values.combined && b.source.disagrees(s), operationsDiffer)
+		var bars chart.Bars
+		estimates := each(over, b.shown, values.of)
+		for i, line := range over.placed(b.shown) {
+			for size, s := range line {
+				remark := phrase.If(s != nil && values.combined && b.source.disagrees(s), operationsDiffer)
+				addBar(&bars, i, estimates[i][size], remark, troubleOf(s, values.parts...))
+			}
 		}
-		panel := b.panel(of, values, chart.Bars{
-			Estimates: each(over, b.shown, values.of),
-			Flags:     each(over, b.shown, values.saturates),
-			Remarks:   each(over, b.shown, differs),
-		})
+		panel := b.panel(of, values, bars)
 		panel.Groups = document.Map(over.values, finding.Nodes.Name)
 		if of == metric.NodeCPU && len(b.requested) == 0 {
 			name, plural := b.nameOperations(of, values.parts)
@@ -125,7 +126,7 @@ func (b *briefing) addWriteLatency(f *chart.Figure, over lines) {
 		if !result.OneThread {
 			continue
 		}
-		var bars chart.Bars
+		bars := chart.Bars{Ranges: true}
 		for _, line := range over.series {
 			bars.Estimates = append(bars.Estimates, result.Values[slices.Index(b.Stores, line.Rows[0].Store)])
 		}
@@ -134,11 +135,11 @@ func (b *briefing) addWriteLatency(f *chart.Figure, over lines) {
 	}
 }
 
-// shareScale ends the scales of some panels at the highest of their values.
+// shareScale ends the scales of some panels at the highest of their values and runs.
 func shareScale(panels []chart.Panel) {
 	highest := 0.0
 	for _, e := range (chart.Figure{Panels: panels}).Estimates() {
-		highest = max(highest, e.Value)
+		highest = max(highest, e.Value, e.Max)
 	}
 	for i := range panels {
 		panels[i].Y.High = highest

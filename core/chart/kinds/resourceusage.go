@@ -40,8 +40,16 @@ func resourceUsage(l *comparison.Workload, o Options) (chart.Figure, error) {
 	for _, m := range metrics {
 		of := metric.Of(m.Name)
 		rows := partRows{setups, m.Parts(l)}
-		bars := inPartRows(rows, func(s *comparison.Series, p comparison.Part) stats.Estimate { return m.Estimate(inPhase(s, p.Phase)) })
-		if !anyOf(bars) {
+		var bars chart.Bars
+		troubles := inPartRows(rows, func(s *comparison.Series, p comparison.Part) trouble {
+			return troubleOf(s, comparison.Part{Phase: p.Phase})
+		})
+		for i, own := range inPartRows(rows, func(s *comparison.Series, p comparison.Part) stats.Estimate { return m.Estimate(inPhase(s, p.Phase)) }) {
+			for row, value := range own {
+				addBar(&bars, i, value, "", troubles[i][row])
+			}
+		}
+		if !anyOf(bars.Estimates) {
 			f.Missing = append(f.Missing, of.Label+": unknown in all runs")
 			continue
 		}
@@ -49,7 +57,7 @@ func resourceUsage(l *comparison.Workload, o Options) (chart.Figure, error) {
 		if of.Peak && panel.Y.Unit == chart.Bytes {
 			panel.Y.RangeUnit = 1 << 20
 		}
-		panel.Marks = []chart.Mark{chart.Bars{Estimates: bars}}
+		panel.Marks = []chart.Mark{bars}
 		rows.addTargets(&panel, l, workload.Figure(m.Name))
 		f.Panels = append(f.Panels, panel)
 		if m.Name == metric.Memory && l.ReservedMemory() != "" {
@@ -59,7 +67,7 @@ func resourceUsage(l *comparison.Workload, o Options) (chart.Figure, error) {
 	if !slices.Contains(requested, metric.NodeCPU) {
 		f.Subtitle = joinSentences("totals of all nodes", f.Subtitle)
 	}
-	explainWhiskers(&f)
+	explainMarks(&f, l)
 	if len(f.Panels) == 0 && requested == nil {
 		f.Missing = []string{"no servers were monitored: they ran remotely or in the same process as the load, or no phase covered a whole second of the run; measure for at least 2 s, or draw the metric node-cpu, which short runs may have"}
 	}

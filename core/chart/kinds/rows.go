@@ -134,11 +134,6 @@ func (b *briefing) setupOfRow(rows setupRows, row int) (setup finding.Setup) {
 
 // addRow appends a bar for each store. If `ranked` has the row's results in the drawn metric, it adds their lead.
 func (b *briefing) addRow(bars *chart.Bars, rows setupRows, row int, values panelValues, ranked []finding.SetupResult, better string) {
-	if bars.Estimates == nil {
-		bars.Estimates = make(chart.Estimates, len(rows.stores))
-		bars.Flags = make(chart.Flags, len(rows.stores))
-		bars.Remarks = make([][]string, len(rows.stores))
-	}
 	setup := b.setupOfRow(rows, row)
 	result, _ := resultWith(ranked, values.parts[0])
 	for i, own := range rows.series {
@@ -159,9 +154,7 @@ func (b *briefing) addRow(bars *chart.Bars, rows setupRows, row int, values pane
 		case store >= 0 && result.SetsApart(store):
 			remark = "not like for like"
 		}
-		bars.Estimates[i] = append(bars.Estimates[i], value)
-		bars.Flags[i] = append(bars.Flags[i], s != nil && values.saturates(s))
-		bars.Remarks[i] = append(bars.Remarks[i], remark)
+		addBar(bars, i, value, remark, troubleOf(s, values.parts...))
 	}
 	bars.Leads = append(bars.Leads, b.lead(ranked, values, better))
 }

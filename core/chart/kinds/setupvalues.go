@@ -133,11 +133,6 @@ func (v *setupValues) separately(of workload.Figure, parts []comparison.Part) (p
 	return panels
 }
 
-// saturates reports whether a series fell behind its load.
-func (v panelValues) saturates(s *comparison.Series) bool {
-	return slices.ContainsFunc(v.parts, func(p comparison.Part) bool { return isSaturated(s, p) })
-}
-
 func (v *setupValues) disagrees(s *comparison.Series) bool {
 	results := v.bySeries[s.Name].results
 	return len(results) != 1 || !results[0].Combined

@@ -33,9 +33,13 @@ func tradeoff(b *briefing, f *chart.Figure) error {
 	b.explain(f, figures, b.l.Parts)
 	for _, of := range figures {
 		for _, values := range b.known(of, b.source.separately(of, b.l.Parts)) {
-			panel := withOwnScale(b.panel(of, values, b.pointsOf(over, values)))
-			panel.X = throughputAxis(panel.Marks[0].(chart.Points))
-			panel.Marks = append(panel.Marks, unjoinGaps(over, panel.Marks[0].(chart.Points))...)
+			points, apart := b.pointsOf(over, values)
+			panel := b.panel(of, values, points)
+			if len(slices.Concat(apart.Series...)) > 0 {
+				panel.Marks = append(panel.Marks, apart)
+			}
+			panel = withOwnScale(panel)
+			panel.X = throughputAxis(slices.Concat(points.Series, apart.Series))
 			addVerticalTargets(&panel, b.l, workload.FigureThroughput, answered(workload.FigureThroughput, values.parts...)[0])
 			f.Panels = append(f.Panels, panel)
 		}
@@ -43,40 +47,35 @@ func tradeoff(b *briefing, f *chart.Figure) error {
 	return nil
 }
 
-// pointsOf returns a part's latency against the throughput of its client group or phase.
-func (b *briefing) pointsOf(over lines, values panelValues) chart.Points {
-	points := chart.Points{Joined: len(over.values) > 1}
-	points.Series = each(over, b.shown, func(s *comparison.Series) chart.Point {
-		throughput := withoutInterval(b.source.ofPart(s, workload.FigureThroughput, values.parts[0]))
-		latency := withoutInterval(values.of(s))
-		name := phrase.If(points.Joined, valueOf(b.l, s, over.key))
-		return chart.Point{X: throughput.Value, Y: latency.Value, Across: throughput, Up: latency, Flagged: values.saturates(s), Label: name}
+// pointsOf returns a part's latency against the throughput of its client group or phase. The series that skip a
+// load level are in a mark without lines.
+func (b *briefing) pointsOf(over lines, values panelValues) (joined, apart chart.Points) {
+	joined.Joined = len(over.values) > 1
+	joined.Series = each(over, b.shown, func(s *comparison.Series) chart.Point {
+		throughput := withRange(b.source.ofPart(s, workload.FigureThroughput, values.parts[0]))
+		latency := withRange(values.of(s))
+		alert := values.alert(s)
+		name := joinWords(phrase.If(joined.Joined, valueOf(b.l, s, over.key)), alert)
+		return chart.Point{X: throughput.Value, Y: latency.Value, Across: throughput, Up: latency, Flagged: alert != "", Label: name}
 	})
-	for i, line := range points.Series {
-		points.Series[i] = slices.DeleteFunc(line, func(p chart.Point) bool { return p.Across.N == 0 || p.Up.N == 0 })
-	}
-	b.noteSaturation(each(over, b.shown, values.saturates))
-	return points
-}
-
-// unjoinGaps moves the series that skip a load level to a mark without lines.
-func unjoinGaps(over lines, joined chart.Points) (marks []chart.Mark) {
-	apart := chart.Points{Series: make([][]chart.Point, len(joined.Series))}
+	apart.Series = make([][]chart.Point, len(joined.Series))
+	missing := func(p chart.Point) bool { return p.Across.N == 0 || p.Up.N == 0 }
 	for i, line := range joined.Series {
-		if len(line) > 1 && slices.Index(over.values, line[len(line)-1].Label)-slices.Index(over.values, line[0].Label) >= len(line) {
-			apart.Series[i] = line
+		first := slices.IndexFunc(line, func(p chart.Point) bool { return !missing(p) })
+		joined.Series[i] = slices.DeleteFunc(slices.Clone(line), missing)
+		if first >= 0 && slices.ContainsFunc(line[first:first+len(joined.Series[i])], missing) {
+			apart.Series[i] = joined.Series[i]
 			joined.Series[i] = nil
-			marks = []chart.Mark{apart}
 		}
 	}
-	return marks
+	return joined, apart
 }
 
 // throughputAxis starts at 0, or is logarithmic if the values span a wide range.
-func throughputAxis(points chart.Points) *chart.Axis {
+func throughputAxis(series [][]chart.Point) *chart.Axis {
 	low, high := math.Inf(1), 0.0
-	for _, p := range slices.Concat(points.Series...) {
-		low, high = min(low, p.X), max(high, p.X)
+	for _, p := range slices.Concat(series...) {
+		low, high = min(low, p.X), max(high, p.X, p.Across.Max)
 	}
 	if low > 0 && high > wideRange*low {
 		return &chart.Axis{Log: true, Low: low / 1.5, High: high * 1.5}

@@ -11,7 +11,8 @@ const (
 	mostAcross   = 3  // panels
 	shortestBars = 110
 	leastPitch   = 22 // from one bar to the next
-	widestPitch  = 84
+	widestPitch  = 140
+	thickestBar  = 88
 	groupHeight  = 54 // of a name above its bars, and the space above that
 )
 

@@ -30,17 +30,18 @@ const (
 
 // Bar is a value on a horizontal scale. Its numbers are fractions of the scale, and may lie beyond its ends.
 type Bar struct {
-	Label     string
-	Ink       Ink
-	Shape     Shape
-	Length    float64
-	Low, High float64 // the ends of a whisker, unless they are equal
-	Q1, Q3    float64
-	Runs      []float64
-	Text      string // its value, or the reason why it has none
-	Aside     string
-	Open      bool // the true value lies beyond the bar's end
-	Pale      bool // the value decides nothing
+	Label      string
+	Ink        Ink
+	Shape      Shape
+	Length     float64
+	Low, High  float64 // the ends of a whisker, unless they are equal
+	Q1, Q3     float64
+	Runs       []float64
+	Text       string // its value, or the reason why it has none
+	Aside      string
+	Open       bool // the true value lies beyond the bar's end
+	Pale       bool // the value decides nothing
+	Distrusted bool // the text is red
 	// Tag attributes all drawing to the bar, until its result is called.
 	Tag func(c draw.Canvas, value vg.Point) (end func())
 }
@@ -143,13 +144,10 @@ func drawBars(on *sheet, area box, page []barLayout) {
 		return left
 	}
 	pitch := float64(widestPitch)
-	if page[0].table {
-		pitch = 2 * lineHeight
-	}
 	for pitch > leastPitch && spare(pitch) < 0 {
 		pitch -= 0.5
 	}
-	area.top += min(max(spare(pitch)/3, 0), 2*lineHeight)
+	area.top += max(spare(pitch)/3, 0)
 	for _, y := range page {
 		y.pitch = max(y.pitch, pitch)
 		full := y.scaleLength(on)
@@ -324,6 +322,8 @@ func (y barPainter) drawValue(bars box, level float64, g Group, bar Bar) {
 	case to > y.room()+1 && bar.holdsText(on, y.full):
 		on.writeAround(strong.in(white), y.x(bars, bar.Length)-arrowLength-gap-on.widthOf(strong, bar.Text), level, bar.Text)
 		return
+	case bar.Distrusted:
+		f = f.in(red)
 	case bar.Shape == Absent:
 		f = f.in(grey)
 	}
@@ -332,7 +332,7 @@ func (y barPainter) drawValue(bars box, level float64, g Group, bar Bar) {
 
 func (y barPainter) drawBar(bars box, level float64, bar Bar) {
 	on := y.on
-	half := min(0.44*y.pitch, 32)
+	half := min(0.44*y.pitch, thickestBar/2)
 	start, end := y.x(bars, 0), y.x(bars, bar.Length)
 	if bar.Shape == Dot || bar.Shape == Box {
 		on.rule(box{left: start, right: end}, level)
@@ -370,7 +370,7 @@ func (y barPainter) drawBar(bars box, level float64, bar Bar) {
 }
 
 func (y barPainter) drawWhisker(bars box, level float64, bar Bar, with Ink) {
-	const half = 4
+	half := min(max(y.pitch/10, 4), 8)
 	if bar.Low == bar.High {
 		return
 	}

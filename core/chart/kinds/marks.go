@@ -1,0 +1,233 @@
+package kinds
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
+	measured "github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/values/warning"
+)
+
+// This file adds to a drawn value what its average hides: the range of its runs, failed requests and a missed rate.
+
+// trouble describes the requests behind a value.
+type trouble struct {
+	failed, total int64
+	behind        bool // some run did not keep up with its rate
+}
+
+// troubleOf describes some parts of a series, which may be nil. A part without an operation stands for its phase.
+func troubleOf(s *comparison.Series, parts ...comparison.Part) (t trouble) {
+	if s == nil {
+		return t
+	}
+	for _, o := range s.Operations {
+		covers := func(p comparison.Part) bool {
+			return p.Phase == o.Phase && (p.Group == "" || p.Group == o.Group) && (p.Op == "" || p.Op == o.Op)
+		}
+		if slices.ContainsFunc(parts, covers) {
+			t.failed += o.Errors
+			t.total += o.Ops + o.Errors
+			t.behind = t.behind || fellBehind(s, o)
+		}
+	}
+	return t
+}
+
+// fellBehind reports whether a run warned that it missed the rate of an operation's phase. A backlog
+// after an injected fault is no overload.
+func fellBehind(s *comparison.Series, o comparison.Operation) bool {
+	load := s.Load(comparison.Part{Phase: o.Phase, Group: o.Group})
+	if o.Group != "" && load.Throughput.Value+load.Slack >= load.Offered.Value { // the warning is about another client group
+		return false
+	}
+	return slices.ContainsFunc(o.Rows, func(r *comparison.Row) bool {
+		if slices.ContainsFunc(r.Faults, func(f measured.Fault) bool { return f.Phase == o.Phase }) {
+			return false
+		}
+		if len(r.Warnings) > len(r.WarningDetails) { // early releases archived only the texts, so the rates must tell
+			const clearlyBelow = 0.9
+			return o.Errors == 0 && load.Searches == 0 && load.Throughput.Value < clearlyBelow*load.Offered.Value
+		}
+		return slices.ContainsFunc(r.WarningDetails, func(w measured.Warning) bool { return warning.FellBehind(w, o.Phase) })
+	})
+}
+
+// text returns the words that mark the value, or "".
+func (t trouble) text() string {
+	failed, _ := warning.StateFailed(t.failed, t.total)
+	if t.behind {
+		return joinWords(failed, warning.DidNotKeepUp)
+	}
+	return failed
+}
+
+// serious is false if only a few requests failed.
+func (t trouble) serious() bool {
+	_, serious := warning.StateFailed(t.failed, t.total)
+	return serious || t.behind
+}
+
+// alert returns the words that mark a series' value in a panel.
+func (v panelValues) alert(s *comparison.Series) string { return troubleOf(s, v.parts...).text() }
+
+// addBar appends a bar with the range of its runs to a series. Only a serious trouble is red.
+func addBar(bars *chart.Bars, series int, value stats.Estimate, remark string, t trouble) {
+	if series == len(bars.Estimates) {
+		bars.Estimates = append(bars.Estimates, nil)
+		bars.Remarks = append(bars.Remarks, nil)
+		bars.Alerts = append(bars.Alerts, nil)
+	}
+	alert := t.text()
+	if !t.serious() {
+		remark = joinWords(remark, alert)
+		alert = ""
+	}
+	bars.Ranges = true
+	bars.Estimates[series] = append(bars.Estimates[series], value)
+	bars.Remarks[series] = append(bars.Remarks[series], remark)
+	bars.Alerts[series] = append(bars.Alerts[series], alert)
+}
+
+// withRange replaces the interval of a point by the range of its runs.
+func withRange(e stats.Estimate) stats.Estimate {
+	e.Low, e.High = math.Inf(-1), math.Inf(1)
+	if scatters(e) {
+		e.Low, e.High = e.Min, e.Max
+	}
+	return e
+}
+
+func scatters(e stats.Estimate) bool { return e.Min < e.Max }
+
+// leastSpread is the smallest fraction that is not printed as zero.
+const leastSpread = 0.01
+
+const whiskersAreRanges = "whiskers show the range of the runs"
+
+// explainMarks names the whiskers of a figure, and the troubles of its lines and points, whose labels may find no room.
+func explainMarks(f *chart.Figure, l *comparison.Workload) {
+	var ranged []stats.Estimate
+	hollow, ringed := false, false
+	for _, p := range f.Panels {
+		for _, mark := range p.Marks {
+			switch m := mark.(type) {
+			case chart.Bars:
+				ranged = append(ranged, slices.Concat(m.Estimates...)...)
+			case chart.Lines:
+				ranged = append(ranged, slices.Concat(m.Estimates...)...)
+				hollow = hollow || cmp.Or(slices.Concat(m.Alerts...)...) != ""
+			case chart.Curves:
+				for _, point := range slices.Concat(m.Series...) {
+					ranged = append(ranged, point.Up)
+					hollow = hollow || point.Flagged
+				}
+			case chart.Points:
+				for _, point := range slices.Concat(m.Series...) {
+					ranged = append(ranged, point.Up, point.Across)
+					ringed = ringed || point.Flagged
+				}
+			}
+		}
+	}
+	if slices.ContainsFunc(ranged, scatters) {
+		f.Notes = append(f.Notes, whiskersAreRanges)
+	}
+	_, troubles := summarizeTroubles(l)
+	if hollow {
+		f.Notes = append(f.Notes, "hollow points: "+troubles)
+	}
+	if ringed {
+		f.Notes = append(f.Notes, "ringed points: "+troubles)
+	}
+}
+
+// explainCells states how far runs stray from the cells of a grid, which have no room for whiskers, and explains its asterisks.
+func explainCells(f *chart.Figure, l *comparison.Workload, of workload.Figure) {
+	spread := 0.0
+	for _, s := range l.Series {
+		for _, part := range partsOf(l, of) {
+			e := answer(s, of, part)
+			if scatters(e) && e.Value > 0 && !math.IsInf(e.Max, 1) {
+				spread = max(spread, max(e.Max-e.Value, e.Value-e.Min)/e.Value)
+			}
+		}
+	}
+	if spread >= leastSpread {
+		f.Notes = append(f.Notes, "runs differ from their cell by up to "+format.Share(spread))
+	}
+	marked := func(p chart.Panel) bool { return cmp.Or(slices.Concat(p.Marks[0].(chart.Grid).Alerts...)...) != "" }
+	if slices.ContainsFunc(f.Panels, marked) {
+		_, troubles := summarizeTroubles(l)
+		f.Notes = append(f.Notes, "cells with *: "+troubles)
+	}
+}
+
+// noteTroubles names the troubled series of a chart that has no mark for each result.
+func noteTroubles(f *chart.Figure, l *comparison.Workload) {
+	names, troubles := summarizeTroubles(l)
+	switch {
+	case len(names) > 1:
+		f.Notes = append(f.Notes, "in "+format.Count(len(names), "setup")+": "+troubles)
+	case len(names) == 1:
+		f.Notes = append(f.Notes, "for "+names[0]+": "+troubles)
+	}
+}
+
+// summarizeTroubles returns the names of the troubled series, and words that hold for each of their troubled results.
+func summarizeTroubles(l *comparison.Workload) (names []string, text string) {
+	var failing []trouble
+	behind := false
+	for _, s := range l.Series {
+		for _, part := range l.Parts {
+			t := troubleOf(s, part)
+			if t.text() != "" {
+				names = appendOnce(names, s.Name)
+			}
+			if t.failed > 0 {
+				failing = append(failing, t)
+			}
+			behind = behind || t.behind
+		}
+	}
+	const missedRate = "the threads " + warning.DidNotKeepUp + " with the rate"
+	if failing == nil {
+		return names, missedRate
+	}
+	worst := slices.MaxFunc(failing, func(a, b trouble) int {
+		return cmp.Compare(float64(a.failed)/float64(a.total), float64(b.failed)/float64(b.total))
+	})
+	text, _ = warning.StateFailed(worst.failed, worst.total)
+	if len(failing) > 1 {
+		text += " at worst"
+	}
+	if behind {
+		text += ", or " + missedRate
+	}
+	return names, text
+}
+
+// noteOverlap explains a clear lead between whiskers that overlap. Drift between the rounds widens the
+// ranges, but it affects both stores of a round alike.
+func (b *briefing) noteOverlap() {
+	if len(b.leads)+len(b.claims) == 0 {
+		return
+	}
+	for _, s := range b.shown.Series {
+		for _, r := range b.setupOf(s).Results {
+			if r.Case == nil || !r.Case.Rivals[0].Ratio.Behind() || b.about != b.primary {
+				continue
+			}
+			leader, next := r.Estimates[r.Case.Leader], r.Estimates[r.Case.Rivals[0].Side]
+			if leader.Geometric && leader.Min < next.Max && next.Min < leader.Max {
+				b.notes = appendOnce(b.notes, ratiosOfRuns)
+			}
+		}
+	}
+}
