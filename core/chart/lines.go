@@ -179,8 +179,10 @@ func (l Lines) drawLabels(a area) {
 				continue
 			}
 			written = ""
-			if alert != "" && free.label(style, look, vg.Point{X: a.at(j), Y: a.height(e.Value)}, 1, alert) {
-				written = alert
+			for _, side := range []vg.Length{1, -1, 3, -3} {
+				if alert != written && free.label(style, look, vg.Point{X: a.at(j), Y: a.height(e.Value)}, side, alert) {
+					written = alert
+				}
 			}
 		}
 	}

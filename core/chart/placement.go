@@ -79,7 +79,7 @@ func (p *placer) place(size, wanted vg.Point, allowed func(centre vg.Point) bool
 	return best, found
 }
 
-// label writes a text in a series' colour near a point, above it if `side` is 1 and below it if it is -1. It reports
+// label writes a text in a series' colour near a point, about `side` lines above it. It reports
 // whether there was room.
 func (p *placer) label(style draw.TextStyle, of look, at vg.Point, side vg.Length, text string) bool {
 	style.Color = of.color
@@ -91,7 +91,7 @@ func (p *placer) label(style draw.TextStyle, of look, at vg.Point, side vg.Lengt
 	box, found := p.place(size, wanted, isNear)
 	if !found && size.X > 3*size.Y { // a steep line keeps a wide label further away
 		isInLine := func(centre vg.Point) bool {
-			return max(centre.X-at.X, at.X-centre.X) <= size.X/2+size.Y && (centre.Y > at.Y) == (wanted.Y > at.Y)
+			return max(centre.X-at.X, at.X-centre.X) < size.X/2 && (centre.Y > at.Y) == (wanted.Y > at.Y)
 		}
 		box, found = p.place(size, wanted, isInLine)
 	}

@@ -39,7 +39,7 @@ func TestWhiskersReachTheLowestAndHighestRun(t *testing.T) {
 			}
 		}
 	}
-	for ranges, want := range map[bool][2]float64{true: {30, 70}, false: {48, 52}} {
+	for ranges, want := range map[bool][2]float64{true: {30, 70}, false: {48, 51}} {
 		mark := Lines{Estimates: runs, Ranges: ranges}
 		s := mark.span()
 		drawn := mark.whiskers()[0][0]
@@ -61,7 +61,7 @@ func TestAnAlertStandsAtItsPoint(t *testing.T) {
 			texts := painted(t, Figure{Series: everyHue[:1], Panels: []Panel{p}}).all
 			i := slices.IndexFunc(texts, func(b box) bool { return b.text == "over 99 % failed" })
 			if i < 0 || int(3*texts[i].Min.X/SlidePreset.Width) != place {
-				t.Errorf("%v: point %d is not labelled: %v", values, place, texts)
+				t.Errorf("%v: point %d is not labelled", values, place)
 			}
 		}
 	}
@@ -96,7 +96,7 @@ func TestPlotAreasKeepTheirShareOfThePicture(t *testing.T) {
 				least *= 0.8
 			}
 			if share < least {
-				t.Errorf("%s: data has %.0f %% of the picture", name, 100*share)
+				t.Errorf("%s: %d panels have %.0f %% of the picture", name, len(areas), 100*share)
 			}
 		}
 	}

@@ -120,12 +120,14 @@ func (b *briefing) addPercentileBars(f *chart.Figure, rows setupRows, parts []co
 		var bars chart.Bars
 		before := len(b.leads)
 		for row, setup := range rows.names {
-			for _, of := range figures {
+			for i, of := range figures {
 				var ranked []finding.SetupResult
 				if b.Latency != nil && of == b.about {
 					ranked = b.Latency.Setup.Results
 				}
-				b.addRow(&bars, rows, row, b.source.separately(of, []comparison.Part{part})[0], ranked, metric.Lower)
+				values := b.source.separately(of, []comparison.Part{part})[0]
+				values.marked = i > 0
+				b.addRow(&bars, rows, row, values, ranked, metric.Lower)
 				for _, limit := range b.l.TargetLimits(of, part) {
 					addTarget(&panel, placedLimit{limit, []int{len(panel.Groups)}})
 				}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
@@ -74,8 +75,15 @@ func (t trouble) serious() bool {
 	return serious || t.behind
 }
 
-// alert returns the words that mark a series' value in a panel.
-func (v panelValues) alert(s *comparison.Series) string { return troubleOf(s, v.parts...).text() }
+// trouble describes the requests behind a series' value in a panel.
+func (v panelValues) trouble(s *comparison.Series) trouble {
+	if v.marked {
+		return trouble{}
+	}
+	return troubleOf(s, v.parts...)
+}
+
+func (v panelValues) alert(s *comparison.Series) string { return v.trouble(s).text() }
 
 // addBar appends a bar with the range of its runs to a series. Only a serious trouble is red.
 func addBar(bars *chart.Bars, series int, value stats.Estimate, remark string, t trouble) {
@@ -204,7 +212,7 @@ func summarizeTroubles(l *comparison.Workload) (names []string, text string) {
 		return cmp.Compare(float64(a.failed)/float64(a.total), float64(b.failed)/float64(b.total))
 	})
 	text, _ = warning.StateFailed(worst.failed, worst.total)
-	if len(failing) > 1 {
+	if slices.ContainsFunc(failing, func(t trouble) bool { return !strings.HasPrefix(t.text(), text) }) {
 		text += " at worst"
 	}
 	if behind {

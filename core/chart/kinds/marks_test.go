@@ -215,7 +215,7 @@ func TestAPairedLeadIsPrintedBesideOverlappingWhiskers(t *testing.T) {
 		})
 		f := figureOf(t, "throughput", all)
 		texts := strings.Join(textsOf(t, "throughput", f), " ")
-		if !strings.Contains(f.Panels[0].Marks[0].(chart.Bars).Leads[0], "1.3×") || strings.Contains(texts, ratiosOfRuns) != drifts {
+		if !strings.Contains(f.Panels[0].Marks[0].(chart.Bars).Leads[0], "1.31×") || strings.Contains(texts, ratiosOfRuns) != drifts {
 			t.Errorf("with drift %v: %q", drifts, texts)
 		}
 	}

@@ -92,7 +92,7 @@ func (b *briefing) addSizes(f *chart.Figure, over lines, of workload.Figure, pan
 		for i, line := range over.placed(b.shown) {
 			for size, s := range line {
 				remark := phrase.If(s != nil && values.combined && b.source.disagrees(s), operationsDiffer)
-				addBar(&bars, i, estimates[i][size], remark, troubleOf(s, values.parts...))
+				addBar(&bars, i, estimates[i][size], remark, values.trouble(s))
 			}
 		}
 		panel := b.panel(of, values, bars)

@@ -154,7 +154,7 @@ func (b *briefing) addRow(bars *chart.Bars, rows setupRows, row int, values pane
 		case store >= 0 && result.SetsApart(store):
 			remark = "not like for like"
 		}
-		addBar(bars, i, value, remark, troubleOf(s, values.parts...))
+		addBar(bars, i, value, remark, values.trouble(s))
 	}
 	bars.Leads = append(bars.Leads, b.lead(ranked, values, better))
 }

@@ -31,6 +31,7 @@ type storeResults struct {
 // panelValues supplies the values of one panel.
 type panelValues struct {
 	combined bool // a value stands for several operations that agree
+	marked   bool // an earlier row has the marks of the same requests
 	of       func(*comparison.Series) stats.Estimate
 	parts    []comparison.Part // that each value is of, or is combined from
 }
