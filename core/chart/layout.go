@@ -259,6 +259,14 @@ func (a arrangement) plotAreas(in vg.Rectangle) (areas []vg.Rectangle) {
 	return areas
 }
 
+// dataArea returns the total size of the plot areas.
+func (a arrangement) dataArea() (total vg.Length) {
+	for _, plot := range a.plotAreas(vg.Rectangle{Max: a.size}) {
+		total += plot.Size().X * plot.Size().Y
+	}
+	return total
+}
+
 func (a arrangement) section() section { return section{a.size, a.draw} }
 
 func (a arrangement) draw(c draw.Canvas) {

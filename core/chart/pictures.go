@@ -13,8 +13,9 @@ import (
 
 // The limits of a readable picture.
 const (
-	mostInPanel = 6 // series in a panel
-	mostPanels  = 6
+	mostInPanel    = 6 // series in a panel
+	mostPanels     = 6
+	leastDataShare = 0.125 // of a slide, which the plot areas cover
 )
 
 // Pictures divides a figure into figures that have at most six panels, with at most six series
@@ -110,7 +111,8 @@ func (f Figure) halvedToFit() (pictures []Figure) {
 func (f Figure) fitsSlide() bool {
 	f.Subtitle = f.partSubtitle()
 	room := SlidePreset.body(f.frame(SlidePreset))
-	return f.arranged(SlidePreset, room).size.Y <= max(room.Y, leastBody)
+	a := f.arranged(SlidePreset, room)
+	return a.size.Y <= max(room.Y, leastBody) && a.dataArea() >= leastDataShare*slide.Width*slide.Height
 }
 
 // ownHues reports whether the series are not setups, but the operations and nodes of one run.

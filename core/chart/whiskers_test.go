@@ -83,20 +83,16 @@ func TestPlotAreasKeepTheirShareOfThePicture(t *testing.T) {
 				t.Fatal(err)
 			}
 			room := page.theme.body(page.frame)
-			areas := f.arranged(page.theme, room).plotAreas(vg.Rectangle{Max: room})
-			share := vg.Length(0)
-			for _, r := range areas {
-				share += r.Size().X * r.Size().Y / (page.theme.Width * page.theme.Height)
-			}
+			share := f.arranged(page.theme, room).dataArea() / (page.theme.Width * page.theme.Height)
 			least := vg.Length(leastData)
 			switch {
-			case len(areas) >= 5:
+			case len(f.Panels) >= 5:
 				least /= 2
-			case len(areas) >= 3:
+			case len(f.Panels) >= 3:
 				least *= 0.8
 			}
 			if share < least {
-				t.Errorf("%s: %d panels have %.0f %% of the picture", name, len(areas), 100*share)
+				t.Errorf("%s: %d panels have %.0f %% of the picture", name, len(f.Panels), 100*share)
 			}
 		}
 	}

@@ -113,6 +113,9 @@ func TestLawAChartChangesIfOneSetupScattersFailsOrFallsBehind(t *testing.T) {
 			o := Options{Brief: brief}
 			before := marksOf(t, drawChanged(t, name, o, chosen, func(*record) float64 { return 1 }))
 			for _, c := range changes {
+				if name == "fairness" && c.name == "scatter" { // it draws each thread's share, which does not change
+					continue
+				}
 				after := marksOf(t, drawChanged(t, name, o, chosen, c.change))
 				of := fmt.Sprintf("%s, brief %v: the runs of %s, %d nodes, %d threads %s", name, brief, setup.Store, setup.Nodes, setup.Threads, c.name)
 				if after == before {
