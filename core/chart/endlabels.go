@@ -101,7 +101,11 @@ func (p Panel) endOf(m Mark, series int) endLabel {
 			if e.N > 0 && !math.IsNaN(e.Value) {
 				end.at = e.Value
 				end.apart = place < len(values)-1
-				end.values = p.endValues(end.mark, values, place)
+				lines, _ := end.mark.(Lines)
+				end.values = p.endValues(lines, values, place)
+				if lines.Alerts != nil && lines.endAlert(series) != "" {
+					end.values = append(end.values, strings.Split(lines.endAlert(series), ", ")...)
+				}
 				return end
 			}
 		}
@@ -116,8 +120,7 @@ func (p Panel) endOf(m Mark, series int) endLabel {
 }
 
 // endValues returns the values that label a line: those that the mark asks for, or else the last.
-func (p Panel) endValues(m Mark, values []stats.Estimate, last int) (texts []string) {
-	lines, _ := m.(Lines)
+func (p Panel) endValues(lines Lines, values []stats.Estimate, last int) (texts []string) {
 	for _, place := range lines.Labelled {
 		if values[place].N > 0 {
 			texts = append(texts, p.place(place)+" "+p.Y.Unit.onSlide(values[place]))

@@ -164,6 +164,20 @@ func (l Lines) strokes(a area) (all []segment) {
 	return all
 }
 
+// endAlert returns the alert of a series' last point, if there are several lines. It follows the line's name, because
+// a label between the ends of other lines would be ambiguous.
+func (l Lines) endAlert(series int) string {
+	if len(l.Estimates) == 1 {
+		return ""
+	}
+	for place, e := range slices.Backward(l.Estimates[series]) {
+		if e.N > 0 && !math.IsNaN(e.Value) {
+			return l.Alerts.at(series, place)
+		}
+	}
+	return ""
+}
+
 // drawLabels writes each alert beside its point. Of adjacent points with the same alert, only the first needs it.
 func (l Lines) drawLabels(a area) {
 	if l.Alerts == nil {
@@ -171,15 +185,23 @@ func (l Lines) drawLabels(a area) {
 	}
 	free := a.placer()
 	style := bold(a.theme.Value, a.theme)
+	sides := []vg.Length{1, -1}
+	if len(a.looks) == 1 { // a distant label cannot be taken for that of another line
+		sides = append(sides, 3, -3)
+	}
 	for i, look := range a.looks {
 		written := ""
+		last := len(l.Alerts[i]) - 1
 		for j, alert := range l.Alerts[i] {
 			e := l.Estimates[i][j]
 			if alert == written || e.N == 0 || math.IsNaN(e.Value) {
 				continue
 			}
 			written = ""
-			for _, side := range []vg.Length{1, -1, 3, -3} {
+			if j == last && l.endAlert(i) != "" || l.Labelled != nil && alert == l.endAlert(i) {
+				continue
+			}
+			for _, side := range sides {
 				if alert != written && free.label(style, look, vg.Point{X: a.at(j), Y: a.height(e.Value)}, side, alert) {
 					written = alert
 				}
