@@ -171,7 +171,7 @@ func TestOnlyTheTroubledPointIsMarked(t *testing.T) {
 				t.Errorf("%s: %s has %q", name, p.Title, got)
 			}
 		}
-		explained := slices.ContainsFunc(f.Notes, func(note string) bool { return strings.HasPrefix(note, "hollow") })
+		explained := slices.ContainsFunc(f.Notes, func(note string) bool { return strings.HasPrefix(note, "Hollow") })
 		if explained != (c.want != "") {
 			t.Errorf("%s: the notes are %q", name, f.Notes)
 		}
