@@ -133,7 +133,7 @@ func TestWhiskersAreNamedOnlyIfDrawn(t *testing.T) {
 	for _, kind := range []string{"throughput", "threads", "latency", "replication", "tradeoff"} {
 		for _, runs := range []int{1, 2, 6} {
 			f := figureOf(t, kind, only(records(), func(r record) bool { return r.Repeat <= runs && r.Op == "set" }))
-			named := strings.Contains(strings.ToLower(strings.Join(textsOf(t, kind, f), " ")), whiskersAreRanges)
+			named := slices.Contains(f.Notes, asSentence(whiskersAreRanges))
 			if named != (runs > 1) {
 				t.Errorf("%s of %d runs has the notes %q", kind, runs, f.Notes)
 			}
