@@ -168,7 +168,7 @@ func TestTheFailoverSlideBlamesNoStoreForATimeThatItsRivalExceeds(t *testing.T) 
 func TestTheFirstSlideWarnsOfItsSpeedsAsTheirOwnSlideDoes(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	for selection, want := range map[string]string{"6": "Warning: phases", "9,10": "Warning: under Speed, phases"} {
+	for selection, want := range map[string]string{"6": "Some phases", "9,10": "Speed: Some phases"} {
 		deck := deckOf(t, t.TempDir(), releaseArchive(t, "5cb01816"), selection)
 		expectMentions(t, strings.Join(deck["stores"], " "), "ran for under 1 s")
 		expectMentions(t, strings.Join(deck["review"], " "), want, "ran for under 1 s")

@@ -31,7 +31,7 @@ func (a *app) importCommand() *cobra.Command {
 		Long: `Import results that benchctl did not measure. They become runs that are marked as
 imported wherever they appear. Anything that the file omits, such as the machine
 or the store's guarantees, is unknown. Comparisons never assume that an unknown value
-equals the value in another run.
+equals that of another store, and a gate never assumes that it equals any.
 
 FILE is either Go benchmark output, preceded by a line that names the store, or
 CSV with some or all of the columns of ` + "`benchctl export --format csv`" + ` (see
