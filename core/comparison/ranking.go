@@ -137,8 +137,11 @@ func comparableGroups(row *Cells, m Metric) [][]int {
 	for _, side := range bestFirst(row, m) {
 		under := row.samples[side].under
 		id := fmt.Sprintf("%q %t %t %t %s", under.promises, under.inProcess, under.sockets, under.tls, row.samples[side].reserved.group())
+		if under.unknown { // unknown guarantees count as equal only within one store
+			id += fmt.Sprint(under.drivers)
+		}
 		g, is := known[id]
-		if !is || under.unknown { // unknown guarantees never count as equal
+		if !is || under.unknown && len(under.drivers) != 1 {
 			g, known[id] = len(groups), len(groups)
 			groups = append(groups, nil)
 		}

@@ -2,6 +2,7 @@ package comparison_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/benchctl/benchctl/core/comparison"
@@ -23,8 +24,8 @@ func TestUnknownGuaranteesSetOnlyDifferentStoresApart(t *testing.T) {
 		}
 		l := comparisontest.Workload(t, records)
 		warned := slices.ContainsFunc(l.Caveats, func(c comparison.Caveat) bool { return c.Code == warning.UnequalGuarantees.Code })
-		if warned != unlike || l.Summarize().LikeForLike() == unlike {
-			t.Errorf("etcd and %s: warned is %v, with %q", other, warned, l.Summarize().Guarantees)
+		if warned != unlike || l.Summarize().LikeForLike() == unlike || !unlike && strings.Contains(l.Summarize().Headline, "not like for like") {
+			t.Errorf("etcd and %s: warned is %v, with %q", other, warned, l.Summarize().Headline)
 		}
 	}
 }

@@ -132,7 +132,11 @@ func writeFooter(f *chart.Figure, drawn *comparison.Workload, stated ...conditio
 		f.SlideFooter = append(f.SlideFooter, "The runs are from "+dates+".")
 	}
 	for _, text := range f.Missing {
+		const longest = 200 // a longer list would displace the values
 		setWording(f, text, asSentence(text))
+		if len(text) > longest {
+			setWording(f, text, "Many results are missing; the file's description lists them.")
+		}
 	}
 	isEmpty := func(text string) bool { return text == "" }
 	f.SlideFooter = slices.DeleteFunc(f.SlideFooter, isEmpty)

@@ -101,7 +101,8 @@ func (r *Runs) Draw(ctx context.Context, chosen kinds.Chosen, write func(chart.F
 func notesOf(figure chart.Figure, l *comparison.Workload, choice string) Notes {
 	omissions := append([]string{choice, figure.Provenance.Basis}, figure.Missing...)
 	omissions = slices.DeleteFunc(omissions, func(text string) bool { return text == "" || slices.Contains(figure.Warnings, text) })
-	return Notes{Workload: l, Choice: choice, Omissions: omissions, Warnings: figure.Warnings}
+	inFooter := slices.DeleteFunc(slices.Clone(figure.Caveats), func(text string) bool { return figure.Wordings[text] == "" })
+	return Notes{Workload: l, Choice: choice, Omissions: omissions, Warnings: slices.Concat(figure.Warnings, inFooter)}
 }
 
 // drawFirst draws the first candidate to which a kind applies. If there is none, it returns the first one's reason.

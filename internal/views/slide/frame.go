@@ -93,7 +93,7 @@ func (s Slide) warning(pen Pen, room vg.Length) []string {
 	all := s.texts(Warning)
 	lines := func(texts []string) []string { return pen.Wrap(pen.Warning, strings.Join(texts, " "), room) }
 	shown := min(len(all), 1)
-	for shown < len(all) && len(lines(all[:shown+1])) <= 2*linesAllowed(room) {
+	for shown < len(all) && len(lines(all[:shown+1])) <= 2*mostLines {
 		shown++
 	}
 	if shown < len(all) {
@@ -132,5 +132,13 @@ func (s Slide) footer(pen Pen, room vg.Length) (footer, overflow []string) {
 	if len(footer) > most {
 		footer = lines(notes, conditions)
 	}
-	return footer, lines(displaced)
+	var paragraph []string // a pen cuts a text that is too long
+	for _, text := range displaced {
+		if len(lines(paragraph, []string{text})) > 2*mostLines {
+			overflow = append(overflow, lines(paragraph)...)
+			paragraph = nil
+		}
+		paragraph = append(paragraph, text)
+	}
+	return footer, append(overflow, lines(paragraph)...)
 }
