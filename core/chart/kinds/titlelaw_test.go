@@ -277,3 +277,13 @@ func TestATitleSaysWhereTheLeaderChanges(t *testing.T) {
 		t.Errorf("%q heads %q", steady.LeadsTitle, steady.Leads)
 	}
 }
+
+func TestALongSetupIsShortenedToKeepTheClaim(t *testing.T) {
+	testenv.Slow(t)
+	o := openArchive(t, "review.db.gz")
+	o.selected = "experiment = 1"
+	got := o.draw("cdf", "runs").Title
+	if !strings.HasPrefix(got, "On 3 nodes with 64 connections, ZooKeeper has the lower p99") {
+		t.Errorf("got %q", got)
+	}
+}

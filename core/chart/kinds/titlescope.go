@@ -25,6 +25,10 @@ func (b *briefing) titles(f chart.Figure) []string {
 		titles = append(titles, slices.DeleteFunc(limited, func(title string) bool { return !finding.FitsSlide(title) })...)
 	}
 	titles = append(titles, limitTitles(b.Titles, scope, b.claims)...)
+	if !b.ranksStores && b.Sharing != nil && b.Sharing.OnePerThread && describeScope(b.shown, b.slide, true) == b.Sharing.Size.String() {
+		shorter := strings.TrimSpace(b.Sharing.Size.With(finding.Threads, "").String() + " with " + b.Sharing.NameOwnConnections())
+		titles = append(titles, limitTitles(b.Titles, shorter, b.claims)...)
+	}
 	ofOtherMetric := func(p chart.Panel) bool {
 		return p.Set != string(b.about) && (!isThroughput(b.about) || !isThroughput(workload.Figure(p.Set)))
 	}

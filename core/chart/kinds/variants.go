@@ -72,8 +72,11 @@ func inMeasuredOrder(groups []runGroup) []runGroup {
 	}
 	first := func(g runGroup) *comparison.Run { return slices.MinFunc(g.Rows, earlier) }
 	isWord := func(value string) bool { return value != "" && !strings.ContainsFunc(value, unicode.IsDigit) }
+	precedes := func(a, b runGroup) bool { return slices.MaxFunc(a.Rows, earlier).StartedAt.Before(first(b).StartedAt) }
 	apart := func(g runGroup) bool {
-		return first(g).Experiment != first(groups[0]).Experiment || slices.ContainsFunc(g.Values, isWord)
+		imported := first(g).Origin != nil // one import may hold the runs of many days
+		separate := first(g).Experiment != first(groups[0]).Experiment || imported && (precedes(g, groups[0]) || precedes(groups[0], g))
+		return separate || slices.ContainsFunc(g.Values, isWord)
 	}
 	if slices.ContainsFunc(groups, apart) {
 		slices.SortStableFunc(groups, func(a, b runGroup) int { return earlier(first(a), first(b)) })
@@ -156,8 +159,8 @@ func describeVariants(f chart.Figure, l *comparison.Workload) string {
 		return ""
 	}
 	var clauses []string
-	unnamed := func(s chart.Series) bool { return s.Shade != 0 && s.Words[0] != s.Store }
-	if !selection.Varies(l.Runs, "store") && slices.ContainsFunc(f.Series, unnamed) {
+	shaded := func(s chart.Series) bool { return s.Shade != 0 }
+	if !selection.Varies(l.Runs, "store") && slices.ContainsFunc(f.Series, shaded) {
 		clauses = append(clauses, "all runs are of "+storename.Of(l.Runs).Name(l.Runs[0].Store))
 	}
 	for _, g := range v.all {

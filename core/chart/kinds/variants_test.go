@@ -32,13 +32,21 @@ func TestVariantsHaveShadesInTheOrderOfTheirMeasurement(t *testing.T) {
 			withOption(r, "1")
 		}
 	}
+	together := func(imported bool) []record {
+		return edited(variantsOfEtcd(at("10"), withVersion, "3.6.4", "3.5.17"), func(r *record) {
+			r.Experiment = 1
+			r.Imported = imported
+		})
+	}
 	for name, c := range map[string]struct {
 		records        []record
 		want, subtitle string
 	}{
-		"labels":   {variantsOfEtcd(at("10"), withLabel, "before", "after"), "before; after", "“after” has batch 1"},
-		"versions": {variantsOfEtcd(at("10"), withVersion, "3.6.4", "3.5.17", "3.7.0"), "3.6.4; 3.5.17; 3.7.0", "etcd"},
-		"options":  {variantsOfEtcd(at("10", "50"), withOption, "100", "1"), "batch 100; batch 1", "etcd"},
+		"labels":         {variantsOfEtcd(at("10"), withLabel, "before", "after"), "before; after", "“after” has batch 1"},
+		"versions":       {variantsOfEtcd(at("10"), withVersion, "3.6.4", "3.5.17", "3.7.0"), "3.6.4; 3.5.17; 3.7.0", "etcd"},
+		"one import":     {together(true), "3.6.4; 3.5.17", "etcd"},
+		"one experiment": {together(false), "3.5.17; 3.6.4", "etcd"},
+		"options":        {variantsOfEtcd(at("10", "50"), withOption, "100", "1"), "batch 100; batch 1", "etcd"},
 	} {
 		for _, kind := range []string{"throughput", "latency", "boxplot"} {
 			f := mustMake(t, kind, c.records, Options{Metric: map[string]string{"latency": "p99"}[kind]})
