@@ -65,13 +65,18 @@ func (f *faults) dropPackets(leader string) string {
 	return sizing.PacketsDropped
 }
 
+// startOutageTimer starts the probe for a leader that is about to fail. Stop the timer before the probe is closed.
+func (f *faults) startOutageTimer(fault load.Fault, r record.Fault, leader string) *failover.OutageTimer {
+	return failover.StartOutageTimer(f.coming, f.zero.Add(r.Injected), fault.For, f.transit.generator, func(ctx context.Context) error {
+		return f.probe(ctx, protocol.ProbeWritten, leader)
+	})
+}
+
 // awaitFailover archives the store's outage, and returns when the leader may come back. If the store has
 // recovered, that is after the phase, because the leader's return would release the clients that wait for it.
 func (f *faults) awaitFailover(stage load.Stage, fault load.Fault, r record.Fault) {
 	done := f.contact.timeOutage(f.zero.Add(r.Injected))
-	outage, ended, err := failover.TimeOutage(f.coming, f.zero.Add(r.Injected), fault.For, f.transit.generator, func(ctx context.Context) error {
-		return f.probe(ctx, protocol.ProbeWritten, r.Nodes[0])
-	})
+	outage, ended, err := f.outageTimer.Wait()
 	done()
 	switch {
 	case err != nil:

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/deployment/proctree"
+	"github.com/benchctl/benchctl/internal/plugin/failover"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -39,7 +40,8 @@ type faults struct {
 	each   sync.WaitGroup
 	report sync.WaitGroup // see reportOver
 
-	hasLibrary bool // the clients of the store's own library are open
+	hasLibrary  bool                  // the clients of the store's own library are open
+	outageTimer *failover.OutageTimer // of a failover's only fault
 
 	mu          sync.Mutex
 	recorded    []record.Fault   // all faults so far, as they began
@@ -236,6 +238,10 @@ func (f *faults) injectInto(stage load.Stage, fault load.Fault, nodes []string) 
 	}
 	delay := f.transit.toInject(fault.Do, nodes)
 	r.Injected = time.Since(f.zero) + delay
+	if stage.Failover {
+		f.outageTimer = f.startOutageTimer(fault, r, nodes[0])
+		defer f.outageTimer.Stop()
+	}
 	affected, end, err := handler.do(doing, f.store, fault, nodes)
 	done := max(time.Since(f.zero)-delay, r.Injected)
 	if err != nil && f.running.Err() == nil {

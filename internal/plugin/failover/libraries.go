@@ -17,6 +17,7 @@ const LongestAdapterDelay = longestConnecting + 2*LongestSettling
 type Libraries struct {
 	*Library
 	adapters []*adapterGroup
+	runStart time.Time // according to the request that opened the clients, or zero
 }
 
 // presence is [Probe.Present].
@@ -29,28 +30,35 @@ type opening struct {
 	request LibraryRequest
 	present presence
 	start   func(context.Context, []string, driver.Setup, time.Duration) (*adapter.Adapter, error)
+
+	runStart time.Time
 }
 
 // OpenLibraries is like [OpenLibrary], and adds the request's adapters. An adapter's failure is not an error, but
 // a part of the report. `store` and d are the same driver.
 func OpenLibraries(ctx context.Context, store driver.Driver, d driver.LibraryOpener, setup driver.Setup, r LibraryRequest) (*Libraries, error) {
+	o := opening{driver: d, setup: setup, request: r, start: adapter.Start}
+	if r.RunTime > 0 {
+		o.runStart = time.Now().Add(-r.RunTime)
+	}
 	if len(r.Adapters) == 0 {
 		l, err := OpenLibrary(ctx, d, setup, r)
 		if err != nil {
 			return nil, err
 		}
-		return &Libraries{Library: l}, nil
+		return &Libraries{Library: l, runStart: o.runStart}, nil
 	}
 	probe, err := Open(ctx, store, setup, "")
 	if err != nil {
 		return nil, err
 	}
 	defer probe.Close()
-	return opening{driver: d, setup: setup, request: r, present: probe.Present, start: adapter.Start}.open(ctx)
+	o.present = probe.Present
+	return o.open(ctx)
 }
 
 func (o opening) open(ctx context.Context) (*Libraries, error) {
-	all := &Libraries{}
+	all := &Libraries{runStart: o.runStart}
 	for number, program := range o.request.Adapters {
 		all.adapters = append(all.adapters, &adapterGroup{program: program, number: number})
 	}
@@ -84,9 +92,18 @@ func (l *Libraries) each(call func(*adapterGroup)) *sync.WaitGroup {
 	return &calls
 }
 
+// delay returns how late a request has arrived. Clients that retry during an outage can keep this process
+// so busy that it takes a second, and the failure would then seem to have happened that much later.
+func (l *Libraries) delay(r LibraryRequest) time.Duration {
+	if l.runStart.IsZero() || r.RunTime == 0 {
+		return 0
+	}
+	return max(time.Since(l.runStart)-r.RunTime, 0) // if it is negative, the opening request was the late one
+}
+
 // Observe is like [Library.Observe], and observes the adapters' groups concurrently.
 func (l *Libraries) Observe(ctx context.Context, r LibraryRequest, present presence) (LibraryReport, error) {
-	failed := time.Now().Add(-r.Since)
+	failed := time.Now().Add(-r.Since - l.delay(r))
 	measured := make([]LibraryReport, len(l.adapters))
 	observing := l.each(func(g *adapterGroup) {
 		g.try(ctx, func(ctx context.Context) (err error) {
@@ -96,7 +113,7 @@ func (l *Libraries) Observe(ctx context.Context, r LibraryRequest, present prese
 			return err
 		})
 	})
-	report, err := l.Library.Observe(ctx, r, present)
+	report, err := l.observeAfter(ctx, r, failed, present)
 	observing.Wait()
 	for _, g := range l.adapters {
 		result := AdapterReport{Adapter: g.program.Name}

@@ -1,6 +1,7 @@
 package failover
 
 import (
+	"errors"
 	"strings"
 	"time"
 
@@ -71,8 +72,27 @@ func (l *Library) baselineError(failed time.Time) (text string) {
 	defer l.mu.Unlock()
 	for n, o := range l.outcomes {
 		if o.err != nil && inBaseline(l.due(n).Sub(failed)) {
-			text = o.err.Error()
+			text = briefCause(o.err)
 		}
 	}
 	return text
+}
+
+// longestCause is the length of an error that still fits into a sentence of the answer.
+const longestCause = 80
+
+// briefCause returns the outermost error of a chain that is one short line, or else the first line of the innermost.
+// Of joined errors, such as one for each endpoint, it follows the first.
+func briefCause(err error) string {
+	for {
+		line, _, hasMore := strings.Cut(strings.TrimSpace(err.Error()), "\n")
+		cause := errors.Unwrap(err)
+		if joined, ok := err.(interface{ Unwrap() []error }); ok && len(joined.Unwrap()) > 0 {
+			cause = joined.Unwrap()[0]
+		}
+		if cause == nil || !hasMore && len(line) <= longestCause {
+			return line
+		}
+		err = cause
+	}
 }

@@ -3,6 +3,7 @@ package failover
 import (
 	"context"
 	"errors"
+	"fmt"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -101,4 +102,48 @@ func TestTheCauseHasTheErrorOfTheClients(t *testing.T) {
 			t.Errorf("the adapter that failed early has the error %q", broken.Error)
 		}
 	})
+}
+
+func TestALongErrorIsReducedToItsCause(t *testing.T) {
+	refused := fmt.Errorf("connect: %w", errors.New("connection refused"))
+	long := fmt.Errorf("%s: %w", strings.Repeat("127.0.0.1:26011 ", 5), refused)
+	for name, c := range map[string]struct {
+		err  error
+		want string
+	}{
+		"short":             {fmt.Errorf("get: %w", errBroken), "get: no responders"},
+		"long":              {long, refused.Error()},
+		"one for each node": {fmt.Errorf("no node:\n%w", errors.Join(long, errBroken)), refused.Error()},
+		"only text":         {errors.New("no leader\n\tat Client.get"), "no leader"},
+	} {
+		got := briefCause(c.err)
+		if got != c.want {
+			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestALateRequestDoesNotMoveTheFailure(t *testing.T) {
+	const opened, after, outage = time.Minute, 5 * time.Second, 2 * time.Second
+	for name, c := range map[string]struct{ opening, observing time.Duration }{
+		"both on time":   {},
+		"late opening":   {opening: time.Second},
+		"late observing": {observing: time.Second},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			failed := time.Now().Add(after)
+			time.Sleep(c.opening)
+			began := time.Now()
+			all, err := OpenLibraries(t.Context(), nil, &breakingLibrary{breaks: failed}, driver.Setup{Timeout: time.Second}, LibraryRequest{RunTime: opened})
+			if err != nil {
+				t.Fatal(err)
+			}
+			defer all.Close()
+			time.Sleep(time.Until(failed.Add(outage + c.observing)))
+			report, err := all.Observe(t.Context(), LibraryRequest{RunTime: opened + after + outage, Since: outage, Outage: outage}, nil)
+			if err != nil || report.Unmeasured() != "" || report.First != began.Add(openingTime).Sub(failed) {
+				t.Errorf("%s: the first request was due at %v; not measured: %q, %v", name, report.First, report.Unmeasured(), err)
+			}
+		})
+	}
 }

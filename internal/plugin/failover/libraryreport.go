@@ -27,6 +27,9 @@ type LibraryRequest struct {
 
 	Adapters []adapter.Program `json:"adapters,omitempty"`
 
+	// RunTime is the time since the run start at which a request arrives, unless it is delayed. It is 0 before 0.12.0.
+	RunTime time.Duration `json:"run_time_ns,omitempty"`
+
 	Since     time.Duration `json:"since_ns,omitempty"` // the failure
 	Outage    time.Duration `json:"outage_ns,omitempty"`
 	StoreBack bool          `json:"store_back,omitempty"` // the outage has ended
@@ -83,7 +86,10 @@ func Observation(sessionTimeout, timeout time.Duration) time.Duration {
 // Observe waits until the clients have recovered or their [Observation] is over, and reports on them. It does
 // not wait if the store is still down. `present` is [Probe.Present].
 func (l *Library) Observe(ctx context.Context, r LibraryRequest, present presence) (LibraryReport, error) {
-	failed := time.Now().Add(-r.Since)
+	return l.observeAfter(ctx, r, time.Now().Add(-r.Since), present)
+}
+
+func (l *Library) observeAfter(ctx context.Context, r LibraryRequest, failed time.Time, present presence) (LibraryReport, error) {
 	report, err := l.observe(ctx, r, failed, 0, present)
 	report.LeaderAccepted = l.leaderAccepts.Load()
 	if l.remedyError != nil {

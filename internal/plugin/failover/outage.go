@@ -2,6 +2,7 @@ package failover
 
 import (
 	"context"
+	"sync"
 	"time"
 )
 
@@ -36,4 +37,65 @@ func TimeOutage(ctx context.Context, failed time.Time, limit, transit time.Durat
 		since = time.Now().Add(transit)
 	}
 	return outage, true, nil
+}
+
+// injectionGrace is the time after the failure at which the probe begins even if the fault is still being injected.
+// The first signal has long been sent by then, but hundreds of processes take seconds to exit.
+const injectionGrace = 100 * time.Millisecond
+
+// An OutageTimer runs [TimeOutage] while the fault is being injected, so that a slow injection does not count as outage.
+type OutageTimer struct {
+	injected chan struct{}
+	cancel   context.CancelFunc
+	timing   sync.WaitGroup
+
+	outage time.Duration
+	ended  bool
+	err    error
+}
+
+// StartOutageTimer must be called just before the fault is injected. Its arguments are those of [TimeOutage].
+func StartOutageTimer(ctx context.Context, failed time.Time, limit, transit time.Duration, await func(context.Context) error) *OutageTimer {
+	ctx, cancel := context.WithCancel(ctx)
+	t := &OutageTimer{injected: make(chan struct{}), cancel: cancel}
+	t.timing.Go(func() {
+		select {
+		case <-t.injected:
+		case <-time.After(time.Until(failed.Add(injectionGrace))):
+		case <-ctx.Done():
+		}
+		// The signal itself may be late, so only writes after the injection confirm the recovery.
+		for since := failed; ; since = time.Now().Add(transit) {
+			isLast := t.isInjected()
+			var outage time.Duration
+			outage, t.ended, t.err = TimeOutage(ctx, since, limit, transit, await)
+			t.outage = max(t.outage, outage)
+			if isLast || !t.ended || ctx.Err() != nil {
+				return
+			}
+		}
+	})
+	return t
+}
+
+func (t *OutageTimer) isInjected() bool {
+	select {
+	case <-t.injected:
+		return true
+	default:
+		return false
+	}
+}
+
+// Wait returns the results of [TimeOutage]. Call it once, when the fault has been injected.
+func (t *OutageTimer) Wait() (outage time.Duration, ended bool, err error) {
+	close(t.injected)
+	t.timing.Wait()
+	return t.outage, t.ended, t.err
+}
+
+// Stop abandons the timing, if it has not ended.
+func (t *OutageTimer) Stop() {
+	t.cancel()
+	t.timing.Wait()
 }
