@@ -15,7 +15,7 @@ import (
 const (
 	mostInPanel    = 6 // series in a panel
 	mostPanels     = 6
-	leastDataShare = 0.125 // of a slide, which the plot areas cover
+	leastDataShare = 0.1 // of a slide, which the plot areas cover
 )
 
 // Pictures divides a figure into figures that have at most six panels, with at most six series
