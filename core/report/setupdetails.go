@@ -41,7 +41,8 @@ func setupDetails(s *comparison.Summary) (tables []Named) {
 		t.Columns = []Column{{Name: "store"}, {Name: "ratio"}, {Name: "confidence interval"}}
 		for _, p := range scaling.Pairs {
 			text := phrase.JoinNames(finding.Of(s).StateMeasured(scaling.Dimension, p), phrase.If(p.Ratio.Undecided(), "inconclusive"), p.Incomparable)
-			t.Rows = append(t.Rows, []string{phrase.JoinNames(finding.Of(s).StoreNames.Name(p.At[finding.Stores]), p.Operation), text, cmp.Or(p.Ratio.Interval(), "–")})
+			store := finding.Of(s).StoreNames.Name(p.At[finding.Stores])
+			t.Rows = append(t.Rows, []string{phrase.JoinNames(store, p.Operation), text, cmp.Or(p.Ratio.Interval(), "–")})
 		}
 		t.dropEmptyIntervals()
 		tables = append(tables, t)
