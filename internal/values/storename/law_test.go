@@ -137,6 +137,8 @@ func renderViews(t *testing.T, seed uint64, records []comparisontest.Record, key
 			continue
 		}
 		view := "plot " + name
+		views[view+", footer"] = strings.Join(f.SlideFooter, "\n")
+		f.SlideFooter = nil // whether these sentences are drawn depends on the width of the words
 		add(view, func(b *strings.Builder) error { return f.Render(b, chart.SVG, chart.Page) })
 		views[view] = visibleText(views[view])
 	}
