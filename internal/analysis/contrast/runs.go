@@ -1,0 +1,124 @@
+package contrast
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/values/storename"
+)
+
+// absent is the value of a side that lacks the store of a row.
+const absent = "–"
+
+// Of returns what differs between the sides of a comparison. It omits the keys that distinguish the rows of its tables.
+func Of(d *comparison.Differences) []Row {
+	runOf := map[string]*comparison.Run{}
+	for _, s := range d.Workload.Series {
+		if len(s.Rows) > 0 {
+			runOf[s.Name] = s.Rows[0].Run
+		}
+	}
+	sides := make([][]*comparison.Run, len(d.Sides))
+	for _, c := range d.Compared() {
+		for _, side := range []int{0, c.Side} {
+			for _, name := range d.SeriesOf(c.Row, side) {
+				if runOf[name] != nil && !slices.Contains(sides[side], runOf[name]) {
+					sides[side] = append(sides[side], runOf[name])
+				}
+			}
+		}
+	}
+	return slices.DeleteFunc(Between(sides...), func(row Row) bool { return slices.Contains(d.Keys, row.Key) })
+}
+
+// Between returns what differs between some groups of runs. Versions, options and plugins are compared only within a store.
+func Between(sides ...[]*comparison.Run) (rows []Row) {
+	all := slices.Concat(sides...)
+	stores := selection.ValuesOf(all, storeKey)
+	sameStores := !slices.ContainsFunc(sides, func(runs []*comparison.Run) bool {
+		return len(runs) > 0 && !slices.Equal(selection.ValuesOf(runs, storeKey), stores)
+	})
+	var common, ofStore []string
+	for _, name := range selection.KeysOf(all) {
+		key, _ := selection.Lookup(name)
+		kind := kindOf(name)
+		switch {
+		case key.Role == selection.Single:
+		case kind == Version, kind == Option, kind == Plugin, name == "endpoints", kind == Guarantee && sameStores:
+			ofStore = append(ofStore, name)
+		default:
+			common = append(common, name)
+		}
+	}
+	rows = findAmong(sides, common)
+	names := storename.Of(all)
+	for _, store := range stores {
+		for _, row := range findAmong(onlyStore(sides, store), ofStore) {
+			if len(stores) > 1 {
+				row.Store = store
+				row.Name = names.Name(store) + " " + row.Name
+			}
+			rows = append(rows, row)
+		}
+	}
+	for _, row := range rows {
+		for i, runs := range sides {
+			if row.Kind == Store && len(runs) > 0 {
+				row.Values[i] = strings.Join(names.Each(selection.ValuesOf(runs, storeKey)), ", ")
+			}
+		}
+	}
+	// A guarantee makes no difference to a workload that does not depend on it.
+	samePromise := len(all) > 0 && all[0].Value("promise") != "" && !selection.Varies(all, "promise")
+	rows = slices.DeleteFunc(rows, func(row Row) bool {
+		return row.Kind == Guarantee && samePromise || row.Key == promisedKey && repeatsReads(rows, row)
+	})
+	sortRows(rows)
+	return rows
+}
+
+// repeatsReads reports whether the guaranteed reads are just those that were requested.
+func repeatsReads(rows []Row, promised Row) bool {
+	return slices.ContainsFunc(rows, func(row Row) bool { return row.Key == "reads" && slices.Equal(row.Raw, promised.Raw) })
+}
+
+func onlyStore(sides [][]*comparison.Run, store string) (narrowed [][]*comparison.Run) {
+	for _, runs := range sides {
+		narrowed = append(narrowed, slices.DeleteFunc(slices.Clone(runs), func(r *comparison.Run) bool { return r.Store != store }))
+	}
+	return narrowed
+}
+
+// findAmong compares the sides that have runs.
+func findAmong(sides [][]*comparison.Run, keys []string) []Row {
+	var present []Settings
+	for _, runs := range sides {
+		if len(runs) > 0 {
+			present = append(present, settingsOf(runs, keys))
+		}
+	}
+	rows := Find(present...)
+	for i := range rows {
+		for side, runs := range sides {
+			if len(runs) == 0 {
+				rows[i].Values = slices.Insert(rows[i].Values, side, absent)
+				rows[i].Raw = slices.Insert(rows[i].Raw, side, "")
+			}
+		}
+	}
+	return rows
+}
+
+func settingsOf(runs []*comparison.Run, keys []string) Settings {
+	settings := Settings{}
+	for _, key := range keys {
+		values := selection.ValuesOf(runs, key)
+		if len(values) > 1 {
+			values = newRow(key, values).Values
+		}
+		settings[key] = strings.Join(values, ", ")
+	}
+	return settings
+}
