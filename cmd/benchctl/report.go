@@ -66,8 +66,8 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 			if err != nil {
 				return err
 			}
-			if len(names) > 0 && output == "" {
-				return usagef("--metric needs -o: to compare metrics in the terminal, use `benchctl compare`")
+			if len(names) > 0 && asJSON {
+				return usagef("--metric cannot be used with --json: use `benchctl compare --json` or `benchctl export`")
 			}
 			q := results.Query{Selection: expression, Contrast: output != "", Versus: versus, Require: require, OverTime: true}
 			q.Review = true
@@ -77,6 +77,7 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 			if q.Criteria.Metrics = names; output != "" || asJSON {
 				q.Needs = kinds.NeedsOf(kinds.All...)
 			}
+			q.Needs.Metrics = strings.Join(names, ",")
 			r, err := results.Of(cmd.Context(), from, q)
 			if err != nil {
 				return a.explainNoRuns(cmd.Context(), from, asRequireError(err))
@@ -91,7 +92,7 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 				if !asJSON && len(args) > 0 && asksForOwnAnswers(r) {
 					r.Review = nil
 				}
-				err = a.printReport(cmd.Context(), from, r, asJSON)
+				err = a.printReport(cmd.Context(), from, r, q.Needs.Metrics, asJSON)
 			}
 			if err != nil {
 				return errors.Join(r.Err(), err) // a missed target keeps its exit code
@@ -105,7 +106,7 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 	cmd.Flags().StringVar(&title, "title", "", "replace the report's `TITLE`")
 	cmd.Flags().StringVar(&versus, "vs", "", "with -o, use the side with this `VALUE`, such as a store's name, as the baseline (default: the store that ranks first, or else the first side)")
 	marginFlag(cmd, &margin)
-	metricFlag(cmd, &metrics, "also compare")
+	metricFlag(cmd, &metrics, "also show")
 	a.notesFlag(cmd)
 	requireFlag(cmd.Flags(), &require)
 	jsonFlag(cmd, &asJSON)
@@ -137,7 +138,7 @@ func asRequireError(err error) error {
 }
 
 // printReport prints a comparison as tables or as JSON.
-func (a *app) printReport(ctx context.Context, from *archive.Archive, r *results.Result, asJSON bool) error {
+func (a *app) printReport(ctx context.Context, from *archive.Archive, r *results.Result, metrics string, asJSON bool) error {
 	c := r.Comparison
 	if asJSON {
 		return report.WriteJSON(a.json, report.Results{Comparison: r.ForJSON(), Scorecard: c.Scorecard()})
@@ -146,7 +147,9 @@ func (a *app) printReport(ctx context.Context, from *archive.Archive, r *results
 	if len(c.SelectedOf()) == 1 && c.Review == nil && !a.allNotes {
 		page.defaultWidth = usualWidth // as `run` printed it
 	}
-	return a.terminalFor(ctx, from, c).PrintWithTargets(page, c)
+	terminal := a.terminalFor(ctx, from, c)
+	terminal.Metrics = metrics
+	return terminal.PrintWithTargets(page, c)
 }
 
 // writeReport writes the report and its charts to a directory.

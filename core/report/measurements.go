@@ -24,6 +24,7 @@ type measurements struct {
 	axes, sides []string          // the keys that vary
 	lines       []comparison.Part // one without an operation is the total of a mixed phase
 	primary     workload.Figure
+	requested   []workload.Figure // the user named them, so every layout keeps them
 }
 
 // These counts are shown like metrics.
@@ -112,7 +113,16 @@ func (m measurements) figures() (all, main, least []workload.Figure) {
 	}
 	add(m.primary, true)
 	add(workload.FigureMax, len(m.Series) == 1 && len(m.Faults) == 0 && all[len(all)-1].OfLatency())
-	spare := func(f workload.Figure) bool { return f.OfLatency() && f != m.primary }
+	for _, f := range m.requested {
+		higher := slices.IndexFunc(all, func(other workload.Figure) bool { return metric.Of(other).Percent > metric.Of(f).Percent })
+		if higher >= 0 && metric.Of(f).Percent > 0 && !slices.Contains(all, f) {
+			all = slices.Insert(all, higher, f)
+		}
+		add(f, true)
+	}
+	spare := func(f workload.Figure) bool {
+		return f.OfLatency() && f != m.primary && !slices.Contains(m.requested, f)
+	}
 	main = without(all, func(f workload.Figure) bool { return spare(f) && f != workload.FigureP99 })
 	return all, main, without(all, spare)
 }

@@ -69,10 +69,18 @@ func (m measurements) legends(figures []workload.Figure) []string {
 	if m.Answers.Has(workload.FigureRate) {
 		explained = append(explained, figureHeading(workload.FigureRate)+" is "+rateLegend(m.Workload))
 	}
+	all, _, _ := m.figures()
+	if slices.Contains(all, workload.FigureMax) && slices.ContainsFunc(m.Series, averagesMaxima) {
+		explained = append(explained, "max is the average of the runs' maxima, so one run may have had a slower request")
+	}
 	if m.lacksLatency(figures) {
 		explained = append(explained, "a latency of – had too few samples")
 	}
 	return explained
+}
+
+func averagesMaxima(s *comparison.Series) bool {
+	return s.Runs > 1 && slices.ContainsFunc(s.Operations, func(o comparison.Operation) bool { return o.Latency != nil && o.Latency.Max.N > 0 })
 }
 
 func (m measurements) hasFewSidesEverywhere() bool {

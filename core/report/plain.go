@@ -73,6 +73,7 @@ func (t Terminal) plain(c *comparison.Comparison, withTargets bool) document.Blo
 	l := c.Workloads[0]
 	s := l.Summarize()
 	p := plainScreen{Terminal: t, measurements: measurementsOf(l, nil), all: c, summary: s}
+	p.requested = t.requestedFigures()
 	invalid, cautions := p.chooseWarnings()
 	var findings document.Sentences
 	results := document.Document{p.faultImpact(), p.table(t.Bars, true)}

@@ -22,6 +22,8 @@ type Terminal struct {
 	Bars bool
 	// Plot is a command that draws the results. The short answer to a sweep or a fault ends with it.
 	Plot string
+	// Metrics is a comma-separated list of further metrics to show. See [comparison.Needs] for reading them.
+	Metrics string
 }
 
 // Print is like [Terminal.Print], with all notes.
@@ -42,9 +44,9 @@ func (t Terminal) print(w io.Writer, c *comparison.Comparison, withTargets bool)
 	c = withOneVerdict(c)
 	answers := renamerOf(c).Document(overTimeOpening(c), t.results(c, withTargets), sincePrevious(c), t.shortenedNotice())
 	if c.Review != nil {
-		return writeText(w, t.withReview(c, answers))
+		return writeText(w, t.withReview(c, answers), t.requestedTables(c))
 	}
-	return writeText(w, answers...)
+	return writeText(w, append(answers, t.requestedTables(c))...)
 }
 
 // results returns the verdicts of searches, and then the results of the other workloads.
