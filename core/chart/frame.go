@@ -10,7 +10,18 @@ import (
 
 // frame lays out the texts around a figure's panels.
 func (f Figure) frame(theme Theme) slide.Frame {
-	return slide.Slide{Title: f.Title, Number: f.number, Facts: f.facts()}.Frame(theme.pen(), theme.Width)
+	s := slide.Slide{Title: f.Title, Number: f.number, Facts: f.facts(), LongFooter: f.Brief == nil && f.drawsRanges()}
+	return s.Frame(theme.pen(), theme.Width)
+}
+
+// drawsRanges reports whether whiskers show the range of the runs, which the footer must then explain.
+func (f Figure) drawsRanges() bool {
+	isRanged := func(m Mark) bool {
+		bars, _ := m.(Bars)
+		lines, _ := m.(Lines)
+		return bars.Ranges || lines.Ranges
+	}
+	return !f.Single() && slices.ContainsFunc(f.Panels, func(p Panel) bool { return slices.ContainsFunc(p.Marks, isRanged) })
 }
 
 // facts returns the sentences of the subtitle, the red line and the footer.

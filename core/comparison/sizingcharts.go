@@ -87,7 +87,7 @@ func (v *FinalVerdict) Doubts() []string {
 			doubts = append(doubts, c.Name()+": "+format.Count(len(c.unusable), "run")+" gave no result")
 		}
 		if c.Result == StepPass && len(c.Stated().Runs) == 1 {
-			doubts = append(doubts, c.Name()+": "+restsOnOneRun)
+			doubts = append(doubts, c.Name()+": "+finding.RestsOnOneRun)
 		}
 	}
 	return doubts

@@ -260,7 +260,7 @@ func (c *Candidate) details() (details []string) {
 	case c.violated:
 		add("it lost or contradicted an acknowledged operation")
 	case stated.Result == StepPass && len(stated.Runs) == 1:
-		add(restsOnOneRun)
+		add(finding.RestsOnOneRun)
 	case slices.ContainsFunc(stated.deciding(), needsCause), slices.Contains(c.fatal, sizing.Stated):
 		add(describeSizingStep(stated))
 	}
@@ -293,8 +293,6 @@ func (c *Candidate) details() (details []string) {
 func needsCause(r CapacityRun) bool {
 	return r.Result != StepPass && !r.sharedCores && !r.tooFar() && (len(r.Missed) == 0 || len(r.Values) == 0)
 }
-
-const restsOnOneRun = "the result rests on one run"
 
 func (c *Candidate) outageDoubts() (doubts []string) {
 	if c.noFailover { // its outages claim no time

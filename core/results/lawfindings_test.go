@@ -295,6 +295,23 @@ var (
 	claimedFactor = regexp.MustCompile(`[\d.]+×`)
 )
 
+var claimedThreads = regexp.MustCompile(`^s\d leads with (\d+) threads?$`)
+
+// casesOfTitle returns the cases of the setups that a title names, or else those of the main setup.
+func casesOfTitle(claim finding.Setups, title string) (cases []finding.Case) {
+	named := claimedThreads.FindStringSubmatch(title)
+	everywhere := strings.Contains(title, "in every setup")
+	if named == nil && !everywhere {
+		return claim.MainSetup().Cases()
+	}
+	for _, s := range claim.All {
+		if everywhere || s.Size[finding.Threads] == named[1] {
+			cases = append(cases, s.Cases()...)
+		}
+	}
+	return cases
+}
+
 // supports reports whether a summary is valid, and has the leader and the factors of a title.
 func supports(s *comparison.Summary, title string) bool {
 	if len(s.Invalid) > 0 {
@@ -308,7 +325,7 @@ func supports(s *comparison.Summary, title string) bool {
 	var sides []string
 	switch claim := found.Claim.(type) {
 	case finding.Setups:
-		cases = claim.MainSetup().Cases()
+		cases = casesOfTitle(claim, title)
 		sides = claim.Stores
 	case finding.Results:
 		cases = claim.Cases

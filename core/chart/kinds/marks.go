@@ -117,7 +117,7 @@ func scatters(e stats.Estimate) bool { return e.Min < e.Max }
 // leastSpread is the smallest fraction that is not printed as zero.
 const leastSpread = 0.01
 
-const whiskersAreRanges = "whiskers show the range of the runs"
+const whiskersAreRanges = "whiskers show the runs' range"
 
 // explainMarks names the whiskers of a figure, and the troubles of its lines and points, whose labels may find no room.
 func explainMarks(f *chart.Figure, l *comparison.Workload) {

@@ -227,7 +227,7 @@ func (b *briefing) lead(results []finding.SetupResult, values panelValues, bette
 }
 
 // ratiosOfRuns explains a ratio that is not that of the drawn values, as with many rounds or a missing run.
-const ratiosOfRuns = "The ratios compare runs of the same round."
+const ratiosOfRuns = "Leads compare paired runs"
 
 // operationsDiffer replaces a bar that would stand for all operations.
 const operationsDiffer = "the operations differ"

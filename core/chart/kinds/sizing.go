@@ -42,6 +42,17 @@ func sizingSlide(l *comparison.Workload, title, shows string) chart.Figure {
 	f := figure(title, strings.TrimSpace(asSentence(shows)+" "+asSentence(s.BriefLoad())), l)
 	f.Caption = s.Conditions
 	f.Warnings = l.Verdict.Doubts()
+	var once []string
+	for _, c := range s.Candidates {
+		doubt := c.Name() + ": " + finding.RestsOnOneRun
+		if slices.Contains(f.Warnings, doubt) { // that is no reason for red
+			once = append(once, c.Name())
+			setWording(&f, doubt, "")
+		}
+	}
+	if once != nil {
+		f.Notes = append(f.Notes, "for "+finding.List(once)+", "+finding.RestsOnOneRun)
+	}
 	if !s.LikeForLike() && selection.Varies(l.Runs, "promise") {
 		sides := describeUnequal(l)
 		f.Warnings = append(f.Warnings, sides)

@@ -54,7 +54,11 @@ func failoverOfClients(l *comparison.Workload, brief bool) chart.Figure {
 			f.Missing = appendOnce(f.Missing, "no failover was measured for "+storename.Label(c.Store))
 		}
 	}
-	method := []string{phrase.If(found.SessionsDiffer(), found.Sessions()), asSentence(found.Repeats() + found.LibraryRate()), found.Remedies()}
+	repeats := found.Repeats() + found.LibraryRate()
+	if mixesClients(found) {
+		repeats = found.Repeats() + ", with " + found.NameClients() + found.LibraryRate()
+	}
+	method := []string{phrase.If(found.SessionsDiffer(), found.Sessions()), asSentence(repeats), found.Remedies()}
 	if !brief || nothingToDraw {
 		method = slices.Concat(unmeasured, method)
 	}
@@ -77,11 +81,20 @@ func failoverOfClients(l *comparison.Workload, brief bool) chart.Figure {
 // describeClients names the clients with their libraries. A brief chart omits libraries at their
 // defaults, and so does one with adapters.
 func describeClients(found finding.LeaderFailures, brief bool) string {
+	if mixesClients(found) { // each row names its clients
+		return "the clients"
+	}
 	tuned := func(s finding.FailingStore) bool { return s.Library() != nil && s.Library().Settings != "" }
 	if (brief || found.HasAdapters()) && !slices.ContainsFunc(found.Stores, tuned) {
 		return found.NameClients()
 	}
 	return cmp.Or(found.Libraries(), found.NameClients())
+}
+
+// mixesClients reports whether only some stores were measured with the clients of a library.
+func mixesClients(found finding.LeaderFailures) bool {
+	lacksLibrary := func(s finding.FailingStore) bool { return !s.HasLibrary() }
+	return slices.ContainsFunc(found.Stores, lacksLibrary) && slices.ContainsFunc(found.Stores, finding.FailingStore.HasLibrary)
 }
 
 // nameClients tells the groups of clients apart.

@@ -96,10 +96,17 @@ func (b *briefing) describe(f *chart.Figure, k Kind) {
 	f.Subtitle = joinSentences(f.Subtitle, phrase.If(combination != "", "one value is "+combination))
 	method := []string{k.describeAverages(*f, drawn)}
 	i := slices.IndexFunc(b.leads, func(c finding.Case) bool { return hasInterval(c) && c.Outcome() == finding.Differs })
+	notes := slices.Clone(b.notes)
 	if i >= 0 {
-		method[0] += " The leads have " + format.Confidence(b.leads[i].Rivals[0].Ratio.Confidence) + " confidence intervals."
+		confidence := format.Confidence(b.leads[i].Rivals[0].Ratio.Confidence)
+		paired := slices.Index(notes, ratiosOfRuns)
+		if paired >= 0 {
+			notes[paired] += ", with " + confidence + " intervals"
+		} else {
+			method[0] += " The leads have " + confidence + " confidence intervals."
+		}
 	}
-	describe(f, drawn, facts, append(method, b.notes...)...)
+	describe(f, drawn, facts, append(method, notes...)...)
 }
 
 // explain adds the definitions that the headings of some metrics need.

@@ -196,3 +196,6 @@ func Meets(result string, runsMet, runs int) string {
 	}
 	return "unknown"
 }
+
+// RestsOnOneRun follows the name of a candidate whose pass was not repeated.
+const RestsOnOneRun = "the result rests on one run"

@@ -108,6 +108,9 @@ func (s Slide) footer(pen Pen, room vg.Length) (footer, overflow []string) {
 	lines := func(parts ...[]string) []string {
 		return pen.Wrap(pen.Footer, strings.Join(slices.Concat(parts...), " "), room)
 	}
+	if s.LongFooter && len(lines(s.texts(Note), s.texts(Detail), s.texts(Condition))) > most {
+		most++
+	}
 	var notes, conditions, displaced []string
 	for _, text := range s.texts(Note) {
 		if len(lines(notes, []string{text})) <= most {

@@ -18,6 +18,8 @@ type Slide struct {
 	Stores []string // all that need a colour
 	Table  *Table
 	Panels []Panel
+
+	LongFooter bool // the footer may take one more line
 }
 
 // Fact is a whole sentence in the frame of a slide.
