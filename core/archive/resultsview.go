@@ -47,6 +47,7 @@ var resultsView = sync.OnceValue(func() string {
 		"{dimensions}", strings.Join(dimensions, ","+newLine),
 		"{conditions}", strings.Join(conditions, newLine+"|| "),
 		"{metrics}", strings.Join(metrics, ","+newLine),
+		"{invalid}", invalidResult,
 		"{given connections}", givenConnections,
 		"{connections}", keyColumns[sharing.Key],
 	).Replace(strings.TrimSpace(resultsTemplate))

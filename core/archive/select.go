@@ -40,6 +40,7 @@ var keyColumns = withRunKeys(withDimensions(map[string]string{
 	"phase":      "s.phase",
 	"op":         "s.op",
 	"group":      "g.client_group",
+	"invalid":    "iif(iif(s.warmup, " + invalidWarmup + ", " + invalidResult + "), 'true', 'false')",
 	"fault": `(select group_concat(kind, ' ') from
 		(select distinct coalesce(action || ':' || target, action) as kind from faults where run_id = r.id order by kind))`,
 
@@ -72,6 +73,19 @@ func warned(k *warning.Kind) string {
 	return "exists (select 1 from json_each(r.warning_details) where value ->> '$.code' = '" + k.Code + "')"
 }
 
+// invalidIn returns the SQL condition that a run has an invalidating warning about one of some phases, where the
+// empty name stands for the whole run. [warning.Invalidates] is the same rule for runs that were already read.
+func invalidIn(phases string) string {
+	return `exists (select 1 from json_each(r.warning_details)
+               where value ->> '$.severity' = 'invalid' and coalesce(value ->> '$.phase', '') in (` + phases + "))"
+}
+
+var (
+	invalidResult = invalidIn("'', s.phase")
+	// A run is selected if any of its summaries is. A warm-up therefore takes a value that one of the run's results has.
+	invalidWarmup = invalidIn("select '' union all select phase from summaries where run_id = r.id and warmup = 0")
+)
+
 // unchecked is a note that older releases added to the guarantees of an external cluster.
 // The note means that the durability came from the setup's options. core/driver interprets
 // the note in the same way.
@@ -100,7 +114,7 @@ func keyColumn(key string) (expression string, path []any, err error) {
 }
 
 // Values calls `take` with each run's values for the given keys, in order of run id. A
-// missing value is "". If the keys include "phase", "group" or "op", `take` is called once per
+// missing value is "". If the keys include "phase", "group", "op" or "invalid", `take` is called once per
 // summary, and once for a run that has no summaries. If they include "workload-version", the
 // calls for a bundled published result are repeated for each version that it applies to. The
 // slice of values is reused between calls.
@@ -150,7 +164,7 @@ func (a *Archive) valuesOf(ctx context.Context, keys []string, ids []int64, take
 		}
 		columns, fields = append(columns, "coalesce("+column+", '')"), append(fields, &row[i])
 		args = append(args, path...)
-		if strings.HasPrefix(column, "s.") {
+		if strings.HasPrefix(column, "s.") || key == "invalid" {
 			from = "runs r left join summaries s on s.run_id = r.id"
 			count = "coalesce(s.ops + s.errors, 0)"
 		}

@@ -68,6 +68,7 @@ type Run struct {
 	leaderChanges  record.ServerReadings // empty unless the run has faults
 	impliedOptions map[string]string     // by key, the defaults of options that the driver gained later
 	renamings      importednames.Renamings
+	storedWarnings []record.Warning // as archived, whereas a comparison may revise WarningDetails
 
 	phaseValues []record.PhaseValue // nil unless a metric needs them
 	nodeCPU     []record.PhaseValue // see Run.valuesWithNodeCPU
@@ -241,6 +242,8 @@ func (r *Row) Value(key string) string {
 		return r.Group
 	case "op":
 		return r.Op
+	case "invalid":
+		return strconv.FormatBool(warning.Invalidates(r.storedWarnings, r.storedPhase()))
 	}
 	return r.Run.Value(key)
 }
@@ -276,7 +279,7 @@ func newDecoder() decoder {
 }
 
 func (d decoder) run(r *record.Run, verified record.Result) (*Run, error) {
-	run := &Run{Run: r, Verified: verified.InAll(r.State)}
+	run := &Run{Run: r, Verified: verified.InAll(r.State), storedWarnings: r.WarningDetails}
 	var err error
 	if run.Setup, err = decode(d.setups, r.Setup); err != nil {
 		return nil, fmt.Errorf("%w: the setup of run %d: %w", ErrDocument, r.ID, err)

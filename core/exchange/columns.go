@@ -118,8 +118,11 @@ var groupColumn = described{"client_group", text}
 
 func groupValue(name string) value { return given(textOf(name), name != "") }
 
-// variantColumns end every row, and are those of the view `results`. An import cannot set them.
+// variantColumns follow the stored columns of every row, and are those of the view `results`. An import cannot set them.
 var variantColumns = []described{{"connections", integer}, {"variant", text}, {"offered_rate", float}}
+
+// invalidColumn ends the rows of summaries, and is that of the view `results`.
+var invalidColumn = described{"invalid", integer}
 
 func (r *run) appendVariant(values []value, phase string) []value {
 	offered, open := r.offered[phase]
@@ -144,7 +147,13 @@ func (r *run) values(values []value, of Of) []value {
 }
 
 // columnsOf returns the columns of an export.
-func columnsOf(of Of) []described { return append(storedColumnsOf(of), variantColumns...) }
+func columnsOf(of Of) []described {
+	all := append(storedColumnsOf(of), variantColumns...)
+	if of == Summaries {
+		all = append(all, invalidColumn)
+	}
+	return all
+}
 
 func storedColumnsOf(of Of) []described {
 	if of.fromServers() {

@@ -19,6 +19,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/spelling"
 	"github.com/benchctl/benchctl/internal/values/errkind"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // Of selects which data of a run is exported.
@@ -210,6 +211,9 @@ func writeRows(ctx context.Context, from source, ids []int64, of Of, warmups boo
 			m.row()
 			values = append(more(append(values[:0], beside...)), groupValue(group))
 			values = r.appendVariant(values, phase)
+			if of == Summaries {
+				values = append(values, truth(warning.Invalidates(r.WarningDetails, phase)))
+			}
 			return to.row(values)
 		}
 		switch of {

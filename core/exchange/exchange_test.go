@@ -62,7 +62,7 @@ func TestExportedRowsMatchArchive(t *testing.T) {
 				name = "r." + name
 			case "client_group": // the run has no groups; the script groupresults has some
 				name = "(select client_group from client_groups g where g.run_id = r.id and g.phase = s.phase)"
-			case "connections", "variant", "offered_rate":
+			case "connections", "variant", "offered_rate", "invalid":
 				name = "(select " + name + " from results where results.run_id = r.id)"
 			case "warmup":
 				if of == exchange.Samples {

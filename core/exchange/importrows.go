@@ -75,6 +75,7 @@ type importedRun struct {
 	unknownVersion string    // the version of a workload whose definition is not known
 	unversioned    bool      // the rows name the workload without a version
 	threadsUnknown bool      // the rows have an empty thread count, so Threads is a placeholder
+	invalid        []int     // the indexes of the summaries whose rows are marked as invalid
 }
 
 func (im *Importer) newCollector(file string) *collector {
@@ -95,6 +96,7 @@ func (c *collector) take(row cells, ignored ...ignoredCell) error {
 	if err != nil {
 		return err
 	}
+	invalid := in.boolean(invalidColumn.name)
 	s, err := in.summary(r.Threads)
 	if err != nil {
 		return err
@@ -127,6 +129,9 @@ func (c *collector) take(row cells, ignored ...ignoredCell) error {
 		r.Phases = append(r.Phases, record.Phase{Name: s.Phase, Warmup: s.Warmup})
 	case warmup != s.Warmup:
 		return fmt.Errorf("phase %s is a warm-up in one row and measured in another: give the warm-up its own phase name", input.Quote(s.Phase))
+	}
+	if invalid {
+		r.invalid = append(r.invalid, len(r.Summaries))
 	}
 	r.Summaries = append(r.Summaries, s)
 	return nil
@@ -194,6 +199,7 @@ func (c *collector) all(origin record.Origin) ([]archive.External, error) {
 		}
 		c.completeParts(r)
 		addImportWarnings(&r.Run, origin, r.threadsUnknown)
+		r.markInvalid()
 		if r.threadsUnknown {
 			for i := range r.Summaries {
 				r.Summaries[i].ThroughputPerThread = 0

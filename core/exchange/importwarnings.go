@@ -20,9 +20,7 @@ func addImportWarnings(r *record.Run, origin record.Origin, threadsUnknown bool)
 		if threadsUnknown {
 			w = warning.ThreadsUnknown.New()
 		}
-		// An exported run has the warning's text, but not its code.
-		r.Warnings = slices.DeleteFunc(r.Warnings, func(text string) bool { return text == w.Text })
-		warning.Add(r, w)
+		restoreWarning(r, w)
 	}
 	if r.Origin != nil {
 		return
@@ -33,4 +31,24 @@ func addImportWarnings(r *record.Run, origin record.Origin, threadsUnknown bool)
 	} else {
 		warning.Add(r, warning.Imported.New(warning.String("source", origin.Source)))
 	}
+}
+
+// markInvalid invalidates each phase that has a row marked as invalid. It must be called after the UID
+// is derived, so that a run is the same with and without that column, and after the phases are named.
+func (r *importedRun) markInvalid() {
+	marked := map[string]bool{}
+	for _, i := range r.invalid {
+		w := warning.ImportedInvalid.New()
+		w.Phase = r.Summaries[i].Phase
+		if !marked[w.Phase] {
+			marked[w.Phase] = true
+			restoreWarning(&r.Run, warning.Named("", w))
+		}
+	}
+}
+
+// restoreWarning adds a warning of which an exported run may already have the text, but not the code.
+func restoreWarning(r *record.Run, w record.Warning) {
+	r.Warnings = slices.DeleteFunc(slices.Clone(r.Warnings), func(text string) bool { return text == w.Text })
+	warning.Add(r, w)
 }

@@ -25,7 +25,7 @@ const headerSearch = 50
 // importColumns are the columns of exported summaries, by headerKey.
 var importColumns = func() map[string]described {
 	all := map[string]described{}
-	for _, c := range storedColumnsOf(Summaries) {
+	for _, c := range append(storedColumnsOf(Summaries), invalidColumn) {
 		all[headerKey(c.name)] = c
 	}
 	return all
@@ -201,6 +201,7 @@ func (h csvHeader) columns() ([]csvColumn, error) {
 		seen[[2]string{c.name, c.key}] = true
 		columns = append(columns, c)
 	}
+	delete(absent, invalidColumn.name) // a column such as "valid" is no misspelling of it
 	var names []string
 	for _, c := range absent {
 		names = append(names, c.name)

@@ -33,7 +33,7 @@ func ValuesOfKey(key string) []string {
 		return []string{"all", "majority", "primary", "one", "not-known"}
 	case "promised":
 		return []string{"linearizable", "sequential", "stale", "not-known"}
-	case Paired:
+	case Paired, "invalid":
 		return []string{"true", "false"}
 	case Origin:
 		return []string{Measured, "external", "published"}

@@ -37,6 +37,13 @@ var (
 		Effect:   "Method and machine may differ from benchctl's, and there are no samples.",
 		Remedy:   "Measure all stores with one tool before relying on a small difference.",
 	})
+	ImportedInvalid = define(Kind{
+		Code: "imported-invalid", Scope: phase, Severity: invalid,
+		Template: "the imported file marks the results as invalid",
+		Meaning:  "A row of this phase has 1 in the column `invalid`. If benchctl exported the row, the run's other warnings give the cause.",
+		Effect:   "The results were already invalid where they were measured.",
+		Remedy:   "Remove the cause, measure again, and import the new results.",
+	})
 	Published = define(Kind{
 		Code: "published", Scope: run, Severity: note,
 		Template: "published in {source}",
