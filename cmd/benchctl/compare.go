@@ -292,12 +292,21 @@ func (a *app) compare(ctx context.Context, q results.Query, args []string, f com
 		err = report.MarkdownDifferences(a.stdout, r.Differences, r.Comparison)
 	default:
 		wantsTables := a.allNotes || q.Explain || len(q.Criteria.Metrics)+len(q.Criteria.Thresholds) > 0
-		if !wantsTables && q.Versus == "" && r.Verdict == nil {
-			for _, d := range r.Differences {
-				screens.OmitRepeatedThroughput(d)
-			}
+		if !a.allNotes {
+			report.Notes(a.stderr, "!", screens.Focus(ctx, from, q, r))
 		}
 		page := a.page(wantsTables)
+		if !wantsTables && q.Versus == "" && screens.IsOneTable(r) {
+			return errors.Join(r.Err(), a.terminal().Print(page, r.Comparison))
+		}
+		if !wantsTables && r.Verdict == nil {
+			for _, d := range r.Differences {
+				screens.OmitUncompared(d)
+				if q.Versus == "" {
+					screens.OmitRepeatedThroughput(d)
+				}
+			}
+		}
 		err = a.terminal().PrintDifferences(page, r.Differences, r.Comparison)
 		if err == nil && len(q.Require) > 0 {
 			err = report.PrintTargets(page, r.Targets)

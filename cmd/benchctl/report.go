@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/review"
+	"github.com/benchctl/benchctl/internal/commands/screens"
 	"github.com/benchctl/benchctl/internal/values/escape"
 )
 
@@ -91,6 +92,9 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 			default:
 				if !asJSON && len(args) > 0 && asksForOwnAnswers(r) {
 					r.Review = nil
+				}
+				if !asJSON && !a.allNotes {
+					report.Notes(a.stderr, "!", screens.Focus(cmd.Context(), from, q, r))
 				}
 				err = a.printReport(cmd.Context(), from, r, q.Needs.Metrics, asJSON)
 			}

@@ -23,6 +23,8 @@ type ExperimentFinding struct {
 	Invalid    bool      `json:"invalid,omitempty"`
 	// Verdict is set by package results if the experiment has a gate or targets.
 	Verdict *FinalVerdict `json:"verdict,omitempty"`
+
+	carrier
 }
 
 // Contradiction is the largest difference between two experiments that measured the same setup, and
@@ -101,6 +103,7 @@ func (l *Workload) experimentFinding() ExperimentFinding {
 		Headline:   finding.Of(s).Title(s.Headline),
 		Sentences:  s.Sentences,
 		Invalid:    len(s.Invalid) > 0,
+		carrier:    s.carrier,
 	}
 }
 

@@ -18,7 +18,7 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/values/metric"
-	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // resultTable describes one result table of a workload.
@@ -46,103 +46,37 @@ func tablesOf(l *comparison.Workload) []resultTable {
 // confidence intervals. Fault impact has its own table: see Faults.
 func Answers(l *comparison.Workload) Table { return answersTable(l).Table }
 
+// answersTable is the long form of the table of measurements: every series with all its keys, and every value with
+// its interval. The throughput per thread follows its total.
 func answersTable(l *comparison.Workload) estimatesTable {
-	if slices.Equal(l.Answers.Figures, []workload.Figure{workload.FigurePerThread}) {
-		return perThread(l)
+	figures := without(l.Answers.Figures, workload.Figure.OfFaults)
+	if i := slices.Index(figures, workload.FigurePerThread); i >= 0 && !slices.Contains(figures, workload.FigureThroughput) {
+		figures = slices.Insert(figures, i, workload.FigureThroughput)
 	}
-	return byOperation(l)
-}
-
-// perThread returns the table of throughput per thread. It has a column for each operation and,
-// for a mixed phase, one for the total.
-func perThread(l *comparison.Workload) estimatesTable {
-	t := estimatesTable{Table: keyColumns(l)}
-	var parts []comparison.Part
-	for _, part := range l.Executed() {
-		if l.Answers.Of(part.Phase, part.Op) {
-			parts = append(parts, part)
-			t.Columns = append(t.Columns, Column{part.Name + "/s", true}, intervalColumn)
-		}
-	}
-	all := l.Mixed() && len(parts) > 1
-	if all {
-		t.Columns = append(t.Columns, Column{"all/s", true}, intervalColumn)
-	}
-	t.Columns = append(t.Columns, Column{"runs", true})
-	names := storename.Of(l.Runs)
+	m := measurements{Workload: l, lines: linesOf(l, slices.Contains(figures, workload.FigureThroughput))}
+	var rows []measuredRow
 	for _, s := range l.Series {
-		row := names.Values(l.Keys, s.Values)
-		for _, part := range parts {
-			row = append(row, t.cells(workload.FigurePerThread, s.Answer(workload.FigurePerThread, part))...)
-		}
-		if all {
-			row = append(row, t.cells(workload.FigurePerThread, s.All.PerThread)...)
-		}
-		t.Rows = append(t.Rows, append(row, format.Integer(s.Runs)))
-	}
-	return t
-}
-
-// byOperation returns a table with a row for each combination of a series and an operation
-// that the primary metrics cover. A value that applies to a whole client group, phase or series
-// appears only in its first row.
-func byOperation(l *comparison.Workload) estimatesTable {
-	t := estimatesTable{Table: keyColumns(l)}
-	parts := l.Answering()
-	ofPhase := slices.DeleteFunc(slices.Clone(l.Answers.Figures), func(f workload.Figure) bool { return !f.OfPhase() })
-	ofPart := slices.DeleteFunc(slices.Clone(l.Answers.Figures), func(f workload.Figure) bool { return f.OfPhase() || f.OfFaults() })
-	several := len(parts) > 1 && (len(ofPart) > 0 || len(l.Phases) > 1 || l.Grouped())
-	byPhase := several && len(ofPart) == 0 && !l.Grouped() && len(parts) == len(l.ResultsOf(workload.FigureThroughput)) // one row for each phase
-	if byPhase {
-		t.Columns = append(t.Columns, Column{"phase", false})
-	}
-	for _, f := range ofPhase {
-		t.Columns = append(t.Columns, metricColumns(l, f, "")...)
-	}
-	if several && !byPhase {
-		t.Columns = append(t.Columns, Column{"op", false})
-	}
-	for _, f := range ofPart {
-		op := ""
-		if !several {
-			op = parts[0].Name + " "
-		}
-		t.Columns = append(t.Columns, metricColumns(l, f, op)...)
-	}
-	t.Columns = append(t.Columns, Column{"runs", true})
-	names := storename.Of(l.Runs)
-	for _, s := range l.Series {
-		var before comparison.Part
-		for i, part := range parts {
-			row := names.Values(l.Keys, s.Values)
-			runs := format.Integer(s.Runs)
-			if i > 0 {
-				row, runs = make([]string, len(s.Values)), ""
-			}
-			if byPhase {
-				row = append(row, part.Phase)
-			}
-			for _, f := range ofPhase {
-				cells := t.cells(f, s.Answer(f, part))
-				if part.Phase == before.Phase && (!comparison.OfGroups(f) || part.Group == "" || part.Group == before.Group) {
-					cells = make([]string, len(cells))
-				}
-				row = append(row, cells...)
-			}
-			before = part
-			if several && !byPhase {
-				row = append(row, part.Name)
-			}
-			for _, f := range ofPart {
-				row = append(row, t.cells(f, s.Answer(f, part))...)
-			}
-			t.Rows = append(t.Rows, append(row, runs))
-			if !several {
-				break
-			}
+		for line := range m.lines {
+			rows = append(rows, measuredRow{series: s, line: line})
 		}
 	}
-	return t
+	t := tableOf(rows)
+	m.addKeys(t, l.Keys, false)
+	m.addOperations(t)
+	var estimates estimatesTable
+	for _, f := range figures {
+		t.addValues(figureHeading(f), func(r measuredRow) (value, interval string) {
+			e, applies := m.estimate(r.series, r.line, f)
+			if !applies {
+				return "", ""
+			}
+			cells := estimates.cells(f, e)
+			return cells[0], strings.Join(cells[1:], "")
+		})
+	}
+	t.add(Column{"runs", true}, func(r measuredRow) string { return phrase.If(r.line == 0, format.Integer(r.series.Runs)) })
+	estimates.Table = t.Table
+	return estimates
 }
 
 // keyColumns starts a table with the columns that distinguish the series.
@@ -153,19 +87,7 @@ func keyColumns(l *comparison.Workload) (t Table) {
 	return t
 }
 
-// metricColumns returns the columns for a metric: a value column and, if the metric is measured
-// rather than configured, an interval column.
-func metricColumns(l *comparison.Workload, f workload.Figure, op string) []Column {
-	switch {
-	case f == workload.FigureOffered:
-		return []Column{{metric.Of(f).Heading, true}}
-	case f == workload.FigureThroughput && l.Answers.Has(workload.FigureOffered):
-		return []Column{{"achieved/s", true}, intervalColumn}
-	}
-	return []Column{{op + metric.Of(f).Heading, true}, intervalColumn}
-}
-
-// metricCells formats the cells for the columns returned by [metricColumns].
+// metricCells formats a value and, if it is measured rather than configured, its interval.
 func metricCells(f workload.Figure, e stats.Estimate) []string {
 	switch {
 	case f == workload.FigureOffered && e.N == 0:
@@ -196,11 +118,10 @@ func lead(l *comparison.Workload) string {
 	switch {
 	case a.Has(workload.FigureOffered):
 		of = append(of, "arrivals and successful operations per second, "+together)
+	case a.Has(workload.FigurePerThread):
+		of = append(of, "successful operations per second per thread, and "+phrase.If(!l.Grouped(), "of ")+together)
 	case a.Has(workload.FigureThroughput):
 		of = append(of, "successful operations per second, "+together)
-	}
-	if a.Has(workload.FigurePerThread) {
-		of = append(of, "successful operations per second per thread")
 	}
 	if slices.ContainsFunc(a.Figures, workload.Figure.OfLatency) {
 		of = append(of, "latency of successful operations")

@@ -55,7 +55,8 @@ func (m measurements) faultImpact() document.Block {
 }
 
 func (m measurements) impactTable() Table {
-	t := m.newTable(m.varied(), len(m.Faults))
+	t := tableOf(m.rowsOf(true, len(m.Faults)))
+	m.addKeys(t, m.varied(), false)
 	t.add(Column{Name: "fault"}, func(r measuredRow) string { return m.Faults[r.line].Name })
 	for i, column := range m.impactsOf(m.Series[0], m.Faults[0]) {
 		t.addValues(column.heading, func(r measuredRow) (string, string) {
@@ -63,7 +64,7 @@ func (m measurements) impactTable() Table {
 			return one.cells[0], strings.TrimSpace(markTimeout(one.cells, one.isTimeout)[1])
 		})
 	}
-	return t.out
+	return t.Table
 }
 
 func (m measurements) describeImpact(f *comparison.Fault) document.Block {

@@ -54,24 +54,30 @@ func measurementsOf(l *comparison.Workload, notes *footnotes) measurements {
 	if slices.Contains(names, setup) && count(names) == count(m.sides) {
 		m.sides = names // the name of a setup stands for its settings
 	}
+	m.lines = linesOf(l, !m.countsRequests())
+	return m
+}
+
+// linesOf returns the operations that the primary metrics cover. With `totals`, a mixed phase begins with its total.
+func linesOf(l *comparison.Workload, totals bool) (lines []comparison.Part) {
 	operations := map[comparison.Part]int{}
 	for _, part := range l.Executed() {
 		operations[totalOf(part)]++
 	}
 	for _, part := range l.Answering() {
 		total := totalOf(part)
-		if operations[total] > 1 && !m.countsRequests() {
+		if operations[total] > 1 && totals {
 			delete(operations, total)
 			total.Name = strings.TrimSpace(phrase.If(len(l.Phases) > 1, part.Phase+" ") + part.Group)
 			total.Name = strings.TrimSpace(total.Name + " all")
-			m.lines = append(m.lines, total)
+			lines = append(lines, total)
 		}
 		if operations[total] == 1 && slices.Equal(l.Phases, []string{finding.Writes, finding.Reads}) && len(l.Parts) == 2 {
 			part.Name = part.Phase
 		}
-		m.lines = append(m.lines, part)
+		lines = append(lines, part)
 	}
-	return m
+	return lines
 }
 
 func totalOf(p comparison.Part) comparison.Part {

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
@@ -21,13 +22,6 @@ type measuredRow struct {
 	point  []*comparison.Series // the series with the same values on the axes
 	series *comparison.Series
 	line   int
-}
-
-// measuredTable builds a table column by column.
-type measuredTable struct {
-	measurements
-	rows []measuredRow
-	out  Table
 }
 
 // table returns the arrangements of the table, of which a terminal shows the first that fits.
@@ -93,57 +87,55 @@ func (m measurements) sameSide(a, b *comparison.Series) bool {
 	return slices.Equal(m.valuesOf(a, m.sides), m.valuesOf(b, m.sides))
 }
 
-// newTable begins a table that has some lines for each value of some keys.
-func (m measurements) newTable(keys []string, lines int) *measuredTable {
-	t := &measuredTable{measurements: m}
+// rowsOf returns some lines for each point, or for each of its series.
+func (m measurements) rowsOf(bySeries bool, lines int) (rows []measuredRow) {
 	for _, point := range m.points() {
 		shown := point
-		if len(keys) == len(m.axes) {
+		if !bySeries {
 			shown = point[:1]
 		}
 		for _, s := range shown {
 			for line := range lines {
-				t.rows = append(t.rows, measuredRow{point, s, line})
+				rows = append(rows, measuredRow{point, s, line})
 			}
 		}
 	}
-	t.out.Rows = make([][]string, len(t.rows))
+	return rows
+}
+
+// addKeys adds a column for each key. Unless `repeated` is set, only the first line of a series has their values.
+func (m measurements) addKeys(t *measuredTable[measuredRow], keys []string, repeated bool) {
 	names := storename.Of(m.Runs)
 	for _, key := range keys {
 		i := slices.Index(m.Keys, key)
 		heading := phrase.If(slices.Contains(dimension.AxisKeys(), key), "emulated ") + selection.Short(key)
 		t.add(Column{heading, numeric(m.Series, i)}, func(r measuredRow) string {
-			return phrase.If(r.line == 0, cmp.Or(names.Values(m.Keys, r.series.Values)[i], "–"))
+			return phrase.If(repeated || r.line == 0, cmp.Or(names.Values(m.Keys, r.series.Values)[i], "–"))
 		})
 	}
+}
+
+// newTable begins a table that has all lines for each value of some keys.
+func (m measurements) newTable(keys []string) *measuredTable[measuredRow] {
+	t := tableOf(m.rowsOf(len(keys) > len(m.axes), len(m.lines)))
+	m.addKeys(t, keys, false)
+	m.addOperations(t)
 	return t
 }
 
-// add adds a column, unless it is empty.
-func (t *measuredTable) add(c Column, cell func(measuredRow) string) {
-	if !slices.ContainsFunc(t.rows, func(r measuredRow) bool { return cell(r) != "" }) {
-		return
-	}
-	t.out.Columns = append(t.out.Columns, c)
-	for i, r := range t.rows {
-		t.out.Rows[i] = append(t.out.Rows[i], cell(r))
-	}
+func (m measurements) addOperations(t *measuredTable[measuredRow]) {
+	t.add(Column{Name: "op"}, func(r measuredRow) string { return m.lines[r.line].Name })
 }
 
-// addValues adds a column of values, each of which may have a suffix.
-func (t *measuredTable) addValues(heading string, cell func(measuredRow) (value, suffix string)) {
-	t.add(Column{heading, true}, func(r measuredRow) string {
-		value, _ := cell(r)
-		return value
-	})
-	t.add(intervalColumn, func(r measuredRow) string {
-		_, suffix := cell(r)
-		return suffix
-	})
-}
-
-func (t *measuredTable) addOperations() {
-	t.add(Column{Name: "op"}, func(r measuredRow) string { return t.lines[r.line].Name })
+// newCurves is like newTable for the axes, with the points of each line together.
+func (m measurements) newCurves() *measuredTable[measuredRow] {
+	rows := m.rowsOf(false, len(m.lines))
+	first := rows[0].series
+	slices.SortStableFunc(rows, func(a, b measuredRow) int { return a.line - b.line })
+	t := tableOf(rows)
+	t.add(Column{Name: "op"}, func(r measuredRow) string { return phrase.If(r.series == first, m.lines[r.line].Name) })
+	m.addKeys(t, m.axes, true)
+	return t
 }
 
 func (m measurements) ratioHeading(base *comparison.Series) string {
@@ -152,8 +144,7 @@ func (m measurements) ratioHeading(base *comparison.Series) string {
 
 // stacked gives each series rows of its own.
 func (m measurements) stacked(figures []workload.Figure, ratios bool) Table {
-	t := m.newTable(m.varied(), len(m.lines))
-	t.addOperations()
+	t := m.newTable(m.varied())
 	for _, f := range figures {
 		t.addValues(figureHeading(f), func(r measuredRow) (string, string) { return m.cell(r.series, r.line, f) })
 	}
@@ -161,12 +152,13 @@ func (m measurements) stacked(figures []workload.Figure, ratios bool) Table {
 		base := r.point[0]
 		return phrase.If(ratios && r.series != base && m.sameSide(base, m.Series[0]), m.ratio(r.series, base, r.line))
 	})
-	return t.out
+	return t.Table
 }
 
 // linesSideBySide gives each step of a sweep one row.
 func (m measurements) linesSideBySide(figures []workload.Figure, barWidth int) document.Table {
-	t := m.newTable(m.axes, 1)
+	t := tableOf(m.rowsOf(false, 1))
+	m.addKeys(t, m.axes, false)
 	for line, part := range m.lines {
 		inMix := part.Op != "" && slices.ContainsFunc(m.lines, func(p comparison.Part) bool {
 			return p.Op == "" && totalOf(p) == totalOf(part)
@@ -187,7 +179,7 @@ func (m measurements) linesSideBySide(figures []workload.Figure, barWidth int) d
 			t.addValues(heading, cell)
 		}
 	}
-	return t.out.whole()
+	return t.text()
 }
 
 // withBars returns the cells of a line's primary metric with bars, from zero to its highest value. The interval
@@ -212,30 +204,24 @@ func (m measurements) withBars(line, width int) func(measuredRow) (value, suffix
 	}
 }
 
-// sidesSideBySide gives each store or variant columns of its own, as the table of setups does.
+// sidesSideBySide gives each store or variant columns of its own.
 func (m measurements) sidesSideBySide(figures []workload.Figure, ratios bool) document.Table {
-	t := m.newTable(m.axes, len(m.lines))
-	t.addOperations()
+	t := m.newTable(m.axes)
+	if len(m.axes) > 0 && m.lines[0].Name == finding.Writes {
+		t = m.newCurves()
+	}
 	sides := t.rows[0].point
-	starts := []int{len(t.out.Columns)}
-	for i := range sides {
-		for _, f := range figures {
-			t.addValues(figureHeading(f), func(r measuredRow) (string, string) { return m.cell(r.point[i], r.line, f) })
-		}
-		starts = append(starts, len(t.out.whole().Columns))
+	for i, s := range sides {
+		t.addSide(m.name(s, m.sides...), func() {
+			for _, f := range figures {
+				t.addValues(figureHeading(f), func(r measuredRow) (string, string) { return m.cell(r.point[i], r.line, f) })
+			}
+		})
 	}
 	for i, s := range sides {
 		t.add(Column{m.name(s, m.sides...) + "\n" + m.ratioHeading(sides[0]), true}, func(r measuredRow) string {
 			return phrase.If(ratios && i > 0, m.ratio(r.point[i], r.point[0], r.line))
 		})
 	}
-	out := t.out.whole()
-	for i, s := range slices.Backward(sides) {
-		var headings []string
-		for _, c := range out.Columns[starts[i]:starts[i+1]] {
-			headings = append(headings, c.Name)
-		}
-		out = out.Spanned(starts[i], m.name(s, m.sides...), headings)
-	}
-	return out
+	return t.text()
 }

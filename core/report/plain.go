@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/average"
@@ -27,8 +28,13 @@ type plainScreen struct {
 }
 
 // isPlain reports whether benchctl measured the runs in one experiment that has no answer of its own kind, as a
-// gate, a scorecard and a suite's comparison of stores have.
+// gate, a scorecard and a suite's comparison of stores have. Stores from separate experiments get the same answer
+// if their runs are too few for a verdict.
 func isPlain(c *comparison.Comparison) bool {
+	if len(c.Workloads) == 1 && c.Workloads[0].Summary != nil && finding.Of(c.Workloads[0].Summary).Omitted != nil {
+		l := c.Workloads[0]
+		return !hasVerdict(l.Summary) && !slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Origin != nil })
+	}
 	if len(c.Workloads) == 0 || len(c.SelectedOf()) != 1 || c.Verdict != nil && c.Verdict.Gate != nil {
 		return false
 	}
@@ -84,7 +90,13 @@ func (t Terminal) plain(c *comparison.Comparison, withTargets bool) document.Blo
 	} else {
 		findings = append(findings, finding.Of(s).StateAnomalies()...)
 	}
-	findings = append(findings, stateFailover(s), phrase.If(!s.LikeForLike(), s.Guarantees), s.Basis)
+	findings = append(findings, stateFailover(s), phrase.If(!s.LikeForLike(), s.Guarantees))
+	if finding.Of(s).Omitted == nil || len(s.Changes) > 0 {
+		findings = append(findings, s.Basis)
+	}
+	if finding.Of(s).Omitted != nil {
+		findings = append(findings, s.OtherFindings()...)
+	}
 	var targets document.Block
 	if withTargets && len(c.Targets) > 0 {
 		targets = optionalTable(rankNextStep, briefTargets(c, t.More))
@@ -200,6 +212,8 @@ func (p plainScreen) isStated(c comparison.Caveat) bool {
 		return true
 	case warning.UnequalGuarantees.Code, warning.DifferentTransports.Code:
 		return !p.summary.LikeForLike()
+	case warning.NotInterleaved.Code:
+		return p.isSeparate()
 	case warning.ConnectionsLost.Code:
 		return len(p.Faults) > 0
 	case warning.OperationsFailed.Code:
@@ -207,6 +221,8 @@ func (p plainScreen) isStated(c comparison.Caveat) bool {
 	}
 	return false
 }
+
+func (p plainScreen) isSeparate() bool { return selection.Varies(p.Runs, "experiment") }
 
 // describeRuns says how often each series ran, and what limited it.
 func (p plainScreen) describeRuns() string {
@@ -220,6 +236,9 @@ func (p plainScreen) describeRuns() string {
 	}
 	limit := finding.LimitedBy(limits, found.SharedCores)
 	doubt := phrase.If(len(p.sides) > 0, " Differences may be chance.")
+	if p.isSeparate() {
+		doubt = " The runs are too few for a verdict, and the machine may have drifted between the experiments."
+	}
 	return phrase.JoinNames(p.countRuns(), limit) + "." + doubt
 }
 
@@ -258,8 +277,15 @@ func (p plainScreen) closing() document.Block {
 	case complete:
 		checks = "no measured request failed; " + checks
 	}
-	checks = fmt.Sprintf("%s. Archived as experiment %d.", finding.Capitalize(checks), p.Runs[0].Experiment)
-	return document.Compact{document.Paragraph(strings.TrimSpace(runs)), document.Paragraph(checks)}
+	checks = finding.Capitalize(checks) + "."
+	if !p.isSeparate() {
+		checks += fmt.Sprintf(" Archived as experiment %d.", p.Runs[0].Experiment)
+	}
+	lines := document.Compact{document.Paragraph(strings.TrimSpace(runs)), document.Paragraph(checks)}
+	if omitted := finding.Of(p.summary).Omitted; omitted != nil {
+		lines = append(lines, document.Paragraph(omitted.Sentence(p.More)))
+	}
+	return lines
 }
 
 func (p plainScreen) nextStep() document.Block {

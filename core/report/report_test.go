@@ -39,10 +39,12 @@ func TestThroughput(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := `
-store  nodes  threads  create/s        set/s        runs
-──────────────────────────────────────────────────────────
-etcd       1       10     1,005 ± 2 %      –           6
-etcd       3       10       335 ± 2 %    335 ± 2 %     6
+store  nodes  threads  op       ops/s        per thread        runs
+─────────────────────────────────────────────────────────────────────
+etcd       1       10  create  10,050 ± 2 %       1,005 ± 2 %     6
+                       set          –                 –
+etcd       3       10  create   3,350 ± 2 %         335 ± 2 %     6
+                       set      3,350 ± 2 %         335 ± 2 %
 `
 	if diff := cmp.Diff(want, "\n"+b.String()); diff != "" {
 		t.Error(diff)
@@ -68,11 +70,17 @@ func TestThroughputOfASweep(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := `
-store  nodes  threads  choose   reads  set/s        get/s        all/s        runs
-────────────────────────────────────────────────────────────────────────────────────
-etcd       3       10  latest       0    400 ± 0 %      –          400 ± 0 %     6
-etcd       3       10  uniform    100      –          200 ± 0 %    200 ± 0 %     6
-etcd       3       10  zipfian     20    200 ± 0 %    100 ± 0 %    300 ± 0 %     6
+store  nodes  threads  choose   reads  op   ops/s        per thread        runs
+─────────────────────────────────────────────────────────────────────────────────
+etcd       3       10  latest       0  all  4,000 ± 0 %         400 ± 0 %     6
+                                       set  4,000 ± 0 %         400 ± 0 %
+                                       get      –                 –
+etcd       3       10  uniform    100  all  2,000 ± 0 %         200 ± 0 %     6
+                                       set      –                 –
+                                       get  2,000 ± 0 %         200 ± 0 %
+etcd       3       10  zipfian     20  all  3,000 ± 0 %         300 ± 0 %     6
+                                       set  2,000 ± 0 %         200 ± 0 %
+                                       get  1,000 ± 0 %         100 ± 0 %
 `
 	if diff := cmp.Diff(want, "\n"+b.String()); diff != "" {
 		t.Error(diff)
@@ -310,35 +318,37 @@ func TestAnswers(t *testing.T) {
 		want   string
 	}{
 		"open loop": {"{name: load, mix: {get: 1, set: 1}, rate: 1000, for: 1s}]}", []string{"set", "get"}, record.Offered{Rate: 1000}, `
-store  nodes  threads  offered/s  achieved/s        op       p50            p99          p99.9        runs
-────────────────────────────────────────────────────────────────────────────────────────────────────────────
-etcd       3       10      1,000       2,000 ± 0 %  set  2.00 ms ± 0 %  5.00 ms ± 0 %  6.00 ms ± 0 %     6
-                                                    get  2.00 ms ± 0 %  5.00 ms ± 0 %  6.00 ms ± 0 %
+store  nodes  threads  op   offered/s  ops/s            p50            p99          p99.9        runs
+───────────────────────────────────────────────────────────────────────────────────────────────────────
+etcd       3       10  all      1,000  2,000 ± 0 %                                                  6
+                       set             1,000 ± 0 %  2.00 ms ± 0 %  5.00 ms ± 0 %  6.00 ms ± 0 %
+                       get             1,000 ± 0 %  2.00 ms ± 0 %  5.00 ms ± 0 %  6.00 ms ± 0 %
 `},
 		"search that finds": {"{name: load, mix: {set: 1}, rate: 100, rate-to: 900, for: 1s, until: p99 < 5ms}]}", []string{"set"}, record.Offered{Rate: 707, Bound: record.BoundKept}, `
-store  nodes  threads  sustained/s        set p50        set p99        set p99.9        runs
-───────────────────────────────────────────────────────────────────────────────────────────────
-etcd       3       10          707 ± 0 %  2.00 ms ± 0 %  5.00 ms ± 0 %    6.00 ms ± 0 %     6
+store  nodes  threads  op   sustained/s            p50            p99          p99.9        runs
+──────────────────────────────────────────────────────────────────────────────────────────────────
+etcd       3       10  set          707 ± 0 %  2.00 ms ± 0 %  5.00 ms ± 0 %  6.00 ms ± 0 %     6
 `},
 		"search that does not": {"{name: load, mix: {set: 1}, rate: 100, rate-to: 900, for: 1s, until: p99 < 5ms}]}", []string{"set"}, record.Offered{Rate: 100, Bound: record.BoundBroken}, `
-store  nodes  threads  sustained/s    set p50        set p99        set p99.9        runs
-───────────────────────────────────────────────────────────────────────────────────────────
-etcd       3       10         none    2.00 ms ± 0 %  5.00 ms ± 0 %    6.00 ms ± 0 %     6
+store  nodes  threads  op   sustained/s      p50            p99          p99.9        runs
+────────────────────────────────────────────────────────────────────────────────────────────
+etcd       3       10  set         none  2.00 ms ± 0 %  5.00 ms ± 0 %  6.00 ms ± 0 %     6
 `},
 		"watchers": {"{name: load, mix: {set: 1}, rate: 100, for: 1s, watchers: 5}]}", []string{"set", "watch"}, record.Offered{Rate: 100}, `
-store  nodes  threads  watch p50        watch p99        watch max        runs
-────────────────────────────────────────────────────────────────────────────────
-etcd       3       10    2.00 ms ± 0 %    5.00 ms ± 0 %    7.00 ms ± 0 %     6
+store  nodes  threads  op         p50            p99            max        runs
+─────────────────────────────────────────────────────────────────────────────────
+etcd       3       10  watch  2.00 ms ± 0 %  5.00 ms ± 0 %  7.00 ms ± 0 %     6
 `},
 		"expiry": {"{name: load, mix: {expire: 1}, ops: 1}]}", []string{"expire"}, record.Offered{}, `
-store  nodes  threads  expire p50        expire max        runs
-─────────────────────────────────────────────────────────────────
-etcd       3       10     2.00 ms ± 0 %     7.00 ms ± 0 %     6
+store  nodes  threads  op          p50            max        runs
+───────────────────────────────────────────────────────────────────
+etcd       3       10  expire  2.00 ms ± 0 %  7.00 ms ± 0 %     6
 `},
 		"declared": {"{name: load, mix: {get: 1, set: 1}, for: 1s}], answers: {figures: [throughput, p99], ops: [get]}}", []string{"set", "get"}, record.Offered{}, `
-store  nodes  threads  all/s        get p99        runs
-─────────────────────────────────────────────────────────
-etcd       3       10  2,000 ± 0 %  5.00 ms ± 0 %     6
+store  nodes  threads  op   ops/s            p99        runs
+──────────────────────────────────────────────────────────────
+etcd       3       10  all  2,000 ± 0 %                    6
+                       get  1,000 ± 0 %  5.00 ms ± 0 %
 `},
 	}
 	for name, c := range cases {

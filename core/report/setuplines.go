@@ -163,19 +163,22 @@ func (b lineBuilder) add(name string, r *finding.SetupResult, figures []workload
 		}
 		line.values = append(line.values, values)
 		marks := b.notes.marksOf(b.summary.Differences.Workload, parts, series)
-		line.marks = append(line.marks, phrase.If(series != "" && marks != "", " "+marks)) // "ms²" would read as a unit
+		line.marks = append(line.marks, phrase.If(series != "", marks))
 	}
 	if wanted {
 		b.lines = append(b.lines, line)
 	}
 }
 
-// divideByThreads divides the throughput of a series by its threads. The table shows no intervals of values.
+// divideByThreads divides the throughput of a series by its threads.
 func divideByThreads(total stats.Estimate, s *comparison.Series) stats.Estimate {
 	if total.N == 0 || s.Rows[0].Threads == 0 {
 		return stats.Estimate{}
 	}
-	total.Value /= float64(s.Rows[0].Threads)
+	threads := float64(s.Rows[0].Threads)
+	total.Value /= threads
+	total.Low /= threads
+	total.High /= threads
 	return total
 }
 

@@ -2,12 +2,10 @@ package report
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
-	"unicode/utf8"
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
@@ -43,12 +41,11 @@ func (v *setupValues) stacks() bool {
 // named returns the table for a page.
 func (v *setupValues) named() Named {
 	y := setupLayout{setupValues: v, stacked: v.stacks()}
-	t, _ := y.table()
 	name := y.caption()
 	if strings.Contains(name, inParentheses) && slices.ContainsFunc(v.lines, setupLine.hasStricterLevel) {
 		name += ". Confidence levels above 95 % allow for multiple tests"
 	}
-	return Named{Name: name, Table: t, Folds: true}
+	return Named{Name: name, Table: y.table().flat(), Folds: true}
 }
 
 // block returns the table with its caption. A terminal gets the widest layout that fits.
@@ -99,27 +96,60 @@ func (y setupLayout) shownFigures() []workload.Figure {
 	return slices.DeleteFunc(y.mainFigures(), spare)
 }
 
-// table returns a table with one column for each number, and the titles between its rows.
-func (y setupLayout) table() (t Table, titles map[int]string) {
-	keys := y.keyColumns()
-	for _, c := range keys {
-		t.Columns = append(t.Columns, c.Column)
-	}
-	t.Columns = append(t.Columns, y.valueColumns()...)
-	titles = map[int]string{}
-	for i, line := range y.lines {
-		if y.titled && line.setup.Settings != "" && (i == 0 || line.setup.Settings != y.lines[i-1].setup.Settings) {
-			titles[len(t.Rows)] = line.setup.Settings + ":"
+// setupRow is a line of the table. In a stacked table, it has one store.
+type setupRow struct {
+	setupLine
+	store int
+}
+
+func (y setupLayout) rows() (rows []setupRow) {
+	for _, line := range y.lines {
+		stores := y.stores[:1]
+		if y.stacked {
+			stores = y.byRank(line.ranking())
 		}
-		var names []string
-		for _, c := range keys {
-			names = append(names, c.of(line))
-		}
-		for _, cells := range y.rowsOf(line) {
-			t.Rows = append(t.Rows, slices.Concat(names, cells))
+		for _, store := range stores {
+			rows = append(rows, setupRow{line, store})
 		}
 	}
-	return t, titles
+	return rows
+}
+
+func (y setupLayout) table() *measuredTable[setupRow] {
+	t := tableOf(y.rows())
+	for _, c := range y.keyColumns() {
+		t.add(c.Column, func(r setupRow) string { return c.of(r.setupLine) })
+	}
+	if y.stacked {
+		t.add(Column{Name: "store"}, func(r setupRow) string { return y.heading(r.store) })
+		y.addFigures(t, func(r setupRow) int { return r.store })
+		t.add(Column{Name: "against the first"}, y.lead)
+		return t
+	}
+	for _, store := range y.stores {
+		t.addSide(y.heading(store), func() { y.addFigures(t, func(setupRow) int { return store }) })
+	}
+	t.add(Column{Name: "lead in " + figureHeading(y.primary())}, y.lead)
+	return t
+}
+
+// addFigures adds the numbers of one store in each row. The marks of footnotes follow the last.
+func (y setupLayout) addFigures(t *measuredTable[setupRow], storeOf func(setupRow) int) {
+	figures := y.shownFigures()
+	for i, f := range figures {
+		t.add(Column{figureHeading(f), true}, func(r setupRow) string { return y.cell(r.values[storeOf(r)], f) })
+		t.add(intervalColumn, func(r setupRow) string { return phrase.If(i == len(figures)-1, r.marks[storeOf(r)]) })
+	}
+}
+
+func (y setupLayout) lead(r setupRow) string {
+	switch {
+	case len(y.stores) == 1:
+		return ""
+	case y.stacked:
+		return y.gap(r.ranking(), r.store)
+	}
+	return r.ranking().FormatLead(y.StoreNames.Each(y.Stores), y.noIntervals)
 }
 
 func figureHeading(f workload.Figure) string {
@@ -130,48 +160,6 @@ func figureHeading(f workload.Figure) string {
 		return "per thread"
 	}
 	return cmp.Or(metric.Of(f).Heading, string(f))
-}
-
-func (y setupLayout) valueColumns() (all []Column) {
-	var stores []string
-	for _, store := range y.stores {
-		stores = append(stores, y.heading(store))
-	}
-	if y.stacked {
-		all = append(all, Column{Name: "store"})
-		stores = []string{""}
-	}
-	for _, store := range stores {
-		for _, f := range y.shownFigures() {
-			all = append(all, Column{strings.TrimSpace(store + " " + figureHeading(f)), true})
-		}
-	}
-	switch {
-	case len(y.stores) == 1:
-		return all
-	case y.stacked:
-		return append(all, Column{Name: "against the first"})
-	}
-	return append(all, Column{Name: "lead in " + figureHeading(y.primary())})
-}
-
-// rowsOf returns the cells that follow the key columns.
-func (y setupLayout) rowsOf(line setupLine) (rows [][]string) {
-	if !y.stacked {
-		var row []string
-		for _, store := range y.stores {
-			row = append(row, y.cells(line, store)...)
-		}
-		return [][]string{append(row, line.ranking().FormatLead(y.StoreNames.Each(y.Stores), y.noIntervals))}
-	}
-	for _, store := range y.byRank(line.ranking()) {
-		row := append([]string{y.heading(store)}, y.cells(line, store)...)
-		if len(y.stores) > 1 {
-			row = append(row, y.gap(line.ranking(), store))
-		}
-		rows = append(rows, row)
-	}
-	return rows
 }
 
 // hasStricterLevel reports whether the line has an interval at more than the usual confidence level.
@@ -199,34 +187,16 @@ func (v *setupValues) byRank(c *finding.Case) []int {
 	return append(ranked, slices.DeleteFunc(slices.Clone(v.stores), func(store int) bool { return slices.Contains(ranked, store) })...)
 }
 
-// cells formats a store's numbers. The marks of footnotes follow the last.
-func (y setupLayout) cells(line setupLine, store int) (cells []string) {
-	for _, f := range y.shownFigures() {
-		e, applies := line.values[store][f]
-		unit := metric.Of(f).Unit
-		switch {
-		case e.N == 0:
-			cells = append(cells, phrase.If(applies, "–"))
-		case y.compact && unit == metric.Nanoseconds:
-			cells = append(cells, milliseconds(e.Value))
-		default:
-			cells = append(cells, estimateCells(comparison.Unit(unit), e)[0])
-		}
+func (y setupLayout) cell(values lineValues, f workload.Figure) string {
+	e, applies := values[f]
+	unit := metric.Of(f).Unit
+	switch {
+	case e.N == 0:
+		return phrase.If(applies, "–")
+	case y.compact && unit == metric.Nanoseconds:
+		return milliseconds(e.Value)
 	}
-	cells[len(cells)-1] += fmt.Sprintf("%-*s", y.marksWidth(store), line.marks[store])
-	return cells
-}
-
-// marksWidth returns the space for the marks in a store's column, which keeps its digits aligned.
-func (y setupLayout) marksWidth(store int) (width int) {
-	for _, line := range y.lines {
-		for of, marks := range line.marks {
-			if of == store || y.stacked {
-				width = max(width, utf8.RuneCountInString(marks))
-			}
-		}
-	}
-	return width
+	return estimateCells(comparison.Unit(unit), e)[0]
 }
 
 func milliseconds(ns float64) string {
@@ -264,24 +234,20 @@ func (y setupLayout) gap(c *finding.Case, store int) string {
 	return "no clear difference" + y.interval(r)
 }
 
-// text returns the table for a terminal, where each store's name stands above its columns.
+// text returns the table for a terminal, with the titles between its rows.
 func (y setupLayout) text() document.Table {
-	t, titles := y.table()
-	out := t.withIntervalsJoined(true)
-	out.Titles = titles
+	t := y.table()
+	out := t.text()
+	out.NoRule = false
 	out.Keys = len(y.keyColumns())
 	if y.stacked {
 		out.Keys++
-		return out
 	}
-	figures := y.shownFigures()
-	for i, store := range y.stores {
-		var headings []string
-		for _, f := range figures {
-			headings = append(headings, figureHeading(f))
+	out.Titles = map[int]string{}
+	for i, r := range t.rows {
+		if y.titled && r.setup.Settings != "" && (i == 0 || r.setup.Settings != t.rows[i-1].setup.Settings) {
+			out.Titles[i] = r.setup.Settings + ":"
 		}
-		headings[len(headings)-1] += strings.Repeat(" ", y.marksWidth(store))
-		out = out.Spanned(out.Keys+i, y.heading(store), headings)
 	}
 	return out
 }
@@ -346,16 +312,14 @@ func (y setupLayout) lacksLatency() bool {
 func (y setupLayout) explainLeads() (text string) {
 	var leads, intervals, unlike bool
 	var apart []string
-	for _, line := range y.lines {
-		c := line.ranking()
+	for _, row := range y.rows() {
+		c := row.ranking()
 		if c == nil {
 			continue
 		}
 		unlike = unlike || c.Incomparable
 		leads = leads || c.Outcome() == finding.Differs
-		for _, row := range y.rowsOf(line) {
-			intervals = intervals || strings.HasSuffix(row[len(row)-1], ")")
-		}
+		intervals = intervals || strings.HasSuffix(y.lead(row), ")")
 		for _, r := range c.Outsiders {
 			apart = append(apart, y.StoreNames.Name(y.Stores[r.Side]))
 		}

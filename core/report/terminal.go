@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/execution/rerun"
 	"github.com/benchctl/benchctl/internal/values/warning"
@@ -171,9 +172,20 @@ func (t Terminal) workloads(c *comparison.Comparison, summaries []*comparison.Su
 		doc.Add(optional(rankBackground, Scorecard{Scorecard: card}.document()))
 	}
 	if notes != nil {
-		return append(doc, document.Compact{notes.block(t.More), nextStep(c, summaries, notes)})
+		return append(doc, t.ending(c, summaries, notes))
 	}
 	return append(doc, document.Notes(slices.Concat(guaranteesOf(c), c.Verified, c.Machines), warnings), nextSteps(summaries, nil))
+}
+
+// ending returns the notes, the workloads that are not shown, and the next step. A conclusion names its own omitted runs.
+func (t Terminal) ending(c *comparison.Comparison, summaries []*comparison.Summary, notes *footnotes) document.Block {
+	var hidden finding.Omitted
+	for _, s := range summaries {
+		if omitted := finding.Of(s).Omitted; omitted != nil {
+			hidden.Workloads = omitted.Workloads
+		}
+	}
+	return document.Compact{notes.block(t.More), document.Paragraph(hidden.Sentence(t.More)), nextStep(c, summaries, notes)}
 }
 
 // exclusions explains why a comparison has no workloads.
@@ -300,7 +312,7 @@ func (t Terminal) differences(all []*comparison.Differences, c *comparison.Compa
 		doc.Add(workloadSection(summary, len(all) > 1, section))
 	}
 	if notes != nil {
-		return append(doc, document.Compact{notes.block(t.More), nextStep(c, summaries, notes)})
+		return append(doc, t.ending(c, summaries, notes))
 	}
 	return append(doc, document.Notes(allNotes(all, c)), document.Alternative{Text: nextSteps(summaries, nil)})
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
@@ -19,17 +20,22 @@ func IsAxis(key string) bool {
 	return strings.HasPrefix(key, selection.ParamPrefix) || slices.Contains(amounts, key)
 }
 
-// Heading names the stores of a workload, and the main conditions that all its series have in common.
+// Heading names the stores of a workload, and the main conditions that all its series have in common. If the runs
+// come from several experiments, it also names the workload and the experiments of each store.
 func Heading(l *comparison.Workload) string {
 	l = withUnits(l)
 	all := Of(l)
 	rate := l.Runs[0].Params["rate"]
+	isSeparate := selection.Varies(l.Runs, "experiment")
 	for i, f := range all {
+		runs := slices.DeleteFunc(slices.Clone(l.Runs), func(r *comparison.Run) bool { return r.Store != f.Store })
+		if f.Kind == Version && isSeparate {
+			all[i].Text += " (" + nameExperiments(runs) + ")"
+		}
 		if f.Kind == Mix && describeShare(l, "rate") != "" && offersInTotal(l, rate) {
 			all[i].Text = strings.Replace(f.Text, describeShare(l, "rate"), rate+" requests/s", 1)
 		}
 		if f.Kind == Settings {
-			runs := slices.DeleteFunc(slices.Clone(l.Runs), func(r *comparison.Run) bool { return r.Store != f.Store })
 			varied := slices.DeleteFunc(slices.Clone(l.Keys), func(key string) bool { return !selection.Varies(runs, key) })
 			all[i].Text = describeSettings(runs, changedOptions(l, runs, nil), varied...)
 		}
@@ -43,11 +49,24 @@ func Heading(l *comparison.Workload) string {
 	all = slices.DeleteFunc(all, func(f Fact) bool { return f.Text == "" || varied[f.Kind] })
 	subject := finding.List(all.Texts(Version, Settings)) + phrase.If(all.Only(Nodes) != nil, " on "+all.Phrase(Nodes))
 	rest := phrase.JoinNames(
+		phrase.If(isSeparate, l.Ref()),
 		all.Phrase(Threads, Connections, Mix, Values),
 		phrase.If(writesWithFsync(l), "writes with fsync"),
 		all.Phrase(Reads, Emulated, Memory, Members),
 	)
 	return subject + phrase.If(rest != "", ": "+rest)
+}
+
+func nameExperiments(runs []*comparison.Run) string {
+	const mostNamed = 3
+	var ids []string
+	for _, g := range selection.GroupBy(runs, "experiment") {
+		ids = append(ids, g.Values[0])
+	}
+	if len(ids) > mostNamed {
+		return format.Count(len(ids), "experiment")
+	}
+	return "experiment" + phrase.If(len(ids) > 1, "s") + " " + finding.List(ids)
 }
 
 func writesWithFsync(l *comparison.Workload) bool {

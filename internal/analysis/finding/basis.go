@@ -2,6 +2,7 @@ package finding
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"time"
 
@@ -83,4 +84,45 @@ func listOrCount(names []string, noun string) string {
 		return format.Count(len(names), noun)
 	}
 	return List(labels(names))
+}
+
+// Omitted lists the selected results that a short answer does not show.
+type Omitted struct {
+	Runs      ExperimentRuns // of the shown workload
+	Workloads []string
+}
+
+// Sentence returns one line that ends with the flag that shows everything, or "" if nothing is omitted.
+func (o Omitted) Sentence(flag string) string {
+	const mostNamed = 2
+	workloads := List(o.Workloads)
+	if len(o.Workloads) > mostNamed {
+		workloads = format.Count(len(o.Workloads), "other workload")
+	}
+	text := join(", and ", textIf(o.Runs.Runs > 0, o.Runs.String()), workloads)
+	return textIf(text != "", "Not shown: "+text+" ("+flag+").")
+}
+
+// Reverses reports whether a summary puts another store ahead of one that leads in a second summary.
+func (s *Summary) Reverses(other *Summary) bool {
+	own, isOfStores := s.Claim.(Setups)
+	theirs, _ := other.Claim.(Setups)
+	if !isOfStores || len(own.leaders()) == 0 {
+		return false
+	}
+	leads := func(store string) bool { return slices.Contains(theirs.leaders(), store) }
+	return slices.ContainsFunc(own.Stores, leads) && !slices.ContainsFunc(own.leaders(), leads)
+}
+
+// leaders returns the stores that are ahead, as measured, in any result of the main setup.
+func (m Setups) leaders() (stores []string) {
+	if len(m.All) == 0 {
+		return nil
+	}
+	for _, r := range m.MainSetup().Results {
+		if r.Case != nil {
+			stores = append(stores, m.Stores[r.Case.Leader])
+		}
+	}
+	return stores
 }

@@ -55,6 +55,8 @@ type Summary struct {
 	OfOneRun []string
 
 	MoreThreads string // the command that goes on where [Setups.Rising] ends, or ""
+	// Omitted is set if a short answer was reduced to the runs behind this summary.
+	Omitted *Omitted
 }
 
 // Claim is the main finding: [Setups] or [Results].

@@ -1,0 +1,172 @@
+package screens
+
+import (
+	"context"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/results"
+	"github.com/benchctl/benchctl/internal/analysis/basis"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/values/warning"
+)
+
+// Focus reduces a result of several experiments to what its short answer shows. A comparison of named stores keeps
+// the runs behind its first workload. A gate keeps everything. Focus returns the warnings of [ReadConditions].
+func Focus(ctx context.Context, from comparison.Detailed, q results.Query, r *results.Result) []string {
+	if len(r.SelectedOf()) < 2 || len(r.Workloads) == 0 || len(q.Criteria.Thresholds) > 0 || q.Explain || q.Baseline != nil {
+		return nil
+	}
+	var request basis.Request
+	request.Add(q.Selection)
+	if q.Other != nil {
+		request.Add(q.Other)
+	}
+	for _, l := range r.Workloads {
+		omitOtherFindings(l, request.Listed)
+	}
+	first := r.Workloads[0]
+	isJudged := r.Verdict != nil || len(r.Targets) > 0 || r.Review != nil
+	if isJudged || !comparesStores(first, r.Stores()) {
+		return nil
+	}
+	namesStores := slices.Contains(request.Named, "store") && !request.Listed
+	showsAll := len(r.Workloads) == 1 && omittedRuns(first).Runs == 0
+	if !namesStores && !showsAll {
+		return nil
+	}
+	shown, hidden := splitWorkloads(r.Workloads, slices.Contains(request.Named, "workload"))
+	narrow(r, shown, hidden)
+	return ReadConditions(ctx, from, r.Comparison)
+}
+
+// IsOneTable reports whether [Focus] left one workload whose runs are too few for a test. Its tables of
+// differences would only repeat the table of results.
+func IsOneTable(r *results.Result) bool {
+	if len(r.Differences) != 1 || finding.Of(r.Differences[0].Workload.Summarize()).Omitted == nil {
+		return false
+	}
+	tested := func(c comparison.Compared) bool { return c.Primary && c.Verdict != comparison.TooFew }
+	return !slices.ContainsFunc(r.Differences[0].Compared(), tested)
+}
+
+// comparesStores reports whether a workload's conclusion ranks all of some stores.
+func comparesStores(l *comparison.Workload, stores []string) bool {
+	s := l.Summary
+	if s == nil || len(s.Ranking) == 0 || l.SearchVerdict() != nil {
+		return false
+	}
+	d := s.Differences
+	used := comparison.Comparison{Workloads: []*comparison.Workload{d.Workload}}
+	byStore := slices.Equal(slices.Compact(slices.Clone(d.By)), []string{"store"})
+	return byStore && len(d.Sides) == len(stores) && slices.Equal(used.Stores(), stores)
+}
+
+// basisOf returns the part of a workload that its conclusion rests on.
+func basisOf(l *comparison.Workload) *comparison.Workload {
+	if l.Summary != nil && l.Summary.Differences != nil {
+		return l.Summary.Differences.Workload
+	}
+	return l.Basis()
+}
+
+func experimentsOf(runs []*comparison.Run) (ids []int64) {
+	for _, r := range runs {
+		ids = append(ids, r.Experiment)
+	}
+	slices.Sort(ids)
+	return slices.Compact(ids)
+}
+
+func omittedRuns(l *comparison.Workload) finding.ExperimentRuns {
+	used := map[int64]bool{}
+	for _, r := range basisOf(l).Runs {
+		used[r.ID] = true
+	}
+	omitted := slices.DeleteFunc(slices.Clone(l.Selected().Runs), func(r *comparison.Run) bool { return used[r.ID] })
+	return finding.ExperimentRuns{Experiments: experimentsOf(omitted), Runs: len(omitted)}
+}
+
+// omitOtherFindings keeps the finding of another experiment only if it has a verdict, is newer and contradicts
+// the conclusion, or was listed and is not a part of the conclusion.
+func omitOtherFindings(l *comparison.Workload, listed bool) {
+	s := l.Summary
+	if s == nil || l.SearchVerdict() != nil {
+		return
+	}
+	used := experimentsOf(basisOf(l).Runs)
+	omitted := omittedRuns(l).Experiments
+	s.Experiments = slices.DeleteFunc(slices.Clone(s.Experiments), func(e comparison.ExperimentFinding) bool {
+		isNewer := e.Experiment > slices.Max(used)
+		changed := slices.ContainsFunc(s.Changes, func(c comparison.Contradiction) bool { return c.After == e.Experiment })
+		contradicts := isNewer && (changed || finding.Of(e).Reverses(finding.Of(s)))
+		isAskedFor := listed && slices.Contains(omitted, e.Experiment)
+		return e.Verdict == nil && !contradicts && !isAskedFor
+	})
+}
+
+// splitWorkloads shows the first workload, the others of its experiments, and those that the user named.
+func splitWorkloads(all []*comparison.Workload, named bool) (shown []*comparison.Workload, hidden []string) {
+	used := experimentsOf(basisOf(all[0]).Runs)
+	for _, l := range all {
+		isUsed := func(r *comparison.Run) bool { return slices.Contains(used, r.Experiment) }
+		if named || slices.ContainsFunc(l.Runs, isUsed) {
+			shown = append(shown, l)
+		} else {
+			hidden = append(hidden, l.Ref())
+		}
+	}
+	return shown, hidden
+}
+
+// narrow replaces the result's comparison by that of some workloads. One workload is replaced by its basis.
+func narrow(r *results.Result, shown []*comparison.Workload, hidden []string) {
+	first := shown[0]
+	finding.Of(first.Summary).Omitted = &finding.Omitted{Runs: omittedRuns(first), Workloads: hidden}
+	isHidden := func(ref string) bool { return slices.Contains(hidden, ref) }
+	c := *r.Comparison
+	r.Comparison = &c
+	c.Workloads = shown
+	c.OverTime = overtime.NewAnswer(slices.DeleteFunc(slices.Clone(overtime.TablesOf(c.OverTime)), func(t *overtime.Table) bool {
+		return isHidden(t.Workload)
+	}))
+	r.Differences = slices.DeleteFunc(slices.Clone(r.Differences), func(d *comparison.Differences) bool { return isHidden(d.Ref) })
+	if len(shown) == 1 {
+		used := basisOf(first)
+		used.Summary = first.Summary
+		used.Unfinished = first.Unfinished
+		c.Workloads = []*comparison.Workload{used}
+		c.Verified = used.Verified
+		if len(used.LeftOut) == 0 { // only the omitted results had incomplete runs
+			c.Selected = c.Compared
+		}
+		if len(r.Differences) == 1 {
+			r.Differences[0] = first.Summary.Differences
+		}
+	}
+	c.Caveats = slices.DeleteFunc(slices.Clone(c.Caveats), func(caveat comparison.Caveat) bool {
+		ofWorkloads := caveat.Workload != "" || caveat.Runs > 0
+		return ofWorkloads && caveat.Code != warning.RunCorrupt.Code
+	})
+	for _, l := range c.Workloads {
+		c.Caveats = append(c.Caveats, l.Caveats...)
+	}
+}
+
+// OmitUncompared removes the rows that only one side has, unless nothing would be left.
+func OmitUncompared(d *comparison.Differences) {
+	uncompared := func(row *comparison.Cells) bool {
+		return !slices.ContainsFunc(row.Cells, func(c comparison.Cell) bool { return c.Difference != nil })
+	}
+	var tables []comparison.Table
+	for _, t := range d.Tables {
+		t.Rows = slices.DeleteFunc(slices.Clone(t.Rows), uncompared)
+		if len(t.Rows) > 0 {
+			tables = append(tables, t)
+		}
+	}
+	if len(tables) > 0 {
+		d.Tables = tables
+	}
+}
