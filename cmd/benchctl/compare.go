@@ -14,6 +14,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
@@ -49,15 +50,16 @@ setup, and a number selects an experiment. If you give more than two names, each
 becomes one group. Without A and B, compare takes the stores of the newest
 experiment, or of the one whose number you give.
 
-After the conclusion, each metric gets a table with the value of each group,
-its difference from the baseline (the first group) with a confidence interval,
-the p-value and a verdict. Use --notes for the parts that do not fit a terminal,
-and for the table of throughput if the conclusion already has its values.
+Before against after, and every gate, shows what differs between the groups, and
+then one table: the value of each group, its change from the baseline (the first
+group) with a confidence interval, and a verdict. The table has the throughput
+and the p99, and another metric if you name it or if it alone clearly changed.
+Use --notes for all metrics, with p-values and the repeats needed.
 The verdicts are:
 
-  better, worse  the interval excludes zero
-  equivalent     the interval lies within --margin
-  inconclusive   neither; the table shows how many repeats are needed
+  better, worse    the interval excludes zero
+  equivalent       the interval lies within --margin
+  no clear change  neither; --notes and JSON call it inconclusive
 
 Within an experiment, each run is compared with the baseline's run of the same
 repeat, which cancels the machine's performance drift. Neither group is called
@@ -289,7 +291,7 @@ func (a *app) compare(ctx context.Context, q results.Query, args []string, f com
 			err = report.WriteJSON(a.json, report.NewDifferences(r.Differences, r.ForJSON()))
 		}
 	case f.layout == "markdown":
-		err = report.MarkdownDifferences(a.stdout, r.Differences, r.Comparison)
+		err = a.terminalForSides(ctx, from, q, r).MarkdownDifferences(a.stdout, r.Differences, r.Comparison)
 	default:
 		wantsTables := a.allNotes || q.Explain || len(q.Criteria.Metrics)+len(q.Criteria.Thresholds) > 0
 		if !a.allNotes {
@@ -307,7 +309,7 @@ func (a *app) compare(ctx context.Context, q results.Query, args []string, f com
 				}
 			}
 		}
-		err = a.terminal().PrintDifferences(page, r.Differences, r.Comparison)
+		err = a.terminalForSides(ctx, from, q, r).PrintDifferences(page, r.Differences, r.Comparison)
 		if err == nil && len(q.Require) > 0 {
 			err = report.PrintTargets(page, r.Targets)
 		}
@@ -318,7 +320,37 @@ func (a *app) compare(ctx context.Context, q results.Query, args []string, f com
 	if len(q.Criteria.Thresholds) > 0 {
 		a.warnOfThresholds(r.Verdict)
 	}
-	return r.Err()
+	if f.asJSON || f.layout == "markdown" { // these usually go to a file, so the error is all that a log has
+		return r.Err()
+	}
+	return withoutResults(r)
+}
+
+// withoutResults returns the error of a comparison. That of a regression names only the thresholds, because the table has the results.
+func withoutResults(r *results.Result) error {
+	if !errors.Is(r.Err(), results.ErrRegression) || errors.Is(r.Err(), experiment.ErrViolated) {
+		return r.Err()
+	}
+	var exceeded []string
+	for _, result := range r.Verdict.Gate.With(comparison.GateRegressed) {
+		exceeded = append(exceeded, result.Threshold.String())
+	}
+	return fmt.Errorf("%w: %s", results.ErrRegression, strings.Join(slices.Compact(exceeded), ", "))
+}
+
+// terminalForSides is like terminal, and adds what a table of changes needs.
+func (a *app) terminalForSides(ctx context.Context, from *archive.Archive, q results.Query, r *results.Result) report.Terminal {
+	t := a.terminal()
+	t.Metrics = q.Criteria.Needs().Metrics
+	if q.Baseline != nil {
+		return t
+	}
+	report.Notes(a.stderr, "!", screens.ReadConditions(ctx, from, r.Comparison))
+	ids := r.Comparison.Experiments()
+	if len(ids) == 2 && len(r.Differences) == 1 && q.Other != nil && r.Differences[0].Sides[1].Blocks == 0 {
+		t.Plot = fmt.Sprintf("benchctl plot answers %d,%d%s", ids[0], ids[1], a.archiveFlag())
+	}
+	return t
 }
 
 // sameFile reports whether two paths refer to the same file.

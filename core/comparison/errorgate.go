@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
-const errorRate = "error-rate"
+const errorRate = metric.ErrorRate
 
 // defaultErrorRate applies to every operation for which a gate has no threshold on the error
 // rate, because latency and resource usage look better when requests fail.

@@ -21,55 +21,7 @@ import (
 // from the baseline. If there are two sides, they share a row. If there are more, each
 // side gets its own row, to limit the table's width.
 func Difference(d *comparison.Differences, t comparison.Table) Table {
-	return differenceTable(d, t, nil, false)
-}
-
-// isGate reports whether a page judges thresholds. Its tables are then in percent, as they are.
-func isGate(c *comparison.Comparison) bool { return c.Verdict != nil && c.Verdict.Gate != nil }
-
-func differenceTable(d *comparison.Differences, t comparison.Table, notes *footnotes, inPercent bool) Table {
-	against := func(row *comparison.Cells, side int) []string {
-		return differenceCells(comparison.Compared{Cell: &row.Cells[side], Of: d, Table: &t, Row: row, Side: side}, inPercent)
-	}
-	result := func(row *comparison.Cells, side int) []string {
-		cells := estimateCells(t.Unit, row.Cells[side].Estimate)
-		if notes == nil {
-			return cells
-		}
-		return notes.marked(cells, d.Workload, comparison.Part{Phase: row.Phase, Group: row.Group, Op: row.Op}, d.SeriesOf(row, side)...)
-	}
-	names := storename.Of(d.Workload.Runs)
-	sides := sideNames(d)
-	var table Table
-	for i, key := range d.Keys {
-		table.Columns = append(table.Columns, Column{selection.Short(key), numbers(t.Rows, i)})
-	}
-	table.Columns = append(table.Columns, Column{rowHeading(t), false})
-	difference := []Column{{"difference", inPercent}, intervalColumn, {"CI", true}, {"p", true}, {"of", false}, {"", false}}
-	if len(d.Sides) == 2 {
-		baseline, candidate := sides[0], sides[1]
-		if d.HasLongNames() {
-			baseline, candidate = "baseline", "candidate"
-		}
-		table.Columns = append(table.Columns, Column{baseline, true}, intervalColumn, Column{candidate, true}, intervalColumn)
-		table.Columns = append(table.Columns, difference...)
-		for _, row := range t.Rows {
-			table.Rows = append(table.Rows, slices.Concat(names.Values(d.Keys, row.Values), []string{row.Name}, result(row, 0), result(row, 1), against(row, 1)))
-		}
-		return table
-	}
-	table.Columns = append(table.Columns, Column{"side", false}, Column{t.Name, true}, intervalColumn)
-	table.Columns = append(table.Columns, difference...)
-	for _, row := range t.Rows {
-		named := append(names.Values(d.Keys, row.Values), row.Name)
-		for i := range row.Cells {
-			if i > 0 {
-				named = make([]string, len(named)) // do not repeat the row's name
-			}
-			table.Rows = append(table.Rows, slices.Concat(named, []string{sides[i]}, result(row, i), against(row, i)))
-		}
-	}
-	return table
+	return changeTableOf(d, nil).ofMetric(t)
 }
 
 // rowHeading returns the heading of the column that names the rows.
@@ -118,14 +70,24 @@ func differenceCells(c comparison.Compared, inPercent bool) []string {
 		p = format.Probability(c.Adjusted)
 	}
 	effect, interval := c.Lead()
+	verdict := leadVerdict(c)
 	if inPercent {
 		effect, interval = c.Change()
+		verdict = cellVerdict(*c.Cell, c.Of.Margin)
 	}
 	level := ""
 	if interval != "" && interval != format.NotEnoughData && c.Confidence > 0 {
 		level = format.Confidence(c.Confidence)
 	}
-	return []string{effect, interval, level, p, repeats(*d), cellVerdict(*c.Cell, c.Of.Margin)}
+	return []string{effect, interval, level, p, repeats(*d), verdict}
+}
+
+// leadVerdict never says better or worse, because a lead may have either side as its subject.
+func leadVerdict(c comparison.Compared) string {
+	if c.Absolute == nil && (c.Verdict == comparison.Better || c.Verdict == comparison.Worse) {
+		return "significant"
+	}
+	return cellVerdict(*c.Cell, c.Of.Margin)
 }
 
 // repeats formats the number of blocks or runs behind a difference.
@@ -196,7 +158,23 @@ func thresholdsTable(checked []comparison.Checked) document.Block {
 // MarkdownDifferences is like PrintDifferences but prints Markdown, for example for a pull
 // request.
 func MarkdownDifferences(w io.Writer, all []*comparison.Differences, c *comparison.Comparison) error {
-	return Terminal{}.differencesOverTime(all, c).Write(w, document.Markdown)
+	return Terminal{}.MarkdownDifferences(w, all, c)
+}
+
+// MarkdownDifferences is like [Terminal.PrintDifferences] but prints Markdown. A comparison of stores has all its notes.
+func (t Terminal) MarkdownDifferences(w io.Writer, all []*comparison.Differences, c *comparison.Comparison) error {
+	if !isChange(all, c) {
+		t.More = ""
+	}
+	return t.differencesOverTime(all, c).Write(w, document.Markdown)
+}
+
+// markdownThresholds returns the table of the thresholds that the user has asked for. The verdict may be nil.
+func markdownThresholds(v *comparison.FinalVerdict) document.Block {
+	if v == nil || v.Gate == nil || v.Experiment != 0 {
+		return nil
+	}
+	return document.Alternative{Markdown: thresholdsTable(v.Gate.Checked)}
 }
 
 // heading names a workload and its sides.
@@ -276,6 +254,11 @@ func computedCaveats(all []*comparison.Differences) []comparison.Caveat {
 		caveats = append(caveats, d.Caveats...)
 	}
 	return slices.DeleteFunc(caveats, func(c comparison.Caveat) bool { return c.Runs > 0 })
+}
+
+// caveatsOfSides takes the workloads' own caveats from the differences, which omit those that do not apply to their sides.
+func caveatsOfSides(all []*comparison.Differences, c *comparison.Comparison) []comparison.Caveat {
+	return append(computedCaveats(all), without(c.Caveats, func(caveat comparison.Caveat) bool { return caveat.Runs == 0 && caveat.Workload != "" })...)
 }
 
 // allNotes returns every note about a comparison of sides.

@@ -61,13 +61,12 @@ func gateTable(v *comparison.FinalVerdict) Table {
 	for _, status := range []comparison.GateStatus{comparison.GateRegressed, comparison.GateInconclusive, comparison.GatePassed} {
 		for _, r := range g.With(status) {
 			effect, interval := r.Change()
-			limit := r.Threshold.String()
 			perSecond := ""
 			if r.Table.Unit == comparison.PerSecond {
 				perSecond = "/s"
 			}
 			t.Rows = append(t.Rows, []string{v.Label(status), r.Name(), estimateCells(r.Table.Unit, r.Row.Cells[0].Estimate)[0] + perSecond,
-				estimateCells(r.Table.Unit, r.Estimate)[0] + perSecond, effect, interval, strings.TrimSpace(limit[strings.IndexAny(limit, "<>")+1:])})
+				estimateCells(r.Table.Unit, r.Estimate)[0] + perSecond, effect, interval, limitOf(r.Threshold)})
 		}
 	}
 	return t

@@ -295,12 +295,19 @@ func (p plainScreen) nextStep() document.Block {
 		return nextStep(p.all, []*comparison.Summary{s}, p.notes)
 	case len(p.sides) > 0 && s.Command != "" && !ranksAxis(s):
 		return suggestionsDocument([]comparison.Suggestion{{Text: "For a verdict:", Command: s.Command}})
-	case p.Plot == "" || len(p.Series) == 1 && len(p.Faults) == 0:
+	case len(p.Series) == 1 && len(p.Faults) == 0:
 		return nil
 	}
+	return p.plotCommand()
+}
+
+func (t Terminal) plotCommand() document.Block {
 	const label = "To draw it:"
-	if len(label+p.Plot) >= screenColumns {
-		return document.Compact{document.Paragraph(label), document.Command(p.Plot)}
+	switch {
+	case t.Plot == "":
+		return nil
+	case len(label+t.Plot) >= screenColumns:
+		return document.Compact{document.Paragraph(label), document.Command(t.Plot)}
 	}
-	return document.InlineCommand{Label: label, Command: p.Plot}
+	return document.InlineCommand{Label: label, Command: t.Plot}
 }

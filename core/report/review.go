@@ -370,8 +370,8 @@ func setupsTable(names storename.Names, setups []comparison.Setup) Table {
 	return t
 }
 
-// contrast returns the display names of the keys that define the sides.
-func contrast(d *comparison.Differences) string {
+// sideKeys returns the display names of the keys that define the sides.
+func sideKeys(d *comparison.Differences) string {
 	words := make([]string, len(d.By))
 	for i, key := range d.By {
 		words[i] = selection.Short(key)

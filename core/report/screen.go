@@ -39,11 +39,7 @@ func compactConclusion(s *comparison.Summary, table document.Block, notes *footn
 	unsaid := func(texts ...string) document.Sentences {
 		return slices.DeleteFunc(slices.Clone(texts), func(text string) bool { return text == "" || slices.Contains(said, text) })
 	}
-	var invalid document.Sentences
-	if len(s.Invalid) > 0 {
-		worst := merged(s.Invalid)[0]
-		invalid = document.Sentences{fmt.Sprintf("Invalid result: %s.%s", shortened(worst.text(false)), worst.remedy()), "For reference only:"}
-	}
+	invalid := stateInvalid(s)
 	above, scalings := splitFindings(s, notes.brevityOrNone())
 	above = append(above, unsaid(stateFailover(s))...)
 	guarantees := document.Sentences{s.Guarantees}
@@ -62,6 +58,15 @@ func compactConclusion(s *comparison.Summary, table document.Block, notes *footn
 		return document.Document{findings, optionalTable(rankMainTable, table), briefReplication(s, notes.brevityOrNone()), below}
 	}
 	return document.Document{findings, table, append(scalings, guarantees...), tablesDocument(slices.Concat(setupDetails(s), waitsTables(s))), unsaid(s.Notes...)}
+}
+
+// stateInvalid returns the warning that precedes the results of an invalid summary.
+func stateInvalid(s *comparison.Summary) document.Sentences {
+	if len(s.Invalid) == 0 {
+		return nil
+	}
+	worst := merged(s.Invalid)[0]
+	return document.Sentences{fmt.Sprintf("Invalid result: %s.%s", shortened(worst.text(false)), worst.remedy()), "For reference only:"}
 }
 
 // stateFailover names the compared stores that do not fail over by themselves, or returns "".

@@ -92,21 +92,3 @@ func qualifiedHeadline(s *comparison.Summary) string {
 	parts = append(parts, finding.Of(s).Qualifiers()...)
 	return strings.Join(slices.DeleteFunc(parts, func(text string) bool { return text == "" }), " ")
 }
-
-// differenceLayouts returns a table of differences, and a form for a narrow screen. That form puts
-// the interval and the verdict into the cell of the difference, and omits the p-value and the number of repeats.
-func differenceLayouts(wide Table, keys int) document.Block {
-	const effect, interval, level, verdict = 0, 1, 2, 5 // see differenceCells
-	first := len(wide.Columns) - verdict - 1
-	narrow := Table{Columns: append(slices.Clone(wide.Columns[:first]), Column{Name: "difference"})}
-	for _, row := range wide.Rows {
-		cells := row[first:]
-		text := cells[effect]
-		if cells[interval] != "" {
-			text += " (" + phrase.If(cells[level] != "", cells[level]+" CI ") + cells[interval] + ")"
-		}
-		text += phrase.If(text != "" && cells[verdict] != "", "; ") + cells[verdict]
-		narrow.Rows = append(narrow.Rows, append(slices.Clone(row[:first]), text))
-	}
-	return document.Layouts{wide.keyedBlock(keys), narrow.keyedBlock(keys)}
-}

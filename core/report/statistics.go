@@ -21,7 +21,7 @@ func primaryTable(d *comparison.Differences) comparison.Table {
 func statistics(d *comparison.Differences) Section {
 	first := primaryTable(d)
 	s := Section{Title: "Statistical details", Under: true, Collapsed: "Differences, p-values and repeats needed",
-		Text: []string{fmt.Sprintf("Each %s against %s.", contrast(d), sideNames(d)[0])}}
+		Text: []string{fmt.Sprintf("Each %s against %s.", sideKeys(d), sideNames(d)[0])}}
 	summary := summaryOf(d)
 	s.Tables = slices.Concat(setupDetails(summary), waitsTables(summary), limitsTable(summary))
 	if !bySetup(summary) && casesShown(summary) < len(summary.Ranking) {
@@ -51,14 +51,14 @@ func Verdict(d *comparison.Differences, t comparison.Table) Table {
 	for i, key := range d.Keys {
 		table.Columns = append(table.Columns, Column{selection.Short(key), numbers(t.Rows, i)})
 	}
-	table.Columns = append(table.Columns, Column{rowHeading(t), false}, Column{contrast(d), false}, Column{"verdict", false}, Column{"difference", false}, Column{"interval", false}, Column{"confidence", true},
+	table.Columns = append(table.Columns, Column{rowHeading(t), false}, Column{sideKeys(d), false}, Column{"verdict", false}, Column{"difference", false}, Column{"interval", false}, Column{"confidence", true},
 		Column{averagesOf(t).Singular(), true}, Column{"of " + sides[0], true}, Column{"p", true}, Column{"repeats", false})
 	for _, row := range t.Rows {
 		for i, cell := range row.Cells {
 			if i == 0 || cell.Estimate.N == 0 && row.Cells[0].Estimate.N == 0 {
 				continue
 			}
-			said := differenceCells(comparison.Compared{Cell: &cell, Of: d, Table: &t, Row: row, Side: i}, false)
+			said := differenceCells(comparison.Compared{Cell: &cell, Of: d, Table: &t, Row: row, Side: i}, !comparesStores(d))
 			table.Rows = append(table.Rows, append(names.Values(d.Keys, row.Values), row.Name, sides[i], said[5], said[0], said[1], said[2],
 				estimateCells(t.Unit, cell.Estimate)[0], estimateCells(t.Unit, row.Cells[0].Estimate)[0], said[3], said[4]))
 		}

@@ -250,6 +250,10 @@ func (t Terminal) differencesOverTime(all []*comparison.Differences, c *comparis
 		}
 		return tables[i].Reference == "" && hasTestedResult(d)
 	}
+	addsNothing := func(table *overtime.Table) bool { return len(table.Rows) <= 2 && table.Reference == "" }
+	if isChange(all, c) && len(without(tables, addsNothing)) == 0 && slices.ContainsFunc(all, needed) {
+		opening = nil
+	}
 	if opening == nil || t.More == "" || slices.ContainsFunc(all, needed) {
 		return renamerOf(c).Document(opening, t.differences(all, c))
 	}
@@ -268,14 +272,11 @@ func (t Terminal) differences(all []*comparison.Differences, c *comparison.Compa
 	if len(divided.searched) > 0 {
 		return t.differencesWithSearches(all, c, divided.searched, divided.ranked)
 	}
-	doc := document.Document{verdictWithNotes(c.Verdict), omittedSearches(c)}
-	if v := c.Verdict; v != nil && v.Gate != nil && v.Experiment == 0 {
-		doc.Add(document.Alternative{Markdown: thresholdsTable(v.Gate.Checked)})
+	if t.More != "" && isChange(all, c) {
+		return t.changes(all, c)
 	}
-	// The workloads' own caveats come from the differences, which omit those that do not
-	// apply to their sides.
-	caveats := slices.DeleteFunc(slices.Clone(c.Caveats), func(caveat comparison.Caveat) bool { return caveat.Runs == 0 && caveat.Workload != "" })
-	caveats = append(computedCaveats(all), caveats...)
+	doc := document.Document{verdictWithNotes(c.Verdict), omittedSearches(c), markdownThresholds(c.Verdict)}
+	caveats := caveatsOfSides(all, c)
 	details := len(methodNotes(all))
 	if !slices.ContainsFunc(all, hasTestedResult) { // the tables already say how many repeats are needed
 		before := len(caveats)
@@ -293,7 +294,13 @@ func (t Terminal) differences(all []*comparison.Differences, c *comparison.Compa
 			table = supportingBlock(summary, notes)
 		}
 		var section document.Document
-		section.Add(document.Heading(2, heading(d)), document.Alternative{
+		changes := changeTableOf(d, notes)
+		section.Add(document.Heading(2, heading(d)))
+		if isChange(all, c) {
+			changes.asLeads = false
+			section.Add(differsTable(changes.differs(), changes.sides))
+		}
+		section.Add(document.Alternative{
 			Text: compactConclusion(summary, table, notes, said), Markdown: document.Document{conclusionOf(summary, said).document(), table, tablesDocument(waitsTables(summary))}})
 		said = append(append(said, summary.Notes...), summary.Basis)
 		section.Add(document.Paragraph(pipeliningNote(d.Workload)), explanations(d))
@@ -302,11 +309,7 @@ func (t Terminal) differences(all []*comparison.Differences, c *comparison.Compa
 			if len(d.Sides) > 2 {
 				keys++ // each side has a row
 			}
-			cells := differenceTable(d, table, notes, isGate(c))
-			block := cells.keyedBlock(keys)
-			if notes != nil {
-				block = differenceLayouts(cells, keys)
-			}
+			block := changes.ofMetric(table).keyedBlock(keys)
 			section.Add(optionalTable(rankTable, document.Document{document.Caption{Title: table.Name, Rest: ": " + table.Help}, block}))
 		}
 		doc.Add(workloadSection(summary, len(all) > 1, section))

@@ -23,13 +23,20 @@ func IsAxis(key string) bool {
 // Heading names the stores of a workload, and the main conditions that all its series have in common. If the runs
 // come from several experiments, it also names the workload and the experiments of each store.
 func Heading(l *comparison.Workload) string {
+	isSeparate := selection.Varies(l.Runs, "experiment")
+	return heading(l, isSeparate, isSeparate)
+}
+
+// HeadingOfSides is like [Heading], above a table that names the sides. It always names the workload, and never the experiments.
+func HeadingOfSides(l *comparison.Workload) string { return heading(l, true, false) }
+
+func heading(l *comparison.Workload, namesWorkload, namesExperiments bool) string {
 	l = withUnits(l)
 	all := Of(l)
 	rate := l.Runs[0].Params["rate"]
-	isSeparate := selection.Varies(l.Runs, "experiment")
 	for i, f := range all {
 		runs := slices.DeleteFunc(slices.Clone(l.Runs), func(r *comparison.Run) bool { return r.Store != f.Store })
-		if f.Kind == Version && isSeparate {
+		if f.Kind == Version && namesExperiments {
 			all[i].Text += " (" + nameExperiments(runs) + ")"
 		}
 		if f.Kind == Mix && describeShare(l, "rate") != "" && offersInTotal(l, rate) {
@@ -49,7 +56,7 @@ func Heading(l *comparison.Workload) string {
 	all = slices.DeleteFunc(all, func(f Fact) bool { return f.Text == "" || varied[f.Kind] })
 	subject := finding.List(all.Texts(Version, Settings)) + phrase.If(all.Only(Nodes) != nil, " on "+all.Phrase(Nodes))
 	rest := phrase.JoinNames(
-		phrase.If(isSeparate, l.Ref()),
+		phrase.If(namesWorkload, l.Ref()),
 		all.Phrase(Threads, Connections, Mix, Values),
 		phrase.If(writesWithFsync(l), "writes with fsync"),
 		all.Phrase(Reads, Emulated, Memory, Members),

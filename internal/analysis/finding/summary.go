@@ -121,7 +121,7 @@ func (s *Summary) Statements() []Statement {
 		all = append(all, Statement{Text: Capitalize(a.clause(false))})
 	}
 	if s.Stopping != nil {
-		all = append(all, Statement{Text: s.Stopping.sentence()})
+		all = append(all, Statement{Text: s.Stopping.Sentence()})
 	}
 	for i := range all {
 		all[i].Text += "."
@@ -177,7 +177,8 @@ type Stopping struct {
 	Decided bool
 }
 
-func (s Stopping) sentence() string {
+// Sentence says when the experiment stopped, without a full stop.
+func (s Stopping) Sentence() string {
 	text := "The experiment was to repeat until decided, and has %s of at most %d repeats; the verdict allows for its interim analyses"
 	if s.Decided && slices.Min(s.Repeats) < s.Limit {
 		text = "The experiment stopped early, after %s of at most %d repeats; the verdict allows for that"

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
@@ -14,7 +15,8 @@ import (
 // OmitRepeatedThroughput removes the table of throughput if the conclusion's table of setups has its results.
 func OmitRepeatedThroughput(d *comparison.Differences) {
 	s := d.Workload.Summary
-	if s == nil || s.Differences != d || slices.Contains(d.By, "experiment") {
+	sameStores := slices.Contains(d.Keys, "store") || !selection.Varies(d.Workload.Runs, "store")
+	if s == nil || s.Differences != d || slices.Contains(d.By, "experiment") || sameStores {
 		return
 	}
 	_, bySetup := finding.Of(s).Claim.(finding.Setups)

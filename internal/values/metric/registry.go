@@ -90,7 +90,7 @@ var registry = []Metric{
 	freshness(Staleness, "p99 staleness", StaleAge, Nanoseconds, "99th percentile of the time from the overwrite to a stale read"),
 	freshness(StalenessMax, "max staleness", StaleAge, Nanoseconds, "longest time from the overwrite to a stale read"),
 
-	{Name: "error-rate", Aliases: []string{"error_rate"}, Label: "error rate", Short: "error rate", Help: "failed operations as a percentage of all operations",
+	{Name: ErrorRate, Aliases: []string{"error_rate"}, Label: "error rate", Short: "error rate", Help: "failed operations as a percentage of all operations",
 		Group: Errors, Unit: Fraction, Better: Lower, Scope: Operation, Benchfmt: "failed/op", Columns: []string{"ops", "errors"},
 		Value: func(in Input) (float64, bool) {
 			return float64(in.Errors) / float64(max(in.Ops+in.Errors, 1)), in.Ops+in.Errors > 0
@@ -213,3 +213,6 @@ func StoppedWrites(f record.Fault) bool {
 
 // Memory is the name of the metric for the servers' peak memory.
 const Memory = "memory"
+
+// ErrorRate names the fraction of operations that failed.
+const ErrorRate = "error-rate"
