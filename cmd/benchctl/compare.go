@@ -55,6 +55,8 @@ then one table: the value of each group, its change from the baseline (the first
 group) with a confidence interval, and a verdict. The table has the throughput
 and the p99, and another metric if you name it or if it alone clearly changed.
 Use --notes for all metrics, with p-values and the repeats needed.
+Stores from separate experiments get one table of ratios if their runs are too
+few for a test.
 The verdicts are:
 
   better, worse    the interval excludes zero

@@ -32,7 +32,8 @@ func (a *app) reportCommand() *cobra.Command {
 		Long: `Print one table that sets the stores side by side, from the newest execution of
 compare-stores and the newest sizing. For other runs, or if SELECT picks one
 experiment or lists others, print the results of each workload as a table,
-followed by the most severe warnings.
+followed by the most severe warnings. If SELECT names stores, print the workload
+that compares them, and name the others, which --notes adds.
 With -o, write a report with slides and an appendix to a directory, as a single
 HTML file and as Markdown.
 

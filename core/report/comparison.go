@@ -14,7 +14,6 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -54,13 +53,7 @@ func answersTable(l *comparison.Workload) estimatesTable {
 		figures = slices.Insert(figures, i, workload.FigureThroughput)
 	}
 	m := measurements{Workload: l, lines: linesOf(l, slices.Contains(figures, workload.FigureThroughput))}
-	var rows []measuredRow
-	for _, s := range l.Series {
-		for line := range m.lines {
-			rows = append(rows, measuredRow{series: s, line: line})
-		}
-	}
-	t := tableOf(rows)
+	t := tableOf(m.allRows())
 	m.addKeys(t, l.Keys, false)
 	m.addOperations(t)
 	var estimates estimatesTable
@@ -79,13 +72,56 @@ func answersTable(l *comparison.Workload) estimatesTable {
 	return estimates
 }
 
-// keyColumns starts a table with the columns that distinguish the series.
-func keyColumns(l *comparison.Workload) (t Table) {
-	for i, key := range l.Keys {
-		t.Columns = append(t.Columns, Column{selection.Short(key), numeric(l.Series, i)})
+// allRows returns each line of each series.
+func (m measurements) allRows() (rows []measuredRow) {
+	for _, s := range m.Series {
+		for line := range m.lines {
+			rows = append(rows, measuredRow{series: s, line: line})
+		}
 	}
-	return t
+	return rows
 }
+
+// latencies returns the table of percentiles by series and operation.
+func latencies(l *comparison.Workload) (estimates estimatesTable) {
+	m := measurements{Workload: l, lines: l.Parts}
+	figures := []workload.Figure{workload.FigureP50, workload.FigureP90, workload.FigureP99, workload.FigureP999, workload.FigureMax}
+	t := tableOf(without(m.allRows(), func(r measuredRow) bool {
+		return !slices.ContainsFunc(figures, func(f workload.Figure) bool { return r.series.Answer(f, l.Parts[r.line]).N > 0 })
+	}))
+	m.addKeys(t, l.Keys, true)
+	m.addOperations(t)
+	for _, f := range figures {
+		t.add(Column{figureHeading(f), true}, func(r measuredRow) string { return joined(estimates.cells(f, r.series.Answer(f, l.Parts[r.line]))) })
+	}
+	estimates.Table = t.Table
+	return estimates
+}
+
+// usageTable returns the table of the servers' resource usage by series and phase.
+func usageTable(l *comparison.Workload) Table {
+	m := measurements{Workload: l, lines: make([]comparison.Part, len(l.Phases))}
+	cost := func(r measuredRow) comparison.Cost { return r.series.Cost(l.Phases[r.line]) }
+	hasBusiest := func(r measuredRow) bool { return cost(r).NodeCPU.N > 0 }
+	t := tableOf(without(m.allRows(), func(r measuredRow) bool { return !cost(r).Known() && !hasBusiest(r) }))
+	m.addKeys(t, l.Keys, true)
+	t.add(Column{Name: "phase"}, func(r measuredRow) string { return l.Phases[r.line] })
+	t.add(Column{"CPU time per op", true}, func(r measuredRow) string { return joined(estimateCells(comparison.Nanoseconds, cost(r).CPU)) })
+	t.add(Column{"memory", true}, func(r measuredRow) string {
+		setting := r.series.Rows[0].ReservedMemory()
+		return joined(estimateCells(comparison.Bytes, cost(r).Memory)) + phrase.If(setting != "", " with "+setting)
+	})
+	t.add(Column{"written per op", true}, func(r measuredRow) string { return joined(estimateCells(comparison.Bytes, cost(r).Written)) })
+	if slices.ContainsFunc(t.rows, hasBusiest) {
+		t.add(Column{"busiest node's CPU time per op", true}, func(r measuredRow) string {
+			return joined(estimateCells(comparison.Nanoseconds, cost(r).NodeCPU))
+		})
+	}
+	return t.Table
+}
+
+// joined combines a value and its interval into one cell.
+func joined(cells []string) string { return strings.TrimRight(strings.Join(cells, " "), " ") }
 
 // metricCells formats a value and, if it is measured rather than configured, its interval.
 func metricCells(f workload.Figure, e stats.Estimate) []string {

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/storename"
@@ -24,7 +25,9 @@ func Faults(l *comparison.Workload) Table { return faultsTable(l).Table }
 
 func faultsTable(l *comparison.Workload) estimatesTable {
 	t := estimatesTable{Table: Table{Columns: []Column{{"fault", false}}}}
-	t.Columns = append(t.Columns, keyColumns(l).Columns...)
+	for i, key := range l.Keys {
+		t.Columns = append(t.Columns, Column{selection.Short(key), numeric(l.Series, i)})
+	}
 	t.Columns = append(t.Columns, Column{"outage", true}, intervalColumn, Column{"usual", true}, Column{"thread outage", true}, intervalColumn, Column{"recovery time", true}, intervalColumn, Column{"time lost", true}, intervalColumn)
 	done := hasMaintenance(l)
 	if done {

@@ -272,7 +272,7 @@ func (y overTimeLayout) leadCell(row overtime.Row, op overtime.Operation, rival 
 		ahead = rival
 	}
 	text := phrase.If(y.soleLeader(op, rival) == "", storename.Label(ahead)+" ") + r.Factor()
-	interval := setupLayout{}.interval(r)
+	interval := r.ShortInterval()
 	switch {
 	case !r.Bounded():
 		return text + " (too few runs)"

@@ -32,8 +32,7 @@ type plainScreen struct {
 // if their runs are too few for a verdict.
 func isPlain(c *comparison.Comparison) bool {
 	if len(c.Workloads) == 1 && c.Workloads[0].Summary != nil && finding.Of(c.Workloads[0].Summary).Omitted != nil {
-		l := c.Workloads[0]
-		return !hasVerdict(l.Summary) && !slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Origin != nil })
+		return !hasVerdict(c.Workloads[0].Summary) && !hasImports(c.Workloads[0])
 	}
 	if len(c.Workloads) == 0 || len(c.SelectedOf()) != 1 || c.Verdict != nil && c.Verdict.Gate != nil {
 		return false
@@ -91,12 +90,10 @@ func (t Terminal) plain(c *comparison.Comparison, withTargets bool) document.Blo
 		findings = append(findings, finding.Of(s).StateAnomalies()...)
 	}
 	findings = append(findings, stateFailover(s), phrase.If(!s.LikeForLike(), s.Guarantees))
-	if finding.Of(s).Omitted == nil || len(s.Changes) > 0 {
+	if finding.Of(s).Omitted == nil || len(s.Changes) > 0 { // otherwise the heading and the last line name the runs
 		findings = append(findings, s.Basis)
 	}
-	if finding.Of(s).Omitted != nil {
-		findings = append(findings, s.OtherFindings()...)
-	}
+	findings = append(findings, s.OtherFindings()...)
 	var targets document.Block
 	if withTargets && len(c.Targets) > 0 {
 		targets = optionalTable(rankNextStep, briefTargets(c, t.More))

@@ -270,65 +270,6 @@ func (r Review) differences(l *comparison.Workload) *comparison.Differences {
 	return nil
 }
 
-// latencies returns the table of percentiles by series and operation.
-func latencies(l *comparison.Workload) estimatesTable {
-	t := estimatesTable{Table: keyColumns(l)}
-	t.Columns = append(t.Columns, Column{"op", false})
-	figures := []workload.Figure{workload.FigureP50, workload.FigureP90, workload.FigureP99, workload.FigureP999, workload.FigureMax}
-	for _, f := range figures {
-		t.Columns = append(t.Columns, Column{metric.Of(f).Heading, true})
-	}
-	names := storename.Of(l.Runs)
-	for _, s := range l.Series {
-		for _, part := range l.Parts {
-			row := append(names.Values(l.Keys, s.Values), part.Name)
-			known := false
-			for _, f := range figures {
-				e := s.Answer(f, part)
-				known = known || e.N > 0
-				row = append(row, joined(t.cells(f, e)))
-			}
-			if known {
-				t.Rows = append(t.Rows, row)
-			}
-		}
-	}
-	return t
-}
-
-// usageTable returns the table of the servers' resource usage by series and phase.
-func usageTable(l *comparison.Workload) Table {
-	t := keyColumns(l)
-	t.Columns = append(t.Columns, Column{"phase", false}, Column{"CPU time per op", true}, Column{"memory", true}, Column{"written per op", true})
-	withBusiest := slices.ContainsFunc(l.Series, func(s *comparison.Series) bool {
-		return slices.ContainsFunc(l.Phases, func(phase string) bool { return s.Cost(phase).NodeCPU.N > 0 })
-	})
-	if withBusiest {
-		t.Columns = append(t.Columns, Column{"busiest node's CPU time per op", true})
-	}
-	names := storename.Of(l.Runs)
-	for _, s := range l.Series {
-		for _, phase := range l.Phases {
-			if c := s.Cost(phase); c.Known() || c.NodeCPU.N > 0 {
-				memory := joined(estimateCells(comparison.Bytes, c.Memory))
-				if setting := s.Rows[0].ReservedMemory(); setting != "" {
-					memory += " with " + setting
-				}
-				row := append(names.Values(l.Keys, s.Values), phase, joined(estimateCells(comparison.Nanoseconds, c.CPU)),
-					memory, joined(estimateCells(comparison.Bytes, c.Written)))
-				if withBusiest {
-					row = append(row, joined(estimateCells(comparison.Nanoseconds, c.NodeCPU)))
-				}
-				t.Rows = append(t.Rows, row)
-			}
-		}
-	}
-	return t
-}
-
-// joined combines a value and its interval into one cell.
-func joined(cells []string) string { return strings.TrimRight(strings.Join(cells, " "), " ") }
-
 // tableTitle returns the section title for a workload's result table.
 func tableTitle(l *comparison.Workload) string {
 	if slices.Equal(l.Answers.Figures, []workload.Figure{workload.FigurePerThread}) {

@@ -207,11 +207,6 @@ func milliseconds(ns float64) string {
 	return format.Number(ms)
 }
 
-// interval formats a ratio's confidence interval in parentheses, after a space.
-func (y setupLayout) interval(r finding.Ratio) string {
-	return phrase.If(!y.noIntervals, r.ShortInterval())
-}
-
 // gap compares a store with the first of a ranking.
 func (y setupLayout) gap(c *finding.Case, store int) string {
 	if c == nil {
@@ -223,15 +218,16 @@ func (y setupLayout) gap(c *finding.Case, store int) string {
 		return phrase.If(slices.ContainsFunc(c.Outsiders, is), "not comparable")
 	}
 	text, r := finding.StateRatio(finding.Of(y.summary).Metric, c.Rivals[i].Ratio, y.StoreNames.Name(y.Stores[store]), y.StoreNames.Name(y.Stores[c.Leader]))
+	interval := phrase.If(!y.noIntervals, r.ShortInterval())
 	switch {
 	case r.Outcome == finding.Equivalent:
 		return "tied"
 	case r.Outcome == finding.Differs:
-		return text + y.interval(r)
+		return text + interval
 	case !r.Bounded():
 		return "too few runs"
 	}
-	return "no clear difference" + y.interval(r)
+	return "no clear difference" + interval
 }
 
 // text returns the table for a terminal, with the titles between its rows.
@@ -268,7 +264,7 @@ func (y setupLayout) caption() string {
 	if slices.Max(y.runs) == 1 {
 		text = "Results of one run"
 	}
-	text += phrase.If(y.hasImports(), " with imported data")
+	text += phrase.If(hasImports(y.summary.Differences.Workload), " with imported data")
 	latency := slices.ContainsFunc(y.shownFigures(), workload.Figure.OfLatency)
 	text += phrase.If(y.compact && latency, ", latency in ms")
 	combined := slices.ContainsFunc(y.lines, func(l setupLine) bool { return l.result != nil && l.result.Combined })
@@ -297,7 +293,7 @@ func (y setupLayout) averages() (kinds average.Kinds) {
 
 // lacksLatency reports whether a measured store has a throughput, but not each of the latencies.
 func (y setupLayout) lacksLatency() bool {
-	if y.hasImports() {
+	if hasImports(y.summary.Differences.Workload) {
 		return false // an import may simply omit a percentile
 	}
 	lacks := func(values lineValues) bool {
@@ -339,6 +335,6 @@ func (v *setupValues) showsWatches() bool {
 	return slices.ContainsFunc(v.MainSetup().Results, func(r finding.SetupResult) bool { return r.Operations[0].Op == sample.OpWatch.String() })
 }
 
-func (v *setupValues) hasImports() bool {
-	return slices.ContainsFunc(v.summary.Differences.Workload.Runs, func(r *comparison.Run) bool { return r.Origin != nil })
+func hasImports(l *comparison.Workload) bool {
+	return slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Origin != nil })
 }
