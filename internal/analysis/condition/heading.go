@@ -20,11 +20,12 @@ func IsAxis(key string) bool {
 	return strings.HasPrefix(key, selection.ParamPrefix) || slices.Contains(amounts, key)
 }
 
-// Heading names the stores of a workload, and the main conditions that all its series have in common. If the runs
-// come from several experiments, it also names the workload and the experiments of each store.
+// Heading names the stores of a workload, and the main conditions that all its series have in common. If several
+// experiments are selected, it also names the workload and the experiments of each store.
 func Heading(l *comparison.Workload) string {
 	isSeparate := selection.Varies(l.Runs, "experiment")
-	return heading(l, isSeparate, isSeparate)
+	isOneOfSeveral := isSeparate || l.Summary != nil && finding.Of(l.Summary).Omitted != nil
+	return heading(l, isOneOfSeveral, isSeparate)
 }
 
 // HeadingOfSides is like [Heading], above a table that names the sides. It always names the workload, and never the experiments.

@@ -147,7 +147,8 @@ func narrow(r *results.Result, shown []*comparison.Workload, hidden []string) {
 	}
 	c.Caveats = slices.DeleteFunc(slices.Clone(c.Caveats), func(caveat comparison.Caveat) bool {
 		ofWorkloads := caveat.Workload != "" || caveat.Runs > 0
-		return ofWorkloads && caveat.Code != warning.RunCorrupt.Code
+		ofHidden := len(hidden) > 0 && caveat.Code == warning.WorkloadNotCompared.Code
+		return ofHidden || ofWorkloads && caveat.Code != warning.RunCorrupt.Code
 	})
 	for _, l := range c.Workloads {
 		c.Caveats = append(c.Caveats, l.Caveats...)

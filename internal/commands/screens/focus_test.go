@@ -6,10 +6,12 @@ import (
 	"testing"
 	"time"
 
+	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/stats"
 )
 
 // execution describes an experiment that ran each store with each number of threads.
@@ -53,6 +55,21 @@ func shortAnswer(t *testing.T, selected string, executions []execution) string {
 	return strings.Join(strings.Fields(out.String()), " ")
 }
 
+func TestOnlyComparedRowsAreShown(t *testing.T) {
+	compared := &comparison.Cells{Cells: []comparison.Cell{{}, {Difference: &stats.Difference{}}}}
+	oneSided := &comparison.Cells{Cells: make([]comparison.Cell, 2)}
+	d := &comparison.Differences{Tables: []comparison.Table{{Rows: []*comparison.Cells{oneSided}}}}
+	OmitUncompared(d)
+	if len(d.Tables) != 1 {
+		t.Fatal("the only table was removed")
+	}
+	d.Tables = append(d.Tables, comparison.Table{Rows: []*comparison.Cells{oneSided, compared}})
+	OmitUncompared(d)
+	if len(d.Tables) != 1 || len(d.Tables[0].Rows) != 1 || d.Tables[0].Rows[0] != compared {
+		t.Errorf("the tables are %+v", d.Tables)
+	}
+}
+
 func TestAShortAnswerTalksOnlyAboutWhatItShows(t *testing.T) {
 	const stores = "store:etcd,redis"
 	sweep := []int{1, 8, 32}
@@ -70,6 +87,7 @@ func TestAShortAnswerTalksOnlyAboutWhatItShows(t *testing.T) {
 		"separate commands": {stores, []execution{etcd, redis, other},
 			`^etcd \(experiment 1\) and Redis \(experiment 2\) .* ÷ etcd .* 32,001 .* 64,001 .* 2\.00 .*too few for a verdict.* Not shown: b@1 \(--notes\)\.$`,
 			`777|Experiment \d`},
+		"one experiment":          {stores, []execution{agreeing, other}, `^etcd and Redis on 1 node: a@1, .* experiment 1\. Not shown: b@1 `, `777`},
 		"a verdict":               {stores, []execution{repeated, other}, `as fast as etcd.* Not shown: b@1 `, `777`},
 		"no store is named":       {"nodes:1", []execution{etcd, redis, other}, `777`, `Not shown|Experiment \d`},
 		"listed experiments":      {stores + " experiment:1,2,3", []execution{etcd, redis, other}, `777`, `Not shown`},
