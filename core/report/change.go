@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
 	"github.com/benchctl/benchctl/internal/views/document"
@@ -120,18 +121,30 @@ func (t changeTable) section(s *comparison.Summary, named, said []string) docume
 		document.Compact{document.Sentences(findings), stateInvalid(s)},
 		optionalTable(rankMainTable, t.build(rows, "", t.nameResult).unsplit()),
 		explanations(t.Differences),
-		document.Compact{t.describeRows(rows, s), document.Paragraph(t.alsoWorse(omitted)), document.Paragraph(pipeliningNote(t.Workload))},
+		document.Compact{t.describeRows(rows, finding.Of(s)), document.Paragraph(t.alsoWorse(omitted)), document.Paragraph(pipeliningNote(t.Workload))},
 	}
+}
+
+// optionChanges returns the table of changes if the experiment has swept an option of one store, or else nil.
+func (p plainScreen) optionChanges() document.Block {
+	d := p.summary.Differences
+	if len(d.By) != 1 || !strings.HasPrefix(d.By[0], selection.OptionPrefix) || bySetup(p.summary) || comparesStores(d) {
+		return nil
+	}
+	// The summary has compared only the primary metric.
+	own := comparison.Comparison{Workloads: []*comparison.Workload{d.Workload}}
+	all, err := comparison.Criteria{Margin: d.Margin}.Split(&own, d.By, d.Sides[0].Name)
+	if err != nil || len(all) != 1 {
+		return nil
+	}
+	t := changeTableOf(all[0], p.notes)
+	rows, _ := t.mainRows(strings.Split(p.Terminal.Metrics, ","))
+	t.sides = document.Map(t.sides, func(side string) string { return phrase.If(len(t.sides) == 2, sideKeys(d)+" ") + side })
+	return document.Compact{t.build(rows, "", t.nameResult).unsplit(), t.describeRows(rows, &finding.Summary{})}
 }
 
 // unsplit is like [Table.whole], in both formats.
 func (t Table) unsplit() document.Block {
-	for i := len(t.Columns) - 1; i >= 0; i-- {
-		if t.Columns[i] == intervalColumn && !t.isInterval(i) {
-			t.Columns = slices.Delete(t.Columns, i, i+1)
-			t.Rows = document.Map(t.Rows, func(row []string) []string { return slices.Delete(row, i, i+1) })
-		}
-	}
 	return document.Alternative{Text: t.whole(), Markdown: t.withIntervalsJoined(false)}
 }
 
@@ -177,7 +190,7 @@ func (t changeTable) shortNames(differs []contrast.Row) []string {
 }
 
 // describeRows says what the values and the intervals of some rows are.
-func (t changeTable) describeRows(rows []metricRow, s *comparison.Summary) document.Sentences {
+func (t changeTable) describeRows(rows []metricRow, found *finding.Summary) document.Sentences {
 	var runs []int
 	var levels []float64
 	var kinds average.Kinds
@@ -206,8 +219,8 @@ func (t changeTable) describeRows(rows []metricRow, s *comparison.Summary) docum
 	if slices.Max(runs) > 1 {
 		text = finding.Capitalize(kinds.Plural()) + " of " + finding.CountRange(runs) + " runs"
 	}
-	limits := finding.Of(s).Limits
-	if cores := finding.Of(s).SharedCores; cores > 0 {
+	limits := found.Limits
+	if cores := found.SharedCores; cores > 0 {
 		text += " on " + format.Count(cores, "shared core")
 		limits = ""
 	}
@@ -227,7 +240,7 @@ func (t changeTable) describeRows(rows []metricRow, s *comparison.Summary) docum
 		order = "A change pairs the runs of each repeat, so it can differ from the values' ratio."
 	}
 	lines := document.Sentences{text, limits, order}
-	if stopping := finding.Of(s).Stopping; stopping != nil {
+	if stopping := found.Stopping; stopping != nil {
 		lines = append(lines, stopping.Sentence()+".")
 	}
 	return without(lines, func(line string) bool { return line == "" })

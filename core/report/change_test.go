@@ -85,6 +85,23 @@ func TestTableOfChanges(t *testing.T) {
 	}
 }
 
+func TestASweepOfAnOptionHasTheTableOfChanges(t *testing.T) {
+	var records []comparisontest.Record
+	for repeat := range 6 {
+		for i, batch := range []string{"1", "10", "100"} {
+			records = append(records, comparisontest.Record{
+				Run: int64(len(records) + 1), Experiment: 1, Repeat: repeat, Store: "a", Nodes: 1, Threads: 4, Phase: "set", Op: "set", Ops: 10_000,
+				Options: map[string]string{"batch": batch}, Throughput: float64((i + 1) * (1000 + repeat)), P99: time.Duration((i + 1) * (1e6 + repeat)),
+			})
+		}
+	}
+	_, screen := printScreen(t, records, 80)
+	want := regexp.MustCompile(`(?s)batch +value +change\nset/s +1 .*\n +10 +2,005 +\+100 % [^\n]*better\n.*set p99 .* 100 +3.00 ms +\+200 % [^\n]*worse\n`)
+	if !want.MatchString(screen) || strings.Contains(screen, "as fast") {
+		t.Errorf("no match for %s in:\n%s", want, screen)
+	}
+}
+
 func TestSignedChange(t *testing.T) {
 	for want, d := range map[string]stats.Difference{
 		"−54 % (−61 to −47)":      {Effect: -0.536, Low: -0.605001, High: -0.472},

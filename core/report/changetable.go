@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
@@ -53,39 +54,48 @@ func (t changeTable) ofMetric(table comparison.Table) Table {
 }
 
 // build returns a table of some rows. Two sides share a line. Of more sides, each has its own, to limit the width.
-func (t changeTable) build(rows []metricRow, heading string, name func(metricRow) string) (out Table) {
+func (t changeTable) build(rows []metricRow, heading string, name func(metricRow) string) Table {
+	type line struct {
+		metricRow
+		side    int
+		isFirst bool
+	}
+	var lines []line
+	for _, r := range rows {
+		for side := range t.Sides {
+			if len(t.Sides) != 2 || side == 1 {
+				lines = append(lines, line{r, side, len(t.Sides) == 2 || side == 0})
+			}
+		}
+	}
+	out := tableOf(lines)
+	names := storename.Of(t.Workload.Runs)
 	for i, key := range t.Keys {
 		hasText := slices.ContainsFunc(rows, func(r metricRow) bool { return !isNumber(r.Values[i]) })
-		out.Columns = append(out.Columns, Column{selection.Short(key), !hasText})
+		out.add(Column{selection.Short(key), !hasText}, func(l line) string { return phrase.If(l.isFirst, names.Values(t.Keys, l.Values)[i]) })
 	}
-	out.Columns = append(out.Columns, Column{Name: heading})
+	out.add(Column{Name: heading}, func(l line) string { return phrase.If(l.isFirst, name(l.metricRow)) })
 	if len(t.Sides) == 2 {
-		out.Columns = append(out.Columns, Column{t.sides[0], true}, intervalColumn, Column{t.sides[1], true}, intervalColumn)
+		for side, name := range t.sides {
+			out.addValues(name, func(l line) (string, string) { return t.value(l.metricRow, side) })
+		}
 	} else {
-		out.Columns = append(out.Columns, Column{Name: sideKeys(t.Differences)}, Column{"value", true}, intervalColumn)
+		out.add(Column{Name: sideKeys(t.Differences)}, func(l line) string { return t.sides[l.side] })
+		out.addValues("value", func(l line) (string, string) { return t.value(l.metricRow, l.side) })
 	}
-	out.Columns = append(out.Columns, t.changeColumns()...)
-	names := storename.Of(t.Workload.Runs)
-	for _, r := range rows {
-		named := append(names.Values(t.Keys, r.Values), name(r))
-		if len(t.Sides) == 2 {
-			out.Rows = append(out.Rows, slices.Concat(named, t.value(r, 0), t.value(r, 1), t.change(r, 1)))
-			continue
-		}
-		for side := range t.Sides {
-			out.Rows = append(out.Rows, slices.Concat(named, []string{t.sides[side]}, t.value(r, side), t.change(r, side)))
-			named = make([]string, len(named))
-		}
+	for i, column := range t.changeColumns() {
+		out.add(column, func(l line) string { return t.change(l.metricRow, l.side)[i] })
 	}
-	return out
+	return out.Table
 }
 
-func (t changeTable) value(r metricRow, side int) []string {
+func (t changeTable) value(r metricRow, side int) (value, suffix string) {
 	cells := estimateCells(r.table.Unit, r.Cells.Cells[side].Estimate)
 	if !t.detailed {
 		cells[1] = ""
 	}
-	return t.notes.marked(cells, t.Workload, comparison.Part{Phase: r.Phase, Group: r.Group, Op: r.Op}, t.SeriesOf(r.Cells, side)...)
+	cells = t.notes.marked(cells, t.Workload, comparison.Part{Phase: r.Phase, Group: r.Group, Op: r.Op}, t.SeriesOf(r.Cells, side)...)
+	return cells[0], cells[1]
 }
 
 func (t changeTable) changeColumns() []Column {

@@ -86,6 +86,11 @@ func (t Terminal) plain(c *comparison.Comparison, withTargets bool) document.Blo
 		above, _ := splitFindings(s, withoutReplication)
 		findings = slices.Concat(findings, above, stateLatencyOfVersions(s))
 		results = document.Document{supportingBlock(s, p.notes), resultsBlock(l, s, p.notes)}
+		changes := p.optionChanges()
+		if changes != nil {
+			findings = finding.Of(s).StateAnomalies()
+			results = document.Document{p.faultImpact(), changes}
+		}
 	} else {
 		findings = append(findings, finding.Of(s).StateAnomalies()...)
 	}
