@@ -20,7 +20,7 @@ func (k Kind) footer(f *chart.Figure, l *comparison.Workload) {
 
 // footerOf is like footer, for a title that makes the given claim.
 func (k Kind) footerOf(f *chart.Figure, l *comparison.Workload, title claim) {
-	title.ofFaults = k.Name == "outage" || k.Name == "recovery"
+	title.ofFaults = k.drawsFaults()
 	var omitted []string
 	if k.omits != nil {
 		omitted = k.omits(l)
@@ -37,6 +37,8 @@ func (k Kind) footerOf(f *chart.Figure, l *comparison.Workload, title claim) {
 	f.Warnings = slices.DeleteFunc(f.Warnings, isOmitted)
 	f.Caveats = slices.DeleteFunc(f.Caveats, isOmitted)
 }
+
+func (k Kind) drawsFaults() bool { return k.Name == "outage" || k.Name == "recovery" }
 
 // addCaveats adds the caveats that a figure does not have yet, the most serious first. Those on one topic share a sentence.
 func addCaveats(f *chart.Figure, l *comparison.Workload, title claim, caveats []comparison.Caveat) {
@@ -83,8 +85,11 @@ func invalidates(c comparison.Caveat, l *comparison.Workload) bool {
 	})
 }
 
-// isUnshown reports whether a caveat is about an outage or a percentile that the figure does not show.
+// isUnshown reports whether a caveat is about an outage, leases or a percentile that the figure does not show.
 func (k Kind) isUnshown(f chart.Figure, c comparison.Caveat) bool {
+	if c.Code == warning.LeasesNotMeasured.Code {
+		return k.drawsFaults()
+	}
 	return isUnshownTail(f, c) || c.Code == warning.OutageIsTimeout.Code && k.noOutages
 }
 

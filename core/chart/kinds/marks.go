@@ -204,7 +204,7 @@ func summarizeTroubles(l *comparison.Workload) (names []string, text string) {
 			behind = behind || t.behind
 		}
 	}
-	const missedRate = "the threads " + warning.DidNotKeepUp + " with the rate"
+	const missedRate = "the store " + warning.DidNotKeepUp + " with the rate"
 	if failing == nil {
 		return names, missedRate
 	}

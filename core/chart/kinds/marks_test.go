@@ -223,3 +223,16 @@ func TestAPairedLeadIsPrintedBesideOverlappingWhiskers(t *testing.T) {
 		}
 	}
 }
+
+func TestASubtitleNamesTheFaultOfAllRuns(t *testing.T) {
+	healthy := recordsOf("open", 500, 2000, "set")
+	faulty := edited(healthy, func(r *record) {
+		r.Faults = []measured.Fault{{Phase: "open", Action: "kill", Target: "leader"}}
+	})
+	for want, all := range map[bool][]record{false: healthy, true: faulty} {
+		subtitle := figureOf(t, "latency", only(all, func(r record) bool { return r.Params["rate"] == "1500" })).Subtitle
+		if strings.Contains(subtitle, "kill:leader") != want {
+			t.Errorf("with a fault: %v, but the subtitle is %q", want, subtitle)
+		}
+	}
+}

@@ -53,6 +53,17 @@ func sharedLabels(l *comparison.Workload) (texts []string) {
 	return texts
 }
 
+// describeSharedFault names the fault that all runs had, which changes the meaning of all their values. The faults
+// of a sizing are omitted, because they concern only its failovers.
+func describeSharedFault(l *comparison.Workload) string {
+	faults := selection.ValuesOf(l.Runs, selection.Fault)
+	isSizing := l.Verdict != nil && l.Verdict.Sizing != nil
+	if len(faults) != 1 || faults[0] == "" || isSizing || slices.Contains(l.Keys, selection.Fault) {
+		return ""
+	}
+	return "with " + finding.List(strings.Fields(faults[0])) + " injected"
+}
+
 func joinSentences(texts ...string) (joined string) {
 	for _, text := range texts {
 		joined = strings.TrimSpace(joined + " " + asSentence(text))
@@ -91,6 +102,9 @@ func (b *briefing) describe(f *chart.Figure, k Kind) {
 	}
 	if b.Sharing != nil && !b.showsAny(func(s finding.Setup) bool { return s.Connections > 0 }) {
 		facts = append(facts, "no shared connections")
+	}
+	if !k.drawsFaults() {
+		facts = append(facts, describeSharedFault(drawn))
 	}
 	combination := b.source.combination()
 	f.Subtitle = joinSentences(f.Subtitle, phrase.If(combination != "", "one value is "+combination))
