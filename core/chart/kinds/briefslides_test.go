@@ -211,7 +211,9 @@ func expectEveryBarLabelled(t *testing.T, name string, f chart.Figure) {
 		}
 		for _, bars := range marksOfType[chart.Bars](p) {
 			for _, e := range slices.Concat(bars.Estimates...) {
-				labels := func(text string) bool { return strings.HasPrefix(text+" ", label(e.Value)+", ") || text == label(e.Value) }
+				labels := func(text string) bool {
+					return strings.HasPrefix(text+" ", label(e.Value)+", ") || text == label(e.Value)
+				}
 				if e.N > 0 && !slices.ContainsFunc(texts, labels) {
 					t.Errorf("%s: %s is not drawn", name, label(e.Value))
 				}

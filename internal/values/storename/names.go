@@ -4,8 +4,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-
-	"github.com/benchctl/benchctl/core/selection"
 )
 
 // Names names the stores of one answer for its reader. It is the only rule for that:
@@ -30,8 +28,17 @@ type deployed struct {
 	existing bool
 }
 
+// settings is the underlying type of selection.Given. The archive uses this package, and must not link that one.
+type settings = struct{ Params, Options, Env, Labels map[string]string }
+
+// Run has the values of the selection keys, and the user's settings.
+type Run[S ~settings] interface {
+	Value(key string) string
+	Given() S
+}
+
 // Of returns the names for an answer on some runs.
-func Of[R selection.Row](runs []R) (n Names) {
+func Of[R Run[S], S ~settings](runs []R) (n Names) {
 	n.userWords = func() map[string][]subject { return userWords(runs) }
 	seen := map[[3]string]bool{}
 	for _, r := range runs {

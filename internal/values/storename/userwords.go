@@ -3,8 +3,6 @@ package storename
 import (
 	"regexp"
 	"strings"
-
-	"github.com/benchctl/benchctl/core/selection"
 )
 
 // SourceKey is the key whose value is the file or publication from which a run was imported.
@@ -34,7 +32,7 @@ func (s subject) mayOwn(before, after string) bool {
 }
 
 // userWords returns the words in the values of some runs' subjects, each with the subjects that have it.
-func userWords[R selection.Row](runs []R) map[string][]subject {
+func userWords[R Run[S], S ~settings](runs []R) map[string][]subject {
 	words := map[string][]subject{}
 	for name, values := range userValues(runs) {
 		for value := range values {
@@ -51,7 +49,7 @@ func userWords[R selection.Row](runs []R) map[string][]subject {
 
 // userValues returns the values of each subject, by its name. An option counts only if it varies within a store,
 // because a text otherwise has it as name=value, and a default such as user=postgres is common.
-func userValues[R selection.Row](runs []R) map[string]map[string]bool {
+func userValues[R Run[S], S ~settings](runs []R) map[string]map[string]bool {
 	values := map[string]map[string]bool{}
 	add := func(name, value string) {
 		if values[name] == nil {
@@ -65,11 +63,11 @@ func userValues[R selection.Row](runs []R) map[string]map[string]bool {
 		source := r.Value(SourceKey)
 		if source != "" {
 			add("import", source)
-			add(r.Value(selection.Origin), source)
+			add(r.Value("origin"), source)
 		}
-		given := r.Given()
-		for _, settings := range []map[string]string{given.Labels, given.Params, given.Env} {
-			for name, value := range settings {
+		given := settings(r.Given())
+		for _, named := range []map[string]string{given.Labels, given.Params, given.Env} {
+			for name, value := range named {
 				add(name, value)
 			}
 		}
