@@ -156,7 +156,7 @@ func (y oldAndNew) caption() string {
 	parts := []string{
 		y.sources(),
 		phrase.If(y.Marked(), "* marks a change that exceeds the noise"+phrase.If(len(y.Controls) > 0, ", beside that of "+y.NameControls())),
-		phrase.If(len(y.Controls) == 0, "No other store is a control, so a change may be the machine's"),
+		y.StateNoControl(),
 	}
 	for _, row := range rows {
 		parts = append(parts, phrase.If(row.Failures != "", fmt.Sprintf("In experiment %d, %s", row.Experiment, row.Failures)))

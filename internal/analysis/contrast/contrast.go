@@ -4,13 +4,11 @@ package contrast
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/secret"
 )
 
@@ -31,10 +29,9 @@ const (
 )
 
 const (
-	storeKey      = "store"
-	versionKey    = "store-version"
-	filesystemKey = "filesystem"
-	promisedKey   = "promised"
+	storeKey    = "store"
+	versionKey  = "store-version"
+	promisedKey = "promised"
 )
 
 // Row is one setting in which the sides differ.
@@ -47,53 +44,19 @@ type Row struct {
 	Raw    []string // one for each side; empty if the setting is unset
 }
 
-// Settings holds the values of one side, by selection key.
-type Settings map[string]string
-
-// Find returns the settings in which some sides differ. It omits a difference that only follows from another.
-func Find(sides ...Settings) (rows []Row) {
-	all := Settings{}
-	for _, side := range sides {
-		maps.Copy(all, side)
-	}
-	valuesOf := func(key string) (values []string) {
-		for _, side := range sides {
-			values = append(values, side[key])
-		}
-		return values
-	}
-	for _, key := range slices.Sorted(maps.Keys(all)) {
-		if varies(valuesOf(key)) && !isImplied(key, valuesOf) {
-			rows = append(rows, newRow(key, valuesOf(key)))
+// Describe returns a clause on how the setting changed from the first side to the second, in the words of a history.
+func (r Row) Describe(store string) string {
+	values := slices.Clone(r.Values)
+	for i, raw := range r.Raw {
+		if raw == "" {
+			values[i] = ""
 		}
 	}
-	sortRows(rows)
-	return rows
+	return history.DescribeEvent(r.Key, store, values[0], values[1])
 }
 
 func sortRows(rows []Row) {
 	slices.SortStableFunc(rows, func(a, b Row) int { return cmp.Compare(a.Kind, b.Kind) })
-}
-
-func varies(values []string) bool {
-	return slices.ContainsFunc(values, func(value string) bool { return value != values[0] })
-}
-
-// isImplied reports whether a key that varies says nothing beyond the other keys.
-func isImplied(key string, valuesOf func(key string) []string) bool {
-	switch key {
-	case selection.OptionPrefix + "binary": // that is how the version was chosen
-		return varies(valuesOf(versionKey))
-	case filesystemKey: // a store that writes nothing has none
-		return !varies(slices.DeleteFunc(valuesOf(key), func(value string) bool { return value == "" }))
-	case history.KernelKey:
-		return varies(valuesOf(history.MachineKey))
-	case promisedKey:
-		return slices.Equal(valuesOf(key), valuesOf(dimension.Reads.Key))
-	case "plugin":
-		return varies(valuesOf("plugin-version"))
-	}
-	return false
 }
 
 func newRow(key string, raw []string) Row {
@@ -118,7 +81,7 @@ func kindOf(key string) Kind {
 	switch {
 	case key == storeKey:
 		return Store
-	case key == "durability", key == "held-by", key == promisedKey:
+	case history.IsGuarantee(key):
 		return Guarantee
 	case key == "workload", key == "workload-version", strings.HasPrefix(key, selection.ParamPrefix):
 		return Workload

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/analysis/contrast"
+	"github.com/benchctl/benchctl/internal/values/secret"
 )
 
 type record = comparisontest.Record
@@ -27,6 +28,9 @@ func TestOf(t *testing.T) {
 			r.StoreVersion = "3.7.0"
 			r.Options = map[string]string{"binary": "/opt/etcd"}
 		}, []string{"version: 3.6.0 | 3.7.0"}},
+		{"a secret", func(r *record) {
+			r.Options = map[string]string{"password": "hunter2"}
+		}, []string{"password: default | " + secret.Value("password", "hunter2")}},
 		{"the durability", func(r *record) { r.Durability = driver.DurableMemory }, []string{"durability: fsync | memory"}},
 		{"a guarantee that writes do not use", func(r *record) { r.Promised = driver.Sequential }, nil},
 		{"a parameter", func(r *record) { r.Params = map[string]string{"size": "4096"} }, []string{"param size: none | 4096"}},
@@ -59,12 +63,5 @@ func TestOf(t *testing.T) {
 				t.Errorf("got %q, want %q", got, test.want)
 			}
 		})
-	}
-}
-
-func TestFindMasksSecrets(t *testing.T) {
-	rows := contrast.Find(contrast.Settings{}, contrast.Settings{"option.password": "hunter2"})
-	if len(rows) != 1 || strings.Contains(rows[0].Values[1], "hunter2") {
-		t.Errorf("got %+v, want one row with a masked value", rows)
 	}
 }

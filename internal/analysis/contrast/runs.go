@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
@@ -72,7 +73,7 @@ func Between(sides ...[]*comparison.Run) (rows []Row) {
 	}
 	// A guarantee makes no difference to a workload that does not depend on it.
 	samePromise := len(all) > 0 && all[0].Value("promise") != "" && !selection.Varies(all, "promise")
-	rows = slices.DeleteFunc(rows, func(row Row) bool {
+	rows = slices.DeleteFunc(slices.Clone(rows), func(row Row) bool {
 		return row.Kind == Guarantee && samePromise || row.Key == promisedKey && repeatsReads(rows, row)
 	})
 	sortRows(rows)
@@ -92,27 +93,36 @@ func onlyStore(sides [][]*comparison.Run, store string) (narrowed [][]*compariso
 }
 
 // findAmong compares the sides that have runs.
-func findAmong(sides [][]*comparison.Run, keys []string) []Row {
-	var present []Settings
-	for _, runs := range sides {
+func findAmong(sides [][]*comparison.Run, keys []string) (rows []Row) {
+	all := make([]history.Settings, len(sides))
+	var present []history.Settings
+	for i, runs := range sides {
 		if len(runs) > 0 {
-			present = append(present, settingsOf(runs, keys))
+			all[i] = settingsOf(runs, keys)
+			present = append(present, all[i])
 		}
 	}
-	rows := Find(present...)
-	for i := range rows {
-		for side, runs := range sides {
-			if len(runs) == 0 {
-				rows[i].Values = slices.Insert(rows[i].Values, side, absent)
-				rows[i].Raw = slices.Insert(rows[i].Raw, side, "")
+	for _, key := range history.DifferingKeys(present...) {
+		var raw []string
+		for _, settings := range all {
+			raw = append(raw, settings[key])
+		}
+		row := newRow(key, raw)
+		for i, runs := range sides {
+			switch {
+			case len(runs) == 0:
+				row.Values[i] = absent
+			case key == versionKey && raw[i] != "":
+				row.Values[i] = storename.Version(runs[0].Store, raw[i])
 			}
 		}
+		rows = append(rows, row)
 	}
 	return rows
 }
 
-func settingsOf(runs []*comparison.Run, keys []string) Settings {
-	settings := Settings{}
+func settingsOf(runs []*comparison.Run, keys []string) history.Settings {
+	settings := history.Settings{}
 	for _, key := range keys {
 		values := selection.ValuesOf(runs, key)
 		if len(values) > 1 {

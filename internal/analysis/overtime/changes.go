@@ -3,7 +3,6 @@ package overtime
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -126,19 +125,8 @@ func changesBetween(before, now Subject) (changes []Change) {
 	if before.Conditions == nil {
 		return nil
 	}
-	both := maps.Clone(before.Conditions)
-	maps.Copy(both, now.Conditions)
-	upgraded := before.Version != now.Version
-	for _, key := range slices.Sorted(maps.Keys(both)) {
-		from, to := before.Conditions[key], now.Conditions[key]
-		switch {
-		case from == to:
-		case upgraded && key == selection.OptionPrefix+"binary": // that is how the version was chosen
-		case key == "filesystem" && (from == "" || to == ""): // a store that writes nothing has none
-		case before.Conditions[history.MachineKey] != now.Conditions[history.MachineKey] && key == history.KernelKey:
-		default:
-			changes = append(changes, newChange(now, key, from, to))
-		}
+	for _, key := range history.DifferingKeys(before.Conditions, now.Conditions) {
+		changes = append(changes, newChange(now, key, before.Conditions[key], now.Conditions[key]))
 	}
 	return changes
 }

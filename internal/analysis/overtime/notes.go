@@ -4,13 +4,14 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // addNotes says what limits the findings.
 func (t *Table) addNotes() {
 	var invalid, incomplete, failing []string
-	var unpaired, unlike bool
+	var unpaired, unlike, otherGuarantees bool
 	for _, row := range t.Rows {
 		id := format.Integer(row.Experiment)
 		if row.Invalid != "" {
@@ -21,6 +22,7 @@ func (t *Table) addNotes() {
 		if row.Failures != "" {
 			failing = append(failing, id)
 		}
+		otherGuarantees = otherGuarantees || slices.ContainsFunc(row.Changed, func(c Change) bool { return history.IsGuarantee(c.Key) })
 		for _, c := range row.Cases {
 			unpaired = unpaired || len(c.Leads) > 0 && !row.Paired
 			unlike = unlike || c.Setup == t.Setup && slices.ContainsFunc(c.Leads, func(l Lead) bool { return l.Incomparable })
@@ -31,6 +33,7 @@ func (t *Table) addNotes() {
 		phrase.If(len(incomplete) > 0, "Some runs failed or did not finish in "+nameExperiments(incomplete)+"."),
 		phrase.If(len(failing) > 0, "Requests failed in "+nameExperiments(failing)+", and the figures cover only those that succeeded."),
 		phrase.If(unlike, "The sides are not like for like, because their guarantees or transports differ."),
+		phrase.If(otherGuarantees, "The experiments are not like for like, because a store's guarantees changed."),
 		phrase.If(unpaired, "The sides did not take turns in every experiment, so a control may miss some drift of the machine."),
 	}, func(note string) bool { return note == "" })
 	t.Notes = slices.Clone(t.Limits)

@@ -17,10 +17,10 @@ import (
 
 // describe writes the sentences and the notes.
 func (t *Table) describe() {
-	const untested = "Too few of the experiments have a valid result with enough runs to tell a change from noise"
+	untested := finding.Capitalize(tooFew)
 	var headlines []string
 	for _, o := range t.Comparisons {
-		headline := untested
+		headline := t.stateUntested(o)
 		if o.tested {
 			headline = t.stateNoMark(o)
 		}
@@ -48,10 +48,6 @@ func (t *Table) describe() {
 func (t *Table) stateMain(o *OldAndNew) (change, when, where string) {
 	line, m := o.Main()
 	cell := line.Cells[m]
-	when = "on " + t.Date(o.After)
-	if o.After > o.Before+1 {
-		when = "from " + t.Date(o.Before) + " to " + t.Date(o.After)
-	}
 	verb := "rose"
 	if cell.shift() < 0 {
 		verb = "fell"
@@ -67,7 +63,35 @@ func (t *Table) stateMain(o *OldAndNew) (change, when, where string) {
 	if cell.Control != nil {
 		where += ", against " + FormatChange(cell.Control) + " for " + o.NameControls()
 	}
-	return change, when + stateCause(o.Changed), where
+	return change, t.stateDate(o) + stateCause(o.Changed), where
+}
+
+func (t *Table) stateDate(o *OldAndNew) string {
+	if o.After > o.Before+1 {
+		return "from " + t.Date(o.Before) + " to " + t.Date(o.After)
+	}
+	return "on " + t.Date(o.After)
+}
+
+const tooFew = "too few of the experiments have a valid result with enough runs to tell a change from noise"
+
+// stateUntested begins with what was changed, because the table shows the difference even without a test.
+func (t *Table) stateUntested(o *OldAndNew) string {
+	if len(o.Changed) == 0 {
+		return finding.Capitalize(tooFew)
+	}
+	return finding.Capitalize(t.stateDate(o)) + ", " + listChanges(o.Changed) + ", but " + tooFew
+}
+
+// StateNoControl says what the lack of a control means for the cells, or returns "" if there is one.
+func (o *OldAndNew) StateNoControl() string {
+	switch {
+	case len(o.Controls) > 0:
+		return ""
+	case o.wasChanged():
+		return "No other store is a control, so the cause of a change is not proven"
+	}
+	return "No other store is a control, so a change may be the machine's"
 }
 
 const noChange = "No change exceeds the noise"

@@ -1,0 +1,48 @@
+package history
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/selection"
+)
+
+// Settings holds the values of one side of a comparison, or of one point in time, by selection key.
+type Settings = map[string]string
+
+// DifferingKeys returns the sorted keys in which some sides differ. It omits a difference that only follows from another.
+func DifferingKeys(sides ...Settings) []string {
+	all := Settings{}
+	for _, side := range sides {
+		maps.Copy(all, side)
+	}
+	valuesOf := func(key string) (values []string) {
+		for _, side := range sides {
+			values = append(values, side[key])
+		}
+		return values
+	}
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(all)), func(key string) bool { return !varies(valuesOf(key)) || isImplied(key, valuesOf) })
+}
+
+func varies(values []string) bool {
+	return slices.ContainsFunc(values, func(value string) bool { return value != values[0] })
+}
+
+// isImplied reports whether a key that varies says nothing beyond the other keys.
+func isImplied(key string, valuesOf func(key string) []string) bool {
+	switch key {
+	case selection.OptionPrefix + "binary": // that is how the version was chosen
+		return varies(valuesOf("store-version"))
+	case "filesystem": // a store that writes nothing has none
+		return !varies(slices.DeleteFunc(valuesOf(key), func(value string) bool { return value == "" }))
+	case KernelKey:
+		return varies(valuesOf(MachineKey))
+	}
+	return false
+}
+
+// IsGuarantee reports whether a key is one of the guarantees that a driver declares.
+func IsGuarantee(key string) bool {
+	return key == "durability" || key == "held-by" || key == "promised"
+}

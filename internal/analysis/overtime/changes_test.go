@@ -1,0 +1,29 @@
+package overtime_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
+)
+
+func TestAChangedGuaranteeIsNamedWithoutATest(t *testing.T) {
+	for _, durability := range []string{"fsync", "memory"} {
+		once := week{version: "1.0", alpha: 1, machine: 1, alone: true, rough: true}
+		results := resultsOf([]week{once, once}, noNoise)
+		for i, value := range []string{"fsync", durability} {
+			for _, c := range results[i].Cases {
+				c.Values[0].Conditions["durability"] = value
+			}
+		}
+		table := overtime.Tables(results)[0]
+		changed := durability != "fsync"
+		named := strings.Contains(table.Sentences[0], "durability went from fsync to memory")
+		unlike := slices.ContainsFunc(table.Limits, func(note string) bool { return strings.Contains(note, "like for like") })
+		blamesMachine := strings.Contains(table.Comparisons[0].StateNoControl(), "machine")
+		if table.Tested() || named != changed || unlike != changed || blamesMachine == changed {
+			t.Errorf("with %s: %q, %q, %q", durability, table.Sentences, table.Limits, table.Comparisons[0].StateNoControl())
+		}
+	}
+}
