@@ -35,6 +35,10 @@ func TestBundledDriversDeclareTheirFeatures(t *testing.T) {
 		if f != old || f.StrongestReads == "" || f.DefaultReads == "" {
 			t.Errorf("%s declares %+v, and its old runs have %+v", info.Name, f, old)
 		}
+		warmUp := bundled.MinWarmUp(&record.Run{Store: info.Name}, &setup)
+		if warmUp != info.MinWarmUp {
+			t.Errorf("%s asks for the warm-up %+v, and its archived runs for %+v", info.Name, info.MinWarmUp, warmUp)
+		}
 		for capability, support := range map[driver.Capability]driver.Support{
 			driver.CapabilityCreateEphemeral:     f.EphemeralKeys,
 			driver.CapabilityCreateSequential:    f.SequentialKeys,

@@ -201,7 +201,7 @@ func Of(m Measured) (*Comparison, error) {
 			load.mixture = newMixture(&m, load)
 		}
 		load.LeftOut = messages(left)
-		load.computed = ranked(unsettled(load), warnClimbing(load), load.computed, left)
+		load.computed = ranked(unsettled(load), warnClimbing(load), warnCold(load), load.computed, left)
 		intervals = intervals.and(counted[i])
 		if n := len(c.Workloads); n > 0 && c.Workloads[n-1].Name == load.Name && c.Workloads[n-1].Version == load.Version {
 			c.Workloads[n-1].namesake, load.namesake = true, true

@@ -5,9 +5,12 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/execution/bundled"
+	"github.com/benchctl/benchctl/internal/execution/coldstart"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -58,6 +61,46 @@ func unsettled(l *Workload) []Caveat {
 		}
 	}
 	return caveat(warning.NotSteady.New(warning.String("series", joinFew(series, "; "))), affects...)
+}
+
+// warnCold warns of each JIT-compiled store that was measured cold in an experiment of its own. Its runs have
+// no such warning, because nothing was compared with them then.
+func warnCold(l *Workload) (caveats []Caveat) {
+	if l.definition == nil || !selection.Varies(l.Runs, "store") {
+		return nil
+	}
+	alone := map[int64]bool{}
+	for _, g := range selection.GroupBy(l.Runs, "experiment") {
+		alone[g.Rows[0].Experiment] = !selection.Varies(g.Rows, "store")
+	}
+	unwarned := func(r *Row) bool {
+		return alone[r.Experiment] && !reusedCluster(r) && r.warned(warning.ColdStore.Code).Code == ""
+	}
+	for _, store := range selection.GroupBy(onePerConfiguration(l.Runs), "store") {
+		var affects []Affected
+		var least driver.WarmUp
+		for _, s := range l.Series {
+			i := slices.IndexFunc(s.Rows, unwarned)
+			if s.Store == store.Values[0] && i >= 0 && l.wasCold(s.Rows[i].Run) {
+				affects = append(affects, Affected{Series: s.Name})
+				least = bundled.MinWarmUp(s.Rows[i].Run.Run, s.Rows[i].Setup)
+			}
+		}
+		if affects != nil {
+			caveats = append(caveats, caveat(coldstart.Warning(store.Values[0], least), affects...)...)
+		}
+	}
+	return caveats
+}
+
+// wasCold reports whether a run had less warm-up than its driver asks for. An automatic warm-up reports that itself.
+func (l *Workload) wasCold(r *Run) bool {
+	least := bundled.MinWarmUp(r.Run, r.Setup)
+	if least == (driver.WarmUp{}) {
+		return false
+	}
+	bound, _, err := l.definition.Bind(r.Params)
+	return err == nil && coldstart.Unreported(bound.WithMinimumWarmUp(least.Time, least.Ops), r.Threads, least)
 }
 
 // versionsToPin suggests which workload version to run if the baseline and the second side used

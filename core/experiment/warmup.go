@@ -9,7 +9,6 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/execution/coldstart"
-	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -56,15 +55,9 @@ func (p *prepared) warnIfCold(plan *Plan, d *deployment) {
 	for _, run := range plan.Runs {
 		facts.Stores = append(facts.Stores, run.Store)
 	}
-	phase, needed := coldstart.FirstPhase(p.run.load, p.run.Threads, least)
-	reportsItself := needed > 0 && p.run.load.WarmsUpUntilSteady() // see sink.warmedUp
-	if phase == "" || reportsItself || !facts.NeedsWarmStores() {
-		return
+	if facts.NeedsWarmStores() && coldstart.Unreported(p.run.load, p.run.Threads, least) {
+		p.warn(coldstart.Warning(p.run.Store, least))
 	}
-	p.warn(warning.ColdStore.New(
-		warning.String("product", storename.Label(storename.Driver(p.run.Store))),
-		warning.Duration("duration_ns", least.Time),
-		warning.Count("operations", int(least.Ops), "operation")))
 }
 
 // followsWarmUp reports whether an automatic warm-up is not the first of its load.

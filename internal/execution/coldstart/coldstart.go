@@ -1,5 +1,5 @@
-// Package coldstart finds the phases that measure a JIT-compiled store before it is warm. A plan and its
-// runs warn by the same rule.
+// Package coldstart finds the phases that measure a JIT-compiled store before it is warm. A plan, its
+// runs and a later comparison warn by the same rule.
 package coldstart
 
 import (
@@ -9,8 +9,11 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // Plan holds the facts that decide whether a cold store matters to an experiment.
@@ -27,6 +30,21 @@ func (p Plan) NeedsWarmStores() bool {
 		return name == rerun.ComparisonSuite || name == rerun.SizingSuite
 	}
 	return !p.Capacity && slices.ContainsFunc(p.Stores, func(store string) bool { return store != p.Stores[0] })
+}
+
+// Unreported reports whether a load measures a cold store, and has no automatic warm-up that would warn of it.
+func Unreported(l *load.Load, threads int, least driver.WarmUp) bool {
+	phase, needed := FirstPhase(l, threads, least)
+	reportsItself := needed > 0 && l.WarmsUpUntilSteady()
+	return phase != "" && !reportsItself
+}
+
+// Warning says that a store was measured cold.
+func Warning(store string, least driver.WarmUp) record.Warning {
+	return warning.ColdStore.New(
+		warning.String("product", storename.Label(storename.Driver(store))),
+		warning.Duration("duration_ns", least.Time),
+		warning.Count("operations", int(least.Ops), "operation"))
 }
 
 // FirstPhase returns the first measured phase whose writes or reads follow no sufficient warm-up, or "".
