@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/sizing"
@@ -23,8 +24,17 @@ const sizeParam = "size"
 // methodParams say how a load is measured. A suite adapts them to each run, so only a common value is the user's.
 var methodParams = []string{"warmup", "max-threads"}
 
-// describeLoad names the workload and the changed parameters that have no fact of their own.
-func describeLoad(l *comparison.Workload) string {
+// describeWorkloads names each version of a workload, because a history has the runs of several.
+func describeWorkloads(runs []*comparison.Run) string {
+	var refs []string
+	for _, g := range selection.GroupBy(runs, "workload", "workload-version") {
+		refs = append(refs, strings.Join(g.Values, "@"))
+	}
+	return finding.List(refs)
+}
+
+// describeParams returns a clause on the changed parameters that have no fact of their own, or "".
+func describeParams(l *comparison.Workload) string {
 	defaults := defaultsOf(l.Details.Definition)
 	var changed []string
 	for _, name := range slices.Sorted(maps.Keys(l.Runs[0].Params)) {
@@ -39,7 +49,7 @@ func describeLoad(l *comparison.Workload) string {
 			changed = append(changed, describeSetting(l.Runs, key))
 		}
 	}
-	return l.Name + phrase.If(len(changed) > 0, " with "+phrase.JoinNames(changed...))
+	return phrase.If(len(changed) > 0, " with "+phrase.JoinNames(changed...))
 }
 
 // defaultsOf returns nil if the defaults are unknown, so that every parameter is stated.

@@ -26,7 +26,8 @@ const (
 	Guarantees  Kind = "guarantees"  // writes acknowledged after fsync on a majority, sequential reads
 	Failover    Kind = "failover"    // PostgreSQL does not fail over by itself
 	Reads       Kind = "reads"       // local reads can be stale
-	Load        Kind = "load"        // put-then-get with keys=250
+	Load        Kind = "load"        // put-then-get@2 with keys=250
+	LoadName    Kind = "load-name"   // put-then-get with keys=250: the Load without its version
 	Origin      Kind = "origin"      // imported from runs.csv
 	Mix         Kind = "mix"         // 90 % reads
 	Values      Kind = "values"      // values of 100 B
@@ -95,7 +96,9 @@ func Of(l *comparison.Workload, others ...*comparison.Run) (s Statement) {
 	if hasReads(l) {
 		addOnceIfEqual(Reads, describeReads)
 	}
-	add(Load, describeLoad(l))
+	params := describeParams(l)
+	add(Load, describeWorkloads(l.Runs)+params)
+	add(LoadName, l.Name+params)
 	s = append(s, originFacts(l.Runs)...)
 	add(Mix, describeMix(l))
 	add(Values, describeValues(l))
@@ -209,7 +212,7 @@ func (s Statement) WithAdapters() Statement {
 // Released returns the facts that a review's notes and its JSON have.
 func (s Statement) Released() (all []comparison.ReviewCondition) {
 	released := Statement{
-		{Kind: Load, Text: s.Phrase(Load, Mix, Origin)},
+		{Kind: Load, Text: s.Phrase(LoadName, Mix, Origin)},
 		{Kind: Values, Text: s.Phrase(Values)},
 		{Kind: Time, Text: s.Phrase(Time)},
 		{Kind: Machine, Text: cmp.Or(s.Phrase(Machine), "an unknown machine")},
