@@ -76,6 +76,10 @@ func (f Figure) barPanel(p Panel) slide.Panel {
 	}
 	on := p.rowScale()
 	panel := slide.Panel{Title: joined(append([]string{p.heading()}, p.Findings...)), Set: p.Set, Aside: brief.Captions, Lead: bars.LeadsTitle}
+	if bars.Leads == nil {
+		panel.Change = bars.LeadsTitle
+		panel.Lead = ""
+	}
 	for _, at := range on.ticks {
 		panel.Ticks = append(panel.Ticks, slide.Rule{At: on.share(at), Label: p.Y.Unit.roundLabels(on.ticks)(at)})
 	}

@@ -29,7 +29,7 @@ type Bars struct {
 	Captions [][]string
 	// Leads has a text for each row, which replaces the whiskers of its confidence intervals, but not those of Ranges. It may be nil.
 	Leads []string
-	// LeadsTitle names the column of Leads.
+	// LeadsTitle names the column of Leads. If Leads is nil, it is the lead of the whole panel, and stands opposite its title.
 	LeadsTitle string
 	// Runs holds the values behind each estimate, by series and then by place. They are drawn
 	// as dots. It may be nil.

@@ -55,7 +55,11 @@ func (p Panel) named() string { return strings.Trim(p.Title+", "+p.YLabel, ", ")
 func (f Figure) values() []string {
 	var said []string
 	for _, p := range f.Panels {
-		for _, entry := range slices.Concat(p.Findings, p.bars().Leads, p.keyedPoints().Key) {
+		leads := p.bars().Leads
+		if leads == nil && p.bars().LeadsTitle != "" {
+			leads = []string{p.bars().LeadsTitle}
+		}
+		for _, entry := range slices.Concat(p.Findings, leads, p.keyedPoints().Key) {
 			said = append(said, joined([]string{p.Title, entry})+".")
 		}
 		if p.labelsRows() {

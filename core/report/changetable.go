@@ -2,16 +2,14 @@ package report
 
 import (
 	"cmp"
-	"math"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
@@ -198,40 +196,8 @@ func limitOf(t comparison.Threshold) string {
 
 // signedChange formats a difference as "−54 %" and "(−61 to −47)". That of a fraction is in percentage points.
 func signedChange(c comparison.Cell) (effect, interval string) {
-	d, unit, write := c.Difference, " %", signedPercent
-	if c.Absolute != nil {
-		d = c.Absolute
-		unit = " pp"
-		write = func(x float64) string {
-			return strings.Replace(strings.TrimSuffix(format.Points(x), " pp"), "-", "−", 1)
-		}
-	}
-	if math.IsNaN(d.Effect) || math.IsInf(d.Effect, 0) {
-		return unknownCell, ""
-	}
-	switch _, interval = c.Change(); interval {
-	case "":
-	case format.NotEnoughData:
-		interval = "(" + interval + ")"
-	default:
-		interval = "(" + write(d.Low) + " to " + write(d.High) + ")"
-	}
-	return write(d.Effect) + unit, interval
-}
-
-// signedPercent gives a small change one decimal, because thresholds are often a few percent.
-func signedPercent(fraction float64) string {
-	size := strings.TrimSuffix(format.Share(math.Abs(fraction)), " %")
-	if math.Abs(fraction) < 0.0995 {
-		size = strconv.FormatFloat(100*math.Abs(fraction), 'f', 1, 64)
-	}
-	switch {
-	case fraction < 0:
-		return "−" + size
-	case fraction > 0:
-		return "+" + size
-	}
-	return size
+	effect, interval = finding.SignedChange(c.Difference, c.Absolute)
+	return cmp.Or(effect, unknownCell), interval
 }
 
 // allRows returns the rows of all metrics, and the error rates that a gate has judged by default.

@@ -25,6 +25,14 @@ func answers(b *briefing, f *chart.Figure) error {
 		}
 		b.question = slideTitle(b.l, finding.AskOfOneStore(b.l.Runs[0].Store)...)
 	}
+	change, err := b.findChange()
+	if err != nil {
+		return err
+	}
+	if change != nil {
+		change.draw(f)
+		return nil
+	}
 	figures := b.metrics(b.primaryMetrics()...)
 	if b.primary == workload.FigureThroughput && figures[0] == workload.FigurePerThread {
 		b.about = figures[0] // the stores of a row have the same number of threads

@@ -41,6 +41,7 @@ type briefing struct {
 	gains   []finding.Pair  // likewise, between two counts of nodes or threads
 	notes   []string        // the footer's sentences on this chart in particular
 	without missing
+	differs string // replaces the sentence on the variants in the subtitle
 
 	labelled string // the code of a warning that the labels of the bars replace
 }

@@ -17,9 +17,17 @@ import (
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
+var loadInSubtitle = []condition.Kind{condition.Connections, condition.Mix, condition.Values, condition.Emulated}
+
 // describe finishes a figure that has its warnings. It begins the subtitle with the conditions that all drawn runs
 // share and any further `facts`. The `method` precedes the figure's notes.
 func describe(f *chart.Figure, drawn *comparison.Workload, facts []string, method ...string) {
+	f.Subtitle = joinSentences(describeVariants(*f, drawn), f.Subtitle)
+	describeConditions(f, drawn, facts, method...)
+}
+
+// describeConditions is like describe, for a subtitle that already says how the variants differ.
+func describeConditions(f *chart.Figure, drawn *comparison.Workload, facts []string, method ...string) {
 	stated := condition.Of(drawn)
 	var size []string
 	for _, kind := range []condition.Kind{condition.Nodes, condition.Threads} {
@@ -27,9 +35,7 @@ func describe(f *chart.Figure, drawn *comparison.Workload, facts []string, metho
 			size = append(size, stated.Phrase(kind))
 		}
 	}
-	load := []condition.Kind{condition.Connections, condition.Mix, condition.Values, condition.Emulated}
-	facts = slices.Concat(size, facts, stated.Texts(load...), sharedLabels(drawn))
-	f.Subtitle = joinSentences(describeVariants(*f, drawn), f.Subtitle)
+	facts = slices.Concat(size, facts, stated.Texts(loadInSubtitle...), sharedLabels(drawn))
 	f.Subtitle = joinSentences(slices.Concat([]string{phrase.JoinNames(facts...), f.Subtitle}, f.Findings)...)
 	if f.Provenance.Basis != "" {
 		method = slices.Insert(method, 0, "This is only experiment "+strings.Join(selection.ValuesOf(drawn.Runs, "experiment"), ", ")+".")
@@ -40,7 +46,7 @@ func describe(f *chart.Figure, drawn *comparison.Workload, facts []string, metho
 		f.SlideFooter = append(f.SlideFooter, "raftembed is a minimal store on hashicorp/raft.")
 	}
 	f.SlideFooter = append(f.SlideFooter, asSentence(stated.Phrase(condition.Time)))
-	writeFooter(f, drawn, load...)
+	writeFooter(f, drawn, loadInSubtitle...)
 }
 
 // sharedLabels returns the labels and faults that are part of the name of every series. No condition states them.
@@ -120,7 +126,11 @@ func (b *briefing) describe(f *chart.Figure, k Kind) {
 			method[0] += " The leads have " + confidence + " confidence intervals."
 		}
 	}
-	describe(f, drawn, facts, append(method, notes...)...)
+	f.Subtitle = joinSentences(cmp.Or(b.differs, describeVariants(*f, drawn)), f.Subtitle)
+	describeConditions(f, drawn, facts, append(method, notes...)...)
+	if b.differs != "" {
+		f.Conditions = condition.OfCommon(drawn).Footer(loadInSubtitle...)
+	}
 }
 
 // explain adds the definitions that the headings of some metrics need.

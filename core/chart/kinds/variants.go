@@ -10,11 +10,15 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/contrast"
 	"github.com/benchctl/benchctl/internal/values/sharing"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
-const versionKey = "store-version"
+const (
+	versionKey    = "store-version"
+	mostDescribed = 4 // variants in a subtitle
+)
 
 // variants are the versions, options and labels in which a store was measured under the same load.
 type variants struct {
@@ -48,7 +52,6 @@ func variantsOf(l *comparison.Workload, keys []string) (v variants) {
 	for _, store := range selection.GroupBy(l.Runs, "store") {
 		v.all = append(v.all, inMeasuredOrder(selection.GroupBy(store.Rows, v.keys...))...)
 	}
-	const mostDescribed = 4
 	if len(v.all) > mostDescribed {
 		return v
 	}
@@ -163,15 +166,35 @@ func describeVariants(f chart.Figure, l *comparison.Workload) string {
 	if !selection.Varies(l.Runs, "store") && slices.ContainsFunc(f.Series, shaded) {
 		clauses = append(clauses, "all runs are of "+storename.Of(l.Runs).Name(l.Runs[0].Store))
 	}
-	for _, g := range v.all {
-		var values []string
-		for _, key := range v.implied {
-			values = append(values, g.Rows[0].Value(key))
-		}
-		settings := selection.Name(v.implied, values)
-		if settings != "" {
-			clauses = append(clauses, "“"+v.series(g.Rows[0], v.keys, g.Values).Name()+"” has "+settings)
-		}
+	for _, store := range selection.ValuesOf(l.Runs, "store") {
+		clauses = append(clauses, v.describeUnnamed(l, store)...)
 	}
 	return strings.Join(clauses, "; ")
+}
+
+// describeUnnamed returns a clause for each variant of a store that differs from the others in more than its name says.
+func (v variants) describeUnnamed(l *comparison.Workload, store string) (clauses []string) {
+	if len(v.all) > mostDescribed {
+		return nil
+	}
+	var sides [][]*comparison.Run
+	for _, g := range v.all {
+		if g.Rows[0].Store == store {
+			sides = append(sides, g.Rows)
+		}
+	}
+	var keys []string
+	for _, row := range contrast.Between(sides...) {
+		inName := slices.Contains(l.Keys, row.Key) && !slices.Contains(v.implied, row.Key)
+		if !inName && v.determine(row.Key) && row.Kind != contrast.Plugin {
+			keys = append(keys, row.Key)
+		}
+	}
+	for _, runs := range sides {
+		settings := selection.Name(keys, selection.GroupBy(runs, keys...)[0].Values)
+		if settings != "" {
+			clauses = append(clauses, "“"+v.series(runs[0], v.keys, v.all[v.index(runs[0])].Values).Name()+"” has "+settings)
+		}
+	}
+	return clauses
 }

@@ -20,6 +20,23 @@ func IsAxis(key string) bool {
 	return strings.HasPrefix(key, selection.ParamPrefix) || slices.Contains(amounts, key)
 }
 
+// OfCommon is like [Of], but omits the settings that tell the series of a store apart.
+func OfCommon(l *comparison.Workload) Statement {
+	all := Of(l)
+	for i, f := range all {
+		if f.Kind == Settings {
+			runs := runsOfStore(l, f.Store)
+			varied := slices.DeleteFunc(slices.Clone(l.Keys), func(key string) bool { return !selection.Varies(runs, key) })
+			all[i].Text = describeSettings(runs, changedOptions(l, runs, nil), varied...)
+		}
+	}
+	return slices.DeleteFunc(all, func(f Fact) bool { return f.Text == "" })
+}
+
+func runsOfStore(l *comparison.Workload, store string) []*comparison.Run {
+	return slices.DeleteFunc(slices.Clone(l.Runs), func(r *comparison.Run) bool { return r.Store != store })
+}
+
 // Heading names the stores of a workload, and the main conditions that all its series have in common. If several
 // experiments are selected, it also names the workload and the experiments of each store.
 func Heading(l *comparison.Workload) string {
@@ -33,19 +50,14 @@ func HeadingOfSides(l *comparison.Workload) string { return heading(l, true, fal
 
 func heading(l *comparison.Workload, namesWorkload, namesExperiments bool) string {
 	l = withUnits(l)
-	all := Of(l)
+	all := OfCommon(l)
 	rate := l.Runs[0].Params["rate"]
 	for i, f := range all {
-		runs := slices.DeleteFunc(slices.Clone(l.Runs), func(r *comparison.Run) bool { return r.Store != f.Store })
 		if f.Kind == Version && namesExperiments {
-			all[i].Text += " (" + nameExperiments(runs) + ")"
+			all[i].Text += " (" + nameExperiments(runsOfStore(l, f.Store)) + ")"
 		}
 		if f.Kind == Mix && describeShare(l, "rate") != "" && offersInTotal(l, rate) {
 			all[i].Text = strings.Replace(f.Text, describeShare(l, "rate"), rate+" requests/s", 1)
-		}
-		if f.Kind == Settings {
-			varied := slices.DeleteFunc(slices.Clone(l.Keys), func(key string) bool { return !selection.Varies(runs, key) })
-			all[i].Text = describeSettings(runs, changedOptions(l, runs, nil), varied...)
 		}
 	}
 	varied := map[Kind]bool{
@@ -54,7 +66,7 @@ func heading(l *comparison.Workload, namesWorkload, namesExperiments bool) strin
 		Values:  selection.Varies(l.Runs, selection.ParamPrefix+sizeParam),
 		Reads:   ReadMode(l.Runs) == "",
 	}
-	all = slices.DeleteFunc(all, func(f Fact) bool { return f.Text == "" || varied[f.Kind] })
+	all = slices.DeleteFunc(all, func(f Fact) bool { return varied[f.Kind] })
 	subject := finding.List(all.Texts(Version, Settings)) + phrase.If(all.Only(Nodes) != nil, " on "+all.Phrase(Nodes))
 	rest := phrase.JoinNames(
 		phrase.If(namesWorkload, l.Ref()),

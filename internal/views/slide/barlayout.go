@@ -287,7 +287,7 @@ func (y barLayout) fits(on *sheet) bool {
 }
 
 func (y barLayout) heading(on *sheet, p Panel) []string {
-	return on.wrap(heading, p.Title, y.panelWidth()-y.leadWidth(on, p)-padded(on.widthOf(tick, p.Aside)))
+	return on.wrap(heading, p.Title, y.panelWidth()-y.leadWidth(on, p)-padded(on.widthOf(tick, p.Aside))-padded(on.widthOf(strong, p.Change)))
 }
 
 // leadWidth returns the width that the leads take among the headings.

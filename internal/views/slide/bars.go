@@ -207,6 +207,7 @@ func (y barPainter) drawHeading(panel box, p Panel) {
 	for i, line := range lines {
 		y.on.write(heading, panel.left, baseline-float64((lineHeight+2)*(len(lines)-1-i)), line)
 	}
+	y.on.writeBefore(strong, panel.right, baseline, p.Change)
 	y.on.writeBefore(tick, panel.right, baseline, p.Lead)
 	y.on.writeBefore(tick, panel.right-y.leadWidth(y.on, p), baseline, p.Aside)
 }

@@ -47,6 +47,7 @@ type Panel struct {
 	Groups []Group
 	// Aside and Lead name the columns of [Bar.Aside] and [Group.Lead].
 	Aside, Lead string
+	Change      string // of the whole panel, which stands opposite its title
 	Ticks       []Rule // of the bars' scale
 }
 

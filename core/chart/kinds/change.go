@@ -1,0 +1,214 @@
+package kinds
+
+import (
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/contrast"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/storename"
+)
+
+const p99 workload.Figure = "p99"
+
+// beforeAndAfter draws two variants of one store in one setup, with the signed change of each result.
+type beforeAndAfter struct {
+	*briefing
+	rows    setupRows
+	judged  *comparison.Differences
+	changed []contrast.Row
+	store   string // for a reader
+}
+
+// findChange returns nil unless the workload has two such variants, and its throughput and p99 answer it.
+func (b *briefing) findChange() (*beforeAndAfter, error) {
+	l := b.l
+	v := variantsOf(l, l.Keys)
+	if len(l.Series) != 2 || len(v.all) != 2 || selection.Varies(l.Runs, "store") {
+		return nil, nil
+	}
+	if len(b.requested) > 0 || b.o.Published || b.o.inDeck || !isAboutSpeed(l) {
+		return nil, nil
+	}
+	rows := setupRowsOf(l)
+	if len(rows.names) != 1 {
+		return nil, nil
+	}
+	criteria, err := comparison.WithMargin(b.o.Margin)
+	if err != nil {
+		return nil, err
+	}
+	c := &comparison.Comparison{Workloads: []*comparison.Workload{l}}
+	all, err := criteria.Split(c, v.keys, "")
+	if err != nil {
+		return nil, err
+	}
+	cells := all[0].Compared()
+	if len(cells) == 0 {
+		return nil, nil
+	}
+	if !slices.Contains(all[0].SeriesOf(cells[0].Row, 0), rows.series[0][0].Name) { // the earlier variant is the baseline
+		all, err = criteria.Split(c, v.keys, all[0].Sides[1].Name)
+		if err != nil {
+			return nil, err
+		}
+	}
+	return &beforeAndAfter{b, rows, all[0], contrast.Of(all[0]), storename.Of(l.Runs).Name(l.Runs[0].Store)}, nil
+}
+
+// isAboutSpeed reports whether the throughput and the p99 can stand for all primary metrics and targets of a workload.
+func isAboutSpeed(l *comparison.Workload) bool {
+	other := func(of workload.Figure) bool {
+		return !isThroughput(of) && !of.OfLatency() && groupOf(of) != metric.Arrivals
+	}
+	primary := workload.Figure(l.Primary().Name)
+	ranked := isThroughput(primary) || primary == p99
+	return ranked && !slices.ContainsFunc(l.Answers.Figures, other) && len(l.Faults) == 0 && !l.Grouped() && l.TargetFindings() == nil
+}
+
+func (c *beforeAndAfter) draw(f *chart.Figure) {
+	c.choose(c.l, c.l)
+	f.Series = c.rows.stores
+	figures := []workload.Figure{workload.FigureThroughput, p99}
+	var levels []string
+	for _, of := range figures {
+		for _, values := range c.known(of, c.eachOperation(of)) {
+			var bars chart.Bars
+			c.addRow(&bars, c.rows, 0, values, nil, "")
+			bars.Leads = nil
+			cell, found := c.cellOf(of, values.parts[0])
+			if found && c.mayClaim() {
+				effect, interval := finding.SignedChange(cell.Difference, cell.Absolute)
+				bars.LeadsTitle = strings.TrimSpace(effect + " " + interval)
+			}
+			if bars.LeadsTitle != "" && cell.Difference.Known() {
+				levels = appendOnce(levels, format.Confidence(cell.Confidence))
+			}
+			panel := c.panel(of, values, bars)
+			panel.Groups = c.rows.names
+			f.Panels = append(f.Panels, panel)
+		}
+	}
+	if levels != nil {
+		c.notes = append(c.notes, "The changes have "+strings.Join(levels, " or ")+" intervals.")
+	}
+	c.explain(f, figures, c.l.Answering())
+	c.differs = c.describeChanges()
+	c.claim()
+}
+
+// eachOperation returns a panel for each operation, even if other charts add up the throughput of a phase.
+func (c *beforeAndAfter) eachOperation(of workload.Figure) (panels []panelValues) {
+	for _, part := range c.l.Answering() {
+		value := func(s *comparison.Series) stats.Estimate {
+			op := s.Operation(part)
+			if op != nil && of == workload.FigureThroughput {
+				return op.Throughput
+			}
+			return answer(s, of, part)
+		}
+		panels = append(panels, panelValues{parts: []comparison.Part{part}, of: value})
+	}
+	return panels
+}
+
+// cellOf returns the change of one metric in a part. A part without an operation stands for the total of a mixed phase.
+func (c *beforeAndAfter) cellOf(of workload.Figure, part comparison.Part) (comparison.Compared, bool) {
+	for _, cell := range c.judged.Compared() {
+		if cell.Table.Name == string(of) && cell.Row.Phase == part.Phase && cell.Row.Op == part.Op {
+			return cell, true
+		}
+	}
+	return comparison.Compared{}, false
+}
+
+// describeChanges lists what differs, except for the labels that name the bars.
+func (c *beforeAndAfter) describeChanges() string {
+	var clauses []string
+	for _, row := range c.changed {
+		if row.Kind != contrast.Label || !slices.Contains(c.judged.By, row.Key) {
+			clauses = append(clauses, row.Describe(c.store))
+		}
+	}
+	if clauses == nil {
+		return "only a label differs between these runs of " + c.store
+	}
+	return "between the sides, " + finding.List(clauses)
+}
+
+// causes returns the ways to name the later variant in a title, the most specific first.
+func (c *beforeAndAfter) causes() (names []string) {
+	var settings, labels []string
+	for _, row := range c.changed {
+		name := strings.TrimPrefix(selection.Short(row.Key), "flag.")
+		setting := name + "=" + row.Values[1]
+		switch row.Kind {
+		case contrast.Label:
+			labels = append(labels, setting)
+		case contrast.Version:
+			settings = append(settings, "version "+row.Values[1])
+		case contrast.Plugin:
+		default:
+			settings = append(settings, setting)
+		}
+	}
+	return slices.DeleteFunc([]string{finding.List(settings), finding.List(labels)}, func(name string) bool { return name == "" })
+}
+
+// claim titles the chart with the change of the throughput, or else with that of the p99, if it is clear in all panels.
+func (c *beforeAndAfter) claim() {
+	var effect string
+	c.about = workload.FigureThroughput
+	amount, rose := c.clearChange(c.about)
+	switch {
+	case amount != "" && rose:
+		effect = c.store + " served " + amount + " more requests"
+	case amount != "":
+		effect = c.store + " served " + amount + " fewer requests"
+	default:
+		c.about = p99
+		amount, rose = c.clearChange(c.about)
+		effect = c.store + "'s p99 latency fell by " + amount
+		if rose {
+			effect = c.store + "'s p99 latency rose by " + amount
+		}
+	}
+	var questions []string
+	for _, cause := range c.causes() {
+		if amount != "" {
+			c.claims = append(c.claims, "With "+cause+", "+effect)
+		}
+		questions = append(questions, "What changed for "+c.store+" with "+cause+"?")
+	}
+	c.question = slideTitle(c.l, append(questions, c.question)...)
+}
+
+// clearChange returns the range of a metric's changes, or "" unless they all clearly have the same direction.
+func (c *beforeAndAfter) clearChange(of workload.Figure) (amount string, rose bool) {
+	var effects []float64
+	for _, part := range c.l.Answering() {
+		cell, found := c.cellOf(of, part)
+		if !found || !isDecided(cell) && cell.Verdict != comparison.Different {
+			return "", false
+		}
+		effects = append(effects, cell.Difference.Effect)
+	}
+	if len(effects) == 0 || slices.Min(effects) < 0 && slices.Max(effects) > 0 || math.IsInf(slices.Max(effects), 0) {
+		return "", false
+	}
+	total, mixed := c.cellOf(of, comparison.Part{Phase: c.l.Parts[0].Phase})
+	if mixed && len(c.l.Phases) == 1 && len(effects) == len(c.l.Parts) && total.Difference.Effect*effects[0] > 0 {
+		effects = []float64{total.Difference.Effect}
+	}
+	least, most := math.Abs(slices.Min(effects)), math.Abs(slices.Max(effects))
+	ends := slices.Compact([]string{format.Share(min(least, most)), format.Share(max(least, most))})
+	return strings.Join(ends, " to "), effects[0] > 0
+}
