@@ -286,6 +286,12 @@ func (a *app) compare(ctx context.Context, q results.Query, args []string, f com
 	a.warnOfUnmatched(ctx, from, r.Missing)
 	a.warnOfAbsentMetrics(r.Differences, q.Criteria.Metrics)
 	noteAge(r.Verdict, r.Until)
+	if !f.asJSON {
+		err = a.leadWithWorkload(ctx, from, q, r, true)
+		if err != nil {
+			return err
+		}
+	}
 	switch {
 	case f.asJSON:
 		err = r.AddSearches(ctx, from, q)

@@ -37,7 +37,7 @@ func (a *app) plotCommand() *cobra.Command {
 ` + kindsHelp() + `
 SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all complete runs.
 If it has several workloads, the chart shows the experiment that a report begins
-with, or else the newest valid one to which KIND applies.
+with, or else the workload that has all named stores and to which KIND applies.
 
 ` + "`plot all`" + ` draws every chart that applies to the runs into the directory DIR, and
 explains why it skipped the others.

@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/review"
+	"github.com/benchctl/benchctl/internal/commands/relevance"
 	"github.com/benchctl/benchctl/internal/commands/screens"
 	"github.com/benchctl/benchctl/internal/values/escape"
 )
@@ -85,6 +86,12 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 				return a.explainNoRuns(cmd.Context(), from, asRequireError(err))
 			}
 			a.warnOfUnmatched(cmd.Context(), from, r.Missing)
+			if !asJSON {
+				err = a.leadWithWorkload(cmd.Context(), from, q, r, output == "")
+				if err != nil {
+					return err
+				}
+			}
 			switch {
 			case len(r.Workloads) == 0 && (len(require) == 0 || output != ""):
 				return fmt.Errorf("there is nothing to report: %s", r.Nothing())
@@ -116,6 +123,17 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 	requireFlag(cmd.Flags(), &require)
 	jsonFlag(cmd, &asJSON)
 	return cmd
+}
+
+// leadWithWorkload puts the leading workload first, and says what is missing if none has all named values.
+func (a *app) leadWithWorkload(ctx context.Context, from *archive.Archive, q results.Query, r *results.Result, printed bool) error {
+	missing, err := relevance.Lead(ctx, from, q, r)
+	w := a.stderr
+	if printed {
+		w = a.stdout
+	}
+	report.Notes(w, "!", missing)
+	return err
 }
 
 // asksForOwnAnswers reports whether a selection has only one experiment, or lists more than a comparison and a sizing.

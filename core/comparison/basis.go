@@ -58,7 +58,7 @@ func newMixture(input *Measured, l *Workload) *mixture {
 
 // Basis returns the part of the workload that a conclusion rests on: the largest comparison by the
 // keys, or by any key if there are none, with every value that the selection names. It returns the
-// workload itself if those are all of its runs. docs/guides/queries.md has the rule.
+// workload itself if those are all of its runs. docs/reference/selections.md has the rules.
 func (l *Workload) Basis(keys ...string) *Workload {
 	return l.basisFor(basis.Question{By: keys})
 }
@@ -75,13 +75,13 @@ func (l *Workload) Selected() *Workload {
 	return l.mixture.all
 }
 
-// Current returns the workload with all runs that no newer experiment has superseded. Its summary
-// covers all of them.
+// Current returns the workload with all runs that no newer experiment has superseded, except for try-outs
+// of a sweep. Its summary covers all of them.
 func (l *Workload) Current() *Workload {
 	if l.mixture == nil {
 		return l
 	}
-	return l.mixture.chosen(l.mixture.survey().Current())
+	return l.mixture.chosen(l.mixture.survey().WithoutTryOuts())
 }
 
 // Alternatives yields the parts of the workload that a chart can try to draw: its basis for the keys,

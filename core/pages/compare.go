@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/review"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/commands/relevance"
 )
 
 // compared is a comparison together with the request parameters that produced it.
@@ -23,7 +24,8 @@ type compared struct {
 	*comparison.Comparison
 	differences        []*comparison.Differences
 	selected, by, base string
-	margin, metric     string // as the request gave them
+	margin, metric     string   // as the request gave them
+	missing            []string // see relevance.Question.Missing
 }
 
 // read compares the selected runs by the requested keys, or by the default key.
@@ -43,6 +45,10 @@ func (s *Server) read(r *http.Request, e *selection.Expression, ids []int64) (co
 		return of, &badRequest{err.Error()}
 	case err != nil:
 		return of, explainNoRuns(err)
+	}
+	of.missing, err = relevance.Lead(r.Context(), s.Archive, q, result)
+	if err != nil {
+		return of, err
 	}
 	if of.Comparison, of.differences = result.Comparison, result.Differences; len(of.Workloads) == 0 {
 		return of, &notFound{"There is nothing to compare: " + of.Nothing() + "."}
@@ -149,9 +155,16 @@ func (s *Server) review(ctx context.Context, c compared, inline bool) (report.Pa
 			return append(files(k.Name, at), report.Link{Name: "Open", Address: address("/charts/"+k.Name, at)})
 		}
 	}
-	return review.Page(ctx, s.Archive, c.Comparison, c.differences, review.Asked{
+	page, err := review.Page(ctx, s.Archive, c.Comparison, c.differences, review.Asked{
 		Versus: c.base, Archive: s.Archive.Path(), Command: s.withCriteria(s.Commands.Report(c.selected, c.base), c.margin, c.metric),
 	}, d)
+	page.Lead = c.lead(page)
+	return page, err
+}
+
+// lead returns the first lines of a page.
+func (c compared) lead(page report.Page) string {
+	return strings.TrimSpace(strings.Join(c.missing, " ") + " " + page.Lead)
 }
 
 // withCriteria adds a margin and metrics to a command line. Valid values need no shell

@@ -87,7 +87,7 @@ func (s *Server) openingOf(ctx context.Context, c compared, most int) (opening, 
 	}
 	o := opening{
 		Title:  page.Title,
-		Lead:   page.Lead,
+		Lead:   c.lead(page),
 		Links:  []report.Link{{Name: "Full report", Address: to("/compare", c.selected)}},
 		Alerts: invalidating(page, c.Review),
 		page:   page,

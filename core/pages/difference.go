@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/review"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/commands/relevance"
 )
 
 // difference compares two selections, such as the runs before and after a change.
@@ -38,6 +39,10 @@ func (s *Server) difference(w http.ResponseWriter, r *http.Request) error {
 	case err != nil:
 		return explainNoRuns(err)
 	}
+	missing, err := relevance.Lead(r.Context(), s.Archive, q, result)
+	if err != nil {
+		return err
+	}
 	before, after := baseline.String(), other.String()
 	links := []report.Link{
 		{Name: "Runs before", Address: to("/runs", before)},
@@ -52,7 +57,7 @@ func (s *Server) difference(w http.ResponseWriter, r *http.Request) error {
 	sections = append(sections, report.DifferenceSections(result.Differences, result.Comparison, metrics)...)
 	sections = append(sections,
 		report.Section{ID: "command", Title: "Command", Code: []string{s.withCriteria(s.commandLine("compare", before, after), margin, metrics)}})
-	return s.page(w, frame{Title: "Comparison", Here: "Compare"}, part{"links", links}, part{"sections", sections})
+	return s.page(w, frame{Title: "Comparison", Lead: strings.Join(missing, " "), Here: "Compare"}, part{"links", links}, part{"sections", sections})
 }
 
 // either returns the selection of the runs that are in one of two selections.

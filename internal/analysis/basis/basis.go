@@ -1,5 +1,5 @@
 // Package basis decides which runs of several experiments make up a comparison. It implements the
-// rule in docs/guides/queries.md.
+// rules in docs/reference/selections.md.
 //
 // A setup is one combination of settings, and a cell holds the runs that one experiment has of one
 // setup. A pool is one experiment, or several that count as repeats of each other. A comparison is one
@@ -81,6 +81,10 @@ type Candidates struct {
 	pools       []*pool // those that no newer experiment has superseded
 	comparisons []Choice
 	changes     []Change
+
+	byStore bool           // the question compares stores
+	tryOuts map[*pool]bool // they never join a sweep
+	demoted map[*pool]bool // the try-outs that come after all sweeps
 }
 
 // New groups experiments.
@@ -88,6 +92,14 @@ func New(setups Setups, experiments []*Experiment, request Request) *Candidates 
 	c := &Candidates{setups: setups, request: request}
 	for _, repeats := range byDesign(experiments) {
 		c.addPools(repeats)
+	}
+	for p, successors := range c.successors() {
+		for _, newer := range successors {
+			newer.inherits = newer.inherits || p.weight.repeated
+		}
+	}
+	for _, p := range c.repeats {
+		p.weight.repeated = p.weight.repeated || p.inherits
 	}
 	slices.SortFunc(c.repeats, func(a, b *pool) int { return a.weight.order(b.weight) })
 	slices.SortStableFunc(c.changes, func(a, b Change) int { return newerFirst(a.After, b.After) })
@@ -98,11 +110,13 @@ func New(setups Setups, experiments []*Experiment, request Request) *Candidates 
 
 // by returns the candidates in which no value of some keys supersedes another.
 func (c *Candidates) by(keys []string) *Candidates {
-	if !slices.ContainsFunc(keys, changesOverTime) {
+	other := *c
+	other.byStore = slices.Contains(keys, storeKey)
+	if slices.ContainsFunc(keys, changesOverTime) {
+		other.request.Named = slices.Concat(c.request.Named, keys)
+	} else if !other.byStore || c.asksForStores() {
 		return c
 	}
-	other := *c
-	other.request.Named = slices.Concat(c.request.Named, keys)
 	other.dropSuperseded()
 	other.combine()
 	return &other
@@ -114,7 +128,8 @@ func (c *Candidates) Changes() []Change { return c.changes }
 // Current returns the runs of each setup in the first pool that has it. `by` names the keys to compare by.
 func (c *Candidates) Current(by ...string) Choice {
 	c = c.by(by)
-	return c.firstOfEach(choiceOf(c.pools...))
+	pools := slices.SortedStableFunc(slices.Values(c.pools), func(a, b *pool) int { return c.demotion(a) - c.demotion(b) })
+	return c.firstOfEach(choiceOf(pools...))
 }
 
 // Choose returns the runs that answer a question: the first comparison that has everything that the
@@ -128,7 +143,7 @@ func (c *Candidates) Choose(q Question) Choice {
 	answering := slices.DeleteFunc(slices.Clone(c.comparisons), func(choice Choice) bool { return !c.compares(choice, q.By) })
 	for _, choice := range answering {
 		lacks := func(w wish) bool { return !w.isMetBy(c.setups, choice) }
-		if choice.Weight().valid == answering[0].Weight().valid && !slices.ContainsFunc(wanted, lacks) {
+		if c.demotion(choice[0].pool) == c.demotion(answering[0][0].pool) && !slices.ContainsFunc(wanted, lacks) {
 			return choice
 		}
 	}
@@ -189,7 +204,7 @@ func (c *Candidates) Separately(chosen Choice) (separate []*Experiment) {
 	pools := slices.Clone(c.pools)
 	slices.SortStableFunc(pools, func(a, b *pool) int { return cmp.Compare(len(b.setups), len(a.setups)) })
 	largest := pools[0]
-	slices.SortFunc(pools, func(a, b *pool) int { return newerFirst(a.experiments[0], b.experiments[0]) })
+	slices.SortFunc(pools, newerPoolFirst)
 	for _, p := range pools {
 		stated := used[p] && (len(used) == 1 || len(p.setups) == 1 || p.experiments[0].repeats() == 1)
 		sameImport := !used[p] && p.experiments[0].ID == chosen[0].experiments[0].ID

@@ -78,7 +78,7 @@ func (c *Candidates) combine() {
 	for _, p := range c.pools {
 		own := choiceOf(p)
 		describe := func(keys []int) string {
-			return fmt.Sprintf("%d %q", p.weight.grade(), slices.Sorted(maps.Keys(c.setups.distinct(own, keys))))
+			return fmt.Sprintf("%d %t %q", p.weight.grade(), c.tryOuts[p], slices.Sorted(maps.Keys(c.setups.distinct(own, keys))))
 		}
 		key := "setups " + describe(cases)
 		i, found := open[key]
@@ -129,13 +129,7 @@ type wish struct {
 }
 
 func (w wish) isMetBy(s Setups, choice Choice) bool {
-	has := s.distinct(choice, w.keys)
-	for value := range w.values {
-		if !has[value] {
-			return false
-		}
-	}
-	return true
+	return includes(s.distinct(choice, w.keys), w.values)
 }
 
 func (c *Candidates) everyValueOf(names ...string) wish {

@@ -24,7 +24,7 @@ func ForGate(setups Setups, experiments []*Experiment, by []string) map[int64]in
 	for _, repeats := range byDesign(experiments) {
 		c.addPools(repeats)
 	}
-	slices.SortStableFunc(c.repeats, func(a, b *pool) int { return newerFirst(a.experiments[0], b.experiments[0]) })
+	slices.SortStableFunc(c.repeats, newerPoolFirst)
 	lineups := newLineups(setups, c.repeats, by)
 	runs := map[int64]int{}
 	results := map[int][]*gatedResult{} // by setup, the newest first

@@ -95,6 +95,16 @@ func belongsToStore(name string) bool {
 	return key.Role == selection.Property || name == "endpoints" || name == "filesystem" || strings.HasPrefix(name, selection.EnvPrefix)
 }
 
+// configuration returns the keys of a store with its version and options.
+func (s Setups) configuration() (keys []int) {
+	for key, name := range s.Keys {
+		if name == storeKey || belongsToStore(name) {
+			keys = append(keys, key)
+		}
+	}
+	return keys
+}
+
 // Follows reports whether a key can change merely because another key does.
 func Follows(key, other string) bool {
 	switch key {
@@ -156,4 +166,13 @@ func overlap(a, b map[string]bool) bool {
 		}
 	}
 	return false
+}
+
+func includes(all, some map[string]bool) bool {
+	for value := range some {
+		if !all[value] {
+			return false
+		}
+	}
+	return true
 }

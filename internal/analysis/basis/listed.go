@@ -9,13 +9,11 @@ func (c *Candidates) listed() Choice {
 	if !c.request.SinceUpgrade {
 		return all
 	}
-	var lasting, configuration []int
+	configuration := c.setups.configuration()
+	var lasting []int
 	for key, name := range c.setups.Keys {
 		if !changesOverTime(name) || slices.Contains(c.request.Named, name) {
 			lasting = append(lasting, key)
-		}
-		if name == storeKey || belongsToStore(name) {
-			configuration = append(configuration, key)
 		}
 	}
 	var kept []*pool

@@ -2,6 +2,7 @@ package basis
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strconv"
 	"time"
@@ -13,6 +14,7 @@ type pool struct {
 	setups      []int         // in ascending order, like the cells of each experiment
 	totals      []total       // for each setup
 	weight      Weight
+	inherits    bool // the same command had enough repeats before something changed, so the pool ranks as repeated
 }
 
 // Weight describes the evidence of a comparison.
@@ -37,7 +39,7 @@ func (w Weight) order(other Weight) int {
 
 // grade ranks the quality of the evidence, whatever its size.
 func (w Weight) grade() (grade int) {
-	for _, has := range []bool{w.valid, w.repeated, w.measured} {
+	for _, has := range []bool{w.valid, w.measured, w.repeated} {
 		grade *= 2
 		if has {
 			grade++
@@ -82,6 +84,7 @@ func (c *Candidates) addPools(experiments []*Experiment) {
 		wanted := c.request.Pooled || !experiments[0].standsAlone() && !older[0].standsAlone()
 		if changed {
 			change.EndsPool = wanted
+			p.inherits = !c.request.Listed && !slices.ContainsFunc(older, (*Experiment).standsAlone) && poolOf(older).weight.repeated
 			c.changes = append(c.changes, change)
 		}
 		if changed || !wanted {
@@ -117,6 +120,14 @@ func (p *pool) add(e *Experiment) {
 		p.totals[i].add(cell)
 	}
 	p.weight.repeated = p.weight.repeated || median(p.totals, func(t total) int { return t.runs }) >= e.FewestRepeats
+}
+
+// repeats returns the typical runs of a setup. All pools that have enough for a verdict are equal.
+func (p *pool) repeats() int {
+	if p.weight.repeated {
+		return math.MaxInt
+	}
+	return median(p.totals, func(t total) int { return t.runs })
 }
 
 // repeats returns the typical runs of a cell. The minimum would let a few failed runs disqualify
@@ -161,13 +172,20 @@ func (c *Candidates) comparesStores(p *pool) bool {
 
 // dropSuperseded sets the pools, without those whose setups were all measured again by better or equal experiments.
 func (c *Candidates) dropSuperseded() {
-	newest := map[string]*Experiment{}
+	outdated := c.outdated()
+	measured := map[string][]*pool{}
 	c.pools = nil
 	for _, p := range c.repeats {
+		if outdated[p] {
+			continue
+		}
 		superseded := !c.request.Listed
+		supersedes := func(other *pool) bool {
+			return newerPoolFirst(other, p) <= 0 && (other.repeats() >= p.repeats() || other.weight.grade() > p.weight.grade())
+		}
 		for _, slot := range c.slots(p) {
-			if newest[slot] == nil || newerFirst(p.experiments[0], newest[slot]) < 0 {
-				newest[slot] = p.experiments[0]
+			if !slices.ContainsFunc(measured[slot], supersedes) {
+				measured[slot] = append(measured[slot], p)
 				superseded = false
 			}
 		}
@@ -175,6 +193,7 @@ func (c *Candidates) dropSuperseded() {
 			c.pools = append(c.pools, p)
 		}
 	}
+	c.findTryOuts()
 }
 
 // canPool reports whether another pool's runs of the same setup count as repeats.

@@ -22,7 +22,7 @@ func (c *Candidates) sortComparisons() {
 	byMainSetup := map[string]int{}
 	for _, choice := range oldestFirst {
 		size := len(c.setups.distinct(choice, cases))
-		if len(c.setups.distinct(choice, store)) > 1 {
+		if len(c.setups.distinct(choice, store)) > 1 && !c.demoted[choice[0].pool] {
 			size *= 2
 			for setup := range c.setups.distinct(choice, lasting) {
 				size = max(size, byMainSetup[setup])
@@ -32,7 +32,7 @@ func (c *Candidates) sortComparisons() {
 		sizes[choice[0].pool] = size
 	}
 	slices.SortStableFunc(c.comparisons, func(a, b Choice) int {
-		return cmp.Or(b[0].weight.grade()-a[0].weight.grade(), sizes[b[0].pool]-sizes[a[0].pool])
+		return cmp.Or(c.demotion(a[0].pool)-c.demotion(b[0].pool), b[0].weight.grade()-a[0].weight.grade(), sizes[b[0].pool]-sizes[a[0].pool])
 	})
 }
 

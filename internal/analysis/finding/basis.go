@@ -29,16 +29,20 @@ type ExperimentRuns struct {
 }
 
 func (e ExperimentRuns) String() string {
+	return format.Count(e.Runs, "run") + " of " + NameExperiments(e.Experiments)
+}
+
+// NameExperiments lists a few experiments, and counts more.
+func NameExperiments(experiments []int64) string {
 	const most = 4
-	runs := format.Count(e.Runs, "run")
-	if len(e.Experiments) > most {
-		return runs + " of " + format.Count(len(e.Experiments), "experiment")
+	if len(experiments) > most {
+		return format.Count(len(experiments), "experiment")
 	}
-	ids := make([]string, len(e.Experiments))
-	for i, id := range e.Experiments {
+	ids := make([]string, len(experiments))
+	for i, id := range experiments {
 		ids[i] = strconv.FormatInt(id, 10)
 	}
-	return runs + " of experiment" + textIf(len(ids) > 1, "s") + " " + List(ids)
+	return "experiment" + textIf(len(ids) > 1, "s") + " " + List(ids)
 }
 
 // Contradiction is a result that differs between two experiments with the same setup.

@@ -45,16 +45,8 @@ func (r *Runs) Offer(ctx context.Context) (Offer, error) {
 		sampled[l] = newest.Origin == nil && newest.PrunedAt.IsZero()
 		offer.Dated = offer.Dated || selection.Varies(l.Selected().Runs, comparison.Occasion)
 	}
-	chooser := Runs{From: r.From, Expression: r.Expression, Needs: needs, all: c}
 	for _, kind := range kinds.All {
-		found := slices.ContainsFunc(c.Workloads, func(l *comparison.Workload) bool { return applies(kind, l, sampled[l]) })
-		if found && len(c.Workloads) > 1 && kind.Name != "verdict" { // Draw chooses an experiment
-			found, err = chooser.appliesToACandidate(ctx, kind)
-		}
-		if err != nil {
-			return offer, err
-		}
-		if found {
+		if slices.ContainsFunc(c.Workloads, func(l *comparison.Workload) bool { return applies(kind, l, sampled[l]) }) {
 			offer.Kinds = append(offer.Kinds, kind.Name)
 		}
 	}
@@ -67,26 +59,6 @@ func (r *Runs) Offer(ctx context.Context) (Offer, error) {
 		offer.Primary = c.Workloads[0].Primary().Name
 	}
 	return offer, nil
-}
-
-func (r *Runs) appliesToACandidate(ctx context.Context, kind kinds.Kind) (bool, error) {
-	candidates, err := r.candidatesFor(ctx, kind)
-	if err != nil {
-		return false, err
-	}
-	for _, candidate := range candidates {
-		c, err := r.judge(ctx, candidate)
-		if errors.Is(err, comparison.ErrTarget) {
-			continue
-		}
-		if err != nil {
-			return false, err
-		}
-		if slices.ContainsFunc(c.Workloads, func(l *comparison.Workload) bool { return applies(kind, l, true) }) {
-			return true, nil
-		}
-	}
-	return false, nil
 }
 
 func applies(kind kinds.Kind, l *comparison.Workload, hasSamples bool) bool {

@@ -4,16 +4,14 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/review"
+	"github.com/benchctl/benchctl/internal/commands/relevance"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 )
 
@@ -42,11 +40,11 @@ func (r *Runs) addDistrust(ctx context.Context, figure *chart.Figure, l *compari
 		return nil
 	}
 	experiment := l.Runs[i].Experiment
-	violated, err := hasViolation(ctx, r.From, experiment)
+	violated, err := relevance.Violated(ctx, r.From)
 	if err != nil {
 		return err
 	}
-	if !violated && !hasInvalidResult(*figure, l) {
+	if !violated[experiment] && !hasInvalidResult(*figure, l) {
 		return nil
 	}
 	result, err := r.readReview(ctx)
@@ -71,20 +69,6 @@ func hasInvalidResult(figure chart.Figure, l *comparison.Workload) bool {
 		}
 	}
 	return false
-}
-
-func hasViolation(ctx context.Context, from *archive.Archive, experiment int64) (bool, error) {
-	var failed []int64
-	err := from.Values(ctx, []string{"experiment", "state"}, func(id int64, values []string) {
-		if values[0] == strconv.FormatInt(experiment, 10) && values[1] != string(record.Complete) {
-			failed = append(failed, id)
-		}
-	})
-	if err != nil || failed == nil {
-		return false, err
-	}
-	verified, err := from.Verified(ctx, failed...)
-	return slices.ContainsFunc(failed, func(id int64) bool { return verified[id] == record.Violated }), err
 }
 
 // table builds a slide of the review's table.

@@ -16,6 +16,8 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/commands/relevance"
 )
 
 // ErrOtherNumbers means that the selection in a chart's file is valid only in the archive that it was drawn from.
@@ -32,10 +34,20 @@ type Runs struct {
 	AsInDeck   bool                  // the review's experiment comes first, even if only one workload is selected
 	Warn       func(absent []string) // receives the notes on selected runs that have no result
 
-	all        *comparison.Comparison
-	reviewed   *results.Result
-	candidates []results.Candidate
-	judged     map[int64]*comparison.Comparison // by experiment; 0 stands for all runs
+	all         *comparison.Comparison
+	reviewed    *results.Result
+	experiments []results.Candidate
+	judged      map[string]*comparison.Comparison // by the key of a candidate
+}
+
+// candidate is a set of runs that a chart may show: an experiment of the review, or a workload.
+type candidate struct {
+	key      string // unique among the candidates
+	workload string
+	sha256   string  // of the workload's definition; empty for any
+	runs     []int64 // nil for all selected runs
+	reviewed bool
+	sizing   bool
 }
 
 // Notes holds the remarks on a chart.
@@ -61,7 +73,7 @@ func (r *Runs) accept(c *comparison.Comparison, err error) error {
 		return err
 	}
 	if r.all == nil && r.Warn != nil {
-		r.Warn(c.Absent)
+		r.Warn(slices.Concat(relevance.NewQuestion(c, r.Expression).Missing(), c.Absent))
 	}
 	r.all = cmp.Or(r.all, c)
 	switch {
@@ -111,14 +123,9 @@ func (r *Runs) drawFirst(ctx context.Context, chosen kinds.Chosen, write func(ch
 	if err != nil {
 		return Notes{}, err
 	}
-	comparesGroups := chosen.Name == "verdict" || chosen.Options.Versus != ""
-	if comparesGroups && len(r.all.Workloads) > 1 { // each group may have an experiment of its own
-		candidates = append(candidates, results.Candidate{})
-	}
 	var reason error
-	var first *comparison.Workload
 	for _, candidate := range candidates {
-		if candidate.Sizing && errors.Is(reason, kinds.ErrManySwept) {
+		if candidate.sizing && errors.Is(reason, kinds.ErrManySwept) {
 			break // the user must choose an axis, and does not want the steps of a search
 		}
 		c, err := r.judge(ctx, candidate)
@@ -129,25 +136,28 @@ func (r *Runs) drawFirst(ctx context.Context, chosen kinds.Chosen, write func(ch
 		if err != nil {
 			return Notes{}, err
 		}
-		for _, l := range newestWorkloadsFirst(c) {
-			first = cmp.Or(first, l)
+		for _, l := range c.Workloads {
+			if candidate.sha256 != "" && candidate.sha256 != l.SHA256 {
+				continue
+			}
 			figure, err := r.figure(ctx, chosen, l)
+			choice := r.describeChoice(candidate, l, figure)
+			if errors.Is(err, kinds.ErrSeveralRuns) && !candidate.reviewed {
+				figure, choice, err = r.newestRunFigure(ctx, chosen, l)
+			}
 			skipped := IsInapplicable(err)
 			if err == nil {
 				err = write(figure)
 				skipped = errors.As(err, new(*EmptyError))
 			}
 			if !skipped {
-				return notesOf(figure, l, r.describeChoice(candidate, l)), err
+				return notesOf(figure, l, choice), err
 			}
-			if candidate.Experiment != 0 {
-				err = fmt.Errorf("in experiment %d (%s), %w", candidate.Experiment, l.Name, err)
+			if candidate.runs != nil {
+				err = fmt.Errorf("in %s, %w", r.nameExperiments(l, l.Basis().Runs), err)
 			}
 			reason = cmp.Or(reason, err)
 		}
-	}
-	if errors.Is(reason, kinds.ErrSeveralRuns) {
-		return r.drawNewestRun(ctx, chosen, first, write)
 	}
 	return Notes{}, cmp.Or[error](reason, &EmptyError{"no selected experiment has a complete run"})
 }
@@ -172,94 +182,112 @@ func compareStarts(a, b *comparison.Run) int {
 	return cmp.Or(a.StartedAt.Compare(b.StartedAt), cmp.Compare(a.ID, b.ID))
 }
 
-// newestWorkloadsFirst sorts the workloads of several experiments. Those of one experiment keep their order.
-func newestWorkloadsFirst(c *comparison.Comparison) []*comparison.Workload {
-	if len(c.Workloads) == 1 || len(c.SelectedOf()) == 1 {
-		return c.Workloads
+// nameExperiments names the experiments of some runs and their workload, with its version if another is selected too.
+func (r *Runs) nameExperiments(l *comparison.Workload, runs []*comparison.Run) string {
+	name := l.Name
+	if slices.ContainsFunc(r.all.Workloads, func(other *comparison.Workload) bool { return other.Name == l.Name && other.SHA256 != l.SHA256 }) {
+		name = l.Ref()
 	}
-	return slices.SortedFunc(slices.Values(c.Workloads), func(a, b *comparison.Workload) int {
-		return compareStarts(newestRun(b), newestRun(a))
-	})
+	experiments := (&comparison.Comparison{Workloads: []*comparison.Workload{{Runs: runs}}}).Experiments()
+	return fmt.Sprintf("%s (%s)", finding.NameExperiments(experiments), name)
 }
 
-func (r *Runs) describeChoice(c results.Candidate, l *comparison.Workload) string {
-	if c.Experiment == 0 && len(r.all.Workloads) > 1 && r.File == "" {
-		return fmt.Sprintf("drew the experiments of %s: add workload:NAME for others", l.Name)
-	}
-	if c.Experiment == 0 {
+func (r *Runs) describeChoice(c candidate, l *comparison.Workload, figure chart.Figure) string {
+	if c.runs == nil {
 		return ""
 	}
-	why := "the newest valid one to which the chart applies"
-	switch {
-	case c.Reviewed:
-		why = "as the report does"
-	case c.Invalid:
-		why = "because the chart applies to no valid one"
+	drawn := slices.DeleteFunc(slices.Clone(l.Runs), func(run *comparison.Run) bool { return !slices.Contains(figure.Provenance.Runs, run.UID) })
+	text := "drew " + r.nameExperiments(l, drawn)
+	if c.reviewed {
+		text += ", as the report does"
 	}
-	return fmt.Sprintf("drew experiment %d (%s), %s: add experiment:N or workload:NAME for another", c.Experiment, l.Name, why)
+	lacking := r.question().Lacking(drawn)
+	if lacking != "" {
+		text += ", without " + lacking
+	}
+	return text + ": add experiment:N or workload:NAME for another"
 }
 
-// candidatesFor returns the experiments that a kind may show, in order of preference. If there is nothing to
-// choose, it returns one candidate that stands for all selected runs.
-func (r *Runs) candidatesFor(ctx context.Context, kind kinds.Kind) ([]results.Candidate, error) {
-	whole := []results.Candidate{{}}
+func (r *Runs) question() *relevance.Question { return relevance.NewQuestion(r.all, r.Expression) }
+
+// candidatesFor returns the runs that a kind may show, in order of preference: the experiments of the review that
+// have every named value, and then each workload as if nothing else were selected.
+func (r *Runs) candidatesFor(ctx context.Context, kind kinds.Kind) ([]candidate, error) {
 	err := r.Read(ctx)
 	if err != nil {
 		return nil, err
 	}
 	oneWorkload := len(r.all.Workloads) == 1
 	if r.File != "" || oneWorkload && (!r.AsInDeck || len(r.all.SelectedOf()) == 1) {
-		return whole, nil
+		return []candidate{{}}, nil
 	}
-	if r.candidates == nil {
-		r.candidates, err = results.Candidates(ctx, r.From, r.all, r.Expression)
+	if r.experiments == nil {
+		r.experiments, err = results.Candidates(ctx, r.From, r.all, r.Expression)
 		if err != nil {
 			return nil, err
 		}
 	}
-	sweeps := r.threadSweeps()
-	var own, singlePoints, others []results.Candidate
-	for _, c := range r.candidates {
-		switch {
-		case c.Sizing != isOfSizing(kind):
-			others = append(others, c)
-		case kind.Name == "threads" && !c.Reviewed && !sweeps[c.Experiment]: // the other sweeps reject a single value
-			singlePoints = append(singlePoints, c)
-		default:
-			own = append(own, c)
+	q := r.question()
+	q.Sizing = isOfSizing(kind)
+	switch kind.Name { // the other kinds reject a single value
+	case "threads":
+		q.Axis = "threads"
+	case "history":
+		q.Axis = comparison.Occasion
+	}
+	var candidates []candidate
+	for _, e := range r.experiments {
+		if !e.Reviewed || e.Sizing != q.Sizing {
+			continue
+		}
+		runs := r.runsOf(e.Experiment)
+		if len(runs) > 0 && q.Lacking(runs) == "" {
+			candidates = append(candidates, candidate{key: fmt.Sprint(e.Experiment), workload: runs[0].Workload, runs: e.Runs, reviewed: true, sizing: e.Sizing})
 		}
 	}
-	switch {
-	case oneWorkload && len(own) > 0 && own[0].Reviewed:
-		return slices.Concat(own[:1], whole), nil
-	case oneWorkload:
-		return whole, nil
+	if oneWorkload {
+		return append(candidates, candidate{}), nil
 	}
-	return slices.Concat(own, singlePoints, others), nil
+	workloads, err := q.Order(ctx, r.From)
+	if err != nil {
+		return nil, err
+	}
+	runs := map[string][]int64{} // complete or not
+	keys := []string{"workload", "workload-version"}
+	err = r.From.Values(ctx, keys, func(id int64, values []string) {
+		_, selected := slices.BinarySearch(r.IDs, id)
+		if selected || r.IDs == nil {
+			name := strings.Join(values, "@")
+			runs[name] = append(runs[name], id)
+		}
+	})
+	for _, l := range workloads {
+		c := candidate{key: l.Ref(), workload: l.Name, sha256: l.SHA256, sizing: relevance.IsSizing(l)}
+		for _, g := range selection.GroupBy(l.Runs, keys...) { // workloads that differ only in their faults may be merged
+			c.runs = append(c.runs, runs[strings.Join(g.Values, "@")]...)
+		}
+		slices.Sort(c.runs)
+		candidates = append(candidates, c)
+	}
+	return candidates, err
 }
 
-// threadSweeps returns the selected experiments that measured a workload with several thread counts.
-func (r *Runs) threadSweeps() map[int64]bool {
-	sweeps := map[int64]bool{}
+func (r *Runs) runsOf(experiment int64) (runs []*comparison.Run) {
 	for _, l := range r.all.Workloads {
-		for _, g := range selection.GroupBy(l.Runs, "experiment") {
-			if selection.Differs(g.Rows, "threads") {
-				sweeps[g.Rows[0].Experiment] = true
-			}
-		}
+		runs = append(runs, l.Runs...)
 	}
-	return sweeps
+	return slices.DeleteFunc(runs, func(run *comparison.Run) bool { return run.Experiment != experiment })
 }
 
 // judge returns the comparison of a candidate's runs, with the verdicts of their gates.
-func (r *Runs) judge(ctx context.Context, candidate results.Candidate) (c *comparison.Comparison, err error) {
-	c = r.judged[candidate.Experiment]
+func (r *Runs) judge(ctx context.Context, candidate candidate) (c *comparison.Comparison, err error) {
+	c = r.judged[candidate.key]
 	if c != nil {
 		return c, nil
 	}
 	c = r.all
-	if candidate.Experiment != 0 {
-		c, err = comparison.Again(ctx, r.From, candidate.Runs, r.Expression, r.Needs)
+	if candidate.runs != nil {
+		c, err = comparison.Again(ctx, r.From, candidate.runs, r.Expression, r.Needs)
 		if err != nil {
 			return nil, err
 		}
@@ -269,32 +297,25 @@ func (r *Runs) judge(ctx context.Context, candidate results.Candidate) (c *compa
 		return nil, err
 	}
 	if r.judged == nil {
-		r.judged = map[int64]*comparison.Comparison{}
+		r.judged = map[string]*comparison.Comparison{}
 	}
-	r.judged[candidate.Experiment] = c
+	r.judged[candidate.key] = c
 	return c, nil
 }
 
-// drawNewestRun draws a kind that shows a single run.
-func (r *Runs) drawNewestRun(
-	ctx context.Context, chosen kinds.Chosen, of *comparison.Workload,
-	write func(chart.Figure) error,
-) (Notes, error) {
+// newestRunFigure builds the chart of a kind that shows a single run.
+func (r *Runs) newestRunFigure(ctx context.Context, chosen kinds.Chosen, of *comparison.Workload) (figure chart.Figure, choice string, err error) {
 	run := newestRun(of)
 	c, err := comparison.Again(ctx, r.From, []int64{run.ID}, r.Expression, r.Needs)
 	if err != nil {
-		return Notes{}, err
+		return figure, "", err
 	}
 	l, err := OnlyWorkload(c)
 	if err != nil {
-		return Notes{}, err
+		return figure, "", err
 	}
-	figure, err := r.figure(ctx, chosen, l)
-	if err != nil {
-		return Notes{}, err
-	}
-	choice := fmt.Sprintf("drew run %d, the newest of experiment %d (%s): add run:N for another", run.ID, run.Experiment, l.Name)
-	return notesOf(figure, l, choice), write(figure)
+	figure, err = r.figure(ctx, chosen, l)
+	return figure, fmt.Sprintf("drew run %d, the newest of experiment %d (%s): add run:N for another", run.ID, run.Experiment, l.Name), err
 }
 
 // history builds the history of the selected runs or, if they have none together, that of the first candidate's workload.
@@ -328,26 +349,19 @@ func (r *Runs) historyOfCandidate(ctx context.Context, chosen kinds.Chosen) (cha
 	if err != nil {
 		return chart.Figure{}, err
 	}
-	workloads := map[int64]string{}
-	err = r.From.Values(ctx, []string{"workload"}, func(id int64, values []string) { workloads[id], _, _ = strings.Cut(values[0], "@") })
-	if err != nil {
-		return chart.Figure{}, err
-	}
 	var names []string
 	runs := map[string][]int64{}
 	for _, candidate := range candidates {
-		for _, id := range candidate.Runs {
-			name := workloads[id]
-			if runs[name] == nil {
-				names = append(names, name)
-			}
-			runs[name] = append(runs[name], id)
+		name := candidate.workload
+		if runs[name] == nil {
+			names = append(names, name)
 		}
+		runs[name] = append(runs[name], candidate.runs...)
 	}
 	var reason error
 	for _, name := range names {
 		slices.Sort(runs[name])
-		c, err := results.ForHistory(ctx, r.From, runs[name], r.Expression, r.Needs)
+		c, err := results.ForHistory(ctx, r.From, slices.Compact(runs[name]), r.Expression, r.Needs)
 		if err != nil {
 			return chart.Figure{}, err
 		}
