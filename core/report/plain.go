@@ -237,11 +237,11 @@ func (p plainScreen) describeRuns() string {
 		limits = append(limits, hardware.Limit(p.summary.Limits[s.Name]))
 	}
 	limit := finding.LimitedBy(limits, found.SharedCores)
-	doubt := phrase.If(len(p.sides) > 0, " Differences may be chance.")
 	if p.isSeparate() {
-		doubt = " The runs are too few for a verdict, and the machine may have drifted between the experiments."
+		apart := slices.ContainsFunc(sideCaveats(p.Workload, p.summary), func(c comparison.Caveat) bool { return c.Code == warning.NotInterleaved.Code })
+		return phrase.JoinNames(p.countRuns(), phrase.If(apart, "not interleaved"), limit) + "."
 	}
-	return phrase.JoinNames(p.countRuns(), limit) + "." + doubt
+	return phrase.JoinNames(p.countRuns(), limit) + "." + phrase.If(len(p.sides) > 0, " Differences may be chance.")
 }
 
 // countRuns says what the values of the table are.
@@ -280,7 +280,9 @@ func (p plainScreen) closing() document.Block {
 		checks = "no measured request failed; " + checks
 	}
 	checks = finding.Capitalize(checks) + "."
-	if !p.isSeparate() {
+	if p.isSeparate() {
+		checks = "Too few runs for a verdict. " + checks
+	} else {
 		checks += fmt.Sprintf(" Archived as experiment %d.", p.Runs[0].Experiment)
 	}
 	lines := document.Compact{document.Paragraph(strings.TrimSpace(runs)), document.Paragraph(checks)}

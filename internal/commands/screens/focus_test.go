@@ -85,7 +85,7 @@ func TestAShortAnswerTalksOnlyAboutWhatItShows(t *testing.T) {
 		want, unsaid string
 	}{
 		"separate commands": {stores, []execution{etcd, redis, other},
-			`^etcd \(experiment 1\) and Redis \(experiment 2\) .* ÷ etcd .* 32,001 .* 64,001 .* 2\.00 .*too few for a verdict.* Not shown: b@1 \(--notes\)\.$`,
+			`^etcd \(experiment 1\) and Redis \(experiment 2\) .* ÷ etcd .* 32,001 .* 64,001 .* 2\.00 .*not interleaved.* Too few runs for a verdict.* Not shown: b@1 \(--notes\)\.$`,
 			`777|Experiment \d`},
 		"one experiment":          {stores, []execution{agreeing, other}, `^etcd and Redis on 1 node: a@1, .* experiment 1\. Not shown: b@1 `, `777`},
 		"a verdict":               {stores, []execution{repeated, other}, `as fast as etcd.* Not shown: b@1 `, `777`},
