@@ -250,6 +250,14 @@ var importedCaseMembers = regexp.MustCompile(`\.summary\.(keys\[\] |ranking\[\]\
 // now decided, because its main setup needs no correction. json-types.txtar still covers their types.
 var adviceMembers = regexp.MustCompile(`\.summary\.(command|repeats_needed) `)
 
+// ownUnknownGuarantees lists the answers in which only a store with unknown guarantees was incomparable, and that
+// with itself, which has been corrected. json-types.txtar still covers the type of that optional member.
+var ownUnknownGuarantees = []string{
+	"history store:register --archive 2021348d.db",
+	"report --archive edc2a411.db",
+	"report --archive 3ae56f03.db",
+}
+
 // expectReleasedMembers compares documents with the baseline file of that name in every release.
 // A baseline holds only the members that its release added.
 func expectReleasedMembers(t *testing.T, name string, documents map[string][]byte) {
@@ -269,6 +277,7 @@ func expectReleasedMembers(t *testing.T, name string, documents map[string][]byt
 				corrected := strings.HasSuffix(section.Name, "e1024905.db") || slices.Contains(demotedCaveats, section.Name)
 				if corrected && correctedMembers.MatchString(line) ||
 					section.Name == "report experiment:1 --archive 2021348d.db" && adviceMembers.MatchString(line) ||
+					slices.Contains(ownUnknownGuarantees, section.Name) && strings.Contains(line, "].incomparable ") ||
 					name == "json-commands.txtar" && section.Name == "report" && importedCaseMembers.MatchString(line) {
 					continue
 				}

@@ -81,12 +81,15 @@ func failoverOfClients(l *comparison.Workload, brief bool) chart.Figure {
 // describeClients names the clients with their libraries. A brief chart omits libraries at their
 // defaults, and so does one with adapters.
 func describeClients(found finding.LeaderFailures, brief bool) string {
-	if mixesClients(found) { // each row names its clients
-		return "the clients"
-	}
 	tuned := func(s finding.FailingStore) bool { return s.Library() != nil && s.Library().Settings != "" }
-	if (brief || found.HasAdapters()) && !slices.ContainsFunc(found.Stores, tuned) {
+	short := (brief || found.HasAdapters()) && !slices.ContainsFunc(found.Stores, tuned)
+	switch {
+	case short && mixesClients(found): // each row names its clients
+		return "the clients"
+	case short:
 		return found.NameClients()
+	case mixesClients(found) && found.Libraries() != "":
+		return found.Libraries() + " or " + finding.OwnClients
 	}
 	return cmp.Or(found.Libraries(), found.NameClients())
 }
