@@ -354,7 +354,7 @@ func (a *app) terminalForSides(ctx context.Context, from *archive.Archive, q res
 		return t
 	}
 	report.Notes(a.stderr, "!", screens.ReadConditions(ctx, from, r.Comparison))
-	ids := r.Comparison.Experiments()
+	ids := r.Experiments()
 	if len(ids) == 2 && len(r.Differences) == 1 && q.Other != nil && r.Differences[0].Sides[1].Blocks == 0 {
 		t.Plot = fmt.Sprintf("benchctl plot answers %d,%d%s", ids[0], ids[1], a.archiveFlag())
 	}

@@ -16,7 +16,6 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/launch"
 	"github.com/benchctl/benchctl/core/protocol"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/commands/launcher"
 	"github.com/benchctl/benchctl/internal/execution/libraries"
 	"github.com/benchctl/benchctl/internal/values/limits"
@@ -182,7 +181,7 @@ func (d described) guaranteeRows() [][2]string {
 	g := d.Guarantees
 	facts := [][2]string{{"guarantees", g.String()}}
 	if g.NoFailover {
-		facts = append(facts, [2]string{"failover", finding.NoFailover})
+		facts = append(facts, [2]string{"failover", "not by itself"})
 	}
 	if len(g.Lacks) > 0 {
 		var missing []string

@@ -42,7 +42,7 @@ func nights() string {
 
 var (
 	entryPattern  = regexp.MustCompile(`(?s)<p class="change[^"]*">(?:<strong>\w+</strong> )?(.*?)</p>.*?<p class="links">(.*?)</p>`)
-	ratioPattern  = regexp.MustCompile(`data-of="difference">(?:before|after) is ([0-9.]+)×`)
+	ratioPattern  = regexp.MustCompile(`data-of="difference">([-+][0-9.]+) %`)
 	changePattern = regexp.MustCompile(`(rose|fell) \d+ %`)
 	titlePattern  = regexp.MustCompile(`<h2 id="chart-title"[^>]*>(.*?)</h2>`)
 )
@@ -96,12 +96,13 @@ func TestHistoryPageListsTheChanges(t *testing.T) {
 			t.Errorf("no chart file has the title %q", c.Sentence)
 		}
 		compared := visit(links[1])
-		e, ratio := c.Effects[0], 0.0
-		if first := ratioPattern.FindStringSubmatch(compared); first != nil {
-			ratio, _ = strconv.ParseFloat(first[1], 64) // 0 fails below
+		e := c.Effects[0]
+		var percent float64
+		if first := ratioPattern.FindStringSubmatch(html.UnescapeString(compared)); first != nil {
+			percent, _ = strconv.ParseFloat(first[1], 64) // 0 fails below
 		}
-		if math.Abs(ratio/max(e.After/e.Before, e.Before/e.After)-1) > 0.02 {
-			t.Errorf("the comparison of %q starts with the ratio %v", c.Sentence, ratio)
+		if math.Abs((1+percent/100)/(e.After/e.Before)-1) > 0.02 {
+			t.Errorf("the comparison of %q starts with the change %v %%", c.Sentence, percent)
 		}
 		for _, to := range linksOf(t, links[1], compared) {
 			if i == 0 && to.Query().Has("select") {

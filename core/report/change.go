@@ -138,7 +138,7 @@ func (p plainScreen) optionChanges() document.Block {
 		return nil
 	}
 	t := changeTableOf(all[0], p.notes)
-	rows, _ := t.mainRows(strings.Split(p.Terminal.Metrics, ","))
+	rows, _ := t.mainRows(strings.Split(p.Metrics, ","))
 	t.sides = document.Map(t.sides, func(side string) string { return phrase.If(len(t.sides) == 2, sideKeys(d)+" ") + side })
 	return document.Compact{t.build(rows, "", t.nameResult).unsplit(), t.describeRows(rows, &finding.Summary{})}
 }
