@@ -57,7 +57,7 @@ type Outage struct {
 	// RemedyError says the same of the clients with the remedy.
 	RemedyError string `json:"remedy_error,omitempty"`
 	// Adapters has the other libraries if the driver's own was not measured. Otherwise its result has them.
-	Adapters []AdapterImpact `json:"adapters,omitempty"`
+	Adapters *[]AdapterImpact `json:"adapters,omitempty"`
 	// PacketsDropped means that the silent leader ignored all packets, as a machine without power does.
 	// Otherwise it was a frozen process, whose kernel still acknowledged them.
 	PacketsDropped bool `json:"packets_dropped,omitempty"`
@@ -172,7 +172,7 @@ func (j sizingJudge) noteFailover(c *Candidate, s sizingStep, run CapacityRun, t
 		if s.noFailover() {
 			o.Library.markUnrecovered()
 			o.Remedied.markUnrecovered()
-			for _, a := range o.Adapters {
+			for _, a := range o.adaptersWithoutLibrary() {
 				a.Library.markUnrecovered()
 			}
 		}

@@ -65,8 +65,8 @@ func (o *Outage) addLibraries(report failover.LibraryReport, limit time.Duration
 		report.Correct(o.Duration)
 		o.Library = libraryImpact(report, limit)
 		o.Library.Adapters = adapters
-	} else {
-		o.Adapters = adapters
+	} else if adapters != nil {
+		o.Adapters = &adapters
 	}
 	o.RemedyError = report.RemedyError
 	if report.Remedied == nil {
@@ -94,7 +94,7 @@ func adapterImpacts(reports []failover.AdapterReport, limit time.Duration) (impa
 
 func (o Outage) adapters() []AdapterImpact {
 	if o.Library == nil {
-		return o.Adapters
+		return o.adaptersWithoutLibrary()
 	}
 	return o.Library.Adapters
 }
@@ -188,4 +188,12 @@ func longestWithoutAnswer(report failover.LibraryReport) (longest time.Duration)
 		longest = max(longest, times[i]-times[i-1])
 	}
 	return longest
+}
+
+// adaptersWithoutLibrary reads [Outage.Adapters], which is a pointer so that outages stay comparable.
+func (o Outage) adaptersWithoutLibrary() []AdapterImpact {
+	if o.Adapters == nil {
+		return nil
+	}
+	return *o.Adapters
 }

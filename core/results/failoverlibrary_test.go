@@ -186,7 +186,7 @@ func TestClientsThatWereFailingBeforeTheFaultAreNotMeasured(t *testing.T) {
 		"two stores": {2, own, "16.4 s"},
 		"with an adapter": {1, func(o *comparison.Outage) {
 			own(o)
-			o.Adapters = []comparison.AdapterImpact{{Adapter: "etcd3", Library: libraryImpact("etcd3 1.1.2", 9*time.Second, 0.5, 7)}}
+			o.Adapters = &[]comparison.AdapterImpact{{Adapter: "etcd3", Library: libraryImpact("etcd3 1.1.2", 9*time.Second, 0.5, 7)}}
 		}, "9.0 s"},
 		"only the remedy": {1, func(o *comparison.Outage) {
 			o.Remedied = nil

@@ -121,9 +121,11 @@ func libraryImpact(c *comparison.Candidate, line finding.FailoverLine) *comparis
 	case line.Remedied:
 		return o.Remedied
 	}
-	adapters := o.Adapters
+	var adapters []comparison.AdapterImpact
 	if o.Library != nil {
 		adapters = o.Library.Adapters
+	} else if o.Adapters != nil {
+		adapters = *o.Adapters
 	}
 	i := slices.IndexFunc(adapters, func(a comparison.AdapterImpact) bool { return a.Adapter == line.Adapter })
 	return adapters[i].Library
