@@ -93,7 +93,8 @@ func (s shell) pasteComparison(t *testing.T, c *comparison.HistoryChange, before
 		t.Errorf("%s compares %+v", c.Command, d)
 	}
 	if c.Effects[0].Name == "p99" {
-		if conclusion := strings.Split(s.must(t, c.Command), "\n\n")[1]; !strings.Contains(conclusion, "p99") {
+		conclusion := strings.Split(s.must(t, c.Command), "\n\n")[2] // after the heading and what differs
+		if !strings.Contains(conclusion, "p99") {
 			t.Errorf("the conclusion of %s omits the changed metric:\n%s", c.Command, conclusion)
 		}
 	}

@@ -70,7 +70,7 @@ func TestATabNeedsAnExperimentThatPlotWouldDraw(t *testing.T) {
 	file := filepath.Join(shellAfter(t, small, large).dir, "benchctl.db")
 	importNight(t, file, 1, 1000) // of another workload
 	address := served(t, file) + "charts?experiment="
-	for query, want := range map[string]bool{"": false, "&workload=create-set-delete": true} {
+	for query, want := range map[string]bool{"1": false, "": true, "&workload=create-set-delete": true} {
 		tabs := chartTabs.FindString(pageAt(t, address+query))
 		if strings.Contains(tabs, "Replication") != want || !strings.Contains(tabs, "Latency") {
 			t.Errorf("with the filter %q, the tabs are %s", query, tabs)

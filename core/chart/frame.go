@@ -10,7 +10,7 @@ import (
 
 // frame lays out the texts around a figure's panels.
 func (f Figure) frame(theme Theme) slide.Frame {
-	s := slide.Slide{Title: f.Title, Number: f.number, Facts: f.facts(), LongFooter: f.Brief == nil && f.drawsRanges()}
+	s := slide.Slide{Title: f.Title, Number: f.number, Facts: f.facts(), KeepDetails: f.Brief == nil && f.drawsRanges()}
 	return s.Frame(theme.pen(), theme.Width)
 }
 

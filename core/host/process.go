@@ -57,8 +57,12 @@ func (l *local) Start(_ context.Context, c Command) (Process, error) {
 		cmd.Stdout, cmd.Stderr = log, log
 	}
 	if len(c.Finally) > 0 || c.Tree && p.keeper == nil {
+		dir := c.Dir
+		if len(c.Finally) == 0 { // it runs no command, and must not look like a process of the node
+			dir = "/"
+		}
 		var err error
-		p.janitor, err = startJanitor(c.Dir, cmd.Env, c.Finally, p.keeper)
+		p.janitor, err = startJanitor(dir, cmd.Env, c.Finally, p.keeper)
 		if err != nil {
 			task := "kills " + c.Args[0]
 			if len(c.Finally) > 0 {

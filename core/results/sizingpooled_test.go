@@ -153,7 +153,9 @@ func TestPooledSlidesMarkEveryResult(t *testing.T) {
 		for i := range stores {
 			stores[i].name = fmt.Sprint("store", i+1)
 		}
-		c := newSampledArchive(t, 0.5, 1, 2).size(t, stores, "p99<50ms")
+		a := newSampledArchive(t, 0.5, 1, 2)
+		a.template.StartedAt = time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
+		c := a.size(t, stores, "p99<50ms")
 		c.Verdict.Experiment = 1
 		l := c.Workloads[0]
 		check(t, l.JudgeSizings(func(int64) (*comparison.FinalVerdict, error) { return c.Verdict, nil }))

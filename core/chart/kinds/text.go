@@ -171,7 +171,17 @@ func writeFooter(f *chart.Figure, drawn *comparison.Workload, stated ...conditio
 	}
 	isEmpty := func(text string) bool { return text == "" }
 	f.SlideFooter = slices.DeleteFunc(f.SlideFooter, isEmpty)
-	f.Notes = slices.DeleteFunc(document.Map(f.Notes, asSentence), isEmpty)
+	stores := selection.ValuesOf(drawn.Runs, "store")
+	f.Notes = slices.DeleteFunc(document.Map(f.Notes, func(note string) string { return noteAsSentence(note, stores) }), isEmpty)
+}
+
+// noteAsSentence is like asSentence, but a store's name keeps its case.
+func noteAsSentence(note string, stores []string) string {
+	first, _, _ := strings.Cut(note, " ")
+	if slices.Contains(stores, strings.TrimRight(first, ",:")) && note != "" {
+		return strings.Trim(note, ",. ") + "."
+	}
+	return asSentence(note)
 }
 
 func setWording(f *chart.Figure, text, sentence string) {

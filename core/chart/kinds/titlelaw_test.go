@@ -143,6 +143,8 @@ func checkClaim(f chart.Figure) (form string, _ error) {
 	switch {
 	case lead != nil:
 		return checkLeads(rows, lead[1], lead[2], lead[3])
+	case titledChange.MatchString(claim):
+		return "change", checkChange(rows, titledChange.FindStringSubmatch(claim))
 	case strings.HasPrefix(claim, "throughput grows"), strings.HasPrefix(claim, "more nodes lower"), strings.HasPrefix(claim, "throughput is better"):
 		return "trend", checkTrend(rows, claim)
 	case claim == "the number of threads decides which store leads":
@@ -162,6 +164,33 @@ func checkClaim(f chart.Figure) (form string, _ error) {
 		return "no leader", nil
 	}
 	return "", fmt.Errorf("no row supports %q", claim)
+}
+
+var titledChange = regexp.MustCompile(`^with config=after, etcd served (\d+) %(?: to (\d+) %)? (more|fewer) requests$`)
+
+// checkChange tests the percentages of a title against the rows of throughput.
+func checkChange(rows map[drawnRow]map[string]float64, title []string) error {
+	least, _ := strconv.ParseFloat(title[1], 64)
+	most, _ := strconv.ParseFloat(cmp.Or(title[2], title[1]), 64)
+	covered := 0
+	for row, sides := range rows {
+		if row.metric != "" {
+			continue
+		}
+		covered++
+		percent := 100 * (sides["after"]/sides["before"] - 1)
+		if title[3] == "fewer" {
+			percent = -percent
+		}
+		const tolerance = 2 // points, because the title's change is that of paired runs
+		if !(percent > 0 && percent >= least-tolerance && percent <= most+tolerance) {
+			return fmt.Errorf("%+v has %v", row, sides)
+		}
+	}
+	if covered == 0 {
+		return fmt.Errorf("no row supports %q", title[0])
+	}
+	return nil
 }
 
 func bestSide(sides map[string]float64) string {

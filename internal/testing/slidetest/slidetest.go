@@ -73,7 +73,8 @@ func Check(t testing.TB, name string, svg []byte) (texts []string) {
 	if footer > 2 {
 		t.Errorf("%s has a footer of %d lines", name, footer)
 	}
-	if len(number.FindAllString(notANumber.ReplaceAllString(texts[0], ""), -1)) > 2 {
+	claim := titledSetup.ReplaceAllString(texts[0], "")
+	if len(number.FindAllString(notANumber.ReplaceAllString(claim, ""), -1)) > 2 {
 		t.Errorf("%s: the title %q has more than two numbers", name, texts[0])
 	}
 	return texts
@@ -83,3 +84,6 @@ func Check(t testing.TB, name string, svg []byte) (texts []string) {
 func Contains(texts []string, part string) bool {
 	return strings.Contains(strings.Join(texts, " "), part)
 }
+
+// titledSetup matches the words with which a title names its setup. Their counts are no results.
+var titledSetup = regexp.MustCompile(`^(On \d+ nodes?|With \d+ threads?)[^,]*, `)

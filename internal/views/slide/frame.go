@@ -108,9 +108,6 @@ func (s Slide) footer(pen Pen, room vg.Length) (footer, overflow []string) {
 	lines := func(parts ...[]string) []string {
 		return pen.Wrap(pen.Footer, strings.Join(slices.Concat(parts...), " "), room)
 	}
-	if s.LongFooter && len(lines(s.texts(Note), s.texts(Detail), s.texts(Condition))) > most {
-		most++
-	}
 	var notes, conditions, displaced []string
 	for _, text := range s.texts(Note) {
 		if len(lines(notes, []string{text})) <= most {
@@ -129,6 +126,8 @@ func (s Slide) footer(pen Pen, room vg.Length) (footer, overflow []string) {
 	for _, text := range s.texts(Detail) {
 		if len(lines(notes, []string{text}, conditions)) <= most {
 			notes = append(notes, text)
+		} else if s.KeepDetails {
+			displaced = append(displaced, text)
 		}
 	}
 	footer = slices.Concat(lines(notes), lines(conditions))

@@ -19,7 +19,7 @@ type Slide struct {
 	Table  *Table
 	Panels []Panel
 
-	LongFooter bool // the footer may take one more line
+	KeepDetails bool // details that do not fit the footer follow the subtitle too
 }
 
 // Fact is a whole sentence in the frame of a slide.
