@@ -43,7 +43,7 @@ func TestTheHistoryInABrowser(t *testing.T) {
 	})
 	followLink(ctx, t, `document.querySelector(".changes > li:first-child .links a:last-child")`)
 	eventually(t, "the comparison of the first change", func() bool {
-		return evaluated[bool](ctx, t, `document.readyState === "complete" && /^\+(59|6[0-9])[. ]/.test(document.querySelector("#difference-1 td[data-of=difference]")?.textContent)`)
+		return evaluated[bool](ctx, t, `document.readyState === "complete" && /^\+(59|6[0-9])[. ]/.test(document.querySelector("#difference-1 td[data-of=change]")?.textContent)`)
 	})
 	inspect("history-comparison")
 }

@@ -42,7 +42,7 @@ func nights() string {
 
 var (
 	entryPattern  = regexp.MustCompile(`(?s)<p class="change[^"]*">(?:<strong>\w+</strong> )?(.*?)</p>.*?<p class="links">(.*?)</p>`)
-	ratioPattern  = regexp.MustCompile(`data-of="difference">([-+][0-9.]+) %`)
+	ratioPattern  = regexp.MustCompile(`data-of="change">([-+][0-9.]+) %`)
 	changePattern = regexp.MustCompile(`(rose|fell) \d+ %`)
 	titlePattern  = regexp.MustCompile(`<h2 id="chart-title"[^>]*>(.*?)</h2>`)
 )

@@ -55,19 +55,29 @@ func answersTable(l *comparison.Workload) estimatesTable {
 	m := measurements{Workload: l, lines: linesOf(l, slices.Contains(figures, workload.FigureThroughput))}
 	t := tableOf(m.allRows())
 	m.addKeys(t, l.Keys, false)
+	estimates := m.addEstimates(t, figures)
+	t.add(Column{"runs", true}, func(r measuredRow) string { return phrase.If(r.line == 0, format.Integer(r.series.Runs)) })
+	estimates.Table = t.Table
+	return estimates
+}
+
+// addEstimates adds the operations, and each value of some metrics with its interval. It returns the table so far.
+func (m measurements) addEstimates(t *measuredTable[measuredRow], figures []workload.Figure) (estimates estimatesTable) {
 	m.addOperations(t)
-	var estimates estimatesTable
 	for _, f := range figures {
 		t.addValues(figureHeading(f), func(r measuredRow) (value, interval string) {
 			e, applies := m.estimate(r.series, r.line, f)
 			if !applies {
 				return "", ""
 			}
-			cells := estimates.cells(f, e)
-			return cells[0], strings.Join(cells[1:], "")
+			value, interval = metricCells(f, e)
+			if f != workload.FigureOffered {
+				estimates.averages.Add(e)
+			}
+			estimates.hasIntervals = estimates.hasIntervals || interval != ""
+			return value, interval
 		})
 	}
-	t.add(Column{"runs", true}, func(r measuredRow) string { return phrase.If(r.line == 0, format.Integer(r.series.Runs)) })
 	estimates.Table = t.Table
 	return estimates
 }
@@ -83,19 +93,14 @@ func (m measurements) allRows() (rows []measuredRow) {
 }
 
 // latencies returns the table of percentiles by series and operation.
-func latencies(l *comparison.Workload) (estimates estimatesTable) {
+func latencies(l *comparison.Workload) estimatesTable {
 	m := measurements{Workload: l, lines: l.Parts}
 	figures := []workload.Figure{workload.FigureP50, workload.FigureP90, workload.FigureP99, workload.FigureP999, workload.FigureMax}
 	t := tableOf(without(m.allRows(), func(r measuredRow) bool {
 		return !slices.ContainsFunc(figures, func(f workload.Figure) bool { return r.series.Answer(f, l.Parts[r.line]).N > 0 })
 	}))
 	m.addKeys(t, l.Keys, true)
-	m.addOperations(t)
-	for _, f := range figures {
-		t.add(Column{figureHeading(f), true}, func(r measuredRow) string { return joined(estimates.cells(f, r.series.Answer(f, l.Parts[r.line]))) })
-	}
-	estimates.Table = t.Table
-	return estimates
+	return m.addEstimates(t, figures)
 }
 
 // usageTable returns the table of the servers' resource usage by series and phase.
@@ -124,18 +129,15 @@ func usageTable(l *comparison.Workload) Table {
 func joined(cells []string) string { return strings.TrimRight(strings.Join(cells, " "), " ") }
 
 // metricCells formats a value and, if it is measured rather than configured, its interval.
-func metricCells(f workload.Figure, e stats.Estimate) []string {
+func metricCells(f workload.Figure, e stats.Estimate) (value, interval string) {
 	switch {
-	case f == workload.FigureOffered && e.N == 0:
-		return []string{"–"}
-	case f == workload.FigureOffered:
-		return []string{format.Number(e.Value)}
-	case e.N == 0:
-		return []string{"–", ""}
-	case f == workload.FigureRate && e.Value == 0:
-		return []string{"none", ""}
+	case e.N > 0 && f == workload.FigureOffered:
+		return format.Number(e.Value), ""
+	case e.N > 0 && f == workload.FigureRate && e.Value == 0:
+		return "none", ""
 	}
-	return estimateCells(comparison.Unit(metric.Of(f).Unit), e)
+	cells := estimateCells(comparison.Unit(metric.Of(f).Unit), e)
+	return cells[0], cells[1]
 }
 
 func nanoseconds(ns float64) string { return format.Duration(time.Duration(math.Round(ns))) }

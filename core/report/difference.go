@@ -35,11 +35,6 @@ func rowHeading(t comparison.Table) string {
 	return "op"
 }
 
-// numbers reports whether every row's value for a key is numeric.
-func numbers(rows []*comparison.Cells, key int) bool {
-	return !slices.ContainsFunc(rows, func(c *comparison.Cells) bool { return !isNumber(c.Values[key]) })
-}
-
 // atLeast precedes a value that is only a lower bound.
 const atLeast = "at least "
 

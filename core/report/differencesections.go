@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/views/document"
 )
 
 // DifferenceSections returns the tables and notes of a comparison of two selections, for a web
@@ -24,24 +25,18 @@ func DifferenceSections(all []*comparison.Differences, c *comparison.Comparison,
 		if note := pipeliningNote(d.Workload); note != "" {
 			s.Text = append(s.Text, note)
 		}
+		changes := changeTableOf(d, nil)
+		changes.sides = []string{"before", "after"}
 		for _, t := range d.Tables {
-			table := Verdict(d, t)
-			side := len(d.Keys) + 1 // the column that names the side
-			table.Columns = slices.Delete(table.Columns, side, side+1)
-			for j := range table.Columns {
-				table.Columns[j].Name = strings.Replace(table.Columns[j].Name, "of "+before, averagesOf(t).Singular()+" before", 1)
-			}
+			table := namedDifference(changes, t)
 			for j, row := range table.Rows {
-				table.Rows[j] = slices.Delete(row, side, side+1)
-				for k, cell := range table.Rows[j] {
-					table.Rows[j][k] = roles.Replace(labels.Replace(cell))
-				}
+				table.Rows[j] = document.Map(row, func(cell string) string { return roles.Replace(labels.Replace(cell)) })
 			}
 			at := len(s.Tables)
 			if t.Name == cmp.Or(first, d.Primary) {
 				at = 0
 			}
-			s.Tables = slices.Insert(s.Tables, at, Named{Name: t.Name + ": " + t.Help, Table: table, Folds: true})
+			s.Tables = slices.Insert(s.Tables, at, table)
 		}
 		sections = append(sections, s)
 	}

@@ -10,10 +10,8 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/values/metric"
-	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // ofFaults is the caption of the Faults table.
@@ -24,65 +22,26 @@ const ofFaults = "fault impact; an outage is the longest time without an acknowl
 func Faults(l *comparison.Workload) Table { return faultsTable(l).Table }
 
 func faultsTable(l *comparison.Workload) estimatesTable {
-	t := estimatesTable{Table: Table{Columns: []Column{{"fault", false}}}}
-	for i, key := range l.Keys {
-		t.Columns = append(t.Columns, Column{selection.Short(key), numeric(l.Series, i)})
-	}
-	t.Columns = append(t.Columns, Column{"outage", true}, intervalColumn, Column{"usual", true}, Column{"thread outage", true}, intervalColumn, Column{"recovery time", true}, intervalColumn, Column{"time lost", true}, intervalColumn)
-	done := hasMaintenance(l)
-	if done {
-		t.Columns = append(t.Columns, Column{"done after", true}, intervalColumn)
-	}
-	periods := periodsShown(l)
-	for _, m := range periods {
-		t.Columns = append(t.Columns, Column{m.Heading, true}, intervalColumn)
-	}
-	t.Columns = append(t.Columns, Column{"leader changes", true}, Column{"faults", true}, Column{"runs", true})
-	detection := len(l.FailureDetection()) > 0
-	if detection {
-		t.Columns = append(t.Columns, Column{"failure detection", false})
-	}
-	names := storename.Of(l.Runs)
-	for _, part := range l.Faults {
-		for _, s := range l.Series {
-			f := s.Fault(part)
-			if f == nil {
-				continue
-			}
-			row := append([]string{part.Name}, names.Values(l.Keys, s.Values)...)
-			outage := t.noteInterval(formatPeriod(f.Outage, f.Silent > 0, "not over"))
-			row = append(row, markTimeout(outage, f.OutageIsTimeout)...)
-			row = append(row, estimateCells(comparison.Nanoseconds, f.Before)[0])
-			row = append(row, markTimeout(t.noteInterval(formatPeriod(f.OfThread, f.Silent > 0, "not over")), f.OfThreadIsTimeout)...)
-			row = append(row, t.noteInterval(recoveryCells(f))...)
-			row = append(row, t.noteInterval(estimateCells(comparison.Nanoseconds, f.LostTime))...)
-			if done {
-				row = append(row, t.noteInterval(estimateCells(comparison.Nanoseconds, f.Done))...)
-			}
-			for _, m := range periods {
-				row = append(row, t.noteInterval(periodCells(m, f))...)
-			}
-			changes := "unknown"
-			if f.LeaderChanges != nil {
-				changes = format.Integer(*f.LeaderChanges)
-			}
-			row = append(row, changes, format.Integer(f.Faults), format.Integer(f.Runs))
-			if detection {
-				row = append(row, cmp.Or(f.FailureDetection, "–"))
-			}
-			t.Rows = append(t.Rows, row)
+	m := measurements{Workload: l, lines: l.Faults}
+	fault := func(r measuredRow) *comparison.Fault { return r.series.Fault(l.Faults[r.line]) }
+	rows := without(m.allRows(), func(r measuredRow) bool { return fault(r) == nil })
+	slices.SortStableFunc(rows, func(a, b measuredRow) int { return a.line - b.line })
+	t := tableOf(rows)
+	t.add(Column{Name: "fault"}, func(r measuredRow) string { return l.Faults[r.line].Name })
+	m.addKeys(t, l.Keys, true)
+	hasIntervals := m.addImpacts(t, true)
+	t.add(Column{"leader changes", true}, func(r measuredRow) string {
+		if fault(r).LeaderChanges == nil {
+			return "unknown"
 		}
+		return format.Integer(*fault(r).LeaderChanges)
+	})
+	t.add(Column{"faults", true}, func(r measuredRow) string { return format.Integer(fault(r).Faults) })
+	t.add(Column{"runs", true}, func(r measuredRow) string { return format.Integer(fault(r).Runs) })
+	if len(l.FailureDetection()) > 0 {
+		t.add(Column{Name: "failure detection"}, func(r measuredRow) string { return cmp.Or(fault(r).FailureDetection, "–") })
 	}
-	return t
-}
-
-func recoveryCells(f *comparison.Fault) []string {
-	return formatPeriod(f.Recovered, f.NotBack > 0 && f.LostOps.N > 0, "not recovered")
-}
-
-func periodCells(m metric.Metric, f *comparison.Fault) []string {
-	unended := slices.ContainsFunc(f.All, func(one record.Fault) bool { return one.Unended && m.AppliesTo(one) })
-	return formatPeriod(f.Period(m.Name), unended, "not over")
+	return estimatesTable{Table: t.Table, hasIntervals: hasIntervals}
 }
 
 // periodsShown returns those of restart, catch-up and stall that are compared, or that lead the result.
@@ -109,14 +68,6 @@ func periodCell(m metric.Metric, f record.Fault) string {
 // timeoutMark is appended to an outage that reflects the operation timeout rather than the
 // store.
 const timeoutMark = " (timeout)"
-
-// markTimeout adds timeoutMark to the cells of an estimate.
-func markTimeout(cells []string, isTimeout bool) []string {
-	if isTimeout {
-		cells[1] += timeoutMark
-	}
-	return cells
-}
 
 // formatPeriod formats a duration. If the measured period did not end in most runs, it returns
 // the text in `otherwise` instead.

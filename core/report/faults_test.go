@@ -49,10 +49,10 @@ func TestFaultsOfSeries(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := `
-fault        store      nodes  threads  outage           usual  thread outage         recovery time         time lost         leader changes  faults  runs
+fault        store      nodes  threads  outage           usual  recovery time         thread outage         time lost         leader changes  faults  runs
 ────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
-kill:leader  etcd           3       10  1.25 s ± 20 %  20.0 ms         1.25 s ± 20 %         1.26 s ± 20 %     1.25 s ± 20 %         unknown      12     6
-kill:leader  ZooKeeper      3       10  1.00 s         20.0 ms         1.00 s                1.01 s            1.00 s ± 0 %          unknown      12     6
+kill:leader  etcd           3       10  1.25 s ± 20 %  20.0 ms         1.26 s ± 20 %         1.25 s ± 20 %     1.25 s ± 20 %         unknown      12     6
+kill:leader  ZooKeeper      3       10  1.00 s         20.0 ms         1.01 s                1.00 s            1.00 s ± 0 %          unknown      12     6
 `
 	if diff := cmp.Diff(want, "\n"+b.String()); diff != "" {
 		t.Error(diff)
@@ -129,7 +129,7 @@ func TestOutagesAreShownWithTheirSettings(t *testing.T) {
 	}
 	got := b.String() + strings.Join(l.Warnings, "\n")
 	for _, want := range []string{
-		`etcd .* 1\.25 s +± 20 % +20\.0 ms +5\.03 s +± 0 % \(timeout\) .* 12 +6 +election timeout 1s\n`,
+		`etcd .* 1\.25 s +± 20 % +20\.0 ms .* 5\.03 s +± 0 % \(timeout\) .* 12 +6 +election timeout 1s\n`,
 		`ZooKeeper [^(\n]* 5\.03 s [^(\n]* –\n`,
 		`node-1 .* 1\.10 s +5\.03 s \(timeout\) .* election timeout 1s\n`,
 		`operation timeout, not the store's recovery: etcd, 3 nodes, 10 threads, kill:leader \(per-thread outage, 5\.03 s\) \[caution: outage-is-timeout\]`,

@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/comparison/comparisontest"
+	"github.com/benchctl/benchctl/core/driver"
 )
 
 func TestVerdictTitleIsNotCutInsideASentence(t *testing.T) {
@@ -17,14 +19,12 @@ func TestVerdictTitleIsNotCutInsideASentence(t *testing.T) {
 }
 
 func TestIntervalsAreKnownWithoutReadingCells(t *testing.T) {
-	l := &comparison.Workload{Interval: "95 % interval"}
-	table := estimatesTable{Table: Table{Columns: []Column{{"op", false}, {"p99", true}, intervalColumn}}}
-	table.Rows = append(table.Rows, append([]string{"get[0] ± 1"}, table.noteInterval([]string{"1 ms", ""})...))
-	if text := table.describeAverages(l); text != "" || table.isInterval(2) {
-		t.Errorf("a table without intervals is described as %q", text)
-	}
-	table.Rows = append(table.Rows, append([]string{"set"}, table.noteInterval([]string{"2 ms", "1 ms to 3 ms"})...))
-	if text := table.describeAverages(l); !strings.Contains(text, l.Interval) || !table.isInterval(2) {
-		t.Errorf("a table with an interval is described as %q", text)
+	for repeats, want := range map[int]bool{1: false, 6: true} {
+		l := comparisontest.Workload(t, measured(repeats, side{"get[0] ± 1", 1, driver.DurableFsync, []int{1}}))
+		table := answersTable(l)
+		text := table.describeAverages(l)
+		if (text != "") != want || want && !strings.Contains(text, l.Interval) || slices.Contains(table.Columns, intervalColumn) != want {
+			t.Errorf("the table of %d repeats is described as %q: %v", repeats, text, table.Table)
+		}
 	}
 }

@@ -89,3 +89,17 @@ func (t *measuredTable[R]) text() document.Table {
 	}
 	return out
 }
+
+// titled is like text, for a ruled table that may be cut after its first `keys` columns. A title precedes the rows that share it.
+func (t *measuredTable[R]) titled(keys int, title func(R) string) document.Table {
+	out := t.text()
+	out.NoRule = false
+	out.Keys = keys
+	out.Titles = map[int]string{}
+	for i, r := range t.rows {
+		if title(r) != "" && (i == 0 || title(r) != title(t.rows[i-1])) {
+			out.Titles[i] = title(r) + ":"
+		}
+	}
+	return out
+}

@@ -171,12 +171,11 @@ func (m measurements) cell(s *comparison.Series, line int, f workload.Figure) (v
 	case e.N > 0 && (f == succeededCount || f == failedCount):
 		return format.Integer(int64(e.Value)), ""
 	}
-	cells := metricCells(f, e)
+	value, interval := metricCells(f, e)
 	if f != m.primary {
-		return cells[0], ""
+		return value, ""
 	}
-	marks := m.notes.marksOf(m.Workload, m.lines[line:line+1], s.Name)
-	return cells[0], strings.TrimSpace(strings.Join(append(cells[1:], marks), " "))
+	return value, strings.TrimSpace(interval + " " + m.notes.marksOf(m.Workload, m.lines[line:line+1], s.Name))
 }
 
 // lacksLatency reports whether a measured operation succeeded too rarely for one of some percentiles.
@@ -252,8 +251,8 @@ func (m measurements) ranges() (sentences []string) {
 			return e
 		}
 		quote := func(s *comparison.Series) string {
-			value := metricCells(m.primary, of(s))[0] + phrase.If(metric.Of(m.primary).Additive, "/s")
-			return value + " (" + m.name(s, m.varied()...) + ")"
+			value, _ := metricCells(m.primary, of(s))
+			return value + phrase.If(metric.Of(m.primary).Additive, "/s") + " (" + m.name(s, m.varied()...) + ")"
 		}
 		known := without(m.Series, func(s *comparison.Series) bool { return of(s).N == 0 })
 		slices.SortStableFunc(known, func(a, b *comparison.Series) int { return cmp.Compare(of(a).Value, of(b).Value) })

@@ -24,12 +24,6 @@ type oldAndNew struct {
 	of *overtime.Table
 }
 
-// span is some columns under a common name.
-type span struct {
-	name     string
-	headings []string
-}
-
 // versions names the columns of the two levels.
 func (y oldAndNew) versions() (before, after string) {
 	const longest = 12
@@ -48,37 +42,32 @@ func (y oldAndNew) versionOf(level []int) string {
 	return phrase.If(!slices.ContainsFunc(level, differs), version)
 }
 
-func (y oldAndNew) spans() (spans []span) {
-	before, after := y.versions()
-	control := span{name: y.NameControls()}
-	for _, m := range y.of.Metrics {
-		heading := figureHeading(workload.Figure(m.Name))
-		spans = append(spans, span{storename.Label(y.Side) + " " + heading + phrase.If(m.Unit == metric.Nanoseconds, ", ms"), []string{before, after, ""}})
-		control.headings = append(control.headings, heading)
-	}
-	if len(y.Controls) > 0 {
-		spans = append(spans, control)
-	}
-	return spans
-}
-
-func (y oldAndNew) cells(line overtime.Line) []string {
+// table returns a row for each line. Only a page has the settings in its rows, and a heading for the changes.
+func (y oldAndNew) table(forPage bool) *measuredTable[overtime.Line] {
 	size := func(n int) string { return cmp.Or(phrase.If(n > 0, strconv.Itoa(n)), "?") }
-	cells := []string{size(line.Nodes) + " × " + size(line.Threads), line.Name}
-	var controls []string
-	for i, cell := range line.Cells {
-		mark := "  "
-		if cell.Marked {
-			mark = " *"
+	before, after := y.versions()
+	t := tableOf(y.Lines)
+	t.add(Column{Name: "nodes × threads"}, func(l overtime.Line) string {
+		return phrase.JoinNames(size(l.Nodes)+" × "+size(l.Threads), phrase.If(forPage, l.Settings))
+	})
+	t.add(Column{Name: "op"}, func(l overtime.Line) string { return l.Name })
+	for i, m := range y.of.Metrics {
+		t.addSide(storename.Label(y.Side)+" "+figureHeading(workload.Figure(m.Name))+phrase.If(m.Unit == metric.Nanoseconds, ", ms"), func() {
+			t.add(Column{before, true}, func(l overtime.Line) string { return formatOldOrNew(m.Unit, l.Cells[i].Before) })
+			t.add(Column{after, true}, func(l overtime.Line) string { return formatOldOrNew(m.Unit, l.Cells[i].After) })
+			t.add(Column{phrase.If(forPage, "change"), true}, func(l overtime.Line) string {
+				return overtime.FormatChange(l.Cells[i].Change) + cmp.Or(phrase.If(l.Cells[i].Marked, " *"), phrase.If(!forPage, "  "))
+			})
+		})
+	}
+	t.addSide(y.NameControls(), func() {
+		for i, m := range y.of.Metrics {
+			t.add(Column{figureHeading(workload.Figure(m.Name)), true}, func(l overtime.Line) string {
+				return phrase.If(len(y.Controls) > 0, overtime.FormatChange(l.Cells[i].Control))
+			})
 		}
-		unit := y.of.Metrics[i].Unit
-		cells = append(cells, formatOldOrNew(unit, cell.Before), formatOldOrNew(unit, cell.After), overtime.FormatChange(cell.Change)+mark)
-		controls = append(controls, overtime.FormatChange(cell.Control))
-	}
-	if len(y.Controls) == 0 {
-		return cells
-	}
-	return append(cells, controls...)
+	})
+	return t
 }
 
 func formatOldOrNew(unit metric.Unit, value *float64) string {
@@ -93,40 +82,12 @@ func formatOldOrNew(unit metric.Unit, value *float64) string {
 
 // named returns the table for a page.
 func (y oldAndNew) named() Named {
-	t := Table{Columns: []Column{{Name: "nodes × threads"}, {Name: "op"}}}
-	for _, s := range y.spans() {
-		for _, heading := range s.headings {
-			name := "change"
-			if heading != "" {
-				name = s.name + ": " + heading
-			}
-			t.Columns = append(t.Columns, Column{name, true})
-		}
-	}
-	for _, line := range y.Lines {
-		cells := y.cells(line)
-		cells[0] = phrase.JoinNames(cells[0], line.Settings)
-		for i := range cells {
-			cells[i] = strings.TrimSpace(cells[i])
-		}
-		t.Rows = append(t.Rows, cells)
-	}
-	return Named{Name: y.caption(), Table: t, Folds: true}
+	return Named{Name: y.caption(), Table: y.table(true).flat(), Folds: true}
 }
 
 func (y oldAndNew) block() document.Block {
-	const keys = 2
-	out := document.Table{Columns: []document.Column{{Name: "nodes ×\nthreads"}, {Name: "op"}}, Keys: keys, Titles: map[int]string{}}
-	for i, line := range y.Lines {
-		out.Rows = append(out.Rows, y.cells(line))
-		if line.Settings != "" && (i == 0 || line.Settings != y.Lines[i-1].Settings) {
-			out.Titles[i] = "with " + line.Settings + ":"
-		}
-	}
-	out.Columns = append(out.Columns, make([]document.Column, len(out.Rows[0])-keys)...)
-	for i, s := range y.spans() {
-		out = out.Spanned(keys+i, s.name, s.headings)
-	}
+	out := y.table(false).titled(2, func(l overtime.Line) string { return phrase.If(l.Settings != "", "with "+l.Settings) })
+	out.Columns[0].Name = "nodes ×\nthreads"
 	text := document.Compact{out, document.Paragraph(y.caption() + ".")}
 	return document.Alternative{Text: text, Markdown: tablesDocument([]Named{y.named()})}
 }

@@ -150,7 +150,7 @@ func namedOverTime(t *overtime.Table, rows []int) Named {
 		named.Table = sizingsOverTime(t, rows)
 		return named
 	}
-	named.Table = overTimeLayout{Table: t, rows: rows, values: t.Operations, leads: t.Operations}.table(" ")
+	named.Table = overTimeLayout{Table: t, rows: rows, values: t.Operations, leads: t.Operations}.table(" ").Table
 	return named
 }
 
@@ -174,37 +174,30 @@ type overTimeLayout struct {
 }
 
 // table returns the table. `between` separates the two lines of a heading.
-func (y overTimeLayout) table(between string) Table {
-	t := Table{Columns: []Column{{"date", true}, {"exp", true}}}
+func (y overTimeLayout) table(between string) *measuredTable[int] {
+	t := tableOf(y.rows)
+	t.add(Column{"date", true}, y.ShortDate)
+	t.add(Column{"exp", true}, func(i int) string { return format.Integer(y.Rows[i].Experiment) })
 	for _, op := range y.values {
 		for _, side := range y.Sides {
-			t.Columns = append(t.Columns, Column{storename.Label(side) + between + overtime.ValueHeading(y.Metric, op), true})
+			t.add(Column{storename.Label(side) + between + overtime.ValueHeading(y.Metric, op), true}, func(i int) string {
+				return estimateCells(comparison.Unit(y.Metric.Unit), y.Rows[i].Case(y.Setup, op).Value(side))[0]
+			})
 		}
 	}
 	for _, op := range y.leads {
 		for _, rival := range y.Rivals() {
-			t.Columns = append(t.Columns, Column{Name: y.leadHeading(op, rival) + between + "in " + op.Name})
+			t.add(Column{Name: y.leadHeading(op, rival) + between + "in " + op.Name}, func(i int) string { return y.leadCell(y.Rows[i], op, rival) })
 		}
 	}
-	t.Columns = append(t.Columns, Column{Name: "changed"})
-	for _, i := range y.rows {
-		t.Rows = append(t.Rows, y.cells(i))
-	}
+	t.add(Column{Name: "changed"}, func(i int) string { return phrase.If(!y.titled, y.remarks(i)) })
 	return t
 }
 
 func (y overTimeLayout) text() document.Table {
-	out := y.table("\n").withIntervalsJoined(true)
-	out.Keys = 2
-	last := len(out.Columns) - 1
-	if !y.titled && slices.ContainsFunc(out.Rows, func(row []string) bool { return row[last] != "" }) {
-		return out
-	}
-	out.Columns = out.Columns[:last]
-	out.Titles = map[int]string{}
-	for i, row := range out.Rows {
-		out.Titles[i] = phrase.If(row[last] != "", row[last]+":")
-		out.Rows[i] = row[:last]
+	out := y.table("\n").titled(2, func(int) string { return "" })
+	for at, i := range y.rows {
+		out.Titles[at] = phrase.If(y.titled && y.remarks(i) != "", y.remarks(i)+":")
 	}
 	return out
 }
@@ -242,23 +235,12 @@ func (y overTimeLayout) leadHeading(op overtime.Operation, rival string) string 
 	return storename.Label(leader) + "'s lead" + phrase.If(several, " over "+storename.Label(rival))
 }
 
-func (y overTimeLayout) cells(i int) []string {
+func (y overTimeLayout) remarks(i int) string {
 	row := y.Rows[i]
-	cells := []string{y.ShortDate(i), format.Integer(row.Experiment)}
-	for _, op := range y.values {
-		for _, side := range y.Sides {
-			cells = append(cells, estimateCells(comparison.Unit(y.Metric.Unit), row.Case(y.Setup, op).Value(side))[0])
-		}
-	}
-	for _, op := range y.leads {
-		for _, rival := range y.Rivals() {
-			cells = append(cells, y.leadCell(row, op, rival))
-		}
-	}
 	if i == 0 {
 		row.Joined = nil // the caption has them
 	}
-	return append(cells, remarksOn(row))
+	return remarksOn(row)
 }
 
 func (y overTimeLayout) leadCell(row overtime.Row, op overtime.Operation, rival string) string {

@@ -172,7 +172,7 @@ func TestReportDoesNotRepeatItself(t *testing.T) {
 		"| a, 1 node, 10 threads | set | 5 | 800,005 | 0.000625 % |",
 		"\n```sh\nbenchctl report -o review\n",
 		"- 3 series, each run 8 times.",
-		"| 1 | set | b | unequal guarantees |",
+		"| 8 blocks | unequal guarantees |",
 		"| b | 1 | 10 | set | 1.00 ms ± 2 % | 1.00 MiB ± 0 % | – |",
 	} {
 		if !strings.Contains(page, want) {

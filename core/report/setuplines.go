@@ -10,7 +10,6 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
-	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // setupValues holds the numbers of the table that shows every setup. setuptable.go arranges them.
@@ -20,20 +19,19 @@ type setupValues struct {
 	stores  []int             // in alphabetical order, which no result can change
 	figures []workload.Figure // throughput and latency, as far as they were measured
 	lines   []setupLine
+	series  map[string]*comparison.Series
 	runs    []int // of each series
+	notes   *footnotes
 }
 
 // setupLine is one operation of one setup, or a total.
 type setupLine struct {
-	setup  *finding.Setup
-	name   string
-	result *finding.SetupResult // nil unless the line has the primary metric
-	values []lineValues         // by store
-	marks  []string             // by store
+	setup   *finding.Setup
+	name    string
+	result  *finding.SetupResult // nil unless the line has the primary metric
+	figures []workload.Figure    // those that apply
+	parts   []comparison.Part
 }
-
-// lineValues lacks the figures that do not apply to a line. A missing result has an empty estimate.
-type lineValues map[workload.Figure]stats.Estimate
 
 // setupValuesOf returns nil unless the summary compares setups.
 func setupValuesOf(s *comparison.Summary, notes *footnotes) *setupValues {
@@ -41,7 +39,7 @@ func setupValuesOf(s *comparison.Summary, notes *footnotes) *setupValues {
 	if !is {
 		return nil
 	}
-	v := &setupValues{Setups: claim, summary: s}
+	v := &setupValues{Setups: claim, summary: s, series: map[string]*comparison.Series{}, notes: notes}
 	for store := range claim.Stores {
 		v.stores = append(v.stores, store)
 	}
@@ -56,30 +54,50 @@ func setupValuesOf(s *comparison.Summary, notes *footnotes) *setupValues {
 			v.figures = append(v.figures, f)
 		}
 	}
-	series := map[string]*comparison.Series{}
 	for _, one := range l.Series {
-		series[one.Name] = one
+		v.series[one.Name] = one
 		v.runs = append(v.runs, one.Runs)
 	}
 	for i := range claim.All {
-		b := lineBuilder{setupValues: v, setup: &claim.All[i], series: series, notes: notes}
-		b.addResults()
+		v.addResults(&claim.All[i])
 	}
 	if claim.MainSetup().SplitsWritesAndReads() { // each operation then reads as one curve
 		order := []string{finding.Writes, finding.Reads}
 		slices.SortStableFunc(v.lines, func(a, b setupLine) int { return slices.Index(order, a.name) - slices.Index(order, b.name) })
 	}
 	slices.SortStableFunc(v.lines, func(a, b setupLine) int { return a.setup.Connections - b.setup.Connections })
-	v.figures = slices.DeleteFunc(v.figures, func(f workload.Figure) bool { return !v.measured(f) })
+	v.figures = slices.DeleteFunc(v.figures, func(f workload.Figure) bool { return len(v.measured(v.lines, f)) == 0 })
 	return v
 }
 
 func (v *setupValues) primary() workload.Figure { return workload.Figure(v.summary.Metric.Name) }
 
-func (v *setupValues) measured(f workload.Figure) bool {
-	return slices.ContainsFunc(v.lines, func(line setupLine) bool {
-		return slices.ContainsFunc(line.values, func(values lineValues) bool { return values[f].N > 0 })
-	})
+// estimate returns a store's value, and whether the line has such a value at all.
+func (v *setupValues) estimate(line setupLine, store int, f workload.Figure) (_ stats.Estimate, applies bool) {
+	s := v.series[line.setup.Series[store]]
+	switch {
+	case f == workload.FigurePerThread && v.PerThread:
+		total, applies := v.estimate(line, store, workload.FigureThroughput)
+		return divideByThreads(total, s), applies
+	case f == v.primary() && line.result != nil:
+		return line.result.Estimates[store], true
+	case !slices.Contains(line.figures, f):
+		return stats.Estimate{}, false
+	}
+	return highest(s, f, line.parts), true
+}
+
+// measured returns all known values of some figures.
+func (v *setupValues) measured(lines []setupLine, figures ...workload.Figure) (known []stats.Estimate) {
+	for _, line := range lines {
+		for _, store := range v.stores {
+			for _, f := range figures {
+				e, _ := v.estimate(line, store, f)
+				known = append(known, e)
+			}
+		}
+	}
+	return without(known, func(e stats.Estimate) bool { return e.N == 0 })
 }
 
 // mainFigures returns the throughputs, the primary metric and p99, or p50 if there is no p99.
@@ -93,80 +111,52 @@ func (v *setupValues) mainFigures() []workload.Figure {
 	})
 }
 
-// lineBuilder adds the lines of one setup.
-type lineBuilder struct {
-	*setupValues
-	setup  *finding.Setup
-	series map[string]*comparison.Series
-	notes  *footnotes
-}
-
 // meanLine names the line that follows some operations with the one result that stands for all of them.
 const meanLine = "mean"
 
 // addResults gives each operation a line. A mixed phase has one more for its throughput.
-func (b lineBuilder) addResults() {
-	l := b.summary.Differences.Workload
-	throughput := b.figures[:1]
-	latencies := slices.DeleteFunc(slices.Clone(b.figures[1:]), func(f workload.Figure) bool { return f == workload.FigurePerThread })
-	for i := range b.setup.Results {
-		r := &b.setup.Results[i]
+func (v *setupValues) addResults(setup *finding.Setup) {
+	add := func(name string, r *finding.SetupResult, figures []workload.Figure, operations ...finding.Operation) {
+		line := setupLine{setup: setup, name: name, result: r, figures: figures}
+		for _, op := range operations {
+			line.parts = append(line.parts, comparison.Part{Phase: op.Phase, Op: op.Op})
+		}
+		if r != nil || len(v.measured([]setupLine{line}, figures...)) > 0 {
+			v.lines = append(v.lines, line)
+		}
+	}
+	l := v.summary.Differences.Workload
+	throughput := v.figures[:1]
+	latencies := slices.DeleteFunc(slices.Clone(v.figures[1:]), func(f workload.Figure) bool { return f == workload.FigurePerThread })
+	for i := range setup.Results {
+		r := &setup.Results[i]
 		first := r.Operations[0]
 		mixed := slices.ContainsFunc(l.Executed(), func(p comparison.Part) bool { return p.Phase == first.Phase && p.Op != first.Op })
 		total := "all"
 		if len(l.Phases) > 1 {
 			total = first.Phase
 		}
-		switch byThroughput := metric.Of(b.primary()).Additive; {
-		case r.Combined && b.notes != nil && b.notes.onlyMeans:
-			b.add(meanLine, r, b.figures, r.Operations...)
+		switch byThroughput := metric.Of(v.primary()).Additive; {
+		case r.Combined && v.notes != nil && v.notes.onlyMeans:
+			add(meanLine, r, v.figures, r.Operations...)
 		case r.Combined:
 			for _, op := range r.Operations {
-				b.add(op.Name, nil, b.figures, op)
+				add(op.Name, nil, v.figures, op)
 			}
-			b.add(meanLine, r, throughput, r.Operations...)
+			add(meanLine, r, throughput, r.Operations...)
 		case !mixed, byThroughput && len(r.Operations) == 1:
-			b.add(first.Name, r, b.figures, first)
+			add(first.Name, r, v.figures, first)
 		case byThroughput:
-			b.add(total, r, throughput, r.Operations...)
+			add(total, r, throughput, r.Operations...)
 			for _, op := range r.Operations {
-				b.add(op.Name, nil, latencies, op)
+				add(op.Name, nil, latencies, op)
 			}
 		default:
-			if i == 0 || b.setup.Results[i-1].Operations[0].Phase != first.Phase {
-				b.add(total, nil, throughput, finding.Operation{Phase: first.Phase})
+			if i == 0 || setup.Results[i-1].Operations[0].Phase != first.Phase {
+				add(total, nil, throughput, finding.Operation{Phase: first.Phase})
 			}
-			b.add(first.Name, r, latencies, first)
+			add(first.Name, r, latencies, first)
 		}
-	}
-}
-
-// add adds a line, unless it has neither a result nor any value.
-func (b lineBuilder) add(name string, r *finding.SetupResult, figures []workload.Figure, operations ...finding.Operation) {
-	parts := make([]comparison.Part, len(operations))
-	for i, op := range operations {
-		parts[i] = comparison.Part{Phase: op.Phase, Op: op.Op}
-	}
-	line := setupLine{setup: b.setup, name: name, result: r}
-	wanted := r != nil
-	for store, series := range b.setup.Series {
-		values := lineValues{}
-		for _, f := range figures {
-			values[f] = highest(b.series[series], f, parts)
-			wanted = wanted || values[f].N > 0
-		}
-		if r != nil {
-			values[b.primary()] = r.Estimates[store]
-		}
-		if total, applies := values[workload.FigureThroughput]; applies && b.PerThread {
-			values[workload.FigurePerThread] = divideByThreads(total, b.series[series])
-		}
-		line.values = append(line.values, values)
-		marks := b.notes.marksOf(b.summary.Differences.Workload, parts, series)
-		line.marks = append(line.marks, phrase.If(series != "", marks))
-	}
-	if wanted {
-		b.lines = append(b.lines, line)
 	}
 }
 

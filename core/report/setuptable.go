@@ -135,11 +135,13 @@ func (y setupLayout) table() *measuredTable[setupRow] {
 
 // addFigures adds the numbers of one store in each row. The marks of footnotes follow the last.
 func (y setupLayout) addFigures(t *measuredTable[setupRow], storeOf func(setupRow) int) {
-	figures := y.shownFigures()
-	for i, f := range figures {
-		t.add(Column{figureHeading(f), true}, func(r setupRow) string { return y.cell(r.values[storeOf(r)], f) })
-		t.add(intervalColumn, func(r setupRow) string { return phrase.If(i == len(figures)-1, r.marks[storeOf(r)]) })
+	for _, f := range y.shownFigures() {
+		t.add(Column{figureHeading(f), true}, func(r setupRow) string { return y.cell(r.setupLine, storeOf(r), f) })
 	}
+	t.add(intervalColumn, func(r setupRow) string {
+		series := r.setup.Series[storeOf(r)]
+		return phrase.If(series != "", y.notes.marksOf(y.summary.Differences.Workload, r.parts, series))
+	})
 }
 
 func (y setupLayout) lead(r setupRow) string {
@@ -187,8 +189,8 @@ func (v *setupValues) byRank(c *finding.Case) []int {
 	return append(ranked, slices.DeleteFunc(slices.Clone(v.stores), func(store int) bool { return slices.Contains(ranked, store) })...)
 }
 
-func (y setupLayout) cell(values lineValues, f workload.Figure) string {
-	e, applies := values[f]
+func (y setupLayout) cell(line setupLine, store int, f workload.Figure) string {
+	e, applies := y.estimate(line, store, f)
 	unit := metric.Of(f).Unit
 	switch {
 	case e.N == 0:
@@ -232,20 +234,11 @@ func (y setupLayout) gap(c *finding.Case, store int) string {
 
 // text returns the table for a terminal, with the titles between its rows.
 func (y setupLayout) text() document.Table {
-	t := y.table()
-	out := t.text()
-	out.NoRule = false
-	out.Keys = len(y.keyColumns())
+	keys := len(y.keyColumns())
 	if y.stacked {
-		out.Keys++
+		keys++
 	}
-	out.Titles = map[int]string{}
-	for i, r := range t.rows {
-		if y.titled && r.setup.Settings != "" && (i == 0 || r.setup.Settings != t.rows[i-1].setup.Settings) {
-			out.Titles[i] = r.setup.Settings + ":"
-		}
-	}
-	return out
+	return y.table().titled(keys, func(r setupRow) string { return phrase.If(y.titled, r.setup.Settings) })
 }
 
 // heading returns the name of a store. Clusters of one driver show their versions, which may explain a lead.
@@ -260,11 +253,16 @@ func (y setupLayout) heading(store int) string {
 
 // caption explains the table. It mentions only what the table has.
 func (y setupLayout) caption() string {
-	text := finding.Capitalize(y.averages().Plural()) + " of " + finding.CountRange(y.runs) + " runs"
+	l := y.summary.Differences.Workload
+	var kinds average.Kinds
+	for _, e := range y.measured(y.lines, y.shownFigures()...) {
+		kinds.Add(e)
+	}
+	text := finding.Capitalize(kinds.Plural()) + " of " + finding.CountRange(y.runs) + " runs"
 	if slices.Max(y.runs) == 1 {
 		text = "Results of one run"
 	}
-	text += phrase.If(hasImports(y.summary.Differences.Workload), " with imported data")
+	text += phrase.If(hasImports(l), " with imported data")
 	latency := slices.ContainsFunc(y.shownFigures(), workload.Figure.OfLatency)
 	text += phrase.If(y.compact && latency, ", latency in ms")
 	combined := slices.ContainsFunc(y.lines, func(l setupLine) bool { return l.result != nil && l.result.Combined })
@@ -275,34 +273,9 @@ func (y setupLayout) caption() string {
 	case !byName && y.lines[0].name != "all":
 		text += " (operation: " + y.lines[0].name + ")"
 	}
-	text += phrase.If(y.lacksLatency(), ". A latency of – had too few samples")
+	text += phrase.If(measurementsOf(l, nil).lacksLatency(y.shownFigures()), ". A latency of – had too few samples")
 	libraries := y.Sharing.StateLibraries()
 	return text + y.explainLeads() + phrase.If(libraries != "", ". "+libraries) + phrase.If(y.showsWatches(), ". "+sentence(watchDelay))
-}
-
-func (y setupLayout) averages() (kinds average.Kinds) {
-	for _, line := range y.lines {
-		for _, values := range line.values {
-			for _, f := range y.shownFigures() {
-				kinds.Add(values[f])
-			}
-		}
-	}
-	return kinds
-}
-
-// lacksLatency reports whether a measured store has a throughput, but not each of the latencies.
-func (y setupLayout) lacksLatency() bool {
-	if hasImports(y.summary.Differences.Workload) {
-		return false // an import may simply omit a percentile
-	}
-	lacks := func(values lineValues) bool {
-		return values[workload.FigureThroughput].N > 0 && slices.ContainsFunc(y.shownFigures(), func(f workload.Figure) bool {
-			e, applies := values[f]
-			return applies && e.N == 0
-		})
-	}
-	return slices.ContainsFunc(y.lines, func(l setupLine) bool { return slices.ContainsFunc(l.values, lacks) })
 }
 
 func (y setupLayout) explainLeads() (text string) {

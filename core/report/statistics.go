@@ -1,13 +1,12 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/values/average"
-	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // primaryTable returns the table of the primary metric, or the first table if no side has that
@@ -35,42 +34,24 @@ func statistics(d *comparison.Differences) Section {
 		tables = slices.Insert(tables, 0, first)
 	}
 	for _, t := range tables {
-		if table := Verdict(d, t); len(table.Rows) > 0 {
-			s.Tables = append(s.Tables, Named{Name: t.Name + ": " + t.Help, Table: table, Folds: true})
-		}
+		s.Tables = append(s.Tables, namedDifference(changeTableOf(d, nil), t))
 	}
 	return s
 }
 
-// Verdict returns the table of one metric with a row for each side except the baseline, so its
-// width does not depend on the number of sides.
-func Verdict(d *comparison.Differences, t comparison.Table) Table {
-	names := storename.Of(d.Workload.Runs)
-	sides := sideNames(d)
-	var table Table
-	for i, key := range d.Keys {
-		table.Columns = append(table.Columns, Column{selection.Short(key), numbers(t.Rows, i)})
-	}
-	table.Columns = append(table.Columns, Column{rowHeading(t), false}, Column{sideKeys(d), false}, Column{"verdict", false}, Column{"difference", false}, Column{"interval", false}, Column{"confidence", true},
-		Column{averagesOf(t).Singular(), true}, Column{"of " + sides[0], true}, Column{"p", true}, Column{"repeats", false})
-	for _, row := range t.Rows {
-		for i, cell := range row.Cells {
-			if i == 0 || cell.Estimate.N == 0 && row.Cells[0].Estimate.N == 0 {
-				continue
-			}
-			said := differenceCells(comparison.Compared{Cell: &cell, Of: d, Table: &t, Row: row, Side: i}, !comparesStores(d))
-			table.Rows = append(table.Rows, append(names.Values(d.Keys, row.Values), row.Name, sides[i], said[5], said[0], said[1], said[2],
-				estimateCells(t.Unit, cell.Estimate)[0], estimateCells(t.Unit, row.Cells[0].Estimate)[0], said[3], said[4]))
-		}
-	}
-	return table
-}
+// Verdict is the same as [Difference].
+func Verdict(d *comparison.Differences, t comparison.Table) Table { return Difference(d, t) }
 
-func averagesOf(t comparison.Table) (kinds average.Kinds) {
+// namedDifference returns the table of one metric for a page.
+func namedDifference(changes changeTable, t comparison.Table) Named {
+	var kinds average.Kinds
 	for _, row := range t.Rows {
 		for _, cell := range row.Cells {
 			kinds.Add(cell.Estimate)
 		}
 	}
-	return kinds
+	table := changes.ofMetric(t)
+	verdict := &table.Columns[len(table.Columns)-1]
+	verdict.Name = cmp.Or(verdict.Name, "verdict") // a narrow screen labels each cell
+	return Named{Name: t.Name + ": " + t.Help + " (" + kinds.Plural() + ")", Table: table, Folds: true}
 }

@@ -8,8 +8,6 @@ import (
 	"unicode/utf8"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
@@ -103,23 +101,6 @@ type estimatesTable struct {
 	Table
 	averages     average.Kinds
 	hasIntervals bool
-}
-
-// cells formats an estimate of a metric, and records its kind and whether it has a confidence interval.
-func (t *estimatesTable) cells(f workload.Figure, e stats.Estimate) []string {
-	if f != workload.FigureOffered {
-		t.averages.Add(e)
-	}
-	return t.noteInterval(metricCells(f, e))
-}
-
-// noteInterval records whether the cells of an estimate include a confidence interval, and returns
-// them. It must see them before they get any marks.
-func (t *estimatesTable) noteInterval(cells []string) []string {
-	if len(cells) > 1 && cells[1] != "" {
-		t.hasIntervals = true
-	}
-	return cells
 }
 
 // describeAverages says in parentheses, after a space, what the table's values are. It mentions an
