@@ -38,7 +38,12 @@ func describeConditions(f *chart.Figure, drawn *comparison.Workload, facts []str
 	facts = slices.Concat(size, facts, stated.Texts(loadInSubtitle...), sharedLabels(drawn))
 	f.Subtitle = joinSentences(slices.Concat([]string{phrase.JoinNames(facts...), f.Subtitle}, f.Findings)...)
 	if f.Provenance.Basis != "" {
-		method = slices.Insert(method, 0, "This is only experiment "+strings.Join(selection.ValuesOf(drawn.Runs, "experiment"), ", ")+".")
+		ids := selection.ValuesOf(drawn.Runs, "experiment")
+		only := "This is only experiment "
+		if len(ids) > 1 {
+			only = "These are only experiments "
+		}
+		method = slices.Insert(method, 0, only+finding.List(ids)+".")
 	}
 	f.Notes = slices.Concat(method, f.Notes)
 	f.Findings = nil
