@@ -287,7 +287,7 @@ func (a *app) compare(ctx context.Context, q results.Query, args []string, f com
 	a.warnOfAbsentMetrics(r.Differences, q.Criteria.Metrics)
 	noteAge(r.Verdict, r.Until)
 	if !f.asJSON {
-		err = a.leadWithWorkload(ctx, from, q, r, true)
+		_, err = a.leadWithWorkload(ctx, from, q, r, true)
 		if err != nil {
 			return err
 		}

@@ -128,7 +128,7 @@ func (a *app) writeExperimentReport(ctx context.Context, from *archive.Archive, 
 		fmt.Fprintln(a.stderr, "no report and no slides:", r.Nothing())
 		return nil
 	}
-	return a.writeReport(ctx, from, dir, "", "", q, r)
+	return a.writeReport(ctx, from, dir, "", "", q, r, nil)
 }
 
 // reportFile returns the file for the report of a gate or scorecard.

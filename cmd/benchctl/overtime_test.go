@@ -94,11 +94,12 @@ func TestReadingCommandsSayWhatChanged(t *testing.T) {
 	upgrade := []string{"The throughput of alpha's", "when alpha went from 1.0 to 1.1", "rose by ", "% *"}
 	for command, facts := range map[string][]string{
 		"report 2,3":                         append(upgrade, "as fast as alpha"),
-		"report":                             append(upgrade, "runs of experiment 4"),
+		"report":                             {"runs of experiment 4", "changes over time (--notes)"},
+		"report --notes":                     append(upgrade, "runs of experiment 4"),
 		"compare --by store 1..4 threads:16": append(upgrade, "with 16 threads", "as fast as alpha"),
 		"compare 2 3":                        upgrade,
 		"compare previous last":              {"No change exceeds the noise", "−30 %"},
-		"compare previous last --format=markdown": {"No change exceeds the noise", "| beta: ops/s |"},
+		"compare previous last --format=markdown": {"No change exceeds the noise", "| beta ops/s |"},
 		"history":       append(upgrade, "alpha 1.1", "in reads"),
 		"history alpha": {"The throughput of alpha's", "No other store is a control"},
 	} {

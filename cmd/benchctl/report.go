@@ -31,10 +31,10 @@ func (a *app) reportCommand() *cobra.Command {
 		Use:   "report [SELECT] [-o DIR]",
 		Short: "Print a comparison of runs, or write a report for a design review",
 		Long: `Print one table that sets the stores side by side, from the newest execution of
-compare-stores and the newest sizing. For other runs, or if SELECT picks one
-experiment or lists others, print the results of each workload as a table,
-followed by the most severe warnings. If SELECT names stores, print the workload
-that compares them, and name the others, which --notes adds.
+compare-stores and the newest sizing. If SELECT picks one experiment or lists
+others, print the results of each workload as a table, followed by the most
+severe warnings. For other runs, print the newest workload that has all named
+stores. --notes adds the other workloads and the changes over time.
 With -o, write a report with slides and an appendix to a directory, as a single
 HTML file and as Markdown.
 
@@ -86,8 +86,9 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 				return a.explainNoRuns(cmd.Context(), from, asRequireError(err))
 			}
 			a.warnOfUnmatched(cmd.Context(), from, r.Missing)
+			var missing []string
 			if !asJSON {
-				err = a.leadWithWorkload(cmd.Context(), from, q, r, output == "")
+				missing, err = a.leadWithWorkload(cmd.Context(), from, q, r, output == "")
 				if err != nil {
 					return err
 				}
@@ -96,7 +97,7 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 			case len(r.Workloads) == 0 && (len(require) == 0 || output != ""):
 				return fmt.Errorf("there is nothing to report: %s", r.Nothing())
 			case output != "":
-				err = a.writeReport(cmd.Context(), from, output, title, margin, q, r)
+				err = a.writeReport(cmd.Context(), from, output, title, margin, q, r, missing)
 			default:
 				if !asJSON && len(args) > 0 && asksForOwnAnswers(r) {
 					r.Review = nil
@@ -126,14 +127,14 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 }
 
 // leadWithWorkload puts the leading workload first, and says what is missing if none has all named values.
-func (a *app) leadWithWorkload(ctx context.Context, from *archive.Archive, q results.Query, r *results.Result, printed bool) error {
+func (a *app) leadWithWorkload(ctx context.Context, from *archive.Archive, q results.Query, r *results.Result, printed bool) ([]string, error) {
 	missing, err := relevance.Lead(ctx, from, q, r)
 	w := a.stderr
 	if printed {
 		w = a.stdout
 	}
 	report.Notes(w, "!", missing)
-	return err
+	return missing, err
 }
 
 // asksForOwnAnswers reports whether a selection has only one experiment, or lists more than a comparison and a sizing.
@@ -175,8 +176,8 @@ func (a *app) printReport(ctx context.Context, from *archive.Archive, r *results
 	return terminal.PrintWithTargets(page, c)
 }
 
-// writeReport writes the report and its charts to a directory.
-func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title, margin string, q results.Query, r *results.Result) error {
+// writeReport writes the report and its charts to a directory. The page opens with the `missing` sentences.
+func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title, margin string, q results.Query, r *results.Result, missing []string) error {
 	c, versus, metrics := r.Comparison, q.Versus, strings.Join(q.Criteria.Metrics, ",")
 	drawing := &review.Drawing{
 		From:       from,
@@ -194,6 +195,7 @@ func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title
 	if err != nil {
 		return err
 	}
+	page.Lead = strings.Join(append(missing, page.Lead), " ")
 	charts, err := drawing.Files(c, page)
 	if err != nil {
 		return err

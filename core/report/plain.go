@@ -281,7 +281,7 @@ func (p plainScreen) closing() document.Block {
 	}
 	checks = finding.Capitalize(checks) + "."
 	if p.isSeparate() {
-		checks = "Too few runs for a verdict. " + checks
+		checks = phrase.If(len(p.sides) > 0, "Too few runs for a verdict. ") + checks
 	} else {
 		checks += fmt.Sprintf(" Archived as experiment %d.", p.Runs[0].Experiment)
 	}

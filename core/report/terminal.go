@@ -182,7 +182,8 @@ func (t Terminal) ending(c *comparison.Comparison, summaries []*comparison.Summa
 	var hidden finding.Omitted
 	for _, s := range summaries {
 		if omitted := finding.Of(s).Omitted; omitted != nil {
-			hidden.Workloads = omitted.Workloads
+			hidden = *omitted
+			hidden.Runs = finding.ExperimentRuns{}
 		}
 	}
 	return document.Compact{notes.block(t.More), document.Paragraph(hidden.Sentence(t.More)), nextStep(c, summaries, notes)}

@@ -94,6 +94,7 @@ func listOrCount(names []string, noun string) string {
 type Omitted struct {
 	Runs      ExperimentRuns // of the shown workload
 	Workloads []string
+	Changes   bool // the results changed over time
 }
 
 // Sentence returns one line that ends with the flag that shows everything, or "" if nothing is omitted.
@@ -104,6 +105,7 @@ func (o Omitted) Sentence(flag string) string {
 		workloads = format.Count(len(o.Workloads), "other workload")
 	}
 	text := join(", and ", textIf(o.Runs.Runs > 0, o.Runs.String()), workloads)
+	text = join("; ", text, textIf(o.Changes, "changes over time"))
 	return textIf(text != "", "Not shown: "+text+" ("+flag+").")
 }
 

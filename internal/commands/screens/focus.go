@@ -3,17 +3,19 @@ package screens
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/results"
+	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/basis"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
-// Focus reduces a result of several experiments to what its short answer shows. A comparison of named stores keeps
-// the runs behind its first workload. A gate keeps everything. Focus returns the warnings of [ReadConditions].
+// Focus reduces a result of several experiments to what its short answer shows. A report, or a comparison of stores,
+// keeps the runs behind its first workload. A gate keeps everything. Focus returns the warnings of [ReadConditions].
 func Focus(ctx context.Context, from comparison.Detailed, q results.Query, r *results.Result) []string {
 	if len(r.SelectedOf()) < 2 || len(r.Workloads) == 0 || len(q.Criteria.Thresholds) > 0 || q.Explain || q.Baseline != nil {
 		return nil
@@ -27,18 +29,58 @@ func Focus(ctx context.Context, from comparison.Detailed, q results.Query, r *re
 		omitOtherFindings(l, request.Listed)
 	}
 	first := r.Workloads[0]
-	isJudged := r.Verdict != nil || len(r.Targets) > 0 || r.Review != nil
-	if isJudged || !comparesStores(first, r.Stores()) {
+	isJudged := r.Verdict != nil || len(r.Targets) > 0 || r.Review != nil || first.SearchVerdict() != nil
+	if isJudged || first.Summary == nil {
 		return nil
 	}
-	namesStores := slices.Contains(request.Named, "store") && !request.Listed
-	showsAll := len(r.Workloads) == 1 && omittedRuns(first).Runs == 0
-	if !namesStores && !showsAll {
-		return nil
+	var changed []string
+	comparesExperiments := request.Listed || q.Other != nil || slices.Contains(q.By, "experiment")
+	if !comparesExperiments {
+		changed = omitChangesOverTime(r)
 	}
+	isReport := q.Other == nil && len(q.By) == 0
+	ofStores := comparesStores(first, r.Stores())
+	leads := !request.Listed && (isReport || ofStores)
+	showsAll := ofStores && len(r.Workloads) == 1 && omittedRuns(first).Runs == 0
 	shown, hidden := splitWorkloads(r.Workloads, slices.Contains(request.Named, "workload"))
+	if !showsAll && (!leads || !hasNamedValues(shown, r.Workloads, request.Named)) {
+		return nil
+	}
 	narrow(r, shown, hidden)
+	finding.Of(first.Summary).Omitted.Changes = slices.ContainsFunc(changed, func(ref string) bool { return !slices.Contains(hidden, ref) })
 	return ReadConditions(ctx, from, r.Comparison)
+}
+
+// omitChangesOverTime keeps only the tables of sizings. It returns the workloads whose other tables had a marked change.
+func omitChangesOverTime(r *results.Result) (changed []string) {
+	var sizings []*overtime.Table
+	for _, t := range overtime.TablesOf(r.OverTime) {
+		if t.OfSizings() {
+			sizings = append(sizings, t)
+		} else if t.Marked() {
+			changed = append(changed, t.Workload)
+		}
+	}
+	r.OverTime = overtime.NewAnswer(sizings)
+	return changed
+}
+
+// hasNamedValues reports whether the answer about some workloads has every store, version and label that the user named.
+func hasNamedValues(shown, all []*comparison.Workload, named []string) bool {
+	var used, selected []*comparison.Run
+	for _, l := range shown {
+		used = append(used, l.Runs...)
+	}
+	if len(shown) == 1 {
+		used = basisOf(shown[0]).Runs
+	}
+	for _, l := range all {
+		selected = append(selected, l.Runs...)
+	}
+	return !slices.ContainsFunc(named, func(key string) bool {
+		mustAppear := key == "store" || key == "store-version" || strings.HasPrefix(key, selection.LabelPrefix)
+		return mustAppear && len(selection.ValuesOf(used, key)) < len(selection.ValuesOf(selected, key))
+	})
 }
 
 // IsOneTable reports whether [Focus] left one workload whose runs are too few for a test. Its tables of
@@ -54,7 +96,7 @@ func IsOneTable(r *results.Result) bool {
 // comparesStores reports whether a workload's conclusion ranks all of some stores.
 func comparesStores(l *comparison.Workload, stores []string) bool {
 	s := l.Summary
-	if s == nil || len(s.Ranking) == 0 || l.SearchVerdict() != nil {
+	if s == nil || len(s.Ranking) == 0 {
 		return false
 	}
 	d := s.Differences

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
 )
 
 // execution describes an experiment that ran each store with each number of threads.
@@ -89,7 +90,9 @@ func TestAShortAnswerTalksOnlyAboutWhatItShows(t *testing.T) {
 			`777|Experiment \d`},
 		"one experiment":          {stores, []execution{agreeing, other}, `^etcd and Redis on 1 node: a@1, .* experiment 1\. Not shown: b@1 `, `777`},
 		"a verdict":               {stores, []execution{repeated, other}, `as fast as etcd.* Not shown: b@1 `, `777`},
-		"no store is named":       {"nodes:1", []execution{etcd, redis, other}, `777`, `Not shown|Experiment \d`},
+		"no store is named":       {"nodes:1", []execution{etcd, redis, other}, `64,001 .* Not shown: b@1 `, `777`},
+		"one store":               {"store:etcd", []execution{etcd, other}, `32,001 .* Not shown: b@1 `, `777|Too few`},
+		"no workload has both":    {stores, []execution{redis, other}, `777`, `Not shown`},
 		"listed experiments":      {stores + " experiment:1,2,3", []execution{etcd, redis, other}, `777`, `Not shown`},
 		"named workloads":         {stores + " workload:a,b", []execution{etcd, redis, other}, `777`, `Not shown`},
 		"a try-out that agrees":   {stores, []execution{repeated, agreeing}, `2 runs of experiment 2`, `Experiment 2`},
@@ -99,6 +102,32 @@ func TestAShortAnswerTalksOnlyAboutWhatItShows(t *testing.T) {
 		answer := shortAnswer(t, c.selected, c.executions)
 		if !regexp.MustCompile(c.want).MatchString(answer) || regexp.MustCompile(c.unsaid).MatchString(answer) {
 			t.Errorf("%s: want %s without %s:\n%s", name, c.want, c.unsaid, answer)
+		}
+	}
+}
+
+func TestOnlyAQuestionAboutExperimentsKeepsTheChangesOverTime(t *testing.T) {
+	both := execution{"a", map[string]float64{"etcd": 1000, "redis": 2000}, []int{1, 8}, 6}
+	for _, c := range []struct {
+		selected string
+		by       []string
+		kept     bool
+	}{
+		{"store:etcd,redis", nil, false},
+		{"store:etcd,redis", []string{"threads"}, false},
+		{"store:etcd,redis", []string{"experiment"}, true},
+		{"experiment:1,2", nil, true},
+	} {
+		expression, err := selection.Parse(c.selected)
+		if err != nil {
+			t.Fatal(err)
+		}
+		r := &results.Result{Comparison: comparisontest.Compare(t, recordsOf([]execution{both, both}))}
+		r.Summarize(nil, nil)
+		r.OverTime = overtime.NewAnswer([]*overtime.Table{{Workload: "a@1", Rows: []overtime.Row{{Result: &overtime.Result{}}}}})
+		Focus(t.Context(), nil, results.Query{Selection: expression, By: c.by}, r)
+		if kept := !r.OverTime.IsZero(); kept != c.kept {
+			t.Errorf("%s by %v: kept is %v", c.selected, c.by, kept)
 		}
 	}
 }
