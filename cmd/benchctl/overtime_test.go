@@ -92,10 +92,10 @@ func TestReadingCommandsSayWhatChanged(t *testing.T) {
 	t.Parallel()
 	archive := importUpgrade(t, true)
 	upgrade := []string{"The throughput of alpha's", "when alpha went from 1.0 to 1.1", "rose by ", "% *"}
+	expectMentions(t, string(archiveOutput(t, archive, "report", "--notes")), append(upgrade, "runs of experiment 4")...)
 	for command, facts := range map[string][]string{
 		"report 2,3":                         append(upgrade, "as fast as alpha"),
 		"report":                             {"runs of experiment 4", "changes over time (--notes)"},
-		"report --notes":                     append(upgrade, "runs of experiment 4"),
 		"compare --by store 1..4 threads:16": append(upgrade, "with 16 threads", "as fast as alpha"),
 		"compare 2 3":                        upgrade,
 		"compare previous last":              {"No change exceeds the noise", "−30 %"},
