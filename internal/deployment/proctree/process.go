@@ -48,18 +48,23 @@ func splitStat(stat []byte) (name string, fields []string) {
 	return string(stat[begin+1 : end]), strings.Fields(string(stat[end+1:]))
 }
 
-func readProcess(id int) (p process, found bool) {
+func readProcess(id int) (p process, found bool) { return parseProcess(id, readFile(id, "stat")) }
+
+// parseProcess rejects an entry that it cannot read in full. A zero would pass for a parent, a group or a start time.
+func parseProcess(id int, stat []byte) (p process, found bool) {
 	// These are the field numbers of proc(5), less the three that precede fields[0].
-	const parent, group, started = 4 - 3, 5 - 3, 22 - 3
-	name, fields := splitStat(readFile(id, "stat"))
-	if len(fields) <= started {
+	const parentField, groupField, startedField = 4 - 3, 5 - 3, 22 - 3
+	name, fields := splitStat(stat)
+	if len(fields) <= startedField {
 		return process{}, false
 	}
-	p = process{id: id, name: name}
-	p.parent, _ = strconv.Atoi(fields[parent])
-	p.group, _ = strconv.Atoi(fields[group])
-	p.started, _ = strconv.ParseUint(fields[started], 10, 64)
-	return p, true
+	parent, parentErr := strconv.Atoi(fields[parentField])
+	group, groupErr := strconv.Atoi(fields[groupField])
+	started, startedErr := strconv.ParseUint(fields[startedField], 10, 64)
+	if parentErr != nil || groupErr != nil || startedErr != nil {
+		return process{}, false
+	}
+	return process{id: id, parent: parent, group: group, name: name, started: started}, true
 }
 
 func (p process) is(other process) bool { return p.id == other.id && p.started == other.started }
