@@ -34,6 +34,7 @@ func (a *Archive) RunList(ctx context.Context, ids ...int64) (iter.Seq[record.Li
 			e := &entries[i]
 			l := *e.shared
 			l.ID, l.Experiment, l.StartedAt, l.Ops, l.Errors = e.id, e.experiment, time.UnixMilli(e.started).UTC(), e.ops, e.errors
+			l.Invalid = l.Invalid || e.mostlyFailed
 			l.Verified = verdictOrder[e.verdict].InAll(l.State)
 			if l.State == record.Complete {
 				l.Throughput, l.WorstP99 = e.throughput, time.Duration(e.p99)
@@ -52,6 +53,7 @@ type listEntry struct {
 	throughput              float64
 	shared                  *record.Line // the other fields
 	verdict                 int          // an index in verdictOrder
+	mostlyFailed            bool         // the failed operations invalidate one of its results
 }
 
 func (a *Archive) readEntries(ctx context.Context, ids ...int64) ([]listEntry, error) {
@@ -160,11 +162,12 @@ func (a *Archive) addOperations(ctx context.Context, doing string, entries []lis
 	var s record.Summary
 	var totals runTotals
 	var previous int64
-	var isEvent int64           // 0 or 1
+	var isEvent, failed int64   // 0 or 1
 	events := map[int64]int64{} // by run
 	p99 := figureTable.only("p99_ns")
-	fields := append([]any{&s.RunID, &s.Phase, &isEvent, &s.Ops, &s.Errors, &s.Seconds, &s.Throughput}, p99.fields(&s)...)
-	query := "select run_id, phase, " + isWatchEvent + ", ops, errors, seconds, throughput, " + p99.names() + measuredSummaries(ids) + " order by run_id"
+	fields := append([]any{&s.RunID, &s.Phase, &isEvent, &failed, &s.Ops, &s.Errors, &s.Seconds, &s.Throughput}, p99.fields(&s)...)
+	query := "select run_id, phase, " + isWatchEvent + ", " + anyGroupMostlyFailed + ", ops, errors, seconds, throughput, " +
+		p99.names() + measuredSummaries(ids) + " order by run_id"
 	err := eachRow(ctx, a.reader, query, values(ids), fields, func() error {
 		if s.RunID != previous {
 			previous = s.RunID
@@ -182,6 +185,7 @@ func (a *Archive) addOperations(ctx context.Context, doing string, entries []lis
 			e := &entries[i]
 			e.ops += requests
 			e.errors += s.Errors
+			e.mostlyFailed = e.mostlyFailed || failed != 0
 			e.throughput, e.p99 = totals.throughput(), totals.worstP99()
 		}
 		return plausible(&s)

@@ -40,7 +40,7 @@ var keyColumns = withRunKeys(withDimensions(map[string]string{
 	"phase":      "s.phase",
 	"op":         "s.op",
 	"group":      "g.client_group",
-	"invalid":    "iif(iif(s.warmup, " + invalidWarmup + ", " + invalidResult + "), 'true', 'false')",
+	"invalid":    "iif(iif(s.warmup, " + hasInvalidResult + ", " + invalidResult + "), 'true', 'false')",
 	"fault": `(select group_concat(kind, ' ') from
 		(select distinct coalesce(action || ':' || target, action) as kind from faults where run_id = r.id order by kind))`,
 
@@ -72,19 +72,6 @@ func withDimensions(columns map[string]string) map[string]string {
 func warned(k *warning.Kind) string {
 	return "exists (select 1 from json_each(r.warning_details) where value ->> '$.code' = '" + k.Code + "')"
 }
-
-// invalidIn returns the SQL condition that a run has an invalidating warning about one of some phases, where the
-// empty name stands for the whole run. [warning.Invalidates] is the same rule for runs that were already read.
-func invalidIn(phases string) string {
-	return `exists (select 1 from json_each(r.warning_details)
-               where value ->> '$.severity' = 'invalid' and coalesce(value ->> '$.phase', '') in (` + phases + "))"
-}
-
-var (
-	invalidResult = invalidIn("'', s.phase")
-	// A run is selected if any of its summaries is. A warm-up therefore takes a value that one of the run's results has.
-	invalidWarmup = invalidIn("select '' union all select phase from summaries where run_id = r.id and warmup = 0")
-)
 
 // unchecked is a note that older releases added to the guarantees of an external cluster.
 // The note means that the durability came from the setup's options. core/driver interprets
@@ -164,7 +151,7 @@ func (a *Archive) valuesOf(ctx context.Context, keys []string, ids []int64, take
 		}
 		columns, fields = append(columns, "coalesce("+column+", '')"), append(fields, &row[i])
 		args = append(args, path...)
-		if strings.HasPrefix(column, "s.") || key == "invalid" {
+		if strings.HasPrefix(column, "s.") {
 			from = "runs r left join summaries s on s.run_id = r.id"
 			count = "coalesce(s.ops + s.errors, 0)"
 		}
@@ -174,8 +161,8 @@ func (a *Archive) valuesOf(ctx context.Context, keys []string, ids []int64, take
 			state = i
 		}
 	}
-	if slices.Contains(keys, "group") {
-		from = "runs r left join summaries s on s.run_id = r.id left join group_summaries g on (g.run_id, g.phase, g.op) = (s.run_id, s.phase, s.op)"
+	if slices.Contains(keys, "group") || slices.Contains(keys, "invalid") {
+		from = "runs r left join summaries s on s.run_id = r.id " + joinGroups
 		count = "coalesce(g.ops + g.errors, s.ops + s.errors, 0)"
 	}
 	_, check, err := a.runsBefore(ctx, doing, ids)

@@ -143,6 +143,7 @@ func Of(m Measured) (*Comparison, error) {
 	rows, used, ops := make([][]*Row, len(workloads)), make([]usage, len(workloads)), usages{}
 	all := make([]Row, 0, len(m.Summaries)) // one allocation for all rows
 	counts := make([]int, len(workloads))
+	m.notePhases(at)
 	var run *Run
 	for i := range m.Summaries {
 		s := &m.Summaries[i]
@@ -156,7 +157,6 @@ func Of(m Measured) (*Comparison, error) {
 		used[run.group] |= ops.of(s.Op) // includes unselected operations, because operations affect each other
 		run.measured = true
 		run.noteThroughput(s)
-		run.notePhase(s.Phase)
 		if all = append(all, Row{run, s}); m.Keep == nil || m.Keep(&all[len(all)-1]) {
 			counts[run.group]++
 		} else {

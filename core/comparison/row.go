@@ -243,7 +243,7 @@ func (r *Row) Value(key string) string {
 	case "op":
 		return r.Op
 	case "invalid":
-		return strconv.FormatBool(warning.Invalidates(r.storedWarnings, r.storedPhase()))
+		return strconv.FormatBool(warning.Invalidates(r.storedWarnings, r.storedPhase(), r.hasStoredPhase) || warning.MostlyFailed(r.Summary, r.Faults))
 	}
 	return r.Run.Value(key)
 }

@@ -69,6 +69,17 @@ func seriesKeys(runs []*Run, known []*Workload) (ref string, keys []string) {
 	return fmt.Sprintf("%s@%d", runs[0].Workload, runs[0].WorkloadVersion), seriesKeysOf(runs)
 }
 
+// notePhases tells the compared runs their measured phases. A row's selection may depend on the later ones.
+func (m *Measured) notePhases(runs map[int64]*Run) {
+	for i := range m.Summaries {
+		s := &m.Summaries[i]
+		run := runs[s.RunID]
+		if run != nil && !s.Warmup && m.compares(run) {
+			run.notePhase(s.Phase)
+		}
+	}
+}
+
 func (r *Run) notePhase(name string) {
 	if len(r.Warnings) == 0 {
 		return
@@ -77,6 +88,16 @@ func (r *Run) notePhase(name string) {
 		r.phases = map[string]bool{}
 	}
 	r.phases[name] = true
+}
+
+// hasStoredPhase reports whether a run with warnings has results that are archived under the named phase.
+func (r *Run) hasStoredPhase(name string) bool {
+	for stored := range r.renamings {
+		if stored.Phase == name {
+			return true
+		}
+	}
+	return r.phases[name]
 }
 
 // measuredPhase returns `name` if the run has results for that phase. Otherwise it returns

@@ -2,12 +2,14 @@ package exchange
 
 import (
 	"encoding/json"
+	"slices"
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/values/escape"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // value is one cell of a row. The zero value is null.
@@ -98,9 +100,18 @@ type run struct {
 	machine   record.Environment
 	summaries []record.Summary          // by client group, if the run has any
 	groups    map[string][]record.Group // by phase
+	faults    []record.Fault
 
 	connections, variant value
 	offered              map[string]record.Offered // by measured phase
+}
+
+// isInvalid returns the column `invalid` of one of the run's summaries.
+func (r *run) isInvalid(s *record.Summary) bool {
+	hasResults := func(phase string) bool {
+		return slices.ContainsFunc(r.summaries, func(other record.Summary) bool { return other.Phase == phase && !other.Warmup })
+	}
+	return warning.Invalidates(r.WarningDetails, s.Phase, hasResults) || warning.MostlyFailed(s, r.faults)
 }
 
 // groupOf returns the name of a thread's client group, or "".

@@ -19,7 +19,6 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/spelling"
 	"github.com/benchctl/benchctl/internal/values/errkind"
-	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // Of selects which data of a run is exported.
@@ -207,13 +206,10 @@ func writeRows(ctx context.Context, from source, ids []int64, of Of, warmups boo
 	var values []value
 	return eachRun(ctx, from, ids, m, func(r *run) error {
 		beside := r.values(nil, of)
-		put := func(phase, group string, more func([]value) []value) error {
+		put := func(phase, group string, more func([]value) []value, last ...value) error {
 			m.row()
 			values = append(more(append(values[:0], beside...)), groupValue(group))
-			values = r.appendVariant(values, phase)
-			if of == Summaries {
-				values = append(values, truth(warning.Invalidates(r.WarningDetails, phase)))
-			}
+			values = append(r.appendVariant(values, phase), last...)
 			return to.row(values)
 		}
 		switch of {
@@ -223,7 +219,8 @@ func writeRows(ctx context.Context, from source, ids []int64, of Of, warmups boo
 				if s.Warmup && !warmups {
 					continue
 				}
-				if err := put(s.Phase, s.Group, func(v []value) []value { return summaryColumns.append(v, &s) }); err != nil {
+				invalid := truth(r.isInvalid(&r.summaries[i]))
+				if err := put(s.Phase, s.Group, func(v []value) []value { return summaryColumns.append(v, &s) }, invalid); err != nil {
 					return err
 				}
 			}
@@ -275,6 +272,10 @@ func eachRun(ctx context.Context, from source, ids []int64, m *meter, take func(
 		if err != nil {
 			return err
 		}
+		faults, err := faultsOf(ctx, from, some)
+		if err != nil {
+			return err
+		}
 		for i := range runs {
 			if err := ctx.Err(); err != nil {
 				return err
@@ -284,6 +285,7 @@ func eachRun(ctx context.Context, from source, ids []int64, m *meter, take func(
 			r.connections = connectionsOf(r.Run)
 			r.variant = textOf(from.variants[r.ID])
 			r.offered = offered[r.ID]
+			r.faults = faults[r.ID]
 			if err := take(r); err != nil {
 				return err
 			}
@@ -291,6 +293,15 @@ func eachRun(ctx context.Context, from source, ids []int64, m *meter, take func(
 		}
 	}
 	return nil
+}
+
+func faultsOf(ctx context.Context, from source, ids []int64) (map[int64][]record.Fault, error) {
+	all, err := from.Faults(ctx, ids...)
+	byRun := map[int64][]record.Fault{}
+	for _, f := range all {
+		byRun[f.RunID] = append(byRun[f.RunID], f)
+	}
+	return byRun, err
 }
 
 // measuredMachine returns the machine that stands for a run. With remote hosts, that is the machine of

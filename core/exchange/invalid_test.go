@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/exchange"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
 )
 
@@ -20,12 +21,13 @@ func warnedArchive(t *testing.T) *archive.Archive {
 	t.Helper()
 	warnings := map[string]record.Warning{
 		"caution": {Severity: record.SeverityCaution},
+		"node":    {Severity: record.SeverityInvalid, Phase: "get", Scope: record.ScopeNode},
 		"phase":   {Severity: record.SeverityInvalid, Phase: "set"},
 		"run":     {Severity: record.SeverityInvalid},
 		"warm-up": {Severity: record.SeverityInvalid, Phase: "warm"},
 	}
 	text := "store,phase,op,warmup,throughput\n"
-	for _, store := range []string{"caution", "phase", "run", "warm-up"} {
+	for _, store := range []string{"caution", "phase", "run", "warm-up", "node"} {
 		text += fmt.Sprintf("%[1]s,warm,set,1,5\n%[1]s,set,set,0,5\n%[1]s,get,get,0,5\n", store)
 	}
 	runs := given(t, text, exchange.CSV)
@@ -60,7 +62,7 @@ func resultsWhere(t *testing.T, a *archive.Archive, condition string) (names []s
 	return names
 }
 
-var invalidResults = []string{"phase/set", "run/get", "run/set"}
+var invalidResults = []string{"node/get", "node/set", "phase/set", "run/get", "run/set", "warm-up/get", "warm-up/set"}
 
 func TestSelectionsAgreeWithTheViewOnInvalidResults(t *testing.T) {
 	a := warnedArchive(t)
@@ -71,10 +73,10 @@ func TestSelectionsAgreeWithTheViewOnInvalidResults(t *testing.T) {
 		selection, condition string
 		runs                 []int64
 	}{
-		{"invalid:true", "invalid", []int64{2, 3}},
-		{"invalid:false", "not invalid", []int64{1, 2, 4}},
-		{"NOT invalid:true", "not invalid", []int64{1, 2, 4}},
-		{"invalid:true phase:get", "invalid and phase = 'get'", []int64{3}},
+		{"invalid:true", "invalid", []int64{2, 3, 4, 5}},
+		{"invalid:false", "not invalid", []int64{1, 2}},
+		{"NOT invalid:true", "not invalid", []int64{1, 2}},
+		{"invalid:true phase:get", "invalid and phase = 'get'", []int64{3, 4, 5}},
 	} {
 		e, err := selection.Parse(c.selection)
 		if err != nil {
@@ -105,6 +107,95 @@ func TestInvalidResultsStayInvalidThroughExportAndImport(t *testing.T) {
 		imported(t, a, given(t, text, exchange.CSV))
 		if got := resultsWhere(t, a, "invalid"); !slices.Equal(got, invalidResults) {
 			t.Errorf("trip %d: the invalid results are %q; want %q", trip, got, invalidResults)
+		}
+	}
+}
+
+func TestLawProgramsAndReportsAgreeOnFailedOperations(t *testing.T) {
+	for _, c := range []struct {
+		warmup, ops, errors int
+		invalid             bool
+	}{{0, 100, 0, false}, {0, 51, 50, false}, {0, 50, 50, true}, {0, 1, 6686, true}, {0, 0, 5, true}, {1, 1, 99, false}} {
+		text := "store,phase,op,warmup,ops,errors,seconds\na,mix,get,0,100,0,1\n" +
+			fmt.Sprintf("a,%s,set,%d,%d,%d,1\n", []string{"mix", "warm"}[c.warmup], c.warmup, c.ops, c.errors)
+		var want []string
+		if c.invalid {
+			want = []string{"a/mix"} // and not the other operation
+		}
+		for trip := range 2 {
+			a := opened(t)
+			imported(t, a, given(t, text, exchange.CSV))
+			text = written(t, a, exchange.Summaries, exchange.CSV)
+			lines, err := a.Lines(t.Context())
+			if err != nil {
+				t.Fatal(err)
+			}
+			inView := resultsWhere(t, a, "invalid")
+			if inView != nil && !slices.Equal(inView, want) {
+				t.Errorf("%+v, trip %d: the view has the invalid results %q", c, trip, inView)
+			}
+			l := compared(t, a, "").Workloads[0]
+			selected := false
+			err = a.Values(t.Context(), []string{"invalid"}, func(_ int64, values []string) { selected = selected || values[0] == "true" })
+			if err != nil {
+				t.Fatal(err)
+			}
+			for reader, got := range map[string]bool{
+				"report":    slices.ContainsFunc(l.Caveats, func(c comparison.Caveat) bool { return c.Severity == record.SeverityInvalid }),
+				"rows":      slices.ContainsFunc(l.Rows, func(r *comparison.Row) bool { return r.Value("invalid") == "true" }),
+				"selection": selected,
+				"view":      inView != nil,
+				"export":    strings.Contains(text, ",1\n"),
+				"run list":  lines[0].Invalid,
+			} {
+				if got != c.invalid {
+					t.Errorf("%+v, trip %d: the %s has %v", c, trip, reader, got)
+				}
+			}
+		}
+	}
+}
+
+func TestFailuresDoNotInvalidateAPhaseThatEndsWithItsFault(t *testing.T) {
+	check := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	for _, endsPhase := range []bool{false, true} {
+		a := measured(t, 1)
+		run, err := a.Run(t.Context(), 1)
+		check(err)
+		w, err := a.BeginRun(t.Context(), record.Run{
+			Experiment: run.Experiment, Position: 2, Store: "down", Nodes: 3, Threads: 1, Setup: run.Setup, Guarantees: run.Guarantees,
+			Workload: run.Workload, WorkloadVersion: run.WorkloadVersion, WorkloadSHA256: run.WorkloadSHA256, Environment: run.Environment,
+		}, []record.Phase{{Name: "mix"}})
+		check(err)
+		samples := []sample.Sample{
+			{Latency: 10, Op: sample.OpSet},
+			{Intended: 10, Start: 10, Latency: 10, Op: sample.OpSet, Status: sample.Timeout},
+		}
+		check(w.Started(run.StartedAt, ""))
+		check(w.PhaseStarted(0, 0))
+		check(w.Fault(record.Fault{Phase: "mix", Action: "kill", Nodes: []string{"n1"}, Injected: 10, EndsPhase: endsPhase}))
+		check(w.Chunk(sample.Header{Count: 2}, sample.NewEncoder().Append(nil, samples)))
+		check(w.PhaseEnded(0, 20, 2, 0))
+		check(w.Finish(t.Context(), record.Complete, ""))
+
+		lines, err := a.Lines(t.Context(), 3)
+		check(err)
+		l := compared(t, a, "run:3").Workloads[0]
+		for reader, invalid := range map[string]bool{
+			"report":   slices.ContainsFunc(l.Caveats, func(c comparison.Caveat) bool { return c.Severity == record.SeverityInvalid }),
+			"row":      l.Rows[0].Value("invalid") == "true",
+			"view":     resultsWhere(t, a, "invalid") != nil,
+			"export":   strings.Contains(written(t, a, exchange.Summaries, exchange.CSV), ",1\n"),
+			"run list": lines[0].Invalid,
+		} {
+			if invalid == endsPhase {
+				t.Errorf("the fault ends the phase: %v, but the %s has %v", endsPhase, reader, invalid)
+			}
 		}
 	}
 }

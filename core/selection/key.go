@@ -70,7 +70,7 @@ var Keys = slices.Concat([]Key{
 	{phaseKey, Operations, false, Single, "a phase of the workload"},
 	{ClientGroup, Operations, false, Single, "a client group of the workload"},
 	{"op", Operations, false, Single, "an operation: create, set, get and so on"},
-	{"invalid", Operations, false, Single, "whether an archived warning invalidates the run or the phase: true or false"},
+	{"invalid", Operations, false, Single, "whether a warning or failed operations invalidate the result: true or false"},
 	{"state", Runs, false, Single, "running, complete, failed or interrupted"},
 	{Lost, Runs, false, Single, "number of nodes that exited unexpectedly during the run"},
 	{Fault, Runs, false, Single, "injected faults, such as kill:leader, separated by spaces"},

@@ -165,14 +165,6 @@ func OfRun(r *record.Run) []record.Warning {
 	return all
 }
 
-// Invalidates reports whether an archived warning invalidates a whole run or the named phase. The column
-// `invalid` of the archive's view `results` is the same rule in SQL.
-func Invalidates(details []record.Warning, phase string) bool {
-	return slices.ContainsFunc(details, func(w record.Warning) bool {
-		return w.Severity == invalid && (w.Phase == "" || w.Phase == phase)
-	})
-}
-
 // Weight orders severities. A more severe warning has a higher weight, and an unknown
 // severity has weight 0.
 func Weight(s record.Severity) int {
