@@ -210,6 +210,27 @@ func TestTheRedLineNamesEveryAffectedSetup(t *testing.T) {
 	}
 }
 
+func TestAHeadingCountsManyVersionsAndOmitsUnknownReads(t *testing.T) {
+	var all []record
+	for i := range 4 {
+		all = append(all, record{
+			Run: int64(i + 1), Store: "alpha", StoreVersion: fmt.Sprint("1.", i), Nodes: 3, Threads: 1, Op: "get", Ops: 10, Throughput: 10,
+		})
+	}
+	l := comparisontest.Workload(t, all)
+	for _, r := range l.Runs {
+		r.Guarantees.Reads = driver.NotKnown
+	}
+	heading := condition.Heading(l)
+	if !strings.HasPrefix(heading, "4 versions of alpha on 3 nodes") || strings.Contains(heading, "known") {
+		t.Errorf("the heading is %q", heading)
+	}
+	reads := condition.Of(l).Phrase(condition.Reads)
+	if reads != "reads of unknown consistency" {
+		t.Errorf("the reads are %q", reads)
+	}
+}
+
 func TestSeveralReadModesAreNamedInFull(t *testing.T) {
 	all := edited(only(records(), func(r record) bool { return r.Store == "etcd" && r.Nodes == 3 && r.Op == "set" }), func(r *record) {
 		r.Op = "get"

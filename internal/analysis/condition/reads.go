@@ -36,18 +36,22 @@ func describeReads(runs []*comparison.Run) string {
 		return readClauses[bundled.ReadPath(modes[0])]
 	}
 	for i, mode := range modes {
-		if mode == string(driver.Sequential) {
-			mode = "sequentially consistent" // not an order of access
+		switch mode {
+		case driver.NotKnown:
+			modes[i] = "reads of unknown consistency"
+		case string(driver.Sequential):
+			modes[i] = "sequentially consistent reads" // not an order of access
+		default:
+			modes[i] = mode + " reads"
 		}
-		modes[i] = mode + " reads"
 	}
 	return separately(modes)
 }
 
-// ReadMode returns an adjective such as "local " if it holds for the reads of all runs.
+// ReadMode returns an adjective such as "local " if it is known to hold for the reads of all runs.
 func ReadMode(runs []*comparison.Run) string {
 	modes := Distinct(runs, func(r *comparison.Run) string { return readModeOf(r) + " " })
-	if len(modes) != 1 {
+	if len(modes) != 1 || readModeOf(runs[0]) == driver.NotKnown {
 		return ""
 	}
 	return strings.TrimLeft(modes[0], " ")

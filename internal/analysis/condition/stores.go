@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/contrast"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/execution/members"
 	"github.com/benchctl/benchctl/internal/values/dimension"
@@ -29,7 +30,11 @@ const (
 
 func describeVersions(names storename.Names, runs []*comparison.Run) string {
 	store := runs[0].Store
-	return names.Versioned(store, alternatives(storename.Of(runs).Versions(store), "versions"))
+	versions := storename.Of(runs).Versions(store)
+	if len(versions) > mostListed {
+		return format.Count(len(versions), "version") + " of " + names.Name(store)
+	}
+	return names.Versioned(store, strings.Join(versions, " or "))
 }
 
 func describeGuarantees(runs []*comparison.Run) string {
@@ -84,13 +89,18 @@ func decidingOptions(l *comparison.Workload, runs, others []*comparison.Run) []s
 // optionsThatDiffer names the options for which another run of the same store had another value. Its plan does not
 // reveal these if a driver's default has changed.
 func optionsThatDiffer(r *comparison.Run, others []*comparison.Run) (names []string) {
-	for name, value := range r.Setup.Options {
-		differs := func(other *comparison.Run) bool {
-			otherValue, known := other.Setup.Options[name]
-			return other.Store == r.Store && known && otherValue != value
+	seen := map[*driver.Setup]bool{}
+	for _, other := range others {
+		if other.Store != r.Store || seen[other.Setup] {
+			continue
 		}
-		if slices.ContainsFunc(others, differs) {
-			names = append(names, name)
+		seen[other.Setup] = true
+		for _, row := range contrast.Between([]*comparison.Run{r}, []*comparison.Run{other}) {
+			name, isOption := strings.CutPrefix(row.Key, selection.OptionPrefix)
+			_, known := other.Setup.Options[name]
+			if isOption && known {
+				names = append(names, name)
+			}
 		}
 	}
 	return names

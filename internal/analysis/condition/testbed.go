@@ -187,9 +187,11 @@ func Distinct(runs []*comparison.Run, of func(*comparison.Run) string) []string 
 	return slices.Sorted(maps.Keys(values))
 }
 
+// mostListed is the number of values above which they are only counted.
+const mostListed = 3
+
 // alternatives lists a few values, or counts many.
 func alternatives(values []string, plural string) string {
-	const mostListed = 3
 	if len(values) > mostListed {
 		return format.Integer(len(values)) + " " + plural
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/analysis/contrast"
@@ -63,5 +64,27 @@ func TestOf(t *testing.T) {
 				t.Errorf("got %q, want %q", got, test.want)
 			}
 		})
+	}
+}
+
+func TestManyValuesAreShortened(t *testing.T) {
+	side := func(values string) []*comparison.Run {
+		var records []record
+		for i, value := range strings.Fields(values) {
+			labels := map[string]string{"build": value}
+			records = append(records, record{Run: int64(i + 1), Store: "etcd", Nodes: 1, Threads: 1, Op: "set", Ops: 10, Throughput: 10, Labels: labels})
+		}
+		return comparisontest.Workload(t, records).Runs
+	}
+	for _, c := range []struct{ first, second, want string }{
+		{"1 2 3", "4", "1, 2, 3 | 4"},
+		{"8 16 32 128", "4", "8 to 128 (4 values) | 4"},
+		{"a b c d", "a b c d e", "4 values | 5 values"},
+		{"1 2 3 9", "1 5 6 9", "1 to 9 (4 values) | 1 to 9 (4 values), but others"},
+	} {
+		rows := contrast.Between(side(c.first), side(c.second))
+		if len(rows) != 1 || strings.Join(rows[0].Values, " | ") != c.want {
+			t.Errorf("got %+v, want %q", rows, c.want)
+		}
 	}
 }

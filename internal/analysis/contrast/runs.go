@@ -5,13 +5,16 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
-// absent is the value of a side that lacks the store of a row.
-const absent = "–"
+const (
+	absent     = "–" // the value of a side that lacks the store of a row
+	mostListed = 3   // values of one side
+)
 
 // Of returns what differs between the sides of a comparison. It omits the keys that distinguish the rows of its tables.
 func Of(d *comparison.Differences) []Row {
@@ -109,16 +112,36 @@ func findAmong(sides [][]*comparison.Run, keys []string) (rows []Row) {
 		}
 		row := newRow(key, raw)
 		for i, runs := range sides {
-			switch {
-			case len(runs) == 0:
-				row.Values[i] = absent
-			case key == versionKey && raw[i] != "":
-				row.Values[i] = storename.Version(runs[0].Store, raw[i])
+			row.Values[i] = describeValues(runs, key)
+			if raw[i] != raw[0] && row.Values[i] == row.Values[0] && len(selection.ValuesOf(runs, key)) > mostListed {
+				row.Values[i] += ", but others"
 			}
 		}
 		rows = append(rows, row)
 	}
 	return rows
+}
+
+// describeValues returns the values of one side for a reader. It counts many values, and gives their range if they have one.
+func describeValues(runs []*comparison.Run, key string) string {
+	raw := selection.ValuesOf(runs, key)
+	values := newRow(key, raw).Values
+	for i := range raw {
+		if key == versionKey && raw[i] != "" {
+			values[i] = storename.Version(runs[0].Store, raw[i])
+		}
+	}
+	isWord := func(value string) bool { return value == "" || value[0] < '0' || value[0] > '9' }
+	switch n := len(values); {
+	case n == 0:
+		return absent
+	case n <= mostListed:
+		return strings.Join(values, ", ")
+	case slices.ContainsFunc(values, isWord):
+		return format.Count(n, "value")
+	default:
+		return values[0] + " to " + values[n-1] + " (" + format.Count(n, "value") + ")"
+	}
 }
 
 func settingsOf(runs []*comparison.Run, keys []string) history.Settings {

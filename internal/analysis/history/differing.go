@@ -22,7 +22,15 @@ func DifferingKeys(sides ...Settings) []string {
 		}
 		return values
 	}
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(all)), func(key string) bool { return !varies(valuesOf(key)) || isImplied(key, valuesOf) })
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(all)), func(key string) bool { return !differs(key, valuesOf(key)...) || isImplied(key, valuesOf) })
+}
+
+// differs reports whether the values of a key are a difference between their sides.
+func differs(key string, values ...string) bool {
+	if key == "filesystem" { // a store that writes nothing to disk has none, on any machine
+		return varies(slices.DeleteFunc(values, func(value string) bool { return value == "" }))
+	}
+	return varies(values)
 }
 
 func varies(values []string) bool {
@@ -34,8 +42,6 @@ func isImplied(key string, valuesOf func(key string) []string) bool {
 	switch key {
 	case selection.OptionPrefix + "binary": // that is how the version was chosen
 		return varies(valuesOf("store-version"))
-	case "filesystem": // a store that writes nothing has none
-		return !varies(slices.DeleteFunc(valuesOf(key), func(value string) bool { return value == "" }))
 	case KernelKey:
 		return varies(valuesOf(MachineKey))
 	}

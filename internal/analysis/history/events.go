@@ -135,7 +135,7 @@ func HostOfTestbed(b *testbed.Bed) *Host {
 }
 
 // eventsBetween returns the differences between two setups in some keys. `at` is the point of the
-// second setup.
+// second setup. Unlike [DifferingKeys], it keeps a difference that follows from another, because a history lists every event.
 func eventsBetween(a, b *Setup, keys []string, at int) (events []Event) {
 	events = upgradesBetween(a, b, keys, at)
 	newSuite := slices.ContainsFunc(events, func(e Event) bool { return e.Key == SuiteKey })
@@ -143,8 +143,7 @@ func eventsBetween(a, b *Setup, keys []string, at int) (events []Event) {
 		if KindOf(key) == "" || newSuite && key == SuiteLabel {
 			continue
 		}
-		// A store that writes nothing to disk has no filesystem, on any machine.
-		if from, to := a.Value(key), b.Value(key); from != to && (key != "filesystem" || from != "" && to != "") {
+		if differs(key, a.Value(key), b.Value(key)) {
 			e := Event{At: at, Kind: KindOf(key), Key: key, From: a.displayValue(key), To: b.displayValue(key)}
 			events = append(events, e.withText(b.Store))
 		}
