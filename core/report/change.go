@@ -14,7 +14,6 @@ import (
 	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
@@ -150,16 +149,9 @@ func (t Table) unsplit() document.Block {
 
 // differs returns what differs between the sides, except for what their names already say.
 func (t changeTable) differs() []contrast.Row {
-	rows := without(contrast.Of(t.Differences), func(r contrast.Row) bool {
+	return without(contrast.Of(t.Differences), func(r contrast.Row) bool {
 		return r.Kind == contrast.Store || len(t.Sides) > 2 && slices.Equal(t.By, []string{r.Key})
 	})
-	names := storename.Of(t.Workload.Runs)
-	for i, r := range rows {
-		if r.Store != "" {
-			rows[i].Name = names.Name(r.Store) + " " + r.Name
-		}
-	}
-	return rows
 }
 
 func differsTable(rows []contrast.Row, sides []string) document.Block {
@@ -215,9 +207,9 @@ func (t changeTable) describeRows(rows []metricRow, found *finding.Summary) docu
 	if len(runs) == 0 {
 		return nil
 	}
-	text := "One run each"
+	text := "One run" + condition.RunLength(t.Workload) + " each"
 	if slices.Max(runs) > 1 {
-		text = finding.Capitalize(kinds.Plural()) + " of " + finding.CountRange(runs) + " runs"
+		text = finding.Capitalize(kinds.Plural()) + " of " + finding.CountRange(runs) + " runs" + condition.RunLength(t.Workload)
 	}
 	limits := found.Limits
 	if cores := found.SharedCores; cores > 0 {

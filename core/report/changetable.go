@@ -33,6 +33,12 @@ type metricRow struct {
 
 func changeTableOf(d *comparison.Differences, notes *footnotes) changeTable {
 	t := changeTable{Differences: d, sides: sideNames(d), notes: notes, detailed: notes == nil, asLeads: comparesStores(d)}
+	for i, side := range t.sides {
+		id, isExperiment := strings.CutPrefix(side, "experiment:")
+		if isExperiment && isNumber(id) && !t.asLeads { // a lead repeats the selection
+			t.sides[i] = "experiment " + id
+		}
+	}
 	if d.HasLongNames() {
 		t.sides = []string{"baseline", "candidate"}
 	}
@@ -136,7 +142,11 @@ func (t changeTable) change(r metricRow, side int) []string {
 		return cells
 	}
 	if c.Difference == nil {
-		cells[2] = "not compared"
+		if t.asLeads {
+			cells[0] = "not compared"
+		} else {
+			cells[2] = "not compared"
+		}
 		return cells
 	}
 	cells[0], cells[1] = signedChange(*c.Cell)
