@@ -51,17 +51,33 @@ func (b *briefing) findChange() (*beforeAndAfter, error) {
 	if err != nil {
 		return nil, err
 	}
-	cells := all[0].Compared()
-	if len(cells) == 0 {
+	if len(all[0].Compared()) == 0 {
 		return nil, nil
 	}
-	if !slices.Contains(all[0].SeriesOf(cells[0].Row, 0), rows.series[0][0].Name) { // the earlier variant is the baseline
-		all, err = criteria.Split(c, v.keys, all[0].Sides[1].Name)
-		if err != nil {
-			return nil, err
-		}
+	d, err := v.withEarlierBaseline(criteria, all[0])
+	if err != nil {
+		return nil, err
 	}
-	return &beforeAndAfter{b, rows, all[0], contrast.Of(all[0]), storename.Of(l.Runs).Name(l.Runs[0].Store)}, nil
+	return &beforeAndAfter{b, rows, d, contrast.Of(d), storename.Of(l.Runs).Name(l.Runs[0].Store)}, nil
+}
+
+// withEarlierBaseline swaps two sides if they are a store's two variants, and the later one is the baseline.
+func (v variants) withEarlierBaseline(criteria comparison.Criteria, d *comparison.Differences) (*comparison.Differences, error) {
+	l, cells := d.Workload, d.Compared()
+	if len(d.Sides) != 2 || len(v.all) != 2 || len(cells) == 0 || selection.Varies(l.Runs, "store") {
+		return d, nil
+	}
+	baseline := d.SeriesOf(cells[0].Row, 0)
+	if slices.ContainsFunc(l.Series, func(s *comparison.Series) bool {
+		return slices.Contains(baseline, s.Name) && v.index(s.Rows[0].Run) == 0
+	}) {
+		return d, nil
+	}
+	all, err := criteria.Split(&comparison.Comparison{Workloads: []*comparison.Workload{l}}, d.By, d.Sides[1].Name)
+	if err != nil {
+		return nil, err
+	}
+	return all[0], nil
 }
 
 // isAboutSpeed reports whether the throughput and the p99 can stand for all primary metrics and targets of a workload.

@@ -64,6 +64,20 @@ func TestVariantsHaveShadesInTheOrderOfTheirMeasurement(t *testing.T) {
 	}
 }
 
+func TestAVerdictBeginsWithTheEarlierVariant(t *testing.T) {
+	withLabel := func(r *record, value string) { r.Labels = map[string]string{"config": value} }
+	for _, c := range [][3]string{{"before", "after", ""}, {"after", "before", ""}, {"before", "after", "after"}} {
+		f := mustMake(t, "verdict", variantsOfEtcd(at("10"), withLabel, c[0], c[1]), Options{Versus: c[2]})
+		want := c[0]
+		if c[2] != "" {
+			want = c[2]
+		}
+		if !strings.HasSuffix(f.Series[0].Name(), want) {
+			t.Errorf("%q: the series are %+v", c, f.Series)
+		}
+	}
+}
+
 func TestGridComparesOnlyEqualLoads(t *testing.T) {
 	loads := slices.Concat(gridded(), edited(gridded(), func(r *record) {
 		r.Run += 500
