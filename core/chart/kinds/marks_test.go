@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
@@ -179,6 +180,20 @@ func TestOnlyTheTroubledPointIsMarked(t *testing.T) {
 		red := bars.Alerts[1][0] != ""
 		if bars.Alerts[0][0] != "" || bars.Remarks[1][0]+bars.Alerts[1][0] != c.want || red != (c.want != "" && name != "a few failures") {
 			t.Errorf("%s: the bars have %q and %q", name, bars.Remarks, bars.Alerts)
+		}
+	}
+}
+
+// An archive without coded warnings leaves only the rates to tell.
+func TestOnlyAnOpenLoopCanFallBehind(t *testing.T) {
+	for kind, rate := range map[string]float64{"open": 500, "closed": 0, "search": 500} {
+		l := comparisontest.Workload(t, edited(recordsOf(kind, rate, 2000, "set"), func(r *record) {
+			r.Offered.Rate *= 2
+			r.Warnings = []string{"a text"}
+		}))
+		behind := slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return troubleOf(s, l.Parts...).behind })
+		if behind != (kind == "open") {
+			t.Errorf("%s: behind is %v", kind, behind)
 		}
 	}
 }
