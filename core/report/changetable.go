@@ -156,12 +156,9 @@ func (t changeTable) change(r metricRow, side int) []string {
 		cells[2], cells[3] = t.gateStatus(gated)
 	case t.asLeads:
 		lead, interval := c.Lead()
-		cells[0] = lead
+		cells[0] = lead + phrase.If(interval != "", " ("+interval+")")
 		cells[1] = ""
 		cells[2] = leadVerdict(c)
-		if interval != "" {
-			cells[0] += " (" + interval + ")"
-		}
 	}
 	return cells
 }
