@@ -153,7 +153,7 @@ func TestPagesSayWhatChanged(t *testing.T) {
 		body := get(h, "http://localhost"+path).Body.String()
 		_, first, _ := strings.Cut(body, "<section ")
 		first, _, _ = strings.Cut(first, "</section>")
-		if !strings.HasPrefix(first, `id="over-time"`) || !strings.Contains(first, "<svg") || !strings.Contains(first, "a ops/s: 1.1</th>") || strings.Contains(body, `id="changes"`) {
+		if !strings.HasPrefix(first, `id="over-time"`) || !strings.Contains(first, "<svg") || !strings.Contains(first, "a ops/s 1.1</th>") || strings.Contains(body, `id="changes"`) {
 			t.Errorf("%s starts with %.300s", path, first)
 		}
 	}
