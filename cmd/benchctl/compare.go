@@ -19,6 +19,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/commands/relevance"
 	"github.com/benchctl/benchctl/internal/commands/screens"
 	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/values/hint"
@@ -283,6 +284,14 @@ func (a *app) compare(ctx context.Context, q results.Query, args []string, f com
 	if err != nil {
 		return a.explainNoRuns(ctx, from, asRequireError(err))
 	}
+	again := q
+	again.Versus = relevance.EarlierSide(q, r)
+	if again.Versus != "" && !f.asJSON {
+		r, err = results.Of(ctx, from, again)
+		if err != nil {
+			return err
+		}
+	}
 	a.warnOfUnmatched(ctx, from, r.Missing)
 	a.warnOfAbsentMetrics(r.Differences, q.Criteria.Metrics)
 	noteAge(r.Verdict, r.Until)
@@ -304,6 +313,7 @@ func (a *app) compare(ctx context.Context, q results.Query, args []string, f com
 		wantsTables := a.allNotes || q.Explain || len(q.Criteria.Metrics)+len(q.Criteria.Thresholds) > 0
 		if !a.allNotes {
 			report.Notes(a.stderr, "!", screens.Focus(ctx, from, q, r))
+			relevance.OmitUnused(r)
 		}
 		page := a.page(wantsTables)
 		if !wantsTables && q.Versus == "" && screens.IsOneTable(r) {

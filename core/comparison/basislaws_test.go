@@ -2,9 +2,13 @@ package comparison_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
+	"pgregory.net/rapid"
+
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
+	"github.com/benchctl/benchctl/internal/testing/lawtest"
 )
 
 // Package plotting checks the same laws on seeded archives.
@@ -40,4 +44,105 @@ func TestBasisOfAGrownArchive(t *testing.T) {
 			}
 		})
 	}
+}
+
+// command returns a plan of three nodes. Its settings have the form "param.size=2".
+func command(stores string, repeats int, threads []int, settings ...string) plan {
+	return plan{stores, []int{3}, threads, repeats, false, func(r *comparisontest.Record) {
+		r.Params = map[string]string{"size": "1"}
+		r.Options = map[string]string{"batch": "1", "sync": "true"}
+		r.Labels = map[string]string{}
+		for _, setting := range settings {
+			kind, assignment, _ := strings.Cut(setting, ".")
+			name, value, _ := strings.Cut(assignment, "=")
+			map[string]map[string]string{"param": r.Params, "option": r.Options, "label": r.Labels}[kind][name] = value
+		}
+	}}
+}
+
+func onOneNode(p plan) plan {
+	p.nodes = []int{1}
+	return p
+}
+
+func TestBasisOfSeparateCommands(t *testing.T) {
+	sweep, point := []int{1, 4, 16}, []int{4}
+	grown := []plan{
+		command("a", 2, sweep),
+		command("b", 2, sweep),
+		command("a", 1, []int{8}),
+		command("a", 2, sweep),
+		command("a", 4, point, "label.change=before"),
+		command("a", 4, point, "label.change=after", "option.sync=false"),
+		command("ab", 2, point, "param.size=2"),
+		command("b", 2, point, "option.batch=2"),
+		onOneNode(command("a", 2, point)),
+	}
+	loop := []plan{
+		command("ab", 3, []int{1}),
+		command("ab", 3, point),
+		command("ab", 3, []int{16}),
+		command("ab", 1, []int{64}),
+		command("ab", 3, point, "param.size=2"),
+		command("a", 3, point, "option.sync=false"),
+	}
+	twoSweeps := []plan{
+		command("ab", 3, sweep),
+		command("ab", 3, point, "param.size=2"),
+		command("ab", 3, point, "param.size=3"),
+		command("ab", 3, []int{1, 4}, "option.sync=false"),
+	}
+	for name, c := range map[string]struct {
+		plans []plan
+		by    string
+		want  []int64
+		runs  int
+	}{
+		"sweeps by threads":           {grown, "threads", []int64{1, 2, 4}, 18},
+		"sweeps by store":             {grown[:8], "store", []int64{1, 2, 4}, 18},
+		"a parameter":                 {grown, "param.size", []int64{1, 2, 4, 7}, 10},
+		"an option":                   {grown, "option.batch", []int64{2, 8}, 4},
+		"an option with labels":       {grown, "option.sync", []int64{5, 6}, 8},
+		"a label":                     {grown, "label.change", []int64{5, 6}, 8},
+		"the cluster size":            {grown, "nodes", []int64{1, 2, 4, 9}, 8},
+		"a loop":                      {loop, "", []int64{1, 2, 3}, 18},
+		"a loop by threads":           {loop, "threads", []int64{1, 2, 3}, 18},
+		"a loop by store":             {loop, "store", []int64{1, 2, 3}, 18},
+		"a parameter after a loop":    {loop, "param.size", []int64{2, 5}, 12},
+		"an option after a loop":      {loop, "option.sync", []int64{2, 6}, 6},
+		"a sweep before a loop":       {twoSweeps, "threads", []int64{1}, 18},
+		"a loop that extends a sweep": {twoSweeps, "param.size", []int64{1, 2, 3}, 18},
+		"an option at two points":     {twoSweeps, "option.sync", []int64{1, 4}, 24},
+	} {
+		t.Run(name, func(t *testing.T) {
+			l := comparisontest.Workload(t, inOrder(c.plans...)).Basis(strings.Fields(c.by)...)
+			if got := experimentsIn(l); !slices.Equal(got, c.want) || len(l.Runs) != c.runs {
+				t.Errorf("the basis has %d runs of the experiments %v, want %d of %v", len(l.Runs), got, c.runs, c.want)
+			}
+		})
+	}
+}
+
+func TestLawVariationsNeverJoinASweep(t *testing.T) {
+	lawtest.Check(t, 40, func(r *rapid.T) {
+		threads := []int{1, 4, 16}
+		var plans []plan
+		for _, stores := range rapid.SampledFrom([][]string{{"ab"}, {"a", "b"}}).Draw(r, "stores") {
+			repeats := rapid.IntRange(1, 5).Draw(r, "repeats")
+			for _, some := range rapid.SampledFrom([][][]int{{threads}, {{1}, {4}, {16}}}).Draw(r, "loop") {
+				plans = append(plans, command(stores, repeats, some))
+			}
+		}
+		want := experimentsIn(comparisontest.Workload(t, inOrder(plans...)))
+		settings := [][]string{{"param.size=2"}, {"option.sync=false"}, {"label.try=1"}, {"label.try=2", "option.batch=2"}}
+		for _, i := range rapid.SliceOfNDistinct(rapid.IntRange(0, len(settings)-1), 1, 4, rapid.ID).Draw(r, "variations") {
+			stores := rapid.SampledFrom([]string{"a", "b", "ab"}).Draw(r, "varied stores")
+			point := rapid.SampledFrom([]int{1, 4, 8}).Draw(r, "point")
+			plans = append(plans, command(stores, rapid.IntRange(1, 5).Draw(r, "its repeats"), []int{point}, settings[i]...))
+		}
+		got := experimentsIn(comparisontest.Workload(t, inOrder(plans...)).Basis("threads"))
+		if !slices.Equal(got, want) {
+			r.Fatalf("the sweep has the experiments %v, want %v", got, want)
+		}
+	})
 }

@@ -72,11 +72,11 @@ func (k Kind) candidates(l *comparison.Workload, o Options) iter.Seq[*comparison
 	}
 }
 
-// spansComparisons reports whether the chart prefers all current runs to one comparison. A sweep may
+// spansComparisons reports whether the chart prefers all current runs to one comparison. A grid may
 // be built from several commands, and published results are imported to be drawn with measured ones.
 func (k Kind) spansComparisons(l *comparison.Workload) bool {
 	switch k.Name {
-	case "sweep", "tradeoff", "grid":
+	case "grid":
 		return !slices.ContainsFunc(l.Keys, basis.IsCondition) && !slices.Contains(l.Current().Keys, versionKey)
 	case "throughput", "answers":
 		published := 0

@@ -83,6 +83,7 @@ type Candidates struct {
 	changes     []Change
 
 	byStore bool           // the question compares stores
+	axes    []int          // the other keys that it compares
 	tryOuts map[*pool]bool // they never join a sweep
 	demoted map[*pool]bool // the try-outs that come after all sweeps
 }
@@ -93,6 +94,7 @@ func New(setups Setups, experiments []*Experiment, request Request) *Candidates 
 	for _, repeats := range byDesign(experiments) {
 		c.addPools(repeats)
 	}
+	c.findLines()
 	for p, successors := range c.successors() {
 		for _, newer := range successors {
 			newer.inherits = newer.inherits || p.weight.repeated
@@ -112,9 +114,12 @@ func New(setups Setups, experiments []*Experiment, request Request) *Candidates 
 func (c *Candidates) by(keys []string) *Candidates {
 	other := *c
 	other.byStore = slices.Contains(keys, storeKey)
+	if !other.byStore {
+		other.axes = c.setups.indexes(keys...)
+	}
 	if slices.ContainsFunc(keys, changesOverTime) {
 		other.request.Named = slices.Concat(c.request.Named, keys)
-	} else if !other.byStore || c.asksForStores() {
+	} else if len(other.axes) == 0 && (!other.byStore || c.asksForStores()) {
 		return c
 	}
 	other.dropSuperseded()
@@ -140,16 +145,21 @@ func (c *Candidates) Choose(q Question) Choice {
 		return c.listed()
 	}
 	wanted := c.wantedBy(q)
+	return c.complete(c.along(c.first(q, wanted)), wanted)
+}
+
+func (c *Candidates) first(q Question, wanted []wish) Choice {
 	answering := slices.DeleteFunc(slices.Clone(c.comparisons), func(choice Choice) bool { return !c.compares(choice, q.By) })
 	for _, choice := range answering {
-		lacks := func(w wish) bool { return !w.isMetBy(c.setups, choice) }
+		shown := c.along(choice)
+		lacks := func(w wish) bool { return !w.isMetBy(c.setups, shown) }
 		if c.demotion(choice[0].pool) == c.demotion(answering[0][0].pool) && !slices.ContainsFunc(wanted, lacks) {
 			return choice
 		}
 	}
 	switch {
 	case len(answering) > 0:
-		return c.complete(answering[0], wanted)
+		return c.complete(c.along(answering[0]), wanted)
 	case len(q.By) > 0:
 		return c.assemble(q.By, wanted)
 	}
@@ -165,7 +175,7 @@ func (c *Candidates) Alternatives(by []string) iter.Seq[Choice] {
 			all = append(all, choiceOf(p))
 		}
 		for _, choice := range all {
-			if (len(by) == 0 || c.compares(choice, by)) && !yield(choice) {
+			if (len(by) == 0 || c.compares(choice, by)) && !yield(c.along(choice)) {
 				return
 			}
 		}

@@ -71,20 +71,16 @@ func (c Choice) Weight() Weight {
 // combine forms the comparisons, and sorts them by precedence.
 func (c *Candidates) combine() {
 	c.comparisons = nil
-	conditions := c.setups.conditions()
 	store := c.setups.indexes(storeKey)
 	cases := c.setups.independentOf(store)
 	open := map[string]int{} // the comparisons that further pools can join
-	for _, p := range c.pools {
-		own := choiceOf(p)
-		describe := func(keys []int) string {
-			return fmt.Sprintf("%d %t %q", p.weight.grade(), c.tryOuts[p], slices.Sorted(maps.Keys(c.setups.distinct(own, keys))))
-		}
-		key := "setups " + describe(cases)
+	for _, p := range c.commands() {
+		own := choiceOf(p.pool)
+		key := "setups " + p.quality + c.describe(p.pool, cases)
 		i, found := open[key]
 		joins := found && !overlap(c.setups.distinct(own, store), c.setups.distinct(c.comparisons[i], store))
-		if !joins && !c.isSelfContained(p) {
-			key = "conditions " + describe(conditions)
+		if !joins && !c.isSelfContained(p.pool) {
+			key = "loop " + p.loop
 			i, found = open[key]
 			joins = found
 		}
@@ -117,8 +113,13 @@ func (c *Candidates) isSelfContained(p *pool) bool {
 	if p.experiments[0].repeats() == 1 || !p.weight.measured && !c.comparesStores(p) || len(p.setups) == 1 {
 		return false
 	}
+	if len(c.axes) > 0 && !c.variesAxes(p) {
+		return false
+	}
 	return p.experiments[0].Paired || varying(setupKey) > 0 || varying(storeKey, "nodes", "threads")+varying(dimension.AxisKeys()...) > 1
 }
+
+func (c *Candidates) variesAxes(p *pool) bool { return len(c.setups.distinct(choiceOf(p), c.axes)) > 1 }
 
 // wish is a set of values that a choice must have for some keys.
 type wish struct {
@@ -139,7 +140,11 @@ func (c *Candidates) everyValueOf(names ...string) wish {
 
 func (c *Candidates) wantedBy(q Question) (wanted []wish) {
 	for _, name := range c.request.Named {
-		wanted = append(wanted, c.everyValueOf(name))
+		w := c.everyValueOf(name)
+		if isLabel(name) {
+			delete(w.values, "")
+		}
+		wanted = append(wanted, w)
 	}
 	keys := c.setups.indexes(slices.Sorted(maps.Keys(q.Base))...)
 	var values []string
@@ -188,7 +193,7 @@ func (c *Candidates) complete(choice Choice, wanted []wish) Choice {
 			if anySettings && w.optional && len(has) > 1 {
 				break
 			}
-			for _, other := range c.comparisons {
+			for _, other := range c.closestFirst(cases, measured) {
 				missing := slices.DeleteFunc(slices.Clone(other), func(m member) bool {
 					value := c.setups.project(m.setup(), w.keys)
 					return has[value] || !w.values[value]
@@ -201,4 +206,17 @@ func (c *Candidates) complete(choice Choice, wanted []wish) Choice {
 		}
 	}
 	return choice
+}
+
+// closestFirst returns the comparisons, starting with those that have all of some cases and are no try-outs.
+func (c *Candidates) closestFirst(keys []int, cases map[string]bool) []Choice {
+	var closest, others []Choice
+	for _, choice := range c.comparisons {
+		if c.demotion(choice[0].pool) == 0 && choice[0].weight.measured && includes(c.setups.distinct(choice, keys), cases) {
+			closest = append(closest, choice)
+		} else {
+			others = append(others, choice)
+		}
+	}
+	return append(closest, others...)
 }

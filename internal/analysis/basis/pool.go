@@ -14,7 +14,9 @@ type pool struct {
 	setups      []int         // in ascending order, like the cells of each experiment
 	totals      []total       // for each setup
 	weight      Weight
-	inherits    bool // the same command had enough repeats before something changed, so the pool ranks as repeated
+	line        string // its settings other than the nodes and threads
+	sizes       int    // the nodes and threads that its sweep or loop has measured
+	inherits    bool   // the same command had enough repeats before something changed, so the pool ranks as repeated
 }
 
 // Weight describes the evidence of a comparison.
@@ -181,7 +183,7 @@ func (c *Candidates) dropSuperseded() {
 		}
 		superseded := !c.request.Listed
 		supersedes := func(other *pool) bool {
-			return newerPoolFirst(other, p) <= 0 && (other.repeats() >= p.repeats() || other.weight.grade() > p.weight.grade())
+			return newerPoolFirst(other, p) <= 0 && p.yieldsTo(other) && (other.repeats() >= p.repeats() || other.weight.grade() > p.weight.grade())
 		}
 		for _, slot := range c.slots(p) {
 			if !slices.ContainsFunc(measured[slot], supersedes) {

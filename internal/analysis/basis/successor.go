@@ -4,6 +4,9 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/selection"
 )
 
 const versionKey = "store-version"
@@ -66,23 +69,15 @@ func (c *Candidates) commandOf(p *pool) string {
 // outdated returns the pools that their successors replace. Those of a single store stay as the "before" of a
 // comparison, unless the store is compared with others.
 func (c *Candidates) outdated() map[*pool]bool {
-	successors := c.successors()
-	configuration := c.setups.configuration()
-	inLoop := map[string]bool{} // the configurations whose loop of commands was only partly run again
-	for _, p := range c.repeats {
-		if len(p.setups) == 1 && successors[p] == nil && p.weight.valid {
-			inLoop[c.setups.project(p.setups[0], configuration)] = true
-		}
-	}
 	severalStores := slices.Contains(c.setups.Keys, storeKey)
 	found := map[*pool]bool{}
-	for p, newer := range successors {
+	for p, newer := range c.successors() {
 		switch {
+		case !slices.ContainsFunc(newer, p.yieldsTo):
 		case c.comparesStores(p):
 			found[p] = true
-		case len(p.setups) == 1 && inLoop[c.setups.project(p.setups[0], configuration)]:
 		case severalStores:
-			found[p] = c.asksForStores() || c.isUpgrade(p, newer[0])
+			found[p] = c.asksForStores() && !c.selectsPoints() || c.isUpgrade(p, newer[0])
 		}
 	}
 	return found
@@ -90,4 +85,11 @@ func (c *Candidates) outdated() map[*pool]bool {
 
 func (c *Candidates) asksForStores() bool {
 	return c.byStore || slices.Contains(c.request.Named, storeKey)
+}
+
+// selectsPoints reports whether the selection may cut a sweep, which then looks like the same command as its try-outs.
+func (c *Candidates) selectsPoints() bool {
+	return slices.ContainsFunc(c.request.Named, func(key string) bool {
+		return key == "threads" || key == "nodes" || strings.HasPrefix(key, selection.ParamPrefix)
+	})
 }

@@ -12,12 +12,28 @@ type extent struct {
 	stores, cases, slots map[string]bool
 }
 
+// followsLoop reports whether a pool added a size to a loop of commands, with fewer repeats than most of them.
+func (e extent) followsLoop(all []extent) bool {
+	var commands, longer int
+	for _, other := range all {
+		if other.line != e.line || len(other.cases) < len(e.cases) {
+			continue
+		}
+		commands++
+		if e.repeats() < other.repeats() && e.experiments[0].repeats() < other.experiments[0].repeats() {
+			longer++
+		}
+	}
+	return 2*longer > commands
+}
+
 // triesOut reports whether a pool measured a part of a sweep again, or added to it with fewer repeats.
 func (e extent) triesOut(sweep extent) bool {
-	if len(e.cases) > len(sweep.cases) || e.weight.valid && !sweep.weight.valid || e.weight.measured != sweep.weight.measured {
+	isLarger := len(e.cases) > len(sweep.cases) || !e.yieldsTo(sweep.pool)
+	if isLarger || e.weight.valid && !sweep.weight.valid || e.weight.measured != sweep.weight.measured {
 		return false
 	}
-	smaller := len(e.cases) < len(sweep.cases)
+	smaller := len(e.cases) < len(sweep.cases) || e.sizes < sweep.sizes && overlap(e.slots, sweep.slots)
 	shorter := e.repeats() < sweep.repeats()
 	if shorter {
 		return overlap(e.slots, sweep.slots) || smaller && overlap(e.stores, sweep.stores)
@@ -46,7 +62,10 @@ func (c *Candidates) findTryOuts() {
 	}
 	swept := map[string]bool{}
 	for _, e := range extents {
-		c.tryOuts[e.pool] = slices.ContainsFunc(extents, e.triesOut)
+		triesOut := func(sweep extent) bool {
+			return e.triesOut(sweep) && (len(c.axes) == 0 || c.variesAxes(sweep.pool) || overlap(e.slots, sweep.slots))
+		}
+		c.tryOuts[e.pool] = slices.ContainsFunc(extents, triesOut) || e.followsLoop(extents)
 		if !c.tryOuts[e.pool] {
 			maps.Copy(swept, e.stores)
 		}

@@ -30,7 +30,8 @@ type command struct {
 	threads          []int
 	version, repeats int
 	speed            float64
-	answers          bool // a question about the stores a and b should use it
+	answers          bool   // a question about the stores a and b should use it
+	label            string // the value of the label "change"
 }
 
 // grow returns an archive with one experiment on each day.
@@ -42,14 +43,18 @@ func grow(t *testing.T, commands []command) *archive.Archive {
 	}
 	t.Cleanup(func() { _ = into.Close() })
 	for day, c := range commands {
-		rows := []string{"workload,store,store_version,nodes,threads,op,throughput,started_at"}
+		rows := []string{"workload,store,store_version,nodes,threads,op,throughput,started_at,labels"}
+		labels := "{}"
+		if c.label != "" {
+			labels = fmt.Sprintf(`"{""change"":""%s""}"`, c.label)
+		}
 		for range c.repeats {
 			for _, store := range c.stores {
 				version := map[rune]int{'a': c.version}[store] + 1
 				for _, threads := range c.threads {
 					rate := 1000 * c.speed * math.Sqrt(float64(threads)) * (1 + 0.01*math.Sin(float64(day+len(rows))))
 					started := time.Date(2026, 1, 1+day, 12, 0, len(rows), 0, time.UTC).Format(time.RFC3339)
-					rows = append(rows, fmt.Sprintf("%s,%c,%d.0,3,%d,set,%f,%s", c.workload, store, version, threads, rate, started))
+					rows = append(rows, fmt.Sprintf("%s,%c,%d.0,3,%d,set,%f,%s,%s", c.workload, store, version, threads, rate, started, labels))
 				}
 			}
 		}
@@ -81,15 +86,15 @@ func drawCommands(t *rapid.T) (commands []command) {
 		}
 		for _, stores := range split {
 			current := week >= before || after == 0 || stores == "b"
-			commands = append(commands, command{"kv", stores, sweep, version, repeats, 1, current && (repeats < enough || week == before+after-1)})
+			commands = append(commands, command{"kv", stores, sweep, version, repeats, 1, current && (repeats < enough || week == before+after-1), ""})
 		}
 	}
 	for range rapid.IntRange(0, 2).Draw(t, "try-outs") {
 		stores := rapid.SampledFrom([]string{"a", "b", "ab", "ac"}).Draw(t, "tried stores")
-		commands = append(commands, command{"kv", stores, []int{rapid.SampledFrom(sweep).Draw(t, "tried threads")}, version, 1, 3, false})
+		commands = append(commands, command{"kv", stores, []int{rapid.SampledFrom(sweep).Draw(t, "tried threads")}, version, 1, 3, false, ""})
 	}
 	for i := range rapid.IntRange(0, 3).Draw(t, "other workloads") {
-		other := command{fmt.Sprint("other", i), rapid.SampledFrom([]string{"a", "b", "ac"}).Draw(t, "other stores"), sweep, 0, enough, 2, false}
+		other := command{fmt.Sprint("other", i), rapid.SampledFrom([]string{"a", "b", "ac"}).Draw(t, "other stores"), sweep, 0, enough, 2, false, ""}
 		commands = slices.Insert(commands, rapid.IntRange(0, len(commands)).Draw(t, "position"), other)
 	}
 	return commands
@@ -194,5 +199,35 @@ func TestAnswerSaysWhatNoWorkloadHas(t *testing.T) {
 		if r.Workloads[0].Name != want.leader || !strings.Contains(line, want.missing) || (line == "") != (want.missing == "") {
 			t.Errorf("%q leads with %s after %q, want %+v", selected, r.Workloads[0].Name, line, want)
 		}
+	}
+}
+
+func TestRepeatedWorkloadLeadsAComparison(t *testing.T) {
+	from := grow(t, []command{
+		{workload: "kv", stores: "ab", threads: []int{1}, repeats: 2, speed: 1},
+		{workload: "cache", stores: "ab", threads: []int{1, 8, 32}, repeats: 1, speed: 1},
+	})
+	for selected, want := range map[string]string{"store:a,b": "kv", "store:a": "cache", "": "cache"} {
+		r, _ := answered(t, from, results.Query{Selection: parse(t, selected)})
+		if r.Workloads[0].Name != want {
+			t.Errorf("%q leads with %s, want %s", selected, r.Workloads[0].Name, want)
+		}
+	}
+}
+
+func TestEarlierLabelIsTheBaseline(t *testing.T) {
+	from := grow(t, []command{
+		{workload: "kv", stores: "a", threads: []int{1}, repeats: 2, speed: 1, label: "before"},
+		{workload: "kv", stores: "a", threads: []int{1}, repeats: 2, speed: 2, label: "after"},
+		{workload: "kv", stores: "a", threads: []int{8}, repeats: 2, speed: 2, label: "after"},
+	})
+	q := results.Query{Selection: parse(t, ""), By: []string{"label.change"}}
+	r, _ := answered(t, from, q)
+	if got := relevance.EarlierSide(q, r); got != "before" {
+		t.Errorf("the baseline is %q, want before", got)
+	}
+	relevance.OmitUnused(r)
+	if got := len(r.Differences[0].Workload.Runs); got != 4 {
+		t.Errorf("the tables have %d runs, want the 4 with one thread", got)
 	}
 }

@@ -127,6 +127,7 @@ func (q *Question) flaws(l *comparison.Workload, violated map[int64]bool) []int 
 		q.Axis != "" && !selection.Differs(l.Runs, q.Axis),
 		invalid || slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return violated[r.Experiment] }),
 		slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Origin != nil }),
+		q.comparesValues() && len(l.Runs) < 2*len(l.Series),
 	} {
 		flaws = append(flaws, 0)
 		if flawed {
@@ -134,6 +135,10 @@ func (q *Question) flaws(l *comparison.Workload, violated map[int64]bool) []int 
 		}
 	}
 	return flaws
+}
+
+func (q *Question) comparesValues() bool {
+	return slices.ContainsFunc(q.named, func(n namedKey) bool { return len(n.values) > 1 })
 }
 
 // IsSizing reports whether a workload has runs of a sizing experiment.
