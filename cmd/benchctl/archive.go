@@ -16,7 +16,7 @@ import (
 func (a *app) archiveCommand() *cobra.Command {
 	cmd := &cobra.Command{Use: "archive", Short: "Inspect and maintain the archive"}
 	cmd.AddCommand(a.infoCommand(), a.verifyCommand(), a.upgradeCommand(), a.mergeCommand(), a.backupCommand())
-	cmd.AddCommand(a.pruneCommand(), a.removeCommand())
+	cmd.AddCommand(a.pruneCommand(), a.removeCommand(), a.noteCommand())
 	return cmd
 }
 

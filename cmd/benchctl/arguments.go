@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -22,6 +23,7 @@ var wanted = map[string]string{
 	"benchctl archive merge":    "name the archives to merge, as in `benchctl archive merge theirs.db`",
 	"benchctl archive backup":   "name the backup file, as in `benchctl archive backup copy.db`",
 	"benchctl archive remove":   "select whole experiments, as in experiment:3; `benchctl experiments` lists them",
+	"benchctl archive note":     "give an experiment's number and a quoted text, or '' to clear the note, as in `benchctl archive note 1 'First try'`",
 	"benchctl history withdraw": "give the ID that `benchctl history` lists, as in `benchctl history withdraw 5f3a9c01`",
 	"benchctl bisect":           "name one workload, as in `benchctl bisect read-write --store etcd --binaries old/etcd,new/etcd`",
 	"benchctl plugin describe":  "name one plugin, as in `benchctl plugin describe etcd`; `benchctl plugin list` lists them",
@@ -38,9 +40,14 @@ func checkArguments(check cobra.PositionalArgs) cobra.PositionalArgs {
 			return nil
 		}
 		path := cmd.CommandPath()
+		if check(cmd, append(slices.Clone(args), "")) == nil && len(args) > 0 {
+			return usagef("%s needs another argument: %s", path, wanted[path])
+		}
 		most := 0
-		for most < len(args) && check(cmd, args[:most+1]) == nil {
-			most++
+		for n := range args {
+			if check(cmd, args[:n+1]) == nil {
+				most = n + 1
+			}
 		}
 		switch {
 		case len(args) == 0:

@@ -121,6 +121,9 @@ func describedExperiments(list []results.Listed, width int, complete func(string
 		for _, text := range describe(e) {
 			lines = append(lines, wrapHanging(complete(text), width-idWidth-len(layout)-gaps)...)
 		}
+		if e.Note != "" {
+			lines = append(lines, wrapHanging("Note: "+e.Note, width-idWidth-len(layout)-gaps)...)
+		}
 		t.Rows = append(t.Rows, []string{strconv.FormatInt(e.ID, 10), started, strings.Join(lines, "\n")})
 	}
 	return t

@@ -55,7 +55,7 @@ func TestEveryCommandThatPrintsResultsPrintsJSON(t *testing.T) {
 	// These commands print no results. They write a file, or text for a shell or an
 	// editor.
 	others := []string{"plot", "export", "profile", "archive backup", "help", "plugin new", "workload schema", "suite show", "man", "completion bash", "completion zsh", "completion fish", "completion powershell", "serve"}
-	others = append(others, "history accept", "history withdraw")
+	others = append(others, "history accept", "history withdraw", "archive note")
 	others = append(others, "clean") // it needs a cluster: see TestBystanderOnDefaultServers
 	root, _ := newRoot(environment{getenv: func(string) string { return "" }})
 	var visit func(cmd *cobra.Command)

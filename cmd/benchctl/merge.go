@@ -25,10 +25,10 @@ func (a *app) mergeCommand() *cobra.Command {
 		Use:   "merge FILE...",
 		Short: "Merge the runs of other archives into this one",
 		Long: `Copy the runs of each archive FILE into the archive that --archive names, with
-their samples, experiments, workloads and machines. Copied runs get new numbers.
-A run that the target already has is skipped, whatever its number in the source.
-The source archives are never modified, even if their schema is older. To resume
-an interrupted merge, run the same command again.
+their samples, experiments, notes, workloads and machines. Copied runs get new
+numbers. A run that the target already has is skipped, whatever its number in the
+source. The source archives are never modified, even if their schema is older. To
+resume an interrupted merge, run the same command again.
 
 An experiment that you removed from the target is restored, with a warning,
 unless you add --skip-removed. Removals by benchctl 0.11.0 are not recognized.`,
@@ -53,6 +53,7 @@ unless you add --skip-removed. Removals by benchctl 0.11.0 are not recognized.`,
 			}
 			if err != nil {
 				a.printRemoved(merged, dryRun) // a resumed merge would not repeat what was already restored
+				a.printMergedNotes(merged, dryRun)
 				return err
 			}
 			if asJSON {
@@ -64,6 +65,7 @@ unless you add --skip-removed. Removals by benchctl 0.11.0 are not recognized.`,
 				err = a.printMerged(merged)
 			}
 			a.printRemoved(merged, dryRun)
+			a.printMergedNotes(merged, dryRun)
 			for _, m := range merged {
 				err = errors.Join(err, m.Err())
 			}

@@ -167,6 +167,7 @@ var since = withRunColumns([]addition{
 	{librariesSchema, map[string][]string{"sizings": asNull(sizingLibraryColumns)}, nil},
 	{23, nil, map[string]string{removedTable.name: removedTable.names()}},
 	{digestsSchema, nil, map[string]string{digestTable.name: digestTable.names()}},
+	{25, nil, map[string]string{noteTable.name: noteTable.names()}},
 })
 
 // born maps a table to the schema version that created it. It lists only tables that

@@ -28,6 +28,8 @@ type Merged struct {
 	// PossiblyRestored lists the source's experiments whose added runs are older than a removal by benchctl
 	// 0.11.0, which did not record what it removed.
 	PossiblyRestored []int64 `json:"possibly_restored"`
+	// Notes lists the texts of the source's notes that the destination lacked.
+	Notes []MergedNote `json:"notes"`
 }
 
 // LeftOut is a run that a merge skipped.
@@ -145,6 +147,7 @@ type index struct {
 	results      resultSet
 	extensions   map[string]string // by the experiment's uid
 	removals     removalTimes
+	notes        noteIndex
 }
 
 func newIndex() *index {
@@ -156,6 +159,7 @@ func newIndex() *index {
 		results:      resultSet{},
 		extensions:   map[string]string{},
 		removals:     removalTimes{},
+		notes:        noteIndex{},
 	}
 }
 
@@ -172,6 +176,7 @@ func (x *index) read(ctx context.Context, from queryer) error {
 		wholeEnvironmentTable.each(ctx, from, "", nil, func(e *archivedEnvironment) error { x.environments[e.unnumbered()] = e.ID; return nil }),
 		x.results.read(ctx, from),
 		x.removals.read(ctx, from),
+		x.notes.read(ctx, from),
 	)
 }
 
@@ -185,17 +190,26 @@ type merger struct {
 	options      MergeOptions
 	removed      removedInSource
 	skippedUIDs  map[string]bool // of runs
+	omitted      map[int64]bool  // the experiments whose runs are all duplicates
 }
 
 func newMerger(from *Archive, options MergeOptions) *merger {
 	return &merger{
 		// No list is nil, so that JSON shows empty ones.
-		Merged:       Merged{From: from.path, LeftOut: []LeftOut{}, Restored: []RemovedExperiment{}, Skipped: []RemovedExperiment{}, PossiblyRestored: []int64{}},
+		Merged: Merged{
+			From:             from.path,
+			LeftOut:          []LeftOut{},
+			Restored:         []RemovedExperiment{},
+			Skipped:          []RemovedExperiment{},
+			PossiblyRestored: []int64{},
+			Notes:            []MergedNote{},
+		},
 		from:         from,
 		experiments:  map[int64]int64{},
 		environments: map[int64]int64{},
 		options:      options,
 		skippedUIDs:  map[string]bool{},
+		omitted:      map[int64]bool{},
 	}
 }
 
@@ -263,6 +277,10 @@ func (m *merger) compare(ctx context.Context, here *index, tx *sql.Tx) (err erro
 	if err != nil {
 		return err
 	}
+	err = m.mergeNotes(ctx, here, tx)
+	if err != nil {
+		return err
+	}
 	m.Workloads, err = bringShared(ctx, m, tx, workloadTable, workloads, here.workloads, map[int64]int64{},
 		func(w *record.Workload) (*int64, string) { return new(int64), w.SHA256 })
 	if err != nil {
@@ -280,6 +298,7 @@ func (m *merger) omitExperiments(ctx context.Context, here *index, needed map[in
 		need, listed := needed[e.ID]
 		if _, present := here.experiments[e.UID]; listed && !need && !present {
 			here.experiments[e.UID] = 0
+			m.omitted[e.ID] = true
 			delete(m.removed.experiments, e.ID)
 		}
 		return nil

@@ -83,6 +83,7 @@ func sharedBackupRows() []rowSet {
 	const unambiguous = " and (name, version) in (select name, version from workloads group by 1, 2 having count(*) = 1)"
 	return []rowSet{
 		{experimentTable.name, "id in " + chosenExperiments},
+		{noteTable.name, "experiment in " + chosenExperiments},
 		{workloadTable.name, workloadAwaitedBy(chosenExperiments) + unambiguous},
 		{acceptanceTable.name, chosenAcceptances},
 	}

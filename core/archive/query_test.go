@@ -423,7 +423,7 @@ func TestOrphanWithCorruptChunk(t *testing.T) {
 func TestInfo(t *testing.T) {
 	a := open(t)
 	empty, err := a.Info(t.Context())
-	if err != nil || empty.Schema != Schema || empty.Samples != 0 || !empty.First.IsZero() || len(empty.Tables) != 30 {
+	if err != nil || empty.Schema != Schema || empty.Samples != 0 || !empty.First.IsZero() || len(empty.Tables) != 31 {
 		t.Error(empty, err)
 	}
 	finished(t, a, 2, 3, 100)

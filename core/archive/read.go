@@ -113,13 +113,18 @@ func (a *Archive) Experiment(ctx context.Context, id int64) (record.Experiment, 
 // Experiments returns the experiments with the given ids, or all of them, in
 // the order of their ids.
 func (a *Archive) Experiments(ctx context.Context, ids ...int64) ([]record.Experiment, error) {
+	notes, err := a.Notes(ctx, ids...)
+	if err != nil {
+		return nil, err
+	}
 	var found list[record.Experiment]
 	mask := newMasker(new(secret.Set))
-	err := experimentTable.each(ctx, a.reader, whereIn("id", ids)+" order by id", values(ids), func(e *archivedExperiment) error {
+	err = experimentTable.each(ctx, a.reader, whereIn("id", ids)+" order by id", values(ids), func(e *archivedExperiment) error {
 		if err := e.includeExtension(); err != nil {
 			return err
 		}
 		mask.experiment(&e.Experiment)
+		e.Note = notes[e.ID]
 		found.add(e.Experiment)
 		return nil
 	})

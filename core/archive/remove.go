@@ -116,6 +116,7 @@ func removedRows() []rowSet {
 		{workloadTable.name, neededBy(chosenExperiments) + " and not " + neededBy(otherExperiments)},
 		{leadTable.name, "experiment in " + chosenExperiments},
 		{sizingTable.name, "experiment in " + chosenExperiments},
+		{noteTable.name, "experiment in " + chosenExperiments},
 		{"derivations", "experiment in " + chosenExperiments},
 	}
 	return append(append(sets, ofRuns...), rowSet{experimentTable.name, "id in " + chosenExperiments})

@@ -86,6 +86,7 @@ func addMarked(t *testing.T, a *Archive, marker string) {
 	mustExec(t, a, "insert or ignore into evidence values (?, 0, cast(? as blob))", run, marker)
 	_, err := a.Accept(t.Context(), marker, []record.Acceptance{{Run: run, Metric: "p99", Results: 1}})
 	orFatal(t, err)
+	orFatal(t, a.SetNote(t.Context(), one[int64](t, a, "select max(id) from experiments"), marker))
 	deriveAll(t, a)
 }
 

@@ -218,6 +218,10 @@ func (done *Repaired) copySound(ctx context.Context, from *Archive, made string,
 	if err != nil {
 		return err
 	}
+	err = transact(ctx, into, func(tx *sql.Tx) error { return keepNotes(ctx, from, tx) })
+	if err != nil {
+		return err
+	}
 	return transact(ctx, into, func(tx *sql.Tx) error { return addAcceptances(ctx, tx, acceptances) })
 }
 

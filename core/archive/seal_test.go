@@ -119,7 +119,7 @@ func TestVerifyReportsEveryChange(t *testing.T) {
 			(select group_concat(name, ', ') from pragma_table_info(t.name) where pk > 0)
 		from sqlite_schema t, pragma_table_info(t.name) c where t.type = 'table' and t.name not like 'sqlite%' and t.name not like 'goose%'
 			and t.name not in ('acceptances', 'evidence', 'derivations', 'leads', 'sizings', 'removed_numbers',
-				'benchctl_removed_digests')`) // they are added to sealed runs
+				'benchctl_removed_digests', 'benchctl_notes')`) // they are added to sealed runs
 	if err != nil {
 		t.Fatal(err)
 	}

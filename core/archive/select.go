@@ -441,6 +441,7 @@ func (a *Archive) Account(ctx context.Context, id int64) (record.Account, error)
 		return account, err
 	}
 	account.ExperimentUID, account.Command = experiment.UID, experiment.Command
+	account.Note = experiment.Note
 	environment, err := a.EnvironmentOf(ctx, account.Run.Environment)
 	if err != nil {
 		return account, err

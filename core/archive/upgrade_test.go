@@ -286,6 +286,7 @@ func TestUpgradingLosesNothing(t *testing.T) {
 			for _, later := range []string{
 				"failures", "faults", "hosts", "clocks", "client_groups", "group_summaries", "server_metrics", "server_seconds", "server_phases", "server_scrapes",
 				"profiles", "phase_values", "acceptances", "evidence", "derivations", "leads", "sizings", "removed_numbers", "benchctl_removed_digests",
+				"benchctl_notes",
 			} {
 				if columns[later] == nil {
 					columns[later] = []string{"*"}

@@ -68,6 +68,8 @@ type Experiment struct {
 	Seed      uint64          `json:"seed"`
 	Plan      json.RawMessage `json:"plan"`
 	Command   string          `json:"command"` // the command line
+	// Note is the user's remark from `archive note`: one line of plain text.
+	Note string `json:"note,omitempty"`
 }
 
 // Design is the plan of an experiment that runs until it is decided, reuses clusters or was

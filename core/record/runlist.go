@@ -38,6 +38,7 @@ type Account struct {
 	Run
 	ExperimentUID string       `json:"experiment_uid,omitempty"`
 	Command       string       `json:"command,omitempty"` // the experiment's command line
+	Note          string       `json:"note,omitempty"`    // the experiment's note
 	Environment   *Environment `json:"environment,omitempty"`
 	Phases        []Phase      `json:"phases,omitempty"` // only phases that started
 	Summaries     []Summary    `json:"summaries"`

@@ -138,6 +138,9 @@ func facts(r record.Account) Table {
 	add := func(name, format string, args ...any) {
 		t.Rows = append(t.Rows, []string{name, fmt.Sprintf(format, args...)})
 	}
+	if r.Note != "" {
+		add("experiment's note", "%s", r.Note)
+	}
 	if r.Origin != nil {
 		add("origin", "%s: %s", r.Origin.Kind, r.Origin.Source)
 	}

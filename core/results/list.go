@@ -37,6 +37,7 @@ type Listed struct {
 	UID       string    `json:"uid,omitempty"`
 	CreatedAt time.Time `json:"created_at,omitzero"`
 	Command   string    `json:"command,omitempty"`
+	Note      string    `json:"note,omitempty"` // from `archive note`
 	// Kind is benchmark, suite, gate, capacity search, sizing, bisection or import.
 	Kind string `json:"kind,omitempty"`
 	Name string `json:"name,omitempty"`
@@ -157,6 +158,7 @@ func (e *Listed) read(ctx context.Context, from *archive.Archive, plans *planCac
 		return err
 	}
 	e.UID, e.CreatedAt, e.Command = archived.UID, archived.CreatedAt, archived.Command
+	e.Note = archived.Note
 	e.StartedAt = e.CreatedAt
 	runs, err := from.RunsOf(ctx, e.ID)
 	if err != nil {

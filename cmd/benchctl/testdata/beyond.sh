@@ -27,6 +27,7 @@ case $1 in
 "number of YAML fields") repeat "$n" 'f%d: 1\n' | check ;;
 "number of YAML list items") repeat "$n" '- %d\n' | check ;;
 "name length") name=$(repeat "$n" x) && workload ;;
+"note length") archive && benchctl archive note 1 "$(repeat "$n" x)" ;;
 "value length") plan --label "k=$(repeat "$n" x)" ;;
 "workload version") version=$n && workload ;;
 "number of phases") phases=$(repeat $((n - 1)) '{name: p%d, mix: {get: 1}, for: 1s}, ') && workload ;;

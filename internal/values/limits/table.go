@@ -12,10 +12,11 @@ var (
 	YAMLItems  = define("number of YAML list items", 10_000, Count)
 )
 
-// Limits on text. input.Name enforces NameLength, in characters.
+// Limits on text. Names and notes are measured in characters.
 var (
 	NameLength  = define("name length", 256, Count)
 	ValueLength = define("value length", 64<<10, Bytes)
+	NoteLength  = define("note length", 500, Count)
 )
 
 // Limits on workloads. core/load exports and enforces the same numbers, and the tests of
