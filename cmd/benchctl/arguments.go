@@ -40,9 +40,6 @@ func checkArguments(check cobra.PositionalArgs) cobra.PositionalArgs {
 			return nil
 		}
 		path := cmd.CommandPath()
-		if check(cmd, append(slices.Clone(args), "")) == nil && len(args) > 0 {
-			return usagef("%s needs another argument: %s", path, wanted[path])
-		}
 		most := 0
 		for n := range args {
 			if check(cmd, args[:n+1]) == nil {
@@ -52,6 +49,8 @@ func checkArguments(check cobra.PositionalArgs) cobra.PositionalArgs {
 		switch {
 		case len(args) == 0:
 			return usagef("%s needs an argument: %s", path, wanted[path])
+		case check(cmd, append(slices.Clone(args), "")) == nil:
+			return usagef("%s needs another argument: %s", path, wanted[path])
 		case most == 0:
 			return usagef("%s takes no arguments: remove %s", path, strings.Join(quoted(args), " "))
 		}

@@ -26,9 +26,9 @@ func (a *app) mergeCommand() *cobra.Command {
 		Short: "Merge the runs of other archives into this one",
 		Long: `Copy the runs of each archive FILE into the archive that --archive names, with
 their samples, experiments, notes, workloads and machines. Copied runs get new
-numbers. A run that the target already has is skipped, whatever its number in the
-source. The source archives are never modified, even if their schema is older. To
-resume an interrupted merge, run the same command again.
+numbers. A run that the target already has is skipped, whatever its number in
+the source. The source archives are never modified, even if their schema is
+older. To resume an interrupted merge, run the same command again.
 
 An experiment that you removed from the target is restored, with a warning,
 unless you add --skip-removed. Removals by benchctl 0.11.0 are not recognized.`,

@@ -20,8 +20,9 @@ func (a *app) noteCommand() *cobra.Command {
 		Use:   "note EXPERIMENT TEXT",
 		Short: "Add, replace or clear an experiment's note",
 		Long: `Store TEXT as the note of the experiment with the number EXPERIMENT, in place of
-any earlier note. An empty TEXT clears the note. A note is one line of plain text
-with at most ` + limits.NoteLength.String() + ` characters, and changes no result or verdict.`,
+any earlier note. An empty TEXT clears the note. A note is one line of plain
+text with at most ` + limits.NoteLength.String() + ` characters, and changes no result or verdict. Write --
+before a TEXT that begins with a hyphen.`,
 		Example: `  benchctl archive note 1 'Rejected: halves the throughput'
   benchctl archive note 1 ''`,
 		Args: cobra.ExactArgs(2),

@@ -96,7 +96,7 @@ func TestArgumentCountErrors(t *testing.T) {
 			words := slices.Concat(strings.Fields(cmd.CommandPath())[1:], args)
 			code := run(t.Context(), environment{args: words, stdout: &out, stderr: &log, getenv: func(string) string { return "" }})
 			text := strings.TrimSuffix(log.String(), "\n")
-			own := regexp.MustCompile("^benchctl: " + cmd.CommandPath() + " (needs an argument:|takes no arguments:|has too many arguments: after .*, remove .*;) .+$")
+			own := regexp.MustCompile("^benchctl: " + cmd.CommandPath() + " (needs an(other)? argument:|takes no arguments:|has too many arguments: after .*, remove .*;) .+$")
 			if code != exitUsage || !own.MatchString(text) {
 				t.Errorf("%q: exit code %d: %s", words, code, text)
 			}

@@ -43,6 +43,8 @@ type Comparison struct {
 	Review *Review `json:"review,omitempty"`
 	// OverTime says what changed between experiments. It is set by package results.
 	OverTime overtime.Answer `json:"over_time,omitzero"`
+	// ExperimentNotes holds the texts from `archive note` by the selected experiment's number. It is set by package results.
+	ExperimentNotes map[int64]string `json:"experiment_notes,omitempty"`
 
 	selected    []*Run   // complete or not
 	rejected    []*Run   // by targets; see Comparison.restoreSeverities

@@ -24,7 +24,8 @@ type Page struct {
 	Sections []Section
 	Deck     string // the address of the PDF with the slides, or ""
 
-	appendix bool // the sections after the opening ones are folded
+	appendix bool     // the sections after the opening ones are folded
+	notes    []string // on experiments; they follow the lead
 }
 
 // Section is a part of a page.
@@ -160,6 +161,7 @@ var pageTemplate = template.Must(template.New("page").Funcs(template.FuncMap{
 	"shown":        shownCell,
 	"folded":       func(s Section) bool { return s.folded },
 	"hasAppendix":  func(p Page) bool { return p.appendix },
+	"notes":        func(p Page) []string { return p.notes },
 	"isReview":     func(s *Scorecard) bool { return s.review != nil },
 	"repeatsChart": func(s Section) bool { return s.Figure != nil && s.Figure.Title == s.Title },
 	"verdict":      func(s Section) *verdictPanel { return s.verdict },
@@ -267,7 +269,7 @@ func (p Page) WriteHTML(w io.Writer) error {
 
 // WriteMarkdown writes the page as Markdown that references the charts' SVG files.
 func (p Page) WriteMarkdown(w io.Writer) error {
-	doc := document.Document{document.Heading(1, p.Title), document.Literal(p.Lead)}
+	doc := document.Document{document.Heading(1, p.Title), document.Literal(p.Lead), literalLines(p.notes)}
 	if p.Deck != "" {
 		doc.Add(document.List{{Term: document.Span{Text: "The slides", Address: p.Deck}, Text: "each is also in slides/, as PNG and SVG"}})
 	}

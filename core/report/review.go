@@ -58,6 +58,7 @@ func NewPage(r Review) (page Page, err error) {
 		r.addReview(&page)
 	}
 	page.renameStores(r.Comparison)
+	page.addExperimentNotes(r.Comparison)
 	return page, err
 }
 

@@ -45,9 +45,9 @@ func (t Terminal) print(w io.Writer, c *comparison.Comparison, withTargets bool)
 	c = withOneVerdict(c)
 	answers := renamerOf(c).Document(overTimeOpening(c), t.results(c, withTargets), sincePrevious(c), t.shortenedNotice())
 	if c.Review != nil {
-		return writeText(w, t.withReview(c, answers), t.requestedTables(c))
+		return writeText(w, t.withReview(c, answers), t.requestedTables(c), t.experimentNotes(c))
 	}
-	return writeText(w, append(answers, t.requestedTables(c))...)
+	return writeText(w, append(answers, t.requestedTables(c), t.experimentNotes(c))...)
 }
 
 // results returns the verdicts of searches, and then the results of the other workloads.
@@ -236,7 +236,7 @@ func PrintDifferences(w io.Writer, all []*comparison.Differences, c *comparison.
 // PrintDifferences prints the conclusion and the tables of judged differences, followed by
 // the notes.
 func (t Terminal) PrintDifferences(w io.Writer, all []*comparison.Differences, c *comparison.Comparison) error {
-	return writeText(w, t.differencesOverTime(all, c), t.shortenedNotice())
+	return writeText(w, t.differencesOverTime(all, c), t.shortenedNotice(), t.experimentNotes(c))
 }
 
 // differencesOverTime is like differences, after the table of the experiments. That table replaces a

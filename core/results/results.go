@@ -300,6 +300,7 @@ func (r *Result) summarize(ctx context.Context, from *archive.Archive, extendabl
 		return nil, nil
 	}
 	experiments, err := from.Experiments(ctx, ids...)
+	r.ExperimentNotes = notesOf(experiments)
 	var goals headlineGoals
 	if err == nil && extendable {
 		goals, err = r.noteUnfinished(ctx, from, experiments)
@@ -310,6 +311,20 @@ func (r *Result) summarize(ctx context.Context, from *archive.Archive, extendabl
 		r.adviseExtensions(ctx, from, experiments)
 	}
 	return experiments, err
+}
+
+// notesOf returns the experiments' notes by id, or nil if none has one.
+func notesOf(experiments []record.Experiment) (notes map[int64]string) {
+	for _, e := range experiments {
+		if e.Note == "" {
+			continue
+		}
+		if notes == nil {
+			notes = map[int64]string{}
+		}
+		notes[e.ID] = e.Note
+	}
+	return notes
 }
 
 // reviseSummaries makes the summaries and warnings agree with a verdict that rejected runs.

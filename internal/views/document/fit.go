@@ -117,7 +117,9 @@ func (l *layout) fit(block Block) Block {
 		return rendered(breakCommand(b.render(Text), width))
 	case List, Numbered:
 		return rendered(breakLines(l.prose(b), width, "  "))
-	case Paragraph, Literal, Sentences, Caption, Alert, Topics, heading:
+	case Literal:
+		return rendered(breakLines(b.render(Text), width, ""))
+	case Paragraph, Sentences, Caption, Alert, Topics, heading:
 		return rendered(breakLines(l.prose(b), width, ""))
 	}
 	return block
