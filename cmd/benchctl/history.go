@@ -19,12 +19,14 @@ func (a *app) historyCommand() *cobra.Command {
 		Short: "Say when results changed, by how much, and what else changed then",
 		Long: `Say what changed between the selected experiments. From the second experiment on,
 a table sets each store's old results against its new ones, and marks the changes
-that exceed the noise. Sizings get a table of their verdicts.
+that exceed the noise. One line sums up its other rows. Sizings get a table of
+their verdicts.
 
-A longer history also lists the changes of each store's own metrics, the most
-important first. Each entry has its date, its size with a confidence interval,
-what else changed at that point, and a command that compares before and after.
---metric and --fail-on print only this list.
+A longer history is also searched for changes in each store's own metrics, and
+lists those that no table states, the most important first. Each entry has its
+date, its size with a confidence interval, what else changed at that point, and a
+command that compares before and after. --notes prints every row and the whole
+list. --metric and --fail-on print only the list.
 
 A result is the value of a series in one experiment, as in its report; --fail-on
 always takes the median. A level is the value at which consecutive results stay
@@ -65,6 +67,7 @@ ratio to that setup.`,
 	inconclusiveFlag(cmd.Flags(), &strict)
 	metricFlag(cmd, &metrics, "also search")
 	allFlag(cmd, &all)
+	a.notesFlag(cmd)
 	jsonFlag(cmd, &asJSON)
 	cmd.AddCommand(a.acceptCommand(), a.withdrawCommand())
 	return cmd
@@ -104,13 +107,17 @@ func (a *app) history(ctx context.Context, words []string, criteria comparison.C
 		}
 		c.Command += a.archiveFlag()
 	}
+	terminal := report.Terminal{More: "--notes"}
+	if a.allNotes {
+		terminal.More = ""
+	}
 	switch document := report.NewHistory(h.History); {
 	case asJSON:
 		err = report.WriteJSON(a.json, document)
 	case layout == "markdown":
-		err = document.WriteMarkdown(a.stdout)
+		err = terminal.MarkdownHistory(a.stdout, document)
 	default:
-		err = report.Terminal{More: "--all"}.PrintHistory(a.page(all), document)
+		err = terminal.PrintHistory(a.page(all || a.allNotes), document)
 	}
 	if err != nil {
 		return err

@@ -59,7 +59,8 @@ func (s shell) onlyChange(t *testing.T, arguments string) *comparison.HistoryCha
 		t.Fatalf("want one change:\n%s", out)
 	}
 	c := h.Changes[0]
-	if text := s.must(t, "benchctl history "+arguments); !strings.Contains(text, "\n  "+c.Command+"\n") || !strings.Contains(text, c.Sentence) {
+	expectMentions(t, s.must(t, "benchctl history --notes "+arguments), c.Sentence)
+	if text := s.must(t, "benchctl history "+arguments); !strings.Contains(text, "\n  "+c.Command+"\n") {
 		t.Errorf("the text lacks %s:\n%s", c.Command, text)
 	}
 	markdown := s.must(t, "benchctl history --format markdown "+arguments)

@@ -97,7 +97,7 @@ changes that other flags make. Without -o, it overwrites CHART.`,
 		"for verdict and grid, use the group with this `VALUE`, such as a store, as the baseline")
 	marginFlag(cmd, &f.options.Margin)
 	cmd.Flags().Lookup("margin").Usage += "; for history, mark only changes of at least that size"
-	cmd.Flags().IntVar(&f.options.Change, "change", 0, "for history, draw only the `N`th change that benchctl history lists")
+	cmd.Flags().IntVar(&f.options.Change, "change", 0, "for history, draw only the `N`th change that benchctl history --notes lists")
 	metricFlag(cmd, &f.metrics, "draw")
 	cmd.Flags().StringArrayVar(&f.require, "require", nil,
 		"draw `TARGET`, such as 'p99<50ms', and say who meets it (repeatable; default: the targets of the runs' "+

@@ -1,6 +1,7 @@
 package pages
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net/http"
@@ -15,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/review"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 )
 
@@ -26,7 +28,10 @@ const bySeries = "series"
 // historyList is the data of the template "changes".
 type historyList struct {
 	*comparison.History
-	Entries []historyEntry
+	// Unlike the history's own fields, these two do not deny the tables above the list.
+	Headline    string
+	Unconfirmed []string
+	Entries     []historyEntry
 }
 
 // historyEntry is a change with the URLs of its chart and its comparison.
@@ -189,6 +194,13 @@ func (s *Server) historyFile(r *http.Request, e *selection.Expression) (chart.Fi
 // a narrower one could have other changes.
 func listOf(h *comparison.History, selected string, o kinds.Options) historyList {
 	list, drawn := historyList{History: h}, o.Change
+	list.Headline = h.Headline
+	list.Unconfirmed = h.Unconfirmed
+	if o.Metric == "" {
+		digest := overtime.DigestOf(overtime.TablesOf(h.OverTime), history.FindingsIn(h))
+		list.Headline = cmp.Or(digest.Unabridged().Headline(h.Headline), "Results so far")
+		list.Unconfirmed = overtime.Without(h.Unconfirmed, digest.StatedRecent)
+	}
 	for i, c := range h.Changes {
 		o.Change = i + 1
 		entry := historyEntry{HistoryChange: c, Number: o.Change, Drawn: o.Change == drawn, Chart: address(historyPath, query(selected, o)) + "#chart"}

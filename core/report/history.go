@@ -3,9 +3,9 @@ package report
 import (
 	"io"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/views/document"
@@ -22,30 +22,33 @@ func NewHistory(h *comparison.History) History { return History{DocumentVersion,
 
 // WriteText prints the history for a terminal.
 func (h History) WriteText(w io.Writer) error {
-	return h.renamer().Document(h.document(shortList)).Write(w, document.Text)
+	return h.renamer().Document(h.document(shortList, "")).Write(w, document.Text)
 }
 
 // PrintHistory is like [History.WriteText], and says how to see what did not fit the screen. A page
-// without a height gets every item of each list.
+// without a height gets every item of each list. If More is set, each change is stated once, and unchanged rows are folded.
 func (t Terminal) PrintHistory(w io.Writer, h History) error {
 	limit := shortList
 	if page, isPage := w.(document.Page); isPage && page.Height() == 0 {
 		limit = slices.Clone
 	}
-	return writeText(w, h.renamer().Document(h.document(limit)), t.shortenedNotice())
+	return writeText(w, h.renamer().Document(h.document(limit, t.More)), t.shortenedNotice())
 }
 
 // WriteMarkdown prints the history as Markdown.
-func (h History) WriteMarkdown(w io.Writer) error {
-	doc := h.renamer().Document(h.document(shortList))
+func (h History) WriteMarkdown(w io.Writer) error { return Terminal{}.MarkdownHistory(w, h) }
+
+// MarkdownHistory is like [Terminal.PrintHistory], in Markdown.
+func (t Terminal) MarkdownHistory(w io.Writer, h History) error {
+	doc := h.renamer().Document(h.document(shortList, t.More))
 	if len(h.Series) > 0 { // a job's summary is read in other time zones
 		doc.Add(document.Paragraph("Dates are in " + calendar.Zones(h.From, h.Until) + "."))
 	}
 	return doc.Write(w, document.Markdown)
 }
 
-// document returns the history. `limit` chooses the items of a list that may be long.
-func (h History) document(limit func([]string) []string) (doc document.Document) {
+// document returns the history. `limit` chooses the items of a list that may be long. `more` is [Terminal.More].
+func (h History) document(limit func([]string) []string, more string) (doc document.Document) {
 	if h.Verdict != nil {
 		v := *h.Verdict
 		v.Regressions = limit(v.Regressions)
@@ -59,15 +62,20 @@ func (h History) document(limit func([]string) []string) (doc document.Document)
 	if h.RetireCommand != "" {
 		doc.Add(document.Paragraph("If the missing series are no longer measured on purpose, replace REASON and run:"), document.Command(h.RetireCommand))
 	}
-	tables := overtime.TablesOf(h.OverTime)
-	doc.Add(overTimeDocument(tables, true))
-	if h.isAnsweredBy(tables) {
+	digest := h.digest()
+	if more == "" {
+		digest = digest.Unabridged()
+	}
+	doc.Add(overTimeDocument(overtime.TablesOf(h.OverTime), true, func(y oldAndNew) document.Block { return h.confirmed(y, digest, limit, more) }))
+	if digest.IsComplete() {
 		return append(doc, optionalList(rankFurtherFindings, "Notes:", h.Notes))
 	}
-	doc.Add(document.Heading(2, h.headlineBelow(tables)))
-	for _, c := range h.Changes {
+	if headline := digest.Headline(h.Headline); headline != "" {
+		doc.Add(document.Heading(2, headline))
+	}
+	for _, c := range overtime.Without(h.Changes, digest.StatedChanges) {
 		title := document.Heading(3, c.Sentence)
-		full := document.Compact{title, document.Bullets("  ·", detailsOfChange(c, limit)...), document.Command(c.Command)}
+		full := document.Compact{title, document.Bullets("  ·", detailsOfChange(c, nil, limit)...), document.Command(c.Command)}
 		doc.Add(document.Optional{Rank: rankMainTable, Full: full, Short: optional(rankHeadline, title)})
 	}
 	values := h.Values
@@ -82,36 +90,28 @@ func (h History) document(limit func([]string) []string) (doc document.Document)
 	}
 	doc.Add(
 		optionalList(rankFindings, "Bad results that recur:", limit(h.Recurring)),
-		optionalList(rankFindings, "Too recent to tell from an outlier:", limit(h.Unconfirmed)),
+		optionalList(rankFindings, "Too recent to tell from an outlier:", limit(overtime.Without(h.Unconfirmed, digest.StatedRecent))),
 		optionalList(rankFurtherFindings, "Notes:", h.Notes),
 	)
 	return doc
 }
 
-// headlineBelow returns the headline of the series, in words that do not deny a mark of some tables.
-func (h History) headlineBelow(tables []*overtime.Table) string {
-	moved := slices.ContainsFunc(tables, (*overtime.Table).Marked)
-	searched := slices.ContainsFunc(h.Series, isSearched)
-	if moved && searched && len(h.Changes) == 0 {
-		return "The gate's stricter search in each series has not confirmed this yet"
-	}
-	return h.Headline
+func (h History) digest() overtime.Digest {
+	return overtime.DigestOf(overtime.TablesOf(h.OverTime), history.FindingsIn(h.History))
 }
 
-func isSearched(s *comparison.HistorySeries) bool {
-	return slices.ContainsFunc(s.Lines, func(l *comparison.HistoryLine) bool { return l.Searched })
-}
-
-// isAnsweredBy reports whether some tables leave nothing to list: they have the primary metrics of all
-// workloads, and no series is long enough for a search.
-func (h History) isAnsweredBy(tables []*overtime.Table) bool {
-	for _, s := range h.Series {
-		covers := func(t *overtime.Table) bool { return strings.HasPrefix(t.Workload, s.Workload+"@") }
-		if !slices.ContainsFunc(tables, covers) || isSearched(s) {
-			return false
-		}
+// confirmed returns the changed rows of a comparison, and what the search in each series adds to them.
+func (h History) confirmed(y oldAndNew, digest overtime.Digest, limit func([]string) []string, more string) document.Block {
+	folded, others := digest.Fold(y.OldAndNew, more)
+	blocks := document.Compact{oldAndNew{folded, y.of}.block()}
+	if others != "" {
+		blocks = append(blocks, document.Paragraph(others))
 	}
-	return len(tables) > 0
+	for _, confirmation := range digest.Confirmed[y.OldAndNew] {
+		c := h.Changes[confirmation.Change]
+		blocks = append(blocks, document.Bullets("  ·", detailsOfChange(c, confirmation.Stated, limit)...), document.Command(c.Command))
+	}
+	return blocks
 }
 
 // optionalList returns a list that a page can reduce to its first items.
@@ -120,11 +120,11 @@ func optionalList(rank int, title string, items []string) document.Block {
 	return document.Optional{Rank: rank, Full: document.Facts(items...).Titled(title), Short: first}
 }
 
-// detailsOfChange lists the most important effects of a change, and its notes.
-func detailsOfChange(c *comparison.HistoryChange, limit func([]string) []string) []string {
+// detailsOfChange lists the most important effects of a change that are not yet stated, and its notes.
+func detailsOfChange(c *comparison.HistoryChange, stated []int, limit func([]string) []string) []string {
 	effects := make([]string, len(c.Effects))
 	for i, e := range c.Effects {
 		effects[i] = e.Text
 	}
-	return append(limit(effects), c.Notes...)
+	return append(limit(overtime.Without(effects, stated)), c.Notes...)
 }

@@ -19,7 +19,7 @@ import (
 
 // overTimeDocument returns the comparisons of each question, each below its sentence. With `whole`, a line for each
 // experiment follows. Of many tables, those without a mark are reduced to their sentence.
-func overTimeDocument(tables []*overtime.Table, whole bool) (doc document.Document) {
+func overTimeDocument(tables []*overtime.Table, whole bool, comparisonBlock func(oldAndNew) document.Block) (doc document.Document) {
 	const mostInFull = 2
 	for i, t := range tables {
 		title := phrase.If(len(tables) > 1, t.Title()+": ")
@@ -41,15 +41,15 @@ func overTimeDocument(tables []*overtime.Table, whole bool) (doc document.Docume
 			if n > 0 {
 				sentence, table = rankFindings, rankFurtherFindings
 			}
-			doc.Add(optional(sentence, document.Paragraph(title+o.Sentence)), optional(table, oldAndNew{o, t}.block()))
+			doc.Add(optional(sentence, document.Paragraph(title+o.Sentence)), optional(table, comparisonBlock(oldAndNew{o, t})))
 		}
 		if len(t.Comparisons) > 0 {
 			rank = max(rank, rankTable)
 		}
-		rows := optional(rank, overTimeBlock(t, notableRows(t)))
+		rows := optional(rank, overTimeBlock(t, t.NotableRows()))
 		switch {
 		case whole && hasTimeline(t):
-			doc.Add(document.Optional{Rank: rank, Full: overTimeBlock(t, allRows(t)), Short: rows})
+			doc.Add(document.Optional{Rank: rank, Full: overTimeBlock(t, t.AllRows()), Short: rows})
 		case len(t.Comparisons) == 0:
 			doc.Add(rows)
 		}
@@ -67,7 +67,7 @@ func overTimeOpening(c *comparison.Comparison) document.Block {
 	if len(tables) == 0 {
 		return nil
 	}
-	return overTimeDocument(tables, false)
+	return overTimeDocument(tables, false, oldAndNew.block)
 }
 
 // openingTables omits the tables of experiments that merely have too few repeats, because the conclusion pools those.
@@ -91,33 +91,6 @@ func sincePrevious(c *comparison.Comparison) document.Block {
 		t = slices.MinFunc(moved, func(a, b *overtime.Table) int { return overtime.WorstFirst(a.Comparisons[0], b.Comparisons[0]) })
 	}
 	return document.Paragraph(phrase.If(len(tables) > 1, t.Workload+": ") + t.SincePrevious)
-}
-
-func allRows(t *overtime.Table) []int {
-	rows := make([]int, len(t.Rows))
-	for i := range rows {
-		rows[i] = i
-	}
-	return rows
-}
-
-// notableRows returns all rows of a short table. Of a long one, it returns the first, the newest, and
-// those of the newest comparisons.
-func notableRows(t *overtime.Table) []int {
-	const most, newest = 12, 4
-	all := allRows(t)
-	if len(all) <= most {
-		return all
-	}
-	rows := append([]int{0}, all[len(all)-newest:]...)
-	for _, o := range t.Comparisons {
-		if len(rows)+2 <= most {
-			rows = append(rows, o.Before, o.After)
-			slices.Sort(rows)
-			rows = slices.Compact(rows)
-		}
-	}
-	return rows
 }
 
 // overTimeBlock returns the widest layout of some rows that fits, with its caption.

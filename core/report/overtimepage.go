@@ -32,7 +32,7 @@ func OverTimeSections(a overtime.Answer) (sections []Section) {
 			s.Tables = append(s.Tables, table)
 		}
 		if hasTimeline(t) {
-			s.Tables = append(s.Tables, namedOverTime(t, allRows(t)))
+			s.Tables = append(s.Tables, namedOverTime(t, t.AllRows()))
 		}
 		if len(t.Limits) > 0 {
 			s.Groups = []Group{{Notes: t.Limits}}
@@ -68,7 +68,7 @@ func (r Review) addChanges(page *Page) {
 
 // Tables returns the tables that precede the history's list of changes, and reports whether they replace it.
 func (h History) Tables() (_ overtime.Answer, replaceList bool) {
-	return h.OverTime, h.isAnsweredBy(overtime.TablesOf(h.OverTime))
+	return h.OverTime, h.digest().IsComplete()
 }
 
 // SincePrevious returns the sentence that compares a suite's execution with the previous one, or "".

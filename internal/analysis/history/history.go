@@ -35,7 +35,8 @@ type History struct {
 	Values      []string  // the results of the series that are too short to search
 	Notes       []string
 
-	level float64 // significance level for one test of each line, at a given position
+	recent []Effect // those of Unconfirmed
+	level  float64  // significance level for one test of each line, at a given position
 }
 
 // Analyze finds and describes the changes. If nothing changed, fewer than 5 % of histories list a

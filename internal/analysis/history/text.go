@@ -58,7 +58,8 @@ func (h *History) describe() {
 			}
 		}
 	}
-	for _, e := range effectsOf(recent) {
+	h.recent = effectsOf(recent)
+	for _, e := range h.recent {
 		h.Unconfirmed = append(h.Unconfirmed, h.describeRecent(e))
 	}
 	span := fmt.Sprintf("from %s to %s", h.Date(h.From), h.Date(h.Until))
