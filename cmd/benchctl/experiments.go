@@ -19,6 +19,9 @@ import (
 // listedExperiments is the number of experiments that a terminal shows without last:N.
 const listedExperiments = 20
 
+// minuteLayout is the start time in a list. Selections accept it.
+const minuteLayout = "2006-01-02 15:04"
+
 // experimentsDocument is the JSON output of `experiments`.
 type experimentsDocument struct {
 	Version int    `json:"version"`
@@ -35,6 +38,8 @@ func (a *app) experimentsCommand() *cobra.Command {
 An experiment holds the runs of one benchmark, suite, gate, capacity search,
 bisection step or import. Unless it is complete, the list gives its state:
 failed, interrupted, running, imported, or unknown if it cannot be read.
+Each entry has its labels and the options that you gave. If listed experiments
+of one workload differ in a version or a parameter, their entries name it.
 
 SELECT is a selection, as in ` + "`benchctl runs`" + `. An experiment is listed if any of its
 runs matches, and its finding is about all of its runs. The oldest comes first.
@@ -105,7 +110,6 @@ func experimentTable(list []results.Listed, width int, complete func(string) str
 
 // describedExperiments is like experimentTable, but takes the lines of the last column from `describe`.
 func describedExperiments(list []results.Listed, width int, complete func(string) string, describe func(results.Listed) []string) report.Table {
-	const layout = "2006-01-02 15:04" // selections accept it
 	const gaps = 6
 	t := report.Table{Columns: []report.Column{{Name: "id", Right: true}, {Name: "started"}, {Name: "what"}}}
 	idWidth := len("id")
@@ -115,14 +119,14 @@ func describedExperiments(list []results.Listed, width int, complete func(string
 	for _, e := range list {
 		started := "–"
 		if !e.StartedAt.IsZero() {
-			started = calendar.Local(e.StartedAt).Format(layout)
+			started = calendar.Local(e.StartedAt).Format(minuteLayout)
 		}
 		var lines []string
 		for _, text := range describe(e) {
-			lines = append(lines, wrapHanging(complete(text), width-idWidth-len(layout)-gaps)...)
+			lines = append(lines, wrapHanging(complete(text), width-idWidth-len(minuteLayout)-gaps)...)
 		}
 		if e.Note != "" {
-			lines = append(lines, wrapHanging("Note: "+e.Note, width-idWidth-len(layout)-gaps)...)
+			lines = append(lines, wrapHanging("Note: "+e.Note, width-idWidth-len(minuteLayout)-gaps)...)
 		}
 		t.Rows = append(t.Rows, []string{strconv.FormatInt(e.ID, 10), started, strings.Join(lines, "\n")})
 	}

@@ -70,7 +70,7 @@ For a complete run, "ops/s" is the throughput over all measured phases, and
 count the events that watchers received. A dash means unknown. An "invalid" run
 is complete, but has a warning that invalidates its results.
 On a terminal, the list has the newest runs and the columns that fit, unless you
-pass --all.`,
+pass --all. It omits the date, labels, changed options and the workload last.`,
 		Example: `  benchctl runs store:raftembed state:complete
   benchctl runs since:2026-01-01 last:5
   benchctl runs raftembed since:30d`,

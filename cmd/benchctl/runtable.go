@@ -5,11 +5,13 @@ import (
 	"fmt"
 	"iter"
 	"slices"
+	"strings"
 	"unicode/utf8"
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/core/selection"
 )
 
 // printNewestRuns lists the runs and columns that fit the page, and says what it omits. If `wanted`
@@ -25,33 +27,45 @@ func (a *app) printNewestRuns(lines iter.Seq[record.Line], wanted int) error {
 		shown = append(shown, line)
 		shown = shown[max(0, len(shown)-most):]
 	}
-	whole := report.Runs(shown)
-	table := narrowRunTable(whole, page.Width())
+	table := narrowRunTable(shown, page.Width())
 	if err := table.Write(page); err != nil {
 		return err
 	}
 	if len(shown) < total {
 		fmt.Fprintf(a.stderr, "· the newest %d of %s; add --all for all runs and columns\n", len(shown), format.Count(total, "run"))
-	} else if omitted := len(whole.Columns) - len(table.Columns); omitted > 0 {
+	} else if omitted := len(report.Runs(shown).Columns) - len(table.Columns); omitted > 0 {
 		fmt.Fprintf(a.stderr, "· add --all for %s\n", format.Count(omitted, "more column"))
 	}
 	return nil
 }
 
 // narrowRunTable keeps the most important columns of a run list that fit a width.
-func narrowRunTable(t report.Table, width int) report.Table {
+func narrowRunTable(lines []record.Line, width int) report.Table {
 	const gap = 2
+	t := report.Runs(lines)
+	// An import may state no options, which would make every option of its store seem to vary.
+	withOptions := report.Runs(slices.DeleteFunc(slices.Clone(lines), func(l record.Line) bool { return l.Origin != "" && len(l.Options) == 0 }))
 	widths := make([]int, len(t.Columns))
 	ranks := make([]int, len(t.Columns))
 	order := make([]int, len(t.Columns))
 	for i, column := range t.Columns {
-		widths[i] = utf8.RuneCountInString(column.Name)
+		name, isOption := strings.CutPrefix(column.Name, selection.OptionPrefix)
+		if !slices.ContainsFunc(t.Columns, func(other report.Column) bool { return other.Name == name }) {
+			t.Columns[i].Name = name
+		}
+		widths[i] = utf8.RuneCountInString(t.Columns[i].Name)
 		var cells []string
 		for _, row := range t.Rows {
+			if column.Name == "started" {
+				row[i] = row[i][:len(minuteLayout)]
+			}
 			cells = append(cells, row[i])
 			widths[i] = max(widths[i], utf8.RuneCountInString(row[i]))
 		}
 		ranks[i] = runColumnRank(column.Name, slices.Compact(cells))
+		if isOption && !slices.Contains(withOptions.Columns, column) {
+			ranks[i] = rankRare
+		}
 		order[i] = i
 	}
 	slices.SortStableFunc(order, func(a, b int) int { return ranks[a] - ranks[b] })
@@ -73,10 +87,21 @@ func narrowRunTable(t report.Table, width int) report.Table {
 	return narrow
 }
 
+// The ranks of the run list's columns. A narrow list drops the highest first.
+const (
+	rankEssential = iota
+	rankIdentifying
+	rankChanged
+	rankSetting
+	rankUseful
+	rankMinor
+	rankRare
+)
+
 // runColumnRank orders the columns of the run list, given their values without repetitions. Signs of
-// failure come first, so that a narrow list cannot make a run look better than it was.
+// failure come first, so that a narrow list cannot make a run look better than it was. The date and
+// whatever tells the rows apart follow.
 func runColumnRank(name string, values []string) int {
-	const essential, identifying, setting, useful, minor = 0, 1, 2, 3, 4
 	unusual := func(usual ...string) bool {
 		return slices.ContainsFunc(values, func(value string) bool { return !slices.Contains(usual, value) })
 	}
@@ -84,29 +109,33 @@ func runColumnRank(name string, values []string) int {
 	case name == "state" && unusual(string(record.Complete)),
 		name == "failed" && unusual("0", "–"),
 		name == "verified" && unusual("passed", "–"):
-		return essential
+		return rankEssential
+	case strings.HasPrefix(name, selection.LabelPrefix):
+		return rankIdentifying
+	case strings.HasPrefix(name, selection.OptionPrefix), strings.HasPrefix(name, selection.EnvPrefix):
+		return rankChanged
 	}
 	switch name {
 	case "run", "store", "ops/s", "origin":
-		return essential
+		return rankEssential
+	case "started":
+		return rankIdentifying
 	case "nodes", "threads", "workload":
 		if len(values) > 1 {
-			return identifying
+			return rankIdentifying
 		}
-		return useful
+		return rankUseful
 	case "experiment":
 		if len(values) > 1 {
-			return setting
+			return rankSetting
 		}
-		return minor
-	case "worst p99":
-		return setting
+		return rankMinor
 	case "state":
-		return useful
-	case "started", "warnings":
-		return minor
+		return rankUseful
+	case "warnings":
+		return rankMinor
 	case "ops", "failed", "verified":
-		return minor + 1
+		return rankRare
 	}
-	return setting
+	return rankSetting
 }

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -85,7 +84,7 @@ func TestANarrowRunListShowsFailures(t *testing.T) {
 		{ID: 2, Store: "raftembed", Nodes: 3, Threads: 9, Workload: "partition-minority", State: record.Interrupted, Verified: record.Violated},
 	}
 	var out strings.Builder
-	orFatal(t, narrowRunTable(report.Runs(lines), usualWidth).Write(screenOutput{output: newText(&out)}))
+	orFatal(t, narrowRunTable(lines, usualWidth).Write(screenOutput{output: newText(&out)}))
 	expectFits(t, "runs", out.String(), 4)
 	for _, want := range []string{"77", string(record.Interrupted), string(record.Violated)} {
 		if !strings.Contains(out.String(), want) {

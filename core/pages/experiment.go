@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/core/results"
 )
 
 func experimentAddress(id int64) string { return fmt.Sprintf("/experiments/%d", id) }
@@ -37,7 +38,7 @@ func (s *Server) experiment(w http.ResponseWriter, r *http.Request) error {
 	top.explain(err)
 	top.Violated, err = s.violatedRuns(r, selected)
 	top.explain(err)
-	listed := s.describeExperiment(r.Context(), id)
+	listed := entryOf(results.Describe(r.Context(), s.Archive, id))
 	if listed.Runs > 0 {
 		top.Links = slices.Insert(top.Links, 0, report.Link{Name: "Runs", Address: to("/runs", selected)})
 	} else if top.Nothing != "" {

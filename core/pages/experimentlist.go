@@ -5,6 +5,7 @@ import (
 	"context"
 	"html/template"
 	"net/http"
+	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
@@ -102,19 +103,20 @@ func (s *Server) experiments(w http.ResponseWriter, r *http.Request) error {
 }
 
 func (s *Server) describeExperiments(ctx context.Context, ids []int64) (list experimentList, _ error) {
-	for _, id := range ids {
-		list.Rows = append(list.Rows, s.describeExperiment(ctx, id))
+	described, err := results.DescribeAll(ctx, s.Archive, ids)
+	for _, e := range described {
+		list.Rows = append(list.Rows, entryOf(e))
 	}
-	return list, ctx.Err()
+	return list, err
 }
 
-func (s *Server) describeExperiment(ctx context.Context, id int64) listedExperiment {
-	e := results.Describe(ctx, s.Archive, id)
-	entry := listedExperiment{Listed: &e, Address: experimentAddress(id)}
-	entry.Title, entry.Setup, _ = strings.Cut(e.Subject(), ": ")
-	if entry.Setup == "" { // the experiment has no name
-		entry.Title, entry.Setup, _ = strings.Cut(entry.Title, ", ")
+func entryOf(e results.Listed) listedExperiment {
+	entry := listedExperiment{Listed: &e, Address: experimentAddress(e.ID)}
+	separator := ": "
+	if e.Name == "" && slices.Contains([]string{"", "benchmark", "import"}, e.Kind) { // the subject has no title
+		separator = ", "
 	}
+	entry.Title, entry.Setup, _ = strings.Cut(e.Subject(), separator)
 	entry.Lines = e.Headlines()
 	if e.Kind == "sizing" && e.Verdict == comparison.StatusPass && len(entry.Lines) > 1 {
 		entry.Details = strings.Join(entry.Lines[1:], " ")

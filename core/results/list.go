@@ -66,8 +66,10 @@ type Listed struct {
 	// StartedAt is the start of the earliest run, which a selection finds, or else CreatedAt.
 	StartedAt time.Time `json:"-"`
 
-	names  storename.Names
-	faults []string
+	names    storename.Names
+	faults   []string
+	settings listedSettings
+	marked   []ListedFinding // the changes within an import, in the words of its tables over time
 }
 
 // ListedFinding is the headline of an experiment's verdict, or of one workload's summary.
@@ -76,8 +78,9 @@ type ListedFinding struct {
 	Headline string `json:"headline"`
 	Invalid  string `json:"invalid,omitempty"` // the code of a warning that invalidates the finding
 
-	brief  string // replaces the headline in a list for people
-	failed int    // requests
+	brief    string // replaces the headline in a list for people
+	failed   int    // requests
+	repeated bool   // a marked change states it
 }
 
 const (
@@ -107,14 +110,27 @@ func List(ctx context.Context, from *archive.Archive, selected *selection.Expres
 		return nil, cmp.Or(err, error(&comparison.NoRuns{}))
 	}
 	list.Total = len(ids)
-	plans := &planCache{Most: 16}
-	for _, id := range slices.Backward(ids[:min(len(ids), cmp.Or(selected.Last(), limit))]) {
-		e := describe(ctx, from, id, plans)
-		if err := ctx.Err(); err != nil {
-			return nil, err
-		}
-		list.Experiments = append(list.Experiments, e)
+	ids = ids[:min(len(ids), cmp.Or(selected.Last(), limit))]
+	slices.Reverse(ids)
+	list.Experiments, err = DescribeAll(ctx, from, ids)
+	if err != nil {
+		return nil, err
 	}
+	return list, nil
+}
+
+// DescribeAll returns the entries of some experiments, whose subjects name what tells them apart. It fails only if
+// the context ends.
+func DescribeAll(ctx context.Context, from *archive.Archive, ids []int64) ([]Listed, error) {
+	plans := &planCache{Most: 16}
+	var list []Listed
+	for _, id := range ids {
+		list = append(list, describe(ctx, from, id, plans))
+		if ctx.Err() != nil {
+			return nil, ctx.Err()
+		}
+	}
+	tellApart(list)
 	return list, nil
 }
 
@@ -168,6 +184,8 @@ func (e *Listed) read(ctx context.Context, from *archive.Archive, plans *planCac
 		e.StartedAt = slices.MinFunc(runs, func(a, b record.Run) int { return a.StartedAt.Compare(b.StartedAt) }).StartedAt
 	}
 	e.describeRuns(runs)
+	e.settings = newListedSettings(runs)
+	e.addLabels(runs)
 	if slices.ContainsFunc(runs, func(r record.Run) bool { return r.Origin != nil }) {
 		return e.readImport(ctx, from, runs)
 	}
@@ -186,6 +204,7 @@ func (e *Listed) read(ctx context.Context, from *archive.Archive, plans *planCac
 		return err
 	}
 	e.describePlan(plan)
+	e.addGivenSettings(plan)
 	r := &Result{Comparison: &comparison.Comparison{}, Plan: plan}
 	if e.Runs <= mostJudgedRuns {
 		judged, err := ofRuns(ctx, from, e.ID, plan, runs)
@@ -202,48 +221,6 @@ func (e *Listed) read(ctx context.Context, from *archive.Archive, plans *planCac
 	}
 	e.takeFindings(r)
 	return e.readState(ctx, from, r, runs)
-}
-
-func (e *Listed) readImport(ctx context.Context, from *archive.Archive, runs []record.Run) error {
-	e.Kind, e.State = "import", stateImported
-	if e.Runs > mostJudgedRuns || e.Complete == 0 {
-		return nil
-	}
-	own, err := selection.Parse(fmt.Sprintf("experiment:%d", e.ID))
-	if err != nil {
-		return err
-	}
-	q := Query{Selection: own, oneImport: true}
-	for _, run := range runs {
-		q.IDs = append(q.IDs, run.ID)
-	}
-	r, err := Of(ctx, from, q)
-	if err != nil {
-		return err
-	}
-	for _, l := range r.Workloads {
-		e.Findings = append(e.Findings, importedFindings(l)...)
-	}
-	return nil
-}
-
-// importedFindings returns the changes over time within an import, or else its summary. An import can
-// hold months of results, and a summary would pool those before and after a change.
-func importedFindings(l *comparison.Workload) (findings []ListedFinding) {
-	h := l.History(0)
-	for _, c := range h.Changes {
-		findings = append(findings, ListedFinding{Workload: l.Ref(), Headline: c.Sentence})
-	}
-	for _, text := range h.Recurring {
-		findings = append(findings, ListedFinding{Workload: l.Ref(), Headline: "Bad results recur: " + text})
-	}
-	for _, text := range h.Unconfirmed {
-		findings = append(findings, ListedFinding{Workload: l.Ref(), Headline: "Too recent to tell from an outlier: " + text})
-	}
-	if summary := findingOf(l); len(h.Changes) == 0 || summary.Invalid != "" {
-		findings = append(findings, summary)
-	}
-	return findings
 }
 
 func (e *Listed) describeRuns(runs []record.Run) {

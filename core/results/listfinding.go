@@ -82,12 +82,27 @@ func highestRates(l *comparison.Workload, series []*comparison.Series) string {
 	return phrase.If(len(series) > 1, "up to ") + finding.List(rates) + " per second"
 }
 
+// ratesByStore states the highest throughput of each store. That of a mix is its total, because the mix fixes the shares.
 func ratesByStore(l *comparison.Workload) string {
-	var texts []string
+	var texts, totals []string
 	names := storename.Of(l.Runs)
-	for _, store := range selection.ValuesOf(l.Runs, "store") {
+	stores := selection.ValuesOf(l.Runs, "store")
+	isMix := len(l.Answering()) > 1 && len(l.Answering()) == len(l.Parts) && len(l.Executed()) == len(l.Parts) && !l.Grouped()
+	for _, store := range stores {
 		own := slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool { return s.Store != store })
 		texts = append(texts, names.Name(store)+": "+highestRates(l, own))
+		var values []float64
+		for _, s := range own {
+			if s.All != nil && s.All.Throughput.N > 0 {
+				values = append(values, s.All.Throughput.Value)
+			}
+		}
+		if len(values) > 0 {
+			totals = append(totals, names.Name(store)+phrase.If(len(own) > 1, " up to")+" "+format.Number(slices.Max(values)))
+		}
+	}
+	if isMix && len(totals) == len(stores) {
+		return finding.List(totals) + " requests per second"
 	}
 	return strings.Join(texts, "; ")
 }

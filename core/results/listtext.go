@@ -3,6 +3,7 @@ package results
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
@@ -18,8 +19,9 @@ func (e *Listed) Headlines() (lines []string) {
 	if len(e.Findings) == 0 && e.Complete > 0 && e.Error == "" {
 		return []string{"see " + details}
 	}
-	for i, f := range e.Findings {
-		if i >= most && len(e.Findings) > most+1 && f.Invalid == "" && f.failed == 0 {
+	findings := slices.DeleteFunc(slices.Concat(e.marked, e.Findings), func(f ListedFinding) bool { return f.repeated })
+	for i, f := range findings {
+		if i >= most && len(findings) > most+1 && f.Invalid == "" && f.failed == 0 {
 			continue
 		}
 		text := cmp.Or(f.brief, f.Headline)
@@ -31,7 +33,7 @@ func (e *Listed) Headlines() (lines []string) {
 		}
 		lines = append(lines, text)
 	}
-	if more := len(e.Findings) - len(lines); more > 0 {
+	if more := len(findings) - len(lines); more > 0 {
 		lines = append(lines, details+" has "+format.Count(more, "more finding"))
 	}
 	return lines
@@ -59,13 +61,11 @@ func (e *Listed) Progress() string {
 }
 
 // Subject says what an experiment compared, such as "lock on etcd and NATS, 1 and 3 nodes, 10 threads".
+// It ends with the labels, the given options, and the parameters that tell it from the others of its list.
 func (e *Listed) Subject() string {
-	var parts, stores, varied []string
-	for _, store := range e.Stores {
-		stores = append(stores, e.names.Name(store))
-	}
+	var parts, varied []string
 	if len(e.Stores) > 0 {
-		parts = append(parts, abridge(e.Workloads)+" on "+abridge(stores))
+		parts = append(parts, abridge(e.workloadNames())+" on "+abridge(e.storeNames()))
 	}
 	if len(e.Setups) > 1 {
 		parts = append(parts, "setups "+abridge(e.Setups))
@@ -98,7 +98,7 @@ func (e *Listed) Subject() string {
 	if len(varied) > 0 {
 		parts = append(parts, "by "+abridge(varied))
 	}
-	subject := strings.Join(parts, ", ")
+	subject := strings.Join(append(parts, e.settings.abridged()...), ", ")
 	title := e.Name
 	switch e.Kind {
 	case "benchmark", "import":

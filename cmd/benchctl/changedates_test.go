@@ -1,0 +1,117 @@
+package main
+
+import (
+	"fmt"
+	"math"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+)
+
+// plantedChanges describes one import of weekly results. An upgrade lets etcd's writes gain 45 % with 64 threads,
+// and later those of five ZooKeeper nodes lose 40 %.
+type plantedChanges struct {
+	weeks, repeats int
+	upgrade, loss  int  // the first week of each change
+	other          bool // the first week also has another workload
+}
+
+func weekStart(week int) time.Time { return time.Date(2026, 9, 7+7*week, 10, 0, 0, 0, time.UTC) }
+
+func (p plantedChanges) importInto(t *testing.T, s shell) {
+	t.Helper()
+	random := rand.New(rand.NewPCG(uint64(p.weeks), 1))
+	var b strings.Builder
+	b.WriteString("workload,store,store_version,nodes,threads,op,ops,throughput,p50_ns,p99_ns,started_at\n")
+	for i := range p.weeks * p.repeats {
+		week := i / p.repeats
+		started := weekStart(week).Add(time.Duration(i%p.repeats) * time.Minute).Format(time.RFC3339)
+		add := func(workload, store, version string, nodes, threads int, factor float64) {
+			rate := factor * 4000 * math.Exp(0.02*random.NormFloat64())
+			fmt.Fprintf(&b, "%s,%s,%s,%d,%d,put,6000,%.0f,%.0f,%.0f,%s\n", workload, store, version, nodes, threads, rate, 1e10/rate, 4e10/rate, started)
+		}
+		for _, nodes := range []int{1, 3, 5} {
+			for _, threads := range []int{16, 64} {
+				version, gain, loss := "3.5.17", 1.0, 1.0
+				if week >= p.upgrade {
+					version = "3.6.4"
+				}
+				if week >= p.upgrade && threads == 64 {
+					gain = 1.45
+				}
+				if week >= p.loss && nodes == 5 {
+					loss = 0.6
+				}
+				add("kv", "etcd", version, nodes, threads, gain)
+				add("kv", "zookeeper", "3.9.2", nodes, threads, loss)
+			}
+		}
+		if p.other && week == 0 {
+			add("other", "nats", "2.11", 1, 1, 1)
+		}
+	}
+	orFatal(t, os.WriteFile(filepath.Join(s.dir, "weeks.csv"), []byte(b.String()), 0o600))
+	s.must(t, "benchctl import weeks.csv")
+}
+
+func TestLawAChangeHasOneDateAndOneSentence(t *testing.T) {
+	t.Parallel()
+	testenv.Slow(t)
+	datesOfChanges := regexp.MustCompile(`(?:That was on|since) (\d+ \w+ 2026)|(\d+ \w+ 2026): \w+ of`)
+	for name, p := range map[string]plantedChanges{
+		"both analyses find both":  {weeks: 10, repeats: 1, upgrade: 5, loss: 7},
+		"one change is recent":     {weeks: 12, repeats: 3, upgrade: 4, loss: 10},
+		"too short for the search": {weeks: 5, repeats: 3, upgrade: 2, loss: 4, other: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := historyShell(t)
+			s.env = append(s.env, "TZ=UTC")
+			p.importInto(t, s)
+			want := []string{weekStart(p.loss).Format("2 Jan 2006"), weekStart(p.upgrade).Format("2 Jan 2006")}
+			for _, command := range []string{"history", "history --format markdown", "experiments"} {
+				text := s.unwrapped(t, command)
+				var got []string
+				for _, match := range datesOfChanges.FindAllStringSubmatch(text, -1) {
+					got = append(got, match[1]+match[2])
+				}
+				if !slices.Equal(got, want) || strings.Contains(text, "Too few results") || strings.Contains(text, "Too recent") {
+					t.Errorf("%s states changes on %q, want %q without a denial:\n%s", command, got, want, text)
+				}
+			}
+			rows := regexp.MustCompile(`\d × \d+ `)
+			for command, want := range map[string]int{"history": 5, "history --notes": 12} {
+				text := s.must(t, "benchctl "+command)
+				if got := len(rows.FindAllString(text, -1)); got != want {
+					t.Errorf("%s has %d rows, want %d:\n%s", command, got, want, text)
+				}
+			}
+		})
+	}
+}
+
+// The tables have no median, so only the search can state its change.
+func TestHistoryListsAChangeThatNoTableHas(t *testing.T) {
+	t.Parallel()
+	s := historyShell(t)
+	s.importNights(t, "", []string{"p50_ns"}, func(night int) []string {
+		median := 2_000_000 + night*7%5*10_001
+		if night >= 6 {
+			median *= 2
+		}
+		return []string{fmt.Sprint(median)}
+	})
+	for _, command := range []string{"history", "experiments"} {
+		text := s.unwrapped(t, command)
+		expectMentions(t, text, "7 Nov 2026: p50 of set rose", "That was on 13 Nov 2026")
+		if strings.Contains(text, "p99 of set rose") {
+			t.Errorf("%s repeats the table's change:\n%s", command, text)
+		}
+	}
+}

@@ -1,0 +1,107 @@
+package results
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
+)
+
+// This file finds what a list says about an import. An import can hold months of results, and a summary would
+// pool those before and after a change, so its changes come first.
+
+func (e *Listed) readImport(ctx context.Context, from *archive.Archive, runs []record.Run) error {
+	e.Kind, e.State = "import", stateImported
+	if e.Runs > mostJudgedRuns || e.Complete == 0 {
+		return nil
+	}
+	own, err := selection.Parse(fmt.Sprintf("experiment:%d", e.ID))
+	if err != nil {
+		return err
+	}
+	q := Query{Selection: own, oneImport: true}
+	for _, run := range runs {
+		q.IDs = append(q.IDs, run.ID)
+	}
+	r, err := Of(ctx, from, q)
+	if err != nil {
+		return err
+	}
+	if !hasSeveralSessions(runs) {
+		for _, l := range r.Workloads {
+			e.addImportedFindings(l.History(0), []*comparison.Workload{l})
+		}
+		return nil
+	}
+	// The summary rests only on the newest runs, so the changes need all runs again, as `history` reads them.
+	h, err := HistoryOf(ctx, from, own, comparison.Criteria{})
+	if err != nil {
+		return err
+	}
+	e.addImportedFindings(h.History, r.Workloads)
+	return nil
+}
+
+func hasSeveralSessions(runs []record.Run) bool {
+	var starts []time.Time
+	for _, r := range runs {
+		starts = append(starts, r.StartedAt)
+	}
+	slices.SortFunc(starts, time.Time.Compare)
+	for i := 1; i < len(starts); i++ {
+		if history.StartsSession(starts[i-1], starts[i]) {
+			return true
+		}
+	}
+	return false
+}
+
+// addImportedFindings adds the changes of a history, and the summary of each workload that has none.
+func (e *Listed) addImportedFindings(h *comparison.History, workloads []*comparison.Workload) {
+	tables := overtime.TablesOf(h.OverTime)
+	for _, t := range tables {
+		for _, o := range t.Comparisons {
+			if o.Marked() {
+				e.marked = append(e.marked, ListedFinding{Workload: t.Workload, Headline: o.Sentence})
+			}
+		}
+	}
+	searched := history.FindingsIn(h)
+	digest := overtime.DigestOf(tables, searched)
+	changed := map[string]bool{}
+	for i, c := range searched.Changes {
+		lead := c.Effects[0].Typical
+		changed[lead.Line.Series.Workload] = true
+		e.Findings = append(e.Findings, ListedFinding{Workload: refAt(lead), Headline: c.Sentence, repeated: slices.Contains(digest.StatedChanges, i)})
+	}
+	only := ""
+	if len(workloads) == 1 { // otherwise the text names its workload
+		only = workloads[0].Ref()
+	}
+	for _, text := range h.Recurring {
+		e.Findings = append(e.Findings, ListedFinding{Workload: only, Headline: "Bad results recur: " + text})
+	}
+	for i, effect := range searched.Recent {
+		text := "Too recent to tell from an outlier: " + h.Unconfirmed[i]
+		e.Findings = append(e.Findings, ListedFinding{Workload: refAt(effect.Typical), Headline: text, repeated: slices.Contains(digest.StatedRecent, i)})
+	}
+	for _, l := range workloads {
+		summary := findingOf(l)
+		if !changed[l.Name] || summary.Invalid != "" {
+			e.Findings = append(e.Findings, summary)
+		}
+	}
+}
+
+// refAt returns the workload of the first result after a shift, as name@version.
+func refAt(s *history.Shift) string {
+	run := s.Line.Series.Points[s.At].Runs[0]
+	return fmt.Sprintf("%s@%d", run.Workload, run.WorkloadVersion)
+}
