@@ -151,6 +151,7 @@ func TestEveryFieldIsStored(t *testing.T) {
 		}
 	})
 	kept(t, experimentTable, "order by id", func(e *archivedExperiment) {
+		e.Note = "" // stored in benchctl_notes: see TestSetNote
 		if full(e.ID) {
 			e.owner, e.extension = `{"pid":1}`, `{"first":1}`
 			return
