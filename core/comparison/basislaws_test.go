@@ -1,6 +1,7 @@
 package comparison_test
 
 import (
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -104,7 +105,7 @@ func TestBasisOfSeparateCommands(t *testing.T) {
 		"an option":                   {grown, "option.batch", []int64{2, 8}, 4},
 		"an option with labels":       {grown, "option.sync", []int64{5, 6}, 8},
 		"a label":                     {grown, "label.change", []int64{5, 6}, 8},
-		"the cluster size":            {grown, "nodes", []int64{1, 2, 4, 9}, 8},
+		"the cluster size":            {grown, "nodes", []int64{1, 4, 9}, 6},
 		"a loop":                      {loop, "", []int64{1, 2, 3}, 18},
 		"a loop by threads":           {loop, "threads", []int64{1, 2, 3}, 18},
 		"a loop by store":             {loop, "store", []int64{1, 2, 3}, 18},
@@ -143,6 +144,74 @@ func TestLawVariationsNeverJoinASweep(t *testing.T) {
 		got := experimentsIn(comparisontest.Workload(t, inOrder(plans...)).Basis("threads"))
 		if !slices.Equal(got, want) {
 			r.Fatalf("the sweep has the experiments %v, want %v", got, want)
+		}
+	})
+}
+
+// drawPoints draws commands with 4 threads that compare stores or cluster sizes. None repeats a command of the stores a and b.
+func drawPoints(r *rapid.T, stores ...string) []plan {
+	return rapid.SliceOfN(rapid.Custom(func(r *rapid.T) plan {
+		p := command(rapid.SampledFrom(stores).Draw(r, "stores"), rapid.IntRange(1, 6).Draw(r, "repeats"), []int{4})
+		p.nodes = rapid.SampledFrom([][]int{{3}, {1, 3}}).Draw(r, "nodes")
+		return p
+	}), 1, 4).Draw(r, "points")
+}
+
+func TestLawOneValueOfAnAxisNeverJoinsItsSweep(t *testing.T) {
+	lawtest.Check(t, 60, func(r *rapid.T) {
+		repeats := rapid.IntRange(1, 6).Draw(r, "repeats of the sweep")
+		plans := drawPoints(r, "a", "ac", "abc", "bc")
+		var sweep []plan
+		for _, threads := range rapid.SampledFrom([][][]int{{{1, 4, 16}}, {{1, 4}}, {{1}, {4}, {16}}}).Draw(r, "loop") {
+			sweep = append(sweep, command("ab", repeats, threads))
+		}
+		at := rapid.IntRange(0, len(plans)).Draw(r, "position")
+		var want []int64
+		for i := range sweep {
+			want = append(want, int64(at+i+1))
+		}
+		l := comparisontest.Workload(t, inOrder(slices.Insert(plans, at, sweep...)...)).Basis("threads")
+		if got := experimentsIn(l); !slices.Equal(got, want) || len(l.Runs) != len(inOrder(sweep...)) {
+			r.Fatalf("the sweep has %d runs of the experiments %v, want all of %v", len(l.Runs), got, want)
+		}
+	})
+}
+
+func TestLawClusterSizesComeFromTheirSweep(t *testing.T) {
+	lawtest.Check(t, 40, func(r *rapid.T) {
+		plans := []plan{command("ab", rapid.IntRange(1, 6).Draw(r, "repeats of threads"), []int{1, 4, 16}), command("abc", 4, []int{4})}
+		sizes := command("ac", rapid.IntRange(1, 6).Draw(r, "repeats of sizes"), []int{4})
+		sizes.nodes = []int{1, 3}
+		at := rapid.IntRange(0, len(plans)).Draw(r, "position")
+		l := comparisontest.Workload(t, inOrder(slices.Insert(plans, at, sizes)...)).Basis("nodes")
+		if got := experimentsIn(l); !slices.Equal(got, []int64{int64(at + 1)}) || len(l.Runs) != 4*sizes.repeats {
+			r.Fatalf("the sweep has %d runs of the experiments %v, want all of %d", len(l.Runs), got, at+1)
+		}
+	})
+}
+
+func TestLawATryOutIsComparedWithTheBestMeasuredBaseline(t *testing.T) {
+	lawtest.Check(t, 40, func(r *rapid.T) {
+		setting := rapid.SampledFrom([]string{"option.sync=false", "param.size=2"}).Draw(r, "setting")
+		sizes := command("a", 1, []int{4})
+		sizes.nodes = []int{1, 3}
+		commands := map[string]plan{
+			"threads":  command("a", 1, []int{1, 4, 16}),
+			"sizes":    sizes,
+			"try-out":  command("a", 1, []int{4}, setting),
+			"repeated": command("a", rapid.IntRange(2, 6).Draw(r, "repeats"), []int{4}),
+		}
+		var plans []plan
+		var want []int64
+		for i, name := range rapid.Permutation(slices.Sorted(maps.Keys(commands))).Draw(r, "order") {
+			plans = append(plans, commands[name])
+			if name == "try-out" || name == "repeated" {
+				want = append(want, int64(i+1))
+			}
+		}
+		key, _, _ := strings.Cut(setting, "=")
+		if got := experimentsIn(comparisontest.Workload(t, inOrder(plans...)).Basis(key)); !slices.Equal(got, want) {
+			r.Fatalf("the comparison has the experiments %v, want %v", got, want)
 		}
 	})
 }

@@ -82,10 +82,11 @@ type Candidates struct {
 	comparisons []Choice
 	changes     []Change
 
-	byStore bool           // the question compares stores
-	axes    []int          // the other keys that it compares
-	tryOuts map[*pool]bool // they never join a sweep
-	demoted map[*pool]bool // the try-outs that come after all sweeps
+	byStore bool             // the question compares stores
+	axes    []int            // the other keys that it compares
+	shapes  map[*pool]string // empty without axes
+	tryOuts map[*pool]bool   // they never join a sweep
+	demoted map[*pool]bool   // the try-outs that come after all sweeps
 }
 
 // New groups experiments.
@@ -122,6 +123,7 @@ func (c *Candidates) by(keys []string) *Candidates {
 	} else if len(other.axes) == 0 && (!other.byStore || c.asksForStores()) {
 		return c
 	}
+	other.findShapes()
 	other.dropSuperseded()
 	other.combine()
 	return &other
@@ -145,7 +147,7 @@ func (c *Candidates) Choose(q Question) Choice {
 		return c.listed()
 	}
 	wanted := c.wantedBy(q)
-	return c.complete(c.along(c.first(q, wanted)), wanted)
+	return c.bestMeasured(c.complete(c.along(c.first(q, wanted)), wanted))
 }
 
 func (c *Candidates) first(q Question, wanted []wish) Choice {

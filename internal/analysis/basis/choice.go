@@ -93,8 +93,12 @@ func (c *Candidates) combine() {
 		}
 		c.comparisons = append(c.comparisons, own)
 	}
-	for i, choice := range c.comparisons {
-		c.comparisons[i] = c.firstOfEach(choice)
+	for i := 0; i < len(c.comparisons); i++ {
+		lines, rest := c.wholeLines(c.comparisons[i])
+		c.comparisons[i] = c.firstOfEach(lines)
+		if len(rest) > 0 {
+			c.comparisons = append(c.comparisons, rest)
+		}
 	}
 	c.sortComparisons()
 }

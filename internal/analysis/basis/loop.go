@@ -35,13 +35,6 @@ func (c *Candidates) commands() []*command {
 	var commands []*command
 	for _, p := range c.pools {
 		own := &command{pool: p, variant: c.describe(p, variant)}
-		values := c.setups.distinct(choiceOf(p), variant)
-		for _, other := range c.pools {
-			if len(values) > 1 && len(other.setups) > len(values) && includes(c.setups.distinct(choiceOf(other), variant), values) {
-				values = c.setups.distinct(choiceOf(other), variant) // a part of a parameter's sweep extends that sweep
-				own.variant = sorted(values)
-			}
-		}
 		tooShort := !p.weight.repeated && (decided[own.variant] || !p.weight.measured)
 		own.quality = fmt.Sprint(p.weight.valid, p.weight.measured, tooShort, c.tryOuts[p])
 		own.class = own.quality + c.describe(p, conditions)
@@ -140,59 +133,4 @@ func addAll(sets map[string]map[string]bool, name string, values map[string]bool
 		sets[name] = map[string]bool{}
 	}
 	maps.Copy(sets[name], values)
-}
-
-// along keeps the runs of separate commands that differ only in the question's axes. If there are none, the runs may
-// also differ in other options, and then in the values of their labels, which often name the change.
-func (c *Candidates) along(choice Choice) Choice {
-	if len(c.axes) == 0 {
-		return choice
-	}
-	isUnlabelled := func(m member) bool { return c.setups.labelsOf(m.setup(), nil) == c.setups.labelsOf(m.setup(), c.axes) }
-	labelled := slices.DeleteFunc(slices.Clone(choice), isUnlabelled)
-	if len(c.setups.distinct(labelled, c.axes)) > 1 {
-		choice = labelled
-	}
-	cases := c.setups.independentOf(c.axes)
-	strict := slices.Clone(cases)
-	for key, name := range c.setups.Keys {
-		isOption := strings.HasPrefix(name, selection.OptionPrefix) && !NamesBuild(name)
-		if isOption && !slices.Contains(c.axes, key) && len(labelled) == 0 {
-			strict = append(strict, key)
-		}
-	}
-	loose := slices.DeleteFunc(slices.Clone(cases), func(key int) bool { return isLabel(c.setups.Keys[key]) })
-	for _, keys := range [][]int{strict, cases, loose} {
-		keys = slices.DeleteFunc(slices.Clone(keys), func(key int) bool { return c.setups.Keys[key] == selection.Paired })
-		lineOf := func(m member) string { return c.setups.project(m.setup(), keys) + c.setups.labelsOf(m.setup(), c.axes) }
-		lines := map[string]map[string]bool{}
-		sweeps := map[*pool]map[string]bool{}
-		for _, m := range choice {
-			addAll(lines, lineOf(m), map[string]bool{c.setups.project(m.setup(), c.axes): true})
-			if sweeps[m.pool] == nil {
-				sweeps[m.pool] = c.setups.distinct(choiceOf(m.pool), c.axes)
-			}
-		}
-		kept := slices.DeleteFunc(slices.Clone(choice), func(m member) bool { return len(lines[lineOf(m)]) < 2 && len(sweeps[m.pool]) < 2 })
-		if len(kept) > 0 {
-			return c.withOtherStores(kept, choice)
-		}
-	}
-	return choice
-}
-
-// withOtherStores adds to a sweep of threads or nodes the stores that a choice has at only one of its points.
-func (c *Candidates) withOtherStores(sweep, choice Choice) Choice {
-	store := c.setups.indexes(storeKey)
-	if !slices.Contains(c.setups.indexes("nodes", "threads"), c.axes[0]) {
-		return sweep
-	}
-	cases := c.setups.independentOf(store)
-	stores, points := c.setups.distinct(sweep, store), c.setups.distinct(sweep, cases)
-	for _, m := range choice {
-		if !stores[c.setups.project(m.setup(), store)] && points[c.setups.project(m.setup(), cases)] {
-			sweep = append(sweep, m)
-		}
-	}
-	return sweep
 }

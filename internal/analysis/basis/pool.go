@@ -183,7 +183,8 @@ func (c *Candidates) dropSuperseded() {
 		}
 		superseded := !c.request.Listed
 		supersedes := func(other *pool) bool {
-			return newerPoolFirst(other, p) <= 0 && p.yieldsTo(other) && (other.repeats() >= p.repeats() || other.weight.grade() > p.weight.grade())
+			canReplace := newerPoolFirst(other, p) <= 0 && p.yieldsTo(other) && c.shapes[other] == c.shapes[p]
+			return canReplace && (other.repeats() >= p.repeats() || other.weight.grade() > p.weight.grade())
 		}
 		for _, slot := range c.slots(p) {
 			if !slices.ContainsFunc(measured[slot], supersedes) {

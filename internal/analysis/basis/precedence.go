@@ -18,7 +18,7 @@ func (c *Candidates) sortComparisons() {
 	oldestFirst := slices.SortedStableFunc(slices.Values(c.comparisons), func(a, b Choice) int {
 		return newerFirst(b[0].experiments[0], a[0].experiments[0])
 	})
-	sizes := map[*pool]int{}
+	sizes := map[member]int{}
 	byMainSetup := map[string]int{}
 	for _, choice := range oldestFirst {
 		size := len(c.setups.distinct(choice, cases))
@@ -29,10 +29,10 @@ func (c *Candidates) sortComparisons() {
 			}
 			byMainSetup[c.setups.project(c.setups.mainOf(choice), lasting)] = size
 		}
-		sizes[choice[0].pool] = size
+		sizes[choice[0]] = size
 	}
 	slices.SortStableFunc(c.comparisons, func(a, b Choice) int {
-		return cmp.Or(c.demotion(a[0].pool)-c.demotion(b[0].pool), b[0].weight.grade()-a[0].weight.grade(), sizes[b[0].pool]-sizes[a[0].pool])
+		return cmp.Or(c.demotion(a[0].pool)-c.demotion(b[0].pool), b[0].weight.grade()-a[0].weight.grade(), sizes[b[0]]-sizes[a[0]])
 	})
 }
 

@@ -63,7 +63,7 @@ func (c *Candidates) findTryOuts() {
 	swept := map[string]bool{}
 	for _, e := range extents {
 		triesOut := func(sweep extent) bool {
-			return e.triesOut(sweep) && (len(c.axes) == 0 || c.variesAxes(sweep.pool) || overlap(e.slots, sweep.slots))
+			return e.triesOut(sweep) && (len(c.axes) == 0 || c.variesAxes(sweep.pool))
 		}
 		c.tryOuts[e.pool] = slices.ContainsFunc(extents, triesOut) || e.followsLoop(extents)
 		if !c.tryOuts[e.pool] {
