@@ -91,6 +91,16 @@ func (c *Candidates) bestMeasured(choice Choice) Choice {
 	return choice
 }
 
+// onLinesOf returns those of some added runs that agree with a choice in the keys, apart from the axes, or else all.
+func (c *Candidates) onLinesOf(choice, added Choice, keys []int) Choice {
+	keys = slices.DeleteFunc(slices.Clone(keys), func(key int) bool { return slices.Contains(c.axes, key) })
+	lines := c.setups.distinct(choice, keys)
+	if len(c.axes) == 0 || !overlap(lines, c.setups.distinct(added, keys)) {
+		return added
+	}
+	return slices.DeleteFunc(slices.Clone(added), func(m member) bool { return !lines[c.setups.project(m.setup(), keys)] })
+}
+
 // along keeps the runs of separate commands that differ only in the question's axes. If there are none, the runs may
 // also differ in other options, then in the values of their labels, which often name the change, and last in any label.
 func (c *Candidates) along(choice Choice) Choice {

@@ -203,6 +203,7 @@ func (c *Candidates) complete(choice Choice, wanted []wish) Choice {
 					return has[value] || !w.values[value]
 				})
 				if anySettings || overlap(c.setups.distinct(missing, cases), measured) {
+					missing = c.onLinesOf(choice, missing, cases)
 					choice = append(choice, missing...)
 					maps.Copy(has, c.setups.distinct(missing, w.keys))
 				}
