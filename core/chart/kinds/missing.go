@@ -42,14 +42,24 @@ func (m *missing) add(l *comparison.Workload, f workload.Figure, of comparison.P
 // addSparse records a percentile that is drawn for a part, if some series has too few samples
 // for it.
 func (m *missing) addSparse(l *comparison.Workload, f workload.Figure, of comparison.Part) {
-	lacks := func(s *comparison.Series) bool {
-		o := s.Operation(of)
-		return o != nil && o.Succeeded() && s.Phase(of.Phase).Searches == 0 && s.Answer(f, of).N == 0 &&
-			!slices.ContainsFunc(o.Rows, func(r *comparison.Row) bool { return r.Origin != nil })
-	}
+	lacks := func(s *comparison.Series) bool { return hasSamples(s, of) && s.Answer(f, of).N == 0 }
 	if f.OfLatency() && !slices.Contains(m.sparse, shortLabel(f)) && slices.ContainsFunc(l.Series, lacks) {
 		m.sparse = append(m.sparse, shortLabel(f))
 	}
+}
+
+// hasSamples reports whether benchctl measured latencies of a part, so that only their number can prevent a percentile.
+func hasSamples(s *comparison.Series, of comparison.Part) bool {
+	o := s.Operation(of)
+	isImported := func(r *comparison.Row) bool { return r.Origin != nil }
+	return o != nil && o.Succeeded() && s.Phase(of.Phase).Searches == 0 && !slices.ContainsFunc(o.Rows, isImported)
+}
+
+const tooFewSamples = "too few samples"
+
+// isSparse reports whether a series, which may be nil, lacks a value because it has too few samples.
+func (v panelValues) isSparse(s *comparison.Series) bool {
+	return v.latency && s != nil && v.of(s).N == 0 && !slices.ContainsFunc(v.parts, func(p comparison.Part) bool { return !hasSamples(s, p) })
 }
 
 // latency records that no series has the named latency result for a part.

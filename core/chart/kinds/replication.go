@@ -92,6 +92,9 @@ func (b *briefing) addSizes(f *chart.Figure, over lines, of workload.Figure, pan
 		for i, line := range over.placed(b.shown) {
 			for size, s := range line {
 				remark := phrase.If(s != nil && values.combined && b.source.disagrees(s), operationsDiffer)
+				if remark == "" && values.isSparse(s) {
+					remark = tooFewSamples
+				}
 				addBar(&bars, i, estimates[i][size], remark, values.trouble(s))
 			}
 		}

@@ -151,6 +151,8 @@ func (b *briefing) addRow(bars *chart.Bars, rows setupRows, row int, values pane
 			remark = "no result"
 		case values.combined && b.source.disagrees(s):
 			remark = operationsDiffer
+		case values.isSparse(s):
+			remark = tooFewSamples
 		case store >= 0 && result.SetsApart(store):
 			remark = "not like for like"
 		}

@@ -32,6 +32,7 @@ type storeResults struct {
 type panelValues struct {
 	combined bool // a value stands for several operations that agree
 	marked   bool // an earlier row has the marks of the same requests
+	latency  bool // the values are latencies, which need enough samples
 	of       func(*comparison.Series) stats.Estimate
 	parts    []comparison.Part // that each value is of, or is combined from
 }
@@ -118,7 +119,8 @@ func (v *setupValues) split(slide, shown []*comparison.Series, of workload.Figur
 	if ranked && len(slide) > 0 && !slices.ContainsFunc(slide, v.disagrees) {
 		v.combined = append(v.combined, of)
 		parts := partsOfResult(v.bySeries[slide[0].Name].results[0])
-		panels = []panelValues{{combined: true, parts: parts, of: func(s *comparison.Series) stats.Estimate { return v.overall(s, of) }}}
+		value := func(s *comparison.Series) stats.Estimate { return v.overall(s, of) }
+		panels = []panelValues{{combined: true, latency: of.OfLatency(), parts: parts, of: value}}
 		if !slices.ContainsFunc(shown, v.disagrees) {
 			return panels
 		}
@@ -129,7 +131,8 @@ func (v *setupValues) split(slide, shown []*comparison.Series, of workload.Figur
 // separately returns a panel for each part.
 func (v *setupValues) separately(of workload.Figure, parts []comparison.Part) (panels []panelValues) {
 	for _, part := range parts {
-		panels = append(panels, panelValues{parts: answered(of, part), of: func(s *comparison.Series) stats.Estimate { return v.ofPart(s, of, part) }})
+		value := func(s *comparison.Series) stats.Estimate { return v.ofPart(s, of, part) }
+		panels = append(panels, panelValues{latency: of.OfLatency(), parts: answered(of, part), of: value})
 	}
 	return panels
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
@@ -210,7 +211,8 @@ func (b *briefing) nameOperations(of workload.Figure, parts []comparison.Part) (
 	}
 	for _, p := range all {
 		covers := func(own comparison.Part) bool {
-			return own.Phase == p.Phase && (own.Group == "" || own.Group == p.Group) && (own.Op == p.Op || own.Op == "" && p.Op != sample.OpWatch.String())
+			ofPhase := own.Op == "" || metric.Of(of).Scope == metric.Phase
+			return own.Phase == p.Phase && (own.Group == "" || own.Group == p.Group) && (own.Op == p.Op || ofPhase && p.Op != sample.OpWatch.String())
 		}
 		access := accessOf(p.Op)
 		alike := func(other comparison.Part) bool { return other != p && accessOf(other.Op) == access }
