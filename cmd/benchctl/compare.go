@@ -285,8 +285,16 @@ func (a *app) compare(ctx context.Context, q results.Query, args []string, f com
 		return a.explainNoRuns(ctx, from, asRequireError(err))
 	}
 	again := q
-	again.Versus = relevance.EarlierSide(q, r)
-	if again.Versus != "" && !f.asJSON {
+	again.Versus, err = relevance.Baseline(ctx, from, q, r)
+	if err != nil {
+		return err
+	}
+	switch {
+	case again.Versus == "" || f.asJSON:
+	case len(q.Criteria.Thresholds) > 0: // a gate's baseline must not depend on dates
+		const swapped = "the gate's baseline is %[1]s, so every change is from %[1]s to the other side: add --vs %[2]s to start from %[2]s"
+		report.Notes(a.stderr, "!", []string{fmt.Sprintf(swapped, r.Differences[0].Sides[0].Name, again.Versus)})
+	default:
 		r, err = results.Of(ctx, from, again)
 		if err != nil {
 			return err
@@ -314,6 +322,14 @@ func (a *app) compare(ctx context.Context, q results.Query, args []string, f com
 		if !a.allNotes {
 			report.Notes(a.stderr, "!", screens.Focus(ctx, from, q, r))
 			relevance.OmitUnused(r)
+		}
+		var experiments []int64
+		experiments, err = from.NewestExperiments(ctx)
+		if err != nil {
+			return err
+		}
+		if len(experiments) > len(r.Experiments()) {
+			screens.NameExperiments(q, r)
 		}
 		page := a.page(wantsTables)
 		if !wantsTables && q.Versus == "" && screens.IsOneTable(r) {

@@ -142,6 +142,10 @@ func (p plainScreen) optionChanges() document.Block {
 	return document.Compact{t.build(rows, "", t.nameResult).unsplit(), t.describeRows(rows, &finding.Summary{})}
 }
 
+const pairsRuns = "A change pairs the runs of each repeat, so it can differ from the values' ratio."
+
+func isPaired(c comparison.Compared) bool { return c.Difference.Paired && c.Difference.A > 1 }
+
 // unsplit is like [Table.whole], in both formats.
 func (t Table) unsplit() document.Block {
 	return document.Alternative{Text: t.whole(), Markdown: t.withIntervalsJoined(false)}
@@ -229,7 +233,7 @@ func (t changeTable) describeRows(rows []metricRow, found *finding.Summary) docu
 	case slices.ContainsFunc(t.Sides[1:], func(side *comparison.Side) bool { return side.Blocks == 0 }):
 		order = "The sides ran one after the other, so the machine may have drifted."
 	case paired:
-		order = "A change pairs the runs of each repeat, so it can differ from the values' ratio."
+		order = pairsRuns
 	}
 	lines := document.Sentences{text, limits, order}
 	if stopping := found.Stopping; stopping != nil {

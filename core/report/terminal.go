@@ -313,6 +313,9 @@ func (t Terminal) differences(all []*comparison.Differences, c *comparison.Compa
 			block := changes.ofMetric(table).keyedBlock(keys)
 			section.Add(optionalTable(rankTable, document.Document{document.Caption{Title: table.Name, Rest: ": " + table.Help}, block}))
 		}
+		if slices.ContainsFunc(d.Compared(), isPaired) {
+			section.Add(optionalTable(rankTable, document.Paragraph(pairsRuns)))
+		}
 		doc.Add(workloadSection(summary, len(all) > 1, section))
 	}
 	if notes != nil {

@@ -32,6 +32,20 @@ func (e ExperimentRuns) String() string {
 	return format.Count(e.Runs, "run") + " of " + NameExperiments(e.Experiments)
 }
 
+// besides describes omitted runs, and says which of their experiments are partly used.
+func (e ExperimentRuns) besides(used []int64) string {
+	isUsed := func(id int64) bool { return slices.Contains(used, id) }
+	whole := slices.DeleteFunc(slices.Clone(e.Experiments), isUsed)
+	partly := slices.DeleteFunc(slices.Clone(e.Experiments), func(id int64) bool { return !isUsed(id) })
+	switch {
+	case len(partly) == 0:
+		return e.String()
+	case len(whole) == 0:
+		return format.Count(e.Runs, "other run") + " of " + NameExperiments(partly)
+	}
+	return ExperimentRuns{whole, e.Runs}.String() + " and the rest of " + NameExperiments(partly)
+}
+
 // NameExperiments lists a few experiments, and counts more.
 func NameExperiments(experiments []int64) string {
 	const most = 4
@@ -69,17 +83,21 @@ func (b Basis) describeRuns() string {
 	if b.Omitted.Runs == 0 && len(b.Rebuilt) == 0 {
 		return ""
 	}
+	if b.Omitted.Runs == 0 {
+		return b.DescribeUsed()
+	}
+	stores := textIf(len(b.Stores) > 0, ", including all runs of "+listOrCount(b.Stores, "store"))
+	return fmt.Sprintf("%s Left out: %s%s; see `%s`.", b.DescribeUsed(), b.Omitted.besides(b.Used.Experiments), stores, rerun.Look(b.Omitted.Experiments))
+}
+
+// DescribeUsed returns a sentence that names the used runs.
+func (b Basis) DescribeUsed() string {
 	when := calendar.Local(b.From).Format(time.DateOnly)
 	if until := calendar.Local(b.Until).Format(time.DateOnly); until != when {
 		when += " to " + until
 	}
 	rebuilt := textIf(len(b.Rebuilt) > 0, ", with several plugin builds for "+List(labels(b.Rebuilt)))
-	used := fmt.Sprintf("Based on %s (%s)%s.", b.Used, when, rebuilt)
-	if b.Omitted.Runs == 0 {
-		return used
-	}
-	stores := textIf(len(b.Stores) > 0, ", including all runs of "+listOrCount(b.Stores, "store"))
-	return fmt.Sprintf("%s Left out: %s%s; see `%s`.", used, b.Omitted, stores, rerun.Look(b.Omitted.Experiments))
+	return fmt.Sprintf("Based on %s (%s)%s.", b.Used, when, rebuilt)
 }
 
 func listOrCount(names []string, noun string) string {
@@ -93,18 +111,19 @@ func listOrCount(names []string, noun string) string {
 // Omitted lists the selected results that a short answer does not show.
 type Omitted struct {
 	Runs      ExperimentRuns // of the shown workload
+	Used      []int64        // the experiments that are shown
 	Workloads []string
 	Changes   bool // the results changed over time
 }
 
 // Sentence returns one line that ends with the flag that shows everything, or "" if nothing is omitted.
 func (o Omitted) Sentence(flag string) string {
-	const mostNamed = 2
+	const mostNamed = 4
 	workloads := List(o.Workloads)
 	if len(o.Workloads) > mostNamed {
 		workloads = format.Count(len(o.Workloads), "other workload")
 	}
-	text := join(", and ", textIf(o.Runs.Runs > 0, o.Runs.String()), workloads)
+	text := join(", and ", textIf(o.Runs.Runs > 0, o.Runs.besides(o.Used)), workloads)
 	text = join("; ", text, textIf(o.Changes, "changes over time"))
 	return textIf(text != "", "Not shown: "+text+" ("+flag+").")
 }

@@ -1,6 +1,7 @@
 package plotting_test
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"path/filepath"
@@ -22,6 +23,7 @@ import (
 	"github.com/benchctl/benchctl/internal/commands/plotting"
 	"github.com/benchctl/benchctl/internal/commands/relevance"
 	"github.com/benchctl/benchctl/internal/testing/lawtest"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // command describes an experiment. Each letter of `stores` is a store, and `version` is that of the store a.
@@ -64,7 +66,7 @@ func grow(t *testing.T, commands []command) *archive.Archive {
 		if err != nil {
 			t.Fatal(err)
 		}
-		_, err = into.Import(t.Context(), "benchctl import a.csv", runs)
+		_, err = into.Import(t.Context(), "benchctl import a.csv"+phrase.If(c.label != "", " --label change="+c.label), runs)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -223,11 +225,26 @@ func TestEarlierLabelIsTheBaseline(t *testing.T) {
 	})
 	q := results.Query{Selection: parse(t, ""), By: []string{"label.change"}}
 	r, _ := answered(t, from, q)
-	if got := relevance.EarlierSide(q, r); got != "before" {
-		t.Errorf("the baseline is %q, want before", got)
+	got, err := relevance.Baseline(t.Context(), from, q, r)
+	if err != nil || got != "before" {
+		t.Errorf("the baseline is %q (%v), want before", got, err)
 	}
 	relevance.OmitUnused(r)
 	if got := len(r.Differences[0].Workload.Runs); got != 4 {
 		t.Errorf("the tables have %d runs, want the 4 with one thread", got)
+	}
+}
+
+func TestDefaultIsTheBaselineEvenIfItRanLater(t *testing.T) {
+	from := grow(t, []command{
+		{workload: "kv", stores: "a", threads: []int{1}, repeats: 2, speed: 1, label: "all"},
+		{workload: "kv", stores: "a", threads: []int{1}, repeats: 2, speed: 2},
+	})
+	q := results.Query{Selection: parse(t, ""), By: []string{"label.change"}}
+	r, _ := answered(t, from, q)
+	got, err := relevance.Baseline(t.Context(), from, q, r)
+	got = cmp.Or(got, r.Differences[0].Sides[0].Name)
+	if err != nil || got != "none" {
+		t.Errorf("the baseline is %q (%v), want none", got, err)
 	}
 }

@@ -2,41 +2,77 @@ package relevance
 
 import (
 	"cmp"
+	"context"
+	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/selection"
 )
 
-// EarlierSide returns the value that was measured first, if separate commands changed the option, variable or label
-// that a query compares by. It returns "" if the baseline should stay: a gate's must not depend on dates.
-func EarlierSide(q results.Query, r *results.Result) string {
-	if len(q.By) != 1 || q.Versus != "" || len(q.Criteria.Thresholds) > 0 || len(r.Differences) == 0 {
-		return ""
+// Baseline returns the side that should come first in a comparison by an option, a variable or a label. It returns ""
+// if that side comes first already.
+func Baseline(ctx context.Context, from *archive.Archive, q results.Query, r *results.Result) (string, error) {
+	if len(q.By) != 1 || q.Versus != "" || len(r.Differences) == 0 {
+		return "", nil
 	}
 	key := q.By[0]
 	hasPrefix := func(prefix string) bool { return strings.HasPrefix(key, prefix) }
 	if !slices.ContainsFunc([]string{selection.OptionPrefix, selection.EnvPrefix, selection.LabelPrefix}, hasPrefix) {
-		return ""
+		return "", nil
 	}
 	used := r.Differences[0].Summarize().Differences
 	if used == nil {
-		return ""
+		return "", nil
 	}
-	sweeps := func(g selection.Group[*comparison.Run]) bool { return selection.Varies(g.Rows, key) }
-	if slices.ContainsFunc(selection.GroupBy(used.Workload.Runs, "experiment"), sweeps) {
-		return ""
+	name, err := firstValue(ctx, from, used.Workload.Runs, key)
+	if err != nil {
+		return "", err
 	}
-	first := slices.MinFunc(used.Workload.Runs, func(a, b *comparison.Run) int { return a.StartedAt.Compare(b.StartedAt) })
-	name := cmp.Or(first.Value(key), "none")
 	isNamed := func(s *comparison.Side) bool { return s.Name == name }
 	lacks := func(d *comparison.Differences) bool { return !slices.ContainsFunc(d.Sides, isNamed) }
 	if isNamed(r.Differences[0].Sides[0]) && isNamed(used.Sides[0]) || slices.ContainsFunc(r.Differences, lacks) {
-		return ""
+		return "", nil
 	}
-	return name
+	return name, nil
+}
+
+// firstValue returns the default of a key, which is its value in a command that does not set it, or else the first
+// value of the earliest command. The order of a sweep's runs is shuffled, so only its command has that value.
+func firstValue(ctx context.Context, from *archive.Archive, runs []*comparison.Run, key string) (string, error) {
+	_, name, _ := strings.Cut(key, ".")
+	assignment := regexp.MustCompile(`[ .='"]` + regexp.QuoteMeta(name) + `=([^,\s'"]*)`)
+	runs = slices.SortedFunc(slices.Values(runs), func(a, b *comparison.Run) int { return a.StartedAt.Compare(b.StartedAt) })
+	var values []string
+	seen := map[int64]bool{}
+	for _, run := range runs {
+		if seen[run.Experiment] {
+			continue
+		}
+		seen[run.Experiment] = true
+		e, err := from.Experiment(ctx, run.Experiment)
+		if err != nil {
+			return "", err
+		}
+		typed := assignment.FindStringSubmatch(e.Command)
+		value := cmp.Or(run.Value(key), "none")
+		differs := func(other *comparison.Run) bool {
+			return other.Experiment == e.ID && other.Value(key) != run.Value(key)
+		}
+		sweeps := slices.ContainsFunc(runs, differs)
+		switch {
+		case !sweeps && typed == nil:
+			return value, nil
+		case !sweeps:
+			values = append(values, value)
+		case typed != nil:
+			values = append(values, selection.NormalName([]string{key}, typed[1]))
+		}
+	}
+	return cmp.Or(values...), nil
 }
 
 // OmitUnused removes the runs that a conclusion leaves out from its tables of differences.

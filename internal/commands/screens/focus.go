@@ -20,11 +20,7 @@ func Focus(ctx context.Context, from comparison.Detailed, q results.Query, r *re
 	if len(r.SelectedOf()) < 2 || len(r.Workloads) == 0 || len(q.Criteria.Thresholds) > 0 || q.Explain || q.Baseline != nil {
 		return nil
 	}
-	var request basis.Request
-	request.Add(q.Selection)
-	if q.Other != nil {
-		request.Add(q.Other)
-	}
+	request := requestOf(q)
 	for _, l := range r.Workloads {
 		omitOtherFindings(l, request.Listed)
 	}
@@ -165,7 +161,8 @@ func splitWorkloads(all []*comparison.Workload, named bool) (shown []*comparison
 // narrow replaces the result's comparison by that of some workloads. One workload is replaced by its basis.
 func narrow(r *results.Result, shown []*comparison.Workload, hidden []string) {
 	first := shown[0]
-	finding.Of(first.Summary).Omitted = &finding.Omitted{Runs: omittedRuns(first), Workloads: hidden}
+	finding.Of(first.Summary).Omitted = &finding.Omitted{Runs: omittedRuns(first), Used: experimentsOf(basisOf(first).Runs), Workloads: hidden}
+	nameBasis(first)
 	isHidden := func(ref string) bool { return slices.Contains(hidden, ref) }
 	c := *r.Comparison
 	r.Comparison = &c
@@ -195,6 +192,34 @@ func narrow(r *results.Result, shown []*comparison.Workload, hidden []string) {
 	for _, l := range c.Workloads {
 		c.Caveats = append(c.Caveats, l.Caveats...)
 	}
+}
+
+// NameExperiments makes a comparison name its experiments, unless the query lists them or is a gate.
+func NameExperiments(q results.Query, r *results.Result) {
+	if requestOf(q).Listed || r.Verdict != nil || q.Baseline != nil {
+		return
+	}
+	for _, l := range r.Workloads {
+		nameBasis(l)
+	}
+}
+
+// nameBasis names the runs behind a conclusion even if it uses all selected runs of its workload.
+func nameBasis(l *comparison.Workload) {
+	if l.Summary == nil || l.Summary.Basis != "" {
+		return
+	}
+	used := basisOf(l)
+	runs := finding.ExperimentRuns{Experiments: experimentsOf(used.Runs), Runs: len(used.Runs)}
+	l.Summary.Basis = finding.Basis{Used: runs, From: used.From, Until: used.Until}.DescribeUsed()
+}
+
+func requestOf(q results.Query) (request basis.Request) {
+	request.Add(q.Selection)
+	if q.Other != nil {
+		request.Add(q.Other)
+	}
+	return request
 }
 
 // OmitUncompared removes the rows that only one side has, unless nothing would be left.
