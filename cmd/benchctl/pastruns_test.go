@@ -194,7 +194,7 @@ func TestLawNamedValuesOfEveryDimensionAreDrawn(t *testing.T) {
 			smaller.speeds["etcd"] = 9
 			s := shellAfter(t, larger, smaller)
 			s.expectDrawn(t, fmt.Sprintf("throughput '%s:%q,%q'", d.Key, values[0], values[1]), 24)
-			s.expectDrawn(t, "verdict --by "+d.Key, 24)
+			s.expectDrawn(t, "verdict --by "+d.Key, 16) // only one thread count has both values
 			page := fetchPage(t, served(t, filepath.Join(s.dir, "benchctl.db"))+"runs")
 			for _, value := range values {
 				if !strings.Contains(page, d.Key+"="+value) {
