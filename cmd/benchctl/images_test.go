@@ -39,7 +39,7 @@ var manualImages = []manualImage{
 	{"etcd-zookeeper-threads.svg", manualArchive, "threads experiment:1 --brief --preset slide"},
 	{"hardware.svg", "readme.db.gz", "hardware"},
 	{"leader-kill-timeline.svg", "compat/2ea75c2/archive.db", "timeline run:7"},
-	{"lead-over-time.svg", "weeks.db.gz", "history --preset slide"},
+	{"setups-over-time.svg", "weeks.db.gz", "history --preset slide"},
 	{"matrix.svg", manualArchive, "threads"},
 	{"over-time.svg", "nights.db.gz", "history --metric p99"},
 	{"charts/boxplot.svg", "readme.db.gz", "boxplot " + mainOfTwoStores + ""},

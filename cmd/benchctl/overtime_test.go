@@ -119,7 +119,7 @@ func TestReadingCommandsSayWhatChanged(t *testing.T) {
 func TestOneStoresSlideHasTheTablesFinding(t *testing.T) {
 	t.Parallel()
 	file := filepath.Join(t.TempDir(), "alpha.svg")
-	archiveOutput(t, importUpgrade(t, true), "plot", "history", "alpha", "1..3", "-o", file)
+	archiveOutput(t, importUpgrade(t, true), "plot", "history", "alpha", "1..3", "--by", "store", "-o", file)
 	svg, err := os.ReadFile(file)
 	orFatal(t, err)
 	expectMentions(t, string(svg), "rose by", "Get/s", "Put/s")

@@ -42,10 +42,10 @@ with, or else the workload that has all named stores and to which KIND applies.
 ` + "`plot all`" + ` draws every chart that applies to the runs into the directory DIR, and
 explains why it skipped the others.
 
-A chart with more than six panels, more than six lines in a panel, or more bars
-than fit a page is split into parts. FILE holds all parts, below each other. With
---preset slide, it holds only the first, whose text shrinks until all its rows
-fit. Each later part also gets its own file, such as cdf-part2.svg.
+A chart with more than six panels (nine in a history), more than six lines in a
+panel, or more bars than fit a page is split into parts. FILE holds all parts,
+below each other. With --preset slide, it holds only the first, whose text shrinks
+until all its rows fit. Each later part also gets a file, such as cdf-part2.svg.
 
 Every chart file records the runs that it was drawn from. --from CHART replaces
 KIND and SELECT: it redraws that chart from the same runs in the archive, with any
@@ -91,8 +91,8 @@ changes that other flags make. Without -o, it overwrites CHART.`,
 			"of them as X,Y; for history, a label or key to plot over instead of time")
 	cmd.Flags().StringVar(&f.options.By, "by", "",
 		"for verdict, group the runs by `KEY`, or by several keys separated by commas (default: the first key "+
-			"that varies); for history, draw a line for each store, for each number of threads, or for each series "+
-			"that changed (store, threads or series)")
+			"that varies); for history, draw every setup, the stores in one setup, a line for each number of threads, "+
+			"or the series that changed (setup, store, threads or series; default: setup)")
 	cmd.Flags().StringVar(&f.options.Versus, "vs", "",
 		"for verdict and grid, use the group with this `VALUE`, such as a store, as the baseline")
 	marginFlag(cmd, &f.options.Margin)

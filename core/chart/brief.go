@@ -64,7 +64,7 @@ func (f Figure) pages() []Figure {
 func (f Figure) FirstSlide() (first Figure, whole bool) {
 	pictures := f.Pictures()
 	first = pictures[0]
-	if len(pictures) == 1 || f.Table != nil {
+	if len(pictures) == 1 || f.Table != nil || len(f.Trellises) > 0 {
 		return first, len(pictures) == 1
 	}
 	forms := f.byForm()

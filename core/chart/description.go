@@ -20,6 +20,18 @@ func (f Figure) description() string {
 			said = append(said, before+withFullStop(text))
 		}
 	}
+	for _, t := range f.Trellises {
+		add("", t.Title)
+		add("", t.Subtitle)
+		for _, note := range t.Key {
+			add(note.Letter+": ", note.Text)
+		}
+	}
+	for _, p := range f.Panels {
+		if len(f.Trellises) > 0 { // a long history has too many values to list them with these
+			add(p.Title+": ", p.Findings...)
+		}
+	}
 	add("", f.Findings...)
 	add("", f.Subtitle)
 	add("", f.Conditions...)

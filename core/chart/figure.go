@@ -69,6 +69,9 @@ type Figure struct {
 	// replaced and no longer equals the finding of the whole figure.
 	Finding func(shown Figure, part string) string
 
+	// Trellises, if set, arrange all panels, and divide the figure into its parts.
+	Trellises []Trellis
+
 	// Stores lists all stores of the document that the figure is part of, so that each keeps its colour in a
 	// figure that lacks the others. It may be nil.
 	Stores []string

@@ -35,6 +35,9 @@ func (f Figure) facts() (facts []slide.Fact) {
 		}
 	}
 	add(slide.Subject, f.sharedWords())
+	if len(f.Trellises) > 0 {
+		add(slide.Subject, f.Trellises[0].Subtitle)
+	}
 	add(slide.Subject, f.Findings...)
 	add(slide.Subject, f.Subtitle)
 	for _, text := range f.Warnings {

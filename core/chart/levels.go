@@ -33,7 +33,7 @@ const changeRing = markerRadius + 4
 func (l Levels) draw(a area) {
 	for i, look := range a.looks {
 		for _, level := range l[i] {
-			if _, outside := a.off(level.Value); !outside {
+			if _, outside := a.off(level.Value); !outside && level.From != level.To {
 				y := a.height(level.Value)
 				a.StrokeLine2(draw.LineStyle{Color: look.color, Width: 1, Dashes: []vg.Length{2, 2}}, a.at(level.From), y, a.at(level.To), y)
 			}
@@ -47,6 +47,9 @@ func (l Levels) draw(a area) {
 func (l Levels) drawLabels(a area) {
 	for _, label := range l.labels(a) {
 		a.begin(label.look)
+		if a.crowded {
+			fill(a.Canvas, label.Rectangle, a.theme.Background)
+		}
 		writeLines(a.Canvas, label.style, label.Min.X, label.Max.Y+2, draw.XLeft, label.text)
 	}
 	a.end()
@@ -89,7 +92,14 @@ func (l Levels) labels(a area) (placed []levelLabel) {
 				wanted.Y -= size.Y * 1.5
 			}
 			unambiguous := func(centre vg.Point) bool { return !l.separated(a, i, centre, a.height(level.Value)) }
-			if box, found := free.place(size, wanted, unambiguous); found {
+			var box vg.Rectangle
+			var found bool
+			if a.crowded {
+				box, found = free.placeAt(a.at(level.From), size, wanted)
+			} else {
+				box, found = free.place(size, wanted, unambiguous)
+			}
+			if found {
 				placed = append(placed, levelLabel{box, level.Label, look, style})
 			}
 		}

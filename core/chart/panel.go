@@ -27,6 +27,8 @@ type Panel struct {
 	// Alone its own picture.
 	Set   string
 	Alone bool
+	// Row and Column place the panel in a [Trellis], which draws them in place of Title and Findings.
+	Row, Column string
 
 	series []int // indexes of the figure's series in this panel; nil means all
 }

@@ -20,7 +20,7 @@ const (
 
 // Pictures divides a figure into figures that have at most six panels, with at most six series
 // in each, or as many rows of bars or of a table as fit a slide.
-// A figure within these limits is returned as the only element. Otherwise the texts and
+// Each [Trellis] is one picture. A figure within these limits is returned as the only element. Otherwise the texts and
 // the provenance number the pictures, and the first picture has the figure's Tables.
 func (f Figure) Pictures() []Figure {
 	if f.limited || !f.drawable() {
@@ -62,6 +62,9 @@ func (f Figure) Pictures() []Figure {
 
 // parts divides a figure with two axes. The parts have their own titles if the figure has a Finding.
 func (f Figure) parts() (pictures []Figure) {
+	if len(f.Trellises) > 0 {
+		return f.trellisParts()
+	}
 	titled := f.Finding != nil && f.Finding(f, "") == f.Title
 	for _, part := range f.withThinnedPanels().bySeries() {
 		part.heading = part.name

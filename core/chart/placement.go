@@ -79,6 +79,29 @@ func (p *placer) place(size, wanted vg.Point, allowed func(centre vg.Point) bool
 	return best, found
 }
 
+// placeAt is like place, for a label that must stay at an x coordinate. It may leave the plot area by half its
+// height, and hide vertical rules. If that is not enough, it moves to the left, and at last hides lines too.
+func (p *placer) placeAt(x vg.Length, size, wanted vg.Point) (box vg.Rectangle, found bool) {
+	isRule := func(s segment) bool { return s.from.X == s.to.X && s.from.Y != s.to.Y }
+	isAtX := func(centre vg.Point) bool { return max(centre.X-x, x-centre.X) <= size.X/2 }
+	wanted.X = x + size.X/2 - markerRadius
+	wider := *p
+	wider.Min = p.Min.Sub(vg.Point{X: labelGap, Y: size.Y * 0.75})
+	wider.Max.X += labelGap / 2
+	wider.lines = slices.DeleteFunc(slices.Clone(p.lines), isRule)
+	box, found = wider.place(size, wanted, isAtX)
+	anywhere := func(vg.Point) bool { return true }
+	if !found {
+		box, found = wider.place(size, vg.Point{X: x - size.X, Y: wanted.Y}, anywhere)
+	}
+	if !found {
+		wider.lines = nil
+		box, found = wider.place(size, wanted, anywhere)
+	}
+	p.labels = wider.labels
+	return box, found
+}
+
 // label writes a text in a series' colour near a point, about `side` lines above it. It reports
 // whether there was room.
 func (p *placer) label(style draw.TextStyle, of look, at vg.Point, side vg.Length, text string) bool {

@@ -72,6 +72,9 @@ func (f Figure) stacked(theme Theme) (stack, error) {
 
 // sections lays out the bodies of a figure's pictures. Each fills the room, or exceeds it.
 func (f Figure) sections(theme Theme, room vg.Point) (all []section) {
+	if len(f.Trellises) > 0 {
+		return f.trellisSections(theme, room)
+	}
 	forms := f.byForm()
 	if theme.sized {
 		room.Y = (room.Y+theme.Gap)/vg.Length(len(forms)) - theme.Gap

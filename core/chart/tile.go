@@ -96,13 +96,18 @@ func (t tile) draw(c draw.Canvas, theme Theme) area {
 		t.head(a)
 	}
 	t.marks(a, over)
-	for _, m := range t.Marks { // last, because these labels avoid everything else
+	t.drawLabels(a)
+	return a
+}
+
+// drawLabels comes last, because these labels avoid everything else.
+func (t tile) drawLabels(a area) {
+	for _, m := range t.Marks {
 		labelled, is := m.(interface{ drawLabels(area) })
 		if is {
 			labelled.drawLabels(a)
 		}
 	}
-	return a
 }
 
 func (t tile) drawGrid(a area) {

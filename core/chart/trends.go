@@ -9,11 +9,16 @@ import (
 
 // Trends are lines over many x positions, such as the results of a year. They connect points across
 // missing values. Markers and whiskers are drawn only if they leave the line visible.
-type Trends struct{ Estimates }
+type Trends struct {
+	Estimates
+	Hollow Flags
+}
 
 func (Trends) layer() layer { return over }
 
-func (t Trends) only(series []int) Mark { return Trends{t.Estimates.only(series)} }
+func (t Trends) only(series []int) Mark {
+	return Trends{t.Estimates.only(series), chosen(t.Hollow, series)}
+}
 
 const (
 	trendWidth  = 3.0
@@ -36,6 +41,9 @@ func (t Trends) trend(a area, series int) (of trend) {
 	if apart := a.Size().X / vg.Length(max(len(of.line), 1)); apart >= leastMarked {
 		of.radius = min(markerRadius, apart*0.36)
 	}
+	if a.crowded && len(of.line) > 1 {
+		of.radius = min(of.radius, markerRadius-2)
+	}
 	return of
 }
 
@@ -52,9 +60,12 @@ func (t Trends) draw(a area) {
 		tipped := vg.Length(math.Inf(-1)) // the position of the last tooltip
 		for n, j := range of.places {
 			e, x := t.Estimates[i][j], of.line[n].X
-			if of.radius > 0 {
+			switch {
+			case t.Hollow.at(i, j):
+				a.point(look.hollowed(), e, x, markerRadius-1)
+			case of.radius > 0:
 				a.point(look, e, x, of.radius)
-			} else {
+			default:
 				clipped.add(x, e.Value)
 			}
 			if of.radius > 0 || x-tipped >= leastMarked {

@@ -55,6 +55,7 @@ type Details struct {
 	Environments []record.Environment
 	GivenOptions map[string][]string // the names of the options that the user set, by store and option values
 	Undated      map[int64]bool      // by ID, the imported runs that have the time of their import in place of their own
+	Notes        map[int64]string    // by experiment
 	// Definition has the defaults of the parameters. It is nil if it cannot be parsed.
 	Definition *workload.Definition
 }

@@ -3,83 +3,96 @@ package kinds
 import (
 	"cmp"
 	"maps"
-	"math"
 	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/trend"
+	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/warning"
+	"github.com/benchctl/benchctl/internal/views/track"
 )
 
-// historyMarks records which marks a history chart has, for its notes.
-type historyMarks struct {
-	levels, rings bool
-	notched       []string // the keys of unlabelled events
+// historyChart builds every chart over time. A form only decides which tracks share a panel, and writes the titles.
+type historyChart struct {
+	chart.Figure // its Series must be complete before the first panel is drawn
+	load         *comparison.Workload
+	axis         *track.Axis
+
+	hollow, levels, rings bool     // which marks were drawn
+	notched               []string // the keys of unlabelled events
 }
 
-func (m historyMarks) notes() []string {
-	return []string{
-		phrase.If(m.levels, "Dotted lines are levels"+phrase.If(m.rings, ", and a ring marks a regression")+"."),
-		phrase.If(len(m.notched) > 0, "Ticks at the top mark another "+strings.Join(m.notched, " or ")+"."),
+// The codes of caveats about comparing series with each other, which a history does not do.
+var (
+	ofPooledRuns = []string{
+		warning.FewRepeats.Code, warning.FewClusters.Code, warning.MixedExperiments.Code, warning.Drift.Code, warning.Confounded.Code,
+		warning.NotInterleaved.Code, warning.StoppedEarly.Code, warning.WorkloadVersion.Code,
+		warning.Imported.Code, // each imported file has one, and the subtitle stands for them all
 	}
+	// A reader may still compare the lines of different stores.
+	ofUnequalStores = []string{
+		warning.UnequalGuarantees.Code, warning.DifferentTransports.Code, warning.MixedTLS.Code, warning.UnequalEffects.Code,
+		warning.SyncedReads.Code, warning.NativeLock.Code,
+	}
+)
+
+// newHistoryChart keeps only the workload's caveats that apply to its history.
+func newHistoryChart(l *comparison.Workload, axis *track.Axis, severalStores bool) *historyChart {
+	kept := *l
+	kept.Caveats = slices.DeleteFunc(slices.Clone(l.Caveats), func(c comparison.Caveat) bool {
+		return slices.Contains(ofPooledRuns, c.Code) || !severalStores && slices.Contains(ofUnequalStores, c.Code)
+	})
+	b := &historyChart{Figure: figure("", "", l), load: &kept, axis: axis}
+	b.XLabel = axis.Label()
+	return b
 }
 
-// panel draws one subject of the series in a panel, and reports whether there is any value.
-func (v *historyView) panel(subject *comparison.HistoryLine, title string, marked *historyMarks) (chart.Panel, bool) {
-	var lines []*comparison.HistoryLine
-	for _, s := range v.shown {
-		if i := slices.IndexFunc(s.Lines, func(l *comparison.HistoryLine) bool { return sameSubject(l, subject) }); i >= 0 && v.slots[s].panel == title {
-			lines = append(lines, s.Lines[i])
+// entry returns the index of a series in the legend, and adds it if it is new.
+func (b *historyChart) entry(s chart.Series) int {
+	i := slices.IndexFunc(b.Series, func(other chart.Series) bool { return slices.Equal(other.Words, s.Words) })
+	if i < 0 {
+		b.Series = append(b.Series, s)
+		return len(b.Series) - 1
+	}
+	return i
+}
+
+// panel returns a panel without marks, and the values of some tracks at some places of the axis.
+func (b *historyChart) panel(tracks []*track.Track, places []int, unit metric.Unit) (chart.Panel, chart.Lines, chart.Levels) {
+	var lines chart.Lines
+	for range b.Series {
+		lines.Estimates = append(lines.Estimates, make([]stats.Estimate, len(places)))
+		lines.Unjudged = append(lines.Unjudged, make([]bool, len(places)))
+		lines.Flags = append(lines.Flags, make([]bool, len(places)))
+	}
+	position := func(place int) int {
+		j, _ := slices.BinarySearch(places, place)
+		return min(j, len(places)-1)
+	}
+	levels := make(chart.Levels, len(b.Series))
+	for _, t := range tracks {
+		i := b.entry(t.Series)
+		for place, p := range t.Points {
+			j := position(place)
+			lines.Estimates[i][j] = p.Estimate
+			lines.Unjudged[i][j] = p.Doubtful
+			lines.Flags[i][j] = p.Incomplete
+			b.hollow = b.hollow || p.Doubtful || p.Incomplete
+		}
+		for _, level := range t.Levels {
+			level.From, level.To = position(level.From), position(level.To)
+			levels[i] = append(levels[i], level)
+			b.levels = b.levels || level.From != level.To
+			b.rings = b.rings || level.Worse
 		}
 	}
-	rows := map[int][][]*comparison.Row{} // by place and legend entry
-	for _, l := range lines {
-		entry := v.entry(l.Series)
-		for i, p := range l.Series.Points {
-			for _, r := range l.Rows(i) {
-				place := v.axis.placeOf(p, r.Run)
-				if rows[place] == nil {
-					rows[place] = make([][]*comparison.Row, len(v.legend))
-				}
-				rows[place][entry] = append(rows[place][entry], r)
-			}
-		}
-	}
-	places := slices.Sorted(maps.Keys(rows))
-	values, levels := make(chart.Estimates, len(v.legend)), make(chart.Levels, len(v.legend))
-	for entry := range values {
-		values[entry] = make([]stats.Estimate, len(places))
-		for j, place := range places {
-			if e := subject.Metric.Estimate(rows[place][entry]); e.N > 0 && !math.IsInf(e.Value, 0) {
-				e.Low, e.High = math.Inf(-1), math.Inf(1) // the scatter of the points shows the noise
-				values[entry][j] = e
-			}
-		}
-	}
-	if !anyOf(values) {
-		return chart.Panel{}, false
-	}
-	for _, l := range lines {
-		entry := v.entry(l.Series)
-		levels[entry] = append(levels[entry], historyLevels(l, values[entry], func(point int) int {
-			p := l.Series.Points[point]
-			j, _ := slices.BinarySearch(places, v.axis.placeOf(p, p.Runs[0]))
-			return min(j, len(places)-1)
-		})...)
-	}
-	for _, level := range slices.Concat(levels...) {
-		marked.levels, marked.rings = true, marked.rings || level.Worse
-	}
-	rules, notches := v.markers(lines, marked)
-	return chart.Panel{
-		Title: title, Set: subject.Subject(), X: v.axis.restricted(places), Y: scaleFor(metric.Unit(subject.Metric.Unit), values),
-		Marks: []chart.Mark{levels, chart.Trends{Estimates: values}, rules, notches},
-	}, true
+	return chart.Panel{X: b.axis.Restricted(places), Y: scaleFor(unit, lines.Estimates)}, lines, levels
 }
 
 // scaleFor returns a linear axis, unless the values span too wide a range.
@@ -93,154 +106,118 @@ func scaleFor(unit metric.Unit, values chart.Estimates) chart.Scale {
 	return chart.Scale{Unit: scaleOf(unit).Unit, Log: spansWidely(known)}
 }
 
-// historyLevels returns the levels around the listed shifts of a line. `placeOf` maps a point to its
-// index in `values`.
-func historyLevels(l *comparison.HistoryLine, values []stats.Estimate, placeOf func(point int) int) (levels []chart.Level) {
-	until := -1 // the end of the last level
-	for _, s := range l.Shifts {
-		if s.Change == nil {
-			continue
-		}
-		if until != s.At {
-			levels = append(levels, chart.Level{From: placeOf(s.From), To: placeOf(s.At - 1), Value: s.Before})
-		}
-		level := chart.Level{From: placeOf(max(s.At, s.End)), To: placeOf(s.Until - 1), Value: s.After, First: s.After, Label: s.Label(), Worse: s.Worse && !s.Change.Conditions}
-		if first := values[level.From]; first.N > 0 {
-			level.First = first.Value
-		}
-		if s.Line.Metric.Unit != comparison.Fraction {
-			level.Interval = format.Changes(s.Low, s.High)
-		}
-		levels, until = append(levels, level), s.Until
-	}
-	return levels
-}
-
-// historyMarker is the events at one place.
-type historyMarker struct {
-	place  int
-	labels []historyLabel
-	rank   int // the lowest are labelled
-}
-
-type historyLabel struct {
-	text    string
-	routine bool
-}
-
-// markers returns labelled lines for the most important events of some lines, and notches for the
-// other events. Events that coincide with a change come first, in the order of the changes. Routine
-// events are labelled only then.
-func (v *historyView) markers(lines []*comparison.HistoryLine, marked *historyMarks) (rules chart.Rules, notches chart.Notches) {
-	const mostLabelled = 4
-	breaking, rare, routine := len(v.Changes)+1, len(v.Changes)+2, len(v.Changes)+3
-	byPlace, keys := map[int]*historyMarker{}, map[int][]string{}
-	for _, l := range lines {
-		for _, e := range l.Series.Events {
-			if e.Key == v.axis.key {
-				continue
-			}
-			p := l.Series.Points[e.At]
-			place := v.axis.placeOf(p, p.Runs[0])
-			if byPlace[place] == nil {
-				byPlace[place] = &historyMarker{place: place, rank: routine}
-			}
-			m := byPlace[place]
-			switch i := slices.IndexFunc(l.Shifts, func(s *comparison.HistoryShift) bool { return s.At == e.At && s.End == 0 && s.Change != nil }); {
-			case i >= 0 && len(v.changes) > 0 && l.Shifts[i].Change == v.changes[0]:
-				m.rank = 0
-			case i >= 0:
-				m.rank = min(m.rank, 1+slices.Index(v.Changes, l.Shifts[i].Change))
-			case e.Routine:
-			case e.Breaks():
-				m.rank = min(m.rank, breaking)
-			default:
-				m.rank = min(m.rank, rare)
-			}
-			if label := (historyLabel{eventLabel(e, l.Series.Store), e.Routine}); !slices.Contains(m.labels, label) {
-				m.labels, keys[place] = append(m.labels, label), append(keys[place], strings.ReplaceAll(selection.Short(e.Key), "-", " "))
+// eventsOf returns the events of some tracks, and the notes of their experiments.
+func (b *historyChart) eventsOf(tracks []*track.Track) (events []track.Event) {
+	first := map[int64]int{}
+	for _, t := range tracks {
+		events = append(events, t.Events...)
+		for place, p := range t.Points {
+			earlier, seen := first[p.Experiment]
+			if b.load.Details.Notes[p.Experiment] != "" && (!seen || place < earlier) {
+				first[p.Experiment] = place
 			}
 		}
 	}
-	for _, l := range lines {
-		for _, a := range l.Series.Acceptances {
-			if a.Metric != l.Metric.Name {
-				continue
-			}
-			p := l.Series.Points[a.At]
-			place := v.axis.placeOf(p, p.Runs[0])
-			if byPlace[place] == nil {
-				byPlace[place] = &historyMarker{place: place}
-			}
-			m := byPlace[place]
-			m.rank = 0
-			if label := (historyLabel{text: "accepted"}); !slices.Contains(m.labels, label) {
-				m.labels = slices.Insert(m.labels, 0, label)
-			}
+	for _, id := range slices.Sorted(maps.Keys(first)) {
+		e := track.EventOfNote(first[id], b.load.Details.Notes[id])
+		events = append(events, e)
+		b.Caption = appendOnce(b.Caption, b.axis.Places[e.Place].Name+": "+e.Text)
+	}
+	return events
+}
+
+// marker is the events at one place.
+type marker struct {
+	place, rank int
+	events      []track.Event
+}
+
+// markers returns the most important places of some events in time order, and notches for the others.
+// Routine events are marked only if they coincide with a change.
+func (b *historyChart) markers(events []track.Event, most int) (marked []marker, notches chart.Notches) {
+	byPlace := map[int]marker{}
+	for _, e := range events {
+		m, seen := byPlace[e.Place]
+		if !seen || e.Rank < m.rank {
+			m.rank = e.Rank
 		}
+		byPlace[e.Place] = marker{e.Place, m.rank, append(m.events, e)}
 	}
 	// Of equally important events, the newest are labelled.
-	ranked := slices.SortedFunc(maps.Values(byPlace), func(a, b *historyMarker) int {
-		return cmp.Or(cmp.Compare(a.rank, b.rank), cmp.Compare(b.place, a.place))
-	})
-	unlabelled := routine
-	if len(ranked) > mostLabelled && ranked[mostLabelled].rank < routine { // an arbitrary few would look important
-		unlabelled = rare
+	ranked := slices.SortedFunc(maps.Values(byPlace), func(a, b marker) int { return cmp.Or(cmp.Compare(a.rank, b.rank), b.place-a.place) })
+	unlabelled := track.RankRoutine
+	if len(ranked) > most && ranked[most].rank < track.RankRoutine { // an arbitrary few would look important
+		unlabelled = track.RankRare
 	}
 	for i, m := range ranked {
-		if i < mostLabelled && m.rank < unlabelled {
-			rules.X = append(rules.X, chart.Rule{At: v.axis.x(m.place), Label: m.label()})
+		if i < most && m.rank < unlabelled {
+			marked = append(marked, m)
 			continue
 		}
-		notches = append(notches, v.axis.x(m.place))
-		for _, key := range keys[m.place] {
-			if !slices.Contains(marked.notched, key) {
-				marked.notched = append(marked.notched, key)
-			}
+		notches = append(notches, b.axis.X(m.place))
+		for _, e := range m.events {
+			b.notched = appendOnce(b.notched, strings.ReplaceAll(selection.Short(e.Key), "-", " "))
 		}
 	}
+	slices.SortFunc(marked, func(a, b marker) int { return a.place - b.place })
 	slices.Sort(notches)
-	return rules, notches
+	return marked, notches
 }
 
-// label names the rare events of a marker or, if there are none, its routine events.
-func (m *historyMarker) label() string {
-	const most = 2
-	rare := slices.ContainsFunc(m.labels, func(l historyLabel) bool { return !l.routine })
-	var texts []string
-	for _, l := range m.labels {
-		if l.routine != rare {
-			texts = append(texts, l.text)
+// names words the rare events of a marker or, if there are none, its routine events. It never omits a note.
+func (m marker) names(most int, word func(track.Event) string) []string {
+	rare := slices.ContainsFunc(m.events, func(e track.Event) bool { return !e.Routine && e.Key != track.NoteKey && word(e) != "" })
+	var texts, notes []string
+	for _, e := range m.events {
+		if e.Key == track.NoteKey {
+			notes = append(notes, word(e))
+		} else if e.Routine != rare && word(e) != "" {
+			texts = appendOnce(texts, word(e))
 		}
 	}
 	if len(texts) > most {
 		texts = append(texts[:most], "and more")
 	}
-	return strings.Join(texts, ", ")
+	return append(texts, notes...)
 }
 
-// eventLabel names the state after an event in a few words.
-func eventLabel(e comparison.HistoryEvent, store string) string {
-	const longest = 24 // characters of a value
-	name := selection.Short(e.Key)
-	switch e.Kind {
-	case comparison.EventWorkload:
-		if e.Key == "baseline" || e.Key == "suite" {
-			return "new " + e.Key
-		}
-		return "new workload version"
-	case comparison.EventPlugin:
-		return "new plugin"
-	case comparison.EventVersion:
-		name = store
-	case comparison.EventMachine, comparison.EventKernel:
-		return "new " + name
+// mostLabelled is the number of events that are named above a panel.
+const mostLabelled = 4
+
+// labelledRules returns the marks of some events, for a panel that names them itself.
+func (b *historyChart) labelledRules(events []track.Event) (rules chart.Rules, notches chart.Notches) {
+	const mostNames = 3
+	marked, notches := b.markers(events, mostLabelled)
+	for _, m := range marked {
+		names := m.names(mostNames, func(e track.Event) string { return e.Label })
+		rules.X = append(rules.X, chart.Rule{At: b.axis.X(m.place), Label: strings.Join(names, ", ")})
 	}
-	if e.To == "" && e.Kind != comparison.EventVersion {
-		return name + " unset"
+	return rules, notches
+}
+
+// explainMarks adds the workload's caveats, and notes on the marks that were drawn.
+func (b *historyChart) explainMarks(first ...string) {
+	Kind{}.footerOf(&b.Figure, b.load, describesValues)
+	b.Notes = append(first,
+		phrase.If(b.hollow, "A hollow point is invalid or incomplete."),
+		phrase.If(b.Intervals(), "Whiskers or bands are confidence intervals."),
+		phrase.If(b.levels, "Dotted lines are levels"+phrase.If(b.rings, ", and a ring marks a regression")+"."),
+		phrase.If(len(b.notched) > 0, "Ticks at the top mark another "+strings.Join(b.notched, " or ")+"."),
+	)
+}
+
+// statePoints says what a point of the chart is.
+func (b *historyChart) statePoints() string {
+	if b.Single() {
+		return "Each point is one run."
 	}
-	if value := []rune(e.To); len(value) > longest {
-		return name + " " + string(value[:longest/2]) + "…"
+	return "Each point is " + b.axis.Meaning(average.KindsOf(b.Estimates()...)) + "."
+}
+
+// stateOtherSetups counts the setups that changed, but are not drawn.
+func stateOtherSetups(n int) string {
+	if n <= 0 {
+		return ""
 	}
-	return name + " " + cmp.Or(e.To, "unknown")
+	return "Results also changed in " + trend.CountSetups(n, "other") + "."
 }

@@ -279,7 +279,7 @@ var All = withBriefFlag([]Kind{
 		Help:  "latency over time, as counts of operations by end time and latency",
 		Needs: []Input{Moments}, omits: unrelatedToCourse, says: "a panel counts the successful requests of all its runs", make: heatmap},
 	{Name: "history", question: historyQuestion,
-		Help:  "each experiment's lead above the stores' own values or, without\na lead, the series that changed; with markers for versions,\nbuilds and machines",
+		Help:  "every setup over time, with its changes, and markers for\nversions, options, machines and notes",
 		Flags: []string{"by", "over", "margin", "metric", "change"}, Needs: []Input{Latency, Costs}, ofAnswers: true, described: true, make: history},
 	{Name: "latency", noOutages: true, question: "How long does a request take?",
 		Help:  "latency percentiles of each operation",

@@ -38,6 +38,10 @@ func withNames(f chart.Figure, runs []*comparison.Run) chart.Figure {
 		return v
 	})
 	f.Panels = document.Map(f.Panels, func(p chart.Panel) chart.Panel { return renamePanel(p, rename) })
+	f.Trellises = document.Map(f.Trellises, func(t chart.Trellis) chart.Trellis {
+		t.Title = rename(t.Title)
+		return t
+	})
 	original := map[string]string{}
 	f.Series = renameSeries(f.Series, func(word string) string {
 		name := rename(names.Series(word))

@@ -116,7 +116,7 @@ func (b *briefing) addSizes(f *chart.Figure, over lines, of workload.Figure, pan
 func (b *briefing) addWriteLatency(f *chart.Figure, over lines) {
 	if !b.o.Brief || !b.comparesSetups() {
 		parts := b.l.Answering()
-		write := max(slices.IndexFunc(parts, func(p comparison.Part) bool { return accessOf(p.Op) == finding.Writes }), 0)
+		write := max(slices.IndexFunc(parts, func(p comparison.Part) bool { return finding.AccessOf(p.Op) == finding.Writes }), 0)
 		if len(parts) > 0 && b.about != workload.FigureP50 {
 			b.addSizes(f, over, workload.FigureP50, b.known(workload.FigureP50, b.source.separately(workload.FigureP50, parts[write:write+1])))
 		}

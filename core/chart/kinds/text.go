@@ -214,8 +214,8 @@ func (b *briefing) nameOperations(of workload.Figure, parts []comparison.Part) (
 			ofPhase := own.Op == "" || metric.Of(of).Scope == metric.Phase
 			return own.Phase == p.Phase && (own.Group == "" || own.Group == p.Group) && (own.Op == p.Op || ofPhase && p.Op != sample.OpWatch.String())
 		}
-		access := accessOf(p.Op)
-		alike := func(other comparison.Part) bool { return other != p && accessOf(other.Op) == access }
+		access := finding.AccessOf(p.Op)
+		alike := func(other comparison.Part) bool { return other != p && finding.AccessOf(other.Op) == access }
 		switch {
 		case !slices.ContainsFunc(parts, covers):
 		case access == "" || p.Group != "" || slices.ContainsFunc(all, alike):
@@ -231,16 +231,4 @@ func (b *briefing) nameOperations(of workload.Figure, parts []comparison.Part) (
 		return parts[0].Name, false
 	}
 	return finding.List(names), plural
-}
-
-// accessOf returns "writes" or "reads" for an operation that does only that, and otherwise "".
-func accessOf(operation string) string {
-	op, err := sample.ParseOp(operation)
-	switch {
-	case err != nil || op.Recipe() || op == sample.OpWatch || op == sample.OpExpire:
-		return ""
-	case op.DependsOn() == sample.OnReads:
-		return finding.Reads
-	}
-	return phrase.If(op.Writes() && !op.Reads(), finding.Writes)
 }

@@ -56,6 +56,10 @@ func Read(ctx context.Context, from comparison.Detailed, l *comparison.Workload)
 	}
 	l.Details.Environments = environments
 	l.Details.GivenOptions = given
+	l.Details.Notes, err = readNotes(ctx, from)
+	if err != nil {
+		return err
+	}
 	l.Details.Undated, err = readUndated(ctx, source, l.Runs)
 	return err
 }
@@ -196,4 +200,15 @@ func alternatives(values []string, plural string) string {
 		return format.Integer(len(values)) + " " + plural
 	}
 	return strings.Join(values, " or ")
+}
+
+// readNotes returns the notes of all experiments, if the source has any.
+func readNotes(ctx context.Context, from comparison.Detailed) (map[int64]string, error) {
+	source, ok := from.(interface {
+		Notes(ctx context.Context, experiments ...int64) (map[int64]string, error)
+	})
+	if !ok {
+		return nil, nil
+	}
+	return source.Notes(ctx)
 }

@@ -64,6 +64,7 @@ type Series struct {
 
 	Keys       []string // the keys whose values separate series, and change within one only by an upgrade
 	Concurrent []string // the event keys whose values were measured side by side
+	Lanes      []string // the series' value of each of those, in words; it may be empty
 	Breaks     []int    // the points at which the machine or the workload changed
 	Baseline   *Series  // see FindBaselines
 }

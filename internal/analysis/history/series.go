@@ -53,7 +53,7 @@ func SeriesOf(setups []*Setup, grouped bool) (all []*Series) {
 			}
 			s := &Series{
 				Name:     phrase.JoinNames(append([]string{selection.Name(fixed, values)}, lane.names...)...),
-				Workload: newest.Workload, Store: newest.Store, Keys: fixed, Concurrent: lane.keys,
+				Workload: newest.Workload, Store: newest.Store, Keys: fixed, Concurrent: lane.keys, Lanes: lane.names,
 			}
 			s.addPoints(lane.setups, varying(lane.setups, keys))
 			all = append(all, s)

@@ -320,6 +320,9 @@ func (r *Runs) newestRunFigure(ctx context.Context, chosen kinds.Chosen, of *com
 
 // history builds the history of the selected runs or, if they have none together, that of the first candidate's workload.
 func (r *Runs) history(ctx context.Context, chosen kinds.Chosen) (figure chart.Figure, choice string, err error) {
+	if r.File == "" { // a file without a form is redrawn as it was
+		chosen.Options.By = cmp.Or(chosen.Options.By, "setup")
+	}
 	c, err := r.readHistory(ctx, chosen.Options)
 	err = r.accept(c, err)
 	if err != nil {

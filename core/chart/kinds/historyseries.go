@@ -4,14 +4,13 @@ import (
 	"cmp"
 	"math"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/trend"
 	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/values/sharing"
+	"github.com/benchctl/benchctl/internal/views/track"
 )
 
 // The limits of a history chart.
@@ -30,9 +29,10 @@ type historyView struct {
 	single   bool              // one change was requested
 	changes  []*comparison.HistoryChange
 
-	series  []*comparison.HistorySeries // all of the workload
-	changed map[*comparison.HistorySeries]bool
-	shown   []*comparison.HistorySeries
+	series     []*comparison.HistorySeries // all of the workload
+	changed    map[*comparison.HistorySeries]bool
+	shown      []*comparison.HistorySeries
+	identities map[*comparison.HistorySeries]trend.Identity
 
 	// A subject is a metric of a part, represented by any of its lines. Each has a row of panels.
 	subjects       []*comparison.HistoryLine
@@ -41,7 +41,7 @@ type historyView struct {
 	legend []chart.Series
 	panels []string // titles
 	slots  map[*comparison.HistorySeries]historySlot
-	axis   *historyAxis
+	axis   *track.Axis
 }
 
 // historySlot is the panel and the legend entry of a series.
@@ -69,18 +69,19 @@ func historyViewOf(l *comparison.Workload, h *comparison.History, o Options) (*h
 	v.changes = slices.DeleteFunc(slices.Clone(h.Changes), func(c *comparison.HistoryChange) bool {
 		return v.single && c != chosen || len(v.effects(c)) == 0
 	})
-	v.series = slices.DeleteFunc(slices.Clone(h.Series), func(s *comparison.HistorySeries) bool { return s.Workload != l.Name })
+	v.series = trend.SeriesOf(h, l.Name)
 	key, err := historyKey(l.Runs, v.series, o.Over)
 	if err != nil {
 		return nil, err
 	}
+	v.identities = trend.Identify(h, l.Name, key)
 	v.chooseSeries(key, o)
 	v.chooseSubjects(l)
 	if o.Brief && len(v.metrics)+len(v.changes) == 0 && len(v.subjects) > 0 { // other metrics must not fill the freed room
 		first := v.subjects[0].Metric.Name
 		v.subjects = slices.DeleteFunc(v.subjects, func(s *comparison.HistoryLine) bool { return s.Metric.Name != first })
 	}
-	v.axis = historyAxisOf(h, key, v.shown)
+	v.axis = track.AxisOf(h, key, v.shown)
 	return v, nil
 }
 
@@ -139,8 +140,8 @@ func (v *historyView) chooseSeries(over string, o Options) {
 	if over != "nodes" && slices.ContainsFunc(v.series, func(s *comparison.HistorySeries) bool { return s.Nodes != v.series[0].Nodes }) {
 		by = []string{"nodes"}
 	}
-	v.slots = historySlots(wanted, by, over, mostLines)
-	if finer := historySlots(wanted, append(by, "threads"), over, mostLines); len(finer) > len(v.slots) {
+	v.slots = v.assign(wanted, by, over, mostLines)
+	if finer := v.assign(wanted, append(by, "threads"), over, mostLines); len(finer) > len(v.slots) {
 		v.slots = finer
 	}
 	for _, s := range v.series {
@@ -187,11 +188,11 @@ func (v *historyView) entry(s *comparison.HistorySeries) int {
 	return slices.IndexFunc(v.legend, func(e chart.Series) bool { return slices.Equal(e.Words, v.slots[s].entry.Words) })
 }
 
-// historySlots assigns series to panels by some keys. It skips the series that do not fit.
-func historySlots(series []*comparison.HistorySeries, by []string, over string, mostLines int) map[*comparison.HistorySeries]historySlot {
+// assign assigns series to panels by some keys. It skips the series that do not fit.
+func (v *historyView) assign(series []*comparison.HistorySeries, by []string, over string, mostLines int) map[*comparison.HistorySeries]historySlot {
 	slots, entries, panels := map[*comparison.HistorySeries]historySlot{}, map[string]bool{}, map[string]bool{}
 	for _, s := range series {
-		slot := historySlotOf(s, by, over)
+		slot := slotOf(s.Store, v.identities[s], by, over)
 		entry := slot.entry.Name()
 		if (entries[entry] || len(entries) < mostLines) && (panels[slot.panel] || len(panels) < mostOfOneMetric) {
 			slots[s], entries[entry], panels[slot.panel] = slot, true, true
@@ -200,32 +201,19 @@ func historySlots(series []*comparison.HistorySeries, by []string, over string, 
 	return slots
 }
 
-// historySlotOf divides the name of a series between the panel title and the legend. Neither
-// names the key on the x axis.
-func historySlotOf(s *comparison.HistorySeries, by []string, over string) historySlot {
-	rest := strings.Split(s.Name, ", ")
-	var title, name []string
-	for _, key := range []string{"store", "nodes", "threads"} {
-		word := selection.Name([]string{key}, []string{s.Points[0].Runs[0].Value(key)})
-		i := slices.Index(rest, word)
-		if i >= 0 {
-			rest = slices.Delete(rest, i, i+1)
+// slotOf divides the name of a series between the panel title and the legend. Neither names the key on the x axis.
+func slotOf(store string, id trend.Identity, by []string, over string) historySlot {
+	words := []string{store, nameCount(id.Nodes, "node"), nameCount(id.Threads, "thread"), phrase.JoinNames(id.Settings, id.Variant)}
+	var title []string
+	for i, key := range []string{"store", "nodes", "threads"} {
+		if key != over && slices.Contains(by, key) {
+			title = append(title, words[i])
 		}
-		switch {
-		case i < 0, key == over:
-			word = ""
-		case slices.Contains(by, key):
-			title, word = append(title, word), ""
+		if key == over || slices.Contains(by, key) {
+			words[i] = ""
 		}
-		name = append(name, word)
 	}
-	rest = slices.DeleteFunc(rest, func(word string) bool { return strings.HasPrefix(word, selection.Short(over)+" ") })
-	connections := s.Points[0].Runs[0].Value(sharing.Key)
-	i := slices.Index(rest, selection.Name([]string{sharing.Key}, []string{connections}))
-	if i >= 0 {
-		rest[i] = phrase.If(connections != sharing.None, sharing.Describe(connections))
-	}
-	return historySlot{strings.Join(title, ", "), chart.Series{Words: append(name, phrase.JoinNames(rest...)), Store: s.Store}}
+	return historySlot{phrase.JoinNames(title...), chart.Series{Words: words, Store: store}}
 }
 
 // chooseSubjects shows the metrics that changed, and those that were requested. If there are none,

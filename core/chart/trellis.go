@@ -1,0 +1,269 @@
+package chart
+
+import (
+	"slices"
+	"strings"
+
+	"gonum.org/v1/plot/vg"
+	"gonum.org/v1/plot/vg/draw"
+
+	"github.com/benchctl/benchctl/internal/values/phrase"
+)
+
+// Trellis arranges the panels of one [Panel.Set] in named rows and columns, and is one part of its figure. The
+// panels share their x axis and their vertical [Rules], whose labels are letters that Key explains.
+type Trellis struct {
+	Set             string
+	Title, Subtitle string
+	Rows, Columns   []string // the values of [Panel.Row] and [Panel.Column]
+	Key             []Footnote
+}
+
+// Footnote explains a letter in a [Trellis].
+type Footnote struct{ Letter, Text string }
+
+const (
+	mostTrellisColumns = 5  // further columns continue below
+	trellisGap         = 28 // between the plot areas of two rows
+	trellisTicks       = 6  // gives a scale that ends close to the highest value
+	footnoteGap        = 48
+	footnoteIndent     = 26
+)
+
+// trellisParts returns a figure for each trellis. The first keeps the figure's title, which the user may have set.
+func (f Figure) trellisParts() (parts []Figure) {
+	for i, t := range f.Trellises {
+		part := f
+		part.Trellises = []Trellis{t}
+		part.Panels = slices.DeleteFunc(slices.Clone(f.Panels), func(p Panel) bool { return p.Set != t.Set })
+		if i > 0 && f.Title == f.Trellises[0].Title {
+			part.Title = t.Title
+		}
+		parts = append(parts, part)
+	}
+	return parts
+}
+
+// trellisSections lays out all trellises. The frame has the texts of the first.
+func (f Figure) trellisSections(theme Theme, room vg.Point) (all []section) {
+	if theme.sized {
+		room.Y = (room.Y+theme.Gap)/vg.Length(len(f.Trellises)) - theme.Gap
+	}
+	for i, part := range f.trellisParts() {
+		l := part.layOutTrellis(theme, room)
+		heading := phrase.If(i > 0, withFullStop(l.Title)+" "+l.Subtitle)
+		all = append(all, section{l.size, l.draw}.below(theme, strings.TrimSpace(heading)))
+	}
+	return all
+}
+
+// trellisLayout is the geometry of a trellis.
+type trellisLayout struct {
+	Trellis
+	theme Theme
+	size  vg.Point
+	rows  []trellisRow
+	notes []placedFootnote
+
+	names, labels vg.Length   // the widths of the rows' names and of the lines' names
+	ticks         []vg.Length // the width of each column's y ticks
+	plot          vg.Point    // the size of every plot area
+	head, key     vg.Length   // the heights of the columns' headings and of the footnotes
+}
+
+type trellisRow struct {
+	name    string
+	columns []string
+	tiles   []tile // one for each column; it has no marks if the panel is missing
+	labels  labelColumn
+	first   bool // the headings are above it
+}
+
+type placedFootnote struct {
+	letter    string
+	lines     []string
+	left, top vg.Length // from the top left corner of the key
+}
+
+func (f Figure) layOutTrellis(theme Theme, room vg.Point) trellisLayout {
+	l := trellisLayout{Trellis: f.Trellises[0], theme: theme, size: room}
+	l.addRows(f)
+	l.placeFootnotes()
+	l.head = pitch(theme.Panel) + labelGap
+	if len(l.Key) > 0 {
+		l.head += labelGap
+	}
+	width := room.X - l.names - l.labels
+	for _, ticks := range l.ticks {
+		width -= ticks
+	}
+	l.plot.X = max(width/vg.Length(len(l.ticks)), lowestPlot)
+	least := vg.Length(legiblePlot)
+	if !theme.sized {
+		least += trellisGap
+	}
+	fixed := l.key + tickGap + pitch(theme.Label) - trellisGap
+	for _, row := range l.rows {
+		least = max(least, row.labels.height-trellisGap+labelGap/2)
+		fixed += trellisGap
+		if row.first {
+			fixed += l.head
+		}
+	}
+	rows := vg.Length(len(l.rows))
+	l.plot.Y = max((room.Y-fixed)/rows, least)
+	l.size.Y = fixed + rows*l.plot.Y
+	return l
+}
+
+// addRows makes the tiles, and measures the texts on either side of them.
+func (l *trellisLayout) addRows(f Figure) {
+	looks := f.looks(l.theme)
+	_, names := f.labels()
+	bands := evenChunks(l.Columns, mostTrellisColumns)
+	l.ticks = make([]vg.Length, len(bands[0]))
+	for _, columns := range bands {
+		for i, name := range l.Rows {
+			row := trellisRow{name: name, columns: columns, tiles: make([]tile, len(columns)), first: i == 0}
+			var last tile
+			for j, column := range columns {
+				at := slices.IndexFunc(f.Panels, func(p Panel) bool { return p.Row == name && p.Column == column })
+				if at < 0 {
+					continue
+				}
+				p := f.Panels[at]
+				last = tile{Panel: p, looks: looks, ends: p.endLabels(l.theme, looks, names), ticks: p.ticksWidth(l.theme) + labelGap}
+				row.tiles[j] = last
+				l.ticks[j] = max(l.ticks[j], last.ticks)
+			}
+			row.labels = layOutLabels(l.theme, sharedLabels(last, row.tiles), oncePerRow, l.size.X/4)
+			l.labels = max(l.labels, row.labels.width)
+			l.names = max(l.names, widest(bold(l.theme.Label, l.theme), name))
+			l.rows = append(l.rows, row)
+		}
+	}
+}
+
+// placeFootnotes lets short footnotes share a line.
+func (l *trellisLayout) placeFootnotes() {
+	style := l.theme.Value
+	var left, top vg.Length
+	for _, note := range l.Key {
+		lines := wrapped(style, note.Text, l.size.X-footnoteIndent, mostLines)
+		width := footnoteIndent + widest(style, lines...)
+		if left+width > l.size.X {
+			left, top = 0, l.key
+		}
+		l.notes = append(l.notes, placedFootnote{note.Letter, lines, left, top})
+		left += width + footnoteGap
+		l.key = max(l.key, top+heightOf(style, lines)+2)
+	}
+	if l.key > 0 {
+		l.key += labelGap
+	}
+}
+
+func (l trellisLayout) draw(c draw.Canvas) {
+	top := c.Max.Y
+	for i, row := range l.rows {
+		if row.first {
+			top -= l.head
+		}
+		l.drawRow(c, i, top)
+		top -= l.plot.Y + trellisGap
+	}
+	top = c.Max.Y - l.size.Y + l.key - labelGap
+	letter := bold(l.theme.Value, l.theme)
+	for _, note := range l.notes {
+		writeLines(c, letter, c.Min.X+note.left, top-note.top, draw.XLeft, note.letter)
+		writeLines(c, l.theme.Value, c.Min.X+note.left+footnoteIndent, top-note.top, draw.XLeft, note.lines...)
+	}
+}
+
+func (l trellisLayout) drawRow(c draw.Canvas, index int, top vg.Length) {
+	row := l.rows[index]
+	name := bold(l.theme.Label, l.theme)
+	writeLines(c, name, c.Min.X, top-(l.plot.Y-pitch(name))/2, draw.XLeft, row.name)
+	var last area
+	left := c.Min.X + l.names
+	for j, t := range row.tiles {
+		left += l.ticks[j]
+		corner := vg.Point{X: left, Y: top - l.plot.Y}
+		plot := draw.Canvas{Canvas: c.Canvas, Rectangle: vg.Rectangle{Min: corner, Max: corner.Add(l.plot)}}
+		left += l.plot.X
+		if row.first {
+			l.drawHeading(plot, index, j)
+		}
+		if !t.exists() {
+			if slices.ContainsFunc(row.tiles[j:], tile.exists) { // otherwise the names of the lines are here
+				writeLines(plot, l.theme.Caption, plot.Center().X, plot.Center().Y+pitch(l.theme.Caption)/2, draw.XCenter, "no result")
+			}
+			continue
+		}
+		hasPanel := func(other trellisRow) bool { return j < len(other.tiles) && other.tiles[j].exists() }
+		if !slices.ContainsFunc(l.rows[index-index%len(l.Rows):index], hasPanel) {
+			t.drawLetters(plot, l.theme)
+		}
+		t.ticks = l.ticks[j]
+		t.bare = slices.ContainsFunc(l.rows[index+1:], hasPanel)
+		last = t.drawInTrellis(plot, l.theme)
+	}
+	if last.looks != nil {
+		row.labels.draw(last, last.Min.Y-trellisGap/2, last.Max.Y+trellisGap/2)
+	}
+}
+
+func (t tile) exists() bool { return t.Marks != nil }
+
+// drawHeading names a column.
+func (l trellisLayout) drawHeading(plot draw.Canvas, first, column int) {
+	var p Panel
+	for _, row := range l.rows[first : first+len(l.Rows)] {
+		if row.tiles[column].exists() {
+			p = row.tiles[column].Panel
+		}
+	}
+	heading := l.rows[first].columns[column]
+	style := l.theme.Panel
+	if p.Y.Log {
+		heading = said(heading)
+	}
+	if widest(style, heading) > plot.Size().X {
+		style.Font.Size = l.theme.Caption.Font.Size
+	}
+	writeLines(plot, style, plot.Min.X, plot.Max.Y+l.head, draw.XLeft, heading)
+}
+
+// drawLetters writes the labels of the rules above a plot area. Those that would touch are moved apart.
+func (p Panel) drawLetters(plot draw.Canvas, theme Theme) {
+	letter := bold(theme.Value, theme)
+	letter.Color = theme.Axis
+	right := plot.Max.X + labelGap
+	for _, m := range p.Marks {
+		rules, _ := m.(Rules)
+		for _, rule := range slices.Backward(ordered(rules.X)) {
+			half := widest(letter, rule.Label)/2 + 1
+			x := min(p.X.placing(plot.Min.X, plot.Max.X)(rule.At), right-half)
+			writeLines(plot, letter, x, plot.Max.Y+pitch(letter)+2, draw.XCenter, rule.Label)
+			right = x - half
+		}
+	}
+}
+
+// drawInTrellis draws a panel without a heading. A low panel has y ticks only at its ends.
+func (t tile) drawInTrellis(c draw.Canvas, theme Theme) area {
+	a := area{Canvas: c, theme: theme, unit: t.Y.Unit, looks: t.looks, of: t.Panel, crowded: true}
+	a.y = t.scale(trellisTicks)
+	if n := len(a.y.ticks); c.Size().Y < comfortablePlot && n > 2 {
+		a.y.ticks = []float64{a.y.ticks[0], a.y.ticks[n-1]}
+	}
+	t.X.attach(&a)
+	if !t.bare {
+		t.X.drawTicks(a, c.Min.X-labelGap, c.Max.X+2*labelGap)
+	}
+	t.drawGrid(a)
+	t.marks(a, standing)
+	t.marks(a, over)
+	t.drawLabels(a)
+	return a
+}

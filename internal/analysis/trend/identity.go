@@ -1,0 +1,79 @@
+package trend
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/sharing"
+)
+
+// Identity tells a series from the others of its store.
+type Identity struct {
+	overtime.Setup
+	Variant string // the version, option or label that was measured side by side with another
+}
+
+// SeriesOf returns the series of a workload.
+func SeriesOf(h *comparison.History, workload string) []*comparison.HistorySeries {
+	return slices.DeleteFunc(slices.Clone(h.Series), func(s *comparison.HistorySeries) bool { return s.Workload != workload })
+}
+
+// Identify returns the identities of a workload's series. Their words omit one key, and the settings that all share.
+func Identify(h *comparison.History, workload, omitted string) map[*comparison.HistorySeries]Identity {
+	var newest []*comparison.Run
+	for _, s := range SeriesOf(h, workload) {
+		newest = append(newest, newestRun(s))
+	}
+	identities := map[*comparison.HistorySeries]Identity{}
+	var settings []string
+	for i, analyzed := range history.SeriesIn(h) {
+		s := h.Series[i]
+		if s.Workload != workload {
+			continue
+		}
+		if len(identities) == 0 { // the series of a workload have the same keys
+			settings = slices.DeleteFunc(slices.Clone(analyzed.Keys), func(key string) bool {
+				return slices.Contains([]string{"store", "nodes", "threads", omitted}, key) || !selection.Varies(newest, key)
+			})
+		}
+		var values, variants []string
+		for _, key := range settings {
+			values = append(values, newestRun(s).Value(key))
+		}
+		for j, key := range analyzed.Concurrent {
+			if key != omitted && key != sharing.Key {
+				variants = append(variants, analyzed.Lanes[j])
+			}
+		}
+		id := Identity{Variant: phrase.JoinNames(variants...)}
+		id.Nodes = s.Nodes
+		if slices.Contains(analyzed.Keys, "threads") { // otherwise they follow from the parameters
+			id.Threads = s.Threads
+		}
+		id.Settings = phrase.JoinNames(selection.Name(settings, values), phrase.If(omitted != sharing.Key, describeSharing(s)))
+		identities[s] = id
+	}
+	return identities
+}
+
+func newestRun(s *comparison.HistorySeries) *comparison.Run { return s.Points[len(s.Points)-1].Runs[0] }
+
+// describeSharing names the connections that the threads of a series always shared, or returns "".
+func describeSharing(s *comparison.HistorySeries) string {
+	connections := newestRun(s).Value(sharing.Key)
+	changed := slices.ContainsFunc(s.Events, func(e comparison.HistoryEvent) bool { return e.Key == sharing.Key })
+	return phrase.If(connections != "" && connections != sharing.None && !changed, sharing.Describe(connections))
+}
+
+// HasSeveralSetups reports whether a workload's series differ in their nodes, threads or settings.
+func HasSeveralSetups(h *comparison.History, workload string) bool {
+	setups := map[overtime.Setup]bool{}
+	for _, id := range Identify(h, workload, "") {
+		setups[id.Setup] = true
+	}
+	return len(setups) > 1
+}
