@@ -110,11 +110,13 @@ func historyKey(runs []*comparison.Run, series []*comparison.HistorySeries, over
 		return "run", nil
 	}
 	for _, name := range []string{over, selection.LabelPrefix + over} {
-		if key, known := selection.Lookup(name); !known || key.Of == selection.Operations || !slices.Contains(append(selection.KeysOf(runs), "run", "experiment"), name) {
+		key, known := selection.Lookup(name)
+		if !known || key.Of == selection.Operations || !slices.Contains(append(selection.KeysOf(runs), "run", "experiment"), name) {
 			continue
 		}
 		if !selection.Varies(runs, name) {
-			return "", hint.With(hint.ChangeOver, errkind.Errorf(ErrHistory, "cannot plot over %s: it is %s in all selected runs, and a history needs at least two values", over, runs[0].Value(name)))
+			return "", hint.With(hint.ChangeOver, errkind.Errorf(ErrHistory,
+				"cannot plot over %s: it is %s in all selected runs, and a history needs at least two values", over, runs[0].Value(name)))
 		}
 		return name, nil
 	}

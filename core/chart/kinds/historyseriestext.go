@@ -132,7 +132,8 @@ func (v *historyView) finding() (claims []string, details string) {
 	case len(c.Events) == 0:
 		when = " on " + v.Date(c.Time) + "; "
 	}
-	details = "The level went from " + unit.Format(e.Before) + " to " + unit.Format(e.After) + phrase.If(len(v.series) > 1, " ("+e.Series[0]+")") + when + cause + "."
+	details = "The level went from " + unit.Format(e.Before) + " to " + unit.Format(e.After)
+	details += phrase.If(len(v.series) > 1, " ("+e.Series[0]+")") + when + cause + "."
 	for _, note := range c.Notes {
 		details += " " + asSentence(note)
 	}
