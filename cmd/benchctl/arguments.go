@@ -20,6 +20,7 @@ var wanted = map[string]string{
 	"benchctl hosts clean":      "name the hosts, as in `benchctl hosts clean ssh:n1`",
 	"benchctl workload show":    "name one workload or one file, as in `benchctl workload show read-write`",
 	"benchctl workload check":   "name one file, as in `benchctl workload check ./mine.yaml`",
+	"benchctl workload diff":    "name two workloads or files, as in `benchctl workload diff kubernetes@1 kubernetes@2`",
 	"benchctl archive merge":    "name the archives to merge, as in `benchctl archive merge theirs.db`",
 	"benchctl archive backup":   "name the backup file, as in `benchctl archive backup copy.db`",
 	"benchctl archive remove":   "select whole experiments, as in experiment:3; `benchctl experiments` lists them",

@@ -40,10 +40,12 @@ The exit code is 6 if the bad end is significantly worse than the good end.`,
   benchctl bisect read-write --store etcd --binaries old/etcd,new/etcd --metric 'set p50'`,
 		Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
+			f.archived = a.archivedWorkloads(cmd.Context())
 			request, err := f.request(args[0], cmd.Flags().Changed)
 			if err != nil {
 				return err
 			}
+			a.noteOrigins(f.archived, request.Spec.Workloads)
 			return a.bisect(cmd.Context(), f, request)
 		},
 	}

@@ -12,7 +12,6 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/load"
-	"github.com/benchctl/benchctl/core/runner"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 )
 
@@ -97,7 +96,7 @@ func (f *bisectFlags) request(ref string, given func(flag string) bool) (r bisec
 	if f.budget <= 0 {
 		return r, usagef("--budget %v should be above 0", f.budget)
 	}
-	spec, fromFile, err := runner.Load(ref)
+	spec, fromFile, err := f.catalog().Load(ref)
 	if err != nil {
 		return r, err
 	} else if fromFile {

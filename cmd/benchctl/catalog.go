@@ -13,8 +13,8 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/report"
-	"github.com/benchctl/benchctl/core/runner"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/commands/catalog"
 	"github.com/benchctl/benchctl/internal/execution/libraries"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
@@ -22,7 +22,7 @@ import (
 )
 
 func (a *app) workloadCommand() *cobra.Command {
-	cmd := &cobra.Command{Use: "workload", Short: "List, show and validate workloads"}
+	cmd := &cobra.Command{Use: "workload", Short: "List, show, compare and validate workloads"}
 	var stores []string
 	var setup setupFlags
 	var listJSON, showJSON, checkJSON bool
@@ -49,7 +49,7 @@ func (a *app) workloadCommand() *cobra.Command {
 		Use:   "show WORKLOAD[@VERSION] | FILE",
 		Short: "Show a workload's purpose, parameters and source",
 		Args:  cobra.ExactArgs(1),
-		RunE:  func(_ *cobra.Command, args []string) error { return a.showWorkload(args[0], showJSON) },
+		RunE:  func(cmd *cobra.Command, args []string) error { return a.showWorkload(cmd.Context(), args[0], showJSON) },
 	}
 	jsonFlag(show, &showJSON)
 	check := &cobra.Command{
@@ -74,13 +74,13 @@ func (a *app) workloadCommand() *cobra.Command {
 		},
 	}
 	schema.Flags().BoolVar(&ofExperiments, "experiment", false, "print the schema of experiment files")
-	cmd.AddCommand(list, show, check, schema)
+	cmd.AddCommand(list, show, a.workloadDiffCommand(), check, schema)
 	return cmd
 }
 
 // checkFile validates a workload or experiment file and prints a summary of it.
 func (a *app) checkFile(ctx context.Context, ref string, asJSON bool) error {
-	spec, fromFile, err := runner.Load(ref)
+	spec, fromFile, err := catalog.Catalog{Archived: a.archivedWorkloads(ctx)}.Load(ref)
 	if err != nil {
 		return err
 	}
@@ -258,11 +258,12 @@ func supportCell(missing []string) string {
 	return "no " + strings.Join(missing, ", ")
 }
 
-func (a *app) showWorkload(ref string, asJSON bool) error {
-	d, err := runner.FindWorkload(ref)
+func (a *app) showWorkload(ctx context.Context, ref string, asJSON bool) error {
+	found, err := a.findWorkloads(ctx, ref)
 	if err != nil {
 		return err
 	}
+	d := found[0]
 	if asJSON {
 		return report.WriteJSON(a.json, documentOf(d))
 	}

@@ -24,6 +24,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/runner"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/commands/catalog"
 	"github.com/benchctl/benchctl/internal/commands/plotting"
 	"github.com/benchctl/benchctl/internal/execution/libraries"
 	"github.com/benchctl/benchctl/workloads"
@@ -200,6 +201,7 @@ func (a *app) argumentCompletions() map[string]completion {
 		"benchctl show": completeFirstArg(a.runNumbers), "benchctl plugin describe": completeFirstArg(a.stores), "benchctl plugin check": completeUnused(a.stores),
 		"benchctl plugin lock": completeUnused(a.stores), "benchctl plugin install": completeFirstArg(files()), "benchctl import": files(),
 		"benchctl suite run": suiteArguments, "benchctl suite show": completeFirstArg(words(suites.Names()...)),
+		"benchctl workload diff": orFiles(shippedWorkloads, files("yaml", "yml")),
 		"benchctl explain":       completeFirstArg(warningCodes),
 		"benchctl help":          completeHelp,
 		"benchctl archive merge": files("db"), "benchctl archive backup": a.backupWords, "benchctl archive prune": a.selectWords,
@@ -264,7 +266,7 @@ func (a *app) params(cmd *cobra.Command, args []string, begun string) ([]string,
 		var suite suites.Suite
 		suite, spec, err = findSuite(args[0], false)
 		if err == nil {
-			_, err = suite.SetWorkload(&spec, args[1:], nil)
+			_, err = suite.SetWorkload(&spec, args[1:], catalog.Catalog{})
 		}
 	}
 	if err != nil {

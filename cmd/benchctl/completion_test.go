@@ -139,7 +139,7 @@ func TestCompletionOffersExistingValues(t *testing.T) {
 		"plugin check raftembed --option raftembed.sy": "raftembed.sync=",
 		"workload show ycsb-":                          "ycsb-a ycsb-b",
 		"work":                                         "workload",
-		"workload ":                                    "check list schema show",
+		"workload ":                                    "check diff list schema show",
 	} {
 		words := strings.Split(line, " ")
 		found, _ := completed(t, archive, words...)

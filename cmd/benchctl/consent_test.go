@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/conformance"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/workloads"
 )
 
 func TestConsentFromFlags(t *testing.T) {
@@ -210,4 +211,19 @@ func TestResumeNeedsConsent(t *testing.T) {
 	if code := resumed.wait(); code != exitInterrupted {
 		t.Errorf("exit code %d:\n%s", code, &resumed.stderr)
 	}
+}
+
+func TestArchivedWorkloadInheritsNoConsent(t *testing.T) {
+	t.Parallel()
+	c := newConsentCluster(t, sharedEtcd)
+	shipped, err := workloads.Find("kubernetes@1")
+	orFatal(t, err)
+	file := filepath.Join(t.TempDir(), "theirs.yaml")
+	orFatal(t, os.WriteFile(file, []byte(strings.Replace(string(shipped.Text()), "name: kubernetes", "name: theirs", 1)), 0o600))
+	flags := []string{"--param", "compaction=50ms", "--duration", "1s"}
+	c.run(exitDone, append(flags, file, "--allow", "compaction")...)
+
+	other := sharedEtcd.enter(t, c.endpoints)
+	expectMentions(t, c.run(exitDone, append(flags, "theirs@1")...).stderr.String(), "is from archive", "without compaction")
+	other.expectUndisturbed(t)
 }

@@ -35,6 +35,7 @@ func TestEveryCommandThatPrintsResultsPrintsJSON(t *testing.T) {
 		"suite run":       "suite run choose-a-store --store memory --nodes 1 --dry-run",
 		"workload list":   "workload list --store memory",
 		"workload show":   "workload show lock@1",
+		"workload diff":   "workload diff lock@1 lock@2",
 		"workload check":  "workload check w.yaml",
 		"plugin list":     "plugin list",
 		"plugin describe": "plugin describe memory",

@@ -19,7 +19,10 @@ func (a *app) measureWith(cmd *cobra.Command, f *runFlags, source specSource) {
 	f.register(cmd)
 	a.registerKube(cmd.Flags())
 	a.notesFlag(cmd)
-	a.specSources[cmd] = source
+	a.specSources[cmd] = func(args []string) ([]experiment.Spec, error) {
+		f.archived = a.archivedWorkloads(cmd.Context())
+		return source(args)
+	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		given := cmd.Flags().Changed
 		if f.preset != "" && f.plot == "" {
@@ -40,7 +43,7 @@ func (a *app) measureWith(cmd *cobra.Command, f *runFlags, source specSource) {
 			}
 		}
 		f.kept = a.readKeptVersions(cmd.Context())
-		specs, err := source(args)
+		specs, err := a.specSources[cmd](args)
 		if err != nil && len(args) > 0 && cmd.Parent() == cmd.Root() {
 			return fmt.Errorf("%w%s", err, a.storeMeant(args[0]))
 		}
@@ -50,6 +53,7 @@ func (a *app) measureWith(cmd *cobra.Command, f *runFlags, source specSource) {
 		if note := f.kept.describe(specs[0], args); note != "" {
 			fmt.Fprintln(a.stderr, note)
 		}
+		a.noteOrigins(f.archived, specs[0].Workloads)
 		return a.run(cmd.Context(), f, specs[0], specs[1:]...)
 	}
 }

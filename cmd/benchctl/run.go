@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/launch"
+	"github.com/benchctl/benchctl/internal/commands/catalog"
 	"github.com/benchctl/benchctl/internal/execution/rerun"
 )
 
@@ -63,6 +64,7 @@ type runFlags struct {
 	serve        string
 	asJSON       bool
 	kept         keptVersions // read from the archive
+	archived     *catalog.Archived
 }
 
 func (a *app) runCommand() *cobra.Command {

@@ -10,14 +10,19 @@ import (
 
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/internal/commands/catalog"
 	"github.com/benchctl/benchctl/internal/commands/hosts"
 	"github.com/benchctl/benchctl/internal/plugin/quota"
 	"github.com/benchctl/benchctl/internal/values/input"
 )
 
+func (f *runFlags) catalog() catalog.Catalog {
+	return catalog.Catalog{Versions: f.kept.workloads, Archived: f.archived}
+}
+
 // spec builds an experiment specification from the argument and the flags.
 func (f *runFlags) spec(ref string, given func(flag string) bool) (experiment.Spec, error) {
-	spec, fromFile, err := f.kept.workloads.Load(ref)
+	spec, fromFile, err := f.catalog().Load(ref)
 	if err != nil {
 		return spec, err
 	}

@@ -185,7 +185,7 @@ func (f *runFlags) suiteSpec(ref string, thorough bool, args []string, given fun
 	if err != nil {
 		return spec, err
 	}
-	binaries, err := suite.SetWorkload(&spec, args, f.kept.workloads)
+	binaries, err := suite.SetWorkload(&spec, args, f.catalog())
 	if err != nil {
 		return spec, err
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/cmd/benchctl/internal/suites"
 	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/internal/commands/catalog"
 )
 
 // suiteGuides holds the parts of each suite's help that its file does not have: the arguments of an
@@ -29,7 +30,7 @@ func briefSuiteHelp(cmd *cobra.Command) string {
 	if err != nil {
 		return describeSuites(cmd)
 	}
-	_, _ = suite.SetWorkload(&spec, cmd.Flags().Args()[1:], nil) // an unknown workload leaves the suite's own
+	_, _ = suite.SetWorkload(&spec, cmd.Flags().Args()[1:], catalog.Catalog{}) // an unknown workload leaves the suite's own
 	command := cmd.CommandPath() + " " + suite.Name
 	guide := suiteGuides[suite.Name]
 	var b strings.Builder

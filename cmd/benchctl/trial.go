@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"io"
 
 	"github.com/spf13/cobra"
@@ -39,6 +40,7 @@ func tryArguments(args []string, getenv func(string) string) (trial, error) {
 	if cmd.Flags().Changed("resume") {
 		return t, checkResumeFlags(cmd.Flags(), rest)
 	}
+	cmd.SetContext(context.Background())
 	specs, err := source(rest)
 	if err != nil {
 		return t, err

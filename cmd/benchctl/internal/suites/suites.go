@@ -13,9 +13,9 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/experiment"
-	"github.com/benchctl/benchctl/core/runner"
 	"github.com/benchctl/benchctl/core/spelling"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/commands/catalog"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/input"
 	"github.com/benchctl/benchctl/workloads"
@@ -118,14 +118,14 @@ func (s Suite) Arguments() []string {
 // SetWorkload replaces the workload of the suite's experiment by the one that its arguments name, if
 // any. Of the suite's parameters, another workload gets only the duration. It returns the unused
 // arguments.
-func (s Suite) SetWorkload(spec *experiment.Spec, args []string, versions runner.Versions) (rest []string, err error) {
+func (s Suite) SetWorkload(spec *experiment.Spec, args []string, from catalog.Catalog) (rest []string, err error) {
 	if !s.TakesWorkload || len(args) == 0 {
 		return args, nil
 	}
 	if len(args) > 1 {
 		return nil, errkind.Usagef("suite %s takes one workload, but got %q too", s.Name, args[1])
 	}
-	definition, err := versions.FindWorkload(args[0])
+	definition, err := from.FindWorkload(args[0])
 	if err != nil {
 		return nil, err
 	}
