@@ -165,31 +165,20 @@ func tied(a, b []float64) bool {
 func tiedRankSum(a, b []float64) float64 {
 	all := slices.Concat(a, b)
 	slices.Sort(all)
-	twice, total := map[float64]int{}, 0 // ranks are doubled to keep them integers
+	twice := map[float64]int{} // ranks are doubled to keep them integers
+	var ranks []int
 	for first, next := 0, 0; first < len(all); first = next {
 		for next < len(all) && all[next] == all[first] {
 			next++
 		}
 		twice[all[first]] = first + 1 + next
-		total += (next - first) * (first + 1 + next)
-	}
-	combinations := make([][]float64, len(a)+1) // indexed by number of values drawn and their rank sum
-	for drawn := range combinations {
-		combinations[drawn] = make([]float64, total+1)
-	}
-	combinations[0][0] = 1
-	for _, v := range all {
-		for drawn := len(a); drawn > 0; drawn-- {
-			for sum := total; sum >= twice[v]; sum-- {
-				combinations[drawn][sum] += combinations[drawn-1][sum-twice[v]]
-			}
-		}
+		ranks = append(ranks, slices.Repeat([]int{first + 1 + next}, next-first)...)
 	}
 	sum, below, above, of := 0, 0.0, 0.0, 0.0
 	for _, v := range a {
 		sum += twice[v]
 	}
-	for s, n := range combinations[len(a)] {
+	for s, n := range countRankSums(ranks, len(a)) {
 		of += n
 		if s <= sum {
 			below += n
@@ -199,6 +188,31 @@ func tiedRankSum(a, b []float64) float64 {
 		}
 	}
 	return min(1, 2*min(below, above)/of)
+}
+
+// countRankSums returns the number of ways to draw n of the ascending ranks, indexed by their sum.
+func countRankSums(ranks []int, n int) []float64 {
+	first := make([]int, len(ranks)+1) // the sums of the first ranks
+	for i, rank := range ranks {
+		first[i+1] = first[i] + rank
+	}
+	largest := func(drawn, among int) int { return first[among] - first[among-drawn] }
+	ways := make([][]float64, n+1) // indexed by the number of ranks drawn and their sum
+	for drawn := range ways {
+		ways[drawn] = make([]float64, largest(drawn, len(ranks))+1)
+	}
+	ways[0][0] = 1
+	for i, rank := range ranks {
+		// Only the draws that can still reach n ranks count, and only the sums that they can have.
+		fewest := max(0, n-(len(ranks)-i))
+		for drawn := min(i, n-1); drawn >= fewest; drawn-- {
+			with := ways[drawn+1][first[drawn]+rank:]
+			for offset, count := range ways[drawn][first[drawn] : largest(drawn, i)+1] {
+				with[offset] += count
+			}
+		}
+	}
+	return ways[n]
 }
 
 // leastRankSum returns the smallest possible p-value of the rank-sum test: 2 / C(a+b, a).
