@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math"
 	"os"
+	"slices"
 
 	"github.com/mattn/go-sqlite3"
 
@@ -140,46 +141,64 @@ func (a *Archive) expectedRuns(ctx context.Context, ids []int64) (n int, err err
 // agree checks each run's operation count from the summaries (`found`) against its sample
 // count from the phases (`said`).
 func (a *Archive) agree(ctx context.Context, doing string, said map[int64]counted, found map[int64]int64, of func(counted) int64) error {
+	var suspects []int64 // every imported run is one, because it has no samples
 	for run, c := range said {
 		if of(c) != found[run] {
-			if err := a.agreed(ctx, doing, run); err != nil {
-				return err
-			}
+			suspects = append(suspects, run)
 		}
 	}
 	for run := range found {
 		if _, known := said[run]; !known {
-			if err := a.agreed(ctx, doing, run); err != nil {
-				return err
-			}
+			suspects = append(suspects, run)
 		}
 	}
-	return nil
+	slices.Sort(suspects)
+	return a.agreed(ctx, doing, suspects...)
 }
 
 func all(c counted) int64      { return c.all }
 func measured(c counted) int64 { return c.measured }
 
-// agreed compares a run's summaries with its phases. It uses a single query, because
-// another process could write or rewrite the run's results between two queries.
-func (a *Archive) agreed(ctx context.Context, doing string, run int64) error {
-	var said, found counted
-	var indexed int64 // the measured operations according to the index summaries_measured
-	var measured bool // false for imported runs, which have no samples
+// agreed compares the summaries of some runs with their phases. It uses a single query, because
+// another process could write or rewrite a run's results between two queries.
+func (a *Archive) agreed(ctx context.Context, doing string, runs ...int64) error {
+	if len(runs) == 0 {
+		return nil
+	}
+	type counts struct {
+		run         int64
+		said, found counted
+		measured    bool  // false for imported runs, which have no samples
+		indexed     int64 // the measured operations according to the index summaries_measured
+	}
 	// An addition that overflows gives a real number, hence the casts.
-	err := a.reader.QueryRowContext(ctx, `
-		select p.samples, p.measured, cast(s.samples as integer), cast(s.measured as integer), not exists (select 1 from runs where id = ?1 and origin is not null),
-		     (select cast(coalesce(sum(ops + errors), 0) as integer) from summaries where run_id = ?1 and warmup = 0)
-		from (select coalesce(sum(samples), 0) as samples, coalesce(sum(samples * (1 - warmup)), 0) as measured from phases where run_id = ?1) p,
-		     (select coalesce(sum(ops + errors), 0) as samples, coalesce(sum((ops + errors) * (1 - warmup)), 0) as measured from summaries where run_id = ?1) s`, run).
-		Scan(&said.all, &said.measured, &found.all, &found.measured, &measured, &indexed)
-	switch {
-	case err != nil:
+	const query = `
+		select r.value,
+		     (select coalesce(sum(samples), 0) from phases where run_id = r.value),
+		     (select coalesce(sum(samples * (1 - warmup)), 0) from phases where run_id = r.value),
+		     (select cast(coalesce(sum(ops + errors), 0) as integer) from summaries where run_id = r.value),
+		     (select cast(coalesce(sum((ops + errors) * (1 - warmup)), 0) as integer) from summaries where run_id = r.value),
+		     not exists (select 1 from runs where id = r.value and origin is not null),
+		     (select cast(coalesce(sum(ops + errors), 0) as integer) from summaries where run_id = r.value and warmup = 0)
+		from json_each(?) r`
+	rows, err := a.reader.QueryContext(ctx, query, values(runs)...)
+	if err != nil {
 		return explain(a.path, doing, err)
-	case measured && said != found:
-		return a.disagree(doing, "run %d has %d samples, %d of them measured, but its summaries count %d, %d of them measured", run, said.all, said.measured, found.all, found.measured)
-	case indexed != found.measured:
-		return a.disagree(doing, "the summaries of run %d count %d measured operations, but their index counts %d", run, found.measured, indexed)
+	}
+	read, err := collect(rows, func(c *counts) error {
+		return rows.Scan(&c.run, &c.said.all, &c.said.measured, &c.found.all, &c.found.measured, &c.measured, &c.indexed)
+	})
+	if err != nil {
+		return explain(a.path, doing, err)
+	}
+	for _, c := range read {
+		switch {
+		case c.measured && c.said != c.found:
+			return a.disagree(doing, "run %d has %d samples, %d of them measured, but its summaries count %d, %d of them measured",
+				c.run, c.said.all, c.said.measured, c.found.all, c.found.measured)
+		case c.indexed != c.found.measured:
+			return a.disagree(doing, "the summaries of run %d count %d measured operations, but their index counts %d", c.run, c.found.measured, c.indexed)
+		}
 	}
 	return nil
 }
