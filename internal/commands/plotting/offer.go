@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
@@ -45,8 +46,12 @@ func (r *Runs) Offer(ctx context.Context) (Offer, error) {
 		sampled[l] = newest.Origin == nil && newest.PrunedAt.IsZero()
 		offer.Dated = offer.Dated || selection.Varies(l.Selected().Runs, comparison.Occasion)
 	}
+	probes, err := r.probes(ctx, c, needs)
+	if err != nil {
+		return offer, err
+	}
 	for _, kind := range kinds.All {
-		if slices.ContainsFunc(c.Workloads, func(l *comparison.Workload) bool { return applies(kind, l, sampled[l]) }) {
+		if slices.ContainsFunc(c.Workloads, func(l *comparison.Workload) bool { return applies(kind, l, probes[l], sampled[l]) }) {
 			offer.Kinds = append(offer.Kinds, kind.Name)
 		}
 	}
@@ -61,7 +66,60 @@ func (r *Runs) Offer(ctx context.Context) (Offer, error) {
 	return offer, nil
 }
 
-func applies(kind kinds.Kind, l *comparison.Workload, hasSamples bool) bool {
+// probeRepeats is the number of imported runs that stand for all runs of their series and experiment.
+const probeRepeats = stats.FewestEach
+
+// probes returns, for each workload, the runs on which to try the charts. One import can hold years of repeats, and
+// building every chart of all of them would take several times as long as drawing one.
+func (r *Runs) probes(ctx context.Context, c *comparison.Comparison, needs comparison.Needs) (map[*comparison.Workload]*comparison.Workload, error) {
+	probes := map[*comparison.Workload]*comparison.Workload{}
+	for _, l := range c.Workloads {
+		probe := l
+		ids := withFewRepeats(l.Selected())
+		if len(ids) > 0 && len(ids) <= len(l.Selected().Runs)/2 {
+			fewer, err := comparison.Again(ctx, r.From, ids, r.Expression, needs)
+			if err != nil {
+				return nil, err
+			}
+			if len(fewer.Workloads) == 1 {
+				probe = fewer.Workloads[0]
+			}
+		}
+		if !probe.AboutSizing() {
+			probe.Summary = probe.Summarize() // otherwise each chart computes it again
+		}
+		probes[l] = probe
+	}
+	return probes, nil
+}
+
+// withFewRepeats returns the newest runs that have each result of each series. It returns nil if benchctl measured
+// any run, because a verdict may need all runs of its experiment.
+func withFewRepeats(l *comparison.Workload) (ids []int64) {
+	type result struct {
+		experiment       int64
+		phase, op        string
+		succeeded, timed bool
+	}
+	for _, series := range l.Series {
+		repeats := map[result]int{}
+		rows := slices.SortedFunc(slices.Values(series.Rows), func(a, b *comparison.Row) int { return compareStarts(b.Run, a.Run) })
+		for _, row := range rows {
+			if row.Origin == nil {
+				return nil
+			}
+			of := result{row.Experiment, row.Phase, row.Op, row.Ops > 0, row.P50NS > 0 && row.P99NS > 0}
+			repeats[of]++
+			if repeats[of] <= probeRepeats {
+				ids = append(ids, row.Run.ID)
+			}
+		}
+	}
+	slices.Sort(ids)
+	return slices.Compact(ids)
+}
+
+func applies(kind kinds.Kind, l, probe *comparison.Workload, hasSamples bool) bool {
 	if l.AboutSizing() && !isOfSizing(kind) && kind.Name != "timeline" { // the others have a panel for each step
 		return false
 	}
@@ -82,7 +140,7 @@ func applies(kind kinds.Kind, l *comparison.Workload, hasSamples bool) bool {
 	case "fairness", "heatmap", "stability", "timeline":
 		return hasSamples
 	}
-	figure, err := kind.Make(l, kinds.Options{})
+	figure, err := kind.Make(probe, kinds.Options{})
 	if err != nil {
 		return errors.Is(err, kinds.ErrManySwept) // the user only has to choose an axis
 	}
