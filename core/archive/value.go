@@ -167,11 +167,11 @@ func (d duration) Scan(value any) error {
 	return err
 }
 
-// latency stores a latency, or null if there were no operations.
+// latency stores a latency, or null if there were no operations. An imported result may state one without their number.
 type latency struct{ at, operations *int64 }
 
 func (l latency) Value() (driver.Value, error) {
-	if *l.operations == 0 {
+	if *l.operations == 0 && *l.at == 0 {
 		return nil, nil
 	}
 	return *l.at, nil

@@ -116,6 +116,7 @@ func (g *historyGate) newestEvidence(t lineTest, start int) gate.Evidence {
 	if math.IsNaN(l.analysis.Values[last]) || lacksRows(last) && !lacksRows(start) {
 		e.Missing = "the newest result has no value, or too few samples for it"
 	}
+	e.Uncounted = slices.ContainsFunc(l.rows[start:], l.Metric.isUncounted) || l.Metric.isUncounted(l.newestBaselineRows())
 	if l.Metric.countsRareEvents() && last > start {
 		e.Pooled = t.pool(start)
 	}

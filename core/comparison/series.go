@@ -103,11 +103,21 @@ func operation(of Part, rows []*Row, latency bool) Operation {
 	for _, r := range rows {
 		o.Ops, o.Errors = o.Ops+r.Ops, o.Errors+r.Errors
 	}
-	if latency && o.Ops > 0 {
+	if latency && (o.Ops > 0 || slices.ContainsFunc(rows, statesLatency)) {
 		at := func(f workload.Figure) stats.Estimate { return metricOf(f).Estimate(rows) }
 		o.Latency = &Latency{at(workload.FigureP50), at(workload.FigureP90), at(workload.FigureP99), at(workload.FigureP999), at(workload.FigureMax)}
 	}
 	return o
+}
+
+// statesLatency reports whether a row was imported with a latency, but without a number of operations.
+func statesLatency(r *Row) bool {
+	return r.Run != nil && metric.Uncounted(r.Run.Run, r.Summary) && max(r.MeanNS, r.P50NS, r.P90NS, r.P95NS, r.P99NS, r.P999NS, r.MaxNS) > 0
+}
+
+// isUncounted reports whether a metric is a latency that one of the rows states without a number of operations.
+func (m Metric) isUncounted(rows []*Row) bool {
+	return slices.ContainsFunc(rows, statesLatency) && m.definition().NeedsCount()
 }
 
 // Throughput returns the successful operations per second of all threads.

@@ -42,7 +42,9 @@ func sparseTails(l *Workload) []Caveat {
 			for _, o := range s.Operations {
 				n := int64(math.MaxInt64)
 				for _, r := range o.Rows {
-					n = min(n, r.Ops)
+					if !statesLatency(r) { // otherwise the number of samples is unknown
+						n = min(n, r.Ops)
+					}
 				}
 				if float64(n)*(100-of.Percent)/100 >= plenty || !requested && !l.Answers.Of(o.Phase, o.Op) || len(m.Values(o.Rows)) == 0 {
 					continue

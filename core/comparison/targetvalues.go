@@ -178,6 +178,8 @@ func (r *targetRun) groupValues(m metric.Metric, c target.Clients, op string) (v
 		v := targetValue{phase: name.phase, where: name.String(), clients: []target.Clients{c}, input: in}
 		var known bool
 		switch v.value, known = m.Value(in); {
+		case known && m.NeedsCount() && metric.Uncounted(in.Run, &s):
+			v.value, v.missing = 0, fmt.Sprintf("%s of %s was imported without the number of requests", m.Name, name)
 		case known:
 		case m.FromSamples && r.counted == nil:
 			v.missing = m.Name + " needs the samples, which this run does not have"

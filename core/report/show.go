@@ -266,7 +266,8 @@ func summaries(r record.Account) Table {
 // percentile formats a latency percentile, or a dash if there are too few samples to estimate
 // it.
 func percentile(s record.Summary, percent float64, ns int64) string {
-	if s.Ops == 0 || !stats.Carries(s.Ops, percent) {
+	stated := s.Ops == 0 && ns > 0 // by an import without a count
+	if !stated && (s.Ops == 0 || !stats.Carries(s.Ops, percent)) {
 		return "–"
 	}
 	return format.Duration(time.Duration(ns))

@@ -16,6 +16,7 @@ type Evidence struct {
 	Unlike     []string // the guarantees that differ from the baseline's, unless the user accepted that
 	OverTime   bool     // the baseline is an earlier level of the same series
 	Confounder Obstacle // a cause other than the store that could have decided the result
+	Uncounted  bool     // a latency was imported without its number of requests, so chance could have decided it
 	Missing    string   // why a value is missing
 	AtCeiling  bool     // a rate search ended at its ceiling
 	Pooled     []Pooled

@@ -99,7 +99,12 @@ func checkAlike(e Evidence) (Obstacle, bool) {
 	return Obstacle{reason, "use setups with the same guarantees, or accept the difference"}, len(e.Unlike) > 0
 }
 
-func checkConfounder(e Evidence) (Obstacle, bool) { return e.Confounder, e.Confounder.Reason != "" }
+func checkConfounder(e Evidence) (Obstacle, bool) {
+	if e.Uncounted {
+		return Obstacle{"the latency was imported without the number of requests", "remove the import, and repeat it with a value for ops"}, true
+	}
+	return e.Confounder, e.Confounder.Reason != ""
+}
 
 const remedyForMissing = "remove the cause of each missing value and repeat those runs, with longer phases if they had too few samples, or narrow the threshold or target"
 

@@ -136,10 +136,19 @@ func latency(m Metric, statistic string, percent float64, ns func(Input) int64) 
 	standard := slices.Contains(Percentiles, columnOf(m.Name))
 	m.Value = func(in Input) (float64, bool) {
 		known := ns(in) > 0 || standard && in.Run.Origin == nil
-		return float64(ns(in)), known && in.Ops > 0 && stats.Carries(in.Ops, percent)
+		return float64(ns(in)), known && (Uncounted(in.Run, in.Summary) || in.Ops > 0 && stats.Carries(in.Ops, percent))
 	}
 	return m
 }
+
+// Uncounted reports whether a result was imported without its number of operations. Its latencies are
+// shown as stated, but are not judged, because they may rest on too few samples.
+func Uncounted(r *record.Run, s *record.Summary) bool {
+	return s.Ops == 0 && s.Errors == 0 && r != nil && r.Origin != nil
+}
+
+// NeedsCount reports whether a metric of an [Uncounted] result cannot be judged.
+func (m Metric) NeedsCount() bool { return m.Group == Latency || m.Group == ServiceTime }
 
 // serviceTime is like latency, but measured from the actual start of an operation.
 func serviceTime(m Metric, statistic string, percent float64, ns func(Input) int64) Metric {
