@@ -18,36 +18,49 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/spelling"
+	"github.com/benchctl/benchctl/internal/values/escape"
+	"github.com/benchctl/benchctl/internal/values/heading"
 	"github.com/benchctl/benchctl/internal/values/input"
 	"github.com/benchctl/benchctl/workloads"
 )
 
+// importFlags say how to read the files of an import.
+type importFlags struct {
+	format, source  string
+	columns, values []string
+}
+
 func (a *app) importCommand() *cobra.Command {
-	var as, source string
-	var asJSON bool
+	var f importFlags
+	var asJSON, dryRun bool
 	cmd := &cobra.Command{
-		Use:   "import FILE... [--format benchfmt|csv] [--published SOURCE] | import --published NAME",
+		Use:   "import FILE... [--set NAME=VALUE] [--column HEADING=MEANING] | import --published NAME",
 		Short: "Import results from other tools or from publications",
 		Long: `Import results that benchctl did not measure. They become runs that are marked as
 imported wherever they appear. Anything that the file omits, such as the machine
 or the store's guarantees, is unknown. Comparisons never assume that an unknown value
 equals that of another store, and a gate never assumes that it equals any.
 
-FILE is either Go benchmark output, preceded by a line that names the store, or
-CSV with some or all of the columns of ` + "`benchctl export --format csv`" + ` (see
-docs/format/export.md). --published SOURCE marks the results as published and
-records their source. Without FILE, --published names a set of published results
-bundled with benchctl: ` + strings.Join(published.Names(), ", ") + `.
+FILE is a CSV table with one result in each row, or Go benchmark output. Common
+headings and units, such as rps, clients and "p99 (ms)", are understood (see
+docs/format/export.md). If something is missing, the error gives the flags to add.
+--published SOURCE marks the results as published and records their source. Without
+FILE, it names a set of results bundled with benchctl: ` + strings.Join(published.Names(), ", ") + `.
 
 Results that are already in the archive are skipped, and stay in the experiment
 that holds them. The output names that experiment.`,
 		Example: `  benchctl import --published zookeeper-vs-etcd
+  benchctl import redis.csv --set store=redis --set threads=50
+  benchctl import results.csv --column tail=p99:ms --dry-run
   benchctl import results.csv --published 'A paper, table 2'`,
 		Args: cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			runs, err := a.readImport(cmd.Context(), args, exchange.Format(as), source)
+			runs, err := a.readImport(cmd.Context(), args, f)
 			if err != nil {
 				return err
+			}
+			if dryRun {
+				return a.previewImport(cmd.Context(), runs, asJSON)
 			}
 			into, err := a.writeArchive(cmd.Context(), func(old *archive.Archive) error {
 				return old.CheckWorkloads(cmd.Context(), workloadsOf(runs)...)
@@ -77,8 +90,11 @@ that holds them. The output names that experiment.`,
 			return nil
 		},
 	}
-	cmd.Flags().StringVar(&as, "format", "", "input `FORMAT`: benchfmt or csv (default: detected from the file's name and content)")
-	cmd.Flags().StringVar(&source, "published", "", "the `SOURCE` that published the results, or the name of a bundled set")
+	cmd.Flags().StringVar(&f.format, "format", "", "input `FORMAT`: benchfmt or csv (default: detected from the file's name and content)")
+	cmd.Flags().StringVar(&f.source, "published", "", "the `SOURCE` that published the results, or the name of a bundled set")
+	cmd.Flags().StringArrayVar(&f.values, "set", nil, "give a `NAME=VALUE` that a table lacks, such as store=etcd, threads=50 or latency_unit=ms")
+	cmd.Flags().StringArrayVar(&f.columns, "column", nil, "read a column as `HEADING=MEANING`, such as tail=p99:ms, size=param.size or host=ignore")
+	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "show the first rows as they would be stored, and change nothing")
 	jsonFlag(cmd, &asJSON)
 	return cmd
 }
@@ -116,13 +132,14 @@ func (i imported) String() string {
 }
 
 // readImport reads the runs of files, or of a bundled set of published results.
-func (a *app) readImport(ctx context.Context, files []string, as exchange.Format, source string) ([]archive.External, error) {
+func (a *app) readImport(ctx context.Context, files []string, f importFlags) ([]archive.External, error) {
+	as, source := exchange.Format(f.format), f.source
 	set, known := published.Find(source)
 	switch names := published.Names(); {
 	case len(files) == 0 && source == "":
 		return nil, usagef("name the files to import, or use --published with one of: %s", strings.Join(names, ", "))
-	case len(files) == 0 && as != "":
-		return nil, usagef("--format applies to files: name a file, or omit the flag")
+	case len(files) == 0 && (as != "" || len(f.columns)+len(f.values) > 0):
+		return nil, usagef("--format, --set and --column apply to files: name a file, or omit the flag")
 	case len(files) == 0 && !known:
 		return nil, usagef("--published %s is not a bundled result set%s: choose from %s, or name a FILE", input.Quote(source), spelling.Meant(source, names), strings.Join(names, ", "))
 	}
@@ -138,6 +155,9 @@ func (a *app) readImport(ctx context.Context, files []string, as exchange.Format
 		return exchange.LoadOf(d), true
 	}
 	importer := exchange.NewImporter(loads)
+	if err := f.applyTo(importer); err != nil {
+		return nil, err
+	}
 	if err := a.readKnownNames(ctx, archived, importer); err != nil {
 		return nil, err
 	}
@@ -145,13 +165,76 @@ func (a *app) readImport(ctx context.Context, files []string, as exchange.Format
 		return exchange.ReadPublished(set, loads)
 	}
 	for _, file := range files {
-		if err := addImportFile(importer, file, as, source); err != nil {
+		err := addImportFile(importer, file, as, source)
+		if errors.Is(err, exchange.ErrIsArchive) {
+			return nil, a.adviseMerge(file, err)
+		}
+		if err != nil {
 			return nil, err
 		}
 	}
 	runs, warnings, err := importer.Runs()
+	if missing, ok := errors.AsType[*heading.IncompleteError](err); ok {
+		return nil, fmt.Errorf("%w\n%s", err, a.completeImport(missing))
+	}
+	if err != nil {
+		return nil, err
+	}
+	report.Notes(a.stderr, "·", importer.Readings())
 	report.Notes(a.stderr, "!", append(warnings, unversionedWarnings(runs, archived)...))
-	return runs, err
+	return runs, nil
+}
+
+func (f importFlags) applyTo(importer *exchange.Importer) error {
+	for _, column := range f.columns {
+		i := strings.LastIndex(column, "=") // a heading may contain the sign
+		if i < 0 {
+			return usagef("--column %s: write HEADING=MEANING, such as tail=p99:ms", input.Quote(column))
+		}
+		if err := importer.NameColumn(column[:i], column[i+1:]); err != nil {
+			return usagef("--column %s: %w", input.Quote(column), err)
+		}
+	}
+	for _, pair := range f.values {
+		name, value, found := strings.Cut(pair, "=")
+		if !found {
+			return usagef("--set %s: write NAME=VALUE, such as store=etcd", input.Quote(pair))
+		}
+		if err := importer.SetValue(name, value); err != nil {
+			return usagef("--set %s: %w", input.Quote(name), err)
+		}
+	}
+	return nil
+}
+
+// completeImport lists a table's headings, and repeats the command with the flags that it still needs.
+func (a *app) completeImport(missing *heading.IncompleteError) string {
+	command, advice := a.command(), "check the added flags, and run:"
+	for _, answer := range missing.Answers {
+		if answer.Heading == "" {
+			command += " --set " + escape.Shell(answer.Text)
+		} else {
+			command += " --column " + escape.Shell(answer.Heading+"="+answer.Text)
+		}
+		if answer.Text != strings.ToLower(answer.Text) || answer.Heading == "HEADING" {
+			advice = "fill in the words in capitals, and run:"
+		}
+	}
+	lines := []string{"headings: " + strings.Join(missing.Headings, ", ")}
+	if missing.LacksThreads {
+		lines = append(lines, "the file has no thread count; unless it is 1, also add --set threads=N")
+	}
+	return strings.Join(append(lines, advice, "  "+command), "\n")
+}
+
+// adviseMerge completes the error for an archive that was given as a file to import.
+func (a *app) adviseMerge(file string, err error) error {
+	given, givenErr := os.Stat(file)
+	own, ownErr := os.Stat(a.archivePath)
+	if givenErr == nil && ownErr == nil && os.SameFile(given, own) {
+		return fmt.Errorf("%s is the archive that the import would write to, so its runs are already there", file)
+	}
+	return fmt.Errorf("%w: to add an archive's runs, use `benchctl archive merge %s%s`", err, escape.Shell(file), a.archiveFlag())
 }
 
 // unversionedWarnings names the imported workloads that are unknown, although the archive has a

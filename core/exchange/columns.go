@@ -238,7 +238,7 @@ func (s *summary) errorsKnown() bool { return s.Ops+s.Errors > 0 || !s.isImporte
 
 // latency returns a latency value, or null if no operation succeeded.
 func (s *summary) latency(ns int64) value {
-	return given(s.number(ns), s.Ops > 0)
+	return given(s.number(ns), s.Ops > 0 || s.isImported)
 }
 
 var summaryColumns = table[summary]{

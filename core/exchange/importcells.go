@@ -57,7 +57,7 @@ func (r *cellReader) fail(column string, err error) {
 
 // reject records an error that names the column, its value and the problem.
 func (r *cellReader) reject(column, predicate string) {
-	r.fail(column, fmt.Errorf("%s %s %s", column, input.Quote(r.row[column]), predicate))
+	r.fail(column, fmt.Errorf("%s %s %s", r.table.titleOf(column), input.Quote(r.row[column]), predicate))
 }
 
 func (r *cellReader) name(column string) string {
@@ -82,8 +82,10 @@ func (r *cellReader) number(c described) float64 {
 		decimal = input.Point
 	}
 	x, err := decimal.Number(text)
+	x = r.table.convert(c.name, x)
 	switch {
 	case err != nil:
+		r.table.askAboutDecimalMark(c.name, text)
 		r.reject(c.name, err.Error())
 	case x < 0:
 		r.reject(c.name, "is negative")

@@ -90,7 +90,7 @@ func TestOutputOfAnotherToolIsReferredToCSV(t *testing.T) {
 		"wrk.txt":     "Running 30s test @ http://127.0.0.1:2379\nRequests/sec: 748868.53\n",
 		"ab.txt":      "Benchmarking 127.0.0.1 (be patient)\nRequests per second: 4120.5\n",
 		"vegeta.json": `{"latencies":{"mean":2371194},"requests":3500}` + "\n",
-		"redis.csv":   "\"test\",\"rps\"\n\"SET\",\"81967.21\"\n",
+		"redis.csv":   "\"SET\",\"81967.21\"\n",
 	} {
 		if _, _, err := importText(file, text); !errors.Is(err, exchange.ErrGiven) || !strings.Contains(err.Error(), "CSV") {
 			t.Errorf("%s: %v", file, err)

@@ -6,7 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"math"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -30,6 +30,10 @@ type collector struct {
 	decimal        input.Decimal
 	commaSeparated bool
 	once           map[string]bool // kinds of warnings given for this file
+
+	table    *csvTable            // nil unless the file is CSV
+	byLine   map[int]*importedRun // the run of each row
+	released map[int]*importedRun // the same, as 0.11.0 read the file
 
 	masker    secret.Cache
 	workloads map[string]record.Workload // keyed by the workload reference as written in the rows
@@ -75,6 +79,7 @@ type importedRun struct {
 	unknownVersion string    // the version of a workload whose definition is not known
 	unversioned    bool      // the rows name the workload without a version
 	threadsUnknown bool      // the rows have an empty thread count, so Threads is a placeholder
+	lines          []int     // of its rows
 	invalid        []int     // the indexes of the summaries whose rows are marked as invalid
 }
 
@@ -82,6 +87,7 @@ func (im *Importer) newCollector(file string) *collector {
 	return &collector{
 		Importer: im, file: file, once: map[string]bool{}, workloads: map[string]record.Workload{},
 		groups: map[groupKey]*repeats{}, uids: map[string]groupKey{}, rows: map[rowKey]rowState{}, warmup: map[phaseKey]bool{},
+		byLine: map[int]*importedRun{},
 	}
 }
 
@@ -113,7 +119,7 @@ func (c *collector) take(row cells, ignored ...ignoredCell) error {
 	}
 	for i, cell := range ignored {
 		if cell != state.ignored[i] {
-			return fmt.Errorf("this row differs from an earlier row in the unknown column %s, which is ignored, so the two would count as repeats: name the column label.NAME or param.NAME to keep the rows apart, or remove it", input.Quote(cell.column))
+			c.table.askAboutDifference(cell.column)
 		}
 	}
 	if state.count < len(group.runs) {
@@ -134,6 +140,8 @@ func (c *collector) take(row cells, ignored ...ignoredCell) error {
 		r.invalid = append(r.invalid, len(r.Summaries))
 	}
 	r.Summaries = append(r.Summaries, s)
+	r.lines = append(r.lines, c.line)
+	c.byLine[c.line] = r
 	return nil
 }
 
@@ -195,6 +203,7 @@ func (c *collector) all(origin record.Origin) ([]archive.External, error) {
 			if r.Aliases, err = c.earlierUIDs(*r, seen[digest]); err != nil {
 				return nil, err
 			}
+			r.Aliases = append(r.Aliases, c.releasedUIDs(r)...)
 			r.Copied, r.UID = r.UID, uidOf(content, seen[digest])
 		}
 		c.completeParts(r)
@@ -250,6 +259,19 @@ func (c *collector) earlierUIDs(r importedRun, nth int) (uids []string, err erro
 		uids = append(uids, uidOf(content, nth))
 	}
 	return uids, nil
+}
+
+// releasedUIDs returns the UIDs of the runs that held a run's rows when fewer headings and numbers were understood.
+func (c *collector) releasedUIDs(r *importedRun) (uids []string) {
+	var previous *importedRun
+	for _, line := range r.lines {
+		if earlier := c.released[line]; earlier != nil && earlier != previous {
+			uids = append(append(uids, earlier.UID), earlier.Aliases...)
+			previous = earlier
+		}
+	}
+	slices.Sort(uids)
+	return slices.Compact(uids)
 }
 
 // run reads the columns that describe the run.
@@ -344,70 +366,4 @@ func (in *cellReader) workload(r *importedRun) {
 	}
 	in.workloads[ref], r.Load, r.unversioned = load, load, ref == name
 	r.Workload, r.WorkloadVersion, r.WorkloadSHA256 = load.Name, load.Version, load.SHA256
-}
-
-// summary reads the metrics of a row, and derives the missing ones.
-func (in *cellReader) summary(threads int) (record.Summary, error) {
-	phase, group, op := in.name("phase"), in.name(groupColumn.name), in.name("op")
-	s := record.Summary{
-		Phase: cmp.Or(phase, op), Op: cmp.Or(op, phase), Warmup: in.boolean("warmup"),
-		Ops: in.limited("ops", limits.ImportCount), Errors: in.limited("errors", limits.ImportCount),
-		Seconds: in.float("seconds"), Throughput: in.float("throughput"), ThroughputPerThread: in.float("throughput_per_thread"),
-		MeanNS: in.integer("mean_ns"), P50NS: in.integer("p50_ns"), P90NS: in.integer("p90_ns"), P95NS: in.integer("p95_ns"),
-		P99NS: in.integer("p99_ns"), P999NS: in.integer("p999_ns"), MaxNS: in.integer("max_ns"),
-		ServiceMeanNS: in.integer("service_mean_ns"), ServiceP50NS: in.integer("service_p50_ns"), ServiceP90NS: in.integer("service_p90_ns"),
-		ServiceP95NS: in.integer("service_p95_ns"), ServiceP99NS: in.integer("service_p99_ns"), ServiceP999NS: in.integer("service_p999_ns"),
-		ServiceMaxNS: in.integer("service_max_ns"), ErrorMeanNS: in.integer("error_mean_ns"), ErrorMaxNS: in.integer("error_max_ns"),
-	}
-	switch {
-	case in.err != nil:
-		return s, in.err
-	case s.Op == "":
-		return s, errors.New("the operation is missing: fill in op, or remove the row if it is a total or a note")
-	}
-	if group != "" { // an imported run has no thread ranges, so its groups are only names
-		s.Op = group + "/" + s.Op
-	}
-	err := cmp.Or(deriveThroughput(&s, threads), checkLatencies(&s))
-	return s, err
-}
-
-func deriveThroughput(s *record.Summary, threads int) error {
-	measured := float64(s.Ops) / s.Seconds // used only if both Ops and Seconds are given
-	switch {
-	case s.Throughput > 0:
-	case s.ThroughputPerThread > 0:
-		s.Throughput = s.ThroughputPerThread * float64(threads)
-	case s.Ops > 0 && s.Seconds > 0:
-		s.Throughput = measured
-	case s.Errors == 0:
-		return errors.New("the throughput is missing: give throughput, throughput_per_thread, or ops and seconds")
-	}
-	if s.Ops > 0 && s.Seconds > 0 && math.Abs(s.Throughput-measured) > 0.01*measured {
-		return fmt.Errorf("throughput %v contradicts %d operations in %v seconds", s.Throughput, s.Ops, s.Seconds)
-	}
-	s.ThroughputPerThread = s.Throughput / float64(threads)
-	if s.Throughput > 0 {
-		s.Seconds = float64(s.Ops) / s.Throughput // matches Throughput exactly; 0 if the operation count is unknown
-	}
-	if !inRange(s.Throughput) || s.Seconds > maxSeconds {
-		return fmt.Errorf("a throughput of %g per second over %g seconds is out of range", s.Throughput, s.Seconds)
-	}
-	return nil
-}
-
-func checkLatencies(s *record.Summary) error {
-	last := int64(0)
-	for _, ns := range []int64{s.P50NS, s.P90NS, s.P95NS, s.P99NS, s.P999NS, s.MaxNS} {
-		switch {
-		case ns == 0:
-		case s.Ops == 0:
-			return errors.New("latencies need the column ops: the number of operations decides which percentiles are meaningful")
-		case ns < last:
-			return errors.New("a higher latency percentile is smaller than a lower one")
-		default:
-			last = ns
-		}
-	}
-	return nil
 }

@@ -37,9 +37,6 @@ var ofSummaries = []struct {
 		}
 	}},
 	{"benchctl_latency_seconds", "summary", "seconds", "latency of successful operations, measured from their intended start", func(m *metrics, name, labels, at string, s *summary) {
-		if s.Ops == 0 {
-			return
-		}
 		for _, q := range []struct {
 			quantile string
 			ns       int64
@@ -47,6 +44,9 @@ var ofSummaries = []struct {
 			if q.ns > 0 {
 				m.sample(name, labels+`,quantile="`+q.quantile+`"`, float64(q.ns)/1e9, at)
 			}
+		}
+		if s.Ops == 0 { // no operation succeeded, or an imported result has no count
+			return
 		}
 		m.sample(name+"_count", labels, float64(s.Ops), at)
 		if s.MeanNS > 0 {

@@ -2,6 +2,7 @@ package exchange
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -25,7 +26,7 @@ var ErrGiven = errors.New("invalid import")
 type Loads func(ref string) (record.Workload, bool)
 
 // convertToCSV is the advice for a file that may be the output of another load tool.
-const convertToCSV = "write another tool's results as CSV, with a header row such as store,op,throughput; see docs/format/export.md"
+const convertToCSV = "write the results as CSV, with one result in each row and a header such as store,op,throughput; see docs/format/export.md"
 
 // maxWarnings is how many warnings of one kind an import reports.
 const maxWarnings = 10
@@ -37,6 +38,8 @@ type Importer struct {
 	now         time.Time // the date of runs that have none
 	files       []importFile
 	size, lines int64
+	options     importOptions
+	readings    []string
 
 	names    map[string]*input.LookAlikes // by kind of name, as in Archive.Names
 	archived map[[2]string]bool           // by kind and name
@@ -57,6 +60,7 @@ func NewImporter(loads Loads) *Importer {
 	return &Importer{
 		loads: loads, now: time.Now(), names: map[string]*input.LookAlikes{},
 		archived: map[[2]string]bool{}, warned: map[string]int{}, units: map[string]bool{},
+		options: importOptions{named: map[string]csvColumn{}, settings: map[string]string{}},
 	}
 }
 
@@ -95,6 +99,9 @@ func (im *Importer) Add(name string, from io.Reader, format Format, origin recor
 	if err != nil {
 		return inFile(name, err)
 	}
+	if err := identifyBinary(data); err != nil {
+		return inFile(name, err)
+	}
 	if im.size += int64(len(data)); im.size > limits.ImportSize.Max {
 		// Prefer to report an overlong line, because that error is more specific and has a
 		// line number.
@@ -111,7 +118,7 @@ func (im *Importer) Add(name string, from io.Reader, format Format, origin recor
 		im.warn("files that are not UTF-8", "%s is not UTF-8 and was read as Windows-1252; if names look wrong, save it as UTF-8", name)
 	}
 	if line := firstLongLine(text); line > 0 {
-		return at(name, line, limits.ImportLineLength.Exceeded())
+		return cmp.Or(identifyText(name, text), at(name, line, limits.ImportLineLength.Exceeded()))
 	}
 	for line := range bytes.Lines(text) {
 		if len(bytes.TrimLeft(line, ",; \t\n")) > 0 {
@@ -122,7 +129,7 @@ func (im *Importer) Add(name string, from io.Reader, format Format, origin recor
 		}
 	}
 	if format == "" {
-		format = detectFormat(name, text)
+		format = im.detectFormat(name, text)
 	}
 	if format == Benchfmt {
 		if im.size += repeatedConfigSize(text); im.size > limits.ImportSize.Max {
@@ -146,9 +153,17 @@ func firstLongLine(text []byte) int {
 
 // detectFormat guesses a file's format. It looks for a CSV header as well as at the name,
 // because spreadsheets save tab-separated text as .txt.
-func detectFormat(name string, text []byte) Format {
+func (im *Importer) detectFormat(name string, text []byte) Format {
 	const requiredColumns = 3 // a store, an operation and a throughput
-	if extension := strings.ToLower(filepath.Ext(name)); extension == ".csv" || extension == ".tsv" || findHeader(text).known >= requiredColumns {
+	if extension := strings.ToLower(filepath.Ext(name)); extension == ".csv" || extension == ".tsv" || findHeader(text, isExact).known >= requiredColumns {
+		return CSV
+	}
+	for line := range bytes.Lines(text) {
+		if resultLine.Match(line) {
+			return Benchfmt
+		}
+	}
+	if !im.options.isEmpty() || im.headerOf(text).known > 1 {
 		return CSV
 	}
 	return Benchfmt
@@ -157,6 +172,9 @@ func detectFormat(name string, text []byte) Format {
 // Runs validates the added files and returns their runs, with warnings about anything
 // that was skipped, assumed or looks like a mistake. Call it once.
 func (im *Importer) Runs() (runs []archive.External, warnings []string, err error) {
+	if err := im.checkOptions(); err != nil {
+		return nil, nil, err
+	}
 	for _, f := range im.files {
 		c := im.newCollector(f.name)
 		if f.format == CSV {
@@ -168,7 +186,7 @@ func (im *Importer) Runs() (runs []archive.External, warnings []string, err erro
 			err = errkind.Errorf(ErrGiven, "%s has no results in %s format: %s", f.name, f.format, convertToCSV)
 		}
 		if err != nil {
-			return nil, nil, err
+			return nil, nil, cmp.Or(identifyText(f.name, f.text), err)
 		}
 		some, err := c.all(f.origin)
 		if err != nil {

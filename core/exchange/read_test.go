@@ -203,10 +203,10 @@ var rejected = [][3]string{
 	{"one-word", strings.Repeat("x", 5000), `a.csv: found no header row; the file begins with "xxx`},
 	{"misspelled-column", "store,opps\netcd,1\n", `a.csv:1: unknown column "opps" (did you mean ops?): `},
 	{"column-twice", "store,op,OP\netcd,set,get\n", `a.csv:1: column "OP" appears twice`},
-	{"unknown-dimension", basic + ",payload\ns,get,5,1\ns,get,9,2\n", `a.csv:3: this row differs from an earlier row in the unknown column "payload"`},
-	{"no-store", "op,throughput\nset,1\n", "a.csv:2: the store is missing"},
+	{"unknown-dimension", basic + ",payload\ns,get,5,1\ns,get,9,2\n", `a.csv:1: rows that differ in the unknown column "payload"`},
+	{"no-store", "op,throughput\nset,1\n", "a.csv:1: the store is missing"},
 	{"total", basic + "\nTotal,,1\n", "a.csv:2: the operation is missing"},
-	{"no-throughput", "store,op\netcd,set\n", "a.csv:2: the throughput is missing"},
+	{"no-throughput", "store,op\netcd,set\n", "a.csv:1: the throughput is missing"},
 	{"short-row", basic + "\n\ns,get\n", "a.csv:3: the header has 3 columns, but this row has 2"},
 	{"unquoted-comma", basic + ",\ns,get,1,5\n", "a.csv:2: the header has 3 columns, but this row has 4"},
 	{"open-quote", basic + ",remark\ns,get,1,\"a\nb\"\ns,\"set,1,", "a.csv:4: misplaced or unclosed quote"},
@@ -215,13 +215,13 @@ var rejected = [][3]string{
 	{"long-name", basic + "\n" + strings.Repeat("x", 5000) + ",get,1\n", `a.csv:2: store "xxx`},
 	{"negative", basic + "\ns,set,-1\n", `a.csv:2: throughput "-1" is negative`},
 	{"fractional-count", basic + ",threads\ns,set,1,1.5\n", `a.csv:2: threads "1.5" is not a whole number`},
-	{"ambiguous-number", "store;op;throughput\ns;set;1.234\n", `a.csv:2: throughput "1.234" is ambiguous: write 1234 or 1.2340`},
-	{"ambiguous-count", basic + ",ops\ns,set,1,100.000\n", `a.csv:2: ops "100.000" is ambiguous: write 100000 or 100`},
-	{"ambiguous-date", basic + ",started_at\ns,set,1,01/02/2024\n", `a.csv:2: started_at "01/02/2024" is ambiguous: write 2024-01-02 or 2024-02-01`},
+	{"ambiguous-number", "store;op;throughput\ns;set;1.234\n", `a.csv:1: throughput "1.234" in line 2 is ambiguous`},
+	{"ambiguous-count", basic + ",ops\ns,set,1,100.000\n", `a.csv:1: ops "100.000" in line 2 is ambiguous`},
+	{"ambiguous-date", basic + ",started_at\ns,set,1,01/02/2024\n", `a.csv:1: the date "01/02/2024" in line 2 is ambiguous`},
 	{"year-10000", basic + ",started_at\ns,get,5,9999-12-31T23:59:59-05:00\n", `a.csv:2: started_at "9999-12-31T23:59:59-05:00" is out of range`},
 	{"infinite-throughput", "store,op,throughput_per_thread,threads\ns,get,1e308,10\n", `a.csv:2: throughput_per_thread "1e308" is out of range`},
 	{"endless-run", basic + ",ops\ns,get,1e-9,1000\n", "a.csv:2: a throughput of 1e-09 per second over"},
-	{"latency-without-ops", basic + ",p99_ns\ns,set,1,5\n", "a.csv:2: latencies need the column ops"},
+	{"latency-without-ops", basic + ",ops,p99_ns\ns,set,1,0,5\n", "a.csv:2: the result has latencies, but no successful"},
 	{"contradiction", basic + ",ops,seconds\ns,set,1,5,10\n", "a.csv:2: throughput 1 contradicts 5 operations in 10 seconds"},
 	{"percentiles", basic + ",ops,p50_ns,p99_ns\ns,set,1,500,9,8\n", "a.csv:2: a higher latency percentile is smaller"},
 	{"warmup", basic + ",warmup\ns,set,1,maybe\n", `a.csv:2: warmup "maybe" is invalid`},
@@ -299,6 +299,7 @@ func FuzzImportCSV(f *testing.F) {
 		f.Add(v.text)
 	}
 	f.Add(basic + ",ops,errors,labels,setup,date\n" + `s,get,1e18,1e12,1e12,"{""k"":""v""}","{""nodes"":1}",31 Dec 2199 11:59 PM`)
+	f.Add("db,test,Ops/s,p99 (ms),50%,Requests,Error %,param.n\ns,get,1.1k,3,410 µs,-,0,.50\n")
 	f.Add("sep=;\nstore;op;ops;seconds;param.size\ns;get;1.000;2,5;1\n")
 	f.Fuzz(func(t *testing.T, text string) { checkImport(t, text, exchange.CSV) })
 }

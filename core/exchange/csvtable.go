@@ -1,0 +1,301 @@
+package exchange
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/values/escape"
+	"github.com/benchctl/benchctl/internal/values/heading"
+	"github.com/benchctl/benchctl/internal/values/input"
+)
+
+// csvTable converts the cells of one CSV file to those of exported summaries. The methods that a
+// cellReader calls accept nil, which stands for another format.
+type csvTable struct {
+	*collector
+	header  csvHeader
+	reading csvReading
+	width   int        // the number of columns, up to the last one that has a heading
+	rows    [][]string // as written
+
+	columns  []csvColumn // those of the file, followed by those that the user gave a value
+	byName   map[string]*csvColumn
+	allExact bool // every column that is read has an exact heading
+	missing  heading.IncompleteError
+
+	scales      map[string]float64 // the factors for the current row's numbers, by column
+	assumedUnit map[string]bool    // the columns that took the setting latency_unit
+}
+
+func (t *csvTable) has(column string) bool { return t.byName[column] != nil }
+
+func (t *csvTable) isExact(column string) bool {
+	return t.has(column) && t.byName[column].source == exactly
+}
+
+// titleOf names a column in a message.
+func (t *csvTable) titleOf(column string) string {
+	if t == nil || !t.has(column) || t.isExact(column) || column == "started_at" {
+		return column
+	}
+	return t.byName[column].title
+}
+
+// survey reads the rows, because the meaning of a cell can depend on the other rows.
+func (t *csvTable) survey() error {
+	t.width = len(t.header.cells)
+	for t.header.cells[t.width-1] == "" {
+		t.width--
+	}
+	t.scales, t.assumedUnit = map[string]float64{}, map[string]bool{}
+	return t.eachRow(t.header, t.width, func(values []string) error {
+		t.rows = append(t.rows, values)
+		return nil
+	})
+}
+
+func (t *csvTable) haveSameCells(i, j int) bool {
+	return !slices.ContainsFunc(t.rows, func(row []string) bool { return row[i] != row[j] })
+}
+
+// findDecimalMark decides how to read numbers such as 1.234.
+func (t *csvTable) findDecimalMark() error {
+	for i, c := range t.columns[:t.width] {
+		if !c.isNumeric() {
+			continue
+		}
+		for _, row := range t.rows {
+			number, _ := heading.SplitCell(row[i])
+			t.decimal.Observe(number)
+		}
+	}
+	choice := t.options.settings[decimalMark]
+	if choice == "" {
+		return nil
+	}
+	given := input.Point
+	if choice == "comma" {
+		given = input.Comma
+	}
+	if t.decimal != 0 && t.decimal&given == 0 {
+		return inFile(t.file, fmt.Errorf("its numbers contradict a decimal %s", choice))
+	}
+	t.decimal = given
+	return nil
+}
+
+// askAboutDecimalMark is called for a cell that was not read as a number, which may be for lack of a decimal mark.
+func (t *csvTable) askAboutDecimalMark(column, cell string) {
+	if _, err := input.Point.Number(cell); t != nil && err == nil {
+		problem := fmt.Sprintf("%s %s in line %d is ambiguous: say whether the decimal mark is a point or a comma", t.titleOf(column), input.Quote(cell), t.line)
+		t.missing.Add(problem, heading.Answer{Text: decimalMark + "=MARK"})
+		t.decimal = input.Point // for trying the other rows
+	}
+}
+
+// convert converts a number of the current row to its column's unit.
+func (t *csvTable) convert(column string, x float64) float64 {
+	if t == nil || cmp.Or(t.scales[column], 1) == 1 {
+		return x
+	}
+	// Rounding makes 1.1k exactly 1100.
+	rounded, _ := strconv.ParseFloat(strconv.FormatFloat(x*t.scales[column], 'g', 15, 64), 64) // an overflow is rejected as out of range
+	return rounded
+}
+
+// takeRow adds a row of the file.
+func (t *csvTable) takeRow(written []string) error {
+	values := make([]string, len(t.columns))
+	copy(values, written[:t.width])
+	clear(t.scales)
+	for i, c := range t.columns {
+		if c.name == "op" && c.source != exactly && heading.IsTotal(values[i]) && len(t.rows) > 1 {
+			t.warn("totals", "%s:%d: skipped the row %s, which sums up the others", t.file, t.line, input.Quote(values[i]))
+			return nil
+		}
+	}
+	for i := range t.columns {
+		if t.columns[i].name == "" || t.reading == asReleased {
+			continue
+		}
+		cell, err := t.readCell(&t.columns[i], values[i])
+		if err != nil {
+			return fmt.Errorf("%s %s %w", t.columns[i].title, input.Quote(values[i]), err)
+		}
+		values[i] = cell
+	}
+	row, ignored, err := csvRow(t.columns, values)
+	if err != nil {
+		return err
+	}
+	if len(t.missing.Answers) > 0 { // the row is only tried, to find the other answers that are needed
+		row["store"], row["op"] = cmp.Or(row["store"], "store"), cmp.Or(row["op"], "op")
+		maps.DeleteFunc(row, func(column, _ string) bool { return heading.IsLatency(column) && t.scales[column] == 0 })
+	}
+	return t.take(row, ignored...)
+}
+
+// readCell returns a cell without its unit, which it records in t.scales.
+func (t *csvTable) readCell(c *csvColumn, cell string) (string, error) {
+	if heading.IsMissing(escape.FromCSVCell(cell)) && !isName(c) {
+		cell = ""
+		if c.name == "errors" || c.name == heading.ErrorRate {
+			t.warnOnce("missing failures", "%s is missing; such rows are stored without failed requests", c.title)
+		}
+	}
+	if c.value != "" && cell != "" && cell != c.value {
+		return "", fmt.Errorf("contradicts the value %s that was given for all rows", input.Quote(c.value))
+	}
+	cell = cmp.Or(cell, c.value)
+	switch {
+	case cell == "":
+		return "", nil
+	case c.name == "started_at":
+		return t.orderDate(c, cell), nil
+	case !c.isNumeric():
+		return cmp.Or(c.spellings[cell], cell), nil
+	}
+	number, unit := heading.SplitCell(cell)
+	if unit != "" {
+		scale, err := heading.CellScale(c.name, c.unit, unit)
+		t.scales[c.name] = scale
+		return number, err
+	}
+	if c.source == exactly {
+		t.scales[c.name] = 1
+		if heading.IsLatency(c.name) && fewNanoseconds.MatchString(cell) {
+			t.warnOnce("tiny latencies", "%s %s is read as nanoseconds; if that is not its unit, correct the heading", c.title, input.Quote(cell))
+		}
+		return cell, nil
+	}
+	unit = cmp.Or(c.unit, t.unitOfBareNumber(c, cell))
+	if unit == "" {
+		return cell, nil
+	}
+	scale, err := heading.Scale(c.name, unit)
+	t.scales[c.name] = scale
+	return cell, err
+}
+
+// isName reports whether a dash or "none" in a column is a name like any other, and no missing value.
+func isName(c *csvColumn) bool { return c.kind == text && (c.source == exactly || c.keepsText) }
+
+// fewNanoseconds matches a number that is more likely to be in another unit.
+var fewNanoseconds = regexp.MustCompile(`^\d\d?[.,]\d?[1-9]$`)
+
+// unitOfBareNumber returns the unit of a number that has none in its cell or heading, or asks for it.
+func (t *csvTable) unitOfBareNumber(c *csvColumn, cell string) string {
+	_, err := input.Point.Number(cell)
+	isZero := strings.Trim(cell, "0.,") == ""
+	switch {
+	case c.unit != "", !heading.NeedsUnit(c.name), isZero, err != nil:
+	case heading.IsLatency(c.name) && t.options.settings[latencyUnit] != "":
+		t.assumedUnit[c.name] = true
+		return t.options.settings[latencyUnit]
+	case heading.IsLatency(c.name):
+		t.missing.Add(fmt.Sprintf("latencies such as %s in column %s have no unit (ns, us, ms or s)", cell, input.Quote(c.title)),
+			heading.Answer{Text: latencyUnit + "=UNIT"})
+	case c.name == heading.ErrorRate:
+		t.missing.Add(fmt.Sprintf("column %s needs the unit %% or fraction", input.Quote(c.title)), heading.Answer{Heading: c.title, Text: c.name + ":UNIT"})
+	default:
+		t.missing.Add(fmt.Sprintf("column %s has no unit (ms, s or min)", input.Quote(c.title)), heading.Answer{Heading: c.title, Text: c.name + ":UNIT"})
+	}
+	return ""
+}
+
+var yearLast = regexp.MustCompile(`^(\d\d?)[/.-](\d\d?)[/.-](\d{4})\b`)
+
+// orderDate puts the year first if the user gave the order of day and month, and asks for the order if it is needed.
+func (t *csvTable) orderDate(c *csvColumn, cell string) string {
+	switch c.unit {
+	case "dmy":
+		return yearLast.ReplaceAllString(cell, "$3-$2-$1")
+	case "mdy":
+		return yearLast.ReplaceAllString(cell, "$3-$1-$2")
+	}
+	if !yearLast.MatchString(cell) || c.value != "" {
+		return cell
+	}
+	_, _, asWritten := input.Date(cell)
+	_, _, ordered := input.Date(yearLast.ReplaceAllString(cell, "$3-$2-$1"))
+	if asWritten != nil && ordered == nil {
+		problem := fmt.Sprintf("the date %s in line %d is ambiguous: give its order, dmy or mdy", input.Quote(cell), t.line)
+		t.missing.Add(problem, heading.Answer{Heading: c.title, Text: "started_at:ORDER"})
+		return "" // the row is only tried
+	}
+	return cell
+}
+
+// findNumericParams gives each number one spelling, in the parameters whose cells are all numbers.
+func (t *csvTable) findNumericParams() {
+	for i := range t.width {
+		c := &t.columns[i]
+		if c.name != "params" || c.key == "" || c.keepsText || c.value != "" {
+			continue
+		}
+		cells, keepsMarks := map[string]bool{}, isName(c)
+		for _, row := range t.rows {
+			if row[i] != "" && (keepsMarks || !heading.IsMissing(row[i])) {
+				cells[row[i]] = true
+			}
+		}
+		c.spellings = t.spellNumbers(cells)
+		// A spelling that the archive has must stay, or its history would end.
+		maps.DeleteFunc(c.spellings, func(cell, spelled string) bool {
+			return cell == spelled || t.archived[[2]string{"param." + c.key, cell}]
+		})
+	}
+}
+
+// spellNumbers returns the plain spelling of each cell, or nil unless all are numbers in the file's convention.
+func (t *csvTable) spellNumbers(cells map[string]bool) map[string]string {
+	const exactDigits = 15 // a longer number, such as an identifier, would be rounded
+	decimal := t.decimal
+	for cell := range cells {
+		decimal.Observe(cell)
+	}
+	if decimal == input.Point|input.Comma || decimal == input.Comma && t.decimal == 0 && t.commaSeparated {
+		return nil
+	}
+	spellings := map[string]string{}
+	for cell := range cells {
+		x, err := decimal.Number(cell)
+		spellings[cell] = strconv.FormatFloat(x, 'f', -1, 64)
+		if err != nil || significantDigits(cell) > exactDigits || len(spellings[cell]) > 2*exactDigits || x == 0 && strings.ContainsAny(cell, "123456789") {
+			return nil
+		}
+	}
+	return spellings
+}
+
+func significantDigits(number string) int {
+	digits := strings.Map(func(r rune) rune {
+		if r < '0' || r > '9' {
+			return -1
+		}
+		return r
+	}, number)
+	return len(strings.Trim(digits, "0"))
+}
+
+func (t *csvTable) reportSpellings() {
+	for _, c := range t.columns {
+		var changes []string
+		for _, cell := range slices.Sorted(maps.Keys(c.spellings)) {
+			changes = append(changes, cell+" as "+c.spellings[cell])
+		}
+		if len(changes) > 0 {
+			flag := escape.Shell(c.title + "=" + c.meaning() + ":text")
+			if c.source == exactly {
+				flag = escape.Shell(c.title + "=text")
+			}
+			t.readings = append(t.readings, fmt.Sprintf("%s: in %s, read %s; to keep the spelling, add `--column %s`",
+				t.file, c.meaning(), strings.Join(changes, ", "), flag))
+		}
+	}
+}
