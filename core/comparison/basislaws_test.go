@@ -17,6 +17,9 @@ func TestBasisOfAGrownArchive(t *testing.T) {
 	sweep := func(stores string, repeats int, threads ...int) plan {
 		return plan{stores, []int{3}, threads, repeats, false, nil}
 	}
+	ofNodes := func(stores string, nodes ...int) plan {
+		return plan{stores, nodes, []int{8}, 1, false, nil}
+	}
 	upgraded := func(r *comparisontest.Record) { r.StoreVersion = "2" }
 	tuned := func(r *comparisontest.Record) { r.Options = map[string]string{"batch": "1"} }
 	imported := func(r *comparisontest.Record) { r.Imported = true }
@@ -31,6 +34,8 @@ func TestBasisOfAGrownArchive(t *testing.T) {
 		"a try-out after a loop":           {[]plan{sweep("a", 3, 1), sweep("a", 3, 8), sweep("ac", 1, 8)}, []int64{1, 2}},
 		"a repeated point of one store":    {[]plan{sweep("a", 6, 1, 8), sweep("a", 6, 8)}, []int64{1}},
 		"a sweep that is extended":         {[]plan{sweep("a", 3, 1, 8), sweep("a", 3, 64)}, []int64{1, 2}},
+		"a shorter sweep that crosses":     {[]plan{sweep("ab", 1, 1, 8, 64), ofNodes("ac", 1, 3)}, []int64{1}},
+		"a crossing at the main setup":     {[]plan{ofNodes("ab", 1, 3, 5), sweep("ab", 1, 1, 8)}, []int64{2}},
 		"a loop of commands":               {[]plan{sweep("a", 1, 1), sweep("a", 1, 8), sweep("a", 1, 64)}, []int64{1, 2, 3}},
 		"the main setup with many repeats": {[]plan{sweep("a", 6, 1, 8), sweep("b", 6, 1, 8), sweep("ab", 6, 8)}, []int64{3}},
 		"an upgrade":                       {[]plan{weekly, weekly, weekly.with(upgraded)}, []int64{3}},

@@ -59,6 +59,21 @@ func (c *Candidates) wholeLines(choice Choice) (lines, rest Choice) {
 	return lines, rest
 }
 
+// crosses reports whether a sweep of nodes and a sweep of threads share a setup. If they were joined, one of them
+// would replace a point of the other. A question along an axis needs no such rule, because it takes whole lines.
+func (c *Candidates) crosses(a, b Choice) bool {
+	if len(c.axes) > 0 || c.request.Listed {
+		return false
+	}
+	sweepsOnly := func(choice Choice, swept, fixed string) bool {
+		return len(c.setups.distinct(choice, c.setups.indexes(swept))) > 1 && len(c.setups.distinct(choice, c.setups.indexes(fixed))) == 1
+	}
+	nodesThenThreads := sweepsOnly(a, "nodes", "threads") && sweepsOnly(b, "threads", "nodes")
+	threadsThenNodes := sweepsOnly(a, "threads", "nodes") && sweepsOnly(b, "nodes", "threads")
+	points := c.setups.indexes(storeKey, "nodes", "threads")
+	return (nodesThenThreads || threadsThenNodes) && overlap(c.setups.distinct(a, points), c.setups.distinct(b, points))
+}
+
 // bestMeasured replaces each pool that is part of no sweep or loop. Of the pools that have the same setups, it takes
 // the one with the most repeats, and then the newest.
 func (c *Candidates) bestMeasured(choice Choice) Choice {

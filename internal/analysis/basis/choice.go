@@ -82,7 +82,7 @@ func (c *Candidates) combine() {
 		if !joins && !c.isSelfContained(p.pool) {
 			key = "loop " + p.loop
 			i, found = open[key]
-			joins = found
+			joins = found && !c.crosses(own, c.comparisons[i])
 		}
 		if joins {
 			c.comparisons[i] = append(c.comparisons[i], own...)
