@@ -1,17 +1,24 @@
 package runner
 
 import (
+	"os"
+	"path/filepath"
 	"slices"
 	"testing"
 )
 
 func TestOlderVersionKeepsThresholds(t *testing.T) {
-	spec, err := Versions{}.parseExperiment("gate.yaml", []byte(`name: gate
+	file := filepath.Join(t.TempDir(), "gate.yaml")
+	err := os.WriteFile(file, []byte(`name: gate
 stores: [memory]
 repeat: 6
 setups: [{name: before, nodes: 1}, {name: after, nodes: 1}]
 workloads: [{workload: ycsb-a, fail_on: throughput<-5%}]
-`))
+`), 0o600)
+	if err != nil {
+		t.Fatal(err)
+	}
+	spec, _, err := Load(file)
 	if err != nil {
 		t.Fatal(err)
 	}
