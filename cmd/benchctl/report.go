@@ -70,7 +70,7 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 				return err
 			}
 			if len(names) > 0 && asJSON {
-				return usagef("--metric cannot be used with --json: use `benchctl compare --json` or `benchctl export`")
+				return usagef("--metric cannot be used with --json: use `benchctl export --format jsonl`, or `benchctl compare --by KEY --json`")
 			}
 			q := results.Query{Selection: expression, Contrast: output != "", Versus: versus, Require: require, OverTime: true}
 			q.Review = true

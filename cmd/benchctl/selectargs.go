@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+
+	"github.com/benchctl/benchctl/core/selection"
 )
 
 // selects is the annotation on commands that take SELECT arguments.
@@ -27,9 +29,14 @@ func checkWords(root *cobra.Command, args []string) error {
 		if arg == "--" {
 			return nil
 		}
-		if match := dashed.FindStringSubmatch(arg); match != nil {
-			return usagef("%q would be parsed as flags: write NOT %s to exclude those runs", arg, match[1])
+		match := dashed.FindStringSubmatch(arg)
+		if match == nil {
+			continue
 		}
+		if _, err := selection.Parse("NOT " + match[1]); err != nil {
+			return usagef("%q would be parsed as flags: write NOT key:value to exclude runs", arg)
+		}
+		return usagef("%q would be parsed as flags: write NOT %s to exclude those runs", arg, match[1])
 	}
 	return nil
 }

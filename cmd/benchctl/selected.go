@@ -14,6 +14,8 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/spelling"
 	"github.com/benchctl/benchctl/internal/values/escape"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/target"
 )
 
 // selected parses command-line arguments as a selection.
@@ -24,6 +26,9 @@ func selected(ctx context.Context, from *archive.Archive, words []string) (*sele
 	if errors.As(err, &unknown) {
 		if keys, err := from.GivenKeys(ctx); err == nil { // otherwise report the error without a suggestion
 			unknown.Meant(keys)
+			if _, isMetric := metric.Find(unknown.Key); isMetric && len(unknown.Near) == 0 {
+				return nil, metricAsKey(text, unknown.Key)
+			}
 			return nil, usagef("selection %q: %w", text, unknown)
 		}
 	}
@@ -31,6 +36,17 @@ func selected(ctx context.Context, from *archive.Archive, words []string) (*sele
 		return nil, &usageError{err}
 	}
 	return expression, nil
+}
+
+// metricAsKey returns the error for a selection that tests a metric, as p99<10ms does.
+func metricAsKey(text, name string) error {
+	advice := "use `benchctl report --require TARGET`"
+	for word := range strings.FieldsSeq(text) {
+		if _, err := target.Parse(word); err == nil && strings.HasPrefix(word, name) {
+			advice = "use `benchctl report --require " + escape.Shell(word) + "`"
+		}
+	}
+	return usagef("selection %q: runs are selected by their settings, not by a metric such as %s: to check a target, %s", text, name, advice)
 }
 
 // warnOfUnmatched warns about selection terms that match no run. Such a term may be misspelled,

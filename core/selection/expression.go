@@ -52,20 +52,29 @@ func Parse(text string) (*Expression, error) {
 	if err := limits.SelectionLength.Check(int64(len(text))); err != nil {
 		return nil, err
 	}
-	e := &Expression{text: strings.TrimSpace(text)}
-	query, err := translate(e)
+	e, err := compile(text)
 	if err != nil {
 		return nil, fmt.Errorf("selection %q: %w", text, err)
 	}
 	if err := limits.SelectionKeys.Check(int64(len(e.keys))); err != nil {
 		return nil, err
 	}
+	return e, nil
+}
+
+func compile(text string) (*Expression, error) {
+	e := &Expression{text: strings.TrimSpace(text)}
+	query, err := translate(e)
+	if err != nil {
+		return nil, err
+	}
 	if strings.TrimSpace(query) == "" {
 		query = "*"
 	}
-	if e.filter, err = benchproc.NewFilter(query); err != nil {
+	e.filter, err = benchproc.NewFilter(query)
+	if err != nil {
 		reason, _, _ := strings.Cut(err.Error(), "\n") // drop the lines that point at the translated query
-		return nil, fmt.Errorf("selection %q: %s: write key:value, such as store:etcd threads:10,50 NOT op:delete", text, reason)
+		return nil, fmt.Errorf("%s: write key:value, such as store:etcd threads:10,50 NOT op:delete", reason)
 	}
 	return e, nil
 }

@@ -162,7 +162,7 @@ func (x *expander) scanTerm() (key string, values []value, keyed, ok bool) {
 
 // isOperator reports whether Parse reads a word as an operator, or as a mistaken one.
 func isOperator(word string) bool {
-	_, _, compares := cutComparison(word)
+	_, compares := cutComparison(word)
 	return compares || slices.Contains([]string{"AND", "OR", "NOT"}, strings.ToUpper(word))
 }
 
@@ -244,12 +244,13 @@ func (x *expander) resolveTime(key, word string, bound bool) (string, error) {
 		return x.Now.AddDate(0, 0, -1).Format(time.DateOnly), nil
 	case !agePattern.MatchString(word):
 		return word, nil
-	case !bound:
-		return "", shorthandErrorf("%s:%s: write since:%[2]s for newer runs, or until:%[2]s for older runs", key, word)
 	}
 	age, err := ParseAge(word)
 	if err != nil {
 		return "", shorthandErrorf("%s:%s: %v", key, word, err)
+	}
+	if !bound {
+		return "", shorthandErrorf("%s:%s: write since:%[2]s for newer runs, or until:%[2]s for older runs", key, word)
 	}
 	return x.Now.Add(-age).Format(time.RFC3339), nil
 }
@@ -304,8 +305,20 @@ func (x *expander) keyOf(v value) (string, error) {
 		return Started, nil
 	}
 	slices.Sort(all)
-	return "", shorthandErrorf("invalid term %q: the archive has no store, workload or setup of that name%s; write key:value, such as nodes:3, and quote a value that contains a space, such as 'label.host:\"a b\"'",
-		v.text, spelling.Meant(v.text, append(all, Last, "today", "yesterday")))
+	meant := ""
+	if name := spelling.Nearest(v.text, append(all, Last, "today", "yesterday")); name != "" {
+		meant = " (did you mean " + asWord(name) + "?)"
+	}
+	return "", shorthandErrorf("invalid term %q: the archive has no store, workload or setup of that name%s; "+
+		"write key:value, such as nodes:3, and quote a value that contains a space, such as 'label.host:\"a b\"'", v.text, meant)
+}
+
+// asWord quotes a name that would not be read as one word.
+func asWord(name string) string {
+	if strings.ContainsAny(name, ` :,()"<>=!~`) {
+		return strconv.Quote(name)
+	}
+	return name
 }
 
 // checkExperiment checks that a word without a key can be read as an experiment or a range of them.
@@ -323,11 +336,25 @@ func (x *expander) checkExperiment(word string) error {
 			return err
 		}
 		if !slices.Contains(numbers, n) {
-			return shorthandErrorf("the archive has no experiment %s: a number alone names an experiment, so write run:%[1]s for a run", word)
+			return x.missingExperiment(n)
 		}
 	}
 	x.note(fmt.Sprintf("%s means experiment:%[1]s, not run:%[1]s", word))
 	return nil
+}
+
+// missingExperiment returns the error for a number that no experiment has. A run may have it.
+func (x *expander) missingExperiment(n int64) error {
+	number := strconv.FormatInt(n, 10)
+	isRun := false
+	err := x.Values([]string{runKey}, func(values []string) { isRun = isRun || values[0] == number })
+	if err != nil {
+		return err
+	}
+	if !isRun {
+		return shorthandErrorf("the archive has no experiment %d, and no run of that number", n)
+	}
+	return shorthandErrorf("the archive has no experiment %d: a number alone names an experiment, so write run:%[1]d for a run", n)
 }
 
 // checkNoCount rejects "last 5", which could be a count or two experiments.
@@ -336,7 +363,7 @@ func (x *expander) checkNoCount(word string) error {
 	if len(next) == 0 || word == "previous" {
 		return nil
 	}
-	if _, err := strconv.Atoi(next[0]); err == nil {
+	if n, err := strconv.Atoi(next[0]); err == nil && n > 0 {
 		return shorthandErrorf("\"%s %s\" is ambiguous: write last:%[2]s for a count, or experiment:last,%[2]s for two experiments", word, next[0])
 	}
 	return nil

@@ -11,7 +11,7 @@ import (
 // testShorthand expands for an archive whose newest experiment was merged before a lower number.
 func testShorthand() Shorthand {
 	runs := []map[string]string{
-		{"store": "etcd", "workload": "lock", "label.setup": "etcd"},
+		{"store": "etcd", "workload": "lock", "label.setup": "etcd", "run": "40"},
 		{"store": "nats", "workload": "read-write", "label.setup": "main"},
 		{"store": "queue", "workload": "queue", "label.setup": "my build"},
 	}
@@ -84,7 +84,8 @@ func TestShorthandRejectsUnclearWords(t *testing.T) {
 	for text, want := range map[string]string{
 		"ectd": "did you mean etcd", "queue": "store:queue or workload:queue", "etcd,lock": "store and workload",
 		"7d": "since:7d", "yesterdy": "did you mean yesterday",
-		"40": "run:40", "last 3": "last:3", "run:previous": "no previous run",
+		"40": "run:40", "41": "no run of that number", "started:6m": "26w", `"my biuld"`: `did you mean "my build"?`,
+		"last 3": "last:3", "run:previous": "no previous run",
 		"since:6m": "26w", "since:1.5d": "90d", "until:99999999999w": "26w", "started:3d": "since:3d",
 	} {
 		_, err := testShorthand().Expand(text)

@@ -140,24 +140,15 @@ func (t *translation) operator(word string, plain bool) error {
 	case slices.Contains([]string{"AND", "OR", "NOT"}, strings.ToUpper(word)):
 		return fmt.Errorf("%s must be in upper case: %s", word, strings.ToUpper(word))
 	}
-	if key, op, found := cutComparison(word); found {
-		if rest := word[len(key)+len(op):]; strings.Trim(op, "=") == "" && key != "" && rest != "" {
-			return fmt.Errorf("invalid term %q: write %s:%s", word, key, rest)
-		}
-		return fmt.Errorf("invalid term %q: operator %s is not supported, because a shell may interpret it: write a range, such as %s:10..50, %s:10.. or %s:..50, or use NOT to exclude a term", word, op, key, key, key)
+	written := word + moreValues.FindString(t.rest)
+	if c, found := cutComparison(written); found {
+		return c.reject(written)
 	}
 	return fmt.Errorf("invalid term %q: want key:value, such as store:etcd; quote a value that contains a space, such as 'label.host:\"a b\"'", word)
 }
 
-// comparison matches comparison operators from other languages, for a helpful error.
-var comparison = regexp.MustCompile(`^([^<>=!~]*)([<>=!~]+)`)
-
-func cutComparison(word string) (key, op string, found bool) {
-	if m := comparison.FindStringSubmatch(word); m != nil {
-		return m[1], m[2], true
-	}
-	return "", "", false
-}
+// moreValues matches the rest of a list of values.
+var moreValues = regexp.MustCompile(`^,[^\s()]+`)
 
 // lastRuns records last:N, which is not part of the benchproc filter.
 func (t *translation) lastRuns(text string, values []value) error {
@@ -289,6 +280,12 @@ func words() []string {
 		all = append(all, key.Name)
 	}
 	return all
+}
+
+// isKey reports whether a word may precede a colon.
+func isKey(word string) bool {
+	_, known := Lookup(word)
+	return known || slices.Contains(words(), word)
 }
 
 // values parses the values after a colon: either comma-separated, or in parentheses and

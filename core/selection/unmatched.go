@@ -98,12 +98,25 @@ func (s *Seen) Missing() []Missing {
 type UnknownKey struct {
 	Key  string
 	Near []string // suggested prefixed keys
+
+	written comparison // set if the key stood before an operator instead of a colon
 }
 
 func (e *UnknownKey) Error() string {
-	meant := spelling.Meant(e.Key, words())
-	if len(e.Near) > 0 {
-		meant = fmt.Sprintf(" (did you mean %s?)", strings.Join(e.Near, " or "))
+	near := slices.Clone(e.Near)
+	if word := spelling.Nearest(e.Key, words()); word != "" && len(near) == 0 {
+		near = []string{word}
+	}
+	for i, key := range near {
+		corrected := e.written
+		corrected.key = key
+		if term := corrected.term(); term != "" && checkTerm(term) == nil {
+			near[i] = term
+		}
+	}
+	meant := ""
+	if len(near) > 0 {
+		meant = fmt.Sprintf(" (did you mean %s?)", strings.Join(near, " or "))
 	}
 	return fmt.Sprintf("there is no key %q%s; the keys are %s", e.Key, meant, Names(func(Key) bool { return true }))
 }

@@ -103,8 +103,9 @@ func (v value) term(key string) string {
 // meaning parses the value as a range. `ranged` is false if the value is a literal.
 // meaning rejects values that are invalid for the key.
 func (v value) meaning(key string) (s span, ranged bool, err error) {
-	if _, op, compares := cutComparison(v.text); v.plain && compares && strings.HasPrefix(v.text, op) {
-		return s, false, fmt.Errorf("%s:%s: operator %s is not supported: write a range, such as %s:10..50, %s:10.. or %s:..50, or use NOT to exclude a term", key, v.text, op, key, key, key)
+	if c, compares := cutComparison(v.text); v.plain && compares && c.key == "" {
+		c.key = key
+		return s, false, c.reject(v.term(key))
 	}
 	if known := ValuesOfKey(key); known != nil && !slices.Contains(known, v.text) {
 		return s, false, fmt.Errorf("%s:%s: %s must be one of %s%s", key, v.text, key, strings.Join(known, ", "), spelling.Meant(v.text, known))
