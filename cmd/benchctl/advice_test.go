@@ -2,14 +2,12 @@ package main
 
 import (
 	"bytes"
-	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -20,7 +18,6 @@ import (
 
 	"github.com/benchctl/benchctl/internal/execution/rerun"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
-	"github.com/benchctl/benchctl/internal/values/hint"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -67,21 +64,31 @@ func (t *transcript) Write(b []byte) (int, error) {
 func mainTryingAdvice() {
 	// There is no log outside scripts, or in a sandbox that hides it.
 	log, err := os.OpenFile(os.Getenv(adviceLogVariable), os.O_APPEND|os.O_CREATE|os.O_RDWR, 0o600)
-	if err != nil || !givesAdvice(os.Args[1:]) {
+	if err != nil || len(os.Args) == 1 {
 		main()
 	}
 	var printed transcript
-	code := runProcess(copiedStdout{io.MultiWriter(&printed, os.Stdout)}, io.MultiWriter(&printed, os.Stderr))
+	var stdout io.Writer = os.Stdout
+	if !printsData(os.Args[1:]) {
+		stdout = copiedStdout{io.MultiWriter(&printed, os.Stdout)}
+	}
+	code := runProcess(stdout, io.MultiWriter(&printed, os.Stderr))
 	tried, _ := io.ReadAll(log) // at worst, advice is tried twice
-	for _, advice := range adviceIn(printed.text.String()) {
-		entry := fmt.Appendf(nil, "tried %q after %s\n", advice, os.Args[1])
+	for _, a := range adviceIn(printed.text.String()) {
+		entry := fmt.Appendf(nil, "%s %q after %s\n", a.kind, a.text, os.Args[1])
 		if bytes.Contains(tried, entry) {
 			continue
 		}
-		tried = append(tried, entry...)
-		if err := tryAdvice(os.Args[1:], advice); err != nil {
-			entry = fmt.Appendf(entry, "%s%q after %q: %q\n", adviceFailed, advice, os.Args[1:], err)
+		err := a.try(os.Args[1:])
+		switch {
+		case errors.Is(err, errNotApplicable):
+			entry = append([]byte("skipped "), entry...)
+		case err != nil:
+			entry = fmt.Appendf(nil, "tried %s%s%q after %q: %q\n", entry, adviceFailed, a.text, os.Args[1:], err)
+		default:
+			entry = append([]byte("tried "), entry...)
 		}
+		tried = append(tried, entry...)
 		if _, err := log.Write(entry); err != nil {
 			panic(err)
 		}
@@ -94,144 +101,12 @@ type copiedStdout struct{ io.Writer }
 
 func (copiedStdout) Fd() uintptr { return os.Stdout.Fd() }
 
-// givesAdvice is false for a command line that prints data or the manual, whose commands are not
-// advice for the present situation.
-func givesAdvice(args []string) bool {
-	return len(args) > 0 && !slices.ContainsFunc(args, func(arg string) bool {
+// printsData reports whether standard output has data or the manual, whose commands are not advice for
+// the present situation.
+func printsData(args []string) bool {
+	return slices.ContainsFunc(args, func(arg string) bool {
 		return slices.Contains([]string{"--json", "json", "sql", "export", "-h", "--help", "help", "man", "explain", "completion", "__complete"}, arg)
 	})
-}
-
-var (
-	advisedCommand = regexp.MustCompile("`(benchctl [^`]+)`|(?m:(?:^ +|(?:resume|repeats|here|etails): )(benchctl [a-z].*)$)")
-	advisedFlags   = regexp.MustCompile("\\b(?:add|pass|use|change|raise|(?:directory|path|archive|time|it|one|others) with)\\s+(?:`(--[^`]+)`|(?m:((?:--[a-z-]+ [^\\s,;]+ ?)+)$)|(--[a-z-]+))")
-	placeholder    = regexp.MustCompile(`\b(N|[A-Z][A-Z_]{2,}\d*)\b|…|\{`)
-	shellPiece     = regexp.MustCompile(`'[^']*'|"[^"]*"|\\.|[^\s'"\\]+`)
-	shellWord      = regexp.MustCompile(`(?:` + shellPiece.String() + `)+`)
-	// otherHosts matches the fields of a plan that name anything but this machine's own processes.
-	otherHosts = regexp.MustCompile(`"(endpoints|hosts|node_hosts)":\s*\[\s*"`)
-)
-
-// adviceIn returns the commands and the flags that a text suggests.
-func adviceIn(text string) (all []string) {
-	text = strings.ReplaceAll(text, " \\\n", " ")
-	for _, pattern := range []*regexp.Regexp{advisedCommand, advisedFlags} {
-		for _, match := range pattern.FindAllStringSubmatch(text, -1) {
-			all = append(all, strings.Join(match[1:], ""))
-		}
-	}
-	return all
-}
-
-// splitWords splits a command line as a shell does, without any expansion.
-func splitWords(line string) []string {
-	words := shellWord.FindAllString(line, -1)
-	for i, word := range words {
-		words[i] = shellPiece.ReplaceAllStringFunc(word, func(piece string) string {
-			switch piece[0] {
-			case '\'', '"':
-				return piece[1 : len(piece)-1]
-			case '\\':
-				return piece[1:]
-			}
-			return piece
-		})
-	}
-	return words
-}
-
-// tryAdvice tries a command, or some flags, that the command line `after` has suggested.
-func tryAdvice(after []string, advice string) error {
-	words := splitWords(advice)
-	if words[0] == "benchctl" {
-		return tryCommand(words[1:])
-	}
-	if after[0] == "show" { // it quotes the error of a run, whose advice is for `run`
-		after = []string{"run"}
-	}
-	_, own := splitBenchmarkFlags(after)
-	before, mistake := tryArguments(own, os.Getenv)
-	if len(words) == 1 || placeholder.MatchString(advice) {
-		return checkFlagNames(before, words)
-	}
-	_, err := tryArguments(slices.Concat(own, words), os.Getenv)
-	if err != nil && mistake != nil && err.Error() == mistake.Error() {
-		return checkFlagNames(before, words)
-	}
-	return err
-}
-
-func checkFlagNames(t trial, words []string) error {
-	for _, word := range words {
-		name, _, _ := strings.Cut(word, "=")
-		if strings.HasPrefix(name, "--") && t.cmd.Flag(name[2:]) == nil {
-			return fmt.Errorf("%s has no flag %s", t.cmd.CommandPath(), name)
-		}
-	}
-	return nil
-}
-
-// parseAdvice parses a suggested command. It is not `complete` if it has placeholders, or only names a
-// command. Then only its names are checked.
-func parseAdvice(args []string) (t trial, complete bool, err error) {
-	t, err = tryArguments(args, os.Getenv)
-	line := strings.Join(args, " ")
-	if !t.cmd.HasParent() || t.cmd.HasSubCommands() && t.cmd.Annotations[selects] == "" {
-		if !slices.Contains(args, "--help") {
-			return t, false, errors.New("there is no such command")
-		}
-	}
-	named, _, _ := strings.Cut("benchctl "+line, " --archive ")
-	if placeholder.MatchString(line) || named == t.cmd.CommandPath() {
-		return t, false, checkFlagNames(t, args)
-	}
-	return t, true, err
-}
-
-// tryCommand executes a query, does a dry run of a local experiment, and only parses anything else.
-func tryCommand(args []string) error {
-	t, complete, err := parseAdvice(args)
-	if err != nil || !complete || t.cmd.Flags().Changed("help") {
-		return err
-	}
-	accepted := []int{exitDone}
-	switch {
-	case t.app.specSources[t.cmd] != nil:
-		local, err := staysLocal(t)
-		if err != nil || !local {
-			return err
-		}
-		args = append(args, "--dry-run")
-	case slices.Contains([]string{"compare", "experiments", "history", "report", "runs", "show", "sql"}, t.cmd.Name()) && !t.cmd.Flags().Changed("output"):
-		accepted = append(accepted, exitThreshold, exitViolated)
-	default:
-		return nil
-	}
-	var failure transcript
-	code := run(context.Background(), environment{args: args, stdout: io.Discard, stderr: &failure, getenv: os.Getenv})
-	// Advice must leave the consent to resume a foreign plan to the user.
-	asksForConsent := strings.Contains(failure.text.String(), remedies[hint.TrustPlan])
-	if !slices.Contains(accepted, code) && !asksForConsent {
-		return fmt.Errorf("exit code %d: %s", code, &failure.text)
-	}
-	return nil
-}
-
-// staysLocal reports whether an experiment names no host and no endpoint. A dry run would contact them.
-func staysLocal(t trial) (bool, error) {
-	if t.plan != nil {
-		plan, err := json.Marshal(t.plan)
-		return !otherHosts.Match(plan), err
-	}
-	ctx := context.Background()
-	from, err := t.app.openQuietly(ctx)
-	if err != nil {
-		return false, err
-	}
-	defer from.Close()
-	id := int64(*t.cmd.Flag("resume").Value.(*experimentNumber))
-	resumed, err := from.Experiment(ctx, id)
-	return !otherHosts.Match(resumed.Plan), err
 }
 
 func TestAdviceWithHostsGetsNoDryRun(t *testing.T) {
@@ -251,6 +126,15 @@ func TestAdviceWithHostsGetsNoDryRun(t *testing.T) {
 }
 
 func TestWrongAdviceIsNoticed(t *testing.T) {
+	t.Chdir(t.TempDir())
+	t.Setenv("BENCHCTL_ARCHIVE", "")
+	const table = "store,workload,nodes,threads,op,ops,throughput\netcd,mine,3,10,set,1000,100\n"
+	orFatal(t, os.WriteFile("results.csv", []byte(table), 0o600))
+	var log transcript
+	if code := run(t.Context(), environment{args: []string{"import", "results.csv"}, stdout: &log, stderr: &log, getenv: os.Getenv}); code != exitDone {
+		t.Fatal(&log.text)
+	}
+	before := directoryContents(t)
 	for _, c := range []struct {
 		after, output string
 		works         bool
@@ -265,13 +149,74 @@ func TestWrongAdviceIsNoticed(t *testing.T) {
 		{"run", "to resume: benchctl run --resume 1 --nodes 3", false},
 		{"report", "Run:\n  benchctl run --store memory \\\n    --nodes 1\n", true},
 		{"report", "Run:\n  benchctl run --store memory \\\n    --option memory.none=1\n", false},
+		{"report", "To draw it: benchctl plot throughput 1", true},
+		{"report", "To draw it: benchctl plot throughput 2", false},
+		{"report", "To draw it: benchctl plto throughput 1", false},
+		{"report", "use `benchctl plot throughput NOT nodes:1 -o mine.png`", true},
+		{"report", "use `benchctl plot throughput NOT nodes:one`", false},
+		{"report", "For a verdict: benchctl run --store memory --repeat 0", false},
+		{"report", "as in `benchctl workload check ./absent.yaml`", true},
+		{"report", "run `benchctl workload check ./absent.yaml`", false},
+		{"report", "run `benchctl import results.csv --format csv`", true},
+		{"report", "run `benchctl import results.csv --format benchfmt`", false},
+		{"report", "run `benchctl archive merge results.csv`", false},
+		{"report", "run `benchctl archive verify`", true},
+		{"report", "run `benchctl archive remove experiment:1 --yes`", true},
+		{"report", "run `benchctl archive remove experiment:one`", false},
+		{"runs", "write threads:..50", true},
+		{"runs", "write p99:..50", false},
+		{"runs", "write since:6m for newer runs", false},
+		{"plot threads", "add experiment:N for another", true},
+		{"plot threads", "add experiments:N for another", false},
+		{"run", "add `NOT nodes:one` to the selection", false},
+		{"runs cfg=a", "(did you mean label.cfg:a?)", true},
+		{"runs cfg=a", "(did you mean cfg:a?)", false},
+		{"runs stroe:etcd", "(did you mean store?)", true},
+		{"runs stroe:etcd", "(did you mean stroke?)", false},
+		{"plot troughput", "(did you mean throughput?)", true},
+		{"plot troughput", "(did you mean thoughput?)", false},
+		{"runs --jsno", "(did you mean --json?)", true},
+		{"runs --jsno", "(did you mean --jsn?)", false},
 	} {
 		found := adviceIn(c.output)
 		if len(found) != 1 {
 			t.Fatalf("%q has the advice %q", c.output, found)
 		}
-		if err := tryAdvice(strings.Fields(c.after), found[0]); (err == nil) != c.works {
-			t.Errorf("%q after %s: %v", found[0], c.after, err)
+		if err := found[0].try(strings.Fields(c.after)); (err == nil) != c.works || errors.Is(err, errNotApplicable) {
+			t.Errorf("%q after %s: %v", found[0].text, c.after, err)
+		}
+	}
+	if !maps.Equal(before, directoryContents(t)) {
+		t.Error("trying advice changed the user's files")
+	}
+}
+
+// directoryContents returns the files in the current directory, except the side files of SQLite.
+func directoryContents(t *testing.T) map[string]string {
+	entries, err := os.ReadDir(".")
+	orFatal(t, err)
+	contents := map[string]string{}
+	for _, entry := range entries {
+		data, err := os.ReadFile(entry.Name())
+		orFatal(t, err)
+		if !strings.HasSuffix(entry.Name(), "-shm") && len(data) > 0 {
+			contents[entry.Name()] = string(data)
+		}
+	}
+	return contents
+}
+
+func TestOtherTextIsNoAdvice(t *testing.T) {
+	for _, text := range []string{
+		"benchctl: benchctl show needs an argument",
+		"it is wrong: benchctl does not place the nodes",
+		`selection "p99:5": write key:value`,
+		"want one limit, such as get:p99<10ms",
+		"want a form such as kill:leader@5s",
+		"write host:port, such as localhost:2379",
+	} {
+		if found := adviceIn(text); found != nil {
+			t.Errorf("%q has the advice %q", text, found)
 		}
 	}
 }
@@ -286,13 +231,22 @@ func TestFixedAdviceParses(t *testing.T) {
 		kind := warning.Lookup(code)
 		texts = append(texts, kind.Template, kind.Meaning, kind.Remedy)
 	}
-	for _, advice := range adviceIn(strings.Join(texts, "\n")) {
-		args := splitWords(advice)
-		if args[0] != "benchctl" {
-			continue
+	for _, s := range commandSynonyms {
+		texts = append(texts, "`benchctl "+s.instead+"`")
+	}
+	for _, s := range slices.Concat(runFlagSynonyms, selectionFlagSynonyms) {
+		texts = append(texts, s.instead)
+	}
+	for _, a := range adviceIn(strings.Join(texts, "\n")) {
+		var err error
+		switch a.kind {
+		case commandAdvice, exampleAdvice:
+			_, _, err = parseAdvice(splitWords(a.text)[1:])
+		case selectionAdvice:
+			err = parseSelection(a.text)
 		}
-		if _, _, err := parseAdvice(args[1:]); err != nil {
-			t.Errorf("%s: %v", advice, err)
+		if err != nil {
+			t.Errorf("%s: %v", a.text, err)
 		}
 	}
 }
