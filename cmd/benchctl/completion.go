@@ -154,6 +154,7 @@ func (a *app) flagCompletions() map[string]completion {
 		"allow":        listed("allow", words("compaction", "defragmentation", "leader-transfer", "snapshot")),
 		"axis":         listed("axis", words("clients", "data", "keys", "kubernetes")),
 		"raise":        nothing,
+		workloadFlag:   orFiles(shippedWorkloads, files("yaml", "yml")),
 		"accept":       listed("accept", words("durability", "held-by", "reads", "transport")),
 		"kube-context": nothing, "kube-namespace": nothing, "kube-image": nothing, "kube-patience": nothing, "kube-patch": files("yaml", "yml", "json"),
 	})

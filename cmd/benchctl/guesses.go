@@ -2,6 +2,7 @@ package main
 
 import (
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -10,11 +11,13 @@ import (
 	"github.com/benchctl/benchctl/cmd/benchctl/internal/suites"
 	"github.com/benchctl/benchctl/core/launch"
 	"github.com/benchctl/benchctl/core/spelling"
+	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/workloads"
 )
 
-// canonicalArguments turns `run etcd nats` into `run --store etcd,nats`, and `run SUITE` into `suite run SUITE`.
-// The archive records that form, because advice and histories parse a command where its plugins may be missing.
+// canonicalArguments turns `run etcd nats` into `run --store etcd,nats`, `run --workload lock` into `run lock`, and
+// `run SUITE` into `suite run SUITE`. The archive records that form, because advice and histories parse a command
+// where its plugins may be missing.
 func (a *app) canonicalArguments(root *cobra.Command, args []string) []string {
 	cmd, _, err := root.Find(args)
 	if err != nil || a.specSources[cmd] == nil || slices.Contains(args, "--") {
@@ -22,29 +25,59 @@ func (a *app) canonicalArguments(root *cobra.Command, args []string) []string {
 	}
 	words, flags := scanArguments(cmd, args)
 	first := strings.Count(cmd.CommandPath(), " ")
-	if len(words) <= first || slices.Contains(flags, "resume") {
+	if len(words) < first || flags["resume"] != nil {
 		return args
 	}
-	suite, err := suites.Find(args[words[first]])
-	if cmd.Parent() != root {
-		first++ // the suite's name
-	} else if err == nil && !isWorkloadOrFile(args[words[first]]) {
-		return a.canonicalArguments(root, slices.Insert(slices.Clone(args), words[0], "suite"))
-	}
-	if len(suite.Binaries) > 0 || slices.Contains(flags, "store") {
+	takesWorkload := true
+	if len(words) > first {
+		suite, err := suites.Find(args[words[first]])
+		switch {
+		case cmd.Parent() == root && err == nil && !isWorkloadOrFile(args[words[first]]):
+			return a.canonicalArguments(root, slices.Insert(slices.Clone(args), words[0], "suite"))
+		case cmd.Parent() == root:
+		case err != nil, len(suite.Binaries) > 0:
+			return args
+		default:
+			takesWorkload = suite.TakesWorkload
+			first++ // the suite's name
+		}
+	} else if cmd.Parent() != root {
 		return args
+	}
+	if flags["store"] == nil {
+		args = a.storesAsFlag(args, words[first:], takesWorkload && flags[workloadFlag] == nil)
+	}
+	words, flags = scanArguments(cmd, args)
+	if takesWorkload && len(words) == first && len(flags[workloadFlag]) == 1 {
+		return flagAsArgument(args, flags[workloadFlag][0], words[first-1]+1)
+	}
+	return args
+}
+
+// storeList matches an argument that could be a list of stores, whether or not they are installed.
+var storeList = regexp.MustCompile(`^([A-Za-z][\w-]*,?)+$`)
+
+// storesAsFlag moves the arguments that are stores to --store. `words` holds the indexes of the candidates.
+// Once the workload is known, any other name is a store, so that a missing plugin gets the error of --store.
+func (a *app) storesAsFlag(args []string, words []int, needsWorkload bool) []string {
+	if slices.ContainsFunc(words, func(i int) bool { return isWorkloadOrFile(args[i]) }) {
+		needsWorkload = false
 	}
 	var rest, stores []string
 	at := 0
 	for i, arg := range args {
-		if !slices.Contains(words[first:], i) {
+		if !slices.Contains(words, i) {
 			rest = append(rest, arg)
 			continue
 		}
-		if a.namesStores(arg) {
+		isSwitchValue := arg == "true" || arg == "false"
+		switch {
+		case arg == "vs" && stores != nil:
+		case a.namesStores(arg), !needsWorkload && storeList.MatchString(arg) && !isWorkloadOrFile(arg) && !isSwitchValue:
 			stores = append(stores, strings.TrimSuffix(arg, ","))
-		} else if arg != "vs" || stores == nil {
+		default:
 			rest = append(rest, arg)
+			needsWorkload = false
 		}
 		at = len(rest)
 	}
@@ -54,15 +87,33 @@ func (a *app) canonicalArguments(root *cobra.Command, args []string) []string {
 	return slices.Insert(rest, at, "--store", strings.Join(stores, ","))
 }
 
-// scanArguments returns the indexes of the arguments that are neither flags nor their values, and the flags' names.
-func scanArguments(cmd *cobra.Command, args []string) (words []int, flags []string) {
+// flagAsArgument removes the flag at one index, and inserts its value as an argument at another.
+func flagAsArgument(args []string, from, to int) []string {
+	end := from + 1
+	_, value, joined := strings.Cut(args[from], "=")
+	if !joined && end < len(args) {
+		value = args[end]
+		end++
+	}
+	if value == "" || strings.HasPrefix(value, "-") {
+		return args
+	}
+	if from < to {
+		return slices.Concat(args[:from], args[end:to], []string{value}, args[to:])
+	}
+	return slices.Concat(args[:to], []string{value}, args[to:from], args[end:])
+}
+
+// scanArguments returns the indexes of the arguments that are neither flags nor their values, and those of the flags by name.
+func scanArguments(cmd *cobra.Command, args []string) (words []int, flags map[string][]int) {
+	flags = map[string][]int{}
 	for i := 0; i < len(args); i++ {
 		if !strings.HasPrefix(args[i], "-") {
 			words = append(words, i)
 			continue
 		}
 		name, _, joined := strings.Cut(strings.TrimPrefix(args[i], "--"), "=")
-		flags = append(flags, name)
+		flags[name] = append(flags[name], i)
 		if flag := cmd.Flag(name); flag != nil && flag.NoOptDefVal == "" && !joined {
 			i++
 		}
@@ -86,16 +137,54 @@ func (a *app) namesStores(arg string) bool {
 	return !isWorkloadOrFile(arg) && slices.ContainsFunc(launch.NewSearch(a.getenv).Names(), listed)
 }
 
-// storeMeant returns advice if an argument that should be a workload resembles a store, and otherwise "".
-func (a *app) storeMeant(arg string) string {
-	store := spelling.Nearest(strings.ToLower(arg), launch.NewSearch(a.getenv).Names())
-	if a.namesStores(arg) {
-		store = arg
+// storeMeant returns advice if the argument that should be a workload may be meant as a store, and otherwise "".
+func (a *app) storeMeant(cmd *cobra.Command, args []string) string {
+	if cmd.Parent() != cmd.Root() && len(args) > 0 {
+		suite, _ := suites.Find(args[0]) // an unknown suite takes no workload
+		if !suite.TakesWorkload {
+			return ""
+		}
+		args = args[1:]
 	}
-	if store == "" || isWorkloadOrFile(arg) {
+	if len(args) == 0 || isWorkloadOrFile(args[0]) {
 		return ""
 	}
-	return "; to measure " + store + ", name all stores in --store"
+	store := spelling.Nearest(strings.ToLower(args[0]), launch.NewSearch(a.getenv).Names())
+	if a.namesStores(args[0]) {
+		store = args[0]
+	}
+	switch {
+	case store != "":
+		return "; to measure " + store + ", name all stores in --store"
+	case storeList.MatchString(args[0]) && !resemblesWorkload(args[0]):
+		return "; if it is a store, its plugin was not found: see `benchctl plugin list`"
+	}
+	return ""
+}
+
+func resemblesWorkload(word string) bool {
+	shipped, _ := workloads.All() // on error there is no suggestion
+	return slices.ContainsFunc(shipped, func(d *workload.Definition) bool { return spelling.Nearest(word, []string{d.Name}) != "" })
+}
+
+// workloadFlag is another way to write the argument WORKLOAD.
+const workloadFlag = "workload"
+
+// checkWorkloadFlag rejects a --workload that canonicalArguments could not turn into the argument.
+func checkWorkloadFlag(cmd *cobra.Command, args []string) error {
+	if !cmd.Flags().Changed(workloadFlag) {
+		return nil
+	}
+	if cmd.Parent() != cmd.Root() {
+		suite, err := suites.Find(args[0])
+		if err != nil {
+			return &usageError{err}
+		}
+		if !suite.TakesWorkload {
+			return usagef("the suite %s has its own workloads: omit --workload", args[0])
+		}
+	}
+	return usagef("name exactly one workload, either as an argument or with --workload")
 }
 
 // A synonym holds the names that other tools have for something, and what benchctl has instead.

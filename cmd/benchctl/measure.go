@@ -20,6 +20,9 @@ func (a *app) measureWith(cmd *cobra.Command, f *runFlags, source specSource) {
 	a.registerKube(cmd.Flags())
 	a.notesFlag(cmd)
 	a.specSources[cmd] = func(args []string) ([]experiment.Spec, error) {
+		if err := checkWorkloadFlag(cmd, args); err != nil {
+			return nil, err
+		}
 		f.archived = a.archivedWorkloads(cmd.Context())
 		return source(args)
 	}
@@ -44,11 +47,8 @@ func (a *app) measureWith(cmd *cobra.Command, f *runFlags, source specSource) {
 		}
 		f.kept = a.readKeptVersions(cmd.Context())
 		specs, err := a.specSources[cmd](args)
-		if err != nil && len(args) > 0 && cmd.Parent() == cmd.Root() {
-			return fmt.Errorf("%w%s", err, a.storeMeant(args[0]))
-		}
 		if err != nil {
-			return err
+			return fmt.Errorf("%w%s", err, a.storeMeant(cmd, args))
 		}
 		if note := f.kept.describe(specs[0], args); note != "" {
 			fmt.Fprintln(a.stderr, note)

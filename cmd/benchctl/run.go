@@ -138,6 +138,7 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	setup := defaults.Setups[0]
 	flags := cmd.Flags()
 	flags.StringSliceVar(&f.stores, "store", []string{"raftembed"}, "`NAMES` of the stores to benchmark")
+	flags.String(workloadFlag, "", "the same as the argument `WORKLOAD`")
 	flags.IntSliceVar(&f.nodes, "nodes", setup.Nodes, "cluster `SIZES` to deploy for each store; the default adapts to the sizes that the stores support")
 	flags.IntSliceVar(&f.threads, "threads", defaults.Threads, "thread `COUNTS`")
 	flags.StringSliceVar(&f.hosts, "hosts", []string{experiment.Local}, "run a load generator on each of these `HOSTS` and divide the threads among them; local is this machine")
